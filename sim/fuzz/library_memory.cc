@@ -62,14 +62,13 @@ void LibraryMemory::BeginInput() {
   lasting_.swap(blocks_);
   for (const auto& [block, size] : lasting_)
     variables_.emplace_back(static_cast<char*>(block), size);
-  for (const std::span<char> part : variables_)
-    saved_.emplace_back(part.data(), std::string(part.data(), part.size()));
+  for (const Memory part : variables_) saved_.Add(part);
 }
 
 void LibraryMemory::EndInput() {
   for (const auto& [block, size] : blocks_) Release(block, size);
   blocks_.clear();
-  for (const auto& [at, bytes] : saved_) bytes.copy(at, bytes.size());
+  saved_.Restore();
   phase_ = Phase::kBetweenInputs;
 }
 

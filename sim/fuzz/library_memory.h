@@ -4,8 +4,7 @@
 //   memory.BeginInput();
 //   memory.EndInput();
 //
-// They keep tables of handles, and leak after some faults. The worker's TargetMemory cannot serve
-// here, because it needs the handler of SIGSEGV, which belongs to the sanitizer. What libcmap
+// They keep tables of handles, and leak after some faults. What libcmap
 // allocates itself stays as it is, because clients free its strings.
 #pragma once
 
@@ -42,7 +41,7 @@ class LibraryMemory {
   std::vector<std::span<char>> variables_;
   Blocks blocks_;
   Blocks lasting_;  // they were there before the first input, and are never freed
-  std::vector<std::pair<char*, std::string>> saved_;
+  Snapshot saved_;
 };
 
 }  // namespace fuzz

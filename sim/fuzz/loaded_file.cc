@@ -9,8 +9,6 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-constexpr uintptr_t kPageBytes = 4096;
-
 template <typename T>
 T* At(uintptr_t address) {
   return reinterpret_cast<T*>(address);  // NOLINT(performance-no-int-to-ptr): ELF has numbers

@@ -14,6 +14,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/fuzz/snapshot.h"
+
 namespace cmapsim {
 inline namespace fuzz {
 

@@ -1,0 +1,48 @@
+// Saves parts of the memory, and copies them back.
+//
+//   Snapshot snapshot;
+//   snapshot.Add(file.Data());
+//   snapshot.Restore();
+//
+// Most variables are zeros that no input touches, such as 260 KiB of libqb. Such pages are given
+// back to Linux, which then tells which of them were touched. The worker's TargetMemory cannot
+// serve here, because it needs the handler of SIGSEGV, which belongs to the sanitizer.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace cmapsim {
+inline namespace fuzz {
+
+inline constexpr uintptr_t kPageBytes = 4096;
+
+using Memory = std::span<char>;
+
+template <typename T>
+[[nodiscard]] Memory MemoryOf(const T* first, size_t count = 1) {
+  return {const_cast<char*>(reinterpret_cast<const char*>(first)), count * sizeof(T)};
+}
+
+// Cuts `hole` out of the parts.
+void Exclude(Memory hole, std::vector<Memory>& parts);
+// Calls `take` for the share of each page that has been read or written.
+void ForEachTouched(Memory memory, const std::function<void(Memory)>& take);
+// Fills an anonymous mapping with zeros again.
+void ClearTouched(Memory memory);
+
+class Snapshot {
+ public:
+  void Add(Memory memory);
+  void Restore() const;
+
+ private:
+  std::vector<std::pair<char*, std::string>> copies_;
+  std::vector<Memory> zeros_;
+};
+
+}  // namespace fuzz
+}  // namespace cmapsim
