@@ -23,13 +23,6 @@ namespace {
 // Address space. The host has the trace emptied long before it is full.
 constexpr size_t kTraceSize = 2 * kLongTraceSize;
 
-char* MapTrace() {
-  void* const memory = Real().mmap(nullptr, kTraceSize, PROT_READ | PROT_WRITE,
-                                   MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-  if (memory == MAP_FAILED) Refuse("there is no address space for the trace; expected 128 MiB");
-  return static_cast<char*>(memory);
-}
-
 std::string ExitText(const std::string& status) {
   return "exit: the client has ended the process with " + status + "; expected that `run` returns";
 }
@@ -64,7 +57,7 @@ bool HasEntries(const char* const* entries, const std::vector<std::string>& expe
 }  // namespace
 
 Fuzzer::Fuzzer()
-    : trace_(&shared_, MapTrace(), kTraceSize),
+    : trace_(&shared_, Reserve(kTraceSize, MAP_PRIVATE), kTraceSize),
       host_(trace_, &shared_, ClientCode::kFuzzTarget,
             {.lacks = &RefuseCall, .has_long_trace = [] { current_->EmptyTrace(); }}) {
   host_.injector().OnInjection([] { current_->last_injection_ns_ = current_->host_.Now(); });

@@ -71,6 +71,7 @@ template <typename Call, typename Inputs, typename Outputs>
 cs_error_t TraceCall(std::string_view name, const char* its_key, Call real, Inputs inputs,
                      Outputs outputs) {
   if (!InClient()) return real();
+  const LibcmapScope inside(true);
   const int64_t call = g_next_call++;
   WriteLine('>', call, [&](TraceWriter& line) { inputs(line.Word(name)); });
   // After a failed set-up libqb closes its socket twice, and another thread may have that number.
@@ -94,6 +95,7 @@ void Notify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, cons
     SearchSummary::Get().NoteSeen(key);
     AddNotification(line, event, key, new_value, old_value);
   });
+  const LibcmapScope inside(false);
   tracker.notify(handle, track, event, key, new_value, old_value, tracker.user_data);
   WriteLine('~', tracker.call, [](TraceWriter& /*line*/) {});
 }
@@ -138,6 +140,7 @@ Functions TracedFunctions() {
   return {
       {"cmap_track_add", Address(&AddTracker)},
 #include "sim/calls/cmap_calls.inc"
+#include "sim/fuzz/connection_heap.h"
   };
 #undef TRACED
 }

@@ -4,21 +4,11 @@
 #include <cstring>
 #include <utility>
 
-#include "sim/calls/caller.h"
-#include "sim/host/calls/real_calls.h"
+#include "sim/fuzz/connection_heap.h"
 
 namespace cmapsim {
 inline namespace fuzz {
 namespace {
-
-// libqb allocates 1 MiB for each connection, and never touches it. In the heap of a sanitizer that
-// takes several times as long as all the rest of an input.
-constexpr size_t kMapped = size_t{512} << 10;
-
-void Release(void* block, size_t size) {
-  const HarnessScope unwatched;
-  size >= kMapped ? void(Real().munmap(block, size)) : std::free(block);
-}
 
 char* CopyOf(const char* text, size_t most) {
   const size_t size = strnlen(text, most);
@@ -66,31 +56,26 @@ void LibraryMemory::BeginInput() {
 }
 
 void LibraryMemory::EndInput() {
-  for (const auto& [block, size] : blocks_) Release(block, size);
+  for (const auto& [block, size] : blocks_) std::free(block);
   blocks_.clear();
+  ConnectionHeap::Get().Clear();
   saved_.Restore();
   phase_ = Phase::kBetweenInputs;
 }
 
 void* LibraryMemory::Allocate(size_t size) {
-  const bool is_noted = phase_ != Phase::kBetweenInputs;
-  void* block = nullptr;
-  if (is_noted && size >= kMapped) {
-    const HarnessScope unwatched;
-    block = Real().mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-    if (block == MAP_FAILED) return nullptr;
-  } else {
-    block = std::calloc(1, size);
-  }
-  if (is_noted && block != nullptr) blocks_[block] = size;
+  if (void* const block = ConnectionHeap::Get().Allocate(size)) return block;
+  void* const block = std::calloc(1, size);
+  if (phase_ != Phase::kBetweenInputs && block != nullptr) blocks_[block] = size;
   return block;
 }
 
 void* LibraryMemory::Reallocate(void* block, size_t size) {
   const Blocks& owner = lasting_.contains(block) ? lasting_ : blocks_;
   const auto old = owner.find(block);
-  if (block != nullptr && old == owner.end()) return std::realloc(block, size);
-  const size_t kept = block == nullptr ? 0 : std::min(size, old->second);
+  const auto old_size = old == owner.end() ? ConnectionHeap::Get().SizeOf(block) : old->second;
+  if (block != nullptr && !old_size) return std::realloc(block, size);
+  const size_t kept = std::min(size, old_size.value_or(0));
   void* const fresh = Allocate(size);
   if (fresh == nullptr || block == nullptr) return fresh;
   std::memcpy(fresh, block, kept);
@@ -100,9 +85,9 @@ void* LibraryMemory::Reallocate(void* block, size_t size) {
 
 // The sanitizer gets a block that is unknown here, and so it reports a second free.
 void LibraryMemory::Free(void* block) {
-  if (lasting_.contains(block)) return;
-  const auto own = blocks_.extract(block);
-  Release(block, own ? own.mapped() : 0);
+  if (ConnectionHeap::Get().SizeOf(block) || lasting_.contains(block)) return;
+  blocks_.erase(block);
+  std::free(block);
 }
 
 }  // namespace fuzz

@@ -7,6 +7,8 @@
 #include <cstring>
 #include <utility>
 
+#include "sim/calls/caller.h"
+#include "sim/fuzz/refusal.h"
 #include "sim/host/calls/real_calls.h"
 
 namespace cmapsim {
@@ -20,6 +22,15 @@ constexpr std::array<char, kPageBytes> kZeroPage = {};
 char* PageAt(char* address) { return address - reinterpret_cast<uintptr_t>(address) % kPageBytes; }
 
 }  // namespace
+
+char* Reserve(size_t size, int sharing) {
+  const HarnessScope unwatched;
+  void* const memory = Real().mmap(nullptr, size, PROT_READ | PROT_WRITE,
+                                   sharing | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+  if (memory == MAP_FAILED)
+    Refuse("there is no address space left; expected " + std::to_string(size >> 20) + " MiB more");
+  return static_cast<char*>(memory);
+}
 
 void Exclude(Memory hole, std::vector<Memory>& parts) {
   for (const Memory part : std::exchange(parts, {})) {

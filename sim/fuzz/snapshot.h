@@ -27,6 +27,8 @@ template <typename T>
   return {const_cast<char*>(reinterpret_cast<const char*>(first)), count * sizeof(T)};
 }
 
+// Maps zeros that need no memory until they are touched. `sharing` is MAP_PRIVATE or MAP_SHARED.
+[[nodiscard]] char* Reserve(size_t size, int sharing);
 // Cuts `hole` out of the parts.
 void Exclude(Memory hole, std::vector<Memory>& parts);
 // Calls `take` for the share of each page that has been read or written.
