@@ -9,6 +9,12 @@ int cmapsim_fuzz(const uint8_t* data, size_t size, const struct cmapsim_fuzz_tar
   return 0;
 }
 
+int cmapsim_fuzz_format_2(const uint8_t* data, size_t size,
+                          const struct cmapsim_fuzz_target* target) {
+  cmapsim_fuzz_input_2(data, size, target);
+  return 0;
+}
+
 /* NOLINTBEGIN(bugprone-reserved-identifier): the sanitizers choose the names */
 
 void __asan_on_error(void) { cmapsim_fuzz_report_1("AddressSanitizer's report follows"); }

@@ -53,16 +53,19 @@ ErrorOr<std::vector<FirstKey>> ReadKeys(const char* const* entries) {
 
 }  // namespace
 
-ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given) {
+ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given, InputFormat format) {
   // A request to a dead service fails only after libqb has waited for two seconds.
   constexpr Nanos kToNotice = 5 * kSecond;
   constexpr Nanos kUsualReconnect = 10 * kSecond;
-  FuzzTarget target = {.keys = {}, .run = given.run, .settled = given.settled};
+  FuzzTarget target = {
+      .format = format, .first = {}, .keys = {}, .run = given.run, .settled = given.settled};
+  if (format == InputFormat::kSecond) target.faults |= CMAPSIM_ALLOCATIONS;
   if (given.run == nullptr) return Error("run is NULL; expected the function that runs the client");
   if (given.faults != CMAPSIM_NO_FAULTS && (given.faults & ~target.faults) != 0) {
     return Error("faults is " + std::to_string(given.faults) +
                  "; expected 0, CMAPSIM_NO_FAULTS alone, or some of CMAPSIM_DELAYS | "
-                 "CMAPSIM_SIGNALS | CMAPSIM_ERRORS");
+                 "CMAPSIM_SIGNALS | CMAPSIM_ERRORS, and with CMAPSIM_FUZZ_FORMAT 2 also "
+                 "CMAPSIM_ALLOCATIONS");
   }
   if (given.faults != 0) target.faults &= given.faults;
   // Less is most likely a number of seconds or milliseconds.
@@ -73,7 +76,7 @@ ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given) {
   target.quiet_ns = (given.reconnect_ns == 0 ? kUsualReconnect : given.reconnect_ns) + kToNotice;
   auto keys = ReadKeys(given.keys);
   if (!keys) return Error(keys.error());
-  target.keys = *std::move(keys);
+  target.first.added_keys = target.keys = *std::move(keys);
   return target;
 }
 

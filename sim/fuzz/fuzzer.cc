@@ -72,27 +72,32 @@ Fuzzer::Fuzzer()
       nullptr);
 }
 
-Fuzzer& Fuzzer::For(const cmapsim_fuzz_target& target) {
+Fuzzer& Fuzzer::Get() {
   // AFL++ forks. A child has none of our threads and timers, and would share the rings.
   [[maybe_unused]] static const int once =
       pthread_atfork(nullptr, nullptr, [] { current_ = nullptr; });
   if (current_ == nullptr) current_ = new Fuzzer;
   if (current_->running_) Refuse("cmapsim_fuzz was called by the client that it runs");
-  current_->SetTarget(target);
   return *current_;
 }
 
-void Fuzzer::SetTarget(const cmapsim_fuzz_target& given) {
+void Fuzzer::SetTarget(const cmapsim_fuzz_target& given, InputFormat format) {
   const auto fields = [](const cmapsim_fuzz_target& of) {
     return std::tuple(of.run, of.settled, of.faults, of.reconnect_ns);
   };
-  if (decoder_ && fields(given) == fields(given_) && HasEntries(given.keys, given_keys_)) return;
-  auto target = ReadTarget(given);
+  if (decoder_ && format == target_.format && fields(given) == fields(given_) &&
+      HasEntries(given.keys, given_keys_))
+    return;
+  auto target = ReadTarget(given, format);
   if (!target) Refuse("cmapsim_fuzz_target: " + target.error());
-  target_ = *std::move(target);
   given_ = given;
-  given_keys_.assign(given.keys, given.keys + target_.keys.size());
-  plan_.added_keys = target_.keys;
+  given_keys_.assign(given.keys, given.keys + target->keys.size());
+  SetTarget(*std::move(target));
+}
+
+void Fuzzer::SetTarget(FuzzTarget target) {
+  target_ = std::move(target);
+  plan_ = target_.first;
   decoder_.emplace(target_);
   SearchSummary::Get().AddTarget(target_);
   if (target_.settled == nullptr || settling_) return;
@@ -104,7 +109,8 @@ void Fuzzer::SetTarget(const cmapsim_fuzz_target& given) {
 
 void Fuzzer::Run(std::span<const uint8_t> input) {
   if (HasStartedOtherThread() || inputs_ == 0) RefuseEarlierThreads(settling_ ? 1 : 0);
-  decoder_->Decode(input, plan_);
+  extras_ = decoder_->Decode(input, plan_);
+  first_keys_ = decoder_->FirstKeysWith(extras_.first_keys);
   faults_ = plan_.faults;
   suspended_ = 0;
   last_injection_ns_ = 0;
@@ -122,7 +128,7 @@ void Fuzzer::Run(std::span<const uint8_t> input) {
   std::fflush(nullptr);  // the rest is the client's
   running_ = true;
   const EndingKind ending =
-      host_.Run(plan_, decoder_->first_keys(), TraceLevel::kHost, [this] { RunClient(); });
+      host_.Run(plan_, *first_keys_, TraceLevel::kHost, [this] { RunClient(); });
   if (ending != EndingKind::kFinished) Fail(Explain(ending));
   running_ = false;
   RestoreDirectory();
@@ -142,7 +148,9 @@ bool Fuzzer::HadFault() {
 void Fuzzer::NoteRead(std::string_view key) const {
   SearchSummary& summary = SearchSummary::Get();
   const auto changes_it = [key](const Step& step) { return step.key == key; };
-  if (!summary.NoteSeen(key) && cmap::IsKeyName(key) &&
+  const bool is_of_node = target_.format == InputFormat::kSecond &&
+                          key.starts_with("nodelist.node.") && !key.starts_with("nodelist.node.0.");
+  if (!summary.NoteSeen(key) && !is_of_node && cmap::IsKeyName(key) &&
       std::ranges::none_of(plan_.steps, changes_it))
     summary.NoteUnlisted(key);
 }
@@ -178,7 +186,7 @@ void Fuzzer::EmptyTrace() {
 // A fault is injected whenever the client reaches it, so each one moves the end of the plan.
 void Fuzzer::AwaitQuiet() {
   if (phase_ != Phase::kPlan) return;
-  Nanos over_ns = last_injection_ns_;
+  Nanos over_ns = std::max(last_injection_ns_, target_.begin_ns);
   for (size_t i = 0; i < faults_.size(); ++i) {
     if (host_.injector().injections()[i] > 0 && RowOf(faults_[i].kind).Takes(FaultField::kDelay))
       over_ns += faults_[i].delay_ns;
@@ -291,6 +299,7 @@ std::string Fuzzer::Explain(EndingKind ending) const {
 
 Plan Fuzzer::PlanSoFar() {
   Plan plan = plan_;
+  decoder_->SetFirstKeys(extras_.first_keys, plan);
   std::erase_if(plan.steps, [this](const Step& step) { return *step.after_ns > host_.Now(); });
   if (death_) plan.steps.push_back(*death_);
   plan.faults.clear();

@@ -1,6 +1,7 @@
 // Runs a client on the virtual host, once for each input of a fuzzer (cmapsim/fuzz.h).
 //
-//   Fuzzer::For(target).Run(bytes);     // returns only without a finding
+//   Fuzzer::Get().SetTarget(target);
+//   Fuzzer::Get().Run(bytes);     // returns only without a finding
 //
 // Unlike a library in a worker, the client is never cut off while the process goes on: its memory
 // is not restored, so `run` must return for each input.
@@ -26,10 +27,15 @@ inline namespace fuzz {
 
 class Fuzzer {
  public:
-  [[nodiscard]] static Fuzzer& For(const cmapsim_fuzz_target& target);
+  [[nodiscard]] static Fuzzer& Get();
   // Null before the first input.
   [[nodiscard]] static Fuzzer* Current() { return current_; }
 
+  // Does nothing if that is the target already.
+  void SetTarget(const cmapsim_fuzz_target& given, InputFormat format);
+  void SetTarget(FuzzTarget target);
+  // Null without a target.
+  [[nodiscard]] const InputDecoder* decoder() const { return decoder_ ? &*decoder_ : nullptr; }
   void Run(std::span<const uint8_t> input);
 
   // Prints what was found, the end of the trace and the plan, at most once for an input.
@@ -55,7 +61,6 @@ class Fuzzer {
   enum class Phase : uint8_t { kPlan, kOver, kSettled, kReturned };
 
   Fuzzer();
-  void SetTarget(const cmapsim_fuzz_target& given);
   void RunClient();
   void EmptyTrace();
   void AwaitQuiet();
@@ -79,6 +84,8 @@ class Fuzzer {
   std::optional<InputDecoder> decoder_;
 
   Plan plan_;
+  InputExtras extras_;
+  std::optional<cmap::KeyTable> first_keys_;
   std::vector<Fault> faults_;  // as the input has them, also while they are suspended
   int suspended_ = 0;
   Nanos last_injection_ns_ = 0;

@@ -72,6 +72,14 @@ void SummariseAtExit() {
   WrapLibraryCalls(files);
 }
 
+void RunTarget(const cmapsim_fuzz_target* target, InputFormat format,
+               std::span<const uint8_t> input) {
+  if (target == nullptr) Refuse("cmapsim_fuzz: the target is NULL");
+  Fuzzer& fuzzer = Fuzzer::Get();
+  fuzzer.SetTarget(*target, format);
+  fuzzer.Run(input);
+}
+
 Fuzzer& FuzzerFor(const char* function) {
   if (Fuzzer::Current() == nullptr || !Fuzzer::Current()->running())
     Refuse(std::string(function) + " works only in `run` and `settled` of a fuzz target");
@@ -99,8 +107,11 @@ void operator delete(void* block, size_t /*size*/) noexcept { __libc_free(block)
 extern "C" {
 
 void cmapsim_fuzz_input_1(const uint8_t* data, size_t size, const cmapsim_fuzz_target* target) {
-  if (target == nullptr) Refuse("cmapsim_fuzz: the target is NULL");
-  Fuzzer::For(*target).Run({data, size});
+  RunTarget(target, InputFormat::kFirst, {data, size});
+}
+
+void cmapsim_fuzz_input_2(const uint8_t* data, size_t size, const cmapsim_fuzz_target* target) {
+  RunTarget(target, InputFormat::kSecond, {data, size});
 }
 
 void cmapsim_fuzz_report_1(const char* finding) {

@@ -12,6 +12,9 @@ extern "C" {
 /* Runs the client once, with the plan that this input of the fuzzer encodes. */
 void cmapsim_fuzz_input_1(const uint8_t* data, size_t size,
                           const struct cmapsim_fuzz_target* target);
+/* The same for an input of format 2. */
+void cmapsim_fuzz_input_2(const uint8_t* data, size_t size,
+                          const struct cmapsim_fuzz_target* target);
 /* Prints the finding, the trace and the plan before a sanitizer ends the process. From now on this
  * thread's calls bypass the virtual host. */
 void cmapsim_fuzz_report_1(const char* finding);

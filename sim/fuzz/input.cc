@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "sim/cmap/configuration/configuration.h"
 #include "sim/cmap/rules.h"
 #include "sim/fairness/fair_faults.h"
 #include "sim/fuzz/input_faults.h"
@@ -28,6 +29,10 @@ enum class Action : uint8_t {
   kAtCall,      // likewise
   kSchedule,    // a chance or a task, two for the seed or the call
   kSetting,     // bits: the socket transport, an early begin, the seed
+  // Only format 2 has these.
+  kCopy,
+  kReload,
+  kAllocation,  // two for the occurrence
 };
 using enum Action;
 
@@ -37,9 +42,18 @@ constexpr std::array<Action, 32> kActions = {
     kSet,       kSetAnyType, kSetAnyType, kSetAnyType, kNewKey, kNewKey, kDelete,   kDelete,
     kDelete,    kDelete,     kRepeat,     kOutage,     kOutage, kPause,  kSignal,   kSignal,
     kOfService, kOfService,  kOfService,  kErrno,      kAtCall, kAtCall, kSchedule, kSetting};
+constexpr std::array<Action, 32> kSecondActions = {
+    kSet,        kSet,    kSet,    kSet,    kSet,        kSet,        kSet,       kSetAnyType,
+    kSetAnyType, kNewKey, kNewKey, kDelete, kDelete,     kCopy,       kCopy,      kReload,
+    kRepeat,     kRepeat, kOutage, kOutage, kPause,      kSignal,     kOfService, kOfService,
+    kOfService,  kErrno,  kAtCall, kAtCall, kAllocation, kAllocation, kSchedule,  kSetting};
+constexpr std::array kVerbs = {kSet, kSetAnyType, kNewKey, kDelete, kCopy, kReload};  // by KeyVerb
 // By its upper three bits.
 constexpr std::array<Nanos, 8> kGaps = {
     0, 0, 100 * kMicrosecond, kMillisecond, 100 * kMillisecond, kSecond, 3 * kSecond, 10 * kSecond};
+constexpr std::array<Nanos, 8> kSecondGaps = {
+    kBeforeStart, kBeforeStart,       0,       100 * kMicrosecond,
+    kMillisecond, 100 * kMillisecond, kSecond, 10 * kSecond};
 constexpr std::array<Nanos, 16> kLengthsMs = {1,      10,     100,    300,    500,  1000,
                                               1500,   2500,   3000,   4000,   6000, 9000,
                                               15'000, 25'000, 40'000, 130'000};
@@ -52,25 +66,69 @@ constexpr Nanos kUsualBegin = 100 * kMillisecond;
 constexpr Nanos kReading = 100 * kMicrosecond;
 
 // What the last action has added to the plan, for kRepeat.
-enum class Added : uint8_t { kNothing, kSet, kFault };
+enum class Added : uint8_t { kNothing, kSet, kFault, kKeyAction };
 
 class Decoding {
  public:
-  Decoding(const FuzzTarget& target, const cmap::KeyTable& first_keys,
+  Decoding(const FuzzTarget& target, const KeyValues& first_values, const HashedKeys& hashed,
            std::span<const uint8_t> bytes, Plan& plan)
-      : target_(target), first_keys_(first_keys), bytes_(bytes), plan_(plan) {}
+      : target_(target), first_values_(first_values), hashed_(hashed), bytes_(bytes), plan_(plan) {}
 
-  void Run() {
-    for (size_t count = 0; count < kMostActions && !bytes_.empty(); ++count) {
-      const uint8_t first = Byte();
-      Take(kActions[first % kActions.size()], kGaps[first / kActions.size()]);
+  InputExtras Run() {
+    while (TakeNext()) continue;
+    if (!key_actions_.empty()) {
+      std::ranges::stable_sort(key_actions_, {}, &KeyAction::at_ns);
+      KeyChanges changes(first_values_, plan_);
+      hashed_.Apply(key_actions_, changes);
+      extras_.first_keys = std::move(changes.changed_first());
+      std::ranges::stable_sort(plan_.steps, {}, &Step::after_ns);
     }
-    for (Step& step : plan_.steps) *step.after_ns += begins_early_ ? 0 : kUsualBegin;
+    const Nanos begin_ns = target_.begin_ns + (begins_early_ ? 0 : kUsualBegin);
+    for (Step& step : plan_.steps)
+      step.after_ns = step.after_ns == kBeforeStart ? 0 : *step.after_ns + begin_ns;
     // Over sockets, libqb gives the client a descriptor that does not show the service's death.
     if (has_death_) plan_.transport = Transport::kShm;
+    return std::move(extras_);
+  }
+
+  std::vector<ActionPlace> Places() {
+    only_places_ = true;
+    std::vector<ActionPlace> places;
+    while (TakeNext()) places.push_back(place_);
+    return places;
   }
 
  private:
+  bool TakeNext() {
+    if (actions_++ == kMostActions || bytes_.empty()) return false;
+    place_ = {.begin = place_.end, .end = place_.end};
+    const uint8_t first = Byte();
+    const size_t kind = first % kActions.size();
+    const size_t gap = first / kActions.size();
+    if (target_.format == InputFormat::kFirst) {
+      Take(kActions[kind], kGaps[gap]);
+    } else if (const auto* verb = std::ranges::find(kVerbs, kSecondActions[kind]);
+               verb != kVerbs.end()) {
+      TakeKeyAction(static_cast<KeyVerb>(verb - kVerbs.begin()), kSecondGaps[gap]);
+    } else {
+      Take(kSecondActions[kind], std::max<Nanos>(kSecondGaps[gap], 0));
+    }
+    return true;
+  }
+
+  void TakeKeyAction(KeyVerb verb, Nanos gap_ns) {
+    KeyAction& action = key_actions_.emplace_back();
+    action.verb = verb;
+    action.at_ns = gap_ns == kBeforeStart ? gap_ns : now_ns_ += gap_ns;
+    added_ = Added::kKeyAction;
+    if (verb == KeyVerb::kReload) return;
+    action.hash = cmap::NumberOf(Bytes(sizeof action.hash));
+    action.choice = Byte();
+    action.form = Byte();
+    action.operand = ValueOf(ValueType::kBinary).bytes;
+    place_.key = &hashed_.Find(action.hash);
+  }
+
   void Take(Action action, Nanos gap_ns) {
     const bool has_time = action <= kSignal && action != kRepeat;
     if (has_time) now_ns_ += gap_ns;
@@ -100,6 +158,11 @@ class Decoding {
         return ChangeSchedule();
       case kSetting:
         return ChangeSetting();
+      case kAllocation:
+        return FailAllocation();
+      case kCopy:
+      case kReload:
+        return;
     }
   }
 
@@ -110,14 +173,23 @@ class Decoding {
     std::string taken(bytes_.begin(), bytes_.begin() + static_cast<ptrdiff_t>(there));
     bytes_ = bytes_.subspan(there);
     taken.resize(size);
+    place_.end += size;
     return taken;
   }
-  uint8_t Byte() { return static_cast<uint8_t>(Bytes(1)[0]); }
+  uint8_t Byte() {
+    ++place_.end;
+    return bytes_.empty() ? 0 : std::exchange(bytes_, bytes_.subspan(1)).front();
+  }
   unsigned TwoBytes() {
     const unsigned low = Byte();
     return low | unsigned{Byte()} << 8;
   }
   size_t KeyChoice() { return target_.keys.size() <= kMostKeysOfAByte ? Byte() : TwoBytes(); }
+  int64_t Occurrence() {
+    constexpr std::array<unsigned, 4> kOccurrences = {2, 8, 32, 1024};  // early ones are likelier
+    const unsigned when = TwoBytes();
+    return 1 + when % kOccurrences[when >> 14];
+  }
   Nanos Length() { return kLengthsMs[Byte() % kLengthsMs.size()] * kMillisecond; }
   // Also takes the byte that ends the text.
   std::string TextWhile(bool (*belongs)(uint8_t), size_t most) {
@@ -131,8 +203,12 @@ class Decoding {
   // Keys -----------------------------------------------------------------------------------------
 
   Value ValueOf(ValueType type) {
-    if (type == ValueType::kBinary) return {type, Bytes(Byte() % 64)};
-    if (type != ValueType::kString) return {type, Bytes(FixedValueSize(type))};
+    const size_t size =
+        type == ValueType::kBinary ? Byte() % (kLongestOperand + 1) : FixedValueSize(type);
+    place_.value = place_.end;
+    if (type == ValueType::kBinary) place_.ending = ActionPlace::Ending::kLengthBefore;
+    if (type != ValueType::kString) return {type, Bytes(size)};
+    place_.ending = ActionPlace::Ending::kTerminator;
     // If only a zero ended a string, most random strings would take the rest of the input.
     return {type, TextWhile([](uint8_t byte) { return byte >= 8; }, kLongValues.back())};
   }
@@ -157,51 +233,30 @@ class Decoding {
     AddChange(key.key, action == kSet ? ValueOf(key.value.type) : AnyValue());
   }
 
-  // The name is a given one with another part, so that the client's trackers see it: app.node.1.id
-  // gives app.node.1.x, app.node.x, app.node.x.id or app.node.1.idx.
   std::string NewName() {
     const size_t choice = KeyChoice();
     const std::string like =
         target_.keys.empty() ? "fuzz.a" : target_.keys[choice % target_.keys.size()].key;
     const unsigned how = Byte();
-    const auto has_that_name = [](uint8_t byte) {
-      return cmap::IsKeyName(std::string(cmap::kMinKeyName, static_cast<char>(byte)));
-    };
-    std::string part = TextWhile(has_that_name, cmap::kMaxKeyName);
-    if (part.empty()) part = std::to_string(new_keys_.size());
-    size_t dot = like.rfind('.');
-    for (unsigned further = how % 4; further > 1 && dot != like.find('.'); --further)
-      dot = like.rfind('.', dot - 1);
-    const size_t begin = dot == like.npos || (how & 0x1c) == 0x1c ? like.size() : dot + 1;
-    const std::string rest =
-        (how & 0x20) != 0 ? like.substr(std::min(like.find('.', begin), like.size())) : "";
-    std::string name = like.substr(0, begin) + part + rest;
-    if (how >= 0xe0 || name.size() > cmap::kMaxKeyName) name.resize(cmap::kMaxKeyName, 'x');
-    return name;
+    const std::string part = TextWhile(&IsNameByte, cmap::kMaxKeyName);
+    return NameLike(like, how, part.empty() ? std::to_string(new_keys_.size()) : part);
   }
 
   void AddKey() {
     FirstKey key = {.key = NewName(), .value = AnyValue()};
     // A client may rely on the keys of corosync that it has not listed.
-    const bool exists =
-        MapOfKey(key.key) != kIcmap ||
-        std::ranges::count(first_keys_.entries(), key.key, &cmap::KeyTable::Entry::key) > 0;
+    const bool exists = MapOfKey(key.key) != kIcmap || first_values_.contains(key.key);
     if (exists || new_keys_.size() == kMostNewKeys) return;
     AddChange(key.key, key.value);
     new_keys_.push_back(std::move(key));
   }
 
   void AddChange(const std::string& key, std::optional<Value> value) {
-    if (plan_.steps.size() == kMostSteps) return;
-    Step& step = AddStep(value ? Op::kSet : Op::kDelete, now_ns_);
-    step.by = Actor::kService;
-    step.key = key;
-    step.map = MapOfKey(key);
+    if (plan_.steps.size() == kMostSteps || only_places_) return;
     if (value) added_ = Added::kSet;
-    step.value = std::move(value);
+    plan_.steps.push_back(ChangeStep(key, std::move(value), now_ns_));
   }
 
-  // Each value differs from the one before, because corosync announces only changes.
   void Repeat(Added what, Nanos gap_ns) {
     const unsigned times = 2U << (Byte() % 7);
     if (what == Added::kFault) {
@@ -212,13 +267,15 @@ class Decoding {
     }
     for (unsigned i = 1; what == Added::kSet && i < times; ++i) {
       Step step = plan_.steps.back();
-      std::string& bytes = step.value->bytes;
-      if (bytes.empty()) bytes = "a";
-      const bool is_text = step.value->type == ValueType::kString;
-      char& changed = is_text ? bytes.back() : bytes.front();
-      changed = static_cast<char>(is_text && changed == '\xff' ? 'a' : changed + 1);
+      Advance(step.value->bytes, step.value->type == ValueType::kString);
       now_ns_ += gap_ns;
       AddChange(*step.key, std::move(step.value));
+    }
+    for (unsigned i = 1; what == Added::kKeyAction && i < times && key_actions_.size() < kMostSteps;
+         ++i) {
+      KeyAction& action = key_actions_.emplace_back(KeyAction(key_actions_.back()));
+      Advance(action.operand, /*is_text=*/false);
+      if (action.at_ns != kBeforeStart) action.at_ns = now_ns_ += gap_ns;
     }
   }
 
@@ -243,16 +300,16 @@ class Decoding {
   }
 
   void SendSignal() {
-    const int signal = Byte() % 4 == 3 ? kRestartingSignal : kInterruptingSignal;
+    const int signal = target_.signals[Byte() % 4 == 3 ? 1 : 0];
     if ((target_.faults & CMAPSIM_SIGNALS) != 0 && plan_.steps.size() < kMostSteps)
       AddStep(Op::kSignal, now_ns_).signal = signal;
   }
 
   void AddFault(std::span<const Fault> list) {
-    constexpr std::array<unsigned, 4> kOccurrences = {2, 8, 32, 1024};  // early ones are likelier
     Fault fault = list[Byte() % list.size()];
-    const unsigned when = TwoBytes();
-    fault.nth = 1 + when % kOccurrences[when >> 14];
+    fault.nth = Occurrence();
+    if (fault.kind == FaultKind::kHostSignal)
+      fault.number = target_.signals[fault.number == kRestartingSignal ? 1 : 0];
     const Nanos length_ns = Length();
     const FaultRow& row = RowOf(fault.kind);
     if (row.Takes(FaultField::kDelay)) fault.delay_ns = length_ns;
@@ -261,6 +318,11 @@ class Decoding {
     plan_.faults.push_back(fault);
     has_death_ = has_death_ || row.meaning == FaultMeaning::kRestarts;
     added_ = Added::kFault;
+  }
+
+  void FailAllocation() {
+    const int64_t nth = Occurrence();
+    if ((target_.faults & CMAPSIM_ALLOCATIONS) != 0) extras_.failing_allocations.push_back(nth);
   }
 
   void ChangeSchedule() {
@@ -282,9 +344,15 @@ class Decoding {
   }
 
   const FuzzTarget& target_;
-  const cmap::KeyTable& first_keys_;
+  const KeyValues& first_values_;
+  const HashedKeys& hashed_;
   std::span<const uint8_t> bytes_;  // the rest
   Plan& plan_;
+  InputExtras extras_;
+  size_t actions_ = 0;
+  ActionPlace place_;  // of the current action
+  bool only_places_ = false;
+  std::vector<KeyAction> key_actions_;
   std::vector<FirstKey> new_keys_;
   Nanos now_ns_ = 0;
   Added added_ = Added::kNothing;
@@ -292,26 +360,68 @@ class Decoding {
   bool has_death_ = false;
 };
 
-cmap::KeyTable FirstKeysWith(const std::vector<FirstKey>& keys) {
-  Plan plan;
-  plan.added_keys = keys;
-  return cmap::FirstKeysOf(plan);
-}
-
 }  // namespace
 
 InputDecoder::InputDecoder(const FuzzTarget& target)
-    : target_(target), first_keys_(FirstKeysWith(target.keys)) {}
+    : target_(target), first_keys_(cmap::FirstKeysOf(target.first)), hashed_(target.keys) {
+  for (const auto& entry : first_keys_.entries())
+    first_values_[entry.key] = cmap::OfMap({entry.type, entry.bytes});
+}
 
-void InputDecoder::Decode(std::span<const uint8_t> bytes, Plan& plan) const {
+InputExtras InputDecoder::Decode(std::span<const uint8_t> bytes, Plan& plan) const {
   plan.seed = 0;
   plan.transport = Transport::kShm;
   plan.faults.clear();
   plan.steps.clear();
   plan.schedule = {};
   plan.clock_reading_ns = kReading;
-  Decoding(target_, first_keys_, bytes, plan).Run();
+  InputExtras extras = Decoding(target_, first_values_, hashed_, bytes, plan).Run();
   NumberSteps(plan);
+  return extras;
+}
+
+std::vector<ActionPlace> InputDecoder::PlacesIn(std::span<const uint8_t> bytes) const {
+  Plan unused;
+  return Decoding(target_, first_values_, hashed_, bytes, unused).Places();
+}
+
+// A plan can leave out one of corosync's keys only by listing all others.
+void InputDecoder::SetFirstKeys(const ChangedKeys& changed, Plan& plan) const {
+  const auto& fresh = cmap::FreshCorosyncKeys(plan.corosync).entries();
+  const auto lacks_fresh = [&fresh](const auto& change) {
+    return !change.second &&
+           std::ranges::count(fresh, change.first, &cmap::KeyTable::Entry::key) > 0;
+  };
+  plan.keys = target_.first.keys;
+  plan.added_keys = target_.first.added_keys;
+  if (!plan.keys && std::ranges::any_of(changed, lacks_fresh)) {
+    plan.keys = std::exchange(plan.added_keys, {});
+    std::erase_if(*plan.keys, [](const FirstKey& key) { return key.map == kIcmap; });
+    for (const auto& [key, value] : first_values_)
+      plan.keys->push_back({key, value, first_keys_.IsReadOnly(key)});
+  }
+  std::vector<FirstKey>& keys = plan.keys ? *plan.keys : plan.added_keys;
+  std::erase_if(keys, [&changed](const FirstKey& key) { return changed.contains(key.key); });
+  for (const auto& [key, value] : changed) {
+    if (value) keys.push_back({key, *value, plan.keys && first_keys_.IsReadOnly(key)});
+  }
+}
+
+cmap::KeyTable InputDecoder::FirstKeysWith(const ChangedKeys& changed) const {
+  if (changed.empty()) return first_keys_;
+  Plan plan = target_.first;
+  SetFirstKeys(changed, plan);
+  return cmap::FirstKeysOf(plan);
+}
+
+std::string ActionThatSets(const FirstKey& key, char number, bool is_first) {
+  const auto gap =
+      std::ranges::find(kSecondGaps, is_first ? kBeforeStart : kSecond) - kSecondGaps.begin();
+  constexpr char kAsNumber = static_cast<char>(ValueType::kUInt32) - 1;
+  if (key.value.type == ValueType::kString) number += '0';
+  return static_cast<char>(gap * std::ssize(kActions)) +
+         Value::Integer(ValueType::kUInt32, HashOfKey(key.key)).bytes +
+         std::string{kAsNumber, 0, 1, number};
 }
 
 }  // namespace fuzz

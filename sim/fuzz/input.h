@@ -8,6 +8,8 @@
 // every input is valid. Values are the input's own bytes, because a fuzzer looks for the operands
 // of the client's comparisons in its input.
 //
+// Format 2 has other actions on keys (key_actions.h), and can make allocations fail.
+//
 // Users store inputs, so the meaning of the bytes must never change. input_test.cc holds it to
 // fixtures/stored/fuzz.
 #pragma once
@@ -17,6 +19,7 @@
 
 #include "sim/cmap/store.h"
 #include "sim/fuzz/fuzz_target.h"
+#include "sim/fuzz/key_actions.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {
@@ -24,22 +27,47 @@ inline namespace fuzz {
 
 // The rest of a longer input is ignored.
 inline constexpr size_t kMostActions = 128;
-inline constexpr size_t kMostSteps = 256;
 inline constexpr size_t kMostFaults = 64;
 inline constexpr size_t kMostNewKeys = 8;
+
+// What an input asks for beside the steps and faults of its plan.
+struct InputExtras {
+  ChangedKeys first_keys;
+  std::vector<int64_t> failing_allocations;  // by their numbers, from 1
+};
+
+// Where an action lies in an input. It may end behind the input's last byte.
+struct ActionPlace {
+  enum class Ending : uint8_t { kFixed, kTerminator, kLengthBefore };  // of the value
+
+  size_t begin = 0;
+  size_t end = 0;
+  size_t value = 0;  // it lasts to the end; 0: the action has none
+  Ending ending = Ending::kFixed;
+  const FirstKey* key = nullptr;  // in format 2: its hash follows the first byte
+};
 
 class InputDecoder {
  public:
   explicit InputDecoder(const FuzzTarget& target);
-
-  // Leaves the first keys of the plan as they are, because they are the same for all inputs.
-  void Decode(std::span<const uint8_t> bytes, Plan& plan) const;
-  [[nodiscard]] const cmap::KeyTable& first_keys() const { return first_keys_; }
+  // Leaves the first keys of the plan as they are, because most inputs have the same.
+  InputExtras Decode(std::span<const uint8_t> bytes, Plan& plan) const;
+  [[nodiscard]] std::vector<ActionPlace> PlacesIn(std::span<const uint8_t> bytes) const;
+  // Gives a plan the target's first keys, with these changes.
+  void SetFirstKeys(const ChangedKeys& changed, Plan& plan) const;
+  [[nodiscard]] cmap::KeyTable FirstKeysWith(const ChangedKeys& changed) const;
+  [[nodiscard]] const FuzzTarget& target() const { return target_; }
 
  private:
   const FuzzTarget& target_;
   cmap::KeyTable first_keys_;
+  KeyValues first_values_;
+  HashedKeys hashed_;
 };
+
+// An action of format 2 that gives the key a small number or a digit: as a first key, or a second
+// after the action before.
+[[nodiscard]] std::string ActionThatSets(const FirstKey& key, char number, bool is_first);
 
 }  // namespace fuzz
 }  // namespace cmapsim

@@ -24,6 +24,11 @@ bool IsDerivedByDaemon(std::string_view key, bool has_nodes) {
 
 }  // namespace
 
+bool IsOfFile(std::string_view key, bool has_nodes) {
+  return std::ranges::any_of(kSections, [key](auto section) { return key.starts_with(section); }) &&
+         !IsDerivedByDaemon(key, has_nodes);
+}
+
 Value OfMap(const ValueView& view) {
   std::string bytes(view.bytes);
   if (view.type == ValueType::kString && !bytes.empty()) bytes.pop_back();
@@ -53,11 +58,8 @@ const Configuration::Keys& Configuration::keys() {
                                      [](const auto& entry) { return ParseNodeKey(entry.key); });
   std::string local;
   for (const KeyTable::Entry& entry : entries) {
-    const Value value = OfMap({entry.type, entry.bytes});
     if (entry.key == kLocalNode) local = std::to_string(NumberOf(entry.bytes));
-    const bool in_file = std::any_of(std::begin(kSections), std::end(kSections),
-                                     [&](auto section) { return entry.key.starts_with(section); });
-    if (in_file && !IsDerivedByDaemon(entry.key, has_nodes)) keys_->emplace(entry.key, value);
+    if (IsOfFile(entry.key, has_nodes)) keys_->emplace(entry.key, OfMap({entry.type, entry.bytes}));
   }
   const auto text = [&](const char* field) {
     const auto at = keys_->find(std::string(kNode) + local + field);

@@ -49,6 +49,9 @@ class Configuration {
   std::string local_address_;
 };
 
+// Whether corosync.conf is the source of such a first key.
+[[nodiscard]] bool IsOfFile(std::string_view key, bool has_nodes);
+
 // Copies a stored value into the form that plans use: a string loses its final NUL.
 [[nodiscard]] Value OfMap(const ValueView& view);
 

@@ -1,6 +1,9 @@
 /* Fuzzes a client of CMAP with libFuzzer or AFL++. The fuzzer's bytes choose the changes of keys,
  * their values and times, and the delays, signals, errors and deaths of the service.
  *
+ *   #define CMAPSIM_FUZZ_FORMAT 2
+ *   #include <cmapsim/fuzz.h>
+ *
  *   static const char *const keys[] = {"app.a=uint32:1", "app.name=string:\"x\"", NULL};
  *
  *   int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
@@ -35,6 +38,8 @@ extern "C" {
 
 /* As `faults`: keys change, and nothing else happens. */
 #define CMAPSIM_NO_FAULTS 0x100
+/* Among `faults`: allocations of the client's own code fail. This needs format 2 and cmapsim-cc. */
+#define CMAPSIM_ALLOCATIONS 0x200
 
 struct cmapsim_fuzz_target {
   /* The keys that the service begins with and that inputs change, each as "NAME=VALUE" with a value
@@ -65,6 +70,16 @@ struct cmapsim_fuzz_target {
  * end of the trace and the plan, and aborts. It exits with the status 2 if the target is wrong, or
  * if the client makes a call that is neither simulated nor harmless. */
 int cmapsim_fuzz(const uint8_t* data, size_t size, const struct cmapsim_fuzz_target* target);
+
+/* Inputs of format 2 change corosync's own keys only as corosync does, and have more actions. Any
+ * bytes are valid in both formats, so a target has format 1 unless it asks for the other. */
+int cmapsim_fuzz_format_2(const uint8_t* data, size_t size,
+                          const struct cmapsim_fuzz_target* target);
+#if defined(CMAPSIM_FUZZ_FORMAT) && CMAPSIM_FUZZ_FORMAT + 0 == 2
+#define cmapsim_fuzz cmapsim_fuzz_format_2
+#elif defined(CMAPSIM_FUZZ_FORMAT) && CMAPSIM_FUZZ_FORMAT + 0 != 1
+#error "CMAPSIM_FUZZ_FORMAT is no format of inputs; expected 1 or 2"
+#endif
 
 /* NOLINTEND(modernize-redundant-void-arg) */
 

@@ -1,0 +1,72 @@
+// Turns what an input of format 2 wants of keys into first keys and steps that a real cluster can
+// have. A change that corosync would refuse is left out.
+//
+//   KeyChanges changes(first_keys, plan);
+//   changes.At(kBeforeStart).Set(key, value);    // all of these come first
+//   changes.At(kSecond).Copy(key, 3);            // a reload, if it is a key of the nodelist
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/plan/plan.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+inline constexpr Nanos kBeforeStart = -1;
+inline constexpr size_t kMostSteps = 256;
+
+using KeyValues = std::map<std::string, Value, std::less<>>;
+using ChangedKeys = std::map<std::string, std::optional<Value>, std::less<>>;  // nothing: deleted
+
+// The begin of a name up to its last number: "a.1." for "a.1.b". Empty if it has no number.
+[[nodiscard]] std::string_view SubtreeOf(std::string_view key);
+// A step of the service that sets or deletes a key.
+[[nodiscard]] Step ChangeStep(const std::string& key, std::optional<Value> value, Nanos at_ns);
+
+class KeyChanges {
+ public:
+  KeyChanges(const KeyValues& first, Plan& plan) : first_(first), plan_(plan) {}
+
+  KeyChanges& At(Nanos at_ns) { return now_ns_ = at_ns, *this; }
+  // Changes the key as its usual writer does. Where that is corosync, it chooses the type.
+  void Set(const std::string& key, Value value);
+  // Changes it as any client can, or else like Set with the type `usual`.
+  void SetAsClient(const std::string& key, Value value, ValueType usual);
+  void Delete(const std::string& key);
+  // Copies the key's subtree, and returns the new one. A node gets the next place instead.
+  std::string Copy(const std::string& key, uint32_t number);
+  void Reload() { ReloadStep(); }
+
+  [[nodiscard]] const Value* Find(std::string_view key) const;
+  [[nodiscard]] ChangedKeys& changed_first() { return changed_first_; }
+
+ private:
+  [[nodiscard]] KeyValues Below(std::string_view prefix) const;
+  [[nodiscard]] uint32_t CountNodes() const;
+  [[nodiscard]] bool HasNodeWith(std::string_view field, const Value& value) const;
+  [[nodiscard]] uint32_t LocalPlace() const;
+  void SetDerived(const std::string& key, const Value& value);
+  void SetOfNode(const std::string& key, const Value& value);
+  void SetLink(std::string_view field, const std::optional<Value>& like);
+  std::string AddNode(uint32_t id);
+  void SetFirst(const std::string& key, const std::optional<Value>& value) {
+    changed_first_[key] = changed_[key] = value;
+  }
+  void Write(const std::string& key, std::optional<Value> value);
+  void Edit(const std::string& key, const std::optional<Value>& value);
+  Step* ReloadStep();
+
+  const KeyValues& first_;
+  Plan& plan_;
+  Nanos now_ns_ = kBeforeStart;
+  ChangedKeys changed_first_;
+  ChangedKeys changed_;          // also those
+  std::vector<size_t> reloads_;  // indices of steps
+};
+
+}  // namespace fuzz
+}  // namespace cmapsim
