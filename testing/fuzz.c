@@ -15,6 +15,14 @@ int cmapsim_fuzz_format_2(const uint8_t* data, size_t size,
   return 0;
 }
 
+__attribute__((weak)) size_t LLVMFuzzerMutate(uint8_t* data, size_t size, size_t most);
+
+/* It is weak, so that a target's own mutator wins. */
+__attribute__((weak)) size_t LLVMFuzzerCustomMutator(uint8_t* data, size_t size, size_t most,
+                                                     unsigned seed) {
+  return cmapsim_fuzz_mutate_1(data, size, most, seed, LLVMFuzzerMutate);
+}
+
 /* NOLINTBEGIN(bugprone-reserved-identifier): the sanitizers choose the names */
 
 void __asan_on_error(void) { cmapsim_fuzz_report_1("AddressSanitizer's report follows"); }

@@ -12,6 +12,7 @@ INPUTS = [
     "input.cc",
     "key_actions.cc",
     "key_changes.cc",
+    "mutator.cc",
 ]
 
 # Makes plans of inputs.

@@ -13,6 +13,7 @@
 #include "sim/fuzz/fuzzer.h"
 #include "sim/fuzz/library_calls.h"
 #include "sim/fuzz/library_memory.h"
+#include "sim/fuzz/mutator.h"
 #include "sim/fuzz/refusal.h"
 #include "sim/host/process/interposers.h"
 
@@ -72,9 +73,15 @@ void SummariseAtExit() {
   WrapLibraryCalls(files);
 }
 
+// A target may keep some of the fuzzer's bytes for itself. The places of actions are unknown then.
+constinit std::optional<size_t> g_mutated_size;
+constinit bool g_gets_whole_inputs = true;
+
 void RunTarget(const cmapsim_fuzz_target* target, InputFormat format,
                std::span<const uint8_t> input) {
   if (target == nullptr) Refuse("cmapsim_fuzz: the target is NULL");
+  if (std::exchange(g_mutated_size, {}).value_or(input.size()) != input.size())
+    g_gets_whole_inputs = false;
   Fuzzer& fuzzer = Fuzzer::Get();
   fuzzer.SetTarget(*target, format);
   fuzzer.Run(input);
@@ -112,6 +119,14 @@ void cmapsim_fuzz_input_1(const uint8_t* data, size_t size, const cmapsim_fuzz_t
 
 void cmapsim_fuzz_input_2(const uint8_t* data, size_t size, const cmapsim_fuzz_target* target) {
   RunTarget(target, InputFormat::kSecond, {data, size});
+}
+
+size_t cmapsim_fuzz_mutate_1(uint8_t* data, size_t size, size_t most, unsigned seed,
+                             MutateBytes mutate_bytes) {
+  const Fuzzer* const fuzzer = Fuzzer::Current();
+  if (fuzzer == nullptr || fuzzer->decoder() == nullptr || !g_gets_whole_inputs)
+    return mutate_bytes(data, size, most);
+  return g_mutated_size.emplace(Mutate(*fuzzer->decoder(), {data, most}, size, seed, mutate_bytes));
 }
 
 void cmapsim_fuzz_report_1(const char* finding) {

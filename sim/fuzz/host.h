@@ -15,6 +15,9 @@ void cmapsim_fuzz_input_1(const uint8_t* data, size_t size,
 /* The same for an input of format 2. */
 void cmapsim_fuzz_input_2(const uint8_t* data, size_t size,
                           const struct cmapsim_fuzz_target* target);
+/* LLVMFuzzerCustomMutator, which gets LLVMFuzzerMutate. */
+size_t cmapsim_fuzz_mutate_1(uint8_t* data, size_t size, size_t most, unsigned seed,
+                             size_t (*mutate_bytes)(uint8_t*, size_t, size_t));
 /* Prints the finding, the trace and the plan before a sanitizer ends the process. From now on this
  * thread's calls bypass the virtual host. */
 void cmapsim_fuzz_report_1(const char* finding);

@@ -91,10 +91,10 @@ class Decoding {
     return std::move(extras_);
   }
 
-  std::vector<ActionPlace> Places() {
+  std::vector<ActionPlace> Places(size_t most) {
     only_places_ = true;
     std::vector<ActionPlace> places;
-    while (TakeNext()) places.push_back(place_);
+    while (places.size() < most && TakeNext()) places.push_back(place_);
     return places;
   }
 
@@ -209,8 +209,8 @@ class Decoding {
     if (type == ValueType::kBinary) place_.ending = ActionPlace::Ending::kLengthBefore;
     if (type != ValueType::kString) return {type, Bytes(size)};
     place_.ending = ActionPlace::Ending::kTerminator;
-    // If only a zero ended a string, most random strings would take the rest of the input.
-    return {type, TextWhile([](uint8_t byte) { return byte >= 8; }, kLongValues.back())};
+    return {type,
+            TextWhile([](uint8_t byte) { return byte >= kLeastTextByte; }, kLongValues.back())};
   }
 
   Value AnyValue() {
@@ -380,9 +380,9 @@ InputExtras InputDecoder::Decode(std::span<const uint8_t> bytes, Plan& plan) con
   return extras;
 }
 
-std::vector<ActionPlace> InputDecoder::PlacesIn(std::span<const uint8_t> bytes) const {
+std::vector<ActionPlace> InputDecoder::PlacesIn(std::span<const uint8_t> bytes, size_t most) const {
   Plan unused;
-  return Decoding(target_, first_values_, hashed_, bytes, unused).Places();
+  return Decoding(target_, first_values_, hashed_, bytes, unused).Places(most);
 }
 
 // A plan can leave out one of corosync's keys only by listing all others.

@@ -29,6 +29,9 @@ inline namespace fuzz {
 inline constexpr size_t kMostActions = 128;
 inline constexpr size_t kMostFaults = 64;
 inline constexpr size_t kMostNewKeys = 8;
+// In format 1 a lower byte ends a string. If only a zero did, most random strings would take the
+// rest of the input.
+inline constexpr uint8_t kLeastTextByte = 8;
 
 // What an input asks for beside the steps and faults of its plan.
 struct InputExtras {
@@ -52,7 +55,8 @@ class InputDecoder {
   explicit InputDecoder(const FuzzTarget& target);
   // Leaves the first keys of the plan as they are, because most inputs have the same.
   InputExtras Decode(std::span<const uint8_t> bytes, Plan& plan) const;
-  [[nodiscard]] std::vector<ActionPlace> PlacesIn(std::span<const uint8_t> bytes) const;
+  [[nodiscard]] std::vector<ActionPlace> PlacesIn(std::span<const uint8_t> bytes,
+                                                  size_t most) const;
   // Gives a plan the target's first keys, with these changes.
   void SetFirstKeys(const ChangedKeys& changed, Plan& plan) const;
   [[nodiscard]] cmap::KeyTable FirstKeysWith(const ChangedKeys& changed) const;
