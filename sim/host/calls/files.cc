@@ -47,6 +47,8 @@ int ControlDevice(VirtualHost& host, VirtualFile& file, unsigned long request, i
   } else if (request == FIONREAD && argument != nullptr &&
              (file.IsSocket() || file.As<PipeEnd>() != nullptr)) {
     *argument = file.BytesToRead();
+  } else if (host.runs_process() && (request == TCGETS || request == TIOCGWINSZ)) {
+    return -ENOTTY;
   } else {
     host.NeedWorld("ioctl with this request");
   }
@@ -99,6 +101,7 @@ FILE* OpenStream(VirtualHost& host, const char* path, const char* mode) {
 
 int CloseStream(VirtualHost& host, FILE* stream) {
   const int fd = fileno(stream);
+  if (host.IsOwnStream(fd)) return fflush(stream);
   if (InFuzzedClient()) RequireHarmless(host, {SYS_close, {fd}});
   const int result = Real().fclose(stream);
   host.descriptors().ForgetReal(fd);
@@ -193,6 +196,7 @@ int closedir(DIR* stream) {
 
 // On Linux, close frees the descriptor even if it fails, except with EBADF (close(2)).
 int close(int fd) {
+  if (InClient() && g_host->IsOwnStream(fd)) return 0;
   if (!OnVirtual(fd)) {
     if (InFuzzedClient()) RequireHarmless(*g_host, {SYS_close, {fd}});
     const int result = Real().close(fd);

@@ -101,10 +101,7 @@ bool IsMissing(int directory, long path) {
 std::optional<pid_t> RealNumberOfOwn(VirtualHost& host, pid_t process) {
   if (IsAmong(process, {0, kClientPid, ThreadId(host)})) return 0;
   const ClientThread* const task = host.tasks().Find(process - kClientPid);
-  if (clockid_t clock = 0;
-      task != nullptr && !task->finished && pthread_getcpuclockid(task->thread, &clock) == 0) {
-    return ~(clock >> 3);  // Linux makes a thread's clock of its number
-  }
+  if (task != nullptr && !task->finished) return RealNumberOf(*task);
   if (RealSystemCall{SYS_tgkill, {Real().getpid(), process, 0}}.Make() == 0) return process;
   return std::nullopt;
 }
@@ -194,6 +191,34 @@ bool IsHarmless(VirtualHost& host, const RealSystemCall& call) {
   return call.number == SYS_setpriority && first != PRIO_PGRP && first != PRIO_USER;  // it fails
 }
 
+// The standard streams of a whole process are pipes. Nothing: the call is for none of them.
+std::optional<long> OnOwnStream(VirtualHost& host, const RealSystemCall& call) {
+  const auto& a = call.arguments;
+  if (!host.IsOwnStream(static_cast<int>(a[0]))) return std::nullopt;
+  const iovec one = {const_cast<char*>(Pointee<char>(a[1])), static_cast<size_t>(a[2])};
+  long size = 0;
+  switch (call.number) {
+    case SYS_ioctl:
+      return -ENOTTY;
+    case SYS_lseek:
+      return -ESPIPE;
+    case SYS_read:
+      SetClient(Caller::kClient);
+      return read(STDIN_FILENO, one.iov_base, one.iov_len) < 0 ? -errno : 0;
+    case SYS_write:
+    case SYS_writev:
+      for (const iovec& part : call.number == SYS_write
+                                   ? std::span(&one, 1)
+                                   : std::span(Pointee<iovec>(a[1]), one.iov_len)) {
+        host.Print({static_cast<const char*>(part.iov_base), part.iov_len});
+        size += static_cast<long>(part.iov_len);
+      }
+      return size;
+    default:
+      return std::nullopt;
+  }
+}
+
 // The text must outlast the run.
 [[noreturn]] void RefuseByName(VirtualHost& host, std::string_view name, std::string_view how) {
   SetClient(Caller::kHarness);
@@ -260,6 +285,7 @@ void RequireHarmlessOn(VirtualHost& host, LibcCall call, int fd) {
 long MakeIfHarmless(VirtualHost& host, RealSystemCall call) {
   const HarnessScope harness;
   auto& a = call.arguments;
+  if (const auto result = OnOwnStream(host, call)) return *result;
   if (ConnectsToNameCache(call)) return -ENOENT;
   if (call.number == SYS_rt_sigprocmask) return SetSimulatedMask(host, call);
   RequireHarmless(host, call);
@@ -280,6 +306,12 @@ pid_t OwnProcess(VirtualHost& host, pid_t process, std::string_view lacking) {
   const HarnessScope harness;
   const auto number = RealNumberOfOwn(host, process);
   return number ? *number : host.NeedWorld(lacking);
+}
+
+pid_t RealNumberOf(const ClientThread& task) {
+  clockid_t clock = 0;
+  pthread_getcpuclockid(task.thread, &clock);
+  return ~(clock >> 3);  // Linux makes a thread's clock of its number
 }
 
 void RestoreDirectory() {

@@ -36,6 +36,8 @@ void RequireHarmless(VirtualHost& host, const RealSystemCall& call);
 void RequireHarmlessOn(VirtualHost& host, LibcCall call, int fd);
 // Returns Linux's number if `process` is the client or one of its threads. Ends the run otherwise.
 pid_t OwnProcess(VirtualHost& host, pid_t process, std::string_view lacking);
+// Linux's number for the thread of a task that has not finished.
+[[nodiscard]] pid_t RealNumberOf(const ClientThread& task);
 // Undoes the calls of chdir(2) that client code has made.
 void RestoreDirectory();
 // What gettid(2) returns to client code.

@@ -56,7 +56,10 @@ struct HostCall {
 };
 
 // Whether client code runs and the descriptor is one that the virtual host handles.
-[[nodiscard]] inline bool OnVirtual(int fd) { return InClient() && Descriptors::IsVirtual(fd); }
+[[nodiscard]] inline bool OnVirtual(int fd) {
+  return InClient() &&
+         (Descriptors::IsVirtual(fd) || (fd == STDIN_FILENO && g_host->runs_process()));
+}
 
 // OnVirtual for a call that is otherwise made on Linux, which a fuzzed client may not always do.
 [[nodiscard]] inline bool OnVirtual(int fd, LibcCall call) {

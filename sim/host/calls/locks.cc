@@ -48,7 +48,12 @@ int Lock(VirtualHost& host, pthread_mutex_t* mutex, Deadline until) {
   if (checks && mutex->__data.__lock != 0 && mutex->__data.__owner == gettid()) return EDEADLK;
   const LibcCall id =
       until.time == nullptr ? LibcCall::pthread_mutex_lock : LibcCall::pthread_mutex_timedlock;
-  return TakeLock(host, mutex, id, until, [mutex] { return Real().pthread_mutex_trylock(mutex); });
+  ClientThread& me = host.tasks().current();
+  me.locking = mutex;
+  const int error =
+      TakeLock(host, mutex, id, until, [mutex] { return Real().pthread_mutex_trylock(mutex); });
+  me.locking = nullptr;
+  return error;
 }
 
 int Lock(HostCall& call, pthread_rwlock_t* lock, Deadline until) {

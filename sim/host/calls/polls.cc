@@ -20,7 +20,8 @@ int AwaitAny(HostCall& call, std::span<pollfd> fds, Nanos timeout_ns, const sigs
 
 // Null: the descriptor is not open. A fuzz target may have made a real one before its client ran.
 VirtualFile* FileForEpoll(VirtualHost& host, int fd) {
-  if (!Descriptors::IsVirtual(fd) && Real().fcntl(fd, F_GETFD) >= 0)
+  if (!Descriptors::IsVirtual(fd) && host.descriptors().Find(fd) == nullptr &&
+      Real().fcntl(fd, F_GETFD) >= 0)
     host.NeedWorld("epoll with a real descriptor, such as one from before the run");
   return host.descriptors().Find(fd);
 }

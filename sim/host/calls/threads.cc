@@ -107,7 +107,7 @@ int pthread_key_create(pthread_key_t* out, void (*destructor)(void*)) noexcept {
   if (!InClient()) return Real().pthread_key_create(out, destructor);
   const HarnessScope harness;
   Tasks& tasks = g_host->tasks();
-  if (g_host->code() == ClientCode::kFuzzTarget) {
+  if (g_host->code() == ClientCode::kFuzzTarget && !g_host->runs_process()) {
     const int error = Real().pthread_key_create(out, nullptr);
     if (error == 0 && destructor != nullptr) tasks.lasting_keys()[*out] = destructor;
     return error;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/host/calls/real_calls.h"
+#include "sim/host/files/pipe.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -19,6 +20,8 @@ int Descriptors::Open(std::unique_ptr<VirtualFile> file, int flags) {
   ++open_count_;
   return kFirst + static_cast<int>(lowest_free_);
 }
+
+void Descriptors::OpenInput() { input_ = PipeEnd::MakePipe(); }
 
 int Descriptors::Close(int fd) {
   if (Find(fd) == nullptr) return -EBADF;
@@ -75,7 +78,7 @@ int Descriptors::Poll(std::span<pollfd> fds) {
   int count = 0;
   for (pollfd& each : fds) {
     each.revents = 0;
-    if (IsVirtual(each.fd)) {
+    if (IsVirtual(each.fd) || Find(each.fd) != nullptr) {
       VirtualFile* const file = Find(each.fd);
       const int ready = file != nullptr ? file->AllReadiness() : POLLNVAL;
       each.revents = static_cast<short>(ready & (each.events | POLLERR | POLLHUP | POLLNVAL));

@@ -35,8 +35,10 @@ class Descriptors {
   // Null if the number is no open virtual descriptor.
   [[nodiscard]] VirtualFile* Find(int fd) {
     const auto index = static_cast<size_t>(fd) - kFirst;
-    return index < files_.size() ? files_[index].get() : nullptr;
+    return index < files_.size() ? files_[index].get() : fd == 0 ? input_.first.get() : nullptr;
   }
+  // Makes standard input an empty pipe that is never closed.
+  void OpenInput();
   // Returns 0 or -EBADF.
   int Close(int fd);
   // Ends a VirtualFile::Hold.
@@ -75,6 +77,7 @@ class Descriptors {
  private:
   std::vector<std::unique_ptr<VirtualFile>> files_;
   std::vector<std::unique_ptr<VirtualFile>> held_;  // closed, but a call waits for them
+  std::pair<std::unique_ptr<VirtualFile>, std::unique_ptr<VirtualFile>> input_;
   std::bitset<kFirst> real_;
   std::bitset<kFirst> by_system_call_;
   size_t lowest_free_ = 0;  // no number below it is free

@@ -71,6 +71,7 @@ void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLe
   signals_.Begin();
   waits_.Begin(plan);
   service_.Begin(plan, keys);
+  if (runs_process()) descriptors_.OpenInput();
 }
 
 void VirtualHost::EndRun() {

@@ -20,6 +20,8 @@
 // afterwards (target_memory.h), and no object of cmapsim on the abandoned stack owns a resource.
 #pragma once
 
+#include <unistd.h>
+
 #include <array>
 #include <cstdint>
 #include <cstdlib>
@@ -70,6 +72,9 @@ struct FuzzHooks {
   void (*lacks)(std::string_view lacking) = nullptr;
   // Must empty the trace. It is called between two lines, once the trace has kLongTraceSize bytes.
   void (*has_long_trace)() = nullptr;
+  // If this is set, each run is a whole process: it has its own standard streams and pthread keys.
+  // The function gets what the client writes to standard output and standard error.
+  void (*prints)(std::string_view text) = nullptr;
 };
 
 class VirtualHost final : public ClientEnvironment, public HostRun {
@@ -151,6 +156,11 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   }
 
   [[nodiscard]] ClientCode code() const { return code_; }
+  [[nodiscard]] bool runs_process() const { return fuzz_hooks_.prints != nullptr; }
+  [[nodiscard]] bool IsOwnStream(int fd) const {
+    return runs_process() && fd >= 0 && fd <= STDERR_FILENO;
+  }
+  void Print(std::string_view text) const { fuzz_hooks_.prints(text); }
   [[nodiscard]] const Plan& plan() const { return *plan_; }
   [[nodiscard]] HostLines& lines() { return lines_; }
   [[nodiscard]] Injector& injector() { return injector_; }

@@ -85,6 +85,7 @@ void VirtualService::Kill() {
     c.unsent_wakeups = 0;
   }
   endpoint_.ForgetAll();
+  on_cluster_change_();
 }
 
 void VirtualService::Stop() { stopped_ = alive_; }
@@ -192,7 +193,10 @@ cmap::CsError VirtualService::CarryOut(const Step& step) {
   }
   LetTimePass();
   const cmap::CsError result = cmap::CarryOut(service_, kPeerConnection, step);
-  if (step.op == Op::kReload) reloads_.push_back(step);
+  if (step.op == Op::kReload) {
+    reloads_.push_back(step);
+    on_cluster_change_();
+  }
   ScheduleStats();
   return result;
 }

@@ -124,6 +124,8 @@ class VirtualService : private server::Endpoint::Below {
   // A dead service still has its last keys here.
   [[nodiscard]] const cmap::Service& maps() const { return service_; }
   [[nodiscard]] int pid() const { return pid_; }
+  // The function is called after each death and each reload.
+  void OnClusterChange(void (*function)()) { on_cluster_change_ = function; }
   void Kill();
   void Stop();
   void Continue();
@@ -215,6 +217,7 @@ class VirtualService : private server::Endpoint::Below {
   Timeline& time_;
   HostLines& lines_;
   const Plan* plan_ = nullptr;
+  void (*on_cluster_change_)() = [] {};
   RingPool rings_;
   cmap::Service service_;
   bool alive_ = true;

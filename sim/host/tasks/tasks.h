@@ -66,7 +66,8 @@ struct LocalDestructor {
 struct ClientThread {
   int number = 0;
   std::function<void()> body;
-  const TaskWait* waiting = nullptr;  // null: it can go on
+  const TaskWait* waiting = nullptr;         // null: it can go on
+  const pthread_mutex_t* locking = nullptr;  // while it is in a call that locks this
   bool finished = false;
   bool joined = false;
   bool detached = false;
