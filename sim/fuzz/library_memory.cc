@@ -43,7 +43,8 @@ LibraryMemory& LibraryMemory::Get() {
 void LibraryMemory::Adopt(const std::vector<LoadedFile>& files) {
   for (const LoadedFile& file : files) {
     if (file.IsNamed("libqb.so")) file.Rebind(HeapOfLibqb());
-    if (file.IsNamed("libqb.so") || file.IsNamed("libcmap.so")) variables_.push_back(file.Data());
+    if (file.IsNamed("libqb.so") || file.IsNamed("libcmap.so"))
+      std::ranges::copy(file.Data(), std::back_inserter(variables_));
   }
 }
 

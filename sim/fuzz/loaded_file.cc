@@ -58,11 +58,25 @@ bool LoadedFile::Contains(const void* address) const {
 }
 
 // The part that is read-only after relocation lies at the begin of a writable segment.
-std::span<char> LoadedFile::Data() const {
+std::vector<Memory> LoadedFile::Data() const {
   const std::span<char> data = Last(PT_LOAD);
   const std::span<char> fixed = Last(PT_GNU_RELRO);
   char* const end = data.data() + data.size();
-  return {std::clamp(fixed.data() + fixed.size(), data.data(), end), end};
+  std::vector<Memory> parts = {{std::clamp(fixed.data() + fixed.size(), data.data(), end), end}};
+  constexpr size_t kReservedSlots = 3;
+  const auto tags = Tags();
+  Exclude(
+      MemoryOf(At<void*>(tags[DT_PLTGOT]), kReservedSlots + tags[DT_PLTRELSZ] / sizeof(ElfW(Rela))),
+      parts);
+  return parts;
+}
+
+std::vector<Memory> LoadedFile::Constants() const {
+  std::vector<Memory> parts;
+  for (const auto& header : std::span(info_.dlpi_phdr, info_.dlpi_phnum)) {
+    if (header.p_type == PT_LOAD && header.p_flags == PF_R) parts.push_back(Segment(header));
+  }
+  return parts;
 }
 
 void LoadedFile::Overwrite(void** slot, void* function) const {
@@ -81,23 +95,42 @@ bool LoadedFile::DefinesVersions() const {
   return entry->d_un.d_val > 1;  // the first is the file's name
 }
 
-void LoadedFile::Rebind(const Functions& functions) const {
+std::array<uintptr_t, DT_NUM> LoadedFile::Tags() const {
   std::array<uintptr_t, DT_NUM> tags = {};  // the dynamic linker has made the addresses absolute
   const auto* entry = reinterpret_cast<const ElfW(Dyn)*>(Last(PT_DYNAMIC).data());
   for (; entry != nullptr && entry->d_tag != DT_NULL; ++entry) {
     if (entry->d_tag < DT_NUM) tags[static_cast<size_t>(entry->d_tag)] = entry->d_un.d_ptr;
   }
+  return tags;
+}
+
+void LoadedFile::ForEachSlot(Calls calls,
+                             const std::function<void(const char*, void**)>& take) const {
+  const auto tags = Tags();
   for (const auto& [table, size] : {std::pair(DT_JMPREL, DT_PLTRELSZ), {DT_RELA, DT_RELASZ}}) {
     for (const auto& one :
          std::span(At<ElfW(Rela)>(tags[table]), tags[size] / sizeof(ElfW(Rela)))) {
       const auto type = ELF64_R_TYPE(one.r_info);
       if (type != R_X86_64_JUMP_SLOT && type != R_X86_64_GLOB_DAT && type != R_X86_64_64) continue;
       const ElfW(Sym)& symbol = At<ElfW(Sym)>(tags[DT_SYMTAB])[ELF64_R_SYM(one.r_info)];
-      const auto found = functions.find(At<char>(tags[DT_STRTAB]) + symbol.st_name);
-      if (found != functions.end() && symbol.st_shndx == SHN_UNDEF)
-        Overwrite(At<void*>(info_.dlpi_addr + one.r_offset), found->second);
+      if (calls == Calls::kOwnToo || symbol.st_shndx == SHN_UNDEF)
+        take(At<char>(tags[DT_STRTAB]) + symbol.st_name, At<void*>(info_.dlpi_addr + one.r_offset));
     }
   }
+}
+
+std::set<std::string_view> LoadedFile::Imports() const {
+  std::set<std::string_view> names;
+  ForEachSlot(Calls::kImported,
+              [&names](const char* name, void** /*slot*/) { names.insert(name); });
+  return names;
+}
+
+void LoadedFile::Rebind(const Functions& functions, Calls calls) const {
+  ForEachSlot(calls, [&](const char* name, void** slot) {
+    if (const auto found = functions.find(name); found != functions.end())
+      Overwrite(slot, found->second);
+  });
 }
 
 }  // namespace fuzz

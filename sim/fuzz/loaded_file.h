@@ -9,7 +9,10 @@
 
 #include <link.h>
 
+#include <array>
+#include <functional>
 #include <map>
+#include <set>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -38,15 +41,27 @@ class LoadedFile {
   [[nodiscard]] bool Contains(const void* address) const;
   // Whether it gives its exports versions. They then replace no function of another file.
   [[nodiscard]] bool DefinesVersions() const;
-  // Its variables. Empty if it has none.
-  [[nodiscard]] std::span<char> Data() const;
-  void Rebind(const Functions& functions) const;
+  // Its variables, without the table in which the dynamic linker notes the functions that it has found.
+  [[nodiscard]] std::vector<Memory> Data() const;
+  // This thread's share of its thread_local variables.
+  [[nodiscard]] Memory ThreadData() const {
+    return {static_cast<char*>(info_.dlpi_tls_data),
+            info_.dlpi_tls_data == nullptr ? 0 : Last(PT_TLS).size()};
+  }
+  // The segments that are neither code nor variables.
+  [[nodiscard]] std::vector<Memory> Constants() const;
+  [[nodiscard]] std::set<std::string_view> Imports() const;
+  enum class Calls : uint8_t { kImported, kOwnToo };
+  void Rebind(const Functions& functions, Calls calls = Calls::kImported) const;
 
  private:
   explicit LoadedFile(const dl_phdr_info& info) : info_(info) {}
   [[nodiscard]] std::span<char> Segment(const ElfW(Phdr) & header) const;
   // The last segment of this type. Empty if there is none.
   [[nodiscard]] std::span<char> Last(uint32_t type) const;
+  [[nodiscard]] std::array<uintptr_t, DT_NUM> Tags() const;
+  void ForEachSlot(Calls calls,
+                   const std::function<void(const char* name, void** slot)>& take) const;
   void Overwrite(void** slot, void* function) const;
 
   dl_phdr_info info_;
