@@ -19,7 +19,7 @@ INPUTS = [
 cc_library(
     name = "inputs",
     srcs = INPUTS,
-    hdrs = glob(["*.h"]),
+    hdrs = glob(["**/*.h"]),
     deps = [
         "//sim/cmap",
         "//sim/fairness",
@@ -37,10 +37,12 @@ plain_cc_library(
 cc_interposing_library(
     name = "libcmapsim_fuzz_host.so",
     srcs = glob(
-        ["*.cc"],
-        exclude = INPUTS + ["*_test.cc"],
+        ["**/*.cc"],
+        exclude = INPUTS + ["**/*_test.cc"],
     ),
     archives = ["libyaml-cpp.a"],
+    # The sanitizer follows these to tell where a block was allocated.
+    copts = ["-fno-omit-frame-pointer"],
     deps = [
         ":inputs",
         "//sim/host:without_allocation",

@@ -6,6 +6,7 @@
 #include "sim/core/text.h"
 #include "sim/fuzz/engine.h"
 #include "sim/fuzz/fuzzer.h"
+#include "sim/fuzz/program/sanitizer.h"
 #include "sim/host/calls/real_calls.h"
 
 namespace cmapsim {
@@ -53,7 +54,7 @@ void OnProcessorTime(int /*signal*/) {
     Running()->Fail("spin: the client has used the processor for 10 s without any call");
 }
 
-void OnAllocation(const volatile void* /*block*/, size_t size) {
+void OnAllocation(void* /*block*/, size_t size) {
   const size_t most_mib = TheEngine().most_mib;
   if (most_mib > 0 && size >> 20 >= most_mib && InClient())
     Running()->Fail("out of memory: the client allocates " + std::to_string(size) + " bytes");
@@ -72,9 +73,8 @@ void Wrap(int signal, bool without_handler) {
 }  // namespace
 
 void WatchAllocations() {
-  using Install = int (*)(decltype(&OnAllocation), void (*)(const volatile void*));
-  if (void* const install = dlsym(RTLD_DEFAULT, "__sanitizer_install_malloc_and_free_hooks"))
-    reinterpret_cast<Install>(install)(&OnAllocation, [](const volatile void* /*block*/) {});
+  if (&__sanitizer_install_malloc_and_free_hooks != nullptr)
+    __sanitizer_install_malloc_and_free_hooks(&OnAllocation, [](void* /*block*/) {});
 }
 
 void WatchCrashSignals() {

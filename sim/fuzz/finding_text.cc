@@ -31,12 +31,17 @@ std::string EndOfTrace(std::string_view trace) {
 
 }  // namespace
 
-std::string FindingText(std::string_view finding, std::string_view trace, const Plan& plan) {
+std::string FindingText(std::string_view finding, std::string_view trace, const Plan& plan,
+                        const std::vector<std::string>& beyond_plan) {
+  std::string comments;
+  for (const std::string& fact : beyond_plan)
+    comments += "# The plan cannot say all: " + fact + ".\n";
   const bool hangs_up = plan.transport == Transport::kSocket && !plan.steps.empty() &&
                         plan.steps.back().op == Op::kService &&
                         plan.steps.back().action == ServiceAction::kKill;
   return "\ncmapsim: " + std::string(finding) + "\nThe end of the trace:\n" + EndOfTrace(trace) +
          "The plan, for `cmapsim run --plan=FILE -- PROGRAM`:\n---\n" + FormatPlan(plan) +
+         comments +
          (hangs_up ? "# A program notices the last death only with `transport: shm`.\n" : "") +
          "...\n\n";
 }

@@ -13,7 +13,8 @@ inline namespace fuzz {
 
 // The finding, the end of the trace, and the plan between the lines `---` and `...`.
 [[nodiscard]] std::string FindingText(std::string_view finding, std::string_view trace,
-                                      const Plan& plan);
+                                      const Plan& plan,
+                                      const std::vector<std::string>& beyond_plan);
 
 // Lists what the client has left open: "the connection h1, descriptor 65 of eventfd". What libcmap
 // or libqb leak themselves is left out. `earlier` has read the lines before `trace`.

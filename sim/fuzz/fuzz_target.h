@@ -30,6 +30,7 @@ struct FuzzTarget {
   std::array<int, 2> signals = {kInterruptingSignal, kRestartingSignal};
   Nanos begin_ns = 0;  // the times of an input count from here
   unsigned faults = CMAPSIM_DELAYS | CMAPSIM_SIGNALS | CMAPSIM_ERRORS;
+  bool is_main = false;  // `run` calls a program's main
   Nanos quiet_ns = 0;
   void (*run)() = nullptr;
   void (*settled)() = nullptr;

@@ -5,12 +5,18 @@
 
 #include "sim/client/cmap_api.h"
 #include "sim/cmap/rules.h"
+#include "sim/fuzz/connection_heap.h"
 #include "sim/fuzz/crash_signals.h"
 #include "sim/fuzz/engine.h"
 #include "sim/fuzz/finding_text.h"
 #include "sim/fuzz/input_faults.h"
 #include "sim/fuzz/library_calls.h"
 #include "sim/fuzz/library_memory.h"
+#include "sim/fuzz/program/allocations.h"
+#include "sim/fuzz/program/deadlocks.h"
+#include "sim/fuzz/program/exits.h"
+#include "sim/fuzz/program/fresh_process.h"
+#include "sim/fuzz/program/streams.h"
 #include "sim/fuzz/refusal.h"
 #include "sim/host/calls/call_watch.h"
 #include "sim/host/calls/carry_out.h"
@@ -25,6 +31,10 @@ constexpr size_t kTraceSize = 2 * kLongTraceSize;
 
 std::string ExitText(const std::string& status) {
   return "exit: the client has ended the process with " + status + "; expected that `run` returns";
+}
+
+std::string DeadlockText(const std::string& waits) {
+  return "deadlock: the client waits for what can never come (" + waits + ")";
 }
 
 // Such a thread would run in real time, and miss what the client tells it through simulated calls.
@@ -59,14 +69,17 @@ bool HasEntries(const char* const* entries, const std::vector<std::string>& expe
 Fuzzer::Fuzzer()
     : trace_(&shared_, Reserve(kTraceSize, MAP_PRIVATE), kTraceSize),
       host_(trace_, &shared_, ClientCode::kFuzzTarget,
-            {.lacks = &RefuseCall, .has_long_trace = [] { current_->EmptyTrace(); }}) {
-  host_.injector().OnInjection([] { current_->last_injection_ns_ = current_->host_.Now(); });
+            {.lacks = &RefuseCall,
+             .has_long_trace = [] { current_->EmptyTrace(); },
+             .prints = FreshProcess::Current() == nullptr ? nullptr : &KeepOutput}) {
+  host_.injector().OnInjection([] { current_->NoteInjection(); });
   FindClockInterceptor();
   WatchCrashSignals();
   PrepareThreadForLibraries();
   // err(3) and error(3) call the C library's own exit. This handler runs before the fuzzer's.
   on_exit(
       [](int status, void* /*unused*/) {
+        if (InClient() && g_host->runs_process()) RefuseCall("an exit inside the C library");
         if (InClient()) current_->Fail(ExitText(std::to_string(status)));
       },
       nullptr);
@@ -77,7 +90,10 @@ Fuzzer& Fuzzer::Get() {
   [[maybe_unused]] static const int once =
       pthread_atfork(nullptr, nullptr, [] { current_ = nullptr; });
   if (current_ == nullptr) current_ = new Fuzzer;
-  if (current_->running_) Refuse("cmapsim_fuzz was called by the client that it runs");
+  if (current_->running_)
+    Refuse(
+        "cmapsim_fuzz was called by the client that it runs; with cmapsim-cc, expected a fuzz "
+        "target without a `main`");
   return *current_;
 }
 
@@ -90,6 +106,10 @@ void Fuzzer::SetTarget(const cmapsim_fuzz_target& given, InputFormat format) {
     return;
   auto target = ReadTarget(given, format);
   if (!target) Refuse("cmapsim_fuzz_target: " + target.error());
+  if ((given.faults & CMAPSIM_ALLOCATIONS) != 0 && !host_.runs_process())
+    Refuse(
+        "cmapsim_fuzz_target: faults has CMAPSIM_ALLOCATIONS; expected a target that is built with "
+        "cmapsim-cc");
   given_ = given;
   given_keys_.assign(given.keys, given.keys + target->keys.size());
   SetTarget(*std::move(target));
@@ -115,7 +135,8 @@ void Fuzzer::Run(std::span<const uint8_t> input) {
   suspended_ = 0;
   last_injection_ns_ = 0;
   phase_ = Phase::kPlan;
-  death_.reset();
+  later_steps_.clear();
+  leaks_.reset();
   answers_.clear();
   earlier_trace_ = {};
   tested_ = {};
@@ -123,18 +144,30 @@ void Fuzzer::Run(std::span<const uint8_t> input) {
   ++inputs_;
   begin_ = std::chrono::steady_clock::now();
   BeginLibraryCalls(std::ssize(plan_.steps) + 1);
-  LibraryMemory::Get().BeginInput();
+  BeginAllocations(extras_.failing_allocations);
   WatchOrSaySo();
   std::fflush(nullptr);  // the rest is the client's
+  host_.runs_process() ? BeginStreams() : LibraryMemory::Get().BeginInput();
   running_ = true;
   const EndingKind ending =
       host_.Run(plan_, *first_keys_, TraceLevel::kHost, [this] { RunClient(); });
-  if (ending != EndingKind::kFinished) Fail(Explain(ending));
+  if (!IsUsualEnding(ending)) Fail(Explain(ending));
   running_ = false;
   RestoreDirectory();
-  LibraryMemory::Get().EndInput();
+  t_in_libcmap = false;
+  host_.runs_process() ? EndStreams() : LibraryMemory::Get().EndInput();
   tested_.had_fault = HadFault();
-  SearchSummary::Get().Add(tested_);
+  if (purpose_ == RunPurpose::kInput) SearchSummary::Get().Add(tested_);
+}
+
+// A process may also die of a signal that cmapsim or the program itself sends to end it.
+bool Fuzzer::IsUsualEnding(EndingKind ending) const {
+  if (!host_.runs_process()) return ending == EndingKind::kFinished;
+  if (ending != EndingKind::kCrash) return ending == EndingKind::kExit;
+  const std::string_view name = EndingOf(trace_.text())->detail;
+  return std::ranges::any_of(
+      std::array{SIGTERM, SIGKILL, SIGINT, target_.signals[0], target_.signals[1]},
+      [name](int signal) { return name == SignalName(signal); });
 }
 
 bool Fuzzer::HadFault() {
@@ -142,7 +175,7 @@ bool Fuzzer::HadFault() {
     return (step.op == Op::kService || step.op == Op::kSignal) && *step.after_ns <= host_.Now();
   };
   return std::ranges::any_of(host_.injector().injections(), [](auto count) { return count > 0; }) ||
-         std::ranges::any_of(plan_.steps, was_fault);
+         std::ranges::any_of(plan_.steps, was_fault) || !FailedAllocations().empty();
 }
 
 void Fuzzer::NoteRead(std::string_view key) const {
@@ -160,12 +193,19 @@ void Fuzzer::RunClient() {
     struct sigaction action = {};
     action.sa_handler = [](int /*signal*/) {};
     action.sa_flags = signal == kRestartingSignal ? SA_RESTART : 0;
-    host_.signals().SetAction(signal, action);
+    if (!target_.is_main) host_.signals().SetAction(signal, action);
   }
   for (const Step& step : plan_.steps) host_.OtherStep(step);
+  if (purpose_ == RunPurpose::kLeaks)
+    leaks_.emplace(plan_, *first_keys_, static_cast<char*>(__builtin_frame_address(0)));
   AwaitQuiet();
   host_.EnterClient();
+  errno = 0;
   target_.run();
+  if (host_.runs_process()) {
+    phase_ = Phase::kReturned;
+    ExitProcess(0);
+  }
   host_.LeaveClient();
   phase_ = Phase::kReturned;
   CheckWhatIsLeft();
@@ -177,7 +217,7 @@ void Fuzzer::RunClient() {
 }
 
 void Fuzzer::EmptyTrace() {
-  earlier_trace_.Read(trace_.text());
+  if (!host_.runs_process()) earlier_trace_.Read(trace_.text());
   trace_.Reset();
 }
 
@@ -196,6 +236,28 @@ void Fuzzer::AwaitQuiet() {
   if (host_.Now() < quiet_ns) return host_.CallAt(quiet_ns, [this] { AwaitQuiet(); });
   phase_ = Phase::kOver;
   SuspendFaults(+1);
+  leaks_ ? ProbeLeaks() : EndPlan();
+}
+
+void Fuzzer::ProbeLeaks() {
+  if (!leaks_->WantsRound(host_)) {
+    if (const std::string finding = leaks_->Finding(); !finding.empty()) {
+      later_steps_.clear();
+      Fail(finding);
+    }
+    host_.End(EndingKind::kCrash, "SIGKILL");
+  }
+  Nanos length_ns = 0;
+  for (const Step& step : leaks_->round()) {
+    *later_steps_.emplace_back(step).after_ns += host_.Now();
+    length_ns = std::max(length_ns, *step.after_ns);
+    host_.OtherStep(step);
+  }
+  host_.CallAt(host_.Now() + length_ns + target_.quiet_ns, [this] { ProbeLeaks(); });
+}
+
+void Fuzzer::EndPlan() {
+  if (target_.is_main) return Terminate();
   if (target_.settled == nullptr) return KillService();
   ClientThread& task = host_.StartThreadOn(*settling_, [this] { Settle(); });
   task.keeps_turn = true;
@@ -208,13 +270,41 @@ void Fuzzer::SuspendFaults(int change) {
     plan_.faults[i].nth = suspended_ > 0 ? INT64_MAX : faults_[i].nth;
 }
 
-void Fuzzer::KillService() {
-  Step& step = death_.emplace();
-  step.op = Op::kService;
-  step.action = ServiceAction::kKill;
+Step& Fuzzer::AddLaterStep(Op op) {
+  Step& step = later_steps_.emplace_back();
+  step.op = op;
   step.after_ns = host_.Now();
-  step.id = static_cast<int32_t>(plan_.steps.size());
+  step.id = static_cast<int32_t>(plan_.steps.size() + later_steps_.size() - 1);
+  return step;
+}
+
+void Fuzzer::TerminateLater() {
+  if (host_.runs_process()) host_.CallAt(host_.Now() + target_.quiet_ns, [this] { Terminate(); });
+}
+
+void Fuzzer::Terminate() {
+  constexpr Nanos kUntilKill = 5 * kSecond;
+  // A handler may be all that the threads wait for.
+  if (host_.signals().action(SIGTERM).sa_handler == SIG_DFL) CheckDeadlock();
+  Step& step = AddLaterStep(Op::kSignal);
+  step.signal = SIGTERM;
   host_.CarryOut(step);
+  host_.CallAt(host_.Now() + kUntilKill, [this] {
+    CheckDeadlock();
+    host_.End(EndingKind::kCrash, "SIGKILL");
+  });
+}
+
+void Fuzzer::CheckDeadlock() {
+  if (const std::string waits = FindDeadlock(host_.tasks()); !waits.empty())
+    Fail(DeadlockText(waits));
+}
+
+void Fuzzer::KillService() {
+  Step& step = AddLaterStep(Op::kService);
+  step.action = ServiceAction::kKill;
+  host_.CarryOut(step);
+  TerminateLater();
   // Over sockets, libqb gives the client a datagram socket to wait for, and Linux would never
   // report its end. That is not the client's defect, and `run` must return.
   VirtualService& service = host_.service();
@@ -229,6 +319,7 @@ void Fuzzer::Settle() {
   phase_ = Phase::kSettled;
   tested_.has_settled = true;
   WatchOrSaySo();
+  if (host_.runs_process()) FreshProcess::RestoreThread();
   SetClient(Caller::kClient);
   target_.settled();
   SetClient(Caller::kHarness);
@@ -238,6 +329,7 @@ void Fuzzer::Settle() {
     if ((me.pending_signals & SignalBit(signal)) != 0) host_.delivery().Raise(signal);
   }
   me.pending_signals = 0;
+  TerminateLater();
   me.destructors.clear();  // the thread goes on, and so do its thread_local objects
 }
 
@@ -246,7 +338,7 @@ void Fuzzer::Settle() {
 void Fuzzer::CheckWhatIsLeft() {
   if (host_.injector().count(LibcCall::connect) > 0) {
     has_connected_ = true;
-    if (!HasCalledLibcmap()) {
+    if (CountLibcmapCalls() == 0) {
       Refuse(
           "the client connects without the shared library libcmap, for example with a static one, "
           "or loads it late; expected "
@@ -277,16 +369,16 @@ std::string Fuzzer::Explain(EndingKind ending) const {
   if (ending == EndingKind::kLivelock) return "spin: the client makes calls without ever waiting";
   if (ending == EndingKind::kExit) return ExitText(detail);
   if (ending == EndingKind::kCrash) {
-    return "crash: " + detail +
-           " has ended the client. Only a handler or SIG_IGN that is set inside `run` counts";
+    return "crash: " + detail + " has ended the client" +
+           (target_.is_main ? "" : ". Only a handler or SIG_IGN that is set inside `run` counts");
   }
   if (ending != EndingKind::kDeadlock && ending != EndingKind::kStall)
     return std::string(EndingName(ending)) + ": " + detail;
   std::string text =
       ending == EndingKind::kDeadlock
-          ? "deadlock: the client waits for what can never come (" + detail + ")"
+          ? DeadlockText(detail)
           : "stall: the client has only waited and woken for an hour (" + detail + ")";
-  if (death_) {
+  if (!later_steps_.empty()) {
     return text +
            ". The service has died for good, and `run` has not returned. A client that is "
            "meant to go on needs `settled`";
@@ -300,8 +392,8 @@ std::string Fuzzer::Explain(EndingKind ending) const {
 Plan Fuzzer::PlanSoFar() {
   Plan plan = plan_;
   decoder_->SetFirstKeys(extras_.first_keys, plan);
+  plan.steps.insert(plan.steps.end(), later_steps_.begin(), later_steps_.end());
   std::erase_if(plan.steps, [this](const Step& step) { return *step.after_ns > host_.Now(); });
-  if (death_) plan.steps.push_back(*death_);
   plan.faults.clear();
   for (size_t i = 0; i < faults_.size(); ++i) {
     if (host_.injector().injections()[i] > 0) plan.faults.push_back(faults_[i]);
@@ -309,15 +401,26 @@ Plan Fuzzer::PlanSoFar() {
   return plan;
 }
 
+std::vector<std::string> Fuzzer::BeyondPlan() const {
+  std::vector<std::string> facts;
+  for (const int64_t nth : FailedAllocations())
+    facts.push_back("allocation " + std::to_string(nth) + " of the program's own code has failed");
+  if (leaks_ && phase_ == Phase::kOver && later_steps_.empty())
+    facts.emplace_back("a leak shows only in the fuzzer, which repeats the steps");
+  return facts;
+}
+
 void Fuzzer::Report(std::string_view finding) {
+  if (purpose_ == RunPurpose::kLearning) _exit(0);
   if (inputs_ == 0 || std::exchange(reported_, true)) return;
   RestoreDirectory();  // the fuzzer writes its files there
-  std::fputs(FindingText(finding, trace_.text(), PlanSoFar()).c_str(), stderr);
+  ShowOutput();
+  std::fflush(stdout);
+  std::fputs(FindingText(finding, trace_.text(), PlanSoFar(), BeyondPlan()).c_str(), stderr);
 }
 
 void Fuzzer::Fail(std::string_view finding) {
   SetClient(Caller::kHarness);
-  std::fflush(stdout);
   Report(finding);
   std::abort();
 }

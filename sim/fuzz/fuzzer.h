@@ -3,8 +3,8 @@
 //   Fuzzer::Get().SetTarget(target);
 //   Fuzzer::Get().Run(bytes);     // returns only without a finding
 //
-// Unlike a library in a worker, the client is never cut off while the process goes on: its memory
-// is not restored, so `run` must return for each input.
+// Unless cmapsim-cc has built the client, its memory is not restored, so `run` must return for each
+// input. Otherwise each input is a fresh process (program/), which may be cut off.
 #pragma once
 
 #include <chrono>
@@ -19,11 +19,18 @@
 #include "sim/fairness/leaks.h"
 #include "sim/fuzz/fuzz_target.h"
 #include "sim/fuzz/input.h"
+#include "sim/fuzz/program/leak_probe.h"
 #include "sim/fuzz/search_summary.h"
 #include "sim/host/machine/virtual_host.h"
 
 namespace cmapsim {
 inline namespace fuzz {
+
+enum class RunPurpose : uint8_t {
+  kInput,
+  kLeaks,     // the input's steps are repeated, and the summary does not count the run
+  kLearning,  // a finding ends this process silently
+};
 
 class Fuzzer {
  public:
@@ -36,6 +43,7 @@ class Fuzzer {
   void SetTarget(FuzzTarget target);
   // Null without a target.
   [[nodiscard]] const InputDecoder* decoder() const { return decoder_ ? &*decoder_ : nullptr; }
+  static void SetPurpose(RunPurpose purpose) { purpose_ = purpose; }
   void Run(std::span<const uint8_t> input);
 
   // Prints what was found, the end of the trace and the plan, at most once for an input.
@@ -56,6 +64,8 @@ class Fuzzer {
   void NoteConnection() { tested_.has_connected = true; }
   // No fault is injected while the sum of these changes is above 0.
   void SuspendFaults(int change);
+  [[nodiscard]] bool MayInject() const { return suspended_ == 0; }
+  void NoteInjection() { last_injection_ns_ = host_.Now(); }
 
  private:
   enum class Phase : uint8_t { kPlan, kOver, kSettled, kReturned };
@@ -64,15 +74,24 @@ class Fuzzer {
   void RunClient();
   void EmptyTrace();
   void AwaitQuiet();
+  void ProbeLeaks();
+  void EndPlan();
+  Step& AddLaterStep(Op op);
   void KillService();
+  void TerminateLater();
+  void Terminate();
+  void CheckDeadlock();
+  [[nodiscard]] bool IsUsualEnding(EndingKind ending) const;
   void Settle();
   [[nodiscard]] bool HadFault();
   void CheckWhatIsLeft();
   [[nodiscard]] std::string Explain(EndingKind ending) const;
   [[nodiscard]] Plan PlanSoFar();
+  [[nodiscard]] std::vector<std::string> BeyondPlan() const;
 
   static inline constinit Fuzzer* current_ = nullptr;
 
+  static inline constinit RunPurpose purpose_ = RunPurpose::kInput;
   SharedState shared_ = {};
   TraceWriter trace_;
   VirtualHost host_;
@@ -90,7 +109,8 @@ class Fuzzer {
   int suspended_ = 0;
   Nanos last_injection_ns_ = 0;
   Phase phase_ = Phase::kPlan;
-  std::optional<Step> death_;  // for good
+  std::vector<Step> later_steps_;  // that cmapsim has added to those of the input
+  std::optional<LeakProbe> leaks_;
   std::set<std::string> answers_;
   DescriptorReader earlier_trace_;  // has read what EmptyTrace has removed
   TestedByInput tested_;

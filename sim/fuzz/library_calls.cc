@@ -42,6 +42,8 @@ HandleNames g_handles;
 HandleNames g_trackers;
 HandleNames g_iterators;
 std::deque<Tracker> g_tracked;
+std::map<cmap_handle_t, OpenHandles> g_open_handles;
+std::vector<const void*> g_given_pointers;
 void* g_glib = nullptr;
 std::vector<int> g_wakeups;  // of GLib
 
@@ -67,9 +69,22 @@ void NoteForSummary(std::string_view function, const char* name, cs_error_t resu
   }
 }
 
-template <typename Call, typename Inputs, typename Outputs>
-cs_error_t TraceCall(std::string_view name, const char* its_key, Call real, Inputs inputs,
-                     Outputs outputs) {
+// A client that has tried to give a handle back has done what it can.
+void CountHandles(std::string_view function, cmap_handle_t handle, cs_error_t result) {
+  const auto give_back = [](size_t& count) { count -= count > 0 ? 1 : 0; };
+  if (!g_host->runs_process()) return;
+  if (function == "finalize") g_open_handles.erase(handle);
+  if (function == "iter_init" && result == CS_OK) ++g_open_handles[handle].iterators;
+  if (function == "track_add" && result == CS_OK) ++g_open_handles[handle].trackers;
+  if (function == "iter_finalize" && result != CS_ERR_BAD_HANDLE)
+    give_back(g_open_handles[handle].iterators);
+  if (function == "track_delete" && result != CS_ERR_BAD_HANDLE)
+    give_back(g_open_handles[handle].trackers);
+}
+
+template <typename Handle, typename Call, typename Inputs, typename Outputs>
+cs_error_t TraceCall(std::string_view name, [[maybe_unused]] Handle handle, const char* its_key,
+                     Call real, Inputs inputs, Outputs outputs) {
   if (!InClient()) return real();
   const LibcmapScope inside(true);
   const int64_t call = g_next_call++;
@@ -81,6 +96,7 @@ cs_error_t TraceCall(std::string_view name, const char* its_key, Call real, Inpu
   keeps_turn = before;
   WriteLine('<', call, [&](TraceWriter& line) {
     NoteForSummary(name, its_key, result);
+    if constexpr (!std::is_pointer_v<Handle>) CountHandles(name, handle, result);
     line.Word(CsErrorName(result));
     if (result == CS_OK) outputs(line);
   });
@@ -103,11 +119,12 @@ void Notify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, cons
 cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_notify_fn_t notify,
                       void* user_data, cmap_track_handle_t* track) {
   if (InClient() && notify != nullptr) {
+    KeepPointer(user_data);
     user_data = &g_tracked.emplace_back(Tracker{notify, user_data, g_next_call});
     notify = &Notify;
   }
   return TraceCall(
-      "track_add", key,
+      "track_add", handle, key,
       [&] { return g_libcmap.cmap_track_add(handle, key, mask, notify, user_data, track); },
       [&](TraceWriter& line) {
         line.Named("handle", "h", g_handles.Of(handle))
@@ -128,7 +145,7 @@ cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_
 #define TRACED(name, parameters, inputs, outputs)                                 \
   cs_error_t Traced_##name(CMAPSIM_TYPED(cmap_##name, CMAPSIM_LIST parameters)) { \
     return TraceCall(                                                             \
-        #name, key, [&] { return g_libcmap.cmap_##name parameters; },             \
+        #name, handle, key, [&] { return g_libcmap.cmap_##name parameters; },     \
         [&]([[maybe_unused]] TraceWriter& line) { inputs; },                      \
         [&]([[maybe_unused]] TraceWriter& line) { outputs; });                    \
   }
@@ -218,7 +235,7 @@ int ConnectForLibqb(int fd, const sockaddr* address, socklen_t size) {
   if (InClient()) return connect(fd, address, size);
   RefuseHere(
       "the program connects to a service outside of `run`, where it would reach the machine's own; "
-      "expected cmap_initialize inside `run`");
+      "expected cmap_initialize inside `run` or `main`, and not in a constructor");
 }
 
 void* HandleOf(const LoadedFile& file) { return dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD); }
@@ -251,13 +268,24 @@ void WrapLibraryCalls(const std::vector<LoadedFile>& files) {
 
 // A GLib that is built with sysprof takes a lock and reads the clock in a thread's first iteration.
 void PrepareThreadForLibraries() {
-  if (g_glib == nullptr) return;
+  if (g_glib == nullptr || g_host->runs_process()) return;
   void* const context = reinterpret_cast<void* (*)()>(dlsym(g_glib, "g_main_context_new"))();
   reinterpret_cast<int (*)(void*, int)>(dlsym(g_glib, "g_main_context_iteration"))(context, 0);
   reinterpret_cast<void (*)(void*)>(dlsym(g_glib, "g_main_context_unref"))(context);
 }
 
-bool HasCalledLibcmap() { return g_next_call > g_first_call; }
+int64_t CountLibcmapCalls() { return g_next_call - g_first_call; }
+
+OpenHandles CountOpenHandles() {
+  OpenHandles all;
+  for (const auto& [handle, open] : g_open_handles)
+    all = {all.iterators + open.iterators, all.trackers + open.trackers};
+  return all;
+}
+
+void KeepPointer(const void* pointer) { g_given_pointers.push_back(pointer); }
+
+Memory GivenPointers() { return MemoryOf(g_given_pointers.data(), g_given_pointers.size()); }
 
 bool HasOpenMainContext() {
   return std::ranges::any_of(g_wakeups, [](int fd) {
@@ -270,6 +298,8 @@ void BeginLibraryCalls(int64_t first_call) {
   g_next_call = g_first_call = first_call;
   g_handles = g_trackers = g_iterators = {};
   g_tracked.clear();
+  g_open_handles.clear();
+  g_given_pointers.clear();
   g_wakeups.clear();
 }
 

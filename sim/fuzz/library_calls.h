@@ -15,8 +15,17 @@ void WrapLibraryCalls(const std::vector<LoadedFile>& files);
 // Lets GLib do now what it does only once in a process or thread, so that no input's trace has it.
 // Call this in each thread that outlasts an input.
 void PrepareThreadForLibraries();
-// Whether the client has called one of the wrappers of libcmap in this input.
-[[nodiscard]] bool HasCalledLibcmap();
+// How often the client has called the wrappers of libcmap in this input.
+[[nodiscard]] int64_t CountLibcmapCalls();
+// What the client has got and not given back, on connections that it has not finalized.
+struct OpenHandles {
+  size_t iterators = 0;
+  size_t trackers = 0;
+};
+[[nodiscard]] OpenHandles CountOpenHandles();
+// Notes a pointer of the client that cmapsim keeps in place of a library, so that it is not lost.
+void KeepPointer(const void* pointer);
+[[nodiscard]] Memory GivenPointers();
 // Whether GLib has opened the eventfd of a GMainContext in this input, and not closed it.
 [[nodiscard]] bool HasOpenMainContext();
 // Resets the wrappers for a new input: the trace numbers handles from 1, calls from `first_call`.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/fuzz/connection_heap.h"
+#include "sim/fuzz/program/program_heap.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -75,7 +76,7 @@ void* LibraryMemory::Reallocate(void* block, size_t size) {
   const Blocks& owner = lasting_.contains(block) ? lasting_ : blocks_;
   const auto old = owner.find(block);
   const auto old_size = old == owner.end() ? ConnectionHeap::Get().SizeOf(block) : old->second;
-  if (block != nullptr && !old_size) return std::realloc(block, size);
+  if (block != nullptr && !old_size) return ProgramHeap::Reallocate(block, size);
   const size_t kept = std::min(size, old_size.value_or(0));
   void* const fresh = Allocate(size);
   if (fresh == nullptr || block == nullptr) return fresh;
@@ -88,7 +89,7 @@ void* LibraryMemory::Reallocate(void* block, size_t size) {
 void LibraryMemory::Free(void* block) {
   if (ConnectionHeap::Get().SizeOf(block) || lasting_.contains(block)) return;
   blocks_.erase(block);
-  std::free(block);
+  ProgramHeap::Free(block);
 }
 
 }  // namespace fuzz

@@ -12,6 +12,8 @@
 #include <fstream>
 
 #include "sim/calls/caller.h"
+#include "sim/fuzz/program/streams.h"
+#include "sim/host/machine/virtual_host.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -40,6 +42,7 @@ void Say(const std::string& text) { std::fputs(("cmapsim: " + text + "\n").c_str
 
 void Refuse(const std::string& problem) {
   SetClient(Caller::kHarness);
+  ShowOutput();
   std::fflush(stdout);  // another stream may hold what the client may not write
   Say(problem);
   StopAfl("cmapsim: " + problem + "\n");
@@ -48,6 +51,7 @@ void Refuse(const std::string& problem) {
 
 void RefuseHere(const std::string& problem) {
   SetClient(Caller::kHarness);
+  ShowOutput();
   std::fflush(stdout);
   std::fputs("The client's stack:\n", stderr);
   // A sanitizer's stack has the lines of the sources.
@@ -62,6 +66,12 @@ void RefuseHere(const std::string& problem) {
 
 void RefuseCall(std::string_view lacking) {
   SetClient(Caller::kHarness);
+  if (g_host->runs_process()) {
+    RefuseHere("the program needs " + std::string(lacking) +
+               ", which is not simulated in a fuzzer of cmapsim-cc; give it arguments that avoid "
+               "this, such as one that keeps a daemon in the foreground, or fuzz a plain build "
+               "with `cmapsim fuzz -- PROGRAM`");
+  }
   RefuseHere("the client needs " + std::string(lacking) +
              ", which cmapsim/fuzz.h does not simulate; leave that out of the fuzz target, or fuzz "
              "the whole program with `cmapsim fuzz -- PROGRAM`");

@@ -9,6 +9,7 @@
 // serve here, because it needs the handler of SIGSEGV, which belongs to the sanitizer.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <span>
@@ -25,6 +26,14 @@ using Memory = std::span<char>;
 template <typename T>
 [[nodiscard]] Memory MemoryOf(const T* first, size_t count = 1) {
   return {const_cast<char*>(reinterpret_cast<const char*>(first)), count * sizeof(T)};
+}
+
+// The aligned words, each of which may be a pointer.
+[[nodiscard]] inline std::span<char* const> WordsOf(Memory memory) {
+  const size_t skipped =
+      std::min(-reinterpret_cast<uintptr_t>(memory.data()) % sizeof(char*), memory.size());
+  return {reinterpret_cast<char* const*>(memory.data() + skipped),
+          (memory.size() - skipped) / sizeof(char*)};
 }
 
 // Maps zeros that need no memory until they are touched. `sharing` is MAP_PRIVATE or MAP_SHARED.

@@ -120,6 +120,8 @@ sighandler_t SetHandler(int signal, sighandler_t handler);
 int SetBlocked(VirtualHost& host, int how, const sigset_t* set, sigset_t* old);
 // pthread_kill(3), but it fails with -errno.
 int SignalThread(VirtualHost& host, pthread_t thread, int signal);
+// The whole sigtimedwait(2), which fails with -1 and errno. It counts as a ppoll(2).
+int TakeSignal(const sigset_t& set, siginfo_t* info, Nanos timeout_ns, OnSignal on_signal);
 // kill(2). Client code can signal only its own process.
 int SignalProcess(VirtualHost& host, pid_t process, int signal);
 

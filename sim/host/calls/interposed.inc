@@ -20,6 +20,7 @@
 //   AsClient                    not counted; the expression is client code, and gives the result
 //   World                       without an expression: the plan runs in a world instead
 //   WorldIf      condition      likewise, if that holds; otherwise the call passes
+//   InProcess                   like AsClient if the run is a whole process, and otherwise like World
 //   ByHand                      without parameters: a source in this directory defines it
 
 // Sockets.
@@ -194,11 +195,11 @@ INTERPOSED(ErrorOnHost, pthread_kill, (thread, number), number, SignalThread(hos
 INTERPOSED(OnHost, raise, (number), number, SignalThread(host, pthread_self(), number))
 INTERPOSED(OnHost, kill, (process, number), number, SignalProcess(host, process, number))
 INTERPOSED(World, sigpending, (set))
-INTERPOSED(World, sigtimedwait, (set, info, timeout))
-INTERPOSED(World, sigwaitinfo, (set, info))
-INTERPOSED(World, sigwait, (set, number))
-INTERPOSED(World, sigsuspend, (mask))
-INTERPOSED(World, pause, ())
+INTERPOSED(InProcess, sigtimedwait, (set, info, timeout), TakeSignal(*set, info, Checked(timeout), OnSignal::kInterrupt))
+INTERPOSED(InProcess, sigwaitinfo, (set, info), TakeSignal(*set, info, -1, OnSignal::kInterrupt))
+INTERPOSED(InProcess, sigwait, (set, number), *number = TakeSignal(*set, nullptr, -1, OnSignal::kResume), 0)
+INTERPOSED(InProcess, sigsuspend, (mask), ppoll(nullptr, 0, nullptr, mask))
+INTERPOSED(InProcess, pause, (), ppoll(nullptr, 0, nullptr, nullptr))
 INTERPOSED(World, alarm, (seconds))
 INTERPOSED(World, setitimer, (which, value, old))
 INTERPOSED(World, getitimer, (which, value))

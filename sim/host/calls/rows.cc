@@ -57,6 +57,8 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
     return Real().name parameters;                           \
   }
 #define CMAPSIM_World(name, parameters) CMAPSIM_WorldIf(name, parameters, true)
+#define CMAPSIM_InProcess(name, parameters, ...) \
+  CMAPSIM_AsClient(name, parameters, host.runs_process() ? (__VA_ARGS__) : host.NeedWorld(#name))
 #define CMAPSIM_ByHand(name)
 
 #define INTERPOSED(how, name, ...) CMAPSIM_##how(name __VA_OPT__(, ) __VA_ARGS__)

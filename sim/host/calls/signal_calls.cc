@@ -46,6 +46,23 @@ int SignalThread(VirtualHost& host, pthread_t thread, int signal) {
   return 0;
 }
 
+int TakeSignal(const sigset_t& set, siginfo_t* info, Nanos timeout_ns, OnSignal on_signal) {
+  HostCall call(LibcCall::ppoll);
+  VirtualHost& host = call.host;
+  if (timeout_ns == -EINVAL) return static_cast<int>(call.Leave(-EINVAL));
+  ClientThread& me = host.tasks().current();
+  const auto has_one = [&] { return (host.signals().PendingFor(me) & MaskOf(set)) != 0; };
+  const WakeReason woken =
+      host.waits().Until(host.time().After(timeout_ns), has_one, "sigwait", on_signal);
+  if (woken != WakeReason::kReady)
+    return static_cast<int>(call.Leave(woken == WakeReason::kTimeout ? -EAGAIN : -EINTR));
+  const uint64_t blocked = std::exchange(me.blocked_signals, ~MaskOf(set));
+  const int signal = host.signals().Take(me);
+  me.blocked_signals = blocked;
+  if (info != nullptr) (*info = {}).si_signo = signal;
+  return static_cast<int>(call.Leave(signal));
+}
+
 // Client code sees only itself, its own group, its parent and the service.
 int SignalProcess(VirtualHost& host, pid_t process, int signal) {
   if (signal < 0 || signal > kSignalMax) return -EINVAL;

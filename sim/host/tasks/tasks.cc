@@ -10,6 +10,16 @@
 
 namespace cmapsim {
 inline namespace host {
+namespace {
+
+void RunDestructor(void (*destructor)(void*), void* object) {
+  SetClient(Caller::kClient);
+  destructor(object);
+  SetClient(Caller::kHarness);
+}
+
+}  // namespace
+
 Tasks::Tasks() {
   tasks_.push_back(std::make_unique<ClientThread>());
   Real().sem_init(&first().own_turn, 0, 0);
@@ -115,20 +125,19 @@ void Tasks::NoteFinished(ClientThread& task) {
   --alive_;
 }
 
-// Destroys thread_local objects in the reverse order of their construction, then the values of
-// keys, in rounds (pthread_key_create(3)). The destructors are client code.
-void Tasks::RunDestructors() {
-  ClientThread& me = *current_;
-  const auto run = [](void (*destructor)(void*), void* object) {
-    SetClient(Caller::kClient);
-    destructor(object);
-    SetClient(Caller::kHarness);
-  };
-  while (!me.destructors.empty()) {
+// In the reverse order of their construction.
+void Tasks::DestroyLocals() {
+  for (ClientThread& me = *current_; !me.destructors.empty();) {
     const LocalDestructor last = me.destructors.back();
     me.destructors.pop_back();
-    run(last.run, last.object);
+    RunDestructor(last.run, last.object);
   }
+}
+
+// Destroys thread_local objects, then the values of keys, in rounds (pthread_key_create(3)).
+void Tasks::RunDestructors() {
+  ClientThread& me = *current_;
+  DestroyLocals();
   constexpr int kRounds = 4;  // PTHREAD_DESTRUCTOR_ITERATIONS
   for (int round = 0; round < kRounds; ++round) {
     bool any = false;
@@ -137,14 +146,14 @@ void Tasks::RunDestructors() {
       me.values[key] = nullptr;
       if (value == nullptr || keys_[key].destructor == nullptr) continue;
       any = true;
-      run(keys_[key].destructor, value);
+      RunDestructor(keys_[key].destructor, value);
     }
     for (const auto& [key, destructor] : std::map(lasting_keys_)) {
       void* const value = Real().pthread_getspecific(key);
       if (value == nullptr) continue;
       Real().pthread_setspecific(key, nullptr);
       any = true;
-      run(destructor, value);
+      RunDestructor(destructor, value);
     }
     if (!any) break;
   }

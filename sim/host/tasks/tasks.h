@@ -68,6 +68,7 @@ struct ClientThread {
   std::function<void()> body;
   const TaskWait* waiting = nullptr;         // null: it can go on
   const pthread_mutex_t* locking = nullptr;  // while it is in a call that locks this
+  void* fake_stack = nullptr;                // where AddressSanitizer keeps its local variables
   bool finished = false;
   bool joined = false;
   bool detached = false;
@@ -147,6 +148,8 @@ class Tasks {
   [[nodiscard]] std::map<pthread_key_t, void (*)(void*)>& lasting_keys() { return lasting_keys_; }
   // Call this at the end of the current task.
   void RunDestructors();
+  // The part of it that exit(3) does too.
+  void DestroyLocals();
 
  private:
   static void* ThreadMain(void* argument);
