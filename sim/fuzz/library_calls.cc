@@ -58,15 +58,23 @@ void WriteLine(char mark, int64_t call, Fields fields) {
 // TRACED passes on `key`. A parameter of that name hides this one, which stands for no key.
 constexpr const char* key = nullptr;  // NOLINT(readability-identifier-naming)
 
-void NoteForSummary(std::string_view function, const char* name, cs_error_t result) {
-  if (function.starts_with("initialize") && result == CS_OK) Fuzzer::Current()->NoteConnection();
+void NoteCall(std::string_view function, const char* name, cs_error_t result) {
+  if (function.starts_with("initialize") && result == CS_OK) {
+    Fuzzer::Current()->NoteConnection();
+    LearnConnection();
+  }
+  if (function == "iter_init") LearnPrefix(name == nullptr ? "" : name);
   if (name == nullptr) return;
   if (function.starts_with("get")) {
     Fuzzer::Current()->NoteRead(name);
+    LearnKey(name,
+             ParseValueType(function.substr(function.find('_') + 1)).value_or(ValueType::kUnset));
   } else if (result == CS_OK &&
              (function == "iter_next" || function == "inc" || function == "dec")) {
     SearchSummary::Get().NoteSeen(name);
   }
+  if (function == "inc" || function == "dec" || function == "delete")
+    LearnKey(name, ValueType::kUnset);
 }
 
 // A client that has tried to give a handle back has done what it can.
@@ -95,7 +103,7 @@ cs_error_t TraceCall(std::string_view name, [[maybe_unused]] Handle handle, cons
   const cs_error_t result = real();
   keeps_turn = before;
   WriteLine('<', call, [&](TraceWriter& line) {
-    NoteForSummary(name, its_key, result);
+    NoteCall(name, its_key, result);
     if constexpr (!std::is_pointer_v<Handle>) CountHandles(name, handle, result);
     line.Word(CsErrorName(result));
     if (result == CS_OK) outputs(line);
@@ -135,8 +143,10 @@ cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_
         line.Named("track", "k", g_trackers.Of(*track));
         if (key == nullptr || (mask & CMAP_TRACK_PREFIX) != 0) {
           SearchSummary::Get().NoteTrackedPrefix(key == nullptr ? "" : key);
+          LearnPrefix(key == nullptr ? "" : key);
         } else {
           Fuzzer::Current()->NoteRead(key);
+          LearnKey(key, ValueType::kUnset);
         }
       });
 }
@@ -158,6 +168,7 @@ Functions TracedFunctions() {
       {"cmap_track_add", Address(&AddTracker)},
 #include "sim/calls/cmap_calls.inc"
 #include "sim/fuzz/connection_heap.h"
+#include "sim/fuzz/program/learning.h"
   };
 #undef TRACED
 }

@@ -33,6 +33,7 @@ SearchSummary& SearchSummary::Get() {
 }
 
 void SearchSummary::AddTarget(const FuzzTarget& target) {
+  is_main_ = target.is_main;
   has_settled_ = has_settled_ || target.settled != nullptr;
   for (const FirstKey& key : target.keys) {
     if (listed_.insert(key.key).second) unseen_.insert(key.key);
@@ -83,12 +84,23 @@ void SearchSummary::Print() const {
                inputs_ == 1 ? "" : "s", connected_);
   if (has_settled_) std::fprintf(stderr, ", %" PRIu64 " reached `settled`", settled_);
   std::fprintf(stderr, ", and %" PRIu64 " had a fault injected\n", with_fault_);
+  if (is_main_) {
+    PrintKeys("inputs changed these keys, which cmapsim has learnt", listed_);
+    return PrintKeys(
+        "the program also read these keys; inputs change them if the plan of CMAPSIM_FUZZ_PLAN "
+        "adds them",
+        unlisted_);
+  }
   PrintKeys("the client read keys that `keys` lacks, so no input changed them", unlisted_);
   PrintKeys("the client never looked at these of `keys`", unseen_);
 }
 
 std::string SearchSummary::WhyUntested() const {
   if (inputs_ == 0) return "nothing was tested; expected that the target calls cmapsim_fuzz";
+  if (connected_ == 0 && is_main_) {
+    return "nothing was tested, because no input has connected to the service; expected arguments "
+           "behind -- with which the program calls cmap_initialize";
+  }
   if (connected_ == 0) {
     return "nothing was tested, because no input has connected to the service; expected that `run` "
            "calls cmap_initialize of the real libcmap, and not of a mock";
