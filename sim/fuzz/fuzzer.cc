@@ -18,6 +18,7 @@
 #include "sim/fuzz/program/fresh_process.h"
 #include "sim/fuzz/program/streams.h"
 #include "sim/fuzz/refusal.h"
+#include "sim/fuzz/services/connections.h"
 #include "sim/host/calls/call_watch.h"
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/real_calls.h"
@@ -73,6 +74,7 @@ Fuzzer::Fuzzer()
              .has_long_trace = [] { current_->EmptyTrace(); },
              .prints = FreshProcess::Current() == nullptr ? nullptr : &KeepOutput}) {
   host_.injector().OnInjection([] { current_->NoteInjection(); });
+  host_.service().OnClusterChange(&FollowCluster);
   FindClockInterceptor();
   WatchCrashSignals();
   PrepareThreadForLibraries();
@@ -144,6 +146,7 @@ void Fuzzer::Run(std::span<const uint8_t> input) {
   ++inputs_;
   begin_ = std::chrono::steady_clock::now();
   BeginLibraryCalls(std::ssize(plan_.steps) + 1);
+  BeginServices();
   BeginAllocations(extras_.failing_allocations);
   WatchOrSaySo();
   std::fflush(nullptr);  // the rest is the client's
@@ -407,6 +410,10 @@ std::vector<std::string> Fuzzer::BeyondPlan() const {
     facts.push_back("allocation " + std::to_string(nth) + " of the program's own code has failed");
   if (leaks_ && phase_ == Phase::kOver && later_steps_.empty())
     facts.emplace_back("a leak shows only in the fuzzer, which repeats the steps");
+  if (!ServiceConnections().empty())
+    facts.emplace_back(
+        "the program has used cfg, CPG or quorum, which `cmapsim run` serves only with "
+        "--service=corosync");
   return facts;
 }
 
