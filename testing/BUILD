@@ -63,11 +63,26 @@ cc_library(
     ],
 )
 
+# What cmapsim-cc links before a program's own code, and behind it.
+[cc_library(
+    name = "cmapsim_" + name,
+    srcs = ["cc/{}.c".format(name)],
+    linkstatic = 1,
+    deps = ["//sim/fuzz:host_header"],
+) for name in [
+    "start",
+    "target",
+]]
+
 filegroup(
     name = "fuzz_files",
     srcs = [
+        "cc/cmapsim-cc",
+        "cc/kept.ld",
         ":cmapsim_fuzz",
         ":cmapsim_fuzz_main",
+        ":cmapsim_start",
+        ":cmapsim_target",
         "//sim/fuzz:libcmapsim_fuzz_host.so",
         "//sim/testing:header_files",
     ],

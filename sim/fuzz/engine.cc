@@ -10,6 +10,7 @@
 
 // Null without libFuzzer. The driver of AFL++ may have it too.
 extern "C" [[gnu::weak]] void LLVMFuzzerRunDriver();
+extern "C" [[gnu::weak]] char* __afl_area_ptr;  // NOLINT(bugprone-reserved-identifier)
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -33,7 +34,9 @@ bool HasSanitizerThread() {
 }  // namespace
 
 void DetectEngine(std::span<char*> arguments) {
-  const auto end = std::ranges::find(arguments, std::string_view("-ignore_remaining_args=1"));
+  const auto end = std::ranges::find_if(arguments, [](std::string_view word) {
+    return word == "-ignore_remaining_args=1" || word == "--";
+  });
   arguments = {arguments.begin(), end};
   g_engine.threads = HasSanitizerThread() ? 1 : 0;
   const auto option = [arguments](std::string_view name, int64_t value = 0) {
@@ -46,7 +49,10 @@ void DetectEngine(std::span<char*> arguments) {
   const auto rss_mib = static_cast<size_t>(option("-rss_limit_mb=", 2048));
   g_engine.most_mib = static_cast<size_t>(option("-malloc_limit_mb="));
   if (g_engine.most_mib == 0) g_engine.most_mib = rss_mib;
-  if (&LLVMFuzzerRunDriver == nullptr || std::getenv("__AFL_SHM_ID") != nullptr) return;
+  g_engine.has_files =
+      std::ranges::any_of(arguments.subspan(arguments.empty() ? 0 : 1), &IsInputFile);
+  g_engine.is_libfuzzer = &LLVMFuzzerRunDriver != nullptr && &__afl_area_ptr == nullptr;
+  if (!g_engine.is_libfuzzer) return;
   constexpr std::string_view kOtherWork[] = {"-merge=",
                                              "-merge_inner=",
                                              "-set_cover_merge=",
@@ -56,9 +62,7 @@ void DetectEngine(std::span<char*> arguments) {
                                              "-fork=",
                                              "-jobs=",
                                              "-help="};
-  g_engine.searches =
-      std::ranges::none_of(kOtherWork, option) &&
-      std::ranges::none_of(arguments.subspan(arguments.empty() ? 0 : 1), &IsInputFile);
+  g_engine.searches = std::ranges::none_of(kOtherWork, option) && !g_engine.has_files;
   g_engine.runs = option("-runs=", -1);
   g_engine.has_end = g_engine.runs >= 0 || option("-max_total_time=") > 0;
   g_engine.timeout_s = static_cast<size_t>(option("-timeout=", 1200));

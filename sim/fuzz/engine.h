@@ -12,6 +12,8 @@ namespace cmapsim {
 inline namespace fuzz {
 
 struct Engine {
+  bool is_libfuzzer = false;
+  bool has_files = false;  // that it is to run or to minimise
   // libFuzzer generates inputs. It does not if it runs files, merges, minimises or starts jobs.
   bool searches = false;
   bool has_end = false;  // without a finding too

@@ -14,6 +14,8 @@
 #include "sim/fuzz/library_calls.h"
 #include "sim/fuzz/library_memory.h"
 #include "sim/fuzz/mutator.h"
+#include "sim/fuzz/program/program.h"
+#include "sim/fuzz/program/program_heap.h"
 #include "sim/fuzz/refusal.h"
 #include "sim/host/process/interposers.h"
 
@@ -51,6 +53,8 @@ void SummariseAtExit() {
 
 // The C library passes the program's arguments.
 [[gnu::constructor]] void AdoptProcess(int argc, char** argv) {
+  const std::vector<LoadedFile> files = LoadedFile::All();
+  if (!AdoptProgram(files)) return;
   if (dlsym(RTLD_NEXT, "poll") == nullptr)
     Refuse("the C library is linked before cmapsim-fuzz; expected -lc after it, or not at all");
   for (const auto& [symbol, name] :
@@ -63,7 +67,6 @@ void SummariseAtExit() {
   DetectEngine({argv, static_cast<size_t>(argc)});
   SummariseAtExit();
   WatchAllocations();
-  const std::vector<LoadedFile> files = LoadedFile::All();
   for (const LoadedFile& file : files) {
     if (!file.Contains(Address(&AdoptProcess))) continue;
     CheckExports(file);
@@ -82,9 +85,11 @@ void RunTarget(const cmapsim_fuzz_target* target, InputFormat format,
   if (target == nullptr) Refuse("cmapsim_fuzz: the target is NULL");
   if (std::exchange(g_mutated_size, {}).value_or(input.size()) != input.size())
     g_gets_whole_inputs = false;
+  const bool was_beside = ProgramHeap::Get().SetBesideRun(false);
   Fuzzer& fuzzer = Fuzzer::Get();
   fuzzer.SetTarget(*target, format);
   fuzzer.Run(input);
+  ProgramHeap::Get().SetBesideRun(was_beside);
 }
 
 Fuzzer& FuzzerFor(const char* function) {

@@ -26,6 +26,19 @@ void cmapsim_fuzz_conclude_1(void);
 /* Calls `function(a, b, c)` of a sanitizer so that its C library calls bypass the virtual host. */
 void cmapsim_fuzz_outside_1(void (*function)(void*, void*, void*), void* a, void* b, void* c);
 
+/* What cmapsim-cc links into each program (testing/cc/start.c). */
+struct cmapsim_program_1 {
+  /* Where the variables of the sanitizer, the fuzzer and a profile begin and end. */
+  char* kept[3][2];
+  /* The hand-written fuzz target, or NULL if the program has a main. */
+  int (*target)(const uint8_t* data, size_t size);
+  int (*run_driver)(int* argc, char*** argv, int (*run)(const uint8_t* data, size_t size));
+};
+/* Call these before all constructors, before those of the program's own code, and in place of main. */
+void cmapsim_fuzz_load_1(const struct cmapsim_program_1* program);
+void cmapsim_fuzz_construct_1(void);
+int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char** argv);
+
 #ifdef __cplusplus
 }
 #endif

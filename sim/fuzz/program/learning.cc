@@ -112,8 +112,7 @@ void ChooseSignals(FuzzTarget& target) {
 
 }  // namespace
 
-void Learn(FuzzTarget& target,
-           const std::function<void(const FuzzTarget&, std::string_view)>& run) {
+void Learn(FuzzTarget& target, const std::function<void(std::string_view)>& run) {
   constexpr int kMostRuns = 5;
   constexpr Nanos kToConnect = 120 * kSecond;
   const cmap::KeyTable first_keys = cmap::FirstKeysOf(target.first);
@@ -124,7 +123,7 @@ void Learn(FuzzTarget& target,
   for (int runs = 0; runs < kMostRuns; ++runs) {
     RunInChild([&] {
       if (runs == 0) target.quiet_ns = kToConnect;
-      run(target, TeachingInput(target, runs > 1));
+      run(TeachingInput(target, runs > 1));
     });
     if (g_lessons->count > kMostGivenKeys)
       Refuse("the program looks at more than 10,000 keys; expected at most so many");

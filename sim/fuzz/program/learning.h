@@ -1,6 +1,6 @@
 // Learns which keys a program reads, iterates over and tracks, so that it needs no list.
 //
-//   Learn(target, [](const FuzzTarget& so_far, std::string_view input) { ... });
+//   Learn(target, [](std::string_view input) { ... });
 //
 // The first run has no changes. The next ones create and change the keys that are known so far,
 // because a program may read further keys only then. None has a fault. Each is a child process, so
@@ -16,8 +16,7 @@ namespace cmapsim {
 inline namespace fuzz {
 
 // Sets the target's keys, signals and begin.
-void Learn(FuzzTarget& target,
-           const std::function<void(const FuzzTarget&, std::string_view input)>& run);
+void Learn(FuzzTarget& target, const std::function<void(std::string_view input)>& run);
 
 // These do nothing in any other run. `type` may be unset.
 void LearnKey(std::string_view name, ValueType type);

@@ -48,8 +48,6 @@ void ProgramHeap::Watch() {
   __sanitizer_install_malloc_and_free_hooks(allocated, freed);
 }
 
-void ProgramHeap::StopWatching() { t_runs_inputs = false; }
-
 bool ProgramHeap::ClientCalls() const { return InClient() || (t_runs_inputs && is_beside_run_); }
 
 void ProgramHeap::Mark(std::vector<Memory> roots) {

@@ -10,6 +10,7 @@
 
 #include <cstdint>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "sim/fuzz/snapshot.h"
@@ -27,9 +28,9 @@ class ProgramHeap {
   [[nodiscard]] static ProgramHeap& Get();
   // Call this on the thread that will run the inputs.
   void Watch();
-  void StopWatching();
   // Whether the client's code runs on that thread, although the virtual host does not watch it.
-  void SetBesideRun(bool is_beside) { is_beside_run_ = is_beside; }
+  // Returns what held before.
+  bool SetBesideRun(bool is_beside) { return std::exchange(is_beside_run_, is_beside); }
   [[nodiscard]] bool ClientCalls() const;
 
   // Returns the blocks that the roots reach.

@@ -45,7 +45,7 @@ cs_error_t WithConnection(std::string_view function, uint64_t handle, const auto
 }
 
 // Refusals, each of which knows one name.
-std::vector<std::string_view> g_unserved;
+constinit std::vector<std::string_view> g_unserved;
 constexpr auto kRefusals = []<size_t... kIndex>(std::index_sequence<kIndex...>) {
   return std::array<void (*)(), sizeof...(kIndex)>{[] { RefuseCall(g_unserved[kIndex]); }...};
 }

@@ -1,0 +1,15 @@
+/* Gathers the variables of the sanitizer and of the fuzzer. cmapsim restores all others. */
+SECTIONS {
+  .cmapsim.data : {
+    cmapsim_kept_data = .;
+    *libclang_rt.*:*(.data .data.*) *libAFLDriver.a:*(.data .data.*) *afl-compiler-rt*(.data .data.*)
+    cmapsim_kept_data_end = .;
+  }
+} INSERT AFTER .data;
+SECTIONS {
+  .cmapsim.bss : {
+    cmapsim_kept_bss = .;
+    *libclang_rt.*:*(.bss .bss.*) *libAFLDriver.a:*(.bss .bss.*) *afl-compiler-rt*(.bss .bss.*)
+    cmapsim_kept_bss_end = .;
+  }
+} INSERT AFTER .bss;
