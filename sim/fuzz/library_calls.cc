@@ -7,7 +7,9 @@
 #include "sim/calls/cmap_lines.h"
 #include "sim/calls/definitions.h"
 #include "sim/client/cmap_api.h"
+#include "sim/fuzz/connection_heap.h"
 #include "sim/fuzz/fuzzer.h"
+#include "sim/fuzz/program/learning.h"
 #include "sim/fuzz/refusal.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/files/event_files.h"
@@ -167,8 +169,6 @@ Functions TracedFunctions() {
   return {
       {"cmap_track_add", Address(&AddTracker)},
 #include "sim/calls/cmap_calls.inc"
-#include "sim/fuzz/connection_heap.h"
-#include "sim/fuzz/program/learning.h"
   };
 #undef TRACED
 }

@@ -28,7 +28,7 @@ namespace {
 
 constinit const cmapsim_program_1* g_program = nullptr;
 constinit bool g_is_fuzzer = false;
-constinit int (*g_main)(int, char**, char**) = nullptr;
+int (*g_main)(int, char**, char**) = nullptr;
 FuzzerCommand& g_command = *new FuzzerCommand;
 FuzzTarget& g_main_target = *new FuzzTarget;
 

@@ -11,13 +11,15 @@
 
 namespace cmapsim {
 inline namespace fuzz {
+
+// The linker gold would give a local one the address of another variable.
+[[gnu::tls_model("initial-exec")]] inline thread_local constinit bool t_runs_inputs = false;
+
 namespace {
 
 // A block weighs its size and this, so that many small ones are collected too.
 constexpr size_t kWeightOfBlock = 1024;
 constexpr size_t kMostGarbage = size_t{4} << 20;
-
-[[gnu::tls_model("initial-exec")]] thread_local constinit bool t_runs_inputs = false;
 
 // Only one of these threads runs at a time, so the heap needs no lock.
 bool IsFollowedThread() { return t_runs_inputs || InClient(); }
