@@ -259,6 +259,8 @@ class Decoding {
 
   void Repeat(Added what, Nanos gap_ns) {
     const unsigned times = 2U << (Byte() % 7);
+    place_.repeats = true;
+    if (only_places_) return;
     if (what == Added::kFault) {
       constexpr unsigned kMostInARow = 16;
       for (unsigned i = 1; i < std::min(times, kMostInARow) && plan_.faults.size() < kMostFaults;

@@ -47,6 +47,7 @@ struct ActionPlace {
   size_t end = 0;
   size_t value = 0;  // it lasts to the end; 0: the action has none
   Ending ending = Ending::kFixed;
+  bool repeats = false;           // the action before it
   const FirstKey* key = nullptr;  // in format 2: its hash follows the first byte
 };
 

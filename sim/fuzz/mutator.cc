@@ -37,6 +37,7 @@ class Mutation {
     std::string bytes;
     size_t value;  // where it begins; 0: there is none
     Ending ending;
+    bool repeats;
     const FirstKey* key;
 
     void SetKey(const FirstKey& other) {
@@ -74,6 +75,9 @@ class Mutation {
   }
 
   void Change() {
+    // Bursts take most of the time, and a corpus collects them, since they raise the counters.
+    if (random_.Below(2) == 0)
+      std::erase_if(pieces_, [](const Piece& each) { return each.repeats; });
     if (pieces_.empty()) return Insert();
     const auto piece = pieces_.begin() + static_cast<ptrdiff_t>(random_.Below(pieces_.size()));
     const uint64_t choice = random_.Below(16);
