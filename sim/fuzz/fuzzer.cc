@@ -184,9 +184,8 @@ bool Fuzzer::HadFault() {
 void Fuzzer::NoteRead(std::string_view key) const {
   SearchSummary& summary = SearchSummary::Get();
   const auto changes_it = [key](const Step& step) { return step.key == key; };
-  const bool is_of_node = target_.format == InputFormat::kSecond &&
-                          key.starts_with("nodelist.node.") && !key.starts_with("nodelist.node.0.");
-  if (!summary.NoteSeen(key) && !is_of_node && cmap::IsKeyName(key) &&
+  const bool may_be_copy = target_.format == InputFormat::kSecond && !SubtreeOf(key).empty();
+  if (!summary.NoteSeen(key) && !may_be_copy && cmap::IsKeyName(key) &&
       std::ranges::none_of(plan_.steps, changes_it))
     summary.NoteUnlisted(key);
 }
@@ -397,6 +396,8 @@ Plan Fuzzer::PlanSoFar() {
   decoder_->SetFirstKeys(extras_.first_keys, plan);
   plan.steps.insert(plan.steps.end(), later_steps_.begin(), later_steps_.end());
   std::erase_if(plan.steps, [this](const Step& step) { return *step.after_ns > host_.Now(); });
+  if (target_.format == InputFormat::kSecond)
+    std::ranges::stable_sort(plan.steps, {}, &Step::after_ns);
   plan.faults.clear();
   for (size_t i = 0; i < faults_.size(); ++i) {
     if (host_.injector().injections()[i] > 0) plan.faults.push_back(faults_[i]);

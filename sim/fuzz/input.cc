@@ -81,7 +81,6 @@ class Decoding {
       KeyChanges changes(first_values_, plan_);
       hashed_.Apply(key_actions_, changes);
       extras_.first_keys = std::move(changes.changed_first());
-      std::ranges::stable_sort(plan_.steps, {}, &Step::after_ns);
     }
     const Nanos begin_ns = target_.begin_ns + (begins_early_ ? 0 : kUsualBegin);
     for (Step& step : plan_.steps)

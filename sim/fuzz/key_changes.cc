@@ -233,6 +233,7 @@ void KeyChanges::Edit(const std::string& key, const std::optional<Value>& value)
     const Value* const its = name != key ? Find(name) : value ? &*value : nullptr;
     return its == nullptr ? std::nullopt : std::optional(cmap::ValueView{its->type, its->bytes});
   };
+  if (key.size() == cmap::kMaxKeyName) return;  // the parser would cut it
   // Only a reload derives the settings.
   const bool is_setting = cmap::ChangesTotemSettings(key);
   if (!cmap::IsKeyName(key) || (is_setting && !cmap::AreAccepted(cmap::TotemSettings(find, 1))))
