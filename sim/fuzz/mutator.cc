@@ -63,6 +63,7 @@ class Mutation {
           Piece{{input.data() + place.begin, input.data() + std::min(place.end, input.size())},
                 place.value == 0 ? 0 : place.value - place.begin,
                 place.ending,
+                place.repeats,
                 place.key});
       piece.bytes.resize(place.end - place.begin);
       if (place.key != nullptr) piece.SetKey(*place.key);
@@ -70,6 +71,9 @@ class Mutation {
     return pieces;
   }
 
+  auto AnyPiece() {
+    return pieces_.begin() + static_cast<ptrdiff_t>(random_.Below(pieces_.size()));
+  }
   auto Anywhere() {
     return pieces_.begin() + static_cast<ptrdiff_t>(random_.Below(pieces_.size() + 1));
   }
@@ -79,12 +83,18 @@ class Mutation {
     if (random_.Below(2) == 0)
       std::erase_if(pieces_, [](const Piece& each) { return each.repeats; });
     if (pieces_.empty()) return Insert();
-    const auto piece = pieces_.begin() + static_cast<ptrdiff_t>(random_.Below(pieces_.size()));
+    auto piece = AnyPiece();
     const uint64_t choice = random_.Below(16);
-    if (choice < 6 && piece->value != 0) return ChangeValue(*piece);
+    for (int tries = 0; choice < 6 && tries < 4; ++tries, piece = AnyPiece()) {
+      if (piece->value != 0) return ChangeValue(*piece);
+    }
     if (choice == 6) return ChangeField(*piece);
     if (choice == 7) return void(pieces_.insert(Anywhere(), Piece(*piece)));
-    if (choice >= 8 && choice < 11 && pieces_.size() > 1) return void(pieces_.erase(piece));
+    if (choice >= 8 && choice < 11 && pieces_.size() > 1) {
+      pieces_.erase(piece,
+                    piece + 1 + static_cast<ptrdiff_t>(random_.Below(pieces_.end() - piece)));
+      if (!pieces_.empty()) return;
+    }
     Insert();
   }
 
