@@ -180,7 +180,8 @@ TEST(Input, StoredOnesKeepTheirMeaning) {
     const std::string bytes = Content(path);
     auto stored = ParsePlan(Content(path.replace_extension("yaml")), path.native());
     ASSERT_TRUE(stored) << stored.error();
-    const FuzzTarget target = {.keys = std::exchange(stored->added_keys, {})};
+    FuzzTarget target;
+    target.keys = target.first.added_keys = std::exchange(stored->added_keys, {});
     EXPECT_EQ(FormatPlan(Decoded(target, bytes)), FormatPlan(*stored)) << path;
     ++inputs;
   }
