@@ -8,6 +8,7 @@
 #include "sim/calls/caller.h"
 #include "sim/fuzz/fuzzer.h"
 #include "sim/fuzz/program/sanitizer.h"
+#include "sim/fuzz/refusal.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -23,6 +24,18 @@ constexpr size_t kMostGarbage = size_t{4} << 20;
 
 // Only one of these threads runs at a time, so the heap needs no lock.
 bool IsFollowedThread() { return t_runs_inputs || InClient(); }
+
+// The sanitizer would report a free(3) of what `new` has allocated, and has no function that tells
+// which is which. Since LLVM 12, two bits of the block's header say it.
+void FreeAnyBlock(void* block) {
+  constexpr uint8_t kFromMalloc = 1;
+  const auto kind = [](void* of) -> volatile uint8_t& { return static_cast<uint8_t*>(of)[-15]; };
+  static void* volatile sample = std::malloc(1);
+  if ((kind(sample) & 3) != kFromMalloc)
+    Refuse("this AddressSanitizer has an unknown heap; expected that of clang 14 to 19");
+  kind(block) = (kind(block) & ~3) | kFromMalloc;
+  std::free(block);
+}
 
 }  // namespace
 
@@ -138,7 +151,7 @@ void ProgramHeap::Collect(std::vector<Memory> roots) {
   for (const auto& [begin, block] : blocks_) {
     if (block.owner == Owner::kInput && !block.is_reached) garbage.push_back(begin);
   }
-  for (void* const block : garbage) std::free(block);
+  for (void* const block : garbage) FreeAnyBlock(block);
   collected_weight_ = weight_;
 }
 

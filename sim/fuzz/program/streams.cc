@@ -20,8 +20,13 @@ inline namespace fuzz {
 namespace {
 
 constexpr size_t kShownOutput = 4096;
-std::string& g_output = *new std::string;
 constinit bool g_has_streams = false;
+
+// A refusal may come before the constructors of this file.
+std::string& Output() {
+  static auto& text = *new std::string;
+  return text;
+}
 
 // Spares the system call of a flush.
 void TakeBuffers() {
@@ -45,7 +50,7 @@ void BeginStreams() {
     clearerr(stream);
   }
   __fpurge(stdin);
-  g_output.clear();
+  Output().clear();
   g_has_streams = true;
 }
 
@@ -61,21 +66,21 @@ void EndStreams() {
 }
 
 void KeepOutput(std::string_view text) {
-  g_output += text.substr(text.size() - std::min(text.size(), kShownOutput));
-  if (g_output.size() > 2 * kShownOutput) g_output.erase(0, g_output.size() - kShownOutput);
+  Output() += text.substr(text.size() - std::min(text.size(), kShownOutput));
+  if (Output().size() > 2 * kShownOutput) Output().erase(0, Output().size() - kShownOutput);
 }
 
 void ShowOutput() {
   if (g_has_streams) TakeBuffers();
-  if (g_output.empty()) return;
+  if (Output().empty()) return;
   std::string text = "\nThe end of the program's output:\n";
   // Indented, so that no line looks like the begin of the plan.
-  for (std::string_view rest = g_output; !rest.empty();)
+  for (std::string_view rest = Output(); !rest.empty();)
     text.append("  ").append(TakeTo(rest, "\n")).append("\n");
   std::ranges::replace_if(
       text, [](uint8_t byte) { return byte < ' ' && byte != '\n' && byte != '\t'; }, '?');
   std::fputs(text.c_str(), stderr);
-  g_output.clear();
+  Output().clear();
 }
 
 }  // namespace fuzz
