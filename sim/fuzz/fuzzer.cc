@@ -414,7 +414,7 @@ std::vector<std::string> Fuzzer::BeyondPlan() const {
   if (!ServiceConnections().empty())
     facts.emplace_back(
         "the program has used cfg, CPG or quorum, which `cmapsim run` serves only with "
-        "--service=corosync");
+        "--corosync");
   return facts;
 }
 

@@ -61,7 +61,7 @@ cs_error_t ChangeGroup(ServiceConnection& of, const cpg_name& group, cpg_reason_
 
 cs_error_t Multicast(ServiceConnection& of, std::span<const iovec> parts) {
   const auto& state = std::any_cast<CpgState&>(of.state);
-  if (!state.group) return CS_ERR_NOT_EXIST;
+  if (!state.group) return CS_OK;  // libcpg waits for no answer
   std::string message;
   for (const iovec& part : parts)
     message.append(static_cast<const char*>(part.iov_base), part.iov_len);
