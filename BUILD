@@ -27,6 +27,7 @@ filegroup(
         "fixtures/example_workspace/fuzz/limit.c",
         "fixtures/example_workspace/fuzz/limit.h",
         "fixtures/example_workspace/fuzz/limit_fuzzer.c",
+        "fixtures/example_workspace/program/nodes.c",
     ],
     visibility = ["//visibility:public"],
 )

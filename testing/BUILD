@@ -108,6 +108,7 @@ filegroup(
         "no-tsan",
     ],
 ) for name, size in [
+    ("cc_test", "large"),
     ("fuzz_machine_test", "small"),
     ("fuzz_test", "medium"),
     ("libfuzzer_test", "large"),

@@ -17,3 +17,15 @@ compile_clients() {
 }
 # Writes the plan of the last command's finding to $work/plan.yaml.
 take_plan() { sed -n '/^---$/,/^\.\.\.$/p' "$work/err" >"$work/plan.yaml"; }
+
+# fuzz STATUS TARGET RUNS: only a finding may leave a crash file.
+fuzz() {
+  rm -f "$work/crash"
+  ends "$1" "$work/$2" -seed=1 -runs="$3" -len_control=0 -max_len=128 -exact_artifact_path="$work/crash" "${@:4}"
+  if (($1 == 0 || $1 == 2)); then
+    [[ ! -e $work/crash ]] || fail "$last" 'it has left a crash file'
+  else
+    [[ -e $work/crash ]] || fail "$last" 'expected a crash file' "$err"
+    says 'The plan, for '
+  fi
+}

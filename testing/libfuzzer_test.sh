@@ -10,23 +10,15 @@ compile values clang -fsanitize=fuzzer,address fixtures/fuzz/values.c
 compile virtual clang++ -std=c++20 -fsanitize=fuzzer,address,undefined fixtures/fuzz/virtual_call.cc
 compile_clients clients clang -fsanitize=fuzzer,address,undefined
 
-# fuzz STATUS TARGET RUNS: only a finding may leave a crash file.
-fuzz() {
-  rm -f "$work/crash"
-  ends "$1" "$work/$2" -seed=1 -runs="$3" -len_control=0 -max_len=128 -exact_artifact_path="$work/crash" "${@:4}"
-  if (($1 == 0 || $1 == 2)); then
-    [[ ! -e $work/crash ]] || fail "$last" 'it has left a crash file'
-  else
-    [[ -e $work/crash ]] || fail "$last" 'expected a crash file' "$err"
-    says 'The plan, for '
-  fi
-}
-
 fuzz 0 right 5000
 fuzz 0 virtual 10
 fuzz 77 wrong 50000
 ends 77 "$work/wrong" "$work/crash"
 ends 0 "$work/right" "$work/crash"
+
+compile own_mutator clang -fsanitize=fuzzer fixtures/fuzz/values.c -x c <(echo '#include <unistd.h>
+void LLVMFuzzerCustomMutator(void) { _exit(42); }') -x none
+ends 42 "$work/own_mutator" -runs=10
 
 # The fuzzer finds the operands of comparisons.
 for defect in number command; do DEFECT=$defect fuzz 77 values 300000; done

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds and installs this tree as a new user does, in one place of tools/dev/machines. It then runs
-# a check, a sweep and the README's fuzz target, the last two of which must find their defects.
+# a check, a sweep, a fuzz target and a fuzzed program, the last three of which must find their defects.
 set -uo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 TEST_TMPDIR=$PWD
@@ -10,7 +10,9 @@ source "$root/tools/tests/run_testing.sh"
 echo 'build --config=werror' >"$root/.bazelrc.user"
 trap '(cd "$root" && bazel shutdown)' EXIT
 expect 0 'export PATH=' "$root/tools/install" '' "$HOME/.local"
-((failures == 0)) || finish
+((failures == 0)) || cmapsim-cc -DWRONG -o nodes "$root/fixtures/example_workspace/program/nodes.c" -lcmap
+expect 1 'stack-buffer-overflow' timeout 600 ./nodes -seed=1 -runs=200000
+finish
 eval "$(grep '^  export ' <<<"$out")"
 
 expect 0 'no difference in 100 cases' cmapsim check --cases=100

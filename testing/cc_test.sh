@@ -1,0 +1,94 @@
+#!/usr/bin/env bash
+# Tests cmapsim-cc with unchanged programs, in short and seeded searches.
+set -uo pipefail
+# shellcheck source=testing/fuzz_testing.sh
+source testing/fuzz_testing.sh
+prefix="$work/a prefix"
+install -D -t "$prefix/bin" testing/cc/cmapsim-cc
+ln -s cmapsim-cc "$prefix/bin/cmapsim-c++"
+install -D -t "$prefix/lib/cmapsim/sim/fuzz" sim/fuzz/*.so testing/libcmapsim_{start,target}.a testing/cc/kept.ld
+install -t "$prefix/lib" testing/libcmapsim_fuzz.a
+cp -RL sim/testing/include "$prefix"
+from=$PWD/fixtures/fuzz
+nodes=$PWD/fixtures/example_workspace/program/nodes.c
+
+# build NAME cc|c++ ARGUMENT...
+build() { "$prefix/bin/cmapsim-$2" -Wall -Wextra -Werror -o "$work/$1" "${@:3}" -lcmap || exit 1; }
+
+# The README's example. Its crash repeats alone, and its plan in a plain build.
+build right cc "$nodes"
+build wrong cc -DWRONG "$nodes"
+fuzz 0 right 5000
+says 'which cmapsim has learnt: nodelist.node.0.nodeid'
+[[ $out$err != *'nodes: '* ]] || fail "$last" "expected none of the program's output"
+fuzz 1 wrong 20000
+ends 1 "$work/wrong" "$work/crash"
+take_plan
+gcc -fsanitize=address -DWRONG -o "$work/plain" "$nodes" -lcmap || exit 1
+expect 1 'stack-buffer-overflow' "$cmapsim" run --plan="$work/plan.yaml" -- "$work/plain"
+
+build libfresh.so cc -shared -fPIC -Wl,--no-undefined "$from/fresh_library.c"
+build tool c++ "$from/fresh_tool.cc" "$work/libfresh.so"
+ASAN_OPTIONS=quarantine_size_mb=1 fuzz 0 tool 2000 -print_final_stats=1 -- -ab 'two words'
+(($(sed -n 's/^stat::peak_rss_mb: *//p' <<<"$err") < 200)) || fail "$last" 'expected freed memory' "$err"
+FAILS_AT_EXIT=1 fuzz 77 tool 10 -- -ab 'two words'
+says "  the tool's own output"
+ends 0 env -C "$work" ./tool -jobs=1 -workers=1 -runs=10 -- -ab 'two words'
+fuzz 2 tool 10 -ab
+says "expected the program's own arguments behind --"
+
+build daemon cc "$from/daemon.c"
+ASAN_OPTIONS=detect_stack_use_after_return=1 fuzz 0 daemon 2000 -- none
+while read -r defect status finding; do
+  fuzz "$status" daemon 20000 -- "$defect"
+  says "$finding"
+  ((status == 2)) || ends "$status" "$work/daemon" "$work/crash" -- "$defect"
+done <<'END'
+memory 77 leak: the number of unreachable blocks
+iterator 77 leak: the number of open iterators
+tracker 77 leak: the number of trackers
+unchecked 1 The plan cannot say all: allocation
+late-key 77 only.in.callback
+named-key 77 app.only_in_a_comparison
+lock 77 cmapsim: deadlock:
+spin 77 cmapsim: spin:
+ending 77 SIGTERM
+forks 2 the program needs daemon,
+END
+fuzz 2 daemon 200
+says 'nothing was tested'
+
+# An input's trace does not depend on the inputs before it.
+build traces cc -DDRIVER -Wl,--wrap=LLVMFuzzerRunDriver "$from"/{daemon,random_inputs}.c
+ends 0 "$work/traces" 0 300 -- none
+later=$(tail -n 20 <<<"$out")
+ends 0 "$work/traces" 281 300 -- none
+prints_just "$later"
+
+build services cc "$from/other_services.c" -lcfg -lcpg -lquorum -lvotequorum
+fuzz 0 services 1000
+for mode in follow death; do
+  fuzz 77 services 20000 -- $mode
+  says "strcmp(mode, \"$mode\")"
+done
+write_plan 'added_keys: [{key: nodelist.node.0.nodeid, value: uint32:7}]
+steps: []'
+CMAPSIM_FUZZ_PLAN=$work/plan.yaml fuzz 2 services 10 -- reload
+says 'node 7 is node1'
+says 'needs corosync_cfg_reload_config,'
+CMAPSIM_FUZZ_PLAN=$work/missing fuzz 2 services 10
+
+# A hand-written target may exit and use GLib's default context.
+read -ra glib < <(pkg-config --cflags --libs glib-2.0)
+build clients cc -fsanitize=fuzzer "$from"/{mirror,plain_loops,glib_loop,libqb_loop,odd_clients}.c -lqb "${glib[@]}"
+CLIENT=exits_by_err fuzz 0 clients 10
+CLIENT=glib DEFECT=default-context fuzz 0 clients 500
+CLIENT=glib DEFECT=tries-once fuzz 77 clients 5000
+
+# Any other program runs as usual, also with a leak.
+build usual cc -x c - <<<'#include <stdlib.h>
+int main(int count, char** words) { return malloc(1) && words ? count : 0; }'
+ends 3 "$work/usual" -- -runs=1
+ends 2 env CMAPSIM_FUZZ_ENGINE=other "$prefix/bin/cmapsim-cc" "$nodes"
+
+finish
