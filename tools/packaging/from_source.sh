@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds and installs this tree as a new user does, in one place of tools/dev/machines. It then runs
-# a check, a sweep, a fuzz target and a fuzzed program, the last three of which must find their defects.
+# a check, a sweep, a fuzz target and a fuzzed program. The last three must find their defects.
 set -uo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 TEST_TMPDIR=$PWD
@@ -10,9 +10,7 @@ source "$root/tools/tests/run_testing.sh"
 echo 'build --config=werror' >"$root/.bazelrc.user"
 trap '(cd "$root" && bazel shutdown)' EXIT
 expect 0 'export PATH=' "$root/tools/install" '' "$HOME/.local"
-((failures == 0)) || cmapsim-cc -DWRONG -o nodes "$root/fixtures/example_workspace/program/nodes.c" -lcmap
-expect 1 'stack-buffer-overflow' timeout 600 ./nodes -seed=1 -runs=200000
-finish
+((failures == 0)) || finish
 eval "$(grep '^  export ' <<<"$out")"
 
 expect 0 'no difference in 100 cases' cmapsim check --cases=100
@@ -21,4 +19,6 @@ expect 1 'finding: crash' cmapsim sweep -- ./careless
 read -ra flags < <(pkg-config --cflags --libs cmapsim-fuzz libcmap)
 clang -g -fsanitize=fuzzer,address -DWRONG -o fuzzer "$root"/fixtures/example_workspace/fuzz/*.c "${flags[@]}"
 expect 77 'expected: limit.value' timeout 600 ./fuzzer -seed=1 -runs=200000
+cmapsim-cc -DWRONG -o nodes "$root/fixtures/example_workspace/program/nodes.c" -lcmap
+expect 1 'stack-buffer-overflow' timeout 600 ./nodes -seed=1 -runs=200000
 finish
