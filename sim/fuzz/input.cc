@@ -257,7 +257,11 @@ class Decoding {
   }
 
   void Repeat(Added what, Nanos gap_ns) {
-    const unsigned times = 2U << (Byte() % 7);
+    const unsigned byte = Byte();
+    // Most clusters are small, and large ones are slow.
+    const bool are_few =
+        what == Added::kKeyAction && key_actions_.back().verb == KeyVerb::kCopy && byte < 0xe0;
+    const unsigned times = are_few ? 2 + byte % 4 : 2U << (byte % 7);
     place_.repeats = true;
     if (only_places_) return;
     if (what == Added::kFault) {

@@ -1,7 +1,7 @@
-// The actions on keys in format 2 (input.h). After its first byte each but a reload has these fields:
+// The actions on keys in format 2 (input.h). Except in a reload, these follow the first byte:
 //
 //   4 bytes   the hash of a key's name; if no key has it, the next higher hash counts
-//   1 byte    the type, for an action that chooses one, and whether the key is one that the input made
+//   1 byte    the type, if the action chooses one, and whether the input has made the key
 //   1 byte    the length to which a text grows, and for a new key how its name is made
 //   1 byte    how many bytes follow, below 64
 //   ...       the value; for a new key a part of its name comes first, and for a copy its number
