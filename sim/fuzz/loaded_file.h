@@ -41,7 +41,8 @@ class LoadedFile {
   [[nodiscard]] bool Contains(const void* address) const;
   // Whether it gives its exports versions. They then replace no function of another file.
   [[nodiscard]] bool DefinesVersions() const;
-  // Its variables, without the table in which the dynamic linker notes the functions that it has found.
+  // Its variables, without the table in which the dynamic linker notes the functions that it has
+  // found.
   [[nodiscard]] std::vector<Memory> Data() const;
   // This thread's share of its thread_local variables.
   [[nodiscard]] Memory ThreadData() const {

@@ -20,7 +20,7 @@
 //   AsClient                    not counted; the expression is client code, and gives the result
 //   World                       without an expression: the plan runs in a world instead
 //   WorldIf      condition      likewise, if that holds; otherwise the call passes
-//   InProcess                   like AsClient if the run is a whole process, and otherwise like World
+//   InProcess                   like AsClient if the run is a whole process, or else like World
 //   ByHand                      without parameters: a source in this directory defines it
 
 // Sockets.
