@@ -6,14 +6,10 @@ load("//tools/bazel:component.bzl", "cc_component_tests", "cc_interposing_librar
 
 package(default_visibility = ["//visibility:public"])
 
-INPUTS = [
-    "corosync_keys.cc",
-    "fuzz_target.cc",
-    "input.cc",
-    "key_actions.cc",
-    "key_changes.cc",
-    "mutator.cc",
-]
+INPUTS = glob(
+    ["inputs/*.cc"],
+    exclude = ["**/*_test.cc"],
+)
 
 # Makes plans of inputs.
 cc_library(

@@ -9,7 +9,7 @@
 #include "sim/fuzz/crash_signals.h"
 #include "sim/fuzz/engine.h"
 #include "sim/fuzz/finding_text.h"
-#include "sim/fuzz/input_faults.h"
+#include "sim/fuzz/inputs/input_faults.h"
 #include "sim/fuzz/library_calls.h"
 #include "sim/fuzz/library_memory.h"
 #include "sim/fuzz/program/allocations.h"

@@ -17,8 +17,8 @@
 #include <vector>
 
 #include "sim/fairness/leaks.h"
-#include "sim/fuzz/fuzz_target.h"
-#include "sim/fuzz/input.h"
+#include "sim/fuzz/inputs/fuzz_target.h"
+#include "sim/fuzz/inputs/input.h"
 #include "sim/fuzz/program/leak_probe.h"
 #include "sim/fuzz/search_summary.h"
 #include "sim/host/machine/virtual_host.h"

@@ -11,7 +11,7 @@
 #include <string>
 #include <string_view>
 
-#include "sim/fuzz/fuzz_target.h"
+#include "sim/fuzz/inputs/fuzz_target.h"
 
 namespace cmapsim {
 inline namespace fuzz {

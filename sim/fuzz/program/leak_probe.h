@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/fuzz/key_changes.h"
+#include "sim/fuzz/inputs/key_changes.h"
 #include "sim/host/machine/virtual_host.h"
 
 namespace cmapsim {

@@ -8,8 +8,8 @@
 #include <set>
 
 #include "sim/cmap/rules.h"
-#include "sim/fuzz/corosync_keys.h"
-#include "sim/fuzz/input.h"
+#include "sim/fuzz/inputs/corosync_keys.h"
+#include "sim/fuzz/inputs/input.h"
 #include "sim/fuzz/program/fresh_process.h"
 #include "sim/fuzz/refusal.h"
 #include "sim/host/machine/virtual_host.h"

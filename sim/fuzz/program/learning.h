@@ -10,7 +10,7 @@
 #include <functional>
 #include <string_view>
 
-#include "sim/fuzz/fuzz_target.h"
+#include "sim/fuzz/inputs/fuzz_target.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -18,8 +18,8 @@
 #include <span>
 
 #include "sim/cmap/store.h"
-#include "sim/fuzz/fuzz_target.h"
-#include "sim/fuzz/key_actions.h"
+#include "sim/fuzz/inputs/fuzz_target.h"
+#include "sim/fuzz/inputs/key_actions.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {

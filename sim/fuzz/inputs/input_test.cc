@@ -1,4 +1,4 @@
-#include "sim/fuzz/input.h"
+#include "sim/fuzz/inputs/input.h"
 
 #include <gtest/gtest.h>
 
@@ -11,7 +11,7 @@
 #include "sim/cmap/rules.h"
 #include "sim/core/random.h"
 #include "sim/fairness/fair_faults.h"
-#include "sim/fuzz/input_faults.h"
+#include "sim/fuzz/inputs/input_faults.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/trace/trace.h"
 

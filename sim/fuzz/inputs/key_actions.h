@@ -13,8 +13,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/fuzz/fuzz_target.h"
-#include "sim/fuzz/key_changes.h"
+#include "sim/fuzz/inputs/fuzz_target.h"
+#include "sim/fuzz/inputs/key_changes.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/core/error_or.h"
-#include "sim/fuzz/input_faults.h"
+#include "sim/fuzz/inputs/input_faults.h"
 #include "sim/plan/plan.h"
 #include "sim/testing/include/cmapsim/fuzz.h"
 

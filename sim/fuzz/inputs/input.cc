@@ -1,4 +1,4 @@
-#include "sim/fuzz/input.h"
+#include "sim/fuzz/inputs/input.h"
 
 #include <algorithm>
 #include <array>
@@ -8,7 +8,7 @@
 #include "sim/cmap/configuration/configuration.h"
 #include "sim/cmap/rules.h"
 #include "sim/fairness/fair_faults.h"
-#include "sim/fuzz/input_faults.h"
+#include "sim/fuzz/inputs/input_faults.h"
 
 namespace cmapsim {
 inline namespace fuzz {

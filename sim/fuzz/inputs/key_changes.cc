@@ -1,4 +1,4 @@
-#include "sim/fuzz/key_changes.h"
+#include "sim/fuzz/inputs/key_changes.h"
 
 #include <algorithm>
 
@@ -6,7 +6,7 @@
 #include "sim/cmap/configuration/totem_settings.h"
 #include "sim/cmap/rules.h"
 #include "sim/core/text.h"
-#include "sim/fuzz/corosync_keys.h"
+#include "sim/fuzz/inputs/corosync_keys.h"
 
 namespace cmapsim {
 inline namespace fuzz {

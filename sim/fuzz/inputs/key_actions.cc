@@ -1,4 +1,4 @@
-#include "sim/fuzz/key_actions.h"
+#include "sim/fuzz/inputs/key_actions.h"
 
 #include <algorithm>
 #include <array>
@@ -6,7 +6,7 @@
 #include "sim/cmap/rules.h"
 #include "sim/core/fnv.h"
 #include "sim/core/random.h"
-#include "sim/fuzz/corosync_keys.h"
+#include "sim/fuzz/inputs/corosync_keys.h"
 
 namespace cmapsim {
 inline namespace fuzz {

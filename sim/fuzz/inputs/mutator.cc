@@ -1,4 +1,4 @@
-#include "sim/fuzz/mutator.h"
+#include "sim/fuzz/inputs/mutator.h"
 
 #include <algorithm>
 #include <cstring>

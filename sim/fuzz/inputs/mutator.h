@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <span>
 
-#include "sim/fuzz/input.h"
+#include "sim/fuzz/inputs/input.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -1,4 +1,4 @@
-#include "sim/fuzz/key_changes.h"
+#include "sim/fuzz/inputs/key_changes.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 #include "sim/cmap/rules.h"
 #include "sim/core/process/files.h"
 #include "sim/core/random.h"
-#include "sim/fuzz/mutator.h"
+#include "sim/fuzz/inputs/mutator.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {

@@ -1,4 +1,4 @@
-#include "sim/fuzz/fuzz_target.h"
+#include "sim/fuzz/inputs/fuzz_target.h"
 
 #include <map>
 #include <string>

@@ -1,4 +1,4 @@
-#include "sim/fuzz/corosync_keys.h"
+#include "sim/fuzz/inputs/corosync_keys.h"
 
 #include <algorithm>
 
