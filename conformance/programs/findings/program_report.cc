@@ -65,7 +65,7 @@ std::string FunctionInId(const ProgramCause& cause) {
 // The id without its number and without FunctionInId.
 std::string PlainId(const ProgramCause& cause) {
   std::string id(FindingKindName(cause.finding.kind));
-  if (!cause.site.function.empty()) id += "-" + cause.site.function;
+  if (!cause.site.function.empty() && !cause.id_lacks_call) id += "-" + cause.site.function;
   return FileNameOf(id + "-" + cause.fault_in_id());
 }
 

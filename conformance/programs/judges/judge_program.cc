@@ -470,6 +470,8 @@ class OutcomeJudge {
     const CallSite site = SiteOf(run_.where);
     std::string text;
     if (!site.innermost.empty()) text += " in " + site.innermost;
+    if (const std::string function = MissingFunction(site, run_, INT64_MAX); !function.empty())
+      text += " during " + function;
     if (!site.program.empty() && site.program != site.innermost) {
       text += ", called from " + site.program;
     }

@@ -57,6 +57,7 @@ inline constexpr auto kFieldsOfPart = [](auto& field, ProgramCause& cause) {
   field("place", cause.finding.place, Key::kIfSet);
   field("library", cause.finding.library, Key::kIfSet);
   field("trouble_kind", cause.disturbance_kind, Key::kIfSet);
+  field("id_lacks_call", cause.id_lacks_call, Key::kIfSet);
   field("race", cause.is_race, Key::kIfSet);
 };
 

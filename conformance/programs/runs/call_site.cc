@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <span>
 
 #include "conformance/search/findings/call_frames.h"
@@ -46,6 +47,7 @@ CallSite SiteOf(std::string_view stack) {
       site.program = frame;
       continue;
     }
+    site.in_libcmap |= frame.starts_with("libcmap.so");
     // The outermost function counts, because functions of libcmap call each other.
     const size_t colon = frame.find(':');
     if (IsOneOf(frame, std::span(kClientLibraries).subspan(kFirstOfService)) &&
@@ -68,6 +70,16 @@ bool IsInRuntime(const CallSite& site) {
 
 CallSite InjectionSite(const ProgramOutcome& run) {
   return run.injected.empty() ? CallSite() : SiteOf(run.injected.front());
+}
+
+std::string MissingFunction(const CallSite& site, const ProgramOutcome& run, int64_t line) {
+  if (!site.in_libcmap || !site.function.empty()) return {};
+  std::set<Op> running;
+  for (const Call& call : run.history().calls) {
+    if (call.op != Op::kDispatch && call.line < line && line <= call.end_line)
+      running.insert(call.op);
+  }
+  return running.size() == 1 ? FunctionOf(*running.begin()) : "";
 }
 
 }  // namespace programs

@@ -22,6 +22,7 @@ struct CallSite {
   std::string program;
   std::string innermost;  // the innermost frame outside the C library
   bool in_library = false;
+  bool in_libcmap = false;  // the program called libcmap, even if `function` is empty
   // `innermost` had called a function of the C or C++ library that does more than allocate.
   bool calls_system = false;
   bool from_library = false;  // a library had called the program: in a callback or a signal handler
@@ -32,6 +33,12 @@ struct CallSite {
 [[nodiscard]] bool IsInRuntime(const CallSite& site);
 // Returns where the first fault was injected.
 [[nodiscard]] CallSite InjectionSite(const ProgramOutcome& run);
+
+// A call stack lacks a function of libcmap that ends with a jump, as cmap_get does. For such a
+// site, returns the function that runs at this line of the trace. Empty: the site is of another
+// kind, or threads are in different functions.
+[[nodiscard]] std::string MissingFunction(const CallSite& site, const ProgramOutcome& run,
+                                          int64_t line);
 
 }  // namespace programs
 }  // namespace cmapsim

@@ -104,13 +104,13 @@ History HistoryIn(std::string_view trace) {
 std::vector<Injection> InjectionsIn(std::string_view trace) {
   std::vector<Injection> injections;
   TraceLine call;  // the latest line that begins or ends a call
-  while (!trace.empty()) {
+  for (int64_t number = 1; !trace.empty(); ++number) {
     const TraceLine line = TakeLine(trace);
     if (line.mark == '>' || line.mark == '<') call = line;
     if (line.mark != '*') continue;
     injections.push_back({ParseNumber<Nanos>(line.time).value_or(0),
                           ParseNumber<size_t>(line.Word(0)).value_or(SIZE_MAX),
-                          call.mark == '>' ? call.Word(1) : std::string_view()});
+                          call.mark == '>' ? call.Word(1) : std::string_view(), number});
   }
   return injections;
 }

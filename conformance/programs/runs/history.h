@@ -75,6 +75,7 @@ struct Injection {
   Nanos at_ns = 0;
   size_t fault = 0;         // its index in the plan
   std::string_view during;  // the operation of libcmap that was running; empty: none
+  int64_t line = 0;         // of the trace, from 1
 };
 
 // The calls of libcmap and the callbacks of one run, and the steps of others that failed.

@@ -109,6 +109,10 @@
   given: LASTING; 64x1m RESTART; usual note blocks 10
   breaks: note blocks 74
   keeps: note blocks 73
+- finds: crash [] in libcmap.so.4+0x26f0 during cmap_get, called from app:main
+  given: READER; NO_MEMORY; > 9 get key=app.limit; note crashed libcmap.so.4+0x26f0 app:main
+  breaks: ends crash SIGSEGV
+  keeps: COMPLAINS; ends exit 1
 - finds: crash [] crash SIGSEGV in app:main
   given: LASTING; 64x1m RESTART; note crashed app:main
   breaks: ends crash SIGSEGV
