@@ -15,6 +15,7 @@ namespace {
 
 // All errors of a call are one kind of disturbance, because the caller has to handle them alike.
 std::string DisturbanceKind(const Trial& trial) {
+  if (IsSlowCallback(trial)) return "peer";
   if (trial.faults.empty()) {
     const bool outage = !trial.steps.empty() && trial.steps.front().op == Op::kService;
     return outage ? "service" : "peer";
@@ -161,7 +162,8 @@ void ProgramCause::SetExample(ProgramFinding found, ProgramOutcome in, Trial wit
 }
 
 std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run, const Trial& trial) {
-  const CallSite injected = InjectionSite(run);
+  // Only the change disturbs a slow callback, and other trials make such changes without a fault.
+  const CallSite injected = IsSlowCallback(trial) ? CallSite() : InjectionSite(run);
   std::string key(FindingKindName(finding.kind));
   if (!finding.place.empty() && finding.library.empty()) return key + "|" + finding.place;
   if (finding.kind == FindingKind::kCrash) {

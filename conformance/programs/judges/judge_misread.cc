@@ -159,8 +159,9 @@ MaybeFinding JudgeShownValues(const Baseline& baseline) {
 }
 
 MaybeFinding JudgeMisread(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
-  if (!trial.faults.empty() || trial.steps.size() != 1 || !trial.steps.front().key) return {};
+  if (trial.steps.size() != 1 || !trial.steps.front().key) return {};
   const Step& surprise = trial.steps.front();
+  if (!trial.faults.empty() && !(IsSlowCallback(trial) && surprise.value)) return {};
   const LineCounts output = baseline.OutputLines(run);
   const std::vector<std::string> added = Lacking(output, baseline.OutputLines(baseline.run));
   if (surprise.op == Op::kDelete) {

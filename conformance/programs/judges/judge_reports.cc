@@ -70,7 +70,12 @@ MaybeFinding JudgeHarmfulChange(const Baseline& baseline, const Trial& trial,
   const std::string when = " when " + *trial.steps[0].key + " changes";
   if (HangsInCallback(run) || !HangIn(run).empty())
     return ProgramFinding{FindingKind::kWaits, "it hangs" + when, "hangs at change"};
-  if (TracebackIn(run).empty()) return {};
+  return JudgeTraceback(baseline, run, when);
+}
+
+MaybeFinding JudgeTraceback(const Baseline& baseline, const ProgramOutcome& run,
+                            const std::string& when) {
+  if (TracebackIn(run).empty() || !TracebackIn(baseline.run).empty()) return {};
   // Python names the exception below its traceback.
   const std::vector<std::string> errors = SplitLines(run.errors);
   const auto first = std::ranges::find(errors, TracebackIn(run));

@@ -17,6 +17,7 @@
 #include "conformance/programs/situations/final_state.h"
 #include "conformance/programs/situations/further_reaction.h"
 #include "conformance/programs/situations/new_keys.h"
+#include "conformance/programs/situations/other_keys.h"
 #include "conformance/programs/situations/service_gone.h"
 #include "conformance/programs/situations/signals.h"
 #include "conformance/programs/situations/silence.h"
@@ -270,6 +271,7 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
   };
   if (auto finding = JudgeLongRefusal(trial, run)) return finding;
   if (auto finding = JudgeHarmfulChange(baseline_, trial, run)) return finding;
+  if (IsSlowCallback(trial)) return or_expected(JudgeSlowCallback(baseline_, trial, run));
   if (baseline_.daemon) {
     auto finding = or_expected(JudgeProgram(baseline_, trial, run));
     return finding ? finding : JudgeDaemon(baseline_, trial, run, runner);

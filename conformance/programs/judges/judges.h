@@ -134,6 +134,9 @@ void BlameSharedHandle(const Baseline& baseline, const Trial& trial, const Progr
 // Finds a traceback or a hang at a change that any client may make (Baseline::harmful).
 [[nodiscard]] MaybeFinding JudgeHarmfulChange(const Baseline& baseline, const Trial& trial,
                                               const ProgramOutcome& run);
+// Finds a traceback, unless the baseline run has one too. `when`: " when app.limit changes".
+[[nodiscard]] MaybeFinding JudgeTraceback(const Baseline& baseline, const ProgramOutcome& run,
+                                          const std::string& when);
 
 // --- expected.cc
 

@@ -230,6 +230,7 @@ class Maker {
   ErrorOr<Baseline> Make(const Plan& plan) {
     Baseline baseline;
     baseline.ignored = options_.ignored;
+    baseline.real_corosync = options_.real_corosync;
     baseline.plan = plan;
     if (!(options_.real_corosync ? RunBesideCorosync(baseline) : RunToEnd(baseline))) {
       return Error(error_);

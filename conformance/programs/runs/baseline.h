@@ -64,6 +64,7 @@ struct Baseline {
   Nanos change_ns = -1;     // when the last change comes; -1: none does
   Nanos signal_ns = -1;     // when the signal comes that ends the program; -1: none does
   bool waits = false;       // not even the signal ends the program
+  bool real_corosync = false;
   std::optional<DaemonSummary> daemon;  // only for a daemon: its life until the signal
   std::vector<FirstCallAtSite> places;  // call sites; only a sweep finds them
   PointSimilarity likeness = PointSimilarity::kLoopsOverKeys;  // which points are skipped as alike

@@ -62,7 +62,8 @@ std::string TextOfCall(const Call& call) {
 History HistoryIn(std::string_view trace) {
   History history;
   std::vector<Call>& calls = history.calls;
-  std::map<std::string_view, size_t> begun;  // by the call's number
+  std::map<std::string_view, size_t> begun;                 // by the call's number
+  std::map<std::string_view, std::vector<size_t>> running;  // callbacks, by thread
   for (int64_t number = 1; !trace.empty(); ++number) {
     const TraceLine line = TakeLine(trace);
     const std::string_view first = line.Word(0);
@@ -76,6 +77,8 @@ History HistoryIn(std::string_view trace) {
       calls.back().begin_ns = now_ns;
       calls.back().line = number;
       ReadBegin(line, calls.back());
+      if (const auto& own = running[calls.back().thread]; !own.empty())
+        calls.back().callback = own.back();
     } else if (line.mark == '<') {
       const auto call = begun.find(first);
       if (call == begun.end()) continue;
@@ -89,9 +92,11 @@ History HistoryIn(std::string_view trace) {
       caller.at_ns = now_ns;
       ++caller.requests;
     } else if (line.mark == '!' && !FieldIn(line.rest, "event").empty()) {
+      running[FieldIn(line.rest, "task")].push_back(history.callbacks.size());
       history.callbacks.push_back({now_ns, FieldIn(line.rest, "key"), FieldIn(line.rest, "new"),
                                    FieldIn(line.rest, "track")});
     } else if (line.mark == '~' && !history.callbacks.empty()) {
+      if (auto& own = running[FieldIn(line.rest, "task")]; !own.empty()) own.pop_back();
       history.callbacks.back().took_ns = now_ns - history.callbacks.back().at_ns;
     } else if (line.mark == '@') {
       if (!calls.empty()) calls.back().changes = true;

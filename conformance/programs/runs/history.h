@@ -35,11 +35,12 @@ struct Call {
   int64_t line = 0;          // of the trace, from 1
   int64_t end_line = INT64_MAX;
   int requests = 0;
-  int64_t request = 0;         // the last request that it made; 0: none
-  Nanos at_ns = 0;             // when the service got that request
-  std::string_view result;     // a part of the trace
-  std::string_view given;      // the value that it set, as in the trace
-  std::optional<Value> value;  // what it returned
+  std::optional<size_t> callback;  // the one that makes it, as an index into History::callbacks
+  int64_t request = 0;             // the last request that it made; 0: none
+  Nanos at_ns = 0;                 // when the service got that request
+  std::string_view result;         // a part of the trace
+  std::string_view given;          // the value that it set, as in the trace
+  std::optional<Value> value;      // what it returned
 
   [[nodiscard]] bool of_thread() const { return !thread.empty(); }
   [[nodiscard]] bool IsOk() const { return result == "CS_OK"; }

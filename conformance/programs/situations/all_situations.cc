@@ -7,6 +7,7 @@
 #include "conformance/programs/situations/early_service.h"
 #include "conformance/programs/situations/final_state.h"
 #include "conformance/programs/situations/new_keys.h"
+#include "conformance/programs/situations/other_keys.h"
 #include "conformance/programs/situations/service_gone.h"
 #include "conformance/programs/situations/signals.h"
 #include "conformance/programs/situations/silence.h"
@@ -33,6 +34,7 @@ std::vector<Trial> TrialsOfSituations(const Baseline& baseline) {
   for (const Step& change : baseline.harmful) trials.push_back({{}, {change}});
   AddLongRefusal(trials);
   AddDeathsAfterReplies(baseline, trials);
+  AddSlowCallbacks(baseline, trials);
   return trials;
 }
 

@@ -56,19 +56,6 @@ Value Other(const std::optional<Value>& value) {
   return other;
 }
 
-// Returns the number of the first send(2) of the call with this index. 0: it makes none.
-int64_t SendOf(std::string_view trace, size_t index) {
-  int64_t sends = 0;
-  for (size_t calls = 0; !trace.empty() && calls <= index + 1;) {
-    const TraceLine line = TakeLine(trace);
-    if (line.mark == '>') ++calls;
-    if (line.mark != '|' || line.Word(0) != "send") continue;
-    ++sends;
-    if (calls == index + 1) return sends;
-  }
-  return 0;
-}
-
 Fault LateReply(const Call& call) {
   return {.kind = FaultKind::kServiceReplyDelay, .nth = call.request, .delay_ns = kLate};
 }
@@ -156,7 +143,7 @@ class Finder {
       AddRace(BetweenCalls::kRaces, late, ChangeAt(read->key, value, read->at_ns + kLate / 2));
       late.kind = FaultKind::kHostDelay;
       late.call = LibcCall::send;
-      late.nth = SendOf(run_.trace, static_cast<size_t>(&tracked - calls_.data()));
+      late.nth = SendOf(run_.trace, static_cast<size_t>(&tracked - calls_.data()), late.call);
       const bool wants_it =
           !tracked.IsPrefix() && (tracked.mask & (read->IsOk() ? kTrackModify : kTrackAdd)) != 0;
       if (late.nth == 0) continue;
@@ -392,6 +379,18 @@ bool IsBetween(const std::vector<Fault>& faults, const std::vector<Step>& steps)
          (faults.front().kind == FaultKind::kServiceReplyDelay ||
           faults.front().kind == FaultKind::kHostDelay) &&
          faults.front().delay_ns == kLate && steps.front().key.has_value();
+}
+
+int64_t SendOf(std::string_view trace, size_t index, LibcCall send) {
+  int64_t sends = 0;
+  for (size_t calls = 0; !trace.empty() && calls <= index + 1;) {
+    const TraceLine line = TakeLine(trace);
+    if (line.mark == '>') ++calls;
+    if (line.mark != '|' || line.Word(0) != LibcCallName(send)) continue;
+    ++sends;
+    if (calls == index + 1) return sends;
+  }
+  return 0;
 }
 
 }  // namespace programs

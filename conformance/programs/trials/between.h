@@ -65,5 +65,9 @@ struct PlanWithLastChanges {
 // Tells whether these faults and steps are those of a change between two calls.
 [[nodiscard]] bool IsBetween(const std::vector<Fault>& faults, const std::vector<Step>& steps);
 
+// Returns the number of the first `send`, such as send(2) or writev(2), of the call of libcmap with
+// this index. 0: it makes none.
+[[nodiscard]] int64_t SendOf(std::string_view trace, size_t index, LibcCall send);
+
 }  // namespace programs
 }  // namespace cmapsim

@@ -262,7 +262,10 @@ Plan PlanOf(const Plan& plan, const Trial& trial) {
 Plan PlanOf(const Baseline& baseline, const Trial& trial) {
   if (!baseline.daemon) return PlanOf(baseline.plan, trial);
   Plan plan = baseline.plan;
-  for (const Step& step : trial.steps) PutEndOff(plan, TimeOf(step) + kDaemonsTime);
+  // PutEndOff would also move the change that causes the callback.
+  if (!IsSlowCallback(trial)) {
+    for (const Step& step : trial.steps) PutEndOff(plan, TimeOf(step) + kDaemonsTime);
+  }
   plan = PlanOf(plan, {trial.faults, {}, trial.switches});
   plan.steps.insert(plan.steps.end(), trial.steps.begin(), trial.steps.end());
   NumberSteps(plan);
@@ -287,6 +290,11 @@ int LostSignal(const Trial& trial) {
   return fault.kind == FaultKind::kHostSignal && step.key == kNobodysKey ? fault.number : 0;
 }
 
+bool IsSlowCallback(const Trial& trial) {
+  return trial.faults.size() == 1 && trial.steps.size() == 1 && trial.steps[0].key &&
+         trial.faults[0].kind == FaultKind::kHostDelay && trial.faults[0].delay_ns == kSlowCallback;
+}
+
 Trial TrialIn(const Plan& plan) { return {plan.faults, plan.steps, plan.schedule.switches}; }
 
 std::string DisturbanceText(const Trial& trial) {
@@ -296,6 +304,8 @@ std::string DisturbanceText(const Trial& trial) {
                     : "peer set " + trial.steps.front().key.value_or("") + " ") +
            (times > kChanges ? "steadily" : std::to_string(times) + " times");
   }
+  // An id has the text that is first in the alphabet, so a new text must come after "service".
+  if (IsSlowCallback(trial)) return "slow callback + " + DisturbanceText({{}, trial.steps});
   if (IsBetween(trial.faults, trial.steps)) {
     return DisturbanceText({{}, trial.steps}) + " between two calls";
   }

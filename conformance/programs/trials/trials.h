@@ -56,6 +56,11 @@ inline constexpr std::string_view kNobodysKey = "cmapsim.nobody";
 // Returns the signal that the trial sends just before the program waits. 0: it is no such trial.
 [[nodiscard]] int LostSignal(const Trial& trial);
 
+// Tells whether the trial delays a callback before a read, and changes the key meanwhile. No other
+// trial has this delay.
+inline constexpr Nanos kSlowCallback = 22 * kMillisecond;
+[[nodiscard]] bool IsSlowCallback(const Trial& trial);
+
 // Describes a trial without its occurrence: "host.malloc.errno ENOMEM", "service kill, start",
 // "peer delete".
 [[nodiscard]] std::string DisturbanceText(const Trial& trial);

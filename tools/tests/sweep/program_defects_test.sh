@@ -30,9 +30,11 @@ starves_signal|peer set * steadily|no end after signal|one cmap_dispatch does no
 starts_thread_early|schedule|silently stopped
 misses_new_member|peer set uint64, *|silently stopped|it tracks without CMAP_TRACK_ADD
 reads_beside_callback|peer set* between two calls|silently stopped|threads use one handle at once
+trusts_event|slow callback*|crash: cmap_get_uint32|slow callback + peer delete, slow callback + peer set string
 END
 wrong_and_right --corosync <<'END'
 multicast_unchecked|service.multicast.*|waits for ever: cpg_mcast_joined
+trusts_event|slow callback*|crash: cmap_get_uint32|slow callback + peer delete, slow callback + peer set string
 END
 for seconds in 0 1000; do
   sweep 1 --corosync --faults='service.multicast.*' -- "$clients/multicast_unchecked_wrong" $seconds

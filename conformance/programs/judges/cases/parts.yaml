@@ -84,3 +84,5 @@ LEADER: GONE; MEETS_LOSS; both CLAIMS; control(signal@2h) CLAIMS; control(set@0,
 ELECTED: both prints elected; control(signal@2h) prints elected; control(cut@35m) prints elected
 # The value is that of LongText in final_state.cc.
 LONG_TEXT: step set by=peer key=app.mode value=string:"part\x200\x2c\x20part\x201\x2c\x20part\x202\x2c\x20part\x203\x2c\x20part\x204\x2c\x20part\x205\x2c\x20part\x206\x2c\x20part\x207\x2c\x20part\x208\x2c\x20part\x209\x2c\x20part\x2010\x2c\x20part\x2011\x2c\x20part\x2012\x2c\x20part\x2013\x2c\x20part\x2014\x2c\x20part\x2015\x2c\x20part\x2016\x2c\x20part\x2017\x2c\x20part\x2018\x2c\x20part\x2019\x2c\x20part\x2020\x2c\x20part\x2021\x2c\x20part\x2022\x2c\x20part\x2023\x2c\x20part\x2024\x2c\x20part\x2025\x2c\x20part\x2026\x2c\x20part\x2027\x2c\x20part\x2028\x2c\x20part\x2029\x2c\x20part\x2030\x2c\x20part\x2031\x2c\x20part\x2032\x2c\x20part\x2033\x2c\x20part\x2034\x2c\x20"
+SLOW_CALLBACK: fault host.send.delay delay=22ms; 11ms step set by=service key=app.limit value=string:"cma"
+TRACEBACK: says Traceback (most recent call last); says KeyError

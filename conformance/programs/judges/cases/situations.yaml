@@ -189,3 +189,13 @@
   given: STREAM; 2h > 9 dispatch handle=h1; 300x1s HEARS_7; control(signal@2h) ends exit 0
   breaks: 125m < 9 CS_OK; ends exit 0
   keeps: 121m < 9 CS_OK; ends exit 0
+
+# other_keys.cc
+- finds: crash [traceback] when app.limit changes before its callback reads it
+  given: WATCHED; 1h SLOW_CALLBACK
+  breaks: TRACEBACK; 61m ends exit 1
+  keeps: [TRACEBACK, COMPLAINS; 61m ends exit 1]
+- finds: wrong answer [] it takes a string for a number
+  given: WATCHED; 1h SLOW_CALLBACK
+  breaks: prints limit 6384995
+  keeps: prints limit cma

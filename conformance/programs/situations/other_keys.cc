@@ -1,0 +1,117 @@
+#include "conformance/programs/situations/other_keys.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <tuple>
+#include <utility>
+
+#include "conformance/programs/judges/judges.h"
+#include "conformance/programs/runs/processes.h"
+#include "conformance/programs/trials/listings.h"
+#include "conformance/programs/trials/steps.h"
+#include "conformance/search/lists.h"
+#include "sim/plan/fresh_corosync.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+bool IsBelowAny(const std::string& key, const std::vector<std::string>& prefixes) {
+  return std::ranges::any_of(prefixes,
+                             [&](const std::string& one) { return key.starts_with(one); });
+}
+
+bool AnyClientMayChange(const Baseline& baseline, const std::string& key) {
+  return MapOfKey(key) == kIcmap && !IsBelowAny(key, FreshReadOnlyPrefixes()) &&
+         !IsListed(key, FreshReadOnlyKeys(baseline.plan.corosync));
+}
+
+// Returns the fault that delays the request of the call with this index, in whichever process.
+std::optional<Fault> LateRequest(const Baseline& baseline, const std::vector<Client>& clients,
+                                 size_t index) {
+  Fault late = {.kind = FaultKind::kHostDelay, .delay_ns = kSlowCallback};
+  late.call = baseline.plan.transport == Transport::kSocket ? LibcCall::writev : LibcCall::send;
+  late.nth = SendOf(baseline.run.trace, index, late.call);
+  for (auto client = clients.begin(); late.nth == 0 && client != clients.end(); ++client) {
+    late.nth = SendOf(client->trace, index, late.call);
+    late.process = client->name;
+  }
+  return late.nth > 0 ? std::optional(late) : std::nullopt;
+}
+
+// Returns a value of another type than the read expects. It fits into the buffer for a uint32.
+Value OfOtherType(const Baseline& baseline, const Call& read) {
+  auto usual = ParseValue(ValueIn(baseline.run.keys, read.name));
+  if (!usual) usual = read.value;
+  const bool is_text = read.op == Op::kGetString ||
+                       (read.op == Op::kGet && usual && usual->type == ValueType::kString);
+  return is_text ? Value::Integer(ValueType::kUInt8, 1) : Value::String("cma");
+}
+
+// Returns the indices of the reads in callbacks, but only the first of those that are alike, and
+// none of a key that the program changes itself.
+std::vector<size_t> ReadsInCallbacks(const History& history) {
+  constexpr int kAlikeReads = 2;
+  std::set<std::string_view> own;
+  for (const Call& call : history.calls) {
+    if (call.Changes()) own.insert(call.name);
+  }
+  std::map<std::pair<size_t, std::string_view>, int> reads_of_key;  // in each callback
+  std::map<std::tuple<std::string_view, Op, uint64_t, int>, int> alike;
+  std::vector<size_t> reads;
+  for (size_t i = 0; i < history.calls.size(); ++i) {
+    const Call& call = history.calls[i];
+    if (!call.callback || !call.Reads() || call.request == 0 || own.contains(call.name)) continue;
+    const int nth = ++reads_of_key[{*call.callback, call.name}];
+    const std::string_view tracker = history.callbacks[*call.callback].tracker;
+    if (call.IsOk() && ++alike[{tracker, call.op, HashWithoutDigits(call.key), nth}] <= kAlikeReads)
+      reads.push_back(i);
+  }
+  return reads;
+}
+
+}  // namespace
+
+bool MayVanish(const Baseline& baseline, const std::string& key) {
+  // corosync deletes these with a node or a connection. Beside the real one, a step cannot.
+  return AnyClientMayChange(baseline, key) ||
+         (!baseline.real_corosync &&
+          IsBelowAny(key, {"nodelist.node.", "stats.knet.node", "stats.ipcs.service"}));
+}
+
+void AddSlowCallbacks(const Baseline& baseline, std::vector<Trial>& trials) {
+  constexpr int kMostReads = 64;
+  const std::vector<Client> clients = ClientsIn(baseline.run.trace);
+  int reads = 0;
+  for (const size_t index : ReadsInCallbacks(baseline.run.history())) {
+    const Call& read = baseline.run.history().calls[index];
+    // PlanOf would move the signal behind the change, and so give the run another course.
+    if (baseline.signal_ns >= 0 && read.begin_ns >= baseline.signal_ns) break;
+    if (!MayVanish(baseline, read.key)) continue;
+    if (++reads > kMostReads) break;
+    const auto late = LateRequest(baseline, clients, index);
+    if (!late) continue;
+    const Nanos at_ns = read.begin_ns + kSlowCallback / 2;
+    Step vanishes = ChangeAt(read.key, std::nullopt, at_ns);
+    vanishes.map = MapOfKey(read.key);
+    trials.push_back({{*late}, {vanishes}});
+    if (AnyClientMayChange(baseline, read.key))
+      trials.push_back({{*late}, {ChangeAt(read.key, OfOtherType(baseline, read), at_ns)}});
+  }
+}
+
+MaybeFinding JudgeSlowCallback(const Baseline& baseline, const Trial& trial,
+                               const ProgramOutcome& run) {
+  auto finding = JudgeProgram(baseline, trial, run);
+  if (!finding) finding = JudgeCallback(baseline, trial, run);
+  // A script that goes on may have logged an exception that it has handled.
+  if (finding || run.ending == baseline.run.ending) return finding;
+  return JudgeTraceback(baseline, run,
+                        " when " + *trial.steps[0].key + " changes before its callback reads it");
+}
+
+}  // namespace programs
+}  // namespace cmapsim
