@@ -130,8 +130,10 @@ class ProgramSubject : public SweepSubject {
         tried.not_taken = DisturbanceText(trial) + " nth=" + std::to_string(last.nth);
     } else if (!turn.is_pair && !further) {
       if (!finding && !baseline_.daemon) further_.Add(rank, trial, *run);
-      if (options_.pairs && Repetitions(trial) == 0 &&
-          options_.shard.Has(static_cast<int64_t>(rank)))
+      // The judges know these trials by their form, which a second fault would change.
+      const bool stays_single =
+          Repetitions(trial) > 0 || IsOtherStart(trial) || IsSlowCallback(trial);
+      if (options_.pairs && !stays_single && options_.shard.Has(static_cast<int64_t>(rank)))
         AddSeconds(trial, *run, tried);
     }
     const std::lock_guard lock(mutex_);

@@ -191,7 +191,9 @@ std::string SentenceOnCall(const ProgramCause& cause) {
   const auto call = std::ranges::find_if(calls, [line](const Call& one) {
     return one.end_line >= line && (one.op != Op::kDispatch || one.Failed());
   });
-  std::string text = call == calls.end() ? "" : "the call is " + TextOfCall(*call);
+  // With other keys at the start, the runs differ before any call.
+  std::string text =
+      call == calls.end() || IsOtherStart(cause.trial) ? "" : "the call is " + TextOfCall(*call);
   for (const ProcessStack* const place : {injected, WhereWrong(cause)}) {
     if (place != nullptr && !place->command.empty())
       return text + (text.empty() ? "the command is " : ", in the command ") + place->command;

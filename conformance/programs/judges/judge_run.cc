@@ -269,6 +269,7 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
     auto broken = JudgeExpected(baseline_, trial, run, control_runs);
     return broken ? broken : found;
   };
+  if (IsOtherStart(trial)) return JudgeOtherStart(baseline_, trial, run);
   if (auto finding = JudgeLongRefusal(trial, run)) return finding;
   if (auto finding = JudgeHarmfulChange(baseline_, trial, run)) return finding;
   if (IsSlowCallback(trial)) return or_expected(JudgeSlowCallback(baseline_, trial, run));

@@ -35,6 +35,7 @@ std::vector<Trial> TrialsOfSituations(const Baseline& baseline) {
   AddLongRefusal(trials);
   AddDeathsAfterReplies(baseline, trials);
   AddSlowCallbacks(baseline, trials);
+  AddOtherStarts(baseline, trials);
   return trials;
 }
 

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "conformance/judge/model/map_model.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/processes.h"
 #include "conformance/programs/trials/listings.h"
@@ -73,6 +74,43 @@ std::vector<size_t> ReadsInCallbacks(const History& history) {
   return reads;
 }
 
+// Tells whether a corosync can start without this key, and a step can delete it.
+bool IsOptionalKey(const Baseline& baseline, const std::string& key) {
+  const bool is_setting =
+      key != "totem.version" && IsBelowAny(key, {"nodelist.node.", "system.", "totem.", "uidgid."});
+  return AnyClientMayChange(baseline, key) || (is_setting && !baseline.real_corosync);
+}
+
+// Returns the keys that the program lists or reads. Those of numbered elements, such as nodes, come
+// first, because programs expect each element to have the same keys.
+std::vector<std::string> KeysFoundIn(const History& history) {
+  std::vector<std::string> keys;
+  std::set<std::string_view> met;
+  for (const Call& call : history.calls) {
+    if (call.Finds() && call.IsOk() && met.insert(call.key).second) keys.push_back(call.key);
+  }
+  std::ranges::stable_partition(keys, [](const std::string& key) {
+    return key.find_first_of("0123456789") < key.rfind('.');
+  });
+  return keys;
+}
+
+// Returns the first and the last part of a name: "nodelist.nodeid" for "nodelist.node.7.nodeid".
+std::string KindOfKey(std::string key) {
+  key.erase(key.find_last_not_of("0123456789") + 1);
+  const size_t dot = key.find('.');
+  return dot == key.npos ? key : key.erase(dot, key.rfind('.') - dot);
+}
+
+// Returns a step that adds a key like this one, but with the longest name.
+Step WithLongestName(const Baseline& baseline, std::string key) {
+  auto value = ParseValue(ValueIn(baseline.run.keys, NameInTrace(key)));
+  // corosync stores a setting that it does not know as a string.
+  if (!value || !AnyClientMayChange(baseline, key)) value = Value::String("1");
+  key.resize(kLongestKey, 'x');
+  return ChangeAt(key, value, 0);
+}
+
 }  // namespace
 
 bool MayVanish(const Baseline& baseline, const std::string& key) {
@@ -111,6 +149,48 @@ MaybeFinding JudgeSlowCallback(const Baseline& baseline, const Trial& trial,
   if (finding || run.ending == baseline.run.ending) return finding;
   return JudgeTraceback(baseline, run,
                         " when " + *trial.steps[0].key + " changes before its callback reads it");
+}
+
+void AddOtherStarts(const Baseline& baseline, std::vector<Trial>& trials) {
+  constexpr size_t kMostStarts = 30;
+  const std::vector<std::string> keys = KeysFoundIn(baseline.run.history());
+  std::set<std::string_view> prefixes;
+  std::vector<std::pair<size_t, Step>> changes;  // each with its place among those of its prefix
+  for (const Call& listing : baseline.run.history().calls) {
+    if (listing.op != Op::kIterInit || !listing.IsOk() || !prefixes.insert(listing.key).second)
+      continue;
+    std::set<std::string> kinds;
+    for (const std::string& key : keys) {
+      if (!listing.Covers(key) || !IsOptionalKey(baseline, key) ||
+          !kinds.insert(KindOfKey(key)).second)
+        continue;
+      if (kinds.size() == 1) changes.emplace_back(0, WithLongestName(baseline, key));
+      changes.emplace_back(kinds.size(), ChangeAt(key, std::nullopt, 0));
+    }
+    if (kinds.empty() && IsOptionalKey(baseline, listing.key))
+      changes.emplace_back(0, WithLongestName(baseline, listing.key));
+  }
+  // The prefixes take turns, so that a large one does not use up the trials.
+  std::ranges::stable_sort(changes, {}, [](const auto& one) { return one.first; });
+  std::vector<Step> taken;
+  for (const auto& [place, change] : changes) {
+    if (taken.size() < kMostStarts && AddIfNew(change, taken)) trials.push_back({{}, {change}});
+  }
+}
+
+MaybeFinding JudgeOtherStart(const Baseline& baseline, const Trial& trial,
+                             const ProgramOutcome& run) {
+  const Step& change = trial.steps.front();
+  const std::string when = change.value
+                               ? " when a key's name has " + Count(kLongestKey, "character")
+                               : " when it starts without " + *change.key;
+  auto finding = JudgeProgram(baseline, trial, run);
+  // The plan's signal may end a program that waits for the key before it installs its handler.
+  const bool is_ended = run.ending.signal && !IsSignalOfDefect(*run.ending.signal);
+  if (!finding || finding->kind != FindingKind::kCrash || (is_ended && finding->place.empty()))
+    return JudgeTraceback(baseline, run, when);
+  finding->detail += when;
+  return finding;
 }
 
 }  // namespace programs

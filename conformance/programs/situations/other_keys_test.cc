@@ -38,6 +38,34 @@ TEST(SlowCallbacks, ChangeWhatACallbackReadsAsCorosyncCan) {
   EXPECT_EQ(OtherKeysOf(AddSlowCallbacks, trace, true), by_clients);
 }
 
+std::string TraceOfListing(const std::string& prefix, const std::vector<std::string>& names) {
+  std::string trace = "0 > 0 iter_init key=" + prefix + "\n0 < 0 CS_OK\n";
+  for (const std::string& name : names)
+    trace += fmt::format("0 > 1 iter_next\n0 < 1 CS_OK key={}{}\n", prefix, name);
+  return trace;
+}
+
+TEST(OtherStarts, LackEachKindOfKeyThatCorosyncCanLack) {
+  const std::string trace = TraceOfListing("nodelist.", {"local_node_pos", "node.0.name",
+                                                         "node.0.nodeid", "node.1.name"}) +
+                            TraceOfListing("runtime.config.", {"totem.token"}) +
+                            TraceOfListing("stats.", {"pg.msg_reserved"});
+  EXPECT_EQ(OtherKeysOf(AddOtherStarts, trace),
+            "start with the longest name: nodelist.node.0.namexxxx\n"
+            "start without a key: nodelist.node.0.name\n"
+            "start without a key: nodelist.node.0.nodeid\n");
+  EXPECT_EQ(OtherKeysOf(AddOtherStarts, trace, true), "");
+}
+
+TEST(OtherStarts, ShareThirtyRunsAmongThePrefixes) {
+  std::vector<std::string> names;
+  while (names.size() < 40) names.emplace_back(names.size() + 1, 'a');
+  const std::string text =
+      OtherKeysOf(AddOtherStarts, TraceOfListing("app.", names) + TraceOfListing("web.", {"port"}));
+  EXPECT_EQ(std::ranges::count(text, '\n'), 30);
+  EXPECT_NE(text.find("start without a key: web.port"), text.npos);
+}
+
 }  // namespace
 }  // namespace programs
 }  // namespace cmapsim

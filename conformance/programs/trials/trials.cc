@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "conformance/judge/model/map_model.h"
 #include "conformance/programs/runs/processes.h"
 #include "conformance/programs/runs/responses.h"
 #include "conformance/programs/trials/between.h"
@@ -295,6 +296,13 @@ bool IsSlowCallback(const Trial& trial) {
          trial.faults[0].kind == FaultKind::kHostDelay && trial.faults[0].delay_ns == kSlowCallback;
 }
 
+bool IsOtherStart(const Trial& trial) {
+  if (trial.size() != 1 || trial.steps.empty()) return false;
+  const Step& step = trial.steps.front();
+  return step.by == Actor::kService && TimeOf(step) == 0 && step.key &&
+         (step.op == Op::kDelete || step.key->size() == kLongestKey);
+}
+
 Trial TrialIn(const Plan& plan) { return {plan.faults, plan.steps, plan.schedule.switches}; }
 
 std::string DisturbanceText(const Trial& trial) {
@@ -306,6 +314,8 @@ std::string DisturbanceText(const Trial& trial) {
   }
   // An id has the text that is first in the alphabet, so a new text must come after "service".
   if (IsSlowCallback(trial)) return "slow callback + " + DisturbanceText({{}, trial.steps});
+  if (IsOtherStart(trial))
+    return trial.steps[0].value ? "start with the longest name" : "start without a key";
   if (IsBetween(trial.faults, trial.steps)) {
     return DisturbanceText({{}, trial.steps}) + " between two calls";
   }

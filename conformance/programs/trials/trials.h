@@ -61,6 +61,9 @@ inline constexpr std::string_view kNobodysKey = "cmapsim.nobody";
 inline constexpr Nanos kSlowCallback = 22 * kMillisecond;
 [[nodiscard]] bool IsSlowCallback(const Trial& trial);
 
+// Tells whether the trial only starts the program without a key, or with one of the longest name.
+[[nodiscard]] bool IsOtherStart(const Trial& trial);
+
 // Describes a trial without its occurrence: "host.malloc.errno ENOMEM", "service kill, start",
 // "peer delete".
 [[nodiscard]] std::string DisturbanceText(const Trial& trial);

@@ -17,7 +17,7 @@ count_runs() {
 
 # --- a loop over keys is a loop
 count_runs -- corosync-cmapctl
-((runs <= 700)) || fail "$last" "$runs runs"
+((runs <= 730)) || fail "$last" "$runs runs"
 says '--every-point takes all'
 count_runs --every-point -- corosync-cmapctl
 ((runs >= 4000)) || fail "$last" "$runs runs"

@@ -199,3 +199,13 @@
   given: WATCHED; 1h SLOW_CALLBACK
   breaks: prints limit 6384995
   keeps: prints limit cma
+- finds: crash [] crash SIGSEGV when it starts without app.limit
+  given: READER; step delete by=service key=app.limit; expect_output limit 3
+  breaks: ends crash SIGSEGV
+  keeps: [prints limit 0, COMPLAINS, ends deadlock poll, ends crash SIGTERM]
+- finds: crash [traceback] when it starts without app.limit
+  given: READER; step delete by=service key=app.limit
+  breaks: TRACEBACK; ends exit 1
+  keeps: COMPLAINS; ends exit 1
+  unless:
+    it always prints one: usual TRACEBACK
