@@ -44,7 +44,7 @@ inline namespace programs {
   X(kWaits,       "waits for ever",    "It is blocked for ever.")                                \
   X(kMisuses,     "handle used after finalize", "It calls libcmap with a handle that it has finalized.")         \
   X(kGrows,       "memory grows",      "It leaks memory each time the same event occurs.")              \
-  X(kLeftOpen,    "left open",         "It has leaked connections, descriptors or files.")
+  X(kLeftOpen,    "left open",         "It has leaked connections, descriptors, files, iterators or trackers.")
 // clang-format on
 
 // The ways in which a program can go wrong, as the table above lists them.

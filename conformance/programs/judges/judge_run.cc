@@ -18,6 +18,7 @@
 #include "conformance/programs/situations/further_reaction.h"
 #include "conformance/programs/situations/new_keys.h"
 #include "conformance/programs/situations/other_keys.h"
+#include "conformance/programs/situations/piles.h"
 #include "conformance/programs/situations/service_gone.h"
 #include "conformance/programs/situations/signals.h"
 #include "conformance/programs/situations/silence.h"
@@ -273,6 +274,10 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
   if (auto finding = JudgeLongRefusal(trial, run)) return finding;
   if (auto finding = JudgeHarmfulChange(baseline_, trial, run)) return finding;
   if (IsSlowCallback(trial)) return or_expected(JudgeSlowCallback(baseline_, trial, run));
+  if (IsRemake(trial)) {
+    auto finding = JudgeProgram(baseline_, trial, run);
+    return or_expected(BreaksDown(finding) ? finding : JudgePiles(run));
+  }
   if (baseline_.daemon) {
     auto finding = or_expected(JudgeProgram(baseline_, trial, run));
     return finding ? finding : JudgeDaemon(baseline_, trial, run, runner);
@@ -290,6 +295,7 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
   if (!finding) finding = JudgeCutWait(baseline_, trial, run, runner);
   if (!finding) finding = JudgeCallback(baseline_, trial, run);
   if (!finding) finding = JudgeLostMulticast(baseline_, trial, run);
+  if (!finding && Repetitions(trial) > 0 && trial.faults.empty()) finding = JudgePiles(run);
   if (finding) return finding;
 
   for (const auto judge : {JudgeFinalState, JudgeNewKeys, JudgeFailedRead, JudgeCountedTwice,

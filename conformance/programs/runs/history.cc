@@ -23,18 +23,25 @@ TraceLine TakeCourse(std::string_view& trace) {
   return {};
 }
 
+std::string_view ObjectIn(const TraceLine& line) {
+  const std::string_view iterator = FieldIn(line.rest, "iter");
+  return iterator.empty() ? FieldIn(line.rest, "track") : iterator;
+}
+
 void ReadBegin(const TraceLine& line, Call& call) {
   call.name = FieldIn(line.rest, "key");
   call.key = ParseTraceKey(call.name).value_or(std::string());
   call.mask = ParseNumber<int32_t>(FieldIn(line.rest, "track")).value_or(0);
   call.given = FieldIn(line.rest, "value");
   call.handle = FieldIn(line.rest, "handle");
+  if (call.op == Op::kIterFinalize || call.op == Op::kTrackDelete) call.object = ObjectIn(line);
   call.thread = FieldIn(line.rest, "task");
 }
 
 void ReadEnd(const TraceLine& line, Call& call) {
   call.result = line.Word(1);
   if (call.handle.empty()) call.handle = FieldIn(line.rest, "handle");
+  if (call.op == Op::kIterInit || call.op == Op::kTrackAdd) call.object = ObjectIn(line);
   call.value = ParseValue(FieldIn(line.rest, "value"));
   if (call.op == Op::kIterNext) {
     call.key = ParseTraceKey(FieldIn(line.rest, "key")).value_or(std::string());

@@ -27,6 +27,7 @@ struct Call {
   std::string key;          // for a tracker or an iterator it may be a prefix
   std::string_view name;    // the key that it passed, as in the trace
   std::string_view handle;  // of its connection, as in the trace
+  std::string_view object;  // the iterator or tracker that it makes or ends, as in the trace
   std::string_view thread;  // the calling thread; empty: the first
   int32_t mask = 0;         // of a tracker
   bool changes = false;     // others take a step before the next call begins

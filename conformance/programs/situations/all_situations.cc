@@ -8,6 +8,7 @@
 #include "conformance/programs/situations/final_state.h"
 #include "conformance/programs/situations/new_keys.h"
 #include "conformance/programs/situations/other_keys.h"
+#include "conformance/programs/situations/piles.h"
 #include "conformance/programs/situations/service_gone.h"
 #include "conformance/programs/situations/signals.h"
 #include "conformance/programs/situations/silence.h"
@@ -36,6 +37,7 @@ std::vector<Trial> TrialsOfSituations(const Baseline& baseline) {
   AddDeathsAfterReplies(baseline, trials);
   AddSlowCallbacks(baseline, trials);
   AddOtherStarts(baseline, trials);
+  AddRemakes(baseline, trials);
   return trials;
 }
 
@@ -45,6 +47,7 @@ std::vector<ProgramFinding> FindingsOfBaseline(const Baseline& baseline) {
     findings.push_back({FindingKind::kNoEnd,
                         "it survives " + LastSignalName(baseline.plan) + ", without any fault"});
   }
+  if (auto pile = JudgePiles(baseline.run)) findings.push_back(std::move(*pile));
   if (baseline.daemon) return findings;
   if (auto wrong = JudgeShownValues(baseline)) findings.push_back(std::move(*wrong));
   return findings;

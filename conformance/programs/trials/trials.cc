@@ -306,6 +306,9 @@ bool IsOtherStart(const Trial& trial) {
 Trial TrialIn(const Plan& plan) { return {plan.faults, plan.steps, plan.schedule.switches}; }
 
 std::string DisturbanceText(const Trial& trial) {
+  if (IsRemake(trial))
+    return "steady peer delete, set " + trial.steps.front().key.value_or("") + " " +
+           Count(kChanges / 2, "time");
   if (const int64_t times = Repetitions(trial); times > 0) {
     const bool service = trial.steps.front().op == Op::kService;
     return (service ? "service kill, start "
@@ -354,6 +357,10 @@ int64_t Repetitions(const Trial& trial) {
   const auto count = static_cast<int64_t>(trial.steps.size());
   if (count == 2 * kOutages && trial.steps.front().op == Op::kService) return kOutages;
   return count >= kChanges ? count : 0;
+}
+
+bool IsRemake(const Trial& trial) {
+  return Repetitions(trial) == kChanges && trial.steps.front().op == Op::kDelete;
 }
 
 void AddRepetitions(const Baseline& baseline, std::vector<Trial>& trials) {

@@ -78,6 +78,8 @@ inline constexpr Nanos kSlowCallback = 22 * kMillisecond;
 void AddRepetitions(const Baseline& baseline, std::vector<Trial>& trials);
 // Returns how often the trial repeats its event. 0: it is no such trial, nor a stream of changes.
 [[nodiscard]] int64_t Repetitions(const Trial& trial);
+// Tells whether the event that the trial repeats is to delete a key, and to set it again.
+[[nodiscard]] bool IsRemake(const Trial& trial);
 
 }  // namespace programs
 }  // namespace cmapsim

@@ -209,3 +209,22 @@
   keeps: COMPLAINS; ends exit 1
   unless:
     it always prints one: usual TRACEBACK
+
+# piles.cc
+- finds: left open [iterators] it repeats cmap_iter_init of node. without cmap_iter_finalize
+  given: LASTING; CONNECTS; 1h 256x1s BECOMES_7
+  breaks: 1h 8x1s iter_init key=node. -> CS_OK iter=i{}
+  keeps: ['1h 7x1s iter_init key=node. -> CS_OK iter=i{}', '1h 99x1ms iter_init key=node. -> CS_OK iter=i{}']
+  unless:
+    it tries to end them: 61m 8x1s iter_finalize iter=i{} -> CS_ERR_LIBRARY
+    each has its own connection: 1h 8x1s CONNECTS
+- finds: left open [trackers] it repeats cmap_track_add of app.limit without cmap_track_delete
+  given: DAEMON; STAYS; 1m 128x1s REMADE
+  breaks: 1m 8x1s track_add key=app.limit track=7 -> CS_OK track=k{}
+  keeps: 1m 8x1s track_add key=node.{0} track=7 -> CS_OK track=k{0}
+  unless:
+    it deletes them: 2m 8x1s track_delete track=k{} -> CS_OK
+- finds: crash [] crash SIGSEGV
+  given: LASTING; 1h 128x1s REMADE
+  breaks: 2h ends crash SIGSEGV
+  keeps: 2h ends exit 1

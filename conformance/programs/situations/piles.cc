@@ -1,0 +1,98 @@
+#include "conformance/programs/situations/piles.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <tuple>
+#include <utility>
+
+#include "conformance/programs/situations/other_keys.h"
+#include "conformance/programs/trials/steps.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+constexpr Nanos kBetweenRounds = 10 * kMillisecond;  // a pause that ends a round of work
+
+// A call whose iterator or tracker the program never tries to end.
+struct Leftover {
+  const Call* call;
+  int64_t connection;  // the line at which it was made; a handle can come again
+  int round;
+};
+
+// Returns the leftovers of a run by their lines.
+std::map<int64_t, Leftover> LeftoversIn(const ProgramOutcome& run) {
+  std::map<int64_t, Leftover> left;
+  std::map<std::string_view, int64_t> connections;
+  std::map<std::pair<std::string_view, std::string_view>, int64_t> lines;  // by handle and object
+  int round = 0;
+  Nanos before_ns = 0;
+  for (const Call& call : run.history().calls) {
+    if (call.begin_ns - before_ns >= kBetweenRounds) ++round;
+    // A wait for an event is a pause, and one for a late reply is none.
+    before_ns = call.op == Op::kDispatch ? call.begin_ns : call.end_ns;
+    if (call.Connected()) connections[call.handle] = call.line;
+    if (call.object.empty()) continue;
+    int64_t& line = lines[{call.handle, call.object}];
+    if (call.op == Op::kIterInit || call.op == Op::kTrackAdd) {
+      line = call.line;
+      left[line] = {&call, connections[call.handle], round};
+    } else {
+      left.erase(line);
+    }
+  }
+  return left;
+}
+
+}  // namespace
+
+void AddRemakes(const Baseline& baseline, std::vector<Trial>& trials) {
+  constexpr size_t kMostRemade = 3;
+  if (baseline.signal_ns < 0) return;
+  const auto left = LeftoversIn(baseline.run);
+  std::set<std::string> keys;
+  for (const Step& step : baseline.plan.steps) {
+    if (step.op != Op::kSet || !step.key || TimeOf(step) == 0 || keys.size() == kMostRemade)
+      continue;
+    const bool leaves = std::ranges::any_of(left, [&step](const auto& one) {
+      const Nanos later_ns = one.second.call->begin_ns - TimeOf(step);
+      return later_ns >= 0 && later_ns < kSecond;
+    });
+    if (!leaves || !MayVanish(baseline, *step.key) || !keys.insert(*step.key).second) continue;
+    Trial& trial = trials.emplace_back();
+    for (Nanos at_ns = TimeOf(step); !IsRemake(trial);) {
+      for (const auto& value : {std::optional<Value>(), step.value}) {
+        at_ns += 4 * kBetweenRounds;
+        trial.steps.push_back(ChangeAt(*step.key, value, at_ns));
+        trial.steps.back().map = step.map;
+      }
+    }
+  }
+}
+
+MaybeFinding JudgePiles(const ProgramOutcome& run) {
+  constexpr size_t kRoundsOfPile = 8;
+  std::map<std::tuple<int64_t, Op, std::string_view>, std::set<int>> rounds;
+  for (const auto& [line, one] : LeftoversIn(run)) {
+    const Call& call = *one.call;
+    std::set<int>& own = rounds[{one.connection, call.op, call.name}];
+    own.insert(one.round);
+    if (own.size() < kRoundsOfPile) continue;
+    const bool lists = call.op == Op::kIterInit;
+    const std::string what = lists ? "iterators" : "trackers";
+    return ProgramFinding{.kind = FindingKind::kLeftOpen,
+                          .detail = "its " + what + " pile up in corosync: it repeats " +
+                                    TextOfCall(call) + " without " +
+                                    FunctionOf(lists ? Op::kIterFinalize : Op::kTrackDelete),
+                          .place = what,
+                          .line = line};
+  }
+  return {};
+}
+
+}  // namespace programs
+}  // namespace cmapsim

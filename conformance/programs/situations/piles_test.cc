@@ -1,0 +1,38 @@
+#include "conformance/programs/situations/piles.h"
+
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include "conformance/programs/situations/all_situations.h"
+#include "conformance/programs/trials/steps.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+std::string TraceOfLeftIterator(Nanos at_ns) {
+  return fmt::format("{0} > 0 iter_init key=app.\n{0} < 0 CS_OK iter=i{0}\n", at_ns);
+}
+
+TEST(Piles, RepeatOnlyTheChangeAfterWhichAnIteratorIsLeft) {
+  Baseline baseline;
+  baseline.signal_ns = kDay;
+  baseline.plan.steps = {ChangeAt("app.a", Value::String("x"), kHour),
+                         ChangeAt("app.b", Value::String("x"), 2 * kHour)};
+  baseline.run.trace = TraceOfLeftIterator(0) + TraceOfLeftIterator(2 * kHour);
+  std::vector<Trial> trials;
+  AddRemakes(baseline, trials);
+  ASSERT_EQ(trials.size(), 1);
+  EXPECT_EQ(DisturbanceText(trials[0]), "steady peer delete, set app.b 128 times");
+}
+
+TEST(Piles, ShowInTheBaselineOfAProgramThatPolls) {
+  Baseline baseline;
+  for (int round = 0; round < 8; ++round)
+    baseline.run.trace += TraceOfLeftIterator(round * kSecond);
+  EXPECT_EQ(FindingsOfBaseline(baseline).at(0).place, "iterators");
+}
+
+}  // namespace
+}  // namespace programs
+}  // namespace cmapsim
