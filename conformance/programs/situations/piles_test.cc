@@ -26,6 +26,16 @@ TEST(Piles, RepeatOnlyTheChangeAfterWhichAnIteratorIsLeft) {
   EXPECT_EQ(DisturbanceText(trials[0]), "steady peer delete, set app.b 128 times");
 }
 
+TEST(Repetitions, ChangeAKeyWhoseValueIsOne) {
+  Baseline baseline;
+  baseline.change_ns = kHour;
+  baseline.signal_ns = kDay;
+  baseline.plan.steps = {ChangeAt("app.on", Value::Integer(ValueType::kUInt8, 1), kHour)};
+  std::vector<Trial> trials;
+  AddRepetitions(baseline, trials);
+  EXPECT_NE(trials.at(1).steps[0].value, trials.at(1).steps[1].value);
+}
+
 TEST(Piles, ShowInTheBaselineOfAProgramThatPolls) {
   Baseline baseline;
   for (int round = 0; round < 8; ++round)

@@ -127,8 +127,8 @@ bool HasOther(const Value& value) {
 }
 
 Value RepeatedValue(const Value& value) {
-  return value.type == ValueType::kString ? Value::String(value.bytes + "x")
-                                          : Value::Integer(value.type, 1);
+  if (value.type == ValueType::kString) return Value::String(value.bytes + "x");
+  return Value::Integer(value.type, value == Value::Integer(value.type, 1) ? 0 : 1);
 }
 
 }  // namespace
