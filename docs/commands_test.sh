@@ -12,7 +12,7 @@ if (($#)); then
   mkdir "$work"
 else
   root=$PWD command=$PWD/tools/cmapsim work=${TEST_TMPDIR:?}/commands least=8
-  documents=("$root"/README.md "$root"/CONTRIBUTING.md "$root"/CHANGELOG.md "$root"/docs/*/*.md)
+  documents=("$root"/README.md "$root"/CONTRIBUTING.md "$root"/CHANGELOG.md "$root"/docs/{,*/}*.md)
   mkdir -p "$work"
   ln -sfn "$root/fixtures" "$work/fixtures"
 fi

@@ -23,7 +23,7 @@ try() {
   fi
 }
 
-pages=("$documents/README.md")
+pages=("$documents/docs/README.md")
 [[ $place != user ]] || pages+=("$documents"/docs/*/*.md)
 "$(dirname "${BASH_SOURCE[0]}")/commands_test.sh" "${pages[@]}" || failed=1
 
