@@ -100,9 +100,9 @@ class SampleTest(unittest.TestCase):
         target = {'ids': [], 'cases': 1, 'trouble': None}
         line = results.sample_line(mutants, {one.name: results.result_of(one, None, status, target)
                                              for one, status in zip(mutants, statuses)})
-        self.assertIn('Of 5 mutants, 4 were checked: 1 form no cluster, and 1 are harmless', line)
-        self.assertIn('detects 1 of the other 2', line)
-        self.assertIn('1 more are harmless by their code', results.sample_line(mutants, {}))
+        self.assertIn('Of 5 mutants, 1 are harmless by their code, and 1 form no cluster', line)
+        self.assertIn('detects 1 of the 2 others', line)
+        self.assertIn('1 are harmless by their code', results.sample_line(mutants, {}))
 
 
 class ResultsTest(unittest.TestCase):

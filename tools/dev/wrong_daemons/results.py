@@ -109,12 +109,12 @@ def sample_line(mutants: list[Mutant], results: dict[str, Result]) -> str:
     wrong = [one for one in forming if not one.harmless]
     detected = sum(results[one.name].status == DETECTED for one in wrong)
     unjudged = sum(results[one.name].status == NOT_JUDGED for one in wrong)
-    spared = sum(one.harmless and one.name not in results for one in mutants)
-    return (f'Of {len(mutants)} mutants, {len(checked)} were checked: '
-            f'{len(checked) - len(forming)} form no cluster, and {len(forming) - len(wrong)} are '
-            f'harmless. `cmapsim check --cluster` detects {detected} of the other {len(wrong)}, '
-            f'and stops {unjudged} more with status 2.'
-            + (f' {spared} more are harmless by their code, and were not run.' if spared else ''))
+    harmless = len(forming) - len(wrong) + sum(one.harmless and one.name not in results
+                                               for one in mutants)
+    return (f'Of {len(mutants)} mutants, {harmless} are harmless by their code, and '
+            f'{len(checked) - len(forming)} form no cluster. `cmapsim check --cluster` detects '
+            f'{detected} of the {len(wrong)} others that were checked, and stops {unjudged} more '
+            'with status 2.')
 
 
 def sample_section(mutants: list[Mutant], results: dict[str, Result]) -> list[str]:
