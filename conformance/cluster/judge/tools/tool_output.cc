@@ -40,7 +40,8 @@ bool ToolOutput::Take(const ClusterEvent& event) {
   // There is a problem if the tool is missing.
   if (runs_ || verdicts_.problem()) return false;
   if (!is_calm_) LeaveOut(kNotCalm);
-  if (!lost_key_.empty()) LeaveOut("a refused reload has deleted " + lost_key_);
+  if (!lost_key_.empty())
+    LeaveOut("a refused reload has deleted " + lost_key_, NotJudgedReason::kAsked);
   return is_calm_ && lost_key_.empty();
 }
 

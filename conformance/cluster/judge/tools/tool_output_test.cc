@@ -65,6 +65,18 @@ TEST(StatusTools, AreNotJudgedIfTheyNeverRun) {
   EXPECT_TRUE(cluster.ResultOf("members.answers").starts_with("not judged"));
 }
 
+TEST(StatusTools, LeaveNoPassIfARefusedReloadHasDeletedTheirKey) {
+  constexpr auto kIndex = static_cast<int>(Service::kQuorumtool);
+  MadeUpCluster cluster(2, "", "tools: true");
+  cluster.Step(1, "bad_reload: {quorum.provider: null, totem.join: 1}");
+  cluster.Event(1, "a", ev::KeyChange{"quorum.provider", "corosync_votequorum", ""});
+  cluster.Event(60, "a", ev::Peer{0, 1}).Event(60, "a", ev::Runs{Source::kService, kIndex});
+  cluster.Event(60, "a", ev::Status{Source::kService, kIndex, 1});
+  const ClauseResult result = ResultsOfClauses(cluster.Judged(90), "members.answers").at(0);
+  EXPECT_EQ(result.verdict, Verdict::kSkipped);
+  EXPECT_EQ(result.why, "a refused reload has deleted quorum.provider");
+}
+
 TEST(StatusTools, EndWithTheRightStatus) {
   for (const int status : {-1, 1, 2}) {
     EXPECT_EQ(IdsOfTool(Service::kCfgtool, "", "", status), "links.status/cfgtool");
