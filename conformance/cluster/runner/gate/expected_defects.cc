@@ -19,7 +19,8 @@ void ExpectedDefects::Mark(ClusterFinding& finding) const {
   };
   if (finding.id == sought_) finding.is_expected = false;
   if (defect == nullptr) return;
-  // In a fixed plan that is no evidence, a new defect may look like a known one. Repeats decide.
+  // A fixed plan that is no evidence allows the known defects that it meets, so its finding only
+  // looks like one.
   if (!defect->is_of_other_releases() && !std::ranges::all_of(finding.fixed_plans, is_evidence))
     return;
   finding.known = defect->reason;

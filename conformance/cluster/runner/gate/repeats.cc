@@ -163,27 +163,7 @@ bool Repeater::IsInReferenceToo(const ClusterFinding& finding) {
   return same == finding.runs;
 }
 
-bool Repeater::IsSteadyInFixedPlan(const ClusterFinding& finding) {
-  return std::ranges::any_of(finding.numbers, [&](int64_t number) {
-    const auto index = static_cast<size_t>(number - 1);
-    if (index >= search_.fixed_plans.size() || search_.fixed_plans[index].is_evidence) return false;
-    const RepeatedRuns repeats = CountRuns(
-        kRepeats, [&](int64_t i) { return WithOtherDelays(search_.plan_of(number - 1), i + 1); },
-        finding, [&](const std::string& id) { return ClauseOfId(id) == ClauseOfId(finding.id); },
-        builds_);
-    return repeats.runs - repeats.showing < kRepeats / 2;
-  });
-}
-
 void Repeater::Compare(ClusterFinding& finding) {
-  // With the timing of another build, any shipped plan may meet a known race.
-  const KnownDefect* const defect =
-      FindKnownDefect(CorosyncDefects(), finding.id, expected_.version());
-  if (defect != nullptr && !finding.fixed_plans.empty() && expected_.Counts(finding) &&
-      ClauseOfId(finding.id) != "quorum.split" && !IsSteadyInFixedPlan(finding)) {
-    finding.known = defect->reason;
-    finding.is_expected = true;
-  }
   if (!reference_ || !expected_.Counts(finding)) return;
   if (IsInReferenceToo(finding)) {
     finding.known = "The reference fails " + Few(finding.fixed_plans, 3) + " in the same way.";

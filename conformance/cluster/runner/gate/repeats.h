@@ -33,7 +33,7 @@ class Repeater {
            const std::optional<Reference>& reference, int jobs)
       : search_(search), expected_(expected), builds_(builds), reference_(reference), jobs_(jobs) {}
 
-  // Decides by repeats and by the reference whether a finding counts.
+  // Decides by the reference whether a finding counts.
   void Compare(ClusterFinding& finding);
   // Decides the remaining findings, and makes the runs that a comparison of results needs.
   void Finish(RecordedTarget& results, const RecordedTarget* old);
@@ -54,8 +54,6 @@ class Repeater {
   RepeatedRuns WithDelays(const ClusterFinding& finding, int64_t first, const Builds& builds);
   // Tells whether the named reference fails each fixed plan of the finding in the same words.
   [[nodiscard]] bool IsInReferenceToo(const ClusterFinding& finding);
-  // Tells whether one of its fixed plans breaks the finding's clause with most other delays.
-  [[nodiscard]] bool IsSteadyInFixedPlan(const ClusterFinding& finding);
   void RepeatPresent(ClusterFinding& finding);
   RunsOnBoth RepeatAbsent(const ClusterFinding& old);
   // Null: the reference is not the daemon of the old results.
