@@ -6,10 +6,8 @@
 
 #include "conformance/fixed/read_file.h"
 #include "conformance/search/lists.h"
-#include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 #include "sim/core/shell.h"
-#include "sim/core/text.h"
 #include "sim/corosync/build_tree.h"
 
 namespace cmapsim {
@@ -17,9 +15,7 @@ inline namespace cluster {
 namespace {
 
 bool HasOwnLibrary(const CorosyncBuild& build, std::string_view name) {
-  return std::ranges::any_of(SplitAt(build.libraries, ':'), [&](const auto& directory) {
-    return !directory.empty() && IsFile((std::string(directory) + "/").append(name));
-  });
+  return !DirectoryWith(name, build.libraries).empty();
 }
 
 }  // namespace
