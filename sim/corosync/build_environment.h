@@ -11,6 +11,10 @@
 namespace cmapsim {
 inline namespace corosync {
 
+// The PATH that systemd gives a daemon.
+inline constexpr std::string_view kPathOfSystemd =
+    "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
 enum class BuildUser : uint8_t {
   // A worker of `check`, with its daemon. A sanitizer's report ends the process, as a crash does.
   kWorker,

@@ -29,7 +29,7 @@ namespace {
 
 std::vector<std::string> VariablesOfDaemon(const CorosyncStart& start) {
   std::vector<std::string> variables = VariablesOfBuild(start.libraries, BuildUser::kDaemon);
-  variables.emplace_back("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+  variables.push_back("PATH=" + std::string(kPathOfSystemd));
   if (!start.shim.empty()) {
     variables.insert(variables.end(),
                      {"LD_PRELOAD=" + start.shim, std::string(kServesWorld) + "=1"});

@@ -6,7 +6,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "sim/cluster/plan/cluster_plan.h"
@@ -14,9 +13,6 @@
 
 namespace cmapsim {
 inline namespace cluster {
-
-inline constexpr std::string_view kPathOfSystemd =
-    "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
 // Returns the variables as "NAME=value".
 [[nodiscard]] std::vector<std::string> VariablesOfNodes(const ClusterPlan& plan,

@@ -69,7 +69,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   clearenv();
   std::vector<std::string> variables =
       VariablesOfBuild(CorosyncStateOf(TheMemory()).libraries.c_str(), BuildUser::kDaemon);
-  variables.emplace_back("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+  variables.push_back("PATH=" + std::string(kPathOfSystemd));
   execle("/proc/self/exe", kCorosyncRole, std::to_string(ready).c_str(),
          std::to_string(input).c_str(), nullptr, Pointers(variables).data());
   _exit(1);
