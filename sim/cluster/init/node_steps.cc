@@ -233,11 +233,14 @@ void NodeSteps::Call(const ClusterStep& step, int number) {
   if (ExpectsAnswers(step.calls)) awaited_.push_back(pid);
 }
 
+std::string NodeSteps::Edited(const std::string& file, const std::string& sections) const {
+  // `sections` refers to nodes by their position in the full nodelist, so restore that first.
+  return WithUnlisted(WithSections(WithUnlisted(file, 0), sections), unlisted_);
+}
+
 void NodeSteps::Configure(const std::string& sections) {
   NoteEdits(sections);
-  // `sections` refers to nodes by their position in the full nodelist, so restore that first.
-  const std::string text =
-      WithUnlisted(WithSections(WithUnlisted(node_.Configuration(), 0), sections), unlisted_);
+  const std::string text = Edited(node_.Configuration(), sections);
   node_.Configure(text);
   if (settings_) settings_ = ConfigurationFile(text).Keys();
 }
@@ -412,7 +415,7 @@ void NodeSteps::Reload(int number) {
 void NodeSteps::PutBadFile(const std::string& sections) {
   good_file_ = node_.Configuration();
   has_read_bad_file_ = false;
-  node_.Configure(WithUnlisted(WithSections(WithUnlisted(*good_file_, 0), sections), unlisted_));
+  node_.Configure(Edited(*good_file_, sections));
 }
 
 void NodeSteps::RestoreFile() {

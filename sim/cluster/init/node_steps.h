@@ -117,7 +117,9 @@ class NodeSteps {
   void KillProgram(int index);
   void Call(const ClusterStep& step, int number);
   void Kill(bool loses_unsynced);
-  // Writes corosync.conf again, with the present nodelist and these sections at its end.
+  // The text of a corosync.conf with the present nodelist, and these sections at its end.
+  [[nodiscard]] std::string Edited(const std::string& file, const std::string& sections) const;
+  // Writes the node's corosync.conf again, edited in that way.
   void Configure(const std::string& sections);
   // Records the settings that commands have changed in corosync.conf, to which a step is about to
   // add `sections`.
