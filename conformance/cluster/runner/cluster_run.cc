@@ -186,17 +186,21 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options, const std::string& optio
   return CheckWritable().map([&] { return builds; });
 }
 
-std::string UnmetNeed(const ClusterPlan& plan, const CorosyncBuild& build) {
-  for (const std::string& need : plan.needs) {
-    const std::string version = CorosyncVersion(build.daemon, build.libraries).value_or("");
-    if (IsBefore(version, need.substr(need.find(' ') + 1))) return need;
+const std::string& Builds::version() const {
+  if (!known_version) known_version = CorosyncVersion(first.daemon, first.libraries).value_or("");
+  return *known_version;
+}
+
+std::string UnmetNeed(const ClusterPlan& plan, const Builds& builds) {
+  for (const std::string& version : plan.needs) {
+    if (IsBefore(builds.version(), version)) return "corosync " + version;
   }
   return {};
 }
 
 ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
                                const ClusterRunOptions& options) {
-  if (const std::string need = UnmetNeed(plan, builds.first); !need.empty())
+  if (const std::string need = UnmetNeed(plan, builds); !need.empty())
     return Error("the plan needs " + need + ", and " + builds.first.daemon + " is older");
   const auto configuration = ConfigurationFor(plan, builds);
   if (!configuration) return Error(configuration.error());

@@ -30,6 +30,11 @@ struct Builds {
   bool real_time = false;     // the daemons run without the simulator
   std::string sha256 = {};    // of the first daemon
   std::string words = {};     // the options that name the builds, each after a space
+  mutable std::optional<std::string> known_version = {};
+
+  // That of the first daemon. Empty: it is unknown. It is asked for only once, and only on demand,
+  // because the daemon, which may be a script, then runs outside a world.
+  [[nodiscard]] const std::string& version() const;
 };
 // The name of the daemon's process, as in StoppedThread::program.
 [[nodiscard]] std::string NameOfDaemon(const Builds& builds);
@@ -38,8 +43,8 @@ struct Builds {
 [[nodiscard]] ErrorOr<Builds> FindBuilds(const BuildOptions& options,
                                          const std::string& option = "--corosync");
 
-// Returns what the plan `needs` and a build is too old for. Empty: there is nothing.
-[[nodiscard]] std::string UnmetNeed(const ClusterPlan& plan, const CorosyncBuild& build);
+// Returns what the plan `needs` and the first build is too old for. Empty: there is nothing.
+[[nodiscard]] std::string UnmetNeed(const ClusterPlan& plan, const Builds& builds);
 
 struct ClusterRunOptions {
   PlanSource source = {};

@@ -69,7 +69,7 @@ PLAIN(tools, Truth(),
       "With `true`, `corosync-cfgtool -s` and `corosync-quorumtool -s` run on one node when the "
       "cluster has recovered, and what they show is judged. Generated clusters have it.")
 PLAIN(once, Texts("a path", &CheckOwnPath), "Files below `/run` that must never exist on two nodes.")
-PLAIN(needs, Texts("a release", &CheckRelease),
+PLAIN(needs, Releases(),
       "The first release that has the plan's settings, as in `corosync 3.1.7`. With an earlier one, "
       "`check --cluster` skips the plan, and other commands refuse it.")
 PLAIN(allow, Globs(),

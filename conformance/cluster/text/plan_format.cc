@@ -197,7 +197,7 @@ std::string FormatClusterPlan(const ClusterPlan& plan) {
     if (!value.empty()) text += fmt::format("{}:{}{}\n", name, value[0] == '\n' ? "" : " ", value);
   };
   using units::Among;
-  using units::CheckOwnPath, units::CheckRelease;
+  using units::CheckOwnPath;
 #define PLAIN(name, unit, help) \
   if (plan.name != usual.name) add(#name, units::unit.Format(plan.name, plan));
 #define OWN(name, statement, value, ...) add(#name, value);

@@ -51,7 +51,7 @@ class ClusterReader {
     }
     if (map["rings"] != nullptr && map["nodes"] == nullptr)
       Fail(*map["rings"], "the rings are those of `configuration`");
-    using units::Among, units::CheckOwnPath, units::CheckRelease;
+    using units::Among, units::CheckOwnPath;
 #define PLAIN(name, unit, help) \
   if (map[#name] != nullptr) units::unit.Read(*map[#name], reading_, plan_.name);
 #define GIVEN(reader) \

@@ -142,12 +142,6 @@ void CheckOwnPath(const YamlNode& node, const std::string& path) {
   Fail(node, Quoted(path) + " is not a node's own; expected a file below /run");
 }
 
-void CheckRelease(const YamlNode& node, const std::string& text) {
-  std::string_view version = text;
-  if (TakeTo(version, " ") == "corosync" && IsVersion(version)) return;
-  Fail(node, Quoted(text) + " is no release; expected one such as corosync 3.1.7");
-}
-
 Unit<int64_t> Number(const std::string& form, int least, int most) {
   return {form, fmt::format(R"({{"type": "integer", "minimum": {}, "maximum": {}}})", least, most),
           [=](auto& node, auto&) { return ReadNumber<int>(node, least, most); },
@@ -272,6 +266,25 @@ Unit<std::vector<std::string>> Texts(std::string_view what, TextCheck* check) {
     return texts;
   };
   return {"TEXTS", kTextsSchema, IgnoringPlan(read), IgnoringPlan(FormatScalars)};
+}
+
+Unit<std::vector<std::string>> Releases() {
+  const auto read = [](const YamlNode& node) {
+    std::vector<std::string> versions;
+    for (const std::string& text : ReadTexts(&node, "a release")) {
+      const YamlNode& place = node.children.empty() ? node : node.children[versions.size()];
+      std::string_view version = text;
+      if (TakeTo(version, " ") != "corosync" || !IsVersion(version))
+        Fail(place, Quoted(text) + " is no release; expected one such as corosync 3.1.7");
+      versions.emplace_back(version);
+    }
+    return versions;
+  };
+  const auto format = [](std::vector<std::string> versions) {
+    for (std::string& version : versions) version.insert(0, "corosync ");
+    return FormatScalars(std::move(versions));
+  };
+  return {"TEXTS", kTextsSchema, IgnoringPlan(read), IgnoringPlan(format)};
 }
 
 Unit<std::vector<ClusterGlob>> Globs() {

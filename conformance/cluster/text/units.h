@@ -65,7 +65,6 @@ enum class Among : uint8_t {
 using TextCheck = void(const YamlNode&, const std::string&);
 // Accepts only a path below /run, which the nodes do not share.
 TextCheck CheckOwnPath;
-TextCheck CheckRelease;
 
 Unit<int64_t> Number(const std::string& form, int least, int most);
 // One of `words`, as its index. `what` names the value in error messages, here and below.
@@ -93,6 +92,8 @@ Unit<std::string> Part();
 // An operation of the step's resource or fence device, such as "monitor".
 Unit<std::string> Operation();
 Unit<std::vector<std::string>> Texts(std::string_view what, TextCheck* check = nullptr);
+// Texts such as "corosync 3.1.7", as their versions.
+Unit<std::vector<std::string>> Releases();
 // Patterns of the ids of findings, or of the rows of the table of failures.
 Unit<std::vector<ClusterGlob>> Globs();
 

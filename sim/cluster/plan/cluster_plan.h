@@ -119,7 +119,7 @@ struct ClusterPlan {
   bool tools = false;  // in the end, corosync's tools show the status on one node
   std::vector<std::string> once;
   std::vector<ClusterGlob> allow;
-  std::vector<std::string> needs;  // "corosync 3.1.7"
+  std::vector<std::string> needs;  // versions of corosync
   std::vector<ClusterStep> steps;
   Nanos until = 0;
 

@@ -67,9 +67,9 @@ ErrorOr<void> WriteLog(const ClusterOptions& options, const ClusterRun& run) {
 }
 
 void SayKnown(const std::vector<ev::Finding>& findings, const Builds& builds) {
-  const std::string version = findings.empty() ? "" : VersionOf(builds);
   for (const ev::Finding& finding : findings) {
-    if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), finding.id, version)) {
+    if (const KnownDefect* const known =
+            FindKnownDefect(CorosyncDefects(), finding.id, builds.version())) {
       Inform("cmapsim: " + finding.id + " is a known defect of corosync: " + known->reason);
     }
   }
@@ -325,7 +325,7 @@ ErrorOr<int> ShowStoppedRun(const ClusterOptions& options, const ClusterPlan& pl
 ErrorOr<int> TellCounts(const SearchOptions& search, const Builds& builds, RecordedTarget results,
                         const Builds* reference = nullptr,
                         const RecordedTarget& on_reference = {}) {
-  const std::string version = VersionOf(builds);
+  const std::string& version = builds.version();
   for (ClusterFinding& finding : results.clusters.findings) {
     if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), finding.id, version))
       finding.known = known->reason;

@@ -116,7 +116,7 @@ Identity IdentityOfClusters(const SearchOptions& options, const Builds& builds,
   if (!options.wants_records() && options.old_results.empty()) return {};
   Identity identity = IdentityWithoutFiles();
   AddDaemon("corosync", builds.first.daemon, builds.first.libraries, identity);
-  identity.files.front().version = VersionOf(builds);
+  identity.files.front().version = builds.version();
   if (builds.has_other) AddDaemon("other", builds.other.daemon, builds.other.libraries, identity);
   for (const std::string& tool : builds.first.tools)
     identity.files.push_back(HashedFile(std::filesystem::path(tool).filename(), tool));
@@ -159,7 +159,7 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
   settings.directory = directory.path();
   if (search.is_open_ended && options.runs == 0 && options.limits.duration == 0)
     settings.limits.duration = 60 * kSecond;
-  const ExpectedDefects expected(search, VersionOf(builds),
+  const ExpectedDefects expected(search, builds.version(),
                                  settings.stops_at_finding ? options.clause : "");
   settings.is_new = [&](const ClusterFinding& finding) {
     return expected.Counts(finding) &&
@@ -212,12 +212,8 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
   return has_stopped && status == kConforms ? kProblem : status;
 }
 
-std::string VersionOf(const Builds& builds) {
-  return CorosyncVersion(builds.first.daemon, builds.first.libraries).value_or("");
-}
-
 std::string LineOfReference(const Builds& reference) {
-  return fmt::format("reference: corosync {}: {}\n", VersionOf(reference), reference.first.daemon);
+  return fmt::format("reference: corosync {}: {}\n", reference.version(), reference.first.daemon);
 }
 
 std::string Fitted(const std::string& text) {

@@ -30,9 +30,6 @@ inline namespace tools {
 [[nodiscard]] ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds,
                                           const ClusterPlan& plan, const ClusterSearch& search);
 
-// The corosync version of the first build. Empty: it is unknown.
-[[nodiscard]] std::string VersionOf(const Builds& builds);
-
 // The report's line about the build of --reference: "reference: corosync VERSION: PATH".
 [[nodiscard]] std::string LineOfReference(const Builds& reference);
 

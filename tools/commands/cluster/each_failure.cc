@@ -174,7 +174,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   for (const SavedRun& run : end->saved) {
     if (options.verbose) print(Fitted(DetailsOf(run, builds)));
   }
-  print(Fitted(ExplanationsOf(results.clusters, VersionOf(builds))) + "\n");
+  print(Fitted(ExplanationsOf(results.clusters, builds.version())) + "\n");
   Inform("cmapsim: " + FormatRepeats(table));
   if (const std::string assumed = AssumedTimes(file); !assumed.empty())
     Inform("cmapsim: " + table.notes.emplace_back(assumed));

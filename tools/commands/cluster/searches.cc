@@ -234,12 +234,12 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
   const PlanSeries series(seed, generation);
   std::vector<ClusterPlan> fixed;
   std::vector<FixedPlan> described;
-  const std::string version = VersionOf(*builds);
+  const std::string& version = builds->version();
   const std::string knet = VersionOfKnet(builds->first);
   for (const EmbeddedText& text : kCheckedClusters) {
     fixed.push_back(Embedded(ParseClusterPlan(text.text, std::string(text.name), {})));
     described.push_back(DescriptionOf(text, version, knet));
-    described.back().unmet_need = UnmetNeed(fixed.back(), builds->first);
+    described.back().unmet_need = UnmetNeed(fixed.back(), *builds);
     if (!builds->has_udpu) fixed.back().corosync += "totem {\n  transport: knet\n}\n";
   }
   const auto has_id = [&](const ClusterPlan& plan) {
