@@ -83,15 +83,15 @@ class LinkJudge : public EventJudge {
     if (!has_crypto_)
       verdicts_.Suspend(0, "links.crypto",
                         "no corosync is known to start with another cipher, hash or key");
-    if (!has_status_ && plan_.tools && !has_traffic_)
-      verdicts_.Suspend(0, "links.traffic", "it needs knet's statistics of two steady links");
-    if (!has_status_ && !plan_.tools)
-      verdicts_.Suspend(0, has_traffic_ ? "links.status" : "links.traffic,links.status",
-                        "it needs knet's statistics of two steady links, at most 8 machines, and a "
-                        "cluster that recovers");
+    constexpr char kNoStatistics[] =
+        "it needs knet's statistics of two steady links, at most 8 machines, and a cluster that "
+        "recovers";
+    if (!has_status_ && !plan_.tools) verdicts_.Suspend(0, "links.status", kNoStatistics);
     if (has_traffic_) return;
     verdicts_.Suspend(0, "links.traffic",
-                      why_unknown_.empty() ? "too little data was sent in the end" : why_unknown_);
+                      !has_status_           ? kNoStatistics
+                      : why_unknown_.empty() ? "too little data was sent in the end"
+                                             : why_unknown_);
   }
 
  private:
