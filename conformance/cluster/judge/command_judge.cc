@@ -287,6 +287,10 @@ class CommandJudge : public EventJudge {
       return;
     // The status of such a tool is a part of its answer, which other judges have.
     if (key.source == Source::kService && IsStatusTool(static_cast<Service>(key.index))) return;
+    // A panic is the way in which a node fences itself, as no-quorum-policy=suicide asks.
+    if (key.source == Source::kService && static_cast<Service>(key.index) == Service::kPacemaker &&
+        status == kPacemakerPanics)
+      return verdicts_.DropStack(key.node, FailedCommand(key.source, key.index, status));
     // When pacemaker decides to stay down, it stops corosync too. So the loss of corosync does not
     // excuse this status.
     if (PacemakerStaysDown(event) && !Has(fenced_alive_, key.node)) {

@@ -47,6 +47,8 @@ struct ServiceCommand {
 
 // The exit status after which systemd does not start pacemaker again.
 inline constexpr int kPacemakerStaysDown = 100;
+// The exit status of a pacemaker that has told sbd to reset the node: CRM_EX_PANIC.
+inline constexpr int kPacemakerPanics = 101;
 
 // How long an operation of a stand-in takes, and a fence device until the power is off.
 inline constexpr Nanos kStandInTime = 100 * kMillisecond;

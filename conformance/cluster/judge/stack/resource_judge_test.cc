@@ -124,6 +124,19 @@ TEST(ResourceJudge, SaysWhatAFenceLoopLeavesUnjudged) {
             "not judged from 90.0 s on: a node is reset again and again");
 }
 
+TEST(Pacemaker, IsNotBlamedForAPanic) {
+  const auto after = [](Service service, int status) {
+    const auto index = static_cast<int>(service);
+    return ClusterWithVip(3)
+        .Event(0, "a", ev::Runs{Source::kService, index})
+        .Event(9, "a", ev::Status{Source::kService, index, status})
+        .Ids("program.");
+  };
+  EXPECT_EQ(after(Service::kPacemaker, kPacemakerPanics), "");
+  EXPECT_EQ(after(Service::kPacemaker, 1), "program.exit/pacemakerd");
+  EXPECT_EQ(after(Service::kSbd, kPacemakerPanics), "program.exit/sbd");
+}
+
 FailureRow RowOf(const MadeUpCluster& cluster) {
   return RowOfFailure("x", cluster.Judged(90), "*");
 }
