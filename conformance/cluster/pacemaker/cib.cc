@@ -59,8 +59,9 @@ class CibReader {
       }
     }
     const std::string timeout = Property("stonith-watchdog-timeout");
-    cib_.needs_sbd = IsTrueInCib(Property("have-watchdog")) || ParseInterval(timeout) != 0 ||
-                     timeout.starts_with('-');
+    const std::string has_watchdog = Property("have-watchdog");
+    cib_.denies_sbd = !has_watchdog.empty() && !IsTrueInCib(has_watchdog);
+    cib_.needs_sbd = has_watchdog.empty() ? IsWatchdogTimeout(timeout) : !cib_.denies_sbd;
     const XmlElement* const resources = configuration_.Child("resources");
     if (resources == nullptr) return {};
     return ReadChildren(*resources);

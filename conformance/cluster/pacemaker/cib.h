@@ -28,6 +28,7 @@ struct Cib {
   XmlElement status = {};      // keeps only the operations with a hard error
   std::vector<PlannedResource> resources = {};
   std::vector<CibNode> nodes = {};
+  bool denies_sbd = false;  // pacemaker has written have-watchdog=false, so it has found no sbd
   bool needs_sbd = false;
   bool needs_sbd_disk = false;
   std::string sbd_devices = {};  // as a fence device names them
@@ -69,6 +70,10 @@ inline constexpr std::string_view kHostListParameters[] = {"pcmk_host_list", "pc
 void DropHistory(XmlElement& element);
 // Parses a duration of pacemaker: "10", "10s", "2min", "PT1M30S". 0: there is no leading number.
 [[nodiscard]] Nanos ParseInterval(std::string_view text);
+// Whether this stonith-watchdog-timeout turns fencing by sbd on. A negative one is calculated.
+[[nodiscard]] inline bool IsWatchdogTimeout(std::string_view text) {
+  return ParseInterval(text) != 0 || text.starts_with('-');
+}
 
 }  // namespace cluster
 }  // namespace cmapsim

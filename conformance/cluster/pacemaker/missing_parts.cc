@@ -103,6 +103,12 @@ MissingParts MissingPartsOf(const ClusterPlan& plan, const Cib& cib) {
     if (resource.is_promotable) AddPermanentScores(plan, cib, resource, missing);
     if (resource.agent == "ocf:pacemaker:controld") AddUnfencedDlm(plan, cib, resource, missing);
   }
+  if (cib.denies_sbd && !plan.sbd.empty()) {
+    missing.notes.push_back(
+        plan.cib +
+        ": have-watchdog=false says that sbd does not run in your cluster, but the simulation "
+        "starts it, so rows may be better than your cluster is now");
+  }
   return missing;
 }
 

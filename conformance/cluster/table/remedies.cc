@@ -230,9 +230,9 @@ std::string TwoNodes(const RunEvidence& run, Changes& changes) {
                           run.Finds("fencing.all-off") && run.outside == 0;
   const bool needs_quorum = LowerCase(run.files.Property("no-quorum-policy")) != "ignore";
   const bool is_split = has_two_node && run.plan.cib.empty() && run.is_split;
-  const bool lacks_quorum = run.quorate == 0 && run.fencings.mutual == 0 &&
-                            (run.plan.cib.empty() || (needs_quorum && !run.down.empty())) &&
-                            !has_two_node;
+  const bool lacks_quorum =
+      run.quorate == 0 && run.outside != run.plan.members() && run.fencings.mutual == 0 &&
+      (run.plan.cib.empty() || (needs_quorum && !run.down.empty())) && !has_two_node;
   const bool has_device = !run.files.Setting("quorum.device.model").empty();
   if (run.members() != 2 || has_device || !(is_all_off || is_split || lacks_quorum)) return {};
   if (run.files.is_proxmox) return AddQdevice(run, changes);
@@ -494,12 +494,21 @@ std::string SlowDisk(const RunEvidence& run, Changes& changes) {
       FormatDuration(delay), now);
 }
 
-// pacemaker refuses to run with a stonith-watchdog-timeout below the timeout of sbd.
-std::string ShortWatchdogTimeout(const RunEvidence& run, Changes& changes) {
+// pacemaker refuses to run with a stonith-watchdog-timeout without sbd, or below its timeout.
+std::string WrongWatchdogTimeout(const RunEvidence& run, Changes& changes) {
   constexpr char kProperty[] = "stonith-watchdog-timeout";
+  if (run.outside == 0 || !IsWatchdogTimeout(run.files.Property(kProperty))) return {};
+  if (run.plan.refuses_sbd || (run.plan.sbd.empty() && run.files.TurnsOff("have-watchdog"))) {
+    changes.cib.SetProperty(kProperty, "0");
+    return fmt::format(
+        "{}{} is set, but {} says that sbd does not run, so pacemaker shuts down; enable sbd and "
+        "give cmapsim its settings, or turn the timeout off",
+        run.PlaceOfProperty(kProperty), kProperty,
+        run.plan.refuses_sbd ? "the plan" : "have-watchdog=false");
+  }
   const int64_t of_sbd = NumberOfSbd(run.plan, "SBD_WATCHDOG_TIMEOUT");
   const Nanos given = ParseInterval(run.files.Property(kProperty));
-  if (run.outside == 0 || given == 0 || given >= of_sbd * kSecond) return {};
+  if (given == 0 || given >= of_sbd * kSecond) return {};
   changes.cib.SetProperty(kProperty, fmt::format("{}s", 2 * of_sbd));
   return fmt::format(
       "{}{} is {} s, which is below SBD_WATCHDOG_TIMEOUT of {} s, so pacemaker shuts down",
@@ -621,8 +630,8 @@ constexpr RemedyRow kRemedyRows[] = {
      FenceTimeout},
     {"remedy.watchdog-timeout", "program.exit", "a node that stays out",
      "pacemaker shuts down if stonith-watchdog-timeout is below SBD_WATCHDOG_TIMEOUT. It should be "
-     "twice as long.",
-     ShortWatchdogTimeout},
+     "twice as long, and 0 if sbd does not run.",
+     WrongWatchdogTimeout},
     {"remedy.no-monitor", "resource.nowhere", "an undetected failure",
      "Without a recurring monitor, pacemaker never detects that a resource has failed. A "
      "promotable one needs a monitor for each role, with different intervals.",

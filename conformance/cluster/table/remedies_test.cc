@@ -14,6 +14,12 @@ constexpr char kPairOfNodes[] = "nodes: [a, b]";
 ClusterEvent Found(const std::string& id) { return At(99, kNoNode, ev::Finding{0, id, ""}); }
 ClusterEvent Fences(int node) { return At(9, node, ev::Fence{1 - node, FenceEffect::kReboot}); }
 
+std::string CibWithProperties(const std::string& pairs, const std::string& devices) {
+  return "<cib><configuration><crm_config><cluster_property_set id='cib-bootstrap-options'>" +
+         pairs + "</cluster_property_set></crm_config><resources>" + devices + Monitored("vip") +
+         "</resources></configuration></cib>";
+}
+
 // The ids, with the commands of pcs and the lines. vip has run on b, and a is quorate.
 std::string Advice(const UserFiles& files, const std::vector<ClusterEvent>& events) {
   std::vector<ClusterEvent> before;
@@ -53,11 +59,7 @@ TEST(Remedies, BlameNoRaceForNodesThatFenceEachOtherInTurn) {
 TEST(Remedies, RaiseTimeoutsOfPacemakerAboveThoseOfSbd) {
   const auto with = [](const std::string& sbd, const std::string& property,
                        const std::string& devices) {
-    return FilesWith(
-        "nodes: [a, b, c]\nsbd: " + sbd,
-        "<cib><configuration><crm_config><cluster_property_set id='cib-bootstrap-options'>" +
-            property + "</cluster_property_set></crm_config><resources>" + devices +
-            Monitored("vip") + "</resources></configuration></cib>");
+    return FilesWith("nodes: [a, b, c]\nsbd: " + sbd, CibWithProperties(property, devices));
   };
   const ClusterEvent ends =
       At(1, 0,
@@ -73,6 +75,22 @@ TEST(Remedies, RaiseTimeoutsOfPacemakerAboveThoseOfSbd) {
             "remedy.fence-timeout\npcs property set stonith-timeout=149s");
   EXPECT_EQ(Advice(with("{msgwait: 120}", "", device), {}), "");
   EXPECT_EQ(Advice(with("{msgwait: 120}", Pair("stonith-timeout", "3min"), device), {fails}), "");
+}
+
+TEST(Remedies, BelieveACibThatHasSeenNoSbd) {
+  std::vector<ClusterEvent> ends = {At(1, 1, ev::Kill()), At(1, 0, ev::Quorum())};
+  for (const int node : {0, 1})
+    ends.push_back(At(
+        1, node,
+        ev::Status{Source::kService, static_cast<int>(Service::kPacemaker), kPacemakerStaysDown}));
+  for (const char* const timeout : {"10", "-1"}) {
+    const std::string cib = CibWithProperties(
+        Pair("have-watchdog", "false") + Pair("stonith-watchdog-timeout", timeout), Boards());
+    EXPECT_EQ(Advice(FilesWith(kPairOfNodes, cib, ""), ends),
+              "remedy.watchdog-timeout\ncrm_attribute --name=stonith-watchdog-timeout --update=0");
+    EXPECT_NE(FilesWith("nodes: [a, b]\nsbd: true", cib).missing.notes.at(0).find("have-watchdog"),
+              std::string::npos);
+  }
 }
 
 TEST(Remedies, GuessTheNodeThatAHostListMeans) {
