@@ -231,6 +231,17 @@ bool HasAllowed(const ClusterTrace& trace, std::string_view clause) {
   });
 }
 
+// With a short boot, the first node may be back before the last one is off.
+bool AllResetThemselves(const ClusterTrace& trace) {
+  NodeSet started = 0;
+  NodeSet reset = 0;
+  for (const ClusterEvent& event : trace.events) {
+    if (event.kind == EventKind::kStart) started |= Only(event.node);
+    if (IsOwnReset(event)) reset |= Only(event.node);
+  }
+  return reset != 0 && (started & ~reset) == 0;
+}
+
 // Whether the run leaves something that lasts until somebody steps in.
 bool IsDegraded(const ClusterTrace& trace, const ResourceStates& states, const RowRules& rules) {
   // pacemaker recovers nothing else while it waits for a fencing.
@@ -344,8 +355,8 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   const bool stays_down = worst.lasts || (!has_quorum && states.all().empty());
   const bool is_harsh = rules.kind != RowRules::kUsual;
   const Fencings fencings = FencingsIn(trace);
-  const bool is_down =
-      stays_down || fencings.racing != 0 || (is_harsh && HasAllowed(trace, "fencing.all-off"));
+  const bool is_down = stays_down || fencings.racing != 0 || HasAllowed(trace, "fencing.all-off") ||
+                       AllResetThemselves(trace);
   const Severity severity = !is_judged                         ? Severity::kNotJudged
                             : !clauses.empty()                 ? Severity::kFinding
                             : is_down                          ? Severity::kDown

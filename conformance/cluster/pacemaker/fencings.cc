@@ -31,5 +31,11 @@ Fencings FencingsIn(const ClusterTrace& trace) {
   return fencings;
 }
 
+bool IsOwnReset(const ClusterEvent& event) {
+  const auto* const power = event.If<ev::Power>();
+  return power != nullptr && power->cause != PowerCause::kStep &&
+         power->cause != PowerCause::kFenced && !power->is_asked;
+}
+
 }  // namespace cluster
 }  // namespace cmapsim

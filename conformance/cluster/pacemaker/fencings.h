@@ -15,5 +15,8 @@ struct Fencings {
 
 [[nodiscard]] Fencings FencingsIn(const ClusterTrace& trace);
 
+// Whether a node resets itself, as by its watchdog, without a step that asks for it.
+[[nodiscard]] bool IsOwnReset(const ClusterEvent& event);
+
 }  // namespace cluster
 }  // namespace cmapsim

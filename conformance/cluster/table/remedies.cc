@@ -462,11 +462,7 @@ std::string SlowDisk(const RunEvidence& run, Changes& changes) {
       NumberOfSbd(run.plan, run.plan.OfSbd(kSbdDiskWatchdog).empty() ? "SBD_WATCHDOG_TIMEOUT"
                                                                      : kSbdDiskWatchdog);
   const int64_t timeout = std::max(now, 3 * SecondsAbove(delay));
-  const bool is_reset = std::ranges::any_of(run.trace.events, [](const ClusterEvent& event) {
-    const auto* const power = event.If<ev::Power>();
-    return power != nullptr && power->cause != PowerCause::kStep &&
-           power->cause != PowerCause::kFenced && !power->is_asked;
-  });
+  const bool is_reset = std::ranges::any_of(run.trace.events, IsOwnReset);
   const bool is_short = 2 * delay + kSecond >= now * kSecond || delay >= kUsualIoTimeout;
   if (delay == 0 || now == 0 || !is_short || !(is_reset || run.fencings.failed != 0)) return {};
   SetVariable(changes, "SBD_WATCHDOG_TIMEOUT", std::to_string(timeout));

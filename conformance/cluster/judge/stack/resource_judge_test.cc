@@ -152,6 +152,22 @@ TEST(FailureTable, HasTheLongestOutage) {
   EXPECT_EQ(RowOf(ClusterWithVip(2)).course, "nothing");
 }
 
+TEST(FailureTable, CallsARowDownInWhichAllNodesReset) {
+  const auto after = [](std::string_view nodes, PowerCause cause, bool boots_at_once) {
+    MadeUpCluster cluster(2, "", "allow: fencing.*");
+    for (size_t i = 0; i < nodes.size(); ++i) {
+      const std::string_view node = nodes.substr(i, 1);
+      cluster.Event(9, node, ev::Power{cause}).Event(9, node, ev::Kill());
+      if (boots_at_once) cluster.Event(9, node, ev::Start());
+    }
+    if (!boots_at_once) cluster.Event(69, nodes, ev::Start());
+    return RowOfFailure("x", cluster.Ring(70, "ab", true).Judged(900), "fencing.*").verdict();
+  };
+  EXPECT_EQ(after("a", PowerCause::kWatchdog, false), "ok");
+  EXPECT_EQ(after("ab", PowerCause::kFenced, false), "down");
+  EXPECT_EQ(after("ab", PowerCause::kWatchdog, true), "down");
+}
+
 TEST(FailureTable, CallsNoClusterDownWhoseResourcesRunWithoutQuorum) {
   ClusterWithVip alone(2);
   alone.Event(0, "a", ev::Coordinator{true}).Kill(1, "b").Ring(3, "a", false);
