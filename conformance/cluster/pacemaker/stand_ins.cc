@@ -320,6 +320,13 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
         "the promotion scores of " + Few(assumed, 5) +
         " are assumed, and so is each placement that follows from them; a plan can set `scores`");
   }
+  if (std::ranges::any_of(plan.resources,
+                          [](auto& one) { return MethodOfFenceAgent(one.agent) == "storage"; })) {
+    notes.push_back(
+        fmt::format("only these agents are taken to need the shared storage, and fail on a node "
+                    "that is fenced from it: {}",
+                    fmt::join(kAgentsOfStorage, ", ")));
+  }
   if (const auto rules = cib.root.All("expression", "attribute", "#is_dc"); !rules.empty()) {
     notes.push_back(
         fmt::format("{}:{}: a rule depends on which node is the DC, and yours may be another; a "

@@ -4,6 +4,7 @@
 
 #include "conformance/cluster/pacemaker/cib_for_test.h"
 #include "conformance/cluster/pacemaker/node_attributes.h"
+#include "sim/cluster/plan/stand_in_rows.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -79,6 +80,21 @@ TEST(StandIns, LeaveEachElementOnItsLine) {
   const XmlElement& primitive = again->children.at(0).Child("resources")->children.at(0);
   EXPECT_EQ(primitive.line, 6);
   EXPECT_EQ(primitive.Get("id"), "a<");
+}
+
+TEST(StandIns, SayWhichAgentsNeedTheStorage) {
+  const Cib cib =
+      ParseCib(CibWith(Primitive("pool", "", "class='ocf' provider='p' type='ZFS'") +
+                       Primitive("vip") + Primitive("f", "", "class='stonith' type='fence_mpath'")),
+               "")
+          .value();
+  EXPECT_TRUE(UsesStorage(cib.resources.at(0)));
+  EXPECT_FALSE(UsesStorage(cib.resources.at(1)));
+  ClusterPlan plan;
+  plan.resources = cib.resources;
+  EXPECT_NE(NotesOnStandIns(cib, plan).at(0).find("ZFS"), std::string::npos);
+  plan.resources.pop_back();
+  EXPECT_TRUE(NotesOnStandIns(cib, plan).empty());
 }
 
 TEST(FailCounts, IncludeHardErrors) {

@@ -74,10 +74,14 @@ inline constexpr auto kStandInRows = std::to_array<StandInRow>({
   return found == kStandInRows.end() ? nullptr : found;
 }
 
+// The types of the agents that are taken to write to the shared storage.
+inline constexpr std::string_view kAgentsOfStorage[] = {
+    "Filesystem", "LVM",    "LVM-activate", "ZFS",    "Lustre",
+    "Raid1",      "mdraid", "vdo-vol",      "oraasm", "sfex"};
+
 // Whether the resource needs the shared storage, and so fails on a node that is fenced from it.
 [[nodiscard]] inline bool UsesStorage(const PlannedResource& resource) {
-  constexpr std::string_view kOfStorage[] = {":Filesystem", ":LVM", ":LVM-activate"};
-  return std::ranges::any_of(kOfStorage, [&](auto type) { return resource.agent.ends_with(type); });
+  return std::ranges::count(kAgentsOfStorage, StandInName(resource.agent)) != 0;
 }
 
 // Whether the resource is promoted by the generic stand-in's scores, which its agent may not have.
