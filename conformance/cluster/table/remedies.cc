@@ -174,14 +174,33 @@ std::string ExampleAddress(const UserFiles& files, int number) {
   return (is_v6 ? "2001:db8:51::" : "198.51.100.") + std::to_string(number);
 }
 
+// Changes the settings that do not fit a quorum device of one vote; with most, corosync does not
+// start (votequorum_readconfig). Returns the end of a cause that names them.
+std::string MakeRoomForDevice(const RunEvidence& run, Changes& changes) {
+  std::string names;
+  const auto set = [&](const std::string& name, const std::string& value) {
+    changes.SetQuorum(name, value);
+    if (run.files.is_proxmox)
+      changes.lines.back() =
+          "in /etc/pve/corosync.conf, with a higher config_version: " + name + ": " + value;
+    AddListed(names, name);
+  };
+  const auto number = [&](const std::string& name) {
+    return ParseNumber<int64_t>(run.files.Setting("quorum." + name)).value_or(0);
+  };
+  for (const char* const option :
+       {"two_node", "auto_tie_breaker", "last_man_standing", "allow_downscale"}) {
+    if (number(option) != 0) set(option, "0");
+  }
+  const int64_t votes = (run.files.voting ? run.files.voting->listed() : run.members()) + 1;
+  if (const int64_t expected = number("expected_votes"); expected != 0 && expected != votes)
+    set("expected_votes", std::to_string(votes));
+  return names.empty() ? "" : "; before you add it, change " + names;
+}
+
 // Adds a quorum device with the settings that pvecm writes.
 std::string AddQdevice(const RunEvidence& run, Changes& changes) {
-  for (const std::string option : {"two_node", "auto_tie_breaker"}) {
-    if (run.files.Setting("quorum." + option) != "1") continue;
-    changes.settings.push_back({"quorum." + option, "0"});
-    changes.lines.push_back("in /etc/pve/corosync.conf, with a higher config_version: " + option +
-                            ": 0");
-  }
+  const std::string conflicts = MakeRoomForDevice(run, changes);
   changes.settings.insert(changes.settings.end(),
                           {{"quorum.device.model", "net"},
                            {"quorum.device.votes", "1"},
@@ -191,7 +210,8 @@ std::string AddQdevice(const RunEvidence& run, Changes& changes) {
   changes.lines.insert(changes.lines.end(),
                        {"install corosync-qnetd on that machine, and corosync-qdevice on each node",
                         "pvecm qdevice setup ADDRESS"});
-  return run.configuration() + ": two nodes of Proxmox VE need a QDevice on a third machine";
+  return run.configuration() + ": two nodes of Proxmox VE need a QDevice on a third machine" +
+         conflicts;
 }
 
 std::string SecondLink(const RunEvidence& run, Changes& changes) {
@@ -246,21 +266,23 @@ std::string TwoNodes(const RunEvidence& run, Changes& changes) {
     return run.configuration() +
            ": without two_node or a quorum device, one of two nodes is never quorate";
   }
-  if (has_two_node) changes.lines = {"in quorum { } of each corosync.conf: remove two_node"};
+  const std::string conflicts = MakeRoomForDevice(run, changes);
   changes.is_setting = false;
   changes.cib.AddCommands("pcs quorum device add model net host=HOST algorithm=ffsplit",
                           "crm cluster init qdevice --qnetd-hostname=HOST");
   if (has_tie_breaker) {
     return run.configuration() + ": with auto_tie_breaker, only one of the two nodes can go on " +
-           "alone; replace it with a quorum device on a third machine";
+           "alone; replace it with a quorum device on a third machine" + conflicts;
   }
   if (!has_watchdog) {
     return run.configuration() +
            ": two nodes need a quorum device on a third machine; two_node is safe only with "
-           "fencing, which these files lack";
+           "fencing, which these files lack" +
+           conflicts;
   }
   return run.configuration() +
-         ": two nodes that fence by their watchdogs need a quorum device on a third machine";
+         ": two nodes that fence by their watchdogs need a quorum device on a third machine" +
+         conflicts;
 }
 
 NodeSet FenceableNodes(const UserFiles& files) {

@@ -188,6 +188,22 @@ TEST(Remedies, AdviseTwoNodeOnlyWithFencing) {
   EXPECT_TRUE(with("").starts_with("remedy.two-nodes\npcs quorum device add"));
 }
 
+TEST(Remedies, ChangeWhatCorosyncRefusesBesideAQuorumDevice) {
+  const std::pair<std::string, std::string> cases[] = {
+      {"expected_votes: 1", "expected_votes: 3"},
+      {"expected_votes: 2", "expected_votes: 3"},
+      {"last_man_standing: 1", "last_man_standing: 0"},
+      {"allow_downscale: 1", "allow_downscale: 0"}};
+  for (const auto& [given, advised] : cases) {
+    UserFiles files = FilesWith(kPairOfNodes, CibWith(Monitored("vip")), given);
+    for (const bool is_proxmox : {false, true}) {
+      files.is_proxmox = is_proxmox;
+      const std::string advice = Advice(files, {At(5, 0, ev::Quorum()), At(6, 1, ev::Kill())});
+      EXPECT_NE(advice.find(advised), std::string::npos) << advice;
+    }
+  }
+}
+
 TEST(Remedies, NameAnEditThatAReferenceWouldCarryElsewhere) {
   const UserFiles files = FilesWith(
       kPairOfNodes,
