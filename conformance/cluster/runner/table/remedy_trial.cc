@@ -26,10 +26,18 @@ std::string CostIn(const FailureRow& now, const FailureRow& before) {
   return before.failure() + ": " + FormatTenths(more) + " longer";
 }
 
+std::string WhyNotJudged(const ClusterTrace& trace, const FailureRow& row) {
+  const std::vector<ClauseResult> results = ResultsOfClauses(trace, "*");
+  const auto skipped = std::ranges::find(results, Verdict::kSkipped, &ClauseResult::verdict);
+  return skipped == results.end() ? row.course : skipped->why;
+}
+
 struct RemedyTrial {
   int64_t runs = 0;
   int64_t failing_runs = 0;
   int64_t unjudged_runs = 0;
+  std::string why_unjudged = {};  // of the first such run
+  bool stops_corosync = false;
   std::vector<std::string> verdicts = {};  // of the failing runs
   std::string course = {};                 // of the first failing run
   std::vector<std::string> costs = {};
@@ -46,7 +54,9 @@ struct RemedyTrial {
     }
     ++runs;
     if (row.severity == Severity::kNotJudged) {
-      ++unjudged_runs;
+      if (unjudged_runs++ == 0) why_unjudged = WhyNotJudged(trace, row);
+      stops_corosync |=
+          trace.First(EventKind::kFormed) == nullptr && trace.First(EventKind::kEnd) != nullptr;
       return;
     }
     bool persists = false;
@@ -103,13 +113,15 @@ void AddSecondRemedy(const Remedy& second, Remedy& remedy) {
 }
 
 Remedy WithOutcome(Remedy remedy, const RemedyTrial& trial) {
-  const std::string unjudged = fmt::format("{} of {} with the change could not be judged",
-                                           trial.unjudged_runs, Count(trial.runs, "run"));
+  const std::string unjudged =
+      fmt::format("{} of {} with the change could not be judged: {}", trial.unjudged_runs,
+                  Count(trial.runs, "run"), trial.why_unjudged);
+  if (trial.stops_corosync || trial.failing_runs == trial.runs)
+    remedy.pcs = remedy.crm = remedy.lines = {};
   if (trial.unjudged_runs > 0 && trial.failing_runs == 0) {
     remedy.outcome = unjudged;
     return remedy;
   }
-  if (trial.failing_runs == trial.runs) remedy.pcs = remedy.crm = remedy.lines = {};
   remedy.runs = trial.runs;
   remedy.failing_runs = trial.failing_runs;
   const std::string symptom(std::ranges::find(RemedyRows(), remedy.id, &RemedyRow::id)->symptom);

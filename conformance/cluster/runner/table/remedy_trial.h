@@ -33,8 +33,8 @@ struct TrialRun {
 
 // Makes the runs with the changes, and returns the remedy with its outcome. It counts as not tried
 // if it is no setting, if the limits stop it, or if a run is not judged while none fails. If the
-// runs then show another cause, it gets that change too. If it does not help, it loses its
-// commands.
+// runs then show another cause, it gets that change too. If it does not help, or corosync does
+// not start with it, it loses its commands.
 [[nodiscard]] Remedy TryRemedy(const Changes& changes, const std::vector<TrialRun>& runs,
                                const Builds& builds, SearchLimits limits);
 

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "conformance/cluster/plan_text.h"
+
 namespace cmapsim {
 inline namespace cluster {
 namespace {
@@ -19,6 +21,17 @@ TEST(RemedyTrial, FailsIfItDegradesARowThatWasSound) {
   EXPECT_TRUE(fails(nullptr, Severity::kDown));
   EXPECT_TRUE(fails(nullptr, Severity::kFinding));
   EXPECT_FALSE(fails(nullptr, Severity::kNotJudged));
+}
+
+TEST(RemedyTrial, QuotesACorosyncThatRefusesTheChange) {
+  Changes changes = {"remedy.two-nodes"};
+  changes.SetQuorum("device.model", "cmapsim");
+  changes.SetQuorum("last_man_standing", "1");
+  const ClusterPlan plan = ParseClusterPlan("{cmapsim: 1, nodes: 2}", "", {}).value();
+  const Remedy remedy = TryRemedy(changes, {{plan}}, FindBuilds({}).value(), {});
+  EXPECT_NE(remedy.outcome.find("not compatible with last_man_standing"), std::string::npos)
+      << remedy.outcome;
+  EXPECT_TRUE(remedy.lines.empty());
 }
 
 }  // namespace
