@@ -93,7 +93,7 @@ std::span<const ClusterClause> ClusterClauses() {
        "one of the files below /run that the plan's `once` names, checked every 50 ms."},
       {"resource.nowhere", kAlways,
        "At the end, no resource is stopped that a node could run. The id says why it is: fencing, "
-       "no-quorum, unstable, blocked, failed-stop, failed-start or unnoticed."},
+       "no-fence-device, no-quorum, unstable, blocked, failed-stop, failed-start or unnoticed."},
       {"resource.place", kAlways,
        "In the end each resource runs, and is promoted, where the plan says."},
       {"resource.outage", kAlways, "No resource is down for longer than the plan allows."},

@@ -184,6 +184,13 @@ std::string SchedulerAnswer::IdOfProperty(const std::string& name, const std::st
   return pairs.empty() ? name : pairs[0]->Get("id");
 }
 
+bool SchedulerAnswer::LacksFenceDevice() const {
+  const auto is_true = [](const XmlElement* pair) { return IsTrueInCib(pair->Get("value")); };
+  return is_whole() && NeedsFencing() &&
+         configuration_.All("primitive", "class", "stonith").empty() &&
+         std::ranges::none_of(configuration_.All("nvpair", "name", "have-watchdog"), is_true);
+}
+
 std::string SchedulerAnswer::WhyAllStopped() const {
   for (const std::string name : {"maintenance-mode", "stop-all-resources"}) {
     if (const std::string id = IdOfProperty(name, "true"); !id.empty())

@@ -57,6 +57,8 @@ class SchedulerAnswer {
   [[nodiscard]] bool NeedsFencing() const {
     return !IdOfProperty("stonith-enabled", "true").empty();
   }
+  // Whether fencing is enabled without a device or sbd, so that nothing starts that needs it.
+  [[nodiscard]] bool LacksFenceDevice() const;
   // The property that keeps all resources as they are, or stopped. Empty: there is none.
   [[nodiscard]] std::string WhyAllStopped() const;
   // The setting that makes the primitive, or its group or clone, unmanaged. Empty: there is none.

@@ -54,7 +54,8 @@ constexpr Circumstances kCircumstances[] = {
     {"daemon.spin", "client-waits no-client"},
     {"daemon.storm", "settled"},
     {"resource.once", "running promoted"},
-    {"resource.nowhere", "fencing no-quorum unstable blocked failed-stop failed-start unnoticed"},
+    {"resource.nowhere",
+     "fencing no-fence-device no-quorum unstable blocked failed-stop failed-start unnoticed"},
     {"fencing.all-off", "race"},
     {"command.expected", "step ends reload key"}};
 

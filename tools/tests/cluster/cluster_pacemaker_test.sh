@@ -142,7 +142,8 @@ sed 's/name="monitor" interval="10s"/& speed="3"/' "$examples/fence-race.xml" >"
 with_cib 2 invalid.xml ''
 says "invalid.xml:$(grep -n speed "$work/invalid.xml" | cut -d : -f 1): does not fit the schema"
 sed '/class="stonith"/,/<\/primitive>/d' "$examples/fence-race.xml" >"$work/no-device.xml"
-with_cib 2 no-device.xml ''
+with_cib 1 no-device.xml ''
+prints '! resource.nowhere/no-fence-device'
 says 'no STONITH resources'
 helps 'pcs stonith create pdu'
 says_last 'pacemaker has started no resource'

@@ -286,13 +286,8 @@ class ResourceJudge : public EventJudge {
     if (!states_.all().empty() || missing.empty()) return;
     const std::string why = Answer().WhyAllStopped();
     const auto& [reason, ids] = *missing.begin();
-    const bool lacks_device =
-        plan_.sbd.empty() && Answer().NeedsFencing() &&
-        std::ranges::none_of(plan_.resources, &PlannedResource::is_fence_device);
     GiveUp("pacemaker has started no resource" +
-           (!why.empty()   ? ", since " + why
-            : lacks_device ? ", since fencing is enabled, and the CIB has no fence device"
-                           : "; " + ids[0] + " runs nowhere" + reason.second));
+           (!why.empty() ? ", since " + why : "; " + ids[0] + " runs nowhere" + reason.second));
   }
 
   void TellOfCleanup(TimeAndNode at, const std::string& id) {
@@ -380,6 +375,8 @@ class ResourceJudge : public EventJudge {
               ": its stop has failed on " + trace_.NamesOf(stuck) +
                   ", and pacemaker blocks it until that node is fenced or cleaned up"};
     }
+    if (resource.is_enabled && !states_.all().contains(resource.id) && Answer().LacksFenceDevice())
+      return {"no-fence-device", ": fencing is enabled, and the CIB has no fence device"};
     const bool is_remembered =
         !resource.forgets_failures && Answer().HasFailed(resource.id).value_or(true);
     for (int i = 0; i < plan_.size() && is_remembered; ++i) {

@@ -92,6 +92,22 @@ TEST(ResourceJudge, BlamesAFailedStartOnlyIfItWouldWorkNow) {
   EXPECT_EQ(failing.AtRest(), "resource.nowhere/failed-start");
 }
 
+TEST(SchedulerAnswer, KnowsThatNothingCanFence) {
+  const auto lacks = [](const std::string& enabled, const std::string& more) {
+    return SchedulerAnswer(
+               "<r><node name='b' online='true'/></r><s><nodes/><cluster_options "
+               "stonith-enabled='" +
+               enabled + "'/></s><configuration><resources>" + Primitive("vip") + more +
+               "</resources></configuration>")
+        .LacksFenceDevice();
+  };
+  EXPECT_TRUE(lacks("true", Pair("have-watchdog", "false")));
+  EXPECT_FALSE(lacks("false", ""));
+  EXPECT_FALSE(lacks("true", Pair("have-watchdog", "true")));
+  EXPECT_FALSE(
+      lacks("true", "<template id='t' class='stonith'/>" + Primitive("f", "", "template='t'")));
+}
+
 TEST(ResourceJudge, BlamesNoQuorumThatPacemakerIgnores) {
   ClusterWithVip alone(2);
   alone.Kill(1, "a").Ring(5, "b", false).Event(6, "b", ev::OperationFails{"start", "vip", "error"});
