@@ -125,9 +125,10 @@ std::string NoteOnCorosync2(const std::string& text) {
   auto keys = file.Keys();
   std::string note;
   if (AsCorosync3(text)) {
-    note =
-        "is a file of corosync 2, and runs as its equivalent with knet and the old default of "
-        "`token`; its times may differ a little";
+    note = fmt::format(
+        "is a file of corosync 2, and runs as its equivalent with knet{}; its times may differ a "
+        "little",
+        keys["totem.token"].empty() ? " and the old default of `token`" : "");
     if (keys.contains("totem.interface.1.bindnetaddr") &&
         !HasSetting(file, {"ring1_addr", "memberaddr"}))
       note += "; its second ring is left out, so add each node's ring1_addr";

@@ -63,6 +63,12 @@ TEST(Corosync2, NamesTheTokenOfAFileThatBothVersionsRead) {
   EXPECT_EQ(NoteOnCorosync2("totem {\ntransport: udpu\ntoken: 5000\n" + rest), "");
 }
 
+TEST(Corosync2, NamesTheOldTokenOnlyIfTheFileHasNone) {
+  const std::string rest = "crypto_cipher: 3des\n}\nnodelist {\nnode {\nring0_addr: a\n}\n}\n";
+  EXPECT_NE(NoteOnCorosync2("totem {\n" + rest).find("token"), std::string::npos);
+  EXPECT_EQ(NoteOnCorosync2("totem {\ntoken: 5000\n" + rest).find("token"), std::string::npos);
+}
+
 TEST(Corosync2, LeavesAloneWhatCorosync3ReadsOrNothingCanRun) {
   const std::string node = "nodelist {;node {;ring0_addr: 10.0.0.1;};}";
   EXPECT_TRUE(KeysOfEquivalent("totem {;transport: udpu;};" + node).empty());
