@@ -215,8 +215,11 @@ std::string QuotedMember(std::string_view member) {
 std::optional<ClusterFileKind> KindOfText(std::string_view text) {
   if (text.starts_with("\xff\xfe<")) return ClusterFileKind::kCib;
   if (text.find('\0') != text.npos) return std::nullopt;
+  constexpr std::string_view kOfDump = "Timeout (msgwait)";
   bool is_plan = false;
   bool has_totem = false;
+  bool has_dump = false;
+  bool has_settings = false;  // of sbd, apart from the device, which the command of a dump may set
   for (std::string_view rest = text; !rest.empty();) {
     const std::string_view whole = TakeTo(rest, "\n");
     const std::string_view line = Trimmed(whole);
@@ -225,10 +228,13 @@ std::optional<ClusterFileKind> KindOfText(std::string_view text) {
     is_plan |= line.substr(0, line.find(" #")).find("cmapsim:") != line.npos ||
                whole.starts_with("nodes:") || whole.starts_with("configuration:");
     has_totem |= line.find('{') != line.npos && ConfigurationLine(line).name.ends_with("totem");
+    has_dump |= line.find(kOfDump) != line.npos;
+    has_settings |= (line.starts_with("SBD_") || line.starts_with("export SBD_")) &&
+                    line.find("SBD_DEVICE=") == line.npos;
   }
   if (is_plan) return std::nullopt;
   if (has_totem) return ClusterFileKind::kConfiguration;
-  if (text.find("Timeout (msgwait)") != text.npos && text.find("SBD_") == text.npos)
+  if (has_dump ? !has_settings : text.find(kOfDump) != text.npos && text.find("SBD_") == text.npos)
     return ClusterFileKind::kSbdDump;
   const bool is_sbd = text.find("SBD_") != text.npos && AdviceOnShownCib(text).empty();
   return is_sbd ? std::optional(ClusterFileKind::kSbd) : std::nullopt;

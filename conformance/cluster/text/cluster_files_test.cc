@@ -63,6 +63,17 @@ TEST(ClusterFiles, AreKnownWhateverTheirCommentsSay) {
   EXPECT_EQ(KindOfText("cmapsim: 1\ncorosync: |\n  totem {\n  }\n"), std::nullopt);
 }
 
+TEST(ClusterFiles, MayHaveTheCommandOfADump) {
+  const std::string dump = "Timeout (msgwait)  : 30\n";
+  for (const std::string before : {"# ", "a:~ # ", "$ sudo ", "SBD_DEVICE=/dev/sdb\n"})
+    EXPECT_EQ(KindOfText((before + "sbd -d $SBD_DEVICE dump\n").append(dump)),
+              ClusterFileKind::kSbdDump)
+        << before;
+  EXPECT_EQ(KindOfText("SBD_DEVICE=/dev/sdb\n# " + dump), ClusterFileKind::kSbd);
+  EXPECT_EQ(KindOfText("SBD_DELAY_START=yes\n" + dump), ClusterFileKind::kSbd)
+      << "a setting must not be lost";
+}
+
 TEST(ClusterFiles, GiveSbdTheTimeoutsOfItsDisk) {
   const auto with = [](const std::string& dump, const std::string& more = "") {
     PlanSource source;
