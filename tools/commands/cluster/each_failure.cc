@@ -65,27 +65,12 @@ std::string DetailsOf(const SavedRun& run, const Builds& builds) {
          (debug.empty() ? "" : "  debug: " + debug + "\n");
 }
 
-// Empty: the times assume nothing.
-std::string AssumedTimes(const ClusterPlanFile& file) {
-  const ClusterPlan& plan = file.plan;
-  std::string text;
-  if (!plan.cib.empty()) {
-    text = fmt::format(
-        "agents are replaced, and the times assume {} for each start, stop and promotion, {} for "
-        "fencing by power, and {}",
-        FormatTenths(kStandInTime), FormatTenths(kPowerSwitchTime),
-        plan.boot == kNeverBoots ? "no boot" : FormatTenths(plan.boot) + " for a boot");
-  }
-  if (file.source.assumes_msgwait) {
-    const std::string dump = fmt::format("`sbd{} dump`", OptionsForSbdDisks(plan));
-    AddListed(
-        text,
-        fmt::format("sbd's msgwait is assumed to be {} s, unless {}", plan.OfSbd(kSbdMsgwait),
-                    file.lacks_plan ? "you add a file with the output of " + dump
-                                    : "the plan's `sbd` has the `msgwait` that " + dump + " shows"),
-        "; ");
-  }
-  return text;
+std::string AssumedTimes(const ClusterPlan& plan) {
+  return fmt::format(
+      "agents are replaced, and the times assume {} for each start, stop and promotion, {} for "
+      "fencing by power, and {}",
+      FormatTenths(kStandInTime), FormatTenths(kPowerSwitchTime),
+      plan.boot == kNeverBoots ? "no boot" : FormatTenths(plan.boot) + " for a boot");
 }
 
 std::string NoteOnProxmox(const ClusterPlan& plan) {
@@ -176,8 +161,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   }
   print(Fitted(ExplanationsOf(results.clusters, builds.version())) + "\n");
   Inform("cmapsim: " + FormatRepeats(table));
-  if (const std::string assumed = AssumedTimes(file); !assumed.empty())
-    Inform("cmapsim: " + table.notes.emplace_back(assumed));
+  if (!plan.cib.empty()) Inform("cmapsim: " + table.notes.emplace_back(AssumedTimes(plan)));
   // A table takes minutes, so its results are kept even if no option asks for them.
   SearchOptions recorded = options;
   recorded.json = json;

@@ -17,6 +17,7 @@
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/runner/stack_setup.h"
+#include "conformance/cluster/table/user_files.h"
 #include "conformance/cluster/text/cluster_files.h"
 #include "conformance/cluster/text/corosync_2.h"
 #include "conformance/fixed/read_file.h"
@@ -102,6 +103,13 @@ std::vector<std::string> NotesOnMembers(const ClusterPlan& plan, const PlanSourc
   return notes;
 }
 
+std::string NoteOnMsgwait(const ClusterPlan& plan, bool lacks_plan) {
+  const std::string dump = fmt::format("`sbd{} dump`", OptionsForSbdDisks(plan));
+  return fmt::format("sbd's msgwait is assumed to be {} s, unless {}", plan.OfSbd(kSbdMsgwait),
+                     lacks_plan ? "you add a file with the output of " + dump
+                                : "the plan's `sbd` has the `msgwait` that " + dump + " shows");
+}
+
 // False only if a whole run shows that no command does.
 bool MayRegisterDevice(const ClusterPlan& plan, Builds builds) {
   builds.real_time = false;  // only the simulator records the effects of commands
@@ -177,6 +185,7 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
   if (!notes) return Error(notes.error());
   for (const auto& more : {source.notes, NotesOnMembers(*plan, source)})
     notes->insert(notes->begin(), more.begin(), more.end());
+  if (source.assumes_msgwait) notes->push_back(NoteOnMsgwait(*plan, lacks_plan));
   return ClusterPlanFile{*plan, source, lacks_plan, std::move(*notes)};
 }
 

@@ -30,6 +30,7 @@ helps 'wait_for_all: 1'
 call 0 cluster "$examples/diskless-sbd.yaml"
 in_order 'beta quorate: beta' 'alpha is off: reset by its' 'beta considers alpha fenced' 'vip starts on beta'
 call 0 cluster "$examples/sbd-disk.yaml"
+says 'msgwait is assumed to be'
 in_order 'repair:' 'beta is off: reset by its watchdog' 'alpha fences beta: reboot, with sbd' 'vip starts on alpha'
 call 0 cluster "$examples/promotable.yaml"
 in_order 'stop: gamma' 'db is demoted on gamma' 'db is promoted on' 'gamma corosync ends' 'fences beta'
