@@ -42,7 +42,8 @@ struct Replication {
 struct ClusterState {
   Nanos real_start;  // when a run in real time began, on CLOCK_MONOTONIC
   size_t steps_taken;
-  Nanos changed_at;       // the last change of a node's power or of its pacemaker's state
+  Nanos changed_at;    // the last change of a node's power or of its pacemaker's state
+  Nanos fences_until;  // when the last wait of a fencer for a watchdog ends, even beside an idle DC
   int failed_operations;  // how many failures of operations pacemaker has logged
   std::atomic<int> open_requests;
   std::array<PowerRequest, 256> requests;

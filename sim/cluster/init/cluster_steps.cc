@@ -453,7 +453,8 @@ class ClusterSteps {
   }
 
   bool IsAtRest(Nanos quiet) {
-    const Nanos since = std::max({noticed_by_, last_phase_, TheCluster().changed_at});
+    const Nanos since =
+        std::max({noticed_by_, last_phase_, TheCluster().changed_at, TheCluster().fences_until});
     const auto is_busy = [&](int i) {
       return StatusOfNode(i).is_busy || At(i).services().is_starting() ||
              (At(i).runs() && !At(i).is_ready());

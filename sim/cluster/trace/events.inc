@@ -145,6 +145,8 @@ EVENT(Coordinator, "dc", NUMBER(bool, is_it))
 EVENT(FenceWanted, "wanted", NUMBER(int, target) EXTRA(FenceReason, reason) TEXT(why, ""))
 EVENT(FenceDeclined, "declined", TEXT(why, ""))
 EVENT(FenceRequest, "request", NUMBER(int, target) NUMBER(int, client))  // `client` is a process id
+// The fencer waits so long, and then takes the target to be reset by its watchdog.
+EVENT(AwaitsWatchdog, "awaits-watchdog", NUMBER(int, target) NUMBER(Nanos, duration))
 EVENT(FenceResult, "fenced", NUMBER(int, target) NUMBER(bool, succeeds) TEXT(why, ""))
 EVENT(OperationFails, "fails", NAME(operation, " ") NAME(instance, " ") TEXT(result, "")
       DERIVED(id))                  // the resource of the instance

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/core/text.h"
+#include "sim/core/time.h"
 
 namespace cmapsim {
 inline namespace trace {
@@ -62,8 +63,19 @@ std::optional<ClusterEvent> EventOfScheduler(std::string_view line, NodeNames na
   return ClusterEvent({}, wanted);
 }
 
+// "70s for beta to self-fence (reboot) ...". pacemaker 3 writes "1m10s".
+std::optional<ClusterEvent> WaitForWatchdogIn(std::string_view rest, NodeNames names) {
+  std::string time(TakeTo(rest, " "));
+  if (const size_t at = time.find('m'); at != time.find("ms")) time.insert(at + 1, "in");
+  const std::optional<Nanos> duration = ParseDuration(time);
+  const int target = Skip(rest, "for ") ? TakeNode(rest, names) : kNoNode;
+  if (!duration || target == kNoNode || !rest.starts_with("to self-fence")) return std::nullopt;
+  return ClusterEvent({}, ev::AwaitsWatchdog{target, *duration});
+}
+
 // "Client stonith_admin.222 wants to fence (reboot) beta using any device"
 std::optional<ClusterEvent> EventOfFencer(std::string_view line, NodeNames names) {
+  if (Skip(line, ": Waiting ")) return WaitForWatchdogIn(line, names);
   const std::string_view client = Skip(line, ": Client ") ? TakeTo(line, " ") : "";
   const bool fences = Skip(line, "wants to fence (") && TakeTo(line, " ") != "on)";
   const int target = TakeNode(line, names);

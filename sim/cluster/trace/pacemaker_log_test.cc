@@ -44,6 +44,14 @@ TEST(PacemakerLog, KnowsWhoIsToBeFencedAndWhetherThatHasWorked) {
             "fenced 0 0 : No device\n");
 }
 
+TEST(PacemakerLog, KnowsHowLongTheFencerWaitsForAWatchdog) {
+  for (const std::string time : {"70s", "1m10s", "70000ms"}) {
+    EXPECT_EQ(
+        Read("pacemaker-fenced[7]: notice: Waiting " + time + " for beta to self-fence (off)"),
+        "awaits-watchdog 1 70000000000\n");
+  }
+}
+
 TEST(PacemakerLog, TellsOnlyOperationsThatFail) {
   const auto result = [](const std::string& operation, const std::string& words) {
     return Read("pacemaker-controld[7]: notice: Result of " + operation +

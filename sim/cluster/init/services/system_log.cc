@@ -81,6 +81,9 @@ std::string_view WithoutHead(std::string_view message) {
     if (const auto event = EventInLog(line, names)) {
       Note(node, *event);
       FollowFencing(node, *event, terminated);
+      if (const auto* wait = event->If<ev::AwaitsWatchdog>())
+        TheCluster().fences_until =
+            std::max(TheCluster().fences_until, WorldTime() + wait->duration);
       if (event->kind == EventKind::kOperationFails) ++TheCluster().failed_operations;
       if (const auto* result = event->If<ev::FenceResult>(); result && result->succeeds)
         empty_transitions = 0;
