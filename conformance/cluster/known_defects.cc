@@ -78,5 +78,13 @@ const KnownDefect* FindKnownDefect(const std::vector<KnownDefect>& defects, std:
   return found == defects.end() ? nullptr : &*found;
 }
 
+std::string DefectOfPacemaker(std::string_view id) {
+  constexpr const char* kIds[] = {"resource.once/*/rejoined", "fencing.*/rejoined",
+                                  "program.exit/pacemakerd/rejoined"};
+  if (std::ranges::none_of(kIds, [&](const char* glob) { return MatchesId(glob, id); })) return {};
+  return "a known defect of pacemaker with diskless sbd, seen in simulation only (the fencing of a "
+         "node goes on after that node has rejoined)";
+}
+
 }  // namespace cluster
 }  // namespace cmapsim

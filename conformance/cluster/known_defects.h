@@ -56,5 +56,13 @@ struct KnownDefect {
 [[nodiscard]] const KnownDefect* FindKnownDefect(const std::vector<KnownDefect>& defects,
                                                  std::string_view id, std::string_view version);
 
+// The id of a finding that may follow from a node that has rejoined while pacemaker waited for its
+// watchdog.
+[[nodiscard]] inline std::string IfRejoined(bool has_rejoined, const std::string& id) {
+  return has_rejoined ? id + "/rejoined" : id;
+}
+// Describes the known defect of pacemaker with this id, to follow "is". Empty: there is none.
+[[nodiscard]] std::string DefectOfPacemaker(std::string_view id);
+
 }  // namespace cluster
 }  // namespace cmapsim

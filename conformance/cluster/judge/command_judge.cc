@@ -10,6 +10,7 @@
 #include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/judge/sanitizer_lines.h"
 #include "conformance/cluster/judge/verdicts.h"
+#include "conformance/cluster/known_defects.h"
 #include "conformance/search/lists.h"
 #include "sim/cluster/plan/services.h"
 #include "sim/cluster/trace/corosync_log.h"
@@ -343,7 +344,9 @@ class CommandJudge : public EventJudge {
       if (is_own && !is_echo && !FatalMessageIn(line).empty())
         fatal = ", after it has logged \"" + FatalMessageIn(line) + "\"";
     }
-    verdicts_.FindIn(FailedCommand(source, index, status), event, "program.exit/" + ProgramIn(text),
+    verdicts_.FindIn(FailedCommand(source, index, status), event,
+                     IfRejoined(PacemakerStaysDown(event) && cluster_[event.node].has_rejoined,
+                                "program.exit/" + ProgramIn(text)),
                      fmt::format("{} ends with status {}{}", Quoted(text), status, fatal),
                      /*names_function=*/false, LastErrorsOn(event.node));
   }

@@ -26,6 +26,7 @@ void Observe(const ClusterEvent& event, ObservedNode& node) {
     case EventKind::kStart:
       daemon = {.runs = true};
       node.has_power = true;
+      node.awaited_until = 0;
       return;
     case EventKind::kShutdown:
       daemon.shuts_down = true;
@@ -38,7 +39,7 @@ void Observe(const ClusterEvent& event, ObservedNode& node) {
       return;
     case EventKind::kKill:
       daemon = {};
-      node.has_power = node.stays_out = false;
+      node.has_power = node.stays_out = node.has_rejoined = false;
       node.has_lost_power = true;
       node.held_until = 0;
       return;
@@ -48,6 +49,10 @@ void Observe(const ClusterEvent& event, ObservedNode& node) {
       if (daemon.phase >= Phase::kMembership) daemon.synchronised = daemon.phase;
       return;
     case EventKind::kQuorum:
+      if (event.As<ev::Quorum>().is_quorate && !daemon.last_quorum.is_quorate) {
+        daemon.quorate_at = event.at;
+        node.has_rejoined |= event.at < node.awaited_until;
+      }
       daemon.last_quorum = event.As<ev::Quorum>();
       daemon.has_probe = true;
       return;
@@ -129,6 +134,14 @@ void ObservedCluster::Take(const ClusterEvent& event) {
     bool& lacks = nodes_.at(static_cast<size_t>(fence->target)).lacks_storage;
     lacks = fence->effect == FenceEffect::kStorageOff ||
             (lacks && fence->effect != FenceEffect::kStorageOn);
+  }
+  if (const auto* const wait = event.If<ev::AwaitsWatchdog>();
+      wait && wait->target >= 0 && wait->target < size_) {
+    constexpr Nanos kTimeToDecide = 3 * kSecond;  // pacemaker begins a fencing within about 2 s
+    ObservedNode& target = nodes_.at(static_cast<size_t>(wait->target));
+    target.awaited_until = event.at + wait->duration;
+    target.has_rejoined |=
+        target.last_quorum.is_quorate && event.at < target.quorate_at + kTimeToDecide;
   }
   if (index < configurations_.size()) ReadFile(event, configurations_[index]);
 }

@@ -28,6 +28,7 @@ struct ObservedDaemon {
   Nanos phase_at = 0;
   // The daemon's phase in its last membership, even if it already forms the next one.
   Phase synchronised = Phase::kReady;
+  Nanos quorate_at = 0;         // when it last became quorate
   ev::Quorum last_quorum = {};  // what the daemon last told a probe
   bool has_probe = false;       // a probe still listens to the daemon
 
@@ -43,7 +44,10 @@ struct ObservedNode : ObservedDaemon {
   bool lacks_storage = false;   // a fence device has cut it off from the shared storage
   bool may_have_edits = false;  // a command has written in /etc/corosync; a reload reveals what
   NodeSet reach = 0;
-  Nanos held_until = 0;  // the end of its last pause or freeze
+  Nanos held_until = 0;     // the end of its last pause or freeze
+  Nanos awaited_until = 0;  // the end of the last wait of a fencer for its watchdog
+  // It has become quorate during that wait or just before it, and has not been off since.
+  bool has_rejoined = false;
 };
 
 // The keys of a corosync.conf, named as in CMAP.

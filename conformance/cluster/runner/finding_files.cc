@@ -52,7 +52,7 @@ bool IsCausedByConfiguration(const ClusterTrace& trace, const ClusterEvent& find
   if (NamesClause("fencing.*", ClauseOfId(id))) return true;
   if (trace.First(EventKind::kCoordinator) == nullptr) return false;
   if (NamesClause("resource.*", ClauseOfId(id))) return PlaceOfInvariant(trace, finding).empty();
-  return id == "program.exit/pacemakerd" &&
+  return MatchesId("program.exit/pacemakerd", id) &&
          std::ranges::any_of(trace.events, [&](const ClusterEvent& event) {
            return event.at == finding.at && PacemakerStaysDown(event);
          });

@@ -7,6 +7,7 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/finding_ids.h"
+#include "conformance/cluster/known_defects.h"
 #include "conformance/search/lists.h"
 #include "sim/core/shell.h"
 
@@ -30,6 +31,7 @@ std::string WhetherToAct(const FailureRow& row, const PlannedRow& planned) {
 }  // namespace
 
 std::string WhoseDefect(const std::string& id, const FailureRow& row) {
+  if (const std::string known = DefectOfPacemaker(id); !known.empty()) return "this is " + known;
   const auto is = [&](std::initializer_list<const char*> globs) {
     return row.remedies.empty() &&
            std::ranges::any_of(globs, [&](const char* glob) { return MatchesId(glob, id); });

@@ -451,7 +451,8 @@ std::string EarlyBoot(const RunEvidence& run, Changes& changes) {
     if (result != nullptr && result->succeeds && Has(booted, result->target))
       fencing = std::max(fencing, event.at - off_since[result->target]);
   }
-  if (fencing == 0 || !run.Finds("program.exit/pacemakerd")) return {};
+  if (fencing == 0 || !run.Finds("program.exit/pacemakerd") || run.Finds("fencing.*/rejoined"))
+    return {};
   Nanos spare = 10 * kSecond;
   for (const FenceDevice& device : run.files.devices)
     spare = std::max(spare, ParseInterval(device.Parameter("pcmk_delay_max")));

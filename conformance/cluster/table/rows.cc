@@ -8,6 +8,7 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/judge/observed_cluster.h"
+#include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/pacemaker/failures.h"
 #include "conformance/search/lists.h"
 #include "sim/cluster/plan/part_faults.h"
@@ -311,6 +312,10 @@ std::vector<Subject> ResourceSubjects(const UserFiles& files, const ResourceStat
 }
 
 }  // namespace
+
+bool PlannedRow::Excuses(const std::string& id) const {
+  return (has_partial_links && !AlwaysCounts(id)) || !DefectOfPacemaker(id).empty();
+}
 
 ClusterPlan PlannedRow::PlanOf(ClusterPlan plan) const {
   plan.steps = steps;

@@ -35,6 +35,8 @@ struct PlannedRow {
   [[nodiscard]] bool loses_packets() const {
     return !steps.empty() && steps.front().verb == Verb::kLoss;
   }
+  // Whether this finding counts only with --strict, unless a remedy ends it.
+  [[nodiscard]] bool Excuses(const std::string& id) const;
   [[nodiscard]] ClusterPlan PlanOf(ClusterPlan plan) const;
 };
 

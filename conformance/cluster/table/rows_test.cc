@@ -61,6 +61,14 @@ TEST(TableRows, SayWhoseDefectAFindingOnAPartialLinkIs) {
     EXPECT_FALSE(blames(own, "")) << own;
 }
 
+TEST(TableRows, ExcuseTheKnownDefectOfPacemakerOnAnyLink) {
+  EXPECT_TRUE(PlannedRow().Excuses("resource.once/promoted/rejoined"));
+  EXPECT_TRUE(PlannedRow().Excuses("fencing.healthy/rejoined"));
+  EXPECT_FALSE(PlannedRow().Excuses("resource.once/promoted"));
+  EXPECT_FALSE(PlannedRow().Excuses("resource.place/rejoined"));
+  EXPECT_TRUE(WhoseDefect("resource.once/running/rejoined", {}).starts_with("this is a known"));
+}
+
 TEST(TableRows, AreOnceForEachGroupOrClone) {
   const Shop shop;
   const auto has = [&](const std::string& row, const std::string& words) {

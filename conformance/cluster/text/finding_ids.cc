@@ -53,10 +53,12 @@ constexpr Circumstances kCircumstances[] = {
     {"daemon.hang", "at-stop no-answer"},
     {"daemon.spin", "client-waits no-client"},
     {"daemon.storm", "settled"},
-    {"resource.once", "running promoted"},
+    {"resource.once", "running promoted running/rejoined promoted/rejoined"},
     {"resource.nowhere",
      "fencing no-fence-device no-quorum unstable blocked failed-stop failed-start unnoticed"},
     {"fencing.all-off", "race"},
+    {"fencing.all-off,fencing.healthy", "rejoined"},
+    {"program.exit", "pacemakerd/rejoined"},
     {"command.expected", "step ends reload key"}};
 
 // Their ids may end in a name that only a run tells: that of a function, a file or a child process.

@@ -72,6 +72,8 @@ void SayKnown(const std::vector<ev::Finding>& findings, const Builds& builds) {
             FindKnownDefect(CorosyncDefects(), finding.id, builds.version())) {
       Inform("cmapsim: " + finding.id + " is a known defect of corosync: " + known->reason);
     }
+    if (const std::string known = DefectOfPacemaker(finding.id); !known.empty())
+      Inform("cmapsim: " + finding.id + " is " + known);
   }
 }
 

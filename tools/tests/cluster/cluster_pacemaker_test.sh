@@ -29,6 +29,9 @@ in_order 'beta boots' 'beta fences alpha' 'alpha boots' 'alpha fences beta' '! f
 helps 'wait_for_all: 1'
 call 0 cluster "$examples/diskless-sbd.yaml"
 in_order 'beta quorate: beta' 'alpha is off: reset by its' 'beta considers alpha fenced' 'vip starts on beta'
+call 1 cluster "$examples/rejoined-node.yaml"
+in_order 'heal:' 'considers alpha fenced' '! resource.once/running/rejoined' 'alpha is off'
+says 'known defect of pacemaker'
 call 0 cluster "$examples/sbd-disk.yaml"
 says 'msgwait is assumed to be'
 in_order 'repair:' 'beta is off: reset by its watchdog' 'alpha fences beta: reboot, with sbd' 'vip starts on alpha'

@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "conformance/cluster/judge/verdicts.h"
+#include "conformance/cluster/known_defects.h"
+#include "conformance/cluster/pacemaker/fencings.h"
 #include "conformance/cluster/pacemaker/stack_story.h"
 #include "conformance/cluster/settings.h"
 #include "sim/cluster/plan/part_faults.h"
@@ -24,6 +26,8 @@ class PowerJudge : public EventJudge {
 
   void Take(const ClusterEvent& event) override {
     if (event.kind == EventKind::kFormed) has_changed_ = true;
+    if (event.kind == EventKind::kQuorum || event.kind == EventKind::kAwaitsWatchdog)
+      follows_rejoin_ |= cluster_.With(&ObservedNode::has_rejoined) != 0;
     if (event.kind == EventKind::kStep) OnStep(event);
     if (const auto* end = event.If<ev::Rest>();
         end && end->rest == Rest::kAtRest && has_only_watchdog())
@@ -97,6 +101,7 @@ class PowerJudge : public EventJudge {
 
   void OnStep(const ClusterEvent& event) {
     const ClusterStep& step = StepOf(event);
+    follows_rejoin_ = false;
     has_new_command_ = step.has(StepRow::kIsCommand);
     if (!has_new_command_) resets_.clear();
     const NodeSet nodes = step.nodes != 0 ? step.nodes | step.others : plan_.all();
@@ -125,11 +130,16 @@ class PowerJudge : public EventJudge {
     }
   }
 
+  // A DC that waits for a watchdog stalls if that node rejoins, so sbd may reset the other nodes.
+  [[nodiscard]] std::string IdAt(const ClusterEvent& event, const std::string& clause) const {
+    return IfRejoined(follows_rejoin_ && IsOwnReset(event), clause);
+  }
+
   void JudgeHealth(const ClusterEvent& event, int node, const std::string& how) {
     if (Has(suspects_ | ~working(), node)) return;
     if (!doubt_.empty())
       verdicts_.Suspend(event.at, "fencing.healthy", doubt_, "a part of fencing.healthy");
-    verdicts_.Find({event.at, node}, "fencing.healthy",
+    verdicts_.Find({event.at, node}, IdAt(event, "fencing.healthy"),
                    "is " + how + ", though nothing has happened to it, and it reaches " +
                        (std::popcount(working()) == 1 ? "all that is left" : "a majority"));
   }
@@ -161,7 +171,7 @@ class PowerJudge : public EventJudge {
                                         trace_.NameOf(event.node), trace_.NameOf(by)),
                             Only(event.node) | Only(by));
     }
-    verdicts_.Find({event.at}, "fencing.all-off",
+    verdicts_.Find({event.at}, IdAt(event, "fencing.all-off"),
                    "all nodes are off: the last one, " + trace_.NameOf(event.node) + ", is " + how,
                    Only(event.node));
   }
@@ -172,6 +182,7 @@ class PowerJudge : public EventJudge {
   std::map<int, int> fenced_by_;
   std::string doubt_;  // why any node may have to reset itself; empty: there is no such effect
   bool has_new_command_ = false;  // the last step was a command, and no node was reset since
+  bool follows_rejoin_ = false;   // since the last step, some node has had `has_rejoined`
   Nanos now_ = 0;
   bool has_changed_ = false;  // who runs or who reaches whom has changed at this instant
 };

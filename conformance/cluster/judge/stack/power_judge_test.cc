@@ -32,6 +32,20 @@ TEST(PowerJudge, FindsThatAllNodesAreOffUnlessThePlanHasDoneIt) {
             "fencing.all-off");
 }
 
+TEST(PowerJudge, KnowsTheResetsAfterANodeHasRejoinedDuringItsFencing) {
+  const auto ids = [](double rejoins_at, int by = kNoNode) {
+    MadeUpCluster cluster = Parted(3, "a", "bc").Ring(2, "a", false).Reach(2, "abc");
+    if (rejoins_at < 6) cluster.Ring(rejoins_at, "abc", true);
+    cluster.Event(6, "b", ev::AwaitsWatchdog{0, 10 * kSecond});
+    if (rejoins_at >= 6) cluster.Ring(rejoins_at, "abc", true);
+    return Off(Off(Off(cluster, 20, "c", by), 21, "b", by), 22, "a", by).Ids("fencing.");
+  };
+  for (const double at : {5.8, 15.0})
+    EXPECT_EQ(ids(at), "fencing.healthy/rejoined fencing.all-off/rejoined");
+  for (const double at : {2.5, 17.0}) EXPECT_EQ(ids(at), "fencing.healthy fencing.all-off");
+  EXPECT_EQ(ids(15, /*by=*/0), "fencing.healthy fencing.all-off");
+}
+
 TEST(PowerJudge, FindsTheThirdResetSinceTheLastStep) {
   const auto again = [](const MadeUpCluster& cluster, double at) {
     return Off(cluster, at, "b", 0).Event(at + 5, "b", ev::Start());

@@ -9,6 +9,7 @@
 #include <tuple>
 
 #include "conformance/cluster/judge/verdicts.h"
+#include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/cluster/pacemaker/scheduler_answer.h"
@@ -160,16 +161,20 @@ class ResourceJudge : public EventJudge {
       for (const bool promoted : {false, true}) {
         NodeSet nodes = 0;
         int64_t count = 0;
+        int64_t on_rejoined = 0;
         for (const auto& [key, instance] : state.instances) {
           if (instance.has_crashed || instance.is_fenced || Has(states_.frozen(), key.first))
             continue;
           if (promoted && !instance.is_promoted) continue;
           nodes |= Only(key.first);
           ++count;
+          if (cluster_[key.first].has_rejoined) ++on_rejoined;
         }
         const int64_t most = promoted ? state.most_promoted : state.most;
         if (count <= most) continue;
-        verdicts_.Find({event.at}, promoted ? "resource.once/promoted" : "resource.once/running",
+        verdicts_.Find({event.at},
+                       IfRejoined(count - on_rejoined <= most,
+                                  promoted ? "resource.once/promoted" : "resource.once/running"),
                        fmt::format("{} {} on {} at once, but {} allowed", id,
                                    promoted ? "is promoted" : "runs", trace_.NamesOf(nodes),
                                    most == 1 ? "one node is" : fmt::format("{} are", most)),

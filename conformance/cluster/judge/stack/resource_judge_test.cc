@@ -54,6 +54,21 @@ TEST(ResourceJudge, CountsAnInstanceUntilItsStopHasEnded) {
             "resource.once/promoted");
 }
 
+TEST(ResourceJudge, KnowsANodeThatRejoinsWhileItsWatchdogIsAwaited) {
+  const auto ids = [](const char* at_wait, const char* at_end, const char* starting = "b") {
+    ClusterWithVip cluster(3);
+    cluster.Ring(1, "a", false)
+        .Ring(2, at_wait, true)
+        .Event(6, "b", ev::AwaitsWatchdog{0, 10 * kSecond});
+    cluster.Ring(8, at_end, true).Event(16, "b", ev::FenceResult{0, true});
+    return cluster.Vip(17, starting, kStarted).AtRest();
+  };
+  EXPECT_EQ(ids("bc", "abc"), "resource.once/running/rejoined");
+  EXPECT_EQ(ids("bc", "bc"), "resource.once/running") << "its watchdog is too slow";
+  EXPECT_EQ(ids("abc", "abc"), "resource.once/running");
+  EXPECT_EQ(ids("bc", "abc", "bc"), "resource.once/running/rejoined resource.once/running");
+}
+
 TEST(ResourceJudge, CountsAFrozenNodeWhenItGoesOn) {
   ClusterWithVip frozen(2);
   frozen.Event(1, "a", ev::Held{50 * kSecond, true});

@@ -90,8 +90,10 @@ struct RowRuns {
   std::vector<ClusterFinding> findings = {};  // one for each of `ids`
   bool is_remedied = false;                   // it was in the trial of a remedy that helps
 
-  // Whether its findings count only if a remedy ends them.
-  [[nodiscard]] bool needs_trial() const { return planned.has_partial_links && !ids.empty(); }
+  // Whether all its findings count only if a remedy ends them.
+  [[nodiscard]] bool needs_trial() const {
+    return !ids.empty() && std::ranges::all_of(ids, [&](auto& id) { return planned.Excuses(id); });
+  }
   [[nodiscard]] const RowRun& worst() const {
     return *std::ranges::max_element(kept, {}, [](const RowRun& run) { return RankOf(run.row); });
   }
@@ -413,7 +415,7 @@ class TableRun {
     bool has_excused = false;
     bool has_counting = false;
     for (ClusterFinding found : runs.findings) {
-      const bool is_excused = runs.needs_trial() && !runs.is_remedied && !AlwaysCounts(found.id) &&
+      const bool is_excused = runs.planned.Excuses(found.id) && !runs.is_remedied &&
                               !runs.guessed_ids.contains(found.id);
       has_excused |= is_excused;
       has_counting |= !is_excused && !runs.guessed_ids.contains(found.id);
