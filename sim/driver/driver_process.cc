@@ -33,6 +33,7 @@
 #include "sim/calls/counted/real_calls.h"
 #include "sim/client/message_channel.h"
 #include "sim/client/worker_protocol.h"
+#include "sim/core/machine/runfiles.h"
 #include "sim/driver/driver_case.h"
 #include "sim/driver/hello.h"
 #include "sim/kernel/shared/adopted_process.h"
@@ -56,7 +57,7 @@ namespace {
 Plan ServeDriver(const std::string& information) {
   Dl_info own = {};
   dladdr(reinterpret_cast<const void*>(&ServeDriver), &own);
-  return ServeCases(own.dli_fname, "driver/libcmapsim_driver.so", information);
+  return ServeCases(RootOfFile(own.dli_fname, kDriverHost), kDriverHost, information);
 }
 
 // A driver that is started for one case finds its plan in place of the trace.

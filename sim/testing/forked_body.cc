@@ -13,6 +13,7 @@
 #include <memory>
 #include <utility>
 
+#include "sim/core/machine/runfiles.h"
 #include "sim/core/process/proc.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/testing/body.h"
@@ -55,8 +56,9 @@ std::unique_ptr<World> BeginWorld(const Plan& plan, bool forks) {
                                      .cpu_limit_ns = forks ? 2 * kSecond : 0,
                                      .idle_limit = kMostIdleCalls},
                           .recording = {.traces = true}};
-  auto world = World::Start(ChildHost::WithKeeper(WorldFiles().Below(RootOfFile(OwnFile()))), spec,
-                            std::cref(plan));
+  auto world =
+      World::Start(ChildHost::WithKeeper(WorldFiles().Below(RootOfFile(OwnFile(), kTestHost))),
+                   spec, std::cref(plan));
   if (!world) Refuse(world.error());
   return std::move(*world);
 }

@@ -49,11 +49,6 @@ ErrorOr<pid_t> SpawnFirst(const IsolatedStart& first, int input, bool resets_sig
 
 }  // namespace
 
-std::string RootOfFile(const std::string& file) {
-  std::error_code error;
-  return std::filesystem::canonical(std::filesystem::path(file).parent_path() / "../..", error);
-}
-
 std::shared_ptr<ChildHost> ChildHost::WithKeeper(const WorldFiles& files) {
   auto host = std::make_shared<ChildHost>();
   host->facts_.files = files;

@@ -39,8 +39,5 @@ class ChildHost final : public WorldHost {
   pid_t child_ = -1;
 };
 
-// The root of cmapsim's files, for a file that is two directories below it.
-[[nodiscard]] std::string RootOfFile(const std::string& file);
-
 }  // namespace world
 }  // namespace cmapsim

@@ -42,6 +42,7 @@
 #include "sim/client/message_channel.h"
 #include "sim/client/worker_protocol.h"
 #include "sim/core/error_or.h"
+#include "sim/core/machine/runfiles.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/corosync/build.h"
@@ -306,7 +307,7 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
   if (const auto entered = EnterSandbox(SandboxPurpose::kDaemonInWorld); !entered) {
     return Refuse(control, entered.error());
   }
-  WorldFiles files = WorldFiles().Below(self.parent_path().parent_path().parent_path());
+  WorldFiles files = WorldFiles().Below(RootOfFile(self, kLiveWorker));
   const bool is_watched = fcntl(options.watcher_fd, F_SETFD, FD_CLOEXEC) == 0;
   // A live world counts no calls, so it needs no preloaded library. With a watcher the shim takes
   // that place, to have a name under which a debugger finds it (NameOfPreload).

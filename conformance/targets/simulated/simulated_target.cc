@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/core/machine/runfiles.h"
 #include "sim/core/process/files.h"
 #include "sim/corosync/build_environment.h"
 #include "sim/corosync/build_tree.h"
@@ -82,9 +83,9 @@ ErrorOr<std::string_view> SimulatedTarget::RunInWorld(const Plan& plan, TraceLev
                                                       const std::string& lacking, bool is_bypass) {
   if (told_ && !lacking.empty()) std::exchange(told_, nullptr)(lacking);
   if (in_worlds_ == nullptr) {
-    const auto sim = std::filesystem::path(executable_).parent_path().parent_path();
+    const std::filesystem::path root = RootOfFile(executable_, kSimulatedWorker);
     auto worker = WorkerProcess::Start(
-        OptionsFor(sim / "process/guest_worker", info().library, info().libqb_directory));
+        OptionsFor(root / kGuestWorker, info().library, info().libqb_directory));
     if (!worker) return Error(worker.error());
     in_worlds_.reset(new SimulatedTarget(info(), std::move(*worker), executable_));
   }

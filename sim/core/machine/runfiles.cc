@@ -109,6 +109,13 @@ void RememberCommand(const char* argv0, FileCheck check) {
 
 ErrorOr<std::string> FindWorker(std::string_view place) { return FindChecked(place, X_OK); }
 
+std::string RootOfFile(const std::string& path, std::string_view place) {
+  std::string root = DirectoryOf(path);
+  for (const char each : place) root += each == '/' ? "/.." : "";
+  std::error_code error;
+  return std::filesystem::canonical(root, error);
+}
+
 std::optional<std::string> FindShippedFile(std::string_view place) {
   return FindBelowRoots(place, R_OK);
 }

@@ -30,6 +30,9 @@ void RememberCommand(const char* argv0, FileCheck check = nullptr);
 // Returns the path of the executable that is at `place` below the root.
 [[nodiscard]] ErrorOr<std::string> FindWorker(std::string_view place);
 
+// Returns the root, given the path of the file that is at `place` below it.
+[[nodiscard]] std::string RootOfFile(const std::string& path, std::string_view place);
+
 // Finds a file of the repository that is installed with the command, such as "fixtures/plans/...".
 // Returns nothing if there is none.
 [[nodiscard]] std::optional<std::string> FindShippedFile(std::string_view place);

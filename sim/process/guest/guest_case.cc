@@ -121,8 +121,7 @@ bool ForkForCase(const CaseWorker& worker, const Plan& plan, TraceLevel level) {
 
 }  // namespace
 
-Plan ServeCases(const std::string& own_file, const std::string& preload,
-                const std::string& information) {
+Plan ServeCases(const std::string& root, std::string_view preload, const std::string& information) {
   const auto& command = *new MessageChannel(kWorkerControlFd);  // never closed by its destructor
   void* const mapping =
       mmap(nullptr, kTraceFileSize, PROT_READ | PROT_WRITE, MAP_SHARED, kWorkerTraceFd, 0);
@@ -131,7 +130,7 @@ Plan ServeCases(const std::string& own_file, const std::string& preload,
       has_trace ? "R" + information : "Ethe driver has closed the descriptor of the trace";
   if (!command.Send(greeting) || !has_trace) _exit(2);
   const CaseWorker worker = {command, static_cast<char*>(mapping),
-                             WorldFiles{.preload = "sim/" + preload}.Below(RootOfFile(own_file))};
+                             WorldFiles{.preload = std::string(preload)}.Below(root)};
   for (std::string message;;) {
     RunRequest request = {};
     if (!command.Receive(message) || message.size() < sizeof request) _exit(0);

@@ -26,9 +26,9 @@ namespace cmapsim {
 inline namespace process {
 
 // Tells the command that this process is ready, and forks for each plan. Returns only in the new
-// process, which has joined a new world. `own_file` is the caller's, in a directory of sim/.
-// `preload` is the path of WorldFiles::preload, relative to sim/.
-[[nodiscard]] Plan ServeCases(const std::string& own_file, const std::string& preload,
+// process, which has joined a new world. `preload` is the place of WorldFiles::preload below the
+// `root` of cmapsim's files.
+[[nodiscard]] Plan ServeCases(const std::string& root, std::string_view preload,
                               const std::string& information);
 
 // Runs one plan in the guest, and gives its ClientTask the time and the threads of the world.

@@ -9,6 +9,7 @@
 #include <filesystem>
 
 #include "sim/client/worker_protocol.h"
+#include "sim/core/machine/runfiles.h"
 #include "sim/host/memory/stack_memory.h"
 #include "sim/process/guest/guest_case.h"
 
@@ -26,8 +27,8 @@ int main(int argc, char** argv) {
     CmapApi api;
     if (!LoadCmapApi(LibraryAmong(argc, argv), api)) _exit(2);
     std::error_code error;
-    const Plan plan = ServeCases(std::filesystem::read_symlink("/proc/self/exe", error),
-                                 "process/libcmapsim_preload.so", {});
+    const auto self = std::filesystem::read_symlink("/proc/self/exe", error);
+    const Plan plan = ServeCases(RootOfFile(self, kGuestWorker), kProgramHost, {});
     GuestCase(plan).Run(api, /*counts_blocks=*/true);
   });
 }
