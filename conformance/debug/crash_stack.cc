@@ -12,7 +12,7 @@
 #include "conformance/targets/worker_target.h"
 #include "sim/core/process/files.h"
 #include "sim/corosync/build_environment.h"
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 #include "sim/world/stops/watcher_link.h"
 
 namespace cmapsim {

@@ -13,7 +13,7 @@
 #include <string>
 #include <string_view>
 
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 
 namespace cmapsim {
 inline namespace fixed {

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "conformance/targets/simulated/test_support.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace fixed {

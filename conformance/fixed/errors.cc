@@ -13,7 +13,7 @@
 #include "conformance/targets/live/live_faults.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace fixed {

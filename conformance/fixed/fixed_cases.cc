@@ -17,7 +17,7 @@
 #include "conformance/spec/expectations.h"
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 
 namespace cmapsim {
 inline namespace fixed {

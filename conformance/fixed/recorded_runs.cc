@@ -7,9 +7,9 @@
 #include "conformance/spec/clause_filter.h"
 #include "conformance/spec/embedded.h"
 #include "conformance/targets/daemon/service_offer.h"
-#include "sim/trace/ending.h"
-#include "sim/trace/line.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/ending.h"
+#include "sim/plan/trace/line.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace fixed {

@@ -14,7 +14,7 @@
 
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/core/process/files.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace fixed {

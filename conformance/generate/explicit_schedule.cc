@@ -1,6 +1,6 @@
 #include "conformance/generate/explicit_schedule.h"
 
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace generate {

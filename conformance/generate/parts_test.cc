@@ -14,7 +14,7 @@
 #include "conformance/judge/judge.h"
 #include "conformance/spec/clause.h"
 #include "conformance/targets/simulated/test_support.h"
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 
 namespace cmapsim {
 inline namespace generate {

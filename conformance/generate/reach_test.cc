@@ -11,7 +11,7 @@
 #include "conformance/generate/suite.h"
 #include "conformance/judge/judge.h"
 #include "conformance/targets/simulated/test_support.h"
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 
 namespace cmapsim {
 inline namespace generate {

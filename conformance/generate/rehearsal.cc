@@ -4,8 +4,8 @@
 #include <numeric>
 
 #include "conformance/generate/script.h"
-#include "sim/trace/ending.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/ending.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace generate {

@@ -7,7 +7,7 @@
 
 #include "conformance/generate/explicit_schedule.h"
 #include "conformance/targets/simulated/test_support.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace generate {

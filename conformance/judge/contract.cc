@@ -4,7 +4,7 @@
 #include <cerrno>
 
 #include "conformance/spec/errno_codes.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace judge {

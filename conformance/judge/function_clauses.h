@@ -16,7 +16,7 @@
 #include "conformance/spec/situations.h"
 #include "sim/core/value.h"
 #include "sim/plan/plan.h"
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 
 namespace cmapsim {
 inline namespace judge {

@@ -22,7 +22,7 @@
 #include "conformance/judge/trace_lines.h"
 #include "conformance/spec/situations.h"
 #include "sim/plan/plan.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace judge {

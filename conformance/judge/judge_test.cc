@@ -12,8 +12,8 @@
 #include "conformance/judge/function_clauses.h"
 #include "conformance/spec/clause.h"
 #include "sim/core/random.h"
+#include "sim/plan/trace/line.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/trace/line.h"
 
 namespace cmapsim {
 inline namespace judge {

@@ -9,7 +9,7 @@ cc_component(
     as_one = True,
     deps = [
         "//conformance/report",
-        "//sim/fairness",
+        "//sim/plan/fairness",
     ],
 )
 

@@ -18,7 +18,7 @@
 #include "conformance/programs/trials/trial_generator.h"
 #include "conformance/search/lists.h"
 #include "sim/core/fnv.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace programs {

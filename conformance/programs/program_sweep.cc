@@ -22,7 +22,7 @@
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/plan/occurrences.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace programs {

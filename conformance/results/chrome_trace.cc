@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "conformance/search/lists.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace results {

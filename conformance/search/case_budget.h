@@ -19,7 +19,7 @@
 #include "conformance/generate/suite.h"
 #include "conformance/targets/target.h"
 #include "sim/core/time.h"
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 
 namespace cmapsim {
 inline namespace search {

@@ -18,7 +18,7 @@
 #include "conformance/targets/simulated/test_support.h"
 #include "conformance/targets/worker_process.h"
 #include "sim/core/text.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace search {

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "conformance/judge/sequential/walk.h"
-#include "sim/trace/ending.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/ending.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace search {

@@ -28,8 +28,8 @@
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_filter.h"
 #include "conformance/targets/replay_command.h"
+#include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim {
 inline namespace search {

@@ -15,8 +15,8 @@
 #include "conformance/search/evidence.h"
 #include "conformance/search/made_up_observations.h"
 #include "conformance/targets/simulated/test_support.h"
+#include "sim/plan/trace/ending.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/trace/ending.h"
 
 namespace cmapsim {
 inline namespace search {

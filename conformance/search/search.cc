@@ -10,8 +10,8 @@
 #include "conformance/search/case_budget.h"
 #include "conformance/search/judged_case.h"
 #include "conformance/targets/jobs.h"
-#include "sim/trace/ending.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/ending.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace search {

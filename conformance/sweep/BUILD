@@ -1,4 +1,4 @@
-# Sweeps libraries. conformance/judge/baseline judges the runs, and sim/fairness says which faults a
+# Sweeps libraries. conformance/judge/baseline judges the runs, and sim/plan/fairness says which faults a
 # client must cope with.
 
 load("//conformance/spec:embed.bzl", "embed_texts")

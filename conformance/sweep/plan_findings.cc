@@ -8,8 +8,8 @@
 #include "conformance/sweep/judge_plan.h"
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/points.h"
-#include "sim/trace/line.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/line.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace sweep {

@@ -12,7 +12,7 @@
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/time.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace sweep {

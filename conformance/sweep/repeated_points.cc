@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace sweep {

@@ -8,7 +8,7 @@
 
 #include "conformance/targets/interruption.h"
 #include "sim/core/machine/kill_cause.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace targets {

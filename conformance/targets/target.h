@@ -17,7 +17,7 @@
 
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -18,13 +18,13 @@
 
 #include "conformance/targets/hang_watch.h"
 #include "conformance/targets/interruption.h"
-#include "sim/client/worker_protocol.h"
 #include "sim/core/machine/kill_cause.h"
 #include "sim/core/process/process.h"
 #include "sim/corosync/build_environment.h"
+#include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/ending/run_ending.h"
 #include "sim/plan/plan_codec.h"
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 #include "sim/world/files/writable.h"
 
 namespace cmapsim {

@@ -23,7 +23,7 @@
 #include "sim/core/error_or.h"
 #include "sim/core/machine/memory_file.h"
 #include "sim/plan/plan.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -8,7 +8,7 @@ cc_component(
     apart = ["forked_children.cc"],
     without = ["composed/*.cc"],
     deps = [
-        "//sim/client",
+        "//sim/plan/client",
         "@system//:dl",
     ],
 )

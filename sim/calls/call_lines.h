@@ -8,7 +8,7 @@
 
 #include <span>
 
-#include "sim/client/trace_writer.h"
+#include "sim/plan/client/trace_writer.h"
 
 namespace cmapsim {
 inline namespace calls {

@@ -7,9 +7,9 @@
 #include <cstring>
 #include <string>
 
-#include "sim/client/trace_writer.h"
 #include "sim/core/value.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/client/trace_writer.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace calls {

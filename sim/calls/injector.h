@@ -24,8 +24,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/client/trace_writer.h"
 #include "sim/core/random.h"
+#include "sim/plan/client/trace_writer.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {

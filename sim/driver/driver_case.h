@@ -16,8 +16,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/client/cmap_api.h"
 #include "sim/driver/exchange.h"
+#include "sim/plan/client/cmap_api.h"
 #include "sim/plan/plan.h"
 #include "sim/process/guest/guest_case.h"
 

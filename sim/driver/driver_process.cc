@@ -2,7 +2,7 @@
 //
 //   LD_PRELOAD=libcmapsim_driver.so CMAPSIM_DRIVER=1 python3 driver.py
 //
-// It is a worker (sim/client/worker_protocol.h) whose client is the driver. It takes over the
+// It is a worker (sim/plan/client/worker_protocol.h) whose client is the driver. It takes over the
 // driver's standard input and output: a read(2) by the driver returns the next line of the current
 // plan. At the driver's first read after its hello, the process begins to serve. It forks for each
 // case, so that each case finds the driver in the same state. The copy is the guest of a new
@@ -31,12 +31,12 @@
 
 #include "sim/calls/caller.h"
 #include "sim/calls/counted/real_calls.h"
-#include "sim/client/message_channel.h"
-#include "sim/client/worker_protocol.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/driver/driver_case.h"
 #include "sim/driver/hello.h"
 #include "sim/kernel/shared/adopted_process.h"
+#include "sim/plan/client/message_channel.h"
+#include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/process/guest/guest_case.h"
 #include "sim/process/world_program.h"

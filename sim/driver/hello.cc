@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "sim/client/cmap_api.h"
+#include "sim/plan/client/cmap_api.h"
 
 namespace cmapsim {
 inline namespace driver {

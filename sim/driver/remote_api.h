@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/client/cmap_api.h"
 #include "sim/driver/exchange.h"
+#include "sim/plan/client/cmap_api.h"
 
 namespace cmapsim {
 inline namespace driver {

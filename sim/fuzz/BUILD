@@ -18,7 +18,7 @@ cc_library(
     hdrs = glob(["**/*.h"]),
     deps = [
         "//sim/cmap",
-        "//sim/fairness",
+        "//sim/plan/fairness",
         "//sim/testing:headers",
     ],
 )

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "sim/plan/trace/line.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/trace/line.h"
 
 namespace cmapsim {
 inline namespace fuzz {

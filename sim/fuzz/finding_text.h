@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "sim/fairness/leaks.h"
 #include "sim/host/files/descriptors.h"
+#include "sim/plan/fairness/leaks.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {

@@ -16,12 +16,12 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/fairness/leaks.h"
 #include "sim/fuzz/inputs/fuzz_target.h"
 #include "sim/fuzz/inputs/input.h"
 #include "sim/fuzz/program/leak_probe.h"
 #include "sim/fuzz/search_summary.h"
 #include "sim/host/machine/virtual_host.h"
+#include "sim/plan/fairness/leaks.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -6,13 +6,13 @@
 
 #include "sim/calls/cmap_lines.h"
 #include "sim/calls/definitions.h"
-#include "sim/client/cmap_api.h"
 #include "sim/fuzz/connection_heap.h"
 #include "sim/fuzz/fuzzer.h"
 #include "sim/fuzz/program/learning.h"
 #include "sim/fuzz/refusal.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/files/event_files.h"
+#include "sim/plan/client/cmap_api.h"
 
 namespace cmapsim {
 inline namespace fuzz {

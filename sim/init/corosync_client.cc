@@ -5,11 +5,11 @@
 #include <array>
 #include <cstdlib>
 
-#include "sim/client/build_library.h"
 #include "sim/init/corosync_library.h"
 #include "sim/init/virtual_time.h"
+#include "sim/plan/client/build_library.h"
 #include "sim/plan/operations.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace init {

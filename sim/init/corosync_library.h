@@ -12,9 +12,9 @@
 #include <utility>
 #include <vector>
 
-#include "sim/client/build_library.h"
 #include "sim/core/time.h"
 #include "sim/init/virtual_time.h"
+#include "sim/plan/client/build_library.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -1,7 +1,7 @@
 #include "sim/init/node_backend.h"
 
-#include "sim/client/worker_protocol.h"
 #include "sim/init/simulated_nodes.h"
+#include "sim/plan/client/worker_protocol.h"
 
 namespace cmapsim {
 inline namespace init {

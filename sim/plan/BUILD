@@ -12,7 +12,7 @@ cc_component(
         "host_calls.cc",
     ],
     without = ["plan_generators.cc"],
-    deps = ["//sim/trace"],
+    deps = ["//sim/plan/trace"],
 )
 
 cc_library(

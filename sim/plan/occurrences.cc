@@ -1,7 +1,7 @@
 #include "sim/plan/occurrences.h"
 
 #include "sim/core/text.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace plan {

@@ -4,8 +4,8 @@
 #include "sim/core/process/files.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan_fields.h"
+#include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim {
 inline namespace plan {

@@ -1,5 +1,5 @@
 // Writes a program's calls of libcmap to its trace. The lines have the form of a plan's steps
-// (sim/client/client_task.cc), and their numbers follow those of the plan's steps.
+// (sim/plan/client/client_task.cc), and their numbers follow those of the plan's steps.
 //
 //   0 > 5 set handle=h1 key=test.a value=uint8:1
 //   0 < 5 CS_OK
@@ -26,7 +26,7 @@
 #include "sim/calls/definitions.h"
 #include "sim/kernel/shared/memory.h"
 #include "sim/plan/plan.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace process {

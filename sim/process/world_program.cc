@@ -12,9 +12,9 @@
 
 #include "sim/calls/counted/real_calls.h"
 #include "sim/calls/counted/world_client.h"
-#include "sim/client/worker_protocol.h"
 #include "sim/kernel/shared/memory.h"
 #include "sim/kernel/shared/record.h"
+#include "sim/plan/client/worker_protocol.h"
 #include "sim/process/facts/call_stack.h"
 #include "sim/process/facts/crash_record.h"
 #include "sim/process/facts/edges.h"

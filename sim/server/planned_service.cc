@@ -18,8 +18,8 @@
 #include "sim/core/real_machine.h"
 #include "sim/core/text.h"
 #include "sim/plan/plan_codec.h"
+#include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim::server {
 namespace {

@@ -8,8 +8,8 @@
 #include "sim/cmap/peer_step.h"
 #include "sim/core/process/files.h"
 #include "sim/plan/plan_codec.h"
+#include "sim/plan/trace/trace.h"
 #include "sim/server/server.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim::server {
 namespace {

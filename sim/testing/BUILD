@@ -42,7 +42,7 @@ cc_binary(
     linkshared = 1,
     deps = [
         ":headers",
-        "//sim/fairness",
+        "//sim/plan/fairness",
         "//sim/process:guest",
         "//sim/process:program_calls",
     ],

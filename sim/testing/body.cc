@@ -15,13 +15,13 @@
 #include "sim/calls/counted/world_client.h"
 #include "sim/init/service/corosync_state.h"
 #include "sim/kernel/shared/record.h"
+#include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/process/guest/guest_client.h"
 #include "sim/process/guest/service_requests.h"
 #include "sim/process/world_program.h"
 #include "sim/testing/body_leaks.h"
 #include "sim/testing/generated_faults.h"
-#include "sim/trace/trace.h"
 
 extern "C" void* __libc_stack_end;
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/client/worker_protocol.h"
+#include "sim/plan/client/worker_protocol.h"
 
 namespace cmapsim {
 inline namespace testing {

@@ -15,10 +15,10 @@
 
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/proc.h"
+#include "sim/plan/trace/ending.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/testing/body.h"
 #include "sim/testing/crash_places.h"
-#include "sim/trace/ending.h"
 #include "sim/world/child_host.h"
 #include "sim/world/world.h"
 

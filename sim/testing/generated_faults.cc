@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "sim/calls/caller.h"
-#include "sim/fairness/fair_faults.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/fairness/fair_faults.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace testing {

@@ -1,5 +1,5 @@
 // The faults from which cmapsim/rapidcheck.hpp draws: those that a correct kernel and service can
-// cause (sim/fairness/fair_faults.h), each with its text and its weight.
+// cause (sim/plan/fairness/fair_faults.h), each with its text and its weight.
 #pragma once
 
 #include <cstddef>

@@ -2,9 +2,9 @@
 
 #include <utility>
 
-#include "sim/trace/ending.h"
-#include "sim/trace/line.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/ending.h"
+#include "sim/plan/trace/line.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace testing {

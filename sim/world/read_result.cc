@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "sim/client/worker_protocol.h"
 #include "sim/core/text.h"
 #include "sim/init/service/corosync_state.h"
 #include "sim/kernel/shared/record.h"
+#include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 #include "sim/world/ending.h"
 
 namespace cmapsim {

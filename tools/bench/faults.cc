@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "conformance/generate/steps.h"
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 #include "tools/bench/figures.h"
 #include "tools/bench/sides.h"
 

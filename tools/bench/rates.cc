@@ -9,7 +9,7 @@
 #include "conformance/judge/judge.h"
 #include "conformance/targets/simulated/case_cost.h"
 #include "sim/core/value.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 #include "tools/bench/figures.h"
 #include "tools/bench/sides.h"
 

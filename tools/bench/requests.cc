@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "conformance/generate/steps.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 #include "tools/bench/figures.h"
 #include "tools/bench/sides.h"
 

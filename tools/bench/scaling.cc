@@ -9,7 +9,7 @@
 #include "conformance/judge/judge.h"
 #include "sim/core/process/proc.h"
 #include "sim/core/value.h"
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 #include "tools/bench/figures.h"
 #include "tools/bench/sides.h"
 

@@ -10,7 +10,7 @@
 
 #include "conformance/generate/steps.h"
 #include "sim/core/value.h"
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 #include "tools/bench/figures.h"
 #include "tools/bench/sides.h"
 

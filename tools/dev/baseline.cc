@@ -27,7 +27,7 @@
 #include "conformance/sweep/judge_plan.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/sha256.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 #include "tools/commands/core/command_line.h"
 #include "tools/commands/core/output.h"
 #include "tools/commands/core/search/expectations_file.h"

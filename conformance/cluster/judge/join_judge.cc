@@ -10,7 +10,7 @@
 
 #include "conformance/cluster/judge/verdicts.h"
 #include "sim/cluster/trace/corosync_log.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace cluster {

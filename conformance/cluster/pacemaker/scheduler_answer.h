@@ -13,7 +13,7 @@
 
 #include "conformance/cluster/pacemaker/xml.h"
 #include "sim/cluster/plan/services.h"
-#include "sim/trace/command_effects.h"
+#include "sim/plan/trace/command_effects.h"
 
 namespace cmapsim {
 inline namespace cluster {

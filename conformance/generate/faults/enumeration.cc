@@ -8,7 +8,7 @@
 #include "conformance/generate/faults/fault_points.h"
 #include "conformance/generate/faults/injected_calls.h"
 #include "conformance/generate/steps.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace generate {

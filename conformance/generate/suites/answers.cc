@@ -4,7 +4,7 @@
 
 #include "conformance/generate/faults/fault_points.h"
 #include "conformance/generate/suites/registry.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace generate {

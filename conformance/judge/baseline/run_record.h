@@ -15,7 +15,7 @@
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/occurrences.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace judge {

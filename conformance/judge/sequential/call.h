@@ -14,7 +14,7 @@
 #include "conformance/judge/history.h"
 #include "conformance/judge/observations.h"
 #include "conformance/judge/sequential/delivery.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace judge {

@@ -7,7 +7,7 @@
 
 #include "conformance/programs/runs/lines.h"
 #include "sim/core/text.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

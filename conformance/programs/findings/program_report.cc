@@ -16,8 +16,8 @@
 #include "conformance/search/lists.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/shell.h"
+#include "sim/plan/trace/line.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -10,7 +10,7 @@
 #include "conformance/search/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -14,8 +14,8 @@
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
-#include "sim/trace/line.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/line.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace programs {

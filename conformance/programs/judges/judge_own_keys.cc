@@ -12,7 +12,7 @@
 #include "conformance/programs/trials/steps.h"
 #include "sim/core/value.h"
 #include "sim/plan/fault.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -15,8 +15,8 @@
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/points.h"
-#include "sim/fairness/leaks.h"
-#include "sim/trace/line.h"
+#include "sim/plan/fairness/leaks.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

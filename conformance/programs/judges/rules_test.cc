@@ -35,8 +35,8 @@
 #include "conformance/spec/yaml_fields.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
+#include "sim/plan/trace/line.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -6,7 +6,7 @@
 #include "conformance/programs/runs/call_site.h"
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -12,8 +12,8 @@
 #include "conformance/search/lists.h"
 #include "conformance/sweep/report.h"
 #include "conformance/targets/replay_command.h"
+#include "sim/plan/trace/line.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/trace/line.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -18,8 +18,8 @@
 #include "conformance/sweep/points.h"
 #include "sim/core/text.h"
 #include "sim/plan/plan_codec.h"
-#include "sim/trace/line.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/line.h"
+#include "sim/plan/trace/trace.h"
 #include "sim/world/snapshot.h"
 
 namespace cmapsim {

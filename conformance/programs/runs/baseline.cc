@@ -19,7 +19,7 @@
 #include "sim/core/value.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/operations.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -6,7 +6,7 @@
 #include <span>
 
 #include "conformance/search/findings/call_frames.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

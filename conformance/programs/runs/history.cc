@@ -4,7 +4,7 @@
 #include <map>
 
 #include "sim/core/text.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace programs {

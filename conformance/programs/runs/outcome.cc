@@ -7,7 +7,7 @@
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
 #include "sim/plan/host_calls.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace programs {

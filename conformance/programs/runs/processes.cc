@@ -1,7 +1,7 @@
 #include "conformance/programs/runs/processes.h"
 
 #include "sim/plan/host_calls.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

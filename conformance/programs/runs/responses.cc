@@ -12,7 +12,7 @@
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/operations.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -12,7 +12,7 @@
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/trials/steps.h"
 #include "sim/plan/operations.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace programs {

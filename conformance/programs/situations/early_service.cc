@@ -8,7 +8,7 @@
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/waits.h"
 #include "sim/core/text.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -18,7 +18,7 @@
 #include "conformance/search/lists.h"
 #include "sim/core/value.h"
 #include "sim/plan/fresh_corosync.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "conformance/programs/trials/trials.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "sim/core/fnv.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

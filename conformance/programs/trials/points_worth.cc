@@ -6,7 +6,7 @@
 
 #include "sim/core/fnv.h"
 #include "sim/plan/host_calls.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

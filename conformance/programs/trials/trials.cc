@@ -17,7 +17,7 @@
 #include "conformance/programs/trials/waits.h"
 #include "conformance/search/lists.h"
 #include "conformance/sweep/points.h"
-#include "sim/fairness/fair_faults.h"
+#include "sim/plan/fairness/fair_faults.h"
 
 namespace cmapsim {
 inline namespace programs {

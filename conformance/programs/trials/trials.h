@@ -25,7 +25,7 @@ inline namespace programs {
 // Returns the trials of a sweep. `counts`: the fault points of the baseline's run, with those of
 // the service. Long-running programs also get outages of the service, and changes that they may not
 // expect: a key is deleted, or gets a value of another type. `unfair`: also faults that no correct
-// kernel or service causes (sim/fairness/fair_faults.h).
+// kernel or service causes (sim/plan/fairness/fair_faults.h).
 [[nodiscard]] std::vector<Trial> TrialsOf(const Baseline& baseline, const Occurrences& counts,
                                           bool unfair);
 

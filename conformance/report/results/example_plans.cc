@@ -8,8 +8,8 @@
 #include "conformance/fixed/project_plans.h"
 #include "conformance/search/findings/c_program.h"
 #include "conformance/targets/replay_command.h"
+#include "sim/plan/trace/line.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/trace/line.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -11,8 +11,8 @@
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/core/text.h"
 #include "sim/corosync/local/daemon.h"
+#include "sim/plan/trace/trace.h"
 #include "sim/sandbox/sandbox.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim {
 inline namespace search {

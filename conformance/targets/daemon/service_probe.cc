@@ -8,9 +8,9 @@
 #include <thread>
 
 #include "conformance/targets/daemon/service_offer.h"
-#include "sim/client/cmap_api.h"
 #include "sim/core/match/pattern.h"
 #include "sim/corosync/handshake.h"
+#include "sim/plan/client/cmap_api.h"
 #include "sim/sandbox/sandbox.h"
 
 namespace cmapsim {

@@ -3,7 +3,7 @@
 #include <atomic>
 #include <cstdio>
 
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -14,10 +14,10 @@
 
 #include "conformance/targets/live/live_environment.h"
 #include "conformance/targets/live/live_state.h"
-#include "sim/client/message_channel.h"
-#include "sim/client/worker_protocol.h"
 #include "sim/core/error_or.h"
 #include "sim/corosync/local/daemon.h"
+#include "sim/plan/client/message_channel.h"
+#include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {

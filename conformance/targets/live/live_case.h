@@ -19,7 +19,7 @@
 #include "conformance/targets/live/case_clock.h"
 #include "conformance/targets/live/live_peer.h"
 #include "conformance/targets/target.h"
-#include "sim/client/cmap_api.h"
+#include "sim/plan/client/cmap_api.h"
 
 namespace cmapsim {
 inline namespace targets {

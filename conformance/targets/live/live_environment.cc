@@ -12,7 +12,7 @@
 #include "sim/calls/forked_children.h"
 #include "sim/core/real_machine.h"
 #include "sim/init/persistent/persistent_world.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace targets {

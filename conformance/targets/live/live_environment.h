@@ -18,11 +18,11 @@
 #include <vector>
 
 #include "conformance/targets/live/live_state.h"
-#include "sim/client/client_task.h"
-#include "sim/client/message_channel.h"
-#include "sim/client/trace_writer.h"
-#include "sim/client/worker_protocol.h"
 #include "sim/corosync/local/service_orders.h"
+#include "sim/plan/client/client_task.h"
+#include "sim/plan/client/message_channel.h"
+#include "sim/plan/client/trace_writer.h"
+#include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {

@@ -18,8 +18,8 @@
 #include <string>
 
 #include "conformance/targets/live/case_clock.h"
-#include "sim/client/message_channel.h"
 #include "sim/core/error_or.h"
+#include "sim/plan/client/message_channel.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {

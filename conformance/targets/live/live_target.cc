@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "conformance/targets/daemon/service_offer.h"
+#include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -22,7 +22,7 @@ inline namespace targets {
 class LiveTarget : public WorkerTarget {
  public:
   // `may_lag`: the daemon may send an event after its reply, so the client lets it come to rest
-  // (sim/client/client_task.h). That always holds for a service other than corosync.
+  // (sim/plan/client/client_task.h). That always holds for a service other than corosync.
   [[nodiscard]] static ErrorOr<std::unique_ptr<LiveTarget>> Open(const TargetSpec& spec,
                                                                  bool may_lag = false);
   // Runs a plan that shows whether an event comes only some time after the reply to its change.

@@ -13,7 +13,7 @@
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/corosync/releases.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -1,5 +1,5 @@
 // The live worker: runs plans with one client library beside a real corosync, for a command that
-// speaks sim/client/worker_protocol.h.
+// speaks sim/plan/client/worker_protocol.h.
 //
 //   LD_LIBRARY_PATH=DIR cmapsim_live_worker --control-fd=N --trace-fd=N --library=DIR/libcmap.so.4
 //       [--corosync=PATH | --service-command=COMMAND] [--corosync-library-dir=DIR]
@@ -38,9 +38,6 @@
 #include "conformance/targets/live/real_time/real_clock.h"
 #include "conformance/targets/live/world_clock.h"
 #include "conformance/targets/target.h"
-#include "sim/client/cmap_api.h"
-#include "sim/client/message_channel.h"
-#include "sim/client/worker_protocol.h"
 #include "sim/core/error_or.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/process.h"
@@ -49,6 +46,9 @@
 #include "sim/corosync/local/daemon.h"
 #include "sim/driver/remote_api.h"
 #include "sim/init/persistent/persistent_world.h"
+#include "sim/plan/client/cmap_api.h"
+#include "sim/plan/client/message_channel.h"
+#include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/sandbox/sandbox.h"
 #include "sim/world/child_host.h"

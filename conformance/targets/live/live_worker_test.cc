@@ -14,9 +14,9 @@
 #include <string>
 
 #include "conformance/targets/worker_process.h"
+#include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/sandbox/sandbox.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim {
 inline namespace targets {

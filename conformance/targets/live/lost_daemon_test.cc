@@ -8,8 +8,8 @@
 #include <string>
 
 #include "conformance/targets/live/live_test_support.h"
+#include "sim/plan/trace/ending.h"
 #include "sim/sandbox/sandbox.h"
-#include "sim/trace/ending.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -11,8 +11,8 @@
 
 #include "conformance/generate/cases.h"
 #include "conformance/targets/live/live_test_support.h"
+#include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -24,8 +24,8 @@
 #include <vector>
 
 #include "sim/calls/injector.h"
-#include "sim/client/trace_writer.h"
 #include "sim/corosync/local/service_orders.h"
+#include "sim/plan/client/trace_writer.h"
 #include "sim/server/endpoint.h"
 #include "sim/wire/message_faults.h"
 

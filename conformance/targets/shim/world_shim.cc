@@ -22,9 +22,9 @@
 #include "sim/init/service/service_trace.h"
 #include "sim/kernel/shared/record.h"
 #include "sim/plan/plan_codec.h"
+#include "sim/plan/trace/line.h"
+#include "sim/plan/trace/trace.h"
 #include "sim/server/server_faults.h"
-#include "sim/trace/line.h"
-#include "sim/trace/trace.h"
 #include "sim/wire/messages.h"
 #include "sim/wire/setup.h"
 

@@ -4,7 +4,7 @@
 
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/plan/operations.h"
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 
 namespace cmapsim {
 inline namespace targets {

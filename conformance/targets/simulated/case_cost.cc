@@ -10,8 +10,8 @@
 #include <thread>
 #include <vector>
 
-#include "sim/client/worker_protocol.h"
 #include "sim/core/process/proc.h"
+#include "sim/plan/client/worker_protocol.h"
 
 namespace cmapsim {
 inline namespace targets {
@@ -55,7 +55,7 @@ class SystemCallCount {
     ptrace(PTRACE_GET_SYSCALL_INFO, thread, sizeof info, &info);
     bool counts = info.op == PTRACE_SYSCALL_INFO_ENTRY;
     if (counts) {
-      // MessageChannel sends answers like this (sim/client/message_channel.cc).
+      // MessageChannel sends answers like this (sim/plan/client/message_channel.cc).
       const bool control = info.entry.args[0] == kWorkerControlFd;
       answered_ = answered_ || (info.entry.nr == SYS_sendto && control);
       waits_ = info.entry.nr == SYS_recvfrom && control;

@@ -14,7 +14,7 @@
 #include "conformance/targets/simulated/simulated_target.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace targets {

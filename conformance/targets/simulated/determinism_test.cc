@@ -4,7 +4,7 @@
 #include <thread>
 
 #include "conformance/targets/simulated/test_support.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -22,8 +22,8 @@
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/core/process/files.h"
 #include "sim/plan/fault.h"
-#include "sim/trace/line.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/line.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace targets {

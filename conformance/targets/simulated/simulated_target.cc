@@ -10,9 +10,9 @@
 #include "sim/corosync/build_environment.h"
 #include "sim/corosync/build_tree.h"
 #include "sim/host/process/imports.h"
-#include "sim/trace/ending.h"
-#include "sim/trace/line.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/ending.h"
+#include "sim/plan/trace/line.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -17,9 +17,9 @@
 
 #include "sim/calls/caller.h"
 #include "sim/calls/injector.h"
-#include "sim/client/trace_writer.h"
-#include "sim/client/worker_protocol.h"
 #include "sim/kernel/shared/program_state.h"
+#include "sim/plan/client/trace_writer.h"
+#include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/plan.h"
 

@@ -27,7 +27,7 @@
 #include "sim/init/simulated_nodes.h"
 #include "sim/init/virtual_time.h"
 #include "sim/plan/corosync/configuration_file.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace init {

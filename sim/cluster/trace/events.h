@@ -17,7 +17,7 @@
 
 #include "sim/cluster/trace/terms.h"
 #include "sim/core/time.h"
-#include "sim/trace/command_effects.h"
+#include "sim/plan/trace/command_effects.h"
 
 namespace cmapsim {
 inline namespace trace {

@@ -7,8 +7,8 @@
 
 #include "sim/cmap/configuration/configuration.h"
 #include "sim/cmap/rules.h"
-#include "sim/fairness/fair_faults.h"
 #include "sim/fuzz/inputs/input_faults.h"
+#include "sim/plan/fairness/fair_faults.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -1,7 +1,7 @@
 // The faults that a fuzzer's input can select, by their positions in three lists.
 //
 // Users store inputs, so these lists never change: another length or order would give each stored
-// input another meaning. That is why they are not made from sim/fairness; a test compares them.
+// input another meaning. That is why they are not made from sim/plan/fairness; a test compares them.
 // A later fault needs a field of the target that switches it on.
 #pragma once
 

@@ -10,10 +10,10 @@
 
 #include "sim/cmap/rules.h"
 #include "sim/core/random.h"
-#include "sim/fairness/fair_faults.h"
 #include "sim/fuzz/inputs/input_faults.h"
+#include "sim/plan/fairness/fair_faults.h"
+#include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -147,7 +147,7 @@ TEST(Input, TheTargetChoosesTheKindsOfFaults) {
   }
 }
 
-// If this fails after a change of sim/fairness, see input_faults.h: the lists must stay as they
+// If this fails after a change of sim/plan/fairness, see input_faults.h: the lists must stay as they
 // are.
 TEST(Input, ItsFaultsAreTheFairOnes) {
   std::vector<Fault> all;

@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/client/trace_writer.h"
 #include "sim/host/machine/timeline.h"
+#include "sim/plan/client/trace_writer.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {

@@ -13,10 +13,10 @@
 #include <memory>
 #include <string_view>
 
-#include "sim/client/trace_writer.h"
-#include "sim/client/worker_protocol.h"
 #include "sim/cmap/store.h"
 #include "sim/host/machine/virtual_host.h"
+#include "sim/plan/client/trace_writer.h"
+#include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {

@@ -13,12 +13,12 @@
 #include <utility>
 #include <vector>
 
-#include "sim/client/worker_protocol.h"
 #include "sim/core/scheduler.h"
 #include "sim/core/time.h"
 #include "sim/host/files/virtual_file.h"
+#include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace host {

@@ -33,8 +33,6 @@
 
 #include "sim/calls/caller.h"
 #include "sim/calls/injector.h"
-#include "sim/client/client_task.h"
-#include "sim/client/trace_writer.h"
 #include "sim/core/random.h"
 #include "sim/host/files/descriptors.h"
 #include "sim/host/machine/host_lines.h"
@@ -44,8 +42,10 @@
 #include "sim/host/tasks/signals.h"
 #include "sim/host/tasks/tasks.h"
 #include "sim/host/tasks/waits.h"
+#include "sim/plan/client/client_task.h"
+#include "sim/plan/client/trace_writer.h"
 #include "sim/plan/plan.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace host {

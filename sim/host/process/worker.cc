@@ -17,17 +17,17 @@
 #include <vector>
 
 #include "sim/calls/forked_children.h"
-#include "sim/client/build_library.h"
-#include "sim/client/client_task.h"
-#include "sim/client/cmap_api.h"
-#include "sim/client/message_channel.h"
-#include "sim/client/worker_protocol.h"
 #include "sim/cmap/store.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/memory/stack_memory.h"
 #include "sim/host/memory/target_memory.h"
 #include "sim/host/process/crash_frames.h"
+#include "sim/plan/client/build_library.h"
+#include "sim/plan/client/client_task.h"
+#include "sim/plan/client/cmap_api.h"
+#include "sim/plan/client/message_channel.h"
+#include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan_codec.h"
 
 namespace cmapsim {

@@ -24,7 +24,6 @@
 #include <vector>
 
 #include "sim/calls/injector.h"
-#include "sim/client/worker_protocol.h"
 #include "sim/cmap/service.h"
 #include "sim/core/scheduler.h"
 #include "sim/host/machine/host_lines.h"
@@ -32,6 +31,7 @@
 #include "sim/host/service/client_ends.h"
 #include "sim/host/service/ring_pool.h"
 #include "sim/host/service/sent_datagrams.h"
+#include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
 #include "sim/server/endpoint.h"

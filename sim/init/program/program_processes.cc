@@ -7,10 +7,10 @@
 #include <map>
 #include <string>
 
-#include "sim/client/trace_writer.h"
 #include "sim/init/service/corosync_state.h"
 #include "sim/init/virtual_time.h"
 #include "sim/kernel/shared/memory.h"
+#include "sim/plan/client/trace_writer.h"
 #include "sim/plan/fault.h"
 
 namespace cmapsim {

@@ -11,7 +11,7 @@
 #include "sim/kernel/shared/memory.h"
 #include "sim/kernel/shared/record.h"
 #include "sim/plan/fault.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/client/trace_writer.h"
+#include "sim/plan/client/trace_writer.h"
 #include "sim/plan/plan.h"
 #include "sim/server/server_environment.h"
 

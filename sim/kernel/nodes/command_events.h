@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "sim/trace/command_effects.h"
+#include "sim/plan/trace/command_effects.h"
 
 namespace cmapsim {
 inline namespace kernel {

@@ -3,6 +3,6 @@ load("//tools/bazel:component.bzl", "cc_component")
 cc_component(
     name = "shared",
     deps = [
-        "//sim/client",
+        "//sim/plan/client",
     ],
 )

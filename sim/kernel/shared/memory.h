@@ -14,7 +14,6 @@
 #include <cstdint>
 #include <span>
 
-#include "sim/client/worker_protocol.h"
 #include "sim/core/time.h"
 #include "sim/kernel/shared/adopted_process.h"
 #include "sim/kernel/shared/capacity.h"
@@ -27,6 +26,7 @@
 #include "sim/kernel/shared/scheduler_state.h"
 #include "sim/kernel/shared/snapshot_state.h"
 #include "sim/kernel/shared/stop_state.h"
+#include "sim/plan/client/worker_protocol.h"
 
 namespace cmapsim {
 inline namespace kernel {

@@ -15,7 +15,7 @@
 
 #include "sim/core/time.h"
 #include "sim/kernel/shared/program_state.h"
-#include "sim/trace/command_effects.h"
+#include "sim/plan/trace/command_effects.h"
 
 namespace cmapsim {
 inline namespace kernel {

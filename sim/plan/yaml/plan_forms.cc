@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/core/words.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace plan {

@@ -5,7 +5,7 @@
 //   // after a crash: "0x11a9 /path/program\n0x27cd0 /lib/x86_64-linux-gnu/libc.so.6\n"
 #pragma once
 
-#include "sim/client/worker_protocol.h"
+#include "sim/plan/client/worker_protocol.h"
 
 namespace cmapsim {
 inline namespace process {

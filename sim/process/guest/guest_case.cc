@@ -14,9 +14,9 @@
 
 #include "sim/calls/counted/real_calls.h"
 #include "sim/calls/counted/world_client.h"
-#include "sim/client/message_channel.h"
-#include "sim/client/worker_protocol.h"
 #include "sim/kernel/shared/memory.h"
+#include "sim/plan/client/message_channel.h"
+#include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/process/guest/guest_client.h"
 #include "sim/process/guest/service_requests.h"

@@ -1,4 +1,4 @@
-// Runs each plan in a new world, for a worker (sim/client/worker_protocol.h) whose client needs
+// Runs each plan in a new world, for a worker (sim/plan/client/worker_protocol.h) whose client needs
 // more than the virtual host has: a driver, or a library with an event loop of its own. The "guest"
 // is the forked copy of the worker that joins the world.
 //
@@ -17,10 +17,10 @@
 #include <string>
 #include <string_view>
 
-#include "sim/client/client_task.h"
-#include "sim/client/cmap_api.h"
+#include "sim/plan/client/client_task.h"
+#include "sim/plan/client/cmap_api.h"
 #include "sim/plan/plan.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace process {

@@ -1,4 +1,4 @@
-// The worker (sim/client/worker_protocol.h) for plans in which a library needs more than the
+// The worker (sim/plan/client/worker_protocol.h) for plans in which a library needs more than the
 // virtual host has. A copy of it runs each plan as the guest of a new world.
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -8,9 +8,9 @@
 #include <cstdio>
 #include <filesystem>
 
-#include "sim/client/worker_protocol.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/host/memory/stack_memory.h"
+#include "sim/plan/client/worker_protocol.h"
 #include "sim/process/guest/guest_case.h"
 
 int main(int argc, char** argv) {

@@ -16,7 +16,7 @@
 #include "conformance/targets/replay_command.h"
 #include "sim/core/shell.h"
 #include "sim/plan/host_calls.h"
-#include "sim/trace/command_effects.h"
+#include "sim/plan/trace/command_effects.h"
 #include "sim/world/sandboxed/sandbox_host.h"
 #include "tools/commands/core/output.h"
 

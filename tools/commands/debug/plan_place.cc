@@ -5,7 +5,7 @@
 
 #include "sim/core/text.h"
 #include "sim/plan/operations.h"
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 
 namespace cmapsim {
 inline namespace tools {

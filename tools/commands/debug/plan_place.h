@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "conformance/judge/judge.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 #include "tools/commands/debug/debug_place.h"
 
 namespace cmapsim {

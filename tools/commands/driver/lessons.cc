@@ -5,10 +5,10 @@
 #include <string_view>
 
 #include "sim/core/text.h"
+#include "sim/plan/trace/ending.h"
+#include "sim/plan/trace/line.h"
+#include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/trace/ending.h"
-#include "sim/trace/line.h"
-#include "sim/trace/trace.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -5,8 +5,8 @@
 
 #include "sim/core/text.h"
 #include "sim/plan/host_calls.h"
+#include "sim/plan/trace/ending.h"
 #include "sim/plan/yaml/duration_problem.h"
-#include "sim/trace/ending.h"
 #include "tools/commands/core/exit_status.h"
 
 namespace cmapsim {

@@ -12,7 +12,7 @@
 #include <string>
 
 #include "sim/plan/operations.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -17,7 +17,7 @@
 #include "sim/cluster/plan/client_calls.h"
 #include "sim/init/corosync_library.h"
 #include "sim/init/virtual_time.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -15,7 +15,7 @@
 #include <string_view>
 
 #include "sim/plan/operations.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace fairness {

@@ -3,10 +3,10 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "sim/client/client_call.h"
-#include "sim/client/client_task.h"
-#include "sim/client/outputs.h"
 #include "sim/core/text.h"
+#include "sim/plan/client/client_call.h"
+#include "sim/plan/client/client_task.h"
+#include "sim/plan/client/outputs.h"
 
 namespace cmapsim {
 inline namespace client {

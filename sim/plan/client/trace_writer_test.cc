@@ -1,4 +1,4 @@
-#include "sim/client/trace_writer.h"
+#include "sim/plan/client/trace_writer.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 #include <corosync/corotypes.h>
 #include <gtest/gtest.h>

@@ -1,9 +1,9 @@
-#include "sim/trace/ending.h"
+#include "sim/plan/trace/ending.h"
 
 #include <iterator>
 
 #include "sim/core/text.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace trace {

@@ -1,4 +1,4 @@
-#include "sim/trace/line.h"
+#include "sim/plan/trace/line.h"
 
 #include <gtest/gtest.h>
 

@@ -14,8 +14,8 @@
 #include <cstring>
 #include <string_view>
 
-#include "sim/client/worker_protocol.h"
 #include "sim/core/time.h"
+#include "sim/plan/client/worker_protocol.h"
 
 namespace cmapsim {
 inline namespace client {

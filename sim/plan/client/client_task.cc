@@ -1,4 +1,4 @@
-#include "sim/client/client_task.h"
+#include "sim/plan/client/client_task.h"
 
 #include <poll.h>
 
@@ -6,7 +6,7 @@
 #include <array>
 #include <csignal>
 
-#include "sim/client/client_call.h"
+#include "sim/plan/client/client_call.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {

@@ -1,4 +1,4 @@
-#include "sim/fairness/leaks.h"
+#include "sim/plan/fairness/leaks.h"
 
 #include <gtest/gtest.h>
 

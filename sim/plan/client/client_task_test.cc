@@ -1,6 +1,6 @@
 // Tests the client task with a library of the test's own. Every operation calls its function, and
 // the trace has the library's results.
-#include "sim/client/client_task.h"
+#include "sim/plan/client/client_task.h"
 
 #include <gtest/gtest.h>
 
@@ -16,8 +16,8 @@
 #include <vector>
 
 #include "sim/host/process/imports.h"
+#include "sim/plan/trace/line.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/trace/line.h"
 
 namespace cmapsim {
 inline namespace client {

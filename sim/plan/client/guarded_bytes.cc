@@ -1,4 +1,4 @@
-#include "sim/client/guarded_bytes.h"
+#include "sim/plan/client/guarded_bytes.h"
 
 #include <sys/mman.h>
 

@@ -19,7 +19,7 @@
 #include <optional>
 #include <string>
 
-#include "sim/client/guarded_bytes.h"
+#include "sim/plan/client/guarded_bytes.h"
 
 namespace cmapsim {
 inline namespace client {

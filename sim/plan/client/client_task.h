@@ -19,11 +19,11 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/client/cmap_api.h"
-#include "sim/client/outputs.h"
-#include "sim/client/trace_writer.h"
+#include "sim/plan/client/cmap_api.h"
+#include "sim/plan/client/outputs.h"
+#include "sim/plan/client/trace_writer.h"
 #include "sim/plan/plan.h"
-#include "sim/trace/trace.h"
+#include "sim/plan/trace/trace.h"
 
 struct pollfd;
 

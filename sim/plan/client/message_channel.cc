@@ -1,4 +1,4 @@
-#include "sim/client/message_channel.h"
+#include "sim/plan/client/message_channel.h"
 
 #include <poll.h>
 #include <sys/socket.h>

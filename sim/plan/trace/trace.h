@@ -45,8 +45,8 @@
 #include <vector>
 
 #include "sim/core/time.h"
-#include "sim/trace/ending.h"
-#include "sim/trace/line.h"
+#include "sim/plan/trace/ending.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace trace {

@@ -8,8 +8,8 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "sim/client/client_call.h"
-#include "sim/client/client_task.h"
+#include "sim/plan/client/client_call.h"
+#include "sim/plan/client/client_task.h"
 
 namespace cmapsim {
 inline namespace client {

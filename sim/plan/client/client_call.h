@@ -8,7 +8,7 @@
 #include <cerrno>
 #include <cstdint>
 
-#include "sim/client/client_task.h"
+#include "sim/plan/client/client_task.h"
 
 namespace cmapsim {
 inline namespace client {

@@ -4,7 +4,7 @@ cc_component(
     name = "fairness",
     deps = [
         "//sim/plan",
-        "//sim/trace",
+        "//sim/plan/trace",
     ],
 )
 

@@ -1,4 +1,4 @@
-#include "sim/fairness/fair_faults.h"
+#include "sim/plan/fairness/fair_faults.h"
 
 #include <algorithm>
 #include <cerrno>

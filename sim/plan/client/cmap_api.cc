@@ -1,10 +1,10 @@
-#include "sim/client/cmap_api.h"
+#include "sim/plan/client/cmap_api.h"
 
 #include <dlfcn.h>
 
 #include <filesystem>
 
-#include "sim/client/build_library.h"
+#include "sim/plan/client/build_library.h"
 
 namespace cmapsim {
 inline namespace client {

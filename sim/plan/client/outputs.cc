@@ -1,4 +1,4 @@
-#include "sim/client/outputs.h"
+#include "sim/plan/client/outputs.h"
 
 namespace cmapsim {
 inline namespace client {

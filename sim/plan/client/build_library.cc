@@ -1,4 +1,4 @@
-#include "sim/client/build_library.h"
+#include "sim/plan/client/build_library.h"
 
 #include <dlfcn.h>
 #include <glob.h>
