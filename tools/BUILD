@@ -9,7 +9,7 @@ FOR_CHECK = [
     "//fixtures/expectations:corosync_ubsan.txt",
     "//sim/driver:libcmapsim_driver.so",
     "//sim/host:worker",
-    "//sim/server:corosync",
+    "//sim/service/server:corosync",
 ]
 
 cc_library(

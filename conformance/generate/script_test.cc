@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/cmap/service.h"
+#include "sim/service/cmap/service.h"
 
 namespace cmapsim {
 inline namespace generate {

@@ -5,7 +5,7 @@
 //   //  "CS_ERR_BAD_HANDLE, 0 callbacks", kDeparts}
 //
 // The judge follows the trace with its own model of the map, the trackers and the pending events of
-// each connection. The model shares no code with sim/cmap. It knows what the pages promise, and
+// each connection. The model shares no code with sim/service/cmap. It knows what the pages promise, and
 // only records what they leave open. Each step that a clause judges gives an observation, whether
 // it conforms or not. So the counts show what was exercised.
 //

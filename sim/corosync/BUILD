@@ -4,7 +4,7 @@ cc_component(
     name = "corosync",
     deps = [
         "//sim/sandbox",
-        "//sim/server",
+        "//sim/service/server",
     ],
 )
 

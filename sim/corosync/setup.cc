@@ -10,7 +10,7 @@
 #include "sim/corosync/configuration.h"
 #include "sim/plan/corosync/configuration_file.h"
 #include "sim/plan/operations.h"
-#include "sim/server/server_faults.h"
+#include "sim/service/server/server_faults.h"
 
 namespace cmapsim {
 inline namespace corosync {

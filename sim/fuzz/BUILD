@@ -17,7 +17,7 @@ cc_library(
     srcs = INPUTS,
     hdrs = glob(["**/*.h"]),
     deps = [
-        "//sim/cmap",
+        "//sim/service/cmap",
         "//sim/plan/fairness",
         "//sim/testing:headers",
     ],

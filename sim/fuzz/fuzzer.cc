@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "sim/cmap/rules.h"
 #include "sim/fuzz/connection_heap.h"
 #include "sim/fuzz/crash_signals.h"
 #include "sim/fuzz/engine.h"
@@ -22,6 +21,7 @@
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/plan/client/cmap_api.h"
+#include "sim/service/cmap/rules.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -33,7 +33,7 @@ cc_library(
     textual_hdrs = glob(["**/*.inc"]) + ["system_call_names.inc"],
     deps = [
         "//sim/calls/counted",
-        "//sim/server",
+        "//sim/service/server",
         "@system//:dw",
     ],
 )

@@ -81,7 +81,7 @@ cc_binary(
         ":libcmapsim_preload.so",
         "//sim/init:first_process",
         "//sim/kernel",
-        "//sim/server:corosync",
+        "//sim/service/server:corosync",
     ],
     linkopts = ["-rdynamic"],
     deps = [

@@ -26,7 +26,7 @@ struct ExecEntry {
 // A kind of world: the first process starts the service, and then a process that runs already
 // becomes the program (World::Join).
 struct AdoptEntry {
-  bool is_plan_client = false;  // as in sim/server/planned_service.h
+  bool is_plan_client = false;  // as in sim/service/server/planned_service.h
   Nanos call_ns = 0;            // what a call costs
 };
 

@@ -9,7 +9,7 @@ IN_CONSUMER = Label("//tools/bazel").workspace_root != ""
 # Most of the time of a run is spent in these. Other packages gain little above -O1.
 _HOT = ("sim/", "conformance/judge", "conformance/targets")
 _COLD = ("sim/cluster", "sim/corosync", "sim/driver", "sim/plan/fairness", "sim/init", "sim/sandbox", "sim/world")
-_NOT_INTERPOSED = ("sim/plan/client", "sim/cmap", "sim/host", "sim/wire")
+_NOT_INTERPOSED = ("sim/plan/client", "sim/service/cmap", "sim/host", "sim/service/wire")
 
 def consumer_copts():
     """The options for C++ sources of the current package; none in cmapsim's own workspace.

@@ -17,13 +17,13 @@
 #include <string>
 #include <vector>
 
-#include "sim/cmap/store.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/memory/target_memory.h"
 #include "sim/plan/client/trace_writer.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/service/cmap/store.h"
 
 namespace cmapsim {
 inline namespace tools {

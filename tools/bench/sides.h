@@ -18,7 +18,7 @@ inline namespace tools {
 inline constexpr char kCmapsim[] = "tools/cmapsim";
 inline constexpr char kGet[] = "corosync-cmapctl -g totem.version";
 inline constexpr char kCorosync[] = "/usr/sbin/corosync";
-inline constexpr char kServedService[] = "sim/server/corosync";
+inline constexpr char kServedService[] = "sim/service/server/corosync";
 
 // Opens a target with the machine's libcmap on the virtual host.
 [[nodiscard]] ErrorOr<std::unique_ptr<SimulatedTarget>> OpenSimulated(Transport transport);

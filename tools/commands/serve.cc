@@ -20,7 +20,7 @@
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
 #include "sim/sandbox/isolation/isolation.h"
-#include "sim/server/planned_service.h"
+#include "sim/service/server/planned_service.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/options/nearest.h"

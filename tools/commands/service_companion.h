@@ -6,7 +6,7 @@
 #include <functional>
 #include <string>
 
-#include "sim/server/planned_service.h"
+#include "sim/service/server/planned_service.h"
 
 namespace cmapsim {
 inline namespace tools {

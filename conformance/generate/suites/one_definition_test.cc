@@ -6,8 +6,8 @@
 #include <type_traits>
 
 #include "conformance/judge/sequential/run_state.h"
-#include "sim/cmap/iterator.h"
-#include "sim/cmap/tracker.h"
+#include "sim/service/cmap/iterator.h"
+#include "sim/service/cmap/tracker.h"
 
 namespace cmapsim {
 inline namespace generate {

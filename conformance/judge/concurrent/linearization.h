@@ -8,7 +8,7 @@
 //   other.CarryOut(interrupted_set);  // as if it had succeeded
 //   world == other                    // whether they are the same world
 //
-// It shares no code with sim/cmap.
+// It shares no code with sim/service/cmap.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // The judges' model of the map, as cmap_set(3), cmap_delete(3), cmap_inc(3) and cmap_get(3)
-// describe it. It shares no code with sim/cmap.
+// describe it. It shares no code with sim/service/cmap.
 //
 //   MapModel map(plan, /*live=*/false);
 //   map.RefusalOf(set)                   // kNone: the set has to succeed

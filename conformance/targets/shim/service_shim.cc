@@ -15,7 +15,7 @@
 
 #include "conformance/targets/shim/libqb_calls.h"
 #include "sim/core/real_machine.h"
-#include "sim/wire/ring.h"
+#include "sim/service/wire/ring.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -3,7 +3,7 @@
 //
 //   LD_PRELOAD=service_shim.so CMAPSIM_ORDERS_FD=5 corosync -f      // Daemon does it (daemon.h)
 //
-// The order of faults, delays and death is that of the simulated service (sim/server/endpoint.h).
+// The order of faults, delays and death is that of the simulated service (sim/service/server/endpoint.h).
 // Only the connections, requests, notifications and chunks of the client under test count. For
 // other clients, and without orders, the shim only calls libqb. Its handling of messages fits libqb
 // 2.0.6 and corosync 3.1.7.
@@ -26,8 +26,8 @@
 #include "sim/calls/injector.h"
 #include "sim/corosync/local/service_orders.h"
 #include "sim/plan/client/trace_writer.h"
-#include "sim/server/endpoint.h"
-#include "sim/wire/message_faults.h"
+#include "sim/service/server/endpoint.h"
+#include "sim/service/wire/message_faults.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -24,9 +24,9 @@
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
-#include "sim/server/server_faults.h"
-#include "sim/wire/messages.h"
-#include "sim/wire/setup.h"
+#include "sim/service/server/server_faults.h"
+#include "sim/service/wire/messages.h"
+#include "sim/service/wire/setup.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -20,7 +20,7 @@ inline namespace core {
 inline constexpr std::string_view kSimulatedWorker = "sim/host/worker";
 inline constexpr std::string_view kGuestWorker = "sim/process/guest_worker";
 inline constexpr std::string_view kLiveWorker = "conformance/targets/live_worker";
-inline constexpr std::string_view kServedCorosync = "sim/server/corosync";
+inline constexpr std::string_view kServedCorosync = "sim/service/server/corosync";
 
 // Stores main's argv[0], from which the functions below find the root. In a test it leads to the
 // test's runfiles, which are another root. FindWorker and FindPreload fail if `check` does.

@@ -22,7 +22,7 @@
 #include "sim/core/time.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
-#include "sim/server/endpoint.h"
+#include "sim/service/server/endpoint.h"
 
 namespace cmapsim {
 inline namespace corosync {

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "sim/cmap/configuration/configuration.h"
-#include "sim/cmap/store.h"
 #include "sim/core/text.h"
+#include "sim/service/cmap/configuration/configuration.h"
+#include "sim/service/cmap/store.h"
 
 namespace cmapsim {
 inline namespace fuzz {

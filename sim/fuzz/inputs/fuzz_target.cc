@@ -3,8 +3,8 @@
 #include <map>
 #include <string>
 
-#include "sim/cmap/rules.h"
 #include "sim/core/typed_text.h"
+#include "sim/service/cmap/rules.h"
 
 namespace cmapsim {
 inline namespace fuzz {

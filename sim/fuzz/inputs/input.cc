@@ -5,10 +5,10 @@
 #include <string>
 #include <utility>
 
-#include "sim/cmap/configuration/configuration.h"
-#include "sim/cmap/rules.h"
 #include "sim/fuzz/inputs/input_faults.h"
 #include "sim/plan/fairness/fair_faults.h"
+#include "sim/service/cmap/configuration/configuration.h"
+#include "sim/service/cmap/rules.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -17,10 +17,10 @@
 #include <cstdint>
 #include <span>
 
-#include "sim/cmap/store.h"
 #include "sim/fuzz/inputs/fuzz_target.h"
 #include "sim/fuzz/inputs/key_actions.h"
 #include "sim/plan/plan.h"
+#include "sim/service/cmap/store.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -8,12 +8,12 @@
 #include <set>
 #include <sstream>
 
-#include "sim/cmap/rules.h"
 #include "sim/core/random.h"
 #include "sim/fuzz/inputs/input_faults.h"
 #include "sim/plan/fairness/fair_faults.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/service/cmap/rules.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/cmap/rules.h"
 #include "sim/core/fnv.h"
 #include "sim/core/random.h"
 #include "sim/fuzz/inputs/corosync_keys.h"
+#include "sim/service/cmap/rules.h"
 
 namespace cmapsim {
 inline namespace fuzz {

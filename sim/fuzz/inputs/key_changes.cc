@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "sim/cmap/configuration/configuration.h"
-#include "sim/cmap/configuration/totem_settings.h"
-#include "sim/cmap/rules.h"
 #include "sim/core/text.h"
 #include "sim/fuzz/inputs/corosync_keys.h"
+#include "sim/service/cmap/configuration/configuration.h"
+#include "sim/service/cmap/configuration/totem_settings.h"
+#include "sim/service/cmap/rules.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -4,13 +4,13 @@
 
 #include <set>
 
-#include "sim/cmap/configuration/configuration.h"
-#include "sim/cmap/peer_step.h"
-#include "sim/cmap/rules.h"
 #include "sim/core/process/files.h"
 #include "sim/core/random.h"
 #include "sim/fuzz/inputs/mutator.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/service/cmap/configuration/configuration.h"
+#include "sim/service/cmap/peer_step.h"
+#include "sim/service/cmap/rules.h"
 
 namespace cmapsim {
 inline namespace fuzz {

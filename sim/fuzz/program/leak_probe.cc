@@ -4,13 +4,13 @@
 #include <bit>
 #include <set>
 
-#include "sim/cmap/configuration/configuration.h"
 #include "sim/fuzz/connection_heap.h"
 #include "sim/fuzz/library_calls.h"
 #include "sim/fuzz/program/exits.h"
 #include "sim/fuzz/program/fresh_process.h"
 #include "sim/fuzz/program/program_heap.h"
 #include "sim/fuzz/program/sanitizer.h"
+#include "sim/service/cmap/configuration/configuration.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -7,12 +7,12 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/cmap/rules.h"
 #include "sim/fuzz/inputs/corosync_keys.h"
 #include "sim/fuzz/inputs/input.h"
 #include "sim/fuzz/program/fresh_process.h"
 #include "sim/fuzz/refusal.h"
 #include "sim/host/machine/virtual_host.h"
+#include "sim/service/cmap/rules.h"
 
 namespace cmapsim {
 inline namespace fuzz {

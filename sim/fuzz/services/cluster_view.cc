@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "sim/cmap/configuration/configuration.h"
-#include "sim/cmap/rules.h"
 #include "sim/host/machine/virtual_host.h"
+#include "sim/service/cmap/configuration/configuration.h"
+#include "sim/service/cmap/rules.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -13,11 +13,11 @@
 #include <memory>
 #include <string_view>
 
-#include "sim/cmap/store.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/plan/client/trace_writer.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan.h"
+#include "sim/service/cmap/store.h"
 
 namespace cmapsim {
 inline namespace host {

@@ -7,12 +7,12 @@
 #include <utility>
 
 #include "sim/calls/forked_children.h"
-#include "sim/cmap/store.h"
 #include "sim/host/calls/call_watch.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/memory/stack_memory.h"
 #include "sim/host/process/run_summary.h"
 #include "sim/plan/host_calls.h"
+#include "sim/service/cmap/store.h"
 
 namespace cmapsim {
 inline namespace host {

@@ -17,7 +17,6 @@
 #include <vector>
 
 #include "sim/calls/forked_children.h"
-#include "sim/cmap/store.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/memory/stack_memory.h"
@@ -29,6 +28,7 @@
 #include "sim/plan/client/message_channel.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan_codec.h"
+#include "sim/service/cmap/store.h"
 
 namespace cmapsim {
 inline namespace host {

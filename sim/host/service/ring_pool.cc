@@ -9,7 +9,7 @@
 #include <cstring>
 
 #include "sim/host/calls/real_calls.h"
-#include "sim/wire/ring.h"
+#include "sim/service/wire/ring.h"
 
 namespace cmapsim {
 inline namespace host {

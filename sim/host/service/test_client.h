@@ -19,7 +19,7 @@
 
 #include "sim/host/machine/test_host.h"
 #include "sim/host/service/virtual_service.h"
-#include "sim/wire/setup.h"
+#include "sim/service/wire/setup.h"
 
 namespace cmapsim {
 inline namespace host {

@@ -6,9 +6,9 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "sim/cmap/cluster/cluster.h"
-#include "sim/cmap/peer_step.h"
 #include "sim/host/calls/real_calls.h"
+#include "sim/service/cmap/cluster/cluster.h"
+#include "sim/service/cmap/peer_step.h"
 
 namespace cmapsim {
 inline namespace host {

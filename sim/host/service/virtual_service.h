@@ -1,12 +1,12 @@
 // The service's process on the virtual host: it accepts connections, reads requests from both
-// transports, lets the CMAP state machine (sim/cmap) answer them, and can die, stop, go on and come
+// transports, lets the CMAP state machine (sim/service/cmap) answer them, and can die, stop, go on and come
 // back.
 //
 // To a client it behaves like libqb 2.0.6's server and corosync 3.1.7's code around it. It sends
 // the notifications of a change before the reply to the request that made the change. Messages that
 // do not fit into a full ring or socket wait in a queue, and follow when there is space. It
 // disconnects a client that writes nonsense. Faults of the service in the plan change what it does
-// (sim/server/endpoint.h).
+// (sim/service/server/endpoint.h).
 //
 //   service.Begin(plan, keys);
 //   const int connection = service.Connect(stream);   // the client has called connect(2)
@@ -24,7 +24,6 @@
 #include <vector>
 
 #include "sim/calls/injector.h"
-#include "sim/cmap/service.h"
 #include "sim/core/scheduler.h"
 #include "sim/host/machine/host_lines.h"
 #include "sim/host/machine/timeline.h"
@@ -34,11 +33,12 @@
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
-#include "sim/server/endpoint.h"
-#include "sim/wire/inbox.h"
-#include "sim/wire/message_faults.h"
-#include "sim/wire/messages.h"
-#include "sim/wire/ring.h"
+#include "sim/service/cmap/service.h"
+#include "sim/service/server/endpoint.h"
+#include "sim/service/wire/inbox.h"
+#include "sim/service/wire/message_faults.h"
+#include "sim/service/wire/messages.h"
+#include "sim/service/wire/ring.h"
 
 namespace cmapsim {
 inline namespace host {

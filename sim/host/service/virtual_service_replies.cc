@@ -3,7 +3,7 @@
 #include <string>
 
 #include "sim/host/service/virtual_service.h"
-#include "sim/wire/messages.h"
+#include "sim/service/wire/messages.h"
 
 namespace cmapsim {
 inline namespace host {

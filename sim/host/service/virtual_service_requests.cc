@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "sim/host/service/virtual_service.h"
-#include "sim/wire/answer.h"
-#include "sim/wire/messages.h"
+#include "sim/service/wire/answer.h"
+#include "sim/service/wire/messages.h"
 
 namespace cmapsim {
 inline namespace host {

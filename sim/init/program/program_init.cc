@@ -22,7 +22,7 @@
 #include "sim/init/service/corosync_state.h"
 #include "sim/init/service/service_trace.h"
 #include "sim/kernel/shared/memory.h"
-#include "sim/server/planned_service.h"
+#include "sim/service/server/planned_service.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -4,6 +4,6 @@ cc_component(
     name = "service",
     deps = [
         "//sim/kernel/shared",
-        "//sim/server",
+        "//sim/service/server",
     ],
 )

@@ -8,7 +8,7 @@
 
 #include "sim/core/time.h"
 #include "sim/kernel/shared/memory.h"
-#include "sim/server/server_faults.h"
+#include "sim/service/server/server_faults.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -12,7 +12,7 @@
 
 #include "sim/plan/client/trace_writer.h"
 #include "sim/plan/plan.h"
-#include "sim/server/server_environment.h"
+#include "sim/service/server/server_environment.h"
 
 namespace cmapsim {
 inline namespace init {

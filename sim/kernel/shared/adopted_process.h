@@ -29,7 +29,7 @@ struct AdoptedProcess {
 };
 
 // The abstract name of the socket on which the service takes its requests
-// (sim/server/planned_service.h).
+// (sim/service/server/planned_service.h).
 inline constexpr char kRequestSocket[] = "\0cmapsim-orders";
 
 // Why an adopted process calls the kernel: to enter the world (kBegins), or to leave it (kEnds).

@@ -41,7 +41,7 @@ enum class SnapshotStage : uint32_t {
   kLost,   // the run is over, and the world ends
 };
 
-// A directory of the world that no listing shows, for sim/server/spare_rings.h.
+// A directory of the world that no listing shows, for sim/service/server/spare_rings.h.
 inline constexpr std::string_view kSpareDirectory = "/sys/cmapsim";
 
 // Bits: where a run has used names in the world's directory.

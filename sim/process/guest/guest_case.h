@@ -6,7 +6,7 @@
 //   GuestCase(plan).Run(api, true);      // does not return
 //
 // The trace has the lines of a run on the virtual host. Its service is the same state machine
-// behind real sockets (sim/server), so lines of the host level can differ.
+// behind real sockets (sim/service/server), so lines of the host level can differ.
 #pragma once
 
 #include <pthread.h>

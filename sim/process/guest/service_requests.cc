@@ -13,7 +13,7 @@
 #include "sim/init/service/corosync_state.h"
 #include "sim/kernel/shared/record.h"
 #include "sim/plan/plan_codec.h"
-#include "sim/server/endpoint.h"
+#include "sim/service/server/endpoint.h"
 
 namespace cmapsim {
 inline namespace process {

@@ -14,7 +14,7 @@ namespace cmapsim {
 inline namespace process {
 
 // Has the service carry out a plan's step of a peer or of the service itself, and returns its
-// answer (sim/server/planned_service.h).
+// answer (sim/service/server/planned_service.h).
 std::string RequestStep(const Step& step);
 // Adds a fault to the world's plan. A fault of the service counts from now on. `at_once`: the
 // simulated service does not wait for a request.

@@ -6,12 +6,12 @@
 #include <set>
 #include <utility>
 
-#include "sim/cmap/store.h"
 #include "sim/core/text.h"
 #include "sim/corosync/build.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/service/cmap/store.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -82,7 +82,7 @@ SUBJECTS = {
     # Its lines that handle errors, signals and timeouts, judged by the manual pages alone.
     'error-handling': reimplementation(None),
     # Checked with the machine's libcmap. Only the worker contains this service.
-    'service': Subject('sim/cmap', 'sim/host/worker', recorded=[]),
+    'service': Subject('sim/service/cmap', 'sim/host/worker', recorded=[]),
 }
 
 # The command, and the programs that it starts for the virtual host and for worlds.

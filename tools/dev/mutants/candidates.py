@@ -1,6 +1,6 @@
 """Finds every place at which a source file can be changed, with clang's parser.
 
-    for mutant in candidates(root, 'sim/cmap/store.cc', []):
+    for mutant in candidates(root, 'sim/service/cmap/store.cc', []):
         print(mutant['id'], mutant['before'], mutant['after'])
 
 A mutant has whole lines of the source, before and after one change. So it stays valid when other lines

@@ -1,0 +1,139 @@
+// Runs a service on a real machine by a plan, in real time: the initial keys, faults, and the steps
+// of others, whose `after` counts from the start. Meanwhile people and scripts can send more steps
+// and faults over a socket.
+//
+//   PlannedService service({.plan = plan, .name = "cmap", .control = "/tmp/control"});
+//   if (auto begun = service.Begin(); !begun) return FailWith(begun.error());
+//   service.Run();     // clients can connect, until SIGTERM, SIGINT or SIGHUP
+//
+// The socket takes lines and answers each one with one or more lines. The last of these begins with
+// a cs_error_t, or with "error: " if the line is invalid. A line is a step or a fault as in a plan,
+// or `dump`, which returns a plan with the service's keys:
+//
+//   {op: set, key: test.a, value: uint8:1}            CS_OK
+//   {op: get, key: test.a}                            CS_OK uint8:1
+//   {op: service, action: stop}                       CS_OK
+//   {fault: service.reply.delay, nth: 1, delay: 1s}   CS_OK
+//
+// The `after` of such a step counts from now, and CS_OK says only that the step is accepted.
+//
+// A stopped service does not answer. Then the next lines of the same connection wait, but other
+// connections do not.
+//
+// A *guest*, a real process that has entered a world (sim/kernel/shared/adopted_process.h), sends
+// *orders* instead: a zero, and then in one frame (server.h) the number of a step, 8 bytes, and
+// EncodePlan of that step or of a fault. Such a step is one of the plan, and its `after` counts
+// from now. An order never waits: the answer is "dead" or "stopped" if the service cannot give one.
+// That of an empty plan is CS_OK with the numbers `clients` and `damaged` of PersistentCounters.
+#pragma once
+
+#include <sys/types.h>
+
+#include <deque>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tl/expected.hpp>
+#include <vector>
+
+#include "sim/core/scheduler.h"
+#include "sim/plan/plan.h"
+#include "sim/service/cmap/store.h"
+#include "sim/service/server/other_services.h"
+#include "sim/service/server/service_process.h"
+
+namespace cmapsim::server {
+
+struct PlannedServiceOptions {
+  Plan plan;
+  std::string name = "cmap";
+  std::string control = {};  // path of the socket; empty: there is none
+  // The service has a network namespace of its own, so it also takes the names of corosync's other
+  // services.
+  bool alone = false;
+  // Gets a line for everything that did not go as planned.
+  std::function<void(const std::string& line)> say = {};
+  // At the end, gets the plan with the steps and faults that users have added,
+  // and the lines of a trace for those that were carried out or injected.
+  std::function<void(const Plan& plan, std::string_view trace)> conclude = {};
+  bool serves_all = false;  // any user may connect
+  bool has_guest = false;   // it takes orders
+  // The guest is the client of a plan: statistics show it as they do on the virtual host.
+  bool has_plan_client = false;
+  bool tells_last_keys =
+      false;  // to the ServerEnvironment, before the service is stopped or killed
+  // Gets the results of the plan's steps and the injections of its faults, in place of `say`.
+  ServerEnvironment* environment = nullptr;
+  std::string spare_directory = {};  // for SpareRings
+};
+
+class PlannedService {
+ public:
+  explicit PlannedService(PlannedServiceOptions options);
+  ~PlannedService();
+  PlannedService(const PlannedService&) = delete;
+  PlannedService& operator=(const PlannedService&) = delete;
+
+  // Builds the tables that are the same for all plans. A world calls it before its snapshot.
+  static void Prepare();
+
+  [[nodiscard]] tl::expected<void, std::string> Begin();
+  // The steps' `after` counts from `begin` of CLOCK_MONOTONIC, or from now. Returns false if the
+  // service ended by itself. `say` has then got a line about it.
+  [[nodiscard]] bool Run(std::optional<Nanos> begin = {});
+  // Gives the ServerEnvironment the keys when Run has returned, unless the service is dead.
+  void TellLastKeys();
+
+ private:
+  enum Due : uint32_t { kStep, kOrdered, kStart, kContinue };
+  struct User {
+    std::string lines;  // not yet looked at
+    bool waits = false;
+  };
+  // Who gets the answer to a question to the service: a user, or a step of the plan.
+  struct Question {
+    int user = -1;
+    const Step* step = nullptr;
+    bool dump = false;
+  };
+
+  [[nodiscard]] tl::expected<void, std::string> Listen();
+  void Say(const std::string& line) const;
+  void CarryOut(const Step& step, int user);
+  void Order(const Step& step, int user);
+  void Act(ServiceAction action);
+  void Ask(const std::string& command, const Question& question);
+  void Tell(const Question& question, std::string_view answer);
+  void TellUser(int user, const std::string& text);
+  void TellRefused(const std::string& service) const;
+  void ReadAnswers();
+  void AwaitAnswers();
+  void LookAtService();
+  void AnswerForTheDead();
+  void ReadUser(int fd);
+  void ReadLines();
+  void ReadLinesOf(int fd);
+  void Obey(int user, const std::string& line);
+  void ObeyOrder(int user, std::string_view order);
+  void Arm(int user, const Plan& plan, bool at_once = false);
+  void Trace(const Step& step, std::string_view result);
+  void Conclude();
+
+  PlannedServiceOptions options_;
+  cmap::KeyTable keys_;
+  ServiceProcess service_;
+  OtherServices others_;
+  Scheduler scheduler_;
+  int signals_ = -1;
+  int listener_ = -1;
+  std::map<int, User> users_;  // by descriptor
+  std::deque<Question> asked_;
+  std::deque<Step> ordered_;  // questions have pointers to them
+  bool failed_ = false;
+  std::vector<Fault> added_faults_;  // for `conclude`
+  std::string traced_steps_;
+};
+
+}  // namespace cmapsim::server

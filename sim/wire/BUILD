@@ -1,9 +1,0 @@
-load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
-
-cc_component(
-    name = "wire",
-    apart = ["answer.cc"],
-    deps = ["//sim/cmap"],
-)
-
-cc_component_tests(deps = [":wire"])
