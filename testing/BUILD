@@ -99,7 +99,7 @@ filegroup(
         "//:fuzz_example",
         "//fixtures/fuzz",
         "//fixtures/stored",
-        "//sim/kernel/tests:without_dispatch",
+        "//sim/world/kernel/tests:without_dispatch",
         "//tools:cmapsim",
         "//tools/tests:run_testing.sh",
     ],

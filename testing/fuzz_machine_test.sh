@@ -6,7 +6,7 @@ set -uo pipefail
 source testing/fuzz_testing.sh
 compile plain gcc -rdynamic fixtures/fuzz/reaches_out.c -lqb
 compile sanitized clang -fsanitize=address fixtures/fuzz/reaches_out.c -lqb
-readonly unwatched=sim/kernel/tests/without_dispatch file=$work/file
+readonly unwatched=sim/world/kernel/tests/without_dispatch file=$work/file
 
 # tries STATUS WHAT [WHERE]: runs "${client[@]}", which must leave its file as it was.
 tries() {

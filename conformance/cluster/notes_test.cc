@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "conformance/cluster/plan_text.h"
-#include "sim/corosync/configuration.h"
+#include "sim/world/corosync/configuration.h"
 
 namespace cmapsim {
 inline namespace cluster {

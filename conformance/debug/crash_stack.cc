@@ -11,8 +11,8 @@
 #include "conformance/search/lists.h"
 #include "conformance/targets/worker_target.h"
 #include "sim/core/process/files.h"
-#include "sim/corosync/build_environment.h"
 #include "sim/plan/trace/ending.h"
+#include "sim/world/corosync/build_environment.h"
 #include "sim/world/stops/watcher_link.h"
 
 namespace cmapsim {

@@ -54,7 +54,7 @@ cc_component(
     deps = [
         "//sim/driver",
         "//sim/host",
-        "//sim/init/persistent",
+        "//sim/world/init/persistent",
         "//sim/world",
     ],
 )
@@ -64,7 +64,7 @@ cc_binary(
     srcs = LIVE_WORKER,
     data = [
         ":service_shim.so",
-        "//sim/kernel",
+        "//sim/world/kernel",
     ],
     # The dynamic linker must find these definitions of the C library's names before the C library's
     # own.

@@ -20,11 +20,11 @@
 #include "conformance/targets/interruption.h"
 #include "sim/core/machine/kill_cause.h"
 #include "sim/core/process/process.h"
-#include "sim/corosync/build_environment.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/ending/run_ending.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/trace/ending.h"
+#include "sim/world/corosync/build_environment.h"
 #include "sim/world/files/writable.h"
 
 namespace cmapsim {

@@ -8,7 +8,7 @@
 
 #include "conformance/targets/killed_worker.h"
 #include "sim/core/text.h"
-#include "sim/corosync/build_tree.h"
+#include "sim/world/corosync/build_tree.h"
 
 namespace cmapsim {
 inline namespace targets {

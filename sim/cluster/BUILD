@@ -15,16 +15,16 @@ cc_component(
     deps = ["//sim/plan"],
 )
 
-# It can also do all that //sim/init:first_process does, so an installation has only this one.
+# It can also do all that //sim/world/init:first_process does, so an installation has only this one.
 cc_binary(
     name = "first_process",
     srcs = glob(["init/**/*.cc"]),
     as_one = True,
-    data = ["//sim/init/coverage:libcmapsim_coverage.so"],
+    data = ["//sim/world/init/coverage:libcmapsim_coverage.so"],
     visibility = ["//visibility:public"],
     deps = [
         ":cluster",
-        "//sim/init",
+        "//sim/world/init",
     ],
 )
 

@@ -34,12 +34,12 @@
 #include "sim/core/machine/runfiles.h"
 #include "sim/driver/driver_case.h"
 #include "sim/driver/hello.h"
-#include "sim/kernel/shared/adopted_process.h"
 #include "sim/plan/client/message_channel.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/process/guest/guest_case.h"
 #include "sim/process/world_program.h"
+#include "sim/world/kernel/shared/adopted_process.h"
 
 namespace cmapsim {
 inline namespace driver {

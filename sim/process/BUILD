@@ -79,8 +79,8 @@ cc_binary(
     srcs = ["guest/guest_worker.cc"],
     data = [
         ":libcmapsim_preload.so",
-        "//sim/init:first_process",
-        "//sim/kernel",
+        "//sim/world/init:first_process",
+        "//sim/world/kernel",
         "//sim/service/server:corosync",
     ],
     linkopts = ["-rdynamic"],

@@ -24,9 +24,9 @@
 #include "sim/calls/cmap_lines.h"
 #include "sim/calls/counted/world_client.h"
 #include "sim/calls/definitions.h"
-#include "sim/kernel/shared/memory.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace process {
@@ -100,7 +100,7 @@ bool HasFailed(cs_error_t result, const char* key) {
   return result != CS_OK && result != CS_ERR_NOT_EXIST && result != CS_ERR_NO_SECTIONS;
 }
 
-// The kernel takes each request for work (sim/kernel/work.h). But who repeats one that fails waits
+// The kernel takes each request for work (sim/world/kernel/work.h). But who repeats one that fails waits
 // busily for the service.
 template <typename Real>
 cs_error_t CountCall(std::string_view name, const char* key, Real real) {

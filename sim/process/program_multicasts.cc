@@ -9,8 +9,8 @@
 #include <string_view>
 
 #include "sim/calls/counted/world_client.h"
-#include "sim/kernel/shared/memory.h"
 #include "sim/process/program_calls.h"
+#include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace process {

@@ -12,8 +12,6 @@
 
 #include "sim/calls/counted/real_calls.h"
 #include "sim/calls/counted/world_client.h"
-#include "sim/kernel/shared/memory.h"
-#include "sim/kernel/shared/record.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/process/facts/call_stack.h"
 #include "sim/process/facts/crash_record.h"
@@ -21,6 +19,8 @@
 #include "sim/process/facts/entry_hook.h"
 #include "sim/process/facts/places.h"
 #include "sim/process/program_end.h"
+#include "sim/world/kernel/shared/memory.h"
+#include "sim/world/kernel/shared/record.h"
 
 namespace cmapsim {
 inline namespace process {
@@ -49,7 +49,7 @@ void NoteEnd() {
   WriteEdges(&Note);
 }
 
-// The world ends (sim/kernel/closing.h), or the process crashes.
+// The world ends (sim/world/kernel/closing.h), or the process crashes.
 void FlushAtExit(int signal, siginfo_t* /*information*/, void* context) {
   SetClient(Caller::kHarness);
   if (signal == kCloseSignal) {

@@ -13,8 +13,6 @@
 
 #include "sim/calls/counted/real_calls.h"
 #include "sim/calls/counted/world_client.h"
-#include "sim/init/service/corosync_state.h"
-#include "sim/kernel/shared/record.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/process/guest/guest_client.h"
@@ -22,6 +20,8 @@
 #include "sim/process/world_program.h"
 #include "sim/testing/body_leaks.h"
 #include "sim/testing/generated_faults.h"
+#include "sim/world/init/service/corosync_state.h"
+#include "sim/world/kernel/shared/record.h"
 
 extern "C" void* __libc_stack_end;
 

@@ -1,5 +1,5 @@
 // Runs the body of a user's test, its function, in a process that has joined a world
-// (sim/kernel/shared/adopted_process.h).
+// (sim/world/kernel/shared/adopted_process.h).
 //
 //   Body body(reports, plan, nullptr);      // in the body's process, which has joined the world
 //   body.Run(function, context);            // returns when the function has returned

@@ -7,9 +7,9 @@
 
 #include "sim/calls/counted/world_client.h"
 #include "sim/core/text.h"
-#include "sim/init/service/corosync_state.h"
-#include "sim/kernel/shared/record.h"
 #include "sim/plan/fairness/leaks.h"
+#include "sim/world/init/service/corosync_state.h"
+#include "sim/world/kernel/shared/record.h"
 
 namespace cmapsim {
 inline namespace testing {

@@ -1,15 +1,15 @@
 # Starts a world, and reads its result. configure.cc has its bounds, files/mounts.cc its mounts, and
 # stops/watcher.cc the stops for gdb. snapshot.cc and checkpoint.cc are the outside of those in
-# sim/kernel.
+# sim/world/kernel.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
 cc_component(
     name = "world",
     deps = [
-        "//sim/corosync",
-        "//sim/init/service",
-        "//sim/kernel:calls_table",
+        "//sim/world/corosync",
+        "//sim/world/init/service",
+        "//sim/world/kernel:calls_table",
     ],
 )
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 
 #include "sim/core/time.h"
-#include "sim/kernel/shared/capacity.h"
+#include "sim/world/kernel/shared/capacity.h"
 
 namespace cmapsim {
 inline namespace world {

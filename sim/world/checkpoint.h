@@ -1,4 +1,4 @@
-// The outside's part of a checkpoint (sim/kernel/checkpoint/checkpoint.h): the shared memory and
+// The outside's part of a checkpoint (sim/world/kernel/checkpoint/checkpoint.h): the shared memory and
 // the world's directory. All of it is in one file, which was the memory of the world that it saves.
 //
 //   FinishCheckpoint(directory, memory, fd);     // when the world has saved itself, and is gone
@@ -8,7 +8,7 @@
 #include <string>
 
 #include "sim/core/error_or.h"
-#include "sim/kernel/shared/memory.h"
+#include "sim/world/kernel/shared/memory.h"
 #include "sim/world/world_host.h"
 
 namespace cmapsim {

@@ -8,10 +8,10 @@
 #include <string_view>
 
 #include "sim/core/real_machine.h"
-#include "sim/corosync/configuration.h"
-#include "sim/init/service/corosync_state.h"
+#include "sim/world/corosync/configuration.h"
 #include "sim/world/files/layer_files.h"
 #include "sim/world/files/mounts.h"
+#include "sim/world/init/service/corosync_state.h"
 
 namespace cmapsim {
 inline namespace world {

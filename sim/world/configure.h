@@ -3,7 +3,7 @@
 #pragma once
 
 #include "sim/core/error_or.h"
-#include "sim/kernel/shared/memory.h"
+#include "sim/world/kernel/shared/memory.h"
 #include "sim/world/world_host.h"
 #include "sim/world/world_spec.h"
 

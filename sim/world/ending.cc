@@ -49,7 +49,7 @@ std::string NameOfKnownCall(int number) {
     return #name;
 #define CMAPSIM_CALL(name, paths, undo, Function) CMAPSIM_MISSING(name)
 #define CMAPSIM_PASS(name, paths, undo) CMAPSIM_MISSING(name)
-#include "sim/kernel/calls/calls.inc"
+#include "sim/world/kernel/calls/calls.inc"
 #undef CMAPSIM_CALL
 #undef CMAPSIM_PASS
 #undef CMAPSIM_MISSING

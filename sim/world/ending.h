@@ -6,7 +6,7 @@
 #include <string>
 
 #include "sim/core/error_or.h"
-#include "sim/kernel/shared/memory.h"
+#include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace world {

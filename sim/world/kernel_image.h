@@ -1,10 +1,10 @@
-// Maps the kernel into this process, so that a world can adopt it (sim/kernel/adoption.h).
+// Maps the kernel into this process, so that a world can adopt it (sim/world/kernel/adoption.h).
 #pragma once
 
 #include <string>
 
 #include "sim/core/error_or.h"
-#include "sim/kernel/shared/adopted_process.h"
+#include "sim/world/kernel/shared/adopted_process.h"
 
 namespace cmapsim {
 inline namespace world {

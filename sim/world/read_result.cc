@@ -6,13 +6,13 @@
 #include <cstdio>
 
 #include "sim/core/text.h"
-#include "sim/init/service/corosync_state.h"
-#include "sim/kernel/shared/record.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/world/ending.h"
+#include "sim/world/init/service/corosync_state.h"
+#include "sim/world/kernel/shared/record.h"
 
 namespace cmapsim {
 inline namespace world {

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "sim/core/time.h"
-#include "sim/kernel/shared/snapshot_state.h"
 #include "sim/plan/ending/run_ending.h"
+#include "sim/world/kernel/shared/snapshot_state.h"
 
 namespace cmapsim {
 inline namespace world {
@@ -28,10 +28,10 @@ struct RunResult {
   std::vector<std::string> frames;   // of a crash: "0x1234 /path/of/module", the innermost first
   std::vector<std::string> told;     // sentences for the user
   std::string log;                   // a line for each system call
-  std::string notes;           // as in sim/kernel/shared/program_state.h, without keys and trackers
-  int crash = 0;               // the signal by which a process of the program has crashed first
-  int status = 0;              // of an own first process, as from wait
-  bool may_have_files = true;  // in its layers or its own directories, other than /dev/shm
+  std::string notes;  // as in sim/world/kernel/shared/program_state.h, without keys and trackers
+  int crash = 0;      // the signal by which a process of the program has crashed first
+  int status = 0;     // of an own first process, as from wait
+  bool may_have_files = true;    // in its layers or its own directories, other than /dev/shm
   bool corosync_failed = false;  // it has crashed, or ended with an error
   // The world has paused for its snapshot, and nothing else is set. If not, `obstacle` says why.
   bool paused = false;

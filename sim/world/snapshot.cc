@@ -13,8 +13,8 @@
 #include <string_view>
 
 #include "sim/core/process/files.h"
-#include "sim/kernel/shared/record.h"
 #include "sim/world/files/layer_files.h"
+#include "sim/world/kernel/shared/record.h"
 #include "sim/world/world_host.h"
 
 namespace cmapsim {

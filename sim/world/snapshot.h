@@ -1,4 +1,4 @@
-// The outside's part of a snapshot (sim/kernel/snapshot/snapshot.h): the shared memory, the world's
+// The outside's part of a snapshot (sim/world/kernel/snapshot/snapshot.h): the shared memory, the world's
 // directory, and the files of its output.
 //
 //   WorldSnapshot snapshot(world, directory, {output, errors});    // after SnapshotStage::kTaken
@@ -14,8 +14,8 @@
 #include <utility>
 #include <vector>
 
-#include "sim/kernel/shared/memory.h"
 #include "sim/plan/plan.h"
+#include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace world {

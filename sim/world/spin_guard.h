@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "sim/kernel/shared/memory.h"
+#include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace world {

@@ -15,9 +15,9 @@
 
 #include "sim/core/machine/kill_cause.h"
 #include "sim/core/real_machine.h"
-#include "sim/kernel/shared/record.h"
 #include "sim/world/checkpoint.h"
 #include "sim/world/configure.h"
+#include "sim/world/kernel/shared/record.h"
 #include "sim/world/kernel_image.h"
 #include "sim/world/read_result.h"
 #include "sim/world/snapshot.h"
@@ -30,7 +30,7 @@ namespace {
 
 constexpr int kLookMs = 20;
 
-// What a world needs before it can notice a shortage itself (sim/kernel/shortage.h).
+// What a world needs before it can notice a shortage itself (sim/world/kernel/shortage.h).
 ErrorOr<void> CheckLimitsForWorld() {
   constexpr rlim_t kLeastDescriptors = 256;
   rlimit limit = {};

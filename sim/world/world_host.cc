@@ -13,7 +13,7 @@
 #include <filesystem>
 #include <utility>
 
-#include "sim/kernel/shared/capacity.h"
+#include "sim/world/kernel/shared/capacity.h"
 
 namespace cmapsim {
 inline namespace world {

@@ -7,15 +7,15 @@
 #include <string>
 
 #include "sim/core/error_or.h"
-#include "sim/sandbox/isolated.h"
+#include "sim/world/sandbox/isolated.h"
 
 namespace cmapsim {
 inline namespace world {
 
 // The files of cmapsim with which each world begins.
 struct WorldFiles {
-  std::string kernel = "sim/kernel/kernel";
-  std::string init = "sim/init/first_process";
+  std::string kernel = "sim/world/kernel/kernel";
+  std::string init = "sim/world/init/first_process";
   std::string preload = "sim/process/libcmapsim_preload.so";  // counts the program's calls
 
   // The same files below the root of cmapsim's files.

@@ -7,9 +7,9 @@
 #include <variant>
 #include <vector>
 
-#include "sim/corosync/setup.h"
-#include "sim/kernel/shared/snapshot_state.h"
 #include "sim/world/bounds.h"
+#include "sim/world/corosync/setup.h"
+#include "sim/world/kernel/shared/snapshot_state.h"
 
 namespace cmapsim {
 inline namespace world {
@@ -32,13 +32,13 @@ struct AdoptEntry {
 
 // A kind of world: the first process starts the nodes of a cluster, and takes the plan's steps.
 struct ClusterEntry {
-  bool simulates_users = false;         // sim/kernel/nodes/users.h
+  bool simulates_users = false;         // sim/world/kernel/nodes/users.h
   std::vector<std::string> disks = {};  // the paths of those that the nodes share
   bool is_real = false;  // without the kernel, on the machine's clock (sim/cluster/init/real)
 };
 
 // A kind of world: the command line `words` is the first process, and starts what it needs
-// (sim/init/persistent). A process that computes for RunBounds::cpu_limit_ns without a system call
+// (sim/world/init/persistent). A process that computes for RunBounds::cpu_limit_ns without a system call
 // stands still from then on.
 struct OwnInitEntry {
   std::vector<std::string> words;
@@ -76,7 +76,7 @@ struct SnapshotSpec {
 };
 
 // The checkpoint that a world is restored from, or saves itself to. The descriptors are of files in
-// memory. See sim/kernel/checkpoint/checkpoint.h.
+// memory. See sim/world/kernel/checkpoint/checkpoint.h.
 struct CheckpointSpec {
   int from = -1;  // the world goes on from this one; all but its plan is then as it was there
   int into = -1;  // the world saves itself there, and ends

@@ -8,7 +8,8 @@ IN_CONSUMER = Label("//tools/bazel").workspace_root != ""
 
 # Most of the time of a run is spent in these. Other packages gain little above -O1.
 _HOT = ("sim/", "conformance/judge", "conformance/targets")
-_COLD = ("sim/cluster", "sim/corosync", "sim/driver", "sim/plan/fairness", "sim/init", "sim/sandbox", "sim/world")
+_COLD = ("sim/cluster", "sim/driver", "sim/plan/fairness", "sim/world")
+_KERNEL = "sim/world/kernel"
 _NOT_INTERPOSED = ("sim/plan/client", "sim/service/cmap", "sim/host", "sim/service/wire")
 
 def consumer_copts():
@@ -22,6 +23,6 @@ def consumer_copts():
     package = native.package_name()
 
     # With -c opt, Bazel leaves out -fPIC for executables. The address of a world's kernel needs it.
-    is_hot = package.startswith(_HOT) and not package.startswith(_COLD)
+    is_hot = package.startswith(_KERNEL) or (package.startswith(_HOT) and not package.startswith(_COLD))
     copts = ["-std=c++20", "-fPIC", "-O2" if is_hot else "-O1"]
     return copts + (["-fno-semantic-interposition"] if package.startswith(_NOT_INTERPOSED) else [])

@@ -6,9 +6,9 @@
 #include <filesystem>
 
 #include "sim/core/process/files.h"
-#include "sim/corosync/local/daemon.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/sandbox/sandbox.h"
+#include "sim/world/corosync/local/daemon.h"
+#include "sim/world/sandbox/sandbox.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -6,9 +6,9 @@
 #include "conformance/fixed/read_file.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/simulated/simulated_target.h"
-#include "sim/corosync/build.h"
-#include "sim/corosync/build_tree.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/world/corosync/build.h"
+#include "sim/world/corosync/build_tree.h"
 
 namespace cmapsim {
 inline namespace tools {

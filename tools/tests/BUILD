@@ -120,10 +120,10 @@ TESTS = {
     "run_killed_test": [],
     "run_world_test": [
         "//fixtures/programs:reconnecting",
-        "//sim/kernel/tests:calls_test_program",
-        "//sim/kernel/tests:network_test_program",
-        "//sim/kernel/tests:sockets_test_program.py",
-        "//sim/kernel/tests:without_dispatch",
+        "//sim/world/kernel/tests:calls_test_program",
+        "//sim/world/kernel/tests:network_test_program",
+        "//sim/world/kernel/tests:sockets_test_program.py",
+        "//sim/world/kernel/tests:without_dispatch",
     ],
     "sanitized_build_test": [],
     "serve_hostile_test": ["//fixtures/programs:hostile"],
@@ -159,8 +159,8 @@ TESTS = {
     "run_directories_test": ["//fixtures/programs:directories"],
     "run_own_files_test": [],
     "run_processes_test": [
-        "//sim/kernel/tests:descriptors_test_program",
-        "//sim/kernel/tests:processes_test_program",
+        "//sim/world/kernel/tests:descriptors_test_program",
+        "//sim/world/kernel/tests:processes_test_program",
     ],
     "run_programs_test": [
         "//fixtures/programs:children",

@@ -17,7 +17,7 @@ cc_component(
 WORLD = [
     "//conformance/targets:service_shim.so",
     "//sim/cluster:first_process",
-    "//sim/kernel",
+    "//sim/world/kernel",
     "//sim/process:libcmapsim_preload.so",
     "@system//:corosync_daemon",
 ]

@@ -8,7 +8,7 @@
 #include "conformance/search/lists.h"
 #include "sim/core/process/process.h"
 #include "sim/core/shell.h"
-#include "sim/corosync/build_tree.h"
+#include "sim/world/corosync/build_tree.h"
 
 namespace cmapsim {
 inline namespace cluster {

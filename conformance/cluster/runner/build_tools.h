@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/corosync/build.h"
 #include "sim/plan/corosync/planned_file.h"
+#include "sim/world/corosync/build.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -32,17 +32,17 @@
 #include "sim/core/process/process.h"
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
-#include "sim/corosync/build.h"
-#include "sim/corosync/build_environment.h"
-#include "sim/sandbox/sandbox.h"
+#include "sim/world/corosync/build.h"
+#include "sim/world/corosync/build_environment.h"
 #include "sim/world/files/mounts.h"
 #include "sim/world/files/writable.h"
+#include "sim/world/sandbox/sandbox.h"
 
 namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-constexpr std::string_view kCoverageLibrary = "sim/init/coverage/libcmapsim_coverage.so";
+constexpr std::string_view kCoverageLibrary = "sim/world/init/coverage/libcmapsim_coverage.so";
 
 // Root can become other users, unless its user namespace maps no others.
 bool CanBecomeOtherUsers() {

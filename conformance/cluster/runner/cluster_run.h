@@ -13,7 +13,7 @@
 #include "conformance/cluster/runner/common_start.h"
 #include "conformance/cluster/settings.h"
 #include "sim/core/error_or.h"
-#include "sim/corosync/build.h"
+#include "sim/world/corosync/build.h"
 
 namespace cmapsim {
 inline namespace cluster {

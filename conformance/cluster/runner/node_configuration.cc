@@ -8,8 +8,8 @@
 
 #include "conformance/cluster/text/cluster_files.h"
 #include "conformance/cluster/text/corosync_2.h"
-#include "sim/corosync/configuration.h"
-#include "sim/corosync/nodelist.h"
+#include "sim/world/corosync/configuration.h"
+#include "sim/world/corosync/nodelist.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "conformance/cluster/runner/cluster_run.h"
-#include "sim/corosync/setup.h"
+#include "sim/world/corosync/setup.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -8,7 +8,7 @@
 #include "conformance/search/lists.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
-#include "sim/corosync/build_environment.h"
+#include "sim/world/corosync/build_environment.h"
 #include "sim/world/environment.h"
 
 namespace cmapsim {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "sim/cluster/plan/cluster_plan.h"
-#include "sim/corosync/build.h"
+#include "sim/world/corosync/build.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -7,7 +7,7 @@
 
 #include "conformance/cluster/settings.h"
 #include "sim/core/error_or.h"
-#include "sim/corosync/nodelist.h"
+#include "sim/world/corosync/nodelist.h"
 
 namespace cmapsim {
 inline namespace cluster {

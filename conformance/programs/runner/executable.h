@@ -4,7 +4,7 @@
 #include <string>
 
 #include "sim/core/error_or.h"
-#include "sim/sandbox/isolated.h"
+#include "sim/world/sandbox/isolated.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "sim/corosync/build.h"
-#include "sim/corosync/configuration.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/world/corosync/build.h"
+#include "sim/world/corosync/configuration.h"
 
 namespace cmapsim {
 inline namespace programs {

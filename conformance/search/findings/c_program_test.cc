@@ -10,9 +10,9 @@
 
 #include "conformance/targets/simulated/test_support.h"
 #include "sim/core/text.h"
-#include "sim/corosync/local/daemon.h"
 #include "sim/plan/trace/trace.h"
-#include "sim/sandbox/sandbox.h"
+#include "sim/world/corosync/local/daemon.h"
+#include "sim/world/sandbox/sandbox.h"
 
 namespace cmapsim {
 inline namespace search {

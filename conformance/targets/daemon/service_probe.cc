@@ -9,9 +9,9 @@
 
 #include "conformance/targets/daemon/service_offer.h"
 #include "sim/core/match/pattern.h"
-#include "sim/corosync/handshake.h"
 #include "sim/plan/client/cmap_api.h"
-#include "sim/sandbox/sandbox.h"
+#include "sim/world/corosync/handshake.h"
+#include "sim/world/sandbox/sandbox.h"
 
 namespace cmapsim {
 inline namespace targets {

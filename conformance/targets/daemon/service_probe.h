@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "sim/core/error_or.h"
-#include "sim/corosync/local/daemon.h"
 #include "sim/plan/plan.h"
+#include "sim/world/corosync/local/daemon.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -15,10 +15,10 @@
 #include "conformance/targets/live/live_environment.h"
 #include "conformance/targets/live/live_state.h"
 #include "sim/core/error_or.h"
-#include "sim/corosync/local/daemon.h"
 #include "sim/plan/client/message_channel.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan.h"
+#include "sim/world/corosync/local/daemon.h"
 
 namespace cmapsim {
 inline namespace targets {

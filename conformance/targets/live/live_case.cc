@@ -22,12 +22,12 @@
 #include "sim/calls/forked_children.h"
 #include "sim/calls/injector.h"
 #include "sim/calls/turns.h"
-#include "sim/init/persistent/persistent_world.h"
 #include "sim/plan/client/build_library.h"
 #include "sim/plan/client/client_task.h"
 #include "sim/plan/client/trace_writer.h"
 #include "sim/plan/ending/run_ending.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/world/init/persistent/persistent_world.h"
 
 namespace cmapsim {
 inline namespace targets {

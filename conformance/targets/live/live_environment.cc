@@ -11,8 +11,8 @@
 #include "sim/calls/counted/live_client.h"
 #include "sim/calls/forked_children.h"
 #include "sim/core/real_machine.h"
-#include "sim/init/persistent/persistent_world.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/world/init/persistent/persistent_world.h"
 
 namespace cmapsim {
 inline namespace targets {

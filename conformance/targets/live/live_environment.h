@@ -18,12 +18,12 @@
 #include <vector>
 
 #include "conformance/targets/live/live_state.h"
-#include "sim/corosync/local/service_orders.h"
 #include "sim/plan/client/client_task.h"
 #include "sim/plan/client/message_channel.h"
 #include "sim/plan/client/trace_writer.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan.h"
+#include "sim/world/corosync/local/service_orders.h"
 
 namespace cmapsim {
 inline namespace targets {

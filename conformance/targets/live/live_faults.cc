@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cstddef>
 
-#include "sim/corosync/local/service_orders.h"
 #include "sim/plan/fault.h"
+#include "sim/world/corosync/local/service_orders.h"
 
 namespace cmapsim {
 inline namespace targets {

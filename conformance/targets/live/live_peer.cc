@@ -10,8 +10,8 @@
 #include <array>
 #include <cstring>
 
-#include "sim/corosync/build.h"
 #include "sim/plan/plan_codec.h"
+#include "sim/world/corosync/build.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -15,11 +15,11 @@
 
 #include "conformance/targets/live/live_peer.h"
 #include "sim/core/real_machine.h"
-#include "sim/init/persistent/persistent_world.h"
 #include "sim/plan/client/cmap_api.h"
 #include "sim/plan/operations.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/world/init/persistent/persistent_world.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -6,7 +6,7 @@
 //       [--transport=shm|socket] [--clock=virtual|real] [--events=prompt|late] [--job=N]
 //       [--log-fd=N] [--case-timeout-ms=N] [--grace-ms=N] [--cpu-limit-ms=N] [--watcher-fd=N]
 //
-// On the virtual clock it begins worlds (live_worlds.h, sim/init/persistent/persistent_world.h),
+// On the virtual clock it begins worlds (live_worlds.h, sim/world/init/persistent/persistent_world.h),
 // whose first process is this program again.
 //
 // The library's directory comes first in LD_LIBRARY_PATH, so that its own libqb is found; the
@@ -42,17 +42,17 @@
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
-#include "sim/corosync/build.h"
-#include "sim/corosync/local/daemon.h"
 #include "sim/driver/remote_api.h"
-#include "sim/init/persistent/persistent_world.h"
 #include "sim/plan/client/cmap_api.h"
 #include "sim/plan/client/message_channel.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan_codec.h"
-#include "sim/sandbox/sandbox.h"
 #include "sim/world/child_host.h"
+#include "sim/world/corosync/build.h"
+#include "sim/world/corosync/local/daemon.h"
 #include "sim/world/files/writable.h"
+#include "sim/world/init/persistent/persistent_world.h"
+#include "sim/world/sandbox/sandbox.h"
 #include "sim/world/stops/watcher_link.h"
 
 namespace cmapsim {

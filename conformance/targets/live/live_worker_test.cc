@@ -16,7 +16,7 @@
 #include "conformance/targets/worker_process.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/sandbox/sandbox.h"
+#include "sim/world/sandbox/sandbox.h"
 
 namespace cmapsim {
 inline namespace targets {

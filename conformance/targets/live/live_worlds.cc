@@ -10,7 +10,7 @@
 
 #include "sim/core/machine/memory_file.h"
 #include "sim/core/process/files.h"
-#include "sim/init/persistent/persistent_world.h"
+#include "sim/world/init/persistent/persistent_world.h"
 #include "sim/world/world.h"
 
 namespace cmapsim {

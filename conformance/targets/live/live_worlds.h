@@ -1,6 +1,6 @@
 // The worlds of a live worker, one after the other. A worker that needs a new daemon between two
 // cases ends its world. The next one goes on from a checkpoint in which the daemon has just started
-// (sim/kernel/checkpoint/checkpoint.h), or begins from nothing where that cannot be had.
+// (sim/world/kernel/checkpoint/checkpoint.h), or begins from nothing where that cannot be had.
 //
 //   RunLiveWorlds(host, spec, can_copy);                 // outside
 //   const WorldSequence worlds(fd);                    // inside

@@ -9,7 +9,7 @@
 
 #include "conformance/targets/live/live_test_support.h"
 #include "sim/plan/trace/ending.h"
-#include "sim/sandbox/sandbox.h"
+#include "sim/world/sandbox/sandbox.h"
 
 namespace cmapsim {
 inline namespace targets {

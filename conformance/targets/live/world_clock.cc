@@ -11,7 +11,7 @@
 #include <thread>
 #include <utility>
 
-#include "sim/init/persistent/persistent_world.h"
+#include "sim/world/init/persistent/persistent_world.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -24,10 +24,10 @@
 #include <vector>
 
 #include "sim/calls/injector.h"
-#include "sim/corosync/local/service_orders.h"
 #include "sim/plan/client/trace_writer.h"
 #include "sim/service/server/endpoint.h"
 #include "sim/service/wire/message_faults.h"
+#include "sim/world/corosync/local/service_orders.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -14,7 +14,7 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "sim/corosync/local/service_orders.h"
+#include "sim/world/corosync/local/service_orders.h"
 
 namespace cmapsim {
 inline namespace targets {

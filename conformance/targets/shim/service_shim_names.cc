@@ -10,7 +10,7 @@
 #include <cstdlib>
 #include <string_view>
 
-#include "sim/corosync/local/service_orders.h"
+#include "sim/world/corosync/local/service_orders.h"
 
 namespace {
 const bool kCountsNames = std::getenv(cmapsim::kOrdersVariable) != nullptr;

@@ -1,4 +1,4 @@
-// The shim in the corosync of a program's world (sim/init/program/corosync_service.h).
+// The shim in the corosync of a program's world (sim/world/init/program/corosync_service.h).
 //
 // Its clients are all processes of the program, at all services. It takes the faults from the
 // world when the first of them connects, and writes into the world's trace.
@@ -18,15 +18,15 @@
 
 #include "conformance/targets/shim/libqb_calls.h"
 #include "conformance/targets/shim/service_shim.h"
-#include "sim/init/service/corosync_state.h"
-#include "sim/init/service/service_trace.h"
-#include "sim/kernel/shared/record.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/service/server/server_faults.h"
 #include "sim/service/wire/messages.h"
 #include "sim/service/wire/setup.h"
+#include "sim/world/init/service/corosync_state.h"
+#include "sim/world/init/service/service_trace.h"
+#include "sim/world/kernel/shared/record.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -7,12 +7,12 @@
 
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/files.h"
-#include "sim/corosync/build_environment.h"
-#include "sim/corosync/build_tree.h"
 #include "sim/host/process/imports.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/world/corosync/build_environment.h"
+#include "sim/world/corosync/build_tree.h"
 
 namespace cmapsim {
 inline namespace targets {

@@ -13,7 +13,7 @@ cc_component(
     without = DEFINITIONS,
     deps = [
         "//sim/calls",
-        "//sim/kernel/shared",
+        "//sim/world/kernel/shared",
     ],
 )
 

@@ -14,8 +14,8 @@
 #include "sim/calls/counted/live_client.h"
 #include "sim/calls/counted/real_calls.h"
 #include "sim/calls/turns.h"
-#include "sim/kernel/shared/memory.h"
-#include "sim/kernel/shared/record.h"
+#include "sim/world/kernel/shared/memory.h"
+#include "sim/world/kernel/shared/record.h"
 
 uint64_t cmapsim_outputs = 0;
 

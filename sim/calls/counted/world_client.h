@@ -17,11 +17,11 @@
 
 #include "sim/calls/caller.h"
 #include "sim/calls/injector.h"
-#include "sim/kernel/shared/program_state.h"
 #include "sim/plan/client/trace_writer.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/plan.h"
+#include "sim/world/kernel/shared/program_state.h"
 
 // How often a program has written something by stdio (sim/process/program_output.cc).
 extern "C" [[gnu::visibility("hidden")]] uint64_t cmapsim_outputs;
@@ -118,7 +118,7 @@ void AwaitUnlock(pthread_spinlock_t* lock);
 // Wakes the threads that wait for this spin lock in AwaitUnlock.
 void NoteUnlock(pthread_spinlock_t* lock);
 
-// Charges virtual time for a call that is not counted. This may end the turn (sim/kernel/work.h).
+// Charges virtual time for a call that is not counted. This may end the turn (sim/world/kernel/work.h).
 void WorkInWorld();
 // Counts a call before it is made, and returns the faults injected into it. The caller need not
 // apply delays, jumps of the clock or signals.

@@ -7,7 +7,7 @@
 #include <cstddef>
 
 #include "sim/cluster/trace/events.h"
-#include "sim/init/service/corosync_state.h"
+#include "sim/world/init/service/corosync_state.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -26,9 +26,9 @@
 #include "sim/cluster/init/step_effects.h"
 #include "sim/cluster/plan/cluster_scenario.h"
 #include "sim/cluster/plan/part_faults.h"
-#include "sim/corosync/readiness.h"
-#include "sim/init/corosync_library.h"
-#include "sim/kernel/shared/record.h"
+#include "sim/world/corosync/readiness.h"
+#include "sim/world/init/corosync_library.h"
+#include "sim/world/kernel/shared/record.h"
 
 namespace cmapsim {
 inline namespace init {

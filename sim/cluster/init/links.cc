@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "sim/cluster/init/recorder.h"
-#include "sim/kernel/shared/memory.h"
 #include "sim/plan/corosync/configuration_file.h"
+#include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace init {

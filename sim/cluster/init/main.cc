@@ -4,14 +4,14 @@
 //   cmapsim-real-cluster                    # without the kernel: real/real_nodes.h
 //
 // Under another name it is also the agent of pacemaker (agents/agents.h), or the first process of a
-// program's world (sim/init/program/program_init.h).
+// program's world (sim/world/init/program/program_init.h).
 
 #include <string_view>
 
 #include "sim/cluster/init/agents/agents.h"
 #include "sim/cluster/init/cluster_steps.h"
 #include "sim/cluster/init/real/real_nodes.h"
-#include "sim/init/program/program_init.h"
+#include "sim/world/init/program/program_init.h"
 
 int main(int argc, char** argv) {
   const std::string_view role = argv[0];

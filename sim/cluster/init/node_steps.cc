@@ -22,12 +22,12 @@
 #include "sim/cluster/plan/client_calls.h"
 #include "sim/cluster/trace/corosync_log.h"
 #include "sim/core/value.h"
-#include "sim/corosync/nodelist.h"
-#include "sim/init/corosync_client.h"
-#include "sim/init/simulated_nodes.h"
-#include "sim/init/virtual_time.h"
 #include "sim/plan/corosync/configuration_file.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/world/corosync/nodelist.h"
+#include "sim/world/init/corosync_client.h"
+#include "sim/world/init/simulated_nodes.h"
+#include "sim/world/init/virtual_time.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -22,7 +22,7 @@
 #include "sim/cluster/init/services/node_services.h"
 #include "sim/cluster/plan/cluster_scenario.h"
 #include "sim/cluster/trace/events.h"
-#include "sim/init/node.h"
+#include "sim/world/init/node.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "sim/cluster/trace/events.h"
-#include "sim/init/node_backend.h"
+#include "sim/world/init/node_backend.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -12,7 +12,7 @@
 namespace cmapsim {
 inline namespace client {
 
-// As dlopen. The process needs the variables of sim/corosync/build_environment.h.
+// As dlopen. The process needs the variables of sim/world/corosync/build_environment.h.
 [[nodiscard]] ErrorOr<void*> OpenLibraryOfBuild(const std::string& name);
 
 // Tells whether the file with this path is the runtime of a sanitizer.

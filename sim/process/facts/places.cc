@@ -12,7 +12,7 @@
 
 #include "sim/calls/counted/world_client.h"
 #include "sim/core/fnv.h"
-#include "sim/kernel/shared/memory.h"
+#include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace process {

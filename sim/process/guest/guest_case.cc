@@ -14,7 +14,6 @@
 
 #include "sim/calls/counted/real_calls.h"
 #include "sim/calls/counted/world_client.h"
-#include "sim/kernel/shared/memory.h"
 #include "sim/plan/client/message_channel.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan_codec.h"
@@ -22,6 +21,7 @@
 #include "sim/process/guest/service_requests.h"
 #include "sim/process/world_program.h"
 #include "sim/world/child_host.h"
+#include "sim/world/kernel/shared/memory.h"
 #include "sim/world/world.h"
 
 namespace cmapsim {

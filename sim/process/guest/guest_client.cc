@@ -8,8 +8,8 @@
 
 #include "sim/calls/counted/real_calls.h"
 #include "sim/calls/counted/world_client.h"
-#include "sim/kernel/shared/memory.h"
 #include "sim/process/guest/service_requests.h"
+#include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace process {

@@ -1,5 +1,5 @@
 // What the harness does in a "guest": a process that was started outside and has joined a world
-// (sim/kernel/shared/adopted_process.h). Its calls are counted (world_program.h).
+// (sim/world/kernel/shared/adopted_process.h). Its calls are counted (world_program.h).
 //
 //   SleepInWorld(kHour);
 //   NoteLeft(blocks);           // at the end

@@ -10,10 +10,10 @@
 #include <cstring>
 #include <filesystem>
 
-#include "sim/init/service/corosync_state.h"
-#include "sim/kernel/shared/record.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/service/server/endpoint.h"
+#include "sim/world/init/service/corosync_state.h"
+#include "sim/world/kernel/shared/record.h"
 
 namespace cmapsim {
 inline namespace process {

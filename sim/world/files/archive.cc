@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "sim/core/process/files.h"
-#include "sim/kernel/shared/checkpoint_state.h"
+#include "sim/world/kernel/shared/checkpoint_state.h"
 
 namespace cmapsim {
 inline namespace world {

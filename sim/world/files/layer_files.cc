@@ -5,8 +5,8 @@
 
 #include <filesystem>
 
-#include "sim/kernel/shared/config.h"
-#include "sim/kernel/shared/snapshot_state.h"
+#include "sim/world/kernel/shared/config.h"
+#include "sim/world/kernel/shared/snapshot_state.h"
 
 namespace cmapsim {
 inline namespace world {

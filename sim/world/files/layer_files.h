@@ -1,4 +1,4 @@
-// The layer (sim/kernel/files/layer.h) of a program's world, from outside, after a run.
+// The layer (sim/world/kernel/files/layer.h) of a program's world, from outside, after a run.
 //
 //   ReadWhole(PathAfterRun(host.facts().directory, "/home/me/state"));
 #pragma once

@@ -6,9 +6,9 @@
 #include <map>
 #include <string_view>
 
-#include "sim/corosync/local/daemon_places.h"
-#include "sim/kernel/shared/mounts.h"
+#include "sim/world/corosync/local/daemon_places.h"
 #include "sim/world/files/writable.h"
+#include "sim/world/kernel/shared/mounts.h"
 
 namespace cmapsim {
 inline namespace world {

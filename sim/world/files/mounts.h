@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/core/error_or.h"
-#include "sim/kernel/shared/config.h"
+#include "sim/world/kernel/shared/config.h"
 #include "sim/world/world_spec.h"
 
 namespace cmapsim {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/kernel/shared/mounts.h"
+#include "sim/world/kernel/shared/mounts.h"
 
 namespace cmapsim {
 inline namespace world {

@@ -3,7 +3,7 @@ load("//tools/bazel:component.bzl", "cc_component")
 cc_component(
     name = "sandboxed",
     deps = [
-        "//sim/sandbox/isolation",
+        "//sim/world/sandbox/isolation",
         "//sim/world",
     ],
 )

@@ -7,7 +7,7 @@
 
 #include <memory>
 
-#include "sim/sandbox/isolation/isolation.h"
+#include "sim/world/sandbox/isolation/isolation.h"
 #include "sim/world/world.h"
 
 namespace cmapsim {

@@ -11,8 +11,8 @@
 
 #include "sim/core/process/proc.h"
 #include "sim/core/text.h"
-#include "sim/kernel/shared/memory.h"
-#include "sim/kernel/shared/record.h"
+#include "sim/world/kernel/shared/memory.h"
+#include "sim/world/kernel/shared/record.h"
 #include "sim/world/world_host.h"
 
 namespace cmapsim {

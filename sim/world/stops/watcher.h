@@ -1,4 +1,4 @@
-// Looks at a world while it stands still (sim/kernel/stops.h): for call stacks, cores and
+// Looks at a world while it stands still (sim/world/kernel/stops.h): for call stacks, cores and
 // debuggers.
 //
 //   class Crashes : public WorldWatcher {
@@ -21,7 +21,7 @@
 
 #include "sim/core/error_or.h"
 #include "sim/core/time.h"
-#include "sim/kernel/shared/stop_state.h"
+#include "sim/world/kernel/shared/stop_state.h"
 
 namespace cmapsim {
 inline namespace kernel {

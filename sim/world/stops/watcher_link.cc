@@ -4,8 +4,8 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "sim/kernel/shared/memory.h"
-#include "sim/sandbox/messages.h"
+#include "sim/world/kernel/shared/memory.h"
+#include "sim/world/sandbox/messages.h"
 #include "sim/world/world_host.h"
 
 namespace cmapsim {

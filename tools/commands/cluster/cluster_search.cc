@@ -21,7 +21,7 @@
 #include "conformance/results/result_file.h"
 #include "conformance/search/lists.h"
 #include "sim/core/sha256.h"
-#include "sim/corosync/build.h"
+#include "sim/world/corosync/build.h"
 #include "tools/commands/cluster/plan_file.h"
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/interrupt.h"

@@ -29,8 +29,8 @@
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
-#include "sim/corosync/build_environment.h"
-#include "sim/corosync/nodelist.h"
+#include "sim/world/corosync/build_environment.h"
+#include "sim/world/corosync/nodelist.h"
 #include "tools/commands/core/target/library.h"
 
 namespace cmapsim {

@@ -19,7 +19,7 @@
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
-#include "sim/corosync/build_environment.h"
+#include "sim/world/corosync/build_environment.h"
 #include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/cluster/cluster_search.h"
 #include "tools/commands/cluster/plan_file.h"

@@ -19,7 +19,7 @@
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
-#include "sim/corosync/build.h"
+#include "sim/world/corosync/build.h"
 #include "tools/commands/core/command.h"
 #include "tools/commands/core/options/nearest.h"
 #include "tools/commands/core/output.h"

@@ -3,9 +3,9 @@
 #include <cstdio>
 
 #include "conformance/fixed/read_file.h"
-#include "sim/corosync/configuration.h"
 #include "sim/plan/corosync/configuration_file.h"
 #include "sim/world/bounds.h"
+#include "sim/world/corosync/configuration.h"
 #include "tools/commands/core/target/own_command.h"
 
 namespace cmapsim {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "sim/core/error_or.h"
-#include "sim/corosync/setup.h"
+#include "sim/world/corosync/setup.h"
 #include "tools/commands/core/command_line.h"
 
 namespace cmapsim {

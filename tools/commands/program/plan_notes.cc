@@ -7,11 +7,11 @@
 #include <utility>
 
 #include "sim/core/text.h"
-#include "sim/corosync/build.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/service/cmap/store.h"
+#include "sim/world/corosync/build.h"
 
 namespace cmapsim {
 inline namespace tools {

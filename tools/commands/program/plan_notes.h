@@ -14,8 +14,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/corosync/setup.h"
 #include "sim/plan/plan.h"
+#include "sim/world/corosync/setup.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "sim/core/error_or.h"
-#include "sim/corosync/setup.h"
-#include "sim/sandbox/isolation/isolation.h"
+#include "sim/world/corosync/setup.h"
+#include "sim/world/sandbox/isolation/isolation.h"
 
 namespace cmapsim {
 inline namespace tools {

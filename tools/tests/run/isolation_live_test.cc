@@ -17,8 +17,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/corosync/local/daemon.h"
-#include "sim/sandbox/sandbox.h"
+#include "sim/world/corosync/local/daemon.h"
+#include "sim/world/sandbox/sandbox.h"
 
 namespace cmapsim {
 inline namespace tools {

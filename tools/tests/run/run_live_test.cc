@@ -15,8 +15,8 @@
 #include <sstream>
 #include <string>
 
-#include "sim/corosync/local/daemon.h"
-#include "sim/sandbox/sandbox.h"
+#include "sim/world/corosync/local/daemon.h"
+#include "sim/world/sandbox/sandbox.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -62,13 +62,13 @@ done
 
 # --- Linux answers as it does without a world
 
-for program in sim/kernel/tests/{{calls,network}_test_program,sockets_test_program.py}; do
+for program in sim/world/kernel/tests/{{calls,network}_test_program,sockets_test_program.py}; do
   "$program" >"$work/linux" || fail "$program" 'fails without a world'
   run 0 -- "$program"
   [[ $out == "$(<"$work/linux")" ]] ||
     fail "$last" 'differs from Linux:' "$(diff "$work/linux" "$work/out")"
 done
-run 0 -- sim/kernel/tests/calls_test_program shortcut
+run 0 -- sim/world/kernel/tests/calls_test_program shortcut
 
 # cmap_dispatch takes 1 MiB of its thread's stack.
 run 1 -- python3 -c 'import ctypes, threading
@@ -178,7 +178,7 @@ def work(i): time.sleep(0.1 * (3 - i)); print(i, time.monotonic())
 threads = [threading.Thread(target=work, args=(i,)) for i in range(3)]
 for thread in threads: thread.start()
 for thread in threads: thread.join()"'
-  'exec sim/kernel/tests/network_test_program'
+  'exec sim/world/kernel/tests/network_test_program'
 )
 for program in "${programs[@]}"; do
   for place in idle busy without_dispatch; do
@@ -186,7 +186,7 @@ for program in "${programs[@]}"; do
     [[ $place != busy ]] || { while :; do :; done & busy=$!; }
     starter=()
     # As on Linux before 5.11, where only seccomp can catch system calls.
-    [[ $place != without_dispatch ]] || starter=(sim/kernel/tests/without_dispatch)
+    [[ $place != without_dispatch ]] || starter=(sim/world/kernel/tests/without_dispatch)
     "${starter[@]}" "$cmapsim" run --world-log="$work/$place" -- sh -c "$program" \
       >"$work/$place.out" 2>"$work/err" </dev/null || fail "$place: $program" "$(<"$work/err")"
     [[ -z $busy ]] || kill "$busy"

@@ -6,7 +6,7 @@
 #include "conformance/fixed/read_file.h"
 #include "conformance/search/lists.h"
 #include "sim/core/sha256.h"
-#include "sim/corosync/build_tree.h"
+#include "sim/world/corosync/build_tree.h"
 
 namespace cmapsim {
 inline namespace cluster {

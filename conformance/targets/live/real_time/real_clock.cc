@@ -11,7 +11,7 @@
 #include "conformance/targets/live/real_time/client_watch.h"
 #include "sim/calls/counted/live_client.h"
 #include "sim/core/real_machine.h"
-#include "sim/sandbox/processes.h"
+#include "sim/world/sandbox/processes.h"
 
 namespace cmapsim {
 inline namespace targets {

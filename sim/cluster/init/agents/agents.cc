@@ -12,9 +12,9 @@
 #include "sim/cluster/plan/services.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
-#include "sim/corosync/nodelist.h"
-#include "sim/init/virtual_time.h"
-#include "sim/kernel/shared/record.h"
+#include "sim/world/corosync/nodelist.h"
+#include "sim/world/init/virtual_time.h"
+#include "sim/world/kernel/shared/record.h"
 
 namespace cmapsim {
 inline namespace init {

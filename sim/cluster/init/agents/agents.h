@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "sim/cluster/plan/part_faults.h"
-#include "sim/init/node.h"
-#include "sim/init/simulated_nodes.h"
+#include "sim/world/init/node.h"
+#include "sim/world/init/simulated_nodes.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -10,7 +10,7 @@
 #include "sim/cluster/init/recorder.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
-#include "sim/init/virtual_time.h"
+#include "sim/world/init/virtual_time.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -14,7 +14,7 @@
 #include "sim/cluster/init/recorder.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
-#include "sim/init/corosync_client.h"
+#include "sim/world/init/corosync_client.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -15,9 +15,9 @@
 #include <vector>
 
 #include "sim/cluster/plan/client_calls.h"
-#include "sim/init/corosync_library.h"
-#include "sim/init/virtual_time.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/world/init/corosync_library.h"
+#include "sim/world/init/virtual_time.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -8,8 +8,8 @@
 
 #include "sim/cluster/init/calls/connection.h"
 #include "sim/cluster/init/corosync_types.h"
-#include "sim/init/node_backend.h"
-#include "sim/kernel/shared/memory.h"
+#include "sim/world/init/node_backend.h"
+#include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace init {

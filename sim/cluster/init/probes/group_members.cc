@@ -15,7 +15,7 @@
 #include "sim/cluster/init/probes/node_ids.h"
 #include "sim/cluster/init/recorder.h"
 #include "sim/core/text.h"
-#include "sim/init/corosync_library.h"
+#include "sim/world/init/corosync_library.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "sim/cluster/plan/cluster_step.h"
-#include "sim/init/node.h"
+#include "sim/world/init/node.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "sim/cluster/init/corosync_types.h"
-#include "sim/init/corosync_library.h"
-#include "sim/kernel/shared/memory.h"
+#include "sim/world/init/corosync_library.h"
+#include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -3,7 +3,7 @@
 
 #include "sim/cluster/init/corosync_types.h"
 #include "sim/cluster/trace/events.h"
-#include "sim/kernel/shared/memory.h"
+#include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace init {

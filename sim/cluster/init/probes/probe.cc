@@ -19,9 +19,9 @@
 #include "sim/cluster/init/probes/link_counters.h"
 #include "sim/cluster/init/probes/node_ids.h"
 #include "sim/cluster/init/recorder.h"
-#include "sim/init/corosync_client.h"
-#include "sim/init/corosync_library.h"
-#include "sim/init/virtual_time.h"
+#include "sim/world/init/corosync_client.h"
+#include "sim/world/init/corosync_library.h"
+#include "sim/world/init/virtual_time.h"
 
 namespace cmapsim {
 inline namespace init {

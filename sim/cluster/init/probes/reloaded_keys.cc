@@ -13,9 +13,9 @@
 #include "sim/cluster/init/corosync_types.h"
 #include "sim/cluster/init/recorder.h"
 #include "sim/core/sha256.h"
-#include "sim/init/corosync_client.h"
-#include "sim/init/corosync_library.h"
-#include "sim/init/virtual_time.h"
+#include "sim/world/init/corosync_client.h"
+#include "sim/world/init/corosync_library.h"
+#include "sim/world/init/virtual_time.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -11,7 +11,7 @@
 #include <cstdint>
 #include <string>
 
-#include "sim/init/node.h"
+#include "sim/world/init/node.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -10,7 +10,7 @@
 #include <string>
 #include <utility>
 
-#include "sim/kernel/shared/memory.h"
+#include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -29,8 +29,8 @@
 #include "sim/core/process/process.h"
 #include "sim/core/real_machine.h"
 #include "sim/core/text.h"
-#include "sim/corosync/configuration.h"
-#include "sim/sandbox/sandbox.h"
+#include "sim/world/corosync/configuration.h"
+#include "sim/world/sandbox/sandbox.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -17,8 +17,8 @@
 #include "sim/core/machine/memory_file.h"
 #include "sim/core/process/process.h"
 #include "sim/core/random.h"
-#include "sim/init/node_backend.h"
-#include "sim/kernel/shared/link_faults.h"
+#include "sim/world/init/node_backend.h"
+#include "sim/world/kernel/shared/link_faults.h"
 
 namespace cmapsim {
 inline namespace init {

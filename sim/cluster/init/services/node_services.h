@@ -16,7 +16,7 @@
 #include "sim/cluster/init/services/units.h"
 #include "sim/cluster/plan/services.h"
 #include "sim/cluster/trace/events.h"
-#include "sim/init/node.h"
+#include "sim/world/init/node.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -1,7 +1,7 @@
 // A node's /dev/log. Its reader records each line, and follows the state of pacemaker.
 #pragma once
 
-#include "sim/init/node.h"
+#include "sim/world/init/node.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -14,7 +14,7 @@
 
 #include "conformance/search/limits.h"
 #include "sim/core/error_or.h"
-#include "sim/corosync/build.h"
+#include "sim/world/corosync/build.h"
 #include "tools/commands/core/command_line.h"
 
 namespace cmapsim {

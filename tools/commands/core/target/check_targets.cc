@@ -7,7 +7,7 @@
 #include "conformance/fixed/fixed_cases.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/daemon/service_offer.h"
-#include "sim/corosync/build_environment.h"
+#include "sim/world/corosync/build_environment.h"
 #include "tools/commands/core/search/expectations_file.h"
 
 namespace cmapsim {

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "sim/core/process/process.h"
-#include "sim/corosync/build.h"
+#include "sim/world/corosync/build.h"
 #include "tools/commands/core/target/library.h"
 #include "tools/commands/core/target/own_command.h"
 #include "tools/commands/core/version.h"

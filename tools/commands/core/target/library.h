@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "sim/core/error_or.h"
-#include "sim/corosync/build_tree.h"
+#include "sim/world/corosync/build_tree.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -1,8 +1,0 @@
-load("//tools/bazel:component.bzl", "cc_component")
-
-cc_component(
-    name = "persistent",
-    deps = [
-        "//sim/kernel/shared",
-    ],
-)

@@ -1,0 +1,11 @@
+load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
+
+cc_component(
+    name = "corosync",
+    deps = [
+        "//sim/world/sandbox",
+        "//sim/service/server",
+    ],
+)
+
+cc_component_tests(deps = [":corosync"])

@@ -1,0 +1,82 @@
+#include "sim/world/corosync/build_environment.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <filesystem>
+
+#include "sim/core/machine/runfiles.h"
+#include "sim/core/match/ubsan.h"
+#include "sim/core/process/files.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace corosync {
+namespace {
+
+bool CallsSanitizer(const std::string& file) {
+  const std::string bytes = ReadWhole(file).value_or("");
+  return bytes.find("__asan_init") != bytes.npos || bytes.find("__ubsan_handle_") != bytes.npos;
+}
+
+std::string SuppressionsOption() {
+  const auto file = FindShippedFile("fixtures/expectations/corosync_ubsan.txt");
+  std::error_code error;
+  return file ? "suppressions=\"" + std::filesystem::canonical(*file, error).string() + "\"" : "";
+}
+
+// The options in this process's variable override the usual ones.
+std::string WithGiven(const std::string& name, const std::string& usual) {
+  const char* const given = std::getenv(name.c_str());
+  return name + "=" + usual + ":" + (given != nullptr ? given : "") + ":log_path=stderr";
+}
+
+}  // namespace
+
+std::vector<std::string> VariablesOfBuild(const std::string& libraries, BuildUser user) {
+  // ASan would refuse to come behind a preloaded library or by dlopen, and every corosync leaks.
+  std::string address = WithGiven("ASAN_OPTIONS", "verify_asan_link_order=0:detect_leaks=0");
+  std::string undefined =
+      WithGiven("UBSAN_OPTIONS", user == BuildUser::kDaemon ? "" : SuppressionsOption());
+  if (user == BuildUser::kWorker) {
+    // Signals and stacks stay the worker's, and an allocation may fail as it does without ASan.
+    const std::string common =
+        ":halt_on_error=1:abort_on_error=1:handle_segv=0:handle_sigbus=0:handle_sigfpe=0:use_"
+        "sigaltstack=0";
+    address += common + ":detect_stack_use_after_return=0:allocator_may_return_null=1";
+    undefined += common + ":print_stacktrace=1";
+  }
+  return {"LD_LIBRARY_PATH=" + libraries, address, undefined};
+}
+
+bool IsSanitized(const std::string& file, const std::string& libraries) {
+  constexpr std::array kBeginnings = {"libcfg.",  "libcmap.", "libcorosync", "libcpg.",
+                                      "libknet.", "libqb.",   "libquorum.",  "libvotequorum."};
+  for (const std::string_view directory : SplitAt(libraries, ':')) {
+    std::error_code error;
+    for (const auto& entry : std::filesystem::directory_iterator(directory, error)) {
+      const std::string name = entry.path().filename();
+      const auto begins = [&name](const char* beginning) { return name.starts_with(beginning); };
+      if (std::ranges::any_of(kBeginnings, begins) && CallsSanitizer(entry.path())) return true;
+    }
+  }
+  return CallsSanitizer(file);
+}
+
+std::vector<std::string> SanitizerReportIn(std::string_view log) {
+  std::vector<std::string> lines;
+  while (!log.empty()) {
+    std::string_view line = Trimmed(TakeTo(log, "\n"));
+    if (!lines.empty() && line.empty()) break;
+    if (const size_t name = line.find("ERROR: AddressSanitizer: "); name != line.npos) {
+      line.remove_prefix(name);
+    } else if (lines.empty() && !HasUbsanReport(line)) {
+      continue;
+    }
+    lines.emplace_back(line);
+  }
+  return lines;
+}
+
+}  // namespace corosync
+}  // namespace cmapsim

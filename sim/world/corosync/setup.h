@@ -1,0 +1,53 @@
+// What a world needs to run a real corosync: the build, its configuration, and the nodes.
+//
+//   const auto setup = SetUpCorosync(*build, ClusterConfigurationOf({"node1"}, 1, ""));
+//   setup->FileOf(0);
+//
+// A daemon reads the user's configuration as it is. What is added after it keeps the daemon's log
+// and state in the world, and its watchdog off.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/core/error_or.h"
+#include "sim/plan/plan.h"
+#include "sim/world/corosync/build.h"
+#include "sim/world/corosync/nodelist.h"
+
+namespace cmapsim {
+inline namespace corosync {
+
+struct CorosyncSetup {
+  CorosyncBuild build;
+  std::string shim;           // the library that injects faults of the service
+  std::string configuration;  // of all nodes
+  std::vector<ListedNode> nodes;
+  std::vector<std::string> own;  // sections for each node alone
+
+  // The corosync.conf with which a node begins.
+  [[nodiscard]] std::string FileOf(size_t node) const { return configuration + own.at(node); }
+  // Adds a node that is not in the nodelist. Without an address it gets one.
+  void AddHost(const std::string& name, const std::string& address = {});
+  // Lets the caller connect. Root always may, and so may the simulated users of a cluster.
+  void AdmitCaller();
+  // From now on its clients have this transport.
+  void UseTransport(Transport transport);
+};
+
+// Makes the setup from a build and the text of a corosync.conf. It starts nothing.
+[[nodiscard]] ErrorOr<CorosyncSetup> SetUpCorosync(const CorosyncBuild& build,
+                                                   const std::string& configuration);
+
+// Fails if a real corosync cannot run this plan. `file` is the plan's, for the message.
+[[nodiscard]] ErrorOr<void> CheckPlanFor(const CorosyncSetup& setup, const Plan& plan,
+                                         const std::string& file);
+
+// Encodes the setup as environment variables, for a test program that starts its worlds itself.
+[[nodiscard]] std::vector<std::string> VariablesOf(const CorosyncSetup& setup);
+// Decodes the variables of VariablesOf. Returns nothing if one of them is not set.
+[[nodiscard]] std::optional<CorosyncSetup> SetupFromEnvironment();
+
+}  // namespace corosync
+}  // namespace cmapsim

@@ -1,0 +1,8 @@
+load("//tools/bazel:component.bzl", "cc_component")
+
+cc_component(
+    name = "persistent",
+    deps = [
+        "//sim/world/kernel/shared",
+    ],
+)

@@ -1,0 +1,143 @@
+#include "sim/world/init/program/corosync_service.h"
+
+#include <fcntl.h>
+#include <signal.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <cstring>
+#include <fstream>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/world/corosync/readiness.h"
+#include "sim/world/init/corosync_client.h"
+#include "sim/world/init/program/program_steps.h"
+#include "sim/world/init/program/service_plan.h"
+#include "sim/world/init/service/corosync_state.h"
+#include "sim/world/init/virtual_time.h"
+
+namespace cmapsim {
+inline namespace init {
+namespace {
+
+constexpr char kLog[] = "/var/log/corosync/corosync.log";
+constexpr size_t kMostLines = 12;
+constexpr Nanos kPatience = 5 * 60 * kSecond;
+// Between two checks for readiness. Each opens connections, with megabytes of shared memory.
+constexpr Nanos kPause = 100 * kMillisecond;
+
+std::string EndOf(int status) {
+  return WIFSIGNALED(status) ? std::string(strsignal(WTERMSIG(status)))
+                             : "exit status " + std::to_string(WEXITSTATUS(status));
+}
+
+// Prints the last lines of the daemon's log.
+void ShowLog(int node) {
+  const OnNode there(node);
+  std::ifstream file(kLog);
+  std::vector<std::string> lines;
+  for (std::string line; std::getline(file, line);) lines.push_back(std::move(line));
+  const size_t first = lines.size() > kMostLines ? lines.size() - kMostLines : 0;
+  for (size_t i = first; i < lines.size(); ++i) std::fprintf(stderr, "  %s\n", lines[i].c_str());
+}
+
+// Reaps children, and reports the first daemon that has ended.
+bool OneHasEnded(std::deque<Node>& nodes) {
+  int status = 0;
+  for (pid_t pid = 0; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
+    const Node* const node = NodeOfCorosync(nodes, pid, status);
+    if (node == nullptr) continue;
+    TellEnd(*node, /*with_log=*/true);
+    return true;
+  }
+  return false;
+}
+
+// With a quorum device, quorum is not awaited: the device's vote may come from the program.
+bool HasDevice(CorosyncClient& client) {
+  return client.CarryOut(Op::kGet, "quorum.device.model") == "CS_OK";
+}
+
+DaemonStatus StatusOf(const Node& node, CorosyncClient& client) {
+  const OnNode there(node.index());
+  DaemonStatus status;
+  status.accepts_clients = status.quorate = client.IsQuorate() || HasDevice(client);
+  if (status.quorate) status.members = static_cast<int>(client.Members().size());
+  client.Disconnect();
+  return status;
+}
+
+// The timeout is a signal, because a daemon may take a request and never answer.
+void OnAlarm(int /*signal*/) {
+  Say("corosync is not quorate after " + std::to_string(kPatience / kSecond) +
+      " s of virtual time; its last lines:");
+  ShowLog(0);
+  _exit(1);
+}
+
+bool AwaitReady(std::deque<Node>& nodes, CorosyncClient& client) {
+  signal(SIGALRM, &OnAlarm);
+  alarm(kPatience / kSecond);
+  const auto is_ready = [&](const Node& node) {
+    return IsReady(StatusOf(node, client), TheNodes().count);
+  };
+  for (; !std::ranges::all_of(nodes, is_ready); Sleep(kPause)) {
+    if (OneHasEnded(nodes)) return false;
+  }
+  alarm(0);
+  signal(SIGALRM, SIG_DFL);
+  return true;
+}
+
+bool NeedsShim(const Plan& plan) {
+  return std::ranges::any_of(plan.faults, [](auto& one) { return !RowOf(one.kind).OfHost(); }) ||
+         std::ranges::any_of(plan.steps, [](auto& one) { return one.op == Op::kSync; });
+}
+
+}  // namespace
+
+void StartDaemon(Node& node) {
+  const CorosyncState& state = CorosyncStateOf(TheMemory());
+  const OnNode there(node.index());
+  const int log = open(kLog, O_WRONLY | O_CREAT | O_APPEND, 0644);
+  node.StartCorosync({state.daemon.c_str(), state.libraries.c_str(), log, state.shim.c_str()});
+  close(log);
+}
+
+void TellEnd(const Node& node, bool with_log) {
+  Say(std::string("corosync on ") + node.machine().name.data() + " ended with " +
+      EndOf(node.corosync().status()));
+  if (with_log) ShowLog(node.index());
+}
+
+int ServeCorosync(int ready, int input) {
+  prctl(PR_SET_NAME, "cmapsim-corosync");
+  CorosyncClient client;
+  if (auto loaded = client.Load(); !loaded) {
+    Say("cannot load corosync's libraries: " + loaded.error());
+    return 1;
+  }
+  std::deque<Node> nodes = AllNodes();
+  for (Node& node : nodes) StartDaemon(node);
+  if (!AwaitReady(nodes, client)) return 1;
+  // Until here no fault and no step has mattered, and no client is connected.
+  const Plan plan = AwaitPlan(ready);
+  if (NeedsShim(plan) && !CorosyncStateOf(TheMemory()).attached) {
+    GiveUp(std::string(CorosyncStateOf(TheMemory()).daemon.c_str()) +
+           ": faults of the service cannot be injected into it; expected a daemon that loads "
+           "libqb.so");
+  }
+  ProgramSteps steps(plan, nodes, client, input);
+  steps.Begin();
+  CallKernel(kPassGate);
+  steps.Run();
+  _exit(0);  // the peers' thread may still be blocked in a request
+}
+
+}  // namespace init
+}  // namespace cmapsim

@@ -1,0 +1,233 @@
+#include "sim/world/init/program/program_steps.h"
+
+#include <poll.h>
+#include <signal.h>
+#include <sys/signalfd.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <thread>
+#include <utility>
+
+#include "sim/plan/corosync/configuration_file.h"
+#include "sim/plan/host_calls.h"
+#include "sim/plan/operations.h"
+#include "sim/plan/trace/trace.h"
+#include "sim/world/init/program/corosync_service.h"
+#include "sim/world/init/program/program_processes.h"
+
+namespace cmapsim {
+inline namespace init {
+namespace {
+
+bool IsPeerStep(const Step& step) {
+  return step.op != Op::kService && step.op != Op::kSignal && step.op != Op::kInput &&
+         step.op != Op::kSync && step.op != Op::kMember;
+}
+
+const std::vector<FirstKey>& FirstKeys(const Plan& plan) {
+  return plan.keys ? *plan.keys : plan.added_keys;
+}
+
+void EditConfiguration(const Node& node, const Step& reload) {
+  ConfigurationFile file(node.Configuration());
+  for (const std::string& key : reload.deleted) file.Delete(key);
+  for (const FirstKey& one : reload.keys) file.Set(one.key, SettingOf(one.value).value_or(""));
+  node.Configure(file.Text());
+}
+
+}  // namespace
+
+ProgramSteps::ProgramSteps(const Plan& plan, std::deque<Node>& nodes, const CorosyncClient& client,
+                           int input)
+    : state_(CorosyncStateOf(TheMemory())),
+      plan_(plan),
+      nodes_(nodes),
+      unconnected_(client),
+      trace_(plan, input) {}
+
+void ProgramSteps::Begin() {
+  sigset_t set;
+  sigemptyset(&set);
+  for (const int signal : {SIGCHLD, SIGTERM}) sigaddset(&set, signal);
+  sigprocmask(SIG_BLOCK, &set, nullptr);
+  signals_ = signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
+  if (TheAdopted().expected) ListenForRequests();
+  TakeAsPeer(kFirstKeys);
+  // A step without a delay is over when the program starts, unless it needs the program.
+  std::vector<size_t> later;
+  for (size_t i = 0; i < plan_.steps.size(); ++i) {
+    const Step& step = plan_.steps[i];
+    if (step.after_ns.value_or(0) > 0 || step.op == Op::kSignal) {
+      later.push_back(i);
+      continue;
+    }
+    Take(static_cast<int64_t>(i));
+    AwaitPeers(1);
+  }
+  TheInit().program_start = TheClock().now;
+  for (const size_t i : later) {
+    const Nanos after_ns = std::max(plan_.steps[i].after_ns.value_or(0), kMicrosecond);
+    scheduler_.At(TheInit().program_start + after_ns, kStep, static_cast<int64_t>(i));
+    if (plan_.steps[i].op != Op::kSignal) continue;
+    state_.last_signal = std::max(state_.last_signal, TheInit().program_start + after_ns);
+  }
+}
+
+void ProgramSteps::Run() {
+  for (;;) {
+    while (const auto due = scheduler_.PopDue(TheClock().now)) {
+      if (TheEnd().closing != WorldEnd::kNone) continue;
+      if (due->kind == kStep) Take(due->a);
+      if (due->kind == kStart) Act(ServiceAction::kStart, first_);
+      if (due->kind == kContinue) Act(ServiceAction::kContinue, first_);
+    }
+    const auto next_ns = scheduler_.NextTime();
+    const Nanos wait_ns = next_ns ? std::max<Nanos>(*next_ns - TheClock().now, 0) : 0;
+    const timespec wait = {.tv_sec = wait_ns / kSecond, .tv_nsec = wait_ns % kSecond};
+    std::array<pollfd, 3> polled = {
+        {{signals_, POLLIN, 0}, {link_[0], POLLIN, 0}, {requests_, POLLIN, 0}}};
+    ppoll(polled.data(), polled.size(), next_ns ? &wait : nullptr, nullptr);
+    if (polled[1].revents != 0) AwaitPeers(0);
+    bool ends = false;
+    for (signalfd_siginfo signal = {}; read(signals_, &signal, sizeof signal) == sizeof signal;) {
+      ends = ends || signal.ssi_signo == SIGTERM;
+    }
+    LookAtDaemons();
+    if (ends) return StoreKeysOfDaemon();
+    if (polled[2].revents != 0) ReadRequest();
+  }
+}
+
+void ProgramSteps::Take(int64_t index) {
+  const Step& step = plan_.steps[static_cast<size_t>(index)];
+  if (IsPeerStep(step)) return AskPeers(index);
+  AwaitPeers(1);  // steps keep their order, but a daemon that is stopped does not answer
+  trace_.OnStep(step, "CS_OK");
+  if (step.op == Op::kService || step.op == Op::kSignal) TraceProcesses();
+  if (step.op == Op::kService) return Act(step.action, first_);
+  if (step.op == Op::kSignal) {
+    if (const pid_t receiver = Receiver(); receiver != 0) kill(receiver, step.signal);
+    return;
+  }
+  if (step.op == Op::kSync) {
+    if (TheClock().now >= state_.sync_end) state_.sync_begin = TheClock().now;
+    state_.sync_end = std::max(state_.sync_end, TheClock().now + step.duration_ns);
+    return;
+  }
+  if (step.op != Op::kMember) return trace_.Reach(step);
+  for (Node& node : nodes_) {
+    if (node.machine().id == step.node)
+      Act(step.joined ? ServiceAction::kStart : ServiceAction::kKill, node);
+  }
+}
+
+void ProgramSteps::Act(ServiceAction action, Node& node) {
+  const bool starts = action == ServiceAction::kStart;
+  if (node.corosync().running() == starts) return;
+  starts ? StartDaemon(node) : node.corosync().Apply(action);
+  if (&node != &first_) return;
+  // A stop is traced by LookAtDaemons, when waitpid reports it.
+  if (action == ServiceAction::kKill) Tell("dies");
+  if (action == ServiceAction::kContinue) Tell("continues");
+  if (!starts) return;
+  Tell("starts");
+  state_.prepares = !FirstKeys(plan_).empty();
+  if (state_.prepares) AskPeers(kFirstKeys);
+}
+
+void ProgramSteps::Tell(std::string_view word) {
+  if (TraceWriter* const line = trace_.OfCorosync(word)) line->End();
+}
+
+void ProgramSteps::LookAtDaemons() {
+  int status = 0;
+  for (pid_t pid = 0; (pid = waitpid(-1, &status, WNOHANG | WUNTRACED)) > 0;) {
+    const Node* const node = NodeOfCorosync(nodes_, pid, status);
+    if (node == nullptr) continue;
+    const bool by_fault = node == &first_ && std::exchange(state_.raised, false);
+    const bool stops = WIFSTOPPED(status);
+    if (node == &first_) Tell(stops ? "stops" : "dies");
+    if (by_fault) {
+      server::PersistentCounters& lasting = state_.lasting;
+      const Nanos after_ns = stops ? lasting.continue_after_ns : lasting.restart_after_ns;
+      if (after_ns > 0) scheduler_.At(TheClock().now + after_ns, stops ? kContinue : kStart);
+    } else if (!stops) {
+      NoteEnd(*node);
+    }
+  }
+}
+
+// Only a crash is noted as a failure: the program itself may have caused a clean exit or a SIGKILL.
+void ProgramSteps::NoteEnd(const Node& node) {
+  const int status = node.corosync().status();
+  const bool crashed = WIFSIGNALED(status) ? WTERMSIG(status) != SIGKILL : WEXITSTATUS(status) != 0;
+  TellEnd(node, crashed);
+  if (!crashed) return;
+  const std::string how = WIFSIGNALED(status) ? SignalName(WTERMSIG(status))
+                                              : "status " + std::to_string(WEXITSTATUS(status));
+  TheProgram().Note("corosync-failed " + how + "\n");
+}
+
+void ProgramSteps::StoreKeysOfDaemon() {
+  if (!first_.corosync().running()) return;
+  constexpr unsigned kPatienceSeconds = 5;
+  alarm(kPatienceSeconds);  // ends this process
+  state_.wants_keys = true;
+  first_.corosync().Apply(ServiceAction::kContinue);
+  static_cast<void>(CorosyncClient(unconnected_).CarryOut(Op::kGet, "totem.version"));
+}
+
+void ProgramSteps::AskPeers(int64_t step) {
+  if (link_[0] < 0) {
+    if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, link_.data()) != 0) return;
+    std::thread([this] { ServePeers(); }).detach();
+  }
+  // The send fails only if the socket is full, after hundreds of steps with a stopped daemon.
+  AwaitPeers(1);
+  if (send(link_[0], &step, sizeof step, MSG_DONTWAIT) == sizeof step) {
+    ++asked_;
+  } else if (step != kFirstKeys) {
+    trace_.OnStep(plan_.steps[static_cast<size_t>(step)], "CS_ERR_TRY_AGAIN");
+  }
+}
+
+void ProgramSteps::AwaitPeers(int timeout_ms) {
+  pollfd polled = {link_[0], POLLIN, 0};
+  for (char done = 0; asked_ > 0 && poll(&polled, 1, timeout_ms) > 0; --asked_) {
+    if (read(link_[0], &done, 1) != 1) return;
+  }
+}
+
+void ProgramSteps::ServePeers() {
+  for (int64_t step = 0; read(link_[1], &step, sizeof step) == sizeof step;) {
+    TakeAsPeer(step);
+    if (write(link_[1], "!", 1) != 1) return;
+  }
+}
+
+void ProgramSteps::TakeAsPeer(int64_t index) {
+  if (index != kFirstKeys) {
+    const Step& step = plan_.steps[static_cast<size_t>(index)];
+    if (step.op == Op::kReload) {
+      for (const Node& node : nodes_) EditConfiguration(node, step);
+      return trace_.OnStep(step, CsErrorName(CorosyncClient::Reload()));
+    }
+    CorosyncClient& peer = peers_.try_emplace(step.peer, unconnected_).first->second;
+    return trace_.OnStep(step, peer.CarryOut(step));
+  }
+  CorosyncClient client = unconnected_;
+  for (const FirstKey& first : FirstKeys(plan_)) {
+    if (state_.prepares) client.AwaitDaemon();
+    const std::string result = client.CarryOut(Op::kSet, first.key, first.value);
+    if (result == "CS_OK" || state_.prepares) continue;
+    TheProgram().Note("told corosync refuses the initial key " + first.key + ": " + result + "\n");
+  }
+  client.Disconnect();
+  state_.prepares = false;
+}
+
+}  // namespace init
+}  // namespace cmapsim

@@ -1,0 +1,73 @@
+// Takes the steps of a program's plan beside the real corosync, from the start of the program on.
+// It also brings back a daemon that a fault has killed or stopped.
+//
+//   ProgramSteps steps(plan, nodes, client, input);
+//   steps.Begin();      // what comes before the program
+//   steps.Run();        // until SIGTERM
+#pragma once
+
+#include <sys/types.h>
+
+#include <array>
+#include <deque>
+#include <map>
+#include <string_view>
+
+#include "sim/core/scheduler.h"
+#include "sim/plan/plan.h"
+#include "sim/world/init/corosync_client.h"
+#include "sim/world/init/node.h"
+#include "sim/world/init/service/corosync_state.h"
+#include "sim/world/init/service/service_trace.h"
+#include "sim/world/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace init {
+
+class ProgramSteps {
+ public:
+  // `client` is loaded. `input` is as for ServiceTrace.
+  ProgramSteps(const Plan& plan, std::deque<Node>& nodes, const CorosyncClient& client, int input);
+
+  void Begin();
+  void Run();
+
+ private:
+  enum Due : uint32_t { kStep, kStart, kContinue };
+  static constexpr int64_t kFirstKeys = -1;  // for the peers, in place of a step's index
+
+  void Take(int64_t step);
+  void Act(ServiceAction action, Node& node);
+  void Tell(std::string_view word);
+  void LookAtDaemons();
+  static void NoteEnd(const Node& node);
+  void StoreKeysOfDaemon();
+
+  // For an adopted process (adopted_requests.cc).
+  void ListenForRequests();
+  void ReadRequest();
+  [[nodiscard]] std::string Handle(const Step& step);
+
+  // The peers run in a thread of their own, because their requests block on a stopped daemon.
+  void AskPeers(int64_t step);
+  void AwaitPeers(int timeout_ms);
+  void ServePeers();
+  void TakeAsPeer(int64_t step);
+
+  CorosyncState& state_;
+  const Plan& plan_;
+  std::deque<Node>& nodes_;
+  Node& first_ = nodes_.front();  // the node on which the program runs
+  const CorosyncClient& unconnected_;
+  ServiceTrace trace_;
+  Scheduler scheduler_;
+  int signals_ = -1;
+  int requests_ = -1;
+  CorosyncClient of_adopted_ = unconnected_;
+  std::map<int32_t, CorosyncClient> peers_;
+  std::array<int, 2> link_ = {-1, -1};  // a socket pair: this thread's end, and the peers'
+  int asked_ = 0;                       // steps sent to the peers and not yet done
+};
+
+}  // namespace init
+}  // namespace cmapsim

@@ -1,0 +1,125 @@
+#include "sim/world/kernel/files/reactions.h"
+
+#include <fcntl.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/uio.h>
+#include <sys/un.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstddef>
+#include <span>
+#include <string_view>
+
+#include "sim/world/kernel/files/files.h"
+#include "sim/world/kernel/scheduler.h"
+#include "sim/world/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+// A socket for /dev/log stays unconnected, and is marked by this SO_RCVLOWAT. Linux keeps that mark
+// through dup, fork, exec and snapshots.
+constexpr int kMarkOfLog = 514;
+
+// Reactions may fill only half of the notes, to leave space for the call stacks at the end.
+bool TakesReactions() {
+  const ProgramState& state = TheProgram();
+  return state.takes_notes && state.notes_size < state.notes.size() / 2;
+}
+
+void NoteRemoval(const char* name) {
+  if (name == nullptr || !IsPrivateToWorld(name)) return;
+  Path own(name);
+  const std::string_view path(
+      own.data(), static_cast<size_t>(ProgramsFileName(own.data(), static_cast<long>(own.size()))));
+  std::array<char, 4096> bytes;
+  struct stat status = {};
+  if (!path.starts_with("/run/") || Syscall(SYS_lstat, name, &status) != 0 ||
+      !S_ISREG(status.st_mode) || status.st_size > std::ssize(bytes)) {
+    return;
+  }
+  const long fd = Syscall(SYS_open, name, O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return;
+  const long size = std::max(Syscall(SYS_read, fd, bytes.data(), bytes.size()), 0L);
+  Syscall(SYS_close, fd);
+  Text<64> head("removed ");
+  TheProgram().Note(
+      (head << static_cast<uint64_t>(TheClock().now - TheInit().program_start) << " ").view());
+  NoteEscaped(path);
+  TheProgram().Note(" ");
+  NoteEscaped({bytes.data(), static_cast<size_t>(size)});
+  TheProgram().Note("\n");
+}
+
+bool NamesLog(const void* address, uint64_t size) {
+  constexpr std::string_view kLog = "/dev/log";
+  constexpr size_t kBegin = offsetof(sockaddr_un, sun_path);
+  const auto* const local = static_cast<const sockaddr_un*>(address);
+  if (local == nullptr || size < kBegin + kLog.size() || local->sun_family != AF_UNIX) return false;
+  const std::string_view name(local->sun_path, std::min<size_t>(size - kBegin, kLog.size() + 1));
+  return name.substr(0, name.find('\0')) == kLog;
+}
+
+bool IsForLog(int fd) { return LinuxOptionOf(fd, SO_RCVLOWAT) == kMarkOfLog; }
+
+// Returns the size of the message.
+long NoteMessage(std::span<const iovec> parts) {
+  Text<1024> message("logged ");
+  size_t size = 0;
+  for (const iovec& part : parts) {
+    size += part.iov_len;
+    for (const char& c : std::string_view(static_cast<const char*>(part.iov_base), part.iov_len)) {
+      if (c != '\0') message << (c == '\n' ? " " : std::string_view(&c, 1));
+    }
+  }
+  if (TakesReactions()) {
+    TheProgram().Note(message.view().substr(0, message.view().find_last_not_of(' ') + 1));
+    TheProgram().Note("\n");
+  }
+  return static_cast<long>(size);
+}
+
+}  // namespace
+
+void NoteReaction(const Call& call) {
+  if (!Me().of_program || !TakesReactions()) return;
+  if (call.number == SYS_listen) TheProgram().Note("listens\n");
+  if (call.number == SYS_unlink) NoteRemoval(call.Pointer<const char>(0));
+  if (call.number == SYS_unlinkat) NoteRemoval(call.Pointer<const char>(1));
+}
+
+long AnswerForSystemLog(const Call& call, long result) {
+  const bool has_no_peer = result == -ENOENT || result == -ECONNREFUSED || result == -ENOTCONN;
+  if (!has_no_peer || !Me().of_program || !TheConfig().answers_system_log) return result;
+  const int fd = call.Int(0);
+  const iovec whole = {call.Pointer<void>(1), call.arguments[2]};
+  switch (call.number) {
+    case SYS_connect:
+      if (!NamesLog(call.Pointer<void>(1), static_cast<socklen_t>(call.arguments[2])))
+        return result;
+      return Syscall(SYS_setsockopt, fd, SOL_SOCKET, SO_RCVLOWAT, &kMarkOfLog, sizeof kMarkOfLog);
+    case SYS_sendto:
+      if (NamesLog(call.Pointer<void>(4), static_cast<socklen_t>(call.arguments[5]))) {
+        return NoteMessage({&whole, 1});
+      }
+      [[fallthrough]];
+    case SYS_write:
+      return IsForLog(fd) ? NoteMessage({&whole, 1}) : result;
+    case SYS_writev:
+      return IsForLog(fd) ? NoteMessage({call.Pointer<iovec>(1), call.arguments[2]}) : result;
+    case SYS_sendmsg: {
+      const msghdr& message = *call.Pointer<msghdr>(1);
+      const bool logs = NamesLog(message.msg_name, message.msg_namelen) || IsForLog(fd);
+      return logs ? NoteMessage({message.msg_iov, message.msg_iovlen}) : result;
+    }
+    default:
+      return result;
+  }
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,23 @@
+// What a program does that leaves no output and no file behind: it writes to the system's log,
+// listens for requests, or removes a file below /run. A search finds it in the notes
+// (sim/world/kernel/shared/program_state.h):
+//
+//   logged <30>Nov 14 22:13:20 app: limit 7
+//   listens
+//   removed 5000000000 \x2f\x72... \x37\x0a      when, the file's name, and what it had
+#pragma once
+
+#include "sim/world/kernel/calls/calls.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+// Before each system call, once its paths are Linux's: notes it if it listens or removes a file.
+void NoteReaction(const Call& call);
+
+// After a call: with WorldConfig::answers_system_log the program reaches /dev/log, though nobody
+// listens there. Returns the result that the program gets.
+[[nodiscard]] long AnswerForSystemLog(const Call& call, long result);
+
+}  // namespace kernel
+}  // namespace cmapsim

@@ -1,0 +1,50 @@
+// What the network does by itself, between the calls of programs.
+#include <algorithm>
+#include <utility>
+
+#include "sim/world/kernel/network.h"
+#include "sim/world/kernel/network/bytes.h"
+#include "sim/world/kernel/network/links.h"
+#include "sim/world/kernel/network/socket_table.h"
+#include "sim/world/kernel/network/tcp.h"
+#include "sim/world/kernel/network/udp.h"
+
+namespace cmapsim {
+inline namespace kernel {
+
+void NoteClosedDescriptors(int node) {
+  if (TheNetwork().socket_top == 0) return;
+  TheNetwork().nodes[static_cast<size_t>(node)].has_closed = true;
+  TheNetwork().changed = true;
+}
+
+void AttendToNetwork() {
+  // The first call after an exec, which resets this variable and may have closed descriptors.
+  static bool has_begun = false;
+  if (!std::exchange(has_begun, true)) NoteClosedDescriptors(Me().node);
+  if (!TheNetwork().changed) return;
+  TheNetwork().changed = false;
+  for (int node = 0; node < TheNodes().count; ++node) {
+    NodeOnNetwork& state = TheNetwork().nodes[static_cast<size_t>(node)];
+    if (std::exchange(state.lost_power, false)) {
+      ForgetSocketsOf(node);
+      LoseDatagramsTo(node);
+    }
+    if (std::exchange(state.has_closed, false) && !CloseUnusedOf(node)) NoteClosedDescriptors(node);
+  }
+  for (NetworkSocket& socket : UsedSockets()) Advance(socket);
+}
+
+Nanos NextNetworkEventTime() { return std::min(NextArrival(), NextTcpTimer()); }
+
+void DeliverDueNetworkEvents() {
+  while (NextArrival() <= TheClock().now) {
+    Datagram datagram = TakeArrival();
+    Arrive(datagram.node, datagram.head, datagram.bytes);
+    Clear(datagram.bytes);
+  }
+  FireTcpTimers();
+}
+
+}  // namespace kernel
+}  // namespace cmapsim

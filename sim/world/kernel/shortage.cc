@@ -1,0 +1,132 @@
+#include "sim/world/kernel/shortage.h"
+
+#include <sys/mman.h>
+#include <sys/resource.h>
+#include <sys/statfs.h>
+
+#include <cerrno>
+
+#include "sim/world/kernel/files/resolve.h"
+#include "sim/world/kernel/scheduler.h"
+#include "sim/world/kernel/shared/memory.h"
+#include "sim/world/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+constexpr uint64_t kMebi = uint64_t{1} << 20;
+// Larger requests fail on many machines, and a program must expect that.
+constexpr uint64_t kLargestUsualRequest = 256 * kMebi;
+// Linux's default. A program that needs more has a leak, or must raise its limit.
+constexpr uint64_t kUsualDescriptors = 1024;
+
+using Message = Text<512>;
+
+uint64_t SoftLimit(int resource) {
+  rlimit limit = {};
+  Syscall(SYS_getrlimit, resource, &limit);
+  return limit.rlim_cur;
+}
+
+uint64_t MachineLimit(int resource) { return TheProcesses().limits[static_cast<size_t>(resource)]; }
+bool IsLowered(int resource) { return SoftLimit(resource) < MachineLimit(resource); }
+bool BindsByMachine(int resource) {
+  return MachineLimit(resource) != RLIM_INFINITY && !IsLowered(resource);
+}
+
+// "this machine is too small: app got no "
+Message Lacks() {
+  Message message("this machine is too small: ");
+  return message << Me().program.data() << " got no ";
+}
+
+// Whether a normal machine grants this mapping: no huge pages, no address beyond user space.
+bool IsUsualMapping(const Call& call) {
+  constexpr uint64_t kLastAddress = (uint64_t{1} << 47) - kPage;
+  // The stack of a thread is mapped first, and then made writable.
+  if (call.number == SYS_mprotect)
+    return BindsByMachine(RLIMIT_DATA) && (call.Int(2) & PROT_WRITE) != 0;
+  if (call.number == SYS_mremap) return (call.arguments[3] & MREMAP_MAYMOVE) != 0;
+  return call.number == SYS_mmap && (call.arguments[3] & MAP_HUGETLB) == 0 &&
+         call.arguments[0] < kLastAddress && call.arguments[1] < kLastAddress - call.arguments[0];
+}
+
+void GiveUpIfShmLacks(uint64_t bytes) {
+  struct statfs system = {};
+  if (Syscall(SYS_statfs, DirectoryOfWorld().c_str(), &system) != 0) return;
+  const auto block = static_cast<uint64_t>(system.f_bsize);
+  const bool has_inodes = system.f_files == 0 || system.f_ffree > 0;
+  if (system.f_blocks == 0 || (system.f_bavail * block >= bytes && has_inodes)) return;
+  const uint64_t size = system.f_blocks * block / kMebi;
+  const uint64_t wanted = size < 256 ? 512 : 2 * size;
+  Message message = Lacks();
+  message << "space in /dev/shm, which has " << size << " MiB; make space there, or give it "
+          << wanted << " MiB: docker run --shm-size=" << wanted
+          << "m, or mount -o remount,size=" << wanted << "m /dev/shm";
+  GiveUp(message.view());
+}
+
+}  // namespace
+
+void RememberMachineLimits() {
+  auto& limits = TheProcesses().limits;
+  for (size_t i = 0; i < limits.size(); ++i) limits[i] = SoftLimit(static_cast<int>(i));
+}
+
+void GiveUpIfShort(const Call& call, long error) {
+  // The world itself says ENFILE when it has too many sockets.
+  const bool makes_socket =
+      call.number == SYS_socket || call.number == SYS_accept || call.number == SYS_accept4;
+  if (error == ENOSPC) {
+    const uint64_t bytes = call.number == SYS_fallocate ? call.arguments[3] : kMebi;
+    if (bytes <= kLargestUsualRequest) GiveUpIfShmLacks(bytes + kMebi);
+  } else if (error == ENOMEM && IsUsualMapping(call)) {
+    GiveUpIfShortOfMemory(call.arguments[call.number == SYS_mremap ? 2 : 1]);
+  } else if (error == EMFILE) {
+    GiveUpIfShortOfDescriptors();
+  } else if (error == ENFILE && !makes_socket) {
+    GiveUp(
+        (Lacks() << "descriptor, since its table of open files is full; raise fs.file-max").view());
+  }
+}
+
+void GiveUpIfShortOfMemory(uint64_t bytes) {
+  const bool by_addresses = BindsByMachine(RLIMIT_AS);
+  if (!by_addresses &&
+      (bytes > kLargestUsualRequest || IsLowered(RLIMIT_AS) || IsLowered(RLIMIT_DATA))) {
+    return;
+  }
+  Message message = Lacks();
+  message << "memory; ";
+  if (by_addresses || BindsByMachine(RLIMIT_DATA)) {
+    message << "the limit on its " << (by_addresses ? "address space" : "data segment") << " is "
+            << SoftLimit(by_addresses ? RLIMIT_AS : RLIMIT_DATA) / 1024
+            << " KiB: raise it with ulimit " << (by_addresses ? "-v" : "-d");
+  } else {
+    message << "free some, or raise vm.overcommit_ratio or vm.max_map_count";
+  }
+  GiveUp(message.view());
+}
+
+void GiveUpIfShortOfDescriptors() {
+  if (IsLowered(RLIMIT_NOFILE) || SoftLimit(RLIMIT_NOFILE) >= kUsualDescriptors) return;
+  Message message = Lacks();
+  message << "descriptor, since the limit on open files is " << SoftLimit(RLIMIT_NOFILE)
+          << "; raise it with ulimit -n " << kUsualDescriptors;
+  GiveUp(message.view());
+}
+
+void GiveUpIfShortOfProcesses() {
+  if (IsLowered(RLIMIT_NPROC)) return;
+  Message message = Lacks();
+  message << "new process or thread; allow "
+          << static_cast<uint64_t>(2 * MostThreadsFor(TheNodes().count))
+          << " of them, with ulimit -u and for the control group (docker run --pids-limit)";
+  GiveUp(message.view());
+}
+
+void GiveUpIfShmIsFull() { GiveUpIfShmLacks(kMebi); }
+
+}  // namespace kernel
+}  // namespace cmapsim

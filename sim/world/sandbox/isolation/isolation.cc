@@ -1,0 +1,175 @@
+#include "sim/world/sandbox/isolation/isolation.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <array>
+#include <cstdlib>
+#include <cstring>
+
+#include "sim/world/sandbox/isolation/call_filter.h"
+#include "sim/world/sandbox/isolation/launcher.h"
+#include "sim/world/sandbox/messages.h"
+#include "sim/world/sandbox/processes.h"
+
+namespace cmapsim {
+inline namespace sandbox {
+namespace {
+
+constexpr char kRemedy[] =
+    "; expected namespaces or seccomp's user notification (Linux 5.5): in a container allow one of "
+    "them, as with docker run --security-opt seccomp=unconfined";
+
+// Closes the command's own descriptors in the launcher. Otherwise a pipe that the command closes
+// would stay open here, and its reader would not see the end.
+void CloseOthers(int kept) {
+  std::vector<int> open;
+  DIR* const directory = opendir("/proc/self/fd");
+  if (directory == nullptr) return;
+  while (const dirent* const entry = readdir(directory)) {
+    const int fd = std::atoi(entry->d_name);
+    if (fd > 2 && fd != kept && fd != dirfd(directory)) open.push_back(fd);
+  }
+  closedir(directory);
+  for (const int fd : open) {
+    if ((fcntl(fd, F_GETFD) & FD_CLOEXEC) != 0) close(fd);
+  }
+}
+
+[[noreturn]] void Fail(int control, const std::string& why) {
+  const LauncherReply reply = {LauncherReply::kFailed, 0, 0, 0};
+  SendMessage(control, &reply, sizeof reply, why);
+  _exit(1);
+}
+
+// Runs in the sandbox.
+[[noreturn]] void RunLauncher(NamespaceKind kind, int control, const IsolationOptions& isolation) {
+  CloseOthers(control);
+  LauncherOptions options;
+  options.filter_needed = kind == NamespaceKind::kNone;
+  options.own_processes = HasOwnProcesses(kind);
+  if (isolation.filters_calls && !isolation.companion_first) {
+    auto filter = MakeCallFilter({.files = kind == NamespaceKind::kNone, .launcher = getpid()});
+    if (!filter) Fail(control, filter.error());
+    options.call_filter = std::move(*filter);
+  }
+  if (kind != NamespaceKind::kNone) options.companion = isolation.companion;
+  options.companion_first = isolation.companion_first;
+  LaunchPrograms(control, options);
+}
+
+int WordsInMemory(const std::vector<std::string>& words) {
+  std::string bytes;
+  for (const std::string& word : words) bytes.append(word.c_str(), std::strlen(word.c_str()) + 1);
+  const int fd = memfd_create("cmapsim-start", MFD_CLOEXEC);
+  if (fd >= 0 && write(fd, bytes.data(), bytes.size()) == static_cast<ssize_t>(bytes.size()))
+    return fd;
+  if (fd >= 0) close(fd);
+  return -1;
+}
+
+}  // namespace
+
+ErrorOr<std::unique_ptr<Isolation>> Isolation::Enter(const IsolationOptions& options) {
+  // If the keeper is killed, its children become children of this process.
+  prctl(PR_SET_CHILD_SUBREAPER, 1);
+  std::array<int, 2> control;
+  if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, control.data()) != 0) {
+    return SystemError("socketpair");
+  }
+  std::unique_ptr<Isolation> isolation(new Isolation(control[0]));
+  const auto sandbox =
+      ForkIntoSandbox(SandboxPurpose::kProgram, /*or_without=*/!options.companion_first);
+  if (sandbox && sandbox->inside()) {
+    close(control[0]);
+    RunLauncher(sandbox->namespaces, control[1], options);
+  }
+  close(control[1]);
+  if (!sandbox) return Error(sandbox.error());
+  isolation->sandbox_ = *sandbox;
+  Message message;
+  if (!ReceiveMessage(control[0], message)) return Error("the process in the sandbox ended");
+  if (message.As<LauncherReply>().kind == LauncherReply::kFailed) {
+    return Error(message.TextAfter<LauncherReply>());
+  }
+  return isolation;
+}
+
+Isolation::~Isolation() {
+  close(control_);
+  if (sandbox_.keeper > 0) AwaitSandbox(sandbox_);
+}
+
+ErrorOr<void> Isolation::Start(const IsolatedStart& start) {
+  std::vector<std::string> words = {start.program};
+  words.insert(words.end(), start.arguments.begin(), start.arguments.end());
+  words.insert(words.end(), start.variables.begin(), start.variables.end());
+  LauncherRequest request = {LauncherRequest::kStart,
+                             static_cast<uint32_t>(start.arguments.size()),
+                             static_cast<uint32_t>(start.variables.size()),
+                             static_cast<uint32_t>(start.descriptors.size()),
+                             {}};
+  if (start.descriptors.size() >= LauncherRequest::kMaxDescriptors) {
+    return Error("too many descriptors for a program; expected at most 15");
+  }
+  const int words_fd = WordsInMemory(words);
+  if (words_fd < 0) return Error("no memory for the program's arguments");
+  std::vector<int> descriptors = {words_fd};
+  for (size_t i = 0; i < start.descriptors.size(); ++i) {
+    descriptors.push_back(start.descriptors[i].first);
+    request.numbers[i] = start.descriptors[i].second;
+  }
+  const bool sent = SendMessage(control_, &request, sizeof request, {}, descriptors);
+  close(words_fd);
+  Message message;
+  if (!sent || !ReceiveMessage(control_, message)) {
+    return Error("the keeper of the sandbox was killed before the program began; run it again");
+  }
+  const auto reply = message.As<LauncherReply>();
+  const bool isolated = reply.error == 0 || namespaces() != NamespaceKind::kNone;
+  if (reply.kind == LauncherReply::kStarted && isolated) return {};
+  if (reply.kind != LauncherReply::kStarted) {
+    return Error(std::string("cannot start ") + start.program +
+                 ": fork: " + std::strerror(reply.error));
+  }
+  IsolatedEnd end;
+  (void)Ended(end, -1);
+  return Error("programs cannot be kept from a real corosync here: namespaces: " +
+               sandbox_.no_namespaces + "; seccomp: " + std::strerror(reply.error) + kRemedy);
+}
+
+bool Isolation::Ended(IsolatedEnd& end, int timeout_ms) {
+  pollfd state = {control_, POLLIN, 0};
+  if (poll(&state, 1, timeout_ms) <= 0) return false;
+  Message message;
+  end = IsolatedEnd();
+  if (!ReceiveMessage(control_, message)) {
+    end.lost = true;
+    // If the keeper was killed too, the program's children have become children of this process.
+    EndOwnChildren();
+    if (std::exchange(sandbox_.keeper, -1) > 0) close(sandbox_.link);
+    return true;
+  }
+  const auto reply = message.As<LauncherReply>();
+  end.status = reply.value;
+  end.execution_error = reply.error;
+  end.refused = reply.refused;
+  std::string text = message.TextAfter<LauncherReply>();
+  for (size_t begin = 0, line = 0; (line = text.find('\n', begin)) != text.npos; begin = line + 1) {
+    end.told.push_back(text.substr(begin, line - begin));
+  }
+  return true;
+}
+
+void Isolation::Kill() {
+  const LauncherRequest request = {LauncherRequest::kKill, 0, 0, 0, {}};
+  SendMessage(control_, &request, sizeof request);
+}
+
+}  // namespace sandbox
+}  // namespace cmapsim
