@@ -71,7 +71,7 @@ cc_binary(
     linkopts = ["-rdynamic"],
     deps = [
         ":targets",
-        "//sim/calls/counted:definitions",
+        "//sim/host/injection/counted:definitions",
     ],
 )
 

@@ -10,7 +10,7 @@ cc_component(
     name = "driver",
     without = PRELOADED,
     deps = [
-        "//sim/calls/counted",
+        "//sim/host/injection/counted",
         "@system//:nlohmann_json",
     ],
 )

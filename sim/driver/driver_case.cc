@@ -6,9 +6,9 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "sim/calls/caller.h"
-#include "sim/calls/counted/real_calls.h"
 #include "sim/driver/remote_api.h"
+#include "sim/host/injection/caller.h"
+#include "sim/host/injection/counted/real_calls.h"
 
 namespace cmapsim {
 inline namespace driver {

@@ -29,11 +29,11 @@
 #include <string_view>
 #include <utility>
 
-#include "sim/calls/caller.h"
-#include "sim/calls/counted/real_calls.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/driver/driver_case.h"
 #include "sim/driver/hello.h"
+#include "sim/host/injection/caller.h"
+#include "sim/host/injection/counted/real_calls.h"
 #include "sim/plan/client/message_channel.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan_codec.h"

@@ -5,7 +5,7 @@
 #include <cstring>
 #include <nlohmann/json.hpp>
 
-#include "sim/calls/caller.h"
+#include "sim/host/injection/caller.h"
 
 namespace cmapsim {
 inline namespace driver {

@@ -7,7 +7,6 @@
 #include <new>
 #include <string>
 
-#include "sim/calls/c_library.h"
 #include "sim/fuzz/crash_signals.h"
 #include "sim/fuzz/engine.h"
 #include "sim/fuzz/fuzzer.h"
@@ -17,6 +16,7 @@
 #include "sim/fuzz/program/program.h"
 #include "sim/fuzz/program/program_heap.h"
 #include "sim/fuzz/refusal.h"
+#include "sim/host/injection/c_library.h"
 #include "sim/host/process/interposers.h"
 
 namespace cmapsim {

@@ -11,8 +11,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "sim/calls/caller.h"
 #include "sim/fuzz/program/streams.h"
+#include "sim/host/injection/caller.h"
 #include "sim/host/machine/virtual_host.h"
 
 namespace cmapsim {

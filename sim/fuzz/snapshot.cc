@@ -7,9 +7,9 @@
 #include <cstring>
 #include <utility>
 
-#include "sim/calls/caller.h"
 #include "sim/fuzz/refusal.h"
 #include "sim/host/calls/real_calls.h"
+#include "sim/host/injection/caller.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -32,7 +32,7 @@ cc_library(
     apart = PLAIN,
     textual_hdrs = glob(["**/*.inc"]) + ["system_call_names.inc"],
     deps = [
-        "//sim/calls/counted",
+        "//sim/host/injection/counted",
         "//sim/service/server",
         "@system//:dw",
     ],
@@ -51,11 +51,11 @@ cc_library(
         ],
     ),
     as_one = True,
-    # See //sim/calls:composed.
+    # See //sim/host/injection:composed.
     copts = ["-U_FORTIFY_SOURCE"],
     deps = [
         ":host",
-        "//sim/calls:composed",
+        "//sim/host/injection:composed",
     ],
     alwayslink = 1,
 )
@@ -104,7 +104,7 @@ cc_component_tests(
         ),
         "deps": [
             ":virtual_host",
-            "//sim/calls/counted",
+            "//sim/host/injection/counted",
         ],
         # Exported, as in the worker: only so does a definition interpose.
         "linkopts": ["-rdynamic"],

@@ -20,7 +20,7 @@ cc_component(
         "program_calls.cc",
         "program_multicasts.cc",
     ],
-    deps = ["//sim/calls/counted:definitions"],
+    deps = ["//sim/host/injection/counted:definitions"],
     alwayslink = 1,
 )
 

@@ -1,7 +1,7 @@
 // The library that a world preloads into its programs. It wraps main: from there on their calls are
 // counted (world_program.h). Calls that their libraries made while they were loaded were not.
-#include "sim/calls/c_library.h"
-#include "sim/calls/counted/world_client.h"
+#include "sim/host/injection/c_library.h"
+#include "sim/host/injection/counted/world_client.h"
 #include "sim/process/facts/call_stack.h"
 #include "sim/process/program_end.h"
 #include "sim/process/world_program.h"

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "sim/calls/c_library.h"
-#include "sim/calls/caller.h"
+#include "sim/host/injection/c_library.h"
+#include "sim/host/injection/caller.h"
 
 namespace cmapsim {
 inline namespace process {

@@ -8,7 +8,7 @@
 #include <cerrno>
 #include <string_view>
 
-#include "sim/calls/counted/world_client.h"
+#include "sim/host/injection/counted/world_client.h"
 #include "sim/process/program_calls.h"
 #include "sim/world/kernel/shared/memory.h"
 

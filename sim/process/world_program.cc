@@ -10,8 +10,8 @@
 #include <numeric>
 #include <string_view>
 
-#include "sim/calls/counted/real_calls.h"
-#include "sim/calls/counted/world_client.h"
+#include "sim/host/injection/counted/real_calls.h"
+#include "sim/host/injection/counted/world_client.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/process/facts/call_stack.h"
 #include "sim/process/facts/crash_record.h"

@@ -11,8 +11,8 @@
 #include <memory>
 #include <utility>
 
-#include "sim/calls/counted/real_calls.h"
-#include "sim/calls/counted/world_client.h"
+#include "sim/host/injection/counted/real_calls.h"
+#include "sim/host/injection/counted/world_client.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/process/guest/guest_client.h"

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "sim/calls/counted/world_client.h"
 #include "sim/core/text.h"
+#include "sim/host/injection/counted/world_client.h"
 #include "sim/plan/fairness/leaks.h"
 #include "sim/world/init/service/corosync_state.h"
 #include "sim/world/kernel/shared/record.h"

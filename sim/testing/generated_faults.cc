@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/calls/caller.h"
+#include "sim/host/injection/caller.h"
 #include "sim/plan/fairness/fair_faults.h"
 #include "sim/plan/trace/trace.h"
 

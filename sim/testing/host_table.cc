@@ -14,8 +14,8 @@
 #include <cstring>
 #include <string>
 
-#include "sim/calls/caller.h"
-#include "sim/calls/counted/real_calls.h"
+#include "sim/host/injection/caller.h"
+#include "sim/host/injection/counted/real_calls.h"
 #include "sim/testing/body.h"
 #include "sim/testing/forked_body.h"
 #include "sim/testing/generated_faults.h"

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/calls/caller.h"
+#include "sim/host/injection/caller.h"
 #include "sim/process/facts/own_file.h"
 #include "sim/testing/body.h"
 

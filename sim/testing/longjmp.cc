@@ -8,7 +8,7 @@
 #include <csetjmp>
 #include <cstdint>
 
-#include "sim/calls/counted/world_client.h"
+#include "sim/host/injection/counted/world_client.h"
 #include "sim/testing/body.h"
 
 namespace cmapsim {

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "sim/calls/c_library.h"
 #include "sim/core/fnv.h"
 #include "sim/core/process/files.h"
 #include "sim/fuzz/engine.h"
@@ -20,6 +19,7 @@
 #include "sim/fuzz/program/program_heap.h"
 #include "sim/fuzz/refusal.h"
 #include "sim/fuzz/services/connections.h"
+#include "sim/host/injection/c_library.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {

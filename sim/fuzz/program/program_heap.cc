@@ -5,10 +5,10 @@
 #include <cstring>
 #include <utility>
 
-#include "sim/calls/caller.h"
 #include "sim/fuzz/fuzzer.h"
 #include "sim/fuzz/program/sanitizer.h"
 #include "sim/fuzz/refusal.h"
+#include "sim/host/injection/caller.h"
 
 namespace cmapsim {
 inline namespace fuzz {

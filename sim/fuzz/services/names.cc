@@ -4,8 +4,8 @@
 
 #include <array>
 
-#include "sim/calls/caller.h"
 #include "sim/fuzz/services/connections.h"
+#include "sim/host/injection/caller.h"
 
 namespace cmapsim {
 inline namespace fuzz {

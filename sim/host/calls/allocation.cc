@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <cstring>
 
-#include "sim/calls/c_library.h"
+#include "sim/host/injection/c_library.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/memory/arena.h"
 #include "sim/host/memory/target_memory.h"

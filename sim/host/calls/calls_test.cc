@@ -32,8 +32,8 @@ std::string FileThatDefines(const char* name) {
 TEST(CallsTest, EveryRowOfTheTableIsDefinedHere) {
   const std::string ours = FileThatDefines("main");
 #define ROW(name) EXPECT_EQ(FileThatDefines(#name), ours) << #name;
-#include "sim/calls/composed/composed.inc"
 #include "sim/host/calls/interposed.inc"
+#include "sim/host/injection/composed/composed.inc"
 #undef ROW
 }
 
@@ -54,9 +54,9 @@ TEST(CallsTest, EveryAliasOfACallHasARow) {
   std::set<std::string> rows;
 #define ROW(name) rows.insert(#name);
 #define PASSING(name, reason) rows.insert(#name);
-#include "sim/calls/composed/composed.inc"
 #include "sim/host/calls/interposed.inc"
 #include "sim/host/calls/passing.inc"
+#include "sim/host/injection/composed/composed.inc"
 #undef ROW
 #undef PASSING
   int others = 0;
@@ -75,7 +75,7 @@ TEST(CallsTest, EveryAliasOfACallHasARow) {
 // Otherwise a fault of that call would not be injected, and the plan would not move into a world.
 TEST(CallsTest, EveryCallThatAWorldCountsIsKnownHere) {
 #define COUNTED(how, name, ...) EXPECT_NE(ClassifyImport(#name), ImportClass::kUnknown) << #name;
-#include "sim/calls/counted/counted.inc"
+#include "sim/host/injection/counted/counted.inc"
 }
 
 TEST(CallsTest, WhatTheHostLacksEndsTheRunAndDoesNothing) {

@@ -5,8 +5,8 @@
 
 #include <span>
 
-#include "sim/calls/times.h"
 #include "sim/host/calls/host_call.h"
+#include "sim/host/injection/times.h"
 
 namespace cmapsim {
 inline namespace host {

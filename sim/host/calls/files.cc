@@ -5,9 +5,9 @@
 #include <cstring>
 #include <memory>
 
-#include "sim/calls/definitions.h"
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/files/pipe.h"
+#include "sim/host/injection/definitions.h"
 
 namespace cmapsim {
 inline namespace host {

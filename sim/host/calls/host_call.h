@@ -13,11 +13,11 @@
 #include <cstdint>
 #include <utility>
 
-#include "sim/calls/definitions.h"
-#include "sim/calls/virtual_path.h"
 #include "sim/host/calls/harmless_calls.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/files/shm_entry.h"
+#include "sim/host/injection/definitions.h"
+#include "sim/host/injection/virtual_path.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/service/client_ends.h"
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <thread>
 
-#include "sim/calls/c_library.h"
+#include "sim/host/injection/c_library.h"
 #include "sim/host/machine/test_host.h"
 
 namespace cmapsim {

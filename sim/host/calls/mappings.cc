@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "sim/calls/call_lines.h"
 #include "sim/host/calls/carry_out.h"
+#include "sim/host/injection/call_lines.h"
 
 namespace cmapsim {
 inline namespace host {

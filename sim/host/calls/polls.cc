@@ -3,9 +3,9 @@
 #include <array>
 #include <memory>
 
-#include "sim/calls/call_lines.h"
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/files/epoll.h"
+#include "sim/host/injection/call_lines.h"
 
 namespace cmapsim {
 inline namespace host {

@@ -59,7 +59,7 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 
 extern "C" {
 
-// The child is real, and no client: see sim/calls/forked_children.h.
+// The child is real, and no client: see sim/host/injection/forked_children.h.
 pid_t fork() noexcept {
   if (!InClient()) return Real().fork();
   // The child would share no virtual descriptor, and a pipe is there to be shared.

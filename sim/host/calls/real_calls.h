@@ -18,7 +18,7 @@
 #include <sys/xattr.h>
 #include <utime.h>
 
-#include "sim/calls/c_library.h"
+#include "sim/host/injection/c_library.h"
 
 // Only fortified programs see these declarations.
 extern "C" {

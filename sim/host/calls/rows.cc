@@ -1,8 +1,8 @@
 // Defines the calls that are one row of interposed.inc.
 #include <cstring>
 
-#include "sim/calls/definitions.h"
 #include "sim/host/calls/carry_out.h"
+#include "sim/host/injection/definitions.h"
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

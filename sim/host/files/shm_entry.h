@@ -14,8 +14,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/calls/virtual_path.h"
 #include "sim/host/files/virtual_file.h"
+#include "sim/host/injection/virtual_path.h"
 
 namespace cmapsim {
 inline namespace host {

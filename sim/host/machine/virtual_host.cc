@@ -6,9 +6,9 @@
 #include <cerrno>
 #include <utility>
 
-#include "sim/calls/forked_children.h"
 #include "sim/host/calls/call_watch.h"
 #include "sim/host/calls/real_calls.h"
+#include "sim/host/injection/forked_children.h"
 #include "sim/host/memory/stack_memory.h"
 #include "sim/host/process/run_summary.h"
 #include "sim/plan/host_calls.h"

@@ -31,10 +31,10 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/calls/caller.h"
-#include "sim/calls/injector.h"
 #include "sim/core/random.h"
 #include "sim/host/files/descriptors.h"
+#include "sim/host/injection/caller.h"
+#include "sim/host/injection/injector.h"
 #include "sim/host/machine/host_lines.h"
 #include "sim/host/machine/timeline.h"
 #include "sim/host/service/virtual_service.h"

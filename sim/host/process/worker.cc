@@ -16,8 +16,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/calls/forked_children.h"
 #include "sim/host/calls/real_calls.h"
+#include "sim/host/injection/forked_children.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/memory/stack_memory.h"
 #include "sim/host/memory/target_memory.h"

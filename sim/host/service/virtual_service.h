@@ -23,8 +23,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/calls/injector.h"
 #include "sim/core/scheduler.h"
+#include "sim/host/injection/injector.h"
 #include "sim/host/machine/host_lines.h"
 #include "sim/host/machine/timeline.h"
 #include "sim/host/service/client_ends.h"

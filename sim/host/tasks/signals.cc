@@ -3,7 +3,7 @@
 #include <bit>
 #include <cstring>
 
-#include "sim/calls/signal_actions.h"
+#include "sim/host/injection/signal_actions.h"
 
 namespace cmapsim {
 inline namespace host {

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "sim/calls/caller.h"
 #include "sim/host/calls/real_calls.h"
+#include "sim/host/injection/caller.h"
 #include "sim/host/memory/target_memory.h"
 
 namespace cmapsim {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "sim/calls/caller.h"
+#include "sim/host/injection/caller.h"
 
 namespace cmapsim {
 inline namespace host {

@@ -12,7 +12,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "sim/calls/turns.h"
+#include "sim/host/injection/turns.h"
 #include "sim/host/machine/host_lines.h"
 #include "sim/host/machine/timeline.h"
 #include "sim/host/tasks/signal_delivery.h"

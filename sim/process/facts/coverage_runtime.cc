@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/calls/counted/world_client.h"
+#include "sim/host/injection/counted/world_client.h"
 #include "sim/process/facts/own_file.h"
 
 namespace cmapsim {

@@ -9,9 +9,9 @@
 #include <cstdint>
 #include <string_view>
 
-#include "sim/calls/caller.h"
-#include "sim/calls/counted/real_calls.h"
-#include "sim/calls/counted/world_client.h"
+#include "sim/host/injection/caller.h"
+#include "sim/host/injection/counted/real_calls.h"
+#include "sim/host/injection/counted/world_client.h"
 #include "sim/process/facts/own_file.h"
 
 namespace cmapsim {

@@ -10,9 +10,9 @@
 #include <cstring>
 #include <string>
 
-#include "sim/calls/counted/real_calls.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
+#include "sim/host/injection/counted/real_calls.h"
 
 namespace cmapsim {
 inline namespace process {

@@ -10,8 +10,8 @@
 #include <cstdint>
 #include <string_view>
 
-#include "sim/calls/counted/world_client.h"
 #include "sim/core/fnv.h"
+#include "sim/host/injection/counted/world_client.h"
 #include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {

@@ -12,8 +12,8 @@
 #include <memory>
 #include <utility>
 
-#include "sim/calls/counted/real_calls.h"
-#include "sim/calls/counted/world_client.h"
+#include "sim/host/injection/counted/real_calls.h"
+#include "sim/host/injection/counted/world_client.h"
 #include "sim/plan/client/message_channel.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan_codec.h"

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <string>
 
-#include "sim/calls/counted/real_calls.h"
-#include "sim/calls/counted/world_client.h"
+#include "sim/host/injection/counted/real_calls.h"
+#include "sim/host/injection/counted/world_client.h"
 #include "sim/process/guest/service_requests.h"
 #include "sim/world/kernel/shared/memory.h"
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "conformance/targets/live/real_time/client_watch.h"
-#include "sim/calls/counted/live_client.h"
 #include "sim/core/real_machine.h"
+#include "sim/host/injection/counted/live_client.h"
 #include "sim/world/sandbox/processes.h"
 
 namespace cmapsim {

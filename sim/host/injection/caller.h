@@ -1,0 +1,38 @@
+// Whose code runs on this thread. Each interposed call asks that first: the calls of client code
+// are counted and subject to faults, and those of the harness go to the C library.
+//
+//   SetClient(Caller::kClient);
+//   api.cmap_finalize(handle);
+//   SetClient(Caller::kHarness);
+#pragma once
+
+#include <cstdint>
+
+namespace cmapsim {
+inline namespace injection {
+
+// Whose code a thread runs: cmapsim's own (the harness), or the code under test (the client).
+enum class Caller : uint8_t { kHarness, kClient };
+
+// It is in the initial thread-local storage, because malloc reads it too, and so reading it must
+// not allocate.
+inline thread_local constinit Caller t_client __attribute__((tls_model("initial-exec"))) =
+    Caller::kHarness;
+
+[[nodiscard]] inline bool InClient() { return t_client == Caller::kClient; }
+inline void SetClient(Caller caller) { t_client = caller; }
+
+// As long as this object exists, its thread counts as the harness.
+class HarnessScope {
+ public:
+  HarnessScope() { SetClient(Caller::kHarness); }
+  ~HarnessScope() { SetClient(before_); }
+  HarnessScope(const HarnessScope&) = delete;
+  HarnessScope& operator=(const HarnessScope&) = delete;
+
+ private:
+  const Caller before_ = t_client;
+};
+
+}  // namespace injection
+}  // namespace cmapsim

@@ -1,0 +1,368 @@
+#include "sim/host/injection/counted/world_client.h"
+
+#include <linux/futex.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <climits>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "sim/host/injection/counted/live_client.h"
+#include "sim/host/injection/counted/real_calls.h"
+#include "sim/host/injection/turns.h"
+#include "sim/world/kernel/shared/memory.h"
+#include "sim/world/kernel/shared/record.h"
+
+uint64_t cmapsim_outputs = 0;
+
+namespace cmapsim {
+inline namespace injection {
+namespace {
+
+// Calls whose result is a descriptor that the virtual host would have made.
+bool Opens(LibcCall call) {
+  using enum LibcCall;
+  constexpr LibcCall kOpening[] = {socket,         accept,   open,         dup,          eventfd,
+                                   timerfd_create, signalfd, epoll_create, epoll_create1};
+  return std::ranges::count(kOpening, call) != 0;
+}
+
+// What epolls wait for: by their descriptor, and the one that they watch.
+auto& Watched() {
+  static auto* const watched = new std::map<std::pair<int, int>, struct epoll_event>;
+  return *watched;
+}
+
+Turns& OwnTurns() {
+  static auto* const turns = new Turns;
+  return *turns;
+}
+
+void SwitchTo(const Thread& next, int64_t at) {
+  // The notes on a program's plan need the first switches.
+  static int64_t switches = 0;
+  if (g_world_client->traces || (!TheAdopted().expected && ++switches <= kMaxSteps)) {
+    TraceWriter& line = WorldLine('|').Word("switch");
+    line.Field("from", RunningThread().task).Field("to", next.task);
+    if (at != Switch::kAtCreation) line.Field("at", at);
+    line.End();
+  }
+  CallKernel(kSwitch, &next - UsedThreads().data());
+}
+
+// Gives the turn to the thread that the plan's schedule chooses.
+void TakeTurns() {
+  const auto turn = OwnTurns().Before(g_world_client->calls);
+  if (!turn) return;
+  const Thread& me = RunningThread();
+  std::vector<const Thread*> others;
+  for (const Thread& thread : UsedThreads()) {
+    const bool woken = thread.needs_poll || thread.deadline <= TheClock().now;
+    const bool can_run = thread.state == State::kReady || (thread.state == State::kWaits && woken);
+    if (can_run && thread.pid == me.pid && (turn->task < 0 || thread.task == turn->task)) {
+      others.push_back(&thread);
+    }
+  }
+  if (others.empty()) return;
+  SwitchTo(*others[turn->random_number % others.size()], g_world_client->calls);
+}
+
+// The signal of a fault comes now if the call has not waited.
+void EndCall() {
+  Thread& me = RunningThread();
+  me.libc_call = 0;
+  const WorldClient& client = *g_world_client;
+  if (TheProgram().unnoted_injections > 0 && client.note_injections != nullptr &&
+      client.program.is_client && me.of_program) {
+    const HarnessScope harness;
+    const int error = errno;
+    client.note_injections();
+    errno = error;
+  }
+  const int signal = std::exchange(me.raises, 0);
+  if (signal == 0) return;
+  const int before = errno;
+  RaiseReally(signal);
+  errno = before;
+}
+
+bool IsCallOfCoverage() {
+  return g_coverage_runtime_calls != nullptr && g_coverage_runtime_calls();
+}
+
+// Begins a line of the host level. Null: the trace leaves it out.
+TraceWriter* HostLine() {
+  const Thread& me = RunningThread();
+  if (!g_world_client->traces || !me.of_program || me.work.idle > kMostIdleCalls) return nullptr;
+  if (IsCallOfCoverage()) return nullptr;
+  TraceWriter& line = WorldLine('|');
+  return IsMainProcessOfProgram() ? &line
+                                  : &line.Word("in").Word(g_world_client->program.name.data());
+}
+
+void PayCall() {
+  Thread& me = RunningThread();
+  if (!me.of_program) return;
+  if (std::exchange(g_world_client->outputs, cmapsim_outputs) != cmapsim_outputs)
+    me.work.NoteData();
+  me.work.AddCall(TheProgram().call_cost);
+  if (me.work.of_turn >= kCallsOfATurn) CallKernel(kEndTurn);
+}
+
+void CountWork(LibcCall call) {
+  WorldClient& client = *g_world_client;
+  Thread& me = RunningThread();
+  PayCall();
+  if (me.work.idle > kMostIdleCalls) ++TheProgram().untraced;
+  if (client.last_task > 0 && IsMainProcessOfProgram() && OwnTurns().armed()) TakeTurns();
+  if (client.trace.full() && !TheStops().request.only_counts_lines) CallKernel(kTraceIsFull);
+  ++client.shared.calls;
+  me.libc_call = static_cast<int>(call) + 1;
+}
+
+// What hits the call that `counts` has counted last.
+void Inject(Injector& injector, const CallCounts& counts, LibcCall call, InjectedFaults& all) {
+  if (!injector.armed(call)) return;
+  injector.SetCounts(counts);
+  const InjectedFaults injected = injector.Take(call, FollowWorld(), &IgnoresReally);
+  if (all.error == 0) all.error = injected.error;
+  if (injected.most >= 0) {
+    all.most = injected.most;
+    all.short_of = injected.short_of;
+    all.short_index = injected.short_index;
+    all.short_occurrence = injected.short_occurrence;
+  }
+  all.end = all.end || injected.end;
+  if (injected.ready) all.revents = injected.revents;
+  all.ready = all.ready || injected.ready;
+  all.delay_ns += injected.delay_ns;
+  TheClock().jumped += injected.jump_ns;
+  if (injected.signal != 0) all.signal = injected.signal;
+}
+
+void FollowFaults(WorldClient& client) {
+  client.faults_size = TheScenario().faults_size;
+  client.plan.faults = FaultsOf(TheMemory()).faults;
+  client.of_first.BeginAddedFaults();
+  client.of_program.BeginAddedFaults();
+}
+
+void CallFutex(pthread_spinlock_t* lock, int operation, int value) {
+  const HarnessScope harness;
+  const int error = errno;
+  syscall(SYS_futex, lock, operation, value, nullptr);
+  errno = error;
+}
+
+struct ThreadStart {
+  void* (*start)(void*);
+  void* argument;
+};
+
+void* RunThread(void* given) {
+  const ThreadStart start = *static_cast<ThreadStart*>(given);
+  delete static_cast<ThreadStart*>(given);
+  SetClient(Caller::kClient);
+  return start.start(start.argument);
+}
+
+}  // namespace
+
+bool IsMainProcessOfProgram() { return RunningThread().process == TheInit().program; }
+
+UntimedCalls::UntimedCalls() {
+  if (g_world_client == nullptr) return;
+  work_ = RunningThread().work;
+  calls_ = TheScheduler().calls;
+  keeps_turn_ = std::exchange(RunningThread().keeps_turn, true);
+}
+
+UntimedCalls::~UntimedCalls() {
+  if (g_world_client == nullptr) return;
+  RunningThread().work = work_;
+  TheScheduler().calls = calls_;
+  RunningThread().keeps_turn = keeps_turn_;
+}
+
+void SetCounted(int fd, bool counted) {
+  auto& all = g_world_client->counted_fds;
+  if (fd < 0 || static_cast<size_t>(fd) >= all.size()) return;
+  const bool before = std::exchange(all[static_cast<size_t>(fd)], counted);
+  if (before != counted && IsMainProcessOfProgram()) TheProgram().open_fds += counted ? 1 : -1;
+}
+
+TraceWriter& WorldLine(char mark) {
+  OfferStop(StopReason::kLine);
+  TraceWriter& trace = g_world_client->trace;
+  const Nanos now = TheClock().now - TheInit().program_start;
+  trace.Follow();
+  const auto untraced = static_cast<int64_t>(std::exchange(TheProgram().untraced, 0));
+  if (untraced > 0) trace.Begin(now, '|').Word("untraced").Field("calls", untraced).End();
+  return trace.Begin(now, mark);
+}
+
+TraceWriter* WorldLine(LibcCall call) {
+  EndCall();
+  TraceWriter* const line = HostLine();
+  return line == nullptr ? nullptr : &line->Word(LibcCallName(call));
+}
+
+int32_t WorldTask() {
+  return IsMainProcessOfProgram() ? RunningThread().task : RunningThread().number;
+}
+
+void AwaitUnlock(pthread_spinlock_t* lock) {
+  int& spinners = TheProgram().spinners;
+  ++spinners;
+  CallFutex(lock, FUTEX_WAIT, *lock);
+  --spinners;
+}
+
+void NoteUnlock(pthread_spinlock_t* lock) {
+  if (TheProgram().spinners > 0) CallFutex(lock, FUTEX_WAKE, INT_MAX);
+}
+
+void WorkInWorld() {
+  if (InWorld()) PayCall();
+}
+
+InjectedFaults CountInWorld(LibcCall call) {
+  if (IsCallOfCoverage()) return {};
+  WorldClient& client = *g_world_client;
+  ProgramState& state = TheProgram();
+  const auto index = static_cast<size_t>(call);
+  const bool first = IsMainProcessOfProgram();
+  const int before = errno;
+  if (!Allocates(call)) EndCall();  // one without a line
+  SetClient(Caller::kHarness);
+  ++client.calls;
+  if (!Allocates(call)) CountWork(call);  // they are too many, and never wait
+  ++client.program.counts[index];
+  if (first) ++state.counts[index];
+  if (call == LibcCall::connect) client.program.is_client = true;
+  if (client.note_place != nullptr) client.note_place(call);
+  if (TraceWriter* const line = client.lists_calls && !Allocates(call) ? HostLine() : nullptr) {
+    const CallCounts& counts = first ? state.counts : client.program.counts;
+    line->Word("nth").Field(LibcCallName(call), counts[index]).End();
+  }
+  if (client.faults_size != TheScenario().faults_size) FollowFaults(client);
+  InjectedFaults injected;
+  if (first) Inject(client.of_first, state.counts, call, injected);
+  Inject(client.of_program, client.program.counts, call, injected);
+  if (injected.delay_ns > 0) DelayReally(injected.delay_ns);
+  const int signal = std::exchange(injected.signal, 0);
+  if (!Allocates(call)) RunningThread().raises = signal;
+  SetClient(Caller::kClient);
+  if (Allocates(call) && signal != 0) RaiseReally(signal);  // it has no line, and so no end
+  errno = before;
+  return injected;
+}
+
+Nanos FollowWorld() {
+  g_world_client->trace.Follow();
+  return TheClock().now - TheInit().program_start;
+}
+
+bool InjectsInClient(FaultKind kind) {
+  const HarnessScope harness;
+  WorldClient& client = *g_world_client;
+  if (client.faults_size != TheScenario().faults_size) FollowFaults(client);
+  const int64_t nth = ++TheProgram().points[static_cast<size_t>(kind)];
+  return client.of_program.Inject(kind, nth, FollowWorld()) != nullptr;
+}
+
+void NoteRealCall(LibcCall call, const char* path, int64_t result) {
+  if (result >= 0 && Opens(call)) SetCounted(static_cast<int>(result), true);
+  if (TraceWriter* const line = WorldLine(call)) line->Word(path).Field("result", result).End();
+}
+
+void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result) {
+  if (call == LibcCall::fork && result == 0) {
+    ++g_world_client->program.processes;
+    return;
+  }
+  if (result >= 0 && Opens(call)) SetCounted(static_cast<int>(result), true);
+  // A mapping's result is an address (descriptors.cc).
+  TraceWriter* const line = call == LibcCall::mmap ? nullptr : WorldLine(call);
+  if (line == nullptr) return;
+  if (argument != nullptr) line->Int(*argument);
+  line->Field("result", result).End();
+}
+
+void NoteMapping(const void* address, size_t size, bool is_there, bool has_file) {
+  if (!TheAdopted().expected) return;
+  SetClient(Caller::kHarness);
+  auto& mappings = g_world_client->mappings;
+  const auto begin = reinterpret_cast<uintptr_t>(address);
+  constexpr size_t kPage = 4096;
+  size = (size + kPage - 1) & ~(kPage - 1);
+  const auto is_inside = [&](const auto& one) {
+    return one.first <= begin && begin + size <= one.first + one.second.size;
+  };
+  const auto is_covered = [&](const auto& one) {
+    return begin <= one.first && one.first + one.second.size <= begin + size;
+  };
+  if (!is_there) {
+    std::erase_if(mappings, is_covered);
+  } else if (const auto outer = std::ranges::find_if(mappings, is_inside);
+             outer != mappings.end()) {
+    outer->second.has_file |= has_file;
+  } else {
+    mappings[begin] = {size, has_file};
+  }
+  SetClient(Caller::kClient);
+}
+
+void NoteWatched(int epoll, int operation, int fd, const struct epoll_event* event) {
+  SetClient(Caller::kHarness);
+  if (operation == EPOLL_CTL_DEL) {
+    Watched().erase({epoll, fd});
+  } else if (event != nullptr) {
+    Watched()[{epoll, fd}] = *event;
+  }
+  SetClient(Caller::kClient);
+}
+
+int PretendWatched(int epoll, struct epoll_event* events, int most, short revents) {
+  int count = 0;
+  for (const auto& [fds, event] : Watched()) {
+    if (fds.first != epoll || count == most) continue;
+    events[count++] = {static_cast<uint16_t>(revents), event.data};
+  }
+  return count;
+}
+
+void ScheduleTurns(const Plan& plan) { OwnTurns().Begin(plan); }
+
+void NotePair(const int* fds) {
+  SetCounted(fds[0], true);
+  SetCounted(fds[1], true);
+}
+
+int StartInWorld(pthread_t* thread, const pthread_attr_t* attributes, void* (*start)(void*),
+                 void* argument) {
+  SetClient(Caller::kHarness);
+  auto* const given = new ThreadStart{start, argument};
+  Thread& me = RunningThread();
+  me.keeps_turn = true;  // until the new thread has its number
+  const int error = Real().pthread_create(thread, attributes, &RunThread, given);
+  me.keeps_turn = false;
+  if (error != 0) delete given;
+  for (Thread& each : UsedThreads()) {
+    if (error != 0 || each.state == State::kFree || each.number != TheProcesses().last_number)
+      continue;
+    each.task = ++g_world_client->last_task;
+    if (IsMainProcessOfProgram() && OwnTurns().RunsAtCreation(each.task))
+      SwitchTo(each, Switch::kAtCreation);
+    break;
+  }
+  SetClient(Caller::kClient);
+  return error;
+}
+
+}  // namespace injection
+}  // namespace cmapsim

@@ -1,0 +1,149 @@
+// The faults of one plan while it runs: counts occurrences and says which of them get a fault.
+//
+//   injector.Begin(plan);
+//   if (injector.Count(LibcCall::poll)) {  // one of the plan's faults may hit polls
+//     const InjectedFaults injected = injector.Take(LibcCall::poll, now_ns);
+//     if (injected.error != 0) ...                          // this one fails
+//   }
+//   if (const Fault* f = injector.Inject(FaultKind::kServiceReplyDelay, ++requests, now_ns)) ...
+//
+// Every injection writes a line of the trace's API level, "* <fault> <name> nth=<occurrence>", so
+// that a trace shows what was broken, and when. A fault that would change nothing is not injected:
+// a delay of 0, a second errno for one call, or a signal that is ignored. The same object serves
+// the virtual host and a client beside a real service. Counting is one increment and one load: it
+// happens in every interposed call. Nothing here allocates between Begin and the end of the run.
+#pragma once
+
+#include <poll.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <functional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "sim/core/random.h"
+#include "sim/plan/client/trace_writer.h"
+#include "sim/plan/plan.h"
+
+namespace cmapsim {
+inline namespace injection {
+
+class Injector;
+
+// What faults do to one interposed call.
+struct InjectedFaults {
+  int error = 0;       // the call does nothing and fails with this errno
+  int64_t most = -1;   // it moves at most this many bytes; -1: no bound
+  bool end = false;    // it finds the end of the file
+  bool ready = false;  // it returns at once, and
+  short revents = 0;   // reports this for every descriptor
+  Nanos delay_ns = 0;  // it begins this much later
+  int signal = 0;      // is raised while it waits, or at its end
+  Nanos jump_ns = 0;   // the real-time clock first jumps by this
+
+  // A short call counts as injected only when it has moved less than was asked for (NoteCut).
+  Injector* short_of = nullptr;
+  size_t short_index = 0;
+  int64_t short_occurrence = 0;
+
+  // How many of `size` bytes the call may move.
+  [[nodiscard]] size_t Most(size_t size) const {
+    return most < 0 ? size : std::min(size, static_cast<size_t>(most));
+  }
+  // After a call that was asked for `size` bytes, and has this result. A read must also have found
+  // more than it got.
+  [[nodiscard]] bool HasCut(size_t size, int64_t result) const {
+    return Most(size) < size && result == most;
+  }
+  // What poll(2) does if it is `ready`.
+  [[nodiscard]] int Pretend(std::span<pollfd> fds) const;
+};
+
+// Counts calls and requests, and decides into which of them a plan's faults are injected.
+class Injector {
+ public:
+  explicit Injector(TraceWriter& trace) : trace_(trace) {}
+
+  // Of the host's faults only those apply that name this process.
+  void Begin(const Plan& plan, const ProgramName& process = {});
+  // Call this when the plan got more faults, after those that it had. They are injected from now
+  // on.
+  void BeginAddedFaults();
+  // Call this when the plan has other faults than before, and none of them has been injected. The
+  // counts stay.
+  void ReplaceFaults();
+  // For calls that others count: whether Take must be asked, and the counts to tell it before.
+  [[nodiscard]] bool armed(LibcCall call) const { return armed_[static_cast<size_t>(call)]; }
+  void SetCounts(std::span<const int64_t> counts);
+  // Called at each injection, on the stack of the call that it hits. It must not allocate.
+  void OnInjection(void (*hook)()) { on_injection_ = hook; }
+
+  // Counts one call. Returns true if Take must be asked what hits it.
+  [[nodiscard]] bool Count(LibcCall call) {
+    ++calls_;
+    ++counts_[static_cast<size_t>(call)];
+    return armed_[static_cast<size_t>(call)];
+  }
+  // For the occurrence that was counted last. `ignores` tells whether a signal for the calling
+  // thread would be discarded; empty: none is.
+  [[nodiscard]] InjectedFaults Take(LibcCall call, Nanos now_ns,
+                                    const std::function<bool(int signal)>& ignores = {});
+  // Call this if the call HasCut.
+  void NoteCut(const InjectedFaults& injected, Nanos now_ns) {
+    Note(injected.short_index, injected.short_occurrence, now_ns);
+  }
+  // Which fault of the service, if any, is injected at this occurrence, from 1, of its operation.
+  // `changes` tells whether one that is due would change anything; empty: it always does.
+  [[nodiscard]] const Fault* Inject(FaultKind kind, int64_t occurrence, Nanos now_ns,
+                                    const std::function<bool(const Fault&)>& changes = {});
+
+  // The number of occurrences so far of what this fault's `nth` counts. For a fault of the service,
+  // see reached().
+  [[nodiscard]] int64_t Occurred(const Fault& fault) const;
+  // Interposed calls so far, and those of one kind.
+  [[nodiscard]] int64_t calls() const { return calls_; }
+  [[nodiscard]] int64_t count(LibcCall call) const { return counts_[static_cast<size_t>(call)]; }
+  // How often the run reached a point that this fault of the service can hit. Known only if the
+  // plan has faults.
+  [[nodiscard]] int64_t reached(FaultKind kind) const {
+    return reached_[static_cast<size_t>(kind)];
+  }
+  // The values of count() and reached() when a fault of the plan was injected last.
+  [[nodiscard]] int64_t count_at_injection(LibcCall call) const {
+    return counts_at_injection_[static_cast<size_t>(call)];
+  }
+  [[nodiscard]] int64_t reached_at_injection(FaultKind kind) const {
+    return reached_at_injection_[static_cast<size_t>(kind)];
+  }
+  // When all threads have got over the faults so far (TimeToRecover).
+  [[nodiscard]] Nanos recovered_ns() const { return recovered_ns_; }
+  // How often each of the plan's faults was injected.
+  [[nodiscard]] std::span<const int64_t> injections() const { return injections_; }
+
+ private:
+  [[nodiscard]] bool IsDue(size_t index, int64_t occurrence);
+  [[nodiscard]] bool IsOutdone(size_t index) const;
+  void Note(size_t index, int64_t occurrence, Nanos now_ns);
+
+  TraceWriter& trace_;
+  void (*on_injection_)() = nullptr;
+  const Plan* plan_ = nullptr;
+  ProgramName process_ = {};
+  int64_t calls_ = 0;
+  Nanos recovered_ns_ = 0;
+  std::array<int64_t, kLibcCallCount> counts_{};
+  std::array<int64_t, kLibcCallCount> counts_at_injection_{};
+  std::array<int64_t, kFaultKindCount> reached_{};
+  std::array<int64_t, kFaultKindCount> reached_at_injection_{};
+  std::array<bool, kLibcCallCount> armed_{};
+  std::vector<std::string> names_;   // by fault
+  std::vector<Random> chances_;      // by fault
+  std::vector<int64_t> injections_;  // by fault
+  std::vector<size_t> due_;          // during Take: indices of faults
+};
+
+}  // namespace injection
+}  // namespace cmapsim
