@@ -7,7 +7,7 @@ package(default_visibility = ["//visibility:public"])
 FOR_CHECK = [
     "//conformance/targets:live_worker",
     "//fixtures/expectations:corosync_ubsan.txt",
-    "//sim/driver:libcmapsim_driver.so",
+    "//sim/preload/driver:libcmapsim_driver.so",
     "//sim/host:worker",
     "//sim/service/server:corosync",
 ]
@@ -84,7 +84,7 @@ cc_binary(
 cc_binary(
     name = "client_test",
     srcs = ["client_test_main.cc"],
-    data = ["//sim/process:libcmapsim_preload.so"],
+    data = ["//sim/preload:libcmapsim_preload.so"],
     deps = [
         ":for_bazel",
         "//tools/commands",

@@ -52,7 +52,7 @@ cc_component(
     ],
     without = SHIM + LIVE_WORKER + TEST_LIBRARIES.keys(),
     deps = [
-        "//sim/driver",
+        "//sim/preload/driver",
         "//sim/host",
         "//sim/world/init/persistent",
         "//sim/world",

@@ -74,7 +74,7 @@ cc_binary(
     name = "worker",
     srcs = ["process/worker.cc"],
     # For plans that need a world.
-    data = ["//sim/process:guest_worker"],
+    data = ["//sim/preload:guest_worker"],
     linkopts = ["-rdynamic"],
     deps = [":virtual_host"],
 )

@@ -43,7 +43,7 @@ cc_binary(
     deps = [
         ":headers",
         "//sim/plan/fairness",
-        "//sim/process:guest",
-        "//sim/process:program_calls",
+        "//sim/preload:guest",
+        "//sim/preload:program_calls",
     ],
 )

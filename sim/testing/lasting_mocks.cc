@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "sim/host/injection/caller.h"
-#include "sim/process/facts/own_file.h"
+#include "sim/preload/facts/own_file.h"
 #include "sim/testing/body.h"
 
 namespace cmapsim {
@@ -55,7 +55,7 @@ void FindMocks(bool (*verify)(void* mock)) {
   Dl_info info = {};
   void* loaded = nullptr;
   dladdr1(reinterpret_cast<void*>(verify), &info, &loaded, RTLD_DL_LINKMAP);
-  const process::OwnFile file(static_cast<const link_map*>(loaded));
+  const preload::OwnFile file(static_cast<const link_map*>(loaded));
   const auto mocks = file.Variable("_ZN7testing12_GLOBAL__N_122g_mock_object_registryE");
   if (mocks.size() == sizeof(Mocks) &&
       !file.Variable("_ZN7testing19FLAGS_gmock_verboseB5cxx11").empty()) {

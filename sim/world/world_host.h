@@ -16,7 +16,7 @@ inline namespace world {
 struct WorldFiles {
   std::string kernel = "sim/world/kernel/kernel";
   std::string init = "sim/world/init/first_process";
-  std::string preload = "sim/process/libcmapsim_preload.so";  // counts the program's calls
+  std::string preload = "sim/preload/libcmapsim_preload.so";  // counts the program's calls
 
   // The same files below the root of cmapsim's files.
   [[nodiscard]] WorldFiles Below(const std::string& root) const {

@@ -68,7 +68,7 @@ def cc_interposing_library(name, archives = [], deps = [], **kwargs):
       deps: as for cc_binary.
       **kwargs: as for cc_binary.
     """
-    script = str(Label("//sim/process:preload.lds"))
+    script = str(Label("//sim/preload:preload.lds"))
     archives = archives + ["libstdc++.a"]
     cc_binary(
         name = name,

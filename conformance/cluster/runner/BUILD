@@ -18,7 +18,7 @@ WORLD = [
     "//conformance/targets:service_shim.so",
     "//sim/cluster:first_process",
     "//sim/world/kernel",
-    "//sim/process:libcmapsim_preload.so",
+    "//sim/preload:libcmapsim_preload.so",
     "@system//:corosync_daemon",
 ]
 

@@ -19,7 +19,7 @@ cc_component_tests(
         "//fixtures/programs/wrong:watcher_right",
         "//sim/world/init:first_process",
         "//sim/world/kernel",
-        "//sim/process:libcmapsim_preload.so",
+        "//sim/preload:libcmapsim_preload.so",
         "@system//:corosync_daemon",
     ],
     tags = NO_SANITIZER,

@@ -1,4 +1,4 @@
-// Reads from a call stack (sim/process/facts/call_stack.h) where in a program something happened.
+// Reads from a call stack (sim/preload/facts/call_stack.h) where in a program something happened.
 //
 //   const CallSite site = SiteOf("libqb.so.0+0xd7c2 libcmap.so.4:cmap_get app+0x31f0 app:main");
 //   site.function == "cmap_get"      // what the program called

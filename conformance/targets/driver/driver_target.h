@@ -3,7 +3,7 @@
 //   auto target = DriverTarget::Open({.worker = so, .driver = "python3 driver.py"});
 //
 // docs/guides/porting.md describes drivers. A preloaded library turns the driver's process into the
-// worker (sim/driver/driver_process.cc).
+// worker (sim/preload/driver/driver_process.cc).
 #pragma once
 
 #include <memory>

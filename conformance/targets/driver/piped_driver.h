@@ -16,8 +16,8 @@
 #include <string_view>
 
 #include "sim/core/error_or.h"
-#include "sim/driver/exchange.h"
-#include "sim/driver/hello.h"
+#include "sim/preload/driver/exchange.h"
+#include "sim/preload/driver/hello.h"
 
 namespace cmapsim {
 inline namespace targets {

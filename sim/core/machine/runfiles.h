@@ -18,7 +18,7 @@ inline namespace core {
 
 // Programs that Bazel builds with the command, by their paths in the repository.
 inline constexpr std::string_view kSimulatedWorker = "sim/host/worker";
-inline constexpr std::string_view kGuestWorker = "sim/process/guest_worker";
+inline constexpr std::string_view kGuestWorker = "sim/preload/guest_worker";
 inline constexpr std::string_view kLiveWorker = "conformance/targets/live_worker";
 inline constexpr std::string_view kServedCorosync = "sim/service/server/corosync";
 
@@ -38,11 +38,11 @@ void RememberCommand(const char* argv0, FileCheck check = nullptr);
 [[nodiscard]] std::optional<std::string> FindShippedFile(std::string_view place);
 
 // The library that is preloaded into a program in a world, with an absolute path.
-inline constexpr std::string_view kProgramHost = "sim/process/libcmapsim_preload.so";
+inline constexpr std::string_view kProgramHost = "sim/preload/libcmapsim_preload.so";
 // The library for test programs.
 inline constexpr std::string_view kTestHost = "sim/testing/libcmapsim_tests.so";
 // The library for drivers.
-inline constexpr std::string_view kDriverHost = "sim/driver/libcmapsim_driver.so";
+inline constexpr std::string_view kDriverHost = "sim/preload/driver/libcmapsim_driver.so";
 // The library for a real corosync.
 inline constexpr std::string_view kServiceShim = "conformance/targets/service_shim.so";
 // Returns the absolute path of the library at `place` below the root, in a form fit for LD_PRELOAD.

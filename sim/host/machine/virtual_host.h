@@ -13,7 +13,7 @@
 //
 // It has what a client of the service and its event loop need. For anything else, such as a
 // listening socket or a child process, the run ends with NeedWorld, and the command runs this one
-// plan again in a world (sim/process/guest). Imports could not decide that: libqb has such calls
+// plan again in a world (sim/preload/guest). Imports could not decide that: libqb has such calls
 // too, for its servers.
 //
 // End() leaves client code by longjmp. This is sound because the target's memory is restored

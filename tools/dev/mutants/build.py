@@ -86,8 +86,8 @@ SUBJECTS = {
 }
 
 # The command, and the programs that it starts for the virtual host and for worlds.
-PROGRAMS = ['tools/cmapsim', 'sim/host/worker', 'sim/process/guest_worker',
-            'sim/process/libcmapsim_preload.so', 'sim/world/kernel/kernel', 'sim/world/init/first_process']
+PROGRAMS = ['tools/cmapsim', 'sim/host/worker', 'sim/preload/guest_worker',
+            'sim/preload/libcmapsim_preload.so', 'sim/world/kernel/kernel', 'sim/world/init/first_process']
 
 # The directory of Bazel's output in the arguments of a link.
 OUTPUT = 'bazel-out/k8-fastbuild/bin/'

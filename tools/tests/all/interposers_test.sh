@@ -32,11 +32,11 @@ refuses() {
 
 replay=("$cmapsim" replay fixtures/plans/scenarios/event-after-a-day.yaml)
 refuses sim/host/worker "${replay[@]}"
-refuses sim/process/guest_worker "${replay[@]}"
+refuses sim/preload/guest_worker "${replay[@]}"
 refuses conformance/targets/live_worker "${replay[@]}" --service=corosync
 refuses conformance/targets/service_shim.so "${replay[@]}" --service=corosync
-refuses sim/driver/libcmapsim_driver.so "${replay[@]}" --driver='python3 fixtures/drivers/driver.py'
-refuses sim/process/libcmapsim_preload.so "$cmapsim" run -- true
+refuses sim/preload/driver/libcmapsim_driver.so "${replay[@]}" --driver='python3 fixtures/drivers/driver.py'
+refuses sim/preload/libcmapsim_preload.so "$cmapsim" run -- true
 
 one_test='#include <cmapsim/test.h>
 static void body(void* context) { (void)context; }
@@ -50,7 +50,7 @@ refuses sim/fuzz/libcmapsim_fuzz_host.so "$work/target" fixtures/stored/fuzz
 
 # A linker has hidden the functions, as GNU ld does with --exclude-libs,ALL, or given them versions.
 for way in linked:sweep linked:fuzz versioned:sweep; do
-  cp "sim/process/wrongly_${way%:*}.so" "$root/sim/process/libcmapsim_preload.so"
+  cp "sim/preload/wrongly_${way%:*}.so" "$root/sim/preload/libcmapsim_preload.so"
   call 2 "${way#*:}" --output="$work/findings" -- corosync-cmapctl -g totem.version
   says 'libcmapsim_preload.so does not export'
 done

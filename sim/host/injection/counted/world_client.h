@@ -23,7 +23,7 @@
 #include "sim/plan/plan.h"
 #include "sim/world/kernel/shared/program_state.h"
 
-// How often a program has written something by stdio (sim/process/program_output.cc).
+// How often a program has written something by stdio (sim/preload/program_output.cc).
 extern "C" [[gnu::visibility("hidden")]] uint64_t cmapsim_outputs;
 
 namespace cmapsim {
@@ -67,7 +67,7 @@ struct WorldClient {
 inline int64_t g_program_blocks = 0;
 
 // Whether the present call comes from a runtime that writes coverage, and so is not counted. Null:
-// the process cannot tell (sim/process/facts/coverage_runtime.cc).
+// the process cannot tell (sim/preload/facts/coverage_runtime.cc).
 [[gnu::visibility("hidden")]] inline bool (*g_coverage_runtime_calls)() = nullptr;
 // Whether this process runs its exit handlers and destructors.
 [[gnu::visibility("hidden")]] inline constinit bool g_process_exits = false;

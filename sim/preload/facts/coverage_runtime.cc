@@ -1,0 +1,122 @@
+// Recognises the calls with which gcov and LLVM's profile runtime write a program's coverage. They
+// are not the program's, so they are not counted, and no fault hits them.
+//
+// Each instrumented file has a copy of its runtime, which exports nothing. But each copy reads a
+// variable of the environment before it writes. So other programs pay next to nothing.
+#include <dlfcn.h>
+#include <unwind.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdlib>
+#include <map>
+#include <span>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "sim/host/injection/counted/world_client.h"
+#include "sim/preload/facts/own_file.h"
+
+namespace cmapsim {
+inline namespace preload {
+namespace {
+
+// The runtime of one instrumented file.
+struct CoverageRuntime {
+  std::vector<std::span<char>> functions;
+  // A stripped file does not show which functions are the runtime's. All its code then counts as
+  // the runtime while the process exits, which is when a runtime usually writes.
+  std::span<char> code_at_exit = {};
+};
+
+constinit bool g_has_coverage = false;
+
+// By the addresses of their files.
+std::map<uint64_t, CoverageRuntime>& CoverageRuntimes() {
+  static auto* const runtimes = new std::map<uint64_t, CoverageRuntime>;
+  return *runtimes;
+}
+
+bool IsOfCoverageRuntime(std::string_view function) {
+  // The compiler puts this one in the place of the program's own call of fork.
+  if (function == "__gcov_fork") return false;
+  constexpr std::string_view kPrefixes[] = {"__gcov_", "__llvm_gcov_", "llvm_gcda_", "llvm_gcov_",
+                                            "__llvm_profile_"};
+  return std::ranges::any_of(kPrefixes, [&](auto prefix) { return function.starts_with(prefix); });
+}
+
+bool IsInCoverageRuntime(const char* address) {
+  const auto has_it = [address](std::span<char> code) {
+    return address > code.data() && address <= code.data() + code.size();
+  };
+  return std::ranges::any_of(CoverageRuntimes(), [&](const auto& entry) {
+    return std::ranges::any_of(entry.second.functions, has_it) ||
+           (g_process_exits && has_it(entry.second.code_at_exit));
+  });
+}
+
+void LookForRuntime(const link_map* loaded, bool surely_has_one) {
+  const HarnessScope harness;
+  const UntimedCalls unnoticed;
+  const int error = errno;
+  const OwnFile file(loaded);
+  CoverageRuntime runtime = {file.Functions(&IsOfCoverageRuntime)};
+  if (surely_has_one && runtime.functions.empty()) runtime.code_at_exit = file.Section(".text");
+  if (surely_has_one || !runtime.functions.empty()) {
+    CoverageRuntimes()[loaded->l_addr] = std::move(runtime);
+    g_has_coverage = true;
+  }
+  errno = error;
+}
+
+// The runtime in a file that dlopen(3) loads may allocate before it reads its variable.
+void LookAtPlugins() {
+  static uint64_t seen = 0;  // the address of the last file
+  const link_map* last = _r_debug.r_map;
+  while (last->l_next != nullptr) last = last->l_next;
+  const uint64_t before = std::exchange(seen, last->l_addr);
+  if (before != 0 && before != seen) LookForRuntime(last, /*surely_has_one=*/false);
+}
+
+bool CoverageRuntimeCalls() {
+  LookAtPlugins();
+  if (!g_has_coverage) return false;
+  struct Search {
+    int frames_left = 24;  // of this library, the C library and the runtime
+    bool found = false;
+  } search;
+  const HarnessScope harness;
+  _Unwind_Backtrace(
+      [](_Unwind_Context* context, void* given) {
+        Search& state = *static_cast<Search*>(given);
+        state.found = IsInCoverageRuntime(reinterpret_cast<const char*>(_Unwind_GetIP(context)));
+        return state.found || --state.frames_left == 0 ? _URC_END_OF_STACK : _URC_NO_REASON;
+      },
+      &search);
+  return search.found;
+}
+
+void NoteCoverageRuntime(const void* caller) {
+  const HarnessScope harness;
+  Dl_info info = {};
+  void* extra = nullptr;
+  if (dladdr1(caller, &info, &extra, RTLD_DL_LINKMAP) == 0) return;
+  const auto* const loaded = static_cast<const link_map*>(extra);
+  if (!CoverageRuntimes().contains(loaded->l_addr)) LookForRuntime(loaded, /*surely_has_one=*/true);
+}
+
+[[gnu::constructor]] void OfferToWorldClient() { g_coverage_runtime_calls = &CoverageRuntimeCalls; }
+
+}  // namespace
+}  // namespace preload
+}  // namespace cmapsim
+
+// secure_getenv differs only for programs with more rights than their caller, which load no
+// preloaded library.
+extern "C" char* getenv(const char* name) noexcept {
+  const std::string_view variable = name;
+  if (variable == "GCOV_PREFIX" || variable == "LLVM_PROFILE_FILE")
+    cmapsim::NoteCoverageRuntime(__builtin_return_address(0));
+  return secure_getenv(name);
+}

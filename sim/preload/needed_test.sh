@@ -1,0 +1,30 @@
+#!/usr/bin/env bash
+# Tests which shared libraries the workers and the preloaded libraries need. One more source in a
+# joined directory can add one (`apart` in BUILD files), and nothing else would report that:
+# - a worker with libcmap or libqb binds the target's own calls to them;
+# - a preloaded library brings what it needs into each program, and into each run's time.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+
+# needs FILE NAME...: it needs the C library, and otherwise at most these, in any version.
+needs() {
+  local allowed=" libc libm libdl libpthread libgcc_s ld-linux-x86-64 ${*:2} " name
+  expect 0 '[libc.so' readelf --dynamic "$1"
+  while read -r name; do
+    [[ $allowed == *" $name "* ]] || fail "$1 needs $name" "expected at most:$allowed"
+  done < <(sed -n 's/.*(NEEDED).*\[\(.*\)\.so.*/\1/p' <<<"$out")
+}
+
+needs sim/host/worker libstdc++
+needs sim/preload/guest_worker libstdc++
+needs conformance/targets/live_worker libstdc++
+needs conformance/targets/service_shim.so libstdc++
+needs sim/testing/libcmapsim_tests.so libstdc++ libyaml-cpp
+# These have a C++ library of their own, which the program does not see.
+needs sim/preload/libcmapsim_preload.so
+needs sim/preload/driver/libcmapsim_driver.so
+needs sim/fuzz/libcmapsim_fuzz_host.so
+
+finish

@@ -1,0 +1,35 @@
+// The library that a world preloads into its programs. It wraps main: from there on their calls are
+// counted (world_program.h). Calls that their libraries made while they were loaded were not.
+#include "sim/host/injection/c_library.h"
+#include "sim/host/injection/counted/world_client.h"
+#include "sim/preload/facts/call_stack.h"
+#include "sim/preload/program_end.h"
+#include "sim/preload/world_program.h"
+
+namespace cmapsim {
+inline namespace preload {
+namespace {
+
+int (*g_main)(int, char**, char**) = nullptr;
+
+int CountedMain(int argc, char** argv, char** environment) {
+  if (IsCountedInWorld()) CountCalls();
+  OmitCallersOf(__builtin_frame_address(0));
+  const int status = g_main(argc, argv, environment);
+  OmitCallersOf(nullptr);
+  NoteExit();
+  return status;
+}
+
+}  // namespace
+}  // namespace preload
+}  // namespace cmapsim
+
+extern "C" int __libc_start_main(int (*main)(int, char**, char**), int argc, char** argv,
+                                 void (*init)(), void (*fini)(), void (*rtld_fini)(),
+                                 void* stack_end) {
+  const decltype(&__libc_start_main) real = cmapsim::NextFunction{"__libc_start_main"};
+  cmapsim::g_main = main;
+  return real(&cmapsim::CountedMain, argc, argv, init, fini, cmapsim::EndLast(rtld_fini),
+              stack_end);
+}

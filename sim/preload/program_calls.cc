@@ -1,0 +1,239 @@
+// Writes a program's calls of libcmap to its trace. The lines have the form of a plan's steps
+// (sim/plan/client/client_task.cc), and their numbers follow those of the plan's steps.
+//
+//   0 > 5 set handle=h1 key=test.a value=uint8:1
+//   0 < 5 CS_OK
+//
+// The definitions below come before libcmap's in the dynamic linker's order, and call libcmap's.
+// Without the host level they do nothing else. A call that libcmap makes of its own functions is
+// part of the outer one. Calls through pointers from dlsym(3), as Python makes them, come here too
+// (program_symbols.cc).
+#include "sim/preload/program_calls.h"
+
+#include <corosync/cmap.h>
+#include <dlfcn.h>
+
+#include <deque>
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "sim/host/injection/caller.h"
+#include "sim/host/injection/cmap_lines.h"
+#include "sim/host/injection/counted/world_client.h"
+#include "sim/host/injection/definitions.h"
+#include "sim/plan/plan.h"
+#include "sim/plan/trace/trace.h"
+#include "sim/world/kernel/shared/memory.h"
+
+namespace cmapsim {
+inline namespace preload {
+namespace {
+
+thread_local bool t_in_library = false;
+
+// Names by first appearance: h1, h2. All processes of a world count together.
+class Names {
+ public:
+  explicit Names(int64_t ProgramState::*last) : last_(last) {}
+  int64_t Of(uint64_t raw) {
+    const auto [at, fresh] = seen_.try_emplace(raw, static_cast<int64_t>(seen_.size()) + 1);
+    if (fresh) at->second = ++(TheProgram().*last_);
+    return at->second;
+  }
+
+ private:
+  int64_t ProgramState::*last_;
+  std::map<uint64_t, int64_t> seen_;
+};
+Names g_handles(&ProgramState::handles);
+Names g_trackers(&ProgramState::trackers);
+Names g_iterators(&ProgramState::iterators);
+
+// One line of a call. It is written as the harness, so that interposed calls pass through.
+class CallLine {
+ public:
+  CallLine(char mark, int64_t call) : line_(WorldLine(mark).By(WorldTask()).Int(call)) {
+    RunningThread().keeps_turn = true;  // through the system calls below: others write here too
+  }
+  ~CallLine() {
+    line_.End();
+    RunningThread().keeps_turn = false;
+  }
+  CallLine(const CallLine&) = delete;
+  CallLine& operator=(const CallLine&) = delete;
+
+  [[nodiscard]] TraceWriter& text() { return line_; }
+
+ private:
+  TraceWriter& line_;
+  const HarnessScope harness_;
+};
+
+// Nobody else knows at the end which connections the program has closed, and whether it
+// has looked for events.
+template <typename Real>
+cs_error_t CountConnections(std::string_view name, Real real) {
+  if (name == "track_add") TheProgram().tracks = true;
+  if (name == "dispatch") TheProgram().dispatches = true;
+  const bool opens = name.starts_with("initialize");
+  if ((!opens && name != "finalize") || !IsMainProcessOfProgram()) return real();
+  const bool before = std::exchange(t_in_library, true);  // one of them calls the other
+  const cs_error_t result = real();
+  t_in_library = before;
+  if (result == CS_OK) g_world_client->shared.connections_left += opens ? 1 : -1;
+  return result;
+}
+
+// The key among the arguments of a call. Null: it has none.
+const char* KeyIn(auto... /*arguments*/) { return nullptr; }
+const char* KeyIn(cmap_handle_t /*handle*/, const char* key, auto... /*others*/) { return key; }
+
+// That a key is absent is an answer, unless the thread's last call has got it for the same key.
+bool HasFailed(cs_error_t result, const char* key) {
+  thread_local size_t t_absent = 0;  // a hash
+  const bool is_absent = result == CS_ERR_NOT_EXIST && key != nullptr;
+  const size_t absent = is_absent ? std::hash<std::string_view>()(key) : 0;
+  if (std::exchange(t_absent, absent) == absent && is_absent) return true;
+  return result != CS_OK && result != CS_ERR_NOT_EXIST && result != CS_ERR_NO_SECTIONS;
+}
+
+// The kernel takes each request for work (sim/world/kernel/work.h). But who repeats one that fails waits
+// busily for the service.
+template <typename Real>
+cs_error_t CountCall(std::string_view name, const char* key, Real real) {
+  const Work before = RunningThread().work;
+  const cs_error_t result = CountConnections(name, real);
+  Work& work = RunningThread().work;
+  if (!HasFailed(result, key) || work.idle <= before.idle) return result;
+  const uint64_t busy = before.busy + (work.idle - before.idle);
+  const bool was_work = std::exchange(work.busy, busy) != busy;
+  // The kernel checks `busy` only at the end of a turn. If turns always end inside a call, it never
+  // sees this count, so end one here.
+  const bool is_due = busy > kMostIdleCalls && busy / kCallsOfATurn != before.busy / kCallsOfATurn;
+  if (was_work && is_due) CallKernel(kEndTurn);
+  return result;
+}
+
+// `inputs` and `outputs` add fields to the lines of the call and of its return with CS_OK.
+template <typename Real, typename Inputs, typename Outputs>
+cs_error_t Traced(std::string_view name, const char* key, Real real, Inputs inputs,
+                  Outputs outputs) {
+  if (t_in_library || !InWorld()) return real();
+  if (g_world_client->before_connecting != nullptr && name.starts_with("initialize")) {
+    std::exchange(g_world_client->before_connecting, nullptr)();
+  }
+  if (!g_world_client->traces || !RunningThread().of_program) return CountCall(name, key, real);
+  const int64_t call = TheProgram().next_call++;
+  {
+    CallLine line('>', call);
+    inputs(line.text().Word(name));
+  }
+  t_in_library = true;
+  const cs_error_t result = CountCall(name, key, real);
+  t_in_library = false;
+  CallLine line('<', call);
+  line.text().Word(CsErrorName(result));
+  if (result == CS_OK) outputs(line.text());
+  return result;
+}
+
+// The functions that dlsym found for the program.
+std::map<std::string, void*, std::less<>>& Remembered() {
+  static auto* const functions = new std::map<std::string, void*, std::less<>>;
+  return *functions;
+}
+
+// Looks for a function in the module that has `address`, and in those that it was linked with.
+void* FindBeside(const void* address, const char* name) {
+  Dl_info module = {};
+  if (dladdr(address, &module) == 0) return nullptr;
+  void* const handle = dlopen(module.dli_fname, RTLD_LAZY | RTLD_NOLOAD);
+  void* const found = handle == nullptr ? nullptr : dlsym(handle, name);
+  // If dlsym returned this library's wrapper, it has put libcmap's own function in Remembered().
+  const auto at = Remembered().find(name);
+  return at == Remembered().end() ? found : at->second;
+}
+
+// The program's arguments of cmap_track_add. Never freed, because a notification may still be in
+// flight when the tracker is deleted.
+struct Tracked {
+  cmap_notify_fn_t notify;
+  void* user_data;
+  int64_t call;
+};
+
+void OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, const char* key,
+              cmap_notify_value new_value, cmap_notify_value old_value, void* user_data) {
+  const auto* const tracked = static_cast<const Tracked*>(user_data);
+  AddNotification(CallLine('!', tracked->call)
+                      .text()
+                      .Named("handle", "h", g_handles.Of(handle))
+                      .Named("track", "k", g_trackers.Of(track)),
+                  event, key, new_value, old_value);
+  t_in_library = false;
+  tracked->notify(handle, track, event, key, new_value, old_value, tracked->user_data);
+  t_in_library = true;
+  const CallLine end('~', tracked->call);
+}
+
+}  // namespace
+
+// If libcmap was loaded with RTLD_LOCAL, it can only be found through
+// a function of libcmap that the program has looked up, or through the module of the caller. The
+// first one comes first: where libcmap ends one function by a jump to another, the caller seems to
+// be this library.
+void* FindFunction(const char* name, void* caller) {
+  if (void* const next = dlsym(RTLD_NEXT, name)) return next;
+  if (const auto at = Remembered().find(name); at != Remembered().end()) return at->second;
+  if (!Remembered().empty()) return FindBeside(Remembered().begin()->second, name);
+  return FindBeside(caller, name);
+}
+
+void RememberFunction(const char* name, void* function) {
+  Remembered().try_emplace(name, function);
+}
+
+}  // namespace preload
+}  // namespace cmapsim
+
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): libcmap's names follow
+
+// NOLINTBEGIN(bugprone-macro-parentheses): types, and lists of names
+#define REAL(name)                                                                           \
+  static const auto real =                                                                   \
+      reinterpret_cast<decltype(&::name)>(FindFunction(#name, __builtin_return_address(0))); \
+  if (real == nullptr) return CS_ERR_LIBRARY
+
+#define TRACED(name, parameters, inputs, outputs)                 \
+  CMAPSIM_DEFINE(cmap_##name, parameters) {                       \
+    REAL(cmap_##name);                                            \
+    return Traced(                                                \
+        #name, KeyIn parameters, [&] { return real parameters; }, \
+        [&]([[maybe_unused]] TraceWriter& line) { inputs; },      \
+        [&]([[maybe_unused]] TraceWriter& line) { outputs; });    \
+  }
+#include "sim/host/injection/cmap_calls.inc"
+// NOLINTEND(bugprone-macro-parentheses)
+
+extern "C" cs_error_t cmap_track_add(cmap_handle_t handle, const char* key, int32_t track_type,
+                                     cmap_notify_fn_t notify, void* user_data,
+                                     cmap_track_handle_t* track) {
+  REAL(cmap_track_add);
+  Tracked* tracked = nullptr;
+  const auto call = [&] {
+    return tracked == nullptr ? real(handle, key, track_type, notify, user_data, track)
+                              : real(handle, key, track_type, &OnNotify, tracked, track);
+  };
+  return Traced(
+      "track_add", key, call,
+      [&](TraceWriter& line) {
+        HANDLE.Field("key", KeyText(key)).Field("track", int64_t{track_type});
+        if (notify == nullptr) return;
+        static auto& all = *new std::deque<Tracked>;
+        tracked = &all.emplace_back(Tracked{notify, user_data, TheProgram().next_call - 1});
+      },
+      [&](TraceWriter& line) { line.Named("track", "k", g_trackers.Of(*track)); });
+}

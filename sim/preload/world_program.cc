@@ -1,0 +1,170 @@
+#include "sim/preload/world_program.h"
+
+#include <sys/auxv.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <cstdio>
+#include <functional>
+#include <numeric>
+#include <string_view>
+
+#include "sim/host/injection/counted/real_calls.h"
+#include "sim/host/injection/counted/world_client.h"
+#include "sim/plan/client/worker_protocol.h"
+#include "sim/preload/facts/call_stack.h"
+#include "sim/preload/facts/crash_record.h"
+#include "sim/preload/facts/edges.h"
+#include "sim/preload/facts/entry_hook.h"
+#include "sim/preload/facts/places.h"
+#include "sim/preload/program_end.h"
+#include "sim/world/kernel/shared/memory.h"
+#include "sim/world/kernel/shared/record.h"
+
+namespace cmapsim {
+inline namespace preload {
+namespace {
+
+void Note(std::string_view text) { TheProgram().Note(text); }
+
+void NoteStack(std::string_view word) {
+  if (TheProgram().takes_notes) NoteCallStack(word, &Note);
+}
+
+void NoteInjectionsOfService() {
+  for (int& left = TheProgram().unnoted_injections; left > 0; --left) NoteStack("struck ");
+}
+
+void OnInjection() {
+  NoteInjectionsOfService();
+  if (TheProgram().NoteInjection()) NoteStack("struck ");
+  OfferStop(StopReason::kFault);
+}
+
+void NoteEnd() {
+  if (!IsMainProcessOfProgram()) return;
+  ProgramState& state = TheProgram();
+  state.blocks = g_program_blocks;
+  WriteEdges(&Note);
+}
+
+// The world ends (sim/world/kernel/closing.h), or the process crashes.
+void FlushAtExit(int signal, siginfo_t* /*information*/, void* context) {
+  SetClient(Caller::kHarness);
+  if (signal == kCloseSignal) {
+    if (g_world_client->program.is_client) NoteInjectionsOfService();
+    if (TheScheduler().running == TheEnd().detail) NoteStack("ended ");
+    NoteEnd();
+    std::fflush(nullptr);
+    CallKernel(kFlushed);
+  }
+  if (TheProgram().crash == 0) {
+    TheProgram().crash = signal;
+    NoteStack("crashed ");
+  }
+  NoteEnd();
+  if (IsMainProcessOfProgram()) RecordFrames(g_world_client->shared, context);
+  Real().raise(signal);
+}
+
+// The last entry serves all programs for which there is no space.
+NamedProgram& OwnProgram() {
+  std::string_view path = reinterpret_cast<const char*>(getauxval(AT_EXECFN));
+  ProgramName name = {};
+  const size_t size = path.substr(path.rfind('/') + 1).copy(name.data(), name.size() - 1);
+  std::replace_if(name.begin(), name.begin() + size, std::not_fn(&FitsProgramName), '_');
+  ProgramState& state = TheProgram();
+  for (size_t i = 0; i < state.programs; ++i) {
+    if (state.named[i].name == name) return state.named[i];
+  }
+  if (state.programs < state.named.size()) state.named[state.programs++].name = name;
+  return state.named[state.programs - 1];
+}
+
+// The plan of a run that begins here has other faults.
+void ReachFunction() {
+  if (!IsMainProcessOfProgram()) return;
+  const UntimedCalls unnoticed;
+  const uint64_t plans = TheScenario().plans;
+  CallKernel(kReachSnapshotPoint, static_cast<long>(SnapshotPoint::kFunction));
+  if (plans == TheScenario().plans) return;
+  const HarnessScope harness;
+  const int error = errno;
+  g_world_client->plan.faults = FaultsOf(TheMemory()).faults;
+  g_world_client->faults_size = TheScenario().faults_size;
+  g_world_client->of_first.ReplaceFaults();
+  g_world_client->of_program.ReplaceFaults();
+  errno = error;
+}
+
+void HookFunction() {
+  SnapshotState& snapshot = TheSnapshot();
+  const std::string_view name = snapshot.function.data();
+  if (name.empty() || name == kAtStart || HookEntry({snapshot.function.data()}, &ReachFunction))
+    return;
+  snapshot.obstacle = SnapshotObstacle::kNoFunction;
+}
+
+}  // namespace
+
+bool IsCountedInWorld() { return getauxval(kIsCounted) == 1; }
+
+void CountCalls() {
+  // If the command begins with env, the program that matters is the one that env starts.
+  if (IsMainProcessOfProgram() && !TheAdopted().expected &&
+      program_invocation_short_name != std::string_view("env")) {
+    if (TheProgram().takes_notes) FindEdges();
+    HookFunction();
+    CallKernel(kReachSnapshotPoint, static_cast<long>(SnapshotPoint::kMain));
+    CallKernel(kOpenGate);
+  }
+  char* const begin = reinterpret_cast<char*>(kWorldAddress);
+  auto* const shared = reinterpret_cast<SharedState*>(begin + kTraceAt);
+  // Never destroyed: exit handlers and destructors are counted, too.
+  WorldClient& client = *new WorldClient{
+      .shared = *shared,
+      .trace = TraceWriter(shared, begin + kTraceAt + kTraceTextOffset, kTraceTextCapacity),
+      .program = OwnProgram(),
+      .traces = TheConfig().traces,
+      .lists_calls = TheConfig().lists_calls,
+      .plan = FaultsOf(TheMemory()),
+      .faults_size = TheScenario().faults_size};
+  g_world_client = &client;
+  client.note_injections = &NoteInjectionsOfService;
+  if (TheConfig().lists_calls && TheProgram().takes_notes) client.note_place = &NotePlace;
+  // Each process generates other numbers for faults with a chance.
+  if (!IsMainProcessOfProgram())
+    client.plan.seed += static_cast<uint64_t>(client.program.processes);
+  ++client.program.processes;
+  client.of_first.Begin(client.plan);
+  client.of_program.Begin(client.plan, client.program.name);
+  for (Injector* const injector : {&client.of_first, &client.of_program}) {
+    injector->OnInjection(&OnInjection);
+  }
+  if (IsMainProcessOfProgram()) {
+    client.program.has_first = true;
+    const CallCounts& counts = TheProgram().counts;
+    client.calls = std::accumulate(counts.begin(), counts.end(), int64_t{0});
+    TheProgram().open_fds = shared->connections_left = 0;
+    shared->phase = ProgramPhase::kRuns;
+    ScheduleTurns(client.plan);
+    if (TheSnapshot().place == SnapshotPoint::kFunction && TheSnapshot().function[0] == '\0') {
+      client.before_connecting = &ReachFunction;
+    }
+  }
+  AtTrueEnd([](int /*status*/) {
+    if (g_world_client == nullptr) return;  // a guest that has left its world
+    NoteEnd();
+    if (IsMainProcessOfProgram()) g_world_client->shared.phase = ProgramPhase::kEnded;
+  });
+  if (TheStops().request.Has(StopReason::kOutput)) std::setvbuf(stdout, nullptr, _IOLBF, 0);
+  Thread& me = RunningThread();
+  me.exit_handler = reinterpret_cast<uint64_t>(&FlushAtExit);
+  me.work = {};  // the dynamic linker takes no time
+  SetClient(Caller::kClient);
+  if (TheSnapshot().function.data() == kAtStart) ReachFunction();
+}
+
+}  // namespace preload
+}  // namespace cmapsim
