@@ -20,12 +20,12 @@ cc_library(
     name = "cmapsim_test",
     srcs = ["client.c"],
     # They are listed here so that dependents may include them under clang's layering check too.
-    hdrs = ["//sim/testing:header_files"],
+    hdrs = ["//sim/api:header_files"],
     data = ["//tools:cmapsim"],
     linkopts = ["-ldl"],
     deps = [
-        "//sim/testing:headers",
-        "//sim/testing:host_table",
+        "//sim/api:headers",
+        "//sim/api/testing:host_table",
     ],
 )
 
@@ -42,14 +42,14 @@ cc_library(
     name = "cmapsim_fuzz",
     srcs = [
         "fuzz.c",
-        "//sim/fuzz:libcmapsim_fuzz_host.so",
+        "//sim/api/fuzz:libcmapsim_fuzz_host.so",
     ],
-    hdrs = ["//sim/testing:header_files"],
+    hdrs = ["//sim/api:header_files"],
     linkopts = ["-Wl,--wrap=__ubsan_handle_dynamic_type_cache_miss,--wrap=__ubsan_handle_dynamic_type_cache_miss_abort"],
     linkstatic = 1,
     deps = [
-        "//sim/fuzz:host_header",
-        "//sim/testing:headers",
+        "//sim/api/fuzz:host_header",
+        "//sim/api:headers",
     ],
 )
 
@@ -59,7 +59,7 @@ cc_library(
     linkstatic = 1,
     deps = [
         ":cmapsim_fuzz",
-        "//sim/fuzz:host_header",
+        "//sim/api/fuzz:host_header",
     ],
 )
 
@@ -68,7 +68,7 @@ cc_library(
     name = "cmapsim_" + name,
     srcs = ["cc/{}.c".format(name)],
     linkstatic = 1,
-    deps = ["//sim/fuzz:host_header"],
+    deps = ["//sim/api/fuzz:host_header"],
 ) for name in [
     "start",
     "target",
@@ -83,8 +83,8 @@ filegroup(
         ":cmapsim_fuzz_main",
         ":cmapsim_start",
         ":cmapsim_target",
-        "//sim/fuzz:libcmapsim_fuzz_host.so",
-        "//sim/testing:header_files",
+        "//sim/api/fuzz:libcmapsim_fuzz_host.so",
+        "//sim/api:header_files",
     ],
 )
 
@@ -212,7 +212,7 @@ sh_test(
         "//:fixtures/example_workspace/client/quota.h",
         "//:fixtures/example_workspace/client/quota.yaml",
         "//:fixtures/example_workspace/client/quota_test.cc",
-        "//sim/testing:header_files",
+        "//sim/api:header_files",
         "//tools:cmapsim",
         "//tools/tests:run_testing.sh",
     ],
@@ -228,7 +228,7 @@ sh_test(
     srcs = ["frameworks_test.sh"],
     data = glob(["frameworks/*"]) + [
         ":library_file",
-        "//sim/testing:header_files",
+        "//sim/api:header_files",
         "//tools:cmapsim",
     ],
     tags = [

@@ -6,9 +6,9 @@ source testing/fuzz_testing.sh
 prefix="$work/a prefix"
 install -D -t "$prefix/bin" testing/cc/cmapsim-cc
 ln -s cmapsim-cc "$prefix/bin/cmapsim-c++"
-install -D -t "$prefix/lib/cmapsim/sim/fuzz" sim/fuzz/*.so testing/libcmapsim_{start,target}.a testing/cc/kept.ld
+install -D -t "$prefix/lib/cmapsim/sim/fuzz" sim/api/fuzz/*.so testing/libcmapsim_{start,target}.a testing/cc/kept.ld
 install -t "$prefix/lib" testing/libcmapsim_fuzz.a
-cp -RL sim/testing/include "$prefix"
+cp -RL sim/api/include "$prefix"
 from=$PWD/fixtures/fuzz
 nodes=$PWD/fixtures/example_workspace/program/nodes.c
 

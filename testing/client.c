@@ -13,7 +13,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/testing/host_table.h"
+#include "sim/api/testing/host_table.h"
 
 /* `cmapsim run` knows test programs by this section (conformance/programs/runner/program_kind.cc). */
 __attribute__((section(".cmapsim.tests"), used)) static const char g_mark[] = "1";
@@ -82,9 +82,10 @@ static void refuse_death_test(int argc, char** argv) {
   static const char flag[] = "--gtest_internal_run_death_test=";
   for (int i = 1; i < argc; ++i) {
     if (strncmp(argv[i], flag, sizeof flag - 1) != 0 || strchr(argv[i], '|') == NULL) continue;
-    fputs("cmapsim: the statement has not run, because the body has set the style threadsafe; "
-          "include <cmapsim/gtest.hpp>\n",
-          stderr);
+    fputs(
+        "cmapsim: the statement has not run, because the body has set the style threadsafe; "
+        "include <cmapsim/gtest.hpp>\n",
+        stderr);
     dprintf(atoi(strrchr(argv[i], '|') + 1), "L");
     _exit(2);
   }
@@ -143,8 +144,9 @@ static void call_and_ask_gtest(void* given) {
   cmapsim_note(CMAPSIM_NOTE_GOOGLETEST, "!", 1);
   const enum cmapsim_kind failure = gtest_has_fatal() ? CMAPSIM_FATAL : CMAPSIM_FAILED;
   g_host->report(has_failed ? failure : CMAPSIM_SKIPPED, "", 0,
-                 has_failed ? "an assertion of GoogleTest failed in the body, and has printed its message"
-                            : "the body has skipped the test");
+                 has_failed
+                     ? "an assertion of GoogleTest failed in the body, and has printed its message"
+                     : "the body has skipped the test");
 }
 
 const struct cmapsim_result* cmapsim_run(const char* name, void (*body)(void* context),

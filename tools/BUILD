@@ -24,7 +24,7 @@ cc_binary(
     srcs = ["cmapsim.cc"],
     data = FOR_CHECK + [
         "//sim/cluster:first_process",
-        "//sim/testing:libcmapsim_tests.so",
+        "//sim/api/testing:libcmapsim_tests.so",
     ],
     deps = [
         ":command_main",

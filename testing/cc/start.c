@@ -1,11 +1,12 @@
 /* What cmapsim-cc links into each program, behind the fuzzer and before the program's own code. */
-#include "sim/fuzz/host.h"
+#include "sim/api/fuzz/host.h"
 
 /* NOLINTBEGIN(bugprone-reserved-identifier): the linker and the sanitizer choose the names */
 int __real_main(int argc, char** argv, char** variables);
 int LLVMFuzzerRunDriver(int* argc, char*** argv, int (*run)(const uint8_t*, size_t));
 __attribute__((weak)) int cmapsim_hand_written(const uint8_t* data, size_t size);
-extern char cmapsim_kept_data[], cmapsim_kept_data_end[], cmapsim_kept_bss[], cmapsim_kept_bss_end[];
+extern char cmapsim_kept_data[], cmapsim_kept_data_end[], cmapsim_kept_bss[],
+    cmapsim_kept_bss_end[];
 extern __attribute__((weak)) char __start___llvm_prf_cnts[], __stop___llvm_prf_cnts[];
 
 static void load(void) {

@@ -31,7 +31,7 @@ filegroup(
         "//fixtures/plans:run/quorum-device.conf",
         "//fixtures/programs/scripts",
         "//fixtures/services",
-        "//sim/testing:header_files",
+        "//sim/api:header_files",
         "//testing:cmapsim.pc.in",
         "//testing:cmapsim-fuzz.pc.in",
         "//testing:fuzz_files",

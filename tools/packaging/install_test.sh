@@ -30,6 +30,7 @@ paths=$(grep -rlE "$(realpath "$install" | sed 's|/tools/install$||')|/execroot/
 programs=0
 while IFS= read -r program; do
   programs=$((programs + 1))
+  program=${program/api\/fuzz/fuzz}
   [[ -e $work/stage/opt/cmapsim/lib/cmapsim/${program/cluster\/first/world/init/first} ]] || fail "$program is not installed: add it to tools/install"
 done < <(find -L sim conformance tools -type f -exec sh -c 'head -c 4 "$1" | grep -q ELF' sh {} \; -print)
 ((programs > 5)) || fail "only $programs programs are built with the command"

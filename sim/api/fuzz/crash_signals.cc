@@ -1,0 +1,94 @@
+#include "sim/api/fuzz/crash_signals.h"
+
+#include <algorithm>
+#include <array>
+
+#include "sim/api/fuzz/engine.h"
+#include "sim/api/fuzz/fuzzer.h"
+#include "sim/api/fuzz/program/sanitizer.h"
+#include "sim/core/text.h"
+#include "sim/host/calls/real_calls.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+constexpr int kCrashes[] = {SIGSEGV, SIGBUS, SIGABRT, SIGILL, SIGFPE, SIGTRAP};
+
+constinit std::array<struct sigaction, NSIG> g_earlier = {};
+constinit std::pair<uint64_t, uint64_t> g_progress = {};  // at the last tick of OnProcessorTime
+
+Fuzzer* Running() {
+  Fuzzer* const fuzzer = Fuzzer::Current();
+  return fuzzer != nullptr && fuzzer->running() ? fuzzer : nullptr;
+}
+
+// Whether libFuzzer is about to end the process. It has begun to count a moment earlier.
+bool HasTimedOut() {
+  const std::chrono::seconds timeout(TheEngine().timeout_s);
+  return Running() != nullptr && timeout.count() > 0 &&
+         std::chrono::steady_clock::now() - Running()->begin() >
+             timeout - std::chrono::milliseconds(20);
+}
+
+bool IsHandler(const struct sigaction& action) {
+  return action.sa_handler != SIG_DFL && action.sa_handler != SIG_IGN;
+}
+
+void PassOn(int signal, siginfo_t* info, void* context) {
+  const HarnessScope harness;
+  if (signal == SIGALRM && HasTimedOut())
+    Running()->Report("timeout: the input has taken as long as the fuzzer's -timeout allows");
+  if (std::ranges::count(kCrashes, signal) > 0 && Running() != nullptr)
+    Running()->Report("crash: " + SignalName(signal));
+  if ((signal == SIGINT || signal == SIGTERM) && TheEngine().searches) SearchSummary::Get().Print();
+  const struct sigaction& earlier = g_earlier[static_cast<size_t>(signal)];
+  if (IsHandler(earlier)) return earlier.sa_sigaction(signal, info, context);
+  sigaction(signal, &earlier, nullptr);
+  raise(signal);
+}
+
+void OnProcessorTime(int /*signal*/) {
+  if (Running() == nullptr) return;
+  if (const auto now = Running()->progress(); std::exchange(g_progress, now) == now)
+    Running()->Fail("spin: the client has used the processor for 10 s without any call");
+}
+
+void OnAllocation(void* /*block*/, size_t size) {
+  const size_t most_mib = TheEngine().most_mib;
+  if (most_mib > 0 && size >> 20 >= most_mib && InClient())
+    Running()->Fail("out of memory: the client allocates " + std::to_string(size) + " bytes");
+}
+
+void Wrap(int signal, bool without_handler) {
+  struct sigaction action = {};
+  Real().sigaction(signal, nullptr, &action);
+  if (action.sa_sigaction == PassOn || (!IsHandler(action) && !without_handler)) return;
+  g_earlier[static_cast<size_t>(signal)] = action;
+  action.sa_sigaction = PassOn;
+  action.sa_flags |= SA_SIGINFO;
+  Real().sigaction(signal, &action, nullptr);
+}
+
+}  // namespace
+
+void WatchAllocations() {
+  if (&__sanitizer_install_malloc_and_free_hooks != nullptr)
+    __sanitizer_install_malloc_and_free_hooks(&OnAllocation, [](void* /*block*/) {});
+}
+
+void WatchCrashSignals() {
+  for (int signal = 1; signal < NSIG; ++signal) {
+    if (signal != SIGSYS)
+      Wrap(signal, /*without_handler=*/std::ranges::count(kCrashes, signal) > 0);
+  }
+  struct sigaction action = {};
+  action.sa_handler = OnProcessorTime;
+  action.sa_flags = SA_RESTART;
+  Real().sigaction(SIGVTALRM, &action, nullptr);
+  constexpr itimerval kTick = {.it_interval = {10, 0}, .it_value = {10, 0}};
+  Real().setitimer(ITIMER_VIRTUAL, &kTick, nullptr);
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

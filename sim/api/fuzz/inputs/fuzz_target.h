@@ -1,0 +1,44 @@
+// The validated form of the `struct cmapsim_fuzz_target` with which a user describes a client.
+//
+//   const auto target = ReadTarget(given);    // keys[1], "app.b=1", has no type; expected ...
+#pragma once
+
+#include <array>
+#include <vector>
+
+#include "sim/api/fuzz/inputs/input_faults.h"
+#include "sim/api/include/cmapsim/fuzz.h"
+#include "sim/core/error_or.h"
+#include "sim/plan/plan.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+inline constexpr size_t kMostGivenKeys = 10'000;
+// With at most so many, one byte chooses among them and the new keys, and otherwise two bytes do.
+inline constexpr size_t kMostKeysOfAByte = 248;
+
+enum class InputFormat : uint8_t { kFirst, kSecond };
+
+// A client to fuzz: its initial keys, the groups of faults to inject, and its entry points.
+struct FuzzTarget {
+  InputFormat format = InputFormat::kFirst;
+  Plan first;  // has the first keys, and corosync's release
+  // What inputs change. In format 2 such a key need not exist, and its type may be unset.
+  std::vector<FirstKey> keys;
+  // What is sent for kInterruptingSignal and for kRestartingSignal.
+  std::array<int, 2> signals = {kInterruptingSignal, kRestartingSignal};
+  Nanos begin_ns = 0;  // the times of an input count from here
+  unsigned faults = CMAPSIM_DELAYS | CMAPSIM_SIGNALS | CMAPSIM_ERRORS;
+  bool is_main = false;  // `run` calls a program's main
+  Nanos quiet_ns = 0;
+  void (*run)() = nullptr;
+  void (*settled)() = nullptr;
+};
+
+// Validates and converts the user's struct. The error names what is wrong.
+[[nodiscard]] ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given,
+                                             InputFormat format = InputFormat::kFirst);
+
+}  // namespace fuzz
+}  // namespace cmapsim

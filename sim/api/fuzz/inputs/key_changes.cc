@@ -1,0 +1,265 @@
+#include "sim/api/fuzz/inputs/key_changes.h"
+
+#include <algorithm>
+
+#include "sim/api/fuzz/inputs/corosync_keys.h"
+#include "sim/core/text.h"
+#include "sim/service/cmap/configuration/configuration.h"
+#include "sim/service/cmap/configuration/totem_settings.h"
+#include "sim/service/cmap/rules.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+constexpr uint32_t kMostNodes = 72;  // more than a table of 64 holds
+constexpr size_t kMostReloads = 16;
+constexpr std::string_view kLocalPlace = "nodelist.local_node_pos";
+
+std::string OfNode(uint32_t place, std::string_view field = {}) {
+  return "nodelist.node." + std::to_string(place) + "." + std::string(field);
+}
+
+std::string OfMember(const Value& id) {
+  return "runtime.members." + std::to_string(cmap::NumberOf(id.bytes)) + ".";
+}
+
+bool IsAddress(std::string_view field) {
+  return field.starts_with("ring") && field.ends_with("_addr");
+}
+
+Value WithType(ValueType type, Value value) {
+  if (type == ValueType::kString) return Value::String(cmap::BeforeNul(value.bytes));
+  if (type != ValueType::kBinary) value.bytes.resize(FixedValueSize(type));
+  return {type, std::move(value.bytes)};
+}
+
+// An address of IPv4, of IPv6 or a host's name, whichever `like` is. Each node has its own.
+Value AddressLike(std::string_view like, std::string_view field, uint32_t place) {
+  constexpr size_t kLongestHost = 253;
+  const std::string link(field.substr(4, 1));
+  const std::string node = std::to_string(place + 1);
+  if (like.find(':') != like.npos)
+    return Value::String("2001:db8:aaaa:bbbb:cccc:dddd:eee" + link + ":" + node);
+  if (like.empty() || like[0] <= '9') return Value::String("192.168.10" + link + "." + node);
+  std::string host = "node" + node + "-" + link;
+  while (host.size() + 8 <= std::min(like.size(), kLongestHost)) host += ".example";
+  return Value::String(host);
+}
+
+}  // namespace
+
+std::string_view SubtreeOf(std::string_view key) {
+  size_t size = 0;
+  for (const std::string_view part : SplitAt(key, '.')) {
+    if (ParseNumber<uint32_t>(part)) size = static_cast<size_t>(part.end() - key.begin()) + 1;
+  }
+  return key.substr(0, size);
+}
+
+Step ChangeStep(const std::string& key, std::optional<Value> value, Nanos at_ns) {
+  Step step;
+  step.op = value ? Op::kSet : Op::kDelete;
+  step.by = Actor::kService;
+  step.after_ns = at_ns;
+  step.key = key;
+  step.map = MapOfKey(key);
+  step.value = std::move(value);
+  return step;
+}
+
+void KeyChanges::Set(const std::string& key, Value value) {
+  const KeySource source = SourceOf(key);
+  const ValueType type = source == KeySource::kFile ? TypeInFile(key, value.type) : value.type;
+  value = WithType(type, std::move(value));
+  if (source == KeySource::kClients) return Write(key, std::move(value));
+  if (source == KeySource::kDerived) return SetDerived(key, value);
+  if (source == KeySource::kCounter) {
+    if (type == ValueType::kUInt8) value.bytes[0] &= 1;  // these are flags
+    if (IsIntegerType(type)) Write(key, std::move(value));
+    return;
+  }
+  value = AsInFile(key, std::move(value));
+  key.starts_with("nodelist.") ? SetOfNode(key, value) : Edit(key, value);
+}
+
+void KeyChanges::SetAsClient(const std::string& key, Value value, ValueType usual) {
+  if (MapOfKey(key) != kIcmap || cmap::FreshCorosyncKeys().IsReadOnly(key))
+    return Set(key, {usual, std::move(value.bytes)});
+  const ValueType type = value.type;
+  Write(key, WithType(type, std::move(value)));
+}
+
+void KeyChanges::SetDerived(const std::string& key, const Value& value) {
+  constexpr std::string_view kSettings = "runtime.config.";
+  if (key == kLocalPlace && now_ns_ == kBeforeStart && CountNodes() > 0)
+    return SetFirst(key,
+                    Value::Integer(ValueType::kUInt32, cmap::NumberOf(value.bytes) % CountNodes()));
+  if (key.starts_with(kSettings) && cmap::ChangesTotemSettings(key.substr(kSettings.size())))
+    return Set(key.substr(kSettings.size()), value);
+  if (key.starts_with("config.")) Reload();
+}
+
+void KeyChanges::Delete(const std::string& key) {
+  if (SourceOf(key) == KeySource::kClients) return Write(key, std::nullopt);
+  if (SourceOf(key) != KeySource::kFile || Find(key) == nullptr) return;
+  const auto node = cmap::ParseNodeKey(key);
+  if (!node || (node->field != "nodeid" && !IsAddress(node->field))) return Edit(key, std::nullopt);
+  if (node->field != "nodeid" && node->field != "ring0_addr")
+    return SetLink(node->field, std::nullopt);
+  // A node cannot lack these, so the last one goes: the places have no gaps.
+  if (CountNodes() <= LocalPlace() + 1) return;
+  for (const auto& [name, value] : Below(OfNode(CountNodes() - 1))) Edit(name, std::nullopt);
+}
+
+std::string KeyChanges::Copy(const std::string& key, uint32_t number) {
+  const std::string_view from = SubtreeOf(key);
+  if (key.starts_with("nodelist.") || key.starts_with("config.")) return AddNode(number);
+  if (from.empty() || MapOfKey(key) != kIcmap || cmap::FreshCorosyncKeys().IsReadOnly(key))
+    return {};
+  std::string to(from.substr(0, from.rfind('.', from.size() - 2) + 1));
+  to += std::to_string(number) + (from.ends_with('.') ? "." : "");
+  for (const auto& [name, value] : Below(from)) Write(to + name.substr(from.size()), value);
+  return to;
+}
+
+// The nodelist -----------------------------------------------------------------------------------
+
+uint32_t KeyChanges::CountNodes() const {
+  uint32_t count = 0;
+  while (Find(OfNode(count, "ring0_addr")) != nullptr || Find(OfNode(count, "nodeid")) != nullptr)
+    ++count;
+  return count;
+}
+
+bool KeyChanges::HasNodeWith(std::string_view field, const Value& value) const {
+  for (uint32_t place = CountNodes(); place-- > 0;) {
+    if (const Value* const its = Find(OfNode(place, field)); its != nullptr && *its == value)
+      return true;
+  }
+  return false;
+}
+
+uint32_t KeyChanges::LocalPlace() const {
+  const Value* const place = Find(kLocalPlace);
+  return place == nullptr ? 0 : cmap::NumberOf(place->bytes);
+}
+
+void KeyChanges::SetOfNode(const std::string& key, const Value& value) {
+  const auto node = cmap::ParseNodeKey(key);
+  if (!node || node->field.empty() || key != OfNode(node->place, node->field)) return;
+  if (node->place >= CountNodes()) AddNode(0);
+  if (node->place >= CountNodes()) return;
+  // A running corosync keeps its id, and refuses another address for a link.
+  const bool runs = now_ns_ != kBeforeStart;
+  if (IsAddress(node->field)) {
+    if (!runs || Find(key) == nullptr) SetLink(node->field, value);
+    return;
+  }
+  const bool is_id = node->field == "nodeid";
+  if ((is_id || node->field == "name") && HasNodeWith(node->field, value)) return;
+  if (is_id && (cmap::NumberOf(value.bytes) == 0 || (runs && node->place == LocalPlace()))) return;
+  if (const Value* const old = Find(key); is_id && !runs && old != nullptr) {
+    const std::string member = OfMember(*old);
+    for (const auto& [name, its] : Below(member)) {
+      SetFirst(name, std::nullopt);
+      SetFirst(OfMember(value) + name.substr(member.size()), its);
+    }
+  }
+  Edit(key, value);
+}
+
+// All nodes must have the same links, which are 0 to 7.
+void KeyChanges::SetLink(std::string_view field, const std::optional<Value>& like) {
+  if (field.size() != std::string_view("ring0_addr").size() || field[4] < '0' || field[4] > '7')
+    return;
+  for (uint32_t place = 0, count = CountNodes(); place < count; ++place)
+    Edit(OfNode(place, field), like ? AddressLike(like->bytes, field, place) : like);
+}
+
+std::string KeyChanges::AddNode(uint32_t id) {
+  const std::string like = OfNode(LocalPlace());
+  const uint32_t place = CountNodes();
+  if (place >= kMostNodes) return {};
+  for (uint32_t next = place + 1;
+       id == 0 || HasNodeWith("nodeid", Value::Integer(ValueType::kUInt32, id));)
+    id = next++;
+  Step joins;
+  joins.op = Op::kMember;
+  joins.node = id;
+  for (auto [name, value] : Below(like)) {
+    const std::string field = name.substr(like.size());
+    if (field == "nodeid") value = Value::Integer(ValueType::kUInt32, id);
+    if (field == "name") value = Value::String("added" + std::to_string(place + 1));
+    if (IsAddress(field)) value = AddressLike(value.bytes, field, place);
+    Edit(OfNode(place, field), value);
+  }
+  joins.after_ns = now_ns_;
+  if (plan_.steps.size() < kMostSteps) plan_.steps.push_back(std::move(joins));
+  return OfNode(place);
+}
+
+// The map and the file ---------------------------------------------------------------------------
+
+const Value* KeyChanges::Find(std::string_view key) const {
+  if (const auto at = changed_.find(key); at != changed_.end())
+    return at->second ? &*at->second : nullptr;
+  const auto at = first_.find(key);
+  return at == first_.end() ? nullptr : &at->second;
+}
+
+KeyValues KeyChanges::Below(std::string_view prefix) const {
+  KeyValues found;
+  const auto add = [&](const auto& keys) {
+    for (auto at = keys.lower_bound(prefix); at != keys.end() && at->first.starts_with(prefix);
+         ++at) {
+      if (const Value* const value = Find(at->first)) found.emplace(at->first, *value);
+    }
+  };
+  add(first_);
+  add(changed_);
+  return found;
+}
+
+// This is a step also before the start, because a restart loses what clients have written.
+void KeyChanges::Write(const std::string& key, std::optional<Value> value) {
+  if (!cmap::IsKeyName(key) || plan_.steps.size() >= kMostSteps) return;
+  if (SourceOf(key) != KeySource::kFile) changed_[key] = value;
+  plan_.steps.push_back(ChangeStep(key, std::move(value), now_ns_));
+}
+
+void KeyChanges::Edit(const std::string& key, const std::optional<Value>& value) {
+  const auto find = [&](std::string_view name) -> std::optional<cmap::ValueView> {
+    const Value* const its = name != key ? Find(name) : value ? &*value : nullptr;
+    return its == nullptr ? std::nullopt : std::optional(cmap::ValueView{its->type, its->bytes});
+  };
+  if (key.size() == cmap::kMaxKeyName) return;  // the parser would cut it
+  // Only a reload derives the settings.
+  const bool is_setting = cmap::ChangesTotemSettings(key);
+  if (!cmap::IsKeyName(key) || (is_setting && !cmap::AreAccepted(cmap::TotemSettings(find, 1))))
+    return;
+  if (now_ns_ == kBeforeStart && !is_setting) {
+    SetFirst(key, value);
+  } else if (Step* const reload = ReloadStep()) {
+    changed_[key] = value;
+    std::erase(reload->deleted, key);
+    std::erase_if(reload->keys, [&key](const FirstKey& each) { return each.key == key; });
+    value ? reload->keys.push_back({key, *value}) : reload->deleted.push_back(key);
+  }
+}
+
+// The edits of one instant share a reload. Each reload repeats the edits before it, because a dead
+// service may have missed them.
+Step* KeyChanges::ReloadStep() {
+  Step* const last = reloads_.empty() ? nullptr : &plan_.steps[reloads_.back()];
+  if (last != nullptr && last->after_ns == now_ns_) return last;
+  if (reloads_.size() == kMostReloads || plan_.steps.size() >= kMostSteps) return nullptr;
+  Step step = last == nullptr ? Step() : *last;
+  step.op = Op::kReload;
+  step.after_ns = now_ns_;
+  reloads_.push_back(plan_.steps.size());
+  return &plan_.steps.emplace_back(std::move(step));
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,101 @@
+#include "sim/api/fuzz/program/allocations.h"
+
+#include <dlfcn.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <cstring>
+
+#include "sim/api/fuzz/fuzzer.h"
+#include "sim/api/fuzz/library_calls.h"
+#include "sim/api/fuzz/program/fresh_process.h"
+#include "sim/api/fuzz/program/program_heap.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+constinit std::span<const int64_t> g_failing;
+constinit int64_t g_allocations = 0;
+constinit int64_t g_calls_at_failure = 0;
+std::vector<int64_t> g_failed;
+
+bool AllocationFails(std::string_view function) {
+  if (!InClient() || std::ranges::count(g_failing, ++g_allocations) == 0 ||
+      !Fuzzer::Current()->MayInject())
+    return false;
+  const HarnessScope harness;
+  g_failed.push_back(g_allocations);
+  g_calls_at_failure = CountLibcmapCalls();
+  Fuzzer::Current()->NoteInjection();
+  g_host->lines()
+      .Line(function)
+      ->Field("nth", g_allocations)
+      .Field("result", int64_t{-ENOMEM})
+      .End();
+  errno = ENOMEM;
+  return true;
+}
+
+}  // namespace
+
+// NOLINTBEGIN(bugprone-reserved-identifier): the linker chooses the names
+extern "C" {
+void* __wrap_malloc(size_t size) { return AllocationFails("malloc") ? nullptr : std::malloc(size); }
+void* __wrap_calloc(size_t count, size_t size) {
+  return AllocationFails("calloc") ? nullptr : std::calloc(count, size);
+}
+void* __wrap_realloc(void* block, size_t size) {
+  return size > 0 && AllocationFails("realloc") ? nullptr : ProgramHeap::Reallocate(block, size);
+}
+void* __wrap_reallocarray(void* block, size_t count, size_t size) {
+  return __builtin_mul_overflow(count, size, &size) ? (errno = ENOMEM, nullptr)
+                                                    : __wrap_realloc(block, size);
+}
+char* __wrap_strdup(const char* text) { return AllocationFails("strdup") ? nullptr : strdup(text); }
+char* __wrap_strndup(const char* text, size_t most) {
+  return AllocationFails("strndup") ? nullptr : strndup(text, most);
+}
+void __wrap_free(void* block) { ProgramHeap::Free(block); }
+
+// operator delete, with or without [], a size and an alignment.
+// clang-format off
+#define CMAPSIM_DELETES(each) \
+  each(_ZdlPv) each(_ZdlPvm) each(_ZdlPvSt11align_val_t) each(_ZdlPvmSt11align_val_t) \
+  each(_ZdaPv) each(_ZdaPvm) each(_ZdaPvSt11align_val_t) each(_ZdaPvmSt11align_val_t)
+// clang-format on
+#define CMAPSIM_WRAP_DELETE(name)                                               \
+  void __wrap_##name(void* block, size_t second, size_t third) {                \
+    static const auto real =                                                    \
+        reinterpret_cast<decltype(&__wrap_##name)>(dlsym(RTLD_DEFAULT, #name)); \
+    if (!ProgramHeap::Get().Retire(block)) real(block, second, third);          \
+  }
+CMAPSIM_DELETES(CMAPSIM_WRAP_DELETE)
+}
+// NOLINTEND(bugprone-reserved-identifier)
+
+void WrapAllocations(const LoadedFile& file) {
+#define CMAPSIM_WRAPPED(name) {#name, Address(&__wrap_##name)},
+  file.Rebind({{"realloc", Address(&ProgramHeap::Reallocate)},
+               {"free", Address(&ProgramHeap::Free)},
+               CMAPSIM_DELETES(CMAPSIM_WRAPPED)},
+              LoadedFile::Calls::kOwnToo);
+  if (!IsOwnCode(file)) return;
+  file.Rebind({CMAPSIM_WRAPPED(malloc) CMAPSIM_WRAPPED(calloc) CMAPSIM_WRAPPED(realloc)
+                   CMAPSIM_WRAPPED(reallocarray) CMAPSIM_WRAPPED(strdup) CMAPSIM_WRAPPED(strndup)});
+}
+
+void BeginAllocations(std::span<const int64_t> failing) {
+  g_failing = failing;
+  g_allocations = 0;
+  g_failed.clear();
+}
+
+const std::vector<int64_t>& FailedAllocations() { return g_failed; }
+
+bool HasJustLackedMemory() {
+  return !g_failed.empty() && g_calls_at_failure == CountLibcmapCalls();
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

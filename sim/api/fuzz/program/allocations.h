@@ -1,0 +1,27 @@
+// Stands between a program of cmapsim-cc and the sanitizer's allocator, to make allocations of the
+// program's own code fail, and to keep the blocks of constructors (program_heap.h).
+//
+// The sanitizer is linked into the program, which therefore imports none of its functions. So
+// cmapsim-cc gives the linker --wrap=NAME for each __wrap_NAME that this library exports.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "sim/api/fuzz/loaded_file.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+void WrapAllocations(const LoadedFile& file);
+// The caller keeps the numbers of those that fail.
+void BeginAllocations(std::span<const int64_t> failing);
+// The numbers of those that have failed in this input.
+[[nodiscard]] const std::vector<int64_t>& FailedAllocations();
+// Whether one has failed, and the program has not called libcmap since.
+[[nodiscard]] bool HasJustLackedMemory();
+
+}  // namespace fuzz
+}  // namespace cmapsim

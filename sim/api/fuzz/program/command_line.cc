@@ -1,0 +1,57 @@
+#include "sim/api/fuzz/program/command_line.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <string>
+
+#include "sim/api/fuzz/engine.h"
+#include "sim/api/fuzz/refusal.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+// libFuzzer starts its jobs through a shell, without quotes. So they inherit the arguments in this
+// variable, each escaped and followed by a blank.
+constexpr char kInheritedArguments[] = "CMAPSIM_FUZZ_INHERITED";
+
+char* Lasting(std::string_view text) { return (new std::string(text))->data(); }
+
+}  // namespace
+
+FuzzerCommand ReadFuzzerCommand(std::span<char*> words, bool has_main) {
+  const auto dashes = has_main ? std::ranges::find(words, std::string_view("--")) : words.end();
+  FuzzerCommand command = {{words[0]}, {words[0]}};
+  if (TheEngine().is_libfuzzer) {
+    command.of_engine.push_back(Lasting("-len_control=0"));
+    command.of_engine.push_back(Lasting("-detect_leaks=0"));
+    // libFuzzer would cut a longer file.
+    if (!TheEngine().has_files) command.of_engine.push_back(Lasting("-max_len=128"));
+  }
+  for (char* const word : std::span(words.begin() + 1, dashes)) {
+    const std::string_view text = word;
+    if (has_main && TheEngine().is_libfuzzer && text.starts_with('-') &&
+        (text.starts_with("--") || text.find('=') == text.npos)) {
+      Refuse(std::string(text) +
+             " is no option of libFuzzer; expected the program's own arguments behind --, as in: " +
+             words[0] + " -max_total_time=60 -- " + word);
+    }
+    command.of_engine.push_back(word);
+  }
+  if (dashes != words.end()) {
+    std::string all;
+    for (const char* const word : std::span(dashes + 1, words.end()))
+      AppendEscaped(word, all), all += ' ';
+    setenv(kInheritedArguments, all.c_str(), 1);
+  }
+  const char* const all = std::getenv(kInheritedArguments);
+  for (std::string_view rest = all == nullptr ? "" : all; !rest.empty();)
+    command.of_program.push_back(Lasting(Unescape(TakeTo(rest, " ")).value_or("")));
+  command.of_engine.push_back(nullptr);
+  command.of_program.push_back(nullptr);
+  return command;
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,51 @@
+#include "sim/api/fuzz/program/deadlocks.h"
+
+#include <algorithm>
+
+#include "sim/host/calls/harmless_calls.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+bool WaitsForThreads(const ClientThread& task) {
+  if (task.waiting == nullptr || task.waiting->deadline_ns != kForever ||
+      task.waiting->holds(task.waiting->condition))
+    return false;
+  const std::string_view call = task.waiting->what;
+  return call.starts_with("pthread_") || call == "futex" || call == "sem_wait";
+}
+
+// Whether the owners of the mutexes form a circle, or the last of them has ended.
+bool NeverGetsMutex(const ClientThread* task, const std::vector<const ClientThread*>& living) {
+  for (size_t steps = 0; steps <= living.size(); ++steps) {
+    if (task->locking == nullptr || !WaitsForThreads(*task)) return false;
+    const auto owner =
+        std::ranges::find(living, task->locking->__data.__owner,
+                          [](const ClientThread* each) { return RealNumberOf(*each); });
+    if (owner == living.end()) break;
+    task = *owner;
+  }
+  return true;
+}
+
+}  // namespace
+
+std::string FindDeadlock(const Tasks& tasks) {
+  std::vector<const ClientThread*> living;
+  for (const auto& task : tasks.all()) {
+    if (!task->finished) living.push_back(task.get());
+  }
+  const bool all_wait =
+      std::ranges::all_of(living, [](auto* task) { return WaitsForThreads(*task); });
+  std::string text;
+  for (const ClientThread* const task : living) {
+    if (all_wait || NeverGetsMutex(task, living))
+      text += (text.empty() ? "task " : "; task ") + std::to_string(task->number) + ": " +
+              task->waiting->what;
+  }
+  return text;
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,118 @@
+#include "sim/api/fuzz/program/exits.h"
+
+#include <cxxabi.h>
+#include <err.h>
+#include <error.h>
+
+#include <cstdarg>
+#include <cstdio>
+#include <cstdlib>
+
+#include "sim/api/fuzz/program/allocations.h"
+#include "sim/api/fuzz/program/program_heap.h"
+#include "sim/host/calls/carry_out.h"
+
+// NOLINTNEXTLINE(bugprone-reserved-identifier): with NDEBUG no header declares it
+extern "C" void __assert_fail(const char*, const char*, unsigned, const char*) noexcept;
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+struct ExitHandler {
+  void (*plain)(void*);
+  void (*with_status)(int, void*);
+  void* argument;
+};
+
+std::vector<ExitHandler> g_constructed_handlers;
+std::vector<ExitHandler> g_exit_handlers;
+constinit bool g_is_constructing = false;
+
+bool Register(ExitHandler handler) {
+  if (!g_is_constructing && !ProgramHeap::Get().ClientCalls()) return false;
+  (g_is_constructing ? g_constructed_handlers : g_exit_handlers).push_back(handler);
+  return true;
+}
+
+int OnExit(void (*function)(int, void*), void* argument) {
+  return Register({nullptr, function, argument}) ? 0 : on_exit(function, argument);
+}
+
+// The C library's own err(3) and error(3) would call its own exit.
+template <auto kWarn>
+void WarnAndExit(int status, const char* format, va_list arguments) {
+  kWarn(format, arguments);
+  ExitProcess(status);
+}
+
+template <auto kWarn>
+void Err(int status, const char* format, ...) {
+  va_list arguments;
+  va_start(arguments, format);
+  WarnAndExit<kWarn>(status, format, arguments);
+  va_end(arguments);
+}
+
+template <auto kError, typename... Place>
+void GnuError(int status, int number, Place... place, const char* format, ...) {
+  std::array<char, 1024> text;
+  va_list arguments;
+  va_start(arguments, format);
+  std::vsnprintf(text.data(), text.size(), format, arguments);
+  va_end(arguments);
+  kError(0, number, place..., "%s", text.data());
+  if (status != 0) ExitProcess(status);
+}
+
+// A program may give up like this for lack of memory.
+template <auto kAbort, typename... Arguments>
+void AbortOnPurpose(Arguments... arguments) {
+  if (InClient() && HasJustLackedMemory()) _exit(128 + SIGABRT);
+  kAbort(arguments...);
+}
+
+}  // namespace
+
+// NOLINTNEXTLINE(bugprone-reserved-identifier): see allocations.h
+extern "C" int __wrap___cxa_atexit(void (*function)(void*), void* argument, void* file) {
+  return Register({function, nullptr, argument}) ? 0 : abi::__cxa_atexit(function, argument, file);
+}
+
+Functions ExitFunctions() {
+  using Text = const char*;
+  return {
+      {"exit", Address(&ExitProcess)},
+      {"__cxa_atexit", Address(&__wrap___cxa_atexit)},
+      {"on_exit", Address(&OnExit)},
+      {"err", Address(&Err<vwarn>)},
+      {"errx", Address(&Err<vwarnx>)},
+      {"verr", Address(&WarnAndExit<vwarn>)},
+      {"verrx", Address(&WarnAndExit<vwarnx>)},
+      {"error", Address<void(int, int, Text, ...)>(&GnuError<::error>)},
+      {"error_at_line", Address<void(int, int, Text, unsigned, Text, ...)>(
+                            &GnuError<error_at_line, Text, unsigned>)},
+      {"abort", Address<void()>(&AbortOnPurpose<abort>)},
+      {"__assert_fail", Address<void(Text, Text, unsigned, Text)>(&AbortOnPurpose<__assert_fail>)}};
+}
+
+void SetConstructing(bool is_constructing) { g_is_constructing = is_constructing; }
+
+void ResetExitHandlers() { g_exit_handlers = g_constructed_handlers; }
+
+Memory ExitHandlers() { return MemoryOf(g_exit_handlers.data(), g_exit_handlers.size()); }
+
+void ExitProcess(int status) {
+  if (!InClient()) exit(status);
+  g_host->tasks().DestroyLocals();
+  SetClient(Caller::kClient);
+  while (!g_exit_handlers.empty()) {
+    const ExitHandler last = g_exit_handlers.back();
+    g_exit_handlers.pop_back();
+    last.plain != nullptr ? last.plain(last.argument) : last.with_status(status, last.argument);
+  }
+  exit(status);
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

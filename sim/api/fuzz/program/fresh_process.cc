@@ -1,0 +1,128 @@
+#include "sim/api/fuzz/program/fresh_process.h"
+
+#include <dlfcn.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstring>
+
+#include "sim/api/fuzz/connection_heap.h"
+#include "sim/api/fuzz/program/program_heap.h"
+#include "sim/api/fuzz/refusal.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+bool IsOneOf(const LoadedFile& file, std::initializer_list<std::string_view> names) {
+  return std::ranges::any_of(names, [&file](auto name) { return file.IsNamed(name); });
+}
+
+// The fuzzer and cmapsim use these between two inputs.
+bool IsShared(const LoadedFile& file) {
+  return IsOneOf(file, {"ld-linux", "libc.so", "libm.so", "libgcc_s.so", "libstdc++.so", "libc++",
+                        "libunwind.so", "libcmapsim_"});
+}
+
+void AddTexts(char** list, std::vector<Memory>& parts) {
+  size_t count = 0;
+  for (; list[count] != nullptr; ++count) parts.emplace_back(list[count], std::strlen(list[count]));
+  parts.push_back(MemoryOf(list, count + 1));
+}
+
+// An input may have ended within a word such as -ab. Only a first call changes optopt, and that
+// call must be the program's, because it decides whether arguments are permuted.
+void ResetGetopt(char** arguments) {
+  opterr = 0;
+  for (optind = 1; optopt != '?' && getopt(1, arguments, "") != -1;) optind = 1;
+  optind = opterr = 1;
+  optarg = nullptr;
+}
+
+}  // namespace
+
+bool IsInstrumented(const LoadedFile& file) {
+  return *file.path() == '\0' || file.Imports().contains("__asan_init");
+}
+
+bool IsOwnCode(const LoadedFile& file) {
+  return !IsOneOf(file, {"libcmap.so", "libqb.so"}) && IsInstrumented(file);
+}
+
+void FreshProcess::Make(std::vector<Memory> kept, char** arguments) {
+  current_ = new FreshProcess;
+  current_->kept_ = std::move(kept);
+  current_->arguments_ = arguments;
+}
+
+void FreshProcess::Save() {
+  std::vector<Memory> roots = {MemoryOf(&specifics_)};
+  for (const LoadedFile& file : LoadedFile::All()) {
+    ++files_;
+    std::ranges::copy(file.Data(), std::back_inserter(IsShared(file) ? unrestored_ : restored_));
+    unrestored_.push_back(file.ThreadData());
+    if (!IsShared(file)) roots.push_back(file.ThreadData());
+  }
+  for (const Memory part : kept_) Exclude(part, restored_);
+  restored_.push_back(MemoryOf(&environ));
+  AddTexts(environ, restored_);
+  AddTexts(arguments_, restored_);
+  for (pthread_key_t each = 0; each < specifics_.size(); ++each)
+    specifics_[each] = pthread_getspecific(each);
+  // The C library has further pointers in the thread's descriptor.
+  unrestored_.push_back(DescriptorOf(pthread_self()));
+
+  roots.insert(roots.end(), restored_.begin(), restored_.end());
+  for (const Memory block : ProgramHeap::Get().MakeLasting(roots)) saved_.Add(block);
+  for (const Memory part : restored_) saved_.Add(part);
+}
+
+void FreshProcess::Restore() {
+  if (files_ == 0) Save();
+  ProgramHeap& heap = ProgramHeap::Get();
+  heap.BeginInput();
+  ResetGetopt(arguments_);
+  saved_.Restore();
+  RestoreThread();
+  for (pthread_key_t each = 0; each < specifics_.size(); ++each) {
+    if (pthread_getspecific(each) != specifics_[each]) pthread_setspecific(each, specifics_[each]);
+  }
+  ConnectionHeap::Get().Clear();
+  if (heap.HasMuchGarbage()) heap.Collect(unrestored_);
+}
+
+void FreshProcess::RestoreThread() {
+  static thread_local Snapshot* saved = nullptr;
+  t_in_libcmap = false;
+  if (saved != nullptr) return saved->Restore();
+  saved = new Snapshot;
+  for (const LoadedFile& file : LoadedFile::All()) {
+    if (!IsOneOf(file, {"libc.so", "libcmapsim_"})) saved->Add(file.ThreadData());
+  }
+}
+
+// The C library loads modules for names and character sets. The dynamic linker keeps pointers to
+// their blocks in memory of its own.
+void FreshProcess::NoteLoadedFiles() {
+  const std::vector<LoadedFile> files = LoadedFile::All();
+  for (; files_ < files.size(); ++files_) {
+    const LoadedFile& file = files[files_];
+    if (IsInstrumented(file) || file.Imports().contains("qb_ipcc_connect")) {
+      Refuse("the program has loaded " + std::string(file.path()) +
+             " with dlopen, so cmapsim cannot restore its variables; expected that library on the "
+             "linker's command line, behind -Wl,--no-as-needed");
+    }
+    dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD | RTLD_NODELETE);
+    std::ranges::copy(file.Data(), std::back_inserter(unrestored_));
+    ProgramHeap::Get().KeepThisInput();
+  }
+}
+
+std::vector<Memory> FreshProcess::AllVariables() const {
+  std::vector<Memory> all = unrestored_;
+  all.insert(all.end(), restored_.begin(), restored_.end());
+  return all;
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,177 @@
+#include "sim/api/fuzz/program/learning.h"
+
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <set>
+
+#include "sim/api/fuzz/inputs/corosync_keys.h"
+#include "sim/api/fuzz/inputs/input.h"
+#include "sim/api/fuzz/program/fresh_process.h"
+#include "sim/api/fuzz/refusal.h"
+#include "sim/host/machine/virtual_host.h"
+#include "sim/service/cmap/rules.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+// What the children tell their parent, in shared memory.
+struct Lessons {
+  struct Key {
+    std::array<char, cmap::kMaxKeyName + 1> name;
+    ValueType type;
+  };
+  size_t count;
+  std::array<Key, kMostGivenKeys + 1> keys;
+  uint64_t handled_signals;
+  std::optional<Nanos> connected_ns;
+};
+
+constinit Lessons* g_lessons = nullptr;
+constinit const cmap::Service* g_first_map = nullptr;
+
+// Whether the key was not made by a run that teaches. The type of such a key says nothing.
+bool IsFirstKey(std::string_view name) {
+  return MapOfKey(name) != kIcmap || g_first_map->Peek(name);
+}
+
+void AddLesson(std::string_view name, ValueType type) {
+  // The statistics of a connection go with it.
+  if (!cmap::IsKeyName(name) || name.starts_with("stats.ipcs.service")) return;
+  const auto known = std::span(g_lessons->keys).first(g_lessons->count);
+  const auto at = std::ranges::find(
+      known, name, [](const auto& each) { return std::string_view(each.name.data()); });
+  if (at != known.end()) {
+    if (at->type == ValueType::kUnset) at->type = type;
+  } else if (known.size() < g_lessons->keys.size()) {
+    Lessons::Key& added = g_lessons->keys[g_lessons->count++];
+    name.copy(added.name.data(), name.size());
+    added.type = type;
+  }
+}
+
+// A callback compares the name that it gets with such texts, and never asks for those keys.
+void LearnNamesInCode(std::string_view prefix) {
+  const std::string begin = '\0' + std::string(prefix);
+  for (const LoadedFile& file : LoadedFile::All()) {
+    for (const Memory part : IsOwnCode(file) ? file.Constants() : std::vector<Memory>()) {
+      const std::string_view all(part.data(), part.size());
+      for (size_t at = 0; (at = all.find(begin, at)) != all.npos;) {
+        const std::string_view name = cmap::BeforeNul(all.substr(++at));
+        if (!name.ends_with('.')) LearnKey(name, ValueType::kUnset);
+      }
+    }
+  }
+}
+
+// Creates the missing keys, before the start or after it, and then changes some of all keys.
+std::string TeachingInput(const FuzzTarget& target, bool before_start) {
+  std::string creates;
+  std::string changes;
+  for (const FirstKey& each : target.keys) {
+    // Each further node would have further keys.
+    if (each.key.starts_with("nodelist.node.") && !each.key.starts_with("nodelist.node.0."))
+      continue;
+    if (!IsFirstKey(each.key)) creates += ActionThatSets(each, 1, before_start);
+    changes += ActionThatSets(each, 2, /*is_first=*/false);
+  }
+  return creates + changes;
+}
+
+void RunInChild(const std::function<void()>& run) {
+  const pid_t child = fork();
+  if (child < 0) Refuse("the machine has no process left in which to learn the program's keys");
+  if (child == 0) {
+    unsetenv("__AFL_SHM_ID");  // a refusal must not stop AFL++ yet
+    dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
+    run();
+    for (int signal = 1; signal <= kSignalMax; ++signal) {
+      const auto handler = g_host->signals().action(signal).sa_handler;
+      if (handler != SIG_DFL && handler != SIG_IGN) g_lessons->handled_signals |= SignalBit(signal);
+    }
+    _exit(0);
+  }
+  while (waitpid(child, nullptr, 0) < 0 && errno == EINTR) continue;
+}
+
+// Only a handler of the program's own can interrupt its calls.
+void ChooseSignals(FuzzTarget& target) {
+  std::vector<int> handled = {SIGHUP,   SIGUSR1, SIGUSR2, SIGCHLD,
+                              SIGWINCH, SIGALRM, SIGINT,  SIGTERM};
+  std::erase_if(handled,
+                [](int signal) { return (g_lessons->handled_signals & SignalBit(signal)) == 0; });
+  if (handled.empty()) {
+    target.faults &= ~unsigned{CMAPSIM_SIGNALS};
+  } else {
+    target.signals = {handled.front(), handled.back()};
+  }
+}
+
+}  // namespace
+
+void Learn(FuzzTarget& target, const std::function<void(std::string_view)>& run) {
+  constexpr int kMostRuns = 5;
+  constexpr Nanos kToConnect = 120 * kSecond;
+  const cmap::KeyTable first_keys = cmap::FirstKeysOf(target.first);
+  const cmap::Service first_map(first_keys);
+  g_first_map = &first_map;
+  g_lessons = new (Reserve(sizeof(Lessons), MAP_SHARED)) Lessons;
+  for (const FirstKey& given : target.first.added_keys) AddLesson(given.key, given.value.type);
+  for (int runs = 0; runs < kMostRuns; ++runs) {
+    RunInChild([&] {
+      if (runs == 0) target.quiet_ns = kToConnect;
+      run(TeachingInput(target, runs > 1));
+    });
+    if (g_lessons->count > kMostGivenKeys)
+      Refuse("the program looks at more than 10,000 keys; expected at most so many");
+    const size_t before = std::exchange(target.keys, {}).size();
+    for (const auto& [name, type] : std::span(g_lessons->keys).first(g_lessons->count))
+      target.keys.push_back(
+          {.key = name.data(), .value = {type, {}}, .map = MapOfKey(name.data())});
+    target.begin_ns = g_lessons->connected_ns.value_or(0) / kSecond * kSecond;
+    if (runs > 1 && target.keys.size() == before) break;
+  }
+  ChooseSignals(target);
+  g_first_map = nullptr;
+  munmap(std::exchange(g_lessons, nullptr), sizeof(Lessons));
+}
+
+void LearnKey(std::string_view name, ValueType type) {
+  if (g_lessons == nullptr) return;
+  if (const auto first = g_first_map->Peek(name)) type = first->type;
+  if (MapOfKey(name) == kStatsMap) {
+    g_host->service().maps().ForEachKey(kStatsMap,
+                                        [&](std::string_view each, const cmap::ValueView& value) {
+                                          if (each == name) type = value.type;
+                                        });
+  }
+  AddLesson(name, type);
+}
+
+void LearnPrefix(std::string_view prefix) {
+  static std::set<std::string, std::less<>> learnt;
+  if (g_lessons == nullptr || !learnt.emplace(prefix).second) return;
+  size_t count = 0;
+  g_host->service().maps().ForEachKey(MapOfKey(prefix),
+                                      [&](std::string_view name, const cmap::ValueView& value) {
+                                        if (!name.starts_with(prefix)) return;
+                                        ++count;
+                                        if (IsFirstKey(name)) AddLesson(name, value.type);
+                                      });
+  for (const FirstKey& usual : UsualKeys()) {
+    if (usual.key.starts_with(prefix)) AddLesson(usual.key, usual.value.type);
+  }
+  if (prefix.size() >= cmap::kMinKeyName) LearnNamesInCode(prefix);
+  // New keys are made from the names of known ones.
+  if (count == 0) AddLesson(std::string(prefix) + "0", ValueType::kUnset);
+}
+
+void LearnConnection() {
+  if (g_lessons != nullptr && !g_lessons->connected_ns) g_lessons->connected_ns = g_host->Now();
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,27 @@
+// Learns which keys a program reads, iterates over and tracks, so that it needs no list.
+//
+//   Learn(target, [](std::string_view input) { ... });
+//
+// The first run has no changes. The next ones create and change the keys that are known so far,
+// because a program may read further keys only then. None has a fault. Each is a child process, so
+// that a finding waits for an input that can be saved.
+#pragma once
+
+#include <functional>
+#include <string_view>
+
+#include "sim/api/fuzz/inputs/fuzz_target.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+// Sets the target's keys, signals and begin.
+void Learn(FuzzTarget& target, const std::function<void(std::string_view input)>& run);
+
+// These do nothing in any other run. `type` may be unset.
+void LearnKey(std::string_view name, ValueType type);
+void LearnPrefix(std::string_view prefix);
+void LearnConnection();
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,169 @@
+#include "sim/api/fuzz/program/program.h"
+
+#include <dlfcn.h>
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "sim/api/fuzz/engine.h"
+#include "sim/api/fuzz/fuzzer.h"
+#include "sim/api/fuzz/host.h"
+#include "sim/api/fuzz/library_memory.h"
+#include "sim/api/fuzz/program/allocations.h"
+#include "sim/api/fuzz/program/command_line.h"
+#include "sim/api/fuzz/program/exits.h"
+#include "sim/api/fuzz/program/fresh_process.h"
+#include "sim/api/fuzz/program/learning.h"
+#include "sim/api/fuzz/program/program_heap.h"
+#include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/services/connections.h"
+#include "sim/core/fnv.h"
+#include "sim/core/process/files.h"
+#include "sim/host/injection/c_library.h"
+#include "sim/plan/yaml/plan_yaml.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+constinit const cmapsim_program_1* g_program = nullptr;
+constinit bool g_is_fuzzer = false;
+int (*g_main)(int, char**, char**) = nullptr;
+FuzzerCommand& g_command = *new FuzzerCommand;
+FuzzTarget& g_main_target = *new FuzzTarget;
+
+bool ImportsCmap(const LoadedFile& file) {
+  const auto imports = file.Imports();
+  return IsInstrumented(file) &&
+         (imports.contains("cmap_initialize") || imports.contains("cmap_initialize_map"));
+}
+
+// GLib before 2.76 has an allocator of its own, in which no sanitizer sees anything.
+const char* VariableForGlib(const char* name) {
+  return name == std::string_view("G_SLICE") ? "always-malloc" : std::getenv(name);
+}
+
+Plan ReadFirstKeys() {
+  const char* const path = std::getenv("CMAPSIM_FUZZ_PLAN");
+  if (path == nullptr || *path == '\0') return {};
+  if (g_program->target != nullptr)
+    Refuse("CMAPSIM_FUZZ_PLAN is for programs; expected a fuzz target's keys in its field `keys`");
+  const auto text = IsFile(path, R_OK) ? ReadWhole(path) : Error("is no file that can be read");
+  if (!text)
+    Refuse("CMAPSIM_FUZZ_PLAN: " + std::string(path) + ": " + text.error() +
+           "; expected a plan with `keys` or `added_keys`");
+  const auto given = ParsePlan(*text, path);
+  if (!given) Refuse("CMAPSIM_FUZZ_PLAN: " + given.error());
+  Plan first;
+  first.keys = given->keys;
+  first.added_keys = given->added_keys;
+  first.corosync = given->corosync;
+  if (first != *given)
+    Say("note: CMAPSIM_FUZZ_PLAN gives only the first keys and corosync's version; inputs choose "
+        "the rest of a plan");
+  return first;
+}
+
+void RunMain() {
+  ExitProcess(g_main(static_cast<int>(g_command.of_program.size()) - 1, g_command.of_program.data(),
+                     environ));
+}
+
+int RunFresh(RunPurpose purpose, std::span<const uint8_t> input) {
+  Fuzzer::SetPurpose(purpose);
+  FreshProcess::Current()->Restore();
+  ResetExitHandlers();
+  int result = 0;
+  if (g_program->target != nullptr) {
+    ProgramHeap::Get().SetBesideRun(true);
+    result = g_program->target(input.data(), input.size());
+    ProgramHeap::Get().SetBesideRun(false);
+  } else {
+    Fuzzer& fuzzer = Fuzzer::Get();
+    if (fuzzer.decoder() == nullptr) fuzzer.SetTarget(g_main_target);
+    fuzzer.Run(input);
+  }
+  FreshProcess::Current()->NoteLoadedFiles();
+  return result;
+}
+
+int RunInput(const uint8_t* data, size_t size) {
+  constexpr uint64_t kInputsOfSample = 64;
+  // The libraries' destructors must not find what an input has left.
+  [[maybe_unused]] static const int once = std::atexit([] { FreshProcess::Current()->Restore(); });
+  const bool is_sampled =
+      (Fnv({reinterpret_cast<const char*>(data), size}) >> 32) % kInputsOfSample == 0;
+  if (is_sampled || TheEngine().has_files) RunFresh(RunPurpose::kLeaks, {data, size});
+  return RunFresh(RunPurpose::kInput, {data, size});
+}
+
+}  // namespace
+
+bool AdoptProgram(const std::vector<LoadedFile>& files) {
+  if (g_program == nullptr) return true;
+  Functions of_libc = ExitFunctions();
+  // A library of the program may have a function `error` of its own.
+  std::erase_if(of_libc, [&files](const auto& each) {
+    const void* const found = dlsym(RTLD_DEFAULT, each.first.data());
+    const auto file =
+        std::ranges::find_if(files, [found](const auto& one) { return one.Contains(found); });
+    return each.first.find("err") != std::string_view::npos && !file->IsNamed("libc.so");
+  });
+  for (const LoadedFile& file : files) {
+    if (file.IsNamed("libcmapsim_")) continue;
+    if (g_is_fuzzer) {
+      WrapAllocations(file);
+      ServeOtherServices(file);
+      if (!file.IsNamed("libstdc++")) file.Rebind(of_libc);
+    } else {
+      for (const char* const name : {"syslog", "__syslog_chk", "__vsyslog_chk"})
+        file.Rebind({{name, FindNext(name)}});
+    }
+  }
+  LibraryMemory::Get().LeaveToProcess();
+  return g_is_fuzzer;
+}
+
+extern "C" {
+
+// No constructor of this library has run yet.
+void cmapsim_fuzz_load_1(const cmapsim_program_1* program) {
+  g_program = program;
+  const std::vector<LoadedFile> files = LoadedFile::All();
+  g_is_fuzzer = program->target != nullptr || std::ranges::any_of(files, &ImportsCmap);
+  if (!g_is_fuzzer) return;
+  ProgramHeap::Get().Watch();
+  for (const LoadedFile& file : files) {
+    if (file.IsNamed("libglib-2.0.so")) file.Rebind({{"getenv", Address(&VariableForGlib)}});
+  }
+}
+
+// A fuzz target may still use its objects after `run`.
+void cmapsim_fuzz_construct_1() { SetConstructing(g_is_fuzzer && g_program->target == nullptr); }
+
+int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char** argv) {
+  if (!g_is_fuzzer) return program_main(argc, argv, environ);
+  SetConstructing(false);
+  g_main = program_main;
+  g_command = ReadFuzzerCommand({argv, static_cast<size_t>(argc)}, g_program->target == nullptr);
+  std::vector<Memory> kept;
+  for (const auto& [begin, end] : g_program->kept) kept.emplace_back(begin, end);
+  FreshProcess::Make(std::move(kept), g_command.of_program.data());
+  g_main_target = *ReadTarget({.run = &RunMain}, InputFormat::kSecond);
+  g_main_target.is_main = true;
+  g_main_target.first = ReadFirstKeys();
+  if (g_program->target == nullptr) {
+    Learn(g_main_target, [](std::string_view input) {
+      RunFresh(RunPurpose::kLearning,
+               {reinterpret_cast<const uint8_t*>(input.data()), input.size()});
+    });
+  }
+  argc = static_cast<int>(g_command.of_engine.size()) - 1;
+  argv = g_command.of_engine.data();
+  return g_program->run_driver(&argc, &argv, &RunInput);
+}
+
+}  // extern "C"
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,81 @@
+#include "sim/api/fuzz/refusal.h"
+
+#include <dlfcn.h>
+#include <execinfo.h>
+#include <unistd.h>
+
+#include <array>
+#include <csignal>
+#include <cstdio>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+
+#include "sim/api/fuzz/program/streams.h"
+#include "sim/host/injection/caller.h"
+#include "sim/host/machine/virtual_host.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+// AFL++ discards a target's output, and takes any exit for the end of an ordinary input. So the
+// message goes to its own standard error, and its fork server ends, which is a copy of this
+// program.
+void StopAfl(const std::string& line) {
+  const std::string server = "/proc/" + std::to_string(getppid());
+  std::error_code error;
+  if (std::getenv("__AFL_SHM_ID") == nullptr ||
+      !std::filesystem::equivalent(server + "/exe", "/proc/self/exe", error)) {
+    return;
+  }
+  std::ifstream status(server + "/status");
+  std::string word;
+  while (status >> word && word != "PPid:") continue;
+  if (status >> word) std::ofstream("/proc/" + word + "/fd/2", std::ios::app) << '\n' << line;
+  kill(getppid(), SIGKILL);
+}
+
+}  // namespace
+
+void Say(const std::string& text) { std::fputs(("cmapsim: " + text + "\n").c_str(), stderr); }
+
+void Refuse(const std::string& problem) {
+  SetClient(Caller::kHarness);
+  ShowOutput();
+  std::fflush(stdout);  // another stream may hold what the client may not write
+  Say(problem);
+  StopAfl("cmapsim: " + problem + "\n");
+  _exit(2);
+}
+
+void RefuseHere(const std::string& problem) {
+  SetClient(Caller::kHarness);
+  ShowOutput();
+  std::fflush(stdout);
+  std::fputs("The client's stack:\n", stderr);
+  // A sanitizer's stack has the lines of the sources.
+  if (void* const print = dlsym(RTLD_DEFAULT, "__sanitizer_print_stack_trace")) {
+    reinterpret_cast<void (*)()>(print)();
+  } else {
+    std::array<void*, 64> frames;
+    backtrace_symbols_fd(frames.data(), backtrace(frames.data(), frames.size()), STDERR_FILENO);
+  }
+  Refuse(problem);
+}
+
+void RefuseCall(std::string_view lacking) {
+  SetClient(Caller::kHarness);
+  if (g_host->runs_process()) {
+    RefuseHere("the program needs " + std::string(lacking) +
+               ", which is not simulated in a fuzzer of cmapsim-cc; give it arguments that avoid "
+               "this, such as one that keeps a daemon in the foreground, or fuzz a plain build "
+               "with `cmapsim fuzz -- PROGRAM`");
+  }
+  RefuseHere("the client needs " + std::string(lacking) +
+             ", which cmapsim/fuzz.h does not simulate; leave that out of the fuzz target, or fuzz "
+             "the whole program with `cmapsim fuzz -- PROGRAM`");
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,187 @@
+#include "sim/api/fuzz/services/connections.h"
+
+#include <dlfcn.h>
+
+#include <utility>
+
+#include "sim/api/fuzz/library_calls.h"
+#include "sim/api/fuzz/refusal.h"
+#include "sim/host/calls/host_call.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+constexpr uint64_t kFirstHandle = uint64_t{0x6b8b4567} << 32;
+constexpr uint64_t kRingStep = 4;
+
+std::deque<ServiceConnection> g_connections;
+std::optional<ClusterView> g_cluster;  // made when it is needed
+constinit uint64_t g_ring = 0;
+
+std::string_view ServiceOf(std::string_view function) {
+  return function.substr(0, function.find('_'));
+}
+
+// Counts as a call that no input can give a fault, so that a spin is detected.
+cs_error_t Serve(std::string_view function, const auto& body) {
+  if (!InClient())
+    RefuseHere("the program calls " + std::string(function) +
+               " outside of `main` or `run`; expected it inside");
+  const HostCall call(LibcCall::getsockname);
+  const cs_error_t result = body();
+  call.host.lines().Line(function)->Word(CsErrorName(result)).End();
+  call.Leave(0);
+  return result;
+}
+
+cs_error_t WithConnection(std::string_view function, uint64_t handle, const auto& body) {
+  return Serve(function, [&] {
+    if (handle - kFirstHandle >= g_connections.size()) return CS_ERR_BAD_HANDLE;
+    ServiceConnection& connection = g_connections[handle - kFirstHandle];
+    return connection.fd < 0 || connection.service != ServiceOf(function) ? CS_ERR_BAD_HANDLE
+                                                                          : body(connection);
+  });
+}
+
+// Refusals, each of which knows one name.
+constinit std::vector<std::string_view> g_unserved;
+constexpr auto kRefusals = []<size_t... kIndex>(std::index_sequence<kIndex...>) {
+  return std::array<void (*)(), sizeof...(kIndex)>{[] { RefuseCall(g_unserved[kIndex]); }...};
+}
+(std::make_index_sequence<40>());
+
+bool IsOfServedLibrary(std::string_view function) {
+  Dl_info found = {};
+  const std::string service(function.starts_with("corosync_cfg_") ? "cfg" : ServiceOf(function));
+  return (service == "cfg" || service == "cpg" || service == "quorum" || service == "votequorum") &&
+         dladdr(dlsym(RTLD_DEFAULT, function.data()), &found) != 0 &&
+         std::string_view(found.dli_fname).find("/lib" + service + ".so") != std::string_view::npos;
+}
+
+}  // namespace
+
+const ClusterView& TheCluster() {
+  if (!g_cluster) g_cluster.emplace(ReadCluster()).ring = g_ring += kRingStep;
+  return *g_cluster;
+}
+
+std::deque<ServiceConnection>& ServiceConnections() { return g_connections; }
+
+void ServiceConnection::Send(std::function<void()> event) {
+  if (writing == nullptr) return;
+  if (dispatched == events.size()) writing->Write("e");
+  events.push_back(std::move(event));
+}
+
+void BeginServices() {
+  g_connections.clear();
+  g_cluster.reset();
+  g_ring = 1;
+}
+
+void FollowCluster() {
+  const std::optional<ClusterView> before = std::exchange(g_cluster, {});
+  const bool is_alive = g_host->service().alive();
+  if (before && is_alive && TheCluster().ids == before->ids)
+    return void(g_cluster->ring = g_ring = before->ring);
+  for (ServiceConnection& connection : g_connections) {
+    if (connection.writing == nullptr) continue;
+    if (!is_alive) {
+      connection.writing->Write("e");
+      std::exchange(connection.writing, nullptr)->OnClose();
+    } else if (before && connection.on_members) {
+      connection.on_members(before->ids);
+    }
+  }
+}
+
+cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any state,
+                          const void* context) {
+  return Serve(function, [&] {
+    if (!g_host->service().alive()) return CS_ERR_LIBRARY;
+    auto [reading, writing] = PipeEnd::MakePipe();
+    const int fd = g_host->descriptors().Open(std::move(reading));
+    if (fd < 0) return CS_ERR_LIBRARY;
+    static_cast<void>(TheCluster());
+    ServiceConnection& connection = g_connections.emplace_back();
+    connection.service = ServiceOf(function);
+    *handle = connection.handle = kFirstHandle + g_connections.size() - 1;
+    connection.state = std::move(state);
+    KeepPointer(connection.context = context);
+    connection.fd = fd;
+    connection.writing = std::move(writing);
+    return CS_OK;
+  });
+}
+
+cs_error_t Ask(std::string_view function, uint64_t handle, const Answer& answer) {
+  return WithConnection(function, handle, [&](ServiceConnection& connection) {
+    return connection.writing == nullptr ? CS_ERR_LIBRARY : answer(connection);
+  });
+}
+
+cs_error_t DispatchEvents(std::string_view function, uint64_t handle, cs_dispatch_flags_t mode) {
+  if (mode < CS_DISPATCH_ONE || mode > CS_DISPATCH_ONE_NONBLOCKING) return CS_ERR_INVALID_PARAM;
+  return WithConnection(function, handle, [&](ServiceConnection& connection) {
+    const auto is_ready = [&] {
+      return connection.writing == nullptr || connection.dispatched < connection.events.size();
+    };
+    do {
+      if (mode == CS_DISPATCH_ONE || mode == CS_DISPATCH_BLOCKING)
+        g_host->waits().Until(kForever, is_ready, function.data());
+      if (connection.writing == nullptr)
+        return connection.fd < 0 ? CS_ERR_BAD_HANDLE : CS_ERR_LIBRARY;
+      if (!is_ready()) return mode == CS_DISPATCH_ALL ? CS_OK : CS_ERR_TRY_AGAIN;
+      // The event stays in the queue, because the callback may end the input.
+      std::function<void()>& event = connection.events[connection.dispatched++];
+      char byte = 0;
+      if (VirtualFile* const pipe = g_host->descriptors().Find(connection.fd);
+          pipe != nullptr && !is_ready())
+        pipe->Read(&byte, 1, /*peek=*/false);
+      SetClient(Caller::kClient);
+      event();
+      SetClient(Caller::kHarness);
+      event = nullptr;
+    } while (mode == CS_DISPATCH_ALL || mode == CS_DISPATCH_BLOCKING);
+    return CS_OK;
+  });
+}
+
+cs_error_t CloseConnection(std::string_view function, uint64_t handle) {
+  return WithConnection(function, handle, [](ServiceConnection& connection) {
+    if (connection.writing != nullptr) std::exchange(connection.writing, nullptr)->OnClose();
+    g_host->descriptors().Close(std::exchange(connection.fd, -1));
+    return CS_OK;
+  });
+}
+
+cs_error_t GetDescriptor(std::string_view function, uint64_t handle, int* fd) {
+  return WithConnection(function, handle,
+                        [fd](auto& connection) { return *fd = connection.fd, CS_OK; });
+}
+
+cs_error_t GetContext(std::string_view function, uint64_t handle, const void** context) {
+  return WithConnection(function, handle,
+                        [=](auto& connection) { return *context = connection.context, CS_OK; });
+}
+
+cs_error_t SetContext(std::string_view function, uint64_t handle, const void* context) {
+  return WithConnection(function, handle, [=](auto& connection) {
+    return KeepPointer(connection.context = context), CS_OK;
+  });
+}
+
+void ServeOtherServices(const LoadedFile& file) {
+  Functions served = NameFunctions();
+  for (Functions more : {CfgFunctions(), CpgFunctions(), QuorumFunctions()}) served.merge(more);
+  for (const std::string_view name : file.Imports()) {
+    if (served.contains(name) || !IsOfServedLibrary(name)) continue;
+    if (std::ranges::count(g_unserved, name) == 0) g_unserved.push_back(name);
+    served[name] = Address(kRefusals.at(std::ranges::find(g_unserved, name) - g_unserved.begin()));
+  }
+  file.Rebind(served);
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

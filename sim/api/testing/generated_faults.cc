@@ -1,0 +1,117 @@
+#include "sim/api/testing/generated_faults.h"
+
+#include <csignal>
+#include <deque>
+#include <string>
+#include <vector>
+
+#include "sim/host/injection/caller.h"
+#include "sim/plan/fairness/fair_faults.h"
+#include "sim/plan/trace/trace.h"
+
+namespace cmapsim {
+inline namespace testing {
+namespace {
+
+// Both are ignored by default, and hardly any client gives them a meaning.
+constexpr int kInterrupting = SIGURG;
+constexpr int kRestarting = SIGWINCH;
+
+// Any call may be late, or get a signal. These are the ones in which a client talks or waits.
+constexpr LibcCall kLateCalls[] = {LibcCall::poll,    LibcCall::send,
+                                   LibcCall::recv,    LibcCall::writev,
+                                   LibcCall::connect, LibcCall::pthread_mutex_lock};
+constexpr LibcCall kSignalledCalls[] = {
+    LibcCall::poll,   LibcCall::sem_timedwait, LibcCall::recv,     LibcCall::ppoll,
+    LibcCall::select, LibcCall::epoll_wait,    LibcCall::nanosleep};
+
+std::vector<Fault> VariantsOf(const FaultRow& row) {
+  std::vector<Fault> faults = FairErrorsOfTests(row.kind);
+  if (row.kind == FaultKind::kHostDelay) {
+    for (const LibcCall call : kLateCalls) faults.push_back({.kind = row.kind, .call = call});
+  } else if (row.kind == FaultKind::kHostSignal) {
+    for (const LibcCall call : kSignalledCalls) {
+      for (const int signal : {kInterrupting, kRestarting})
+        faults.push_back({.kind = row.kind, .call = call, .number = signal});
+    }
+  } else if (faults.empty() && IsFair({.kind = row.kind})) {
+    faults.push_back({.kind = row.kind});
+  }
+  return faults;
+}
+
+std::string TextOfFault(const Fault& fault) {
+  const FaultRow& row = RowOf(fault.kind);
+  std::string text = FaultName(fault);
+  if (row.Takes(FaultField::kErrno)) text += ", errno: " + ErrnoName(fault.number);
+  if (row.Takes(FaultField::kError)) text += ", error: " + CsErrorName(fault.number);
+  if (row.Takes(FaultField::kJump)) text += ", jump: 1h";
+  if (row.Takes(FaultField::kSignal)) {
+    text += ", signal: " + SignalName(fault.number) +
+            ", call: " + std::string(LibcCallName(fault.call));
+  }
+  return text;
+}
+
+// The share of all variants of a row. Each request can meet a late reply or an error, and after the
+// service's death there is little left to test.
+int ShareOf(const FaultRow& row) {
+  switch (row.kind) {
+    case FaultKind::kServiceReplyError:
+    case FaultKind::kHostSignal:
+      return 2000;
+    case FaultKind::kServiceReplyDelay:
+    case FaultKind::kHostErrno:
+      return 1200;
+    case FaultKind::kServiceProcessKill:
+    case FaultKind::kServiceMulticastRefuse:
+    case FaultKind::kHostClockJump:
+      return 100;
+    default:
+      return 500;
+  }
+}
+
+// A client tries to connect again and again while the service is away, which costs real time.
+Nanos LongestDelayOf(const FaultRow& row) {
+  if (!row.Takes(FaultField::kDelay)) return 0;
+  return row.meaning == FaultMeaning::kRestarts ? 60 * kSecond : 2 * kHour;
+}
+
+struct GeneratedFaults {
+  GeneratedFaults() {
+    for (const bool of_host : {false, true}) {
+      for (const FaultRow& row : FaultTable()) {
+        if (row.OfHost() == of_host) Add(row);
+      }
+    }
+  }
+
+  void Add(const FaultRow& row) {
+    const std::vector<Fault> variants = VariantsOf(row);
+    for (const Fault& fault : variants) {
+      const int signal = row.kind == FaultKind::kHostSignal ? fault.number : 0;
+      rows.push_back({.fault = texts.emplace_back(TextOfFault(fault)).c_str(),
+                      .kind = static_cast<cmapsim_fault_kind>(GroupOf(row)),
+                      .weight = ShareOf(row) / static_cast<int>(variants.size()),
+                      .longest_ns = LongestDelayOf(row),
+                      .signal = signal,
+                      .signal_flags = signal == kRestarting ? SA_RESTART : 0,
+                      .at_any_time = NeedsNoRequest(row) ? 1 : 0});
+    }
+  }
+
+  std::deque<std::string> texts;
+  std::vector<cmapsim_fault_row> rows;
+};
+
+}  // namespace
+
+const cmapsim_fault_row* GeneratedFault(size_t index) {
+  const HarnessScope harness;
+  static const auto* const all = new GeneratedFaults;
+  return index < all->rows.size() ? &all->rows[index] : nullptr;
+}
+
+}  // namespace testing
+}  // namespace cmapsim

@@ -1,0 +1,44 @@
+// Makes a test's result from the body's ending, its reports and its trace.
+//
+//   TestResult result;
+//   result.Fill(RunBody(function, context));
+//   result.view().passed;          // as in cmapsim/test.h
+//
+// Each way in which a body can fail becomes a failure of its own, and the last one carries the end
+// of the trace. So adapters of test frameworks only pass failures on.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/api/include/cmapsim/test.h"
+#include "sim/api/testing/forked_body.h"
+#include "sim/api/testing/reports.h"
+
+namespace cmapsim {
+inline namespace testing {
+
+class TestResult {
+ public:
+  void Fill(BodyEnd end);
+  // Valid until Fill is called again.
+  [[nodiscard]] const cmapsim_result& view() const { return view_; }
+  [[nodiscard]] const Notes& notes() const { return end_.notes; }
+
+ private:
+  void AddEnding();
+  void AddFailure(std::string message);
+
+  BodyEnd end_;
+  std::vector<Report> reports_;
+  std::vector<cmapsim_failure> failures_;
+  std::string message_;
+  cmapsim_result view_ = {};
+};
+
+// The last lines of a trace, without those of interposed calls.
+[[nodiscard]] std::string EndOfTrace(std::string_view trace);
+
+}  // namespace testing
+}  // namespace cmapsim
