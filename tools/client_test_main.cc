@@ -14,8 +14,8 @@
 #include <system_error>
 #include <vector>
 
-#include "conformance/fixed/read_file.h"
 #include "conformance/results/page_of_files.h"
+#include "conformance/written/read_file.h"
 #include "sim/core/process/process.h"
 #include "tools/bazel_variables.h"
 #include "tools/commands/commands.h"

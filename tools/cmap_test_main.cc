@@ -16,8 +16,6 @@
 #include <string>
 #include <vector>
 
-#include "conformance/fixed/fixed_cases.h"
-#include "conformance/fixed/project_plans.h"
 #include "conformance/report/dispatch_table.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/finding_directory.h"
@@ -25,6 +23,8 @@
 #include "conformance/search/search_jobs.h"
 #include "conformance/spec/clause.h"
 #include "conformance/targets/replay_command.h"
+#include "conformance/written/project_plans.h"
+#include "conformance/written/written_cases.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "tools/bazel_variables.h"
@@ -181,9 +181,9 @@ class TargetTests {
   void Run(const FixedGroup& group) {
     RunnerOptions options = checker().options();
     options.clause_glob = group.clause_glob;
-    options.fixed_cases = [&group](Target& target, FixedCaseOptions asked) {
+    options.fixed_cases = [&group](Target& target, WrittenCaseOptions asked) {
       if (asked.group.empty()) asked.group = group.name;
-      return RunFixedCases(target, asked);
+      return RunWrittenCases(target, asked);
     };
     // The judge gives a shipped plan a result only if it breaks a clause.
     options.judge = [this](auto&&... run) {

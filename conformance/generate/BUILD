@@ -25,5 +25,5 @@ cc_component_tests(
         "data": SIMULATED,
         "tags": NO_SANITIZER,
     }},
-    deps = ["//conformance/fixed"],
+    deps = ["//conformance/written"],
 )

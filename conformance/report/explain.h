@@ -11,9 +11,9 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/fixed/error_codes.h"
 #include "conformance/generate/suite.h"
 #include "conformance/spec/expectations.h"
+#include "conformance/written/error_codes.h"
 #include "sim/core/error_or.h"
 #include "sim/core/match/glob.h"
 

@@ -4,7 +4,7 @@ cc_component(
     name = "search",
     as_one = True,
     deps = [
-        "//conformance/fixed",
+        "//conformance/written",
         "@system//:pthread",
     ],
 )

@@ -79,7 +79,7 @@ std::optional<size_t> JobFor(const Want& want, const std::vector<SearchJob>& job
 
 std::vector<ClauseLackingEvidence> FindLacking(const std::vector<SearchJob>& jobs,
                                                const ClauseFilter& asked, const TargetInfo& target,
-                                               bool live, const std::vector<FixedCase>& fixed,
+                                               bool live, const std::vector<WrittenCase>& fixed,
                                                bool hopes) {
   std::set<std::string_view> exercised;
   // The clauses of properties whose cases call only functions that the target has.
@@ -93,7 +93,7 @@ std::vector<ClauseLackingEvidence> FindLacking(const std::vector<SearchJob>& job
       offered.insert(job.property->clauses.begin(), job.property->clauses.end());
   }
   std::set<std::string_view> shown;
-  for (const FixedCase& one : fixed) {
+  for (const WrittenCase& one : fixed) {
     if (one.seen) shown.insert(one.clause);
   }
   std::vector<ClauseLackingEvidence> all;

@@ -6,7 +6,7 @@
 //
 // A clause that a property of the check exercises needs cases that tell something about it. Each
 // part of the clause (parts.h) needs observations of its own. A case tells nothing if several
-// outcomes are right. One plan that is written down (fixed_case.h) is enough, because it was
+// outcomes are right. One plan that is written down (written_case.h) is enough, because it was
 // written for the clause.
 //
 // No evidence is owed for
@@ -22,10 +22,10 @@
 #include <functional>
 #include <vector>
 
-#include "conformance/fixed/fixed_case.h"
 #include "conformance/search/search.h"
 #include "conformance/search/target_report.h"
 #include "conformance/spec/clause_filter.h"
+#include "conformance/written/written_case.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim {
@@ -39,7 +39,7 @@ inline constexpr int64_t kShownWanted = 2;  // observations of each of its parts
 // `hopes`: also return what seems to need a function that the target lacks.
 [[nodiscard]] std::vector<ClauseLackingEvidence> FindLacking(
     const std::vector<SearchJob>& jobs, const ClauseFilter& asked, const TargetInfo& target,
-    bool live, const std::vector<FixedCase>& fixed = {}, bool hopes = false);
+    bool live, const std::vector<WrittenCase>& fixed = {}, bool hopes = false);
 
 // Lets `run` search rounds of further cases, until nothing is lacking or `most` were generated.
 // Adds their tallies to those of `jobs`, and returns the number of cases that ran.

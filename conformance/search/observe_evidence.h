@@ -8,12 +8,12 @@
 #include <string>
 #include <vector>
 
-#include "conformance/fixed/error_codes.h"
-#include "conformance/fixed/errors.h"
 #include "conformance/judge/judge.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/targets/simulated/test_support.h"
+#include "conformance/written/error_codes.h"
+#include "conformance/written/errors.h"
 
 namespace cmapsim {
 inline namespace search {
@@ -33,7 +33,7 @@ inline std::vector<Observation> ObserveEvidence(const std::string& path, Target&
   for (const FunctionErrorCode& pair : ErrorPairs()) {
     for (const ErrorWitness& witness : pair.witnesses) {
       if (witness.path != path) continue;
-      const FixedCase shown = JudgeErrorWitness(pair, witness, *trace);
+      const WrittenCase shown = JudgeErrorWitness(pair, witness, *trace);
       if (shown.seen) seen.push_back(*shown.seen);
     }
   }

@@ -9,7 +9,6 @@
 #include <set>
 #include <utility>
 
-#include "conformance/fixed/project_plans.h"
 #include "conformance/generate/cases.h"
 #include "conformance/search/case_budget.h"
 #include "conformance/search/derived_results.h"
@@ -28,6 +27,7 @@
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_filter.h"
 #include "conformance/targets/replay_command.h"
+#include "conformance/written/project_plans.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
@@ -99,18 +99,18 @@ class CheckRun {
       if (problem_.empty()) report.cases_left_out += CasesOfShard(job) - job.cases_run;
     }
     report.cases_steered = cases_steered_;
-    FixedCases fixed;
+    WrittenCases fixed;
     Attempt([&]() -> ErrorOr<void> {
-      auto run = RunFixedCases();
+      auto run = RunWrittenCases();
       if (!run) return Error(run.error());
       fixed = std::move(*run);
-      auto flaky = RepeatFixedCases(fixed.cases, *targets_[0], options_.fixed_cases,
-                                    OptionsOfFixed(), observation_judge_);
+      auto flaky = RepeatWrittenCases(fixed.cases, *targets_[0], options_.fixed_cases,
+                                      OptionsOfWritten(), observation_judge_);
       if (!flaky) return Error(flaky.error());
       flaky_fixed_ = std::move(*flaky);
       return ReproduceFixed(fixed.cases);
     });
-    for (const FixedCase& one : fixed.cases) {
+    for (const WrittenCase& one : fixed.cases) {
       if (!report.unprepared.empty() || one.unprepared.empty()) continue;
       report.unprepared = one.property + ": " + one.unprepared;
     }
@@ -120,7 +120,7 @@ class CheckRun {
     report.situations = SituationsMet(jobs_, fixed.cases, observation_judge_, info_);
     std::erase_if(report.situations,
                   [this](const SituationSummary& met) { return !asked_.Fits(met.clause); });
-    for (const FixedCase& one : fixed.cases) fixed_results_.push_back(ResultOf(one));
+    for (const WrittenCase& one : fixed.cases) fixed_results_.push_back(ResultOf(one));
     WriteResults(report);
     if (problem_.empty() && !first_findings_.empty()) {
       const Clock::time_point searched = Clock::now();
@@ -292,8 +292,8 @@ class CheckRun {
     examples_.insert_or_assign({job.property, clause}, std::move(flaky));
   }
 
-  [[nodiscard]] FixedCaseOptions OptionsOfFixed() const {
-    FixedCaseOptions fixed = {
+  [[nodiscard]] WrittenCaseOptions OptionsOfWritten() const {
+    WrittenCaseOptions fixed = {
         .clause_glob = options_.clause_glob, .live = live(), .lacks = options_.expectations->lacks};
     fixed.waits = options_.generate.waits;
     fixed.findings = [this](const Plan& plan, std::string_view trace, const LostDaemons& lost) {
@@ -309,23 +309,23 @@ class CheckRun {
     return fixed;
   }
 
-  ErrorOr<FixedCases> RunFixedCases() {
+  ErrorOr<WrittenCases> RunWrittenCases() {
     if (!options_.fixed_cases || !IsFirstShard() || IsBeyondHelp()) return {};
-    FixedCaseOptions fixed = OptionsOfFixed();
+    WrittenCaseOptions fixed = OptionsOfWritten();
     for (size_t i = 1; i < targets_.size(); ++i) fixed.others.push_back(targets_[i].get());
     return options_.fixed_cases(*targets_[0], fixed);
   }
 
   // Runs the first failing case of each clause as `replay` would. A new daemon is costly, so only a
   // few get one.
-  ErrorOr<void> ReproduceFixed(std::vector<FixedCase>& cases) {
+  ErrorOr<void> ReproduceFixed(std::vector<WrittenCase>& cases) {
     std::set<std::string_view> clauses;
-    for (FixedCase& one : cases) {
+    for (WrittenCase& one : cases) {
       if (real_time() || (live() && std::ssize(clauses) == kFindingsShown)) break;
       if (!one.seen || !observation_judge_.Fails(JudgementOf(one, observation_judge_))) continue;
       if (!clauses.insert(one.clause).second) continue;
       targets_[0]->Renew();
-      const auto fails = FailsOnceMore(one, *targets_[0], options_.fixed_cases, OptionsOfFixed(),
+      const auto fails = FailsOnceMore(one, *targets_[0], options_.fixed_cases, OptionsOfWritten(),
                                        observation_judge_);
       if (!fails) return Error(fails.error());
       if (!*fails) one.detail.append("; ").append(kNeedsEarlierCases);
@@ -362,14 +362,14 @@ class CheckRun {
   }
 
   // Returns the plan of a fixed case, if no file has it with the target's transport.
-  [[nodiscard]] std::optional<Plan> UnwrittenPlanOf(const FixedCase& fixed) const {
+  [[nodiscard]] std::optional<Plan> UnwrittenPlanOf(const WrittenCase& fixed) const {
     auto plan = fixed.cell ? fixed.cell->MakePlan() : ParsePlan(TextOfPlan(fixed.plan), fixed.plan);
     if (!plan || (!fixed.cell && plan->transport == info_.transport)) return std::nullopt;
     plan->transport = info_.transport;
     return std::move(*plan);
   }
 
-  void Announce(const FixedCase& fixed, Result& result) {
+  void Announce(const WrittenCase& fixed, Result& result) {
     const auto plan = UnwrittenPlanOf(fixed);
     if (plan && announced_[fixed.seen->clause]++ == 0) {
       CaseFinding found(fixed.property, {0, *fixed.seen});
@@ -558,7 +558,7 @@ class CheckRun {
     return result;
   }
 
-  [[nodiscard]] Result ResultOf(const FixedCase& fixed) {
+  [[nodiscard]] Result ResultOf(const WrittenCase& fixed) {
     Result result = {.clause = fixed.clause,
                      .property = fixed.property,
                      .detail = fixed.detail,
@@ -648,7 +648,7 @@ class CheckRun {
   int reproduced_ = 0;
   std::map<std::string_view, int> announced_;  // by clause, of the register or of the judge
   int unannounced_ = 0;
-  std::set<const FixedCase*> flaky_fixed_;
+  std::set<const WrittenCase*> flaky_fixed_;
   std::string problem_;            // why the check ended early
   mutable std::string unwritten_;  // the first file that could not be written
   int64_t cases_steered_ = 0;

@@ -28,12 +28,12 @@
 #include <string>
 #include <vector>
 
-#include "conformance/fixed/fixed_case.h"
 #include "conformance/generate/suite.h"
 #include "conformance/search/search.h"
 #include "conformance/search/target_report.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/targets/target.h"
+#include "conformance/written/written_case.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim {
@@ -68,7 +68,7 @@ struct RunnerOptions : CaseOptions {
   bool keeps_one_plan = false;  // that of the first cause, and not one for each failing clause
   std::string findings_directory = "cmapsim-findings";
   // Runs after the search, on one target object. Empty: there are no fixed cases.
-  FixedCasesFn fixed_cases;
+  WrittenCasesFn fixed_cases;
   // Returns the lines that say where a plan crashes, if it does. Empty: nobody asks.
   std::function<std::vector<std::string>(Target&, const Plan&)> crash_stack;
   // Prints findings for the user as soon as they are made.

@@ -8,13 +8,13 @@
 #include <set>
 #include <thread>
 
-#include "conformance/fixed/fixed_case.h"
-#include "conformance/fixed/fixed_cases.h"
 #include "conformance/generate/script.h"
 #include "conformance/report/results/recorded_check.h"
 #include "conformance/search/evidence.h"
 #include "conformance/search/made_up_observations.h"
 #include "conformance/targets/simulated/test_support.h"
+#include "conformance/written/written_case.h"
+#include "conformance/written/written_cases.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
@@ -555,7 +555,7 @@ TEST_F(Runs, FailADaemonThatBreaksDownAfterAWrittenCase) {
   options_.judge = &JudgeLeniently;
   options_.clause_glob = "cmap_iter_next.returns";
   options_.generate.live = options_.generate.in_world = true;
-  options_.fixed_cases = &RunFixedCases;
+  options_.fixed_cases = &RunWrittenCases;
   EXPECT_FALSE(IsBad(Check({})));
   behaviour_->lost_daemons = {.daemons_ended = 1, .ended_by = {"signal SIGABRT"}};
   EXPECT_TRUE(IsBad(Check({})));
@@ -641,11 +641,11 @@ TEST_F(Runs, SplitTheirCasesOverShards) {
   EXPECT_EQ(results_without_case, 2) << "told by the first shard alone";
 }
 
-TEST_F(Runs, RunFixedCasesInTheFirstShardOnly) {
+TEST_F(Runs, RunWrittenCasesInTheFirstShardOnly) {
   int calls = 0;
-  options_.fixed_cases = [&calls](Target&, const FixedCaseOptions&) {
+  options_.fixed_cases = [&calls](Target&, const WrittenCaseOptions&) {
     ++calls;
-    return ErrorOr<FixedCases>();
+    return ErrorOr<WrittenCases>();
   };
   for (int64_t shard = 0; shard < 3; ++shard) {
     options_.shard = {shard, 3};
@@ -654,13 +654,13 @@ TEST_F(Runs, RunFixedCasesInTheFirstShardOnly) {
   EXPECT_EQ(calls, 1);
 }
 
-TEST_F(Runs, OpenOneTargetForEachThreadAndGiveAllToTheFixedCases) {
+TEST_F(Runs, OpenOneTargetForEachThreadAndGiveAllToTheWrittenCases) {
   options_.judge = &JudgeLeniently;
   options_.threads = 4;
   size_t others = 0;
-  options_.fixed_cases = [&others](Target&, const FixedCaseOptions& asked) {
+  options_.fixed_cases = [&others](Target&, const WrittenCaseOptions& asked) {
     others = asked.others.size();
-    return ErrorOr<FixedCases>();
+    return ErrorOr<WrittenCases>();
   };
   Check();
   EXPECT_EQ(opened_, 4);
@@ -674,8 +674,8 @@ TEST_F(Runs, ShrinkNoLongerThanToTheDeadline) {
   EXPECT_NE(text.find("by trying 0 plans, then the time was up"), std::string::npos) << text;
 }
 
-FixedCase Written(std::string property, Conformity conformity) {
-  FixedCase fixed;
+WrittenCase Written(std::string property, Conformity conformity) {
+  WrittenCase fixed;
   fixed.clause = "test.written";
   fixed.property = std::move(property);
   fixed.plan = "fixtures/" + fixed.property + ".yaml";
@@ -684,12 +684,12 @@ FixedCase Written(std::string property, Conformity conformity) {
   return fixed;
 }
 
-TEST_F(Runs, GiveAResultForEachFixedCase) {
+TEST_F(Runs, GiveAResultForEachWrittenCase) {
   options_.judge = &JudgeLeniently;
   std::vector<std::string> asked_for;
-  options_.fixed_cases = [&](Target&, const FixedCaseOptions& asked) -> ErrorOr<FixedCases> {
+  options_.fixed_cases = [&](Target&, const WrittenCaseOptions& asked) -> ErrorOr<WrittenCases> {
     asked_for.push_back(asked.clause_glob + " " + asked.group);
-    FixedCases fixed;
+    WrittenCases fixed;
     fixed.cases = {Written("kept", Conformity::kConforms), Written("broken", Conformity::kDeparts),
                    Written("unlike", Conformity::kConforms),
                    Written("none", Conformity::kConforms)};
@@ -716,8 +716,8 @@ TEST_F(Runs, GiveAResultForEachFixedCase) {
 }
 
 TEST_F(Runs, ReportAWrittenPlanWithTheTransportOverWhichItFailed) {
-  options_.fixed_cases = [](auto&&...) -> ErrorOr<FixedCases> {
-    return FixedCases{{Written("plans/scenarios/whole", Conformity::kDeparts)}, {}, {}};
+  options_.fixed_cases = [](auto&&...) -> ErrorOr<WrittenCases> {
+    return WrittenCases{{Written("plans/scenarios/whole", Conformity::kDeparts)}, {}, {}};
   };
   const auto path = [this] { return Find(Check(), "test.written", "plans/scenarios/whole").plan; };
   EXPECT_EQ(path(), "fixtures/plans/scenarios/whole.yaml");
@@ -725,12 +725,12 @@ TEST_F(Runs, ReportAWrittenPlanWithTheTransportOverWhichItFailed) {
   EXPECT_NE(Read(path()).find("\ntransport: socket\n"), std::string::npos);
 }
 
-TEST_F(Runs, CallAFixedCaseThatStallsOnceFlakyOnlyInRealTime) {
+TEST_F(Runs, CallAWrittenCaseThatStallsOnceFlakyOnlyInRealTime) {
   options_.judge = &JudgeLeniently;
   options_.generate.live = true;
   int runs = 0;
-  options_.fixed_cases = [&](Target&, const FixedCaseOptions&) -> ErrorOr<FixedCases> {
-    FixedCases fixed;
+  options_.fixed_cases = [&](Target&, const WrittenCaseOptions&) -> ErrorOr<WrittenCases> {
+    WrittenCases fixed;
     fixed.cases = {Written("once", ++runs == 1 ? Conformity::kDeparts : Conformity::kConforms)};
     fixed.cases[0].seen->outcome = "stall";
     return fixed;
@@ -745,9 +745,9 @@ TEST_F(Runs, CallAFixedCaseThatStallsOnceFlakyOnlyInRealTime) {
   EXPECT_NE(once.detail.find("it needs earlier cases"), std::string::npos) << once.detail;
 }
 
-TEST_F(Runs, ReportFixedCasesThatCannotRun) {
-  options_.fixed_cases = [](Target&, const FixedCaseOptions&) {
-    return ErrorOr<FixedCases>(Error("worn out"));
+TEST_F(Runs, ReportWrittenCasesThatCannotRun) {
+  options_.fixed_cases = [](Target&, const WrittenCaseOptions&) {
+    return ErrorOr<WrittenCases>(Error("worn out"));
   };
   EXPECT_EQ(Check().problem, "worn out");
 }

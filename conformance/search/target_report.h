@@ -16,9 +16,9 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/fixed/fixed_case.h"
 #include "conformance/judge/verdict.h"
 #include "conformance/targets/target.h"
+#include "conformance/written/written_case.h"
 
 namespace cmapsim {
 inline namespace search {

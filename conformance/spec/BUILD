@@ -63,5 +63,5 @@ cc_component_tests(
         "@system//:cmap_man_pages",
         "@system//:libc_man_pages",
     ],
-    deps = ["//conformance/fixed"],
+    deps = ["//conformance/written"],
 )

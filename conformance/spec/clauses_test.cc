@@ -11,12 +11,12 @@
 #include <string>
 #include <vector>
 
-#include "conformance/fixed/dispatch_errnos.h"
-#include "conformance/fixed/error_codes.h"
-#include "conformance/fixed/recorded_runs.h"
 #include "conformance/generate/suite.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/output_for_test.h"
+#include "conformance/written/dispatch_errnos.h"
+#include "conformance/written/error_codes.h"
+#include "conformance/written/recorded_runs.h"
 
 namespace cmapsim {
 inline namespace spec {
@@ -166,7 +166,7 @@ std::vector<std::string> WaysOf(const Clause& clause, const std::set<std::string
       pairs.begin(), pairs.end(),
       [&clause](const FunctionErrorCode& pair) { return pair.clause->id == clause.id; });
   const bool fixed = clause.id == kDispatchErrnoClause || clause.id == kRecordedRunsClause ||
-                     clause.id.starts_with("undocumented.abi.");  // conformance/fixed/abi.h
+                     clause.id.starts_with("undocumented.abi.");  // conformance/written/abi.h
   if (exercised.contains(clause.id) || has_code || fixed) {
     ways.emplace_back("exercised");
   }

@@ -96,7 +96,7 @@ cc_binary(
 # Each transport is a shard of its own: most of its time a real daemon is being waited for.
 BESIDE_DAEMON = {
     "data": LIVE,
-    "deps": ["//conformance/fixed"],
+    "deps": ["//conformance/written"],
     "shard_count": 2,
 }
 

@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include "conformance/cluster/plan_text.h"
-#include "conformance/fixed/read_file.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/simulated/simulated_target.h"
+#include "conformance/written/read_file.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/corosync/build.h"
 #include "sim/world/corosync/build_tree.h"

@@ -10,13 +10,13 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/fixed/read_file.h"
 #include "conformance/generate/scenarios.h"
 #include "conformance/programs/report/program_results.h"
 #include "conformance/report/progress.h"
 #include "conformance/search/lists.h"
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/report.h"
+#include "conformance/written/read_file.h"
 #include "sim/core/match/glob.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/yaml/plan_yaml.h"

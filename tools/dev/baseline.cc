@@ -17,7 +17,6 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/fixed/fixed_cases.h"
 #include "conformance/generate/suite.h"
 #include "conformance/judge/judge.h"
 #include "conformance/judge/observation_text.h"
@@ -25,6 +24,7 @@
 #include "conformance/search/runner.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/sweep/judge_plan.h"
+#include "conformance/written/written_cases.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/sha256.h"
 #include "sim/plan/trace/trace.h"
@@ -226,7 +226,7 @@ Written NoteChecks(const Options& options) {
       runner.findings_directory = scratch.path();
       runner.judge = std::bind_front(&Seen::Judge, &seen);
       // Fixed cases are the same for each seed, so they run only once.
-      if (seed == 1 && !options.generated_alone) runner.fixed_cases = &RunFixedCases;
+      if (seed == 1 && !options.generated_alone) runner.fixed_cases = &RunWrittenCases;
       runner.generate = {.transport = transport};
       runner.expectations = &*expectations;
       runner.open = [&] { return setup->OpenSimulated(transport); };

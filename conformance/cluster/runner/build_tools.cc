@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <string_view>
 
-#include "conformance/fixed/read_file.h"
 #include "conformance/search/lists.h"
+#include "conformance/written/read_file.h"
 #include "sim/core/process/process.h"
 #include "sim/core/shell.h"
 #include "sim/world/corosync/build_tree.h"

@@ -1,12 +1,12 @@
-#include "conformance/fixed/fixed_cases.h"
-
 #include <gtest/gtest.h>
+
+#include "conformance/written/written_cases.h"
 
 namespace cmapsim {
 inline namespace generate {
 namespace {
 
-TEST(FixedCases, AGlobAsksForErrorCodesIfItMatchesOnlyThem) {
+TEST(WrittenCases, AGlobAsksForErrorCodesIfItMatchesOnlyThem) {
   for (const char* glob : {"*.errors.*", "cmap_[gs]et.errors.*", "*ERR_TRY*", "cmap_get.err*",
                            "cmap_set.errors.CS_ERR_TRY_AGAIN"}) {
     EXPECT_TRUE(AsksForErrorCodes(glob)) << glob;
@@ -17,7 +17,7 @@ TEST(FixedCases, AGlobAsksForErrorCodesIfItMatchesOnlyThem) {
   }
 }
 
-TEST(FixedCases, AGlobForErrorsOfDispatchAsksForTheTableOfErrnos) {
+TEST(WrittenCases, AGlobForErrorsOfDispatchAsksForTheTableOfErrnos) {
   for (const char* glob : {"*.errors.*", "cmap_dispatch.err*", "*.errors.CS_ERR_INTERRUPT",
                            "undocumented.dispatch_errno", "undocumented.dispatch_[e]rrno"}) {
     EXPECT_TRUE(AsksForDispatchErrnos(glob)) << glob;

@@ -8,10 +8,10 @@
 #include <set>
 #include <utility>
 
-#include "conformance/fixed/abi.h"
 #include "conformance/judge/verdict.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/expectations.h"
+#include "conformance/written/abi.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -158,7 +158,7 @@ constexpr int kMostAgain = 3;
 constexpr int kMostRepeated = 20;
 constexpr int kFixedTries = 3;
 
-bool IsSuspect(const FixedCase& one, const ObservationJudge& observation_judge) {
+bool IsSuspect(const WrittenCase& one, const ObservationJudge& observation_judge) {
   if (!one.seen || one.unlike_corosync) return false;
   return observation_judge.MustRepeat(*one.seen, observation_judge.Of(*one.seen));
 }
@@ -179,8 +179,8 @@ void CallUnrepeatedFlaky(std::vector<SearchJob>& jobs) {
   }
 }
 
-ErrorOr<bool> FailsOnceMore(const FixedCase& one, Target& target, const FixedCasesFn& run,
-                            FixedCaseOptions options, const ObservationJudge& observation_judge) {
+ErrorOr<bool> FailsOnceMore(const WrittenCase& one, Target& target, const WrittenCasesFn& run,
+                            WrittenCaseOptions options, const ObservationJudge& observation_judge) {
   if (one.cell) {
     return RunDispatchCell(target, *one.cell).map([&](const CellOutcome& outcome) {
       return outcome == one.cell->outcome;
@@ -190,20 +190,19 @@ ErrorOr<bool> FailsOnceMore(const FixedCase& one, Target& target, const FixedCas
   options.group = one.property;
   const auto again = run(target, options);
   if (!again) return Error(again.error());
-  return std::ranges::any_of(again->cases, [&](const FixedCase& other) {
+  return std::ranges::any_of(again->cases, [&](const WrittenCase& other) {
     return other.property == one.property && other.seen &&
            observation_judge.Fails(JudgementOf(other, observation_judge));
   });
 }
 
-ErrorOr<std::set<const FixedCase*>> RepeatFixedCases(std::vector<FixedCase>& cases, Target& target,
-                                                     const FixedCasesFn& run,
-                                                     const FixedCaseOptions& options,
-                                                     const ObservationJudge& observation_judge) {
-  std::set<const FixedCase*> flaky;
+ErrorOr<std::set<const WrittenCase*>> RepeatWrittenCases(
+    std::vector<WrittenCase>& cases, Target& target, const WrittenCasesFn& run,
+    const WrittenCaseOptions& options, const ObservationJudge& observation_judge) {
+  std::set<const WrittenCase*> flaky;
   int repeated = 0;
   int failed_again = 0;
-  for (FixedCase& one : cases) {
+  for (WrittenCase& one : cases) {
     if (failed_again == kMostAgain || repeated == kMostRepeated) break;
     if (!IsSuspect(one, observation_judge)) continue;
     ++repeated;

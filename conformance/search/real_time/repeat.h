@@ -19,9 +19,9 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/fixed/fixed_case.h"
 #include "conformance/search/search.h"
 #include "conformance/spec/clause_filter.h"
+#include "conformance/written/written_case.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim {
@@ -42,16 +42,16 @@ using RerunFn = std::function<ErrorOr<Rerun>(const SearchJob& job, int64_t case_
 void CallUnrepeatedFlaky(std::vector<SearchJob>& jobs);
 
 // Runs a failing fixed case by itself, and tells whether it fails again.
-[[nodiscard]] ErrorOr<bool> FailsOnceMore(const FixedCase& one, Target& target,
-                                          const FixedCasesFn& run, FixedCaseOptions options,
+[[nodiscard]] ErrorOr<bool> FailsOnceMore(const WrittenCase& one, Target& target,
+                                          const WrittenCasesFn& run, WrittenCaseOptions options,
                                           const ObservationJudge& observation_judge);
 
 // Repeats the failing fixed cases that rest on time, up to three times.
 // Returns the flaky ones, which did not fail again, and notes that in
 // their details. An error means that they could not be run.
-[[nodiscard]] ErrorOr<std::set<const FixedCase*>> RepeatFixedCases(
-    std::vector<FixedCase>& cases, Target& target, const FixedCasesFn& run,
-    const FixedCaseOptions& options, const ObservationJudge& observation_judge);
+[[nodiscard]] ErrorOr<std::set<const WrittenCase*>> RepeatWrittenCases(
+    std::vector<WrittenCase>& cases, Target& target, const WrittenCasesFn& run,
+    const WrittenCaseOptions& options, const ObservationJudge& observation_judge);
 
 }  // namespace search
 }  // namespace cmapsim

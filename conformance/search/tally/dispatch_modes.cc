@@ -5,10 +5,10 @@
 #include <set>
 #include <utility>
 
-#include "conformance/fixed/dispatch_errnos.h"
-#include "conformance/fixed/error_codes.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/dispatch_errors.h"
+#include "conformance/written/dispatch_errnos.h"
+#include "conformance/written/error_codes.h"
 
 namespace cmapsim {
 inline namespace search {
@@ -33,11 +33,11 @@ bool AsksForDispatchErrors(std::string_view clause_glob) {
 }
 
 // The plan of an error code is judged by its last dispatch.
-void AddWitnessed(const std::vector<FixedCase>& cases, DispatchErrorTally& tally) {
+void AddWitnessed(const std::vector<WrittenCase>& cases, DispatchErrorTally& tally) {
   for (const FunctionErrorCode& pair : ErrorPairs()) {
     if (!pair.clause->id.starts_with(kDispatchErrorClauses)) continue;
     for (const ErrorWitness& witness : pair.witnesses) {
-      const auto one = std::ranges::find(cases, witness.path, &FixedCase::plan);
+      const auto one = std::ranges::find(cases, witness.path, &WrittenCase::plan);
       if (one == cases.end() || !one->seen) continue;
       int32_t mode = 0;
       for (const Step& step : witness.plan.steps)
@@ -59,13 +59,13 @@ NamedCounts CountsOfMode(int32_t mode, const DispatchErrorTally& tally) {
 }  // namespace
 
 std::vector<DispatchModeSummary> DispatchModesMet(const std::vector<SearchJob>& jobs,
-                                                  const FixedCases& fixed,
+                                                  const WrittenCases& fixed,
                                                   std::string_view clause_glob,
                                                   const ObservationJudge& observation_judge) {
   if (!AsksForDispatchErrors(clause_glob)) return {};
   DispatchErrorTally of_generated;
   DispatchTable table;
-  for (const FixedCase& one : fixed.cases) {
+  for (const WrittenCase& one : fixed.cases) {
     if (one.seen) table.Add(&one - fixed.cases.data(), *one.seen, observation_judge.Of(*one.seen));
   }
   for (const SearchJob& job : jobs) {

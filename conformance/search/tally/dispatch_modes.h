@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/fixed/fixed_case.h"
 #include "conformance/search/search.h"
 #include "conformance/search/target_report.h"
+#include "conformance/written/written_case.h"
 
 namespace cmapsim {
 inline namespace search {
@@ -17,7 +17,7 @@ inline namespace search {
 // Returns the summary of each dispatch mode. Empty: the glob selects neither an error code of
 // cmap_dispatch nor the errno matrix.
 [[nodiscard]] std::vector<DispatchModeSummary> DispatchModesMet(
-    const std::vector<SearchJob>& jobs, const FixedCases& fixed, std::string_view clause_glob,
+    const std::vector<SearchJob>& jobs, const WrittenCases& fixed, std::string_view clause_glob,
     const ObservationJudge& observation_judge);
 
 // Returns the effect of each known departure of cmap_dispatch that these situations have shown,

@@ -6,11 +6,11 @@
 #include <set>
 #include <string>
 
-#include "conformance/fixed/error_codes.h"
-#include "conformance/fixed/fixed_cases.h"
 #include "conformance/search/runner.h"
 #include "conformance/spec/dispatch_errors.h"
 #include "conformance/targets/simulated/test_support.h"
+#include "conformance/written/error_codes.h"
+#include "conformance/written/written_cases.h"
 
 namespace cmapsim {
 inline namespace search {
@@ -36,7 +36,7 @@ class DispatchModes : public testing::TestWithParam<Transport> {
  protected:
   void SetUp() override { CMAPSIM_NEEDS_LIBCMAP(); }
 
-  static TargetReport Check(uint64_t seed, const std::string& glob, const FixedCasesFn& fixed,
+  static TargetReport Check(uint64_t seed, const std::string& glob, const WrittenCasesFn& fixed,
                             int64_t cases_of_mode = 1) {
     std::vector<Property> properties = AllProperties();
     std::erase_if(properties,
@@ -75,7 +75,7 @@ TEST_P(DispatchModes, GeneratedCasesReachEachPossibleCodeAndNoOther) {
 }
 
 TEST_P(DispatchModes, TheErrnoMatrixReachesEachPossibleCodeAndNoOther) {
-  const TargetReport report = Check(1, "undocumented.dispatch_errno", &RunFixedCases);
+  const TargetReport report = Check(1, "undocumented.dispatch_errno", &RunWrittenCases);
   ASSERT_EQ(report.dispatch_modes.size(), 4U);
   int32_t mode = kDispatchOne;
   for (const DispatchModeSummary& met : report.dispatch_modes) {
@@ -86,13 +86,13 @@ TEST_P(DispatchModes, TheErrnoMatrixReachesEachPossibleCodeAndNoOther) {
 }
 
 TEST_P(DispatchModes, ThePlanOfOneCodeShowsOnlyItsOwnCell) {
-  const TargetReport report = Check(1, "cmap_dispatch.errors.CS_ERR_ACCESS", &RunFixedCases);
+  const TargetReport report = Check(1, "cmap_dispatch.errors.CS_ERR_ACCESS", &RunWrittenCases);
   ASSERT_EQ(report.dispatch_modes.size(), 4U);
   for (const DispatchModeSummary& met : report.dispatch_modes) {
     const NamedCounts own = {{"CS_ERR_ACCESS", 1}};
     EXPECT_EQ(met.fixed, met.mode == "ONE_NONBLOCKING" ? own : NamedCounts()) << met.mode;
   }
-  EXPECT_TRUE(Check(1, "cmap_get.*", &RunFixedCases).dispatch_modes.empty());
+  EXPECT_TRUE(Check(1, "cmap_get.*", &RunWrittenCases).dispatch_modes.empty());
 }
 
 INSTANTIATE_TEST_SUITE_P(Transports, DispatchModes, BothTransports());

@@ -54,7 +54,7 @@ SituationSummary MetOf(const Clause& clause, const SituationTally& tally,
 
 }  // namespace
 
-Judgement JudgementOf(const FixedCase& fixed, const ObservationJudge& observation_judge) {
+Judgement JudgementOf(const WrittenCase& fixed, const ObservationJudge& observation_judge) {
   if (!fixed.tolerated.empty()) return {Verdict::kPass, Verdict::kExpectedFail};
   if (!fixed.unlike_corosync) return observation_judge.Of(*fixed.seen);
   const bool known = observation_judge.ExpectationFor(*fixed.seen) != nullptr;
@@ -64,7 +64,7 @@ Judgement JudgementOf(const FixedCase& fixed, const ObservationJudge& observatio
 }
 
 std::vector<SituationSummary> SituationsMet(const std::vector<SearchJob>& jobs,
-                                            const std::vector<FixedCase>& fixed,
+                                            const std::vector<WrittenCase>& fixed,
                                             const ObservationJudge& observation_judge,
                                             const TargetInfo& target) {
   std::map<std::string_view, std::vector<SituationTally>> by_clause;
@@ -76,7 +76,7 @@ std::vector<SituationSummary> SituationsMet(const std::vector<SearchJob>& jobs,
     }
   }
   int64_t number = 0;
-  for (const FixedCase& one : fixed) {
+  for (const WrittenCase& one : fixed) {
     if (!one.seen) continue;
     const Judgement judgement = JudgementOf(one, observation_judge);
     TallyOf(one.seen->situation, by_clause[one.clause])

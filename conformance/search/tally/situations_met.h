@@ -5,22 +5,22 @@
 
 #include <vector>
 
-#include "conformance/fixed/fixed_case.h"
 #include "conformance/search/search.h"
 #include "conformance/search/target_report.h"
 #include "conformance/targets/target.h"
+#include "conformance/written/written_case.h"
 
 namespace cmapsim {
 inline namespace search {
 
 // Returns the verdicts of a fixed case that has an observation.
-[[nodiscard]] Judgement JudgementOf(const FixedCase& fixed,
+[[nodiscard]] Judgement JudgementOf(const WrittenCase& fixed,
                                     const ObservationJudge& observation_judge);
 
 // Returns a summary of each situation in which a clause was judged, sorted by clause in the
 // register's order, then by situation id. Fixed cases without an observation are left out.
 [[nodiscard]] std::vector<SituationSummary> SituationsMet(const std::vector<SearchJob>& jobs,
-                                                          const std::vector<FixedCase>& fixed,
+                                                          const std::vector<WrittenCase>& fixed,
                                                           const ObservationJudge& observation_judge,
                                                           const TargetInfo& target);
 

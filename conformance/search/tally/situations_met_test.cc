@@ -15,7 +15,7 @@ constexpr std::string_view kClause = "cmap_dec.decreases";
 bool IsMendedAfterTenKept(std::vector<std::string> accepted) {
   Expectations expectations;
   expectations.Add(Accepting(kClause, std::move(accepted)));
-  FixedCase kept;
+  WrittenCase kept;
   kept.clause = kClause;
   kept.seen = Seen(kClause, Conformity::kConforms, "kept");
   const auto met = SituationsMet({}, std::vector(10, kept), ObservationJudge(expectations, {}), {});

@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "conformance/fixed/read_file.h"
 #include "conformance/report/progress.h"
 #include "conformance/report/results/update_expectations.h"
 #include "conformance/report/summary.h"
@@ -13,6 +12,7 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/expectations.h"
+#include "conformance/written/read_file.h"
 #include "sim/host/process/imports.h"
 #include "tools/commands/core/command.h"
 #include "tools/commands/core/exit_status.h"

@@ -6,13 +6,13 @@
 #include <string_view>
 #include <utility>
 
-#include "conformance/fixed/fixed_cases.h"
-#include "conformance/fixed/read_file.h"
 #include "conformance/report/junit.h"
 #include "conformance/report/summary.h"
 #include "conformance/report/table.h"
 #include "conformance/search/findings/finding_directory.h"
 #include "conformance/search/runner.h"
+#include "conformance/written/read_file.h"
+#include "conformance/written/written_cases.h"
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/options/nearest.h"

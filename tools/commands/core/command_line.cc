@@ -15,8 +15,8 @@
 #include <string_view>
 #include <utility>
 
-#include "conformance/fixed/read_file.h"
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/written/read_file.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/world/corosync/build.h"

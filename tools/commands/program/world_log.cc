@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "conformance/fixed/read_file.h"
+#include "conformance/written/read_file.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

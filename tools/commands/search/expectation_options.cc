@@ -1,8 +1,8 @@
 #include "tools/commands/search/expectation_options.h"
 
-#include "conformance/fixed/read_file.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/spec/yaml_fields.h"
+#include "conformance/written/read_file.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "conformance/fixed/read_file.h"
 #include "conformance/programs/report/program_results.h"
 #include "conformance/report/shards/merge.h"
 #include "conformance/report/shards/shard_sets.h"
+#include "conformance/written/read_file.h"
 
 namespace cmapsim {
 inline namespace tools {

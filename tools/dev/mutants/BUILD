@@ -31,7 +31,7 @@ sh_test(
         "*.py",
         "*.yaml",
     ]) + [
-        "//conformance/fixed:error_codes.yaml",
+        "//conformance/written:error_codes.yaml",
         "//conformance/spec:clauses",
         "//docs:reference/matrix.md",
         "//fixtures/plans",

@@ -3,8 +3,8 @@
 #include <string_view>
 #include <utility>
 
-#include "conformance/fixed/read_file.h"
 #include "conformance/search/lists.h"
+#include "conformance/written/read_file.h"
 #include "sim/core/sha256.h"
 #include "sim/world/corosync/build_tree.h"
 

@@ -2,9 +2,9 @@
 
 #include <filesystem>
 
-#include "conformance/fixed/read_file.h"
 #include "conformance/search/findings/finding.h"
 #include "conformance/search/lists.h"
+#include "conformance/written/read_file.h"
 #include "sim/core/sha256.h"
 
 namespace cmapsim {

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "conformance/debug/crash_stack.h"
-#include "conformance/fixed/fixed_cases.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/daemon/service_offer.h"
+#include "conformance/written/written_cases.h"
 #include "sim/world/corosync/build_environment.h"
 #include "tools/commands/core/search/expectations_file.h"
 
@@ -132,7 +132,7 @@ RunnerOptions CheckTargets::OptionsFor(Transport transport, bool live, int64_t c
     const bool beyond = !WhyServiceCannotRun(plan, setup_.service.not_offered).empty();
     return beyond ? std::vector<Observation>() : Judge(plan, trace, options);
   };
-  runner.fixed_cases = &RunFixedCases;
+  runner.fixed_cases = &RunWrittenCases;
   runner.crash_stack = &CrashStackOf;
   return runner;
 }

@@ -1,4 +1,4 @@
-#include "conformance/fixed/fixed_cases.h"
+#include "conformance/written/written_cases.h"
 
 #include <algorithm>
 #include <iterator>
@@ -6,21 +6,21 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/fixed/abi.h"
-#include "conformance/fixed/dispatch_errnos.h"
-#include "conformance/fixed/error_codes.h"
-#include "conformance/fixed/errors.h"
-#include "conformance/fixed/project_plans.h"
-#include "conformance/fixed/recorded_runs.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_filter.h"
 #include "conformance/spec/expectations.h"
+#include "conformance/written/abi.h"
+#include "conformance/written/dispatch_errnos.h"
+#include "conformance/written/error_codes.h"
+#include "conformance/written/errors.h"
+#include "conformance/written/project_plans.h"
+#include "conformance/written/recorded_runs.h"
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
 #include "sim/plan/trace/ending.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 namespace {
 
 // The matrix has hundreds of cells. Beside a real daemon it takes as long as a whole check.
@@ -45,8 +45,8 @@ std::vector<ProjectPlan> TracedPlans() {
 }
 
 // For simulated targets only, because beside a real service two runs of a plan may differ.
-ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target, const FixedCaseOptions& options,
-                                              std::vector<FixedCase>& cases) {
+ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target, const WrittenCaseOptions& options,
+                                              std::vector<WrittenCase>& cases) {
   constexpr int kMostHangs = 2;
   static const ParsedPlans plans = ParseAll(TracedPlans());
   std::vector<PlanTrace> traces;
@@ -108,8 +108,8 @@ std::vector<FixedGroup> FixedGroups() {
   return groups;
 }
 
-ErrorOr<FixedCases> RunFixedCases(Target& target, const FixedCaseOptions& options) {
-  FixedCases all;
+ErrorOr<WrittenCases> RunWrittenCases(Target& target, const WrittenCaseOptions& options) {
+  WrittenCases all;
   const ClauseFilter asked(options.clause_glob);
   if (!options.live && asked.CanFailInPlans()) {
     auto traces = TracesOfPlans(target, options, all.cases);
@@ -126,14 +126,14 @@ ErrorOr<FixedCases> RunFixedCases(Target& target, const FixedCaseOptions& option
     if (!recorded) return Error(recorded.error());
     std::move(recorded->begin(), recorded->end(), std::back_inserter(all.cases));
   }
-  std::erase_if(all.cases, [&](const FixedCase& one) {
+  std::erase_if(all.cases, [&](const WrittenCase& one) {
     return !asked.Needs(one.clause) || !options.Takes(one.property);
   });
   if (!options.Takes("dispatch-errno")) return all;
   const bool compare = asked.Needs(kDispatchErrnoClause);
   const bool show = AsksForDispatchErrnos(options.clause_glob);
   if (options.live && compare && !show) {
-    const FixedCase matrix = {.clause = kDispatchErrnoClause, .property = "dispatch-errno"};
+    const WrittenCase matrix = {.clause = kDispatchErrnoClause, .property = "dispatch-errno"};
     all.cases.push_back(matrix.Skipped(kOnlyWhereAsked));
   }
   if (!show && (options.live || !compare)) return all;
@@ -145,5 +145,5 @@ ErrorOr<FixedCases> RunFixedCases(Target& target, const FixedCaseOptions& option
   return all;
 }
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

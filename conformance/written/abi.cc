@@ -1,4 +1,4 @@
-#include "conformance/fixed/abi.h"
+#include "conformance/written/abi.h"
 
 #include <fmt/format.h>
 
@@ -7,19 +7,19 @@
 #include <string_view>
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 namespace {
 
 constexpr std::string_view kSoname = "libcmap.so.4";
 // The symbol version of every release since 2.0.
 constexpr std::string_view kVersion = "COROSYNC_CMAP_1.0";
 
-FixedCase AbiCase(const std::string& topic) {
+WrittenCase AbiCase(const std::string& topic) {
   return {.clause = "undocumented.abi." + topic, .property = "abi"};
 }
 
-FixedCase OfSoname(const DynamicSymbols& symbols) {
-  const FixedCase one = AbiCase("soname");
+WrittenCase OfSoname(const DynamicSymbols& symbols) {
+  const WrittenCase one = AbiCase("soname");
   if (symbols.soname == kSoname) return one.Saw(symbols.soname);
   if (symbols.soname.empty()) {
     // A library that is preloaded before the genuine one needs no soname.
@@ -33,11 +33,11 @@ FixedCase OfSoname(const DynamicSymbols& symbols) {
           "with -Wl,-soname,libcmap.so.4");
 }
 
-FixedCase OfVersions(const DynamicSymbols& symbols) {
-  const FixedCase one = AbiCase("symbol_versions");
+WrittenCase OfVersions(const DynamicSymbols& symbols) {
+  const WrittenCase one = AbiCase("symbol_versions");
   const std::string expected = "expected the symbol version " + std::string(kVersion) + ", ";
   if (symbols.versions.empty()) {
-    FixedCase none =
+    WrittenCase none =
         one.Saw("no symbol versions",
                 expected +
                     "got none: programs that are linked with corosync's libcmap start, "
@@ -69,14 +69,14 @@ FixedCase OfVersions(const DynamicSymbols& symbols) {
 }
 
 // Also a library that does not claim to be like corosync's must not lose a function unnoticed.
-FixedCase OfFunctions(const std::vector<std::string>& missing,
-                      const std::vector<std::string>& known) {
-  const FixedCase one = {.clause = kFunctionsClause, .property = "abi"};
+WrittenCase OfFunctions(const std::vector<std::string>& missing,
+                        const std::vector<std::string>& known) {
+  const WrittenCase one = {.clause = kFunctionsClause, .property = "abi"};
   if (missing.empty()) return one.Saw("all functions");
   std::vector<std::string> lost = missing;
   std::erase_if(lost, [&](const std::string& name) { return std::ranges::count(known, name) > 0; });
   const std::vector<std::string>& named = lost.empty() ? missing : lost;
-  FixedCase seen = one.Saw(
+  WrittenCase seen = one.Saw(
       // An entry of the expectations that accepts "1 missing" would excuse any function.
       std::to_string(named.size()) + (lost.empty() ? " missing" : " missing and not listed"),
       fmt::format("expected every function of corosync/cmap.h, {} {} missing: a program that "
@@ -89,13 +89,13 @@ FixedCase OfFunctions(const std::vector<std::string>& missing,
 
 }  // namespace
 
-std::vector<FixedCase> CompareAbi(const DynamicSymbols& symbols,
-                                  const std::vector<std::string>& missing_functions,
-                                  const std::vector<std::string>& known) {
+std::vector<WrittenCase> CompareAbi(const DynamicSymbols& symbols,
+                                    const std::vector<std::string>& missing_functions,
+                                    const std::vector<std::string>& known) {
   return {OfSoname(symbols), OfVersions(symbols), OfFunctions(missing_functions, known)};
 }
 
-std::vector<FixedCase> CheckAbi(const TargetInfo& target, const std::vector<std::string>& known) {
+std::vector<WrittenCase> CheckAbi(const TargetInfo& target, const std::vector<std::string>& known) {
   std::string why = "a driver makes the calls, and no library is loaded";
   if (!target.is_driver) {
     const auto symbols = ReadDynamicSymbols(target.library);
@@ -106,5 +106,5 @@ std::vector<FixedCase> CheckAbi(const TargetInfo& target, const std::vector<std:
           AbiCase("functions").Skipped(why)};
 }
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

@@ -1,4 +1,4 @@
-#include "conformance/fixed/dispatch_matrix.h"
+#include "conformance/written/dispatch_matrix.h"
 
 #include <fmt/core.h>
 
@@ -6,17 +6,17 @@
 #include <string_view>
 #include <utility>
 
-#include "conformance/fixed/breakdowns.h"
 #include "conformance/generate/steps.h"
 #include "conformance/judge/history.h"
 #include "conformance/spec/embedded.h"
+#include "conformance/written/breakdowns.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 
 extern const EmbeddedTexts kDispatchRecordTexts;
 
@@ -169,5 +169,5 @@ ErrorOr<std::vector<DispatchCell>> DispatchMatrix(Target& target) {
   return cells;
 }
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

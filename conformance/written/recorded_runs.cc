@@ -1,18 +1,18 @@
-#include "conformance/fixed/recorded_runs.h"
+#include "conformance/written/recorded_runs.h"
 
 #include <algorithm>
 #include <iterator>
 
-#include "conformance/fixed/breakdowns.h"
 #include "conformance/spec/clause_filter.h"
 #include "conformance/spec/embedded.h"
 #include "conformance/targets/daemon/service_offer.h"
+#include "conformance/written/breakdowns.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 
 extern const EmbeddedTexts kRecordingTexts;
 
@@ -54,7 +54,7 @@ std::string DigestsOf(std::string_view text) {
   return digests;
 }
 
-FixedCase RecordedCase(const ProjectPlan& plan) {
+WrittenCase RecordedCase(const ProjectPlan& plan) {
   return {.clause = kRecordedRunsClause, .property = "recorded/" + plan.stem(), .plan = plan.path};
 }
 
@@ -75,9 +75,9 @@ std::string RecordingOf(std::string_view trace) {
   return text.size() > kLongestRecording ? DigestsOf(text) : text;
 }
 
-FixedCase CompareWithRecording(const ProjectPlan& plan, std::string_view recording,
-                               std::string_view trace) {
-  const FixedCase one = RecordedCase(plan);
+WrittenCase CompareWithRecording(const ProjectPlan& plan, std::string_view recording,
+                                 std::string_view trace) {
+  const WrittenCase one = RecordedCase(plan);
   if (trace.find(" NOT_OFFERED") != trace.npos) {
     return one.SawNothing("not offered: a function that the plan calls");
   }
@@ -96,15 +96,16 @@ FixedCase CompareWithRecording(const ProjectPlan& plan, std::string_view recordi
   return one.Saw("as corosync 3.1.7", means, situation);
 }
 
-ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target, const FixedCaseOptions& options) {
+ErrorOr<std::vector<WrittenCase>> RunRecordedPlans(Target& target,
+                                                   const WrittenCaseOptions& options) {
   static const ParsedPlans plans = ParseAll(PlansIn("recorded"));
   const TargetInfo& info = target.info();
-  std::vector<FixedCase> cases;
+  std::vector<WrittenCase> cases;
   const ClauseFilter asked(options.clause_glob);
   BreakdownCounter breakdowns;
   for (const auto& [file, plan] : plans) {
     if (breakdowns.Enough()) break;
-    const FixedCase one = RecordedCase(file);
+    const WrittenCase one = RecordedCase(file);
     const bool is_own = asked.Needs(one.clause) && options.Takes(one.property);
     if (!is_own && !(options.Judges(file.path) && asked.CanFailIn(plan))) continue;
     if (info.live() && !CanRunLive(file.stem(), plan, info)) continue;
@@ -121,5 +122,5 @@ ErrorOr<std::vector<FixedCase>> RunRecordedPlans(Target& target, const FixedCase
   return cases;
 }
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

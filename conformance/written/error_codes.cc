@@ -1,11 +1,11 @@
-#include "conformance/fixed/error_codes.h"
+#include "conformance/written/error_codes.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "conformance/fixed/project_plans.h"
 #include "conformance/spec/embedded.h"
 #include "conformance/spec/yaml_fields.h"
+#include "conformance/written/project_plans.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/text.h"
 #include "sim/core/yaml_tree.h"
@@ -13,7 +13,7 @@
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 
 extern const EmbeddedTexts kErrorCodeTexts;
 
@@ -103,5 +103,5 @@ bool IsErrorClause(const Clause* clause) { return clause->id.find(kErrors) != st
 
 std::vector<std::string> IdleErrorEntries() { return ErrorTable().idle; }
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

@@ -3,7 +3,7 @@
 //
 // To record the runs again after an intended change, set CMAPSIM_RECORD to the directory of the
 // recordings (see "Whole runs" in docs/reference/testing.md).
-#include "conformance/fixed/recorded_runs.h"
+#include "conformance/written/recorded_runs.h"
 
 #include <gtest/gtest.h>
 
@@ -17,7 +17,7 @@
 #include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 namespace {
 
 // Runs over shared memory are recorded first. Runs over sockets get a separate recording only if
@@ -48,13 +48,13 @@ TEST_P(RecordedRunsTest, TheSystemsLibraryDoesWhatIsRecorded) {
     const auto cases = RunRecordedPlans(*target_);
     ASSERT_TRUE(cases.has_value()) << cases.error();
     EXPECT_GT(cases->size(), 10U);
-    for (const FixedCase& one : *cases) {
+    for (const WrittenCase& one : *cases) {
       EXPECT_FALSE(one.unlike_corosync) << one.plan << ": " << one.detail;
     }
   }
 }
 
-FixedCase Compared(const std::string& recording, const std::string& trace) {
+WrittenCase Compared(const std::string& recording, const std::string& trace) {
   return CompareWithRecording({"a.yaml", "# One key is read.\n"}, recording, trace);
 }
 
@@ -72,7 +72,7 @@ TEST(RecordedRunTest, ALongRunIsRecordedByDigests) {
 TEST(RecordedRunTest, ShowsTheFirstLineThatDiffers) {
   const std::string recording = "- > 0 get\n- < 0 CS_OK\n- = finished\n";
   EXPECT_FALSE(Compared(recording, "0 > 0 get\n7 < 0 CS_OK\n7 = finished\n").unlike_corosync);
-  const FixedCase other = Compared(recording, "0 > 0 get\n0 < 0 CS_ERR_ACCESS\n0 = finished\n");
+  const WrittenCase other = Compared(recording, "0 > 0 get\n0 < 0 CS_ERR_ACCESS\n0 = finished\n");
   EXPECT_TRUE(other.unlike_corosync);
   EXPECT_EQ(other.detail,
             "expected \"- < 0 CS_OK\" as corosync 3.1.7, got \"- < 0 CS_ERR_ACCESS\"; the case: "
@@ -84,5 +84,5 @@ TEST(RecordedRunTest, ShowsTheFirstLineThatDiffers) {
 INSTANTIATE_TEST_SUITE_P(Transports, RecordedRunsTest, BothTransports(), NameOfTransport);
 
 }  // namespace
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

@@ -1,6 +1,6 @@
 // Runs all fixed cases, such as the error codes and the matrix of cmap_dispatch and errnos.
 //
-//   runner_options.fixed_cases = &RunFixedCases;
+//   runner_options.fixed_cases = &RunWrittenCases;
 //
 // Cases run only if the clause glob matches their clauses. The functions below look at the clauses
 // that a glob matches, never at its text.
@@ -9,14 +9,15 @@
 #include <string>
 #include <string_view>
 
-#include "conformance/fixed/fixed_case.h"
 #include "conformance/targets/target.h"
+#include "conformance/written/written_case.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 
-[[nodiscard]] ErrorOr<FixedCases> RunFixedCases(Target& target, const FixedCaseOptions& options);
+[[nodiscard]] ErrorOr<WrittenCases> RunWrittenCases(Target& target,
+                                                    const WrittenCaseOptions& options);
 
 // Tells whether the glob matches only clauses of error codes. They are then reported in detail.
 [[nodiscard]] bool AsksForErrorCodes(std::string_view clause_glob);
@@ -25,7 +26,7 @@ inline namespace fixed {
 // the clause of cmap_dispatch's errnos, and at least one of them must be about cmap_dispatch.
 [[nodiscard]] bool AsksForDispatchErrnos(std::string_view clause_glob);
 
-// Some fixed cases, as FixedCaseOptions select them.
+// Some fixed cases, as WrittenCaseOptions select them.
 struct FixedGroup {
   std::string name;
   bool runs_live = true;
@@ -34,5 +35,5 @@ struct FixedGroup {
 // Each fixed case belongs to one of these.
 [[nodiscard]] std::vector<FixedGroup> FixedGroups();
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

@@ -10,7 +10,7 @@
 #include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 namespace {
 
 struct Defect {
@@ -69,5 +69,5 @@ TEST_P(DefectTest, IsShownByItsPlan) {
 INSTANTIATE_TEST_SUITE_P(Each, DefectTest, testing::ValuesIn(kDefects));
 
 }  // namespace
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

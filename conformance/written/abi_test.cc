@@ -1,11 +1,11 @@
-#include "conformance/fixed/abi.h"
+#include "conformance/written/abi.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 namespace {
 
 // The symbols of corosync 3.1.7's library.
@@ -21,7 +21,7 @@ DynamicSymbols Genuine() {
 // Returns a line for each clause that differs: "soname: expected ...".
 std::string Told(const DynamicSymbols& symbols, const std::vector<std::string>& missing = {}) {
   std::string told;
-  for (const FixedCase& one : CompareAbi(symbols, missing)) {
+  for (const WrittenCase& one : CompareAbi(symbols, missing)) {
     const std::string name = one.clause.substr(one.clause.rfind('.') + 1);
     if (one.unlike_corosync || one.seen->conformity == Conformity::kDeparts)
       told += name + ": " + one.detail + "\n";
@@ -60,5 +60,5 @@ TEST(AbiTest, ALibraryWithoutSymbolVersionsWorks) {
 }
 
 }  // namespace
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

@@ -1,6 +1,6 @@
 // Fixed cases are the same in every check. Their plans are written in files, not generated.
 //
-//   const FixedCase soname = {.clause = "undocumented.abi.soname", .property = "abi"};
+//   const WrittenCase soname = {.clause = "undocumented.abi.soname", .property = "abi"};
 //   return is_driver ? soname.Skipped("no library is loaded") : soname.Saw("libcmap.so.4");
 //
 // Each case gives one result for one clause: what was seen, or why nothing was seen.
@@ -12,22 +12,22 @@
 #include <string>
 #include <vector>
 
-#include "conformance/fixed/dispatch_matrix.h"
 #include "conformance/generate/rehearsal.h"
 #include "conformance/judge/judge.h"
 #include "conformance/targets/target.h"
+#include "conformance/written/dispatch_matrix.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 
 // The note in reports about cases that were left out, fixed or generated.
 inline constexpr char kLeftOut[] =
     "left out, after others that crashed, hung, or cost a new daemon";
 
 // The result of one fixed case for one clause.
-struct FixedCase {
+struct WrittenCase {
   std::string clause = {};
   std::string property = {};  // "errors/cmap_set/CS_ERR_TRY_AGAIN"
   std::string plan = {};      // its path; empty: there is none
@@ -46,13 +46,13 @@ struct FixedCase {
   std::optional<DispatchCell> cell = {};
 
   // These return the case with its result. `outcome`: what was seen, in a few words.
-  [[nodiscard]] FixedCase Saw(std::string outcome, std::string why = {}, Situation situation = {},
-                              Conformity conformity = Conformity::kConforms) const;
-  [[nodiscard]] FixedCase SawUnlikeCorosync(std::string outcome, std::string why,
-                                            Situation situation = {}) const;
-  [[nodiscard]] FixedCase SawNothing(std::string why) const;
-  [[nodiscard]] FixedCase Skipped(std::string why) const;
-  [[nodiscard]] FixedCase Unprepared(std::string why) const;
+  [[nodiscard]] WrittenCase Saw(std::string outcome, std::string why = {}, Situation situation = {},
+                                Conformity conformity = Conformity::kConforms) const;
+  [[nodiscard]] WrittenCase SawUnlikeCorosync(std::string outcome, std::string why,
+                                              Situation situation = {}) const;
+  [[nodiscard]] WrittenCase SawNothing(std::string why) const;
+  [[nodiscard]] WrittenCase Skipped(std::string why) const;
+  [[nodiscard]] WrittenCase Unprepared(std::string why) const;
 };
 
 // What a simulated target does in one of the project's plans, at the API level. With it, users
@@ -65,8 +65,8 @@ struct PlanTrace {
 inline constexpr size_t kMostTraceLines = 200;
 
 // Everything that the fixed cases of one target have produced.
-struct FixedCases {
-  std::vector<FixedCase> cases;
+struct WrittenCases {
+  std::vector<WrittenCase> cases;
   std::vector<std::string> tables;  // for people; shown for every verdict
   std::vector<PlanTrace> traces;    // of a simulated target, if every clause was asked for
   std::vector<DispatchCell> dispatch_cells = {};  // of the errno matrix, if it was run
@@ -76,7 +76,7 @@ struct FixedCases {
 [[nodiscard]] std::string PropertyOfPlan(const std::string& path);
 
 // Which fixed cases to run, and how.
-struct FixedCaseOptions {
+struct WrittenCaseOptions {
   std::string clause_glob = "*";
   // The property of one case, or its beginning up to a slash: "errors/cmap_set". Empty: all.
   std::string group = {};
@@ -95,12 +95,12 @@ struct FixedCaseOptions {
   [[nodiscard]] bool Judges(const std::string& path) const;
   // Adds a case for each way in which the run of a shipped plan breaks a clause.
   void AddFindings(const std::string& path, Plan plan, Transport ran_over, std::string_view trace,
-                   std::vector<FixedCase>& cases, const LostDaemons& lost = {}) const;
+                   std::vector<WrittenCase>& cases, const LostDaemons& lost = {}) const;
 };
 
 // Runs the fixed cases on a target. An error means that the target could not be run.
-using FixedCasesFn =
-    std::function<ErrorOr<FixedCases>(Target& target, const FixedCaseOptions& options)>;
+using WrittenCasesFn =
+    std::function<ErrorOr<WrittenCases>(Target& target, const WrittenCaseOptions& options)>;
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

@@ -1,6 +1,6 @@
 // Tests the table of error codes: it must be complete, and each plan must show the code in its
 // name.
-#include "conformance/fixed/errors.h"
+#include "conformance/written/errors.h"
 
 #include <gtest/gtest.h>
 
@@ -14,15 +14,15 @@
 #include <string>
 #include <vector>
 
-#include "conformance/fixed/error_codes.h"
 #include "conformance/judge/judge.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/targets/simulated/test_support.h"
+#include "conformance/written/error_codes.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 namespace {
 
 TEST(ErrorCodes, EachHasAPlanOrAReason) {
@@ -30,7 +30,7 @@ TEST(ErrorCodes, EachHasAPlanOrAReason) {
   for (const FunctionErrorCode& pair : ErrorPairs()) {
     EXPECT_TRUE(!pair.witnesses.empty() || !pair.reason.empty())
         << pair.clause->id << ": write a plan fixtures/plans/errors/" << pair.function << "."
-        << pair.code << ".yaml, or a reason into conformance/fixed/error_codes.yaml";
+        << pair.code << ".yaml, or a reason into conformance/written/error_codes.yaml";
     for (const ErrorWitness& witness : pair.witnesses) {
       EXPECT_NE(witness.means, "") << witness.path << ": begin with \"# <what causes the code>\"";
     }
@@ -97,7 +97,7 @@ TEST_P(ErrorPlan, MakesTheFunctionReturnItsCode) {
   ASSERT_NE(target, nullptr);
   const auto trace = target->Run(witness->plan, TraceLevel::kApi);
   ASSERT_TRUE(trace.has_value()) << trace.error();
-  const FixedCase shown = JudgeErrorWitness(*pair, *witness, *trace);
+  const WrittenCase shown = JudgeErrorWitness(*pair, *witness, *trace);
   if (witness->path.ends_with("/cmap_dispatch.CS_ERR_INTERRUPT.yaml")) {
     // Corosync's library waits on after a real signal.
     EXPECT_FALSE(shown.seen.has_value()) << *trace;
@@ -121,7 +121,7 @@ steps:
   - {op: set, key: test.a, value: uint8:1}
 )";
 
-FixedCase CaseOfTrace(const std::string& trace) {
+WrittenCase CaseOfTrace(const std::string& trace) {
   static const auto* const pair = new FunctionErrorCode{
       .clause = ClauseRegister::Get().Find("cmap_set.errors.CS_ERR_INTERRUPT"),
       .function = "cmap_set",
@@ -138,12 +138,12 @@ const std::string kInSet =
     "0 > 0 initialize connection=0\n0 < 0 CS_OK handle=h1\n0 > 1 set connection=0\n";
 const std::string kInjected = kInSet + "0 * 0 host.send.errno nth=2\n";
 
-FixedCase Returned(const std::string& result) {
+WrittenCase Returned(const std::string& result) {
   return CaseOfTrace(kInjected + "0 < 1 " + result + "\n0 = finished\n");
 }
 
 TEST(ErrorWitness, ConformsIfTheCallReturnsTheCode) {
-  const FixedCase shown = CaseOfTrace(kInjected + "0 < 1 CS_ERR_INTERRUPT\n0 = finished\n");
+  const WrittenCase shown = CaseOfTrace(kInjected + "0 < 1 CS_ERR_INTERRUPT\n0 = finished\n");
   ASSERT_TRUE(shown.seen.has_value()) << shown.detail;
   EXPECT_EQ(shown.seen->conformity, Conformity::kConforms);
   EXPECT_EQ(shown.detail, "A signal.");
@@ -151,14 +151,14 @@ TEST(ErrorWitness, ConformsIfTheCallReturnsTheCode) {
 
 TEST(ErrorWitness, ShowsNothingIfTheFaultAllowsTheOtherResult) {
   for (const std::string result : {"CS_OK", "CS_ERR_LIBRARY"}) {
-    const FixedCase shown = Returned(result);
+    const WrittenCase shown = Returned(result);
     EXPECT_FALSE(shown.seen.has_value()) << shown.detail;
   }
 }
 
 TEST(ErrorWitness, DepartsIfTheCallReturnsAnotherCode) {
   for (const std::string result : {"CS_ERR_ACCESS", "CS_ERR_NO_MEMORY"}) {
-    const FixedCase shown = Returned(result);
+    const WrittenCase shown = Returned(result);
     ASSERT_TRUE(shown.seen.has_value()) << shown.detail;
     EXPECT_EQ(shown.seen->conformity, Conformity::kDeparts);
     EXPECT_EQ(shown.seen->outcome, result);
@@ -168,7 +168,7 @@ TEST(ErrorWitness, DepartsIfTheCallReturnsAnotherCode) {
 }
 
 TEST(ErrorWitness, DepartsIfTheRunEndsInTheCall) {
-  const FixedCase shown = CaseOfTrace(kInjected + "0 = crash SIGSEGV\n");
+  const WrittenCase shown = CaseOfTrace(kInjected + "0 = crash SIGSEGV\n");
   ASSERT_TRUE(shown.seen.has_value()) << shown.detail;
   EXPECT_EQ(shown.seen->outcome, "crash SIGSEGV");
   EXPECT_EQ(shown.seen->conformity, Conformity::kDeparts);
@@ -177,7 +177,7 @@ TEST(ErrorWitness, DepartsIfTheRunEndsInTheCall) {
 TEST(ErrorWitness, ShowsNothingIfTheFaultMissedTheCall) {
   EXPECT_EQ(CaseOfTrace(kInSet + "0 < 1 CS_ERR_INTERRUPT\n0 = finished\n").detail,
             "the fault matched no call in cmap_set");
-  const FixedCase early = CaseOfTrace(
+  const WrittenCase early = CaseOfTrace(
       "0 > 0 initialize connection=0\n0 * 0 host.send.errno nth=2\n0 < 0 CS_ERR_INTERRUPT\n"
       "0 > 1 set connection=0\n0 < 1 CS_ERR_BAD_HANDLE\n0 = finished\n");
   EXPECT_EQ(early.detail, "the fault was injected before the call that it was meant for");
@@ -185,7 +185,7 @@ TEST(ErrorWitness, ShowsNothingIfTheFaultMissedTheCall) {
 }
 
 TEST(ErrorWitness, ShowsNothingIfTheLibraryLacksTheFunction) {
-  const FixedCase lacking = CaseOfTrace(kInSet + "0 < 1 NOT_OFFERED\n0 = finished\n");
+  const WrittenCase lacking = CaseOfTrace(kInSet + "0 < 1 NOT_OFFERED\n0 = finished\n");
   EXPECT_FALSE(lacking.seen.has_value());
   EXPECT_EQ(lacking.detail, "not offered: cmap_set");
 }
@@ -241,7 +241,7 @@ std::vector<std::string> Told(Target& target, const std::vector<Target*>& others
   const auto cases = RunErrorCodes(target, {.others = others});
   if (!cases) return {cases.error()};
   std::vector<std::string> told;
-  for (const FixedCase& one : *cases) told.push_back(one.property + ": " + one.detail);
+  for (const WrittenCase& one : *cases) told.push_back(one.property + ": " + one.detail);
   return told;
 }
 
@@ -261,5 +261,5 @@ TEST(ErrorCodes, GiveTheSameResultsOnSeveralTargets) {
 }
 
 }  // namespace
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

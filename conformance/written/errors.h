@@ -13,22 +13,22 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/fixed/error_codes.h"
-#include "conformance/fixed/fixed_case.h"
 #include "conformance/targets/target.h"
+#include "conformance/written/error_codes.h"
+#include "conformance/written/written_case.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 
 // Runs and judges the plans of the error codes whose clauses match the options' glob, and
 // those that can break another clause of the glob.
-[[nodiscard]] ErrorOr<std::vector<FixedCase>> RunErrorCodes(Target& target,
-                                                            const FixedCaseOptions& options);
+[[nodiscard]] ErrorOr<std::vector<WrittenCase>> RunErrorCodes(Target& target,
+                                                              const WrittenCaseOptions& options);
 
 // Judges whether the trace of the witness's plan shows the pair's function returning its code.
-[[nodiscard]] FixedCase JudgeErrorWitness(const FunctionErrorCode& pair,
-                                          const ErrorWitness& witness, std::string_view trace);
+[[nodiscard]] WrittenCase JudgeErrorWitness(const FunctionErrorCode& pair,
+                                            const ErrorWitness& witness, std::string_view trace);
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

@@ -16,7 +16,7 @@
 #include "sim/plan/trace/ending.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 
 // Counts crashes, hangs and livelocks, and tells when there were too many to go on.
 class BreakdownCounter {
@@ -50,5 +50,5 @@ class BreakdownCounter {
   int loops_ = 0;
 };
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

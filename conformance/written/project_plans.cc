@@ -1,11 +1,11 @@
-#include "conformance/fixed/project_plans.h"
+#include "conformance/written/project_plans.h"
 
 #include <algorithm>
 #include <map>
 #include <utility>
 
-#include "conformance/fixed/read_file.h"
 #include "conformance/spec/embedded.h"
+#include "conformance/written/read_file.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
@@ -16,7 +16,7 @@ extern const EmbeddedTexts kRecordedPlanTexts;
 }  // namespace cmapsim
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 
 extern const EmbeddedTexts kScenarioPlanTexts;
 extern const EmbeddedTexts kExpectationPlanTexts;
@@ -74,5 +74,5 @@ std::string TextOfPlan(const std::string& path) {
   return shipped != nullptr ? std::string(shipped->text) : ReadFile(path).value_or("");
 }
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

@@ -8,11 +8,11 @@
 #include "sim/core/error_or.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 
 // "-" is standard input. Fails if the file is longer than 64 MiB. The project's own plans,
 // "fixtures/plans/...", are found from any directory, because messages name them so.
 [[nodiscard]] ErrorOr<std::string> ReadFile(const std::string& path);
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

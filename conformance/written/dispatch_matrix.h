@@ -26,7 +26,7 @@
 #include "sim/plan/plan.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 
 // What a dispatch did after an injected errno: the last four columns of a row of the CSV file.
 struct CellOutcome {
@@ -68,5 +68,5 @@ struct DispatchCell {
 // Runs the plan of one cell on the target, and returns what the dispatch did.
 [[nodiscard]] ErrorOr<CellOutcome> RunDispatchCell(Target& target, const DispatchCell& cell);
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

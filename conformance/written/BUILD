@@ -23,7 +23,7 @@ TEXTS = {
 ) for symbol, files in TEXTS.items()]
 
 cc_component(
-    name = "fixed",
+    name = "written",
     srcs = [":" + symbol for symbol in TEXTS],
     as_one = True,
     deps = [
@@ -43,5 +43,5 @@ cc_component_tests(
         "data": SIMULATED,
         "tags": NO_SANITIZER,
     }},
-    deps = [":fixed"],
+    deps = [":written"],
 )

@@ -12,16 +12,16 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/fixed/dispatch_matrix.h"
-#include "conformance/fixed/fixed_case.h"
+#include "conformance/written/dispatch_matrix.h"
+#include "conformance/written/written_case.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 
 inline constexpr char kDispatchErrnoClause[] = "undocumented.dispatch_errno";
 
 // Compares each cell of the errno matrix with corosync's. Returns one case for each failed call.
-[[nodiscard]] std::vector<FixedCase> CompareDispatchCells(const std::vector<DispatchCell>& cells);
+[[nodiscard]] std::vector<WrittenCase> CompareDispatchCells(const std::vector<DispatchCell>& cells);
 
 // Formats the cells for people. For each call it groups errnos with equal outcomes, and shows the
 // outcome in each mode. It marks differences from corosync 3.1.7.
@@ -41,5 +41,5 @@ template <typename T, typename Name>
   return groups;
 }
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

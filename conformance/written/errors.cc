@@ -1,27 +1,27 @@
-#include "conformance/fixed/errors.h"
+#include "conformance/written/errors.h"
 
 #include <algorithm>
 #include <tuple>
 
-#include "conformance/fixed/breakdowns.h"
-#include "conformance/fixed/project_plans.h"
 #include "conformance/judge/function_clauses.h"
 #include "conformance/judge/history.h"
 #include "conformance/spec/clause_filter.h"
 #include "conformance/targets/daemon/service_offer.h"
 #include "conformance/targets/jobs.h"
 #include "conformance/targets/live/live_faults.h"
+#include "conformance/written/breakdowns.h"
+#include "conformance/written/project_plans.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 namespace {
 
 constexpr char kNoPlan[] = "nobody has said yet how it comes about, or why it cannot";
 
-FixedCase ErrorCase(const FunctionErrorCode& pair, const ErrorWitness& witness = {}) {
+WrittenCase ErrorCase(const FunctionErrorCode& pair, const ErrorWitness& witness = {}) {
   const std::string way = witness.way.empty() ? "" : "/" + witness.way;
   return {.clause = pair.clause->id, .property = pair.property() + way, .plan = witness.path};
 }
@@ -88,7 +88,7 @@ struct WitnessRun {
 // Judges the traces in the order of the witnesses, so that the number of targets does not change
 // which ones are left out.
 ErrorOr<void> RunWitnesses(const std::vector<WitnessRun>& runs, Target& target,
-                           const FixedCaseOptions& options, std::vector<FixedCase>& cases) {
+                           const WrittenCaseOptions& options, std::vector<WrittenCase>& cases) {
   const std::vector<Target*>& others = options.others;
   const auto run = [&](size_t job,
                        size_t i) -> ErrorOr<std::tuple<std::string, std::string, LostDaemons>> {
@@ -101,7 +101,7 @@ ErrorOr<void> RunWitnesses(const std::vector<WitnessRun>& runs, Target& target,
   BreakdownCounter breakdowns;
   return RunInOrder(runs.size(), 1 + others.size(), run, [&](size_t i, const auto& result) {
     const auto& [trace, unprepared, lost] = result;
-    FixedCase& shown = cases[runs[i].place];
+    WrittenCase& shown = cases[runs[i].place];
     if (!unprepared.empty()) {
       shown = shown.Unprepared(unprepared);
       breakdowns.CountDaemon();
@@ -122,9 +122,9 @@ ErrorOr<void> RunWitnesses(const std::vector<WitnessRun>& runs, Target& target,
 
 }  // namespace
 
-FixedCase JudgeErrorWitness(const FunctionErrorCode& pair, const ErrorWitness& witness,
-                            std::string_view trace) {
-  const FixedCase one = ErrorCase(pair, witness);
+WrittenCase JudgeErrorWitness(const FunctionErrorCode& pair, const ErrorWitness& witness,
+                              std::string_view trace) {
+  const WrittenCase one = ErrorCase(pair, witness);
   const auto events = ParseTrace(trace);
   if (!events) return one.SawNothing("a line of the trace is not a trace line");
   const History history = ReadHistory(PlanSteps(witness.plan), witness.plan.faults, *events);
@@ -152,7 +152,7 @@ FixedCase JudgeErrorWitness(const FunctionErrorCode& pair, const ErrorWitness& w
   if (conformity == Conformity::kConforms) {
     return one.SawNothing(why + " The library returns " + outcome + ", which is right too.");
   }
-  FixedCase other = one.Saw(
+  WrittenCase other = one.Saw(
       outcome,
       "expected " + pair.code + " of " + pair.function + ", got " + outcome + "; the case: " + why,
       situation, conformity);
@@ -160,8 +160,8 @@ FixedCase JudgeErrorWitness(const FunctionErrorCode& pair, const ErrorWitness& w
   return other;
 }
 
-ErrorOr<std::vector<FixedCase>> RunErrorCodes(Target& target, const FixedCaseOptions& options) {
-  std::vector<FixedCase> cases;
+ErrorOr<std::vector<WrittenCase>> RunErrorCodes(Target& target, const WrittenCaseOptions& options) {
+  std::vector<WrittenCase> cases;
   std::vector<WitnessRun> runs;
   const ClauseFilter asked(options.clause_glob);
   for (const FunctionErrorCode& pair : ErrorPairs()) {
@@ -182,5 +182,5 @@ ErrorOr<std::vector<FixedCase>> RunErrorCodes(Target& target, const FixedCaseOpt
   return cases;
 }
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

@@ -16,27 +16,27 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/fixed/fixed_case.h"
-#include "conformance/fixed/project_plans.h"
 #include "conformance/targets/target.h"
+#include "conformance/written/project_plans.h"
+#include "conformance/written/written_case.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 
 inline constexpr char kRecordedRunsClause[] = "undocumented.recorded_runs";
 
 // Runs each recorded plan that the target can run, and compares its trace with the recording. The
 // plans run in the order of their names, so a later one also shows what an earlier one left behind.
-[[nodiscard]] ErrorOr<std::vector<FixedCase>> RunRecordedPlans(
-    Target& target, const FixedCaseOptions& options = {});
+[[nodiscard]] ErrorOr<std::vector<WrittenCase>> RunRecordedPlans(
+    Target& target, const WrittenCaseOptions& options = {});
 
 // Returns the recording of a trace: its lines without times, or their digest if there are too many.
 [[nodiscard]] std::string RecordingOf(std::string_view trace);
 
 // Compares a trace of the plan with its recording.
-[[nodiscard]] FixedCase CompareWithRecording(const ProjectPlan& plan, std::string_view recording,
-                                             std::string_view trace);
+[[nodiscard]] WrittenCase CompareWithRecording(const ProjectPlan& plan, std::string_view recording,
+                                               std::string_view trace);
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

@@ -12,7 +12,7 @@
 #include "sim/plan/plan.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 
 // A file of fixtures/plans that is compiled in.
 struct ProjectPlan {
@@ -38,5 +38,5 @@ using ParsedPlans = std::vector<std::pair<ProjectPlan, Plan>>;
 // Returns the text of the project's plan with this path, or else of the file. Empty: there is none.
 [[nodiscard]] std::string TextOfPlan(const std::string& path);
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

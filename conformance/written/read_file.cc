@@ -1,4 +1,4 @@
-#include "conformance/fixed/read_file.h"
+#include "conformance/written/read_file.h"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -6,12 +6,12 @@
 #include <cerrno>
 #include <cstring>
 
-#include "conformance/fixed/project_plans.h"
+#include "conformance/written/project_plans.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/files.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 namespace {
 
 // Plans have kilobytes and results of checks megabytes. The bound is for endless files such as
@@ -49,5 +49,5 @@ ErrorOr<std::string> ReadFile(const std::string& path) {
   return text;
 }
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

@@ -3,7 +3,7 @@
 //
 // To record the matrix again, set CMAPSIM_RECORD to the record's path. Do it where corosync 3.1.7
 // with libqb 2.0.6 is installed, as Debian 12 has them.
-#include "conformance/fixed/dispatch_matrix.h"
+#include "conformance/written/dispatch_matrix.h"
 
 #include <gtest/gtest.h>
 
@@ -11,12 +11,12 @@
 #include <cstdlib>
 #include <fstream>
 
-#include "conformance/fixed/dispatch_errnos.h"
 #include "conformance/spec/embedded.h"
 #include "conformance/targets/simulated/test_support.h"
+#include "conformance/written/dispatch_errnos.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 
 extern const EmbeddedTexts kDispatchRecordTexts;
 
@@ -48,7 +48,7 @@ TEST(DispatchMatrixTest, IsWhatItsRecordSays) {
     const auto cells = DispatchMatrix(*target);
     ASSERT_TRUE(cells.has_value()) << cells.error();
     text += RowsOf(*cells, transport);
-    for (const FixedCase& one : CompareDispatchCells(*cells)) {
+    for (const WrittenCase& one : CompareDispatchCells(*cells)) {
       EXPECT_EQ(one.seen->outcome, "as corosync 3.1.7") << one.detail;
     }
   }
@@ -103,5 +103,5 @@ TEST(DispatchTableTest, GroupsErrnosWithEqualOutcomesAndMarksADifference) {
 }
 
 }  // namespace
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

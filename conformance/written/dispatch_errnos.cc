@@ -1,11 +1,11 @@
-#include "conformance/fixed/dispatch_errnos.h"
+#include "conformance/written/dispatch_errnos.h"
 
 #include <fmt/core.h>
 
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 namespace {
 
 using Cells = std::vector<DispatchCell>;
@@ -23,7 +23,7 @@ bool Differs(const DispatchCell& cell) {
 }
 
 // Describes the first cell that differs, or else the first that the record does not have.
-FixedCase CompareCall(FixedCase one, const Cells& cells) {
+WrittenCase CompareCall(WrittenCase one, const Cells& cells) {
   auto cell = std::ranges::find_if(cells, &Differs);
   if (cell == cells.end()) cell = std::ranges::find_if(cells, &IsUnrecorded);
   if (cell == cells.end()) return one.Saw("as corosync 3.1.7");
@@ -85,11 +85,11 @@ std::string OutcomeLines(const std::pair<std::string, Cells>& of_errno) {
 
 }  // namespace
 
-std::vector<FixedCase> CompareDispatchCells(const Cells& cells) {
+std::vector<WrittenCase> CompareDispatchCells(const Cells& cells) {
   const auto property_of = [](const DispatchCell& cell) {
     return fmt::format("dispatch-errno/{}/{}", LibcCallName(cell.call), cell.occurrence);
   };
-  std::vector<FixedCase> cases;
+  std::vector<WrittenCase> cases;
   for (const auto& [property, of_call] : GroupedByName(cells, property_of)) {
     cases.push_back(CompareCall(
         {.clause = kDispatchErrnoClause, .property = property, .cases = std::ssize(of_call)},
@@ -113,5 +113,5 @@ std::string FormatDispatchTable(const Cells& cells) {
   return text;
 }
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim

@@ -17,7 +17,7 @@
 #include "sim/plan/plan.h"
 
 namespace cmapsim {
-inline namespace fixed {
+inline namespace written {
 
 // One plan that makes the function return the code.
 struct ErrorWitness {
@@ -51,5 +51,5 @@ struct FunctionErrorCode {
 // Returns reasons and plans that belong to no pair. A test checks that there are none.
 [[nodiscard]] std::vector<std::string> IdleErrorEntries();
 
-}  // namespace fixed
+}  // namespace written
 }  // namespace cmapsim
