@@ -108,7 +108,7 @@ cc_binary(
     copts = ["-O0"],
     deps = [
         "//conformance/cluster",
-        "//conformance/results:schemas",
+        "//conformance/compare:schemas",
     ],
 )
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "conformance/results/schemas.h"
+#include "conformance/compare/schemas.h"
 #include "docs/cluster_plans.h"
 
 int main(int argc, char** argv) {

@@ -14,7 +14,7 @@
 #include <system_error>
 #include <vector>
 
-#include "conformance/results/page_of_files.h"
+#include "conformance/compare/page_of_files.h"
 #include "conformance/written/read_file.h"
 #include "sim/core/process/process.h"
 #include "tools/bazel_variables.h"

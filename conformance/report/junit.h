@@ -26,7 +26,7 @@
 #include <utility>
 
 #include "conformance/report/identity.h"
-#include "conformance/report/results/recorded_check.h"
+#include "conformance/report/record/recorded_check.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -9,7 +9,7 @@
 #include <thread>
 
 #include "conformance/generate/script.h"
-#include "conformance/report/results/recorded_check.h"
+#include "conformance/report/record/recorded_check.h"
 #include "conformance/search/evidence.h"
 #include "conformance/search/made_up_observations.h"
 #include "conformance/targets/simulated/test_support.h"

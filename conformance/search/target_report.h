@@ -1,5 +1,5 @@
 // What a check of one target found. All reports are made from it, and a result file has the same
-// types (conformance/report/results/recorded_check.h).
+// types (conformance/report/record/recorded_check.h).
 //
 //   if (IsBad(report)) ...
 //   for (const ClauseResults& clause : ClausesOf(report)) if (IsBad(report, clause.sum)) ...

@@ -16,7 +16,7 @@ cc_binary(
     ],
     visibility = ["//tools:__pkg__"],
     deps = [
-        "//conformance/results",
+        "//conformance/compare",
         "//sim/host:virtual_host",
         "@system//:benchmark",
         "@system//:cmap",

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "conformance/results/result_file.h"
+#include "conformance/compare/result_file.h"
 #include "sim/cluster/trace/events.h"
 #include "sim/core/error_or.h"
 #include "sim/core/process/files.h"

@@ -9,7 +9,7 @@ cc_component(
     deps = [
         "//conformance/cluster/runner",
         "//conformance/programs/runner",
-        "//conformance/results",
+        "//conformance/compare",
         "//tools/commands/core",
     ],
 )

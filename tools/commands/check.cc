@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/compare/compare.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/results/compare.h"
 #include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/cluster/searches.h"
 #include "tools/commands/commands.h"

@@ -1,6 +1,6 @@
 // cmapsim compare: shows what changed between two searches.
 
-#include "conformance/results/compare.h"
+#include "conformance/compare/compare.h"
 
 #include <algorithm>
 #include <array>

@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "conformance/cluster/clause_results.h"
+#include "conformance/compare/checklist.h"
+#include "conformance/compare/chrome_trace.h"
+#include "conformance/compare/page_of_files.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/results/checklist.h"
-#include "conformance/results/chrome_trace.h"
-#include "conformance/results/page_of_files.h"
 #include "conformance/written/read_file.h"
 #include "tools/commands/cluster/cluster_page.h"
 #include "tools/commands/commands.h"

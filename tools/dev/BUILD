@@ -62,7 +62,7 @@ sh_test(
 # The sources of programs and clusters that a user's cmap_conformance_test would compile.
 genquery(
     name = "beyond_core",
-    expression = "filter('^//(sim/cluster|conformance/(cluster|programs|results)|tools/commands:)', deps({}))".format(
+    expression = "filter('^//(sim/cluster|conformance/(cluster|compare|programs)|tools/commands:)', deps({}))".format(
         " + ".join(CORE_PROGRAMS),
     ),
     scope = CORE_PROGRAMS,

@@ -1,6 +1,6 @@
 // The JSON keys that a search of clusters adds to a check's record in a result file. Each overload
 // of Fields lists the keys of one type by calling `field(key, member)`, where `field` is a JSON
-// writer, reader or schema generator (conformance/report/results/fields.h).
+// writer, reader or schema generator (conformance/report/record/fields.h).
 #pragma once
 
 #include <algorithm>
@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "conformance/cluster/report/cluster_layout.h"
-#include "conformance/report/results/check_fields.h"
+#include "conformance/report/record/check_fields.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

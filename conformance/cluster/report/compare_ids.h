@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "conformance/cluster/report/recorded_target.h"
-#include "conformance/report/results/comparison.h"
+#include "conformance/report/record/comparison.h"
 
 namespace cmapsim {
 inline namespace report {

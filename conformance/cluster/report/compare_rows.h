@@ -2,7 +2,7 @@
 #pragma once
 
 #include "conformance/cluster/report/recorded_target.h"
-#include "conformance/report/results/comparison.h"
+#include "conformance/report/record/comparison.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "conformance/cluster/report/cluster_tally.h"
-#include "conformance/report/results/recorded_check.h"
+#include "conformance/report/record/recorded_check.h"
 
 namespace cmapsim {
 inline namespace report {

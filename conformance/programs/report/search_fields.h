@@ -1,13 +1,13 @@
 // The JSON keys of a sweep's or a fuzzing's record in a result file.
 //
 // Each Fields(field, x) calls `field(key, member)` for each JSON key of x. `field` is the visitor
-// that writes the JSON, reads it, or makes its schema (conformance/report/results/fields.h).
+// that writes the JSON, reads it, or makes its schema (conformance/report/record/fields.h).
 #pragma once
 
 #include <algorithm>
 
 #include "conformance/programs/report/recorded_search.h"
-#include "conformance/report/results/check_fields.h"
+#include "conformance/report/record/check_fields.h"
 
 namespace cmapsim {
 inline namespace report {

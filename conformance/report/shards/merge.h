@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/report/results/recorded_check.h"
+#include "conformance/report/record/recorded_check.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "conformance/cluster/output/picture.h"
-#include "conformance/results/result_file.h"
+#include "conformance/compare/result_file.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim {

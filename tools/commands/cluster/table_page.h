@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "conformance/results/result_file.h"
+#include "conformance/compare/result_file.h"
 
 namespace cmapsim {
 inline namespace tools {

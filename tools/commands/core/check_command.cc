@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "conformance/report/progress.h"
-#include "conformance/report/results/update_expectations.h"
+#include "conformance/report/record/update_expectations.h"
 #include "conformance/report/summary.h"
 #include "conformance/report/terminal/paths.h"
 #include "conformance/report/terminal/wrap.h"

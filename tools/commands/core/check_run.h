@@ -15,7 +15,7 @@
 
 #include "conformance/report/outcome.h"
 #include "conformance/report/progress.h"
-#include "conformance/report/results/recorded_check.h"
+#include "conformance/report/record/recorded_check.h"
 #include "conformance/report/words.h"
 #include "sim/core/error_or.h"
 #include "tools/commands/core/search/search_report.h"

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/results/result_file.h"
+#include "conformance/compare/result_file.h"
 #include "conformance/search/limits.h"
 #include "sim/core/error_or.h"
 #include "tools/commands/search/relocation.h"

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "conformance/results/result_file.h"
+#include "conformance/compare/result_file.h"
 #include "tools/commands/core/search/search_report.h"
 
 namespace cmapsim {

@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/results/result_file.h"
+#include "conformance/compare/result_file.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -12,14 +12,14 @@
 #include <string>
 #include <vector>
 
-#include "conformance/results/result_file.h"
+#include "conformance/compare/result_file.h"
 
 namespace cmapsim {
-inline namespace results {
+inline namespace compare {
 
 // Formats the traces of plans that show a failure or a departure. Empty: the results have no such
 // trace. `files` must have passed CheckReportable (page_of_files.h).
 [[nodiscard]] std::string FormatChromeTrace(const std::vector<ResultFile>& files);
 
-}  // namespace results
+}  // namespace compare
 }  // namespace cmapsim

@@ -19,11 +19,11 @@
 #include <string>
 #include <vector>
 
-#include "conformance/report/results/comparison.h"
-#include "conformance/results/result_file.h"
+#include "conformance/compare/result_file.h"
+#include "conformance/report/record/comparison.h"
 
 namespace cmapsim {
-inline namespace results {
+inline namespace compare {
 
 // Returns the changes from the old results of checks or searches of clusters to the new ones.
 [[nodiscard]] Comparison Compare(const std::vector<RecordedTarget>& before,
@@ -39,5 +39,5 @@ inline namespace results {
 // Formats the comparison for people. The last line has the counts: "2 newly failing, 0 fixed, ...".
 [[nodiscard]] std::string FormatComparison(const Comparison& comparison);
 
-}  // namespace results
+}  // namespace compare
 }  // namespace cmapsim

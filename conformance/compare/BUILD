@@ -4,7 +4,7 @@ load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests", "cc_li
 
 # Reads, compares and shows the result files of checks, clusters and programs together.
 cc_component(
-    name = "results",
+    name = "compare",
     as_one = True,
     without = ["schemas.cc"],
     deps = [
@@ -19,7 +19,7 @@ cc_library(
     name = "schemas",
     srcs = ["schemas.cc"],
     visibility = ["//docs:__pkg__"],
-    deps = [":results"],
+    deps = [":compare"],
 )
 
-cc_component_tests(deps = [":results"])
+cc_component_tests(deps = [":compare"])

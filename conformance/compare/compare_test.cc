@@ -1,11 +1,11 @@
-#include "conformance/results/compare.h"
+#include "conformance/compare/compare.h"
 
 #include <gtest/gtest.h>
 
 #include "conformance/report/made_up_reports.h"
 
 namespace cmapsim {
-inline namespace results {
+inline namespace compare {
 namespace {
 
 using namespace report::made_up;
@@ -231,5 +231,5 @@ TEST(Compare, EndsWithTheCounts) {
 }
 
 }  // namespace
-}  // namespace results
+}  // namespace compare
 }  // namespace cmapsim

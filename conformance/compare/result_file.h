@@ -21,7 +21,7 @@
 #include "sim/core/error_or.h"
 
 namespace cmapsim {
-inline namespace results {
+inline namespace compare {
 
 // The records of one file: checks and searches of clusters (`targets`), sweeps and fuzzing.
 struct ResultFile {
@@ -47,5 +47,5 @@ enum class ResultKinds : uint8_t { kAll, kOnlyTargets };
 [[nodiscard]] ErrorOr<ResultFile> ReadResults(std::string_view text, const std::string& path,
                                               ResultKinds kinds = ResultKinds::kAll);
 
-}  // namespace results
+}  // namespace compare
 }  // namespace cmapsim

@@ -1,4 +1,4 @@
-#include "conformance/results/result_file.h"
+#include "conformance/compare/result_file.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -13,7 +13,7 @@
 #include "sim/core/words.h"
 
 namespace cmapsim {
-inline namespace results {
+inline namespace compare {
 namespace {
 
 void CheckShard(const ShardIdentity& shard, const std::string& place) {
@@ -109,5 +109,5 @@ std::string FormatJson(const std::vector<RecordedTarget>& targets,
 
 nlohmann::ordered_json JsonOfSearch(const RecordedSearch& search) { return JsonWriter::Of(search); }
 
-}  // namespace results
+}  // namespace compare
 }  // namespace cmapsim

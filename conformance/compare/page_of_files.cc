@@ -1,12 +1,12 @@
-#include "conformance/results/page_of_files.h"
+#include "conformance/compare/page_of_files.h"
 
 #include <nlohmann/json.hpp>
 
 #include "conformance/report/page/page.h"
-#include "conformance/report/results/report_data.h"
+#include "conformance/report/record/report_data.h"
 
 namespace cmapsim {
-inline namespace results {
+inline namespace compare {
 
 ErrorOr<void> CheckReportable(const std::vector<ResultFile>& files) {
   size_t targets = 0;
@@ -37,5 +37,5 @@ std::string PageOfFiles(const std::vector<ResultFile>& files) {
   return FormatPage(ReportData(targets, programs));
 }
 
-}  // namespace results
+}  // namespace compare
 }  // namespace cmapsim

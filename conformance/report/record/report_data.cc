@@ -1,4 +1,4 @@
-#include "conformance/report/results/report_data.h"
+#include "conformance/report/record/report_data.h"
 
 #include <algorithm>
 #include <map>

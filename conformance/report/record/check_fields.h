@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "conformance/judge/parts.h"
-#include "conformance/report/results/fields.h"
-#include "conformance/report/results/recorded_check.h"
+#include "conformance/report/record/fields.h"
+#include "conformance/report/record/recorded_check.h"
 #include "conformance/report/words.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"

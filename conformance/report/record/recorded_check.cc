@@ -1,9 +1,9 @@
-#include "conformance/report/results/recorded_check.h"
+#include "conformance/report/record/recorded_check.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "conformance/report/results/check_fields.h"
+#include "conformance/report/record/check_fields.h"
 
 namespace cmapsim {
 inline namespace report {

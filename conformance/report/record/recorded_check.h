@@ -3,7 +3,7 @@
 //   const std::vector<RecordedCheck> records = RecordChecks(check, read);
 //   JsonOfChecks(records);
 //
-// A search of clusters adds to this record, and conformance/results reads the files of all kinds.
+// A search of clusters adds to this record, and conformance/compare reads the files of all kinds.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,7 @@
 
 #include "conformance/report/identity.h"
 #include "conformance/report/outcome.h"
-#include "conformance/report/results/example_plans.h"
+#include "conformance/report/record/example_plans.h"
 #include "conformance/search/target_report.h"
 
 namespace cmapsim {

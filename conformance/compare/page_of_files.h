@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "conformance/results/result_file.h"
+#include "conformance/compare/result_file.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim {
-inline namespace results {
+inline namespace compare {
 
 // A table with more columns would be too wide to read.
 inline constexpr size_t kMostReportTargets = 32;
@@ -20,5 +20,5 @@ inline constexpr size_t kMostReportTargets = 32;
 // Returns the HTML. `files` must have passed CheckReportable.
 [[nodiscard]] std::string PageOfFiles(const std::vector<ResultFile>& files);
 
-}  // namespace results
+}  // namespace compare
 }  // namespace cmapsim

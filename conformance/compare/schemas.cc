@@ -1,4 +1,4 @@
-#include "conformance/results/schemas.h"
+#include "conformance/compare/schemas.h"
 
 #include <limits>
 #include <map>
@@ -21,7 +21,7 @@
 #include "sim/plan/yaml/plan_forms.h"
 
 namespace cmapsim {
-inline namespace results {
+inline namespace compare {
 namespace {
 
 using Json = nlohmann::ordered_json;
@@ -389,5 +389,5 @@ std::string ResultsSchema() {
   return schema.dump(1) + "\n";
 }
 
-}  // namespace results
+}  // namespace compare
 }  // namespace cmapsim

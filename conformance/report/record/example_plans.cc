@@ -1,4 +1,4 @@
-#include "conformance/report/results/example_plans.h"
+#include "conformance/report/record/example_plans.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,4 +1,4 @@
-#include "conformance/results/checklist.h"
+#include "conformance/compare/checklist.h"
 
 #include <algorithm>
 #include <string_view>
@@ -8,7 +8,7 @@
 #include "conformance/spec/clause.h"
 
 namespace cmapsim {
-inline namespace results {
+inline namespace compare {
 namespace {
 
 constexpr size_t kMostText = 160;
@@ -163,5 +163,5 @@ std::string FormatChecklist(const std::vector<ResultFile>& files) {
                      {"Known departures", With(files, Verdict::kExpectedFail, true)}});
 }
 
-}  // namespace results
+}  // namespace compare
 }  // namespace cmapsim

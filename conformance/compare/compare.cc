@@ -1,4 +1,4 @@
-#include "conformance/results/compare.h"
+#include "conformance/compare/compare.h"
 
 #include <fmt/format.h>
 
@@ -14,7 +14,7 @@
 #include "conformance/search/lists.h"
 
 namespace cmapsim {
-inline namespace results {
+inline namespace compare {
 namespace {
 
 using Kind = Change::Kind;
@@ -475,5 +475,5 @@ std::string FormatComparison(const Comparison& comparison) {
   return text + (text.empty() ? "" : "\n") + counts + "\n";
 }
 
-}  // namespace results
+}  // namespace compare
 }  // namespace cmapsim

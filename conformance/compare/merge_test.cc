@@ -13,7 +13,7 @@
 #include "sim/core/random.h"
 
 namespace cmapsim {
-inline namespace results {
+inline namespace compare {
 namespace {
 
 constexpr uint64_t kSeeds = 30;
@@ -214,5 +214,5 @@ TEST(MergeOfClusters, DecidesOverAllShardsWhatIsRare) {
 }
 
 }  // namespace
-}  // namespace results
+}  // namespace compare
 }  // namespace cmapsim

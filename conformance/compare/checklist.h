@@ -14,10 +14,10 @@
 #include <string>
 #include <vector>
 
-#include "conformance/results/result_file.h"
+#include "conformance/compare/result_file.h"
 
 namespace cmapsim {
-inline namespace results {
+inline namespace compare {
 
 // The maximum number of lines of a checklist. The last line of each part counts the lines that were
 // left out.
@@ -26,5 +26,5 @@ inline constexpr size_t kMostChecklistLines = 60;
 // Returns the Markdown. `files` must have passed CheckReportable (page_of_files.h).
 [[nodiscard]] std::string FormatChecklist(const std::vector<ResultFile>& files);
 
-}  // namespace results
+}  // namespace compare
 }  // namespace cmapsim

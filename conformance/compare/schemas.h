@@ -11,7 +11,7 @@
 #include <string>
 
 namespace cmapsim {
-inline namespace results {
+inline namespace compare {
 
 [[nodiscard]] std::string PlanSchema();
 [[nodiscard]] std::string ExpectationsSchema();
@@ -20,5 +20,5 @@ inline namespace results {
 // Returns the schema of the result files of sweeps and fuzzing of programs.
 [[nodiscard]] std::string ProgramsSchema();
 
-}  // namespace results
+}  // namespace compare
 }  // namespace cmapsim

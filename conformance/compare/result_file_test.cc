@@ -1,4 +1,4 @@
-#include "conformance/results/result_file.h"
+#include "conformance/compare/result_file.h"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 #include "conformance/report/made_up_reports.h"
 
 namespace cmapsim {
-inline namespace results {
+inline namespace compare {
 namespace {
 
 using namespace report::made_up;
@@ -160,5 +160,5 @@ TEST(ReadResults, SaysWhatIsWrongAndWhere) {
 }
 
 }  // namespace
-}  // namespace results
+}  // namespace compare
 }  // namespace cmapsim

@@ -1,4 +1,4 @@
-#include "conformance/results/chrome_trace.h"
+#include "conformance/compare/chrome_trace.h"
 
 #include <algorithm>
 #include <map>
@@ -9,7 +9,7 @@
 #include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
-inline namespace results {
+inline namespace compare {
 namespace {
 
 using Json = nlohmann::ordered_json;
@@ -143,5 +143,5 @@ std::string FormatChromeTrace(const std::vector<ResultFile>& files) {
   return all.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
-}  // namespace results
+}  // namespace compare
 }  // namespace cmapsim

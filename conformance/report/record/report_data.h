@@ -21,7 +21,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/report/results/recorded_check.h"
+#include "conformance/report/record/recorded_check.h"
 
 namespace cmapsim {
 inline namespace report {

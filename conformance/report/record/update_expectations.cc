@@ -1,4 +1,4 @@
-#include "conformance/report/results/update_expectations.h"
+#include "conformance/report/record/update_expectations.h"
 
 #include <algorithm>
 #include <cctype>

@@ -6,11 +6,11 @@
 
 #include "conformance/cluster/report/cluster_results.h"
 #include "conformance/cluster/report/recorded_target.h"
-#include "conformance/results/compare.h"
-#include "conformance/results/result_file.h"
+#include "conformance/compare/compare.h"
+#include "conformance/compare/result_file.h"
 
 namespace cmapsim {
-inline namespace results {
+inline namespace compare {
 namespace {
 
 using enum Change::Kind;
@@ -104,5 +104,5 @@ TEST(CompareIds, CallsNothingFixedThatChanceExplains) {
 }
 
 }  // namespace
-}  // namespace results
+}  // namespace compare
 }  // namespace cmapsim
