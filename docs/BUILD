@@ -33,7 +33,7 @@ sh_test(
         "//:README.md",
         "//:fixtures/example_workspace/README.md",
         "//fixtures/clusters",
-        "//fixtures/differential:campaign",
+        "//conformance/differential:campaign",
         "//fixtures/drivers:sources",
         "//fixtures/example_project",
         "//fixtures/expectations:corosync.yaml",

@@ -44,8 +44,8 @@ check_command() {
   case $1 in
     "cmapsim "*) run_cmapsim "$1" ;;
     tools/*) [[ -x $root/${1%% *} ]] || fail "$1: there is no such script" ;;
-    "bazel run //fixtures/differential:campaign "*)
-      [[ -x $root/fixtures/differential/campaign ]] || fail "$1: not built"
+    "bazel run //conformance/differential:campaign "*)
+      [[ -x $root/conformance/differential/campaign ]] || fail "$1: not built"
       ;;
     "bazel test --config=asan "* | "bazel test --config=tsan "*) ;;
     *) fail "$1: a command that this test does not know" ;;
