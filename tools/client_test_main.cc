@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "conformance/compare/page_of_files.h"
-#include "conformance/written/read_file.h"
+#include "sim/core/files/read_file.h"
 #include "sim/core/process/process.h"
 #include "tools/bazel_variables.h"
 #include "tools/commands/commands.h"

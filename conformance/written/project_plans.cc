@@ -1,11 +1,13 @@
 #include "conformance/written/project_plans.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <map>
 #include <utility>
 
 #include "conformance/spec/embedded.h"
-#include "conformance/written/read_file.h"
+#include "sim/core/files/read_file.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
@@ -66,12 +68,23 @@ const ProjectPlan* FindProjectPlan(std::string_view path) {
   return at == all.end() ? nullptr : &*at;
 }
 
+ErrorOr<std::string> ReadPlanFile(const std::string& path) {
+  auto text = ReadFile(path);
+  if (text || access(path.c_str(), F_OK) == 0) return text;
+  if (const ProjectPlan* plan = FindProjectPlan(path)) return std::string(plan->text);
+  // Two shipped plans were released under other names.
+  constexpr std::string_view kOld = "-leaves-an-empty-folder.yaml";
+  if (!path.ends_with(kOld)) return text;
+  return ReadPlanFile(path.substr(0, path.size() - kOld.size()) +
+                      "-leaves-an-empty-directory.yaml");
+}
+
 std::string TextOfPlan(const std::string& path) {
   for (const ProjectPlan& recorded : PlansIn("recorded")) {
     if (recorded.path == path) return std::string(recorded.text);
   }
   const ProjectPlan* const shipped = FindProjectPlan(path);
-  return shipped != nullptr ? std::string(shipped->text) : ReadFile(path).value_or("");
+  return shipped != nullptr ? std::string(shipped->text) : ReadPlanFile(path).value_or("");
 }
 
 }  // namespace written

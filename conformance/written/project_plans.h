@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {
@@ -34,6 +35,9 @@ using ParsedPlans = std::vector<std::pair<ProjectPlan, Plan>>;
 
 // Returns null if no plan has this path.
 [[nodiscard]] const ProjectPlan* FindProjectPlan(std::string_view path);
+
+// Like ReadFile, but also finds the plans that are compiled in, and those that have a new name.
+[[nodiscard]] ErrorOr<std::string> ReadPlanFile(const std::string& path);
 
 // Returns the text of the project's plan with this path, or else of the file. Empty: there is none.
 [[nodiscard]] std::string TextOfPlan(const std::string& path);

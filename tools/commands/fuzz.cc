@@ -13,8 +13,8 @@
 
 #include "conformance/programs/program_fuzz.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/search/findings/atomic_file.h"
-#include "conformance/written/read_file.h"
+#include "sim/core/files/atomic_file.h"
+#include "sim/core/files/read_file.h"
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
 #include "sim/core/time.h"

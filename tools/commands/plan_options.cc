@@ -5,7 +5,7 @@
 #include "conformance/cluster/plan_text.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/simulated/simulated_target.h"
-#include "conformance/written/read_file.h"
+#include "conformance/written/project_plans.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/corosync/build.h"
 #include "sim/world/corosync/build_tree.h"
@@ -51,7 +51,7 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options) {
 }
 
 ErrorOr<Plan> ReadPlan(const std::string& path) {
-  const auto text = ReadFile(path);
+  const auto text = ReadPlanFile(path);
   if (!text) return Error("plan " + path + ": " + text.error());
   auto plan = ParsePlan(*text, path, VersionOfInstalled);
   if (plan || !IsClusterPlan(*text)) return plan;

@@ -12,7 +12,7 @@
 #include "conformance/compare/chrome_trace.h"
 #include "conformance/compare/page_of_files.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/written/read_file.h"
+#include "sim/core/files/read_file.h"
 #include "tools/commands/cluster/cluster_page.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/core/exit_status.h"

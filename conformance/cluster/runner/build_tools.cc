@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "conformance/search/lists.h"
-#include "conformance/written/read_file.h"
+#include "sim/core/files/read_file.h"
 #include "sim/core/process/process.h"
 #include "sim/core/shell.h"
 #include "sim/world/corosync/build_tree.h"

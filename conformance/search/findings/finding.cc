@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <system_error>
 
-#include "conformance/search/findings/atomic_file.h"
+#include "sim/core/files/atomic_file.h"
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
 

@@ -12,7 +12,7 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/expectations.h"
-#include "conformance/written/read_file.h"
+#include "sim/core/files/read_file.h"
 #include "sim/host/process/imports.h"
 #include "tools/commands/core/command.h"
 #include "tools/commands/core/exit_status.h"

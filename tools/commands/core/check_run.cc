@@ -11,7 +11,7 @@
 #include "conformance/report/table.h"
 #include "conformance/search/findings/finding_directory.h"
 #include "conformance/search/runner.h"
-#include "conformance/written/read_file.h"
+#include "conformance/written/project_plans.h"
 #include "conformance/written/written_cases.h"
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/interrupt.h"
@@ -177,7 +177,8 @@ ErrorOr<CheckOutcome> RunCheck(CheckOptions& options, Progress& progress) {
 }
 
 std::vector<RecordedCheck> RecordsWithPlans(const CheckOutcome& outcome) {
-  return RecordChecks(outcome, [](const std::string& path) { return ReadFile(path).value_or(""); });
+  return RecordChecks(outcome,
+                      [](const std::string& path) { return ReadPlanFile(path).value_or(""); });
 }
 
 SearchReport ReportOfCheck(const CheckOutcome& outcome, TextOptions text) {

@@ -16,7 +16,7 @@
 #include <utility>
 
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/written/read_file.h"
+#include "conformance/written/project_plans.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/world/corosync/build.h"
@@ -108,7 +108,7 @@ std::string WhyMissing(const std::string& path, OptionType::Reads reads) {
   }
   if (errno != ENOENT && errno != ENOTDIR) return {};
   const std::string why = std::strerror(errno);
-  if (reads == OptionType::kOnePath && (path == "-" || ReadFile(path))) return {};
+  if (reads == OptionType::kOnePath && (path == "-" || ReadPlanFile(path))) return {};
   return why + NearestPathHint(path);
 }
 

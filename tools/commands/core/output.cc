@@ -10,7 +10,7 @@
 #include <cstring>
 
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/search/findings/atomic_file.h"
+#include "sim/core/files/atomic_file.h"
 #include "sim/core/process/files.h"
 #include "tools/commands/core/command.h"
 #include "tools/commands/core/exit_status.h"

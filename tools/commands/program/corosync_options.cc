@@ -2,7 +2,7 @@
 
 #include <cstdio>
 
-#include "conformance/written/read_file.h"
+#include "sim/core/files/read_file.h"
 #include "sim/plan/corosync/configuration_file.h"
 #include "sim/world/bounds.h"
 #include "sim/world/corosync/configuration.h"

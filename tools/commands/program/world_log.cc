@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "conformance/written/read_file.h"
+#include "sim/core/files/read_file.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

@@ -2,7 +2,7 @@
 
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/spec/yaml_fields.h"
-#include "conformance/written/read_file.h"
+#include "sim/core/files/read_file.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"

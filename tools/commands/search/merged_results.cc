@@ -6,7 +6,7 @@
 #include "conformance/programs/report/program_results.h"
 #include "conformance/report/shards/merge.h"
 #include "conformance/report/shards/shard_sets.h"
-#include "conformance/written/read_file.h"
+#include "sim/core/files/read_file.h"
 
 namespace cmapsim {
 inline namespace tools {

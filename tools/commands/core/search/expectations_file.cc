@@ -1,6 +1,6 @@
 #include "tools/commands/core/search/expectations_file.h"
 
-#include "conformance/written/read_file.h"
+#include "sim/core/files/read_file.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -8,8 +8,8 @@
 #include <fstream>
 #include <string_view>
 
-#include "conformance/search/findings/atomic_file.h"
 #include "conformance/search/lists.h"
+#include "sim/core/files/atomic_file.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -4,7 +4,7 @@
 
 #include "conformance/search/findings/finding.h"
 #include "conformance/search/lists.h"
-#include "conformance/written/read_file.h"
+#include "sim/core/files/read_file.h"
 #include "sim/core/sha256.h"
 
 namespace cmapsim {

@@ -12,7 +12,7 @@
 #include "sim/core/error_or.h"
 
 namespace cmapsim {
-inline namespace search {
+inline namespace core {
 
 [[nodiscard]] ErrorOr<void> WriteFileAtomically(const std::string& path, std::string_view text);
 
@@ -25,5 +25,5 @@ std::string NoteWriteError(const std::string& error);
 // Returns the first error that NoteWriteError got. Empty: there was none.
 [[nodiscard]] std::string FirstWriteError();
 
-}  // namespace search
+}  // namespace core
 }  // namespace cmapsim

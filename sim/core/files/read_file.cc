@@ -1,4 +1,4 @@
-#include "conformance/written/read_file.h"
+#include "sim/core/files/read_file.h"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -6,12 +6,11 @@
 #include <cerrno>
 #include <cstring>
 
-#include "conformance/written/project_plans.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/files.h"
 
 namespace cmapsim {
-inline namespace written {
+inline namespace core {
 namespace {
 
 // Plans have kilobytes and results of checks megabytes. The bound is for endless files such as
@@ -32,22 +31,11 @@ int OpenToRead(const std::string& path) {
 ErrorOr<std::string> ReadFile(const std::string& path) {
   if (path == "-") return ReadAll(STDIN_FILENO, kMost);
   const int fd = OpenToRead(path);
-  if (fd < 0) {
-    const int error = errno;
-    if (const ProjectPlan* plan = error == ENOENT ? FindProjectPlan(path) : nullptr) {
-      return std::string(plan->text);
-    }
-    // Two shipped plans were released under other names.
-    constexpr std::string_view kOld = "-leaves-an-empty-folder.yaml";
-    if (error == ENOENT && path.ends_with(kOld))
-      return ReadFile(path.substr(0, path.size() - kOld.size()) +
-                      "-leaves-an-empty-directory.yaml");
-    return Error(std::strerror(error));
-  }
+  if (fd < 0) return Error(std::strerror(errno));
   auto text = ReadAll(fd, kMost);
   close(fd);
   return text;
 }
 
-}  // namespace written
+}  // namespace core
 }  // namespace cmapsim

@@ -1,4 +1,4 @@
-#include "conformance/search/findings/atomic_file.h"
+#include "sim/core/files/atomic_file.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -12,7 +12,7 @@
 #include "sim/core/process/files.h"
 
 namespace cmapsim {
-inline namespace search {
+inline namespace core {
 namespace {
 
 std::mutex g_unwritten_mutex;
@@ -96,5 +96,5 @@ ErrorOr<void> WriteFileAtomically(const std::string& path, std::string_view text
   return Error(Problem(path, error));
 }
 
-}  // namespace search
+}  // namespace core
 }  // namespace cmapsim

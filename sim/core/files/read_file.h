@@ -8,11 +8,11 @@
 #include "sim/core/error_or.h"
 
 namespace cmapsim {
-inline namespace written {
+inline namespace core {
 
-// "-" is standard input. Fails if the file is longer than 64 MiB. The project's own plans,
-// "fixtures/plans/...", are found from any directory, because messages name them so.
+// "-" is standard input. Fails if the file is longer than 64 MiB. The installed files,
+// "fixtures/...", are found from any directory, because messages name them so.
 [[nodiscard]] ErrorOr<std::string> ReadFile(const std::string& path);
 
-}  // namespace written
+}  // namespace core
 }  // namespace cmapsim

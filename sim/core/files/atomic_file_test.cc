@@ -1,4 +1,4 @@
-#include "conformance/search/findings/atomic_file.h"
+#include "sim/core/files/atomic_file.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 #include "sim/core/process/files.h"
 
 namespace cmapsim {
-inline namespace search {
+inline namespace core {
 namespace {
 
 namespace fs = std::filesystem;
@@ -67,5 +67,5 @@ TEST_F(AtomicFile, ThatIsALinkToStandardOutputStays) {
 }
 
 }  // namespace
-}  // namespace search
+}  // namespace core
 }  // namespace cmapsim
