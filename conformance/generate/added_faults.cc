@@ -123,7 +123,7 @@ void SetHandler(Script& s, Plan& plan, std::vector<AimedFault>& aims) {
 }
 
 // Uses the connection of the last step that was hit once more, before it is finalized.
-void GoOn(Script& s, Plan& plan, size_t last, size_t first_fault) {
+void UseConnectionAgain(Script& s, Plan& plan, size_t last, size_t first_fault) {
   const int32_t connection =
       plan.steps[last].connection == kSpareSlot ? 0 : plan.steps[last].connection;
   Nanos late_ns = 0;
@@ -183,7 +183,8 @@ void AddFaults(suite::Script& script, Plan& plan, bool anywhere) {
     if (chosen.signal_after_ns) Insert(plan, aim.step, {EmptySignal(chosen.signal_after_ns)}, aims);
     if (script.aims().empty() && after->Calls() > kCallsOfLongRun) break;
   }
-  if (!IsConcurrent(plan) && !Stops(plan)) GoOn(script, plan, aims.back().step, first_fault);
+  if (!IsConcurrent(plan) && !Stops(plan))
+    UseConnectionAgain(script, plan, aims.back().step, first_fault);
   NumberSteps(plan);
 }
 

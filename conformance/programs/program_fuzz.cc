@@ -67,7 +67,7 @@ struct Ground {
       : baseline(std::move(made)), judge(baseline), generator(std::move(of_it)) {}
 
   const Baseline baseline;
-  RunJudge judge;
+  ProgramJudge judge;
   const TrialGenerator generator;
   LateChangeTrials further{baseline};
 };

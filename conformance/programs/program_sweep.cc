@@ -15,7 +15,7 @@
 #include "conformance/programs/situations/further_reaction.h"
 #include "conformance/programs/trials/daemon_sample.h"
 #include "conformance/programs/trials/disturbance.h"
-#include "conformance/programs/trials/points_worth.h"
+#include "conformance/programs/trials/skipped_points.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/sweep/points.h"
@@ -292,7 +292,7 @@ class ProgramSubject : public SweepSubject {
   int64_t not_in_sample_ = 0;
   int64_t points_of_whole_ = 0;
   std::vector<size_t> ranks_;  // the rank of each single trial among those of all shards
-  RunJudge judge_{baseline_};
+  ProgramJudge judge_{baseline_};
   LateChangeTrials further_{baseline_};
   std::mutex mutex_;  // guards all below
   CauseTable of_singles_;

@@ -38,7 +38,7 @@ struct ProgramSweepOptions {
   int64_t most_hangs = 3;
   // A daemon beside the real corosync gets only as many runs as take a few minutes.
   bool bounded = true;
-  // Also tries the points that are like others (trials/points_worth.h).
+  // Also tries the points that are like others (trials/skipped_points.h).
   bool every_point = false;
   // If not empty, the sweep runs these trials and no others.
   std::vector<Trial> trials = {};

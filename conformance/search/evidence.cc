@@ -21,7 +21,7 @@ constexpr std::string_view kClauseOnlySimulated = "cmap_finalize.closes";
 using Part = std::optional<size_t>;  // an index of PartsOf; nothing: the clause as a whole
 
 int64_t EvidenceIn(const ClauseTally& tally, Part part) {
-  if (!part) return tally.telling.count;
+  if (!part) return tally.decisive.count;
   return *part < tally.result.parts.size() ? tally.result.parts[*part] : 0;
 }
 

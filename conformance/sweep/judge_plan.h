@@ -41,7 +41,8 @@ struct PlanBaseline {
   std::string_view last_trace;
   std::vector<Observation> departures;  // without faults
   std::optional<RunRecord> run;         // nothing: the trace cannot be read
-  std::optional<RunJudge> judge;  // nothing: the run does not finish, so nothing can be compared
+  std::optional<BaselineJudge>
+      judge;  // nothing: the run does not finish, so nothing can be compared
 };
 
 // Runs the plan without and with its faults, and returns the signature of each finding. The error

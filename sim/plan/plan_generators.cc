@@ -160,10 +160,10 @@ void GenTasks(Plan& plan) {
 
 Gen<std::string> GenKey() {
   const Gen<char> any = gen::map(gen::inRange(1, 256), [](int c) { return static_cast<char>(c); });
-  const Gen<char> telling =
+  const Gen<char> of_syntax =
       gen::elementOf(std::string(" .:-?#&*!|>'\"%@`{}[],\\~\n\t\x7f\x85\xff"));
   const Gen<char> plain = gen::elementOf(std::string("abz09._/"));
-  return gen::oneOf(gen::container<std::string>(any), gen::container<std::string>(telling),
+  return gen::oneOf(gen::container<std::string>(any), gen::container<std::string>(of_syntax),
                     gen::container<std::string>(plain),
                     gen::element<std::string>("", "null", "~", "NULL", "true", "1", "0x10", "---",
                                               "- a", "a: b", "a:", "\xc3\xa9", "<<", "="));

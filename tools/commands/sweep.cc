@@ -101,7 +101,7 @@ class SweepWatch {
     progress_.Begin("sweep");
   }
 
-  bool GoOn(int64_t more_runs) {
+  bool CountAndAskForMore(int64_t more_runs) {
     const std::lock_guard lock(mutex_);
     known_ += more_runs;
     ++done_;
@@ -164,7 +164,7 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   const std::vector<Transport> transports = TransportsOf(transport_word);
   InstallInterruptHandlers();
   SweepWatch watch(scenarios->size() * transports.size(), search.limits);
-  sweep.go_on = [&watch](int64_t more_runs) { return watch.GoOn(more_runs); };
+  sweep.go_on = [&watch](int64_t more_runs) { return watch.CountAndAskForMore(more_runs); };
   auto report = SweepAll(
       *scenarios, transports, [&](Transport transport) { return setup->OpenSimulated(transport); },
       sweep, search.limits.jobs, [&](int64_t done, int64_t /*total*/) { watch.NoteUnits(done); });

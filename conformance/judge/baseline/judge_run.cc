@@ -55,7 +55,7 @@ int64_t FailedCalls(std::span<const Fault> faults, std::initializer_list<LibcCal
 // Judges one run.
 class RunJudging {
  public:
-  RunJudging(const RunJudge& judge, std::span<const Fault> faults, const RunRecord& run)
+  RunJudging(const BaselineJudge& judge, std::span<const Fault> faults, const RunRecord& run)
       : judge_(judge),
         baseline_(judge.baseline_),
         faults_(faults),
@@ -321,7 +321,7 @@ class RunJudging {
     CheckLeft("connections", "connections", closing);
   }
 
-  const RunJudge& judge_;
+  const BaselineJudge& judge_;
   const RunRecord& baseline_;
   std::span<const Fault> faults_;
   const RunRecord& run_;
@@ -338,7 +338,7 @@ class RunJudging {
   std::vector<RunFinding> findings_;
 };
 
-RunJudge::RunJudge(const Plan& plan, const RunRecord& baseline)
+BaselineJudge::BaselineJudge(const Plan& plan, const RunRecord& baseline)
     : baseline_(baseline), steps_(plan) {
   for (const FirstKey& key : plan.keys ? *plan.keys : FreshFirstKeys(plan.corosync)) {
     AddValue(key.key, key.value.type, key.value.bytes, values_, sizes_);
@@ -366,7 +366,8 @@ RunJudge::RunJudge(const Plan& plan, const RunRecord& baseline)
   }
 }
 
-std::vector<RunFinding> RunJudge::Judge(std::span<const Fault> faults, const RunRecord& run) const {
+std::vector<RunFinding> BaselineJudge::Judge(std::span<const Fault> faults,
+                                             const RunRecord& run) const {
   return RunJudging(*this, faults, run).Judge();
 }
 

@@ -1,7 +1,7 @@
 // Judges a run with faults by the baseline run, which is the same plan without faults. Finds wrong
 // behaviour of the library that no fault excuses.
 //
-//   const RunJudge judge(plan, baseline);
+//   const BaselineJudge judge(plan, baseline);
 //   for (const RunFinding& finding : judge.Judge(faults, run)) ...
 //   // {"event lost", "cmap_dispatch ONE", "the tracker of step 1 was never told of ..."}
 //
@@ -48,10 +48,10 @@ struct RunFinding {
       nullptr;  // the known departure that it is, if it breaks a clause
 };
 
-class RunJudge {
+class BaselineJudge {
  public:
   // `plan`, `baseline` and the text of its trace must outlive the judge.
-  RunJudge(const Plan& plan, const RunRecord& baseline);
+  BaselineJudge(const Plan& plan, const RunRecord& baseline);
 
   [[nodiscard]] std::vector<RunFinding> Judge(std::span<const Fault> faults,
                                               const RunRecord& run) const;

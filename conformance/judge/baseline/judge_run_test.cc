@@ -77,7 +77,7 @@ std::string KindsOf(const std::string& trace, const std::vector<Fault>& faults,
   const auto run = ReadRun(trace);
   if (!baseline || !run) return "not a trace";
   std::string kinds;
-  for (const RunFinding& finding : RunJudge(*plan, *baseline).Judge(faults, *run)) {
+  for (const RunFinding& finding : BaselineJudge(*plan, *baseline).Judge(faults, *run)) {
     kinds += (kinds.empty() ? "" : ", ") + finding.kind + " in " + finding.function;
   }
   return kinds;

@@ -30,7 +30,7 @@ bool ShowsAgain(ProgramCause& cause, const Baseline& baseline, const Trial& tria
   Plan plan = PlanOf(baseline, trial);
   auto run = afresh ? runner.RunAfresh(plan) : runner.Run(plan);
   if (!run) return false;
-  auto finding = RunJudge(baseline).Find(trial, *run, runner);
+  auto finding = ProgramJudge(baseline).Find(trial, *run, runner);
   if (!finding || finding->kind != cause.finding.kind) return false;
   if (!key.empty() && CauseKey(*finding, *run, trial) != key) return false;
   if (finding->later_end_ns > 0) {

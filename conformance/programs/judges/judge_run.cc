@@ -242,7 +242,8 @@ bool MayNeedPreemption(const Trial& trial, const ProgramOutcome& run) {
          std::ranges::count(trial.switches, Switch::kAtCreation, &Switch::at) > 0;
 }
 
-MaybeFinding RunJudge::Find(const Trial& trial, const ProgramOutcome& run, ProgramRunner& runner) {
+MaybeFinding ProgramJudge::Find(const Trial& trial, const ProgramOutcome& run,
+                                ProgramRunner& runner) {
   if (MayNeedPreemption(trial, run)) return {};
   auto finding = FindAny(trial, run, runner);
   // A false reply proves a shared handle only if the service has stayed, and libqb is not at fault.
@@ -253,8 +254,8 @@ MaybeFinding RunJudge::Find(const Trial& trial, const ProgramOutcome& run, Progr
   return finding;
 }
 
-MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
-                               ProgramRunner& runner) {
+MaybeFinding ProgramJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
+                                   ProgramRunner& runner) {
   const ControlRunner control_runs = [&](Plan plan) {
     NumberSteps(plan);
     const auto control = ControlRunOf(plan, runner);  // `control_runs_` keeps the run alive
@@ -305,8 +306,8 @@ MaybeFinding RunJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
   return JudgeBurst(baseline_, trial, control_runs);
 }
 
-MaybeFinding RunJudge::FindUsual(const Trial& trial, const ProgramOutcome& run,
-                                 ProgramRunner& runner) {
+MaybeFinding ProgramJudge::FindUsual(const Trial& trial, const ProgramOutcome& run,
+                                     ProgramRunner& runner) {
   auto finding = JudgeProgram(baseline_, trial, run);
   if (!finding || !finding->library.empty()) return finding;
   const bool waits = WaitsForLost(*finding, trial);
@@ -332,7 +333,8 @@ MaybeFinding RunJudge::FindUsual(const Trial& trial, const ProgramOutcome& run,
   return finding;
 }
 
-std::shared_ptr<const Baseline> RunJudge::ControlRunOf(const Plan& order, ProgramRunner& runner) {
+std::shared_ptr<const Baseline> ProgramJudge::ControlRunOf(const Plan& order,
+                                                           ProgramRunner& runner) {
   std::string bytes;
   EncodePlan(order, bytes);
   {

@@ -1,6 +1,6 @@
 // Judges a run of a program, and accepts every answer that is right for it.
 //
-//   RunJudge judge(baseline);
+//   ProgramJudge judge(baseline);
 //   const auto finding = judge.Find(trial, run, runner);
 //
 // A disturbance can change the order of events without any mistake of the program: a delay moves it
@@ -24,9 +24,9 @@ namespace cmapsim {
 inline namespace programs {
 
 // Judges runs against one baseline, and caches the control runs that it needs. Thread-safe.
-class RunJudge {
+class ProgramJudge {
  public:
-  explicit RunJudge(const Baseline& baseline) : baseline_(baseline) {}
+  explicit ProgramJudge(const Baseline& baseline) : baseline_(baseline) {}
 
   // `runner`: runs the control runs.
   [[nodiscard]] MaybeFinding Find(const Trial& trial, const ProgramOutcome& run,

@@ -1,4 +1,4 @@
-// The rules by which JudgeProgram and RunJudge judge `run`, a run of a program with `trial`. Each
+// The rules by which JudgeProgram and ProgramJudge judge `run`, a run of a program with `trial`. Each
 // Judge function returns a finding if the program breaks its rule, and otherwise nothing. `told`:
 // the program printed something about an error.
 #pragma once
@@ -36,7 +36,7 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 // the value that a key had before a change, or the rest of a longer text behind a shorter one.
 [[nodiscard]] MaybeFinding JudgeShownValues(const Baseline& baseline);
 
-// --- judge_between.cc
+// --- judge_races.cc
 
 // Finds a program that goes wrong when another client changes a key between two of its calls.
 [[nodiscard]] MaybeFinding JudgeBetween(const Baseline& baseline, const Trial& trial,

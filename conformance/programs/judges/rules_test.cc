@@ -108,7 +108,7 @@ class Story : public ProgramRunner {
     const Trial trial = TrialIn(runs_["judged"].ToPlan());
     CompleteBaseline(trial);
     MaybeFinding found = JudgeShownValues(baseline_);
-    if (!found) found = RunJudge(baseline_).Find(trial, runs_["judged"].ToOutcome(), *this);
+    if (!found) found = ProgramJudge(baseline_).Find(trial, runs_["judged"].ToOutcome(), *this);
     if (!found) return {};
     const bool own = found->library.empty();
     return fmt::format("{}{} [{}] {}", own ? "" : "library's ", FindingKindName(found->kind),

@@ -26,8 +26,8 @@
 #include "conformance/programs/runs/responses.h"
 #include "conformance/programs/runs/statements.h"
 #include "conformance/programs/runs/vocabulary.h"
-#include "conformance/programs/trials/between.h"
-#include "conformance/programs/trials/points_worth.h"
+#include "conformance/programs/trials/race_windows.h"
+#include "conformance/programs/trials/skipped_points.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
 

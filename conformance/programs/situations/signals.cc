@@ -12,7 +12,7 @@
 #include "conformance/programs/runs/history.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/runs/responses.h"
-#include "conformance/programs/trials/points_worth.h"
+#include "conformance/programs/trials/skipped_points.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/waits.h"
 #include "conformance/search/lists.h"

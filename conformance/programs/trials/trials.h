@@ -14,7 +14,7 @@
 
 #include "conformance/judge/baseline/run_record.h"
 #include "conformance/programs/runs/baseline.h"
-#include "conformance/programs/trials/points_worth.h"
+#include "conformance/programs/trials/skipped_points.h"
 #include "conformance/sweep/engine.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"

@@ -35,8 +35,8 @@ function sums(clauses, column, target) {
     counts.set(worst, (counts.get(worst) ?? 0) + 1);
   }
   const names = VERDICT_NAMES.filter((name) => counts.has(name));
-  const telling = names.filter((name) => describe(name).tone !== 'none');
-  return (telling.length > 0 ? telling : names).map((name) =>
+  const notable = names.filter((name) => describe(name).tone !== 'none');
+  return (notable.length > 0 ? notable : names).map((name) =>
     h('span', {class: `sum ${describe(name).tone}`, title: name},
       h('span', {'aria-hidden': 'true'}, describe(name).sign), ` ${counts.get(name)}`,
       h('span', {class: 'unseen'}, ` ${name}, `)));

@@ -16,7 +16,7 @@ namespace {
 void AddEvidence(int64_t case_index, const Observation& seen, const Step* step,
                  ClauseTally& tally) {
   if (seen.conformity == Conformity::kUnknown) return;
-  tally.telling.Add(case_index);
+  tally.decisive.Add(case_index);
   const size_t count = PartsOf(seen.clause).size();
   if (count == 0) return;
   std::vector<size_t> shown;
@@ -42,7 +42,7 @@ bool Worsen(Result& result, const Judgement& by) {
 }
 
 // Makes the observation the one that the result tells of.
-void TellOf(const Observation& seen, const std::string& note, Result& result) {
+void SetShownObservation(const Observation& seen, const std::string& note, Result& result) {
   result.situation = seen.situation.Id();
   result.detail = Describe(seen) + note;
   result.note = note;
@@ -214,7 +214,7 @@ bool Tally::Add(int64_t case_index, const Observation& seen,
     tally.result.situation = kUsualSituation;
     tally.result.detail.clear();
   } else if (graver) {
-    TellOf(seen, fails ? observation_judge.NoteOn(seen) : "", tally.result);
+    SetShownObservation(seen, fails ? observation_judge.NoteOn(seen) : "", tally.result);
   }
   const bool wanted = gravity == Verdict::kExpectedFail && (graver || tally.evidence.empty());
   if (const Expectation* known = wanted ? observation_judge.ExpectationFor(seen) : nullptr) {
@@ -231,7 +231,7 @@ std::vector<std::string_view> Tally::Merge(Tally later) {
   for (auto& [clause, from] : later.clauses_) {
     ClauseTally& into = clauses_[clause];
     AddResult(from.result, into.result);
-    into.telling.count += from.telling.count;
+    into.decisive.count += from.decisive.count;
     if (into.evidence.empty()) into.evidence = std::move(from.evidence);
     UnconfirmedFindings& findings = into.to_repeat;
     Worsen(findings.worst, from.to_repeat.worst);
@@ -282,7 +282,7 @@ void Tally::Confirm(std::string_view clause, const FailingCase& shown, const std
   NoteCause({&shown.seen});
   if (tally.first_failing) return;
   tally.first_failing = shown;
-  TellOf(shown.seen, note, tally.result);
+  SetShownObservation(shown.seen, note, tally.result);
 }
 
 void Tally::CallFlaky(std::string_view clause, const FailingCase& shown, const std::string& note) {
@@ -291,7 +291,7 @@ void Tally::CallFlaky(std::string_view clause, const FailingCase& shown, const s
   const Judgement flaky = AsFlaky(tally.to_repeat.worst);
   TallyOf(shown.seen.situation, tally.situations).AddVerdicts(shown.seen.outcome, flaky, false);
   dispatch_table_.Add(shown.case_index, shown.seen, flaky);
-  if (Worsen(tally.result, flaky)) TellOf(shown.seen, note, tally.result);
+  if (Worsen(tally.result, flaky)) SetShownObservation(shown.seen, note, tally.result);
 }
 
 void Tally::AddNote(std::string_view clause, const std::string& note) {

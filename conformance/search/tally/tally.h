@@ -129,9 +129,8 @@ void AddCause(const CauseTally& cause, std::vector<CauseTally>& causes);
 struct ClauseTally {
   // Without its clause, its property and its plan.
   Result result = {.verdict = Verdict::kSkipped, .compatible = Verdict::kSkipped};
-  // The cases that tell something, not those where several outcomes are right. Only these count for
-  // the parts of the result too.
-  CaseCount telling;
+  // The cases in which only one outcome is right. Only these count for the parts of the result too.
+  CaseCount decisive;
   std::string evidence;  // the evidence of the first expected failure
   std::optional<FailingCase> first_failing;
   UnconfirmedFindings to_repeat;

@@ -179,7 +179,7 @@ class ClusterSteps {
     const timespec timeout = {left / kSecond, left % kSecond};
     ppoll(logs.data(), logs.size(), &timeout, nullptr);
     for (int i = 0; i < plan_.size(); ++i) {
-      At(i).GoOn();
+      At(i).Advance();
       if (logs[static_cast<size_t>(i)].revents == 0) continue;
       At(i).ReadLog([&](Phase phase) {
         last_phase_ = WorldTime();
@@ -188,7 +188,7 @@ class ClusterSteps {
       });
     }
     if (Backend().TakeNewsOfChildren()) Reap();
-    power_.GoOn();
+    power_.Advance();
     if (WorldTime() >= next_tick_) Tick();
   }
 
@@ -214,7 +214,7 @@ class ClusterSteps {
       // Real nodes may hand the file over between two looks, so look again with all of them halted.
       for (int node = 0; node < plan_.size(); ++node) Backend().Halt(node);
       with = look();
-      for (NodeSteps& node : nodes_) node.GoOn();
+      for (NodeSteps& node : nodes_) node.Advance();
     }
     if (std::exchange(with_file_[index], with) != with && std::popcount(with) > 1)
       Note(kNoNode, ev::Twice{index, with});
@@ -231,7 +231,7 @@ class ClusterSteps {
         !std::exchange(is_overdue_, true))
       Note(kNoNode, ev::NotIdle());
     AskForReload();
-    effects_.GoOn();
+    effects_.Advance();
     for (NodeSteps& node : nodes_) {
       node.AttendToServices();
       node.LookForSpinning();

@@ -208,7 +208,7 @@ void NodeSteps::StopCorosync() {
 
 void NodeSteps::AttendToServices() {
   if (node_.machine().frozen_until > WorldTime()) return;
-  services_.GoOn();
+  services_.Advance();
   const bool is_coordinator = StatusOfNode(index_).is_coordinator;
   if (!std::exchange(was_coordinator_, is_coordinator) && is_coordinator &&
       std::getenv(kTicketsVariable) != nullptr)
@@ -527,7 +527,7 @@ void NodeSteps::NoteEndOfCorosync() {
   if (const auto step = std::exchange(next_start_, std::nullopt)) Start(*step);
 }
 
-void NodeSteps::GoOn() {
+void NodeSteps::Advance() {
   if (Backend().FollowMachine(index_) && paused_until_ != 0)
     node_.corosync().Apply(ServiceAction::kStop);
   if (paused_until_ == 0 || paused_until_ > WorldTime()) return;

@@ -59,7 +59,7 @@ class NodeSteps {
   void NoteChild(pid_t pid, int status);
   void NoteEndOfCorosync();
   // Ends a pause or a freeze that is over.
-  void GoOn();
+  void Advance();
   // At each tick: advances the start, shutdown and restarts of the node's services.
   void AttendToServices();
   // At each tick: records a daemon that has not waited for a second.

@@ -50,7 +50,7 @@ void PowerControl::CarryOut(const PowerRequest& request) {
   if (!At(node).has_power() && StatusOfNode(node).boots_at == 0) LetBoot(node);
 }
 
-void PowerControl::GoOn() {
+void PowerControl::Advance() {
   const Nanos now = WorldTime();
   for (PowerRequest& request : TheCluster().requests) {
     if (TheCluster().open_requests == 0) break;

@@ -1,7 +1,7 @@
 // Takes the power of nodes away, for a step, a fence device, a watchdog or a program, and lets them
 // boot again.
 //
-//   power.GoOn();                          // at next_due(), and at each tick
+//   power.Advance();                       // at next_due(), and at each tick
 #pragma once
 
 #include <deque>
@@ -21,7 +21,7 @@ class PowerControl {
 
   // Must get each step before the nodes take it.
   void Take(const ClusterStep& step);
-  void GoOn();
+  void Advance();
 
   [[nodiscard]] Nanos next_due() const;
   // Whether a node has been reset, or a watchdog, fence request or boot is pending.

@@ -33,7 +33,7 @@ std::string StepEffects::NamesOf(NodeSet nodes) const {
 }
 
 void StepEffects::Examine(const ClusterStep& step, int number) {
-  GoOn();
+  Advance();
   const NodeSet nodes = step.nodes != 0 ? step.nodes : plan_.members();
   if (step.row().changes_network()) {
     if (const char* const why = WhyLinksStay(plan_, step)) Tell(number, why);
@@ -132,12 +132,12 @@ bool StepEffects::Wakes(const Dormant& dormant) const {
   return WorldTime() < dormant.until && (dormant.nodes & plan_.Where(is_awake)) != 0;
 }
 
-void StepEffects::GoOn() {
+void StepEffects::Advance() {
   std::erase_if(dormant_, [this](const Dormant& dormant) { return Wakes(dormant); });
 }
 
 void StepEffects::Finish() {
-  GoOn();
+  Advance();
   for (const Dormant& dormant : dormant_) Note(kNoNode, dormant.otherwise);
   for (const int number : faults_) {
     const auto index = static_cast<size_t>(number);

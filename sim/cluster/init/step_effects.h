@@ -1,7 +1,7 @@
 // Records each step of a cluster's plan that has no effect, as an ev::NoEffect.
 //
 //   effects.Examine(step, number);         // just before the step is taken
-//   effects.GoOn();                        // at each tick
+//   effects.Advance();                     // at each tick
 //   effects.Finish();                      // for the faults that were never injected
 #pragma once
 
@@ -20,7 +20,7 @@ class StepEffects {
       : plan_(plan), nodes_(nodes) {}
 
   void Examine(const ClusterStep& step, int number);
-  void GoOn();
+  void Advance();
   void Finish();
 
  private:

@@ -126,7 +126,7 @@ void NodeServices::AwaitSbd() {
   for (const pid_t process : ProcessesOf(Service::kSbd)) kill(process, SIGTERM);
 }
 
-void NodeServices::GoOn() {
+void NodeServices::Advance() {
   if (awaits_sbd_) AwaitSbd();
   if (has_orphans_ && !HasController()) {
     has_orphans_ = false;

@@ -1,7 +1,7 @@
 // Starts and stops the services of one node (sim/cluster/plan/services.h), as systemd would.
 //
 //   services.Start();                      // its corosync is ready
-//   services.GoOn();                       // at each tick
+//   services.Advance();                    // at each tick
 #pragma once
 
 #include <sys/types.h>
@@ -38,7 +38,7 @@ class NodeServices {
   void StartLog(bool follows_controller);
   // Stops the services and the plan's programs, in the order of Stage.
   void BeginShutdown();
-  void GoOn();
+  void Advance();
   void NoteChild(pid_t pid, int status);
   void NotePowerOff();
 

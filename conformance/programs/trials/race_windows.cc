@@ -1,4 +1,4 @@
-#include "conformance/programs/trials/between.h"
+#include "conformance/programs/trials/race_windows.h"
 
 #include <algorithm>
 #include <array>

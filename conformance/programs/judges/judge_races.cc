@@ -7,7 +7,7 @@
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/subject.h"
-#include "conformance/programs/trials/between.h"
+#include "conformance/programs/trials/race_windows.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/search/lists.h"

@@ -1,4 +1,4 @@
-#include "conformance/programs/trials/points_worth.h"
+#include "conformance/programs/trials/skipped_points.h"
 
 #include <algorithm>
 #include <map>
