@@ -1,3 +1,5 @@
+# The root package offers the files that tests need from the top of the repository.
+
 exports_files([
     "CHANGELOG.md",
     "CONTRIBUTING.md",

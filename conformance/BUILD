@@ -1,3 +1,5 @@
+# This directory has the promises of CMAP, and what generates, runs, judges and reports their tests.
+
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 load("//tools/bazel:component.bzl", "NO_SANITIZER")
 

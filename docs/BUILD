@@ -1,3 +1,5 @@
+# This directory has the manual, the programs that write its generated pages, and its tests.
+
 load("@rules_cc//cc:defs.bzl", "cc_binary")
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 

@@ -1,3 +1,5 @@
+# This directory has what users' unit tests and fuzz targets link, and the compiler cmapsim-cc.
+
 load("@rules_cc//cc:defs.bzl", "cc_binary", "cc_library")
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 load("//tools/bazel:component.bzl", "cc_test")

@@ -1,3 +1,6 @@
+# This directory has the main functions of the commands, and the scripts that build, install and
+# test.
+
 load("//conformance:defs.bzl", "cmap_client_test", "cmap_conformance_test")
 load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_binary", "cc_library", "cc_test")
 

@@ -1,3 +1,5 @@
+# Reads, compares and merges the stored results of checks, programs and clusters.
+#
 # After a change to schemas.cc or to the keys of a record, run `bazel run //docs:write_schemas`.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests", "cc_library")

@@ -1,3 +1,5 @@
+# Reads call stacks and cores.
+
 load("//tools/bazel:component.bzl", "cc_component")
 
 cc_component(

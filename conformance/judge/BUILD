@@ -1,3 +1,6 @@
+# Decides whether a trace keeps the clauses. It has a model of its own, in model/, and uses none of
+# the logic of the service.
+
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
 cc_component(

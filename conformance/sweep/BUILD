@@ -1,5 +1,5 @@
-# Sweeps libraries. conformance/judge/baseline judges the runs, and sim/plan/fairness says which faults a
-# client must cope with.
+# Sweeps libraries. conformance/judge/baseline judges the runs, and sim/plan/fairness says which
+# faults a client must cope with.
 
 load("//conformance/spec:embed.bzl", "embed_texts")
 load("//tools/bazel:component.bzl", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")

@@ -1,4 +1,5 @@
-# This directory has what users' tests and fuzz targets run with, and in include/ all public headers.
+# This directory has what users' tests and fuzz targets run with, and in include/ all public
+# headers.
 
 load("@rules_cc//cc:defs.bzl", "cc_library")
 

@@ -1,3 +1,5 @@
+# Runs whole clusters: their plans, their events, and the first process of their worlds.
+#
 # A new step of a cluster has a row in plan/steps.inc, and its effect in init/. init/step_effects.cc
 # says when it has none. A field of a step is a row of plan/step_fields.inc; after either, run
 # `bazel run //docs:write_schemas`. A function of the step `call` is in plan/client_calls.cc and

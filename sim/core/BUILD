@@ -1,3 +1,6 @@
+# This directory has small helpers that know nothing of CMAP: time, random numbers, values, text,
+# globs, YAML, files and processes.
+
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
 # For compile_commands_test.

@@ -1,4 +1,6 @@
-# The virtual host. Its time is in machine/, its threads in tasks/, its descriptors in files/ and
+# The virtual host runs one process in virtual time, and injection/ injects faults into its calls.
+#
+# Its time is in machine/, its threads in tasks/, its descriptors in files/ and
 # service/, and its memory in memory/. calls/ writes the host level of a trace.
 
 load("@rules_cc//cc:defs.bzl", plain_cc_binary = "cc_binary")

@@ -1,5 +1,8 @@
-# Plans. The syntax and its error messages are in yaml/, the fields of an ending in
-# ending/run_ending.h, the initial keys in fresh_corosync_3_1_7.inc, and the versions of corosync in
+# This directory has what goes into a run and what comes out: plans, traces (trace/), the client
+# that takes the steps (client/), and which faults are fair (fairness/).
+#
+# The syntax and its error messages are in yaml/, the fields of an ending in ending/run_ending.h,
+# the initial keys in fresh_corosync_3_1_7.inc, and the versions of corosync in
 # corosync/releases.cc.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests", "cc_library")

@@ -1,3 +1,6 @@
+# This directory has what is loaded into the programs of a world. It counts their calls, injects
+# faults and writes the trace.
+
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_binary", "cc_component", "cc_interposing_library", "cc_library")
 

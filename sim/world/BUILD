@@ -1,6 +1,9 @@
-# Starts a world, and reads its result. configure.cc has its bounds, files/mounts.cc its mounts, and
-# stops/watcher.cc the stops for gdb. snapshot.cc and checkpoint.cc are the outside of those in
-# sim/world/kernel.
+# A world runs real processes in virtual time. kernel/ handles their system calls, init/ is its
+# first process, sandbox/ isolates it, and corosync/ starts a real daemon.
+#
+# The files here start a world, and read its result. configure.cc has its bounds, files/mounts.cc
+# its mounts, and stops/watcher.cc the stops for gdb. snapshot.cc and checkpoint.cc are the outside
+# of those in sim/world/kernel.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 

@@ -1,3 +1,5 @@
+# This directory has the rules of cmapsim's own build, and those that find the system's libraries.
+
 load("@rules_cc//cc:defs.bzl", "cc_library")
 load("//tools/bazel:precompiled.bzl", "precompiled_header")
 

@@ -1,3 +1,5 @@
+# Measures speed, as ratios within one run.
+
 load("//tools/bazel:component.bzl", "LIVE", "cc_binary")
 
 cc_binary(

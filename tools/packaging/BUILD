@@ -1,3 +1,5 @@
+# Makes and tests the package and the archive.
+
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 
 # What tools/install takes from the tree, beside the command itself.

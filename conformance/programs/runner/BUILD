@@ -1,3 +1,5 @@
+# Starts a program in a world, and gives the outcome of its run.
+
 load("//tools/bazel:component.bzl", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")
 
 cc_component(

@@ -1,3 +1,5 @@
+# Makes the HTML page of a report.
+
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 load("//conformance/spec:embed.bzl", "embed_texts")
 load("//tools/bazel:component.bzl", "cc_library")

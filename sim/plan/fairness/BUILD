@@ -1,3 +1,5 @@
+# Says which faults a client must cope with, and which leaks are not its own.
+
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
 cc_component(

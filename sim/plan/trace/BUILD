@@ -1,3 +1,5 @@
+# Reads traces, and defines their endings.
+
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
 cc_component(

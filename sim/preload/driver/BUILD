@@ -1,3 +1,5 @@
+# Lets a program in another language make the calls of a plan.
+
 load("//tools/bazel:component.bzl", "cc_component", "cc_interposing_library")
 
 PRELOADED = [

@@ -1,3 +1,6 @@
+# This is the state machine of the service, without I/O and without a clock: keys, iterators and
+# trackers.
+
 load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_component", "cc_component_tests")
 
 cc_component(

@@ -1,3 +1,5 @@
+# Connects clients to the service, and injects its faults.
+
 load("//tools/bazel:component.bzl", "cc_binary", "cc_component", "cc_component_tests")
 
 cc_component(

@@ -1,3 +1,5 @@
+# Encodes the messages and rings of the service, as libqb does.
+
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
 cc_component(

@@ -1,3 +1,5 @@
+# Finds, configures, starts and awaits a real corosync.
+
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
 cc_component(

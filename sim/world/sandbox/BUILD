@@ -1,3 +1,5 @@
+# Isolates real processes from the machine's corosync, and ends them.
+
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
 cc_component(

@@ -1,3 +1,5 @@
+# Starts a world inside a sandbox.
+
 load("//tools/bazel:component.bzl", "cc_component")
 
 cc_component(

@@ -1,3 +1,5 @@
+# This directory has the command line, and the command `check`.
+
 load("//tools/bazel:component.bzl", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")
 
 # The command line, the options that commands share, and `check` of a library.

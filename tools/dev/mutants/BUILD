@@ -1,3 +1,5 @@
+# Makes and checks mutants of the reimplementation and of the service.
+
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 
 # A few mutants, as the campaign runs all of them: docs/reference/testing.md.

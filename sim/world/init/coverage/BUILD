@@ -1,3 +1,5 @@
+# Collects the coverage of a daemon in a world.
+
 load("//tools/bazel:component.bzl", "cc_binary")
 
 cc_binary(

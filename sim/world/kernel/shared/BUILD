@@ -1,3 +1,5 @@
+# Defines the memory that all processes of a world map.
+
 load("//tools/bazel:component.bzl", "cc_component")
 
 cc_component(

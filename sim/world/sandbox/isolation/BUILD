@@ -1,3 +1,5 @@
+# Makes the namespaces and filters of a sandbox.
+
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
 cc_component(
