@@ -20,8 +20,8 @@ bool IsOneOf(const LoadedFile& file, std::initializer_list<std::string_view> nam
 
 // The fuzzer and cmapsim use these between two inputs.
 bool IsShared(const LoadedFile& file) {
-  return IsOneOf(file, {"ld-linux", "libc.so", "libm.so", "libgcc_s.so", "libstdc++.so", "libc++",
-                        "libunwind.so", "libcmapsim_"});
+  return IsOneOf(file,
+                 {"ld-linux", "libc.so", "libm.so", "libgcc_s.so", "libunwind.so", "libcmapsim_"});
 }
 
 void AddTexts(char** list, std::vector<Memory>& parts) {
