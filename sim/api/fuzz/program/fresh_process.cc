@@ -71,6 +71,10 @@ void FreshProcess::Save() {
     specifics_[each] = pthread_getspecific(each);
   // The C library has further pointers in the thread's descriptor.
   unrestored_.push_back(DescriptorOf(pthread_self()));
+  // A dlopen of a file that is loaded already, as by pthread_exit, hangs blocks on its link_map.
+  constexpr size_t kWholeLinkMap = 1152;
+  for (link_map* map = _r_debug.r_map; map != nullptr; map = map->l_next)
+    unrestored_.emplace_back(reinterpret_cast<char*>(map), kWholeLinkMap);
 
   roots.insert(roots.end(), restored_.begin(), restored_.end());
   for (const Memory block : ProgramHeap::Get().MakeLasting(roots)) saved_.Add(block);
