@@ -63,9 +63,20 @@ int WaitInEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos tim
 [[nodiscard]] inline int NumberOf(DIR* stream) {
   return static_cast<int>(reinterpret_cast<intptr_t>(stream));
 }
+// Whether it is the C library's own stream, which only a whole process can have.
+[[nodiscard]] inline bool IsReal(DIR* stream) {
+  return reinterpret_cast<intptr_t>(stream) >= Descriptors::kFirst + Descriptors::kMost &&
+         g_host->runs_process();
+}
 // fopen(3) of a real file. A mode that writes needs a world, and so does a device. Returns null on
 // failure.
 FILE* OpenStream(VirtualHost& host, const char* path, const char* mode);
+// A whole process may send its standard streams to /dev/null or to each other, which changes
+// nothing. Any other freopen(3) or dup2(2) needs a world.
+FILE* ReopenStream(VirtualHost& host, const char* path, FILE* stream);
+[[nodiscard]] bool IsSilencing(VirtualHost& host, int fd, int at);
+// Notes the descriptor of a real directory that a whole process has opened, and returns it.
+DIR* NoteDirectory(VirtualHost& host, DIR* stream);
 // fclose(3).
 int CloseStream(VirtualHost& host, FILE* stream);
 // fstat(2).

@@ -1,5 +1,6 @@
 // Opens, describes, controls and closes files.
 #include <sys/syscall.h>
+#include <sys/sysmacros.h>
 
 #include <algorithm>
 #include <cstring>
@@ -99,6 +100,26 @@ FILE* OpenStream(VirtualHost& host, const char* path, const char* mode) {
   return stream;
 }
 
+FILE* ReopenStream(VirtualHost& host, const char* path, FILE* stream) {
+  if (!host.IsOwnStream(fileno(stream)) || path == nullptr || std::strcmp(path, "/dev/null") != 0)
+    host.NeedWorld("freopen");
+  return stream;
+}
+
+bool IsSilencing(VirtualHost& host, int fd, int at) {
+  const HarnessScope harness;
+  struct stat status = {};
+  return host.IsOwnStream(at) &&
+         (host.IsOwnStream(fd) || (Real().fstat(fd, &status) == 0 && S_ISCHR(status.st_mode) &&
+                                   status.st_rdev == makedev(1, 3)));
+}
+
+DIR* NoteDirectory(VirtualHost& host, DIR* stream) {
+  if (stream != nullptr && !host.descriptors().NoteReal(Real().dirfd(stream)))
+    host.NeedWorld("opendir of more than 64 real files");
+  return stream;
+}
+
 int CloseStream(VirtualHost& host, FILE* stream) {
   const int fd = fileno(stream);
   if (host.IsOwnStream(fd)) return fflush(stream);
@@ -162,7 +183,10 @@ int fstatat(int directory, const char* path, struct stat* out, int flags) noexce
 DIR* opendir(const char* path) {
   if (!InClient()) return Real().opendir(path);
   VirtualPath at;
-  if (!IsVirtual(AT_FDCWD, path, at)) g_host->NeedWorld("opendir");
+  if (!IsVirtual(AT_FDCWD, path, at)) {
+    if (!g_host->runs_process()) g_host->NeedWorld("opendir");
+    return NoteDirectory(*g_host, Real().opendir(path));
+  }
   const int fd = OnPath(LibcCall::opendir, at, [&](HostCall& call, const ShmEntry& entry) {
     return Open(call.host, at, entry, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   });
@@ -170,7 +194,7 @@ DIR* opendir(const char* path) {
 }
 
 dirent* readdir(DIR* stream) {
-  if (!InClient()) return Real().readdir(stream);
+  if (!InClient() || IsReal(stream)) return Real().readdir(stream);
   VirtualFile* const file = g_host->descriptors().Find(NumberOf(stream));
   auto* const directory = file == nullptr ? nullptr : file->As<OpenDirectory>();
   if (directory == nullptr) g_host->NeedWorld("readdir");
@@ -187,6 +211,12 @@ dirent* readdir(DIR* stream) {
 
 int closedir(DIR* stream) {
   if (!InClient()) return Real().closedir(stream);
+  if (IsReal(stream)) {
+    const int real = Real().dirfd(stream);
+    const int result = Real().closedir(stream);
+    g_host->descriptors().ForgetReal(real);
+    return result;
+  }
   const int fd = NumberOf(stream);
   const auto close = [fd](HostCall& call, VirtualFile&) {
     return call.host.descriptors().Close(fd);

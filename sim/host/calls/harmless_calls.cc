@@ -200,6 +200,8 @@ std::optional<long> OnOwnStream(VirtualHost& host, const RealSystemCall& call) {
   switch (call.number) {
     case SYS_ioctl:
       return -ENOTTY;
+    case SYS_getpeername:  // by GLib, before it logs
+      return -ENOTSOCK;
     case SYS_lseek:
       return -ESPIPE;
     case SYS_read:

@@ -6,6 +6,7 @@
 
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/files/pipe.h"
+#include "sim/host/injection/caller.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -62,6 +63,7 @@ void Descriptors::FillBelow(int fd) {
 }
 
 bool Descriptors::NoteReal(int fd) {
+  const HarnessScope harness;
   IsVirtual(fd) ? void(Real().close(fd)) : void(real_.set(static_cast<size_t>(fd)));
   return !IsVirtual(fd);
 }
