@@ -169,7 +169,7 @@ bool Fuzzer::IsUsualEnding(EndingKind ending) const {
   if (ending != EndingKind::kCrash) return ending == EndingKind::kExit;
   const std::string_view name = EndingOf(trace_.text())->detail;
   return std::ranges::any_of(
-      std::array{SIGTERM, SIGKILL, SIGINT, target_.signals[0], target_.signals[1]},
+      std::array{SIGTERM, SIGKILL, SIGINT, SIGALRM, target_.signals[0], target_.signals[1]},
       [name](int signal) { return name == SignalName(signal); });
 }
 

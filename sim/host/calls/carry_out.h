@@ -133,6 +133,9 @@ int SetBlocked(VirtualHost& host, int how, const sigset_t* set, sigset_t* old);
 int SignalThread(VirtualHost& host, pthread_t thread, int signal);
 // The whole sigtimedwait(2), which fails with -1 and errno. It counts as a ppoll(2).
 int TakeSignal(const sigset_t& set, siginfo_t* info, Nanos timeout_ns, OnSignal on_signal);
+// The whole alarm(2), and the whole setitimer(2) of real time.
+unsigned SetAlarm(VirtualHost& host, unsigned seconds);
+int SetAlarm(VirtualHost& host, const itimerval& value, itimerval* old);
 // kill(2). Client code can signal only its own process.
 int SignalProcess(VirtualHost& host, pid_t process, int signal);
 

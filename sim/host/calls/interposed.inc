@@ -200,8 +200,8 @@ INTERPOSED(InProcess, sigwaitinfo, (set, info), TakeSignal(*set, info, -1, OnSig
 INTERPOSED(InProcess, sigwait, (set, number), *number = TakeSignal(*set, nullptr, -1, OnSignal::kResume), 0)
 INTERPOSED(InProcess, sigsuspend, (mask), ppoll(nullptr, 0, nullptr, mask))
 INTERPOSED(InProcess, pause, (), ppoll(nullptr, 0, nullptr, nullptr))
-INTERPOSED(World, alarm, (seconds))
-INTERPOSED(World, setitimer, (which, value, old))
+INTERPOSED(InProcess, alarm, (seconds), SetAlarm(host, seconds))
+INTERPOSED(InProcess, setitimer, (which, value, old), which == ITIMER_REAL ? SetAlarm(host, *value, old) : host.NeedWorld("setitimer of processor time"))
 INTERPOSED(World, getitimer, (which, value))
 INTERPOSED(World, timer_create, (clock, event, timer))
 

@@ -63,6 +63,23 @@ int TakeSignal(const sigset_t& set, siginfo_t* info, Nanos timeout_ns, OnSignal 
   return static_cast<int>(call.Leave(signal));
 }
 
+int SetAlarm(VirtualHost& host, const itimerval& value, itimerval* old) {
+  const HarnessScope harness;
+  const auto nanos = [](timeval of) { return ToNanos({of.tv_sec, of.tv_usec * kMicrosecond}); };
+  const Nanos first_ns = nanos(value.it_value);
+  const VirtualHost::Alarm before =
+      host.SetAlarm({first_ns > 0 ? host.Now() + first_ns : kForever, nanos(value.it_interval)});
+  const Nanos left_ns = before.at_ns == kForever ? 0 : before.at_ns - host.Now();
+  if (old != nullptr) *old = {ToTimeval(before.interval_ns), ToTimeval(left_ns)};
+  return 0;
+}
+
+unsigned SetAlarm(VirtualHost& host, unsigned seconds) {
+  itimerval old = {};
+  SetAlarm(host, {{}, {seconds, 0}}, &old);
+  return static_cast<unsigned>(old.it_value.tv_sec) + (old.it_value.tv_usec > 0 ? 1 : 0);
+}
+
 // Client code sees only itself, its own group, its parent and the service.
 int SignalProcess(VirtualHost& host, pid_t process, int signal) {
   if (signal < 0 || signal > kSignalMax) return -EINVAL;

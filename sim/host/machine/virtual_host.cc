@@ -60,6 +60,7 @@ void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLe
   is_bypassed_ = false;
   client_random_ = Random(plan.seed);
   seeded_random_.reset();
+  alarm_ = {};
   next_task_ = 1;
   for (const Task& task : plan.tasks) next_task_ = std::max(next_task_, task.task + 1);
 
@@ -148,7 +149,19 @@ void VirtualHost::CallAt(Nanos at_ns, std::function<void()> function) {
   time_.At(at_ns, TimelineEventKind::kCallback);
 }
 
+VirtualHost::Alarm VirtualHost::SetAlarm(Alarm alarm) {
+  if (alarm.at_ns != kForever) time_.At(alarm.at_ns, TimelineEventKind::kAlarm);
+  return std::exchange(alarm_, alarm);
+}
+
 bool VirtualHost::Happen(const Scheduler::Entry& event) {
+  if (static_cast<TimelineEventKind>(event.kind) == TimelineEventKind::kAlarm) {
+    if (alarm_.at_ns > Now()) return false;  // it was replaced
+    const Nanos interval_ns = alarm_.interval_ns;
+    SetAlarm({interval_ns > 0 ? Now() + interval_ns : kForever, interval_ns});
+    delivery_.Raise(SIGALRM);
+    return true;
+  }
   if (static_cast<TimelineEventKind>(event.kind) == TimelineEventKind::kCallback) {
     std::exchange(callback_, nullptr)();
     return true;

@@ -103,6 +103,12 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   [[nodiscard]] std::string_view lacking() const { return lacking_; }
   // Calls the function at that instant of this run, as an event. Only one can be pending.
   void CallAt(Nanos at_ns, std::function<void()> function);
+  // The timer of alarm(2) and setitimer(2). Returns the one that it replaces.
+  struct Alarm {
+    Nanos at_ns = kForever;
+    Nanos interval_ns = 0;
+  };
+  Alarm SetAlarm(Alarm alarm);
   // Carries out a step of others now.
   void CarryOut(const Step& step);
 
@@ -218,6 +224,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   Random client_random_{0};
   std::optional<SeededRandom> seeded_random_;
   std::function<void()> callback_;
+  Alarm alarm_;
   std::string_view lacking_;
   bool is_bypassed_ = false;
   EndingKind ending_ = EndingKind::kFinished;
