@@ -53,6 +53,7 @@ named-key 77 app.only_in_a_comparison
 lock 77 cmapsim: deadlock:
 spin 77 cmapsim: spin:
 ending 77 SIGTERM
+cancelled 77 SIGTERM
 forks 2 the program needs daemon,
 END
 fuzz 2 daemon 200

@@ -24,6 +24,9 @@
 namespace cmapsim {
 inline namespace host {
 
+// Ends the running thread, whose wait pthread_cancel(3) has ended.
+[[noreturn]] void ExitCancelledThread();
+
 // One interposed call in progress, with the faults injected into it.
 struct HostCall {
   VirtualHost& host = *g_host;
@@ -45,6 +48,7 @@ struct HostCall {
   int64_t Leave(int64_t result) const {  // NOLINT(modernize-use-nodiscard)
     host.OnReturn();
     SetClient(Caller::kClient);
+    if (host.tasks().current().exits_at_return) ExitCancelledThread();
     errno = result < 0 ? static_cast<int>(-result) : client_errno;
     return result < 0 ? -1 : result;
   }

@@ -79,7 +79,8 @@ int Await(HostCall& call, pthread_cond_t* condition, pthread_mutex_t* mutex, Dea
   VirtualHost& host = call.host;
   const Nanos deadline_ns = until.On(host);
   if (const int error = Unlocked(host, mutex, Real().pthread_mutex_unlock(mutex))) return error;
-  const WakeReason woken = host.waits().Park(condition, deadline_ns, LibcCallName(call.id).data());
+  const WakeReason woken = host.waits().Park(condition, deadline_ns, LibcCallName(call.id).data(),
+                                             OnSignal::kCancelOnly);
   if (const int error = Lock(host, mutex)) return error;
   return woken == WakeReason::kTimeout ? ETIMEDOUT : 0;
 }

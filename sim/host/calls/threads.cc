@@ -4,6 +4,9 @@
 #include "sim/host/calls/call_watch.h"
 #include "sim/host/calls/carry_out.h"
 
+// NOLINTNEXTLINE(bugprone-reserved-identifier): null without AddressSanitizer
+extern "C" [[gnu::weak]] void __asan_handle_no_return();
+
 namespace cmapsim {
 inline namespace host {
 namespace {
@@ -48,11 +51,26 @@ int JoinThread(VirtualHost& host, pthread_t thread, void** result, Deadline unti
   if (task == &host.tasks().current()) return EDEADLK;
   if (!until.IsValid()) return EINVAL;
   const auto over = [task] { return task->finished; };
-  if (host.waits().Until(until.On(host), over, "pthread_join") == WakeReason::kTimeout)
+  if (host.waits().Until(until.On(host), over, "pthread_join", OnSignal::kCancelOnly) !=
+      WakeReason::kReady)
     return ETIMEDOUT;
   task->joined = true;
   if (result != nullptr) *result = task->result;
   return 0;
+}
+
+int CancelThread(VirtualHost& host, pthread_t thread) {
+  ClientThread* const task = host.tasks().FindThread(thread);
+  if (task == &host.tasks().first()) host.NeedWorld("pthread_cancel of the first thread");
+  if (task != nullptr) task->is_cancelled = true;
+  return task == nullptr ? ESRCH : 0;
+}
+
+void ExitCancelledThread() {
+  g_host->tasks().current().exits_at_return = false;
+  // The sanitizer must forget the red zones of the frames that are left.
+  if (&__asan_handle_no_return != nullptr) __asan_handle_no_return();
+  pthread_exit(PTHREAD_CANCELED);
 }
 
 int DetachThread(VirtualHost& host, pthread_t thread) {

@@ -67,7 +67,7 @@ bool SignalDelivery::Deliver(OnSignal on_signal) {
       continue;
     }
     const bool restarts = on_signal == OnSignal::kRestart && (action.sa_flags & SA_RESTART) != 0;
-    if (on_signal != OnSignal::kResume && !restarts) ends_wait = true;
+    if (on_signal >= OnSignal::kRestart && !restarts) ends_wait = true;
     if ((action.sa_flags & SA_RESETHAND) != 0) signals_.SetAction(signal, {});
     RunHandler(signal, action);
   }

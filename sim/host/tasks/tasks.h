@@ -40,9 +40,10 @@ enum class WakeReason : uint8_t {
 
 // What a signal's handler does to a call that waits.
 enum class OnSignal : uint8_t {
-  kResume,     // the waiting goes on
-  kRestart,    // it goes on where the handler was set with SA_RESTART
-  kInterrupt,  // it ends
+  kResume,      // the waiting goes on
+  kCancelOnly,  // likewise, but pthread_cancel(3) ends it, as it ends the following kinds
+  kRestart,     // it goes on where the handler was set with SA_RESTART
+  kInterrupt,   // it ends
 };
 
 // What a task waits for. Lives on the stack of the task.
@@ -54,6 +55,7 @@ struct TaskWait {
   OnSignal on_signal;
   bool planned;  // the plan asked for this deadline, so the wait is no stall
   bool alone;    // there was no other task when it began
+  bool may_be_cancelled = false;
 };
 
 // A destructor of a thread_local object.
@@ -72,8 +74,10 @@ struct ClientThread {
   bool finished = false;
   bool joined = false;
   bool detached = false;
-  bool keeps_turn = false;  // the plan's schedule does not take the turn from it
-  void* result = nullptr;   // of a library's thread
+  bool is_cancelled = false;     // by pthread_cancel(3)
+  bool exits_at_return = false;  // that has ended a wait of its current call
+  bool keeps_turn = false;       // the plan's schedule does not take the turn from it
+  void* result = nullptr;        // of a library's thread
 
   // Signals, bit n-1 for signal n.
   uint64_t blocked_signals = 0;

@@ -13,8 +13,14 @@ Waits::Waits(HostRun& run, Timeline& time, Tasks& tasks, SignalDelivery& signals
   tasks_.OnFinish([this](ClientThread& me) -> ClientThread& { return Finish(me); });
 }
 
-WakeReason Waits::Wait(const TaskWait& waiting) {
+WakeReason Waits::Wait(TaskWait waiting) {
   ClientThread& me = tasks_.current();
+  if (me.number != 0 && waiting.on_signal != OnSignal::kResume) {
+    int state = 0;
+    pthread_setcancelstate(PTHREAD_CANCEL_DISABLE, &state);
+    pthread_setcancelstate(state, nullptr);
+    waiting.may_be_cancelled = state == PTHREAD_CANCEL_ENABLE;
+  }
   // A poll that does not wait needs no switch of tasks. LetTimePass still ends the run as stalled
   // if the only task polls for ever.
   if (waiting.alone && !tasks_.several() && waiting.deadline_ns <= time_.Now() &&
@@ -29,6 +35,11 @@ WakeReason Waits::Wait(const TaskWait& waiting) {
     SwitchTo(NextTask(), 0);
     me.waiting = nullptr;
     if (waiting.holds(waiting.condition)) return WakeReason::kReady;
+    if (me.is_cancelled && waiting.may_be_cancelled) {
+      me.is_cancelled = false;
+      me.exits_at_return = true;
+      return WakeReason::kInterrupted;
+    }
     if (signals_.IsDue(me)) {
       if (signals_.Deliver(waiting.on_signal)) return WakeReason::kInterrupted;
     } else if (waiting.deadline_ns <= time_.Now()) {
@@ -44,7 +55,8 @@ bool Waits::CanRun(const ClientThread& task) const {
   tasks_.SetPolledTask(&task);
   const bool holds = waiting->holds(waiting->condition);
   tasks_.SetPolledTask(nullptr);
-  return holds || waiting->deadline_ns <= time_.Now() || signals_.IsDue(task);
+  return holds || waiting->deadline_ns <= time_.Now() || signals_.IsDue(task) ||
+         (task.is_cancelled && waiting->may_be_cancelled);
 }
 
 void Waits::AwaitRest(const char* what) {
@@ -196,14 +208,15 @@ void Waits::Work(Nanos to_ns) {
 
 // Parking --------------------------------------------------------------------------------------
 
-WakeReason Waits::Park(const void* object, Nanos deadline_ns, const char* what) {
+WakeReason Waits::Park(const void* object, Nanos deadline_ns, const char* what,
+                       OnSignal on_signal) {
   Parked parked{object, false, nullptr};
   Parked** end = &parked_;
   while (*end != nullptr) end = &(*end)->next;
   *end = &parked;
 
   const WakeReason woken = Until(
-      deadline_ns, [&] { return parked.woken; }, what);
+      deadline_ns, [&] { return parked.woken; }, what, on_signal);
 
   Parked** at = &parked_;
   while (*at != nullptr && *at != &parked) at = &(*at)->next;

@@ -61,7 +61,8 @@ class Waits {
   }
 
   // Waits until another task unparks this object. Locks and conditions are built on this.
-  WakeReason Park(const void* object, Nanos deadline_ns, const char* what);
+  WakeReason Park(const void* object, Nanos deadline_ns, const char* what,
+                  OnSignal on_signal = OnSignal::kResume);
   // Without `all` it wakes one task, and returns whether there was one.
   bool Unpark(const void* object, bool all) {
     for (Parked* at = parked_; at != nullptr; at = at->next) {
@@ -89,7 +90,7 @@ class Waits {
     Parked* next;
   };
 
-  WakeReason Wait(const TaskWait& waiting);
+  WakeReason Wait(TaskWait waiting);
   [[nodiscard]] bool CanRun(const ClientThread& task) const;
   [[nodiscard]] Nanos NextDeadline() const;
   [[nodiscard]] ClientThread& NextTask();

@@ -129,7 +129,7 @@ cs_error_t DispatchEvents(std::string_view function, uint64_t handle, cs_dispatc
     };
     do {
       if (mode == CS_DISPATCH_ONE || mode == CS_DISPATCH_BLOCKING)
-        g_host->waits().Until(kForever, is_ready, function.data());
+        g_host->waits().Until(kForever, is_ready, function.data(), OnSignal::kCancelOnly);
       if (connection.writing == nullptr)
         return connection.fd < 0 ? CS_ERR_BAD_HANDLE : CS_ERR_LIBRARY;
       if (!is_ready()) return mode == CS_DISPATCH_ALL ? CS_OK : CS_ERR_TRY_AGAIN;
