@@ -52,6 +52,7 @@ late-key 77 only.in.callback
 named-key 77 app.only_in_a_comparison
 lock 77 cmapsim: deadlock:
 spin 77 cmapsim: spin:
+signal 77 SIGUSR2
 ending 77 SIGTERM
 cancelled 77 SIGTERM
 forks 2 the program needs daemon,

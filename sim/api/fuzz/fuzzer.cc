@@ -14,6 +14,7 @@
 #include "sim/api/fuzz/program/deadlocks.h"
 #include "sim/api/fuzz/program/exits.h"
 #include "sim/api/fuzz/program/fresh_process.h"
+#include "sim/api/fuzz/program/learning.h"
 #include "sim/api/fuzz/program/streams.h"
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/services/connections.h"
@@ -168,9 +169,9 @@ bool Fuzzer::IsUsualEnding(EndingKind ending) const {
   if (!host_.runs_process()) return ending == EndingKind::kFinished;
   if (ending != EndingKind::kCrash) return ending == EndingKind::kExit;
   const std::string_view name = EndingOf(trace_.text())->detail;
-  return std::ranges::any_of(
-      std::array{SIGTERM, SIGKILL, SIGINT, SIGALRM, target_.signals[0], target_.signals[1]},
-      [name](int signal) { return name == SignalName(signal); });
+  const auto is_named = [name](int signal) { return name == SignalName(signal); };
+  return std::ranges::any_of(std::array{SIGTERM, SIGKILL, SIGINT, SIGALRM}, is_named) ||
+         std::ranges::any_of(target_.signals, is_named);
 }
 
 bool Fuzzer::HadFault() {
@@ -286,6 +287,7 @@ void Fuzzer::TerminateLater() {
 
 void Fuzzer::Terminate() {
   constexpr Nanos kUntilKill = 5 * kSecond;
+  LearnSignals();
   // A handler may be all that the threads wait for.
   if (host_.signals().action(SIGTERM).sa_handler == SIG_DFL) CheckDeadlock();
   Step& step = AddLaterStep(Op::kSignal);

@@ -26,8 +26,10 @@ struct FuzzTarget {
   Plan first;  // has the first keys, and corosync's release
   // What inputs change. In format 2 such a key need not exist, and its type may be unset.
   std::vector<FirstKey> keys;
-  // What is sent for kInterruptingSignal and for kRestartingSignal.
-  std::array<int, 2> signals = {kInterruptingSignal, kRestartingSignal};
+  // A byte of the input chooses among them.
+  std::array<int, 8> signals = {kInterruptingSignal, kInterruptingSignal, kInterruptingSignal,
+                                kRestartingSignal,   kInterruptingSignal, kInterruptingSignal,
+                                kInterruptingSignal, kRestartingSignal};
   Nanos begin_ns = 0;  // the times of an input count from here
   unsigned faults = CMAPSIM_DELAYS | CMAPSIM_SIGNALS | CMAPSIM_ERRORS;
   bool is_main = false;  // `run` calls a program's main

@@ -189,7 +189,10 @@ class Decoding {
     const unsigned when = TwoBytes();
     return 1 + when % kOccurrences[when >> 14];
   }
-  Nanos Length() { return kLengthsMs[Byte() % kLengthsMs.size()] * kMillisecond; }
+  static Nanos Length(uint8_t byte) { return kLengthsMs[byte % kLengthsMs.size()] * kMillisecond; }
+  [[nodiscard]] int Signal(uint8_t byte) const {
+    return target_.signals[byte % target_.signals.size()];
+  }
   // Also takes the byte that ends the text.
   std::string TextWhile(bool (*belongs)(uint8_t), size_t most) {
     const auto some = bytes_.first(std::min(most, bytes_.size()));
@@ -296,7 +299,7 @@ class Decoding {
   void Interrupt(ServiceAction begin, ServiceAction end, cmapsim_fault_kind kind) {
     // Mostly, the time of the next action counts from the end.
     const bool overlaps = !bytes_.empty() && bytes_.front() >= 0xc0;
-    const Nanos length_ns = Length();
+    const Nanos length_ns = Length(Byte());
     if ((target_.faults & kind) == 0 || plan_.steps.size() + 2 > kMostSteps) return;
     AddStep(Op::kService, now_ns_).action = begin;
     AddStep(Op::kService, now_ns_ + length_ns).action = end;
@@ -305,7 +308,7 @@ class Decoding {
   }
 
   void SendSignal() {
-    const int signal = target_.signals[Byte() % 4 == 3 ? 1 : 0];
+    const int signal = Signal(Byte());
     if ((target_.faults & CMAPSIM_SIGNALS) != 0 && plan_.steps.size() < kMostSteps)
       AddStep(Op::kSignal, now_ns_).signal = signal;
   }
@@ -313,11 +316,10 @@ class Decoding {
   void AddFault(std::span<const Fault> list) {
     Fault fault = list[Byte() % list.size()];
     fault.nth = Occurrence();
-    if (fault.kind == FaultKind::kHostSignal)
-      fault.number = target_.signals[fault.number == kRestartingSignal ? 1 : 0];
-    const Nanos length_ns = Length();
+    const uint8_t last = Byte();
+    if (fault.kind == FaultKind::kHostSignal && target_.is_main) fault.number = Signal(last);
     const FaultRow& row = RowOf(fault.kind);
-    if (row.Takes(FaultField::kDelay)) fault.delay_ns = length_ns;
+    if (row.Takes(FaultField::kDelay)) fault.delay_ns = Length(last);
     const auto kind = static_cast<unsigned>(GroupOf(row));
     if ((target_.faults & kind) == 0 || plan_.faults.size() == kMostFaults) return;
     plan_.faults.push_back(fault);

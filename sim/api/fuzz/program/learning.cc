@@ -88,26 +88,23 @@ void RunInChild(const std::function<void()>& run) {
     unsetenv("__AFL_SHM_ID");  // a refusal must not stop AFL++ yet
     dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
     run();
-    for (int signal = 1; signal <= kSignalMax; ++signal) {
-      const auto handler = g_host->signals().action(signal).sa_handler;
-      if (handler != SIG_DFL && handler != SIG_IGN) g_lessons->handled_signals |= SignalBit(signal);
-    }
+    LearnSignals();
     _exit(0);
   }
   while (waitpid(child, nullptr, 0) < 0 && errno == EINTR) continue;
 }
 
-// Only a handler of the program's own can interrupt its calls.
+// Any other signal would only end the program. Each place has its signal, and an input keeps its
+// meaning if the program learns to handle another one.
 void ChooseSignals(FuzzTarget& target) {
-  std::vector<int> handled = {SIGHUP,   SIGUSR1, SIGUSR2, SIGCHLD,
-                              SIGWINCH, SIGALRM, SIGINT,  SIGTERM};
-  std::erase_if(handled,
-                [](int signal) { return (g_lessons->handled_signals & SignalBit(signal)) == 0; });
-  if (handled.empty()) {
-    target.faults &= ~unsigned{CMAPSIM_SIGNALS};
-  } else {
-    target.signals = {handled.front(), handled.back()};
-  }
+  constexpr std::array kSent = {SIGHUP, SIGUSR1, SIGUSR2, SIGWINCH,
+                                SIGHUP, SIGUSR1, SIGINT,  SIGTERM};
+  const auto is_handled = [](int signal) {
+    return (g_lessons->handled_signals & SignalBit(signal)) != 0;
+  };
+  const auto* const first = std::ranges::find_if(kSent, is_handled);
+  if (first == kSent.end()) return void(target.faults &= ~unsigned{CMAPSIM_SIGNALS});
+  std::ranges::replace_copy_if(kSent, target.signals.begin(), std::not_fn(is_handled), *first);
 }
 
 }  // namespace
@@ -167,6 +164,16 @@ void LearnPrefix(std::string_view prefix) {
   if (prefix.size() >= cmap::kMinKeyName) LearnNamesInCode(prefix);
   // New keys are made from the names of known ones.
   if (count == 0) AddLesson(std::string(prefix) + "0", ValueType::kUnset);
+}
+
+// A program that blocks a signal reads it with sigwait(3) or from a signalfd.
+void LearnSignals() {
+  if (g_lessons == nullptr) return;
+  g_lessons->handled_signals |= g_host->tasks().first().blocked_signals;
+  for (int signal = 1; signal <= kSignalMax; ++signal) {
+    const auto handler = g_host->signals().action(signal).sa_handler;
+    if (handler != SIG_DFL && handler != SIG_IGN) g_lessons->handled_signals |= SignalBit(signal);
+  }
 }
 
 void LearnConnection() {

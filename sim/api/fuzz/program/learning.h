@@ -22,6 +22,7 @@ void Learn(FuzzTarget& target, const std::function<void(std::string_view input)>
 void LearnKey(std::string_view name, ValueType type);
 void LearnPrefix(std::string_view prefix);
 void LearnConnection();
+void LearnSignals();
 
 }  // namespace fuzz
 }  // namespace cmapsim
