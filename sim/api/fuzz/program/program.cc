@@ -15,6 +15,7 @@
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/learning.h"
 #include "sim/api/fuzz/program/program_heap.h"
+#include "sim/api/fuzz/program/users.h"
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/services/connections.h"
 #include "sim/core/fnv.h"
@@ -73,6 +74,7 @@ int RunFresh(RunPurpose purpose, std::span<const uint8_t> input) {
   Fuzzer::SetPurpose(purpose);
   FreshProcess::Current()->Restore();
   ResetExitHandlers();
+  ResetUser();
   int result = 0;
   if (g_program->target != nullptr) {
     ProgramHeap::Get().SetBesideRun(true);
@@ -114,6 +116,7 @@ bool AdoptProgram(const std::vector<LoadedFile>& files) {
     if (g_is_fuzzer) {
       WrapAllocations(file);
       ServeOtherServices(file);
+      file.Rebind(UserFunctions());
       if (!file.IsNamed("libstdc++")) file.Rebind(of_libc);
     } else {
       for (const char* const name : {"syslog", "__syslog_chk", "__vsyslog_chk"})

@@ -1,0 +1,67 @@
+#include "sim/api/fuzz/program/users.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+using Ids = std::array<id_t, 3>;  // real, effective and saved
+constexpr auto kSameId = static_cast<id_t>(-1);
+enum IdKind : size_t { kOfUser, kOfGroup };
+
+std::array<Ids, 2> OwnIds() {
+  static const std::array<Ids, 2> own = {Ids{getuid(), geteuid(), geteuid()},
+                                         Ids{getgid(), getegid(), getegid()}};
+  return own;
+}
+
+std::array<Ids, 2>& CurrentIds() {
+  static std::array<Ids, 2> current = OwnIds();
+  return current;
+}
+
+bool IsRoot() { return CurrentIds()[kOfUser][1] == 0; }
+
+int SetGroups() { return IsRoot() ? 0 : (errno = EPERM, -1); }
+
+template <IdKind kKind>
+int SetIds(id_t real, id_t effective, id_t saved) {
+  Ids& ids = CurrentIds()[kKind];
+  Ids wanted = {real, effective, saved};
+  for (size_t i = 0; i < ids.size(); ++i) {
+    if (wanted[i] == kSameId) wanted[i] = ids[i];
+    if (!IsRoot() && std::ranges::count(ids, wanted[i]) == 0) return errno = EPERM, -1;
+  }
+  ids = wanted;
+  return 0;
+}
+
+template <IdKind kKind>
+Functions FunctionsFor(const std::array<std::string_view, 6>& names) {
+  constexpr auto kSet = SetIds<kKind>;
+  return {{names[0], Address(+[] { return CurrentIds()[kKind][0]; })},
+          {names[1], Address(+[] { return CurrentIds()[kKind][1]; })},
+          {names[2], Address(+[](id_t id) { return IsRoot() ? kSet(id, id, id) : kSet(kSameId, id, kSameId); })},
+          {names[3], Address(+[](id_t id) { return kSet(kSameId, id, kSameId); })},
+          {names[4], Address(+[](id_t real, id_t id) { return kSet(real, id, real == kSameId ? real : id); })},
+          {names[5], Address(kSet)}};
+}
+
+}  // namespace
+
+Functions UserFunctions() {
+  Functions all = {{"setgroups", Address(&SetGroups)}, {"initgroups", Address(&SetGroups)}};
+  all.merge(FunctionsFor<kOfUser>({"getuid", "geteuid", "setuid", "seteuid", "setreuid", "setresuid"}));
+  all.merge(FunctionsFor<kOfGroup>({"getgid", "getegid", "setgid", "setegid", "setregid", "setresgid"}));
+  return all;
+}
+
+void ResetUser() { CurrentIds() = OwnIds(); }
+
+}  // namespace fuzz
+}  // namespace cmapsim
