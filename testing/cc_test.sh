@@ -59,6 +59,7 @@ forks 2 the program needs daemon,
 END
 fuzz 2 daemon 200
 says 'nothing was tested'
+ends 2 "$work/daemon" "$nodes"
 
 # An input's trace does not depend on the inputs before it.
 build traces cc -DDRIVER -Wl,--wrap=LLVMFuzzerRunDriver "$from"/{daemon,random_inputs}.c

@@ -34,6 +34,7 @@ SearchSummary& SearchSummary::Get() {
 
 void SearchSummary::AddTarget(const FuzzTarget& target) {
   is_main_ = target.is_main;
+  connects_ = target.connects;
   has_settled_ = has_settled_ || target.settled != nullptr;
   for (const FirstKey& key : target.keys) {
     if (listed_.insert(key.key).second) unseen_.insert(key.key);
@@ -45,6 +46,8 @@ void SearchSummary::Add(const TestedByInput& input) {
   connected_ += input.has_connected ? 1 : 0;
   settled_ += input.has_settled ? 1 : 0;
   with_fault_ += input.had_fault ? 1 : 0;
+  // Its arguments are wrong. A stored input would pass then, and a merge would drop the corpus.
+  if (!connects_ && connected_ == 0) Conclude();
   // A search without an end would test nothing for ever.
   const bool is_endless = TheEngine().searches && !TheEngine().has_end;
   if (inputs_ == kInputsOfSearch && is_endless && !WhyUntested().empty()) Conclude();
@@ -100,6 +103,11 @@ std::string SearchSummary::WhyUntested() const {
   if (connected_ == 0 && is_main_) {
     return "nothing was tested, because no input has connected to the service; expected arguments "
            "behind -- with which the program calls cmap_initialize";
+  }
+  if (is_main_ && connected_ < inputs_ / 100) {
+    return "nearly nothing was tested, because few inputs have connected; expected a program whose "
+           "start does not depend on state that lasts from one input to the next, such as its "
+           "limits";
   }
   if (connected_ == 0) {
     return "nothing was tested, because no input has connected to the service; expected that `run` "

@@ -51,6 +51,7 @@ class SearchSummary {
   uint64_t settled_ = 0;
   uint64_t with_fault_ = 0;
   bool is_main_ = false;
+  bool connects_ = true;      // without faults
   bool has_settled_ = false;  // the target has that function
   std::set<std::string, std::less<>> listed_;
   std::set<std::string, std::less<>> unseen_;  // of the listed keys

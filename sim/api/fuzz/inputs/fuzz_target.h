@@ -33,6 +33,7 @@ struct FuzzTarget {
   Nanos begin_ns = 0;  // the times of an input count from here
   unsigned faults = CMAPSIM_DELAYS | CMAPSIM_SIGNALS | CMAPSIM_ERRORS;
   bool is_main = false;  // `run` calls a program's main
+  bool connects = true;  // a program does so in a run without faults
   Nanos quiet_ns = 0;
   void (*run)() = nullptr;
   void (*settled)() = nullptr;

@@ -131,6 +131,7 @@ void Learn(FuzzTarget& target, const std::function<void(std::string_view)>& run)
     target.begin_ns = g_lessons->connected_ns.value_or(0) / kSecond * kSecond;
     if (runs > 1 && target.keys.size() == before) break;
   }
+  target.connects = g_lessons->connected_ns.has_value();
   ChooseSignals(target);
   g_first_map = nullptr;
   munmap(std::exchange(g_lessons, nullptr), sizeof(Lessons));
