@@ -16,11 +16,12 @@ nodes=$PWD/fixtures/example_workspace/program/nodes.c
 build() { "$prefix/bin/cmapsim-$2" -Wall -Wextra -Werror -o "$work/$1" "${@:3}" -lcmap || exit 1; }
 
 # The README's example. Its crash repeats alone, and its plan in a plain build.
-build right cc "$nodes"
+build right cc -fprofile-instr-generate="$work/profile" "$nodes"
 build wrong cc -DWRONG "$nodes"
 fuzz 0 right 5000
 says 'which cmapsim has learnt: nodelist.node.0.nodeid'
 [[ $out$err != *'nodes: '* ]] || fail "$last" "expected none of the program's output"
+[[ -s $work/profile ]] || fail "$last" 'expected a profile'
 fuzz 1 wrong 20000
 ends 1 "$work/wrong" "$work/crash"
 take_plan

@@ -13,3 +13,11 @@ SECTIONS {
     cmapsim_kept_bss_end = .;
   }
 } INSERT AFTER .bss;
+/* A profile is written once, when the fuzzer exits. */
+SECTIONS {
+  .cmapsim.text : {
+    cmapsim_profiler = .;
+    *libclang_rt.profile*:*(.text .text.*)
+    cmapsim_profiler_end = .;
+  }
+} INSERT AFTER .text;

@@ -7,6 +7,7 @@ int LLVMFuzzerRunDriver(int* argc, char*** argv, int (*run)(const uint8_t*, size
 __attribute__((weak)) int cmapsim_hand_written(const uint8_t* data, size_t size);
 extern char cmapsim_kept_data[], cmapsim_kept_data_end[], cmapsim_kept_bss[],
     cmapsim_kept_bss_end[];
+extern char cmapsim_profiler[], cmapsim_profiler_end[];
 extern __attribute__((weak)) char __start___llvm_prf_cnts[], __stop___llvm_prf_cnts[];
 
 static void load(void) {
@@ -14,6 +15,7 @@ static void load(void) {
       {{cmapsim_kept_data, cmapsim_kept_data_end},
        {cmapsim_kept_bss, cmapsim_kept_bss_end},
        {__start___llvm_prf_cnts, __stop___llvm_prf_cnts}},
+      {cmapsim_profiler, cmapsim_profiler_end},
       cmapsim_hand_written,
       LLVMFuzzerRunDriver};
   cmapsim_fuzz_load_1(&program);

@@ -30,6 +30,8 @@ void cmapsim_fuzz_outside_1(void (*function)(void*, void*, void*), void* a, void
 struct cmapsim_program_1 {
   /* Where the variables of the sanitizer, the fuzzer and a profile begin and end. */
   char* kept[3][2];
+  /* Where the code that writes a profile begins and ends. */
+  char* profiler[2];
   /* The hand-written fuzz target, or NULL if the program has a main. */
   int (*target)(const uint8_t* data, size_t size);
   int (*run_driver)(int* argc, char*** argv, int (*run)(const uint8_t* data, size_t size));

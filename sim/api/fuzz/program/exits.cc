@@ -28,8 +28,12 @@ struct ExitHandler {
 std::vector<ExitHandler> g_constructed_handlers;
 std::vector<ExitHandler> g_exit_handlers;
 constinit bool g_is_constructing = false;
+constinit Memory g_fuzzers_code;
 
 bool Register(ExitHandler handler) {
+  const auto* const code = reinterpret_cast<const char*>(handler.plain);
+  if (code >= g_fuzzers_code.data() && code < g_fuzzers_code.data() + g_fuzzers_code.size())
+    return false;
   if (!g_is_constructing && !ProgramHeap::Get().ClientCalls()) return false;
   (g_is_constructing ? g_constructed_handlers : g_exit_handlers).push_back(handler);
   return true;
@@ -96,7 +100,10 @@ Functions ExitFunctions() {
       {"__assert_fail", Address<void(Text, Text, unsigned, Text)>(&AbortOnPurpose<__assert_fail>)}};
 }
 
-void SetConstructing(bool is_constructing) { g_is_constructing = is_constructing; }
+void SetConstructing(bool is_constructing, Memory fuzzers_code) {
+  g_is_constructing = is_constructing;
+  g_fuzzers_code = fuzzers_code;
+}
 
 void ResetExitHandlers() { g_exit_handlers = g_constructed_handlers; }
 

@@ -9,8 +9,8 @@ inline namespace fuzz {
 // What takes the place of the C library's functions.
 [[nodiscard]] Functions ExitFunctions();
 // While this holds, the program's constructors run. Each input then has the handlers of atexit(3)
-// that they register, and the fuzzer's own process has none of them.
-void SetConstructing(bool is_constructing);
+// that they register, and the fuzzer's own process has none of them but those in `fuzzers_code`.
+void SetConstructing(bool is_constructing, Memory fuzzers_code = {});
 void ResetExitHandlers();
 // They hold the handlers' arguments.
 [[nodiscard]] Memory ExitHandlers();

@@ -142,7 +142,10 @@ void cmapsim_fuzz_load_1(const cmapsim_program_1* program) {
 }
 
 // A fuzz target may still use its objects after `run`.
-void cmapsim_fuzz_construct_1() { SetConstructing(g_is_fuzzer && g_program->target == nullptr); }
+void cmapsim_fuzz_construct_1() {
+  SetConstructing(g_is_fuzzer && g_program->target == nullptr,
+                  {g_program->profiler[0], g_program->profiler[1]});
+}
 
 int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char** argv) {
   if (!g_is_fuzzer) return program_main(argc, argv, environ);
