@@ -28,7 +28,7 @@ take_plan
 gcc -fsanitize=address -DWRONG -o "$work/plain" "$nodes" -lcmap || exit 1
 expect 1 'stack-buffer-overflow' "$cmapsim" run --plan="$work/plan.yaml" -- "$work/plain"
 
-build libfresh.so cc -shared -fPIC -Wl,--no-undefined "$from/fresh_library.c"
+build libfresh.so cc -shared -fPIC -Wl,-z,relro,--no-undefined "$from/fresh_library.c"
 build tool c++ -std=c++17 "$from/fresh_tool.cc" "$work/libfresh.so"
 ASAN_OPTIONS=quarantine_size_mb=1 fuzz 0 tool 2000 -print_final_stats=1 -- -ab 'two words'
 (($(sed -n 's/^stat::peak_rss_mb: *//p' <<<"$err") < 200)) || fail "$last" 'expected freed memory' "$err"
