@@ -27,6 +27,12 @@ ends 1 "$work/wrong" "$work/crash"
 take_plan
 gcc -fsanitize=address -DWRONG -o "$work/plain" "$nodes" -lcmap || exit 1
 expect 1 'stack-buffer-overflow' "$cmapsim" run --plan="$work/plan.yaml" -- "$work/plain"
+# As in the fuzzer, the sanitizer's own readings of the clock take no time.
+clang -fsanitize=address -o "$work/plain" "$nodes" -lcmap || exit 1
+write_plan 'clock: {reading: 100us}
+steps: []'
+ends 0 "$cmapsim" run --plan="$work/plan.yaml" --trace="$work/trace" -- "$work/plain"
+grep -qE '^[0-9]{1,6} < [0-9]+ CS_OK handle=h1' "$work/trace" || fail "$last" 'expected a connection within 1 ms'
 
 build libfresh.so cc -shared -fPIC -Wl,-z,relro,--no-undefined "$from/fresh_library.c"
 build tool c++ -std=c++17 "$from/fresh_tool.cc" "$work/libfresh.so"

@@ -1,5 +1,7 @@
 #include "conformance/programs/runner/prepared_world.h"
 
+#include <algorithm>
+
 #include "conformance/programs/runner/executable.h"
 #include "conformance/programs/runner/program_file.h"
 #include "conformance/programs/runner/program_kind.h"
@@ -7,6 +9,20 @@
 
 namespace cmapsim {
 inline namespace programs {
+
+namespace {
+
+// The allocator of AddressSanitizer reads the clock dozens of times. If readings take time, as in
+// the plans of a fuzzer, the steps would meet the program at other places than in the fuzzer.
+void KeepSanitizerFromClock(std::vector<std::string>& variables) {
+  constexpr std::string_view kName = "ASAN_OPTIONS=";
+  auto at =
+      std::ranges::find_if(variables, [&](const auto& each) { return each.starts_with(kName); });
+  if (at == variables.end()) at = variables.emplace(at, kName);
+  at->insert(kName.size(), "allocator_release_to_os_interval_ms=-1:");
+}
+
+}  // namespace
 
 ErrorOr<PreparedWorld> PrepareWorld(const WorldOptions& options, const Plan& plan) {
   PreparedWorld prepared;
@@ -32,6 +48,7 @@ ErrorOr<PreparedWorld> PrepareWorld(const WorldOptions& options, const Plan& pla
   prepared.has_sanitizer = kind.seeks_leaks || kind.is_uncounted;
   spec.entry = ExecEntry{*program, options.program, /*own_input=*/!options.plan_file.empty()};
   spec.variables = ProgramEnvironment(options.variables);
+  if (kind.seeks_leaks && plan.clock_reading_ns) KeepSanitizerFromClock(spec.variables);
   return prepared;
 }
 
