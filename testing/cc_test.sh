@@ -57,6 +57,7 @@ tracker 77 leak: the number of trackers
 unchecked 1 The plan cannot say all: allocation
 late-key 77 only.in.callback
 named-key 77 app.only_in_a_comparison
+word 77 only.host
 lock 77 cmapsim: deadlock:
 spin 77 cmapsim: spin:
 signal 77 SIGUSR2

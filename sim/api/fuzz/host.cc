@@ -13,6 +13,7 @@
 #include "sim/api/fuzz/inputs/mutator.h"
 #include "sim/api/fuzz/library_calls.h"
 #include "sim/api/fuzz/library_memory.h"
+#include "sim/api/fuzz/program/compared_words.h"
 #include "sim/api/fuzz/program/program.h"
 #include "sim/api/fuzz/program/program_heap.h"
 #include "sim/api/fuzz/refusal.h"
@@ -131,7 +132,8 @@ size_t cmapsim_fuzz_mutate_1(uint8_t* data, size_t size, size_t most, unsigned s
   const Fuzzer* const fuzzer = Fuzzer::Current();
   if (fuzzer == nullptr || fuzzer->decoder() == nullptr || !g_gets_whole_inputs)
     return mutate_bytes(data, size, most);
-  return g_mutated_size.emplace(Mutate(*fuzzer->decoder(), {data, most}, size, seed, mutate_bytes));
+  return g_mutated_size.emplace(
+      Mutate(*fuzzer->decoder(), {data, most}, size, seed, mutate_bytes, ComparedWords()));
 }
 
 void cmapsim_fuzz_report_1(const char* finding) {

@@ -12,8 +12,9 @@ namespace {
 
 class Mutation {
  public:
-  Mutation(const InputDecoder& decoder, unsigned seed, MutateBytes mutate_bytes)
-      : decoder_(decoder), random_(seed), mutate_bytes_(mutate_bytes) {}
+  Mutation(const InputDecoder& decoder, unsigned seed, MutateBytes mutate_bytes,
+           std::span<const std::string_view> words)
+      : decoder_(decoder), random_(seed), mutate_bytes_(mutate_bytes), words_(words) {}
 
   size_t Run(std::span<uint8_t> buffer, size_t size) {
     const bool is_blind = size > 0 && random_.Below(8) == 0;
@@ -115,6 +116,8 @@ class Mutation {
 
   // Missing bytes of a number are zeros.
   std::string FreshValue() {
+    if (!words_.empty() && random_.Below(4) == 0)
+      return std::string(words_[random_.Below(words_.size())]);
     const uint64_t choice = random_.Below(8);
     if (choice == 0) return {};
     if (choice == 1) return std::string(1 << random_.Below(4), '\xff');
@@ -150,14 +153,15 @@ class Mutation {
   const InputDecoder& decoder_;
   Random random_;
   const MutateBytes mutate_bytes_;
+  const std::span<const std::string_view> words_;
   std::vector<Piece> pieces_;
 };
 
 }  // namespace
 
 size_t Mutate(const InputDecoder& decoder, std::span<uint8_t> buffer, size_t size, unsigned seed,
-              MutateBytes mutate_bytes) {
-  return Mutation(decoder, seed, mutate_bytes).Run(buffer, std::min(size, buffer.size()));
+              MutateBytes mutate_bytes, std::span<const std::string_view> words) {
+  return Mutation(decoder, seed, mutate_bytes, words).Run(buffer, std::min(size, buffer.size()));
 }
 
 }  // namespace fuzz

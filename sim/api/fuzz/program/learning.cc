@@ -53,8 +53,11 @@ void AddLesson(std::string_view name, ValueType type) {
   }
 }
 
-// A callback compares the name that it gets with such texts, and never asks for those keys.
+// A callback compares the name that it gets with such texts, and never asks for those keys. A
+// program may also ask for one only if another key has a certain value.
 void LearnNamesInCode(std::string_view prefix) {
+  static std::set<std::string, std::less<>> searched;
+  if (prefix.size() < cmap::kMinKeyName || !searched.emplace(prefix).second) return;
   const std::string begin = '\0' + std::string(prefix);
   for (const LoadedFile& file : LoadedFile::All()) {
     for (const Memory part : IsOwnCode(file) ? file.Constants() : std::vector<Memory>()) {
@@ -147,6 +150,7 @@ void LearnKey(std::string_view name, ValueType type) {
                                         });
   }
   AddLesson(name, type);
+  LearnNamesInCode(name.substr(0, name.find('.') + 1));
 }
 
 void LearnPrefix(std::string_view prefix) {
@@ -162,7 +166,7 @@ void LearnPrefix(std::string_view prefix) {
   for (const FirstKey& usual : UsualKeys()) {
     if (usual.key.starts_with(prefix)) AddLesson(usual.key, usual.value.type);
   }
-  if (prefix.size() >= cmap::kMinKeyName) LearnNamesInCode(prefix);
+  LearnNamesInCode(prefix);
   // New keys are made from the names of known ones.
   if (count == 0) AddLesson(std::string(prefix) + "0", ValueType::kUnset);
 }

@@ -11,6 +11,7 @@
 #include "sim/api/fuzz/library_memory.h"
 #include "sim/api/fuzz/program/allocations.h"
 #include "sim/api/fuzz/program/command_line.h"
+#include "sim/api/fuzz/program/compared_words.h"
 #include "sim/api/fuzz/program/exits.h"
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/learning.h"
@@ -116,6 +117,7 @@ bool AdoptProgram(const std::vector<LoadedFile>& files) {
     if (g_is_fuzzer) {
       WrapAllocations(file);
       ServeOtherServices(file);
+      WatchComparisons(file);
       file.Rebind(UserFunctions());
       if (!file.IsNamed("libstdc++")) file.Rebind(of_libc);
     } else {
