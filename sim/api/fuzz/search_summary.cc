@@ -88,7 +88,7 @@ void SearchSummary::Print() const {
   if (has_settled_) std::fprintf(stderr, ", %" PRIu64 " reached `settled`", settled_);
   std::fprintf(stderr, ", and %" PRIu64 " had a fault injected\n", with_fault_);
   if (is_main_) {
-    PrintKeys("inputs changed these keys, which cmapsim has learnt", listed_);
+    PrintKeys("inputs choose among these keys, which cmapsim has learnt", listed_);
     return PrintKeys(
         "the program also read these keys; inputs change them if the plan of CMAPSIM_FUZZ_PLAN "
         "adds them",

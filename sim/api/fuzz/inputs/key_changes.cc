@@ -69,6 +69,8 @@ Step ChangeStep(const std::string& key, std::optional<Value> value, Nanos at_ns)
 }
 
 void KeyChanges::Set(const std::string& key, Value value) {
+  if (key.starts_with("runtime.members.") && key.ends_with(".status") && now_ns_ != kBeforeStart)
+    return ToggleMember();
   const KeySource source = SourceOf(key);
   const ValueType type = source == KeySource::kFile ? TypeInFile(key, value.type) : value.type;
   value = WithType(type, std::move(value));
@@ -98,6 +100,20 @@ void KeyChanges::SetDerived(const std::string& key, const Value& value) {
   if (key.starts_with(kSettings) && cmap::ChangesTotemSettings(key.substr(kSettings.size())))
     return Set(key.substr(kSettings.size()), value);
   if (key.starts_with("config.")) Reload();
+}
+
+// The last node leaves, or joins again. The local node never leaves.
+void KeyChanges::ToggleMember() {
+  if (CountNodes() <= LocalPlace() + 1) return void(AddNode(0));
+  const Value* const id = Find(OfNode(CountNodes() - 1, "nodeid"));
+  if (id == nullptr || plan_.steps.size() >= kMostSteps) return;
+  Step step;
+  step.op = Op::kMember;
+  step.node = cmap::NumberOf(id->bytes);
+  step.joined = !left_.insert(step.node).second;
+  if (step.joined) left_.erase(step.node);
+  step.after_ns = now_ns_;
+  plan_.steps.push_back(std::move(step));
 }
 
 void KeyChanges::Delete(const std::string& key) {

@@ -8,6 +8,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -50,6 +51,7 @@ class KeyChanges {
   [[nodiscard]] bool HasNodeWith(std::string_view field, const Value& value) const;
   [[nodiscard]] uint32_t LocalPlace() const;
   void SetDerived(const std::string& key, const Value& value);
+  void ToggleMember();
   void SetOfNode(const std::string& key, const Value& value);
   void SetLink(std::string_view field, const std::optional<Value>& like);
   std::string AddNode(uint32_t id);
@@ -65,6 +67,7 @@ class KeyChanges {
   Nanos now_ns_ = kBeforeStart;
   ChangedKeys changed_first_;
   ChangedKeys changed_;          // also those
+  std::set<uint32_t> left_;      // ids of nodes
   std::vector<size_t> reloads_;  // indices of steps
 };
 

@@ -49,6 +49,19 @@ std::vector<std::vector<uint8_t>> MutatedInputs(const InputDecoder& decoder, uns
   return inputs;
 }
 
+TEST(KeyChanges, LetAnotherNodeJoinLeaveAndJoinAgain) {
+  const KeyValues first = {{"nodelist.node.0.nodeid", Value::Integer(ValueType::kUInt32, 1)}};
+  Plan plan;
+  KeyChanges changes(first, plan);
+  for (int i = 0; i < 3; ++i)
+    changes.At(i * kSecond).Set("runtime.members.1.status", Value::String(""));
+  std::vector<std::pair<uint32_t, bool>> members;
+  for (const Step& step : plan.steps) {
+    if (step.op == Op::kMember) members.emplace_back(step.node, step.joined);
+  }
+  EXPECT_EQ(members, decltype(members)({{2, true}, {2, false}, {2, true}}));
+}
+
 // Returns the number of nodes.
 size_t ExpectRealCluster(const cmap::Service& service) {
   std::set<uint32_t> places;
