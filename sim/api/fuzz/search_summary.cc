@@ -88,6 +88,10 @@ void SearchSummary::Print() const {
   if (has_settled_) std::fprintf(stderr, ", %" PRIu64 " reached `settled`", settled_);
   std::fprintf(stderr, ", and %" PRIu64 " had a fault injected\n", with_fault_);
   if (is_main_) {
+    if (connected_ > 0 && listed_.empty())
+      std::fputs(
+          "cmapsim: note: without faults the program reads no key, so inputs change none for it\n",
+          stderr);
     PrintKeys("inputs choose among these keys, which cmapsim has learnt", listed_);
     return PrintKeys(
         "the program also read these keys; inputs change them if the plan of CMAPSIM_FUZZ_PLAN "

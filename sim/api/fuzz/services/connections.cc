@@ -2,6 +2,8 @@
 
 #include <dlfcn.h>
 
+#include <algorithm>
+#include <cstring>
 #include <utility>
 
 #include "sim/api/fuzz/library_calls.h"
@@ -172,8 +174,20 @@ cs_error_t SetContext(std::string_view function, uint64_t handle, const void* co
   });
 }
 
+// pacemaker checks that root serves a connection.
+// NOLINTNEXTLINE(bugprone-reserved-identifier): see program/allocations.h
+extern "C" int __wrap_getsockopt(int fd, int level, int option, void* value, socklen_t* size) {
+  if (!InClient() || level != SOL_SOCKET || option != SO_PEERCRED || fd < 0 ||
+      std::ranges::count(g_connections, fd, &ServiceConnection::fd) == 0)
+    return getsockopt(fd, level, option, value, size);
+  const ucred peer = {g_host->service().pid(), 0, 0};
+  std::memcpy(value, &peer, *size = std::min<socklen_t>(*size, sizeof peer));
+  return 0;
+}
+
 void ServeOtherServices(const LoadedFile& file) {
   Functions served = NameFunctions();
+  served["getsockopt"] = Address(&__wrap_getsockopt);
   for (Functions more : {CfgFunctions(), CpgFunctions(), QuorumFunctions()}) served.merge(more);
   for (const std::string_view name : file.Imports()) {
     if (served.contains(name) || !IsOfServedLibrary(name)) continue;
