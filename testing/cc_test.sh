@@ -62,6 +62,7 @@ lock 77 cmapsim: deadlock:
 spin 77 cmapsim: spin:
 signal 77 SIGUSR2
 ending 77 SIGTERM
+trap 77 crash: SIGTRAP
 cancelled 77 SIGTERM
 forks 2 the program needs daemon,
 END

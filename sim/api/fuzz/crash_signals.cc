@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 
 #include "sim/api/fuzz/engine.h"
 #include "sim/api/fuzz/fuzzer.h"
@@ -44,6 +45,7 @@ void PassOn(int signal, siginfo_t* info, void* context) {
   if ((signal == SIGINT || signal == SIGTERM) && TheEngine().searches) SearchSummary::Get().Print();
   const struct sigaction& earlier = g_earlier[static_cast<size_t>(signal)];
   if (IsHandler(earlier)) return earlier.sa_sigaction(signal, info, context);
+  if (signal == SIGTRAP) std::abort();  // libFuzzer would write no file
   sigaction(signal, &earlier, nullptr);
   raise(signal);
 }
