@@ -59,6 +59,7 @@ late-key 77 only.in.callback
 named-key 77 app.only_in_a_comparison
 word 77 only.host
 lock 77 cmapsim: deadlock:
+join 77 task 0: pthread_join
 spin 77 cmapsim: spin:
 signal 77 SIGUSR2
 ending 77 SIGTERM

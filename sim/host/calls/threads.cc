@@ -51,9 +51,12 @@ int JoinThread(VirtualHost& host, pthread_t thread, void** result, Deadline unti
   if (task == &host.tasks().current()) return EDEADLK;
   if (!until.IsValid()) return EINVAL;
   const auto over = [task] { return task->finished; };
-  if (host.waits().Until(until.On(host), over, "pthread_join", OnSignal::kCancelOnly) !=
-      WakeReason::kReady)
-    return ETIMEDOUT;
+  ClientThread& me = host.tasks().current();
+  me.joining = task;
+  const WakeReason woken =
+      host.waits().Until(until.On(host), over, "pthread_join", OnSignal::kCancelOnly);
+  me.joining = nullptr;
+  if (woken != WakeReason::kReady) return ETIMEDOUT;
   task->joined = true;
   if (result != nullptr) *result = task->result;
   return 0;

@@ -16,10 +16,15 @@ bool WaitsForThreads(const ClientThread& task) {
   return call.starts_with("pthread_") || call == "futex" || call == "sem_wait";
 }
 
-// Whether the owners of the mutexes form a circle, or the last of them has ended.
-bool NeverGetsMutex(const ClientThread* task, const std::vector<const ClientThread*>& living) {
+// Whether the owners of mutexes and the joined threads form a circle, or an owner has ended.
+bool NeverGoesOn(const ClientThread* task, const std::vector<const ClientThread*>& living) {
   for (size_t steps = 0; steps <= living.size(); ++steps) {
-    if (task->locking == nullptr || !WaitsForThreads(*task)) return false;
+    if (!WaitsForThreads(*task)) return false;
+    if (task->joining != nullptr) {
+      task = task->joining;
+      continue;
+    }
+    if (task->locking == nullptr) return false;
     const auto owner =
         std::ranges::find(living, task->locking->__data.__owner,
                           [](const ClientThread* each) { return RealNumberOf(*each); });
@@ -40,7 +45,7 @@ std::string FindDeadlock(const Tasks& tasks) {
       std::ranges::all_of(living, [](auto* task) { return WaitsForThreads(*task); });
   std::string text;
   for (const ClientThread* const task : living) {
-    if (all_wait || NeverGetsMutex(task, living))
+    if (all_wait || NeverGoesOn(task, living))
       text += (text.empty() ? "task " : "; task ") + std::to_string(task->number) + ": " +
               task->waiting->what;
   }
