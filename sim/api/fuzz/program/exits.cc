@@ -1,6 +1,7 @@
 #include "sim/api/fuzz/program/exits.h"
 
 #include <cxxabi.h>
+#include <dlfcn.h>
 #include <err.h>
 #include <error.h>
 
@@ -85,19 +86,25 @@ extern "C" int __wrap___cxa_atexit(void (*function)(void*), void* argument, void
 
 Functions ExitFunctions() {
   using Text = const char*;
-  return {
-      {"exit", Address(&ExitProcess)},
-      {"__cxa_atexit", Address(&__wrap___cxa_atexit)},
-      {"on_exit", Address(&OnExit)},
-      {"err", Address(&Err<vwarn>)},
-      {"errx", Address(&Err<vwarnx>)},
-      {"verr", Address(&WarnAndExit<vwarn>)},
-      {"verrx", Address(&WarnAndExit<vwarnx>)},
-      {"error", Address<void(int, int, Text, ...)>(&GnuError<::error>)},
-      {"error_at_line", Address<void(int, int, Text, unsigned, Text, ...)>(
-                            &GnuError<error_at_line, Text, unsigned>)},
-      {"abort", Address<void()>(&AbortOnPurpose<abort>)},
-      {"__assert_fail", Address<void(Text, Text, unsigned, Text)>(&AbortOnPurpose<__assert_fail>)}};
+  Functions functions = {{"err", Address(&Err<vwarn>)},
+                         {"errx", Address(&Err<vwarnx>)},
+                         {"verr", Address(&WarnAndExit<vwarn>)},
+                         {"verrx", Address(&WarnAndExit<vwarnx>)},
+                         {"error", Address<void(int, int, Text, ...)>(&GnuError<::error>)},
+                         {"error_at_line", Address<void(int, int, Text, unsigned, Text, ...)>(
+                                               &GnuError<error_at_line, Text, unsigned>)}};
+  // A library of the program may have a function `error` of its own.
+  void* const libc = dlopen("libc.so.6", RTLD_LAZY | RTLD_NOLOAD);
+  std::erase_if(functions, [libc](const auto& each) {
+    return dlsym(RTLD_DEFAULT, each.first.data()) != dlsym(libc, each.first.data());
+  });
+  functions.insert({{"exit", Address(&ExitProcess)},
+                    {"__cxa_atexit", Address(&__wrap___cxa_atexit)},
+                    {"on_exit", Address(&OnExit)},
+                    {"abort", Address<void()>(&AbortOnPurpose<abort>)},
+                    {"__assert_fail",
+                     Address<void(Text, Text, unsigned, Text)>(&AbortOnPurpose<__assert_fail>)}});
+  return functions;
 }
 
 void SetConstructing(bool is_constructing, Memory fuzzers_code) {

@@ -104,14 +104,7 @@ int RunInput(const uint8_t* data, size_t size) {
 
 bool AdoptProgram(const std::vector<LoadedFile>& files) {
   if (g_program == nullptr) return true;
-  Functions of_libc = ExitFunctions();
-  // A library of the program may have a function `error` of its own.
-  std::erase_if(of_libc, [&files](const auto& each) {
-    const void* const found = dlsym(RTLD_DEFAULT, each.first.data());
-    const auto file =
-        std::ranges::find_if(files, [found](const auto& one) { return one.Contains(found); });
-    return each.first.find("err") != std::string_view::npos && !file->IsNamed("libc.so");
-  });
+  const Functions of_libc = ExitFunctions();
   for (const LoadedFile& file : files) {
     if (file.IsNamed("libcmapsim_")) continue;
     if (g_is_fuzzer) {
