@@ -57,7 +57,8 @@ tracker 77 leak: the number of trackers
 unchecked 1 The plan cannot say all: allocation
 late-key 77 only.in.callback
 named-key 77 app.only_in_a_comparison
-word 77 only.host
+word 77 network.port
+missing 77 other.name
 lock 77 cmapsim: deadlock:
 join 77 task 0: pthread_join
 spin 77 cmapsim: spin:

@@ -421,14 +421,17 @@ cmap::KeyTable InputDecoder::FirstKeysWith(const ChangedKeys& changed) const {
   return cmap::FirstKeysOf(plan);
 }
 
-std::string ActionThatSets(const FirstKey& key, char number, bool is_first) {
+std::string ActionThatChanges(std::string_view key, std::optional<std::string_view> value,
+                              bool is_first) {
   const auto gap =
       std::ranges::find(kSecondGaps, is_first ? kBeforeStart : kSecond) - kSecondGaps.begin();
+  const auto kind =
+      std::ranges::find(kSecondActions, value ? kSet : kDelete) - kSecondActions.begin();
   constexpr char kAsNumber = static_cast<char>(ValueType::kUInt32) - 1;
-  if (key.value.type == ValueType::kString) number += '0';
-  return static_cast<char>(gap * std::ssize(kActions)) +
-         Value::Integer(ValueType::kUInt32, HashOfKey(key.key)).bytes +
-         std::string{kAsNumber, 0, 1, number};
+  return static_cast<char>(gap * std::ssize(kActions) + kind) +
+         Value::Integer(ValueType::kUInt32, HashOfKey(key)).bytes +
+         std::string{kAsNumber, 0, static_cast<char>(value.value_or("").size())}.append(
+             value.value_or(""));
 }
 
 }  // namespace fuzz

@@ -70,9 +70,10 @@ class InputDecoder {
   HashedKeys hashed_;
 };
 
-// An action of format 2 that gives the key a small number or a digit: as a first key, or a second
-// after the action before.
-[[nodiscard]] std::string ActionThatSets(const FirstKey& key, char number, bool is_first);
+// The bytes of an action of format 2 that sets a key, or deletes it: before the start, or a second
+// after the last action. A key whose type is unknown becomes a number.
+[[nodiscard]] std::string ActionThatChanges(std::string_view key,
+                                            std::optional<std::string_view> value, bool is_first);
 
 }  // namespace fuzz
 }  // namespace cmapsim

@@ -104,7 +104,7 @@ class Mutation {
       const std::array<uint64_t, 2> bytes = {random_.Next(), random_.Next()};
       Piece piece = Split({reinterpret_cast<const uint8_t*>(&bytes), sizeof bytes}, 1).front();
       if (piece.key != nullptr) ChooseKey(piece);
-      if (piece.value != 0) piece.SetValue(FreshValue());
+      if (piece.value != 0) piece.SetValue(FreshValue(piece.key));
       pieces_.insert(Anywhere(), std::move(piece));
     }
   }
@@ -115,7 +115,9 @@ class Mutation {
   }
 
   // Missing bytes of a number are zeros.
-  std::string FreshValue() {
+  std::string FreshValue(const FirstKey* key) {
+    if (key != nullptr && !key->value.bytes.empty() && random_.Below(4) == 0)
+      return key->value.bytes.substr(0, kLongestOperand);
     if (!words_.empty() && random_.Below(4) == 0)
       return std::string(words_[random_.Below(words_.size())]);
     const uint64_t choice = random_.Below(8);

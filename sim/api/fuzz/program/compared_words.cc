@@ -7,6 +7,7 @@
 
 #include "sim/api/fuzz/inputs/key_actions.h"
 #include "sim/api/fuzz/program/fresh_process.h"
+#include "sim/api/fuzz/program/learning.h"
 #include "sim/host/injection/caller.h"
 
 namespace cmapsim {
@@ -27,6 +28,7 @@ void NoteWord(const char* text) {
   };
   if (g_word_count == g_words.size() || std::ranges::none_of(OwnConstants(), has_it)) return;
   const std::string_view word = text;
+  LearnWord(word);
   const auto known = ComparedWords();
   if (word.size() <= kLongestOperand && std::ranges::find(known, word) == known.end())
     g_words[g_word_count++] = word;

@@ -23,6 +23,7 @@ struct Lessons {
   struct Key {
     std::array<char, cmap::kMaxKeyName + 1> name;
     ValueType type;
+    std::array<char, kLongestOperand + 1> word;  // with which the program has compared its text
   };
   size_t count;
   std::array<Key, kMostGivenKeys + 1> keys;
@@ -31,6 +32,7 @@ struct Lessons {
 };
 
 constinit Lessons* g_lessons = nullptr;
+constinit Lessons::Key* g_last_read = nullptr;
 constinit const cmap::Service* g_first_map = nullptr;
 
 // Whether the key was not made by a run that teaches. The type of such a key says nothing.
@@ -38,19 +40,18 @@ bool IsFirstKey(std::string_view name) {
   return MapOfKey(name) != kIcmap || g_first_map->Peek(name);
 }
 
-void AddLesson(std::string_view name, ValueType type) {
+// Returns null if no input can change the key.
+Lessons::Key* AddLesson(std::string_view name, ValueType type) {
   // The statistics of a connection go with it.
-  if (!cmap::IsKeyName(name) || name.starts_with("stats.ipcs.service")) return;
+  if (!cmap::IsKeyName(name) || name.starts_with("stats.ipcs.service")) return nullptr;
   const auto known = std::span(g_lessons->keys).first(g_lessons->count);
   const auto at = std::ranges::find(
       known, name, [](const auto& each) { return std::string_view(each.name.data()); });
-  if (at != known.end()) {
-    if (at->type == ValueType::kUnset) at->type = type;
-  } else if (known.size() < g_lessons->keys.size()) {
-    Lessons::Key& added = g_lessons->keys[g_lessons->count++];
-    name.copy(added.name.data(), name.size());
-    added.type = type;
-  }
+  if (at == known.end() && known.size() == g_lessons->keys.size()) return nullptr;
+  Lessons::Key& key = at != known.end() ? *at : g_lessons->keys[g_lessons->count++];
+  name.copy(key.name.data(), name.size());
+  if (at == known.end() || key.type == ValueType::kUnset) key.type = type;
+  return &key;
 }
 
 // A callback compares the name that it gets with such texts, and never asks for those keys. A
@@ -70,18 +71,31 @@ void LearnNamesInCode(std::string_view prefix) {
   }
 }
 
-// Creates the missing keys, before the start or after it, and then changes some of all keys.
-std::string TeachingInput(const FuzzTarget& target, bool before_start) {
-  std::string creates;
+// What a run that teaches does to the known keys. It then changes some of them.
+enum class Teaching : uint8_t {
+  kCreateLater,
+  kCreateFirst,
+  kDeleteFirst,  // a program may read another key in place of a missing one
+};
+
+std::string TeachingInput(const FuzzTarget& target, Teaching how) {
+  std::string begin;
   std::string changes;
-  for (const FirstKey& each : target.keys) {
+  for (const auto& [name, type, word] : std::span(g_lessons->keys).first(target.keys.size())) {
+    const std::string_view key = name.data();
     // Each further node would have further keys.
-    if (each.key.starts_with("nodelist.node.") && !each.key.starts_with("nodelist.node.0."))
+    if (key.starts_with("nodelist.node.") && !key.starts_with("nodelist.node.0.")) continue;
+    const bool is_text = type == ValueType::kString;
+    if (how == Teaching::kDeleteFirst && IsFirstKey(key)) {
+      begin += ActionThatChanges(key, std::nullopt, /*is_first=*/true);
       continue;
-    if (!IsFirstKey(each.key)) creates += ActionThatSets(each, 1, before_start);
-    changes += ActionThatSets(each, 2, /*is_first=*/false);
+    }
+    const char* const value = word[0] != '\0' ? word.data() : is_text ? "1" : "\1";
+    if (word[0] != '\0' || !IsFirstKey(key))
+      begin += ActionThatChanges(key, value, how != Teaching::kCreateLater);
+    changes += ActionThatChanges(key, is_text ? "2" : "\2", /*is_first=*/false);
   }
-  return creates + changes;
+  return begin + changes;
 }
 
 void RunInChild(const std::function<void()>& run) {
@@ -113,7 +127,7 @@ void ChooseSignals(FuzzTarget& target) {
 }  // namespace
 
 void Learn(FuzzTarget& target, const std::function<void(std::string_view)>& run) {
-  constexpr int kMostRuns = 5;
+  constexpr int kMostRuns = 6;
   constexpr Nanos kToConnect = 120 * kSecond;
   const cmap::KeyTable first_keys = cmap::FirstKeysOf(target.first);
   const cmap::Service first_map(first_keys);
@@ -123,16 +137,17 @@ void Learn(FuzzTarget& target, const std::function<void(std::string_view)>& run)
   for (int runs = 0; runs < kMostRuns; ++runs) {
     RunInChild([&] {
       if (runs == 0) target.quiet_ns = kToConnect;
-      run(TeachingInput(target, runs > 1));
+      run(TeachingInput(target, runs > 1 ? Teaching::kCreateFirst : Teaching::kCreateLater));
     });
+    if (runs == 2) RunInChild([&] { run(TeachingInput(target, Teaching::kDeleteFirst)); });
     if (g_lessons->count > kMostGivenKeys)
       Refuse("the program looks at more than 10,000 keys; expected at most so many");
     const size_t before = std::exchange(target.keys, {}).size();
-    for (const auto& [name, type] : std::span(g_lessons->keys).first(g_lessons->count))
+    for (const auto& [name, type, word] : std::span(g_lessons->keys).first(g_lessons->count))
       target.keys.push_back(
-          {.key = name.data(), .value = {type, {}}, .map = MapOfKey(name.data())});
+          {.key = name.data(), .value = {type, word.data()}, .map = MapOfKey(name.data())});
     target.begin_ns = g_lessons->connected_ns.value_or(0) / kSecond * kSecond;
-    if (runs > 1 && target.keys.size() == before) break;
+    if (runs > 2 && target.keys.size() == before) break;
   }
   target.connects = g_lessons->connected_ns.has_value();
   ChooseSignals(target);
@@ -149,8 +164,15 @@ void LearnKey(std::string_view name, ValueType type) {
                                           if (each == name) type = value.type;
                                         });
   }
-  AddLesson(name, type);
   LearnNamesInCode(name.substr(0, name.find('.') + 1));
+  Lessons::Key* const key = AddLesson(name, type);
+  g_last_read = g_host->service().maps().Peek(name) ? key : nullptr;
+}
+
+void LearnWord(std::string_view word) {
+  Lessons::Key* const key = std::exchange(g_last_read, nullptr);
+  if (key != nullptr && key->type == ValueType::kString && key->word[0] == '\0')
+    word.copy(key->word.data(), kLongestOperand);
 }
 
 void LearnPrefix(std::string_view prefix) {

@@ -2,7 +2,7 @@
 //
 //   Learn(target, [](std::string_view input) { ... });
 //
-// The first run has no changes. The next ones create and change the keys that are known so far,
+// The first run has no changes. The next ones create, change and delete the keys that are known so far,
 // because a program may read further keys only then. None has a fault. Each is a child process, so
 // that a finding waits for an input that can be saved.
 #pragma once
@@ -20,6 +20,8 @@ void Learn(FuzzTarget& target, const std::function<void(std::string_view input)>
 
 // These do nothing in any other run. `type` may be unset.
 void LearnKey(std::string_view name, ValueType type);
+// The program compares a text with this constant one.
+void LearnWord(std::string_view word);
 void LearnPrefix(std::string_view prefix);
 void LearnConnection();
 void LearnSignals();
