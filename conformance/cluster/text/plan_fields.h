@@ -1,7 +1,6 @@
 // Reads the fields of a cluster's plan. A wrong one throws a Mistake (sim/plan/yaml/plan_nodes.h).
 #pragma once
 
-#include <algorithm>
 #include <span>
 #include <string>
 #include <string_view>
@@ -16,32 +15,6 @@ inline namespace cluster {
 // Longer texts do not fit into a command line.
 inline constexpr size_t kLongestText = 65536;
 inline constexpr Nanos kLongestTime = 3650 * kDay;
-
-// A YAML map of a plan, whose fields are looked up by name. `names`: the keys that it may have.
-class FieldMap {
- public:
-  FieldMap(const YamlNode& node, std::span<const std::string_view> names, std::string_view what)
-      : names_(names), fields_(node, names, what) {}
-
-  // nullptr also for a field that such a map cannot have.
-  const YamlNode* operator[](std::string_view name) const {
-    return IndexOf(name) < names_.size() ? fields_.Value(IndexOf(name)) : nullptr;
-  }
-  [[nodiscard]] const YamlNode& Name(std::string_view name) const {
-    return *fields_.Name(IndexOf(name));
-  }
-  [[nodiscard]] const YamlNode& Needed(std::string_view name) const {
-    return fields_.Needed(IndexOf(name));
-  }
-
- private:
-  [[nodiscard]] size_t IndexOf(std::string_view name) const {
-    return static_cast<size_t>(std::ranges::find(names_, name) - names_.begin());
-  }
-
-  std::span<const std::string_view> names_;
-  Fields fields_;
-};
 
 // Returns the index of the node's word in `words`. `what` names the value in error messages.
 int ReadChoice(const YamlNode& node, std::string_view what,

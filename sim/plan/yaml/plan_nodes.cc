@@ -109,23 +109,26 @@ void CheckFirstValue(const YamlNode& node, const Value& value) {
     Fail(node, std::string("corosync cannot hold this value; expected ") + expected);
 }
 
-Fields::Fields(const YamlNode& map, std::span<const std::string_view> names, std::string_view what)
-    : map_(map), names_(names), found_(names.size()) {
+FieldMap::FieldMap(const YamlNode& map, std::span<const std::string_view> names,
+                   std::string_view what)
+    : map_(map) {
   if (map.kind != YamlNode::Kind::kMap) {
     FailExpected(map, std::string(what) + ", a map of " + JoinWords(names));
   }
-  for (size_t i = 0; i < map.children.size(); i += 2) Add(map.children[i], map.children[i + 1]);
+  for (size_t i = 0; i < map.children.size(); i += 2) Add(i, names);
 }
 
-void Fields::Add(const YamlNode& name, const YamlNode& value) {
+void FieldMap::Add(size_t at, std::span<const std::string_view> names) {
+  const YamlNode& name = map_.children[at];
+  const YamlNode& value = map_.children[at + 1];
   const std::string_view word = ReadScalar(name, "the name of a field");
-  const auto index = FindWord(word, names_);
-  if (const size_t colon = word.find(':'); !index && FindWord(word.substr(0, colon), names_)) {
+  const auto index = FindWord(word, names);
+  if (const size_t colon = word.find(':'); !index && FindWord(word.substr(0, colon), names)) {
     Fail(name, Quoted(word) + " lacks a blank after its colon; expected " +
                    Quoted(std::string(word).insert(colon + 1, " ")));
   }
-  if (!index) FailUnknown(name, "field", word, names_);
-  if (Name(*index) != nullptr) {
+  if (!index) FailUnknown(name, "field", word, names);
+  if ((*this)[word] != nullptr) {
     Fail(name, "the field " + Quoted(word) + " stands here twice; expected it once");
   }
   if (IsNull(value) && value.text.empty() && !FindWord(word, kOnlyNull)) {
@@ -133,14 +136,19 @@ void Fields::Add(const YamlNode& name, const YamlNode& value) {
     Fail(name, "there is nothing after the field " + Quoted(word) +
                    "; expected its value, or null if NULL is meant");
   }
-  found_[*index] = {&name, &value};
+  found_.push_back(at);
 }
 
-const YamlNode& Fields::Needed(size_t index) const {
-  if (Value(index) == nullptr) {
-    Fail(map_, "the field " + Quoted(names_[index]) + " is missing; expected it in this map");
+const YamlNode* FieldMap::operator[](std::string_view name) const {
+  for (const size_t at : found_) {
+    if (map_.children[at].text == name) return &map_.children[at + 1];
   }
-  return *Value(index);
+  return nullptr;
+}
+
+const YamlNode& FieldMap::Needed(std::string_view name) const {
+  if (const YamlNode* value = (*this)[name]) return *value;
+  Fail(map_, "the field " + Quoted(name) + " is missing; expected it in this map");
 }
 
 }  // namespace plan

@@ -1,7 +1,7 @@
 // Reads the nodes of a plan's YAML: numbers, durations, keys, maps of known fields.
 //
-//   const Fields fields(node, {"nth", "steps"}, "a reaction");
-//   if (const YamlNode* nth = fields.Value(0)) reaction.nth = ReadNumber<int64_t>(*nth, 0);
+//   const FieldMap fields(node, {"nth", "steps"}, "a reaction");
+//   if (const YamlNode* nth = fields["nth"]) reaction.nth = ReadNumber<int64_t>(*nth, 0);
 //
 // Each function throws a Mistake if its node is not what it expects. The readers of a plan are
 // nested too deep to return errors through all of them. ParsePlan catches the Mistake; it never
@@ -79,29 +79,21 @@ template <typename T>
 }
 
 // Looks up the fields of a YAML map. The map may have only those of `names`, each at most once.
-// `names` must outlive this object. The functions take a field's index in `names`.
-class Fields {
+class FieldMap {
  public:
-  Fields(const YamlNode& map, std::span<const std::string_view> names, std::string_view what);
+  FieldMap(const YamlNode& map, std::span<const std::string_view> names, std::string_view what);
 
-  // The node of a field's value, or of its name; nullptr if the map has no such field.
-  [[nodiscard]] const YamlNode* Value(size_t index) const { return found_[index].value; }
-  [[nodiscard]] const YamlNode* Name(size_t index) const { return found_[index].name; }
-
-  // The value of a field that must be there.
-  [[nodiscard]] const YamlNode& Needed(size_t index) const;
+  // The value of a field; nullptr if the map has no such field.
+  [[nodiscard]] const YamlNode* operator[](std::string_view name) const;
+  // The value of a field that must be there, or the node of its name.
+  [[nodiscard]] const YamlNode& Needed(std::string_view name) const;
+  [[nodiscard]] const YamlNode& Name(std::string_view name) const { return *(&Needed(name) - 1); }
 
  private:
-  struct Found {
-    const YamlNode* name = nullptr;
-    const YamlNode* value = nullptr;
-  };
-
-  void Add(const YamlNode& name, const YamlNode& value);
+  void Add(size_t at, std::span<const std::string_view> names);
 
   const YamlNode& map_;
-  std::span<const std::string_view> names_;
-  std::vector<Found> found_;
+  std::vector<size_t> found_;  // where the names of the fields are among the map's children
 };
 
 }  // namespace plan

@@ -10,13 +10,11 @@ namespace cmapsim {
 inline namespace plan {
 namespace {
 
-// FieldNames() has fault, nth, from and one_in first, then all FaultFields in their order, and
-// process last.
-constexpr size_t kFirstField = 4;
+constexpr std::string_view kOfAllFaults[] = {"fault", "nth", "from", "one_in"};
 
 std::span<const std::string_view> FieldNames() {
   static const std::vector<std::string_view> names = [] {
-    std::vector<std::string_view> all = {"fault", "nth", "from", "one_in"};
+    std::vector<std::string_view> all(std::begin(kOfAllFaults), std::end(kOfAllFaults));
     all.insert(all.end(), FaultFieldNames().begin(), FaultFieldNames().end());
     all.emplace_back("process");
     return all;
@@ -25,33 +23,32 @@ std::span<const std::string_view> FieldNames() {
 }
 
 std::string TakenNames(const FaultRow& row) {
-  std::vector<std::string_view> names(FieldNames().begin(), FieldNames().begin() + kFirstField);
+  std::vector<std::string_view> names(std::begin(kOfAllFaults), std::end(kOfAllFaults));
   for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
     if (row.Takes(static_cast<FaultField>(i))) names.push_back(FaultFieldNames()[i]);
   }
-  if (row.OfHost()) names.push_back(FieldNames().back());
+  if (row.OfHost()) names.emplace_back("process");
   return JoinWords(names);
 }
 
-void ReadWhen(const Fields& fields, Fault& fault) {
+void ReadWhen(const FieldMap& fields, Fault& fault) {
   const YamlNode* said = nullptr;
-  for (size_t i = 1; i < kFirstField; ++i) {
-    const YamlNode* node = fields.Value(i);
+  for (const std::string_view name : {"nth", "from", "one_in"}) {
+    const YamlNode* node = fields[name];
     if (node == nullptr) continue;
-    if (said != nullptr) Fail(*fields.Name(i), "expected only one of nth, from and one_in");
+    if (said != nullptr) Fail(fields.Name(name), "expected only one of nth, from and one_in");
     said = node;
-    if (i == 1) fault.nth = ReadNumber<int64_t>(*node, 0);
-    if (i == 2) fault.from = ReadNumber<int64_t>(*node, 1);
-    if (i == 3) fault.one_in = ReadNumber<int64_t>(*node, 1, 1'000'000'000);
+    if (name == "nth") fault.nth = ReadNumber<int64_t>(*node, 0);
+    if (name == "from") fault.from = ReadNumber<int64_t>(*node, 1);
+    if (name == "one_in") fault.one_in = ReadNumber<int64_t>(*node, 1, 1'000'000'000);
   }
 }
 
-void ReadProcess(const Fields& fields, Fault& fault) {
-  const size_t index = FieldNames().size() - 1;
-  const YamlNode* const node = fields.Value(index);
+void ReadProcess(const FieldMap& fields, Fault& fault) {
+  const YamlNode* const node = fields["process"];
   if (node == nullptr) return;
   if (!RowOf(fault.kind).OfHost()) {
-    Fail(*fields.Name(index),
+    Fail(fields.Name("process"),
          FaultName(fault) + " counts what all processes ask; expected process with host.* faults");
   }
   constexpr std::string_view kExpected =
@@ -68,8 +65,8 @@ void ReadProcess(const Fields& fields, Fault& fault) {
 }  // namespace
 
 Fault ReadFault(const YamlNode& node) {
-  const Fields fields(node, FieldNames(), "a fault");
-  const YamlNode& name = fields.Needed(0);
+  const FieldMap fields(node, FieldNames(), "a fault");
+  const YamlNode& name = fields.Needed("fault");
   Fault fault;
   if (!ParseFaultName(ReadScalar(name, "the name of a fault"), fault)) {
     FailUnknown(name, "fault", name.text, FaultNames());
@@ -79,15 +76,15 @@ Fault ReadFault(const YamlNode& node) {
   ReadProcess(fields, fault);
   for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
     const auto field = static_cast<FaultField>(i);
-    const size_t index = kFirstField + i;
+    const std::string_view word = FaultFieldNames()[i];
     if (!row.Takes(field)) {
-      if (fields.Name(index) == nullptr) continue;
-      Fail(*fields.Name(index), name.text + " takes no field " + Quoted(FaultFieldNames()[i]) +
-                                    "; expected one of " + TakenNames(row));
+      if (fields[word] == nullptr) continue;
+      Fail(fields.Name(word),
+           name.text + " takes no field " + Quoted(word) + "; expected one of " + TakenNames(row));
     }
-    if (IsOptional(field) && fields.Value(index) == nullptr) continue;
+    if (IsOptional(field) && fields[word] == nullptr) continue;
     VisitField(field, fault, [&]<typename T>(T& member, const auto& form) {
-      member = static_cast<T>(form.Read(fields.Needed(index)));
+      member = static_cast<T>(form.Read(fields.Needed(word)));
     });
   }
   return fault;

@@ -90,14 +90,14 @@ void CheckValue(const YamlNode& node, const Step& step) {
 
 FirstKey PlanReader::ReadFirstKey(const YamlNode& node) {
   static constexpr std::string_view kNames[] = {"key", "value", "read_only", "map"};
-  const Fields fields(node, kNames, "an initial key");
+  const FieldMap fields(node, kNames, "an initial key");
   FirstKey first;
   // Stored plans have names of one letter, which the simulated service holds.
-  first.key = ReadFirstKeyName(fields.Needed(0), 1);
-  first.value = ReadValue(fields.Needed(1));
-  CheckFirstValue(fields.Needed(1), first.value);
-  if (const YamlNode* read_only = fields.Value(2)) first.read_only = ReadBool(*read_only);
-  const YamlNode* const map = fields.Value(3);
+  first.key = ReadFirstKeyName(fields.Needed("key"), 1);
+  first.value = ReadValue(fields.Needed("value"));
+  CheckFirstValue(fields.Needed("value"), first.value);
+  if (const YamlNode* read_only = fields["read_only"]) first.read_only = ReadBool(*read_only);
+  const YamlNode* const map = fields["map"];
   first.map = map != nullptr ? form::kKnownMap.Read(*map) : MapOfKey(first.key);
   return first;
 }
@@ -126,10 +126,10 @@ std::vector<FirstKey> PlanReader::ReadFirstKeys(const YamlNode& node) {
 void PlanReader::ReadMember(const YamlNode& node, form::Own, std::vector<FirstKey>& reloaded) {
   static constexpr std::string_view kNames[] = {"key", "value"};
   for (const YamlNode& child : ReadList(node, "a list of keys with their values")) {
-    const Fields fields(child, kNames, "a key");
+    const FieldMap fields(child, kNames, "a key");
     FirstKey& key = reloaded.emplace_back();
-    key.key = ReadKey(fields.Needed(0));
-    key.value = ReadValue(fields.Needed(1));
+    key.key = ReadKey(fields.Needed("key"));
+    key.value = ReadValue(fields.Needed("value"));
   }
   RefuseTwoValues(node, reloaded);
 }
@@ -149,7 +149,6 @@ std::vector<Step> PlanReader::ReadSteps(const YamlNode& node) {
   return steps;
 }
 
-// The names of a step's fields. "op" is last, so that StepField is the index of each other name.
 std::span<const std::string_view> StepNames() {
   static const std::vector<std::string_view> names = [] {
     std::vector<std::string_view> all(StepFieldNames().begin(), StepFieldNames().end());
@@ -190,32 +189,30 @@ std::string_view WhoseStep(Actor by) {
 }
 
 Step PlanReader::ReadStep(const YamlNode& node) {
-  const Fields fields(node, StepNames(), "a step");
-  const YamlNode& op_node = fields.Needed(StepFieldNames().size());
+  const FieldMap fields(node, StepNames(), "a step");
+  const YamlNode& op_node = fields.Needed("op");
   const auto op = ParseOp(ReadScalar(op_node, "an operation"));
   if (!op) FailUnknown(op_node, "operation", op_node.text, OpNames());
   Step step;
   step.op = *op;
   // The actor comes first, because it decides which other fields the step takes.
-  const auto by_index = static_cast<size_t>(StepField::kBy);
-  const YamlNode* by = fields.Value(by_index);
+  const YamlNode* by = fields["by"];
   if (by != nullptr && (FieldsOf(step.op, step.by).takes & Bit(StepField::kBy)) != 0) {
     ReadStepField(StepField::kBy, *by, step);
   }
 
   const StepFields of_op = FieldsOf(step.op, step.by);
   for (size_t i = 0; i < StepFieldNames().size(); ++i) {
-    if (of_op.needs >> i & 1) (void)fields.Needed(i);
-    if (fields.Name(i) == nullptr) continue;
+    const std::string_view name = StepFieldNames()[i];
+    const YamlNode* value = of_op.needs >> i & 1 ? &fields.Needed(name) : fields[name];
+    if (value == nullptr) continue;
     if (!(of_op.takes >> i & 1)) {
-      Fail(*fields.Name(i), std::string(WhoseStep(step.by)) + op_node.text + " takes no field " +
-                                Quoted(StepFieldNames()[i]) + "; expected one of " +
-                                TakenNames(of_op.takes));
+      Fail(fields.Name(name), std::string(WhoseStep(step.by)) + op_node.text + " takes no field " +
+                                  Quoted(name) + "; expected one of " + TakenNames(of_op.takes));
     }
-    if (i != by_index) ReadStepField(static_cast<StepField>(i), *fields.Value(i), step);
+    if (value != by) ReadStepField(static_cast<StepField>(i), *value, step);
   }
-  const bool map_said = fields.Value(static_cast<size_t>(StepField::kMap)) != nullptr;
-  if (step.by == Actor::kService && !map_said) step.map = MapOfKey(*step.key);
+  if (step.by == Actor::kService && fields["map"] == nullptr) step.map = MapOfKey(*step.key);
   return step;
 }
 
@@ -242,28 +239,28 @@ void PlanReader::ReadMember(const YamlNode& node, form::Own, std::vector<Reactio
                    std::to_string(kMaxReactionDepth) + " levels");
   }
   for (const YamlNode& child : ReadList(node, "a list of reactions")) {
-    const Fields fields(child, kNames, "a reaction");
+    const FieldMap fields(child, kNames, "a reaction");
     Reaction& reaction = reactions.emplace_back();
-    if (const YamlNode* nth = fields.Value(0)) reaction.nth = ReadNumber<int64_t>(*nth, 0);
-    reaction.steps = ReadSteps(fields.Needed(1));
+    if (const YamlNode* nth = fields["nth"]) reaction.nth = ReadNumber<int64_t>(*nth, 0);
+    reaction.steps = ReadSteps(fields.Needed("steps"));
   }
   --depth_;
 }
 
 Task PlanReader::ReadTask(const YamlNode& node) {
   static constexpr std::string_view kNames[] = {"task", "steps"};
-  const Fields fields(node, kNames, "a task");
+  const FieldMap fields(node, kNames, "a task");
   Task task;
-  task.task = ReadNumber<int32_t>(fields.Needed(0), 1, kMaxTask);
+  task.task = ReadNumber<int32_t>(fields.Needed("task"), 1, kMaxTask);
   for (const TaskMention& other : tasks_) {
     if (other.task == task.task) {
-      Fail(fields.Needed(0),
+      Fail(fields.Needed("task"),
            "task " + std::to_string(task.task) + " stands here twice; expected every number once");
     }
   }
-  tasks_.push_back({task.task, 0, &fields.Needed(0)});
+  tasks_.push_back({task.task, 0, &fields.Needed("task")});
   reading_task_ = task.task;
-  task.steps = ReadSteps(fields.Needed(1));
+  task.steps = ReadSteps(fields.Needed("steps"));
   reading_task_ = 0;
   return task;
 }
@@ -271,18 +268,18 @@ Task PlanReader::ReadTask(const YamlNode& node) {
 Schedule ReadSchedule(const YamlNode& node, bool has_tasks) {
   static constexpr std::string_view kNames[] = {"one_in", "switches"};
   static constexpr std::string_view kSwitchNames[] = {"at", "task"};
-  const Fields fields(node, kNames, "a schedule");
+  const FieldMap fields(node, kNames, "a schedule");
   Schedule schedule;
-  if (const YamlNode* one_in = fields.Value(0)) {
+  if (const YamlNode* one_in = fields["one_in"]) {
     schedule.one_in = ReadNumber<int64_t>(*one_in, 0, 1'000'000'000);
   }
-  if (const YamlNode* switches = fields.Value(1)) {
+  if (const YamlNode* switches = fields["switches"]) {
     for (const YamlNode& child : ReadList(*switches, "a list of switches")) {
-      const Fields of_switch(child, kSwitchNames, "a switch");
-      const bool has_call = has_tasks || of_switch.Value(0) != nullptr;
+      const FieldMap of_switch(child, kSwitchNames, "a switch");
+      const bool has_call = has_tasks || of_switch["at"] != nullptr;
       schedule.switches.push_back(
-          {has_call ? ReadNumber<int64_t>(of_switch.Needed(0), 1) : Switch::kAtCreation,
-           ReadNumber<int32_t>(of_switch.Needed(1), has_call ? 0 : 1, kMaxTask)});
+          {has_call ? ReadNumber<int64_t>(of_switch.Needed("at"), 1) : Switch::kAtCreation,
+           ReadNumber<int32_t>(of_switch.Needed("task"), has_call ? 0 : 1, kMaxTask)});
     }
   }
   return schedule;
@@ -291,12 +288,12 @@ Schedule ReadSchedule(const YamlNode& node, bool has_tasks) {
 // {reading: 1ns}
 void ReadClock(const YamlNode& node, Plan& plan) {
   static constexpr std::string_view kNames[] = {"reading", "jumps"};
-  const Fields fields(node, kNames, "the clock");
-  if (const YamlNode* jumps = fields.Value(1)) {
+  const FieldMap fields(node, kNames, "the clock");
+  if (const YamlNode* jumps = fields["jumps"]) {
     plan.clock_jumps = ReadBool(*jumps);
-    if (fields.Value(0) == nullptr) return;
+    if (fields["reading"] == nullptr) return;
   }
-  const YamlNode& reading = fields.Needed(0);
+  const YamlNode& reading = fields.Needed("reading");
   const Nanos reading_ns = ReadDuration(reading);
   if (reading_ns > kMaxClockReading) {
     FailExpected(reading, "a duration of at most " + FormatDuration(kMaxClockReading));
@@ -361,45 +358,45 @@ Plan PlanReader::Read(const YamlNode& root, InstalledVersion installed) {
   static constexpr std::string_view kNames[] = {"cmapsim",  "seed",   "transport",  "horizon",
                                                 "keys",     "faults", "steps",      "tasks",
                                                 "schedule", "clock",  "added_keys", "corosync"};
-  const Fields fields(root, kNames, "a plan");
-  const YamlNode& format = fields.Needed(0);
+  const FieldMap fields(root, kNames, "a plan");
+  const YamlNode& format = fields.Needed("cmapsim");
   if (ReadScalar(format, "1, the format of plans") != "1") {
     FailExpected(format, "1, the only format of plans there is");
   }
   Plan plan;
-  if (const YamlNode* node = fields.Value(1)) plan.seed = ReadNumber<uint64_t>(*node);
-  if (const YamlNode* node = fields.Value(2)) {
+  if (const YamlNode* node = fields["seed"]) plan.seed = ReadNumber<uint64_t>(*node);
+  if (const YamlNode* node = fields["transport"]) {
     const std::array names = {TransportName(Transport::kShm), TransportName(Transport::kSocket)};
     ReadMember(*node, form::Word("transport", names), plan.transport);
   }
-  if (const YamlNode* node = fields.Value(11)) plan.corosync = ReadRelease(*node, installed);
-  if (const YamlNode* node = fields.Value(3)) {
+  if (const YamlNode* node = fields["corosync"]) plan.corosync = ReadRelease(*node, installed);
+  if (const YamlNode* node = fields["horizon"]) {
     plan.horizon_ns = ReadDuration(*node);
     if (plan.horizon_ns == 0) FailExpected(*node, "a horizon of more than 0");
   }
-  if (const YamlNode* node = fields.Value(4)) plan.keys = ReadFirstKeys(*node);
-  if (const YamlNode* node = fields.Value(10)) {
+  if (const YamlNode* node = fields["keys"]) plan.keys = ReadFirstKeys(*node);
+  if (const YamlNode* node = fields["added_keys"]) {
     if (plan.keys) {
-      Fail(*fields.Name(10),
+      Fail(fields.Name("added_keys"),
            "\"added_keys\" are added to those of a fresh corosync, and \"keys\" stand in their "
            "place; expected one of the two");
     }
     plan.added_keys = ReadFirstKeys(*node);
   }
-  if (const YamlNode* node = fields.Value(5)) {
+  if (const YamlNode* node = fields["faults"]) {
     for (const YamlNode& child : ReadList(*node, "a list of faults")) {
       plan.faults.push_back(ReadFault(child));
     }
   }
-  if (const YamlNode* node = fields.Value(6)) plan.steps = ReadSteps(*node);
-  if (const YamlNode* node = fields.Value(7)) {
+  if (const YamlNode* node = fields["steps"]) plan.steps = ReadSteps(*node);
+  if (const YamlNode* node = fields["tasks"]) {
     for (const YamlNode& child : ReadList(*node, "a list of tasks")) {
       plan.tasks.push_back(ReadTask(child));
     }
   }
-  if (const YamlNode* node = fields.Value(8))
+  if (const YamlNode* node = fields["schedule"])
     plan.schedule = ReadSchedule(*node, !plan.tasks.empty());
-  if (const YamlNode* node = fields.Value(9)) ReadClock(*node, plan);
+  if (const YamlNode* node = fields["clock"]) ReadClock(*node, plan);
   CheckTasks(plan);
   NumberSteps(plan);
   return plan;
