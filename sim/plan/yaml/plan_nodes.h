@@ -4,8 +4,8 @@
 //   if (const YamlNode* nth = fields["nth"]) reaction.nth = ReadNumber<int64_t>(*nth, 0);
 //
 // Each function throws a Mistake if its node is not what it expects. The readers of a plan are
-// nested too deep to return errors through all of them. ParsePlan catches the Mistake; it never
-// leaves the library.
+// nested too deep to return errors through all of them. Whoever calls them must catch the Mistake,
+// as ParsePlan and ParseClusterPlan (conformance/cluster) do.
 #pragma once
 
 #include <cstddef>
