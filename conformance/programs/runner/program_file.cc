@@ -1,7 +1,5 @@
 #include "conformance/programs/runner/program_file.h"
 
-#include <elf.h>
-#include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -9,6 +7,9 @@
 #include <cstdint>
 #include <cstring>
 #include <string_view>
+
+#include "sim/core/files/elf_header.h"
+#include "sim/core/process/files.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -18,16 +19,6 @@ namespace {
 constexpr size_t kHead = 4096;
 // The interpreter of a script may itself be a script (execve(2)).
 constexpr int kMostScripts = 5;
-
-std::string HeadOf(const std::string& path) {
-  const int fd = open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (fd < 0) return {};
-  std::string head(kHead, '\0');
-  const ssize_t size = read(fd, head.data(), head.size());
-  close(fd);
-  head.resize(size > 0 ? static_cast<size_t>(size) : 0);
-  return head;
-}
 
 // The first word after "#!".
 std::string InterpreterOf(std::string_view head) {
@@ -67,10 +58,7 @@ bool IsStatic(std::string_view head, const Elf64_Ehdr& elf) {
   return true;
 }
 
-ErrorOr<bool> CheckElf(std::string_view head) {
-  Elf64_Ehdr elf = {};
-  std::memcpy(&elf, head.data(), std::min(sizeof elf, head.size()));
-  // The machine has the same offset in 32-bit and 64-bit files.
+ErrorOr<bool> CheckElf(std::string_view head, const Elf64_Ehdr& elf) {
   if (elf.e_machine != EM_X86_64) {
     return Error("is for " + MachineName(elf.e_machine) +
                  ", and cmapsim is for x86-64; build it for that");
@@ -96,15 +84,15 @@ ErrorOr<bool> TakesPreload(const std::string& path) {
   if (path.substr(path.rfind('/') + 1).starts_with("ld-linux")) return true;
   std::string file = path;
   for (int scripts = 0; scripts <= kMostScripts; ++scripts) {
-    const std::string head = HeadOf(file);
+    const std::string head = FirstBytesOf(file, kHead);
     const std::string whose = scripts == 0 ? "" : "needs " + file + ", which ";
-    if (head.starts_with(ELFMAG)) {
+    if (const auto elf = ElfHeaderIn(head)) {
       if (TakesOtherRights(file)) {
         return Error(whose +
                      "is set-user-ID or set-group-ID, and cmapsim cannot give it these rights; run "
                      "a copy without that");
       }
-      const auto takes = CheckElf(head);
+      const auto takes = CheckElf(head, *elf);
       return takes ? takes : Error(whose + takes.error());
     }
     if (!head.starts_with("#!")) return true;  // execve(2) decides

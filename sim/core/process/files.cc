@@ -35,6 +35,15 @@ std::string FirstLineOf(const std::string& path) {
   return text ? text->substr(0, text->find('\n')) : std::string();
 }
 
+std::string FirstBytesOf(const std::string& path, size_t size) {
+  const int fd = open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
+  if (fd < 0) return {};
+  std::string bytes(size, '\0');
+  const ssize_t got = pread(fd, bytes.data(), size, 0);
+  close(fd);
+  return bytes.substr(0, got > 0 ? static_cast<size_t>(got) : 0);
+}
+
 bool WriteAll(int fd, std::string_view bytes) {
   while (!bytes.empty()) {
     const ssize_t size = TEMP_FAILURE_RETRY(write(fd, bytes.data(), bytes.size()));

@@ -21,6 +21,8 @@ inline namespace core {
 [[nodiscard]] ErrorOr<std::string> ReadWhole(const std::string& path);
 // The first line of a file, without its line end. Empty if the file cannot be read.
 [[nodiscard]] std::string FirstLineOf(const std::string& path);
+// At most the first `size` bytes of a file. Empty if the file cannot be read.
+[[nodiscard]] std::string FirstBytesOf(const std::string& path, size_t size);
 [[nodiscard]] bool WriteAll(int fd, std::string_view bytes);
 // Sends all bytes on a socket, without raising SIGPIPE. Returns false on an error.
 bool SendAll(int fd, std::string_view bytes);

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <system_error>
 
+#include "sim/core/files/elf_header.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
 
@@ -22,9 +23,6 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::string_view kLockFile = "/run/corosync.pid";
-constexpr std::string_view kElf =
-    "\x7f"
-    "ELF";
 
 // Finds the path of the lock file, which is a string constant of the program.
 std::string LockDirectoryIn(std::string_view program) {
@@ -46,7 +44,7 @@ std::string LockDirectoryOfScript(std::string_view script) {
     std::error_code error;
     if (!word.starts_with('/') || !fs::is_regular_file(word, error)) continue;
     const std::string program = ReadWhole(word).value_or("");
-    if (!program.starts_with(kElf)) continue;
+    if (!ElfHeaderIn(program)) continue;
     if (std::string directory = LockDirectoryIn(program); !directory.empty()) return directory;
   }
   return {};

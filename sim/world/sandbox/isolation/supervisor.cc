@@ -10,13 +10,13 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <cstddef>
 #include <cstring>
 #include <exception>
 #include <utility>
 
+#include "sim/core/files/elf_header.h"
 #include "sim/core/process/files.h"
 #include "sim/world/sandbox/cluster_names.h"
 #include "sim/world/sandbox/processes.h"
@@ -31,17 +31,9 @@ constexpr uint64_t kMaxMessages = 1024;  // UIO_MAXIOV: sendmmsg takes no more a
 
 // Whether the program's calls come by the 32-bit entry.
 bool Is32Bit(const std::string& path) {
-  const int fd = open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
-  if (fd < 0) return false;
-  std::array<unsigned char, 20> header{};
-  const ssize_t size = pread(fd, header.data(), header.size(), 0);
-  close(fd);
-  constexpr unsigned char kClass32 = 1;
-  constexpr unsigned char kI386 = 3;
-  constexpr unsigned char kX86 = 62;
-  return size == static_cast<ssize_t>(header.size()) &&
-         std::memcmp(header.data(), "\177ELF", 4) == 0 && header[4] == kClass32 &&
-         (header[18] == kI386 || header[18] == kX86);
+  const auto elf = ElfHeaderIn(FirstBytesOf(path, sizeof(Elf64_Ehdr)));
+  return elf && elf->e_ident[EI_CLASS] == ELFCLASS32 &&
+         (elf->e_machine == EM_386 || elf->e_machine == EM_X86_64);
 }
 
 // "SIGKILL".

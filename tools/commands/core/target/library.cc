@@ -1,6 +1,5 @@
 #include "tools/commands/core/target/library.h"
 
-#include <elf.h>
 #include <fmt/format.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -10,7 +9,6 @@
 #include <cerrno>
 #include <climits>
 #include <cstdlib>
-#include <cstring>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -21,6 +19,7 @@
 
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/spec/versions.h"
+#include "sim/core/files/elf_header.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 #include "sim/core/sha256.h"
@@ -64,20 +63,17 @@ std::string RealPath(const std::string& path) {
 
 // Why the file is not a shared library for this machine; empty if it is one.
 std::string WrongElf(std::string_view bytes) {
-  Elf64_Ehdr header;
-  if (bytes.size() < SELFMAG || std::memcmp(bytes.data(), ELFMAG, SELFMAG) != 0) {
-    return "is not an ELF file";
-  }
-  if (bytes.size() < sizeof header) return "is cut off inside its ELF header";
-  std::memcpy(&header, bytes.data(), sizeof header);
-  if (header.e_ident[EI_CLASS] != ELFCLASS64)
+  const auto header = ElfHeaderIn(bytes);
+  if (!header) return "is not an ELF file";
+  if (bytes.size() < sizeof *header) return "is cut off inside its ELF header";
+  if (header->e_ident[EI_CLASS] != ELFCLASS64)
     return "is a 32-bit ELF file; expected one for x86-64";
-  if (header.e_ident[EI_DATA] != ELFDATA2LSB || header.e_machine != EM_X86_64) {
-    return "is an ELF file for another machine (number " + std::to_string(header.e_machine) +
+  if (header->e_ident[EI_DATA] != ELFDATA2LSB || header->e_machine != EM_X86_64) {
+    return "is an ELF file for another machine (number " + std::to_string(header->e_machine) +
            "); expected one for x86-64";
   }
-  if (header.e_type != ET_DYN) {
-    return "is not a shared library: its ELF type is " + std::to_string(header.e_type) +
+  if (header->e_type != ET_DYN) {
+    return "is not a shared library: its ELF type is " + std::to_string(header->e_type) +
            "; expected 3 (ET_DYN)";
   }
   return {};
