@@ -3,7 +3,8 @@
 //   CrashPlaces(*memory.shared());   // "Read at /src/sampler.c:39 (sampler+0x24ab)"
 //
 // addr2line (binutils) finds the names and lines. Without it, or without debugging information, a
-// place is a module and an offset.
+// place is a module and an offset. libdw is not used here, because this code is preloaded: each
+// test program would load it, and with it libelf, zlib, liblzma and libbz2.
 #pragma once
 
 #include <string>
