@@ -7,7 +7,6 @@
 #include "sim/api/fuzz/crash_signals.h"
 #include "sim/api/fuzz/engine.h"
 #include "sim/api/fuzz/finding_text.h"
-#include "sim/api/fuzz/inputs/input_faults.h"
 #include "sim/api/fuzz/library_calls.h"
 #include "sim/api/fuzz/library_memory.h"
 #include "sim/api/fuzz/program/allocations.h"
@@ -22,6 +21,7 @@
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/plan/client/cmap_api.h"
+#include "sim/plan/fairness/fair_faults.h"
 #include "sim/service/cmap/rules.h"
 
 namespace cmapsim {

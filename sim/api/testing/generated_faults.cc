@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/core/time.h"
 #include "sim/host/injection/caller.h"
 #include "sim/plan/fairness/fair_faults.h"
 #include "sim/plan/trace/trace.h"
@@ -13,39 +14,12 @@ namespace cmapsim {
 inline namespace testing {
 namespace {
 
-// Both are ignored by default, and hardly any client gives them a meaning.
-constexpr int kInterrupting = SIGURG;
-constexpr int kRestarting = SIGWINCH;
-
-// Any call may be late, or get a signal. These are the ones in which a client talks or waits.
-constexpr LibcCall kLateCalls[] = {LibcCall::poll,    LibcCall::send,
-                                   LibcCall::recv,    LibcCall::writev,
-                                   LibcCall::connect, LibcCall::pthread_mutex_lock};
-constexpr LibcCall kSignalledCalls[] = {
-    LibcCall::poll,   LibcCall::sem_timedwait, LibcCall::recv,     LibcCall::ppoll,
-    LibcCall::select, LibcCall::epoll_wait,    LibcCall::nanosleep};
-
-std::vector<Fault> VariantsOf(const FaultRow& row) {
-  std::vector<Fault> faults = FairErrorsOfTests(row.kind);
-  if (row.kind == FaultKind::kHostDelay) {
-    for (const LibcCall call : kLateCalls) faults.push_back({.kind = row.kind, .call = call});
-  } else if (row.kind == FaultKind::kHostSignal) {
-    for (const LibcCall call : kSignalledCalls) {
-      for (const int signal : {kInterrupting, kRestarting})
-        faults.push_back({.kind = row.kind, .call = call, .number = signal});
-    }
-  } else if (faults.empty() && IsFair({.kind = row.kind})) {
-    faults.push_back({.kind = row.kind});
-  }
-  return faults;
-}
-
 std::string TextOfFault(const Fault& fault) {
   const FaultRow& row = RowOf(fault.kind);
   std::string text = FaultName(fault);
   if (row.Takes(FaultField::kErrno)) text += ", errno: " + ErrnoName(fault.number);
   if (row.Takes(FaultField::kError)) text += ", error: " + CsErrorName(fault.number);
-  if (row.Takes(FaultField::kJump)) text += ", jump: 1h";
+  if (row.Takes(FaultField::kJump)) text += ", jump: " + FormatDuration(fault.delay_ns);
   if (row.Takes(FaultField::kSignal)) {
     text += ", signal: " + SignalName(fault.number) +
             ", call: " + std::string(LibcCallName(fault.call));
@@ -88,7 +62,7 @@ struct GeneratedFaults {
   }
 
   void Add(const FaultRow& row) {
-    const std::vector<Fault> variants = VariantsOf(row);
+    const std::vector<Fault> variants = FaultsOfTests(row.kind);
     for (const Fault& fault : variants) {
       const int signal = row.kind == FaultKind::kHostSignal ? fault.number : 0;
       rows.push_back({.fault = texts.emplace_back(TextOfFault(fault)).c_str(),
@@ -96,7 +70,7 @@ struct GeneratedFaults {
                       .weight = ShareOf(row) / static_cast<int>(variants.size()),
                       .longest_ns = LongestDelayOf(row),
                       .signal = signal,
-                      .signal_flags = signal == kRestarting ? SA_RESTART : 0,
+                      .signal_flags = signal == kRestartingSignal ? SA_RESTART : 0,
                       .at_any_time = NeedsNoRequest(row) ? 1 : 0});
     }
   }

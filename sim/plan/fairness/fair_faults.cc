@@ -13,12 +13,13 @@ enum class Use { kAnywhere, kOnlySweeps };
 
 struct FairRow {
   std::vector<LibcCall> calls;
-  std::vector<int> numbers;
+  std::vector<int> numbers;  // errnos, error codes or signals
   Use use = Use::kAnywhere;
   FaultKind kind = FaultKind::kHostErrno;
 };
 
-// Calls that are not in this table fail only by a mistake of the caller.
+// Calls that have no errno in this table fail only by a mistake of the caller. Stored inputs of
+// fuzzers select faults by position, so read sim/api/fuzz/inputs/input_faults.h before a change.
 const std::vector<FairRow>& FairRows() {
   using C = LibcCall;
   constexpr int kTryAgain = 6;  // in cs_error_t
@@ -43,6 +44,15 @@ const std::vector<FairRow>& FairRows() {
       {{C::pthread_create}, {EAGAIN}, Use::kOnlySweeps},
       // These fail after SIGCONT even without a handler.
       {{C::epoll_wait, C::epoll_pwait, C::epoll_pwait2, C::sigtimedwait}, {EINTR}},
+      // Any call may be late, or get a signal. These are the ones in which a client talks or waits.
+      {{C::poll, C::send, C::recv, C::writev, C::connect, C::pthread_mutex_lock},
+       {0},
+       Use::kAnywhere,
+       FaultKind::kHostDelay},
+      {{C::poll, C::sem_timedwait, C::recv, C::ppoll, C::select, C::epoll_wait, C::nanosleep},
+       {kInterruptingSignal, kRestartingSignal},
+       Use::kAnywhere,
+       FaultKind::kHostSignal},
   };
   return *rows;
 }
@@ -77,7 +87,8 @@ FaultGroup GroupOf(const FaultRow& row) {
   return delays ? FaultGroup::kDelays : FaultGroup::kErrors;
 }
 
-std::vector<Fault> FairErrorsOfTests(FaultKind kind) {
+std::vector<Fault> FaultsOfTests(FaultKind kind) {
+  if (kind == FaultKind::kHostClockJump) return {{.kind = kind, .delay_ns = kHour}};
   std::vector<Fault> faults;
   for (const FairRow& row : FairRows()) {
     if (row.kind != kind || row.use == Use::kOnlySweeps) continue;
@@ -86,6 +97,7 @@ std::vector<Fault> FairErrorsOfTests(FaultKind kind) {
         faults.push_back({.kind = kind, .call = call, .number = number});
     }
   }
+  if (faults.empty() && IsFair({.kind = kind})) faults.push_back({.kind = kind});
   return faults;
 }
 

@@ -6,9 +6,9 @@
 #include <array>
 #include <vector>
 
-#include "sim/api/fuzz/inputs/input_faults.h"
 #include "sim/api/include/cmapsim/fuzz.h"
 #include "sim/core/error_or.h"
+#include "sim/plan/fairness/fair_faults.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {

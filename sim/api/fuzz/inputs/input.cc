@@ -148,11 +148,11 @@ class Decoding {
       case kSignal:
         return SendSignal();
       case kOfService:
-        return AddFault(listed::kOfService);
+        return AddFault(InputFaults::Get().of_service);
       case kErrno:
-        return AddFault(listed::kErrnos);
+        return AddFault(InputFaults::Get().errnos);
       case kAtCall:
-        return AddFault(listed::kAtCalls);
+        return AddFault(InputFaults::Get().at_calls);
       case kSchedule:
         return ChangeSchedule();
       case kSetting:

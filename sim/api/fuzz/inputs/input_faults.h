@@ -1,80 +1,59 @@
-// The faults that a fuzzer's input can select, by their positions in three lists.
+// Puts the faults of sim/plan/fairness into three lists, from which an input selects by position.
 //
 // Users store inputs, so these lists never change: another length or order would give each stored
-// input another meaning. That is why they are not made from sim/plan/fairness; a test compares them.
-// A later fault needs a field of the target that switches it on.
+// input another meaning, and Input.StoredOnesKeepTheirMeaning fails. Leave a later fault out here,
+// unless a field of the target switches it on.
 #pragma once
 
-#include <cerrno>
-#include <csignal>
+#include <vector>
 
-#include "sim/plan/fault.h"
+#include "sim/plan/fairness/fair_faults.h"
 
 namespace cmapsim {
 inline namespace fuzz {
 
-// The client has handlers for both, which do nothing. By default both are ignored.
-inline constexpr int kInterruptingSignal = SIGURG;
-inline constexpr int kRestartingSignal = SIGWINCH;  // with SA_RESTART
+struct InputFaults {
+  static const InputFaults& Get() {
+    static const auto* const lists = new InputFaults;
+    return *lists;
+  }
 
-namespace listed {
+  std::vector<Fault> of_service;
+  std::vector<Fault> errnos;
+  std::vector<Fault> at_calls;
 
-using enum FaultKind;
-using C = LibcCall;
+ private:
+  InputFaults() {
+    using enum FaultKind;
+    using C = LibcCall;
+    for (const FaultKind kind : {kServiceReplyError, kServiceReplyDelay, kServiceEventDelay,
+                                 kServiceAcceptDelay, kServiceAcceptRefuse, kServiceConnectionClose,
+                                 kServiceProcessRestart, kServiceProcessPause})
+      Append(kind, of_service);
+    // CS_ERR_TRY_AGAIN and a late reply are selected twice as often.
+    of_service.insert(of_service.end(), {of_service.front(), {.kind = kServiceReplyDelay}});
 
-// A fault of the service. `number` is its errno or error code, if it takes one.
-constexpr Fault Of(FaultKind kind, int number = 0) { return {.kind = kind, .number = number}; }
-// A fault that makes `call` fail with this errno.
-constexpr Fault Fails(C call, int error) {
-  return {.kind = kHostErrno, .call = call, .number = error};
-}
-// A fault that delays `call`.
-constexpr Fault Late(C call) { return {.kind = kHostDelay, .call = call}; }
-// A fault that raises a signal during `call`, whose handler has no SA_RESTART.
-constexpr Fault Interrupts(C call) {
-  return {.kind = kHostSignal, .call = call, .number = kInterruptingSignal};
-}
-// A fault that raises a signal during `call`, whose handler has SA_RESTART.
-constexpr Fault Restarts(C call) {
-  return {.kind = kHostSignal, .call = call, .number = kRestartingSignal};
-}
+    const std::vector<Fault> all = FaultsOfTests(kHostErrno);
+    for (const C call : {C::connect, C::mmap, C::socket, C::open, C::posix_fallocate, C::pipe,
+                         C::pipe2, C::eventfd, C::timerfd_create, C::signalfd, C::epoll_create,
+                         C::epoll_create1, C::epoll_ctl, C::epoll_wait, C::epoll_pwait}) {
+      for (const Fault& fault : all) {
+        if (fault.call == call) errnos.push_back(fault);
+      }
+    }
 
-inline constexpr int kTryAgain = 6;  // in cs_error_t
-inline constexpr int kNoMemory = 8;
+    Append(kHostDelay, at_calls);
+    // Properties do not delay these calls.
+    for (const C call : {C::epoll_wait, C::select, C::write})
+      at_calls.push_back({.kind = kHostDelay, .call = call});
+    Append(kHostSignal, at_calls);
+    Append(kHostClockJump, at_calls);
+  }
 
-// clang-format off
-inline constexpr Fault kOfService[] = {
-    Of(kServiceReplyError, kTryAgain), Of(kServiceReplyError, kNoMemory), Of(kServiceReplyDelay),
-    Of(kServiceEventDelay), Of(kServiceAcceptDelay), Of(kServiceAcceptRefuse, EAGAIN),
-    Of(kServiceAcceptRefuse, ENOMEM), Of(kServiceConnectionClose), Of(kServiceProcessRestart),
-    Of(kServiceProcessPause), Of(kServiceReplyError, kTryAgain), Of(kServiceReplyDelay),
+  static void Append(FaultKind kind, std::vector<Fault>& list) {
+    for (const Fault& fault : FaultsOfTests(kind)) list.push_back(fault);
+  }
 };
 
-inline constexpr Fault kErrnos[] = {
-    Fails(C::connect, EAGAIN), Fails(C::connect, ECONNREFUSED), Fails(C::mmap, ENOMEM),
-    Fails(C::socket, EMFILE), Fails(C::socket, ENFILE), Fails(C::socket, ENOMEM),
-    Fails(C::open, EMFILE), Fails(C::open, ENFILE), Fails(C::open, ENOMEM),
-    Fails(C::posix_fallocate, ENOSPC), Fails(C::pipe, EMFILE), Fails(C::pipe2, EMFILE),
-    Fails(C::eventfd, EMFILE), Fails(C::eventfd, ENOMEM),
-    Fails(C::timerfd_create, EMFILE), Fails(C::timerfd_create, ENOMEM),
-    Fails(C::signalfd, EMFILE), Fails(C::signalfd, ENOMEM),
-    Fails(C::epoll_create, EMFILE), Fails(C::epoll_create, ENOMEM),
-    Fails(C::epoll_create1, EMFILE), Fails(C::epoll_create1, ENOMEM),
-    Fails(C::epoll_ctl, ENOMEM), Fails(C::epoll_ctl, ENOSPC),
-    Fails(C::epoll_wait, EINTR), Fails(C::epoll_pwait, EINTR),
-};
-
-inline constexpr Fault kAtCalls[] = {
-    Late(C::poll), Late(C::send), Late(C::recv), Late(C::writev), Late(C::connect),
-    Late(C::pthread_mutex_lock), Late(C::epoll_wait), Late(C::select), Late(C::write),
-    Interrupts(C::poll), Restarts(C::poll), Interrupts(C::sem_timedwait),
-    Restarts(C::sem_timedwait), Interrupts(C::recv), Restarts(C::recv), Interrupts(C::ppoll),
-    Restarts(C::ppoll), Interrupts(C::select), Restarts(C::select), Interrupts(C::epoll_wait),
-    Restarts(C::epoll_wait), Interrupts(C::nanosleep), Restarts(C::nanosleep),
-    {.kind = kHostClockJump, .delay_ns = kHour},
-};
-// clang-format on
-
-}  // namespace listed
 }  // namespace fuzz
 }  // namespace cmapsim

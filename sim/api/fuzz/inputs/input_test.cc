@@ -147,20 +147,17 @@ TEST(Input, TheTargetChoosesTheKindsOfFaults) {
   }
 }
 
-// If this fails after a change of sim/plan/fairness, see input_faults.h: the lists must stay as they
-// are.
+// If this fails after a change of sim/plan/fairness, see input_faults.h: the lists must stay as
+// they are.
 TEST(Input, ItsFaultsAreTheFairOnes) {
+  const InputFaults& lists = InputFaults::Get();
   std::vector<Fault> all;
-  for (const auto list : std::initializer_list<std::span<const Fault>>{
-           listed::kOfService, listed::kErrnos, listed::kAtCalls}) {
+  for (const auto& list : {lists.of_service, lists.errnos, lists.at_calls})
     all.insert(all.end(), list.begin(), list.end());
-  }
   for (const Fault& fault : all) EXPECT_TRUE(IsFair(fault)) << FaultName(fault);
   std::set<std::string> missing;
   for (const FaultRow& row : FaultTable()) {
-    if (IsFair({.kind = row.kind}) && std::ranges::count(all, row.kind, &Fault::kind) == 0)
-      missing.emplace(row.name);
-    for (const Fault& fault : FairErrorsOfTests(row.kind)) {
+    for (const Fault& fault : FaultsOfTests(row.kind)) {
       if (std::ranges::count(all, fault) == 0) missing.insert(FaultName(fault));
     }
   }
