@@ -201,7 +201,7 @@ void Fuzzer::RunClient() {
   for (const Step& step : plan_.steps) host_.OtherStep(step);
   if (purpose_ == RunPurpose::kLeaks)
     leaks_.emplace(plan_, *first_keys_, static_cast<char*>(__builtin_frame_address(0)));
-  AwaitQuiet();
+  EndPlanWhenQuiet();
   host_.EnterClient();
   errno = 0;
   target_.run();
@@ -227,7 +227,7 @@ void Fuzzer::EmptyTrace() {
 // The end of the plan ----------------------------------------------------------------------------
 
 // A fault is injected whenever the client reaches it, so each one moves the end of the plan.
-void Fuzzer::AwaitQuiet() {
+void Fuzzer::EndPlanWhenQuiet() {
   if (phase_ != Phase::kPlan) return;
   Nanos over_ns = std::max(last_injection_ns_, target_.begin_ns);
   for (size_t i = 0; i < faults_.size(); ++i) {
@@ -236,7 +236,7 @@ void Fuzzer::AwaitQuiet() {
   }
   for (const Step& step : plan_.steps) over_ns = std::max(over_ns, *step.after_ns);
   const Nanos quiet_ns = over_ns + target_.quiet_ns;
-  if (host_.Now() < quiet_ns) return host_.CallAt(quiet_ns, [this] { AwaitQuiet(); });
+  if (host_.Now() < quiet_ns) return host_.CallAt(quiet_ns, [this] { EndPlanWhenQuiet(); });
   phase_ = Phase::kOver;
   SuspendFaults(+1);
   leaks_ ? ProbeLeaks() : EndPlan();

@@ -73,7 +73,7 @@ class Fuzzer {
   Fuzzer();
   void RunClient();
   void EmptyTrace();
-  void AwaitQuiet();
+  void EndPlanWhenQuiet();
   void ProbeLeaks();
   void EndPlan();
   Step& AddLaterStep(Op op);
