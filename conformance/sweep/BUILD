@@ -1,5 +1,5 @@
-# Sweeps libraries. conformance/judge/baseline judges the runs, and sim/plan/fairness says which
-# faults a client must cope with.
+# Sweeps libraries. judge_plan.h judges each run by conformance/judge/baseline, and then by the
+# clauses.
 
 load("//conformance/spec:embed.bzl", "embed_texts")
 load("//tools/bazel:component.bzl", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")

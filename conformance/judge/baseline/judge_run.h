@@ -22,6 +22,12 @@
 //   wrong value                a call returns CS_OK with a value or key that never existed
 //   stays broken               a later connection fails although the service is up
 // A fault that no correct service causes excuses all findings but crash, exit, hang and spins.
+//
+// The clauses (judge.h) cannot replace this comparison. They do not judge events, values or waits
+// after a fault outside the contract (host.*.short, .end, .ready). They leave open the order of
+// events after a failed system call, and damage to the service's files after any fault of the
+// host. And they blame the call that shows a defect, while users' files of known findings name the
+// call that had the fault.
 #pragma once
 
 #include <map>
