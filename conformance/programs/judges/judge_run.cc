@@ -277,7 +277,9 @@ MaybeFinding ProgramJudge::FindAny(const Trial& trial, const ProgramOutcome& run
   if (IsSlowCallback(trial)) return or_expected(JudgeSlowCallback(baseline_, trial, run));
   if (IsRemake(trial)) {
     auto finding = JudgeProgram(baseline_, trial, run);
-    return or_expected(BreaksDown(finding) ? finding : JudgePiles(run));
+    // So many events may fill the trace of a daemon that does not spin.
+    const bool is_full = run.ending.limit == RunLimit::kTrace;
+    return or_expected(BreaksDown(finding) && !is_full ? finding : JudgePiles(run));
   }
   if (baseline_.daemon) {
     auto finding = or_expected(JudgeProgram(baseline_, trial, run));

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "conformance/programs/runs/statements.h"
 #include "conformance/programs/situations/other_keys.h"
 #include "conformance/programs/trials/steps.h"
 
@@ -53,22 +54,26 @@ std::map<int64_t, Leftover> LeftoversIn(const ProgramOutcome& run) {
 void AddRemakes(const Baseline& baseline, std::vector<Trial>& trials) {
   constexpr size_t kMostRemade = 3;
   if (baseline.signal_ns < 0) return;
-  const auto left = LeftoversIn(baseline.run);
   std::set<std::string> keys;
   for (const Step& step : baseline.plan.steps) {
-    if (step.op != Op::kSet || !step.key || TimeOf(step) == 0 || keys.size() == kMostRemade)
+    if (step.op != Op::kSet || !step.key || !step.value || TimeOf(step) == 0) continue;
+    const auto tracks = [&step](const Call& call) {
+      return call.op == Op::kTrackAdd && call.Covers(*step.key);
+    };
+    if (keys.size() == kMostRemade || std::ranges::none_of(baseline.run.history().calls, tracks) ||
+        !MayVanish(baseline, *step.key) || !keys.insert(*step.key).second)
       continue;
-    const bool leaves = std::ranges::any_of(left, [&step](const auto& one) {
-      const Nanos later_ns = one.second.call->begin_ns - TimeOf(step);
-      return later_ns >= 0 && later_ns < kSecond;
-    });
-    if (!leaves || !MayVanish(baseline, *step.key) || !keys.insert(*step.key).second) continue;
-    Trial& trial = trials.emplace_back();
-    for (Nanos at_ns = TimeOf(step); !IsRemake(trial);) {
-      for (const auto& value : {std::optional<Value>(), step.value}) {
-        at_ns += 4 * kBetweenRounds;
-        trial.steps.push_back(ChangeAt(*step.key, value, at_ns));
-        trial.steps.back().map = step.map;
+    std::vector<Step>& steps = trials.emplace_back().steps;
+    const auto add = [&](const std::optional<Value>& value) {
+      const Nanos before_ns = TimeOf(steps.empty() ? step : steps.back());
+      steps.push_back(ChangeAt(*step.key, value, before_ns + 4 * kBetweenRounds));
+      steps.back().map = step.map;
+    };
+    // The other value comes last, because the program may refuse it and end.
+    for (const auto& between : {std::optional<Value>(), std::optional(OtherValue(*step.value))}) {
+      for (int64_t i = 0; i < kRemakes; ++i) {
+        add(between);
+        add(step.value);
       }
     }
   }

@@ -9,8 +9,8 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Adds trials that delete and set a key again and again, if the program has left an iterator or a
-// tracker after a change of that key. AddRepetitions misses daemons, and trackers of new keys.
+// Adds trials that delete and set a tracked key again and again, and then change it as often.
+// AddRepetitions misses daemons, and what a program leaves only when a key comes or goes.
 void AddRemakes(const Baseline& baseline, std::vector<Trial>& trials);
 
 // Finds a program that keeps making iterators or trackers for the same keys on one connection, and

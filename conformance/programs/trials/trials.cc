@@ -308,7 +308,7 @@ Trial TrialIn(const Plan& plan) { return {plan.faults, plan.steps, plan.schedule
 std::string DisturbanceText(const Trial& trial) {
   if (IsRemake(trial))
     return "steady peer delete, set " + trial.steps.front().key.value_or("") + " " +
-           Count(kChanges / 2, "time");
+           Count(kRemakes, "time");
   if (const int64_t times = Repetitions(trial); times > 0) {
     const bool service = trial.steps.front().op == Op::kService;
     return (service ? "service kill, start "
@@ -360,7 +360,7 @@ int64_t Repetitions(const Trial& trial) {
 }
 
 bool IsRemake(const Trial& trial) {
-  return Repetitions(trial) == kChanges && trial.steps.front().op == Op::kDelete;
+  return Repetitions(trial) == 4 * kRemakes && trial.steps.front().op == Op::kDelete;
 }
 
 void AddRepetitions(const Baseline& baseline, std::vector<Trial>& trials) {

@@ -78,7 +78,9 @@ inline constexpr Nanos kSlowCallback = 22 * kMillisecond;
 void AddRepetitions(const Baseline& baseline, std::vector<Trial>& trials);
 // Returns how often the trial repeats its event. 0: it is no such trial, nor a stream of changes.
 [[nodiscard]] int64_t Repetitions(const Trial& trial);
-// Tells whether the event that the trial repeats is to delete a key, and to set it again.
+// Tells whether the trial deletes a key and sets it again so many times, and then changes it back
+// and forth as often.
+inline constexpr int64_t kRemakes = 64;
 [[nodiscard]] bool IsRemake(const Trial& trial);
 
 }  // namespace programs

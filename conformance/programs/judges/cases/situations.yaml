@@ -228,3 +228,7 @@
   given: LASTING; 1h 128x1s REMADE
   breaks: 2h ends crash SIGSEGV
   keeps: 2h ends exit 1
+- finds: crash [] crash SIGSEGV
+  given: DAEMON; 1m 128x1s REMADE
+  breaks: 5m ends crash SIGSEGV
+  keeps: 5m ends limit trace
