@@ -53,12 +53,12 @@ Value OfOtherType(const Baseline& baseline, const Call& read) {
 }
 
 // Returns the indices of the reads in callbacks, but only the first of those that are alike, and
-// none of a key that the program changes itself.
+// none of a key that the program sets itself.
 std::vector<size_t> ReadsInCallbacks(const History& history) {
   constexpr int kAlikeReads = 2;
   std::set<std::string_view> own;
   for (const Call& call : history.calls) {
-    if (call.Changes()) own.insert(call.name);
+    if (call.Changes() && call.op != Op::kDelete) own.insert(call.name);
   }
   std::map<std::pair<size_t, std::string_view>, int> reads_of_key;  // in each callback
   std::map<std::tuple<std::string_view, Op, uint64_t, int>, int> alike;

@@ -38,6 +38,15 @@ TEST(SlowCallbacks, ChangeWhatACallbackReadsAsCorosyncCan) {
   EXPECT_EQ(OtherKeysOf(AddSlowCallbacks, trace, true), by_clients);
 }
 
+TEST(SlowCallbacks, LeaveAloneOnlyAKeyThatTheProgramSets) {
+  const auto before = [](const std::string& change) {
+    return OtherKeysOf(AddSlowCallbacks, "0 ! 0 event=ADD\n" + TraceOfRead("app.job") + "0 > 2 " +
+                                             change + " key=app.job\n0 < 2 CS_OK\n");
+  };
+  EXPECT_EQ(before("set"), "");
+  EXPECT_NE(before("delete"), "");
+}
+
 std::string TraceOfListing(const std::string& prefix, const std::vector<std::string>& names) {
   std::string trace = "0 > 0 iter_init key=" + prefix + "\n0 < 0 CS_OK\n";
   for (const std::string& name : names)
