@@ -111,6 +111,13 @@ Step WithLongestName(const Baseline& baseline, std::string key) {
   return ChangeAt(key, value, 0);
 }
 
+// Tells whether the callback that was running at this time has filled the trace with its calls.
+bool SpinsInCallback(const ProgramOutcome& run, Nanos at_ns) {
+  if (run.ending.limit != RunLimit::kTrace || run.history().calls.empty()) return false;
+  const auto callback = run.history().calls.back().callback;
+  return callback && run.history().callbacks[*callback].at_ns <= at_ns;
+}
+
 }  // namespace
 
 bool MayVanish(const Baseline& baseline, const std::string& key) {
@@ -143,12 +150,15 @@ void AddSlowCallbacks(const Baseline& baseline, std::vector<Trial>& trials) {
 
 MaybeFinding JudgeSlowCallback(const Baseline& baseline, const Trial& trial,
                                const ProgramOutcome& run) {
+  const Step& change = trial.steps.front();
+  const std::string when = " when " + *change.key + " changes before its callback reads it";
   auto finding = JudgeProgram(baseline, trial, run);
   if (!finding) finding = JudgeCallback(baseline, trial, run);
+  if (!finding && SpinsInCallback(run, TimeOf(change)))
+    return ProgramFinding{FindingKind::kSpins, "it makes calls without end" + when};
   // A script that goes on may have logged an exception that it has handled.
   if (finding || run.ending == baseline.run.ending) return finding;
-  return JudgeTraceback(baseline, run,
-                        " when " + *trial.steps[0].key + " changes before its callback reads it");
+  return JudgeTraceback(baseline, run, when);
 }
 
 void AddOtherStarts(const Baseline& baseline, std::vector<Trial>& trials) {

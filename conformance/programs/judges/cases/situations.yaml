@@ -195,6 +195,10 @@
   given: WATCHED; 1h SLOW_CALLBACK
   breaks: TRACEBACK; 61m ends exit 1
   keeps: [TRACEBACK, COMPLAINS; 61m ends exit 1]
+- finds: livelock [] without end when app.limit changes before its callback reads it
+  given: WATCHED; 1h SLOW_CALLBACK
+  breaks: 61m get key=app.limit -> CS_ERR_INVALID_PARAM; ends limit trace
+  keeps: [61m ends limit trace, 61m HEARS_7; READS_7; ends limit trace]
 - finds: wrong answer [] it takes a string for a number
   given: WATCHED; 1h SLOW_CALLBACK
   breaks: prints limit 6384995
