@@ -41,8 +41,9 @@ void UseOlderNames(XmlElement& properties) {
     });
   }
   properties.ForEach([](XmlElement& pair) {
-    if (pair.Get("name") == "no-quorum-policy" && LowerCase(pair.Get("value")) == "fence")
-      pair.Set("value", "suicide");
+    if (pair.Get("name") != "no-quorum-policy" || pair.Get("value").empty()) return;
+    const std::string policy = LowerCase(pair.Get("value"));  // pacemaker ignores the case
+    pair.Set("value", policy == "fence" ? "suicide" : policy);
   });
 }
 

@@ -248,7 +248,7 @@ std::string TwoNodes(const RunEvidence& run, Changes& changes) {
   // Watchdogs also reset nodes whose pacemaker has ended, and then the votes are not the cause.
   const bool is_all_off = (HasDisklessSbd(run.plan) || run.plan.watchdog != 0) &&
                           run.Finds("fencing.all-off") && run.outside == 0;
-  const bool needs_quorum = LowerCase(run.files.Property("no-quorum-policy")) != "ignore";
+  const bool needs_quorum = run.files.Property("no-quorum-policy") != "ignore";
   const bool is_split = has_two_node && run.plan.cib.empty() && run.is_split;
   const bool lacks_quorum =
       run.quorate == 0 && run.outside != run.plan.members() && run.fencings.mutual == 0 &&

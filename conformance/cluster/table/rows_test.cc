@@ -50,6 +50,21 @@ TEST(TableRows, AreForTheDcAndForTheBusiestOtherNode) {
             "steps:\n  - {after: 1s, kill: a}\n");
 }
 
+TEST(TableRows, ExpectAllNodesToResetHoweverTheCibSpellsThat) {
+  for (const std::string policy : {"suicide", "Suicide", "FENCE", "stop"}) {
+    std::string cib = CibWith(Boards() + Monitored("vip"));
+    cib.replace(cib.find("<crm_config/>"), 13,
+                "<crm_config><cluster_property_set>" + Pair("no-quorum-policy", policy) +
+                    "</cluster_property_set></crm_config>");
+    const UserFiles files = FilesWith("nodes: [a, b, c]", cib, "");
+    const auto allows = [](const PlannedRow& row) {
+      return row.kind.starts_with("the switch") && std::ranges::count(row.allow, "fencing.all-off");
+    };
+    EXPECT_EQ(std::ranges::any_of(RowsOfTable(files, TraceOf(files, {})), allows), policy != "stop")
+        << policy;
+  }
+}
+
 TEST(TableRows, SayWhoseDefectAFindingOnAPartialLinkIs) {
   const auto blames = [](const std::string& id, const std::string& program) {
     const FailureRow row = {.severity = Severity::kFinding, .needs_strict = true};

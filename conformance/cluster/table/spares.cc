@@ -51,7 +51,7 @@ std::string NamesOfNodes(const ClusterPlan& plan, NodeSet nodes) {
 
 std::string_view WithoutQuorum(const UserFiles& files) {
   const ClusterPlan& plan = files.plan;
-  const std::string policy = LowerCase(files.Property("no-quorum-policy"));
+  const std::string policy = files.Property("no-quorum-policy");
   if (files.guesses_watchdog) return "lose quorum, and with HA their watchdogs reset them";
   if (plan.watchdog != 0) return "are reset by their watchdogs";
   if (plan.cib.empty()) return "lose quorum";
@@ -60,8 +60,7 @@ std::string_view WithoutQuorum(const UserFiles& files) {
       {"ignore", "go on without quorum"},
       {"freeze", "keep their resources, but take over none"},
       {"demote", "demote or stop their resources"},
-      {"suicide", "fence themselves"},
-      {"fence", "fence themselves"}};
+      {"suicide", "fence themselves"}};
   for (const auto& [name, words] : kPolicies) {
     if (name == policy) return words;
   }
