@@ -21,6 +21,7 @@ cc_component(
         ":expectation_texts",
         ":recorded_plan_texts",
     ],
+    hdrs = ["clause_ids.h"],
     as_one = True,
     deps = ["//sim/plan"],
 )
@@ -28,6 +29,16 @@ cc_component(
 filegroup(
     name = "clauses",
     srcs = glob(["clauses/*.yaml"]),
+)
+
+genrule(
+    name = "clause_ids",
+    srcs = [
+        "clause_ids.sh",
+        ":clauses",
+    ],
+    outs = ["clause_ids.h"],
+    cmd = "bash $(location clause_ids.sh) $@",
 )
 
 embed_texts(
@@ -56,6 +67,7 @@ embed_texts(
 
 cc_component_tests(
     data = [
+        "clause_ids.h",
         "sentences.py",
         "//fixtures/stored:expectations-with-calls.yaml",
         "//fixtures/stored:expectations-with-sentences.yaml",

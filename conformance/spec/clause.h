@@ -8,6 +8,11 @@
 // "cmap_dispatch.errors.CS_ERR_TRY_AGAIN". Clauses of the header have "cmap.h.<topic>". The
 // register is the files clauses/*.yaml, compiled in.
 //
+// Sources name a clause by its constant in the generated conformance/spec/clause_ids.h, so that the
+// compiler finds a wrong id. The constant is the id with underscores for its dots, and
+// `git grep cmap_dispatch.one` finds both "cmap_dispatch.one" and id::cmap_dispatch_one. An id
+// with a word of its row, such as $type below, has no constant.
+//
 // Properties or the plans of the error codes exercise most clauses. Each other clause has one of
 // three fields, which says how it gets its verdict:
 //   judged_as: [cmap_set.stores]     # it has the same promise as these clauses together

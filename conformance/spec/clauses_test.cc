@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <map>
 #include <regex>
 #include <set>
@@ -128,6 +129,16 @@ TEST(ClausesTest, AreFoundByIdAndByGlob) {
   EXPECT_EQ(clauses.Match("cmap_???.returns").size(), 4U);
   EXPECT_EQ(clauses.Match("*").size(), clauses.clauses().size());
   EXPECT_TRUE(clauses.Match("no_such*").empty());
+}
+
+// clause_ids.sh reads the files in its own way.
+TEST(ClausesTest, ExistForEachConstant) {
+  std::ifstream header("conformance/spec/clause_ids.h");
+  int ids = 0;
+  for (std::string id; std::getline(header, id, '"') && std::getline(header, id, '"'); ++ids) {
+    EXPECT_NE(ClauseRegister::Get().Find(id), nullptr) << id;
+  }
+  EXPECT_GT(ids, 500) << "the header is data of this test";
 }
 
 TEST(ClausesTest, AreRestatedAndNotCopied) {

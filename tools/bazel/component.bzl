@@ -89,19 +89,20 @@ def cc_interposing_library(name, archives = [], deps = [], **kwargs):
 def cc_test(name, **kwargs):
     _quick(_cc_test, name, "standard_test", **kwargs)
 
-def cc_component(name, without = [], srcs = [], **kwargs):
+def cc_component(name, without = [], srcs = [], hdrs = [], **kwargs):
     """One cc_library of all sources in this directory and its subdirectories, except the tests.
 
     Args:
       name: the directory's name.
       without: patterns of sources that belong to other targets.
       srcs: generated sources.
+      hdrs: generated headers.
       **kwargs: as for cc_library, and `apart` and `as_one` as for joined().
     """
     cc_library(
         name = name,
         srcs = native.glob(["**/*.cc"], exclude = ["**/*_test.cc"] + without) + srcs,
-        hdrs = native.glob(["**/*.h"]),
+        hdrs = native.glob(["**/*.h"]) + hdrs,
         textual_hdrs = native.glob(["**/*.inc"], allow_empty = True),
         visibility = ["//visibility:public"],
         **kwargs

@@ -9,7 +9,8 @@ work=${TEST_TMPDIR:?}/tree
 export HOME=$TEST_TMPDIR GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
 
 # The test uses a small repository of its own, with one file of the tree and its header.
-mkdir -p "$work/tools/dev" "$work/sim/core"
+mkdir -p "$work/tools/dev" "$work/sim/core" "$work/conformance/spec"
+ln -s /bin/true "$work/conformance/spec/clause_ids.sh"
 cp -L "$script" "$work/tools/dev/"
 cp -L sim/core/text.{cc,h} "$work/sim/core/"
 cd "$work" || exit 2

@@ -9,13 +9,14 @@ tidy=$PWD/tools/dev/tidy
 export HOME=$work GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
 export GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@b GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a@b
 
-mkdir -p "$work/bin" "$work/tree/tools/dev"
+mkdir -p "$work/bin" "$work/tree/"{tools/dev,conformance/spec}
 cat >"$work/bin/clang-tidy" <<'END'
 #!/bin/bash
 echo "looks at $2"
 ! grep -q bad "$2"
 END
 printf '#!/bin/bash\n' >"$work/tree/tools/setup"
+ln -s /bin/true "$work/tree/conformance/spec/clause_ids.sh"
 cp "$tidy" "$work/tree/tools/dev/"
 chmod +x "$work/bin/clang-tidy" "$work/tree/tools/"{setup,dev/tidy}
 export PATH=$work/bin:$PATH
