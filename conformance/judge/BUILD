@@ -13,7 +13,7 @@ cc_component(
 )
 
 cc_component_tests(
-    # A test looks up each clause id of the sources in the register.
+    # A test looks for ids of clauses that the sources write as strings.
     data = glob(
         ["**/*.cc"],
         exclude = ["**/*_test.cc"],

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "conformance/spec/clause.h"
+#include "conformance/spec/clause_ids.h"
 #include "sim/plan/operations.h"
 
 namespace cmapsim {
@@ -65,19 +66,19 @@ std::string_view TypeClause(Op op, ValueType type) {
 }
 
 std::string_view EventClause(int32_t event) {
-  if (event == kTrackAdd) return "cmap_track_add.track_type.add";
-  if (event == kTrackDelete) return "cmap_track_add.track_type.delete";
-  return "cmap_track_add.track_type.modify";
+  if (event == kTrackAdd) return id::cmap_track_add_track_type_add;
+  if (event == kTrackDelete) return id::cmap_track_add_track_type_delete;
+  return id::cmap_track_add_track_type_modify;
 }
 
 std::string_view ClauseOf(const Step& step) {
-  if (step.op == Op::kPoll) return "cmap_fd_get.poll";
+  if (step.op == Op::kPoll) return id::cmap_fd_get_poll;
   if (step.op != Op::kDispatch) return FunctionClauses(step.op).returns;
-  if (step.mode == kDispatchOne) return "cmap_dispatch.one";
-  if (step.mode == kDispatchAll) return "cmap_dispatch.all";
-  if (step.mode == kDispatchBlocking) return "cmap_dispatch.blocking";
-  if (step.mode == kDispatchOneNonblocking) return "cmap_dispatch.one_nonblocking";
-  return "cmap_dispatch.possible_types";
+  if (step.mode == kDispatchOne) return id::cmap_dispatch_one;
+  if (step.mode == kDispatchAll) return id::cmap_dispatch_all;
+  if (step.mode == kDispatchBlocking) return id::cmap_dispatch_blocking;
+  if (step.mode == kDispatchOneNonblocking) return id::cmap_dispatch_one_nonblocking;
+  return id::cmap_dispatch_possible_types;
 }
 
 void JudgeExcused(const StepObserver& said, const Operation& call, Excuse excuse) {

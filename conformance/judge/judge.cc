@@ -20,7 +20,7 @@ inline namespace judge {
 namespace {
 
 std::vector<Observation> NotATrace(int32_t step, std::string detail) {
-  return {{"harness.trace",
+  return {{id::harness_trace,
            {},
            "does not fit the plan",
            Conformity::kDeparts,
@@ -88,9 +88,9 @@ std::vector<Observation> JudgeRest(RunState& state, History& history, size_t fro
 // until then, whatever the callback or another task has called meanwhile.
 void JudgeChangedArguments(const History& history, std::vector<Observation>& observations) {
   constexpr std::pair<std::string_view, std::string_view> kClauses[] = {
-      {"key", "cmap_track_add.callback.key_name"},
-      {"new", "cmap_track_add.callback.new_value"},
-      {"old", "cmap_track_add.callback.old_value"}};
+      {"key", id::cmap_track_add_callback_key_name},
+      {"new", id::cmap_track_add_callback_new_value},
+      {"old", id::cmap_track_add_callback_old_value}};
   for (const Moment& moment : history.moments) {
     // A forged length may reach into memory that the library uses for other things.
     if (moment.fault != nullptr && !IsInContract(*moment.fault)) return;
@@ -117,7 +117,7 @@ std::optional<Observation> JudgeStrayCallback(const History& history) {
   const auto stray = std::ranges::find(history.moments, Moment::Kind::kMisfit, &Moment::kind);
   if (stray == history.moments.end() || !stray->is_stray_callback) return std::nullopt;
   return Observation{
-      .clause = "cmap_dispatch.dispatches",
+      .clause = id::cmap_dispatch_dispatches,
       .situation = {},
       .outcome = "a callback on another thread",
       .conformity = Conformity::kDeparts,

@@ -105,20 +105,21 @@ TEST(JudgeTest, GivesUpAfterManyUnexplainedCallbacks) {
   }));
 }
 
-TEST(JudgeTest, EveryClauseInItsSourcesIsRegistered) {
-  int ids = 0;
+// The compiler checks the constants of clause_ids.h, but not a string.
+TEST(JudgeTest, ItsSourcesNameClausesOnlyByConstants) {
+  int sources = 0;
   for (const auto& file : std::filesystem::recursive_directory_iterator("conformance/judge")) {
     const std::string path = file.path();
     if (!path.ends_with(".cc") || path.ends_with("_test.cc")) continue;
+    ++sources;
     std::ifstream source(path);
     for (std::string text; std::getline(source, text, '"');) {
       const bool of_page = text.starts_with("cmap_") || text.starts_with("undocumented.");
       if (!of_page || text.find('.') == text.npos || text.find(' ') != text.npos) continue;
-      ++ids;
-      EXPECT_NE(ClauseRegister::Get().Find(text), nullptr) << path << ": " << text;
+      ADD_FAILURE() << path << ": " << text << " is a string; expected a constant id::NAME";
     }
   }
-  EXPECT_GT(ids, 100) << "the sources are data of this test";
+  EXPECT_GT(sources, 20) << "the sources are data of this test";
 }
 
 TEST(JudgeTest, EveryFunctionAndTypeHasItsClauses) {

@@ -2,8 +2,8 @@
 //
 //   Observations observations;
 //   const StepObserver call(observations, step.id);
-//   call.Conforms("cmap_dispatch.one", "CS_OK, 1 callback");
-//   call.Expects("cmap_keys.stats.read_only", "CS_ERR_ACCESS", result);   // conforms, or departs
+//   call.Conforms(id::cmap_dispatch_one, "CS_OK, 1 callback");
+//   call.Expects(id::cmap_keys_stats_read_only, "CS_ERR_ACCESS", result);   // conforms, or departs
 #pragma once
 
 #include <cstdint>

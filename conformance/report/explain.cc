@@ -6,6 +6,7 @@
 
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
+#include "conformance/spec/clause_ids.h"
 #include "conformance/spec/dispatch_errors.h"
 #include "conformance/spec/versions.h"
 #include "sim/core/match/glob.h"
@@ -100,14 +101,14 @@ std::string Tested(const Clause& clause, const ClauseKnowledge& knowledge) {
   if (clause.id.starts_with(kDispatchErrorClauses)) {
     out += ByDispatchMode(std::string_view(clause.id).substr(kDispatchErrorClauses.size()));
   }
-  if (clause.id == "undocumented.dispatch_errno") {
+  if (clause.id == id::undocumented_dispatch_errno) {
     out +=
         "\nevery errno in every mode: fixtures/expectations/dispatch_matrix_corosync_3_1_7.csv\n";
   }
   if (clause.id.starts_with("undocumented.abi.")) {
     out += "\nevery check of a library looks at its file\n";
   }
-  if (clause.id == "undocumented.recorded_runs") {
+  if (clause.id == id::undocumented_recorded_runs) {
     out += "\nplans and what their runs show: fixtures/plans/recorded\n";
   }
   return out.empty() ? "\nno property exercises it yet\n" : out;

@@ -10,13 +10,14 @@
 #include "conformance/judge/parts.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
+#include "conformance/spec/clause_ids.h"
 
 namespace cmapsim {
 inline namespace search {
 namespace {
 
 // This clause is judged by the last line of the host level, which live traces lack.
-constexpr std::string_view kClauseOnlySimulated = "cmap_finalize.closes";
+constexpr std::string_view kClauseOnlySimulated = id::cmap_finalize_closes;
 
 using Part = std::optional<size_t>;  // an index of PartsOf; nothing: the clause as a whole
 

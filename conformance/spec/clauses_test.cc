@@ -14,10 +14,9 @@
 
 #include "conformance/generate/suite.h"
 #include "conformance/spec/clause.h"
+#include "conformance/spec/clause_ids.h"
 #include "conformance/spec/output_for_test.h"
-#include "conformance/written/dispatch_errnos.h"
 #include "conformance/written/error_codes.h"
-#include "conformance/written/recorded_runs.h"
 
 namespace cmapsim {
 inline namespace spec {
@@ -176,7 +175,8 @@ std::vector<std::string> WaysOf(const Clause& clause, const std::set<std::string
   const bool has_code = std::any_of(
       pairs.begin(), pairs.end(),
       [&clause](const FunctionErrorCode& pair) { return pair.clause->id == clause.id; });
-  const bool fixed = clause.id == kDispatchErrnoClause || clause.id == kRecordedRunsClause ||
+  const bool fixed = clause.id == id::undocumented_dispatch_errno ||
+                     clause.id == id::undocumented_recorded_runs ||
                      clause.id.starts_with("undocumented.abi.");  // conformance/written/abi.h
   if (exercised.contains(clause.id) || has_code || fixed) {
     ways.emplace_back("exercised");

@@ -6,6 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "conformance/spec/clause_ids.h"
+
 namespace cmapsim {
 inline namespace written {
 namespace {
@@ -14,12 +16,10 @@ constexpr std::string_view kSoname = "libcmap.so.4";
 // The symbol version of every release since 2.0.
 constexpr std::string_view kVersion = "COROSYNC_CMAP_1.0";
 
-WrittenCase AbiCase(const std::string& topic) {
-  return {.clause = "undocumented.abi." + topic, .property = "abi"};
-}
+WrittenCase AbiCase(const char* id) { return {.clause = id, .property = "abi"}; }
 
 WrittenCase OfSoname(const DynamicSymbols& symbols) {
-  const WrittenCase one = AbiCase("soname");
+  const WrittenCase one = AbiCase(id::undocumented_abi_soname);
   if (symbols.soname == kSoname) return one.Saw(symbols.soname);
   if (symbols.soname.empty()) {
     // A library that is preloaded before the genuine one needs no soname.
@@ -34,7 +34,7 @@ WrittenCase OfSoname(const DynamicSymbols& symbols) {
 }
 
 WrittenCase OfVersions(const DynamicSymbols& symbols) {
-  const WrittenCase one = AbiCase("symbol_versions");
+  const WrittenCase one = AbiCase(id::undocumented_abi_symbol_versions);
   const std::string expected = "expected the symbol version " + std::string(kVersion) + ", ";
   if (symbols.versions.empty()) {
     WrittenCase none =
@@ -71,7 +71,7 @@ WrittenCase OfVersions(const DynamicSymbols& symbols) {
 // Also a library that does not claim to be like corosync's must not lose a function unnoticed.
 WrittenCase OfFunctions(const std::vector<std::string>& missing,
                         const std::vector<std::string>& known) {
-  const WrittenCase one = {.clause = kFunctionsClause, .property = "abi"};
+  const WrittenCase one = AbiCase(id::undocumented_abi_functions);
   if (missing.empty()) return one.Saw("all functions");
   std::vector<std::string> lost = missing;
   std::erase_if(lost, [&](const std::string& name) { return std::ranges::count(known, name) > 0; });
@@ -102,8 +102,9 @@ std::vector<WrittenCase> CheckAbi(const TargetInfo& target, const std::vector<st
     if (symbols) return CompareAbi(*symbols, target.lacking_functions, known);
     why = target.library + ": " + symbols.error();
   }
-  return {AbiCase("soname").Skipped(why), AbiCase("symbol_versions").Skipped(why),
-          AbiCase("functions").Skipped(why)};
+  return {AbiCase(id::undocumented_abi_soname).Skipped(why),
+          AbiCase(id::undocumented_abi_symbol_versions).Skipped(why),
+          AbiCase(id::undocumented_abi_functions).Skipped(why)};
 }
 
 }  // namespace written

@@ -15,8 +15,6 @@
 namespace cmapsim {
 inline namespace written {
 
-inline constexpr char kFunctionsClause[] = "undocumented.abi.functions";
-
 // Returns a case for each clause undocumented.abi.*. For a driver, which has no library file, all
 // are skipped. `known`: the functions that the library is known to lack.
 [[nodiscard]] std::vector<WrittenCase> CheckAbi(const TargetInfo& target,

@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include "conformance/spec/clause_ids.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {
@@ -91,9 +92,10 @@ std::vector<WrittenCase> CompareDispatchCells(const Cells& cells) {
   };
   std::vector<WrittenCase> cases;
   for (const auto& [property, of_call] : GroupedByName(cells, property_of)) {
-    cases.push_back(CompareCall(
-        {.clause = kDispatchErrnoClause, .property = property, .cases = std::ssize(of_call)},
-        of_call));
+    cases.push_back(CompareCall({.clause = id::undocumented_dispatch_errno,
+                                 .property = property,
+                                 .cases = std::ssize(of_call)},
+                                of_call));
   }
   return cases;
 }

@@ -18,8 +18,6 @@
 namespace cmapsim {
 inline namespace written {
 
-inline constexpr char kDispatchErrnoClause[] = "undocumented.dispatch_errno";
-
 // Compares each cell of the errno matrix with corosync's. Returns one case for each failed call.
 [[nodiscard]] std::vector<WrittenCase> CompareDispatchCells(const std::vector<DispatchCell>& cells);
 

@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "conformance/spec/clause_filter.h"
+#include "conformance/spec/clause_ids.h"
 #include "conformance/spec/embedded.h"
 #include "conformance/targets/daemon/service_offer.h"
 #include "conformance/written/breakdowns.h"
@@ -55,7 +56,9 @@ std::string DigestsOf(std::string_view text) {
 }
 
 WrittenCase RecordedCase(const ProjectPlan& plan) {
-  return {.clause = kRecordedRunsClause, .property = "recorded/" + plan.stem(), .plan = plan.path};
+  return {.clause = id::undocumented_recorded_runs,
+          .property = "recorded/" + plan.stem(),
+          .plan = plan.path};
 }
 
 std::string Quoted(std::string_view line) {

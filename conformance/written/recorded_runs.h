@@ -24,8 +24,6 @@
 namespace cmapsim {
 inline namespace written {
 
-inline constexpr char kRecordedRunsClause[] = "undocumented.recorded_runs";
-
 // Runs each recorded plan that the target can run, and compares its trace with the recording. The
 // plans run in the order of their names, so a later one also shows what an earlier one left behind.
 [[nodiscard]] ErrorOr<std::vector<WrittenCase>> RunRecordedPlans(

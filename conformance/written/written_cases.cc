@@ -8,6 +8,7 @@
 
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_filter.h"
+#include "conformance/spec/clause_ids.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/written/abi.h"
 #include "conformance/written/dispatch_errnos.h"
@@ -26,7 +27,7 @@ namespace {
 // The matrix has hundreds of cells. Beside a real daemon it takes as long as a whole check.
 constexpr char kOnlyWhereAsked[] =
     "is judged live where it is asked for: --clause=undocumented.dispatch_errno";
-constexpr std::string_view kDispatchErrors = "cmap_dispatch.errors.CS_ERR_INTERRUPT";
+constexpr std::string_view kDispatchErrors = id::cmap_dispatch_errors_CS_ERR_INTERRUPT;
 
 bool WitnessesErrorCode(const ProjectPlan& plan) {
   return plan.path.starts_with("fixtures/plans/errors/");
@@ -75,7 +76,7 @@ ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target, const WrittenCaseO
   return traces;
 }
 
-bool IsDispatchErrno(const Clause* clause) { return clause->id == kDispatchErrnoClause; }
+bool IsDispatchErrno(const Clause* clause) { return clause->id == id::undocumented_dispatch_errno; }
 
 }  // namespace
 
@@ -121,7 +122,7 @@ ErrorOr<WrittenCases> RunWrittenCases(Target& target, const WrittenCaseOptions& 
   std::ranges::move(*errors, std::back_inserter(all.cases));
   if (options.Takes("abi"))
     std::ranges::move(CheckAbi(target.info(), options.lacks), std::back_inserter(all.cases));
-  if (asked.Needs(kRecordedRunsClause) || asked.CanFailInPlans()) {
+  if (asked.Needs(id::undocumented_recorded_runs) || asked.CanFailInPlans()) {
     auto recorded = RunRecordedPlans(target, options);
     if (!recorded) return Error(recorded.error());
     std::move(recorded->begin(), recorded->end(), std::back_inserter(all.cases));
@@ -130,10 +131,11 @@ ErrorOr<WrittenCases> RunWrittenCases(Target& target, const WrittenCaseOptions& 
     return !asked.Needs(one.clause) || !options.Takes(one.property);
   });
   if (!options.Takes("dispatch-errno")) return all;
-  const bool compare = asked.Needs(kDispatchErrnoClause);
+  const bool compare = asked.Needs(id::undocumented_dispatch_errno);
   const bool show = AsksForDispatchErrnos(options.clause_glob);
   if (options.live && compare && !show) {
-    const WrittenCase matrix = {.clause = kDispatchErrnoClause, .property = "dispatch-errno"};
+    const WrittenCase matrix = {.clause = id::undocumented_dispatch_errno,
+                                .property = "dispatch-errno"};
     all.cases.push_back(matrix.Skipped(kOnlyWhereAsked));
   }
   if (!show && (options.live || !compare)) return all;

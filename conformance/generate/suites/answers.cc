@@ -229,9 +229,9 @@ void AddAnswerProperties(std::vector<Property>& out) {
   const PropertyAdder add_fault(out, "faults", TargetNeeds::kVirtualClock);
   add_fault("connect",
             "a connection that is refused or fails leaves nothing, and the next one works",
-            {"cmap_initialize.returns"}, &Connecting);
+            {id::cmap_initialize_returns}, &Connecting);
   add_fault("allocations", "a call that gets no memory says so, leaks nothing, and can be repeated",
-            {"cmap_get.returns"}, &Allocating);
+            {id::cmap_get_returns}, &Allocating);
 }
 
 }  // namespace suite

@@ -167,18 +167,20 @@ void WithServiceFault(Script& s) {
 void AddAnythingProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "anything");
   add("sequence", "any operations in any order, on up to four connections",
-      {"cmap_set.returns", "cmap_get.value", "cmap_get.shortcuts.other_type", "cmap_iter_next.next",
-       "cmap_dispatch.all", "cmap_track_add.notify_fn", "cmap_track_delete.removes"},
+      {id::cmap_set_returns, id::cmap_get_value, id::cmap_get_shortcuts_other_type,
+       id::cmap_iter_next_next, id::cmap_dispatch_all, id::cmap_track_add_notify_fn,
+       id::cmap_track_delete_removes},
       &Sequence);
   add("faults", "any operations while the service is late or dies",
-      {"cmap_set.returns", "cmap_get.value", "cmap_dispatch.all"}, &WithServiceFault, false);
+      {id::cmap_set_returns, id::cmap_get_value, id::cmap_dispatch_all}, &WithServiceFault, false);
   const PropertyAdder add_in_world(out, "anything", TargetNeeds::kVirtualClock);
   add_in_world("after-backlog", "any operations while up to 5,000 events are pending",
-               {"cmap_set.returns", "cmap_dispatch.all", "cmap_track_add.notify_fn"},
+               {id::cmap_set_returns, id::cmap_dispatch_all, id::cmap_track_add_notify_fn},
                &AfterBacklog);
   add_in_world("after-abandoned-iterator",
                "any operations after a client has left in the middle of an iteration",
-               {"cmap_delete.deletes", "cmap_track_add.track_type.delete"}, &AfterAbandonedIterator)
+               {id::cmap_delete_deletes, id::cmap_track_add_track_type_delete},
+               &AfterAbandonedIterator)
       .gets_faults = false;
 }
 

@@ -371,14 +371,14 @@ void Parameters(Script& s) {
 void AddBoundaryProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "boundaries");
   add("values", "each boundary of each type, by cmap_set and by the function for the type",
-      {"cmap_set.returns", "cmap_get.value"}, &Values)
+      {id::cmap_set_returns, id::cmap_get_value}, &Values)
       .table = 2;
-  add("configuration", "each boundary of each parameter of each function", {"cmap_get.returns"},
+  add("configuration", "each boundary of each parameter of each function", {id::cmap_get_returns},
       &Parameters<kIcmap>)
       .table = 2;
   add("statistics", "each boundary of each parameter of each function, on the statistics",
-      {"cmap_get.returns", "undocumented.track_add.stats_bits",
-       "undocumented.track_add.stats_prefix"},
+      {id::cmap_get_returns, id::undocumented_track_add_stats_bits,
+       id::undocumented_track_add_stats_prefix},
       &Parameters<kStatsMap>)
       .table = 2;
 }

@@ -105,19 +105,19 @@ void Many(Script& s) {
 void AddConnectionProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "connections");
   add("context", "each handle has the context that it was given last",
-      {"cmap_context_set.returns", "cmap_context_set.untouched", "cmap_context_get.returns",
-       "cmap_context_get.returns_context", "undocumented.context_unset"},
+      {id::cmap_context_set_returns, id::cmap_context_set_untouched, id::cmap_context_get_returns,
+       id::cmap_context_get_returns_context, id::undocumented_context_unset},
       &Contexts);
   add("come-and-go", "connections are made and finalized in any order",
-      {"cmap_initialize.several", "cmap_finalize.returns", "cmap_track_delete.bad_handle"},
+      {id::cmap_initialize_several, id::cmap_finalize_returns, id::cmap_track_delete_bad_handle},
       &ComeAndGo);
   add("restart", "a service that is started anew in the middle",
-      {"cmap_initialize.returns", "cmap_set.errors.CS_ERR_LIBRARY",
-       "cmap_context_get.returns_context"},
+      {id::cmap_initialize_returns, id::cmap_set_errors_CS_ERR_LIBRARY,
+       id::cmap_context_get_returns_context},
       &Restart);
   add("many", "many connections at once",
-      {"cmap_initialize.several", "cmap_initialize.handle_identifies",
-       "cmap_context_get.returns_context"},
+      {id::cmap_initialize_several, id::cmap_initialize_handle_identifies,
+       id::cmap_context_get_returns_context},
       &Many);
 }
 

@@ -93,20 +93,20 @@ void CallbackDispatches(Script& s) {
 
 void AddCallbackSituations(std::vector<Property>& out) {
   AddForEachMode(out, "callback-finalizes", "a callback finalizes",
-                 CallbackClauses({"cmap_finalize.no_more_callbacks",
-                                  "undocumented.dispatch.finalize_in_callback"}),
+                 CallbackClauses({id::cmap_finalize_no_more_callbacks,
+                                  id::undocumented_dispatch_finalize_in_callback}),
                  &CallbackFinalizes, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "callback-deletes-its-tracker", "a callback deletes its own tracker",
-                 CallbackClauses({"cmap_track_delete.removes"}), &CallbackDeletesItsTracker);
+                 CallbackClauses({id::cmap_track_delete_removes}), &CallbackDeletesItsTracker);
   AddForEachMode(out, "callback-deletes-another-tracker",
                  "a callback deletes another tracker that has events pending",
-                 CallbackClauses({"cmap_track_delete.removes"}), &CallbackDeletesAnother);
+                 CallbackClauses({id::cmap_track_delete_removes}), &CallbackDeletesAnother);
   AddForEachMode(out, "callback-adds-tracker", "a callback adds a tracker", CallbackClauses(),
                  &CallbackAddsTracker,
-                 {.in_all = {"undocumented.dispatch_all.caused_by_callbacks"}});
+                 {.in_all = {id::undocumented_dispatch_all_caused_by_callbacks}});
   AddForEachMode(out, "callback-sets", "callbacks change keys that are tracked",
-                 CallbackClauses({"cmap_set.returns"}), &CallbackSets,
-                 {.in_all = {"undocumented.dispatch_all.caused_by_callbacks"}});
+                 CallbackClauses({id::cmap_set_returns}), &CallbackSets,
+                 {.in_all = {id::undocumented_dispatch_all_caused_by_callbacks}});
   AddForEachMode(out, "callback-dispatches", "a callback calls dispatch in any mode",
                  CallbackClauses(), &CallbackDispatches);
 }

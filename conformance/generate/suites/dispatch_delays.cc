@@ -59,11 +59,11 @@ void AddDelaySituations(std::vector<Property>& out) {
   AddForEachMode(out, "events-delayed", "events are late on their way", CallbackClauses(),
                  &EventsDelayed);
   AddForEachMode(out, "replies-delayed", "the reply to a request comes late, its event before it",
-                 CallbackClauses({"cmap_set.returns"}), &RepliesDelayed);
+                 CallbackClauses({id::cmap_set_returns}), &RepliesDelayed);
   AddForEachMode(out, "accept-delayed", "the connection is answered late",
-                 CallbackClauses({"cmap_initialize.returns"}), &AcceptDelayed);
+                 CallbackClauses({id::cmap_initialize_returns}), &AcceptDelayed);
   AddForEachMode(out, "poll-first", "the descriptor is polled before",
-                 CallbackClauses({"cmap_fd_get.poll", "cmap_fd_get.returns"}), &PollFirst);
+                 CallbackClauses({id::cmap_fd_get_poll, id::cmap_fd_get_returns}), &PollFirst);
 }
 
 }  // namespace suite

@@ -68,17 +68,17 @@ void DispatchOnFinalized(Script& s) {
 void AddInvalidSituations(std::vector<Property>& out) {
   const PropertyAdder add(out, "dispatch/invalid-type");
   add("nothing-pending", "a dispatch type that there is not, where nothing is pending",
-      {"cmap_dispatch.possible_types"}, &InvalidTypeNothingPending);
+      {id::cmap_dispatch_possible_types}, &InvalidTypeNothingPending);
   add("events-pending", "a dispatch type that there is not, where events are pending",
-      {"cmap_dispatch.possible_types"}, &InvalidTypeEventsPending);
+      {id::cmap_dispatch_possible_types}, &InvalidTypeEventsPending);
   add("bad-handle", "a dispatch type that there is not, on a handle that is none",
-      {"cmap_dispatch.returns", "undocumented.invalid_handle"}, &InvalidTypeOnBadHandle);
+      {id::cmap_dispatch_returns, id::undocumented_invalid_handle}, &InvalidTypeOnBadHandle);
   AddForEachMode(out, "bad-handle", "the handle never was one",
-                 {"cmap_dispatch.returns", "undocumented.invalid_handle"}, &DispatchOnBadHandle,
+                 {id::cmap_dispatch_returns, id::undocumented_invalid_handle}, &DispatchOnBadHandle,
                  {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "finalized-handle", "the handle has been finalized",
-                 {"cmap_finalize.no_more_callbacks", "cmap_finalize.handle_not_reused",
-                  "undocumented.invalid_handle"},
+                 {id::cmap_finalize_no_more_callbacks, id::cmap_finalize_handle_not_reused,
+                  id::undocumented_invalid_handle},
                  &DispatchOnFinalized, {.promise = DispatchPromise::kNone});
 }
 

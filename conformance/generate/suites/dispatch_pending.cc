@@ -98,15 +98,15 @@ void EventsNowAndLater(Script& s) {
 
 void AddPendingSituations(std::vector<Property>& out) {
   AddForEachMode(out, "nothing-tracked", "no tracker was ever added",
-                 {"cmap_dispatch.tracking_needed"}, &NothingTracked,
+                 {id::cmap_dispatch_tracking_needed}, &NothingTracked,
                  {.promise = DispatchPromise::kNothing});
   AddForEachMode(out, "nothing-pending", "a tracker has nothing to report", {}, &NothingPending,
                  {.promise = DispatchPromise::kNothing});
   AddForEachMode(out, "one-pending", "one event is pending", CallbackClauses(), &OnePending);
   AddForEachMode(out, "many-pending", "several events are pending",
-                 CallbackClauses({"cmap_delete.returns", "cmap_inc.returns", "cmap_dec.returns",
-                                  "undocumented.order.changes"}),
-                 &ManyPending, {.in_one = {"undocumented.dispatch_one.callbacks"}});
+                 CallbackClauses({id::cmap_delete_returns, id::cmap_inc_returns,
+                                  id::cmap_dec_returns, id::undocumented_order_changes}),
+                 &ManyPending, {.in_one = {id::undocumented_dispatch_one_callbacks}});
   AddForEachMode(out, "events-later", "events come only after microseconds to days",
                  CallbackClauses(), &EventsLater);
   AddForEachMode(out, "events-now-and-later", "some events are pending and more come later",

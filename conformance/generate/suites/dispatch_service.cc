@@ -104,8 +104,8 @@ void KilledAndStarted(Script& s) {
 }  // namespace
 
 void AddServiceSituations(std::vector<Property>& out) {
-  const std::string gone = "cmap_dispatch.errors.CS_ERR_LIBRARY";
-  const std::string waiting = "undocumented.dispatch.waiting_when_service_died";
+  const std::string gone = id::cmap_dispatch_errors_CS_ERR_LIBRARY;
+  const std::string waiting = id::undocumented_dispatch_waiting_when_service_died;
   AddForEachMode(out, "killed-before", "the service was killed before", {gone}, &KilledBefore,
                  {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "killed-with-events-pending",
@@ -115,15 +115,15 @@ void AddServiceSituations(std::vector<Property>& out) {
                  "the service is killed while a dispatch waits, or between two", {gone},
                  &KilledDuring, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "killed-at-request", "the service dies at one of the client's requests",
-                 {gone, "cmap_set.errors.CS_ERR_LIBRARY", "cmap_delete.errors.CS_ERR_LIBRARY",
-                  "cmap_inc.errors.CS_ERR_LIBRARY", "cmap_dec.errors.CS_ERR_LIBRARY"},
+                 {gone, id::cmap_set_errors_CS_ERR_LIBRARY, id::cmap_delete_errors_CS_ERR_LIBRARY,
+                  id::cmap_inc_errors_CS_ERR_LIBRARY, id::cmap_dec_errors_CS_ERR_LIBRARY},
                  &KilledAtRequest, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "killed-in-callback", "the service is killed inside a callback",
                  CallbackClauses({gone}), &KilledInCallback, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "stopped-and-continued", "the service is stopped, and may go on",
-                 CallbackClauses({"undocumented.stopped_service"}), &StoppedAndContinued);
+                 CallbackClauses({id::undocumented_stopped_service}), &StoppedAndContinued);
   AddForEachMode(out, "killed-and-started", "the service is killed and started again",
-                 CallbackClauses({"cmap_initialize.returns", "cmap_finalize.returns"}),
+                 CallbackClauses({id::cmap_initialize_returns, id::cmap_finalize_returns}),
                  &KilledAndStarted);
 }
 

@@ -86,23 +86,24 @@ void CallbackArguments(Script& s) {
 
 void AddTrackerSituations(std::vector<Property>& out) {
   AddForEachMode(out, "deleted-tracker", "all that is pending is for a tracker deleted meanwhile",
-                 {"cmap_track_delete.removes"}, &DeletedTracker,
+                 {id::cmap_track_delete_removes}, &DeletedTracker,
                  {.promise = DispatchPromise::kNothing});
   AddForEachMode(out, "deleted-among-live",
                  "some of what is pending is for trackers deleted meanwhile",
-                 CallbackClauses({"cmap_track_delete.removes"}), &DeletedAmongLive);
+                 CallbackClauses({id::cmap_track_delete_removes}), &DeletedAmongLive);
   AddForEachMode(
       out, "several-trackers", "several trackers are on keys and prefixes, with any mask",
-      CallbackClauses({"cmap_track_add.several_keys", "cmap_track_add.several_times",
-                       "cmap_track_add.track_type.prefix", "undocumented.order.trackers"}),
+      CallbackClauses({id::cmap_track_add_several_keys, id::cmap_track_add_several_times,
+                       id::cmap_track_add_track_type_prefix, id::undocumented_order_trackers}),
       &SeveralTrackers);
   AddForEachMode(out, "trackers-of-one-key", "one key is tracked several times",
-                 CallbackClauses({"cmap_track_add.several_times"}), &TrackersOfOneKey);
-  AddForEachMode(out, "several-connections", "events are pending on several connections",
-                 CallbackClauses({"cmap_initialize.several", "cmap_initialize.handle_identifies"}),
-                 &SeveralConnections);
+                 CallbackClauses({id::cmap_track_add_several_times}), &TrackersOfOneKey);
+  AddForEachMode(
+      out, "several-connections", "events are pending on several connections",
+      CallbackClauses({id::cmap_initialize_several, id::cmap_initialize_handle_identifies}),
+      &SeveralConnections);
   AddForEachMode(out, "arguments", "values of all types and sizes are set, changed and deleted",
-                 CallbackClauses({"cmap_track_add.callback.unset_fields"}), &CallbackArguments);
+                 CallbackClauses({id::cmap_track_add_callback_unset_fields}), &CallbackArguments);
 }
 
 }  // namespace suite

@@ -82,7 +82,7 @@ void Abandoned(Script& s) {
 
 void AddFullRingProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "full-ring", TargetNeeds::kVirtualClock);
-  const Clauses clauses = CallbackClauses({"cmap_dispatch.one"});
+  const Clauses clauses = CallbackClauses({id::cmap_dispatch_one});
   add("large-events", "no event is lost if more bytes are pending than the ring holds", clauses,
       &LargeEvents)
       .table = 2;

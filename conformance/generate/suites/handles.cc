@@ -53,11 +53,11 @@ void FinalizedHandle(Script& s) {
 void AddHandleProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "lifecycle");
   add("bad-handle", "every function says so of a handle that never was one",
-      {"cmap_finalize.bad_handle", "cmap_get.returns", "undocumented.invalid_handle"},
+      {id::cmap_finalize_bad_handle, id::cmap_get_returns, id::undocumented_invalid_handle},
       &NeverAHandle);
   add("finalized-handle", "every function says so of a handle that was finalized",
-      {"cmap_finalize.no_more_callbacks", "cmap_finalize.bad_handle",
-       "undocumented.invalid_handle"},
+      {id::cmap_finalize_no_more_callbacks, id::cmap_finalize_bad_handle,
+       id::undocumented_invalid_handle},
       &FinalizedHandle);
 }
 

@@ -166,38 +166,43 @@ void IterationServiceGone(Script& s) {
 
 void AddIterationProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "iteration");
-  const Clauses each = {
-      "cmap_iter_init.returns",   "cmap_iter_init.prefix",   "cmap_iter_init.cmap_iter_handle",
-      "cmap_iter_next.returns",   "cmap_iter_next.next",     "cmap_iter_next.type",
-      "cmap_iter_next.value_len", "cmap_iter_next.key_name", "cmap_iter_init.handle",
-      "cmap_iter_next.handle"};
+  const Clauses each = {id::cmap_iter_init_returns,
+                        id::cmap_iter_init_prefix,
+                        id::cmap_iter_init_cmap_iter_handle,
+                        id::cmap_iter_next_returns,
+                        id::cmap_iter_next_next,
+                        id::cmap_iter_next_type,
+                        id::cmap_iter_next_value_len,
+                        id::cmap_iter_next_key_name,
+                        id::cmap_iter_init_handle,
+                        id::cmap_iter_next_handle};
   const auto and_more = [&each](Clauses more) {
     more.insert(more.begin(), each.begin(), each.end());
     return more;
   };
   add("quiet", "each key with the prefix once, while nothing changes",
-      and_more({"cmap_iter_init.iterates", "cmap_iter_init.no_sections",
-                "cmap_iter_next.no_sections", "cmap_iter_finalize.returns",
-                "cmap_iter_finalize.handle", "undocumented.iter_order"}),
+      and_more({id::cmap_iter_init_iterates, id::cmap_iter_init_no_sections,
+                id::cmap_iter_next_no_sections, id::cmap_iter_finalize_returns,
+                id::cmap_iter_finalize_handle, id::undocumented_iter_order}),
       &Quiet);
   add("all-keys", "NULL or an empty prefix gives every key of the map",
-      and_more({"cmap_iter_init.all_keys"}), &AllKeys);
+      and_more({id::cmap_iter_init_all_keys}), &AllKeys);
   add("several", "several iterators on two connections, each for itself",
-      and_more({"cmap_iter_finalize.returns"}), &SeveralIterators);
+      and_more({id::cmap_iter_finalize_returns}), &SeveralIterators);
   add("changes", "keys and trackers come and go meanwhile: what stays comes once",
-      and_more({"cmap_iter_init.iterates"}), &ChangedMeanwhile);
+      and_more({id::cmap_iter_init_iterates}), &ChangedMeanwhile);
   add("modified", "values change meanwhile", each, &Modified);
   add("handles", "iterators that are finalized, another connection's, or none",
-      {"cmap_iter_next.iter_handle", "cmap_iter_finalize.iter_handle", "cmap_iter_finalize.frees",
-       "undocumented.invalid_iterator"},
+      {id::cmap_iter_next_iter_handle, id::cmap_iter_finalize_iter_handle,
+       id::cmap_iter_finalize_frees, id::undocumented_invalid_iterator},
       &IteratorHandles);
   add("arguments", "prefixes that are too long, and NULL for what comes out",
-      {"undocumented.iter_init.long_prefix", "undocumented.null_output",
-       "cmap_iter_next.iter_handle"},
+      {id::undocumented_iter_init_long_prefix, id::undocumented_null_output,
+       id::cmap_iter_next_iter_handle},
       &IterationArguments, false);
   add("service-gone", "iterators where the service was killed, or killed and started",
-      {"cmap_iter_init.errors.CS_ERR_LIBRARY", "cmap_iter_next.errors.CS_ERR_LIBRARY",
-       "cmap_iter_finalize.errors.CS_ERR_LIBRARY"},
+      {id::cmap_iter_init_errors_CS_ERR_LIBRARY, id::cmap_iter_next_errors_CS_ERR_LIBRARY,
+       id::cmap_iter_finalize_errors_CS_ERR_LIBRARY},
       &IterationServiceGone);
 }
 

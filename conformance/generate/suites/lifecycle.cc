@@ -184,33 +184,35 @@ void ManyTimes(Script& s) {
 void AddLifecycleProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "lifecycle");
   add("initialize/several", "several connections, each with its own events",
-      {"cmap_initialize.returns", "cmap_initialize.connects", "cmap_initialize.several",
-       "cmap_initialize.handle_identifies"},
+      {id::cmap_initialize_returns, id::cmap_initialize_connects, id::cmap_initialize_several,
+       id::cmap_initialize_handle_identifies},
       &InitializeSeveral);
   add("initialize/service-gone", "initialize where the service is killed, stopped or back again",
-      {"cmap_initialize.returns", "cmap_initialize.errors.CS_ERR_LIBRARY"}, &InitializeServiceGone);
+      {id::cmap_initialize_returns, id::cmap_initialize_errors_CS_ERR_LIBRARY},
+      &InitializeServiceGone);
   add("initialize/late", "initialize where the service takes its time to answer",
-      {"cmap_initialize.returns"}, &InitializeLate);
+      {id::cmap_initialize_returns}, &InitializeLate);
   add("initialize/again", "initialize after finalize, several times",
-      {"cmap_initialize.returns", "cmap_finalize.returns", "cmap_finalize.closes",
-       "undocumented.memory_left"},
+      {id::cmap_initialize_returns, id::cmap_finalize_returns, id::cmap_finalize_closes,
+       id::undocumented_memory_left},
       &InitializeAgain);
   add("many-times", "each function many times over, right and wrong: nothing of it is left",
-      {"undocumented.memory_left", "cmap_finalize.closes"}, &ManyTimes);
+      {id::undocumented_memory_left, id::cmap_finalize_closes}, &ManyTimes);
   add("finalize/events-pending", "finalize while events are pending: none is dispatched after it",
-      {"cmap_finalize.returns", "cmap_finalize.no_more_callbacks"}, &FinalizeWithEventsPending);
-  add("finalize/twice", "finalize of a finalized connection", {"cmap_finalize.bad_handle"},
+      {id::cmap_finalize_returns, id::cmap_finalize_no_more_callbacks}, &FinalizeWithEventsPending);
+  add("finalize/twice", "finalize of a finalized connection", {id::cmap_finalize_bad_handle},
       &FinalizeTwice);
   add("finalize/service-gone", "finalize where the service is killed, stopped or back again",
-      {"cmap_finalize.returns", "undocumented.shared_files_left", "undocumented.shared_files_kept"},
+      {id::cmap_finalize_returns, id::undocumented_shared_files_left,
+       id::undocumented_shared_files_kept},
       &FinalizeServiceGone);
   add("fd_get/poll", "the descriptor can be polled for what is pending",
-      {"cmap_fd_get.returns", "cmap_fd_get.poll"}, &FdGetAndPoll);
+      {id::cmap_fd_get_returns, id::cmap_fd_get_poll}, &FdGetAndPoll);
   add("fd_get/deleted-tracker", "the descriptor with events of deleted trackers pending",
-      {"cmap_fd_get.returns", "cmap_fd_get.poll", "undocumented.fd_get.deleted_tracker"},
+      {id::cmap_fd_get_returns, id::cmap_fd_get_poll, id::undocumented_fd_get_deleted_tracker},
       &FdGetDeletedTracker);
-  add("fd_get/service-gone", "the descriptor after the service was killed", {"cmap_fd_get.returns"},
-      &FdGetServiceGone);
+  add("fd_get/service-gone", "the descriptor after the service was killed",
+      {id::cmap_fd_get_returns}, &FdGetServiceGone);
 }
 
 }  // namespace suite

@@ -98,19 +98,19 @@ void CutOff(Script& s) {
 void AddMapProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "maps");
   add("apart", "the two maps have nothing of each other",
-      {"cmap_initialize_map.returns", "cmap_initialize_map.connects", "cmap_initialize_map.several",
-       "cmap_initialize_map.handle_identifies", "cmap_initialize_map.icmap",
-       "cmap_initialize_map.stats", "undocumented.stats_map"},
+      {id::cmap_initialize_map_returns, id::cmap_initialize_map_connects,
+       id::cmap_initialize_map_several, id::cmap_initialize_map_handle_identifies,
+       id::cmap_initialize_map_icmap, id::cmap_initialize_map_stats, id::undocumented_stats_map},
       &Apart);
   add("tracked", "of the statistics keys are tracked for one thing, and prefixes for another",
-      {"cmap_track_add.notes.stats_keys", "cmap_track_add.notes.stats_prefixes"}, &TrackedMaps);
+      {id::cmap_track_add_notes_stats_keys, id::cmap_track_add_notes_stats_prefixes}, &TrackedMaps);
   add("unknown", "a map that is not listed is refused, and spoils nothing",
-      {"cmap_initialize_map.map", "undocumented.unknown_map"}, &UnknownMap);
+      {id::cmap_initialize_map_map, id::undocumented_unknown_map}, &UnknownMap);
   add("service-gone", "either map where the service was killed and started",
-      {"cmap_initialize_map.errors.CS_ERR_LIBRARY"}, &MapsServiceGone);
+      {id::cmap_initialize_map_errors_CS_ERR_LIBRARY}, &MapsServiceGone);
   // Only simulated runs show what a connection leaves.
   add("cut-off", "either map where the service dies during the call: what that leaves",
-      {"cmap_finalize.closes"}, &CutOff, /*live=*/false);
+      {id::cmap_finalize_closes}, &CutOff, /*live=*/false);
 }
 
 }  // namespace suite

@@ -237,38 +237,39 @@ void Maps(Script& s) {
 
 void AddPartProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "parts");
-  const Clauses characters = {"cmap_set.returns", "cmap_set.key_characters", "cmap_get.value",
-                              "undocumented.set.key_characters"};
+  const Clauses characters = {id::cmap_set_returns, id::cmap_set_key_characters, id::cmap_get_value,
+                              id::undocumented_set_key_characters};
   add("characters/first", "each character as the first of a name", characters, &Characters<0>);
   add("characters/middle", "each character within a name", characters, &Characters<1>);
   add("characters/last", "each character as the last of a name", characters, &Characters<2>);
   add("name-lengths", "names as short and as long as can be, and beyond",
-      {"cmap_set.returns", "cmap_set.key_length", "cmap_set.key_limits", "cmap_get.returns",
-       "cmap_delete.returns", "cmap_inc.returns", "cmap_dec.returns", "cmap_track_add.returns",
-       "cmap_iter_init.returns"},
+      {id::cmap_set_returns, id::cmap_set_key_length, id::cmap_set_key_limits, id::cmap_get_returns,
+       id::cmap_delete_returns, id::cmap_inc_returns, id::cmap_dec_returns,
+       id::cmap_track_add_returns, id::cmap_iter_init_returns},
       &NameLengths);
   add("value-limits", "values at both ends of each type, into buffers that fit and that do not",
-      {"cmap_set.returns", "cmap_get.value", "cmap_get.no_value", "cmap_get.short_buffer",
-       "cmap_get.length_checked"},
+      {id::cmap_set_returns, id::cmap_get_value, id::cmap_get_no_value, id::cmap_get_short_buffer,
+       id::cmap_get_length_checked},
       &ValueLimits);
   add("counting", "each type counted up and down, within its limits and beyond",
-      {"cmap_inc.increases", "cmap_inc.overflow", "cmap_inc.types", "cmap_dec.decreases",
-       "cmap_dec.overflow", "cmap_dec.types"},
+      {id::cmap_inc_increases, id::cmap_inc_overflow, id::cmap_inc_types, id::cmap_dec_decreases,
+       id::cmap_dec_overflow, id::cmap_dec_types},
       &CountingEachType);
   add("pairs-of-types", "a key of each type, got by the function for each type",
-      {"cmap_get.shortcuts.other_type"}, &PairsOfTypes);
+      {id::cmap_get_shortcuts_other_type}, &PairsOfTypes);
   add("tracked", "each kind of change, of each type, reported by trackers of a key and of a prefix",
-      {"cmap_track_add.track_type.add", "cmap_track_add.track_type.delete",
-       "cmap_track_add.track_type.modify", "cmap_track_add.callback.new_value",
-       "cmap_track_add.callback.old_value"},
+      {id::cmap_track_add_track_type_add, id::cmap_track_add_track_type_delete,
+       id::cmap_track_add_track_type_modify, id::cmap_track_add_callback_new_value,
+       id::cmap_track_add_callback_old_value},
       &TrackedChanges);
-  add("modes", "an event dispatched in each mode", {"cmap_dispatch.dispatches"}, &Modes);
+  add("modes", "an event dispatched in each mode", {id::cmap_dispatch_dispatches}, &Modes);
   add("iterated", "keys of each type, iterated by several prefixes",
-      {"cmap_iter_init.prefix", "cmap_iter_next.type", "cmap_iter_next.value_len"}, &IteratedTypes);
+      {id::cmap_iter_init_prefix, id::cmap_iter_next_type, id::cmap_iter_next_value_len},
+      &IteratedTypes);
   add("maps", "either map, in ways that the other one would show",
-      {"cmap_iter_init.prefix", "cmap_initialize_map.stats", "cmap_initialize_map.icmap",
-       "cmap_track_add.notes.stats_keys", "cmap_track_add.notes.stats_prefixes",
-       "undocumented.stats_map"},
+      {id::cmap_iter_init_prefix, id::cmap_initialize_map_stats, id::cmap_initialize_map_icmap,
+       id::cmap_track_add_notes_stats_keys, id::cmap_track_add_notes_stats_prefixes,
+       id::undocumented_stats_map},
       &Maps);
 }
 

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "conformance/generate/script.h"
+#include "conformance/spec/clause_ids.h"
 
 namespace cmapsim {
 inline namespace generate {

@@ -92,14 +92,15 @@ void ConnectionSlot(Script& s) {
 void AddReusedSlotProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "reused-slot");
   add("tracker", "a new tracker follows a deleted one whose events are pending",
-      {"cmap_track_delete.removes", "cmap_track_delete.bad_handle", "cmap_track_add.notify_fn"},
+      {id::cmap_track_delete_removes, id::cmap_track_delete_bad_handle,
+       id::cmap_track_add_notify_fn},
       &TrackerSlot);
   add("tracker-in-callback", "a callback replaces its tracker while more of its events are pending",
-      {"cmap_track_delete.removes", "cmap_track_delete.bad_handle"}, &TrackerSlotInCallback);
+      {id::cmap_track_delete_removes, id::cmap_track_delete_bad_handle}, &TrackerSlotInCallback);
   add("iterator", "a new iterator follows one that was finalized before its end",
-      {"cmap_iter_finalize.frees", "cmap_iter_next.next"}, &IteratorSlot);
+      {id::cmap_iter_finalize_frees, id::cmap_iter_next_next}, &IteratorSlot);
   add("connection", "a new connection follows one that was finalized with events pending",
-      {"cmap_finalize.handle_not_reused", "cmap_finalize.no_more_callbacks"}, &ConnectionSlot);
+      {id::cmap_finalize_handle_not_reused, id::cmap_finalize_no_more_callbacks}, &ConnectionSlot);
 }
 
 }  // namespace suite

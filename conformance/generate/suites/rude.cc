@@ -90,7 +90,7 @@ void AddUnusualClientProperties(std::vector<Property>& out) {
                  &HighDescriptors, {.promise = DispatchPromise::kNone});
   PropertyAdder(out, "connections")(
       "fork", "a child of the client exits while connections are open",
-      {"cmap_dispatch.one", "cmap_set.returns", "cmap_iter_next.next"}, &Forks);
+      {id::cmap_dispatch_one, id::cmap_set_returns, id::cmap_iter_next_next}, &Forks);
   for (size_t i = first; i < out.size(); ++i) {
     out[i].table = 2;
     out[i].gets_faults = false;

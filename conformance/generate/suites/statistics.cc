@@ -129,18 +129,18 @@ void Told(Script& s) {
 void AddStatisticsProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "statistics");
   add("listed", "the statistics that the page lists are there, and cannot be changed",
-      {"cmap_keys.stats.srp", "cmap_keys.stats.knet", "cmap_keys.stats.knet.retries",
-       "cmap_keys.stats.ipcs", "cmap_keys.stats.read_only", "undocumented.stats_types"},
+      {id::cmap_keys_stats_srp, id::cmap_keys_stats_knet, id::cmap_keys_stats_knet_retries,
+       id::cmap_keys_stats_ipcs, id::cmap_keys_stats_read_only, id::undocumented_stats_types},
       &Listed);
   add("iterated", "an iteration returns the statistics that the page lists",
-      {"cmap_keys.stats.srp", "cmap_keys.stats.knet", "cmap_keys.stats.ipcs",
-       "cmap_keys.stats.connection", "cmap_keys.stats.connection.queue_size",
-       "cmap_keys.stats.connection.service_id"},
+      {id::cmap_keys_stats_srp, id::cmap_keys_stats_knet, id::cmap_keys_stats_ipcs,
+       id::cmap_keys_stats_connection, id::cmap_keys_stats_connection_queue_size,
+       id::cmap_keys_stats_connection_service_id},
       &IteratedStatistics);
-  add("cleared", "a part of the statistics is cleared by its key", {"cmap_keys.stats.clear"},
+  add("cleared", "a part of the statistics is cleared by its key", {id::cmap_keys_stats_clear},
       &Cleared);
   add("told", "trackers are notified of connections that come and go, and of their count",
-      {"cmap_keys.stats.tracked_key", "cmap_keys.stats.tracked_prefix"}, &Told);
+      {id::cmap_keys_stats_tracked_key, id::cmap_keys_stats_tracked_prefix}, &Told);
 }
 
 }  // namespace suite

@@ -8,15 +8,15 @@ inline namespace generate {
 namespace suite {
 
 Clauses CallbackClauses(Clauses more) {
-  Clauses clauses = {"cmap_dispatch.dispatches",
-                     "cmap_track_add.notify_fn",
-                     "cmap_track_add.user_data",
-                     "cmap_track_add.callback.cmap_handle",
-                     "cmap_track_add.callback.cmap_track_handle",
-                     "cmap_track_add.callback.event",
-                     "cmap_track_add.callback.key_name",
-                     "cmap_track_add.callback.new_value",
-                     "cmap_track_add.callback.old_value"};
+  Clauses clauses = {id::cmap_dispatch_dispatches,
+                     id::cmap_track_add_notify_fn,
+                     id::cmap_track_add_user_data,
+                     id::cmap_track_add_callback_cmap_handle,
+                     id::cmap_track_add_callback_cmap_track_handle,
+                     id::cmap_track_add_callback_event,
+                     id::cmap_track_add_callback_key_name,
+                     id::cmap_track_add_callback_new_value,
+                     id::cmap_track_add_callback_old_value};
   clauses.insert(clauses.end(), more.begin(), more.end());
   return clauses;
 }
@@ -48,11 +48,11 @@ void AddForEachMode(std::vector<Property>& out, std::string_view name, std::stri
   };
   const bool nothing = modes.promise == DispatchPromise::kNothing;
   const ModeRow rows[] = {
-      {kDispatchOne, "one", "cmap_dispatch.one", modes.in_one},
-      {kDispatchAll, "all", "cmap_dispatch.all", modes.in_all},
-      {kDispatchBlocking, "blocking", "cmap_dispatch.blocking"},
+      {kDispatchOne, "one", id::cmap_dispatch_one, modes.in_one},
+      {kDispatchAll, "all", id::cmap_dispatch_all, modes.in_all},
+      {kDispatchBlocking, "blocking", id::cmap_dispatch_blocking},
       {kDispatchOneNonblocking, "one-nonblocking",
-       nothing ? "cmap_dispatch.one_nonblocking.try_again" : "cmap_dispatch.one_nonblocking"}};
+       nothing ? id::cmap_dispatch_one_nonblocking_try_again : id::cmap_dispatch_one_nonblocking}};
   for (const ModeRow& row : rows) {
     Clauses clauses = in_each;
     if (modes.promise != DispatchPromise::kNone) clauses.insert(clauses.begin(), row.clause);

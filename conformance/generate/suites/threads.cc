@@ -188,36 +188,36 @@ void FaultsInSeveralTasks(Script& s) {
 void AddThreadProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "threads", TargetNeeds::kTasks);
   add("one-handle", "several tasks make requests over one handle: some order explains them",
-      {"cmap_set.returns", "cmap_get.returns"}, &OneHandle);
+      {id::cmap_set_returns, id::cmap_get_returns}, &OneHandle);
   add("one-handle-dispatched", "several tasks make requests and dispatch over one handle",
-      {"cmap_track_add.notify_fn", "cmap_dispatch.all"}, &OneHandleDispatched);
+      {id::cmap_track_add_notify_fn, id::cmap_dispatch_all}, &OneHandleDispatched);
   add("several-handles", "several tasks, each with a handle of its own",
-      {"cmap_initialize.returns", "cmap_track_add.notify_fn"}, &SeveralHandles);
+      {id::cmap_initialize_returns, id::cmap_track_add_notify_fn}, &SeveralHandles);
   add("initialize-at-once", "several tasks make their first connections at once",
-      {"cmap_initialize.returns"}, &InitializeAtOnce);
+      {id::cmap_initialize_returns}, &InitializeAtOnce);
   add("blocking-beside",
       "BLOCKING in a task of its own while another changes keys, dispatches and ends tracking",
-      {"cmap_dispatch.blocking"}, &BlockingBeside);
+      {id::cmap_dispatch_blocking}, &BlockingBeside);
   add("finalize-beside-one", "a connection is finalized while another task dispatches ONE",
-      {"cmap_finalize.returns", "undocumented.dispatch.finalize_in_another_task"},
+      {id::cmap_finalize_returns, id::undocumented_dispatch_finalize_in_another_task},
       &FinalizeBeside<kDispatchOne>);
   add("finalize-beside-all", "a connection is finalized while another task dispatches ALL",
-      {"cmap_finalize.returns"}, &FinalizeBeside<kDispatchAll>);
+      {id::cmap_finalize_returns}, &FinalizeBeside<kDispatchAll>);
   add("finalize-beside-blocking",
       "a connection is finalized while another task dispatches BLOCKING",
-      {"cmap_finalize.returns", "undocumented.dispatch.finalize_in_another_task"},
+      {id::cmap_finalize_returns, id::undocumented_dispatch_finalize_in_another_task},
       &FinalizeBeside<kDispatchBlocking>);
   add("finalize-beside-one-nonblocking",
       "a connection is finalized while another task dispatches ONE_NONBLOCKING",
-      {"cmap_finalize.returns"}, &FinalizeBeside<kDispatchOneNonblocking>);
+      {id::cmap_finalize_returns}, &FinalizeBeside<kDispatchOneNonblocking>);
   const PropertyAdder add_in_one_task(out, "threads", TargetNeeds::kVirtualClock);
   add_in_one_task("handlers", "a signal's handler makes requests while a call is under way",
-                  {"cmap_set.returns", "cmap_get.returns"}, &HandlerCalls);
+                  {id::cmap_set_returns, id::cmap_get_returns}, &HandlerCalls);
 }
 
 void AddFaultProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "faults", TargetNeeds::kVirtualClock);
-  const Clauses clauses = {"cmap_initialize.returns", "cmap_set.returns"};
+  const Clauses clauses = {id::cmap_initialize_returns, id::cmap_set_returns};
   add("one-task",
       "faults in between: what is seen afterwards is explained by what the calls may have done",
       clauses, &FaultsInOneTask);

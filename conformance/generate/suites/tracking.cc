@@ -137,35 +137,36 @@ void TrackingServiceGone(Script& s) {
 void AddTrackingProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "tracking");
   add("masks", "each mask reports just the events that it asks for",
-      CallbackClauses({"cmap_track_add.track_type.add", "cmap_track_add.track_type.delete",
-                       "cmap_track_add.track_type.modify", "cmap_track_add.track_type.prefix",
-                       "cmap_track_add.track_type.prefix_never_returned", "cmap_track_add.key_name",
-                       "undocumented.track_add.empty_track_type",
-                       "undocumented.track_add.null_key"}),
+      CallbackClauses({id::cmap_track_add_track_type_add, id::cmap_track_add_track_type_delete,
+                       id::cmap_track_add_track_type_modify, id::cmap_track_add_track_type_prefix,
+                       id::cmap_track_add_track_type_prefix_never_returned,
+                       id::cmap_track_add_key_name, id::undocumented_track_add_empty_track_type,
+                       id::undocumented_track_add_null_key}),
       &Masks);
   add("values", "old and new value of every type and size",
-      CallbackClauses({"cmap_track_add.callback.unset_fields"}), &TrackedValues);
-  add("invalid-mask", "a mask with bits that mean nothing", {"cmap_track_add.invalid_track_type"},
+      CallbackClauses({id::cmap_track_add_callback_unset_fields}), &TrackedValues);
+  add("invalid-mask", "a mask with bits that mean nothing", {id::cmap_track_add_invalid_track_type},
       &InvalidMasks);
   add("null-arguments", "NULL as the function, or as the place for the handle",
-      {"cmap_track_add.invalid_notify_fn", "undocumented.null_output"}, &NullArguments);
+      {id::cmap_track_add_invalid_notify_fn, id::undocumented_null_output}, &NullArguments);
   add("names", "names of all lengths, and ones that no key can have",
-      {"cmap_track_add.returns", "cmap_track_add.handle", "cmap_track_add.cmap_track_handle",
-       "undocumented.track_add.long_key"},
+      {id::cmap_track_add_returns, id::cmap_track_add_handle, id::cmap_track_add_cmap_track_handle,
+       id::undocumented_track_add_long_key},
       &TrackedNames);
   add("unchanged", "setting a key to its current value reports nothing",
-      CallbackClauses({"cmap_track_add.track_type.modify"}), &Unchanged);
+      CallbackClauses({id::cmap_track_add_track_type_modify}), &Unchanged);
   add("combined", "several trackers of any mask, notified of what shortcuts, inc and dec change",
-      CallbackClauses({"cmap_track_add.several_times", "cmap_track_add.several_keys"}), &Combined);
+      CallbackClauses({id::cmap_track_add_several_times, id::cmap_track_add_several_keys}),
+      &Combined);
   add("deleted", "a deleted tracker reports nothing more",
-      {"cmap_track_delete.removes", "cmap_track_delete.returns", "cmap_track_delete.handle"},
+      {id::cmap_track_delete_removes, id::cmap_track_delete_returns, id::cmap_track_delete_handle},
       &Deleted);
-  add("deleted-twice", "deleting a deleted tracker", {"cmap_track_delete.bad_handle"},
+  add("deleted-twice", "deleting a deleted tracker", {id::cmap_track_delete_bad_handle},
       &DeletedTwice);
   add("deleted-by-invalid-handle", "deleting what is no tracker of this connection",
-      {"cmap_track_delete.bad_handle"}, &DeletedWithInvalidHandle);
+      {id::cmap_track_delete_bad_handle}, &DeletedWithInvalidHandle);
   add("service-gone", "adding and deleting trackers where the service was killed",
-      {"cmap_track_add.errors.CS_ERR_LIBRARY", "cmap_track_delete.errors.CS_ERR_LIBRARY"},
+      {id::cmap_track_add_errors_CS_ERR_LIBRARY, id::cmap_track_delete_errors_CS_ERR_LIBRARY},
       &TrackingServiceGone);
 }
 

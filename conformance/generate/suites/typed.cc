@@ -115,24 +115,25 @@ Clauses EachShortcut(std::string_view page, Clauses more) {
 void AddTypedProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "typed");
   add("round-trip", "each function for one type stores and gives that type",
-      EachShortcut("cmap_set", EachShortcut("cmap_get", {"cmap_get.value", "cmap_get.not_exist",
-                                                         "cmap_get.shortcuts.other_type"})),
+      EachShortcut("cmap_set", EachShortcut("cmap_get", {id::cmap_get_value, id::cmap_get_not_exist,
+                                                         id::cmap_get_shortcuts_other_type})),
       &TypedRoundTrip);
   add("every-byte", "numbers and texts of which every byte counts",
-      EachShortcut("cmap_set", EachShortcut("cmap_get", {"cmap_set.returns", "cmap_get.value"})),
+      EachShortcut("cmap_set",
+                   EachShortcut("cmap_get", {id::cmap_set_returns, id::cmap_get_value})),
       &EveryByte);
   add("every-pair", "a key of each type, got by the function for each other",
       EachShortcut("cmap_get",
-                   {"cmap_get.shortcuts.other_type", "cmap_get.shortcuts.string.allocated"}),
+                   {id::cmap_get_shortcuts_other_type, id::cmap_get_shortcuts_string_allocated}),
       &EveryPair);
   add("arguments", "NULL and names that no key has, in the functions for one type",
-      {"cmap_set.unspecified", "cmap_get.unspecified", "cmap_set.key_length",
-       "undocumented.looked_up_name"},
+      {id::cmap_set_unspecified, id::cmap_get_unspecified, id::cmap_set_key_length,
+       id::undocumented_looked_up_name},
       &TypedArguments);
-  add("null-output", "NULL as the place for the value", {"undocumented.null_output"}, &NullOutput,
+  add("null-output", "NULL as the place for the value", {id::undocumented_null_output}, &NullOutput,
       false);
   add("service-gone", "the functions for one type where the service was killed",
-      {"cmap_set.errors.CS_ERR_LIBRARY", "cmap_get.errors.CS_ERR_LIBRARY"}, &TypedServiceGone);
+      {id::cmap_set_errors_CS_ERR_LIBRARY, id::cmap_get_errors_CS_ERR_LIBRARY}, &TypedServiceGone);
 }
 
 }  // namespace suite

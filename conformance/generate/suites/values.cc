@@ -242,11 +242,12 @@ Clauses OfEachType(std::string_view page, uint32_t count, Clauses more) {
 void AddValueProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "values");
   add("round-trip", "what is set comes back: type, length and bytes, into buffers of any size",
-      {"cmap_set.returns", "cmap_set.stores", "cmap_set.handle", "cmap_get.returns",
-       "cmap_get.value", "cmap_get.no_value", "cmap_get.type.null", "cmap_get.length_checked",
-       "cmap_get.short_buffer", "cmap_get.not_exist", "cmap_get.handle", "cmap_delete.returns",
-       "cmap_delete.deletes", "cmap_delete.handle", "cmap_inc.increases", "cmap_dec.decreases",
-       "undocumented.outputs_after_error"},
+      {id::cmap_set_returns, id::cmap_set_stores, id::cmap_set_handle, id::cmap_get_returns,
+       id::cmap_get_value, id::cmap_get_no_value, id::cmap_get_type_null,
+       id::cmap_get_length_checked, id::cmap_get_short_buffer, id::cmap_get_not_exist,
+       id::cmap_get_handle, id::cmap_delete_returns, id::cmap_delete_deletes,
+       id::cmap_delete_handle, id::cmap_inc_increases, id::cmap_dec_decreases,
+       id::undocumented_outputs_after_error},
       &RoundTrip);
   add("each-type", "a key of each type comes back, and integers of each type are counted",
       OfEachType("cmap_set", kTypeCount,
@@ -255,31 +256,33 @@ void AddValueProperties(std::vector<Property>& out) {
                                        OfEachType("cmap_dec", kIntegerTypes, {})))),
       &EachType);
   add("again", "a value again, as another type, and with another length",
-      {"cmap_set.returns", "cmap_get.value"}, &Again);
+      {id::cmap_set_returns, id::cmap_get_value}, &Again);
   add("names", "names of 0 to 300 characters, and characters that no name has",
-      {"cmap_set.key_length", "cmap_set.key_limits", "cmap_set.key_characters", "cmap_get.value",
-       "cmap_get.not_exist", "cmap_delete.not_exist", "cmap_inc.not_exist", "cmap_dec.not_exist",
-       "undocumented.looked_up_name", "undocumented.set.key_characters"},
+      {id::cmap_set_key_length, id::cmap_set_key_limits, id::cmap_set_key_characters,
+       id::cmap_get_value, id::cmap_get_not_exist, id::cmap_delete_not_exist,
+       id::cmap_inc_not_exist, id::cmap_dec_not_exist, id::undocumented_looked_up_name,
+       id::undocumented_set_key_characters},
       &Names);
   add("lengths", "values whose length fits their type, and others",
-      {"cmap_set.returns", "cmap_get.value", "undocumented.set.value_length"}, &Lengths);
+      {id::cmap_set_returns, id::cmap_get_value, id::undocumented_set_value_length}, &Lengths);
   add("large", "values that are larger than the map and the transport take",
-      {"undocumented.set.value_length"}, &Large);
-  add("huge-buffer", "a buffer of more than a mebibyte", {"cmap_get.returns"}, &HugeBuffer, false);
+      {id::undocumented_set_value_length}, &Large);
+  add("huge-buffer", "a buffer of more than a mebibyte", {id::cmap_get_returns}, &HugeBuffer,
+      false);
   add("counting", "inc and dec of every type, from every limit",
-      {"cmap_inc.returns", "cmap_inc.handle", "cmap_dec.returns", "cmap_dec.handle",
-       "cmap_inc.increases", "cmap_dec.decreases", "cmap_inc.overflow", "cmap_dec.overflow",
-       "cmap_inc.types", "cmap_dec.types", "undocumented.adjust.not_an_integer"},
+      {id::cmap_inc_returns, id::cmap_inc_handle, id::cmap_dec_returns, id::cmap_dec_handle,
+       id::cmap_inc_increases, id::cmap_dec_decreases, id::cmap_inc_overflow, id::cmap_dec_overflow,
+       id::cmap_inc_types, id::cmap_dec_types, id::undocumented_adjust_not_an_integer},
       &Counting);
   add("read-only", "keys that may not be changed, and NULL for a key or a value",
-      {"cmap_set.read_only", "cmap_delete.read_only", "cmap_inc.read_only", "cmap_dec.read_only",
-       "cmap_set.unspecified", "cmap_get.unspecified", "cmap_delete.unspecified",
-       "cmap_inc.unspecified", "cmap_dec.unspecified"},
+      {id::cmap_set_read_only, id::cmap_delete_read_only, id::cmap_inc_read_only,
+       id::cmap_dec_read_only, id::cmap_set_unspecified, id::cmap_get_unspecified,
+       id::cmap_delete_unspecified, id::cmap_inc_unspecified, id::cmap_dec_unspecified},
       &ReadOnly);
   add("service-gone", "keys where the service was killed, or killed and started",
-      {"cmap_set.errors.CS_ERR_LIBRARY", "cmap_get.errors.CS_ERR_LIBRARY",
-       "cmap_delete.errors.CS_ERR_LIBRARY", "cmap_inc.errors.CS_ERR_LIBRARY",
-       "cmap_dec.errors.CS_ERR_LIBRARY"},
+      {id::cmap_set_errors_CS_ERR_LIBRARY, id::cmap_get_errors_CS_ERR_LIBRARY,
+       id::cmap_delete_errors_CS_ERR_LIBRARY, id::cmap_inc_errors_CS_ERR_LIBRARY,
+       id::cmap_dec_errors_CS_ERR_LIBRARY},
       &ValuesServiceGone);
 }
 

@@ -11,6 +11,7 @@
 #include "conformance/judge/function_clauses.h"
 #include "conformance/judge/model/event_capacity.h"
 #include "conformance/judge/trace_lines.h"
+#include "conformance/spec/clause_ids.h"
 #include "sim/plan/occurrences.h"
 #include "sim/plan/operations.h"
 
@@ -202,7 +203,7 @@ class HistoryJudge {
     if (GaveUp(operation)) return;
     if (right && operation.unknown) return;
     const bool value = step.op == Op::kGet && operation.Ok();
-    if (right && value) Conforms("cmap_get.value", "CS_OK", operation);
+    if (right && value) Conforms(id::cmap_get_value, "CS_OK", operation);
     if (right)
       return Conforms(ClauseOf(*operation.step), operation.Ok() ? "CS_OK" : "an error", operation);
     if (!operation.MayBeConfused() && step.key) {
@@ -215,7 +216,7 @@ class HistoryJudge {
     }
     const std::string shown = value ? " " + std::string(operation.outputs->Field("value")) : "";
     Departs(
-        value ? "cmap_get.value" : ClauseOf(*operation.step), std::string(kNoOrder), operation,
+        value ? id::cmap_get_value : ClauseOf(*operation.step), std::string(kNoOrder), operation,
         "it returned " + std::string(operation.result) + shown + ", and " + std::string(kNoOrder));
   }
 
@@ -223,14 +224,14 @@ class HistoryJudge {
     const Operation& dispatch = At(moment.operation);
     if (lost_) return;
     if (!moment.tracker) {
-      return Departs("cmap_track_add.user_data", "unknown", dispatch,
+      return Departs(id::cmap_track_add_user_data, "unknown", dispatch,
                      "a callback with unknown user data");
     }
     const bool right = worlds_.Happens(
         [&](Linearization& world) { return world.Take(moment, history_.operations); },
         [&](Index<Operation> other) { return MayCauseEvents(At(other)); });
     if (GaveUp(dispatch)) return;
-    if (right) return Conforms("cmap_track_add.notify_fn", "called", dispatch);
+    if (right) return Conforms(id::cmap_track_add_notify_fn, "called", dispatch);
     const std::string why = "its callback of " + std::string(moment.event->Field("event")) + " " +
                             std::string(moment.event->Field("key")) +
                             " new=" + std::string(moment.event->Field("new")) +
@@ -280,14 +281,14 @@ class HistoryJudge {
     };
     for (const Operation& other : history_.operations) {
       if (other.step->op != Op::kTrackDelete || other.tracker != moment.tracker) continue;
-      if (other.Ok() && returned_before(other.index)) return "cmap_track_delete.removes";
+      if (other.Ok() && returned_before(other.index)) return id::cmap_track_delete_removes;
     }
     if (!worlds_.Any([&](const Linearization& world) {
           return !returned_before(world.FinalizedBy(At(moment.tracker).connection));
         })) {
-      return "cmap_finalize.no_more_callbacks";
+      return id::cmap_finalize_no_more_callbacks;
     }
-    return "cmap_track_add.notify_fn";
+    return id::cmap_track_add_notify_fn;
   }
 
   // --- dispatches
@@ -391,11 +392,11 @@ class HistoryJudge {
   // `outcome`: the dispatch's result, or "blocked".
   void AfterFinalize(const Operation& dispatch, const Operation& finalize, std::string outcome) {
     if (finalize.returned > dispatch.called) {
-      return Say(Conformity::kUndocumented, "undocumented.dispatch.finalize_in_another_task",
+      return Say(Conformity::kUndocumented, id::undocumented_dispatch_finalize_in_another_task,
                  std::move(outcome), dispatch, {},
                  {SituationId::kMode, DispatchModeName(dispatch.step->mode)});
     }
-    constexpr std::string_view kId = "cmap_finalize.handle_not_reused";
+    constexpr std::string_view kId = id::cmap_finalize_handle_not_reused;
     if (outcome != "CS_OK" && outcome != "blocked") return Conforms(kId, "an error", dispatch);
     Departs(kId, std::move(outcome), dispatch, "its handle was finalized before");
   }
@@ -424,7 +425,7 @@ class HistoryJudge {
       }
     }
     if (dispatch.Ok()) return Conforms(id, outcome, dispatch);
-    constexpr std::string_view kTryAgain = "cmap_dispatch.one_nonblocking.try_again";
+    constexpr std::string_view kTryAgain = id::cmap_dispatch_one_nonblocking_try_again;
     if (flooded_ || LeavesNothing(dispatch)) return Conforms(kTryAgain, outcome, dispatch);
     Missed(kTryAgain, "CS_ERR_TRY_AGAIN with a callback pending", dispatch,
            "a callback was pending");

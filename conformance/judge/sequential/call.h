@@ -1,7 +1,7 @@
 // A call of the client, from its first trace line until it has been judged.
 //
 //   if (!call.connection) return JudgeInvalidHandle(state, call);
-//   call.Expects("cmap_keys.stats.read_only", "CS_ERR_ACCESS", call.result);
+//   call.Expects(id::cmap_keys_stats_read_only, "CS_ERR_ACCESS", call.result);
 #pragma once
 
 #include <cstdint>

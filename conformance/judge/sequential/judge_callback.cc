@@ -45,7 +45,7 @@ void JudgeValue(const Call& call, std::string_view clause_id, SituationId situat
                 std::string_view expected, std::string_view got) {
   if (expected == "unset" && IsEmpty(got)) {
     call.Conforms(clause_id, kAsDocumented);
-    return call.DepartsWith("cmap_track_add.callback.unset_fields", "type is not 0",
+    return call.DepartsWith(id::cmap_track_add_callback_unset_fields, "type is not 0",
                             fmt::format("the value is unset, but was {}", got), situation);
   }
   const ScopedPart about(call, TypeOf(expected));
@@ -54,9 +54,9 @@ void JudgeValue(const Call& call, std::string_view clause_id, SituationId situat
     return call.Departs(clause_id, difference, fmt::format("expected {}, got {}", expected, got));
   }
   call.Conforms(clause_id, kAsDocumented);
-  if (got == "unset") call.Conforms("cmap_track_add.callback.unset_fields", "all 0", situation);
+  if (got == "unset") call.Conforms(id::cmap_track_add_callback_unset_fields, "all 0", situation);
   if (got == "unset!data") {
-    call.DepartsWith("cmap_track_add.callback.unset_fields", "data is not 0",
+    call.DepartsWith(id::cmap_track_add_callback_unset_fields, "data is not 0",
                      "the value is unset, but its data is not NULL", situation);
   }
 }
@@ -65,18 +65,18 @@ void JudgeEventArgument(const Call& call, const Callback& cb, const MapChange& c
                         const Tracker& t) {
   const std::string_view expected = EventWord(change.event);
   if (change.event == 0 || cb.event == expected) {
-    call.Conforms("cmap_track_add.callback.event", kAsDocumented);
+    call.Conforms(id::cmap_track_add_callback_event, kAsDocumented);
     if (t.IsPrefix())
-      call.Conforms("cmap_track_add.track_type.prefix_never_returned", kAsDocumented);
+      call.Conforms(id::cmap_track_add_track_type_prefix_never_returned, kAsDocumented);
     return;
   }
   if (cb.event == std::to_string(change.event | kTrackPrefix)) {
-    return call.Departs("cmap_track_add.track_type.prefix_never_returned",
+    return call.Departs(id::cmap_track_add_track_type_prefix_never_returned,
                         "CMAP_TRACK_PREFIX in event",
                         fmt::format("expected event {}, got {}", expected, cb.event));
   }
   const bool named = cb.event == "ADD" || cb.event == "MODIFY" || cb.event == "DELETE";
-  call.Departs("cmap_track_add.callback.event",
+  call.Departs(id::cmap_track_add_callback_event,
                fmt::format("{} for {}", named ? cb.event : "no event", expected),
                fmt::format("expected event {} for {}", expected, TextOfCallback(cb)));
 }
@@ -90,8 +90,8 @@ void JudgeArgument(const Call& call, std::string_view clause_id, std::string_vie
 
 void JudgeUserData(const Call& call, const Callback& cb, const Tracker& t, bool other_user_data) {
   if (cb.slot == t.slot && !other_user_data)
-    return call.Conforms("cmap_track_add.user_data", "unchanged");
-  call.Departs("cmap_track_add.user_data", cb.slot == kNone ? "unknown" : "another tracker's",
+    return call.Conforms(id::cmap_track_add_user_data, "unchanged");
+  call.Departs(id::cmap_track_add_user_data, cb.slot == kNone ? "unknown" : "another tracker's",
                fmt::format("expected the user_data of tracker {}", t.slot));
 }
 
@@ -99,13 +99,13 @@ void JudgeUserData(const Call& call, const Callback& cb, const Tracker& t, bool 
 // several trackers or connections.
 void CreditTracking(const RunState& state, const Call& call, const Tracker& t,
                     const MapChange& change) {
-  call.Conforms("cmap_track_add.notify_fn", kCalled);
+  call.Conforms(id::cmap_track_add_notify_fn, kCalled);
   if (change.event != 0) {
     const ScopedPart about(call, t.IsPrefix() ? "a prefix" : "a key");
     call.Conforms(EventClause(change.event), kCalled);
   }
   const bool by_prefix = t.IsPrefix() && change.name != t.key;
-  call.Conforms(by_prefix ? "cmap_track_add.track_type.prefix" : "cmap_track_add.key_name",
+  call.Conforms(by_prefix ? id::cmap_track_add_track_type_prefix : id::cmap_track_add_key_name,
                 kCalled);
   const auto is_beside = [&](Index<Tracker> other) {
     return &state.trackers[other] != &t && state.trackers[other].state == Tracker::State::kLive;
@@ -115,9 +115,9 @@ void CreditTracking(const RunState& state, const Call& call, const Tracker& t,
   const bool other_key = std::ranges::any_of(by_key, [&](const auto& some) {
     return some.first != t.key && std::ranges::any_of(some.second, is_beside);
   });
-  if (same_key) call.Conforms("cmap_track_add.several_times", kCalled);
-  if (other_key) call.Conforms("cmap_track_add.several_keys", kCalled);
-  if (state.open_by_name.size() > 1) call.Conforms("cmap_initialize.several", kCalled);
+  if (same_key) call.Conforms(id::cmap_track_add_several_times, kCalled);
+  if (other_key) call.Conforms(id::cmap_track_add_several_keys, kCalled);
+  if (state.open_by_name.size() > 1) call.Conforms(id::cmap_initialize_several, kCalled);
 }
 
 // --- order, about which the pages say nothing
@@ -138,12 +138,12 @@ void RecordOrder(const RunState& state, const Call& call, const Event& e) {
   if (!change.ordered || !change.certain || e.optional) return;
   Connection& c = *call.connection;
   if (c.last_change && c.last_change != e.change) {
-    call.Records("undocumented.order.changes", c.last_change < e.change
-                                                   ? "in the order of the changes"
-                                                   : "not in the order of the changes");
+    call.Records(id::undocumented_order_changes, c.last_change < e.change
+                                                     ? "in the order of the changes"
+                                                     : "not in the order of the changes");
   } else if (c.last_change && c.last_tracker != e.tracker) {
     const bool as_known = ComesBefore(state.trackers, c.last_tracker, e.tracker);
-    call.Records("undocumented.order.trackers", as_known ? "longest key first" : "another order");
+    call.Records(id::undocumented_order_trackers, as_known ? "longest key first" : "another order");
   }
   if (e.change < c.last_change) return;
   c.last_change = e.change;
@@ -160,29 +160,29 @@ struct Unfounded {
 Unfounded WhatIsWrong(const RunState& state, const Match& match) {
   switch (match.kind) {
     case Match::Kind::kTold:
-      return {"cmap_track_add.notify_fn", "called twice for one change"};
+      return {id::cmap_track_add_notify_fn, "called twice for one change"};
     case Match::Kind::kDeletedTracker:
-      return {"cmap_track_delete.removes", "called after cmap_track_delete"};
+      return {id::cmap_track_delete_removes, "called after cmap_track_delete"};
     case Match::Kind::kBeforeTracking:
-      return {"cmap_track_add.notify_fn", "called for a change before cmap_track_add"};
+      return {id::cmap_track_add_notify_fn, "called for a change before cmap_track_add"};
     case Match::Kind::kUnchanged:
-      return {"cmap_track_add.notify_fn", "called without a change"};
+      return {id::cmap_track_add_notify_fn, "called without a change"};
     case Match::Kind::kNotInMask:
       return {EventClause(state.delivery.changes()[match.change].event),
               "called without being asked for"};
     case Match::Kind::kNotCovered: {
       const Tracker& t = state.trackers[match.tracker];
       const bool begins = state.delivery.changes()[match.change].name.starts_with(t.key);
-      return {"cmap_track_add.key_name", !t.IsPrefix() && begins
-                                             ? "called for a key that begins with it"
-                                             : "called for another key"};
+      return {id::cmap_track_add_key_name, !t.IsPrefix() && begins
+                                               ? "called for a key that begins with it"
+                                               : "called for another key"};
     }
     case Match::Kind::kOtherConnection:
-      return {"cmap_initialize.handle_identifies", "called for another connection's tracker"};
+      return {id::cmap_initialize_handle_identifies, "called for another connection's tracker"};
     case Match::Kind::kNoTracker:
-      return {"cmap_dispatch.tracking_needed", "called without a tracker"};
+      return {id::cmap_dispatch_tracking_needed, "called without a tracker"};
     default:
-      return {"cmap_track_add.notify_fn", "spurious callback"};
+      return {id::cmap_track_add_notify_fn, "spurious callback"};
   }
 }
 
@@ -191,21 +191,21 @@ void JudgeEvent(RunState& state, const Call& call, const Callback& cb, const Mat
   const Tracker& t = state.delivery.TrackerOf(e);
   const MapChange& change = state.delivery.ChangeOf(e);
   CreditTracking(state, call, t, change);
-  JudgeArgument(call, "cmap_track_add.callback.cmap_handle", "another handle",
+  JudgeArgument(call, id::cmap_track_add_callback_cmap_handle, "another handle",
                 call.connection->name, cb.handle);
   // A call that failed has returned no handle.
   if (!t.name.empty()) {
-    JudgeArgument(call, "cmap_track_add.callback.cmap_track_handle", "another handle", t.name,
+    JudgeArgument(call, id::cmap_track_add_callback_cmap_track_handle, "another handle", t.name,
                   cb.track);
   }
   JudgeUserData(call, cb, t, match.other_user_data);
   JudgeEventArgument(call, cb, change, t);
-  JudgeArgument(call, "cmap_track_add.callback.key_name", "another name", change.key, cb.key);
-  JudgeValue(call, "cmap_track_add.callback.new_value", SituationId::kNewValue, change.new_text,
+  JudgeArgument(call, id::cmap_track_add_callback_key_name, "another name", change.key, cb.key);
+  JudgeValue(call, id::cmap_track_add_callback_new_value, SituationId::kNewValue, change.new_text,
              cb.new_text);
-  JudgeValue(call, "cmap_track_add.callback.old_value", SituationId::kOldValue, change.old_text,
+  JudgeValue(call, id::cmap_track_add_callback_old_value, SituationId::kOldValue, change.old_text,
              cb.old_text);
-  if (t.TracksAll()) call.Records("undocumented.track_add.null_key", "told", NullKeySituation(t));
+  if (t.TracksAll()) call.Records(id::undocumented_track_add_null_key, "told", NullKeySituation(t));
   RecordOrder(state, call, e);
   state.delivery.Dispatched(*call.connection, match.event, call.serial);
   state.lost.Came(match.event);
@@ -214,7 +214,7 @@ void JudgeEvent(RunState& state, const Call& call, const Callback& cb, const Mat
 // Judges a callback in a call that must not run callbacks. Returns false if the call may run them.
 bool JudgedOutside(RunState& state, const Call& call, const Callback& cb) {
   if (call.finalized || call.handle_of_finalized) {
-    call.DepartsWith("cmap_finalize.no_more_callbacks", "callback after cmap_finalize",
+    call.DepartsWith(id::cmap_finalize_no_more_callbacks, "callback after cmap_finalize",
                      TextOfCallback(cb));
     return true;
   }
@@ -236,7 +236,7 @@ SituationId NullKeySituation(const Tracker& t) {
 void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
   const Callback cb = ReadCallback(state, event);
   if (call.step->op != Op::kDispatch) {
-    call.DepartsWith("cmap_dispatch.dispatches", "callback outside of cmap_dispatch",
+    call.DepartsWith(id::cmap_dispatch_dispatches, "callback outside of cmap_dispatch",
                      fmt::format("during {}: {}", OpName(call.step->op), TextOfCallback(cb)));
     state.derailed = true;
     return;
@@ -247,7 +247,7 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
     if (state.observations.seen().size() > kLongRun) state.derailed = true;
     // The repeated callback is not counted. Otherwise the call would also be blamed for the number
     // of its callbacks.
-    return call.DepartsWith("cmap_track_add.notify_fn", "called twice for one change",
+    return call.DepartsWith(id::cmap_track_add_notify_fn, "called twice for one change",
                             TextOfCallback(cb));
   }
   call.callbacks += 1;
@@ -258,7 +258,7 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
       JudgeStatisticCallback(state.statistic_watches, call, event);
     return;
   }
-  call.Conforms("cmap_dispatch.dispatches", kCalled);
+  call.Conforms(id::cmap_dispatch_dispatches, kCalled);
   const Match match = MatchCallback(state, c, cb, event.at_ns);
   if (match.kind == Match::Kind::kEvent) return JudgeEvent(state, call, cb, match);
   if (match.kind == Match::Kind::kUnknowable) return;

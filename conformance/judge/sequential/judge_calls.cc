@@ -11,7 +11,7 @@ void NoteConnection(const Call& call) {
   const bool asks = AsksService(call.step->op);
   Connection& c = *call.connection;
   const std::string_view connects =
-      c.by_map ? "cmap_initialize_map.connects" : "cmap_initialize.connects";
+      c.by_map ? id::cmap_initialize_map_connects : id::cmap_initialize_connects;
   if (call.Ok()) {
     if (!row.handle.empty()) call.ConformsOnce(row.handle, call.result);
     if (asks && !c.answered) call.ConformsOnce(connects, "a request succeeds");
@@ -44,13 +44,13 @@ void JudgeInvalidHandle(RunState& state, const Call& call) {
   const FunctionRow& row = FunctionClauses(call.step->op);
   const SituationId situation = InvalidHandleSituation(call);
   const std::string_view id =
-      call.handle_of_finalized ? "cmap_finalize.handle_not_reused" : row.returns;
+      call.handle_of_finalized ? id::cmap_finalize_handle_not_reused : row.returns;
   const Situation told = call.handle_of_finalized ? InFunction(call.step->op) : situation;
   if (!call.Ok()) {
     call.Conforms(id, "an error", told);
     // Corosync takes this handle for that of a connection, which a fault may have broken.
     if (situation == SituationId::kUncheckedHandle && state.injected) return;
-    return call.Records("undocumented.invalid_handle", call.result, {situation, row.function});
+    return call.Records(id::undocumented_invalid_handle, call.result, {situation, row.function});
   }
   call.Departs(id, "CS_OK", "expected an error for " + Situation(situation).Sentence(), told);
   // It is unknown which connection the call acted on.
@@ -83,13 +83,13 @@ bool JudgedWithoutService(RunState& state, const Call& call) {
 
 void RecordNullOutput(const Call& call) {
   if (call.surely_dead) return;
-  call.Records("undocumented.null_output", call.result, InFunction(call.step->op));
+  call.Records(id::undocumented_null_output, call.result, InFunction(call.step->op));
 }
 
 void RecordOutputsAfterError(const Call& call) {
   if (call.Ok() || call.hits().kinds != 0) return;
   const std::string_view touched = call.Output("touched");
-  call.Records("undocumented.outputs_after_error",
+  call.Records(id::undocumented_outputs_after_error,
                touched.empty() ? "untouched" : fmt::format("touched: {}", touched),
                InFunction(call.step->op));
 }

@@ -15,26 +15,26 @@ void JudgeConnected(const RunState& state, const Call& call) {
                                    [](const Connection& c) { return !c.finalized; });
   const bool by_map = call.step->op == Op::kInitializeMap;
   if (call.Ok() && another && by_map)
-    call.ConformsOnce("cmap_initialize_map.several", "beside another");
+    call.ConformsOnce(id::cmap_initialize_map_several, "beside another");
   if (call.Ok() || !another) return JudgeOk(call);
-  call.Departs(by_map ? "cmap_initialize_map.several" : "cmap_initialize.several", call.result,
+  call.Departs(by_map ? id::cmap_initialize_map_several : id::cmap_initialize_several, call.result,
                fmt::format("expected CS_OK beside another connection, got {}", call.result));
 }
 
 // Judges a request for a map other than the two that the page lists. It must fail.
 void JudgeUnknownMap(const Call& call) {
   if (call.Ok()) {
-    return call.Departs("cmap_initialize_map.map", "CS_OK",
+    return call.Departs(id::cmap_initialize_map_map, "CS_OK",
                         "expected an error for a map that the page does not list");
   }
-  call.Conforms("cmap_initialize_map.map", "an error");
-  call.Records("undocumented.unknown_map", call.result);
+  call.Conforms(id::cmap_initialize_map_map, "an error");
+  call.Records(id::undocumented_unknown_map, call.result);
 }
 
 void JudgeNewHandle(RunState& state, const Call& call, std::string_view name) {
   const std::string_view id = call.step->op == Op::kInitializeMap
-                                  ? "cmap_initialize_map.handle_identifies"
-                                  : "cmap_initialize.handle_identifies";
+                                  ? id::cmap_initialize_map_handle_identifies
+                                  : id::cmap_initialize_handle_identifies;
   if (!state.open_by_name.contains(name)) return call.Conforms(id, "a new handle");
   call.DepartsWith(id, "the handle of another connection",
                    fmt::format("{} belongs to a connection that is not finalized", name));
@@ -44,7 +44,7 @@ void JudgeNewHandle(RunState& state, const Call& call, std::string_view name) {
 // cmap_finalize(3) names the error for every handle that is not valid.
 void JudgeFinalizeInvalid(RunState& state, const Call& call) {
   const SituationId situation = InvalidHandleSituation(call);
-  call.Expects("cmap_finalize.bad_handle", "CS_ERR_BAD_HANDLE", call.result, situation);
+  call.Expects(id::cmap_finalize_bad_handle, "CS_ERR_BAD_HANDLE", call.result, situation);
   const bool closed_another =
       call.Ok() || (call.result != "CS_ERR_BAD_HANDLE" && IsUnchecked(call.step->raw_handle));
   if (closed_another && !call.handle_of_finalized) state.derailed = true;
@@ -62,7 +62,7 @@ SituationId GoneSituation(const RunState& state) {
 }
 
 void NotReadyThoughGone(const RunState& state, const Call& call) {
-  call.DepartsWith("cmap_fd_get.poll", "not ready though the service is gone",
+  call.DepartsWith(id::cmap_fd_get_poll, "not ready though the service is gone",
                    "cmap_dispatch would return at once", GoneSituation(state));
 }
 
@@ -119,9 +119,9 @@ void JudgeContext(RunState& state, const Call& call) {
   JudgeOk(call);
   // Plans pass a number as the context, not a valid pointer, so the library must not follow it.
   if (sets && call.Ok()) {
-    call.ConformsOnce("cmap_context_set.untouched", "taken");
+    call.ConformsOnce(id::cmap_context_set_untouched, "taken");
   } else if (sets) {
-    call.Departs("cmap_context_set.untouched", call.result,
+    call.Departs(id::cmap_context_set_untouched, call.result,
                  "expected CS_OK, whatever the context points to");
   }
   if (!call.Ok()) return;
@@ -132,11 +132,11 @@ void JudgeContext(RunState& state, const Call& call) {
   }
   const std::string_view got = call.Output("context");
   if (!context) {
-    return call.Records("undocumented.context_unset", got == "0" ? "NULL" : "something");
+    return call.Records(id::undocumented_context_unset, got == "0" ? "NULL" : "something");
   }
   const std::string expected = std::to_string(static_cast<int64_t>(*context));
-  if (got == expected) return call.Conforms("cmap_context_get.returns_context", "as set");
-  call.Departs("cmap_context_get.returns_context", "another",
+  if (got == expected) return call.Conforms(id::cmap_context_get_returns_context, "as set");
+  call.Departs(id::cmap_context_get_returns_context, "another",
                fmt::format("expected {}, got {}", expected, got));
 }
 
@@ -145,7 +145,7 @@ void JudgeFdGet(RunState& state, const Call& call) {
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
   JudgeOk(call);
   if (call.Ok() && !call.Output("fd").starts_with("fd")) {
-    call.DepartsWith("cmap_fd_get.poll", "no descriptor",
+    call.DepartsWith(id::cmap_fd_get_poll, "no descriptor",
                      fmt::format("got fd={}", call.Output("fd")));
   }
 }
@@ -155,7 +155,7 @@ void JudgePoll(RunState& state, const Call& call) {
   const Connection& c = *call.connection;
   if (!c.modelled) return;
   if (call.Output("ready").find("nval") != std::string_view::npos) {
-    return call.DepartsWith("cmap_fd_get.poll", "no descriptor", "poll says POLLNVAL");
+    return call.DepartsWith(id::cmap_fd_get_poll, "no descriptor", "poll says POLLNVAL");
   }
   const bool ready = IsReady(call.Output("ready"));
   // A signal has ended the poll. The descriptor of a failed connection promises nothing.
@@ -163,26 +163,27 @@ void JudgePoll(RunState& state, const Call& call) {
     return;
   if (call.surely_dead && !ready) return NotReadyThoughGone(state, call);
   if (call.surely_dead || call.died) {
-    return call.Conforms("cmap_fd_get.poll", ready ? "ready" : "not ready", GoneSituation(state));
+    return call.Conforms(id::cmap_fd_get_poll, ready ? "ready" : "not ready", GoneSituation(state));
   }
   if (state.service.PerhapsDead(c.epoch)) return;
   const Nanos now_ns = call.outputs->at_ns;
   const Pending pending = state.delivery.Look(c, now_ns);
   if (pending.due > 0) {
-    if (ready) return call.Conforms("cmap_fd_get.poll", "ready");
+    if (ready) return call.Conforms(id::cmap_fd_get_poll, "ready");
     // An event that arrived just as the poll timed out may have been too late for it. A live trace
     // does not show that instant, so there only events that were due before the poll count.
     const Nanos due_by_ns = state.options.live ? call.begun_ns : now_ns - 1;
     if (call.at_begin.due > 0 || state.delivery.CountDue(c, due_by_ns) > 0) {
-      state.lost.PassBy(call, "cmap_fd_get.poll", "not ready with a callback pending", due_by_ns);
+      state.lost.PassBy(call, id::cmap_fd_get_poll, "not ready with a callback pending", due_by_ns);
     }
     return;
   }
-  if (!ready) return call.Conforms("cmap_fd_get.poll", "not ready");
+  if (!ready) return call.Conforms(id::cmap_fd_get_poll, "not ready");
   if (pending.waiting > 0 || !state.under_way.empty()) return;
   if (state.delivery.IsHeldUpAfter(call.begun_ns)) return;
-  if (pending.stale_events > 0) return call.Records("undocumented.fd_get.deleted_tracker", "ready");
-  call.DepartsWith("cmap_fd_get.poll", "ready without a callback pending",
+  if (pending.stale_events > 0)
+    return call.Records(id::undocumented_fd_get_deleted_tracker, "ready");
+  call.DepartsWith(id::cmap_fd_get_poll, "ready without a callback pending",
                    "no callback is pending, so cmap_dispatch would block");
 }
 
@@ -192,9 +193,10 @@ void JudgeBlockedPoll(RunState& state, const Call& call) {
   if (!c.modelled || (c.had_failed_call && c.epoch == kNone)) return;
   if (state.service.SurelyDead(c.epoch)) return NotReadyThoughGone(state, call);
   if (const Nanos end_ns = state.delivery.EndOfWait(); state.delivery.CountDue(c, end_ns) > 0) {
-    return state.lost.PassBy(call, "cmap_fd_get.poll", "not ready with a callback pending", end_ns);
+    return state.lost.PassBy(call, id::cmap_fd_get_poll, "not ready with a callback pending",
+                             end_ns);
   }
-  call.Conforms("cmap_fd_get.poll", "not ready");
+  call.Conforms(id::cmap_fd_get_poll, "not ready");
 }
 
 }  // namespace judge

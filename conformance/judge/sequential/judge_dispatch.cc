@@ -49,14 +49,14 @@ bool ReturnedForStaleEvent(const Call& call) {
 
 void JudgeOne(const Call& call) {
   if (MayReturn(kDispatchOne, call.result, call.callbacks)) {
-    Conforms(call, "cmap_dispatch.one", MetBesideCallbacks(call));
+    Conforms(call, id::cmap_dispatch_one, MetBesideCallbacks(call));
     if (call.at_begin.due > 1) {
-      call.Records("undocumented.dispatch_one.callbacks",
+      call.Records(id::undocumented_dispatch_one_callbacks,
                    call.callbacks == 1 ? "one callback" : "several callbacks");
     }
     return;
   }
-  Departs(call, "cmap_dispatch.one", "CS_OK after at least one callback",
+  Departs(call, id::cmap_dispatch_one, "CS_OK after at least one callback",
           ReturnedForStaleEvent(call) && call.at_begin.due > 0
               ? kStaleFirst
               : StaleEventSituation(call.at_begin));
@@ -81,7 +81,7 @@ void RecordCausedEvents(const Delivery& delivery, const Call& call) {
     left = left || e.IsDue(call.outputs->at_ns);
   }
   if ((!dispatched && !left) || call.hits().HidesEvents()) return;
-  call.Records("undocumented.dispatch_all.caused_by_callbacks",
+  call.Records(id::undocumented_dispatch_all_caused_by_callbacks,
                left ? "left for a later call" : "dispatched by the same call");
 }
 
@@ -95,7 +95,7 @@ void RecordUndelivered(Delivery& delivery, const Call& call) {
                       delivery.TrackerOf(e).TracksAll() && delivery.ChangeOf(e).certain &&
                       e.HasArrived(call.begun_ns);
              })) {
-    call.Records("undocumented.track_add.null_key", "not told",
+    call.Records(id::undocumented_track_add_null_key, "not told",
                  NullKeySituation(delivery.TrackerOf(*undelivered)));
   }
 }
@@ -104,21 +104,22 @@ void RecordUndelivered(Delivery& delivery, const Call& call) {
 // changes, and nobody is told without a tracker.
 void NoteClausesWithoutCallback(const RunState& state, const Call& call) {
   if (state.delivery.Look(*call.connection, kNever).stale_events > 0) {
-    call.Conforms("cmap_track_delete.removes", "no callback");
+    call.Conforms(id::cmap_track_delete_removes, "no callback");
   }
   const bool tracks = std::any_of(
       state.trackers.begin(), state.trackers.end(),
       [&call](const Tracker& tracker) { return tracker.connection == call.connection; });
-  if (!tracks && call.callbacks == 0) call.Conforms("cmap_dispatch.tracking_needed", "no callback");
+  if (!tracks && call.callbacks == 0)
+    call.Conforms(id::cmap_dispatch_tracking_needed, "no callback");
 }
 
 void JudgeAll(RunState& state, const Call& call) {
-  if (!call.Ok()) return Departs(call, "cmap_dispatch.all", "CS_OK after every pending callback");
+  if (!call.Ok()) return Departs(call, id::cmap_dispatch_all, "CS_OK after every pending callback");
   RecordCausedEvents(state.delivery, call);
   if (AnyLeft(state.delivery, call)) {
-    state.lost.PassBy(call, "cmap_dispatch.all", "callbacks left waiting", call.begun_ns);
+    state.lost.PassBy(call, id::cmap_dispatch_all, "callbacks left waiting", call.begun_ns);
   } else {
-    Conforms(call, "cmap_dispatch.all", MetSituation(call));
+    Conforms(call, id::cmap_dispatch_all, MetSituation(call));
     RecordUndelivered(state.delivery, call);
   }
   NoteClausesWithoutCallback(state, call);
@@ -129,35 +130,35 @@ void JudgeAll(RunState& state, const Call& call) {
 void JudgeOneNonblocking(RunState& state, const Call& call) {
   const bool try_again = call.result == "CS_ERR_TRY_AGAIN";
   if (call.callbacks > 1)
-    return Departs(call, "cmap_dispatch.one_nonblocking", "at most one callback");
+    return Departs(call, id::cmap_dispatch_one_nonblocking, "at most one callback");
   if (call.Ok() && call.callbacks == 1) {
-    return Conforms(call, "cmap_dispatch.one_nonblocking", MetBesideCallbacks(call));
+    return Conforms(call, id::cmap_dispatch_one_nonblocking, MetBesideCallbacks(call));
   }
   if (try_again && call.callbacks == 0) {
     if (AnyLeft(state.delivery, call)) {
-      return state.lost.PassBy(call, "cmap_dispatch.one_nonblocking.try_again",
+      return state.lost.PassBy(call, id::cmap_dispatch_one_nonblocking_try_again,
                                "CS_ERR_TRY_AGAIN with a callback pending", call.begun_ns);
     }
-    Conforms(call, "cmap_dispatch.one_nonblocking.try_again", MetSituation(call));
+    Conforms(call, id::cmap_dispatch_one_nonblocking_try_again, MetSituation(call));
     return RecordUndelivered(state.delivery, call);
   }
   const SituationId situation = StaleEventSituation(call.at_begin);
   if (call.at_begin.due > 0 && !try_again) {
-    return Departs(call, "cmap_dispatch.one_nonblocking", "CS_OK after one callback",
+    return Departs(call, id::cmap_dispatch_one_nonblocking, "CS_OK after one callback",
                    ReturnedForStaleEvent(call) ? kStaleFirst : situation);
   }
-  Departs(call, "cmap_dispatch.one_nonblocking.try_again", "CS_ERR_TRY_AGAIN", situation);
+  Departs(call, id::cmap_dispatch_one_nonblocking_try_again, "CS_ERR_TRY_AGAIN", situation);
 }
 
 void JudgeInvalidMode(const Call& call) {
   if (call.result == "CS_ERR_INVALID_PARAM" && call.callbacks == 0) {
-    return call.Conforms("cmap_dispatch.possible_types", call.result,
+    return call.Conforms(id::cmap_dispatch_possible_types, call.result,
                          SituationId::kInvalidDispatchType);
   }
   // With an invalid dispatch type, libcmap 3.1.7 goes on until the connection breaks or is
   // finalized, as with CS_DISPATCH_BLOCKING.
   const bool as_blocking = call.died || (call.finalized && call.callbacks > 0);
-  call.Departs("cmap_dispatch.possible_types",
+  call.Departs(id::cmap_dispatch_possible_types,
                as_blocking ? "treated as CS_DISPATCH_BLOCKING"
                            : DispatchOutcome(call.result, call.callbacks),
                Detail(call, "CS_ERR_INVALID_PARAM"), SituationId::kInvalidDispatchType);
@@ -183,7 +184,7 @@ void JudgeByMode(RunState& state, const Call& call) {
     case kDispatchAll:
       return JudgeAll(state, call);
     case kDispatchBlocking:
-      return Departs(call, "cmap_dispatch.blocking", "no return while the connection lasts");
+      return Departs(call, id::cmap_dispatch_blocking, "no return while the connection lasts");
     default:
       return JudgeOneNonblocking(state, call);
   }
@@ -207,7 +208,7 @@ void JudgeWithoutService(RunState& state, const Call& call) {
   if (!right) return Departs(call, dead, "CS_ERR_LIBRARY", situation);
   Conforms(call, dead, situation);
   if (call.surely_dead && waited) {
-    call.Records("undocumented.dispatch.waiting_when_service_died",
+    call.Records(id::undocumented_dispatch_waiting_when_service_died,
                  call.callbacks == 0 ? "thrown away" : "dispatched");
   }
 }
@@ -217,7 +218,7 @@ void JudgeWithoutService(RunState& state, const Call& call) {
 void JudgeDispatch(RunState& state, const Call& call) {
   if (call.connection == nullptr) {
     if (call.handle_of_finalized && call.callbacks == 0) {
-      call.Conforms("cmap_finalize.no_more_callbacks", "no callback");
+      call.Conforms(id::cmap_finalize_no_more_callbacks, "no callback");
     }
     return JudgeInvalidHandle(state, call);
   }
@@ -229,8 +230,8 @@ void JudgeDispatch(RunState& state, const Call& call) {
     return;
   }
   if (call.finalized) {
-    call.Conforms("cmap_finalize.no_more_callbacks", "no callback");
-    return call.Records("undocumented.dispatch.finalize_in_callback", call.result,
+    call.Conforms(id::cmap_finalize_no_more_callbacks, "no callback");
+    return call.Records(id::undocumented_dispatch_finalize_in_callback, call.result,
                         {SituationId::kMode, DispatchModeName(call.step->mode)});
   }
   const bool dead = call.surely_dead || call.died || state.service.SurelyDead(c.epoch);
@@ -257,7 +258,7 @@ void JudgeBlockedDispatch(RunState& state, const Call& call) {
   const Connection& c = *call.connection;
   if (!c.modelled) return;
   if (call.finalized) {
-    return call.DepartsWith("cmap_finalize.no_more_callbacks", "blocked",
+    return call.DepartsWith(id::cmap_finalize_no_more_callbacks, "blocked",
                             "the connection was finalized in a callback of this call");
   }
   if (state.service.SurelyDead(c.epoch)) {

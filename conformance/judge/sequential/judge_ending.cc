@@ -31,12 +31,12 @@ bool JudgeBreakdown(RunState& state, const StepObserver& said, const Step& step,
   if (id.empty()) return false;
   const std::string outcome = BreakdownOutcome(kind, detail);
   if (step.null_output) {
-    said.Records("undocumented.null_output", outcome,
+    said.Records(id::undocumented_null_output, outcome,
                  TypeGotBy(step.op) ? SituationId::kTypedGetters : InFunction(step.op));
     return true;
   }
   if (step.op == Op::kContextSet) {
-    said.DepartsWith("cmap_context_set.untouched", outcome,
+    said.DepartsWith(id::cmap_context_set_untouched, outcome,
                      "the context points nowhere, and the library must not use it");
   }
   if (kind != EndingKind::kCrash && MayDamageDriversHeap(state, step)) {
@@ -61,7 +61,7 @@ void JudgeBlockedRequest(const ServiceModel& service, const Call& call) {
     return call.DepartsWith(row.dead, "blocked", "the service is gone");
   }
   if (asks && (call.perhaps_stopped || service.PerhapsStopped())) {
-    return call.Records("undocumented.stopped_service", "waits");
+    return call.Records(id::undocumented_stopped_service, "waits");
   }
   const bool large = call.step->op == Op::kGet && call.step->buffer_size.value_or(0) >= kMebibyte;
   call.DepartsWith(row.returns, "blocked", "the call never returns",

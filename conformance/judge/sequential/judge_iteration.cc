@@ -33,16 +33,16 @@ std::vector<std::string> StillOwed(const MapModel& map, const Iterator& iterator
 // Judges a call on an invalid or finalized iterator. Any error is correct.
 void JudgeInvalidIterator(RunState& state, const Call& call, bool finalized) {
   const Step& step = *call.step;
-  const std::string_view id = finalized                  ? "cmap_iter_finalize.frees"
-                              : step.op == Op::kIterNext ? "cmap_iter_next.iter_handle"
-                                                         : "cmap_iter_finalize.iter_handle";
+  const std::string_view id = finalized                  ? id::cmap_iter_finalize_frees
+                              : step.op == Op::kIterNext ? id::cmap_iter_next_iter_handle
+                                                         : id::cmap_iter_finalize_iter_handle;
   const bool unchecked = IsUnchecked(step.raw_iterator);
   const SituationId kind = finalized   ? SituationId::kFinalizedIterator
                            : unchecked ? SituationId::kUncheckedHandle
                                        : SituationId::kForeignIterator;
   if (!call.Ok()) {
     call.Conforms(id, "an error", finalized ? InFunction(step.op) : Situation());
-    return call.Records("undocumented.invalid_iterator", call.result,
+    return call.Records(id::undocumented_invalid_iterator, call.result,
                         {kind, FunctionClauses(step.op).function});
   }
   call.Departs(id, "CS_OK", "expected an error for " + Situation(kind).Sentence(),
@@ -59,9 +59,10 @@ void JudgeKeyType(const RunState& state, const Call& call, const std::string& ke
   };
   const std::string_view type = ValueTypeName(entry.value->type);
   const ScopedPart about(call, type);
-  if (!call.step->null_type) judge("cmap_iter_next.type", type, call.Output("type"));
+  if (!call.step->null_type) judge(id::cmap_iter_next_type, type, call.Output("type"));
   if (call.step->null_value_len) return;
-  judge("cmap_iter_next.value_len", std::to_string(entry.value->bytes.size()), call.Output("len"));
+  judge(id::cmap_iter_next_value_len, std::to_string(entry.value->bytes.size()),
+        call.Output("len"));
 }
 
 // Returns what is wrong with a returned key. Empty: nothing.
@@ -80,23 +81,23 @@ void JudgeKey(const RunState& state, const Call& call, Iterator& iterator) {
   const SituationId excuse = Excuse(state, iterator);
   const ScopedPart about(call, "the configuration");
   if (!key.starts_with(iterator.prefix)) {
-    call.DepartsWith("cmap_iter_init.prefix", "a key without the prefix", text, excuse);
+    call.DepartsWith(id::cmap_iter_init_prefix, "a key without the prefix", text, excuse);
   } else {
-    call.Conforms("cmap_iter_init.prefix", kAsDocumented);
+    call.Conforms(id::cmap_iter_init_prefix, kAsDocumented);
   }
   const std::string_view wrong = WhatIsWrong(state, iterator, key);
   if (wrong.empty()) {
-    call.Conforms("cmap_iter_next.next", kAsDocumented);
-    call.ConformsOnce("cmap_iter_next.key_name", kAsDocumented);
+    call.Conforms(id::cmap_iter_next_next, kAsDocumented);
+    call.ConformsOnce(id::cmap_iter_next_key_name, kAsDocumented);
   } else {
-    call.DepartsWith("cmap_iter_next.next", wrong, text, excuse);
+    call.DepartsWith(id::cmap_iter_next_next, wrong, text, excuse);
     if (wrong == kNoKey && excuse == SituationId::kUsual) {
-      call.DepartsWith("cmap_iter_next.key_name", "a name of no key", text);
+      call.DepartsWith(id::cmap_iter_next_key_name, "a name of no key", text);
     }
   }
   JudgeKeyType(state, call, key);
   if (excuse == SituationId::kUsual && iterator.on && wrong.empty()) {
-    call.Records("undocumented.iter_order", *iterator.on < key ? "ascending" : "another order");
+    call.Records(id::undocumented_iter_order, *iterator.on < key ? "ascending" : "another order");
   }
   iterator.given.insert(key);
   iterator.on = key;
@@ -126,10 +127,10 @@ void JudgeListedKey(RunState& state, const Call& call) {
       !call.connection->modelled && type == ValueTypeName(ValueType::kString);
   if ((call.step->null_type || call.Output("type") == type) &&
       (is_text_statistic || call.Output("len") == call.Output("get_len"))) {
-    return call.ConformsOnce("cmap_get.value", "as listed");
+    return call.ConformsOnce(id::cmap_get_value, "as listed");
   }
   call.Departs(
-      "cmap_get.value", "another value",
+      id::cmap_get_value, "another value",
       fmt::format(
           "expected type={} len={} of {}, as the iteration has returned, got type={} len={}",
           call.Output("type"), *listed, key, type, call.Output("get_len")));
@@ -142,23 +143,23 @@ void JudgeEnd(const RunState& state, const Call& call, Iterator& iterator) {
   const bool ended = call.result == "CS_ERR_NO_SECTIONS";
   if (ended && owed.size() > iterator.lost_steps) {
     const SituationId excuse = Excuse(state, iterator);
-    call.DepartsWith(iterator.all_keys ? "cmap_iter_init.all_keys" : "cmap_iter_next.next",
+    call.DepartsWith(iterator.all_keys ? id::cmap_iter_init_all_keys : id::cmap_iter_next_next,
                      "a key left out", owed.front(), excuse);
     // The trace does not show whether cmap_iter_init or cmap_iter_next was wrong, so both are
     // blamed.
     if (!iterator.all_keys && excuse == SituationId::kUsual) {
-      call.DepartsWith("cmap_iter_init.iterates", "a key left out", owed.front());
+      call.DepartsWith(id::cmap_iter_init_iterates, "a key left out", owed.front());
     }
     return;
   }
   if (!ended) {
     const bool more = !owed.empty() || state.map.MayHoldOthers(iterator.prefix);
     return call.Departs(
-        more ? FunctionClauses(Op::kIterNext).returns : "cmap_iter_next.no_sections", call.result,
+        more ? FunctionClauses(Op::kIterNext).returns : id::cmap_iter_next_no_sections, call.result,
         more ? "expected the next key" : "expected CS_ERR_NO_SECTIONS");
   }
-  call.Conforms("cmap_iter_next.no_sections", call.result);
-  call.Conforms(iterator.all_keys ? "cmap_iter_init.all_keys" : "cmap_iter_init.iterates",
+  call.Conforms(id::cmap_iter_next_no_sections, call.result);
+  call.Conforms(iterator.all_keys ? id::cmap_iter_init_all_keys : id::cmap_iter_init_iterates,
                 "each key once");
   iterator.on.reset();
 }
@@ -174,12 +175,12 @@ void JudgeIterInit(RunState& state, const Call& call) {
   const bool may_be_gone = call.Ok() || call.result == "CS_ERR_LIBRARY";
   if ((!long_prefix || may_be_gone) && JudgedWithoutService(state, call)) return;
   if (long_prefix) {
-    call.Records("undocumented.iter_init.long_prefix", call.result);
+    call.Records(id::undocumented_iter_init_long_prefix, call.result);
   } else if (call.connection->modelled) {
     const bool others =
         state.map.MayHoldOthers(prefix) || state.map.HasDoubtful() || !state.under_way.empty();
     if (!others && state.map.Present(prefix).empty()) {
-      call.Expects("cmap_iter_init.no_sections", "CS_ERR_NO_SECTIONS", call.result);
+      call.Expects(id::cmap_iter_init_no_sections, "CS_ERR_NO_SECTIONS", call.result);
     } else {
       JudgeOk(call);
     }
@@ -187,10 +188,10 @@ void JudgeIterInit(RunState& state, const Call& call) {
   if (!call.Ok()) return;
   const std::string_view name = call.Output("iter");
   if (state.iterators.IsTaken(call.connection, name)) {
-    call.DepartsWith("cmap_iter_init.cmap_iter_handle", "the handle of another iterator",
+    call.DepartsWith(id::cmap_iter_init_cmap_iter_handle, "the handle of another iterator",
                      fmt::format("{} belongs to an iterator that is not finalized", name));
   } else {
-    call.Conforms("cmap_iter_init.cmap_iter_handle", "a new handle");
+    call.Conforms(id::cmap_iter_init_cmap_iter_handle, "a new handle");
   }
   state.iterators.Add({.slot = step.iterator,
                        .connection = call.connection,

@@ -45,7 +45,7 @@ SituationId LeftSituation(const RunState& state) {
 
 bool MapWasRefused(const RunState& state) {
   return std::any_of(state.observations.seen().begin(), state.observations.seen().end(),
-                     [](const Observation& o) { return o.clause == "undocumented.unknown_map"; });
+                     [](const Observation& o) { return o.clause == id::undocumented_unknown_map; });
 }
 
 // Returns the names of what is left. The service removes files and connections. If it died or was
@@ -89,13 +89,13 @@ bool IsHostWhole(const Plan& plan) {
 void JudgeSharedFiles(const RunState& state, const StepObserver& last, std::string_view line,
                       bool failed_before) {
   if (!IsHostWhole(state.plan)) return;
-  last.Records("undocumented.shared_files_kept",
+  last.Records(id::undocumented_shared_files_kept,
                NumberLeft(line, "damaged") > 0 ? "damaged" : "as they were");
   if (state.service.epoch() == 0 || failed_before || IsEverStopped(state)) return;
   const char* const outcome = NumberLeft(line, "files") > 0           ? "files"
                               : NumberLeft(line, "empty_folders") > 0 ? "an empty folder"
                                                                       : "nothing";
-  last.Records("undocumented.shared_files_left", outcome);
+  last.Records(id::undocumented_shared_files_left, outcome);
 }
 
 }  // namespace
@@ -108,26 +108,26 @@ void JudgeLeftovers(RunState& state, const History& history, std::string_view tr
   const std::string left = Left(state, line);
   if (MapWasRefused(state)) {
     if (state.injected) return;
-    return last.Records("undocumented.unknown_map", left.empty() ? "nothing" : "left: " + left,
+    return last.Records(id::undocumented_unknown_map, left.empty() ? "nothing" : "left: " + left,
                         SituationId::kLeftByUnknownMap);
   }
   const int64_t blocks = NumberLeft(line, "heap_blocks");
   if (left.empty() && blocks > state.options.blocks_without_faults.value_or(blocks)) {
-    last.Departs("cmap_finalize.closes", "left: memory",
+    last.Departs(id::cmap_finalize_closes, "left: memory",
                  fmt::format("it leaves {} of memory, and {} without the faults",
                              Count(blocks, "block"), *state.options.blocks_without_faults),
                  LeftSituation(state));
   } else if (left.empty()) {
-    last.Conforms("cmap_finalize.closes", "nothing is left");
+    last.Conforms(id::cmap_finalize_closes, "nothing is left");
   } else {
-    last.DepartsWith("cmap_finalize.closes", "left: " + left, std::string(line),
+    last.DepartsWith(id::cmap_finalize_closes, "left: " + left, std::string(line),
                      LeftSituation(state));
   }
   const bool failed_before = state.long_name_given || state.map_failed;
   JudgeSharedFiles(state, last, line, failed_before);
   if (state.long_name_given || (state.map_failed && state.injected)) return;
   const bool few = blocks <= kBlocksKept;
-  last.Records("undocumented.memory_left", few ? "a few blocks" : "many blocks");
+  last.Records(id::undocumented_memory_left, few ? "a few blocks" : "many blocks");
 }
 
 }  // namespace judge

@@ -35,7 +35,7 @@ SituationId ValueProblem(const Value& value) {
 // which error.
 void JudgeUnusualName(const Call& call) {
   const bool long_name = call.step->key->size() > kLongestKey;
-  JudgeOpen(call, FunctionClauses(call.step->op).not_exist, "undocumented.looked_up_name",
+  JudgeOpen(call, FunctionClauses(call.step->op).not_exist, id::undocumented_looked_up_name,
             long_name ? SituationId::kLongName : SituationId::kUnusualName);
 }
 
@@ -64,10 +64,10 @@ void JudgeDueChange(const Call& call, const MapModel::Entry& entry) {
   const bool failed = !call.Ok() && !IsConnectionError(call.result);
   const OpEffect effect = EffectOf(step.op);
   if (effect == OpEffect::kSets && IsAtLimitOfLength(*step.key)) {
-    if (call.Ok()) call.Conforms("cmap_set.key_limits", call.result);
+    if (call.Ok()) call.Conforms(id::cmap_set_key_limits, call.result);
     if (failed) {
       call.Departs(
-          "cmap_set.key_limits", call.result,
+          id::cmap_set_key_limits, call.result,
           fmt::format("expected CS_OK for a name of {}", Count(step.key->size(), "character")));
     }
   } else if (effect == OpEffect::kCounts && failed && entry.value) {
@@ -95,10 +95,10 @@ bool IsSet(const MapModel::Entry& entry) {
 // the value.
 std::string_view Suspect(const MapModel::Entry& entry) {
   if (!ShortcutThatSet(entry).empty()) return ShortcutThatSet(entry);
-  if (!IsCounted(entry)) return "cmap_get.value";
+  if (!IsCounted(entry)) return id::cmap_get_value;
   const bool up = entry.cause->op == Op::kInc;
-  if (IsWrapped(*entry.value, up)) return up ? "cmap_inc.overflow" : "cmap_dec.overflow";
-  return up ? "cmap_inc.increases" : "cmap_dec.decreases";
+  if (IsWrapped(*entry.value, up)) return up ? id::cmap_inc_overflow : id::cmap_dec_overflow;
+  return up ? id::cmap_inc_increases : id::cmap_dec_decreases;
 }
 
 // cmap_get returned the stored value. Notes what this confirms about the call that stored it, about
@@ -106,14 +106,14 @@ std::string_view Suspect(const MapModel::Entry& entry) {
 void CreditValue(const Call& call, const MapModel::Entry& entry) {
   constexpr std::string_view kAsStored = "as stored";
   const ValueType type = entry.value->type;
-  if (call.step->null_type) return call.ConformsOnce("cmap_get.type.null", kAsStored);
+  if (call.step->null_type) return call.ConformsOnce(id::cmap_get_type_null, kAsStored);
   if (!call.step->buffer_size) return;
   call.ConformsOnce(TypeClause(Op::kGet, type), kAsStored);
   if (IsCounted(entry) || IsSet(entry)) {
     call.ConformsOnce(TypeClause(entry.cause->op, type), kAsStored);
   }
-  if (IsSet(entry)) call.ConformsOnce("cmap_set.stores", kAsStored);
-  if (call.connection->by_map) call.ConformsOnce("cmap_initialize_map.icmap", kAsStored);
+  if (IsSet(entry)) call.ConformsOnce(id::cmap_set_stores, kAsStored);
+  if (call.connection->by_map) call.ConformsOnce(id::cmap_initialize_map_icmap, kAsStored);
 }
 
 // cmap_get returned a wrong value or an error; `outcome` says which. The trace does not show
@@ -125,17 +125,17 @@ void BlameValue(const Call& call, const MapModel::Entry& entry, std::string_view
   const ValueType type = entry.value->type;
   const bool missing = outcome == "CS_ERR_NOT_EXIST";
   if (missing && call.connection->by_map)
-    call.Departs("cmap_initialize_map.icmap", outcome, detail);
+    call.Departs(id::cmap_initialize_map_icmap, outcome, detail);
   if (!step.buffer_size && outcome == kInvalidParam) {
-    call.Departs("cmap_get.no_value", outcome, detail);
+    call.Departs(id::cmap_get_no_value, outcome, detail);
   }
-  if (step.null_type) return call.Departs("cmap_get.type.null", outcome, detail);
+  if (step.null_type) return call.Departs(id::cmap_get_type_null, outcome, detail);
   if (IsCounted(entry)) return call.Departs(TypeClause(entry.cause->op, type), outcome, detail);
   if (!ShortcutThatSet(entry).empty()) return;
   if (!missing || !IsSet(entry)) call.Departs(TypeClause(Op::kGet, type), outcome, detail);
   if (!IsSet(entry) || (outcome.starts_with("CS_") && !missing)) return;
   call.Departs(TypeClause(Op::kSet, type), outcome, detail);
-  call.Departs("cmap_set.stores", outcome, detail);
+  call.Departs(id::cmap_set_stores, outcome, detail);
 }
 
 // Compares the outputs of a successful cmap_get with the map.
@@ -153,24 +153,24 @@ void JudgeGetOutputs(const Call& call, const MapModel::Entry& entry) {
   {
     const std::string part = ValuePart(held.type, held.bytes);
     const ScopedPart about(call, part);
-    call.Conforms("cmap_get.value", "as stored");
+    call.Conforms(id::cmap_get_value, "as stored");
   }
-  if (suspect != "cmap_get.value") {
+  if (suspect != id::cmap_get_value) {
     const ScopedPart about(call, ValueTypeName(held.type));
     call.Conforms(suspect, "as stored");
   }
-  if (!call.step->buffer_size) call.Conforms("cmap_get.no_value", "length and type");
+  if (!call.step->buffer_size) call.Conforms(id::cmap_get_no_value, "length and type");
 }
 
 // Judges what else the library wrote: behind the value, or although it returned an error.
 void JudgeWritten(const Call& call) {
   const std::string_view beyond = call.Output("beyond");
   if (!beyond.empty()) {
-    call.DepartsWith("cmap_get.length_checked", "writes behind the value",
+    call.DepartsWith(id::cmap_get_length_checked, "writes behind the value",
                      Count(ParseNumber<int64_t>(beyond).value_or(0), "byte"),
                      call.step->buffer_size == 0 ? SituationId::kEmptyBuffer : SituationId::kUsual);
   } else if (call.step->buffer_size) {
-    call.Conforms("cmap_get.length_checked", "nothing behind the value");
+    call.Conforms(id::cmap_get_length_checked, "nothing behind the value");
   }
   RecordOutputsAfterError(call);
 }
@@ -179,9 +179,9 @@ void JudgeGetOfAbsent(const Call& call, const MapModel::Entry& entry) {
   const std::string& key = *call.step->key;
   // The key is absent, and the client changed it last. So its cmap_delete is judged here too.
   if (entry.cause != nullptr && entry.cause->by == Actor::kClient) {
-    if (call.result == "CS_ERR_NOT_EXIST") call.ConformsOnce("cmap_delete.deletes", "gone");
+    if (call.result == "CS_ERR_NOT_EXIST") call.ConformsOnce(id::cmap_delete_deletes, "gone");
     if (call.Ok()) {
-      call.Departs("cmap_delete.deletes", "still there",
+      call.Departs(id::cmap_delete_deletes, "still there",
                    fmt::format("expected CS_ERR_NOT_EXIST of {}, which was deleted", key));
     }
   }
@@ -195,7 +195,7 @@ void JudgeShortBuffer(const Call& call, size_t length) {
   if (call.result == kInvalidParam) {
     call.Conforms(FunctionClauses(Op::kGet).returns, "an error", situation);
   }
-  call.Expects("cmap_get.short_buffer", kInvalidParam, call.result, situation);
+  call.Expects(id::cmap_get_short_buffer, kInvalidParam, call.result, situation);
 }
 
 // Compares the outputs of a shortcut with the map.
@@ -206,7 +206,7 @@ void JudgeTypedGet(const Call& call, const MapModel::Entry& entry) {
   if (entry.value->type != type) {
     const std::string part = TypesPart(entry.value->type, type);
     const ScopedPart about(call, part);
-    return call.Expects("cmap_get.shortcuts.other_type", "CS_ERR_INVALID_PARAM", call.result);
+    return call.Expects(id::cmap_get_shortcuts_other_type, "CS_ERR_INVALID_PARAM", call.result);
   }
   // The trace does not show whether the shortcut that set the value or the one that got it was
   // wrong.
@@ -217,7 +217,8 @@ void JudgeTypedGet(const Call& call, const MapModel::Entry& entry) {
   if (!call.Ok()) return blame(call.result, "expected CS_OK, because the key has the type");
   if (GetShows(*call.step, *call.outputs, *entry.value)) {
     call.Conforms(own, "as stored");
-    if (type == ValueType::kString) call.Conforms("cmap_get.shortcuts.string.allocated", "a text");
+    if (type == ValueType::kString)
+      call.Conforms(id::cmap_get_shortcuts_string_allocated, "a text");
     if (!setter.empty()) call.Conforms(setter, "as stored");
     return;
   }
@@ -225,7 +226,7 @@ void JudgeTypedGet(const Call& call, const MapModel::Entry& entry) {
   const std::string detail =
       fmt::format("expected {}, got {}", ShownByGet(*call.step, *entry.value), got);
   if (got == "NULL" || got == "untouched") {
-    return call.Departs("cmap_get.shortcuts.string.allocated", "no text", detail);
+    return call.Departs(id::cmap_get_shortcuts_string_allocated, "no text", detail);
   }
   blame("another value", detail);
 }
@@ -257,22 +258,22 @@ void JudgeChange(RunState& state, const Call& call) {
       call.Expects(row.read_only, "CS_ERR_ACCESS", call.result);
       break;
     case RefusalReason::kLength:
-      call.Expects("cmap_set.key_length", "CS_ERR_NAME_TOO_LONG", call.result);
+      call.Expects(id::cmap_set_key_length, "CS_ERR_NAME_TOO_LONG", call.result);
       break;
     case RefusalReason::kNotExist:
     case RefusalReason::kUnusualName:
       JudgeAbsentKey(call);
       break;
     case RefusalReason::kCharacters:
-      JudgeOpen(call, "cmap_set.key_characters", "undocumented.set.key_characters");
+      JudgeOpen(call, id::cmap_set_key_characters, id::undocumented_set_key_characters);
       break;
     case RefusalReason::kValue:
-      JudgeOpen(call, {}, "undocumented.set.value_length", ValueProblem(*step.value));
+      JudgeOpen(call, {}, id::undocumented_set_value_length, ValueProblem(*step.value));
       break;
     case RefusalReason::kNotInteger: {
       const ScopedPart about(call, ValueTypeName(entry.value->type));
-      JudgeOpen(call, step.op == Op::kInc ? "cmap_inc.types" : "cmap_dec.types",
-                "undocumented.adjust.not_an_integer", InFunction(step.op));
+      JudgeOpen(call, step.op == Op::kInc ? id::cmap_inc_types : id::cmap_dec_types,
+                id::undocumented_adjust_not_an_integer, InFunction(step.op));
       break;
     }
     case RefusalReason::kUnknown:
@@ -296,10 +297,11 @@ void JudgeGet(RunState& state, const Call& call) {
   // After a fault the key may be missing, and then nothing is written.
   if (lacks_output && (call.surely_dead || state.injected)) return;
   if (step.null_output) {
-    return call.Records("undocumented.null_output", call.result, SituationId::kTypedGetters);
+    return call.Records(id::undocumented_null_output, call.result, SituationId::kTypedGetters);
   }
   if (step.buffer_size && step.null_value_len) {
-    return call.Records("undocumented.null_output", call.result, SituationId::kBufferWithoutLength);
+    return call.Records(id::undocumented_null_output, call.result,
+                        SituationId::kBufferWithoutLength);
   }
   if (!step.key) return JudgeLackingArgument(state, call);
   if (!call.connection->modelled) return JudgeOtherMap(state, call);

@@ -18,16 +18,16 @@ constexpr std::string_view kClearPrefix = "stats.clear.";
 std::string_view ClauseOf(const Statistic& statistic) {
   switch (statistic.group) {
     case StatisticGroup::kTotem:
-      return "cmap_keys.stats.srp";
+      return id::cmap_keys_stats_srp;
     case StatisticGroup::kLink:
-      return statistic.name == "tx_total_retries" ? "cmap_keys.stats.knet.retries"
-                                                  : "cmap_keys.stats.knet";
+      return statistic.name == "tx_total_retries" ? id::cmap_keys_stats_knet_retries
+                                                  : id::cmap_keys_stats_knet;
     case StatisticGroup::kConnections:
-      return "cmap_keys.stats.ipcs";
+      return id::cmap_keys_stats_ipcs;
     case StatisticGroup::kConnection:
-      if (statistic.name == "queue_size") return "cmap_keys.stats.connection.queue_size";
-      if (statistic.name == "service_id") return "cmap_keys.stats.connection.service_id";
-      return "cmap_keys.stats.connection";
+      if (statistic.name == "queue_size") return id::cmap_keys_stats_connection_queue_size;
+      if (statistic.name == "service_id") return id::cmap_keys_stats_connection_service_id;
+      return id::cmap_keys_stats_connection;
   }
   return {};
 }
@@ -45,7 +45,7 @@ void RecordType(const Call& call, const Statistic& statistic) {
   const std::string_view type = call.Output("type");
   const std::string_view expected = ValueTypeName(statistic.type);
   if (type.empty()) return;
-  call.Records("undocumented.stats_types",
+  call.Records(id::undocumented_stats_types,
                type == expected ? "as in corosync 3.1" : fmt::format("{} for {}", type, expected));
 }
 
@@ -70,15 +70,15 @@ void JudgeStatisticsKey(RunState& state, const Call& call) {
   const ScopedPart about(call, "the statistics");
   const bool again = !iterator->given.insert(key).second;
   if (again && !key.starts_with(kConnectionStatistics)) {
-    call.DepartsWith("cmap_iter_next.next", "a key twice", key);
+    call.DepartsWith(id::cmap_iter_next_next, "a key twice", key);
   }
   // Traces rename the processes and addresses in the keys of connections.
   const bool is_renamed = iterator->prefix.size() > kConnectionStatistics.size() + 2;
   if (is_renamed && key.starts_with(kConnectionStatistics)) return;
   if (key.starts_with(iterator->prefix)) {
-    return call.Conforms("cmap_iter_init.prefix", kAsDocumented);
+    return call.Conforms(id::cmap_iter_init_prefix, kAsDocumented);
   }
-  call.Departs("cmap_iter_init.prefix", "a key without the prefix",
+  call.Departs(id::cmap_iter_init_prefix, "a key without the prefix",
                fmt::format("expected keys with {}, got {}", iterator->prefix, key));
 }
 
@@ -115,17 +115,17 @@ void JudgeConnectionCount(RunState& state, const Call& call, uint64_t number) {
   if (!change || change->expected == 0 || !HasOnlyOwnConnections(state)) return;
   const ScopedPart about(call, FindStatistic(key)->name);
   if (change->found == change->expected)
-    return call.Conforms("cmap_keys.stats.ipcs", change->expected > 0 ? "rises" : "falls");
+    return call.Conforms(id::cmap_keys_stats_ipcs, change->expected > 0 ? "rises" : "falls");
   call.Departs(
-      "cmap_keys.stats.ipcs", "miscounted",
+      id::cmap_keys_stats_ipcs, "miscounted",
       fmt::format("{} has changed by {:+}; expected {:+}", key, change->found, change->expected));
 }
 
 void JudgeStatisticRead(RunState& state, const Call& call) {
   const std::string& key = *call.step->key;
   if (key.starts_with(kClearPrefix)) {
-    if (!call.Ok()) return call.Conforms("cmap_keys.stats.clear", "cannot be read");
-    return call.DepartsWith("cmap_keys.stats.clear", "can be read", key);
+    if (!call.Ok()) return call.Conforms(id::cmap_keys_stats_clear, "cannot be read");
+    return call.DepartsWith(id::cmap_keys_stats_clear, "can be read", key);
   }
   const Statistic* const known = FindStatistic(key);
   if (known == nullptr) return;
@@ -140,8 +140,8 @@ void JudgeStatisticRead(RunState& state, const Call& call) {
   const auto cleared = state.cleared_statistics.Read(key, *number);
   if (!cleared || state.injected) return;
   const ScopedPart about(call, cleared->what);
-  if (*number < cleared->before) return call.Conforms("cmap_keys.stats.clear", "cleared");
-  call.DepartsWith("cmap_keys.stats.clear", "not cleared",
+  if (*number < cleared->before) return call.Conforms(id::cmap_keys_stats_clear, "cleared");
+  call.DepartsWith(id::cmap_keys_stats_clear, "not cleared",
                    fmt::format("{} was {} before {}{} was set, and is now {}", key, cleared->before,
                                kClearPrefix, cleared->what, *number));
 }
@@ -152,7 +152,7 @@ void JudgeClearing(RunState& state, const Call& call) {
   const auto known = std::find(names.begin(), names.end(), what);
   if (known == names.end() || !call.step->value) return;
   const ScopedPart about(call, *known);
-  call.Expects("cmap_keys.stats.clear", "CS_OK", call.result);
+  call.Expects(id::cmap_keys_stats_clear, "CS_OK", call.result);
   if (!call.Ok()) return;
   state.cleared_statistics.Clear(*known);
   state.statistic_watches.Forget();
@@ -170,18 +170,18 @@ void JudgeStatisticChange(RunState& state, const Call& call) {
   // clause that it is read-only.
   if (!call.Ok() && call.result != "CS_ERR_ACCESS") return;
   const ScopedPart about(call, FunctionClauses(step.op).function);
-  call.Expects("cmap_keys.stats.read_only", "CS_ERR_ACCESS", call.result);
+  call.Expects(id::cmap_keys_stats_read_only, "CS_ERR_ACCESS", call.result);
 }
 
 void JudgeLongName(const Call& call) {
   if (EffectOf(call.step->op) != OpEffect::kSets) return JudgeAbsentKey(call);
-  call.Expects("cmap_set.key_length", "CS_ERR_NAME_TOO_LONG", call.result);
+  call.Expects(id::cmap_set_key_length, "CS_ERR_NAME_TOO_LONG", call.result);
 }
 
 // The map of statistics must have only its own keys.
 void JudgeMap(const Call& call, bool right, std::string_view outcome, std::string_view key) {
-  if (right) return call.Conforms("cmap_initialize_map.stats", outcome);
-  call.DepartsWith("cmap_initialize_map.stats", "a key of another map", std::string(key));
+  if (right) return call.Conforms(id::cmap_initialize_map_stats, outcome);
+  call.DepartsWith(id::cmap_initialize_map_stats, "a key of another map", std::string(key));
 }
 
 }  // namespace
@@ -210,7 +210,7 @@ void JudgeOtherMap(RunState& state, const Call& call) {
     case OpEffect::kCounts:
       if (own) return JudgeStatisticChange(state, call);
       if (step.key->size() > kLongestKey) return JudgeLongName(call);
-      return call.Records("undocumented.stats_map", call.result, InFunction(step.op));
+      return call.Records(id::undocumented_stats_map, call.result, InFunction(step.op));
     default:
       return;
   }
@@ -223,20 +223,20 @@ void JudgeStatisticCallback(StatisticWatches& watches, const Call& call, const T
   const std::string_view key = event.Field("key");
   const std::string_view word = event.Field("event");
   if (!key.starts_with(kStatsPrefix)) {
-    return call.DepartsWith("cmap_initialize_map.stats", "told of another map's key",
+    return call.DepartsWith(id::cmap_initialize_map_stats, "told of another map's key",
                             std::string(key));
   }
   if (word != "ADD" && word != "DELETE" && word != "MODIFY") {
-    call.DepartsWith("cmap_track_add.callback.event", "another event", std::string(word));
+    call.DepartsWith(id::cmap_track_add_callback_event, "another event", std::string(word));
   }
   if (key == kClosedConnections) {
     if (!watches.ToldCount(call.connection, event.Field("track"), event.Field("new"))) {
-      return call.DepartsWith("cmap_keys.stats.tracked_key", "called without a change",
+      return call.DepartsWith(id::cmap_keys_stats_tracked_key, "called without a change",
                               fmt::format("{} is still {}", key, event.Field("new")));
     }
     if (!watches.Told(call.connection, News::kChanged)) return;
-    if (word == "MODIFY") return call.Conforms("cmap_keys.stats.tracked_key", "called");
-    return call.DepartsWith("cmap_keys.stats.tracked_key", fmt::format("{} for MODIFY", word),
+    if (word == "MODIFY") return call.Conforms(id::cmap_keys_stats_tracked_key, "called");
+    return call.DepartsWith(id::cmap_keys_stats_tracked_key, fmt::format("{} for MODIFY", word),
                             std::string(key));
   }
   if (!key.starts_with(kConnectionStatistics) || (word != "ADD" && word != "DELETE")) return;
@@ -244,7 +244,7 @@ void JudgeStatisticCallback(StatisticWatches& watches, const Call& call, const T
   watches.ToldKey(call.connection, news, key);
   if (!watches.Told(call.connection, news)) return;
   const ScopedPart about(call, word);
-  call.Conforms("cmap_keys.stats.tracked_prefix", "called");
+  call.Conforms(id::cmap_keys_stats_tracked_prefix, "called");
 }
 
 void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call) {
@@ -255,14 +255,14 @@ void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call) {
     const bool key = news == News::kChanged;
     const ScopedPart about(call, news == News::kCame ? "ADD" : "DELETE");
     call.DepartsWith(
-        key ? "cmap_keys.stats.tracked_key" : "cmap_keys.stats.tracked_prefix", "not called",
+        key ? id::cmap_keys_stats_tracked_key : id::cmap_keys_stats_tracked_prefix, "not called",
         key ? "a connection was closed, and the tracker of the count was not notified"
             : "a connection came or went, and the tracker of the prefix was not notified");
   }
   const std::string left = watches.TakeKeyLeft(call.connection, call.begun_ns);
   if (left.empty()) return;
   const ScopedPart about(call, "DELETE");
-  call.DepartsWith("cmap_keys.stats.tracked_prefix", "not called",
+  call.DepartsWith(id::cmap_keys_stats_tracked_prefix, "not called",
                    "a connection went, and the tracker of the prefix was not notified of " + left);
 }
 

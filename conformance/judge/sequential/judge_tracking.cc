@@ -35,8 +35,8 @@ void JudgeNewTrackHandle(const Table<Tracker>& trackers, const Call& call) {
   const bool taken = std::any_of(first, last, [&](const auto& named) {
     return trackers[named.second].state != Tracker::State::kDeleted;
   });
-  if (!taken) return call.Conforms("cmap_track_add.cmap_track_handle", "a new handle");
-  call.DepartsWith("cmap_track_add.cmap_track_handle", "the handle of another tracker",
+  if (!taken) return call.Conforms(id::cmap_track_add_cmap_track_handle, "a new handle");
+  call.DepartsWith(id::cmap_track_add_cmap_track_handle, "the handle of another tracker",
                    fmt::format("{} belongs to a tracker that was not deleted", name));
 }
 
@@ -51,7 +51,7 @@ void JudgeTracked(const Table<Tracker>& trackers, const Call& call) {
     (t.key == call.step->key ? same_key : other_key) = true;
   }
   if (!same_key && !other_key) return JudgeOk(call);
-  call.Departs(same_key ? "cmap_track_add.several_times" : "cmap_track_add.several_keys",
+  call.Departs(same_key ? id::cmap_track_add_several_times : id::cmap_track_add_several_keys,
                call.result,
                fmt::format("expected CS_OK beside another tracker, got {}", call.result));
 }
@@ -71,16 +71,16 @@ bool JudgeTrackedStatistics(const Call& call) {
   const int32_t mask = call.step->track;
   if (mask == (kTrackModify | kTrackPrefix)) {
     if (call.Ok()) {
-      call.Departs("cmap_track_add.notes.stats_keys", "modifications of a prefix",
+      call.Departs(id::cmap_track_add_notes_stats_keys, "modifications of a prefix",
                    "expected an error for modifications of a prefix of the statistics");
     } else {
-      call.Conforms("cmap_track_add.notes.stats_keys", "an error", SituationId::kPrefixModified);
+      call.Conforms(id::cmap_track_add_notes_stats_keys, "an error", SituationId::kPrefixModified);
     }
     return true;
   }
   const bool key = mask == kTrackModify;
   if (!key && mask != (kComeAndGo | kTrackPrefix)) return false;
-  call.Expects(key ? "cmap_track_add.notes.stats_keys" : "cmap_track_add.notes.stats_prefixes",
+  call.Expects(key ? id::cmap_track_add_notes_stats_keys : id::cmap_track_add_notes_stats_prefixes,
                "CS_OK", call.result);
   return false;
 }
@@ -89,21 +89,22 @@ bool JudgeTrackedStatistics(const Call& call) {
 // there is no such question.
 std::string_view OpenQuestion(const Call& call) {
   const Step& step = *call.step;
-  if (step.null_output) return "undocumented.null_output";
-  if (step.key && step.key->size() > kLongestKey) return "undocumented.track_add.long_key";
+  if (step.null_output) return id::undocumented_null_output;
+  if (step.key && step.key->size() > kLongestKey) return id::undocumented_track_add_long_key;
   if (AsksForPartOfPrefix(call)) {
     // The page says that modifications under a prefix cannot be tracked. It leaves other masks
     // open.
-    return step.track == (kTrackModify | kTrackPrefix) ? "" : "undocumented.track_add.stats_prefix";
+    return step.track == (kTrackModify | kTrackPrefix) ? ""
+                                                       : id::undocumented_track_add_stats_prefix;
   }
-  if (!step.key || step.key->empty()) return "undocumented.track_add.null_key";
-  if ((step.track & kEventBits) == 0) return "undocumented.track_add.empty_track_type";
+  if (!step.key || step.key->empty()) return id::undocumented_track_add_null_key;
+  if ((step.track & kEventBits) == 0) return id::undocumented_track_add_empty_track_type;
   return {};
 }
 
 Situation OpenSituation(std::string_view open, const Step& step) {
-  if (open == "undocumented.null_output") return InFunction(step.op);
-  if (open != "undocumented.track_add.null_key") return {};
+  if (open == id::undocumented_null_output) return InFunction(step.op);
+  if (open != id::undocumented_track_add_null_key) return {};
   return (step.track & kTrackPrefix) != 0 ? SituationId::kAddedWithPrefix
                                           : SituationId::kAddedWithoutPrefix;
 }
@@ -131,11 +132,11 @@ void JudgeTrackAdd(RunState& state, const Call& call) {
     if (!refused && JudgedWithoutService(state, call)) return;
     if (!step.null_notify && call.connection->map == kStatistics) {
       if (call.Ok()) AddTracker(state, call, Tracker::State::kUncertain);
-      return call.Records("undocumented.track_add.stats_bits", call.result);
+      return call.Records(id::undocumented_track_add_stats_bits, call.result);
     }
-    call.Expects(
-        step.null_notify ? "cmap_track_add.invalid_notify_fn" : "cmap_track_add.invalid_track_type",
-        "CS_ERR_INVALID_PARAM", call.result);
+    call.Expects(step.null_notify ? id::cmap_track_add_invalid_notify_fn
+                                  : id::cmap_track_add_invalid_track_type,
+                 "CS_ERR_INVALID_PARAM", call.result);
     if (call.Ok()) AddTracker(state, call, Tracker::State::kUncertain);
     return;
   }
@@ -165,7 +166,7 @@ void JudgeTrackDelete(RunState& state, const Call& call) {
   // For an invalid track handle, CS_ERR_BAD_HANDLE is correct even if the service is gone.
   if (!refused && JudgedWithoutService(state, call)) return;
   if (!valid) {
-    call.Expects("cmap_track_delete.bad_handle", "CS_ERR_BAD_HANDLE", call.result,
+    call.Expects(id::cmap_track_delete_bad_handle, "CS_ERR_BAD_HANDLE", call.result,
                  IsUnchecked(step.raw_track) ? SituationId::kUncheckedHandle : SituationId::kUsual);
     if (!call.Ok()) return;
     // The call accepted an invalid track handle, so it may have deleted any tracker, or none.

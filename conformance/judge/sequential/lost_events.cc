@@ -7,6 +7,7 @@
 
 #include "conformance/judge/function_clauses.h"
 #include "conformance/judge/trace_lines.h"
+#include "conformance/spec/clause_ids.h"
 
 namespace cmapsim {
 inline namespace judge {
@@ -93,19 +94,19 @@ std::string_view LostEvents::ClauseOfLost(const Event& lost, const Survey& surve
         return other.connection == t.connection && other.key == t.key &&
                other.IsPrefix() == t.IsPrefix();
       })) {
-    return "cmap_track_add.several_times";
+    return id::cmap_track_add_several_times;
   }
   const bool prefix = survey.anything ? survey.PrefixesMissing() : IsPrefixed(delivery_, lost);
-  if (prefix && !survey.OneKindMissing()) return "cmap_track_add.track_type.prefix";
+  if (prefix && !survey.OneKindMissing()) return id::cmap_track_add_track_type_prefix;
   if ((survey.kinds & kind) == 0) return EventClause(kind);
   if (ToldToAnother(delivery_, lost,
                     [&](const Tracker& other) { return other.connection != t.connection; })) {
-    return "cmap_initialize.several";
+    return id::cmap_initialize_several;
   }
   if (ToldToAnother(delivery_, lost, [&](const Tracker& other) { return other.key != t.key; })) {
-    return "cmap_track_add.several_keys";
+    return id::cmap_track_add_several_keys;
   }
-  return "cmap_track_add.notify_fn";
+  return id::cmap_track_add_notify_fn;
 }
 
 // Tells whether some call on this connection surely left other events pending, and broke the same
@@ -125,7 +126,7 @@ bool LostEvents::ExplainedByConvicted(const std::vector<Index<Passing>>& passing
 bool LostEvents::IsFaultOfCall(const Event& e, const std::vector<Index<Passing>>& passings,
                                const Survey& survey) const {
   if (std::all_of(passings.begin(), passings.end(), [&](Index<Passing> index) {
-        return passings_[index].clause == "cmap_fd_get.poll";
+        return passings_[index].clause == id::cmap_fd_get_poll;
       })) {
     return true;
   }

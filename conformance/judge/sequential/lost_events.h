@@ -6,7 +6,7 @@
 // distinguishes it from the others: its kind of change, the prefix, the second tracker of a key, or
 // the second connection.
 //
-//   lost.PassBy(call, "cmap_dispatch.all", "callbacks left waiting", call.begun_ns);
+//   lost.PassBy(call, id::cmap_dispatch_all, "callbacks left waiting", call.begun_ns);
 //   lost.Came(event);      // it was dispatched after all
 //   lost.Judge();          // once, after the last line
 #pragma once

@@ -14,6 +14,7 @@
 #include "conformance/judge/function_clauses.h"
 #include "conformance/judge/sequential/callback_match.h"
 #include "conformance/judge/sequential/run_state.h"
+#include "conformance/spec/clause_ids.h"
 
 namespace cmapsim {
 inline namespace judge {

@@ -10,8 +10,8 @@
 
 #include "conformance/judge/verdict.h"
 #include "conformance/search/lists.h"
+#include "conformance/spec/clause_ids.h"
 #include "conformance/spec/expectations.h"
-#include "conformance/written/abi.h"
 
 namespace cmapsim {
 inline namespace report {
@@ -60,7 +60,8 @@ ByClauseInSituation SeenInReports(const std::vector<TargetReport>& reports) {
   ByClauseInSituation all;
   for (const TargetReport& report : reports) {
     for (const SituationSummary& met : report.situations) {
-      if (met.clause != kFunctionsClause) Enter(report, met, all[{met.clause, met.situation}]);
+      if (met.clause != id::undocumented_abi_functions)
+        Enter(report, met, all[{met.clause, met.situation}]);
     }
   }
   return all;
@@ -69,7 +70,8 @@ ByClauseInSituation SeenInReports(const std::vector<TargetReport>& reports) {
 // Nothing: no report tells which functions the library lacks.
 std::optional<std::vector<std::string>> LacksIn(const std::vector<TargetReport>& reports) {
   for (const TargetReport& report : reports) {
-    if (std::ranges::count(report.situations, kFunctionsClause, &SituationSummary::clause) > 0)
+    if (std::ranges::count(report.situations, id::undocumented_abi_functions,
+                           &SituationSummary::clause) > 0)
       return report.target.lacking_functions;
   }
   return {};

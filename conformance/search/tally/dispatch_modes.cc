@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "conformance/spec/clause.h"
+#include "conformance/spec/clause_ids.h"
 #include "conformance/spec/dispatch_errors.h"
 #include "conformance/written/dispatch_errnos.h"
 #include "conformance/written/error_codes.h"
@@ -28,7 +29,8 @@ std::optional<std::string> EffectOf(const Expectations& known, std::string_view 
 
 bool AsksForDispatchErrors(std::string_view clause_glob) {
   return std::ranges::any_of(ClauseRegister::Get().Select(clause_glob), [](const Clause* clause) {
-    return clause->id.starts_with(kDispatchErrorClauses) || clause->id == kDispatchErrnoClause;
+    return clause->id.starts_with(kDispatchErrorClauses) ||
+           clause->id == id::undocumented_dispatch_errno;
   });
 }
 

@@ -279,22 +279,22 @@ void AddServicePlans(std::vector<Property>& out) {
     return property;
   };
   add("iteration", "each kind of change comes at each position of an iterator",
-      {"cmap_iter_next.next", "cmap_iter_init.iterates"}, &of_service::ChangedConfiguration);
+      {id::cmap_iter_next_next, id::cmap_iter_init_iterates}, &of_service::ChangedConfiguration);
   add("iteration-of-statistics", "a client comes, leaves or clears at each position of an iterator",
-      {"cmap_iter_next.returns"}, &of_service::ChangedStatistics);
+      {id::cmap_iter_next_returns}, &of_service::ChangedStatistics);
   add("names", "each function gets names with each byte",
-      {"cmap_set.returns", "cmap_set.key_characters"}, &of_service::Names);
+      {id::cmap_set_returns, id::cmap_set_key_characters}, &of_service::Names);
   add("values", "each function gets texts with each byte, and with their NUL",
-      {"cmap_set.returns", "cmap_get.value"}, &of_service::Values);
-  add("listed-keys", "each key that an iteration returns can be read", {"cmap_get.value"},
+      {id::cmap_set_returns, id::cmap_get_value}, &of_service::Values);
+  add("listed-keys", "each key that an iteration returns can be read", {id::cmap_get_value},
       &of_service::ListedKeys);
   add("without-knet", "a corosync without knet lists, reads and clears its keys",
-      {"cmap_get.value"}, &of_service::WithoutKnet)
+      {id::cmap_get_value}, &of_service::WithoutKnet)
       .is_optional = true;
   add("silent-client", "another client is served while one is silent at each place",
-      {"cmap_initialize.returns", "cmap_set.returns"}, &of_service::Silences);
+      {id::cmap_initialize_returns, id::cmap_set_returns}, &of_service::Silences);
   add("backlog", "none of 5,000 pending events is lost, even in a day",
-      CallbackClauses({"cmap_dispatch.blocking"}), &of_service::Backlogs);
+      CallbackClauses({id::cmap_dispatch_blocking}), &of_service::Backlogs);
 }
 
 }  // namespace suite

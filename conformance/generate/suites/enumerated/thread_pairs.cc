@@ -218,7 +218,7 @@ void AddThreadPairs(std::vector<Property>& out) {
   const auto add = [&adder](std::string_view name, const std::string& state,
                             std::vector<pairs::Hold> holds, size_t single) {
     adder(name, "a thread makes each kind of call while another " + state,
-          {"cmap_get.returns", "cmap_dispatch.all"}, nullptr)
+          {id::cmap_get_returns, id::cmap_dispatch_all}, nullptr)
         .small_plans = std::bind_front(&pairs::PairsOf, std::move(holds), single);
   };
   std::vector<pairs::Hold> callbacks;
@@ -237,7 +237,7 @@ void AddThreadPairs(std::vector<Property>& out) {
   add("ended", "has ended", {&pairs::AfterEnd}, 1);
   PropertyAdder(out, "enumerated")(
       "death-under-signals", "a call sees the death of the service under periodic signals",
-      {"cmap_get.errors.CS_ERR_LIBRARY", "cmap_dispatch.errors.CS_ERR_LIBRARY"}, nullptr)
+      {id::cmap_get_errors_CS_ERR_LIBRARY, id::cmap_dispatch_errors_CS_ERR_LIBRARY}, nullptr)
       .small_plans = &pairs::DeathsUnderSignals;
 }
 

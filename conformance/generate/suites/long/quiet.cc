@@ -48,7 +48,7 @@ void AddQuietProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "connections", TargetNeeds::kVirtualClock);
   Property& quiet =
       add("quiet", "connections, trackers, iterators and keys last while the client is quiet",
-          CallbackClauses({"cmap_dispatch.one", "cmap_iter_next.next", "cmap_set.returns"}),
+          CallbackClauses({id::cmap_dispatch_one, id::cmap_iter_next_next, id::cmap_set_returns}),
           &QuietClient);
   quiet.table = 3;
   quiet.gets_faults = false;

@@ -260,30 +260,30 @@ void AddLongProperties(std::vector<Property>& out) {
   const size_t first = out.size();
   const PropertyAdder add(out, "long", TargetNeeds::kVirtualClock);
   add("connections", "hundreds of connections come and go beside an old one",
-      {"cmap_initialize.returns", "cmap_finalize.handle_not_reused"}, &Connections);
+      {id::cmap_initialize_returns, id::cmap_finalize_handle_not_reused}, &Connections);
   add("connections-without-service", "a connection works after hundreds that found no service",
-      {"cmap_initialize.returns", "cmap_initialize.errors.CS_ERR_LIBRARY"},
+      {id::cmap_initialize_returns, id::cmap_initialize_errors_CS_ERR_LIBRARY},
       &ConnectionsWithoutService);
   add("refused-connections", "the service refuses hundreds of connections beside an old one",
-      {"cmap_initialize.returns"}, &RefusedConnections);
+      {id::cmap_initialize_returns}, &RefusedConnections);
   add("trackers", "hundreds of trackers come and go beside an old one",
-      CallbackClauses({"cmap_track_add.returns", "cmap_track_delete.bad_handle"}), &Trackers);
+      CallbackClauses({id::cmap_track_add_returns, id::cmap_track_delete_bad_handle}), &Trackers);
   add("iterators", "hundreds of iterators come and go beside an old one",
-      {"cmap_iter_init.returns", "cmap_iter_next.next"}, &Iterators);
+      {id::cmap_iter_init_returns, id::cmap_iter_next_next}, &Iterators);
   add("keys", "a key is set, counted, read and deleted hundreds of times",
-      {"cmap_set.returns", "cmap_get.value", "cmap_delete.returns"}, &Keys);
-  add("changes/one", "hundreds of dispatches of ONE get an event each", {"cmap_dispatch.one"},
+      {id::cmap_set_returns, id::cmap_get_value, id::cmap_delete_returns}, &Keys);
+  add("changes/one", "hundreds of dispatches of ONE get an event each", {id::cmap_dispatch_one},
       &Changes)
       .mode = kDispatchOne;
   add("changes/one-nonblocking", "hundreds of dispatches of ONE_NONBLOCKING get an event each",
-      {"cmap_dispatch.one_nonblocking"}, &Changes, /*live=*/false)
+      {id::cmap_dispatch_one_nonblocking}, &Changes, /*live=*/false)
       .mode = kDispatchOneNonblocking;
   add("signals", "hundreds of signals come in one wait",
-      {"cmap_dispatch.one", "cmap_get.returns", "cmap_initialize.returns"}, &Signals);
-  add("events", "one connection gets 70,000 events", CallbackClauses({"cmap_dispatch.blocking"}),
+      {id::cmap_dispatch_one, id::cmap_get_returns, id::cmap_initialize_returns}, &Signals);
+  add("events", "one connection gets 70,000 events", CallbackClauses({id::cmap_dispatch_blocking}),
       &Events, /*live=*/false);
   add("backlog", "no request loses any of up to 5,000 pending events",
-      CallbackClauses({"cmap_dispatch.blocking"}), &Backlog);
+      CallbackClauses({id::cmap_dispatch_blocking}), &Backlog);
   for (size_t i = first; i < out.size(); ++i) {
     out[i].table = 3;
     out[i].gets_faults = false;
