@@ -194,7 +194,7 @@ class Fuzzer {
     if (is_one_fault && !result.finding && !ground.baseline.daemon &&
         one.transport == given_.transport)
       ground.further.Add(index, one.trial, *run);
-    if (result.finding || MayNeedPreemption(one.trial, *run)) result.run = std::move(*run);
+    if (result.finding || !WhyNotJudged(one.trial, *run).empty()) result.run = std::move(*run);
     return result;
   }
 
@@ -211,9 +211,9 @@ class Fuzzer {
       corpus_.push_back(one);
       watch_.Keep(one);
     }
-    if (result.finding) TakeFinding(one, result);
-    if (MayNeedPreemption(one.trial, result.run))
-      AddIfNew(std::string(kNotPreempted), report_.baseline.told);
+    if (result.finding) return TakeFinding(one, result);
+    if (const std::string_view why = WhyNotJudged(one.trial, result.run); !why.empty())
+      AddIfNew(std::string(why), report_.baseline.told);
   }
 
   void TakeFinding(const FuzzCase& one, Result& result) {

@@ -137,7 +137,8 @@ class ProgramSubject : public SweepSubject {
         AddSeconds(trial, *run, tried);
     }
     const std::lock_guard lock(mutex_);
-    needs_preemption_ = needs_preemption_ || MayNeedPreemption(trial, *run);
+    if (const std::string_view why = WhyNotJudged(trial, *run); !finding && !why.empty())
+      not_judged_.insert(why);
     if (!finding) return tried;
     if (turn.is_pair && IsFoundByOnePartAlone(*finding, *run, trial)) {
       tried.of_one = 1;
@@ -275,7 +276,7 @@ class ProgramSubject : public SweepSubject {
     ProgramSweepReport report = {
         swept, SortOut(std::move(confirmed)), baseline_, share_, not_in_sample_, points_of_whole_};
     report.pairs.of_one += report.of_one;
-    if (needs_preemption_) report.baseline.told.emplace_back(kNotPreempted);
+    for (const std::string_view why : not_judged_) report.baseline.told.emplace_back(why);
     for (const ProgramCause& cause : report.not_repeated)
       report.baseline.told.push_back(NotRepeated(cause));
     for (ProgramCause& cause : report.causes) {
@@ -300,7 +301,7 @@ class ProgramSubject : public SweepSubject {
   std::set<std::string> alone_;  // keys of causes that one fault shows alone
   ProgramShare share_;
   SweepState state_;
-  bool needs_preemption_ = false;
+  std::set<std::string_view> not_judged_;  // the reasons
 };
 
 }  // namespace

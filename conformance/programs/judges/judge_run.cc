@@ -235,11 +235,23 @@ bool DidAs(const Baseline& control, const ProgramOutcome& run) {
   return run.ending == control.run.ending && Lacking(owed, control.Done(run)).empty();
 }
 
-}  // namespace
-
+// Tells whether the run may hang only because a new thread spins until its creator goes on. Linux
+// would preempt that thread, and a world does not.
 bool MayNeedPreemption(const Trial& trial, const ProgramOutcome& run) {
   return run.ending.kind == EndingKind::kHang &&
          std::ranges::count(trial.switches, Switch::kAtCreation, &Switch::at) > 0;
+}
+
+}  // namespace
+
+std::string_view WhyNotJudged(const Trial& trial, const ProgramOutcome& run) {
+  if (MayNeedPreemption(trial, run)) {
+    return "not judged: it computes without end when a new thread runs first, and may only wait "
+           "for "
+           "another thread";
+  }
+  if (run.ending.limit != RunLimit::kTrace) return {};
+  return "not judged: the end of runs in which it makes so many calls that the trace is full";
 }
 
 MaybeFinding ProgramJudge::Find(const Trial& trial, const ProgramOutcome& run,

@@ -46,12 +46,8 @@ class ProgramJudge {
   std::map<std::string, std::shared_ptr<const Baseline>> control_runs_;  // by plan
 };
 
-// Tells whether the run may hang only because a new thread spins until its creator goes on. Linux
-// would preempt that thread, and a world does not, so such a run is not judged.
-[[nodiscard]] bool MayNeedPreemption(const Trial& trial, const ProgramOutcome& run);
-inline constexpr char kNotPreempted[] =
-    "not judged: it computes without end when a new thread runs first, and may only wait for "
-    "another thread";
+// The note for a run that had no finding only because it could not be judged. Empty: it was judged.
+[[nodiscard]] std::string_view WhyNotJudged(const Trial& trial, const ProgramOutcome& run);
 
 }  // namespace programs
 }  // namespace cmapsim
