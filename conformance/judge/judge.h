@@ -5,9 +5,9 @@
 //   //  "CS_ERR_BAD_HANDLE, 0 callbacks", kDeparts}
 //
 // The judge follows the trace with its own model of the map, the trackers and the pending events of
-// each connection. The model shares no code with sim/service/cmap. It knows what the pages promise, and
-// only records what they leave open. Each step that a clause judges gives an observation, whether
-// it conforms or not. So the counts show what was exercised.
+// each connection. The model shares no code with sim/service/cmap. It knows what the pages promise,
+// and only records what they leave open. Each step that a clause judges gives an observation,
+// whether it conforms or not. So the counts show what was exercised.
 //
 // This walk follows signals, and all faults of the host and of a correct service (contract.h). With
 // several tasks, or signal handlers that take steps, the judge searches for an order that explains

@@ -100,8 +100,8 @@ bool HasFailed(cs_error_t result, const char* key) {
   return result != CS_OK && result != CS_ERR_NOT_EXIST && result != CS_ERR_NO_SECTIONS;
 }
 
-// The kernel takes each request for work (sim/world/kernel/work.h). But who repeats one that fails waits
-// busily for the service.
+// The kernel takes each request for work (sim/world/kernel/work.h). But who repeats one that fails
+// waits busily for the service.
 template <typename Real>
 cs_error_t CountCall(std::string_view name, const char* key, Real real) {
   const Work before = RunningThread().work;

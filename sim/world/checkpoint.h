@@ -1,5 +1,6 @@
-// The outside's part of a checkpoint (sim/world/kernel/checkpoint/checkpoint.h): the shared memory and
-// the world's directory. All of it is in one file, which was the memory of the world that it saves.
+// The outside's part of a checkpoint (sim/world/kernel/checkpoint/checkpoint.h): the shared memory
+// and the world's directory. All of it is in one file, which was the memory of the world that it
+// saves.
 //
 //   FinishCheckpoint(directory, memory, fd);     // when the world has saved itself, and is gone
 //   LoadCheckpoint(fd, host, new_memory);        // in place of Configure

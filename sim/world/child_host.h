@@ -15,11 +15,12 @@ inline namespace world {
 
 class ChildHost final : public WorldHost {
  public:
-  // For an adopted process. The kernel's keeper (sim/world/kernel/adoption.h) ends the world, also when
-  // this process ends.
+  // For an adopted process. The kernel's keeper (sim/world/kernel/adoption.h) ends the world, also
+  // when this process ends.
   [[nodiscard]] static std::shared_ptr<ChildHost> WithKeeper(const WorldFiles& files);
-  // For a caller in a daemon's sandbox (sim/world/sandbox/sandbox.h), with which the world ends. `input`
-  // becomes the standard input. The world keeps to the nth processor of `job`, counted round.
+  // For a caller in a daemon's sandbox (sim/world/sandbox/sandbox.h), with which the world ends.
+  // `input` becomes the standard input. The world keeps to the nth processor of `job`, counted
+  // round.
   [[nodiscard]] static std::shared_ptr<ChildHost> InSandbox(const WorldFiles& files, int input,
                                                             int job);
   ~ChildHost() override;

@@ -1,5 +1,5 @@
-// The outside's part of a snapshot (sim/world/kernel/snapshot/snapshot.h): the shared memory, the world's
-// directory, and the files of its output.
+// The outside's part of a snapshot (sim/world/kernel/snapshot/snapshot.h): the shared memory, the
+// world's directory, and the files of its output.
 //
 //   WorldSnapshot snapshot(world, directory, {output, errors});    // after SnapshotStage::kTaken
 //   if (snapshot.IsEarlyFor(plan) && snapshot.PutBack({})) ...  // before each run

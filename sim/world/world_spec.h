@@ -38,8 +38,8 @@ struct ClusterEntry {
 };
 
 // A kind of world: the command line `words` is the first process, and starts what it needs
-// (sim/world/init/persistent). A process that computes for RunBounds::cpu_limit_ns without a system call
-// stands still from then on.
+// (sim/world/init/persistent). A process that computes for RunBounds::cpu_limit_ns without a system
+// call stands still from then on.
 struct OwnInitEntry {
   std::vector<std::string> words;
 };

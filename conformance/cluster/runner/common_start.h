@@ -1,6 +1,6 @@
 // Plans that begin alike are run once up to there. The world is saved as a checkpoint
-// (sim/world/kernel/checkpoint/checkpoint.h), and each run goes on from that with the trace that it would
-// have from nothing.
+// (sim/world/kernel/checkpoint/checkpoint.h), and each run goes on from that with the trace that it
+// would have from nothing.
 //
 // A *place* is where that can be. At the place 0 the cluster has formed. At the place n the nth
 // step has waited for its moment, and is about to act.

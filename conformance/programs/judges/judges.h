@@ -1,6 +1,6 @@
-// The rules by which JudgeProgram and ProgramJudge judge `run`, a run of a program with `trial`. Each
-// Judge function returns a finding if the program breaks its rule, and otherwise nothing. `told`:
-// the program printed something about an error.
+// The rules by which JudgeProgram and ProgramJudge judge `run`, a run of a program with `trial`.
+// Each Judge function returns a finding if the program breaks its rule, and otherwise nothing.
+// `told`: the program printed something about an error.
 #pragma once
 
 #include <string>

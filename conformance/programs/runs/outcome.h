@@ -99,8 +99,8 @@ struct ProgramOutcome {
 // Returns the service's map at the end, in its order.
 [[nodiscard]] std::vector<FirstKey> KeysAtEnd(const ProgramOutcome& run);
 
-// Reads the run's notes (sim/world/kernel/shared/program_state.h) into `outcome`. `end_ns`: when the plan
-// tells the program to end; -1: it does not.
+// Reads the run's notes (sim/world/kernel/shared/program_state.h) into `outcome`. `end_ns`: when
+// the plan tells the program to end; -1: it does not.
 void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome);
 
 // Returns the lines of ProgramOutcome::files for a file. A binary file has none.

@@ -6,8 +6,8 @@
 //       [--transport=shm|socket] [--clock=virtual|real] [--events=prompt|late] [--job=N]
 //       [--log-fd=N] [--case-timeout-ms=N] [--grace-ms=N] [--cpu-limit-ms=N] [--watcher-fd=N]
 //
-// On the virtual clock it begins worlds (live_worlds.h, sim/world/init/persistent/persistent_world.h),
-// whose first process is this program again.
+// On the virtual clock it begins worlds (live_worlds.h,
+// sim/world/init/persistent/persistent_world.h), whose first process is this program again.
 //
 // The library's directory comes first in LD_LIBRARY_PATH, so that its own libqb is found; the
 // daemon and the peer get an environment without it. This program links neither libcmap nor libqb.

@@ -3,10 +3,10 @@
 //
 //   LD_PRELOAD=service_shim.so CMAPSIM_ORDERS_FD=5 corosync -f      // Daemon does it (daemon.h)
 //
-// The order of faults, delays and death is that of the simulated service (sim/service/server/endpoint.h).
-// Only the connections, requests, notifications and chunks of the client under test count. For
-// other clients, and without orders, the shim only calls libqb. Its handling of messages fits libqb
-// 2.0.6 and corosync 3.1.7.
+// The order of faults, delays and death is that of the simulated service
+// (sim/service/server/endpoint.h). Only the connections, requests, notifications and chunks of the
+// client under test count. For other clients, and without orders, the shim only calls libqb. Its
+// handling of messages fits libqb 2.0.6 and corosync 3.1.7.
 #pragma once
 
 #include <qb/qbipcs.h>

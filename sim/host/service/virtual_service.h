@@ -1,6 +1,6 @@
 // The service's process on the virtual host: it accepts connections, reads requests from both
-// transports, lets the CMAP state machine (sim/service/cmap) answer them, and can die, stop, go on and come
-// back.
+// transports, lets the CMAP state machine (sim/service/cmap) answer them, and can die, stop, go on
+// and come back.
 //
 // To a client it behaves like libqb 2.0.6's server and corosync 3.1.7's code around it. It sends
 // the notifications of a change before the reply to the request that made the change. Messages that

@@ -1,6 +1,6 @@
-// Runs each plan in a new world, for a worker (sim/plan/client/worker_protocol.h) whose client needs
-// more than the virtual host has: a driver, or a library with an event loop of its own. The "guest"
-// is the forked copy of the worker that joins the world.
+// Runs each plan in a new world, for a worker (sim/plan/client/worker_protocol.h) whose client
+// needs more than the virtual host has: a driver, or a library with an event loop of its own. The
+// "guest" is the forked copy of the worker that joins the world.
 //
 //   const Plan plan = ServeCases(...);   // returns in a copy of the worker, which is the guest
 //   GuestCase(plan).Run(api, true);      // does not return

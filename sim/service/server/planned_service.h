@@ -20,9 +20,9 @@
 // A stopped service does not answer. Then the next lines of the same connection wait, but other
 // connections do not.
 //
-// A *guest*, a real process that has entered a world (sim/world/kernel/shared/adopted_process.h), sends
-// *orders* instead: a zero, and then in one frame (server.h) the number of a step, 8 bytes, and
-// EncodePlan of that step or of a fault. Such a step is one of the plan, and its `after` counts
+// A *guest*, a real process that has entered a world (sim/world/kernel/shared/adopted_process.h),
+// sends *orders* instead: a zero, and then in one frame (server.h) the number of a step, 8 bytes,
+// and EncodePlan of that step or of a fault. Such a step is one of the plan, and its `after` counts
 // from now. An order never waits: the answer is "dead" or "stopped" if the service cannot give one.
 // That of an empty plan is CS_OK with the numbers `clients` and `damaged` of PersistentCounters.
 #pragma once

@@ -6,10 +6,10 @@
 //
 // The server has one thread and one epoll, and it never waits for a client. A client that sends
 // invalid data, does not complete its set-up or never reads loses only its own connection. The
-// state machine is that of the virtual host (sim/service/cmap), and so are the messages (sim/service/wire). The
-// *leader*, the process that has started the server (service_process.h), sends commands over
-// `control`. The two are separate because clients look at the service's process, which is therefore
-// really killed and stopped.
+// state machine is that of the virtual host (sim/service/cmap), and so are the messages
+// (sim/service/wire). The *leader*, the process that has started the server (service_process.h),
+// sends commands over `control`. The two are separate because clients look at the service's
+// process, which is therefore really killed and stopped.
 //
 // This is not libqb's server (qb_ipcs), because one client can stop that for all others. After it
 // has read a request from a ring, it waits for the request's byte without a limit. A shared file

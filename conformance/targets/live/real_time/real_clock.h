@@ -14,7 +14,7 @@
 //             as fit into `case_timeout` since the client's last line.
 //             Also if the daemon computed for twice `cpu_limit` while the client waited in one
 //             call. After an earlier daemon got stuck, an eighth of that is enough.
-//   livelock  if one call into the library made too many calls (sim/host/injection/counted/live_client.h),
+//   livelock  if one call into the library made too many calls (counted/live_client.h),
 //             or if the client has computed for a quarter of `case_timeout` in all.
 //   hang      if the client has computed for `cpu_limit` since its last line, or is stopped.
 // If a case has none of these endings after `given_up`, it is not judged. The error says how far it

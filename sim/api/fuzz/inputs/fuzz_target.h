@@ -24,8 +24,8 @@ enum class InputFormat : uint8_t { kFirst, kSecond };
 struct FuzzTarget {
   InputFormat format = InputFormat::kFirst;
   Plan first;  // has the first keys, and corosync's release
-  // What inputs change. In format 2 such a key need not exist, and its type may be unset. In a program,
-  // its value is a word with which the program compares it.
+  // What inputs change. In format 2 such a key need not exist, and its type may be unset. In a
+  // program, its value is a word with which the program compares it.
   std::vector<FirstKey> keys;
   // A byte of the input chooses among them.
   std::array<int, 8> signals = {kInterruptingSignal, kInterruptingSignal, kInterruptingSignal,

@@ -1,5 +1,5 @@
-// The user and the group of a fuzzed program. They belong to one input: a real setuid(2) would last,
-// and the fuzzer could not write its files any more.
+// The user and the group of a fuzzed program. They belong to one input: a real setuid(2) would
+// last, and the fuzzer could not write its files any more.
 #pragma once
 
 #include "sim/api/fuzz/loaded_file.h"

@@ -19,7 +19,8 @@ cc_component(
     ],
 )
 
-# A process that links these has them in place of the C library's own. See //sim/host/injection:composed.
+# A process that links these has them in place of the C library's own. See
+# //sim/host/injection:composed.
 cc_library(
     name = "definitions",
     srcs = DEFINITIONS,

@@ -118,7 +118,8 @@ void AwaitUnlock(pthread_spinlock_t* lock);
 // Wakes the threads that wait for this spin lock in AwaitUnlock.
 void NoteUnlock(pthread_spinlock_t* lock);
 
-// Charges virtual time for a call that is not counted. This may end the turn (sim/world/kernel/work.h).
+// Charges virtual time for a call that is not counted. This may end the turn
+// (sim/world/kernel/work.h).
 void WorkInWorld();
 // Counts a call before it is made, and returns the faults injected into it. The caller need not
 // apply delays, jumps of the clock or signals.

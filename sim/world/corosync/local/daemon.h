@@ -47,7 +47,8 @@ struct DaemonOptions {
   std::string log_path = {};
   // Added to corosync.conf as it is.
   std::string configuration_appendix = {};
-  // This process is in a world (sim/world/init/persistent/persistent_world.h), which has the lock file.
+  // This process is in a world (sim/world/init/persistent/persistent_world.h), which has the lock
+  // file.
   bool in_world = false;
   // Ten times as long as a start took on a busy machine.
   std::chrono::milliseconds ready_timeout{100'000};

@@ -1,4 +1,5 @@
-// The requests of an adopted process (sim/service/server/planned_service.h) beside the real corosync.
+// The requests of an adopted process (sim/service/server/planned_service.h) beside the real
+// corosync.
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>

@@ -1,6 +1,6 @@
 // An adopted process: one that was started on the real machine, and then becomes the program of a
-// new world. It maps the kernel into its own memory and calls it (sim/world/kernel/adoption.h). From then
-// on it is a process of the world like any other, and so are its threads and children.
+// new world. It maps the kernel into its own memory and calls it (sim/world/kernel/adoption.h).
+// From then on it is a process of the world like any other, and so are its threads and children.
 #pragma once
 
 #include <array>

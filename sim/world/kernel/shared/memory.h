@@ -258,9 +258,9 @@ inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
 }
 // The thread that has the turn. It is for code outside the kernel, which cannot call Me().
 [[nodiscard]] inline Thread& RunningThread() { return ThreadAt(TheScheduler().running); }
-// Lets code outside the kernel pause the world (sim/world/kernel/stops.h), if the outside has asked for
-// stops with this reason. It takes no virtual time. `subject` is the index of the thread that the
-// stop is about; by default the calling one.
+// Lets code outside the kernel pause the world (sim/world/kernel/stops.h), if the outside has asked
+// for stops with this reason. It takes no virtual time. `subject` is the index of the thread that
+// the stop is about; by default the calling one.
 inline void OfferStop(StopReason reason, int subject = -1) {
   if (!TheStops().request.Has(reason)) return;
   TheStops().subject = subject;

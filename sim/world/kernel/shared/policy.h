@@ -1,5 +1,5 @@
-// How the scheduler (sim/world/kernel/scheduler.h) charges and orders threads. The kernel does not know
-// what a world is for: whoever starts one chooses these values.
+// How the scheduler (sim/world/kernel/scheduler.h) charges and orders threads. The kernel does not
+// know what a world is for: whoever starts one chooses these values.
 #pragma once
 
 #include <cstdint>

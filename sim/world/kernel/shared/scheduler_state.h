@@ -1,4 +1,5 @@
-// What the scheduler (sim/world/kernel/scheduler.h) knows: the threads of a world, and whose turn it is.
+// What the scheduler (sim/world/kernel/scheduler.h) knows: the threads of a world, and whose turn
+// it is.
 #pragma once
 
 #include <array>

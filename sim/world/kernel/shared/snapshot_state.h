@@ -1,4 +1,5 @@
-// What a world and the outside tell each other of a snapshot (sim/world/kernel/snapshot/snapshot.h).
+// What a world and the outside tell each other of a snapshot
+// (sim/world/kernel/snapshot/snapshot.h).
 #pragma once
 
 #include <array>

@@ -10,7 +10,7 @@
 // It has two layers. Each is used if the kernel and the container allow it:
 // - calls (call_filter.h, supervisor.h): connecting to a corosync service fails with ECONNREFUSED,
 //   and using libqb's files with EACCES;
-// - namespaces (sim/world/sandbox): programs have a network, IPC, a /dev/shm and processes of their own.
+// - namespaces (sandbox.h): programs have a network, IPC, a /dev/shm and processes of their own.
 //
 // If neither is possible, Enter or Start fails and says why.
 //
