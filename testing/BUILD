@@ -50,8 +50,8 @@ cc_library(
     linkopts = ["-Wl,--wrap=__ubsan_handle_dynamic_type_cache_miss,--wrap=__ubsan_handle_dynamic_type_cache_miss_abort"],
     linkstatic = 1,
     deps = [
-        "//sim/api/fuzz:host_header",
         "//sim/api:headers",
+        "//sim/api/fuzz:host_header",
     ],
 )
 
@@ -85,8 +85,8 @@ filegroup(
         ":cmapsim_fuzz_main",
         ":cmapsim_start",
         ":cmapsim_target",
-        "//sim/api/fuzz:libcmapsim_fuzz_host.so",
         "//sim/api:header_files",
+        "//sim/api/fuzz:libcmapsim_fuzz_host.so",
     ],
 )
 

@@ -26,8 +26,8 @@ cc_binary(
     name = "cmapsim",
     srcs = ["cmapsim.cc"],
     data = FOR_CHECK + [
-        "//sim/cluster:first_process",
         "//sim/api/testing:libcmapsim_tests.so",
+        "//sim/cluster:first_process",
     ],
     deps = [
         ":command_main",

@@ -52,10 +52,10 @@ cc_component(
     ],
     without = SHIM + LIVE_WORKER + TEST_LIBRARIES.keys(),
     deps = [
-        "//sim/preload/driver",
         "//sim/host",
-        "//sim/world/init/persistent",
+        "//sim/preload/driver",
         "//sim/world",
+        "//sim/world/init/persistent",
     ],
 )
 

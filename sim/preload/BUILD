@@ -82,9 +82,9 @@ cc_binary(
     srcs = ["guest/guest_worker.cc"],
     data = [
         ":libcmapsim_preload.so",
+        "//sim/service/server:corosync",
         "//sim/world/init:first_process",
         "//sim/world/kernel",
-        "//sim/service/server:corosync",
     ],
     linkopts = ["-rdynamic"],
     deps = [
@@ -101,10 +101,10 @@ sh_test(
         ":guest_worker",
         "//conformance/targets:live_worker",
         "//conformance/targets:service_shim.so",
-        "//sim/preload/driver:libcmapsim_driver.so",
         "//sim/api/fuzz:libcmapsim_fuzz_host.so",
-        "//sim/host:worker",
         "//sim/api/testing:libcmapsim_tests.so",
+        "//sim/host:worker",
+        "//sim/preload/driver:libcmapsim_driver.so",
         "//tools/tests:run_testing.sh",
     ],
     tags = NO_SANITIZER,

@@ -8,8 +8,8 @@ cc_component(
     as_one = True,
     deps = [
         "//conformance/cluster/runner",
-        "//conformance/programs/runner",
         "//conformance/compare",
+        "//conformance/programs/runner",
         "//tools/commands/core",
     ],
 )

@@ -17,9 +17,9 @@ cc_library(
     srcs = INPUTS,
     hdrs = glob(["**/*.h"]),
     deps = [
-        "//sim/service/cmap",
-        "//sim/plan/fairness",
         "//sim/api:headers",
+        "//sim/plan/fairness",
+        "//sim/service/cmap",
     ],
 )
 

@@ -5,8 +5,8 @@ load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 cc_component(
     name = "corosync",
     deps = [
-        "//sim/world/sandbox",
         "//sim/service/server",
+        "//sim/world/sandbox",
     ],
 )
 

@@ -5,7 +5,7 @@ load("//tools/bazel:component.bzl", "cc_component")
 cc_component(
     name = "sandboxed",
     deps = [
-        "//sim/world/sandbox/isolation",
         "//sim/world",
+        "//sim/world/sandbox/isolation",
     ],
 )

@@ -33,8 +33,8 @@ sh_test(
         "*.py",
         "*.yaml",
     ]) + [
-        "//conformance/written:error_codes.yaml",
         "//conformance/spec:clauses",
+        "//conformance/written:error_codes.yaml",
         "//docs:reference/matrix.md",
         "//fixtures/plans",
         "//fixtures/wrong:wrong.bzl",

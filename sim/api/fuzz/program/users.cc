@@ -44,20 +44,25 @@ int SetIds(id_t real, id_t effective, id_t saved) {
 template <IdKind kKind>
 Functions FunctionsFor(const std::array<std::string_view, 6>& names) {
   constexpr auto kSet = SetIds<kKind>;
-  return {{names[0], Address(+[] { return CurrentIds()[kKind][0]; })},
-          {names[1], Address(+[] { return CurrentIds()[kKind][1]; })},
-          {names[2], Address(+[](id_t id) { return IsRoot() ? kSet(id, id, id) : kSet(kSameId, id, kSameId); })},
-          {names[3], Address(+[](id_t id) { return kSet(kSameId, id, kSameId); })},
-          {names[4], Address(+[](id_t real, id_t id) { return kSet(real, id, real == kSameId ? real : id); })},
-          {names[5], Address(kSet)}};
+  return {
+      {names[0], Address(+[] { return CurrentIds()[kKind][0]; })},
+      {names[1], Address(+[] { return CurrentIds()[kKind][1]; })},
+      {names[2],
+       Address(+[](id_t id) { return IsRoot() ? kSet(id, id, id) : kSet(kSameId, id, kSameId); })},
+      {names[3], Address(+[](id_t id) { return kSet(kSameId, id, kSameId); })},
+      {names[4],
+       Address(+[](id_t real, id_t id) { return kSet(real, id, real == kSameId ? real : id); })},
+      {names[5], Address(kSet)}};
 }
 
 }  // namespace
 
 Functions UserFunctions() {
   Functions all = {{"setgroups", Address(&SetGroups)}, {"initgroups", Address(&SetGroups)}};
-  all.merge(FunctionsFor<kOfUser>({"getuid", "geteuid", "setuid", "seteuid", "setreuid", "setresuid"}));
-  all.merge(FunctionsFor<kOfGroup>({"getgid", "getegid", "setgid", "setegid", "setregid", "setresgid"}));
+  all.merge(
+      FunctionsFor<kOfUser>({"getuid", "geteuid", "setuid", "seteuid", "setreuid", "setresuid"}));
+  all.merge(
+      FunctionsFor<kOfGroup>({"getgid", "getegid", "setgid", "setegid", "setregid", "setresgid"}));
   return all;
 }
 

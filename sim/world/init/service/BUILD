@@ -5,7 +5,7 @@ load("//tools/bazel:component.bzl", "cc_component")
 cc_component(
     name = "service",
     deps = [
-        "//sim/world/kernel/shared",
         "//sim/service/server",
+        "//sim/world/kernel/shared",
     ],
 )
