@@ -7,7 +7,11 @@ TEST_TMPDIR=$PWD
 # shellcheck source=tools/tests/run_testing.sh
 source "$root/tools/tests/run_testing.sh"
 
-echo 'build --config=werror' >"$root/.bazelrc.user"
+# What intercepts calls is built as usual. The rest only computes, and so builds in half the time.
+cat >"$root/.bazelrc.user" <<'END'
+build --config=werror
+build --per_file_copt=//(conformance|tools)[/:].*,-//conformance/targets[/:].*@-O0
+END
 trap '(cd "$root" && bazel shutdown)' EXIT
 expect 0 'export PATH=' "$root/tools/install" '' "$HOME/.local"
 ((failures == 0)) || finish
