@@ -73,6 +73,7 @@ Fuzzer::Fuzzer()
       host_(trace_, &shared_, ClientCode::kFuzzTarget,
             {.lacks = &RefuseCall,
              .has_long_trace = [] { current_->EmptyTrace(); },
+             .before_alarm = [] { current_->CheckDeadlock(); },
              .prints = FreshProcess::Current() == nullptr ? nullptr : &KeepOutput}) {
   host_.injector().OnInjection([] { current_->NoteInjection(); });
   host_.service().OnClusterChange(&FollowCluster);
@@ -300,7 +301,7 @@ void Fuzzer::Terminate() {
 }
 
 void Fuzzer::CheckDeadlock() {
-  if (const std::string waits = FindDeadlock(host_.tasks()); !waits.empty())
+  if (const std::string waits = FindDeadlock(host_.tasks(), host_.has_alarm()); !waits.empty())
     Fail(DeadlockText(waits));
 }
 

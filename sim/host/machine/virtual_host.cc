@@ -157,6 +157,7 @@ VirtualHost::Alarm VirtualHost::SetAlarm(Alarm alarm) {
 bool VirtualHost::Happen(const Scheduler::Entry& event) {
   if (static_cast<TimelineEventKind>(event.kind) == TimelineEventKind::kAlarm) {
     if (alarm_.at_ns > Now()) return false;  // it was replaced
+    fuzz_hooks_.before_alarm();
     const Nanos interval_ns = alarm_.interval_ns;
     SetAlarm({interval_ns > 0 ? Now() + interval_ns : kForever, interval_ns});
     delivery_.Raise(SIGALRM);

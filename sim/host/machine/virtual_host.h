@@ -72,6 +72,8 @@ struct FuzzHooks {
   void (*lacks)(std::string_view lacking) = nullptr;
   // Must empty the trace. It is called between two lines, once the trace has kLongTraceSize bytes.
   void (*has_long_trace)() = nullptr;
+  // Is called before the SIGALRM of a whole process, which may end it.
+  void (*before_alarm)() = nullptr;
   // If this is set, each run is a whole process: it has its own standard streams and pthread keys.
   // The function gets what the client writes to standard output and standard error.
   void (*prints)(std::string_view text) = nullptr;
@@ -109,6 +111,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
     Nanos interval_ns = 0;
   };
   Alarm SetAlarm(Alarm alarm);
+  [[nodiscard]] bool has_alarm() const { return alarm_.at_ns != kForever; }
   // Carries out a step of others now.
   void CarryOut(const Step& step);
 

@@ -36,13 +36,13 @@ bool NeverGoesOn(const ClientThread* task, const std::vector<const ClientThread*
 
 }  // namespace
 
-std::string FindDeadlock(const Tasks& tasks) {
+std::string FindDeadlock(const Tasks& tasks, bool has_alarm) {
   std::vector<const ClientThread*> living;
   for (const auto& task : tasks.all()) {
     if (!task->finished) living.push_back(task.get());
   }
   const bool all_wait =
-      std::ranges::all_of(living, [](auto* task) { return WaitsForThreads(*task); });
+      !has_alarm && std::ranges::all_of(living, [](auto* task) { return WaitsForThreads(*task); });
   std::string text;
   for (const ClientThread* const task : living) {
     if (all_wait || NeverGoesOn(task, living))

@@ -9,7 +9,8 @@ namespace cmapsim {
 inline namespace fuzz {
 
 // Says which threads wait for each other for ever. Empty if there are none.
-[[nodiscard]] std::string FindDeadlock(const Tasks& tasks);
+// With an alarm, its handler may wake threads that all wait.
+[[nodiscard]] std::string FindDeadlock(const Tasks& tasks, bool has_alarm);
 
 }  // namespace fuzz
 }  // namespace cmapsim
