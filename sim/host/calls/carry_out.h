@@ -98,7 +98,7 @@ struct Deadline {
 // Whether code outside of a run has started a thread since this function was last called.
 [[nodiscard]] bool HasStartedOtherThread();
 int JoinThread(VirtualHost& host, pthread_t thread, void** result, Deadline until = {});
-// The thread exits at its next wait that is a cancellation point (pthreads(7)).
+// The thread exits at its next wait, read or write that is a cancellation point (pthreads(7)).
 int CancelThread(VirtualHost& host, pthread_t thread);
 int DetachThread(VirtualHost& host, pthread_t thread);
 int RunOnce(VirtualHost& host, pthread_once_t* once, void (*run)());

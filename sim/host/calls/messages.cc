@@ -21,6 +21,7 @@ template <typename Attempt, typename Ready>
 ssize_t Persist(VirtualHost& host, VirtualFile& file, int flags, Nanos timeout_ns, const char* what,
                 Attempt attempt, Ready ready) {
   if (file.HasPath()) host.NeedWorld("reading or writing in /dev/shm");
+  if (host.waits().TakesCancellation()) return -EINTR;
   ssize_t result = attempt();
   if (result != -EAGAIN || file.nonblocking || (flags & MSG_DONTWAIT) != 0) return result;
   file.Hold();

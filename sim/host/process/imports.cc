@@ -77,7 +77,7 @@ constexpr std::string_view kHarmless[] = {
     "pthread_self pthread_equal",
     // These are of use only after another call, which has already moved the case to a world.
     "seekdir pclose timer_settime timer_gettime timer_getoverrun "
-    "timer_delete pthread_setcancelstate pthread_setcanceltype pthread_testcancel",
+    "timer_delete pthread_setcancelstate pthread_setcanceltype",
     // These never wait.
     "pthread_rwlock_tryrdlock pthread_rwlock_trywrlock pthread_spin_trylock pthread_getattr_np",
     // Finding functions.

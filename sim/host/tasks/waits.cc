@@ -7,6 +7,16 @@
 
 namespace cmapsim {
 inline namespace host {
+namespace {
+
+bool AllowsCancellation() {
+  int state = 0;
+  pthread_setcancelstate(PTHREAD_CANCEL_DISABLE, &state);
+  pthread_setcancelstate(state, nullptr);
+  return state == PTHREAD_CANCEL_ENABLE;
+}
+
+}  // namespace
 
 Waits::Waits(HostRun& run, Timeline& time, Tasks& tasks, SignalDelivery& signals, HostLines& lines)
     : run_(run), time_(time), tasks_(tasks), signals_(signals), lines_(lines) {
@@ -15,12 +25,8 @@ Waits::Waits(HostRun& run, Timeline& time, Tasks& tasks, SignalDelivery& signals
 
 WakeReason Waits::Wait(TaskWait waiting) {
   ClientThread& me = tasks_.current();
-  if (me.number != 0 && waiting.on_signal != OnSignal::kResume) {
-    int state = 0;
-    pthread_setcancelstate(PTHREAD_CANCEL_DISABLE, &state);
-    pthread_setcancelstate(state, nullptr);
-    waiting.may_be_cancelled = state == PTHREAD_CANCEL_ENABLE;
-  }
+  waiting.may_be_cancelled =
+      me.number != 0 && waiting.on_signal != OnSignal::kResume && AllowsCancellation();
   // A poll that does not wait needs no switch of tasks. LetTimePass still ends the run as stalled
   // if the only task polls for ever.
   if (waiting.alone && !tasks_.several() && waiting.deadline_ns <= time_.Now() &&
@@ -34,18 +40,25 @@ WakeReason Waits::Wait(TaskWait waiting) {
     me.waiting = &waiting;
     SwitchTo(NextTask(), 0);
     me.waiting = nullptr;
-    if (waiting.holds(waiting.condition)) return WakeReason::kReady;
-    if (me.is_cancelled && waiting.may_be_cancelled) {
-      me.is_cancelled = false;
-      me.exits_at_return = true;
+    // A cancelled thread must not swallow the signal of a condition.
+    const bool holds = waiting.holds(waiting.condition);
+    const bool was_woken = holds && waiting.on_signal == OnSignal::kCancelOnly;
+    if (waiting.may_be_cancelled && !was_woken && TakesCancellation())
       return WakeReason::kInterrupted;
-    }
+    if (holds) return WakeReason::kReady;
     if (signals_.IsDue(me)) {
       if (signals_.Deliver(waiting.on_signal)) return WakeReason::kInterrupted;
     } else if (waiting.deadline_ns <= time_.Now()) {
       return WakeReason::kTimeout;
     }
   }
+}
+
+bool Waits::TakesCancellation() {
+  ClientThread& me = tasks_.current();
+  if (!me.is_cancelled || !AllowsCancellation()) return false;
+  me.is_cancelled = false;
+  return me.exits_at_return = true;
 }
 
 bool Waits::CanRun(const ClientThread& task) const {

@@ -70,6 +70,8 @@ class Waits {
     }
     return false;
   }
+  // Call this at a cancellation point. If it returns true, the thread exits at the end of its call.
+  [[nodiscard]] bool TakesCancellation();
   // Waits until no other task can run.
   void AwaitRest(const char* what);
 
