@@ -1,10 +1,14 @@
 #include "sim/api/fuzz/program/users.h"
 
+#include <grp.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <tuple>
+
+#include "sim/host/injection/caller.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -41,6 +45,11 @@ int SetIds(id_t real, id_t effective, id_t saved) {
   return 0;
 }
 
+int GetIds(IdKind kind, id_t* real, id_t* effective, id_t* saved) {
+  std::tie(*real, *effective, *saved) = std::tuple_cat(CurrentIds()[kind]);
+  return 0;
+}
+
 template <IdKind kKind>
 Functions FunctionsFor(const std::array<std::string_view, 6>& names) {
   constexpr auto kSet = SetIds<kKind>;
@@ -57,8 +66,26 @@ Functions FunctionsFor(const std::array<std::string_view, 6>& names) {
 
 }  // namespace
 
+// The sanitizer defines these in the program itself.
+// NOLINTBEGIN(bugprone-reserved-identifier): see allocations.h
+extern "C" {
+int __wrap_getresuid(id_t* real, id_t* effective, id_t* saved) {
+  return !InClient() ? getresuid(real, effective, saved) : GetIds(kOfUser, real, effective, saved);
+}
+int __wrap_getresgid(id_t* real, id_t* effective, id_t* saved) {
+  return !InClient() ? getresgid(real, effective, saved) : GetIds(kOfGroup, real, effective, saved);
+}
+int __wrap_initgroups(const char* user, gid_t group) {
+  return InClient() ? SetGroups() : initgroups(user, group);
+}
+}
+// NOLINTEND(bugprone-reserved-identifier)
+
 Functions UserFunctions() {
-  Functions all = {{"setgroups", Address(&SetGroups)}, {"initgroups", Address(&SetGroups)}};
+  Functions all = {{"getresuid", Address(&__wrap_getresuid)},
+                   {"getresgid", Address(&__wrap_getresgid)},
+                   {"setgroups", Address(&SetGroups)},
+                   {"initgroups", Address(&__wrap_initgroups)}};
   all.merge(
       FunctionsFor<kOfUser>({"getuid", "geteuid", "setuid", "seteuid", "setreuid", "setresuid"}));
   all.merge(
