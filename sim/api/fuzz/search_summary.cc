@@ -50,7 +50,7 @@ void SearchSummary::Add(const TestedByInput& input) {
   if (!connects_ && connected_ == 0) Conclude();
   // A search without an end would test nothing for ever.
   const bool is_endless = TheEngine().searches && !TheEngine().has_end;
-  if (inputs_ == kInputsOfSearch && is_endless && !WhyUntested().empty()) Conclude();
+  if (inputs_ % kInputsOfSearch == 0 && is_endless && !WhyUntested().empty()) Conclude();
 }
 
 bool SearchSummary::NoteSeen(std::string_view key) {
