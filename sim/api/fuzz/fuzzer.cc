@@ -423,7 +423,7 @@ std::vector<std::string> Fuzzer::BeyondPlan() const {
 
 void Fuzzer::Report(std::string_view finding) {
   if (purpose_ == RunPurpose::kLearning) _exit(0);
-  if (inputs_ == 0 || std::exchange(reported_, true)) return;
+  if (inputs_ == 0 || (target_.is_main && !running_) || std::exchange(reported_, true)) return;
   RestoreDirectory();  // the fuzzer writes its files there
   ShowOutput();
   std::fflush(stdout);
