@@ -70,7 +70,7 @@ Step ChangeStep(const std::string& key, std::optional<Value> value, Nanos at_ns)
 
 void KeyChanges::Set(const std::string& key, Value value) {
   if (key.starts_with("runtime.members.") && key.ends_with(".status") && now_ns_ != kBeforeStart)
-    return ToggleMember();
+    return ToggleMember(key);
   const KeySource source = SourceOf(key);
   const ValueType type = source == KeySource::kFile ? TypeInFile(key, value.type) : value.type;
   value = WithType(type, std::move(value));
@@ -102,11 +102,15 @@ void KeyChanges::SetDerived(const std::string& key, const Value& value) {
   if (key.starts_with("config.")) Reload();
 }
 
-// The last node leaves, or joins again. The local node never leaves.
-void KeyChanges::ToggleMember() {
-  if (CountNodes() <= LocalPlace() + 1) return void(AddNode(0));
-  const Value* const id = Find(OfNode(CountNodes() - 1, "nodeid"));
-  if (id == nullptr || plan_.steps.size() >= kMostSteps) return;
+// The key's node leaves, or joins again. The local node never leaves, so the last other one does.
+void KeyChanges::ToggleMember(std::string_view key) {
+  const Value* id = nullptr;
+  for (uint32_t place = 0, count = CountNodes(); place < count; ++place) {
+    const bool is_found = id != nullptr && key.starts_with(OfMember(*id));
+    if (place != LocalPlace() && !is_found) id = Find(OfNode(place, "nodeid"));
+  }
+  if (id == nullptr) return void(AddNode(0));
+  if (plan_.steps.size() >= kMostSteps) return;
   Step step;
   step.op = Op::kMember;
   step.node = cmap::NumberOf(id->bytes);
@@ -203,6 +207,7 @@ std::string KeyChanges::AddNode(uint32_t id) {
   Step joins;
   joins.op = Op::kMember;
   joins.node = id;
+  left_.erase(id);
   for (auto [name, value] : Below(like)) {
     const std::string field = name.substr(like.size());
     if (field == "nodeid") value = Value::Integer(ValueType::kUInt32, id);

@@ -51,7 +51,7 @@ class KeyChanges {
   [[nodiscard]] bool HasNodeWith(std::string_view field, const Value& value) const;
   [[nodiscard]] uint32_t LocalPlace() const;
   void SetDerived(const std::string& key, const Value& value);
-  void ToggleMember();
+  void ToggleMember(std::string_view key);
   void SetOfNode(const std::string& key, const Value& value);
   void SetLink(std::string_view field, const std::optional<Value>& like);
   std::string AddNode(uint32_t id);
