@@ -288,7 +288,7 @@ void Fuzzer::TerminateLater() {
 
 void Fuzzer::Terminate() {
   constexpr Nanos kUntilKill = 5 * kSecond;
-  LearnSignals();
+  LearnSignals();  // a daemon may give up its handlers when it ends
   // A handler may be all that the threads wait for.
   if (host_.signals().action(SIGTERM).sa_handler == SIG_DFL) CheckDeadlock();
   Step& step = AddLaterStep(Op::kSignal);

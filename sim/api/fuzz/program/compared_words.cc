@@ -26,11 +26,12 @@ void NoteWord(const char* text) {
   const auto has_it = [text](Memory part) {
     return text >= part.data() && text < part.data() + part.size();
   };
-  if (g_word_count == g_words.size() || std::ranges::none_of(OwnConstants(), has_it)) return;
+  if (std::ranges::none_of(OwnConstants(), has_it)) return;
   const std::string_view word = text;
   LearnWord(word);
   const auto known = ComparedWords();
-  if (word.size() <= kLongestOperand && std::ranges::find(known, word) == known.end())
+  if (g_word_count < g_words.size() && word.size() <= kLongestOperand &&
+      std::ranges::find(known, word) == known.end())
     g_words[g_word_count++] = word;
 }
 
