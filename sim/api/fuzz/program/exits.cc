@@ -13,7 +13,7 @@
 #include "sim/api/fuzz/program/program_heap.h"
 #include "sim/host/calls/carry_out.h"
 
-// NOLINTNEXTLINE(bugprone-reserved-identifier): with NDEBUG no header declares it
+// NOLINTNEXTLINE(bugprone-reserved-identifier,readability-redundant-declaration): for NDEBUG
 extern "C" void __assert_fail(const char*, const char*, unsigned, const char*) noexcept;
 
 namespace cmapsim {

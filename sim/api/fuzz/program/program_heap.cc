@@ -31,6 +31,7 @@ void FreeAnyBlock(void* block) {
   constexpr uint8_t kFromMalloc = 1;
   const auto kind = [](void* of) -> volatile uint8_t& { return static_cast<uint8_t*>(of)[-15]; };
   static void* volatile sample = std::malloc(1);
+  // NOLINTNEXTLINE(clang-analyzer-core.UndefinedBinaryOperatorResult): the sanitizer has set it
   if ((kind(sample) & 3) != kFromMalloc)
     Refuse("this AddressSanitizer has an unknown heap; expected that of clang 14 to 19");
   kind(block) = (kind(block) & ~3) | kFromMalloc;
