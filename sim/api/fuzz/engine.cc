@@ -33,7 +33,7 @@ bool HasSanitizerThread() {
 
 }  // namespace
 
-void DetectEngine(std::span<char*> arguments) {
+void DetectEngine(std::span<char*> arguments, bool may_hide_libfuzzer) {
   const auto end = std::ranges::find_if(arguments, [](std::string_view word) {
     return word == "-ignore_remaining_args=1" || word == "--";
   });
@@ -52,6 +52,7 @@ void DetectEngine(std::span<char*> arguments) {
   g_engine.has_files =
       std::ranges::any_of(arguments.subspan(arguments.empty() ? 0 : 1), &IsInputFile);
   g_engine.is_libfuzzer = &LLVMFuzzerRunDriver != nullptr && &__afl_area_ptr == nullptr;
+  if (rss_mib > 0 && (g_engine.is_libfuzzer || may_hide_libfuzzer)) ++g_engine.threads;
   if (!g_engine.is_libfuzzer) return;
   constexpr std::string_view kOtherWork[] = {"-merge=",
                                              "-merge_inner=",
@@ -66,7 +67,6 @@ void DetectEngine(std::span<char*> arguments) {
   g_engine.runs = option("-runs=", -1);
   g_engine.has_end = g_engine.runs >= 0 || option("-max_total_time=") > 0;
   g_engine.timeout_s = static_cast<size_t>(option("-timeout=", 1200));
-  g_engine.threads += rss_mib > 0 ? 1 : 0;
 }
 
 const Engine& TheEngine() { return g_engine; }

@@ -23,7 +23,8 @@ struct Engine {
   size_t threads = 0;    // of its own, and of the sanitizer
 };
 
-void DetectEngine(std::span<char*> arguments);
+// A program that was linked with release 0.13 does not show whether it has libFuzzer.
+void DetectEngine(std::span<char*> arguments, bool may_hide_libfuzzer);
 [[nodiscard]] const Engine& TheEngine();
 
 }  // namespace fuzz

@@ -4,6 +4,7 @@
 // host, and then to the C library.
 #include "sim/api/fuzz/host.h"
 
+#include <algorithm>
 #include <new>
 #include <string>
 
@@ -65,7 +66,10 @@ void SummariseAtExit() {
            " does not see what the simulated calls do, and would blame a right "
            "client; expected -fsanitize=address,undefined, or no sanitizer");
   }
-  DetectEngine({argv, static_cast<size_t>(argc)});
+  const auto has_this_release = [](const LoadedFile& file) {
+    return file.Imports().contains("cmapsim_fuzz_input_2");
+  };
+  DetectEngine({argv, static_cast<size_t>(argc)}, std::ranges::none_of(files, has_this_release));
   SummariseAtExit();
   WatchAllocations();
   for (const LoadedFile& file : files) {
