@@ -7,7 +7,7 @@ TEST_TMPDIR=$PWD
 # shellcheck source=tools/tests/run_testing.sh
 source "$root/tools/tests/run_testing.sh"
 
-# What intercepts calls is built as usual. The rest only computes, and so builds in half the time.
+# What intercepts calls is built as usual. The rest only computes, and is not optimised.
 cat >"$root/.bazelrc.user" <<'END'
 build --config=werror
 build --per_file_copt=//(conformance|tools)[/:].*,-//conformance/targets[/:].*@-O0
