@@ -2,10 +2,13 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <exception>
 #include <fstream>
 
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/text.h"
+#include "tools/commands/core/command.h"
+#include "tools/commands/core/output.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -53,6 +56,16 @@ ErrorOr<BazelTest> ReadBazelTest(const Variable& variable) {
                  std::to_string(bazel.shard_total));
   }
   return bazel;
+}
+
+int RunTestProgram(const char* speaker, int (*run)(int, char**), int argc, char** argv) {
+  g_speaker = speaker;
+  TakeSigpipe();
+  try {
+    return run(argc, argv);
+  } catch (const std::exception& e) {
+    return FailWith(std::string("an internal error: ") + e.what());
+  }
 }
 
 ErrorOr<BazelTest> BeginBazelTest() {

@@ -44,6 +44,11 @@ struct BazelTest {
 
 [[nodiscard]] ErrorOr<BazelTest> ReadBazelTest(const Variable& variable);
 
+// Calls `run`, the main function of a test's program, and returns its exit status. Messages begin
+// with `speaker`, and an exception becomes one of them.
+[[nodiscard]] int RunTestProgram(const char* speaker, int (*run)(int, char**), int argc,
+                                 char** argv);
+
 // Reads the variables of this process, and tells Bazel that it understands shards.
 [[nodiscard]] ErrorOr<BazelTest> BeginBazelTest();
 

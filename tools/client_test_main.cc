@@ -7,7 +7,6 @@
 // variables are put before the given ones.
 
 #include <algorithm>
-#include <exception>
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -105,7 +104,6 @@ void WritePage(const std::string& directory) {
 }
 
 int Main(int argc, char** argv) {
-  TakeSigpipe();
   StartCommand(argc > 0 ? argv[0] : "");
   const auto bazel = BeginBazelTest();
   if (!bazel) return FailWith(bazel.error());
@@ -129,10 +127,5 @@ int Main(int argc, char** argv) {
 }  // namespace cmapsim
 
 int main(int argc, char** argv) {
-  cmapsim::g_speaker = "cmap_client_test";
-  try {
-    return cmapsim::Main(argc, argv);
-  } catch (const std::exception& e) {
-    return cmapsim::FailWith(std::string("an internal error: ") + e.what());
-  }
+  return cmapsim::RunTestProgram("cmap_client_test", &cmapsim::Main, argc, argv);
 }

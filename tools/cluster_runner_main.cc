@@ -6,7 +6,6 @@
 //
 // Options that follow from Bazel's environment variables are put before the given ones.
 
-#include <exception>
 #include <filesystem>
 #include <string>
 #include <vector>
@@ -44,7 +43,6 @@ std::vector<std::string> WordsOf(const BazelTest& bazel, const std::string& comm
 }
 
 int Main(int argc, char** argv) {
-  TakeSigpipe();
   if (argc < 4) return FailWith("expected CMAPSIM cluster|table|sweep|fuzz [OPTION]... PLAN");
   const auto bazel = BeginBazelTest();
   if (!bazel) return FailWith(bazel.error());
@@ -66,10 +64,5 @@ int Main(int argc, char** argv) {
 }  // namespace cmapsim
 
 int main(int argc, char** argv) {
-  cmapsim::g_speaker = "cmap_cluster_test";
-  try {
-    return cmapsim::Main(argc, argv);
-  } catch (const std::exception& e) {
-    return cmapsim::FailWith(std::string("an internal error: ") + e.what());
-  }
+  return cmapsim::RunTestProgram("cmap_cluster_test", &cmapsim::Main, argc, argv);
 }

@@ -31,7 +31,6 @@
 #include "tools/commands/core/command.h"
 #include "tools/commands/core/command_start.h"
 #include "tools/commands/core/options/option_rules.h"
-#include "tools/commands/core/output.h"
 #include "tools/commands/core/search/search_options.h"
 #include "tools/commands/core/target/check_targets.h"
 
@@ -280,7 +279,6 @@ class Ending : public testing::EmptyTestEventListener {
 };
 
 int Main(int argc, char** argv) {
-  TakeSigpipe();
   StartCommand(argc > 0 ? argv[0] : "");
   testing::InitGoogleTest(&argc, argv);
   const std::vector<std::string> arguments = WithShippedExamples({argv, argv + argc});
@@ -315,10 +313,5 @@ int Main(int argc, char** argv) {
 }  // namespace cmapsim
 
 int main(int argc, char** argv) {
-  cmapsim::g_speaker = "cmap_test";
-  try {
-    return cmapsim::Main(argc, argv);
-  } catch (const std::exception& e) {
-    return cmapsim::FailWith(std::string("an internal error: ") + e.what());
-  }
+  return cmapsim::RunTestProgram("cmap_test", &cmapsim::Main, argc, argv);
 }

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
-#include <exception>
 #include <string>
 #include <vector>
 
@@ -81,7 +80,6 @@ int Run(CheckOptions& options) {
 }
 
 int Main(int argc, char** argv) {
-  TakeSigpipe();
   StartCommand(argc > 0 ? argv[0] : "");
   CommandLine line("the program behind cmap_conformance_test", "check");
   line.SetForms({.usual = kCheckInTest});
@@ -98,10 +96,5 @@ int Main(int argc, char** argv) {
 }  // namespace cmapsim
 
 int main(int argc, char** argv) {
-  cmapsim::g_speaker = "cmap_conformance_test";
-  try {
-    return cmapsim::Main(argc, argv);
-  } catch (const std::exception& e) {
-    return cmapsim::FailWith(std::string("an internal error: ") + e.what());
-  }
+  return cmapsim::RunTestProgram("cmap_conformance_test", &cmapsim::Main, argc, argv);
 }
