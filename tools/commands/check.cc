@@ -19,11 +19,6 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-// The result of the whole check in one line.
-std::string ResultLine(const CheckOutcome& outcome) {
-  return OutcomeOf(outcome.reports, outcome.scope).line;
-}
-
 // Prints what changed since the old results, and returns the exit status.
 ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& old_results,
                          const CheckOutcome& outcome, bool to_results) {
@@ -31,7 +26,7 @@ ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& old_results,
   std::string text = "\ncompared with the baseline\n" + FormatComparison(comparison);
   // The last line is the reason for the exit status.
   if (comparison.status() == kConforms && outcome.status() == kProblem) {
-    if (!outcome.reports.empty()) text += ResultLine(outcome) + "\n";
+    if (!outcome.reports.empty()) text += OutcomeOf(outcome.reports, outcome.scope).line + "\n";
   }
   if (!to_results) {
     Inform(text.substr(0, text.size() - 1));

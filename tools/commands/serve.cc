@@ -16,6 +16,8 @@
 #include <vector>
 
 #include "conformance/report/terminal/wrap.h"
+#include "sim/core/process/files.h"
+#include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
@@ -112,8 +114,7 @@ int StatusOf(const std::string& program, const IsolatedEnd& end) {
   const char* name = sigabbrev_np(signal);
   InformOfService(program + " was ended by SIG" +
                   (name != nullptr ? name : std::to_string(signal)));
-  constexpr int kOfSignals = 128;  // as in shells
-  return kOfSignals + signal;
+  return ShellStatus(end.status);
 }
 
 int ServeCommand(server::PlannedServiceOptions options, const std::vector<std::string>& command) {
@@ -176,8 +177,7 @@ int Tell(const ServeOptions& options) {
   }
   std::string text;
   for (const std::string& line : lines) text += line + "\n";
-  const bool sent =
-      send(fd, text.data(), text.size(), MSG_NOSIGNAL) == static_cast<ssize_t>(text.size());
+  const bool sent = SendAll(fd, text);
   // The last line of an answer begins with the result. `dump` has other lines before it.
   size_t answered = 0;
   size_t done = 0;
