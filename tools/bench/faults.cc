@@ -22,9 +22,8 @@ Plan GetOneKey(const char* fault_name, int error_number) {
   if (!ParseFaultName(fault_name, fault)) std::abort();
   fault.number = error_number;
   plan.faults = {fault};
-  plan.steps = {suite::Initialize(), suite::Get("totem.version", 8), suite::Finalize()};
-  NumberSteps(plan);
-  return plan;
+  plan.steps = {suite::Initialize(), suite::Get("totem.version", 8)};
+  return Finalized(std::move(plan));
 }
 
 // Measures how often per second a worker runs the plan. Every ending counts.

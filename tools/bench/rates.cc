@@ -30,8 +30,7 @@ void JudgedOperations(benchmark::State& state, Transport transport) {
     plan.steps.push_back(suite::OnKey(Op::kInc, "test.a"));
     plan.steps.push_back(suite::Dispatch(kDispatchAll));
   }
-  plan.steps.push_back(suite::Finalize());
-  NumberSteps(plan);
+  plan = Finalized(plan);
   const auto opened = OpenSimulated(transport);
   if (!opened) return state.SkipWithError(opened.error().c_str());
   SimulatedTarget& target = **opened;

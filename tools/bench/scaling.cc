@@ -26,26 +26,15 @@ std::string Key(int number) { return "test." + std::to_string(number); }
 
 Value Number(int number) { return Value::Integer(ValueType::kUInt32, number); }
 
-Plan Finish(Plan plan) {
-  plan.steps.push_back(suite::Finalize());
-  NumberSteps(plan);
-  return plan;
-}
-
 Plan Steps(int count) {
   Plan plan;
   plan.steps = {suite::Initialize()};
   plan.steps.insert(plan.steps.end(), static_cast<size_t>(count), suite::Get("totem.version", 8));
-  return Finish(std::move(plan));
+  return Finalized(std::move(plan));
 }
 
-Plan PendingEvents(int count) {
-  Plan plan;
-  plan.steps = {suite::Initialize(), suite::TrackAdd(0, "test.", kTrackModify | kTrackPrefix)};
-  for (int i = 0; i <= count; ++i) plan.steps.push_back(suite::Set("test.a", Number(i)));
-  plan.steps.push_back(suite::Dispatch(kDispatchAll));
-  return Finish(std::move(plan));
-}
+// The first set adds the key, which the tracker is not told of.
+Plan PendingEvents(int count) { return TrackedSets(count + 1, /*dispatched=*/true); }
 
 // Each tracker is told of one change.
 Plan Trackers(int count) {
@@ -54,7 +43,7 @@ Plan Trackers(int count) {
   for (int i = 0; i < count; ++i) plan.steps.push_back(suite::TrackAdd(i, "test.a", kTrackAdd));
   plan.steps.push_back(suite::Set("test.a", Number(1)));
   plan.steps.push_back(suite::Dispatch(kDispatchAll));
-  return Finish(std::move(plan));
+  return Finalized(std::move(plan));
 }
 
 // All keys exist from the start. The client reads one of them.
@@ -63,7 +52,7 @@ Plan Keys(int count) {
   std::vector<FirstKey>& keys = plan.keys.emplace();
   for (int i = 0; i < count; ++i) keys.push_back({.key = Key(i), .value = Number(i)});
   plan.steps = {suite::Initialize(), suite::OnKey(Op::kGet, Key(count / 2))};
-  return Finish(std::move(plan));
+  return Finalized(std::move(plan));
 }
 
 Plan Connections(int count) {

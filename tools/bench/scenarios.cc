@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "conformance/generate/steps.h"
-#include "sim/core/value.h"
 #include "sim/plan/trace/ending.h"
 #include "tools/bench/figures.h"
 #include "tools/bench/sides.h"
@@ -88,18 +87,6 @@ ErrorOr<ComparedRates> Scenarios(Transport transport) {
 // The number of events in a batch, for which the ring of events has space.
 constexpr int kBatch = 500;
 
-Plan Changes(bool dispatched) {
-  Plan plan;
-  plan.steps = {suite::Initialize(), suite::TrackAdd(0, "test.", kTrackModify | kTrackPrefix)};
-  for (int i = 0; i < kBatch; ++i) {
-    plan.steps.push_back(suite::Set("test.a", Value::Integer(ValueType::kUInt32, i)));
-  }
-  if (dispatched) plan.steps.push_back(suite::Dispatch(kDispatchAll));
-  plan.steps.push_back(suite::Finalize());
-  NumberSteps(plan);
-  return plan;
-}
-
 // A client of the real libcmap that sets a key and gets the events.
 class Client {
  public:
@@ -162,7 +149,7 @@ ErrorOr<ComparedRates> Batches(Timed timed, Transport transport) {
   if (!opened) return Error(opened.error());
   const std::shared_ptr<SimulatedTarget> target = std::move(*opened);
   const auto simulate = [target, timed]() -> Rate {
-    const Plan whole = Changes(timed == Timed::kEvents);
+    const Plan whole = TrackedSets(kBatch, timed == Timed::kEvents);
     // On a busy machine the difference can be negative, which must not fail CI.
     if (timed == Timed::kSets || brief_benchmark) {
       return Repeat(*target, whole, kSimulatedBatches).and_then([](double seconds) {
@@ -171,7 +158,7 @@ ErrorOr<ComparedRates> Batches(Timed timed, Transport transport) {
     }
     // The plans alternate, and the median counts, because the machine's speed drifts.
     constexpr uint32_t kAtOnce = 20;
-    const Plan sets = Changes(false);
+    const Plan sets = TrackedSets(kBatch, false);
     std::vector<double> differences;
     while (std::ssize(differences) < kSimulatedBatches / kAtOnce) {
       const auto seconds = Repeat(*target, whole, kAtOnce);

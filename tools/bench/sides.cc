@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "conformance/generate/steps.h"
 #include "sim/core/process/files.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/corosync/local/daemon.h"
@@ -52,6 +53,21 @@ Plan ReadPlan(const std::string& name) {
     std::exit(2);
   }
   return std::move(*plan);
+}
+
+Plan Finalized(Plan plan) {
+  plan.steps.push_back(suite::Finalize());
+  NumberSteps(plan);
+  return plan;
+}
+
+Plan TrackedSets(int count, bool dispatched) {
+  Plan plan;
+  plan.steps = {suite::Initialize(), suite::TrackAdd(0, "test.", kTrackModify | kTrackPrefix)};
+  for (int i = 0; i < count; ++i)
+    plan.steps.push_back(suite::Set("test.a", Value::Integer(ValueType::kUInt32, i)));
+  if (dispatched) plan.steps.push_back(suite::Dispatch(kDispatchAll));
+  return Finalized(std::move(plan));
 }
 
 double SecondsOf(const std::function<void()>& body) {

@@ -28,6 +28,11 @@ inline constexpr char kServedService[] = "sim/service/server/corosync";
 // Reads fixtures/plans/scenarios/NAME. Ends the process if this fails.
 [[nodiscard]] Plan ReadPlan(const std::string& name);
 
+// Returns the plan with cmap_finalize as its last step, and with its steps numbered.
+[[nodiscard]] Plan Finalized(Plan plan);
+// A plan that tracks a key, sets it `count` times, and then dispatches the events if `dispatched`.
+[[nodiscard]] Plan TrackedSets(int count, bool dispatched);
+
 // Seconds that `body` takes.
 [[nodiscard]] double SecondsOf(const std::function<void()>& body);
 
