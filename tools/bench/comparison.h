@@ -53,6 +53,10 @@ void Compare(const Comparison& comparison);
 
 // `count` things in this many seconds, as a rate.
 [[nodiscard]] Rate PerSecond(double count, double seconds);
+// The rate of things of which each command or round has `count`.
+[[nodiscard]] inline Rate Times(const Rate& rate, double count) {
+  return rate ? Rate(*rate * count) : rate;
+}
 
 // Prints a line for each comparison, and other benchmarks as the library does.
 class ComparisonReporter : public benchmark::ConsoleReporter {

@@ -34,22 +34,20 @@ class FuzzedPrograms {
 
   [[nodiscard]] Rate Executions(const std::string& target) const {
     const int runs = brief_benchmark ? 500 : 30'000;
-    return Times(runs, directory_ + "/" + target + " -seed=1 -len_control=0 -max_len=128 " +
-                           "-artifact_prefix=" + directory_ + "/ -runs=");
+    return RateOfRuns(runs, directory_ + "/" + target + " -seed=1 -len_control=0 -max_len=128 " +
+                                "-artifact_prefix=" + directory_ + "/ -runs=");
   }
   [[nodiscard]] Rate RunsOfCommand() const {
     const int runs = brief_benchmark ? 10 : 150;
-    return Times(runs,
-                 std::string(kCmapsim) + " fuzz --jobs=1 --plan=fixtures/fuzz/values.yaml " +
-                     "--findings=" + directory_ + "/findings --runs=",
-                 " -- " + directory_ + "/program");
+    return RateOfRuns(runs,
+                      std::string(kCmapsim) + " fuzz --jobs=1 --plan=fixtures/fuzz/values.yaml " +
+                          "--findings=" + directory_ + "/findings --runs=",
+                      " -- " + directory_ + "/program");
   }
 
  private:
-  static Rate Times(int runs, const std::string& before, const std::string& after = "") {
-    return Commands(before + std::to_string(runs) + after, 1).map([runs](double commands) {
-      return commands * runs;
-    });
+  static Rate RateOfRuns(int runs, const std::string& before, const std::string& after = "") {
+    return Times(Commands(before + std::to_string(runs) + after, 1), runs);
   }
 
   std::string directory_ = std::filesystem::temp_directory_path() / "cmapsim-bench-XXXXXX";

@@ -20,9 +20,9 @@ ComparedRates ARun() {
 ErrorOr<ComparedRates> CaughtCalls() {
   if (auto there = Needs("strace", "strace"); !there) return Error(there.error());
   const auto under = [](const std::string& tool, int calls) {
-    const Rate runs =
-        Commands(tool + " perl -e 'umask 0 for 1.." + std::to_string(calls) + "'", /*times=*/1);
-    return runs ? Rate(*runs * calls) : runs;
+    return Times(
+        Commands(tool + " perl -e 'umask 0 for 1.." + std::to_string(calls) + "'", /*times=*/1),
+        calls);
   };
   return ComparedRates{.ours = [=] { return under(std::string(kCmapsim) + " run --", 400'000); },
                        .instead = [=] { return under("strace -o /dev/null", 20'000); }};
@@ -39,8 +39,7 @@ Rate Traced() {
            std::string(fault.substr(0, fault.find(':'))) + " -e inject=" + std::string(fault) +
            ":when=1 " + kGet + "; ";
   }
-  const Rate rounds = CommandsBesideCorosync(all, 3, true);
-  return rounds ? Rate(*rounds * kErrnos.size()) : rounds;
+  return Times(CommandsBesideCorosync(all, 3, true), kErrnos.size());
 }
 
 ErrorOr<ComparedRates> ASweep() {

@@ -200,9 +200,7 @@ Rate RunsOfSweep(const std::string& words) {
   const auto counted = WaitFor(kSweep + words, kRuns);
   if (!counted) return Error(counted.error());
   constexpr Unit kCommands = {"commands", [](std::string_view) -> ErrorOr<double> { return 1; }};
-  return RateOf("sweep --findings=$d " + words, kCommands).map([&](double commands) {
-    return commands * counted->count;
-  });
+  return Times(RateOf("sweep --findings=$d " + words, kCommands), counted->count);
 }
 
 void RegisterCommandBenchmarks() {
