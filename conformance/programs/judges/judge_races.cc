@@ -223,7 +223,7 @@ std::string WhyValueIsLost(const ProgramOutcome& run, const Step& change) {
     return (call.Reads() || call.op == Op::kIterInit) && call.Covers(key) && call.begin_ns <= at_ns;
   };
   const auto tracks_after = [&](const Call& call) {
-    return call.op == Op::kTrackAdd && call.Covers(key) && call.end_ns >= at_ns;
+    return call.Tracks(key) && call.end_ns >= at_ns;
   };
   if (run.history().Heard(key, at_ns, at_ns + kSecond) == 0) {
     const bool is_between =

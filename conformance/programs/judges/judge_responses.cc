@@ -89,22 +89,19 @@ class ResponseJudge {
     const std::vector<Call>& quiet = baseline_.run.history().calls;
     const std::vector<Call>& calls = run_.history().calls;
     if (key.empty() || std::ranges::count_if(quiet, Connects) != 1) return {};
-    const auto tracks = [&](const Call& call) {
-      return call.op == Op::kTrackAdd && call.Covers(key);
-    };
     const auto found = std::find_if(calls.rbegin(), calls.rend(), [](const Call& call) {
       return Connects(call) && Succeeds(call);
     });
     const auto last = found == calls.rend() ? calls.end() : found.base() - 1;
     const auto tracked = std::find_if(
-        last, calls.end(), [&](const Call& call) { return tracks(call) && Succeeds(call); });
+        last, calls.end(), [&](const Call& call) { return call.Tracks(key) && Succeeds(call); });
     const auto read = std::find_if(last, calls.end(), [&](const Call& call) {
       return (call.Reads() || call.op == Op::kIterInit) && call.Covers(key);
     });
     const Nanos disturbed_ns = DisturbanceBegin(trial_, run_);
     if (last != calls.end() && last->begin_ns >= disturbed_ns &&
         std::any_of(calls.begin(), last, Connects)) {
-      if (std::ranges::none_of(quiet, tracks)) return {};
+      if (!baseline_.run.history().Tracks(key)) return {};
       if (tracked == calls.end()) {
         return {"never tracks", "it connects again, but then does not call cmap_track_add again",
                 true};

@@ -134,6 +134,10 @@ int64_t History::Heard(const std::string& key, Nanos begin_ns, Nanos end_ns) con
   });
 }
 
+bool History::Tracks(const std::string& key) const {
+  return std::ranges::any_of(calls, [&key](const Call& call) { return call.Tracks(key); });
+}
+
 std::string NameInTrace(std::string_view key) {
   std::string name;
   AppendTraceKey(key, name);

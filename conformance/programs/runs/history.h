@@ -53,6 +53,9 @@ struct Call {
   [[nodiscard]] bool Covers(const std::string& other) const {
     return IsPrefix() ? other.starts_with(key) : other == key;
   }
+  [[nodiscard]] bool Tracks(const std::string& other) const {
+    return op == Op::kTrackAdd && Covers(other);
+  }
   [[nodiscard]] bool IsPrefix() const { return op == Op::kIterInit || (mask & kTrackPrefix) != 0; }
   [[nodiscard]] bool Reads() const { return EffectOf(op) == OpEffect::kReads; }
   [[nodiscard]] bool Finds() const { return Reads() || op == Op::kIterNext; }
@@ -88,6 +91,8 @@ struct History {
 
   // Counts the callbacks about this key from `begin_ns` until `end_ns`. Empty: about all keys.
   [[nodiscard]] int64_t Heard(const std::string& key, Nanos begin_ns, Nanos end_ns) const;
+  // Tells whether the program has asked for a tracker that covers this key.
+  [[nodiscard]] bool Tracks(const std::string& key) const;
 };
 
 [[nodiscard]] History HistoryIn(std::string_view trace);

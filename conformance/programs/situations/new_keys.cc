@@ -89,7 +89,7 @@ Trial CopyOf(const Baseline& baseline, const std::string& prefix, const std::str
 bool KnewKeyBefore(const Call& iteration, const std::string& key, const std::vector<Call>& calls) {
   bool knew = false;
   for (const Call& call : calls) {
-    if (call.op != Op::kTrackAdd || !call.Covers(key)) continue;
+    if (!call.Tracks(key)) continue;
     if ((call.IsPrefix() && call.Covers(iteration.key)) || call.line > iteration.line) return false;
     knew = true;
   }
@@ -147,14 +147,11 @@ MaybeFinding JudgeNewKeys(const Baseline& baseline, const Trial& trial, const Pr
   }
   const std::vector<std::string> owed = LinesNotIn(baseline.Done(*fresh), baseline.Done(*usual));
   if (owed.empty() || baseline.Done(run) != baseline.Done(*usual)) return {};
-  const auto covers = [&first](const Call& call) {
-    return call.op == Op::kTrackAdd && call.Covers(*first.key);
+  const auto hears_of_new = [&first](const Call& call) {
+    return call.Tracks(*first.key) && (call.mask & kTrackAdd) != 0;
   };
-  const std::vector<Call>& calls = run.history().calls;
   const bool lacks_add =
-      std::ranges::any_of(calls, covers) && std::ranges::none_of(calls, [&](const Call& call) {
-        return covers(call) && (call.mask & kTrackAdd) != 0;
-      });
+      run.history().Tracks(*first.key) && std::ranges::none_of(run.history().calls, hears_of_new);
   return ProgramFinding{FindingKind::kStopped,
                         "it " + NotDone(baseline, owed) + " when the key " + *first.key +
                             " is new, but does if it starts after that" +

@@ -57,10 +57,7 @@ void AddRemakes(const Baseline& baseline, std::vector<Trial>& trials) {
   std::set<std::string> keys;
   for (const Step& step : baseline.plan.steps) {
     if (step.op != Op::kSet || !step.key || !step.value || TimeOf(step) == 0) continue;
-    const auto tracks = [&step](const Call& call) {
-      return call.op == Op::kTrackAdd && call.Covers(*step.key);
-    };
-    if (keys.size() == kMostRemade || std::ranges::none_of(baseline.run.history().calls, tracks) ||
+    if (keys.size() == kMostRemade || !baseline.run.history().Tracks(*step.key) ||
         !MayVanish(baseline, *step.key) || !keys.insert(*step.key).second)
       continue;
     std::vector<Step>& steps = trials.emplace_back().steps;

@@ -198,10 +198,7 @@ class Finder {
       if (step.op != Op::kSet || !step.key || met.size() == kMostChangedKeys) continue;
       const std::string& key = *step.key;
       const auto reads = [&key](const Call& call) { return call.Reads() && call.key == key; };
-      const auto tracks = [&key](const Call& call) {
-        return call.op == Op::kTrackAdd && call.Covers(key);
-      };
-      if (std::ranges::none_of(calls_, reads) || Owns(key) || std::ranges::any_of(calls_, tracks) ||
+      if (std::ranges::none_of(calls_, reads) || Owns(key) || run_.history().Tracks(key) ||
           !met.insert(key).second) {
         continue;
       }
