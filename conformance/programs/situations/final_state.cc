@@ -25,8 +25,7 @@ inline namespace programs {
 namespace {
 
 constexpr size_t kMostFinalKeys = 3;
-constexpr Nanos kAfterLastChange = 60 * kSecond;  // after the last change of the plan
-constexpr size_t kLong = 300;                     // longer than usual buffers for a line
+constexpr size_t kLong = 300;  // longer than usual buffers for a line
 
 std::vector<std::string> Masked(std::string_view text, const IgnoredLines& ignored) {
   std::vector<std::string> lines = SplitLines(text);

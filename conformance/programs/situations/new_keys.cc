@@ -11,7 +11,6 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-constexpr Nanos kAfterPlan = 60 * kSecond;  // after the last change of the plan
 constexpr size_t kMostPrefixes = 3;
 constexpr size_t kMostKeys = 16;
 
@@ -45,7 +44,8 @@ bool ShowsState(const Baseline& baseline, const std::string& key,
     if (!value) return false;
     plan = PlanOf(
         baseline,
-        {{}, {ChangeAt(key, SecondValue(plan, key, *value), baseline.change_ns + kAfterPlan)}});
+        {{},
+         {ChangeAt(key, SecondValue(plan, key, *value), baseline.change_ns + kAfterLastChange)}});
     const ProgramOutcome* const changed = control_runs(plan);
     if (changed == nullptr) return false;
     for (const std::string& line : LinesNotIn(baseline.Done(*changed), baseline.Done(baseline.run)))
@@ -80,7 +80,7 @@ Trial CopyOf(const Baseline& baseline, const std::string& prefix, const std::str
   for (const FirstKey& one : keys_of(element)) {
     if (trial.steps.size() == kMostKeys) break;
     trial.steps.push_back(ChangeAt(stem + std::to_string(unused) + one.key.substr(end), one.value,
-                                   baseline.change_ns + kAfterPlan));
+                                   baseline.change_ns + kAfterLastChange));
   }
   return trial;
 }

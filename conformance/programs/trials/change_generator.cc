@@ -48,7 +48,6 @@ std::vector<Value> BoundariesOf(ValueType type) {
 }  // namespace
 
 ChangeGenerator::ChangeGenerator(const Baseline& baseline) {
-  constexpr Nanos kAfterBaseline = 60 * kSecond;
   // A program that ends by itself may be gone soon after its last change.
   if (baseline.signal_ns < 0) return;
   for (const FirstKey& first : baseline.plan.added_keys) values_.push_back(first.value);
@@ -57,7 +56,7 @@ ChangeGenerator::ChangeGenerator(const Baseline& baseline) {
     values_.push_back(*step.value);
     if (std::ranges::count(usual_, step.key, &Step::key) == 0) usual_.push_back(step);
   }
-  begin_ns_ = LastTime(baseline.plan.steps, IsChange) + (baseline.daemon ? 0 : kAfterBaseline);
+  begin_ns_ = LastTime(baseline.plan.steps, IsChange) + (baseline.daemon ? 0 : kAfterLastChange);
 }
 
 Value ChangeGenerator::AnyValue(ValueType type, Random& random) const {

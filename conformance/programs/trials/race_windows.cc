@@ -26,7 +26,6 @@ constexpr int kAlikeMoments = 2;            // how many moments of one sort are 
 constexpr size_t kMost = 18;                // moments in all; each costs two runs
 constexpr ptrdiff_t kNear = 1000;           // two calls that are further apart are no pair
 constexpr size_t kMostChangedKeys = 4;      // keys that each search for moments changes
-constexpr Nanos kAfterLast = 60 * kSecond;  // after the last change of the plan
 
 bool IsText(const std::optional<Value>& value) {
   return value && (value->type == ValueType::kString || value->type == ValueType::kBinary);
@@ -179,7 +178,7 @@ class Finder {
       if ((at->mask & (ValueAtEnd(key) ? kTrackModify : kTrackAdd)) == 0) continue;
       const Nanos from_ns = std::max({others_.change_ns, at->begin_ns, reads ? read->begin_ns : 0});
       if (until_ns_ - from_ns < 4 * kSecond) continue;
-      const Nanos at_ns = from_ns + std::min(kAfterLast, (until_ns_ - from_ns) / 4);
+      const Nanos at_ns = from_ns + std::min(kAfterLastChange, (until_ns_ - from_ns) / 4);
       AddFollowed(key, at_ns, reads);
       if (!at->IsPrefix()) AddRemade(*at, at_ns);
       // The prefix is itself a key, so the program may mistake a longer key for that one.
@@ -206,7 +205,7 @@ class Finder {
       if (others_.change_ns < 0 || time_ns < 4 * kSecond) continue;
       Step set = step;
       set.by = Actor::kService;
-      set.after_ns = others_.change_ns + std::min(kAfterLast, time_ns / 4);
+      set.after_ns = others_.change_ns + std::min(kAfterLastChange, time_ns / 4);
       set.value = Other(ValueAtEnd(key));
       AddAway(std::move(set));
     }

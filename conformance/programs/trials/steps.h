@@ -18,6 +18,9 @@
 namespace cmapsim {
 inline namespace programs {
 
+// The changes of a trial come this long after the last change of the plan.
+inline constexpr Nanos kAfterLastChange = 60 * kSecond;
+
 [[nodiscard]] inline Nanos TimeOf(const Step& step) { return step.after_ns.value_or(0); }
 
 // Tells whether others change a key with this step.

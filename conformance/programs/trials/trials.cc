@@ -23,7 +23,6 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-constexpr Nanos kAfterChange = 60 * kSecond;
 // How long before a change the service dies and returns. The change then comes while a client still
 // waits to connect again.
 constexpr std::pair<Nanos, Nanos> kShortOutage = {kSecond, 500 * kMillisecond};
@@ -54,7 +53,7 @@ Step PeerStep(const Step& change, Op op, std::optional<Value> value) {
   Step step = change;
   step.op = op;
   step.value = std::move(value);
-  step.after_ns = *change.after_ns + kAfterChange;
+  step.after_ns = *change.after_ns + kAfterLastChange;
   return step;
 }
 
@@ -120,7 +119,6 @@ void AllowChange(Plan& plan, const Trial& trial) {
 // There are fewer outages than changes, because clients wait before they connect again.
 constexpr int64_t kOutages = 64;
 constexpr int64_t kChanges = 256;
-constexpr Nanos kFirst = 60 * kSecond;  // after the last change of the plan
 
 bool HasOther(const Value& value) {
   return value.type <= ValueType::kUInt64 || value.type == ValueType::kString;
@@ -365,8 +363,8 @@ bool IsRemake(const Trial& trial) {
 
 void AddRepetitions(const Baseline& baseline, std::vector<Trial>& trials) {
   if (baseline.change_ns < 0 || baseline.signal_ns < 0) return;
-  const Nanos begin_ns = baseline.change_ns + kFirst;
-  const Nanos time_ns = baseline.signal_ns - begin_ns - kFirst;
+  const Nanos begin_ns = baseline.change_ns + kAfterLastChange;
+  const Nanos time_ns = baseline.signal_ns - begin_ns - kAfterLastChange;
   if (time_ns <= 0) return;
   Trial outages;
   for (int64_t i = 0; i < kOutages; ++i) {
