@@ -72,14 +72,6 @@ std::string Text(const std::vector<std::string>& lines, size_t same) {
   return same < lines.size() ? QuotedLine(lines[lines.size() - 1 - same]) : "nothing";
 }
 
-Step After(Step change, Op op, std::optional<Value> value, Nanos at_ns) {
-  change.op = op;
-  change.by = Actor::kService;  // the service may change all keys
-  change.value = std::move(value);
-  change.after_ns = at_ns;
-  return change;
-}
-
 Value LongText() {
   std::string text;
   for (int i = 0; text.size() < kLong; ++i) text += "part " + std::to_string(i) + ", ";
@@ -131,7 +123,9 @@ std::optional<Trial> WithoutText(const Baseline& baseline, const Trial& trial) {
            step.value->bytes.find(' ') != std::string::npos;
   });
   if (!words) return std::nullopt;
-  return Trial{{}, {After(change, Op::kDelete, std::nullopt, *change.after_ns)}};
+  Step deletion = ChangedTo(change, std::nullopt, *change.after_ns);
+  deletion.by = Actor::kService;
+  return Trial{{}, {deletion}};
 }
 
 }  // namespace
@@ -144,20 +138,19 @@ void AddChanges(const Baseline& baseline, std::vector<Trial>& trials) {
     if (step.op == Op::kSet && step.key && step.value && step.map == kIcmap) last[*step.key] = step;
   }
   Trial all;
-  for (const auto& [key, step] : last) {
+  for (auto& [key, step] : last) {
     if (all.steps.size() == kMostFinalKeys) break;
+    step.by = Actor::kService;  // the service may change all keys
     const Value other = OtherValue(*step.value);
-    all.steps.push_back(After(step, Op::kSet, other, at_ns));
+    all.steps.push_back(ChangedTo(step, other, at_ns));
     if (step.value->type == ValueType::kString) {
-      trials.push_back({{}, {After(step, Op::kSet, LongText(), at_ns)}});
-      trials.push_back({{}, {After(step, Op::kSet, Value::String("n/a"), at_ns)}});
+      trials.push_back({{}, {ChangedTo(step, LongText(), at_ns)}});
+      trials.push_back({{}, {ChangedTo(step, Value::String("n/a"), at_ns)}});
     }
-    trials.push_back({{},
-                      {After(step, Op::kDelete, std::nullopt, at_ns),
-                       After(step, Op::kSet, other, at_ns + kMillisecond)}});
-    trials.push_back({{},
-                      {After(step, Op::kSet, other, at_ns),
-                       After(step, Op::kSet, *step.value, at_ns + kMillisecond)}});
+    trials.push_back(
+        {{}, {ChangedTo(step, std::nullopt, at_ns), ChangedTo(step, other, at_ns + kMillisecond)}});
+    trials.push_back(
+        {{}, {ChangedTo(step, other, at_ns), ChangedTo(step, *step.value, at_ns + kMillisecond)}});
   }
   if (all.steps.size() > 1) trials.push_back(std::move(all));
 }

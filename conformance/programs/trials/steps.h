@@ -107,5 +107,14 @@ template <typename Is>
   return step;
 }
 
+// Returns a copy of the change that gives its key this value at this time, or deletes it if there
+// is no value. The actor and the map stay.
+[[nodiscard]] inline Step ChangedTo(Step change, std::optional<Value> value, Nanos at_ns) {
+  change.op = value ? Op::kSet : Op::kDelete;
+  change.value = std::move(value);
+  change.after_ns = at_ns;
+  return change;
+}
+
 }  // namespace programs
 }  // namespace cmapsim

@@ -49,27 +49,20 @@ void AddOutages(const Baseline& baseline, std::vector<Trial>& trials) {
   trials.push_back({{}, {ServiceAt(ServiceAction::kKill, early_ns)}});
 }
 
-Step PeerStep(const Step& change, Op op, std::optional<Value> value) {
-  Step step = change;
-  step.op = op;
-  step.value = std::move(value);
-  step.after_ns = *change.after_ns + kAfterLastChange;
-  return step;
-}
-
 // Adds trials in which another client deletes a key or sets an unexpected value after the last
 // change.
 void AddSurprises(const Baseline& baseline, std::vector<Trial>& trials) {
   constexpr size_t kLong = 4096;
+  const Nanos at_ns = baseline.change_ns + kAfterLastChange;
   for (const Step& step : baseline.plan.steps) {
     if (step.op != Op::kSet || TimeOf(step) != baseline.change_ns) continue;
     const Value other = step.value && step.value->type == ValueType::kString
                             ? Value::Integer(ValueType::kUInt8, 1)
                             : Value::String("cmapsim");
-    trials.push_back({{}, {PeerStep(step, Op::kDelete, std::nullopt)}});
-    trials.push_back({{}, {PeerStep(step, Op::kSet, other)}});
-    trials.push_back({{}, {PeerStep(step, Op::kSet, Value::String(std::string(kLong, 'x')))}});
-    trials.push_back({{}, {PeerStep(step, Op::kSet, Value::Binary({}))}});
+    trials.push_back({{}, {ChangedTo(step, std::nullopt, at_ns)}});
+    trials.push_back({{}, {ChangedTo(step, other, at_ns)}});
+    trials.push_back({{}, {ChangedTo(step, Value::String(std::string(kLong, 'x')), at_ns)}});
+    trials.push_back({{}, {ChangedTo(step, Value::Binary({}), at_ns)}});
   }
 }
 
