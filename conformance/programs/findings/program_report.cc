@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cctype>
 #include <filesystem>
-#include <optional>
 #include <span>
 #include <system_error>
 
@@ -11,12 +10,12 @@
 #include "conformance/programs/findings/source_places.h"
 #include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/lines.h"
+#include "conformance/programs/runs/processes.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/search/lists.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/shell.h"
-#include "sim/plan/trace/line.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
@@ -171,17 +170,6 @@ ErrorOr<void> WriteOne(const ProgramCause& cause, const ProgramCommand& command,
   return {};
 }
 
-// Returns the last program that the trace lists as a client of the service.
-std::optional<std::string> LastClientIn(std::string_view trace) {
-  std::optional<std::string> name;
-  while (!trace.empty()) {
-    const TraceLine line = TakeLine(trace);
-    if (line.mark == '|' && line.Word(0) == "program" && line.Word(3) == "client")
-      name = line.Word(1);
-  }
-  return name;
-}
-
 }  // namespace
 
 std::string ProgramCommand::Text() const {
@@ -214,7 +202,8 @@ std::string ProgramCommand::Name(std::string_view trace) const {
     // With -c or -e the script is in the command line, and has no name.
     if (interprets && word.starts_with('-') && !word.starts_with("--") &&
         (word.ends_with('c') || (word == "-e" && !name.ends_with("sh")))) {
-      return LastClientIn(trace).value_or(name);
+      const std::vector<Client> clients = ClientsIn(trace);
+      return clients.empty() ? name : clients.back().name.data();
     }
     if (word == "-u" && name == "env") ++i;
     const bool is_setting = word.empty() || word.starts_with('-') || word.find('=') != word.npos ||
