@@ -93,9 +93,8 @@ bool EndsBySignal(const Baseline& baseline, const Trial& trial, const ProgramOut
   const DisturbanceMeaning meaning = MeaningOf(trial);
   if (run.ending.kind == EndingKind::kCrash && run.ending != baseline.run.ending) {
     // A runtime may abort for lack of memory, and a crash of the libraries is not the program's.
-    const auto exhausts = [](const Fault& fault) { return MeaningOf(Trial{{fault}, {}}).exhausts; };
     return !IsSignalOfDefect(run.ending.signal.value_or(0)) || meaning.signals ||
-           std::ranges::any_of(trial.faults, exhausts) ||
+           std::ranges::any_of(trial.faults, Exhausts) ||
            !LibraryFault(baseline, trial, run, FindingKind::kCrash).empty();
   }
   if (!meaning.signals || !EndsItself(run)) return false;

@@ -155,9 +155,7 @@ class OutcomeJudge {
       if (step.op != Op::kSignal || !(meaning_.takes_time || baseline_.daemon)) continue;
       if (run_.ending.signal == step.signal) return {};
     }
-    const bool lacks = std::ranges::any_of(trial_.faults, [](const Fault& fault) {
-      return MeaningOf(Trial{{fault}, {}}).exhausts;
-    });
+    const bool lacks = std::ranges::any_of(trial_.faults, Exhausts);
     if (lacks && GivesUp(run_.ending.signal)) return {};
     std::string detail = run_.ending.text + Where();
     if (FreesLeftovers()) {

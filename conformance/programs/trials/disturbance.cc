@@ -22,11 +22,6 @@ bool OnlyTells(int signal) {
   return IsListed(signal, kTelling);
 }
 
-bool Exhausts(const Fault& fault) {
-  constexpr std::array kExhausted = {ENOMEM, EMFILE, ENFILE, ENOSPC, EAGAIN};
-  return fault.kind == FaultKind::kHostErrno && IsListed(fault.number, kExhausted);
-}
-
 void AddFault(const Fault& fault, DisturbanceMeaning& meaning) {
   switch (MeaningOf(fault.kind)) {
     case FaultMeaning::kCuts:
@@ -54,6 +49,11 @@ void AddFault(const Fault& fault, DisturbanceMeaning& meaning) {
 }
 
 }  // namespace
+
+bool Exhausts(const Fault& fault) {
+  constexpr std::array kExhausted = {ENOMEM, EMFILE, ENFILE, ENOSPC, EAGAIN};
+  return fault.kind == FaultKind::kHostErrno && IsListed(fault.number, kExhausted);
+}
 
 DisturbanceMeaning MeaningOf(const Trial& trial) {
   DisturbanceMeaning meaning;

@@ -28,6 +28,8 @@ struct DisturbanceMeaning {
 };
 
 [[nodiscard]] DisturbanceMeaning MeaningOf(const Trial& trial);
+// Tells whether the fault lets memory, descriptors or space run out.
+[[nodiscard]] bool Exhausts(const Fault& fault);
 
 // Classes of trials, in the order in which a search with little time should run them. The first
 // classes have few trials, and find the defects that users see most often.
