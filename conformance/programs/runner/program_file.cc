@@ -3,13 +3,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <cstdint>
 #include <cstring>
 #include <string_view>
 
 #include "sim/core/files/elf_header.h"
 #include "sim/core/process/files.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -22,10 +22,8 @@ constexpr int kMostScripts = 5;
 
 // The first word after "#!".
 std::string InterpreterOf(std::string_view head) {
-  constexpr std::string_view kBlank = " \t\n";
-  const size_t begin = std::min(head.find_first_not_of(" \t", 2), head.size());
-  head.remove_prefix(begin);
-  return std::string(head.substr(0, head.find_first_of(kBlank)));
+  head = Trimmed(head.substr(2), " \t");
+  return std::string(TakeTo(head, " \t\n"));
 }
 
 std::string MachineName(uint16_t machine) {

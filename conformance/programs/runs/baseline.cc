@@ -50,10 +50,7 @@ Value Changed(const Value& value) {
     if (changed == value) changed.bytes += 'x';
     return changed;
   }
-  Value changed = value;
-  if (changed.bytes.empty()) return Value::Integer(ValueType::kUInt32, 7);
-  changed.bytes[0] = static_cast<char>(changed.bytes[0] ^ 1);
-  return changed;
+  return value.bytes.empty() ? Value::Integer(ValueType::kUInt32, 7) : OtherValue(value);
 }
 
 // Returns the first key of the map that the tracker covers, with another value. If there is none,

@@ -12,6 +12,7 @@
 
 #include "conformance/programs/runs/history.h"
 #include "conformance/programs/trials/steps.h"
+#include "conformance/search/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/plan/operations.h"
@@ -358,8 +359,7 @@ ErrorOr<std::vector<int>> FindSurvived(const ProgramOutcome& run, const Plan& pl
   std::vector<int> survived;
   auto signal = BeforeWaiting(run.trace);
   for (const int number : signal ? run.handled : std::vector<int>()) {
-    if (std::find(kRequestSignals.begin(), kRequestSignals.end(), number) != kRequestSignals.end())
-      continue;
+    if (IsListed(number, kRequestSignals)) continue;
     Plan told = plan;
     signal->number = number;
     told.faults.push_back(*signal);
