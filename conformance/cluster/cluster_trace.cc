@@ -9,6 +9,7 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/plan_text.h"
+#include "conformance/search/lists.h"
 #include "sim/cluster/plan/client_calls.h"
 #include "sim/core/text.h"
 
@@ -59,9 +60,7 @@ std::string ClusterTrace::NameOf(int node) const {
 
 std::string ClusterTrace::NamesOf(NodeSet nodes) const {
   std::string text;
-  for (int node = 0; node <= kStranger; ++node) {
-    if (Has(nodes, node)) text.append(text.empty() ? "" : " ").append(NameOf(node));
-  }
+  for (const int node : NodesIn(nodes)) AddListed(text, NameOf(node), " ");
   return text.empty() ? "nobody" : text;
 }
 

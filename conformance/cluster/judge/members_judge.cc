@@ -208,9 +208,7 @@ class MembersJudge : public EventJudge {
       case EventKind::kRestless:
         return JudgeUnrest(event);
       case EventKind::kCalm:
-        for (int i = 0; i < plan_.size(); ++i) {
-          if (cluster_[i].runs) JudgeCalm({event.at, i}, At(i));
-        }
+        for (const int i : NodesIn(cluster_.running())) JudgeCalm({event.at, i}, At(i));
         return;
       default:
         return;
@@ -310,8 +308,7 @@ class MembersJudge : public EventJudge {
 
   void TellUnformed() {
     std::string states = "waited for all nodes that start at once to be members, and quorate:\n";
-    for (int i = 0; i < plan_.size(); ++i) {
-      if (!cluster_[i].runs) continue;
+    for (const int i : NodesIn(cluster_.running())) {
       const ev::Quorum quorum = cluster_[i].quorum();
       states += fmt::format(
           "  {} {}\n", trace_.NameOf(i),
@@ -329,8 +326,7 @@ class MembersJudge : public EventJudge {
   bool HaveSameSettings() {
     return std::ranges::all_of(rules_.uneven_keys, [&](const std::string& key) {
       std::set<std::string> values;
-      for (int i = 0; i < plan_.size(); ++i) {
-        if (!cluster_[i].runs) continue;
+      for (const int i : NodesIn(cluster_.running())) {
         values.insert(SettingIn(At(i).first_settings, key, ""));
         values.insert(SettingIn(cluster_.SettingsOf(i), key, ""));
       }
@@ -359,11 +355,10 @@ class MembersJudge : public EventJudge {
     };
     // Only one reason is reported, because an earlier one in this list likely causes the others.
     for (const std::string_view reason : {"stop", "forming", "sync", "apart"}) {
-      for (int i = 0; i < plan_.size(); ++i) {
+      for (const int i : NodesIn(running)) {
         const ObservedNode& node = cluster_[i];
         const ev::Quorum quorum = node.quorum();
         const bool moves = event.at - node.phase_at < 2 * rules_.timing.detect;
-        if (!node.runs) continue;
         const auto known = IdOfStall("members.return", node.reach, event.at);
         if (reason == "stop" && node.stops) {
           return find(i, "daemon.hang/at-stop", "has not ended after SIGTERM");

@@ -154,8 +154,8 @@ bool HasLostQuorum(const ClusterTrace& trace) {
 
 // Whether none of the nodes has a working membership.
 bool AreForming(const ObservedCluster& cluster, NodeSet nodes) {
-  for (; nodes != 0; nodes &= nodes - 1) {
-    const Phase phase = cluster[std::countr_zero(nodes)].phase;
+  for (const int node : NodesIn(nodes)) {
+    const Phase phase = cluster[node].phase;
     if (phase == Phase::kReady || phase == Phase::kNone) return false;
   }
   return true;
@@ -169,8 +169,7 @@ std::optional<Nanos> WorksFrom(const ObservedCluster& cluster, int node) {
   if (AreForming(cluster, Only(node)) || (members & ~(own.reach & cluster.running())) != 0)
     return std::nullopt;
   Nanos from = 0;
-  for (NodeSet left = members; left != 0; left &= left - 1)
-    from = std::max(from, cluster[std::countr_zero(left)].held_until);
+  for (const int member : NodesIn(members)) from = std::max(from, cluster[member].held_until);
   return from;
 }
 
@@ -182,8 +181,8 @@ Nanos LongestWithoutService(const ClusterTrace& trace) {
   ObservedCluster cluster;
   for (const ClusterEvent& event : trace.events) {
     Nanos from = event.at + 1;
-    for (NodeSet left = cluster.quorate(); left != 0; left &= left - 1)
-      from = std::min(from, WorksFrom(cluster, std::countr_zero(left)).value_or(from));
+    for (const int node : NodesIn(cluster.quorate()))
+      from = std::min(from, WorksFrom(cluster, node).value_or(from));
     longest = std::max(longest, std::min(std::max(from, previous), event.at) - last);
     if (from <= event.at) last = std::max(last, event.at);
     previous = event.at;
@@ -212,9 +211,8 @@ const ev::NeedsCleanup* CleanupIn(const ClusterEvent& event, const RowRules& rul
 bool LosesMember(const ObservedCluster& cluster, const ClusterEvent& event) {
   const auto* const quorum = event.If<ev::Quorum>();
   if (quorum == nullptr) return false;
-  for (NodeSet lost = cluster.previous().quorum().members & ~quorum->members; lost != 0;
-       lost &= lost - 1) {
-    if (Has(cluster[std::countr_zero(lost)].quorum().members, event.node)) return true;
+  for (const int lost : NodesIn(cluster.previous().quorum().members & ~quorum->members)) {
+    if (Has(cluster[lost].quorum().members, event.node)) return true;
   }
   return false;
 }
@@ -410,10 +408,8 @@ bool IsDisturbed(const ClusterTrace& trace) {
          ++memberships[event.node] > kMostMemberships))
       return true;
   }
-  for (NodeSet left = cluster.running(); left != 0; left &= left - 1) {
-    const NodeSet node = left & -left;
-    if (AreForming(cluster, node) ||
-        cluster[std::countr_zero(node)].quorum().members != cluster.running())
+  for (const int node : NodesIn(cluster.running())) {
+    if (AreForming(cluster, Only(node)) || cluster[node].quorum().members != cluster.running())
       return true;
   }
   return false;

@@ -141,8 +141,8 @@ int BusiestNode(const ClusterTrace& trace, NodeSet among) {
     });
   };
   int busiest = std::countr_zero(among);
-  for (; among != 0; among &= among - 1) {
-    if (load(std::countr_zero(among)) > load(busiest)) busiest = std::countr_zero(among);
+  for (const int node : NodesIn(among)) {
+    if (load(node) > load(busiest)) busiest = node;
   }
   return busiest;
 }

@@ -416,9 +416,8 @@ class StackReader {
                    const std::function<void(size_t, const YamlNode&)>& read) const {
     if (map.kind != YamlNode::Kind::kMap) FailExpected(map, "a map by node, such as " + example);
     for (size_t i = 0; i + 1 < map.children.size(); i += 2) {
-      for (NodeSet left = ReadNodeSet(plan_, map.children[i], plan_.members()); left != 0;
-           left &= left - 1)
-        read(static_cast<size_t>(std::countr_zero(left)), map.children[i + 1]);
+      for (const int node : NodesIn(ReadNodeSet(plan_, map.children[i], plan_.members())))
+        read(static_cast<size_t>(node), map.children[i + 1]);
     }
   }
 

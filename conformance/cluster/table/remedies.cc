@@ -89,10 +89,8 @@ std::string VersionForDelayByNode(const RunEvidence& run) {
 std::string AddPowerSwitch(const RunEvidence& run, NodeSet nodes, Changes& changes,
                            Parameters more = {}) {
   std::string outlets;
-  for (int node = 0; node < run.members(); ++node) {
-    if (Has(nodes, node))
-      AddListed(outlets, fmt::format("{}:{}", run.plan.NameOf(node), node + 1), ";");
-  }
+  for (const int node : NodesIn(nodes))
+    AddListed(outlets, fmt::format("{}:{}", run.plan.NameOf(node), node + 1), ";");
   more.insert(more.begin(), {{"ip", "ADDRESS"}, {"pcmk_host_map", outlets}});
   return changes.cib.AddDevice("pdu", "fence_apc_snmp", more);
 }

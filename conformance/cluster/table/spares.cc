@@ -17,8 +17,7 @@ constexpr size_t kMostSpareNames = 4;
 // How many of the `present` nodes may go at once, whichever they are: those with the most votes go
 // first, and of those the tie breaker. A quorum device votes for the rest. -1: they have no quorum.
 int NodesToSpare(const Voting& voting, NodeSet all, NodeSet present) {
-  std::vector<int> order;
-  for (NodeSet left = present; left != 0; left &= left - 1) order.push_back(std::countr_zero(left));
+  std::vector<int> order = NodesIn(present);
   std::ranges::stable_sort(order, std::greater(), [&](int node) {
     return std::pair(voting.VotesOf(Only(node)), voting.TieBreakerOf(all) == node);
   });
@@ -100,10 +99,9 @@ void AddSingleNodes(const UserFiles& files, const SchedulerAnswer& answer, std::
     std::set<std::string> nodes = answer.PossibleNodes(resource.id, resource.is_promotable);
     const auto scores = files.missing.unpromotable.find(resource.id);
     const bool had_nodes = !nodes.empty();
-    for (NodeSet left = files.missing.nodes |
-                        (scores == files.missing.unpromotable.end() ? 0 : scores->second);
-         left != 0; left &= left - 1)
-      nodes.erase(plan.NameOf(std::countr_zero(left)));
+    const NodeSet unpromotable = scores == files.missing.unpromotable.end() ? 0 : scores->second;
+    for (const int node : NodesIn(files.missing.nodes | unpromotable))
+      nodes.erase(plan.NameOf(node));
     if (!had_nodes || nodes.size() > 1) continue;
     by_place[(resource.is_promotable ? " can be promoted " : " can run ") +
              (nodes.empty() ? "nowhere" : "only on " + *nodes.begin())]

@@ -223,10 +223,8 @@ class ClusterReader {
     }
     if (const YamlNode* mode = map["mode"]) file.mode = ReadMode(*mode);
     if (map["on"] == nullptr) return files.push_back(std::move(file));
-    const NodeSet nodes = ReadNodeSet(plan_, *map["on"], plan_.all());
-    for (int i = 0; i < plan_.size(); ++i) {
-      if (Has(nodes, i)) plan_.nodes[static_cast<size_t>(i)].files.push_back(file);
-    }
+    for (const int index : NodesIn(ReadNodeSet(plan_, *map["on"], plan_.all())))
+      plan_.nodes[static_cast<size_t>(index)].files.push_back(file);
   }
 
   // `names`: the fields of all steps.

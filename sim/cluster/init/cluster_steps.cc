@@ -375,9 +375,7 @@ class ClusterSteps {
   }
 
   void TakeOn(NodeSet nodes, const ClusterStep& step, int number) {
-    for (int i = 0; i < plan_.size(); ++i) {
-      if (Has(nodes, i)) At(i).Take(step, number);
-    }
+    for (const int node : NodesIn(nodes)) At(node).Take(step, number);
   }
 
   // Stops, edits, reloads and starts in the same order as `pcs cluster node add` and `remove`.

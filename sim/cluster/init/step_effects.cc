@@ -26,9 +26,8 @@ bool NamesDisk(const ClusterPlan& plan, const ClusterStep& step) {
 
 std::string StepEffects::NamesOf(NodeSet nodes) const {
   std::string names;
-  for (int i = 0; i < plan_.size(); ++i) {
-    if (Has(nodes, i)) names.append(names.empty() ? "" : " ").append(MachineAt(i).name.data());
-  }
+  for (const int node : NodesIn(nodes))
+    names.append(names.empty() ? "" : " ").append(MachineAt(node).name.data());
   return names;
 }
 

@@ -295,8 +295,7 @@ class TimeJudge : public EventJudge {
 
   void BeginNotice() {
     const NodeSet staying = cluster_.running() & ~stopping_;
-    for (int i = 0; i < plan_.size(); ++i) {
-      if (!Has(staying, i)) continue;
+    for (const int i : NodesIn(staying)) {
       const NodeSet now = cluster_[i].reach & staying;
       // If the node also meets new nodes, its `consensus` timeout starts again, and no bound holds.
       if ((now & ~MembersOf(i)) != 0) return notice_.reset();

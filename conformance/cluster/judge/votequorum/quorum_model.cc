@@ -15,14 +15,6 @@ QuorumModel::QuorumModel(Voting voting, Nanos grace)
       least_expected_(voting_.expected()),
       most_expected_(least_expected_) {}
 
-std::vector<int> QuorumModel::Each(NodeSet nodes) const {
-  std::vector<int> each;
-  for (; nodes != 0 && std::countr_zero(nodes) < std::ssize(voters_); nodes &= nodes - 1) {
-    each.push_back(std::countr_zero(nodes));
-  }
-  return each;
-}
-
 void QuorumModel::Pass(Nanos now) {
   if (std::exchange(now_, now) == now) return;
   LowerLeastExpected();
@@ -40,13 +32,13 @@ void QuorumModel::Rest() {
 }
 
 void QuorumModel::SettleTouched() {
-  for (const int node : Each(touched_)) {
+  for (const int node : NodesIn(touched_)) {
     if (Has(touched_, node) && At(node).is_ready) Settle(At(node).members);
   }
 }
 
 void QuorumModel::Form() {
-  for (const int node : Each(running_)) At(node).changed_at = now_ - kLogDelay;
+  for (const int node : NodesIn(running_)) At(node).changed_at = now_ - kLogDelay;
   Settle(running_);
 }
 
@@ -114,7 +106,7 @@ void QuorumModel::Reread(int node) {
 }
 
 void QuorumModel::JudgeDevice(int favourite) {
-  for (const int node : Each(running_)) {
+  for (const int node : NodesIn(running_)) {
     MembershipFacts standing = LooseStanding(At(node).members);
     standing.has_device = Has(standing.members, favourite);
     Judge(now_, node, DemandOn(voting_, standing));
@@ -128,7 +120,7 @@ void QuorumModel::Touch(int node) {
 
 // A reload resets the expected votes to those of the file, so the settled bounds no longer hold.
 void QuorumModel::Unsettle() {
-  for (const int node : Each(running_)) {
+  for (const int node : NodesIn(running_)) {
     At(node).settled.reset();
     Touch(node);
   }
@@ -137,7 +129,7 @@ void QuorumModel::Unsettle() {
 // A node is fresh until the links let it meet all nodes, or one that is not fresh.
 void QuorumModel::Spread() {
   for (NodeSet before = 0; std::exchange(before, fresh_) != fresh_;) {
-    for (const int node : Each(fresh_)) {
+    for (const int node : NodesIn(fresh_)) {
       const NodeSet met = (At(node).reach & running_) | Only(node);
       const bool has_all = voting_.VotesOf(met) + voting_.features.device_votes >= least_expected_;
       if (has_all || (met & ~fresh_) != 0) fresh_ &= ~Only(node);
@@ -150,7 +142,7 @@ void QuorumModel::LowerLeastExpected() {
   if (!voting_.features.last_man_standing || !window_begin_ || now_ < *window_begin_ + window) {
     return;
   }
-  for (const int node : Each(running_)) {
+  for (const int node : NodesIn(running_)) {
     const Voter& voter = At(node);
     if (voter.quorate)
       least_expected_ = std::min<int64_t>(least_expected_, std::popcount(voter.members));
@@ -163,11 +155,11 @@ void QuorumModel::AdoptReload(Nanos grace) {
   const auto is_done = [&](int node) {
     return At(node).is_ready && now_ >= At(node).changed_at + grace;
   };
-  if (!next_ || unread_ != 0 || !std::ranges::all_of(Each(running_), is_done)) return;
+  if (!next_ || unread_ != 0 || !std::ranges::all_of(NodesIn(running_), is_done)) return;
   // The nodes change their votes one by one, and expect the greatest sum that they have seen.
   int64_t seen = 0;
   bool has_new_votes = false;
-  for (const int node : Each(counted_)) {
+  for (const int node : NodesIn(counted_)) {
     const int64_t before = voting_.VotesOf(Only(node));
     const int64_t after = next_->VotesOf(Only(node));
     seen += std::max(before, after);
@@ -183,7 +175,7 @@ void QuorumModel::AdoptReload(Nanos grace) {
       voting_.features.tracking ? std::min(least_expected_, next_->expected()) : next_->expected();
   voting_ = *std::exchange(next_, std::nullopt);
   fresh_ = 0;
-  for (const int node : Each(running_)) At(node).settled.reset();
+  for (const int node : NodesIn(running_)) At(node).settled.reset();
   touched_ = running_;
   LowerLeastExpected();
 }
@@ -197,7 +189,7 @@ MembershipFacts QuorumModel::LooseStanding(NodeSet members) const {
 
 void QuorumModel::Settle(NodeSet members) {
   if (members == 0 || (members & ~running_) != 0) return;
-  const std::vector<int> nodes = Each(members);
+  const std::vector<int> nodes = NodesIn(members);
   std::shared_ptr<Settled> settled = At(nodes.front()).settled;
   Nanos since = 0;
   for (const int node : nodes) {
@@ -228,7 +220,7 @@ std::shared_ptr<QuorumModel::Settled> QuorumModel::Successor(NodeSet members, Na
   const auto comes_from_last = [&](int node) {
     return At(node).settled == last && At(node).rings == 1;
   };
-  if (last && std::ranges::all_of(Each(members), comes_from_last)) {
+  if (last && std::ranges::all_of(NodesIn(members), comes_from_last)) {
     const MembershipFacts& past = last->standing;
     const VotingFeatures& features = voting_.features;
     standing.before = past.members;

@@ -77,7 +77,6 @@ class QuorumModel {
   };
 
   Voter& At(int node) { return voters_.at(static_cast<size_t>(node)); }
-  [[nodiscard]] std::vector<int> Each(NodeSet nodes) const;
   [[nodiscard]] bool is_silent() const { return next_ || downscales_; }
   [[nodiscard]] MembershipFacts LooseStanding(NodeSet members) const;
   void Touch(int node);
