@@ -123,14 +123,6 @@ bool IsReloadable(std::string_view key) {
          (name.starts_with("ring") && name.ends_with("_addr"));
 }
 
-std::vector<std::string> MemberNames(const ClusterPlan& plan) {
-  std::vector<std::string> names;
-  for (const PlannedNode& node : plan.nodes) {
-    if (node.member) names.push_back(node.name);
-  }
-  return names;
-}
-
 ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   AllValues values;
   AllValues uneven;  // values that only some nodes have

@@ -34,9 +34,6 @@ struct ClusterRules {
   Nanos device_poll = 0;  // how often the device of the model `cmapsim` polls; 0: there is none
 };
 
-// The names of the nodes that have a corosync.
-[[nodiscard]] std::vector<std::string> MemberNames(const ClusterPlan& plan);
-
 // Derives the rules from the nodes' initial corosync.conf, which includes the plan's `corosync`.
 [[nodiscard]] ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration);
 

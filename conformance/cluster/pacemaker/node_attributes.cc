@@ -6,7 +6,6 @@
 #include <map>
 #include <set>
 
-#include "conformance/cluster/settings.h"
 #include "conformance/search/lists.h"
 #include "sim/cluster/plan/stand_in_rows.h"
 
@@ -100,7 +99,7 @@ std::vector<FailCount> FailCountsIn(const ClusterPlan& plan, const Cib& cib) {
       if (failed->children.empty() || plan.FindResource(failed->Get("id")) == nullptr) continue;
       // "Not configured" bans the resource from all nodes.
       const bool is_fatal = !failed->All("lrm_rsc_op", "rc-code", "6").empty();
-      for (const std::string& name : is_fatal ? MemberNames(plan) : std::vector{node})
+      for (const std::string& name : is_fatal ? plan.NamesOf(plan.members()) : std::vector{node})
         counts.push_back({name, failed->Get("id") + "#start_0", "INFINITY"});
     }
   }

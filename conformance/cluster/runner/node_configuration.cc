@@ -90,7 +90,7 @@ void AddUnusedAddresses(const ClusterPlan& plan, const std::string& configuratio
 }  // namespace
 
 ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& builds) {
-  const std::vector<std::string> names = MemberNames(plan);
+  const std::vector<std::string> names = plan.NamesOf(plan.members());
   if (!plan.configuration.empty()) {
     const auto text = ReadClusterFile(plan.configuration, ClusterFileKind::kConfiguration);
     if (!text) return Error(text.error());

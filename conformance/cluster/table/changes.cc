@@ -65,7 +65,8 @@ ErrorOr<ClusterPlan> ChangedFiles::AppliedTo(ClusterPlan plan) const {
   PlanSource source = {.device_starter =
                            plan.qnetd >= 0 ? PlanSource::kCmapsim : PlanSource::kUnknown};
   return ParseClusterPlan(
-      FormatClusterPlan(plan), "", [&](const std::string&) { return MemberNames(plan); }, &source);
+      FormatClusterPlan(plan), "", [&](const std::string&) { return plan.NamesOf(plan.members()); },
+      &source);
 }
 
 }  // namespace cluster

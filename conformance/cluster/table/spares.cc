@@ -43,9 +43,7 @@ int NodesToSpare(const Voting& voting, NodeSet all, NodeSet present) {
 }
 
 std::string NamesOfNodes(const ClusterPlan& plan, NodeSet nodes) {
-  std::vector<std::string> names;
-  for (; nodes != 0; nodes &= nodes - 1) names.push_back(plan.NameOf(std::countr_zero(nodes)));
-  return Few(names, kMostSpareNames);
+  return Few(plan.NamesOf(nodes), kMostSpareNames);
 }
 
 std::string_view WithoutQuorum(const UserFiles& files) {

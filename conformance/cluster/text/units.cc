@@ -128,11 +128,7 @@ std::string FormatScalars(std::vector<std::string> texts) {
 }
 
 std::string FormatNodeList(const ClusterPlan& plan, NodeSet nodes) {
-  std::vector<std::string> names;
-  for (int i = 0; i < plan.size(); ++i) {
-    if (Has(nodes, i)) names.push_back(plan.NameOf(i));
-  }
-  return FormatScalars(names);
+  return FormatScalars(plan.NamesOf(nodes));
 }
 
 namespace units {

@@ -136,6 +136,11 @@ struct ClusterPlan {
   [[nodiscard]] const std::string& NameOf(int node) const {
     return nodes.at(static_cast<size_t>(node)).name;
   }
+  [[nodiscard]] std::vector<std::string> NamesOf(NodeSet set) const {
+    std::vector<std::string> names;
+    for (const int node : NodesIn(set & all())) names.push_back(NameOf(node));
+    return names;
+  }
   [[nodiscard]] uint64_t forming_seed() const { return seed % kFormingSeeds; }
   [[nodiscard]] NodeSet all() const { return nodes.empty() ? 0 : (Only(size() - 1) << 1) - 1; }
   // The numbers of the links, in ascending order, which is also that of a node's addresses.
