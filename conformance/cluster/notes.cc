@@ -107,8 +107,7 @@ class CutFollower {
 // The fields that matter only if a step starts or resets a node.
 void AddFieldsWithoutStep(const ClusterPlan& plan, std::vector<std::string>& notes) {
   // Commands and fencing can do both, too.
-  const bool has_runs = std::ranges::count(plan.steps, Verb::kRun, &ClusterStep::verb) != 0;
-  if (has_runs || !plan.cib.empty()) return;
+  if (plan.HasStep(Verb::kRun) || !plan.cib.empty()) return;
   NodeSet started = 0;
   for (const ClusterStep& step : plan.steps) {
     if (step.verb == Verb::kStart || step.verb == Verb::kAdd || step.verb == Verb::kReset)
@@ -121,7 +120,7 @@ void AddFieldsWithoutStep(const ClusterPlan& plan, std::vector<std::string>& not
       notes.push_back("the fields of " + node.name + " have no effect: no step starts it");
   }
   if (plan.boot != kUsualBoot && plan.sbd.empty() && plan.watchdog == 0 && !plan.has_commands() &&
-      std::ranges::count(plan.steps, Verb::kReset, &ClusterStep::verb) == 0)
+      !plan.HasStep(Verb::kReset))
     notes.emplace_back(
         "`boot` has no effect: nothing resets a node, and after `kill` it stays off");
 }
@@ -229,9 +228,7 @@ std::vector<std::string> NotesOnNodelist(const ClusterPlan& plan, const PlanSour
 std::vector<std::string> NotesOnFields(const ClusterPlan& plan, const PlanSource& source,
                                        bool gets_steps) {
   std::vector<std::string> notes;
-  const NodeSet at_once = plan.members() & plan.Where([&](size_t i) {
-    return !plan.nodes[i].later && plan.nodes[i].listed;
-  });
+  const NodeSet at_once = plan.starting();
   if (const NodeSet waiting = plan.first & ~at_once; waiting != 0) {
     notes.push_back("`first` has no effect on " + plan.NameOf(std::countr_zero(waiting)) +
                     ": it waits for a step");

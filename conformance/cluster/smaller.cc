@@ -130,8 +130,7 @@ ClusterPlan ShrinkClusterPlan(ClusterPlan first, int runs,
     if (!given) DropNodesAndSettings(shrinker);
     shrinker.Try([&](ClusterPlan& plan) {
       plan.jitter = given ? given->jitter : 0;
-      if (std::ranges::count(plan.steps, Verb::kJitter, &ClusterStep::verb) == 0)
-        plan.ordered = given && given->ordered;
+      if (!plan.HasStep(Verb::kJitter)) plan.ordered = given && given->ordered;
     });
     SimplifySteps(shrinker, kept);
   });

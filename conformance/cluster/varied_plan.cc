@@ -39,11 +39,7 @@ ClusterPlan VariedPlan(ClusterPlan plan, const Timing& timing, int64_t run) {
   ShiftSteps(plan, time_below(std::clamp(period, kLeastShift, kMostShift)));
   plan.clock_offset += time_below(kMostClockOffset);
   plan.seed = random.Below(kFormingSeeds);
-  std::vector<int> starting;
-  for (int i = 0; i < plan.size(); ++i) {
-    const PlannedNode& node = plan.nodes[static_cast<size_t>(i)];
-    if (node.member && node.listed && !node.later) starting.push_back(i);
-  }
+  const std::vector<int> starting = NodesIn(plan.starting());
   // The nodes take turns at starting first, so that a few runs cover all of them.
   if (plan.first == 0 && starting.size() > 1)
     plan.first = Only(starting[static_cast<size_t>(run) % starting.size()]);

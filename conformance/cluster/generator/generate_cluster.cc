@@ -609,8 +609,7 @@ class Generator {
   void UseGroups() {
     ChangeGroups(Pick({6, 8}));
     for (int64_t left = Pick({0, 1, 2, 2, 3}); left > 0; --left) {
-      const bool is_apart =
-          plan_.steps.end() != std::ranges::find(plan_.steps, Verb::kCut, &ClusterStep::verb);
+      const bool is_apart = plan_.HasStep(Verb::kCut);
       if (dead_ != 0) {
         Start(dead_);
       } else if (is_apart && Chance(70)) {

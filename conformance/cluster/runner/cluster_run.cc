@@ -111,8 +111,7 @@ ErrorOr<std::multimap<size_t, ClusterEvent>> SimulatedEffects(const ClusterPlan&
                                                               const PlanSource& source) {
   std::multimap<size_t, ClusterEvent> effects;
   const auto run_step = std::ranges::find(plan.steps, Verb::kRun, &ClusterStep::verb);
-  const bool has_programs =
-      plan.qnetd >= 0 || plan.Where([&](int node) { return !plan.ProgramsOf(node).empty(); }) != 0;
+  const bool has_programs = plan.qnetd >= 0 || plan.has_programs();
   if (run_step == plan.steps.end() && !has_programs && plan.oracles.empty()) return effects;
   builds.real_time = false;
   const auto run = RunCluster(plan, builds, {.source = source});

@@ -32,7 +32,7 @@ bool HasOwnCommands(const ClusterPlan& plan) {
   return !plan.oracles.empty() || !plan.files.empty() ||
          std::ranges::any_of(plan.resources, &PlannedResource::is_real) ||
          std::ranges::any_of(plan.steps, &MayStartOtherProgram, &ClusterStep::command) ||
-         plan.Where([&](int node) { return !plan.ProgramsOf(node).empty(); }) != 0;
+         plan.has_programs();
 }
 
 // Whether the first program of this name in the directories is the file `wanted`.

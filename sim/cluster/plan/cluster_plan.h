@@ -169,6 +169,10 @@ struct ClusterPlan {
   [[nodiscard]] NodeSet unlisted() const {
     return Where([this](size_t i) { return !nodes[i].listed; });
   }
+  // The members that start without a step.
+  [[nodiscard]] NodeSet starting() const {
+    return members() & ~unlisted() & Where([this](size_t i) { return !nodes[i].later; });
+  }
   // Null: the CIB has none.
   [[nodiscard]] const PlannedResource* FindResource(std::string_view id) const {
     const auto found = std::ranges::find(resources, id, &PlannedResource::id);
@@ -182,10 +186,15 @@ struct ClusterPlan {
   [[nodiscard]] bool loses_unsynced() const {
     return std::ranges::any_of(steps, &ClusterStep::loses_unsynced);
   }
+  [[nodiscard]] bool HasStep(Verb verb) const {
+    return std::ranges::count(steps, verb, &ClusterStep::verb) != 0;
+  }
+  [[nodiscard]] bool has_programs() const {
+    return Where([this](int i) { return !ProgramsOf(i).empty(); }) != 0;
+  }
   // Whether code of the user's runs on a node: a program, a `run`, an oracle or a real agent.
   [[nodiscard]] bool has_commands() const {
-    return Where([this](int i) { return !ProgramsOf(i).empty(); }) != 0 || !oracles.empty() ||
-           std::ranges::count(steps, Verb::kRun, &ClusterStep::verb) != 0 ||
+    return has_programs() || !oracles.empty() || HasStep(Verb::kRun) ||
            std::ranges::any_of(resources, &PlannedResource::is_real);
   }
   // The commands that start on a node.

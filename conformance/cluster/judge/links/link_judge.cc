@@ -41,9 +41,7 @@ std::optional<std::string> KeyIn(const Settings& settings, const ClusterPlan& pl
   if (CryptoIn(settings) == "none and none") return std::nullopt;
   if (!settings.contains("totem.keyfile") && settings.contains("totem.key"))
     return settings.at("totem.key") + '\0';
-  if (std::ranges::count(plan.steps, Verb::kRun, &ClusterStep::verb) != 0 ||
-      plan.Where([&](int i) { return !plan.ProgramsOf(i).empty(); }) != 0)
-    return std::nullopt;
+  if (plan.HasStep(Verb::kRun) || plan.has_programs()) return std::nullopt;
   const std::string path = SettingIn(settings, "totem.keyfile", kUsualFile);
   for (const auto* const files : {&plan.nodes.at(static_cast<size_t>(node)).files, &plan.files}) {
     const auto file = std::ranges::find(*files, path, &PlannedFile::path);
