@@ -45,11 +45,8 @@ Nanos ClusterTrace::formed() const {
 }
 
 std::vector<ev::Finding> ClusterTrace::findings(const std::string& glob) const {
-  std::vector<ev::Finding> found;
-  for (const ClusterEvent& event : events) {
-    const auto* const finding = event.If<ev::Finding>();
-    if (finding != nullptr && MatchesId(glob, finding->id)) found.push_back(*finding);
-  }
+  std::vector<ev::Finding> found = All<ev::Finding>();
+  std::erase_if(found, [&](const ev::Finding& one) { return !MatchesId(glob, one.id); });
   return found;
 }
 

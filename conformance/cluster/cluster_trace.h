@@ -20,6 +20,15 @@ struct ClusterTrace {
 
   // The first event of this kind, or null.
   [[nodiscard]] const ClusterEvent* First(EventKind kind) const;
+  // The fields of each event of this kind, by time.
+  template <typename Kind>
+  [[nodiscard]] std::vector<Kind> All() const {
+    std::vector<Kind> all;
+    for (const ClusterEvent& event : events) {
+      if (const Kind* const fields = event.If<Kind>()) all.push_back(*fields);
+    }
+    return all;
+  }
   // The instant at which the plan's time begins.
   [[nodiscard]] Nanos formed() const;
   [[nodiscard]] bool is_real() const { return First(EventKind::kRealTime) != nullptr; }

@@ -247,9 +247,8 @@ std::vector<std::string> NotesOnFields(const ClusterPlan& plan, const PlanSource
 std::vector<std::string> NotesOnRun(const ClusterPlan& plan, const PlanSource& source,
                                     const ClusterTrace& trace) {
   std::set<size_t> idle;
-  for (const ClusterEvent& event : trace.events) {
-    if (const auto* const none = event.If<ev::NoEffect>(); none != nullptr && none->step >= 0)
-      idle.insert(static_cast<size_t>(none->step));
+  for (const ev::NoEffect& none : trace.All<ev::NoEffect>()) {
+    if (none.step >= 0) idle.insert(static_cast<size_t>(none.step));
   }
   std::vector<std::string> notes;
   for (const ClusterEvent& event : trace.events) {

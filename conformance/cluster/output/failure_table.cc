@@ -70,9 +70,8 @@ std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
 }
 
 bool HasFailedCommand(const ClusterTrace& trace) {
-  return std::ranges::any_of(trace.events, [](const ClusterEvent& event) {
-    const auto* const end = event.If<ev::Status>();
-    return end != nullptr && end->source == Source::kStep && end->status != 0;
+  return std::ranges::any_of(trace.All<ev::Status>(), [](const ev::Status& end) {
+    return end.source == Source::kStep && end.status != 0;
   });
 }
 
@@ -223,10 +222,8 @@ NodeSet WithoutStorage(const ObservedCluster& cluster) {
 }
 
 bool HasAllowed(const ClusterTrace& trace, std::string_view clause) {
-  return std::ranges::any_of(trace.events, [&](const ClusterEvent& event) {
-    const auto* const allowed = event.If<ev::Allowed>();
-    return allowed != nullptr && ClauseOfId(allowed->id) == clause;
-  });
+  return std::ranges::any_of(trace.All<ev::Allowed>(),
+                             [&](const ev::Allowed& one) { return ClauseOfId(one.id) == clause; });
 }
 
 // With a short boot, the first node may be back before the last one is off.
@@ -279,30 +276,26 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   std::map<Course, std::vector<std::string>> by_course;
   const NodeSet quorate = cluster.quorate();
   Outages worst;
-  std::vector<std::string> assumed;
-  for (const ClusterEvent& event : trace.events) {
-    if (const auto* const one = event.If<ev::Assumed>()) assumed.push_back(one->id);
-  }
+  const std::vector<ev::Assumed> assumed = trace.All<ev::Assumed>();
   for (const auto& [id, state] : states.all()) {
     Course course = CourseOfResource(trace, state, quorate);
     if (course[0].empty()) continue;
     // Which instance is promoted, if any, follows from scores that the real agent may not have.
-    if (IsListed(id, assumed) && state.Wanted(state.now()) != 0) course[2] += " (assumed)";
+    if (std::ranges::count(assumed, id, &ev::Assumed::id) != 0 && state.Wanted(state.now()) != 0)
+      course[2] += " (assumed)";
     by_course[course].push_back(id);
     const Outages outages = state.OutagesIn(trace.formed(), trace.events.back().at);
     worst = {.longest = std::max(worst.longest, outages.longest),
              .lasts = worst.lasts || outages.lasts};
   }
   const bool has_steps = trace.First(EventKind::kStep) != nullptr;
-  for (const ClusterEvent& event : trace.events) {
-    const auto* const stopped = event.If<ev::Stopped>();
-    if (stopped == nullptr) continue;
-    if (stopped->is_fence_device) {
-      sentences.push_back("the fence device " + stopped->id + " is stopped");
+  for (const ev::Stopped& stopped : trace.All<ev::Stopped>()) {
+    if (stopped.is_fence_device) {
+      sentences.push_back("the fence device " + stopped.id + " is stopped");
     } else if (!has_steps || failure.empty()) {
       // A table tells what never starts once, in the row without a failure.
-      const auto state = states.all().find(stopped->id);
-      AddIfNew(stopped->id,
+      const auto state = states.all().find(stopped.id);
+      AddIfNew(stopped.id,
                by_course[Nowhere(state != states.all().end() && state->second.now().serving != 0)]);
       worst.lasts = true;
     }

@@ -319,10 +319,10 @@ class Picture {
   }
 
   void RenderStep(const ClusterEvent& event, const ev::Step& step) {
-    const bool is_idle = std::ranges::any_of(trace_.events, [&](const ClusterEvent& one) {
-      const auto* const idle = one.If<ev::NoEffect>();
-      return idle != nullptr && !idle->is_partial && std::cmp_equal(idle->step, step.index);
-    });
+    const bool is_idle =
+        std::ranges::any_of(trace_.All<ev::NoEffect>(), [&](const ev::NoEffect& idle) {
+          return !idle.is_partial && std::cmp_equal(idle.step, step.index);
+        });
     const std::string text = step.verb + ": " + step.details + (is_idle ? " (no effect)" : "");
     if (ChangesLinks(event) && !is_idle) {
       EndLinks(event.at);

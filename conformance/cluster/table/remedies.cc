@@ -305,10 +305,8 @@ std::string NoFencing(const RunEvidence& run, Changes& changes) {
   const NodeSet lacking = has_other_means ? 0 : run.plan.members() & ~FenceableNodes(run.files);
   const bool has_strangers = std::ranges::any_of(
       run.files.devices, [&](auto& device) { return !StrangersOf(device, run.plan).empty(); });
-  const bool has_failed_stop = std::ranges::any_of(run.trace.events, [](const ClusterEvent& event) {
-    const auto* const failed = event.If<ev::OperationFails>();
-    return failed != nullptr && failed->operation == "stop";
-  });
+  const bool has_failed_stop = std::ranges::count(run.trace.All<ev::OperationFails>(), "stop",
+                                                  &ev::OperationFails::operation) != 0;
   // Without any device, pacemaker starts nothing.
   const bool shows = is_off
                          ? run.Finds("resource.once") || (has_failed_stop && !run.down.empty())

@@ -421,10 +421,8 @@ std::vector<int64_t> RepeatsOfRows(const std::vector<PlannedRow>& rows, int64_t 
 
 bool MissesOperation(const PlannedRow& row, const ClusterTrace& first) {
   return !row.rules.own_ban.empty() &&
-         std::ranges::none_of(first.events, [&](const ClusterEvent& event) {
-           const auto* const failed = event.If<ev::OperationFails>();
-           return failed != nullptr && failed->operation == row.steps[0].operation &&
-                  failed->id == row.steps[0].part;
+         std::ranges::none_of(first.All<ev::OperationFails>(), [&](const auto& failed) {
+           return failed.operation == row.steps[0].operation && failed.id == row.steps[0].part;
          });
 }
 

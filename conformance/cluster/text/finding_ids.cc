@@ -181,10 +181,8 @@ ErrorOr<void> CheckIdGlob(const std::string& glob, const ClusterPlan* plan) {
 }
 
 void AddIdsOfRun(const ClusterTrace& trace, std::set<std::string>& ids) {
-  for (const ClusterEvent& event : trace.events) {
-    if (const auto* const finding = event.If<ev::Finding>()) ids.insert(finding->id);
-    if (const auto* const allowed = event.If<ev::Allowed>()) ids.insert(allowed->id);
-  }
+  for (const ev::Finding& finding : trace.All<ev::Finding>()) ids.insert(finding.id);
+  for (const ev::Allowed& allowed : trace.All<ev::Allowed>()) ids.insert(allowed.id);
 }
 
 std::vector<std::string> NotesOnUnmatched(const std::string& clause, const ClusterPlan& plan,

@@ -115,10 +115,9 @@ bool MayRegisterDevice(const ClusterPlan& plan, Builds builds) {
   builds.real_time = false;  // only the simulator records the effects of commands
   const auto run = RunCluster(plan, builds);
   return !run || run->problem ||
-         std::ranges::any_of(run->trace.events, [](const ClusterEvent& event) {
-           const auto* const done = event.If<ev::Effect>();
-           return done != nullptr && (done->effect == CommandEffect::kRegistersDevice ||
-                                      done->effect == CommandEffect::kUsesSockets);
+         std::ranges::any_of(run->trace.All<ev::Effect>(), [](const ev::Effect& done) {
+           return done.effect == CommandEffect::kRegistersDevice ||
+                  done.effect == CommandEffect::kUsesSockets;
          });
 }
 
