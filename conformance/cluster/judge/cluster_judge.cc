@@ -4,7 +4,6 @@
 #include <array>
 #include <utility>
 
-#include "conformance/cluster/pacemaker/scheduler_answer.h"
 #include "conformance/cluster/pacemaker/stand_ins.h"
 #include "conformance/search/lists.h"
 #include "sim/cluster/trace/corosync_log.h"
@@ -63,7 +62,7 @@ void ClusterJudge::Read(std::string_view lines) {
 }
 
 void ClusterJudge::Take(const ClusterEvent& event) {
-  if (IsSchedulerQuery(event.If<ev::Output>())) {
+  if (IsOfService(event.If<ev::Output>(), Service::kSimulation)) {
     scheduler_output_ += event.As<ev::Output>().line;
   } else if (event.kind != EventKind::kKeys) {
     Keep(event);

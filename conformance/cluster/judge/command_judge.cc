@@ -284,13 +284,11 @@ class CommandJudge : public EventJudge {
     if (!IsProgram(key)) return JudgeExpected(event, key, status);
     // This service is cmapsim's own query of the scheduler. Its failure is no finding, because a DC
     // that has just failed cannot answer.
-    if (key.source == Source::kService && static_cast<Service>(key.index) == Service::kSimulation)
-      return;
+    if (IsOfService(&key, Service::kSimulation)) return;
     // The status of such a tool is a part of its answer, which other judges have.
     if (key.source == Source::kService && IsStatusTool(static_cast<Service>(key.index))) return;
     // A panic is the way in which a node fences itself, as no-quorum-policy=suicide asks.
-    if (key.source == Source::kService && static_cast<Service>(key.index) == Service::kPacemaker &&
-        status == kPacemakerPanics)
+    if (IsOfService(&key, Service::kPacemaker) && status == kPacemakerPanics)
       return verdicts_.DropStack(key.node, FailedCommand(key.source, key.index, status));
     // When pacemaker decides to stay down, it stops corosync too. So the loss of corosync does not
     // excuse this status.

@@ -15,11 +15,6 @@ namespace {
 
 constexpr char kTransportKey[] = "totem.transport";
 
-bool IsPacemakerService(const auto* command) {
-  return command != nullptr && command->source == Source::kService &&
-         static_cast<Service>(command->index) == Service::kPacemaker;
-}
-
 void Observe(const ClusterEvent& event, ObservedNode& node) {
   ObservedDaemon& daemon = node;
   switch (event.kind) {
@@ -69,7 +64,7 @@ void Observe(const ClusterEvent& event, ObservedNode& node) {
       node.may_have_edits |= event.As<ev::Effect>().effect == CommandEffect::kWritesFile;
       return;
     case EventKind::kRuns:
-      if (IsPacemakerService(event.If<ev::Runs>())) node.stays_out = false;
+      if (IsOfService(event.If<ev::Runs>(), Service::kPacemaker)) node.stays_out = false;
       return;
     case EventKind::kStatus:
       if (PacemakerStaysDown(event)) node.stays_out = true;
@@ -109,7 +104,7 @@ uint32_t LinksOfNode(const Settings& settings, int node) {
 
 bool PacemakerStaysDown(const ClusterEvent& event) {
   const auto* const end = event.If<ev::Status>();
-  return IsPacemakerService(end) && end->status == kPacemakerStaysDown;
+  return IsOfService(end, Service::kPacemaker) && end->status == kPacemakerStaysDown;
 }
 
 ObservedCluster::ObservedCluster(const ClusterPlan& plan, const std::vector<std::string>& files)

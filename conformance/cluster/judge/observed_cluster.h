@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "sim/cluster/plan/cluster_plan.h"
+#include "sim/cluster/plan/services.h"
 #include "sim/cluster/trace/events.h"
 
 namespace cmapsim {
@@ -63,6 +64,12 @@ using Settings = std::map<std::string, std::string>;
 
 // Whether pacemaker ends with the status by which it asks not to be started again.
 [[nodiscard]] bool PacemakerStaysDown(const ClusterEvent& event);
+
+// Whether the `source` and the `index` of these fields name the service. False for null.
+[[nodiscard]] bool IsOfService(const auto* fields, Service service) {
+  return fields != nullptr && fields->source == Source::kService &&
+         static_cast<Service>(fields->index) == service;
+}
 
 class ObservedCluster {
  public:

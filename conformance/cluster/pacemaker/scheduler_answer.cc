@@ -7,6 +7,7 @@
 #include "conformance/cluster/pacemaker/cib.h"
 #include "conformance/cluster/pacemaker/references.h"
 #include "conformance/search/lists.h"
+#include "sim/cluster/plan/services.h"
 #include "sim/cluster/trace/events.h"
 #include "sim/core/text.h"
 

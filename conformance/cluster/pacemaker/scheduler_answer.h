@@ -12,17 +12,10 @@
 #include <vector>
 
 #include "conformance/cluster/pacemaker/xml.h"
-#include "sim/cluster/plan/services.h"
-#include "sim/plan/trace/command_effects.h"
+#include "sim/core/time.h"
 
 namespace cmapsim {
 inline namespace cluster {
-
-// Whether an ev::Output or ev::Status comes from the query of the scheduler. `event` may be null.
-[[nodiscard]] bool IsSchedulerQuery(const auto* event) {
-  return event != nullptr && event->source == Source::kService &&
-         static_cast<Service>(event->index) == Service::kSimulation;
-}
 
 // Parses that XML, and tells where resources run, where they could run, and why they are stopped.
 class SchedulerAnswer {

@@ -112,7 +112,7 @@ class ResourceJudge : public EventJudge {
         node = {};
         return;
       case EventKind::kStatus:
-        if (!IsSchedulerQuery(event.If<ev::Status>())) return;
+        if (!IsOfService(event.If<ev::Status>(), Service::kSimulation)) return;
         node.answer = SchedulerAnswer(std::exchange(node.output, {}));
         lacks_answer_ |= !node.answer.exists();
         lacks_failures_ |= !node.answer.is_whole();
@@ -141,7 +141,8 @@ class ResourceJudge : public EventJudge {
         return;
       }
       case EventKind::kOutput:
-        if (IsSchedulerQuery(event.If<ev::Output>())) node.output += event.As<ev::Output>().line;
+        if (IsOfService(event.If<ev::Output>(), Service::kSimulation))
+          node.output += event.As<ev::Output>().line;
         return;
       default:
         return;

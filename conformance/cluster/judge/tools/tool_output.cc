@@ -27,13 +27,14 @@ bool ToolOutput::Take(const ClusterEvent& event) {
     if (after.empty() && (key.starts_with("nodelist.node.") || key == "quorum.provider"))
       lost_key_ = key;
   }
-  if (IsOwn(event.If<ev::Output>())) {
+  if (IsOfService(event.If<ev::Output>(), tool_)) {
     std::string& line = lines_.emplace_back();
     for (std::string_view rest = event.As<ev::Output>().line; !rest.empty();) {
       if (const std::string word(TakeTo(rest, " \t")); !word.empty()) AddListed(line, word, " ");
     }
   }
-  if (!IsOwn(event.If<ev::Runs>()) && !IsOwn(event.If<ev::Status>())) return false;
+  if (!IsOfService(event.If<ev::Runs>(), tool_) && !IsOfService(event.If<ev::Status>(), tool_))
+    return false;
   at_ = {event.at, event.node};
   runs_ = event.kind == kRuns;
   has_begun_ = true;

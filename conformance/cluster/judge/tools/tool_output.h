@@ -37,11 +37,6 @@ class ToolOutput {
   [[nodiscard]] const std::map<uint32_t, ev::Peer>& peers() const { return peers_; }
 
  private:
-  [[nodiscard]] bool IsOwn(const auto* event) const {
-    return event && event->source == Source::kService &&
-           static_cast<Service>(event->index) == tool_;
-  }
-
   const Service tool_;
   const std::string id_;
   Verdicts& verdicts_;
