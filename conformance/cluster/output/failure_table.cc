@@ -294,9 +294,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
       sentences.push_back("the fence device " + stopped.id + " is stopped");
     } else if (!has_steps || failure.empty()) {
       // A table tells what never starts once, in the row without a failure.
-      const auto state = states.all().find(stopped.id);
-      AddIfNew(stopped.id,
-               by_course[Nowhere(state != states.all().end() && state->second.now().serving != 0)]);
+      AddIfNew(stopped.id, by_course[Nowhere(states.Of(stopped.id).now().serving != 0)]);
       worst.lasts = true;
     }
   }

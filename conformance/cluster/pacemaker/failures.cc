@@ -67,10 +67,10 @@ std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, const Resour
     }
   }
   for (const PlannedResource& resource : plan.resources) {
-    const auto state = placed.all().find(resource.id);
-    const bool is_placed = state != placed.all().end();
+    const ResourceState& state = placed.Of(resource.id);
+    const bool is_placed = placed.all().contains(resource.id);
     if (resource.is_fence_device() || (!is_placed && !placed.all().empty())) continue;
-    const NodeSet nodes = is_placed ? state->second.Wanted(state->second.now()) : 0;
+    const NodeSet nodes = state.Wanted(state.now());
     failures.push_back({resource.id + " fails",
                         {.verb = Verb::kFail, .nodes = nodes & -nodes, .part = resource.id}});
   }

@@ -41,6 +41,11 @@ ResourceStates::ResourceStates(const ClusterTrace& trace) {
   for (const ClusterEvent& event : trace.events) Take(event);
 }
 
+const ResourceState& ResourceStates::Of(const std::string& id) const {
+  static const ResourceState never_run;
+  return all_.contains(id) ? all_.at(id) : never_run;
+}
+
 NodeSet ResourceStates::frozen() const {
   NodeSet nodes = 0;
   for (const auto& [node, until] : frozen_until_) nodes |= Only(node);

@@ -66,6 +66,8 @@ class ResourceStates {
 
   // The resources by id, without those that have never started.
   [[nodiscard]] const std::map<std::string, ResourceState>& all() const { return all_; }
+  // A resource that has never run has the state without instances.
+  [[nodiscard]] const ResourceState& Of(const std::string& id) const;
   // The frozen nodes. Their instances do not count as serving.
   [[nodiscard]] NodeSet frozen() const;
   // The state of the nodes after the events taken so far.

@@ -665,9 +665,8 @@ std::vector<Changes> Diagnose(const UserFiles& files, const ClusterPlan& plan,
     run.outside |= PacemakerStaysDown(event) ? Only(event.node) : 0;
   run.is_split = states.cluster().InSplitBrain() != 0;
   for (const PlannedResource& resource : plan.resources) {
-    const auto found = states.all().find(resource.id);
-    const bool has_run = found != states.all().end();
-    const ResourceState state = has_run ? found->second : ResourceState();
+    const bool has_run = states.all().contains(resource.id);
+    const ResourceState& state = states.Of(resource.id);
     // A resource that never starts is diagnosed in the run without steps, and not in each row.
     const bool counts = has_run || plan.steps.empty() || states.all().empty();
     if (counts && state.Wanted(state.now()) == 0 && resource.is_enabled &&

@@ -297,8 +297,8 @@ constexpr RowKind kRowKinds[] = {
 std::vector<Subject> ResourceSubjects(const UserFiles& files, const ResourceStates& placed) {
   InOrder<std::string, const PlannedResource*> outermost;
   for (const PlannedResource& resource : files.plan.resources) {
-    const auto state = placed.all().find(resource.id);
-    if (state == placed.all().end() || state->second.Wanted(state->second.now()) == 0) continue;
+    const ResourceState& state = placed.Of(resource.id);
+    if (state.Wanted(state.now()) == 0) continue;
     outermost[resource.parents.empty() ? resource.id : resource.parents.front()] = &resource;
   }
   std::vector<Subject> subjects;

@@ -62,11 +62,8 @@ class ResourceJudge : public EventJudge {
 
   void Finish(Nanos now, bool /*whole*/) override {
     for (const PlannedResource& resource : plan_.resources) {
-      const auto state = states_.all().find(resource.id);
       if (!resource.longest_outage) continue;
-      const Outages outages = state == states_.all().end()
-                                  ? Outages{.lasts = true}
-                                  : state->second.OutagesIn(trace_.formed(), now);
+      const Outages outages = states_.Of(resource.id).OutagesIn(trace_.formed(), now);
       const bool stays_away = outages.lasts && is_at_rest_;
       if (outages.longest <= *resource.longest_outage && !stays_away) continue;
       verdicts_.Find({now}, "resource.outage/" + WordForId(resource.id),
@@ -257,8 +254,7 @@ class ResourceJudge : public EventJudge {
         TellOfDevice(at, resource);
         continue;
       }
-      const auto found = states_.all().find(resource.id);
-      const ResourceState state = found == states_.all().end() ? ResourceState() : found->second;
+      const ResourceState& state = states_.Of(resource.id);
       JudgePlace(at, resource.id, "runs", resource.runs_on, state.now().serving, state.most);
       JudgePlace(at, resource.id, "is promoted", resource.promoted_on, state.now().promoted,
                  state.most_promoted);
