@@ -417,9 +417,5 @@ ClusterTrace UpToLastStep(ClusterTrace trace) {
   return trace;
 }
 
-NodeSet QuorateInEnd(const ClusterTrace& trace) {
-  return ResourceStates(trace).cluster().quorate();
-}
-
 }  // namespace cluster
 }  // namespace cmapsim

@@ -37,8 +37,6 @@ struct RowRules {
 
 // The trace without the events that follow its last step.
 [[nodiscard]] ClusterTrace UpToLastStep(ClusterTrace trace);
-// The nodes that are quorate at the end of the trace.
-[[nodiscard]] NodeSet QuorateInEnd(const ClusterTrace& trace);
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -26,7 +26,7 @@ struct RunEvidence {
   const ClusterPlan& plan;
   const ClusterTrace& trace;
   const std::set<std::string>& subjects;  // the Changes::subjects of other runs
-  NodeSet quorate = QuorateInEnd(trace);
+  NodeSet quorate = 0;                    // in the end
   Fencings fencings = FencingsIn(trace);
   std::vector<const PlannedResource*> down = {};  // in the end, and not only as at time 0
   std::vector<std::string> crashed = {};          // an instance has failed, and is not recovered
@@ -663,6 +663,7 @@ std::vector<Changes> Diagnose(const UserFiles& files, const ClusterPlan& plan,
   const ResourceStates states(trace);
   for (const ClusterEvent& event : trace.events)
     run.outside |= PacemakerStaysDown(event) ? Only(event.node) : 0;
+  run.quorate = states.cluster().quorate();
   run.is_split = states.cluster().InSplitBrain() != 0;
   for (const PlannedResource& resource : plan.resources) {
     const bool has_run = states.all().contains(resource.id);
