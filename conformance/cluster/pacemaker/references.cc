@@ -105,8 +105,7 @@ class ReferenceResolver {
       });
     }
     if (of_template_.empty()) return;
-    if (configuration.Child("tags") == nullptr) configuration.children.push_back({"tags"});
-    XmlElement& tags = *std::ranges::find(configuration.children, "tags", &XmlElement::name);
+    XmlElement& tags = configuration.NeededChild("tags");
     for (const auto& [id, primitives] : of_template_) {
       XmlElement& tag = tags.children.emplace_back(XmlElement{"tag", {{"id", id}}});
       for (const std::string& primitive : primitives)

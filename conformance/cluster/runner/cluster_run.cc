@@ -4,9 +4,7 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
-#include <fstream>
 #include <iterator>
 #include <optional>
 #include <string_view>
@@ -29,6 +27,7 @@
 #include "sim/core/files/read_file.h"
 #include "sim/core/machine/memory_file.h"
 #include "sim/core/machine/runfiles.h"
+#include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
@@ -133,9 +132,7 @@ ErrorOr<std::multimap<size_t, ClusterEvent>> SimulatedEffects(const ClusterPlan&
 
 std::string NameOfDaemon(const Builds& builds) {
   // A wrapper script, such as that of libtool, does not have the name of the daemon's process.
-  std::array<char, 2> begin = {};
-  std::ifstream(builds.first.daemon).read(begin.data(), begin.size());
-  if (begin == std::array{'#', '!'}) return kDaemonProgram;
+  if (FirstBytesOf(builds.first.daemon, 2) == "#!") return kDaemonProgram;
   return std::filesystem::path(builds.first.daemon).filename().string().substr(0, 15);
 }
 

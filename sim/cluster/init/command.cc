@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "sim/cluster/init/recorder.h"
+#include "sim/core/process/process.h"
 
 namespace cmapsim {
 inline namespace init {
@@ -43,7 +44,7 @@ class RunningCommand {
   // Records the exit status, given as from wait(2). Later calls do nothing.
   void End(int status) {
     if (code_) return;
-    code_ = WIFEXITED(status) ? WEXITSTATUS(status) : kBySignal + WTERMSIG(status);
+    code_ = ShellStatus(status);
     Note(node_, ev::Status{source_, index_, *code_});
   }
   [[nodiscard]] int code() const { return code_.value_or(0); }
