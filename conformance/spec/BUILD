@@ -13,14 +13,23 @@ exports_files([
     "votequorum.yaml",
 ])
 
+# Files that the component has in itself, by their names in its code.
+TEXTS = {
+    "kClauseTexts": ":clauses",
+    "kErrorPlanTexts": "//fixtures/plans:errors",
+    "kExpectationTexts": "//fixtures/expectations:corosync.yaml",
+    "kRecordedPlanTexts": "//fixtures/plans:recorded",
+}
+
+[embed_texts(
+    name = symbol,
+    srcs = [files],
+    symbol = symbol,
+) for symbol, files in TEXTS.items()]
+
 cc_component(
     name = "spec",
-    srcs = [
-        ":clause_texts",
-        ":error_plan_texts",
-        ":expectation_texts",
-        ":recorded_plan_texts",
-    ],
+    srcs = [":" + symbol for symbol in TEXTS],
     hdrs = ["clause_ids.h"],
     as_one = True,
     deps = ["//sim/plan"],
@@ -39,30 +48,6 @@ genrule(
     ],
     outs = ["clause_ids.h"],
     cmd = "bash $(location clause_ids.sh) $@",
-)
-
-embed_texts(
-    name = "clause_texts",
-    srcs = [":clauses"],
-    symbol = "kClauseTexts",
-)
-
-embed_texts(
-    name = "error_plan_texts",
-    srcs = ["//fixtures/plans:errors"],
-    symbol = "kErrorPlanTexts",
-)
-
-embed_texts(
-    name = "expectation_texts",
-    srcs = ["//fixtures/expectations:corosync.yaml"],
-    symbol = "kExpectationTexts",
-)
-
-embed_texts(
-    name = "recorded_plan_texts",
-    srcs = ["//fixtures/plans:recorded"],
-    symbol = "kRecordedPlanTexts",
 )
 
 cc_component_tests(
