@@ -11,28 +11,22 @@ SHIM = glob(["shim/*.cc"])
 
 LIVE_WORKER = ["live/live_worker.cc"]
 
+# For a library that takes the other functions from the genuine one, and calls none of them by its
+# name.
+WITH_GENUINE = [
+    "-Wl,--no-as-needed",
+    "-l:libcmap.so.4",
+]
+
 # Libraries that tests load, and how they are linked.
 TEST_LIBRARIES = {
     # Preloaded into a daemon, to make it break down.
     "daemon/wrong_daemon.cc": ["-ldl"],
     "live/live_worker_test_library.cc": [],
-    # These take the other functions from the genuine library, and call none of them by its name.
-    "simulated/event_loop_library.cc": [
-        "-Wl,--no-as-needed",
-        "-l:libcmap.so.4",
-    ],
-    "simulated/raw_call_library.cc": [
-        "-Wl,--no-as-needed",
-        "-l:libcmap.so.4",
-    ],
-    "simulated/reader_library.cc": [
-        "-Wl,--no-as-needed",
-        "-l:libcmap.so.4",
-    ],
-    "simulated/runtime_library.cc": [
-        "-Wl,--no-as-needed",
-        "-l:libcmap.so.4",
-    ],
+    "simulated/event_loop_library.cc": WITH_GENUINE,
+    "simulated/raw_call_library.cc": WITH_GENUINE,
+    "simulated/reader_library.cc": WITH_GENUINE,
+    "simulated/runtime_library.cc": WITH_GENUINE,
     "simulated/stack_bytes.cc": [
         "-Wl,--no-as-needed",
         "-lcmap",
