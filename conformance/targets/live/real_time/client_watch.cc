@@ -1,8 +1,6 @@
 #include "conformance/targets/live/real_time/client_watch.h"
 
-#include <fcntl.h>
 #include <sys/syscall.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -11,6 +9,8 @@
 #include <fstream>
 #include <string>
 
+#include "sim/core/process/files.h"
+#include "sim/core/process/proc.h"
 #include "sim/plan/operations.h"
 #include "sim/plan/trace/line.h"
 
@@ -29,14 +29,8 @@ std::string_view StatusField(std::string_view status, std::string_view name) {
 
 ProcessState ReadProcess(pid_t proc_id) {
   ProcessState look;
-  const std::string path = "/proc/" + std::to_string(proc_id) + "/status";
-  const int fd = open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (fd < 0) return look;
-  std::array<char, 4096> text;
-  const ssize_t size = read(fd, text.data(), text.size());
-  close(fd);
-  if (size <= 0) return look;
-  const std::string_view status(text.data(), static_cast<size_t>(size));
+  const std::string status = FirstBytesOf(ProcOf(proc_id) + "/status", 4096);
+  if (status.empty()) return look;
   if (const auto state = StatusField(status, "\nState"); !state.empty()) look.state = state[0];
   const auto wakeups = StatusField(status, "\nvoluntary_ctxt_switches");
   std::from_chars(wakeups.data(), wakeups.data() + wakeups.size(), look.wakeups);
@@ -47,7 +41,7 @@ ProcessState ReadProcess(pid_t proc_id) {
 
 std::optional<SleepingCall> ReadSleepingCall(pid_t proc_id) {
   // "<number> <argument>... <stack> <counter>"; or "running".
-  std::ifstream file("/proc/" + std::to_string(proc_id) + "/syscall");
+  std::ifstream file(ProcOf(proc_id) + "/syscall");
   long number = -1;
   if (!(file >> number)) return std::nullopt;
   std::array<uint64_t, 6> arguments{};
