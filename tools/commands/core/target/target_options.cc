@@ -37,12 +37,6 @@ constexpr std::string_view kInstallCorosync =
     "no corosync found; install it (Debian: apt-get install --no-install-recommends corosync) or "
     "pass --corosync=PATH";
 
-template <typename T>
-OpenedTarget AsTarget(ErrorOr<std::unique_ptr<T>> opened) {
-  if (!opened) return Error(std::move(opened.error()));
-  return std::unique_ptr<Target>(std::move(*opened));
-}
-
 // The machine's corosync sends each event before the reply. Another build is tried once in a
 // process, by a daemon of its own. In real time a try proves nothing.
 ErrorOr<bool> DaemonMayLag(const TargetSpec& spec) {
@@ -278,8 +272,7 @@ OpenedTarget TestSetup::OpenSimulated(Transport transport) const {
   if (!driver.empty()) {
     auto host = FindPreload(kDriverHost);
     if (!host) return Error(std::move(host.error()));
-    return AsTarget(
-        DriverTarget::Open({.worker = *host, .driver = driver, .transport = transport}));
+    return DriverTarget::Open({.worker = *host, .driver = driver, .transport = transport});
   }
   auto worker = FindWorker(kSimulatedWorker);
   if (!worker) return Error(std::move(worker.error()));
@@ -288,7 +281,7 @@ OpenedTarget TestSetup::OpenSimulated(Transport transport) const {
     WarnOnce((*target)->info().calls_without_row);
     (*target)->OnNeedOfWorld(&NoteWorldsOnce);
   }
-  return AsTarget(std::move(target));
+  return target;
 }
 
 OpenedTarget TestSetup::OpenLive(Transport transport, bool patient) const {
@@ -303,7 +296,7 @@ OpenedTarget TestSetup::OpenLive(Transport transport, bool patient) const {
   }
   const auto may_lag = DaemonMayLag(spec);
   if (!may_lag) return Error(may_lag.error());
-  return AsTarget(LiveTarget::Open(spec, *may_lag));
+  return LiveTarget::Open(spec, *may_lag);
 }
 
 }  // namespace tools
