@@ -10,6 +10,7 @@
 
 #include "conformance/search/lists.h"
 #include "sim/core/files/atomic_file.h"
+#include "sim/core/process/files.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -78,8 +79,7 @@ void RemoveOldResults(const std::vector<std::string>& words) {
       continue;
     }
     const std::string& path = has_value ? value : words[++i];
-    if (std::error_code error; fs::is_regular_file(path, error) && StandardStreamAt(path) < 0 &&
-                               LooksLikeResult(path, format))
+    if (IsFile(path) && StandardStreamAt(path) < 0 && LooksLikeResult(path, format))
       results.push_back(path);
   }
   for (const std::string& path : results) {

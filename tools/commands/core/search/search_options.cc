@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "conformance/targets/replay_command.h"
+#include "sim/core/process/files.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/plan/yaml/duration_problem.h"
@@ -245,8 +246,7 @@ ErrorOr<void> CheckSearchOptions(const SearchOptions& options, std::vector<std::
   }
   // A sweep prints the plans that it cannot write.
   const bool needs_directory = (options.line->form() & (kChecks | kClusterSearches)) != 0;
-  if (std::error_code error;
-      needs_directory && std::filesystem::is_regular_file(options.findings, error)) {
+  if (needs_directory && IsFile(options.findings)) {
     return Error("--findings=" + options.findings + ": is a file; expected a directory");
   }
   return {};

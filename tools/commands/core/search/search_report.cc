@@ -5,8 +5,10 @@
 #include <utility>
 
 #include "conformance/report/junit.h"
+#include "conformance/report/terminal/paths.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/replay_command.h"
+#include "sim/core/process/files.h"
 #include "tools/commands/core/command.h"
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/interrupt.h"
@@ -19,8 +21,7 @@ namespace {
 
 // A path differs from machine to machine, so its content stands for it.
 bool AddInput(const std::string& role, const std::string& path, ShardIdentity& shard) {
-  std::error_code error;
-  if (!std::filesystem::is_regular_file(path, error)) return false;
+  if (!IsFile(path)) return false;
   shard.inputs.push_back(HashedFile(role, path));
   return true;
 }
@@ -60,9 +61,8 @@ void NameSearch(const SearchOptions& options, Identity& identity,
   shard.index = options.limits.shard.index + 1;
   shard.count = options.limits.shard.total;
   if (shard.count == 1) return;
-  std::error_code error;
   shard.command = CommandAgain(options, /*of_all_shards=*/true) + words;
-  shard.directory = std::filesystem::current_path(error);
+  shard.directory = WorkingDirectory();
   shard.program = OwnCommand();
 }
 

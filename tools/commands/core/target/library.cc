@@ -18,12 +18,12 @@
 #include <vector>
 
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/search/lists.h"
 #include "conformance/spec/versions.h"
 #include "sim/core/files/elf_header.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 #include "sim/core/sha256.h"
-#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -44,14 +44,12 @@ constexpr std::array<std::string_view, 6> kStandardDirectories = {"/lib/x86_64-l
 std::optional<std::string> InLinkerCache() {
   const auto cache = OutputOf({"/sbin/ldconfig", "-p"});
   if (!cache) return std::nullopt;
-  std::string_view text = *cache;
-  while (!text.empty()) {
-    const std::string_view line = TakeTo(text, "\n");
+  for (const std::string& line : SplitLines(*cache)) {
     const size_t arrow = line.find(" => ");
     if (arrow == std::string_view::npos || line.find("x86-64") == std::string_view::npos) continue;
     const size_t name = line.find_first_not_of(" \t");
     if (line.substr(name, kName.size() + 1) != std::string(kName) + " ") continue;
-    return std::string(line.substr(arrow + 4));
+    return line.substr(arrow + 4);
   }
   return std::nullopt;
 }
@@ -152,8 +150,7 @@ Versions VersionsByOwner(const std::vector<std::string>& paths) {
   // "libcmap4:amd64: /usr/lib/x86_64-linux-gnu/libcmap.so.4.1.0"
   std::vector<std::pair<std::string, std::string>> owners;
   std::vector<std::string> names;
-  std::istringstream lines(Said(std::move(search)));
-  for (std::string line; std::getline(lines, line);) {
+  for (const std::string& line : SplitLines(Said(std::move(search)))) {
     const size_t end = line.find(": ");
     if (end == line.npos) continue;
     names.push_back(line.substr(0, end));
@@ -213,8 +210,7 @@ std::vector<LinkedLibrary> LinkedLibraries(const std::string& file, const std::s
       OutputOf({std::string(kLinker), "--list", file}, {"LD_LIBRARY_PATH=" + directories});
   if (!listed) return found;
   for (const std::string_view name : names) {
-    std::istringstream lines(*listed);
-    for (std::string line; std::getline(lines, line);) {
+    for (const std::string& line : SplitLines(*listed)) {
       std::string path = PathOfLine(line, name);
       if (!path.empty()) found.push_back({.name = std::string(name), .path = std::move(path)});
     }
