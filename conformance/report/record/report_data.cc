@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "conformance/report/record/check_fields.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/situations.h"
 #include "sim/core/match/glob.h"
@@ -109,13 +110,6 @@ class Data {
   static Json JsonOf(const Column& column) {
     const RecordedCheck& report = *column.report;
     const TargetInfo& target = report.target;
-    Json files = Json::array();
-    for (const FileIdentity& file : report.identity.files) {
-      files.push_back({{"role", file.role},
-                       {"path", file.path},
-                       {"version", file.version},
-                       {"sha256", file.sha256}});
-    }
     Json causes = Json::array();
     for (const CheckCause& cause : report.causes) {
       causes.push_back({{"clause", cause.clause},
@@ -142,7 +136,7 @@ class Data {
             {"cmapsim", report.identity.version},
             {"kernel", report.identity.kernel},
             {"command", report.identity.command},
-            {"files", std::move(files)},
+            {"files", JsonWriter::Of(report.identity.files)},
             {"causes", std::move(causes)},
             {"lacking", std::move(lacking)}};
   }
