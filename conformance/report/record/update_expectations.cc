@@ -126,13 +126,8 @@ size_t EndOfAccepted(const std::string& entry) {
 }
 
 std::vector<std::string> LinesOf(std::string_view text) {
-  std::vector<std::string> lines;
-  while (!text.empty()) {
-    const size_t end = std::min(text.find('\n'), text.size() - 1) + 1;
-    lines.emplace_back(text.substr(0, end));
-    text.remove_prefix(end);
-  }
-  if (!lines.empty() && !lines.back().ends_with('\n')) lines.back() += '\n';
+  std::vector<std::string> lines = SplitLines(text);
+  for (std::string& line : lines) line += '\n';
   return lines;
 }
 
