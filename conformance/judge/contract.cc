@@ -17,8 +17,8 @@ constexpr std::string_view kInterrupt = "CS_ERR_INTERRUPT";
 
 // Tells whether a real system can give the call the fault's errno.
 bool CanHave(const Fault& fault) {
-  return FailsCall(fault) && (IsDenial(fault.number) ||
-                              std::ranges::count(DocumentedErrnos(fault.call), fault.number) > 0);
+  return FailsCall(fault) &&
+         (IsDenial(fault.number) || IsDocumentedErrno(fault.call, fault.number));
 }
 
 // The service chooses these errnos to say why it refuses, so CS_ERR_LIBRARY would hide the reason.

@@ -8,6 +8,8 @@
 #include <cerrno>
 #include <string_view>
 
+#include "sim/plan/host_calls.h"
+
 namespace cmapsim {
 inline namespace spec {
 
@@ -48,6 +50,11 @@ inline constexpr int kCausesOfDispatchErrors[] = {EINVAL,  EACCES, ENOMEM, ENOSY
 // Tells whether any code stands for the errno.
 [[nodiscard]] inline bool HasCode(int number) {
   return std::ranges::count(kCodesOfErrnos, number, &CodeOfErrno::number) > 0;
+}
+
+// Tells whether the manual page of the call names the errno.
+[[nodiscard]] inline bool IsDocumentedErrno(LibcCall call, int number) {
+  return std::ranges::count(DocumentedErrnos(call), number) > 0;
 }
 
 // Tells whether seccomp or SELinux can give any system call this errno.

@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include "conformance/spec/clause_ids.h"
+#include "conformance/spec/errno_codes.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {
@@ -56,9 +57,7 @@ std::string CallWords(const DispatchCell& cell) {
 }
 
 std::string ErrnoWords(const DispatchCell& cell) {
-  const auto named = DocumentedErrnos(cell.call);
-  const bool documented = std::find(named.begin(), named.end(), cell.error) != named.end();
-  return ErrnoName(cell.error) + (documented ? "" : "*");
+  return ErrnoName(cell.error) + (IsDocumentedErrno(cell.call, cell.error) ? "" : "*");
 }
 
 std::string OutcomeLine(const DispatchCell& cell, std::string_view modes) {

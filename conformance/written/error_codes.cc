@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "conformance/spec/embedded.h"
+#include "conformance/spec/errno_codes.h"
 #include "conformance/spec/yaml_fields.h"
 #include "conformance/written/project_plans.h"
 #include "sim/core/match/glob.h"
@@ -44,8 +45,7 @@ bool IsPossible(const Fault& fault) {
   const FaultRow& row = RowOf(fault.kind);
   if (row.Lies()) return false;
   if (!row.OfCall() || !row.Takes(FaultField::kErrno)) return true;
-  const auto documented = DocumentedErrnos(fault.call);
-  return std::find(documented.begin(), documented.end(), fault.number) != documented.end();
+  return IsDocumentedErrno(fault.call, fault.number);
 }
 
 struct ErrorTable {

@@ -12,10 +12,6 @@ namespace {
 constexpr int kAnyTime[] = {EINTR,  ENOMEM, EAGAIN, EACCES,     ENOBUFS,     EMFILE,
                             ENFILE, ENOSPC, EPIPE,  ECONNRESET, ECONNREFUSED};
 
-bool IsDocumented(LibcCall call, int number) {
-  return std::ranges::count(DocumentedErrnos(call), number) > 0;
-}
-
 // Over shared memory, a real daemon stops serving anybody if a request's byte is missing.
 bool MayBlockDaemon(const InjectedCall& row, const GenerateOptions& options) {
   return row.kind == CallKind::kSends && options.live && options.transport == Transport::kShm;
@@ -56,7 +52,8 @@ std::vector<int> UsualErrnosOf(const InjectedCall& row, const GenerateOptions& o
     // EAGAIN is how sem_trywait tells its count, and nobody can recover from a wrong count.
     if (row.call == LibcCall::sem_trywait && number == EAGAIN) return false;
     // The page of writev has errnos of files too.
-    return IsDocumented(row.call, number) && !(row.kind == CallKind::kSends && number == ENOSPC);
+    return IsDocumentedErrno(row.call, number) &&
+           !(row.kind == CallKind::kSends && number == ENOSPC);
   });
   if (errnos.empty()) errnos.push_back(DocumentedErrnos(row.call).front());
   return errnos;
@@ -74,7 +71,7 @@ std::vector<int> EveryErrnoOf(const InjectedCall& row, const GenerateOptions& op
     if (std::ranges::count(errnos, number) == 0) errnos.push_back(number);
   };
   for (const CodeOfErrno& one : kCodesOfErrnos) {
-    if (IsDocumented(row.call, one.number) || IsDenial(one.number)) add(one.number);
+    if (IsDocumentedErrno(row.call, one.number) || IsDenial(one.number)) add(one.number);
   }
   if (reads) std::ranges::for_each(kCausesOfDispatchErrors, add);
   return errnos;
