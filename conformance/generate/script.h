@@ -24,6 +24,7 @@
 #include "conformance/generate/steps.h"
 #include "conformance/generate/suite.h"
 #include "conformance/spec/dispatch_errors.h"
+#include "conformance/spec/part_words.h"
 
 namespace cmapsim {
 inline namespace generate {
@@ -33,7 +34,6 @@ namespace suite {
 inline constexpr uint32_t kKeyCount = 6;
 inline constexpr uint32_t kTypeCount = 12;
 inline constexpr uint32_t kSizeCount = 8;
-inline constexpr size_t kLongestValue = 16 * 1024;  // the map takes no more
 
 // More milliseconds than 32 bits can count.
 inline constexpr Nanos kLongestDelay = 50 * kDay;

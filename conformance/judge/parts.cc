@@ -6,6 +6,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "conformance/judge/model/map_model.h"
 #include "conformance/spec/clause_ids.h"
 #include "conformance/spec/part_words.h"
 #include "conformance/spec/statistics.h"
@@ -19,8 +20,6 @@ namespace {
 using Names = std::vector<std::string>;
 using Sink = std::function<void(std::string_view part)>;
 
-constexpr size_t kShortestName = 3;
-constexpr size_t kLongestName = 255;
 constexpr std::string_view kOk = "CS_OK";
 
 // --- parts that the judge names in its observations
@@ -70,16 +69,15 @@ Names RefusedLengths() {
 void RefusedLength(const Observation&, const Step* step, const Sink& show) {
   if (step == nullptr || !step->key) return;
   const size_t length = step->key->size();
-  if (length > kLongestName + 1) return show("more");
+  if (length > kLongestKey + 1) return show("more");
   show(Count(length, "character"));
 }
 
 Names Limits() { return {"3 characters", "255 characters"}; }
 void LimitOfLength(const Observation& seen, const Step* step, const Sink& show) {
   if (step == nullptr || !step->key) return;
-  const size_t length = step->key->size();
-  if (length != kShortestName && length != kLongestName) return;
-  if (seen.conformity == Conformity::kConforms) show(Count(length, "character"));
+  if (!IsAtLimitOfLength(*step->key)) return;
+  if (seen.conformity == Conformity::kConforms) show(Count(step->key->size(), "character"));
 }
 void LimitOfLengthTaken(const Observation& seen, const Step* step, const Sink& show) {
   if (seen.outcome == kOk) LimitOfLength(seen, step, show);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "conformance/judge/trace_lines.h"
+#include "conformance/spec/part_words.h"
 #include "sim/plan/operations.h"
 
 namespace cmapsim {
@@ -14,8 +15,6 @@ namespace {
 
 // CMAP_KEYNAME_MINLEN of cmap_set(3).
 constexpr size_t kKeyLengthMin = 3;
-// ICMAP_MAX_VALUE_LEN of corosync 3.1.7. The pages name no limit, so longer values are not judged.
-constexpr size_t kValueLengthSafe = 16 * 1024;
 
 // Prefixes of corosync 3.1.7's own keys.
 constexpr std::array<std::string_view, 12> kServicePrefixes = {
@@ -58,7 +57,9 @@ bool IsWrapped(const HeldValue& value, bool up) {
 }
 
 bool ValueFits(const Value& value) {
-  if (value.bytes.size() > kValueLengthSafe) return false;
+  // The limit is ICMAP_MAX_VALUE_LEN of corosync 3.1.7. The pages name none, so longer values are
+  // not judged.
+  if (value.bytes.size() > kLongestValue) return false;
   if (value.type == ValueType::kString) {
     // The string may include its final NUL, but nothing after it.
     const size_t end = value.bytes.find('\0');

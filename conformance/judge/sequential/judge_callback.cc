@@ -254,7 +254,7 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
   if (JudgedOutside(state, call, cb)) return;
   Connection& c = *call.connection;
   if (!c.modelled) {
-    if (c.map == kStatistics && !state.injected)
+    if (c.map == kStatsMap && !state.injected)
       JudgeStatisticCallback(state.statistic_watches, call, event);
     return;
   }

@@ -81,7 +81,7 @@ void JudgeInitialize(RunState& state, const Call& call) {
   if (JudgedWithoutService(state, call)) return;
   const bool by_map = step.op == Op::kInitializeMap;
   const int32_t map = by_map ? step.mode : 0;
-  if (map < 0 || map > kStatistics) {
+  if (map < 0 || map > kStatsMap) {
     JudgeUnknownMap(call);
   } else {
     JudgeConnected(state, call);

@@ -188,7 +188,7 @@ void JudgeMap(const Call& call, bool right, std::string_view outcome, std::strin
 
 void JudgeOtherMap(RunState& state, const Call& call) {
   const Step& step = *call.step;
-  if (call.connection->map != kStatistics || JudgedWithoutService(state, call)) return;
+  if (call.connection->map != kStatsMap || JudgedWithoutService(state, call)) return;
   const bool own = step.key && step.key->starts_with(kStatsPrefix);
   const ScopedPart about(call, step.op == Op::kIterNext ? "an iteration" : "a key");
   if (call.Ok()) NoteConnection(call);

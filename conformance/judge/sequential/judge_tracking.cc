@@ -60,14 +60,14 @@ void JudgeTracked(const Table<Tracker>& trackers, const Call& call) {
 // both that can be tracked there.
 bool AsksForPartOfPrefix(const Call& call) {
   const int32_t mask = call.step->track;
-  return call.connection->map == kStatistics && (mask & kTrackPrefix) != 0 &&
+  return call.connection->map == kStatsMap && (mask & kTrackPrefix) != 0 &&
          (mask & kComeAndGo) != kComeAndGo;
 }
 
 // Judges how statistics are tracked. The page allows additions and deletions under a prefix, and
 // modifications of a key. Returns true if the page does not promise that the call succeeds.
 bool JudgeTrackedStatistics(const Call& call) {
-  if (call.connection->map != kStatistics) return false;
+  if (call.connection->map != kStatsMap) return false;
   const int32_t mask = call.step->track;
   if (mask == (kTrackModify | kTrackPrefix)) {
     if (call.Ok()) {
@@ -130,7 +130,7 @@ void JudgeTrackAdd(RunState& state, const Call& call) {
     const bool refused = call.result == "CS_ERR_INVALID_PARAM";
     // CS_ERR_INVALID_PARAM is correct even if the service is gone.
     if (!refused && JudgedWithoutService(state, call)) return;
-    if (!step.null_notify && call.connection->map == kStatistics) {
+    if (!step.null_notify && call.connection->map == kStatsMap) {
       if (call.Ok()) AddTracker(state, call, Tracker::State::kUncertain);
       return call.Records(id::undocumented_track_add_stats_bits, call.result);
     }
@@ -151,7 +151,7 @@ void JudgeTrackAdd(RunState& state, const Call& call) {
   if (!call.Ok()) return;
   JudgeNewTrackHandle(state.trackers, call);
   AddTracker(state, call, Tracker::State::kLive);
-  if (call.connection->map == kStatistics) {
+  if (call.connection->map == kStatsMap) {
     state.statistic_watches.Track(call.connection, state.trackers.Of(state.trackers.back()),
                                   *step.key, step.track);
   }

@@ -94,9 +94,6 @@ void NoteRace(RunState& state, const Step& step);
 
 // --- judge_calls.cc: what several pages have in common
 
-// The number of the map of statistics in cmap_initialize_map.
-inline constexpr int32_t kStatistics = 1;
-
 // Returns the situation for the kind of invalid handle that the call got.
 [[nodiscard]] SituationId InvalidHandleSituation(const Call& call);
 // Tells whether this is an invalid handle that libqb 2.0.6 does not check: one whose upper 32 bits
