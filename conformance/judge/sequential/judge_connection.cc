@@ -1,7 +1,5 @@
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "conformance/judge/sequential/rules.h"
 
 namespace cmapsim {
@@ -11,8 +9,7 @@ namespace {
 // Judges a call that must return CS_OK. If it fails beside another connection, the clause about
 // several connections is broken.
 void JudgeConnected(const RunState& state, const Call& call) {
-  const bool another = std::any_of(state.connections.begin(), state.connections.end(),
-                                   [](const Connection& c) { return !c.finalized; });
+  const bool another = !state.open_by_name.empty();
   const bool by_map = call.step->op == Op::kInitializeMap;
   if (call.Ok() && another && by_map)
     call.ConformsOnce(id::cmap_initialize_map_several, "beside another");

@@ -20,9 +20,7 @@ int64_t NumberLeft(std::string_view line, std::string_view name) {
 }
 
 bool AllFinalized(const RunState& state) {
-  return !state.connections.empty() && state.calls.empty() &&
-         std::all_of(state.connections.begin(), state.connections.end(),
-                     [](const Connection& c) { return c.finalized; });
+  return !state.connections.empty() && state.calls.empty() && state.open_by_name.empty();
 }
 
 // Tells whether a fault made a call fail that had to release something.
