@@ -80,11 +80,8 @@ class Generator : private Choices {
   void AddTask(Plan& plan) {
     plan.tasks.push_back({.task = 1, .steps = plan.steps});
     plan.schedule.one_in = Below(20);
-    Step step = suite::On(Op::kStart, 0);
-    step.task = 1;
-    Insert(plan, 0, step);
-    step.op = Op::kJoin;
-    plan.steps.push_back(std::move(step));
+    Insert(plan, 0, suite::OfTask(Op::kStart));
+    plan.steps.push_back(suite::OfTask(Op::kJoin));
   }
 
   // Returns a step that sets a signal's handler. The handler may repeat one of the plan's calls.

@@ -50,6 +50,12 @@ struct AimedFault {
   size_t step = 0;        // its place in the plan
 };
 
+// A call of the C library fails with this errno. LibcCall::kCount names no call.
+[[nodiscard]] inline AimedFault HostFails(LibcCall call, int number) {
+  return {.kind = DispatchRow::kError,
+          .fault = Fault{.kind = FaultKind::kHostErrno, .call = call, .number = number}};
+}
+
 // Returns the type of value that a generated number selects.
 [[nodiscard]] ValueType TypeOf(uint32_t choice);
 // Makes a value from generated numbers. `type` is as for TypeOf, and `number` makes values differ.

@@ -14,11 +14,6 @@ namespace {
 constexpr char kKey[] = "test.a";
 constexpr size_t kAnswersPerCase = 4;
 
-AimedFault HostFails(LibcCall call, int number) {
-  return {.kind = DispatchRow::kError,
-          .fault = Fault{.kind = FaultKind::kHostErrno, .call = call, .number = number}};
-}
-
 // It comes last in its case, because an errno may break the connection.
 AimedFault OtherFault(Script& s) {
   switch (s.plan().seed % 5) {

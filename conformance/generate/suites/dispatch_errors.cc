@@ -9,11 +9,6 @@ inline namespace generate {
 namespace suite {
 namespace {
 
-AimedFault Failing(int32_t number) {
-  return {.kind = DispatchRow::kError,
-          .fault = Fault{.kind = FaultKind::kHostErrno, .number = number}};
-}
-
 // Adds some events, now and later, and dispatches that get a fault. If the mode waits, there is a
 // dispatch for each event and for each fault that may end one.
 void InjectIntoDispatches(Script& s, const std::function<AimedFault()>& aim) {
@@ -41,11 +36,13 @@ void ReceiveFails(Script& s) {
   s.Connect();
   s.TrackAll();
   if (s.plan().seed >= 2)
-    return InjectIntoDispatches(s, [&] { return Failing(s.Pick(kCausesOfDispatchErrors)); });
+    return InjectIntoDispatches(
+        s, [&] { return HostFails(LibcCall::kCount, s.Pick(kCausesOfDispatchErrors)); });
   for (size_t i = 0; i < kPerCase; ++i) {
     s.Changes(1, 2, {.by = Actor::kPeer});
     s.Dispatch(1);
-    AimedFault aim = Failing(kCausesOfDispatchErrors[s.plan().seed * kPerCase + i]);
+    AimedFault aim =
+        HostFails(LibcCall::kCount, kCausesOfDispatchErrors[s.plan().seed * kPerCase + i]);
     aim.at_first = true;
     s.Inject(aim);
   }
