@@ -1,6 +1,5 @@
 #include "sim/world/kernel/adoption.h"
 
-#include <dirent.h>
 #include <elf.h>
 #include <fcntl.h>
 #include <linux/futex.h>
@@ -15,11 +14,11 @@
 #include <array>
 #include <cerrno>
 #include <cstring>
-#include <string_view>
 
 #include "sim/world/kernel/calls/descriptors.h"
 #include "sim/world/kernel/calls/memory.h"
 #include "sim/world/kernel/clock.h"
+#include "sim/world/kernel/files/layer.h"
 #include "sim/world/kernel/files/resolve.h"
 #include "sim/world/kernel/names.h"
 #include "sim/world/kernel/scheduler.h"
@@ -41,15 +40,7 @@ void RemoveTree(long directory, const char* name) {
   constexpr int kOwnRights = 0700;
   Syscall(SYS_fchmodat, directory, name, kOwnRights);
   const long fd = Syscall(SYS_openat, directory, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW);
-  alignas(dirent64) std::array<char, 1024> entries;
-  for (long size = 0; (size = Syscall(SYS_getdents64, fd, entries.data(), entries.size())) > 0;) {
-    for (long at = 0; at < size;) {
-      const auto& entry = *reinterpret_cast<const dirent64*>(entries.data() + at);
-      at += entry.d_reclen;
-      const std::string_view inner = entry.d_name;
-      if (inner != "." && inner != "..") RemoveTree(fd, entry.d_name);
-    }
-  }
+  ForEachEntryOf(fd, [fd](const dirent64& entry) { RemoveTree(fd, entry.d_name); });
   Syscall(SYS_close, fd);
   Syscall(SYS_unlinkat, directory, name, AT_REMOVEDIR);
 }

@@ -60,11 +60,10 @@ void MakeOpaque(FileEntry& entry);
 // Gives a status from the layer the identity that programs see, and a foreign directory its owner.
 void MergeStatus(const FileEntry& entry, struct stat& status);
 
-// Calls `visit(entry)` for each entry of a directory but "." and "..". It may change the directory.
+// Calls `visit(entry)` for each entry of an open directory but "." and "..". It may change the
+// directory.
 template <typename Visit>
-void ForEachEntry(const char* directory, Visit visit) {
-  const long fd = Syscall(SYS_open, directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (fd < 0) return;
+void ForEachEntryOf(long fd, Visit visit) {
   alignas(dirent64) std::array<char, 2048> entries;
   for (long size = 0; (size = Syscall(SYS_getdents64, fd, entries.data(), entries.size())) > 0;) {
     for (long at = 0; at < size;) {
@@ -73,6 +72,14 @@ void ForEachEntry(const char* directory, Visit visit) {
       if (const std::string_view name = entry.d_name; name != "." && name != "..") visit(entry);
     }
   }
+}
+
+// The same for the directory with this Linux path, if it can be opened.
+template <typename Visit>
+void ForEachEntry(const char* directory, Visit visit) {
+  const long fd = Syscall(SYS_open, directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  if (fd < 0) return;
+  ForEachEntryOf(fd, visit);
   Syscall(SYS_close, fd);
 }
 

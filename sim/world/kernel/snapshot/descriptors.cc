@@ -1,6 +1,5 @@
 #include "sim/world/kernel/snapshot/descriptors.h"
 
-#include <dirent.h>
 #include <fcntl.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
@@ -12,6 +11,7 @@
 #include <utility>
 
 #include "sim/world/kernel/calls/descriptors.h"
+#include "sim/world/kernel/files/layer.h"
 #include "sim/world/kernel/names.h"
 #include "sim/world/kernel/proc/text.h"
 #include "sim/world/kernel/scheduler.h"
@@ -74,16 +74,10 @@ SnapshotObstacle SavedDescriptors::Save() {
   const long directory = Syscall(SYS_open, "/proc/self/fd", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   if (directory < 0) return SnapshotObstacle::kRefused;
   SnapshotObstacle obstacle = SnapshotObstacle::kNone;
-  alignas(dirent64) std::array<char, 2048> entries;
-  for (long size = 0;
-       (size = Syscall(SYS_getdents64, directory, entries.data(), entries.size())) > 0;) {
-    for (long at = 0; at < size && obstacle == SnapshotObstacle::kNone;) {
-      const auto& entry = *reinterpret_cast<const dirent64*>(entries.data() + at);
-      at += entry.d_reclen;
-      const int number = NumberIn(entry.d_name);
-      if (entry.d_name[0] != '.' && number != directory) obstacle = Add(number);
-    }
-  }
+  ForEachEntryOf(directory, [&](const dirent64& entry) {
+    const int number = NumberIn(entry.d_name);
+    if (obstacle == SnapshotObstacle::kNone && number != directory) obstacle = Add(number);
+  });
   Syscall(SYS_close, directory);
   if (obstacle != SnapshotObstacle::kNone) return obstacle;
   if (Syscall(SYS_close_range, kLast, kLast, 0) != 0) return SnapshotObstacle::kRefused;
