@@ -13,15 +13,22 @@
 namespace cmapsim {
 inline namespace core {
 
+std::vector<int> NumberedEntriesOf(const std::string& directory) {
+  std::vector<int> numbers;
+  DIR* const stream = opendir(directory.c_str());
+  if (stream == nullptr) return numbers;
+  while (const dirent* const entry = readdir(stream)) {
+    if (const auto number = ParseNumber<int>(entry->d_name)) numbers.push_back(*number);
+  }
+  closedir(stream);
+  return numbers;
+}
+
 std::vector<std::string> ThreadsOf(pid_t pid) {
   std::vector<std::string> threads;
   const std::string tasks = ProcOf(pid) + "/task/";
-  DIR* const directory = opendir(tasks.c_str());
-  if (directory == nullptr) return threads;
-  while (const dirent* const task = readdir(directory)) {
-    if (task->d_name[0] != '.') threads.push_back(tasks + task->d_name);
-  }
-  closedir(directory);
+  for (const int thread : NumberedEntriesOf(tasks))
+    threads.push_back(tasks + std::to_string(thread));
   return threads;
 }
 

@@ -20,6 +20,8 @@ namespace cmapsim {
 inline namespace core {
 
 [[nodiscard]] inline std::string ProcOf(pid_t pid) { return "/proc/" + std::to_string(pid); }
+// The numbers that name the entries of a directory such as /proc or /proc/self/fd, in its order.
+[[nodiscard]] std::vector<int> NumberedEntriesOf(const std::string& directory);
 // The /proc directory of each thread of the process.
 [[nodiscard]] std::vector<std::string> ThreadsOf(pid_t pid);
 

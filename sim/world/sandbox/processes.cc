@@ -1,6 +1,5 @@
 #include "sim/world/sandbox/processes.h"
 
-#include <dirent.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/syscall.h>
@@ -180,15 +179,9 @@ bool IsDescendant(pid_t process, pid_t ancestor) {
 
 std::vector<pid_t> Descendants() {
   std::vector<pid_t> found;
-  DIR* const directory = opendir("/proc");
-  if (directory == nullptr) return found;
-  while (const dirent* const entry = readdir(directory)) {
-    const pid_t process = std::atoi(entry->d_name);
-    if (process > 0 && process != getpid() && IsDescendant(process, getpid())) {
-      found.push_back(process);
-    }
+  for (const pid_t process : NumberedEntriesOf("/proc")) {
+    if (process != getpid() && IsDescendant(process, getpid())) found.push_back(process);
   }
-  closedir(directory);
   return found;
 }
 

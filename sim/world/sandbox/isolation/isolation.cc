@@ -1,6 +1,5 @@
 #include "sim/world/sandbox/isolation/isolation.h"
 
-#include <dirent.h>
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/mman.h>
@@ -12,6 +11,7 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "sim/core/process/proc.h"
 #include "sim/world/sandbox/isolation/call_filter.h"
 #include "sim/world/sandbox/isolation/launcher.h"
 #include "sim/world/sandbox/messages.h"
@@ -28,16 +28,9 @@ constexpr char kRemedy[] =
 // Closes the command's own descriptors in the launcher. Otherwise a pipe that the command closes
 // would stay open here, and its reader would not see the end.
 void CloseOthers(int kept) {
-  std::vector<int> open;
-  DIR* const directory = opendir("/proc/self/fd");
-  if (directory == nullptr) return;
-  while (const dirent* const entry = readdir(directory)) {
-    const int fd = std::atoi(entry->d_name);
-    if (fd > 2 && fd != kept && fd != dirfd(directory)) open.push_back(fd);
-  }
-  closedir(directory);
-  for (const int fd : open) {
-    if ((fcntl(fd, F_GETFD) & FD_CLOEXEC) != 0) close(fd);
+  // The list has the descriptor that read it. That one is closed already, so close(2) does nothing.
+  for (const int fd : NumberedEntriesOf("/proc/self/fd")) {
+    if (fd > 2 && fd != kept && (fcntl(fd, F_GETFD) & FD_CLOEXEC) != 0) close(fd);
   }
 }
 
