@@ -10,7 +10,6 @@
 //
 // For a driver that cannot be forked, the command sets CMAPSIM_DRIVER_EACH. Then the shell that
 // would start the driver serves, and each of its copies goes on to start the driver, in its world.
-#include <dirent.h>
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <sys/mman.h>
@@ -32,6 +31,7 @@
 #include "sim/core/machine/runfiles.h"
 #include "sim/host/injection/caller.h"
 #include "sim/host/injection/counted/real_calls.h"
+#include "sim/plan/client/cmap_api.h"
 #include "sim/plan/client/message_channel.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan_codec.h"
@@ -78,16 +78,6 @@ Plan HandedOn() {
   auto plan = is_there ? DecodePlan(bytes) : std::nullopt;
   if (!plan) RefuseDriver("the driver has closed the descriptor of its plan");
   return std::move(*plan);
-}
-
-// Returns 1 if /proc cannot be read.
-int CountThreads() {
-  DIR* const directory = opendir("/proc/self/task");
-  if (directory == nullptr) return 1;
-  int count = 0;
-  while (const dirent* const entry = readdir(directory)) count += entry->d_name[0] != '.' ? 1 : 0;
-  closedir(directory);
-  return count;
 }
 
 class DriverProcess {
@@ -162,7 +152,7 @@ class DriverProcess {
   // Returns only in the process of a case.
   void AwaitCase() {
     if (!said_hello_) RefuseDriver("the driver reads before it has written its hello");
-    if (hello_.forks && CountThreads() > 1) {
+    if (hello_.forks && CountOwnThreads() > 1) {
       RefuseDriver(
           "the driver has several threads and cannot be forked; expected \"reset\":\"process\"");
     }
