@@ -4,8 +4,6 @@
 // Under the address sanitizer this file defines nothing, because the process must use the
 // sanitizer's malloc. Memory that a case leaks is then not freed.
 #if !defined(__SANITIZE_ADDRESS__)
-#include <link.h>
-
 #include <cerrno>
 #include <cstdint>
 #include <cstring>
@@ -50,24 +48,7 @@ bool Fails(LibcCall id) {
 bool FromArena() { return InClient() && TargetArena() != nullptr; }
 
 // Whether the address is in the code or data of a loaded file, and so was never allocated.
-bool IsLoaded(const void* block) {
-  struct Lookup {
-    uintptr_t address;
-    bool found;
-  } lookup = {reinterpret_cast<uintptr_t>(block), false};
-  dl_iterate_phdr(
-      [](dl_phdr_info* object, size_t, void* data) {
-        Lookup& at = *static_cast<Lookup*>(data);
-        for (int i = 0; i < object->dlpi_phnum; ++i) {
-          const ElfW(Phdr)& segment = object->dlpi_phdr[i];
-          const uintptr_t begin = object->dlpi_addr + segment.p_vaddr;
-          if (segment.p_type == PT_LOAD && at.address - begin < segment.p_memsz) at.found = true;
-        }
-        return at.found ? 1 : 0;
-      },
-      &lookup);
-  return lookup.found;
-}
+bool IsLoaded(const void* block) { return !LoadedSegmentAt(block).empty(); }
 
 bool Owned(const void* block) { return TargetArena() != nullptr && TargetArena()->Owns(block); }
 

@@ -1,7 +1,6 @@
 #include "sim/host/calls/call_watch.h"
 
 #include <dlfcn.h>
-#include <link.h>
 #include <sys/auxv.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
@@ -13,6 +12,7 @@
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/harmless_calls.h"
 #include "sim/host/calls/real_calls.h"
+#include "sim/host/memory/target_memory.h"
 
 // Null without a sanitizer. A program with a static one exports them because of these references.
 extern "C" [[gnu::weak]] void __sanitizer_set_report_path(const char* path);
@@ -49,20 +49,7 @@ bool IsOfLinker(const void* address) {
 
 // The segment of the C library that has its code.
 std::span<const char> CodeOfCLibrary() {
-  std::span<const char> code;
-  const auto look = [](dl_phdr_info* file, size_t /*size*/, void* out) {
-    for (const ElfW(Phdr) & segment : std::span(file->dlpi_phdr, file->dlpi_phnum)) {
-      const uintptr_t begin = file->dlpi_addr + segment.p_vaddr;
-      if (segment.p_type != PT_LOAD ||
-          static_cast<uintptr_t>(g_restorer) - begin >= segment.p_memsz)
-        continue;
-      *static_cast<std::span<const char>*>(out) = {reinterpret_cast<const char*>(begin),
-                                                   segment.p_memsz};
-    }
-    return 0;
-  };
-  dl_iterate_phdr(look, &code);
-  return code;
+  return LoadedSegmentAt(reinterpret_cast<const void*>(g_restorer));
 }
 
 long CarryOutWatched(const RealSystemCall& call, const void* address) {

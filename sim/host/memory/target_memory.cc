@@ -82,6 +82,25 @@ extern "C" void* __tls_get_addr(void* local);
 namespace cmapsim {
 inline namespace host {
 
+std::span<const char> LoadedSegmentAt(const void* address) {
+  struct Search {
+    uintptr_t address;
+    std::span<const char> found;
+  } search = {reinterpret_cast<uintptr_t>(address), {}};
+  dl_iterate_phdr(
+      [](dl_phdr_info* file, size_t, void* data) {
+        Search& s = *static_cast<Search*>(data);
+        for (const ElfW(Phdr) & segment : std::span(file->dlpi_phdr, file->dlpi_phnum)) {
+          const uintptr_t begin = file->dlpi_addr + segment.p_vaddr;
+          if (segment.p_type == PT_LOAD && s.address - begin < segment.p_memsz)
+            s.found = {reinterpret_cast<const char*>(begin), segment.p_memsz};
+        }
+        return s.found.empty() ? 0 : 1;
+      },
+      &search);
+  return search.found;
+}
+
 void TouchTargetLocals() {
   for (const auto& [module, size] : g_local_modules) {
     Local local = {module, 0};

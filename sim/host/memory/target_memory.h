@@ -13,6 +13,7 @@
 
 #include <array>
 #include <cstddef>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -69,6 +70,9 @@ class TargetMemory {
   std::vector<Page> written_;  // never grows: a fault handler writes it
   TargetLocals locals_;        // of the first task's thread
 };
+
+// The segment of code or data of a loaded file that has this address. Empty if there is none.
+[[nodiscard]] std::span<const char> LoadedSegmentAt(const void* address);
 
 // Gives the calling thread its copy of the target's thread_local variables. Otherwise the dynamic
 // linker would make the copy at the first use, with client code's malloc.
