@@ -127,8 +127,6 @@ inline int Unlocked(VirtualHost& host, const volatile void* lock, int error) {
 // signal_calls.cc
 // sigaction(2).
 int SetAction(VirtualHost& host, int signal, const struct sigaction* action, struct sigaction* old);
-// signal(2). Returns the old handler, or SIG_ERR.
-sighandler_t SetHandler(int signal, sighandler_t handler);
 // sigprocmask(2), for the running task.
 int SetBlocked(VirtualHost& host, int how, const sigset_t* set, sigset_t* old);
 // pthread_kill(3), but it fails with -errno.

@@ -189,7 +189,7 @@ INTERPOSED(ByHand, syscall)
 
 // Signals.
 INTERPOSED(OnHost, sigaction, (number, action, old), number, SetAction(host, number, action, old))
-INTERPOSED(AsClient, signal, (number, handler), SetHandler(number, handler))
+INTERPOSED(AsClient, signal, (number, handler), SetHandler(number, handler, SA_RESTART))
 INTERPOSED(OnHost, sigprocmask, (how, set, old), how, SetBlocked(host, how, set, old))
 INTERPOSED(ErrorOnHost, pthread_sigmask, (how, set, old), how, SetBlocked(host, how, set, old))
 INTERPOSED(ErrorOnHost, pthread_kill, (thread, number), number, SignalThread(host, thread, number))

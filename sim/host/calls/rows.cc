@@ -3,6 +3,7 @@
 
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/injection/definitions.h"
+#include "sim/host/injection/signal_actions.h"
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

@@ -18,14 +18,6 @@ int SetAction(VirtualHost& host, int signal, const struct sigaction* action,
   return 0;
 }
 
-sighandler_t SetHandler(int signal, sighandler_t handler) {
-  struct sigaction action = {};
-  action.sa_handler = handler;
-  action.sa_flags = SA_RESTART;
-  struct sigaction old;
-  return sigaction(signal, &action, &old) == 0 ? old.sa_handler : SIG_ERR;
-}
-
 int SetBlocked(VirtualHost& host, int how, const sigset_t* set, sigset_t* old) {
   uint64_t& blocked = host.tasks().current().blocked_signals;
   const uint64_t before = blocked;

@@ -13,5 +13,14 @@ inline namespace injection {
          (signal == SIGCHLD || signal == SIGURG || signal == SIGWINCH || signal == SIGCONT);
 }
 
+// signal(2) by way of sigaction(2), with these flags. Returns the old handler, or SIG_ERR.
+inline sighandler_t SetHandler(int signal, sighandler_t handler, int flags) {
+  struct sigaction action = {};
+  struct sigaction old = {};
+  action.sa_handler = handler;
+  action.sa_flags = flags;
+  return sigaction(signal, &action, &old) == 0 ? old.sa_handler : SIG_ERR;
+}
+
 }  // namespace injection
 }  // namespace cmapsim

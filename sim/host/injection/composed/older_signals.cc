@@ -5,17 +5,11 @@
 #include <csignal>
 #include <cstring>
 
+#include "sim/host/injection/signal_actions.h"
+
 namespace cmapsim {
 inline namespace injection {
 namespace {
-
-sighandler_t SetHandler(int signal, sighandler_t handler, int flags) {
-  struct sigaction action = {};
-  struct sigaction old = {};
-  action.sa_handler = handler;
-  action.sa_flags = flags;
-  return sigaction(signal, &action, &old) == 0 ? old.sa_handler : SIG_ERR;
-}
 
 // Blocks or unblocks one signal. Returns -1 for an error, or whether it was blocked before.
 int Mask(int how, int signal) {
