@@ -1,7 +1,6 @@
 #include "sim/preload/guest/service_requests.h"
 
 #include <sys/socket.h>
-#include <sys/un.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -10,6 +9,7 @@
 #include <cstring>
 #include <filesystem>
 
+#include "sim/core/process/files.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/service/server/endpoint.h"
 #include "sim/world/init/service/corosync_state.h"
@@ -28,15 +28,10 @@ std::string Ask(const Plan& plan, int64_t step) {
   EncodePlan(plan, order);
   const auto size = static_cast<uint32_t>(order.size());
   order.insert(0, reinterpret_cast<const char*>(&size), sizeof size).insert(0, 1, '\0');
-  sockaddr_un address = {.sun_family = AF_UNIX, .sun_path = {}};
-  std::memcpy(address.sun_path, kRequestSocket, sizeof kRequestSocket);
+  const sockaddr_un address = AbstractAddress(kRequestSocket + 1);
   const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  bool works = connect(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
-  for (std::string_view rest = order; works && !rest.empty();) {
-    const ssize_t n = send(fd, rest.data(), rest.size(), MSG_NOSIGNAL);
-    works = n > 0 || errno == EINTR;
-    rest.remove_prefix(static_cast<size_t>(std::max<ssize_t>(n, 0)));
-  }
+  bool works = connect(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 &&
+               SendAll(fd, order);
   std::string answer;
   while (works && !answer.ends_with('\n')) {
     std::array<char, 4096> bytes;

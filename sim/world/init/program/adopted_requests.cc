@@ -1,14 +1,13 @@
 // The requests of an adopted process (sim/service/server/planned_service.h) beside the real
 // corosync.
 #include <sys/socket.h>
-#include <sys/un.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cstdint>
-#include <cstring>
 #include <string>
 
+#include "sim/core/process/files.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/world/init/program/program_steps.h"
 
@@ -29,8 +28,7 @@ bool IsStopped(pid_t process) {
 }  // namespace
 
 void ProgramSteps::ListenForRequests() {
-  sockaddr_un address = {.sun_family = AF_UNIX, .sun_path = {}};
-  std::memcpy(address.sun_path, kRequestSocket, sizeof kRequestSocket);
+  const sockaddr_un address = AbstractAddress(kRequestSocket + 1);
   requests_ = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
   // If that fails, the program says that it cannot reach the service.
   if (bind(requests_, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 ||
