@@ -119,17 +119,15 @@ void CountCalls() {
     CallKernel(kReachSnapshotPoint, static_cast<long>(SnapshotPoint::kMain));
     CallKernel(kOpenGate);
   }
-  char* const begin = reinterpret_cast<char*>(kWorldAddress);
-  auto* const shared = reinterpret_cast<SharedState*>(begin + kTraceAt);
   // Never destroyed: exit handlers and destructors are counted, too.
-  WorldClient& client = *new WorldClient{
-      .shared = *shared,
-      .trace = TraceWriter(shared, begin + kTraceAt + kTraceTextOffset, kTraceTextCapacity),
-      .program = OwnProgram(),
-      .traces = TheConfig().traces,
-      .lists_calls = TheConfig().lists_calls,
-      .plan = FaultsOf(TheMemory()),
-      .faults_size = TheScenario().faults_size};
+  WorldClient& client =
+      *new WorldClient{.shared = TheTrace(),
+                       .trace = TraceWriter(&TheTrace(), TheTraceText(), kTraceTextCapacity),
+                       .program = OwnProgram(),
+                       .traces = TheConfig().traces,
+                       .lists_calls = TheConfig().lists_calls,
+                       .plan = FaultsOf(TheMemory()),
+                       .faults_size = TheScenario().faults_size};
   g_world_client = &client;
   client.note_injections = &NoteInjectionsOfService;
   if (TheConfig().lists_calls && TheProgram().takes_notes) client.note_place = &NotePlace;
@@ -146,8 +144,8 @@ void CountCalls() {
     client.program.has_first = true;
     const CallCounts& counts = TheProgram().counts;
     client.calls = std::accumulate(counts.begin(), counts.end(), int64_t{0});
-    TheProgram().open_fds = shared->connections_left = 0;
-    shared->phase = ProgramPhase::kRuns;
+    TheProgram().open_fds = client.shared.connections_left = 0;
+    client.shared.phase = ProgramPhase::kRuns;
     ScheduleTurns(client.plan);
     if (TheSnapshot().place == SnapshotPoint::kFunction && TheSnapshot().function[0] == '\0') {
       client.before_connecting = &ReachFunction;

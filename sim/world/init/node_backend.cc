@@ -1,6 +1,5 @@
 #include "sim/world/init/node_backend.h"
 
-#include "sim/plan/client/worker_protocol.h"
 #include "sim/world/init/simulated_nodes.h"
 
 namespace cmapsim {
@@ -14,13 +13,6 @@ NodeBackend* chosen = nullptr;
 NodeBackend& Backend() { return chosen != nullptr ? *chosen : SimulatedBackend(); }
 
 void UseBackend(NodeBackend& backend) { chosen = &backend; }
-
-void AppendToTrace(std::string_view line) {
-  char* const trace = reinterpret_cast<char*>(kWorldAddress) + kTraceAt;
-  auto& size = reinterpret_cast<SharedState*>(trace)->trace_size;
-  if (size + kLongestEvent > kTraceTextCapacity) return;
-  size += line.copy(trace + kTraceTextOffset + size, kLongestEvent);
-}
 
 }  // namespace init
 }  // namespace cmapsim

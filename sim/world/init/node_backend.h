@@ -81,9 +81,5 @@ void UseBackend(NodeBackend& backend);
 // The time since the world began.
 [[nodiscard]] inline Nanos WorldTime() { return Backend().Now(); }
 
-// Appends an event to the trace. From the first one that does not fit, none is written: a gap would
-// look like a defect.
-void AppendToTrace(std::string_view line);
-
 }  // namespace init
 }  // namespace cmapsim

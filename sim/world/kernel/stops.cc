@@ -66,10 +66,9 @@ bool BeginsCrash(int signal, bool is_fault, bool was_sent) {
 
 uint64_t CountLines() {
   StopState& stops = TheStops();
-  const char* const trace = reinterpret_cast<const char*>(kWorldAddress) + kTraceAt;
-  const uint64_t size = reinterpret_cast<const SharedState*>(trace)->trace_size;
+  const uint64_t size = TheTrace().trace_size;
   for (; stops.counted < size; ++stops.counted)
-    stops.lines += trace[kTraceTextOffset + stops.counted] == '\n' ? 1 : 0;
+    stops.lines += TheTraceText()[stops.counted] == '\n' ? 1 : 0;
   return stops.lines;
 }
 

@@ -33,9 +33,7 @@ std::map<int, std::string> Alive() {
 
 void TraceProcesses() {
   if (!TheConfig().traces || TheInit().program == 0) return;
-  char* const memory = reinterpret_cast<char*>(&TheMemory()) + kTraceAt;
-  TraceWriter line(reinterpret_cast<SharedState*>(memory), memory + kTraceTextOffset,
-                   kTraceTextCapacity);
+  TraceWriter line(&TheTrace(), TheTraceText(), kTraceTextCapacity);
   line.Follow();
   const Nanos now = TheEnd().closing != WorldEnd::kNone ? TheEnd().closed_at : TheClock().now;
   line.Begin(now - TheInit().program_start, '|').Word("processes");

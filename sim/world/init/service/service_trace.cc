@@ -17,8 +17,6 @@ namespace cmapsim {
 inline namespace init {
 namespace {
 
-char* TraceMemory() { return reinterpret_cast<char*>(kWorldAddress + kTraceAt); }
-
 void NoteEvent() {
   Nanos& last = TheProgram().last_event;
   last = std::max(last, TheClock().now);
@@ -28,8 +26,7 @@ void NoteEvent() {
 
 ServiceTrace::ServiceTrace(const Plan& plan, int input)
     : plans_(TheScenario().plans),
-      trace_(reinterpret_cast<SharedState*>(TraceMemory()), TraceMemory() + kTraceTextOffset,
-             kTraceTextCapacity),
+      trace_(&TheTrace(), TheTraceText(), kTraceTextCapacity),
       input_(input),
       inputs_left_(std::count_if(plan.steps.begin(), plan.steps.end(),
                                  [](const Step& step) { return step.op == Op::kInput; })) {}

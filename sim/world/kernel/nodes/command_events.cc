@@ -20,15 +20,12 @@ constexpr std::string_view kWhyNotStarted[] = {" not found", ": No such file", "
 // Appends an event to the trace in the format of the first process, but without a C library.
 void RecordEvent(int node, std::string_view word, std::initializer_list<int> numbers,
                  std::string_view text) {
-  char* const trace = reinterpret_cast<char*>(kWorldAddress) + kTraceAt;
-  auto& size = reinterpret_cast<SharedState*>(trace)->trace_size;
-  if (size + kLongestEvent > kTraceTextCapacity) return;
   Text<kLongestMessage + 128> line;
   line << static_cast<uint64_t>(TheClock().now) << " " << static_cast<uint64_t>(node) << " "
        << word;
   for (const int number : numbers) line << " " << static_cast<uint64_t>(number);
   line << " : " << text << "\n";
-  size += line.view().copy(trace + kTraceTextOffset + size, line.size());
+  AppendToTrace(line.view());
 }
 
 void RecordOfCommand(const Thread& thread, std::string_view word, int signal,

@@ -13,6 +13,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <span>
+#include <string_view>
 
 #include "sim/core/time.h"
 #include "sim/plan/client/worker_protocol.h"
@@ -239,6 +240,21 @@ inline constexpr uint64_t kWorldAddress = 0x7e8100000000;
 [[nodiscard]] inline StopState& TheStops() { return TheMemory().stops; }
 [[nodiscard]] inline AdoptedProcess& TheAdopted() { return TheMemory().adopted; }
 [[nodiscard]] inline ProgramState& TheProgram() { return TheMemory().program; }
+
+// The head of the trace, and its text.
+[[nodiscard]] inline SharedState& TheTrace() {
+  return *reinterpret_cast<SharedState*>(kWorldAddress + kTraceAt);
+}
+[[nodiscard]] inline char* TheTraceText() {
+  return reinterpret_cast<char*>(kWorldAddress + kTraceAt + kTraceTextOffset);
+}
+// Appends an event to the trace. From the first one that does not fit, none is written: a gap would
+// look like a defect.
+inline void AppendToTrace(std::string_view line) {
+  auto& size = TheTrace().trace_size;
+  if (size + kLongestEvent > kTraceTextCapacity) return;
+  size += line.copy(TheTraceText() + size, kLongestEvent);
+}
 
 // The entries of the table of threads that were ever used. Some may be free again.
 [[nodiscard]] inline std::span<Thread> UsedThreads() {
