@@ -20,7 +20,7 @@ inline namespace core {
 
 // Sleeps with nanosleep, and resumes after signals. In a world the time is virtual.
 inline void SleepReally(Nanos duration_ns) {
-  timespec left = {duration_ns / kSecond, duration_ns % kSecond};
+  timespec left = ToTimespec(duration_ns);
   while (nanosleep(&left, &left) != 0 && errno == EINTR) {
   }
 }

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <ctime>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -22,6 +23,14 @@ inline constexpr Nanos kMillisecond = 1'000'000;
 inline constexpr Nanos kSecond = 1'000'000'000;
 inline constexpr Nanos kHour = 3'600 * kSecond;
 inline constexpr Nanos kDay = 24 * kHour;
+
+[[nodiscard]] inline timespec ToTimespec(Nanos ns) { return {ns / kSecond, ns % kSecond}; }
+
+// Whether the clock shows the time of day, and so jumps when that is set.
+[[nodiscard]] inline bool IsRealtime(clockid_t clock) {
+  return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_ALARM ||
+         clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
+}
 
 // "0", or numbers with units, the largest first and without a sign: "250us", "1.5s", "1h 30min".
 // Returns nothing for any other text, or if the duration does not fit into 62 bits.

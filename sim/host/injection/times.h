@@ -11,12 +11,6 @@
 namespace cmapsim {
 inline namespace injection {
 
-// Whether the clock shows the time of day, and so jumps when that is set.
-[[nodiscard]] inline bool IsRealtime(clockid_t clock) {
-  return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_ALARM ||
-         clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
-}
-
 // Whether clock_gettime(2) knows this clock. Numbers below 0 are clocks of a process or thread.
 [[nodiscard]] inline bool IsClock(clockid_t clock) {
   constexpr clockid_t kRemoved = 10;  // CLOCK_SGI_CYCLE
@@ -58,7 +52,6 @@ inline namespace injection {
   return timeout_ms < 0 ? -1 : timeout_ms * kMillisecond;
 }
 
-[[nodiscard]] inline timespec ToTimespec(Nanos ns) { return {ns / kSecond, ns % kSecond}; }
 [[nodiscard]] inline timeval ToTimeval(Nanos ns) {
   return {ns / kSecond, ns % kSecond / kMicrosecond};
 }

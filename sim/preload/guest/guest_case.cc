@@ -204,7 +204,7 @@ void GuestCase::Sleep(Nanos duration_ns) {
 int GuestCase::Poll(struct pollfd* fds, int count, Nanos timeout_ns) {
   const Waiting waiting(LibcCall::poll);
   ExpectWait(std::max<Nanos>(timeout_ns, 0));
-  const timespec timeout = {timeout_ns / kSecond, timeout_ns % kSecond};
+  const timespec timeout = ToTimespec(timeout_ns);
   return Real().ppoll(fds, static_cast<nfds_t>(count), timeout_ns < 0 ? nullptr : &timeout,
                       nullptr);
 }

@@ -21,7 +21,7 @@ void SleepInWorld(Nanos duration_ns) {
   // Sleep at least once, even for no time: only a system call lets others do what is due.
   do {
     const Nanos left_ns = until_ns - TheClock().now;
-    const timespec left = {left_ns / kSecond, left_ns % kSecond};
+    const timespec left = ToTimespec(left_ns);
     Real().nanosleep(&left, nullptr);
   } while (TheClock().now < until_ns);
 }

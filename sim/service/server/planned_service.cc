@@ -160,7 +160,7 @@ bool PlannedService::Run(std::optional<Nanos> begin) {
     for (const int fd : others_.fds()) polled.push_back({fd, POLLIN, 0});
     const auto next_ns = scheduler_.NextTime();
     const Nanos wait_ns = next_ns ? *next_ns - now_ns : 0;
-    const timespec wait = {.tv_sec = wait_ns / kSecond, .tv_nsec = wait_ns % kSecond};
+    const timespec wait = ToTimespec(wait_ns);
     ppoll(polled.data(), polled.size(), next_ns ? &wait : nullptr, nullptr);
     if (polled[1].revents != 0) ReadAnswers();
     signalfd_siginfo signal = {};

@@ -209,7 +209,7 @@ int Server::Wait(std::span<epoll_event> events) const {
     const auto wait_ms = static_cast<int>((wait_ns + kMillisecond - 1) / kMillisecond);
     return epoll_wait(epoll_, events.data(), most, wait_ms);
   }
-  const timespec wait = {.tv_sec = wait_ns / kSecond, .tv_nsec = wait_ns % kSecond};
+  const timespec wait = ToTimespec(wait_ns);
   // Old kernels lack epoll_pwait2, but a guest runs in a world, which always provides it.
   return static_cast<int>(
       syscall(SYS_epoll_pwait2, epoll_, events.data(), most, &wait, nullptr, 0));

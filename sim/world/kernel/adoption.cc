@@ -53,7 +53,7 @@ bool IsOwnerGone() {
 // Returns when the first process has ended, or must end.
 void AwaitEnd(long first) {
   const SignalMask child = MaskOf(SIGCHLD);
-  const timespec slice = TimeOf(20 * kMillisecond);
+  const timespec slice = ToTimespec(20 * kMillisecond);
   while (Syscall(SYS_wait4, first, nullptr, WNOHANG, nullptr) == 0) {
     if (TheEnd().how != WorldEnd::kNone || IsOwnerGone()) {
       Syscall(SYS_kill, first, SIGKILL);
@@ -155,7 +155,7 @@ void KeepWorld() {
   if (first > 0) AwaitEnd(first);
   KillAll();
   // KillAll misses a child that was forked too late for the table, so the wait has a limit.
-  const timespec slice = TimeOf(20 * kMillisecond);
+  const timespec slice = ToTimespec(20 * kMillisecond);
   const SignalMask child = MaskOf(SIGCHLD);
   constexpr int kMostSlices = 100;
   long ended = 0;
@@ -169,7 +169,7 @@ void KeepWorld() {
 }
 
 long EnterAsAdopted(const char* vdso) {
-  const timespec slice = TimeOf(50 * kMillisecond);
+  const timespec slice = ToTimespec(50 * kMillisecond);
   while (TheAdopted().thread == 0) {
     if (TheInit().no_service || TheEnd().how != WorldEnd::kNone) return -ESRCH;
     Syscall(SYS_futex, &TheAdopted().thread, FUTEX_WAIT, 0, &slice);

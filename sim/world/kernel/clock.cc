@@ -28,11 +28,6 @@ namespace {
 // Makes kOwnCall from outside the kernel, so that it is caught.
 void (*call_kernel)(uint64_t argument, int number) = nullptr;
 
-bool IsRealTime(int clock) {
-  return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ||
-         clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
-}
-
 // At most 146 years, so that it can be added to an instant.
 Nanos NanosOf(const timespec& time) {
   return std::min(time.tv_sec, kNever / kSecond / 2) * kSecond + time.tv_nsec;
@@ -46,7 +41,7 @@ bool IsCpuTimeClock(int clock) {
 // What a clock shows at the instant 0.
 Nanos StartOf(int clock) {
   if (IsCpuTimeClock(clock)) return TheProgram().worked - WorkedBefore() - TheClock().now;
-  if (IsRealTime(clock)) return kEpoch + TheClock().jumped + MachineAt(Me().node).clock_ahead;
+  if (IsRealtime(clock)) return kEpoch + TheClock().jumped + MachineAt(Me().node).clock_ahead;
   // A world's `init` and its forks rely on this clock being equal to TheClock().now.
   if (IsOwn(Me()) && !TheConfig().init.empty()) return 0;
   const bool is_behind = Me().process == TheClock().suspended && clock != CLOCK_BOOTTIME;
@@ -123,11 +118,9 @@ uint64_t OwnFunction(std::string_view name) {
 
 }  // namespace
 
-timespec TimeOf(Nanos duration) { return {duration / kSecond, duration % kSecond}; }
-
 timespec ReadClock(int clock) {
   PayReading();
-  return TimeOf(TheClock().now + StartOf(clock));
+  return ToTimespec(TheClock().now + StartOf(clock));
 }
 
 Nanos DateNow() { return TheClock().now + StartOf(CLOCK_REALTIME); }
@@ -231,7 +224,7 @@ TimerSetting SettingOf(const itimerspec& spec, bool absolute, int clock) {
 }
 
 itimerspec SpecOf(TimerSetting setting) {
-  return {.it_interval = TimeOf(setting.interval), .it_value = TimeOf(setting.left)};
+  return {.it_interval = ToTimespec(setting.interval), .it_value = ToTimespec(setting.left)};
 }
 
 TimerSetting TimerOf(int id) {

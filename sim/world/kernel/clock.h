@@ -30,7 +30,6 @@ inline constexpr Nanos kClockTick = 10 * kMillisecond;
 [[nodiscard]] bool IsTime(const timespec& time);
 [[nodiscard]] bool IsTime(const itimerspec& spec);
 
-[[nodiscard]] timespec TimeOf(Nanos duration);
 // Now plus `duration`; kNever for a null pointer.
 [[nodiscard]] Nanos After(const timespec* duration);
 [[nodiscard]] Nanos AfterMs(int64_t duration_ms);  // negative: never

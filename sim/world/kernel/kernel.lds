@@ -18,7 +18,7 @@ SECTIONS {
       .text.*PassE*)
     /* Clocks */
     *(.text.*ClockGettime* .text.*IsClock* .text.*CountReading* .text.*PayReading* .text.*ReadClock*
-      .text.*StartOf* .text.*UptimeOf* .text.*TimeOf* .text.*AfterMs* .text.*DateNow*
+      .text.*StartOf* .text.*UptimeOf* .text.*GetTimeOfDay* .text.*AfterMs* .text.*DateNow*
       .text.*NextTimer* .text.*FireTimers* .text.*FireTcpTimers* .text.*NextTcpTimer*)
     /* Switches */
     *(.text.*WaitInterrupted* .text.*TakeSignals* .text.*WaitE* .text.*WaitOn* .text.*NextE*

@@ -172,7 +172,7 @@ int NextBefore(Nanos instant, int from) {
 void MoveTo(Nanos instant) {
   if (instant <= TheClock().now) return;
   if (StopsAtCalls()) StopBeforeTime(instant);
-  const timespec difference = TimeOf(instant - TheClock().now);
+  const timespec difference = ToTimespec(instant - TheClock().now);
   if (TheConfig().real_time) Syscall(SYS_nanosleep, &difference, nullptr);
   TheClock().now = instant;
   ++TheScheduler().moves;
@@ -310,7 +310,7 @@ void Sleep(void (*before)()) {
   if (before != nullptr) before();
   // The first process sleeps nearly all the time, so it is the one to enforce `processor_limit`.
   const bool watches = me.number == kFirstNumber && TheConfig().processor_limit != 0;
-  const timespec patience = TimeOf(watches ? 50 * kMillisecond : kSecond);
+  const timespec patience = ToTimespec(watches ? 50 * kMillisecond : kSecond);
   // A timeout makes each sleep slower, so only the first process checks for killed ones. With an
   // adopted process all do, because the world can then outlast its first process.
   const bool looks_around = me.process == kFirstNumber || TheAdopted().expected;
@@ -398,7 +398,7 @@ void SendGo(Thread& thread, uint32_t go) {
 
 bool AskAndAwait(Thread& thread, uint32_t request) {
   SendGo(thread, request);
-  const timespec patience = TimeOf(100 * kMillisecond);
+  const timespec patience = ToTimespec(100 * kMillisecond);
   while (thread.go != 0) {
     if (Syscall(SYS_futex, &thread.go, FUTEX_WAIT, request, &patience) == -ETIMEDOUT &&
         IsOver(thread.pid, thread.tid)) {

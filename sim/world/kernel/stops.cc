@@ -96,7 +96,7 @@ void StopFor(StopReason reason, int subject) {
   ++stops.count;
   Syscall(SYS_futex, &stops.count, FUTEX_WAKE, 1);
   // Only the outside, or the holder, sets `go` now.
-  const timespec patience = TimeOf(100 * kMillisecond);
+  const timespec patience = ToTimespec(100 * kMillisecond);
   while (me.go != kEndStop) {
     const bool is_late = SleepOnGo(&patience) == -ETIMEDOUT;
     const int holder = std::atomic_ref(stops.holder_pid);

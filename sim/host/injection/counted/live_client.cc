@@ -29,7 +29,7 @@ void AwaitReply(int fd) {
 }  // namespace
 
 void DelayReally(Nanos delay_ns) {
-  struct timespec left = {delay_ns / kSecond, delay_ns % kSecond};
+  struct timespec left = ToTimespec(delay_ns);
   while (Real().nanosleep(&left, &left) != 0 && errno == EINTR) {
   }
 }

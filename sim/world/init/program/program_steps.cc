@@ -86,7 +86,7 @@ void ProgramSteps::Run() {
     }
     const auto next_ns = scheduler_.NextTime();
     const Nanos wait_ns = next_ns ? std::max<Nanos>(*next_ns - TheClock().now, 0) : 0;
-    const timespec wait = {.tv_sec = wait_ns / kSecond, .tv_nsec = wait_ns % kSecond};
+    const timespec wait = ToTimespec(wait_ns);
     std::array<pollfd, 3> polled = {
         {{signals_, POLLIN, 0}, {link_[0], POLLIN, 0}, {requests_, POLLIN, 0}}};
     ppoll(polled.data(), polled.size(), next_ns ? &wait : nullptr, nullptr);

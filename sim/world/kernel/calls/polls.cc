@@ -166,7 +166,7 @@ long SleepUntil(const Call& call, Nanos deadline, timespec* left) {
   while (TheClock().now < deadline) {
     if (!WaitInterrupted(call, kSignal, deadline, false)) continue;
     if (TheClock().now >= deadline && !Me().closes) break;
-    if (left != nullptr) *left = TimeOf(deadline - TheClock().now);
+    if (left != nullptr) *left = ToTimespec(deadline - TheClock().now);
     return -EINTR;
   }
   return 0;
@@ -190,7 +190,7 @@ long Select(Call& call) {
   const timespec duration = {timeout->tv_sec, timeout->tv_usec * 1000};
   const Nanos deadline = After(&duration);
   const long result = SelectUntil(call, deadline);
-  const timespec left = TimeOf(std::max<Nanos>(deadline - TheClock().now, 0));
+  const timespec left = ToTimespec(std::max<Nanos>(deadline - TheClock().now, 0));
   if (deadline != kNever) *timeout = {left.tv_sec, left.tv_nsec / 1000};
   return result;
 }
@@ -206,7 +206,7 @@ long SelectMasked(Call& call) {
   if (!IsMask(given.mask, given.size)) return -EINVAL;
   const Nanos deadline = After(timeout);
   const long result = SelectUntil(WithMask(call, given.mask), deadline);
-  if (deadline != kNever) *timeout = TimeOf(std::max<Nanos>(deadline - TheClock().now, 0));
+  if (deadline != kNever) *timeout = ToTimespec(std::max<Nanos>(deadline - TheClock().now, 0));
   return result;
 }
 

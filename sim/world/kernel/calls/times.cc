@@ -58,7 +58,7 @@ long GetResolution(Call& call) {
   const int clock = call.Int(0);
   if (!IsClock(clock)) return -EINVAL;
   const bool coarse = clock == CLOCK_REALTIME_COARSE || clock == CLOCK_MONOTONIC_COARSE;
-  if (auto* const time = call.Pointer<timespec>(1)) *time = TimeOf(coarse ? kTickOfDebian : 1);
+  if (auto* const time = call.Pointer<timespec>(1)) *time = ToTimespec(coarse ? kTickOfDebian : 1);
   return 0;
 }
 

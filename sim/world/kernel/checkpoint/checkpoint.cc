@@ -125,7 +125,7 @@ void AwaitRestoredThreads() {
           UsedThreads(), [](const Thread& thread) { return thread.state != State::kFree; })) -
       1;
   std::atomic<uint32_t>& restored = TheCheckpoint().restored_threads;
-  const timespec patience = TimeOf(60 * kSecond);
+  const timespec patience = ToTimespec(60 * kSecond);
   for (uint32_t count = 0; (count = restored) != others;) {
     if (Syscall(SYS_futex, &restored, FUTEX_WAIT, count, &patience) == -ETIMEDOUT) {
       Refuse("a process has ended");

@@ -76,8 +76,8 @@ void NoteEntryChange(const FileEntry& entry, bool is_new) {
 timespec VirtualTime(uint64_t device, uint64_t inode, timespec real, bool written) {
   if (real.tv_sec * kSecond + real.tv_nsec < TheConfig().real_start) return real;
   const FileChange* const change = written ? ChangeOf(IdentityOf(device, inode)) : nullptr;
-  if (change == nullptr) return TimeOf(kEpoch);
-  return change->at < 0 ? real : TimeOf(change->at);
+  if (change == nullptr) return ToTimespec(kEpoch);
+  return change->at < 0 ? real : ToTimespec(change->at);
 }
 
 void NoteWriting(const FileEntry& entry, bool replaces) {

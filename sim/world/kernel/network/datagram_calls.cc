@@ -56,7 +56,7 @@ class Controls {
 };
 
 void AddTime(const NetworkSocket& socket, const DatagramHead& head, Controls& controls) {
-  const timespec date = TimeOf(DateNow() - (TheClock().now - head.arrived));
+  const timespec date = ToTimespec(DateNow() - (TheClock().now - head.arrived));
   if (IsOn<SOL_SOCKET, SO_TIMESTAMPNS>(socket)) {
     controls.Add(SOL_SOCKET, SO_TIMESTAMPNS, date);
   } else if (IsOn<SOL_SOCKET, SO_TIMESTAMP>(socket)) {

@@ -196,7 +196,7 @@ void GoBack() {
     }
   }
   PassOnGoingBack(nullptr);
-  const timespec patience = TimeOf(100 * kMillisecond);
+  const timespec patience = ToTimespec(100 * kMillisecond);
   const auto is_killed = [](const Thread& each) {
     return each.saved && IsOver(each.pid, each.tid);
   };
