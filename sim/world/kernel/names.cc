@@ -83,9 +83,8 @@ long OpenHosts() {
       const std::string_view name = node.names[address].data();
       if (!IsIpv4(ip) && name.empty()) continue;
       for (size_t part = 0; part < ip.size() && !IsIpv4(ip); ++part) {
-        constexpr std::string_view kDigits = "0123456789abcdef";
-        text << (part != 0 && part % 2 == 0 ? ":" : "") << kDigits.substr(ip[part] / 16, 1)
-             << kDigits.substr(ip[part] % 16, 1);
+        text << (part != 0 && part % 2 == 0 ? ":" : "") << kHexDigits.substr(ip[part] / 16, 1)
+             << kHexDigits.substr(ip[part] % 16, 1);
       }
       for (size_t part = 12; part < ip.size() && IsIpv4(ip); ++part) {
         text << (part == 12 ? "" : ".") << uint64_t{ip[part]};

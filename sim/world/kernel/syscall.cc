@@ -104,11 +104,10 @@ long FileOf(std::string_view bytes) {
 }
 
 uint64_t TakeNumber(std::string_view& text, uint64_t base) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
   text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
   uint64_t number = 0;
   while (!text.empty()) {
-    const size_t digit = kDigits.find(text.front());
+    const size_t digit = kHexDigits.find(text.front());
     text.remove_prefix(1);
     if (digit >= base) break;
     number = number * base + digit;

@@ -16,6 +16,7 @@ namespace cmapsim {
 inline namespace kernel {
 
 inline constexpr uint64_t kPage = 4096;
+inline constexpr std::string_view kHexDigits = "0123456789abcdef";
 
 // Converts an argument of a system call to the value of its register.
 template <typename T>

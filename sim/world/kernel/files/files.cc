@@ -41,10 +41,9 @@ bool IsNew(std::string_view name) {
 }  // namespace
 
 void NoteEscaped(std::string_view bytes) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
   for (const char byte : bytes) {
     const auto value = static_cast<unsigned char>(byte);
-    const std::array<char, 4> escaped = {'\\', 'x', kDigits[value >> 4], kDigits[value & 15]};
+    const std::array<char, 4> escaped = {'\\', 'x', kHexDigits[value >> 4], kHexDigits[value & 15]};
     TheProgram().Note({escaped.data(), escaped.size()});
   }
 }

@@ -84,12 +84,11 @@ long OpenProcessors() {
 
 // A file with a UUID of version 4 (RFC 4122), generated from `seed`.
 long OpenUuid(uint64_t seed) {
-  constexpr std::string_view kHex = "0123456789abcdef";
   Text<64> text;
   for (const char place : std::string_view("xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx\n")) {
     const uint64_t number = NextRandom(seed);
-    text << (place == 'x'   ? kHex.substr(number % 16, 1)
-             : place == 'y' ? kHex.substr(8 + number % 4, 1)
+    text << (place == 'x'   ? kHexDigits.substr(number % 16, 1)
+             : place == 'y' ? kHexDigits.substr(8 + number % 4, 1)
                             : std::string_view(&place, 1));
   }
   return FileOf(text.view());
