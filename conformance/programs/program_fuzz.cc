@@ -212,8 +212,10 @@ class Fuzzer {
       watch_.Keep(one);
     }
     if (result.finding) return TakeFinding(one, result);
-    if (const std::string_view why = WhyNotJudged(one.trial, result.run); !why.empty())
+    if (const std::string_view why = WhyNotJudged(one.trial, result.run); !why.empty()) {
       AddIfNew(std::string(why), report_.baseline.told);
+      ++state.not_judged;
+    }
   }
 
   void TakeFinding(const FuzzCase& one, Result& result) {

@@ -42,8 +42,9 @@ struct ProgramFuzzOptions {
 // The progress of a fuzzing so far.
 struct FuzzState {
   int64_t runs = 0;
-  size_t corpus = 0;    // cases that did something new
-  size_t features = 0;  // the features of these cases
+  int64_t not_judged = 0;  // runs without a verdict
+  size_t corpus = 0;       // cases that did something new
+  size_t features = 0;     // the features of these cases
   std::map<FindingKind, int64_t> findings;
   int64_t last_new = 0;  // the last run that did something new
 };

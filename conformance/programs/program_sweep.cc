@@ -137,8 +137,10 @@ class ProgramSubject : public SweepSubject {
         AddSeconds(trial, *run, tried);
     }
     const std::lock_guard lock(mutex_);
-    if (const std::string_view why = WhyNotJudged(trial, *run); !finding && !why.empty())
+    if (const std::string_view why = WhyNotJudged(trial, *run); !finding && !why.empty()) {
       not_judged_.insert(why);
+      tried.not_judged = true;
+    }
     if (!finding) return tried;
     if (turn.is_pair && IsFoundByOnePartAlone(*finding, *run, trial)) {
       tried.of_one = 1;

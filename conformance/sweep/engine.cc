@@ -35,6 +35,7 @@ void SweepCounts::Add(const SweepCounts& other) {
   repeated += other.repeated;
   ended_early += other.ended_early;
   of_one += other.of_one;
+  not_judged += other.not_judged;
   stopped = stopped || other.stopped;
   not_taken.insert(not_taken.end(), other.not_taken.begin(), other.not_taken.end());
   if (not_taken.size() > kNotTakenKept) not_taken.resize(kNotTakenKept);
@@ -121,6 +122,7 @@ bool Sweeper::Inject(const Trial& trial, const RunPosition& turn, int64_t& hangs
   if (tried->costly) ++hangs;
   if (tried->ended_early) ++swept_.pairs.ended_early;
   if (tried->seconds) firsts_[turn.order].seconds = std::move(tried->seconds);
+  if (tried->not_judged) ++counts.not_judged;
   counts.of_one += tried->of_one;
   return tried->takes_point;
 }

@@ -51,6 +51,7 @@ struct SweepCounts {
   int64_t repeated = 0;     // points of long plans that were left out, because they repeat others
   int64_t ended_early = 0;  // first faults of pairs after which the run did not finish
   int64_t of_one = 0;       // findings of pairs that one of the two shows alone
+  int64_t not_judged = 0;   // runs without a verdict
   bool stopped = false;     // by the subject
   std::vector<std::string> not_taken;  // the first faults that were not injected
 
@@ -76,6 +77,7 @@ struct TrialResult {
   bool takes_point = true;     // its point counts as taken
   bool costly = false;         // it hung, or reached a bound
   bool ended_early = false;    // a second fault should follow, but the run did not finish
+  bool not_judged = false;     // it has no verdict
   int64_t of_one = 0;          // findings of a pair that one of the two shows alone
   // Lists the faults that can be injected after this trial. Empty: no pair begins with it.
   std::function<std::vector<Trial>()> seconds = {};

@@ -71,7 +71,8 @@ std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts
             ", because the run did not finish";
   }
   if (counts.of_one > 0) text += "; one fault alone causes " + Count(counts.of_one, "finding");
-  if (!counts.Complete()) return text + ": NOT COMPLETE\n";
+  if (counts.not_judged > 0) text += fmt::format("; {} not judged", counts.not_judged);
+  if (!counts.Complete() || counts.not_judged > 0) return text + ": NOT COMPLETE\n";
   return text + (is_sample ? ": a sample\n" : ": complete\n");
 }
 

@@ -185,6 +185,7 @@ ErrorOr<int> Fuzz(FuzzCommandOptions& options) {
                        .sorted = *report,
                        .share = report->share,
                        .counts = {{"runs", state.runs},
+                                  {"not_judged", state.not_judged},
                                   {"cases", static_cast<int64_t>(state.corpus)},
                                   {"features", static_cast<int64_t>(state.features)},
                                   {"seed", seed}},

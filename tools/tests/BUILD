@@ -107,6 +107,7 @@ TESTS = {
     ],
     "program_sweep_test": ["//fixtures/programs/wrong"],
     "program_verdicts_test": [
+        "//fixtures/programs:others",
         "//fixtures/programs/scripts",
         "//fixtures/programs/wrong",
     ],

@@ -247,7 +247,7 @@ bool MayNeedPreemption(const Trial& trial, const ProgramOutcome& run) {
 std::string_view WhyNotJudged(const Trial& trial, const ProgramOutcome& run) {
   if (MayNeedPreemption(trial, run)) {
     return "not judged: it computes without end when a new thread runs first, and may only wait "
-           "for another thread";
+           "for another thread; a call in its loop, such as sched_yield, lets that thread go on";
   }
   if (run.ending.limit != RunLimit::kTrace) return {};
   return "not judged: the end of runs in which it makes so many calls that the trace is full";

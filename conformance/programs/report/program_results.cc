@@ -79,6 +79,14 @@ std::string Failure(const ProgramCause& finding) {
   return JunitElement("failure", {{"message", finding.detail}, {"type", finding.id}}, evidence);
 }
 
+// Empty: all runs were made and judged.
+std::string WhyNotComplete(const RecordedSearch& search) {
+  if (!search.problem.empty()) return search.problem;
+  if (search.lacks_faults) return "some faults were not injected";
+  const int64_t not_judged = CountIn(search.counts, "not_judged");
+  return not_judged > 0 ? Count(not_judged, "run") + " could not be judged" : "";
+}
+
 }  // namespace
 
 void RecordCauses(const SortedCauses& sorted, const ProgramCommand& command,
@@ -115,11 +123,15 @@ void RecordSweep(const LibrarySweepReport& report, const TargetInfo& target,
 }
 
 NamedCounts CountsOfSweep(const SweepResult& swept, int64_t not_in_sample) {
-  return {
-      {"points", swept.singles.points}, {"faults", swept.singles.faults},
-      {"not_in_sample", not_in_sample}, {"runs", swept.singles.runs},
-      {"struck", swept.singles.taken},  {"left_out", swept.singles.left_out + swept.pairs.left_out},
-      {"pairs", swept.pairs.faults},    {"pairs_struck", swept.pairs.taken}};
+  return {{"points", swept.singles.points},
+          {"faults", swept.singles.faults},
+          {"not_in_sample", not_in_sample},
+          {"runs", swept.singles.runs},
+          {"struck", swept.singles.taken},
+          {"left_out", swept.singles.left_out + swept.pairs.left_out},
+          {"pairs", swept.pairs.faults},
+          {"pairs_struck", swept.pairs.taken},
+          {"not_judged", swept.singles.not_judged + swept.pairs.not_judged}};
 }
 
 int64_t CountIn(const NamedCounts& counts, std::string_view name) {
@@ -144,14 +156,15 @@ Outcome OutcomeOf(const RecordedSearch& search, bool with_problem) {
     line += fmt::format(" in a sample: {} of {} faults; --every-point takes all", faults,
                         faults + others);
   }
+  const std::string why_not = WhyNotComplete(search);
   if (!search.problem.empty()) {
     line += "; not complete" + (with_problem ? ": " + search.problem : "");
-  } else if (fresh == 0 && search.lacks_faults) {
-    line += "; not complete: some faults were not injected";
+  } else if (fresh == 0 && !why_not.empty()) {
+    line += "; not complete: " + why_not;
   }
   // The released status of a program's search that has ended early is 2, even with findings.
   const bool counts = fresh > 0 && (search.concerns_library || search.problem.empty());
-  return {ExitStatusOf(counts, search.problem.empty() && !search.lacks_faults), line};
+  return {ExitStatusOf(counts, why_not.empty()), line};
 }
 
 RecordedSearch Concluded(RecordedSearch record) {
@@ -177,7 +190,7 @@ std::string SuiteOfSearch(const RecordedSearch& search) {
       cases[search.concerns_library ? "findings" : finding.kind] += Failure(finding);
   }
   for (const auto& [kind, failures] : cases) suite.AddCase(kind, failures);
-  suite.AddCompleteness(search.problem);
+  suite.AddCompleteness(WhyNotComplete(search));
   return suite.Text(static_cast<double>(search.search_ms) / 1000);
 }
 

@@ -110,6 +110,13 @@ echo '{cmapsim: 1, faults: [{fault: service.reply.drop, nth: 2}]}' >"$work/drop.
 sweep 2 'it hangs without any fault: cmap_get does not return' --plan="$work/drop.yaml" \
   -- corosync-cmapctl -g totem.version
 
+# A run without a verdict is no pass.
+ends 0 cc -o "$work/waits" fixtures/programs/others/waits_busily.c -lcmap -pthread
+schedules=(--faults=schedule --cpu-limit=200ms)
+sweep 2 'not complete: 1 run could not be judged' "${schedules[@]}" --junit="$work/waits.xml" -- "$work/waits"
+grep -q '<error message="1 run could not be judged' "$work/waits.xml" || fail "$last" "$(<"$work/waits.xml")"
+sweep 0 'no finding' "${schedules[@]}" -- "$work/waits" yields
+
 # --- a server, and the recipe for it
 sweep 2 'it waits for requests on a socket' -- $scripts/http_exporter.py
 if type -P curl >/dev/null; then
