@@ -54,9 +54,8 @@ std::vector<std::string> OptionsOf(const BazelTest& bazel, bool fuzz,
   std::vector<std::string> options;
   if (!bazel.xml_output_file.empty()) options.push_back("--junit=" + bazel.xml_output_file);
   if (!bazel.outputs_dir.empty()) options.push_back("--json=" + bazel.outputs_dir + "/result.json");
-  const bool has_time = std::any_of(given.begin(), given.end(), [](const std::string& word) {
-    return word.starts_with("--for");
-  });
+  const bool has_time = std::ranges::any_of(
+      given, [](const std::string& word) { return word == "--for" || word.starts_with("--for="); });
   if (bazel.timeout.count() > 0 && !has_time) options.push_back("--for=" + TimeOf(bazel));
   const auto shards = static_cast<uint64_t>(bazel.shard_total);
   const auto shard = static_cast<uint64_t>(bazel.shard_index);
@@ -73,8 +72,9 @@ std::vector<std::string> OptionsOf(const BazelTest& bazel, bool fuzz,
 // The command line with the options from Bazel. Fails if the corpus cannot be copied.
 ErrorOr<std::vector<std::string>> WordsOf(const BazelTest& bazel, int argc, char** argv) {
   std::vector<std::string> given(argv + std::min(argc, 2), argv + argc);
-  const auto end = std::find(given.begin(), given.end(), "--");
+  const auto end = std::find(given.begin(), given.end(), "--");  // the program's words follow
   const bool fuzz = argc > 1 && std::string_view(argv[1]) == "fuzz";
+  const std::vector<std::string> options = OptionsOf(bazel, fuzz, {given.begin(), end});
   if (fuzz && !bazel.outputs_dir.empty()) {
     const std::string corpus = bazel.outputs_dir + "/corpus";
     const auto option = std::find_if(
@@ -88,7 +88,6 @@ ErrorOr<std::vector<std::string>> WordsOf(const BazelTest& bazel, int argc, char
     }
   }
   std::vector<std::string> words(argv, argv + std::min(argc, 2));
-  const std::vector<std::string> options = OptionsOf(bazel, fuzz, given);
   words.insert(words.end(), options.begin(), options.end());
   words.insert(words.end(), given.begin(), given.end());
   return words;

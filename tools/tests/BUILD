@@ -110,6 +110,7 @@ TESTS = {
         "//fixtures/programs:others",
         "//fixtures/programs/scripts",
         "//fixtures/programs/wrong",
+        "//tools:client_test",
     ],
     "report_test": [
         "//conformance/report/page:browser.mjs",

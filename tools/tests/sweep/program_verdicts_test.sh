@@ -136,5 +136,8 @@ KEY=totem.version search 1 'wrong answer' fuzz --env=KEY --runs=20 "${of_key[@]}
 sweep 2 'is not set here' --env=NO_SUCH_VARIABLE -- true
 sweep 0 'no finding' --faults='service.reply.*' -- $clients/exits_with_zero_right 3>"$work/log"
 [[ $out != *'no run began at'* ]] || fail "$last" 'it has lost a snapshot' "$out"
+# Bazel's time limit ends the search, although an argument of the program looks like --for.
+ends 0 env -u TEST_UNDECLARED_OUTPUTS_DIR -u XML_OUTPUT_FILE TEST_TIMEOUT=2 timeout 300 \
+  tools/client_test fuzz --runs=100000000 --output="$work/findings" -- $clients/exits_with_zero_right --foreground
 
 finish
