@@ -196,6 +196,7 @@ int Tell(const ServeOptions& options) {
     }
   }
   close(fd);
+  if (answered < lines.size()) return FailWith("the service at " + path + " has not answered");
   return done == lines.size() ? kConforms : kFinding;
 }
 

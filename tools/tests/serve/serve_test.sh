@@ -96,6 +96,12 @@ says 'note: step 2, service, had no effect: the service was running'
 says 'note: fault 0, service.reply.delay, never injected'
 says 'horizon` had no effect'
 [[ $err != *'step 1'* ]] || fail "$last" 'a note on what has happened' "$err"
+# A service that ends without an answer has refused nothing.
+# shellcheck disable=SC2016 # for perl
+expect 2 'has not answered' perl -MIO::Socket::UNIX -e '
+  my $control = IO::Socket::UNIX->new(Local => $ARGV[0], Listen => 1) or die;
+  exec $ARGV[1], "serve", "--tell=dump", "--control=$ARGV[0]" if fork;
+  $control->accept' "$work/mute" "$cmapsim"
 call 2 serve --tell=dump --control="$work/control" -- true
 says 'cannot be used with --tell'
 call 2 serve --tell=' ' --control="$work/control"
