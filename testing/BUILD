@@ -2,7 +2,7 @@
 
 load("@rules_cc//cc:defs.bzl", "cc_binary", "cc_library")
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
-load("//tools/bazel:component.bzl", "cc_test")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_test")
 
 package(default_visibility = ["//visibility:public"])
 
@@ -105,10 +105,7 @@ filegroup(
         "//tools:cmapsim",
         "//tools/tests:run_testing.sh",
     ],
-    tags = [
-        "no-asan",
-        "no-tsan",
-    ],
+    tags = NO_SANITIZER,
 ) for name, size in [
     ("cc_test", "large"),
     ("fuzz_machine_test", "small"),
@@ -121,10 +118,7 @@ cc_test(
     name = "service_test",
     size = "small",
     srcs = ["service_test.cc"],
-    tags = [
-        "no-asan",
-        "no-tsan",
-    ],
+    tags = NO_SANITIZER,
     deps = [
         ":testing",
         "@system//:cmap",
@@ -143,10 +137,7 @@ cc_test(
     env = {"RC_PARAMS": "seed=1"},
     # RapidCheck is a static library.
     linkstatic = 1,
-    tags = [
-        "no-asan",
-        "no-tsan",
-    ],
+    tags = NO_SANITIZER,
     deps = [
         ":testing",
         "@system//:cmap",
@@ -188,10 +179,7 @@ sh_test(
         "//tools:cmapsim",
         "@system//:corosync_daemon",
     ],
-    tags = [
-        "no-asan",
-        "no-tsan",
-    ],
+    tags = NO_SANITIZER,
 )
 
 filegroup(
@@ -218,10 +206,7 @@ sh_test(
         "//tools:cmapsim",
         "//tools/tests:run_testing.sh",
     ],
-    tags = [
-        "no-asan",
-        "no-tsan",
-    ],
+    tags = NO_SANITIZER,
 )
 
 sh_test(
@@ -233,10 +218,7 @@ sh_test(
         "//sim/api:header_files",
         "//tools:cmapsim",
     ],
-    tags = [
-        "no-asan",
-        "no-tsan",
-    ],
+    tags = NO_SANITIZER,
 )
 
 sh_test(
@@ -247,8 +229,5 @@ sh_test(
         "bad_bodies.cc",
         ":bad_bodies",
     ],
-    tags = [
-        "no-asan",
-        "no-tsan",
-    ],
+    tags = NO_SANITIZER,
 )
