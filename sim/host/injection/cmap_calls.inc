@@ -25,21 +25,12 @@ TRACED(set, (handle, key, value, size, type),
 TRACED(get, (handle, key, value, size, type), HANDLE_AND_KEY, AddGotten(line, value, size, type))
 TRACED(set_string, (handle, key, value), HANDLE_AND_KEY.Field("value", StringText(value)), )
 TRACED(get_string, (handle, key, value), HANDLE_AND_KEY, line.Field("value", StringText(*value)))
-#define NUMBER(name, type)                                                       \
-  TRACED(set_##name, (handle, key, value),                                       \
-         HANDLE_AND_KEY.Field("value", ValueText(&value, sizeof value, type)), ) \
-  TRACED(get_##name, (handle, key, value), HANDLE_AND_KEY,                       \
-         line.Field("value", ValueText(value, sizeof *value, type)))
-NUMBER(int8, CMAP_VALUETYPE_INT8)
-NUMBER(uint8, CMAP_VALUETYPE_UINT8)
-NUMBER(int16, CMAP_VALUETYPE_INT16)
-NUMBER(uint16, CMAP_VALUETYPE_UINT16)
-NUMBER(int32, CMAP_VALUETYPE_INT32)
-NUMBER(uint32, CMAP_VALUETYPE_UINT32)
-NUMBER(int64, CMAP_VALUETYPE_INT64)
-NUMBER(uint64, CMAP_VALUETYPE_UINT64)
-NUMBER(float, CMAP_VALUETYPE_FLOAT)
-NUMBER(double, CMAP_VALUETYPE_DOUBLE)
+#define NUMBER(enumerator, name, type)                                                  \
+  TRACED(set_##name, (handle, key, value),                                              \
+         HANDLE_AND_KEY.Field("value", NumberText(&value, ValueType::k##enumerator)), ) \
+  TRACED(get_##name, (handle, key, value), HANDLE_AND_KEY,                              \
+         line.Field("value", NumberText(value, ValueType::k##enumerator)))
+CMAPSIM_NUMBERS(NUMBER)
 
 TRACED(iter_init, (handle, key, iterator), HANDLE_AND_KEY,
        line.Named("iter", "i", g_iterators.Of(*iterator)))

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "sim/core/value.h"
+#include "sim/plan/client/cmap_api.h"
 #include "sim/plan/client/trace_writer.h"
 #include "sim/plan/trace/trace.h"
 
@@ -26,6 +27,10 @@ inline std::string ValueText(const void* data, size_t size, cmap_value_types_t t
   std::string text;
   AppendTraceValue(static_cast<ValueType>(type), {static_cast<const char*>(data), size}, text);
   return text;
+}
+
+std::string NumberText(const auto* number, ValueType type) {
+  return ValueText(number, sizeof *number, static_cast<cmap_value_types_t>(type));
 }
 
 inline std::string StringText(const char* value) {

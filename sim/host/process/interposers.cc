@@ -5,6 +5,7 @@
 
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/text.h"
+#include "sim/plan/client/cmap_api.h"
 
 namespace cmapsim {
 inline namespace host {

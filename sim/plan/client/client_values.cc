@@ -12,19 +12,6 @@ namespace cmapsim {
 inline namespace client {
 namespace {
 
-// One row for each type of number with shortcuts: its names in ValueType, in functions and in C.
-#define CMAPSIM_NUMBERS(X)    \
-  X(Int8, int8, int8_t)       \
-  X(UInt8, uint8, uint8_t)    \
-  X(Int16, int16, int16_t)    \
-  X(UInt16, uint16, uint16_t) \
-  X(Int32, int32, int32_t)    \
-  X(UInt32, uint32, uint32_t) \
-  X(Int64, int64, int64_t)    \
-  X(UInt64, uint64, uint64_t) \
-  X(Float, float, float)      \
-  X(Double, double, double)
-
 template <typename T>
 T NumberOf(const Step& step) {
   T number{};

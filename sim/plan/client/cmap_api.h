@@ -61,6 +61,19 @@ inline namespace client {
   X(cmap_track_delete,    true)
 // clang-format on
 
+// One row for each type of number with shortcuts: its names in ValueType, in functions and in C.
+#define CMAPSIM_NUMBERS(X)    \
+  X(Int8, int8, int8_t)       \
+  X(UInt8, uint8, uint8_t)    \
+  X(Int16, int16, int16_t)    \
+  X(UInt16, uint16, uint16_t) \
+  X(Int32, int32, int32_t)    \
+  X(UInt32, uint32, uint32_t) \
+  X(Int64, int64, int64_t)    \
+  X(UInt64, uint64, uint64_t) \
+  X(Float, float, float)      \
+  X(Double, double, double)
+
 // A pointer to each function of libcmap that a plan can call.
 struct CmapApi {
 #define CMAPSIM_X(name, needed) decltype(&::name) name = nullptr;

@@ -290,18 +290,7 @@ cs_error_t GetNumber(const char* function, cmap_handle_t handle, const char* key
   return result;
 }
 
-#define CMAPSIM_NUMBERS(X) \
-  X(int8, int8_t)          \
-  X(uint8, uint8_t)        \
-  X(int16, int16_t)        \
-  X(uint16, uint16_t)      \
-  X(int32, int32_t)        \
-  X(uint32, uint32_t)      \
-  X(int64, int64_t)        \
-  X(uint64, uint64_t)      \
-  X(float, float)          \
-  X(double, double)
-#define CMAPSIM_X(name, type)                                                 \
+#define CMAPSIM_X(enumerator, name, type)                                     \
   cs_error_t Set_##name(cmap_handle_t handle, const char* key, type value) {  \
     return SetNumber("cmap_set_" #name, handle, key, value);                  \
   }                                                                           \
@@ -377,8 +366,8 @@ CmapApi AllFunctions() {
   api.cmap_context_set = &ContextSet;
   api.cmap_set = &Set;
   api.cmap_get = &Get;
-#define CMAPSIM_X(name, type)        \
-  api.cmap_set_##name = &Set_##name; \
+#define CMAPSIM_X(enumerator, name, type) \
+  api.cmap_set_##name = &Set_##name;      \
   api.cmap_get_##name = &Get_##name;
   CMAPSIM_NUMBERS(CMAPSIM_X)
 #undef CMAPSIM_X
