@@ -62,8 +62,7 @@ size_t LongestOldValue(const cmap_notify_value& new_value) {
 
 std::string_view KeyOfCallback(const char* key) { return {key, strnlen(key, 512)}; }
 
-// The hashes of what a callback's pointers point to, in the order of kPointerNames.
-constexpr std::array<std::string_view, 3> kPointerNames = {"key", "new", "old"};
+// The hashes of what a callback's pointers point to: the key, the new value and the old one.
 std::array<size_t, 3> HashPointedTo(const char* key, const cmap_notify_value& new_value,
                                     const cmap_notify_value& old_value) {
   const std::hash<std::string_view> hash;
@@ -267,17 +266,18 @@ TraceWriter& ClientTask::BeginReturn(const Step& step, int64_t result) {
   return line.Word(CsErrorName(result));
 }
 
-void ClientTask::EndReturn(TraceWriter& line, int64_t result,
-                           std::initializer_list<WrittenTo> outputs) {
-  if (result != CS_OK && result != kNotOffered) {
-    scratch_.clear();
-    for (const WrittenTo& output : outputs) {
-      if (!output.touched) continue;
-      if (!scratch_.empty()) scratch_ += ',';
-      scratch_ += output.name;
-    }
-    if (!scratch_.empty()) line.Field("touched", scratch_);
+std::string_view ClientTask::ListOf(std::initializer_list<Listed> names) {
+  scratch_.clear();
+  for (const auto& [name, is_listed] : names) {
+    if (is_listed) scratch_.append(scratch_.empty() ? "" : ",").append(name);
   }
+  return scratch_;
+}
+
+void ClientTask::EndReturn(TraceWriter& line, int64_t result,
+                           std::initializer_list<Listed> outputs) {
+  const std::string_view touched = result != CS_OK && result != kNotOffered ? ListOf(outputs) : "";
+  if (!touched.empty()) line.Field("touched", touched);
   line.End();
 }
 
@@ -520,18 +520,15 @@ void ClientTask::PollStep(const Step& step) {
   struct pollfd entry = {fd, POLLIN, 0};
   const int ready = world_.Poll(&entry, 1, step.duration_ns);
   has_rested_ = false;
-  scratch_.clear();
-  const auto add = [this](bool present, std::string_view name) {
-    if (!present) return;
-    if (!scratch_.empty()) scratch_ += ',';
-    scratch_ += name;
-  };
-  add((entry.revents & POLLIN) != 0, "in");
-  add((entry.revents & POLLERR) != 0, "err");
-  add((entry.revents & POLLHUP) != 0, "hup");
-  add((entry.revents & POLLNVAL) != 0, "nval");
-  if (ready <= 0) scratch_ = ready == 0 ? "none" : "failed";
-  BeginReturn(step, CS_OK).Field("ready", scratch_).End();
+  const std::string_view events = ListOf({{"in", (entry.revents & POLLIN) != 0},
+                                          {"err", (entry.revents & POLLERR) != 0},
+                                          {"hup", (entry.revents & POLLHUP) != 0},
+                                          {"nval", (entry.revents & POLLNVAL) != 0}});
+  BeginReturn(step, CS_OK)
+      .Field("ready", ready > 0    ? events
+                      : ready == 0 ? "none"
+                                   : "failed")
+      .End();
 }
 
 void ClientTask::OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event,
@@ -566,12 +563,10 @@ void ClientTask::OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32
   }
   TraceWriter& end = Line('~');
   step != nullptr ? end.Int(step->id) : end.Word("?");
-  scratch_.clear();
-  for (size_t i = 0; i < kPointerNames.size(); ++i) {
-    if (before[i] != after[i])
-      scratch_.append(scratch_.empty() ? "" : ",").append(kPointerNames[i]);
-  }
-  if (!scratch_.empty()) end.Field("changed", scratch_);
+  const std::string_view changed = ListOf({{"key", before[0] != after[0]},
+                                           {"new", before[1] != after[1]},
+                                           {"old", before[2] != after[2]}});
+  if (!changed.empty()) end.Field("changed", changed);
   end.End();
   world_.EnterClient();
 }

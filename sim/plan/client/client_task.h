@@ -101,10 +101,10 @@ class ClientTask {
     const Step* step = nullptr;  // the sigaction that set it
     int64_t runs = 0;
   };
-  // Whether a call wrote to an output, by its name in the trace.
-  struct WrittenTo {
+  // A name in the trace, and whether a line lists it: an output that a call wrote to, for example.
+  struct Listed {
     std::string_view name;
-    bool touched;
+    bool is_listed;
   };
   class Names {  // h1, h2, ... by first appearance
    public:
@@ -144,11 +144,13 @@ class ClientTask {
   void MarkIfIssuedIterator(TraceWriter& call, const Step& step);
   // The text of a key that the library returned, for the trace. Valid until scratch_ is used again.
   std::string_view GivenKey(std::string_view key);
+  // The listed names with commas between them. Valid until scratch_ is used again.
+  std::string_view ListOf(std::initializer_list<Listed> names);
   TraceWriter& BeginCallWithKey(const Step& step);
   TraceWriter& BeginCallWithValue(const Step& step);
   TraceWriter& BeginReturn(const Step& step, int64_t result);
   // Ends the line of a return. After an error, the line names the outputs that the call wrote to.
-  void EndReturn(TraceWriter& line, int64_t result, std::initializer_list<WrittenTo> outputs);
+  void EndReturn(TraceWriter& line, int64_t result, std::initializer_list<Listed> outputs);
   void Initialize(const Step& step);
   void FdGet(const Step& step);
   void ContextGet(const Step& step);
