@@ -400,11 +400,7 @@ cmap_iter_handle_t ClientTask::IterHandle(const Step& step) {
 
 void ClientTask::IterInit(const Step& step) {
   const cmap_handle_t handle = Handle(step);
-  scratch_.clear();
-  if (step.key) AppendTraceKey(*step.key, scratch_);
-  BeginCallOnConnection(step)
-      .Field("prefix", step.key ? std::string_view(scratch_) : std::string_view(kTraceNull))
-      .End();
+  BeginCallWithKey(step, "prefix").End();
   const Output<cmap_iter_handle_t> iter(outputs_);
   const InputText prefix(outputs_, step.key);
   const int64_t result = Call(world_, api_.cmap_iter_init, handle, prefix.Place(),

@@ -144,9 +144,11 @@ class ClientTask {
   void MarkIfIssuedIterator(TraceWriter& call, const Step& step);
   // The text of a key that the library returned, for the trace. Valid until scratch_ is used again.
   std::string_view GivenKey(std::string_view key);
+  // The text of a value, which is valid as long.
+  std::string_view TextOf(ValueType type, std::string_view bytes);
   // The listed names with commas between them. Valid until scratch_ is used again.
   std::string_view ListOf(std::initializer_list<Listed> names);
-  TraceWriter& BeginCallWithKey(const Step& step);
+  TraceWriter& BeginCallWithKey(const Step& step, std::string_view field = "key");
   TraceWriter& BeginCallWithValue(const Step& step);
   TraceWriter& BeginReturn(const Step& step, int64_t result);
   // Ends the line of a return. After an error, the line names the outputs that the call wrote to.

@@ -50,19 +50,22 @@ std::string_view ClientTask::GivenKey(std::string_view key) {
   return scratch_;
 }
 
-TraceWriter& ClientTask::BeginCallWithKey(const Step& step) {
+TraceWriter& ClientTask::BeginCallWithKey(const Step& step, std::string_view field) {
   scratch_.clear();
   if (step.key) AppendTraceKey(*step.key, scratch_);
-  return BeginCallOnConnection(step).Field(
-      "key", step.key ? std::string_view(scratch_) : std::string_view(kTraceNull));
+  return BeginCallOnConnection(step).Field(field,
+                                           step.key ? std::string_view(scratch_) : kTraceNull);
+}
+
+std::string_view ClientTask::TextOf(ValueType type, std::string_view bytes) {
+  scratch_.clear();
+  AppendTraceValue(type, bytes, scratch_);
+  return scratch_;
 }
 
 TraceWriter& ClientTask::BeginCallWithValue(const Step& step) {
   TraceWriter& call = BeginCallWithKey(step);
-  scratch_.clear();
-  if (step.value) AppendTraceValue(step.value->type, step.value->bytes, scratch_);
-  return call.Field("value",
-                    step.value ? std::string_view(scratch_) : std::string_view(kTraceNull));
+  return call.Field("value", step.value ? TextOf(step.value->type, step.value->bytes) : kTraceNull);
 }
 
 void ClientTask::ChangeKey(const Step& step) {
@@ -126,11 +129,8 @@ void ClientTask::GetTyped(const Step& step) {
   const OutputBytes value(outputs_, size);
   const int64_t result = CallShortcut(step, step.null_output ? nullptr : value.Place());
   TraceWriter& line = BeginReturn(step, result);
-  if (result == CS_OK && !step.null_output) {
-    scratch_.clear();
-    AppendTraceValue(type, {value.Place(), size}, scratch_);
-    line.Field("value", scratch_);
-  }
+  if (result == CS_OK && !step.null_output)
+    line.Field("value", TextOf(type, {value.Place(), size}));
   EndReturn(line, result, {{"value", value.Touched()}});
 }
 
@@ -141,13 +141,10 @@ void ClientTask::GetString(const Step& step) {
   TraceWriter& line = BeginReturn(step, result);
   char* const text = result == CS_OK && string.Touched() ? string.Get() : nullptr;
   if (result == CS_OK && !step.null_output) {
-    scratch_.clear();
-    if (text != nullptr) {
-      AppendTraceValue(ValueType::kString, {text, strnlen(text, kMaxValueSize)}, scratch_);
-    } else {
-      scratch_ = string.Touched() ? kTraceNull : "untouched";
-    }
-    line.Field("value", scratch_);
+    line.Field("value", text != nullptr
+                            ? TextOf(ValueType::kString, {text, strnlen(text, kMaxValueSize)})
+                        : string.Touched() ? kTraceNull
+                                           : "untouched");
   }
   EndReturn(line, result, {{"value", string.Touched()}});
   if (text != nullptr) std::memset(text, kOverwritten, strnlen(text, kMaxValueSize));
@@ -197,9 +194,7 @@ void ClientTask::Get(const Step& step) {
     if (!step.null_type) line.Field("type", ValueTypeName(shown));
     if (!step.null_value_len) line.Field("len", static_cast<int64_t>(size));
     if (step.buffer_size && !step.null_value_len && size <= capacity) {
-      scratch_.clear();
-      AppendTraceValue(shown, {value.Place(), size}, scratch_);
-      line.Field("value", scratch_);
+      line.Field("value", TextOf(shown, {value.Place(), size}));
     }
     const size_t beyond = value.TouchedFrom(std::min(size, capacity));
     if (step.buffer_size && beyond > 0) line.Field("beyond", static_cast<int64_t>(beyond));
