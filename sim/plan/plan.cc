@@ -97,6 +97,17 @@ bool FitsTypedSetter(ValueType type, const Value& value) {
   return value.bytes.size() == FixedValueSize(type);
 }
 
+Step ChangeStep(const std::string& key, std::optional<Value> value, std::optional<Nanos> after_ns) {
+  Step step;
+  step.op = value ? Op::kSet : Op::kDelete;
+  step.by = Actor::kService;
+  step.after_ns = after_ns;
+  step.key = key;
+  step.map = MapOfKey(key);
+  step.value = std::move(value);
+  return step;
+}
+
 void NumberSteps(Plan& plan) {
   int32_t next = 0;
   NumberFrom(plan.steps, next);

@@ -259,6 +259,10 @@ struct Plan {
 // Whether a typed setter for `type` can pass this value. A string must not contain zero bytes.
 [[nodiscard]] bool FitsTypedSetter(ValueType type, const Value& value);
 
+// A step of the service that sets a key. Without a value, it deletes the key.
+[[nodiscard]] Step ChangeStep(const std::string& key, std::optional<Value> value,
+                              std::optional<Nanos> after_ns);
+
 // Gives each step its id. Whoever parses or makes a plan calls this last.
 void NumberSteps(Plan& plan);
 

@@ -214,13 +214,10 @@ void Body::AwaitService(const char* asker) {
   }
 }
 
-void Body::Change(const char* asker, const std::string& key, const Value* value) {
-  Step step;
-  step.op = value != nullptr ? Op::kSet : Op::kDelete;
-  step.by = Actor::kService;
-  step.key = key;
-  step.map = MapOfKey(key);
-  if (value != nullptr) step.value = *value;
+void Body::Change(const char* asker, const char* name, const Value* value) {
+  const HarnessScope harness;
+  const std::string key = name;
+  const Step step = ChangeStep(key, value != nullptr ? std::optional(*value) : std::nullopt, {});
   if (HasCorosync() && step.map != kIcmap) {
     Misuse(asker, key + ": only the simulated service can change statistics");
   }
@@ -240,16 +237,6 @@ void Body::Change(const char* asker, const std::string& key, const Value* value)
     Misuse(asker, key + ": is read-only in the real corosync; expected it in --config");
   }
   Misuse(asker, key + ": " + (answer == "CS_ERR_NOT_EXIST" ? "there is no such key" : answer));
-}
-
-void Body::Set(const char* asker, const char* key, const Value& value) {
-  const HarnessScope harness;
-  Change(asker, key, &value);
-}
-
-void Body::Delete(const char* key) {
-  const HarnessScope harness;
-  Change("cmapsim_delete", key, nullptr);
 }
 
 const char* Body::Get(const char* key) {

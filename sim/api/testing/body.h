@@ -49,8 +49,8 @@ class Body {
   void Report(cmapsim_kind kind, std::string_view file, int line, std::string_view message);
   [[noreturn]] void Finish();
   void Note(cmapsim_topic topic, std::string_view text) { reports_.Note(topic, text); }
-  void Set(const char* asker, const char* key, const Value& value);
-  void Delete(const char* key);
+  // Without a value, it deletes the key.
+  void Change(const char* asker, const char* name, const Value* value);
   [[nodiscard]] const char* Get(const char* key);
   void Act(ServiceAction action);
   [[nodiscard]] cmapsim_service_state State();
@@ -72,8 +72,6 @@ class Body {
  private:
   [[noreturn]] void Misuse(const char* asker, const std::string& problem);
   [[nodiscard]] std::string Tell(Step step);
-  // Without a value, it deletes the key.
-  void Change(const char* asker, const std::string& key, const Value* value);
   // Returns the service's answer to a read of the key.
   [[nodiscard]] std::string Read(const std::string& key);
   // Returns when the service is not stopped.

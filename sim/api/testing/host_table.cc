@@ -89,12 +89,13 @@ void SetValue(const char* key, const char* value) {
                   " is not a value; expected a text such as uint32:7 or string:\"blue\"; "
                   "cmapsim_set_string, SetString in C++, takes any text");
   }
-  body.Set("cmapsim_set", key, *parsed);
+  body.Change("cmapsim_set", key, &*parsed);
   SetClient(before);
 }
 
 void SetString(const char* key, const char* text) {
-  BodyFor("cmapsim_set_string").Set("cmapsim_set_string", key, Value::String(text));
+  const Value value = Value::String(text);
+  BodyFor("cmapsim_set_string").Change("cmapsim_set_string", key, &value);
 }
 
 void LoadPlan(const char* path) {
@@ -143,7 +144,8 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
         },
     .set = &SetValue,
     .set_string = &SetString,
-    .delete_key = [](const char* key) { BodyFor("cmapsim_delete").Delete(key); },
+    .delete_key =
+        [](const char* key) { BodyFor("cmapsim_delete").Change("cmapsim_delete", key, nullptr); },
     .get = [](const char* key) { return BodyFor("cmapsim_get").Get(key); },
     .kill = [] { BodyFor("cmapsim_kill").Act(ServiceAction::kKill); },
     .start = [] { BodyFor("cmapsim_start").Act(ServiceAction::kStart); },

@@ -57,17 +57,6 @@ std::string_view SubtreeOf(std::string_view key) {
   return key.substr(0, size);
 }
 
-Step ChangeStep(const std::string& key, std::optional<Value> value, Nanos at_ns) {
-  Step step;
-  step.op = value ? Op::kSet : Op::kDelete;
-  step.by = Actor::kService;
-  step.after_ns = at_ns;
-  step.key = key;
-  step.map = MapOfKey(key);
-  step.value = std::move(value);
-  return step;
-}
-
 void KeyChanges::Set(const std::string& key, Value value) {
   if (key.starts_with("runtime.members.") && key.ends_with(".status") && now_ns_ != kBeforeStart)
     return ToggleMember(key);

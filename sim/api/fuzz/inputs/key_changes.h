@@ -25,8 +25,6 @@ using ChangedKeys = std::map<std::string, std::optional<Value>, std::less<>>;  /
 
 // The begin of a name up to its last number: "a.1." for "a.1.b". Empty if it has no number.
 [[nodiscard]] std::string_view SubtreeOf(std::string_view key);
-// A step of the service that sets or deletes a key.
-[[nodiscard]] Step ChangeStep(const std::string& key, std::optional<Value> value, Nanos at_ns);
 
 class KeyChanges {
  public:
