@@ -80,8 +80,7 @@ Body& BodyFor(const char* asker) {
 
 void SetValue(const char* key, const char* value) {
   Body& body = BodyFor("cmapsim_set");
-  const Caller before = t_client;
-  SetClient(Caller::kHarness);
+  const HarnessScope harness;
   const auto parsed = ParseValue(value);
   if (!parsed) {
     body.Fail("", 0,
@@ -90,7 +89,6 @@ void SetValue(const char* key, const char* value) {
                   "cmapsim_set_string, SetString in C++, takes any text");
   }
   body.Change("cmapsim_set", key, &*parsed);
-  SetClient(before);
 }
 
 void SetString(const char* key, const char* text) {
@@ -100,8 +98,7 @@ void SetString(const char* key, const char* text) {
 
 void LoadPlan(const char* path) {
   Body& body = BodyFor("cmapsim_load_plan");
-  const Caller before = t_client;
-  SetClient(Caller::kHarness);
+  const HarnessScope harness;
   std::string text;
   const int fd = Real().openat(AT_FDCWD, path, O_RDONLY | O_CLOEXEC);
   char block[4096];
@@ -115,7 +112,6 @@ void LoadPlan(const char* path) {
   }
   Real().close(fd);
   body.UsePlan("cmapsim_load_plan", text, path);
-  SetClient(before);
 }
 
 const char* Noted(cmapsim_topic topic, size_t* size) {
