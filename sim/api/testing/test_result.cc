@@ -54,8 +54,7 @@ std::string Placed(const Report& report) {
   return report.file + ":" + std::to_string(report.line) + ": " + report.message;
 }
 
-}  // namespace
-
+// The last lines of a trace, without those of interposed calls.
 std::string EndOfTrace(std::string_view trace) {
   std::string text = IndentedApiTrace(trace);
   std::string_view rest = text;
@@ -68,37 +67,34 @@ std::string EndOfTrace(std::string_view trace) {
   return begin == 0 ? text : "  ...\n" + text;
 }
 
-void TestResult::AddFailure(std::string message) {
-  Report report;
-  report.message = std::move(message);
-  reports_.push_back(std::move(report));
-}
+}  // namespace
 
 void TestResult::AddEnding() {
   const auto ending = EndingOf(end_.trace);
   if (!ending || ending->kind == EndingKind::kFinished) return;
-  const bool skipped = !reports_.empty() && reports_.back().kind == CMAPSIM_SKIPPED;
+  const bool skipped = !end_.reports.empty() && end_.reports.back().kind == CMAPSIM_SKIPPED;
   if (skipped && ending->detail == kLongjmp) return;
   std::string message(EndOf(end_.errors));
   if (!message.empty()) message += '\n';
   message += Explain(*ending) + ": " + std::string(ending->words);
   for (const std::string& place : end_.places) message += "\n  in " + place;
-  AddFailure(std::move(message));
+  end_.reports.push_back({CMAPSIM_FAILED, "", 0, std::move(message)});
 }
 
 void TestResult::Fill(BodyEnd end) {
   end_ = std::move(end);
-  reports_ = std::move(end_.reports);
   failures_.clear();
   message_.clear();
   AddEnding();
-  if (reports_.empty() && end_.has_copy) {
-    AddFailure("a process that the body forked came back from the body; end it by _exit(2)");
+  if (end_.reports.empty() && end_.has_copy) {
+    end_.reports.push_back(
+        {CMAPSIM_FAILED, "", 0,
+         "a process that the body forked came back from the body; end it by _exit(2)"});
   }
 
   view_.skipped = 0;
   view_.passed = 1;
-  for (const Report& report : reports_) {
+  for (const Report& report : end_.reports) {
     if (report.kind == CMAPSIM_SKIPPED) {
       view_.skipped = 1;
     } else {
@@ -106,9 +102,9 @@ void TestResult::Fill(BodyEnd end) {
     }
   }
   if (view_.passed == 0) {
-    reports_.back().message += "\nThe end of the trace:\n" + EndOfTrace(end_.trace);
+    end_.reports.back().message += "\nThe end of the trace:\n" + EndOfTrace(end_.trace);
   }
-  for (const Report& report : reports_) {
+  for (const Report& report : end_.reports) {
     failures_.push_back({report.kind, report.file.c_str(), report.line, report.message.c_str()});
     message_ += message_.empty() ? "" : "\n";
     message_ += Placed(report);

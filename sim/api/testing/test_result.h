@@ -9,7 +9,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "sim/api/include/cmapsim/test.h"
@@ -28,17 +27,12 @@ class TestResult {
 
  private:
   void AddEnding();
-  void AddFailure(std::string message);
 
   BodyEnd end_;
-  std::vector<Report> reports_;
   std::vector<cmapsim_failure> failures_;
   std::string message_;
   cmapsim_result view_ = {};
 };
-
-// The last lines of a trace, without those of interposed calls.
-[[nodiscard]] std::string EndOfTrace(std::string_view trace);
 
 }  // namespace testing
 }  // namespace cmapsim
