@@ -1,6 +1,5 @@
 #include "sim/api/fuzz/crash_signals.h"
 
-#include <algorithm>
 #include <array>
 #include <cstdlib>
 
@@ -9,12 +8,11 @@
 #include "sim/api/fuzz/program/sanitizer.h"
 #include "sim/core/text.h"
 #include "sim/host/calls/real_calls.h"
+#include "sim/plan/host_calls.h"
 
 namespace cmapsim {
 inline namespace fuzz {
 namespace {
-
-constexpr int kCrashes[] = {SIGSEGV, SIGBUS, SIGABRT, SIGILL, SIGFPE, SIGTRAP};
 
 constinit std::array<struct sigaction, NSIG> g_earlier = {};
 constinit std::pair<uint64_t, uint64_t> g_progress = {};  // at the last tick of OnProcessorTime
@@ -40,7 +38,7 @@ void PassOn(int signal, siginfo_t* info, void* context) {
   const HarnessScope harness;
   if (signal == SIGALRM && HasTimedOut())
     Running()->Report("timeout: the input has taken as long as the fuzzer's -timeout allows");
-  if (std::ranges::count(kCrashes, signal) > 0 && Running() != nullptr)
+  if (IsSignalOfDefect(signal) && Running() != nullptr)
     Running()->Report("crash: " + SignalName(signal));
   if ((signal == SIGINT || signal == SIGTERM) && TheEngine().searches) SearchSummary::Get().Print();
   const struct sigaction& earlier = g_earlier[static_cast<size_t>(signal)];
@@ -81,8 +79,7 @@ void WatchAllocations() {
 
 void WatchCrashSignals() {
   for (int signal = 1; signal < NSIG; ++signal) {
-    if (signal != SIGSYS)
-      Wrap(signal, /*without_handler=*/std::ranges::count(kCrashes, signal) > 0);
+    if (signal != SIGSYS) Wrap(signal, /*without_handler=*/IsSignalOfDefect(signal));
   }
   struct sigaction action = {};
   action.sa_handler = OnProcessorTime;

@@ -17,13 +17,10 @@ std::string EndOfTrace(std::string_view trace) {
   constexpr std::string_view kSummary[] = {"counts", "reached", "struck-at", "left"};
   std::string end;
   for (int taken = 0; taken < kLines && !trace.empty();) {
-    std::string_view text = trace.substr(trace.rfind('\n', trace.size() - 2) + 1);
-    trace.remove_suffix(text.size());
-    const std::string whole(text);
-    const TraceLine line = TakeLine(text);
+    const TraceLine line = TakeLastLine(trace);
     const bool is_summary = std::ranges::count(kSummary, line.Word(0)) > 0;
     if (line.mark == '|' && (taken >= kLinesOfAnyLevel || is_summary)) continue;
-    end.insert(0, "  " + whole);
+    end.insert(0, "  " + std::string(line.text) + "\n");
     ++taken;
   }
   return end;

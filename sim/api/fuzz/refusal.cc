@@ -12,6 +12,7 @@
 #include <fstream>
 
 #include "sim/api/fuzz/program/streams.h"
+#include "sim/core/process/proc.h"
 #include "sim/host/injection/caller.h"
 #include "sim/host/machine/virtual_host.h"
 
@@ -23,16 +24,14 @@ namespace {
 // message goes to its own standard error, and its fork server ends, which is a copy of this
 // program.
 void StopAfl(const std::string& line) {
-  const std::string server = "/proc/" + std::to_string(getppid());
+  const std::string server = ProcOf(getppid());
   std::error_code error;
   if (std::getenv("__AFL_SHM_ID") == nullptr ||
       !std::filesystem::equivalent(server + "/exe", "/proc/self/exe", error)) {
     return;
   }
-  std::ifstream status(server + "/status");
-  std::string word;
-  while (status >> word && word != "PPid:") continue;
-  if (status >> word) std::ofstream("/proc/" + word + "/fd/2", std::ios::app) << '\n' << line;
+  if (const std::string afl = FieldOf(server + "/status", "PPid:"); !afl.empty())
+    std::ofstream("/proc/" + afl + "/fd/2", std::ios::app) << '\n' << line;
   kill(getppid(), SIGKILL);
 }
 
