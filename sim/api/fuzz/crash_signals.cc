@@ -17,16 +17,11 @@ namespace {
 constinit std::array<struct sigaction, NSIG> g_earlier = {};
 constinit std::pair<uint64_t, uint64_t> g_progress = {};  // at the last tick of OnProcessorTime
 
-Fuzzer* Running() {
-  Fuzzer* const fuzzer = Fuzzer::Current();
-  return fuzzer != nullptr && fuzzer->running() ? fuzzer : nullptr;
-}
-
 // Whether libFuzzer is about to end the process. It has begun to count a moment earlier.
 bool HasTimedOut() {
   const std::chrono::seconds timeout(TheEngine().timeout_s);
-  return Running() != nullptr && timeout.count() > 0 &&
-         std::chrono::steady_clock::now() - Running()->begin() >
+  return Fuzzer::Running() != nullptr && timeout.count() > 0 &&
+         std::chrono::steady_clock::now() - Fuzzer::Running()->begin() >
              timeout - std::chrono::milliseconds(20);
 }
 
@@ -37,9 +32,10 @@ bool IsHandler(const struct sigaction& action) {
 void PassOn(int signal, siginfo_t* info, void* context) {
   const HarnessScope harness;
   if (signal == SIGALRM && HasTimedOut())
-    Running()->Report("timeout: the input has taken as long as the fuzzer's -timeout allows");
-  if (IsSignalOfDefect(signal) && Running() != nullptr)
-    Running()->Report("crash: " + SignalName(signal));
+    Fuzzer::Running()->Report(
+        "timeout: the input has taken as long as the fuzzer's -timeout allows");
+  if (IsSignalOfDefect(signal) && Fuzzer::Running() != nullptr)
+    Fuzzer::Running()->Report("crash: " + SignalName(signal));
   if ((signal == SIGINT || signal == SIGTERM) && TheEngine().searches) SearchSummary::Get().Print();
   const struct sigaction& earlier = g_earlier[static_cast<size_t>(signal)];
   if (IsHandler(earlier)) return earlier.sa_sigaction(signal, info, context);
@@ -49,15 +45,16 @@ void PassOn(int signal, siginfo_t* info, void* context) {
 }
 
 void OnProcessorTime(int /*signal*/) {
-  if (Running() == nullptr) return;
-  if (const auto now = Running()->progress(); std::exchange(g_progress, now) == now)
-    Running()->Fail("spin: the client has used the processor for 10 s without any call");
+  if (Fuzzer::Running() == nullptr) return;
+  if (const auto now = Fuzzer::Running()->progress(); std::exchange(g_progress, now) == now)
+    Fuzzer::Running()->Fail("spin: the client has used the processor for 10 s without any call");
 }
 
 void OnAllocation(void* /*block*/, size_t size) {
   const size_t most_mib = TheEngine().most_mib;
   if (most_mib > 0 && size >> 20 >= most_mib && InClient())
-    Running()->Fail("out of memory: the client allocates " + std::to_string(size) + " bytes");
+    Fuzzer::Running()->Fail("out of memory: the client allocates " + std::to_string(size) +
+                            " bytes");
 }
 
 void Wrap(int signal, bool without_handler) {

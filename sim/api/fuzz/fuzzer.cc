@@ -206,12 +206,9 @@ void Fuzzer::RunClient() {
   host_.EnterClient();
   errno = 0;
   target_.run();
-  if (host_.runs_process()) {
-    phase_ = Phase::kReturned;
-    ExitProcess(0);
-  }
-  host_.LeaveClient();
   phase_ = Phase::kReturned;
+  if (host_.runs_process()) ExitProcess(0);
+  host_.LeaveClient();
   CheckWhatIsLeft();
   // Otherwise a write to a stream from before `run` would pass until its buffer is full.
   SetClient(Caller::kClient);

@@ -37,6 +37,10 @@ class Fuzzer {
   [[nodiscard]] static Fuzzer& Get();
   // Null before the first input.
   [[nodiscard]] static Fuzzer* Current() { return current_; }
+  // Null unless an input runs.
+  [[nodiscard]] static Fuzzer* Running() {
+    return current_ != nullptr && current_->running_ ? current_ : nullptr;
+  }
 
   // Does nothing if that is the target already.
   void SetTarget(const cmapsim_fuzz_target& given, InputFormat format);
@@ -51,7 +55,6 @@ class Fuzzer {
   // Reports, and aborts.
   [[noreturn]] void Fail(std::string_view finding);
 
-  [[nodiscard]] bool running() const { return running_; }
   // It changes whenever the client makes a call.
   [[nodiscard]] std::pair<uint64_t, uint64_t> progress() const { return {inputs_, shared_.calls}; }
   // When the input began, by the real clock.

@@ -97,12 +97,6 @@ void RunTarget(const cmapsim_fuzz_target* target, InputFormat format,
   ProgramHeap::Get().SetBesideRun(was_beside);
 }
 
-Fuzzer& FuzzerFor(const char* function) {
-  if (Fuzzer::Current() == nullptr || !Fuzzer::Current()->running())
-    Refuse(std::string(function) + " works only in `run` and `settled` of a fuzz target");
-  return *Fuzzer::Current();
-}
-
 }  // namespace
 }  // namespace fuzz
 }  // namespace cmapsim
@@ -160,7 +154,9 @@ void cmapsim_fail(const char* file, int line, const char* message) {
 
 const char* cmapsim_get(const char* key) {
   const HarnessScope harness;
-  return FuzzerFor(__func__).ValueOf(key);
+  if (Fuzzer::Running() == nullptr)
+    Refuse("cmapsim_get works only in `run` and `settled` of a fuzz target");
+  return Fuzzer::Running()->ValueOf(key);
 }
 
 const char* cmapsim_trace() {
