@@ -51,9 +51,7 @@ std::span<char> LoadedFile::Last(uint32_t type) const {
 
 bool LoadedFile::Contains(const void* address) const {
   return std::ranges::any_of(std::span(info_.dlpi_phdr, info_.dlpi_phnum), [&](const auto& header) {
-    const std::span<char> segment = Segment(header);
-    return header.p_type == PT_LOAD && address >= segment.data() &&
-           address < segment.data() + segment.size();
+    return header.p_type == PT_LOAD && LiesIn(address, Segment(header));
   });
 }
 

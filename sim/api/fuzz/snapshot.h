@@ -28,6 +28,10 @@ template <typename T>
   return {const_cast<char*>(reinterpret_cast<const char*>(first)), count * sizeof(T)};
 }
 
+[[nodiscard]] inline bool LiesIn(const void* address, Memory memory) {
+  return address >= memory.data() && address < memory.data() + memory.size();
+}
+
 // The aligned words, each of which may be a pointer.
 [[nodiscard]] inline std::span<char* const> WordsOf(Memory memory) {
   const size_t skipped =

@@ -23,9 +23,7 @@ std::vector<Memory>& OwnConstants() {
 }
 
 void NoteWord(const char* text) {
-  const auto has_it = [text](Memory part) {
-    return text >= part.data() && text < part.data() + part.size();
-  };
+  const auto has_it = [text](Memory part) { return LiesIn(text, part); };
   if (std::ranges::none_of(OwnConstants(), has_it)) return;
   const std::string_view word = text;
   LearnWord(word);

@@ -32,9 +32,7 @@ constinit bool g_is_constructing = false;
 constinit Memory g_fuzzers_code;
 
 bool Register(ExitHandler handler) {
-  const auto* const code = reinterpret_cast<const char*>(handler.plain);
-  if (code >= g_fuzzers_code.data() && code < g_fuzzers_code.data() + g_fuzzers_code.size())
-    return false;
+  if (LiesIn(Address(handler.plain), g_fuzzers_code)) return false;
   if (!g_is_constructing && !ProgramHeap::Get().ClientCalls()) return false;
   (g_is_constructing ? g_constructed_handlers : g_exit_handlers).push_back(handler);
   return true;
