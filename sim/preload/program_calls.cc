@@ -157,14 +157,6 @@ void* FindBeside(const void* address, const char* name) {
   return at == Remembered().end() ? found : at->second;
 }
 
-// The program's arguments of cmap_track_add. Never freed, because a notification may still be in
-// flight when the tracker is deleted.
-struct Tracked {
-  cmap_notify_fn_t notify;
-  void* user_data;
-  int64_t call;
-};
-
 void OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, const char* key,
               cmap_notify_value new_value, cmap_notify_value old_value, void* user_data) {
   const auto* const tracked = static_cast<const Tracked*>(user_data);

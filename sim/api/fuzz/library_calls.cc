@@ -28,13 +28,6 @@ class HandleNames {
   std::map<uint64_t, int64_t> seen_;
 };
 
-// The client's arguments of cmap_track_add.
-struct Tracker {
-  cmap_notify_fn_t notify;
-  void* user_data;
-  int64_t call;
-};
-
 constinit CmapApi g_libcmap;
 decltype(&cmap_get) g_get = nullptr;  // libcmap's own
 void* (*g_qb_loop_create)() = nullptr;
@@ -43,7 +36,7 @@ constinit int64_t g_next_call = 0;
 HandleNames g_handles;
 HandleNames g_trackers;
 HandleNames g_iterators;
-std::deque<Tracker> g_tracked;
+std::deque<Tracked> g_tracked;
 std::map<cmap_handle_t, OpenHandles> g_open_handles;
 std::vector<const void*> g_given_pointers;
 void* g_glib = nullptr;
@@ -115,7 +108,7 @@ cs_error_t TraceCall(std::string_view name, [[maybe_unused]] Handle handle, cons
 
 void Notify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, const char* key,
             cmap_notify_value new_value, cmap_notify_value old_value, void* user_data) {
-  const Tracker& tracker = *static_cast<const Tracker*>(user_data);
+  const Tracked& tracker = *static_cast<const Tracked*>(user_data);
   WriteLine('!', tracker.call, [&](TraceWriter& line) {
     line.Named("handle", "h", g_handles.Of(handle)).Named("track", "k", g_trackers.Of(track));
     SearchSummary::Get().NoteSeen(key);
@@ -130,7 +123,7 @@ cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_
                       void* user_data, cmap_track_handle_t* track) {
   if (InClient() && notify != nullptr) {
     KeepPointer(user_data);
-    user_data = &g_tracked.emplace_back(Tracker{notify, user_data, g_next_call});
+    user_data = &g_tracked.emplace_back(Tracked{notify, user_data, g_next_call});
     notify = &Notify;
   }
   return TraceCall(

@@ -43,6 +43,14 @@ inline std::string NotifiedText(const cmap_notify_value& value) {
   return unset ? "unset" : ValueText(value.data, value.len, value.type);
 }
 
+// The client's arguments of cmap_track_add, and the number of that call. It lasts for the whole
+// run, because a notification may still be in flight when the tracker is deleted.
+struct Tracked {
+  cmap_notify_fn_t notify;
+  void* user_data;
+  int64_t call;
+};
+
 // Adds the arguments of a tracker's callback to the line.
 inline void AddNotification(TraceWriter& line, int32_t event, const char* key,
                             const cmap_notify_value& new_value,
