@@ -30,6 +30,14 @@ inline void TraceEpoll(TraceWriter* line, int fd, const epoll_event* events, Nan
   line->Field("timeout", timeout_ns).Field("result", count).End();
 }
 
+// For a switch of threads before the call number `at`, or with 0 at any other place.
+inline void TraceSwitch(TraceWriter* line, int from, int to, int64_t at) {
+  if (line == nullptr) return;
+  line->Field("from", from).Field("to", to);
+  if (at != 0) line->Field("at", at);
+  line->End();
+}
+
 // For mmap(2). It writes only whether the call failed, because no line may contain an address.
 inline void TraceMapping(TraceWriter* line, int fd, size_t size, bool failed) {
   if (line == nullptr) return;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "sim/host/injection/call_lines.h"
 #include "sim/host/injection/caller.h"
 
 namespace cmapsim {
@@ -128,11 +129,7 @@ void Waits::EndInVain(EndingKind kind) {
 void Waits::SwitchTo(ClientThread& next, int64_t at) {
   ClientThread& me = tasks_.current();
   if (&next == &me) return;
-  if (TraceWriter* const line = lines_.Line("switch")) {
-    line->Field("from", me.number).Field("to", next.number);
-    if (at != 0) line->Field("at", at);
-    line->End();
-  }
+  TraceSwitch(lines_.Line("switch"), me.number, next.number, at);
   tasks_.SwitchTo(next);
 }
 
@@ -189,9 +186,7 @@ ClientThread& Waits::Finish(ClientThread& me) {
   tasks_.NoteFinished(me);
   time_.Progress();
   ClientThread& next = NextTask();
-  if (TraceWriter* const line = lines_.Line("switch")) {
-    line->Field("from", me.number).Field("to", next.number).End();
-  }
+  TraceSwitch(lines_.Line("switch"), me.number, next.number, 0);
   return next;
 }
 

@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/host/injection/call_lines.h"
 #include "sim/host/injection/counted/live_client.h"
 #include "sim/host/injection/counted/real_calls.h"
 #include "sim/host/injection/turns.h"
@@ -46,10 +47,7 @@ void SwitchTo(const Thread& next, int64_t at) {
   // The notes on a program's plan need the first switches.
   static int64_t switches = 0;
   if (g_world_client->traces || (!TheAdopted().expected && ++switches <= kMaxSteps)) {
-    TraceWriter& line = WorldLine('|').Word("switch");
-    line.Field("from", RunningThread().task).Field("to", next.task);
-    if (at != Switch::kAtCreation) line.Field("at", at);
-    line.End();
+    TraceSwitch(&WorldLine('|').Word("switch"), RunningThread().task, next.task, at);
   }
   CallKernel(kSwitch, &next - UsedThreads().data());
 }
