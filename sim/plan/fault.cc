@@ -3,6 +3,8 @@
 #include <deque>
 #include <vector>
 
+#include "sim/core/words.h"
+
 namespace cmapsim {
 inline namespace plan {
 namespace {
@@ -90,13 +92,11 @@ std::string FaultName(const Fault& fault) { return NameOf(RowOf(fault.kind), fau
 
 bool ParseFaultName(std::string_view name, Fault& fault) {
   const Names& all = AllNames();
-  for (size_t i = 0; i < all.names.size(); ++i) {
-    if (all.names[i] != name) continue;
-    fault.kind = all.faults[i].kind;
-    fault.call = all.faults[i].call;
-    return true;
-  }
-  return false;
+  const auto at = FindWord(name, all.names);
+  if (!at) return false;
+  fault.kind = all.faults[*at].kind;
+  fault.call = all.faults[*at].call;
+  return true;
 }
 
 std::span<const std::string_view> FaultNames() { return AllNames().names; }

@@ -1,8 +1,7 @@
 #include "sim/plan/trace/ending.h"
 
-#include <iterator>
-
 #include "sim/core/text.h"
+#include "sim/core/words.h"
 #include "sim/plan/trace/line.h"
 
 namespace cmapsim {
@@ -20,11 +19,8 @@ std::string_view EndingName(EndingKind kind) { return kEndings[static_cast<size_
 std::span<const std::string_view> EndingNames() { return kEndings; }
 
 std::optional<EndingKind> ParseEnding(std::string_view words) {
-  const std::string_view name = TakeWord(words);
-  for (size_t i = 0; i < std::size(kEndings); ++i) {
-    if (kEndings[i] == name) return static_cast<EndingKind>(i);
-  }
-  return std::nullopt;
+  const auto at = FindWord(TakeWord(words), kEndings);
+  return at ? std::optional(static_cast<EndingKind>(*at)) : std::nullopt;
 }
 
 std::optional<TraceEnding> EndingOf(std::string_view trace) {
