@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <signal.h>
-#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
@@ -94,33 +93,23 @@ void UseLargePages(bool may_be_saved) {
 Daemon::Daemon(DaemonOptions options) : options_(std::move(options)) {
   if (options_.log_path.empty()) options_.log_path = options_.directory + "/corosync.log";
   if (IsCorosync() && !options_.in_world) lock_directory_ = LockDirectory(options_.binary);
-  if (!options_.shim.empty()) MakeOrders();
+  if (options_.shim.empty()) return;
+  char* const memory = orders_file_.emplace("cmapsim-orders").Map(sizeof(ServiceOrders));
+  if (memory != nullptr) orders_ = new (memory) ServiceOrders;
 }
 
-Daemon::~Daemon() {
-  Kill();
-  if (orders_ != nullptr) munmap(orders_, sizeof *orders_);
-  if (orders_fd_ >= 0) close(orders_fd_);
-}
-
-void Daemon::MakeOrders() {
-  orders_fd_ = memfd_create("cmapsim-orders", MFD_CLOEXEC);
-  if (orders_fd_ < 0 || ftruncate(orders_fd_, sizeof(ServiceOrders)) != 0) return;
-  void* memory =
-      mmap(nullptr, sizeof(ServiceOrders), PROT_READ | PROT_WRITE, MAP_SHARED, orders_fd_, 0);
-  if (memory != MAP_FAILED) orders_ = new (memory) ServiceOrders;
-}
+Daemon::~Daemon() { Kill(); }
 
 // Names the shim by a descriptor, because a blank in its path would end the path in LD_PRELOAD.
 void Daemon::PreloadShim() const {
   if (orders_ == nullptr) return;
   const int shim = open(options_.shim.c_str(), O_RDONLY);
-  if (shim < 0 || fcntl(orders_fd_, F_SETFD, 0) != 0) return;
+  if (shim < 0 || fcntl(orders_file_->fd(), F_SETFD, 0) != 0) return;
   const std::string descriptors = "/proc/self/fd/";
   const std::string name =
       options_.shim.starts_with(descriptors) ? options_.shim : descriptors + std::to_string(shim);
   setenv("LD_PRELOAD", name.c_str(), 1);
-  setenv(kOrdersVariable, std::to_string(orders_fd_).c_str(), 1);
+  setenv(kOrdersVariable, std::to_string(orders_file_->fd()).c_str(), 1);
 }
 
 ErrorOr<void> Daemon::Start() {

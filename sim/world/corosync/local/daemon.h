@@ -25,6 +25,7 @@
 #include <string>
 
 #include "sim/core/error_or.h"
+#include "sim/core/machine/memory_file.h"
 #include "sim/plan/plan.h"
 #include "sim/world/corosync/daemon_process.h"
 #include "sim/world/corosync/local/service_orders.h"
@@ -98,7 +99,6 @@ class Daemon {
   [[nodiscard]] std::string name() const { return IsCorosync() ? "corosync" : "the service"; }
   [[nodiscard]] ErrorOr<void> StartService();
   void NoteEnd();
-  void MakeOrders();
   void PreloadShim() const;
   [[nodiscard]] ErrorOr<void> Launch();
   [[noreturn]] void RunDaemon(int failure_pipe, int log) const;
@@ -114,7 +114,7 @@ class Daemon {
   bool stopped_ = false;
   std::string ended_by_;
   off_t log_start_ = 0;
-  int orders_fd_ = -1;
+  std::optional<MemoryFile> orders_file_;
   ServiceOrders* orders_ = nullptr;
 };
 

@@ -2,7 +2,6 @@
 
 #include <linux/seccomp.h>
 #include <seccomp.h>
-#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <unistd.h>
@@ -12,6 +11,8 @@
 #include <cstring>
 #include <memory>
 #include <type_traits>
+
+#include "sim/core/machine/memory_file.h"
 
 // New in Linux 5.19, and not in the headers of Debian 12.
 #ifndef SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV
@@ -71,14 +72,12 @@ ErrorOr<CallFilter> MakeCallFilter(const CallFilterOptions& options) {
   if (error != 0) {
     return Error(std::string("libseccomp cannot make the filter: ") + std::strerror(-error));
   }
-  const int fd = memfd_create("cmapsim-filter", MFD_CLOEXEC);
-  const bool exported = fd >= 0 && seccomp_export_bpf(context.get(), fd) == 0;
-  const off_t size = exported ? lseek(fd, 0, SEEK_END) : 0;
-  CallFilter filter(static_cast<size_t>(size) / sizeof(sock_filter));
-  const bool read =
-      !filter.empty() && pread(fd, filter.data(), static_cast<size_t>(size), 0) == size;
-  if (fd >= 0) close(fd);
-  if (!read) return Error("libseccomp gave no filter out");
+  const MemoryFile file("cmapsim-filter");
+  const bool exported = file.fd() >= 0 && seccomp_export_bpf(context.get(), file.fd()) == 0;
+  const std::string bytes = exported ? file.Read() : "";
+  CallFilter filter(bytes.size() / sizeof(sock_filter));
+  if (filter.empty()) return Error("libseccomp gave no filter out");
+  std::memcpy(filter.data(), bytes.data(), filter.size() * sizeof(sock_filter));
   return filter;
 }
 

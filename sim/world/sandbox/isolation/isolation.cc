@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <poll.h>
-#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -11,6 +10,7 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "sim/core/machine/memory_file.h"
 #include "sim/core/process/proc.h"
 #include "sim/world/sandbox/isolation/call_filter.h"
 #include "sim/world/sandbox/isolation/launcher.h"
@@ -56,14 +56,11 @@ void CloseOthers(int kept) {
   LaunchPrograms(control, options);
 }
 
-int WordsInMemory(const std::vector<std::string>& words) {
+// Returns the words, each with its NUL.
+std::string BytesOfWords(const std::vector<std::string>& words) {
   std::string bytes;
   for (const std::string& word : words) bytes.append(word.c_str(), std::strlen(word.c_str()) + 1);
-  const int fd = memfd_create("cmapsim-start", MFD_CLOEXEC);
-  if (fd >= 0 && write(fd, bytes.data(), bytes.size()) == static_cast<ssize_t>(bytes.size()))
-    return fd;
-  if (fd >= 0) close(fd);
-  return -1;
+  return bytes;
 }
 
 }  // namespace
@@ -110,15 +107,14 @@ ErrorOr<void> Isolation::Start(const IsolatedStart& start) {
   if (start.descriptors.size() >= LauncherRequest::kMaxDescriptors) {
     return Error("too many descriptors for a program; expected at most 15");
   }
-  const int words_fd = WordsInMemory(words);
-  if (words_fd < 0) return Error("no memory for the program's arguments");
-  std::vector<int> descriptors = {words_fd};
+  const MemoryFile words_file("cmapsim-start");
+  if (!words_file.Fill(BytesOfWords(words))) return Error("no memory for the program's arguments");
+  std::vector<int> descriptors = {words_file.fd()};
   for (size_t i = 0; i < start.descriptors.size(); ++i) {
     descriptors.push_back(start.descriptors[i].first);
     request.numbers[i] = start.descriptors[i].second;
   }
   const bool sent = SendMessage(control_, &request, sizeof request, {}, descriptors);
-  close(words_fd);
   Message message;
   if (!sent || !ReceiveMessage(control_, message)) {
     return Error("the keeper of the sandbox was killed before the program began; run it again");
