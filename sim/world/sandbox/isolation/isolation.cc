@@ -34,12 +34,6 @@ void CloseOthers(int kept) {
   }
 }
 
-[[noreturn]] void Fail(int control, const std::string& why) {
-  const LauncherReply reply = {LauncherReply::kFailed, 0, 0, 0};
-  SendMessage(control, &reply, sizeof reply, why);
-  _exit(1);
-}
-
 // Runs in the sandbox.
 [[noreturn]] void RunLauncher(NamespaceKind kind, int control, const IsolationOptions& isolation) {
   CloseOthers(control);
@@ -48,7 +42,7 @@ void CloseOthers(int kept) {
   options.own_processes = HasOwnProcesses(kind);
   if (isolation.filters_calls && !isolation.companion_first) {
     auto filter = MakeCallFilter({.files = kind == NamespaceKind::kNone, .launcher = getpid()});
-    if (!filter) Fail(control, filter.error());
+    if (!filter) FailLauncher(control, filter.error());
     options.call_filter = std::move(*filter);
   }
   if (kind != NamespaceKind::kNone) options.companion = isolation.companion;

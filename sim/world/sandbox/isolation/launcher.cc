@@ -311,6 +311,12 @@ class Launcher {
 
 }  // namespace
 
+void FailLauncher(int control, const std::string& why) {
+  const LauncherReply reply = {LauncherReply::kFailed, 0, 0, 0};
+  SendMessage(control, &reply, sizeof reply, why);
+  _exit(1);
+}
+
 void LaunchPrograms(int control, const LauncherOptions& options) {
   // `pkill cmapsim` must not end this process, because it ends what the others left.
   prctl(PR_SET_NAME, "sandbox-launch");
@@ -318,11 +324,8 @@ void LaunchPrograms(int control, const LauncherOptions& options) {
   control = MoveUp(control);
   Launcher launcher(control, options);
   if (options.companion_first) {
-    if (const std::string problem = launcher.StartCompanion(); !problem.empty()) {
-      const LauncherReply failed = {LauncherReply::kFailed, 0, 0, 0};
-      SendMessage(control, &failed, sizeof failed, problem);
-      _exit(1);
-    }
+    const std::string problem = launcher.StartCompanion();
+    if (!problem.empty()) FailLauncher(control, problem);
   }
   const LauncherReply ready = {LauncherReply::kReady, 0, 0, 0};
   SendMessage(control, &ready, sizeof ready);

@@ -58,6 +58,9 @@ struct LauncherReply {
   uint64_t refused;
 };
 
+// Sends the reply kFailed on the socket `control`, and ends this process.
+[[noreturn]] void FailLauncher(int control, const std::string& why);
+
 // The launcher's main loop: carries out the requests that arrive on the socket `control`.
 [[noreturn]] void LaunchPrograms(int control, const LauncherOptions& options);
 
