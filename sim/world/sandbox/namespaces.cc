@@ -53,11 +53,6 @@ ErrorOr<void> BringUpLoopback() {
   return done;
 }
 
-ErrorOr<void> MountTmpfs(const char* where, const char* options) {
-  if (mount("tmpfs", where, "tmpfs", MS_NOSUID | MS_NODEV, options) == 0) return {};
-  return SystemError(std::string("mounting a tmpfs on ") + where);
-}
-
 // Returns this process's own map, with each id mapped to itself.
 std::string Identity(const char* own_map) {
   std::ifstream file(own_map);
@@ -196,6 +191,11 @@ ErrorOr<void> MapUsers(SandboxPurpose purpose, pid_t proc_id) {
   auto denied = WriteOfProcess(proc_id, "setgroups", "deny");
   if (!denied && errno != ENOENT) return denied;
   return WriteOfProcess(proc_id, "gid_map", own(getegid()));
+}
+
+ErrorOr<void> MountTmpfs(const char* where, const char* options) {
+  if (mount("tmpfs", where, "tmpfs", MS_NOSUID | MS_NODEV, options) == 0) return {};
+  return SystemError(std::string("mounting a tmpfs on ") + where);
 }
 
 ErrorOr<void> SetUpNamespaces(SandboxPurpose purpose, NamespaceKind kind) {

@@ -49,6 +49,9 @@ enum class NamespaceKind {
 // `proc_id` is the process's directory in /proc.
 [[nodiscard]] ErrorOr<void> MapUsers(SandboxPurpose purpose, pid_t proc_id);
 
+// Mounts an empty tmpfs, with options such as "mode=755".
+[[nodiscard]] ErrorOr<void> MountTmpfs(const char* where, const char* options);
+
 // Makes the sandbox's mounts and brings up lo. Call this in the new process, after MapUsers.
 [[nodiscard]] ErrorOr<void> SetUpNamespaces(SandboxPurpose purpose, NamespaceKind kind);
 

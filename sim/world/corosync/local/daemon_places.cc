@@ -15,6 +15,7 @@
 #include "sim/core/files/elf_header.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
+#include "sim/world/sandbox/namespaces.h"
 
 namespace cmapsim {
 inline namespace corosync {
@@ -78,9 +79,7 @@ ErrorOr<void> BindInto(const fs::path& entry, const fs::path& directory) {
 ErrorOr<void> MakeShadow(const fs::path& original, const fs::path& shadow) {
   std::error_code error;
   fs::create_directories(shadow, error);
-  if (mount("tmpfs", shadow.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, "mode=755") != 0) {
-    return SystemError("mounting a tmpfs on " + shadow.string());
-  }
+  if (auto mounted = MountTmpfs(shadow.c_str(), "mode=755"); !mounted) return mounted;
   for (const auto& entry : fs::directory_iterator(original, error)) {
     if (auto bound = BindInto(entry.path(), shadow); !bound) return bound;
   }
@@ -133,8 +132,7 @@ ErrorOr<void> MakeOwnDirectory(const std::string& directory, const std::string& 
     return SystemError("making the mounts private");
   }
   if (above != wanted) return AddMissing(wanted, above, scratch);
-  if (mount("tmpfs", real.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, "mode=755") == 0) return {};
-  return SystemError("mounting a tmpfs on " + real.string());
+  return MountTmpfs(real.c_str(), "mode=755");
 }
 
 }  // namespace corosync
