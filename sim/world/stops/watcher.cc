@@ -7,10 +7,8 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <filesystem>
 
 #include "sim/core/process/proc.h"
-#include "sim/core/text.h"
 #include "sim/world/kernel/shared/memory.h"
 #include "sim/world/kernel/shared/record.h"
 #include "sim/world/world_host.h"
@@ -27,19 +25,20 @@ int InnerNumber(const std::string& directory) {
 }
 
 // Other worlds have the same numbers, but other memory. 0: it is not this process.
-pid_t OuterPidIn(const std::filesystem::path& process, int pid, int tid, int memory_fd) {
-  if (InnerNumber(process) != pid) return 0;
+pid_t OuterPidIn(pid_t process, int pid, int tid, int memory_fd) {
+  if (InnerNumber(ProcOf(process)) != pid) return 0;
   struct stat own = {};
   fstat(memory_fd, &own);
-  std::error_code error;
+  const std::string tasks = ProcOf(process) + "/task/";
   // If its main thread has exited, Linux shows the process only by the number of another.
   // gdb then gets only that thread.
-  for (const auto& task : std::filesystem::directory_iterator(process / "task", error)) {
-    if (const int inner = InnerNumber(task.path()); inner != pid && inner != tid) continue;
+  for (const pid_t outer : NumberedEntriesOf(tasks)) {
+    const std::string task = tasks + std::to_string(outer);
+    if (const int inner = InnerNumber(task); inner != pid && inner != tid) continue;
     struct stat theirs = {};
-    if (stat((task.path() / "fd" / std::to_string(kMemoryFd)).c_str(), &theirs) == 0 &&
+    if (stat((task + "/fd/" + std::to_string(kMemoryFd)).c_str(), &theirs) == 0 &&
         theirs.st_ino == own.st_ino && theirs.st_dev == own.st_dev) {
-      return ParseNumber<pid_t>(task.path().filename().string()).value_or(0);
+      return outer;
     }
   }
   return 0;
@@ -48,14 +47,12 @@ pid_t OuterPidIn(const std::filesystem::path& process, int pid, int tid, int mem
 // 0: it is not found.
 pid_t OuterPid(int pid, int tid, int memory_fd) {
   // Most stops are of the same process as the one before.
-  thread_local std::filesystem::path t_last = "/proc/0";
+  thread_local pid_t t_last = 0;
   if (const pid_t outer = OuterPidIn(t_last, pid, tid, memory_fd)) return outer;
-  std::error_code error;
-  std::vector<std::filesystem::path> all(std::filesystem::directory_iterator("/proc", error), {});
+  std::vector<int> all = NumberedEntriesOf("/proc");
   // /proc lists processes by their numbers, and those of a world are among the newest.
   std::ranges::reverse(all);
-  for (const std::filesystem::path& process : all) {
-    if (!ParseNumber<pid_t>(process.filename().string())) continue;
+  for (const pid_t process : all) {
     if (const pid_t outer = OuterPidIn(t_last = process, pid, tid, memory_fd)) return outer;
   }
   return 0;
