@@ -58,14 +58,6 @@ pid_t OuterPid(int pid, int tid, int memory_fd) {
   return 0;
 }
 
-std::string ProgramFileOf(const ProcessTable& table, int pid) {
-  for (uint32_t i = table.named; i-- > 0 && i + table.names.size() >= table.named;) {
-    const ProcessName& name = table.names[i % table.names.size()];
-    if (name.pid == pid) return &table.programs[name.program];
-  }
-  return {};
-}
-
 }  // namespace
 
 WorldMoment MomentOf(const WorldMemory& memory) {
@@ -109,8 +101,9 @@ std::vector<StoppedThread> WorldStop::Threads() const {
 }
 
 std::string WorldStop::FileOf(const StoppedThread& thread) const {
-  return ProgramFileOf(memory_.processes,
-                       memory_.scheduler.threads.at(static_cast<size_t>(thread.index)).pid);
+  const int pid = memory_.scheduler.threads.at(static_cast<size_t>(thread.index)).pid;
+  const auto* const name = memory_.processes.Find([pid](auto& one) { return one.pid == pid; });
+  return name == nullptr ? "" : &memory_.processes.programs[name->program];
 }
 
 ErrorOr<ProcessView> WorldStop::View(const StoppedThread& wanted) const {

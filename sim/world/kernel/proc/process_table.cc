@@ -12,21 +12,6 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// The newest entry that `fits`, or null. Linux reuses pids, so older ones may fit too.
-template <typename Fits>
-ProcessName* FindName(Fits fits) {
-  ProcessTable& table = TheProcesses();
-  for (uint32_t i = table.named; i-- > 0 && i + table.names.size() >= table.named;) {
-    ProcessName& name = table.names[i % table.names.size()];
-    if (fits(name)) return &name;
-  }
-  return nullptr;
-}
-
-ProcessName* FindPid(int pid) {
-  return FindName([pid](const ProcessName& name) { return name.pid == pid; });
-}
-
 bool HasName(const Thread& thread, const ProcessName& name) {
   return (thread.pid == name.pid && thread.process == name.number) ||
          (thread.tid == name.pid && thread.number == name.number);
@@ -40,12 +25,12 @@ bool IsLiving(const ProcessName& name) {
 
 // Programs see no zombie whose parent is one of the world's own: process 1 would reap it at once.
 bool IsZombieOfProgram(const ProcessName& name) {
-  if (name.number != name.process || FindPid(name.pid) != &name) return false;
+  if (name.number != name.process || NameOfPid(name.pid) != &name) return false;
   const Contents contents = ContentsOf(FileOfProcess(name.pid, "stat").c_str());
   std::string_view fields = contents.view().substr(contents.view().rfind(')') + 1);
   TakeTo(fields, " ");
   if (TakeTo(fields, " ") != "Z") return false;
-  const ProcessName* const parent = FindPid(NumberIn(fields));
+  const ProcessName* const parent = NameOfPid(NumberIn(fields));
   return parent != nullptr && (!parent->is_own || IsOwn(Me()));
 }
 
@@ -96,7 +81,7 @@ void NameProcess(const Thread& thread, int parent) {
 }
 
 void NoteProgram() {
-  ProcessName& name = *FindPid(Me().pid);
+  ProcessName& name = *NameOfPid(Me().pid);
   name.program = own_place = PlaceOfProgram(OwnProgram().view());
   name.is_own = IsOwn(Me());
 }
@@ -109,26 +94,30 @@ Path& OwnProgram() {
 std::string_view ProgramOf(int pid) {
   if (pid == Me().pid) return OwnProgram().view();
   if (IsProcessOne(pid)) return "/sbin/init";
-  const ProcessName* const name = FindPid(pid);
+  const ProcessName* const name = NameOfPid(pid);
   return name != nullptr && IsLiving(*name) ? &TheProcesses().programs[name->program] : "";
 }
 
 int PidOf(int number) {
-  const auto* const name = FindName([=](const ProcessName& one) { return one.number == number; });
+  const auto* const name =
+      TheProcesses().Find([=](const ProcessName& one) { return one.number == number; });
   return name == nullptr ? 0 : name->pid;
 }
 
 int NumberOf(int pid) {
-  const ProcessName* const name = FindPid(pid);
+  const ProcessName* const name = NameOfPid(pid);
   return name == nullptr ? 0 : name->number;
 }
 
-ProcessName* NameOfPid(int pid) { return FindPid(pid); }
+ProcessName* NameOfPid(int pid) {
+  return TheProcesses().Find([pid](const ProcessName& name) { return name.pid == pid; });
+}
 
 int PidFor(int number) {
   if (IsOwn(Me())) return PidOf(number);
   if (number == 1) return ThreadAt(0).pid;
-  const auto* const name = FindName([=](const ProcessName& one) { return one.number == number; });
+  const auto* const name =
+      TheProcesses().Find([=](const ProcessName& one) { return one.number == number; });
   // An own process may be the client of a daemon on any node.
   return name != nullptr && (name->is_own || name->node == Me().node) ? name->pid : 0;
 }
@@ -151,7 +140,7 @@ Thread* LivingThread(int pid) {
 }
 
 bool ProcessExists(int pid) {
-  ProcessName* const name = FindPid(pid);
+  ProcessName* const name = NameOfPid(pid);
   return name != nullptr && Exists(*name);
 }
 
@@ -169,8 +158,8 @@ int NextListed(int number) {
 }
 
 int ParentOf(int pid, int parent) {
-  const ProcessName* const name = FindPid(pid);
-  const ProcessName* const now = FindPid(parent);
+  const ProcessName* const name = NameOfPid(pid);
+  const ProcessName* const now = NameOfPid(parent);
   if (name == nullptr || now == nullptr) return 0;
   if (name->is_own || !now->is_own) return now->number;
   // An orphan sees the parent 1, as daemons expect. A program's first process is no orphan.

@@ -129,6 +129,15 @@ struct ProcessTable {
   uint32_t programs_size;
   std::array<char, 256 << 10> programs;                 // file names, separated by zero bytes
   std::array<ProcessName, kRememberedProcesses> names;  // the last ones
+
+  // The newest entry that `fits`, or null. Linux reuses pids, so older ones may fit too.
+  template <typename Fits>
+  [[nodiscard]] ProcessName* Find(Fits fits) {
+    for (uint32_t i = named; i-- > 0 && i + names.size() >= named;) {
+      if (ProcessName& name = names[i % names.size()]; fits(name)) return &name;
+    }
+    return nullptr;
+  }
 };
 
 // Combines a file's device and inode into one number, which is never 0.
