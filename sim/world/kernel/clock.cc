@@ -1,7 +1,6 @@
 #include "sim/world/kernel/clock.h"
 
 #include <elf.h>
-#include <fcntl.h>
 #include <signal.h>
 #include <sys/mman.h>
 #include <sys/time.h>
@@ -51,9 +50,7 @@ Nanos StartOf(int clock) {
 // Whether a process has not yet taken a signal.
 bool IsPending(int pid, int signal) {
   std::array<char, 4096> bytes;
-  const long fd = Syscall(SYS_open, FileOfProcess(pid, "status").c_str(), O_RDONLY | O_CLOEXEC);
-  const long size = Syscall(SYS_read, fd, bytes.data(), bytes.size());
-  Syscall(SYS_close, fd);
+  const long size = ReadBeginning(FileOfProcess(pid, "status").c_str(), bytes);
   constexpr std::string_view kName = "ShdPnd:\t";
   constexpr size_t kDigits = 16;
   const std::string_view text(bytes.data(), static_cast<size_t>(std::max(size, 0L)));

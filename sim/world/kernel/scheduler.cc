@@ -1,7 +1,6 @@
 #include "sim/world/kernel/scheduler.h"
 
 #include <asm/prctl.h>
-#include <fcntl.h>
 #include <linux/futex.h>
 #include <poll.h>
 #include <signal.h>
@@ -40,11 +39,8 @@ std::array<OwnThread, kMostThreads> own_threads;
 char StateOf(int pid, int tid) {
   Text<64> path = FileOfProcess(pid, "task/");
   path << static_cast<uint64_t>(tid) << "/stat";
-  const long fd = Syscall(SYS_open, path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (fd < 0) return 'X';
   std::array<char, 256> text;
-  const long size = Syscall(SYS_read, fd, text.data(), text.size());
-  Syscall(SYS_close, fd);
+  const long size = ReadBeginning(path.c_str(), text);
   if (size <= 0) return 'X';
   // The name of the program stands in brackets, and may have any character.
   const size_t end = std::string_view(text.data(), static_cast<size_t>(size)).rfind(')');

@@ -1,5 +1,6 @@
 #include "sim/world/kernel/syscall.h"
 
+#include <fcntl.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -94,6 +95,14 @@ void __throw_out_of_range_fmt(const char* /*format*/, ...) { __builtin_trap(); }
 
 namespace cmapsim {
 inline namespace kernel {
+
+long ReadBeginning(const char* name, std::span<char> to) {
+  const long fd = Syscall(SYS_open, name, O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return fd;
+  const long size = Syscall(SYS_read, fd, to.data(), to.size());
+  Syscall(SYS_close, fd);
+  return size;
+}
 
 long FileOf(std::string_view bytes) {
   const long fd = Syscall(SYS_memfd_create, "cmapsim", 0);

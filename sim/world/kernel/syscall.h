@@ -9,6 +9,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string_view>
 #include <type_traits>
 
@@ -107,6 +108,9 @@ using Path = Text<4096>;
   Syscall(SYS_getsockopt, fd, SOL_SOCKET, option, &value, &size);
   return value;
 }
+
+// Reads the beginning of a file, with one read(2). Returns the number of bytes, or -errno.
+[[nodiscard]] long ReadBeginning(const char* name, std::span<char> to);
 
 // A file without a name, with these bytes. Returns its descriptor, or -errno.
 [[nodiscard]] long FileOf(std::string_view bytes);

@@ -235,11 +235,8 @@ long FindInterpreter(const char* name, Interpreter& found) {
     if (const long error = Syscall(SYS_stat, file, &status); error != 0) return error;
     if (!S_ISREG(status.st_mode)) return -EACCES;
     if (const long error = Syscall(SYS_access, file, 1); error != 0) return error;
-    const long fd = Syscall(SYS_open, file, O_RDONLY | O_CLOEXEC);
-    if (fd < 0) return fd;
     std::array<char, 256> begin = {};
-    const long size = Syscall(SYS_read, fd, begin.data(), begin.size());
-    Syscall(SYS_close, fd);
+    const long size = ReadBeginning(file, begin);
     if (size < 0) return size;
     const std::string_view text(begin.data(), static_cast<size_t>(size));
     if (text.starts_with(ELFMAG)) {

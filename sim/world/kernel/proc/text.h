@@ -19,11 +19,8 @@ using Contents = Text<16384>;
 // As much of the file as fits, or nothing.
 [[nodiscard]] inline Contents ContentsOf(const char* name) {
   Contents contents;
-  const long fd = Syscall(SYS_open, name, O_RDONLY | O_CLOEXEC);
-  if (fd < 0) return contents;
   constexpr size_t kCapacity = 16383;
-  const long size = Syscall(SYS_read, fd, contents.data(), kCapacity);
-  Syscall(SYS_close, fd);
+  const long size = ReadBeginning(name, {contents.data(), kCapacity});
   contents.Cut(static_cast<size_t>(std::max(size, 0L)));
   return contents;
 }
