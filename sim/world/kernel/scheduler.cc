@@ -557,13 +557,17 @@ void AwaitEndOf(int pid) {
   Syscall(SYS_waitid, P_ALL, 0, &information, WEXITED | WNOHANG | WNOWAIT, 0);
 }
 
-void SuspendOwnProcess(int signal) {
-  Thread& me = Me();
+void SetStopSignal(int pid, int signal) {
   for (Thread& thread : UsedThreads()) {
-    if (thread.pid != me.pid) continue;
-    thread.stopped = true;
+    if (thread.pid != pid) continue;
+    thread.stopped = signal != 0;
     thread.stop_signal = signal;
   }
+}
+
+void SuspendOwnProcess(int signal) {
+  Thread& me = Me();
+  SetStopSignal(me.pid, signal);
   ChangeState(me, State::kReady);
   TheScheduler().leaving = PendingExit::kProcessStops;
   TheScheduler().leaving_pid = me.pid;

@@ -149,6 +149,8 @@ void Forget(int pid);
 [[nodiscard]] bool IsOver(int pid, int tid);
 // Returns when Linux has ended the process, and its parent knows it.
 void AwaitEndOf(int pid);
+// Marks the threads of a process as stopped by this signal. 0 lets them run again, for SIGCONT.
+void SetStopSignal(int pid, int signal);
 // Stops this thread's process, for the stop signal `signal`, until it gets SIGCONT.
 void SuspendOwnProcess(int signal);
 // Waits in real time until Linux shows all threads of the process as stopped or ended.

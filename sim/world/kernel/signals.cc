@@ -419,14 +419,6 @@ void CatchFaults() {
   Syscall(SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV);
 }
 
-void ContinueThreadsOf(int pid) {
-  for (Thread& thread : UsedThreads()) {
-    if (thread.pid != pid) continue;
-    thread.stopped = false;
-    thread.stop_signal = 0;
-  }
-}
-
 long SendSignal(int pid, int signal) {
   const bool own = pid == Me().pid;
   RecordSignal(pid, signal);
@@ -436,7 +428,7 @@ long SendSignal(int pid, int signal) {
   }
   if (signal == SIGKILL && own) Leave(true, signal);
   if (signal == SIGKILL && !IsOwn(Me())) SizesOfMappings(pid);  // for its parent
-  if (signal == SIGCONT) ContinueThreadsOf(pid);
+  if (signal == SIGCONT) SetStopSignal(pid, 0);
   const long sent = Syscall(SYS_kill, pid, signal);
   if (sent != 0 || signal == 0) return sent;
   if (signal == SIGKILL) {
@@ -448,11 +440,7 @@ long SendSignal(int pid, int signal) {
   }
   if (signal == SIGSTOP) {
     AwaitSuspensionOf(pid);
-    for (Thread& thread : UsedThreads()) {
-      if (thread.pid != pid) continue;
-      thread.stopped = true;
-      thread.stop_signal = signal;
-    }
+    SetStopSignal(pid, signal);
   }
   ++TheScheduler().signals;
   Wake(kAnything);

@@ -73,8 +73,6 @@ void OnFault(int signal, siginfo_t* information, void* given);
 // Installs OnFault for the signals of crashes, and makes rdtsc trap.
 void CatchFaults();
 
-// Makes the threads of a process schedulable again, for SIGCONT.
-void ContinueThreadsOf(int pid);
 // Sends a signal to one process of the world.
 [[nodiscard]] long SendSignal(int pid, int signal);
 

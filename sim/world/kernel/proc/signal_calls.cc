@@ -67,7 +67,7 @@ long SendDirectly(int pid, int tid, int signal, const siginfo_t* given) {
   // SendSignal tells the scheduler that the threads have stopped or ended.
   if (signal == SIGSTOP || signal == SIGKILL) return SendSignal(pid, signal);
   RecordSignal(pid, signal);
-  if (signal == SIGCONT) ContinueThreadsOf(pid);
+  if (signal == SIGCONT) SetStopSignal(pid, 0);
   siginfo_t information = given == nullptr ? siginfo_t() : *given;
   if (information.si_code == SI_QUEUE) information.si_pid = PidOf(information.si_pid);
   const long result = given == nullptr ? Syscall(SYS_tgkill, pid, tid, signal)
