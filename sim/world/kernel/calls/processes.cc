@@ -361,17 +361,10 @@ long ExecuteProgram(Call& call) {
   return error;
 }
 
-long ExitThread(Call& call) {
+long Exit(Call& call) {
   GiveUpRobustLocks();
   Record(call.number, {}, 0);
-  Leave(false, 0);
-  return call.Pass();
-}
-
-long ExitProcess(Call& call) {
-  GiveUpRobustLocks();
-  Record(call.number, {}, 0);
-  Leave(true, (call.Int(0) & 0xff) << 8);
+  Leave(/*process=*/call.number == SYS_exit_group, (call.Int(0) & 0xff) << 8);
   return call.Pass();
 }
 
