@@ -180,10 +180,7 @@ long Accept(Call& call) {
     return IsReady(fd, POLLIN) || LinuxOptionOf(fd, SO_ACCEPTCONN) == 0 ? 0 : -EAGAIN;
   });
   if (waited != 0) return waited;
-  auto* const size = call.Pointer<socklen_t>(2);
-  const socklen_t capacity = size == nullptr ? 0 : *size;
-  const long result = call.Pass();
-  if (result >= 0) ProgramsSocketName(call.Pointer<void>(1), size, capacity);
+  const long result = SocketNameOf(call);  // accept gives a name in the same arguments
   Wake(kSpace);
   return result;
 }
@@ -192,7 +189,7 @@ long SocketNameOf(Call& call) {
   auto* const size = call.Pointer<socklen_t>(2);
   const socklen_t capacity = size == nullptr ? 0 : *size;
   const long result = call.Pass();
-  if (result == 0) ProgramsSocketName(call.Pointer<void>(1), size, capacity);
+  if (result >= 0) ProgramsSocketName(call.Pointer<void>(1), size, capacity);
   return result;
 }
 
