@@ -13,6 +13,7 @@
 #include <span>
 #include <string_view>
 
+#include "sim/world/kernel/calls/network_calls.h"
 #include "sim/world/kernel/files/files.h"
 #include "sim/world/kernel/scheduler.h"
 #include "sim/world/kernel/syscall.h"
@@ -64,6 +65,14 @@ bool NamesLog(const void* address, uint64_t size) {
   return name.substr(0, name.find('\0')) == kLog;
 }
 
+// Whether the call has the log as the address of its message.
+bool SendsToLog(const Call& call) {
+  if (call.number == SYS_sendto)
+    return NamesLog(call.Pointer<void>(4), static_cast<socklen_t>(call.arguments[5]));
+  const auto* const message = call.Pointer<msghdr>(1);
+  return call.number == SYS_sendmsg && NamesLog(message->msg_name, message->msg_namelen);
+}
+
 bool IsForLog(int fd) { return LinuxOptionOf(fd, SO_RCVLOWAT) == kMarkOfLog; }
 
 // Returns the size of the message.
@@ -96,29 +105,13 @@ long AnswerForSystemLog(const Call& call, long result) {
   const bool has_no_peer = result == -ENOENT || result == -ECONNREFUSED || result == -ENOTCONN;
   if (!has_no_peer || !Me().of_program || !TheConfig().answers_system_log) return result;
   const int fd = call.Int(0);
-  const iovec whole = {call.Pointer<void>(1), call.arguments[2]};
-  switch (call.number) {
-    case SYS_connect:
-      if (!NamesLog(call.Pointer<void>(1), static_cast<socklen_t>(call.arguments[2])))
-        return result;
-      return Syscall(SYS_setsockopt, fd, SOL_SOCKET, SO_RCVLOWAT, &kMarkOfLog, sizeof kMarkOfLog);
-    case SYS_sendto:
-      if (NamesLog(call.Pointer<void>(4), static_cast<socklen_t>(call.arguments[5]))) {
-        return NoteMessage({&whole, 1});
-      }
-      [[fallthrough]];
-    case SYS_write:
-      return IsForLog(fd) ? NoteMessage({&whole, 1}) : result;
-    case SYS_writev:
-      return IsForLog(fd) ? NoteMessage({call.Pointer<iovec>(1), call.arguments[2]}) : result;
-    case SYS_sendmsg: {
-      const msghdr& message = *call.Pointer<msghdr>(1);
-      const bool logs = NamesLog(message.msg_name, message.msg_namelen) || IsForLog(fd);
-      return logs ? NoteMessage({message.msg_iov, message.msg_iovlen}) : result;
-    }
-    default:
-      return result;
+  if (call.number == SYS_connect &&
+      NamesLog(call.Pointer<void>(1), static_cast<socklen_t>(call.arguments[2]))) {
+    return Syscall(SYS_setsockopt, fd, SOL_SOCKET, SO_RCVLOWAT, &kMarkOfLog, sizeof kMarkOfLog);
   }
+  if (!IsSend(call.number) || !(SendsToLog(call) || IsForLog(fd))) return result;
+  iovec single = {};
+  return NoteMessage(PartsOfMessage(call, single));
 }
 
 }  // namespace kernel
