@@ -178,11 +178,8 @@ long EnterAsAdopted(const char* vdso) {
   BecomeThread(static_cast<int>(TheAdopted().thread) - 1);
   Thread& me = Me();
   TheAdopted().pid = me.pid = me.tid = pid;
-  const auto processor = static_cast<size_t>(TheScheduler().processor - 1);
-  std::array<uint64_t, 16> processors = {};
-  processors[processor / 64 % processors.size()] = uint64_t{1} << processor % 64;
   Syscall(SYS_sched_getaffinity, 0, sizeof own_processors, own_processors.data());
-  Syscall(SYS_sched_setaffinity, 0, sizeof processors, processors.data());
+  KeepToProcessor();
   AwaitTurn();
   NameProcess(me, 0);
   Renumber(pid, me.number);

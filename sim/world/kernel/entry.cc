@@ -223,15 +223,10 @@ void MapWorld() {
 // What all processes of a world inherit from the first one.
 void EnterMachine() {
   // Pin the world to one processor: a switch of threads there is much faster than between two.
-  uint64_t processor = 0;
   unsigned number = 0;
   Syscall(SYS_getcpu, &number, nullptr, nullptr);
-  std::array<uint64_t, 16> processors = {};
-  processor =
-      TheScheduler().processor > 0 ? static_cast<uint64_t>(TheScheduler().processor - 1) : number;
-  TheScheduler().processor = static_cast<int>(processor) + 1;
-  processors[processor / 64 % processors.size()] = uint64_t{1} << processor % 64;
-  Syscall(SYS_sched_setaffinity, 0, sizeof processors, processors.data());
+  if (TheScheduler().processor <= 0) TheScheduler().processor = static_cast<int>(number) + 1;
+  KeepToProcessor();
   // A thread that gets the turn must not preempt the one that gives it, which is about to sleep.
   const bool switches_often = TheNodes().count > 1 || TheSnapshot().place != SnapshotPoint::kNone;
   if (switches_often && Syscall(SYS_sched_getscheduler, 0) == SCHED_OTHER) {

@@ -367,6 +367,13 @@ void BecomeThread(int index) {
   Syscall(SYS_arch_prctl, ARCH_SET_GS, &own);
 }
 
+void KeepToProcessor() {
+  const auto processor = static_cast<size_t>(TheScheduler().processor - 1);
+  std::array<uint64_t, 16> processors = {};
+  processors[processor / 64 % processors.size()] = uint64_t{1} << processor % 64;
+  Syscall(SYS_sched_setaffinity, 0, sizeof processors, processors.data());
+}
+
 int NewThread() {
   for (int i = 0; i < MostThreadsFor(TheNodes().count); ++i) {
     Thread& thread = ThreadAt(i);

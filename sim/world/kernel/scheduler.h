@@ -107,6 +107,8 @@ struct OwnThread {
 
 // Makes this thread the one with that index.
 void BecomeThread(int index);
+// Pins the calling thread to the world's processor.
+void KeepToProcessor();
 
 // The index of a free thread. If there is none, this ends the world and does not return.
 [[nodiscard]] int NewThread();
