@@ -12,7 +12,6 @@
 #include <map>
 #include <optional>
 #include <set>
-#include <sstream>
 #include <string>
 #include <vector>
 
@@ -51,8 +50,7 @@ struct Session {
 
 ErrorOr<void> ReadRapidCheckParameters(Session& session) {
   const char* const text = std::getenv("RC_PARAMS");
-  std::istringstream words(text == nullptr ? "" : text);
-  for (std::string word; words >> word;) {
+  for (const std::string& word : SplitWords(text == nullptr ? "" : text)) {
     std::string_view value = word;
     const std::string_view name = TakeTo(value, "=");
     const auto number = ParseNumber<uint64_t>(Trimmed(value, "\"'"));

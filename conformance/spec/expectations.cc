@@ -33,21 +33,11 @@ std::string UnknownClause(const std::string& id) {
                : "; `cmapsim explain '*'` lists all of them");
 }
 
-// "3.1.7, 3.1.8" or a list.
-std::vector<std::string> SplitVersions(const std::vector<std::string>& texts) {
-  std::vector<std::string> versions;
-  for (const std::string& text : texts) {
-    for (std::string_view rest = text; !rest.empty();) {
-      const std::string_view version = TakeTo(rest, ", ");
-      if (!version.empty()) versions.emplace_back(version);
-    }
-  }
-  return versions;
-}
-
 std::vector<std::string> ReadVersions(FieldReader& fields, std::string_view name) {
   const std::vector<std::string> texts = fields.TextsOrNone(name);
-  std::vector<std::string> versions = SplitVersions(texts);
+  // "3.1.7, 3.1.8" or a list.
+  std::vector<std::string> versions =
+      SplitWords(JoinWords(std::vector<std::string_view>(texts.begin(), texts.end())), ", ");
   for (const std::string& one : versions) {
     // "3,1,7" is not three versions.
     const bool split = versions.size() > texts.size() && one.find('.') == one.npos;

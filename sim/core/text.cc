@@ -69,5 +69,14 @@ std::optional<std::string> Unescape(std::string_view text) {
   return bytes;
 }
 
+std::vector<std::string> SplitWords(std::string_view text, std::string_view separators) {
+  std::vector<std::string> words;
+  while (!text.empty()) {
+    if (const std::string_view word = TakeTo(text, separators); !word.empty())
+      words.emplace_back(word);
+  }
+  return words;
+}
+
 }  // namespace core
 }  // namespace cmapsim

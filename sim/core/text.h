@@ -74,6 +74,10 @@ constexpr std::string_view TakeTo(std::string_view& text, std::string_view separ
   return parts;
 }
 
+// The parts between any of `separators`, without the empty ones.
+[[nodiscard]] std::vector<std::string> SplitWords(std::string_view text,
+                                                  std::string_view separators = " \t\n\v\f\r");
+
 [[nodiscard]] constexpr std::string_view Trimmed(std::string_view text,
                                                  std::string_view blanks = " \t\r") {
   text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));

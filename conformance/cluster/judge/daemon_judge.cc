@@ -32,10 +32,8 @@ std::set<std::string> LowerWordsIn(std::string_view text) {
     const auto byte = static_cast<unsigned char>(c);
     c = std::isalnum(byte) != 0 ? static_cast<char>(std::tolower(byte)) : ' ';
   }
-  std::set<std::string> words;
-  for (std::string_view rest = lower; !rest.empty();) words.emplace(TakeTo(rest, " "));
-  words.erase("");
-  return words;
+  const std::vector<std::string> words = SplitWords(lower);
+  return {words.begin(), words.end()};
 }
 
 // How well "The token timeout parameter (10 ms) may not be ..." fits `token: 10`. 0: not at all.

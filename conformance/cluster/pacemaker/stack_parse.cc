@@ -327,9 +327,7 @@ class StackReader {
       devices = cib_->sbd_devices.empty() ? "/dev/sbd" : cib_->sbd_devices;
     std::ranges::replace(devices, ',', ';');
     for (const std::string& list : {devices, cib_ ? cib_->sbd_devices : ""}) {
-      for (std::string_view left = list; !left.empty();) {
-        if (const std::string path(TakeTo(left, ",; ")); !path.empty()) AddDisk(place, path);
-      }
+      for (const std::string& path : SplitWords(list, ",; ")) AddDisk(place, path);
     }
     if (devices.empty() &&
         (variables.contains(kSbdMsgwait) || variables.contains(kSbdDiskWatchdog))) {

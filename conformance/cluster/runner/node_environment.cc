@@ -47,8 +47,7 @@ bool FindsFirst(std::string_view directories, std::string_view name, const std::
 std::string PathOfStack() {
   const char* const given = std::getenv("PATH");
   std::string path;
-  for (std::string_view rest = given == nullptr ? "" : given; !rest.empty();) {
-    const std::string directory(TakeTo(rest, ":"));
+  for (const std::string& directory : SplitWords(given == nullptr ? "" : given, ":")) {
     const auto supplies = [&](std::string_view name) {
       const std::string program = (directory + "/").append(name);
       return FindInPath(std::string(name), "") == program &&

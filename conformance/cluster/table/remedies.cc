@@ -97,10 +97,8 @@ std::string AddPowerSwitch(const RunEvidence& run, NodeSet nodes, Changes& chang
 
 // The entries of pcmk_delay_base=NODE:TIME;... for the nodes outside the race.
 std::string DelaysOfOtherNodes(const RunEvidence& run, const FenceDevice& device) {
-  const std::string given = device.Parameter("pcmk_delay_base");
   std::string kept;
-  for (std::string_view rest = given; !rest.empty();) {
-    const std::string_view entry = TakeTo(rest, "; \t");
+  for (const std::string& entry : SplitWords(device.Parameter("pcmk_delay_base"), "; \t")) {
     const NodeSet node =
         run.plan.Where([&](int i) { return entry.starts_with(run.plan.NameOf(i) + ":"); });
     if ((node & ~run.fencings.racing) != 0) AddListed(kept, entry, ";");

@@ -379,8 +379,7 @@ std::vector<PlannedRow> RowsOfTable(const UserFiles& files, const ClusterTrace& 
       PlannedRow row = kind.subjects != RowKind::kCluster && one.resource == nullptr
                            ? PlannedRow{std::string(kind.name), one.node}
                            : PlannedRow{fmt::format(fmt::runtime(kind.name), one.name)};
-      for (std::string_view rest = kind.allow; !rest.empty();)
-        row.allow.emplace_back(TakeTo(rest, " "));
+      row.allow = SplitWords(kind.allow);
       kind.fill(one, row);
       if (row.steps.empty()) continue;
       if (!HasPeers(one)) row.allow.emplace_back("fencing.all-off");

@@ -15,11 +15,9 @@ FenceDevice DeviceOf(const XmlElement& primitive, const PlannedResource& resourc
                      const ClusterPlan& plan) {
   FenceDevice device = {primitive, {}};
   for (const std::string_view name : kHostListParameters) {
-    const std::string list = device.Parameter(name);
-    for (std::string_view rest = list; !rest.empty();) {
-      std::string_view entry = TakeTo(rest, name == "pcmk_host_map" ? "; \t" : ",; \t");
-      if (!entry.empty()) AddIfNew(TakeTo(entry, ":="), device.hosts);
-    }
+    const std::string_view separators = name == "pcmk_host_map" ? "; \t" : ",; \t";
+    for (std::string_view entry : SplitWords(device.Parameter(name), separators))
+      AddIfNew(TakeTo(entry, ":="), device.hosts);
     if (!device.hosts.empty() && name == "pcmk_host_map") break;
   }
   // pacemaker ignores the case of these names.
@@ -57,12 +55,9 @@ bool UserFiles::TurnsOff(std::string_view property) const {
 }
 
 std::string OptionsForSbdDisks(const ClusterPlan& plan) {
-  const std::string devices = plan.OfSbd("SBD_DEVICE");
   std::string words;
-  for (std::string_view rest = devices; !rest.empty();) {
-    if (const std::string path(TakeTo(rest, "; ")); !path.empty())
-      words += " -d " + ShellWord(path);
-  }
+  for (const std::string& path : SplitWords(plan.OfSbd("SBD_DEVICE"), "; "))
+    words += " -d " + ShellWord(path);
   return words;
 }
 

@@ -147,9 +147,8 @@ bool IsOpen(const std::string& glob, const std::set<std::string>& known) {
 }  // namespace
 
 std::string ProgramIn(std::string_view command) {
-  while (!command.empty()) {
-    const std::string_view word = TakeTo(command, " \t\n;&|()");
-    if (word.empty() || word == "exec" || word.find('=') != word.npos) continue;
+  for (const std::string& word : SplitWords(command, " \t\n;&|()")) {
+    if (word == "exec" || word.find('=') != word.npos) continue;
     return WordForId(word.substr(word.rfind('/') + 1));
   }
   return "sh";

@@ -54,15 +54,6 @@ constexpr std::string_view kCallForms[] = {"cmap_get KEY",
                                            "sleep DURATION"};
 constexpr std::string_view kArrow = "->";
 
-std::vector<std::string> WordsOfCall(std::string_view text) {
-  std::vector<std::string> words;
-  while (!text.empty()) {
-    const std::string_view word = TakeTo(text, " \t\r");
-    if (!word.empty()) words.emplace_back(word);
-  }
-  return words;
-}
-
 // What the argument should have been. Empty: it is right.
 std::string_view MistakeOfArgument(std::string_view kind, const std::string& word) {
   if (kind == "KEY") return word.size() < 256 ? "" : "at most 255 bytes";
@@ -90,7 +81,7 @@ ErrorOr<ClientCall> ParseCall(std::vector<std::string> words) {
   for (const std::string_view form : kCallForms) {
     names.push_back(form.substr(0, form.find(' ')));
     if (names.back() != call.function) continue;
-    const std::vector<std::string> kinds = WordsOfCall(form.substr(names.back().size()));
+    const std::vector<std::string> kinds = SplitWords(form.substr(names.back().size()));
     if (kinds.size() != call.arguments.size()) {
       return Error(Quoted(call.text()) + " has other arguments; expected " + std::string(form));
     }
@@ -138,7 +129,7 @@ std::string ClientCall::text() const {
 ErrorOr<std::vector<ClientCall>> ParseCalls(std::string_view text) {
   std::vector<ClientCall> calls;
   while (!text.empty()) {
-    std::vector<std::string> words = WordsOfCall(TakeTo(text, ";\n"));
+    std::vector<std::string> words = SplitWords(TakeTo(text, ";\n"), " \t\r");
     if (words.empty()) continue;
     auto call = ParseCall(std::move(words));
     if (!call) return Error(call.error());

@@ -99,10 +99,9 @@ std::optional<std::string> OutputOf(std::vector<std::string> command,
 }
 
 std::optional<std::string> FindInDirectories(std::string_view name, std::string_view directories) {
-  while (!directories.empty()) {
-    const std::string directory(TakeTo(directories, ":"));
+  for (const std::string& directory : SplitWords(directories, ":")) {
     std::string path = std::string(directory).append("/").append(name);
-    if (!directory.empty() && IsFile(path, X_OK)) return path;
+    if (IsFile(path, X_OK)) return path;
   }
   return std::nullopt;
 }

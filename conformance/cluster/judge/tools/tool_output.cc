@@ -29,9 +29,8 @@ bool ToolOutput::Take(const ClusterEvent& event) {
   }
   if (IsOfService(event.If<ev::Output>(), tool_)) {
     std::string& line = lines_.emplace_back();
-    for (std::string_view rest = event.As<ev::Output>().line; !rest.empty();) {
-      if (const std::string word(TakeTo(rest, " \t")); !word.empty()) AddListed(line, word, " ");
-    }
+    for (const std::string& word : SplitWords(event.As<ev::Output>().line, " \t"))
+      AddListed(line, word, " ");
   }
   if (!IsOfService(event.If<ev::Runs>(), tool_) && !IsOfService(event.If<ev::Status>(), tool_))
     return false;

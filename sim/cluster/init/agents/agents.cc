@@ -150,9 +150,8 @@ bool Reaches(int machine) {
 
 int CountAnswering(std::string_view hosts) {
   int count = 0;
-  while (!hosts.empty()) {
-    const std::string host(TakeTo(hosts, " ,"));
-    if (host.empty() || MachineAt(Backend().OwnNode()).down) continue;
+  for (const std::string& host : SplitWords(hosts, " ,")) {
+    if (MachineAt(Backend().OwnNode()).down) continue;
     const int machine = MachineNamed(host);
     count += machine < 0 || Reaches(machine) ? 1 : 0;
   }

@@ -113,10 +113,8 @@ class FenceAgent {
   }
 
   int RunSbd(std::vector<std::string> words) {
-    for (std::string_view disks = given_["devices"]; !disks.empty();) {
-      const std::string disk(TakeTo(disks, ",; "));
-      if (!disk.empty()) words.insert(words.begin(), {"-d", disk});
-    }
+    for (const std::string& disk : SplitWords(given_["devices"], ",; "))
+      words.insert(words.begin(), {"-d", disk});
     words.insert(words.begin(), {"sh", "-c", "exec sbd \"$@\" >/dev/null", "sh"});
     return RunTool(words);
   }

@@ -5,11 +5,11 @@
 #include <cstdlib>
 #include <filesystem>
 #include <span>
-#include <sstream>
 #include <utility>
 #include <vector>
 
 #include "sim/core/process/process.h"
+#include "sim/core/text.h"
 #include "sim/world/corosync/build.h"
 #include "tools/commands/core/target/library.h"
 #include "tools/commands/core/target/own_command.h"
@@ -61,8 +61,7 @@ void AddVersionsAndHashes(std::span<FileIdentity> files) {
 
 std::vector<FileIdentity> FilesOfCommand(const std::string& command) {
   std::vector<FileIdentity> files;
-  std::istringstream words(command);
-  for (std::string word; words >> word;) {
+  for (std::string& word : SplitWords(command)) {
     const bool program = files.empty();
     if (program && word.find('=') != std::string::npos) continue;  // a variable
     if (program && word.find('/') == std::string::npos) word = FindInPath(word, "").value_or(word);
