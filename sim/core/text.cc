@@ -78,5 +78,13 @@ std::vector<std::string> SplitWords(std::string_view text, std::string_view sepa
   return words;
 }
 
+std::string LowerCase(std::string_view text) {
+  std::string lower(text);
+  for (char& c : lower) {
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  }
+  return lower;
+}
+
 }  // namespace core
 }  // namespace cmapsim

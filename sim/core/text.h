@@ -78,6 +78,9 @@ constexpr std::string_view TakeTo(std::string_view& text, std::string_view separ
 [[nodiscard]] std::vector<std::string> SplitWords(std::string_view text,
                                                   std::string_view separators = " \t\n\v\f\r");
 
+// Changes only the letters of ASCII.
+[[nodiscard]] std::string LowerCase(std::string_view text);
+
 [[nodiscard]] constexpr std::string_view Trimmed(std::string_view text,
                                                  std::string_view blanks = " \t\r") {
   text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));

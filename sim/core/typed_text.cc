@@ -26,16 +26,8 @@ constexpr std::pair<std::string_view, ValueType> kShortTypes[] = {
     {"i64", ValueType::kInt64},  {"u64", ValueType::kUInt64}, {"flt", ValueType::kFloat},
     {"dbl", ValueType::kDouble}, {"str", ValueType::kString}, {"bin", ValueType::kBinary}};
 
-std::string Lower(std::string_view text) {
-  std::string lower(text);
-  for (char& c : lower) {
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  }
-  return lower;
-}
-
 std::optional<ValueType> TypeOfAnyName(std::string_view name) {
-  const std::string lower = Lower(Trimmed(name));
+  const std::string lower = LowerCase(Trimmed(name));
   for (const auto& [word, type] : kShortTypes) {
     if (word == lower) return type;
   }
@@ -213,7 +205,7 @@ std::optional<PastedKey> ReadCmapctlLine(std::string_view line) {
 }
 
 std::optional<bool> ParseTruth(std::string_view text) {
-  const std::string word = Lower(text);
+  const std::string word = LowerCase(text);
   if (word == "yes" || word == "true" || word == "on") return true;
   if (word == "no" || word == "false" || word == "off") return false;
   return std::nullopt;

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
 
 #include "conformance/cluster/pacemaker/references.h"
 #include "conformance/cluster/text/cluster_files.h"
@@ -226,12 +225,6 @@ ErrorOr<Cib> ReadCib(const std::string& path) {
   return ReadClusterFile(path, ClusterFileKind::kCib).and_then([&](const auto& text) {
     return ParseCib(text, path);
   });
-}
-
-std::string LowerCase(std::string_view text) {
-  std::string lower(text);
-  for (char& c : lower) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  return lower;
 }
 
 bool IsAgentOfBoard(std::string_view agent) {

@@ -56,7 +56,6 @@ inline constexpr std::string_view kHostListParameters[] = {"pcmk_host_list", "pc
                                                            "hostname", "hostlist"};
 // Whether fence_cmapsim does not replace the agent: the plan says so, or it is no real agent.
 [[nodiscard]] bool KeepsItsFenceAgent(const PlannedResource& resource);
-[[nodiscard]] std::string LowerCase(std::string_view text);
 [[nodiscard]] inline bool IsPromotedRole(std::string_view role) {
   return role == "Promoted" || role == "Master";
 }

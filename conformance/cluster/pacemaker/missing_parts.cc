@@ -6,6 +6,7 @@
 #include <bit>
 
 #include "sim/cluster/trace/events.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -13,6 +13,7 @@
 #include "sim/core/machine/memory_file.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
+#include "sim/core/text.h"
 #include "sim/core/words.h"
 
 namespace cmapsim {

@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "sim/cluster/plan/cluster_plan.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace plan {
@@ -112,10 +113,7 @@ inline constexpr auto kServices = std::to_array<ServiceCommand>({
 // Whether pacemaker and its agents read the text as true.
 [[nodiscard]] inline bool IsTrueInCib(std::string_view text) {
   constexpr std::string_view kWords[] = {"true", "yes", "on", "y", "1"};
-  return std::ranges::any_of(kWords, [&](std::string_view word) {
-    return std::ranges::equal(word, text,
-                              [](char lower, unsigned char c) { return lower == std::tolower(c); });
-  });
+  return std::ranges::count(kWords, LowerCase(text)) != 0;
 }
 
 // The name of cmapsim's OCF agent that replaces a real one: "nginx" for "systemd:nginx".
