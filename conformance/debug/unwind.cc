@@ -29,8 +29,6 @@ namespace {
 
 using Session = std::unique_ptr<Dwfl, decltype(&dwfl_end)>;
 
-std::string_view BaseNameOf(std::string_view path) { return path.substr(path.rfind('/') + 1); }
-
 // Demangles only C++ names, because a C name such as f would be read as a type.
 std::string Demangled(std::string_view symbol) {
   std::string name(symbol.substr(0, symbol.find('@')));

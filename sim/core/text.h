@@ -87,5 +87,10 @@ constexpr std::string_view TakeTo(std::string_view& text, std::string_view separ
   return text.substr(0, text.find_last_not_of(blanks) + 1);
 }
 
+// The part of a path behind its last slash.
+[[nodiscard]] constexpr std::string_view BaseNameOf(std::string_view path) {
+  return path.substr(path.rfind('/') + 1);
+}
+
 }  // namespace core
 }  // namespace cmapsim

@@ -23,7 +23,6 @@ bool TakePrefix(std::string_view& text, std::string_view prefix) {
   return true;
 }
 
-std::string_view BaseNameOf(std::string_view path) { return path.substr(path.rfind('/') + 1); }
 bool IsShell(std::string_view path) { return IsOneOf(BaseNameOf(path), {"sh", "dash", "bash"}); }
 
 // --- messages

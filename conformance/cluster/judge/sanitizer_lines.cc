@@ -51,7 +51,7 @@ std::optional<SanitizerFinding> SanitizerLines::Take(TimeAndNode where, const st
   if (HasUbsanReport(text)) {
     const std::string file = text.substr(0, std::min(text.find(':'), text.find("+0x")));
     return SanitizerFinding{where,
-                            "undefined-in-" + WordForId(file.substr(file.rfind('/') + 1)),
+                            "undefined-in-" + WordForId(BaseNameOf(file)),
                             "UndefinedBehaviorSanitizer: " + text,
                             {}};
   }

@@ -58,7 +58,7 @@ bool StartsDaemon(const YamlNode& node, std::string_view daemon) {
     const std::string_view word = TakeTo(words, " \t\n;&|()");
     const bool is_argument = before.starts_with('-') || before.ends_with("kill") ||
                              before == "killall" || before == "pidof" || before == "pgrep";
-    if (word.substr(word.rfind('/') + 1) == daemon && !is_argument) return true;
+    if (BaseNameOf(word) == daemon && !is_argument) return true;
     before = word;
   }
   return std::ranges::any_of(node.children,

@@ -8,6 +8,7 @@
 
 #include "conformance/debug/unwind.h"
 #include "sim/cluster/plan/services.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -20,7 +21,7 @@ constexpr StopReason kReasonsForStack[] = {StopReason::kCrash, StopReason::kFail
 // Whether the program is a shell or wrapper, whose call stack says nothing about its command.
 bool PassesStatusOn(std::string_view file) {
   constexpr std::string_view kNames[] = {"sh", "dash", "bash", "timeout", "flock", "su", "runuser"};
-  return std::ranges::count(kNames, file.substr(file.rfind('/') + 1)) != 0;
+  return std::ranges::count(kNames, BaseNameOf(file)) != 0;
 }
 
 }  // namespace

@@ -149,7 +149,7 @@ bool IsOpen(const std::string& glob, const std::set<std::string>& known) {
 std::string ProgramIn(std::string_view command) {
   for (const std::string& word : SplitWords(command, " \t\n;&|()")) {
     if (word == "exec" || word.find('=') != word.npos) continue;
-    return WordForId(word.substr(word.rfind('/') + 1));
+    return WordForId(BaseNameOf(word));
   }
   return "sh";
 }

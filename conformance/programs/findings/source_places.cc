@@ -27,14 +27,10 @@ bool EndsWhereWrong(FindingKind kind) {
   return kind == kCrash || (kind >= kNoEnd && kind <= kWaits);
 }
 
-std::string FileOf(const CallFrame& frame) {
-  return frame.module.substr(frame.module.rfind('/') + 1);
-}
-
 bool IsInOwnCode(const std::optional<ProcessStack>& place) {
   const CallFrame* const own = place ? place->stack.OwnFrame() : nullptr;
   return own != nullptr && !place->stack.has_left_main &&
-         (!own->source.empty() || !IsInRuntime(SiteOf(FileOf(*own))));
+         (!own->source.empty() || !IsInRuntime(SiteOf(BaseNameOf(own->module))));
 }
 
 struct WrongLine {
@@ -180,7 +176,8 @@ std::string SentenceOnCall(const ProgramCause& cause) {
   const std::optional<ProcessStack>& next = cause.places.next;
   const auto is_foreign = [](const ProcessStack* place) {
     const CallFrame* const own = place == nullptr ? nullptr : place->stack.OwnFrame();
-    return own != nullptr && (!place->command.empty() || IsInRuntime(SiteOf(FileOf(*own))));
+    return own != nullptr &&
+           (!place->command.empty() || IsInRuntime(SiteOf(BaseNameOf(own->module))));
   };
   if (!is_foreign(injected) && !is_foreign(WhereWrong(cause)) && !is_foreign(PointerTo(next)))
     return {};

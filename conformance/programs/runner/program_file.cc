@@ -79,7 +79,7 @@ bool TakesOtherRights(const std::string& path) {
 
 ErrorOr<bool> TakesPreload(const std::string& path) {
   // The dynamic linker itself is static, but it still preloads libraries.
-  if (path.substr(path.rfind('/') + 1).starts_with("ld-linux")) return true;
+  if (BaseNameOf(path).starts_with("ld-linux")) return true;
   std::string file = path;
   for (int scripts = 0; scripts <= kMostScripts; ++scripts) {
     const std::string head = FirstBytesOf(file, kHead);

@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <span>
 
+#include "sim/core/text.h"
+
 namespace cmapsim {
 inline namespace search {
 
 namespace {
-
-std::string FileNameIn(const std::string& path) { return path.substr(path.rfind('/') + 1); }
 
 bool BeginsWithOneOf(std::string_view text, std::span<const std::string_view> beginnings) {
   return std::ranges::any_of(beginnings,
@@ -26,19 +26,19 @@ bool IsRuntimeFrame(const CallFrame& frame) {
   // A reserved name counts only if the frame has no source file: users write such names too.
   constexpr std::string_view kReserved[] = {"__", "_start"};
   if (frame.source.empty() && BeginsWithOneOf(frame.function, kReserved)) return true;
-  return IsSystemLibrary(FileNameIn(frame.module)) || BeginsWithOneOf(frame.source, kSources) ||
+  return IsSystemLibrary(BaseNameOf(frame.module)) || BeginsWithOneOf(frame.source, kSources) ||
          BeginsWithOneOf(frame.function, kFunctions) ||
          std::ranges::count(kWhole, frame.function) != 0;
 }
 
 std::string OffsetOf(const CallFrame& frame) {
-  return fmt::format("{}+{:#x}", FileNameIn(frame.module), frame.offset);
+  return fmt::format("{}+{:#x}", BaseNameOf(frame.module), frame.offset);
 }
 
 std::string SourceOf(const CallFrame& frame) {
   if (frame.source.empty()) return frame.function;
-  return frame.function + (frame.function.empty() ? "at " : " at ") + FileNameIn(frame.source) +
-         ":" + std::to_string(frame.line);
+  return frame.function + (frame.function.empty() ? "at " : " at ") +
+         std::string(BaseNameOf(frame.source)) + ":" + std::to_string(frame.line);
 }
 
 std::string TextOf(const CallFrame& frame) {
@@ -77,7 +77,7 @@ std::string ShortNameOf(std::string_view function) {
 const CallFrame* CallStack::OwnFrame() const {
   const CallFrame* of_library = nullptr;
   for (const CallFrame& frame : frames) {
-    const std::string file = FileNameIn(frame.module);
+    const std::string file(BaseNameOf(frame.module));
     if (IsRuntimeFrame(frame) || BeginsWithOneOf(file, kClientLibraries)) continue;
     // A shared library with line numbers is probably the user's own. One without them is chosen
     // only if there is no better frame.
