@@ -112,12 +112,12 @@ bool MayMeanSectionOf(std::string_view key, std::string_view known) {
 
 bool IsKnownSetting(std::string_view key) {
   return std::ranges::count(KnownSettings(), key, &KnownSetting::key) != 0 ||
-         std::ranges::any_of(kOpenPrefixes, [&](auto prefix) { return key.starts_with(prefix); });
+         BeginsWithOneOf(key, kOpenPrefixes);
 }
 
 bool IsInObsoleteSection(std::string_view key) {
   constexpr std::string_view kSections[] = {"service.", "aisexec.", "amf.", "event."};
-  return std::ranges::any_of(kSections, [&](auto section) { return key.starts_with(section); });
+  return BeginsWithOneOf(key, kSections);
 }
 
 std::string SettingMeantBy(std::string_view key) {

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
+#include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -85,6 +86,11 @@ constexpr std::string_view TakeTo(std::string_view& text, std::string_view separ
                                                  std::string_view blanks = " \t\r") {
   text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));
   return text.substr(0, text.find_last_not_of(blanks) + 1);
+}
+
+template <typename Texts = std::initializer_list<std::string_view>>
+[[nodiscard]] bool BeginsWithOneOf(std::string_view text, const Texts& beginnings) {
+  return std::ranges::any_of(beginnings, [&](const auto& one) { return text.starts_with(one); });
 }
 
 // The part of a path behind its last slash.

@@ -8,6 +8,7 @@
 
 #include "conformance/cluster/text/cluster_files.h"
 #include "conformance/cluster/text/corosync_2.h"
+#include "sim/core/text.h"
 #include "sim/world/corosync/configuration.h"
 #include "sim/world/corosync/nodelist.h"
 
@@ -136,8 +137,7 @@ std::vector<PlannedFile> LogFilesOf(const std::string& configuration) {
   for (const auto& [key, path] : ConfigurationFile(configuration).Keys()) {
     // Paths below these directories are no regular files, or would be gone after a reboot.
     constexpr std::string_view kSpecial[] = {"/dev/", "/proc/", "/run/", "/var/run/"};
-    const bool is_special = std::ranges::any_of(
-        kSpecial, [&file = path](auto begin) { return file.starts_with(begin); });
+    const bool is_special = BeginsWithOneOf(path, kSpecial);
     if (NameOfSetting(key) == "logfile" && path.starts_with('/') && !is_special)
       files.push_back({path});
   }

@@ -263,8 +263,7 @@ bool IsPacked(const std::string& path) {
   // The magic numbers of bzip2, gzip, xz, zstd and zip.
   constexpr std::string_view kMarks[] = {"BZh", "\x1f\x8b", "\3757zXZ", "\x28\xb5\x2f\xfd",
                                          "PK\3\4"};
-  return head.ends_with("ustar") ||
-         std::ranges::any_of(kMarks, [&](auto mark) { return head.starts_with(mark); });
+  return head.ends_with("ustar") || BeginsWithOneOf(head, kMarks);
 }
 
 ErrorOr<ClusterFiles> ReadPacked(const std::string& path) {

@@ -7,6 +7,7 @@
 
 #include "conformance/judge/trace_lines.h"
 #include "conformance/spec/part_words.h"
+#include "sim/core/text.h"
 #include "sim/plan/operations.h"
 
 namespace cmapsim {
@@ -123,8 +124,7 @@ void MapModel::Reset() {
 
 bool MapModel::IsServiceKey(std::string_view key) const {
   if (plan_->keys && !live_) return false;
-  return std::ranges::any_of(kServicePrefixes,
-                             [key](std::string_view prefix) { return key.starts_with(prefix); });
+  return BeginsWithOneOf(key, kServicePrefixes);
 }
 
 const MapModel::Entry& MapModel::Find(const std::string& key) const {

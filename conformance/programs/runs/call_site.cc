@@ -6,15 +6,12 @@
 #include <span>
 
 #include "conformance/search/findings/call_frames.h"
+#include "sim/core/text.h"
 #include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {
 namespace {
-
-bool IsOneOf(std::string_view frame, const auto& names) {
-  return std::ranges::any_of(names, [frame](auto name) { return frame.starts_with(name); });
-}
 
 // Tells whether a function of the C or C++ library only gets memory for the program: for a copy of
 // a string, for operator new, or for a string that grows.
@@ -30,11 +27,11 @@ CallSite SiteOf(std::string_view stack) {
   CallSite site;
   while (!stack.empty()) {
     const std::string_view frame = TakeWord(stack);
-    if (IsOneOf(frame, kSystemLibraries)) {
+    if (BeginsWithOneOf(frame, kSystemLibraries)) {
       site.calls_system |= site.innermost.empty() && !OnlyAllocates(frame);
       continue;
     }
-    const bool library = IsOneOf(frame, kClientLibraries);
+    const bool library = BeginsWithOneOf(frame, kClientLibraries);
     if (!site.program.empty()) {
       site.from_library |= library;
       continue;
@@ -50,7 +47,7 @@ CallSite SiteOf(std::string_view stack) {
     site.in_libcmap |= frame.starts_with("libcmap.so");
     // The outermost function counts, because functions of libcmap call each other.
     const size_t colon = frame.find(':');
-    if (IsOneOf(frame, std::span(kClientLibraries).subspan(kFirstOfService)) &&
+    if (BeginsWithOneOf(frame, std::span(kClientLibraries).subspan(kFirstOfService)) &&
         colon != frame.npos) {
       site.function = frame.substr(colon + 1);
       if (site.inner.empty()) site.inner = site.function;

@@ -14,19 +14,15 @@
 #include "conformance/programs/trials/listings.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/search/lists.h"
+#include "sim/core/text.h"
 #include "sim/plan/fresh_corosync.h"
 
 namespace cmapsim {
 inline namespace programs {
 namespace {
 
-bool IsBelowAny(const std::string& key, const std::vector<std::string>& prefixes) {
-  return std::ranges::any_of(prefixes,
-                             [&](const std::string& one) { return key.starts_with(one); });
-}
-
 bool AnyClientMayChange(const Baseline& baseline, const std::string& key) {
-  return MapOfKey(key) == kIcmap && !IsBelowAny(key, FreshReadOnlyPrefixes()) &&
+  return MapOfKey(key) == kIcmap && !BeginsWithOneOf(key, FreshReadOnlyPrefixes()) &&
          !IsListed(key, FreshReadOnlyKeys(baseline.plan.corosync));
 }
 
@@ -76,8 +72,8 @@ std::vector<size_t> ReadsInCallbacks(const History& history) {
 
 // Tells whether a corosync can start without this key, and a step can delete it.
 bool IsOptionalKey(const Baseline& baseline, const std::string& key) {
-  const bool is_setting =
-      key != "totem.version" && IsBelowAny(key, {"nodelist.node.", "system.", "totem.", "uidgid."});
+  const bool is_setting = key != "totem.version" &&
+                          BeginsWithOneOf(key, {"nodelist.node.", "system.", "totem.", "uidgid."});
   return AnyClientMayChange(baseline, key) || (is_setting && !baseline.real_corosync);
 }
 
@@ -124,7 +120,7 @@ bool MayVanish(const Baseline& baseline, const std::string& key) {
   // corosync deletes these with a node or a connection. Beside the real one, a step cannot.
   return AnyClientMayChange(baseline, key) ||
          (!baseline.real_corosync &&
-          IsBelowAny(key, {"nodelist.node.", "stats.knet.node", "stats.ipcs.service"}));
+          BeginsWithOneOf(key, {"nodelist.node.", "stats.knet.node", "stats.ipcs.service"}));
 }
 
 void AddSlowCallbacks(const Baseline& baseline, std::vector<Trial>& trials) {

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <span>
 
 #include "sim/core/text.h"
 
@@ -11,11 +10,6 @@ namespace cmapsim {
 inline namespace search {
 
 namespace {
-
-bool BeginsWithOneOf(std::string_view text, std::span<const std::string_view> beginnings) {
-  return std::ranges::any_of(beginnings,
-                             [&](std::string_view one) { return text.starts_with(one); });
-}
 
 // Static programs, templates, Rust and Go have their language's library in their own file.
 bool IsRuntimeFrame(const CallFrame& frame) {
