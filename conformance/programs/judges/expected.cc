@@ -5,6 +5,7 @@
 #include <cstring>
 #include <string_view>
 
+#include "conformance/judge/trace_lines.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/judges/library_fault.h"
 #include "conformance/programs/runs/lines.h"
@@ -57,7 +58,7 @@ bool HasValue(std::string_view shown, const std::string& wanted) {
 
 // Returns what is wrong with the key. Empty: it is as expected.
 std::string WrongKey(const ExpectedKey& expected, const ProgramOutcome& run) {
-  const std::string_view value = ValueIn(run.keys, NameInTrace(expected.key));
+  const std::string_view value = ValueIn(run.keys, KeyText(expected.key));
   if (!value.empty() && HasValue(value, expected.value)) return {};
   return "key " + expected.key + " is " + std::string(value.empty() ? "not in the map" : value) +
          " at its end, expected " + expected.value;

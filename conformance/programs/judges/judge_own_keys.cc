@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/judge/trace_lines.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/history.h"
 #include "conformance/programs/trials/disturbance.h"
@@ -136,7 +137,7 @@ MaybeFinding JudgeForgotten(const Baseline& baseline, const Trial& trial,
     return ProgramFinding{FindingKind::kLostChange,
                           "it connects again when corosync has come back with an empty map, but "
                           "does not set " +
-                              NameInTrace(key) + " again",
+                              KeyText(key) + " again",
                           "forgotten"};
   }
   return {};
@@ -147,7 +148,7 @@ MaybeFinding JudgeUndone(const Baseline& baseline, const Trial& trial, const Pro
     return {};
   }
   for (const auto& [key, set] : SetForWhile(baseline)) {
-    const std::string name = NameInTrace(key);
+    const std::string name = KeyText(key);
     if (ValueIn(run.keys, name).empty()) continue;
     const Call* last = nullptr;
     for (const Call& call : run.history().calls) {

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/judge/trace_lines.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/subject.h"
@@ -51,7 +52,7 @@ bool Learns(const History& history, const std::string& name, const Value& value)
 // key afterwards, whatever it made of that. Where an event of a later change makes it look, it did
 // not know the value until then.
 bool CouldLearn(const ProgramOutcome& run, const Step& change) {
-  const std::string name = NameInTrace(*change.key);
+  const std::string name = KeyText(*change.key);
   if (Learns(run.history(), name, *change.value)) return true;
   for (std::string_view trace = run.trace; !trace.empty();) {
     const TraceLine line = TakeLine(trace);

@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "conformance/judge/trace_lines.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/responses.h"
 #include "conformance/programs/runs/statements.h"
@@ -162,7 +163,7 @@ std::vector<std::string> ValuesSeen(const Plan& plan, const ProgramOutcome& run)
   for (const Step& step : plan.steps) {
     if (!IsChange(step)) continue;
     all = all || !step.key;
-    if (step.key) changed.insert(NameInTrace(*step.key));
+    if (step.key) changed.insert(KeyText(*step.key));
   }
   std::vector<std::string> seen;
   for (const Callback& one : run.history().callbacks) seen.emplace_back(one.value);

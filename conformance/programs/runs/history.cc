@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "conformance/judge/trace_lines.h"
 #include "sim/core/text.h"
 #include "sim/plan/trace/trace.h"
 
@@ -63,7 +64,7 @@ Call& CallerOf(std::string_view request, const std::map<std::string_view, size_t
 }  // namespace
 
 std::string TextOfCall(const Call& call) {
-  return FunctionOf(call.op) + (call.key.empty() ? "" : " of " + NameInTrace(call.key));
+  return FunctionOf(call.op) + (call.key.empty() ? "" : " of " + KeyText(call.key));
 }
 
 History HistoryIn(std::string_view trace) {
@@ -128,7 +129,7 @@ std::vector<Injection> InjectionsIn(std::string_view trace) {
 }
 
 int64_t History::Heard(const std::string& key, Nanos begin_ns, Nanos end_ns) const {
-  const std::string name = NameInTrace(key);
+  const std::string name = KeyText(key);
   return std::ranges::count_if(callbacks, [&](const Callback& one) {
     return one.at_ns >= begin_ns && one.at_ns < end_ns && (key.empty() || one.name == name);
   });
@@ -136,12 +137,6 @@ int64_t History::Heard(const std::string& key, Nanos begin_ns, Nanos end_ns) con
 
 bool History::Tracks(const std::string& key) const {
   return std::ranges::any_of(calls, [&key](const Call& call) { return call.Tracks(key); });
-}
-
-std::string NameInTrace(std::string_view key) {
-  std::string name;
-  AppendTraceKey(key, name);
-  return name;
 }
 
 CallComparison CompareCourse(std::string_view trace, std::string_view usual) {

@@ -122,9 +122,6 @@ class ReadOnce {
   mutable std::optional<decltype(Read(""))> read_;
 };
 
-// Returns a key as traces show it.
-[[nodiscard]] std::string NameInTrace(std::string_view key);
-
 // How a run's calls of libcmap, their results and its callbacks compare with those of another run.
 enum class CallComparison : uint8_t {
   kSame,   // the same calls, results and callbacks, in the same order among the steps of others

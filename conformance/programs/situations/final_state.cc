@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 
+#include "conformance/judge/trace_lines.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/runs/responses.h"
@@ -57,7 +58,7 @@ std::vector<std::string> OwnKeys(const Baseline& baseline, const ProgramOutcome&
 // has heard of this one, or has looked at the key since.
 bool Follows(const ProgramOutcome& run, const Step& change) {
   constexpr int32_t kAll = kTrackAdd | kTrackModify | kTrackDelete;
-  const std::string name = NameInTrace(*change.key);
+  const std::string name = KeyText(*change.key);
   const auto follows = [&](const Call& call) {
     const bool covers =
         (call.mask & kTrackPrefix) != 0 ? name.starts_with(call.name) : name == call.name;

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "conformance/judge/trace_lines.h"
 #include "conformance/programs/trials/steps.h"
 
 namespace cmapsim {
@@ -19,7 +20,7 @@ constexpr size_t kMostKeys = 16;
 std::string SiblingBelow(const Baseline& baseline, const std::string& prefix) {
   const auto fits = [&](const std::string& key) {
     return key.starts_with(prefix) && key != prefix &&
-           !ValueIn(baseline.run.keys, NameInTrace(key)).empty();
+           !ValueIn(baseline.run.keys, KeyText(key)).empty();
   };
   for (const Response& response : baseline.responses) {
     if (response.last() && fits(response.key)) return response.key;
@@ -40,7 +41,7 @@ bool ShowsState(const Baseline& baseline, const std::string& key,
     if (response.last() && response.key == key) lines = response.lines;
   }
   if (lines.empty()) {
-    const auto value = ParseValue(ValueIn(baseline.run.keys, NameInTrace(key)));
+    const auto value = ParseValue(ValueIn(baseline.run.keys, KeyText(key)));
     if (!value) return false;
     plan = PlanOf(
         baseline,
@@ -126,8 +127,7 @@ MaybeFinding JudgeNewKeys(const Baseline& baseline, const Trial& trial, const Pr
                           const ControlRunner& control_runs) {
   if (trial.steps.empty() || trial.size() != trial.steps.size()) return {};
   const Step& first = trial.steps.front();
-  if (first.op != Op::kSet || !ValueIn(baseline.run.keys, NameInTrace(*first.key)).empty())
-    return {};
+  if (first.op != Op::kSet || !ValueIn(baseline.run.keys, KeyText(*first.key)).empty()) return {};
   const auto all = NewKeysOf(baseline);
   const auto own = std::ranges::find_if(all, [&trial](const auto& one) {
     return std::ranges::equal(one.first.steps, trial.steps, {}, &Step::key, &Step::key);

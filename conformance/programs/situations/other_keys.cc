@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "conformance/judge/model/map_model.h"
+#include "conformance/judge/trace_lines.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/processes.h"
 #include "conformance/programs/trials/listings.h"
@@ -100,7 +101,7 @@ std::string KindOfKey(std::string key) {
 
 // Returns a step that adds a key like this one, but with the longest name.
 Step WithLongestName(const Baseline& baseline, std::string key) {
-  auto value = ParseValue(ValueIn(baseline.run.keys, NameInTrace(key)));
+  auto value = ParseValue(ValueIn(baseline.run.keys, KeyText(key)));
   // corosync stores a setting that it does not know as a string.
   if (!value || !AnyClientMayChange(baseline, key)) value = Value::String("1");
   key.resize(kLongestKey, 'x');

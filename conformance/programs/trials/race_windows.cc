@@ -10,6 +10,7 @@
 #include <tuple>
 #include <utility>
 
+#include "conformance/judge/trace_lines.h"
 #include "conformance/programs/runs/history.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/search/lists.h"
@@ -241,7 +242,7 @@ class Finder {
   }
 
   [[nodiscard]] std::optional<Value> ValueAtEnd(const std::string& key) const {
-    return ParseValue(ValueIn(run_.keys, NameInTrace(key)));
+    return ParseValue(ValueIn(run_.keys, KeyText(key)));
   }
 
   void AddTracked(const Call& call, const Call& tracked) {
