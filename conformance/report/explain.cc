@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_ids.h"
@@ -22,17 +23,9 @@ constexpr size_t kWidth = 100;
 // Wraps the text into lines of at most kWidth characters, and indents each by `indent` spaces.
 std::string Wrapped(std::string_view text, size_t indent = 2) {
   std::string out;
-  std::string line(indent, ' ');
-  while (!text.empty()) {
-    const std::string_view word = TakeTo(text, " ");
-    if (line.size() > indent && line.size() + 1 + word.size() > kWidth) {
-      out += line + "\n";
-      line.assign(indent, ' ');
-    }
-    if (line.size() > indent) line += ' ';
-    line += word;
-  }
-  return out + line + "\n";
+  for (const std::string& line : FilledLines(text, kWidth - indent))
+    out.append(indent, ' ').append(line).append("\n");
+  return out;
 }
 
 std::string Head(const Clause& clause) {

@@ -7,6 +7,7 @@
 
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/output/failure_table.h"
+#include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
 #include "sim/core/text.h"
 
@@ -15,17 +16,6 @@ inline namespace cluster {
 namespace {
 
 constexpr size_t kMostNamedRows = 8;
-
-std::vector<std::string> LinesOfCell(std::string_view text, size_t width) {
-  std::vector<std::string> lines = {""};
-  while (!text.empty()) {
-    const std::string_view word = TakeTo(text, " ");
-    if (!lines.back().empty() && lines.back().size() + 1 + word.size() > width)
-      lines.emplace_back();
-    lines.back().append(lines.back().empty() ? "" : " ").append(word);
-  }
-  return lines;
-}
 
 // What happened, with "that node" for the row's own.
 std::string CourseWithoutNode(const FailureRow& row) {
@@ -146,7 +136,7 @@ std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width
     std::array<std::vector<std::string>, 4> lines;
     size_t height = 0;
     for (size_t i = 0; i < row.size(); ++i) {
-      lines.at(i) = LinesOfCell(row.at(i), widths.at(i));
+      lines.at(i) = FilledLines(row.at(i), widths.at(i));
       height = std::max(height, lines.at(i).size());
     }
     for (size_t line = 0; line < height; ++line) {

@@ -109,6 +109,17 @@ std::string WrapLines(const std::string& text, size_t width) {
   return out;
 }
 
+std::vector<std::string> FilledLines(std::string_view text, size_t width) {
+  std::vector<std::string> lines = {""};
+  while (!text.empty()) {
+    const std::string_view word = TakeTo(text, " ");
+    if (!lines.back().empty() && lines.back().size() + 1 + word.size() > width)
+      lines.emplace_back();
+    lines.back().append(lines.back().empty() ? "" : " ").append(word);
+  }
+  return lines;
+}
+
 size_t TerminalWidth(int fd) {
   winsize size = {};
   return ioctl(fd, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;

@@ -12,12 +12,18 @@
 #include <cstddef>
 #include <cstdio>
 #include <string>
+#include <string_view>
+#include <vector>
 
 namespace cmapsim {
 inline namespace report {
 
 // Wraps each line of the text at `width` columns. 0: no limit.
 [[nodiscard]] std::string WrapLines(const std::string& text, size_t width);
+
+// Breaks a paragraph at blanks into lines of at most `width` bytes, without line ends. A longer
+// word stays whole. An empty text gives one empty line.
+[[nodiscard]] std::vector<std::string> FilledLines(std::string_view text, size_t width);
 
 // The columns of the terminal behind a descriptor. 0: it is no terminal.
 [[nodiscard]] size_t TerminalWidth(int fd);
