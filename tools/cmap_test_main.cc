@@ -49,8 +49,7 @@ struct Session {
 };
 
 ErrorOr<void> ReadRapidCheckParameters(Session& session) {
-  const char* const text = std::getenv("RC_PARAMS");
-  for (const std::string& word : SplitWords(text == nullptr ? "" : text)) {
+  for (const std::string& word : SplitWords(OwnVariable("RC_PARAMS"))) {
     std::string_view value = word;
     const std::string_view name = TakeTo(value, "=");
     const auto number = ParseNumber<uint64_t>(Trimmed(value, "\"'"));

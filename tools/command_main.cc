@@ -87,8 +87,7 @@ Command AddHelp(CommandLine& line, const std::vector<Command>& commands,
 std::string CommandWord(const std::string& argv0) {
   const auto bazel = ReadBazelTest([](const char* name) { return std::getenv(name); });
   if (!bazel || !bazel->tmpdir.empty()) return "cmapsim";
-  const char* path = std::getenv("PATH");
-  return WordFor(argv0, path == nullptr ? "" : path);
+  return WordFor(argv0, OwnVariable("PATH"));
 }
 
 int Main(int argc, char** argv, AddCommandsFn add_commands) {

@@ -20,6 +20,7 @@
 
 #include "sim/core/process/files.h"
 #include "sim/core/process/proc.h"
+#include "sim/core/process/process.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {
@@ -69,9 +70,8 @@ int FindDebugInformation(Dwfl_Module* module, void** data, const char* name, Dwa
   if (IsSystemLibrary(BaseNameOf(name))) return -1;
   // Where it finds no file, the standard search loads the client of debuginfod and the 30 libraries
   // of curl, also if no server is set.
-  const char* const servers = std::getenv("DEBUGINFOD_URLS");
   const bool searches =
-      (servers != nullptr && *servers != '\0') || file == nullptr || HasDebugFile(file, link);
+      !OwnVariable("DEBUGINFOD_URLS").empty() || file == nullptr || HasDebugFile(file, link);
   const auto find = searches ? dwfl_standard_find_debuginfo : dwfl_build_id_find_debuginfo;
   return ClosedOnExec(find(module, data, name, base, file, link, sum, found));
 }

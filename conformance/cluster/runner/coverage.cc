@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "sim/core/process/files.h"
+#include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/world/world_host.h"
 
@@ -84,8 +85,7 @@ ErrorOr<void> AddToFile(const std::filesystem::path& path, std::string_view adde
 // As gcov(1) explains GCOV_PREFIX and GCOV_PREFIX_STRIP. `named` lacks its first slash.
 std::filesystem::path PlaceOfCounters(std::string_view named) {
   const char* const prefix = std::getenv("GCOV_PREFIX");
-  const char* const strip = std::getenv("GCOV_PREFIX_STRIP");
-  const unsigned stripped = ParseNumber<unsigned>(strip != nullptr ? strip : "").value_or(0);
+  const unsigned stripped = ParseNumber<unsigned>(OwnVariable("GCOV_PREFIX_STRIP")).value_or(0);
   for (unsigned i = 0; i < stripped && named.find('/') != named.npos; ++i) {
     named.remove_prefix(named.find('/') + 1);
   }

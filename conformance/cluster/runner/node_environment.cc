@@ -1,7 +1,6 @@
 #include "conformance/cluster/runner/node_environment.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 #include <string_view>
 
@@ -45,9 +44,8 @@ bool FindsFirst(std::string_view directories, std::string_view name, const std::
 // The PATH of systemd, behind those directories of the caller's that have another program of the
 // stack. They keep their order.
 std::string PathOfStack() {
-  const char* const given = std::getenv("PATH");
   std::string path;
-  for (const std::string& directory : SplitWords(given == nullptr ? "" : given, ":")) {
+  for (const std::string& directory : SplitWords(OwnVariable("PATH"), ":")) {
     const auto supplies = [&](std::string_view name) {
       const std::string program = (directory + "/").append(name);
       return FindInPath(std::string(name), "") == program &&

@@ -20,6 +20,11 @@ std::vector<char*> Pointers(const std::vector<std::string>& words) {
   return pointers;
 }
 
+std::string OwnVariable(const char* name) {
+  const char* const value = std::getenv(name);
+  return value == nullptr ? "" : value;
+}
+
 std::vector<std::string> OwnVariables(std::vector<std::string> changes) {
   const auto changed = static_cast<std::ptrdiff_t>(changes.size());
   for (char** each = environ; *each != nullptr; ++each) {
@@ -107,8 +112,7 @@ std::optional<std::string> FindInDirectories(std::string_view name, std::string_
 }
 
 std::optional<std::string> FindInPath(const std::string& name, std::string_view more) {
-  const char* const variable = std::getenv("PATH");
-  return FindInDirectories(name, std::string(variable == nullptr ? "" : variable).append(more));
+  return FindInDirectories(name, OwnVariable("PATH").append(more));
 }
 
 }  // namespace core

@@ -24,6 +24,9 @@ inline namespace core {
 // The words as exec(3) takes them, with a null pointer at the end. Valid as long as `words` is.
 [[nodiscard]] std::vector<char*> Pointers(const std::vector<std::string>& words);
 
+// The value of a variable of this process's environment. Empty if it is not set.
+[[nodiscard]] std::string OwnVariable(const char* name);
+
 // A copy of this process's environment. Each "NAME=value" of `changes` is added, or replaces one.
 [[nodiscard]] std::vector<std::string> OwnVariables(std::vector<std::string> changes = {});
 

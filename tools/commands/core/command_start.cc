@@ -10,6 +10,7 @@
 #include <unordered_set>
 
 #include "sim/core/machine/runfiles.h"
+#include "sim/core/process/process.h"
 #include "sim/core/shell.h"
 #include "sim/host/process/imports.h"
 #include "sim/host/process/interposers.h"
@@ -39,8 +40,7 @@ std::string WithShippedWords(std::string_view command) {
 }
 
 void AddSystemDirectoriesToPath() {
-  const char* const given = std::getenv("PATH");
-  std::string path = given == nullptr ? "" : given;
+  std::string path = OwnVariable("PATH");
   for (const std::string directory :
        {"/usr/local/sbin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"}) {
     if ((":" + path + ":").find(":" + directory + ":") != std::string::npos) continue;

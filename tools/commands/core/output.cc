@@ -6,12 +6,12 @@
 
 #include <cerrno>
 #include <cstdio>
-#include <cstdlib>
 #include <cstring>
 
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/files/atomic_file.h"
 #include "sim/core/process/files.h"
+#include "sim/core/process/process.h"
 #include "tools/commands/core/command.h"
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/options/nearest.h"
@@ -74,10 +74,7 @@ ErrorOr<void> WriteText(const std::string& text) {
 
 size_t OutputWidth() { return TerminalWidth(STDOUT_FILENO); }
 
-bool OutputHasColours() {
-  const char* no_color = std::getenv("NO_COLOR");
-  return isatty(STDOUT_FILENO) == 1 && (no_color == nullptr || *no_color == '\0');
-}
+bool OutputHasColours() { return isatty(STDOUT_FILENO) == 1 && OwnVariable("NO_COLOR").empty(); }
 
 }  // namespace tools
 }  // namespace cmapsim

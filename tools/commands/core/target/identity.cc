@@ -2,7 +2,6 @@
 
 #include <sys/utsname.h>
 
-#include <cstdlib>
 #include <filesystem>
 #include <span>
 #include <utility>
@@ -97,9 +96,7 @@ Identity IdentityWithoutFiles() {
 
 Identity IdentityOfProgram(const std::string& program) {
   Identity identity = IdentityWithoutFiles();
-  const char* const directories = std::getenv("LD_LIBRARY_PATH");
-  identity.files =
-      LibrariesOf(program, directories == nullptr ? "" : directories, kShownOfPrograms);
+  identity.files = LibrariesOf(program, OwnVariable("LD_LIBRARY_PATH"), kShownOfPrograms);
   identity.files.insert(identity.files.begin(), {.role = "program", .path = program});
   AddVersionsAndHashes(identity.files);
   return identity;

@@ -186,8 +186,7 @@ std::string VersionForPkgConfig(const std::filesystem::path& library) {
 }
 
 std::string DirectoryInEnvironment(std::string_view file) {
-  const char* const directories = std::getenv("LD_LIBRARY_PATH");
-  return DirectoryWith(file, directories == nullptr ? "" : directories);
+  return DirectoryWith(file, OwnVariable("LD_LIBRARY_PATH"));
 }
 
 // "\tlibqb.so.100 => /lib/x86_64-linux-gnu/libqb.so.100 (0x00007f6e67826000)"
