@@ -14,6 +14,7 @@
 #include <string_view>
 #include <system_error>
 
+#include "sim/core/machine/runfiles.h"
 #include "tools/bench/call_cost.h"
 #include "tools/bench/comparison.h"
 #include "tools/bench/figures.h"
@@ -23,8 +24,7 @@ namespace {
 // Bazel puts the data beside the binary. So the binary can run from any directory.
 void GoToData() {
   std::error_code error;
-  const auto binary = std::filesystem::read_symlink("/proc/self/exe", error);
-  const auto data = binary.string() + ".runfiles/cmapsim";
+  const auto data = cmapsim::OwnExecutable() + ".runfiles/cmapsim";
   if (std::filesystem::is_directory(data, error)) std::filesystem::current_path(data, error);
 }
 

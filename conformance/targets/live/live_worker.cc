@@ -283,25 +283,20 @@ int Serve(const Options& options, const MessageChannel& control, int log_fd) {
   return 0;
 }
 
-std::filesystem::path OwnProgram() {
-  std::error_code error;
-  return std::filesystem::read_symlink("/proc/self/exe", error);
-}
-
 // The shim is in the directory of this program. A daemon cannot load a shim that is built for a
 // sanitizer.
 std::string ShimPath() {
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
   return {};
 #else
-  return OwnProgram().parent_path() / "service_shim.so";
+  return std::filesystem::path(OwnExecutable()).parent_path() / "service_shim.so";
 #endif
 }
 
 // Stays outside of the world, and ends as the worker inside does.
 int GuardWorld(const Options& options, std::vector<std::string> words) {
   const MessageChannel control(options.control_fd);
-  const std::filesystem::path self = OwnProgram();
+  const std::filesystem::path self = OwnExecutable();
   words.front() = self;
   setenv("LSAN_OPTIONS", "detect_leaks=0", 1);  // it needs ptrace
   if (const auto entered = EnterSandbox(SandboxPurpose::kDaemonInWorld); !entered) {

@@ -31,14 +31,9 @@ std::string DirectoryOf(const std::string& path) {
   return slash == std::string::npos ? "." : path.substr(0, slash);
 }
 
-std::string OwnPath() {
-  std::array<char, PATH_MAX> path;
-  const ssize_t n = readlink("/proc/self/exe", path.data(), path.size());
-  return n > 0 ? std::string(path.data(), static_cast<size_t>(n)) : RememberedCommand();
-}
-
 std::vector<std::string> Roots() {
-  const std::string own = OwnPath();
+  std::string own = OwnExecutable();
+  if (own.empty()) own = RememberedCommand();
   std::vector<std::string> roots = {DirectoryOf(own) + "/..", own + ".runfiles/cmapsim"};
   // A name without a slash was found in PATH, and does not show where the command is.
   const std::string& called = RememberedCommand();
@@ -105,6 +100,12 @@ class PlainNames {
 void RememberCommand(const char* argv0, FileCheck check) {
   RememberedCommand() = argv0 == nullptr ? "" : argv0;
   g_file_check = check;
+}
+
+std::string OwnExecutable() {
+  std::array<char, PATH_MAX> path;
+  const ssize_t n = readlink("/proc/self/exe", path.data(), path.size());
+  return n > 0 ? std::string(path.data(), static_cast<size_t>(n)) : std::string();
 }
 
 ErrorOr<std::string> FindWorker(std::string_view place) { return FindChecked(place, X_OK); }

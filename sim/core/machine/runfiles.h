@@ -27,6 +27,9 @@ inline constexpr std::string_view kServedCorosync = "sim/service/server/corosync
 using FileCheck = ErrorOr<void> (*)(std::string_view place, const std::string& path);
 void RememberCommand(const char* argv0, FileCheck check = nullptr);
 
+// Returns the path of this process's executable. Empty if /proc does not tell.
+[[nodiscard]] std::string OwnExecutable();
+
 // Returns the path of the executable that is at `place` below the root.
 [[nodiscard]] ErrorOr<std::string> FindWorker(std::string_view place);
 

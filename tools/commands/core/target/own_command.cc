@@ -56,8 +56,7 @@ std::string SourcesOf(const std::string& built) {
 std::string CommitOfBuild() {
   if (const char* said = std::getenv("CMAPSIM_COMMIT"); said != nullptr) return said;
   if (const auto file = FindShippedFile("commit")) return FirstLineOf(*file);
-  std::error_code error;
-  const std::string self = std::filesystem::read_symlink("/proc/self/exe", error);
+  const std::string self = OwnExecutable();
   const std::string sources = SourcesOf(self);
   struct stat status = {};
   if (sources.empty() || stat(self.c_str(), &status) != 0) return {};
