@@ -5,14 +5,13 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <filesystem>
 #include <memory>
 #include <utility>
 
 #include "conformance/cluster/plan_text.h"
 #include "conformance/targets/interruption.h"
 #include "sim/core/machine/runfiles.h"
-#include "sim/core/text.h"
+#include "sim/core/process/proc.h"
 #include "sim/world/files/writable.h"
 #include "sim/world/sandboxed/sandbox_host.h"
 
@@ -49,9 +48,7 @@ bool CanHaveCheckpoints(const WorldSpec& spec) {
 // A checkpoint cannot tell files without a type apart, such as eventfds and epoll instances. No run
 // inherits one, so that runs with and without a checkpoint are alike.
 void WithholdUntypedDescriptors() {
-  std::error_code error;
-  for (const auto& entry : std::filesystem::directory_iterator("/proc/self/fd", error)) {
-    const int fd = ParseNumber<int>(entry.path().filename().native()).value_or(-1);
+  for (const int fd : NumberedEntriesOf("/proc/self/fd")) {
     struct stat status = {};
     if (fd > STDERR_FILENO && fstat(fd, &status) == 0 && (status.st_mode & S_IFMT) == 0)
       fcntl(fd, F_SETFD, FD_CLOEXEC);
