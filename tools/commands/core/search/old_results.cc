@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cctype>
 #include <filesystem>
-#include <fstream>
 #include <string_view>
 
 #include "conformance/search/lists.h"
@@ -47,8 +46,7 @@ bool LooksLikeResult(const std::string& path, std::string_view format) {
   constexpr std::pair<std::string_view, std::string_view> kBeginnings[] = {
       {"json", R"([{"format":)"}, {"json", R"([{"identity":)"}, {"junit", "<testsuite"},
       {"html", "<!doctypehtml"},  {"trace", "cmapsim:trace"},   {"markdown", "#cmapsim:"}};
-  std::string head(256, '\0');
-  std::ifstream(path).read(head.data(), std::ssize(head));
+  std::string head = FirstBytesOf(path, 256);
   if (head.starts_with("<?xml")) head.erase(0, head.find('>') + 1);
   std::erase_if(head, [](unsigned char c) { return std::isspace(c) != 0; });
   return std::ranges::any_of(kBeginnings, [&](const auto& one) {
