@@ -10,6 +10,7 @@
 #include <csignal>
 #include <cstdint>
 #include <cstdio>
+#include <cstdlib>
 #include <string>
 #include <thread>
 
@@ -63,6 +64,14 @@ CMAPSIM_TEST_F(Cmap, SetsKeysThatTheTestCanRead) {
   double value = 0;
   EXPECT_EQ(cmap_get_double(handle_, "test.a", &value), CS_OK);
   EXPECT_EQ(value, -1.5);
+}
+
+CMAPSIM_TEST(Service, SetsALongTextWithoutTakingAFaultOfTheClient) {
+  cmapsim::Inject("host.malloc.errno, errno: ENOMEM");
+  cmapsim_set_string("test.a", "a text that needs a block of its own");
+  void* const volatile block = std::malloc(1);
+  EXPECT_EQ(block, nullptr);
+  std::free(block);
 }
 
 CMAPSIM_TEST_F(Cmap, HasAFreshServiceInEachTest) { EXPECT_EQ(cmapsim::Get("test.a"), ""); }

@@ -92,8 +92,10 @@ void SetValue(const char* key, const char* value) {
 }
 
 void SetString(const char* key, const char* text) {
+  Body& body = BodyFor("cmapsim_set_string");
+  const HarnessScope harness;
   const Value value = Value::String(text);
-  BodyFor("cmapsim_set_string").Change("cmapsim_set_string", key, &value);
+  body.Change("cmapsim_set_string", key, &value);
 }
 
 void LoadPlan(const char* path) {
