@@ -63,6 +63,14 @@ RC_GTEST_PROP(Text, ParseNumberUndoesAppendNumber, (int64_t number)) {
   RC_ASSERT(ParseNumber<int64_t>(text) == number);
 }
 
+TEST(Text, SplitWordsLeavesOutEmptyParts) {
+  EXPECT_EQ(SplitWords(" a\t\tb c\n"), (std::vector<std::string>{"a", "b", "c"}));
+  EXPECT_EQ(SplitWords("a b,;c", ",;"), (std::vector<std::string>{"a b", "c"}));
+  EXPECT_TRUE(SplitWords(" ").empty());
+}
+
+TEST(Text, LowerCaseChangesOnlyAscii) { EXPECT_EQ(LowerCase("@AZ[\xc4"), "@az[\xc4"); }
+
 }  // namespace
 }  // namespace core
 }  // namespace cmapsim
