@@ -352,7 +352,7 @@ void CompareFindings(const std::string& name, const RecordedSearch& before,
                    one.path});
   }
   const Kind gone =
-      after.search == "sweep" && after.problem.empty() ? Kind::kFixed : Kind::kByChance;
+      after.search == "sweep" && WhyNotComplete(after).empty() ? Kind::kFixed : Kind::kByChance;
   for (const ProgramCause& one : before.findings) {
     if (is_only_in(one, after))
       out.push_back({gone, name, one.id, {}, "in " + Count(one.runs, "run"), "not found"});
@@ -385,11 +385,11 @@ void ComparePair(const RecordedTarget& old, const RecordedTarget& now, Compariso
 
 void ComparePair(const RecordedSearch& old, const RecordedSearch& now, Comparison& out) {
   const std::string name = ComparedName(now);
-  if (!now.problem.empty()) out.problem = "the new search is not complete";
+  const bool is_undecided = now.outcome.status == ExitStatusOf(false, /*is_complete=*/false);
+  if (!now.problem.empty() || is_undecided) out.problem = "the new search is not complete";
   for (const auto& [which, one] : {std::pair("old", &old), std::pair("new", &now)}) {
-    if (one->problem.empty()) continue;
-    out.notes.push_back(
-        fmt::format("{}: the {} search is not complete: {}", name, which, one->problem));
+    if (const std::string why = WhyNotComplete(*one); !why.empty())
+      out.notes.push_back(fmt::format("{}: the {} search is not complete: {}", name, which, why));
   }
   CompareFindings(name, old, now, out.changes);
 }

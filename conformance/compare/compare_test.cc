@@ -221,6 +221,19 @@ TEST(Compare, IgnoresCompatibilityThatIsNotClaimed) {
   EXPECT_EQ(Changes(Target({Met("a", kPass, 100)}), after), List{});
 }
 
+TEST(Compare, CallsNothingFixedIfARunOfTheNewSweepWasNotJudged) {
+  RecordedSearch before = {{}, {}, "sweep", {"client"}, {}, {}, {}};
+  RecordedSearch after = before;
+  before.findings.emplace_back().id = "crash";
+  const auto compared = [&] {
+    return CompareFiles({"old", {}, {Concluded(before)}}, {"new", {}, {Concluded(after)}});
+  };
+  EXPECT_EQ(Kinds(compared()), List{Kind::kFixed});
+  after.counts = {{"not_judged", 1}};
+  EXPECT_EQ(Kinds(compared()), List{Kind::kByChance});
+  EXPECT_EQ(compared().status(), 2);
+}
+
 TEST(Compare, EndsWithTheCounts) {
   const std::string text = FormatComparison(
       Compare({Target({Met("a", kPass, 100)}, 1)}, {Target({Met("a", kFail, 100, 1)}, 2)}));

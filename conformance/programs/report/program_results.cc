@@ -79,14 +79,6 @@ std::string Failure(const ProgramCause& finding) {
   return JunitElement("failure", {{"message", finding.detail}, {"type", finding.id}}, evidence);
 }
 
-// Empty: all runs were made and judged.
-std::string WhyNotComplete(const RecordedSearch& search) {
-  if (!search.problem.empty()) return search.problem;
-  if (search.lacks_faults) return "some faults were not injected";
-  const int64_t not_judged = CountIn(search.counts, "not_judged");
-  return not_judged > 0 ? Count(not_judged, "run") + " could not be judged" : "";
-}
-
 }  // namespace
 
 void RecordCauses(const SortedCauses& sorted, const ProgramCommand& command,
@@ -137,6 +129,13 @@ NamedCounts CountsOfSweep(const SweepResult& swept, int64_t not_in_sample) {
 int64_t CountIn(const NamedCounts& counts, std::string_view name) {
   const auto at = std::ranges::find(counts, name, &NamedCounts::value_type::first);
   return at == counts.end() ? 0 : at->second;
+}
+
+std::string WhyNotComplete(const RecordedSearch& search) {
+  if (!search.problem.empty()) return search.problem;
+  if (search.lacks_faults) return "some faults were not injected";
+  const int64_t not_judged = CountIn(search.counts, "not_judged");
+  return not_judged > 0 ? Count(not_judged, "run") + " could not be judged" : "";
 }
 
 Outcome OutcomeOf(const RecordedSearch& search, bool with_problem) {

@@ -47,6 +47,8 @@ struct RecordedSearch {
   RecordedShare share = {};  // only of a shard
 };
 
+// Empty: all runs were made and judged.
+[[nodiscard]] std::string WhyNotComplete(const RecordedSearch& search);
 // Returns the record with its `outcome` computed from its counts, findings and problem.
 [[nodiscard]] RecordedSearch Concluded(RecordedSearch record);
 // Adds up the counts and findings of the shards of one search, for Merge (shards/merge.h).
