@@ -249,7 +249,8 @@ std::string_view WhyNotJudged(const Trial& trial, const ProgramOutcome& run) {
     return "not judged: it computes without end when a new thread runs first, and may only wait "
            "for another thread; a call in its loop, such as sched_yield, lets that thread go on";
   }
-  if (run.ending.limit != RunLimit::kTrace) return {};
+  // The rounds that fit into the trace show what piles up.
+  if (run.ending.limit != RunLimit::kTrace || IsRemake(trial)) return {};
   return "not judged: the end of runs in which it makes so many calls that the trace is full";
 }
 
