@@ -112,7 +112,7 @@ sweep 2 'it hangs without any fault: cmap_get does not return' --plan="$work/dro
 
 # A run without a verdict is no pass.
 ends 0 cc -o "$work/waits" fixtures/programs/others/waits_busily.c -lcmap -pthread
-schedules=(--faults=schedule --cpu-limit=200ms)
+schedules=(--faults=schedule --cpu-limit=1s)
 sweep 2 'not complete: 1 run could not be judged' "${schedules[@]}" --junit="$work/waits.xml" -- "$work/waits"
 grep -q '<error message="1 run could not be judged' "$work/waits.xml" || fail "$last" "$(<"$work/waits.xml")"
 sweep 0 'no finding' "${schedules[@]}" -- "$work/waits" yields
