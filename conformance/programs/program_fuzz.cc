@@ -77,6 +77,7 @@ struct Result {
   MaybeFinding finding;
   std::vector<uint64_t> features = {};
   std::string problem = {};
+  std::string_view why_not_judged = {};
 };
 
 class Fuzzer {
@@ -194,7 +195,11 @@ class Fuzzer {
     if (is_one_fault && !result.finding && !ground.baseline.daemon &&
         one.transport == given_.transport)
       ground.further.Add(index, one.trial, *run);
-    if (result.finding || !WhyNotJudged(one.trial, *run).empty()) result.run = std::move(*run);
+    if (result.finding) {
+      result.run = std::move(*run);
+    } else {
+      result.why_not_judged = ground.judge.WhyNotJudged(one.trial, *run, runner);
+    }
     return result;
   }
 
@@ -212,10 +217,9 @@ class Fuzzer {
       watch_.Keep(one);
     }
     if (result.finding) return TakeFinding(one, result);
-    if (const std::string_view why = WhyNotJudged(one.trial, result.run); !why.empty()) {
-      AddIfNew(std::string(why), report_.baseline.told);
-      ++state.not_judged;
-    }
+    if (result.why_not_judged.empty()) return;
+    AddIfNew(std::string(result.why_not_judged), report_.baseline.told);
+    ++state.not_judged;
   }
 
   void TakeFinding(const FuzzCase& one, Result& result) {

@@ -136,11 +136,10 @@ class ProgramSubject : public SweepSubject {
       if (options_.pairs && !stays_single && options_.shard.Has(static_cast<int64_t>(rank)))
         AddSeconds(trial, *run, tried);
     }
+    const std::string_view why = finding ? "" : judge_.WhyNotJudged(trial, *run, runner);
+    tried.not_judged = !why.empty();
     const std::lock_guard lock(mutex_);
-    if (const std::string_view why = WhyNotJudged(trial, *run); !finding && !why.empty()) {
-      not_judged_.insert(why);
-      tried.not_judged = true;
-    }
+    if (tried.not_judged) not_judged_.insert(why);
     if (!finding) return tried;
     if (turn.is_pair && IsFoundByOnePartAlone(*finding, *run, trial)) {
       tried.of_one = 1;

@@ -244,14 +244,22 @@ bool MayNeedPreemption(const Trial& trial, const ProgramOutcome& run) {
 
 }  // namespace
 
-std::string_view WhyNotJudged(const Trial& trial, const ProgramOutcome& run) {
+std::string_view ProgramJudge::WhyNotJudged(const Trial& trial, const ProgramOutcome& run,
+                                            ProgramRunner& runner) {
   if (MayNeedPreemption(trial, run)) {
     return "not judged: it computes without end when a new thread runs first, and may only wait "
            "for another thread; a call in its loop, such as sched_yield, lets that thread go on";
   }
   // The rounds that fit into the trace show what piles up.
   if (run.ending.limit != RunLimit::kTrace || IsRemake(trial)) return {};
-  return "not judged: the end of runs in which it makes so many calls that the trace is full";
+  // A program that polls fills the trace of a long wait, and some trials allow it to wait for ever.
+  if (run.end_ns > baseline_.run.end_ns) {
+    ProgramOutcome waiting = run;
+    waiting.ending = RunEnding::Parse("until");
+    if (!Find(trial, waiting, runner)) return {};
+  }
+  return "not judged: the end of runs in which it makes so many calls that the trace is full; a "
+         "shorter `horizon` in the plan ends them sooner";
 }
 
 MaybeFinding ProgramJudge::Find(const Trial& trial, const ProgramOutcome& run,

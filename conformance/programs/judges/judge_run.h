@@ -31,6 +31,9 @@ class ProgramJudge {
   // `runner`: runs the control runs.
   [[nodiscard]] MaybeFinding Find(const Trial& trial, const ProgramOutcome& run,
                                   ProgramRunner& runner);
+  // The note for a run without a finding that could not be judged. Empty: it was judged.
+  [[nodiscard]] std::string_view WhyNotJudged(const Trial& trial, const ProgramOutcome& run,
+                                              ProgramRunner& runner);
 
  private:
   [[nodiscard]] MaybeFinding FindAny(const Trial& trial, const ProgramOutcome& run,
@@ -45,9 +48,6 @@ class ProgramJudge {
   std::mutex mutex_;
   std::map<std::string, std::shared_ptr<const Baseline>> control_runs_;  // by plan
 };
-
-// The note for a run that had no finding only because it could not be judged. Empty: it was judged.
-[[nodiscard]] std::string_view WhyNotJudged(const Trial& trial, const ProgramOutcome& run);
 
 }  // namespace programs
 }  // namespace cmapsim

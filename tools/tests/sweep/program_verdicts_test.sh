@@ -116,6 +116,13 @@ schedules=(--faults=schedule --cpu-limit=1s)
 sweep 2 'not complete: 1 run could not be judged' "${schedules[@]}" --junit="$work/waits.xml" -- "$work/waits"
 grep -q '<error message="1 run could not be judged' "$work/waits.xml" || fail "$last" "$(<"$work/waits.xml")"
 sweep 0 'no finding' "${schedules[@]}" -- "$work/waits" yields
+# A full trace is judged if the program may wait for ever, as for a change that does not last.
+ends 0 cc -o "$work/polls" fixtures/programs/others/polls_often.c -lcmap
+write_plan 'added_keys: [{key: app.limit, value: uint32:10}]
+steps: [{op: set, by: peer, after: 15ms, key: app.limit, value: uint32:20}]'
+sweep 0 'no finding' --plan="$work/plan.yaml" --faults='peer set uint32' -- "$work/polls"
+sweep 2 'the trace is full' --plan="$work/plan.yaml" --faults='service.reply.error*AGAIN' --shard=1/2 \
+  -- "$work/polls" stuck
 
 # --- a server, and the recipe for it
 sweep 2 'it waits for requests on a socket' -- $scripts/http_exporter.py
