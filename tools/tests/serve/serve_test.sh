@@ -98,10 +98,10 @@ says 'horizon` had no effect'
 [[ $err != *'step 1'* ]] || fail "$last" 'a note on what has happened' "$err"
 # A service that ends without an answer has refused nothing.
 # shellcheck disable=SC2016 # for perl
-expect 2 'has not answered' perl -MIO::Socket::UNIX -e '
+expect 2 'has not answered' env -C "$work" perl -MIO::Socket::UNIX -e '
   my $control = IO::Socket::UNIX->new(Local => $ARGV[0], Listen => 1) or die;
   exec $ARGV[1], "serve", "--tell=dump", "--control=$ARGV[0]" if fork;
-  $control->accept' "$work/mute" "$cmapsim"
+  $control->accept' mute "$cmapsim"
 call 2 serve --tell=dump --control="$work/control" -- true
 says 'cannot be used with --tell'
 call 2 serve --tell=' ' --control="$work/control"
