@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "conformance/judge/function_clauses.h"
+#include "conformance/judge/model/map_model.h"
 #include "conformance/search/lists.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
@@ -270,7 +271,9 @@ ErrorOr<void> CheckPossible(const Plan& plan) {
   if (!plan.tasks.empty()) return Error("it needs tasks");
   if (IsOnlySimulated(plan)) return Error("it needs what only the simulated service can do");
   for (const FirstKey& key : plan.keys.value_or(std::vector<FirstKey>())) {
-    if (key.read_only) return Error("it needs a key that clients cannot write");
+    if (key.read_only || !KeyLengthFits(key.key) || !KeyCharactersFit(key.key)) {
+      return Error("it needs a key that clients cannot write");
+    }
   }
   if (plan.steps.empty()) return Error("it makes no call");
   for (const Step* step : StepsById(plan)) {

@@ -141,7 +141,9 @@ TEST(CProgram, SaysWhyNoProgramCanShowIt) {
   EXPECT_EQ(Why("steps: [{op: service, action: kill}]"), "it needs service steps");
   EXPECT_EQ(Why("steps: [{op: set, by: peer, after: 1s, key: a, value: uint8:1}]"),
             "a step happens while the client waits");
-  EXPECT_EQ(Why("keys: [{key: a, value: uint8:1, read_only: true}]\nsteps: []"),
+  EXPECT_EQ(Why("keys: [{key: abc, value: uint8:1, read_only: true}]\nsteps: []"),
+            "it needs a key that clients cannot write");
+  EXPECT_EQ(Why("keys: [{key: a, value: uint8:1}]\nsteps: []"),
             "it needs a key that clients cannot write");
   EXPECT_EQ(Why("steps: [{op: sleep, duration: 1h}]"), "it takes longer than a minute");
   EXPECT_EQ(Why("steps: []"), "it makes no call");

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/judge/model/map_model.h"
 #include "conformance/search/findings/shrinker.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
@@ -222,7 +223,10 @@ class PlanShrinker : public Shrinker<Plan> {
       if (step->key) keys.insert(*step->key);
     }
     for (const std::string& key : keys) {
+      // With a real corosync, a client sets the first keys, so their names must stay valid.
+      const bool is_first = best_.keys && std::ranges::count(*best_.keys, key, &FirstKey::key) > 0;
       for (const size_t size : Smaller<size_t>(key.size(), {0, 1, 3, 4})) {
+        if (is_first && !KeyLengthFits(key.substr(0, size))) continue;
         if (Try([&](Plan& plan) { RenameKey(plan, key, key.substr(0, size)); })) break;
       }
     }

@@ -131,6 +131,18 @@ TEST(ShrinkStructure, KeepsFirstKeysThatAreNeeded) {
   EXPECT_EQ(small, Text("keys: [{key: second, value: uint8:1}]\nsteps: []"));
 }
 
+// Otherwise the plan would not run with a real corosync, or as a C program.
+TEST(ShrinkStructure, LeavesAFirstKeyANameThatClientsCanSet) {
+  const auto small = [](std::string_view text) {
+    const auto shows = [first = PlanOf(text).keys.has_value()](const Plan& plan) {
+      return HasOp(plan, Op::kInc) && (!first || (plan.keys && !plan.keys->empty()));
+    };
+    return ShrinkStructure(PlanOf(text), shows, kNever).plan.steps.at(0).key;
+  };
+  EXPECT_EQ(small("keys: [{key: test.a, value: uint8:1}]\nsteps: [{op: inc, key: test.a}]"), "tes");
+  EXPECT_EQ(small("steps: [{op: inc, key: test.a}]"), "");
+}
+
 TEST(ShrinkStructure, RunsNothingAfterTheDeadline) {
   int runs = 0;
   const ShrunkPlan small = ShrinkStructure(
