@@ -22,7 +22,12 @@ for plan in "${plans[@]}"; do
   fi
   call 1 cluster "fixtures/clusters/$plan"
   before=$(ids)
-  sed -i "s/^steps:$/&\n  - {run: 'true $words'}/" "$work/spelt/$plan"
+  step="  - {run: 'true $words'}"
+  if [[ $before == *daemon.growth/* ]]; then # its id ends with the first step of a round
+    sed -i "s/^  - {measure:/$step\n&/" "$work/spelt/$plan"
+  else
+    sed -i "s/^steps:$/&\n$step/" "$work/spelt/$plan"
+  fi
   call 1 cluster "$work/spelt/$plan"
   prints 'run: "true fence'
   [[ $(ids) == "$before" ]] || fail "$last" "expected: $before" "got: $(ids)"
