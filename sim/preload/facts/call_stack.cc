@@ -11,7 +11,7 @@
 
 // The linker's names for the two ends of this library's code.
 // NOLINTNEXTLINE(bugprone-reserved-identifier)
-extern "C" __attribute__((visibility("hidden"))) const char __ehdr_start[], __etext[];
+extern "C" __attribute__((visibility("hidden"))) const char __ehdr_start[], _etext[];
 
 namespace cmapsim {
 inline namespace preload {
@@ -44,7 +44,7 @@ void WriteFrame(Writer& out, uintptr_t address) {
   void* extra = nullptr;
   // The call stands before its return address, which may already be in the next function.
   const auto* const place = reinterpret_cast<const char*>(address - 1);
-  const bool is_own = place >= +__ehdr_start && place < +__etext;
+  const bool is_own = place >= +__ehdr_start && place < +_etext;
   if (is_own || dladdr1(place, &info, &extra, RTLD_DL_SYMENT) == 0) return;
   const std::string_view file = FileOf(info.dli_fname);
   const auto* const symbol = static_cast<const ElfW(Sym)*>(extra);
