@@ -31,8 +31,8 @@ std::string RowOfTable(const std::string& text, const std::string& title) {
   const size_t begin = text.find("\n" + title + " ");
   if (begin == text.npos) return "no such row";
   std::string row = text.substr(begin + 1, text.find('\n', begin + 1) - begin - 1);
-  const auto doubled = std::ranges::unique(row, [](char a, char b) { return a == ' ' && b == a; });
-  row.erase(doubled.begin(), doubled.end());
+  const auto are_blanks = [](char a, char b) { return a == ' ' && b == a; };
+  row.erase(std::unique(row.begin(), row.end(), are_blanks), row.end());
   return row;
 }
 

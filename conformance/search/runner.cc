@@ -608,10 +608,11 @@ class CheckRun {
     }
     // The sum of a clause has the words and the plan of its first failure, and the other failures
     // name that plan too.
-    const auto others =
-        std::ranges::stable_partition(out, [&](const Result& one) { return one.steps > 0; });
-    std::ranges::stable_partition(
-        others, [&](const Result& one) { return IsBad(report, one) && !one.plan.empty(); });
+    const auto others = std::stable_partition(out.begin(), out.end(),
+                                              [](const Result& one) { return one.steps > 0; });
+    std::stable_partition(others, out.end(), [&](const Result& one) {
+      return IsBad(report, one) && !one.plan.empty();
+    });
     for (Result& result : out) {
       if (!IsBad(report, result) || !result.plan.empty()) continue;
       result.plan = std::ranges::find(out, result.clause, &Result::clause)->plan;

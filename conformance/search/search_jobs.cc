@@ -37,7 +37,8 @@ class JobChooser {
       return job.cases == 0 && (!job.is_asked || job.enumeration);
     });
     // The first findings then come from the properties that are written for their clauses.
-    std::ranges::stable_partition(chosen_.jobs, &SearchJob::is_asked);
+    std::stable_partition(chosen_.jobs.begin(), chosen_.jobs.end(),
+                          [](const SearchJob& job) { return job.is_asked; });
     int64_t first = 0;
     for (SearchJob& job : chosen_.jobs) {
       job.first = std::exchange(first, first + job.cases);

@@ -86,7 +86,7 @@ std::vector<std::string> KeysFoundIn(const History& history) {
   for (const Call& call : history.calls) {
     if (call.Finds() && call.IsOk() && met.insert(call.key).second) keys.push_back(call.key);
   }
-  std::ranges::stable_partition(keys, [](const std::string& key) {
+  std::stable_partition(keys.begin(), keys.end(), [](const std::string& key) {
     return key.find_first_of("0123456789") < key.rfind('.');
   });
   return keys;
