@@ -107,7 +107,7 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   config.real_start = RealNow(CLOCK_REALTIME_COARSE);  // as Linux stamps files
   config.has_namespaces = host.has_namespaces;
   config.needs_keeper = memory.adopted.expected = adopt != nullptr;
-  config.simulates_users = cluster != nullptr && cluster->simulates_users;
+  config.simulates_users = spec.simulates_users;
   config.can_halt = cluster != nullptr;
   config.has_disks = cluster != nullptr && !cluster->disks.empty();
   config.shares_pipes = exec != nullptr && spec.files.changes == FileSpec::kMachine;

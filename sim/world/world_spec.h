@@ -32,7 +32,6 @@ struct AdoptEntry {
 
 // A kind of world: the first process starts the nodes of a cluster, and takes the plan's steps.
 struct ClusterEntry {
-  bool simulates_users = false;         // sim/world/kernel/nodes/users.h
   std::vector<std::string> disks = {};  // the paths of those that the nodes share
   bool is_real = false;  // without the kernel, on the machine's clock (sim/cluster/init/real)
 };
@@ -94,6 +93,7 @@ struct WorldSpec {
   CheckpointSpec checkpoint = {};
   WorldWatcher* watcher = nullptr;  // stops/watcher.h; World::Restore takes its own
   bool real_time = false;           // virtual time passes no faster than real time
+  bool simulates_users = false;     // sim/world/kernel/nodes/users.h
   int output = -1;                  // descriptors for standard output and error; -1: this process's
   int errors = -1;
   std::vector<std::pair<int, int>> descriptors = {};  // more, each with its number in the program

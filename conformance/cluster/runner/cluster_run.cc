@@ -236,9 +236,7 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   };
   StackReader stacks(judge, follow, NameOfDaemon(builds), options.debugger);
   WorldSpec spec = {
-      .entry = ClusterEntry{.simulates_users = !CanBecomeOtherUsers(),
-                            .disks = plan.disks,
-                            .is_real = builds.real_time},
+      .entry = ClusterEntry{.disks = plan.disks, .is_real = builds.real_time},
       .variables = VariablesOfNodes(plan, builds.first, builds.is_sanitized),
       .corosync = *corosync,
       .files = {.changes =
@@ -248,7 +246,8 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
                 .tracks_syncs = plan.loses_unsynced()},
       .bounds = BoundsFor(plan, builds),
       .recording = {.logs = options.logs},
-      .watcher = builds.real_time ? nullptr : &stacks};
+      .watcher = builds.real_time ? nullptr : &stacks,
+      .simulates_users = !CanBecomeOtherUsers()};
   ClusterScenario scenario = {.plan = plan,
                               .timing = judged.rules.timing,
                               .daemons = {builds.first.daemon, builds.other.daemon},
