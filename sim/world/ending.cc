@@ -93,10 +93,7 @@ ErrorOr<std::string> EndingOf(const WorldMemory& world, int status, bool stalls,
 std::string WhyEnded(const WorldMemory& world) {
   switch (world.end.how.load()) {
     case WorldEnd::kUnknownCall:
-      return std::string(world.scheduler.threads[static_cast<size_t>(world.scheduler.running)]
-                             .program.data()) +
-             " makes the system call " + std::to_string(world.end.detail) +
-             ", which a world does not know";
+      return UnknownCall(world, nullptr);
     case WorldEnd::kRefused:
       return std::string("the kernel refuses what a world needs: ") + strerror(world.end.detail);
     case WorldEnd::kProcesses:
