@@ -366,8 +366,7 @@ std::string Daemon::WithLog(const std::string& what) const {
     report += "  " + line + "\n";
   if (!report.empty()) return what + "; a sanitizer has reported:\n" + report;
   const std::string lines = LastLogLines();
-  return what + (lines.empty() ? "; its log is empty: " + options_.log_path
-                               : "; the last lines of its log:\n" + lines);
+  return what + (lines.empty() ? "; its log is empty" : "; the last lines of its log:\n" + lines);
 }
 
 }  // namespace corosync
