@@ -4,6 +4,7 @@
 #include <poll.h>
 #include <signal.h>
 #include <spawn.h>
+#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -11,11 +12,12 @@
 
 #include <array>
 #include <cstring>
-#include <filesystem>
 #include <utility>
 
 #include "sim/core/process/process.h"
 #include "sim/core/real_machine.h"
+#include "sim/world/sandbox/processes.h"
+#include "sim/world/sandbox/sandbox.h"
 
 namespace cmapsim {
 inline namespace world {
@@ -55,24 +57,38 @@ std::shared_ptr<ChildHost> ChildHost::WithKeeper(const WorldFiles& files) {
   return host;
 }
 
-std::shared_ptr<ChildHost> ChildHost::InSandbox(const WorldFiles& files, int input, int job) {
+ErrorOr<std::shared_ptr<ChildHost>> ChildHost::InNewSandbox(const WorldFiles& files, int input,
+                                                            int job) {
   auto host = std::make_shared<ChildHost>();
-  host->facts_ = {.files = files, .has_namespaces = true, .processor = CpuForJob(job)};
+  const bool has_namespaces = EnterSandbox(SandboxPurpose::kDaemonInWorld).has_value();
+  // With namespaces, /dev/shm is the sandbox's own, and ends with it. Without them the remover
+  // starts outside of the sandbox, whose keeper would kill it.
+  const auto directory = has_namespaces ? MakeWorldDirectory() : host->remover_.Start();
+  if (!directory) return Error(directory.error());
+  if (!has_namespaces) {
+    if (const auto entered = GoOnUnderKeeper(); !entered) return Error(entered.error());
+  }
+  prctl(PR_SET_CHILD_SUBREAPER, 1);  // so that Ended finds the orphans of a world
+  host->facts_ = {.files = files,
+                  .directory = *directory,
+                  .has_namespaces = has_namespaces,
+                  .processor = CpuForJob(job)};
   host->input_ = input;
   fcntl(input, F_SETFD, FD_CLOEXEC);
   return host;
 }
 
 ChildHost::~ChildHost() {
-  std::error_code error;
-  if (child_ < 0 && !facts_.directory.empty()) std::filesystem::remove_all(facts_.directory, error);
+  const bool keeper_removes = has_keeper() && child_ >= 0;
+  if (!keeper_removes && !facts_.directory.empty()) RemoveTree(facts_.directory);
   if (end_ >= 0) close(end_);
 }
 
 ErrorOr<void> ChildHost::Prepare() {
-  // A sandbox has a /dev/shm of its own, which ends with it.
-  const auto made = has_keeper() ? remover_.Start() : MakeWorldDirectory();
-  return made.map([this](const std::string& path) { facts_.directory = path; });
+  if (has_keeper())
+    return remover_.Start().map([this](const std::string& path) { facts_.directory = path; });
+  EmptyDirectory(facts_.directory);
+  return {};
 }
 
 ErrorOr<void> ChildHost::Start(const IsolatedStart& first) {
@@ -86,8 +102,11 @@ ErrorOr<void> ChildHost::Start(const IsolatedStart& first) {
   if (has_keeper()) close(ends[1]);
   if (!child) return Error(child.error());
   child_ = *child;
-  remover_.Dismiss();
-  if (!has_keeper()) end_ = static_cast<int>(syscall(SYS_pidfd_open, child_, 0));
+  if (has_keeper()) {
+    remover_.Dismiss();
+  } else {
+    end_ = static_cast<int>(syscall(SYS_pidfd_open, child_, 0));
+  }
   return {};
 }
 
@@ -95,7 +114,11 @@ bool ChildHost::Ended(IsolatedEnd& end, int timeout_ms) {
   pollfd polled = {end_, POLLIN, 0};
   const bool waits = timeout_ms < 0 || poll(&polled, 1, timeout_ms) > 0;
   // An error counts as an end too: a user's program that waits for any child may have reaped ours.
-  return TEMP_FAILURE_RETRY(waitpid(child_, &end.status, waits ? 0 : WNOHANG)) != 0;
+  if (TEMP_FAILURE_RETRY(waitpid(child_, &end.status, waits ? 0 : WNOHANG)) == 0) return false;
+  // The next world has the same directory, and so the same names of sockets. A process that
+  // outlived this world could keep the name `cmap` there.
+  if (!has_keeper()) EndOwnChildren();
+  return true;
 }
 
 void ChildHost::Kill() {

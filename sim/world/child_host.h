@@ -1,4 +1,5 @@
-// Starts the first process of a world as a child of this process, without a sandbox of its own.
+// Starts the first process of a world as a child of this process, so that both have the same
+// process ids.
 //
 //   World::Start(ChildHost::WithKeeper(files), {.entry = AdoptEntry()}, plan);
 #pragma once
@@ -18,11 +19,12 @@ class ChildHost final : public WorldHost {
   // For an adopted process. The kernel's keeper (sim/world/kernel/adoption.h) ends the world, also
   // when this process ends.
   [[nodiscard]] static std::shared_ptr<ChildHost> WithKeeper(const WorldFiles& files);
-  // For a caller in a daemon's sandbox (sim/world/sandbox/sandbox.h), with which the world ends.
-  // `input` becomes the standard input. The world keeps to the nth processor of `job`, counted
-  // round.
-  [[nodiscard]] static std::shared_ptr<ChildHost> InSandbox(const WorldFiles& files, int input,
-                                                            int job);
+  // Goes on in a daemon's sandbox, as EnterSandbox does (sim/world/sandbox/sandbox.h), with
+  // namespaces if the machine allows them. The world ends with that sandbox. The caller may start
+  // no other children, because they are killed with each world. `input` becomes the standard input.
+  // The world keeps to the nth processor of `job`, counted round.
+  [[nodiscard]] static ErrorOr<std::shared_ptr<ChildHost>> InNewSandbox(const WorldFiles& files,
+                                                                        int input, int job);
   ~ChildHost() override;
 
   [[nodiscard]] ErrorOr<void> Prepare() override;
@@ -34,7 +36,7 @@ class ChildHost final : public WorldHost {
  private:
   [[nodiscard]] bool has_keeper() const { return input_ < 0; }
 
-  DirectoryRemover remover_;  // until the keeper runs
+  DirectoryRemover remover_;  // until the kernel's keeper runs, or for a sandbox without namespaces
   int input_ = -1;
   int end_ = -1;  // can be read at the child's end: the socket to the keeper, or a pidfd
   pid_t child_ = -1;

@@ -94,9 +94,14 @@ bool RemoveTree(const std::string& path) {
   if (!error) return true;
   if (!fs::is_directory(fs::symlink_status(path, error))) return false;
   chmod(path.c_str(), S_IRWXU);
-  for (fs::directory_iterator at(path, error), end; at != end; at.increment(error))
-    RemoveTree(at->path());
+  EmptyDirectory(path);
   return rmdir(path.c_str()) == 0;
+}
+
+void EmptyDirectory(const std::string& path) {
+  std::error_code error;
+  for (std::filesystem::directory_iterator at(path, error), end; at != end; at.increment(error))
+    RemoveTree(at->path());
 }
 
 int AboveWorld(int fd) {

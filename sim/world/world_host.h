@@ -83,6 +83,8 @@ class DirectoryRemover {
 
 // Removes a tree, also where a program has taken permissions away. Returns whether it is gone.
 bool RemoveTree(const std::string& path);
+// Removes all that a directory contains, in the same way.
+void EmptyDirectory(const std::string& path);
 // Moves a descriptor above those of a world, so that no dup2 overwrites it.
 [[nodiscard]] int AboveWorld(int fd);
 

@@ -1,11 +1,12 @@
 // Starts a service before the check, to find out which features it has.
 //
-//   auto probed = ProbeService({.command = "python3 cmap_server.py"});
+//   auto probed = LiveTarget::Probe(spec);
 //   if (!probed) ...                     // it did not start: why, with its last lines of output
 //   probed->transports                   // {Transport::kSocket}
 //   probed->not_offered                  // {"the statistics"}
 //
-// The service runs in a sandbox of its own. The installed libcmap makes the requests.
+// A live worker runs the service as it does for the cases: in a world, or on the real clock in
+// namespaces.
 #pragma once
 
 #include <string>
@@ -25,9 +26,10 @@ struct ProbedService {
   std::string version;                   // as `COMMAND --version` prints it; empty: unknown
 };
 
-// Starts the service, tries its transports and features, and stops it.
-// The calling process must have one thread.
-[[nodiscard]] ErrorOr<ProbedService> ProbeService(const DaemonOptions& options);
+// Starts the service, tries its transports and features with the libcmap `library`, and stops it.
+// Only a live worker may call this, inside its world or sandbox.
+[[nodiscard]] ErrorOr<ProbedService> ProbeService(const DaemonOptions& options,
+                                                  const std::string& library);
 
 }  // namespace targets
 }  // namespace cmapsim

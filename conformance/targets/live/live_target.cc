@@ -13,7 +13,7 @@
 namespace cmapsim {
 inline namespace targets {
 
-ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec, bool may_lag) {
+WorkerOptions LiveTarget::LiveOptionsFor(const TargetSpec& spec) {
   const bool is_driver = !spec.driver.empty();
   WorkerOptions worker_options = OptionsFor(spec.worker, spec.library, spec.libqb_directory);
   if (is_driver) {
@@ -35,13 +35,34 @@ ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec, bo
   }
   // A driver and its implementation may be several processes, which take longer to wake.
   if (spec.patient || is_driver) worker_options.arguments.push_back("--grace-ms=240");
-  const bool real_time = spec.real_time || is_driver;
-  if (real_time) worker_options.arguments.emplace_back("--clock=real");
-  if (may_lag || by_command) worker_options.arguments.emplace_back("--events=late");
+  if (spec.real_time || is_driver) worker_options.arguments.emplace_back("--clock=real");
   // Worlds that are opened one after the other get different processors.
   static std::atomic<int> jobs = getpid();
   worker_options.arguments.push_back("--job=" + std::to_string(jobs++));
   worker_options.is_simulated = false;
+  return worker_options;
+}
+
+ErrorOr<ProbedService> LiveTarget::Probe(const TargetSpec& spec) {
+  WorkerOptions worker_options = LiveOptionsFor(spec);
+  worker_options.arguments.emplace_back("--purpose=probe");
+  const auto worker = WorkerProcess::Start(std::move(worker_options));
+  if (!worker) return Error(worker.error());
+  const std::string& said = (*worker)->information();
+  ProbedService probed = {.transports = {},
+                          .not_offered = ListOf(LineOf(said, "lacks")),
+                          .version = std::string(LineOf(said, "version"))};
+  for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
+    if (!LineOf(said, TransportName(transport)).empty()) probed.transports.push_back(transport);
+  }
+  return probed;
+}
+
+ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec, bool may_lag) {
+  const bool is_driver = !spec.driver.empty();
+  const bool by_command = spec.service.starts_with(kByCommand);
+  WorkerOptions worker_options = LiveOptionsFor(spec);
+  if (may_lag || by_command) worker_options.arguments.emplace_back("--events=late");
   auto worker = WorkerProcess::Start(std::move(worker_options));
   if (!worker) return Error(worker.error());
   const std::string& said = (*worker)->information();
@@ -51,7 +72,7 @@ ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec, bo
                                                       : "live",
                            said);
   info.service = spec.service;
-  info.real_time = real_time;
+  info.real_time = spec.real_time || is_driver;
   info.lacking_features = spec.not_offered;
   info.no_service_faults = LineOf(said, "no faults of the service");
   if (is_driver) info.no_service_faults = "the daemon's shim does not know a driver's connections";

@@ -1,5 +1,5 @@
 // A Target that runs a client library beside a real corosync. Its worker runs every plan live, in
-// its own namespaces.
+// a sandbox, which needs namespaces only in real time.
 //
 //   auto target = LiveTarget::Open(
 //       {.worker = worker, .library = library, .corosync = "/usr/sbin/corosync"});
@@ -13,6 +13,7 @@
 #include <memory>
 #include <string>
 
+#include "conformance/targets/daemon/service_probe.h"
 #include "conformance/targets/worker_target.h"
 #include "sim/core/error_or.h"
 
@@ -25,6 +26,8 @@ class LiveTarget : public WorkerTarget {
   // (sim/plan/client/client_task.h). That always holds for a service other than corosync.
   [[nodiscard]] static ErrorOr<std::unique_ptr<LiveTarget>> Open(const TargetSpec& spec,
                                                                  bool may_lag = false);
+  // Finds out what the service of a command offers. `spec.library` makes the requests.
+  [[nodiscard]] static ErrorOr<ProbedService> Probe(const TargetSpec& spec);
   // Runs a plan that shows whether an event comes only some time after the reply to its change.
   [[nodiscard]] bool SendsEventsLate();
   // The daemon's version, as it prints it: "3.1.7".
@@ -32,6 +35,7 @@ class LiveTarget : public WorkerTarget {
 
  private:
   using WorkerTarget::WorkerTarget;
+  [[nodiscard]] static WorkerOptions LiveOptionsFor(const TargetSpec& spec);
 };
 
 }  // namespace targets

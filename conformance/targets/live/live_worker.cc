@@ -5,6 +5,7 @@
 //       [--corosync=PATH | --service-command=COMMAND] [--corosync-library-dir=DIR]
 //       [--transport=shm|socket] [--clock=virtual|real] [--events=prompt|late] [--job=N]
 //       [--log-fd=N] [--case-timeout-ms=N] [--grace-ms=N] [--cpu-limit-ms=N] [--watcher-fd=N]
+//       [--purpose=cases|probe]
 //
 // On the virtual clock it begins worlds (live_worlds.h,
 // sim/world/init/persistent/persistent_world.h), whose first process is this program again.
@@ -30,6 +31,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/targets/daemon/service_probe.h"
 #include "conformance/targets/driver/piped_driver.h"
 #include "conformance/targets/live/live_case.h"
 #include "conformance/targets/live/live_faults.h"
@@ -72,6 +74,7 @@ struct Options {
   std::string driver;  // a shell command, in place of a library
   std::string clock = "virtual";
   std::string events = "prompt";  // "late": they may come after the reply
+  std::string purpose = "cases";  // "probe": it only says what the service offers, and ends
   int log_fd = -1;
   DaemonOptions daemon;
   RealTimeLimits patience;  // in a world only its `cpu_limit` counts
@@ -110,6 +113,7 @@ bool ParseArgument(const std::string& name, const std::string& value, Options& o
       {"--driver", &options.driver},
       {"--clock", &options.clock},
       {"--events", &options.events},
+      {"--purpose", &options.purpose},
       {"--corosync", &options.daemon.binary},
       {"--service-command", &options.daemon.command},
       {"--corosync-library-dir", &options.daemon.library_dir}};
@@ -139,6 +143,13 @@ std::optional<Options> ParseArguments(int argc, char** argv) {
     return std::nullopt;
   }
   return options;
+}
+
+// A further line of the greeting, with the functions or features that a target does not offer.
+std::string LineOfLacks(const std::vector<std::string>& names) {
+  std::string line = "\nlacks: ";
+  for (const std::string& name : names) line += (name == names.front() ? "" : ", ") + name;
+  return line;
 }
 
 // Everything that runs beside the plans, inside the sandbox.
@@ -181,11 +192,7 @@ class Worker {
   std::string Lacks() {
     const SeparateWakeups aside;
     is_new_ = false;
-    std::string information = "\nlacks: ";
-    const std::vector<std::string> missing = NotOffered(api_);
-    for (const std::string& name : missing) {
-      information += (name == missing.front() ? "" : ", ") + name;
-    }
+    std::string information = LineOfLacks(NotOffered(api_));
     if (daemon_.orders() == nullptr || !daemon_.orders()->attached) {
       information += "\nno faults of the service: " + std::string(kNoShim);
     }
@@ -257,6 +264,19 @@ int Refuse(const MessageChannel& control, const std::string& why) {
   return 1;
 }
 
+// Greets the command with what the service offers (LiveTarget::Probe). Returns the exit status.
+int Probe(const Options& options, const MessageChannel& control) {
+  DaemonOptions daemon = options.daemon;
+  daemon.shim.clear();
+  daemon.ready_timeout = std::chrono::seconds(30);
+  const auto probed = ProbeService(daemon, options.library);
+  if (!probed) return Refuse(control, probed.error());
+  std::string greeting = "Rversion: " + probed->version + LineOfLacks(probed->not_offered);
+  for (const Transport transport : probed->transports)
+    greeting += "\n" + std::string(TransportName(transport)) + ": spoken";
+  return control.Send(greeting) ? 0 : 1;
+}
+
 // Runs inside the sandbox. Returns the exit status.
 int Serve(const Options& options, const MessageChannel& control, int log_fd) {
   void* trace =
@@ -299,26 +319,26 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
   const std::filesystem::path self = OwnExecutable();
   words.front() = self;
   setenv("LSAN_OPTIONS", "detect_leaks=0", 1);  // it needs ptrace
-  if (const auto entered = EnterSandbox(SandboxPurpose::kDaemonInWorld); !entered) {
-    return Refuse(control, entered.error());
-  }
   WorldFiles files = WorldFiles().Below(RootOfFile(self, kLiveWorker));
   const bool is_watched = fcntl(options.watcher_fd, F_SETFD, FD_CLOEXEC) == 0;
   // A live world counts no calls, so it needs no preloaded library. With a watcher the shim takes
   // that place, to have a name under which a debugger finds it (NameOfPreload).
   files.preload = is_watched ? ShimPath() : "/dev/null";
+  const auto host = ChildHost::InNewSandbox(files, options.control_fd, options.job);
+  if (!host) return Refuse(control, host.error());
   WatcherLink link(options.watcher_fd);
   const WorldSpec spec = {
       .entry = OwnInitEntry{std::move(words)},
       .variables = OwnVariables(),
       .files = {.changes = FileSpec::kPrivate, .daemons = {options.daemon.binary}},
       .bounds = {.cpu_limit_ns = options.patience.cpu_limit.count() * kMillisecond},
-      .watcher = is_watched ? &link : nullptr};
+      .watcher = is_watched ? &link : nullptr,
+      // corosync admits only root, which an ordinary user is only in a user namespace.
+      .simulates_users = geteuid() != 0};
   // A checkpoint would not repeat what a start does to the machine's files. And a debugger needs
   // the files that a process has mapped.
-  const auto status =
-      RunLiveWorlds(ChildHost::InSandbox(files, options.control_fd, options.job), spec,
-                    /*can_copy=*/WritableDirectories().empty() && !is_watched);
+  const auto status = RunLiveWorlds(*host, spec,
+                                    /*can_copy=*/WritableDirectories().empty() && !is_watched);
   if (!status) return Refuse(control, status.error());
   if (WIFSIGNALED(*status)) raise(WTERMSIG(*status));
   return WEXITSTATUS(*status);
@@ -369,7 +389,7 @@ int Main(int argc, char** argv) {
   if (const auto entered = in_world ? ErrorOr<void>() : EnterSandbox(); !entered) {
     return Refuse(control, entered.error());
   }
-  return Serve(*options, control, log_fd);
+  return options->purpose == "probe" ? Probe(*options, control) : Serve(*options, control, log_fd);
 }
 
 }  // namespace

@@ -42,7 +42,7 @@ std::optional<std::string> Missing() {
       return std::string(kCorosync) + " is missing: install the package corosync";
     }
     if (!InstalledLibcmap()) return "libcmap.so.4 is missing: install the package libcmap4";
-    return SandboxUnavailable();
+    return std::nullopt;
   }();
   return missing;
 }
@@ -71,6 +71,8 @@ class LiveWorkerTest : public testing::TestWithParam<std::string> {
   static bool real_time() { return GetParam() == "real"; }
   void SetUp() override {
     if (const auto missing = Missing()) GTEST_SKIP() << *missing;
+    if (const auto missing = real_time() ? SandboxUnavailable() : std::nullopt)
+      GTEST_SKIP() << *missing;
   }
   void Start(WorkerUse use) {
     use.arguments.push_back("--clock=" + GetParam());

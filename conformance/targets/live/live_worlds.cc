@@ -30,9 +30,7 @@ bool CanNameStatistic(const Step* step) {
 ErrorOr<RunResult> RunOneWorld(const std::shared_ptr<ChildHost>& host, const WorldSpec& spec) {
   const Plan none;
   const auto world = World::Start(host, spec, std::cref(none));
-  auto ended = world ? (*world)->Run() : Error(world.error());
-  RemoveTree(host->facts().directory);
-  return ended;
+  return world ? (*world)->Run() : Error(world.error());
 }
 
 }  // namespace

@@ -9,7 +9,6 @@
 
 #include "conformance/targets/live/live_test_support.h"
 #include "sim/plan/trace/ending.h"
-#include "sim/world/sandbox/sandbox.h"
 
 namespace cmapsim {
 inline namespace targets {
@@ -27,7 +26,6 @@ steps:
 class LostDaemon : public testing::TestWithParam<const char*> {
  protected:
   void SetUp() override {
-    if (const auto missing = SandboxUnavailable()) GTEST_SKIP() << *missing;
     auto right = OpenLiveForTest(Transport::kShm);
     if (!right) GTEST_SKIP() << right.error();
   }

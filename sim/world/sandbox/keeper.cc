@@ -136,9 +136,14 @@ ErrorOr<Sandbox> ForkIntoSandbox(SandboxPurpose purpose, bool or_without) {
     if (HasOwnUsers(kind)) refusal = sandbox.error();
   }
   if (!or_without) return Error(refusal);
-  auto sandbox = ForkInto(purpose, NamespaceKind::kNone);
+  auto sandbox = ForkUnderKeeper();
   if (sandbox) sandbox->no_namespaces = refusal;
   return sandbox;
+}
+
+// The purpose only decides how namespaces are set up.
+ErrorOr<Sandbox> ForkUnderKeeper() {
+  return ForkInto(SandboxPurpose::kProgram, NamespaceKind::kNone);
 }
 
 int AwaitSandbox(const Sandbox& sandbox) {

@@ -34,6 +34,8 @@ struct Sandbox {
 // Forks a process into a new sandbox, and returns twice, like fork(2). The caller must have one
 // thread. With `or_without` it goes on with only the keeper if the machine refuses namespaces.
 [[nodiscard]] ErrorOr<Sandbox> ForkIntoSandbox(SandboxPurpose purpose, bool or_without = false);
+// Like ForkIntoSandbox, but the sandbox has only the keeper, and no namespaces.
+[[nodiscard]] ErrorOr<Sandbox> ForkUnderKeeper();
 
 // Waits until all processes are gone. Returns the status of the one inside, as from wait.
 int AwaitSandbox(const Sandbox& sandbox);

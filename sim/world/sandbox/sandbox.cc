@@ -38,7 +38,7 @@ std::string Remedy(const std::string& refusal) {
     return "too many namespaces, or nested too deeply: see user.max_*_namespaces in sysctl -a";
   }
   return "in a container, allow unshare and mount, as with docker run --security-opt "
-         "seccomp=unconfined --cap-add SYS_ADMIN";
+         "seccomp=unconfined --security-opt apparmor=unconfined --cap-add SYS_ADMIN";
 }
 
 tl::unexpected<std::string> Refused(const std::string& refusal) {
@@ -55,6 +55,20 @@ tl::unexpected<std::string> Refused(const std::string& refusal) {
   _exit(WIFEXITED(status) ? WEXITSTATUS(status) : 1);
 }
 
+// Returns only in the process inside.
+void GoOnInside(Sandbox sandbox, bool awaits_children) {
+  if (sandbox.inside()) {
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    return;
+  }
+  sandbox.link = KeepOnly(sandbox.link);
+  const int status = AwaitSandbox(sandbox);
+  // Process 1 of a container may never reap an orphan.
+  while (awaits_children && TEMP_FAILURE_RETRY(wait(nullptr)) > 0) {
+  }
+  EndLike(status);
+}
+
 // Sends the result of `body`, and ends the process.
 [[noreturn]] void AnswerFromInside(int answer, const std::function<std::string()>& body,
                                    SandboxPurpose purpose) {
@@ -65,14 +79,17 @@ tl::unexpected<std::string> Refused(const std::string& refusal) {
 }  // namespace
 
 ErrorOr<void> EnterSandbox(SandboxPurpose purpose) {
-  auto sandbox = ForkIntoSandbox(purpose);
+  const auto sandbox = ForkIntoSandbox(purpose);
   if (!sandbox) return Refused(sandbox.error());
-  if (sandbox->inside()) {
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-    return {};
-  }
-  sandbox->link = KeepOnly(sandbox->link);
-  EndLike(AwaitSandbox(*sandbox));
+  GoOnInside(*sandbox, /*awaits_children=*/false);
+  return {};
+}
+
+ErrorOr<void> GoOnUnderKeeper() {
+  const auto sandbox = ForkUnderKeeper();
+  if (!sandbox) return Error(sandbox.error());
+  GoOnInside(*sandbox, /*awaits_children=*/true);
+  return {};
 }
 
 std::optional<std::string> SandboxUnavailable(SandboxPurpose purpose) {

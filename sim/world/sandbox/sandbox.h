@@ -25,6 +25,10 @@ inline namespace sandbox {
 // which must have one thread, stays outside. It closes its descriptors from 3 on, waits, and ends
 // like the new process, with the same exit status or signal. Killing it kills the sandbox.
 [[nodiscard]] ErrorOr<void> EnterSandbox(SandboxPurpose purpose = SandboxPurpose::kDaemon);
+// Like EnterSandbox, but without namespaces: only the keeper ends the processes that are left.
+// Nothing hides the machine's corosync there, so only a world may run a daemon. The calling
+// process also waits for its earlier children, which clean up after the sandbox.
+[[nodiscard]] ErrorOr<void> GoOnUnderKeeper();
 
 // Tries a sandbox in a separate process. Returns why it cannot be entered and what to do about it.
 // Nothing: it can.

@@ -3,7 +3,6 @@
 #include <seccomp.h>
 
 #include <cstdlib>
-#include <filesystem>
 #include <utility>
 
 #include "sim/core/machine/runfiles.h"
@@ -44,10 +43,7 @@ ErrorOr<std::shared_ptr<SandboxHost>> SandboxHost::Make(int job, WorldFiles file
 }
 
 ErrorOr<void> SandboxHost::Prepare() {
-  std::error_code error;
-  for (const auto& entry : std::filesystem::directory_iterator(facts_.directory, error)) {
-    RemoveTree(entry.path());
-  }
+  EmptyDirectory(facts_.directory);
   return {};
 }
 

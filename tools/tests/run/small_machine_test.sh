@@ -72,20 +72,6 @@ else
   echo 'SKIPPED a small /dev/shm: this machine refuses a mount namespace'
 fi
 
-# --- namespaces: a check may skip the machine's daemon, but not one that the user has named
-# shellcheck disable=SC2317 # expect calls it
-confined() {
-  unshare --map-root-user sh -c \
-    'echo 0 >/proc/sys/user/max_user_namespaces && exec setpriv --bounding-set=-all --inh-caps=-all "$@"' sh "$@"
-}
-if confined true 2>/dev/null; then
-  few=("$cmapsim" check --transport=shm --cases=50 --clause='cmap_get.value')
-  expect 0 'live: skipped: ' confined "${few[@]}"
-  expect 2 'the daemon of --corosync did not run' confined "${few[@]}" --corosync=/usr/sbin/corosync
-else
-  echo 'SKIPPED a machine without namespaces: this one cannot imitate it'
-fi
-
 # --- processes: the limit does not bind root
 if ((EUID == 0)) && setpriv --ruid=65533 --bounding-set=-all true 2>/dev/null; then
   expect 2 'new process or thread' prlimit --nproc=40 setpriv --ruid=65533 --bounding-set=-all \

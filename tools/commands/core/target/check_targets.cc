@@ -28,7 +28,8 @@ constexpr int kLiveThreadsOfJob = 3;
 // Empty if the user has asked for no particular daemon.
 std::string NamedDaemon(const TargetOptions& target) {
   if (!target.corosync.empty()) return "the daemon of --corosync";
-  return target.corosync_library_dir.empty() ? "" : "the daemon with --corosync-library-dir";
+  if (!target.corosync_library_dir.empty()) return "the daemon with --corosync-library-dir";
+  return target.real_time ? "the daemon with --real-time" : "";
 }
 
 }  // namespace

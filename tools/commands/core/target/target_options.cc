@@ -163,14 +163,21 @@ ErrorOr<void> FindClient(const TargetOptions& options, TestSetup& setup) {
   return {};
 }
 
-ErrorOr<ProbedService> ProbeCommand(const TargetOptions& options) {
-  const std::string option = "--service-command=" + options.service_command + ": ";
-  if (const auto unavailable = SandboxUnavailable()) return Error(option + *unavailable);
-  auto probed = ProbeService({.command = options.service_command,
-                              .library_dir = options.corosync_library_dir,
-                              .ready_timeout = std::chrono::seconds(30)});
-  if (!probed) return Error(option + probed.error());
-  return probed;
+// The installed libcmap asks, because the library under test may be wrong.
+ErrorOr<ProbedService> ProbeCommand(const TestSetup& setup) {
+  const auto library = FindLibcmap();
+  if (!library) {
+    return Error(
+        "no libcmap is installed to ask the service with; install it (Debian: apt-get install "
+        "libcmap4)");
+  }
+  const auto worker = FindWorker(kLiveWorker);
+  if (!worker) return Error(worker.error());
+  return LiveTarget::Probe({.worker = *worker,
+                            .library = *library,
+                            .corosync_library_dir = setup.corosync_library_dir,
+                            .service = std::string(kByCommand) + setup.service_command,
+                            .real_time = setup.real_time});
 }
 
 // A script that starts the daemon does not show its libraries, and so gets no note.
@@ -226,9 +233,9 @@ ErrorOr<TestSetup> PrepareTestSetup(const TargetOptions& given) {
   if (auto client = FindClient(options, setup); !client) return Error(client.error());
   setup.corosync_library_dir = options.corosync_library_dir;
   if (!options.service_command.empty()) {
-    auto probed = ProbeCommand(options);
-    if (!probed) return Error(std::move(probed.error()));
     setup.service_command = options.service_command;
+    auto probed = ProbeCommand(setup);
+    if (!probed) return Error("--service-command=" + setup.service_command + ": " + probed.error());
     setup.service = std::move(*probed);
     return setup;
   }
@@ -251,8 +258,9 @@ ErrorOr<TestSetup> PrepareTestSetup(const TargetOptions& given) {
   if (!setup.served) NoteIgnoredLibraryPath("the daemon", setup.corosync_library_dir);
   if (setup.corosync.empty()) {
     setup.no_live = kInstallCorosync;
-  } else if (const auto unavailable = SandboxUnavailable()) {
-    setup.no_live = *unavailable;
+  } else if (setup.real_time) {
+    // Without a world, only namespaces keep the daemon from the machine's sockets and files.
+    setup.no_live = SandboxUnavailable().value_or("");
   }
   return setup;
 }
