@@ -76,7 +76,11 @@ cc_binary(
 # The program of //conformance:cmap_test.
 cc_binary(
     name = "cmap_test",
-    srcs = ["cmap_test_main.cc"],
+    srcs = [
+        "cmap_test_main.cc",
+        "gtest_output.cc",
+        "gtest_output.h",
+    ],
     data = FOR_CHECK,
     deps = [
         ":for_bazel",

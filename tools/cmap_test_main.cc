@@ -7,8 +7,10 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdio>
 #include <cstdlib>
 #include <deque>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -21,6 +23,7 @@
 #include "conformance/search/lists.h"
 #include "conformance/search/search_jobs.h"
 #include "conformance/spec/clause.h"
+#include "conformance/spec/clause_pattern.h"
 #include "conformance/targets/replay_command.h"
 #include "conformance/written/project_plans.h"
 #include "conformance/written/written_cases.h"
@@ -29,13 +32,35 @@
 #include "tools/bazel_variables.h"
 #include "tools/commands/core/command.h"
 #include "tools/commands/core/command_start.h"
+#include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/options/option_rules.h"
+#include "tools/commands/core/output.h"
 #include "tools/commands/core/search/search_options.h"
 #include "tools/commands/core/target/check_targets.h"
+#include "tools/gtest_output.h"
 
 namespace cmapsim {
 inline namespace tools {
 namespace {
+
+// How one test has ended.
+struct TestEnd {
+  enum Kind : uint8_t { kPassed, kSkipped, kFailed, kNotJudged };
+  Kind kind = kPassed;
+  std::string reason = {};      // why it has not passed
+  std::string departures = {};  // a line for each known departure that it has met
+  int64_t cases = 0;
+};
+
+// A test, which GoogleTest runs unless the filter or the shard leaves it out.
+struct KnownTest {
+  const testing::TestInfo* info;
+  std::function<TestEnd()> run;
+
+  [[nodiscard]] std::string name() const {
+    return fmt::format("{}.{}", info->test_suite_name(), info->name());
+  }
+};
 
 // What the tests of all targets share.
 struct Session {
@@ -46,6 +71,8 @@ struct Session {
   // A test may use a tenth of what is left, because one defect can fail hundreds of tests.
   std::chrono::milliseconds shrink_time{30'000};
   std::vector<TargetReport> tables;  // only the cells of the table of cmap_dispatch
+  std::vector<KnownTest> tests;
+  std::map<TestEnd::Kind, std::string> reasons;  // of the first test that has ended in each way
 };
 
 ErrorOr<void> ReadRapidCheckParameters(Session& session) {
@@ -110,6 +137,25 @@ std::vector<PlannedTarget> WithFilteredSuite(std::vector<PlannedTarget> targets)
   return targets;
 }
 
+// Runs a test, and tells GoogleTest how it has ended.
+class Test : public testing::Test {
+ public:
+  Test(Session& session, std::function<TestEnd()> run) : session_(session), run_(std::move(run)) {}
+
+  void TestBody() override {
+    const TestEnd end = run_();
+    session_.reasons.try_emplace(end.kind, end.reason);
+    if (end.cases > 0) RecordProperty("cases", std::to_string(end.cases));
+    std::fputs(end.departures.c_str(), stdout);
+    if (end.kind == TestEnd::kSkipped) GTEST_SKIP() << end.reason;
+    if (end.kind != TestEnd::kPassed) FAIL() << end.reason;
+  }
+
+ private:
+  Session& session_;
+  std::function<TestEnd()> run_;
+};
+
 // The tests of one target, which the first of them opens.
 class TargetTests {
  public:
@@ -118,63 +164,56 @@ class TargetTests {
 
   void Register() {
     for (const Property* property : EveryProperty())
-      Register(TestNameOf(property->name, property->mode), [=, this] { Run(*property); });
+      Register(TestNameOf(property->name, property->mode), [=, this] { return Run(*property); });
     for (const FixedGroup& group : FixedGroups()) {
       if (group.runs_live || !planned_.runner.generate.live)
-        Register(TestNameOf(group.name), [=, this] { Run(group); });
+        Register(TestNameOf(group.name), [=, this] { return Run(group); });
     }
   }
 
  private:
-  class Test : public testing::Test {
-   public:
-    Test(TargetTests& target, std::function<void()> body)
-        : target_(target), body_(std::move(body)) {}
-    void SetUp() override { target_.Open(); }
-    void TestBody() override { body_(); }
-
-   private:
-    TargetTests& target_;
-    std::function<void()> body_;
-  };
-
-  void Register(const std::string& name, const std::function<void()>& body) {
-    testing::RegisterTest(SuiteOf(planned_).c_str(), name.c_str(), nullptr, nullptr, __FILE__,
-                          __LINE__, [=, this] { return new Test(*this, body); });
+  void Register(const std::string& name, const std::function<TestEnd()>& body) {
+    const auto run = [=, this]() -> TestEnd {
+      if (!planned_.why_not.empty()) return {TestEnd::kSkipped, planned_.why_not};
+      if (!checker_) checker_ = Open();
+      if (!*checker_) return {TestEnd::kNotJudged, "not judged: " + checker_->error()};
+      return body();
+    };
+    const testing::TestInfo* const info =
+        testing::RegisterTest(SuiteOf(planned_).c_str(), name.c_str(), nullptr, nullptr, __FILE__,
+                              __LINE__, [=, this] { return new Test(session_, run); });
+    session_.tests.push_back({info, run});
   }
 
-  void Open() {
-    if (!planned_.why_not.empty()) GTEST_SKIP() << planned_.why_not;
-    if (!checker_) {
-      RunnerOptions options = planned_.runner;
-      options.threads = 1;
-      options.seed = session_.seed;
-      options.steered_cases = 0;
-      options.enumerated = {};
-      options.fixed_cases = {};
-      options.keeps_one_plan = true;
-      options.findings_directory = session_.findings;
-      options.say = [](const std::string& line) { Inform(line); };
-      checker_ = TargetChecker::Open(options);
-      if (*checker_) {
-        for (const SearchJob& job :
-             ChooseJobs(AllProperties(), checker().options(), checker().info()).jobs)
-          shares_[job.property] = job.cases;
-      }
-    }
-    if (!*checker_) FAIL() << "not judged: " << checker_->error();
+  ErrorOr<TargetChecker> Open() {
+    RunnerOptions options = planned_.runner;
+    options.threads = 1;
+    options.seed = session_.seed;
+    options.steered_cases = 0;
+    options.enumerated = {};
+    options.fixed_cases = {};
+    options.keeps_one_plan = true;
+    options.findings_directory = session_.findings;
+    options.say = [](const std::string& line) { Inform(line); };
+    auto opened = TargetChecker::Open(options);
+    if (!opened) return opened;
+    if (std::ranges::count(opened->info().lacking_functions, "cmap_initialize") > 0)
+      return Error("the target lacks cmap_initialize, which nearly each case needs");
+    for (const SearchJob& job : ChooseJobs(AllProperties(), opened->options(), opened->info()).jobs)
+      shares_[job.property] = job.cases;
+    return opened;
   }
 
   TargetChecker& checker() { return **checker_; }
 
-  void Run(const Property& property) {
+  TestEnd Run(const Property& property) {
     RunnerOptions options = checker().options();
     options.cases = session_.cases > 0 ? session_.cases : shares_[&property];
     if (property.small_plans) options.enumerated = {&property, 1};
-    Check(&property, options);
+    return Check(&property, options);
   }
 
-  void Run(const FixedGroup& group) {
+  TestEnd Run(const FixedGroup& group) {
     RunnerOptions options = checker().options();
     options.clause_glob = group.clause_glob;
     options.fixed_cases = [&group](Target& target, WrittenCaseOptions asked) {
@@ -187,45 +226,49 @@ class TargetTests {
       has_judged_plan_ = has_judged_plan_ || !seen.empty();
       return seen;
     };
-    Check(nullptr, options);
+    return Check(nullptr, options);
   }
 
   // `property` is null for written cases.
-  void Check(const Property* property, RunnerOptions& options) {
+  TestEnd Check(const Property* property, RunnerOptions& options) {
     std::vector<Property> properties;
     if (property != nullptr && !property->small_plans) properties = {*property};
     has_judged_plan_ = false;
     options.shrink_limit = session_.shrink_time / 10;
     const auto report = checker().Check(properties, options);
-    if (!report) FAIL() << "not judged: " << report.error();
+    if (!report) return {TestEnd::kNotJudged, "not judged: " + report.error()};
     session_.shrink_time -= std::min(report->shrink_time, options.shrink_limit);
     TargetReport& cells = session_.tables.emplace_back();
     cells.target = report->target;
     cells.claims_compatibility = report->claims_compatibility;
     cells.dispatch_modes = report->dispatch_modes;
-    if (const int64_t cases = report->cases + report->cases_enumerated; cases > 0)
-      testing::Test::RecordProperty("cases", std::to_string(cases));
-    if (IsBad(*report)) FAIL() << Failure(*report);
-    if (!report->problem.empty()) FAIL() << "not complete: " << report->problem;
-    if (!report->unprepared.empty()) FAIL() << "not prepared: " << report->unprepared;
-    Conclude(*report, property);
+    TestEnd end = EndOf(*report, property);
+    end.cases = report->cases + report->cases_enumerated;
+    return end;
   }
 
-  // Prints the known departures, and skips a test that has judged nothing.
-  void Conclude(const TargetReport& report, const Property* property) const {
+  // A test that has judged nothing is skipped.
+  [[nodiscard]] TestEnd EndOf(const TargetReport& report, const Property* property) const {
+    if (IsBad(report)) return {TestEnd::kFailed, Failure(report)};
+    if (!report.problem.empty()) return {TestEnd::kNotJudged, "not complete: " + report.problem};
+    if (!report.unprepared.empty())
+      return {TestEnd::kNotJudged, "not prepared: " + report.unprepared};
     bool has_judged = has_judged_plan_;
     std::string why_not = "it has no case for this target";
+    std::string departures;
     std::set<std::string_view> reasons;
     for (const Result& result : report.results) {
       if (result.property.empty()) continue;
       const Verdict verdict = VerdictFor(report, result);
-      if (verdict == Verdict::kFlaky) FAIL() << "flaky: " << result.clause << ": " << result.detail;
+      if (verdict == Verdict::kFlaky)
+        return {TestEnd::kNotJudged, "flaky: " + result.clause + ": " + result.detail};
       if (verdict == Verdict::kExpectedFail && reasons.insert(result.reason).second)
-        fmt::print("known departure from {}: {}\n", result.clause, result.reason);
+        departures += fmt::format("known departure from {}: {}\n", result.clause, result.reason);
       has_judged = has_judged || (result.cases > 0 && IsOwn(result.clause, property));
       if (result.cases == 0 && !result.detail.empty()) why_not = result.detail;
     }
-    if (!has_judged) GTEST_SKIP() << "nothing was judged: " << why_not;
+    if (!has_judged) return {TestEnd::kSkipped, "nothing was judged: " + why_not, departures};
+    return {TestEnd::kPassed, "", departures};
   }
 
   [[nodiscard]] std::string Failure(const TargetReport& report) const {
@@ -253,45 +296,95 @@ class TargetTests {
   bool has_judged_plan_ = false;  // in the test that runs
 };
 
-// Adds the table of cmap_dispatch to a run of all tests, and notes if the filter has selected none.
+// Adds the table of cmap_dispatch to a run of all tests, and the skipped targets to the last lines.
 class Ending : public testing::EmptyTestEventListener {
  public:
-  Ending(Session& session, bool& is_idle) : session_(session), is_idle_(is_idle) {}
+  Ending(Session& session, const std::vector<PlannedTarget>& targets)
+      : session_(session), targets_(targets) {}
 
   void OnEnvironmentsTearDownStart(const testing::UnitTest& all) override {
     if (all.test_to_run_count() == all.total_test_count())
-      fmt::print("{}\n", FormatDispatchVerdicts(session_.tables, /*fails=*/false, {}));
+      std::puts(FormatDispatchVerdicts(session_.tables, /*fails=*/false, {}).c_str());
     session_.tables.clear();
   }
 
-  void OnTestProgramEnd(const testing::UnitTest& all) override {
-    // A later shard may have no test although the filter matches some.
-    const char* const shard = std::getenv("GTEST_SHARD_INDEX");
-    is_idle_ = all.test_to_run_count() == 0 && (shard == nullptr || shard == std::string_view("0"));
+  void OnTestProgramEnd(const testing::UnitTest& /*all*/) override {
+    has_ended_ = true;
+    for (const PlannedTarget& target : targets_) {
+      if (target.why_not.empty()) continue;
+      std::printf("%s: the whole target is skipped: %s\n", SuiteOf(target).c_str(),
+                  target.why_not.c_str());
+    }
   }
+
+  // False if GoogleTest has only listed the tests, or printed its help.
+  [[nodiscard]] bool has_ended() const { return has_ended_; }
 
  private:
   Session& session_;
-  bool& is_idle_;
+  const std::vector<PlannedTarget>& targets_;
+  bool has_ended_ = false;
 };
 
-int Main(int argc, char** argv) {
-  StartCommand(argc > 0 ? argv[0] : "");
-  testing::InitGoogleTest(&argc, argv);
-  const std::vector<std::string> arguments = WithShippedExamples({argv, argv + argc});
+// For a process in which no test has judged anything. Returns why that is an error, or nothing if
+// it is none.
+std::optional<std::string> WhyFilterIsIdle(const Session& session) {
+  const std::string filter = GTEST_FLAG_GET(filter);
+  std::optional<std::string> why_skipped;
+  if (session.reasons.contains(TestEnd::kSkipped))
+    why_skipped = session.reasons.at(TestEnd::kSkipped);
+  // CTest asks for each test by its name, and counts the skipped ones itself.
+  if (why_skipped && std::ranges::count(session.tests, filter, &KnownTest::name) > 0) return {};
+  // Only a run shows that a test has nothing to judge. So this shard runs the tests of the other
+  // shards, up to the first one that is not skipped.
+  const ClausePattern selected = ClausePattern::Checked(filter);
+  for (const KnownTest& test : session.tests) {
+    if (!test.info->is_in_another_shard() || !selected.Matches(test.name())) continue;
+    if (test.name() == filter) return {};
+    const TestEnd end = test.run();
+    if (end.kind != TestEnd::kSkipped) return {};
+    if (!why_skipped) why_skipped = end.reason;
+  }
+  if (why_skipped) return "the filter selects only tests that are skipped: " + *why_skipped;
+  return "the filter matches no test; --gtest_list_tests lists them";
+}
+
+// Derives the exit status as `check` does. `all_passed` is what GoogleTest says.
+int StatusOfTests(const Session& session, bool all_passed) {
+  if (session.reasons.contains(TestEnd::kFailed)) return kFinding;
+  if (session.reasons.contains(TestEnd::kNotJudged))
+    return FailWith(session.reasons.at(TestEnd::kNotJudged));
+  if (!all_passed) return FailWith("an internal error has ended a test");
+  if (session.reasons.contains(TestEnd::kPassed)) return kConforms;
+  const std::optional<std::string> why_idle = WhyFilterIsIdle(session);
+  return why_idle ? FailWith(*why_idle) : kConforms;
+}
+
+// Finds the targets, and refuses options that ask for a daemon which cannot run.
+ErrorOr<void> FindTargets(const CheckTargetOptions& options, CheckTargets& targets) {
+  if (auto found = targets.Find(options, 0, 1); !found) return found;
+  if (!targets.unchecked().empty()) return Error(targets.unchecked());
+  if (options.service == "both" && !targets.setup().no_live.empty())
+    return Error("--service=both: " + targets.setup().no_live);
+  return {};
+}
+
+// `arguments` are those that GoogleTest has left.
+int RunTests(const std::vector<std::string>& arguments) {
   CommandLine line("cmapsim's conformance suite, as tests of GoogleTest", "cmap_test");
   CheckTargetOptions options;
   AddCheckTargetOptions(line, options);
   DeclareTargetRules(line);
-  if (const auto status = line.Parse(argc, Pointers(arguments).data(), FailWith)) return *status;
+  options.service.clear();  // like "both", but a machine without corosync skips the live tests
+  const auto count = static_cast<int>(arguments.size());
+  if (const auto status = line.Parse(count, Pointers(arguments).data(), FailWith)) return *status;
   const auto bazel = ReadBazelTest([](const char* name) { return std::getenv(name); });
   if (!bazel) return FailWith(bazel.error());
   Session session;
   session.seed = bazel->seed.value_or(1);
   if (const auto read = ReadRapidCheckParameters(session); !read) return FailWith(read.error());
   CheckTargets targets;
-  if (const auto found = targets.Find(options, 0, 1); !found) return FailWith(found.error());
-  if (!targets.unchecked().empty()) return FailWith(targets.unchecked());
+  if (const auto found = FindTargets(options, targets); !found) return FailWith(found.error());
   for (const std::string& skipped : targets.skipped()) Inform(skipped);
   session.outputs = bazel->outputs_dir;
   session.findings = FindingDirectoryOf(bazel->FindingsDirectory() + "/cmap_test",
@@ -299,10 +392,23 @@ int Main(int argc, char** argv) {
   const std::vector<PlannedTarget> all = WithFilteredSuite(targets.all());
   std::deque<TargetTests> tests;
   for (const PlannedTarget& planned : all) tests.emplace_back(planned, session).Register();
-  bool is_idle = false;
-  testing::UnitTest::GetInstance()->listeners().Append(new Ending(session, is_idle));
-  const int status = RUN_ALL_TESTS();
-  return is_idle ? FailWith("the filter matches no test; --gtest_list_tests lists them") : status;
+  auto* const ending = new Ending(session, all);  // GoogleTest owns it
+  testing::UnitTest::GetInstance()->listeners().Append(ending);
+  const bool all_passed = RUN_ALL_TESTS() == 0;
+  std::fflush(stdout);  // so that a message on standard error comes last
+  return ending->has_ended() ? StatusOfTests(session, all_passed) : kConforms;
+}
+
+int Main(int argc, char** argv) {
+  StartCommand(argc > 0 ? argv[0] : "");
+  std::vector<std::string> arguments(argv, argv + argc);
+  const GtestOutput output(arguments);
+  std::vector<char*> words = Pointers(arguments);
+  int count = static_cast<int>(arguments.size());
+  testing::InitGoogleTest(&count, words.data());
+  const int status = RunTests(WithShippedExamples({words.begin(), words.begin() + count}));
+  const auto written = output.Write();
+  return written ? StatusAfterOutput(status) : FailWith(written.error());
 }
 
 }  // namespace

@@ -22,8 +22,38 @@ GTEST_TOTAL_SHARDS=2 GTEST_SHARD_INDEX=0 suite 2 no.such.test
 suite 0 $one --transport=socket
 prints 'the options leave this target out'
 suite 2 $one --corosync="$work/absent"
-suite 1 $one --library="$(gcc -print-file-name=libqb.so)"
+
+# --- What was not judged gives 2, as in `check`.
+suite 2 $one --library="$(gcc -print-file-name=libqb.so)"
 prints 'not judged: '
+says 'cmap_test: not judged: '
+suite 2 '*_shm.dispatch/ONE/one_pending' --corosync=/bin/false
+says 'not judged: '
+
+# --- A wildcard must select a test that is not skipped, in whichever shard.
+suite 2 'live_shm.*' --service=sim
+says 'only tests that are skipped: the options leave this target out'
+[[ ${out##*$'\n'} == 'live_shm: the whole target is skipped: '* ]] || fail "$last" "the last line: ${out##*$'\n'}"
+for shard in 0 1 2; do
+  export GTEST_TOTAL_SHARDS=3 GTEST_SHARD_INDEX=$shard
+  suite 2 'simulated_*.enumerated/without_knet'
+  says 'only tests that are skipped: nothing was judged'
+  suite 0 "simulated_*.enumerated/without_knet:$one"
+  suite 0 simulated_shm.enumerated/without_knet
+done
+unset GTEST_TOTAL_SHARDS GTEST_SHARD_INDEX
+
+# --- Results that cannot be written give 2. Others go where GoogleTest would put them.
+for place in xml:/dev/full json:/dev/full xml:/dev/null/result.xml html:result.html; do
+  suite 2 $one --gtest_output=$place
+done
+XML_OUTPUT_FILE=/dev/full ends 2 tools/cmap_test --gtest_filter=$one
+says '/dev/full: cannot be written'
+ends 2 sh -c "tools/cmap_test --gtest_filter=$one >/dev/full"
+for name in cmap_test cmap_test_1; do
+  suite 0 $one --gtest_output="json:$work/new/"
+  ends 0 jq --exit-status '.tests == 1' "$work/new/$name.json"
+done
 
 RC_PARAMS='max_success=7 noshrink=1' suite 0 $one
 says 'noshrink=1 has no effect'

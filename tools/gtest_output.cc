@@ -1,0 +1,56 @@
+#include "tools/gtest_output.h"
+
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <string_view>
+
+#include "sim/core/files/atomic_file.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace tools {
+namespace {
+
+constexpr std::string_view kOutputOption = "--gtest_output=";
+
+// Chooses the file's name as GoogleTest does.
+std::filesystem::path FileOfResults(const std::string& format, const std::string& place) {
+  if (place.empty()) return "test_detail." + format;
+  if (!place.ends_with('/')) return place;
+  std::string path = fmt::format("{}cmap_test.{}", place, format);
+  std::error_code error;
+  for (int number = 1; std::filesystem::exists(path, error); ++number)
+    path = fmt::format("{}cmap_test_{}.{}", place, number, format);
+  return path;
+}
+
+}  // namespace
+
+GtestOutput::GtestOutput(std::vector<std::string>& arguments) {
+  std::string asked = GTEST_FLAG_GET(output);  // from GTEST_OUTPUT or Bazel's XML_OUTPUT_FILE
+  for (const std::string& argument : arguments) {
+    if (argument.starts_with(kOutputOption)) asked = argument.substr(kOutputOption.size());
+  }
+  std::string_view rest = asked;
+  format_ = TakeTo(rest, ":");
+  place_ = rest;
+  if (!format_.empty())
+    arguments.push_back(fmt::format("{}{}:/proc/self/fd/{}", kOutputOption, format_, memory_.fd()));
+}
+
+ErrorOr<void> GtestOutput::Write() const {
+  if (format_.empty()) return {};
+  if (format_ != "xml" && format_ != "json")
+    return Error(fmt::format("{}{}: expected xml:PATH or json:PATH", kOutputOption, format_));
+  const std::string text = memory_.Read();
+  if (text.empty()) return {};  // as after --help
+  const std::filesystem::path file = FileOfResults(format_, place_);
+  std::error_code error;
+  std::filesystem::create_directories(file.parent_path(), error);
+  return WriteFileAtomically(file, text);
+}
+
+}  // namespace tools
+}  // namespace cmapsim
