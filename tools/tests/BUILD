@@ -336,6 +336,19 @@ test_in_parts(
 )
 
 sh_test(
+    name = "without_namespaces_test",
+    size = "large",
+    srcs = ["check/without_namespaces_test.sh"],
+    data = COMMAND + [
+        "//fixtures/drivers:sources",
+        "//fixtures/isolation:without_namespaces",
+        "//fixtures/services",
+        "//tools:cmap_test",
+    ],
+    tags = NO_SANITIZER + ["no-sandbox"],
+)
+
+sh_test(
     name = "serve_users_test",
     srcs = ["serve/serve_users_test.sh"],
     data = COMMAND,
