@@ -5,7 +5,8 @@ load("//tools/bazel:component.bzl", "NO_SANITIZER")
 
 exports_files(["defs.bzl"])
 
-# The conformance suite as tests of GoogleTest, for the machine's libcmap and corosync.
+# The conformance suite as tests of GoogleTest, for the machine's libcmap and corosync. It is never
+# cached, because Bazel does not notice a change of a build that --test_arg names.
 sh_test(
     name = "cmap_test",
     size = "large",
@@ -14,6 +15,6 @@ sh_test(
         "@system//:corosync_daemon",
         "@system//:libcmap",
     ],
-    tags = NO_SANITIZER,
+    tags = NO_SANITIZER + ["external"],
     visibility = ["//visibility:public"],
 )

@@ -138,7 +138,7 @@ def cmap_conformance_test(
         corosync_library_dir = corosync_library_dir or "",
         expectations = expectations,
         cases = cases,
-        **common_attributes(kwargs, shards, [library_path, corosync, corosync_library_dir])
+        **common_attributes(kwargs, shards, [library_path, corosync, corosync_library_dir], [driver, service_command])
     )
 
 def _corpus_directory(ctx):
@@ -229,5 +229,5 @@ def cmap_client_test(
         runs = runs,
         corpus = corpus,
         options = options,
-        **common_attributes(kwargs, shards, [program_path])
+        **common_attributes(kwargs, shards, [program_path], [options])
     )

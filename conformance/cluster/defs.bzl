@@ -94,5 +94,5 @@ def cmap_cluster_test(
         corosync = corosync,
         other = other,
         options = options,
-        **common_attributes(kwargs, shards, [corosync, other])
+        **common_attributes(kwargs, shards, [corosync, other], [options])
     )

@@ -35,7 +35,25 @@ def is_path(value):
     """Whether an attribute that takes a label or an absolute path has a path."""
     return type(value) == "string" and value.startswith("/") and not value.startswith("//")
 
-def common_attributes(kwargs, shards, paths):
+# What can stand before a path in an argument, a variable or a shell's command.
+_BEFORE_PATH = " \t\n=:,;'\"@<>(|&"
+
+def _has_absolute_path(text):
+    for separator in _BEFORE_PATH.elems():
+        text = text.replace(separator, " ")
+    for word in text.split(" "):
+        path = word[2:] if word.startswith("-") else word  # as in -f/etc/daemon.conf
+        if is_path(path) or path.startswith("///"):  # the latter is of a URL with file:
+            return True
+    return False
+
+def _may_name_absolute_path(value):
+    if type(value) == "select":  # a macro cannot look into it
+        return True
+    texts = value.values() if type(value) == "dict" else [value] if type(value) == "string" else value
+    return any([_has_absolute_path(text) for text in texts or []])
+
+def common_attributes(kwargs, shards, paths, commands):
     """Completes the attributes that every test has.
 
     Args:
@@ -43,6 +61,8 @@ def common_attributes(kwargs, shards, paths):
       shards: the macros' other name for shard_count.
       paths: the values of attributes that may name a file of the machine. Bazel does not notice
         that such a file has changed, so the test gets the tag "external".
+      commands: the values of attributes with commands or options. The test gets that tag too if
+        they, `args` or `env` contain an absolute path.
     Returns:
       the attributes.
     """
@@ -53,7 +73,9 @@ def common_attributes(kwargs, shards, paths):
         attributes["shard_count"] = shards
 
     # A macro cannot look into a select().
-    if [path for path in paths if type(path) == "select" or (path and not path.startswith("$("))]:
+    names_file = any([type(path) == "select" or (path and not path.startswith("$(")) for path in paths])
+    texts = commands + [kwargs.get("args"), kwargs.get("env")]
+    if names_file or any([_may_name_absolute_path(value) for value in texts]):
         attributes["tags"] = (kwargs.get("tags") or []) + ["external"]
     return attributes
 

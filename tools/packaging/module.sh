@@ -28,6 +28,7 @@ sh_test(
         "@system//:corosync_daemon",
         "@system//:libcmap",
     ],
+    tags = ["external"],
     visibility = ["//visibility:public"],
 )
 END
