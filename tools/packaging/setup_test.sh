@@ -21,7 +21,11 @@ export -f exec
 } >>"$SAID"
 END
 chmod +x "$TEST_TMPDIR"/bin/*
-PATH=$TEST_TMPDIR/bin:$PATH
+whole_path=$PATH
+for name in awk bash cat chmod comm dirname env fold grep ln mkdir mktemp rm sed sort tee uname; do
+  ln -s "$(command -v "$name")" "$TEST_TMPDIR/bin/"
+done
+PATH=$TEST_TMPDIR/bin
 
 failures=0
 expect() { # PATTERN
@@ -43,11 +47,32 @@ expect '!(*chromium*)'
 tools/setup browser
 expect '* chromium-headless-shell *'
 
+# A Bazel that is there stays, and one that is too old is named.
+with_bazel() { # VERSION
+  printf '#!/bin/sh\necho "bazel %s"\n' "$1" >"$TEST_TMPDIR/bin/bazel" && chmod +x "$TEST_TMPDIR/bin/bazel"
+  said=$(tools/setup 2>&1) || echo "$said: status $?" >"$SAID"
+}
+for version in 7.4.0 '7.7.1- (@non-git)' 7.10.0 9.0.0rc1 10.0.0; do
+  with_bazel "$version"
+  expect '!(*bazel-[bprs]*)'
+  expect '* corosync *'
+done
+for version in no_version 4.2.3; do
+  with_bazel "$version"
+  expect '!(*bazel-bootstrap*)'
+  expect '* bazel-rules-cc *'
+done
+for version in 6.5.0 7.3.2; do
+  with_bazel "$version"
+  expect "*/bin/bazel is Bazel $version, which is too old; expected 7.4 *status 2"
+done
+
 # Another processor is refused before apt is asked.
+rm "$TEST_TMPDIR/bin/uname"
 printf '#!/bin/sh\necho aarch64\n' >"$TEST_TMPDIR/bin/uname" && chmod +x "$TEST_TMPDIR/bin/uname"
 { tools/setup 2>&1; echo "status $?"; } >"$SAID"
 expect '*aarch64*only on x86-64*status 2'
-rm "$TEST_TMPDIR/bin/uname"
+PATH=$whole_path
 
 # Without apt, it goes on if the files are there, and otherwise names those that are missing.
 other=$TEST_TMPDIR/other
