@@ -43,8 +43,15 @@ done
 latest() {
   readelf --version-info "${programs[@]}" "$libraries"/* | grep -oE "Name: $1_[0-9.]+" | sed 's/.*_//' | sort -V | tail -n 1
 }
+glibc=$(latest GLIBC) glibcxx=$(latest GLIBCXX)
+# The manual promises these versions, which RHEL 9 and Ubuntu 22.04 have.
+is_at_most() { printf '%s\n' "$1" "$2" | sort --version-sort --check=quiet; }
+if ! is_at_most "$glibc" 2.34 || ! is_at_most "$glibcxx" 3.4.29; then
+  echo "tools/package: warning: this archive needs glibc $glibc and a libstdc++ with GLIBCXX_$glibcxx;" \
+    'build it on Debian 12 for systems with glibc 2.34 and the libstdc++ of GCC 11' >&2
+fi
 rm "$prefix"/bin/{cmapsim,cmap_test}
-sed -e "s/@GLIBC@/$(latest GLIBC)/" -e "s/@GLIBCXX@/GLIBCXX_$(latest GLIBCXX)/" \
+sed -e "s/@GLIBC@/$glibc/" -e "s/@GLIBCXX@/GLIBCXX_$glibcxx/" \
   "$(dirname "${BASH_SOURCE[0]}")/launcher.sh" >"$prefix/bin/cmapsim"
 sed 's/^program=.*/program=cmap_test/' "$prefix/bin/cmapsim" >"$prefix/bin/cmap_test"
 chmod 755 "$prefix"/bin/{cmapsim,cmap_test}
