@@ -18,33 +18,54 @@ filegroup(
     visibility = ["//tools/packaging:__pkg__"],
 )
 
-# Commands in documents run.
+# The documents, and the files that their links and commands name.
+DOCUMENTS = glob([
+    "**/*.md",
+    "**/*.png",
+    "recipes/**",
+    "schemas/*.json",
+]) + [
+    "//:CHANGELOG.md",
+    "//:CONTRIBUTING.md",
+    "//:LICENSE",
+    "//:README.md",
+    "//:fixtures/example_workspace/README.md",
+    "//fixtures/clusters",
+    "//fixtures/drivers:sources",
+    "//fixtures/example_project",
+    "//fixtures/expectations:corosync.yaml",
+    "//fixtures/expectations:corosync_cluster.yaml",
+    "//fixtures/expectations:corosync_sweep.yaml",
+    "//fixtures/expectations:corosync_sweep_ends.yaml",
+    "//fixtures/plans",
+    "//fixtures/programs/scripts",
+    "//fixtures/services",
+]
+
+sh_test(
+    name = "links_test",
+    size = "small",
+    srcs = ["links_test.sh"],
+    data = DOCUMENTS,
+)
+
+sh_test(
+    name = "ci_job_test",
+    size = "small",
+    srcs = ["ci_job_test.sh"],
+    data = [
+        "recipes/ci_job.sh",
+        "//tools/tests:run_testing.sh",
+    ],
+)
+
+# Commands in documents run. CI runs them as an ordinary user, in tools/dev/machines.
 sh_test(
     name = "commands_test",
-    size = "large",
+    size = "enormous",
     srcs = ["commands_test.sh"],
-    data = glob([
-        "**/*.md",
-        "**/*.png",
-        "recipes/**",
-        "schemas/*.json",
-    ]) + [
-        "//:CHANGELOG.md",
-        "//:CONTRIBUTING.md",
-        "//:LICENSE",
-        "//:README.md",
-        "//:fixtures/example_workspace/README.md",
+    data = DOCUMENTS + [
         "//conformance/differential:campaign",
-        "//fixtures/clusters",
-        "//fixtures/drivers:sources",
-        "//fixtures/example_project",
-        "//fixtures/expectations:corosync.yaml",
-        "//fixtures/expectations:corosync_cluster.yaml",
-        "//fixtures/expectations:corosync_sweep.yaml",
-        "//fixtures/expectations:corosync_sweep_ends.yaml",
-        "//fixtures/plans",
-        "//fixtures/programs/scripts",
-        "//fixtures/services",
         "//tools:cmapsim",
         "//tools:setup",
         "//tools:test",

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs every command in README.md, CONTRIBUTING.md and docs/ that is in a block marked `console`, on
 # a line "$ command". It uses the cmapsim that was built. Of scripts and the campaign it only
-# checks that they exist, because they take long or would run this test. It also follows each link.
+# checks that they exist, because they take long or would run this test.
 #
 # With documents as arguments, it runs only their cmapsim commands, with the cmapsim in PATH.
 set -euo pipefail
@@ -63,22 +63,6 @@ for document in "${documents[@]}"; do
     esac
   done <"$document"
 done
-
-# The anchors of a document: its headings, as forges write them.
-anchors() {
-  sed -nE 's/^#+ //p' "$1" | tr '[:upper:] ' '[:lower:]-' | tr -cd '[:alnum:]_\n-'
-}
-
-# The file of every relative link must exist, and have the link's anchor.
-while [[ -n $root ]] && IFS=: read -r document link; do
-  file=$document
-  [[ $link == '#'* ]] || file=$(dirname "$document")/${link%%#*}
-  if [[ ! -e $file ]]; then
-    fail "$document: no $link"
-  elif [[ $link == *'#'* ]] && ! grep -qxF -- "${link#*#}" <(anchors "$file"); then
-    fail "$document: no heading for $link"
-  fi
-done < <(grep -oHE '\]\([^):]+\)' "${documents[@]}" | sed -E 's/\]\(([^)]*)\)/\1/')
 
 ((count >= least)) || fail "only $count commands were found in the documents"
 echo "$count commands"

@@ -1,8 +1,10 @@
 #!/bin/sh
 # A CI job for any distribution: ci_job.sh ARCHIVE BUILD [PROGRAM ARG...]
 #
-# Checks the libcmap of BUILD, which is a built tree of corosync or the library itself. If a program
-# is named, it sweeps that too. It needs no root. Keep the directory cmapsim-results as an artifact.
+# If BUILD is a built or installed tree of corosync, the job checks its daemon and its libcmap.
+# Otherwise BUILD is a libcmap or its directory, and the daemon is the installed one, if any.
+# If a program is named, the job sweeps that too. It needs no root and no namespaces.
+# Keep the directory cmapsim-results as an artifact.
 set -eu
 archive=$1 build=$2
 shift 2
@@ -12,11 +14,15 @@ trap 'rm -rf "$tool"' EXIT
 tar --extract --file="$archive" --directory="$tool" --strip-components=1
 PATH=$tool/bin:$PATH
 mkdir -p $results
-rm -f $results/*.json
+rm -f $results/*.json $results/*.xml $results/report.html
 
+option=--library
+if [ -d "$build/exec" ] || [ -e "$build/sbin/corosync" ] || [ -e "$build/usr/sbin/corosync" ]; then
+  option=--corosync
+fi
 status=0
-cmapsim check --service=sim --library="$build" --findings=$results \
-  --format=json --output=$results/check.json || status=$?
+cmapsim check $option="$build" --findings=$results --json=$results/check.json --junit=$results/check.xml ||
+  status=$?
 if [ $# -gt 0 ]; then
   cmapsim sweep --output=$results --json=$results/sweep.json --junit=$results/sweep.xml -- "$@" || status=$?
 fi
