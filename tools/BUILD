@@ -113,6 +113,20 @@ cmap_conformance_test(
     tags = NO_SANITIZER,
 )
 
+# The machine's library and daemon at two more seeds. Named like a user's file, the shipped one
+# demands its departures of Debian's build.
+[cmap_conformance_test(
+    name = "installed_build_seed_{}_test".format(seed),
+    size = "enormous",
+    args = ["--seed={}".format(seed)],
+    expectations = expectations,
+    service = "both",
+    tags = NO_SANITIZER,
+) for seed, expectations in {
+    13: None,
+    22: "//fixtures/expectations:corosync.yaml",
+}.items()]
+
 # cmapsim's own service conforms as a real daemon does.
 cmap_conformance_test(
     name = "served_library_test",

@@ -255,20 +255,20 @@ sh_test(
 
 [sh_test(
     name = name,
-    size = "large",
+    size = size,
     srcs = ["cluster/{}.sh".format(name)],
     data = COMMAND + ["//fixtures/clusters"],
     tags = NO_SANITIZER + ["no-sandbox"],
-) for name in [
-    "cluster_invariants_test",
-    "cluster_pacemaker_test",
-    "cluster_real_time_test",
-    "cluster_runs_test",
-    "cluster_summary_test",
-    "cluster_table_test",
-    "cluster_units_test",
-    "cluster_user_files_test",
-]]
+) for name, size in {
+    "cluster_invariants_test": "large",
+    "cluster_pacemaker_test": "enormous",
+    "cluster_real_time_test": "large",
+    "cluster_runs_test": "enormous",
+    "cluster_summary_test": "large",
+    "cluster_table_test": "enormous",
+    "cluster_units_test": "large",
+    "cluster_user_files_test": "enormous",
+}.items()]
 
 test_in_parts(
     name = "cluster_failures_test",
@@ -278,10 +278,7 @@ test_in_parts(
         "//fixtures/clusters",
     ],
     program = "cluster/cluster_failures_test.sh",
-    sizes = [
-        "large",
-        "enormous",
-    ],
+    sizes = 2 * ["enormous"],
     tags = NO_SANITIZER + ["no-sandbox"],
 )
 

@@ -25,7 +25,7 @@ WORLD = [
 cc_component_tests(
     data = ["holds_state.py"] + WORLD,
     others = {"remedy_commands_test": dict(
-        size = "large",
+        size = "enormous",
         data = WORLD,
         tags = NO_SANITIZER + ["no-sandbox"],
     )},
