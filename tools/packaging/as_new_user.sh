@@ -29,7 +29,7 @@ pages=("$documents/docs/README.md")
 
 lacks=
 [[ $place != no-namespaces ]] || lacks='namespaces'
-try "$lacks" check --service=corosync --cases=20 --clause='cmap_get.*'
+try '' check --service=corosync --cases=20 --clause='cmap_get.*'
 try "$lacks" check --service=corosync --cases=5 --clause='cmap_get.*' --transport=socket --real-time
 try '' run --corosync --trace=run.trace -- sh -c 'corosync-quorumtool -s'
 
