@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
+#include <fstream>
 #include <string_view>
 
 #include "sim/core/files/atomic_file.h"
@@ -14,6 +15,21 @@ inline namespace tools {
 namespace {
 
 constexpr std::string_view kOutputOption = "--gtest_output=";
+
+// Replaces each --gtest_flagfile by the lines of its file.
+std::vector<std::string> WithFlagFiles(const std::vector<std::string>& arguments) {
+  constexpr std::string_view kFlagFile = "--gtest_flagfile=";
+  std::vector<std::string> options;
+  for (const std::string& argument : arguments) {
+    if (!argument.starts_with(kFlagFile)) {
+      options.push_back(argument);
+      continue;
+    }
+    std::ifstream file(argument.substr(kFlagFile.size()));
+    for (std::string line; std::getline(file, line);) options.push_back(line);
+  }
+  return options;
+}
 
 // Chooses the file's name as GoogleTest does.
 std::filesystem::path FileOfResults(const std::string& format, const std::string& place) {
@@ -30,8 +46,8 @@ std::filesystem::path FileOfResults(const std::string& format, const std::string
 
 GtestOutput::GtestOutput(std::vector<std::string>& arguments) {
   std::string asked = GTEST_FLAG_GET(output);  // from GTEST_OUTPUT or Bazel's XML_OUTPUT_FILE
-  for (const std::string& argument : arguments) {
-    if (argument.starts_with(kOutputOption)) asked = argument.substr(kOutputOption.size());
+  for (const std::string& option : WithFlagFiles(arguments)) {
+    if (option.starts_with(kOutputOption)) asked = option.substr(kOutputOption.size());
   }
   std::string_view rest = asked;
   format_ = TakeTo(rest, ":");

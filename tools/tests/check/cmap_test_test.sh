@@ -40,6 +40,7 @@ for shard in 0 1 2; do
   says 'only tests that are skipped: nothing was judged'
   suite 0 "simulated_*.enumerated/without_knet:$one"
   suite 0 simulated_shm.enumerated/without_knet
+  suite 2 "${one%g}[g]"
 done
 unset GTEST_TOTAL_SHARDS GTEST_SHARD_INDEX
 
@@ -47,6 +48,8 @@ unset GTEST_TOTAL_SHARDS GTEST_SHARD_INDEX
 for place in xml:/dev/full json:/dev/full xml:/dev/null/result.xml html:result.html; do
   suite 2 $one --gtest_output=$place
 done
+echo --gtest_output=xml:/dev/full >"$work/flags"
+suite 2 $one --gtest_flagfile="$work/flags"
 XML_OUTPUT_FILE=/dev/full ends 2 tools/cmap_test --gtest_filter=$one
 says '/dev/full: cannot be written'
 ends 2 sh -c "tools/cmap_test --gtest_filter=$one >/dev/full"
