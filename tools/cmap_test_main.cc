@@ -326,6 +326,16 @@ class Ending : public testing::EmptyTestEventListener {
   bool has_ended_ = false;
 };
 
+// In a filter of GoogleTest, a bracket and a backslash stand for themselves.
+ClausePattern PatternOfFilter(const std::string& filter) {
+  std::string escaped;
+  for (const char character : filter) {
+    if (character == '[' || character == '\\') escaped += '\\';
+    escaped += character;
+  }
+  return ClausePattern::Checked(escaped);
+}
+
 // For a process in which no test has judged anything. Returns why that is an error, or nothing if
 // it is none.
 std::optional<std::string> WhyFilterIsIdle(const Session& session) {
@@ -337,7 +347,7 @@ std::optional<std::string> WhyFilterIsIdle(const Session& session) {
   if (why_skipped && std::ranges::count(session.tests, filter, &KnownTest::name) > 0) return {};
   // Only a run shows that a test has nothing to judge. So this shard runs the tests of the other
   // shards, up to the first one that is not skipped.
-  const ClausePattern selected = ClausePattern::Checked(filter);
+  const ClausePattern selected = PatternOfFilter(filter);
   for (const KnownTest& test : session.tests) {
     if (!test.info->is_in_another_shard() || !selected.Matches(test.name())) continue;
     if (test.name() == filter) return {};
