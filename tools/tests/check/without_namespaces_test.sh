@@ -38,6 +38,7 @@ in_container() { expect "$1" "$2" "${as_user[@]}" $imitate container "${@:3}"; }
 in_container 0 'PASSED  ] 1 test' tools/cmap_test --gtest_filter=live_shm.dispatch/ONE/one_pending
 few=("$cmapsim" check --transport=socket --cases=20 --clause=cmap_get.value --findings="$work/findings")
 in_container 2 'speaks no shm' "$cmapsim" check --transport=shm --service-command=fixtures/services/cmap_server.py
+in_container 2 'ipcmk uses System V IPC' "${few[@]}" --service-command='ipcmk --queue'
 
 # --- A process that outlives its world does not keep the name `cmap` in the next one. Here that is
 # the daemon, because only the shell ends with its parent. Each case of statistics gets a new world.

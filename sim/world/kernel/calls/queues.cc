@@ -22,8 +22,12 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-void NeedNamespace(const Call& call) {
-  if (!TheConfig().has_namespaces) EndWorld(WorldEnd::kUnknownCall, static_cast<int>(call.number));
+void NeedNamespace() {
+  if (TheConfig().has_namespaces) return;
+  Text<256> message(Me().program.data());
+  message << " uses System V IPC or a message queue, and this world has no Linux namespaces for "
+             "that; expected a machine that allows them (docs/reference/world.md#namespaces)";
+  GiveUp(message.view());
 }
 
 // Translates the pids of an object's creator and last users into the world's numbers.
@@ -45,7 +49,7 @@ long WithWorldsNumbers(const Call& call, long result) {
 }  // namespace
 
 long OnSharedObject(Call& call) {
-  NeedNamespace(call);
+  NeedNamespace();
   NoteLastingObstacle("a program has used objects of System V, or queues");
   if (call.number == SYS_shmdt) KeepPeaks();
   const long result = WithWorldsNumbers(call, call.Pass());
@@ -82,7 +86,7 @@ long UseQueue(Call& call) {
 
 // msgsnd and msgrcv
 long UseMessages(Call& call) {
-  NeedNamespace(call);
+  NeedNamespace();
   const int flags_at = call.number == SYS_msgsnd ? 3 : 4;
   const bool waits = (call.Int(flags_at) & IPC_NOWAIT) == 0;
   call.arguments[flags_at] |= IPC_NOWAIT;
@@ -96,7 +100,7 @@ long UseMessages(Call& call) {
 
 // semop and semtimedop
 long UseSemaphores(Call& call) {
-  NeedNamespace(call);
+  NeedNamespace();
   const auto* const timeout = call.number == SYS_semop ? nullptr : call.Pointer<timespec>(3);
   if (timeout != nullptr && !IsTime(*timeout)) return -EINVAL;
   const Nanos deadline = After(timeout);
