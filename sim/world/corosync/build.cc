@@ -87,6 +87,9 @@ ErrorOr<std::string> CorosyncVersion(const std::string& binary, const std::strin
     for (std::string& variable : variables) putenv(variable.data());
     dup2(output[1], STDOUT_FILENO);
     dup2(output[1], STDERR_FILENO);
+    // A script around the daemon may ignore the option, and never end.
+    constexpr unsigned kMostSeconds = 20;
+    alarm(kMostSeconds);
     execl(binary.c_str(), "corosync", "-v", nullptr);
     _exit(127);
   }
