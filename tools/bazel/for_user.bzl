@@ -39,6 +39,11 @@ def is_path(value):
 _BEFORE_PATH = " \t\n=:,;'\"@<>(|&"
 
 def _has_absolute_path(text):
+    # Bazel replaces these by its own files. Any other variable may hold an absolute path.
+    for function in ["execpath", "location", "rlocationpath", "rootpath"]:
+        text = text.replace("$(" + function, "")
+    if "$" in text or "~/" in text:
+        return True
     for separator in _BEFORE_PATH.elems():
         text = text.replace(separator, " ")
     for word in text.split(" "):
@@ -62,7 +67,7 @@ def common_attributes(kwargs, shards, paths, commands):
       paths: the values of attributes that may name a file of the machine. Bazel does not notice
         that such a file has changed, so the test gets the tag "external".
       commands: the values of attributes with commands or options. The test gets that tag too if
-        they, `args` or `env` contain an absolute path.
+        they, `args` or `env` contain an absolute path or a variable.
     Returns:
       the attributes.
     """
