@@ -1,13 +1,12 @@
-# Checks each commit of corosync with cmapsim. Copy this file to .github/workflows/cmapsim.yml.
-# Then give your repository two variables: CMAPSIM_URL, from which git clones cmapsim, and
-# CMAPSIM_REVISION, which is a tag or a commit there.
+# Checks each commit of corosync with cmapsim. Copy this file to .github/workflows/cmapsim.yml,
+# and fill in the two variables.
 name: cmapsim
 on: [push, pull_request]
 permissions:
   contents: read
 env:
-  CMAPSIM_URL: ${{ vars.CMAPSIM_URL }}
-  CMAPSIM_REVISION: ${{ vars.CMAPSIM_REVISION }}
+  CMAPSIM_URL: URL # from which git clones cmapsim
+  CMAPSIM_REVISION: REVISION # a tag or a commit there
 jobs:
   # Builds cmapsim's archive once for each revision.
   archive:

@@ -1,6 +1,8 @@
-# Checks each commit of corosync with cmapsim. Copy these jobs into .gitlab-ci.yml.
-# Then give your project two variables: CMAPSIM_URL, from which git clones cmapsim, and
-# CMAPSIM_REVISION, which is a tag or a commit there.
+# Checks each commit of corosync with cmapsim. Copy this into .gitlab-ci.yml, and fill in the two
+# variables.
+variables:
+  CMAPSIM_URL: URL # from which git clones cmapsim
+  CMAPSIM_REVISION: REVISION # a tag or a commit there
 
 # Builds cmapsim's archive once for each revision.
 cmapsim-archive:
