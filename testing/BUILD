@@ -95,6 +95,7 @@ filegroup(
     size = size,
     srcs = [name + ".sh"],
     data = [
+        "cc_testing.sh",
         "cmapsim-fuzz.pc.in",
         "fuzz_testing.sh",
         ":fuzz_files",
@@ -107,6 +108,7 @@ filegroup(
     ],
     tags = NO_SANITIZER,
 ) for name, size in [
+    ("cc_arguments_test", "large"),
     ("cc_test", "large"),
     ("fuzz_machine_test", "small"),
     ("fuzz_test", "medium"),
