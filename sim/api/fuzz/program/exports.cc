@@ -1,0 +1,31 @@
+#include "sim/api/fuzz/program/exports.h"
+
+#include <dlfcn.h>
+
+#include <cstdlib>
+#include <string>
+
+#include "sim/api/fuzz/loaded_file.h"
+#include "sim/api/fuzz/refusal.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+void RequireExports(bool is_fuzzer) {
+  const LoadedFile executable = LoadedFile::All().front();
+  const auto require = [&](const char* name, const void* found) {
+    if (executable.Contains(found)) return;
+    Refuse("the program does not export " + std::string(name) +
+           ", so cmapsim cannot run it; expected a link with the static runtime of "
+           "AddressSanitizer, and without a linker script or an option that hides symbols or gives "
+           "them versions");
+  };
+  for (const char* const name :
+       {"__sanitizer_install_malloc_and_free_hooks", "LLVMFuzzerRunDriver"})
+    require(name, dlsym(RTLD_DEFAULT, name));
+  // dlsym would also find a function with another version, which no library calls.
+  if (is_fuzzer) require("the sanitizer's malloc", Address(&std::malloc));
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim
