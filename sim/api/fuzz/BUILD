@@ -29,7 +29,7 @@ plain_cc_library(
     deps = ["//sim/api:headers"],
 )
 
-# The virtual host below a user's fuzz target: see host.cc.
+# The virtual host below a user's fuzz target: see exports.cc.
 cc_interposing_library(
     name = "libcmapsim_fuzz_host.so",
     srcs = glob(
