@@ -4,8 +4,9 @@
 #include <cstdlib>
 
 #include "sim/api/fuzz/engine.h"
-#include "sim/api/fuzz/fuzzer.h"
 #include "sim/api/fuzz/program/sanitizer.h"
+#include "sim/api/fuzz/running_input.h"
+#include "sim/api/fuzz/search_summary.h"
 #include "sim/core/text.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/plan/host_calls.h"
@@ -20,8 +21,8 @@ constinit std::pair<uint64_t, uint64_t> g_progress = {};  // at the last tick of
 // Whether libFuzzer is about to end the process. It has begun to count a moment earlier.
 bool HasTimedOut() {
   const std::chrono::seconds timeout(TheEngine().timeout_s);
-  return Fuzzer::Running() != nullptr && timeout.count() > 0 &&
-         std::chrono::steady_clock::now() - Fuzzer::Running()->begin() >
+  return RunningInput::Current() != nullptr && timeout.count() > 0 &&
+         std::chrono::steady_clock::now() - RunningInput::Current()->begin() >
              timeout - std::chrono::milliseconds(20);
 }
 
@@ -32,10 +33,10 @@ bool IsHandler(const struct sigaction& action) {
 void PassOn(int signal, siginfo_t* info, void* context) {
   const HarnessScope harness;
   if (signal == SIGALRM && HasTimedOut())
-    Fuzzer::Running()->Report(
+    RunningInput::Current()->Report(
         "timeout: the input has taken as long as the fuzzer's -timeout allows");
-  if (IsSignalOfDefect(signal) && Fuzzer::Running() != nullptr)
-    Fuzzer::Running()->Report("crash: " + SignalName(signal));
+  if (IsSignalOfDefect(signal) && RunningInput::Current() != nullptr)
+    RunningInput::Current()->Report("crash: " + SignalName(signal));
   if ((signal == SIGINT || signal == SIGTERM) && TheEngine().searches) SearchSummary::Get().Print();
   const struct sigaction& earlier = g_earlier[static_cast<size_t>(signal)];
   if (IsHandler(earlier)) return earlier.sa_sigaction(signal, info, context);
@@ -45,16 +46,17 @@ void PassOn(int signal, siginfo_t* info, void* context) {
 }
 
 void OnProcessorTime(int /*signal*/) {
-  if (Fuzzer::Running() == nullptr) return;
-  if (const auto now = Fuzzer::Running()->progress(); std::exchange(g_progress, now) == now)
-    Fuzzer::Running()->Fail("spin: the client has used the processor for 10 s without any call");
+  if (RunningInput::Current() == nullptr) return;
+  if (const auto now = RunningInput::Current()->progress(); std::exchange(g_progress, now) == now)
+    RunningInput::Current()->Fail(
+        "spin: the client has used the processor for 10 s without any call");
 }
 
 void OnAllocation(void* /*block*/, size_t size) {
   const size_t most_mib = TheEngine().most_mib;
   if (most_mib > 0 && size >> 20 >= most_mib && InClient())
-    Fuzzer::Running()->Fail("out of memory: the client allocates " + std::to_string(size) +
-                            " bytes");
+    RunningInput::Current()->Fail("out of memory: the client allocates " + std::to_string(size) +
+                                  " bytes");
 }
 
 void Wrap(int signal, bool without_handler) {

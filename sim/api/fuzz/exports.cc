@@ -2,22 +2,25 @@
 //
 // The library is shared, so that a call of the client goes to the sanitizer, then to the virtual
 // host, and then to the C library.
-#include "sim/api/fuzz/host.h"
-
 #include <algorithm>
 #include <new>
 #include <string>
 
+#include "sim/api/fuzz/clients/program_client.h"
+#include "sim/api/fuzz/clients/target_client.h"
 #include "sim/api/fuzz/crash_signals.h"
 #include "sim/api/fuzz/engine.h"
 #include "sim/api/fuzz/fuzzer.h"
+#include "sim/api/fuzz/host.h"
 #include "sim/api/fuzz/inputs/mutator.h"
 #include "sim/api/fuzz/library_calls.h"
 #include "sim/api/fuzz/library_memory.h"
 #include "sim/api/fuzz/program/compared_words.h"
+#include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/program.h"
 #include "sim/api/fuzz/program/program_heap.h"
 #include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/running_input.h"
 #include "sim/host/injection/c_library.h"
 #include "sim/host/process/interposers.h"
 
@@ -91,7 +94,8 @@ void RunTarget(const cmapsim_fuzz_target* target, InputFormat format,
   if (std::exchange(g_mutated_size, {}).value_or(input.size()) != input.size())
     g_gets_whole_inputs = false;
   const bool was_beside = ProgramHeap::Get().SetBesideRun(false);
-  Fuzzer& fuzzer = Fuzzer::Get();
+  Fuzzer& fuzzer =
+      Fuzzer::Get(FreshProcess::Current() == nullptr ? &MakeTargetClient : &MakeProgramWithTarget);
   fuzzer.SetTarget(*target, format);
   fuzzer.Run(input);
   ProgramHeap::Get().SetBesideRun(was_beside);
@@ -136,7 +140,7 @@ size_t cmapsim_fuzz_mutate_1(uint8_t* data, size_t size, size_t most, unsigned s
 
 void cmapsim_fuzz_report_1(const char* finding) {
   SetClient(Caller::kHarness);
-  if (Fuzzer::Current() != nullptr) Fuzzer::Current()->Report(finding);
+  if (RunningInput::Latest() != nullptr) RunningInput::Latest()->Report(finding);
 }
 
 void cmapsim_fuzz_conclude_1() { SearchSummary::Get().Conclude(); }
@@ -148,20 +152,20 @@ void cmapsim_fuzz_outside_1(void (*function)(void*, void*, void*), void* a, void
 
 void cmapsim_fail(const char* file, int line, const char* message) {
   const std::string finding = std::string(file) + ":" + std::to_string(line) + ": " + message;
-  if (Fuzzer::Current() != nullptr) Fuzzer::Current()->Fail(finding);
+  if (RunningInput::Latest() != nullptr) RunningInput::Latest()->Fail(finding);
   Refuse(finding);
 }
 
 const char* cmapsim_get(const char* key) {
   const HarnessScope harness;
-  if (Fuzzer::Running() == nullptr)
+  if (RunningInput::Current() == nullptr)
     Refuse("cmapsim_get works only in `run` and `settled` of a fuzz target");
-  return Fuzzer::Running()->ValueOf(key);
+  return Fuzzer::Current()->ValueOf(key);
 }
 
 const char* cmapsim_trace() {
   static auto& answer = *new std::string;
-  answer = Fuzzer::Current() == nullptr ? "" : Fuzzer::Current()->trace().text();
+  answer = RunningInput::Latest() == nullptr ? "" : RunningInput::Latest()->trace().text();
   return answer.c_str();
 }
 

@@ -28,6 +28,25 @@ std::string EndOfTrace(std::string_view trace) {
 
 }  // namespace
 
+std::string EndingText(EndingKind ending, std::string_view given) {
+  const std::string detail(given);
+  switch (ending) {
+    case EndingKind::kLivelock:
+      return "spin: the client makes calls without ever waiting";
+    case EndingKind::kExit:
+      return "exit: the client has ended the process with " + detail +
+             "; expected that `run` returns";
+    case EndingKind::kCrash:
+      return "crash: " + detail + " has ended the client";
+    case EndingKind::kDeadlock:
+      return "deadlock: the client waits for what can never come (" + detail + ")";
+    case EndingKind::kStall:
+      return "stall: the client has only waited and woken for an hour (" + detail + ")";
+    default:
+      return std::string(EndingName(ending)) + ": " + detail;
+  }
+}
+
 std::string FindingText(std::string_view finding, std::string_view trace, const Plan& plan,
                         const std::vector<std::string>& beyond_plan) {
   std::string comments;

@@ -7,9 +7,13 @@
 #include "sim/host/files/descriptors.h"
 #include "sim/plan/fairness/leaks.h"
 #include "sim/plan/plan.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace fuzz {
+
+// The finding for a run that has ended like this. `given` is the detail of the trace's last line.
+[[nodiscard]] std::string EndingText(EndingKind ending, std::string_view given);
 
 // The finding, the end of the trace, and the plan between the lines `---` and `...`.
 [[nodiscard]] std::string FindingText(std::string_view finding, std::string_view trace,

@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "sim/api/fuzz/connection_heap.h"
-#include "sim/api/fuzz/fuzzer.h"
 #include "sim/api/fuzz/program/learning.h"
 #include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/running_input.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/files/event_files.h"
 #include "sim/host/injection/cmap_lines.h"
@@ -45,7 +45,7 @@ std::vector<int> g_wakeups;  // of GLib
 template <typename Fields>
 void WriteLine(char mark, int64_t call, Fields fields) {
   const HarnessScope harness;
-  TraceWriter& line = Fuzzer::Current()->trace().Begin(g_host->Now(), mark);
+  TraceWriter& line = RunningInput::Current()->trace().Begin(g_host->Now(), mark);
   fields(line.By(g_host->RunningTask()).Int(call));
   line.End();
 }
@@ -55,13 +55,13 @@ constexpr const char* key = nullptr;  // NOLINT(readability-identifier-naming)
 
 void NoteCall(std::string_view function, const char* name, cs_error_t result) {
   if (function.starts_with("initialize") && result == CS_OK) {
-    Fuzzer::Current()->NoteConnection();
+    RunningInput::Current()->tested().has_connected = true;
     LearnConnection();
   }
   if (function == "iter_init") LearnPrefix(name == nullptr ? "" : name);
   if (name == nullptr) return;
   if (function.starts_with("get")) {
-    Fuzzer::Current()->NoteRead(name);
+    RunningInput::Current()->NoteRead(name);
     LearnKey(name,
              ParseValueType(function.substr(function.find('_') + 1)).value_or(ValueType::kUnset));
   } else if (result == CS_OK &&
@@ -114,6 +114,7 @@ void Notify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, cons
     SearchSummary::Get().NoteSeen(key);
     AddNotification(line, event, key, new_value, old_value);
   });
+  RunningInput::Current()->tested().has_called_back = true;
   const LibcmapScope inside(false);
   tracker.notify(handle, track, event, key, new_value, old_value, tracker.user_data);
   WriteLine('~', tracker.call, [](TraceWriter& /*line*/) {});
@@ -140,7 +141,7 @@ cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_
           SearchSummary::Get().NoteTrackedPrefix(key == nullptr ? "" : key);
           LearnPrefix(key == nullptr ? "" : key);
         } else {
-          Fuzzer::Current()->NoteRead(key);
+          RunningInput::Current()->NoteRead(key);
           LearnKey(key, ValueType::kUnset);
         }
       });
@@ -209,9 +210,9 @@ namespace {
 template <typename Call>
 auto WithoutFaults(Call call) {
   if (!InClient()) return call();
-  Fuzzer::Current()->SuspendFaults(+1);
+  RunningInput::Current()->SuspendFaults(+1);
   const auto result = call();
-  Fuzzer::Current()->SuspendFaults(-1);
+  RunningInput::Current()->SuspendFaults(-1);
   return result;
 }
 

@@ -11,8 +11,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "sim/api/fuzz/program/streams.h"
+#include "sim/api/fuzz/output.h"
 #include "sim/core/process/proc.h"
+#include "sim/host/calls/call_watch.h"
 #include "sim/host/injection/caller.h"
 #include "sim/host/machine/virtual_host.h"
 
@@ -61,6 +62,13 @@ void RefuseHere(const std::string& problem) {
     backtrace_symbols_fd(frames.data(), backtrace(frames.data(), frames.size()), STDERR_FILENO);
   }
   Refuse(problem);
+}
+
+void WatchOrSaySo() {
+  static bool has_said = false;
+  if (WatchThisThread(ClientCode::kFuzzTarget) || std::exchange(has_said, true)) return;
+  Say("note: cmapsim cannot watch the client's system calls, which takes Linux 5.11 and no "
+      "valgrind; so a call that it does not intercept in the C library reaches the machine");
 }
 
 void RefuseCall(std::string_view lacking) {

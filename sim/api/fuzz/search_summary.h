@@ -19,6 +19,7 @@ inline namespace fuzz {
 // What one input has tested.
 struct TestedByInput {
   bool has_connected = false;
+  bool has_called_back = false;  // a callback of the client has run
   bool has_settled = false;
   bool had_fault = false;
 };

@@ -6,10 +6,10 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "sim/api/fuzz/fuzzer.h"
 #include "sim/api/fuzz/library_calls.h"
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/program_heap.h"
+#include "sim/api/fuzz/running_input.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -18,16 +18,18 @@ namespace {
 constinit std::span<const int64_t> g_failing;
 constinit int64_t g_allocations = 0;
 constinit int64_t g_calls_at_failure = 0;
-std::vector<int64_t> g_failed;
+constinit bool g_has_failed = false;
 
 bool AllocationFails(std::string_view function) {
   if (!InClient() || std::ranges::count(g_failing, ++g_allocations) == 0 ||
-      !Fuzzer::Current()->MayInject())
+      !RunningInput::Current()->MayInject())
     return false;
   const HarnessScope harness;
-  g_failed.push_back(g_allocations);
+  g_has_failed = true;
+  RunningInput::Current()->NoteBeyondPlan("allocation " + std::to_string(g_allocations) +
+                                          " of the program's own code has failed");
   g_calls_at_failure = CountLibcmapCalls();
-  Fuzzer::Current()->NoteInjection();
+  RunningInput::Current()->NoteInjection();
   g_host->lines()
       .Line(function)
       ->Field("nth", g_allocations)
@@ -88,14 +90,10 @@ void WrapAllocations(const LoadedFile& file) {
 void BeginAllocations(std::span<const int64_t> failing) {
   g_failing = failing;
   g_allocations = 0;
-  g_failed.clear();
+  g_has_failed = false;
 }
 
-const std::vector<int64_t>& FailedAllocations() { return g_failed; }
-
-bool HasJustLackedMemory() {
-  return !g_failed.empty() && g_calls_at_failure == CountLibcmapCalls();
-}
+bool HasJustLackedMemory() { return g_has_failed && g_calls_at_failure == CountLibcmapCalls(); }
 
 }  // namespace fuzz
 }  // namespace cmapsim

@@ -7,8 +7,6 @@
 
 #include <cstdint>
 #include <span>
-#include <string>
-#include <vector>
 
 #include "sim/api/fuzz/loaded_file.h"
 
@@ -18,8 +16,6 @@ inline namespace fuzz {
 void WrapAllocations(const LoadedFile& file);
 // The caller keeps the numbers of those that fail.
 void BeginAllocations(std::span<const int64_t> failing);
-// The numbers of those that have failed in this input.
-[[nodiscard]] const std::vector<int64_t>& FailedAllocations();
 // Whether one has failed, and the program has not called libcmap since.
 [[nodiscard]] bool HasJustLackedMemory();
 

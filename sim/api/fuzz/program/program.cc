@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "sim/api/fuzz/clients/program_client.h"
 #include "sim/api/fuzz/engine.h"
 #include "sim/api/fuzz/fuzzer.h"
 #include "sim/api/fuzz/host.h"
@@ -72,7 +73,7 @@ void RunMain() {
 }
 
 int RunFresh(RunPurpose purpose, std::span<const uint8_t> input) {
-  Fuzzer::SetPurpose(purpose);
+  RunningInput::SetPurpose(purpose);
   FreshProcess::Current()->Restore();
   ResetExitHandlers();
   ResetUser();
@@ -82,7 +83,7 @@ int RunFresh(RunPurpose purpose, std::span<const uint8_t> input) {
     result = g_program->target(input.data(), input.size());
     ProgramHeap::Get().SetBesideRun(false);
   } else {
-    Fuzzer& fuzzer = Fuzzer::Get();
+    Fuzzer& fuzzer = Fuzzer::Get(&MakeProgramClient);
     if (fuzzer.decoder() == nullptr) fuzzer.SetTarget(g_main_target);
     fuzzer.Run(input);
   }

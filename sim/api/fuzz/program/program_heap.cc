@@ -5,9 +5,9 @@
 #include <cstring>
 #include <utility>
 
-#include "sim/api/fuzz/fuzzer.h"
 #include "sim/api/fuzz/program/sanitizer.h"
 #include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/running_input.h"
 #include "sim/host/injection/caller.h"
 
 namespace cmapsim {
@@ -104,7 +104,7 @@ bool ProgramHeap::Retire(void* block) {
   const auto at = blocks_.find(block);
   if (at == blocks_.end() || at->second.owner < Owner::kLasting) return false;
   if (std::exchange(at->second.owner, Owner::kRetired) == Owner::kRetired && InClient())
-    Fuzzer::Current()->Fail(
+    RunningInput::Current()->Fail(
         "double-free: the client frees a block from before `main` a second time");
   __asan_poison_memory_region(block, at->second.size);
   retired_.push_back(block);

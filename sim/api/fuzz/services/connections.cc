@@ -8,6 +8,7 @@
 
 #include "sim/api/fuzz/library_calls.h"
 #include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/running_input.h"
 #include "sim/host/calls/host_call.h"
 
 namespace cmapsim {
@@ -106,6 +107,11 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any 
     const int fd = g_host->descriptors().Open(std::move(reading));
     if (fd < 0) return CS_ERR_LIBRARY;
     static_cast<void>(TheCluster());
+    if (g_connections.empty()) {
+      RunningInput::Current()->NoteBeyondPlan(
+          "the program has used cfg, CPG or quorum, which `cmapsim run` serves only with "
+          "--corosync");
+    }
     ServiceConnection& connection = g_connections.emplace_back();
     connection.service = ServiceOf(function);
     *handle = connection.handle = kFirstHandle + g_connections.size() - 1;
@@ -141,6 +147,7 @@ cs_error_t DispatchEvents(std::string_view function, uint64_t handle, cs_dispatc
       if (VirtualFile* const pipe = g_host->descriptors().Find(connection.fd);
           pipe != nullptr && !is_ready())
         pipe->Read(&byte, 1, /*peek=*/false);
+      RunningInput::Current()->tested().has_called_back = true;
       SetClient(Caller::kClient);
       event();
       SetClient(Caller::kHarness);

@@ -1,0 +1,134 @@
+#include "sim/api/fuzz/clients/program_client.h"
+
+#include <algorithm>
+#include <array>
+
+#include "sim/api/fuzz/clients/settling.h"
+#include "sim/api/fuzz/finding_text.h"
+#include "sim/api/fuzz/output.h"
+#include "sim/api/fuzz/program/allocations.h"
+#include "sim/api/fuzz/program/deadlocks.h"
+#include "sim/api/fuzz/program/exits.h"
+#include "sim/api/fuzz/program/fresh_process.h"
+#include "sim/api/fuzz/program/leak_probe.h"
+#include "sim/api/fuzz/program/learning.h"
+#include "sim/api/fuzz/program/streams.h"
+#include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/services/connections.h"
+#include "sim/plan/host_calls.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+void CheckDeadlock(RunningInput& input) {
+  const std::string waits = FindDeadlock(input.host().tasks(), input.host().has_alarm());
+  if (!waits.empty()) input.Fail(EndingText(EndingKind::kDeadlock, waits));
+}
+
+void Terminate(RunningInput& input) {
+  constexpr Nanos kUntilKill = 5 * kSecond;
+  VirtualHost& host = input.host();
+  LearnSignals();  // a daemon may give up its handlers when it ends
+  // A handler may be all that the threads wait for.
+  if (host.signals().action(SIGTERM).sa_handler == SIG_DFL) CheckDeadlock(input);
+  Step& step = input.AddLaterStep(Op::kSignal);
+  step.signal = SIGTERM;
+  host.CarryOut(step);
+  host.CallAt(host.Now() + kUntilKill, [&input] {
+    CheckDeadlock(input);
+    input.host().End(EndingKind::kCrash, "SIGKILL");
+  });
+}
+
+void TerminateLater(RunningInput& input) {
+  input.host().CallAt(input.host().Now() + input.target().quiet_ns, [&input] { Terminate(input); });
+}
+
+class ProgramClient : public Client {
+ public:
+  void AddHooks(FuzzHooks& hooks) const final {
+    hooks.before_alarm = [] { CheckDeadlock(*RunningInput::Current()); };
+    hooks.prints = &KeepOutput;
+  }
+
+  void BeginInput(RunningInput& input) final {
+    input.host().service().OnClusterChange(&FollowCluster);
+    leaks_.reset();
+    BeginServices();
+    BeginAllocations(input.extras().failing_allocations);
+    BeginStreams();
+  }
+  void Run(RunningInput& input) final {
+    if (RunningInput::purpose() == RunPurpose::kLeaks) {
+      leaks_.emplace(input.plan(), input.first_keys(),
+                     static_cast<char*>(__builtin_frame_address(0)));
+    }
+    input.CallRun();
+    ExitProcess(0);
+  }
+  // A process may also die of a signal that cmapsim or the program itself sends to end it.
+  [[nodiscard]] bool IsUsual(RunningInput& input, EndingKind ending) const final {
+    if (ending != EndingKind::kCrash) return ending == EndingKind::kExit;
+    const std::string_view name = EndingOf(input.trace().text())->detail;
+    const auto is_named = [name](int signal) { return name == SignalName(signal); };
+    return std::ranges::any_of(std::array{SIGTERM, SIGKILL, SIGINT, SIGALRM}, is_named) ||
+           std::ranges::any_of(input.target().signals, is_named);
+  }
+  void EndInput(RunningInput& /*input*/) final { EndStreams(); }
+
+  void EndPlan(RunningInput& input) final { leaks_ ? ProbeLeaks(input) : Stop(input); }
+  [[noreturn]] void OnRealExit(RunningInput& /*input*/, int /*status*/) final {
+    RefuseCall("an exit inside the C library");
+  }
+
+ private:
+  virtual void Stop(RunningInput& input) { Terminate(input); }
+  void ProbeLeaks(RunningInput& input);
+
+  std::optional<LeakProbe> leaks_;
+};
+
+void ProgramClient::ProbeLeaks(RunningInput& input) {
+  VirtualHost& host = input.host();
+  if (!leaks_->WantsRound(host)) {
+    if (const std::string finding = leaks_->Finding(); !finding.empty()) {
+      input.later_steps().clear();
+      input.NoteBeyondPlan("a leak shows only in the fuzzer, which repeats the steps");
+      input.Fail(finding);
+    }
+    host.End(EndingKind::kCrash, "SIGKILL");
+  }
+  Nanos length_ns = 0;
+  for (const Step& step : leaks_->round()) {
+    *input.later_steps().emplace_back(step).after_ns += host.Now();
+    length_ns = std::max(length_ns, *step.after_ns);
+    host.OtherStep(step);
+  }
+  host.CallAt(host.Now() + length_ns + input.target().quiet_ns,
+              [this, &input] { ProbeLeaks(input); });
+}
+
+class ProgramWithTarget final : public ProgramClient {
+ public:
+  void Prepare(const FuzzTarget& target) override { settling_.Prepare(target); }
+  [[nodiscard]] size_t CountThreads() const override { return settling_.CountThreads(); }
+  void SetUp(VirtualHost& host) override { Settling::HandleFaultSignals(host); }
+  [[nodiscard]] std::string_view Advice(RunningInput& input, EndingKind ending) const override {
+    return Settling::Advice(input, ending);
+  }
+
+ private:
+  void Stop(RunningInput& input) override { settling_.EndPlan(input); }
+
+  Settling settling_{{.before = &FreshProcess::RestoreThread, .after = &TerminateLater}};
+};
+
+}  // namespace
+
+std::unique_ptr<Client> MakeProgramClient() { return std::make_unique<ProgramClient>(); }
+
+std::unique_ptr<Client> MakeProgramWithTarget() { return std::make_unique<ProgramWithTarget>(); }
+
+}  // namespace fuzz
+}  // namespace cmapsim
