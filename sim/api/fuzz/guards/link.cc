@@ -1,4 +1,4 @@
-#include "sim/api/fuzz/program/exports.h"
+#include "sim/api/fuzz/guards/link.h"
 
 #include <dlfcn.h>
 

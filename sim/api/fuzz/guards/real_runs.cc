@@ -1,4 +1,4 @@
-#include "sim/api/fuzz/program/real_run_guard.h"
+#include "sim/api/fuzz/guards/real_runs.h"
 
 #include <sys/auxv.h>
 #include <sys/un.h>
