@@ -109,6 +109,7 @@ filegroup(
     tags = NO_SANITIZER,
 ) for name, size in [
     ("cc_arguments_test", "large"),
+    ("cc_real_run_test", "large"),
     ("cc_test", "large"),
     ("fuzz_machine_test", "small"),
     ("fuzz_test", "medium"),

@@ -8,6 +8,8 @@
 #include "sim/api/fuzz/clients/program_client.h"
 #include "sim/api/fuzz/engine.h"
 #include "sim/api/fuzz/fuzzer.h"
+#include "sim/api/fuzz/guards/link.h"
+#include "sim/api/fuzz/guards/real_runs.h"
 #include "sim/api/fuzz/host.h"
 #include "sim/api/fuzz/library_memory.h"
 #include "sim/api/fuzz/program/allocations.h"
@@ -130,6 +132,8 @@ void cmapsim_fuzz_load_1(const cmapsim_program_1* program) {
   g_program = program;
   const std::vector<LoadedFile> files = LoadedFile::All();
   g_is_fuzzer = program->target != nullptr || std::ranges::any_of(files, &ImportsCmap);
+  RequireExports(g_is_fuzzer);
+  GuardRealService(g_is_fuzzer);
   if (!g_is_fuzzer) return;
   ProgramHeap::Get().Watch();
   for (const LoadedFile& file : files) {
@@ -144,7 +148,10 @@ void cmapsim_fuzz_construct_1() {
 }
 
 int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char** argv) {
-  if (!g_is_fuzzer) return program_main(argc, argv, environ);
+  if (!g_is_fuzzer) {
+    RefuseSearchOptions({argv, static_cast<size_t>(argc)});
+    return program_main(argc, argv, environ);
+  }
   SetConstructing(false);
   g_main = program_main;
   g_command = ReadFuzzerCommand({argv, static_cast<size_t>(argc)}, g_program->target == nullptr);

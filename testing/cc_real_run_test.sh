@@ -1,0 +1,49 @@
+#!/usr/bin/env bash
+# Tests that no program of cmapsim-cc runs for real by mistake.
+set -uo pipefail
+# shellcheck source=testing/cc_testing.sh
+source testing/cc_testing.sh
+cd "$work" || exit 1
+
+library=(-DLIBRARY -shared -fPIC "$from/indirect.c" -lcmap)
+gcc -o libplain.so "${library[@]}" && gcc -DEARLY -o libearly.so "${library[@]}" &&
+  cmapsim-cc -o libplugin.so "${library[@]}" &&
+  cmapsim-cc -DLINKED -o linked "$from/indirect.c" ./libplain.so &&
+  cmapsim-cc -DLOADS -o loads "$from/indirect.c" || exit 1
+
+# The options of a search end such a program before its main.
+for option in -runs=10 -max_total_time=1; do
+  ends 2 ./linked -seed=1 $option
+  prints_just ''
+  says "has got $option, but it is no fuzzer: it calls libcmap only through ./libplain.so, which cmapsim-cc has not built"
+done
+ends 2 ./loads ./libplugin.so -runs=10
+prints_just ''
+says 'If a plug-in calls libcmap'
+
+# Otherwise it runs until it connects.
+ends 3 ./loads ./missing.so -- -runs=10
+while read -r program argument reason; do
+  ends 2 "$program" "$argument"
+  prints 'main has 1 arguments'
+  says 'would connect to the CMAP service of this machine, but it is no fuzzer'
+  says "$reason"
+  run 0 -- "$program" "$argument"
+done <<'END'
+./linked corpus Build that library with cmapsim-cc
+./loads ./libplugin.so ./libplugin.so, which it has loaded with dlopen
+./loads libcmap.so.4 not through dlsym
+END
+
+# What the message advises makes a fuzzer.
+cmapsim-cc -DLOADS -o advised "$from/indirect.c" -Wl,--no-as-needed ./libplugin.so || exit 1
+fuzz 0 advised 100 -- ./libplugin.so
+
+# The constructor of a library runs before cmapsim's own, in a fuzzer too.
+cmapsim-cc -o early "$from/indirect.c" -Wl,--no-as-needed ./libearly.so -lcmap || exit 1
+fuzz 2 early 100
+says 'not in a constructor'
+LD_PRELOAD=./libearly.so ends 2 ./loads
+says 'no fuzzer'
+
+finish
