@@ -116,6 +116,22 @@ filegroup(
     ("libfuzzer_test", "large"),
 ]]
 
+sh_test(
+    name = "cc_services_test",
+    size = "large",
+    srcs = ["cc_services_test.sh"],
+    data = [
+        "cc_testing.sh",
+        "fuzz_testing.sh",
+        ":fuzz_files",
+        "//fixtures/fuzz",
+        "//tools:cmapsim",
+        "//tools/tests:run_testing.sh",
+        "@system//:corosync_daemon",
+    ],
+    tags = NO_SANITIZER,
+)
+
 # Sanitizers have a malloc of their own, which must come before cmapsim's.
 cc_test(
     name = "service_test",

@@ -68,8 +68,8 @@ int OpenSocket(VirtualHost& host, int domain, int type, int protocol) {
 int ConnectSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* address,
                   socklen_t size) {
   const std::string_view name = AbstractName(address, size);
+  if (socket.connected() && socket.As<ServiceDatagrams>() == nullptr) return -EISCONN;
   if (auto* const stream = socket.As<ServiceStream>()) {
-    if (stream->connected()) return -EISCONN;
     if (name == kServiceName) return stream->Connect();
     // A fuzz target would only ever test how its client gives up.
     if (!name.empty() && host.code() == ClientCode::kFuzzTarget)
@@ -116,7 +116,7 @@ int GetOption(VirtualHost& host, ServiceSocket& socket, int level, int option, v
     case SO_ERROR:
       return Give(socket.TakeError(), value, size);
     case SO_TYPE:
-      return Give(socket.As<ServiceStream>() != nullptr ? SOCK_STREAM : SOCK_DGRAM, value, size);
+      return Give(socket.As<ServiceDatagrams>() != nullptr ? SOCK_DGRAM : SOCK_STREAM, value, size);
     case SO_PEERCRED:
       return Give(socket.Peer(), value, size);
     default:

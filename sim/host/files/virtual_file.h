@@ -20,6 +20,7 @@ class VirtualFile {
  public:
   enum class Kind : uint8_t {
     kStream,
+    kOfOtherService,  // a stream to a stand-in of sim/api/fuzz/services
     kDatagrams,
     kOfService,
     kDirectory,

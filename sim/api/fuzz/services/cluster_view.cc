@@ -16,6 +16,8 @@ const ListedNode* ClusterView::Find(uint32_t id) const {
   return at == nodes.end() ? nullptr : &*at;
 }
 
+bool HasKey(const std::string& name) { return g_host->service().maps().Peek(name).has_value(); }
+
 uint32_t NumberAt(const std::string& name) {
   const auto value = g_host->service().maps().Peek(name);
   return value && IsIntegerType(value->type) ? cmap::NumberOf(value->bytes) : 0;
@@ -33,8 +35,7 @@ ClusterView ReadCluster() {
     const std::string of_node = "nodelist.node." + std::to_string(place) + ".";
     ListedNode node = {
         .id = NumberAt(of_node + "nodeid"), .name = TextAt(of_node + "name"), .links = {}};
-    if (g_host->service().maps().Peek(of_node + "quorum_votes"))
-      node.votes = NumberAt(of_node + "quorum_votes");
+    if (HasKey(of_node + "quorum_votes")) node.votes = NumberAt(of_node + "quorum_votes");
     for (int link = 0; link < kLinks; ++link) {
       const std::string host = TextAt(of_node + "ring" + std::to_string(link) + "_addr");
       in6_addr number;

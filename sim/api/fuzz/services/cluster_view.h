@@ -30,6 +30,7 @@ struct ClusterView {
 };
 
 [[nodiscard]] ClusterView ReadCluster();
+[[nodiscard]] bool HasKey(const std::string& name);
 // The value of a key of the ordinary map, as a number or as a text. 0 or empty if there is none.
 [[nodiscard]] uint32_t NumberAt(const std::string& name);
 [[nodiscard]] std::string TextAt(const std::string& name);

@@ -42,9 +42,35 @@ cs_error_t WithConnection(std::string_view function, uint64_t handle, const auto
   return Serve(function, [&] {
     if (handle - kFirstHandle >= g_connections.size()) return CS_ERR_BAD_HANDLE;
     ServiceConnection& connection = g_connections[handle - kFirstHandle];
-    return connection.fd < 0 || connection.service != ServiceOf(function) ? CS_ERR_BAD_HANDLE
-                                                                          : body(connection);
+    return connection.is_finalized || connection.service != ServiceOf(function) ? CS_ERR_BAD_HANDLE
+                                                                                : body(connection);
   });
+}
+
+void CloseIfUnused(ServiceConnection& connection) {
+  if (connection.is_finalized && connection.dispatches == 0)
+    g_host->descriptors().Close(std::exchange(connection.fd, -1));
+}
+
+// The libraries take an unknown mode for CS_DISPATCH_BLOCKING.
+cs_error_t RunCallbacks(std::string_view function, ServiceConnection& connection,
+                        cs_dispatch_flags_t mode) {
+  const auto is_ready = [&] { return !connection.IsAlive() || connection.socket->HasEvent(); };
+  do {
+    if (mode != CS_DISPATCH_ALL && mode != CS_DISPATCH_ONE_NONBLOCKING)
+      g_host->waits().Until(kForever, is_ready, function.data(), OnSignal::kCancelOnly);
+    if (!connection.IsAlive()) return CS_ERR_LIBRARY;
+    if (!is_ready()) return mode == CS_DISPATCH_ALL ? CS_OK : CS_ERR_TRY_AGAIN;
+    const auto event =
+        connection.running.insert(connection.running.end(), connection.socket->TakeEvent());
+    RunningInput::Current()->tested().has_called_back = true;
+    SetClient(Caller::kClient);
+    (*event)();
+    SetClient(Caller::kHarness);
+    connection.running.erase(event);
+    if (connection.is_finalized) return CS_ERR_BAD_HANDLE;
+  } while (mode != CS_DISPATCH_ONE && mode != CS_DISPATCH_ONE_NONBLOCKING);
+  return CS_OK;
 }
 
 // Refusals, each of which knows one name.
@@ -54,12 +80,15 @@ constexpr auto kRefusals = []<size_t... kIndex>(std::index_sequence<kIndex...>) 
 }
 (std::make_index_sequence<40>());
 
+// A module may have loaded the library for itself alone, so the library is asked by its own handle.
 bool IsOfServedLibrary(std::string_view function) {
-  Dl_info found = {};
   const std::string service(function.starts_with("corosync_cfg_") ? "cfg" : ServiceOf(function));
-  return (service == "cfg" || service == "cpg" || service == "quorum" || service == "votequorum") &&
-         dladdr(dlsym(RTLD_DEFAULT, function.data()), &found) != 0 &&
-         std::string_view(found.dli_fname).find("/lib" + service + ".so") != std::string_view::npos;
+  if (service != "cfg" && service != "cpg" && service != "quorum" && service != "votequorum")
+    return false;
+  return std::ranges::any_of(LoadedFile::All(), [&](const LoadedFile& file) {
+    return file.IsNamed("lib" + service + ".so") &&
+           dlsym(dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD), function.data()) != nullptr;
+  });
 }
 
 }  // namespace
@@ -71,10 +100,8 @@ const ClusterView& TheCluster() {
 
 std::deque<ServiceConnection>& ServiceConnections() { return g_connections; }
 
-void ServiceConnection::Send(std::function<void()> event) {
-  if (writing == nullptr) return;
-  if (dispatched == events.size()) writing->Write("e");
-  events.push_back(std::move(event));
+void ServiceConnection::Send(EventSocket::Event event, Nanos delay_ns) const {
+  if (IsAlive()) socket->Send(std::move(event), delay_ns);
 }
 
 void BeginServices() {
@@ -89,10 +116,9 @@ void FollowCluster() {
   if (before && is_alive && TheCluster().ids == before->ids)
     return void(g_cluster->ring = g_ring = before->ring);
   for (ServiceConnection& connection : g_connections) {
-    if (connection.writing == nullptr) continue;
+    if (!connection.IsAlive()) continue;
     if (!is_alive) {
-      connection.writing->Write("e");
-      std::exchange(connection.writing, nullptr)->OnClose();
+      connection.socket->End();
     } else if (before && connection.on_members) {
       connection.on_members(before->ids);
     }
@@ -103,9 +129,6 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any 
                           const void* context) {
   return Serve(function, [&] {
     if (!g_host->service().alive()) return CS_ERR_LIBRARY;
-    auto [reading, writing] = PipeEnd::MakePipe();
-    const int fd = g_host->descriptors().Open(std::move(reading));
-    if (fd < 0) return CS_ERR_LIBRARY;
     static_cast<void>(TheCluster());
     if (g_connections.empty()) {
       RunningInput::Current()->NoteBeyondPlan(
@@ -113,55 +136,53 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any 
           "--corosync");
     }
     ServiceConnection& connection = g_connections.emplace_back();
+    connection.fd = g_host->descriptors().Open(std::make_unique<EventSocket>(connection.socket),
+                                               O_NONBLOCK | O_CLOEXEC);
+    if (connection.fd < 0) {
+      g_connections.pop_back();
+      return CS_ERR_LIBRARY;
+    }
     connection.service = ServiceOf(function);
     *handle = connection.handle = kFirstHandle + g_connections.size() - 1;
     connection.state = std::move(state);
     KeepPointer(connection.context = context);
-    connection.fd = fd;
-    connection.writing = std::move(writing);
     return CS_OK;
   });
 }
 
 cs_error_t Ask(std::string_view function, uint64_t handle, const Answer& answer) {
   return WithConnection(function, handle, [&](ServiceConnection& connection) {
-    return connection.writing == nullptr ? CS_ERR_LIBRARY : answer(connection);
+    return connection.IsAlive() ? answer(connection) : CS_ERR_LIBRARY;
   });
+}
+
+cs_error_t AskLibrary(std::string_view function, uint64_t handle, const Answer& answer) {
+  return WithConnection(function, handle, answer);
 }
 
 cs_error_t DispatchEvents(std::string_view function, uint64_t handle, cs_dispatch_flags_t mode) {
-  if (mode < CS_DISPATCH_ONE || mode > CS_DISPATCH_ONE_NONBLOCKING) return CS_ERR_INVALID_PARAM;
+  const bool checks_mode = ServiceOf(function).ends_with("quorum");
+  if (checks_mode && (mode < CS_DISPATCH_ONE || mode > CS_DISPATCH_ONE_NONBLOCKING))
+    return CS_ERR_INVALID_PARAM;
   return WithConnection(function, handle, [&](ServiceConnection& connection) {
-    const auto is_ready = [&] {
-      return connection.writing == nullptr || connection.dispatched < connection.events.size();
-    };
-    do {
-      if (mode == CS_DISPATCH_ONE || mode == CS_DISPATCH_BLOCKING)
-        g_host->waits().Until(kForever, is_ready, function.data(), OnSignal::kCancelOnly);
-      if (connection.writing == nullptr)
-        return connection.fd < 0 ? CS_ERR_BAD_HANDLE : CS_ERR_LIBRARY;
-      if (!is_ready()) return mode == CS_DISPATCH_ALL ? CS_OK : CS_ERR_TRY_AGAIN;
-      // The event stays in the queue, because the callback may end the input.
-      std::function<void()>& event = connection.events[connection.dispatched++];
-      char byte = 0;
-      if (VirtualFile* const pipe = g_host->descriptors().Find(connection.fd);
-          pipe != nullptr && !is_ready())
-        pipe->Read(&byte, 1, /*peek=*/false);
-      RunningInput::Current()->tested().has_called_back = true;
-      SetClient(Caller::kClient);
-      event();
-      SetClient(Caller::kHarness);
-      event = nullptr;
-    } while (mode == CS_DISPATCH_ALL || mode == CS_DISPATCH_BLOCKING);
-    return CS_OK;
+    ++connection.dispatches;
+    const cs_error_t result = RunCallbacks(function, connection, mode);
+    --connection.dispatches;
+    CloseIfUnused(connection);
+    return result;
   });
 }
 
+// This does not wake a thread that waits in a dispatch. Only libcpg tells the service, which then
+// sends no more events.
 cs_error_t CloseConnection(std::string_view function, uint64_t handle) {
   return WithConnection(function, handle, [](ServiceConnection& connection) {
-    if (connection.writing != nullptr) std::exchange(connection.writing, nullptr)->OnClose();
-    g_host->descriptors().Close(std::exchange(connection.fd, -1));
-    return CS_OK;
+    const bool is_request = connection.service == "cpg";
+    const cs_error_t result = is_request && !connection.IsAlive() ? CS_ERR_LIBRARY : CS_OK;
+    if (is_request) connection.on_members = nullptr;
+    connection.is_finalized = true;
+    CloseIfUnused(connection);
+    return result;
   });
 }
 

@@ -9,13 +9,13 @@
 #include <any>
 #include <deque>
 #include <functional>
-#include <memory>
+#include <list>
 #include <string>
 #include <vector>
 
 #include "sim/api/fuzz/loaded_file.h"
 #include "sim/api/fuzz/services/cluster_view.h"
-#include "sim/host/files/pipe.h"
+#include "sim/api/fuzz/services/event_socket.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -24,7 +24,9 @@ inline namespace fuzz {
 
 struct ServiceConnection {
   // Queues a call of a callback.
-  void Send(std::function<void()> event);
+  void Send(EventSocket::Event event, Nanos delay_ns = 0) const;
+  // False once the service has died, or the descriptor is closed.
+  [[nodiscard]] bool IsAlive() const { return socket != nullptr && !socket->ended(); }
 
   std::string_view service;
   uint64_t handle = 0;
@@ -32,10 +34,11 @@ struct ServiceConnection {
   const void* context = nullptr;
   // Is called when the members have changed, with those from before. It may be empty.
   std::function<void(const std::vector<uint32_t>& before)> on_members;
-  int fd = -1;  // a pipe, with a byte while a dispatch need not wait; -1 once it is finalized
-  std::unique_ptr<PipeEnd> writing;  // null once the service has died
-  std::deque<std::function<void()>> events;
-  size_t dispatched = 0;
+  int fd = -1;  // -1 once cmapsim has closed it
+  EventSocket* socket = nullptr;
+  bool is_finalized = false;
+  int dispatches = 0;  // that are running; they keep the descriptor open after it is finalized
+  std::list<EventSocket::Event> running;  // not on the stack, because a callback may end the input
 };
 
 using Answer = std::function<cs_error_t(ServiceConnection&)>;
@@ -45,6 +48,8 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any 
                           const void* context = nullptr);
 // A request. It fails if the service has died since the connection was made.
 cs_error_t Ask(std::string_view function, uint64_t handle, const Answer& answer);
+// A call that the library answers itself, and so also after the death of the service.
+cs_error_t AskLibrary(std::string_view function, uint64_t handle, const Answer& answer);
 // These are the same for all services.
 cs_error_t DispatchEvents(std::string_view function, uint64_t handle, cs_dispatch_flags_t mode);
 cs_error_t CloseConnection(std::string_view function, uint64_t handle);

@@ -63,12 +63,13 @@ cs_error_t OpenQuorum(std::string_view function, uint64_t* handle, quorum_model_
                       const void* data, uint32_t* type, void* context) {
   if (model != QUORUM_MODEL_V0 && model != QUORUM_MODEL_V1) return CS_ERR_INVALID_PARAM;
   std::any state = quorum_notification_fn_t();
+  if (model == QUORUM_MODEL_V1) state = quorum_model_v1_data_t();
   if (data != nullptr && model == QUORUM_MODEL_V0)
     state = static_cast<const quorum_model_v0_data_t*>(data)->quorum_notify_fn;
   if (data != nullptr && model == QUORUM_MODEL_V1)
     state = *static_cast<const quorum_model_v1_data_t*>(data);
   const cs_error_t result = OpenConnection(function, handle, std::move(state), context);
-  if (result == CS_OK) *type = QUORUM_SET;
+  if (result == CS_OK && type != nullptr) *type = QUORUM_SET;
   return result;
 }
 
@@ -79,20 +80,46 @@ cs_error_t OpenOldQuorum(std::string_view function, uint64_t* handle, quorum_cal
   return OpenQuorum(function, handle, data.model, &data, type, nullptr);
 }
 
+// The options of the section `quorum`, without those that corosync switches off.
+unsigned FlagsOfOptions(uint32_t votes_of_nodes) {
+  const auto has = [](const char* option) {
+    return NumberAt(std::string("quorum.") + option) != 0;
+  };
+  const bool waits = has(HasKey("quorum.wait_for_all") ? "wait_for_all" : "two_node");
+  const bool has_single_votes = std::ranges::all_of(
+      TheCluster().nodes, [](const ListedNode& node) { return node.votes <= 1; });
+  unsigned flags = 0;
+  if (has("two_node") && !has("auto_tie_breaker")) flags |= VOTEQUORUM_INFO_TWONODE;
+  if (waits) flags |= VOTEQUORUM_INFO_WAIT_FOR_ALL;
+  if (has("last_man_standing") && has_single_votes) flags |= VOTEQUORUM_INFO_LAST_MAN_STANDING;
+  if (has("auto_tie_breaker") && (waits || votes_of_nodes % 2 == 0))
+    flags |= VOTEQUORUM_INFO_AUTO_TIE_BREAKER;
+  if (has("allow_downscale")) flags |= VOTEQUORUM_INFO_ALLOW_DOWNSCALE;
+  return flags;
+}
+
+// A quorum device may be configured, but it has not registered.
 cs_error_t GetVotes(uint32_t id, votequorum_info& info) {
   const ListedNode* const node =
       TheCluster().Find(id == VOTEQUORUM_QDEVICE_NODEID ? TheCluster().local_id : id);
   info = {};
   if (node == nullptr) return CS_ERR_NOT_EXIST;
-  const bool is_pair = NumberAt("quorum.two_node") != 0 && TheCluster().nodes.size() == 2;
   info.node_id = node->id;
   info.node_state = VOTEQUORUM_NODESTATE_MEMBER;
   info.node_votes = node->votes;
   for (const ListedNode& each : TheCluster().nodes) info.total_votes += each.votes;
-  info.node_expected_votes = info.highest_expected = info.total_votes;
-  info.quorum = is_pair ? 1 : info.total_votes / 2 + 1;
-  info.flags = VOTEQUORUM_INFO_QUORATE |
-               (is_pair ? VOTEQUORUM_INFO_TWONODE | VOTEQUORUM_INFO_WAIT_FOR_ALL : 0);
+  if (!TextAt("quorum.device.model").empty()) {
+    info.qdevice_votes =
+        HasKey("quorum.device.votes") ? NumberAt("quorum.device.votes") : info.total_votes - 1;
+  }
+  const uint32_t given = NumberAt("quorum.expected_votes");
+  const uint32_t expected =
+      std::max(info.total_votes, given > 0 ? given : info.total_votes + info.qdevice_votes);
+  info.node_expected_votes = info.highest_expected = expected;
+  info.flags = VOTEQUORUM_INFO_QUORATE | FlagsOfOptions(info.total_votes);
+  const bool is_pair = (info.flags & VOTEQUORUM_INFO_TWONODE) != 0 && TheCluster().ids.size() <= 2;
+  // The cluster stays quorate, whatever an input does to the keys.
+  info.quorum = is_pair ? 1 : std::min(expected / 2 + 1, info.total_votes);
   return CS_OK;
 }
 
