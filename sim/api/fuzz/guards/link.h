@@ -1,5 +1,5 @@
-// The check that a program's link has not hidden what cmapsim needs. cmapsim-cc leaves out the usual
-// options that do so, but a linker script can do it too.
+// The check that a program's link has not hidden what cmapsim needs. cmapsim-cc leaves out the
+// usual options that do so, but a linker script can do it too.
 #pragma once
 
 namespace cmapsim {
