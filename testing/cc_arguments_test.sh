@@ -25,7 +25,7 @@ echo '"@in ner" indirect.c -lcmap -fsanitize=fuzzer' >outer
 ends 0 cmapsim-cc @outer
 is_library "lib \"a'.so"
 echo '-c -- indirect.c' >words
-ends 0 cmapsim-cc -Werror @words
+ends 0 cmapsim-cc -Werror @words -lunused
 echo '@words @circle' >circle
 expect 2 '@circle: includes itself' cmapsim-cc @circle
 expect 1 "no such file or directory: '@missing'" cmapsim-cc @missing
@@ -38,7 +38,7 @@ ends 0 cmapsim-cc -DLIBRARY -fPIC -c -o library.o indirect.c
 ends 0 cmapsim-cc -Wl,-soname,libb.so,-shared -o libb.so library.o -lcmap
 is_library libb.so
 ends 0 cmapsim-cc -r -o joined.o indirect.o
-ends 0 cmapsim-cc -o program joined.o -lcmap -Xlinker -E -Xlinker -S -Xlinker -rpath -Xlinker /a,b
+ends 0 cmapsim-cc -o program joined.o -lcmap -fuse-ld=missing -Xlinker -E -Xlinker -S -Xlinker -rpath -Xlinker /a,b
 is_fuzzer program
 expect 0 '/a,b:' readelf -d program
 
