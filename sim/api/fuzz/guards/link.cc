@@ -20,9 +20,8 @@ void RequireExports(bool is_fuzzer) {
            "AddressSanitizer, and without a linker script or an option that hides symbols or gives "
            "them versions");
   };
-  for (const char* const name :
-       {"__sanitizer_install_malloc_and_free_hooks", "LLVMFuzzerRunDriver"})
-    require(name, dlsym(RTLD_DEFAULT, name));
+  const char* const hooks = "__sanitizer_install_malloc_and_free_hooks";
+  require(hooks, dlsym(RTLD_DEFAULT, hooks));
   // dlsym would also find a function with another version, which no library calls.
   if (is_fuzzer) require("the sanitizer's malloc", Address(&std::malloc));
 }

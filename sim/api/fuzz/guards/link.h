@@ -5,7 +5,7 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-// Refuses a program that does not export the functions of the sanitizer and of the fuzzer.
+// Refuses a program that does not export the functions of the sanitizer.
 void RequireExports(bool is_fuzzer);
 
 }  // namespace fuzz
