@@ -4,6 +4,7 @@
 #include <cstdlib>
 
 #include "sim/api/fuzz/engine.h"
+#include "sim/api/fuzz/program/exits.h"
 #include "sim/api/fuzz/program/sanitizer.h"
 #include "sim/api/fuzz/running_input.h"
 #include "sim/api/fuzz/search_summary.h"
@@ -31,6 +32,7 @@ bool IsHandler(const struct sigaction& action) {
 }
 
 void PassOn(int signal, siginfo_t* info, void* context) {
+  if (GivesUpAtTrap(signal, *info, *static_cast<ucontext_t*>(context))) return;
   const HarnessScope harness;
   if (signal == SIGALRM && HasTimedOut())
     RunningInput::Current()->Report(

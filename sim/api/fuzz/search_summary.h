@@ -22,6 +22,7 @@ struct TestedByInput {
   bool has_called_back = false;  // a callback of the client has run
   bool has_settled = false;
   bool had_fault = false;
+  bool was_stopped = false;  // by cmapsim's SIGTERM
 };
 
 class SearchSummary {

@@ -21,8 +21,27 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
+// The signals whose handlers the program may still wait for.
+uint64_t AwaitedSignals(RunningInput& input) {
+  const auto handler_of = [&input](int signal) {
+    return input.host().signals().action(signal).sa_handler;
+  };
+  uint64_t awaited = 0;
+  for (int signal = 1; signal <= kSignalMax; ++signal) {
+    const auto handler = handler_of(signal);
+    if (handler == SIG_DFL || handler == SIG_IGN || handler == &Settling::HandleFaultSignal ||
+        IsSignalOfDefect(signal))
+      continue;
+    // These would only repeat what cmapsim's SIGTERM has done.
+    const bool asks_to_end = signal == SIGTERM || signal == SIGINT || signal == SIGQUIT;
+    if (!input.tested().was_stopped || !asks_to_end || handler != handler_of(SIGTERM))
+      awaited |= SignalBit(signal);
+  }
+  return awaited;
+}
+
 void CheckDeadlock(RunningInput& input) {
-  const std::string waits = FindDeadlock(input.host().tasks(), input.host().has_alarm());
+  const std::string waits = FindDeadlock(input.host(), AwaitedSignals(input));
   if (!waits.empty()) input.Fail(EndingText(EndingKind::kDeadlock, waits));
 }
 
@@ -30,8 +49,9 @@ void Terminate(RunningInput& input) {
   constexpr Nanos kUntilKill = 5 * kSecond;
   VirtualHost& host = input.host();
   LearnSignals();  // a daemon may give up its handlers when it ends
-  // A handler may be all that the threads wait for.
+  // The signal would end the process, and hide a deadlock.
   if (host.signals().action(SIGTERM).sa_handler == SIG_DFL) CheckDeadlock(input);
+  input.tested().was_stopped = true;
   Step& step = input.AddLaterStep(Op::kSignal);
   step.signal = SIGTERM;
   host.CarryOut(step);
@@ -72,6 +92,7 @@ class ProgramClient : public Client {
     if (ending != EndingKind::kCrash) return ending == EndingKind::kExit;
     const std::string_view name = EndingOf(input.trace().text())->detail;
     const auto is_named = [name](int signal) { return name == SignalName(signal); };
+    if (HasLackedMemory() && (is_named(SIGABRT) || is_named(SIGTRAP))) return true;
     return std::ranges::any_of(std::array{SIGTERM, SIGKILL, SIGINT, SIGALRM}, is_named) ||
            std::ranges::any_of(input.target().signals, is_named);
   }
@@ -113,7 +134,7 @@ class ProgramWithTarget final : public ProgramClient {
  public:
   void Prepare(const FuzzTarget& target) override { settling_.Prepare(target); }
   [[nodiscard]] size_t CountThreads() const override { return settling_.CountThreads(); }
-  void SetUp(VirtualHost& host) override { Settling::HandleFaultSignals(host); }
+  void SetUp(VirtualHost& host) override { Settling::SetHandlers(host); }
   [[nodiscard]] std::string_view Advice(RunningInput& input, EndingKind ending) const override {
     return Settling::Advice(input, ending);
   }

@@ -15,10 +15,10 @@ void Settling::Prepare(const FuzzTarget& target) {
   thread_->AwaitEnd();
 }
 
-void Settling::HandleFaultSignals(VirtualHost& host) {
+void Settling::SetHandlers(VirtualHost& host) {
   for (const int signal : {kInterruptingSignal, kRestartingSignal}) {
     struct sigaction action = {};
-    action.sa_handler = [](int /*signal*/) {};
+    action.sa_handler = &HandleFaultSignal;
     action.sa_flags = signal == kRestartingSignal ? SA_RESTART : 0;
     host.signals().SetAction(signal, action);
   }

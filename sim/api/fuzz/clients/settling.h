@@ -22,7 +22,8 @@ class Settling {
   void Prepare(const FuzzTarget& target);
   [[nodiscard]] size_t CountThreads() const { return thread_ ? 1 : 0; }
   // Gives handlers to the signals with which inputs interrupt the calls of a fuzz target.
-  static void HandleFaultSignals(VirtualHost& host);
+  static void SetHandlers(VirtualHost& host);
+  static void HandleFaultSignal(int /*signal*/) {}
   void EndPlan(RunningInput& input);
   // What the author of a fuzz target may have missed if a run ends like this.
   [[nodiscard]] static std::string_view Advice(RunningInput& input, EndingKind ending);

@@ -21,7 +21,7 @@ class TargetClient final : public Client {
     earlier_trace_ = {};
     LibraryMemory::Get().BeginInput();
   }
-  void SetUp(VirtualHost& host) override { Settling::HandleFaultSignals(host); }
+  void SetUp(VirtualHost& host) override { Settling::SetHandlers(host); }
   void Run(RunningInput& input) override {
     input.CallRun();
     input.host().LeaveClient();

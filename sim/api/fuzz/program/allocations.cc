@@ -6,7 +6,6 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "sim/api/fuzz/library_calls.h"
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/program_heap.h"
 #include "sim/api/fuzz/running_input.h"
@@ -17,7 +16,6 @@ namespace {
 
 constinit std::span<const int64_t> g_failing;
 constinit int64_t g_allocations = 0;
-constinit int64_t g_calls_at_failure = 0;
 constinit bool g_has_failed = false;
 
 bool AllocationFails(std::string_view function) {
@@ -28,7 +26,6 @@ bool AllocationFails(std::string_view function) {
   g_has_failed = true;
   RunningInput::Current()->NoteBeyondPlan("allocation " + std::to_string(g_allocations) +
                                           " of the program's own code has failed");
-  g_calls_at_failure = CountLibcmapCalls();
   RunningInput::Current()->NoteInjection();
   g_host->lines()
       .Line(function)
@@ -93,7 +90,7 @@ void BeginAllocations(std::span<const int64_t> failing) {
   g_has_failed = false;
 }
 
-bool HasJustLackedMemory() { return g_has_failed && g_calls_at_failure == CountLibcmapCalls(); }
+bool HasLackedMemory() { return g_has_failed; }
 
 }  // namespace fuzz
 }  // namespace cmapsim

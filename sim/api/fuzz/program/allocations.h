@@ -16,8 +16,8 @@ inline namespace fuzz {
 void WrapAllocations(const LoadedFile& file);
 // The caller keeps the numbers of those that fail.
 void BeginAllocations(std::span<const int64_t> failing);
-// Whether one has failed, and the program has not called libcmap since.
-[[nodiscard]] bool HasJustLackedMemory();
+// Whether one has failed in this input.
+[[nodiscard]] bool HasLackedMemory();
 
 }  // namespace fuzz
 }  // namespace cmapsim

@@ -34,15 +34,28 @@ bool NeverGoesOn(const ClientThread* task, const std::vector<const ClientThread*
   return true;
 }
 
+// A handler may post a semaphore, or interrupt that wait. POSIX does not let it signal a condition,
+// but programs do. One that has handled SIGTERM and still waits for a condition is stuck.
+bool HandlerMayWake(const ClientThread& task, const Signals& signals) {
+  const std::string_view call = task.waiting->what;
+  const auto on_term = signals.action(SIGTERM).sa_handler;
+  return call == "sem_wait" || call == "futex" ||
+         (call.starts_with("pthread_cond") && (on_term == SIG_DFL || on_term == SIG_IGN));
+}
+
 }  // namespace
 
-std::string FindDeadlock(const Tasks& tasks, bool has_alarm) {
+std::string FindDeadlock(VirtualHost& host, uint64_t awaited_signals) {
   std::vector<const ClientThread*> living;
-  for (const auto& task : tasks.all()) {
-    if (!task->finished) living.push_back(task.get());
+  bool may_get_signal = false;
+  for (const auto& task : host.tasks().all()) {
+    if (task->finished) continue;
+    living.push_back(task.get());
+    may_get_signal = may_get_signal || (awaited_signals & ~task->blocked_signals) != 0;
   }
-  const bool all_wait =
-      !has_alarm && std::ranges::all_of(living, [](auto* task) { return WaitsForThreads(*task); });
+  const bool all_wait = !host.has_alarm() && std::ranges::all_of(living, [&](auto* task) {
+    return WaitsForThreads(*task) && !(may_get_signal && HandlerMayWake(*task, host.signals()));
+  });
   std::string text;
   for (const ClientThread* const task : living) {
     if (all_wait || NeverGoesOn(task, living))

@@ -3,14 +3,14 @@
 
 #include <string>
 
-#include "sim/host/tasks/tasks.h"
+#include "sim/host/machine/virtual_host.h"
 
 namespace cmapsim {
 inline namespace fuzz {
 
 // Says which threads wait for each other for ever. Empty if there are none.
-// With an alarm, its handler may wake threads that all wait.
-[[nodiscard]] std::string FindDeadlock(const Tasks& tasks, bool has_alarm);
+// If all wait, the handler of an alarm or of one of these signals may still wake them.
+[[nodiscard]] std::string FindDeadlock(VirtualHost& host, uint64_t awaited_signals);
 
 }  // namespace fuzz
 }  // namespace cmapsim

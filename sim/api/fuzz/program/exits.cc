@@ -8,13 +8,17 @@
 #include <cstdarg>
 #include <cstdio>
 #include <cstdlib>
+#include <stdexcept>
+#include <typeinfo>
 
 #include "sim/api/fuzz/program/allocations.h"
 #include "sim/api/fuzz/program/program_heap.h"
 #include "sim/host/calls/carry_out.h"
 
-// NOLINTNEXTLINE(bugprone-reserved-identifier,readability-redundant-declaration): for NDEBUG
+// NOLINTBEGIN(bugprone-reserved-identifier,readability-redundant-declaration): for NDEBUG
 extern "C" void __assert_fail(const char*, const char*, unsigned, const char*) noexcept;
+extern "C" void __assert_perror_fail(int, const char*, unsigned, const char*) noexcept;
+// NOLINTEND(bugprone-reserved-identifier,readability-redundant-declaration)
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -68,10 +72,25 @@ void GnuError(int status, int number, Place... place, const char* format, ...) {
   if (status != 0) ExitProcess(status);
 }
 
-// A program may give up like this for lack of memory.
+// The C++ library throws these at a mistake of its caller, such as a std::string of a null pointer.
+bool HandlesMistake() {
+  const HarnessScope harness;
+  // cmapsim has a C++ library of its own.
+  const auto current = reinterpret_cast<decltype(&abi::__cxa_current_exception_type)>(
+      dlsym(RTLD_DEFAULT, "__cxa_current_exception_type"));
+  const std::type_info* const type = current == nullptr ? nullptr : current();
+  return type != nullptr &&
+         (*type == typeid(std::logic_error) || *type == typeid(std::out_of_range));
+}
+
+// Whether the program has a reason to end abnormally on purpose.
+bool MayGiveUp() { return InClient() && HasLackedMemory() && !HandlesMistake(); }
+
+[[noreturn]] void GiveUp() { _exit(128 + SIGABRT); }
+
 template <auto kAbort, typename... Arguments>
 void AbortOnPurpose(Arguments... arguments) {
-  if (InClient() && HasJustLackedMemory()) _exit(128 + SIGABRT);
+  if (MayGiveUp()) GiveUp();
   kAbort(arguments...);
 }
 
@@ -80,6 +99,15 @@ void AbortOnPurpose(Arguments... arguments) {
 // NOLINTNEXTLINE(bugprone-reserved-identifier): see allocations.h
 extern "C" int __wrap___cxa_atexit(void (*function)(void*), void* argument, void* file) {
   return Register({function, nullptr, argument}) ? 0 : abi::__cxa_atexit(function, argument, file);
+}
+
+Functions AbortFunctions() {
+  using Text = const char*;
+  return {
+      {"abort", Address<void()>(&AbortOnPurpose<abort>)},
+      {"__assert_fail", Address<void(Text, Text, unsigned, Text)>(&AbortOnPurpose<__assert_fail>)},
+      {"__assert_perror_fail",
+       Address<void(int, Text, unsigned, Text)>(&AbortOnPurpose<__assert_perror_fail>)}};
 }
 
 Functions ExitFunctions() {
@@ -98,11 +126,22 @@ Functions ExitFunctions() {
   });
   functions.insert({{"exit", Address(&ExitProcess)},
                     {"__cxa_atexit", Address(&__wrap___cxa_atexit)},
-                    {"on_exit", Address(&OnExit)},
-                    {"abort", Address<void()>(&AbortOnPurpose<abort>)},
-                    {"__assert_fail",
-                     Address<void(Text, Text, unsigned, Text)>(&AbortOnPurpose<__assert_fail>)}});
+                    {"on_exit", Address(&OnExit)}});
   return functions;
+}
+
+// GLib's g_error has the instruction int3, and __builtin_trap is ud2.
+bool GivesUpAtTrap(int signal, const siginfo_t& info, ucontext_t& context) {
+  constexpr greg_t kRedZone = 128;
+  const bool is_trap =
+      signal == SIGTRAP || (signal == SIGILL && info.si_code == ILL_ILLOPN &&
+                            std::string_view(static_cast<char*>(info.si_addr), 2) == "\x0f\x0b");
+  if (!is_trap || !MayGiveUp()) return false;
+  // The handler returns into a call of GiveUp, so that Linux unblocks the signal.
+  greg_t* const registers = context.uc_mcontext.gregs;
+  registers[REG_RSP] = (registers[REG_RSP] - kRedZone) / 16 * 16 - greg_t{sizeof(void*)};
+  registers[REG_RIP] = reinterpret_cast<greg_t>(&GiveUp);
+  return true;
 }
 
 void SetConstructing(bool is_constructing, Memory fuzzers_code) {

@@ -1,6 +1,8 @@
 // The ways in which a fresh process ends by itself. Each of them ends only the input.
 #pragma once
 
+#include <csignal>
+
 #include "sim/api/fuzz/loaded_file.h"
 
 namespace cmapsim {
@@ -8,6 +10,10 @@ inline namespace fuzz {
 
 // What takes the place of the C library's functions.
 [[nodiscard]] Functions ExitFunctions();
+// After a failed allocation a program may end abnormally on purpose, and that ends only the input.
+[[nodiscard]] Functions AbortFunctions();
+// The same for a trap. If this returns true, the handler of that real signal must return at once.
+[[nodiscard]] bool GivesUpAtTrap(int signal, const siginfo_t& info, ucontext_t& context);
 // While this holds, the program's constructors run. Each input then has the handlers of atexit(3)
 // that they register, and the fuzzer's own process has none of them but those in `fuzzers_code`.
 void SetConstructing(bool is_constructing, Memory fuzzers_code = {});

@@ -115,6 +115,7 @@ bool AdoptProgram(const std::vector<LoadedFile>& files) {
       ServeOtherServices(file);
       WatchComparisons(file);
       file.Rebind(UserFunctions());
+      file.Rebind(AbortFunctions());
       if (!file.IsNamed("libstdc++")) file.Rebind(of_libc);
     } else {
       for (const char* const name : {"syslog", "__syslog_chk", "__vsyslog_chk"})
