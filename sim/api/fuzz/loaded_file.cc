@@ -5,6 +5,9 @@
 #include <algorithm>
 #include <array>
 
+// NOLINTNEXTLINE(bugprone-reserved-identifier): the ABI's function, for a module and an offset
+extern "C" void* __tls_get_addr(const size_t* index);
+
 namespace cmapsim {
 inline namespace fuzz {
 namespace {
@@ -69,6 +72,12 @@ std::vector<Memory> LoadedFile::Data() const {
   return parts;
 }
 
+Memory LoadedFile::ThreadData() const {
+  if (info_.dlpi_tls_modid == 0) return {};
+  const std::array<size_t, 2> first = {info_.dlpi_tls_modid, 0};
+  return {static_cast<char*>(__tls_get_addr(first.data())), Last(PT_TLS).size()};
+}
+
 std::vector<Memory> LoadedFile::Constants() const {
   std::vector<Memory> parts;
   for (const auto& header : std::span(info_.dlpi_phdr, info_.dlpi_phnum)) {
@@ -129,6 +138,12 @@ void LoadedFile::Rebind(const Functions& functions, Calls calls) const {
     if (const auto found = functions.find(name); found != functions.end())
       Overwrite(slot, found->second);
   });
+}
+
+void LoadedFile::Replace(const void* function, void* other) const {
+  for (char* const& word : WordsOf(Last(PT_GNU_RELRO))) {
+    if (word == function) Overwrite(reinterpret_cast<void**>(const_cast<char**>(&word)), other);
+  }
 }
 
 }  // namespace fuzz

@@ -44,16 +44,15 @@ class LoadedFile {
   // Its variables, without the table in which the dynamic linker notes the functions that it has
   // found.
   [[nodiscard]] std::vector<Memory> Data() const;
-  // This thread's share of its thread_local variables.
-  [[nodiscard]] Memory ThreadData() const {
-    return {static_cast<char*>(info_.dlpi_tls_data),
-            info_.dlpi_tls_data == nullptr ? 0 : Last(PT_TLS).size()};
-  }
+  // This thread's share of its thread_local variables. That of a module is allocated on demand.
+  [[nodiscard]] Memory ThreadData() const;
   // The segments that are neither code nor variables.
   [[nodiscard]] std::vector<Memory> Constants() const;
   [[nodiscard]] std::set<std::string_view> Imports() const;
   enum class Calls : uint8_t { kImported, kOwnToo };
   void Rebind(const Functions& functions, Calls calls = Calls::kImported) const;
+  // Overwrites each pointer to a function among the variables that are read-only after relocation.
+  void Replace(const void* function, void* other) const;
 
  private:
   explicit LoadedFile(const dl_phdr_info& info) : info_(info) {}

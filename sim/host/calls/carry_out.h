@@ -79,6 +79,8 @@ FILE* ReopenStream(VirtualHost& host, const char* path, FILE* stream);
 DIR* NoteDirectory(VirtualHost& host, DIR* stream);
 // fclose(3).
 int CloseStream(VirtualHost& host, FILE* stream);
+// close_range(2), which fails with -1 and errno. Only a program with a main may call it.
+int CloseRange(VirtualHost& host, unsigned first, unsigned last, int flags);
 // fstat(2).
 int Stat(VirtualHost& host, VirtualFile& file, struct stat* out);
 // ftruncate(2), or posix_fallocate(3) if `only_grows`.

@@ -129,6 +129,21 @@ int CloseStream(VirtualHost& host, FILE* stream) {
   return result;
 }
 
+// No program can call exec, so CLOSE_RANGE_CLOEXEC has no effect.
+int CloseRange(VirtualHost& host, unsigned first, unsigned last, int flags) {
+  Descriptors& all = host.descriptors();
+  if (!all.has_inherited()) host.NeedWorld("close_range");
+  if (first > last) return errno = EINVAL, -1;
+  if ((flags & CLOSE_RANGE_CLOEXEC) != 0) return 0;
+  const int before = errno;
+  for (size_t fd = first; fd <= last && fd < Descriptors::kFirst + all.all().size(); ++fd) {
+    const auto number = static_cast<int>(fd);
+    if (!Descriptors::IsVirtual(number) || all.Find(number) != nullptr) close(number);
+  }
+  errno = before;
+  return 0;
+}
+
 int Stat(VirtualHost& host, VirtualFile& file, struct stat* out) {
   if (const auto* const of_service = file.As<ServiceFile>()) return of_service->entry().Stat(out);
   if (file.HasPath()) host.NeedWorld("fstat of a directory in /dev/shm");
@@ -227,6 +242,9 @@ int closedir(DIR* stream) {
 // On Linux, close frees the descriptor even if it fails, except with EBADF (close(2)).
 int close(int fd) {
   if (InClient() && g_host->IsOwnStream(fd)) return 0;
+  // A daemon closes thousands of numbers at its start. That is no spin, and no place for faults.
+  if (const auto result = InClient() ? g_host->descriptors().CloseForeign(fd) : std::nullopt)
+    return *result < 0 ? (errno = -*result, -1) : 0;
   if (!OnVirtual(fd)) {
     if (InFuzzedClient()) RequireHarmless(*g_host, {SYS_close, {fd}});
     const int result = Real().close(fd);

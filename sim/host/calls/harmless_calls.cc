@@ -221,6 +221,12 @@ std::optional<long> OnOwnStream(VirtualHost& host, const RealSystemCall& call) {
   }
 }
 
+bool IsOnHiddenFile(VirtualHost& host, const RealSystemCall& call) {
+  return host.descriptors().IsHidden(static_cast<int>(call.arguments[0])) &&
+         (IsAmong(call.number, kReadingFile) || IsAmong(call.number, kChangingOwnFile) ||
+          IsAmong(call.number, {SYS_write, SYS_writev, SYS_fcntl, SYS_ioctl}));
+}
+
 // The text must outlast the run.
 [[noreturn]] void RefuseByName(VirtualHost& host, std::string_view name, std::string_view how) {
   SetClient(Caller::kHarness);
@@ -288,6 +294,7 @@ long MakeIfHarmless(VirtualHost& host, RealSystemCall call) {
   const HarnessScope harness;
   auto& a = call.arguments;
   if (const auto result = OnOwnStream(host, call)) return *result;
+  if (IsOnHiddenFile(host, call)) return -EBADF;
   if (ConnectsToNameCache(call)) return -ENOENT;
   if (call.number == SYS_rt_sigprocmask) return SetSimulatedMask(host, call);
   RequireHarmless(host, call);
@@ -301,6 +308,10 @@ long MakeIfHarmless(VirtualHost& host, RealSystemCall call) {
   if (call.number == SYS_close) host.descriptors().NoteSystemCall(static_cast<int>(a[0]), false);
   if (IsAmong(call.number, {SYS_open, SYS_openat, SYS_socket, SYS_memfd_create}))
     host.descriptors().NoteSystemCall(static_cast<int>(result), true);
+  // The C library keeps no memfd for itself, so this one ends with the process.
+  if (call.number == SYS_memfd_create && result >= 0 && host.runs_process() &&
+      !host.descriptors().NoteReal(static_cast<int>(result)))
+    host.NeedWorld("memfd_create beside 64 real files");
   return result;
 }
 

@@ -62,7 +62,8 @@ struct HostCall {
 // Whether client code runs and the descriptor is one that the virtual host handles.
 [[nodiscard]] inline bool OnVirtual(int fd) {
   return InClient() &&
-         (Descriptors::IsVirtual(fd) || (fd == STDIN_FILENO && g_host->runs_process()));
+         (Descriptors::IsVirtual(fd) || (fd == STDIN_FILENO && g_host->runs_process()) ||
+          g_host->descriptors().IsHidden(fd));
 }
 
 // OnVirtual for a call that is otherwise made on Linux, which a fuzzed client may not always do.

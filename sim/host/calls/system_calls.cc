@@ -103,6 +103,12 @@ extern "C" long syscall(long number, ...) noexcept {
   va_start(arguments, number);
   for (long& each : a) each = va_arg(arguments, long);
   va_end(arguments);
+  if (InClient() && g_host->descriptors().has_inherited()) {
+    const auto first = static_cast<int>(a[0]);
+    if (number == SYS_close) return close(first);
+    if (number == SYS_close_range)
+      return CloseRange(*g_host, first, static_cast<unsigned>(a[1]), static_cast<int>(a[2]));
+  }
   if (OnVirtual(static_cast<int>(a[0])) && TakesDescriptor(number))
     g_host->NeedWorld("syscall with a descriptor");
   if (!InClient()) return Real().syscall(number, a[0], a[1], a[2], a[3], a[4], a[5]);

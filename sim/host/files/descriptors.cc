@@ -33,6 +33,14 @@ int Descriptors::Close(int fd) {
   return 0;
 }
 
+std::optional<int> Descriptors::CloseForeign(int fd) {
+  if (!inherited_ || fd <= STDERR_FILENO || IsOwn(fd)) return std::nullopt;
+  if (IsHidden(fd) || fd >= kFirst + std::ssize(files_)) return -EBADF;
+  if (IsVirtual(fd)) return std::nullopt;
+  inherited_->reset(static_cast<size_t>(fd));
+  return 0;
+}
+
 void Descriptors::Release(VirtualFile& file) {
   if (--file.holders_ > 0) return;
   file.OnClose();
@@ -52,6 +60,7 @@ void Descriptors::CloseAll() {
     Real().close(static_cast<int>(fd));
     by_system_call_.reset(fd);
   }
+  inherited_.reset();
   lowest_free_ = filled_ = 0;
   open_count_ = 0;
 }
@@ -80,7 +89,7 @@ int Descriptors::Poll(std::span<pollfd> fds) {
   int count = 0;
   for (pollfd& each : fds) {
     each.revents = 0;
-    if (IsVirtual(each.fd) || Find(each.fd) != nullptr) {
+    if (IsVirtual(each.fd) || IsHidden(each.fd) || Find(each.fd) != nullptr) {
       VirtualFile* const file = Find(each.fd);
       const int ready = file != nullptr ? file->AllReadiness() : POLLNVAL;
       each.revents = static_cast<short>(ready & (each.events | POLLERR | POLLHUP | POLLNVAL));

@@ -10,9 +10,11 @@
 #pragma once
 
 #include <poll.h>
+#include <unistd.h>
 
 #include <bitset>
 #include <memory>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -65,6 +67,19 @@ class Descriptors {
     if (fd >= 0 && !IsVirtual(fd)) by_system_call_[static_cast<size_t>(fd)] = is_open;
   }
 
+  // For the rest of this run, client code has only its own real files, the standard streams and
+  // these. The others belong to the harness, and seem closed.
+  using RealSet = std::bitset<kFirst>;
+  void Inherit(RealSet inherited) { inherited_ = inherited; }
+  [[nodiscard]] bool has_inherited() const { return inherited_.has_value(); }
+  [[nodiscard]] bool IsHidden(int fd) const {
+    return inherited_ && fd > STDERR_FILENO && !IsVirtual(fd) && !IsOwn(fd) &&
+           !(*inherited_)[static_cast<size_t>(fd)];
+  }
+  // close(2) of a number that client code has not got in this run: returns 0 or -EBADF. An inherited
+  // file stays open for the next run. Nothing: the number is the client's, or there was no Inherit.
+  [[nodiscard]] std::optional<int> CloseForeign(int fd);
+
   // The real files that client code has opened, and not closed.
   [[nodiscard]] std::vector<int> OpenReal() const;
 
@@ -78,8 +93,9 @@ class Descriptors {
   std::vector<std::unique_ptr<VirtualFile>> files_;
   std::vector<std::unique_ptr<VirtualFile>> held_;  // closed, but a call waits for them
   std::pair<std::unique_ptr<VirtualFile>, std::unique_ptr<VirtualFile>> input_;
-  std::bitset<kFirst> real_;
-  std::bitset<kFirst> by_system_call_;
+  RealSet real_;
+  RealSet by_system_call_;
+  std::optional<RealSet> inherited_;
   size_t lowest_free_ = 0;  // no number below it is free
   size_t filled_ = 0;
   int open_count_ = 0;

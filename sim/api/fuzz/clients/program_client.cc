@@ -79,6 +79,9 @@ class ProgramClient : public Client {
     BeginAllocations(input.extras().failing_allocations);
     BeginStreams();
   }
+  void SetUp(VirtualHost& host) override {
+    host.descriptors().Inherit(FreshProcess::Current()->inherited());
+  }
   void Run(RunningInput& input) final {
     if (RunningInput::purpose() == RunPurpose::kLeaks) {
       leaks_.emplace(input.plan(), input.first_keys(),

@@ -1,6 +1,8 @@
 #include "sim/api/fuzz/program/fresh_process.h"
 
 #include <dlfcn.h>
+#include <fcntl.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -53,6 +55,17 @@ void FreshProcess::Make(std::vector<Memory> kept, char** arguments) {
   current_ = new FreshProcess;
   current_->kept_ = std::move(kept);
   current_->arguments_ = arguments;
+  current_->NoteInherited();
+  // A daemon closes each number up to its limit, which may be a billion.
+  rlimit files = {};
+  getrlimit(RLIMIT_NOFILE, &files);
+  files.rlim_cur = std::min<rlim_t>(files.rlim_cur, Descriptors::kFirst + Descriptors::kMost);
+  setrlimit(RLIMIT_NOFILE, &files);
+}
+
+void FreshProcess::NoteInherited() {
+  for (size_t fd = 0; fd < inherited_.size(); ++fd)
+    inherited_[fd] = fcntl(static_cast<int>(fd), F_GETFD) >= 0;
 }
 
 void FreshProcess::Save() {
@@ -71,10 +84,6 @@ void FreshProcess::Save() {
     specifics_[each] = pthread_getspecific(each);
   // The C library has further pointers in the thread's descriptor.
   unrestored_.push_back(DescriptorOf(pthread_self()));
-  // A dlopen of a file that is loaded already, as by pthread_exit, hangs blocks on its link_map.
-  constexpr size_t kWholeLinkMap = 1152;
-  for (link_map* map = _r_debug.r_map; map != nullptr; map = map->l_next)
-    unrestored_.emplace_back(reinterpret_cast<char*>(map), kWholeLinkMap);
 
   roots.insert(roots.end(), restored_.begin(), restored_.end());
   for (const Memory block : ProgramHeap::Get().MakeLasting(roots)) saved_.Add(block);

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "sim/api/fuzz/loaded_file.h"
+#include "sim/host/files/descriptors.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -37,6 +38,9 @@ class FreshProcess {
   void Restore();
   // Restores the thread_local variables of a thread that outlasts inputs.
   static void RestoreThread();
+  // The real descriptors that were open before the first input. Later ones are the fuzzer's own.
+  [[nodiscard]] Descriptors::RealSet inherited() const { return inherited_; }
+  void NoteInherited();
   // Call this after each input.
   void NoteLoadedFiles();
   // The variables of all files, with this thread's share.
@@ -51,6 +55,7 @@ class FreshProcess {
   size_t files_ = 0;  // that are loaded; 0 before the first input
   std::vector<Memory> restored_;
   std::vector<Memory> unrestored_;
+  Descriptors::RealSet inherited_;
   Snapshot saved_;
   std::array<void*, 32> specifics_ = {};  // of the pthread keys that constructors have made
 };

@@ -5,6 +5,7 @@
 #include <cstring>
 #include <utility>
 
+#include "sim/api/fuzz/loaded_file.h"
 #include "sim/api/fuzz/program/sanitizer.h"
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/running_input.h"
@@ -45,6 +46,15 @@ ProgramHeap& ProgramHeap::Get() {
   return *heap;
 }
 
+template <auto kAllocate, typename... Arguments>
+void* ProgramHeap::AllocateForLinker(Arguments... arguments) {
+  void* const block = kAllocate(arguments...);
+  if (!IsFollowedThread()) return block;
+  if (const auto at = Get().blocks_.find(block); at != Get().blocks_.end())
+    at->second.owner = Owner::kLinker;
+  return block;
+}
+
 void ProgramHeap::Watch() {
   t_runs_inputs = true;
   const auto allocated = [](void* block, size_t size) {
@@ -62,6 +72,13 @@ void ProgramHeap::Watch() {
       Get().weight_ -= old.mapped().size + kWeightOfBlock;
   };
   __sanitizer_install_malloc_and_free_hooks(allocated, freed);
+  // Since glibc 2.32 it imports no allocator, and looks one up.
+  for (const LoadedFile& file : LoadedFile::All()) {
+    if (!file.IsNamed("ld-linux")) continue;
+    file.Replace(Address(&malloc), Address<void*(size_t)>(&AllocateForLinker<malloc>));
+    file.Replace(Address(&calloc), Address<void*(size_t, size_t)>(&AllocateForLinker<calloc>));
+    file.Replace(Address(&realloc), Address<void*(void*, size_t)>(&AllocateForLinker<realloc>));
+  }
 }
 
 bool ProgramHeap::ClientCalls() const { return InClient() || (t_runs_inputs && is_beside_run_); }
@@ -92,7 +109,7 @@ std::vector<Memory> ProgramHeap::MakeLasting(std::vector<Memory> roots) {
   Mark(std::move(roots));
   std::vector<Memory> lasting;
   for (auto& [begin, block] : blocks_) {
-    if (!block.is_reached) continue;
+    if (!block.is_reached || block.owner == Owner::kLinker) continue;
     block.owner = Owner::kLasting;
     lasting.emplace_back(static_cast<char*>(begin), block.size);
   }

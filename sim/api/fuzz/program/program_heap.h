@@ -6,6 +6,7 @@
 //
 // The C library keeps some blocks that an input has made it allocate, such as the time zone. So the
 // others are found as a garbage collector finds them: each word that points into a block keeps it.
+// The dynamic linker has its pointers in memory of its own, so its blocks are left alone.
 #pragma once
 
 #include <cstdint>
@@ -51,7 +52,7 @@ class ProgramHeap {
   [[nodiscard]] Lost FindLost(std::vector<Memory> roots);
 
  private:
-  enum class Owner : uint8_t { kOthers, kInput, kLasting, kRetired };
+  enum class Owner : uint8_t { kOthers, kLinker, kInput, kLasting, kRetired };
   struct Block {
     size_t size;
     uint64_t number;
@@ -59,6 +60,8 @@ class ProgramHeap {
     bool is_reached = false;
   };
 
+  template <auto kAllocate, typename... Arguments>
+  static void* AllocateForLinker(Arguments... arguments);
   void Mark(std::vector<Memory> roots);
 
   std::unordered_map<void*, Block> blocks_;
