@@ -26,4 +26,86 @@ for way in waits-{for-crash,for-mutex,for-condition,after-term,blocked}; do
   says 'cmapsim: deadlock:'
 done
 
+# What an input leaves is gone, and the program sees only the descriptors that it has inherited.
+cmapsim-cc -rdynamic -o habits "$from/habits.c" -lcmap || exit 1
+mkdir small merged
+echo 1 >small/one
+exec 3<&- 4<&- 5<&- 6<&- 7<&- 8<&-
+for habit in closes closes-range closes-raw; do
+  fuzz 0 habits 20 -- $habit 9<small/one
+  says 'which cmapsim has learnt: app.level'
+done
+ends 0 ./habits -merge=1 merged small -- closes-range 9<small/one
+fuzz 0 habits 100 -- holds-memfd
+
+gcc -shared -fPIC -o libplain.so "$from/module.c" || exit 1
+gcc -shared -fPIC -DEAGER -o libeager.so "$from/module.c" || exit 1
+gcc -shared -fPIC -DCLIENT -o libblind.so "$from/module.c" -lcmap || exit 1
+cmapsim-cc -shared -fPIC -DCLIENT -o libcounted.so "$from/module.c" -lcmap || exit 1
+fuzz 0 habits 100 -- loads ./libplain.so
+says 'the run without faults ended by SIGTERM after 15.'
+fuzz 0 habits 100 -- unloads ./libcounted.so
+says 'learnt: app.level, module.key'
+[[ $err != *'no coverage counters'* ]] || fail "$last" 'expected no note' "$err"
+fuzz 0 habits 10 -- loads ./libblind.so
+says 'libblind.so calls libcmap and has no coverage counters'
+fuzz 2 habits 10 -- loads ./libeager.so
+says "libeager.so before \`main\`, and otherwise by SIGTERM"
+
+# The summary shows how far the program got.
+fuzz 0 habits 200 -- gives-up
+says $'0 inputs reached a callback\ncmapsim: the run without faults ended with status 3 after 0.00'
+says $'was:\n  2\n  3\n  4\n  5\n  no device\ncmapsim: warning: every input ended with an error'
+ends 0 ./habits -jobs=2 -workers=1 -runs=200 -seed=1 -- none
+says 'cmapsim: of 400 inputs, '
+[[ $err != *' 0 inputs reached'* && $err != *warning* ]] || fail "$last" 'expected callbacks' "$err"
+
+# A search passes only on evidence.
+fuzz 2 habits 3 -- starts-once
+says 'Later it ended with status 1 after'
+fuzz 2 habits -1 -- tracks-once
+says 'the empty input depends on the inputs before it'
+fuzz 77 habits 1000 -- late-crash
+mv crash has-key
+ends 2 ./habits has-key -- crashes-again
+says 'Later it ended with a finding'
+PARENT=$$ fuzz 2 habits 10 -- no-child
+says 'the empty input connects and the learning runs have not'
+fuzz 2 habits 0 -- forks-for-key
+says 'in a learning run, the program needs fork,'
+says "The client's stack"
+gcc -O2 -c "$from/habits.c" || exit 1
+cmapsim-cc -o blind habits.o "$from/module.c" -lcmap || exit 1
+fuzz 2 blind 10 -- none
+says 'no code that has called libcmap has coverage counters'
+
+# That holds if libFuzzer starts other processes, too.
+mkdir faults
+printf '\x18\x00\x00\x00\x00' >faults/first
+for mode in '-jobs=1 -runs=5 faults' '-fork=1 -runs=5 faults' '-merge=1 merged faults' \
+  '-minimize_crash=1 -runs=5 faults/first'; do
+  read -ra options <<<"$mode"
+  ends 2 ./habits "${options[@]}" -- forks-at-fault
+  says 'cmapsim: the program needs fork,'
+done
+ends 2 ./habits -merge=1 merged small
+says 'no input has connected'
+ends 2 ./blind -merge=1 merged small -- none
+ends 0 ./habits -minimize_crash=1 -runs=20 has-key -- late-crash
+ends 0 ./habits -help=1
+
+# A stored input runs whole, and with the probe for leaks.
+mkdir -p long/inner leaking
+{ printf '\x1f\x00%.0s' {1..70} && cat has-key; } >long/inner/crash
+ends 77 ./habits -runs=0 long -- late-crash
+ends 77 ./habits -runs=0 -seed_inputs=long/inner/crash -- late-crash
+ends 0 ./habits -runs=0 -max_len=1 long -- none
+says 'note: -max_len cuts stored inputs'
+printf '\x60' >leaking/sets-key
+ends 77 ./habits -runs=0 leaking -- leaks
+says 'cmapsim: leak:'
+ends 77 ./habits -fork=1 -runs=1 leaking -- leaks
+ends 2 ./habits small/one missing -- none
+says 'cmapsim: missing: No such file or directory'
+
 finish

@@ -1,15 +1,8 @@
 #!/usr/bin/env bash
 # Tests cmapsim-cc with unchanged programs, in short and seeded searches.
 set -uo pipefail
-# shellcheck source=testing/fuzz_testing.sh
-source testing/fuzz_testing.sh
-prefix="$work/a prefix"
-install -D -t "$prefix/bin" testing/cc/cmapsim-cc
-ln -s cmapsim-cc "$prefix/bin/cmapsim-c++"
-install -D -t "$prefix/lib/cmapsim/sim/fuzz" sim/api/fuzz/*.so testing/libcmapsim_{start,target}.a testing/cc/kept.ld
-install -t "$prefix/lib" testing/libcmapsim_fuzz.a
-cp -RL sim/api/include "$prefix"
-from=$PWD/fixtures/fuzz
+# shellcheck source=testing/cc_testing.sh
+source testing/cc_testing.sh
 nodes=$PWD/fixtures/example_workspace/program/nodes.c
 
 # build NAME cc|c++ ARGUMENT...
@@ -20,7 +13,7 @@ build right cc -fprofile-instr-generate="$work/profile" "$nodes"
 build wrong cc -DWRONG "$nodes"
 fuzz 0 right 5000
 says 'which cmapsim has learnt: nodelist.node.0.nodeid'
-[[ $out$err != *'nodes: '* ]] || fail "$last" "expected none of the program's output"
+[[ $out$err != *'nodes: '* ]] || fail "$last" "expected none of the output of inputs with faults"
 [[ -s $work/profile ]] || fail "$last" 'expected a profile'
 fuzz 1 wrong 20000
 ends 1 "$work/wrong" "$work/crash"
@@ -95,7 +88,8 @@ CMAPSIM_FUZZ_PLAN=$work/missing fuzz 2 services 10
 # A hand-written target may exit and use GLib's default context.
 read -ra glib < <(pkg-config --cflags --libs glib-2.0)
 build clients cc -fsanitize=fuzzer "$from"/{mirror,plain_loops,glib_loop,libqb_loop,odd_clients}.c -lqb "${glib[@]}"
-CLIENT=exits_by_err fuzz 0 clients 10
+CLIENT=exits_by_err fuzz 2 clients 10
+says 'the run without faults ended with status 1'
 CLIENT=glib DEFECT=default-context fuzz 0 clients 500
 CLIENT=glib DEFECT=tries-once fuzz 77 clients 5000
 

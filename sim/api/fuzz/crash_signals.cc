@@ -34,9 +34,11 @@ bool IsHandler(const struct sigaction& action) {
 void PassOn(int signal, siginfo_t* info, void* context) {
   if (GivesUpAtTrap(signal, *info, *static_cast<ucontext_t*>(context))) return;
   const HarnessScope harness;
-  if (signal == SIGALRM && HasTimedOut())
+  if (signal == SIGALRM && HasTimedOut()) {
+    ++TheEvidence().timeouts;
     RunningInput::Current()->Report(
         "timeout: the input has taken as long as the fuzzer's -timeout allows");
+  }
   if (IsSignalOfDefect(signal) && RunningInput::Current() != nullptr)
     RunningInput::Current()->Report("crash: " + SignalName(signal));
   if ((signal == SIGINT || signal == SIGTERM) && TheEngine().searches) SearchSummary::Get().Print();

@@ -21,6 +21,7 @@
 #include "sim/api/fuzz/program/program_heap.h"
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/running_input.h"
+#include "sim/api/fuzz/search/verdict.h"
 #include "sim/host/injection/c_library.h"
 #include "sim/host/process/interposers.h"
 
@@ -47,11 +48,11 @@ void CheckExports(const LoadedFile& own) {
   if (!checked) Refuse(checked.error());
 }
 
-void SummariseAtExit() {
+void WatchExit() {
   static const pid_t searching = getpid();
   on_exit(
       [](int status, void* /*unused*/) {
-        if (status == 0 && getpid() == searching) SearchSummary::Get().EndOfLibFuzzer();
+        if (getpid() == searching) JudgeAtExit(status);
       },
       nullptr);
 }
@@ -73,7 +74,7 @@ void SummariseAtExit() {
     return file.Imports().contains("cmapsim_fuzz_input_2");
   };
   DetectEngine({argv, static_cast<size_t>(argc)}, std::ranges::none_of(files, has_this_release));
-  SummariseAtExit();
+  WatchExit();
   WatchAllocations();
   for (const LoadedFile& file : files) {
     if (!file.Contains(Address(&AdoptProcess))) continue;
@@ -143,7 +144,7 @@ void cmapsim_fuzz_report_1(const char* finding) {
   if (RunningInput::Latest() != nullptr) RunningInput::Latest()->Report(finding);
 }
 
-void cmapsim_fuzz_conclude_1() { SearchSummary::Get().Conclude(); }
+void cmapsim_fuzz_conclude_1() { Conclude(); }
 
 void cmapsim_fuzz_outside_1(void (*function)(void*, void*, void*), void* a, void* b, void* c) {
   const HarnessScope harness;

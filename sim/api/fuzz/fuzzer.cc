@@ -9,6 +9,8 @@
 #include "sim/api/fuzz/finding_text.h"
 #include "sim/api/fuzz/library_calls.h"
 #include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/search/verdict.h"
+#include "sim/api/fuzz/search_summary.h"
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/plan/client/cmap_api.h"
@@ -132,7 +134,7 @@ void Fuzzer::Run(std::span<const uint8_t> bytes) {
   RestoreDirectory();
   t_in_libcmap = false;
   client_->EndInput(input_);
-  if (RunningInput::purpose() == RunPurpose::kInput) SearchSummary::Get().Add(input_.tested());
+  if (RunningInput::purpose() == RunPurpose::kInput) JudgeAfterInput(input_.tested());
 }
 
 // A fault is injected whenever the client reaches it, so each one moves the end of the plan.

@@ -8,6 +8,9 @@
 #include "sim/api/fuzz/program/learning.h"
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/running_input.h"
+#include "sim/api/fuzz/search/counters.h"
+#include "sim/api/fuzz/search_summary.h"
+#include "sim/core/fnv.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/files/event_files.h"
 #include "sim/host/injection/cmap_lines.h"
@@ -54,13 +57,17 @@ void WriteLine(char mark, int64_t call, Fields fields) {
 constexpr const char* key = nullptr;  // NOLINT(readability-identifier-naming)
 
 void NoteCall(std::string_view function, const char* name, cs_error_t result) {
+  TestedByInput& tested = RunningInput::Current()->tested();
+  const bool reads = name != nullptr && function.starts_with("get");
+  tested.calls.set(Fnv(reads ? name : "", Fnv(function)) % tested.calls.size());
   if (function.starts_with("initialize") && result == CS_OK) {
-    RunningInput::Current()->tested().has_connected = true;
+    tested.has_connected = true;
+    if (RunningInput::purpose() != RunPurpose::kTrial) TheEvidence().has_connected = true;
     LearnConnection();
   }
   if (function == "iter_init") LearnPrefix(name == nullptr ? "" : name);
   if (name == nullptr) return;
-  if (function.starts_with("get")) {
+  if (reads) {
     RunningInput::Current()->NoteRead(name);
     LearnKey(name,
              ParseValueType(function.substr(function.find('_') + 1)).value_or(ValueType::kUnset));
@@ -122,6 +129,7 @@ void Notify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, cons
 
 cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_notify_fn_t notify,
                       void* user_data, cmap_track_handle_t* track) {
+  NoteCaller(__builtin_return_address(0));
   if (InClient() && notify != nullptr) {
     KeepPointer(user_data);
     user_data = &g_tracked.emplace_back(Tracked{notify, user_data, g_next_call});
@@ -150,6 +158,7 @@ cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_
 // NOLINTBEGIN(bugprone-macro-parentheses): types, and lists of names
 #define TRACED(name, parameters, inputs, outputs)                                 \
   cs_error_t Traced_##name(CMAPSIM_TYPED(cmap_##name, CMAPSIM_LIST parameters)) { \
+    NoteCaller(__builtin_return_address(0));                                      \
     return TraceCall(                                                             \
         #name, handle, key, [&] { return g_libcmap.cmap_##name parameters; },     \
         [&]([[maybe_unused]] TraceWriter& line) { inputs; },                      \

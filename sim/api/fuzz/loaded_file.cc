@@ -1,9 +1,13 @@
 #include "sim/api/fuzz/loaded_file.h"
 
+#include <dlfcn.h>
 #include <sys/mman.h>
 
 #include <algorithm>
 #include <array>
+#include <climits>
+
+#include "sim/core/text.h"
 
 // NOLINTNEXTLINE(bugprone-reserved-identifier): the ABI's function, for a module and an offset
 extern "C" void* __tls_get_addr(const size_t* index);
@@ -32,6 +36,13 @@ std::vector<LoadedFile> LoadedFile::All() {
       },
       &files);
   return files;
+}
+
+std::string LoadedFile::AbsolutePath() const {
+  std::array<char, PATH_MAX> directory = {};
+  void* const handle = *path() == '/' ? nullptr : dlopen(path(), RTLD_LAZY | RTLD_NOLOAD);
+  if (handle == nullptr || dlinfo(handle, RTLD_DI_ORIGIN, directory.data()) != 0) return path();
+  return std::string(directory.data()).append("/").append(BaseNameOf(path()));
 }
 
 bool LoadedFile::IsNamed(std::string_view begin) const {
@@ -86,6 +97,14 @@ std::vector<Memory> LoadedFile::Constants() const {
   return parts;
 }
 
+std::vector<Memory> LoadedFile::Segments() const {
+  std::vector<Memory> parts;
+  for (const auto& header : std::span(info_.dlpi_phdr, info_.dlpi_phnum)) {
+    if (header.p_type == PT_LOAD) parts.push_back(Segment(header).first(header.p_filesz));
+  }
+  return parts;
+}
+
 void LoadedFile::Overwrite(void** slot, void* function) const {
   const std::span<char> fixed = Last(PT_GNU_RELRO);
   const uintptr_t page = PageOfAddress(slot);
@@ -131,6 +150,10 @@ std::set<std::string_view> LoadedFile::Imports() const {
   ForEachSlot(Calls::kImported,
               [&names](const char* name, void** /*slot*/) { names.insert(name); });
   return names;
+}
+
+bool LoadedFile::ImportsOne(std::string_view begin) const {
+  return std::ranges::any_of(Imports(), [begin](auto name) { return name.starts_with(begin); });
 }
 
 void LoadedFile::Rebind(const Functions& functions, Calls calls) const {

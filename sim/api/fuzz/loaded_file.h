@@ -14,6 +14,7 @@
 #include <map>
 #include <set>
 #include <span>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -36,6 +37,8 @@ class LoadedFile {
   [[nodiscard]] static std::vector<LoadedFile> All();
 
   [[nodiscard]] const char* path() const { return info_.dlpi_name; }
+  // Also if it was loaded by a relative path, and the process has left that directory.
+  [[nodiscard]] std::string AbsolutePath() const;
   // Whether the name of the file, without its directory, begins like this.
   [[nodiscard]] bool IsNamed(std::string_view begin) const;
   [[nodiscard]] bool Contains(const void* address) const;
@@ -48,7 +51,11 @@ class LoadedFile {
   [[nodiscard]] Memory ThreadData() const;
   // The segments that are neither code nor variables.
   [[nodiscard]] std::vector<Memory> Constants() const;
+  // What is loaded from the file, of any segment.
+  [[nodiscard]] std::vector<Memory> Segments() const;
   [[nodiscard]] std::set<std::string_view> Imports() const;
+  // Whether the name of an import begins like this.
+  [[nodiscard]] bool ImportsOne(std::string_view begin) const;
   enum class Calls : uint8_t { kImported, kOwnToo };
   void Rebind(const Functions& functions, Calls calls = Calls::kImported) const;
   // Overwrites each pointer to a function among the variables that are read-only after relocation.

@@ -21,6 +21,15 @@ std::string& Output() {
   return text;
 }
 
+// So no line looks like one of cmapsim, or like the begin of the plan.
+std::string Indented(std::string_view lines) {
+  std::string text;
+  while (!lines.empty()) text.append("  ").append(TakeTo(lines, "\n")).append("\n");
+  std::ranges::replace_if(
+      text, [](uint8_t byte) { return byte < ' ' && byte != '\n' && byte != '\t'; }, '?');
+  return text;
+}
+
 }  // namespace
 
 void BeginOutput() {
@@ -44,16 +53,21 @@ void KeepOutput(std::string_view text) {
   if (Output().size() > 2 * kShownOutput) Output().erase(0, Output().size() - kShownOutput);
 }
 
+std::string LastOutput() {
+  constexpr size_t kLines = 5;
+  constexpr size_t kMostBytes = 800;
+  if (g_has_streams) EndOutput();
+  const std::string_view all = Output();
+  size_t begin = all.size();
+  for (size_t lines = 0; lines < kLines && begin > 1; ++lines)
+    begin = all.rfind('\n', begin - 2) + 1;
+  return Indented(all.substr(std::max(begin, all.size() - std::min(all.size(), kMostBytes))));
+}
+
 void ShowOutput() {
   if (g_has_streams) EndOutput();
   if (Output().empty()) return;
-  std::string text = "\nThe end of the program's output:\n";
-  // Indented, so that no line looks like the begin of the plan.
-  for (std::string_view rest = Output(); !rest.empty();)
-    text.append("  ").append(TakeTo(rest, "\n")).append("\n");
-  std::ranges::replace_if(
-      text, [](uint8_t byte) { return byte < ' ' && byte != '\n' && byte != '\t'; }, '?');
-  std::fputs(text.c_str(), stderr);
+  std::fputs(("\nThe end of the program's output:\n" + Indented(Output())).c_str(), stderr);
   Output().clear();
 }
 

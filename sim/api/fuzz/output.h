@@ -1,6 +1,7 @@
 // What a fresh process prints. cmapsim keeps the end of it, and shows it only when that helps.
 #pragma once
 
+#include <string>
 #include <string_view>
 
 namespace cmapsim {
@@ -10,6 +11,8 @@ inline namespace fuzz {
 void BeginOutput();
 void EndOutput();
 void KeepOutput(std::string_view text);
+// The last few lines of the last input, indented.
+[[nodiscard]] std::string LastOutput();
 // Prints the end of the last input's output on standard error, if it has any.
 void ShowOutput();
 

@@ -21,19 +21,20 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
+void (*g_on_refusal)(std::string_view) = nullptr;
+
 // AFL++ discards a target's output, and takes any exit for the end of an ordinary input. So the
 // message goes to its own standard error, and its fork server ends, which is a copy of this
-// program.
+// program. Before there is such a server, AFL++ itself is the parent.
 void StopAfl(const std::string& line) {
-  const std::string server = ProcOf(getppid());
+  if (std::getenv("__AFL_SHM_ID") == nullptr) return;
+  const std::string parent = ProcOf(getppid());
   std::error_code error;
-  if (std::getenv("__AFL_SHM_ID") == nullptr ||
-      !std::filesystem::equivalent(server + "/exe", "/proc/self/exe", error)) {
-    return;
-  }
-  if (const std::string afl = FieldOf(server + "/status", "PPid:"); !afl.empty())
-    std::ofstream("/proc/" + afl + "/fd/2", std::ios::app) << '\n' << line;
-  kill(getppid(), SIGKILL);
+  const bool is_server = std::filesystem::equivalent(parent + "/exe", "/proc/self/exe", error);
+  if (!is_server && !FieldOf(parent + "/status", "Name:").starts_with("afl-")) return;
+  const std::string afl = is_server ? "/proc/" + FieldOf(parent + "/status", "PPid:") : parent;
+  std::ofstream(afl + "/fd/2", std::ios::app) << '\n' << line;
+  if (is_server) kill(getppid(), SIGKILL);
 }
 
 }  // namespace
@@ -44,10 +45,13 @@ void Refuse(const std::string& problem) {
   SetClient(Caller::kHarness);
   ShowOutput();
   std::fflush(stdout);  // another stream may hold what the client may not write
+  if (g_on_refusal != nullptr) g_on_refusal(problem);
   Say(problem);
   StopAfl("cmapsim: " + problem + "\n");
   _exit(2);
 }
+
+void OnRefusal(void (*note)(std::string_view)) { g_on_refusal = note; }
 
 void RefuseHere(const std::string& problem) {
   SetClient(Caller::kHarness);

@@ -11,8 +11,10 @@ inline namespace fuzz {
 void Say(const std::string& text);
 // Prints the problem and ends the fuzzing: exits with the status 2, which leaves no crash file.
 [[noreturn]] void Refuse(const std::string& problem);
+// Refuse calls this function before it prints the problem.
+void OnRefusal(void (*note)(std::string_view problem));
 
-// Watches the system calls of this thread, so that they can be refused, or says once that it cannot.
+// Watches the system calls of this thread, or says once that it cannot.
 void WatchOrSaySo();
 // Refuses what the client needs and may not have, and shows the client's stack.
 [[noreturn]] void RefuseCall(std::string_view lacking);

@@ -5,6 +5,7 @@
 
 #include "sim/api/fuzz/finding_text.h"
 #include "sim/api/fuzz/output.h"
+#include "sim/api/fuzz/search_summary.h"
 #include "sim/host/calls/harmless_calls.h"
 #include "sim/service/cmap/rules.h"
 
@@ -45,6 +46,18 @@ void RunningInput::End() {
     return (step.op == Op::kService || step.op == Op::kSignal) && *step.after_ns <= host_.Now();
   };
   tested_.had_fault = tested_.had_fault || std::ranges::any_of(plan_.steps, was_fault);
+}
+
+RunEnding RunningInput::Ending() const {
+  using enum RunEnding::Kind;
+  RunEnding ending = {
+      .kind = kFinding, .detail = {}, .at_ns = host_.Now(), .tested = tested_, .output = {}};
+  if (is_running_) return ending;
+  const TraceEnding last = *EndingOf(trace_.text());
+  ending.kind = last.kind == EndingKind::kExit ? kExit : kSignal;
+  ending.detail.Set(last.detail);
+  ending.output.Set(LastOutput());
+  return ending;
 }
 
 void RunningInput::NoteRead(std::string_view key) const {
@@ -100,8 +113,8 @@ Plan RunningInput::PlanSoFar() const {
 }
 
 void RunningInput::Report(std::string_view finding) {
-  if (purpose_ == RunPurpose::kLearning) _exit(0);
   if ((target().is_main && !is_running_) || std::exchange(has_reported_, true)) return;
+  if (on_finding_ != nullptr) on_finding_(*this);
   RestoreDirectory();  // the fuzzer writes its files there
   ShowOutput();
   std::fflush(stdout);

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "sim/api/fuzz/inputs/input.h"
-#include "sim/api/fuzz/search_summary.h"
+#include "sim/api/fuzz/search/run_ending.h"
 #include "sim/host/machine/virtual_host.h"
 
 namespace cmapsim {
@@ -21,8 +21,10 @@ inline namespace fuzz {
 
 enum class RunPurpose : uint8_t {
   kInput,
-  kLeaks,     // the input's steps are repeated, and the summary does not count the run
-  kLearning,  // a finding ends this process silently
+  // The summary counts none of the following.
+  kLeaks,  // the input's steps are repeated
+  kTrial,  // it is in a child process, before the first input
+  kAgain,  // the empty input runs again after others
 };
 
 // One object serves all inputs of a process, because most of their plans have the same first keys.
@@ -36,8 +38,12 @@ class RunningInput {
   }
   // The input that runs, or else the last one. Null before the first.
   [[nodiscard]] static RunningInput* Latest() { return latest_; }
+  [[nodiscard]] static uint64_t CountRuns() { return latest_ == nullptr ? 0 : latest_->number_; }
   static void ForgetLatest() { latest_ = nullptr; }
-  // Both are about the next inputs too.
+  // Report calls this function first. It may end the process.
+  using FindingHook = void (*)(RunningInput&);
+  static void OnFinding(FindingHook note) { on_finding_ = note; }
+  // The purpose holds for the next inputs too.
   static void SetPurpose(RunPurpose purpose) { purpose_ = purpose; }
   [[nodiscard]] static RunPurpose purpose() { return purpose_; }
 
@@ -55,6 +61,8 @@ class RunningInput {
   [[nodiscard]] const cmap::KeyTable& first_keys() const { return *first_keys_; }
   [[nodiscard]] const InputExtras& extras() const { return extras_; }
   [[nodiscard]] TestedByInput& tested() { return tested_; }
+  // Of a whole process. While the input runs, that is a finding.
+  [[nodiscard]] RunEnding Ending() const;
   // The steps that cmapsim has added to those of the input.
   [[nodiscard]] std::vector<Step>& later_steps() { return later_steps_; }
   // It changes whenever the client makes a call.
@@ -87,6 +95,7 @@ class RunningInput {
   [[nodiscard]] Plan PlanSoFar() const;
 
   static inline constinit RunningInput* latest_ = nullptr;
+  static inline constinit FindingHook on_finding_ = nullptr;
   static inline constinit RunPurpose purpose_ = RunPurpose::kInput;
 
   VirtualHost& host_;

@@ -3,15 +3,10 @@
 #include <cinttypes>
 #include <cstdio>
 
-#include "sim/api/fuzz/engine.h"
-#include "sim/api/fuzz/refusal.h"
-
 namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-// A shorter run of libFuzzer only shows that the target starts.
-constexpr uint64_t kInputsOfSearch = 100;
 constexpr size_t kMostNamedKeys = 20;
 
 void PrintKeys(const char* note, const auto& keys) {
@@ -42,15 +37,14 @@ void SearchSummary::AddTarget(const FuzzTarget& target) {
 }
 
 void SearchSummary::Add(const TestedByInput& input) {
-  ++inputs_;
-  connected_ += input.has_connected ? 1 : 0;
-  settled_ += input.has_settled ? 1 : 0;
-  with_fault_ += input.had_fault ? 1 : 0;
-  // Its arguments are wrong. A stored input would pass then, and a merge would drop the corpus.
-  if (!connects_ && connected_ == 0) Conclude();
-  // A search without an end would test nothing for ever.
-  const bool is_endless = TheEngine().searches && !TheEngine().has_end;
-  if (inputs_ % kInputsOfSearch == 0 && is_endless && !WhyUntested().empty()) Conclude();
+  for (InputCounts* const counts : {&own_, &TheEvidence().counts}) {
+    ++counts->inputs;
+    if (input.has_connected) ++counts->connected;
+    if (input.has_called_back) ++counts->called_back;
+    if (input.has_settled) ++counts->settled;
+    if (input.had_fault) ++counts->with_fault;
+    if (input.has_error) ++counts->with_error;
+  }
 }
 
 bool SearchSummary::NoteSeen(std::string_view key) {
@@ -68,27 +62,34 @@ void SearchSummary::NoteUnlisted(std::string_view key) {
   if (unlisted_.size() <= kMostNamedKeys && !unlisted_.contains(key)) unlisted_.emplace(key);
 }
 
-void SearchSummary::EndOfLibFuzzer() const {
-  const Engine& engine = TheEngine();
-  if (!engine.searches) return;
-  // The target may have kept most inputs from cmapsim_fuzz, or all.
-  const bool is_long = inputs_ >= kInputsOfSearch || engine.runs >= int64_t{kInputsOfSearch} ||
-                       (engine.runs < 0 && engine.has_end && inputs_ == 0);
-  is_long ? Conclude() : Print();
+void SearchSummary::SetEmptyInput(const RunEnding& ending) {
+  empty_input_ = ending;
+  if (ending.kind == RunEnding::Kind::kUnknown) return;
+  empty_input_lines_ = "cmapsim: the run without faults ended " + ending.Text();
+  empty_input_lines_.append(ending.output.view().empty() ? "\n" : "; its last output was:\n")
+      .append(ending.output.view());
 }
 
-void SearchSummary::Conclude() const {
-  Print();
-  if (const std::string why = WhyUntested(); !why.empty()) Refuse(why);
+void SearchSummary::PrintProgress() const {
+  const InputCounts& all = counts();
+  std::fprintf(stderr, "cmapsim: %" PRIu64 " input%s reached a callback\n%s",
+               all.called_back.load(), all.called_back == 1 ? "" : "s", empty_input_lines_.c_str());
+  if (all.inputs == 0 || all.called_back > 0 || all.with_error < all.inputs) return;
+  std::fputs(
+      "cmapsim: warning: every input ended with an error before any callback, so the search may "
+      "have tested only the program's start; check its arguments, keys and files\n",
+      stderr);
 }
 
 void SearchSummary::Print() const {
-  std::fprintf(stderr, "cmapsim: of %" PRIu64 " input%s, %" PRIu64 " connected", inputs_,
-               inputs_ == 1 ? "" : "s", connected_);
-  if (has_settled_) std::fprintf(stderr, ", %" PRIu64 " reached `settled`", settled_);
-  std::fprintf(stderr, ", and %" PRIu64 " had a fault injected\n", with_fault_);
+  const InputCounts& all = counts();
+  std::fprintf(stderr, "cmapsim: of %" PRIu64 " input%s, %" PRIu64 " connected", all.inputs.load(),
+               all.inputs == 1 ? "" : "s", all.connected.load());
+  if (has_settled_) std::fprintf(stderr, ", %" PRIu64 " reached `settled`", all.settled.load());
+  std::fprintf(stderr, ", and %" PRIu64 " had a fault injected\n", all.with_fault.load());
+  if (SharesEvidence()) PrintProgress();
   if (is_main_) {
-    if (connected_ > 0 && listed_.empty())
+    if (all.connected > 0 && listed_.empty())
       std::fputs(
           "cmapsim: note: without faults the program reads no key, so inputs change none for it\n",
           stderr);
@@ -100,26 +101,6 @@ void SearchSummary::Print() const {
   }
   PrintKeys("the client read keys that `keys` lacks, so no input changed them", unlisted_);
   PrintKeys("the client never looked at these of `keys`", unseen_);
-}
-
-std::string SearchSummary::WhyUntested() const {
-  if (inputs_ == 0) return "nothing was tested; expected that the target calls cmapsim_fuzz";
-  if (connected_ == 0 && is_main_) {
-    return "nothing was tested, because no input has connected to the service; expected arguments "
-           "behind -- with which the program calls cmap_initialize";
-  }
-  if (is_main_ && connected_ < inputs_ / 100) {
-    return "nearly nothing was tested, because few inputs have connected; expected a program whose "
-           "start does not depend on state that lasts from one input to the next, such as its "
-           "limits";
-  }
-  if (connected_ == 0) {
-    return "nothing was tested, because no input has connected to the service; expected that `run` "
-           "calls cmap_initialize of the real libcmap, and not of a mock";
-  }
-  if (!has_settled_ || settled_ > 0) return {};
-  return "`settled` was never called, because `run` returned first in each input; expected that "
-         "`run` waits until `settled` wakes it, or a target without `settled`";
 }
 
 }  // namespace fuzz

@@ -1,8 +1,7 @@
-// Counts what the inputs of a search have tested, and says so at its end. A search that has tested
-// nothing must not pass.
+// Counts what the inputs of a search have tested, and says so at its end.
 //
 //   SearchSummary::Get().Add({.has_connected = true});
-//   SearchSummary::Get().Conclude();      // exits with 2 if no input has connected
+//   SearchSummary::Get().Print();
 #pragma once
 
 #include <cstdint>
@@ -12,18 +11,11 @@
 #include <string_view>
 
 #include "sim/api/fuzz/inputs/fuzz_target.h"
+#include "sim/api/fuzz/search/evidence.h"
+#include "sim/api/fuzz/search/run_ending.h"
 
 namespace cmapsim {
 inline namespace fuzz {
-
-// What one input has tested.
-struct TestedByInput {
-  bool has_connected = false;
-  bool has_called_back = false;  // a callback of the client has run
-  bool has_settled = false;
-  bool had_fault = false;
-  bool was_stopped = false;  // by cmapsim's SIGTERM
-};
 
 class SearchSummary {
  public:
@@ -37,23 +29,28 @@ class SearchSummary {
   // The client has read a key that neither `keys` nor the input has.
   void NoteUnlisted(std::string_view key);
 
-  // Call this when libFuzzer ends without a finding. It does nothing unless that was a search.
-  void EndOfLibFuzzer() const;
-  // Prints the summary, and exits with the status 2 if nothing was tested.
-  void Conclude() const;
+  void SetEmptyInput(const RunEnding& ending);
+
+  // Those of this process, or of all if it has only started others.
+  [[nodiscard]] const InputCounts& counts() const {
+    return own_.inputs > 0 ? own_ : TheEvidence().counts;
+  }
+  // How it has ended at its first run.
+  [[nodiscard]] const RunEnding& empty_input() const { return empty_input_; }
+  [[nodiscard]] bool is_main() const { return is_main_; }
+  [[nodiscard]] bool has_learning_connected() const { return connects_; }
+  [[nodiscard]] bool has_settled() const { return has_settled_; }
   // Allocates nothing, because a signal's handler calls it.
   void Print() const;
 
  private:
-  // Empty if something was tested.
-  [[nodiscard]] std::string WhyUntested() const;
+  void PrintProgress() const;
 
-  uint64_t inputs_ = 0;
-  uint64_t connected_ = 0;
-  uint64_t settled_ = 0;
-  uint64_t with_fault_ = 0;
+  InputCounts own_;
+  RunEnding empty_input_;
+  std::string empty_input_lines_;
   bool is_main_ = false;
-  bool connects_ = true;      // without faults
+  bool connects_ = true;      // in a learning run
   bool has_settled_ = false;  // the target has that function
   std::set<std::string, std::less<>> listed_;
   std::set<std::string, std::less<>> unseen_;  // of the listed keys

@@ -99,7 +99,11 @@ class ProgramClient : public Client {
     return std::ranges::any_of(std::array{SIGTERM, SIGKILL, SIGINT, SIGALRM}, is_named) ||
            std::ranges::any_of(input.target().signals, is_named);
   }
-  void EndInput(RunningInput& /*input*/) final { EndStreams(); }
+  void EndInput(RunningInput& input) final {
+    EndStreams();
+    const TraceEnding ending = *EndingOf(input.trace().text());
+    input.tested().has_error = ending.detail != "0" && !input.tested().was_stopped;
+  }
 
   void EndPlan(RunningInput& input) final { leaks_ ? ProbeLeaks(input) : Stop(input); }
   [[noreturn]] void OnRealExit(RunningInput& /*input*/, int /*status*/) final {

@@ -6,6 +6,8 @@
 
 #include "sim/api/fuzz/engine.h"
 #include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/search/evidence.h"
+#include "sim/api/fuzz/search/stored_inputs.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {
@@ -15,8 +17,19 @@ namespace {
 // libFuzzer starts its jobs through a shell, without quotes. So they inherit the arguments in this
 // variable, each escaped and followed by a blank.
 constexpr char kInheritedArguments[] = "CMAPSIM_FUZZ_INHERITED";
+constexpr size_t kUsualInput = 128;
 
 char* Lasting(std::string_view text) { return (new std::string(text))->data(); }
+
+// The driver of AFL++ would pass over a missing file and a directory, and take the name 7 for a count.
+void AddStoredFiles(std::vector<char*>& words) {
+  const StoredInputs& stored = TheStoredInputs();
+  if (!stored.problem().empty()) Refuse(stored.problem());
+  if (stored.files().empty() && (words.size() < 2 || words[1] != std::string_view("-")))
+    Refuse("there is no input; expected files, directories of files, or a start by afl-fuzz");
+  for (const std::string& path : stored.files())
+    words.push_back(Lasting(path.starts_with('/') ? path : "./" + path));
+}
 
 }  // namespace
 
@@ -26,9 +39,16 @@ FuzzerCommand ReadFuzzerCommand(std::span<char*> words, bool has_main) {
   if (TheEngine().is_libfuzzer) {
     command.of_engine.push_back(Lasting("-len_control=0"));
     command.of_engine.push_back(Lasting("-detect_leaks=0"));
-    // libFuzzer would cut a longer file.
-    if (!TheEngine().has_files) command.of_engine.push_back(Lasting("-max_len=128"));
+    // libFuzzer cuts longer inputs, also the stored ones.
+    const size_t longest = TheStoredInputs().longest();
+    if (!TheEngine().has_files)
+      command.of_engine.push_back(
+          Lasting("-max_len=" + std::to_string(std::max(longest, kUsualInput))));
+    if (const size_t most = TheEngine().most_bytes;
+        most > 0 && most < longest && !IsStartedByEngine())
+      Say("note: -max_len cuts stored inputs, of which the longest has " + Count(longest, "byte"));
   }
+  const bool lists_files = TheEngine().afl_counters != nullptr && !TheEngine().is_under_afl;
   for (char* const word : std::span(words.begin() + 1, dashes)) {
     const std::string_view text = word;
     if (has_main && TheEngine().is_libfuzzer && text.starts_with('-') &&
@@ -37,8 +57,9 @@ FuzzerCommand ReadFuzzerCommand(std::span<char*> words, bool has_main) {
              " is no option of libFuzzer; expected the program's own arguments behind --, as in: " +
              words[0] + " -max_total_time=60 -- " + word);
     }
-    command.of_engine.push_back(word);
+    if (!lists_files || text.starts_with('-')) command.of_engine.push_back(word);
   }
+  if (lists_files) AddStoredFiles(command.of_engine);
   if (dashes != words.end()) {
     std::string all;
     for (const char* const word : std::span(dashes + 1, words.end()))

@@ -51,6 +51,10 @@ bool IsOwnCode(const LoadedFile& file) {
   return !IsOneOf(file, {"libcmap.so", "libqb.so"}) && IsInstrumented(file);
 }
 
+bool MustBeRestored(const LoadedFile& file) {
+  return IsInstrumented(file) || file.ImportsOne("qb_ipcc_connect") || file.ImportsOne("cmap_");
+}
+
 void FreshProcess::Make(std::vector<Memory> kept, char** arguments) {
   current_ = new FreshProcess;
   current_->kept_ = std::move(kept);
@@ -114,17 +118,21 @@ void FreshProcess::RestoreThread() {
   }
 }
 
-// The C library loads modules for names and character sets. The dynamic linker keeps pointers to
-// their blocks in memory of its own.
-void FreshProcess::NoteLoadedFiles() {
+std::vector<LoadedFile> FreshProcess::NewFiles() const {
   const std::vector<LoadedFile> files = LoadedFile::All();
-  for (; files_ < files.size(); ++files_) {
-    const LoadedFile& file = files[files_];
-    if (IsInstrumented(file) || file.Imports().contains("qb_ipcc_connect")) {
-      Refuse("the program has loaded " + std::string(file.path()) +
-             " with dlopen, so cmapsim cannot restore its variables; expected that library on the "
-             "linker's command line, behind -Wl,--no-as-needed");
-    }
+  return {files.begin() + static_cast<ptrdiff_t>(std::min(files_, files.size())), files.end()};
+}
+
+// The C library itself loads modules for names and character sets.
+void FreshProcess::NoteLoadedFiles() {
+  for (const LoadedFile& file : NewFiles()) {
+    ++files_;
+    const std::string problem = "an input has loaded " + std::string(file.path()) +
+                                " with dlopen, and cmapsim cannot restore its variables";
+    if (MustBeRestored(file))
+      Refuse(problem +
+             "; expected that library on the linker's command line, behind -Wl,--no-as-needed");
+    Say("note: " + problem);
     dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD | RTLD_NODELETE);
     std::ranges::copy(file.Data(), std::back_inserter(unrestored_));
     ProgramHeap::Get().KeepThisInput();

@@ -22,6 +22,8 @@ inline namespace fuzz {
 [[nodiscard]] bool IsInstrumented(const LoadedFile& file);
 // The same, but false for libcmap and libqb.
 [[nodiscard]] bool IsOwnCode(const LoadedFile& file);
+// Whether inputs would go wrong if the variables of this module lasted.
+[[nodiscard]] bool MustBeRestored(const LoadedFile& file);
 
 // glibc's struct pthread. Except in the main thread, the stack ends there.
 [[nodiscard]] inline Memory DescriptorOf(pthread_t thread) {
@@ -41,6 +43,8 @@ class FreshProcess {
   // The real descriptors that were open before the first input. Later ones are the fuzzer's own.
   [[nodiscard]] Descriptors::RealSet inherited() const { return inherited_; }
   void NoteInherited();
+  // What has been loaded since the last input ended.
+  [[nodiscard]] std::vector<LoadedFile> NewFiles() const;
   // Call this after each input.
   void NoteLoadedFiles();
   // The variables of all files, with this thread's share.

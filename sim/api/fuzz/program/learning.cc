@@ -1,8 +1,6 @@
 #include "sim/api/fuzz/program/learning.h"
 
-#include <fcntl.h>
 #include <sys/mman.h>
-#include <sys/wait.h>
 
 #include <algorithm>
 #include <set>
@@ -98,19 +96,6 @@ std::string TeachingInput(const FuzzTarget& target, Teaching how) {
   return begin + changes;
 }
 
-void RunInChild(const std::function<void()>& run) {
-  const pid_t child = fork();
-  if (child < 0) Refuse("the machine has no process left in which to learn the program's keys");
-  if (child == 0) {
-    unsetenv("__AFL_SHM_ID");  // a refusal must not stop AFL++ yet
-    dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
-    run();
-    LearnSignals();
-    _exit(0);
-  }
-  while (waitpid(child, nullptr, 0) < 0 && errno == EINTR) continue;
-}
-
 // Any other signal would only end the program. Each place has its signal, and an input keeps its
 // meaning if the program learns to handle another one.
 void ChooseSignals(FuzzTarget& target) {
@@ -129,17 +114,16 @@ void ChooseSignals(FuzzTarget& target) {
 void Learn(FuzzTarget& target, const std::function<void(std::string_view)>& run) {
   constexpr int kMostRuns = 6;
   constexpr Nanos kToConnect = 120 * kSecond;
+  const Nanos quiet_ns = target.quiet_ns;
   const cmap::KeyTable first_keys = cmap::FirstKeysOf(target.first);
   const cmap::Service first_map(first_keys);
   g_first_map = &first_map;
   g_lessons = new (Reserve(sizeof(Lessons), MAP_SHARED)) Lessons;
   for (const FirstKey& given : target.first.added_keys) AddLesson(given.key, given.value.type);
   for (int runs = 0; runs < kMostRuns; ++runs) {
-    RunInChild([&] {
-      if (runs == 0) target.quiet_ns = kToConnect;
-      run(TeachingInput(target, runs > 1 ? Teaching::kCreateFirst : Teaching::kCreateLater));
-    });
-    if (runs == 2) RunInChild([&] { run(TeachingInput(target, Teaching::kDeleteFirst)); });
+    target.quiet_ns = runs == 0 ? kToConnect : quiet_ns;
+    run(TeachingInput(target, runs > 1 ? Teaching::kCreateFirst : Teaching::kCreateLater));
+    if (runs == 2) run(TeachingInput(target, Teaching::kDeleteFirst));
     if (g_lessons->count > kMostGivenKeys)
       Refuse("the program looks at more than 10,000 keys; expected at most so many");
     const size_t before = std::exchange(target.keys, {}).size();

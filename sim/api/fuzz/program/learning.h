@@ -3,8 +3,8 @@
 //   Learn(target, [](std::string_view input) { ... });
 //
 // The first run has no changes. The next ones create, change and delete the keys that are known so
-// far, because a program may read further keys only then. None has a fault. Each is a child
-// process, so that a finding waits for an input that can be saved.
+// far, because a program may read further keys only then. None has a fault. Each must be in
+// a child process (search/trial.h).
 #pragma once
 
 #include <functional>

@@ -1,0 +1,36 @@
+// The files that the command line of a fuzzer names, by themselves or by their directories.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace cmapsim {
+inline namespace fuzz {
+
+class StoredInputs {
+ public:
+  explicit StoredInputs(const std::vector<std::string>& paths);
+
+  [[nodiscard]] const std::vector<std::string>& files() const { return files_; }
+  [[nodiscard]] size_t longest() const { return longest_; }
+  [[nodiscard]] bool Contains(std::string_view bytes) const;
+  // Why a path cannot be run. Empty if all can.
+  [[nodiscard]] const std::string& problem() const { return problem_; }
+
+ private:
+  void Add(const std::string& path);
+
+  std::vector<std::string> files_;
+  std::set<uint64_t> hashes_;
+  size_t longest_ = 0;
+  std::string problem_;
+};
+
+// The first call reads them.
+[[nodiscard]] const StoredInputs& TheStoredInputs();
+
+}  // namespace fuzz
+}  // namespace cmapsim

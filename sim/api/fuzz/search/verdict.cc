@@ -1,0 +1,147 @@
+#include "sim/api/fuzz/search/verdict.h"
+
+#include <unistd.h>
+
+#include <optional>
+#include <string>
+
+#include "sim/api/fuzz/engine.h"
+#include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/search/stored_inputs.h"
+#include "sim/api/fuzz/search_summary.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+// A shorter run of libFuzzer only shows that a fuzz target of another compiler starts.
+constexpr uint64_t kInputsOfSearch = 100;
+
+// How much can be expected by now.
+enum class Moment : uint8_t { kAfterInput, kEnd, kEndOfLongSearch };
+
+constinit bool g_has_empty_connected = false;
+constinit std::optional<RunEnding> g_other_ending;  // of the empty input
+
+std::string WhyNotConnected() {
+  return std::string("nothing was tested, because no input has connected to the service; ") +
+         (SearchSummary::Get().is_main()
+              ? "expected arguments behind -- with which the program calls cmap_initialize"
+              : "expected that `run` calls cmap_initialize of the real libcmap, and not of a mock");
+}
+
+// Says which evidence is lacking. Empty if none is.
+std::string Lacking(Moment moment) {
+  const SearchSummary& summary = SearchSummary::Get();
+  const Evidence& all = TheEvidence();
+  const InputCounts& counts = summary.counts();
+  if (!all.refusal().empty()) return std::string(all.refusal());
+  if (g_has_empty_connected && !summary.has_learning_connected()) {
+    return "no key was learnt, because the empty input connects and the learning runs have not; "
+           "expected a program that starts in the same way in a child process";
+  }
+  if (g_other_ending) {
+    const std::string first = summary.empty_input().Text();
+    const std::string again = g_other_ending->Text();
+    return "the empty input depends on the inputs before it. At first it ended " + first +
+           ". Later it ended " + (again == first ? "after other calls of libcmap" : again) +
+           ". Expected a program that does not depend on state that lasts from one input to the "
+           "next, such as its limits, its umask or a module that it loads late";
+  }
+  // The runs of a main before the first input have shown what the others will do.
+  const bool is_due = moment == Moment::kEndOfLongSearch ||
+                      (SharesEvidence() && (moment == Moment::kEnd || summary.is_main()));
+  if (!is_due) return {};
+  if (all.counts.inputs == 0 && all.findings == 0) {
+    return summary.is_main() ? "nothing was tested, because no input has run"
+                             : "nothing was tested; expected that the target calls cmapsim_fuzz";
+  }
+  if (!all.has_connected) return WhyNotConnected();
+  if (SharesEvidence() && !all.has_counters) {
+    return "the search is blind, because no code that has called libcmap has coverage counters; "
+           "expected that cmapsim-cc compiles those sources, and does not only link them";
+  }
+  if (moment != Moment::kEndOfLongSearch) return {};
+  if (summary.is_main() && counts.connected < counts.inputs / 100) {
+    return "nearly nothing was tested, because few inputs have connected; expected a program whose "
+           "start does not depend on state that lasts from one input to the next, such as its "
+           "limits";
+  }
+  if (!summary.has_settled() || counts.settled > 0) return {};
+  return "`settled` was never called, because `run` returned first in each input; expected that "
+         "`run` waits until `settled` wakes it, or a target without `settled`";
+}
+
+void RequireEvidence(Moment moment) {
+  const std::string lacking = Lacking(moment);
+  if (lacking.empty()) return;
+  SearchSummary::Get().Print();
+  Refuse(lacking);
+}
+
+Moment MomentOfExit() {
+  const Engine& engine = TheEngine();
+  const uint64_t inputs = SearchSummary::Get().counts().inputs;
+  // The target may have kept most inputs from cmapsim_fuzz, or all.
+  const bool is_long = inputs >= kInputsOfSearch || engine.runs >= int64_t{kInputsOfSearch} ||
+                       (engine.runs < 0 && engine.has_end && inputs == 0);
+  return engine.searches && is_long ? Moment::kEndOfLongSearch : Moment::kEnd;
+}
+
+}  // namespace
+
+void JudgeAfterInput(const TestedByInput& input) {
+  const Engine& engine = TheEngine();
+  SearchSummary::Get().Add(input);
+  if (!engine.searches && !engine.is_under_afl) return;
+  // A search without an end would test nothing for ever.
+  const bool is_due =
+      !engine.has_end && SearchSummary::Get().counts().inputs % kInputsOfSearch == 0;
+  RequireEvidence(!is_due           ? Moment::kAfterInput
+                  : engine.searches ? Moment::kEndOfLongSearch
+                                    : Moment::kEnd);
+}
+
+void NoteEmptyInput(const RunEnding& ending) {
+  SearchSummary& summary = SearchSummary::Get();
+  if (ending.tested.has_connected) TheEvidence().has_connected = g_has_empty_connected = true;
+  if (summary.empty_input().kind == RunEnding::Kind::kUnknown) return summary.SetEmptyInput(ending);
+  if (!g_other_ending && !ending.IsLike(summary.empty_input())) g_other_ending = ending;
+}
+
+void JudgeAtExit(int status) {
+  const Engine& engine = TheEngine();
+  Evidence& all = TheEvidence();
+  if (engine.only_helps || engine.is_under_afl) return;
+  if (status != 0) {
+    if (!SharesEvidence() || all.findings > 0) return;
+    // libFuzzer has the same status for a missing file and for a finding.
+    if (!TheStoredInputs().problem().empty()) Refuse(TheStoredInputs().problem());
+    if (all.counts.inputs == 0 && all.refusal().empty()) return;
+  }
+  // libFuzzer would take the status 2 for a crash, and start the same work again.
+  if (IsStartedByEngine() && !engine.searches) {
+    const bool has_run = SearchSummary::Get().counts().inputs > 0;
+    if (const std::string lacking = Lacking(Moment::kEnd); has_run && !lacking.empty())
+      all.NoteRefusal(lacking);
+    return;
+  }
+  // libFuzzer skips the files of the corpus that crash, and goes on.
+  if (status == 0 && engine.forks_to_first_crash && all.findings > all.timeouts) {
+    constexpr int kFinding = 77;
+    Say("a process of -fork has saved a finding, which libFuzzer has not reported; run its file");
+    _exit(kFinding);
+  }
+  RequireEvidence(MomentOfExit());
+  if (status == 0 && (engine.searches || (engine.starts_searches && SharesEvidence())))
+    SearchSummary::Get().Print();
+}
+
+void Conclude() {
+  RequireEvidence(Moment::kEndOfLongSearch);
+  SearchSummary::Get().Print();
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim
