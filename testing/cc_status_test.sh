@@ -50,7 +50,8 @@ says 'learnt: app.level, module.key'
 fuzz 0 habits 10 -- loads ./libblind.so
 says 'libblind.so calls libcmap and has no coverage counters'
 fuzz 2 habits 10 -- loads ./libeager.so
-says "libeager.so before \`main\`, and otherwise by SIGTERM"
+says 'note: an input has loaded ./libeager.so with dlopen'
+says 'Later it ended with status 5'
 
 # The summary shows how far the program got.
 fuzz 0 habits 200 -- gives-up

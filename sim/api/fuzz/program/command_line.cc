@@ -21,7 +21,8 @@ constexpr size_t kUsualInput = 128;
 
 char* Lasting(std::string_view text) { return (new std::string(text))->data(); }
 
-// The driver of AFL++ would pass over a missing file and a directory, and take the name 7 for a count.
+// The driver of AFL++ would pass over a missing file and a directory, and would take a name such as
+// 7 for a count.
 void AddStoredFiles(std::vector<char*>& words) {
   const StoredInputs& stored = TheStoredInputs();
   if (!stored.problem().empty()) Refuse(stored.problem());

@@ -2,16 +2,18 @@
 // the first input, so that they are restored like the libraries that the program is linked with.
 #pragma once
 
-#include <string>
-#include <vector>
+#include <functional>
 
 #include "sim/api/fuzz/loaded_file.h"
+#include "sim/api/fuzz/search/trial.h"
 
 namespace cmapsim {
 inline namespace fuzz {
 
-// Loads them for good, in this order. Returns false if one cannot be loaded.
-[[nodiscard]] bool LoadModules(const std::vector<std::string>& paths);
+// Makes a trial. If that loads modules, this process loads them too, gives each to `adopt`, and
+// makes the trial again. It leaves them alone if the program would notice the difference.
+[[nodiscard]] Trial TryWithModules(const std::function<void()>& run,
+                                   void (*adopt)(const LoadedFile&));
 // Gives the file a dlclose(3) that unloads nothing whose coverage counters the fuzzer reads.
 void WrapUnloading(const LoadedFile& file);
 

@@ -5,13 +5,10 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "sim/api/fuzz/clients/program_client.h"
 #include "sim/api/fuzz/engine.h"
-#include "sim/api/fuzz/fuzzer.h"
 #include "sim/api/fuzz/guards/link.h"
 #include "sim/api/fuzz/guards/real_runs.h"
 #include "sim/api/fuzz/host.h"
-#include "sim/api/fuzz/library_calls.h"
 #include "sim/api/fuzz/library_memory.h"
 #include "sim/api/fuzz/program/allocations.h"
 #include "sim/api/fuzz/program/command_line.h"
@@ -21,15 +18,14 @@
 #include "sim/api/fuzz/program/learning.h"
 #include "sim/api/fuzz/program/modules.h"
 #include "sim/api/fuzz/program/program_heap.h"
+#include "sim/api/fuzz/program/runs.h"
 #include "sim/api/fuzz/program/users.h"
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/search/counters.h"
 #include "sim/api/fuzz/search/stored_inputs.h"
-#include "sim/api/fuzz/search/trial.h"
 #include "sim/api/fuzz/search/verdict.h"
 #include "sim/api/fuzz/search_summary.h"
 #include "sim/api/fuzz/services/connections.h"
-#include "sim/core/fnv.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
 #include "sim/host/injection/c_library.h"
@@ -43,7 +39,6 @@ constinit const cmapsim_program_1* g_program = nullptr;
 constinit bool g_is_fuzzer = false;
 int (*g_main)(int, char**, char**) = nullptr;
 FuzzerCommand& g_command = *new FuzzerCommand;
-FuzzTarget& g_main_target = *new FuzzTarget;
 
 bool ImportsCmap(const LoadedFile& file) {
   const auto imports = file.Imports();
@@ -92,121 +87,18 @@ void Adopt(const LoadedFile& file) {
   if (!file.IsNamed("libstdc++")) file.Rebind(ExitFunctions());
 }
 
-int RunFresh(RunPurpose purpose, std::string_view input) {
-  const std::span bytes(reinterpret_cast<const uint8_t*>(input.data()), input.size());
-  const auto runs_before = RunningInput::CountRuns();
-  RunningInput::SetPurpose(purpose);
-  FreshProcess::Current()->Restore();
-  ResetExitHandlers();
-  ResetUser();
-  int result = 0;
-  if (g_program->target != nullptr) {
-    ProgramHeap::Get().SetBesideRun(true);
-    result = g_program->target(bytes.data(), bytes.size());
-    ProgramHeap::Get().SetBesideRun(false);
-  } else {
-    Fuzzer& fuzzer = Fuzzer::Get(&MakeProgramClient);
-    if (fuzzer.decoder() == nullptr) fuzzer.SetTarget(g_main_target);
-    fuzzer.Run(bytes);
-  }
-  if (purpose == RunPurpose::kTrial) return result;
-  FreshProcess::Current()->NoteLoadedFiles();
-  // A fuzz target need not call cmapsim_fuzz.
-  if (input.empty() && purpose != RunPurpose::kLeaks && RunningInput::CountRuns() > runs_before)
-    NoteEmptyInput(RunningInput::Latest()->Ending());
-  return result;
-}
-
-// Before the first input ---------------------------------------------------------------------------
-
-// The constructors of modules are not watched here, so they must first pass in a child.
-bool AdoptModules(const std::vector<std::string>& paths) {
-  static const std::vector<std::string>* wanted = nullptr;
-  wanted = &paths;
-  const Trial trial = RunTrial([] {
-    g_main_target.run = [] { ExitProcess(LoadModules(*wanted) ? 0 : 1); };
-    RunFresh(RunPurpose::kTrial, "");
-  });
-  const size_t earlier = LoadedFile::All().size();
-  if (trial.ending.kind != RunEnding::Kind::kExit || trial.ending.tested.has_error ||
-      !LoadModules(paths))
-    return false;
-  const std::vector<LoadedFile> files = LoadedFile::All();
-  for (const LoadedFile& file : std::span(files).subspan(earlier)) Adopt(file);
-  WrapLibraryCalls(files);
-  FreshProcess::Current()->NoteInherited();
-  return files.size() > earlier;
-}
-
 // A refusal only goes into the evidence, because a stored input may still show its finding.
 RunEnding TryInput(std::string_view input) {
   const auto run = [input] {
     RunFresh(RunPurpose::kTrial, input);
     LearnSignals();
   };
-  Trial trial = RunTrial(run);
-  while (!trial.modules.empty() && AdoptModules(trial.modules)) {
-    const Trial before = std::exchange(trial, RunTrial(run));
-    if (before.ending.kind == RunEnding::Kind::kUnknown ||
-        before.ending.kind == RunEnding::Kind::kFinding ||
-        before.ending.HasSameCause(trial.ending) || !trial.refusal.empty())
-      continue;
-    trial.refusal = "the program ends " + trial.ending.Text() + " if cmapsim loads " +
-                    before.modules.front() + " before `main`, and otherwise " +
-                    before.ending.Text() +
-                    "; expected modules whose constructors do not depend on `main`";
-  }
+  const Trial trial = TryWithModules(run, &Adopt);
   if (!trial.refusal.empty()) {
     const std::string problem = "in a learning run, " + trial.refusal + "\n" + trial.said;
     TheEvidence().NoteRefusal(Trimmed(problem, "\n"));
   }
   return trial.ending;
-}
-
-// The inputs ---------------------------------------------------------------------------------------
-
-// Shows state that lasts. The run adds nothing to an input's coverage, because the next Restore
-// resets the counters of libFuzzer, and AFL++ has other ones for so long.
-void RunEmptyInputAgain() {
-  constexpr size_t kMostCounters = size_t{1} << 29;
-  if (SearchSummary::Get().empty_input().kind == RunEnding::Kind::kFinding) return;
-  char** const counters = TheEngine().afl_counters;
-  static char* spare = counters == nullptr ? nullptr : Reserve(kMostCounters, MAP_PRIVATE);
-  if (counters != nullptr) std::swap(*counters, spare);
-  RunFresh(RunPurpose::kAgain, "");
-  if (counters != nullptr) std::swap(*counters, spare);
-}
-
-// No saved input would repeat a finding of the empty input that only comes after others.
-void NoteFinding(RunningInput& input) {
-  if (RunningInput::purpose() == RunPurpose::kAgain &&
-      SearchSummary::Get().empty_input().kind != RunEnding::Kind::kUnknown) {
-    NoteEmptyInput(input.Ending());
-    Conclude();
-  }
-  ++TheEvidence().findings;
-}
-
-void EndInputs(int status, void* /*unused*/) {
-  if (status == 0 && !TheEngine().is_under_afl) RunEmptyInputAgain();
-  // The libraries' destructors must not find what an input has left.
-  FreshProcess::Current()->Restore();
-}
-
-bool WantsLeakProbe(std::string_view input) {
-  constexpr uint64_t kInputsOfSample = 64;
-  const Engine& engine = TheEngine();
-  return (Fnv(input) >> 32) % kInputsOfSample == 0 || engine.has_files ||
-         (engine.is_libfuzzer && !engine.searches) || TheStoredInputs().Contains(input);
-}
-
-int RunInput(const uint8_t* data, size_t size) {
-  static uint64_t count = 0;
-  const std::string_view input(reinterpret_cast<const char*>(data), size);
-  if (++count == 1) on_exit(&EndInputs, nullptr);
-  if (count == 50 || count % 2000 == 0) RunEmptyInputAgain();
-  if (WantsLeakProbe(input)) RunFresh(RunPurpose::kLeaks, input);
-  return RunFresh(RunPurpose::kInput, input);
 }
 
 int RunDriver(std::vector<char*>& words) {
@@ -266,17 +158,17 @@ int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char
   SetConstructing(false);
   g_main = program_main;
   ShareEvidence();
-  RunningInput::OnFinding(&NoteFinding);
   g_command = ReadFuzzerCommand({argv, static_cast<size_t>(argc)}, g_program->target == nullptr);
   std::vector<Memory> kept;
   for (const auto& [begin, end] : g_program->kept) kept.emplace_back(begin, end);
   FreshProcess::Make(std::move(kept), g_command.of_program.data());
-  g_main_target = *ReadTarget({.run = &RunMain}, InputFormat::kSecond);
-  g_main_target.is_main = true;
-  g_main_target.first = ReadFirstKeys();
+  SetHandWritten(g_program->target);
+  FuzzTarget& target = MainTarget() = *ReadTarget({.run = &RunMain}, InputFormat::kSecond);
+  target.is_main = true;
+  target.first = ReadFirstKeys();
   if (g_program->target == nullptr) {
-    Learn(g_main_target, &TryInput);
-    SearchSummary::Get().AddTarget(g_main_target);
+    Learn(target, &TryInput);
+    SearchSummary::Get().AddTarget(target);
     NoteEmptyInput(TryInput(""));
   }
   if (!IsStartedByEngine()) NoteLibrariesWithoutCounters();

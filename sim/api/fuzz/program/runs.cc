@@ -1,0 +1,107 @@
+#include "sim/api/fuzz/program/runs.h"
+
+#include <cstdlib>
+
+#include "sim/api/fuzz/clients/program_client.h"
+#include "sim/api/fuzz/engine.h"
+#include "sim/api/fuzz/fuzzer.h"
+#include "sim/api/fuzz/program/exits.h"
+#include "sim/api/fuzz/program/fresh_process.h"
+#include "sim/api/fuzz/program/program_heap.h"
+#include "sim/api/fuzz/program/users.h"
+#include "sim/api/fuzz/search/stored_inputs.h"
+#include "sim/api/fuzz/search/verdict.h"
+#include "sim/api/fuzz/search_summary.h"
+#include "sim/core/fnv.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+TestFunction g_hand_written = nullptr;
+
+// Shows state that lasts. The run adds nothing to an input's coverage, because the next Restore
+// resets the counters of libFuzzer, and AFL++ gets other ones meanwhile.
+void RunEmptyInputAgain() {
+  constexpr size_t kMostCounters = size_t{1} << 29;
+  if (SearchSummary::Get().empty_input().kind == RunEnding::Kind::kFinding) return;
+  char** const counters = TheEngine().afl_counters;
+  static char* spare = counters == nullptr ? nullptr : Reserve(kMostCounters, MAP_PRIVATE);
+  if (counters != nullptr) std::swap(*counters, spare);
+  RunFresh(RunPurpose::kAgain, "");
+  if (counters != nullptr) std::swap(*counters, spare);
+}
+
+// No saved input would repeat a finding of the empty input that only comes after others.
+void NoteFinding(RunningInput& input) {
+  if (RunningInput::purpose() == RunPurpose::kAgain &&
+      SearchSummary::Get().empty_input().kind != RunEnding::Kind::kUnknown) {
+    NoteEmptyInput(input.Ending());
+    Conclude();
+  }
+  ++TheEvidence().findings;
+}
+
+void EndInputs(int status, void* /*unused*/) {
+  if (status == 0 && !TheEngine().is_under_afl) RunEmptyInputAgain();
+  // The libraries' destructors must not find what an input has left.
+  FreshProcess::Current()->Restore();
+}
+
+bool WantsLeakProbe(std::string_view input) {
+  constexpr uint64_t kInputsOfSample = 64;
+  const Engine& engine = TheEngine();
+  return (Fnv(input) >> 32) % kInputsOfSample == 0 || engine.has_files ||
+         (engine.is_libfuzzer && !engine.searches) || TheStoredInputs().Contains(input);
+}
+
+}  // namespace
+
+void SetHandWritten(TestFunction target) { g_hand_written = target; }
+
+FuzzTarget& MainTarget() {
+  static auto* const target = new FuzzTarget;
+  return *target;
+}
+
+int RunFresh(RunPurpose purpose, std::string_view input) {
+  const std::span bytes(reinterpret_cast<const uint8_t*>(input.data()), input.size());
+  const auto runs_before = RunningInput::CountRuns();
+  RunningInput::SetPurpose(purpose);
+  FreshProcess::Current()->Restore();
+  ResetExitHandlers();
+  ResetUser();
+  int result = 0;
+  if (g_hand_written != nullptr) {
+    ProgramHeap::Get().SetBesideRun(true);
+    result = g_hand_written(bytes.data(), bytes.size());
+    ProgramHeap::Get().SetBesideRun(false);
+  } else {
+    Fuzzer& fuzzer = Fuzzer::Get(&MakeProgramClient);
+    if (fuzzer.decoder() == nullptr) fuzzer.SetTarget(MainTarget());
+    fuzzer.Run(bytes);
+  }
+  if (purpose == RunPurpose::kTrial) return result;
+  FreshProcess::Current()->NoteLoadedFiles();
+  // A fuzz target need not call cmapsim_fuzz.
+  if (input.empty() && purpose != RunPurpose::kLeaks && RunningInput::CountRuns() > runs_before)
+    NoteEmptyInput(RunningInput::Latest()->Ending());
+  return result;
+}
+
+int RunInput(const uint8_t* data, size_t size) {
+  constexpr uint64_t kFirstCheck = 50;
+  constexpr uint64_t kInputsBetweenChecks = 2000;
+  static uint64_t count = 0;
+  const std::string_view input(reinterpret_cast<const char*>(data), size);
+  if (++count == 1) {
+    RunningInput::OnFinding(&NoteFinding);
+    on_exit(&EndInputs, nullptr);
+  }
+  if (count % kInputsBetweenChecks == kFirstCheck) RunEmptyInputAgain();
+  if (WantsLeakProbe(input)) RunFresh(RunPurpose::kLeaks, input);
+  return RunFresh(RunPurpose::kInput, input);
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,25 @@
+// Runs a program of cmapsim-cc, each time as a fresh process.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "sim/api/fuzz/running_input.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+using TestFunction = int (*)(const uint8_t* data, size_t size);
+
+// The program's LLVMFuzzerTestOneInput. If that is null, MainTarget runs in its place.
+void SetHandWritten(TestFunction target);
+// A process may change it until its first run.
+[[nodiscard]] FuzzTarget& MainTarget();
+
+// Makes one run.
+int RunFresh(RunPurpose purpose, std::string_view input);
+// The TestFunction for the engine. It adds the runs that look for leaks and for state that lasts.
+int RunInput(const uint8_t* data, size_t size);
+
+}  // namespace fuzz
+}  // namespace cmapsim
