@@ -31,7 +31,7 @@ cmapsim-cc -rdynamic -o habits "$from/habits.c" -lcmap || exit 1
 mkdir small merged
 echo 1 >small/one
 exec 3<&- 4<&- 5<&- 6<&- 7<&- 8<&-
-for habit in closes closes-range closes-raw; do
+for habit in closes closes-listed closes-range closes-raw; do
   fuzz 0 habits 20 -- $habit 9<small/one
   says 'which cmapsim has learnt: app.level'
 done

@@ -6,6 +6,7 @@
 #include <cstring>
 #include <memory>
 
+#include "sim/core/text.h"
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/files/pipe.h"
 #include "sim/host/injection/definitions.h"
@@ -54,6 +55,32 @@ int ControlDevice(VirtualHost& host, VirtualFile& file, unsigned long request, i
     host.NeedWorld("ioctl with this request");
   }
   return 0;
+}
+
+constexpr char kOwnDescriptors[] = "/proc/self/fd";
+
+bool ListsOwnDescriptors(const char* path) {
+  static_assert(kClientPid == 4242);
+  VirtualPath at;
+  return !IsEmptyPath(path) && path[0] == '/' && at.Append(path) &&
+         (at.view() == kOwnDescriptors || at.view() == "/proc/4242/fd");
+}
+
+// The list of the process's descriptors lacks those of the harness.
+dirent* ReadRealDirectory(const Descriptors& descriptors, DIR* stream) {
+  const auto is_of_harness = [&](const dirent& entry) {
+    const HarnessScope harness;
+    const int fd = ParseNumber<int>(entry.d_name).value_or(0);
+    struct stat listed = {};
+    struct stat own = {};
+    return (descriptors.IsHidden(fd) || Descriptors::IsVirtual(fd)) &&
+           Real().fstat(Real().dirfd(stream), &listed) == 0 &&
+           Real().fstatat(AT_FDCWD, kOwnDescriptors, &own, 0) == 0 && listed.st_dev == own.st_dev &&
+           listed.st_ino == own.st_ino;
+  };
+  dirent* entry = Real().readdir(stream);
+  while (entry != nullptr && is_of_harness(*entry)) entry = Real().readdir(stream);
+  return entry;
 }
 
 }  // namespace
@@ -198,6 +225,8 @@ int fstatat(int directory, const char* path, struct stat* out, int flags) noexce
 DIR* opendir(const char* path) {
   if (!InClient()) return Real().opendir(path);
   VirtualPath at;
+  if (g_host->descriptors().has_inherited() && ListsOwnDescriptors(path))
+    return NoteDirectory(*g_host, Real().opendir(kOwnDescriptors));
   if (!IsVirtual(AT_FDCWD, path, at)) {
     if (!g_host->runs_process()) g_host->NeedWorld("opendir");
     return NoteDirectory(*g_host, Real().opendir(path));
@@ -209,7 +238,8 @@ DIR* opendir(const char* path) {
 }
 
 dirent* readdir(DIR* stream) {
-  if (!InClient() || IsReal(stream)) return Real().readdir(stream);
+  if (!InClient()) return Real().readdir(stream);
+  if (IsReal(stream)) return ReadRealDirectory(g_host->descriptors(), stream);
   VirtualFile* const file = g_host->descriptors().Find(NumberOf(stream));
   auto* const directory = file == nullptr ? nullptr : file->As<OpenDirectory>();
   if (directory == nullptr) g_host->NeedWorld("readdir");
