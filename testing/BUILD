@@ -110,7 +110,7 @@ filegroup(
 ) for name, size in [
     ("cc_arguments_test", "large"),
     ("cc_real_run_test", "large"),
-    ("cc_status_test", "medium"),
+    ("cc_status_test", "large"),
     ("cc_test", "large"),
     ("fuzz_machine_test", "small"),
     ("fuzz_test", "medium"),

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Tests that the status of a fuzzer of cmapsim-cc is true: a right program is not blamed, and nothing
-# passes without evidence.
+# Tests that the status of a fuzzer of cmapsim-cc is true: a right program is not blamed, and
+# nothing passes without evidence.
 set -uo pipefail
 # shellcheck source=testing/cc_testing.sh
 source testing/cc_testing.sh
@@ -108,5 +108,12 @@ says 'cmapsim: leak:'
 ends 77 ./habits -fork=1 -runs=1 leaking -- leaks
 ends 2 ./habits small/one missing -- none
 says 'cmapsim: missing: No such file or directory'
+# cmapsim knows a build for AFL++ by this variable, and checks the files before it calls the driver.
+cmapsim-cc -o like_afl habits.o -x c - -lcmap <<<'char* __afl_area_ptr;' || exit 1
+ends 2 ./like_afl small missing -- none
+says 'cmapsim: missing: No such file or directory'
+mkdir empty
+ends 2 ./like_afl empty -- none
+says 'there is no input'
 
 finish

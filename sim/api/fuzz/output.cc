@@ -21,7 +21,7 @@ std::string& Output() {
   return text;
 }
 
-// So no line looks like one of cmapsim, or like the begin of the plan.
+// The indentation keeps a line from looking like one of cmapsim, or like the begin of the plan.
 std::string Indented(std::string_view lines) {
   std::string text;
   while (!lines.empty()) text.append("  ").append(TakeTo(lines, "\n")).append("\n");

@@ -76,8 +76,9 @@ class Descriptors {
     return inherited_ && fd > STDERR_FILENO && !IsVirtual(fd) && !IsOwn(fd) &&
            !(*inherited_)[static_cast<size_t>(fd)];
   }
-  // close(2) of a number that client code has not got in this run: returns 0 or -EBADF. An inherited
-  // file stays open for the next run. Nothing: the number is the client's, or there was no Inherit.
+  // close(2) of a number that client code has not got in this run: returns 0 or -EBADF. An
+  // inherited file stays open for the next run. Returns nothing for a number of the client's own,
+  // and without a call of Inherit.
   [[nodiscard]] std::optional<int> CloseForeign(int fd);
 
   // The real files that client code has opened, and not closed.

@@ -1,5 +1,7 @@
 #include "sim/api/fuzz/program/runs.h"
 
+#include <sys/mman.h>
+
 #include <cstdlib>
 
 #include "sim/api/fuzz/clients/program_client.h"
