@@ -95,6 +95,7 @@ filegroup(
     size = size,
     srcs = [name + ".sh"],
     data = [
+        "cc_testing.sh",
         "cmapsim-fuzz.pc.in",
         "fuzz_testing.sh",
         ":fuzz_files",
@@ -107,11 +108,30 @@ filegroup(
     ],
     tags = NO_SANITIZER,
 ) for name, size in [
+    ("cc_arguments_test", "large"),
+    ("cc_real_run_test", "large"),
+    ("cc_status_test", "large"),
     ("cc_test", "large"),
     ("fuzz_machine_test", "small"),
     ("fuzz_test", "medium"),
     ("libfuzzer_test", "large"),
 ]]
+
+sh_test(
+    name = "cc_services_test",
+    size = "large",
+    srcs = ["cc_services_test.sh"],
+    data = [
+        "cc_testing.sh",
+        "fuzz_testing.sh",
+        ":fuzz_files",
+        "//fixtures/fuzz",
+        "//tools:cmapsim",
+        "//tools/tests:run_testing.sh",
+        "@system//:corosync_daemon",
+    ],
+    tags = NO_SANITIZER,
+)
 
 # Sanitizers have a malloc of their own, which must come before cmapsim's.
 cc_test(

@@ -11,8 +11,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "sim/api/fuzz/program/streams.h"
+#include "sim/api/fuzz/output.h"
 #include "sim/core/process/proc.h"
+#include "sim/host/calls/call_watch.h"
 #include "sim/host/injection/caller.h"
 #include "sim/host/machine/virtual_host.h"
 
@@ -20,19 +21,20 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
+void (*g_on_refusal)(std::string_view) = nullptr;
+
 // AFL++ discards a target's output, and takes any exit for the end of an ordinary input. So the
 // message goes to its own standard error, and its fork server ends, which is a copy of this
-// program.
+// program. Before there is such a server, AFL++ itself is the parent.
 void StopAfl(const std::string& line) {
-  const std::string server = ProcOf(getppid());
+  if (std::getenv("__AFL_SHM_ID") == nullptr) return;
+  const std::string parent = ProcOf(getppid());
   std::error_code error;
-  if (std::getenv("__AFL_SHM_ID") == nullptr ||
-      !std::filesystem::equivalent(server + "/exe", "/proc/self/exe", error)) {
-    return;
-  }
-  if (const std::string afl = FieldOf(server + "/status", "PPid:"); !afl.empty())
-    std::ofstream("/proc/" + afl + "/fd/2", std::ios::app) << '\n' << line;
-  kill(getppid(), SIGKILL);
+  const bool is_server = std::filesystem::equivalent(parent + "/exe", "/proc/self/exe", error);
+  if (!is_server && !FieldOf(parent + "/status", "Name:").starts_with("afl-")) return;
+  const std::string afl = is_server ? "/proc/" + FieldOf(parent + "/status", "PPid:") : parent;
+  std::ofstream(afl + "/fd/2", std::ios::app) << '\n' << line;
+  if (is_server) kill(getppid(), SIGKILL);
 }
 
 }  // namespace
@@ -43,10 +45,13 @@ void Refuse(const std::string& problem) {
   SetClient(Caller::kHarness);
   ShowOutput();
   std::fflush(stdout);  // another stream may hold what the client may not write
+  if (g_on_refusal != nullptr) g_on_refusal(problem);
   Say(problem);
   StopAfl("cmapsim: " + problem + "\n");
   _exit(2);
 }
+
+void OnRefusal(void (*note)(std::string_view)) { g_on_refusal = note; }
 
 void RefuseHere(const std::string& problem) {
   SetClient(Caller::kHarness);
@@ -61,6 +66,13 @@ void RefuseHere(const std::string& problem) {
     backtrace_symbols_fd(frames.data(), backtrace(frames.data(), frames.size()), STDERR_FILENO);
   }
   Refuse(problem);
+}
+
+void WatchOrSaySo() {
+  static bool has_said = false;
+  if (WatchThisThread(ClientCode::kFuzzTarget) || std::exchange(has_said, true)) return;
+  Say("note: cmapsim cannot watch the client's system calls, which takes Linux 5.11 and no "
+      "valgrind; so a call that it does not intercept in the C library reaches the machine");
 }
 
 void RefuseCall(std::string_view lacking) {

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "sim/api/fuzz/loaded_file.h"
+#include "sim/host/files/descriptors.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -21,6 +22,8 @@ inline namespace fuzz {
 [[nodiscard]] bool IsInstrumented(const LoadedFile& file);
 // The same, but false for libcmap and libqb.
 [[nodiscard]] bool IsOwnCode(const LoadedFile& file);
+// Whether inputs would go wrong if the variables of this module lasted.
+[[nodiscard]] bool MustBeRestored(const LoadedFile& file);
 
 // glibc's struct pthread. Except in the main thread, the stack ends there.
 [[nodiscard]] inline Memory DescriptorOf(pthread_t thread) {
@@ -37,6 +40,11 @@ class FreshProcess {
   void Restore();
   // Restores the thread_local variables of a thread that outlasts inputs.
   static void RestoreThread();
+  // The real descriptors that were open before the first input. Later ones are the fuzzer's own.
+  [[nodiscard]] Descriptors::RealSet inherited() const { return inherited_; }
+  void NoteInherited();
+  // What has been loaded since the last input ended.
+  [[nodiscard]] std::vector<LoadedFile> NewFiles() const;
   // Call this after each input.
   void NoteLoadedFiles();
   // The variables of all files, with this thread's share.
@@ -51,6 +59,7 @@ class FreshProcess {
   size_t files_ = 0;  // that are loaded; 0 before the first input
   std::vector<Memory> restored_;
   std::vector<Memory> unrestored_;
+  Descriptors::RealSet inherited_;
   Snapshot saved_;
   std::array<void*, 32> specifics_ = {};  // of the pthread keys that constructors have made
 };

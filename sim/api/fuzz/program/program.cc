@@ -6,7 +6,8 @@
 #include <cstdlib>
 
 #include "sim/api/fuzz/engine.h"
-#include "sim/api/fuzz/fuzzer.h"
+#include "sim/api/fuzz/guards/link.h"
+#include "sim/api/fuzz/guards/real_runs.h"
 #include "sim/api/fuzz/host.h"
 #include "sim/api/fuzz/library_memory.h"
 #include "sim/api/fuzz/program/allocations.h"
@@ -15,12 +16,18 @@
 #include "sim/api/fuzz/program/exits.h"
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/learning.h"
+#include "sim/api/fuzz/program/modules.h"
 #include "sim/api/fuzz/program/program_heap.h"
+#include "sim/api/fuzz/program/runs.h"
 #include "sim/api/fuzz/program/users.h"
 #include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/search/counters.h"
+#include "sim/api/fuzz/search/stored_inputs.h"
+#include "sim/api/fuzz/search/verdict.h"
+#include "sim/api/fuzz/search_summary.h"
 #include "sim/api/fuzz/services/connections.h"
-#include "sim/core/fnv.h"
 #include "sim/core/process/files.h"
+#include "sim/core/text.h"
 #include "sim/host/injection/c_library.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
@@ -32,7 +39,6 @@ constinit const cmapsim_program_1* g_program = nullptr;
 constinit bool g_is_fuzzer = false;
 int (*g_main)(int, char**, char**) = nullptr;
 FuzzerCommand& g_command = *new FuzzerCommand;
-FuzzTarget& g_main_target = *new FuzzTarget;
 
 bool ImportsCmap(const LoadedFile& file) {
   const auto imports = file.Imports();
@@ -71,48 +77,48 @@ void RunMain() {
                      environ));
 }
 
-int RunFresh(RunPurpose purpose, std::span<const uint8_t> input) {
-  Fuzzer::SetPurpose(purpose);
-  FreshProcess::Current()->Restore();
-  ResetExitHandlers();
-  ResetUser();
-  int result = 0;
-  if (g_program->target != nullptr) {
-    ProgramHeap::Get().SetBesideRun(true);
-    result = g_program->target(input.data(), input.size());
-    ProgramHeap::Get().SetBesideRun(false);
-  } else {
-    Fuzzer& fuzzer = Fuzzer::Get();
-    if (fuzzer.decoder() == nullptr) fuzzer.SetTarget(g_main_target);
-    fuzzer.Run(input);
-  }
-  FreshProcess::Current()->NoteLoadedFiles();
-  return result;
+void Adopt(const LoadedFile& file) {
+  WrapAllocations(file);
+  ServeOtherServices(file);
+  WatchComparisons(file);
+  WrapUnloading(file);
+  file.Rebind(UserFunctions());
+  file.Rebind(AbortFunctions());
+  if (!file.IsNamed("libstdc++")) file.Rebind(ExitFunctions());
 }
 
-int RunInput(const uint8_t* data, size_t size) {
-  constexpr uint64_t kInputsOfSample = 64;
-  // The libraries' destructors must not find what an input has left.
-  [[maybe_unused]] static const int once = std::atexit([] { FreshProcess::Current()->Restore(); });
-  const bool is_sampled =
-      (Fnv({reinterpret_cast<const char*>(data), size}) >> 32) % kInputsOfSample == 0;
-  if (is_sampled || TheEngine().has_files) RunFresh(RunPurpose::kLeaks, {data, size});
-  return RunFresh(RunPurpose::kInput, {data, size});
+// A refusal only goes into the evidence, because a stored input may still show its finding.
+RunEnding TryInput(std::string_view input) {
+  const auto run = [input] {
+    RunFresh(RunPurpose::kTrial, input);
+    LearnSignals();
+  };
+  const Trial trial = TryWithModules(run, &Adopt);
+  if (!trial.refusal.empty()) {
+    const std::string problem = "in a learning run, " + trial.refusal + "\n" + trial.said;
+    TheEvidence().NoteRefusal(Trimmed(problem, "\n"));
+  }
+  return trial.ending;
+}
+
+int RunDriver(std::vector<char*>& words) {
+  int count = static_cast<int>(words.size()) - 1;
+  char** first = words.data();
+  const int status = g_program->run_driver(&count, &first, &RunInput);
+  // The driver of AFL++ passes over an empty file.
+  if (!TheEngine().is_libfuzzer && TheStoredInputs().Contains(""))
+    RunInput(std::array<uint8_t, 1>().data(), 0);
+  return status;
 }
 
 }  // namespace
 
 bool AdoptProgram(const std::vector<LoadedFile>& files) {
   if (g_program == nullptr) return true;
-  const Functions of_libc = ExitFunctions();
   for (const LoadedFile& file : files) {
     if (file.IsNamed("libcmapsim_")) continue;
     if (g_is_fuzzer) {
-      WrapAllocations(file);
-      ServeOtherServices(file);
-      WatchComparisons(file);
-      file.Rebind(UserFunctions());
-      if (!file.IsNamed("libstdc++")) file.Rebind(of_libc);
+      Adopt(file);
     } else {
       for (const char* const name : {"syslog", "__syslog_chk", "__vsyslog_chk"})
         file.Rebind({{name, FindNext(name)}});
@@ -129,6 +135,8 @@ void cmapsim_fuzz_load_1(const cmapsim_program_1* program) {
   g_program = program;
   const std::vector<LoadedFile> files = LoadedFile::All();
   g_is_fuzzer = program->target != nullptr || std::ranges::any_of(files, &ImportsCmap);
+  RequireExports(g_is_fuzzer);
+  GuardRealService(g_is_fuzzer);
   if (!g_is_fuzzer) return;
   ProgramHeap::Get().Watch();
   for (const LoadedFile& file : files) {
@@ -143,25 +151,28 @@ void cmapsim_fuzz_construct_1() {
 }
 
 int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char** argv) {
-  if (!g_is_fuzzer) return program_main(argc, argv, environ);
+  if (!g_is_fuzzer) {
+    RefuseSearchOptions({argv, static_cast<size_t>(argc)});
+    return program_main(argc, argv, environ);
+  }
   SetConstructing(false);
   g_main = program_main;
+  ShareEvidence();
   g_command = ReadFuzzerCommand({argv, static_cast<size_t>(argc)}, g_program->target == nullptr);
   std::vector<Memory> kept;
   for (const auto& [begin, end] : g_program->kept) kept.emplace_back(begin, end);
   FreshProcess::Make(std::move(kept), g_command.of_program.data());
-  g_main_target = *ReadTarget({.run = &RunMain}, InputFormat::kSecond);
-  g_main_target.is_main = true;
-  g_main_target.first = ReadFirstKeys();
+  SetHandWritten(g_program->target);
+  FuzzTarget& target = MainTarget() = *ReadTarget({.run = &RunMain}, InputFormat::kSecond);
+  target.is_main = true;
+  target.first = ReadFirstKeys();
   if (g_program->target == nullptr) {
-    Learn(g_main_target, [](std::string_view input) {
-      RunFresh(RunPurpose::kLearning,
-               {reinterpret_cast<const uint8_t*>(input.data()), input.size()});
-    });
+    Learn(target, &TryInput);
+    SearchSummary::Get().AddTarget(target);
+    NoteEmptyInput(TryInput(""));
   }
-  argc = static_cast<int>(g_command.of_engine.size()) - 1;
-  argv = g_command.of_engine.data();
-  return g_program->run_driver(&argc, &argv, &RunInput);
+  if (!IsStartedByEngine()) NoteLibrariesWithoutCounters();
+  return RunDriver(g_command.of_engine);
 }
 
 }  // extern "C"

@@ -1,0 +1,75 @@
+#include "sim/api/fuzz/output.h"
+
+#include <stdio_ext.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <string>
+
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+constexpr size_t kShownOutput = 4096;
+constinit bool g_has_streams = false;
+
+// A refusal may come before the constructors of this file.
+std::string& Output() {
+  static auto& text = *new std::string;
+  return text;
+}
+
+// The indentation keeps a line from looking like one of cmapsim, or like the begin of the plan.
+std::string Indented(std::string_view lines) {
+  std::string text;
+  while (!lines.empty()) text.append("  ").append(TakeTo(lines, "\n")).append("\n");
+  std::ranges::replace_if(
+      text, [](uint8_t byte) { return byte < ' ' && byte != '\n' && byte != '\t'; }, '?');
+  return text;
+}
+
+}  // namespace
+
+void BeginOutput() {
+  Output().clear();
+  g_has_streams = true;
+}
+
+// Spares the system call of a flush.
+void EndOutput() {
+  for (FILE* const stream : {stdout, stderr}) {
+    KeepOutput({stream->_IO_write_base, __fpending(stream)});
+    __fpurge(stream);
+  }
+  // The program may have given it a buffer.
+  if (__fbufsize(stderr) > 1 || __flbf(stderr) != 0) setvbuf(stderr, nullptr, _IONBF, 0);
+  g_has_streams = false;
+}
+
+void KeepOutput(std::string_view text) {
+  Output() += text.substr(text.size() - std::min(text.size(), kShownOutput));
+  if (Output().size() > 2 * kShownOutput) Output().erase(0, Output().size() - kShownOutput);
+}
+
+std::string LastOutput() {
+  constexpr size_t kLines = 5;
+  constexpr size_t kMostBytes = 800;
+  if (g_has_streams) EndOutput();
+  const std::string_view all = Output();
+  size_t begin = all.size();
+  for (size_t lines = 0; lines < kLines && begin > 1; ++lines)
+    begin = all.rfind('\n', begin - 2) + 1;
+  return Indented(all.substr(std::max(begin, all.size() - std::min(all.size(), kMostBytes))));
+}
+
+void ShowOutput() {
+  if (g_has_streams) EndOutput();
+  if (Output().empty()) return;
+  std::fputs(("\nThe end of the program's output:\n" + Indented(Output())).c_str(), stderr);
+  Output().clear();
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim
