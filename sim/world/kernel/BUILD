@@ -54,6 +54,8 @@ cc_binary(
         "-nostdlib",
         "-static",
         "-Wl,--no-relax",
+        # lld would otherwise make two segments of data, which share a page.
+        "-Wl,-z,norelro",
         "-Wl,-T,$(location :kernel.lds)",
     ],
     deps = [

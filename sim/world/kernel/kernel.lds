@@ -4,6 +4,8 @@ ENTRY(_start)
 SECTIONS {
   . = 0x7e8000000000 + SIZEOF_HEADERS;
   .note.gnu.build-id : { *(.note.gnu.build-id) }
+  /* lld begins a new segment here, and sim/world/kernel_image.cc maps no page twice. */
+  . = ALIGN(4096);
   /* After a switch the processor looks up each page anew, so what nearly each turn runs stands
    * together. These are parts of mangled names. One that matches nothing does no harm. */
   .text : {
