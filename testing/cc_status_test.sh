@@ -52,6 +52,9 @@ says 'libblind.so calls libcmap and has no coverage counters'
 fuzz 2 habits 10 -- loads ./libeager.so
 says 'note: an input has loaded ./libeager.so with dlopen'
 says 'Later it ended with status 5'
+cmapsim-cc -shared -fPIC -DREGISTERS -o libregisters.so "$from/module.c" || exit 1
+fuzz 2 habits 10 -- loads ./libregisters.so
+says 'an input has loaded ./libregisters.so with dlopen'
 
 # The summary shows how far the program got.
 fuzz 0 habits 200 -- gives-up

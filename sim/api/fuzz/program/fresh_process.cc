@@ -145,5 +145,14 @@ std::vector<Memory> FreshProcess::AllVariables() const {
   return all;
 }
 
+std::vector<Memory> FreshProcess::OwnVariables() const {
+  std::vector<Memory> own;
+  for (const LoadedFile& file : LoadedFile::All()) {
+    if (IsOwnCode(file)) std::ranges::copy(file.Data(), std::back_inserter(own));
+  }
+  for (const Memory part : kept_) Exclude(part, own);
+  return own;
+}
+
 }  // namespace fuzz
 }  // namespace cmapsim

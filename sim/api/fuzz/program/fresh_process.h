@@ -49,6 +49,8 @@ class FreshProcess {
   void NoteLoadedFiles();
   // The variables of all files, with this thread's share.
   [[nodiscard]] std::vector<Memory> AllVariables() const;
+  // The variables of the code that cmapsim-cc has built.
+  [[nodiscard]] std::vector<Memory> OwnVariables() const;
 
  private:
   void Save();

@@ -8,6 +8,7 @@
 #include "sim/api/fuzz/program/exits.h"
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/runs.h"
+#include "sim/core/fnv.h"
 #include "sim/host/injection/caller.h"
 
 namespace cmapsim {
@@ -28,12 +29,23 @@ bool LoadModules(const std::vector<std::string>& paths) {
   return true;
 }
 
+uint64_t HashOf(const std::vector<Memory>& parts) {
+  uint64_t hash = kFnvBasis;
+  for (const Memory part : parts) hash = Fnv({part.data(), part.size()}, hash);
+  return hash;
+}
+
 // Nothing will watch their constructors, so these must first pass as the client's code.
+// They must also leave the program's variables alone, because `main` may overwrite those.
 bool AreHarmless(const std::vector<std::string>& paths) {
   static const std::vector<std::string>* wanted = nullptr;
   const Trial trial = RunTrial([&paths] {
     wanted = &paths;
-    MainTarget().run = [] { ExitProcess(LoadModules(*wanted) ? 0 : 1); };
+    MainTarget().run = [] {
+      const std::vector<Memory> variables = FreshProcess::Current()->OwnVariables();
+      const uint64_t before = HashOf(variables);
+      ExitProcess(LoadModules(*wanted) && HashOf(variables) == before ? 0 : 1);
+    };
     RunFresh(RunPurpose::kTrial, "");
   });
   return trial.ending.kind == RunEnding::Kind::kExit && !trial.ending.tested.has_error;
