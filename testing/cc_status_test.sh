@@ -20,8 +20,10 @@ for way in bad-alloc g-error trap raise cleans-up; do
 done
 
 # A wait is a deadlock unless a handler can end it.
-fuzz 0 gives_up 100 -- waits-for-handler
-for way in waits-{for-crash,for-mutex,for-condition,after-term,blocked}; do
+for way in waits-{for-handler,for-signalled,after-term}; do
+  fuzz 0 gives_up 100 -- "$way"
+done
+for way in waits-{for-crash,for-mutex,for-condition,blocked}; do
   fuzz 77 gives_up 0 -- "$way"
   says 'cmapsim: deadlock:'
 done

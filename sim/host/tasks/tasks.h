@@ -56,6 +56,7 @@ struct TaskWait {
   bool planned;  // the plan asked for this deadline, so the wait is no stall
   bool alone;    // there was no other task when it began
   bool may_be_cancelled = false;
+  mutable bool is_marked = false;  // a fuzzer tells this wait from a later one in the same call
 };
 
 // A destructor of a thread_local object.

@@ -21,44 +21,64 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-// The signals whose handlers the program may still wait for.
-uint64_t AwaitedSignals(RunningInput& input) {
-  const auto handler_of = [&input](int signal) {
-    return input.host().signals().action(signal).sa_handler;
-  };
-  uint64_t awaited = 0;
-  for (int signal = 1; signal <= kSignalMax; ++signal) {
-    const auto handler = handler_of(signal);
-    if (handler == SIG_DFL || handler == SIG_IGN || handler == &Settling::HandleFaultSignal ||
-        IsSignalOfDefect(signal))
-      continue;
-    // These would only repeat what cmapsim's SIGTERM has done.
-    const bool asks_to_end = signal == SIGTERM || signal == SIGINT || signal == SIGQUIT;
-    if (!input.tested().was_stopped || !asks_to_end || handler != handler_of(SIGTERM))
-      awaited |= SignalBit(signal);
-  }
-  return awaited;
-}
-
 void CheckDeadlock(RunningInput& input) {
-  const std::string waits = FindDeadlock(input.host(), AwaitedSignals(input));
+  const std::string waits = FindDeadlock(input.host());
   if (!waits.empty()) input.Fail(EndingText(EndingKind::kDeadlock, waits));
 }
 
-void Terminate(RunningInput& input) {
-  constexpr Nanos kUntilKill = 5 * kSecond;
-  VirtualHost& host = input.host();
-  LearnSignals();  // a daemon may give up its handlers when it ends
-  // The signal would end the process, and hide a deadlock.
-  if (host.signals().action(SIGTERM).sa_handler == SIG_DFL) CheckDeadlock(input);
-  input.tested().was_stopped = true;
+void SendSignal(RunningInput& input, int signal) {
   Step& step = input.AddLaterStep(Op::kSignal);
-  step.signal = SIGTERM;
-  host.CarryOut(step);
-  host.CallAt(host.Now() + kUntilKill, [&input] {
+  step.signal = signal;
+  input.host().CarryOut(step);
+}
+
+// Returns 0 if the program handles no signal but those of `sent`. The usual ones come first,
+// because the handler of another one may abort.
+int NextHandledSignal(const Signals& signals, uint64_t sent) {
+  const auto is_next = [&](int signal) {
+    const auto handler = signals.action(signal).sa_handler;
+    return handler != SIG_DFL && handler != SIG_IGN && handler != &Settling::HandleFaultSignal &&
+           !IsSignalOfDefect(signal) && (sent & SignalBit(signal)) == 0;
+  };
+  for (const int signal : {SIGHUP, SIGUSR1, SIGUSR2, SIGTERM, SIGINT}) {
+    if (is_next(signal)) return signal;
+  }
+  for (int signal = 1; signal <= kSignalMax; ++signal) {
+    if (is_next(signal)) return signal;
+  }
+  return 0;
+}
+
+// If all threads wait, each handled signal is sent once, until one ends a wait. Calls `then`
+// unless there is a deadlock.
+void TryHandlers(RunningInput& input, void (*then)(RunningInput&), uint64_t sent = 0) {
+  constexpr Nanos kForHandler = kSecond / 10;
+  VirtualHost& host = input.host();
+  const bool all_wait = sent == 0 ? MarkWaits(host) : StillWait(host);
+  const int signal = all_wait ? NextHandledSignal(host.signals(), sent) : 0;
+  if (signal == 0) {
     CheckDeadlock(input);
-    input.host().End(EndingKind::kCrash, "SIGKILL");
-  });
+    return then(input);
+  }
+  SendSignal(input, signal);
+  host.CallAt(host.Now() + kForHandler,
+              [=, &input] { TryHandlers(input, then, sent | SignalBit(signal)); });
+}
+
+void Kill(RunningInput& input) { input.host().End(EndingKind::kCrash, "SIGKILL"); }
+
+void AskToEnd(RunningInput& input) {
+  constexpr Nanos kUntilKill = 5 * kSecond;
+  SendSignal(input, SIGTERM);
+  input.host().CallAt(input.host().Now() + kUntilKill, [&input] { TryHandlers(input, &Kill); });
+}
+
+void Terminate(RunningInput& input) {
+  LearnSignals();  // a daemon may give up its handlers when it ends
+  input.tested().was_stopped = true;
+  // The signal would end the process, and hide a deadlock.
+  const bool is_fatal = input.host().signals().action(SIGTERM).sa_handler == SIG_DFL;
+  is_fatal ? TryHandlers(input, &AskToEnd) : AskToEnd(input);
 }
 
 void TerminateLater(RunningInput& input) {
@@ -97,7 +117,8 @@ class ProgramClient : public Client {
     const auto is_named = [name](int signal) { return name == SignalName(signal); };
     if (HasLackedMemory() && (is_named(SIGABRT) || is_named(SIGTRAP))) return true;
     return std::ranges::any_of(std::array{SIGTERM, SIGKILL, SIGINT, SIGALRM}, is_named) ||
-           std::ranges::any_of(input.target().signals, is_named);
+           std::ranges::any_of(input.target().signals, is_named) ||
+           std::ranges::any_of(input.later_steps(), is_named, &Step::signal);
   }
   void EndInput(RunningInput& input) final {
     EndStreams();
@@ -125,7 +146,7 @@ void ProgramClient::ProbeLeaks(RunningInput& input) {
       input.NoteBeyondPlan("a leak shows only in the fuzzer, which repeats the steps");
       input.Fail(finding);
     }
-    host.End(EndingKind::kCrash, "SIGKILL");
+    Kill(input);
   }
   Nanos length_ns = 0;
   for (const Step& step : leaks_->round()) {

@@ -34,28 +34,32 @@ bool NeverGoesOn(const ClientThread* task, const std::vector<const ClientThread*
   return true;
 }
 
-// A handler may post a semaphore, or interrupt that wait. POSIX does not let it signal a condition,
-// but programs do. One that has handled SIGTERM and still waits for a condition is stuck.
-bool HandlerMayWake(const ClientThread& task, const Signals& signals) {
-  const std::string_view call = task.waiting->what;
-  const auto on_term = signals.action(SIGTERM).sa_handler;
-  return call == "sem_wait" || call == "futex" ||
-         (call.starts_with("pthread_cond") && (on_term == SIG_DFL || on_term == SIG_IGN));
+std::vector<const ClientThread*> LivingThreads(VirtualHost& host) {
+  std::vector<const ClientThread*> living;
+  for (const auto& task : host.tasks().all()) {
+    if (!task->finished) living.push_back(task.get());
+  }
+  return living;
 }
 
 }  // namespace
 
-std::string FindDeadlock(VirtualHost& host, uint64_t awaited_signals) {
-  std::vector<const ClientThread*> living;
-  bool may_get_signal = false;
-  for (const auto& task : host.tasks().all()) {
-    if (task->finished) continue;
-    living.push_back(task.get());
-    may_get_signal = may_get_signal || (awaited_signals & ~task->blocked_signals) != 0;
+bool MarkWaits(VirtualHost& host) {
+  for (const ClientThread* const task : LivingThreads(host)) {
+    if (WaitsForThreads(*task)) task->waiting->is_marked = true;
   }
-  const bool all_wait = !host.has_alarm() && std::ranges::all_of(living, [&](auto* task) {
-    return WaitsForThreads(*task) && !(may_get_signal && HandlerMayWake(*task, host.signals()));
+  return StillWait(host);
+}
+
+bool StillWait(VirtualHost& host) {
+  return !host.has_alarm() && std::ranges::all_of(LivingThreads(host), [](auto* task) {
+    return WaitsForThreads(*task) && task->waiting->is_marked;
   });
+}
+
+std::string FindDeadlock(VirtualHost& host) {
+  const std::vector<const ClientThread*> living = LivingThreads(host);
+  const bool all_wait = StillWait(host);
   std::string text;
   for (const ClientThread* const task : living) {
     if (all_wait || NeverGoesOn(task, living))

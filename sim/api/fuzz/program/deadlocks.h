@@ -8,9 +8,14 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-// Says which threads wait for each other for ever. Empty if there are none.
-// If all wait, the handler of an alarm or of one of these signals may still wake them.
-[[nodiscard]] std::string FindDeadlock(VirtualHost& host, uint64_t awaited_signals);
+// Marks the waits of threads for each other, and returns whether all threads are in such a wait.
+// The handler of a signal may still end one of them.
+[[nodiscard]] bool MarkWaits(VirtualHost& host);
+// Whether all threads are still in the waits that were marked.
+[[nodiscard]] bool StillWait(VirtualHost& host);
+// Says which threads wait for each other for ever, or are all still in the marked waits. Empty if
+// there are none.
+[[nodiscard]] std::string FindDeadlock(VirtualHost& host);
 
 }  // namespace fuzz
 }  // namespace cmapsim
