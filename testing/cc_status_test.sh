@@ -116,6 +116,13 @@ says 'cmapsim: leak:'
 ends 77 ./habits -fork=1 -runs=1 leaking -- leaks
 ends 2 ./habits small/one missing -- none
 says 'cmapsim: missing: No such file or directory'
+mkdir dangling
+ln -s nowhere dangling/link
+for given in dangling -seed_inputs=missing; do
+  ends 2 ./habits -runs=0 $given -- none
+  says 'No such file or directory; expected an input'
+done
+ends 0 ./habits -runs=0 -create_missing_dirs=1 made -- none
 # cmapsim knows a build for AFL++ by this variable, and checks the files before it calls the driver.
 cmapsim-cc -o like_afl habits.o -x c - -lcmap <<<'char* __afl_area_ptr;' || exit 1
 ends 2 ./like_afl small missing -- none

@@ -133,6 +133,11 @@ void JudgeAtExit(int status) {
     Say("a process of -fork has saved a finding, which libFuzzer has not reported; run its file");
     _exit(kFinding);
   }
+  // libFuzzer passes over what it cannot read. But it may have made a directory that was missing.
+  if (SharesEvidence() && engine.is_libfuzzer && !IsStartedByEngine() &&
+      !TheStoredInputs().problem().empty()) {
+    if (const StoredInputs now(engine.paths); !now.problem().empty()) Refuse(now.problem());
+  }
   RequireEvidence(MomentOfExit());
   if (status == 0 && (engine.searches || (engine.starts_searches && SharesEvidence())))
     SearchSummary::Get().Print();
