@@ -92,11 +92,12 @@ fuzz 0 thin 10
 mkdir faults
 printf '\x18\x00\x00\x00\x00' >faults/first
 for mode in '-jobs=1 -runs=5 faults' '-fork=1 -runs=5 faults' '-merge=1 merged faults' \
-  '-minimize_crash=1 -runs=5 faults/first'; do
+  '-minimize_crash=1 -runs=5 faults/first' '-fork=1 -ignore_crashes=1 -max_total_time=20 faults'; do
   read -ra options <<<"$mode"
   ends 2 ./habits "${options[@]}" -- forks-at-fault
   says 'cmapsim: the program needs fork,'
 done
+says 'a child was interrupted'
 ends 2 ./habits -merge=1 merged small
 says 'no input has connected'
 ends 2 ./blind -merge=1 merged small -- none

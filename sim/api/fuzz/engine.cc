@@ -86,7 +86,8 @@ void DetectEngine(std::span<char*> arguments, bool may_hide_libfuzzer) {
   engine.searches = std::ranges::none_of(kOtherWork, option) && !engine.has_files;
   engine.only_helps = option("-help=") != 0;
   engine.starts_searches = option("-fork=") > 0 || option("-jobs=") > 0;
-  engine.forks_to_first_crash = option("-fork=") > 0 && option("-ignore_crashes=") == 0;
+  engine.ignores_crashes = option("-ignore_crashes=") != 0;
+  engine.forks_to_first_crash = option("-fork=") > 0 && !engine.ignores_crashes;
   engine.most_bytes = static_cast<size_t>(option("-max_len="));
   engine.runs = option("-runs=", -1);
   engine.has_end = engine.runs >= 0 || option("-max_total_time=") > 0;

@@ -24,6 +24,7 @@ struct Engine {
   bool searches = false;
   bool starts_searches = false;       // in other processes
   bool forks_to_first_crash = false;  // -fork without -ignore_crashes
+  bool ignores_crashes = false;       // the processes of -fork have that option too
   size_t most_bytes = 0;              // of one input, if the user has said so
   bool has_end = false;               // without a finding too
   int64_t runs = -1;                  // that it is to make; below 0: there is no limit

@@ -3,10 +3,12 @@
 #include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <cstdlib>
 #include <string>
 
+#include "sim/api/fuzz/engine.h"
 #include "sim/api/fuzz/refusal.h"
 #include "sim/core/text.h"
 #include "sim/host/files/descriptors.h"
@@ -59,7 +61,12 @@ void ShareEvidence() {
   if (memory == MAP_FAILED)
     Refuse("cmapsim cannot make a memfd; expected a limit of more than 64 open files");
   g_evidence = inherited >= 0 ? static_cast<Evidence*>(memory) : new (memory) Evidence;
-  OnRefusal([](std::string_view problem) { g_evidence->NoteRefusal(problem); });
+  OnRefusal([](std::string_view problem) {
+    g_evidence->NoteRefusal(problem);
+    // After any other status, -fork would start the next process.
+    constexpr int kInterrupted = 72;
+    if (g_is_started_by_engine && TheEngine().ignores_crashes) _exit(kInterrupted);
+  });
 }
 
 bool SharesEvidence() { return g_evidence != &g_own_evidence; }

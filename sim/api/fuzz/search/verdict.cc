@@ -115,7 +115,8 @@ void JudgeAtExit(int status) {
   Evidence& all = TheEvidence();
   if (engine.only_helps || engine.is_under_afl) return;
   if (status != 0) {
-    if (!SharesEvidence() || all.findings > 0) return;
+    const bool ends_by_refusal = engine.ignores_crashes && !all.refusal().empty();
+    if (!SharesEvidence() || (all.findings > 0 && !ends_by_refusal)) return;
     // libFuzzer has the same status for a missing file and for a finding.
     if (!TheStoredInputs().problem().empty()) Refuse(TheStoredInputs().problem());
     if (all.counts.inputs == 0 && all.refusal().empty()) return;
