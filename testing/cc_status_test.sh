@@ -84,9 +84,13 @@ gcc -O2 -c "$from/habits.c" || exit 1
 cmapsim-cc -o blind habits.o "$from/module.c" -lcmap || exit 1
 fuzz 2 blind 10 -- none
 says 'no code that has called libcmap has coverage counters'
-cmapsim-cc -O2 -shared -fPIC -DTHIN -o libthin.so "$from/module.c" -lcmap || exit 1
+cmapsim-cc -O2 -fno-asynchronous-unwind-tables -shared -fPIC -DTHIN -o libthin.so "$from/module.c" -lcmap || exit 1
 cmapsim-cc -o thin ./libthin.so -x c - <<<'int module_connect(long*); int main() { long h; module_connect(&h); }' || exit 1
 fuzz 0 thin 10
+gcc -fno-asynchronous-unwind-tables -DLIBRARY -c "$from/indirect.c" || exit 1
+cmapsim-cc -DLINKED -o no_tables "$from/indirect.c" indirect.o -lcmap || exit 1
+fuzz 2 no_tables 10
+says 'the search is blind'
 
 # That holds if libFuzzer starts other processes, too.
 mkdir faults

@@ -34,14 +34,11 @@ const char* CallerOf(const LoadedFile& file, const char* return_address) {
   return is_import ? call : callee;
 }
 
-// Without a table for unwinding, the code before that address must stand for the function.
-std::span<const char> FunctionAt(const LoadedFile& file, const char* address) {
-  constexpr int kLongFunction = 1 << 14;
+// Empty without a table for unwinding, which cmapsim-cc gives each function.
+std::span<const char> FunctionAt(const char* address) {
   std::array<char*, 3> bases = {};
   if (const uint32_t* const entry = _Unwind_Find_FDE(address, &bases)) return {bases[2], entry[3]};
-  const char* begin = address - kLongFunction;
-  while (!file.Contains(begin)) ++begin;
-  return {begin, address + 1};
+  return {};
 }
 
 // libFuzzer gets a table that has the address of each function with counters, and then a 1.
@@ -78,8 +75,7 @@ void NoteCaller(const void* return_address) {
   if (!known.insert(return_address).second) return;
   for (const LoadedFile& file : LoadedFile::All()) {
     if (!file.Contains(return_address)) continue;
-    const auto function =
-        FunctionAt(file, CallerOf(file, static_cast<const char*>(return_address)));
+    const auto function = FunctionAt(CallerOf(file, static_cast<const char*>(return_address)));
     // A jump from another file cannot be followed.
     if (file.ImportsOne("cmap_") &&
         (TheEngine().afl_counters != nullptr ? UsesCountersOfAfl(file, function)
