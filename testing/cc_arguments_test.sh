@@ -53,6 +53,11 @@ for engine in libfuzzer afl; do
 done
 unset CMAPSIM_FUZZ_ENGINE
 
+ends 0 cmapsim-cc -fno-sanitize=undefined,address -fsyntax-only indirect.c
+says 'switches AddressSanitizer off'
+ends 0 cmapsim-cc -fno-sanitize=all -fsanitize=undefined,address -fsyntax-only indirect.c
+[[ $err != *note* ]] || fail "$last" 'expected no note' "$err"
+
 # Links that would hide what cmapsim needs.
 echo '{ local: *; };' >all.map
 echo '--exclude-libs ALL' >for_linker
