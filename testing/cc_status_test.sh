@@ -91,6 +91,10 @@ gcc -fno-asynchronous-unwind-tables -DLIBRARY -c "$from/indirect.c" || exit 1
 cmapsim-cc -DLINKED -o no_tables "$from/indirect.c" indirect.o -lcmap || exit 1
 fuzz 2 no_tables 10
 says 'the search is blind'
+cmapsim-cc -o mixed indirect.o -lcmap -include corosync/cmap.h -x c - \
+  <<<'int library_connect(); int main() { cmap_handle_t h; cmap_initialize(&h); library_connect(); }' || exit 1
+fuzz 0 mixed 10
+says 'mixed+0x'
 
 # That holds if libFuzzer starts other processes, too.
 mkdir faults

@@ -1,6 +1,9 @@
 #include "sim/api/fuzz/search/counters.h"
 
+#include <dlfcn.h>
+
 #include <algorithm>
+#include <cstdio>
 #include <cstring>
 #include <set>
 #include <string>
@@ -66,29 +69,50 @@ bool UsesCountersOfAfl(const LoadedFile& file, std::span<const char> function) {
   return false;
 }
 
+// The program itself always has some.
+bool HasCounters(const LoadedFile& file) {
+  return *file.path() == '\0' ||
+         file.ImportsOne(TheEngine().afl_counters != nullptr ? "__afl_area_ptr"
+                                                             : "__sanitizer_cov_pcs_init");
+}
+
+// "./program+0x1a2b", as addr2line takes it.
+std::string PlaceOf(const char* code) {
+  Dl_info info = {};
+  link_map* file = nullptr;
+  dladdr1(code, &info, reinterpret_cast<void**>(&file), RTLD_DL_LINKMAP);
+  std::array<char, 24> offset;
+  std::snprintf(offset.data(), offset.size(), "+%#zx",
+                reinterpret_cast<uintptr_t>(code) - file->l_addr);
+  return std::string(info.dli_fname) + offset.data();
+}
+
 }  // namespace
 
 void NoteCaller(const void* return_address) {
   static auto& known = *new std::set<const void*>;
-  if (TheEvidence().has_counters || !SharesEvidence() || !InClient()) return;
+  Evidence& all = TheEvidence();
+  if (!SharesEvidence() || !InClient()) return;
+  // AFL++ prints no note, and each of its processes would look at the same calls again.
+  if (all.has_counters && (all.has_blind_call || TheEngine().is_under_afl)) return;
   const HarnessScope harness;
   if (!known.insert(return_address).second) return;
   for (const LoadedFile& file : LoadedFile::All()) {
-    if (!file.Contains(return_address)) continue;
-    const auto function = FunctionAt(CallerOf(file, static_cast<const char*>(return_address)));
     // A jump from another file cannot be followed.
-    if (file.ImportsOne("cmap_") &&
-        (TheEngine().afl_counters != nullptr ? UsesCountersOfAfl(file, function)
-                                             : IsInTableOfLibFuzzer(file, function)))
-      TheEvidence().has_counters = true;
+    if (!file.Contains(return_address) || !file.ImportsOne("cmap_") || !HasCounters(file)) continue;
+    const char* const caller = CallerOf(file, static_cast<const char*>(return_address));
+    if (TheEngine().afl_counters != nullptr ? UsesCountersOfAfl(file, FunctionAt(caller))
+                                            : IsInTableOfLibFuzzer(file, FunctionAt(caller))) {
+      all.has_counters = true;
+    } else if (!all.has_blind_call.exchange(true)) {
+      all.blind_call.Set(PlaceOf(caller));
+    }
   }
 }
 
 void NoteLibrariesWithoutCounters() {
-  const char* const sign =
-      TheEngine().afl_counters != nullptr ? "__afl_area_ptr" : "__sanitizer_cov_pcs_init";
   for (const LoadedFile& file : LoadedFile::All()) {
-    if (*file.path() == '\0' || !file.ImportsOne("cmap_") || file.ImportsOne(sign)) continue;
+    if (!file.ImportsOne("cmap_") || HasCounters(file)) continue;
     Say("note: " + std::string(file.path()) +
         " calls libcmap and has no coverage counters, so the search is blind to its code; build it "
         "with cmapsim-cc");

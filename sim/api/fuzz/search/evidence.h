@@ -48,6 +48,8 @@ class Evidence {
   std::atomic<uint64_t> timeouts = 0;       // among the findings
   std::atomic<bool> has_connected = false;  // in a run that was not for learning
   std::atomic<bool> has_counters = false;   // code with coverage counters has called libcmap
+  std::atomic<bool> has_blind_call = false;
+  FixedText<256> blind_call;  // the first call without counters in a file that has some
 
  private:
   std::atomic<bool> is_refusal_claimed_ = false;

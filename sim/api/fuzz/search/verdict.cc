@@ -140,6 +140,11 @@ void JudgeAtExit(int status) {
     if (const StoredInputs now(engine.paths); !now.problem().empty()) Refuse(now.problem());
   }
   RequireEvidence(MomentOfExit());
+  if (all.has_blind_call) {
+    Say("note: the code at " + std::string(all.blind_call.view()) +
+        " calls libcmap and has no coverage counters, so the search is blind to it; build its "
+        "object or static library with cmapsim-cc");
+  }
   if (status == 0 && (engine.searches || (engine.starts_searches && SharesEvidence())))
     SearchSummary::Get().Print();
 }
