@@ -49,6 +49,11 @@ says 'the run without faults ended by SIGTERM after 15.'
 fuzz 0 habits 100 -- unloads ./libcounted.so
 says 'learnt: app.level, module.key'
 [[ $err != *'no coverage counters'* ]] || fail "$last" 'expected no note' "$err"
+cmapsim-cc -shared -fPIC -DNO_BLOCK -o libreloaded.so "$from/module.c" || exit 1
+fuzz 0 habits 10 -- reloads ./libreloaded.so
+fuzz 0 habits 10 -- loads-twice ./libreloaded.so
+fuzz 2 habits 10 -- reloads ./libcounted.so
+says 'cannot run its constructors again'
 fuzz 0 habits 10 -- loads ./libblind.so
 says 'libblind.so calls libcmap and has no coverage counters'
 fuzz 2 habits 10 -- loads ./libeager.so

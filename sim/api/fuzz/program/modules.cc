@@ -7,13 +7,34 @@
 #include "sim/api/fuzz/library_calls.h"
 #include "sim/api/fuzz/program/exits.h"
 #include "sim/api/fuzz/program/fresh_process.h"
+#include "sim/api/fuzz/program/program_heap.h"
 #include "sim/api/fuzz/program/runs.h"
+#include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/running_input.h"
 #include "sim/core/fnv.h"
 #include "sim/host/injection/caller.h"
 
 namespace cmapsim {
 inline namespace fuzz {
 namespace {
+
+// A module that stays loaded, whatever the program does.
+struct AdoptedModule {
+  Snapshot fresh;
+  bool has_blocks = false;  // that its constructors have allocated
+  uint64_t run = 0;         // the last one that has opened it
+  int opens = 0;            // of that run, without those that it has closed
+};
+
+std::map<void*, AdoptedModule>& g_adopted = *new std::map<void*, AdoptedModule>;  // by handle
+
+void SaveModule(const LoadedFile& file) {
+  AdoptedModule& module = g_adopted[dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD)];
+  std::vector<Memory> variables = file.Data();
+  variables.push_back(file.ThreadData());
+  for (const Memory part : variables) module.fresh.Add(part);
+  module.has_blocks = !ProgramHeap::Get().MakeLasting(file.Data()).empty();
+}
 
 // Loads them for good, in this order. Returns false if one cannot be loaded.
 bool LoadModules(const std::vector<std::string>& paths) {
@@ -58,6 +79,7 @@ bool AdoptModules(const std::vector<std::string>& paths, void (*adopt)(const Loa
   const std::vector<LoadedFile> files = LoadedFile::All();
   for (const LoadedFile& file : std::span(files).subspan(earlier)) adopt(file);
   WrapLibraryCalls(files);
+  for (const LoadedFile& file : std::span(files).subspan(earlier)) SaveModule(file);
   FreshProcess::Current()->NoteInherited();
   return files.size() > earlier;
 }
@@ -82,16 +104,40 @@ Trial TryWithModules(const std::function<void()>& run, void (*adopt)(const Loade
   return trial;
 }
 
+// The sanitizer intercepts dlopen(3), so the caller's file has no influence on the search anyway.
+// NOLINTNEXTLINE(bugprone-reserved-identifier): see allocations.h
+extern "C" void* __wrap_dlopen(const char* path, int flags) {
+  void* const handle = dlopen(path, flags);
+  if (!InClient() || !g_adopted.contains(handle)) return handle;
+  const HarnessScope harness;
+  AdoptedModule& module = g_adopted[handle];
+  if (std::exchange(module.run, RunningInput::CountRuns()) != RunningInput::CountRuns()) {
+    module.opens = 0;
+  } else if (module.opens == 0) {
+    if (module.has_blocks) {
+      Refuse("the program loads " + std::string(path) +
+             " again after dlclose, and cmapsim cannot run its constructors again; expected a "
+             "module that stays loaded, or whose constructors allocate nothing");
+    }
+    module.fresh.Restore();
+  }
+  module.opens += (flags & RTLD_NODELETE) != 0 ? 2 : 1;
+  return handle;
+}
+
 // NOLINTNEXTLINE(bugprone-reserved-identifier): see allocations.h
 extern "C" int __wrap_dlclose(void* handle) {
   if (InClient()) {
     const HarnessScope harness;
+    if (g_adopted.contains(handle)) --g_adopted[handle].opens;
     if (std::ranges::any_of(FreshProcess::Current()->NewFiles(), &MustBeRestored)) return 0;
   }
   return dlclose(handle);
 }
 
-void WrapUnloading(const LoadedFile& file) { file.Rebind({{"dlclose", Address(&__wrap_dlclose)}}); }
+void WrapUnloading(const LoadedFile& file) {
+  file.Rebind({{"dlopen", Address(&__wrap_dlopen)}, {"dlclose", Address(&__wrap_dlclose)}});
+}
 
 }  // namespace fuzz
 }  // namespace cmapsim

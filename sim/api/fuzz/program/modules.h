@@ -14,7 +14,8 @@ inline namespace fuzz {
 // makes the trial again. It leaves them alone if the program would notice the difference.
 [[nodiscard]] Trial TryWithModules(const std::function<void()>& run,
                                    void (*adopt)(const LoadedFile&));
-// Gives the file a dlclose(3) that unloads nothing whose coverage counters the fuzzer reads.
+// Gives the file a dlclose(3) that unloads nothing whose coverage counters the fuzzer reads, and a
+// dlopen(3) that restores a module which the program has unloaded.
 void WrapUnloading(const LoadedFile& file);
 
 }  // namespace fuzz
