@@ -291,6 +291,10 @@ int fcntl(int fd, int command, ...) {
   const auto argument = CMAPSIM_ARGUMENT_AFTER(command, long);
   if (InClient() && (command == F_DUPFD || command == F_DUPFD_CLOEXEC))
     g_host->NeedWorld("fcntl with F_DUPFD");
+  // As in close: a daemon may give thousands of numbers FD_CLOEXEC.
+  if (command == F_SETFD && OnVirtual(fd) && g_host->descriptors().has_inherited() &&
+      g_host->descriptors().Find(fd) == nullptr)
+    return errno = EBADF, -1;
   if (InFuzzedClient() && !OnVirtual(fd)) RequireHarmless(*g_host, {SYS_fcntl, {fd, command}});
   if (!OnVirtual(fd)) return Real().fcntl(fd, command, argument);
   return static_cast<int>(OnFile(LibcCall::fcntl, fd, [&](HostCall& call, VirtualFile& file) {
