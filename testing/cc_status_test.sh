@@ -14,7 +14,7 @@ cmapsim-c++ -std=c++20 -o gives_up "$from/gives_up.cc" -lcmap "${glib[@]}" || ex
 fuzz 77 gives_up 5000 -- unchecked
 says 'std::logic_error'
 mv crash lacks-memory
-for way in bad-alloc g-error trap raise cleans-up; do
+for way in bad-alloc g-error trap raise quit cleans-up; do
   ends 0 ./gives_up lacks-memory lacks-memory -- $way
   fuzz 77 gives_up 0 -- always-$way
 done
