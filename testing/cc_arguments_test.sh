@@ -67,8 +67,8 @@ says 'linked without --exclude-libs=ALL'
 is_fuzzer program
 expect 2 'expected a link without -static' cmapsim-cc -static -o program indirect.o -lcmap
 echo 'VERSION { { local: *; }; }' >hides.ld
-for option in hides.ld -Wl,--default-symver -fno-sanitize=address; do
-  ends 0 cmapsim-cc -o program indirect.c -lcmap $option
+for option in hides.ld -Wl,--default-symver -fno-sanitize={address,all}; do
+  ends 0 cmapsim-cc -o program indirect.c -lcmap "$option"
   fuzz 2 program 100
   says 'the program does not export'
 done
