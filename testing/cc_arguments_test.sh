@@ -41,6 +41,7 @@ ends 0 cmapsim-cc -r -o joined.o indirect.o
 ends 0 cmapsim-cc -o program joined.o -lcmap -fuse-ld=missing -Xlinker -E -Xlinker -S -Xlinker -rpath -Xlinker /a,b
 is_fuzzer program
 expect 0 '/a,b:' readelf -d program
+expect 2 '-Xlinker is the last argument' cmapsim-cc joined.o -Xlinker
 
 # Nothing is linked here.
 echo 'int declared(void);' >header.h
