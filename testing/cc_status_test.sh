@@ -142,7 +142,8 @@ cmapsim-cc -o like_afl habits.o -x c - -lcmap <<<'char* __afl_area_ptr;' || exit
 ends 2 ./like_afl small missing -- none
 says 'cmapsim: missing: No such file or directory'
 mkdir empty
-ends 2 ./like_afl empty -- none
+ends 2 ./like_afl -runs=1000 empty -- none
+says 'a build for AFL++ ignores -runs=1000'
 says 'there is no input'
 
 finish

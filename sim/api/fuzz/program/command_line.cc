@@ -58,6 +58,11 @@ FuzzerCommand ReadFuzzerCommand(std::span<char*> words, bool has_main) {
              " is no option of libFuzzer; expected the program's own arguments behind --, as in: " +
              words[0] + " -max_total_time=60 -- " + word);
     }
+    if (lists_files && text.starts_with('-') && text.find('=') != text.npos) {
+      Say("note: a build for AFL++ ignores " + std::string(text) +
+          ", and only runs the stored inputs; search with afl-fuzz");
+      continue;
+    }
     if (!lists_files || text.starts_with('-')) command.of_engine.push_back(word);
   }
   if (lists_files) AddStoredFiles(command.of_engine);
