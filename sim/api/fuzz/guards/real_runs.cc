@@ -25,8 +25,7 @@ decltype(&::connect) g_connect = nullptr;
 std::string WhyNoFuzzer() {
   const std::vector<LoadedFile> files = LoadedFile::All();
   for (size_t i = 0; i < files.size(); ++i) {
-    const auto imports = files[i].Imports();
-    if (!imports.contains("cmap_initialize") && !imports.contains("cmap_initialize_map")) continue;
+    if (!ConnectsToCmap(files[i])) continue;
     const std::string path = files[i].path();
     if (i < g_linked_files) {
       return "it calls libcmap only through " + path +
@@ -72,6 +71,11 @@ bool RunsInWorld() {
 }
 
 }  // namespace
+
+bool ConnectsToCmap(const LoadedFile& file) {
+  const auto imports = file.Imports();
+  return imports.contains("cmap_initialize") || imports.contains("cmap_initialize_map");
+}
 
 void GuardRealService(bool is_fuzzer) {
   g_guards_fuzzer = is_fuzzer;

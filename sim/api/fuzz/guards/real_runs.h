@@ -5,9 +5,13 @@
 
 #include <span>
 
+#include "sim/api/fuzz/loaded_file.h"
+
 namespace cmapsim {
 inline namespace fuzz {
 
+// Such a file makes the program a fuzzer, if cmapsim-cc has built it.
+[[nodiscard]] bool ConnectsToCmap(const LoadedFile& file);
 // From now on a real connection to CMAP ends the program, unless it runs in a world. Call this
 // before all constructors, because that of a library may connect, also in a fuzzer.
 void GuardRealService(bool is_fuzzer);

@@ -40,11 +40,7 @@ constinit bool g_is_fuzzer = false;
 int (*g_main)(int, char**, char**) = nullptr;
 FuzzerCommand& g_command = *new FuzzerCommand;
 
-bool ImportsCmap(const LoadedFile& file) {
-  const auto imports = file.Imports();
-  return IsInstrumented(file) &&
-         (imports.contains("cmap_initialize") || imports.contains("cmap_initialize_map"));
-}
+bool ImportsCmap(const LoadedFile& file) { return IsInstrumented(file) && ConnectsToCmap(file); }
 
 // GLib before 2.76 has an allocator of its own, in which no sanitizer sees anything.
 const char* VariableForGlib(const char* name) {
