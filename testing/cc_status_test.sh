@@ -14,14 +14,16 @@ cmapsim-c++ -std=c++20 -o gives_up "$from/gives_up.cc" -lcmap "${glib[@]}" || ex
 fuzz 77 gives_up 5000 -- unchecked
 says 'std::logic_error'
 mv crash lacks-memory
-for way in bad-alloc g-error trap raise cleans-up; do
+for way in bad-alloc g-error trap raise quit cleans-up; do
   ends 0 ./gives_up lacks-memory lacks-memory -- $way
   fuzz 77 gives_up 0 -- always-$way
 done
 
 # A wait is a deadlock unless a handler can end it.
-fuzz 0 gives_up 100 -- waits-for-handler
-for way in waits-{for-crash,for-mutex,for-condition,after-term,blocked}; do
+for way in waits-{for-handler,for-signalled,after-term}; do
+  fuzz 0 gives_up 100 -- "$way"
+done
+for way in waits-{for-crash,for-mutex,for-condition,blocked}; do
   fuzz 77 gives_up 0 -- "$way"
   says 'cmapsim: deadlock:'
 done
@@ -47,11 +49,19 @@ says 'the run without faults ended by SIGTERM after 15.'
 fuzz 0 habits 100 -- unloads ./libcounted.so
 says 'learnt: app.level, module.key'
 [[ $err != *'no coverage counters'* ]] || fail "$last" 'expected no note' "$err"
+cmapsim-cc -shared -fPIC -DNO_BLOCK -o libreloaded.so "$from/module.c" || exit 1
+fuzz 0 habits 10 -- reloads ./libreloaded.so
+fuzz 0 habits 10 -- loads-twice ./libreloaded.so
+fuzz 2 habits 10 -- reloads ./libcounted.so
+says 'cannot run its constructors again'
 fuzz 0 habits 10 -- loads ./libblind.so
 says 'libblind.so calls libcmap and has no coverage counters'
 fuzz 2 habits 10 -- loads ./libeager.so
 says 'note: an input has loaded ./libeager.so with dlopen'
 says 'Later it ended with status 5'
+cmapsim-cc -shared -fPIC -DREGISTERS -o libregisters.so "$from/module.c" || exit 1
+fuzz 2 habits 10 -- loads ./libregisters.so
+says 'an input has loaded ./libregisters.so with dlopen'
 
 # The summary shows how far the program got.
 fuzz 0 habits 200 -- gives-up
@@ -79,16 +89,28 @@ gcc -O2 -c "$from/habits.c" || exit 1
 cmapsim-cc -o blind habits.o "$from/module.c" -lcmap || exit 1
 fuzz 2 blind 10 -- none
 says 'no code that has called libcmap has coverage counters'
+cmapsim-cc -O2 -fno-asynchronous-unwind-tables -shared -fPIC -DTHIN -o libthin.so "$from/module.c" -lcmap || exit 1
+cmapsim-cc -o thin ./libthin.so -x c - <<<'int module_connect(long*); int main() { long h; module_connect(&h); }' || exit 1
+fuzz 0 thin 10
+gcc -fno-asynchronous-unwind-tables -DLIBRARY -c "$from/indirect.c" || exit 1
+cmapsim-cc -DLINKED -o no_tables "$from/indirect.c" indirect.o -lcmap || exit 1
+fuzz 2 no_tables 10
+says 'the search is blind'
+cmapsim-cc -o mixed indirect.o -lcmap -include corosync/cmap.h -x c - \
+  <<<'int library_connect(); int main() { cmap_handle_t h; cmap_initialize(&h); library_connect(); }' || exit 1
+fuzz 0 mixed 10
+says 'mixed+0x'
 
 # That holds if libFuzzer starts other processes, too.
 mkdir faults
 printf '\x18\x00\x00\x00\x00' >faults/first
 for mode in '-jobs=1 -runs=5 faults' '-fork=1 -runs=5 faults' '-merge=1 merged faults' \
-  '-minimize_crash=1 -runs=5 faults/first'; do
+  '-minimize_crash=1 -runs=5 faults/first' '-fork=1 -ignore_crashes=1 -max_total_time=20 faults'; do
   read -ra options <<<"$mode"
   ends 2 ./habits "${options[@]}" -- forks-at-fault
   says 'cmapsim: the program needs fork,'
 done
+says 'a child was interrupted'
 ends 2 ./habits -merge=1 merged small
 says 'no input has connected'
 ends 2 ./blind -merge=1 merged small -- none
@@ -108,12 +130,20 @@ says 'cmapsim: leak:'
 ends 77 ./habits -fork=1 -runs=1 leaking -- leaks
 ends 2 ./habits small/one missing -- none
 says 'cmapsim: missing: No such file or directory'
+mkdir dangling
+ln -s nowhere dangling/link
+for given in dangling -seed_inputs=missing; do
+  ends 2 ./habits -runs=0 $given -- none
+  says 'No such file or directory; expected an input'
+done
+ends 0 ./habits -runs=0 -create_missing_dirs=1 made -- none
 # cmapsim knows a build for AFL++ by this variable, and checks the files before it calls the driver.
 cmapsim-cc -o like_afl habits.o -x c - -lcmap <<<'char* __afl_area_ptr;' || exit 1
 ends 2 ./like_afl small missing -- none
 says 'cmapsim: missing: No such file or directory'
 mkdir empty
-ends 2 ./like_afl empty -- none
+ends 2 ./like_afl -runs=1000 empty -- none
+says 'a build for AFL++ ignores -runs=1000'
 says 'there is no input'
 
 finish

@@ -115,7 +115,8 @@ void JudgeAtExit(int status) {
   Evidence& all = TheEvidence();
   if (engine.only_helps || engine.is_under_afl) return;
   if (status != 0) {
-    if (!SharesEvidence() || all.findings > 0) return;
+    const bool ends_by_refusal = engine.ignores_crashes && !all.refusal().empty();
+    if (!SharesEvidence() || (all.findings > 0 && !ends_by_refusal)) return;
     // libFuzzer has the same status for a missing file and for a finding.
     if (!TheStoredInputs().problem().empty()) Refuse(TheStoredInputs().problem());
     if (all.counts.inputs == 0 && all.refusal().empty()) return;
@@ -133,7 +134,17 @@ void JudgeAtExit(int status) {
     Say("a process of -fork has saved a finding, which libFuzzer has not reported; run its file");
     _exit(kFinding);
   }
+  // libFuzzer passes over what it cannot read. But it may have made a directory that was missing.
+  if (SharesEvidence() && engine.is_libfuzzer && !IsStartedByEngine() &&
+      !TheStoredInputs().problem().empty()) {
+    if (const StoredInputs now(engine.paths); !now.problem().empty()) Refuse(now.problem());
+  }
   RequireEvidence(MomentOfExit());
+  if (all.has_blind_call) {
+    Say("note: the code at " + std::string(all.blind_call.view()) +
+        " calls libcmap and has no coverage counters, so the search is blind to it; build its "
+        "object or static library with cmapsim-cc");
+  }
   if (status == 0 && (engine.searches || (engine.starts_searches && SharesEvidence())))
     SearchSummary::Get().Print();
 }
