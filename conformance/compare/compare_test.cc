@@ -13,7 +13,7 @@ using namespace report::made_up;
 using Kind = Change::Kind;
 
 RecordedTarget Target(const std::vector<SituationSummary>& situations, uint64_t seed = 1) {
-  RecordedTarget target = {Report({}, situations)};
+  RecordedTarget target = {{Report({}, situations)}};
   target.seed = seed;
   for (const SituationSummary& met : situations) {
     target.results.push_back(

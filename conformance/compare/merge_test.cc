@@ -38,7 +38,7 @@ std::string AnyOf(Random& random, const std::vector<std::string>& words) {
 RecordedTarget AnyCheck(Random& random, int64_t shard) {
   constexpr Verdict kVerdicts[] = {Verdict::kNotReached, Verdict::kPass, Verdict::kPass,
                                    Verdict::kExpectedFail, Verdict::kFail};
-  RecordedTarget record = {made_up::Report({})};
+  RecordedTarget record = {{made_up::Report({})}};
   record.cases = Below(random, 50);
   for (const std::string clause : {"cmap_dispatch.all", "cmap_dispatch.one", "cmap_get.value"}) {
     const Verdict verdict = kVerdicts[random.Below(std::size(kVerdicts))];
