@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "conformance/cluster/report/cluster_results.h"
+#include "conformance/compare/result_file.h"
 #include "conformance/programs/report/program_results.h"
 #include "conformance/report/made_up_reports.h"
 #include "sim/core/random.h"
