@@ -101,6 +101,8 @@ bool InstallHandler() {
 
 }  // namespace
 
+bool IsThisThreadWatched() { return t_is_watched; }
+
 bool WatchThisThread(ClientCode code) {
   if (code == ClientCode::kLibrary && t_is_watched) return true;
   static const bool has_handler = InstallHandler();

@@ -15,6 +15,7 @@ inline namespace host {
 
 // Call this as the harness in each thread before it runs client code, and again after a fork.
 bool WatchThisThread(ClientCode code);
+[[nodiscard]] bool IsThisThreadWatched();
 
 }  // namespace host
 }  // namespace cmapsim

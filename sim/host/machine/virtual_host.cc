@@ -58,6 +58,8 @@ void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLe
   other_steps_.clear();
   lacking_ = {};
   is_bypassed_ = false;
+  has_idle_machine_ = runs_process() && IsThisThreadWatched();
+  pretended_ = {};
   client_random_ = Random(plan.seed);
   seeded_random_.reset();
   alarm_ = {};

@@ -33,6 +33,7 @@
 
 #include "sim/core/random.h"
 #include "sim/host/files/descriptors.h"
+#include "sim/host/idle/pretended.h"
 #include "sim/host/injection/caller.h"
 #include "sim/host/injection/injector.h"
 #include "sim/host/machine/host_lines.h"
@@ -166,6 +167,11 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
 
   [[nodiscard]] ClientCode code() const { return code_; }
   [[nodiscard]] bool runs_process() const { return fuzz_hooks_.prints != nullptr; }
+  // Whether the idle machine (sim/host/idle) surrounds this run. It needs a whole process whose
+  // system calls are watched.
+  [[nodiscard]] bool has_idle_machine() const { return has_idle_machine_; }
+  // What it has pretended in this run, or else in the last one.
+  [[nodiscard]] Pretended& pretended() { return pretended_; }
   [[nodiscard]] bool IsOwnStream(int fd) const {
     return runs_process() && fd >= 0 && fd <= STDERR_FILENO;
   }
@@ -230,6 +236,8 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   Alarm alarm_;
   std::string_view lacking_;
   bool is_bypassed_ = false;
+  bool has_idle_machine_ = false;
+  Pretended pretended_;
   EndingKind ending_ = EndingKind::kFinished;
 };
 
