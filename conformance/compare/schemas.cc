@@ -238,11 +238,14 @@ Json FaultSchema() {
   return fault;
 }
 
+// A byte may be written as \xNN.
+Json FirstKeyName() {
+  return {{"type", {"string", "number"}},
+          {"pattern", R"(^([-A-Za-z0-9._/:]|\\x[0-9A-Fa-f]{2}){1,255}$)"}};
+}
+
 Json FirstKeys() {
-  // A byte may be written as \xNN.
-  const Json name = {{"type", {"string", "number"}},
-                     {"pattern", R"(^([-A-Za-z0-9._/:]|\\x[0-9A-Fa-f]{2}){1,255}$)"}};
-  return ArrayOf(Object({{"key", name},
+  return ArrayOf(Object({{"key", FirstKeyName()},
                          {"value", Ref("value")},
                          {"read_only", {{"type", "boolean"}}},
                          {"map", {{"enum", {"ICMAP", "STATS"}}}}},
@@ -310,6 +313,8 @@ std::string PlanSchema() {
        {"keys", Described(FirstKeys(), "The service's initial keys.")},
        {"added_keys",
         Described(FirstKeys(), "Initial keys in addition to those of a fresh corosync.")},
+       {"removed_keys",
+        Described(ArrayOf(FirstKeyName()), "Initial keys of a fresh corosync that it lacks.")},
        {"faults", Described(ArrayOf(Ref("fault")), "What goes wrong, and when.")},
        {"tasks", Described(ArrayOf(Object({{"task", Integer(1, kMaxTask)}, {"steps", steps}},
                                           {"task", "steps"})),

@@ -1,5 +1,6 @@
 #include "sim/plan/fresh_corosync.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <optional>
 #include <utility>
@@ -43,6 +44,14 @@ std::vector<FirstKey> FreshFirstKeys(CorosyncRelease release) {
     if (row.kind == RowKind::kFirstKey) add(row.key, row.value);
   }
   for (const auto& [key, value] : RowOf(release).new_keys) add(key, value);
+  return keys;
+}
+
+std::vector<FirstKey> KeptFreshKeys(const Plan& plan) {
+  std::vector<FirstKey> keys = FreshFirstKeys(plan.corosync);
+  std::erase_if(keys, [&plan](const FirstKey& first) {
+    return std::ranges::count(plan.removed_keys, first.key) > 0;
+  });
   return keys;
 }
 

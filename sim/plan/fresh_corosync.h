@@ -17,8 +17,11 @@ namespace cmapsim {
 inline namespace plan {
 
 // The keys and values with which this version starts. Strings have no NUL at their end, as in
-// plans. The two functions below say which keys are read-only.
+// plans. The last two functions say which keys are read-only.
 [[nodiscard]] std::vector<FirstKey> FreshFirstKeys(CorosyncRelease release);
+
+// The same without the plan's `removed_keys`.
+[[nodiscard]] std::vector<FirstKey> KeptFreshKeys(const Plan& plan);
 
 // The prefixes below which clients cannot change keys.
 [[nodiscard]] std::vector<std::string> FreshReadOnlyPrefixes();

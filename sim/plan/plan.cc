@@ -85,7 +85,7 @@ bool IsOnlySimulated(const Step& step) {
 
 bool IsOnlySimulated(const Plan& plan) {
   const auto is_statistic = [](const FirstKey& key) { return key.map == kStatsMap; };
-  if (!plan.added_keys.empty()) return true;
+  if (!plan.added_keys.empty() || !plan.removed_keys.empty()) return true;
   if (plan.keys && std::ranges::any_of(*plan.keys, is_statistic)) return true;
   return std::ranges::any_of(StepsById(plan),
                              [](const Step* step) { return IsOnlySimulated(*step); });

@@ -224,6 +224,8 @@ struct Plan {
   std::optional<std::vector<FirstKey>> keys;
   // Keys that are added to the fresh initial keys, or replace some of them. Only without `keys`.
   std::vector<FirstKey> added_keys;
+  // The names of fresh initial keys that the service lacks. Only without `keys`.
+  std::vector<std::string> removed_keys;
   std::vector<Fault> faults;
   std::vector<Step> steps;
   std::vector<Task> tasks;

@@ -68,10 +68,10 @@ auto MembersOf(Is<Schedule> auto& schedule) {
   return std::tie(one_in, switches);
 }
 auto MembersOf(Is<Plan> auto& plan) {
-  auto& [seed, transport, corosync, keys, added_keys, faults, steps, tasks, schedule, horizon_ns,
-         clock_reading_ns, clock_jumps] = plan;
+  auto& [seed, transport, corosync, keys, added_keys, removed_keys, faults, steps, tasks, schedule,
+         horizon_ns, clock_reading_ns, clock_jumps] = plan;
   return std::tie(seed, transport, keys, added_keys, faults, steps, tasks, schedule, horizon_ns,
-                  clock_reading_ns, corosync, clock_jumps);
+                  clock_reading_ns, corosync, clock_jumps, removed_keys);
 }
 
 // Calls `use(bit, member, default)` for each member.

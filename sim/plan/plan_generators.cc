@@ -218,6 +218,10 @@ Gen<Plan> GenPlan() {
         GenFirstKey(), [](const FirstKey& first) { return first.key; });
     if (*gen::arbitrary<bool>()) plan.keys = *first_keys;
     if (!plan.keys) plan.added_keys = *first_keys;
+    if (!plan.added_keys.empty() && *gen::arbitrary<bool>()) {
+      plan.removed_keys = {plan.added_keys.back().key};
+      plan.added_keys.pop_back();
+    }
     plan.faults = *gen::container<std::vector<Fault>>(GenFault());
     plan.steps = *gen::container<std::vector<Step>>(GenStep(kMaxReactionDepth));
     GenTasks(plan);

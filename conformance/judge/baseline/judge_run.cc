@@ -340,7 +340,7 @@ class RunJudging {
 
 BaselineJudge::BaselineJudge(const Plan& plan, const RunRecord& baseline)
     : baseline_(baseline), steps_(plan) {
-  for (const FirstKey& key : plan.keys ? *plan.keys : FreshFirstKeys(plan.corosync)) {
+  for (const FirstKey& key : plan.keys ? *plan.keys : KeptFreshKeys(plan)) {
     AddValue(key.key, key.value.type, key.value.bytes, values_, sizes_);
   }
   for (const FirstKey& key : plan.added_keys) {

@@ -74,6 +74,7 @@ void MakeSmaller(ProgramCause& cause, const Baseline& baseline, const Reproducti
   given.Remove([](Plan& plan) { return &plan.steps; });
   given.Remove([](Plan& plan) { return plan.keys ? &*plan.keys : nullptr; });
   given.Remove([](Plan& plan) { return &plan.added_keys; });
+  given.Remove([](Plan& plan) { return &plan.removed_keys; });
 }
 
 }  // namespace

@@ -85,9 +85,12 @@ bool MakeFirst(const Step& step, Plan& plan) {
   const auto is_it = [&step](const FirstKey& first) { return first.key == *step.key; };
   std::vector<FirstKey>& keys = plan.keys ? *plan.keys : plan.added_keys;
   std::erase_if(keys, is_it);
-  if (step.op == Op::kSet) keys.push_back({*step.key, *step.value, false, step.map});
+  if (step.op == Op::kSet) {
+    keys.push_back({*step.key, *step.value, false, step.map});
+    std::erase(plan.removed_keys, *step.key);
+  }
   if (step.op == Op::kSet || plan.keys) return true;
-  const std::vector<FirstKey> fresh = FreshFirstKeys(plan.corosync);
+  const std::vector<FirstKey> fresh = KeptFreshKeys(plan);
   return std::ranges::none_of(fresh, is_it);
 }
 

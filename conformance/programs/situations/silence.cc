@@ -19,7 +19,7 @@ namespace {
 // Returns the map as the plan describes it, before its steps.
 std::map<std::string, Value> FirstValues(const Plan& plan) {
   std::map<std::string, Value> values;
-  for (const FirstKey& first : plan.keys ? *plan.keys : FreshFirstKeys(plan.corosync)) {
+  for (const FirstKey& first : plan.keys ? *plan.keys : KeptFreshKeys(plan)) {
     values.insert_or_assign(first.key, first.value);
   }
   for (const FirstKey& first : plan.added_keys) values.insert_or_assign(first.key, first.value);

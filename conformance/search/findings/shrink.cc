@@ -149,6 +149,7 @@ class PlanShrinker : public Shrinker<Plan> {
     if (best_.keys) Try([](Plan& plan) { plan.keys.reset(); });
     Remove([](Plan& plan) { return plan.keys ? &*plan.keys : nullptr; });
     Remove([](Plan& plan) { return &plan.added_keys; });
+    Remove([](Plan& plan) { return &plan.removed_keys; });
     Remove([](Plan& plan) { return &plan.schedule.switches; });
   }
 

@@ -15,8 +15,9 @@ constexpr std::string_view kKeyNameCharacters =
 
 // If nothing stands behind these fields, for example because their items are comments, they are as
 // if they were not there.
-constexpr std::string_view kMayBeEmpty[] = {"steps",       "faults",    "tasks",   "added_keys",
-                                            "on_callback", "on_signal", "deleted", "switches"};
+constexpr std::string_view kMayBeEmpty[] = {"steps",      "faults",       "tasks",
+                                            "added_keys", "removed_keys", "on_callback",
+                                            "on_signal",  "deleted",      "switches"};
 // These fields can only say null.
 constexpr std::string_view kOnlyNull[] = {"output", "notify", "type"};
 

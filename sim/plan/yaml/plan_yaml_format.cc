@@ -153,6 +153,7 @@ std::string FormatPlan(const Plan& plan) {
   if (plan.keys) AppendList("keys", EachOnce(*plan.keys), AppendFirstKey, out);
   if (!plan.added_keys.empty())
     AppendList("added_keys", EachOnce(plan.added_keys), AppendFirstKey, out);
+  if (!plan.removed_keys.empty()) AppendList("removed_keys", plan.removed_keys, AppendKey, out);
   if (!plan.faults.empty()) AppendList("faults", plan.faults, AppendFault, out);
   AppendList("steps", plan.steps, AppendStep, out);
   if (!plan.tasks.empty()) AppendList("tasks", plan.tasks, AppendTask, out);

@@ -1,6 +1,7 @@
 #include <array>
 #include <exception>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "sim/core/typed_text.h"
@@ -354,10 +355,21 @@ CorosyncRelease ReadRelease(const YamlNode& node, InstalledVersion installed) {
        "the installed corosync " + Quoted(*found) + " is not simulated; expected " + expected);
 }
 
+std::vector<std::string> ReadRemovedKeys(const YamlNode& node, const std::vector<FirstKey>& added) {
+  std::set<std::string_view> added_names;
+  for (const FirstKey& first : added) added_names.insert(first.key);
+  std::vector<std::string> names;
+  for (const YamlNode& child : ReadList(node, "a list of keys' names")) {
+    if (added_names.contains(names.emplace_back(ReadFirstKeyName(child, 1))))
+      Fail(child, Quoted(names.back()) + " is also in \"added_keys\"; expected it in one list");
+  }
+  return names;
+}
+
 Plan PlanReader::Read(const YamlNode& root, InstalledVersion installed) {
-  static constexpr std::string_view kNames[] = {"cmapsim",  "seed",   "transport",  "horizon",
-                                                "keys",     "faults", "steps",      "tasks",
-                                                "schedule", "clock",  "added_keys", "corosync"};
+  static constexpr std::string_view kNames[] = {
+      "cmapsim", "seed",     "transport", "horizon",    "keys",     "faults",      "steps",
+      "tasks",   "schedule", "clock",     "added_keys", "corosync", "removed_keys"};
   const FieldMap fields(root, kNames, "a plan");
   const YamlNode& format = fields.Needed("cmapsim");
   if (ReadScalar(format, "1, the format of plans") != "1") {
@@ -382,6 +394,14 @@ Plan PlanReader::Read(const YamlNode& root, InstalledVersion installed) {
            "place; expected one of the two");
     }
     plan.added_keys = ReadFirstKeys(*node);
+  }
+  if (const YamlNode* node = fields["removed_keys"]) {
+    if (plan.keys) {
+      Fail(fields.Name("removed_keys"),
+           "\"removed_keys\" are removed from those of a fresh corosync, and \"keys\" stand in "
+           "their place; expected one of the two");
+    }
+    plan.removed_keys = ReadRemovedKeys(*node, plan.added_keys);
   }
   if (const YamlNode* node = fields["faults"]) {
     for (const YamlNode& child : ReadList(*node, "a list of faults")) {

@@ -2,6 +2,7 @@
 #include <vector>
 
 #include "sim/plan/fresh_corosync.h"
+#include "sim/service/cmap/service.h"
 #include "sim/service/cmap/store.h"
 
 namespace cmapsim::cmap {
@@ -11,33 +12,45 @@ bool HasOrdinary(const std::vector<FirstKey>& keys) {
   return std::any_of(keys.begin(), keys.end(), [](const auto& key) { return key.map == kIcmap; });
 }
 
-KeyTable FreshWith(const std::vector<FirstKey>& added, CorosyncRelease release) {
-  std::vector<FirstKey> all = FreshFirstKeys(release);
-  all.insert(all.end(), added.begin(), added.end());
-  return KeyTable(all, FreshReadOnlyPrefixes(), FreshReadOnlyKeys(release), release);
+KeyTable AsInCorosync(const std::vector<FirstKey>& keys, CorosyncRelease release) {
+  return KeyTable(keys, FreshReadOnlyPrefixes(), FreshReadOnlyKeys(release), release);
 }
 
 }  // namespace
 
 const KeyTable& FreshCorosyncKeys(CorosyncRelease release) {
-  static const KeyTable usual = FreshWith({}, kUsualRelease);
+  static const KeyTable usual = AsInCorosync(FreshFirstKeys(kUsualRelease), kUsualRelease);
   if (release == kUsualRelease) return usual;  // most processes need no other
   static const std::vector<KeyTable> all = [] {
     std::vector<KeyTable> tables;
     for (size_t i = 0; i < ReleaseTable().size(); ++i) {
-      tables.push_back(FreshWith({}, static_cast<CorosyncRelease>(i)));
+      const auto each = static_cast<CorosyncRelease>(i);
+      tables.push_back(AsInCorosync(FreshFirstKeys(each), each));
     }
     return tables;
   }();
   return all[static_cast<size_t>(release)];
 }
 
+std::vector<std::string> IdleRemovals(const Plan& plan) {
+  std::vector<std::string> idle = plan.removed_keys;
+  if (idle.empty()) return idle;
+  const Service fresh(FreshCorosyncKeys(plan.corosync));
+  for (const int32_t map : {kIcmap, kStatsMap})
+    fresh.ForEachKey(map,
+                     [&idle](std::string_view key, const ValueView&) { std::erase(idle, key); });
+  return idle;
+}
+
 KeyTable FirstKeysOf(const Plan& plan) {
   if (plan.keys && (plan.keys->empty() || HasOrdinary(*plan.keys))) {
     return KeyTable(*plan.keys, {}, {}, plan.corosync);
   }
-  if (!HasOrdinary(plan.added_keys)) return FreshCorosyncKeys(plan.corosync);
-  return FreshWith(plan.added_keys, plan.corosync);
+  if (!HasOrdinary(plan.added_keys) && plan.removed_keys.empty())
+    return FreshCorosyncKeys(plan.corosync);
+  std::vector<FirstKey> all = KeptFreshKeys(plan);
+  all.insert(all.end(), plan.added_keys.begin(), plan.added_keys.end());
+  return AsInCorosync(all, plan.corosync);
 }
 
 }  // namespace cmapsim::cmap

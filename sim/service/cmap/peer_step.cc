@@ -92,6 +92,9 @@ void SetFirstStatistics(Service& service, const Plan& plan) {
   };
   if (plan.keys) set(*plan.keys);
   set(plan.added_keys);
+  for (const std::string& key : plan.removed_keys) {
+    if (MapOfKey(key) == kStatsMap) static_cast<void>(service.DeleteByService(kStatsMap, key));
+  }
 }
 
 }  // namespace cmapsim::cmap

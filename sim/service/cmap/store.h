@@ -63,6 +63,9 @@ class KeyTable {
 // its read-only keys.
 [[nodiscard]] const KeyTable& FreshCorosyncKeys(CorosyncRelease release = kUsualRelease);
 
+// The plan's `removed_keys` that a fresh corosync does not have.
+[[nodiscard]] std::vector<std::string> IdleRemovals(const Plan& plan);
+
 // The initial keys that a plan gives to the ordinary map. If the plan gives none, those of a fresh
 // corosync.
 [[nodiscard]] KeyTable FirstKeysOf(const Plan& plan);

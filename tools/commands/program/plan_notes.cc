@@ -138,8 +138,11 @@ Notes IdleSteps(const Plan& plan, std::string_view trace, const PlanUse& use) {
 // A real corosync has the keys of its own configuration, which the plan does not show.
 Notes IdleDeletions(const Plan& plan, const PlanUse& use) {
   const auto deletes = [](const Step& step) { return !step.deleted.empty(); };
-  if (use.service == PlanUse::kRealOfProgram || std::ranges::none_of(plan.steps, deletes))
-    return {};
+  if (use.service == PlanUse::kRealOfProgram) return {};
+  Notes notes;
+  for (const std::string& name : cmap::IdleRemovals(plan))
+    notes.push_back(NoEffect(name + " in `removed_keys`", "a fresh corosync has no such key"));
+  if (std::ranges::none_of(plan.steps, deletes)) return notes;
   std::set<std::string> keys;
   const cmap::KeyTable first = cmap::FirstKeysOf(plan);
   for (const auto& entry : first.entries()) keys.insert(entry.key);
@@ -147,7 +150,6 @@ Notes IdleDeletions(const Plan& plan, const PlanUse& use) {
     if (step->key) keys.insert(*step->key);
     for (const FirstKey& added : step->keys) keys.insert(added.key);
   }
-  Notes notes;
   for (const Step& step : plan.steps) {
     for (const std::string& name : step.deleted) {
       const auto next = keys.lower_bound(name);

@@ -134,7 +134,7 @@ void ProgramSteps::Act(ServiceAction action, Node& node) {
   if (action == ServiceAction::kContinue) Tell("continues");
   if (!starts) return;
   Tell("starts");
-  state_.prepares = !FirstKeys(plan_).empty();
+  state_.prepares = !FirstKeys(plan_).empty() || !plan_.removed_keys.empty();
   if (state_.prepares) AskPeers(kFirstKeys);
 }
 
@@ -219,12 +219,15 @@ void ProgramSteps::TakeAsPeer(int64_t index) {
     return trace_.OnStep(step, peer.CarryOut(step));
   }
   CorosyncClient client = unconnected_;
-  for (const FirstKey& first : FirstKeys(plan_)) {
+  const auto change = [&](Op op, const std::string& key, const auto&... value) {
     if (state_.prepares) client.AwaitDaemon();
-    const std::string result = client.CarryOut(Op::kSet, first.key, first.value);
-    if (result == "CS_OK" || state_.prepares) continue;
-    TheProgram().Note("told corosync refuses the initial key " + first.key + ": " + result + "\n");
-  }
+    const std::string result = client.CarryOut(op, key, value...);
+    if (result == "CS_OK" || state_.prepares) return;
+    TheProgram().Note(std::string("told corosync refuses ") + (op == Op::kSet ? "" : "to remove ") +
+                      "the initial key " + key + ": " + result + "\n");
+  };
+  for (const std::string& key : plan_.removed_keys) change(Op::kDelete, key);
+  for (const FirstKey& first : FirstKeys(plan_)) change(Op::kSet, first.key, first.value);
   client.Disconnect();
   state_.prepares = false;
 }
