@@ -199,6 +199,28 @@ void KeyTree::Release(NodeId id) {
   }
 }
 
+void KeyTree::Erase(NodeId id) {
+  Edit(id).item = kNoItem;
+  Edit(id).references = 0;
+  if (At(id).first_child == kNoNode) {
+    Unlink(id);
+    id = At(id).parent;
+  }
+  const KeyNode upper = At(id);
+  if (id == kRootNode || upper.item != kNoItem || At(upper.first_child).next_sibling != kNoNode)
+    return;
+  // A node without a value is joined with its only child.
+  const KeyNode lower = At(upper.first_child);
+  const std::string tail = (std::string(Tail(id)) + lower.label).append(Tail(upper.first_child));
+  Unlink(id);
+  const NodeId joined = NewChild(upper.parent, upper.label, tail);
+  Edit(joined).first_child = lower.first_child;
+  Edit(joined).item = lower.item;
+  Edit(joined).references = lower.references;
+  for (NodeId child = lower.first_child; child != kNoNode; child = At(child).next_sibling)
+    Edit(child).parent = joined;
+}
+
 void KeyTree::Unlink(NodeId id) {
   const NodeId parent = At(id).parent;
   const NodeId after = At(id).next_sibling;

@@ -89,6 +89,10 @@ class KeyTree {
   // so on.
   void Release(NodeId id);
 
+  // Removes a key as if it had never been inserted. Requires a tree in which no key was deleted in
+  // another way, and which has neither trackers nor iterators.
+  void Erase(NodeId id);
+
   void Stand(NodeId id);
   void Leave(NodeId id);
 

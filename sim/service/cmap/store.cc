@@ -7,39 +7,34 @@
 #include "sim/service/cmap/rules.h"
 
 namespace cmapsim::cmap {
-namespace {
 
-// Fills `entries`, and returns the tree that indexes them. The tree orders the keys and finds
-// repeated ones. So nothing is sorted, and the time is linear.
+// The tree orders the keys and finds repeated ones. So nothing is sorted, and the time is linear.
 //
 // A daemon makes its first keys in its own order and has trackers on some of them. So its tree may
 // have other nodes without a value.
-KeyTree::Image MakeTree(const std::vector<FirstKey>& keys, std::vector<KeyTable::Entry>& entries) {
-  KeyTree tree;
-  tree.Reserve(keys.size());
+void KeyTable::Content::Insert(const std::vector<FirstKey>& keys) {
+  KeyTree growing;
+  growing.Reserve(keys.size());
   entries.reserve(keys.size());
   for (const FirstKey& key : keys) {
     if (key.map != kIcmap) continue;
     // No request finds the value of the root.
-    const NodeId node = key.key.empty() ? kRootNode : tree.Insert(key.key);
-    if (tree.At(node).item == kNoItem) {
-      tree.Edit(node).item = static_cast<int32_t>(entries.size());
-      tree.Reference(node);
+    const NodeId node = key.key.empty() ? kRootNode : growing.Insert(key.key);
+    if (growing.At(node).item == kNoItem) {
+      growing.Edit(node).item = static_cast<int32_t>(entries.size());
+      growing.Reference(node);
       entries.emplace_back().key = key.key;
     }
-    KeyTable::Entry& entry = entries[static_cast<size_t>(tree.At(node).item)];
+    Entry& entry = entries[static_cast<size_t>(growing.At(node).item)];
     entry.type = key.value.type;
     AssignStored(key.value.type, key.value.bytes, entry.bytes);
     entry.read_only = key.read_only;
   }
-  KeyTree::Image image = std::move(tree).ToImage();
+  tree = std::move(growing).ToImage();
   // `never_released` imitates a leak in libqb's tree, which keys in sorted order never cause.
   // Clear it, so that the order of a plan's keys makes no difference.
-  for (KeyNode& node : image.nodes) node.never_released = false;
-  return image;
+  for (KeyNode& node : tree.nodes) node.never_released = false;
 }
-
-}  // namespace
 
 bool KeyBefore(std::string_view a, std::string_view b) {
   return std::lexicographical_compare(a.begin(), a.end(), b.begin(), b.end(), [](char x, char y) {
@@ -51,7 +46,7 @@ KeyTable::KeyTable(const std::vector<FirstKey>& keys, std::vector<std::string> r
                    std::vector<std::string> read_only_keys, CorosyncRelease release) {
   Content content;
   content.release = release;
-  content.tree = MakeTree(keys, content.entries);
+  content.Insert(keys);
   content.read_only_prefixes = std::move(read_only_prefixes);
   content.read_only_keys = std::move(read_only_keys);
   for (const Entry& entry : content.entries) {
@@ -61,6 +56,35 @@ KeyTable::KeyTable(const std::vector<FirstKey>& keys, std::vector<std::string> r
   content_ = std::make_shared<const Content>(std::move(content));
 }
 
+KeyTable KeyTable::With(const Changes& changes) const {
+  KeyTable changed = *this;
+  for (const auto& [key, value] : changes) changed.changes_.insert_or_assign(key, value);
+  return changed;
+}
+
+ValueView KeyTable::Entry::AsInPlans() const {
+  return {type, type == ValueType::kString ? BeforeNul(bytes) : bytes};
+}
+
+void KeyTable::ForEach(const std::function<void(std::string_view, const ValueView&)>& fn) const {
+  for (const Entry& entry : content_->entries) {
+    if (!changes_.contains(entry.key)) fn(entry.key, entry.AsInPlans());
+  }
+  for (const auto& [key, value] : changes_) {
+    if (value) fn(key, {value->type, value->bytes});
+  }
+}
+
+std::optional<ValueView> KeyTable::Find(std::string_view key) const {
+  if (const auto at = changes_.find(key); at != changes_.end()) {
+    if (!at->second) return std::nullopt;
+    return ValueView{at->second->type, at->second->bytes};
+  }
+  const auto at = std::ranges::find(content_->entries, key, &Entry::key);
+  if (at == content_->entries.end()) return std::nullopt;
+  return at->AsInPlans();
+}
+
 bool KeyTable::Content::IsReadOnly(std::string_view key) const {
   return std::any_of(
              read_only_prefixes.begin(), read_only_prefixes.end(),
@@ -68,9 +92,7 @@ bool KeyTable::Content::IsReadOnly(std::string_view key) const {
          std::binary_search(read_only_keys.begin(), read_only_keys.end(), key, std::less<>());
 }
 
-Store::Store(const KeyTable& first_keys) : first_(first_keys.content_) {
-  tree_.Reset(first_->tree);
-}
+Store::Store(const KeyTable& first_keys) { Reset(first_keys); }
 
 void Store::Reset(const KeyTable& first_keys) {
   // The tree may still compare with the old image, so keep the old content until then.
@@ -78,6 +100,15 @@ void Store::Reset(const KeyTable& first_keys) {
   tree_.Reset(first_->tree);
   free_items_.clear();
   used_items_ = 0;
+  // The tree gets the shape that it would have if the table had been made of these keys.
+  for (const auto& [key, value] : first_keys.changes_) {
+    const NodeId node = Find(key);
+    if (value) {
+      tree_.Edit(Set(node, key, value->type, value->bytes).node).never_released = false;
+    } else if (node != kNoNode) {
+      tree_.Erase(node);
+    }
+  }
 }
 
 NodeId Store::Find(std::string_view key) const {

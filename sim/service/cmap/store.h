@@ -11,7 +11,10 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
+#include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,12 +30,7 @@ namespace cmapsim::cmap {
 
 class KeyTable {
  public:
-  struct Entry {
-    std::string key;
-    ValueType type;
-    std::string bytes;  // as the map stores it
-    bool read_only;     // as it was given; IsReadOnly knows of prefixes too
-  };
+  using Changes = std::map<std::string, std::optional<Value>, std::less<>>;  // nothing: deleted
 
   // Of two keys with one name, the later one wins. Statistics are left out. `read_only_keys` need
   // not exist.
@@ -40,14 +38,29 @@ class KeyTable {
            std::vector<std::string> read_only_keys = {}, CorosyncRelease release = kUsualRelease);
   // The corosync that begins with these keys.
   [[nodiscard]] const ReleaseRow& release() const { return RowOf(content_->release); }
-  // In the order in which they were given.
-  [[nodiscard]] const std::vector<Entry>& entries() const { return content_->entries; }
+  // The table that these changes make of this one. The two share all other keys, so the cost depends
+  // only on the number of changes.
+  [[nodiscard]] KeyTable With(const Changes& changes) const;
+  // In the order in which they were given, and the changed ones last. As in plans, a string has no
+  // final NUL, here and in Find.
+  void ForEach(const std::function<void(std::string_view key, const ValueView& value)>& fn) const;
+  [[nodiscard]] std::optional<ValueView> Find(std::string_view key) const;
   // Keys that do not exist can be read-only too.
   [[nodiscard]] bool IsReadOnly(std::string_view key) const { return content_->IsReadOnly(key); }
 
  private:
   friend class Store;
+  struct Entry {
+    [[nodiscard]] ValueView AsInPlans() const;
+
+    std::string key;
+    ValueType type;
+    std::string bytes;  // as the map stores it
+    bool read_only;     // as it was given; IsReadOnly knows of prefixes too
+  };
   struct Content {
+    // Fills `entries` and `tree`.
+    void Insert(const std::vector<FirstKey>& keys);
     [[nodiscard]] bool IsReadOnly(std::string_view key) const;
 
     CorosyncRelease release = kUsualRelease;
@@ -57,6 +70,7 @@ class KeyTable {
     KeyTree::Image tree;                      // its items are indices of entries
   };
   std::shared_ptr<const Content> content_;
+  Changes changes_;
 };
 
 // The initial keys of a fresh single-node corosync (recorded; see sim/plan/fresh_corosync.h), with

@@ -144,8 +144,8 @@ Notes IdleDeletions(const Plan& plan, const PlanUse& use) {
     notes.push_back(NoEffect(name + " in `removed_keys`", "a fresh corosync has no such key"));
   if (std::ranges::none_of(plan.steps, deletes)) return notes;
   std::set<std::string> keys;
-  const cmap::KeyTable first = cmap::FirstKeysOf(plan);
-  for (const auto& entry : first.entries()) keys.insert(entry.key);
+  cmap::FirstKeysOf(plan).ForEach(
+      [&keys](std::string_view key, const auto&) { keys.emplace(key); });
   for (const Step* const step : StepsById(plan)) {
     if (step->key) keys.insert(*step->key);
     for (const FirstKey& added : step->keys) keys.insert(added.key);

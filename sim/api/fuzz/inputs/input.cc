@@ -7,7 +7,6 @@
 
 #include "sim/api/fuzz/inputs/input_faults.h"
 #include "sim/plan/fairness/fair_faults.h"
-#include "sim/service/cmap/configuration/configuration.h"
 #include "sim/service/cmap/rules.h"
 
 namespace cmapsim {
@@ -371,8 +370,9 @@ class Decoding {
 
 InputDecoder::InputDecoder(const FuzzTarget& target)
     : target_(target), first_keys_(cmap::FirstKeysOf(target.first)), hashed_(target.keys) {
-  for (const auto& entry : first_keys_.entries())
-    first_values_[entry.key] = cmap::OfMap({entry.type, entry.bytes});
+  first_keys_.ForEach([this](std::string_view key, const cmap::ValueView& value) {
+    first_values_.emplace(key, Value{value.type, std::string(value.bytes)});
+  });
 }
 
 InputExtras InputDecoder::Decode(std::span<const uint8_t> bytes, Plan& plan) const {
@@ -392,33 +392,32 @@ std::vector<ActionPlace> InputDecoder::PlacesIn(std::span<const uint8_t> bytes, 
   return Decoding(target_, first_values_, hashed_, bytes, unused).Places(most);
 }
 
-// A plan can leave out one of corosync's keys only by listing all others.
 void InputDecoder::SetFirstKeys(const ChangedKeys& changed, Plan& plan) const {
-  const auto& fresh = cmap::FreshCorosyncKeys(plan.corosync).entries();
-  const auto lacks_fresh = [&fresh](const auto& change) {
-    return !change.second &&
-           std::ranges::count(fresh, change.first, &cmap::KeyTable::Entry::key) > 0;
-  };
+  const cmap::KeyTable& fresh = cmap::FreshCorosyncKeys(target_.first.corosync);
   plan.keys = target_.first.keys;
   plan.added_keys = target_.first.added_keys;
-  if (!plan.keys && std::ranges::any_of(changed, lacks_fresh)) {
-    plan.keys = std::exchange(plan.added_keys, {});
-    std::erase_if(*plan.keys, [](const FirstKey& key) { return key.map == kIcmap; });
-    for (const auto& [key, value] : first_values_)
-      plan.keys->push_back({key, value, first_keys_.IsReadOnly(key)});
-  }
+  plan.removed_keys = target_.first.removed_keys;
+  // Such a list stands for the fresh keys.
+  if (plan.keys && !plan.keys->empty() &&
+      std::ranges::count(*plan.keys, kIcmap, &FirstKey::map) == 0)
+    plan.added_keys = *std::exchange(plan.keys, std::nullopt);
   std::vector<FirstKey>& keys = plan.keys ? *plan.keys : plan.added_keys;
   std::erase_if(keys, [&changed](const FirstKey& key) { return changed.contains(key.key); });
+  std::erase_if(plan.removed_keys, [&changed](const auto& key) { return changed.contains(key); });
   for (const auto& [key, value] : changed) {
     if (value) keys.push_back({key, *value, plan.keys && first_keys_.IsReadOnly(key)});
+    if (!value && !plan.keys && fresh.Find(key)) plan.removed_keys.push_back(key);
   }
+  // The plan of a fuzz target shows all of its `keys`.
+  if (!target_.is_main) return;
+  std::erase_if(plan.added_keys, [&fresh](const FirstKey& key) {
+    const auto usual = fresh.Find(key.key);
+    return usual && !key.read_only && key.value == Value{usual->type, std::string(usual->bytes)};
+  });
 }
 
 cmap::KeyTable InputDecoder::FirstKeysWith(const ChangedKeys& changed) const {
-  if (changed.empty()) return first_keys_;
-  Plan plan = target_.first;
-  SetFirstKeys(changed, plan);
-  return cmap::FirstKeysOf(plan);
+  return first_keys_.With(changed);
 }
 
 std::string ActionThatChanges(std::string_view key, std::optional<std::string_view> value,

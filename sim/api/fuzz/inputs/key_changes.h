@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "sim/plan/plan.h"
+#include "sim/service/cmap/store.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -21,7 +22,7 @@ inline constexpr Nanos kBeforeStart = -1;
 inline constexpr size_t kMostSteps = 256;
 
 using KeyValues = std::map<std::string, Value, std::less<>>;
-using ChangedKeys = std::map<std::string, std::optional<Value>, std::less<>>;  // nothing: deleted
+using ChangedKeys = cmap::KeyTable::Changes;
 
 // The begin of a name up to its last number: "a.1." for "a.1.b". Empty if it has no number.
 [[nodiscard]] std::string_view SubtreeOf(std::string_view key);

@@ -10,7 +10,6 @@
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/program_heap.h"
 #include "sim/api/fuzz/program/sanitizer.h"
-#include "sim/service/cmap/configuration/configuration.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -60,9 +59,9 @@ ProgramHeap::Lost FindLostBlocks(VirtualHost& host, char* main_end) {
 LeakProbe::LeakProbe(const Plan& plan, const cmap::KeyTable& first_keys, char* stack_end)
     : stack_end_(stack_end) {
   const auto first_value = [&first_keys](const std::string& name) -> std::optional<Value> {
-    const auto at = std::ranges::find(first_keys.entries(), name, &cmap::KeyTable::Entry::key);
-    if (at == first_keys.entries().end()) return std::nullopt;
-    return cmap::OfMap({at->type, at->bytes});
+    const auto value = first_keys.Find(name);
+    if (!value) return std::nullopt;
+    return Value{value->type, std::string(value->bytes)};
   };
   std::set<std::string> written;
   std::set<std::string> edited;

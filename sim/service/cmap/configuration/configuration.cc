@@ -53,14 +53,15 @@ void Configuration::Begin(const KeyTable& first_keys) {
 const Configuration::Keys& Configuration::keys() {
   if (keys_) return *keys_;
   keys_.emplace();
-  const auto& entries = first_keys_->entries();
-  const bool has_nodes = std::any_of(entries.begin(), entries.end(),
-                                     [](const auto& entry) { return ParseNodeKey(entry.key); });
+  bool has_nodes = false;
   std::string local;
-  for (const KeyTable::Entry& entry : entries) {
-    if (entry.key == kLocalNode) local = std::to_string(NumberOf(entry.bytes));
-    if (IsOfFile(entry.key, has_nodes)) keys_->emplace(entry.key, OfMap({entry.type, entry.bytes}));
-  }
+  first_keys_->ForEach([&](std::string_view key, const ValueView& value) {
+    has_nodes = has_nodes || ParseNodeKey(key);
+    if (key == kLocalNode) local = std::to_string(NumberOf(value.bytes));
+    if (IsOfFile(key, /*has_nodes=*/false))
+      keys_->emplace(key, Value{value.type, std::string(value.bytes)});
+  });
+  std::erase_if(*keys_, [&](const auto& held) { return IsDerivedByDaemon(held.first, has_nodes); });
   const auto text = [&](const char* field) {
     const auto at = keys_->find(std::string(kNode) + local + field);
     return at != keys_->end() ? at->second.bytes : std::string();
