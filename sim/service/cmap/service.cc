@@ -5,6 +5,7 @@
 #include "sim/service/cmap/map.h"
 #include "sim/service/cmap/own_trackers.h"
 #include "sim/service/cmap/rules.h"
+#include "sim/service/cmap/statistics/links.h"
 #include "sim/service/cmap/statistics/stats_map.h"
 
 namespace cmapsim::cmap {
@@ -46,6 +47,12 @@ struct Service::Impl {
       : icmap(service, first_keys, connections), stats(connections) {}
 
   Map& MapOf(int32_t map) { return map == kStatsMap ? static_cast<Map&>(stats) : icmap; }
+  // The same, with all that it has below this prefix.
+  Map& MapOf(int32_t map, std::string_view prefix) {
+    if (map == kStatsMap && (prefix.empty() || prefix.starts_with("stats.knet.node")))
+      links.MakeKeys();
+    return MapOf(map);
+  }
 
   // The connection of a request, which the statistics count.
   Connection& Requested(ConnectionId id) {
@@ -67,6 +74,7 @@ struct Service::Impl {
   Connections connections;
   OrdinaryMap icmap;
   StatsMap stats;
+  LinkStatistics links{icmap, stats};
   Configuration configuration;
   CheckSequence checks;
 };
@@ -92,6 +100,7 @@ void Service::Restart(const KeyTable& first_keys) {
   impl_->icmap.own_trackers.Clear();
   impl_->configuration.Begin(first_keys);
   impl_->stats.Restart(release());
+  impl_->links.Restart(first_keys);
   impl_->connections.Clear();
 }
 
@@ -218,15 +227,21 @@ CsError Service::SetCurrentMap(ConnectionId by, int32_t map) {
 
 CsError Service::SetByService(int32_t map, std::string_view key, ValueType type,
                               std::string_view value) {
-  return impl_->MapOf(map).Set(key, type, value);
+  return impl_->MapOf(map, key).Set(key, type, value);
 }
 
 CsError Service::DeleteByService(int32_t map, std::string_view key) {
-  return impl_->MapOf(map).Delete(key);
+  return impl_->MapOf(map, key).Delete(key);
 }
 
 CsError Service::AdjustByService(int32_t map, std::string_view key, int32_t step) {
-  return impl_->MapOf(map).Adjust(key, step);
+  return impl_->MapOf(map, key).Adjust(key, step);
+}
+
+void Service::FollowNodelist(const Configuration::Keys& keys) { impl_->links.Follow(keys); }
+
+void Service::SetLinksConnected(uint32_t node, bool is_connected) {
+  impl_->links.SetConnected(node, is_connected);
 }
 
 void Service::CountMessage(std::string_view key) {
@@ -246,7 +261,7 @@ const ReleaseRow& Service::release() const { return *impl_->release; }
 Configuration& Service::configuration() { return impl_->configuration; }
 
 void Service::ForEachKey(int32_t map, const KeyFn& fn) const {
-  const Store& store = impl_->MapOf(map).store;
+  const Store& store = impl_->MapOf(map, "").store;
   for (NodeId node = store.tree().Next(kRootNode, kRootNode); node != kNoNode;
        node = store.tree().Next(node, kRootNode)) {
     const std::string_view key = store.KeyOf(node);
@@ -267,7 +282,7 @@ void Service::UpdateStats() { impl_->stats.Update(); }
 void Service::SetUptime(Nanos uptime_ns) { impl_->stats.SetUptime(uptime_ns); }
 
 void Service::UseMap(ConnectionId id, int32_t map) {
-  impl_->connections.At(id).map = &impl_->MapOf(map);
+  impl_->connections.At(id).map = &impl_->MapOf(map, "");
   if (map == kStatsMap) impl_->stats.Open();
 }
 

@@ -83,6 +83,10 @@ class Service {
   CsError DeleteByService(int32_t map, std::string_view key);
   CsError AdjustByService(int32_t map, std::string_view key, int32_t step);
 
+  // The daemon has read this nodelist, and so adds and removes the statistics of links.
+  void FollowNodelist(const Configuration::Keys& keys);
+  void SetLinksConnected(uint32_t node, bool is_connected);
+
   // Counts a message that the daemon sent or received. Like the daemon, it does not tell trackers
   // the old value. A missing key is not created.
   void CountMessage(std::string_view key);

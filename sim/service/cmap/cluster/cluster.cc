@@ -60,6 +60,7 @@ class Reloading {
       DropIfChanged(release.fixed_key, keys);
       if (release.pings_follow_at_once) AddPingTimes(keys);
       SetEach(keys);
+      service_.FollowNodelist(keys);
     }
     const auto status = static_cast<int64_t>(accepted ? CsError::kOk : CsError::kInvalidParam);
     SetNumber(service_, "config.reload_status", ValueType::kInt32, status);
@@ -70,7 +71,9 @@ class Reloading {
   // What a daemon does that starts with this file.
   void Start() {
     for (const std::string_view section : kSections) DeleteIn(section);
-    SetEach(NewKeys(Settings()));
+    const Configuration::Keys keys = NewKeys(Settings());
+    SetEach(keys);
+    service_.FollowNodelist(keys);
     SetEach(PingTimes(service_.Peek(kTokenTimeout)));
     const auto place = file_.LocalNode();
     for (const std::string& link : Links()) {
@@ -232,11 +235,7 @@ void ChangeStatistics(Service& service, uint32_t node, bool joined) {
     const std::string entered = "stats.srp." + std::string(state) + "_entered";
     static_cast<void>(service.AdjustByService(kStatsMap, entered, 1));
   }
-  // The map has these keys only if corosync.conf lists the node.
-  const std::string link = "stats.knet.node" + std::to_string(node) + ".link0.connected";
-  if (service.AdjustByService(kStatsMap, link, 0) == CsError::kOk) {
-    service.SetByService(kStatsMap, link, ValueType::kUInt8, std::string(1, joined ? '\1' : '\0'));
-  }
+  service.SetLinksConnected(node, joined);
 }
 
 }  // namespace
