@@ -20,6 +20,7 @@ cc_library(
         "//sim/api:headers",
         "//sim/plan/fairness",
         "//sim/service/cmap",
+        "@system//:corosync_headers",
     ],
 )
 

@@ -1,8 +1,11 @@
 #include "sim/api/fuzz/inputs/fuzz_target.h"
 
+#include <algorithm>
 #include <map>
 #include <string>
+#include <utility>
 
+#include "sim/api/fuzz/inputs/cluster_keys.h"
 #include "sim/core/typed_text.h"
 #include "sim/service/cmap/rules.h"
 
@@ -52,6 +55,15 @@ ErrorOr<std::vector<FirstKey>> ReadKeys(const char* const* entries) {
 }
 
 }  // namespace
+
+Plan FirstPlanOf(const FuzzTarget& target) {
+  Plan plan = target.first;
+  // A list that has only statistics stands for the fresh keys.
+  if (plan.keys && !plan.keys->empty() &&
+      std::ranges::count(*plan.keys, kIcmap, &FirstKey::map) == 0)
+    plan.added_keys = *std::exchange(plan.keys, std::nullopt);
+  return target.has_cluster_keys ? WithClusterKeys(plan) : plan;
+}
 
 ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given, InputFormat format) {
   // A request to a dead service fails only after libqb has waited for two seconds.

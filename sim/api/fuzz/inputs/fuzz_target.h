@@ -33,12 +33,16 @@ struct FuzzTarget {
                                 kInterruptingSignal, kRestartingSignal};
   Nanos begin_ns = 0;  // the times of an input count from here
   unsigned faults = CMAPSIM_DELAYS | CMAPSIM_SIGNALS | CMAPSIM_ERRORS;
-  bool is_main = false;  // `run` calls a program's main
-  bool connects = true;  // a program does so in a run without faults
+  bool is_main = false;           // `run` calls a program's main
+  bool connects = true;           // a program does so in a run without faults
+  bool has_cluster_keys = false;  // see cluster_keys.h
   Nanos quiet_ns = 0;
   void (*run)() = nullptr;
   void (*settled)() = nullptr;
 };
+
+// The first keys of the empty input.
+[[nodiscard]] Plan FirstPlanOf(const FuzzTarget& target);
 
 // Validates and converts the user's struct. The error names what is wrong.
 [[nodiscard]] ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given,

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "sim/api/fuzz/inputs/cluster_keys.h"
 #include "sim/api/fuzz/inputs/input_faults.h"
 #include "sim/plan/fairness/fair_faults.h"
 #include "sim/service/cmap/rules.h"
@@ -369,7 +370,10 @@ class Decoding {
 }  // namespace
 
 InputDecoder::InputDecoder(const FuzzTarget& target)
-    : target_(target), first_keys_(cmap::FirstKeysOf(target.first)), hashed_(target.keys) {
+    : target_(target),
+      first_(FirstPlanOf(target)),
+      first_keys_(cmap::FirstKeysOf(first_)),
+      hashed_(target.keys) {
   first_keys_.ForEach([this](std::string_view key, const cmap::ValueView& value) {
     first_values_.emplace(key, Value{value.type, std::string(value.bytes)});
   });
@@ -383,6 +387,7 @@ InputExtras InputDecoder::Decode(std::span<const uint8_t> bytes, Plan& plan) con
   plan.schedule = {};
   plan.clock_reading_ns = kReading;
   InputExtras extras = Decoding(target_, first_values_, hashed_, bytes, plan).Run();
+  if (target_.has_cluster_keys && !first_.keys) FollowNodelist(first_values_, extras.first_keys);
   NumberSteps(plan);
   return extras;
 }
@@ -393,14 +398,10 @@ std::vector<ActionPlace> InputDecoder::PlacesIn(std::span<const uint8_t> bytes, 
 }
 
 void InputDecoder::SetFirstKeys(const ChangedKeys& changed, Plan& plan) const {
-  const cmap::KeyTable& fresh = cmap::FreshCorosyncKeys(target_.first.corosync);
-  plan.keys = target_.first.keys;
-  plan.added_keys = target_.first.added_keys;
-  plan.removed_keys = target_.first.removed_keys;
-  // Such a list stands for the fresh keys.
-  if (plan.keys && !plan.keys->empty() &&
-      std::ranges::count(*plan.keys, kIcmap, &FirstKey::map) == 0)
-    plan.added_keys = *std::exchange(plan.keys, std::nullopt);
+  const cmap::KeyTable& fresh = cmap::FreshCorosyncKeys(first_.corosync);
+  plan.keys = first_.keys;
+  plan.added_keys = first_.added_keys;
+  plan.removed_keys = first_.removed_keys;
   std::vector<FirstKey>& keys = plan.keys ? *plan.keys : plan.added_keys;
   std::erase_if(keys, [&changed](const FirstKey& key) { return changed.contains(key.key); });
   std::erase_if(plan.removed_keys, [&changed](const auto& key) { return changed.contains(key); });

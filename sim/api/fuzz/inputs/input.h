@@ -65,6 +65,7 @@ class InputDecoder {
 
  private:
   const FuzzTarget& target_;
+  Plan first_;
   cmap::KeyTable first_keys_;
   KeyValues first_values_;
   HashedKeys hashed_;

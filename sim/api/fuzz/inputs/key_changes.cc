@@ -211,11 +211,11 @@ std::string KeyChanges::AddNode(uint32_t id) {
 
 // The map and the file ---------------------------------------------------------------------------
 
-const Value* KeyChanges::Find(std::string_view key) const {
-  if (const auto at = changed_.find(key); at != changed_.end())
+const Value* FindValue(const KeyValues& first, const ChangedKeys& changed, std::string_view key) {
+  if (const auto at = changed.find(key); at != changed.end())
     return at->second ? &*at->second : nullptr;
-  const auto at = first_.find(key);
-  return at == first_.end() ? nullptr : &at->second;
+  const auto at = first.find(key);
+  return at == first.end() ? nullptr : &at->second;
 }
 
 KeyValues KeyChanges::Below(std::string_view prefix) const {

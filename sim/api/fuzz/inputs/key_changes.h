@@ -24,6 +24,10 @@ inline constexpr size_t kMostSteps = 256;
 using KeyValues = std::map<std::string, Value, std::less<>>;
 using ChangedKeys = cmap::KeyTable::Changes;
 
+// Null if the key is missing.
+[[nodiscard]] const Value* FindValue(const KeyValues& first, const ChangedKeys& changed,
+                                     std::string_view key);
+
 // The begin of a name up to its last number: "a.1." for "a.1.b". Empty if it has no number.
 [[nodiscard]] std::string_view SubtreeOf(std::string_view key);
 
@@ -41,7 +45,9 @@ class KeyChanges {
   std::string Copy(const std::string& key, uint32_t number);
   void Reload() { ReloadStep(); }
 
-  [[nodiscard]] const Value* Find(std::string_view key) const;
+  [[nodiscard]] const Value* Find(std::string_view key) const {
+    return FindValue(first_, changed_, key);
+  }
   [[nodiscard]] ChangedKeys& changed_first() { return changed_first_; }
 
  private:

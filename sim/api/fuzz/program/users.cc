@@ -9,6 +9,7 @@
 #include <tuple>
 
 #include "sim/host/injection/caller.h"
+#include "sim/host/machine/virtual_host.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -18,6 +19,8 @@ using Ids = std::array<id_t, 3>;  // real, effective and saved
 constexpr auto kSameId = static_cast<id_t>(-1);
 enum IdKind : size_t { kOfUser, kOfGroup };
 
+constinit bool g_is_root_pretended = false;
+
 std::array<Ids, 2> OwnIds() {
   static const std::array<Ids, 2> own = {Ids{getuid(), geteuid(), geteuid()},
                                          Ids{getgid(), getegid(), getegid()}};
@@ -26,6 +29,7 @@ std::array<Ids, 2> OwnIds() {
 
 std::array<Ids, 2>& CurrentIds() {
   static std::array<Ids, 2> current = OwnIds();
+  if (g_is_root_pretended && InClient()) g_host->pretended().Note(Pretence::kRoot);
   return current;
 }
 
@@ -93,7 +97,19 @@ Functions UserFunctions() {
   return all;
 }
 
-void ResetUser() { CurrentIds() = OwnIds(); }
+void ResetUser() { CurrentIds() = g_is_root_pretended ? std::array<Ids, 2>() : OwnIds(); }
+
+void LearnUser(const std::function<bool()>& connects) {
+  if (connects() || OwnIds()[kOfUser] == Ids()) return;
+  g_is_root_pretended = true;
+  g_is_root_pretended = connects();
+}
+
+bool IsRootPretended() { return g_is_root_pretended; }
+
+uid_t EffectiveUser() { return CurrentIds()[kOfUser][1]; }
+
+gid_t EffectiveGroup() { return CurrentIds()[kOfGroup][1]; }
 
 }  // namespace fuzz
 }  // namespace cmapsim

@@ -12,7 +12,7 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-bool UsesKnet() { return !TextAt("totem.transport").starts_with("udp"); }
+bool UsesKnet() { return !TheKeys().Text("totem.transport").starts_with("udp"); }
 
 const ListedNode& LocalNode() { return *TheCluster().Find(TheCluster().local_id); }
 
@@ -40,7 +40,7 @@ cs_error_t GetAddresses(uint32_t id, std::span<corosync_cfg_node_address_t> out,
 void DescribeKnetLinks(const ListedNode& node, corosync_cfg_node_status_v1& status) {
   // What knet leaves of Ethernet's MTU. A node reaches itself only by a loopback as link 0.
   const bool is_plain =
-      TextAt("totem.crypto_hash").empty() || TextAt("totem.crypto_hash") == "none";
+      TheKeys().Text("totem.crypto_hash").empty() || TheKeys().Text("totem.crypto_hash") == "none";
   const bool is_local = node.id == TheCluster().local_id;
   const unsigned mtu = is_local ? 65535 : is_plain ? 1446 : 1397;
   for (const auto& [number, own] : LocalNode().links) {

@@ -7,8 +7,10 @@
 #include <utility>
 
 #include "sim/api/fuzz/library_calls.h"
+#include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/running_input.h"
+#include "sim/api/fuzz/services/quorum_device.h"
 #include "sim/host/calls/host_call.h"
 
 namespace cmapsim {
@@ -21,6 +23,8 @@ constexpr uint64_t kRingStep = 4;
 std::deque<ServiceConnection> g_connections;
 std::optional<ClusterView> g_cluster;  // made when it is needed
 constinit uint64_t g_ring = 0;
+constinit bool g_imports_services = false;
+constinit bool g_names_votequorum = false;
 
 std::string_view ServiceOf(std::string_view function) {
   return function.substr(0, function.find('_'));
@@ -91,10 +95,25 @@ bool IsOfServedLibrary(std::string_view function) {
   });
 }
 
+// The sanitizer would object to a memcmp that passes the end of a constant.
+bool NamesKeyOfVotequorum(const LoadedFile& file) {
+  return IsOwnCode(file) && std::ranges::any_of(file.Constants(), [](Memory part) {
+           constexpr std::string_view kPrefix = "runtime.votequorum.";
+           return std::search(part.begin(), part.end(), kPrefix.begin(), kPrefix.end()) !=
+                  part.end();
+         });
+}
+
 }  // namespace
 
+const KeyReader& TheKeys() {
+  static const auto* const keys =
+      new KeyReader([](std::string_view key) { return g_host->service().maps().Peek(key); });
+  return *keys;
+}
+
 const ClusterView& TheCluster() {
-  if (!g_cluster) g_cluster.emplace(ReadCluster()).ring = g_ring += kRingStep;
+  if (!g_cluster) g_cluster.emplace(ReadCluster(TheKeys())).ring = g_ring += kRingStep;
   return *g_cluster;
 }
 
@@ -108,6 +127,7 @@ void BeginServices() {
   g_connections.clear();
   g_cluster.reset();
   g_ring = 1;
+  ForgetDevice();
 }
 
 void FollowCluster() {
@@ -115,6 +135,7 @@ void FollowCluster() {
   const bool is_alive = g_host->service().alive();
   if (before && is_alive && TheCluster().ids == before->ids)
     return void(g_cluster->ring = g_ring = before->ring);
+  is_alive ? AwaitDeviceInNewRing() : ForgetDevice();
   for (ServiceConnection& connection : g_connections) {
     if (!connection.IsAlive()) continue;
     if (!is_alive) {
@@ -216,14 +237,22 @@ extern "C" int __wrap_getsockopt(int fd, int level, int option, void* value, soc
 void ServeOtherServices(const LoadedFile& file) {
   Functions served = NameFunctions();
   served["getsockopt"] = Address(&__wrap_getsockopt);
-  for (Functions more : {CfgFunctions(), CpgFunctions(), QuorumFunctions()}) served.merge(more);
+  for (Functions more : {CfgFunctions(), CpgFunctions(), QuorumFunctions(), DeviceFunctions()})
+    served.merge(more);
   for (const std::string_view name : file.Imports()) {
-    if (served.contains(name) || !IsOfServedLibrary(name)) continue;
+    if (!IsOfServedLibrary(name)) continue;
+    g_imports_services = true;
+    if (served.contains(name)) continue;
     if (std::ranges::count(g_unserved, name) == 0) g_unserved.push_back(name);
     served[name] = Address(kRefusals.at(std::ranges::find(g_unserved, name) - g_unserved.begin()));
   }
   file.Rebind(served);
+  g_names_votequorum = g_names_votequorum || NamesKeyOfVotequorum(file);
 }
+
+bool ImportsOtherServices() { return g_imports_services; }
+
+bool NeedsClusterKeys() { return g_imports_services || g_names_votequorum; }
 
 }  // namespace fuzz
 }  // namespace cmapsim

@@ -13,13 +13,14 @@
 #include <string>
 #include <vector>
 
+#include "sim/api/fuzz/inputs/cluster_view.h"
 #include "sim/api/fuzz/loaded_file.h"
-#include "sim/api/fuzz/services/cluster_view.h"
 #include "sim/api/fuzz/services/event_socket.h"
 
 namespace cmapsim {
 inline namespace fuzz {
 
+[[nodiscard]] const KeyReader& TheKeys();  // as the service has them now
 [[nodiscard]] const ClusterView& TheCluster();
 
 struct ServiceConnection {
@@ -95,6 +96,10 @@ void FollowCluster();
 [[nodiscard]] Functions NameFunctions();
 // Gives the file all of these, and refusals for the other functions of those libraries.
 void ServeOtherServices(const LoadedFile& file);
+// Whether one of those files imports a function of cfg, CPG, quorum or votequorum.
+[[nodiscard]] bool ImportsOtherServices();
+// Whether one does so, or names a key of votequorum. It then needs inputs/cluster_keys.h.
+[[nodiscard]] bool NeedsClusterKeys();
 
 }  // namespace fuzz
 }  // namespace cmapsim

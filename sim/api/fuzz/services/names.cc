@@ -1,15 +1,53 @@
-// Names and addresses come from the nodelist. The C library gets only numeric ones, and so it never
-// asks the network.
+// The host's name, and other names and addresses, come from the nodelist. The C library gets only
+// numeric addresses, and so it never asks the network.
 #include <netdb.h>
+#include <sys/utsname.h>
+#include <unistd.h>
 
 #include <array>
+#include <climits>
+#include <cstring>
 
+#include "sim/api/fuzz/running_input.h"
 #include "sim/api/fuzz/services/connections.h"
 #include "sim/host/injection/caller.h"
 
 namespace cmapsim {
 inline namespace fuzz {
 namespace {
+
+// A reload does not rename the machine, so the first keys decide.
+std::string HostName() {
+  const cmap::KeyTable& first = RunningInput::Current()->first_keys();
+  const KeyReader keys([&first](std::string_view key) { return first.Find(key); });
+  const std::string of_node =
+      "nodelist.node." + std::to_string(keys.Number("nodelist.local_node_pos")) + ".";
+  std::string name = keys.Text(of_node + "name");
+  if (const std::string host = keys.Text(of_node + "ring0_addr");
+      name.empty() && !IsNumericAddress(host))
+    name = host;
+  if (name.empty()) name = "node" + std::to_string(keys.Number(of_node + "nodeid"));
+  return name.substr(0, HOST_NAME_MAX);
+}
+
+// As in glibc, a name that is too long is cut, and gets no NUL.
+int GetHostName(char* out, size_t size) {
+  if (!InClient()) return gethostname(out, size);
+  std::array<char, HOST_NAME_MAX + 1> name = {};
+  size_t needed = 0;
+  {
+    const HarnessScope harness;
+    needed = HostName().copy(name.data(), HOST_NAME_MAX) + 1;
+    g_host->pretended().Note(Pretence::kHostName);
+  }
+  std::memcpy(out, name.data(), std::min(needed, size));
+  return needed <= size ? 0 : (errno = ENAMETOOLONG, -1);
+}
+
+int GetCheckedHostName(char* out, size_t size, size_t room) {
+  if (size > room) std::abort();
+  return GetHostName(out, size);
+}
 
 const char* AddressOfHost(const char* host, const addrinfo& hints) {
   const bool is_six = hints.ai_family == AF_INET6;
@@ -21,7 +59,9 @@ const char* AddressOfHost(const char* host, const addrinfo& hints) {
       if (host == node.name || host == link.host) return link.address.c_str();
     }
   }
-  return host;
+  const HarnessScope harness;
+  if (host != HostName()) return host;
+  return TheCluster().Find(TheCluster().local_id)->links.begin()->second.address.c_str();
 }
 
 std::string_view HostOfAddress(std::string_view address) {
@@ -61,11 +101,21 @@ extern "C" int __wrap_getnameinfo(const sockaddr* address, socklen_t size, char*
   host[name.copy(host, name.size())] = '\0';
   return 0;
 }
+
+extern "C" int __wrap_uname(utsname* out) {
+  const int result = uname(out);
+  if (result != 0 || !InClient()) return result;
+  std::memset(out->nodename, 0, sizeof out->nodename);
+  return GetHostName(out->nodename, sizeof out->nodename);
+}
 // NOLINTEND(bugprone-reserved-identifier)
 
 Functions NameFunctions() {
   return {{"getaddrinfo", Address(&__wrap_getaddrinfo)},
-          {"getnameinfo", Address(&__wrap_getnameinfo)}};
+          {"getnameinfo", Address(&__wrap_getnameinfo)},
+          {"gethostname", Address(&GetHostName)},
+          {"__gethostname_chk", Address(&GetCheckedHostName)},
+          {"uname", Address(&__wrap_uname)}};
 }
 
 }  // namespace fuzz

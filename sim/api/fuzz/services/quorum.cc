@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/api/fuzz/services/connections.h"
+#include "sim/api/fuzz/services/quorum_device.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -42,6 +43,7 @@ void SendVotes(ServiceConnection& to, uint64_t context) {
   NodeIds ids = TheCluster().ids;
   std::vector<votequorum_node_t> nodes;
   for (const uint32_t id : ids) nodes.push_back({id, VOTEQUORUM_NODESTATE_MEMBER});
+  if (!StatusOfDevice().name.empty()) nodes.push_back({VOTEQUORUM_QDEVICE_NODEID, 0});
   to.Send(
       [=, &to, notify = given.votequorum_nodelist_notify_fn, ring = TheCluster().ring]() mutable {
         if (notify != nullptr) notify(to.handle, context, {ids[0], ring}, ids.size(), ids.data());
@@ -80,46 +82,27 @@ cs_error_t OpenOldQuorum(std::string_view function, uint64_t* handle, quorum_cal
   return OpenQuorum(function, handle, data.model, &data, type, nullptr);
 }
 
-// The options of the section `quorum`, without those that corosync switches off.
-unsigned FlagsOfOptions(uint32_t votes_of_nodes) {
-  const auto has = [](const char* option) {
-    return NumberAt(std::string("quorum.") + option) != 0;
-  };
-  const bool waits = has(HasKey("quorum.wait_for_all") ? "wait_for_all" : "two_node");
-  const bool has_single_votes = std::ranges::all_of(
-      TheCluster().nodes, [](const ListedNode& node) { return node.votes <= 1; });
-  unsigned flags = 0;
-  if (has("two_node") && !has("auto_tie_breaker")) flags |= VOTEQUORUM_INFO_TWONODE;
-  if (waits) flags |= VOTEQUORUM_INFO_WAIT_FOR_ALL;
-  if (has("last_man_standing") && has_single_votes) flags |= VOTEQUORUM_INFO_LAST_MAN_STANDING;
-  if (has("auto_tie_breaker") && (waits || votes_of_nodes % 2 == 0))
-    flags |= VOTEQUORUM_INFO_AUTO_TIE_BREAKER;
-  if (has("allow_downscale")) flags |= VOTEQUORUM_INFO_ALLOW_DOWNSCALE;
-  return flags;
-}
-
-// A quorum device may be configured, but it has not registered.
 cs_error_t GetVotes(uint32_t id, votequorum_info& info) {
+  const ClusterView& cluster = TheCluster();
   const ListedNode* const node =
-      TheCluster().Find(id == VOTEQUORUM_QDEVICE_NODEID ? TheCluster().local_id : id);
+      cluster.Find(id == VOTEQUORUM_QDEVICE_NODEID ? cluster.local_id : id);
   info = {};
   if (node == nullptr) return CS_ERR_NOT_EXIST;
+  const ClusterVotes votes = ReadVotes(TheKeys(), cluster);
+  const DeviceStatus device = StatusOfDevice();
+  const bool is_local = node->id == cluster.local_id;
+  const bool device_votes = (device.flags & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE) != 0;
   info.node_id = node->id;
   info.node_state = VOTEQUORUM_NODESTATE_MEMBER;
   info.node_votes = node->votes;
-  for (const ListedNode& each : TheCluster().nodes) info.total_votes += each.votes;
-  if (!TextAt("quorum.device.model").empty()) {
-    info.qdevice_votes =
-        HasKey("quorum.device.votes") ? NumberAt("quorum.device.votes") : info.total_votes - 1;
-  }
-  const uint32_t given = NumberAt("quorum.expected_votes");
-  const uint32_t expected =
-      std::max(info.total_votes, given > 0 ? given : info.total_votes + info.qdevice_votes);
-  info.node_expected_votes = info.highest_expected = expected;
-  info.flags = VOTEQUORUM_INFO_QUORATE | FlagsOfOptions(info.total_votes);
-  const bool is_pair = (info.flags & VOTEQUORUM_INFO_TWONODE) != 0 && TheCluster().ids.size() <= 2;
+  info.total_votes = votes.of_nodes + (is_local && device_votes ? votes.of_device : 0);
+  info.qdevice_votes = votes.of_device;
+  device.name.copy(info.qdevice_name, device.name.size());
+  info.node_expected_votes = info.highest_expected = votes.expected;
+  info.flags = VOTEQUORUM_INFO_QUORATE | votes.flags | (is_local ? device.flags : 0);
+  const bool is_pair = (info.flags & VOTEQUORUM_INFO_TWONODE) != 0 && cluster.ids.size() <= 2;
   // The cluster stays quorate, whatever an input does to the keys.
-  info.quorum = is_pair ? 1 : std::min(expected / 2 + 1, info.total_votes);
+  info.quorum = is_pair ? 1 : std::min(votes.expected / 2 + 1, info.total_votes);
   return CS_OK;
 }
 
