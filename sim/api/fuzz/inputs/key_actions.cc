@@ -90,6 +90,11 @@ void HashedKeys::Apply(std::span<const KeyAction> actions, KeyChanges& changes) 
     const ValueType type = is_free ? any_type : usual;
     const std::string& bytes = action.operand;
     changes.At(action.at_ns);
+    // corosync adds and deletes such keys with a connection.
+    if (key.starts_with("stats.ipcs.")) {
+      if (action.verb == KeyVerb::kAdd || action.verb == KeyVerb::kCopy) changes.Connect(bytes);
+      if (action.verb == KeyVerb::kDelete) changes.Disconnect();
+    }
     switch (action.verb) {
       case KeyVerb::kSet:
         changes.Set(key, ValueFor(type, bytes, action.form));

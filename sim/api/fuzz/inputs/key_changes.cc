@@ -67,7 +67,7 @@ void KeyChanges::Set(const std::string& key, Value value) {
   if (source == KeySource::kDerived) return SetDerived(key, value);
   if (source == KeySource::kCounter) {
     if (type == ValueType::kUInt8) value.bytes[0] &= 1;  // these are flags
-    if (IsIntegerType(type)) Write(key, std::move(value));
+    if (IsIntegerType(type) && !IsOfRemovedLink(key)) Write(key, std::move(value));
     return;
   }
   value = AsInFile(key, std::move(value));
@@ -130,6 +130,47 @@ std::string KeyChanges::Copy(const std::string& key, uint32_t number) {
   to += std::to_string(number) + (from.ends_with('.') ? "." : "");
   for (const auto& [name, value] : Below(from)) Write(to + name.substr(from.size()), value);
   return to;
+}
+
+// Statistics -------------------------------------------------------------------------------------
+
+Step& KeyChanges::AddPeerStep(Op op, int32_t peer) {
+  Step& step = plan_.steps.emplace_back();
+  step.op = op;
+  step.by = Actor::kPeer;
+  step.peer = peer;
+  step.after_ns = now_ns_;
+  return step;
+}
+
+void KeyChanges::Connect(std::string_view name) {
+  if (plan_.steps.size() >= kMostSteps) return;
+  peers_.push_back(peers_.empty() ? 1 : peers_.back() + 1);
+  AddPeerStep(Op::kInitialize, peers_.back()).name =
+      cmap::BeforeNul(name).substr(0, kMaxProcessName);
+}
+
+void KeyChanges::Disconnect() {
+  if (peers_.empty() || plan_.steps.size() >= kMostSteps) return;
+  AddPeerStep(Op::kFinalize, peers_.back());
+  peers_.pop_back();
+}
+
+// A step would create such a statistic, and corosync never has one without the others of its link.
+bool KeyChanges::IsOfRemovedLink(std::string_view key) const {
+  const ChangedKeys none;
+  const auto is_listed = [&](const ChangedKeys& changed) {
+    for (uint32_t place = 0;; ++place) {
+      const Value* const id = FindValue(first_, changed, OfNode(place, "nodeid"));
+      if (id == nullptr) return false;
+      const std::string links =
+          "stats.knet.node" + std::to_string(cmap::NumberOf(id->bytes)) + ".link";
+      if (!key.starts_with(links)) continue;
+      const std::string link(key.substr(links.size(), 1));
+      return FindValue(first_, changed, OfNode(place, "ring" + link + "_addr")) != nullptr;
+    }
+  };
+  return key.starts_with("stats.knet.node") && is_listed(none) && !is_listed(changed_);
 }
 
 // The nodelist -----------------------------------------------------------------------------------

@@ -44,6 +44,10 @@ class KeyChanges {
   // Copies the key's subtree, and returns the new one. A node gets the next place instead.
   std::string Copy(const std::string& key, uint32_t number);
   void Reload() { ReloadStep(); }
+  // Another client connects, and so gets keys below `stats.ipcs.`. Any bytes make its name.
+  void Connect(std::string_view name);
+  // The latest of these clients that is still there disconnects.
+  void Disconnect();
 
   [[nodiscard]] const Value* Find(std::string_view key) const {
     return FindValue(first_, changed_, key);
@@ -66,6 +70,8 @@ class KeyChanges {
   void Write(const std::string& key, std::optional<Value> value);
   void Edit(const std::string& key, const std::optional<Value>& value);
   Step* ReloadStep();
+  Step& AddPeerStep(Op op, int32_t peer);
+  [[nodiscard]] bool IsOfRemovedLink(std::string_view key) const;
 
   const KeyValues& first_;
   Plan& plan_;
@@ -73,6 +79,7 @@ class KeyChanges {
   ChangedKeys changed_first_;
   ChangedKeys changed_;          // also those
   std::set<uint32_t> left_;      // ids of nodes
+  std::vector<int32_t> peers_;   // that are connected
   std::vector<size_t> reloads_;  // indices of steps
 };
 

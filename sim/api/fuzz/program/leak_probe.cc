@@ -65,10 +65,19 @@ LeakProbe::LeakProbe(const Plan& plan, const cmap::KeyTable& first_keys, char* s
   };
   std::set<std::string> written;
   std::set<std::string> edited;
+  std::set<int32_t> peers;
   for (const Step& step : plan.steps) {
+    if (step.op == Op::kInitialize) peers.insert(step.peer);
     if (step.key && step.map == kIcmap) written.insert(*step.key);
     for (const FirstKey& each : step.keys) edited.insert(each.key);
     edited.insert(step.deleted.begin(), step.deleted.end());
+  }
+  for (const int32_t peer : peers) {
+    Step& leaves = round_.emplace_back();
+    leaves.op = Op::kFinalize;
+    leaves.by = Actor::kPeer;
+    leaves.peer = peer;
+    leaves.after_ns = 0;
   }
   for (const std::string& name : written) round_.push_back(ChangeStep(name, first_value(name), 0));
   if (!edited.empty()) {
