@@ -1,9 +1,16 @@
 #include "sim/api/fuzz/loaded_file.h"
 
+#include <dlfcn.h>
 #include <sys/mman.h>
 
 #include <algorithm>
 #include <array>
+#include <climits>
+
+#include "sim/core/text.h"
+
+// NOLINTNEXTLINE(bugprone-reserved-identifier): the ABI's function, for a module and an offset
+extern "C" void* __tls_get_addr(const size_t* index);
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -29,6 +36,13 @@ std::vector<LoadedFile> LoadedFile::All() {
       },
       &files);
   return files;
+}
+
+std::string LoadedFile::AbsolutePath() const {
+  std::array<char, PATH_MAX> directory = {};
+  void* const handle = *path() == '/' ? nullptr : dlopen(path(), RTLD_LAZY | RTLD_NOLOAD);
+  if (handle == nullptr || dlinfo(handle, RTLD_DI_ORIGIN, directory.data()) != 0) return path();
+  return std::string(directory.data()).append("/").append(BaseNameOf(path()));
 }
 
 bool LoadedFile::IsNamed(std::string_view begin) const {
@@ -69,10 +83,24 @@ std::vector<Memory> LoadedFile::Data() const {
   return parts;
 }
 
+Memory LoadedFile::ThreadData() const {
+  if (info_.dlpi_tls_modid == 0) return {};
+  const std::array<size_t, 2> first = {info_.dlpi_tls_modid, 0};
+  return {static_cast<char*>(__tls_get_addr(first.data())), Last(PT_TLS).size()};
+}
+
 std::vector<Memory> LoadedFile::Constants() const {
   std::vector<Memory> parts;
   for (const auto& header : std::span(info_.dlpi_phdr, info_.dlpi_phnum)) {
     if (header.p_type == PT_LOAD && header.p_flags == PF_R) parts.push_back(Segment(header));
+  }
+  return parts;
+}
+
+std::vector<Memory> LoadedFile::Segments() const {
+  std::vector<Memory> parts;
+  for (const auto& header : std::span(info_.dlpi_phdr, info_.dlpi_phnum)) {
+    if (header.p_type == PT_LOAD) parts.push_back(Segment(header).first(header.p_filesz));
   }
   return parts;
 }
@@ -124,11 +152,21 @@ std::set<std::string_view> LoadedFile::Imports() const {
   return names;
 }
 
+bool LoadedFile::ImportsOne(std::string_view begin) const {
+  return std::ranges::any_of(Imports(), [begin](auto name) { return name.starts_with(begin); });
+}
+
 void LoadedFile::Rebind(const Functions& functions, Calls calls) const {
   ForEachSlot(calls, [&](const char* name, void** slot) {
     if (const auto found = functions.find(name); found != functions.end())
       Overwrite(slot, found->second);
   });
+}
+
+void LoadedFile::Replace(const void* function, void* other) const {
+  for (char* const& word : WordsOf(Last(PT_GNU_RELRO))) {
+    if (word == function) Overwrite(reinterpret_cast<void**>(const_cast<char**>(&word)), other);
+  }
 }
 
 }  // namespace fuzz

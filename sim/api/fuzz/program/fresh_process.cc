@@ -1,6 +1,8 @@
 #include "sim/api/fuzz/program/fresh_process.h"
 
 #include <dlfcn.h>
+#include <fcntl.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -49,10 +51,25 @@ bool IsOwnCode(const LoadedFile& file) {
   return !IsOneOf(file, {"libcmap.so", "libqb.so"}) && IsInstrumented(file);
 }
 
+bool MustBeRestored(const LoadedFile& file) {
+  return IsInstrumented(file) || file.ImportsOne("qb_ipcc_connect") || file.ImportsOne("cmap_");
+}
+
 void FreshProcess::Make(std::vector<Memory> kept, char** arguments) {
   current_ = new FreshProcess;
   current_->kept_ = std::move(kept);
   current_->arguments_ = arguments;
+  current_->NoteInherited();
+  // A daemon closes each number up to its limit, which may be a billion.
+  rlimit files = {};
+  getrlimit(RLIMIT_NOFILE, &files);
+  files.rlim_cur = std::min<rlim_t>(files.rlim_cur, Descriptors::kFirst + Descriptors::kMost);
+  setrlimit(RLIMIT_NOFILE, &files);
+}
+
+void FreshProcess::NoteInherited() {
+  for (size_t fd = 0; fd < inherited_.size(); ++fd)
+    inherited_[fd] = fcntl(static_cast<int>(fd), F_GETFD) >= 0;
 }
 
 void FreshProcess::Save() {
@@ -71,10 +88,6 @@ void FreshProcess::Save() {
     specifics_[each] = pthread_getspecific(each);
   // The C library has further pointers in the thread's descriptor.
   unrestored_.push_back(DescriptorOf(pthread_self()));
-  // A dlopen of a file that is loaded already, as by pthread_exit, hangs blocks on its link_map.
-  constexpr size_t kWholeLinkMap = 1152;
-  for (link_map* map = _r_debug.r_map; map != nullptr; map = map->l_next)
-    unrestored_.emplace_back(reinterpret_cast<char*>(map), kWholeLinkMap);
 
   roots.insert(roots.end(), restored_.begin(), restored_.end());
   for (const Memory block : ProgramHeap::Get().MakeLasting(roots)) saved_.Add(block);
@@ -105,17 +118,21 @@ void FreshProcess::RestoreThread() {
   }
 }
 
-// The C library loads modules for names and character sets. The dynamic linker keeps pointers to
-// their blocks in memory of its own.
-void FreshProcess::NoteLoadedFiles() {
+std::vector<LoadedFile> FreshProcess::NewFiles() const {
   const std::vector<LoadedFile> files = LoadedFile::All();
-  for (; files_ < files.size(); ++files_) {
-    const LoadedFile& file = files[files_];
-    if (IsInstrumented(file) || file.Imports().contains("qb_ipcc_connect")) {
-      Refuse("the program has loaded " + std::string(file.path()) +
-             " with dlopen, so cmapsim cannot restore its variables; expected that library on the "
-             "linker's command line, behind -Wl,--no-as-needed");
-    }
+  return {files.begin() + static_cast<ptrdiff_t>(std::min(files_, files.size())), files.end()};
+}
+
+// The C library itself loads modules for names and character sets.
+void FreshProcess::NoteLoadedFiles() {
+  for (const LoadedFile& file : NewFiles()) {
+    ++files_;
+    const std::string problem = "an input has loaded " + std::string(file.path()) +
+                                " with dlopen, and cmapsim cannot restore its variables";
+    if (MustBeRestored(file))
+      Refuse(problem +
+             "; expected that library on the linker's command line, behind -Wl,--no-as-needed");
+    Say("note: " + problem);
     dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD | RTLD_NODELETE);
     std::ranges::copy(file.Data(), std::back_inserter(unrestored_));
     ProgramHeap::Get().KeepThisInput();
