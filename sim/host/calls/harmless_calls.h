@@ -41,7 +41,9 @@ pid_t OwnProcess(VirtualHost& host, pid_t process, std::string_view lacking);
 // Undoes the calls of chdir(2) that client code has made.
 void RestoreDirectory();
 // What gettid(2) returns to client code.
-[[nodiscard]] inline pid_t ThreadId(VirtualHost& host) { return kClientPid + host.RunningTask(); }
+[[nodiscard]] inline pid_t ThreadId(VirtualHost& host) {
+  return host.RunningTask() == 0 ? host.processes().own() : kClientPid + host.RunningTask();
+}
 
 }  // namespace host
 }  // namespace cmapsim

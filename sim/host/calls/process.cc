@@ -62,6 +62,8 @@ extern "C" {
 // The child is real, and no client: see sim/host/injection/forked_children.h.
 pid_t fork() noexcept {
   if (!InClient()) return Real().fork();
+  if (g_host->has_idle_machine())
+    return g_host->fuzz_hooks().forks(__builtin_return_address(0), std::nullopt);
   // The child would share no virtual descriptor, and a pipe is there to be shared.
   const auto is_pipe = [](const auto& file) { return file && file->template As<PipeEnd>(); };
   if (g_host->code() == ClientCode::kFuzzTarget ||

@@ -2,6 +2,7 @@
 #include <cstring>
 
 #include "sim/host/calls/carry_out.h"
+#include "sim/host/idle/process_calls.h"
 #include "sim/host/injection/definitions.h"
 #include "sim/host/injection/signal_actions.h"
 
@@ -60,6 +61,12 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 #define CMAPSIM_World(name, parameters) CMAPSIM_WorldIf(name, parameters, true)
 #define CMAPSIM_InProcess(name, parameters, ...) \
   CMAPSIM_AsClient(name, parameters, host.runs_process() ? (__VA_ARGS__) : host.NeedWorld(#name))
+#define CMAPSIM_IdleOrWorld(name, parameters, ...) \
+  CMAPSIM_AsClient(name, parameters,               \
+                   host.has_idle_machine() ? void() : void(host.NeedWorld(#name)), __VA_ARGS__)
+#define CMAPSIM_IdleOrReal(name, parameters, ...)                        \
+  CMAPSIM_IF(InClient() && g_host->has_idle_machine(), name, parameters, \
+             [](int result) { return result < 0 ? (errno = -result, -1) : result; }(__VA_ARGS__))
 #define CMAPSIM_ByHand(name)
 
 #define INTERPOSED(how, name, ...) CMAPSIM_##how(name __VA_OPT__(, ) __VA_ARGS__)

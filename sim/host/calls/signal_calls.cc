@@ -51,7 +51,7 @@ int TakeSignal(const sigset_t& set, siginfo_t* info, Nanos timeout_ns, OnSignal 
   const uint64_t blocked = std::exchange(me.blocked_signals, ~MaskOf(set));
   const int signal = host.signals().Take(me);
   me.blocked_signals = blocked;
-  if (info != nullptr) (*info = {}).si_signo = signal;
+  if (info != nullptr) *info = host.signals().InfoOf(signal);
   return static_cast<int>(call.Leave(signal));
 }
 
@@ -76,6 +76,7 @@ unsigned SetAlarm(VirtualHost& host, unsigned seconds) {
 int SignalProcess(VirtualHost& host, pid_t process, int signal) {
   if (signal < 0 || signal > kSignalMax) return -EINVAL;
   if (process == host.service().pid() && host.service().alive()) return signal == 0 ? 0 : -EPERM;
+  if (host.has_idle_machine()) return host.processes().Signal(process, signal);
   if (process == getppid() && process != kClientPid)
     return signal == 0 ? 0 : host.NeedWorld("kill of its parent");
   const bool is_own = process == 0 || process == -1 || process == kClientPid ||

@@ -80,7 +80,7 @@ long CarryOutSystemCall(VirtualHost& host, const RealSystemCall& call) {
     return Futex(host, reinterpret_cast<const uint32_t*>(a[0]), static_cast<int>(a[1]),
                  static_cast<uint32_t>(a[2]), reinterpret_cast<const timespec*>(a[3]));
   }
-  if (call.number == SYS_getpid) return kClientPid;
+  if (call.number == SYS_getpid) return host.processes().own();
   if (call.number == SYS_gettid) return ThreadId(host);
   if (host.code() != ClientCode::kFuzzTarget) return MakeForLibrary(host, call);
   if (call.number == SYS_getrandom && a[0] != 0)

@@ -98,7 +98,10 @@ ssize_t SignalFile::Read(char* out, size_t size, bool /*peek*/) {
     signalfd_siginfo info = {};
     info.ssi_signo = static_cast<uint32_t>(signal);
     info.ssi_code = of_task == me.pending_signals ? SI_USER : SI_TKILL;
-    info.ssi_pid = kClientPid;
+    const siginfo_t sent = signals_.InfoOf(signal);
+    if (sent.si_code != SI_USER) info.ssi_code = sent.si_code;
+    info.ssi_pid = static_cast<uint32_t>(sent.si_pid);
+    info.ssi_status = sent.si_status;
     info.ssi_uid = getuid();
     std::memcpy(out + done, &info, sizeof info);
   }

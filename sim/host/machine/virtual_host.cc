@@ -73,6 +73,7 @@ void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLe
   tasks_.Begin();
   signals_.Begin();
   waits_.Begin(plan);
+  processes_.Begin();
   service_.Begin(plan, keys);
   if (runs_process()) descriptors_.OpenInput();
 }

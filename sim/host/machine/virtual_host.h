@@ -34,6 +34,7 @@
 #include "sim/core/random.h"
 #include "sim/host/files/descriptors.h"
 #include "sim/host/idle/pretended.h"
+#include "sim/host/idle/processes.h"
 #include "sim/host/injection/caller.h"
 #include "sim/host/injection/injector.h"
 #include "sim/host/machine/host_lines.h"
@@ -78,6 +79,9 @@ struct FuzzHooks {
   // If this is set, each run is a whole process: it has its own standard streams and pthread keys.
   // The function gets what the client writes to standard output and standard error.
   void (*prints)(std::string_view text) = nullptr;
+  // Carries out a fork of a whole process, as client code. It gets the address of the call, and a
+  // side if only that one can continue.
+  pid_t (*forks)(const void* caller, std::optional<ForkSide> side) = nullptr;
 };
 
 class VirtualHost final : public ClientEnvironment, public HostRun {
@@ -176,6 +180,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
     return runs_process() && fd >= 0 && fd <= STDERR_FILENO;
   }
   void Print(std::string_view text) const { fuzz_hooks_.prints(text); }
+  [[nodiscard]] const FuzzHooks& fuzz_hooks() const { return fuzz_hooks_; }
   [[nodiscard]] const Plan& plan() const { return *plan_; }
   [[nodiscard]] HostLines& lines() { return lines_; }
   [[nodiscard]] Injector& injector() { return injector_; }
@@ -185,6 +190,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   [[nodiscard]] SignalDelivery& delivery() { return delivery_; }
   [[nodiscard]] Waits& waits() { return waits_; }
   [[nodiscard]] Descriptors& descriptors() { return descriptors_; }
+  [[nodiscard]] Processes& processes() { return processes_; }
   [[nodiscard]] VirtualService& service() { return service_; }
   [[nodiscard]] Random& client_random() { return client_random_; }
   // The state of random(3) in the C library, once client code has seeded it in this run.
@@ -223,6 +229,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   Waits waits_;
   Descriptors descriptors_;
   VirtualService service_;
+  Processes processes_{*this};
 
   const Plan* plan_ = nullptr;
   uint64_t calls_ = 0;

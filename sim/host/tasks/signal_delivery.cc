@@ -82,9 +82,7 @@ void SignalDelivery::RunHandler(int signal, const struct sigaction& action) {
   time_.Progress();
   SetClient(Caller::kClient);
   if ((action.sa_flags & SA_SIGINFO) != 0) {
-    siginfo_t info = {};
-    info.si_signo = signal;
-    info.si_pid = kClientPid;
+    siginfo_t info = signals_.InfoOf(signal);
     ucontext_t context;
     getcontext(&context);
     SetMask(blocked, context.uc_sigmask);

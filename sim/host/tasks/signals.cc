@@ -26,6 +26,14 @@ void Signals::SetAction(int signal, const struct sigaction& action) {
 
 bool Signals::Ignored(int signal) const { return IgnoresSignal(action(signal), signal); }
 
+siginfo_t Signals::InfoOf(int signal) const {
+  if (signal == end_of_child_.si_signo) return end_of_child_;
+  siginfo_t info = {};
+  info.si_signo = signal;
+  info.si_pid = kClientPid;
+  return info;
+}
+
 void Signals::Raise(int signal) {
   constexpr int kFirstRealTime = 32;
   uint32_t& count = sent_[static_cast<size_t>(signal)];

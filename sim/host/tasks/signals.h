@@ -58,6 +58,12 @@ class Signals {
   [[nodiscard]] int Take(ClientThread& task);
   // Discards these signals where they are pending for the process.
   void Discard(uint64_t mask) { pending_ &= ~mask; }
+  // What the receiver learns about the signal. Only a SIGCHLD can come from another process.
+  [[nodiscard]] siginfo_t InfoOf(int signal) const;
+  void NoteEndOfChild(const siginfo_t& info) {
+    end_of_child_ = info;
+    touched_ = true;
+  }
   // Whether the signal has no effect.
   [[nodiscard]] bool Ignored(int signal) const;
   // Whether the signal does not even become pending. A task that blocks an ignored signal may still
@@ -70,6 +76,7 @@ class Signals {
   std::array<struct sigaction, kSignalMax + 1> actions_{};
   std::array<uint32_t, kSignalMax + 1> sent_{};  // how often each is pending for the process
   uint64_t pending_ = 0;
+  siginfo_t end_of_child_ = {};
   bool touched_ = false;
 };
 
