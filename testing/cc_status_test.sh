@@ -71,8 +71,8 @@ ends 2 ./habits has-key -- crashes-again
 says 'Later it ended with a finding'
 PARENT=$$ fuzz 2 habits 10 -- no-child
 says 'the empty input connects and the learning runs have not'
-fuzz 2 habits 0 -- forks-for-key
-says 'in a learning run, the program needs fork,'
+fuzz 2 habits 0 -- executes-for-key
+says 'in a learning run, the program needs execv,'
 says "The client's stack"
 gcc -O2 -c "$from/habits.c" || exit 1
 cmapsim-cc -o blind habits.o "$from/module.c" -lcmap || exit 1
@@ -85,8 +85,8 @@ printf '\x18\x00\x00\x00\x00' >faults/first
 for mode in '-jobs=1 -runs=5 faults' '-fork=1 -runs=5 faults' '-merge=1 merged faults' \
   '-minimize_crash=1 -runs=5 faults/first'; do
   read -ra options <<<"$mode"
-  ends 2 ./habits "${options[@]}" -- forks-at-fault
-  says 'cmapsim: the program needs fork,'
+  ends 2 ./habits "${options[@]}" -- executes-at-fault
+  says 'cmapsim: the program needs execv,'
 done
 ends 2 ./habits -merge=1 merged small
 says 'no input has connected'

@@ -59,7 +59,7 @@ signal 77 SIGUSR2
 ending 77 SIGTERM
 trap 77 crash: SIGTRAP
 cancelled 77 SIGTERM
-forks 2 the program needs daemon,
+executes 2 the program needs execv,
 END
 fuzz 2 daemon 200
 says 'nothing was tested'

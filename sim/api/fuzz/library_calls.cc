@@ -98,6 +98,7 @@ cs_error_t TraceCall(std::string_view name, [[maybe_unused]] Handle handle, cons
   if (!InClient()) return real();
   const LibcmapScope inside(true);
   const int64_t call = g_next_call++;
+  if (name != "finalize" && name != "track_delete") ++RunningInput::Current()->tested().call_count;
   WriteLine('>', call, [&](TraceWriter& line) { inputs(line.Word(name)); });
   // After a failed set-up libqb closes its socket twice, and another thread may have that number.
   bool& keeps_turn = g_host->tasks().current().keeps_turn;

@@ -9,6 +9,7 @@
 #include "sim/api/fuzz/program/allocations.h"
 #include "sim/api/fuzz/program/deadlocks.h"
 #include "sim/api/fuzz/program/exits.h"
+#include "sim/api/fuzz/program/forks.h"
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/leak_probe.h"
 #include "sim/api/fuzz/program/learning.h"
@@ -70,6 +71,7 @@ class ProgramClient : public Client {
   void AddHooks(FuzzHooks& hooks) const final {
     hooks.before_alarm = [] { CheckDeadlock(*RunningInput::Current()); };
     hooks.prints = &KeepOutput;
+    hooks.forks = &Fork;
   }
 
   void BeginInput(RunningInput& input) final {
@@ -87,6 +89,7 @@ class ProgramClient : public Client {
       leaks_.emplace(input.plan(), input.first_keys(),
                      static_cast<char*>(__builtin_frame_address(0)));
     }
+    BeginForks(input.host());
     input.CallRun();
     ExitProcess(0);
   }

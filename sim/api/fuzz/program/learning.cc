@@ -7,7 +7,9 @@
 
 #include "sim/api/fuzz/inputs/corosync_keys.h"
 #include "sim/api/fuzz/inputs/input.h"
+#include "sim/api/fuzz/program/forks.h"
 #include "sim/api/fuzz/program/fresh_process.h"
+#include "sim/api/fuzz/program/users.h"
 #include "sim/api/fuzz/refusal.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/service/cmap/rules.h"
@@ -109,28 +111,61 @@ void ChooseSignals(FuzzTarget& target) {
   std::ranges::replace_copy_if(kSent, target.signals.begin(), std::not_fn(is_handled), *first);
 }
 
+void ForgetLessons(FuzzTarget& target) {
+  std::ranges::fill(std::span(g_lessons->keys).first(g_lessons->count), Lessons::Key{});
+  g_lessons->count = g_lessons->handled_signals = 0;
+  g_lessons->connected_ns.reset();
+  for (const FirstKey& given : target.first.added_keys) AddLesson(given.key, given.value.type);
+  target.keys.clear();
+  target.begin_ns = 0;
+}
+
+void TakeLessons(FuzzTarget& target) {
+  if (g_lessons->count > kMostGivenKeys)
+    Refuse("the program looks at more than 10,000 keys; expected at most so many");
+  target.keys.clear();
+  for (const auto& [name, type, word] : std::span(g_lessons->keys).first(g_lessons->count))
+    target.keys.push_back(
+        {.key = name.data(), .value = {type, word.data()}, .map = MapOfKey(name.data())});
+  target.begin_ns = g_lessons->connected_ns.value_or(0) / kSecond * kSecond;
+}
+
+// Begins the lessons with a run without changes, in which the program has long to connect.
+RunEnding RunFirst(FuzzTarget& target, const LearningRun& run) {
+  constexpr Nanos kToConnect = 120 * kSecond;
+  ForgetLessons(target);
+  const Nanos quiet_ns = std::exchange(target.quiet_ns, kToConnect);
+  const RunEnding ending = run("");
+  target.quiet_ns = quiet_ns;
+  TakeLessons(target);
+  return ending;
+}
+
+// A side that has inherited its connection may call libcmap only when a key changes.
+RunEnding TrySides(FuzzTarget& target, const LearningRun& run) {
+  RunEnding ending = RunFirst(target, run);
+  if (HasMetFork() && ending.tested.has_connected)
+    ending.tested.call_count +=
+        run(TeachingInput(target, Teaching::kCreateLater)).tested.call_count;
+  return ending;
+}
+
 }  // namespace
 
-void Learn(FuzzTarget& target, const std::function<void(std::string_view)>& run) {
+void Learn(FuzzTarget& target, const LearningRun& explore, const LearningRun& run) {
   constexpr int kMostRuns = 6;
-  constexpr Nanos kToConnect = 120 * kSecond;
-  const Nanos quiet_ns = target.quiet_ns;
   const cmap::KeyTable first_keys = cmap::FirstKeysOf(target.first);
   const cmap::Service first_map(first_keys);
   g_first_map = &first_map;
   g_lessons = new (Reserve(sizeof(Lessons), MAP_SHARED)) Lessons;
-  for (const FirstKey& given : target.first.added_keys) AddLesson(given.key, given.value.type);
-  for (int runs = 0; runs < kMostRuns; ++runs) {
-    target.quiet_ns = runs == 0 ? kToConnect : quiet_ns;
+  const auto try_sides = [&] { return TrySides(target, explore); };
+  LearnUser([&] { return ChooseSides(try_sides).tested.has_connected; });
+  RunFirst(target, run);
+  for (int runs = 1; runs < kMostRuns; ++runs) {
+    const size_t before = target.keys.size();
     run(TeachingInput(target, runs > 1 ? Teaching::kCreateFirst : Teaching::kCreateLater));
     if (runs == 2) run(TeachingInput(target, Teaching::kDeleteFirst));
-    if (g_lessons->count > kMostGivenKeys)
-      Refuse("the program looks at more than 10,000 keys; expected at most so many");
-    const size_t before = std::exchange(target.keys, {}).size();
-    for (const auto& [name, type, word] : std::span(g_lessons->keys).first(g_lessons->count))
-      target.keys.push_back(
-          {.key = name.data(), .value = {type, word.data()}, .map = MapOfKey(name.data())});
-    target.begin_ns = g_lessons->connected_ns.value_or(0) / kSecond * kSecond;
+    TakeLessons(target);
     if (runs > 2 && target.keys.size() == before) break;
   }
   target.connects = g_lessons->connected_ns.has_value();

@@ -17,6 +17,7 @@
 #include "sim/api/fuzz/program/command_line.h"
 #include "sim/api/fuzz/program/compared_words.h"
 #include "sim/api/fuzz/program/exits.h"
+#include "sim/api/fuzz/program/forks.h"
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/learning.h"
 #include "sim/api/fuzz/program/modules.h"
@@ -87,6 +88,7 @@ void Adopt(const LoadedFile& file) {
   ServeOtherServices(file);
   WatchComparisons(file);
   WrapUnloading(file);
+  WrapForkHandlers(file);
   file.Rebind(UserFunctions());
   file.Rebind(AbortFunctions());
   if (!file.IsNamed("libstdc++")) file.Rebind(ExitFunctions());
@@ -138,8 +140,7 @@ bool AdoptModules(const std::vector<std::string>& paths) {
   return files.size() > earlier;
 }
 
-// A refusal only goes into the evidence, because a stored input may still show its finding.
-RunEnding TryInput(std::string_view input) {
+Trial TryWithModules(std::string_view input) {
   const auto run = [input] {
     RunFresh(RunPurpose::kTrial, input);
     LearnSignals();
@@ -156,11 +157,29 @@ RunEnding TryInput(std::string_view input) {
                     before.ending.Text() +
                     "; expected modules whose constructors do not depend on `main`";
   }
+  return trial;
+}
+
+RunEnding Explore(std::string_view input) { return TryWithModules(input).ending; }
+
+// A refusal only goes into the evidence, because a stored input may still show its finding.
+RunEnding TryInput(std::string_view input) {
+  const Trial trial = TryWithModules(input);
   if (!trial.refusal.empty()) {
     const std::string problem = "in a learning run, " + trial.refusal + "\n" + trial.said;
     TheEvidence().NoteRefusal(Trimmed(problem, "\n"));
   }
   return trial.ending;
+}
+
+// A fuzz target can run only once its engine has called LLVMFuzzerInitialize.
+void ChooseSidesOfTarget() {
+  const auto forks = [](const LoadedFile& file) {
+    const auto imports = file.Imports();
+    return IsOwnCode(file) && (imports.contains("fork") || imports.contains("daemon"));
+  };
+  if (std::ranges::none_of(LoadedFile::All(), forks)) return;
+  ChooseSides([] { return RunTrial([] { RunFresh(RunPurpose::kTrial, ""); }).ending; });
 }
 
 // The inputs ---------------------------------------------------------------------------------------
@@ -204,6 +223,7 @@ int RunInput(const uint8_t* data, size_t size) {
   static uint64_t count = 0;
   const std::string_view input(reinterpret_cast<const char*>(data), size);
   if (++count == 1) on_exit(&EndInputs, nullptr);
+  if (count == 1 && g_program->target != nullptr) ChooseSidesOfTarget();
   if (count == 50 || count % 2000 == 0) RunEmptyInputAgain();
   if (WantsLeakProbe(input)) RunFresh(RunPurpose::kLeaks, input);
   return RunFresh(RunPurpose::kInput, input);
@@ -275,7 +295,7 @@ int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char
   g_main_target.is_main = true;
   g_main_target.first = ReadFirstKeys();
   if (g_program->target == nullptr) {
-    Learn(g_main_target, &TryInput);
+    Learn(g_main_target, &Explore, &TryInput);
     SearchSummary::Get().AddTarget(g_main_target);
     NoteEmptyInput(TryInput(""));
   }

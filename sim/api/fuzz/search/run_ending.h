@@ -19,6 +19,7 @@ struct TestedByInput {
   bool had_fault = false;
   bool was_stopped = false;  // by cmapsim's SIGTERM
   bool has_error = false;    // the process has ended before that, and not with the status 0
+  uint64_t call_count = 0;   // of libcmap, without those that only clean up
   std::bitset<1024> calls;   // hashes of libcmap's functions, each with the key that it has read
 };
 

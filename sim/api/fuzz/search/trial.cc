@@ -39,6 +39,8 @@ constinit TrialResult* g_trial = nullptr;
   close(log);
   OnRefusal([](std::string_view problem) {
     g_trial->refusal.Set(problem);
+    if (RunningInput* const input = RunningInput::Latest())
+      g_trial->ending.tested = input->tested();
     EndTrial();
   });
   RunningInput::OnFinding([](RunningInput& input) {
@@ -46,7 +48,7 @@ constinit TrialResult* g_trial = nullptr;
     EndTrial();
   });
   run();
-  g_trial->ending = RunningInput::Latest()->Ending();
+  if (RunningInput* const input = RunningInput::Latest()) g_trial->ending = input->Ending();
   EndTrial();
 }
 

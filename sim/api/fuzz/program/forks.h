@@ -1,0 +1,29 @@
+// Which side of each fork(2) continues. Runs before the first input try the sides, and keep those
+// that make the most calls of libcmap. No input has a say, so each keeps its meaning.
+//
+//   ChooseSides([] { ...; return ending; });      // runs the program in a child process
+//   BeginForks(host);                             // for each input
+#pragma once
+
+#include <functional>
+#include <optional>
+
+#include "sim/api/fuzz/loaded_file.h"
+#include "sim/api/fuzz/search/run_ending.h"
+#include "sim/host/machine/virtual_host.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+// Returns how `run` ends with the chosen sides. A fork that no run has made continues as the parent.
+RunEnding ChooseSides(const std::function<RunEnding()>& run);
+// For `run`: whether the program has forked with the sides that are being tried.
+[[nodiscard]] bool HasMetFork();
+
+void WrapForkHandlers(const LoadedFile& file);
+void BeginForks(VirtualHost& host);
+// See FuzzHooks::forks.
+pid_t Fork(const void* caller, std::optional<ForkSide> side);
+
+}  // namespace fuzz
+}  // namespace cmapsim
