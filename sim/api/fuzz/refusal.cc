@@ -4,6 +4,7 @@
 #include <execinfo.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <csignal>
 #include <cstdio>
@@ -11,6 +12,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "sim/api/fuzz/loaded_file.h"
 #include "sim/api/fuzz/output.h"
 #include "sim/core/process/proc.h"
 #include "sim/host/calls/call_watch.h"
@@ -75,17 +77,35 @@ void WatchOrSaySo() {
       "valgrind; so a call that it does not intercept in the C library reaches the machine");
 }
 
+// Only with the real corosync does a world have the other services, and does it follow a daemon that
+// has left the foreground.
+std::string CommandForWorld() {
+  const auto imports_service = [](const LoadedFile& file) {
+    const auto imports = file.Imports();
+    const auto has = [&imports](const char* name) { return imports.contains(name); };
+    return has("corosync_cfg_initialize") || has("cpg_initialize") || has("cpg_model_initialize") ||
+           has("quorum_initialize") || has("quorum_model_initialize") || has("sam_initialize") ||
+           has("votequorum_initialize");
+  };
+  const bool is_child =
+      g_host != nullptr && g_host->pretended().count(Pretence::kContinuedAsChild) > 0;
+  return is_child || std::ranges::any_of(LoadedFile::All(), imports_service)
+             ? "`cmapsim fuzz --corosync -- PROGRAM`"
+             : "`cmapsim fuzz -- PROGRAM`";
+}
+
 void RefuseCall(std::string_view lacking) {
   SetClient(Caller::kHarness);
   if (g_host->runs_process()) {
     RefuseHere("the program needs " + std::string(lacking) +
                ", which is not simulated in a fuzzer of cmapsim-cc; give it arguments that avoid "
-               "this, such as one that keeps a daemon in the foreground, or fuzz a plain build "
-               "with `cmapsim fuzz -- PROGRAM`");
+               "this, or fuzz a plain build with " +
+               CommandForWorld());
   }
   RefuseHere("the client needs " + std::string(lacking) +
              ", which cmapsim/fuzz.h does not simulate; leave that out of the fuzz target, or fuzz "
-             "the whole program with `cmapsim fuzz -- PROGRAM`");
+             "the whole program with " +
+             CommandForWorld());
 }
 
 }  // namespace fuzz

@@ -16,6 +16,8 @@ void OnRefusal(void (*note)(std::string_view problem));
 
 // Watches the system calls of this thread, or says once that it cannot.
 void WatchOrSaySo();
+// The command that fuzzes a plain build of this program, in backquotes.
+[[nodiscard]] std::string CommandForWorld();
 // Refuses what the client needs and may not have, and shows the client's stack.
 [[noreturn]] void RefuseCall(std::string_view lacking);
 // Prints the stack of this thread, and then refuses.

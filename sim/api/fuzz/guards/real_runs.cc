@@ -44,7 +44,7 @@ std::string WhyNoFuzzer() {
 
 [[noreturn]] void RefuseNonFuzzer(const std::string& occasion) {
   Refuse(std::string(program_invocation_name) + " " + occasion + ", but it is no fuzzer: " +
-         WhyNoFuzzer() + ". Or fuzz a plain build with `cmapsim fuzz -- PROGRAM`");
+         WhyNoFuzzer() + ". Or fuzz a plain build with " + CommandForWorld());
 }
 
 // libqb uses an abstract name, or a file in /run if /etc/libqb/force-filesystem-sockets exists.

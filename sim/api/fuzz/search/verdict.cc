@@ -27,7 +27,9 @@ constinit std::optional<RunEnding> g_other_ending;  // of the empty input
 std::string WhyNotConnected() {
   return std::string("nothing was tested, because no input has connected to the service; ") +
          (SearchSummary::Get().is_main()
-              ? "expected arguments behind -- with which the program calls cmap_initialize"
+              ? "expected arguments behind -- with which the program calls cmap_initialize. If it "
+                "needs another process that answers, fuzz plain builds of both with " +
+                    CommandForWorld() + ", where PROGRAM is a script that starts them"
               : "expected that `run` calls cmap_initialize of the real libcmap, and not of a mock");
 }
 
