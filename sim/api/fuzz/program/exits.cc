@@ -149,7 +149,10 @@ void SetConstructing(bool is_constructing, Memory fuzzers_code) {
   g_fuzzers_code = fuzzers_code;
 }
 
-void ResetExitHandlers() { g_exit_handlers = g_constructed_handlers; }
+void ResetExitHandlers(bool has_main) {
+  g_exit_handlers.clear();
+  if (has_main) g_exit_handlers = g_constructed_handlers;
+}
 
 Memory ExitHandlers() { return MemoryOf(g_exit_handlers.data(), g_exit_handlers.size()); }
 

@@ -17,7 +17,8 @@ inline namespace fuzz {
 // While this holds, the program's constructors run. Each input then has the handlers of atexit(3)
 // that they register, and the fuzzer's own process has none of them but those in `fuzzers_code`.
 void SetConstructing(bool is_constructing, Memory fuzzers_code = {});
-void ResetExitHandlers();
+// A fuzz target gets none of them, because it may still use its objects after `run`.
+void ResetExitHandlers(bool has_main);
 // They hold the handlers' arguments.
 [[nodiscard]] Memory ExitHandlers();
 [[noreturn]] void ExitProcess(int status);

@@ -3,6 +3,7 @@
 #include <dlfcn.h>
 
 #include <algorithm>
+#include <cstdio>
 #include <cstdlib>
 
 #include "sim/api/fuzz/clients/program_client.h"
@@ -99,7 +100,7 @@ int RunFresh(RunPurpose purpose, std::string_view input) {
   const auto runs_before = RunningInput::CountRuns();
   RunningInput::SetPurpose(purpose);
   FreshProcess::Current()->Restore();
-  ResetExitHandlers();
+  ResetExitHandlers(/*has_main=*/g_program->target == nullptr);
   ResetUser();
   int result = 0;
   if (g_program->target != nullptr) {
@@ -208,8 +209,21 @@ void NoteFinding(RunningInput& input) {
 
 void EndInputs(int status, void* /*unused*/) {
   if (status == 0 && !TheEngine().is_under_afl) RunEmptyInputAgain();
-  // The libraries' destructors must not find what an input has left.
+  // The further handlers of atexit(3) must not find what an input has left.
   FreshProcess::Current()->Restore();
+}
+
+// Nothing would watch the destructors of the program and its libraries, which may remove a pid file.
+// They would run after this handler, since it is registered before the program's constructors.
+void SkipDestructors() {
+  static const pid_t searching = getpid();
+  on_exit(
+      [](int status, void* /*unused*/) {
+        if (getpid() == searching) JudgeAtExit(status);
+        std::fflush(nullptr);
+        _exit(status);
+      },
+      nullptr);
 }
 
 bool WantsLeakProbe(std::string_view input) {
@@ -272,10 +286,10 @@ void cmapsim_fuzz_load_1(const cmapsim_program_1* program) {
   }
 }
 
-// A fuzz target may still use its objects after `run`.
 void cmapsim_fuzz_construct_1() {
-  SetConstructing(g_is_fuzzer && g_program->target == nullptr,
-                  {g_program->profiler[0], g_program->profiler[1]});
+  if (!g_is_fuzzer) return;
+  SkipDestructors();
+  SetConstructing(true, {g_program->profiler[0], g_program->profiler[1]});
 }
 
 int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char** argv) {
