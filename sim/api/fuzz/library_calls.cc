@@ -99,6 +99,8 @@ cs_error_t TraceCall(std::string_view name, [[maybe_unused]] Handle handle, cons
   const LibcmapScope inside(true);
   const int64_t call = g_next_call++;
   if (name != "finalize" && name != "track_delete") ++RunningInput::Current()->tested().call_count;
+  RunningInput::Current()->tested().earlier_commands =
+      g_host->pretended().count(Pretence::kFailedCommand);
   WriteLine('>', call, [&](TraceWriter& line) { inputs(line.Word(name)); });
   // After a failed set-up libqb closes its socket twice, and another thread may have that number.
   bool& keeps_turn = g_host->tasks().current().keeps_turn;

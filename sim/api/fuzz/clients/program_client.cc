@@ -98,7 +98,7 @@ class ProgramClient : public Client {
     if (ending != EndingKind::kCrash) return ending == EndingKind::kExit;
     const std::string_view name = EndingOf(input.trace().text())->detail;
     const auto is_named = [name](int signal) { return name == SignalName(signal); };
-    if (HasLackedMemory() && (is_named(SIGABRT) || is_named(SIGTRAP))) return true;
+    if (HasReasonToGiveUp() && (is_named(SIGABRT) || is_named(SIGTRAP))) return true;
     return std::ranges::any_of(std::array{SIGTERM, SIGKILL, SIGINT, SIGALRM}, is_named) ||
            std::ranges::any_of(input.target().signals, is_named);
   }

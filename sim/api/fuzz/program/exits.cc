@@ -13,6 +13,7 @@
 
 #include "sim/api/fuzz/program/allocations.h"
 #include "sim/api/fuzz/program/program_heap.h"
+#include "sim/api/fuzz/running_input.h"
 #include "sim/host/calls/carry_out.h"
 
 // NOLINTBEGIN(bugprone-reserved-identifier,readability-redundant-declaration): for NDEBUG
@@ -83,8 +84,7 @@ bool HandlesMistake() {
          (*type == typeid(std::logic_error) || *type == typeid(std::out_of_range));
 }
 
-// Whether the program has a reason to end abnormally on purpose.
-bool MayGiveUp() { return InClient() && HasLackedMemory() && !HandlesMistake(); }
+bool MayGiveUp() { return InClient() && HasReasonToGiveUp() && !HandlesMistake(); }
 
 [[noreturn]] void GiveUp() { _exit(128 + SIGABRT); }
 
@@ -99,6 +99,11 @@ void AbortOnPurpose(Arguments... arguments) {
 // NOLINTNEXTLINE(bugprone-reserved-identifier): see allocations.h
 extern "C" int __wrap___cxa_atexit(void (*function)(void*), void* argument, void* file) {
   return Register({function, nullptr, argument}) ? 0 : abi::__cxa_atexit(function, argument, file);
+}
+
+bool HasReasonToGiveUp() {
+  return HasLackedMemory() || g_host->pretended().count(Pretence::kFailedCommand) >
+                                  RunningInput::Latest()->tested().earlier_commands;
 }
 
 Functions AbortFunctions() {

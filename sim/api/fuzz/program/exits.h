@@ -14,6 +14,9 @@ inline namespace fuzz {
 [[nodiscard]] Functions AbortFunctions();
 // The same for a trap. If this returns true, the handler of that real signal must return at once.
 [[nodiscard]] bool GivesUpAtTrap(int signal, const siginfo_t& info, ucontext_t& context);
+// Whether the program may end abnormally on purpose: an allocation has failed, or since its last
+// call of libcmap a command.
+[[nodiscard]] bool HasReasonToGiveUp();
 // While this holds, the program's constructors run. Each input then has the handlers of atexit(3)
 // that they register, and the fuzzer's own process has none of them but those in `fuzzers_code`.
 void SetConstructing(bool is_constructing, Memory fuzzers_code = {});
