@@ -118,6 +118,20 @@ filegroup(
 ]]
 
 sh_test(
+    name = "cc_forks_test",
+    size = "medium",
+    srcs = ["cc_forks_test.sh"],
+    data = [
+        "cc_testing.sh",
+        "fuzz_testing.sh",
+        ":fuzz_files",
+        "//fixtures/fuzz",
+        "//tools/tests:run_testing.sh",
+    ],
+    tags = NO_SANITIZER,
+)
+
+sh_test(
     name = "cc_services_test",
     size = "large",
     srcs = ["cc_services_test.sh"],

@@ -1,0 +1,33 @@
+#!/usr/bin/env bash
+# Tests programs of cmapsim-cc that start other processes.
+set -uo pipefail
+# shellcheck source=testing/cc_testing.sh
+source testing/cc_testing.sh
+cd "$work" || exit 1
+export ASAN_OPTIONS=symbolize=0 OUTSIDER=$$
+cmapsim-cc -o forks "$from/forks.c" -lcmap || exit 1
+
+# Without a change, nothing is blamed. One stored input then reaches the callback in each way.
+fuzz 77 forks 5000 -- none
+mv crash stop
+touch empty kept
+for way in daemon twice script polls-script orphan third-worker watches-helper leaves-thread \
+  inherits inherits-from-waiting commands; do
+  ends 0 ./forks empty -- $way
+  ends 77 ./forks stop -- $way
+  says 'key: app.stop'
+done
+[[ ! -e made ]] || fail commands 'a command has run'
+[[ -e kept ]] || fail destructor 'it has removed a real file'
+
+cc -o plain "$from/forks.c" -lcmap || exit 1
+./plain family alone >on-linux || fail family 'it has failed on Linux'
+ends 77 ./forks empty -- family
+sed -n "/^The end of the program's output/,/^\$/s/^  //p" "$work/err" | diff on-linux - ||
+  fail "$last" 'expected the output that it has on Linux'
+
+fuzz 2 forks 0 -- needs-command
+fuzz 2 forks 0 -- executes
+says 'the program needs execv,'
+says 'cmapsim fuzz --corosync -- PROGRAM'
+finish
