@@ -31,7 +31,7 @@ cmapsim-cc -rdynamic -o habits "$from/habits.c" -lcmap || exit 1
 mkdir small merged
 echo 1 >small/one
 exec 3<&- 4<&- 5<&- 6<&- 7<&- 8<&-
-for habit in closes closes-range closes-raw; do
+for habit in closes closes-listed closes-range closes-raw; do
   fuzz 0 habits 20 -- $habit 9<small/one
   says 'which cmapsim has learnt: app.level'
 done
@@ -50,7 +50,8 @@ says 'learnt: app.level, module.key'
 fuzz 0 habits 10 -- loads ./libblind.so
 says 'libblind.so calls libcmap and has no coverage counters'
 fuzz 2 habits 10 -- loads ./libeager.so
-says "libeager.so before \`main\`, and otherwise by SIGTERM"
+says 'note: an input has loaded ./libeager.so with dlopen'
+says 'Later it ended with status 5'
 
 # The summary shows how far the program got.
 fuzz 0 habits 200 -- gives-up
