@@ -9,12 +9,12 @@
 #include "sim/api/fuzz/program/allocations.h"
 #include "sim/api/fuzz/program/deadlocks.h"
 #include "sim/api/fuzz/program/exits.h"
-#include "sim/api/fuzz/program/forks.h"
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/leak_probe.h"
 #include "sim/api/fuzz/program/learning.h"
 #include "sim/api/fuzz/program/streams.h"
 #include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/search/forks.h"
 #include "sim/api/fuzz/services/connections.h"
 #include "sim/plan/host_calls.h"
 

@@ -7,10 +7,10 @@
 
 #include "sim/api/fuzz/inputs/corosync_keys.h"
 #include "sim/api/fuzz/inputs/input.h"
-#include "sim/api/fuzz/program/forks.h"
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/users.h"
 #include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/search/forks.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/service/cmap/rules.h"
 

@@ -1,4 +1,4 @@
-#include "sim/api/fuzz/program/forks.h"
+#include "sim/api/fuzz/search/forks.h"
 
 #include <sys/mman.h>
 
