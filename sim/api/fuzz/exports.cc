@@ -48,6 +48,11 @@ void CheckExports(const LoadedFile& own) {
   if (!checked) Refuse(checked.error());
 }
 
+bool ConnectsToOtherService(const LoadedFile& file) {
+  return file.ImportsOne("corosync_cfg_") || file.ImportsOne("cpg_") ||
+         file.ImportsOne("quorum_") || file.ImportsOne("votequorum_");
+}
+
 void WatchExit() {
   static const pid_t searching = getpid();
   on_exit(
@@ -60,6 +65,7 @@ void WatchExit() {
 // The C library passes the program's arguments.
 [[gnu::constructor]] void AdoptProcess(int argc, char** argv) {
   const std::vector<LoadedFile> files = LoadedFile::All();
+  if (std::ranges::any_of(files, &ConnectsToOtherService)) NoteOtherServices();
   if (!AdoptProgram(files)) return;
   if (dlsym(RTLD_NEXT, "poll") == nullptr)
     Refuse("the C library is linked before cmapsim-fuzz; expected -lc after it, or not at all");

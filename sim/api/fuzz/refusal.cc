@@ -4,7 +4,6 @@
 #include <execinfo.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <array>
 #include <csignal>
 #include <cstdio>
@@ -12,7 +11,6 @@
 #include <filesystem>
 #include <fstream>
 
-#include "sim/api/fuzz/loaded_file.h"
 #include "sim/api/fuzz/output.h"
 #include "sim/core/process/proc.h"
 #include "sim/host/calls/call_watch.h"
@@ -24,6 +22,7 @@ inline namespace fuzz {
 namespace {
 
 void (*g_on_refusal)(std::string_view) = nullptr;
+constinit bool g_needs_corosync = false;
 
 // AFL++ discards a target's output, and takes any exit for the end of an ordinary input. So the
 // message goes to its own standard error, and its fork server ends, which is a copy of this
@@ -77,21 +76,15 @@ void WatchOrSaySo() {
       "valgrind; so a call that it does not intercept in the C library reaches the machine");
 }
 
+void NoteOtherServices() { g_needs_corosync = true; }
+
 // Only with the real corosync does a world have the other services, and does it follow a daemon that
 // has left the foreground.
 std::string CommandForWorld() {
-  const auto imports_service = [](const LoadedFile& file) {
-    const auto imports = file.Imports();
-    const auto has = [&imports](const char* name) { return imports.contains(name); };
-    return has("corosync_cfg_initialize") || has("cpg_initialize") || has("cpg_model_initialize") ||
-           has("quorum_initialize") || has("quorum_model_initialize") || has("sam_initialize") ||
-           has("votequorum_initialize");
-  };
   const bool is_child =
       g_host != nullptr && g_host->pretended().count(Pretence::kContinuedAsChild) > 0;
-  return is_child || std::ranges::any_of(LoadedFile::All(), imports_service)
-             ? "`cmapsim fuzz --corosync -- PROGRAM`"
-             : "`cmapsim fuzz -- PROGRAM`";
+  return is_child || g_needs_corosync ? "`cmapsim fuzz --corosync -- PROGRAM`"
+                                      : "`cmapsim fuzz -- PROGRAM`";
 }
 
 void RefuseCall(std::string_view lacking) {

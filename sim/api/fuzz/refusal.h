@@ -16,6 +16,8 @@ void OnRefusal(void (*note)(std::string_view problem));
 
 // Watches the system calls of this thread, or says once that it cannot.
 void WatchOrSaySo();
+// The program imports a function of cfg, CPG, quorum or votequorum.
+void NoteOtherServices();
 // The command that fuzzes a plain build of this program, in backquotes.
 [[nodiscard]] std::string CommandForWorld();
 // Refuses what the client needs and may not have, and shows the client's stack.
