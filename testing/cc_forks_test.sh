@@ -27,6 +27,8 @@ sed -n "/^The end of the program's output/,/^\$/s/^  //p" "$work/err" | diff on-
   fail "$last" 'expected the output that it has on Linux'
 
 fuzz 2 forks 0 -- needs-command
+fuzz 2 forks 0 -- awaits-exec
+says 'the program needs execv,'
 fuzz 2 forks 0 -- executes
 says 'the program needs execv,'
 says 'cmapsim fuzz --corosync -- PROGRAM'

@@ -57,13 +57,19 @@ bool HasExitedWell(const RunEnding& ending) {
          !ending.tested.was_stopped;
 }
 
-// Of two sides with equal calls, one that just exits has only started the other. If neither has
-// connected, the other one's ending tells the user why.
+// If no side connects, the user learns most from one that fails or is refused, and least from one
+// that just exits.
+int WorthOfEnding(const RunEnding& ending) {
+  return HasExitedWell(ending) ? 0 : ending.tested.was_stopped ? 1 : 2;
+}
+
+// Of two sides with equal calls, one that just exits has only started the other.
 bool IsBetter(const RunEnding& ending, const RunEnding& best) {
   const uint64_t calls = ending.tested.call_count;
   if (ending.tested.has_connected != best.tested.has_connected) return ending.tested.has_connected;
   if (calls != best.tested.call_count) return calls > best.tested.call_count;
-  return HasExitedWell(best) && (calls == 0 ? !HasExitedWell(ending) : ending.tested.was_stopped);
+  if (calls == 0) return WorthOfEnding(ending) > WorthOfEnding(best);
+  return HasExitedWell(best) && ending.tested.was_stopped;
 }
 
 // Varies the earliest forks first. `others` are the sides to try beside ForkSide::kParent.
