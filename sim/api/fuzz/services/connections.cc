@@ -23,8 +23,7 @@ constexpr uint64_t kRingStep = 4;
 std::deque<ServiceConnection> g_connections;
 std::optional<ClusterView> g_cluster;  // made when it is needed
 constinit uint64_t g_ring = 0;
-constinit bool g_imports_services = false;
-constinit bool g_names_votequorum = false;
+constinit bool g_needs_cluster_keys = false;
 
 std::string_view ServiceOf(std::string_view function) {
   return function.substr(0, function.find('_'));
@@ -241,18 +240,16 @@ void ServeOtherServices(const LoadedFile& file) {
     served.merge(more);
   for (const std::string_view name : file.Imports()) {
     if (!IsOfServedLibrary(name)) continue;
-    g_imports_services = true;
+    g_needs_cluster_keys = true;
     if (served.contains(name)) continue;
     if (std::ranges::count(g_unserved, name) == 0) g_unserved.push_back(name);
     served[name] = Address(kRefusals.at(std::ranges::find(g_unserved, name) - g_unserved.begin()));
   }
   file.Rebind(served);
-  g_names_votequorum = g_names_votequorum || NamesKeyOfVotequorum(file);
+  g_needs_cluster_keys = g_needs_cluster_keys || NamesKeyOfVotequorum(file);
 }
 
-bool ImportsOtherServices() { return g_imports_services; }
-
-bool NeedsClusterKeys() { return g_imports_services || g_names_votequorum; }
+bool NeedsClusterKeys() { return g_needs_cluster_keys; }
 
 }  // namespace fuzz
 }  // namespace cmapsim

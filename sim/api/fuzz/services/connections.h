@@ -96,9 +96,8 @@ void FollowCluster();
 [[nodiscard]] Functions NameFunctions();
 // Gives the file all of these, and refusals for the other functions of those libraries.
 void ServeOtherServices(const LoadedFile& file);
-// Whether one of those files imports a function of cfg, CPG, quorum or votequorum.
-[[nodiscard]] bool ImportsOtherServices();
-// Whether one does so, or names a key of votequorum. It then needs inputs/cluster_keys.h.
+// Whether one of those files uses these services, or names a key of votequorum. The program then
+// gets the first keys of inputs/cluster_keys.h.
 [[nodiscard]] bool NeedsClusterKeys();
 
 }  // namespace fuzz

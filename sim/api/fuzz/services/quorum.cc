@@ -98,7 +98,9 @@ cs_error_t GetVotes(uint32_t id, votequorum_info& info) {
   info.total_votes = votes.of_nodes + (is_local && device_votes ? votes.of_device : 0);
   info.qdevice_votes = votes.of_device;
   device.name.copy(info.qdevice_name, device.name.size());
-  info.node_expected_votes = info.highest_expected = votes.expected;
+  info.highest_expected = votes.expected;
+  // The other nodes have no registered device.
+  info.node_expected_votes = is_local ? votes.expected : std::max(votes.configured, votes.of_nodes);
   info.flags = VOTEQUORUM_INFO_QUORATE | votes.flags | (is_local ? device.flags : 0);
   const bool is_pair = (info.flags & VOTEQUORUM_INFO_TWONODE) != 0 && cluster.ids.size() <= 2;
   // The cluster stays quorate, whatever an input does to the keys.
