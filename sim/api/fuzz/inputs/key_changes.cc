@@ -175,11 +175,14 @@ bool KeyChanges::IsOfRemovedLink(std::string_view key) const {
 
 // The nodelist -----------------------------------------------------------------------------------
 
+// Only the last node ever goes, so the search begins at the last result.
 uint32_t KeyChanges::CountNodes() const {
-  uint32_t count = 0;
-  while (Find(OfNode(count, "ring0_addr")) != nullptr || Find(OfNode(count, "nodeid")) != nullptr)
-    ++count;
-  return count;
+  const auto exists = [this](uint32_t place) {
+    return Find(OfNode(place, "ring0_addr")) != nullptr || Find(OfNode(place, "nodeid")) != nullptr;
+  };
+  while (counted_nodes_ > 0 && !exists(counted_nodes_ - 1)) --counted_nodes_;
+  while (exists(counted_nodes_)) ++counted_nodes_;
+  return counted_nodes_;
 }
 
 bool KeyChanges::HasNodeWith(std::string_view field, const Value& value) const {

@@ -77,9 +77,10 @@ class KeyChanges {
   Plan& plan_;
   Nanos now_ns_ = kBeforeStart;
   ChangedKeys changed_first_;
-  ChangedKeys changed_;          // also those
-  std::set<uint32_t> left_;      // ids of nodes
-  std::vector<int32_t> peers_;   // that are connected
+  ChangedKeys changed_;         // also those
+  std::set<uint32_t> left_;     // ids of nodes
+  std::vector<int32_t> peers_;  // that are connected
+  mutable uint32_t counted_nodes_ = 0;
   std::vector<size_t> reloads_;  // indices of steps
 };
 
