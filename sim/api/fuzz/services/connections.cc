@@ -10,7 +10,6 @@
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/running_input.h"
-#include "sim/api/fuzz/services/quorum_device.h"
 #include "sim/host/calls/host_call.h"
 
 namespace cmapsim {
@@ -22,6 +21,7 @@ constexpr uint64_t kRingStep = 4;
 
 std::deque<ServiceConnection> g_connections;
 std::optional<ClusterView> g_cluster;  // made when it is needed
+QuorumDevice g_device;
 constinit uint64_t g_ring = 0;
 constinit bool g_needs_cluster_keys = false;
 
@@ -116,6 +116,8 @@ const ClusterView& TheCluster() {
   return *g_cluster;
 }
 
+QuorumDevice& TheDevice() { return g_device; }
+
 std::deque<ServiceConnection>& ServiceConnections() { return g_connections; }
 
 void ServiceConnection::Send(EventSocket::Event event, Nanos delay_ns) const {
@@ -126,7 +128,7 @@ void BeginServices() {
   g_connections.clear();
   g_cluster.reset();
   g_ring = 1;
-  ForgetDevice();
+  g_device = {};
 }
 
 void FollowCluster() {
@@ -134,7 +136,8 @@ void FollowCluster() {
   const bool is_alive = g_host->service().alive();
   if (before && is_alive && TheCluster().ids == before->ids)
     return void(g_cluster->ring = g_ring = before->ring);
-  is_alive ? AwaitDeviceInNewRing() : ForgetDevice();
+  if (!is_alive) g_device = {};
+  g_device.AwaitInNewRing(TheKeys());
   for (ServiceConnection& connection : g_connections) {
     if (!connection.IsAlive()) continue;
     if (!is_alive) {
@@ -236,8 +239,7 @@ extern "C" int __wrap_getsockopt(int fd, int level, int option, void* value, soc
 void ServeOtherServices(const LoadedFile& file) {
   Functions served = NameFunctions();
   served["getsockopt"] = Address(&__wrap_getsockopt);
-  for (Functions more : {CfgFunctions(), CpgFunctions(), QuorumFunctions(), DeviceFunctions()})
-    served.merge(more);
+  for (Functions more : {CfgFunctions(), CpgFunctions(), QuorumFunctions()}) served.merge(more);
   for (const std::string_view name : file.Imports()) {
     if (!IsOfServedLibrary(name)) continue;
     g_needs_cluster_keys = true;

@@ -16,12 +16,14 @@
 #include "sim/api/fuzz/inputs/cluster_view.h"
 #include "sim/api/fuzz/loaded_file.h"
 #include "sim/api/fuzz/services/event_socket.h"
+#include "sim/api/fuzz/services/quorum_device.h"
 
 namespace cmapsim {
 inline namespace fuzz {
 
 [[nodiscard]] const KeyReader& TheKeys();  // as the service has them now
 [[nodiscard]] const ClusterView& TheCluster();
+[[nodiscard]] QuorumDevice& TheDevice();
 
 struct ServiceConnection {
   // Queues a call of a callback.

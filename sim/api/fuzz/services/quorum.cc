@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "sim/api/fuzz/services/connections.h"
-#include "sim/api/fuzz/services/quorum_device.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -43,7 +42,7 @@ void SendVotes(ServiceConnection& to, uint64_t context) {
   NodeIds ids = TheCluster().ids;
   std::vector<votequorum_node_t> nodes;
   for (const uint32_t id : ids) nodes.push_back({id, VOTEQUORUM_NODESTATE_MEMBER});
-  if (!StatusOfDevice().name.empty()) nodes.push_back({VOTEQUORUM_QDEVICE_NODEID, 0});
+  if (!TheDevice().name().empty()) nodes.push_back({VOTEQUORUM_QDEVICE_NODEID, 0});
   to.Send(
       [=, &to, notify = given.votequorum_nodelist_notify_fn, ring = TheCluster().ring]() mutable {
         if (notify != nullptr) notify(to.handle, context, {ids[0], ring}, ids.size(), ids.data());
@@ -89,23 +88,37 @@ cs_error_t GetVotes(uint32_t id, votequorum_info& info) {
   info = {};
   if (node == nullptr) return CS_ERR_NOT_EXIST;
   const ClusterVotes votes = ReadVotes(TheKeys(), cluster);
-  const DeviceStatus device = StatusOfDevice();
   const bool is_local = node->id == cluster.local_id;
-  const bool device_votes = (device.flags & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE) != 0;
+  const unsigned device_flags = is_local ? TheDevice().Flags() : 0;
+  const bool device_votes = (device_flags & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE) != 0;
   info.node_id = node->id;
   info.node_state = VOTEQUORUM_NODESTATE_MEMBER;
   info.node_votes = node->votes;
-  info.total_votes = votes.of_nodes + (is_local && device_votes ? votes.of_device : 0);
+  info.total_votes = votes.of_nodes + (device_votes ? votes.of_device : 0);
   info.qdevice_votes = votes.of_device;
-  device.name.copy(info.qdevice_name, device.name.size());
+  TheDevice().name().copy(info.qdevice_name, sizeof info.qdevice_name);
   info.highest_expected = votes.expected;
   // The other nodes have no registered device.
   info.node_expected_votes = is_local ? votes.expected : std::max(votes.configured, votes.of_nodes);
-  info.flags = VOTEQUORUM_INFO_QUORATE | votes.flags | (is_local ? device.flags : 0);
+  info.flags = VOTEQUORUM_INFO_QUORATE | votes.flags | device_flags;
   const bool is_pair = (info.flags & VOTEQUORUM_INFO_TWONODE) != 0 && cluster.ids.size() <= 2;
   // The cluster stays quorate, whatever an input does to the keys.
   info.quorum = is_pair ? 1 : std::min(votes.expected / 2 + 1, info.total_votes);
   return CS_OK;
+}
+
+// libvotequorum checks the names before it looks at the handle.
+cs_error_t AskDevice(std::string_view function, uint64_t handle,
+                     std::initializer_list<std::string_view> names, const Answer& answer) {
+  const auto is_invalid = [](std::string_view name) {
+    return name.empty() || name.size() >= VOTEQUORUM_QDEVICE_MAX_NAME_LEN;
+  };
+  return std::ranges::any_of(names, is_invalid) ? CS_ERR_INVALID_PARAM
+                                                : Ask(function, handle, answer);
+}
+
+bool IsCurrent(votequorum_ring_id_t ring) {
+  return ring.nodeid == TheCluster().ids[0] && ring.seq == TheCluster().ring;
 }
 
 }  // namespace
@@ -135,6 +148,25 @@ Functions QuorumFunctions() {
                 [&connection, context](const NodeIds&) { SendVotes(connection, context); })),
       CMAPSIM_ASKED(votequorum_trackstop, (auto handle),
                     std::exchange(connection.on_members, nullptr) ? CS_OK : CS_ERR_NOT_EXIST),
+      CMAPSIM_SERVED(
+          votequorum_qdevice_register, (auto handle, auto name),
+          AskDevice(function, handle, {name}, [=](auto&) { return TheDevice().Register(name); })),
+      CMAPSIM_SERVED(
+          votequorum_qdevice_unregister, (auto handle, auto name),
+          AskDevice(function, handle, {name}, [=](auto&) { return TheDevice().Unregister(name); })),
+      CMAPSIM_SERVED(votequorum_qdevice_update, (auto handle, auto name, auto new_name),
+                     AskDevice(function, handle, {name, new_name},
+                               [=](auto&) { return TheDevice().Rename(name, new_name); })),
+      CMAPSIM_SERVED(
+          votequorum_qdevice_master_wins, (auto handle, auto name, auto allows),
+          AskDevice(function, handle, {name},
+                    [=](auto&) { return TheDevice().SetMasterWins(name, allows != 0); })),
+      CMAPSIM_SERVED(votequorum_qdevice_poll, (auto handle, auto name, auto votes, auto ring),
+                     AskDevice(function, handle, {name},
+                               [=](auto&) {
+                                 return TheDevice().Poll(name, votes != 0, IsCurrent(ring),
+                                                         TheKeys());
+                               })),
   };
 }
 
