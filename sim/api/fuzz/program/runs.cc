@@ -1,5 +1,7 @@
 #include "sim/api/fuzz/program/runs.h"
 
+#include <sys/mman.h>
+
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
