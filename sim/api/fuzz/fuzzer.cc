@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "sim/api/fuzz/chosen_faults.h"
 #include "sim/api/fuzz/connection_heap.h"
 #include "sim/api/fuzz/crash_signals.h"
 #include "sim/api/fuzz/engine.h"
@@ -11,6 +12,7 @@
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/search/verdict.h"
 #include "sim/api/fuzz/search_summary.h"
+#include "sim/api/fuzz/services/connections.h"
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/plan/client/cmap_api.h"
@@ -98,6 +100,8 @@ void Fuzzer::SetTarget(const cmapsim_fuzz_target& given, InputFormat format) {
     Refuse(
         "cmapsim_fuzz_target: faults has CMAPSIM_ALLOCATIONS; expected a target that is built with "
         "cmapsim-cc");
+  KeepChosenFaults(*target);
+  target->has_cluster_keys = NeedsClusterKeys();
   given_ = given;
   given_keys_.assign(given.keys, given.keys + target->keys.size());
   SetTarget(*std::move(target));

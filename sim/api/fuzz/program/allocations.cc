@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "sim/api/fuzz/chosen_faults.h"
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/program_heap.h"
 #include "sim/api/fuzz/running_input.h"
@@ -25,7 +26,8 @@ bool AllocationFails(std::string_view function) {
   const HarnessScope harness;
   g_has_failed = true;
   RunningInput::Current()->NoteBeyondPlan("allocation " + std::to_string(g_allocations) +
-                                          " of the program's own code has failed");
+                                          " of the program's own code has failed; " +
+                                          AdviceOnAllocations(RunningInput::Current()->target()));
   RunningInput::Current()->NoteInjection();
   g_host->lines()
       .Line(function)

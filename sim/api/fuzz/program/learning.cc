@@ -10,6 +10,7 @@
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/users.h"
 #include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/running_input.h"
 #include "sim/api/fuzz/search/forks.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/service/cmap/rules.h"
@@ -40,10 +41,24 @@ bool IsFirstKey(std::string_view name) {
   return MapOfKey(name) != kIcmap || g_first_map->Peek(name);
 }
 
+// Such a statistic comes and goes with its node, which a run that teaches has added.
+bool IsOfLaterLink(std::string_view name) {
+  const auto has_it = [name](const cmap::Service& service) {
+    bool is_found = false;
+    service.ForEachKey(kStatsMap,
+                       [&](std::string_view each, const auto&) { is_found |= each == name; });
+    return is_found;
+  };
+  return name.starts_with("stats.knet.node") && RunningInput::Current() != nullptr &&
+         !has_it(*g_first_map) && has_it(g_host->service().maps());
+}
+
 // Returns null if no input can change the key.
 Lessons::Key* AddLesson(std::string_view name, ValueType type) {
-  // The statistics of a connection go with it.
-  if (!cmap::IsKeyName(name) || name.starts_with("stats.ipcs.service")) return nullptr;
+  // The statistics of a connection go with it. The actions on this key make connections.
+  if (name.starts_with("stats.ipcs.service"))
+    return AddLesson("stats.ipcs.global.active", ValueType::kUInt64);
+  if (!cmap::IsKeyName(name) || IsOfLaterLink(name)) return nullptr;
   const auto known = std::span(g_lessons->keys).first(g_lessons->count);
   const auto at = std::ranges::find(
       known, name, [](const auto& each) { return std::string_view(each.name.data()); });
@@ -154,7 +169,7 @@ RunEnding TrySides(FuzzTarget& target, const LearningRun& run) {
 
 void Learn(FuzzTarget& target, const LearningRun& explore, const LearningRun& run) {
   constexpr int kMostRuns = 6;
-  const cmap::KeyTable first_keys = cmap::FirstKeysOf(target.first);
+  const cmap::KeyTable first_keys = cmap::FirstKeysOf(FirstPlanOf(target));
   const cmap::Service first_map(first_keys);
   g_first_map = &first_map;
   g_lessons = new (Reserve(sizeof(Lessons), MAP_SHARED)) Lessons;

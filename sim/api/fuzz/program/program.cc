@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "sim/api/fuzz/chosen_faults.h"
 #include "sim/api/fuzz/engine.h"
 #include "sim/api/fuzz/guards/link.h"
 #include "sim/api/fuzz/guards/real_runs.h"
@@ -66,7 +67,10 @@ Plan ReadFirstKeys() {
   Plan first;
   first.keys = given->keys;
   first.added_keys = given->added_keys;
+  first.removed_keys = given->removed_keys;
   first.corosync = given->corosync;
+  for (const std::string& name : cmap::IdleRemovals(first))
+    Say("note: " + name + " in `removed_keys` had no effect: a fresh corosync has no such key");
   if (first != *given)
     Say("note: CMAPSIM_FUZZ_PLAN gives only the first keys and corosync's version; inputs choose "
         "the rest of a plan");
@@ -172,9 +176,11 @@ int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char
   FreshProcess::Make(std::move(kept), g_command.of_program.data());
   SetHandWritten(g_program->target);
   FuzzTarget& target = MainTarget() = *ReadTarget({.run = &RunMain}, InputFormat::kSecond);
+  target.has_cluster_keys = NeedsClusterKeys();
   target.is_main = true;
   target.first = ReadFirstKeys();
   if (g_program->target == nullptr) {
+    KeepChosenFaults(target);
     Learn(target, &Explore, &TryInput);
     SearchSummary::Get().AddTarget(target);
     NoteEmptyInput(TryInput(""));
