@@ -131,10 +131,10 @@ sh_test(
     tags = NO_SANITIZER,
 )
 
-sh_test(
-    name = "cc_services_test",
+[sh_test(
+    name = name,
     size = "large",
-    srcs = ["cc_services_test.sh"],
+    srcs = [name + ".sh"],
     data = [
         "cc_testing.sh",
         "fuzz_testing.sh",
@@ -145,7 +145,10 @@ sh_test(
         "@system//:corosync_daemon",
     ],
     tags = NO_SANITIZER,
-)
+) for name in [
+    "cc_node_test",
+    "cc_services_test",
+]]
 
 # Sanitizers have a malloc of their own, which must come before cmapsim's.
 cc_test(

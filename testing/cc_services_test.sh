@@ -41,12 +41,13 @@ $(sed -E 's/ \(u([0-9]+)\) = / uint\1:/; s/ \(str\) = (.*)/ string:"\1"/; s/([^ 
   done
 }
 
-compare '' 'wait_for_all: 1; last_man_standing: 1' 1 -- groups messages threads quorum votes links
+compare '' 'wait_for_all: 1; last_man_standing: 1' 1 -- groups messages threads quorum votes links device node
 compare '' 'last_man_standing: 1; auto_tie_breaker: 1' '2; ring1_addr: 10.1.0.2' \
-  '1; ring1_addr: 10.1.0.1; quorum_votes: 2' '3; ring1_addr: 10.1.0.3' -- groups quorum votes links
-compare 'transport: udpu' 'two_node: 1' 1 2 -- votes links
+  '1; ring1_addr: 10.1.0.1; quorum_votes: 2' '3; ring1_addr: 10.1.0.3' -- groups quorum votes links node
+compare 'transport: udpu' 'two_node: 1' 1 2 -- votes links node
 compare '' 'two_node: 1; auto_tie_breaker: 1; wait_for_all: 0; allow_downscale: 1' 1 2 -- votes
 compare '' 'auto_tie_breaker: 1; expected_votes: 4' 1 2 3 -- votes
-compare '' 'device {; model: net; }' 1 2 3 -- votes
+compare '' 'device {; model: net; }' 1 2 3 -- votes device node
+compare '' 'device {; model: net; votes: 1; }' 1 2 -- device node
 
 finish

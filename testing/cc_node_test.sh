@@ -1,0 +1,50 @@
+#!/usr/bin/env bash
+# A program of cmapsim-cc on its node: its user, its statistics, the faults that a search injects,
+# and the first keys in the plan of a finding.
+set -uo pipefail
+# shellcheck source=testing/cc_testing.sh
+source testing/cc_testing.sh
+cd "$work" || exit 1
+
+program=(-Wall -Wextra -Werror "$from/on_node.c" -lcmap)
+gcc -o plain "${program[@]}" && cmapsim-cc -o fuzzer "${program[@]}" || exit 1
+: >empty
+export ASAN_OPTIONS=symbolize=0 # no stack is needed
+
+as_user=()
+((EUID != 0)) || as_user=(unshare --map-user=7 --map-group=7)
+ends 77 "${as_user[@]}" ./fuzzer empty -- root
+says 'ran as root'
+ends 77 "${as_user[@]}" ./fuzzer empty -- user
+
+fuzz 1 fuzzer 3000 -- careless
+says 'CMAPSIM_FUZZ_FAULTS=delays,errors searches without failed allocations'
+CMAPSIM_FUZZ_FAULTS=delays,errors ends 0 ./fuzzer crash -- careless
+CMAPSIM_FUZZ_FAULTS=allocations ends 1 ./fuzzer crash -- careless
+CMAPSIM_FUZZ_FAULTS=delay fuzz 2 fuzzer 200
+says '"delay" is no kind of faults; expected some of delays,signals,errors,allocations'
+export CMAPSIM_FUZZ_FAULTS=none
+fuzz 0 fuzzer 200
+says 'and 0 had a fault injected'
+
+# The plan of each finding repeats it without the fuzzer.
+for scene in link peer nameless; do
+  write_plan 'added_keys: [{key: nodelist.node.0.nodeid, value: uint32:1}]'
+  CMAPSIM_FUZZ_PLAN=plan.yaml fuzz 77 fuzzer 20000 -- "$scene"
+  take_plan
+  [[ $err != *internal_configuration* ]] || fail "$last" 'the plan has the whole map' "$err"
+  run 1 --plan=plan.yaml -- ./plain "$scene"
+  says SIGABRT
+done
+
+idle="totem.tokn in \`removed_keys\` had no effect"
+write_plan 'removed_keys: [totem.cluster_name, runtime.force_gather, totem.tokn]'
+CMAPSIM_FUZZ_PLAN=plan.yaml ends 77 ./fuzzer empty -- nameless
+says "$idle"
+run 1 --plan=plan.yaml -- ./plain nameless
+says "$idle"
+run 0 --corosync --plan=plan.yaml -- corosync-cmapctl runtime.force runtime.blackbox.dump_state
+prints_just 'runtime.blackbox.dump_state (str) = no'
+says 'corosync refuses to remove the initial key totem.cluster_name: CS_ERR_ACCESS'
+
+finish
