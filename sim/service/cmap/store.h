@@ -38,8 +38,8 @@ class KeyTable {
            std::vector<std::string> read_only_keys = {}, CorosyncRelease release = kUsualRelease);
   // The corosync that begins with these keys.
   [[nodiscard]] const ReleaseRow& release() const { return RowOf(content_->release); }
-  // The table that these changes make of this one. The two share all other keys, so the cost depends
-  // only on the number of changes.
+  // The table that these changes make of this one. The two share all other keys, so the cost
+  // depends only on the number of changes.
   [[nodiscard]] KeyTable With(const Changes& changes) const;
   // In the order in which they were given, and the changed ones last. As in plans, a string has no
   // final NUL, here and in Find.
