@@ -27,6 +27,10 @@ int SetOption(ServiceSocket& socket, int level, int option, const void* value, s
 ssize_t Send(HostCall& call, VirtualFile& file, const void* bytes, size_t size, int flags);
 // writev(2) and sendmsg(2): sends the parts as one message.
 ssize_t SendParts(HostCall& call, VirtualFile& file, std::span<const iovec> parts, int flags);
+// sendmsg(2), and sendto(2) with an address.
+ssize_t SendMessage(HostCall& call, ServiceSocket& socket, const msghdr& message, int flags);
+ssize_t SendTo(VirtualHost& host, ServiceSocket& socket, size_t bytes, const sockaddr* address,
+               socklen_t size);
 // recv(2) and read(2).
 ssize_t Receive(HostCall& call, VirtualFile& file, void* out, size_t size, int flags);
 // recvmsg(2), with the sender's credentials if SO_PASSCRED is set.
@@ -68,12 +72,12 @@ int WaitInEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos tim
   return reinterpret_cast<intptr_t>(stream) >= Descriptors::kFirst + Descriptors::kMost &&
          g_host->runs_process();
 }
-// fopen(3) of a real file. A mode that writes needs a world, and so does a device. Returns null on
-// failure.
+// fopen(3). Without the idle machine, a mode that writes needs a world, and so does a device.
+// Returns null on failure.
 FILE* OpenStream(VirtualHost& host, const char* path, const char* mode);
-// A whole process may send its standard streams to /dev/null or to each other, which changes
-// nothing. Any other freopen(3) or dup2(2) needs a world.
-FILE* ReopenStream(VirtualHost& host, const char* path, FILE* stream);
+// Without the idle machine, a whole process may send its standard streams to /dev/null or to each
+// other, which changes nothing. Any other freopen(3) or dup2(2) needs a world.
+FILE* ReopenStream(VirtualHost& host, const char* path, const char* mode, FILE* stream);
 [[nodiscard]] bool IsSilencing(VirtualHost& host, int fd, int at);
 // Notes the descriptor of a real directory that a whole process has opened, and returns it.
 DIR* NoteDirectory(VirtualHost& host, DIR* stream);
@@ -81,6 +85,9 @@ DIR* NoteDirectory(VirtualHost& host, DIR* stream);
 int CloseStream(VirtualHost& host, FILE* stream);
 // close_range(2), which fails with -1 and errno. Only a program with a main may call it.
 int CloseRange(VirtualHost& host, unsigned first, unsigned last, int flags);
+// fcntl(2) and ioctl(2) of an open virtual descriptor.
+int ControlFile(VirtualHost& host, int fd, int command, long argument);
+int ControlDevice(VirtualHost& host, int fd, unsigned long request, int* argument);
 // fstat(2).
 int Stat(VirtualHost& host, VirtualFile& file, struct stat* out);
 // ftruncate(2), or posix_fallocate(3) if `only_grows`.

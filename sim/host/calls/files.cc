@@ -1,4 +1,5 @@
 // Opens, describes, controls and closes files.
+#include <stdio_ext.h>
 #include <sys/syscall.h>
 #include <sys/sysmacros.h>
 
@@ -6,9 +7,9 @@
 #include <cstring>
 #include <memory>
 
-#include "sim/core/text.h"
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/files/pipe.h"
+#include "sim/host/idle/open_files.h"
 #include "sim/host/injection/definitions.h"
 
 namespace cmapsim {
@@ -28,27 +29,47 @@ int Open(VirtualHost& host, const VirtualPath& at, const ShmEntry& entry, int fl
   return host.descriptors().Open(std::move(file), flags & O_CLOEXEC);
 }
 
-int Control(VirtualHost& host, VirtualFile& file, int command, long argument) {
-  if (command == F_GETFD) return file.closes_on_exec ? FD_CLOEXEC : 0;
+// Whether a real call must be checked here, because the idle machine will not see it.
+bool IsUnwatched() { return InFuzzedClient() && !g_host->has_idle_machine(); }
+
+bool IsStandard(FILE* stream) { return stream == stdin || stream == stdout || stream == stderr; }
+
+// The idle machine has the rest of /dev/shm.
+bool IsOfService(const VirtualPath& at) {
+  return !g_host->has_idle_machine() || !at.view().starts_with("/dev/shm/") ||
+         g_host->service().FindConnection(at.view()) >= 0;
+}
+
+}  // namespace
+
+int ControlFile(VirtualHost& host, int fd, int command, long argument) {
+  VirtualFile& file = *host.descriptors().Find(fd);
+  auto* const plain = file.As<PlainFile>();
+  if (command == F_GETFD) return host.descriptors().ClosesOnExec(fd) ? FD_CLOEXEC : 0;
   if (command == F_GETFL && file.As<OpenDirectory>() == nullptr) {
     const auto* const end = file.As<PipeEnd>();
     const int access = end == nullptr ? O_RDWR : end->reads() ? O_RDONLY : O_WRONLY;
-    return access | (file.nonblocking ? O_NONBLOCK : 0);
+    return (plain != nullptr ? plain->flags : access) | (file.nonblocking ? O_NONBLOCK : 0);
   }
   if (command != F_SETFD && command != F_SETFL) host.NeedWorld("fcntl with this command");
-  if (command == F_SETFD) file.closes_on_exec = (argument & FD_CLOEXEC) != 0;
+  if (command == F_SETFD) host.descriptors().ClosesOnExec(fd) = (argument & FD_CLOEXEC) != 0;
   if (command == F_SETFL) file.nonblocking = (argument & O_NONBLOCK) != 0;
+  if (command == F_SETFL && plain != nullptr)
+    plain->flags = (plain->flags & ~O_APPEND) | static_cast<int>(argument & O_APPEND);
   return 0;
 }
 
-int ControlDevice(VirtualHost& host, VirtualFile& file, unsigned long request, int* argument) {
+int ControlDevice(VirtualHost& host, int fd, unsigned long request, int* argument) {
+  VirtualFile& file = *host.descriptors().Find(fd);
   if (request == FIOCLEX || request == FIONCLEX) {
-    file.closes_on_exec = request == FIOCLEX;
+    host.descriptors().ClosesOnExec(fd) = request == FIOCLEX;
   } else if (request == FIONBIO && argument != nullptr) {
     file.nonblocking = *argument != 0;
   } else if (request == FIONREAD && argument != nullptr &&
              (file.IsSocket() || file.As<PipeEnd>() != nullptr)) {
     *argument = file.BytesToRead();
+  } else if (auto* const plain = file.As<PlainFile>()) {
+    return plain->Control(static_cast<unsigned>(request), argument);
   } else if (host.runs_process() && (request == TCGETS || request == TIOCGWINSZ)) {
     return -ENOTTY;
   } else {
@@ -57,38 +78,11 @@ int ControlDevice(VirtualHost& host, VirtualFile& file, unsigned long request, i
   return 0;
 }
 
-constexpr char kOwnDescriptors[] = "/proc/self/fd";
-
-bool ListsOwnDescriptors(const char* path) {
-  static_assert(kClientPid == 4242);
-  VirtualPath at;
-  return !IsEmptyPath(path) && path[0] == '/' && at.Append(path) &&
-         (at.view() == kOwnDescriptors || at.view() == "/proc/4242/fd");
-}
-
-// The list of the process's descriptors lacks those of the harness.
-dirent* ReadRealDirectory(const Descriptors& descriptors, DIR* stream) {
-  const auto is_of_harness = [&](const dirent& entry) {
-    const HarnessScope harness;
-    const int fd = ParseNumber<int>(entry.d_name).value_or(0);
-    struct stat listed = {};
-    struct stat own = {};
-    return (descriptors.IsHidden(fd) || Descriptors::IsVirtual(fd)) &&
-           Real().fstat(Real().dirfd(stream), &listed) == 0 &&
-           Real().fstatat(AT_FDCWD, kOwnDescriptors, &own, 0) == 0 && listed.st_dev == own.st_dev &&
-           listed.st_ino == own.st_ino;
-  };
-  dirent* entry = Real().readdir(stream);
-  while (entry != nullptr && is_of_harness(*entry)) entry = Real().readdir(stream);
-  return entry;
-}
-
-}  // namespace
-
 bool IsVirtualToChange(int directory, const char* path, VirtualPath& at, std::string_view lacking) {
   if (IsVirtual(directory, path, at)) return true;
   struct stat status = {};
-  if (InClient() && Real().fstatat(directory, path, &status, AT_SYMLINK_NOFOLLOW) == 0)
+  if (InClient() && !g_host->has_idle_machine() &&
+      Real().fstatat(directory, path, &status, AT_SYMLINK_NOFOLLOW) == 0)
     g_host->NeedWorld(lacking);
   return false;
 }
@@ -96,8 +90,8 @@ bool IsVirtualToChange(int directory, const char* path, VirtualPath& at, std::st
 // Only a world has a path that leaves a virtual directory, or is about the process itself.
 bool IsVirtual(int directory, const char* path, VirtualPath& at) {
   if (!InClient()) return false;
-  const bool in_virtual =
-      Descriptors::IsVirtual(directory) && (IsEmptyPath(path) || path[0] != '/');
+  const bool in_virtual = Descriptors::IsVirtual(directory) && !OnPlain(directory) &&
+                          (IsEmptyPath(path) || path[0] != '/');
   if (in_virtual) {
     VirtualFile* const file = g_host->descriptors().Find(directory);
     const auto* const open = file == nullptr ? nullptr : file->As<OpenDirectory>();
@@ -106,7 +100,8 @@ bool IsVirtual(int directory, const char* path, VirtualPath& at) {
   } else if (IsEmptyPath(path) || path[0] != '/') {
     return false;
   }
-  if (at.Append(path) && at.IsVirtual()) return true;
+  if (at.Append(path) && at.IsVirtual()) return IsOfService(at);
+  if (g_host->has_idle_machine()) return false;
   static_assert(kClientPid == 4242);
   if (in_virtual || at.view().starts_with("/proc/4242") || at.view().starts_with("/proc/self/fd")) {
     g_host->NeedWorld(in_virtual ? "a path that leaves /dev/shm" : "its own files in /proc");
@@ -117,7 +112,8 @@ bool IsVirtual(int directory, const char* path, VirtualPath& at) {
 // The stream of a fuzz target is noted, because it may be a leak.
 FILE* OpenStream(VirtualHost& host, const char* path, const char* mode) {
   const bool writes = std::strpbrk(mode, "wa+") != nullptr;
-  if (!HarmOfOpening(AT_FDCWD, path, writes ? O_RDWR | O_CREAT : O_RDONLY).empty())
+  if (!host.has_idle_machine() &&
+      !HarmOfOpening(AT_FDCWD, path, writes ? O_RDWR | O_CREAT : O_RDONLY).empty())
     host.NeedWorld(writes ? "fopen for writing" : "fopen of a device or a pipe");
   FILE* const stream = Real().fopen(path, mode);
   if (stream != nullptr && host.code() == ClientCode::kFuzzTarget &&
@@ -127,9 +123,26 @@ FILE* OpenStream(VirtualHost& host, const char* path, const char* mode) {
   return stream;
 }
 
-FILE* ReopenStream(VirtualHost& host, const char* path, FILE* stream) {
-  if (!host.IsOwnStream(fileno(stream)) || path == nullptr || std::strcmp(path, "/dev/null") != 0)
-    host.NeedWorld("freopen");
+// The FILEs of the standard streams outlast the run, so only their descriptors change.
+FILE* ReopenStream(VirtualHost& host, const char* path, const char* mode, FILE* stream) {
+  if (!host.has_idle_machine()) {
+    if (!host.IsOwnStream(fileno(stream)) || path == nullptr || std::strcmp(path, "/dev/null") != 0)
+      host.NeedWorld("freopen");
+    return stream;
+  }
+  if (!IsStandard(stream)) return Real().freopen(path, mode, stream);
+  fflush(stream);
+  clearerr(stream);
+  if (path == nullptr) return stream;
+  FILE* const opened = Real().fopen(path, mode);
+  if (opened == nullptr) return nullptr;
+  __fpurge(stream);
+  if (fileno(opened) == fileno(stream)) {
+    opened->_fileno = -1;
+  } else {
+    Real().dup2(fileno(opened), fileno(stream));
+  }
+  Real().fclose(opened);
   return stream;
 }
 
@@ -150,7 +163,8 @@ DIR* NoteDirectory(VirtualHost& host, DIR* stream) {
 int CloseStream(VirtualHost& host, FILE* stream) {
   const int fd = fileno(stream);
   if (host.IsOwnStream(fd)) return fflush(stream);
-  if (InFuzzedClient()) RequireHarmless(host, {SYS_close, {fd}});
+  if (host.has_idle_machine() && IsStandard(stream)) return fflush(stream) | close(fd);
+  if (IsUnwatched()) RequireHarmless(host, {SYS_close, {fd}});
   const int result = Real().fclose(stream);
   host.descriptors().ForgetReal(fd);
   return result;
@@ -203,9 +217,9 @@ int openat(int directory, const char* path, int flags, ...) {
       return Open(call.host, at, entry, flags);
     });
   }
-  if (const std::string_view harm = InClient() ? HarmOfOpening(directory, path, flags) : "";
-      !harm.empty()) {
-    g_host->NeedWorld(harm);
+  if (InClient() && !g_host->has_idle_machine()) {
+    if (const std::string_view harm = HarmOfOpening(directory, path, flags); !harm.empty())
+      g_host->NeedWorld(harm);
   }
   const int fd = Real().openat(directory, path, flags, mode);
   if (InClient() && fd >= 0 && !g_host->descriptors().NoteReal(fd))
@@ -225,8 +239,6 @@ int fstatat(int directory, const char* path, struct stat* out, int flags) noexce
 DIR* opendir(const char* path) {
   if (!InClient()) return Real().opendir(path);
   VirtualPath at;
-  if (g_host->descriptors().has_inherited() && ListsOwnDescriptors(path))
-    return NoteDirectory(*g_host, Real().opendir(kOwnDescriptors));
   if (!IsVirtual(AT_FDCWD, path, at)) {
     if (!g_host->runs_process()) g_host->NeedWorld("opendir");
     return NoteDirectory(*g_host, Real().opendir(path));
@@ -238,8 +250,7 @@ DIR* opendir(const char* path) {
 }
 
 dirent* readdir(DIR* stream) {
-  if (!InClient()) return Real().readdir(stream);
-  if (IsReal(stream)) return ReadRealDirectory(g_host->descriptors(), stream);
+  if (!InClient() || IsReal(stream)) return Real().readdir(stream);
   VirtualFile* const file = g_host->descriptors().Find(NumberOf(stream));
   auto* const directory = file == nullptr ? nullptr : file->As<OpenDirectory>();
   if (directory == nullptr) g_host->NeedWorld("readdir");
@@ -275,8 +286,8 @@ int close(int fd) {
   // A daemon closes thousands of numbers at its start. That is no spin, and no place for faults.
   if (const auto result = InClient() ? g_host->descriptors().CloseForeign(fd) : std::nullopt)
     return *result < 0 ? (errno = -*result, -1) : 0;
-  if (!OnVirtual(fd)) {
-    if (InFuzzedClient()) RequireHarmless(*g_host, {SYS_close, {fd}});
+  if (!OnVirtual(fd) || (fd <= STDERR_FILENO && g_host->has_idle_machine())) {
+    if (IsUnwatched()) RequireHarmless(*g_host, {SYS_close, {fd}});
     const int result = Real().close(fd);
     if (InClient()) g_host->descriptors().ForgetReal(fd);
     return result;
@@ -289,22 +300,24 @@ int close(int fd) {
 
 int fcntl(int fd, int command, ...) {
   const auto argument = CMAPSIM_ARGUMENT_AFTER(command, long);
-  if (InClient() && (command == F_DUPFD || command == F_DUPFD_CLOEXEC))
-    g_host->NeedWorld("fcntl with F_DUPFD");
-  if (InFuzzedClient() && !OnVirtual(fd)) RequireHarmless(*g_host, {SYS_fcntl, {fd, command}});
+  if (InClient() && (command == F_DUPFD || command == F_DUPFD_CLOEXEC)) {
+    if (!g_host->has_idle_machine()) g_host->NeedWorld("fcntl with F_DUPFD");
+    return Real().fcntl(fd, command, argument);
+  }
+  if (IsUnwatched() && !OnVirtual(fd)) RequireHarmless(*g_host, {SYS_fcntl, {fd, command}});
   if (!OnVirtual(fd)) return Real().fcntl(fd, command, argument);
-  return static_cast<int>(OnFile(LibcCall::fcntl, fd, [&](HostCall& call, VirtualFile& file) {
-    return Control(call.host, file, command, argument);
+  return static_cast<int>(OnFile(LibcCall::fcntl, fd, [&](HostCall& call, VirtualFile&) {
+    return ControlFile(call.host, fd, command, argument);
   }));
 }
 
 int ioctl(int fd, unsigned long request, ...) noexcept {
   auto* const argument = CMAPSIM_ARGUMENT_AFTER(request, int*);
-  if (InFuzzedClient() && !OnVirtual(fd))
+  if (IsUnwatched() && !OnVirtual(fd))
     RequireHarmless(*g_host, {SYS_ioctl, {fd, static_cast<long>(request)}});
   if (!OnVirtual(fd)) return Real().ioctl(fd, request, argument);
-  return static_cast<int>(OnFile(LibcCall::ioctl, fd, [&](HostCall& call, VirtualFile& file) {
-    return ControlDevice(call.host, file, request, argument);
+  return static_cast<int>(OnFile(LibcCall::ioctl, fd, [&](HostCall& call, VirtualFile&) {
+    return ControlDevice(call.host, fd, request, argument);
   }));
 }
 

@@ -12,6 +12,7 @@
 #include <string>
 
 #include "sim/host/calls/carry_out.h"
+#include "sim/host/idle/idle_calls.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -191,42 +192,6 @@ bool IsHarmless(VirtualHost& host, const RealSystemCall& call) {
   return call.number == SYS_setpriority && first != PRIO_PGRP && first != PRIO_USER;  // it fails
 }
 
-// The standard streams of a whole process are pipes. Nothing: the call is for none of them.
-std::optional<long> OnOwnStream(VirtualHost& host, const RealSystemCall& call) {
-  const auto& a = call.arguments;
-  if (!host.IsOwnStream(static_cast<int>(a[0]))) return std::nullopt;
-  const iovec one = {const_cast<char*>(Pointee<char>(a[1])), static_cast<size_t>(a[2])};
-  long size = 0;
-  switch (call.number) {
-    case SYS_ioctl:
-      return -ENOTTY;
-    case SYS_getpeername:  // by GLib, before it logs
-      return -ENOTSOCK;
-    case SYS_lseek:
-      return -ESPIPE;
-    case SYS_read:
-      SetClient(Caller::kClient);
-      return read(STDIN_FILENO, one.iov_base, one.iov_len) < 0 ? -errno : 0;
-    case SYS_write:
-    case SYS_writev:
-      for (const iovec& part : call.number == SYS_write
-                                   ? std::span(&one, 1)
-                                   : std::span(Pointee<iovec>(a[1]), one.iov_len)) {
-        host.Print({static_cast<const char*>(part.iov_base), part.iov_len});
-        size += static_cast<long>(part.iov_len);
-      }
-      return size;
-    default:
-      return std::nullopt;
-  }
-}
-
-bool IsOnHiddenFile(VirtualHost& host, const RealSystemCall& call) {
-  return host.descriptors().IsHidden(static_cast<int>(call.arguments[0])) &&
-         (IsAmong(call.number, kReadingFile) || IsAmong(call.number, kChangingOwnFile) ||
-          IsAmong(call.number, {SYS_write, SYS_writev, SYS_fcntl, SYS_ioctl}));
-}
-
 // The text must outlast the run.
 [[noreturn]] void RefuseByName(VirtualHost& host, std::string_view name, std::string_view how) {
   SetClient(Caller::kHarness);
@@ -293,9 +258,9 @@ void RequireHarmlessOn(VirtualHost& host, LibcCall call, int fd) {
 long MakeIfHarmless(VirtualHost& host, RealSystemCall call) {
   const HarnessScope harness;
   auto& a = call.arguments;
-  if (const auto result = OnOwnStream(host, call)) return *result;
-  if (IsOnHiddenFile(host, call)) return -EBADF;
   if (ConnectsToNameCache(call)) return -ENOENT;
+  if (const auto result = host.has_idle_machine() ? ServeOnIdleMachine(host, call) : std::nullopt)
+    return *result;
   if (call.number == SYS_rt_sigprocmask) return SetSimulatedMask(host, call);
   RequireHarmless(host, call);
   // The client's own number is another process's on the machine.
@@ -308,10 +273,6 @@ long MakeIfHarmless(VirtualHost& host, RealSystemCall call) {
   if (call.number == SYS_close) host.descriptors().NoteSystemCall(static_cast<int>(a[0]), false);
   if (IsAmong(call.number, {SYS_open, SYS_openat, SYS_socket, SYS_memfd_create}))
     host.descriptors().NoteSystemCall(static_cast<int>(result), true);
-  // The C library keeps no memfd for itself, so this one ends with the process.
-  if (call.number == SYS_memfd_create && result >= 0 && host.runs_process() &&
-      !host.descriptors().NoteReal(static_cast<int>(result)))
-    host.NeedWorld("memfd_create beside 64 real files");
   return result;
 }
 

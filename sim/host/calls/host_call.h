@@ -59,17 +59,25 @@ struct HostCall {
   }
 };
 
-// Whether client code runs and the descriptor is one that the virtual host handles.
+// Whether client code runs and the descriptor has a file that the idle machine serves at Linux's
+// entry (open_files.h). The interposed function then calls that of the C library.
+[[nodiscard]] inline bool OnPlain(int fd) {
+  const VirtualFile* const file = InClient() ? g_host->descriptors().Find(fd) : nullptr;
+  return file != nullptr && file->IsPlain();
+}
+
+// Whether client code runs and the descriptor is any other that the virtual host handles.
 [[nodiscard]] inline bool OnVirtual(int fd) {
-  return InClient() &&
-         (Descriptors::IsVirtual(fd) || (fd == STDIN_FILENO && g_host->runs_process()) ||
-          g_host->descriptors().IsHidden(fd));
+  if (!InClient()) return false;
+  const VirtualFile* const file = g_host->descriptors().Find(fd);
+  return file != nullptr ? !file->IsPlain()
+                         : Descriptors::IsVirtual(fd) || g_host->descriptors().IsHidden(fd);
 }
 
 // OnVirtual for a call that is otherwise made on Linux, which a fuzzed client may not always do.
 [[nodiscard]] inline bool OnVirtual(int fd, LibcCall call) {
   if (OnVirtual(fd)) return true;
-  if (InFuzzedClient()) RequireHarmlessOn(*g_host, call, fd);
+  if (InFuzzedClient() && !OnPlain(fd)) RequireHarmlessOn(*g_host, call, fd);
   return false;
 }
 

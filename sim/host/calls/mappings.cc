@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/host/calls/carry_out.h"
+#include "sim/host/idle/open_files.h"
 #include "sim/host/injection/call_lines.h"
 
 namespace cmapsim {
@@ -82,13 +83,19 @@ ssize_t MapFile(VirtualHost& host, VirtualConnection& c, int kind, char* address
 
 ssize_t MapMemory(VirtualHost& host, void* address, size_t size, int protection, int flags, int fd,
                   off_t offset) {
-  if (fd < 0) {
+  if (fd < 0 || (host.runs_process() && (flags & MAP_ANONYMOUS) != 0)) {
     if (protection == PROT_NONE && address == nullptr) {
       if (const ssize_t reserved = Reserve(host, size)) return reserved;
     }
     return MapReal(host, address, size, protection, flags, -1, 0);
   }
-  if (!Descriptors::IsVirtual(fd)) {
+  if (auto* const plain = host.descriptors().FindAs<PlainFile>(fd)) {
+    const ssize_t made = plain->Map(address, size, protection, flags, offset);
+    if (made >= 0 && (flags & MAP_FIXED) == 0)
+      host.client_mappings().push_back({reinterpret_cast<char*>(made), size});
+    return made;
+  }
+  if (!Descriptors::IsVirtual(fd) && host.descriptors().Find(fd) == nullptr) {
     if (host.code() == ClientCode::kFuzzTarget)
       RequireHarmless(host, {SYS_mmap, {0, 0, protection, flags, fd}});
     return MapReal(host, address, size, protection, flags, fd, offset);

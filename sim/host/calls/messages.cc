@@ -6,6 +6,8 @@
 
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/files/pipe.h"
+#include "sim/host/idle/idle_sockets.h"
+#include "sim/host/idle/socket_pair.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -14,6 +16,11 @@ namespace {
 const SocketOptions& OptionsOf(VirtualFile& file) {
   static constexpr SocketOptions kOfOtherFiles;
   return file.IsSocket() ? static_cast<ServiceSocket&>(file).options : kOfOtherFiles;
+}
+
+bool RaisesPipeSignal(VirtualFile& file) {
+  const auto* const paired = file.As<PairedSocket>();
+  return file.As<ServiceStream>() != nullptr || (paired != nullptr && paired->type == SOCK_STREAM);
 }
 
 // Calls `attempt` again while it returns -EAGAIN, whenever the file is `ready`.
@@ -77,7 +84,7 @@ ssize_t Send(HostCall& call, VirtualFile& file, const void* bytes, size_t size, 
   if (bytes == nullptr && size > 0) return -EFAULT;
   const std::string_view message(static_cast<const char*>(bytes), call.injected.Most(size));
   const bool is_pipe = file.As<PipeEnd>() != nullptr;
-  const bool raises = is_pipe || file.As<ServiceStream>() != nullptr;
+  const bool raises = is_pipe || RaisesPipeSignal(file);
   size_t done = 0;  // a write to a pipe goes on until the pipe has taken all
   const auto attempt = [&]() -> ssize_t {
     const ssize_t taken = file.Write(message.substr(done));
@@ -101,6 +108,24 @@ ssize_t SendParts(HostCall& call, VirtualFile& file, std::span<const iovec> part
   for (const iovec& part : parts)
     bytes.append(static_cast<const char*>(part.iov_base), part.iov_len);
   return Send(call, file, bytes.data(), bytes.size(), flags);
+}
+
+ssize_t SendTo(VirtualHost& host, ServiceSocket& socket, size_t bytes, const sockaddr* address,
+               socklen_t size) {
+  if (!host.has_idle_machine()) host.NeedWorld("sendto with an address");
+  return SendToNobody(host, socket, address, size, bytes);
+}
+
+ssize_t SendMessage(HostCall& call, ServiceSocket& socket, const msghdr& message, int flags) {
+  const std::span parts(message.msg_iov, message.msg_iovlen);
+  if (socket.As<PairedSocket>() != nullptr && message.msg_controllen > 0)
+    call.host.NeedWorld("sendmsg with descriptors or credentials");
+  if (message.msg_name == nullptr) return SendParts(call, socket, parts, flags);
+  if (!call.host.has_idle_machine()) call.host.NeedWorld("sendmsg with an address");
+  size_t bytes = 0;
+  for (const iovec& part : parts) bytes += part.iov_len;
+  return SendTo(call.host, socket, bytes, static_cast<sockaddr*>(message.msg_name),
+                message.msg_namelen);
 }
 
 ssize_t Receive(HostCall& call, VirtualFile& file, void* out, size_t size, int flags) {
@@ -148,6 +173,7 @@ extern "C" {
 
 // Unlike recv, it takes no message if it has no space.
 ssize_t read(int fd, void* out, size_t size) {
+  if (OnPlain(fd)) return Real().read(fd, out, size);
   if (!OnVirtual(fd)) return InClient() ? ReadReal(fd, out, size) : Real().read(fd, out, size);
   return OnFile(LibcCall::read, fd, [&](HostCall& call, VirtualFile& file) {
     if (call.injected.Most(size) != 0 || !file.IsSocket()) return Receive(call, file, out, size, 0);
@@ -157,7 +183,8 @@ ssize_t read(int fd, void* out, size_t size) {
 }
 
 ssize_t readv(int fd, const iovec* parts, int count) {
-  if (!InClient()) return Real().readv(fd, parts, count);
+  if (!InClient() || (g_host->has_idle_machine() && !OnVirtual(fd)))
+    return Real().readv(fd, parts, count);
   if (!OnVirtual(fd)) g_host->NeedWorld("readv of a real descriptor");
   return OnFile(LibcCall::readv, fd, [&](HostCall& call, VirtualFile& file) {
     return ReceiveParts(call, file, {parts, static_cast<size_t>(count)}, 0);

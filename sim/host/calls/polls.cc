@@ -5,6 +5,7 @@
 
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/files/epoll.h"
+#include "sim/host/idle/open_files.h"
 #include "sim/host/injection/call_lines.h"
 
 namespace cmapsim {
@@ -20,8 +21,7 @@ int AwaitAny(HostCall& call, std::span<pollfd> fds, Nanos timeout_ns, const sigs
 
 // Null: the descriptor is not open. A fuzz target may have made a real one before its client ran.
 VirtualFile* FileForEpoll(VirtualHost& host, int fd) {
-  if (!Descriptors::IsVirtual(fd) && host.descriptors().Find(fd) == nullptr &&
-      Real().fcntl(fd, F_GETFD) >= 0)
+  if (host.descriptors().Find(fd) == nullptr && host.descriptors().IsOpen(fd))
     host.NeedWorld("epoll with a real descriptor, such as one from before the run");
   return host.descriptors().Find(fd);
 }
@@ -104,12 +104,14 @@ int OpenEpoll(VirtualHost& host, int flags) {
 }
 
 int ControlEpoll(VirtualHost& host, int set, int operation, int fd, epoll_event* event) {
+  if (host.has_idle_machine() && host.descriptors().IsOwn(fd)) return -EPERM;  // a regular file
   VirtualFile* const file = FileForEpoll(host, set);
   VirtualFile* const watched = FileForEpoll(host, fd);
   if (file == nullptr || watched == nullptr) return -EBADF;
   auto* const epoll = file->As<Epoll>();
   if (epoll == nullptr) return -EINVAL;
-  if (watched->HasPath()) return -EPERM;
+  if (watched->HasPath() || (watched->IsPlain() && !watched->As<PlainFile>()->CanBePolled()))
+    return -EPERM;
   if (operation != EPOLL_CTL_DEL && event != nullptr && (event->events & EPOLLEXCLUSIVE) != 0)
     host.NeedWorld("epoll_ctl with EPOLLEXCLUSIVE");
   const int result = epoll->Control(operation, *watched, event);

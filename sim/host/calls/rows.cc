@@ -2,6 +2,7 @@
 #include <cstring>
 
 #include "sim/host/calls/carry_out.h"
+#include "sim/host/idle/idle_calls.h"
 #include "sim/host/idle/process_calls.h"
 #include "sim/host/injection/definitions.h"
 #include "sim/host/injection/signal_actions.h"
@@ -59,6 +60,9 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
     return Real().name parameters;                           \
   }
 #define CMAPSIM_World(name, parameters) CMAPSIM_WorldIf(name, parameters, true)
+#define CMAPSIM_IdleIf(name, parameters, condition) \
+  CMAPSIM_WorldIf(name, parameters, !g_host->has_idle_machine() && (condition))
+#define CMAPSIM_Idle(name, parameters) CMAPSIM_IdleIf(name, parameters, true)
 #define CMAPSIM_InProcess(name, parameters, ...) \
   CMAPSIM_AsClient(name, parameters, host.runs_process() ? (__VA_ARGS__) : host.NeedWorld(#name))
 #define CMAPSIM_IdleOrWorld(name, parameters, ...) \

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "sim/host/calls/carry_out.h"
+#include "sim/host/idle/idle_sockets.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -40,6 +41,10 @@ bool IsBound(VirtualHost& host, std::string_view name) {
   });
 }
 
+bool IsOfCorosync(std::string_view name) {
+  return name == "cfg" || name == "cpg" || name == "quorum" || name == "votequorum";
+}
+
 // Copies as many bytes of the answer as there is space for.
 template <typename T>
 int Give(const T& answer, void* value, socklen_t* size) {
@@ -51,6 +56,9 @@ int Give(const T& answer, void* value, socklen_t* size) {
 }  // namespace
 
 int OpenSocket(VirtualHost& host, int domain, int type, int protocol) {
+  if (host.has_idle_machine() &&
+      (domain != AF_UNIX || (type & ~(SOCK_NONBLOCK | SOCK_CLOEXEC)) == SOCK_SEQPACKET))
+    return OpenSilentSocket(host, domain, type);
   if (domain == AF_INET || domain == AF_INET6 || domain == AF_NETLINK)
     host.NeedWorld("socket for a network");
   if (domain != AF_UNIX) return -EAFNOSUPPORT;
@@ -72,12 +80,14 @@ int ConnectSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* addr
   if (auto* const stream = socket.As<ServiceStream>()) {
     if (name == kServiceName) return stream->Connect();
     // A fuzz target would only ever test how its client gives up.
-    if (!name.empty() && host.code() == ClientCode::kFuzzTarget)
+    if (!name.empty() && host.code() == ClientCode::kFuzzTarget &&
+        (!host.has_idle_machine() || IsOfCorosync(name)))
       host.NeedWorld("another service than CMAP, such as CPG or quorum");
-  } else if (socket.As<ServiceDatagrams>()->Connect(name)) {
+  } else if (socket.As<ServiceDatagrams>() && socket.As<ServiceDatagrams>()->Connect(name)) {
     return 0;
   }
   if (!name.empty() && IsBound(host, name)) host.NeedWorld("connect to its own socket");
+  if (host.has_idle_machine()) return ConnectToNobody(host, socket, address, size);
   // A library that listens on a socket is run in a world instead, so no listener exists here.
   const std::string path(NameIn(address, size));
   if (path.empty()) return -EINVAL;
@@ -89,7 +99,9 @@ int BindSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* address
   const std::string_view name = AbstractName(address, size);
   auto* const datagrams = socket.As<ServiceDatagrams>();
   if (datagrams != nullptr && !datagrams->bound().empty()) return -EINVAL;
-  if (datagrams == nullptr || name.empty()) host.NeedWorld("bind");
+  if (datagrams == nullptr || name.empty())
+    return host.has_idle_machine() ? BindAlone(host, socket, address, size)
+                                   : host.NeedWorld("bind");
   if (IsBound(host, name)) return -EADDRINUSE;
   datagrams->Bind(name);
   return 0;
@@ -97,11 +109,11 @@ int BindSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* address
 
 // libqb pads abstract names to the end of the address.
 int GetName(ServiceSocket& socket, sockaddr* address, socklen_t* size) {
-  sockaddr_un name = {AF_UNIX, {}};
   const auto* const datagrams = socket.As<ServiceDatagrams>();
-  const bool has_name = datagrams != nullptr && !datagrams->bound().empty();
-  if (has_name) datagrams->bound().copy(name.sun_path + 1, sizeof name.sun_path - 1);
-  const socklen_t needed = has_name ? sizeof name : kNameAt;
+  if (datagrams == nullptr || datagrams->bound().empty()) return GetOwnName(socket, address, size);
+  sockaddr_un name = {AF_UNIX, {}};
+  datagrams->bound().copy(name.sun_path + 1, sizeof name.sun_path - 1);
+  const socklen_t needed = sizeof name;
   std::memcpy(address, &name, std::min(std::exchange(*size, needed), needed));
   return 0;
 }
@@ -116,16 +128,31 @@ int GetOption(VirtualHost& host, ServiceSocket& socket, int level, int option, v
     case SO_ERROR:
       return Give(socket.TakeError(), value, size);
     case SO_TYPE:
-      return Give(socket.As<ServiceDatagrams>() != nullptr ? SOCK_DGRAM : SOCK_STREAM, value, size);
+      return Give(socket.type, value, size);
     case SO_PEERCRED:
       return Give(socket.Peer(), value, size);
     default:
-      host.NeedWorld("getsockopt with this option");
+      break;
   }
+  if (!host.has_idle_machine()) host.NeedWorld("getsockopt with this option");
+  const auto is = [&](int name) { return level == SOL_SOCKET && option == name; };
+  if (is(SO_RCVTIMEO) || is(SO_SNDTIMEO)) {
+    const Nanos timeout_ns =
+        is(SO_RCVTIMEO) ? socket.options.receive_timeout_ns : socket.options.send_timeout_ns;
+    return Give(ToTimeval(std::max<Nanos>(timeout_ns, 0)), value, size);
+  }
+  return Give(is(SO_DOMAIN)       ? socket.domain
+              : is(SO_ACCEPTCONN) ? int{socket.listens}
+              : is(SO_PASSCRED)   ? int{socket.options.pass_credentials}
+                                  : socket.other_options[{level, option}],
+              value, size);
 }
 
 int SetOption(ServiceSocket& socket, int level, int option, const void* value, socklen_t size) {
-  if (level != SOL_SOCKET) return -EOPNOTSUPP;
+  if (level != SOL_SOCKET && socket.domain == AF_UNIX) return -EOPNOTSUPP;
+  if (socket.domain != AF_UNIX && value != nullptr)
+    std::memcpy(&socket.other_options[{level, option}], value, std::min<size_t>(size, sizeof(int)));
+  if (level != SOL_SOCKET) return 0;
   const bool is_time = option == SO_RCVTIMEO || option == SO_SNDTIMEO;
   if (size < (is_time ? sizeof(timeval) : sizeof(int))) return -EINVAL;
   SocketOptions& options = socket.options;

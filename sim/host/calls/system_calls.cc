@@ -109,7 +109,7 @@ extern "C" long syscall(long number, ...) noexcept {
     if (number == SYS_close_range)
       return CloseRange(*g_host, first, static_cast<unsigned>(a[1]), static_cast<int>(a[2]));
   }
-  if (OnVirtual(static_cast<int>(a[0])) && TakesDescriptor(number))
+  if (OnVirtual(static_cast<int>(a[0])) && TakesDescriptor(number) && !g_host->has_idle_machine())
     g_host->NeedWorld("syscall with a descriptor");
   if (!InClient()) return Real().syscall(number, a[0], a[1], a[2], a[3], a[4], a[5]);
   const int before = errno;

@@ -14,27 +14,73 @@ inline namespace host {
 int Descriptors::Open(std::unique_ptr<VirtualFile> file, int flags) {
   while (lowest_free_ < files_.size() && files_[lowest_free_] != nullptr) ++lowest_free_;
   if (lowest_free_ == kMost) return -EMFILE;
-  if (lowest_free_ == files_.size()) files_.emplace_back();
   file->nonblocking = (flags & O_NONBLOCK) != 0;
-  file->closes_on_exec = (flags & O_CLOEXEC) != 0;
-  files_[lowest_free_] = std::move(file);
-  ++open_count_;
-  return kFirst + static_cast<int>(lowest_free_);
+  const int fd = kFirst + static_cast<int>(lowest_free_);
+  Put(Keep(std::move(file)), fd, flags);
+  return fd;
 }
 
-void Descriptors::OpenInput() { input_ = PipeEnd::MakePipe(); }
+void Descriptors::OpenInput() {
+  auto [reading, writing] = PipeEnd::MakePipe();
+  Put(Keep(std::move(reading)), STDIN_FILENO, 0);
+  Keep(std::move(writing));
+}
+
+VirtualFile*& Descriptors::Slot(int fd) {
+  if (IsLow(fd)) return low_[fd];
+  const auto index = static_cast<size_t>(fd - kFirst);
+  if (index >= files_.size()) files_.resize(index + 1);
+  return files_[index];
+}
+
+bool Descriptors::IsOpen(int fd) {
+  if (Find(fd) != nullptr || IsOwn(fd)) return true;
+  return IsLow(fd) && !IsHidden(fd) && Real().fcntl(fd, F_GETFD) >= 0;
+}
+
+std::vector<int> Descriptors::Numbers() {
+  std::vector<int> numbers;
+  for (int fd = 0; fd < kFirst + std::ssize(files_); ++fd) {
+    if (IsOpen(fd)) numbers.push_back(fd);
+  }
+  return numbers;
+}
+
+int Descriptors::Add(VirtualFile& file, int least, int flags) {
+  int fd = least;
+  while (IsOpen(fd)) ++fd;
+  if (fd >= kEnd) return -EMFILE;
+  Put(file, fd, flags);
+  return fd;
+}
+
+// An inherited file stays open behind the number, for the next run.
+void Descriptors::Put(VirtualFile& file, int fd, int flags) {
+  file.Hold();
+  Close(fd);
+  if (IsOwn(fd)) {
+    Real().close(fd);
+    ForgetReal(fd);
+    NoteSystemCall(fd, false);
+  }
+  if (inherited_ && IsLow(fd)) inherited_->reset(static_cast<size_t>(fd));
+  ClosesOnExec(fd) = (flags & O_CLOEXEC) != 0;
+  Slot(fd) = &file;
+  if (IsVirtual(fd)) ++open_count_;
+}
 
 int Descriptors::Close(int fd) {
   if (Find(fd) == nullptr) return -EBADF;
-  const auto index = static_cast<size_t>(fd - kFirst);
-  --open_count_;
-  lowest_free_ = std::clamp(index, filled_, lowest_free_);
-  Release(*held_.emplace_back(std::move(files_[index])));
+  if (IsVirtual(fd)) {
+    --open_count_;
+    lowest_free_ = std::clamp(static_cast<size_t>(fd - kFirst), filled_, lowest_free_);
+  }
+  Release(*std::exchange(Slot(fd), nullptr));
   return 0;
 }
 
 std::optional<int> Descriptors::CloseForeign(int fd) {
-  if (!inherited_ || fd <= STDERR_FILENO || IsOwn(fd)) return std::nullopt;
+  if (!inherited_ || fd <= STDERR_FILENO || IsOwn(fd) || Find(fd) != nullptr) return std::nullopt;
   if (IsHidden(fd) || fd >= kFirst + std::ssize(files_)) return -EBADF;
   if (IsVirtual(fd)) return std::nullopt;
   inherited_->reset(static_cast<size_t>(fd));
@@ -44,17 +90,17 @@ std::optional<int> Descriptors::CloseForeign(int fd) {
 void Descriptors::Release(VirtualFile& file) {
   if (--file.holders_ > 0) return;
   file.OnClose();
-  for (const auto* const some : {&files_, &held_}) {
-    for (size_t i = 0; file.watched && i < some->size(); ++i) {
-      if ((*some)[i] != nullptr) (*some)[i]->OnCloseOf(file);
-    }
-  }
-  std::erase_if(held_, [&file](const auto& each) { return each.get() == &file; });
+  for (size_t i = 0; file.watched && i < kept_.size(); ++i) kept_[i]->OnCloseOf(file);
+  // Most files are closed soon.
+  const auto is_it = [&file](const auto& each) { return each.get() == &file; };
+  kept_.erase(std::find_if(kept_.rbegin(), kept_.rend(), is_it).base() - 1);
 }
 
 void Descriptors::CloseAll() {
   files_.clear();
-  held_.clear();
+  low_ = {};
+  kept_.clear();
+  has_streams_ = false;
   for (size_t fd = 0; real_.any(); real_.reset(fd++)) {
     if (!real_[fd]) continue;
     Real().close(static_cast<int>(fd));
@@ -72,6 +118,7 @@ void Descriptors::FillBelow(int fd) {
 }
 
 bool Descriptors::NoteReal(int fd) {
+  if (has_streams_ && Find(fd) != nullptr) return true;  // the idle machine has opened it
   const HarnessScope harness;
   IsVirtual(fd) ? void(Real().close(fd)) : void(real_.set(static_cast<size_t>(fd)));
   return !IsVirtual(fd);

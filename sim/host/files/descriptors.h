@@ -1,5 +1,5 @@
-// The virtual host's table of file descriptors. Each virtual file has exactly one number: a library
-// that duplicates a descriptor needs a world.
+// The virtual host's table of file descriptors. A library that duplicates a descriptor needs a
+// world. Only on the idle machine can a virtual file have several numbers, or one below kFirst.
 //
 //   const int fd = descriptors.Open(std::make_unique<Epoll>());
 //   VirtualFile* const file = descriptors.Find(fd);
@@ -12,6 +12,7 @@
 #include <poll.h>
 #include <unistd.h>
 
+#include <array>
 #include <bitset>
 #include <memory>
 #include <optional>
@@ -27,6 +28,7 @@ class Descriptors {
  public:
   static constexpr int kFirst = 64;
   static constexpr int kMost = 8192;
+  static constexpr int kEnd = kFirst + kMost;
 
   // Whether the virtual host handles calls on this number, open or not.
   [[nodiscard]] static bool IsVirtual(int fd) { return fd >= kFirst; }
@@ -37,10 +39,39 @@ class Descriptors {
   // Null if the number is no open virtual descriptor.
   [[nodiscard]] VirtualFile* Find(int fd) {
     const auto index = static_cast<size_t>(fd) - kFirst;
-    return index < files_.size() ? files_[index].get() : fd == 0 ? input_.first.get() : nullptr;
+    return index < files_.size() ? files_[index] : IsLow(fd) ? low_[fd] : nullptr;
+  }
+  template <typename File>
+  [[nodiscard]] File* FindAs(int fd) {
+    VirtualFile* const file = Find(fd);
+    return file == nullptr ? nullptr : file->As<File>();
+  }
+  // Calls `visit(fd, file)` for each open virtual descriptor, in the order of their numbers.
+  template <typename Visit>
+  void ForEach(Visit visit) {
+    for (int fd = 0; fd < kFirst + std::ssize(files_); ++fd) {
+      if (VirtualFile* const file = Find(fd)) visit(fd, *file);
+    }
   }
   // Makes standard input an empty pipe that is never closed.
   void OpenInput();
+  // From now on the standard streams are virtual files, or else closed.
+  void TakeStreams() { has_streams_ = true; }
+
+  // Whether client code has this number, for a virtual file or a real one.
+  [[nodiscard]] bool IsOpen(int fd);
+  [[nodiscard]] std::vector<int> Numbers();
+  // Takes a new file, which lives until its last number is closed.
+  VirtualFile& Keep(std::unique_ptr<VirtualFile> file) {
+    return *kept_.emplace_back(std::move(file));
+  }
+  // Gives a kept file the lowest number from `least` on that is not open, or returns -EMFILE. `flags`
+  // may have O_CLOEXEC.
+  [[nodiscard]] int Add(VirtualFile& file, int least, int flags);
+  // Likewise, but it closes what has this number.
+  void Put(VirtualFile& file, int fd, int flags);
+  [[nodiscard]] auto ClosesOnExec(int fd) { return closes_on_exec_[static_cast<size_t>(fd)]; }
+
   // Returns 0 or -EBADF.
   int Close(int fd);
   // Ends a VirtualFile::Hold.
@@ -73,8 +104,9 @@ class Descriptors {
   void Inherit(RealSet inherited) { inherited_ = inherited; }
   [[nodiscard]] bool has_inherited() const { return inherited_.has_value(); }
   [[nodiscard]] bool IsHidden(int fd) const {
-    return inherited_ && fd > STDERR_FILENO && !IsVirtual(fd) && !IsOwn(fd) &&
-           !(*inherited_)[static_cast<size_t>(fd)];
+    if (!IsLow(fd) || low_[fd] != nullptr) return false;
+    if (fd <= STDERR_FILENO) return has_streams_;
+    return inherited_ && !IsOwn(fd) && !(*inherited_)[static_cast<size_t>(fd)];
   }
   // close(2) of a number that client code has not got in this run: returns 0 or -EBADF. An
   // inherited file stays open for the next run. Returns nothing for a number of the client's own,
@@ -86,14 +118,19 @@ class Descriptors {
 
   // poll(2) without a wait. Some of the descriptors may be real.
   int Poll(std::span<pollfd> fds);
-  // By number, and null where that is free.
-  [[nodiscard]] const std::vector<std::unique_ptr<VirtualFile>>& all() const { return files_; }
+  // By number from kFirst on, and null where that is free.
+  [[nodiscard]] const std::vector<VirtualFile*>& all() const { return files_; }
   [[nodiscard]] int open_count() const { return open_count_; }
 
  private:
-  std::vector<std::unique_ptr<VirtualFile>> files_;
-  std::vector<std::unique_ptr<VirtualFile>> held_;  // closed, but a call waits for them
-  std::pair<std::unique_ptr<VirtualFile>, std::unique_ptr<VirtualFile>> input_;
+  [[nodiscard]] static bool IsLow(int fd) { return fd >= 0 && fd < kFirst; }
+  [[nodiscard]] VirtualFile*& Slot(int fd);
+
+  std::vector<VirtualFile*> files_;
+  std::array<VirtualFile*, kFirst> low_ = {};
+  std::vector<std::unique_ptr<VirtualFile>> kept_;  // also those that are closed, but still held
+  std::bitset<kEnd> closes_on_exec_;
+  bool has_streams_ = false;
   RealSet real_;
   RealSet by_system_call_;
   std::optional<RealSet> inherited_;

@@ -21,9 +21,12 @@ class VirtualFile {
   enum class Kind : uint8_t {
     kStream,
     kOfOtherService,  // a stream to a stand-in of sim/api/fuzz/services
+    kSilentSocket,    // this and the next are of the idle machine, like kPlain
+    kPairedSocket,
     kDatagrams,
     kOfService,
     kDirectory,
+    kPlain,
     kPipe,
     kEpoll,
     kEvents,
@@ -42,6 +45,7 @@ class VirtualFile {
     return kind_ == File::kKind ? static_cast<File*>(this) : nullptr;
   }
   [[nodiscard]] bool IsSocket() const { return kind_ <= Kind::kDatagrams; }
+  [[nodiscard]] bool IsPlain() const { return kind_ == Kind::kPlain; }
   [[nodiscard]] bool HasPath() const {
     return kind_ == Kind::kOfService || kind_ == Kind::kDirectory;
   }
@@ -77,7 +81,6 @@ class VirtualFile {
   }
 
   bool nonblocking = false;
-  bool closes_on_exec = false;
   bool watched = false;  // by an epoll
   uint64_t woke_in = 0;  // only their order counts
   uint64_t woke_out = 0;
@@ -86,7 +89,7 @@ class VirtualFile {
   friend class Descriptors;
   static inline uint64_t wakes_ = 0;
   const Kind kind_;
-  int holders_ = 1;  // its number, and the calls that wait for it
+  int holders_ = 0;  // its numbers, and the calls that wait for it
 };
 
 }  // namespace host

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "sim/host/files/pipe.h"
+#include "sim/host/idle/socket_pair.h"
 #include "sim/host/machine/virtual_host.h"
 
 namespace cmapsim {
@@ -61,10 +62,10 @@ Processes::Other Processes::CopyOfProgram(pid_t pid) {
     if (handler == SIG_DFL) continue;
     (handler == SIG_IGN ? copy.ignored_signals : copy.handled_signals) |= SignalBit(signal);
   }
-  for (const auto& file : host_.descriptors().all()) {
-    if (file != nullptr && file->As<PipeEnd>() != nullptr)
-      copy.pipes.emplace_back(file.get())->Hold();
-  }
+  host_.descriptors().ForEach([&copy](int /*fd*/, VirtualFile& file) {
+    if (file.As<PipeEnd>() != nullptr || file.As<PairedSocket>() != nullptr)
+      copy.pipes.emplace_back(&file)->Hold();
+  });
   return copy;
 }
 

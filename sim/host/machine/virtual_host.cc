@@ -8,6 +8,7 @@
 
 #include "sim/host/calls/call_watch.h"
 #include "sim/host/calls/real_calls.h"
+#include "sim/host/idle/idle_calls.h"
 #include "sim/host/injection/forked_children.h"
 #include "sim/host/memory/stack_memory.h"
 #include "sim/host/process/run_summary.h"
@@ -19,7 +20,7 @@ inline namespace host {
 
 VirtualHost::VirtualHost(TraceWriter& trace, SharedState* shared, ClientCode code, FuzzHooks hooks)
     : code_(code),
-      fuzz_hooks_(hooks),
+      fuzz_hooks_(std::move(hooks)),
       trace_(trace),
       shared_(shared),
       injector_(trace),
@@ -76,6 +77,7 @@ void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLe
   processes_.Begin();
   service_.Begin(plan, keys);
   if (runs_process()) descriptors_.OpenInput();
+  if (has_idle_machine_) BeginIdleMachine(*this);
 }
 
 void VirtualHost::EndRun() {

@@ -28,11 +28,14 @@
 #include <functional>
 #include <optional>
 #include <span>
+#include <string>
 #include <string_view>
 #include <vector>
 
 #include "sim/core/random.h"
 #include "sim/host/files/descriptors.h"
+#include "sim/host/idle/file_locks.h"
+#include "sim/host/idle/file_tree.h"
 #include "sim/host/idle/pretended.h"
 #include "sim/host/idle/processes.h"
 #include "sim/host/injection/caller.h"
@@ -68,6 +71,14 @@ enum class ClientCode : uint8_t {
   kFuzzTarget,  // its memory lasts, and it must not wait busily (sim/api/fuzz)
 };
 
+// What the idle machine (sim/host/idle) needs to know.
+struct Surroundings {
+  std::string given_files;  // a directory whose files lie over the machine's, or empty
+  // The effective ids that the program believes it has.
+  uid_t (*user)() = &geteuid;
+  gid_t (*group)() = &getegid;
+};
+
 // What a fuzzer learns during a run.
 struct FuzzHooks {
   // Is called by NeedWorld, while the client's stack is still there.
@@ -82,6 +93,7 @@ struct FuzzHooks {
   // Carries out a fork of a whole process, as client code. It gets the address of the call, and a
   // side if only that one can continue.
   pid_t (*forks)(const void* caller, std::optional<ForkSide> side) = nullptr;
+  Surroundings surroundings = {};
 };
 
 class VirtualHost final : public ClientEnvironment, public HostRun {
@@ -176,8 +188,12 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   [[nodiscard]] bool has_idle_machine() const { return has_idle_machine_; }
   // What it has pretended in this run, or else in the last one.
   [[nodiscard]] Pretended& pretended() { return pretended_; }
+  [[nodiscard]] const Surroundings& surroundings() const { return fuzz_hooks_.surroundings; }
+  [[nodiscard]] FileTree& files() { return files_; }
+  [[nodiscard]] FileLocks& file_locks() { return file_locks_; }
+  // Without the idle machine, a whole process can neither close nor replace its standard streams.
   [[nodiscard]] bool IsOwnStream(int fd) const {
-    return runs_process() && fd >= 0 && fd <= STDERR_FILENO;
+    return runs_process() && !has_idle_machine_ && fd >= 0 && fd <= STDERR_FILENO;
   }
   void Print(std::string_view text) const { fuzz_hooks_.prints(text); }
   [[nodiscard]] const FuzzHooks& fuzz_hooks() const { return fuzz_hooks_; }
@@ -227,6 +243,8 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   Signals signals_;
   SignalDelivery delivery_;
   Waits waits_;
+  FileTree files_{*this};  // it outlasts the open files
+  FileLocks file_locks_;
   Descriptors descriptors_;
   VirtualService service_;
   Processes processes_{*this};

@@ -15,6 +15,7 @@ ucred ServiceSocket::Peer() {
 }
 
 int ServiceSocket::Shutdown(int how) {
+  if (std::exchange(listens, false)) return Wake(POLLIN), 0;
   if (!connected_) return -ENOTCONN;
   shut_ = shut_ || how == SHUT_RDWR;
   return 0;
@@ -47,7 +48,7 @@ void ServiceStream::End(bool unread) {
 }
 
 short ServiceStream::Readiness() {
-  if (!connected_) return POLLOUT | POLLHUP;
+  if (!connected_) return listens ? short{0} : short{POLLOUT | POLLHUP};
   short ready = POLLOUT;
   if (incoming_.size() > 0) ready |= POLLIN;
   if (ended_ || shut_) ready |= POLLIN | POLLHUP | POLLRDHUP;

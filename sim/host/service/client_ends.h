@@ -10,6 +10,7 @@
 
 #include <cstddef>
 #include <list>
+#include <map>
 #include <new>
 #include <string>
 #include <string_view>
@@ -53,19 +54,28 @@ struct SocketOptions {
   int64_t send_timeout_ns = -1;
 };
 
-// A client's unix socket on the virtual host. It can connect only to the service.
+// A client's socket on the virtual host. It can connect only to the service.
 class ServiceSocket : public VirtualFile {
  public:
   virtual int Shutdown(int how);
   int TakeError() { return std::exchange(error_, 0); }  // SO_ERROR
   // The credentials of the process at the other end.
-  [[nodiscard]] ucred Peer();
+  [[nodiscard]] virtual ucred Peer();
   [[nodiscard]] bool connected() const { return connected_; }
 
   SocketOptions options;
+  int domain = AF_UNIX;
+  int type;
+  // Only the idle machine sets these.
+  bool listens = false;
+  std::string address;                               // the bytes of a sockaddr, or empty
+  std::map<std::pair<int, int>, int> other_options;  // by level and name
 
  protected:
-  ServiceSocket(VirtualService& service, Kind kind) : VirtualFile(kind), service_(service) {}
+  ServiceSocket(VirtualService& service, Kind kind)
+      : VirtualFile(kind),
+        type(kind == Kind::kDatagrams ? SOCK_DGRAM : SOCK_STREAM),
+        service_(service) {}
 
   VirtualService& service_;
   int connection_ = -1;  // where it leads

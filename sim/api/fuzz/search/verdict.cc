@@ -49,7 +49,7 @@ std::string Lacking(Moment moment) {
     return "the empty input depends on the inputs before it. At first it ended " + first +
            ". Later it ended " + (again == first ? "after other calls of libcmap" : again) +
            ". Expected a program that does not depend on state that lasts from one input to the "
-           "next, such as its limits, its umask or a module that it loads late";
+           "next, such as its limits, its locale or a module that it loads late";
   }
   // The runs of a main before the first input have shown what the others will do.
   const bool is_due = moment == Moment::kEndOfLongSearch ||

@@ -1,0 +1,292 @@
+// The system calls of the idle machine that take a descriptor. Those on a real file under its real
+// number are left to the list of harmless calls, unless they copy or lock it.
+#include <sys/syscall.h>
+
+#include <algorithm>
+#include <span>
+
+#include "sim/host/calls/carry_out.h"
+#include "sim/host/idle/idle_calls.h"
+#include "sim/host/idle/open_files.h"
+
+namespace cmapsim {
+inline namespace host {
+namespace {
+
+// The number must be open.
+VirtualFile& FileToCopy(VirtualHost& host, int fd) {
+  Descriptors& all = host.descriptors();
+  VirtualFile* const file = all.Find(fd);
+  return file != nullptr ? *file : all.Keep(std::make_unique<MachineFile>(host, fd, all.IsOwn(fd)));
+}
+
+int DuplicateTo(VirtualHost& host, int fd, int to, int flags) {
+  if (!host.descriptors().IsOpen(fd) || to < 0 || to >= Descriptors::kEnd) return -EBADF;
+  if (fd != to) host.descriptors().Put(FileToCopy(host, fd), to, flags);
+  return to;
+}
+
+// A read or write that may wait is the same as through the interposed function.
+template <typename Body>
+long AsCountedCall(LibcCall id, int fd, Body body) {
+  const HarnessScope harness;
+  const int64_t result = OnFile(id, fd, body);
+  return result < 0 ? -errno : result;
+}
+
+// Without `at`, these two use the file's position.
+long ReadPart(VirtualFile& file, int fd, iovec part, std::optional<off_t> at) {
+  auto* const plain = file.As<PlainFile>();
+  auto* const out = static_cast<char*>(part.iov_base);
+  if (plain != nullptr && !plain->MayRead()) return -EBADF;
+  if (at) return plain != nullptr ? plain->ReadAt(out, part.iov_len, *at) : -ESPIPE;
+  const long result = plain != nullptr ? file.Read(out, part.iov_len, false) : -EAGAIN;
+  if (result != -EAGAIN) return result;
+  return AsCountedCall(LibcCall::read, fd, [&](HostCall& call, VirtualFile& same) {
+    return Receive(call, same, out, part.iov_len, 0);
+  });
+}
+
+long WritePart(VirtualFile& file, int fd, iovec part, std::optional<off_t> at) {
+  const std::string_view bytes(static_cast<char*>(part.iov_base), part.iov_len);
+  if (auto* const plain = file.As<PlainFile>())
+    return !plain->MayWrite() ? -EBADF : at ? plain->WriteAt(bytes, *at) : file.Write(bytes);
+  if (at) return -ESPIPE;
+  return AsCountedCall(LibcCall::write, fd, [&](HostCall& call, VirtualFile& same) {
+    return Send(call, same, bytes.data(), bytes.size(), 0);
+  });
+}
+
+template <typename Move>
+long MoveParts(VirtualHost& host, int fd, std::span<const iovec> parts, std::optional<off_t> at,
+               Move move) {
+  if (at && *at < 0) return -EINVAL;
+  long done = 0;
+  for (const iovec& part : parts) {
+    VirtualFile* const file = host.descriptors().Find(fd);  // it may be closed during a wait
+    const long result = file == nullptr                                ? -EBADF
+                        : part.iov_base == nullptr && part.iov_len > 0 ? -EFAULT
+                                                                       : move(*file, fd, part, at);
+    if (result < 0) return done > 0 ? done : result;
+    done += result;
+    if (at) *at += result;
+    if (static_cast<size_t>(result) < part.iov_len) break;
+  }
+  return done;
+}
+
+// sendfile(2) and copy_file_range(2), which may move fewer bytes than were asked for.
+long CopyBytes(VirtualHost& host, int from, off_t* from_at, int to, off_t* to_at, size_t size) {
+  std::string& bytes = host.tasks().current().gathered;
+  bytes.resize(std::min<size_t>(size, 1 << 20));
+  const auto serve = [&](long number, int fd, long second, long third, long fourth = 0) {
+    return MakeIfHarmless(host, {number, {fd, second, third, fourth}});
+  };
+  const auto buffer = reinterpret_cast<long>(bytes.data());
+  const off_t begin = from_at != nullptr ? *from_at : serve(SYS_lseek, from, 0, SEEK_CUR);
+  if (begin < 0) return begin == -EBADF ? begin : -EINVAL;
+  long moved = serve(SYS_pread64, from, buffer, std::ssize(bytes), begin);
+  if (moved > 0)
+    moved = serve(to_at ? SYS_pwrite64 : SYS_write, to, buffer, moved, to_at ? *to_at : 0);
+  if (moved <= 0) return moved;
+  if (to_at != nullptr) *to_at += moved;
+  from_at != nullptr ? void(*from_at += moved) : void(serve(SYS_lseek, from, moved, SEEK_CUR));
+  return moved;
+}
+
+int TakeFileLock(VirtualHost& host, PlainFile& file, const FileLock& wanted, bool waits) {
+  FileLocks& locks = host.file_locks();
+  const auto is_free = [&] { return locks.Obstacle(wanted) == nullptr; };
+  if (!is_free() && !waits) return -EAGAIN;
+  file.Hold();
+  const bool has_it = is_free() || host.waits().Until(kForever, is_free, "flock",
+                                                      OnSignal::kRestart) == WakeReason::kReady;
+  if (has_it) locks.Set(wanted);
+  host.descriptors().Release(file);
+  if (!has_it) host.OnReturn();
+  return has_it ? 0 : -EINTR;
+}
+
+// The machine's files are only read, so their locks are always free.
+int LockWhole(VirtualHost& host, PlainFile* file, int operation) {
+  const int how = operation & ~LOCK_NB;
+  if (how != LOCK_SH && how != LOCK_EX && how != LOCK_UN) return -EINVAL;
+  if (file == nullptr || file->inode() == nullptr) return 0;
+  const short type = how == LOCK_SH ? F_RDLCK : how == LOCK_EX ? F_WRLCK : F_UNLCK;
+  return TakeFileLock(host, *file, {file->inode(), file, true, type}, how == operation);
+}
+
+int LockRange(VirtualHost& host, PlainFile* file, int command, struct flock* range) {
+  if (range == nullptr) return -EFAULT;
+  const bool asks = command == F_GETLK || command == F_OFD_GETLK;
+  if (file == nullptr || file->inode() == nullptr) return asks ? range->l_type = F_UNLCK, 0 : 0;
+  const off_t from = range->l_start + (range->l_whence == SEEK_CUR   ? file->Seek(0, SEEK_CUR)
+                                       : range->l_whence == SEEK_END ? file->inode()->status.st_size
+                                                                     : 0);
+  const off_t to = range->l_len == 0 ? FileLock::kEnd : from + range->l_len;
+  const FileLock wanted = {file->inode(),
+                           command >= F_OFD_GETLK ? file : nullptr,
+                           false,
+                           range->l_type,
+                           std::min(from, to),
+                           std::max(from, to)};
+  if (wanted.begin < 0 || wanted.type < F_RDLCK || wanted.type > F_UNLCK) return -EINVAL;
+  if (!asks) {
+    if ((wanted.type == F_RDLCK && !file->MayRead()) ||
+        (wanted.type == F_WRLCK && !file->MayWrite()))
+      return -EBADF;
+    return TakeFileLock(host, *file, wanted, command == F_SETLKW || command == F_OFD_SETLKW);
+  }
+  const FileLock* const other = host.file_locks().Obstacle(wanted);
+  if (other == nullptr) return range->l_type = F_UNLCK, 0;
+  *range = {other->type, SEEK_SET, other->begin,
+            other->end == FileLock::kEnd ? 0 : other->end - other->begin,
+            other->owner != nullptr ? -1 : kClientPid};
+  return 0;
+}
+
+std::optional<long> ServeFcntl(VirtualHost& host, int fd, int command, long argument) {
+  Descriptors& all = host.descriptors();
+  if (command == F_DUPFD || command == F_DUPFD_CLOEXEC)
+    return Duplicate(host, fd, static_cast<int>(argument), command == F_DUPFD ? 0 : O_CLOEXEC);
+  if (!all.IsOpen(fd)) return -EBADF;
+  if ((command >= F_GETLK && command <= F_SETLKW) ||
+      (command >= F_OFD_GETLK && command <= F_OFD_SETLKW))
+    return LockRange(host, all.FindAs<PlainFile>(fd), command, PointerIn<struct flock>(argument));
+  if (all.Find(fd) == nullptr) return std::nullopt;
+  return ControlFile(host, fd, command, argument);
+}
+
+int Allocate(PlainFile& file, long mode, off_t at, off_t size) {
+  struct stat status = {};
+  if (at < 0 || size <= 0) return -EINVAL;
+  if (!file.MayWrite()) return -EBADF;
+  if (mode != 0) return mode == FALLOC_FL_KEEP_SIZE ? 0 : -EOPNOTSUPP;
+  if (size > FileLock::kEnd - at) return -EFBIG;
+  return file.Stat(&status) == 0 && status.st_size >= at + size ? 0 : file.Resize(at + size);
+}
+
+// The calls that only a number of the virtual host's table brings here. `file` is null if it is
+// closed.
+std::optional<long> ServeOnFile(VirtualHost& host, VirtualFile* file, const RealSystemCall& call) {
+  const auto& a = call.arguments;
+  const auto fd = static_cast<int>(a[0]);
+  const iovec one = {PointerIn(a[1]), static_cast<size_t>(a[2])};
+  const auto parts = [&] { return std::span(PointerIn<iovec>(a[1]), static_cast<unsigned>(a[2])); };
+  PlainFile* const plain = file == nullptr ? nullptr : file->As<PlainFile>();
+  // The error of a call that needs a plain file.
+  const auto unless_plain = [&](int error) { return file == nullptr ? -EBADF : -error; };
+  switch (call.number) {
+    case SYS_read:
+      return MoveParts(host, fd, {&one, 1}, {}, ReadPart);
+    case SYS_readv:
+      return MoveParts(host, fd, parts(), {}, ReadPart);
+    case SYS_pread64:
+      return MoveParts(host, fd, {&one, 1}, a[3], ReadPart);
+    case SYS_preadv:
+      return MoveParts(host, fd, parts(), a[3], ReadPart);
+    case SYS_write:
+      return MoveParts(host, fd, {&one, 1}, {}, WritePart);
+    case SYS_writev:
+      return MoveParts(host, fd, parts(), {}, WritePart);
+    case SYS_pwrite64:
+      return MoveParts(host, fd, {&one, 1}, a[3], WritePart);
+    case SYS_pwritev:
+      return MoveParts(host, fd, parts(), a[3], WritePart);
+    case SYS_close:
+      return host.descriptors().Close(fd);
+    case SYS_lseek:
+      return plain ? plain->Seek(a[1], static_cast<int>(a[2])) : unless_plain(ESPIPE);
+    case SYS_getdents64:
+      return plain ? plain->ReadNames(PointerIn(a[1]), one.iov_len) : unless_plain(ENOTDIR);
+    case SYS_ftruncate:
+      return plain && plain->MayWrite() ? plain->Resize(a[1]) : unless_plain(EINVAL);
+    case SYS_fallocate:
+      return plain ? Allocate(*plain, static_cast<int>(a[1]), a[2], a[3]) : unless_plain(ESPIPE);
+    case SYS_fsync:
+    case SYS_fdatasync:
+    case SYS_syncfs:
+    case SYS_sync_file_range:
+    case SYS_fadvise64:
+      return plain && !plain->CanBePolled() ? 0 : unless_plain(EINVAL);
+    case SYS_fgetxattr:
+    case SYS_flistxattr:
+      return unless_plain(EOPNOTSUPP);
+    case SYS_ioctl:
+      return file ? ControlDevice(host, fd, static_cast<unsigned>(a[1]), PointerIn<int>(a[2]))
+                  : -EBADF;
+    default:
+      return std::nullopt;
+  }
+}
+
+}  // namespace
+
+int StatDescriptor(VirtualHost& host, int fd, struct stat* out) {
+  if (VirtualFile* const file = host.descriptors().Find(fd))
+    return file->As<PlainFile>() ? file->As<PlainFile>()->Stat(out) : Stat(host, *file, out);
+  return host.descriptors().IsOpen(fd) && Real().fstat(fd, out) == 0 ? 0 : -EBADF;
+}
+
+int Duplicate(VirtualHost& host, int fd, int least, int flags) {
+  if (!host.descriptors().IsOpen(fd)) return -EBADF;
+  if (least < 0 || least >= Descriptors::kEnd) return -EINVAL;
+  return host.descriptors().Add(FileToCopy(host, fd), least, flags);
+}
+
+// The file keeps a real number if it can, because the C library keeps some files from one input to
+// the next, such as that of getpwent(3).
+int AdoptReal(VirtualHost& host, long real, int flags) {
+  Descriptors& all = host.descriptors();
+  auto fd = static_cast<int>(real);
+  if (fd < 0) return fd;
+  const bool has_streams = all.Find(0) && all.Find(1) && all.Find(2);
+  const int command = (flags & O_CLOEXEC) != 0 ? F_DUPFD_CLOEXEC : F_DUPFD;
+  while (has_streams && fd >= 0 && fd < Descriptors::kFirst && all.Find(fd) != nullptr)
+    Real().close(std::exchange(fd, Real().fcntl(fd, command, fd + 1)));
+  if (fd < 0) return -EMFILE;
+  if (has_streams && fd < Descriptors::kFirst) return all.NoteSystemCall(fd, true), fd;
+  VirtualFile& file = all.Keep(std::make_unique<MachineFile>(host, fd, true));
+  Real().close(fd);
+  return all.Add(file, 0, flags);
+}
+
+std::optional<long> ServeDescriptorCall(VirtualHost& host, const RealSystemCall& call) {
+  Descriptors& all = host.descriptors();
+  const auto& a = call.arguments;
+  const auto fd = static_cast<int>(a[0]);
+  const auto second = static_cast<int>(a[1]);
+  switch (call.number) {
+    case SYS_dup:
+      return Duplicate(host, fd, 0, 0);
+    case SYS_dup2:
+      return DuplicateTo(host, fd, second, 0);
+    case SYS_dup3:
+      return fd == second ? -EINVAL : DuplicateTo(host, fd, second, static_cast<int>(a[2]));
+    case SYS_fcntl:
+      return ServeFcntl(host, fd, second, a[2]);
+    case SYS_flock:
+      return all.IsOpen(fd) ? LockWhole(host, all.FindAs<PlainFile>(fd), second) : -EBADF;
+    case SYS_sendfile:
+      return CopyBytes(host, second, PointerIn<off_t>(a[2]), fd, nullptr, a[3]);
+    case SYS_copy_file_range:
+      return CopyBytes(host, fd, PointerIn<off_t>(a[1]), static_cast<int>(a[2]),
+                       PointerIn<off_t>(a[3]), a[4]);
+    case SYS_mmap: {
+      const auto mapped = static_cast<int>(a[4]);
+      if ((a[3] & MAP_ANONYMOUS) != 0 || all.Find(mapped) == nullptr) return std::nullopt;
+      PlainFile* const file = all.FindAs<PlainFile>(mapped);
+      // Nothing would undo this mapping after the input.
+      if (file == nullptr || file->inode() != nullptr)
+        host.NeedWorld("mmap of a file in memory inside the C library");
+      return file->Map(PointerIn(a[0]), a[1], static_cast<int>(a[2]), static_cast<int>(a[3]), a[5]);
+    }
+    default:
+      if (all.Find(fd) == nullptr && !Descriptors::IsVirtual(fd) && !all.IsHidden(fd))
+        return std::nullopt;
+      return ServeOnFile(host, all.Find(fd), call);
+  }
+}
+
+}  // namespace host
+}  // namespace cmapsim

@@ -1,0 +1,111 @@
+#include "sim/host/idle/devices.h"
+
+#include <linux/watchdog.h>
+#include <sys/sysmacros.h>
+
+#include <cstring>
+
+#include "sim/host/calls/carry_out.h"
+
+namespace cmapsim {
+inline namespace host {
+namespace {
+
+// The minor numbers of Linux's memory devices.
+enum MemoryDevice : uint8_t { kNull = 3, kZero = 5, kFull = 7, kRandom = 8, kUrandom = 9 };
+
+class Device : public PlainFile {
+ public:
+  Device(VirtualHost& host, int open_flags, const struct stat& status)
+      : PlainFile(host, open_flags), status_(status) {}
+
+  int Stat(struct stat* out) final { return *out = status_, 0; }
+  ssize_t WriteAt(std::string_view bytes, off_t /*at*/) final { return Write(bytes); }
+  off_t Seek(off_t by, int whence) final {
+    return S_ISBLK(status_.st_mode) && whence == SEEK_SET ? by : 0;
+  }
+
+ protected:
+  const struct stat status_;
+};
+
+class UsualDevice final : public Device {
+ public:
+  using Device::Device;
+
+  ssize_t Read(char* out, size_t size, bool /*peek*/) override {
+    if (Is(kNull)) return 0;
+    if (Is(kRandom) || Is(kUrandom)) return RandomBytes(host_, out, size);
+    std::memset(out, 0, size);
+    return static_cast<ssize_t>(size);
+  }
+  ssize_t ReadAt(char* out, size_t size, off_t /*at*/) override { return Read(out, size, false); }
+  ssize_t Write(std::string_view bytes) override { return Is(kFull) ? -ENOSPC : std::ssize(bytes); }
+  ssize_t Map(void* address, size_t size, int protection, int how, off_t /*at*/) override {
+    if (!Is(kZero)) return -ENODEV;
+    void* const made = Real().mmap(address, size, protection, how | MAP_ANONYMOUS, -1, 0);
+    return made == MAP_FAILED ? -errno : reinterpret_cast<ssize_t>(made);
+  }
+
+ private:
+  [[nodiscard]] bool Is(MemoryDevice which) const { return minor(status_.st_rdev) == which; }
+};
+
+class SilentDevice final : public Device {
+ public:
+  using Device::Device;
+
+  // A disk does not let its reader wait for ever.
+  ssize_t Read(char* /*out*/, size_t /*size*/, bool /*peek*/) override {
+    return S_ISBLK(status_.st_mode) ? -EIO : -EAGAIN;
+  }
+  ssize_t ReadAt(char* /*out*/, size_t /*size*/, off_t /*at*/) override { return -EIO; }
+  ssize_t Write(std::string_view bytes) override {
+    // The program itself may be the reader.
+    return S_ISFIFO(status_.st_mode) ? host_.NeedWorld("a write to a named pipe")
+                                     : std::ssize(bytes);
+  }
+  int Control(unsigned request, void* argument) override;
+  short Readiness() override { return 0; }
+  [[nodiscard]] bool CanBePolled() const override { return true; }
+
+ private:
+  int timeout_s_ = 60;  // of a watchdog
+};
+
+// A request that only tells the device something succeeds. One that asks fails, because an invented
+// answer could cause a false finding. The answers of a watchdog are known.
+int SilentDevice::Control(unsigned request, void* argument) {
+  if (_IOC_TYPE(request) != WATCHDOG_IOCTL_BASE)
+    return _IOC_DIR(request) == _IOC_WRITE ? 0 : -ENOTTY;
+  if (request == WDIOC_KEEPALIVE || request == WDIOC_SETOPTIONS) return 0;
+  if (argument == nullptr) return -EFAULT;
+  auto* const number = static_cast<int*>(argument);
+  if (request == WDIOC_SETTIMEOUT) {
+    timeout_s_ = *number;
+  } else if (request == WDIOC_GETTIMEOUT || request == WDIOC_GETTIMELEFT) {
+    *number = timeout_s_;
+  } else if (request == WDIOC_GETSUPPORT) {
+    *static_cast<watchdog_info*>(argument) = {
+        WDIOF_SETTIMEOUT | WDIOF_MAGICCLOSE | WDIOF_KEEPALIVEPING, 0, "cmapsim"};
+  } else if (request == WDIOC_GETSTATUS || request == WDIOC_GETBOOTSTATUS) {
+    *number = 0;
+  } else {
+    return -EOPNOTSUPP;
+  }
+  return 0;
+}
+
+}  // namespace
+
+std::unique_ptr<PlainFile> OpenDevice(VirtualHost& host, int flags, const struct stat& status) {
+  const unsigned which =
+      S_ISCHR(status.st_mode) && major(status.st_rdev) == 1 ? minor(status.st_rdev) : 0;
+  if (which == kNull || which == kZero || (which >= kFull && which <= kUrandom))
+    return std::make_unique<UsualDevice>(host, flags, status);
+  host.pretended().Note(Pretence::kSilentDevice);
+  return std::make_unique<SilentDevice>(host, flags, status);
+}
+
+}  // namespace host
+}  // namespace cmapsim

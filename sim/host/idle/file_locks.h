@@ -1,0 +1,43 @@
+// The locks of flock(2) and fcntl(2) on files in memory. No other process holds one, but the
+// program's own open files can be in each other's way.
+#pragma once
+
+#include <fcntl.h>
+
+#include <cstdint>
+#include <limits>
+#include <vector>
+
+namespace cmapsim {
+inline namespace host {
+
+class Inode;
+class PlainFile;
+
+struct FileLock {
+  static constexpr off_t kEnd = std::numeric_limits<off_t>::max();
+
+  const Inode* inode;
+  const PlainFile* owner;  // null: the process, as with F_SETLK
+  bool is_flock;           // such locks and those of fcntl do not see each other
+  short type;              // F_RDLCK, F_WRLCK or F_UNLCK
+  off_t begin = 0;
+  off_t end = kEnd;
+};
+
+class FileLocks {
+ public:
+  void Reset() { held_.clear(); }
+  // The first lock that is in the way, or null.
+  [[nodiscard]] const FileLock* Obstacle(const FileLock& wanted) const;
+  // Replaces what the same owner holds in this range.
+  void Set(const FileLock& wanted);
+  // The file is closed.
+  void Release(PlainFile& file);
+
+ private:
+  std::vector<FileLock> held_;
+};
+
+}  // namespace host
+}  // namespace cmapsim

@@ -1,0 +1,364 @@
+#include "sim/host/idle/file_tree.h"
+
+#include <sys/sysmacros.h>
+
+#include <algorithm>
+#include <climits>
+#include <filesystem>
+#include <utility>
+
+#include "sim/host/calls/carry_out.h"
+#include "sim/host/idle/idle_calls.h"
+#include "sim/host/idle/open_files.h"
+
+namespace cmapsim {
+inline namespace host {
+namespace {
+
+constexpr std::string_view kOwnDescriptors = "/proc/self/fd";
+constexpr std::string_view kSysrqTrigger = "/proc/sysrq-trigger";
+
+bool IsNumeral(std::string_view name) {
+  return !name.empty() && name.size() < 10 && name.find_first_not_of("0123456789") == name.npos;
+}
+
+// Other processes, and the files of their connections to a real service.
+bool IsOfOthers(std::string_view path) {
+  return path.starts_with("/dev/shm/qb-") ||
+         (path.starts_with("/proc/") && IsNumeral(path.substr(6)) && path != "/proc/1");
+}
+
+// The first page, which is all that most files of /proc and /sys have.
+std::string BeginOfRealFile(const std::string& path) {
+  std::string text(4096, '\0');
+  const int fd = Real().openat(AT_FDCWD, path.c_str(), O_RDONLY | O_NONBLOCK);
+  text.resize(static_cast<size_t>(std::max<ssize_t>(Real().read(fd, text.data(), text.size()), 0)));
+  Real().close(fd);
+  return text;
+}
+
+// An ordinary user cannot make a device, so a regular file stands for it.
+void MakeGivenDevice(PathEntry& entry) {
+  unsigned major_number = 0;
+  unsigned minor_number = 0;
+  // NOLINTNEXTLINE(cert-err34-c): the numbers are optional
+  std::sscanf(BeginOfRealFile(entry.real_path).c_str(), "%u:%u", &major_number, &minor_number);
+  entry.real_status.st_mode = S_IFCHR | 0660;
+  entry.real_status.st_rdev = makedev(major_number, minor_number);
+  entry.real_status.st_size = 0;
+}
+
+PathEntry Failed(int error) {
+  PathEntry entry;
+  entry.error = error;
+  return entry;
+}
+
+}  // namespace
+
+void FileTree::Reset() {
+  changed_.clear();
+  seen_given_.clear();
+  working_directory_ = Failed(-ENOENT);
+  real_directory_.clear();
+  next_number_ = 0;
+  static const mode_t first_umask = [] {
+    const mode_t mask = ::umask(0);
+    return ::umask(mask), mask;
+  }();
+  umask = first_umask;
+}
+
+timespec FileTree::Now() const { return ToTimespec(host_.time().RealtimeStart() + host_.Now()); }
+
+// Finding ------------------------------------------------------------------------------------------
+
+PathEntry FileTree::Root() const {
+  PathEntry root;
+  root.real_path = "/";
+  root.real_status.st_mode = S_IFDIR;
+  root.is_given = !host_.surroundings().given_files.empty();
+  return root;
+}
+
+const PathEntry& FileTree::working_directory() {
+  if (working_directory_.error == 0) return working_directory_;
+  std::array<char, PATH_MAX> path;
+  if (getcwd(path.data(), path.size()) == nullptr) return working_directory_;
+  working_directory_ = Root();
+  if (path[1] != '\0') working_directory_.path = real_directory_ = path.data();
+  working_directory_.real_path = ".";
+  return working_directory_;
+}
+
+int FileTree::ChangeDirectory(PathEntry entry) {
+  if (entry.error != 0 || !entry.Is(S_IFDIR)) return entry.error != 0 ? entry.error : -ENOTDIR;
+  working_directory_ = std::move(entry);
+  return 0;
+}
+
+// The user may lack the right to search the directories above the working one.
+std::string FileTree::OnMachine(const std::string& path) const {
+  const size_t size = real_directory_.size();
+  const bool is_within = path.starts_with(real_directory_) && (path[size] == '/' || !path[size]);
+  return size > 0 && is_within ? "." + path.substr(size) : path.empty() ? "/" : path;
+}
+
+// A file in a directory that the user cannot search counts as missing.
+bool FileTree::FindReal(PathEntry& entry, bool may_be_given) {
+  const auto exists = [&entry](std::string path) {
+    entry.real_path = std::move(path);
+    // The link /proc/self would lead to the real number of the process.
+    const int flags = entry.path == "/proc/self" ? 0 : AT_SYMLINK_NOFOLLOW;
+    return Real().fstatat(AT_FDCWD, entry.real_path.c_str(), &entry.real_status, flags) == 0;
+  };
+  entry.is_given = may_be_given && exists(host_.surroundings().given_files + entry.path);
+  if (entry.is_given && entry.Is(S_IFREG) && entry.IsBelow("/dev") && !entry.IsBelow("/dev/shm"))
+    MakeGivenDevice(entry);
+  if (entry.is_given || (!IsOfOthers(entry.path) && exists(OnMachine(entry.path)))) return true;
+  entry.real_status.st_mode = S_IFREG | 0200;
+  return entry.path == kSysrqTrigger;  // whether this kernel has it or not
+}
+
+PathEntry FileTree::Child(const PathEntry& directory, std::string_view name) {
+  if (name.size() > NAME_MAX) return Failed(-ENAMETOOLONG);
+  if (directory.path == "/proc" && IsNumeral(name)) {
+    const int process = std::stoi(std::string(name));
+    if (process == kClientPid || process == Real().getpid()) name = "self";
+  }
+  PathEntry entry;
+  entry.path.append(directory.path).append("/").append(name);
+  entry.directory = directory.inode;
+  if (const auto changed = changed_.find(entry.path); changed != changed_.end()) {
+    entry.inode = changed->second;
+    entry.is_free = entry.inode == nullptr;
+    entry.is_given = directory.is_given;
+  } else if (directory.path == kOwnDescriptors) {
+    entry.descriptor = IsNumeral(name) ? std::stoi(std::string(name)) : -1;
+    if (StatDescriptor(host_, entry.descriptor, &entry.real_status) != 0) return Failed(-ENOENT);
+  } else {
+    entry.is_free =
+        (directory.inode && directory.inode->is_new) || !FindReal(entry, directory.is_given);
+  }
+  if (entry.is_free) entry.error = -ENOENT;
+  return entry;
+}
+
+PathEntry FileTree::Walk(PathEntry from, std::string rest, Links links) {
+  constexpr int kMostLinks = 40;
+  int followed = 0;
+  for (size_t at = 0; at < rest.size();) {
+    if (from.error != 0) return Failed(from.error);
+    if (!from.Is(S_IFDIR)) return Failed(-ENOTDIR);
+    const size_t end = std::min(rest.find('/', at), rest.size());
+    const std::string_view name = std::string_view(rest).substr(at, end - at);
+    at = std::max(end, at + 1);
+    if (name.empty() || name == ".") continue;
+    if (name == "..") {
+      rest.replace(0, end, from.path.substr(0, from.path.rfind('/')));
+      from = Root();
+      at = 0;
+      continue;
+    }
+    PathEntry next = Child(from, name);
+    if (next.is_free && rest.find_first_not_of('/', end) == rest.npos) return next;
+    if (next.error != 0 || !next.Is(S_IFLNK) || (end == rest.size() && links == Links::kKeepLast)) {
+      from = std::move(next);
+      continue;
+    }
+    if (++followed > kMostLinks) return Failed(-ELOOP);
+    rest.replace(0, end, TargetOf(next));
+    if (rest.starts_with('/')) from = Root();
+    at = 0;
+  }
+  return from;
+}
+
+PathEntry FileTree::Find(int directory, const char* path, Links links) {
+  if (IsEmptyPath(path)) return Failed(path == nullptr ? -EFAULT : -ENOENT);
+  std::string whole = path;
+  if (whole.size() >= PATH_MAX) return Failed(-ENAMETOOLONG);
+  if (path[0] != '/' && directory != AT_FDCWD) {
+    const std::string* const base = DirectoryBehind(host_, directory);
+    struct stat status = {};
+    if (base == nullptr && StatDescriptor(host_, directory, &status) != 0) return Failed(-EBADF);
+    if (base == nullptr && !S_ISDIR(status.st_mode)) return Failed(-ENOTDIR);
+    if (base == nullptr) host_.NeedWorld("a path from a directory that was open before the run");
+    whole.insert(0, *base + "/");
+  }
+  PathEntry from = whole[0] == '/' ? Root() : working_directory();
+  PathEntry entry = Walk(std::move(from), std::move(whole), links);
+  if (entry.error != 0 || entry.inode != nullptr) return entry;
+  if (entry.real_status.st_nlink == 0 && entry.Is(S_IFDIR)) {  // the walk has not left its begin
+    Real().fstatat(AT_FDCWD, entry.real_path.c_str(), &entry.real_status, 0);
+  } else if (entry.is_given && seen_given_.insert(entry.path).second) {
+    host_.pretended().Note(Pretence::kGivenFile);
+  }
+  return entry;
+}
+
+std::string FileTree::TargetOf(const PathEntry& link) const {
+  std::error_code error;
+  return link.inode ? link.inode->link_target
+                    : std::filesystem::read_symlink(link.real_path, error).string();
+}
+
+std::map<std::string, uint8_t> FileTree::List(const PathEntry& directory) {
+  std::map<std::string, uint8_t> names;
+  const std::string prefix = directory.path + "/";
+  const auto add_real = [&](const std::string& path) {
+    DIR* const stream = Real().opendir(path.c_str());
+    if (stream == nullptr) return;
+    while (const dirent* const each = Real().readdir(stream)) {
+      if (!IsOfOthers(prefix + each->d_name)) names[each->d_name] = each->d_type;
+    }
+    Real().closedir(stream);
+  };
+  if (directory.path == kOwnDescriptors) {
+    for (const int fd : host_.descriptors().Numbers()) names[std::to_string(fd)] = DT_LNK;
+  } else if (!directory.inode || !directory.inode->is_new) {
+    add_real(OnMachine(directory.path));
+    if (directory.is_given) add_real(host_.surroundings().given_files + prefix);
+  }
+  if (directory.path == "/proc") names[std::to_string(kClientPid)] = DT_DIR;
+  for (auto each = changed_.lower_bound(prefix);
+       each != changed_.end() && each->first.starts_with(prefix); ++each) {
+    const std::string name = each->first.substr(prefix.size());
+    names.erase(name);
+    if (each->second && name.find('/') == name.npos)
+      names[name] = IFTODT(each->second->status.st_mode);
+  }
+  names.erase(".");
+  names.erase("..");
+  return names;
+}
+
+// Only the modes that the program has given to its own files count.
+int FileTree::CheckInode(const Inode* inode, int access) const {
+  if (inode == nullptr || !inode->is_new) return 0;
+  const mode_t mode = inode->status.st_mode;
+  if ((access & X_OK) != 0 && !S_ISDIR(mode) && (mode & 0111) == 0) return -EACCES;
+  return (access & ~(mode >> 6)) == 0 || host_.surroundings().user() == 0 ? 0 : -EACCES;
+}
+
+int FileTree::Check(const PathEntry& entry, int access) const {
+  if (entry.error != 0) return entry.error;
+  if (entry.inode) return CheckInode(entry.inode.get(), access);
+  if (!entry.Is(S_IFREG) || entry.descriptor >= 0 || (access & ~W_OK) == 0) return 0;
+  // A file that the user cannot read is empty for a program that writes it.
+  if ((access & W_OK) != 0) access &= ~(R_OK | W_OK);
+  return Real().faccessat(AT_FDCWD, entry.real_path.c_str(), access, 0) == 0 ? 0 : -errno;
+}
+
+// Changing -----------------------------------------------------------------------------------------
+
+std::shared_ptr<Inode> FileTree::MakeInode(mode_t mode) {
+  constexpr dev_t kDeviceOfMemory = 0xfffff;
+  if (used_ + kSpaceOfInode > kMemoryFileSpace) return nullptr;
+  struct stat status = {};
+  status.st_dev = kDeviceOfMemory;
+  status.st_ino = ++next_number_;
+  status.st_mode = S_ISLNK(mode) ? mode : mode & ~umask;
+  status.st_uid = host_.surroundings().user();
+  status.st_gid = host_.surroundings().group();
+  status.st_blksize = 4096;
+  status.st_atim = status.st_mtim = status.st_ctim = Now();
+  if (!S_ISSOCK(mode))
+    host_.pretended().Note(S_ISDIR(mode) ? Pretence::kDirectory : Pretence::kFile);
+  auto inode = std::make_shared<Inode>(status, used_);
+  inode->is_new = true;
+  return inode;
+}
+
+void FileTree::SetName(const PathEntry& entry, std::shared_ptr<Inode> inode) {
+  const auto count = [&entry](Inode* of, int change) {
+    if (of == nullptr) return;
+    const bool is_directory = S_ISDIR(of->status.st_mode);
+    of->status.st_nlink += is_directory ? 2 * change : change;
+    if (is_directory && entry.directory) entry.directory->status.st_nlink += change;
+  };
+  count(entry.inode.get(), -1);
+  count(inode.get(), +1);
+  if (entry.directory) entry.directory->status.st_mtim = Now();
+  // A new directory hides the machine's files anyway.
+  if (!inode && entry.directory && entry.directory->is_new) return void(changed_.erase(entry.path));
+  changed_[entry.path] = std::move(inode);
+}
+
+int FileTree::Create(PathEntry& entry, mode_t mode) {
+  if (!entry.is_free) return entry.error != 0 ? entry.error : -EEXIST;
+  if (const int error = CheckInode(entry.directory.get(), W_OK)) return error;
+  const std::shared_ptr<Inode> inode = MakeInode(mode);
+  if (inode == nullptr) return -ENOSPC;
+  SetName(entry, inode);
+  entry.inode = inode;
+  entry.is_free = false;
+  return entry.error = 0;
+}
+
+Inode& FileTree::CopyToMemory(PathEntry& entry) {
+  if (entry.inode) return *entry.inode;
+  const auto inode = std::make_shared<Inode>(entry.real_status, used_);
+  inode->reboots = entry.path == kSysrqTrigger;
+  if (entry.Is(S_IFLNK)) inode->link_target = TargetOf(entry);
+  if (entry.Is(S_IFREG) && !inode->reboots && Check(entry, R_OK) == 0) {
+    // Linux does not tell the sizes of these files.
+    const bool is_of_kernel = !entry.is_given && (entry.IsBelow("/proc") || entry.IsBelow("/sys"));
+    is_of_kernel ? void(inode->Write(BeginOfRealFile(entry.real_path), 0))
+                 : inode->BeginWith(entry.real_path, entry.real_status.st_size);
+  }
+  host_.pretended().Note(entry.Is(S_IFDIR) ? Pretence::kDirectory : Pretence::kFile);
+  FollowIntoMemory(host_, inode);
+  return *(entry.inode = changed_[entry.path] = inode);
+}
+
+int FileTree::Link(PathEntry& from, const PathEntry& to) {
+  if (from.error != 0) return from.error;
+  if (!to.is_free) return to.error != 0 ? to.error : -EEXIST;
+  if (from.Is(S_IFDIR)) return -EPERM;
+  CopyToMemory(from);
+  SetName(to, from.inode);
+  return 0;
+}
+
+int FileTree::Remove(const PathEntry& entry, bool is_directory) {
+  if (entry.error != 0) return entry.error;
+  if (entry.Is(S_IFDIR) != is_directory) return is_directory ? -ENOTDIR : -EISDIR;
+  if (const int error = CheckInode(entry.directory.get(), W_OK)) return error;
+  if (is_directory) {
+    // In configfs and cgroupfs, a directory's files go with it.
+    const auto stays = [&](const auto& each) {
+      return each.second == DT_DIR || !entry.IsBelow("/sys");
+    };
+    if (std::ranges::any_of(List(entry), stays)) return -ENOTEMPTY;
+    const std::string prefix = entry.path + "/";
+    std::erase_if(changed_, [&](const auto& each) { return each.first.starts_with(prefix); });
+  }
+  if (!entry.inode) host_.pretended().Note(is_directory ? Pretence::kDirectory : Pretence::kFile);
+  SetName(entry, nullptr);
+  return 0;
+}
+
+// As in overlayfs, a directory of the machine cannot be moved.
+int FileTree::Rename(PathEntry& from, const PathEntry& to) {
+  if (from.error != 0 || (to.error != 0 && !to.is_free))
+    return from.error != 0 ? from.error : to.error;
+  if (from.path == to.path || (from.inode && from.inode == to.inode)) return 0;
+  const bool is_directory = from.Is(S_IFDIR);
+  if (is_directory && to.IsBelow(from.path)) return -EINVAL;
+  if (is_directory && (!from.inode || !from.inode->is_new)) return -EXDEV;
+  if (const int error = to.is_free ? 0 : Remove(to, is_directory)) return error;
+  CopyToMemory(from);
+  PathEntry freed = to;
+  freed.inode = nullptr;
+  SetName(freed, from.inode);
+  SetName(from, nullptr);
+  const std::string prefix = from.path + "/";
+  for (auto each = changed_.lower_bound(prefix);
+       each != changed_.end() && each->first.starts_with(prefix); each = changed_.erase(each))
+    changed_[to.path + each->first.substr(from.path.size())] = each->second;
+  return 0;
+}
+
+}  // namespace host
+}  // namespace cmapsim

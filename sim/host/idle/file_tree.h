@@ -1,0 +1,96 @@
+// The names of files on the idle machine. A name is looked for first among those that the program
+// has changed, then in the directory of given files, and then on the machine.
+//
+//   PathEntry entry = tree.Find(AT_FDCWD, "state/pid", Links::kFollow);
+//   if (entry.is_free) tree.Create(entry, S_IFREG | 0644);
+//
+// The tree only ever reads the machine. A file that the program changes is copied into memory
+// first, and so the program may change any file. The functions return 0 or -errno.
+#pragma once
+
+#include <sys/stat.h>
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "sim/host/idle/inode.h"
+
+namespace cmapsim {
+inline namespace host {
+
+class VirtualHost;
+
+enum class Links : uint8_t { kFollow, kKeepLast };
+
+// What a path names.
+struct PathEntry {
+  [[nodiscard]] const struct stat& status() const { return inode ? inode->status : real_status; }
+  [[nodiscard]] bool Is(mode_t type) const { return (status().st_mode & S_IFMT) == type; }
+  [[nodiscard]] bool IsBelow(std::string_view top) const {
+    return path.starts_with(top) && path[top.size()] == '/';
+  }
+
+  int error = 0;
+  bool is_free = false;              // the error is ENOENT, but the directory exists
+  std::string path;                  // absolute and without links; empty for the root
+  std::shared_ptr<Inode> inode;      // null unless it is in memory
+  std::shared_ptr<Inode> directory;  // likewise, of the directory that has it
+  std::string real_path;             // of the given file or the machine's
+  struct stat real_status = {};
+  bool is_given = false;
+  int descriptor = -1;  // for a name in /proc/self/fd
+};
+
+class FileTree {
+ public:
+  explicit FileTree(VirtualHost& host) : host_(host) {}
+  // Forgets all changes. No file may be open.
+  void Reset();
+
+  [[nodiscard]] PathEntry Find(int directory, const char* path, Links links);
+  // The names in a directory, without "." and "..", each with its type as in readdir(3).
+  [[nodiscard]] std::map<std::string, uint8_t> List(const PathEntry& directory);
+  [[nodiscard]] std::string TargetOf(const PathEntry& link) const;
+  // access(2).
+  [[nodiscard]] int Check(const PathEntry& entry, int access) const;
+
+  // An inode without a name. Null if there is no space.
+  [[nodiscard]] std::shared_ptr<Inode> MakeInode(mode_t mode);
+  int Create(PathEntry& entry, mode_t mode);
+  // Gives an existing entry its inode.
+  Inode& CopyToMemory(PathEntry& entry);
+  int Link(PathEntry& from, const PathEntry& to);
+  int Remove(const PathEntry& entry, bool is_directory);
+  int Rename(PathEntry& from, const PathEntry& to);
+
+  [[nodiscard]] const PathEntry& working_directory();
+  int ChangeDirectory(PathEntry entry);
+  [[nodiscard]] off_t used() const { return used_; }
+  [[nodiscard]] timespec Now() const;
+
+  mode_t umask = 0;
+
+ private:
+  [[nodiscard]] PathEntry Root() const;
+  [[nodiscard]] PathEntry Walk(PathEntry from, std::string rest, Links links);
+  [[nodiscard]] PathEntry Child(const PathEntry& directory, std::string_view name);
+  [[nodiscard]] bool FindReal(PathEntry& entry, bool may_be_given);
+  [[nodiscard]] std::string OnMachine(const std::string& path) const;
+  [[nodiscard]] int CheckInode(const Inode* inode, int access) const;
+  void SetName(const PathEntry& entry, std::shared_ptr<Inode> inode);
+
+  VirtualHost& host_;
+  off_t used_ = 0;
+  ino_t next_number_ = 0;
+  std::map<std::string, std::shared_ptr<Inode>, std::less<>> changed_;  // null: it is removed
+  std::set<std::string> seen_given_;
+  std::string real_directory_;  // the working directory of the fuzzer's process
+  PathEntry working_directory_;
+};
+
+}  // namespace host
+}  // namespace cmapsim

@@ -1,0 +1,92 @@
+// Takes each system call to its part of the idle machine, and serves those that would change the
+// machine as a whole.
+#include "sim/host/idle/idle_calls.h"
+
+#include <sys/syscall.h>
+
+#include "sim/host/calls/real_calls.h"
+#include "sim/host/idle/idle_sockets.h"
+#include "sim/host/idle/open_files.h"
+
+namespace cmapsim {
+inline namespace host {
+namespace {
+
+// SQLite lets its mappings grow. The end of the run must unmap them where they are then.
+long Remap(VirtualHost& host, const RealSystemCall& call) {
+  const long made = call.Make();
+  for (VirtualHost::Mapping& mapping : host.client_mappings()) {
+    if (made >= 0 && mapping.begin == PointerIn(call.arguments[0]) && call.arguments[1] > 0)
+      mapping = {PointerIn(made), static_cast<size_t>(call.arguments[2])};
+  }
+  return made;
+}
+
+std::optional<long> ServeMachineCall(VirtualHost& host, const RealSystemCall& call) {
+  const auto& a = call.arguments;
+  switch (call.number) {
+    case SYS_mount:
+    case SYS_umount2:
+      host.pretended().Note(Pretence::kMount);
+      return 0;
+    case SYS_setpriority:
+    case SYS_sched_setscheduler:
+    case SYS_sched_setparam:
+    case SYS_sched_setattr:
+    case SYS_ioprio_set:
+      host.pretended().Note(Pretence::kPriority);
+      return 0;
+    case SYS_prlimit64: {  // a program that is told that it is root expects to raise any limit
+      if (a[0] != 0 || host.surroundings().user() != 0) return std::nullopt;
+      const long result = call.Make();
+      return result == -EPERM ? 0 : result;
+    }
+    case SYS_mremap:
+      return Remap(host, call);
+    case SYS_sync:
+      return 0;
+    case SYS_reboot:
+      if (const auto command = static_cast<unsigned>(a[2]);
+          command == RB_ENABLE_CAD || command == RB_DISABLE_CAD)
+        return 0;
+      EndByReboot(host);
+    case SYS_memfd_create: {
+      const int fd = AdoptReal(host, call.Make(), (a[1] & MFD_CLOEXEC) != 0 ? O_CLOEXEC : 0);
+      // The C library keeps no memfd for itself, so this one ends with the process.
+      return fd < 0 || host.descriptors().NoteReal(fd) ? fd : -EMFILE;
+    }
+    default:
+      return std::nullopt;
+  }
+}
+
+}  // namespace
+
+void BeginIdleMachine(VirtualHost& host) {
+  host.files().Reset();
+  host.file_locks().Reset();
+  Descriptors& descriptors = host.descriptors();
+  descriptors.TakeStreams();
+  VirtualFile& output = descriptors.Keep(std::make_unique<OutputPipe>(host));
+  for (const int fd : {STDOUT_FILENO, STDERR_FILENO}) descriptors.Put(output, fd, 0);
+}
+
+std::optional<long> ServeOnIdleMachine(VirtualHost& host, const RealSystemCall& call) {
+  const int before = errno;
+  std::optional<long> result;
+  for (const auto serve :
+       {&ServeDescriptorCall, &ServePathCall, &ServeSocketCall, &ServeMachineCall}) {
+    if (!result) result = serve(host, call);
+  }
+  errno = before;
+  return result;
+}
+
+// For the process that is the same as being killed.
+void EndByReboot(VirtualHost& host) {
+  host.pretended().Note(Pretence::kReboot);
+  host.End(EndingKind::kCrash, "SIGKILL");
+}
+
+}  // namespace host
+}  // namespace cmapsim

@@ -1,0 +1,52 @@
+// The idle machine surrounds a program that cmapsim-cc has built: the files that it writes live in
+// memory, and nobody else is there.
+//
+// It serves system calls, and not functions of the C library, because fopen(3), opendir(3) and the
+// like make their calls where nothing can interpose them. The watch (call_watch.h) brings each call
+// here before the list of harmless ones is asked. All results are as the kernel's.
+//
+//   file_tree.h     the names of files          path_calls.cc         calls with a path
+//   inode.h         the bytes of a file         descriptor_calls.cc   calls with a descriptor
+//   open_files.h    open files                  idle_sockets.h        sockets
+//   devices.h       devices                     idle_calls.cc         mounts, priorities, reboots
+//   file_locks.h    locks                       pretended.h           what the user is told
+#pragma once
+
+#include <cstdio>
+#include <optional>
+
+#include "sim/host/calls/harmless_calls.h"
+
+namespace cmapsim {
+inline namespace host {
+
+// Forgets what the last run has changed, and gives this one its standard output and error.
+void BeginIdleMachine(VirtualHost& host);
+
+// These return nothing for a call that is not the idle machine's.
+[[nodiscard]] std::optional<long> ServeOnIdleMachine(VirtualHost& host, const RealSystemCall& call);
+[[nodiscard]] std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& call);
+[[nodiscard]] std::optional<long> ServeDescriptorCall(VirtualHost& host,
+                                                      const RealSystemCall& call);
+
+// An argument of a system call that is a pointer.
+template <typename T = char>
+[[nodiscard]] T* PointerIn(long argument) {
+  return reinterpret_cast<T*>(argument);  // NOLINT(performance-no-int-to-ptr)
+}
+
+// fstat(2) of any descriptor.
+int StatDescriptor(VirtualHost& host, int fd, struct stat* out);
+// fcntl(2) with F_DUPFD. `flags` may have O_CLOEXEC.
+int Duplicate(VirtualHost& host, int fd, int least, int flags);
+// Gives the program a descriptor that the harness has just opened, or passes on its -errno.
+int AdoptReal(VirtualHost& host, long real, int flags);
+[[noreturn]] void EndByReboot(VirtualHost& host);
+
+// temporary_files.cc. These are whole functions of the C library, whose own would take their names
+// from the real clock.
+int MakeTemporaryFile(VirtualHost& host, char* path, int suffix, int flags);
+char* MakeTemporaryDirectory(VirtualHost& host, char* path);
+
+}  // namespace host
+}  // namespace cmapsim

@@ -1,0 +1,51 @@
+// A file, directory or link that lives in memory, apart from its names. The functions return a
+// count, 0 or -errno.
+#pragma once
+
+#include <sys/stat.h>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+namespace cmapsim {
+inline namespace host {
+
+// The sizes of all files in memory together. Each file also takes kSpaceOfInode.
+inline constexpr off_t kMemoryFileSpace = off_t{64} << 20;
+inline constexpr off_t kSpaceOfInode = 1024;
+
+class Inode {
+ public:
+  // `used` is the space that all inodes take.
+  Inode(const struct stat& first, off_t& used);
+  ~Inode();
+  Inode(const Inode&) = delete;
+  Inode& operator=(const Inode&) = delete;
+
+  // The empty file begins with the bytes of this real one. They are read only when they are needed,
+  // so a program can append to a long log.
+  void BeginWith(std::string real_path, off_t size);
+  ssize_t Read(char* out, size_t size, off_t at);
+  ssize_t Write(std::string_view bytes, off_t at);
+  int Resize(off_t size);
+  // mmap(2). Returns the address.
+  ssize_t Map(void* address, size_t size, int protection, int flags, off_t at);
+
+  struct stat status;
+  std::string link_target;
+  bool is_new = false;   // the program has made it, so no file of the machine is in it
+  bool reboots = false;  // a write does that
+
+ private:
+  int Load();
+
+  off_t& used_;
+  std::string real_path_;
+  off_t unread_ = 0;        // so many of the first bytes are only in the real file
+  std::string bytes_;       // those that follow, without the zeros at the end
+  char* shared_ = nullptr;  // has all bytes instead, from the first shared mapping on
+};
+
+}  // namespace host
+}  // namespace cmapsim
