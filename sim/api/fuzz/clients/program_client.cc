@@ -10,9 +10,11 @@
 #include "sim/api/fuzz/program/deadlocks.h"
 #include "sim/api/fuzz/program/exits.h"
 #include "sim/api/fuzz/program/fresh_process.h"
+#include "sim/api/fuzz/program/given_files.h"
 #include "sim/api/fuzz/program/leak_probe.h"
 #include "sim/api/fuzz/program/learning.h"
 #include "sim/api/fuzz/program/streams.h"
+#include "sim/api/fuzz/program/users.h"
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/search/forks.h"
 #include "sim/api/fuzz/services/connections.h"
@@ -72,6 +74,7 @@ class ProgramClient : public Client {
     hooks.before_alarm = [] { CheckDeadlock(*RunningInput::Current()); };
     hooks.prints = &KeepOutput;
     hooks.forks = &Fork;
+    hooks.surroundings = {GivenFiles(), &EffectiveUser, &EffectiveGroup};
   }
 
   void BeginInput(RunningInput& input) final {

@@ -16,6 +16,7 @@
 #include "sim/api/fuzz/program/compared_words.h"
 #include "sim/api/fuzz/program/exits.h"
 #include "sim/api/fuzz/program/fresh_process.h"
+#include "sim/api/fuzz/program/given_files.h"
 #include "sim/api/fuzz/program/learning.h"
 #include "sim/api/fuzz/program/modules.h"
 #include "sim/api/fuzz/program/program_heap.h"
@@ -179,6 +180,7 @@ int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char
   target.has_cluster_keys = NeedsClusterKeys();
   target.is_main = true;
   target.first = ReadFirstKeys();
+  static_cast<void>(GivenFiles());  // a learning run would only note its refusal
   if (g_program->target == nullptr) {
     KeepChosenFaults(target);
     Learn(target, &Explore, &TryInput);
