@@ -42,6 +42,7 @@ void RunningInput::CallRun() {
 
 void RunningInput::End() {
   is_running_ = false;
+  if (purpose_ == RunPurpose::kInput) TheEvidence().pretended.Include(host_.pretended());
   const auto was_fault = [this](const Step& step) {
     return (step.op == Op::kService || step.op == Op::kSignal) && *step.after_ns <= host_.Now();
   };
@@ -119,6 +120,7 @@ void RunningInput::Report(std::string_view finding) {
   ShowOutput();
   std::fflush(stdout);
   std::fputs(FindingText(finding, trace_.text(), PlanSoFar(), beyond_plan_).c_str(), stderr);
+  host_.pretended().Print(stderr);
 }
 
 void RunningInput::Fail(std::string_view finding) {

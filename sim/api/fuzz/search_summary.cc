@@ -88,6 +88,7 @@ void SearchSummary::Print() const {
   if (has_settled_) std::fprintf(stderr, ", %" PRIu64 " reached `settled`", all.settled.load());
   std::fprintf(stderr, ", and %" PRIu64 " had a fault injected\n", all.with_fault.load());
   if (SharesEvidence()) PrintProgress();
+  TheEvidence().pretended.Print(stderr);
   if (is_main_) {
     if (all.connected > 0 && listed_.empty())
       std::fputs(

@@ -10,6 +10,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/host/idle/pretended.h"
+
 namespace cmapsim {
 inline namespace fuzz {
 
@@ -44,6 +46,7 @@ class Evidence {
   [[nodiscard]] std::string_view refusal() const { return has_refusal_ ? refusal_.view() : ""; }
 
   InputCounts counts;
+  Pretended pretended;  // the most of each kind in one input
   std::atomic<uint64_t> findings = 0;
   std::atomic<uint64_t> timeouts = 0;       // among the findings
   std::atomic<bool> has_connected = false;  // in a run that was not for learning
