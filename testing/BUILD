@@ -109,6 +109,7 @@ filegroup(
     tags = NO_SANITIZER,
 ) for name, size in [
     ("cc_arguments_test", "large"),
+    ("cc_idle_test", "medium"),
     ("cc_real_run_test", "large"),
     ("cc_status_test", "large"),
     ("cc_test", "large"),

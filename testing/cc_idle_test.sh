@@ -1,0 +1,75 @@
+#!/usr/bin/env bash
+# Tests the idle machine around a program of cmapsim-cc. Its files and sockets answer as those of
+# Linux do, and the machine stays as it was.
+set -uo pipefail
+# shellcheck source=testing/cc_testing.sh
+source testing/cc_testing.sh
+cd "$work" || exit 1
+
+program=(-Wall -Wextra -Werror "$from/uses_machine.c" -lcmap -lqb)
+gcc -DPLAIN -o plain "${program[@]}" && cmapsim-cc -o fuzzer "${program[@]}" || exit 1
+: >empty
+umask 022
+export ASAN_OPTIONS=symbolize=0 # no stack is needed
+
+# Makes the directory in which the program runs.
+prepare() {
+  rm -rf home && mkdir -p home/tree && echo old >home/old && echo leaf >home/tree/leaf
+}
+state() { find home given -printf '%p %m %s %T@\n' | sort; }
+apart=()
+# fuzzes STATUS ARGUMENT...: runs the fuzzer, which must change no file.
+fuzzes() {
+  prepare
+  local -r before=$(state)
+  ends "$1" env -C home "${apart[@]}" ../fuzzer -artifact_prefix=../ "${@:2}"
+  [[ $(state) == "$before" ]] || fail "$last" 'it has changed a real file' "$(state)"
+}
+
+mkdir -p given/{dev,sys/kernel/config/dlm}
+echo 10:130 >given/dev/given-dog
+printf given >given/sys/kernel/config/dlm/name
+
+for scene in names bytes locks numbers sockets logs; do
+  prepare
+  ends 0 env -C home ../plain $scene
+  prints 'the end'
+  cp out real
+  fuzzes 77 ../empty -- $scene abort
+  sed -n "/^The end of the program's output:/,\${s/^  //p; /^the end$/q}" err >simulated
+  same_files "the idle machine (>) differs from Linux (<) in $scene" real simulated
+done
+
+CMAPSIM_FUZZ_FILES=missing fuzzes 2 ../empty -- alone
+says 'CMAPSIM_FUZZ_FILES: missing is no directory'
+
+fuzzes 77 ../empty -- full abort
+says '64 MiB, then No space left on device'
+[[ $err != *fails* ]] || fail "$last" 'expected that a shorter file frees its space' "$err"
+
+fuzzes 0 -runs=300 -seed=1 -- fresh
+says 'cmapsim: pretended: in memory: 2 files'
+
+# If the idle machine failed, the next scenes would only reach these namespaces and this file.
+: >trigger
+apart=(unshare -Urmnpf --mount-proc sh -ec '
+  [ ! -e /proc/sysrq-trigger ] || mount --bind ../trigger /proc/sysrq-trigger
+  exec "$@"' -)
+if ! env -C home "${apart[@]}" true; then
+  echo 'the scenes that mount and reboot are skipped: they need user namespaces' >&2
+  finish
+fi
+
+CMAPSIM_FUZZ_FILES=../given fuzzes 77 ../empty -- alone abort
+says "output:
+  /sys/kernel/config/dlm/name: 9 'givenmore'
+  the end"
+says 'cmapsim: pretended: in memory: 3 files, 1 directory; given: 3 files; silent: 3 sockets, 1 device; refused: 1 connection; without effect: 1 change of mounts, 2 changes of priority'
+
+for scene in reboots resets; do
+  fuzzes 0 -runs=100 -seed=1 -- $scene
+  says 'ended at a reboot'
+done
+[[ ! -s trigger ]] || fail "$last" 'it has written to sysrq-trigger'
+
+finish
