@@ -84,6 +84,8 @@ fi
 if has corosync-qdevice root && has corosync-qnetd; then
   sweep 0 "$daemon" 'service sync' "$short" --config="$plans/quorum-device.conf" -- \
     sh -c 'corosync-qnetd -f -s off & exec corosync-qdevice -f'
+  run 1 --corosync --config="$plans/quorum-device.conf" --plan="$plans/qdevice-long-timeout.yaml" -- corosync-qdevice -f
+  says 'crash SIGSEGV'
 fi
 if has sbd root; then
   sbd=(env SBD_SYNC_RESOURCE_STARTUP=no sbd -W -W -P -P -c -ZZ watch)
@@ -99,6 +101,8 @@ if has pacemakerd root && chown hacluster "$work/out"; then
   run 0 --corosync --plan="$plans/pacemaker-freed-name.yaml" --until=3s -- \
     sh -c 'pacemakerd -f & sleep 2; grep crit: /var/log/pacemaker/pacemaker.log'
   prints 'share the same cluster nodeid'
+  run 1 --corosync --plan="$plans/pacemakerd-freed-timer.yaml" --until=20s -- pacemakerd -f
+  says 'crash SIGSEGV'
 fi
 
 finish
