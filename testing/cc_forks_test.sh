@@ -11,12 +11,15 @@ cmapsim-cc -o forks "$from/forks.c" -lcmap || exit 1
 fuzz 77 forks 5000 -- none
 mv crash stop
 touch empty kept
-for way in daemon twice script polls-script orphan third-worker watches-helper leaves-thread \
+for way in daemon twice script vfork polls-script orphan third-worker watches-helper leaves-thread \
   inherits inherits-from-waiting commands; do
   ends 0 ./forks empty -- $way
   ends 77 ./forks stop -- $way
   says 'key: app.stop'
 done
+cmapsim-cc -DTARGET -o target "$from/forks.c" -lcmap || exit 1
+fuzz 0 target 0
+says 'continued as the child'
 [[ ! -e made ]] || fail commands 'a command has run'
 [[ -e kept ]] || fail destructor 'it has removed a real file'
 
@@ -27,9 +30,16 @@ sed -n "/^The end of the program's output/,/^\$/s/^  //p" "$work/err" | diff on-
   fail "$last" 'expected the output that it has on Linux'
 
 fuzz 2 forks 0 -- needs-command
+fuzz 2 forks 0 -- queues-value
+says 'the program needs sigqueue of a value'
+says 'cmapsim fuzz -- PROGRAM'
 fuzz 2 forks 0 -- awaits-exec
 says 'the program needs execv,'
 fuzz 2 forks 0 -- executes
 says 'the program needs execv,'
+says 'cmapsim fuzz --corosync -- PROGRAM'
+echo 'int cpg_initialize(); int (*kept)() = cpg_initialize;' >group.c
+cmapsim-cc -o with_group "$from/forks.c" group.c -lcmap -lcpg || exit 1
+fuzz 2 with_group 0 -- queues-value
 says 'cmapsim fuzz --corosync -- PROGRAM'
 finish

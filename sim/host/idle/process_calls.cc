@@ -77,6 +77,12 @@ int FailCommand(VirtualHost& host) {
   return errno = ENOSYS, -1;
 }
 
+int QueueSignal(VirtualHost& host, pid_t process, int signal, sigval value) {
+  if (process == host.processes().own() && value.sival_ptr != nullptr)
+    host.NeedWorld("sigqueue of a value to itself");
+  return process > 0 ? kill(process, signal) : (errno = ESRCH, -1);
+}
+
 pid_t AwaitChild(pid_t wanted, int* status, int options, rusage* usage) {
   Processes::Other ended;
   const pid_t result = CountedWait(wanted, options, ended);

@@ -18,6 +18,8 @@ int Detach(VirtualHost& host, bool goes_to_root, bool silences_streams);
 int Spawn(pid_t* child);
 // system(3) and popen(3).
 int FailCommand(VirtualHost& host);
+// sigqueue(3). A value for the program itself is refused, since its handler would not get it.
+int QueueSignal(VirtualHost& host, pid_t process, int signal, sigval value);
 // wait4(2) and waitid(2).
 pid_t AwaitChild(pid_t wanted, int* status, int options, rusage* usage);
 int AwaitChild(idtype_t type, id_t id, siginfo_t* info, int options);
