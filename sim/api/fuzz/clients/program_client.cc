@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/api/fuzz/clients/given_files.h"
 #include "sim/api/fuzz/clients/settling.h"
 #include "sim/api/fuzz/finding_text.h"
 #include "sim/api/fuzz/output.h"
@@ -10,7 +11,6 @@
 #include "sim/api/fuzz/program/deadlocks.h"
 #include "sim/api/fuzz/program/exits.h"
 #include "sim/api/fuzz/program/fresh_process.h"
-#include "sim/api/fuzz/program/given_files.h"
 #include "sim/api/fuzz/program/leak_probe.h"
 #include "sim/api/fuzz/program/learning.h"
 #include "sim/api/fuzz/program/streams.h"

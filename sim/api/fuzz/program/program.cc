@@ -6,6 +6,7 @@
 #include <cstdlib>
 
 #include "sim/api/fuzz/chosen_faults.h"
+#include "sim/api/fuzz/clients/given_files.h"
 #include "sim/api/fuzz/engine.h"
 #include "sim/api/fuzz/guards/link.h"
 #include "sim/api/fuzz/guards/real_runs.h"
@@ -16,7 +17,6 @@
 #include "sim/api/fuzz/program/compared_words.h"
 #include "sim/api/fuzz/program/exits.h"
 #include "sim/api/fuzz/program/fresh_process.h"
-#include "sim/api/fuzz/program/given_files.h"
 #include "sim/api/fuzz/program/learning.h"
 #include "sim/api/fuzz/program/modules.h"
 #include "sim/api/fuzz/program/program_heap.h"

@@ -1,4 +1,4 @@
-#include "sim/api/fuzz/program/given_files.h"
+#include "sim/api/fuzz/clients/given_files.h"
 
 #include <unistd.h>
 
