@@ -20,7 +20,7 @@
 //   AsClient                    not counted; the expression is client code, and gives the result
 //   World                       without an expression: the plan runs in a world instead
 //   WorldIf      condition      likewise, if that holds; otherwise the call passes
-//   Idle, IdleIf                like World and WorldIf, but the idle machine serves its system calls
+//   Idle, IdleIf                like World and WorldIf, but the idle machine serves its calls
 //   InProcess                   like AsClient if the run is a whole process, or else like World
 //   IdleOrWorld                 like AsClient on the idle machine, or else like World
 //   IdleOrReal                  not counted; it passes unless there is the idle machine

@@ -65,8 +65,8 @@ class Descriptors {
   VirtualFile& Keep(std::unique_ptr<VirtualFile> file) {
     return *kept_.emplace_back(std::move(file));
   }
-  // Gives a kept file the lowest number from `least` on that is not open, or returns -EMFILE. `flags`
-  // may have O_CLOEXEC.
+  // Gives a kept file the lowest number from `least` on that is not open, or returns -EMFILE.
+  // `flags` may have O_CLOEXEC.
   [[nodiscard]] int Add(VirtualFile& file, int least, int flags);
   // Likewise, but it closes what has this number.
   void Put(VirtualFile& file, int fd, int flags);

@@ -71,7 +71,7 @@ void FileTree::Reset() {
 
 timespec FileTree::Now() const { return ToTimespec(host_.time().RealtimeStart() + host_.Now()); }
 
-// Finding ------------------------------------------------------------------------------------------
+// Finding -----------------------------------------------------------------------------------------
 
 PathEntry FileTree::Root() const {
   PathEntry root;
@@ -250,7 +250,7 @@ int FileTree::Check(const PathEntry& entry, int access) const {
   return Real().faccessat(AT_FDCWD, entry.real_path.c_str(), access, 0) == 0 ? 0 : -errno;
 }
 
-// Changing -----------------------------------------------------------------------------------------
+// Changing ----------------------------------------------------------------------------------------
 
 std::shared_ptr<Inode> FileTree::MakeInode(mode_t mode) {
   constexpr dev_t kDeviceOfMemory = 0xfffff;
