@@ -9,6 +9,7 @@
 #include <cstring>
 
 #include "sim/host/idle/idle_calls.h"
+#include "sim/host/idle/open_files.h"
 #include "sim/host/idle/socket_pair.h"
 
 namespace cmapsim {

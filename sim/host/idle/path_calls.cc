@@ -44,7 +44,8 @@ RealSystemCall Generalised(const RealSystemCall& call) {
     case SYS_chown: return {SYS_fchownat, {kHere, a[0], a[1], a[2], 0}};
     case SYS_lchown: return {SYS_fchownat, {kHere, a[0], a[1], a[2], AT_SYMLINK_NOFOLLOW}};
     case SYS_fchown: return {SYS_fchownat, {a[0], empty, a[1], a[2], AT_EMPTY_PATH}};
-    case SYS_utimensat: return a[1] != 0 ? call : RealSystemCall{SYS_utimensat, {a[0], empty, a[2], AT_EMPTY_PATH}};
+    case SYS_utimensat:
+      return a[1] != 0 ? call : RealSystemCall{SYS_utimensat, {a[0], empty, a[2], AT_EMPTY_PATH}};
     default: return call;
   }
   // clang-format on
