@@ -116,8 +116,11 @@ bool FileTree::FindReal(PathEntry& entry, bool may_be_given) {
   if (entry.is_given && entry.Is(S_IFREG) && entry.IsBelow("/dev") && !entry.IsBelow("/dev/shm"))
     MakeGivenDevice(entry);
   if (entry.is_given || (!IsOfOthers(entry.path) && exists(OnMachine(entry.path)))) return true;
-  entry.real_status.st_mode = S_IFREG | 0200;
-  return entry.path == kSysrqTrigger;  // whether this kernel has it or not
+  // A node of a cluster has these two, whether this machine has them or not.
+  const bool is_watchdog = entry.path == "/dev/watchdog";
+  entry.real_status.st_mode = is_watchdog ? S_IFCHR | 0600 : S_IFREG | 0200;
+  entry.real_status.st_rdev = is_watchdog ? makedev(10, 130) : 0;
+  return is_watchdog || entry.path == kSysrqTrigger;
 }
 
 PathEntry FileTree::Child(const PathEntry& directory, std::string_view name) {
