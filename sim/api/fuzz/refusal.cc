@@ -78,8 +78,8 @@ void WatchOrSaySo() {
 
 void NoteOtherServices() { g_needs_corosync = true; }
 
-// Only with the real corosync does a world have the other services, and does it follow a daemon that
-// has left the foreground.
+// A world needs the real corosync for the other services, and for a daemon that has left the
+// foreground.
 std::string CommandForWorld() {
   const bool is_child =
       g_host != nullptr && g_host->pretended().count(Pretence::kContinuedAsChild) > 0;

@@ -15,7 +15,7 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-// Returns how `run` ends with the chosen sides. A fork that no run has made continues as the parent.
+// Returns how `run` ends with the chosen sides. Any other fork continues as the parent.
 RunEnding ChooseSides(const std::function<RunEnding()>& run);
 // For `run`: whether the program has forked with the sides that are being tried.
 [[nodiscard]] bool HasMetFork();
