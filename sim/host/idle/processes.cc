@@ -111,8 +111,8 @@ void Processes::Reap(pid_t child) {
 
 // A handler for such a signal would clean up and exit.
 void Processes::Receive(Other& other, int signal) {
-  if (other.status || !IsMeantToEnd(signal) || (other.ignored_signals & SignalBit(signal)) != 0)
-    return;
+  if (signal == 0 || other.status || !IsMeantToEnd(signal)) return;
+  if ((other.ignored_signals & SignalBit(signal)) != 0) return;
   End(other, (other.handled_signals & SignalBit(signal)) != 0 ? 0 : signal);
 }
 
