@@ -41,6 +41,7 @@ ends 0 cmapsim-cc -r -o joined.o indirect.o
 ends 0 cmapsim-cc -o program joined.o -lcmap -fuse-ld=missing -Xlinker -E -Xlinker -S -Xlinker -rpath -Xlinker /a,b
 is_fuzzer program
 expect 0 '/a,b:' readelf -d program
+expect 2 '-Xlinker is the last argument' cmapsim-cc joined.o -Xlinker
 
 # Nothing is linked here.
 echo 'int declared(void);' >header.h
@@ -53,6 +54,11 @@ for engine in libfuzzer afl; do
 done
 unset CMAPSIM_FUZZ_ENGINE
 
+ends 0 cmapsim-cc -fno-sanitize=undefined,address -fsyntax-only indirect.c
+says 'switches AddressSanitizer off'
+ends 0 cmapsim-cc -fno-sanitize=all -fsanitize=undefined,address -fsyntax-only indirect.c
+[[ $err != *note* ]] || fail "$last" 'expected no note' "$err"
+
 # Links that would hide what cmapsim needs.
 echo '{ local: *; };' >all.map
 echo '--exclude-libs ALL' >for_linker
@@ -62,8 +68,8 @@ says 'linked without --exclude-libs=ALL'
 is_fuzzer program
 expect 2 'expected a link without -static' cmapsim-cc -static -o program indirect.o -lcmap
 echo 'VERSION { { local: *; }; }' >hides.ld
-for option in hides.ld -Wl,--default-symver -fno-sanitize=address; do
-  ends 0 cmapsim-cc -o program indirect.c -lcmap $option
+for option in hides.ld -Wl,--default-symver -fno-sanitize={address,all}; do
+  ends 0 cmapsim-cc -o program indirect.c -lcmap "$option"
   fuzz 2 program 100
   says 'the program does not export'
 done

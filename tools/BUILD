@@ -76,7 +76,11 @@ cc_binary(
 # The program of //conformance:cmap_test.
 cc_binary(
     name = "cmap_test",
-    srcs = ["cmap_test_main.cc"],
+    srcs = [
+        "cmap_test_main.cc",
+        "gtest_output.cc",
+        "gtest_output.h",
+    ],
     data = FOR_CHECK,
     deps = [
         ":for_bazel",
@@ -108,6 +112,20 @@ cmap_conformance_test(
     # has its defects.
     tags = NO_SANITIZER,
 )
+
+# The machine's library and daemon at two more seeds. Named like a user's file, the shipped one
+# demands its departures of Debian's build.
+[cmap_conformance_test(
+    name = "installed_build_seed_{}_test".format(seed),
+    size = "enormous",
+    args = ["--seed={}".format(seed)],
+    expectations = expectations,
+    service = "both",
+    tags = NO_SANITIZER,
+) for seed, expectations in {
+    13: None,
+    22: "//fixtures/expectations:corosync.yaml",
+}.items()]
 
 # cmapsim's own service conforms as a real daemon does.
 cmap_conformance_test(

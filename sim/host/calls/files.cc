@@ -304,6 +304,12 @@ int fcntl(int fd, int command, ...) {
     if (!g_host->has_idle_machine()) g_host->NeedWorld("fcntl with F_DUPFD");
     return Real().fcntl(fd, command, argument);
   }
+  // As in close: a daemon may give thousands of numbers FD_CLOEXEC.
+  if (command == F_SETFD && OnVirtual(fd) && g_host->descriptors().has_inherited() &&
+      g_host->descriptors().Find(fd) == nullptr) {
+    errno = EBADF;
+    return -1;
+  }
   if (IsUnwatched() && !OnVirtual(fd)) RequireHarmless(*g_host, {SYS_fcntl, {fd, command}});
   if (!OnVirtual(fd)) return Real().fcntl(fd, command, argument);
   return static_cast<int>(OnFile(LibcCall::fcntl, fd, [&](HostCall& call, VirtualFile&) {
