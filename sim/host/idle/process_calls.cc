@@ -1,10 +1,15 @@
 #include "sim/host/idle/process_calls.h"
 
+#include <algorithm>
+
 #include "sim/host/calls/host_call.h"
+#include "sim/host/files/pipe.h"
 
 namespace cmapsim {
 inline namespace host {
 namespace {
+
+constinit pid_t g_latest_child = 0;
 
 // A thread that starts a child and waits for it expects an end, as of a script. With threads that
 // work meanwhile, it may well watch a helper that must not end.
@@ -50,8 +55,43 @@ pid_t CountedWait(pid_t wanted, int options, Processes::Other& ended) {
 
 pid_t ContinueOn(ForkSide side) {
   HostCall call(LibcCall::fork);
-  return static_cast<pid_t>(
-      call.Return(0, call.UnlessInjected([&] { return call.host.processes().Fork(side); })));
+  const auto fork = [&] { return g_latest_child = call.host.processes().Fork(side); };
+  return static_cast<pid_t>(call.Return(0, call.UnlessInjected(fork)));
+}
+
+void PretendExec(VirtualHost& host, pid_t child) {
+  Processes::Other* const other = host.processes().FindChild(child);
+  if (other == nullptr) return;
+  host.descriptors().ForEach([&](int fd, VirtualFile& file) {
+    const PipeEnd* const end = file.As<PipeEnd>();
+    if (end == nullptr || end->reads() || !host.descriptors().ClosesOnExec(fd)) return;
+    const auto held = std::ranges::find(other->pipes, &file);
+    if (held == other->pipes.end()) return;
+    other->pipes.erase(held);
+    host.descriptors().Release(file);
+  });
+}
+
+std::string_view WaitAfterFork(VirtualHost& host) {
+  const Processes::Other* const child = host.processes().FindChild(g_latest_child);
+  if (child == nullptr || child->status || child->last_task < host.tasks().all().back()->number)
+    return {};
+  const ClientThread* const task = host.tasks().Find(child->forking_task);
+  return task == nullptr || task->finished || task->waiting == nullptr ? "" : task->waiting->what;
+}
+
+bool EndChildOfReader(VirtualHost& host) {
+  const std::string_view wait = WaitAfterFork(host);
+  if (wait != "read" && wait != "recv") return false;
+  Processes::Other& child = *host.processes().FindChild(g_latest_child);
+  std::vector<VirtualFile*> only_its = child.pipes;
+  host.descriptors().ForEach([&](int /*fd*/, VirtualFile& file) { std::erase(only_its, &file); });
+  const auto writes = [](VirtualFile* file) {
+    return file->IsSocket() || !file->As<PipeEnd>()->reads();
+  };
+  if (std::ranges::none_of(only_its, writes)) return false;
+  host.processes().End(child, 0);
+  return true;
 }
 
 int Detach(VirtualHost& host, bool goes_to_root, bool silences_streams) {

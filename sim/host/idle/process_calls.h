@@ -16,6 +16,14 @@ pid_t ContinueOn(ForkSide side);
 int Detach(VirtualHost& host, bool goes_to_root, bool silences_streams);
 // posix_spawn(3). The child is idle.
 int Spawn(pid_t* child);
+// Closes the child's writing ends of pipes that have O_CLOEXEC. Call this right after the fork.
+void PretendExec(VirtualHost& host, pid_t child);
+// The call in which a thread waits after it has started the latest child, if that child still lives
+// and no thread was started since. Empty otherwise.
+[[nodiscard]] std::string_view WaitAfterFork(VirtualHost& host);
+// Lets that child exit if the thread blocks in a read, and the child has an end of a pipe or socket
+// pair that the program has closed. Returns whether it has exited.
+bool EndChildOfReader(VirtualHost& host);
 // system(3) and popen(3).
 int FailCommand(VirtualHost& host);
 // sigqueue(3). A value for the program itself is refused, since its handler would not get it.

@@ -18,6 +18,7 @@
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/search/forks.h"
 #include "sim/api/fuzz/services/connections.h"
+#include "sim/host/idle/process_calls.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {
@@ -76,11 +77,30 @@ void AskToEnd(RunningInput& input) {
   input.host().CallAt(input.host().Now() + kUntilKill, [&input] { TryHandlers(input, &Kill); });
 }
 
-void Terminate(RunningInput& input) {
+// A main loop polls, or calls libcmap now and then.
+bool SeemsToAwaitChild(VirtualHost& host) {
+  const std::string_view wait = WaitAfterFork(host);
+  if (wait == "read" || wait == "recv") return true;
+  return !wait.empty() && wait != "poll" && wait != "epoll_wait" && !wait.starts_with("pthread_") &&
+         IsSilentSinceFork();
+}
+
+// `ended_children` have been ended so far, because the program has waited for their output.
+void Terminate(RunningInput& input, int ended_children = 0) {
+  constexpr int kMostChildren = 16;
+  VirtualHost& host = input.host();
+  if (ended_children == 0) NoteCallsAfterForks();
+  if (input.tested().has_connected && !IsTryingSides() && SeemsToAwaitChild(host)) {
+    if (ended_children == 0 && RunningInput::purpose() == RunPurpose::kInput)
+      ++TheEvidence().awaiting_child;
+    if (ended_children < kMostChildren && EndChildOfReader(host))
+      return host.CallAt(host.Now() + kSecond,
+                         [=, &input] { Terminate(input, ended_children + 1); });
+  }
   LearnSignals();  // a daemon may give up its handlers when it ends
   input.tested().was_stopped = true;
   // The signal would end the process, and hide a deadlock.
-  const bool is_fatal = input.host().signals().action(SIGTERM).sa_handler == SIG_DFL;
+  const bool is_fatal = host.signals().action(SIGTERM).sa_handler == SIG_DFL;
   is_fatal ? TryHandlers(input, &AskToEnd) : AskToEnd(input);
 }
 
@@ -129,6 +149,7 @@ class ProgramClient : public Client {
   }
   void EndInput(RunningInput& input) final {
     EndStreams();
+    if (!input.tested().was_stopped) NoteCallsAfterForks();
     const TraceEnding ending = *EndingOf(input.trace().text());
     input.tested().has_error = ending.detail != "0" && !input.tested().was_stopped;
   }

@@ -8,6 +8,8 @@
 #include <map>
 #include <vector>
 
+#include "sim/api/fuzz/running_input.h"
+#include "sim/host/calls/carry_out.h"
 #include "sim/host/idle/process_calls.h"
 
 // NOLINTNEXTLINE(bugprone-reserved-identifier): pthread_atfork(3) calls it
@@ -28,14 +30,26 @@ struct ForkPlace {
 // What a run tells ChooseSides, in shared memory.
 struct MetForks {
   size_t count = 0;
-  std::array<ForkPlace, 16> places;  // the first ones at which both sides can continue
+  std::array<ForkPlace, 16> places;       // the first ones at which both sides can continue
+  std::array<bool, 16> is_followed = {};  // by a call of libcmap
+  std::optional<size_t> without_changes;  // so many were met in the first run
   int as_child = 0;
 };
 
+// What a child does at once, because the program would wait for that.
+enum class ChildAction : uint8_t { kExec, kExit };
+
 struct Sides {
   std::map<ForkPlace, ForkSide> at;
+  std::map<const void*, ChildAction> of_children;  // by the caller of fork
   size_t settled = 0;  // so many of the first forks are not varied any more
   int as_child = 0;    // with the calls of daemon(3)
+};
+
+struct Tried {
+  Sides sides;
+  RunEnding ending;
+  MetForks met;
 };
 
 struct ForkHandlers {
@@ -51,6 +65,9 @@ constinit std::vector<ForkHandlers> g_fork_handlers;
 // Of the running input.
 std::map<const void*, int>& g_earlier_forks = *new std::map<const void*, int>;
 constinit int g_forks_as_child = 0;
+constinit std::vector<std::pair<ForkPlace, uint64_t>> g_calls_before;  // of libcmap, for each fork
+
+uint64_t CountCalls() { return RunningInput::Latest()->tested().call_count; }
 
 bool HasExitedWell(const RunEnding& ending) {
   return ending.kind == RunEnding::Kind::kExit && !ending.tested.has_error &&
@@ -72,34 +89,75 @@ bool IsBetter(const RunEnding& ending, const RunEnding& best) {
   return HasExitedWell(best) && ending.tested.was_stopped;
 }
 
+Tried Try(const std::function<RunEnding()>& run, const Sides& sides) {
+  g_sides = sides;
+  *g_met = {};
+  const RunEnding ending = run();
+  g_sides.as_child = g_met->as_child;
+  return {g_sides, ending, *g_met};
+}
+
 // Varies the earliest forks first. `others` are the sides to try beside ForkSide::kParent.
 void Search(const std::function<RunEnding()>& run, std::initializer_list<ForkSide> others,
-            std::optional<std::pair<Sides, RunEnding>>& best) {
+            std::optional<Tried>& best) {
   constexpr int kMostRuns = 64;
   std::deque<Sides> untried(1);
   for (int runs = 0; runs < kMostRuns && !untried.empty(); ++runs, untried.pop_front()) {
-    g_sides = untried.front();
-    *g_met = {};
-    const RunEnding ending = run();
-    g_sides.as_child = g_met->as_child;
-    if (!best || IsBetter(ending, best->second)) best.emplace(g_sides, ending);
-    for (size_t i = g_sides.settled; i < g_met->count; ++i) {
+    const Tried tried = Try(run, untried.front());
+    if (!best || IsBetter(tried.ending, best->ending)) best = tried;
+    for (size_t i = tried.sides.settled; i < tried.met.count; ++i) {
       for (const ForkSide side : others) {
-        Sides& next = untried.emplace_back(Sides{g_sides.at, i + 1});
-        next.at[g_met->places[i]] = side;
+        Sides& next = untried.emplace_back(Sides{tried.sides.at, {}, i + 1});
+        next.at[tried.met.places[i]] = side;
       }
     }
   }
 }
 
+// A program that calls libcmap no more after a fork may wait for the child.
+void SearchActions(const std::function<RunEnding()>& run, Tried& best) {
+  constexpr int kMostRuns = 32;
+  std::deque<std::pair<Sides, bool>> untried;  // with whether only a change causes the fork
+  const auto vary = [&untried](const Tried& from) {
+    std::map<const void*, ChildAction> varied = from.sides.of_children;
+    for (size_t i = 0; i < from.met.count; ++i) {
+      const ForkPlace& place = from.met.places[i];
+      if (from.met.is_followed[i] || from.sides.at.contains(place) ||
+          !varied.try_emplace(place.caller).second)
+        continue;
+      for (const ChildAction action : {ChildAction::kExec, ChildAction::kExit}) {
+        untried.emplace_back(from.sides, i >= from.met.without_changes.value_or(from.met.count));
+        untried.back().first.of_children[place.caller] = action;
+      }
+    }
+  };
+  vary(best);
+  for (int runs = 0; runs < kMostRuns && !untried.empty(); ++runs, untried.pop_front()) {
+    const auto& [sides, follows_change] = untried.front();
+    const Tried tried = Try(run, sides);
+    const TestedByInput& now = tried.ending.tested;
+    // A program that only starts its helper again repeats the calls that it has made.
+    const bool is_further = follows_change || (now.calls & ~best.ending.tested.calls).any();
+    if (is_further && now.call_count > best.ending.tested.call_count) best = tried;
+    vary(tried);
+  }
+}
+
+bool DoesChild(ChildAction action, const void* caller) {
+  const auto found = g_sides.of_children.find(caller);
+  return found != g_sides.of_children.end() && found->second == action;
+}
+
 ForkSide SideAt(const void* caller) {
   const HarnessScope harness;
   const ForkPlace place = {caller, g_earlier_forks[caller]++};
+  g_calls_before.emplace_back(place, CountCalls());
   if (g_met != nullptr && g_met->count < g_met->places.size() &&
       std::count(g_met->places.begin(), g_met->places.begin() + g_met->count, place) == 0)
     g_met->places[g_met->count++] = place;
   const auto chosen = g_sides.at.find(place);
-  return chosen == g_sides.at.end() ? ForkSide::kParent : chosen->second;
+  if (chosen != g_sides.at.end()) return chosen->second;
+  return DoesChild(ChildAction::kExit, caller) ? ForkSide::kParentAlone : ForkSide::kParent;
 }
 
 // The C library would keep the handlers of each input.
@@ -113,17 +171,34 @@ int RegisterHandlers(void (*prepare)(), void (*parent)(), void (*child)(), void*
 RunEnding ChooseSides(const std::function<RunEnding()>& run) {
   using enum ForkSide;
   g_met = new (Reserve(sizeof(MetForks), MAP_SHARED)) MetForks;
-  std::optional<std::pair<Sides, RunEnding>> best;
+  std::optional<Tried> best;
   Search(run, {kChild}, best);
   // One side may wait for the end of the other before it connects.
-  if (HasMetFork() && !best->second.tested.has_connected)
+  if (HasMetFork() && !best->ending.tested.has_connected)
     Search(run, {kParentAlone, kChild, kChildAlone}, best);
+  if (best->ending.tested.has_connected) SearchActions(run, *best);
   munmap(std::exchange(g_met, nullptr), sizeof(MetForks));
-  g_sides = best->first;
-  return best->second;
+  g_sides = best->sides;
+  return best->ending;
 }
 
 bool HasMetFork() { return g_met->count > 0; }
+
+bool IsTryingSides() { return g_met != nullptr; }
+
+void NoteCallsAfterForks() {
+  if (g_met == nullptr) return;
+  if (!g_met->without_changes) g_met->without_changes = g_met->count;
+  for (const auto& [place, calls] : g_calls_before) {
+    for (size_t i = 0; i < g_met->count; ++i) {
+      if (g_met->places[i] == place && CountCalls() > calls) g_met->is_followed[i] = true;
+    }
+  }
+}
+
+bool IsSilentSinceFork() {
+  return !g_calls_before.empty() && g_calls_before.back().second == CountCalls();
+}
 
 void WrapForkHandlers(const LoadedFile& file) {
   file.Rebind({{"__register_atfork", Address(&RegisterHandlers)}});
@@ -132,6 +207,7 @@ void WrapForkHandlers(const LoadedFile& file) {
 void BeginForks(VirtualHost& host) {
   std::erase_if(g_fork_handlers, [](const ForkHandlers& each) { return each.is_of_input; });
   g_earlier_forks.clear();
+  g_calls_before.clear();
   g_forks_as_child = 0;
   host.processes().ExpectChildren(g_sides.as_child);
 }
@@ -145,6 +221,10 @@ pid_t Fork(const void* caller, std::optional<ForkSide> side) {
   for (size_t i = count; i-- > 0;) call(g_fork_handlers[i].prepare);
   const pid_t result = ContinueOn(*side);
   const int error = errno;
+  if (result > 0 && DoesChild(ChildAction::kExec, caller)) {
+    const HarnessScope harness;
+    PretendExec(*g_host, result);
+  }
   for (size_t i = 0; i < count; ++i)
     call(result == 0 ? g_fork_handlers[i].child : g_fork_handlers[i].parent);
   errno = error;

@@ -19,6 +19,12 @@ inline namespace fuzz {
 RunEnding ChooseSides(const std::function<RunEnding()>& run);
 // For `run`: whether the program has forked with the sides that are being tried.
 [[nodiscard]] bool HasMetFork();
+// Whether ChooseSides has started this run.
+[[nodiscard]] bool IsTryingSides();
+// Call this once in a run, when the program ends by itself or before cmapsim stops it.
+void NoteCallsAfterForks();
+// Whether the program has forked in this run, and has not called libcmap since.
+[[nodiscard]] bool IsSilentSinceFork();
 
 void WrapForkHandlers(const LoadedFile& file);
 void BeginForks(VirtualHost& host);

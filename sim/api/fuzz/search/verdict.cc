@@ -75,10 +75,27 @@ std::string Lacking(Moment moment) {
          "`run` waits until `settled` wakes it, or a target without `settled`";
 }
 
+// Also says where the pretended processes may have kept the search from the program's code.
+void PrintSummary() {
+  const SearchSummary& summary = SearchSummary::Get();
+  const Evidence& all = TheEvidence();
+  summary.Print();
+  if (all.awaiting_child > 0) {
+    Say("warning: in " + std::to_string(all.awaiting_child) +
+        " of the inputs the program seemed to wait for a child, which runs no code here, so what "
+        "follows that wait may be untested");
+  } else if (all.counts.connected > 0 && all.counts.called_back == 0 &&
+             summary.empty_input().tested.was_stopped &&
+             all.pretended.count(Pretence::kContinuedAsParent) > 0) {
+    Say("note: no input reached a callback; if the program has one, it may wait for a child, "
+        "which runs no code here");
+  }
+}
+
 void RequireEvidence(Moment moment) {
   const std::string lacking = Lacking(moment);
   if (lacking.empty()) return;
-  SearchSummary::Get().Print();
+  PrintSummary();
   Refuse(lacking);
 }
 
@@ -148,12 +165,12 @@ void JudgeAtExit(int status) {
         "object or static library with cmapsim-cc");
   }
   if (status == 0 && (engine.searches || (engine.starts_searches && SharesEvidence())))
-    SearchSummary::Get().Print();
+    PrintSummary();
 }
 
 void Conclude() {
   RequireEvidence(Moment::kEndOfLongSearch);
-  SearchSummary::Get().Print();
+  PrintSummary();
 }
 
 }  // namespace fuzz
