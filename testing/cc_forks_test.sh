@@ -24,11 +24,13 @@ says 'continued as the child'
 [[ -e kept ]] || fail destructor 'it has removed a real file'
 
 cmapsim-cc -o children "$from/children.c" -lcmap || exit 1
-for way in output cloexec sigchld wnohang in-callback spawns; do
+for way in output cloexec sigchld wnohang in-callback spawns dumps; do
   CMAPSIM_FUZZ_FAULTS=delays fuzz 77 children 2000 -- $way
 done
 fuzz 0 children 20 -- awaits-byte
 says 'the program seemed to wait for a child'
+fuzz 0 children 0 -- dumps
+says 'both sides of a fork call libcmap'
 
 cc -o plain "$from/forks.c" -lcmap || exit 1
 ./plain family alone >on-linux || fail family 'it has failed on Linux'

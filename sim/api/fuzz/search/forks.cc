@@ -60,6 +60,7 @@ struct ForkHandlers {
 };
 
 Sides& g_sides = *new Sides;
+constinit bool g_has_dropped_calls = false;
 constinit MetForks* g_met = nullptr;
 constinit std::vector<ForkHandlers> g_fork_handlers;
 // Of the running input.
@@ -84,6 +85,11 @@ int WorthOfEnding(const RunEnding& ending) {
 bool IsBetter(const RunEnding& ending, const RunEnding& best) {
   const uint64_t calls = ending.tested.call_count;
   if (ending.tested.has_connected != best.tested.has_connected) return ending.tested.has_connected;
+  // A child that lists the keys and exits makes more calls than the main loop does.
+  if (ending.tested.has_connected) {
+    if (ending.tested.was_stopped && HasExitedWell(best)) return true;
+    if (best.tested.was_stopped && HasExitedWell(ending)) return false;
+  }
   if (calls != best.tested.call_count) return calls > best.tested.call_count;
   if (calls == 0) return WorthOfEnding(ending) > WorthOfEnding(best);
   return HasExitedWell(best) && ending.tested.was_stopped;
@@ -102,9 +108,17 @@ void Search(const std::function<RunEnding()>& run, std::initializer_list<ForkSid
             std::optional<Tried>& best) {
   constexpr int kMostRuns = 64;
   std::deque<Sides> untried(1);
+  std::map<ForkPlace, bool> calls_as_child;  // the first side that was seen to call libcmap
   for (int runs = 0; runs < kMostRuns && !untried.empty(); ++runs, untried.pop_front()) {
     const Tried tried = Try(run, untried.front());
     if (!best || IsBetter(tried.ending, best->ending)) best = tried;
+    for (size_t i = 0; i < tried.met.count; ++i) {
+      if (!tried.met.is_followed[i]) continue;
+      const auto chosen = tried.sides.at.find(tried.met.places[i]);
+      const bool is_child = chosen != tried.sides.at.end() && IsChild(chosen->second);
+      if (calls_as_child.try_emplace(tried.met.places[i], is_child).first->second != is_child)
+        g_has_dropped_calls = true;
+    }
     for (size_t i = tried.sides.settled; i < tried.met.count; ++i) {
       for (const ForkSide side : others) {
         Sides& next = untried.emplace_back(Sides{tried.sides.at, {}, i + 1});
@@ -172,6 +186,7 @@ RunEnding ChooseSides(const std::function<RunEnding()>& run) {
   using enum ForkSide;
   g_met = new (Reserve(sizeof(MetForks), MAP_SHARED)) MetForks;
   std::optional<Tried> best;
+  g_has_dropped_calls = false;
   Search(run, {kChild}, best);
   // One side may wait for the end of the other before it connects.
   if (HasMetFork() && !best->ending.tested.has_connected)
@@ -183,6 +198,8 @@ RunEnding ChooseSides(const std::function<RunEnding()>& run) {
 }
 
 bool HasMetFork() { return g_met->count > 0; }
+
+bool HasDroppedCalls() { return g_has_dropped_calls; }
 
 bool IsTryingSides() { return g_met != nullptr; }
 

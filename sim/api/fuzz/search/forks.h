@@ -19,6 +19,8 @@ inline namespace fuzz {
 RunEnding ChooseSides(const std::function<RunEnding()>& run);
 // For `run`: whether the program has forked with the sides that are being tried.
 [[nodiscard]] bool HasMetFork();
+// Whether both sides of a fork have called libcmap, so that the search leaves calls out.
+[[nodiscard]] bool HasDroppedCalls();
 // Whether ChooseSides has started this run.
 [[nodiscard]] bool IsTryingSides();
 // Call this once in a run, when the program ends by itself or before cmapsim stops it.

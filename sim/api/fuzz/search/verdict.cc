@@ -7,6 +7,7 @@
 
 #include "sim/api/fuzz/engine.h"
 #include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/search/forks.h"
 #include "sim/api/fuzz/search/stored_inputs.h"
 #include "sim/api/fuzz/search_summary.h"
 #include "sim/core/text.h"
@@ -80,6 +81,8 @@ void PrintSummary() {
   const SearchSummary& summary = SearchSummary::Get();
   const Evidence& all = TheEvidence();
   summary.Print();
+  if (HasDroppedCalls())
+    Say("note: both sides of a fork call libcmap, and only the one that continues was tested");
   if (all.awaiting_child > 0) {
     Say("warning: in " + std::to_string(all.awaiting_child) +
         " of the inputs the program seemed to wait for a child, which runs no code here, so what "
