@@ -31,6 +31,8 @@ fuzz 0 children 20 -- awaits-byte
 says 'the program seemed to wait for a child'
 fuzz 0 children 0 -- dumps
 says 'both sides of a fork call libcmap'
+CMAPSIM_FUZZ_FAULTS=delays fuzz 0 children 500 -- command
+says 'of the inputs aborted after'
 
 cc -o plain "$from/forks.c" -lcmap || exit 1
 ./plain family alone >on-linux || fail family 'it has failed on Linux'

@@ -141,11 +141,14 @@ class ProgramClient : public Client {
     if (ending != EndingKind::kCrash) return ending == EndingKind::kExit;
     const std::string_view name = EndingOf(input.trace().text())->detail;
     const auto is_named = [name](int signal) { return name == SignalName(signal); };
+    if (std::ranges::any_of(std::array{SIGTERM, SIGKILL, SIGINT, SIGALRM}, is_named) ||
+        std::ranges::any_of(input.target().signals, is_named) ||
+        std::ranges::any_of(input.later_steps(), is_named, &Step::signal))
+      return true;
     // A program that gives up may raise any signal on purpose, but SIGPIPE comes by mistake.
-    if (HasReasonToGiveUp() && name.starts_with("SIG") && !is_named(SIGPIPE)) return true;
-    return std::ranges::any_of(std::array{SIGTERM, SIGKILL, SIGINT, SIGALRM}, is_named) ||
-           std::ranges::any_of(input.target().signals, is_named) ||
-           std::ranges::any_of(input.later_steps(), is_named, &Step::signal);
+    if (!HasReasonToGiveUp() || !name.starts_with("SIG") || is_named(SIGPIPE)) return false;
+    NoteGivingUp();
+    return true;
   }
   void EndInput(RunningInput& input) final {
     EndStreams();

@@ -86,7 +86,10 @@ bool HandlesMistake() {
 
 bool MayGiveUp() { return InClient() && HasReasonToGiveUp() && !HandlesMistake(); }
 
-[[noreturn]] void GiveUp() { _exit(128 + SIGABRT); }
+[[noreturn]] void GiveUp() {
+  NoteGivingUp();
+  _exit(128 + SIGABRT);
+}
 
 template <auto kAbort, typename... Arguments>
 void AbortOnPurpose(Arguments... arguments) {
@@ -104,6 +107,11 @@ extern "C" int __wrap___cxa_atexit(void (*function)(void*), void* argument, void
 bool HasReasonToGiveUp() {
   return HasLackedMemory() || g_host->pretended().count(Pretence::kFailedCommand) >
                                   RunningInput::Latest()->tested().earlier_commands;
+}
+
+void NoteGivingUp() {
+  if (!HasLackedMemory() && RunningInput::purpose() == RunPurpose::kInput)
+    ++TheEvidence().aborts_after_command;
 }
 
 Functions AbortFunctions() {

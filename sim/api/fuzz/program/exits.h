@@ -17,6 +17,8 @@ inline namespace fuzz {
 // Whether the program may end abnormally on purpose: an allocation has failed, or since its last
 // call of libcmap a command.
 [[nodiscard]] bool HasReasonToGiveUp();
+// Call this when such an end is taken as no finding. The summary counts those after a command.
+void NoteGivingUp();
 // While this holds, the program's constructors run. Each input then has the handlers of atexit(3)
 // that they register, and the fuzzer's own process has none of them but those in `fuzzers_code`.
 void SetConstructing(bool is_constructing, Memory fuzzers_code = {});

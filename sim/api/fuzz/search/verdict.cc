@@ -83,6 +83,11 @@ void PrintSummary() {
   summary.Print();
   if (HasDroppedCalls())
     Say("note: both sides of a fork call libcmap, and only the one that continues was tested");
+  if (all.aborts_after_command > 0) {
+    Say("warning: " + std::to_string(all.aborts_after_command) +
+        " of the inputs aborted after `system` or `popen`, which always fail here. That is no "
+        "finding, but may hide one; fuzz a build without that call to see it");
+  }
   if (all.awaiting_child > 0) {
     Say("warning: in " + std::to_string(all.awaiting_child) +
         " of the inputs the program seemed to wait for a child, which runs no code here, so what "
