@@ -50,6 +50,16 @@ says '64 MiB, then No space left on device'
 fuzzes 0 -runs=300 -seed=1 -- fresh
 says 'cmapsim: pretended: in memory: 2 files'
 
+# cmapsim loads a module before `main`, where nothing watches it, only if that changes nothing.
+gcc -shared -fPIC -o module.so "$from/rude_module.c" || exit 1
+MODULE=removes fuzzes 0 -runs=5 -seed=1 -- loads
+sleep 60 &
+victim=$!
+MODULE=kills VICTIM=$victim fuzzes 0 -runs=5 -seed=1 -- loads
+kill "$victim"
+wait "$victim"
+(($? == 128 + 15)) || fail "$last" 'it has killed a real process'
+
 # If the idle machine failed, the next scenes would only reach these namespaces and this file.
 : >trigger
 apart=(unshare -Urmnpf --mount-proc sh -ec '

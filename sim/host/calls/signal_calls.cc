@@ -1,5 +1,6 @@
 // Sets handlers and masks, and sends signals: see tasks/signals.h.
 #include "sim/host/calls/carry_out.h"
+#include "sim/host/idle/idle_calls.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -75,6 +76,7 @@ unsigned SetAlarm(VirtualHost& host, unsigned seconds) {
 // Client code sees only itself, its own group, its parent and the service.
 int SignalProcess(VirtualHost& host, pid_t process, int signal) {
   if (signal < 0 || signal > kSignalMax) return -EINVAL;
+  if (signal != 0 && ForgoesIdleMachine()) host.NeedWorld("kill");
   if (process == host.service().pid() && host.service().alive()) return signal == 0 ? 0 : -EPERM;
   if (host.has_idle_machine()) return host.processes().Signal(process, signal);
   if (process == getppid() && process != kClientPid)

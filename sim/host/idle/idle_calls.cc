@@ -12,6 +12,8 @@ namespace cmapsim {
 inline namespace host {
 namespace {
 
+constinit bool g_forgoes_idle_machine = false;
+
 // SQLite lets its mappings grow. The end of the run must unmap them where they are then.
 long Remap(VirtualHost& host, const RealSystemCall& call) {
   const long made = call.Make();
@@ -61,6 +63,9 @@ std::optional<long> ServeMachineCall(VirtualHost& host, const RealSystemCall& ca
 }
 
 }  // namespace
+
+void ForgoIdleMachine() { g_forgoes_idle_machine = true; }
+bool ForgoesIdleMachine() { return g_forgoes_idle_machine; }
 
 void BeginIdleMachine(VirtualHost& host) {
   host.files().Reset();

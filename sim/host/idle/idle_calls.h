@@ -20,6 +20,11 @@
 namespace cmapsim {
 inline namespace host {
 
+// The later runs of this process get no idle machine. That is for a trial of code which will run
+// unwatched afterwards, so that a call which would change the machine must be refused.
+void ForgoIdleMachine();
+[[nodiscard]] bool ForgoesIdleMachine();
+
 // Forgets what the last run has changed, and gives this one its standard output and error.
 void BeginIdleMachine(VirtualHost& host);
 

@@ -59,7 +59,7 @@ void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLe
   other_steps_.clear();
   lacking_ = {};
   is_bypassed_ = false;
-  has_idle_machine_ = runs_process() && IsThisThreadWatched();
+  has_idle_machine_ = runs_process() && IsThisThreadWatched() && !ForgoesIdleMachine();
   pretended_ = {};
   client_random_ = Random(plan.seed);
   seeded_random_.reset();

@@ -12,6 +12,7 @@
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/running_input.h"
 #include "sim/core/fnv.h"
+#include "sim/host/idle/idle_calls.h"
 #include "sim/host/injection/caller.h"
 
 namespace cmapsim {
@@ -62,6 +63,7 @@ bool AreHarmless(const std::vector<std::string>& paths) {
   static const std::vector<std::string>* wanted = nullptr;
   const Trial trial = RunTrial([&paths] {
     wanted = &paths;
+    ForgoIdleMachine();
     MainTarget().run = [] {
       const std::vector<Memory> variables = FreshProcess::Current()->OwnVariables();
       const uint64_t before = HashOf(variables);
