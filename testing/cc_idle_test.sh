@@ -60,6 +60,10 @@ kill "$victim"
 wait "$victim"
 (($? == 128 + 15)) || fail "$last" 'it has killed a real process'
 
+# No destructor runs when the fuzzer exits.
+MODULE=registers fuzzes 0 -runs=5 -seed=1 -- loads
+LOCAL=1 fuzzes 0 -runs=5 -seed=1 -- nothing
+
 # If the idle machine failed, the next scenes would only reach these namespaces and this file.
 : >trigger
 apart=(unshare -Urmnpf --mount-proc sh -ec '

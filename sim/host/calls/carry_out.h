@@ -106,6 +106,8 @@ struct Deadline {
 };
 // Whether code outside of a run has started a thread since this function was last called.
 [[nodiscard]] bool HasStartedOtherThread();
+// The thread_local objects that the main thread makes outside of a run are then never destroyed.
+void SkipLocalsOfMainThread();
 int JoinThread(VirtualHost& host, pthread_t thread, void** result, Deadline until = {});
 // The thread exits at its next wait, read or write that is a cancellation point (pthreads(7)).
 int CancelThread(VirtualHost& host, pthread_t thread);

@@ -12,6 +12,7 @@ inline namespace host {
 namespace {
 
 constinit std::atomic<bool> g_has_started_other = false;
+constinit bool g_skips_locals = false;
 
 // The other attributes of a library's thread, such as its priority, are the C library's defaults.
 int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attributes,
@@ -43,6 +44,8 @@ int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attrib
 }  // namespace
 
 bool HasStartedOtherThread() { return g_has_started_other.exchange(false); }
+
+void SkipLocalsOfMainThread() { g_skips_locals = true; }
 
 int JoinThread(VirtualHost& host, pthread_t thread, void** result, Deadline until) {
   ClientThread* const task = host.tasks().FindThread(thread);
@@ -166,6 +169,7 @@ void* pthread_getspecific(pthread_key_t key) noexcept {
 // The C++ library registers the destructor of a thread_local object with this function. The host
 // runs it, because the task ends before the real thread does.
 int __cxa_thread_atexit_impl(void (*run)(void*), void* object, void* library) noexcept {
+  if (!InClient() && g_skips_locals && gettid() == getpid()) return 0;
   if (!InClient()) return Real().__cxa_thread_atexit_impl(run, object, library);
   const HarnessScope harness;
   g_host->tasks().current().destructors.push_back({run, object});

@@ -37,6 +37,7 @@ constexpr std::string_view kOfProgram =
     "__libc_start_main dlsym printf vprintf fprintf vfprintf dprintf vdprintf __printf_chk "
     "__vprintf_chk __fprintf_chk __vfprintf_chk __dprintf_chk __vdprintf_chk puts fputs "
     "fputs_unlocked putchar putc fputc fwrite fwrite_unlocked perror ";
+constexpr std::string_view kOfFuzzer = "__cxa_atexit on_exit ";
 constexpr std::string_view kOfDriver = "fileno fileno_unlocked ";
 constexpr std::string_view kOfTests = "longjmp _longjmp siglongjmp __longjmp_chk ";
 constexpr std::string_view kOfShim =
@@ -52,7 +53,7 @@ struct Interposer {
 };
 constexpr Interposer kInterposers[] = {
     {kSimulatedWorker, {kOfVirtualHost}},
-    {kFuzzHost, {kOfVirtualHost}, kOfAllocator},
+    {kFuzzHost, {kOfVirtualHost, kOfFuzzer}, kOfAllocator},
     {kLiveWorker, {kCounted}},
     {kServiceShim, {kOfShim}},
     {kGuestWorker, {kCounted, kOfProcess}},

@@ -15,6 +15,7 @@
 #include "sim/api/fuzz/program/allocations.h"
 #include "sim/api/fuzz/program/command_line.h"
 #include "sim/api/fuzz/program/compared_words.h"
+#include "sim/api/fuzz/program/destructors.h"
 #include "sim/api/fuzz/program/exits.h"
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/learning.h"
@@ -147,6 +148,7 @@ void cmapsim_fuzz_load_1(const cmapsim_program_1* program) {
   RequireExports(g_is_fuzzer);
   GuardRealService(g_is_fuzzer);
   if (!g_is_fuzzer) return;
+  GuardDestructors();
   ProgramHeap::Get().Watch();
   for (const LoadedFile& file : files) {
     if (file.IsNamed("libglib-2.0.so")) file.Rebind({{"getenv", Address(&VariableForGlib)}});

@@ -1,0 +1,12 @@
+// The destructors that would run when the fuzzer exits, before the handler of SkipDestructors
+// (runs.h): those of modules, which are registered later, and those of thread_local objects.
+#pragma once
+
+namespace cmapsim {
+inline namespace fuzz {
+
+// Call this before any constructor. They then run only as client code, as in dlclose(3).
+void GuardDestructors();
+
+}  // namespace fuzz
+}  // namespace cmapsim
