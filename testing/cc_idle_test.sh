@@ -64,6 +64,12 @@ wait "$victim"
 MODULE=registers fuzzes 0 -runs=5 -seed=1 -- loads
 LOCAL=1 fuzzes 0 -runs=5 -seed=1 -- nothing
 
+echo old >mapped
+fuzzes 0 -runs=5 -seed=1 -- maps 9<mapped
+fuzzes 2 -runs=5 -seed=1 -- maps 9<>mapped
+says 'needs mmap'
+[[ $(<mapped) == old ]] || fail "$last" 'it has written through a mapping'
+
 # If the idle machine failed, the next scenes would only reach these namespaces and this file.
 : >trigger
 apart=(unshare -Urmnpf --mount-proc sh -ec '

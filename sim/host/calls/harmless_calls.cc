@@ -88,6 +88,9 @@ bool MayWrite(VirtualHost& host, int fd) {
          (Real().fstat(fd, &status) != 0 || IsHarmlessDevice(status));
 }
 
+// mprotect(2) can make any shared mapping of such a file writable.
+bool IsReadAndWritten(int fd) { return (Real().fcntl(fd, F_GETFL) & O_ACCMODE) == O_RDWR; }
+
 bool IsSocket(int fd) {
   struct stat status = {};
   return Real().fstat(fd, &status) == 0 && S_ISSOCK(status.st_mode);
@@ -170,8 +173,9 @@ bool IsHarmless(VirtualHost& host, const RealSystemCall& call) {
     case SYS_ioctl:
       return IsAmong(second, kReadingRequests) || IsClosed(first);
     case SYS_mmap:
-      return (a[3] & MAP_SHARED) == 0 || (a[3] & MAP_ANONYMOUS) != 0 || (a[2] & PROT_WRITE) == 0 ||
-             host.descriptors().IsOwn(static_cast<int>(a[4]));
+      return (a[3] & MAP_SHARED) == 0 || (a[3] & MAP_ANONYMOUS) != 0 ||
+             host.descriptors().IsOwn(static_cast<int>(a[4])) ||
+             ((a[2] & PROT_WRITE) == 0 && !IsReadAndWritten(static_cast<int>(a[4])));
     case SYS_socket:
       return first == AF_UNIX;
     case SYS_tgkill:  // by abort(3)
