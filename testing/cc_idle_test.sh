@@ -70,6 +70,11 @@ fuzzes 2 -runs=5 -seed=1 -- maps 9<>mapped
 says 'needs mmap'
 [[ $(<mapped) == old ]] || fail "$last" 'it has written through a mapping'
 
+fuzzes 0 -runs=20 -seed=1 -- assigns
+says 'cmapsim: pretended: in memory: 1 file'
+fuzzes 77 ../empty -- assigns abort
+says 'cmapsim: crash: SIGABRT'
+
 # If the idle machine failed, the next scenes would only reach these namespaces and this file.
 : >trigger
 apart=(unshare -Urmnpf --mount-proc sh -ec '

@@ -3,8 +3,10 @@
 #include <stdio_ext.h>
 
 #include <algorithm>
+#include <array>
 #include <cstdio>
 #include <string>
+#include <tuple>
 
 #include "sim/core/text.h"
 
@@ -14,6 +16,8 @@ namespace {
 
 constexpr size_t kShownOutput = 4096;
 constinit bool g_has_streams = false;
+// stdin, stdout and stderr before the input. A program may assign its log to one of them.
+constinit std::array<FILE*, 3> g_streams = {};
 
 // A refusal may come before the constructors of this file.
 std::string& Output() {
@@ -34,11 +38,13 @@ std::string Indented(std::string_view lines) {
 
 void BeginOutput() {
   Output().clear();
+  g_streams = {stdin, stdout, stderr};
   g_has_streams = true;
 }
 
 // Spares the system call of a flush.
 void EndOutput() {
+  if (g_has_streams) std::tie(stdin, stdout, stderr) = std::tuple_cat(g_streams);
   for (FILE* const stream : {stdout, stderr}) {
     KeepOutput({stream->_IO_write_base, __fpending(stream)});
     __fpurge(stream);
