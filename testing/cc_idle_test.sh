@@ -75,6 +75,9 @@ says 'cmapsim: pretended: in memory: 1 file'
 fuzzes 77 ../empty -- assigns abort
 says 'cmapsim: crash: SIGABRT'
 
+fuzzes 0 -runs=20 -seed=1 -- settings
+says 'without effect: 2 changes of priority'
+
 # If the idle machine failed, the next scenes would only reach these namespaces and this file.
 : >trigger
 apart=(unshare -Urmnpf --mount-proc sh -ec '

@@ -7,6 +7,7 @@
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/idle/idle_sockets.h"
 #include "sim/host/idle/open_files.h"
+#include "sim/host/idle/settings.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -31,18 +32,6 @@ std::optional<long> ServeMachineCall(VirtualHost& host, const RealSystemCall& ca
     case SYS_umount2:
       host.pretended().Note(Pretence::kMount);
       return 0;
-    case SYS_setpriority:
-    case SYS_sched_setscheduler:
-    case SYS_sched_setparam:
-    case SYS_sched_setattr:
-    case SYS_ioprio_set:
-      host.pretended().Note(Pretence::kPriority);
-      return 0;
-    case SYS_prlimit64: {  // a program that is told that it is root expects to raise any limit
-      if (a[0] != 0 || host.surroundings().user() != 0) return std::nullopt;
-      const long result = call.Make();
-      return result == -EPERM ? 0 : result;
-    }
     case SYS_mremap:
       return Remap(host, call);
     case SYS_sync:
@@ -70,6 +59,7 @@ bool ForgoesIdleMachine() { return g_forgoes_idle_machine; }
 void BeginIdleMachine(VirtualHost& host) {
   host.files().Reset();
   host.file_locks().Reset();
+  ForgetSettings();
   Descriptors& descriptors = host.descriptors();
   descriptors.TakeStreams();
   VirtualFile& output = descriptors.Keep(std::make_unique<OutputPipe>(host));
@@ -79,8 +69,8 @@ void BeginIdleMachine(VirtualHost& host) {
 std::optional<long> ServeOnIdleMachine(VirtualHost& host, const RealSystemCall& call) {
   const int before = errno;
   std::optional<long> result;
-  for (const auto serve :
-       {&ServeDescriptorCall, &ServePathCall, &ServeSocketCall, &ServeMachineCall}) {
+  for (const auto serve : {&ServeDescriptorCall, &ServePathCall, &ServeSocketCall,
+                           &ServeSettingCall, &ServeMachineCall}) {
     if (!result) result = serve(host, call);
   }
   errno = before;

@@ -8,8 +8,9 @@
 //   file_tree.h     the names of files          path_calls.cc         calls with a path
 //   inode.h         the bytes of a file         descriptor_calls.cc   calls with a descriptor
 //   open_files.h    open files                  idle_sockets.h        sockets
-//   devices.h       devices                     idle_calls.cc         mounts, priorities, reboots
+//   devices.h       devices                     idle_calls.cc         mounts, reboots
 //   file_locks.h    locks                       pretended.h           what the user is told
+//   settings.h      priorities and limits
 #pragma once
 
 #include <cstdio>
