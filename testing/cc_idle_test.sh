@@ -30,7 +30,7 @@ mkdir -p given/{dev,sys/kernel/config/dlm}
 echo 10:130 >given/dev/given-dog
 printf given >given/sys/kernel/config/dlm/name
 
-for scene in names bytes locks numbers sockets logs; do
+for scene in names bytes changes locks numbers sockets logs; do
   prepare
   ends 0 env -C home ../plain $scene
   prints 'the end'

@@ -66,7 +66,7 @@ class SilentDevice final : public Device {
                                      : std::ssize(bytes);
   }
   int Control(unsigned request, void* argument) override;
-  short Readiness() override { return 0; }
+  short Readiness() override { return S_ISFIFO(status_.st_mode) && MayWrite() ? POLLOUT : 0; }
   [[nodiscard]] bool CanBePolled() const override { return true; }
 
  private:

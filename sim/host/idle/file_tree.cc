@@ -315,6 +315,12 @@ Inode& FileTree::CopyToMemory(PathEntry& entry) {
   return *(entry.inode = changed_[entry.path] = inode);
 }
 
+int FileTree::Truncate(Inode& inode, off_t size) const {
+  const int error = inode.Resize(size);
+  if (error == 0) inode.status.st_mtim = inode.status.st_ctim = Now();
+  return error;
+}
+
 int FileTree::Link(PathEntry& from, const PathEntry& to) {
   if (from.error != 0) return from.error;
   if (!to.is_free) return to.error != 0 ? to.error : -EEXIST;

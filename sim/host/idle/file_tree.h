@@ -63,6 +63,7 @@ class FileTree {
   int Create(PathEntry& entry, mode_t mode);
   // Gives an existing entry its inode.
   Inode& CopyToMemory(PathEntry& entry);
+  int Truncate(Inode& inode, off_t size) const;
   int Link(PathEntry& from, const PathEntry& to);
   int Remove(const PathEntry& entry, bool is_directory);
   int Rename(PathEntry& from, const PathEntry& to);

@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 
 #include <cstddef>
+#include <memory>
 #include <string>
 #include <string_view>
 
@@ -15,7 +16,7 @@ inline namespace host {
 inline constexpr off_t kMemoryFileSpace = off_t{64} << 20;
 inline constexpr off_t kSpaceOfInode = 1024;
 
-class Inode {
+class Inode : public std::enable_shared_from_this<Inode> {
  public:
   // `used` is the space that all inodes take.
   Inode(const struct stat& first, off_t& used);

@@ -44,6 +44,8 @@ off_t MemoryFile::Seek(off_t by, int whence) {
   return position_ = to;
 }
 
+int MemoryFile::Resize(off_t size) { return host_.files().Truncate(*inode_, size); }
+
 ssize_t MemoryFile::Map(void* address, size_t size, int protection, int how, off_t at) {
   const bool writes = (how & MAP_SHARED) != 0 && (protection & PROT_WRITE) != 0;
   if (!MayRead() || (writes && !MayWrite())) return -EACCES;

@@ -67,7 +67,7 @@ class MemoryFile final : public PlainFile {
   ssize_t ReadAt(char* out, size_t size, off_t at) override { return inode_->Read(out, size, at); }
   ssize_t WriteAt(std::string_view bytes, off_t at) override;
   off_t Seek(off_t by, int whence) override;
-  int Resize(off_t size) override { return inode_->Resize(size); }
+  int Resize(off_t size) override;
   ssize_t Map(void* address, size_t size, int protection, int how, off_t at) override;
   Inode* inode() override { return inode_.get(); }
   void OnClose() override;

@@ -80,7 +80,7 @@ int OpenEntry(VirtualHost& host, PathEntry& entry, int flags) {
     return AdoptReal(host, real < 0 ? -errno : real, flags);
   }
   Inode& inode = host.files().CopyToMemory(entry);
-  if ((flags & O_TRUNC) != 0) inode.Resize(0);
+  if ((flags & O_TRUNC) != 0) host.files().Truncate(inode, 0);
   return add(std::make_unique<MemoryFile>(host, flags, entry.inode));
 }
 
@@ -260,7 +260,11 @@ std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& given
     }
     case SYS_linkat: {
       PathEntry from = find(1, (a[4] & AT_SYMLINK_FOLLOW) != 0 ? kFollow : kKeepLast);
-      if (from.descriptor >= 0) host.NeedWorld("a link to an open file");
+      if (from.descriptor >= 0) {  // as after O_TMPFILE
+        PlainFile* const file = host.descriptors().FindAs<PlainFile>(from.descriptor);
+        if (file == nullptr || file->inode() == nullptr) host.NeedWorld("a link to an open file");
+        from.inode = file->inode()->shared_from_this();
+      }
       return tree.Link(from, find(3, kKeepLast));
     }
     case SYS_unlinkat:
@@ -276,7 +280,7 @@ std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& given
       PathEntry entry = find(0, kFollow);
       if (const int error = tree.Check(entry, W_OK)) return error;
       if (!entry.Is(S_IFREG)) return entry.Is(S_IFDIR) ? -EISDIR : -EINVAL;
-      return tree.CopyToMemory(entry).Resize(a[1]);
+      return tree.Truncate(tree.CopyToMemory(entry), a[1]);
     }
     case SYS_fchmodat:
       return ChangeStatus(host, directory, path, a[3], [&](struct stat& status) {
