@@ -109,6 +109,7 @@ filegroup(
     tags = NO_SANITIZER,
 ) for name, size in [
     ("cc_arguments_test", "large"),
+    ("cc_idle_test", "medium"),
     ("cc_real_run_test", "large"),
     ("cc_status_test", "large"),
     ("cc_test", "large"),
@@ -118,9 +119,23 @@ filegroup(
 ]]
 
 sh_test(
-    name = "cc_services_test",
+    name = "cc_forks_test",
+    size = "medium",
+    srcs = ["cc_forks_test.sh"],
+    data = [
+        "cc_testing.sh",
+        "fuzz_testing.sh",
+        ":fuzz_files",
+        "//fixtures/fuzz",
+        "//tools/tests:run_testing.sh",
+    ],
+    tags = NO_SANITIZER,
+)
+
+[sh_test(
+    name = name,
     size = "large",
-    srcs = ["cc_services_test.sh"],
+    srcs = [name + ".sh"],
     data = [
         "cc_testing.sh",
         "fuzz_testing.sh",
@@ -131,7 +146,10 @@ sh_test(
         "@system//:corosync_daemon",
     ],
     tags = NO_SANITIZER,
-)
+) for name in [
+    "cc_node_test",
+    "cc_services_test",
+]]
 
 # Sanitizers have a malloc of their own, which must come before cmapsim's.
 cc_test(

@@ -22,6 +22,7 @@ inline namespace fuzz {
 namespace {
 
 void (*g_on_refusal)(std::string_view) = nullptr;
+constinit bool g_needs_corosync = false;
 
 // AFL++ discards a target's output, and takes any exit for the end of an ordinary input. So the
 // message goes to its own standard error, and its fork server ends, which is a copy of this
@@ -75,17 +76,29 @@ void WatchOrSaySo() {
       "valgrind; so a call that it does not intercept in the C library reaches the machine");
 }
 
+void NoteOtherServices() { g_needs_corosync = true; }
+
+// A world needs the real corosync for the other services, and for a daemon that has left the
+// foreground.
+std::string CommandForWorld() {
+  const bool is_child =
+      g_host != nullptr && g_host->pretended().count(Pretence::kContinuedAsChild) > 0;
+  return is_child || g_needs_corosync ? "`cmapsim fuzz --corosync -- PROGRAM`"
+                                      : "`cmapsim fuzz -- PROGRAM`";
+}
+
 void RefuseCall(std::string_view lacking) {
   SetClient(Caller::kHarness);
   if (g_host->runs_process()) {
     RefuseHere("the program needs " + std::string(lacking) +
                ", which is not simulated in a fuzzer of cmapsim-cc; give it arguments that avoid "
-               "this, such as one that keeps a daemon in the foreground, or fuzz a plain build "
-               "with `cmapsim fuzz -- PROGRAM`");
+               "this, or fuzz a plain build with " +
+               CommandForWorld());
   }
   RefuseHere("the client needs " + std::string(lacking) +
              ", which cmapsim/fuzz.h does not simulate; leave that out of the fuzz target, or fuzz "
-             "the whole program with `cmapsim fuzz -- PROGRAM`");
+             "the whole program with " +
+             CommandForWorld());
 }
 
 }  // namespace fuzz

@@ -80,7 +80,7 @@ long CarryOutSystemCall(VirtualHost& host, const RealSystemCall& call) {
     return Futex(host, reinterpret_cast<const uint32_t*>(a[0]), static_cast<int>(a[1]),
                  static_cast<uint32_t>(a[2]), reinterpret_cast<const timespec*>(a[3]));
   }
-  if (call.number == SYS_getpid) return kClientPid;
+  if (call.number == SYS_getpid) return host.processes().own();
   if (call.number == SYS_gettid) return ThreadId(host);
   if (host.code() != ClientCode::kFuzzTarget) return MakeForLibrary(host, call);
   if (call.number == SYS_getrandom && a[0] != 0)
@@ -109,7 +109,7 @@ extern "C" long syscall(long number, ...) noexcept {
     if (number == SYS_close_range)
       return CloseRange(*g_host, first, static_cast<unsigned>(a[1]), static_cast<int>(a[2]));
   }
-  if (OnVirtual(static_cast<int>(a[0])) && TakesDescriptor(number))
+  if (OnVirtual(static_cast<int>(a[0])) && TakesDescriptor(number) && !g_host->has_idle_machine())
     g_host->NeedWorld("syscall with a descriptor");
   if (!InClient()) return Real().syscall(number, a[0], a[1], a[2], a[3], a[4], a[5]);
   const int before = errno;

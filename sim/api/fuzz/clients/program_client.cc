@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/api/fuzz/clients/given_files.h"
 #include "sim/api/fuzz/clients/settling.h"
 #include "sim/api/fuzz/finding_text.h"
 #include "sim/api/fuzz/output.h"
@@ -13,8 +14,11 @@
 #include "sim/api/fuzz/program/leak_probe.h"
 #include "sim/api/fuzz/program/learning.h"
 #include "sim/api/fuzz/program/streams.h"
+#include "sim/api/fuzz/program/users.h"
 #include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/search/forks.h"
 #include "sim/api/fuzz/services/connections.h"
+#include "sim/host/idle/process_calls.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {
@@ -73,11 +77,30 @@ void AskToEnd(RunningInput& input) {
   input.host().CallAt(input.host().Now() + kUntilKill, [&input] { TryHandlers(input, &Kill); });
 }
 
-void Terminate(RunningInput& input) {
+// A main loop polls, or calls libcmap now and then.
+bool SeemsToAwaitChild(VirtualHost& host) {
+  const std::string_view wait = WaitAfterFork(host);
+  if (wait == "read" || wait == "recv") return true;
+  return !wait.empty() && wait != "poll" && wait != "epoll_wait" && !wait.starts_with("pthread_") &&
+         IsSilentSinceFork();
+}
+
+// `ended_children` have been ended so far, because the program has waited for their output.
+void Terminate(RunningInput& input, int ended_children = 0) {
+  constexpr int kMostChildren = 16;
+  VirtualHost& host = input.host();
+  if (ended_children == 0) NoteCallsAfterForks();
+  if (input.tested().has_connected && !IsTryingSides() && SeemsToAwaitChild(host)) {
+    if (ended_children == 0 && RunningInput::purpose() == RunPurpose::kInput)
+      ++TheEvidence().awaiting_child;
+    if (ended_children < kMostChildren && EndChildOfReader(host))
+      return host.CallAt(host.Now() + kSecond,
+                         [=, &input] { Terminate(input, ended_children + 1); });
+  }
   LearnSignals();  // a daemon may give up its handlers when it ends
   input.tested().was_stopped = true;
   // The signal would end the process, and hide a deadlock.
-  const bool is_fatal = input.host().signals().action(SIGTERM).sa_handler == SIG_DFL;
+  const bool is_fatal = host.signals().action(SIGTERM).sa_handler == SIG_DFL;
   is_fatal ? TryHandlers(input, &AskToEnd) : AskToEnd(input);
 }
 
@@ -90,6 +113,8 @@ class ProgramClient : public Client {
   void AddHooks(FuzzHooks& hooks) const final {
     hooks.before_alarm = [] { CheckDeadlock(*RunningInput::Current()); };
     hooks.prints = &KeepOutput;
+    hooks.forks = &Fork;
+    hooks.surroundings = {GivenFiles(), &EffectiveUser, &EffectiveGroup};
   }
 
   void BeginInput(RunningInput& input) final {
@@ -107,6 +132,7 @@ class ProgramClient : public Client {
       leaks_.emplace(input.plan(), input.first_keys(),
                      static_cast<char*>(__builtin_frame_address(0)));
     }
+    BeginForks(input.host());
     input.CallRun();
     ExitProcess(0);
   }
@@ -115,14 +141,18 @@ class ProgramClient : public Client {
     if (ending != EndingKind::kCrash) return ending == EndingKind::kExit;
     const std::string_view name = EndingOf(input.trace().text())->detail;
     const auto is_named = [name](int signal) { return name == SignalName(signal); };
-    // A program that lacks memory may raise any signal on purpose, but SIGPIPE comes by mistake.
-    if (HasLackedMemory() && name.starts_with("SIG") && !is_named(SIGPIPE)) return true;
-    return std::ranges::any_of(std::array{SIGTERM, SIGKILL, SIGINT, SIGALRM}, is_named) ||
-           std::ranges::any_of(input.target().signals, is_named) ||
-           std::ranges::any_of(input.later_steps(), is_named, &Step::signal);
+    if (std::ranges::any_of(std::array{SIGTERM, SIGKILL, SIGINT, SIGALRM}, is_named) ||
+        std::ranges::any_of(input.target().signals, is_named) ||
+        std::ranges::any_of(input.later_steps(), is_named, &Step::signal))
+      return true;
+    // A program that gives up may raise any signal on purpose, but SIGPIPE comes by mistake.
+    if (!HasReasonToGiveUp() || !name.starts_with("SIG") || is_named(SIGPIPE)) return false;
+    NoteGivingUp();
+    return true;
   }
   void EndInput(RunningInput& input) final {
     EndStreams();
+    if (!input.tested().was_stopped) NoteCallsAfterForks();
     const TraceEnding ending = *EndingOf(input.trace().text());
     input.tested().has_error = ending.detail != "0" && !input.tested().was_stopped;
   }

@@ -67,7 +67,7 @@ void KeyChanges::Set(const std::string& key, Value value) {
   if (source == KeySource::kDerived) return SetDerived(key, value);
   if (source == KeySource::kCounter) {
     if (type == ValueType::kUInt8) value.bytes[0] &= 1;  // these are flags
-    if (IsIntegerType(type)) Write(key, std::move(value));
+    if (IsIntegerType(type) && !IsOfRemovedLink(key)) Write(key, std::move(value));
     return;
   }
   value = AsInFile(key, std::move(value));
@@ -132,13 +132,57 @@ std::string KeyChanges::Copy(const std::string& key, uint32_t number) {
   return to;
 }
 
+// Statistics -------------------------------------------------------------------------------------
+
+Step& KeyChanges::AddPeerStep(Op op, int32_t peer) {
+  Step& step = plan_.steps.emplace_back();
+  step.op = op;
+  step.by = Actor::kPeer;
+  step.peer = peer;
+  step.after_ns = now_ns_;
+  return step;
+}
+
+void KeyChanges::Connect(std::string_view name) {
+  if (plan_.steps.size() >= kMostSteps) return;
+  peers_.push_back(peers_.empty() ? 1 : peers_.back() + 1);
+  AddPeerStep(Op::kInitialize, peers_.back()).name =
+      cmap::BeforeNul(name).substr(0, kMaxProcessName);
+}
+
+void KeyChanges::Disconnect() {
+  if (peers_.empty() || plan_.steps.size() >= kMostSteps) return;
+  AddPeerStep(Op::kFinalize, peers_.back());
+  peers_.pop_back();
+}
+
+// A step would create such a statistic, and corosync never has one without the others of its link.
+bool KeyChanges::IsOfRemovedLink(std::string_view key) const {
+  const ChangedKeys none;
+  const auto is_listed = [&](const ChangedKeys& changed) {
+    for (uint32_t place = 0;; ++place) {
+      const Value* const id = FindValue(first_, changed, OfNode(place, "nodeid"));
+      if (id == nullptr) return false;
+      const std::string links =
+          "stats.knet.node" + std::to_string(cmap::NumberOf(id->bytes)) + ".link";
+      if (!key.starts_with(links)) continue;
+      const std::string link(key.substr(links.size(), 1));
+      return FindValue(first_, changed, OfNode(place, "ring" + link + "_addr")) != nullptr;
+    }
+  };
+  return key.starts_with("stats.knet.node") && is_listed(none) && !is_listed(changed_);
+}
+
 // The nodelist -----------------------------------------------------------------------------------
 
+// Only the last node ever goes, so the search begins at the last result.
 uint32_t KeyChanges::CountNodes() const {
-  uint32_t count = 0;
-  while (Find(OfNode(count, "ring0_addr")) != nullptr || Find(OfNode(count, "nodeid")) != nullptr)
-    ++count;
-  return count;
+  const auto exists = [this](uint32_t place) {
+    return Find(OfNode(place, "ring0_addr")) != nullptr || Find(OfNode(place, "nodeid")) != nullptr;
+  };
+  while (counted_nodes_ > 0 && !exists(counted_nodes_ - 1)) --counted_nodes_;
+  while (exists(counted_nodes_)) ++counted_nodes_;
+  return counted_nodes_;
 }
 
 bool KeyChanges::HasNodeWith(std::string_view field, const Value& value) const {
@@ -211,11 +255,11 @@ std::string KeyChanges::AddNode(uint32_t id) {
 
 // The map and the file ---------------------------------------------------------------------------
 
-const Value* KeyChanges::Find(std::string_view key) const {
-  if (const auto at = changed_.find(key); at != changed_.end())
+const Value* FindValue(const KeyValues& first, const ChangedKeys& changed, std::string_view key) {
+  if (const auto at = changed.find(key); at != changed.end())
     return at->second ? &*at->second : nullptr;
-  const auto at = first_.find(key);
-  return at == first_.end() ? nullptr : &at->second;
+  const auto at = first.find(key);
+  return at == first.end() ? nullptr : &at->second;
 }
 
 KeyValues KeyChanges::Below(std::string_view prefix) const {

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "sim/plan/plan.h"
+#include "sim/service/cmap/store.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -21,7 +22,11 @@ inline constexpr Nanos kBeforeStart = -1;
 inline constexpr size_t kMostSteps = 256;
 
 using KeyValues = std::map<std::string, Value, std::less<>>;
-using ChangedKeys = std::map<std::string, std::optional<Value>, std::less<>>;  // nothing: deleted
+using ChangedKeys = cmap::KeyTable::Changes;
+
+// Null if the key is missing.
+[[nodiscard]] const Value* FindValue(const KeyValues& first, const ChangedKeys& changed,
+                                     std::string_view key);
 
 // The begin of a name up to its last number: "a.1." for "a.1.b". Empty if it has no number.
 [[nodiscard]] std::string_view SubtreeOf(std::string_view key);
@@ -39,8 +44,14 @@ class KeyChanges {
   // Copies the key's subtree, and returns the new one. A node gets the next place instead.
   std::string Copy(const std::string& key, uint32_t number);
   void Reload() { ReloadStep(); }
+  // Another client connects, and so gets keys below `stats.ipcs.`. Any bytes make its name.
+  void Connect(std::string_view name);
+  // The latest of these clients that is still there disconnects.
+  void Disconnect();
 
-  [[nodiscard]] const Value* Find(std::string_view key) const;
+  [[nodiscard]] const Value* Find(std::string_view key) const {
+    return FindValue(first_, changed_, key);
+  }
   [[nodiscard]] ChangedKeys& changed_first() { return changed_first_; }
 
  private:
@@ -59,13 +70,17 @@ class KeyChanges {
   void Write(const std::string& key, std::optional<Value> value);
   void Edit(const std::string& key, const std::optional<Value>& value);
   Step* ReloadStep();
+  Step& AddPeerStep(Op op, int32_t peer);
+  [[nodiscard]] bool IsOfRemovedLink(std::string_view key) const;
 
   const KeyValues& first_;
   Plan& plan_;
   Nanos now_ns_ = kBeforeStart;
   ChangedKeys changed_first_;
-  ChangedKeys changed_;          // also those
-  std::set<uint32_t> left_;      // ids of nodes
+  ChangedKeys changed_;         // also those
+  std::set<uint32_t> left_;     // ids of nodes
+  std::vector<int32_t> peers_;  // that are connected
+  mutable uint32_t counted_nodes_ = 0;
   std::vector<size_t> reloads_;  // indices of steps
 };
 

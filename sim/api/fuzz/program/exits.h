@@ -14,10 +14,16 @@ inline namespace fuzz {
 [[nodiscard]] Functions AbortFunctions();
 // The same for a trap. If this returns true, the handler of that real signal must return at once.
 [[nodiscard]] bool GivesUpAtTrap(int signal, const siginfo_t& info, ucontext_t& context);
+// Whether the program may end abnormally on purpose: an allocation has failed, or since its last
+// call of libcmap a command.
+[[nodiscard]] bool HasReasonToGiveUp();
+// Call this when such an end is taken as no finding. The summary counts those after a command.
+void NoteGivingUp();
 // While this holds, the program's constructors run. Each input then has the handlers of atexit(3)
 // that they register, and the fuzzer's own process has none of them but those in `fuzzers_code`.
 void SetConstructing(bool is_constructing, Memory fuzzers_code = {});
-void ResetExitHandlers();
+// A fuzz target gets none of them, because it may still use its objects after `run`.
+void ResetExitHandlers(bool has_main);
 // They hold the handlers' arguments.
 [[nodiscard]] Memory ExitHandlers();
 [[noreturn]] void ExitProcess(int status);

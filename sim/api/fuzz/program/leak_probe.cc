@@ -10,7 +10,6 @@
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/program_heap.h"
 #include "sim/api/fuzz/program/sanitizer.h"
-#include "sim/service/cmap/configuration/configuration.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -60,16 +59,25 @@ ProgramHeap::Lost FindLostBlocks(VirtualHost& host, char* main_end) {
 LeakProbe::LeakProbe(const Plan& plan, const cmap::KeyTable& first_keys, char* stack_end)
     : stack_end_(stack_end) {
   const auto first_value = [&first_keys](const std::string& name) -> std::optional<Value> {
-    const auto at = std::ranges::find(first_keys.entries(), name, &cmap::KeyTable::Entry::key);
-    if (at == first_keys.entries().end()) return std::nullopt;
-    return cmap::OfMap({at->type, at->bytes});
+    const auto value = first_keys.Find(name);
+    if (!value) return std::nullopt;
+    return Value{value->type, std::string(value->bytes)};
   };
   std::set<std::string> written;
   std::set<std::string> edited;
+  std::set<int32_t> peers;
   for (const Step& step : plan.steps) {
+    if (step.op == Op::kInitialize) peers.insert(step.peer);
     if (step.key && step.map == kIcmap) written.insert(*step.key);
     for (const FirstKey& each : step.keys) edited.insert(each.key);
     edited.insert(step.deleted.begin(), step.deleted.end());
+  }
+  for (const int32_t peer : peers) {
+    Step& leaves = round_.emplace_back();
+    leaves.op = Op::kFinalize;
+    leaves.by = Actor::kPeer;
+    leaves.peer = peer;
+    leaves.after_ns = 0;
   }
   for (const std::string& name : written) round_.push_back(ChangeStep(name, first_value(name), 0));
   if (!edited.empty()) {

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "sim/api/fuzz/chosen_faults.h"
+#include "sim/api/fuzz/clients/given_files.h"
 #include "sim/api/fuzz/engine.h"
 #include "sim/api/fuzz/guards/link.h"
 #include "sim/api/fuzz/guards/real_runs.h"
@@ -13,6 +15,7 @@
 #include "sim/api/fuzz/program/allocations.h"
 #include "sim/api/fuzz/program/command_line.h"
 #include "sim/api/fuzz/program/compared_words.h"
+#include "sim/api/fuzz/program/destructors.h"
 #include "sim/api/fuzz/program/exits.h"
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/learning.h"
@@ -22,6 +25,7 @@
 #include "sim/api/fuzz/program/users.h"
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/search/counters.h"
+#include "sim/api/fuzz/search/forks.h"
 #include "sim/api/fuzz/search/stored_inputs.h"
 #include "sim/api/fuzz/search/verdict.h"
 #include "sim/api/fuzz/search_summary.h"
@@ -61,7 +65,10 @@ Plan ReadFirstKeys() {
   Plan first;
   first.keys = given->keys;
   first.added_keys = given->added_keys;
+  first.removed_keys = given->removed_keys;
   first.corosync = given->corosync;
+  for (const std::string& name : cmap::IdleRemovals(first))
+    Say("note: " + name + " in `removed_keys` had no effect: a fresh corosync has no such key");
   if (first != *given)
     Say("note: CMAPSIM_FUZZ_PLAN gives only the first keys and corosync's version; inputs choose "
         "the rest of a plan");
@@ -78,18 +85,25 @@ void Adopt(const LoadedFile& file) {
   ServeOtherServices(file);
   WatchComparisons(file);
   WrapUnloading(file);
+  WrapForkHandlers(file);
   file.Rebind(UserFunctions());
   file.Rebind(AbortFunctions());
   if (!file.IsNamed("libstdc++")) file.Rebind(ExitFunctions());
 }
 
-// A refusal only goes into the evidence, because a stored input may still show its finding.
-RunEnding TryInput(std::string_view input) {
+Trial TrialOf(std::string_view input) {
   const auto run = [input] {
     RunFresh(RunPurpose::kTrial, input);
     LearnSignals();
   };
-  const Trial trial = TryWithModules(run, &Adopt);
+  return TryWithModules(run, &Adopt);
+}
+
+RunEnding Explore(std::string_view input) { return TrialOf(input).ending; }
+
+// A refusal only goes into the evidence, because a stored input may still show its finding.
+RunEnding TryInput(std::string_view input) {
+  const Trial trial = TrialOf(input);
   if (!trial.refusal.empty()) {
     const std::string problem = "in a learning run, " + trial.refusal + "\n" + trial.said;
     TheEvidence().NoteRefusal(Trimmed(problem, "\n"));
@@ -134,16 +148,17 @@ void cmapsim_fuzz_load_1(const cmapsim_program_1* program) {
   RequireExports(g_is_fuzzer);
   GuardRealService(g_is_fuzzer);
   if (!g_is_fuzzer) return;
+  GuardDestructors();
   ProgramHeap::Get().Watch();
   for (const LoadedFile& file : files) {
     if (file.IsNamed("libglib-2.0.so")) file.Rebind({{"getenv", Address(&VariableForGlib)}});
   }
 }
 
-// A fuzz target may still use its objects after `run`.
 void cmapsim_fuzz_construct_1() {
-  SetConstructing(g_is_fuzzer && g_program->target == nullptr,
-                  {g_program->profiler[0], g_program->profiler[1]});
+  if (!g_is_fuzzer) return;
+  SkipDestructors();
+  SetConstructing(true, {g_program->profiler[0], g_program->profiler[1]});
 }
 
 int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char** argv) {
@@ -160,10 +175,13 @@ int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char
   FreshProcess::Make(std::move(kept), g_command.of_program.data());
   SetHandWritten(g_program->target);
   FuzzTarget& target = MainTarget() = *ReadTarget({.run = &RunMain}, InputFormat::kSecond);
+  target.has_cluster_keys = NeedsClusterKeys();
   target.is_main = true;
   target.first = ReadFirstKeys();
+  static_cast<void>(GivenFiles());  // a learning run would only note its refusal
   if (g_program->target == nullptr) {
-    Learn(target, &TryInput);
+    KeepChosenFaults(target);
+    Learn(target, &Explore, &TryInput);
     SearchSummary::Get().AddTarget(target);
     NoteEmptyInput(TryInput(""));
   }

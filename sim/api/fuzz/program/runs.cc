@@ -2,6 +2,8 @@
 
 #include <sys/mman.h>
 
+#include <algorithm>
+#include <cstdio>
 #include <cstdlib>
 
 #include "sim/api/fuzz/clients/program_client.h"
@@ -11,7 +13,9 @@
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/program_heap.h"
 #include "sim/api/fuzz/program/users.h"
+#include "sim/api/fuzz/search/forks.h"
 #include "sim/api/fuzz/search/stored_inputs.h"
+#include "sim/api/fuzz/search/trial.h"
 #include "sim/api/fuzz/search/verdict.h"
 #include "sim/api/fuzz/search_summary.h"
 #include "sim/core/fnv.h"
@@ -46,7 +50,7 @@ void NoteFinding(RunningInput& input) {
 
 void EndInputs(int status, void* /*unused*/) {
   if (status == 0 && !TheEngine().is_under_afl) RunEmptyInputAgain();
-  // The libraries' destructors must not find what an input has left.
+  // The further handlers of atexit(3) must not find what an input has left.
   FreshProcess::Current()->Restore();
 }
 
@@ -57,7 +61,28 @@ bool WantsLeakProbe(std::string_view input) {
          (engine.is_libfuzzer && !engine.searches) || TheStoredInputs().Contains(input);
 }
 
+// A fuzz target can run only once its engine has called LLVMFuzzerInitialize.
+void ChooseSidesOfTarget() {
+  const auto forks = [](const LoadedFile& file) {
+    const auto imports = file.Imports();
+    return IsOwnCode(file) && (imports.contains("fork") || imports.contains("daemon"));
+  };
+  if (std::ranges::none_of(LoadedFile::All(), forks)) return;
+  ChooseSides([] { return RunTrial([] { RunFresh(RunPurpose::kTrial, ""); }).ending; });
+}
+
 }  // namespace
+
+void SkipDestructors() {
+  static const pid_t searching = getpid();
+  on_exit(
+      [](int status, void* /*unused*/) {
+        if (getpid() == searching) JudgeAtExit(status);
+        std::fflush(nullptr);
+        _exit(status);
+      },
+      nullptr);
+}
 
 void SetHandWritten(TestFunction target) { g_hand_written = target; }
 
@@ -71,7 +96,7 @@ int RunFresh(RunPurpose purpose, std::string_view input) {
   const auto runs_before = RunningInput::CountRuns();
   RunningInput::SetPurpose(purpose);
   FreshProcess::Current()->Restore();
-  ResetExitHandlers();
+  ResetExitHandlers(/*has_main=*/g_hand_written == nullptr);
   ResetUser();
   int result = 0;
   if (g_hand_written != nullptr) {
@@ -97,6 +122,7 @@ int RunInput(const uint8_t* data, size_t size) {
   static uint64_t count = 0;
   const std::string_view input(reinterpret_cast<const char*>(data), size);
   if (++count == 1) {
+    if (g_hand_written != nullptr) ChooseSidesOfTarget();
     RunningInput::OnFinding(&NoteFinding);
     on_exit(&EndInputs, nullptr);
   }

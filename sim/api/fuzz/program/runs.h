@@ -20,6 +20,9 @@ void SetHandWritten(TestFunction target);
 int RunFresh(RunPurpose purpose, std::string_view input);
 // The TestFunction for the engine. It adds the runs that look for leaks and for state that lasts.
 int RunInput(const uint8_t* data, size_t size);
+// Call this before the program's constructors. The fuzzer then exits without the destructors of the
+// program and its libraries: nothing would watch them, and one may remove a pid file.
+void SkipDestructors();
 
 }  // namespace fuzz
 }  // namespace cmapsim

@@ -7,6 +7,7 @@
 
 #include "sim/api/fuzz/engine.h"
 #include "sim/api/fuzz/refusal.h"
+#include "sim/api/fuzz/search/forks.h"
 #include "sim/api/fuzz/search/stored_inputs.h"
 #include "sim/api/fuzz/search_summary.h"
 #include "sim/core/text.h"
@@ -27,7 +28,9 @@ constinit std::optional<RunEnding> g_other_ending;  // of the empty input
 std::string WhyNotConnected() {
   return std::string("nothing was tested, because no input has connected to the service; ") +
          (SearchSummary::Get().is_main()
-              ? "expected arguments behind -- with which the program calls cmap_initialize"
+              ? "expected arguments behind -- with which the program calls cmap_initialize. If it "
+                "needs another process that answers, fuzz plain builds of both with " +
+                    CommandForWorld() + ", where PROGRAM is a script that starts them"
               : "expected that `run` calls cmap_initialize of the real libcmap, and not of a mock");
 }
 
@@ -47,7 +50,7 @@ std::string Lacking(Moment moment) {
     return "the empty input depends on the inputs before it. At first it ended " + first +
            ". Later it ended " + (again == first ? "after other calls of libcmap" : again) +
            ". Expected a program that does not depend on state that lasts from one input to the "
-           "next, such as its limits, its umask or a module that it loads late";
+           "next, such as its limits, its locale or a module that it loads late";
   }
   // The runs of a main before the first input have shown what the others will do.
   const bool is_due = moment == Moment::kEndOfLongSearch ||
@@ -73,10 +76,34 @@ std::string Lacking(Moment moment) {
          "`run` waits until `settled` wakes it, or a target without `settled`";
 }
 
+// Also says where the pretended processes may have kept the search from the program's code.
+void PrintSummary() {
+  const SearchSummary& summary = SearchSummary::Get();
+  const Evidence& all = TheEvidence();
+  summary.Print();
+  if (HasDroppedCalls())
+    Say("note: both sides of a fork call libcmap, and only the one that continues was tested");
+  if (all.aborts_after_command > 0) {
+    Say("warning: " + std::to_string(all.aborts_after_command) +
+        " of the inputs aborted after `system` or `popen`, which always fail here. That is no "
+        "finding, but may hide one; fuzz a build without that call to see it");
+  }
+  if (all.awaiting_child > 0) {
+    Say("warning: in " + std::to_string(all.awaiting_child) +
+        " of the inputs the program seemed to wait for a child, which runs no code here, so what "
+        "follows that wait may be untested");
+  } else if (all.counts.connected > 0 && all.counts.called_back == 0 &&
+             summary.empty_input().tested.was_stopped &&
+             all.pretended.count(Pretence::kContinuedAsParent) > 0) {
+    Say("note: no input reached a callback; if the program has one, it may wait for a child, "
+        "which runs no code here");
+  }
+}
+
 void RequireEvidence(Moment moment) {
   const std::string lacking = Lacking(moment);
   if (lacking.empty()) return;
-  SearchSummary::Get().Print();
+  PrintSummary();
   Refuse(lacking);
 }
 
@@ -146,12 +173,12 @@ void JudgeAtExit(int status) {
         "object or static library with cmapsim-cc");
   }
   if (status == 0 && (engine.searches || (engine.starts_searches && SharesEvidence())))
-    SearchSummary::Get().Print();
+    PrintSummary();
 }
 
 void Conclude() {
   RequireEvidence(Moment::kEndOfLongSearch);
-  SearchSummary::Get().Print();
+  PrintSummary();
 }
 
 }  // namespace fuzz

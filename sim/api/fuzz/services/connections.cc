@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "sim/api/fuzz/library_calls.h"
+#include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/running_input.h"
 #include "sim/host/calls/host_call.h"
@@ -20,7 +21,9 @@ constexpr uint64_t kRingStep = 4;
 
 std::deque<ServiceConnection> g_connections;
 std::optional<ClusterView> g_cluster;  // made when it is needed
+QuorumDevice g_device;
 constinit uint64_t g_ring = 0;
+constinit bool g_needs_cluster_keys = false;
 
 std::string_view ServiceOf(std::string_view function) {
   return function.substr(0, function.find('_'));
@@ -91,12 +94,29 @@ bool IsOfServedLibrary(std::string_view function) {
   });
 }
 
+// The sanitizer would object to a memcmp that passes the end of a constant.
+bool NamesKeyOfVotequorum(const LoadedFile& file) {
+  return IsOwnCode(file) && std::ranges::any_of(file.Constants(), [](Memory part) {
+           constexpr std::string_view kPrefix = "runtime.votequorum.";
+           return std::search(part.begin(), part.end(), kPrefix.begin(), kPrefix.end()) !=
+                  part.end();
+         });
+}
+
 }  // namespace
 
+const KeyReader& TheKeys() {
+  static const auto* const keys =
+      new KeyReader([](std::string_view key) { return g_host->service().maps().Peek(key); });
+  return *keys;
+}
+
 const ClusterView& TheCluster() {
-  if (!g_cluster) g_cluster.emplace(ReadCluster()).ring = g_ring += kRingStep;
+  if (!g_cluster) g_cluster.emplace(ReadCluster(TheKeys())).ring = g_ring += kRingStep;
   return *g_cluster;
 }
+
+QuorumDevice& TheDevice() { return g_device; }
 
 std::deque<ServiceConnection>& ServiceConnections() { return g_connections; }
 
@@ -108,6 +128,7 @@ void BeginServices() {
   g_connections.clear();
   g_cluster.reset();
   g_ring = 1;
+  g_device = {};
 }
 
 void FollowCluster() {
@@ -115,6 +136,8 @@ void FollowCluster() {
   const bool is_alive = g_host->service().alive();
   if (before && is_alive && TheCluster().ids == before->ids)
     return void(g_cluster->ring = g_ring = before->ring);
+  if (!is_alive) g_device = {};
+  g_device.AwaitInNewRing(TheKeys());
   for (ServiceConnection& connection : g_connections) {
     if (!connection.IsAlive()) continue;
     if (!is_alive) {
@@ -218,12 +241,17 @@ void ServeOtherServices(const LoadedFile& file) {
   served["getsockopt"] = Address(&__wrap_getsockopt);
   for (Functions more : {CfgFunctions(), CpgFunctions(), QuorumFunctions()}) served.merge(more);
   for (const std::string_view name : file.Imports()) {
-    if (served.contains(name) || !IsOfServedLibrary(name)) continue;
+    if (!IsOfServedLibrary(name)) continue;
+    g_needs_cluster_keys = true;
+    if (served.contains(name)) continue;
     if (std::ranges::count(g_unserved, name) == 0) g_unserved.push_back(name);
     served[name] = Address(kRefusals.at(std::ranges::find(g_unserved, name) - g_unserved.begin()));
   }
   file.Rebind(served);
+  g_needs_cluster_keys = g_needs_cluster_keys || NamesKeyOfVotequorum(file);
 }
+
+bool NeedsClusterKeys() { return g_needs_cluster_keys; }
 
 }  // namespace fuzz
 }  // namespace cmapsim

@@ -13,14 +13,17 @@
 #include <string>
 #include <vector>
 
+#include "sim/api/fuzz/inputs/cluster_view.h"
 #include "sim/api/fuzz/loaded_file.h"
-#include "sim/api/fuzz/services/cluster_view.h"
 #include "sim/api/fuzz/services/event_socket.h"
+#include "sim/api/fuzz/services/quorum_device.h"
 
 namespace cmapsim {
 inline namespace fuzz {
 
+[[nodiscard]] const KeyReader& TheKeys();  // as the service has them now
 [[nodiscard]] const ClusterView& TheCluster();
+[[nodiscard]] QuorumDevice& TheDevice();
 
 struct ServiceConnection {
   // Queues a call of a callback.
@@ -95,6 +98,9 @@ void FollowCluster();
 [[nodiscard]] Functions NameFunctions();
 // Gives the file all of these, and refusals for the other functions of those libraries.
 void ServeOtherServices(const LoadedFile& file);
+// Whether one of those files uses these services, or names a key of votequorum. The program then
+// gets the first keys of inputs/cluster_keys.h.
+[[nodiscard]] bool NeedsClusterKeys();
 
 }  // namespace fuzz
 }  // namespace cmapsim

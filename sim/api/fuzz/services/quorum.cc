@@ -42,6 +42,7 @@ void SendVotes(ServiceConnection& to, uint64_t context) {
   NodeIds ids = TheCluster().ids;
   std::vector<votequorum_node_t> nodes;
   for (const uint32_t id : ids) nodes.push_back({id, VOTEQUORUM_NODESTATE_MEMBER});
+  if (!TheDevice().name().empty()) nodes.push_back({VOTEQUORUM_QDEVICE_NODEID, 0});
   to.Send(
       [=, &to, notify = given.votequorum_nodelist_notify_fn, ring = TheCluster().ring]() mutable {
         if (notify != nullptr) notify(to.handle, context, {ids[0], ring}, ids.size(), ids.data());
@@ -80,47 +81,44 @@ cs_error_t OpenOldQuorum(std::string_view function, uint64_t* handle, quorum_cal
   return OpenQuorum(function, handle, data.model, &data, type, nullptr);
 }
 
-// The options of the section `quorum`, without those that corosync switches off.
-unsigned FlagsOfOptions(uint32_t votes_of_nodes) {
-  const auto has = [](const char* option) {
-    return NumberAt(std::string("quorum.") + option) != 0;
-  };
-  const bool waits = has(HasKey("quorum.wait_for_all") ? "wait_for_all" : "two_node");
-  const bool has_single_votes = std::ranges::all_of(
-      TheCluster().nodes, [](const ListedNode& node) { return node.votes <= 1; });
-  unsigned flags = 0;
-  if (has("two_node") && !has("auto_tie_breaker")) flags |= VOTEQUORUM_INFO_TWONODE;
-  if (waits) flags |= VOTEQUORUM_INFO_WAIT_FOR_ALL;
-  if (has("last_man_standing") && has_single_votes) flags |= VOTEQUORUM_INFO_LAST_MAN_STANDING;
-  if (has("auto_tie_breaker") && (waits || votes_of_nodes % 2 == 0))
-    flags |= VOTEQUORUM_INFO_AUTO_TIE_BREAKER;
-  if (has("allow_downscale")) flags |= VOTEQUORUM_INFO_ALLOW_DOWNSCALE;
-  return flags;
-}
-
-// A quorum device may be configured, but it has not registered.
 cs_error_t GetVotes(uint32_t id, votequorum_info& info) {
+  const ClusterView& cluster = TheCluster();
   const ListedNode* const node =
-      TheCluster().Find(id == VOTEQUORUM_QDEVICE_NODEID ? TheCluster().local_id : id);
+      cluster.Find(id == VOTEQUORUM_QDEVICE_NODEID ? cluster.local_id : id);
   info = {};
   if (node == nullptr) return CS_ERR_NOT_EXIST;
+  const ClusterVotes votes = ReadVotes(TheKeys(), cluster);
+  const bool is_local = node->id == cluster.local_id;
+  const unsigned device_flags = is_local ? TheDevice().Flags() : 0;
+  const bool device_votes = (device_flags & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE) != 0;
   info.node_id = node->id;
   info.node_state = VOTEQUORUM_NODESTATE_MEMBER;
   info.node_votes = node->votes;
-  for (const ListedNode& each : TheCluster().nodes) info.total_votes += each.votes;
-  if (!TextAt("quorum.device.model").empty()) {
-    info.qdevice_votes =
-        HasKey("quorum.device.votes") ? NumberAt("quorum.device.votes") : info.total_votes - 1;
-  }
-  const uint32_t given = NumberAt("quorum.expected_votes");
-  const uint32_t expected =
-      std::max(info.total_votes, given > 0 ? given : info.total_votes + info.qdevice_votes);
-  info.node_expected_votes = info.highest_expected = expected;
-  info.flags = VOTEQUORUM_INFO_QUORATE | FlagsOfOptions(info.total_votes);
-  const bool is_pair = (info.flags & VOTEQUORUM_INFO_TWONODE) != 0 && TheCluster().ids.size() <= 2;
+  info.total_votes = votes.of_nodes + (device_votes ? votes.of_device : 0);
+  info.qdevice_votes = votes.of_device;
+  TheDevice().name().copy(info.qdevice_name, sizeof info.qdevice_name);
+  info.highest_expected = votes.expected;
+  // The other nodes have no registered device.
+  info.node_expected_votes = is_local ? votes.expected : std::max(votes.configured, votes.of_nodes);
+  info.flags = VOTEQUORUM_INFO_QUORATE | votes.flags | device_flags;
+  const bool is_pair = (info.flags & VOTEQUORUM_INFO_TWONODE) != 0 && cluster.ids.size() <= 2;
   // The cluster stays quorate, whatever an input does to the keys.
-  info.quorum = is_pair ? 1 : std::min(expected / 2 + 1, info.total_votes);
+  info.quorum = is_pair ? 1 : std::min(votes.expected / 2 + 1, info.total_votes);
   return CS_OK;
+}
+
+// libvotequorum checks the names before it looks at the handle.
+cs_error_t AskDevice(std::string_view function, uint64_t handle,
+                     std::initializer_list<std::string_view> names, const Answer& answer) {
+  const auto is_invalid = [](std::string_view name) {
+    return name.empty() || name.size() >= VOTEQUORUM_QDEVICE_MAX_NAME_LEN;
+  };
+  return std::ranges::any_of(names, is_invalid) ? CS_ERR_INVALID_PARAM
+                                                : Ask(function, handle, answer);
+}
+
+bool IsCurrent(votequorum_ring_id_t ring) {
+  return ring.nodeid == TheCluster().ids[0] && ring.seq == TheCluster().ring;
 }
 
 }  // namespace
@@ -150,6 +148,25 @@ Functions QuorumFunctions() {
                 [&connection, context](const NodeIds&) { SendVotes(connection, context); })),
       CMAPSIM_ASKED(votequorum_trackstop, (auto handle),
                     std::exchange(connection.on_members, nullptr) ? CS_OK : CS_ERR_NOT_EXIST),
+      CMAPSIM_SERVED(
+          votequorum_qdevice_register, (auto handle, auto name),
+          AskDevice(function, handle, {name}, [=](auto&) { return TheDevice().Register(name); })),
+      CMAPSIM_SERVED(
+          votequorum_qdevice_unregister, (auto handle, auto name),
+          AskDevice(function, handle, {name}, [=](auto&) { return TheDevice().Unregister(name); })),
+      CMAPSIM_SERVED(votequorum_qdevice_update, (auto handle, auto name, auto new_name),
+                     AskDevice(function, handle, {name, new_name},
+                               [=](auto&) { return TheDevice().Rename(name, new_name); })),
+      CMAPSIM_SERVED(
+          votequorum_qdevice_master_wins, (auto handle, auto name, auto allows),
+          AskDevice(function, handle, {name},
+                    [=](auto&) { return TheDevice().SetMasterWins(name, allows != 0); })),
+      CMAPSIM_SERVED(votequorum_qdevice_poll, (auto handle, auto name, auto votes, auto ring),
+                     AskDevice(function, handle, {name},
+                               [=](auto&) {
+                                 return TheDevice().Poll(name, votes != 0, IsCurrent(ring),
+                                                         TheKeys());
+                               })),
   };
 }
 

@@ -1,0 +1,56 @@
+#!/usr/bin/env bash
+# Tests programs of cmapsim-cc that start other processes.
+set -uo pipefail
+# shellcheck source=testing/cc_testing.sh
+source testing/cc_testing.sh
+cd "$work" || exit 1
+export ASAN_OPTIONS=symbolize=0 OUTSIDER=$$
+cmapsim-cc -o forks "$from/forks.c" -lcmap || exit 1
+
+# Without a change, nothing is blamed. One stored input then reaches the callback in each way.
+fuzz 77 forks 5000 -- none
+mv crash stop
+touch empty kept
+for way in daemon twice script vfork polls-script orphan third-worker watches-helper leaves-thread \
+  inherits inherits-from-waiting commands; do
+  ends 0 ./forks empty -- $way
+  ends 77 ./forks stop -- $way
+  says 'key: app.stop'
+done
+cmapsim-cc -DTARGET -o target "$from/forks.c" -lcmap || exit 1
+fuzz 0 target 0
+says 'continued as the child'
+[[ ! -e made ]] || fail commands 'a command has run'
+[[ -e kept ]] || fail destructor 'it has removed a real file'
+
+cmapsim-cc -o children "$from/children.c" -lcmap || exit 1
+for way in output cloexec sigchld wnohang in-callback spawns dumps; do
+  CMAPSIM_FUZZ_FAULTS=delays fuzz 77 children 2000 -- $way
+done
+fuzz 0 children 20 -- awaits-byte
+says 'the program seemed to wait for a child'
+fuzz 0 children 0 -- dumps
+says 'both sides of a fork call libcmap'
+CMAPSIM_FUZZ_FAULTS=delays fuzz 0 children 500 -- command
+says 'of the inputs aborted after'
+
+cc -o plain "$from/forks.c" -lcmap || exit 1
+./plain family alone >on-linux || fail family 'it has failed on Linux'
+ends 77 ./forks empty -- family
+sed -n "/^The end of the program's output/,/^\$/s/^  //p" "$work/err" | diff on-linux - ||
+  fail "$last" 'expected the output that it has on Linux'
+
+fuzz 2 forks 0 -- needs-command
+fuzz 2 forks 0 -- queues-value
+says 'the program needs sigqueue of a value'
+says 'cmapsim fuzz -- PROGRAM'
+fuzz 2 forks 0 -- awaits-exec
+says 'the program needs execv,'
+fuzz 2 forks 0 -- executes
+says 'the program needs execv,'
+says 'cmapsim fuzz --corosync -- PROGRAM'
+echo 'int cpg_initialize(); int (*kept)() = cpg_initialize;' >group.c
+cmapsim-cc -o with_group "$from/forks.c" group.c -lcmap -lcpg || exit 1
+fuzz 2 with_group 0 -- queues-value
+says 'cmapsim fuzz --corosync -- PROGRAM'
+finish
