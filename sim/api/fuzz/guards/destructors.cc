@@ -1,4 +1,4 @@
-#include "sim/api/fuzz/program/destructors.h"
+#include "sim/api/fuzz/guards/destructors.h"
 
 #include <dlfcn.h>
 #include <sys/auxv.h>
