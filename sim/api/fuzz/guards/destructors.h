@@ -1,5 +1,6 @@
 // The destructors that would run when the fuzzer exits, before the handler of SkipDestructors
-// (program/runs.h): those of modules, which are registered later, and those of thread_local objects.
+// (program/runs.h): those of modules, which are registered later, and those of thread_local
+// objects.
 #pragma once
 
 namespace cmapsim {
