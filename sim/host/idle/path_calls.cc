@@ -169,17 +169,21 @@ int DescribeFileSystem(FileTree& tree, const PathEntry& entry, struct statfs* ou
 // Calls `change` with the status of the file. Through a descriptor, only a file in memory changes.
 template <typename Change>
 int ChangeStatus(VirtualHost& host, int directory, const char* path, long flags, Change change) {
+  const auto apply = [&](Inode& inode) {
+    change(inode.status);
+    inode.status.st_ctim = host.files().Now();
+  };
   if (NamesDescriptor(path, flags) && DirectoryBehind(host, directory) == nullptr) {
     struct stat status = {};
     PlainFile* const file = host.descriptors().FindAs<PlainFile>(directory);
-    if (file != nullptr && file->inode() != nullptr) change(file->inode()->status);
+    if (file != nullptr && file->inode() != nullptr) apply(*file->inode());
     return StatDescriptor(host, directory, &status);
   }
   PathEntry entry =
       host.files().Find(directory, NamesDescriptor(path, flags) ? "." : path, LinksOf(flags));
   // The C library's lchmod(3) names its file in this way.
   if (entry.descriptor >= 0) return ChangeStatus(host, entry.descriptor, "", AT_EMPTY_PATH, change);
-  if (entry.error == 0) change(host.files().CopyToMemory(entry).status);
+  if (entry.error == 0) apply(host.files().CopyToMemory(entry));
   return entry.error;
 }
 
