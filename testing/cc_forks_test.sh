@@ -24,11 +24,16 @@ says 'continued as the child'
 [[ -e kept ]] || fail destructor 'it has removed a real file'
 
 cmapsim-cc -o children "$from/children.c" -lcmap || exit 1
-for way in output cloexec sigchld wnohang in-callback spawns dumps; do
+for way in output cloexec sigchld wnohang in-callback polls-output spawns dumps; do
   CMAPSIM_FUZZ_FAULTS=delays fuzz 77 children 2000 -- $way
 done
-fuzz 0 children 20 -- awaits-byte
-says 'the program seemed to wait for a child'
+for way in code-first code-last code-in-callback; do
+  fuzz 0 children 200 -- $way
+done
+for way in awaits-byte polls-byte; do
+  fuzz 0 children 500 -- $way
+  says 'the program seemed to wait for a child'
+done
 fuzz 0 children 0 -- dumps
 says 'both sides of a fork call libcmap'
 CMAPSIM_FUZZ_FAULTS=delays fuzz 0 children 500 -- command

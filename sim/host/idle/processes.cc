@@ -1,7 +1,5 @@
 #include "sim/host/idle/processes.h"
 
-#include <sys/wait.h>
-
 #include <algorithm>
 #include <cerrno>
 #include <utility>
@@ -82,16 +80,17 @@ void Processes::BecomeChild() {
   }
 }
 
-pid_t Processes::Fork(ForkSide side) {
+pid_t Processes::Fork(ForkSide side, int exit_code) {
   host_.pretended().Note(IsChild(side) ? Pretence::kContinuedAsChild
                                        : Pretence::kContinuedAsParent);
   if (IsChild(side)) {
     BecomeChild();
-    if (side == ForkSide::kChildAlone) End(ancestors_.back(), 0);
+    if (side == ForkSide::kChildAlone) Exit(ancestors_.back());
     return 0;
   }
   children_.push_back(CopyOfProgram(++last_pid_));
-  if (side == ForkSide::kParentAlone) End(children_.back(), 0);
+  children_.back().exit_code = exit_code;
+  if (side == ForkSide::kParentAlone) Exit(children_.back());
   return last_pid_;
 }
 

@@ -18,6 +18,7 @@
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/search/forks.h"
 #include "sim/api/fuzz/services/connections.h"
+#include "sim/core/text.h"
 #include "sim/host/idle/process_calls.h"
 #include "sim/plan/host_calls.h"
 
@@ -77,12 +78,21 @@ void AskToEnd(RunningInput& input) {
   input.host().CallAt(input.host().Now() + kUntilKill, [&input] { TryHandlers(input, &Kill); });
 }
 
-// A main loop polls, or calls libcmap now and then.
+bool HasUnreadEvent(VirtualHost& host) {
+  bool has = false;
+  host.descriptors().ForEach([&has](int /*fd*/, VirtualFile& file) {
+    if (file.As<ServiceStream>() != nullptr || file.As<ServiceDatagrams>() != nullptr)
+      has = has || file.BytesToRead() > 0;
+  });
+  return has;
+}
+
+// A main loop calls libcmap now and then, or it polls and takes the events that have come.
 bool SeemsToAwaitChild(VirtualHost& host) {
   const std::string_view wait = WaitAfterFork(host);
   if (wait == "read" || wait == "recv") return true;
-  return !wait.empty() && wait != "poll" && wait != "epoll_wait" && !wait.starts_with("pthread_") &&
-         IsSilentSinceFork();
+  if (wait.empty() || wait.starts_with("pthread_") || !IsSilentSinceFork()) return false;
+  return (wait != "poll" && wait != "epoll_wait") || HasUnreadEvent(host);
 }
 
 // `ended_children` have been ended so far, because the program has waited for their output.
@@ -152,9 +162,11 @@ class ProgramClient : public Client {
   }
   void EndInput(RunningInput& input) final {
     EndStreams();
-    if (!input.tested().was_stopped) NoteCallsAfterForks();
+    if (input.tested().was_stopped) return;
+    NoteCallsAfterForks();
     const TraceEnding ending = *EndingOf(input.trace().text());
-    input.tested().has_error = ending.detail != "0" && !input.tested().was_stopped;
+    input.tested().has_error = ending.detail != "0";
+    if (const auto code = ParseNumber<int>(ending.detail)) NoteExitCode(*code);
   }
 
   void EndPlan(RunningInput& input) final { leaks_ ? ProbeLeaks(input) : Stop(input); }

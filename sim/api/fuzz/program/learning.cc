@@ -156,10 +156,11 @@ RunEnding RunFirst(FuzzTarget& target, const LearningRun& run) {
   return ending;
 }
 
-// A side that has inherited its connection may call libcmap only when a key changes.
+// A program may fork only when a key changes, and a side that has inherited its connection may call
+// libcmap only then.
 RunEnding TrySides(FuzzTarget& target, const LearningRun& run) {
   RunEnding ending = RunFirst(target, run);
-  if (HasMetFork() && ending.tested.has_connected)
+  if (ending.tested.has_connected)
     ending.tested.call_count +=
         run(TeachingInput(target, Teaching::kCreateLater)).tested.call_count;
   return ending;

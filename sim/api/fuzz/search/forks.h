@@ -17,14 +17,14 @@ inline namespace fuzz {
 
 // Returns how `run` ends with the chosen sides. Any other fork continues as the parent.
 RunEnding ChooseSides(const std::function<RunEnding()>& run);
-// For `run`: whether the program has forked with the sides that are being tried.
-[[nodiscard]] bool HasMetFork();
 // Whether both sides of a fork have called libcmap, so that the search leaves calls out.
 [[nodiscard]] bool HasDroppedCalls();
 // Whether ChooseSides has started this run.
 [[nodiscard]] bool IsTryingSides();
 // Call this once in a run, when the program ends by itself or before cmapsim stops it.
 void NoteCallsAfterForks();
+// The program has exited by itself. If it is a child, its idle copy may later exit in the same way.
+void NoteExitCode(int code);
 // Whether the program has forked in this run, and has not called libcmap since.
 [[nodiscard]] bool IsSilentSinceFork();
 
