@@ -36,8 +36,9 @@ for way in awaits-byte polls-byte; do
 done
 fuzz 0 children 0 -- dumps
 says 'both sides of a fork call libcmap'
-CMAPSIM_FUZZ_FAULTS=delays fuzz 0 children 500 -- command
+CMAPSIM_FUZZ_FAULTS=delays fuzz 2 children 500 -- command
 says 'of the inputs aborted after'
+says 'may or may not be a defect'
 
 cc -o plain "$from/forks.c" -lcmap || exit 1
 ./plain family alone >on-linux || fail family 'it has failed on Linux'
