@@ -24,11 +24,11 @@ std::string Words(const Expectation& e) {
   return e.situation.IsUsual() ? "always" : e.situation.Sentence();
 }
 
-// Departures with the same situation and reason, in the order of their first ones.
+// Departures with the same reason, in the order of their first ones.
 auto Groups(const Expectations& expectations) {
-  InOrder<std::pair<Situation, std::string>, Alike> groups;
+  InOrder<std::string, Alike> groups;
   for (const Expectation& e : expectations.list()) {
-    if (IsDeparture(e)) groups[{e.situation, e.reason}].push_back(&e);
+    if (IsDeparture(e)) groups[e.reason].push_back(&e);
   }
   return groups;
 }
@@ -71,17 +71,23 @@ std::string Promise(const Expectation& e) {
 }
 
 std::string Section(const Expectations& all, const Alike& group, const ReadPlanText& read) {
-  const Expectation& first = *group[0];
-  std::string out =
-      "### " + (group.size() == 1 ? "`" + first.clause + "`: " : "") + Words(first) + "\n\n";
+  std::vector<std::string> clauses;
+  std::vector<std::string> situations;
   for (const Expectation* e : group) {
-    const std::string plan = read(e->evidence);
-    out += Promise(*e) + "  " + all.target + " " + VersionWords(e->versions) +
-           (e->accept.size() > 1 ? " gives one of " : " gives ") + Outcomes(*e) + ": " +
-           Places(*e, plan) + "; " + LinkTo(e->evidence) + ".\n";
+    AddIfNew(e->clause, clauses);
+    if (!e->situation.IsUsual()) AddIfNew(Words(*e), situations);
   }
-  const Expectation* shortest = Shortest(group, read);
-  return out + "\nWhy: " + first.reason + "\n\n```yaml\n" + read(shortest->evidence) + "```\n\n";
+  std::string out = fmt::format(
+      "### {}{}\n\nWhy: {}\n\n", clauses.size() == 1 ? "`" + clauses[0] + "`: " : "",
+      situations.empty() ? Words(*group[0]) : fmt::format("{}", fmt::join(situations, "; ")),
+      group[0]->reason);
+  for (const Expectation* e : group) {
+    out += Promise(*e) + "  " + all.target + " " + VersionWords(e->versions) +
+           (e->accept.size() > 1 ? " gives one of " : " gives ") + Outcomes(*e) +
+           (situations.size() > 1 ? " (" + Words(*e) + "): " : ": ") +
+           Places(*e, read(e->evidence)) + "; " + LinkTo(e->evidence) + ".\n";
+  }
+  return out + "\n```yaml\n" + read(Shortest(group, read)->evidence) + "```\n\n";
 }
 
 // Escapes a text for a cell of a table.
@@ -159,8 +165,7 @@ std::string FormatDepartures(const Expectations& expectations, const ReadPlanTex
       "plans.\n"
       "`cmapsim replay` runs a plan again, and `cmapsim explain` explains a clause.\n\n## Where it "
       "departs\n\n" +
-      Count(count, "departure") + " from clauses, in " + Count(groups.size(), "situation") +
-      ".\n\n";
+      Count(count, "departure") + " from clauses, with " + Count(groups.size(), "cause") + ".\n\n";
   for (const auto& [cause, group] : groups) out += Section(expectations, group, read);
   out +=
       AfterFailedCalls(expectations) + "## Where the pages are silent\n\n" + Silences(expectations);

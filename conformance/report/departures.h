@@ -4,7 +4,7 @@
 //   std::string text =
 //       FormatDepartures(CorosyncExpectations(), [](const std::string& path) { return ... });
 //
-// Departures with the same situation and reason are grouped, with the shortest of their plans.
+// Departures with the same reason are grouped, with the shortest of their plans.
 #pragma once
 
 #include <functional>

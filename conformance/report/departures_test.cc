@@ -16,7 +16,7 @@ constexpr char kFile[] =
     "1.2,\n"
     "     reason: It does not look., evidence: fixtures/plans/long.yaml, shows: [shm, socket, live "
     "shm]}\n"
-    "  - {clause: cmap_dec.returns, situation: handle.never_issued, accept: CS_OK, versions: 1.2,\n"
+    "  - {clause: cmap_dec.returns, situation: handle.unchecked, accept: CS_OK, versions: 1.2,\n"
     "     reason: It does not look., evidence: fixtures/plans/short.yaml}\n"
     "  - {clause: undocumented.order.changes, accept: a | b, versions: 1.2,\n"
     "     reason: There is one queue., evidence: fixtures/plans/order.yaml}\n";
@@ -36,25 +36,26 @@ void Has(const std::string& text, const std::string& part) {
 
 TEST(DeparturesTest, SayTheClauseWhatHappensWhereAndWhy) {
   const std::string text = Text();
-  Has(text, "2 departures from clauses, in 1 situation.\n\n### a handle never issued\n\n");
+  Has(text,
+      "2 departures from clauses, with 1 cause.\n\n"
+      "### a handle never issued; a handle whose upper half is all ones\n\n");
   Has(text,
       "- **`cmap_inc.returns`** (cmap_inc(3), RETURN VALUE) promises: It returns CS_OK if it "
       "succeeds, and an error if it fails.\n"
-      "  mine 1.2 gives one of `CS_OK`, or `an error`: simulated over shm and socket; live over "
-      "shm; "
+      "  mine 1.2 gives one of `CS_OK`, or `an error` (a handle never issued): "
+      "simulated over shm and socket; live over shm; "
       "[long.yaml](../../fixtures/plans/long.yaml).\n");
   Has(text, "\nWhy: It does not look.\n");
 }
 
-TEST(DeparturesTest, OfOneSituationHaveTheShortestPlan) {
+TEST(DeparturesTest, OfOneCauseHaveTheShortestPlan) {
   const std::string text = Text();
   Has(text, "```yaml\n# Short.\ntransport: socket\n```\n");
   EXPECT_EQ(text.find("# Long."), std::string::npos);
 }
 
 TEST(DeparturesTest, WithoutARecordNameTheTransportOfTheirPlan) {
-  Has(Text(),
-      "  mine 1.2 gives `CS_OK`: simulated over socket; elsewhere not recorded; [short.yaml]");
+  Has(Text(), "all ones): simulated over socket; elsewhere not recorded; [short.yaml]");
 }
 
 TEST(DeparturesTest, StandBeforeUndocumentedBehaviour) {
