@@ -1,6 +1,7 @@
 #include "sim/host/idle/settings.h"
 
 #include <sched.h>
+#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
 
@@ -84,6 +85,12 @@ std::optional<long> ServeSettingCall(VirtualHost& host, const RealSystemCall& ca
       return ServeLimit(host, {SYS_prlimit64, {0, a[0], 0, a[1]}});
     case SYS_setrlimit:
       return ServeLimit(host, {SYS_prlimit64, {0, a[0], a[1], 0}});
+    // A change of capabilities would last for all inputs, and an ordinary user has none to keep.
+    case SYS_capset:
+      return 0;
+    case SYS_prctl:
+      if (a[0] == PR_CAPBSET_DROP || a[0] == PR_SET_SECUREBITS || a[0] == PR_CAP_AMBIENT) return 0;
+      return std::nullopt;
     case SYS_getpriority:
       return of(1).nice;
     case SYS_ioprio_get:
