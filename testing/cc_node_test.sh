@@ -29,8 +29,7 @@ says 'and 0 had a fault injected'
 
 # The plan of each finding repeats it without the fuzzer.
 for scene in link peer nameless; do
-  write_plan 'added_keys: [{key: nodelist.node.0.nodeid, value: uint32:1}]'
-  CMAPSIM_FUZZ_PLAN=plan.yaml fuzz 77 fuzzer 20000 -- "$scene"
+  fuzz 77 fuzzer 20000 -- "$scene"
   take_plan
   [[ $err != *internal_configuration* ]] || fail "$last" 'the plan has the whole map' "$err"
   run 1 --plan=plan.yaml -- ./plain "$scene"

@@ -184,6 +184,12 @@ void Learn(FuzzTarget& target, const LearningRun& explore, const LearningRun& ru
     TakeLessons(target);
     if (runs > 2 && target.keys.size() == before) break;
   }
+  // The statistics of links come and go only with the nodes, which inputs make from this key.
+  const auto is_of_knet = [](const FirstKey& each) { return each.key.starts_with("stats.knet."); };
+  if (std::ranges::any_of(target.keys, is_of_knet)) {
+    AddLesson("nodelist.node.0.nodeid", ValueType::kUInt32);
+    TakeLessons(target);
+  }
   target.connects = g_lessons->connected_ns.has_value();
   ChooseSignals(target);
   g_first_map = nullptr;
