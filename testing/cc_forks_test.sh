@@ -24,21 +24,20 @@ says 'continued as the child'
 [[ -e kept ]] || fail destructor 'it has removed a real file'
 
 cmapsim-cc -o children "$from/children.c" -lcmap || exit 1
-for way in output cloexec sigchld wnohang in-callback polls-output spawns dumps; do
+for way in output cloexec cloexec-last sigchld wnohang in-callback polls-output spawns dumps hook; do
   CMAPSIM_FUZZ_FAULTS=delays fuzz 77 children 2000 -- $way
 done
-for way in code-first code-last code-in-callback; do
-  fuzz 0 children 200 -- $way
-done
-for way in awaits-byte polls-byte; do
+for way in awaits-byte polls-byte semaphore; do
   fuzz 0 children 500 -- $way
   says 'the program seemed to wait for a child'
 done
 fuzz 0 children 0 -- dumps
 says 'both sides of a fork call libcmap'
-CMAPSIM_FUZZ_FAULTS=delays fuzz 2 children 500 -- command
-says 'of the inputs aborted after'
-says 'may or may not be a defect'
+for way in command exit-code; do
+  CMAPSIM_FUZZ_FAULTS=delays fuzz 2 children 500 -- $way
+  says 'of the inputs aborted after'
+  says 'may or may not be a defect'
+done
 
 cc -o plain "$from/forks.c" -lcmap || exit 1
 ./plain family alone >on-linux || fail family 'it has failed on Linux'

@@ -99,8 +99,7 @@ cs_error_t TraceCall(std::string_view name, [[maybe_unused]] Handle handle, cons
   const LibcmapScope inside(true);
   const int64_t call = g_next_call++;
   if (name != "finalize" && name != "track_delete") ++RunningInput::Current()->tested().call_count;
-  RunningInput::Current()->tested().earlier_commands =
-      g_host->pretended().count(Pretence::kFailedCommand);
+  RunningInput::Current()->NoteUseOfLibrary();
   WriteLine('>', call, [&](TraceWriter& line) { inputs(line.Word(name)); });
   // After a failed set-up libqb closes its socket twice, and another thread may have that number.
   bool& keeps_turn = g_host->tasks().current().keeps_turn;
@@ -125,6 +124,7 @@ void Notify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, cons
     AddNotification(line, event, key, new_value, old_value);
   });
   RunningInput::Current()->tested().has_called_back = true;
+  RunningInput::Current()->NoteUseOfLibrary();
   const LibcmapScope inside(false);
   tracker.notify(handle, track, event, key, new_value, old_value, tracker.user_data);
   WriteLine('~', tracker.call, [](TraceWriter& /*line*/) {});

@@ -72,6 +72,12 @@ class RunningInput {
 
   // The client asks for the value of this key.
   void NoteRead(std::string_view key) const;
+  // The client calls libcmap, or gets a callback.
+  void NoteUseOfLibrary() { tested_.earlier_helpers = CountIdleHelpers(); }
+  // Whether the client has since then started a command or a child, which runs no code here.
+  [[nodiscard]] bool HasStartedHelper() const {
+    return CountIdleHelpers() > tested_.earlier_helpers;
+  }
   // Something has happened that a plan cannot say. A report names it.
   void NoteBeyondPlan(std::string_view fact) { beyond_plan_.emplace_back(fact); }
   // Whether `run` of a fuzz target has returned.
@@ -93,6 +99,10 @@ class RunningInput {
 
  private:
   [[nodiscard]] Plan PlanSoFar() const;
+  [[nodiscard]] uint32_t CountIdleHelpers() const {
+    return host_.pretended().count(Pretence::kFailedCommand) +
+           host_.pretended().count(Pretence::kContinuedAsParent);
+  }
 
   static inline constinit RunningInput* latest_ = nullptr;
   static inline constinit FindingHook on_finding_ = nullptr;

@@ -31,8 +31,11 @@ int TakeSemaphore(HostCall& call, sem_t* semaphore, Deadline until) {
   if (call.id != LibcCall::sem_trywait && call.host.waits().TakesCancellation()) result = -EINTR;
   if (result == 0 && !ready() && call.id == LibcCall::sem_trywait) result = -EAGAIN;
   if (result == 0 && !ready()) {
+    ClientThread& me = call.host.tasks().current();
+    me.awaited = semaphore;
     const WakeReason woken = call.host.waits().Until(
         until.On(call.host), ready, LibcCallName(call.id).data(), OnSignal::kRestart);
+    me.awaited = nullptr;
     if (woken != WakeReason::kReady) result = woken == WakeReason::kTimeout ? -ETIMEDOUT : -EINTR;
   }
   if (result == 0) {
@@ -80,8 +83,11 @@ int Await(HostCall& call, pthread_cond_t* condition, pthread_mutex_t* mutex, Dea
   VirtualHost& host = call.host;
   const Nanos deadline_ns = until.On(host);
   if (const int error = Unlocked(host, mutex, Real().pthread_mutex_unlock(mutex))) return error;
+  ClientThread& me = host.tasks().current();
+  me.awaited = condition;
   const WakeReason woken = host.waits().Park(condition, deadline_ns, LibcCallName(call.id).data(),
                                              OnSignal::kCancelOnly);
+  me.awaited = nullptr;
   if (const int error = Lock(host, mutex)) return error;
   return woken == WakeReason::kTimeout ? ETIMEDOUT : 0;
 }

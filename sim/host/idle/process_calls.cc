@@ -32,7 +32,7 @@ pid_t WaitForChild(VirtualHost& host, pid_t wanted, int options, Processes::Othe
     const WakeReason woken = host.waits().Until(ends ? host.Now() + kUntilExit : kForever,
                                                 has_answer, "waitpid", OnSignal::kRestart);
     if (woken == WakeReason::kInterrupted) return -EINTR;
-    if (!has_answer()) processes.Exit(*processes.FindChild(wanted));
+    if (!has_answer()) processes.End(*processes.FindChild(wanted), 0);
   }
   const Processes::Other* const child = processes.FindChild(wanted);
   if (child == nullptr) return -ECHILD;
@@ -53,9 +53,9 @@ pid_t CountedWait(pid_t wanted, int options, Processes::Other& ended) {
 
 }  // namespace
 
-pid_t ContinueOn(ForkSide side, int exit_code) {
+pid_t ContinueOn(ForkSide side) {
   HostCall call(LibcCall::fork);
-  const auto fork = [&] { return g_latest_child = call.host.processes().Fork(side, exit_code); };
+  const auto fork = [&] { return g_latest_child = call.host.processes().Fork(side); };
   return static_cast<pid_t>(call.Return(0, call.UnlessInjected(fork)));
 }
 
@@ -90,7 +90,7 @@ bool EndChildOfReader(VirtualHost& host) {
     return file->IsSocket() || !file->As<PipeEnd>()->reads();
   };
   if (std::ranges::none_of(only_its, writes)) return false;
-  host.processes().Exit(child);
+  host.processes().End(child, 0);
   return true;
 }
 

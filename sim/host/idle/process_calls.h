@@ -10,8 +10,8 @@
 namespace cmapsim {
 inline namespace host {
 
-// fork(2), without the handlers of pthread_atfork(3). An idle child that exits has `exit_code`.
-pid_t ContinueOn(ForkSide side, int exit_code = 0);
+// fork(2), without the handlers of pthread_atfork(3).
+pid_t ContinueOn(ForkSide side);
 // daemon(3).
 int Detach(VirtualHost& host, bool goes_to_root, bool silences_streams);
 // posix_spawn(3). The child is idle.

@@ -1,5 +1,7 @@
 #include "sim/host/idle/processes.h"
 
+#include <sys/wait.h>
+
 #include <algorithm>
 #include <cerrno>
 #include <utility>
@@ -80,17 +82,16 @@ void Processes::BecomeChild() {
   }
 }
 
-pid_t Processes::Fork(ForkSide side, int exit_code) {
+pid_t Processes::Fork(ForkSide side) {
   host_.pretended().Note(IsChild(side) ? Pretence::kContinuedAsChild
                                        : Pretence::kContinuedAsParent);
   if (IsChild(side)) {
     BecomeChild();
-    if (side == ForkSide::kChildAlone) Exit(ancestors_.back());
+    if (side == ForkSide::kChildAlone) End(ancestors_.back(), 0);
     return 0;
   }
   children_.push_back(CopyOfProgram(++last_pid_));
-  children_.back().exit_code = exit_code;
-  if (side == ForkSide::kParentAlone) Exit(children_.back());
+  if (side == ForkSide::kParentAlone) End(children_.back(), 0);
   return last_pid_;
 }
 

@@ -7,7 +7,6 @@
 #pragma once
 
 #include <sys/types.h>
-#include <sys/wait.h>
 
 #include <csignal>
 #include <cstdint>
@@ -35,7 +34,6 @@ class Processes {
   struct Other {
     pid_t pid = 0;
     std::optional<int> status;  // once it has ended
-    int exit_code = 0;          // if it exits by itself
     uint64_t handled_signals = 0;
     uint64_t ignored_signals = 0;
     int forking_task = 0;
@@ -56,7 +54,7 @@ class Processes {
   [[nodiscard]] bool Exists(pid_t process) const;
 
   // These return what their system calls do, or -errno.
-  pid_t Fork(ForkSide side, int exit_code = 0);
+  pid_t Fork(ForkSide side);
   int Signal(pid_t process, int signal);
   pid_t BeginSession();
   int SetGroup(pid_t process, pid_t group);
@@ -66,7 +64,6 @@ class Processes {
   [[nodiscard]] Other* FindChild(pid_t wanted);
   // `status` is as waitpid(2) gives it.
   void End(Other& other, int status);
-  void Exit(Other& other) { End(other, W_EXITCODE(other.exit_code, 0)); }
   void Reap(pid_t child);
   [[nodiscard]] static siginfo_t InfoOf(const Other& ended);
 

@@ -33,6 +33,7 @@ void Tasks::Begin() {
   me.thread = pthread_self();
   me.waiting = nullptr;
   me.locking = nullptr;
+  me.awaited = nullptr;
   me.joining = nullptr;
   me.finished = me.leave = me.keeps_turn = false;
   me.blocked_signals = me.pending_signals = 0;

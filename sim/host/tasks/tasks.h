@@ -72,6 +72,7 @@ struct ClientThread {
   const TaskWait* waiting = nullptr;         // null: it can go on
   const pthread_mutex_t* locking = nullptr;  // while it is in a call that locks this
   const ClientThread* joining = nullptr;     // likewise
+  const void* awaited = nullptr;             // the semaphore or condition, likewise
   void* fake_stack = nullptr;                // where AddressSanitizer keeps its local variables
   bool finished = false;
   bool joined = false;

@@ -18,7 +18,6 @@
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/search/forks.h"
 #include "sim/api/fuzz/services/connections.h"
-#include "sim/core/text.h"
 #include "sim/host/idle/process_calls.h"
 #include "sim/plan/host_calls.h"
 
@@ -90,7 +89,7 @@ bool HasUnreadEvent(VirtualHost& host) {
 // A main loop calls libcmap now and then, or it polls and takes the events that have come.
 bool SeemsToAwaitChild(VirtualHost& host) {
   const std::string_view wait = WaitAfterFork(host);
-  if (wait == "read" || wait == "recv") return true;
+  if (wait == "read" || wait == "recv" || MayAwaitPostOfChild(host)) return true;
   if (wait.empty() || wait.starts_with("pthread_") || !IsSilentSinceFork()) return false;
   return (wait != "poll" && wait != "epoll_wait") || HasUnreadEvent(host);
 }
@@ -162,11 +161,9 @@ class ProgramClient : public Client {
   }
   void EndInput(RunningInput& input) final {
     EndStreams();
-    if (input.tested().was_stopped) return;
-    NoteCallsAfterForks();
+    if (!input.tested().was_stopped) NoteCallsAfterForks();
     const TraceEnding ending = *EndingOf(input.trace().text());
-    input.tested().has_error = ending.detail != "0";
-    if (const auto code = ParseNumber<int>(ending.detail)) NoteExitCode(*code);
+    input.tested().has_error = ending.detail != "0" && !input.tested().was_stopped;
   }
 
   void EndPlan(RunningInput& input) final { leaks_ ? ProbeLeaks(input) : Stop(input); }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/api/fuzz/snapshot.h"
 #include "sim/host/calls/harmless_calls.h"
 
 namespace cmapsim {
@@ -44,6 +45,16 @@ std::vector<const ClientThread*> LivingThreads(VirtualHost& host) {
 
 }  // namespace
 
+bool MayAwaitPostOfChild(VirtualHost& host) {
+  if (host.pretended().count(Pretence::kContinuedAsParent) == 0) return false;
+  for (const ClientThread* const task : LivingThreads(host)) {
+    for (const auto& [begin, size] : host.client_mappings()) {
+      if (LiesIn(task->awaited, Memory(begin, size))) return true;
+    }
+  }
+  return false;
+}
+
 bool MarkWaits(VirtualHost& host) {
   for (const ClientThread* const task : LivingThreads(host)) {
     if (WaitsForThreads(*task)) task->waiting->is_marked = true;
@@ -52,7 +63,8 @@ bool MarkWaits(VirtualHost& host) {
 }
 
 bool StillWait(VirtualHost& host) {
-  return !host.has_alarm() && std::ranges::all_of(LivingThreads(host), [](auto* task) {
+  if (host.has_alarm() || MayAwaitPostOfChild(host)) return false;
+  return std::ranges::all_of(LivingThreads(host), [](auto* task) {
     return WaitsForThreads(*task) && task->waiting->is_marked;
   });
 }

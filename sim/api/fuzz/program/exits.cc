@@ -104,14 +104,11 @@ extern "C" int __wrap___cxa_atexit(void (*function)(void*), void* argument, void
   return Register({function, nullptr, argument}) ? 0 : abi::__cxa_atexit(function, argument, file);
 }
 
-bool HasReasonToGiveUp() {
-  return HasLackedMemory() || g_host->pretended().count(Pretence::kFailedCommand) >
-                                  RunningInput::Latest()->tested().earlier_commands;
-}
+bool HasReasonToGiveUp() { return HasLackedMemory() || RunningInput::Latest()->HasStartedHelper(); }
 
 void NoteGivingUp() {
   if (!HasLackedMemory() && RunningInput::purpose() == RunPurpose::kInput)
-    ++TheEvidence().aborts_after_command;
+    ++TheEvidence().aborts_after_helper;
 }
 
 Functions AbortFunctions() {

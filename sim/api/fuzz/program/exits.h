@@ -14,10 +14,10 @@ inline namespace fuzz {
 [[nodiscard]] Functions AbortFunctions();
 // The same for a trap. If this returns true, the handler of that real signal must return at once.
 [[nodiscard]] bool GivesUpAtTrap(int signal, const siginfo_t& info, ucontext_t& context);
-// Whether the program may end abnormally on purpose: an allocation has failed, or since its last
-// call of libcmap a command.
+// Whether the program may end abnormally on purpose: an allocation has failed, or it has just
+// started a helper that runs no code here.
 [[nodiscard]] bool HasReasonToGiveUp();
-// Call this when such an end is taken as no finding. The summary counts those after a command.
+// Call this when such an end is taken as no finding. The summary counts those after a helper.
 void NoteGivingUp();
 // While this holds, the program's constructors run. Each input then has the handlers of atexit(3)
 // that they register, and the fuzzer's own process has none of them but those in `fuzzers_code`.

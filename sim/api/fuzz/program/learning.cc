@@ -160,9 +160,10 @@ RunEnding RunFirst(FuzzTarget& target, const LearningRun& run) {
 // libcmap only then.
 RunEnding TrySides(FuzzTarget& target, const LearningRun& run) {
   RunEnding ending = RunFirst(target, run);
-  if (ending.tested.has_connected)
-    ending.tested.call_count +=
-        run(TeachingInput(target, Teaching::kCreateLater)).tested.call_count;
+  if (!ending.tested.has_connected) return ending;
+  const TestedByInput with_changes = run(TeachingInput(target, Teaching::kCreateLater)).tested;
+  ending.tested.call_count += with_changes.call_count;
+  ending.tested.calls |= with_changes.calls;
   return ending;
 }
 

@@ -50,9 +50,9 @@ class Evidence {
   std::atomic<uint64_t> findings = 0;
   std::atomic<uint64_t> timeouts = 0;        // among the findings
   std::atomic<uint64_t> awaiting_child = 0;  // inputs that seemed to do so at the end of the plan
-  std::atomic<uint64_t> aborts_after_command = 0;  // that a failed system(3) or popen(3) excused
-  std::atomic<bool> has_connected = false;         // in a run that was not for learning
-  std::atomic<bool> has_counters = false;          // code with coverage counters has called libcmap
+  std::atomic<uint64_t> aborts_after_helper = 0;  // see HasReasonToGiveUp
+  std::atomic<bool> has_connected = false;        // in a run that was not for learning
+  std::atomic<bool> has_counters = false;         // code with coverage counters has called libcmap
   std::atomic<bool> has_blind_call = false;
   FixedText<256> blind_call;  // the first call without counters in a file that has some
 

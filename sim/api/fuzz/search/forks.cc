@@ -29,17 +29,14 @@ struct ForkPlace {
 
 // What a run tells ChooseSides, in shared memory.
 struct MetForks {
+  [[nodiscard]] size_t CountWithoutChanges() const { return without_changes.value_or(count); }
+
   size_t count = 0;
   std::array<ForkPlace, 16> places;       // the first ones at which both sides can continue
   std::array<bool, 16> is_followed = {};  // by a call of libcmap
   std::optional<size_t> without_changes;  // so many were met in the first run
   int as_child = 0;
-  const void* exiting_child = nullptr;  // the caller of fork, if the run has exited as its child
-  int exit_code = 0;
 };
-
-// By the caller of fork.
-using ExitCodes = std::map<const void*, int>;
 
 // What a child does at once, because the program would wait for that.
 enum class ChildAction : uint8_t { kExec, kExit };
@@ -47,7 +44,6 @@ enum class ChildAction : uint8_t { kExec, kExit };
 struct Sides {
   std::map<ForkPlace, ForkSide> at;
   std::map<const void*, ChildAction> of_children;  // by the caller of fork
-  ExitCodes exit_codes;                            // of idle children, unless they exit with 0
   size_t settled = 0;  // so many of the first forks are not varied any more
   int as_child = 0;    // with the calls of daemon(3)
 };
@@ -72,7 +68,6 @@ constinit std::vector<ForkHandlers> g_fork_handlers;
 // Of the running input.
 std::map<const void*, int>& g_earlier_forks = *new std::map<const void*, int>;
 constinit int g_forks_as_child = 0;
-constinit const void* g_caller_of_own_fork = nullptr;  // the latest that continued as the child
 constinit std::vector<std::pair<ForkPlace, uint64_t>> g_calls_before;  // of libcmap, for each fork
 
 uint64_t CountCalls() { return RunningInput::Latest()->tested().call_count; }
@@ -110,32 +105,15 @@ Tried Try(const std::function<RunEnding()>& run, const Sides& sides) {
   return {g_sides, ending, *g_met};
 }
 
-// A parent may insist on the exit code of its child. But the child may have failed only because it
-// ran on the idle machine, so the code counts only if the parent gets further with it.
-void TryExitCodes(const std::function<RunEnding()>& run, const ExitCodes& codes, Tried& best) {
-  using enum RunEnding::Kind;
-  for (const auto& [caller, code] : codes) {
-    Sides sides = best.sides;
-    sides.exit_codes[caller] = code;
-    const Tried tried = Try(run, sides);
-    if (tried.ending.kind == kFinding) continue;
-    if (best.ending.kind == kFinding ||
-        tried.ending.tested.call_count > best.ending.tested.call_count)
-      best = tried;
-  }
-}
-
 // Varies the earliest forks first. `others` are the sides to try beside ForkSide::kParent.
 void Search(const std::function<RunEnding()>& run, std::initializer_list<ForkSide> others,
             std::optional<Tried>& best) {
   constexpr int kMostRuns = 64;
   std::deque<Sides> untried(1);
   std::map<ForkPlace, bool> calls_as_child;  // the first side that was seen to call libcmap
-  ExitCodes exit_codes;
   for (int runs = 0; runs < kMostRuns && !untried.empty(); ++runs, untried.pop_front()) {
     const Tried tried = Try(run, untried.front());
     if (!best || IsBetter(tried.ending, best->ending)) best = tried;
-    if (tried.met.exit_code != 0) exit_codes.emplace(tried.met.exiting_child, tried.met.exit_code);
     for (size_t i = 0; i < tried.met.count; ++i) {
       if (!tried.met.is_followed[i]) continue;
       const auto chosen = tried.sides.at.find(tried.met.places[i]);
@@ -143,14 +121,14 @@ void Search(const std::function<RunEnding()>& run, std::initializer_list<ForkSid
       if (calls_as_child.try_emplace(tried.met.places[i], is_child).first->second != is_child)
         g_has_dropped_calls = true;
     }
-    for (size_t i = tried.sides.settled; i < tried.met.count; ++i) {
+    // The child of a fork that only a change causes is a helper, such as a hook.
+    for (size_t i = tried.sides.settled; i < tried.met.CountWithoutChanges(); ++i) {
       for (const ForkSide side : others) {
-        Sides& next = untried.emplace_back(Sides{tried.sides.at, {}, {}, i + 1});
+        Sides& next = untried.emplace_back(Sides{tried.sides.at, {}, i + 1});
         next.at[tried.met.places[i]] = side;
       }
     }
   }
-  if (!exit_codes.empty()) TryExitCodes(run, exit_codes, *best);
 }
 
 // A program that calls libcmap no more after a fork may wait for the child.
@@ -165,7 +143,7 @@ void SearchActions(const std::function<RunEnding()>& run, Tried& best) {
           !varied.try_emplace(place.caller).second)
         continue;
       for (const ChildAction action : {ChildAction::kExec, ChildAction::kExit}) {
-        untried.emplace_back(from.sides, i >= from.met.without_changes.value_or(from.met.count));
+        untried.emplace_back(from.sides, i >= from.met.CountWithoutChanges());
         untried.back().first.of_children[place.caller] = action;
       }
     }
@@ -236,12 +214,6 @@ void NoteCallsAfterForks() {
   }
 }
 
-void NoteExitCode(int code) {
-  if (g_met == nullptr || g_caller_of_own_fork == nullptr) return;
-  g_met->exiting_child = g_caller_of_own_fork;
-  g_met->exit_code = code;
-}
-
 bool IsSilentSinceFork() {
   return !g_calls_before.empty() && g_calls_before.back().second == CountCalls();
 }
@@ -255,7 +227,6 @@ void BeginForks(VirtualHost& host) {
   g_earlier_forks.clear();
   g_calls_before.clear();
   g_forks_as_child = 0;
-  g_caller_of_own_fork = nullptr;
   host.processes().ExpectChildren(g_sides.as_child);
 }
 
@@ -263,12 +234,10 @@ pid_t Fork(const void* caller, std::optional<ForkSide> side) {
   if (!side) side = SideAt(caller);
   if (g_met != nullptr && IsChild(*side))
     g_met->as_child = std::max(g_met->as_child, ++g_forks_as_child);
-  if (IsChild(*side)) g_caller_of_own_fork = caller;
-  const auto code = g_sides.exit_codes.find(caller);
   const size_t count = g_fork_handlers.size();
   const auto call = [](void (*handler)()) { handler != nullptr ? handler() : void(); };
   for (size_t i = count; i-- > 0;) call(g_fork_handlers[i].prepare);
-  const pid_t result = ContinueOn(*side, code == g_sides.exit_codes.end() ? 0 : code->second);
+  const pid_t result = ContinueOn(*side);
   const int error = errno;
   if (result > 0 && DoesChild(ChildAction::kExec, caller)) {
     const HarnessScope harness;

@@ -23,8 +23,6 @@ RunEnding ChooseSides(const std::function<RunEnding()>& run);
 [[nodiscard]] bool IsTryingSides();
 // Call this once in a run, when the program ends by itself or before cmapsim stops it.
 void NoteCallsAfterForks();
-// The program has exited by itself. If it is a child, its idle copy may later exit in the same way.
-void NoteExitCode(int code);
 // Whether the program has forked in this run, and has not called libcmap since.
 [[nodiscard]] bool IsSilentSinceFork();
 

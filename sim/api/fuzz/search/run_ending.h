@@ -17,10 +17,10 @@ struct TestedByInput {
   bool has_called_back = false;  // a callback of the client has run
   bool has_settled = false;
   bool had_fault = false;
-  bool was_stopped = false;       // by cmapsim's SIGTERM
-  bool has_error = false;         // the process has ended before that, and not with the status 0
-  uint64_t call_count = 0;        // of libcmap, without those that only clean up
-  uint32_t earlier_commands = 0;  // that had failed at the last call of libcmap
+  bool was_stopped = false;      // by cmapsim's SIGTERM
+  bool has_error = false;        // the process has ended before that, and not with the status 0
+  uint64_t call_count = 0;       // of libcmap, without those that only clean up
+  uint32_t earlier_helpers = 0;  // CountIdleHelpers at the last call of libcmap or callback
   std::bitset<1024> calls;  // hashes of libcmap's functions, each with the key that it has read
 };
 

@@ -83,9 +83,9 @@ void PrintSummary() {
   summary.Print();
   if (HasDroppedCalls())
     Say("note: both sides of a fork call libcmap, and only the one that continues was tested");
-  if (all.aborts_after_command > 0) {
-    Say("warning: " + std::to_string(all.aborts_after_command) +
-        " of the inputs aborted after `system` or `popen`, which always fail here");
+  if (all.aborts_after_helper > 0) {
+    Say("warning: " + std::to_string(all.aborts_after_helper) +
+        " of the inputs aborted after starting a command or a child, which runs no code here");
   }
   if (all.awaiting_child > 0) {
     Say("warning: in " + std::to_string(all.awaiting_child) +
@@ -174,9 +174,9 @@ void JudgeAtExit(int status) {
   if (status == 0 && (engine.searches || (engine.starts_searches && SharesEvidence())))
     PrintSummary();
   // The search has gone on after such aborts, because it could still make a finding.
-  if (status == 0 && all.aborts_after_command > 0 && !IsStartedByEngine()) {
+  if (status == 0 && all.aborts_after_helper > 0 && !IsStartedByEngine()) {
     Refuse(
-        "an abort after a failed `system` or `popen` may or may not be a defect; expected a build "
+        "an abort after `system`, `popen` or `fork` may or may not be a defect; expected a build "
         "without that call, or fuzz a plain build with " +
         CommandForWorld());
   }

@@ -67,6 +67,7 @@ cs_error_t RunCallbacks(std::string_view function, ServiceConnection& connection
     const auto event =
         connection.running.insert(connection.running.end(), connection.socket->TakeEvent());
     RunningInput::Current()->tested().has_called_back = true;
+    RunningInput::Current()->NoteUseOfLibrary();
     SetClient(Caller::kClient);
     (*event)();
     SetClient(Caller::kHarness);
