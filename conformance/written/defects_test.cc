@@ -42,8 +42,10 @@ const Defect kDefects[] = {
     {"statistics-beyond-buffer", Transport::kShm, "0 < 1 CS_OK type=uint64 len=8 "},
     {"statistics-beyond-buffer", Transport::kShm, "0 = crash SIGSEGV\n"},
     {"statistics-beyond-buffer", Transport::kSocket, "0 = crash SIGSEGV\n"},
-    {"string-of-freed-memory", Transport::kShm, "0 < 2 CS_ERR_TRY_AGAIN touched=value\n"},
-    {"string-of-freed-memory", Transport::kSocket, "0 < 2 CS_ERR_TRY_AGAIN touched=value\n"},
+    {"string-of-freed-memory", Transport::kShm,
+     "2000000000 < 3 CS_ERR_INVALID_PARAM touched=value\n"},
+    {"string-of-freed-memory", Transport::kSocket,
+     "2000000000 < 3 CS_ERR_INVALID_PARAM touched=value\n"},
     {"connection-left-open", Transport::kShm, "0 < 2 CS_OK\n", "| shutdown "},
     {"connection-left-open", Transport::kSocket, "0 < 2 CS_OK\n", "| shutdown "},
 };

@@ -4,13 +4,13 @@
 #   changes      as in ../wrong_daemons/table.yaml, but `file` is a path in the source package, and
 #                without `function` the place is anywhere in it; tabs indent the lines of `replace`
 #   proofs       one for each finding that it corrects
-#     finding      its heading in docs/corosync/findings.md, which gives the patch its text
+#     finding      its heading in docs/corosync/findings-corosync.md, which gives the patch its text
 #     plan         its path; those in plans/ are for no other test
 #     id, runs     what a cluster shows, and the number of variations (default: 8); or else
 #     command      the arguments of cmapsim, for a defect that is no race, with
 #     genuine, corrected   the `status` for each build, and a text that the output `has` or `lacks`
 #   departures   clauses, each with a situation, in which `check` must no longer see a departure
-#   remains      ids or situations that a second defect still causes; findings.md must name them
+#   remains      ids or situations that a second defect still causes; the finding must name them
 
 - name: cpg-still-hears
   subject: 'cpg: Reset the connection of a process that has left'
@@ -391,8 +391,8 @@
     - finding: cmap_get_string leaves a pointer to freed memory
       plan: fixtures/plans/defects/string-of-freed-memory.yaml
       command: *live
-      genuine: {status: 0, has: < 2 CS_ERR_TRY_AGAIN touched=value}
-      corrected: {status: 0, has: < 2 CS_ERR_TRY_AGAIN, lacks: touched}
+      genuine: {status: 0, has: CS_ERR_INVALID_PARAM touched=value}
+      corrected: {status: 0, has: CS_ERR_INVALID_PARAM, lacks: touched}
 
 - name: libcmap-null-result
   subject: 'libcmap: Refuse NULL as the result of a typed getter'
@@ -479,13 +479,8 @@
         static cs_error_t next_key(cmap_handle_t handle, cmap_iter_handle_t iter,
         		char *key_name, size_t *len, cmap_value_types_t *type)
         {
-        	cs_error_t err;
-        	int retries = 0;
+        	cs_error_t err = cmap_iter_next(handle, iter, key_name, len, type);
 
-        	while ((err = cmap_iter_next(handle, iter, key_name, len, type)) == CS_ERR_TRY_AGAIN &&
-        	    retries++ < MAX_TRY_AGAIN) {
-        		sleep(1);
-        	}
         	if (err != CS_OK && err != CS_ERR_NO_SECTIONS) {
         		fprintf(stderr, "Failed to get the next key. Error %s\n", cs_strerror(err));
         		exit(EXIT_FAILURE);
@@ -497,14 +492,14 @@
   proofs:
     - finding: corosync-cmapctl prints an incomplete list and exits with 0
       plan: fixtures/plans/run/list-cut-short.yaml
-      command: run --strict --plan={plan} -- {build}/tools/corosync-cmapctl
+      command: run --pass-status --plan={plan} -- {build}/tools/corosync-cmapctl
       genuine: {status: 0, has: internal_configuration., lacks: totem.version}
-      corrected: {status: 0, has: totem.version}
+      corrected: &cut_short {status: 1, has: Failed to get the next key}
     - finding: corosync-cmapctl -D leaves keys and exits with 0
       plan: fixtures/plans/run/deletion-cut-short.yaml
-      command: run --strict --dump-keys --plan={plan} -- {build}/tools/corosync-cmapctl -D app.
-      genuine: {status: 0, has: 'key: app.mode'}
-      corrected: {status: 0, has: 'key: totem.version', lacks: 'key: app.'}
+      command: run --pass-status --plan={plan} -- {build}/tools/corosync-cmapctl -D app.
+      genuine: {status: 0, has: '', lacks: CS_ERR}
+      corrected: *cut_short
 
 - name: cmapctl-get-status
   subject: 'cmapctl: Fail if -g cannot read the value'
@@ -529,8 +524,8 @@
     - finding: corosync-cmapctl -g exits with 0 after an error
       plan: fixtures/plans/run/get-refused.yaml
       command: run --pass-status --plan={plan} -- {build}/tools/corosync-cmapctl -g totem.version
-      genuine: {status: 0, has: CS_ERR_NO_MEMORY}
-      corrected: {status: 1, has: CS_ERR_NO_MEMORY}
+      genuine: {status: 0, has: CS_ERR_LIBRARY}
+      corrected: {status: 1, has: CS_ERR_LIBRARY}
 
 - name: quorumtool-no-memory
   subject: 'quorumtool: Fail if the member list cannot be allocated'

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests that the statements in docs/corosync/findings.md are still true.
+# Tests that the statements about tools in docs/corosync/findings-corosync.md are still true.
 set -uo pipefail
 
 # shellcheck source=tools/tests/run_testing.sh
@@ -14,11 +14,10 @@ part=$(wc -l <"$work/out")
 
 run 0 --plan="$plans/get-refused.yaml" -- corosync-cmapctl -g totem.version
 prints_just ''
-says 'CS_ERR_NO_MEMORY'
+says 'CS_ERR_LIBRARY'
 
-run 0 --dump-keys --plan="$plans/deletion-cut-short.yaml" -- corosync-cmapctl -D app.
-[[ $out != *app.limit* ]] || fail "$last" "it deleted nothing" "$out"
-prints 'key: app.mode'
+run 0 --plan="$plans/deletion-cut-short.yaml" --trace="$work/trace" -- corosync-cmapctl -D app.
+[[ $(grep -c ' delete ' "$work/trace") == 1 ]] || fail "$last" 'it must delete one of two keys'
 [[ $err != *CS_ERR* ]] || fail "$last" "it told of the error" "$err"
 
 watcher=fixtures/programs/wrong/watcher_right
@@ -28,8 +27,7 @@ sed '/^faults/,/malloc/d' "$plans/tracking-never-again.yaml" >"$work/no-fault.ya
 run 0 --plan="$work/no-fault.yaml" -- $watcher
 prints_just $'limit 0\nlimit 7'
 
-run 0 --plan="$plans/busy-map-stays-connected.yaml" --trace="$work/trace" -- corosync-cmapctl -g totem.version
-prints_just 'totem.version (u32) = 2'
+run 1 --plan="$plans/busy-map-stays-connected.yaml" --trace="$work/trace" -- corosync-cmapctl -g totem.version
 grep -q '| left fds=1 ' "$work/trace" || fail "$last" "$(tail -n 3 "$work/trace")"
 
 if [[ -x /usr/sbin/corosync-notifyd ]]; then
@@ -39,7 +37,7 @@ if [[ -x /usr/sbin/corosync-notifyd ]]; then
   [[ $err != *' left'* && $err != *CS_ERR* && $err != *emory* ]] || fail "$last" "it told of it" "$err"
   run 0 --plan="$plans/members-never-told.yaml" -- corosync-notifyd -f -o -n
   [[ $err != *joined* && $err != *' left'* ]] || fail "$last" "it told of members" "$err"
-  sed '/^faults/,/reply/d' "$plan" >"$work/no-fault.yaml"
+  sed '/op: delete/d' "$plan" >"$work/no-fault.yaml"
   run 0 --plan="$work/no-fault.yaml" -- corosync-notifyd -f -o -n
   says '10.0.0.2[2] ip:10.0.0.2 left'
 else
