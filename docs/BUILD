@@ -12,6 +12,7 @@ filegroup(
     srcs = glob([
         "**/*.md",
         "**/*.png",
+        "corosync/reproducers/*",
         "recipes/**",
         "schemas/*.json",
     ]) + ["man_page.sh"],
@@ -22,6 +23,7 @@ filegroup(
 DOCUMENTS = glob([
     "**/*.md",
     "**/*.png",
+    "corosync/reproducers/*",
     "recipes/**",
     "schemas/*.json",
 ]) + [
@@ -97,6 +99,18 @@ sh_test(
     "test-a-cluster-program": "large",
     "your-cluster": "enormous",
 }.items()]
+
+# The reproducers run real daemons in real time, in namespaces of their own.
+sh_test(
+    name = "reproducers_test",
+    size = "enormous",
+    srcs = ["reproducers_test.sh"],
+    data = glob(["corosync/reproducers/*"]) + [
+        "corosync/findings-corosync.md",
+        "//tools/tests:run_testing.sh",
+    ],
+    tags = ["no-sandbox"],
+)
 
 # Writes departures.md.
 cc_binary(

@@ -52,7 +52,7 @@ sh_test(
         "corrected/**/*.yaml",
     ]) + [
         "wrong_daemons/table.py",
-        "//docs:corosync/findings.md",
+        "//docs:corosync/findings-corosync.md",
         "//fixtures/clusters",
         "//fixtures/expectations:corosync_cluster.yaml",
         "//fixtures/plans",

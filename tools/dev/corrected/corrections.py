@@ -1,4 +1,4 @@
-"""Reads table.yaml and the sections of findings.md, and makes the patch of a correction.
+"""Reads table.yaml and the sections of the findings, and makes the patch of a correction.
 
     for correction in read_corrections().values():
         texts = changed_files(source, correction.changes)
@@ -15,8 +15,10 @@ from table import Problem, changed
 
 ROOT = pathlib.Path(__file__).absolute().parents[3]
 TABLE = pathlib.Path(__file__).absolute().with_name('table.yaml')
-FINDINGS = ROOT / 'docs/corosync/findings.md'
+FINDINGS = ROOT / 'docs/corosync/findings-corosync.md'
 KNOWN_DEFECTS = ROOT / 'fixtures/expectations/corosync_cluster.yaml'
+# The items of a finding that a patch repeats.
+IN_PATCH = ('Harm', 'Trigger', 'Cause', 'Correction', 'Versions')
 
 
 @dataclasses.dataclass(frozen=True)
@@ -90,7 +92,7 @@ def read_corrections(path: pathlib.Path = TABLE) -> dict[str, Correction]:
 
 
 def read_sections() -> dict[str, dict[str, str]]:
-    """The items of each finding, such as `Effect`, by its heading."""
+    """The items of each finding, such as `Harm`, by its heading."""
     sections = re.findall(r'^###+ (.*)\n\n((?:- \*\*.*\n|  .*\n)+)', FINDINGS.read_text(), re.M)
     return {heading: {label: ' '.join(text.split())
                       for label, text in re.findall(r'- \*\*(.*?):\*\*(.*(?:\n  .*)*)', items)}
@@ -114,16 +116,19 @@ def changed_files(source: pathlib.Path, changes: list[Change]) -> dict[str, str]
     return texts
 
 
-def patch_of(correction: Correction, source: pathlib.Path, counts: list[str], tested: str) -> str:
-    """A mail for `git am`. `counts` has a text for each proof."""
+def plain(text: str) -> str:
+    """Without the targets of links and the name of the correction, which a patch cannot use."""
+    return re.sub(r'\[(.*?)\]\(.*?\)|^Tested as `.*?`: ', r'\1', text)
+
+
+def patch_of(correction: Correction, source: pathlib.Path, results: list[str]) -> str:
+    """A mail for `git am`. `results` are paragraphs about the tests that have just run."""
     paragraphs = []
-    for proof, count in zip(correction.proofs, counts, strict=True):
+    for proof in correction.proofs:
         section = read_sections()[proof.finding]
-        paragraphs += [f'{proof.finding}.',
-                       *(f'{label}: {section[label]}' for label in ('Effect', 'Cause', 'Version')),
-                       f'Counts: {count}.']
-    paragraphs += [f'A second defect still causes {one}.' for one in correction.remains]
-    paragraphs += [tested, 'A model wrote this change. To repeat its test in a clone of cmapsim:']
+        paragraphs += [f'{proof.finding}.', *(f'{label}: {plain(section[label])}'
+                                              for label in IN_PATCH if label in section)]
+    paragraphs += [*results, 'A model wrote this change. To test it in a clone of cmapsim:']
     message = '\n\n'.join(textwrap.fill(one, 72, break_long_words=False, break_on_hyphens=False)
                           for one in paragraphs)
     diff = [line for file, text in changed_files(source, correction.changes).items()

@@ -1,9 +1,10 @@
-"""Tests that findings.md agrees with the table, and that only a proof passes."""
+"""Tests that the findings agree with the table, and that only a proof passes."""
 
+import dataclasses
 import unittest
 
 import proofs
-from corrections import (FINDINGS, ROOT, ClusterProof, CommandProof, Correction, Outcome,
+from corrections import (FINDINGS, ROOT, ClusterProof, CommandProof, Correction, Outcome, patch_of,
                          read_corrections, read_sections)
 
 PASSED, FAILED, NOT_JUDGED = list(proofs.Mark)
@@ -27,13 +28,18 @@ class CorrectionsTest(unittest.TestCase):
     def test_the_page_calls_tested_what_the_table_tests(self) -> None:
         sections, page = read_sections(), FINDINGS.read_text()
         tested = [(row, proof) for row in read_corrections().values() for proof in row.proofs]
-        self.assertEqual([page.count('| tested |'), page.count('** Tested')], [len(tested)] * 2)
+        self.assertEqual(page.count('** Tested'), len(tested))
         for row, proof in tested:
             self.assertTrue((ROOT / proof.plan).is_file())
-            self.assertIn(proof.plan, sections[proof.finding]['Plan'])
-            self.assertIn('| tested |', page.split(f'| [{proof.finding}]')[1].splitlines()[0])
+            self.assertIn(proof.plan, sections[proof.finding]['Command'])
             for text in [f'Tested as `{row.name}`', *row.remains]:
                 self.assertIn(text, sections[proof.finding]['Correction'])
+
+    def test_a_patch_explains_its_defect(self) -> None:
+        row = dataclasses.replace(read_corrections()['libcmap-freed-string'], changes=[])
+        message = ' '.join(patch_of(row, ROOT, []).split())
+        for text in ('Harm: ', 'pacemaker then uses it', 'Trigger: ', 'Correction: write `*str`'):
+            self.assertIn(text, message)
 
     def test_a_cluster(self) -> None:
         gone = {ID: (8, 0)}

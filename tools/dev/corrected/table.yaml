@@ -495,7 +495,7 @@
       command: run --pass-status --plan={plan} -- {build}/tools/corosync-cmapctl
       genuine: {status: 0, has: internal_configuration., lacks: totem.version}
       corrected: &cut_short {status: 1, has: Failed to get the next key}
-    - finding: corosync-cmapctl -D leaves keys and exits with 0
+    - finding: corosync-cmapctl -D stops early and exits with 0
       plan: fixtures/plans/run/deletion-cut-short.yaml
       command: run --pass-status --plan={plan} -- {build}/tools/corosync-cmapctl -D app.
       genuine: {status: 0, has: '', lacks: CS_ERR}

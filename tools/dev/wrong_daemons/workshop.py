@@ -96,15 +96,19 @@ class Workshop:
 
     def prepare(self) -> None:
         """Does what an earlier call has not done. A directory gets its name when it is complete."""
+        self.get_source()
+        if not self.objects.exists():
+            print('building the genuine daemon', file=sys.stderr)
+            self._build()
+
+    def get_source(self) -> pathlib.Path:
         demand_packages()
         if not self.source.exists():
             print(f'getting the source package into {self.directory}', file=sys.stderr)
             for old in (self.objects, self.directory / 'built'):
                 shutil.rmtree(old, ignore_errors=True)
             self._fetch('corosync', self.source)
-        if not self.objects.exists():
-            print('building the genuine daemon', file=sys.stderr)
-            self._build()
+        return self.source
 
     def make(self, daemon: Daemon | Mutant) -> list[str]:
         """The options that name the build. It is made unless it has this change already."""

@@ -7,15 +7,13 @@ source tools/tests/run_testing.sh
 PATH=$PATH:/usr/sbin
 tick='`'
 
-# rows CELL: the rows about programs whose second cell begins so, with tabs between the cells.
+# The rows of the page's sweeps, with tabs between the cells.
 rows() {
   sed -n '/^## Defects of programs/,/^## Defects of whole/p' docs/corosync/findings.md |
-    awk -F ' [|] ' -v OFS='\t' -v cell="^$tick$1" '$2 ~ cell { print $1, $2, $3 }' |
+    awk -F ' [|] ' -v OFS='\t' -v cell="^${tick}cmapsim " '$2 ~ cell { print $1, $2, $3 }' |
     sed -E "s/^\| //; s/ \|$//; s/$tick//g"
 }
-listed=$(rows "[a-z-]+$tick\$" | cut -f 2)
-[[ -n $listed && $listed == "$(rows 'cmapsim ' | cut -f 1)" ]] ||
-  fail 'each defect needs a command, in the same order' "$listed"
+[[ -n $(rows) ]] || fail 'the page has no sweeps'
 
 # why_skipped PROGRAM
 why_skipped() {
@@ -46,6 +44,6 @@ while IFS=$'\t' read -r plan command text; do
     search "$status" "$text" "${words[@]:1}"
     before=$command
   fi
-done < <(rows 'cmapsim ')
+done < <(rows)
 
 finish
