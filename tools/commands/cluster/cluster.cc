@@ -70,10 +70,12 @@ void SayKnown(const std::vector<ev::Finding>& findings, const Builds& builds) {
   for (const ev::Finding& finding : findings) {
     if (const KnownDefect* const known =
             FindKnownDefect(CorosyncDefects(), finding.id, builds.version())) {
-      Inform("cmapsim: " + finding.id + " is a known defect of corosync: " + known->reason);
+      Inform("cmapsim: " + finding.id +
+             " is a known defect of corosync (docs/corosync/findings.md): " + known->reason);
     }
     if (const std::string known = DefectOfPacemaker(finding.id); !known.empty())
-      Inform("cmapsim: " + finding.id + " is " + known);
+      Inform("cmapsim: " + finding.id + " is " + known +
+             "; see docs/corosync/findings-pacemaker.md");
   }
 }
 

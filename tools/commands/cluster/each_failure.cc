@@ -40,7 +40,7 @@ std::string ExplanationsOf(const ClusterTally& tally, const std::string& version
   for (const ClusterFinding& finding : tally.findings) {
     text += fmt::format("\n{} ({}): {}\n", finding.id, Count(finding.runs, "row"), finding.detail);
     if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), finding.id, version))
-      text += "  a known defect of corosync: " + known->reason + "\n";
+      text += "  a known defect of corosync (docs/corosync/findings.md): " + known->reason + "\n";
   }
   return text;
 }
