@@ -310,6 +310,8 @@ std::string PlanSchema() {
                 {"jumps", Described({{"type", "boolean"}},
                                     "The clock of a real service jumps over long waits.")}},
                {})},
+       {"watch_process",
+        Described({{"type", "boolean"}}, "The trace says what a library changes in its process.")},
        {"keys", Described(FirstKeys(), "The service's initial keys.")},
        {"added_keys",
         Described(FirstKeys(), "Initial keys in addition to those of a fresh corosync.")},
@@ -322,6 +324,8 @@ std::string PlanSchema() {
        {"schedule",
         Described(
             Object({{"one_in", Described(kCount, "The chance of a switch at each call.")},
+                    {"at_copies", Described({{"type", "boolean"}},
+                                            "Tasks also take turns at a library's memcpy.")},
                     {"switches",
                      ArrayOf(Object({{"at", kCount}, {"task", Integer(0, kMaxTask)}}, {"task"}))}},
                    {}),

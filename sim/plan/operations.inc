@@ -8,7 +8,7 @@
 // `takes` and `needs` are the fields of a client's step (plan_fields.h).
 
 CMAPSIM_OPERATION(kInitialize, "initialize", kConnects, kAccept, kOfLibrary | kByPeerToo,
-    Fields(kBy, kConnection, kOutput), 0)
+    Fields(kBy, kConnection, kOutput, kUser, kGroup), 0)
 CMAPSIM_OPERATION(kInitializeMap, "initialize_map", kConnects, kAnswer, kOfLibrary | kByPeerToo,
     Fields(kBy, kConnection, kOutput), Fields(kMap))
 CMAPSIM_OPERATION(kFinalize, "finalize", kFinalizes, kNothing, kOfLibrary | kOnConnection | kByPeerToo,

@@ -96,7 +96,8 @@ inline constexpr int kMaxReactionDepth = 4;             // reactions in reaction
 inline constexpr int32_t kMaxSlot = 1023;
 inline constexpr int32_t kMaxTask = 64;
 inline constexpr int32_t kMaxPeer = 10'000;
-inline constexpr size_t kMaxProcessName = 15;  // the kernel keeps no more
+inline constexpr uint32_t kMaxId = UINT32_MAX - 1;  // of a user or a group
+inline constexpr size_t kMaxProcessName = 15;       // the kernel keeps no more
 inline constexpr size_t kMaxAddress = 200;
 inline constexpr size_t kMaxKeySize = 4096;
 inline constexpr uint32_t kMaxBufferSize = 16 << 20;
@@ -168,6 +169,10 @@ struct Step {
   int32_t signal = 0;    // sigaction, signal: its number on Linux
   bool restart = false;  // sigaction: with SA_RESTART
 
+  // initialize: the effective ids with which the client connects. If both are 0, it keeps its own.
+  uint32_t user = 0;
+  uint32_t group = 0;
+
   // For steps of others.
   int32_t peer = 0;      // by: peer: which one; peer 0 is always connected
   int32_t map = kIcmap;  // by: service: the map that it changes
@@ -211,6 +216,8 @@ struct Schedule {
   // generated from the plan's seed. 0: never.
   int64_t one_in = 0;
   std::vector<Switch> switches;
+  // The next task also gets the turn before and after each memcpy(3) of a library.
+  bool at_copies = false;
   bool operator==(const Schedule&) const = default;
 };
 
@@ -238,6 +245,8 @@ struct Plan {
   std::optional<Nanos> clock_reading_ns;
   // The clock of a real service jumps over a library's long waits. Otherwise it stops during them.
   bool clock_jumps = false;
+  // The trace says what the library's calls change in the process (client/process_state.h).
+  bool watch_process = false;
 
   bool operator==(const Plan&) const;
 };

@@ -48,12 +48,12 @@ auto MembersOf(Is<Reaction> auto& reaction) {
 auto MembersOf(Is<Step> auto& step) {
   auto& [op, by, after_ns, connection, raw_handle, tracker, raw_track, iterator, raw_iterator, key,
          value, buffer_size, value_len, null_value_len, null_type, track, null_notify, null_output,
-         mode, context, duration_ns, action, on_callback, task, signal, restart, peer, map, name,
-         node, joined, keys, deleted, id] = step;
+         mode, context, duration_ns, action, on_callback, task, signal, restart, user, group, peer,
+         map, name, node, joined, keys, deleted, id] = step;
   return std::tie(op, by, after_ns, connection, raw_handle, tracker, raw_track, iterator,
                   raw_iterator, key, value, buffer_size, value_len, null_value_len, null_type,
                   track, null_notify, null_output, mode, context, duration_ns, action, on_callback,
-                  task, signal, restart, peer, map, name, node, joined, keys, deleted);
+                  task, signal, restart, peer, map, name, node, joined, keys, deleted, user, group);
 }
 auto MembersOf(Is<Task> auto& task) {
   auto& [number, steps] = task;
@@ -64,14 +64,14 @@ auto MembersOf(Is<Switch> auto& to) {
   return std::tie(at, task);
 }
 auto MembersOf(Is<Schedule> auto& schedule) {
-  auto& [one_in, switches] = schedule;
-  return std::tie(one_in, switches);
+  auto& [one_in, switches, at_copies] = schedule;
+  return std::tie(one_in, switches, at_copies);
 }
 auto MembersOf(Is<Plan> auto& plan) {
   auto& [seed, transport, corosync, keys, added_keys, removed_keys, faults, steps, tasks, schedule,
-         horizon_ns, clock_reading_ns, clock_jumps] = plan;
+         horizon_ns, clock_reading_ns, clock_jumps, watch_process] = plan;
   return std::tie(seed, transport, keys, added_keys, faults, steps, tasks, schedule, horizon_ns,
-                  clock_reading_ns, corosync, clock_jumps, removed_keys);
+                  clock_reading_ns, corosync, clock_jumps, removed_keys, watch_process);
 }
 
 // Calls `use(bit, member, default)` for each member.

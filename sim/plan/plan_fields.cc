@@ -36,7 +36,8 @@ StepFields FieldsOf(Op op, Actor by) {
   // A plan cannot name the handles of peers and of the service. Nothing records their results.
   if (by != Actor::kClient) {
     fields.takes |= Bit(kAfter);
-    fields.takes &= ~Fields(kConnection, kHandle, kOutput, kBuffer, kValueLen, kType);
+    fields.takes &=
+        ~Fields(kConnection, kHandle, kOutput, kBuffer, kValueLen, kType, kUser, kGroup);
   }
   if (by == Actor::kPeer) fields.takes |= Bit(kPeer);
   if (by == Actor::kPeer && MakesConnection(op)) fields.takes |= Bit(kName);

@@ -151,6 +151,7 @@ void GenTasks(Plan& plan) {
     begins_next = &task.steps;
   }
   plan.schedule.one_in = *gen::inRange<int64_t>(0, 5);
+  plan.schedule.at_copies = *gen::arbitrary<bool>();
   for (int i = *gen::inRange(0, 3); i > 0; --i) {
     plan.schedule.switches.push_back({*gen::inRange<int64_t>(1, 1000), *gen::inRange(0, 4)});
   }
@@ -214,6 +215,7 @@ Gen<Plan> GenPlan() {
       plan.clock_reading_ns = *gen::inRange<Nanos>(0, kMaxClockReading + 1);
     }
     plan.clock_jumps = *gen::arbitrary<bool>();
+    plan.watch_process = *gen::arbitrary<bool>();
     const auto first_keys = gen::uniqueBy<std::vector<FirstKey>>(
         GenFirstKey(), [](const FirstKey& first) { return first.key; });
     if (*gen::arbitrary<bool>()) plan.keys = *first_keys;

@@ -57,6 +57,10 @@ CMAPSIM_FIELD(kSignal, "signal", step.signal, Signal(), true, "")
 CMAPSIM_FIELD(kRestart, "restart", step.restart, Truth(), step.restart, "SA_RESTART.")
 CMAPSIM_FIELD(kOnSignal, "on_signal", step.on_callback, Own(), !step.on_callback.empty(),
     "What the callback or handler does.")
+CMAPSIM_FIELD(kUser, "user", step.user, Number(0U, kMaxId), step.user != 0,
+    "The effective user id with which the client connects.")
+CMAPSIM_FIELD(kGroup, "group", step.group, Number(0U, kMaxId), step.group != 0,
+    "The effective group id with which the client connects.")
 CMAPSIM_FIELD(kName, "name", step.name, Name{kMaxProcessName}, !step.name.empty(),
     "What the process of the peer is called.")
 CMAPSIM_FIELD(kNode, "node", step.node, Number(1U, UINT32_MAX), true, "")

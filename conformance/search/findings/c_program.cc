@@ -257,6 +257,7 @@ std::string Statement(const Step& step) {
 // Returns an error if a C program cannot make this step.
 ErrorOr<void> CheckPossible(const Step& step) {
   if (step.after_ns) return Error("a step happens while the client waits");
+  if (step.user != 0 || step.group != 0) return Error("it connects as another user");
   if (InC(step) == nullptr) return Error("it needs " + std::string(OpName(step.op)) + " steps");
   if (step.duration_ns > kLongestSleep) return Error("it takes longer than a minute");
   if (step.value && step.value->bytes.size() > kLongestLiteral) return Error("a value is too long");
@@ -269,6 +270,7 @@ ErrorOr<void> CheckPossible(const Step& step) {
 ErrorOr<void> CheckPossible(const Plan& plan) {
   if (!plan.faults.empty()) return Error("it needs faults");
   if (!plan.tasks.empty()) return Error("it needs tasks");
+  if (plan.watch_process) return Error("it compares the state of its process");
   if (IsOnlySimulated(plan)) return Error("it needs what only the simulated service can do");
   for (const FirstKey& key : plan.keys.value_or(std::vector<FirstKey>())) {
     if (key.read_only || !KeyLengthFits(key.key) || !KeyCharactersFit(key.key)) {

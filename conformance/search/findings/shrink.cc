@@ -161,6 +161,8 @@ class PlanShrinker : public Shrinker<Plan> {
     Try([](Plan& plan) { plan.clock_reading_ns.reset(); });
     Try([](Plan& plan) { plan.clock_jumps = false; });
     Try([](Plan& plan) { plan.schedule.one_in = 0; });
+    Try([](Plan& plan) { plan.schedule.at_copies = false; });
+    Try([](Plan& plan) { plan.watch_process = false; });
     for (size_t i = 0; best_.keys && i < best_.keys->size() && !IsSpent(); ++i) {
       const FirstKey first = (*best_.keys)[i];
       SetFirst([i](Plan& plan) { return &(*plan.keys)[i].value; }, SimplerValues(first.value));

@@ -115,9 +115,13 @@ void AppendSwitch(const Switch& to, std::string& out) {
 // schedule: {one_in: 4, switches: [{at: 17, task: 1}]}
 void AppendSchedule(const Schedule& schedule, std::string& out) {
   out += "schedule: {";
+  const auto begin = [&out](const char* name) {
+    out.append(out.back() == '{' ? "" : ", ") += name;
+  };
   if (schedule.one_in != 0) out += "one_in: " + std::to_string(schedule.one_in);
+  if (schedule.at_copies) begin("at_copies: true");
   if (!schedule.switches.empty()) {
-    out += schedule.one_in != 0 ? ", switches: " : "switches: ";
+    begin("switches: ");
     AppendFlow(schedule.switches, AppendSwitch, out);
   }
   out += "}\n";
@@ -150,6 +154,7 @@ std::string FormatPlan(const Plan& plan) {
   if (plan.clock_reading_ns) clock = "reading: " + FormatDuration(*plan.clock_reading_ns);
   if (plan.clock_jumps) clock += clock.empty() ? "jumps: true" : ", jumps: true";
   if (!clock.empty()) out += "clock: {" + clock + "}\n";
+  if (plan.watch_process) out += "watch_process: true\n";
   if (plan.keys) AppendList("keys", EachOnce(*plan.keys), AppendFirstKey, out);
   if (!plan.added_keys.empty())
     AppendList("added_keys", EachOnce(plan.added_keys), AppendFirstKey, out);

@@ -267,13 +267,14 @@ Task PlanReader::ReadTask(const YamlNode& node) {
 }
 
 Schedule ReadSchedule(const YamlNode& node, bool has_tasks) {
-  static constexpr std::string_view kNames[] = {"one_in", "switches"};
+  static constexpr std::string_view kNames[] = {"one_in", "switches", "at_copies"};
   static constexpr std::string_view kSwitchNames[] = {"at", "task"};
   const FieldMap fields(node, kNames, "a schedule");
   Schedule schedule;
   if (const YamlNode* one_in = fields["one_in"]) {
     schedule.one_in = ReadNumber<int64_t>(*one_in, 0, 1'000'000'000);
   }
+  if (const YamlNode* at_copies = fields["at_copies"]) schedule.at_copies = ReadBool(*at_copies);
   if (const YamlNode* switches = fields["switches"]) {
     for (const YamlNode& child : ReadList(*switches, "a list of switches")) {
       const FieldMap of_switch(child, kSwitchNames, "a switch");
@@ -368,8 +369,9 @@ std::vector<std::string> ReadRemovedKeys(const YamlNode& node, const std::vector
 
 Plan PlanReader::Read(const YamlNode& root, InstalledVersion installed) {
   static constexpr std::string_view kNames[] = {
-      "cmapsim", "seed",     "transport", "horizon",    "keys",     "faults",      "steps",
-      "tasks",   "schedule", "clock",     "added_keys", "corosync", "removed_keys"};
+      "cmapsim",    "seed",     "transport",    "horizon",      "keys",
+      "faults",     "steps",    "tasks",        "schedule",     "clock",
+      "added_keys", "corosync", "removed_keys", "watch_process"};
   const FieldMap fields(root, kNames, "a plan");
   const YamlNode& format = fields.Needed("cmapsim");
   if (ReadScalar(format, "1, the format of plans") != "1") {
@@ -417,6 +419,7 @@ Plan PlanReader::Read(const YamlNode& root, InstalledVersion installed) {
   if (const YamlNode* node = fields["schedule"])
     plan.schedule = ReadSchedule(*node, !plan.tasks.empty());
   if (const YamlNode* node = fields["clock"]) ReadClock(*node, plan);
+  if (const YamlNode* node = fields["watch_process"]) plan.watch_process = ReadBool(*node);
   CheckTasks(plan);
   NumberSteps(plan);
   return plan;

@@ -222,6 +222,11 @@ Notes IgnoredSettings(const Plan& plan, const PlanUse& use) {
   if (plan.clock_jumps && use.service != PlanUse::kRealOfLibrary) {
     notes.push_back(NoEffect("`jumps` of `clock`", "it is for a library with a real service"));
   }
+  const bool is_of_library = !std::ranges::all_of(plan.steps, &IsOtherStep);
+  if (plan.watch_process && !is_of_library)
+    notes.push_back(NoEffect("`watch_process`", "it is for a library"));
+  if (plan.schedule.at_copies && (!is_of_library || use.service != PlanUse::kSimulated))
+    notes.push_back(NoEffect("`at_copies`", "it is for a library with the simulated service"));
   if (use.service == PlanUse::kSimulated) return notes;
   const bool is_served = use.service == PlanUse::kOfServe;
   if (!is_served && plan.corosync != kUsualRelease &&
