@@ -52,6 +52,7 @@ void* Arena::AllocateLargeZeroed(size_t size) {
   if (written_.count() >= kPiecesBeforeNoMore) return nullptr;
   zeroed_blocks_[zeroed_count_++] = {zeroed_, size, true};
   ++live_blocks_;
+  live_bytes_ += size;
   char* block = zeroed_;
   zeroed_ += bytes;
   return block;
@@ -131,6 +132,7 @@ void* Arena::Take(size_t size, bool& zero) {
   if (block == nullptr) return nullptr;
   reinterpret_cast<Header*>(block)[-1] = {size, klass, kLive};
   ++live_blocks_;
+  live_bytes_ += size;
   return block;
 }
 
@@ -146,6 +148,7 @@ void* Arena::Allocate(size_t size, size_t alignment) {
     const size_t shift = alignment - address % alignment;
     char* aligned = block + shift;
     reinterpret_cast<Header*>(aligned)[-1] = {size, kAlignedClass, kLive};
+    live_bytes_ -= std::max(size + alignment, kSmallMax + 1) - size;
     return aligned;
   }
   bool zero = false;
@@ -184,14 +187,39 @@ void Arena::Free(void* block) {
     if (entry == nullptr || !entry->live) AbortOfBrokenHeap();
     zeroed_blocks_[static_cast<size_t>(entry - zeroed_blocks_.data())].live = false;
     --live_blocks_;
+    live_bytes_ -= entry->size;
+    // A block that nobody has written holds nothing stale. None of these is given out again.
+    if (written_[static_cast<size_t>(entry->begin - zeroed_begin()) / kPiece])
+      std::memset(block, kFreedByte, kPage);
     return;
   }
   auto& header = static_cast<Header*>(block)[-1];
   if (header.state != kLive) AbortOfBrokenHeap();
   header.state = kFree;
   --live_blocks_;
+  live_bytes_ -= header.size;
+  std::memset(block, kFreedByte, std::min(header.size, kMostPoisoned));
   if (header.klass == kAlignedClass) return;
-  auto* entry = static_cast<FreeBlock*>(block);
+  while (waiting_ == kQuarantineBlocks || (waiting_ > 0 && waiting_bytes_ > kQuarantineBytes))
+    ReleaseOldest();
+  quarantine_[(oldest_ + waiting_++) % kQuarantineBlocks] = static_cast<char*>(block);
+  waiting_bytes_ += header.size;
+}
+
+void Arena::ReleaseOldest() {
+  char* const block = quarantine_[oldest_];
+  const Header& header = reinterpret_cast<Header*>(block)[-1];
+  oldest_ = (oldest_ + 1) % kQuarantineBlocks;
+  --waiting_;
+  waiting_bytes_ -= header.size;
+  // All bytes are equal if the block equals itself, shifted by one.
+  const size_t poisoned = std::min(header.size, kMostPoisoned);
+  if (poisoned > 0 && (static_cast<unsigned char>(block[0]) != kFreedByte ||
+                       std::memcmp(block, block + 1, poisoned - 1) != 0)) {
+    std::fputs("a block of memory was written after it was freed\n", stderr);
+    std::abort();
+  }
+  auto* entry = reinterpret_cast<FreeBlock*>(block);
   FreeBlock*& list = header.klass == kLargeClass ? free_large_ : free_[header.klass % kClasses];
   entry->next = list;
   list = entry;
@@ -230,7 +258,7 @@ void Arena::Reset() {
   ClearZeroed();
   free_.fill(nullptr);
   free_large_ = nullptr;
-  live_blocks_ = 0;
+  live_blocks_ = live_bytes_ = waiting_ = waiting_bytes_ = 0;
 }
 
 }  // namespace host

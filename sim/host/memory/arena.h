@@ -10,6 +10,9 @@
 // (small blocks) or zeros (large ones), never the data of an earlier case. Not thread-safe: one
 // task runs at a time.
 //
+// A freed block is filled with kFreedByte, and waits in a quarantine before it is given out again.
+// So a use after free reads nonsense, and a write after free is detected when the block leaves.
+//
 // Large zeroed blocks are write-protected until they are written (OnWrite, from the fault handler).
 // libqb allocates 1 MiB for each connection and never touches it, so thousands of connections need
 // only address space. The memory that a case can write is bounded, because each page of 4 KiB costs
@@ -30,6 +33,7 @@ inline namespace host {
 class Arena {
  public:
   static constexpr unsigned char kFreshByte = 0xA5;
+  static constexpr unsigned char kFreedByte = 0xDD;
 
   Arena();
   ~Arena();
@@ -48,6 +52,11 @@ class Arena {
   [[nodiscard]] size_t SizeOf(const void* block) const;
   // The number of blocks that are allocated now.
   [[nodiscard]] size_t live_blocks() const { return live_blocks_; }
+  [[nodiscard]] size_t live_bytes() const { return live_bytes_; }
+  // Aborts if a block was written after it was freed.
+  void EndQuarantine() {
+    while (waiting_ > 0) ReleaseOldest();
+  }
   void Reset();
 
  private:
@@ -64,6 +73,10 @@ class Arena {
   static constexpr size_t kClearedByHand = size_t{1} << 20;  // more is given back to the kernel
   static constexpr size_t kSmallMax = 65536;                 // larger ones are whole pages
   static constexpr size_t kClasses = 48;
+  static constexpr size_t kMostPoisoned = 16384;  // bytes of a block
+  // The newest block stays in the quarantine even if it is larger.
+  static constexpr size_t kQuarantineBytes = size_t{256} << 10;
+  static constexpr size_t kQuarantineBlocks = 256;
   struct Header {    // directly before each block
     uint64_t size;   // as asked for
     uint32_t klass;  // size class; kLargeClass
@@ -87,6 +100,7 @@ class Arena {
   [[nodiscard]] void* AllocateLargeZeroed(size_t size);
   void* AllocateLarge(size_t size, bool& zero);
   void* Take(size_t size, bool& zero);
+  void ReleaseOldest();
   void ClearLarge();
   void ClearZeroed();
 
@@ -96,6 +110,11 @@ class Arena {
   std::array<FreeBlock*, kClasses> free_{};
   FreeBlock* free_large_ = nullptr;
   size_t live_blocks_ = 0;
+  size_t live_bytes_ = 0;
+  std::array<char*, kQuarantineBlocks> quarantine_{};  // a ring
+  size_t oldest_ = 0;                                  // its place in the ring
+  size_t waiting_ = 0;
+  size_t waiting_bytes_ = 0;
   char* zeroed_ = nullptr;        // next free byte of the zeroed part
   std::bitset<kPieces> written_;  // pieces of the zeroed part
   size_t zeroed_count_ = 0;

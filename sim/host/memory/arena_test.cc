@@ -39,9 +39,32 @@ TEST(ArenaTest, ZeroedIsZeroAlsoWhenABlockIsUsedAgain) {
   void* block = arena.Allocate(500);
   std::memset(block, 0x11, 500);
   arena.Free(block);
+  arena.EndQuarantine();
   void* again = arena.AllocateZeroed(500);
   EXPECT_EQ(again, block);
   EXPECT_TRUE(All(again, 500, 0));
+}
+
+TEST(ArenaTest, AFreedBlockIsPoisonedAndNotGivenOutAtOnce) {
+  Arena arena;
+  void* const block = arena.Allocate(500);
+  EXPECT_EQ(arena.live_bytes(), 500U);
+  arena.Free(block);
+  EXPECT_EQ(arena.live_bytes(), 0U);
+  EXPECT_TRUE(All(block, 500, Arena::kFreedByte));
+  int others = 0;
+  for (void* other; (other = arena.Allocate(500)) != block && others < 1000; ++others)
+    arena.Free(other);
+  EXPECT_GT(others, 100);
+  EXPECT_LT(others, 1000);
+}
+
+TEST(ArenaDeathTest, AWriteAfterFreeAborts) {
+  Arena arena;
+  char* const block = static_cast<char*>(arena.Allocate(100));
+  arena.Free(block);
+  block[99] = 0;
+  EXPECT_DEATH(arena.EndQuarantine(), "written after it was freed");
 }
 
 TEST(ArenaTest, ReallocationKeepsWhatFits) {
