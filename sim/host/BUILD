@@ -48,6 +48,7 @@ cc_library(
         exclude = PLAIN + [
             "**/*_test.cc",
             "calls/allocation.cc",
+            "calls/copies.cc",
             "process/imports_test_library.cc",
             "process/worker.cc",
         ],
@@ -65,8 +66,15 @@ cc_library(
 # A library may have a malloc of its own: no call of ours is bound to ours when it is compiled.
 cc_library(
     name = "virtual_host",
-    srcs = ["calls/allocation.cc"],
-    copts = ["-U_FORTIFY_SOURCE"],
+    srcs = [
+        "calls/allocation.cc",
+        "calls/copies.cc",
+    ],
+    copts = [
+        "-U_FORTIFY_SOURCE",
+        # Otherwise the compiler may turn the memmove in our memcpy into a memcpy.
+        "-fno-builtin-memmove",
+    ],
     deps = [":without_allocation"],
     alwayslink = 1,
 )

@@ -52,7 +52,7 @@ struct Interposer {
   std::string_view without = {};
 };
 constexpr Interposer kInterposers[] = {
-    {kSimulatedWorker, {kOfVirtualHost}},
+    {kSimulatedWorker, {kOfVirtualHost, "memcpy "}},
     {kFuzzHost, {kOfVirtualHost, kOfFuzzer}, kOfAllocator},
     {kLiveWorker, {kCounted}},
     {kServiceShim, {kOfShim}},
