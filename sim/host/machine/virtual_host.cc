@@ -11,6 +11,7 @@
 #include "sim/host/idle/idle_calls.h"
 #include "sim/host/injection/forked_children.h"
 #include "sim/host/memory/stack_memory.h"
+#include "sim/host/memory/target_memory.h"
 #include "sim/host/process/run_summary.h"
 #include "sim/plan/host_calls.h"
 #include "sim/service/cmap/store.h"
@@ -78,6 +79,38 @@ void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLe
   service_.Begin(plan, keys);
   if (runs_process()) descriptors_.OpenInput();
   if (has_idle_machine_) BeginIdleMachine(*this);
+  if (plan.watch_process && code_ == ClientCode::kLibrary) PrepareToWatch(OwnSignals(plan.seed));
+}
+
+// A library that touches the alarm runs in a world, so none is set here.
+void VirtualHost::PrepareToWatch(const OwnSignals& own) {
+  RestoreSettings();
+  for (const int signal : OwnSignals::kSignals) signals_.SetAction(signal, own.action);
+  tasks_.current().blocked_signals = MaskOf(own.blocked);
+}
+
+ProcessState VirtualHost::LookAtProcess() {
+  ProcessState state = {.mask = tasks_.current().blocked_signals,
+                        .settings = DigestOfSettings(),
+                        .random = seeded_random_.has_value()};
+  for (int signal = 1; signal <= kSignalMax; ++signal)
+    state.handlers += DigestOfAction(signal, signals_.action(signal));
+  descriptors_.ForEach([&](int fd, const VirtualFile& file) {
+    state.descriptors +=
+        DigestOfDescriptor(fd, descriptors_.ClosesOnExec(fd), file.IsSocket() && !file.nonblocking);
+  });
+  for (int fd = 0; fd < Descriptors::kFirst; ++fd) {
+    if (fd <= STDERR_FILENO || descriptors_.IsOwn(fd))
+      state.descriptors += DigestOfRealDescriptor(fd);
+  }
+  return state;
+}
+
+std::optional<int64_t> VirtualHost::LiveBytes() {
+  if (TargetArena() == nullptr) return std::nullopt;
+  size_t bytes = TargetArena()->live_bytes();
+  for (const Mapping& mapping : client_mappings_) bytes += mapping.size;
+  return bytes;
 }
 
 void VirtualHost::EndRun() {
@@ -97,6 +130,7 @@ EndingKind VirtualHost::Run(const Plan& plan, const cmap::KeyTable& keys, TraceL
     // Carries out what the client's last calls caused. For example, the service learns of a closed
     // connection even if no call follows.
     time_.HappenDue();
+    if (TargetArena() != nullptr) TargetArena()->EndQuarantine();
     WriteEnding(EndingKind::kFinished, {});
   }
   EndRun();

@@ -150,6 +150,8 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
     return true;
   }
   RestPeriod RestNeeded() override;
+  ProcessState LookAtProcess() override;
+  std::optional<int64_t> LiveBytes() override;
 
   // For the interposed calls -------------------------------------------------------------------
 
@@ -225,6 +227,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
 
  private:
   void BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLevel level);
+  void PrepareToWatch(const OwnSignals& own);
   void EndRun();
   void WriteEnding(EndingKind kind, std::string_view detail);
   void EndEndlessCalls();

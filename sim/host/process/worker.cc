@@ -171,6 +171,7 @@ int Main(int argc, char** argv, StackMemory& stack) {
   }
   RedirectOutput();
   DetachForkedChildren({{mapping, kTraceFileSize}}, kWorkerControlFd);
+  RestoreSettings();
   const auto worker = std::make_unique<Worker>(command, static_cast<char*>(mapping), stack);
   const std::string problem = worker->Load(library);
   if (!problem.empty()) {

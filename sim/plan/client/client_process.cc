@@ -1,4 +1,5 @@
-// The steps of a client task that concern its process: fork and open_files.
+// The steps of a client task that concern its process: fork, open_files and sleep. It also
+// watches what the library does to the process.
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/resource.h>
@@ -7,6 +8,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <utility>
 
 #include "sim/plan/client/client_call.h"
 #include "sim/plan/client/client_task.h"
@@ -45,6 +47,35 @@ void ClientTask::OpenFiles(const Step& step) {
   // select(2) now reads beyond an fd_set on the stack. Zeros there would hide that mistake.
   if (opened) g_stack_filling = UINT64_MAX;
   BeginReturn(step, opened ? CS_OK : CS_ERR_NO_RESOURCES).End();
+}
+
+void ClientTask::Sleep(const Step& step) {
+  BeginCall(step).Field("duration", step.duration_ns).End();
+  world_.Sleep(step.duration_ns);
+  TraceWriter& line = BeginReturn(step, CS_OK);
+  if (const auto bytes = plan_->watch_process ? world_.LiveBytes() : std::nullopt)
+    line.Field("memory", *bytes);
+  line.End();
+}
+
+// While a handler runs, the mask of signals is that of the handler.
+void ClientTask::NoteProcess(const Step& step) {
+  if (looks_left_ > 0 && running_handlers_ == 0 && !process_ && IsLibraryCall(step.op))
+    process_ = world_.LookAtProcess();
+}
+
+TraceWriter& ClientTask::AddChanges(TraceWriter& line) {
+  if (looks_left_ == 0 || running_handlers_ > 0 || !process_) return line;
+  --looks_left_;
+  const ProcessState now = world_.LookAtProcess();
+  const ProcessState before = *std::exchange(process_, now);
+  const std::string_view changed = ListOf({{"handlers", now.handlers != before.handlers},
+                                           {"mask", now.mask != before.mask},
+                                           {"alarm", now.alarm != before.alarm},
+                                           {"descriptors", now.descriptors != before.descriptors},
+                                           {"settings", now.settings != before.settings},
+                                           {"random", now.random != before.random}});
+  return changed.empty() ? line : line.Field("process", changed);
 }
 
 // After a failed socket(2), libqb closes descriptor 0. A later connection would get that number,

@@ -120,6 +120,8 @@ void ClientTask::Reset() {
   open_.clear();
   has_rested_ = false;
   outputs_.Reset();
+  process_.reset();
+  running_handlers_ = 0;
   g_stack_filling = 0;
 }
 
@@ -127,6 +129,8 @@ void ClientTask::Run(const Plan& plan) {
   g_running = this;
   plan_ = &plan;
   g_errno_before_calls = ErrnoBeforeCalls(plan);
+  constexpr int kMostLooks = 200;  // a long plan only repeats its calls
+  looks_left_ = plan.watch_process && !api_.is_driver ? kMostLooks : 0;
   RunSteps(plan.steps);
   AwaitRest();  // a thread may still have to free what its connection had
   g_running = nullptr;
@@ -179,10 +183,7 @@ void ClientTask::RunStep(const Step& step) {
     case Page::kPoll:
       return PollStep(step);
     case Page::kSleep:
-      BeginCall(step).Field("duration", step.duration_ns).End();
-      world_.Sleep(step.duration_ns);
-      BeginReturn(step, CS_OK).End();
-      return;
+      return Sleep(step);
     case Page::kStart:
       return StartTask(step);
     case Page::kJoin:
@@ -229,6 +230,7 @@ TraceWriter& ClientTask::Line(char mark) {
 }
 
 TraceWriter& ClientTask::BeginCall(const Step& step) {
+  NoteProcess(step);
   return Line('>').Int(step.id).Word(OpName(step.op));
 }
 
@@ -263,7 +265,8 @@ void ClientTask::MarkIfIssuedIterator(TraceWriter& call, const Step& step) {
 TraceWriter& ClientTask::BeginReturn(const Step& step, int64_t result) {
   TraceWriter& line = Line('<').Int(step.id);
   if (result == kNotOffered) return line.Word("NOT_OFFERED");
-  return line.Word(CsErrorName(result));
+  if (!IsLibraryCall(step.op)) process_.reset();
+  return AddChanges(line.Word(CsErrorName(result)));
 }
 
 std::string_view ClientTask::ListOf(std::initializer_list<Listed> names) {
@@ -285,9 +288,13 @@ void ClientTask::Initialize(const Step& step) {
   BeginCall(step).Named("connection", "", step.connection).End();
   const Output<cmap_handle_t> handle(outputs_);
   cmap_handle_t* out = step.null_output ? nullptr : handle.Place();
+  const bool is_other_user = step.user != 0 || step.group != 0;
+  if (is_other_user && (api_.is_driver || !world_.ActAs(step.user, step.group)))
+    return BeginReturn(step, kNotOffered).End();
   const int64_t result = step.op == Op::kInitialize ? Call(world_, api_.cmap_initialize, out)
                                                     : Call(world_, api_.cmap_initialize_map, out,
                                                            static_cast<cmap_map_t>(step.mode));
+  if (is_other_user) static_cast<void>(world_.ActAs(0, 0));
   if (result != CS_OK) world_.AfterFailedConnect();
   TraceWriter& line = BeginReturn(step, result);
   if (result == CS_OK && out != nullptr) {
@@ -383,7 +390,9 @@ void ClientTask::OnSignal(int signal) {
   Handler& handler = handlers_[static_cast<size_t>(signal)];
   const Step& step = *handler.step;
   Line('!').Int(step.id).Field("signal", SignalName(signal)).End();
+  ++running_handlers_;
   React(step.on_callback, ++handler.runs);
+  --running_handlers_;
   Line('~').Int(step.id).End();
   world_.EnterClient();
 }
@@ -547,7 +556,7 @@ void ClientTask::OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32
   line.Field("new", scratch_);
   scratch_.clear();
   AppendNotifyValue(old_value, LongestOldValue(new_value), scratch_);
-  line.Field("old", scratch_).End();
+  AddChanges(line.Field("old", scratch_)).End();
 
   // Only while a callback takes steps can other code of the library run, and change its arguments.
   std::array<size_t, 3> before = {};

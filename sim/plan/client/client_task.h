@@ -15,12 +15,14 @@
 #include <functional>
 #include <initializer_list>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "sim/plan/client/cmap_api.h"
 #include "sim/plan/client/outputs.h"
+#include "sim/plan/client/process_state.h"
 #include "sim/plan/client/trace_writer.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/trace/trace.h"
@@ -72,6 +74,12 @@ class ClientEnvironment {
   // false, and takes none, if the process may not have so many.
   [[nodiscard]] virtual bool OpenFiles();
   [[nodiscard]] virtual RestPeriod RestNeeded() { return {}; }
+  // By default it asks Linux.
+  [[nodiscard]] virtual ProcessState LookAtProcess();
+  // How much memory the library has allocated or mapped, if that is known.
+  [[nodiscard]] virtual std::optional<int64_t> LiveBytes() { return std::nullopt; }
+  // Sets the effective ids of the process. Returns false if it cannot be another user.
+  [[nodiscard]] virtual bool ActAs(uint32_t /*user*/, uint32_t /*group*/) { return false; }
 };
 
 // The client of a plan: it makes the steps' calls of libcmap, and traces calls and callbacks.
@@ -153,6 +161,11 @@ class ClientTask {
   TraceWriter& BeginReturn(const Step& step, int64_t result);
   // Ends the line of a return. After an error, the line names the outputs that the call wrote to.
   void EndReturn(TraceWriter& line, int64_t result, std::initializer_list<Listed> outputs);
+  // For Plan::watch_process. NoteProcess looks at the process before a step, and AddChanges adds to
+  // a line what the library has changed since.
+  void NoteProcess(const Step& step);
+  TraceWriter& AddChanges(TraceWriter& line);
+  void Sleep(const Step& step);
   void Initialize(const Step& step);
   void FdGet(const Step& step);
   void ContextGet(const Step& step);
@@ -194,6 +207,9 @@ class ClientTask {
   Names handle_names_, track_names_, iter_names_, fd_names_, process_names_, address_names_;
   std::multimap<OpenHandle, int32_t> open_;  // with the slot that got it
   bool has_rested_ = false;                  // and only scheduled steps of others since
+  std::optional<ProcessState> process_;      // only the library has run since
+  int looks_left_ = 0;                       // at the process
+  int running_handlers_ = 0;
   Outputs outputs_;
   std::string scratch_;
 };

@@ -90,6 +90,13 @@ class Waiting {
   Thread& me_;
 };
 
+void SetUp(const OwnSignals& own) {
+  for (const int signal : OwnSignals::kSignals) sigaction(signal, &own.action, nullptr);
+  pthread_sigmask(SIG_BLOCK, &own.blocked, nullptr);
+  constexpr unsigned kSecondsOfYears = 400'000'000;  // no plan takes so long
+  if (own.has_alarm) alarm(kSecondsOfYears);
+}
+
 // Returns true in a new process. In this one it returns false when the command has its answer.
 bool ForkForCase(const CaseWorker& worker, const Plan& plan, TraceLevel level) {
   auto& shared = *reinterpret_cast<SharedState*>(worker.mapping);
@@ -154,6 +161,7 @@ GuestCase::GuestCase(const Plan& plan) : plan_(plan) {
 void GuestCase::Run(const CmapApi& api, bool counts_blocks) {
   ClientTask task(api, *this, g_world_client->trace);
   const int64_t blocks = g_program_blocks;
+  if (plan_.watch_process && !api.is_driver) SetUp(OwnSignals(plan_.seed));
   task.Run(plan_);
   if (TheConfig().traces)
     NoteLeft(counts_blocks ? std::optional(g_program_blocks - blocks) : std::nullopt);
