@@ -151,7 +151,7 @@ ssize_t ServiceShim::Reply(qb_ipcs_connection_t* c, std::string bytes) {
   return size;
 }
 
-ssize_t ServiceShim::Event(qb_ipcs_connection_t* c, std::string_view bytes) {
+ssize_t ServiceShim::Event(qb_ipcs_connection_t* c, std::string_view bytes, bool /*again*/) {
   endpoint_.Event(IdOf(c), {bytes});
   return static_cast<ssize_t>(bytes.size());
 }
@@ -188,14 +188,17 @@ void ServiceShim::SendReply(server::Endpoint::ClientId client, std::string_view 
 }
 
 // Corosync sends a new event by qb_ipcs_event_sendv, and a queued one by qb_ipcs_event_send.
-bool ServiceShim::SendEvent(server::Endpoint::ClientId client, server::Parts parts, bool again) {
-  const std::string_view bytes = *parts.begin();  // the event is one part
+ssize_t ServiceShim::PassEvent(qb_ipcs_connection_t* c, std::string_view bytes, bool again) {
   const iovec part = {const_cast<char*>(bytes.data()), bytes.size()};
   writing_ = true;
-  const ssize_t sent = again
-                           ? Qb().event_send.call(ConnectionOf(client), bytes.data(), bytes.size())
-                           : Qb().event_sendv.call(ConnectionOf(client), &part, 1);
+  const ssize_t sent = again ? Qb().event_send.call(c, bytes.data(), bytes.size())
+                             : Qb().event_sendv.call(c, &part, 1);
   writing_ = false;
+  return sent;
+}
+
+bool ServiceShim::SendEvent(server::Endpoint::ClientId client, server::Parts parts, bool again) {
+  const ssize_t sent = PassEvent(ConnectionOf(client), *parts.begin(), again);  // it is one part
   if (sent == -EAGAIN) WakeAt(client, Now() + kMillisecond);
   return again ? sent >= 0 : sent != -EAGAIN;
 }

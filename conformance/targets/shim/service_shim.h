@@ -60,7 +60,8 @@ class ServiceShim : protected server::Endpoint::Below {
   virtual int32_t Process(qb_ipcs_connection_t* c, void* data, size_t size);
   virtual int32_t Closed(qb_ipcs_connection_t* c);
   virtual ssize_t Reply(qb_ipcs_connection_t* c, std::string bytes);
-  virtual ssize_t Event(qb_ipcs_connection_t* c, std::string_view bytes);
+  // `again`: the event comes from the daemon's own queue.
+  virtual ssize_t Event(qb_ipcs_connection_t* c, std::string_view bytes, bool again);
   // Libqb commits a chunk to a ring, and then wakes the reader by sem_post.
   int32_t Commit(qb_ringbuffer_t* ring, size_t size);
   void BeforePost(const sem_t* semaphore);
@@ -70,6 +71,8 @@ class ServiceShim : protected server::Endpoint::Below {
 
   void Begin(uint32_t round);
   virtual const Fault* Inject(FaultKind kind, int64_t occurrence, const wire::Changes& changes);
+  // Returns libqb's result.
+  ssize_t PassEvent(qb_ipcs_connection_t* c, std::string_view bytes, bool again);
   void PublishLines();
   void NoteNextDue();
   void CloseLater(server::Endpoint::ClientId client);

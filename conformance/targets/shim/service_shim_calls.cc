@@ -28,7 +28,7 @@ ssize_t qb_ipcs_response_send(qb_ipcs_connection_t* c, const void* data, size_t 
 
 ssize_t qb_ipcs_event_send(qb_ipcs_connection_t* c, const void* data, size_t size) {
   if (!TheShim().Judged(c)) return Qb().event_send.call(c, data, size);
-  return TheShim().Event(c, {static_cast<const char*>(data), size});
+  return TheShim().Event(c, {static_cast<const char*>(data), size}, /*again=*/true);
 }
 
 ssize_t qb_ipcs_event_sendv(qb_ipcs_connection_t* c, const struct iovec* parts, size_t count) {
@@ -37,7 +37,7 @@ ssize_t qb_ipcs_event_sendv(qb_ipcs_connection_t* c, const struct iovec* parts, 
   for (size_t i = 0; i < count; ++i) {
     bytes.append(static_cast<const char*>(parts[i].iov_base), parts[i].iov_len);
   }
-  return TheShim().Event(c, bytes);
+  return TheShim().Event(c, bytes, /*again=*/false);
 }
 
 int32_t qb_rb_chunk_commit(qb_ringbuffer_t* ring, size_t size) {

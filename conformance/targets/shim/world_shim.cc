@@ -56,6 +56,11 @@ std::string_view RequestName(std::string_view service, int32_t id) {
   return "unknown";
 }
 
+bool ConcernsEvents(const Fault& fault) {
+  return RowOf(fault.kind).counts == FaultCounts::kEvents ||
+         fault.kind == FaultKind::kServiceReplyReorder;
+}
+
 class WorldShim : public ServiceShim {
  public:
   WorldShim() : ServiceShim(&Shared().lasting.counts) {}
@@ -139,9 +144,18 @@ class WorldShim : public ServiceShim {
     return std::ssize(answer_);
   }
 
-  ssize_t Event(qb_ipcs_connection_t* c, std::string_view bytes) override {
+  // Unless a fault may have to hold events back, the daemon learns that a connection is full, and
+  // uses its own queue. The endpoint then only counts each event that was sent.
+  ssize_t Event(qb_ipcs_connection_t* c, std::string_view bytes, bool again) override {
     if (clients_.at(c).service == "cmap") trace_.OnEvent();
-    return ServiceShim::Event(c, bytes);
+    if (TheAdopted().expected) TakeAddedFaults();
+    if (std::ranges::any_of(plan_.faults, &ConcernsEvents))
+      return ServiceShim::Event(c, bytes, again);
+    const ssize_t sent = PassEvent(c, bytes, again);
+    is_sent_ = sent >= 0;
+    if (is_sent_) ServiceShim::Event(c, bytes, again);
+    is_sent_ = false;
+    return sent;
   }
 
  private:
@@ -196,6 +210,10 @@ class WorldShim : public ServiceShim {
       line->Field("error", CsErrorName(static_cast<int32_t>(error))).End();
     }
     ServiceShim::SendReply(client, bytes);
+  }
+
+  bool SendEvent(server::Endpoint::ClientId client, server::Parts parts, bool again) override {
+    return is_sent_ || ServiceShim::SendEvent(client, parts, again);
   }
 
   void Close(server::Endpoint::ClientId client) override { CloseLater(client); }
@@ -257,6 +275,7 @@ class WorldShim : public ServiceShim {
   size_t faults_size_ = 0;                 // as in World, when a guest's faults were read
   qb_ipcs_connection_t* asked_ = nullptr;  // whose replies go to `answer_`
   std::string answer_;
+  bool is_sent_ = false;  // the event that the endpoint is given
 };
 
 }  // namespace
