@@ -217,8 +217,8 @@ class Worker {
     // A plan that reads statistics gets a new world, where earlier cases have not changed them. But
     // if the daemon has ended by itself, this world must first count that and replace it.
     // A plan whose clock jumps has a world to itself, because the daemon then forms a new cluster.
-    // So has a plan for another daemon.
-    const bool is_alone = plan->clock_jumps || !UsesKnet(*plan);
+    // So has a plan for another daemon, and one whose changes the daemon reacts to.
+    const bool is_alone = plan->clock_jumps || !UsesKnet(*plan) || ChangesKeyOfDaemon(*plan);
     const bool needs_new = ReadsStatistics(*plan) || is_alone;
     if (!std::exchange(is_new_, false) && in_world && needs_new && !case_.HasLostDaemon()) {
       return Next::kNewWorldAnswers;
@@ -333,8 +333,8 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
       .files = {.changes = FileSpec::kPrivate, .daemons = {options.daemon.binary}},
       .bounds = {.cpu_limit_ns = options.patience.cpu_limit.count() * kMillisecond},
       .watcher = is_watched ? &link : nullptr,
-      // corosync admits only root, which an ordinary user is only in a user namespace.
-      .simulates_users = geteuid() != 0};
+      // corosync admits root, and plans connect as other users too.
+      .simulates_users = true};
   // A checkpoint would not repeat what a start does to the machine's files. And a debugger needs
   // the files that a process has mapped.
   const auto status = RunLiveWorlds(*host, spec,

@@ -10,6 +10,7 @@
 
 #include "sim/core/machine/memory_file.h"
 #include "sim/core/process/files.h"
+#include "sim/plan/trace/command_effects.h"
 #include "sim/world/init/persistent/persistent_world.h"
 #include "sim/world/world.h"
 
@@ -77,6 +78,12 @@ bool ReadsStatistics(const Plan& plan) {
     return step->op == Op::kInitializeMap && step->mode == kStatsMap;
   };
   return std::ranges::any_of(steps, connects) && std::ranges::any_of(steps, &CanNameStatistic);
+}
+
+bool ChangesKeyOfDaemon(const Plan& plan) {
+  return std::ranges::any_of(StepsById(plan), [](const Step* step) {
+    return ChangesKey(step->op) && step->key && IsKeyOfDaemon(*step->key);
+  });
 }
 
 }  // namespace targets

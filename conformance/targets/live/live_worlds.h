@@ -47,6 +47,8 @@ class WorldSequence {
 // Whether the plan may read the statistics map. Such a plan needs a new daemon, because statistics
 // count all that a daemon has done since it began.
 [[nodiscard]] bool ReadsStatistics(const Plan& plan);
+// Tells whether the daemon may react to a change of the plan in a way that nobody can undo.
+[[nodiscard]] bool ChangesKeyOfDaemon(const Plan& plan);
 
 }  // namespace targets
 }  // namespace cmapsim

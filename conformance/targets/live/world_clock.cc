@@ -1,6 +1,9 @@
 // In a world it is known what each thread waits for, and time is only spent where nobody can run.
 #include "conformance/targets/live/world_clock.h"
 
+#include <sys/syscall.h>
+#include <unistd.h>
+
 #include <algorithm>
 #include <condition_variable>
 #include <functional>
@@ -64,6 +67,12 @@ class WorldEnvironment final : public LiveEnvironment {
   }
 
   int32_t RunningTask() override { return tasks_.empty() ? 0 : OwnTask(); }
+
+  // The world simulates users, so this needs no privileges. Only root may change the group.
+  bool ActAs(uint32_t user, uint32_t group) override {
+    return syscall(SYS_setresuid, -1, 0, -1) == 0 && syscall(SYS_setresgid, -1, group, -1) == 0 &&
+           syscall(SYS_setresuid, -1, user, -1) == 0;
+  }
 
   void JoinAllTasks() override {
     std::unique_lock lock(finishing_);
