@@ -11,6 +11,7 @@
 #include "conformance/judge/aftermath.h"
 #include "conformance/judge/concurrent/judge_history.h"
 #include "conformance/judge/history.h"
+#include "conformance/judge/sequential/judge_process.h"
 #include "conformance/judge/sequential/rules.h"
 #include "conformance/judge/sequential/walk.h"
 #include "conformance/judge/timing.h"
@@ -31,10 +32,16 @@ std::vector<Observation> NotATrace(int32_t step, std::string detail) {
 
 // Tells whether the search for an order can judge the run. A trace in real time does not show when
 // changes of other clients took effect. The search does not know the keys that a real daemon has
-// and changes by itself.
+// and changes by itself, nor its reactions.
 bool OrderCanBeSearched(const RunState& state) {
   const bool live = state.options.live;
   if ((live && !state.options.in_world) || IsOnlySimulated(state.plan)) return false;
+  const auto may_see = [](const Step* step) {
+    return step->op == Op::kTrackAdd || (step->key && step->key->starts_with("runtime."));
+  };
+  const auto causes = [](const Step* step) { return CausesReaction(*step); };
+  if (std::ranges::any_of(state.steps, causes) && std::ranges::any_of(state.steps, may_see))
+    return false;
   return std::all_of(state.steps.begin(), state.steps.end(), [live](const Step* step) {
     const bool own_key =
         step->key ? step->key->starts_with("test.") : EffectOf(step->op) != OpEffect::kTracks;
@@ -150,6 +157,7 @@ std::vector<Observation> JudgeOnce(RunState& state, History& history, std::strin
   state.observations.Of(ObservationTopic::kMissingEvent, [&] { state.lost.Judge(); });
   state.observations.Of(ObservationTopic::kLeftovers,
                         [&] { JudgeLeftovers(state, history, trace); });
+  JudgeGrowth(state);
   return state.observations.Take();
 }
 
@@ -205,6 +213,7 @@ std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
     JudgeTimes(history, options, seen);
     AttributeToFailedCalls(history, known, seen);
     MarkUnknownAfterHandlerCall(history, known, seen);
+    JudgeProcess(history, options, seen);
     MarkDispatchRows(history, seen);
     const bool has_more = assumed.Next();
     if (!has_more && !least) return seen;

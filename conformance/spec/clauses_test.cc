@@ -57,8 +57,8 @@ void AddCodes(const std::string& sentence, std::set<std::string>& codes) {
   }
 }
 
-// Sentences that only name other pages need no clause. Nor do the configuration keys of
-// cmap_keys(7), which concern only corosync.
+// Sentences that only name other pages need no clause. Nor do those on corosync's own keys in
+// cmap_keys(7), of which few promise something that a client can cause.
 bool NeedsClause(const std::string& page, std::string_view sentence) {
   if (page == "cmap_keys") return sentence.starts_with("STATS KEYS: ");
   return !sentence.starts_with("SEE ALSO: ") || sentence.starts_with("SEE ALSO: CS_ERR_");
@@ -75,7 +75,7 @@ TEST_P(PageTest, SaysWhatItsClausesRestate) {
   std::set<std::string> codes;
   std::istringstream lines(OutputOf("/usr/bin/python3 -S conformance/spec/sentences.py " + file));
   for (std::string hash, text; lines >> hash >> std::ws && std::getline(lines, text);) {
-    if (NeedsClause(page, text)) sentences.emplace(hash, text);
+    sentences.emplace(hash, text);
     AddCodes(text, codes);
   }
 
@@ -91,7 +91,8 @@ TEST_P(PageTest, SaysWhatItsClausesRestate) {
     if (clause.id.starts_with(errors)) codes_with_clause.insert(clause.id.substr(errors.size()));
   }
   for (const auto& [hash, text] : sentences) {
-    EXPECT_TRUE(restated.contains(hash)) << "no clause restates " << text;
+    EXPECT_TRUE(restated.contains(hash) || !NeedsClause(page, text))
+        << "no clause restates " << text;
   }
 
   if (!file.starts_with(kDirectory)) return;

@@ -20,6 +20,7 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/spec/read_only_keys.h"
 #include "sim/core/value.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/trace/trace.h"
@@ -125,7 +126,9 @@ class MapModel {
   void Reset();
 
   [[nodiscard]] const Entry& Find(const std::string& key) const;
-  [[nodiscard]] bool IsReadOnly(const std::string& key) const { return read_only_->contains(key); }
+  [[nodiscard]] bool IsReadOnly(const std::string& key) const {
+    return read_only_->contains(key) || (IsServiceKey(key) && IsAlwaysReadOnly(key));
+  }
   // Tells whether the key may be the service's own. Then the plan does not show whether the key
   // exists, or whether it may be changed.
   [[nodiscard]] bool IsServiceKey(std::string_view key) const;

@@ -48,11 +48,12 @@ std::optional<ClearedStatistics::Cleared> ClearedStatistics::Read(const std::str
 }
 
 void StatisticWatches::Track(const Connection* connection, Index<Tracker> tracker,
-                             std::string_view key, int32_t mask) {
+                             std::string_view name, std::string_view key, int32_t mask) {
   const bool prefix = (mask & kTrackPrefix) != 0;
   constexpr int32_t kComeAndGo = kTrackAdd | kTrackDelete;
   watches_.push_back({connection,
                       tracker,
+                      name,
                       !prefix && (mask & kTrackModify) != 0 && key == kClosedConnections,
                       prefix && (mask & kComeAndGo) == kComeAndGo && !key.empty() &&
                           kConnectionStatistics.starts_with(key),
@@ -80,11 +81,11 @@ void StatisticWatches::ConnectionWent(Nanos now_ns) {
   Owe(News::kChanged, now_ns);
 }
 
-bool StatisticWatches::Told(const Connection* connection, News news) {
+bool StatisticWatches::Told(const Connection* connection, std::string_view name, News news) {
   bool owed = false;
   for (Watch& watch : watches_) {
     std::optional<Nanos>& since = watch.since[static_cast<size_t>(news)];
-    if (watch.connection != connection || !since) continue;
+    if (watch.connection != connection || watch.name != name || !since) continue;
     owed = true;
     since.reset();
   }

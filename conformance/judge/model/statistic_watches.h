@@ -50,13 +50,13 @@ class StatisticWatches {
  public:
   enum class News : uint8_t { kChanged, kCame, kWent };
 
-  void Track(const Connection* connection, Index<Tracker> tracker, std::string_view key,
-             int32_t mask);
+  void Track(const Connection* connection, Index<Tracker> tracker, std::string_view name,
+             std::string_view key, int32_t mask);
   void Untrack(Index<Tracker> tracker);
   void ConnectionCame(Nanos now_ns);
   void ConnectionWent(Nanos now_ns);
-  // A callback reported the news. Returns false if no tracker of the connection had to get it.
-  bool Told(const Connection* connection, News news);
+  // A callback reported the news. Returns false if the tracker of this name was not owed it.
+  bool Told(const Connection* connection, std::string_view name, News news);
   // A callback reported that the key of a connection came or went.
   void ToldKey(const Connection* connection, News news, std::string_view key);
   // A callback reported the count's value. Returns false if the one before had the same value.
@@ -73,6 +73,7 @@ class StatisticWatches {
   struct Watch {
     const Connection* connection;
     Index<Tracker> tracker;
+    std::string_view name;          // of its handle
     bool of_closed;                 // tracks the count of closed connections
     bool of_connections;            // tracks connections that come and go
     std::optional<Nanos> since[3];  // by News: since when the callback is due

@@ -80,6 +80,9 @@ void JudgeInitialize(RunState& state, const Call& call) {
   const int32_t map = by_map ? step.mode : 0;
   if (map < 0 || map > kStatsMap) {
     JudgeUnknownMap(call);
+  } else if (step.user != 0 || step.group != 0) {
+    if (const auto is_admitted = IsAdmitted(step, state.map))
+      call.Expects(id::cmap_keys_uidgid, *is_admitted ? "CS_OK" : "CS_ERR_ACCESS", call.result);
   } else {
     JudgeConnected(state, call);
   }

@@ -1,5 +1,6 @@
 // Judges what a run leaves behind when every connection is finalized. cmap_finalize(3) closes the
-// connection, so nothing may be left. Only a trace of the host level shows what is left.
+// connection, so nothing may be left. Only a trace of the host level shows what is left. It also
+// judges whether the memory of open connections grows.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -97,6 +98,51 @@ void JudgeSharedFiles(const RunState& state, const StepObserver& last, std::stri
 }
 
 }  // namespace
+
+void NoteMemory(RunState& state, const History& history, const Call& sleep) {
+  const auto bytes = ParseNumber<int64_t>(sleep.Output("memory"));
+  if (!bytes || state.injected) return;
+  int64_t held = std::ranges::count_if(
+      state.trackers, [](const Tracker& t) { return t.state != Tracker::State::kDeleted; });
+  for (const Connection& c : state.connections)
+    held += c.finalized ? 0 : 1 + std::ssize(state.delivery.QueueOf(c));
+  for (const Operation& call : history.operations) {
+    if (call.called > sleep.serial) break;
+    // corosync's library keeps a refused tracker until cmap_finalize.
+    const Op op = call.step->op;
+    if (call.Ok() ? op == Op::kIterInit : op == Op::kTrackAdd) ++held;
+    if (call.Ok() && op == Op::kIterFinalize) --held;
+  }
+  state.memory.push_back({sleep.operation, *bytes, held});
+}
+
+// A table or a cache may grow at first. So the rule needs growth in the second quarter of a long
+// run, and again in its second half, which a buffer that doubles has too.
+void JudgeGrowth(RunState& state) {
+  constexpr int32_t kFewestLines = 200;
+  const auto at_half_of = [&state](const MemoryReading* later) -> const MemoryReading* {
+    const auto found =
+        std::find_if(state.memory.rbegin(), state.memory.rend(), [later](const MemoryReading& one) {
+          return later != nullptr && one.held == later->held && one.sleep->called >= kFewestLines &&
+                 5 * one.sleep->called <= 3 * later->sleep->called;
+        });
+    return found == state.memory.rend() ? nullptr : &*found;
+  };
+  const MemoryReading* const last = state.memory.empty() ? nullptr : &state.memory.back();
+  const MemoryReading* const half = at_half_of(last);
+  const MemoryReading* const quarter = at_half_of(half);
+  if (quarter == nullptr) return;
+  const bool grows = quarter->bytes < half->bytes && half->bytes < last->bytes;
+  state.observations.Add(
+      {id::undocumented_memory_in_use,
+       {},
+       grows ? "grows" : "steady",
+       Conformity::kUndocumented,
+       last->sleep->step->id,
+       fmt::format("the library had {}, {} and {} bytes at steps {}, {} and {}", quarter->bytes,
+                   half->bytes, last->bytes, quarter->sleep->step->id, half->sleep->step->id,
+                   last->sleep->step->id)});
+}
 
 void JudgeLeftovers(RunState& state, const History& history, std::string_view trace) {
   const std::string_view line = SummaryIn(trace, "left");

@@ -231,6 +231,31 @@ void JudgeTypedGet(const Call& call, const MapModel::Entry& entry) {
   blame("another value", detail);
 }
 
+// Notes what a look-up shows of a key that the model does not know.
+void LearnKey(RunState& state, const Call& call) {
+  const std::string& key = *call.step->key;
+  if (!state.own_keys.IsSteady(key)) return;
+  if (call.result == "CS_ERR_NOT_EXIST" && state.map.IsServiceKey(key) && !state.injected &&
+      !key.starts_with("runtime.")) {
+    return state.map.Learn(key, std::nullopt);
+  }
+  const auto value = ParseValue(call.Output("value"));
+  if (call.Ok() && value && ValueFits(*value) && !call.step->null_type)
+    state.map.Learn(key, Hold(*value));
+}
+
+// Judges a key that corosync has set in reaction to a change. Returns whether it has that value.
+bool JudgeReaction(const Call& call, std::string_view clause, const HeldValue& held) {
+  if (GetShows(*call.step, *call.outputs, held)) {
+    call.Conforms(clause, kAsDocumented);
+    return true;
+  }
+  call.Departs(clause, "another value",
+               fmt::format("expected {} of {}, got {}", ShownByGet(*call.step, held),
+                           *call.step->key, call.Output("value")));
+  return false;
+}
+
 }  // namespace
 
 void JudgeAbsentKey(const Call& call) {
@@ -311,10 +336,9 @@ void JudgeGet(RunState& state, const Call& call) {
   if (changing || state.map.IsDoubtful(*step.key)) return;
   const MapModel::Entry& entry = state.map.Find(*step.key);
   if (entry.presence == MapModel::Presence::kAbsent) return JudgeGetOfAbsent(call, entry);
-  if (!entry.value) {
-    const auto value = ParseValue(call.Output("value"));
-    if (call.Ok() && value) state.map.Learn(*step.key, HeldValue{value->type, value->bytes});
-    return;
+  if (!entry.value) return LearnKey(state, call);
+  if (const auto clause = state.own_keys.ClauseOf(*step.key); !clause.empty() && call.Ok()) {
+    if (!JudgeReaction(call, clause, *entry.value)) return;
   }
   if (TypeGotBy(step.op)) return JudgeTypedGet(call, entry);
   const size_t length = entry.value->bytes.size();

@@ -121,6 +121,14 @@ void JudgeConnectionCount(RunState& state, const Call& call, uint64_t number) {
       fmt::format("{} has changed by {:+}; expected {:+}", key, change->found, change->expected));
 }
 
+void JudgeGathering(RunState& state, const Call& call, uint64_t count) {
+  const auto has_gathered = state.own_keys.HasGathered(count);
+  if (!has_gathered || !state.options.live || state.injected) return;
+  if (*has_gathered) return call.Conforms(id::cmap_keys_runtime_force_gather, "gathers");
+  call.DepartsWith(id::cmap_keys_runtime_force_gather, "does not gather",
+                   fmt::format("{} is still {}", *call.step->key, count));
+}
+
 void JudgeStatisticRead(RunState& state, const Call& call) {
   const std::string& key = *call.step->key;
   if (key.starts_with(kClearPrefix)) {
@@ -137,6 +145,7 @@ void JudgeStatisticRead(RunState& state, const Call& call) {
   const auto number = ParseNumber<uint64_t>(value.substr(value.find(':') + 1));
   if (!number) return;
   JudgeConnectionCount(state, call, *number);
+  if (key == "stats.srp.gather_entered") JudgeGathering(state, call, *number);
   const auto cleared = state.cleared_statistics.Read(key, *number);
   if (!cleared || state.injected) return;
   const ScopedPart about(call, cleared->what);
@@ -234,7 +243,7 @@ void JudgeStatisticCallback(StatisticWatches& watches, const Call& call, const T
       return call.DepartsWith(id::cmap_keys_stats_tracked_key, "called without a change",
                               fmt::format("{} is still {}", key, event.Field("new")));
     }
-    if (!watches.Told(call.connection, News::kChanged)) return;
+    if (!watches.Told(call.connection, event.Field("track"), News::kChanged)) return;
     if (word == "MODIFY") return call.Conforms(id::cmap_keys_stats_tracked_key, "called");
     return call.DepartsWith(id::cmap_keys_stats_tracked_key, fmt::format("{} for MODIFY", word),
                             std::string(key));
@@ -242,7 +251,7 @@ void JudgeStatisticCallback(StatisticWatches& watches, const Call& call, const T
   if (!key.starts_with(kConnectionStatistics) || (word != "ADD" && word != "DELETE")) return;
   const News news = word == "ADD" ? News::kCame : News::kWent;
   watches.ToldKey(call.connection, news, key);
-  if (!watches.Told(call.connection, news)) return;
+  if (!watches.Told(call.connection, event.Field("track"), news)) return;
   const ScopedPart about(call, word);
   call.Conforms(id::cmap_keys_stats_tracked_prefix, "called");
 }

@@ -153,7 +153,7 @@ void JudgeTrackAdd(RunState& state, const Call& call) {
   AddTracker(state, call, Tracker::State::kLive);
   if (call.connection->map == kStatsMap) {
     state.statistic_watches.Track(call.connection, state.trackers.Of(state.trackers.back()),
-                                  *step.key, step.track);
+                                  call.Output("track"), *step.key, step.track);
   }
 }
 

@@ -75,6 +75,9 @@ void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call);
 
 // judge_leftovers.cc. Judges the descriptors, files and memory left after all was finalized.
 void JudgeLeftovers(RunState& state, const History& history, std::string_view trace);
+// Notes the library's memory if the sleep shows it. JudgeGrowth compares such readings.
+void NoteMemory(RunState& state, const History& history, const Call& sleep);
+void JudgeGrowth(RunState& state);
 
 // judge_faults.cc. Judges an error that a fault explains, and applies what the call may have done.
 // Returns false if the usual rules must judge the call.

@@ -14,6 +14,7 @@ RunState::RunState(const Plan& plan, const PlanSteps& steps, const JudgeOptions&
       assumed(assumed),
       service(options.live ? 2 * kSecond : 0),
       map(plan, options.live),
+      own_keys(plan, options.live && !options.in_world),
       delivery(plan, options.live, service, trackers),
       lost(delivery) {}
 
@@ -73,8 +74,14 @@ Index<MapChange> RunState::Change(const Step& step, Nanos now_ns) {
   const auto inside = std::find_if(calls.rbegin(), calls.rend(),
                                    [](const Call& call) { return call.step->op == Op::kDispatch; });
   const bool caused = inside != calls.rend() && inside->in_callback;
-  return delivery.Tell(std::move(change), map.IsDoubtful(key), now_ns,
-                       caused ? inside->serial : kNone);
+  const int32_t caused_in = caused ? inside->serial : kNone;
+  OwnKeys::Changes reactions = own_keys.React(step, change, map);
+  const auto made = delivery.Tell(std::move(change), map.IsDoubtful(key), now_ns, caused_in);
+  for (auto& [other, reaction] : reactions) {
+    delivery.Tell({std::move(reaction), other, step.id, /*ordered=*/false}, map.IsDoubtful(other),
+                  now_ns, caused_in);
+  }
+  return made;
 }
 
 }  // namespace judge

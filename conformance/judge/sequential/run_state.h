@@ -19,6 +19,7 @@
 #include "conformance/judge/model/connection_counts.h"
 #include "conformance/judge/model/iterators.h"
 #include "conformance/judge/model/map_model.h"
+#include "conformance/judge/model/own_keys.h"
 #include "conformance/judge/model/service_model.h"
 #include "conformance/judge/model/statistic_watches.h"
 #include "conformance/judge/observations.h"
@@ -38,6 +39,14 @@ struct PendingStep {
   Index<MapChange> since = {};   // the first change after the client reached the step
   Index<MapChange> change = {};  // the change that it made, once something showed it
   bool committed = false;
+};
+
+// The library's memory at a sleep of the plan.
+struct MemoryReading {
+  const Operation* sleep;
+  int64_t bytes;
+  // The connections, trackers, iterators and events for which the library may need memory.
+  int64_t held;
 };
 
 // The judge's model of a run at the current line, and its observations so far.
@@ -72,6 +81,7 @@ struct RunState {
   Observations observations;
   ServiceModel service;
   MapModel map;
+  OwnKeys own_keys;
   Iterators iterators;
   StatisticWatches statistic_watches;
   ClearedStatistics cleared_statistics;
@@ -84,6 +94,7 @@ struct RunState {
   LostEvents lost;
   std::vector<Call> calls;  // open calls, the innermost last
   std::vector<PendingStep> under_way;
+  std::vector<MemoryReading> memory;
   std::set<int32_t> failed_trackers;  // slots whose last track_add failed
   std::set<int32_t> unknown_handles;  // slots of connections whose last initialize failed
   bool long_name_given = false;       // a call got a too long name, and may leak its connection

@@ -26,6 +26,16 @@ bool IsBeyond(const Step* step) {
 
 bool StartsOrJoins(const Step* step) { return EffectOf(step->op) == OpEffect::kTasks; }
 
+// Of all that only the simulated service can do, the walk follows its changes of ordinary keys.
+bool ServiceOnlyChangesKeys(const Plan& plan) {
+  const auto is_followed = [](const Step* step) {
+    const bool changes = step->by == Actor::kService && ChangesKey(step->op) && step->map == kIcmap;
+    return !CausesReaction(*step) && (changes || !IsOnlySimulated(*step));
+  };
+  return !plan.keys && plan.added_keys.empty() && plan.removed_keys.empty() &&
+         plan.faults.empty() && std::ranges::all_of(StepsById(plan), is_followed);
+}
+
 }  // namespace
 
 bool IsModelled(const Step& step) {
@@ -47,7 +57,7 @@ bool HasOneCallerAtATime(const Plan& plan) {
 }
 
 bool WalkFollows(const Plan& plan) {
-  return HasOneCallerAtATime(plan) && !IsOnlySimulated(plan) &&
+  return HasOneCallerAtATime(plan) && (!IsOnlySimulated(plan) || ServiceOnlyChangesKeys(plan)) &&
          std::ranges::none_of(StepsById(plan), &IsBeyond);
 }
 
@@ -247,6 +257,8 @@ void SequentialJudge::JudgeReturn(Call& call) {
       return JudgeIterNext(state_, call);
     case Page::kIterFinalize:
       return JudgeIterFinalize(state_, call);
+    case Page::kSleep:
+      return NoteMemory(state_, history_, call);
     default:
       return;
   }

@@ -1,5 +1,4 @@
 # The promises of cmap_keys(7) on the statistics map, sentence by sentence.
-# Sentences about the configuration's keys are left out: they are about corosync, not about the map.
 page: cmap_keys(7)
 fails_in: [initialize_map]
 clauses:

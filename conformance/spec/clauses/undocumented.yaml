@@ -142,6 +142,29 @@ clauses:
     place: cmap_finalize(3)
     text: >-
       How much memory a library keeps when every connection is finalized.
+  - id: undocumented.memory_in_use
+    place: every page
+    text: >-
+      Whether a library's memory grows while a program repeats calls that leave nothing behind.
+  - id: undocumented.process.signals
+    place: every page
+    text: >-
+      Whether the handlers of signals, the mask and the alarm are as before when a call returns or
+      calls back.
+  - id: undocumented.process.descriptors
+    place: every page
+    text: >-
+      Whether the program's descriptors keep their flags, the library's descriptors close on exec, and
+      its sockets do not block.
+  - id: undocumented.process.settings
+    place: every page
+    text: >-
+      Whether a call leaves the umask, the working directory, resource limits, the priority, the
+      environment, the locale and the seed of random(3) as they were.
+  - id: undocumented.process.signal_in_wait
+    place: every page
+    text: >-
+      Whether the handler of a signal runs in time if the signal comes while a call waits.
   - id: undocumented.shared_files_left
     place: cmap_finalize(3)
     text: >-
