@@ -88,12 +88,16 @@ std::vector<int64_t> SpreadCases(int64_t total, size_t properties) {
 
 std::vector<int64_t> SpreadCases(int64_t total, const std::vector<const Property*>& properties) {
   std::vector<int64_t> counts = SpreadCases(total, properties.size());
+  const auto n = std::ssize(properties);
+  // Most tables come last, and would never get a part of the remainder. A small check has no
+  // case to spare for them.
+  const int64_t rounded = total < 2 * n ? 0 : (2 * total + n) / (2 * n);
   std::vector<size_t> generated;
   for (size_t i = 0; i < properties.size(); ++i) {
     if (properties[i]->table == 0) {
       generated.push_back(i);
     } else {
-      counts[i] = CasesOf(*properties[i], counts[i]);
+      counts[i] = CasesOf(*properties[i], std::max(counts[i], rounded));
       total -= counts[i];
     }
   }

@@ -68,6 +68,7 @@ class Reach : public testing::TestWithParam<Transport> {
 TEST_P(Reach, EachPropertyExercisesEachOfItsClauses) {
   for (size_t i = 0; i < reached_->size(); ++i) {
     const Property& property = AllProperties()[i];
+    if (!property.RunsWith({})) continue;
     for (const std::string& clause : property.clauses) {
       EXPECT_TRUE((*reached_)[i].clauses.contains(clause))
           << property.name << " never met " << clause;

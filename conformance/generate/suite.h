@@ -38,6 +38,13 @@ struct GenerateOptions {
   WaitLimits waits = {};
 };
 
+// Which services can run the cases of a property.
+enum class Services : uint8_t {
+  kAll,
+  kWithOwnKeys,  // corosync's daemon, and the simulated one
+  kCorosync,     // only its daemon, with a client that can become another user
+};
+
 // A named generator of plans, with the clauses that they must exercise.
 struct Property {
   std::string name;                  // "dispatch/one/nothing-pending"
@@ -56,9 +63,15 @@ struct Property {
   bool gets_faults = true;
   bool has_tasks = false;    // its cases need several threads in the client
   bool is_optional = false;  // a right service may be unable to start for its cases
+  Services services = Services::kAll;
 
+  [[nodiscard]] bool HasService(const GenerateOptions& options) const {
+    if (services == Services::kCorosync) return options.is_corosync && options.tasks;
+    return services == Services::kAll || !options.live || options.is_corosync;
+  }
   [[nodiscard]] bool RunsWith(const GenerateOptions& options) const {
     if (has_tasks && !options.tasks) return false;
+    if (!HasService(options)) return false;
     return !options.live || live || (in_world && options.in_world);
   }
 };

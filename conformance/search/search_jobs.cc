@@ -20,6 +20,8 @@ constexpr char kOnlySimulated[] =
     "need what a real daemon does not show or survive: only simulated";
 constexpr char kOnlyVirtual[] = "need a schedule of tasks: not in real time";
 constexpr char kOneThread[] = "need several threads: a driver has only one";
+constexpr char kOnlyCorosync[] =
+    "need corosync's own daemon in a world, and some of them a library that is loaded";
 
 class JobChooser {
  public:
@@ -113,6 +115,7 @@ class JobChooser {
 
   // Returns why the property cannot run on this target. Empty: it can.
   [[nodiscard]] std::string WhyNotRun(const Property& property) const {
+    if (!property.HasService(options_.generate)) return kOnlyCorosync;
     if (!property.RunsWith(options_.generate)) {
       return !live() ? kOneThread : property.in_world ? kOnlyVirtual : kOnlySimulated;
     }

@@ -202,7 +202,7 @@ SmallPlan AsWritten(const GenerateOptions& options, std::vector<Step> steps) {
 }
 
 Enumeration::Enumeration(std::vector<SmallPlan> plans, const GenerateOptions& options)
-    : plans_(std::move(plans)), waits_(options.waits) {
+    : plans_(std::move(plans)), waits_(options.waits), watches_process_(!options.live) {
   for (size_t i = 0; i < plans_.size(); ++i) {
     cases_.push_back({i, {}});
     for (Injection& injection : suite::InjectionsOf(plans_[i], options)) {
@@ -215,6 +215,7 @@ Plan Enumeration::CaseOf(int64_t index) const {
   const auto& [number, injection] = cases_[static_cast<size_t>(index)];
   Plan plan = plans_[number].plan;
   plan.seed = static_cast<uint64_t>(index);
+  plan.watch_process = watches_process_;
   const auto step = static_cast<ptrdiff_t>(plans_[number].step);
   if (const std::optional<Fault>& fault = injection.fault) {
     plan.faults.push_back(*fault);

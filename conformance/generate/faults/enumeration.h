@@ -65,6 +65,7 @@ class Enumeration {
   std::vector<SmallPlan> plans_;
   std::vector<Case> cases_;
   WaitLimits waits_;
+  bool watches_process_;  // a real daemon would show nothing more of it
 };
 
 }  // namespace generate

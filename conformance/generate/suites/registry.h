@@ -112,6 +112,8 @@ void AddIterationProperties(std::vector<Property>& out);
 // cmap_initialize_map with each map, and with unknown maps.
 void AddMapProperties(std::vector<Property>& out);
 void AddStatisticsProperties(std::vector<Property>& out);
+// corosync's own keys, and its reactions to changes of them.
+void AddOwnKeyProperties(std::vector<Property>& out);
 // Many connections, which must not affect each other.
 void AddConnectionProperties(std::vector<Property>& out);
 // Random sequences of any operations on any number of connections.
@@ -135,6 +137,8 @@ void AddSmallPlans(std::vector<Property>& out);
 void AddServicePlans(std::vector<Property>& out);
 // One thread is held, and another makes each kind of call.
 void AddThreadPairs(std::vector<Property>& out);
+// The plans of other properties, with further trackers or in other threads.
+void AddOtherActors(std::vector<Property>& out);
 
 // Returns a request of each kind, on a connection to the ordinary map. They change no key that
 // begins with "test.", and leave nothing behind.

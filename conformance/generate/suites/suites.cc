@@ -92,6 +92,7 @@ const std::vector<Property>& AllProperties() {
     suite::AddIterationProperties(all);
     suite::AddMapProperties(all);
     suite::AddStatisticsProperties(all);
+    suite::AddOwnKeyProperties(all);
     suite::AddConnectionProperties(all);
     suite::AddAnythingProperties(all);
     suite::AddThreadProperties(all);
@@ -111,6 +112,7 @@ const std::vector<Property>& EnumeratedProperties() {
     suite::AddSmallPlans(all);
     suite::AddServicePlans(all);
     suite::AddThreadPairs(all);
+    suite::AddOtherActors(all);
     for (Property& property : all) {
       property.live = false;
       property.in_world = true;

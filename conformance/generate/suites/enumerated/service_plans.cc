@@ -242,17 +242,17 @@ Plans Silences(const GenerateOptions& options) {
   return plans;
 }
 
-// A client takes none of 5,000 events, while another one is served. In the end its dispatch waits
+// A client takes none of 11,000 or 5,000 events, while another one is served. In the end its dispatch waits
 // for ever, and no event may be left.
 Plans Backlogs(const GenerateOptions& options) {
-  constexpr uint32_t kEvents = 5000;
-  constexpr int32_t kTrackers = 4;
+  constexpr uint32_t kChanges = 1000;
   Plans plans;
   for (const bool stands : {false, true}) {
     Steps steps = {Initialize(), Initialize(kOther),
                    Set("test.a", Value::Integer(ValueType::kUInt32, 0))};
-    for (int32_t i = 0; i < kTrackers; ++i) steps.push_back(TrackAdd(i, "test.a", kTrackAll));
-    steps.insert(steps.end(), kEvents / kTrackers, OnKey(Op::kInc, "test.a", kOther));
+    for (int32_t i = 0; i < (stands ? 5 : 11); ++i)
+      steps.push_back(TrackAdd(i, "test.a", kTrackAll));
+    steps.insert(steps.end(), kChanges, OnKey(Op::kInc, "test.a", kOther));
     // A jump of the clock fires a timer only once, so there are several.
     for (const Nanos duration_ns : {kHour, kHour, kDay}) {
       if (!stands) break;
@@ -293,7 +293,7 @@ void AddServicePlans(std::vector<Property>& out) {
       .is_optional = true;
   add("silent-client", "another client is served while one is silent at each place",
       {id::cmap_initialize_returns, id::cmap_set_returns}, &of_service::Silences);
-  add("backlog", "none of 5,000 pending events is lost, even in a day",
+  add("backlog", "none of 11,000 pending events is lost, and none of 5,000 in a day",
       CallbackClauses({id::cmap_dispatch_blocking}), &of_service::Backlogs);
 }
 

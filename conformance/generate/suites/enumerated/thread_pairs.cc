@@ -1,6 +1,7 @@
 // Enumerates pairs of threads: one is held in a call on connection 0, or has ended, while the other
 // makes each kind of call on that connection or on another. It also enumerates waits in which
 // signals come again and again while the service dies.
+#include <csignal>
 #include <functional>
 
 #include "conformance/generate/faults/enumeration.h"
@@ -210,6 +211,54 @@ Plans DeathsUnderSignals(const GenerateOptions& options) {
   return plans;
 }
 
+// Each signal that programs commonly handle comes early in each long wait.
+Plans SignalsInWaits(const GenerateOptions& options) {
+  constexpr Nanos kWait = 20 * kSecond;
+  Steps calls = RequestsOfEachKind(0);
+  Append(calls, {Initialize(kNew), Dispatch(kDispatchOne), Dispatch(kDispatchBlocking)});
+  Plans plans;
+  for (size_t i = 0; !options.live && i < calls.size(); ++i) {
+    Steps steps = {Initialize(), TrackAdd(0, kTracked[0], kTrackAll)};
+    steps.insert(steps.end(), calls.begin(), calls.begin() + (SendsRequest(calls[i].op) ? i : 0));
+    Append(steps, {OfService(ServiceAction::kStop), OfService(ServiceAction::kContinue, kWait),
+                   ByPeer(Set(kTracked[0], Small(1)), kWait + kSecond)});
+    for (const int32_t signal : {SIGHUP, SIGINT, SIGUSR1, SIGUSR2, SIGALRM, SIGTERM, SIGCHLD}) {
+      steps.emplace_back(EmptyHandler(/*restart=*/false)).signal = signal;
+      steps.emplace_back(EmptySignal(kSecond)).signal = signal;
+    }
+    steps.push_back(calls[i]);
+    plans.push_back(AsWritten(options, std::move(steps)));
+  }
+  return plans;
+}
+
+// Two threads make the same calls with different arguments, each over its own connection.
+Plans InLockstep(const GenerateOptions& options) {
+  const auto calls_of = [](int32_t c) -> std::vector<Steps> {
+    const std::string key = kTracked[c];
+    const Step text = Set(key, Value::String(c == 0 ? "first" : "the second"), c);
+    return {{text, Get(key, 16, c)},
+            {ByShortcut(text), GetTyped(ValueType::kString, key, c)},
+            {ByShortcut(Set(key, Small(5 + c), c)), GetTyped(ValueType::kUInt8, key, c)},
+            {OnKey(c == 0 ? Op::kInc : Op::kDec, key, c), Dispatch(kDispatchAll, c)},
+            {Delete(key, c), Dispatch(kDispatchOne, c)},
+            {TrackAdd(kNew + c, key, kTrackAll, c), TrackDelete(c, c), text},
+            {IterInit(c, key, c), IterNext(c, c), IterFinalize(c, c)}};
+  };
+  Plans plans;
+  for (size_t i = 0; !options.live && i < calls_of(0).size(); ++i) {
+    Plan& plan = plans.emplace_back(Connected(options)).plan;
+    plan.schedule.at_copies = true;
+    plan.tasks = {{1, calls_of(1)[i]}};
+    plan.steps.push_back(OfTask(Op::kStart));
+    Append(plan.steps, calls_of(0)[i]);
+    plan.steps.push_back(OfTask(Op::kJoin));
+    for (const int32_t c : {0, 1})
+      Append(plan.steps, {Get(kTracked[c], 16, c), Dispatch(kDispatchAll, c), Finalize(c)});
+  }
+  return plans;
+}
+
 }  // namespace
 }  // namespace pairs
 
@@ -235,6 +284,12 @@ void AddThreadPairs(std::vector<Property>& out) {
                        pairs::Steps{Initialize(pairs::kNew + 1)})},
       1);
   add("ended", "has ended", {&pairs::AfterEnd}, 1);
+  adder("lockstep", "two threads take turns at each copy of memory",
+        {id::cmap_get_returns, id::cmap_set_returns}, nullptr)
+      .small_plans = &pairs::InLockstep;
+  PropertyAdder(out, "enumerated")("signal-in-wait", "a signal is handled while a call waits",
+                                   {id::undocumented_process_signal_in_wait}, nullptr)
+      .small_plans = &pairs::SignalsInWaits;
   PropertyAdder(out, "enumerated")(
       "death-under-signals", "a call sees the death of the service under periodic signals",
       {id::cmap_get_errors_CS_ERR_LIBRARY, id::cmap_dispatch_errors_CS_ERR_LIBRARY}, nullptr)

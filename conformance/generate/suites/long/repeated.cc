@@ -27,7 +27,8 @@ uint32_t ByCase(Script& s, std::initializer_list<uint32_t> counts) {
   return s.AtMost(counts.begin()[std::min<size_t>(s.plan().seed, counts.size() - 1)]);
 }
 
-uint32_t Rounds(Script& s) { return ByCase(s, {3, 300, 1100}); }
+constexpr uint32_t kMostRounds = 1100;
+uint32_t Rounds(Script& s) { return ByCase(s, {3, 300, kMostRounds}); }
 
 // A connection costs a real daemon a hundred times as much as a request.
 uint32_t RoundsOfConnections(Script& s) { return s.live() ? ByCase(s, {3, 30, 300}) : Rounds(s); }
@@ -67,6 +68,7 @@ using Round = std::vector<Step>;
 
 // Shrinking can take a step out of all rounds at once.
 void BetweenOldHandles(Script& s, uint32_t rounds, const std::function<Round(uint32_t)>& round) {
+  s.plan().watch_process = !s.live();
   MakeOldHandles(s);
   std::vector<bool> is_kept;
   for (uint32_t i = 0; i < rounds; ++i) {
@@ -75,6 +77,8 @@ void BetweenOldHandles(Script& s, uint32_t rounds, const std::function<Round(uin
     for (size_t at = 0; at < steps.size(); ++at) {
       if (is_kept[at]) s.Add(std::move(steps[at]));
     }
+    // The trace has the library's memory at each sleep.
+    if (!s.live() && rounds > kMostRounds / 2 && (i + 1) % (rounds / 4) == 0) s.Add(Sleep(0));
   }
   UseOldHandles(s);
 }
@@ -146,6 +150,16 @@ void Keys(Script& s) {
   });
 }
 
+void Requests(Script& s) {
+  BetweenOldHandles(s, Rounds(s), [&](uint32_t round) {
+    Round steps = RequestsOfEachKind(0);
+    Append(steps, {ByShortcut(Set(kNewKey, Value::String(std::string(round % 4 * 300, 'v')))),
+                   GetTyped(ValueType::kString, kNewKey), GetTyped(ValueType::kUInt8, kNewKey),
+                   Get(kNewKey, 4), Set("?", Small(1)), FdGet(), Dispatch(kDispatchAll)});
+    return steps;
+  });
+}
+
 // The events of 1,100 rounds go several times around a ring. Each round ends with a dispatch that
 // finds nothing.
 void Changes(Script& s) {
@@ -170,6 +184,7 @@ void Signals(Script& s) {
     s.Add(call);
     s.Add(Sleep(end_ns + kMillisecond));
   };
+  s.plan().watch_process = !s.live();
   s.Add(EmptyHandler(/*restart=*/false));
   s.Connect();
   s.Track(kOldKey, kTrackAll);
@@ -226,6 +241,7 @@ uint32_t EventsThatFit(const Script& s, bool by_peer) {
 void Events(Script& s) {
   const uint32_t events = ByCase(s, {3, 300, 70'000});
   const bool by_peer = EventsThatFit(s, /*by_peer=*/false) < events;
+  s.plan().watch_process = true;
   s.plan().steps =
       ChainOfEvents(by_peer ? std::min(events, EventsThatFit(s, by_peer)) : events, by_peer);
 }
@@ -272,6 +288,10 @@ void AddLongProperties(std::vector<Property>& out) {
       {id::cmap_iter_init_returns, id::cmap_iter_next_next}, &Iterators);
   add("keys", "a key is set, counted, read and deleted hundreds of times",
       {id::cmap_set_returns, id::cmap_get_value, id::cmap_delete_returns}, &Keys);
+  add("requests", "hundreds of requests of each kind leave the process and its memory as they were",
+      {id::undocumented_memory_in_use, id::undocumented_process_signals,
+       id::undocumented_process_descriptors, id::undocumented_process_settings},
+      &Requests, /*live=*/false);
   add("changes/one", "hundreds of dispatches of ONE get an event each", {id::cmap_dispatch_one},
       &Changes)
       .mode = kDispatchOne;
@@ -279,7 +299,9 @@ void AddLongProperties(std::vector<Property>& out) {
       {id::cmap_dispatch_one_nonblocking}, &Changes, /*live=*/false)
       .mode = kDispatchOneNonblocking;
   add("signals", "hundreds of signals come in one wait",
-      {id::cmap_dispatch_one, id::cmap_get_returns, id::cmap_initialize_returns}, &Signals);
+      {id::cmap_dispatch_one, id::cmap_get_returns, id::cmap_initialize_returns,
+       id::undocumented_process_signal_in_wait},
+      &Signals);
   add("events", "one connection gets 70,000 events", CallbackClauses({id::cmap_dispatch_blocking}),
       &Events, /*live=*/false);
   add("backlog", "no request loses any of up to 5,000 pending events",

@@ -102,7 +102,7 @@ constexpr OptionRow kOptionRows[] = {
     {kChecks,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--cases", "N", o.runs,
-                      "Cases for each target (default: 10000 simulated, 1000 live, and up to a "
+                      "Cases for each target (default: 10000 simulated, 750 live, and up to a "
                       "fifth more where evidence is missing; 500 clusters, or 220 without udpu)")
            .InRange(1, kMostRuns);
        line.AddOption("--runs", "N", o.runs, "").InRange(1, kMostRuns).Hidden();

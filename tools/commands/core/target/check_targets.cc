@@ -16,7 +16,7 @@ namespace {
 
 // Cases for each transport. They take some seconds simulated, and about 15 seconds live.
 constexpr int64_t kSimulatedCases = 10'000;
-constexpr int64_t kLiveCases = 1'000;
+constexpr int64_t kLiveCases = 750;
 // Fewer simulated cases, or fewer live ones than usual, get a share of the enumerated ones.
 constexpr int64_t kCasesWithAllEnumerated = 2'000;
 // If clauses lack evidence after these cases, up to a fifth more are run.

@@ -1,0 +1,116 @@
+// Runs the short plans of the other properties again, each changed in one mechanical way: with twin
+// trackers, with calls in other threads, or with a connecting thread that has ended.
+#include <algorithm>
+#include <functional>
+
+#include "conformance/generate/cases.h"
+#include "conformance/generate/faults/enumeration.h"
+#include "conformance/generate/suites/registry.h"
+
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
+namespace actors {
+namespace {
+
+using Plans = std::vector<SmallPlan>;
+
+bool IsPlain(const Plan& plan, const GenerateOptions& options) {
+  constexpr size_t kMostSteps = 100;
+  const auto is_plain = [&options](const Step* step) {
+    // A real daemon matters only for how it tells its trackers.
+    if (options.live && (step->op == Op::kService || step->after_ns)) return false;
+    return step->op != Op::kSigaction && EffectOf(step->op) != OpEffect::kOfProcess;
+  };
+  return plan.faults.empty() && plan.tasks.empty() && plan.steps.size() <= kMostSteps &&
+         std::ranges::all_of(StepsById(plan), is_plain);
+}
+
+// One case of each property, which is the same at every seed.
+std::vector<Plan> PlainPlans(GenerateOptions options) {
+  options.rehearse = {};
+  std::vector<Plan> plans;
+  for (const Property& property : AllProperties()) {
+    const bool is_same_for_daemon = property.mode != 0 && property.mode != kDispatchAll;
+    if (!property.RunsWith(options) || !property.gets_faults) continue;
+    if (options.live && is_same_for_daemon) continue;
+    Plan plan = GenerateCase(property, options, /*seed=*/1, /*index=*/0, /*count=*/1);
+    if (IsPlain(plan, options)) plans.push_back(std::move(plan));
+  }
+  return plans;
+}
+
+// The twin outlives its tracker, and takes no steps.
+Plans DoubledTrackers(const GenerateOptions& options) {
+  constexpr int32_t kTwins = (kMaxSlot + 1) / 2;
+  Plans plans;
+  for (Plan& plan : PlainPlans(options)) {
+    std::vector<Step> steps;
+    for (const Step& step : plan.steps) {
+      steps.push_back(step);
+      if (step.op != Op::kTrackAdd || step.tracker >= kTwins) continue;
+      Step& twin = steps.emplace_back(step);
+      twin.tracker += kTwins;
+      twin.on_callback.clear();
+    }
+    if (steps.size() == plan.steps.size()) continue;
+    plan.steps = std::move(steps);
+    plans.push_back({.plan = std::move(plan), .coverage = Coverage::kNone});
+  }
+  return plans;
+}
+
+// Each call that `moves` selects gets a thread, which ends before the plan goes on.
+Plans InOtherThreads(const GenerateOptions& options,
+                     const std::vector<std::function<bool(const Step&, int)>>& choices) {
+  Plans plans;
+  for (const Plan& plain : options.live ? std::vector<Plan>() : PlainPlans(options)) {
+    for (const auto& moves : choices) {
+      Plan plan = plain;
+      plan.steps.clear();
+      int calls = 0;
+      for (const Step& step : plain.steps) {
+        const bool is_call = !IsOtherStep(step) && IsLibraryCall(step.op);
+        if (!is_call || !moves(step, calls++) || plan.tasks.size() == kMaxTask) {
+          plan.steps.push_back(step);
+          continue;
+        }
+        plan.tasks.push_back({static_cast<int32_t>(plan.tasks.size()) + 1, {step}});
+        for (const Op op : {Op::kStart, Op::kJoin})
+          plan.steps.emplace_back(OfTask(op)).task = plan.tasks.back().task;
+      }
+      plans.push_back({.plan = std::move(plan), .coverage = Coverage::kNone});
+    }
+  }
+  return plans;
+}
+
+// Each call moves in one of two plans, and its neighbours stay.
+Plans MovedCalls(const GenerateOptions& options) {
+  return InOtherThreads(options, {[](const Step&, int number) { return number % 2 == 0; },
+                                  [](const Step&, int number) { return number % 2 == 1; }});
+}
+
+Plans EndedThread(const GenerateOptions& options) {
+  return InOtherThreads(options, {[](const Step& step, int) { return MakesConnection(step.op); }});
+}
+
+}  // namespace
+}  // namespace actors
+
+void AddOtherActors(std::vector<Property>& out) {
+  PropertyAdder(out, "enumerated/actors")("doubled-trackers", "each tracker has a twin",
+                                          CallbackClauses({id::cmap_track_add_several_times}),
+                                          nullptr)
+      .small_plans = &actors::DoubledTrackers;
+  const PropertyAdder add(out, "enumerated/actors", TargetNeeds::kTasks);
+  const Clauses clauses = {id::cmap_get_returns, id::cmap_dispatch_all};
+  add("moved-calls", "every other call is made by another thread", clauses, nullptr).small_plans =
+      &actors::MovedCalls;
+  add("ended-thread", "the thread that has connected ends before the other calls", clauses, nullptr)
+      .small_plans = &actors::EndedThread;
+}
+
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim

@@ -1,0 +1,221 @@
+// Tests corosync's own keys (cmap_keys(7)): what it derives from a client's changes, what it
+// refuses, and whom it admits. Each key is read before and after, because a library may cache it.
+#include <string>
+
+#include "conformance/generate/suites/registry.h"
+#include "conformance/spec/read_only_keys.h"
+
+namespace cmapsim {
+inline namespace generate {
+namespace suite {
+namespace own_keys {
+namespace {
+
+constexpr uint32_t kBuffer = 64;
+constexpr char kInUse[] = "runtime.config.totem.";
+
+void Read(Script& s, const std::string& key, ValueType type) {
+  s.Add(Get(key, kBuffer));
+  s.Add(GetTyped(type, key));
+}
+
+// Makes a change, by the client itself or by another one.
+void Make(Script& s, Step change) { s.Add(ByPeerIf(s.OneIn(2), std::move(change))); }
+
+void TrackOwn(Script& s, std::string_view prefix, std::string_view key) {
+  s.Track(prefix, kTrackAll | kTrackPrefix);
+  s.Track(key, kTrackAll);
+}
+
+// Each setting gets a value that corosync accepts, then 0 or another value, and is deleted.
+void Settings(Script& s) {
+  const auto number = [&s](uint32_t least) {
+    return Value::Integer(ValueType::kUInt32, least + s.Below(least / 4 + 1));
+  };
+  const std::pair<std::string, Value> settings[] = {
+      {"token", number(4000)},
+      {"token_retransmits_before_loss_const", number(6)},
+      {"token_retransmit", number(500)},
+      {"hold", number(200)},
+      {"consensus", number(5000)},
+      {"token_warning", number(50)},
+      {"max_network_delay", number(60)},
+      {"window_size", number(70)},
+      {"max_messages", number(20)},
+      {"miss_count_const", number(7)},
+      {"knet_pmtud_interval", number(40)},
+      {"knet_mtu", number(1200)},
+      {"join", number(80)},
+      {"merge", number(300)},
+      {"downcheck", number(1500)},
+      {"fail_recv_const", number(3000)},
+      {"seqno_unchanged_const", number(100)},
+      {"send_join", number(10)},
+      {"heartbeat_failures_allowed", number(3)},
+      {"knet_compression_threshold", number(130)},
+      {"knet_compression_level", Value::Integer(ValueType::kInt32, 2)},
+      {"knet_compression_model", Value::String("zlib")},
+      {"block_unlisted_ips", Value::String("no")},
+      {"cancel_token_hold_on_retransmit", Value::String("yes")}};
+  constexpr size_t kRelated = 5;  // some of the first ones are computed from the others
+  s.Connect();
+  for (const auto& [name, value] : settings) {
+    s.Add(Get("totem." + name, kBuffer));
+    s.Add(Get(kInUse + name, kBuffer));
+  }
+  TrackOwn(s, "runtime.config.", kInUse + settings[0].first);
+  for (size_t i = 0; i < std::size(settings); ++i) {
+    const auto& [name, value] = settings[i];
+    const std::string key = "totem." + name;
+    const bool is_number = value.type == ValueType::kUInt32;
+    std::vector<Step> changes = {Set(key, value), Delete(key)};
+    if (is_number) {
+      changes.insert(changes.begin() + 1, {OnKey(Op::kInc, key), Set(key, number(0)), changes[0]});
+    }
+    for (Step& change : changes) {
+      Make(s, std::move(change));
+      Read(s, kInUse + name, value.type);
+      for (size_t other = 0; i < kRelated && other < kRelated; ++other)
+        s.Add(Get(kInUse + settings[other].first, kBuffer));
+    }
+    s.Add(Dispatch(kDispatchAll));
+  }
+}
+
+void Version(Script& s) {
+  constexpr char kKey[] = "totem.config_version";
+  const auto read = [&s] {
+    s.Add(Sleep(kSecond));
+    for (const char* key : {"runtime.services.cmap.0.tx", "runtime.services.cmap.0.rx",
+                            "runtime.members.1.config_version"}) {
+      Read(s, key, ValueType::kUInt64);
+    }
+    s.Add(Dispatch(kDispatchAll));
+  };
+  s.Connect();
+  s.Add(Get(kKey, kBuffer));
+  read();
+  TrackOwn(s, "runtime.", "runtime.services.cmap.0.rx");
+  const Value version = Value::Integer(ValueType::kUInt64, (uint64_t{1} << 32) + s.Below(100));
+  for (const Step& change : {Set(kKey, version), OnKey(Op::kInc, kKey), OnKey(Op::kDec, kKey),
+                             Set(kKey, Value::Integer(ValueType::kUInt64, 2)), Delete(kKey)}) {
+    Make(s, change);
+    read();
+  }
+}
+
+// The keys that begin or continue a read-only name are ordinary ones.
+void Access(Script& s) {
+  s.Connect();
+  for (const std::string_view name : kAlwaysReadOnly) {
+    const bool is_prefix = name.ends_with('.');
+    const std::string key = std::string(name) + (is_prefix ? "new" : "");
+    for (const Step& change : {Set(key, Small(1)), OnKey(Op::kInc, key), Delete(key)})
+      s.Add(change);
+    const std::string near = std::string(name.substr(0, name.size() - (is_prefix ? 1 : 0))) + "_x";
+    if (near.starts_with("runtime.")) continue;
+    for (const Step& step : {Get(near, kBuffer), Set(near, Small(1)), Get(near, kBuffer)})
+      s.Add(step);
+  }
+}
+
+// Only the simulated service changes such keys at will, as a reload or another node would.
+void ChangedByService(Script& s) {
+  s.Connect();
+  for (const std::string key :
+       {"nodelist.local_node_pos", "nodelist.node.0.nodeid", "nodelist.node.0.name",
+        "nodelist.node.1.ring0_addr", "totem.cluster_name", "totem.transport", "totem.nodeid",
+        "runtime.members.1.status", "runtime.votequorum.this_node_id", "runtime.services.cpg.0.tx",
+        "runtime.config.totem.token", "quorum.provider", "logging.to_stderr", "system.sched_rr",
+        "internal_configuration.service.0.name", "config.reload_in_progress", "uidgid.config.uid.1",
+        "resources.watchdog_device"}) {
+    s.Track(key, kTrackAll);
+    for (const auto& value : std::initializer_list<std::optional<Value>>{
+             Value::Integer(ValueType::kUInt32, 7), Value::Integer(ValueType::kUInt32, 8),
+             std::nullopt, Value::String("first"), Value::String("the second")}) {
+      s.Add(ChangeStep(key, value, std::nullopt));
+      Read(s, key, value ? value->type : ValueType::kUInt32);
+      s.Iterate(0, key, 2);
+    }
+    s.Add(Dispatch(kDispatchAll));
+  }
+}
+
+void Gather(Script& s) {
+  const Step read = Get("stats.srp.gather_entered", kBuffer, 1);
+  s.Connect();
+  s.ConnectTo(kStatsMap, 1);
+  s.Add(read);
+  for (int i = 0; i < 2; ++i) {
+    Make(s, Set("runtime.force_gather", Value::String("yes")));
+    s.Add(Sleep(kSecond));
+    s.Add(read);
+  }
+}
+
+// After each change of a key, the user tries to connect, and so do others with similar ids.
+void Users(Script& s) {
+  constexpr uint32_t kIds[] = {500, 66'000, 3'000'000'000};
+  const uint32_t user = kIds[s.plan().seed % std::size(kIds)];
+  const uint32_t group = user + 1;
+  const auto key_of = [](const char* kind, uint32_t number) {
+    return "uidgid." + std::string(kind) + "." + std::to_string(number);
+  };
+  const auto connect = [&](uint32_t as_user, uint32_t as_group, bool is_admitted) {
+    s.Add(Get(key_of("uid", as_user), kBuffer));
+    s.Add(Get(key_of("gid", as_group), kBuffer));
+    Step& step = s.Add(Initialize(1));
+    step.user = as_user;
+    step.group = as_group;
+    if (is_admitted) s.Add(Get("test.a", kBuffer, 1));
+    if (is_admitted) s.Add(Finalize(1));
+  };
+  s.Connect();
+  connect(user, group, false);
+  for (const std::string& key : {key_of("uid", user), key_of("gid", group)}) {
+    for (const Step& shuts_out : {Delete(key), Set(key, Small(0))}) {
+      Make(s, Set(key, Small(1)));
+      connect(user, group, true);
+      if (shuts_out.op == Op::kDelete) {
+        connect(group, user, false);
+        connect(user / 10, user / 10, false);
+        connect(user, group, true);
+      }
+      Make(s, shuts_out);
+      connect(user, group, false);
+    }
+  }
+  connect(user, 0, true);
+}
+
+}  // namespace
+}  // namespace own_keys
+
+void AddOwnKeyProperties(std::vector<Property>& out) {
+  const PropertyAdder adder(out, "own-keys", TargetNeeds::kVirtualClock);
+  const auto add = [&adder](std::string_view name, std::string_view sentence, Clauses clauses,
+                            void (*write)(Script&), Services services, int64_t table) {
+    Property& property =
+        adder(name, sentence, std::move(clauses), write, services != Services::kAll);
+    property.services = services;
+    property.table = table;
+    property.gets_faults = false;
+  };
+  add("settings", "each setting of totem appears below runtime.config",
+      {id::cmap_keys_runtime_config}, &own_keys::Settings, Services::kWithOwnKeys, 3);
+  add("version", "a new version of the configuration is sent, counted and noted",
+      {id::cmap_keys_runtime_services, id::cmap_keys_runtime_config_version}, &own_keys::Version,
+      Services::kWithOwnKeys, 3);
+  add("read-only", "clients cannot change corosync's read-only keys, but those beside them",
+      {id::cmap_set_returns}, &own_keys::Access, Services::kWithOwnKeys, 1);
+  add("changed", "a client sees each change that the daemon makes to its own keys",
+      {id::cmap_get_value}, &own_keys::ChangedByService, Services::kAll, 1);
+  add("force-gather", "a client makes the daemon gather its cluster",
+      {id::cmap_keys_runtime_force_gather}, &own_keys::Gather, Services::kCorosync, 3);
+  add("users", "a key admits a user or a group, and its removal shuts them out",
+      {id::cmap_keys_uidgid}, &own_keys::Users, Services::kCorosync, 3);
+}
+
+}  // namespace suite
+}  // namespace generate
+}  // namespace cmapsim
