@@ -16,6 +16,10 @@
 //   skips_after_deletion     lets an iterator skip a key after the one that it stands on is deleted
 //   frees_statistics         frees a statistic of a connection even if an iterator stands on it
 //   awaits_handshake         serves nobody until a new client has sent its first bytes
+//   admits_for_ever          keeps a key that admits a user, when a client deletes it
+//   tells_first_of_twins     drops the event of a statistic if it has just sent the same one
+//   queues_8192              sends only so many events from the queue of a connection
+//   aborts_at_queue          aborts when it first sends an event from its queue
 //
 // With event_after_reply it is right: a timer sends each event a millisecond later.
 // So it is with knows_uptime, which ends it unless its clock shows a world's first minutes.
@@ -82,6 +86,7 @@ void Store(std::string& bytes, size_t at, Number number) {
 struct Client {
   time_t last_request = 0;
   bool drops_queue = false;  // until corosync's queue for it is empty
+  int sent_from_queue = 0;
 };
 
 Client& ClientOf(qb_ipcs_connection_t* c) {
@@ -194,6 +199,11 @@ extern "C" ssize_t qb_ipcs_event_sendv(qb_ipcs_connection_t* c, const iovec* iov
     return std::ssize(event);
   }
   if (Defect() == "untrack_drops_queue") ClientOf(c).drops_queue = false;
+  if (Defect() == "tells_first_of_twins" && event.compare(kEventKeyAt, 6, "stats.") == 0) {
+    static std::string last;
+    const std::string what = event.c_str() + kEventKeyAt + event.substr(kEventKindAt, 1);
+    if (std::exchange(last, what) == what) return std::ssize(event);
+  }
   const iovec whole = {event.data(), event.size()};
   return genuine(c, &whole, 1);
 }
@@ -201,8 +211,13 @@ extern "C" ssize_t qb_ipcs_event_sendv(qb_ipcs_connection_t* c, const iovec* iov
 // It sends an event from its queue by this one.
 extern "C" ssize_t qb_ipcs_event_send(qb_ipcs_connection_t* c, const void* data, size_t size) {
   GENUINE(qb_ipcs_event_send);
-  const bool drops = Defect() == "drops_queue" || ClientOf(c).drops_queue;
-  return drops ? static_cast<ssize_t>(size) : genuine(c, data, size);
+  if (Defect() == "aborts_at_queue") abort();
+  Client& client = ClientOf(c);
+  const bool drops = Defect() == "drops_queue" || client.drops_queue ||
+                     (Defect() == "queues_8192" && client.sent_from_queue == 8192);
+  const ssize_t sent = drops ? static_cast<ssize_t>(size) : genuine(c, data, size);
+  client.sent_from_queue += !drops && sent > 0 ? 1 : 0;
+  return sent;
 }
 
 extern "C" int32_t qb_hdb_handle_get(qb_hdb* hdb, qb_handle_t handle_in, void** instance) {
@@ -230,6 +245,7 @@ extern "C" void qb_map_iter_free(qb_map_iter_t* i) {
 
 extern "C" int32_t qb_map_rm(qb_map_t* map, const char* key) {
   GENUINE(qb_map_rm);
+  if (Defect() == "admits_for_ever" && std::string_view(key).starts_with("uidgid.")) return 1;
   for (auto& [iterator, position] : g_positions) {
     if (position != key) continue;
     position.clear();

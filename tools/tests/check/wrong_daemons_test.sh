@@ -72,6 +72,27 @@ check 1 frees_statistics cmap_iter_finalize.returns 500
 says 'by enumerated/iteration-of-statistics'
 check 1 awaits_handshake cmap_initialize.returns 1000
 says 'by enumerated/silent-client'
+check 1 queues_8192 cmap_dispatch.blocking 1000
+says 'by enumerated/backlog'
+check 1 tells_first_of_twins cmap_keys.stats.tracked_key 1000
+says 'by enumerated/actors/doubled-trackers'
+
+# --- corosync's own keys
+check 1 admits_for_ever cmap_keys.uidgid 3
+prints 'expected CS_ERR_ACCESS, got CS_OK'
+
+# --- A program that takes no events fills the daemon's own queue, unless a fault needs the shim's.
+{
+  printf 'cmapsim: 1\nsteps:\n  - {op: signal, signal: SIGSTOP, after: 1s}\n'
+  printf '  - {op: set, by: peer, after: 2s, key: test.a, value: uint32:%d}\n' {1..400}
+  printf '  - {op: signal, signal: %s}\n' 'SIGCONT, after: 3s' 'SIGTERM, after: 9s'
+} >"$work/full.yaml"
+daemon aborts_at_queue
+full=(run --corosync="$work/corosync" --plan="$work/full.yaml")
+call 1 "${full[@]}" -- corosync-cmapctl -t test.
+says SIGABRT
+echo 'faults: [{fault: service.event.delay, nth: 1, delay: 1ms}]' >>"$work/full.yaml"
+call 143 "${full[@]}" -- corosync-cmapctl -t test.
 
 # --- The genuine daemon waits for the byte that announces a request, and never sends the reply.
 cat >"$work/blocked.yaml" <<'PLAN'
