@@ -12,6 +12,7 @@
 
 #include "conformance/cluster/judge/sanitizer_lines.h"
 #include "conformance/cluster/judge/verdicts.h"
+#include "conformance/cluster/text/cluster_files.h"
 #include "sim/cluster/trace/corosync_log.h"
 #include "sim/cluster/trace/pacemaker_log.h"
 #include "sim/core/text.h"
@@ -67,7 +68,8 @@ std::string PlaceOfComplaint(const ClusterCase& judged, std::string_view file,
   }
   // The daemon's file begins with the lines of the user's own file.
   if (place.empty() && line != 0 && line <= judged.own_lines) {
-    return judged.plan.configuration + ":" + std::to_string(line) + ": ";
+    return NameOfClusterFile(judged.plan.configuration, ClusterFileKind::kConfiguration) + ":" +
+           std::to_string(line) + ": ";
   }
   return place;
 }

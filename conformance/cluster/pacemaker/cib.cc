@@ -48,8 +48,7 @@ void UseOlderNames(XmlElement& properties) {
 
 class CibReader {
  public:
-  CibReader(Cib& cib, const std::string& file)
-      : cib_(cib), file_(file), configuration_(*cib.root.Child("configuration")) {}
+  explicit CibReader(Cib& cib) : cib_(cib), configuration_(*cib.root.Child("configuration")) {}
 
   ErrorOr<void> Read() {
     if (const XmlElement* const nodes = configuration_.Child("nodes")) {
@@ -69,7 +68,7 @@ class CibReader {
 
  private:
   [[nodiscard]] auto Refusal(const XmlElement& element, const std::string& text) const {
-    return Error(fmt::format("{}:{}: {}", file_, element.line, text));
+    return Error(fmt::format("{}:{}: {}", cib_.file, element.line, text));
   }
   [[nodiscard]] std::string InSection(std::string_view section, std::string_view kind,
                                       std::string_view name) const {
@@ -158,7 +157,6 @@ class CibReader {
   }
 
   Cib& cib_;
-  const std::string& file_;
   const XmlElement& configuration_;
   std::vector<const XmlElement*> path_;  // from the outermost clone or group to the primitive
 };
@@ -178,7 +176,7 @@ ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file) {
   if (const std::string advice = root ? "" : AdviceOnShownCib(text); !advice.empty())
     return Error(file + ": " + advice);
   if (!root) return Error(root.error() + std::string(kRightForm));
-  Cib cib = {std::move(*root)};
+  Cib cib = {.root = std::move(*root), .file = file};
   // `pcs cluster cib --config` writes only this section.
   if (cib.root.name == "configuration") cib.root = {"cib", {}, {cib.root}};
   if (cib.root.name != "cib" || cib.root.Child("configuration") == nullptr) {
@@ -200,7 +198,7 @@ ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file) {
     return Error(
         file +
         ": its <rsc_expression>s times its primitives are more than 100000, which is the limit");
-  return CibReader(cib, file).Read().map([&] { return std::move(cib); });
+  return CibReader(cib).Read().map([&] { return std::move(cib); });
 }
 
 std::string NewerNameOf(const std::string& property) {
@@ -223,7 +221,7 @@ void AddNewerNames(XmlElement& root) {
 
 ErrorOr<Cib> ReadCib(const std::string& path) {
   return ReadClusterFile(path, ClusterFileKind::kCib).and_then([&](const auto& text) {
-    return ParseCib(text, path);
+    return ParseCib(text, NameOfClusterFile(path, ClusterFileKind::kCib));
   });
 }
 

@@ -26,6 +26,7 @@ struct Cib {
   XmlElement root;             // as `as_written`, but with its references resolved
   XmlElement as_written = {};  // without its status, and with the older names of its properties
   XmlElement status = {};      // keeps only the operations with a hard error
+  std::string file = {};       // its name, for messages with a line
   std::vector<PlannedResource> resources = {};
   std::vector<CibNode> nodes = {};
   bool denies_sbd = false;  // pacemaker has written have-watchdog=false, so it has found no sbd

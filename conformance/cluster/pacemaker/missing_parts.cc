@@ -68,15 +68,14 @@ void AddPermanentScores(const ClusterPlan& plan, const Cib& cib, const PlannedRe
         missing.notes.push_back(fmt::format(
             "{}:{}: {} has the promotion score {}={}, {}but the stand-in of {} sets its own; a "
             "plan can set `scores`",
-            plan.cib, pair->line, plan.NameOf(node), pair->Get("name"), pair->Get("value"),
+            cib.file, pair->line, plan.NameOf(node), pair->Get("name"), pair->Get("value"),
             forbids ? "which forbids a promotion there, " : "", resource.id));
       }
     }
   }
 }
 
-void AddUnfencedDlm(const ClusterPlan& plan, const Cib& cib, const PlannedResource& resource,
-                    MissingParts& missing) {
+void AddUnfencedDlm(const Cib& cib, const PlannedResource& resource, MissingParts& missing) {
   const auto sections = cib.root.All("crm_config");
   const std::string enabled =
       sections.empty() ? "" : ValueInSets(*sections[0], "cluster_property_set", "stonith-enabled");
@@ -88,12 +87,19 @@ void AddUnfencedDlm(const ClusterPlan& plan, const Cib& cib, const PlannedResour
   missing.notes.push_back(fmt::format(
       "{}:{}: with stonith-enabled=false, {}, but the stand-in of {} goes on, so the rows are "
       "wrong for all resources that need the DLM",
-      plan.cib, primitive.line,
+      cib.file, primitive.line,
       starts ? "the real DLM blocks when a node is lost" : "the real DLM does not start",
       resource.id));
 }
 
 }  // namespace
+
+std::vector<CibNode> StaleNodesOf(const ClusterPlan& plan, const Cib& cib) {
+  std::vector<CibNode> stale = cib.nodes;
+  for (const std::string& name : plan.NamesOf(plan.members()))
+    std::erase_if(stale, [&](auto& node) { return LowerCase(node.name) == LowerCase(name); });
+  return stale;
+}
 
 MissingParts MissingPartsOf(const ClusterPlan& plan, const Cib& cib) {
   MissingParts missing;
@@ -102,7 +108,7 @@ MissingParts MissingPartsOf(const ClusterPlan& plan, const Cib& cib) {
   for (const PlannedResource& resource : plan.resources) {
     if (resource.is_real || !resource.is_enabled) continue;
     if (resource.is_promotable) AddPermanentScores(plan, cib, resource, missing);
-    if (resource.agent == "ocf:pacemaker:controld") AddUnfencedDlm(plan, cib, resource, missing);
+    if (resource.agent == "ocf:pacemaker:controld") AddUnfencedDlm(cib, resource, missing);
   }
   if (cib.denies_sbd && !plan.sbd.empty()) {
     missing.notes.push_back(

@@ -21,6 +21,9 @@ struct MissingParts {
   std::vector<std::string> notes = {};          // one for each difference, with its place
 };
 
+// The nodes of the CIB that corosync does not have.
+[[nodiscard]] std::vector<CibNode> StaleNodesOf(const ClusterPlan& plan, const Cib& cib);
+
 [[nodiscard]] MissingParts MissingPartsOf(const ClusterPlan& plan, const Cib& cib);
 
 }  // namespace cluster

@@ -143,13 +143,13 @@ std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib) {
       notes.push_back(fmt::format(
           "{}:{}: a rule reads the node attribute {}, which keeps its value from the status; if an "
           "agent changes it, the rows in which its resource moves may be wrong",
-          plan.cib, line, name));
+          cib.file, line, name));
     }
     if (set.contains(name)) continue;
     notes.push_back(fmt::format(
         "{}:{}: a rule reads the node attribute {}, which no stand-in and no file sets, so the "
         "rows in which its resource moves may be wrong; a plan can set it in `attributes`",
-        plan.cib, line, name));
+        cib.file, line, name));
   }
   return notes;
 }

@@ -163,10 +163,16 @@ class StackReader {
   // corosync 2 could find its peers by multicast.
   [[noreturn]] void RefuseWithoutNodelist() const {
     const auto found = std::ranges::find(settings_, "totem.interface.mcastaddr", &Setting::key);
+    const std::string name =
+        NameOfClusterFile(plan_.configuration, ClusterFileKind::kConfiguration);
     Fail(map_.Needed("configuration"),
-         plan_.configuration + ":" + std::to_string(found == settings_.end() ? 1 : found->line) +
+         name + ":" + std::to_string(found == settings_.end() ? 1 : found->line) +
              ": has no nodelist, since corosync 2 found its nodes by multicast; add one with the "
-             "name, nodeid and ring0_addr of each node");
+             "name, nodeid and ring0_addr of each node" +
+             (name == plan_.configuration
+                  ? ""
+                  : "; a changed corosync.conf that you name beside the archive takes the place "
+                    "of this one"));
   }
 
   [[nodiscard]] bool IsStartedByPrograms(std::string_view daemon) const {
@@ -209,7 +215,7 @@ class StackReader {
       return std::ranges::count(plan_.nodes, one.name, &PlannedNode::name) != 0;
     };
     if (cib_->nodes.empty() || std::ranges::any_of(cib_->nodes, is_planned)) return;
-    Fail(node, plan_.cib + ":" + std::to_string(cib_->nodes[0].line) + ": has the node " +
+    Fail(node, cib_->file + ":" + std::to_string(cib_->nodes[0].line) + ": has the node " +
                    Quoted(cib_->nodes[0].name) + ", and corosync has " +
                    Quoted(plan_.nodes[0].name) + "; expected the same names in both");
   }
@@ -229,6 +235,7 @@ class StackReader {
     auto text = ReadClusterFile(path, ClusterFileKind::kSbd);
     if (!text) Fail(node, text.error());
     if (text->find('\n') == text->npos) std::ranges::replace(*text, '\r', '\n');
+    const std::string file = NameOfClusterFile(path, ClusterFileKind::kSbd);
     std::string_view lines = *text;
     if (lines.starts_with("\xef\xbb\xbf")) lines.remove_prefix(3);
     for (int number = 1; !lines.empty(); ++number) {
@@ -240,9 +247,9 @@ class StackReader {
       std::string_view line = whole;
       if (line.starts_with("export ")) line = Trimmed(line.substr(line.find(' ')));
       if (line.find('=') == line.npos || std::isupper(static_cast<unsigned char>(line[0])) == 0)
-        Fail(node, path + ":" + std::to_string(number) + ": expected SBD_NAME=VALUE");
+        Fail(node, file + ":" + std::to_string(number) + ": expected SBD_NAME=VALUE");
       const std::string name(Trimmed(TakeTo(line, "=")));
-      CheckSbdVariable(path + ":" + std::to_string(number) + ": ", name);
+      CheckSbdVariable(file + ":" + std::to_string(number) + ": ", name);
       if (!name.starts_with("SBD_")) continue;
       line = Trimmed(line);
       const bool is_quoted = line.starts_with('"') || line.starts_with('\'');

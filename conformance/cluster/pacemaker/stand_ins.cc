@@ -9,6 +9,7 @@
 #include <set>
 #include <utility>
 
+#include "conformance/cluster/pacemaker/missing_parts.h"
 #include "conformance/cluster/pacemaker/node_attributes.h"
 #include "conformance/search/lists.h"
 #include "sim/cluster/plan/stand_in_rows.h"
@@ -304,7 +305,7 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
     notes.push_back(
         fmt::format("{}:{}: {} has no pcmk_host_list, so here it can fence each node; a real "
                     "device for one machine would fence that one in place of any other",
-                    plan.cib, element.line, device->id));
+                    cib.file, element.line, device->id));
   });
   std::vector<std::string> assumed;
   for (const PlannedResource& resource : plan.resources) {
@@ -331,14 +332,13 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
     notes.push_back(
         fmt::format("{}:{}: a rule depends on which node is the DC, and yours may be another; a "
                     "plan can choose it with `first`",
-                    plan.cib, rules[0]->line));
+                    cib.file, rules[0]->line));
   }
   const XmlElement* const alerts = cib.root.Child("configuration")->Child("alerts");
   if (alerts != nullptr && !alerts->children.empty()) notes.emplace_back("the alerts are left out");
-  for (const CibNode& node : cib.nodes) {
-    if (std::ranges::count(plan.nodes, node.name, &PlannedNode::name) != 0) continue;
+  for (const CibNode& node : StaleNodesOf(plan, cib)) {
     notes.push_back(fmt::format("{}:{}: corosync has no node {}, so pacemaker treats it as lost",
-                                plan.cib, node.line, node.name));
+                                cib.file, node.line, node.name));
   }
   return notes;
 }

@@ -112,7 +112,7 @@ std::optional<Actions> FirstTransition(XmlElement root, const ClusterPlan& plan,
 
 }  // namespace
 
-std::vector<std::string> NotesOnProperties(const Cib& cib, const std::string& file) {
+std::vector<std::string> NotesOnProperties(const Cib& cib) {
   std::vector<const XmlElement*> pairs;
   for (const XmlElement* const set : cib.root.All("cluster_property_set")) {
     for (const XmlElement* const pair : set->All("nvpair")) {
@@ -126,7 +126,7 @@ std::vector<std::string> NotesOnProperties(const Cib& cib, const std::string& fi
     const std::string name = pair->Get("name");
     auto parameters = known.All("parameter", "name", name);
     if (parameters.empty()) parameters = known.All("parameter", "name", NewerNameOf(name));
-    const std::string place = fmt::format("{}:{}: this pacemaker ignores ", file, pair->line);
+    const std::string place = fmt::format("{}:{}: this pacemaker ignores ", cib.file, pair->line);
     if (parameters.empty()) {
       // Agents keep values of their own among the properties, with underscores in their names.
       std::string dashed = name;

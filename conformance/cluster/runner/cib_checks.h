@@ -11,7 +11,7 @@ namespace cmapsim {
 inline namespace cluster {
 
 // Notes on each property, and each of its values, that this pacemaker ignores.
-[[nodiscard]] std::vector<std::string> NotesOnProperties(const Cib& cib, const std::string& file);
+[[nodiscard]] std::vector<std::string> NotesOnProperties(const Cib& cib);
 
 // Notes on the resources that crm_simulate treats differently in `rewritten`, the CIB with
 // cmapsim's agents, than in `cib`, if all nodes are online and have run nothing yet.

@@ -192,11 +192,10 @@ ErrorOr<std::vector<std::string>> CheckStack(const ClusterPlan& plan) {
   if (!cib) return Error(cib.error());
   const std::string schema = SchemaFor(*cib);
   const std::string rewritten = WithStandIns(*cib, plan, schema, {}).text;
-  if (auto fits = CheckSchema(rewritten, schema, plan.cib); !fits) return Error(fits.error());
+  if (auto fits = CheckSchema(rewritten, schema, cib->file); !fits) return Error(fits.error());
   std::vector<std::string> notes = NotesOnStandIns(*cib, plan);
-  for (const auto& more :
-       {MissingPartsOf(plan, *cib).notes, NotesOnAttributes(plan, *cib),
-        NotesOnProperties(*cib, plan.cib), NotesOnRewriting(plan, *cib, rewritten)})
+  for (const auto& more : {MissingPartsOf(plan, *cib).notes, NotesOnAttributes(plan, *cib),
+                           NotesOnProperties(*cib), NotesOnRewriting(plan, *cib, rewritten)})
     notes.insert(notes.end(), more.begin(), more.end());
   if (cib->needs_sbd && plan.sbd.empty() && !plan.refuses_sbd)
     notes.emplace_back(

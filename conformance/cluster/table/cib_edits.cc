@@ -262,6 +262,13 @@ void CibEdits::RemoveConstraint(const std::string& id) {
   AddCommands("pcs constraint delete " + ShellWord(id), "crm configure delete " + ShellWord(id));
 }
 
+void CibEdits::RemoveNode(const std::string& name) {
+  root_.ForEach([&](XmlElement& parent) {
+    std::erase_if(parent.children, [&](const XmlElement& one) { return one.Get("uname") == name; });
+  });
+  AddCommands("pcs cluster node clear " + ShellWord(name), "crm node delete " + ShellWord(name));
+}
+
 void CibEdits::AddMonitor(const std::string& resource, std::string role, int seconds) {
   const std::string older = role.empty() ? "" : IsPromotedRole(role) ? "Master" : "Slave";
   if (HasOlderPacemaker(root_)) role = older;

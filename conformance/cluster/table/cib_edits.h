@@ -28,6 +28,7 @@ class CibEdits {
   // `name`: the property's older name, if pacemaker 3 has renamed it.
   void SetProperty(const std::string& name, const std::string& value);
   void RemoveConstraint(const std::string& id);
+  void RemoveNode(const std::string& name);
   // `role`: "Promoted", "Unpromoted" or empty.
   void AddMonitor(const std::string& resource, std::string role, int seconds);
   // Returns the new device's id, which begins with `name`.

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <bit>
-#include <filesystem>
 #include <map>
 #include <set>
 
@@ -12,6 +11,7 @@
 #include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/pacemaker/fencings.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
+#include "conformance/cluster/text/cluster_files.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/versions.h"
 #include "sim/cluster/plan/services.h"
@@ -44,16 +44,18 @@ struct RunEvidence {
   }
   [[nodiscard]] int members() const { return std::popcount(plan.members()); }
   [[nodiscard]] std::string Place(const XmlElement& element) const {
-    return fmt::format("{}:{}: ", FileName(files.plan.cib, "the CIB"), element.line);
+    return fmt::format("{}:{}: ", FileName(files.plan.cib, ClusterFileKind::kCib), element.line);
   }
   [[nodiscard]] std::string PlaceOfProperty(std::string_view name) const {
     return Place(*files.cib.All("nvpair", "name", name).at(0));
   }
-  [[nodiscard]] static std::string FileName(const std::string& path, const char* otherwise) {
-    return path.empty() ? otherwise : std::filesystem::path(path).filename().string();
+  // Without the directories that lead to the path.
+  [[nodiscard]] static std::string FileName(const std::string& path, ClusterFileKind kind) {
+    return NameOfClusterFile(path, kind).substr(path.rfind('/') + 1);
   }
   [[nodiscard]] std::string configuration() const {
-    return FileName(files.plan.configuration, "corosync.conf");
+    const std::string& path = files.plan.configuration;
+    return path.empty() ? "corosync.conf" : FileName(path, ClusterFileKind::kConfiguration);
   }
 };
 
@@ -294,6 +296,21 @@ std::vector<std::string> StrangersOf(const FenceDevice& device, const ClusterPla
   return names;
 }
 
+// pacemaker starts nothing until it has fenced each node of the CIB that it has never seen. So a
+// remedy that makes fencing work removes those that corosync lacks. Returns the end of its cause.
+std::string RemoveStaleNodes(const RunEvidence& run, Changes& changes) {
+  if (run.files.TurnsOff("startup-fencing")) return {};
+  std::string names;
+  for (const CibNode& node : run.files.stale_nodes) {
+    changes.cib.RemoveNode(node.name);
+    AddListed(names, node.name, " and ");
+  }
+  if (names.empty()) return {};
+  return "; also remove " + names +
+         " from the CIB, because corosync has no such node, and pacemaker would wait for its "
+         "fencing";
+}
+
 std::string NoFencing(const RunEvidence& run, Changes& changes) {
   const bool is_off = run.files.TurnsOff("stonith-enabled");
   const bool has_other_means =
@@ -311,6 +328,7 @@ std::string NoFencing(const RunEvidence& run, Changes& changes) {
                          : !has_strangers && ((run.fencings.failed & lacking) != 0 ||
                                               (lacking == run.plan.members() && !run.down.empty()));
   if (!shows) return {};
+  const std::string stale = RemoveStaleNodes(run, changes);
   const std::string delay = run.plan.NameOf(0) + ":" + std::string(kRaceDelay);
   const bool may_race = lacking == run.plan.members() && run.members() == 2;
   if (lacking != 0) {
@@ -321,9 +339,9 @@ std::string NoFencing(const RunEvidence& run, Changes& changes) {
   const std::string no_device = "no device fences " + run.trace.NamesOf(lacking) +
                                 "; a power switch is one example" +
                                 (may_race ? VersionForDelayByNode(run) : "");
-  if (!is_off) return run.Place(*run.files.cib.All("resources").at(0)) + no_device;
+  if (!is_off) return run.Place(*run.files.cib.All("resources").at(0)) + no_device + stale;
   return run.PlaceOfProperty("stonith-enabled") + "fencing is switched off" +
-         (lacking == 0 ? "" : ", and " + no_device);
+         (lacking == 0 ? "" : ", and " + no_device) + stale;
 }
 
 std::string HostList(const RunEvidence& run, Changes& changes) {
@@ -354,7 +372,8 @@ std::string HostList(const RunEvidence& run, Changes& changes) {
                           parameter, device.id(), fmt::join(strangers, " and ")),
               "; ");
   }
-  return cause.empty() ? cause : cause + "; the node that is meant is a guess";
+  if (cause.empty()) return {};
+  return cause + "; the node that is meant is a guess" + RemoveStaleNodes(run, changes);
 }
 
 std::string LeftoverBan(const RunEvidence& run, Changes& changes) {
@@ -614,7 +633,7 @@ constexpr RemedyRow kRemedyRows[] = {
      SecondLink},
     {"remedy.no-fencing", "resource.once,fencing.fails", "a resource twice or nowhere",
      "stonith-enabled is false, or no device fences a node. A resource then runs twice, or does "
-     "not fail over.",
+     "not fail over. A node of the CIB that corosync lacks must go, or it has to be fenced first.",
      NoFencing},
     {"remedy.host-list", "fencing.fails", "failed fencing",
      "pcmk_host_list or pcmk_host_map names no node of the cluster. Both take the names that "

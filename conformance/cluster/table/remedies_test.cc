@@ -50,6 +50,20 @@ TEST(Remedies, LetTheNodeWithTheResourcesWinARace) {
   EXPECT_EQ(Advice(files, {Fences(0), Found("fencing.all-off")}), "");
 }
 
+TEST(Remedies, RemoveStaleNodesBeforeFencingBegins) {
+  const auto advice = [](const std::string& pairs) {
+    std::string cib = CibWithProperties(Pair("stonith-enabled", "false") + pairs, Boards());
+    cib.insert(cib.find("<resources>"),
+               "<nodes><node uname='node1'/><node uname='a'/><node uname='B'/></nodes>");
+    return Advice(FilesWith(kPairOfNodes, cib), {Found("resource.once/running")});
+  };
+  EXPECT_EQ(
+      advice(""),
+      "remedy.no-fencing\npcs cluster node clear node1\npcs property set stonith-enabled=true");
+  EXPECT_EQ(advice(Pair("startup-fencing", "false")),
+            "remedy.no-fencing\npcs property set stonith-enabled=true");
+}
+
 TEST(Remedies, BlameNoRaceForNodesThatFenceEachOtherInTurn) {
   const UserFiles files = FilesWith(kPairOfNodes, CibWith(Boards() + Monitored("vip")));
   EXPECT_EQ(Advice(files, {Fences(0), At(70, 1, ev::Start()), Fences(1), Found("fencing.all-off")}),

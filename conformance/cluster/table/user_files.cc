@@ -68,9 +68,10 @@ ErrorOr<UserFiles> ReadUserFiles(const ClusterPlan& plan, const std::string& con
   files.is_proxmox = plan.cib.empty() && plan.sbd.empty() && LooksLikeProxmox(file);
   if (plan.cib.empty()) return files;
   const auto text = ReadClusterFile(plan.cib, ClusterFileKind::kCib);
-  auto cib = text.and_then([&](const std::string& all) { return ParseCib(all, plan.cib); });
+  auto cib = ReadCib(plan.cib);
   if (!cib) return Error(cib.error());
   files.missing = MissingPartsOf(plan, *cib);
+  files.stale_nodes = StaleNodesOf(plan, *cib);
   files.cib = std::move(cib->root);
   files.written_cib = ParseXml(*text, plan.cib).value_or(XmlElement());
   DropHistory(files.written_cib);  // each diagnosis copies it

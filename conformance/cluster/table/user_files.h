@@ -35,6 +35,7 @@ struct UserFiles {
   XmlElement cib = {};                               // an unnamed element if the plan has no CIB
   XmlElement written_cib = {};                       // with its own names, templates and references
   std::vector<FenceDevice> devices = {};
+  std::vector<CibNode> stale_nodes = {};
   std::optional<Voting> voting = {};
   MissingParts missing = {};
   bool is_proxmox = false;        // the files look like those of Proxmox VE

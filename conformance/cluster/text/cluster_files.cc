@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <filesystem>
 #include <fstream>
 #include <functional>
@@ -301,6 +302,18 @@ ErrorOr<std::string> ReadClusterFile(const std::string& path, ClusterFileKind ki
   return Error(path + ": " + QuotedMember(file.member) + " " + file.text.error() +
                "; expected a readable " + kNames.at(static_cast<size_t>(kind)) +
                " there, or as a file of its own");
+}
+
+std::string NameOfClusterFile(const std::string& path, ClusterFileKind kind) {
+  std::string member = IsPacked(path) ? ReadPacked(path).value_or(ClusterFiles())[kind].member : "";
+  if (member.empty()) return path;
+  // The name comes from a stranger's archive, and goes to a terminal.
+  std::ranges::replace_if(
+      member, [](unsigned char c) { return std::iscntrl(c) != 0; }, '?');
+  std::error_code error;
+  return std::filesystem::is_directory(path, error)
+             ? (std::filesystem::path(path) / member).string()
+             : path + ":" + member;
 }
 
 }  // namespace cluster

@@ -41,6 +41,8 @@ using ClusterFiles = std::map<ClusterFileKind, ClusterFile>;
 [[nodiscard]] ErrorOr<std::string> ReadSettingsFile(const std::string& path);
 // Reads the file of this kind, from a plain or a packed path.
 [[nodiscard]] ErrorOr<std::string> ReadClusterFile(const std::string& path, ClusterFileKind kind);
+// Names that file, for a message with a line number: "report.tar:alpha/cib.xml".
+[[nodiscard]] std::string NameOfClusterFile(const std::string& path, ClusterFileKind kind);
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -30,6 +30,12 @@ std::string Chosen(const Members& members, ClusterFileKind kind = ClusterFileKin
   return text.error().substr(begin, text.error().find(';') - begin);
 }
 
+TEST(ClusterFiles, AreNamedWithTheirMember) {
+  const std::string report = ReportWith({{"a\33/cib.xml", "<cib/>"}});
+  EXPECT_EQ(NameOfClusterFile(report, ClusterFileKind::kCib), report + "/a?/cib.xml");
+  EXPECT_EQ(NameOfClusterFile("plain.xml", ClusterFileKind::kCib), "plain.xml");
+}
+
 TEST(ClusterFiles, PreferTheLiveCibAndTheUsualPath) {
   const std::string disk = "var/lib/pacemaker/cib/cib.xml";
   const std::string live = "sos_commands/pacemaker/crm_report/a/cib.xml.live";

@@ -168,7 +168,10 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
         .and_then([&](const std::string& all) {
           return ConfigurationFile::Check(all)
               .map([&] { return NamesInNodelist(AsCorosync3(all).value_or(all)); })
-              .map_error([&](const std::string& why) { return configuration + ": " + why; });
+              .map_error([&](const std::string& why) {
+                return NameOfClusterFile(configuration, ClusterFileKind::kConfiguration) + ": " +
+                       why;
+              });
         });
   };
   auto plan = ParseClusterPlan(*text, lacks_plan ? "" : path, names_in, &source);
@@ -232,11 +235,11 @@ bool SayNotes(const ClusterPlanFile& file, const Builds& builds, ClusterPlanUse 
       return ReadFile(build->daemon).value_or("").find('\0' + key + '\0') != std::string::npos;
     });
   };
-  PlanSource own = {.file = plan.configuration};
-  if (!own.file.empty())
-    own.settings =
-        ConfigurationFile(ReadClusterFile(own.file, ClusterFileKind::kConfiguration).value_or(""))
-            .settings();
+  PlanSource own = {.file = NameOfClusterFile(plan.configuration, ClusterFileKind::kConfiguration)};
+  if (!own.file.empty()) {
+    const auto text = ReadClusterFile(plan.configuration, ClusterFileKind::kConfiguration);
+    own.settings = ConfigurationFile(text.value_or("")).settings();
+  }
   bool has_unused = SayNotes(NotesOnSettings(own, build_knows));
   has_unused |= SayNotes(NotesOnSettings(file.source, build_knows));
   const std::string configuration = ConfigurationFor(plan, builds).value_or("");

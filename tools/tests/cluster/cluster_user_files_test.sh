@@ -68,6 +68,11 @@ says 'are for one plan'
 python3 -m zipfile -c report.zip report/beta
 call 2 cluster report.zip --trace=t
 says 'are for one plan'
+mkdir old && printf 'totem {\n  interface {\n    mcastaddr: 239.0.0.1\n  }\n}\n' >old/corosync.conf
+tar -cf old.tar old
+call 2 cluster old.tar
+says 'old.tar:old/corosync.conf:3: has no nodelist'
+says 'beside the archive'
 head -c 17M /dev/zero >report/beta/cib.xml
 tar -czf large.tgz report
 call 2 cluster large.tgz
