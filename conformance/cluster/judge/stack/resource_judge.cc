@@ -355,6 +355,7 @@ class ResourceJudge : public EventJudge {
     if (is_unstable_ && resource.is_enabled && state.placements.size() > 1)
       return {"unstable", ": the membership does not settle"};
     const bool has_quorum = quorate_ != 0;
+    const std::string expired_stop = ResourceWithExpiringStop();
     for (int i = 0; i < plan_.size(); ++i) {
       const NodeSet members = cluster_[i].last_quorum.members;
       if (!At(i).answer.Starts(resource.id) || (has_quorum && !Has(quorate_, i)) ||
@@ -363,6 +364,7 @@ class ResourceJudge : public EventJudge {
       }
       const std::string though = ", though it could on " + trace_.NamesOf(members);
       if (fencing_fails) return {"fencing", though + ": fencing fails"};
+      if (Has(quorate_, i) && !expired_stop.empty()) break;
       if (Has(quorate_, i))
         return {"blocked", though + ": pacemaker does not execute its transition"};
       // Losing quorum is intended if several nodes are missing, but hardly if only one is.
@@ -375,8 +377,13 @@ class ResourceJudge : public EventJudge {
     if (const NodeSet stuck = NodesWithFailedStop(resource.id, state); stuck != 0) {
       return {"failed-stop",
               ": its stop has failed on " + trace_.NamesOf(stuck) +
-                  ", and pacemaker blocks it until that node is fenced or cleaned up"};
+                  (resource.forgets_failures
+                       ? ", and after its failure-timeout pacemaker tries again only at its next "
+                         "check of the cluster"
+                       : ", and pacemaker blocks it until that node is fenced or cleaned up")};
     }
+    if (!expired_stop.empty() && Answer().Starts(resource.id))
+      return {"", ": pacemaker plans its start only when it tries again to stop " + expired_stop};
     if (resource.is_enabled && !states_.all().contains(resource.id) && Answer().LacksFenceDevice())
       return {"no-fence-device", ": fencing is enabled, and the CIB has no fence device"};
     const bool is_remembered =
@@ -401,6 +408,15 @@ class ResourceJudge : public EventJudge {
     for (const auto& [key, instance] : state.instances)
       nodes |= At(key.first).failed_stops.contains(id) ? Only(key.first) : 0;
     return nodes;
+  }
+  // A resource whose failed stop crm_simulate may ignore as expired, and so propose starts that the
+  // DC plans only at its next check. Empty: there is none.
+  [[nodiscard]] std::string ResourceWithExpiringStop() const {
+    for (const PlannedResource& one : plan_.resources) {
+      if (one.forgets_failures && (NodesWithFailedStop(one.id, states_.Of(one.id)) & quorate_) != 0)
+        return one.id;
+    }
+    return {};
   }
   // The scheduler's answer, from a quorate DC if there is one.
   [[nodiscard]] const SchedulerAnswer& Answer() const {

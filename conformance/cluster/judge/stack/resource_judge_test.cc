@@ -16,9 +16,10 @@ using enum ResourceChange;
 // vip runs on a. db may run on each node, and be promoted once.
 class ClusterWithVip : public MadeUpCluster {
  public:
-  explicit ClusterWithVip(int nodes, const std::string& of_vip = "")
+  explicit ClusterWithVip(int nodes, const std::string& of_vip = "",
+                          const std::string& primitives = Primitive("vip"))
       : MadeUpCluster(nodes, "",
-                      "cib: " + FileWith("judged.xml", CibWith(Primitive("vip"))) +
+                      "cib: " + FileWith("judged.xml", CibWith(primitives)) +
                           "\nresources: {vip: {" + of_vip + "}}") {
     Vip(0, "a", kStarted);
   }
@@ -96,6 +97,18 @@ TEST(ResourceJudge, TellsWhyAResourceRunsNowhere) {
             "resource.nowhere/fencing");
   EXPECT_EQ(unfenced.Ids("fencing."), "fencing.fails");
   EXPECT_EQ(ClusterWithVip(2).Vip(5, "a", kCrashed).AtRest(), "resource.nowhere/unnoticed");
+}
+
+TEST(ResourceJudge, BlamesAFailedStopThatHasExpired) {
+  const std::string primitives =
+      Primitive("vip", SetOf("meta", Pair("failure-timeout", "5s"))) + Primitive("web");
+  ClusterWithVip cluster(2, "", primitives);
+  cluster.Vip(2, "a", kCrashed);
+  cluster.Event(3, "a", ev::OperationFails{"monitor", "vip", "not running"});
+  const std::string starts = kMoves + "<rsc_action action='start' resource='web'/>";
+  EXPECT_EQ(ClusterWithVip(cluster).AtRest(starts), "resource.nowhere/blocked");
+  cluster.Event(3, "a", ev::OperationFails{"stop", "vip", "error"});
+  EXPECT_EQ(cluster.AtRest(starts), "resource.nowhere/failed-stop");
 }
 
 TEST(ResourceJudge, BlamesAFailedStartOnlyIfItWouldWorkNow) {
