@@ -53,10 +53,12 @@ void Fields(auto& field, ClusterFinding& finding) {
 
 // A row of the table of failures.
 void Fields(auto& field, FailureRow& row) {
-  std::string failure = row.failure();
+  std::string failure = row.id();
+  std::string name = row.other_id.empty() ? "" : row.failure();
   std::string verdict = row.verdict();
   field("number", row.number);
   field("failure", failure);
+  field("name", name, Key::kIfSet);
   field("node", row.node, Key::kIfSet);
   field("duration_ms", row.duration_ms, Key::kIfSet);
   field("happened", row.course);
@@ -64,7 +66,10 @@ void Fields(auto& field, FailureRow& row) {
   field("longest_outage_ms", row.longest_outage_ms, Key::kLater);
   field("outage_lasts", row.outage_lasts, Key::kLater);
   field("verdict", verdict);
-  if constexpr (kReads<decltype(field)>) ReadWordsOfRow(failure, verdict, row);
+  if constexpr (kReads<decltype(field)>) {
+    ReadWordsOfRow(name.empty() ? failure : name, verdict, row);
+    if (!name.empty()) row.other_id = failure;
+  }
   field("ok", row.severity == Severity::kOk);
   field("has_finding", row.severity == Severity::kFinding);
   field("allowed", row.is_allowed, Key::kIfSet);

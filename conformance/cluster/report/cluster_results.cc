@@ -185,7 +185,7 @@ std::string SuiteOfClusters(const RecordedTarget& results) {
   }
   for (const FailureRow& row : results.clusters.table.rows) {
     if (!results.clusters.table.is_strict || !row.fails_if_strict()) continue;
-    suite.AddCase(row.failure(),
+    suite.AddCase(row.id(),
                   JunitElement("failure", {{"message", row.course}, {"type", row.verdict()}},
                                "# replay: " + row.replay + "\n" + row.plan));
   }

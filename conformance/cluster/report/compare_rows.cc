@@ -31,8 +31,7 @@ bool IsLonger(const FailureRow& one, const FailureRow& other) {
 void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comparison& out) {
   using enum Change::Kind;
   const auto find = [](const RecordedTarget& target, const FailureRow& row) {
-    const auto found =
-        std::ranges::find(target.clusters.table.rows, row.failure(), &FailureRow::failure);
+    const auto found = std::ranges::find(target.clusters.table.rows, row.id(), &FailureRow::id);
     return found == target.clusters.table.rows.end() ? nullptr : &*found;
   };
   for (const FailureRow& now : after.clusters.table.rows) {
@@ -46,8 +45,8 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
     // With so many runs, the old table has made one of those that now have the worst verdict.
     const bool passed_before = was_judged && old->runs > now.runs - now.worst_runs;
     const auto add = [&](Change::Kind kind, const std::string& detail) {
-      out.changes.push_back({kind, after.target.name, now.failure(), "", Described(old),
-                             Described(&now), detail, now.path, passed_before});
+      out.changes.push_back({kind, after.target.name, now.id(), "", Described(old), Described(&now),
+                             detail, now.path, passed_before});
     };
     const Severity was = was_judged ? old->severity : Severity::kOk;
     if (now.severity == Severity::kNotJudged) {

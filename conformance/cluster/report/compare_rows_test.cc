@@ -26,6 +26,11 @@ std::optional<Change::Kind> ChangeOfRow(const FailureRow& before, const FailureR
   return comparison.changes.empty() ? std::nullopt : std::optional(comparison.changes[0].kind);
 }
 
+TEST(CompareRows, FindsARenamedRowByItsId) {
+  const FailureRow renamed = {.kind = "new words", .severity = kDown, .other_id = "a dies"};
+  EXPECT_EQ(ChangeOfRow(RowWith(kDown), renamed), std::nullopt);
+}
+
 TEST(CompareRows, TellsWhichBecameWorse) {
   using enum Change::Kind;
   EXPECT_EQ(ChangeOfRow(RowWith(kOk), RowWith(kDown)), kNewlyFailing);

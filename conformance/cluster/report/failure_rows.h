@@ -39,8 +39,9 @@ struct FailureRow {
   std::vector<std::string> unfenced = {};  // the nodes that pacemaker still has to fence
   bool is_advisory = false;                // its verdict warns, and does not count for --strict
   // Only in a table.
-  int64_t number = 0;       // 0: the row without a failure
-  int64_t duration_ms = 0;  // of a failure that lasts a set time, unless its name has that
+  int64_t number = 0;         // 0: the row without a failure
+  std::string other_id = {};  // its id, unless that is its name
+  int64_t duration_ms = 0;    // of a failure that lasts a set time, unless its name has that
   int64_t runs = 1;
   int64_t worst_runs = 1;    // those with its severity
   int64_t short_runs = 0;    // those in which a fenced node does not return
@@ -58,6 +59,8 @@ struct FailureRow {
   std::vector<std::string> trace = {};
 
   [[nodiscard]] std::string failure() const { return NameOfFailure(kind, node); }
+  // What results, comparisons and files call the row. It stays if the name is reworded.
+  [[nodiscard]] std::string id() const { return other_id.empty() ? failure() : other_id; }
   // As it is printed: "alpha hangs (180 s)".
   [[nodiscard]] std::string title() const {
     return failure() +

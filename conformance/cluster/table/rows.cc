@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <bit>
 #include <map>
+#include <utility>
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/judge/observed_cluster.h"
@@ -77,6 +78,7 @@ ClusterStep CutOfAll(const ClusterPlan& plan) {
 void FailSwitch(const Subject& one, PlannedRow& row) {
   const ClusterPlan& plan = one.plan();
   if (!HasPeers(one)) return;
+  if (plan.links().size() > 1) row.other_id = std::exchange(row.kind, "all links fail and return");
   row.duration = std::max(30 * kSecond, 2 * one.files.timing.detect);
   row.steps = {CutOfAll(plan), HealAfter(row.duration)};
   // Watchdogs are meant to reset each node without quorum.

@@ -28,6 +28,7 @@ struct PlannedRow {
   std::string_view advice = {};  // shown if the row warns, and no remedy is known
   // The links work only in part, which no corosync.conf and no CIB can make safe.
   bool has_partial_links = false;
+  std::string other_id = {};  // as in FailureRow
 
   [[nodiscard]] bool cuts_links() const {
     return !steps.empty() && steps.front().has(StepRow::kCutsLinks);

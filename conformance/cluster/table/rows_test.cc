@@ -65,6 +65,18 @@ TEST(TableRows, ExpectAllNodesToResetHoweverTheCibSpellsThat) {
   }
 }
 
+TEST(TableRows, BlameNoSingleSwitchForSeveralLinks) {
+  for (const int rings : {1, 2}) {
+    const UserFiles files =
+        FilesWith("nodes: [a, b]\nrings: " + std::to_string(rings), CibWith(Monitored("vip")));
+    const std::vector<PlannedRow> rows = RowsOfTable(files, TraceOf(files, {}));
+    EXPECT_EQ(std::ranges::count(rows, "the switch fails and returns", &PlannedRow::kind),
+              2 - rings);
+    EXPECT_EQ(std::ranges::count(rows, "the switch fails and returns", &PlannedRow::other_id),
+              rings - 1);
+  }
+}
+
 TEST(TableRows, SayWhoseDefectAFindingOnAPartialLinkIs) {
   const auto blames = [](const std::string& id, const std::string& program) {
     const FailureRow row = {.severity = Severity::kFinding, .needs_strict = true};

@@ -195,7 +195,7 @@ class TableRun {
   void AddRow(const PlannedRow& row) {
     const std::string node = row.node == kNoNode ? "" : files_.plan.NameOf(row.node);
     const std::string name = NameOfFailure(row.kind, node);
-    rows_.push_back({row, node, name, names_.Of(name)});
+    rows_.push_back({row, node, name, names_.Of(row.other_id.empty() ? name : row.other_id)});
   }
   [[nodiscard]] ClusterPlan PlanOf(const RowRuns& row) const {
     return row.planned.PlanOf(files_.plan);
@@ -230,7 +230,10 @@ class TableRun {
   }
 
   [[nodiscard]] static bool Allows(const ClusterGlob& glob, const RowRuns& row) {
-    return glob.selects_rows && Glob::Checked(glob.text).Matches(row.name);
+    if (!glob.selects_rows) return false;
+    const Glob pattern = Glob::Checked(glob.text);
+    const std::string& id = row.planned.other_id;
+    return pattern.Matches(row.name) || (!id.empty() && pattern.Matches(id));
   }
 
   [[nodiscard]] ErrorOr<void> CheckAllowedRows() const {
@@ -357,6 +360,7 @@ class TableRun {
     }
     FailureRow row = RowOfFailure(runs.planned.kind, *trace, settings_.clause, runs.planned.rules);
     row.node = runs.node;
+    row.other_id = runs.planned.other_id;
     row.duration_ms = runs.planned.duration / kMillisecond;
     return RowRun{std::ssize(runs.all) + 1, plan, result, std::move(*trace), std::move(row)};
   }
