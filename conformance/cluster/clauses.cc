@@ -45,6 +45,9 @@ std::span<const ClusterClause> ClusterClauses() {
       {"links.crypto", kAlways,
        "A corosync that starts with another cipher or hash than a node does not join that node. "
        "With a cipher or a hash, neither does one with another key."},
+      {"links.failover", kAlways,
+       "When a link of knet is cut, the membership holds if another link has been whole for 40 s, "
+       "and the ping timeout of the cut link is below `token`."},
       {"reload.keys", kAlways,
        "After a reload, a corosync has the keys of one that starts with the new file, and "
        "runtime.config has the numbers of that file's totem section, other than 0 and token. It "

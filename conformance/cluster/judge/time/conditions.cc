@@ -62,7 +62,7 @@ Conditions::Conditions(const ClusterPlan& plan, std::string_view configuration) 
   token_of_pings_ = token();
   is_known_ = is_known_ && !configuration.empty() && (plan.jitter == 0 || plan.ordered) &&
               std::popcount(plan.members()) <= kMostTimedNodes && plan.unlisted() == 0;
-  ChangeNetwork({.verb = Verb::kHeal});
+  ChangeNetwork({.verb = Verb::kHeal}, 0);
 }
 
 void Conditions::Read(std::string_view text) {
@@ -76,7 +76,10 @@ void Conditions::Read(std::string_view text) {
     if (setting.key == "totem.token_coefficient") settings_.coefficient_ms = number;
     if (setting.key == "totem.consensus") settings_.consensus_ms = number;
     if (setting.key == "nodelist.node.ring0_addr") ++listed;
-    is_known_ = is_known_ && KeepsTimes(setting);
+    const bool is_of_pings = setting.key.starts_with("totem.interface.knet_ping_") ||
+                             setting.key == "totem.interface.knet_pong_count";
+    sets_pings_ = sets_pings_ || is_of_pings;
+    is_known_ = is_known_ && (is_of_pings || KeepsTimes(setting));
   }
   is_known_ = is_known_ && listed <= std::popcount(plan_.members()) &&
               TimeoutsOfFile().token >= std::max(kSecond, 20 * turn());
@@ -108,7 +111,7 @@ void Conditions::ChangeLink(const ClusterStep& step, bool is_concerned, LinkFaul
   if (step.is_partition()) link.is_cut = false;
   if (!is_concerned) return;
   if (step.has(StepRow::kRestoresLinks)) {
-    link = {.loses = plan_.loss != 0};
+    link = {.loss_ppm = plan_.loss};
     if (!IsLittle(plan_.loss)) link.degraded_by = {Verb::kLoss};
   } else if (step.has(StepRow::kCutsLinks)) {
     link.is_cut = true;
@@ -117,16 +120,28 @@ void Conditions::ChangeLink(const ClusterStep& step, bool is_concerned, LinkFaul
   } else {
     link.degraded_by.erase(step.verb);
   }
-  if (step.has(StepRow::kLosesShare)) link.loses = step.share_ppm != 0;
+  if (step.has(StepRow::kLosesShare)) link.loss_ppm = step.share_ppm;
 }
 
-void Conditions::ChangeNetwork(const ClusterStep& step) {
+void Conditions::FollowLink(const LinkFaults& link, Nanos now, LinkTimes& times) {
+  constexpr int64_t kAll = 1'000'000;
+  if (link.is_cut || link.loss_ppm == kAll) {
+    times.silent_since = times.silent_since.value_or(now);
+  } else if (link.loss_ppm != 0 || !link.degraded_by.empty()) {
+    times = {};
+  } else if (times.silent_since || !times.whole_since) {
+    times = {.whole_since = now};
+  }
+}
+
+void Conditions::ChangeNetwork(const ClusterStep& step, Nanos now) {
   const NodeSet named = step.nodes != 0 ? step.nodes : plan_.all();
   if (step.has(StepRow::kRestoresLinks)) down_ &= ~named;
   if (!step.changes_links()) down_ |= named;
   std::vector<NodeSet> reach(plan_.nodes.size());   // over all rings
   std::vector<NodeSet> partly(plan_.nodes.size());  // over at least one ring
   degraded_ = down_ != 0;
+  was_down_ = was_down_ || down_ != 0;
   loses_ = false;
   for (int from = 0; from < plan_.size(); ++from) {
     NodeSet& on_all = reach[static_cast<size_t>(from)] = plan_.all();
@@ -137,7 +152,8 @@ void Conditions::ChangeNetwork(const ClusterStep& step) {
         if (step.changes_links() && (step.ring < 0 || step.ring == ring))
           ChangeLink(step, step.Concerns(from, to), link);
         degraded_ = degraded_ || !link.degraded_by.empty();
-        loses_ = loses_ || link.loses;
+        loses_ = loses_ || link.loss_ppm != 0;
+        FollowLink(link, now, times_[{from, to, ring}]);
         link.is_cut ? on_all &= ~Only(to) : on_some |= Only(to);
       }
     }
@@ -152,7 +168,7 @@ void Conditions::ChangeNetwork(const ClusterStep& step) {
 bool Conditions::Take(const ClusterStep& step, Nanos now, const ObservedCluster& cluster) {
   if (step.row().changes_network()) {
     const bool was_good = are_good();
-    ChangeNetwork(step);
+    ChangeNetwork(step, now);
     if (step.has(StepRow::kLosesShare) && IsLittle(step.share_ppm) && was_good) return false;
     longest_delay_ += step.duration;
     if (!step.changes_links()) longest_delay_ = std::max(longest_delay_, longest_disuse());
@@ -162,6 +178,8 @@ bool Conditions::Take(const ClusterStep& step, Nanos now, const ObservedCluster&
     Read(cluster.FileOf(step.nodes == 0 ? 0 : std::countr_zero(step.nodes)));
     // Running daemons keep their transport, and those that start take the new one.
     if (udpu_ != was_udpu) is_known_ = false;
+    // Releases differ in which ping times a reload changes.
+    if (sets_pings_) is_known_ = false;
     const auto [token, consensus] = TimeoutsOfFile();
     if (!udpu_ && old_token > token_of_pings_) late_pings_since_ = now;
     token_of_pings_ = old_token;

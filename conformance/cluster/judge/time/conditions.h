@@ -22,6 +22,13 @@ inline namespace cluster {
 
 class Conditions {
  public:
+  // When one direction of a link became flawless, and when it then began to drop everything. A link that is
+  // only degraded has neither time.
+  struct LinkTimes {
+    std::optional<Nanos> whole_since = {};
+    std::optional<Nanos> silent_since = {};
+  };
+
   Conditions(const ClusterPlan& plan, std::string_view configuration);
 
   // Returns whether the step is a reason for a new membership.
@@ -30,10 +37,15 @@ class Conditions {
   void TakeReloaded() { shortest_ = longest_ = TimeoutsOfFile(); }
 
   // Whether the settings, the nodes and the jitter are such that the times are known.
-  [[nodiscard]] bool are_known() const { return is_known_; }
+  [[nodiscard]] bool are_known() const { return is_known_ && !sets_pings_; }
+  // Whether they are known to a judge that follows knet's pings itself.
+  [[nodiscard]] bool are_known_with_pings() const { return is_known_ && !was_down_; }
   // Whether the times are known, and all links are good or cleanly cut. A small loss is good too.
-  [[nodiscard]] bool are_good() const { return is_known_ && !degraded_ && !uneven_; }
+  [[nodiscard]] bool are_good() const { return are_known() && !degraded_ && !uneven_; }
   [[nodiscard]] bool loses() const { return loses_; }
+  [[nodiscard]] const LinkTimes& TimesOf(int from, int to, int ring) const {
+    return times_.at({from, to, ring});
+  }
   [[nodiscard]] bool is_udpu() const { return udpu_; }
   // How long the token takes for one turn through all nodes.
   [[nodiscard]] Nanos turn() const;
@@ -64,7 +76,7 @@ class Conditions {
   // One direction of one ring between two nodes.
   struct LinkFaults {
     bool is_cut = false;
-    bool loses = false;
+    int64_t loss_ppm = 0;
     std::set<Verb> degraded_by = {};
   };
 
@@ -75,7 +87,8 @@ class Conditions {
   [[nodiscard]] bool IsLittle(int64_t loss) const;
   [[nodiscard]] bool DegradesLink(const ClusterStep& step) const;
   void ChangeLink(const ClusterStep& step, bool is_concerned, LinkFaults& link) const;
-  void ChangeNetwork(const ClusterStep& step);
+  static void FollowLink(const LinkFaults& link, Nanos now, LinkTimes& times);
+  void ChangeNetwork(const ClusterStep& step, Nanos now);
 
   const ClusterPlan& plan_;
   TokenSettings settings_;
@@ -88,9 +101,12 @@ class Conditions {
   bool udpu_ = false;
   bool is_known_ = true;
   std::map<std::tuple<int, int, int>, LinkFaults> links_;  // by sender, receiver and ring
+  std::map<std::tuple<int, int, int>, LinkTimes> times_;
   NodeSet down_ = 0;
-  bool degraded_ = false;  // links are slow, lossy or down
-  bool uneven_ = false;    // the cuts are no clean partition
+  bool was_down_ = false;    // knet may leave the links of such an interface unused
+  bool sets_pings_ = false;  // a file has had knet's ping times
+  bool degraded_ = false;    // links are slow, lossy or down
+  bool uneven_ = false;      // the cuts are no clean partition
   bool loses_ = false;
 };
 

@@ -11,7 +11,7 @@ namespace {
 // Clauses with bounds of a few tenths of a second, or that depend on the order of recorded events.
 constexpr char kOfTime[] =
     "quorum.stale,members.prompt,members.stable,daemon.spin,daemon.storm,program.exit,"
-    "command.expected";
+    "command.expected,links.failover";
 // Clauses that a lost token can break, since it is a failure that the plan does not have. A crash
 // is a defect even then.
 constexpr char kOfFailures[] =

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "conformance/cluster/judge/time/conditions.h"
+#include "conformance/cluster/judge/time/failover.h"
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/cluster/outages.h"
 
@@ -69,6 +70,9 @@ class TimeJudge : public EventJudge {
     if (bad_since_)
       verdicts_.Suspend(*bad_since_, kTimeClauses,
                         "the links are neither good nor cleanly partitioned");
+    if (!has_judged_failover_)
+      verdicts_.Suspend(0, "links.failover",
+                        "no link was cut in a stable cluster that has long had another one");
     if (first_loss_ && !has_timed_loss_)
       verdicts_.Suspend(*first_loss_, "members.prompt",
                         "no `kill`, `stop` or partition came alone in a stable cluster");
@@ -91,10 +95,10 @@ class TimeJudge : public EventJudge {
 
   // Whether the cluster is stable: all earlier faults have had their effect, and each running node
   // has just the members that it reaches.
-  bool IsCalm() {
+  bool IsStable() {
     // After a fault, a token that was lost shows only when its timeout is over.
     const Nanos quiet = reason_at_ ? timing_.token * 6 / 5 : conditions_.token() / 10;
-    if (!is_good() || stopping_ != 0 || now_ < last_phase_ + quiet ||
+    if (!cluster_.formed() || stopping_ != 0 || now_ < last_phase_ + quiet ||
         (reason_at_ && undisturbed() < timing_.detect)) {
       return false;
     }
@@ -103,19 +107,27 @@ class TimeJudge : public EventJudge {
         [&](int i) { return At(i).stalled_at || MembersOf(i) != (cluster_[i].reach & running); });
     return (unsettled & running) == 0;
   }
+  bool IsCalm() { return is_good() && IsStable(); }
 
   // Records a disturbance, such as a fault, which justifies new memberships until `until`.
   void Disturb(Nanos until) {
     if (!cluster_.formed()) return;
     RemarkOnRings();
     if (Awaits(Notice::kMerge)) notice_.reset();
+    failover_ = Failover::kNotPromised;
     reason_at_ = std::max(reason_at_.value_or(0), until);
     for (TimedNode& node : nodes_) node.rings = 0;
   }
 
   void FollowSettings(size_t steps_taken) {
     if (std::cmp_greater(steps_taken, case_.rules.even_steps))
-      verdicts_.Suspend(now_, kTimeClauses, "the nodes have different settings");
+      LoseSettings("the nodes have different settings");
+  }
+
+  void LoseSettings(const std::string& why, const std::string& what = {}) {
+    knows_settings_ = false;
+    failover_ = Failover::kNotPromised;
+    verdicts_.Suspend(now_, kTimeClauses, why, what);
   }
 
   void FollowConditions() {
@@ -138,18 +150,27 @@ class TimeJudge : public EventJudge {
       verdicts_.Suspend(now_, "quorum.stale", "the synchronisation waits for a quorum device");
     } else if (is_timing_key || AffectsLog(done) || done.effect == kSignalsDaemon ||
                done.effect == kStartsDaemon || done.effect == kUsesSockets) {
-      verdicts_.Suspend(now_, kTimeClauses, SentenceOfEffect(done), "a part of the timing");
+      LoseSettings(SentenceOfEffect(done), "a part of the timing");
     }
   }
 
   void OnStep(const ClusterStep& step) {
     const bool was_calm = IsCalm();
     const bool was_good = conditions_.are_good();
+    // Steps without a wait between them make one cut.
+    const bool continues_cut = failover_ != Failover::kNotPromised && now_ < cut_.at + kClusterTick;
+    const bool was_stable = IsStable();
     const bool had_loss = conditions_.loses();
     if (step.has(StepRow::kReloadsSections)) unread_ = cluster_.running();
     if (conditions_.Take(step, now_, cluster_))
       Disturb(now_ + (was_good ? 0 : conditions_.longest_delay()));
     FollowConditions();
+    if (step.changes_links() && knows_settings_ && (was_stable || continues_cut)) {
+      if (!continues_cut) cut_.at = now_;
+      failover_ = FailoverAfter(cut_, plan_, conditions_, cluster_);
+    }
+    if (step.reloads()) failover_ = Failover::kNotPromised;
+    if (step.reloads() || step.has(StepRow::kSuspends)) Unsteady(now_ + step.duration);
     if (step.has(StepRow::kSuspends)) {
       const bool is_harmless =
           was_calm && step.duration <= conditions_.harmless_hold() && is_past_hold();
@@ -172,6 +193,15 @@ class TimeJudge : public EventJudge {
     if (was_calm && parts) ExpectNotice(leaves ? Notice::kLeave : Notice::kDeath);
   }
 
+  void Unsteady(Nanos until) { cut_.steady_since = std::max(cut_.steady_since, until); }
+
+  void FindInFailover(TimeAndNode at, const std::string& what) {
+    verdicts_.Find(
+        at, "links.failover",
+        fmt::format("{} {} after a link is cut, though another one to each member is whole", what,
+                    FormatTenths(now_ - cut_.at)));
+  }
+
   void ExpectNotice(Notice::Kind kind) {
     if (now_ < held_until_ || conditions_.loses()) return;
     notice_ = {.kind = kind,
@@ -185,6 +215,7 @@ class TimeJudge : public EventJudge {
     switch (event.kind) {
       case EventKind::kStart:
         notice_.reset();
+        Unsteady(now_);
         return Disturb(now_);
       case EventKind::kEffect:
         return OnEffect(event.node, event.As<ev::Effect>());
@@ -202,9 +233,10 @@ class TimeJudge : public EventJudge {
         const ObservedNode& before = cluster_.previous();
         // The probe may tell the new membership before the log does.
         if (before.phase >= Phase::kMembership) EndStall(event.node, before);
-        if (cluster_.formed() && !first_loss_ &&
-            (before.quorum().members & ~MembersOf(event.node)) != 0)
-          first_loss_ = reason_at_.value_or(now_);
+        const NodeSet lost = before.quorum().members & ~MembersOf(event.node);
+        if (cluster_.formed() && !first_loss_ && lost != 0) first_loss_ = reason_at_.value_or(now_);
+        if (lost != 0 && failover_ != Failover::kNotPromised)
+          FindInFailover(event, "loses " + trace_.NamesOf(lost));
         return;
       }
       case EventKind::kPhase:
@@ -240,6 +272,8 @@ class TimeJudge : public EventJudge {
                      "abandons its membership, though no node or link has failed");
       if (is_known) Disturb(now_);
     }
+    if (phase == Phase::kGather && failover_ == Failover::kKeepsMembership)
+      FindInFailover(event, "abandons its membership");
     last_phase_ = now_;
     // Only the first consensus is timed: a node that is just too late for it may cost a timeout.
     if (phase > Phase::kGather && Awaits(Notice::kMerge)) notice_.reset();
@@ -272,6 +306,7 @@ class TimeJudge : public EventJudge {
       conditions_.TakeReloaded();
       reread_at_.reset();
     }
+    has_judged_failover_ |= failover_ != Failover::kNotPromised && now_ >= cut_.at + timing_.detect;
     if (notice_ && std::exchange(notice_->is_new, false)) BeginNotice();
     if (notice_ && notice_->since) JudgeNotice();
     if (!IsOverdue()) return;
@@ -382,6 +417,10 @@ class TimeJudge : public EventJudge {
   std::optional<Nanos> bad_since_;   // since when the conditions have not been good
   std::optional<Nanos> first_loss_;  // the time of the fault by which a node first lost a member
   bool has_timed_loss_ = false;
+  bool knows_settings_ = true;  // all daemons have the same ones, which no command has changed
+  LinkCut cut_ = {.longest_token = timing_.token};  // the last one
+  Failover failover_ = Failover::kNotPromised;      // what holds since that cut
+  bool has_judged_failover_ = false;
 };
 
 }  // namespace
