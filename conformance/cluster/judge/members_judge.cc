@@ -11,6 +11,7 @@
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/cluster/judge/votequorum/voting.h"
+#include "conformance/cluster/known_defects.h"
 #include "conformance/search/lists.h"
 
 namespace cmapsim {
@@ -22,6 +23,7 @@ struct MemberNotes {
   bool has_old_nodelist = false;
   // The node's interface is down, and the daemon has not checked it since.
   bool is_down_unchecked = false;
+  bool has_impossible_mtu = false;
   Nanos since = 0;               // when the quorum that it reports last changed
   bool is_moved_out = false;     // it has lost its quorum in a change that brought other nodes
   bool has_old_vote = false;     // it has become quorate by a vote that the device does not give it
@@ -172,7 +174,7 @@ class MembersJudge : public EventJudge {
     if (votes_changed_at_ && verdicts_.IsSuspended("quorum.votes")) LeaveFinalQuorum();
     switch (event.kind) {
       case EventKind::kUnformed:
-        return TellUnformed();
+        return TellUnformed(event.at);
       case EventKind::kStep:
         for (int i = 0; i < plan_.size(); ++i)
           At(i).is_down_unchecked |= StepOf(event).verb == Verb::kDown && StepOf(event).is_on(i);
@@ -251,6 +253,7 @@ class MembersJudge : public EventJudge {
         }
         if (event.As<ev::Says>().meaning == LogMeaning::kChecksInterface)
           node.is_down_unchecked = false;
+        node.has_impossible_mtu |= event.As<ev::Says>().meaning == LogMeaning::kHasImpossibleMtu;
         return;
       case EventKind::kCmap:
         node.cmap = event.As<ev::Cmap>().members;
@@ -306,7 +309,15 @@ class MembersJudge : public EventJudge {
                        knows_return ? "a part of the end" : "the end", why);
   }
 
-  void TellUnformed() {
+  void TellUnformed(Nanos now) {
+    for (const int i : NodesIn(cluster_.running())) {
+      const std::string crypto = CryptoIn(cluster_.SettingsOf(i));
+      if (!At(i).has_impossible_mtu || !crypto.starts_with("none") || crypto.ends_with("none"))
+        continue;
+      verdicts_.Find({now, i}, kIdOfHashOnly,
+                     "joins no other node: with a hash and no cipher, its knet has computed an "
+                     "impossible MTU");
+    }
     std::string states = "waited for all nodes that start at once to be members, and quorate:\n";
     for (const int i : NodesIn(cluster_.running())) {
       const ev::Quorum quorum = cluster_[i].quorum();

@@ -59,6 +59,18 @@ TEST(MembersJudge, WantsANewDaemonOfTwoToWait) {
   EXPECT_EQ(restarted("quorum.two_node: 1, quorum.wait_for_all: 0"), "");
 }
 
+TEST(MembersJudge, KnowsAHashWithoutACipherByItsImpossibleMtu) {
+  const auto ids = [](const std::string& cipher, const std::string& mtu) {
+    return MadeUpCluster(2, "totem.crypto_hash: sha1, totem.crypto_cipher: " + cipher)
+        .Event(1, "a", ev::Log{"debug [TOTEM ] Knet pMTU change: " + mtu})
+        .OfAll(60, ev::Unformed())
+        .Ids("members.");
+  };
+  EXPECT_EQ(ids("none", "-27"), "members.return/hash-only");
+  EXPECT_EQ(ids("none", "418"), "");
+  EXPECT_EQ(ids("aes256", "-27"), "");
+}
+
 }  // namespace
 }  // namespace cluster
 }  // namespace cmapsim

@@ -86,6 +86,12 @@ std::string SettingIn(const Settings& settings, const std::string& key, const st
 
 bool HasUdpu(const Settings& settings) { return SettingIn(settings, kTransportKey, "") == "udpu"; }
 
+std::string CryptoIn(const Settings& settings) {
+  const bool is_on = SettingIn(settings, "totem.secauth", "off") == "on";
+  return SettingIn(settings, "totem.crypto_cipher", is_on ? "aes256" : "none") + " and " +
+         SettingIn(settings, "totem.crypto_hash", is_on ? "sha256" : "none");
+}
+
 bool HasOnlyAddress(const Settings& settings, int node) {
   const auto has = [&](std::string_view name) {
     return settings.contains(fmt::format("nodelist.node.{}.{}", node, name));

@@ -57,6 +57,8 @@ using Settings = std::map<std::string, std::string>;
 [[nodiscard]] std::string SettingIn(const Settings& settings, const std::string& key,
                                     const std::string& usual);
 [[nodiscard]] bool HasUdpu(const Settings& settings);
+// The cipher and the hash, as corosync.conf(5) derives them: "aes256 and sha256".
+[[nodiscard]] std::string CryptoIn(const Settings& settings);
 // Whether the node at this position has a first address, but neither an id nor a name.
 [[nodiscard]] bool HasOnlyAddress(const Settings& settings, int node);
 // The numbers of the links for which the node at this position has an address, as a set of bits.

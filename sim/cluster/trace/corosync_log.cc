@@ -42,6 +42,7 @@ constexpr LogPhrase kLogPhrases[] = {
     {"fragmented continuation", kDropsFragment},
     {"Unknown node", kDropsUnknownSender},
     {"A processor failed", kChecksInterface},
+    {"Knet pMTU change: ", kHasImpossibleMtu},
     {"Config reload requested", kReloads},
     {"Unable to reload config file", kRefusesReload},
     {"onfiguration is not valid", kRefusesReload},
@@ -87,6 +88,7 @@ std::optional<ev::Says> MeaningOfLog(std::string_view line) {
     before.remove_prefix(before.rfind(' ') + 1);
     std::string_view rest = line.substr(at + words.size());
     std::string_view after = TakeTo(rest, " ()");
+    if (meaning == kHasImpossibleMtu && ParseNumber<uint16_t>(after)) return std::nullopt;
     if (meaning ==
         kIgnoresSetting) {  // "Modified entry 'totem.netmtu' in corosync.conf cannot ..."
       rest = line;

@@ -109,6 +109,7 @@ enum class LogMeaning : uint8_t {
   kChecksInterface,  // which a daemon does only when it loses the token of a working ring
   kEndsRecovery,     // it has waited for the messages up to `received`; the last one is `message`
   kMergesJoin,
+  kHasImpossibleMtu,  // knet has computed one that no datagram can have
 };
 
 // Why a clause has no full verdict.

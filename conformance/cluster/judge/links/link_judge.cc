@@ -27,13 +27,6 @@ std::string ModeIn(const Settings& settings) {
   return SettingIn(settings, "totem.link_mode", "passive");
 }
 
-// The cipher and the hash, as corosync.conf(5) derives them.
-std::string CryptoIn(const Settings& settings) {
-  const bool is_on = SettingIn(settings, "totem.secauth", "off") == "on";
-  return SettingIn(settings, "totem.crypto_cipher", is_on ? "aes256" : "none") + " and " +
-         SettingIn(settings, "totem.crypto_hash", is_on ? "sha256" : "none");
-}
-
 // The key that corosync.conf(5) chooses. A command may write any file, so a plan with commands
 // knows only the key in the configuration.
 std::optional<std::string> KeyIn(const Settings& settings, const ClusterPlan& plan, int node) {
