@@ -20,9 +20,9 @@ ErrorOr<KnownDefect> ReadDefect(const YamlNode& node, std::string_view file_name
   FieldReader fields(node, file_name);
   KnownDefect defect = {fields.TextsOrNone("also"),      fields.Texts("versions"),
                         fields.TextOr("mended", ""),     fields.Text("reason"),
-                        fields.Text("evidence"),         fields.TextOr("since", ""),
+                        fields.Texts("evidence"),        fields.TextOr("since", ""),
                         fields.TextOr("since_knet", ""), fields.TextOr("in_evidence", ""),
-                        fields.TextOr("text", "")};
+                        fields.TextsOrNone("text")};
   if (defect.in_evidence.empty() || fields.Find("id") != nullptr)
     defect.ids.insert(defect.ids.begin(), fields.Text("id"));
   for (const std::string& id : defect.ids) {

@@ -10,12 +10,13 @@
 //       mended: 3.2.0          # optional: from this version on it counts again
 //       since: 3.0.0           # optional: only a build that is known to be that late has it
 //       since_knet: 1.35       # optional: a knet that is known to be earlier does not have it
-//       in_evidence: command.expected/step   # optional: an id that it has only in that plan,
-//       text: ...              # and only with this text
+//       in_evidence: command.expected/step   # optional: an id that it has only in those plans,
+//       text: ...              # and only with this text, or one of a list
 //       reason: what goes wrong, in a sentence
-//       evidence: fixtures/clusters/findings/leave-without-join.yaml
+//       evidence: fixtures/clusters/findings/leave-without-join.yaml   # or a list
 #pragma once
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,18 +32,18 @@ struct KnownDefect {
   std::vector<std::string> versions;
   std::string mended;
   std::string reason;
-  std::string evidence;
+  std::vector<std::string> evidence;
   std::string since;
   std::string since_knet;
   std::string in_evidence;
-  std::string text;
+  std::vector<std::string> texts;
 
   // Tells whether a build with these versions may have it. An empty one is unknown.
   [[nodiscard]] bool IsIn(std::string_view corosync, std::string_view knet = {}) const;
   // The shipped plans are written for a build without such a defect, so any of them may meet it.
   [[nodiscard]] bool is_of_other_releases() const { return !since.empty() || !since_knet.empty(); }
   [[nodiscard]] bool HasEvidence(const std::string& name) const {
-    return evidence.ends_with("/" + name);
+    return std::ranges::any_of(evidence, [&](auto& path) { return path.ends_with("/" + name); });
   }
 };
 

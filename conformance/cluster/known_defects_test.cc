@@ -59,12 +59,14 @@ TEST(ShippedPlans, AreAsManyAsTheTutorialRuns) {
 // tools/tests/cluster runs these plans. The rare ones depend on the timing of one build.
 TEST(KnownDefects, HaveAFixedPlanThatNamesTheirId) {
   for (const KnownDefect& defect : CorosyncDefects()) {
-    if (defect.evidence.starts_with("fixtures/clusters/findings/rare/")) continue;
-    EXPECT_TRUE(std::ranges::any_of(kCheckedClusters, [&](const EmbeddedText& plan) {
-      if (!defect.in_evidence.empty()) return defect.HasEvidence(std::string(plan.name));
-      return defect.evidence == "fixtures/clusters/findings/" + std::string(plan.name) &&
-             FirstComment(plan.text).starts_with(defect.ids.front() + ":");
-    })) << defect.evidence;
+    for (const std::string& path : defect.evidence) {
+      if (path.starts_with("fixtures/clusters/findings/rare/")) continue;
+      EXPECT_TRUE(std::ranges::any_of(kCheckedClusters, [&](const EmbeddedText& plan) {
+        if (!defect.in_evidence.empty()) return path.ends_with("/" + std::string(plan.name));
+        return path == "fixtures/clusters/findings/" + std::string(plan.name) &&
+               FirstComment(plan.text).starts_with(defect.ids.front() + ":");
+      })) << path;
+    }
   }
 }
 

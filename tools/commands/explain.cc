@@ -135,7 +135,7 @@ std::string ListClusterClauses(const std::string& word) {
     }
     if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), word, "")) {
       text += "\nknown in corosync " + VersionWords(known->versions) + "\n  " + known->reason +
-              "\n  plan: " + known->evidence + "\n";
+              "\n  plan: " + known->evidence.front() + "\n";
     }
     for (const RemedyRow& remedy : RemedyRows()) {
       if (NamesClause(remedy.clauses, clause.id)) text += "\n" + ExplainRemedy(remedy);

@@ -151,8 +151,8 @@ class Searcher {
       once.numbers = {once.example};
       if (fixed != nullptr) {
         const KnownDefect* const defect = fixed->broken_by;
-        once.is_expected =
-            defect != nullptr && defect->in_evidence == event.id && defect->text == event.text;
+        once.is_expected = defect != nullptr && defect->in_evidence == event.id &&
+                           IsListed(event.text, defect->texts);
         if (once.is_expected) once.known = defect->reason;
         // The best example is a plan that a right build is known to pass.
         once.rank = fixed->is_evidence || once.is_expected ? 1 : 0;

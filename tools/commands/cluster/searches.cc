@@ -68,8 +68,10 @@ std::string VersionOfKnet(const CorosyncBuild& build) {
   return loaded.empty() ? "" : PackageVersions({loaded[0].path})[0];
 }
 
-FixedPlan DescriptionOf(const EmbeddedText& file, const std::string& version,
-                        const std::string& knet) {
+// `as_run`: the file's plan, with the transport that the build gives it.
+FixedPlan DescriptionOf(const EmbeddedText& file, const ClusterPlan& as_run,
+                        const std::string& version, const std::string& knet) {
+  const bool has_knet = !HasUdpu(ConfigurationFile(as_run.corosync).Keys());
   FixedPlan plan = {std::string(file.name)};
   for (std::string_view lines = file.text; lines.starts_with("# ");)
     AddListed(plan.promise, std::string(TakeTo(lines, "\n").substr(2)), " ");
@@ -77,7 +79,7 @@ FixedPlan DescriptionOf(const EmbeddedText& file, const std::string& version,
     if (!defect.HasEvidence(plan.name)) continue;
     if (defect.in_evidence.empty()) {
       plan.is_evidence = true;
-    } else if (defect.IsIn(version, knet)) {
+    } else if (defect.IsIn(version, knet) && (has_knet || defect.since_knet.empty())) {
       plan.broken_by = &defect;
     }
   }
@@ -238,9 +240,9 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
   const std::string knet = VersionOfKnet(builds->first);
   for (const EmbeddedText& text : kCheckedClusters) {
     fixed.push_back(Embedded(ParseClusterPlan(text.text, std::string(text.name), {})));
-    described.push_back(DescriptionOf(text, version, knet));
-    described.back().unmet_need = UnmetNeed(fixed.back(), *builds);
     if (!builds->has_udpu) fixed.back().corosync += "totem {\n  transport: knet\n}\n";
+    described.push_back(DescriptionOf(text, fixed.back(), version, knet));
+    described.back().unmet_need = UnmetNeed(fixed.back(), *builds);
   }
   const auto has_id = [&](const ClusterPlan& plan) {
     return CheckSelectedIds(options.clause, plan).has_value();

@@ -58,6 +58,23 @@ call 1 "${shipped[@]}" --shard=65/139
 release 3.1.7 's/token: 1000/&\nblock_unlisted_ips: no/'
 call 1 "${shipped[@]}" --shard=121/139
 prints 'does not print "dropped"'
+# Without udpu, the plan that was written for udpu meets the defect of knet 1.35 too.
+blocks=$(with blocks)
+echo '# features: without_udpu' >>"$work/blocks"
+call 0 "${gate[@]}" "$blocks" --cases=139 --shard=122/139
+prints 'known: command.expected/step, in 1 run: knet 1.35'
+
+# --- runs that are not judged, and a hash without a cipher
+
+release 3.1.7 's/version: 2/version: 9/'
+call 2 "${gate[@]}" --corosync="$work/release" --cases=1
+says '/not-judged-1.yaml'
+grep -q 'version' "$work"/found/*/not-judged-1.log || fail "$last" "expected the daemon's log"
+call 2 cluster --corosync="$work/release" "$work"/found/*/not-judged-1.yaml
+printf '#!/bin/sh\nMALLOC_PERTURB_=65 exec corosync "$@"\n' >"$work/dirty" && chmod +x "$work/dirty"
+hash_only=("${gate[@]}" --corosync="$work/dirty" --seed=9044 --cases=200 --shard=163/200)
+call 0 "${hash_only[@]}"
+prints 'known: members.return/hash-only'
 
 # --- the build's own tools
 
