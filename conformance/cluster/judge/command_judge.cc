@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <iterator>
 #include <map>
 #include <set>
 #include <utility>
@@ -110,7 +111,7 @@ class CommandJudge : public EventJudge {
       if (!whole || command.running == 0 || IsProgram(key)) continue;
       if (HasExpectation(key)) {
         verdicts_.Find({now, key.node}, "command.expected/ends",
-                       Quoted(TextOf(key)) + " does not end");
+                       Quoted(TextOf(key)) + " does not end", 0, command.last_lines);
       } else {
         verdicts_.LeaveOut({now}, NotJudgedReason::kPartial, {}, PartOf(TextOf(key)),
                            "it has not ended");
@@ -137,7 +138,7 @@ class CommandJudge : public EventJudge {
     bool blamed = false;   // it already has a finding for a crash or a sanitizer's report
     std::set<int> signals = {};
     std::string output = {};
-    std::vector<std::string> last_lines = {};    // the end of an oracle's output
+    std::vector<std::string> last_lines = {};    // the end of its output
     std::optional<MissingProgram> missing = {};  // the last program that it could not start
     SanitizerLines sanitizer = {};
   };
@@ -212,7 +213,7 @@ class CommandJudge : public EventJudge {
     OnMessage(event, key, line);
     if (!WantedOf(key).prints.empty()) command.output += line + "\n";
     constexpr size_t kMostLines = 10;
-    if (key.source != Source::kOracle || line.empty()) return;
+    if (key.source == Source::kService || line.empty()) return;
     if (command.last_lines.size() == kMostLines)
       command.last_lines.erase(command.last_lines.begin());
     command.last_lines.push_back(line);
@@ -311,7 +312,7 @@ class CommandJudge : public EventJudge {
         key.source == Source::kStep ? "command.expected/step" : IdOfOracle(plan_, key.index);
     const std::vector<std::string>& lines = commands_[key].last_lines;
     if (commands_[key].output.find(wanted.prints) == std::string::npos) {
-      verdicts_.Find(event, id, text + " does not print " + Quoted(wanted.prints));
+      verdicts_.Find(event, id, text + " does not print " + Quoted(wanted.prints), 0, lines);
     } else if (wanted.status >= 0 && status != wanted.status) {
       verdicts_.Find(event, id,
                      fmt::format("{} ends with status {}, not {}{}", text, status, wanted.status,
@@ -342,11 +343,13 @@ class CommandJudge : public EventJudge {
       if (is_own && !is_echo && !FatalMessageIn(line).empty())
         fatal = ", after it has logged \"" + FatalMessageIn(line) + "\"";
     }
+    std::vector<std::string> lines = LastErrorsOn(event.node);
+    std::ranges::copy(commands_[KeyOf<ev::Status>(event)].last_lines, std::back_inserter(lines));
     verdicts_.FindIn(FailedCommand(source, index, status), event,
                      IfRejoined(PacemakerStaysDown(event) && cluster_[event.node].has_rejoined,
                                 "program.exit/" + ProgramIn(text)),
                      fmt::format("{} ends with status {}{}", Quoted(text), status, fatal),
-                     /*names_function=*/false, LastErrorsOn(event.node));
+                     /*names_function=*/false, lines);
   }
 
   std::map<Key, Command> commands_;

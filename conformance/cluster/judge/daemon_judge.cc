@@ -154,8 +154,9 @@ class DaemonJudge : public EventJudge {
   DaemonHome& HomeOf(int node) { return homes_.at(static_cast<size_t>(node)); }
   [[nodiscard]] std::string DaemonOn(int node) const { return "corosync on " + plan_.NameOf(node); }
   [[nodiscard]] std::string LastWords(int node) {
-    std::string text = DaemonOn(node) + " said:\n";
-    for (const std::string& line : HomeOf(node).daemon.last_lines) text += "  " + line + "\n";
+    const std::deque<std::string>& lines = HomeOf(node).daemon.last_lines;
+    std::string text = DaemonOn(node) + (lines.empty() ? " said nothing\n" : " said:\n");
+    for (const std::string& line : lines) text += "  " + line + "\n";
     return text;
   }
 

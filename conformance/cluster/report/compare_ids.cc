@@ -94,8 +94,9 @@ void CompareAbsent(const RecordedTarget& before, const RecordedTarget& after,
   auto [repeats, on_old] = absent.contains(id) ? absent.at(id) : RunsOnBoth();
   if (after.clusters.old_build_sha256 != before.target.library_sha256 || on_old.runs == 0)
     on_old = old.repeats.on_build;
-  // One clean run is enough only for a plan that has failed with all delays.
-  const bool was_steady = on_old.runs > 0 && on_old.showing == on_old.runs;
+  // One clean run of a shipped plan is enough, unless repeats have shown that the plan fails only
+  // at times, or it has met a known defect.
+  const bool was_steady = on_old.runs > 0 ? on_old.showing == on_old.runs : old.counts();
   const bool is_gone = (repeats.are_clean() || !absent.contains(id)) &&
                        (on_old.Exceed(repeats) || (was_steady && IsCleanIn(after, old)) ||
                         IsFarMoreOften({before.cases, old.runs}, {after.cases, 0}));

@@ -21,6 +21,7 @@ call 0 "${first[@]}" --json="$work/old.json"
 call 1 "${first[@]}" --baseline="$work/old.json" --json="$work/new.json" "$wrong"
 prints 'the shipped plan ended-process-joins.yaml says: group.ghost/ended: a process ends'
 says 'before: in 0 of 1 run; its plan shows it in 0 of 8 runs'
+[[ $err != *'shows it in 8 of 8'* ]] || fail "$last" 'expected no repeats of a shipped plan' "$err"
 grep -q 'heal: ' "$work"/found/*/daemon.exit*.yaml || fail "$last" 'expected the whole plan'
 call 0 compare "$work/new.json" "$work/old.json"
 prints '0 newly failing, 1 fixed'

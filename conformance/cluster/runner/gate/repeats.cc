@@ -191,8 +191,7 @@ void Repeater::RepeatPresent(ClusterFinding& finding) {
                                   Variations(SavedPlanOf(finding), finding, *old_builds()));
     return;
   }
-  // The repeats of a fixed plan tell a later comparison whether one clean run proves a fix.
-  if (is_fixed || finding.is_rare()) finding.repeats.on_build = WithDelays(finding, 1, builds_);
+  if (finding.is_rare()) finding.repeats.on_build = WithDelays(finding, 1, builds_);
   if (old_builds() != nullptr) finding.repeats.on_reference = WithDelays(finding, 0, *old_builds());
   expected_.MarkChance(finding);
 }
