@@ -95,15 +95,18 @@ void AddClusterRun(const ClusterTrace& trace, RecordedTarget& results) {
     tally.omitted = FormatOmissions(trace, clauses);
 }
 
-void AddOmissionsOfFixedPlan(const std::string& name, const ClusterTrace& trace,
+bool AddOmissionsOfFixedPlan(const std::string& name, const ClusterTrace& trace,
                              RecordedTarget& results) {
-  if (!trace.findings().empty()) return;
+  if (!trace.findings().empty()) return true;
+  bool is_judged = true;
   for (const ClauseResult& one : ResultsOfClauses(trace, results.scope.clause_glob)) {
     results.clusters.lacks_memory |=
         one.clause == "daemon.growth" && one.verdict == Verdict::kInconclusive;
-    if (one.verdict == Verdict::kSkipped)
-      results.problem = fmt::format("{} is not judged in {}: {}", one.clause, name, one.why);
+    if (one.verdict != Verdict::kSkipped) continue;
+    is_judged = false;
+    results.problem = fmt::format("{} is not judged in {}: {}", one.clause, name, one.why);
   }
+  return is_judged;
 }
 
 std::vector<ClusterFinding> FindingsOfRun(const ClusterTrace& trace, const std::string& glob,

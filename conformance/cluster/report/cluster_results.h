@@ -23,7 +23,8 @@ inline namespace report {
 // Counts the run and the results of its clauses, but not its findings.
 void AddClusterRun(const ClusterTrace& trace, RecordedTarget& results);
 // Records what the run of a plan that cmapsim ships has left unjudged, as no other run replaces it.
-void AddOmissionsOfFixedPlan(const std::string& name, const ClusterTrace& trace,
+// Returns false if that keeps the search from being complete.
+bool AddOmissionsOfFixedPlan(const std::string& name, const ClusterTrace& trace,
                              RecordedTarget& results);
 // Returns a finding for each id of a run that the glob matches.
 [[nodiscard]] std::vector<ClusterFinding> FindingsOfRun(const ClusterTrace& trace,

@@ -40,6 +40,10 @@ class Searcher {
       }
       if (!has_stopped || MustStop() || WasInterrupted()) break;
     }
+    // If each run has left out what was asked for, the last one stands for all.
+    if (results_.cases > 0 && results_.clusters.skipped == results_.cases &&
+        results_.problem.empty() && !settings_.stops_at_problem)
+      TellUnjudged(last_judged_.first, results_.clusters.omitted + "\n", last_judged_.second);
     if (auto done = ShrinkAll(); !done) results_.problem = done.error();
     for (ClusterFinding& found : findings_) {
       if (auto written = Write(found); !written) {
@@ -48,7 +52,7 @@ class Searcher {
       }
     }
     if (WasInterrupted()) results_.problem = kInterrupted;
-    return {results_, last_ + 1, !notes_.empty(), ids_, last_trace_};
+    return {results_, last_ + 1, !notes_.empty(), ids_, std::string(TraceIn(last_judged_.second))};
   }
 
  private:
@@ -77,18 +81,38 @@ class Searcher {
     return run.problem || std::ranges::any_of(run.trace.findings(settings_.clause), is_new);
   }
 
-  // Runs the plan. Returns its trace as text, or why there is none.
+  // Runs the plan. Returns a text of FormatTraceAndLogs. If the run is not judged, the lines that
+  // say why and a zero byte come before that text.
   [[nodiscard]] std::string ResultOfRun(const ClusterPlan& plan,
                                         const CommonStart& start = {}) const {
     const auto run = RunCluster(plan, builds_, {.source = search_.source, .start = start});
     // Users replay a run without a checkpoint, so a new finding must show without one too.
     if (run && run->start.place && HasNews(plan, *run)) return ResultOfRun(plan);
     if (!run) return run.error() + "\n";
-    if (run->problem && run->trace.findings(settings_.clause).empty()) {
-      return run->problem->line + "\n" + run->problem->details;
+    // A check expects this defect, even if it selects other clauses.
+    const bool is_expected = search_.expects_known && !run->trace.findings(kIdOfHashOnly).empty();
+    if (run->problem && run->trace.findings(settings_.clause).empty() && !is_expected) {
+      return run->problem->line + "\n" + run->problem->details + '\0' +
+             FormatTraceAndLogs(run->trace);
     }
-    return HasNews(plan, *run) || !start.store ? FormatTraceAndLogs(run->trace)
-                                               : FormatClusterTrace(run->trace);
+    const bool needs_logs = run->trace.findings().empty() || HasNews(plan, *run);
+    return needs_logs || !start.store ? FormatTraceAndLogs(run->trace)
+                                      : FormatClusterTrace(run->trace);
+  }
+
+  // Says why a run is not judged, in whole lines, and saves it. A long search may have thousands
+  // for one reason, of which only the first are saved.
+  void TellUnjudged(int64_t number, std::string lines, std::string_view both) {
+    constexpr int kMostSaved = 50;
+    const std::string run = std::to_string(number + 1);
+    const std::string why = lines.substr(0, lines.find('\n'));
+    // The caller of a search that stops there shows that run itself.
+    if (!settings_.stops_at_problem && !WasInterrupted() && ++saved_[why] <= kMostSaved) {
+      lines += SaveUnjudgedRun(settings_.directory + "/not-judged-" + run, search_.plan_of(number),
+                               builds_, why, both);
+    }
+    lines.pop_back();
+    progress_.Say("run " + run + ": " + lines);
   }
 
   void RunFrom(int64_t first) {
@@ -129,21 +153,22 @@ class Searcher {
     }
     const auto trace = ParseClusterTrace(TraceIn(result));
     if (!trace) {
-      progress_.Say("run " + std::to_string(number + 1) + ": " +
-                    result.substr(0, result.size() - 1));
+      const std::string lines(TraceIn(result));
+      TellUnjudged(number, lines, result.substr(std::min(lines.size() + 1, result.size())));
       results_.problem = std::to_string(++unjudged_) +
                          " more could not be judged: " + result.substr(0, result.find('\n'));
       // If none of the first runs can be judged, the build or the plan probably never works.
       constexpr int64_t kEnough = 3;
       return !settings_.stops_at_problem && (results_.cases > 0 || unjudged_ < kEnough);
     }
-    last_trace_ = TraceIn(result);
+    last_judged_ = {number, result};
     AddIdsOfRun(*trace, ids_);
     SayNotes(number, *trace);
     if (fixed != nullptr) results_.clusters.fixed_plans.push_back(fixed->name);
     AddClusterRun(*trace, results_);
-    if (fixed != nullptr && !fixed->is_evidence)
-      AddOmissionsOfFixedPlan(fixed->name, *trace, results_);
+    if (fixed != nullptr && !fixed->is_evidence &&
+        !AddOmissionsOfFixedPlan(fixed->name, *trace, results_))
+      TellUnjudged(number, results_.problem + "\n", result);
     for (const ev::Finding& event : trace->findings(settings_.clause)) {
       const ClusterPlan plan = search_.plan_of(number);
       ClusterFinding once = {{.id = event.id, .runs = 1, .rank = RankOf(plan)}};
@@ -240,10 +265,11 @@ class Searcher {
   FileNames names_;
   Progress progress_{stderr};
   std::map<std::string, ExampleRun> examples_;  // by id
+  std::map<std::string, int> saved_;  // how many runs each reason has kept from being judged
   std::set<std::string> excused_;
   std::set<std::string> ids_;
   std::set<std::string> notes_;
-  std::string last_trace_;
+  std::pair<int64_t, std::string> last_judged_;  // the number and the result of that run
   int64_t unjudged_ = 0;
   int64_t last_ = 0;  // the number of the last run among those of all shards
   RecordedTarget results_ = NewClusterRecord(search_.seed, settings_.clause);

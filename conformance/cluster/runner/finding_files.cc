@@ -6,9 +6,11 @@
 #include <optional>
 #include <span>
 
+#include "conformance/cluster/clause_results.h"
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/judge/observed_cluster.h"
 #include "conformance/cluster/output/picture.h"
+#include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/runner/real_time/refusals.h"
 #include "conformance/cluster/story.h"
 #include "conformance/search/findings/finding.h"
@@ -62,7 +64,8 @@ bool IsCausedByConfiguration(const ClusterTrace& trace, const ClusterEvent& find
 
 std::string FormatTraceAndLogs(const ClusterTrace& trace) {
   constexpr size_t kMostLog = 2'000'000;
-  if (trace.First(EventKind::kFinding) == nullptr) return FormatClusterTrace(trace);
+  if (VerdictOfRun(ResultsOfClauses(trace, "*")) == Verdict::kPass)
+    return FormatClusterTrace(trace);
   ClusterStory story(/*verbose=*/true, [](const std::string& line) { return line; });
   return FormatClusterTrace(trace) + '\0' + WithoutMiddle(story.Finish(trace), kMostLog);
 }
@@ -83,6 +86,17 @@ ErrorOr<void> WriteRunFiles(const std::string& path, std::string_view both,
   return WriteFindingFile(path + ".log", both.substr(text.size() + 1)).and_then([&] {
     return WriteFindingFile(path + ".html", FormatClusterPage({}, {run}));
   });
+}
+
+std::string SaveUnjudgedRun(const std::string& path, const ClusterPlan& plan, const Builds& builds,
+                            const std::string& why, std::string_view both) {
+  const std::string title = "not judged: " + why;
+  const std::string replay =
+      OwnCommand() + " cluster" + builds.words + " " + AbsoluteWord(path + ".yaml");
+  auto written = WriteFindingFile(
+      path + ".yaml", Commented(title + "\nreplay: " + replay) + FormatClusterPlan(plan));
+  if (written && !both.empty()) written = WriteRunFiles(path, both, title, replay);
+  return written ? "  replay: " + replay + "\n" : "  it is not saved: " + written.error() + "\n";
 }
 
 std::string DebugPlaceOf(const ClusterTrace& trace, const ClusterEvent& finding) {

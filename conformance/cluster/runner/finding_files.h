@@ -1,4 +1,4 @@
-// What a search, and the table of failures, keep of a run that has a finding.
+// What a search, and the table of failures, keep of a run that has a finding or is not judged.
 #pragma once
 
 #include <string>
@@ -10,7 +10,7 @@ namespace cmapsim {
 inline namespace cluster {
 
 // Serialises a run for the parent process: FormatClusterTrace, which lacks the logs, and if the run
-// has a finding, a zero byte and all logs in the order of time.
+// has a finding or is not judged, a zero byte and all logs in the order of time.
 [[nodiscard]] std::string FormatTraceAndLogs(const ClusterTrace& trace);
 // The trace, without the logs, in a text of FormatTraceAndLogs.
 [[nodiscard]] std::string_view TraceIn(std::string_view both);
@@ -18,6 +18,12 @@ inline namespace cluster {
 // Saves a text of FormatTraceAndLogs as PATH.trace; with logs also as PATH.log and PATH.html.
 [[nodiscard]] ErrorOr<void> WriteRunFiles(const std::string& path, std::string_view both,
                                           const std::string& title, const std::string& replay);
+
+// Saves a run that is not judged as PATH.yaml, and its files unless `both` is empty. Returns a line
+// with the command that replays it, or with why it is not saved.
+[[nodiscard]] std::string SaveUnjudgedRun(const std::string& path, const ClusterPlan& plan,
+                                          const Builds& builds, const std::string& why,
+                                          std::string_view both);
 
 // The value of --gdb that stops at the finding, which is an event of the trace.
 [[nodiscard]] std::string DebugPlaceOf(const ClusterTrace& trace, const ClusterEvent& finding);

@@ -145,6 +145,8 @@ class TableRun {
     const bool is_sound = first->trace.findings(settings_.clause).empty();
     if (first->problem && is_sound) {
       end_.problem = first->problem;
+      end_.problem->details += SaveUnjudgedRun(
+          PathOf(rows_[0]), plain, builds_, first->problem->line, FormatTraceAndLogs(first->trace));
       for (const Changes& changes : Diagnose(files_, plain, first->trace))
         results_.clusters.table.remedies.push_back(
             TryRemedy(changes, {{plain}}, builds_, settings_.limits));
