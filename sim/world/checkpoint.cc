@@ -36,7 +36,7 @@ void Renumber(const NewInodes& inodes, uint64_t device, WorldMemory& memory) {
     renumber(inodes, origin.copy);
   }
   for (uint64_t& file : memory.files.socket_files) renumber(identities, file);
-  for (FileChange& change : memory.program.changed) renumber(identities, change.file);
+  for (FileTimes& times : memory.program.changed.times) renumber(identities, times.file);
 }
 
 }  // namespace

@@ -69,35 +69,6 @@ constexpr std::array<Row, kCalls> kTable = [] {
   return table;
 }();
 
-// Whether a symbolic link at the end of the name in this argument stands for its target.
-bool FollowsLink(const Call& call, int argument) {
-  switch (call.number) {
-    case SYS_open:
-    case SYS_openat: {
-      const int flags = call.Int(argument + 1);
-      return (flags & O_NOFOLLOW) == 0 && (flags & (O_CREAT | O_EXCL)) != (O_CREAT | O_EXCL);
-    }
-    case SYS_statx:
-      return (call.Int(2) & AT_SYMLINK_NOFOLLOW) == 0;
-    case SYS_newfstatat:
-    case SYS_utimensat:
-    case SYS_faccessat2:
-      return (call.Int(3) & AT_SYMLINK_NOFOLLOW) == 0;
-    case SYS_fchownat:
-      return (call.Int(4) & AT_SYMLINK_NOFOLLOW) == 0;
-    case SYS_linkat:
-      return argument == 1 && (call.Int(4) & AT_SYMLINK_FOLLOW) != 0;
-    case SYS_inotify_add_watch:
-      return (call.Int(2) & IN_DONT_FOLLOW) == 0;
-    default:
-      constexpr auto kOfLinks = std::to_array<long>(
-          {SYS_lstat, SYS_lchown, SYS_lgetxattr, SYS_lsetxattr, SYS_llistxattr, SYS_lremovexattr,
-           SYS_mkdir, SYS_mkdirat, SYS_rmdir, SYS_unlink, SYS_unlinkat, SYS_rename, SYS_renameat,
-           SYS_renameat2, SYS_link, SYS_symlink, SYS_symlinkat, SYS_mknod, SYS_mknodat});
-      return std::ranges::count(kOfLinks, call.number) == 0;
-  }
-}
-
 // Whether the call cannot make a descriptor ready. Network sockets call NoteEventOn themselves.
 bool OnlyLooks(long number, bool on_network) {
   switch (number) {
@@ -144,6 +115,34 @@ Call CallOf(long number, const greg_t* registers) {
 
 int Call::DirectoryOf(int argument) const {
   return argument > 0 && number >= SYS_openat ? Int(argument - 1) : AT_FDCWD;
+}
+
+bool FollowsLink(const Call& call, int argument) {
+  switch (call.number) {
+    case SYS_open:
+    case SYS_openat: {
+      const int flags = call.Int(argument + 1);
+      return (flags & O_NOFOLLOW) == 0 && (flags & (O_CREAT | O_EXCL)) != (O_CREAT | O_EXCL);
+    }
+    case SYS_statx:
+      return (call.Int(2) & AT_SYMLINK_NOFOLLOW) == 0;
+    case SYS_newfstatat:
+    case SYS_utimensat:
+    case SYS_faccessat2:
+      return (call.Int(3) & AT_SYMLINK_NOFOLLOW) == 0;
+    case SYS_fchownat:
+      return (call.Int(4) & AT_SYMLINK_NOFOLLOW) == 0;
+    case SYS_linkat:
+      return argument == 1 && (call.Int(4) & AT_SYMLINK_FOLLOW) != 0;
+    case SYS_inotify_add_watch:
+      return (call.Int(2) & IN_DONT_FOLLOW) == 0;
+    default:
+      constexpr auto kOfLinks = std::to_array<long>(
+          {SYS_lstat, SYS_lchown, SYS_lgetxattr, SYS_lsetxattr, SYS_llistxattr, SYS_lremovexattr,
+           SYS_mkdir, SYS_mkdirat, SYS_rmdir, SYS_unlink, SYS_unlinkat, SYS_rename, SYS_renameat,
+           SYS_renameat2, SYS_link, SYS_symlink, SYS_symlinkat, SYS_mknod, SYS_mknodat});
+      return std::ranges::count(kOfLinks, call.number) == 0;
+  }
 }
 
 long Call::Pass() const {

@@ -43,6 +43,9 @@ using CallFunction = long (*)(Call& call);
 // The length of the instruction `syscall`, in bytes.
 inline constexpr greg_t kCallSize = 2;
 
+// Whether a symbolic link at the end of the name in this argument stands for its target.
+[[nodiscard]] bool FollowsLink(const Call& call, int argument);
+
 // Builds the Call from the registers with which this thread has made the system call.
 [[nodiscard]] Call CallOf(long number, const greg_t* registers);
 // Carries out a call of the program, and records it. Returns its result.

@@ -36,7 +36,7 @@
 #include "sim/world/kernel/devices/disks.h"
 #include "sim/world/kernel/files/changes.h"
 #include "sim/world/kernel/files/copies.h"
-#include "sim/world/kernel/files/files.h"
+#include "sim/world/kernel/files/file_times.h"
 #include "sim/world/kernel/network.h"
 #include "sim/world/kernel/nodes/command_events.h"
 #include "sim/world/kernel/scheduler.h"
@@ -181,6 +181,11 @@ uint64_t ClonedBytes(const Call& call) {
   return static_cast<uint64_t>(StatusOfDescriptor(range.src_fd).st_size) - range.src_offset;
 }
 
+void DateCopy(int from, int to) {
+  NoteFileEvent(StatusOfDescriptor(from), FileEvent::kRead);
+  NoteFileEvent(StatusOfDescriptor(to), FileEvent::kWritten);
+}
+
 // The indices of arguments. Flags follow the size.
 struct TransferArguments {
   int from, to, size;
@@ -230,6 +235,22 @@ void TranslateSignals(const Call& call, uint64_t size) {
 void FillWithRandom(void* to, uint64_t size) {
   auto* const bytes = static_cast<unsigned char*>(to);
   for (uint64_t i = 0; i < size; ++i) bytes[i] = static_cast<unsigned char>(RandomNumber());
+}
+
+// libqb reserves 3 MiB for each connection and uses a few pages. Allocating and freeing the rest
+// takes longer than a short run, so the file is only extended, unless /dev/shm is nearly full.
+long AllocateLazily(const Call& call) {
+  constexpr uint64_t kSpare = uint64_t{16} << 20;
+  struct statfs system = {};
+  const uint64_t end = call.arguments[2] + call.arguments[3];
+  const bool in_memory = call.Int(1) == 0 && static_cast<off_t>(end) > 0 &&
+                         Syscall(SYS_fstatfs, call.Int(0), &system) == 0 &&
+                         system.f_type == TMPFS_MAGIC;
+  const bool has_space =
+      end < kSpare && system.f_bavail * static_cast<uint64_t>(system.f_bsize) > 2 * kSpare;
+  if (!in_memory || (!has_space && !TheConfig().ignores_full_shm)) return call.Pass();
+  if (static_cast<off_t>(end) <= StatusOfDescriptor(call.Int(0)).st_size) return 0;
+  return Syscall(SYS_ftruncate, call.Int(0), end) == 0 ? 0 : call.Pass();
 }
 
 }  // namespace
@@ -283,6 +304,7 @@ long Read(Call& call) {
   struct stat status = {};
   if (result > 0) status = StatusForTransfer(call.Int(0));
   const auto size = static_cast<uint64_t>(result);
+  NoteFileEvent(status, FileEvent::kRead);
   if (IsRandomDevice(status)) ForEachFilled(call, size, &FillWithRandom);
   if (result > 0 && call.number == SYS_read) {
     if ((status.st_mode & S_IFMT) != 0 && !S_ISSOCK(status.st_mode)) Me().work.NoteData();
@@ -322,7 +344,7 @@ long Write(Call& call) {
   if (result > 0 && S_ISSOCK(mode)) NoteWork();
   if (result > 0 && !S_ISSOCK(mode)) {
     if ((mode & S_IFMT) != 0) Me().work.NoteData();
-    NoteChange(status);
+    NoteFileEvent(status, FileEvent::kWritten);
     CountOutput(static_cast<uint64_t>(result));
   }
   if (result > 0 && call.number == SYS_write) {
@@ -338,22 +360,28 @@ long Write(Call& call) {
 // pread64, preadv, and preadv2 with an offset
 long ReadAt(Call& call) {
   const long result = call.number == SYS_pread64 ? UseOffset(call) : TransferAt(call);
-  if (result > 0 && IsRandomDevice(StatusOfDescriptor(call.Int(0))))
-    ForEachFilled(call, static_cast<uint64_t>(result), &FillWithRandom);
+  if (result <= 0) return result;
+  const struct stat status = StatusOfDescriptor(call.Int(0));
+  NoteFileEvent(status, FileEvent::kRead);
+  if (IsRandomDevice(status)) ForEachFilled(call, static_cast<uint64_t>(result), &FillWithRandom);
   return result;
 }
 
 // pwrite64, pwritev, and pwritev2 with an offset
 long WriteAt(Call& call) {
   const long result = TransferAt(call);
-  if (result > 0) CountOutput(static_cast<uint64_t>(result));
+  if (result <= 0) return result;
+  NoteFileEvent(StatusOfDescriptor(call.Int(0)), FileEvent::kWritten);
+  CountOutput(static_cast<uint64_t>(result));
   return result;
 }
 
 long CopyRange(Call& call) {
   LimitCopy(call.arguments[4]);
   const long result = UseOffset(call);
-  if (result > 0) CountOutput(static_cast<uint64_t>(result));
+  if (result <= 0) return result;
+  DateCopy(call.Int(0), call.Int(2));
+  CountOutput(static_cast<uint64_t>(result));
   return result;
 }
 
@@ -392,26 +420,17 @@ long Transfer(Call& call) {
     result = attempt();
   }
   if (result == -EPIPE) ++TheScheduler().signals;
-  if (result > 0) NoteChange(StatusOfDescriptor(to));
+  if (result > 0) DateCopy(from, to);
   if (result > 0 && is_output) CountOutput(static_cast<uint64_t>(result));
   Wake(kData | kSpace);
   return result;
 }
 
-// libqb reserves 3 MiB for each connection and uses a few pages. Allocating and freeing the rest
-// takes longer than a short run, so the file is only extended, unless /dev/shm is nearly full.
-long Allocate(Call& call) {
-  constexpr uint64_t kSpare = uint64_t{16} << 20;
-  struct statfs system = {};
-  const uint64_t end = call.arguments[2] + call.arguments[3];
-  const bool in_memory = call.Int(1) == 0 && static_cast<off_t>(end) > 0 &&
-                         Syscall(SYS_fstatfs, call.Int(0), &system) == 0 &&
-                         system.f_type == TMPFS_MAGIC;
-  const bool has_space =
-      end < kSpare && system.f_bavail * static_cast<uint64_t>(system.f_bsize) > 2 * kSpare;
-  if (!in_memory || (!has_space && !TheConfig().ignores_full_shm)) return call.Pass();
-  if (static_cast<off_t>(end) <= StatusOfDescriptor(call.Int(0)).st_size) return 0;
-  return Syscall(SYS_ftruncate, call.Int(0), end) == 0 ? 0 : call.Pass();
+// ftruncate and fallocate
+long Resize(Call& call) {
+  const long result = call.number == SYS_fallocate ? AllocateLazily(call) : call.Pass();
+  if (result == 0) NoteFileEvent(StatusOfDescriptor(call.Int(0)), FileEvent::kWritten);
+  return result;
 }
 
 long GetRandom(Call& call) {

@@ -10,6 +10,7 @@
 #include "sim/world/kernel/calls/calls.h"
 #include "sim/world/kernel/calls/imports.h"
 #include "sim/world/kernel/checkpoint/borrowed.h"
+#include "sim/world/kernel/files/file_times.h"
 #include "sim/world/kernel/proc/memory_sizes.h"
 #include "sim/world/kernel/scheduler.h"
 #include "sim/world/kernel/syscall.h"
@@ -68,6 +69,8 @@ long Map(Call& call) {
   flags = (flags & ~uint64_t{MAP_32BIT}) | MAP_FIXED;
   const long result = call.Pass();
   if (result > 0) static_cast<void>(TakeAddresses(size));
+  if (result > 0 && (flags & MAP_ANONYMOUS) == 0)
+    NoteFileEvent(StatusOfDescriptor(call.Int(4)), FileEvent::kRead);
   // Only the dynamic linker has this flag, for the first mapping of a library.
   if (result > 0 && (flags & MAP_DENYWRITE) != 0 && offset == 0 && (protection & PROT_READ) != 0) {
     NoteLoadedObject(address, size);

@@ -13,6 +13,7 @@
 
 #include "sim/world/kernel/calls/calls.h"
 #include "sim/world/kernel/calls/descriptors.h"
+#include "sim/world/kernel/files/file_times.h"
 #include "sim/world/kernel/files/files.h"
 #include "sim/world/kernel/files/listing.h"
 #include "sim/world/kernel/proc/proc_names.h"
@@ -87,7 +88,9 @@ long ListDirectory(Call& call) {
   const int fd = call.Int(0);
   struct statfs system = {};
   if (Syscall(SYS_fstatfs, fd, &system) != 0 || system.f_type != PROC_SUPER_MAGIC) {
-    return ListWithLayer(call);
+    const long size = ListWithLayer(call);
+    if (size > 0) NoteFileEvent(StatusOfDescriptor(fd), FileEvent::kRead);
+    return size;
   }
   Path name;
   NameOfDescriptor(fd, name);

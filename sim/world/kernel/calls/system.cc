@@ -17,7 +17,7 @@
 #include "sim/world/kernel/descriptors/outside.h"
 #include "sim/world/kernel/devices/devices.h"
 #include "sim/world/kernel/files/copies.h"
-#include "sim/world/kernel/files/files.h"
+#include "sim/world/kernel/files/file_times.h"
 #include "sim/world/kernel/files/layer.h"
 #include "sim/world/kernel/files/opening.h"
 #include "sim/world/kernel/names.h"
@@ -32,9 +32,8 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-void MakeVirtual(const struct statx& status, statx_timestamp& time, bool written) {
-  const uint64_t device = makedev(status.stx_dev_major, status.stx_dev_minor);
-  const timespec seen = VirtualTime(device, status.stx_ino, {time.tv_sec, time.tv_nsec}, written);
+void MakeVirtual(const struct stat& status, FileTimes::Kind kind, statx_timestamp& time) {
+  const timespec seen = VirtualTime(status, kind, {time.tv_sec, time.tv_nsec});
   time.tv_sec = seen.tv_sec;
   time.tv_nsec = static_cast<uint32_t>(seen.tv_nsec);
 }
@@ -101,9 +100,7 @@ long Stat(Call& call) {
   const long result = PassStat(call);
   if (result != 0) return result;
   auto& status = *call.Pointer<struct stat>(call.number == SYS_newfstatat ? 2 : 1);
-  for (timespec* const time : {&status.st_atim, &status.st_mtim, &status.st_ctim}) {
-    *time = VirtualTime(status.st_dev, status.st_ino, *time, time == &status.st_mtim);
-  }
+  MakeTimesVirtual(status);
   ShowAsDevice(call, status);
   KeepIdentity(call, status);
   SimulateOwner(status.st_uid, status.st_gid);
@@ -114,10 +111,6 @@ long StatExtended(Call& call) {
   const long result = PassStat(call);
   if (result != 0) return result;
   auto& status = *call.Pointer<struct statx>(4);
-  for (auto* const time :
-       {&status.stx_atime, &status.stx_btime, &status.stx_mtime, &status.stx_ctime}) {
-    MakeVirtual(status, *time, time == &status.stx_mtime);
-  }
   struct stat merged = {};
   merged.st_dev = makedev(status.stx_dev_major, status.stx_dev_minor);
   merged.st_ino = status.stx_ino;
@@ -127,6 +120,11 @@ long StatExtended(Call& call) {
   merged.st_gid = status.stx_gid;
   merged.st_rdev = makedev(status.stx_rdev_major, status.stx_rdev_minor);
   merged.st_size = static_cast<off_t>(status.stx_size);
+  merged.st_ctim = {status.stx_ctime.tv_sec, status.stx_ctime.tv_nsec};
+  MakeVirtual(merged, FileTimes::kAccess, status.stx_atime);
+  MakeVirtual(merged, FileTimes::kModification, status.stx_mtime);
+  MakeVirtual(merged, FileTimes::kChange, status.stx_ctime);
+  MakeVirtual(merged, FileTimes::kBirth, status.stx_btime);
   ShowAsDevice(call, merged);
   status.stx_rdev_major = major(merged.st_rdev);
   status.stx_rdev_minor = minor(merged.st_rdev);

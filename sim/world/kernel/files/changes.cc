@@ -5,12 +5,14 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 
 #include "sim/world/kernel/calls/calls.h"
 #include "sim/world/kernel/calls/descriptors.h"
 #include "sim/world/kernel/descriptors/outside.h"
 #include "sim/world/kernel/files/copies.h"
+#include "sim/world/kernel/files/file_times.h"
 #include "sim/world/kernel/files/files.h"
 #include "sim/world/kernel/files/layer.h"
 #include "sim/world/kernel/files/syncs.h"
@@ -100,11 +102,35 @@ long RenameInLayer(Call& call, int flags) {
   return result;
 }
 
+bool SetsTimes(const Call& call) {
+  return call.number == SYS_utime || call.number == SYS_utimes || call.number == SYS_futimesat ||
+         call.number == SYS_utimensat;
+}
+
+// Passes a call of ChangeFile to Linux, and dates the change. `name`: null for a descriptor.
+long PassAndDate(const Call& call, const char* name = nullptr) {
+  const long result = call.Pass();
+  if (result != 0 || call.files[0].is_ring) return result;
+  const int first = FirstName(call.number);
+  struct stat status = {};
+  Syscall(SYS_newfstatat, name == nullptr ? call.Int(0) : call.DirectoryOf(first),
+          name == nullptr ? "" : name, &status,
+          AT_EMPTY_PATH | (FollowsLink(call, first) ? 0 : AT_SYMLINK_NOFOLLOW));
+  if (!SetsTimes(call)) {
+    NoteFileEvent(status, call.number == SYS_truncate ? FileEvent::kWritten : FileEvent::kChanged);
+    return 0;
+  }
+  // The older calls know neither UTIME_NOW nor UTIME_OMIT.
+  constexpr std::array<timespec, 2> kBothGiven = {};
+  const timespec* const times = call.Pointer<timespec>(first + 1);
+  NoteSetTimes(status,
+               times == nullptr || call.number == SYS_utimensat ? times : kBothGiven.data());
+  return 0;
+}
+
 // Whether write permission is enough for this change. Other changes are for the file's owner.
 bool IsForWriters(const Call& call) {
-  const bool sets_times = call.number == SYS_utime || call.number == SYS_utimes ||
-                          call.number == SYS_futimesat || call.number == SYS_utimensat;
-  if (sets_times) return call.arguments[FirstName(call.number) + 1] == 0;
+  if (SetsTimes(call)) return call.arguments[FirstName(call.number) + 1] == 0;
   constexpr auto kOfData =
       std::to_array<long>({SYS_truncate, SYS_setxattr, SYS_lsetxattr, SYS_fsetxattr,
                            SYS_removexattr, SYS_lremovexattr, SYS_fremovexattr});
@@ -139,17 +165,17 @@ long ChangeOpened(Call& call) {
   FileEntry& entry = call.files[0];
   ResolveOpened(call.Int(0), entry);
   if (const long refused = RefuseIfReadOnly(entry); refused != 0) return refused;
-  if (!entry.is_layered()) return call.Pass();
+  if (!entry.is_layered()) return PassAndDate(call);
   const bool is_the_copy = entry.place == FileEntry::kWorld;
-  if (!is_the_copy && IsOutside(call.Int(0))) return call.Pass();
+  if (!is_the_copy && IsOutside(call.Int(0))) return PassAndDate(call);
   if (!is_the_copy && IsReplaced(call.Int(0), entry)) return 0;
   if (const long begun = BeginChangeOfFile(call, entry); begun != 0) return std::min(begun, 0L);
-  if (is_the_copy) return call.Pass();
+  if (is_the_copy) return PassAndDate(call);
   const long copy = Syscall(SYS_open, entry.name, O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC);
   if (copy < 0) return copy;
   Call on_copy = call;
   on_copy.arguments[0] = static_cast<uint64_t>(copy);
-  const long result = on_copy.Pass();
+  const long result = PassAndDate(on_copy);
   Syscall(SYS_close, copy);
   return result;
 }
@@ -224,13 +250,6 @@ long RenameInWorld(Call& call) {
   return RenameInLayer(call, call.number == SYS_renameat2 ? call.Int(4) : 0);
 }
 
-// If the call succeeded, notes a change of the directories of its paths. Returns `result`.
-long NoteEntries(const Call& call, long result, int first, int last) {
-  for (int i = first; result == 0 && i <= last; ++i)
-    NoteEntryChange(call.files[i], /*is_new=*/false);
-  return result;
-}
-
 }  // namespace
 
 long RefuseIfReadOnly(const FileEntry& entry) {
@@ -257,36 +276,48 @@ long MakeEntry(Call& call) {
   }
   const long result = MakeInWorld(call);
   if (result != 0) return result;
-  NoteEntryChange(call.files[0], /*is_new=*/true);
+  NoteEntryChange(call.files[0], FileEvent::kCreated);
   if (call.number == SYS_mknod || call.number == SYS_mknodat) NoteMadePipe(call.files[0]);
   return result;
 }
 
 // unlink and rmdir
-long RemoveEntry(Call& call) { return NoteEntries(call, RemoveInWorld(call), 0, 0); }
-long MakeLink(Call& call) { return NoteEntries(call, LinkInWorld(call), 1, 1); }
-long Rename(Call& call) { return NoteEntries(call, RenameInWorld(call), 0, 1); }
+long RemoveEntry(Call& call) {
+  const FileEntry& entry = call.files[0];
+  // A file with further names stays, and loses a link.
+  struct stat status = {};
+  if (entry.mount != nullptr && !entry.is_ring)
+    Syscall(SYS_newfstatat, call.DirectoryOf(FirstName(call.number)), entry.name, &status,
+            AT_SYMLINK_NOFOLLOW);
+  const long result = RemoveInWorld(call);
+  if (result != 0) return result;
+  if (S_ISREG(status.st_mode) && status.st_nlink > 1) NoteFileEvent(status, FileEvent::kChanged);
+  NoteEntryChange(entry, FileEvent::kNone);
+  return 0;
+}
+
+long MakeLink(Call& call) {
+  const long result = LinkInWorld(call);
+  if (result == 0) NoteEntryChange(call.files[1], FileEvent::kChanged);
+  return result;
+}
+
+long Rename(Call& call) {
+  const long result = RenameInWorld(call);
+  // After RENAME_EXCHANGE both names have a file.
+  for (int i = 0; result == 0 && i < 2; ++i) NoteEntryChange(call.files[i], FileEvent::kChanged);
+  return result;
+}
 
 // Calls that change a file's mode, owner, times, size or extended attributes.
 long ChangeFile(Call& call) {
   FileEntry& entry = call.files[0];
   if (entry.name == nullptr || entry.name[0] == '\0') return ChangeOpened(call);
   if (const long refused = RefuseIfReadOnly(entry); refused != 0) return refused;
-  if (!entry.is_layered()) return call.Pass();
-  const long begun = BeginChangeOfFile(call, entry);
-  return begun != 0 ? std::min(begun, 0L) : PassWithNames(call);
-}
-
-long SetTimes(Call& call) {
-  const long result = ChangeFile(call);
-  const auto* const name = call.Pointer<const char>(1);
-  const auto* const times = call.Pointer<timespec>(2);
-  struct stat status = {};
-  if (result != 0 || (times != nullptr && times[1].tv_nsec == UTIME_OMIT)) return result;
-  Syscall(SYS_newfstatat, call.Int(0), name == nullptr ? "" : name, &status,
-          call.Int(3) | AT_EMPTY_PATH);
-  NoteChange(status, times != nullptr && times[1].tv_nsec != UTIME_NOW);
-  return 0;
+  const long begun = entry.is_layered() ? BeginChangeOfFile(call, entry) : 0;
+  if (begun != 0) return std::min(begun, 0L);
+  call.arguments[FirstName(call.number)] = reinterpret_cast<uint64_t>(entry.name);
+  return PassAndDate(call, entry.name);
 }
 
 long Access(Call& call) {

@@ -7,6 +7,7 @@
 #include <cerrno>
 
 #include "sim/world/kernel/files/changes.h"
+#include "sim/world/kernel/files/file_times.h"
 #include "sim/world/kernel/files/files.h"
 #include "sim/world/kernel/files/layer.h"
 #include "sim/world/kernel/files/syncs.h"
@@ -71,14 +72,13 @@ long PrepareOpening(FileEntry& entry, int flags, const struct stat& status) {
 void FinishOpening(FileEntry& entry, int flags, long fd) {
   if (entry.is_layered() && (flags & O_CREAT) != 0) EndCreation(entry, fd);
   if (fd >= 0 && (flags & O_CREAT) != 0 && !entry.exists())
-    NoteEntryChange(entry, /*is_new=*/false);
+    NoteEntryChange(entry, FileEvent::kCreated);
   if (fd < 0 || !Writes(flags)) return;
   RecordChangeOfFile(entry.path.view());
   WatchRequestsIn(entry.path.view());
   if ((flags & O_DSYNC) != 0) NoteAlwaysSynced(fd);
-  struct stat status = {};
-  const bool empties = (flags & (O_CREAT | O_TRUNC)) != 0;
-  if (empties && Syscall(SYS_fstat, fd, &status) == 0 && status.st_size == 0) NoteChange(status);
+  if ((flags & O_TMPFILE) == O_TMPFILE) NoteFileEvent(StatusOfDescriptor(fd), FileEvent::kCreated);
+  if ((flags & O_TRUNC) != 0) NoteFileEvent(StatusOfDescriptor(fd), FileEvent::kWritten);
 }
 
 }  // namespace kernel

@@ -7,6 +7,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <ctime>
 #include <string_view>
 
 #include "sim/core/time.h"
@@ -75,10 +76,19 @@ struct NamedProgram {
 };
 inline constexpr size_t kMostPrograms = 256;
 
-// When a file of the machine was changed.
-struct FileChange {
-  uint64_t file;  // device and inode
-  Nanos at;       // negative: the program has set its times
+// The virtual times of a file that the world has changed or read.
+struct FileTimes {
+  enum Kind : uint8_t { kAccess, kModification, kChange, kBirth, kKinds };
+
+  uint64_t file;                    // device and inode
+  std::array<timespec, kKinds> at;  // by Kind
+  uint8_t known;                    // a bit for each Kind that `at` has
+  bool is_read;                     // since its last change
+};
+// A ring buffer, in which a further file replaces the oldest one.
+struct RecentFiles {
+  uint64_t count;
+  std::array<FileTimes, 1024> times;
 };
 
 inline constexpr size_t kNotesCapacity = size_t{16} << 20;
@@ -121,8 +131,8 @@ struct ProgramState {
   int lacking_call;  // the first system call that has failed because a world lacks it; 0: none
   int64_t signs;     // signals that the program's processes have sent to others
   bool reboots;      // some process has called reboot(2)
-  uint64_t changes;
-  std::array<FileChange, 1024> changed;  // a ring buffer, of which `changes` is the count
+  RecentFiles changed;
+  RecentFiles only_read;  // apart, because Linux decides which files get here (file_times.cc)
   size_t written_files;
   std::array<uint64_t, 1024> written;  // hashes of the names that the notes have
 
@@ -130,6 +140,8 @@ struct ProgramState {
   //   struck libqb.so.0+0xd7c2 libcmap.so.4:cmap_get app+0x31f0   a fault was injected here
   //   crashed libc.so.6:strlen app+0x1234        a signal ended the program here
   //   ended libcmap.so.4:cmap_dispatch app+0x12  the world ended it here, as by a deadlock
+  //   waited libcmap.so.4:cmap_get tool+0x12     another client was here at that time
+  //   succeeded                                  a process that a fault has hit exits with 0
   //   handler SIGTERM                            it had a handler for this signal
   //   wrote /srv/app.state                       a file that it created or replaced
   //   edges 17.1 18.3                            edges of its code that it took (edges.h)

@@ -1,0 +1,121 @@
+#include "sim/world/kernel/files/file_times.h"
+
+#include <string_view>
+#include <utility>
+
+#include "sim/world/kernel/clock.h"
+#include "sim/world/kernel/nodes/command_events.h"
+#include "sim/world/kernel/scheduler.h"
+#include "sim/world/kernel/syscall.h"
+
+namespace cmapsim {
+inline namespace kernel {
+namespace {
+
+bool IsDated(const struct stat& status) {
+  return S_ISREG(status.st_mode) || S_ISDIR(status.st_mode) || S_ISLNK(status.st_mode);
+}
+
+bool IsBeforeWorld(const timespec& real) {
+  const timespec start = ToTimespec(TheConfig().real_start);
+  return std::pair(real.tv_sec, real.tv_nsec) < std::pair(start.tv_sec, start.tv_nsec);
+}
+
+// Linux's time of change tells whether the world can have changed the file.
+RecentFiles& RecentLike(const struct stat& status) {
+  return IsBeforeWorld(status.st_ctim) ? TheProgram().only_read : TheProgram().changed;
+}
+
+FileTimes* TimesIn(RecentFiles& recent, const struct stat& status) {
+  const uint64_t file = IdentityOf(status.st_dev, status.st_ino);
+  for (uint64_t i = recent.count; i-- > 0 && i + recent.times.size() >= recent.count;) {
+    FileTimes& times = recent.times[i % recent.times.size()];
+    if (times.file == file) return &times;
+  }
+  return nullptr;
+}
+
+FileTimes& FindOrAddTimes(RecentFiles& recent, const struct stat& status) {
+  if (FileTimes* const times = TimesIn(recent, status)) return *times;
+  const FileTimes* const earlier = TimesIn(TheProgram().only_read, status);
+  FileTimes times = earlier == nullptr ? FileTimes() : *earlier;
+  times.file = IdentityOf(status.st_dev, status.st_ino);
+  return recent.times[recent.count++ % recent.times.size()] = times;
+}
+
+void SetTime(FileTimes& times, int kind, timespec time) {
+  times.at[static_cast<size_t>(kind)] = time;
+  times.known |= 1 << kind;
+}
+
+// Follows the mount option relatime, which is the default of Linux.
+void NoteRead(const struct stat& status) {
+  const bool is_older = IsBeforeWorld(status.st_ctim);
+  if (is_older && IsBeforeWorld(status.st_atim)) return;  // Linux has not dated this read either
+  // A new file without an entry, such as one in /proc, gets none: those would crowd out the others.
+  FileTimes* const times = is_older ? &FindOrAddTimes(TheProgram().only_read, status)
+                                    : TimesIn(TheProgram().changed, status);
+  if (times == nullptr) return;
+  const timespec now = ToTimespec(DateNow());
+  if (times->is_read && now.tv_sec - times->at[FileTimes::kAccess].tv_sec < kDay / kSecond) return;
+  SetTime(*times, FileTimes::kAccess, now);
+  times->is_read = true;
+}
+
+}  // namespace
+
+void NoteFileEvent(const struct stat& status, FileEvent event) {
+  if (!IsDated(status)) return;
+  if (event == FileEvent::kRead) return NoteRead(status);
+  FileTimes& times = FindOrAddTimes(TheProgram().changed, status);
+  for (int kind = 0; kind < FileTimes::kKinds; ++kind) {
+    if ((static_cast<int>(event) >> kind & 1) != 0) SetTime(times, kind, ToTimespec(DateNow()));
+  }
+  times.is_read = false;
+}
+
+void NoteSetTimes(const struct stat& status, const timespec* times) {
+  if (!IsDated(status)) return;
+  for (const int kind : {FileTimes::kAccess, FileTimes::kModification}) {
+    const long way = times == nullptr ? UTIME_NOW : times[kind].tv_nsec;
+    if (way == UTIME_OMIT) continue;
+    const timespec given = kind == FileTimes::kAccess ? status.st_atim : status.st_mtim;
+    SetTime(FindOrAddTimes(TheProgram().changed, status), kind,
+            way == UTIME_NOW ? ToTimespec(DateNow()) : given);
+    NoteFileEvent(status, FileEvent::kChanged);
+  }
+}
+
+void NoteEntryChange(const FileEntry& entry, FileEvent event) {
+  // Nobody reads the times of the rings, and each connection would note several.
+  const std::string_view path = entry.path.view();
+  if (entry.mount == nullptr || path.starts_with(kRingPrefix) || path.starts_with(kSpareDirectory))
+    return;
+  RecordChangeOfFile(path);
+  const bool belongs_to_world = entry.is_layered() || entry.mount->is_own();
+  Path name(belongs_to_world ? RootOf(*entry.mount, Me().node).view() : "");
+  name << path;
+  struct stat status = {};
+  if (event != FileEvent::kNone && Syscall(SYS_lstat, name.c_str(), &status) == 0)
+    NoteFileEvent(status, event);
+  name.Cut(name.view().rfind('/') + 1);
+  if (Syscall(SYS_stat, name.c_str(), &status) == 0) NoteFileEvent(status, FileEvent::kWritten);
+}
+
+timespec VirtualTime(const struct stat& status, FileTimes::Kind kind, timespec real) {
+  const bool is_untouched = IsBeforeWorld(status.st_ctim) && IsBeforeWorld(real);
+  const FileTimes* const times =
+      IsDated(status) && !is_untouched ? TimesIn(RecentLike(status), status) : nullptr;
+  if (times != nullptr && (times->known >> kind & 1) != 0) return times->at[kind];
+  return IsBeforeWorld(real) ? real : ToTimespec(kEpoch);
+}
+
+void MakeTimesVirtual(struct stat& status) {
+  status.st_atim = VirtualTime(status, FileTimes::kAccess, status.st_atim);
+  status.st_mtim = VirtualTime(status, FileTimes::kModification, status.st_mtim);
+  // This one comes last, because VirtualTime needs Linux's.
+  status.st_ctim = VirtualTime(status, FileTimes::kChange, status.st_ctim);
+}
+
+}  // namespace kernel
+}  // namespace cmapsim
