@@ -32,11 +32,6 @@ Nanos NanosOf(const timespec& time) {
   return std::min(time.tv_sec, kNever / kSecond / 2) * kSecond + time.tv_nsec;
 }
 
-// Numbers below 0 are clocks of a process or thread (clock_getcpuclockid(3)).
-bool IsCpuTimeClock(int clock) {
-  return clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID || clock < 0;
-}
-
 // What a clock shows at the instant 0.
 Nanos StartOf(int clock) {
   if (IsCpuTimeClock(clock)) return TheProgram().worked - WorkedBefore() - TheClock().now;
@@ -47,16 +42,18 @@ Nanos StartOf(int clock) {
   return UptimeOf(Me().node) - TheClock().now - (is_behind ? TheClock().suspended_for : 0);
 }
 
-// Whether a process has not yet taken a signal.
-bool IsPending(int pid, int signal) {
+// Whether the timer's last signal has not been taken yet.
+bool IsPending(const Timer& timer) {
+  const int signal = timer.signal;
   std::array<char, 4096> bytes;
-  const long size = ReadBeginning(FileOfProcess(pid, "status").c_str(), bytes);
-  constexpr std::string_view kName = "ShdPnd:\t";
+  const long size =
+      ReadBeginning(FileOfProcess(timer.tid == 0 ? timer.pid : timer.tid, "status").c_str(), bytes);
+  const std::string_view name = timer.tid == 0 ? "ShdPnd:\t" : "SigPnd:\t";
   constexpr size_t kDigits = 16;
   const std::string_view text(bytes.data(), static_cast<size_t>(std::max(size, 0L)));
-  const size_t at = text.find(kName);
-  if (at == text.npos || signal < 1 || at + kName.size() + kDigits > text.size()) return false;
-  const char digit = text[at + kName.size() + kDigits - 1 - static_cast<size_t>(signal - 1) / 4];
+  const size_t at = text.find(name);
+  if (at == text.npos || signal < 1 || at + name.size() + kDigits > text.size()) return false;
+  const char digit = text[at + name.size() + kDigits - 1 - static_cast<size_t>(signal - 1) / 4];
   return ((digit <= '9' ? digit - '0' : digit - 'a' + 10) >> (signal - 1) % 4 & 1) != 0;
 }
 
@@ -140,6 +137,25 @@ bool IsClock(int clock) {
   return (clock & kKindBits) != kKindBits && (process <= 1 || PidFor(process) != 0);
 }
 
+// Numbers below 0 are clocks of a process or thread (clock_getcpuclockid(3)).
+bool IsCpuTimeClock(int clock) {
+  return clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID || clock < 0;
+}
+
+std::string_view NameOfCpuTimeClock(int clock) {
+  constexpr int kOfThread = 4;  // a bit of the clocks below 0
+  const bool of_thread = clock < 0 ? (clock & kOfThread) != 0 : clock == CLOCK_THREAD_CPUTIME_ID;
+  return of_thread ? "CLOCK_THREAD_CPUTIME_ID" : "CLOCK_PROCESS_CPUTIME_ID";
+}
+
+void RefuseCpuTimer(std::string_view function, std::string_view clock) {
+  Text<256> message(Me().program.data());
+  message << " calls " << function << " with " << clock
+          << ", and a world does not support timers on processor time; expected ITIMER_REAL, or a "
+             "clock such as CLOCK_MONOTONIC";
+  GiveUp(message.view());
+}
+
 bool IsTime(const timespec& time) {
   return time.tv_sec >= 0 && time.tv_nsec >= 0 && time.tv_nsec < kSecond;
 }
@@ -162,6 +178,18 @@ Nanos AtTime(int clock, const timespec& time) {
 
 Nanos NextTimer() { return FirstDueOf(UsedTimers()); }
 
+Nanos NextTimerWithEffect() {
+  Nanos first = kNever;
+  for (const Timer& timer : UsedTimers()) {
+    if (timer.pid == 0 || timer.due >= first) continue;
+    // IsPending is slow, so it is asked only about a timer that has overrun.
+    const bool only_counts =
+        timer.interval != 0 && (timer.signal < 0 || (timer.overruns > 0 && IsPending(timer)));
+    if (!only_counts) first = timer.due;
+  }
+  return first;
+}
+
 void FireTimers() {
   for (Timer& timer : UsedTimers()) {
     if (timer.pid == 0 || timer.due > TheClock().now) continue;
@@ -173,7 +201,7 @@ void FireTimers() {
       Expire(timer);
       continue;
     }
-    const bool pending = timer.tells && timer.rang && IsPending(timer.pid, timer.signal);
+    const bool pending = timer.rang && timer.signal > 0 && IsPending(timer);
     timer.rang = true;
     if (!pending && timer.signal > 0) Send(timer);
     timer.interval == 0 ? FreeTimer(timer) : BeginNextPeriod(timer, TheClock().now, pending);

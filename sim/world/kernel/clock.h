@@ -7,6 +7,7 @@
 #include <time.h>
 
 #include <cstdint>
+#include <string_view>
 
 #include "sim/world/kernel/shared/memory.h"
 
@@ -30,6 +31,13 @@ inline constexpr Nanos kClockTick = 10 * kMillisecond;
 [[nodiscard]] bool IsTime(const timespec& time);
 [[nodiscard]] bool IsTime(const itimerspec& spec);
 
+// Whether the clock counts the processor time of a process or thread.
+[[nodiscard]] bool IsCpuTimeClock(int clock);
+// "CLOCK_PROCESS_CPUTIME_ID" or "CLOCK_THREAD_CPUTIME_ID", for such a clock.
+[[nodiscard]] std::string_view NameOfCpuTimeClock(int clock);
+// Ends the world, because computation takes no virtual time, and so such a timer would be wrong.
+[[noreturn]] void RefuseCpuTimer(std::string_view function, std::string_view clock);
+
 // Now plus `duration`; kNever for a null pointer.
 [[nodiscard]] Nanos After(const timespec* duration);
 [[nodiscard]] Nanos AfterMs(int64_t duration_ms);  // negative: never
@@ -38,6 +46,8 @@ inline constexpr Nanos kClockTick = 10 * kMillisecond;
 
 // The first instant at which a timer is due.
 [[nodiscard]] Nanos NextTimer();
+// As NextTimer, but without the periodic timers that can only count overruns until a thread runs.
+[[nodiscard]] Nanos NextTimerWithEffect();
 // Sends the signals of all timers that are due. Descriptors are made ready by their own process.
 void FireTimers();
 // Marks a timerfd as expired. It is not due again before somebody has read it.

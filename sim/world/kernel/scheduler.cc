@@ -222,7 +222,7 @@ int Next(int from) {
     if (const int next = NextThatMayFind(from); next >= 0) return next;
     if (TheInit().program != 0 && UnlockGate()) continue;
     const auto [first, due] = Queue().FirstDue();
-    const Nanos timer = std::min(NextTimer(), NextNetworkEventTime());
+    const Nanos timer = std::min(NextTimerWithEffect(), NextNetworkEventTime());
     // While the service starts, the first process has a bound of its own.
     const Nanos since = TheScheduler().policy.bound_follows_events ? TheProgram().last_event
                                                                    : TheInit().program_start;
@@ -234,7 +234,7 @@ int Next(int from) {
       return Close(WorldEnd::kUntil, from);
     }
     MoveTo(std::min(timer, due));
-    if (timer <= due) {
+    if (timer <= due || NextTimer() <= due) {
       FireTimers();
       DeliverDueNetworkEvents();
       continue;

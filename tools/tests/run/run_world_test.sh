@@ -70,6 +70,24 @@ for program in sim/world/kernel/tests/{{calls,network}_test_program,sockets_test
 done
 run 0 -- sim/world/kernel/tests/calls_test_program shortcut
 
+# A quick timer whose signal nobody takes costs nothing, and counts its overruns.
+timers='import ctypes, signal, time
+libc, timer = ctypes.CDLL(None), ctypes.c_void_p()
+def start(clock):
+    libc.timer_create(clock, None, ctypes.byref(timer))
+    libc.timer_settime(timer, 0, (ctypes.c_long * 4)(0, 1000000, 0, 1000000), None)
+'
+run 0 --cpu-limit=3s -- python3 -c "$timers"'signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGALRM])
+start(time.CLOCK_MONOTONIC)
+time.sleep(3600.5)
+signal.sigwait([signal.SIGALRM])
+print(libc.timer_getoverrun(timer) // 1000, signal.sigtimedwait([signal.SIGALRM], 1).si_signo)'
+prints_just '3600 14'
+run 2 -- python3 -c "$timers"'start(time.CLOCK_THREAD_CPUTIME_ID)'
+says 'timer_settime with CLOCK_THREAD_CPUTIME_ID'
+run 2 -- python3 -c 'import signal; signal.setitimer(signal.ITIMER_PROF, 1)'
+says 'setitimer with ITIMER_PROF'
+
 # cmap_dispatch takes 1 MiB of its thread's stack.
 run 1 -- python3 -c 'import ctypes, threading
 cmap, handle = ctypes.CDLL("libcmap.so.4"), ctypes.c_uint64()

@@ -212,7 +212,7 @@ void ForEachFilled(const Call& call, uint64_t size, Visit visit) {
   }
 }
 
-// After a read from a signalfd: puts in the world's process numbers, and zeroes the CPU times.
+// After a read from a signalfd: puts in the world's process numbers, overruns and CPU times.
 void TranslateSignals(const Call& call, uint64_t size) {
   if (!IsSignalDescriptor(call.Int(0))) return;
   // Newer versions of Linux split a record between buffers, so each byte is tracked by itself.
@@ -227,6 +227,8 @@ void TranslateSignals(const Call& call, uint64_t size) {
       if (++count < origins.size()) continue;
       signal.ssi_pid = static_cast<uint32_t>(NumberOf(static_cast<int>(signal.ssi_pid)));
       signal.ssi_utime = signal.ssi_stime = 0;
+      if (signal.ssi_code == SI_TIMER)
+        signal.ssi_overrun = static_cast<uint32_t>(OverrunsOf(static_cast<int>(signal.ssi_tid)));
       for (; count > 0; --count) *origins[count - 1] = record[count - 1];
     }
   });

@@ -259,6 +259,8 @@ long ClockNanosleep(Call& call) {
   if (time == nullptr) return -EFAULT;
   if (!IsTime(*time)) return -EINVAL;
   const bool absolute = call.Int(1) == TIMER_ABSTIME;
+  if (IsCpuTimeClock(clock) && (absolute ? AtTime(clock, *time) : After(time)) > TheClock().now)
+    RefuseCpuTimer("clock_nanosleep", NameOfCpuTimeClock(clock));
   return absolute ? SleepUntil(call, AtTime(call.Int(0), *time), nullptr)
                   : SleepUntil(call, After(time), call.Pointer<timespec>(3));
 }

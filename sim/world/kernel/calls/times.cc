@@ -110,7 +110,9 @@ long SetIntervalTimer(Call& call) {
     return -EINVAL;
   TimerSetting setting = {};
   if (value != nullptr) setting = {NanosOf(value->it_value), NanosOf(value->it_interval)};
-  // ITIMER_VIRTUAL and ITIMER_PROF count processor time, and never expire in a world.
+  if (call.Int(0) != ITIMER_REAL && setting.left != 0) {
+    RefuseCpuTimer("setitimer", call.Int(0) == ITIMER_PROF ? "ITIMER_PROF" : "ITIMER_VIRTUAL");
+  }
   const TimerSetting before =
       call.Int(0) == ITIMER_REAL ? SetTimer(AlarmTimer(), setting) : TimerSetting();
   if (auto* const old = call.Pointer<itimerval>(2)) *old = ValueOf(before);
@@ -159,7 +161,10 @@ long SetProgramTimer(Call& call) {
   if (call.arguments[2] == 0) return -EINVAL;
   const itimerspec spec = *call.Pointer<itimerspec>(2);
   if (!IsTime(spec)) return -EINVAL;
-  const TimerSetting before = SetTimer(*timer, SettingOf(spec, absolute, timer->clock));
+  const TimerSetting setting = SettingOf(spec, absolute, timer->clock);
+  if (IsCpuTimeClock(timer->clock) && setting.left != 0)
+    RefuseCpuTimer("timer_settime", NameOfCpuTimeClock(timer->clock));
+  const TimerSetting before = SetTimer(*timer, setting);
   if (auto* const old = call.Pointer<itimerspec>(3)) *old = SpecOf(before);
   return 0;
 }
