@@ -16,9 +16,13 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-std::string LastLine(std::string_view text) {
-  const auto lines = SplitLines(text);
-  return lines.empty() ? std::string() : ": " + lines.back();
+// Monitoring checks report their failures on standard output.
+std::string LastLine(const ProgramOutcome& run) {
+  for (const std::string& text : {run.errors, run.output}) {
+    const auto lines = SplitLines(Trimmed(text, " \t\r\n"));
+    if (!lines.empty()) return ": " + lines.back();
+  }
+  return {};
 }
 
 bool AsksService(std::string_view trace) {
@@ -51,7 +55,7 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
            " does not return; `cmapsim run --trace=FILE` shows what it waits for";
   }
   if (IsListed(run.ending.status, exits)) return {};
-  std::string fails = "it fails without any fault: " + run.ending.text + LastLine(run.errors);
+  std::string fails = "it fails without any fault: " + run.ending.text + LastLine(run);
   if (!run.lacking_call.empty()) {
     fails +=
         "; a world lacks the system call " + run.lacking_call + ", so it has got ENOSYS for that";
