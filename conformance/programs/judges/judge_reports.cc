@@ -5,6 +5,7 @@
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/runs/subject.h"
+#include "conformance/programs/runs/uncaught_errors.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/search/lists.h"
 #include "sim/core/match/pattern.h"
@@ -73,8 +74,22 @@ MaybeFinding JudgeHarmfulChange(const Baseline& baseline, const Trial& trial,
   return JudgeTraceback(baseline, run, when);
 }
 
+MaybeFinding JudgeUncaught(const ProgramOutcome& usual, const ProgramOutcome& run,
+                           const std::string& when) {
+  for (const UncaughtError& error : UncaughtErrorsIn(run)) {
+    if (std::ranges::count(UncaughtErrorsIn(usual), error.place, &UncaughtError::place) > 0)
+      continue;
+    return ProgramFinding{
+        FindingKind::kCrash,
+        "it prints a traceback" + when + ": " + QuotedLine(error.text) + ", from " + error.place,
+        "traceback from " + error.place};
+  }
+  return {};
+}
+
 MaybeFinding JudgeTraceback(const Baseline& baseline, const ProgramOutcome& run,
                             const std::string& when) {
+  if (auto finding = JudgeUncaught(baseline.run, run, when)) return finding;
   if (TracebackIn(run).empty() || !TracebackIn(baseline.run).empty()) return {};
   // Python names the exception below its traceback.
   const std::vector<std::string> errors = SplitLines(run.errors);

@@ -266,6 +266,14 @@ MaybeFinding ProgramJudge::Find(const Trial& trial, const ProgramOutcome& run,
                                 ProgramRunner& runner) {
   if (MayNeedPreemption(trial, run)) return {};
   auto finding = FindAny(trial, run, runner);
+  if (!finding || finding->kind != FindingKind::kCrash) {
+    if (auto uncaught = JudgeUncaught(baseline_.run, run)) {
+      uncaught->library = KnownLibraryFault(baseline_, trial, run, uncaught->kind);
+      BlameTool(trial, run, *uncaught);
+      if (!finding || uncaught->library.empty()) finding = std::move(uncaught);
+    }
+  }
+  if (finding && finding->kind != FindingKind::kUnexpected) BlameTool(trial, run, *finding);
   // A false reply proves a shared handle only if the service has stayed, and libqb is not at fault.
   if (finding && !MeaningOf(trial).service_goes &&
       (finding->library.empty() || finding->kind == FindingKind::kCrash)) {

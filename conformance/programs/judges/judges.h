@@ -134,6 +134,10 @@ void BlameSharedHandle(const Baseline& baseline, const Trial& trial, const Progr
 // Finds a traceback or a hang at a change that any client may make (Baseline::harmful).
 [[nodiscard]] MaybeFinding JudgeHarmfulChange(const Baseline& baseline, const Trial& trial,
                                               const ProgramOutcome& run);
+// Finds an error of programming that a script has not caught (runs/uncaught_errors.h), unless
+// `usual` has it too. `when` is as for JudgeTraceback.
+[[nodiscard]] MaybeFinding JudgeUncaught(const ProgramOutcome& usual, const ProgramOutcome& run,
+                                         const std::string& when = {});
 // Finds a traceback, unless the baseline run has one too. `when`: " when app.limit changes".
 [[nodiscard]] MaybeFinding JudgeTraceback(const Baseline& baseline, const ProgramOutcome& run,
                                           const std::string& when);

@@ -39,7 +39,7 @@ const TopicWords& WordsOn(Topic topic) {
       {"^(0|no|off|false|none|idle|free)?$", true, Pattern::Case::kMatters},
       {"[Tt]erminal|\\<(tty|TTY|TERM)\\>|Inappropriate ioctl", false, Pattern::Case::kMatters},
       {"^(Traceback |Exception in thread |Exception ignored |panic: |thread .* panicked at )|"
-       "^ +at .*:[0-9]+",
+       "^ +at .*:[0-9]+|^[^ ]+:[0-9]+:in .* \\([A-Z][A-Za-z0-9:]*\\)$",
        false, Pattern::Case::kMatters},
   }};
   return (*table)[static_cast<size_t>(topic)];

@@ -47,6 +47,8 @@ std::vector<ProgramFinding> FindingsOfBaseline(const Baseline& baseline) {
     findings.push_back({FindingKind::kNoEnd,
                         "it survives " + LastSignalName(baseline.plan) + ", without any fault"});
   }
+  if (auto uncaught = JudgeUncaught({}, baseline.run, " without any fault"))
+    findings.push_back(std::move(*uncaught));
   if (auto pile = JudgePiles(baseline.run)) findings.push_back(std::move(*pile));
   if (baseline.daemon) return findings;
   if (auto wrong = JudgeShownValues(baseline)) findings.push_back(std::move(*wrong));
