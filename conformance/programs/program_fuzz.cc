@@ -237,7 +237,7 @@ class Fuzzer {
     }
     cause.key = CauseKey(cause.finding, cause.run, cause.trial);
     if (!causes_.insert(cause.key).second) return;
-    cause.AddRun(static_cast<size_t>(report_.state.runs), cause.trial);
+    cause.AddRun(static_cast<size_t>(report_.state.runs), cause.trial, cause.run);
     if (cause.finding.library.empty()) ++report_.state.findings[cause.finding.kind];
     report_.share.causes.push_back(std::move(cause));
   }

@@ -8,6 +8,9 @@
 #include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/trials.h"
+#include "sim/core/text.h"
+#include "sim/plan/trace/line.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -29,6 +32,23 @@ std::string DisturbanceKind(const Trial& trial) {
     default:
       return "error";
   }
+}
+
+// Tells whether the trial has refused a request of CMAP with CS_ERR_TRY_AGAIN. Each such request is
+// exempt from flow control and needs no quorum, so corosync 3 refuses none.
+bool HasUnsentReply(const Trial& trial, const ProgramOutcome& run) {
+  return std::ranges::any_of(trial.faults, [&run](const Fault& fault) {
+    if (fault.kind != FaultKind::kServiceReplyError ||
+        CsErrorName(fault.number) != "CS_ERR_TRY_AGAIN")
+      return false;
+    for (std::string_view trace = run.trace; !trace.empty();) {
+      const TraceLine line = TakeLine(trace);
+      if (line.Word(0) == "service" && NumberIn(line.rest, "nth") == fault.nth)
+        return !BeginsWithOneOf(FieldIn(line.rest, "request"),
+                                {"cfg", "cpg", "quorum", "votequorum"});
+    }
+    return false;
+  });
 }
 
 // Tells whether the program goes on wrongly after an error of a call.
@@ -110,6 +130,7 @@ void JoinCauses(std::vector<ProgramCause>& causes, std::vector<ProgramCause>& of
     if (same->named_after.empty()) same->named_after = same->faults.begin()->first;
     for (const auto& [fault, runs] : cause.faults) same->faults[fault] += runs;
     same->runs += cause.runs;
+    same->needs_unsent_reply &= cause.needs_unsent_reply;
     same->keys.insert(same->keys.end(), cause.keys.begin(), cause.keys.end());
   }
   causes = std::move(joined);
@@ -139,7 +160,8 @@ SortedCauses SortOut(std::vector<ProgramCause> confirmed) {
   return sorted;
 }
 
-bool ProgramCause::AddRun(size_t index, const Trial& with) {
+bool ProgramCause::AddRun(size_t index, const Trial& with, const ProgramOutcome& in) {
+  needs_unsent_reply = (faults.empty() || needs_unsent_reply) && HasUnsentReply(with, in);
   const std::string fault = DisturbanceText(with);
   if (++faults[fault] == 1 || index < first_trials[fault].first)
     first_trials[fault] = {index, with};
@@ -190,7 +212,7 @@ bool CauseTable::Add(size_t index, const ProgramFinding& finding, const ProgramO
   const std::string key = CauseKey(finding, run, trial);
   ProgramCause& cause = causes_[key];
   cause.key = key;
-  if (cause.AddRun(index, trial)) cause.SetExample(finding, run, trial);
+  if (cause.AddRun(index, trial, run)) cause.SetExample(finding, run, trial);
   return cause.runs == 1;
 }
 

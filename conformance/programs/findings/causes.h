@@ -45,7 +45,9 @@ struct ProgramCause : Finding {
   ProgramOutcome run;
   ProgramOutcome baseline;  // of the plan without the trial
   RunStacks places;         // source_places.h
-  bool repeated = false;    // a second run showed the finding again
+  // In each of its runs, a request of CMAP got CS_ERR_TRY_AGAIN, which corosync never answers.
+  bool needs_unsent_reply = false;
+  bool repeated = false;  // a second run showed the finding again
   // SortOut decides by these fields which causes are one defect, so it needs no run.
   std::string key;                // CauseKey of its runs
   std::string shrunk_key;         // only for a pair: CauseKey of its smallest trial
@@ -60,9 +62,13 @@ struct ProgramCause : Finding {
     return named_after.empty() ? faults.begin()->first : named_after;
   }
   // Counts the run with this number. Returns whether it is the first.
-  bool AddRun(size_t index, const Trial& with);
+  bool AddRun(size_t index, const Trial& with, const ProgramOutcome& in);
   void SetExample(ProgramFinding found, ProgramOutcome in, Trial with);
 };
+
+inline constexpr char kUnsentReply[] =
+    "corosync 3 never sends this reply to a connected client of CMAP; the manual pages allow it, "
+    "so the finding counts";
 
 // Collects the findings of a search's runs, as one ProgramCause for each CauseKey.
 class CauseTable {

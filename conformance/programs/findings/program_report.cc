@@ -105,6 +105,7 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
                      DisturbanceSentences(cause.trial);
   text += "This happened in " + Count(cause.runs, "run") + ", with: " + FaultsOf(cause, SIZE_MAX) +
           ".\n";
+  if (cause.needs_unsent_reply) text += "Note that " + std::string(kUnsentReply) + ".\n";
   if (DisturbanceText(cause.trial) != cause.fault_in_id())
     text += "The id names one of these, and the plan has another.\n";
   if (const std::string call = SentenceOnCall(cause); !call.empty())
@@ -277,6 +278,7 @@ std::string FormatCauses(const std::vector<ProgramCause>& causes, const ProgramC
       text += "  " + into + "\n";
     if (const std::string call = SentenceOnCall(cause); !call.empty()) text += "  " + call + "\n";
     text += "  with " + FaultsOf(cause) + "\n";
+    if (cause.needs_unsent_reply) text += "  " + std::string(kUnsentReply) + "\n";
     for (const ProcessStack* const place : {WhereInjected(cause), wrong}) {
       const std::string advice = place == nullptr ? "" : place->stack.advice;
       if (text.find(advice) == text.npos) text += "  " + advice + "\n";

@@ -67,6 +67,7 @@ struct ProgramFinding {
   // Why this is a defect of the client libraries, whatever the program does. Empty: it is the
   // program's.
   std::string library = {};
+  bool of_tool = false;      // `library` names a defect of a tool of corosync that the program runs
   int64_t line = 0;          // of the trace, from 1, if one call is the mistake
   int64_t earlier_line = 0;  // of the call with which `detail` ends
   std::string shown = {};    // the line of the program that is wrong, if there is one

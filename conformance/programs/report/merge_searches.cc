@@ -42,6 +42,7 @@ void AddPart(SummedPart more, SummedParts& parts) {
   SummedPart& sum = at->second;
   if (more.cause.rank < sum.cause.rank) std::swap(more, sum);
   sum.cause.runs += more.cause.runs;
+  sum.cause.needs_unsent_reply &= more.cause.needs_unsent_reply;
   for (const auto& [fault, runs] : more.cause.faults) sum.cause.faults[fault] += runs;
 }
 
@@ -68,6 +69,7 @@ void DropSurplus(SummedParts& parts, RecordedSearch& sum) {
 ProgramCause WithRunsOf(const ProgramCause& sum, ProgramCause example) {
   example.runs = sum.runs;
   example.faults = sum.faults;
+  example.needs_unsent_reply = sum.needs_unsent_reply;
   example.keys.clear();
   return example;
 }

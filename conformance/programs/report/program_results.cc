@@ -68,11 +68,13 @@ std::string Failure(const ProgramCause& finding) {
   for (const auto& [fault, runs] : finding.faults) {
     evidence += "fault: " + fault + ", in " + Count(runs, "run") + "\n";
   }
-  const std::pair<const char*, std::string> facts[] = {{"call", finding.site.function},
-                                                       {"injected in", finding.texts.injected_in},
-                                                       {"wrong in", finding.texts.wrong_in},
-                                                       {"directory", finding.path},
-                                                       {"again", finding.texts.again}};
+  const std::pair<const char*, std::string> facts[] = {
+      {"call", finding.site.function},
+      {"injected in", finding.texts.injected_in},
+      {"wrong in", finding.texts.wrong_in},
+      {"note", finding.needs_unsent_reply ? kUnsentReply : ""},
+      {"directory", finding.path},
+      {"again", finding.texts.again}};
   for (const auto& [label, text] : facts) {
     if (!text.empty()) evidence += fmt::format("{}: {}\n", label, text);
   }

@@ -22,6 +22,8 @@ void Fields(auto& field, ProgramCause& cause) {
   field("faults", faults);
   field("runs", cause.runs, Key::kSpare);
   field("repeated", cause.repeated, Key::kSpare);
+  field("needs_unsent_reply", cause.needs_unsent_reply, Key::kIfSet);
+  field("of_tool", cause.finding.of_tool, Key::kIfSet);
   if constexpr (kReads<decltype(field)>) {
     cause.faults.insert(faults.begin(), faults.end());
     for (const FindingKind kind : AllFindingKinds()) {
