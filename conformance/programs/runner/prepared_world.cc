@@ -29,6 +29,7 @@ ErrorOr<PreparedWorld> PrepareWorld(const WorldOptions& options, const Plan& pla
   WorldSpec& spec = prepared.spec;
   spec.corosync = options.corosync;
   if (spec.corosync) {
+    spec.corosync->AddJoiningNodes(plan);
     if (auto fits = CheckPlanFor(*spec.corosync, plan, options.plan_file); !fits)
       return Error(fits.error());
     spec.corosync->AdmitCaller();

@@ -237,7 +237,9 @@ ErrorOr<RunResult> WorldProgram::RunNew(const Plan& plan, Begin& begin) {
   const bool is_named = begin.place == SnapshotPoint::kFunction && snapshot_ != kFirstCmapCall;
   spec.snapshot = {begin.place, is_named ? snapshot_ : ""};
   if (begin.place == SnapshotPoint::kFunction && at_start_) spec.snapshot.function = kAtStart;
-  auto world = World::Start(begin.host, spec, std::cref(plan));
+  WorldSpec for_plan = spec;
+  if (for_plan.corosync) for_plan.corosync->AddJoiningNodes(plan);
+  auto world = World::Start(begin.host, for_plan, std::cref(plan));
   if (!world) return Error(world.error());
   begin.world = std::move(*world);
   auto ended = begin.world->Run();
@@ -312,6 +314,12 @@ WorldProgram::Begin* WorldProgram::BeginAt(SnapshotPoint place, SharedLock& lock
 }
 
 bool WorldProgram::NeedsNewWorld(const Plan& plan) const {
+  const std::optional<CorosyncSetup>& corosync = prepared_.spec.corosync;
+  const auto needs_machine = [&corosync](const Step& step) {
+    return step.op == Op::kMember &&
+           std::ranges::count(corosync->nodes, step.node, &ListedNode::id) == 0;
+  };
+  if (corosync && std::ranges::any_of(plan.steps, needs_machine)) return true;
   // Corosync's own calls are counted from its start, so a fault in them needs a new world.
   return jobs_->afresh || std::ranges::any_of(plan.faults, &HitsCorosync);
 }

@@ -91,6 +91,10 @@ class ConfigurationFile {
   std::string problem_;  // the first one
 };
 
+// If a `reload` beside a program gives the quorum device this host, cmapsim plays that device.
+inline constexpr char kDeviceHostKey[] = "quorum.device.net.host";
+inline constexpr char kOwnDeviceHost[] = "cmapsim";
+
 // In the sections of a step, this value removes its setting or section from the file.
 inline constexpr char kRemovedValue[] = "null";
 // Returns the text `file` with `sections` appended. The lines of a setting that they remove

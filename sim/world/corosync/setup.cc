@@ -37,6 +37,19 @@ void CorosyncSetup::AddHost(const std::string& name, const std::string& address)
   own.emplace_back();
 }
 
+void CorosyncSetup::AddJoiningNodes(const Plan& plan) {
+  std::string text = configuration;
+  for (const Step& step : plan.steps) {
+    if (step.op == Op::kReload) text = Reloaded(text, step);
+    if (step.op != Op::kMember || !step.joined) continue;
+    for (const ListedNode& node : NodesOf(text)) {
+      if (node.id != step.node || std::ranges::count(nodes, node.id, &ListedNode::id) > 0) continue;
+      nodes.push_back(node);
+      own.emplace_back();
+    }
+  }
+}
+
 void CorosyncSetup::AdmitCaller() {
   if (getuid() != 0) configuration += "uidgid {\n  uid: " + std::to_string(getuid()) + "\n}\n";
 }
@@ -44,6 +57,13 @@ void CorosyncSetup::AdmitCaller() {
 void CorosyncSetup::UseTransport(Transport transport) {
   if (transport != Transport::kShm)
     configuration += "system {\n" + TransportLine(transport) + "}\n";
+}
+
+std::string Reloaded(const std::string& configuration, const Step& reload) {
+  ConfigurationFile file(configuration);
+  for (const std::string& key : reload.deleted) file.Delete(key);
+  for (const FirstKey& one : reload.keys) file.Set(one.key, SettingOf(one.value).value_or(""));
+  return file.Text();
 }
 
 ErrorOr<CorosyncSetup> SetUpCorosync(const CorosyncBuild& build, const std::string& configuration) {

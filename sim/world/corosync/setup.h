@@ -30,11 +30,16 @@ struct CorosyncSetup {
   [[nodiscard]] std::string FileOf(size_t node) const { return configuration + own.at(node); }
   // Adds a node that is not in the nodelist. Without an address it gets one.
   void AddHost(const std::string& name, const std::string& address = {});
+  // Adds each node that the plan puts into the nodelist with `reload`, and starts with `member`.
+  void AddJoiningNodes(const Plan& plan);
   // Lets the caller connect. Root always may, and so may the simulated users of a cluster.
   void AdmitCaller();
   // From now on its clients have this transport.
   void UseTransport(Transport transport);
 };
+
+// Returns the text of a corosync.conf with the changes of a `reload` step.
+[[nodiscard]] std::string Reloaded(const std::string& configuration, const Step& reload);
 
 // Makes the setup from a build and the text of a corosync.conf. It starts nothing.
 [[nodiscard]] ErrorOr<CorosyncSetup> SetUpCorosync(const CorosyncBuild& build,

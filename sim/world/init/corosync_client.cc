@@ -115,6 +115,34 @@ cs_error_t CorosyncClient::Reload() {
   return result;
 }
 
+cs_error_t CorosyncClient::RegisterDevice() {
+  // A vote counts only with the id of the current ring, which only a callback tells.
+  static struct Ring {
+    uint32_t node;
+    uint64_t sequence;
+  } ring;
+  struct {
+    void (*on_quorum)() = nullptr;
+    void (*on_expected_votes)() = nullptr;
+    void (*on_nodes)(uint64_t, uint64_t, Ring, uint32_t, uint32_t*) =
+        [](uint64_t, uint64_t, Ring now, uint32_t, uint32_t*) { ring = now; };
+  } callbacks;
+  const char* const name = "Qdevice";  // as corosync-qdevice calls itself
+  const CorosyncLibrary votes("libvotequorum.so.8");
+  uint64_t handle = 0;
+  cs_error_t result = votes.Insist("votequorum_initialize", &handle, &callbacks);
+  const auto then = [&](const char* function, auto... arguments) {
+    if (result == CS_OK) result = votes.Insist(function, handle, arguments...);
+  };
+  then("votequorum_qdevice_register", name);
+  then("votequorum_trackstart", uint64_t{0}, unsigned{CS_TRACK_CURRENT});
+  for (ring = {}; result == CS_OK && ring.sequence == 0;)
+    then("votequorum_dispatch", CS_DISPATCH_ONE);
+  then("votequorum_qdevice_poll", name, /*cast_vote=*/1U, ring);
+  votes.Call("votequorum_finalize", handle);
+  return result;
+}
+
 void CorosyncClient::AwaitDaemon() {
   constexpr int kTries = 3000;
   for (int i = 0; i < kTries && !connected_; ++i) {

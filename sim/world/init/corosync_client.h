@@ -38,6 +38,8 @@ class CorosyncClient {
   [[nodiscard]] std::string Get(const std::string& key);
   // Asks the daemons of all nodes to read corosync.conf again.
   [[nodiscard]] static cs_error_t Reload();
+  // Registers a quorum device, and casts its vote once. That lasts for `quorum.device.timeout`.
+  [[nodiscard]] static cs_error_t RegisterDevice();
   // Waits for some seconds until a daemon that has just been started takes clients.
   void AwaitDaemon();
   // The next request connects again, to the daemon of the node that the caller is on then.

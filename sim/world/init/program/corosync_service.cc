@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/world/corosync/nodelist.h"
 #include "sim/world/corosync/readiness.h"
 #include "sim/world/init/corosync_client.h"
 #include "sim/world/init/program/program_steps.h"
@@ -80,11 +81,11 @@ void OnAlarm(int /*signal*/) {
   _exit(1);
 }
 
-bool AwaitReady(std::deque<Node>& nodes, CorosyncClient& client) {
+bool AwaitReady(std::deque<Node>& nodes, int started, CorosyncClient& client) {
   signal(SIGALRM, &OnAlarm);
   alarm(kPatience / kSecond);
   const auto is_ready = [&](const Node& node) {
-    return IsReady(StatusOf(node, client), TheNodes().count);
+    return node.index() >= started || IsReady(StatusOf(node, client), started);
   };
   for (; !std::ranges::all_of(nodes, is_ready); Sleep(kPause)) {
     if (OneHasEnded(nodes)) return false;
@@ -123,8 +124,10 @@ int ServeCorosync(int ready, int input) {
     return 1;
   }
   std::deque<Node> nodes = AllNodes();
-  for (Node& node : nodes) StartDaemon(node);
-  if (!AwaitReady(nodes, client)) return 1;
+  // A node that only the plan puts into the nodelist waits for its step.
+  const size_t listed = NodesOf(nodes.front().Configuration()).size();
+  for (size_t i = 0; i < listed; ++i) StartDaemon(nodes.at(i));
+  if (!AwaitReady(nodes, static_cast<int>(listed), client)) return 1;
   // Until here no fault and no step has mattered, and no client is connected.
   const Plan plan = AwaitPlan(ready);
   if (NeedsShim(plan) && !CorosyncStateOf(TheMemory()).attached) {

@@ -15,8 +15,10 @@
 #include "sim/plan/host_calls.h"
 #include "sim/plan/operations.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/world/corosync/setup.h"
 #include "sim/world/init/program/corosync_service.h"
 #include "sim/world/init/program/program_processes.h"
+#include "sim/world/init/virtual_time.h"
 
 namespace cmapsim {
 inline namespace init {
@@ -31,11 +33,12 @@ const std::vector<FirstKey>& FirstKeys(const Plan& plan) {
   return plan.keys ? *plan.keys : plan.added_keys;
 }
 
-void EditConfiguration(const Node& node, const Step& reload) {
-  ConfigurationFile file(node.Configuration());
-  for (const std::string& key : reload.deleted) file.Delete(key);
-  for (const FirstKey& one : reload.keys) file.Set(one.key, SettingOf(one.value).value_or(""));
-  node.Configure(file.Text());
+cs_error_t ReloadAll(const std::deque<Node>& nodes, const Step& reload) {
+  for (const Node& node : nodes) node.Configure(Reloaded(node.Configuration(), reload));
+  const cs_error_t result = CorosyncClient::Reload();
+  const FirstKey own_device = {kDeviceHostKey, Value::String(kOwnDeviceHost)};
+  const bool has_device = std::ranges::count(reload.keys, own_device) > 0;
+  return result == CS_OK && has_device ? CorosyncClient::RegisterDevice() : result;
 }
 
 }  // namespace
@@ -65,7 +68,7 @@ void ProgramSteps::Begin() {
       continue;
     }
     Take(static_cast<int64_t>(i));
-    AwaitPeers(1);
+    AwaitEffect(step);
   }
   TheInit().program_start = TheClock().now;
   for (const size_t i : later) {
@@ -122,6 +125,29 @@ void ProgramSteps::Take(int64_t index) {
     if (node.machine().id == step.node)
       Act(step.joined ? ServiceAction::kStart : ServiceAction::kKill, node);
   }
+}
+
+// A reload and a new member need rotations of the token before clients see their effect.
+void ProgramSteps::AwaitEffect(const Step& step) {
+  constexpr int kPatienceSeconds = 30;
+  const bool joins = step.op == Op::kMember && step.joined;
+  const auto acts_on_daemon = [](const Step& one) {
+    return one.op == Op::kService && one.after_ns.value_or(0) == 0;
+  };
+  // A daemon that is stopped or dead would never answer.
+  if ((step.op != Op::kReload && !joins) || std::ranges::any_of(plan_.steps, acts_on_daemon))
+    return AwaitPeers(1);
+  AwaitPeers(kPatienceSeconds * 1000);
+  CorosyncClient client = unconnected_;
+  for (int seconds = 0; joins && std::ranges::count(client.Members(), step.node) == 0; ++seconds) {
+    if (seconds == kPatienceSeconds) {
+      trace_.OnStep(step, "CS_ERR_TIMEOUT");
+      break;
+    }
+    Sleep(kSecond);
+  }
+  client.Disconnect();
+  Sleep(kSecond);
 }
 
 void ProgramSteps::Act(ServiceAction action, Node& node) {
@@ -211,10 +237,7 @@ void ProgramSteps::ServePeers() {
 void ProgramSteps::TakeAsPeer(int64_t index) {
   if (index != kFirstKeys) {
     const Step& step = plan_.steps[static_cast<size_t>(index)];
-    if (step.op == Op::kReload) {
-      for (const Node& node : nodes_) EditConfiguration(node, step);
-      return trace_.OnStep(step, CsErrorName(CorosyncClient::Reload()));
-    }
+    if (step.op == Op::kReload) return trace_.OnStep(step, CsErrorName(ReloadAll(nodes_, step)));
     CorosyncClient& peer = peers_.try_emplace(step.peer, unconnected_).first->second;
     return trace_.OnStep(step, peer.CarryOut(step));
   }

@@ -37,6 +37,7 @@ class ProgramSteps {
   static constexpr int64_t kFirstKeys = -1;  // for the peers, in place of a step's index
 
   void Take(int64_t step);
+  void AwaitEffect(const Step& step);
   void Act(ServiceAction action, Node& node);
   void Tell(std::string_view word);
   void LookAtDaemons();
