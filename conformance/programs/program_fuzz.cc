@@ -123,6 +123,7 @@ class Fuzzer {
         .calls = std::accumulate(counts->calls.begin(), counts->calls.end(), int64_t{0}),
         .threads = 1 + counts->calls[static_cast<size_t>(LibcCall::pthread_create)]};
     std::vector<Trial> pieces = TrialsOf(*baseline, *counts, options_.unfair);
+    RemoveHostFaultsInTools(*baseline, pieces);
     if (transport == given_.transport) {
       // The generator draws single faults often enough.
       std::ranges::copy_if(pieces, std::back_inserter(written_),

@@ -165,6 +165,11 @@ class ProgramSubject : public SweepSubject {
   std::vector<Trial> AllTrials(const Occurrences& counts) {
     std::vector<Trial> trials = TrialsOf(baseline_, counts, options_.unfair);
     std::ranges::move(TrialsOfSituations(baseline_), std::back_inserter(trials));
+    if (!options_.faults && RemoveHostFaultsInTools(baseline_, trials) > 0) {
+      baseline_.told.emplace_back(
+          "the tools of corosync that it starts get only faults of the service; --faults='host.*' "
+          "injects the others");
+    }
     if (const int64_t alike =
             AlikePoints(baseline_.run.trace, counts, baseline_.likeness).count()) {
       baseline_.told.push_back("it does the same again and again, so the sweep leaves out " +

@@ -26,19 +26,26 @@ namespace cmapsim {
 inline namespace preload {
 namespace {
 
+bool g_has_noted_injection = false;
+
 void Note(std::string_view text) { TheProgram().Note(text); }
 
 void NoteStack(std::string_view word) {
   if (TheProgram().takes_notes) NoteCallStack(word, &Note);
 }
 
+void NoteInjection() {
+  NoteStack("struck ");
+  g_has_noted_injection = TheProgram().takes_notes;
+}
+
 void NoteInjectionsOfService() {
-  for (int& left = TheProgram().unnoted_injections; left > 0; --left) NoteStack("struck ");
+  for (int& left = TheProgram().unnoted_injections; left > 0; --left) NoteInjection();
 }
 
 void OnInjection() {
   NoteInjectionsOfService();
-  if (TheProgram().NoteInjection()) NoteStack("struck ");
+  if (TheProgram().NoteInjection()) NoteInjection();
   OfferStop(StopReason::kFault);
 }
 
@@ -54,7 +61,11 @@ void FlushAtExit(int signal, siginfo_t* /*information*/, void* context) {
   SetClient(Caller::kHarness);
   if (signal == kCloseSignal) {
     if (g_world_client->program.is_client) NoteInjectionsOfService();
-    if (TheScheduler().running == TheEnd().detail) NoteStack("ended ");
+    if (TheScheduler().running == TheEnd().detail) {
+      NoteStack("ended ");
+    } else if (g_world_client->program.is_client) {
+      NoteStack("waited ");
+    }
     NoteEnd();
     std::fflush(nullptr);
     CallKernel(kFlushed);
@@ -151,8 +162,9 @@ void CountCalls() {
       client.before_connecting = &ReachFunction;
     }
   }
-  AtTrueEnd([](int /*status*/) {
+  AtTrueEnd([](int status) {
     if (g_world_client == nullptr) return;  // a guest that has left its world
+    if (status == 0 && g_has_noted_injection) Note("succeeded\n");
     NoteEnd();
     if (IsMainProcessOfProgram()) g_world_client->shared.phase = ProgramPhase::kEnded;
   });

@@ -292,13 +292,33 @@ std::string FormatCauses(const std::vector<ProgramCause>& causes, const ProgramC
 }
 
 std::string FormatLibraryCauses(const std::vector<ProgramCause>& causes) {
-  if (causes.empty()) return {};
-  std::string text = "defects of libcmap or libqb, which do not count against the program:\n";
+  std::string of_libraries;
+  std::string of_tools;
   for (const ProgramCause& cause : causes) {
-    text += "  " + Headline(cause) + " (" + Count(cause.runs, "run") + "), with " +
-            FaultsOf(cause) + "\n";
+    const bool of_tool = cause.finding.of_tool;
+    const std::string what =
+        of_tool ? cause.kind + ", because " + cause.finding.library : Headline(cause);
+    (of_tool ? of_tools : of_libraries) +=
+        "  " + what + " (" + Count(cause.runs, "run") + "), with " + FaultsOf(cause) + "\n";
   }
-  return text;
+  const auto section = [](const std::string& whose, const std::string& lines) {
+    if (lines.empty()) return lines;
+    return "defects of " + whose + ", which do not count against the program:\n" + lines;
+  };
+  return section("libcmap or libqb", of_libraries) + section("corosync's tools", of_tools);
+}
+
+ErrorOr<void> WriteDegradedRuns(const std::string& directory, const DegradedRuns& runs) {
+  for (const auto& [state, one] : runs) {
+    const std::string path = directory + "/" + FileNameOf(state);
+    const std::string text = "In a cluster " + state + ", it ends as " + one.run.ending.text +
+                             ".\n--- standard output, files and log\n" + OutputAndFilesOf(one.run) +
+                             "--- standard error\n" + one.run.errors;
+    auto written = WriteFindingFile(path + ".txt", WithoutMiddle(text, kMostOutput));
+    if (written) written = WriteFindingFile(path + ".yaml", FormatPlan(one.plan));
+    if (!written) return written;
+  }
+  return {};
 }
 
 }  // namespace programs

@@ -64,7 +64,7 @@ inline constexpr std::string_view kTrialFile = "trial.yaml";
 // Formats the causes that are not marked as known. One without a directory is shown with its plan.
 [[nodiscard]] std::string FormatCauses(const std::vector<ProgramCause>& causes,
                                        const ProgramCommand& command);
-// Formats the defects of the client libraries, with one line for each cause.
+// Formats the defects of the client libraries and of corosync's tools, with a line for each cause.
 [[nodiscard]] std::string FormatLibraryCauses(const std::vector<ProgramCause>& causes);
 
 }  // namespace programs

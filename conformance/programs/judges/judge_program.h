@@ -64,8 +64,8 @@ struct ProgramFinding {
   std::string detail;
   // Distinguishes findings of one kind if the run's call stacks do not.
   std::string place = {};
-  // Why this is a defect of the client libraries, whatever the program does. Empty: it is the
-  // program's.
+  // Why this is a defect of the client libraries or tools, whatever the program does. Empty: it is
+  // the program's.
   std::string library = {};
   bool of_tool = false;      // `library` names a defect of a tool of corosync that the program runs
   int64_t line = 0;          // of the trace, from 1, if one call is the mistake

@@ -10,6 +10,7 @@
 
 #include "conformance/programs/judges/judge_daemon.h"
 #include "conformance/programs/judges/judges.h"
+#include "conformance/programs/judges/library_fault.h"
 #include "conformance/programs/judges/sanitizer_stack.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/situations/bursts.h"
@@ -275,7 +276,7 @@ MaybeFinding ProgramJudge::Find(const Trial& trial, const ProgramOutcome& run,
   }
   if (finding && finding->kind != FindingKind::kUnexpected) BlameTool(trial, run, *finding);
   // A false reply proves a shared handle only if the service has stayed, and libqb is not at fault.
-  if (finding && !MeaningOf(trial).service_goes &&
+  if (finding && !finding->of_tool && !MeaningOf(trial).service_goes &&
       (finding->library.empty() || finding->kind == FindingKind::kCrash)) {
     BlameSharedHandle(baseline_, trial, run, *finding);
   }
@@ -295,6 +296,7 @@ MaybeFinding ProgramJudge::FindAny(const Trial& trial, const ProgramOutcome& run
     const bool exits =
         run.ending.kind == EndingKind::kExit && !IsReportOfSignal(SanitizerReport(run.errors));
     const bool ends = exits || run.ending == baseline_.run.ending;
+    if (found) BlameTool(trial, run, *found);
     if (found && (found->library.empty() || !ends)) return found;
     auto broken = JudgeExpected(baseline_, trial, run, control_runs);
     return broken ? broken : found;

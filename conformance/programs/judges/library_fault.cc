@@ -11,6 +11,7 @@
 #include "conformance/programs/judges/sanitizer_stack.h"
 #include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/lines.h"
+#include "conformance/programs/runs/processes.h"
 #include "conformance/programs/runs/subject.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/sweep/known.h"
@@ -56,6 +57,35 @@ int64_t LeaksOfLibrary(const ProgramOutcome& run) {
                                [](const auto& one) { return one.second.concerns_library; });
 }
 
+// Returns where the run has ended. A program that waits may only wait for a child, and then the
+// place of a child inside a library says more.
+CallSite SiteOfEnd(const ProgramOutcome& run) {
+  CallSite site = SiteOf(run.where);
+  if (site.in_library || EndsItself(run) || run.crashed != 0) return site;
+  for (const std::string& stack : run.waited) {
+    CallSite other = SiteOf(stack);
+    if (other.in_library && !other.function.empty()) return other;
+  }
+  return site;
+}
+
+// Returns the tool of corosync that has this place, if it runs as a child. Empty: there is none.
+std::string ChildToolAt(const CallSite& site, const ProgramOutcome& run) {
+  std::string name = site.program.substr(0, site.program.find_first_of("+:"));
+  if (!IsToolOfCorosync(name)) return {};
+  const auto is_it = [&](const Client& one) { return !one.has_first && name == one.name.data(); };
+  return std::ranges::any_of(ClientsIn(run.trace), is_it) ? name : "";
+}
+
+// Tells whether a call has failed that was not repeated at once.
+bool HasLastingError(const std::vector<Call>& calls) {
+  const auto is_left = [](const Call& call, const Call& next) {
+    return call.Failed() && (next.op != call.op || next.key != call.key);
+  };
+  return std::ranges::adjacent_find(calls, is_left) != calls.end() ||
+         (!calls.empty() && calls.back().Failed());
+}
+
 class LibraryJudge {
  public:
   LibraryJudge(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
@@ -65,7 +95,7 @@ class LibraryJudge {
         run_(run),
         kind_(kind),
         injected_(InjectionSite(run)),
-        ended_(SiteOf(run.where)) {}
+        ended_(SiteOfEnd(run)) {}
 
   [[nodiscard]] std::string Find() const {
     if (kind_ == FindingKind::kCrash && CrashesItself()) return "it crashes in " + ended_.innermost;
@@ -82,6 +112,16 @@ class LibraryJudge {
       return "over sockets the descriptor of a dead connection never becomes ready";
     }
     return Known();
+  }
+
+  [[nodiscard]] std::string Known() const {
+    const std::vector<Injection>& injections = run_.injections();
+    for (size_t i = 0; i < std::min(injections.size(), run_.injected.size()); ++i) {
+      const Fault* const fault = FaultOf(injections[i], baseline_, trial_);
+      std::string reason = fault == nullptr ? "" : KnownAfter(*fault, i);
+      if (!reason.empty()) return reason;
+    }
+    return {};
   }
 
  private:
@@ -184,16 +224,6 @@ class LibraryJudge {
     return false;
   }
 
-  [[nodiscard]] std::string Known() const {
-    const std::vector<Injection>& injections = run_.injections();
-    for (size_t i = 0; i < std::min(injections.size(), run_.injected.size()); ++i) {
-      const Fault* const fault = FaultOf(injections[i], baseline_, trial_);
-      std::string reason = fault == nullptr ? "" : KnownAfter(*fault, i);
-      if (!reason.empty()) return reason;
-    }
-    return {};
-  }
-
   // Returns what libcmap is known to do after this fault.
   [[nodiscard]] std::string KnownAfter(const Fault& fault, size_t nth) const {
     const std::string& injected = run_.injected[nth];
@@ -244,6 +274,27 @@ class LibraryJudge {
 std::string LibraryFault(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
                          FindingKind kind) {
   return LibraryJudge(baseline, trial, run, kind).Find();
+}
+
+std::string KnownLibraryFault(const Baseline& baseline, const Trial& trial,
+                              const ProgramOutcome& run, FindingKind kind) {
+  return LibraryJudge(baseline, trial, run, kind).Known();
+}
+
+void BlameTool(const Trial& trial, const ProgramOutcome& run, ProgramFinding& finding) {
+  if (!finding.library.empty() || !run.corosync_failed.empty()) return;
+  const CallSite injected = InjectionSite(run);
+  // A trace has only the calls of libcmap, so for other libraries the kind of fault decides.
+  const bool has_error =
+      injected.in_libcmap ? HasLastingError(run.history().calls) : !MeaningOf(trial).takes_time;
+  if (run.crashed != 0) {
+    const std::string tool = ChildToolAt(SiteOf(run.where), run);
+    if (!tool.empty()) finding.library = tool + " ends by " + SignalName(run.crashed);
+  } else if (has_error && run.hit_process_succeeds) {
+    const std::string tool = ChildToolAt(injected, run);
+    if (!tool.empty()) finding.library = tool + " exits with 0 after an error";
+  }
+  finding.of_tool = !finding.library.empty();
 }
 
 bool DamagedMemory(const Baseline& baseline, const ProgramOutcome& run) {

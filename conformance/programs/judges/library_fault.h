@@ -1,4 +1,5 @@
-// Separates defects of the client libraries, which affect any program, from defects of the program.
+// Separates defects of the client libraries and of corosync's tools, which affect any program, from
+// defects of the program.
 #pragma once
 
 #include <string>
@@ -18,6 +19,14 @@ inline namespace programs {
 // handler while it was running.
 [[nodiscard]] std::string LibraryFault(const Baseline& baseline, const Trial& trial,
                                        const ProgramOutcome& run, FindingKind kind);
+
+// As LibraryFault, but only by the recorded defects that follow from the run's faults.
+[[nodiscard]] std::string KnownLibraryFault(const Baseline& baseline, const Trial& trial,
+                                            const ProgramOutcome& run, FindingKind kind);
+
+// Marks the finding if a tool of corosync that runs as a child is to blame: it has crashed, or has
+// exited with 0 after an error, which its caller must take for success.
+void BlameTool(const Trial& trial, const ProgramOutcome& run, ProgramFinding& finding);
 
 // Tells whether the program ended because the allocator or a sanitizer found damaged memory.
 [[nodiscard]] bool DamagedMemory(const Baseline& baseline, const ProgramOutcome& run);

@@ -140,6 +140,10 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
     } else if (word == "crashed" || word == "ended") {
       // A child that has crashed says more than where the first process waits in the end.
       if (!std::exchange(has_crashed, has_crashed || word == "crashed")) outcome.where = line;
+    } else if (word == "waited") {
+      outcome.waited.emplace_back(line);
+    } else if (word == "succeeded") {
+      outcome.hit_process_succeeds = true;
     } else if (word == "wrote") {
       if (auto path = ParseTraceKey(line)) outcome.wrote.push_back(std::move(*path));
     } else if (word == "edges") {

@@ -41,6 +41,11 @@ std::vector<Client> ClientsIn(std::string_view trace) {
   return clients;
 }
 
+bool IsToolOfCorosync(std::string_view program) {
+  return program == "corosync-cmapctl" || program == "corosync-quorumtool" ||
+         program == "corosync-cfgtool" || program == "corosync-cpgtool";
+}
+
 bool HitsStart(const Fault& fault) {
   using enum LibcCall;
   return fault.kind != FaultKind::kHostSignal && (fault.call == pipe || fault.call == pipe2 ||

@@ -27,6 +27,9 @@ struct Client {
 // Returns the client programs of a run. Empty if no process but the first one is a client.
 [[nodiscard]] std::vector<Client> ClientsIn(std::string_view trace);
 
+// Whether this is the name of one of corosync's command-line clients, such as corosync-cmapctl.
+[[nodiscard]] bool IsToolOfCorosync(std::string_view program);
+
 // Whether the fault hits a call that starts a process, or makes a pipe for one.
 [[nodiscard]] bool HitsStart(const Fault& fault);
 

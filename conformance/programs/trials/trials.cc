@@ -17,6 +17,7 @@
 #include "conformance/programs/trials/waits.h"
 #include "conformance/search/lists.h"
 #include "conformance/sweep/points.h"
+#include "sim/plan/corosync/configuration_file.h"
 #include "sim/plan/fairness/fair_faults.h"
 
 namespace cmapsim {
@@ -285,6 +286,31 @@ int LostSignal(const Trial& trial) {
 bool IsSlowCallback(const Trial& trial) {
   return trial.faults.size() == 1 && trial.steps.size() == 1 && trial.steps[0].key &&
          trial.faults[0].kind == FaultKind::kHostDelay && trial.faults[0].delay_ns == kSlowCallback;
+}
+
+std::string_view DegradationOf(const Trial& trial) {
+  if (trial.steps.empty() || trial.size() != trial.steps.size()) return {};
+  const Step& reload = trial.steps.front();
+  if (reload.op != Op::kReload || reload.after_ns) return {};
+  if (reload.keys.empty()) return "without node names";
+  const std::string& key = reload.keys.front().key;
+  if (key == kDeviceHostKey) return "with a quorum device";
+  return key == "quorum.expected_votes" ? "without quorum" : "with a dead link";
+}
+
+bool IsOptionalKeyStart(const Trial& trial) {
+  return trial.size() == 1 && !trial.steps.empty() && trial.steps[0].op == Op::kSet &&
+         !trial.steps[0].after_ns;
+}
+
+size_t RemoveHostFaultsInTools(const Baseline& baseline, std::vector<Trial>& trials) {
+  std::set<ProgramName> tools;
+  for (const Client& client : ClientsIn(baseline.run.trace)) {
+    if (!client.has_first && IsToolOfCorosync(client.name.data())) tools.insert(client.name);
+  }
+  return std::erase_if(trials, [&tools](const Trial& trial) {
+    return trial.size() == 1 && !trial.faults.empty() && tools.contains(trial.faults[0].process);
+  });
 }
 
 bool IsOtherStart(const Trial& trial) {

@@ -61,8 +61,18 @@ inline constexpr std::string_view kNobodysKey = "cmapsim.nobody";
 inline constexpr Nanos kSlowCallback = 22 * kMillisecond;
 [[nodiscard]] bool IsSlowCallback(const Trial& trial);
 
-// Tells whether the trial only starts the program without a key, or with one of the longest name.
+// Tells whether the trial only starts the program with other keys, or in a degraded cluster.
 [[nodiscard]] bool IsOtherStart(const Trial& trial);
+// Returns the state of the cluster in a trial of situations/degraded_clusters.h, such as "without
+// quorum". Empty: it is no such trial.
+[[nodiscard]] std::string_view DegradationOf(const Trial& trial);
+// Tells whether the trial only starts the program with a key that is usually absent. Among the
+// changes of keys, only these have no `after`.
+[[nodiscard]] bool IsOptionalKeyStart(const Trial& trial);
+
+// Removes the trials that only make a call of the C library fail or late inside a tool of corosync
+// that runs as a child: they test that tool, and not the program. Returns how many there were.
+size_t RemoveHostFaultsInTools(const Baseline& baseline, std::vector<Trial>& trials);
 
 // Describes a trial without its occurrence: "host.malloc.errno ENOMEM", "service kill, start",
 // "peer delete".
