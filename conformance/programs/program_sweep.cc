@@ -113,7 +113,9 @@ class ProgramSubject : public SweepSubject {
     const size_t faults = plan.faults.size();
     // The points of service faults are counted only in a run with a fault.
     if (options_.pairs && faults == 0) plan.faults.push_back(NoFault());
-    const auto run = runner.Run(plan);
+    // A reload would lose the snapshot, and so make the runner distrust it for all other runs.
+    const std::string degradation(DegradationOf(trial));
+    const auto run = degradation.empty() ? runner.Run(plan) : runner.RunAfresh(plan);
     if (!run) return Error(run.error());
     const auto finding = judge_.Find(trial, *run, runner);
     const bool further = !turn.is_pair && !baseline_.daemon && IsFurther(baseline_, trial);
@@ -140,6 +142,7 @@ class ProgramSubject : public SweepSubject {
     tried.not_judged = !why.empty();
     const std::lock_guard lock(mutex_);
     if (tried.not_judged) not_judged_.insert(why);
+    if (!degradation.empty()) degraded_[degradation] = {plan, *run};
     if (!finding) return tried;
     if (turn.is_pair && IsFoundByOnePartAlone(*finding, *run, trial)) {
       tried.of_one = 1;
@@ -283,6 +286,14 @@ class ProgramSubject : public SweepSubject {
         swept, SortOut(std::move(confirmed)), baseline_, share_, not_in_sample_, points_of_whole_};
     report.pairs.of_one += report.of_one;
     for (const std::string_view why : not_judged_) report.baseline.told.emplace_back(why);
+    for (auto& [state, one] : degraded_) {
+      if (one.run.history().failed_steps.size() <= baseline_.run.history().failed_steps.size()) {
+        report.degraded[state] = std::move(one);
+      } else {
+        report.baseline.told.push_back("it was not tried in a cluster " + state +
+                                       ", because corosync refuses that with this configuration");
+      }
+    }
     for (const ProgramCause& cause : report.not_repeated)
       report.baseline.told.push_back(NotRepeated(cause));
     for (ProgramCause& cause : report.causes) {
@@ -307,6 +318,7 @@ class ProgramSubject : public SweepSubject {
   std::set<std::string> alone_;  // keys of causes that one fault shows alone
   ProgramShare share_;
   SweepState state_;
+  DegradedRuns degraded_;
   std::set<std::string_view> not_judged_;  // the reasons
 };
 

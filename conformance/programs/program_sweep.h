@@ -18,6 +18,7 @@
 #include <string>
 #include <vector>
 
+#include "conformance/programs/findings/program_report.h"
 #include "conformance/programs/findings/share.h"
 #include "conformance/programs/runs/baseline.h"
 #include "conformance/programs/trials/trials.h"
@@ -65,6 +66,7 @@ struct ProgramSweepReport : SweepResult, SortedCauses {
   // These count the single faults of all shards.
   int64_t not_in_sample = 0;
   int64_t points_of_whole = 0;
+  DegradedRuns degraded = {};
 };
 
 // Called before each run. False: end the sweep.

@@ -297,6 +297,7 @@ test_in_parts(
     name = "program_daemons_test",
     data = COMMAND + [
         "//fixtures/plans:run/quorum-device.conf",
+        "//fixtures/programs/scripts",
         "//fixtures/programs/wrong:member",
     ],
     program = "sweep/program_daemons_test.sh",

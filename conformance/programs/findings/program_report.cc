@@ -25,6 +25,9 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr size_t kFaultsNamed = 6;
+// These limits keep a finding's directory below 5 MB.
+constexpr size_t kMostTrace = 3'000'000;
+constexpr size_t kMostOutput = 500'000;
 constexpr std::string_view kText = "finding.txt";
 
 std::string Called(const ProgramCause& cause) {
@@ -79,6 +82,7 @@ std::string DisturbanceSentences(const Trial& trial) {
     return "  " + DisturbanceText(trial) + ", from " + FormatDuration(TimeOf(trial.steps.front())) +
            " to " + FormatDuration(LastStep(trial.steps)) + "\n";
   }
+  if (!DegradationOf(trial).empty()) return "  " + DisturbanceText(trial) + "\n";
   std::string text;
   for (const Fault& fault : trial.faults) {
     text += "  " + FaultText(fault) + ", nth=" + std::to_string(fault.nth) +
@@ -144,9 +148,6 @@ void RemoveOld(const std::string& directory, const std::vector<ProgramCause>& ca
 
 ErrorOr<void> WriteOne(const ProgramCause& cause, const ProgramCommand& command,
                        const std::string& directory) {
-  // These limits keep a finding's directory below 5 MB.
-  constexpr size_t kMostTrace = 3'000'000;
-  constexpr size_t kMostOutput = 500'000;
   const auto kept = [](const ProgramOutcome& run) { return run.files + run.removed + run.log; };
   const std::pair<std::string, std::string> files[] = {
       {"plan.yaml", Commented("finding: " + Headline(cause) + "\nprogram: " + command.Text()) +

@@ -14,6 +14,7 @@
 //   trace.txt      the run, with the interposed calls
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -66,6 +67,16 @@ inline constexpr std::string_view kTrialFile = "trial.yaml";
                                        const ProgramCommand& command);
 // Formats the defects of the client libraries and of corosync's tools, with a line for each cause.
 [[nodiscard]] std::string FormatLibraryCauses(const std::vector<ProgramCause>& causes);
+
+// A run in a degraded cluster. Only its author can tell whether the program's answer is right.
+struct DegradedRun {
+  Plan plan;
+  ProgramOutcome run;
+};
+using DegradedRuns = std::map<std::string, DegradedRun>;  // by DegradationOf
+// Writes two files for each run: what the program printed, and the plan.
+[[nodiscard]] ErrorOr<void> WriteDegradedRuns(const std::string& directory,
+                                              const DegradedRuns& runs);
 
 }  // namespace programs
 }  // namespace cmapsim

@@ -54,8 +54,9 @@ void MakeSmaller(ProgramCause& cause, const Baseline& baseline, const Reproducti
     return ShowsAgain(cause, usual, trial, key, how.runner);
   };
   const auto with_trial = [&](const Trial& less) {
-    // A part of a slow callback would be judged by other rules.
-    return less.size() > 0 && !IsSlowCallback(cause.trial) && shows(baseline, less);
+    // A part of a slow callback or of another start would be judged by other rules.
+    const bool is_whole = IsSlowCallback(cause.trial) || IsOtherStart(cause.trial);
+    return less.size() > 0 && !is_whole && shows(baseline, less);
   };
   Shrinker<Trial> disturbance(cause.trial, with_trial, is_spent);
   disturbance.Remove([](Trial& trial) { return &trial.faults; }, 1);

@@ -4,6 +4,7 @@
 
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/situations/bursts.h"
+#include "conformance/programs/situations/degraded_clusters.h"
 #include "conformance/programs/situations/early_service.h"
 #include "conformance/programs/situations/final_state.h"
 #include "conformance/programs/situations/new_keys.h"
@@ -38,6 +39,8 @@ std::vector<Trial> TrialsOfSituations(const Baseline& baseline) {
   AddSlowCallbacks(baseline, trials);
   AddOtherStarts(baseline, trials);
   AddRemakes(baseline, trials);
+  AddOptionalKeys(baseline, trials);
+  AddDegradedClusters(baseline, trials);
   return trials;
 }
 

@@ -1,6 +1,7 @@
 #include "conformance/programs/situations/other_keys.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <optional>
 #include <set>
@@ -108,6 +109,42 @@ Step WithLongestName(const Baseline& baseline, std::string key) {
   return ChangeAt(key, value, 0);
 }
 
+std::string WhenOtherStart(const Trial& trial) {
+  if (const std::string_view state = DegradationOf(trial); !state.empty())
+    return " in a cluster " + std::string(state);
+  const Step& change = trial.steps.front();
+  if (!change.value) return " when it starts without " + *change.key;
+  if (IsOptionalKeyStart(trial))
+    return " when " + *change.key + " exists, with the value " + FormatValue(*change.value);
+  return " when a key's name has " + Count(kLongestKey, "character");
+}
+
+// Returns the type with which corosync stores a setting that a read without a type asks for.
+ValueType TypeOfSetting(const std::string& key) {
+  constexpr std::array kSwitches = {"two_node",          "wait_for_all",
+                                    "last_man_standing", "auto_tie_breaker",
+                                    "allow_downscale",   "expected_votes_tracking"};
+  const std::string name = key.substr(key.rfind('.') + 1);
+  if (!BeginsWithOneOf(key, {"quorum.", "nodelist."}) || key.starts_with("quorum.device.net."))
+    return ValueType::kString;
+  if (IsListed(name, kSwitches)) return ValueType::kUInt8;
+  const bool is_number = name.ends_with("votes") || name.ends_with("timeout") ||
+                         name.ends_with("window") || name == "nodeid";
+  return is_number ? ValueType::kUInt32 : ValueType::kString;
+}
+
+// Returns a value that the read accepts, and that a program can hardly refuse: the one that
+// corosync uses in its place, or else 1.
+Value ValueForRead(const Baseline& baseline, const Call& read) {
+  const auto asked = TypeGotBy(read.op);
+  const auto effective = ParseValue(ValueIn(baseline.run.keys, "runtime.config." + read.key));
+  if (effective && asked.value_or(effective->type) == effective->type) return *effective;
+  const ValueType type = asked.value_or(TypeOfSetting(read.key));
+  if (IsIntegerType(type)) return Value::Integer(type, 1);
+  if (type == ValueType::kString) return Value::String("1");
+  return *ParseValue(type == ValueType::kFloat ? "float:0x3f800000" : "double:0x3ff0000000000000");
+}
+
 // Tells whether the callback that was running at this time has filled the trace with its calls.
 bool SpinsInCallback(const ProgramOutcome& run, Nanos at_ns) {
   if (run.ending.limit != RunLimit::kTrace || run.history().calls.empty()) return false;
@@ -185,12 +222,24 @@ void AddOtherStarts(const Baseline& baseline, std::vector<Trial>& trials) {
   }
 }
 
+void AddOptionalKeys(const Baseline& baseline, std::vector<Trial>& trials) {
+  constexpr size_t kMostOptional = 26;
+  std::set<uint64_t> kinds;  // keys that differ only in digits are of one kind
+  for (const Call& read : baseline.run.history().calls) {
+    if (!read.Reads() || read.result != "CS_ERR_NOT_EXIST" || read.key.size() < 3 ||
+        read.key.size() > kLongestKey || !IsOptionalKey(baseline, read.key))
+      continue;
+    if (kinds.size() == kMostOptional || !kinds.insert(HashWithoutDigits(read.key)).second)
+      continue;
+    Step present = ChangeAt(read.key, ValueForRead(baseline, read), 0);
+    present.after_ns.reset();
+    trials.push_back({{}, {present}});
+  }
+}
+
 MaybeFinding JudgeOtherStart(const Baseline& baseline, const Trial& trial,
                              const ProgramOutcome& run) {
-  const Step& change = trial.steps.front();
-  const std::string when = change.value
-                               ? " when a key's name has " + Count(kLongestKey, "character")
-                               : " when it starts without " + *change.key;
+  const std::string when = WhenOtherStart(trial);
   auto finding = JudgeProgram(baseline, trial, run);
   // The plan's signal may end a program that waits for the key before it installs its handler.
   const bool is_ended = run.ending.signal && !IsSignalOfDefect(*run.ending.signal);

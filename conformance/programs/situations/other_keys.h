@@ -22,7 +22,10 @@ void AddSlowCallbacks(const Baseline& baseline, std::vector<Trial>& trials);
 // Adds at most 30 trials. For each prefix that the program lists, it starts with a key of the
 // longest name, and without one key of each kind, such as the nodeid of a node.
 void AddOtherStarts(const Baseline& baseline, std::vector<Trial>& trials);
-// Finds a crash or a traceback in a trial of AddOtherStarts. Nobody knows the right answer there.
+// Adds at most 26 trials. In each, one key is present that the program reads in vain otherwise.
+void AddOptionalKeys(const Baseline& baseline, std::vector<Trial>& trials);
+// Finds a crash or a traceback in a trial for which IsOtherStart holds. Nobody knows the right
+// answer there.
 [[nodiscard]] MaybeFinding JudgeOtherStart(const Baseline& baseline, const Trial& trial,
                                            const ProgramOutcome& run);
 

@@ -66,6 +66,22 @@ TEST(OtherStarts, LackEachKindOfKeyThatCorosyncCanLack) {
   EXPECT_EQ(OtherKeysOf(AddOtherStarts, trace, true), "");
 }
 
+TEST(OptionalKeys, ArePresentOnceWithTheTypeOfTheirGetter) {
+  Baseline baseline;
+  baseline.run.keys = "runtime.config.totem.token uint32:3000\n";
+  for (const char* const read : {"get_uint16 key=app.port1", "get_uint16 key=app.port2",
+                                 "get key=totem.token", "get_uint32 key=runtime.config.x"})
+    baseline.run.trace += fmt::format("0 > 1 {}\n0 < 1 CS_ERR_NOT_EXIST\n", read);
+  for (std::string key = "app.x"; key.size() < 50; key += 'x')
+    baseline.run.trace += fmt::format("0 > 1 get_string key={}\n0 < 1 CS_ERR_NOT_EXIST\n", key);
+  std::vector<Trial> trials;
+  AddOptionalKeys(baseline, trials);
+  ASSERT_EQ(trials.size(), 26);
+  EXPECT_EQ(FormatValue(*trials[0].steps[0].value), "uint16:1");
+  EXPECT_EQ(FormatValue(*trials[1].steps[0].value), "uint32:3000");
+  EXPECT_EQ(trials[2].steps[0].value, Value::String("1"));
+}
+
 TEST(OtherStarts, ShareThirtyRunsAmongThePrefixes) {
   std::vector<std::string> names;
   while (names.size() < 40) names.emplace_back(names.size() + 1, 'a');

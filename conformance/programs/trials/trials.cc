@@ -314,6 +314,7 @@ size_t RemoveHostFaultsInTools(const Baseline& baseline, std::vector<Trial>& tri
 }
 
 bool IsOtherStart(const Trial& trial) {
+  if (!DegradationOf(trial).empty() || IsOptionalKeyStart(trial)) return true;
   if (trial.size() != 1 || trial.steps.empty()) return false;
   const Step& step = trial.steps.front();
   return step.by == Actor::kService && TimeOf(step) == 0 && step.key &&
@@ -334,6 +335,9 @@ std::string DisturbanceText(const Trial& trial) {
   }
   // An id has the text that is first in the alphabet, so a new text must come after "service".
   if (IsSlowCallback(trial)) return "slow callback + " + DisturbanceText({{}, trial.steps});
+  if (const std::string_view state = DegradationOf(trial); !state.empty())
+    return "unusual start " + std::string(state);
+  if (IsOptionalKeyStart(trial)) return "unusual start with an optional key";
   if (IsOtherStart(trial))
     return trial.steps[0].value ? "start with the longest name" : "start without a key";
   if (IsBetween(trial.faults, trial.steps)) {

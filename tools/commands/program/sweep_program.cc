@@ -126,6 +126,16 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   auto report = SweepProgram(search->plan, search->runners(), sweep, go_on);
   screen.End();
   if (!report) return Error(search->command.Text() + ": " + report.error());
+  if (!report->degraded.empty()) {
+    // A directory of findings belongs to one search, so these files stay out of it.
+    const std::string directory =
+        common.findings + "/" + search->command.Name(report->baseline.run.trace) + ".clusters";
+    const auto written = WriteDegradedRuns(directory, report->degraded);
+    report->baseline.told.push_back(
+        "in degraded clusters only crashes and tracebacks count; " +
+        (written ? "read what it printed there in " + directory
+                 : "what it printed there could not be saved: " + written.error()));
+  }
   const SweepCounts& counts = report->singles;
   std::string head;
   if (sweep.faults) head += "only faults that match " + options.faults + "\n";

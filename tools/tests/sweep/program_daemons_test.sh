@@ -33,6 +33,26 @@ if is_long_part; then
   [[ $(tail -n 1 "${finding%/*}/trace.txt") =~ ^3[0-9]{11}\  ]] || fail 'the end of the run' "$(<"${finding%/*}/plan.yaml")"
 fi
 
+# --- degraded clusters, and the defects of the tools that a script starts there
+
+if is_long_part; then
+  report=fixtures/programs/scripts/cluster_report.py
+  sweep 0 '4 runs' 'unusual*' -- $report
+  for row in without-quorum:quorum with-a-dead-link:link with-a-quorum-device:device without-node-names:names; do
+    expect 0 "unusual: ${row#*:}" cat "$work/findings/cluster_report.py.clusters/${row%:*}.txt"
+  done
+  sweep 1 'traceback in a cluster with a dead link' '*link' -- $report link
+  finding=$(echo "$work"/findings/cluster_report.py/crash-*)
+  run 1 --corosync --plan="$finding/plan.yaml" -- $report link
+  search 1 '1 finding' sweep --corosync --again="$finding" -- $report link
+  sweep 0 'corosync-quorumtool ends by SIGSEGV' 'host.malloc*' -- sh -c 'corosync-quorumtool -s >/dev/null; exit'
+  sweep 0 'defects of libcmap or libqb' 'host.send.errno ENOBUFS*' \
+    -- python3 -c 'import subprocess; exit(subprocess.run(["corosync-quorumtool"], capture_output=True).returncode)'
+  # The other services do send CS_ERR_TRY_AGAIN.
+  sweep 1 'finding: gives up' 'service.reply.error*AGAIN' "$short" -- $member gives_up
+  [[ $out != *'never sends'* ]] || fail "$last" "$out"
+fi
+
 # The commands that a finding prints run beside the real corosync, too.
 finding=$(echo "$work"/findings/member*/retries-multiply*/finding.txt)
 [[ $(grep -c -- ' --corosync ' "$finding") == 3 ]] || fail 'commands of a finding' "$(<"$finding")"

@@ -29,6 +29,22 @@ search 0 'no finding' sweep --again="$finding" -- $scripts/fence_agent.sh
 
 search 1 'finding: lost change' fuzz --runs=20 -- $scripts/set_property.sh wrong
 
+# --- an uncaught error of programming is a crash
+search 1 'has no len()", from node_count.py:19' sweep --faults='service kill' -- $scripts/node_count.py wrong
+
+# --- what corosync's tools do wrong is listed apart, unless the tool itself is swept
+search 0 'because corosync-cmapctl exits with 0 after an error' sweep \
+  --faults='service.reply.error*MEMORY' -- sh -ec 'corosync-cmapctl -b totem.v; true'
+search 1 'finding: wrong answer' sweep --faults='service.reply.error*MEMORY' -- env corosync-cmapctl -b totem.v
+[[ $out != *'never sends'* ]] || fail "$last" 'corosync can lack memory'
+search 1 'corosync 3 never sends this reply' sweep --faults='service.reply.error*AGAIN' -- corosync-cmapctl -b totem.v
+
+# --- a key that was absent is once present
+search 1 'when quorum.two_node exists, with the value uint8:1' sweep --faults='unusual*' \
+  -- sh -c '! corosync-cmapctl -g quorum.two_node || kill -SEGV $$'
+
+search 2 'without any fault: exit 2: CRITICAL: no ring;' sweep -- sh -c 'echo CRITICAL: no ring; echo; exit 2'
+
 # --- a child that crashes, although its parent ends well
 search 1 'one of its processes ends by SIGSEGV' sweep --faults='host.malloc.*' \
   -- sh -c 'fixtures/programs/wrong/memory_unchecked_wrong; true'

@@ -1,0 +1,123 @@
+#include "conformance/programs/situations/degraded_clusters.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "sim/core/text.h"
+#include "sim/plan/corosync/configuration_file.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+std::string KeyOfNode(uint32_t node, const std::string& name) {
+  return "nodelist.node." + std::to_string(node) + "." + name;
+}
+
+std::string AddressKey(uint32_t node, uint32_t link) {
+  return KeyOfNode(node, "ring" + std::to_string(link) + "_addr");
+}
+
+FirstKey NumberSetting(std::string key, uint32_t number) {
+  return {std::move(key), Value::Integer(ValueType::kUInt32, number)};
+}
+
+// The size of the cluster in the baseline run.
+struct ClusterSize {
+  explicit ClusterSize(const std::string& keys) {
+    const auto has = [&keys](const std::string& key) { return !ValueIn(keys, key).empty(); };
+    const auto number = [&keys](const std::string& key, uint32_t usual) {
+      const std::string_view value = ValueIn(keys, key);
+      return ParseNumber<uint32_t>(value.substr(value.find(':') + 1)).value_or(usual);
+    };
+    while (has(AddressKey(0, links))) ++links;
+    for (; has(AddressKey(nodes, 0)) || has(KeyOfNode(nodes, "name")); ++nodes) {
+      votes += number(KeyOfNode(nodes, "quorum_votes"), 1);
+      last_id = std::max(last_id, number(KeyOfNode(nodes, "nodeid"), 0));
+    }
+    votes += number("quorum.device.votes", 0);
+  }
+
+  uint32_t nodes = 0;
+  uint32_t links = 0;
+  uint32_t votes = 0;
+  uint32_t last_id = 0;
+};
+
+Step ReloadWith(std::vector<FirstKey> keys, std::vector<std::string> deleted = {}) {
+  Step reload;
+  reload.op = Op::kReload;
+  reload.keys = std::move(keys);
+  reload.deleted = std::move(deleted);
+  return reload;
+}
+
+// Adds a node to the nodelist, with addresses that a world gives to no other.
+void ListFurtherNode(ClusterSize& size, Step& reload) {
+  const uint32_t node = size.nodes++;
+  const uint32_t id = ++size.last_id;
+  reload.keys.push_back({KeyOfNode(node, "name"), Value::String("node" + std::to_string(id))});
+  reload.keys.push_back(NumberSetting(KeyOfNode(node, "nodeid"), id));
+  for (uint32_t link = 0; link < size.links; ++link) {
+    const std::string address = "10.0." + std::to_string(link) + "." + std::to_string(node + 101);
+    reload.keys.push_back({AddressKey(node, link), Value::String(address)});
+  }
+}
+
+// Two further nodes are listed and never come, and the others have less than half of the votes.
+Trial WithoutQuorum(ClusterSize size) {
+  Step reload =
+      ReloadWith({NumberSetting("quorum.expected_votes", 2 * size.votes + 1)}, {"quorum.two_node"});
+  ListFurtherNode(size, reload);
+  ListFurtherNode(size, reload);
+  return {{}, {reload}};
+}
+
+// A further link has loopback addresses, at which no node reaches another. A link needs two nodes,
+// so a single one gets a peer.
+Trial WithDeadLink(ClusterSize size) {
+  Trial trial = {{}, {ReloadWith({})}};
+  if (size.nodes == 1) {
+    ListFurtherNode(size, trial.steps[0]);
+    Step& joins = trial.steps.emplace_back();
+    joins.op = Op::kMember;
+    joins.node = size.last_id;
+  }
+  for (uint32_t node = 0; node < size.nodes; ++node) {
+    trial.steps[0].keys.push_back(
+        {AddressKey(node, size.links), Value::String("127.0.0." + std::to_string(node + 1))});
+  }
+  return trial;
+}
+
+// The device votes only once, so its timeout outlasts the run. corosync refuses a device beside the
+// deleted settings.
+Trial WithQuorumDevice() {
+  return {{},
+          {ReloadWith({{kDeviceHostKey, Value::String(kOwnDeviceHost)},
+                       {"quorum.device.model", Value::String("net")},
+                       {"quorum.device.net.algorithm", Value::String("ffsplit")},
+                       NumberSetting("quorum.device.votes", 1),
+                       NumberSetting("quorum.device.timeout", kDay / kMillisecond)},
+                      {"quorum.two_node", "quorum.expected_votes"})}};
+}
+
+Trial WithoutNodeNames(const ClusterSize& size) {
+  std::vector<std::string> names(size.nodes);
+  for (uint32_t node = 0; node < size.nodes; ++node) names[node] = KeyOfNode(node, "name");
+  return {{}, {ReloadWith({}, names)}};
+}
+
+}  // namespace
+
+void AddDegradedClusters(const Baseline& baseline, std::vector<Trial>& trials) {
+  const ClusterSize size(baseline.run.keys);
+  if (!baseline.real_corosync || size.nodes == 0) return;
+  if (!ValueIn(baseline.run.keys, "quorum.provider").empty())
+    trials.insert(trials.end(), {WithoutQuorum(size), WithQuorumDevice()});
+  trials.insert(trials.end(), {WithDeadLink(size), WithoutNodeNames(size)});
+}
+
+}  // namespace programs
+}  // namespace cmapsim
