@@ -67,8 +67,8 @@ struct ProgramCause : Finding {
 };
 
 inline constexpr char kUnsentReply[] =
-    "corosync 3 never sends this reply to a connected client of CMAP; the manual pages allow it, "
-    "so the finding counts";
+    "the real corosync never sends CS_ERR_TRY_AGAIN to a connected client of CMAP; the manual "
+    "pages allow it, so the finding counts";
 
 // Collects the findings of a search's runs, as one ProgramCause for each CauseKey.
 class CauseTable {
