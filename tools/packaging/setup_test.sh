@@ -36,8 +36,12 @@ expect() { # PATTERN
 }
 tools/setup
 expect '*--no-remove* bazel-bootstrap * corosync *'
+expect '* nettle-dev *'
 expect '!(*chromium*|*clang*|*nodejs*)'
 expect '*runs deb-systemd-helper update-state corosync.service*runs update-rc.d corosync defaults-disabled'
+tools/setup fuzz
+expect '* clang * libclang-rt-dev * llvm *'
+expect '!(*pacemaker*|*nodejs*)'
 tools/setup core
 expect '* jq *'
 expect '!(*pacemaker*|*pcs*|*nodejs*)'
