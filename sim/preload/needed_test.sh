@@ -8,9 +8,12 @@ set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
 
+# Without the static libcrypto, all of them take SHA-256 from the shared one.
+[[ $(g++ -print-file-name=libcrypto.a) == /* ]] && crypto='' || crypto=libcrypto
+
 # needs FILE NAME...: it needs the C library, and otherwise at most these, in any version.
 needs() {
-  local allowed=" libc libm libdl libpthread libgcc_s ld-linux-x86-64 ${*:2} " name
+  local allowed=" libc libm libdl libpthread libgcc_s ld-linux-x86-64 $crypto ${*:2} " name
   expect 0 '[libc.so' readelf --dynamic "$1"
   while read -r name; do
     [[ $allowed == *" $name "* ]] || fail "$1 needs $name" "expected at most:$allowed"

@@ -8,6 +8,14 @@ load("@rules_cc//cc:defs.bzl", "cc_library")
 
 package(default_visibility = ["//visibility:public"])
 
+LIBRARY_DIRECTORIES = [
+    "lib",
+    "lib/*",
+    "lib64",
+    "local/lib",
+    "local/lib64",
+]
+
 # --- Tests ---------------------------------------------------------------
 
 cc_library(
@@ -54,6 +62,19 @@ cc_library(
 
 # --- Libraries -----------------------------------------------------------
 
+# The paths of these static libraries. Fedora and RHEL have none of them, and get the shared ones.
+STATIC = {
+    name: glob(
+        ["{}/lib{}.a".format(directory, name) for directory in LIBRARY_DIRECTORIES],
+        allow_empty = True,
+    )
+    for name in [
+        "archive",
+        "crypto",
+        "expat",
+    ]
+}
+
 cc_library(
     name = "yaml_cpp",
     linkopts = ["-lyaml-cpp"],
@@ -74,7 +95,7 @@ cc_library(
         "-lnettle",
         "-lz",
         "-lzstd",
-    ],
+    ] if STATIC["archive"] else ["-larchive"],
 )
 
 cc_library(
@@ -83,14 +104,14 @@ cc_library(
     linkopts = [
         "-l:libexpat.a",
         "-Wl,--wrap=arc4random_buf",
-    ],
+    ] if STATIC["expat"] else ["-lexpat"],
 )
 
 cc_library(
     name = "crypto",
     # The archive: of all that libcrypto has, only SHA-256 is used, and loading the rest takes
     # longer than many a run.
-    linkopts = ["-l:libcrypto.a"],
+    linkopts = ["-l:libcrypto.a"] if STATIC["crypto"] else ["-lcrypto"],
 )
 
 cc_library(
@@ -157,13 +178,7 @@ filegroup(
     srcs = glob(
         [
             directory + "/" + library
-            for directory in [
-                "lib",
-                "lib/*",
-                "lib64",
-                "local/lib",
-                "local/lib64",
-            ]
+            for directory in LIBRARY_DIRECTORIES
             for library in [
                 "libcmap.so.4",
                 "libcorosync_common.so.4",

@@ -84,16 +84,22 @@ mkdir "$other"
 for name in as awk bash bazel g++ ld uname; do ln -s "$(command -v "$name")" "$other/"; done
 { PATH=$other tools/setup 2>&1; echo "status $?"; } >"$SAID"
 expect 'status 0'
-rm "$other"/{bazel,g++}
-printf '#!/bin/bash\n[[ $* != *-l:libcrypto.a ]] && exec %s "$@"\n' \
-  "$(command -v g++)" >"$other/g++" && chmod +x "$other/g++"
-{ PATH=$other tools/setup 2>&1; echo "status $?"; } >"$SAID"
-expect $'*has no apt*:\n  bazel, *bazel-bootstrap\n  libcrypto.a, *libssl-dev\nstatus 2'
+lacking() { # PATTERN of the compiler's -l: options that fail
+  rm "$other/g++"
+  printf '#!/bin/bash\n[[ ! $* =~ -l:(%s) ]] && exec %s "$@"\n' "$1" "$(command -v g++)" >"$other/g++"
+  chmod +x "$other/g++"
+  { PATH=$other tools/setup 2>&1; echo "status $?"; } >"$SAID"
+}
+lacking 'lib(archive|crypto|expat).a|libnettle'
+expect 'status 0'
+rm "$other/bazel"
+lacking 'libyaml-cpp.a|libnettle'
+expect $'*has no apt*:\n  bazel, *bazel-bootstrap\n  libyaml-cpp.a, *libyaml-cpp-dev\n  libnettle.so, *\nstatus 2'
 
 # The manual lists each file that a build needs.
 while read -r file; do
   grep -qF "\`$file\`" docs/guides/install.md && continue
   echo "FAILED: docs/guides/install.md does not list $file"
   failures=$((failures + 1))
-done < <(sed -n '/^needs=(/,/^)/p' tools/setup | grep -v '#' | grep -oP ':\K[^: ]+')
+done < <(sed -n '/^needs=(/,/^for_static/p' tools/setup | grep -v '#' | grep -oP ':\K[^: )]+')
 ((failures == 0))
