@@ -28,6 +28,7 @@ cc_library(
     deps = [
         "//sim/api:headers",
         "//sim/api/testing:host_table",
+        "//sim/world/nesting",
     ],
 )
 

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "sim/api/testing/host_table.h"
+#include "sim/world/nesting/nesting.h"
 
 /* `cmapsim run` knows test programs by this section (conformance/programs/runner/program_kind.cc). */
 __attribute__((section(".cmapsim.tests"), used)) static const char g_mark[] = "1";
@@ -91,12 +92,23 @@ static void refuse_death_test(int argc, char** argv) {
   }
 }
 
+/* A world preloads its library into most programs. The others can only refuse. */
+static void leave_world(void) {
+  void (*const end_world)(void) =
+      (void (*)(void))dlsym(RTLD_DEFAULT, "cmapsim_end_world_for_tests");
+  if (end_world != NULL) end_world();
+  fputs("cmapsim: " CMAPSIM_TESTS_IN_WORLD "\n", stderr);
+  _exit(2);
+}
+
 /* Before main, and before constructors of C++: those without a priority come later. */
 __attribute__((constructor(101))) static void begin(int argc, char** argv) {
   g_host = (const struct cmapsim_host*)dlsym(RTLD_DEFAULT, CMAPSIM_HOST_SYMBOL);
   if (g_host == NULL) {
-    if (getenv("CMAPSIM_TESTS") != NULL) {
-      refuse_death_test(argc, argv);
+    const bool is_under_command = getenv("CMAPSIM_TESTS") != NULL;
+    if (is_under_command) refuse_death_test(argc, argv);
+    if (cmapsim_is_in_world()) leave_world();
+    if (is_under_command) {
       fprintf(stderr,
               "cmapsim: the command cmapsim does not fit libcmapsim_test: "
               "expected " CMAPSIM_HOST_SYMBOL "; install both from one package\n");

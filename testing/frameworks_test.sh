@@ -44,6 +44,23 @@ for name in cmapsim+ cmapsim~ _main; do
   RUNFILES_DIR=$runfiles TEST_SRCDIR='' says 1 plain '= finished'
 done
 
+# Behind a wrapper, as libtool makes one, a test program runs as it does alone.
+cmapsim=$PWD/tools/cmapsim
+script() { printf '#!/bin/sh\n%s\n' "$2" >"$TEST_TMPDIR/$1" && chmod +x "$TEST_TMPDIR/$1"; } # NAME CODE
+script wrapper "exec '$TEST_TMPDIR'/\$1"
+script passing "'$cmapsim' run --pass-status -- '$TEST_TMPDIR/wrapper' gtest"
+XML_OUTPUT_FILE='' says 0 passing '[  PASSED  ] 1 test' 'starts again from its beginning'
+compile plain -fsanitize=address || exit 1 # its library must be loaded before cmapsim's
+script failing "'$cmapsim' run --pass-status -- '$TEST_TMPDIR/wrapper' plain"
+says 1 failing 'expected: value == '
+# All other nesting is refused.
+script swept "'$cmapsim' sweep --output='$TEST_TMPDIR/findings' -- '$TEST_TMPDIR/plain'"
+says 2 swept 'has started inside a world'
+for command in 'run -- true' 'check --service=sim' 'serve -- true'; do
+  script nested "'$cmapsim' run --pass-status -- '$cmapsim' $command"
+  says 2 nested 'worlds cannot be nested'
+done
+
 if has check.h; then
   compile check -lcheck -lsubunit -lm -lrt -pthread || exit 1
   for forks in yes no; do

@@ -58,6 +58,7 @@ cc_interposing_library(
     srcs = PRELOADED,
     deps = [
         ":program_calls",
+        "//sim/world/nesting",
     ],
 )
 

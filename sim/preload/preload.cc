@@ -1,14 +1,20 @@
 // The library that a world preloads into its programs. It wraps main: from there on their calls are
 // counted (world_program.h). Calls that their libraries made while they were loaded were not.
+#include <string_view>
+
 #include "sim/host/injection/c_library.h"
 #include "sim/host/injection/counted/world_client.h"
 #include "sim/preload/facts/call_stack.h"
 #include "sim/preload/program_end.h"
 #include "sim/preload/world_program.h"
+#include "sim/world/kernel/shared/memory.h"
+#include "sim/world/nesting/nesting.h"
 
 namespace cmapsim {
 inline namespace preload {
 namespace {
+
+static_assert(CMAPSIM_ENTRY_OF_WORLD == kIsCounted);
 
 int (*g_main)(int, char**, char**) = nullptr;
 
@@ -32,4 +38,12 @@ extern "C" int __libc_start_main(int (*main)(int, char**, char**), int argc, cha
   cmapsim::g_main = main;
   return real(&cmapsim::CountedMain, argc, argv, init, fini, cmapsim::EndLast(rtld_fini),
               stack_end);
+}
+
+// testing/client.c calls this, and released test programs rely on its name.
+extern "C" void cmapsim_end_world_for_tests() {
+  auto& reason = cmapsim::TheEnd().reason;
+  std::string_view(CMAPSIM_TESTS_IN_WORLD).copy(reason.data(), reason.size() - 1);
+  // This request ends the world at once, and a reason takes the place of its usual ending.
+  cmapsim::CallKernel(cmapsim::kTraceIsFull);
 }

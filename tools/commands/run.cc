@@ -20,6 +20,7 @@
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/environment.h"
+#include "sim/world/nesting/nesting.h"
 #include "sim/world/sandbox/isolation/isolation.h"
 #include "sim/world/sandboxed/sandbox_host.h"
 #include "tools/commands/commands.h"
@@ -141,12 +142,12 @@ int Finish(const RunOptions& options, const Plan& plan, const RunResult& run,
   return options.pass_status ? OwnStatus(run, bounds) : StatusOfEnding(run, bounds);
 }
 
-// Runs a test program that uses cmapsim/test.h.
+// Runs a test program that uses cmapsim/test.h, or its wrapper.
 int RunOwnTests(const RunOptions& options, const std::string& program,
-                std::vector<std::string> variables) {
+                std::vector<std::string> variables, bool is_wrapper) {
   const auto takes = TakesPreload(program);
   if (!takes) return FailWith(program + " " + takes.error());
-  if (!*takes)
+  if (!*takes && !is_wrapper)
     return FailWith(
         program +
         " is statically linked, and cmapsim gives tests their worlds by a library; link "
@@ -156,12 +157,13 @@ int RunOwnTests(const RunOptions& options, const std::string& program,
   TestProgram tests = {.preload = *preload,
                        .program = program,
                        .arguments = options.program,
-                       .variables = std::move(variables)};
+                       .variables = std::move(variables),
+                       .is_wrapper = is_wrapper};
   const auto corosync = SetupOf(options.corosync);
   if (!corosync) return FailWith(corosync.error());
   if (auto used = *corosync ? UseCorosync(**corosync, tests) : ErrorOr<void>(); !used)
     return FailWith(used.error());
-  if (const auto become = BecomeForDebugger(tests); !become) return FailWith(become.error());
+  if (const auto become = BecomeWithoutSandbox(tests); !become) return FailWith(become.error());
   const auto isolation = Isolation::Enter({.companion = ServiceCompanion({})});
   if (!isolation) return FailWith(isolation.error());
   return StatusOrFail(RunTests(tests, **isolation));
@@ -172,8 +174,9 @@ bool HasTests(const std::string& program, const std::vector<std::string>& variab
   return KindOf(program).has_tests || std::any_of(variables.begin(), variables.end(), says_so);
 }
 
-int RunProgram(const RunOptions& options, const Plan& plan, const RunBounds& bounds,
-               std::vector<std::string> variables) {
+// Returns the exit status, or nothing if the program has started a test program.
+std::optional<int> RunProgram(const RunOptions& options, const Plan& plan, const RunBounds& bounds,
+                              std::vector<std::string> variables) {
   if (auto ready = CheckOutput("--world-log", options.world_log, {options.plan, options.same_as});
       !ready) {
     return FailWith(ready.error());
@@ -202,6 +205,7 @@ int RunProgram(const RunOptions& options, const Plan& plan, const RunBounds& bou
   if (auto used = (*debugger)->UseProgram(spec, plan); !used) return FailWith(used.error());
   ErrorOr<RunResult> ended;
   const auto debugged = (*debugger)->Repeat([&] { ended = RunWorld(spec, std::cref(plan)); });
+  if (!ended && ended.error() == CMAPSIM_TESTS_IN_WORLD) return std::nullopt;
   if (!ended) return FailWith(ended.error());
   if (!debugged) return FailWith(debugged.error());
   if (!options.world_log.empty()) {
@@ -232,10 +236,16 @@ int Run(const CommandLine& line, const RunOptions& options) {
   const auto file = FindProgram(options.program.front());
   if (!file) return FailWith(file.error());
   const bool has_tests = HasTests(*file, *variables);
-  if (auto kept = line.CheckRules({{kWithTestProgram, has_tests}}); !kept)
-    return FailWith(kept.error());
-  if (has_tests) return RunOwnTests(options, *file, std::move(*variables));
-  return RunProgram(options, *plan, *bounds, std::move(*variables));
+  if (!has_tests) {
+    if (auto kept = line.CheckRules({{kWithTestProgram, false}}); !kept)
+      return FailWith(kept.error());
+    if (const auto status = RunProgram(options, *plan, *bounds, *variables)) return *status;
+    Inform("cmapsim: note: " + options.program.front() +
+           " has started a test program, so it starts again from its beginning, outside a world; "
+           "with --env=CMAPSIM_TESTS=1 it starts only once");
+  }
+  if (auto kept = line.CheckRules({{kWithTestProgram, true}}); !kept) return FailWith(kept.error());
+  return RunOwnTests(options, *file, std::move(*variables), /*is_wrapper=*/!has_tests);
 }
 
 }  // namespace

@@ -24,6 +24,7 @@
 #include "sim/service/server/planned_service.h"
 #include "sim/world/sandbox/isolation/isolation.h"
 #include "tools/commands/commands.h"
+#include "tools/commands/core/command_start.h"
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/options/nearest.h"
 #include "tools/commands/core/options/option_rules.h"
@@ -118,6 +119,7 @@ int StatusOf(const std::string& program, const IsolatedEnd& end) {
 }
 
 int ServeCommand(server::PlannedServiceOptions options, const std::vector<std::string>& command) {
+  if (const auto outside = CheckOutsideWorld(); !outside) return FailWith(outside.error());
   const auto program = FindProgram(command.front());
   if (!program) return FailWith(program.error());
   if (options.control.empty()) options.control = kOwnControl;

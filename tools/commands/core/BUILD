@@ -11,6 +11,7 @@ cc_component(
     deps = [
         "//conformance/debug",
         "//conformance/report",
+        "//sim/world/nesting",
         "@system//:cli11",
     ],
 )

@@ -14,6 +14,7 @@
 #include "sim/core/shell.h"
 #include "sim/host/process/imports.h"
 #include "sim/host/process/interposers.h"
+#include "sim/world/nesting/nesting.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -58,6 +59,7 @@ constexpr bool kIsSanitized = false;
 
 ErrorOr<void> CheckOwnFile(std::string_view place, const std::string& path) {
   if (InterceptedBy(place).empty()) return {};
+  if (auto outside = CheckOutsideWorld(); !outside) return outside;
   // Each worker finds one more file by itself.
   const std::string_view further = place == kSimulatedWorker ? kGuestWorker
                                    : place == kLiveWorker    ? kServiceShim
@@ -77,6 +79,13 @@ ErrorOr<void> CheckOwnFile(std::string_view place, const std::string& path) {
 }
 
 }  // namespace
+
+ErrorOr<void> CheckOutsideWorld() {
+  if (!cmapsim_is_in_world()) return {};
+  return Error(
+      "this command runs inside a world of another cmapsim, and worlds cannot be nested; leave out "
+      "one of the two commands");
+}
 
 std::vector<std::string> WithShippedExamples(std::vector<std::string> arguments) {
   const auto takes_command = [](std::string_view option) {

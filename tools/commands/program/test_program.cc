@@ -8,11 +8,14 @@
 #include "conformance/programs/runner/executable.h"
 #include "conformance/programs/runner/program_kind.h"
 #include "conformance/report/terminal/wrap.h"
+#include "sim/core/machine/runfiles.h"
 #include "sim/core/process/process.h"
 
 namespace cmapsim {
 inline namespace tools {
 namespace {
+
+constexpr const char* kInSandbox = "CMAPSIM_IN_SANDBOX";
 
 std::vector<std::string> EnvironmentOf(const TestProgram& tests) {
   std::map<std::string, std::string> variables;
@@ -22,11 +25,16 @@ std::vector<std::string> EnvironmentOf(const TestProgram& tests) {
   };
   for (char** each = environ; *each != nullptr; ++each) add(*each);
   for (const std::string& variable : tests.variables) add(variable);
-  variables["CMAPSIM_TESTS"] = "1";
-  variables["LD_BIND_NOW"] = "1";  // otherwise the first call of each function allocates memory
-  std::string& libraries = variables["LD_PRELOAD"];
-  libraries = KindOf(tests.program).preload_first + tests.preload +
-              (libraries.empty() ? "" : ":" + libraries);
+  if (tests.is_wrapper) {
+    variables["CMAPSIM"] = OwnExecutable();
+    variables[kInSandbox] = "1";
+  } else {
+    variables["CMAPSIM_TESTS"] = "1";
+    variables["LD_BIND_NOW"] = "1";  // otherwise the first call of each function allocates memory
+    std::string& libraries = variables["LD_PRELOAD"];
+    libraries = KindOf(tests.program).preload_first + tests.preload +
+                (libraries.empty() ? "" : ":" + libraries);
+  }
   std::vector<std::string> all;
   for (const auto& [name, value] : variables) {
     all.push_back(std::string(name).append("=").append(value));
@@ -36,8 +44,8 @@ std::vector<std::string> EnvironmentOf(const TestProgram& tests) {
 
 }  // namespace
 
-ErrorOr<void> BecomeForDebugger(const TestProgram& tests) {
-  if (std::getenv("CMAPSIM_NO_FORK") == nullptr) return {};
+ErrorOr<void> BecomeWithoutSandbox(const TestProgram& tests) {
+  if (std::getenv("CMAPSIM_NO_FORK") == nullptr && std::getenv(kInSandbox) == nullptr) return {};
   execve(tests.program.c_str(), Pointers(tests.arguments).data(),
          Pointers(EnvironmentOf(tests)).data());
   return SystemError("cannot start " + tests.program);

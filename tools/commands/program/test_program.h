@@ -2,7 +2,7 @@
 // (cmapsim/test.h).
 //
 //   TestProgram tests{.preload = *FindPreload(kTestHost), .program = "./client_test"};
-//   const auto become = BecomeForDebugger(tests);   // does not return under a debugger
+//   const auto become = BecomeWithoutSandbox(tests);         // may not return
 //   const auto status = RunTests(tests, **isolation);        // as in a shell
 //
 // The program itself is not simulated. It gets this process's environment, because test frameworks
@@ -25,11 +25,14 @@ struct TestProgram {
   std::string program;                 // a path
   std::vector<std::string> arguments;  // from argv[0]
   std::vector<std::string> variables;  // "NAME=value", added to its environment
+  // The program only starts test programs. Each of them asks cmapsim for its own preloaded
+  // libraries, because their order depends on its sanitizer.
+  bool is_wrapper = false;
 };
 
-// If CMAPSIM_NO_FORK is set, replaces this process by the program, without a sandbox, because a
-// debugger follows only one process. Returns if the variable is not set, or with an error.
-[[nodiscard]] ErrorOr<void> BecomeForDebugger(const TestProgram& tests);
+// Replaces this process by the program if CMAPSIM_NO_FORK is set, because a debugger follows only
+// one process, or if it is in the sandbox of a wrapper already. Otherwise it returns.
+[[nodiscard]] ErrorOr<void> BecomeWithoutSandbox(const TestProgram& tests);
 
 // Gives the world of each test the real corosync.
 [[nodiscard]] ErrorOr<void> UseCorosync(const CorosyncSetup& corosync, TestProgram& tests);
