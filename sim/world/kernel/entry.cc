@@ -109,7 +109,10 @@ cmapsim_system_call:
   mov %rcx, %r10
   mov $202, %eax
   syscall
-  nop  # at a `ret`, gdb would not look at the description of the frame
+  nop  # at a `ret`, gdb 13 would not look at the description of the frame
+  .cfi_endproc
+  # `next` in gdb borrows this instruction for an ordinary return (gdb_process.cc).
+  .cfi_startproc
   ret
   .cfi_endproc
 .size cmapsim_system_call, . - cmapsim_system_call
