@@ -175,6 +175,7 @@ exports_files([
     "check",
     "for_user.sh",
     "install",
+    "junit.awk",
     "package",
     "run",
     "setup",

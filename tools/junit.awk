@@ -1,12 +1,18 @@
-# Reads JUnit XML from GoogleTest or Bazel, and prints a line for each test case: passed, failed or
-# skipped, its name, and the reason why it was skipped, separated by tabs. -v label=LABEL names the
-# target. -v status=STATUS is Bazel's verdict: a test may fail although none of its cases does.
+# Reads JUnit XML from GoogleTest or Bazel, and prints a line for each test case: passed, failed,
+# skipped or inapplicable, its name, and the reason for the last two, separated by tabs.
+# -v label=LABEL names the target. -v status=STATUS is Bazel's verdict: a test may fail although
+# none of its cases does.
 
 BEGIN { RS = "<" }
 
 # Leaves out the test's own output, which may look like XML.
 index($0, "![CDATA[") == 1 { quoted = 1 }
 quoted { if (index($0, "]]>")) quoted = 0; next }
+
+# The suite of a check's target names its library, and has a case for each clause. What the check
+# could not run at all is in another suite.
+/^testsuite / { has_clauses = 0 }
+/^property name="library"/ { has_clauses = 1 }
 
 /^testcase / {
   flush()
@@ -30,7 +36,7 @@ quoted { if (index($0, "]]>")) quoted = 0; next }
   next
 }
 /^skipped[ >\/]/ {
-  outcome = "skipped"
+  outcome = has_clauses ? "inapplicable" : "skipped"
   message = attribute("message")
   # GoogleTest puts file and line into the first line.
   sub(/^[^ ]*:[0-9]+\n/, "", message)

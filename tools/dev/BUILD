@@ -77,6 +77,7 @@ sh_test(
         "//tools:check",
         "//tools:cmapsim",
         "//tools:core_check",
+        "//tools:junit.awk",
         "//tools:run",
         "//tools:test",
         "//tools/tests:run_testing.sh",

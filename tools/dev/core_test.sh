@@ -11,7 +11,7 @@ prints_just ''
 
 tree=$work/tree
 mkdir -p "$work/bin" "$tree/tools/tests/check"
-cp tools/{check,run,test} "$tree/tools/"
+cp tools/{check,junit.awk,run,test} "$tree/tools/"
 touch "$tree/tools/tests/check/terminal_test.sh"
 ln -s "$PWD" "$tree/bazel-bin"
 printf '#!/bin/sh\necho "bazel $*" >&2\n' >"$work/bin/bazel"
@@ -52,5 +52,24 @@ installs 'core pages' //conformance/report/...
 installs tests //sim/... //tools/tests:cluster_test
 installs tests //conformance/...
 installs tests
+
+# --- tools/test counts the clauses that a target does not have apart from what could not run.
+cat >"$work/test.xml" <<'END'
+<testsuite name="t"><properties><property name="library" value="l"/></properties>
+<testcase classname="t" name="a"/>
+<testcase classname="t" name="b"><skipped message="skipped: not offered: the statistics"/></testcase>
+</testsuite><testsuite name="not done">
+<testcase classname="t" name="live"><skipped message="live: skipped: no corosync found"/></testcase>
+</testsuite>
+END
+cat >"$work/bin/bazel" <<END
+#!/bin/bash
+[[ \$* =~ json_file=([^ ]*) ]]
+echo '{"id": {"testResult": {"label": "//t"}}, "testResult": {"status": "PASSED",
+  "testActionOutput": [{"name": "test.xml", "uri": "file://$work/test.xml"}]}}' >"\${BASH_REMATCH[1]}"
+END
+ends 0 "$tree/tools/test"
+prints 'Counted apart: 1 clause'
+prints $'\nSKIPPED 1 case: no corosync found\n1 passed, 0 failed, 1 skipped'
 
 finish
