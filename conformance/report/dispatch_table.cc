@@ -132,6 +132,26 @@ std::string Grid(std::span<const ServiceCells> services, std::span<const size_t>
   return out;
 }
 
+// Says in one sentence what the whole table amounts to.
+std::string Headline(std::span<const ServiceCells> services) {
+  std::set<Verdict> verdicts;
+  for (const ServiceCells& service : services) {
+    for (size_t row = 0; row < kDispatchRowCount; ++row) {
+      for (size_t mode = 0; mode < kModeCount; ++mode) {
+        if (!IsImpossible(services, row, mode)) verdicts.insert(service.cells[row][mode].verdict);
+      }
+    }
+  }
+  const bool has_known = verdicts.erase(Verdict::kExpectedFail) > 0;
+  verdicts.erase(Verdict::kPass);
+  const char* const state =
+      std::ranges::any_of(verdicts, &IsFinding) ? "Some cells of this table fail"
+      : verdicts.empty()                        ? "All is well in this table"
+                         : "No cell of this table fails, but some lack evidence";
+  return fmt::format("{}{}.\n", state,
+                     has_known ? "; `known` marks recorded defects, such as corosync's own" : "");
+}
+
 // Explains the words of the cells, as far as they occur.
 std::string Legend(std::span<const ServiceCells> services, std::span<const size_t> rows,
                    bool counted) {
@@ -193,7 +213,8 @@ std::string FormatDispatchVerdicts(std::span<const TargetReport> reports, bool f
   const std::vector<ServiceCells> services = CellsByService(reports);
   if (services.empty()) return {};
   const std::vector<size_t> rows = ShownRows(services, fails);
-  return Grid(services, rows, /*counted=*/false, options) +
+  // A check that fails has begun with its causes.
+  return (fails ? "" : Headline(services)) + Grid(services, rows, /*counted=*/false, options) +
          Legend(services, rows, /*counted=*/false) + (fails ? "" : KnownLines(reports));
 }
 

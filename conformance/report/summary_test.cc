@@ -73,6 +73,23 @@ TEST(Summary, HasACellForEachServiceFromTheCasesThatWereJudgedThere) {
             "TRY_AGAIN impossible known / not seen impossible not seen / not seen");
 }
 
+TEST(Summary, SaysAboveTheTableWhetherAllIsWell) {
+  TargetReport report = Named("libcmap, simulated, shm");
+  report.dispatch_modes.resize(4);
+  for (auto& mode : report.dispatch_modes) {
+    for (size_t row = 0; row < kDispatchRowCount; ++row)
+      mode.cells.push_back({std::string(DispatchRowName(row)), kPass, kPass, 1});
+  }
+  EXPECT_TRUE(Has(SummaryOf({report}), "\nAll is well in this table.\ncmap_dispatch with"));
+  report.dispatch_modes[0].cells[0].verdict = kKnown;
+  EXPECT_TRUE(
+      Has(SummaryOf({report}), "\nAll is well in this table; `known` marks recorded defects"));
+  report.dispatch_modes[1].cells.erase(report.dispatch_modes[1].cells.begin());
+  EXPECT_TRUE(Has(SummaryOf({report}), "\nNo cell of this table fails, but some lack evidence;"));
+  report.dispatch_modes[2].cells[0].verdict = kFail;
+  EXPECT_TRUE(Has(SummaryOf({report}), "\nSome cells of this table fail;"));
+}
+
 TEST(Summary, CallsAForgedErrnoByItsName) {
   TargetReport report = Named("libcmap, simulated, shm");
   report.dispatch_modes = {
