@@ -31,6 +31,7 @@ format() {
     /^$/ {
       if (verbatim) print ".fi"
       verbatim = 0
+      paragraph = NR + 1
       next
     }
     # "  NAME      TEXT", where TEXT may stand on the next line.
@@ -43,6 +44,7 @@ format() {
       else print ".TP\n.B " line
       next
     }
+    NR == paragraph { print ".PP" }
     { print }
     END { if (verbatim) print ".fi" }'
 }

@@ -24,6 +24,7 @@ for command in $commands; do
 done
 ((count > 30)) || { echo "FAILED: only $count options" >&2; failures=1; }
 expect "$("$cmapsim" --version)"
+for use in cmap_test 'check --corosync=BUILD' cmapsim-cc docs/README.md; do expect "$use"; done
 expect 'a usage error, a bad plan'
 if command -v man >/dev/null; then
   problems=$(LC_ALL=C.UTF-8 MANWIDTH=100 man --warnings -E UTF-8 -l "$page" 2>&1 >/dev/null)

@@ -3,12 +3,15 @@
 #include <algorithm>
 #include <cstdlib>
 #include <exception>
+#include <filesystem>
 #include <memory>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <vector>
 
 #include "conformance/targets/replay_command.h"
+#include "sim/core/machine/runfiles.h"
 #include "sim/core/process/process.h"
 #include "sim/core/words.h"
 #include "tools/bazel_variables.h"
@@ -25,9 +28,14 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-constexpr const char* kDescription =
+constexpr const char* kUses =
     "cmapsim: a deterministic simulator of corosync's CMAP service, and a conformance harness for\n"
-    "libcmap, CMAP daemons and client programs";
+    "libcmap, CMAP daemons and client programs\n\n"
+    "Its three main uses:\n"
+    "  cmap_test                       Test a libcmap with GoogleTest, also in bazel test\n"
+    "  cmapsim check --corosync=BUILD  Check a build of corosync against its manual pages\n"
+    "  make CC=cmapsim-cc              Turn an unchanged client program into a fuzzer\n\n"
+    "The manual has a tutorial for each of them, and begins at\n";
 
 constexpr const char* kFooter =
     "Exit status:\n"
@@ -41,6 +49,14 @@ constexpr const char* kFooter =
     "  cmapsim check --service=sim --cases=300\n"
     "  cmapsim run -- corosync-cmapctl\n"
     "  cmapsim help check";
+
+// An installation has the command in PREFIX/lib/cmapsim/tools.
+std::string PlaceOfManual() {
+  const std::string place = "share/doc/cmapsim/docs/README.md";
+  const auto found = FindShippedFile("../../" + place);
+  std::error_code error;
+  return found ? std::filesystem::canonical(*found, error).string() : "PREFIX/" + place;
+}
 
 const Command* FindCommand(const std::vector<Command>& commands, const std::string& name) {
   const auto found =
@@ -97,7 +113,7 @@ int Main(int argc, char** argv, AddCommandsFn add_commands) {
   const std::vector<std::string> arguments = WithShippedExamples({argv, argv + argc});
   std::vector<char*> pointers = Pointers(arguments);
   argv = pointers.data();
-  CommandLine line(kDescription, "cmapsim");
+  CommandLine line(kUses + PlaceOfManual() + "\n", "cmapsim");
   line.SetVersion("cmapsim " + std::string(kVersion));
   const std::string findings =
       FindingsDirectory([](const char* name) { return std::getenv(name); });
