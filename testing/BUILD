@@ -8,6 +8,8 @@ package(default_visibility = ["//visibility:public"])
 
 exports_files([
     "cmapsim.pc.in",
+    "cmapsim-config.cmake",
+    "cmapsim-config-version.cmake.in",
     "cmapsim-fuzz.pc.in",
 ])
 
