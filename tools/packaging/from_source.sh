@@ -13,7 +13,7 @@ build --config=werror
 build --per_file_copt=//(conformance|tools)[/:].*,-//conformance/targets[/:].*@-O0
 END
 trap '(cd "$root" && bazel shutdown)' EXIT
-expect 0 'export PATH=' "$root/tools/install" '' "$HOME/.local"
+expect 0 'export PATH=' "$root/tools/install" --prefix="$HOME/.local"
 ((failures == 0)) || finish
 eval "$(grep '^  export ' <<<"$out")"
 

@@ -15,7 +15,8 @@ has_line() {
 }
 
 has_line 0 '^Builds cmapsim and installs it' "$install" --help
-has_line 2 'unknown option' "$install" --prefix=/usr
+has_line 2 'unknown option' "$install" --prefix=
+has_line 2 'is a second prefix' "$install" --prefix=/opt "$work/x" /usr
 has_line 2 'PREFIX opt: is relative' "$install" "$work/x" opt
 has_line 2 'PREFIX=/usr: is not a directory' "$install" PREFIX=/usr
 has_line 2 'cannot be written' "$install" /dev/null /usr
@@ -39,14 +40,14 @@ done < <(find -L sim conformance tools -type f -exec sh -c 'head -c 4 "$1" | gre
 blank="$work/with space"
 mkdir -p "$blank/bin" "$blank/include" && touch "$blank/bin/other"
 before=$(find "$blank" | sort)
-has_line 0 '^installed' "$install" '' "$blank"
+has_line 0 '^installed' env HOME="$work" "$install" '--prefix=~/with space'
 # The printed lines make the command and the libraries known, and then they are not printed again.
 with_lines=(bash -c "$(grep '^  export ' <<<"$out"); \"\$@\"" bash)
 has_line 0 '^[0-9.]+$' "${with_lines[@]}" sh -c 'cmapsim --version && pkg-config --modversion cmapsim'
 ends 0 "${with_lines[@]}" "$install" '' "$blank"
 prints_just "installed: $blank/bin/cmapsim"
 has_line 0 'totem.version' "$blank/bin/cmapsim" run -- corosync-cmapctl -g totem.version
-has_line 0 '^removed' "$install" --uninstall '' "$blank"
+has_line 0 '^removed' "$install" --uninstall --prefix="$blank"
 [[ $(find "$blank" | sort) == "$before" ]] || fail "after --uninstall there is: $(find "$blank")"
 has_line 2 'expected the DESTDIR and PREFIX of an installation' "$install" --uninstall '' "$blank"
 
@@ -60,6 +61,9 @@ sed -i "s|^prefix=.*|prefix=$prefix|" "$prefix/lib/pkgconfig/cmapsim.pc"
 export PKG_CONFIG_PATH=$prefix/lib/pkgconfig
 
 has_line 0 '^cmapsim [0-9.]+$' cmapsim --version
+has_line 0 "^$(realpath "$prefix")/share/doc/cmapsim/docs/README.md$" cmapsim --help
+has_line 0 '^cmapsim [0-9.]+$' "$prefix/share/cmapsim/bazel/tools/cmapsim.sh" --version
+[[ -z $(find "$prefix" -xtype l) ]] || fail 'links lead nowhere' "$(find "$prefix" -xtype l)"
 has_line 0 'evidence: fixtures/plans/expectations/one-deleted-tracker.yaml' cmapsim explain cmap_dispatch.one
 # The command finds plans by the names that messages use.
 has_line 0 '= finished' cmapsim replay fixtures/plans/scenarios/event-after-a-day.yaml

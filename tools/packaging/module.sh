@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Makes the archive's directory a Bazel module in which nothing is compiled: module.sh PREFIX
+# Makes a directory a Bazel module in which nothing is compiled: module.sh DIRECTORY
 #
-# It has the rules of the sources, and their public labels (docs/guides/bazel.md). It also serves as
-# a repository of a WORKSPACE.
+# The directory has `include` and `lib` of an installation. It gets the rules of the sources, and
+# their public labels (docs/guides/bazel.md). It also serves as a repository of a WORKSPACE.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 cd "$1"
@@ -87,7 +87,12 @@ END
 
 # Each program starts through a launcher, so that it finds its files where Bazel has copied them.
 for program in lib/cmapsim/tools/*; do
-  sed "s/^program=.*/program=${program##*/}/" bin/cmapsim >"tools/${program##*/}.sh"
+  if [[ -f bin/cmapsim ]]; then # the archive's launcher, which also checks the system
+    sed "s/^program=.*/program=${program##*/}/" bin/cmapsim
+  else
+    # shellcheck disable=SC2016 # for the launcher
+    printf '#!/bin/sh\nlauncher=$(readlink -f "$0")\nexec "${launcher%%/*/*}/%s" "$@"\n' "$program"
+  fi >"tools/${program##*/}.sh"
   chmod 755 "tools/${program##*/}.sh"
 done
 package tools <<'END'
@@ -116,5 +121,5 @@ filegroup(
     visibility = ["//visibility:public"],
 )
 END
-  ln --symbolic --relative "share/cmapsim/fixtures/$name"/* "fixtures/$name/"
+  ln --symbolic --relative "lib/cmapsim/fixtures/$name"/* "fixtures/$name/"
 done
