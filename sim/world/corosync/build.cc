@@ -52,6 +52,7 @@ ErrorOr<CorosyncBuild> FindCorosyncBuild(const std::string& name, const std::str
     if (!found) {
       return Error(option +
                    ": there is no corosync on this machine; install the package corosync, "
+                   "which starts the daemon unless you first run systemctl mask corosync, "
                    "or name a build with " +
                    option + "=BUILD");
     }

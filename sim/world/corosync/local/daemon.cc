@@ -275,7 +275,8 @@ ErrorOr<void> Daemon::Launch() {
     return Error(std::string("cannot execute /bin/sh: ") + strerror(launching.error));
   }
   return Error("cannot execute " + options_.binary + ": " + strerror(launching.error) +
-               "; install the package corosync, or name the daemon with --corosync=PATH");
+               "; install the package corosync, which starts the daemon unless you first run "
+               "systemctl mask corosync, or name the daemon with --corosync=PATH");
 }
 
 ErrorOr<void> Daemon::WaitUntilReady() {

@@ -34,8 +34,8 @@ inline namespace tools {
 namespace {
 
 constexpr std::string_view kInstallCorosync =
-    "no corosync found; install it (Debian: apt-get install --no-install-recommends corosync) or "
-    "pass --corosync=PATH";
+    "no corosync found; install it (Debian: apt-get install --no-install-recommends corosync, "
+    "which starts the daemon unless you first run systemctl mask corosync) or pass --corosync=PATH";
 
 // The machine's corosync sends each event before the reply. Another build is tried once in a
 // process, by a daemon of its own. In real time a try proves nothing.
