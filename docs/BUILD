@@ -89,6 +89,11 @@ sh_test(
         "//tools:cmapsim",
         "@system//:corosync_daemon",
     ],
+    # newcomer_test builds corosync. Here the installed one is the build.
+    env = {
+        "BUILD": "/usr",
+        "FIRST_HEADING": "Check CMAP",
+    } if name == "check-a-build" else {},
     tags = [
         "no-asan",
         "no-sandbox",
@@ -110,6 +115,20 @@ sh_test(
         "//tools/tests:run_testing.sh",
     ],
     tags = ["no-sandbox"],
+)
+
+# It reads the whole clone, so its result is never cached.
+sh_test(
+    name = "newcomer_test",
+    size = "enormous",
+    srcs = ["newcomer_test.sh"],
+    data = ["//:README.md"],
+    tags = [
+        "external",
+        "local",
+        "no-asan",
+        "no-tsan",
+    ],
 )
 
 # Writes departures.md.

@@ -1,23 +1,29 @@
 #!/usr/bin/env bash
-# Does a tutorial in an empty directory, and compares the output: tutorials_test.sh PAGE
+# Does a tutorial in an empty directory, and compares the output:
+# tutorials_test.sh PAGE [DIRECTORY]. FIRST_HEADING may name the section at which it begins.
 #
 # - A block of code after a line that ends with "as `NAME`:" is saved in that file.
 # - In a `console` block, "$ " begins a command, which may end with "# exit status N". Lines that
 #   begin with "(gdb) " are its input. The others must be in its output, in this order; "..." in
 #   them stands for any text.
 set -uo pipefail
-mapfile -t lines <"$1"
+mapfile -t lines < <(sed -n "/^#* ${FIRST_HEADING-}/,\$p" "$1")
 root=$PWD
 unset TEST_UNDECLARED_OUTPUTS_DIR # findings would go there
 mkdir "${TEST_TMPDIR:?}"/{bin,tutorial}
-printf '#!/bin/bash\nexec -a cmapsim %q "$@"\n' "$root/tools/cmapsim" >"$TEST_TMPDIR/bin/cmapsim"
-chmod +x "$TEST_TMPDIR/bin/cmapsim"
+if [[ -x tools/cmapsim ]]; then # otherwise it is installed
+  printf '#!/bin/bash\nexec -a cmapsim %q "$@"\n' "$root/tools/cmapsim" >"$TEST_TMPDIR/bin/cmapsim"
+  chmod +x "$TEST_TMPDIR/bin/cmapsim"
+fi
 export PATH=$TEST_TMPDIR/bin:$PATH
-cd "$TEST_TMPDIR/tutorial" || exit 2
+cd "${2-$TEST_TMPDIR/tutorial}" || exit 2
+out=$TEST_TMPDIR/out
+# A server of Bazel would outlive the test.
+trap '[[ ! -L bazel-out ]] || bazel shutdown' EXIT
 
 failed=0 count=0 command='' input='' expected=()
 fail() {
-  printf 'FAILED %s: %s\n%s\n' "$command" "$1" "$(<../out)"
+  printf 'FAILED %s: %s\n%s\n' "$command" "$1" "$(<"$out")"
   failed=1
 }
 
@@ -25,12 +31,12 @@ run() {
   local wanted=0 status=0 line pattern
   [[ $command != *'# exit status '? ]] || wanted=${command: -1}
   if [[ $command == export* ]]; then
-    eval "$command" >../out
+    eval "$command" >"$out"
   else
-    bash -c "$command" <<<"$input" >../out 2>&1 || status=$?
+    bash -c "$command" <<<"$input" >"$out" 2>&1 || status=$?
   fi
   ((status == wanted)) || fail "exit status $status"
-  exec 3< <(sed 's/(gdb) //g' ../out | tr -s '[:blank:]' ' ')
+  exec 3< <(sed 's/(gdb) //g' "$out" | tr -s '[:blank:]' ' ')
   for line in "${expected[@]}"; do
     pattern=$(tr -s '[:blank:]' ' ' <<<"$line" | sed -e 's/[][\\*?()]/\\&/g' -e 's/\.\.\./*/g')
     [[ $pattern =~ [^*\ ] ]] || continue
