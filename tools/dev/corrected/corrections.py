@@ -19,6 +19,8 @@ FINDINGS = ROOT / 'docs/corosync/findings-corosync.md'
 KNOWN_DEFECTS = ROOT / 'fixtures/expectations/corosync_cluster.yaml'
 # The items of a finding that a patch repeats.
 IN_PATCH = ('Harm', 'Trigger', 'Cause', 'Correction', 'Versions')
+SECURITY_NOTICE = ('This defect matters for security, and upstream has not been told of it. '
+                   'Send the patch to the maintainers, and not to a public list.')
 
 
 @dataclasses.dataclass(frozen=True)
@@ -99,6 +101,11 @@ def read_sections() -> dict[str, dict[str, str]]:
             for heading, items in sections}
 
 
+def matters_for_security(finding: str) -> bool:
+    """Tells whether this heading is in the page's last section, which is on security."""
+    return f'### {finding}\n' in FINDINGS.read_text().partition('\n## Security\n')[2]
+
+
 def ids_of(proof: ClusterProof) -> set[str]:
     """With those that the same defect has in other circumstances."""
     defects = {one.get('id'): one for one in yaml.safe_load(KNOWN_DEFECTS.read_text())['defects']}
@@ -124,6 +131,8 @@ def plain(text: str) -> str:
 def patch_of(correction: Correction, source: pathlib.Path, results: list[str]) -> str:
     """A mail for `git am`. `results` are paragraphs about the tests that have just run."""
     paragraphs = []
+    if any(matters_for_security(proof.finding) for proof in correction.proofs):
+        paragraphs.append(SECURITY_NOTICE)
     for proof in correction.proofs:
         section = read_sections()[proof.finding]
         paragraphs += [f'{proof.finding}.', *(f'{label}: {plain(section[label])}'

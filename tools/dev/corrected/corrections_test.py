@@ -41,6 +41,12 @@ class CorrectionsTest(unittest.TestCase):
         for text in ('Harm: ', 'pacemaker then uses it', 'Trigger: ', 'Correction: write `*str`'):
             self.assertIn(text, message)
 
+    def test_only_the_patches_for_security_say_so(self) -> None:
+        marked = {name for name, row in read_corrections().items()
+                  if 'security' in patch_of(dataclasses.replace(row, changes=[]), ROOT, [])}
+        self.assertEqual(marked,
+                         {'cmap-get-length', 'stats-buffer-length', 'stats-schedmiss-length'})
+
     def test_a_cluster(self) -> None:
         gone = {ID: (8, 0)}
         for mark, cases in {
