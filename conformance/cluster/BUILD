@@ -3,7 +3,7 @@
 # text/plan_fields.inc, and text/cluster_files.cc and text/corosync_2.cc read users' files.
 # table/rows.cc and table/remedies.cc make the table of failures. A known defect has an entry in
 # fixtures/expectations/corosync_cluster.yaml, a plan in fixtures/clusters/findings, and a section
-# in docs/corosync/findings.md.
+# in docs/corosync/findings-corosync.md.
 
 load("//conformance/spec:embed.bzl", "embed_texts")
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")

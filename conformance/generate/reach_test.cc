@@ -93,7 +93,7 @@ TEST_P(Reach, EveryExercisedClauseIsNamedByAProperty) {
 }
 
 // The genuine library may crash if two tasks use one handle at once, after a request that was cut
-// off, if an output is NULL, or if a buffer has no bytes (docs/corosync/findings.md).
+// off, if an output is NULL, or if a buffer has no bytes (docs/corosync/findings-corosync.md).
 bool MayCrash(const std::string& property) {
   return property.starts_with("threads/") || property.starts_with("faults/") ||
          property.starts_with("anything/") || property == "typed/null-output" ||

@@ -1,6 +1,6 @@
 // Tests that each plan still shows its defect of libcmap 3.1.7 or libqb 2.0.6
-// (docs/corosync/findings.md). All are on the client's side, and need a fault or a second task to
-// show.
+// (findings-corosync.md and findings-libqb.md in docs/corosync). All are on the client's side, and
+// need a fault or a second task to show.
 #include <gtest/gtest.h>
 
 #include <ostream>

@@ -32,7 +32,7 @@ struct ReloadedSetting {
 };
 
 // Cipher and hash are left to a fixed plan, because a reload of them can split a genuine cluster
-// (docs/corosync/findings.md).
+// (docs/corosync/findings-knet.md).
 inline constexpr ReloadedSetting kSettingsWithFault[] = {
     {"totem.token", {"1500", "2500"}, RevealingFault::kDeath},
     {"totem.token_coefficient", {"0", "1000"}, RevealingFault::kDeath},

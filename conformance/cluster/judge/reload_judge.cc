@@ -35,8 +35,8 @@ bool IsUsedAsWritten(const std::string& key, const std::string& value, const std
          used.starts_with("uint32:") && value != "uint32:0";
 }
 
-// Whether every corosync up to now has this difference (docs/corosync/findings.md). Each reload
-// would show it, so it is no finding.
+// Whether every corosync up to now has this difference (docs/corosync/findings-corosync.md).
+// Each reload would show it, so it is no finding.
 enum class Habit : uint8_t { kNone, kUnused, kStalePing };
 
 Habit HabitOf(const std::string& key, const KeyValues& reloaded, const KeyValues& restarted) {
@@ -143,8 +143,8 @@ class ReloadJudge : public EventJudge {
     const ConfigurationFile file(WithSections(cluster_.FileOf(at.node), bad_sections_));
     if (!after.empty() || key.starts_with("runtime.") || file.Keys().contains(key))
       return verdicts_.Find(at, "reload.keys/refused", text);
-    // Every corosync up to now does this (docs/corosync/findings.md). Each refusal would show it
-    // for the keys that a daemon derives, such as nodelist.local_node_pos.
+    // Every corosync up to now does this (docs/corosync/findings-corosync.md). Each refusal would
+    // show it for the keys that a daemon derives, such as nodelist.local_node_pos.
     if (!cluster_.SettingsOf(at.node).contains(key)) return;
     verdicts_.Remark(at, text + "; corosync deletes what a file lacks before it checks the file");
   }

@@ -136,7 +136,7 @@ class Chooser {
   }
 
   // Corosync's library writes requests into the ring of a lost connection until that is full, and
-  // then returns CS_ERR_TRY_AGAIN (docs/corosync/findings.md).
+  // then returns CS_ERR_TRY_AGAIN (docs/corosync/findings-libqb.md).
   [[nodiscard]] bool MayFillRing() const {
     constexpr size_t kRequestBytes = 512;
     size_t bytes = 0;

@@ -167,7 +167,7 @@ class OutcomeJudge {
   }
 
   // Tells whether the program has freed the dangling pointer that a failed cmap_get_string may
-  // leave (docs/corosync/findings.md).
+  // leave (docs/corosync/findings-corosync.md).
   [[nodiscard]] bool FreesLeftovers() const {
     if (run_.errors.find("free()") == std::string::npos) return false;
     const std::vector<Call>& calls = run_.history().calls;

@@ -103,7 +103,7 @@ write_plan 'faults: [{fault: service.reply.error, nth: 5, error: CS_ERR_TRY_AGAI
 run 1 --corosync --plan="$work/plan.yaml" -- corosync-quorumtool -s
 says 'Unable to get cluster quorate status: CS_ERR_TRY_AGAIN'
 write_plan 'steps: [{op: sync, duration: 2s}]'
-# Later versions of the tool exit with 0 after a refusal (docs/corosync/findings.md).
+# Later versions of the tool exit with 0 after a refusal (docs/corosync/findings-corosync.md).
 run 0 --corosync --plan="$work/plan.yaml" --dump-keys -- sh -c \
   'corosync-cfgtool -R; sleep 2 && corosync-cfgtool -R 2>&1'
 says 'CS_ERR_TRY_AGAIN'

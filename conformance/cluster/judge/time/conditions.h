@@ -64,7 +64,8 @@ class Conditions {
   // A link that has come back may stay unused for this time.
   [[nodiscard]] Nanos longest_disuse() const;
   // When knet's pings have last become rarer. A reload derives their interval from the `token`
-  // before it, so this happens at the next reload after one that raised `token` (findings.md).
+  // before it, so this happens at the next reload after one that raised `token`
+  // (docs/corosync/findings-corosync.md).
   [[nodiscard]] std::optional<Nanos> late_pings_since() const { return late_pings_since_; }
   // Datagrams that the links have delayed arrive within this time.
   [[nodiscard]] Nanos longest_delay() const { return longest_delay_; }
