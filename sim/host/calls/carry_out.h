@@ -90,6 +90,10 @@ int ControlFile(VirtualHost& host, int fd, int command, long argument);
 int ControlDevice(VirtualHost& host, int fd, unsigned long request, int* argument);
 // fstat(2).
 int Stat(VirtualHost& host, VirtualFile& file, struct stat* out);
+[[nodiscard]] struct statx StatxOf(const struct stat& status);
+off_t SeekIn(VirtualHost& host, VirtualFile& file, off_t by, int whence);
+// lseek(2) in a regular file of this size that has no holes.
+off_t SeekInFile(off_t size, off_t& position, off_t by, int whence);
 // ftruncate(2), or posix_fallocate(3) if `only_grows`.
 int Resize(VirtualFile& file, off_t size, bool only_grows);
 int Unmap(VirtualHost& host, void* address, size_t size);

@@ -193,6 +193,47 @@ int Stat(VirtualHost& host, VirtualFile& file, struct stat* out) {
   return 0;
 }
 
+struct statx StatxOf(const struct stat& status) {
+  const auto time = [](timespec of) {
+    return statx_timestamp{of.tv_sec, static_cast<uint32_t>(of.tv_nsec), 0};
+  };
+  struct statx out = {};
+  out.stx_mask = STATX_BASIC_STATS;
+  out.stx_blksize = static_cast<uint32_t>(status.st_blksize);
+  out.stx_nlink = static_cast<uint32_t>(status.st_nlink);
+  out.stx_uid = status.st_uid;
+  out.stx_gid = status.st_gid;
+  out.stx_mode = static_cast<uint16_t>(status.st_mode);
+  out.stx_ino = status.st_ino;
+  out.stx_size = static_cast<uint64_t>(status.st_size);
+  out.stx_blocks = static_cast<uint64_t>(status.st_blocks);
+  out.stx_atime = time(status.st_atim);
+  out.stx_ctime = time(status.st_ctim);
+  out.stx_mtime = time(status.st_mtim);
+  out.stx_rdev_major = major(status.st_rdev);
+  out.stx_rdev_minor = minor(status.st_rdev);
+  out.stx_dev_major = major(status.st_dev);
+  out.stx_dev_minor = minor(status.st_dev);
+  return out;
+}
+
+off_t SeekInFile(off_t size, off_t& position, off_t by, int whence) {
+  if (whence == SEEK_DATA || whence == SEEK_HOLE)
+    return by < 0 || by >= size ? -ENXIO : position = whence == SEEK_DATA ? by : size;
+  const off_t from = whence == SEEK_CUR ? position : whence == SEEK_END ? size : 0;
+  off_t to = 0;
+  if (whence < SEEK_SET || whence > SEEK_END || __builtin_add_overflow(from, by, &to) || to < 0)
+    return -EINVAL;
+  return position = to;
+}
+
+off_t SeekIn(VirtualHost& host, VirtualFile& file, off_t by, int whence) {
+  if (auto* const of_service = file.As<ServiceFile>())
+    return SeekInFile(static_cast<off_t>(of_service->entry().Size()), of_service->position, by,
+                      whence);
+  return file.HasPath() ? host.NeedWorld("lseek of a directory in /dev/shm") : -ESPIPE;
+}
+
 // The service has already given the file its size.
 int Resize(VirtualFile& file, off_t size, bool only_grows) {
   const auto* const of_service = file.As<ServiceFile>();
@@ -234,6 +275,17 @@ int fstatat(int directory, const char* path, struct stat* out, int flags) noexce
   if (!IsVirtual(directory, path, at)) return Real().fstatat(directory, path, out, flags);
   return OnPath(LibcCall::stat, at,
                 [&](HostCall&, const ShmEntry& entry) { return entry.Stat(out); });
+}
+
+// It is counted as fstat or stat.
+int statx(int directory, const char* path, int flags, unsigned mask, struct statx* out) noexcept {
+  const bool is_of_descriptor = (flags & AT_EMPTY_PATH) != 0 && directory >= 0 && IsEmptyPath(path);
+  if (is_of_descriptor ? !OnVirtual(directory) : !IsVirtual(directory, path))
+    return Real().statx(directory, path, flags, mask, out);
+  struct stat status = {};
+  if (fstatat(directory, path, &status, flags) != 0) return -1;
+  *out = StatxOf(status);
+  return 0;
 }
 
 DIR* opendir(const char* path) {

@@ -40,6 +40,7 @@ class ShmEntry {
   [[nodiscard]] VirtualConnection& connection() const;
   [[nodiscard]] int kind() const { return kind_; }
 
+  [[nodiscard]] size_t Size() const;
   int Stat(struct stat* out) const;
   [[nodiscard]] int Access(int mode) const;
   [[nodiscard]] int Truncate(off_t size) const;
@@ -47,7 +48,6 @@ class ShmEntry {
   [[nodiscard]] int RemoveDirectory() const;
 
  private:
-  [[nodiscard]] size_t Size() const;
   // Counts what the client does to files that the living service still uses.
   void NoteDamage() const;
 

@@ -2,7 +2,7 @@
 
 #include <cstring>
 
-#include "sim/host/calls/host_call.h"
+#include "sim/host/calls/carry_out.h"
 #include "sim/host/idle/idle_calls.h"
 
 namespace cmapsim {
@@ -34,14 +34,7 @@ ssize_t MemoryFile::WriteAt(std::string_view bytes, off_t at) {
 }
 
 off_t MemoryFile::Seek(off_t by, int whence) {
-  const off_t size = inode_->status.st_size;
-  if (whence == SEEK_DATA || whence == SEEK_HOLE)
-    return by < 0 || by >= size ? -ENXIO : position_ = whence == SEEK_DATA ? by : size;
-  const off_t from = whence == SEEK_CUR ? position_ : whence == SEEK_END ? size : 0;
-  off_t to = 0;
-  if (whence < SEEK_SET || whence > SEEK_END || __builtin_add_overflow(from, by, &to) || to < 0)
-    return -EINVAL;
-  return position_ = to;
+  return SeekInFile(inode_->status.st_size, position_, by, whence);
 }
 
 int MemoryFile::Resize(off_t size) { return host_.files().Truncate(*inode_, size); }

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cstring>
 
+#include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/idle/devices.h"
 #include "sim/host/idle/idle_calls.h"
@@ -122,30 +123,6 @@ int StatPath(VirtualHost& host, int directory, const char* path, long flags, str
   return entry.error;
 }
 
-struct statx Extended(const struct stat& status) {
-  const auto time = [](timespec of) {
-    return statx_timestamp{of.tv_sec, static_cast<uint32_t>(of.tv_nsec), 0};
-  };
-  struct statx out = {};
-  out.stx_mask = STATX_BASIC_STATS;
-  out.stx_blksize = static_cast<uint32_t>(status.st_blksize);
-  out.stx_nlink = static_cast<uint32_t>(status.st_nlink);
-  out.stx_uid = status.st_uid;
-  out.stx_gid = status.st_gid;
-  out.stx_mode = static_cast<uint16_t>(status.st_mode);
-  out.stx_ino = status.st_ino;
-  out.stx_size = static_cast<uint64_t>(status.st_size);
-  out.stx_blocks = static_cast<uint64_t>(status.st_blocks);
-  out.stx_atime = time(status.st_atim);
-  out.stx_ctime = time(status.st_ctim);
-  out.stx_mtime = time(status.st_mtim);
-  out.stx_rdev_major = major(status.st_rdev);
-  out.stx_rdev_minor = minor(status.st_rdev);
-  out.stx_dev_major = major(status.st_dev);
-  out.stx_dev_minor = minor(status.st_dev);
-  return out;
-}
-
 // statfs(2). What is given or in memory lies in the file system that Linux usually has there.
 int DescribeFileSystem(FileTree& tree, const PathEntry& entry, struct statfs* out) {
   constexpr long kConfigfs = 0x62656570;
@@ -217,7 +194,7 @@ std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& given
     case SYS_statx: {
       struct stat status = {};
       const int error = a[4] == 0 ? -EFAULT : StatPath(host, directory, path, a[2], &status);
-      if (error == 0) *PointerIn<struct statx>(a[4]) = Extended(status);
+      if (error == 0) *PointerIn<struct statx>(a[4]) = StatxOf(status);
       return error;
     }
     case SYS_statfs:

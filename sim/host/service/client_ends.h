@@ -159,6 +159,8 @@ class ServiceFile final : public VirtualFile, public Recycled<ServiceFile> {
   [[nodiscard]] const ShmEntry& entry() const { return entry_; }
   void OnClose() override;
 
+  off_t position = 0;
+
  private:
   const ShmEntry entry_;
 };
