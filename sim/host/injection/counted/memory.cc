@@ -1,17 +1,38 @@
 // Memory: see counted.inc. Under the address sanitizer this file defines nothing, because the
 // process must use the sanitizer's malloc.
 #if !defined(__SANITIZE_ADDRESS__)
+#include <elf.h>
+#include <sys/auxv.h>
+
+#include <algorithm>
+#include <span>
+
 #include "sim/host/injection/counted/counting.h"
 
 namespace cmapsim {
 inline namespace injection {
 namespace {
 
-// `is_new`: it is one block more.
+// The dynamic linker allocates a library's thread-local variables at their first use, and ends the
+// process if it gets no memory. No library can handle that.
+bool IsOfDynamicLinker(void* code) {
+  // NOLINTNEXTLINE(performance-no-int-to-ptr)
+  const auto* const linker = reinterpret_cast<const char*>(getauxval(AT_BASE));
+  if (linker == nullptr) return false;
+  const auto& header = *reinterpret_cast<const Elf64_Ehdr*>(linker);
+  const std::span segments(reinterpret_cast<const Elf64_Phdr*>(linker + header.e_phoff),
+                           header.e_phnum);
+  const uintptr_t offset = reinterpret_cast<uintptr_t>(code) - reinterpret_cast<uintptr_t>(linker);
+  return std::ranges::any_of(segments, [offset](const Elf64_Phdr& segment) {
+    return segment.p_type == PT_LOAD && offset - segment.p_vaddr < segment.p_memsz;
+  });
+}
+
+// `is_new`: it is one block more. It is inlined, so that it sees the caller of malloc.
 template <typename RealCall>
-void* Allocate(LibcCall id, RealCall real, bool is_new = true) {
+[[gnu::always_inline]] inline void* Allocate(LibcCall id, RealCall real, bool is_new = true) {
   if (!InClient()) return real();
-  if (CountRealCall(id).error != 0) {
+  if (!IsOfDynamicLinker(__builtin_return_address(0)) && CountRealCall(id).error != 0) {
     errno = ENOMEM;
     return nullptr;
   }
