@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <utility>
 
 #include "sim/core/text.h"
@@ -163,12 +164,31 @@ class HistoryReader {
     if (left == Kind::kCallback) Innermost()->since = line();
     if (left != Kind::kCall) return Kind::kBack;
     Return(history_.operations[moment.operation], event.word, event);
+    FollowHandles(history_.operations[moment.operation]);
     return Kind::kReturn;
+  }
+
+  // corosync leaves the connection of a failed cmap_initialize_map open. Nobody knows its handle,
+  // so it may be any number that the library does not refuse.
+  void FollowHandles(const Operation& call) {
+    const Step& step = *call.step;
+    if (MakesConnection(step.op)) {
+      if (call.Ok()) open_slots_.insert(step.connection);
+      has_failed_map_ = has_failed_map_ || (step.op == Op::kInitializeMap && !call.Ok());
+    } else if (IsLibraryCall(step.op) &&
+               (step.raw_handle || !open_slots_.contains(step.connection))) {
+      if (has_failed_map_ && call.result != "CS_ERR_BAD_HANDLE")
+        history_.moments[static_cast<size_t>(call.called)].has_issued_handle = true;
+    } else if (step.op == Op::kFinalize) {
+      open_slots_.erase(step.connection);
+    }
   }
 
   History& history_;
   std::vector<Frame> open_;  // of all tasks, the newest last
   Hits between_calls_;
+  std::set<int32_t> open_slots_;
+  bool has_failed_map_ = false;
   int32_t task_ = 0;  // of the line that is read
 };
 

@@ -470,3 +470,15 @@ cases:
       > 1 fd_get connection=1 issued=h1
       < 1 CS_OK fd=fd1
       = finished
+  - name: nor that of a connection that a failed cmap_initialize_map has left open
+    steps: |
+      {op: initialize_map, map: STATS}
+      {op: finalize, handle: 0}
+    plan: "faults: [{fault: service.reply.error, error: CS_ERR_TRY_AGAIN, nth: 1}]\n"
+    trace: |
+      > 0 initialize_map
+      * 0 service.reply.error nth=1
+      < 0 CS_ERR_TRY_AGAIN
+      > 1 finalize connection=raw
+      < 1 CS_OK
+      = finished
