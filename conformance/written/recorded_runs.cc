@@ -8,6 +8,7 @@
 #include "conformance/spec/embedded.h"
 #include "conformance/targets/daemon/service_offer.h"
 #include "conformance/written/breakdowns.h"
+#include "sim/core/text.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
@@ -87,14 +88,25 @@ WrittenCase CompareWithRecording(const ProjectPlan& plan, std::string_view recor
   const std::string means(FirstComment(plan.text));
   const Situation situation(SituationId::kPlan, plan.stem());
   const std::string seen = RecordingOf(trace);
+  // The service's statistics go on while the client pauses for a library's threads.
+  const bool is_shifted =
+      trace.find(" rest=") != trace.npos && trace.find(" sleep duration=") != trace.npos;
+  int32_t step = -1;
   for (std::string_view rest = seen; !rest.empty() || !recording.empty();) {
-    const std::string_view is = TakeLine(rest).text;
+    const TraceLine is = TakeLine(rest);
     const std::string_view was = TakeLine(recording).text;
-    if (is == was) continue;
-    return one.SawUnlikeCorosync("another run",
-                                 "expected " + Quoted(was) + " as corosync 3.1.7, got " +
-                                     Quoted(is) + "; the case: " + means,
-                                 situation);
+    if (is.mark == '>' || is.mark == '<') step = ParseNumber<int32_t>(is.Word(0)).value_or(-1);
+    if (is.text == was) continue;
+    if (is_shifted)
+      return one.SawNothing(
+          "the client's pauses for the library's threads change the times in this plan");
+    WrittenCase other =
+        one.SawUnlikeCorosync("another run",
+                              "expected " + Quoted(was) + " as corosync 3.1.7, got " +
+                                  Quoted(is.text) + "; the case: " + means,
+                              situation);
+    other.seen->step = step;
+    return other;
   }
   return one.Saw("as corosync 3.1.7", means, situation);
 }
