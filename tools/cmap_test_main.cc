@@ -243,7 +243,7 @@ class TargetTests {
     cells.claims_compatibility = report->claims_compatibility;
     cells.dispatch_modes = report->dispatch_modes;
     TestEnd end = EndOf(*report, property);
-    end.cases = report->cases + report->cases_enumerated;
+    end.cases = report->cases + report->cases_enumerated + report->cases_written;
     return end;
   }
 

@@ -199,6 +199,15 @@ std::string ShorterWaits(const TargetReport& report) {
              : "The library keeps waking, so it got shorter waits: at most " + waits + ".\n";
 }
 
+std::vector<std::string> LeftOutLines(const TargetReport& report) {
+  std::vector<std::string> lines;
+  if (report.cases_left_out > 0)
+    lines.push_back(Count(report.cases_left_out, "more case") + " " + kLeftOut);
+  if (report.cases_not_asked > 0)
+    lines.push_back(Count(report.cases_not_asked, "written case") + " " + kNotAsked);
+  return lines;
+}
+
 std::string DescribeLacking(const search::ClauseLackingEvidence& lacking, size_t parts) {
   if (lacking.parts.empty()) {
     return fmt::format("{}: {} of {}", lacking.clause, Count(lacking.cases, "case"), kCasesWanted);

@@ -52,6 +52,9 @@ struct CheckResults {
 // Returns a line that says that waits were shortened because the library keeps waking, or else "".
 [[nodiscard]] std::string ShorterWaits(const TargetReport& report);
 
+// Returns a line for each reason why cases were left out, with their number.
+[[nodiscard]] std::vector<std::string> LeftOutLines(const TargetReport& report);
+
 // The conclusion of a check or a search: its exit status, and the last line of its report.
 struct Outcome {
   // 0: the target conforms, at least in what was asked for. 1: it does not. 2: nothing was judged,

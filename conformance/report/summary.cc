@@ -82,13 +82,13 @@ class Summary {
       for (const ClauseResults& clause : ClausesOf(report))
         ++counts[VerdictFor(report, clause.sum)];
       const std::string text = CountsInWords(counts, &WordOf);
-      out_ +=
-          fmt::format("{:<{}}  {} in {:.1f} s  clauses: {}\n", report.target.name, width,
-                      Count(report.cases + report.cases_enumerated + report.cases_steered, "case"),
-                      static_cast<double>(report.search_time.count()) / 1000, text);
-      if (report.cases_left_out == 0) continue;
-      out_ += fmt::format("{:<{}}  {} {}\n", "", width, Count(report.cases_left_out, "more case"),
-                          kLeftOut);
+      out_ += fmt::format("{:<{}}  {} in {:.1f} s  clauses: {}\n", report.target.name, width,
+                          Count(report.cases + report.cases_enumerated + report.cases_written +
+                                    report.cases_steered,
+                                "case"),
+                          static_cast<double>(report.search_time.count()) / 1000, text);
+      for (const std::string& line : LeftOutLines(report))
+        out_ += fmt::format("{:<{}}  {}\n", "", width, line);
     }
   }
 

@@ -139,6 +139,9 @@ class Table {
       out_ += fmt::format("  {}, the same at every seed\n",
                           Count(report_.cases_enumerated, "enumerated case"));
     }
+    if (report_.cases_written > 0)
+      out_ += fmt::format("  {}, the same at every seed\n",
+                          Count(report_.cases_written, "written case"));
     if (report_.cases_steered > 0) {
       out_ += fmt::format("  {}, for clauses that had too little evidence\n",
                           Count(report_.cases_steered, "more case"));
@@ -148,9 +151,7 @@ class Table {
                           Count(report_.cases_injected, "case"));
     }
     if (const std::string waits = ShorterWaits(report_); !waits.empty()) out_ += "  " + waits;
-    if (report_.cases_left_out > 0) {
-      out_ += fmt::format("  {} {}\n", Count(report_.cases_left_out, "more case"), kLeftOut);
-    }
+    for (const std::string& line : LeftOutLines(report_)) out_ += "  " + line + "\n";
     out_ += "\n";
   }
 

@@ -44,7 +44,7 @@ JudgeOptions JudgeOptionsOf(const TargetInfo& target, const CaseOptions& options
 
 std::optional<int64_t> BlocksWithoutFaults(Target& target, const Plan& plan) {
   const auto allocates = [](const Fault& fault) { return Allocates(fault.call); };
-  if (target.info().live() || !HasOneCallerAtATime(plan) ||
+  if (target.info().live() || target.info().is_driver || !HasOneCallerAtATime(plan) ||
       std::ranges::none_of(plan.faults, allocates))
     return {};
   Plan without = plan;

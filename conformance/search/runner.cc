@@ -101,7 +101,7 @@ class CheckRun {
     report.cases_steered = cases_steered_;
     WrittenCases fixed;
     Attempt([&]() -> ErrorOr<void> {
-      auto run = RunWrittenCases();
+      auto run = RunWrittenCases(report);
       if (!run) return Error(run.error());
       fixed = std::move(*run);
       auto flaky = RepeatWrittenCases(fixed.cases, *targets_[0], options_.fixed_cases,
@@ -296,6 +296,8 @@ class CheckRun {
     WrittenCaseOptions fixed = {
         .clause_glob = options_.clause_glob, .live = live(), .lacks = options_.expectations->lacks};
     fixed.waits = options_.generate.waits;
+    // Each plan costs a driver a new world.
+    if (info_.is_driver) fixed.share = options_.enumerated_share;
     fixed.findings = [this](const Plan& plan, std::string_view trace, const LostDaemons& lost) {
       std::vector<Observation> seen =
           options_.judge(plan, trace, JudgeOptionsOf(info_, options_, observation_judge_));
@@ -309,11 +311,16 @@ class CheckRun {
     return fixed;
   }
 
-  ErrorOr<WrittenCases> RunWrittenCases() {
+  ErrorOr<WrittenCases> RunWrittenCases(TargetReport& report) {
     if (!options_.fixed_cases || !IsFirstShard() || IsBeyondHelp()) return {};
     WrittenCaseOptions fixed = OptionsOfWritten();
     for (size_t i = 1; i < targets_.size(); ++i) fixed.others.push_back(targets_[i].get());
-    return options_.fixed_cases(*targets_[0], fixed);
+    WrittenPlans plans;
+    fixed.counts = &plans;
+    auto cases = options_.fixed_cases(*targets_[0], fixed);
+    report.cases_written = std::ssize(plans.run);
+    report.cases_not_asked = std::ssize(plans.not_asked);
+    return cases;
   }
 
   // Runs the first failing case of each clause as `replay` would. A new daemon is costly, so only a

@@ -53,7 +53,7 @@ struct RunnerOptions : CaseOptions {
   int64_t cases = 10'000;  // spread over the properties
   // Properties whose cases are enumerated, and run besides these. They need `open_simulated`.
   std::span<const Property> enumerated = {};
-  double enumerated_share = 1;  // of their cases, which are taken at even distances
+  double enumerated_share = 1;  // of their cases, and of a driver's written ones
   // The maximum number of further cases, for clauses or parts that were seen too rarely
   // (evidence.h). 0: exactly `cases` are run. With several shards only the first one generates
   // them. It goes by its own evidence, because it does not know that of the others.

@@ -92,8 +92,15 @@ class JobChooser {
   void AddEnumerated(const Property& property) {
     const bool is_asked = asked_.Selects(property.clauses);
     if (!is_asked && !asked_.CanFailInPlans()) return;
-    std::vector<SmallPlan> plans = property.small_plans(options_.generate);
-    for (SmallPlan& small : plans) NumberSteps(small.plan);
+    // Each small plan is rehearsed, which costs a driver as much as a case. So it gets only some of
+    // them.
+    const double of_plans = info_.is_driver ? std::sqrt(options_.enumerated_share) : 1;
+    std::vector<SmallPlan> all_plans = property.small_plans(options_.generate);
+    std::vector<SmallPlan> plans;
+    for (size_t i = 0; i < all_plans.size(); ++i) {
+      if (IsInShare(property.name + std::to_string(i), of_plans))
+        NumberSteps(plans.emplace_back(std::move(all_plans[i])).plan);
+    }
     const auto can_fail = [this](const SmallPlan& small) { return asked_.CanFailIn(small.plan); };
     if (!is_asked && std::ranges::none_of(plans, can_fail)) return;
     const auto all = std::make_shared<const Enumeration>(std::move(plans), options_.generate);

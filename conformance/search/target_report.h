@@ -141,6 +141,8 @@ struct TargetReport {
   bool claims_compatibility = true;
   int64_t cases = 0;             // plans that the search ran
   int64_t cases_enumerated = 0;  // further plans, which are the same at every seed
+  int64_t cases_written = 0;     // further plans, which come with cmapsim
+  int64_t cases_not_asked = 0;   // such plans beyond a driver's share of them
   int64_t cases_steered = 0;     // further plans, run because evidence was lacking
   int64_t cases_left_out = 0;    // after others that crashed, hung, or cost a new daemon
   int64_t cases_injected = 0;    // in which a signal or an error was injected into a call

@@ -141,7 +141,8 @@ ErrorOr<CellOutcome> RunDispatchCell(Target& target, const DispatchCell& cell) {
                      judged.result.empty() ? "-" : result_of(later)};
 }
 
-ErrorOr<std::vector<DispatchCell>> DispatchMatrix(Target& target) {
+ErrorOr<std::vector<DispatchCell>> DispatchMatrix(
+    Target& target, const std::function<bool(const std::string&)>& admits) {
   static const std::map<std::string, CellOutcome> record = ReadRecord(kDispatchRecordTexts[0].text);
   std::vector<DispatchCell> cells;
   for (const int32_t mode : suite::kDispatchModes) {
@@ -155,18 +156,19 @@ ErrorOr<std::vector<DispatchCell>> DispatchMatrix(Target& target) {
     }
   }
   BreakdownCounter breakdowns;
-  size_t done = 0;
-  for (; done < cells.size() && !breakdowns.Enough(); ++done) {
-    DispatchCell& cell = cells[done];
+  std::vector<DispatchCell> done;
+  for (DispatchCell& cell : cells) {
+    const std::string name = cell.Columns(target.info().transport) + ErrnoName(cell.error);
+    if (breakdowns.Enough() || (admits && !admits(name))) continue;
     auto outcome = RunDispatchCell(target, cell);
     if (!outcome) return Error(outcome.error());
     breakdowns.Count(outcome->result);
     cell.outcome = std::move(*outcome);
-    const auto known = record.find(cell.Columns(target.info().transport) + ErrnoName(cell.error));
+    const auto known = record.find(name);
     if (known != record.end()) cell.of_corosync = &known->second;
+    done.push_back(std::move(cell));
   }
-  cells.resize(done);
-  return cells;
+  return done;
 }
 
 }  // namespace written

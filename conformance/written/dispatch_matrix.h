@@ -17,6 +17,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -64,7 +65,9 @@ struct DispatchCell {
 
 // Runs all cells on the target, whose traces must have the host level. It stops early if many cells
 // crash or hang. An error means that the target could not be run.
-[[nodiscard]] ErrorOr<std::vector<DispatchCell>> DispatchMatrix(Target& target);
+// `admits` chooses cells by their names. Empty: all are run.
+[[nodiscard]] ErrorOr<std::vector<DispatchCell>> DispatchMatrix(
+    Target& target, const std::function<bool(const std::string&)>& admits = {});
 // Runs the plan of one cell on the target, and returns what the dispatch did.
 [[nodiscard]] ErrorOr<CellOutcome> RunDispatchCell(Target& target, const DispatchCell& cell);
 

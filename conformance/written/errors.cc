@@ -171,7 +171,8 @@ ErrorOr<std::vector<WrittenCase>> RunErrorCodes(Target& target, const WrittenCas
       if (!witness.AppliesTo(target.info().transport)) continue;
       const bool is_own = is_asked && options.Takes(ErrorCase(pair, witness).property);
       if (!is_own && !(options.Judges(witness.path) && asked.CanFailIn(witness.plan))) continue;
-      const std::string why = CannotInject(witness.plan, target.info());
+      std::string why = CannotInject(witness.plan, target.info());
+      if (why.empty() && !options.Admits(witness.path)) why = kNotAsked;
       if (why.empty()) runs.push_back({&pair, &witness, cases.size()});
       cases.push_back(ErrorCase(pair, witness).Skipped(why.empty() ? kLeftOut : why));
     }
@@ -179,6 +180,9 @@ ErrorOr<std::vector<WrittenCase>> RunErrorCodes(Target& target, const WrittenCas
     cases.push_back(ErrorCase(pair).SawNothing(pair.reason.empty() ? kNoPlan : pair.reason));
   }
   if (auto ran = RunWitnesses(runs, target, options, cases); !ran) return Error(ran.error());
+  for (const WrittenCase& one : cases) {
+    if (options.counts != nullptr && one.detail == kLeftOut) options.counts->run.erase(one.plan);
+  }
   return cases;
 }
 

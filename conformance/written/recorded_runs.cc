@@ -124,6 +124,10 @@ ErrorOr<std::vector<WrittenCase>> RunRecordedPlans(Target& target,
     const bool is_own = asked.Needs(one.clause) && options.Takes(one.property);
     if (!is_own && !(options.Judges(file.path) && asked.CanFailIn(plan))) continue;
     if (info.live() && !CanRunLive(file.stem(), plan, info)) continue;
+    if (!options.Admits(file.path)) {
+      cases.push_back(one.Skipped(kNotAsked));
+      continue;
+    }
     const auto trace = target.Run(plan, TraceLevel::kApi);
     if (!trace && !target.unprepared().empty()) {
       cases.push_back(one.Unprepared(target.unprepared()));

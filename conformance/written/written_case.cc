@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "conformance/spec/clause.h"
+#include "sim/core/sha256.h"
 
 namespace cmapsim {
 inline namespace written {
@@ -54,6 +55,18 @@ std::string PropertyOfPlan(const std::string& path) {
 
 bool WrittenCaseOptions::Takes(const std::string& property) const {
   return group.empty() || property == group || property.starts_with(group + "/");
+}
+
+bool IsInShare(const std::string& name, double share) {
+  constexpr size_t kDigits = 6;
+  constexpr double kValues = 1 << (4 * kDigits);
+  return share >= 1 || std::stoi(Sha256Hex(name).substr(0, kDigits), nullptr, 16) < share * kValues;
+}
+
+bool WrittenCaseOptions::Admits(const std::string& name) const {
+  const bool admits = IsInShare(name, share);
+  if (counts != nullptr) (admits ? counts->run : counts->not_asked).insert(name);
+  return admits;
 }
 
 bool WrittenCaseOptions::Judges(const std::string& path) const {

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,9 @@ inline namespace written {
 // The note in reports about cases that were left out, fixed or generated.
 inline constexpr char kLeftOut[] =
     "left out, after others that crashed, hung, or cost a new daemon";
+
+// The same about the plans beyond WrittenCaseOptions::share.
+inline constexpr char kNotAsked[] = "left out by --cases";
 
 // The result of one fixed case for one clause.
 struct WrittenCase {
@@ -75,6 +79,15 @@ struct WrittenCases {
 // The property of what the judge finds in a shipped plan: "plans/scenarios/whole".
 [[nodiscard]] std::string PropertyOfPlan(const std::string& path);
 
+// Chooses this share of all names, and always the same ones.
+[[nodiscard]] bool IsInShare(const std::string& name, double share);
+
+// The names of the plans that were run, and of those beyond WrittenCaseOptions::share.
+struct WrittenPlans {
+  std::set<std::string> run;
+  std::set<std::string> not_asked;
+};
+
 // Which fixed cases to run, and how.
 struct WrittenCaseOptions {
   std::string clause_glob = "*";
@@ -88,7 +101,11 @@ struct WrittenCaseOptions {
   // Judges a run, and returns its departures, also the known ones. Empty: nobody does.
   std::function<std::vector<Observation>(const Plan&, std::string_view trace, const LostDaemons&)>
       findings = {};
+  double share = 1;                // of the plans; their names decide which
+  WrittenPlans* counts = nullptr;  // null: nobody counts
 
+  // Tells whether the plan with this name is in the share, and counts it.
+  [[nodiscard]] bool Admits(const std::string& name) const;
   // Tells whether the cases of this property belong to the group.
   [[nodiscard]] bool Takes(const std::string& property) const;
   // Tells whether the judge is to see the run of this shipped plan.

@@ -59,6 +59,7 @@ ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target, const WrittenCaseO
     // Each hang takes seconds, and nobody compares the traces of a library that hangs everywhere.
     if (hangs == kMostHangs) break;
     if (!plan.tasks.empty() && !target.info().schedules_client()) continue;
+    if (!options.Admits(file.path)) continue;
     options.waits.Shorten(plan);
     const auto trace = target.Run(plan, TraceLevel::kApi);
     if (!trace) return Error(trace.error());
@@ -139,7 +140,8 @@ ErrorOr<WrittenCases> RunWrittenCases(Target& target, const WrittenCaseOptions& 
     all.cases.push_back(matrix.Skipped(kOnlyWhereAsked));
   }
   if (!show && (options.live || !compare)) return all;
-  auto cells = DispatchMatrix(target);
+  auto cells =
+      DispatchMatrix(target, [&options](const std::string& name) { return options.Admits(name); });
   if (!cells) return Error(cells.error());
   if (compare) std::ranges::move(CompareDispatchCells(*cells), std::back_inserter(all.cases));
   if (show && !cells->empty()) all.tables = {FormatDispatchTable(*cells)};

@@ -209,6 +209,8 @@ void FieldsOfCheck(auto& field, RecordedCheck& report, const auto& more_fields) 
   if (whole) field("lacking", report.lacking);
   field("cases", report.cases, Key::kSpare);
   field("cases_enumerated", report.cases_enumerated, Key::kIfSet);
+  field("cases_written", report.cases_written, Key::kIfSet);
+  field("cases_not_asked", report.cases_not_asked, Key::kIfSet);
   field("cases_steered", report.cases_steered, Key::kLater);
   field("cases_left_out", report.cases_left_out, Key::kLater);
   field("cases_struck", report.cases_injected, Key::kLater);

@@ -42,6 +42,8 @@ void AddMode(const DispatchModeSummary& met, DispatchModeSummary& sum) {
 void AddShard(const RecordedCheck& shard, RecordedCheck& sum) {
   sum.cases += shard.cases;
   sum.cases_enumerated += shard.cases_enumerated;
+  sum.cases_written += shard.cases_written;
+  sum.cases_not_asked += shard.cases_not_asked;
   sum.cases_injected += shard.cases_injected;
   sum.cases_left_out += shard.cases_left_out;
   if (sum.unprepared.empty()) sum.unprepared = shard.unprepared;
