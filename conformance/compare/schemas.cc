@@ -346,10 +346,11 @@ std::string ExpectationsSchema() {
       {{"clause", Described(kText, "The id of a clause: cmapsim explain lists them.")},
        {"situation", Described(SituationSchema(), "The id of a situation; usual by default.")},
        {"calls",
-        Described(texts, "For a situation such as errno.in_request: the calls that fail.")},
+        Described(texts,
+                  "The calls that fail: anywhere, or in a situation such as errno.in_request.")},
        {"errnos", Described(texts, "The errnos of these calls; all by default.")},
        {"accept", Described(texts, "The outcomes that are accepted.")},
-       {"in", Described(texts, "With calls: the functions in which the outcomes are accepted.")},
+       {"in", Described(texts, "With a fault: the functions in which the outcomes are accepted.")},
        {"after", Described(texts,
                            "With calls: one of these must have happened since the failed call: a "
                            "function, or wrong result.")},

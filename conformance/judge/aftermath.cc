@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "conformance/judge/function_clauses.h"
+#include "conformance/judge/observation_text.h"
 #include "conformance/judge/observations.h"
 #include "conformance/judge/sequential/rules.h"
 
@@ -33,7 +34,23 @@ struct FailedCall {
                                   : SituationId::kErrnoInRequest,
             std::string(LibcCallName(hit.fault->call)) + "." + ErrnoName(hit.fault->number)};
   }
+  [[nodiscard]] FaultEffect Effect(std::string outcome) const {
+    const bool is_in_call = outcome == kCrashInCall || outcome == in->result;
+    return {FunctionClauses(in->step->op).function, Clause(), Met(), std::move(outcome),
+            is_in_call};
+  }
 };
+
+// Returns what a call did that the faults have hit, or nothing if the observation is of something
+// else. A crash counts for each open call, because a trace does not say which task has crashed.
+std::string OutcomeInCall(const History& history, const Operation& hit, const Observation& seen) {
+  const Operation* const call = CallOf(history, seen);
+  if (seen.aspect != ObservationTopic::kResult) return {};
+  if (hit.returned != kNotReturned) return std::string(call == &hit ? hit.result : "");
+  if (call != nullptr ? call->returned != kNotReturned : seen.step != hit.step->id) return {};
+  const bool died = history.ending == EndingKind::kCrash || history.ending == EndingKind::kExit;
+  return std::string(died ? kCrashInCall : call == &hit ? "never returns" : "");
+}
 
 class Aftermath {
  public:
@@ -115,6 +132,8 @@ class Aftermath {
              (is_unanswered || request.hits.slow || request.hits.Has(DispatchRow::kDelay));
     };
     std::vector<std::string> outcomes = {HarmOf(failed, seen)};
+    if (call != failed.in && OutcomeInCall(history_, *failed.in, seen) == kCrashInCall)
+      outcomes.emplace(outcomes.begin(), kCrashInCall);
     if (call != nullptr && call->returned != kNotReturned && GaveDeadHandle(failed))
       outcomes.emplace_back("dead handle");
     if (seen.aspect == ObservationTopic::kMissingEvent && !StaysMissing(seen))
@@ -257,14 +276,36 @@ class Aftermath {
 };
 
 void Restate(const FailedCall& failed, std::string outcome, Observation& seen) {
-  seen.detail = std::string(seen.clause) + ", " + seen.outcome + ": " + seen.detail;
-  seen.adds_to_outcome = true;
+  const std::string departure = DepartureText(seen);
+  seen.suspects = {failed.Effect(outcome)};
+  seen.detail = seen.suspects[0].is_in_call
+                    ? departure
+                    : "then " + std::string(seen.clause) + " broke: " + departure;
+  seen.adds_to_outcome = false;
   seen.clause = failed.Clause();
   seen.situation = failed.Met();
   seen.outcome = std::move(outcome);
   seen.step = failed.in->step->id;
   seen.operation = static_cast<int32_t>(failed.in->index.number());
   seen.part.clear();
+}
+
+// Adds the faults other than failed calls that the call has met.
+void AddOtherSuspects(const History& history, const Operation& call, Observation& seen) {
+  const std::string outcome = OutcomeInCall(history, call, seen);
+  if (outcome.empty() || !IsLibraryCall(call.step->op)) return;
+  const auto has_killed = [&call](const Operation& other) {
+    const bool kills = other.step->op == Op::kService && other.step->action == ServiceAction::kKill;
+    return other.called < call.returned && (kills || other.hits.Has(DispatchRow::kDeath));
+  };
+  const FunctionRow& row = FunctionClauses(call.step->op);
+  for (const auto& [has_met, fault] :
+       {std::pair(call.hits.Has(FaultMeaning::kAnswers), SituationId::kUnderRefusal),
+        {call.hits.Has(DispatchRow::kSignal), SituationId::kUnderSignal},
+        {std::ranges::any_of(history.operations, has_killed), SituationId::kUnderDeath},
+        {call.hits.Has(DispatchRow::kDelay), SituationId::kUnderDelay}}) {
+    if (has_met) seen.suspects.push_back({row.function, row.returns, fault, outcome, true});
+  }
 }
 
 bool IsAboutStaleEvents(const Situation& situation) {
@@ -321,6 +362,10 @@ DispatchRows RowsOf(const History& history, const Operation& dispatch, const Obs
 
 void AttributeToFailedCalls(const History& history, const Expectations& known,
                             std::vector<Observation>& observations) {
+  for (Observation& seen : observations) {
+    if (seen.conformity != Conformity::kDeparts) continue;
+    if (const Operation* const call = CallOf(history, seen)) AddOtherSuspects(history, *call, seen);
+  }
   const Aftermath aftermath(history);
   if (aftermath.failed().empty()) return;
   const auto accepted = [&](std::string_view clause, const Situation& met,
@@ -340,8 +385,8 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
                                 const Observation& seen, std::string_view outcome) {
     const Situation met = cause.Met();
     return std::ranges::any_of(file.list(), [&](const Expectation& entry) {
-      return entry.situation.id() == met.id() && entry.Covers(cause.Clause(), met) &&
-             entry.Accepts(outcome) && aftermath.Fits(entry, cause, seen, wrong);
+      return entry.Covers(cause.Clause(), met) && entry.Accepts(outcome) &&
+             aftermath.Fits(entry, cause, seen, wrong);
     });
   };
   const auto known_harm = [&](const auto& causes, const Observation& seen) -> std::optional<Harm> {
@@ -376,8 +421,12 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
         if (!harms[harm->first].insert(harm->second).second) continue;
         Restate(*harm->first, harm->second, seen);
       } else {
-        seen.detail += "; after a fault: " + causes[0]->Met().Id() + ", " +
-                       aftermath.OutcomesOf(*causes[0], seen)[0];
+        // The latest failed call is the likeliest, and one in the call itself comes before others.
+        for (const FailedCall* cause : causes) {
+          seen.suspects.insert(seen.suspects.begin(),
+                               cause->Effect(aftermath.OutcomesOf(*cause, seen)[0]));
+        }
+        std::ranges::stable_partition(seen.suspects, &FaultEffect::is_in_call);
       }
     }
     kept.push_back(std::move(seen));

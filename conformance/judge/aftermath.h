@@ -35,7 +35,8 @@ inline namespace judge {
 inline constexpr std::string_view kCrashInCall = "crash in the call";
 
 // Restates a departure as an effect of an earlier failed system call, if `known` or corosync's
-// expectations accept it as that. Others keep their clause, and their detail names the failed call.
+// expectations accept it as that. Others keep their clause. Each gets its `suspects`, also
+// among the other kinds of faults.
 void AttributeToFailedCalls(const History& history, const Expectations& known,
                             std::vector<Observation>& observations);
 

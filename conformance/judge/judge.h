@@ -43,6 +43,19 @@ enum class Conformity {
 // What an observation is about.
 enum class ObservationTopic : uint8_t { kResult, kCallback, kMissingEvent, kLeftovers };
 
+// A departure as the effect of a fault, in the words of an expectation that names it (aftermath.h).
+struct FaultEffect {
+  std::string_view function;  // that the fault has hit: "cmap_get"
+  std::string_view clause;    // its clause "cmap_get.returns"
+  Situation fault;            // errno.in_request(malloc.ENOMEM), or fault.signal
+  std::string outcome;        // "crash in the call"
+  bool is_in_call = false;    // and not in a later one
+
+  bool operator==(const FaultEffect&) const = default;
+};
+// The faults that may have caused a departure, the likeliest first.
+using Suspects = std::vector<FaultEffect>;
+
 // The judgement of one step by one clause: the situation, the outcome, and whether that conforms.
 struct Observation {
   std::string_view clause;  // an id of the register (static storage)
@@ -62,6 +75,7 @@ struct Observation {
   int32_t mode = 0;           // if it is a dispatch
   DispatchRows rows = 0;      // where it counts in the table of cmap_dispatch
   bool is_forged = false;     // the call returned the code of an errno that no kernel gives there
+  Suspects suspects = {};     // of a departure
 };
 
 // What the judge must know about a run besides its plan and its trace.

@@ -7,6 +7,22 @@
 namespace cmapsim {
 inline namespace judge {
 
+std::string DepartureText(const Observation& seen) {
+  if (seen.detail.empty()) return seen.outcome;
+  return (seen.adds_to_outcome ? seen.outcome + ": " : "") + seen.detail;
+}
+
+std::string Describe(const Observation& seen) {
+  std::string text = DepartureText(seen);
+  // The detail of a written case has its situation.
+  const bool is_written = seen.situation.id() == SituationId::kPlan ||
+                          seen.situation.id() == SituationId::kDispatchCell;
+  if (!seen.situation.IsUsual() && !is_written) text.insert(0, seen.situation.Sentence() + ": ");
+  const bool names_failed_call = !seen.situation.IsFault() && !seen.suspects.empty() &&
+                                 !seen.suspects[0].fault.parameter().empty();
+  return names_failed_call ? text + ", after " + seen.suspects[0].fault.Sentence() : text;
+}
+
 std::string ObservationText(const Observation& seen, const Judgement& judgement) {
   // The words are in the order of the enumerators of Conformity.
   constexpr std::string_view kWords[] = {"conforms", "departs", "undocumented", "unknown"};

@@ -15,7 +15,7 @@ struct Known {
 Known KnownOf(const Expectation* expectation, const Observation& seen,
               const TestedVersions& build) {
   if (expectation == nullptr) return {};
-  const bool accepted = expectation->Accepts(seen.outcome);
+  const bool accepted = Excuses(*expectation, seen);
   const bool mended = expectation->IsAbsentFrom(build);
   return {.accepted = accepted && !mended, .required = !mended && expectation->IsRequiredOf(build)};
 }
@@ -79,13 +79,32 @@ std::string_view VerdictName(Verdict verdict) {
   }
 }
 
+bool Excuses(const Expectation& entry, const Observation& seen) {
+  if (!entry.NamesFault() || seen.situation.IsFault()) return entry.Accepts(seen.outcome);
+  // What follows in later calls needs the history, and so aftermath.h has restated it.
+  return std::ranges::any_of(seen.suspects, [&entry](const FaultEffect& effect) {
+    return effect.is_in_call && entry.after.empty() && entry.Accepts(effect.outcome) &&
+           entry.Covers(effect.clause, effect.fault) &&
+           (entry.in.empty() || std::ranges::count(entry.in, effect.function) > 0);
+  });
+}
+
+const Expectation* ExpectationOf(const Observation& seen, const Expectations& known) {
+  const Expectation* const own = known.Find(seen.clause, seen.situation, seen.outcome);
+  if (seen.suspects.empty() || seen.situation.IsFault() || (own != nullptr && Excuses(*own, seen)))
+    return own;
+  const auto of_fault = std::ranges::find_if(known.list(), [&seen](const Expectation& entry) {
+    return entry.NamesFault() && !entry.is_shipped && Excuses(entry, seen);
+  });
+  return of_fault != known.list().end() ? &*of_fault : own;
+}
+
 Judgement JudgementOf(const Observation& observation, const Expectations& expectations,
                       const TestedVersions& tested) {
   if (observation.conformity == Conformity::kUnknown) {
     return {Verdict::kInconclusive, Verdict::kInconclusive};
   }
-  const Expectation* own =
-      expectations.Find(observation.clause, observation.situation, observation.outcome);
+  const Expectation* own = ExpectationOf(observation, expectations);
   const Expectation* corosync =
       CorosyncExpectations().Find(observation.clause, observation.situation, observation.outcome);
   const bool recorded = own != nullptr || corosync != nullptr;

@@ -42,6 +42,11 @@ struct Judgement {
   Verdict documented;
   Verdict compatible;
 };
+// Returns the target's own entry for the observation: that for its clause and situation, or one that
+// accepts it as the effect of a fault in the same call. Null: there is none.
+[[nodiscard]] const Expectation* ExpectationOf(const Observation& seen, const Expectations& known);
+// Tells whether such an entry accepts the observation, whatever the version.
+[[nodiscard]] bool Excuses(const Expectation& entry, const Observation& seen);
 // Returns both verdicts of an observation, given the known departures and the target's version.
 [[nodiscard]] Judgement JudgementOf(const Observation& observation,
                                     const Expectations& expectations, const TestedVersions& build);

@@ -135,14 +135,16 @@ std::vector<std::string> AllFunctions() {
   return all;
 }
 
-void ReadLaterCalls(FieldReader& fields, Expectation& e) {
+void ReadLaterCalls(FieldReader& fields, const std::vector<Situation>& situations, Expectation& e) {
   const std::vector<std::string> functions = AllFunctions();
   std::vector<std::string_view> words(functions.begin(), functions.end());
   e.in = ReadWords(fields, "in", words);
   words.push_back(kWrongResult);
   e.after = ReadWords(fields, "after", words);
-  if (e.calls.empty() && e.in.size() + e.after.size() > 0) {
-    fields.Refuse(e.in.empty() ? "after" : "in",
+  const bool names_kind =
+      !situations.empty() && situations[0].IsFault() && situations[0].parameter().empty();
+  if (e.calls.empty() && (!e.after.empty() || (!e.in.empty() && !names_kind))) {
+    fields.Refuse(e.after.empty() ? "in" : "after",
                   "expected the calls that fail beside it, such as calls: [recv]");
   }
 }
@@ -153,17 +155,18 @@ void ReadFailedCalls(FieldReader& fields, const std::vector<Situation>& situatio
   e.errnos = ReadWords(fields, "errnos", ErrnoNames());
   const bool needs_calls = !situations.empty() && situations[0].parameter().empty() &&
                            situations[0].row().parameter == SituationParameter::kFailedCall;
+  const bool is_anywhere = !e.calls.empty() && fields.Find("situation") == nullptr;
   if (needs_calls && e.calls.empty()) {
     fields.Refuse("situation", "expected the calls that fail beside it, such as calls: [recv]");
-  } else if (!needs_calls && e.calls.size() + e.errnos.size() > 0) {
+  } else if (!needs_calls && !is_anywhere && e.calls.size() + e.errnos.size() > 0) {
     fields.Refuse(e.calls.empty() ? "errnos" : "calls",
                   "expected a situation such as errno.in_request beside it, without parentheses");
   }
 }
 
-// Only an entry with `calls` may have a glob.
+// Only an entry that names a fault may have a glob.
 bool NamesClause(const Expectation& e) {
-  if (e.calls.empty()) return ClauseRegister::Get().Find(e.clause) != nullptr;
+  if (!e.NamesFault()) return ClauseRegister::Get().Find(e.clause) != nullptr;
   return Glob::Parse(e.clause) && !ClauseRegister::Get().Match(e.clause).empty();
 }
 
@@ -175,7 +178,8 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
   e.clause = fields.Text("clause");
   const std::vector<Situation> situations = ReadSituations(fields, e.clause);
   ReadFailedCalls(fields, situations, e);
-  ReadLaterCalls(fields, e);
+  ReadLaterCalls(fields, situations, e);
+  if (!situations.empty()) e.situation = situations[0];
   e.accept = ReadOutcomes(fields);
   e.line = node.line;
   e.versions = ReadVersions(fields, "versions");
@@ -226,12 +230,22 @@ std::string_view ExpectedForm(std::string_view outcome) {
 }
 
 bool Expectation::Covers(std::string_view judged, const Situation& met) const {
-  if (calls.empty()) return situation == met && clause == judged;
+  if (!NamesFault()) return situation == met && clause == judged;
+  if (calls.empty()) return situation == met && Glob::Checked(clause).Matches(judged);
   std::string_view error = met.parameter();
   const std::string_view call = TakeTo(error, ".");
-  return situation.id() == met.id() && std::ranges::count(calls, call) > 0 &&
+  return (situation.id() == met.id() || (situation.IsUsual() && met.IsFault())) &&
+         std::ranges::count(calls, call) > 0 &&
          (errnos.empty() || std::ranges::count(errnos, error) > 0) &&
          Glob::Checked(clause).Matches(judged);
+}
+
+bool Expectation::ExcusesEveryCrash() const {
+  return situation.IsUsual() && !NamesFault() &&
+         std::ranges::any_of(accept, [](const std::string& outcome) {
+           const auto ending = ParseEnding(outcome);
+           return ending == EndingKind::kCrash || ending == EndingKind::kExit;
+         });
 }
 
 bool Expectation::Accepts(std::string_view outcome) const {
@@ -299,7 +313,7 @@ bool Expectations::Accepts(std::string_view clause, const Situation& situation,
 
 const Expectation* Expectations::Find(std::string_view clause, const Situation& situation,
                                       std::string_view outcome) const {
-  if (situation.row().parameter == SituationParameter::kFailedCall) {
+  if (situation.IsFault()) {
     const Expectation* found = nullptr;
     for (const Expectation& e : list_) {
       if (!e.Covers(clause, situation)) continue;
@@ -311,7 +325,7 @@ const Expectation* Expectations::Find(std::string_view clause, const Situation& 
   const auto of_clause = by_clause_.find(std::hash<std::string_view>()(clause));
   if (of_clause == by_clause_.end()) return nullptr;
   for (const size_t i : of_clause->second) {
-    if (list_[i].situation == situation && list_[i].clause == clause) return &list_[i];
+    if (list_[i].Covers(clause, situation)) return &list_[i];
   }
   return nullptr;
 }
@@ -336,7 +350,7 @@ ErrorOr<Expectations> LoadExpectations(std::string_view text, std::string_view f
     if (!expectations) return Error(expectations.error());
     for (Expectation& expectation : *expectations) {
       const Expectation* const first = all.Find(expectation.clause, expectation.situation);
-      if (first != nullptr && first->calls.empty()) {
+      if (first != nullptr && !first->NamesFault() && !expectation.NamesFault()) {
         return Error(AtPlace(file_name, node->line, node->column,
                              "a second expectation of the clause and situation of line " +
                                  std::to_string(first->line) +

@@ -25,8 +25,8 @@
 //       added: 2                # optional: copies of earlier revisions inherit the entry
 //       evidence: fixtures/plans/...yaml
 //       shows: [shm, live shm]  # optional: where the evidence showed it
-//     - clause: "*.returns"     # a glob, for an entry with `calls`
-//       situation: errno.in_request
+//     - clause: "*.returns"     # a glob, for an entry that names a fault
+//       situation: errno.in_request   # optional beside `calls`; or a kind, such as fault.signal
 //       calls: [send, recv]     # of the C library
 //       errnos: [EINTR]         # optional: without it, every errno
 //       accept: [wrong result]  # what that does to the connection (conformance/judge/aftermath.h)
@@ -72,7 +72,8 @@ inline constexpr std::string_view kWrongResult = "wrong result";
 struct Expectation {
   std::string clause;
   Situation situation;
-  // Of an entry for several failed calls of the C library. Its situation has no parameter.
+  // Of an entry for several failed calls of the C library. Its situation has no parameter, and the
+  // usual one stands for all functions.
   std::vector<std::string> calls = {};
   std::vector<std::string> errnos = {};  // empty: all
   // Of such an entry: the functions in which it accepts an outcome, and what must have happened
@@ -95,6 +96,9 @@ struct Expectation {
   bool is_shipped = false;    // it is from CorosyncExpectations(), and not from a user's file
   bool is_inherited = false;  // the target's own file does not have it
   int line = 0;               // the line of the file where it begins
+  [[nodiscard]] bool NamesFault() const { return !calls.empty() || situation.IsFault(); }
+  // Tells whether it lets a function crash or exit with valid arguments, and without any fault.
+  [[nodiscard]] bool ExcusesEveryCrash() const;
   [[nodiscard]] bool Covers(std::string_view judged, const Situation& met) const;
   [[nodiscard]] bool Accepts(std::string_view outcome) const;
   // Tells whether such a build is known to show the departure.

@@ -161,6 +161,11 @@ const SituationRow* FindSituationRow(std::string_view id) {
 
 const SituationRow& Situation::row() const { return kRows[static_cast<size_t>(id_)]; }
 
+bool Situation::IsFault() const {
+  return row().parameter == SituationParameter::kFailedCall ||
+         (id_ >= SituationId::kUnderSignal && id_ <= SituationId::kUnderDeath);
+}
+
 std::string Situation::Id() const {
   std::string text(row().id);
   if (!parameter_.empty()) text += "(" + parameter_ + ")";
@@ -173,6 +178,12 @@ std::string Situation::Sentence() const {
       return PlanSentence(parameter_);
     case SituationParameter::kDispatchCell:
       return CellSentence(parameter_);
+    case SituationParameter::kFailedCall:
+      if (std::string_view error = parameter_; !error.empty()) {
+        const std::string call(TakeTo(error, "."));
+        return call + " failed with " + std::string(error);
+      }
+      break;
     default:
       break;
   }

@@ -79,6 +79,8 @@ class Situation {
   Situation(SituationId id, std::string parameter) : id_(id), parameter_(std::move(parameter)) {}
 
   [[nodiscard]] bool IsUsual() const { return id_ == SituationId::kUsual; }
+  // Tells whether it stands for a fault: a failed call of the C library, or a kind such as signals.
+  [[nodiscard]] bool IsFault() const;
   [[nodiscard]] SituationId id() const { return id_; }
   [[nodiscard]] const std::string& parameter() const { return parameter_; }
   [[nodiscard]] const SituationRow& row() const;

@@ -141,3 +141,11 @@ CMAPSIM_DEPARTURE(kErrnoInFinalize, "errno.in_finalize", kFailedCall, "cmap_fina
 CMAPSIM_DEPARTURE(kAfterCutOffRequest, "fault.request_cut_off", kNone, "*",
                   "after a request that was cut off")
 CMAPSIM_DEPARTURE(kTooManyOrders, "search.gave_up", kNone, "*", "too many orders to try")
+// Only expectations name these. Each stands for what a call returns, or for its crash, under one
+// kind of fault, whatever clause that breaks.
+CMAPSIM_DEPARTURE(kUnderSignal, "fault.signal", kNone, "*.returns", "a signal came during the call")
+CMAPSIM_DEPARTURE(kUnderDelay, "fault.delay", kNone, "*.returns", "a delay came during the call")
+CMAPSIM_DEPARTURE(kUnderRefusal, "fault.error_reply", kNone, "*.returns",
+                  "the service refused the call")
+CMAPSIM_DEPARTURE(kUnderDeath, "fault.death", kNone, "*.returns",
+                  "the service died or closed the connection")

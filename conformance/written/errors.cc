@@ -157,6 +157,11 @@ WrittenCase JudgeErrorWitness(const FunctionErrorCode& pair, const ErrorWitness&
       "expected " + pair.code + " of " + pair.function + ", got " + outcome + "; the case: " + why,
       situation, conformity);
   other.unlike_corosync = conformity == Conformity::kUnknown;
+  other.seen->step = call.step->id;
+  for (Observation& seen : Judge(witness.plan, trace, {})) {
+    if (seen.step == call.step->id && !seen.suspects.empty() && seen.suspects[0].is_in_call)
+      other.seen->suspects = std::move(seen.suspects);
+  }
   return other;
 }
 
