@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "conformance/judge/verdict.h"
+#include "conformance/search/findings/failure.h"
 #include "conformance/targets/target.h"
 #include "conformance/written/written_case.h"
 
@@ -24,6 +25,9 @@ namespace cmapsim {
 inline namespace search {
 
 using NamedCounts = std::vector<std::pair<std::string, int64_t>>;
+
+// The different suspects of the cases in which a clause fails in one way.
+using SuspectsOfCases = std::vector<Suspects>;
 
 inline constexpr char kUsualSituation[] = "usual";
 
@@ -50,6 +54,7 @@ struct Result {
   std::string note = {};  // on repetitions and expectations; `detail` ends with it
   int64_t unknown =
       0;  // observations that are neither right nor wrong; `cases` does not count them
+  Suspects suspects = {};  // of `outcome`
 
   // A result file has this as the detail, and no reason.
   [[nodiscard]] std::string DetailWithReason() const {
@@ -76,6 +81,7 @@ struct SituationSummary {
   std::string known = {};
   // An expectation says that the target breaks the clause here, but every case kept it.
   bool mended = false;
+  std::map<std::string, SuspectsOfCases> suspects = {};  // of the findings
 
   [[nodiscard]] std::map<std::string, int64_t> CasesByOutcome() const {
     return {outcomes.begin(), outcomes.end()};
@@ -93,8 +99,13 @@ struct CheckCause {
   std::string detail = {};
   std::string plan = {};
   std::string property = {};
-  std::vector<std::string> also = {};   // other clauses that failed in the same cases
-  std::vector<std::string> stack = {};  // of the crash in its plan; result files do not have it
+  std::vector<std::string> also = {};  // other clauses that fail by it
+  // Its kind of fault with the effect (tally/fault_blame.h). Empty: it needs no fault.
+  std::string fault = {};
+  Failure failure = {};  // in its plan; result files do not have it
+
+  // It is the same for the same defect on each target.
+  [[nodiscard]] const std::string& Key() const { return fault.empty() ? clause : fault; }
 };
 
 // The number of causes that a report shows.

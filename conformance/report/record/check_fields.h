@@ -129,6 +129,7 @@ void Fields(auto& field, CheckCause& cause) {
   field("plan", OrNull{cause.plan}, Key::kSpare);
   field("property", cause.property, Key::kSpare);
   field("also", cause.also);
+  field("fault", cause.fault, Key::kIfSet);
 }
 
 // Lists the keys of a clause that lacks evidence.

@@ -58,7 +58,7 @@ void AddShard(const RecordedCheck& shard, RecordedCheck& sum) {
       AddSituation(met, *same);
   }
   for (const CheckCause& cause : shard.causes) {
-    CheckCause* const same = FindOrInsert(cause, &CheckCause::clause, sum.causes);
+    CheckCause* const same = FindOrInsert(cause, &CheckCause::fault, sum.causes);
     if (same == nullptr) continue;
     same->cases += cause.cases;
     same->of += cause.of;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "conformance/search/lists.h"
+#include "conformance/search/tally/fault_blame.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/situations.h"
 
@@ -62,6 +63,19 @@ class Met {
     return CasesWith(situations_, result.clause, result.situation, result.outcome);
   }
 
+  // Returns the outcome with which the clause fails most often there, or nothing.
+  [[nodiscard]] std::string UsualFinding(std::string_view clause,
+                                         std::string_view situation) const {
+    std::pair<int64_t, std::string> most;
+    for (const SituationSummary& met : situations_) {
+      if (met.clause != clause || met.situation != situation) continue;
+      for (const auto& [outcome, cases] : met.outcomes) {
+        if (met.findings.contains(outcome) && cases > most.first) most = {cases, outcome};
+      }
+    }
+    return most.second;
+  }
+
   // Returns the share of the clause's cases in which it fails.
   [[nodiscard]] double FailingShare(std::string_view clause) const {
     int64_t failing = 0;
@@ -113,11 +127,17 @@ std::string_view NameOf(const CauseTally& tally, const std::set<std::string_view
   return name;
 }
 
+std::string FaultOf(const Result& result, const FaultBlame& blame) {
+  return blame.GroupFor(result.clause, result.situation, result.outcome, result.suspects);
+}
+
 // The example is the way in which the clause fails most often. Of such results it takes one in the
-// cause's own situation, with the shortest plan.
-void ChooseExample(const std::vector<const Result*>& failing, const Met& met, CheckCause& cause) {
+// cause's own situation, with the shortest plan. Above all it must have the cause's fault.
+void ChooseExample(const std::vector<const Result*>& failing, const Met& met,
+                   const FaultBlame& blame, CheckCause& cause) {
   const auto rank = [&](const Result& result) {
-    return std::tuple(met.CasesLike(result), result.situation == cause.situation, result.steps > 0,
+    return std::tuple(!result.outcome.empty() && FaultOf(result, blame) == cause.fault,
+                      met.CasesLike(result), result.situation == cause.situation, result.steps > 0,
                       -static_cast<int64_t>(result.steps));
   };
   const Result* best = nullptr;
@@ -132,22 +152,51 @@ void ChooseExample(const std::vector<const Result*>& failing, const Met& met, Ch
   cause.property = best->property;
 }
 
-// One defect may show first in several situations of a clause. This merges them into one group,
-// described by the likeliest.
-std::vector<CheckCause> OneOfEachClause(std::vector<CheckCause> causes) {
+// Merges the causes with the same key into one, which the likeliest describes.
+std::vector<CheckCause> Merged(std::vector<CheckCause> causes, const auto& key_of) {
   std::stable_sort(causes.begin(), causes.end(), IsLikelier);
   std::vector<CheckCause> merged;
   for (CheckCause& cause : causes) {
-    const auto same = std::ranges::find(merged, cause.clause, &CheckCause::clause);
+    const auto same = std::ranges::find(merged, key_of(cause), key_of);
     if (same == merged.end()) {
       merged.push_back(std::move(cause));
       continue;
     }
     same->cases += cause.cases;
     same->of += cause.of;
-    for (const std::string& clause : cause.also) AddIfNew(clause, same->also);
+    cause.also.push_back(cause.clause);
+    for (const std::string& clause : cause.also) {
+      if (clause != same->clause) AddIfNew(clause, same->also);
+    }
   }
   return merged;
+}
+
+// Functions that break the same promise in the same way share a defect, such as a missing test of
+// the handle. That each merely fails or crashes says too little.
+std::string KeyWithoutFunction(const CheckCause& cause, const Met& met) {
+  std::string topic = cause.clause.substr(std::min(cause.clause.find('.'), cause.clause.size()));
+  if (topic.starts_with(".types.") || topic.starts_with(".shortcuts."))
+    topic.resize(topic.rfind('.'));
+  const std::string outcome = met.UsualFinding(cause.clause, cause.situation);
+  const bool is_vague =
+      outcome.empty() || (topic == ".returns" && cause.situation == kUsualSituation);
+  if (!cause.fault.empty() || is_vague) return cause.Key();
+  return topic + " " + cause.situation.substr(0, cause.situation.find('(')) + " " + outcome;
+}
+
+// Tells whether the cause also shows in the plan of a written case, or is that function's outcome.
+bool Explains(const CheckCause& cause, const Result& written,
+              const std::vector<const Result*>& failing, const Met& met) {
+  const auto is_in_same_plan = [&](const Result* other) {
+    return other->clause == cause.clause && other->plan == written.plan;
+  };
+  const std::string_view page =
+      std::string_view(cause.clause).substr(0, cause.clause.find('.') + 1);
+  if (written.plan.empty() || written.outcome.empty()) return false;
+  return std::ranges::any_of(failing, is_in_same_plan) ||
+         (written.clause.starts_with(page) &&
+          met.UsualFinding(cause.clause, cause.situation) == written.outcome);
 }
 
 // If only one function accepts a finalized handle, that function is wrong, not cmap_finalize.
@@ -178,9 +227,15 @@ std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
                                  const std::vector<const Result*>& failing,
                                  const std::vector<SituationSummary>& situations) {
   const Met met(situations);
-  std::vector<CauseTally> tallies;
+  const FaultBlame blame(situations);
+  std::vector<CauseTally> tallies;  // each with the group of its fault in place of its outcome
   for (const SearchJob& job : jobs) {
-    for (const CauseTally& cause : job.tally.causes()) AddCause(cause, tallies);
+    for (CauseTally cause : job.tally.causes()) {
+      cause.outcome =
+          blame.GroupFor(cause.clause, cause.situation.Id(), cause.outcome, cause.suspects);
+      cause.suspects.clear();
+      AddCause(cause, tallies);
+    }
   }
   std::set<std::string_view> asked;
   for (const Result* result : failing) asked.insert(result->clause);
@@ -190,6 +245,7 @@ std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
     if (!asked.contains(tally.clause)) continue;
     const std::string_view name = NameOf(tally, asked, met);
     CheckCause cause = {std::string(name), tally.situation.Id(), tally.cases};
+    cause.fault = tally.outcome;
     cause.of = std::max(met.CasesOf(name, tally.situation), cause.cases);
     for (const auto& [clause, cases] : tally.clauses) {
       if (!asked.contains(clause)) continue;
@@ -198,19 +254,29 @@ std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
     }
     causes.push_back(std::move(cause));
   }
-  std::vector<CheckCause> merged = OneOfEachClause(std::move(causes));
-  for (CheckCause& cause : merged) ChooseExample(failing, met, cause);
   for (const Result* result : failing) {
     if (!told.insert(result->clause).second) continue;
     if (asked.contains(result->judged_as)) continue;
-    merged.push_back({.clause = result->clause,
+    // A generated case describes the same defect better, because its plan is shrunk.
+    const std::string fault = FaultOf(*result, blame);
+    const auto same = std::ranges::find_if(causes, [&](const CheckCause& cause) {
+      return fault.empty() ? Explains(cause, *result, failing, met) : cause.fault == fault;
+    });
+    if (same != causes.end()) {
+      same->also.push_back(result->clause);
+      continue;
+    }
+    causes.push_back({.clause = result->clause,
                       .situation = result->situation,
                       .cases = result->cases,
                       .of = result->cases,
-                      .detail = result->detail,
-                      .plan = result->plan,
-                      .property = result->property});
+                      .fault = fault});
   }
+  // One defect may show first in several situations of a clause, and in several functions.
+  std::vector<CheckCause> merged =
+      Merged(Merged(std::move(causes), [](const CheckCause& cause) { return cause.Key(); }),
+             [&met](const CheckCause& cause) { return KeyWithoutFunction(cause, met); });
+  for (CheckCause& cause : merged) ChooseExample(failing, met, blame, cause);
   std::stable_sort(merged.begin(), merged.end(), IsLikelier);
   PutItsFunctionFirst(met, merged);
   return merged;

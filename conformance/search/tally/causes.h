@@ -2,6 +2,7 @@
 //
 //   for (const CheckCause& cause : CausesOf(jobs, failing, situations)) ...  // the likeliest first
 //
+// Failures with the same fault and effect are one cause (fault_blame.h), whatever the function.
 // A cause is likelier if its clause fails in more cases, and in a larger share of the cases that
 // judge it. A clause that the defect breaks fails nearly always; one that it only disturbs fails
 // now and then. Documented clauses come before undocumented ones.

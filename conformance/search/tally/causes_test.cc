@@ -62,6 +62,21 @@ TEST_F(Causes, HaveTheUsualOutcomeAsTheirExample) {
   EXPECT_EQ(Of(failing, {met}).at(0).plan, "usual5");
 }
 
+TEST_F(Causes, AreOneIfSeveralFunctionsBreakOnePromiseAlike) {
+  std::vector<Result> failing;
+  std::vector<SituationSummary> met;
+  for (const char* const clause :
+       {"cmap_dec.not_exist", "cmap_inc.not_exist", "cmap_dec.returns", "cmap_inc.returns"}) {
+    Case({clause});
+    failing.push_back(Failing(clause));
+    met.push_back(
+        {.clause = clause, .outcomes = {{"wrong", 1}}, .findings = {{"wrong", Verdict::kFail}}});
+  }
+  const auto causes = Of(failing, met);
+  ASSERT_EQ(causes.size(), 3u);
+  EXPECT_EQ(causes[0].also, std::vector<std::string>{"cmap_inc.not_exist"});
+}
+
 TEST_F(Causes, AreTheFirstFailureOfACase) {
   Case({"cmap_dec.decreases", "cmap_get.value"});
   Case({"cmap_dec.decreases", "cmap_dec.types"});

@@ -40,6 +40,7 @@ SituationSummary MetOf(const Clause& clause, const SituationTally& tally,
   for (const OutcomeTally& one : tally.outcomes) {
     met.outcomes.emplace_back(one.outcome, one.cases.count);
     if (IsFinding(one.finding)) met.findings[one.outcome] = one.finding;
+    if (!one.suspects.empty()) met.suspects[one.outcome] = one.suspects;
   }
   if (const Expectation* known = observation_judge.expectations().Find(
           clause.id, tally.situation, tally.outcomes.empty() ? "" : tally.outcomes[0].outcome)) {

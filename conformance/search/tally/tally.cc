@@ -5,6 +5,7 @@
 
 #include "conformance/judge/evidence_kind.h"
 #include "conformance/judge/parts.h"
+#include "conformance/search/lists.h"
 #include "conformance/spec/dispatch_errors.h"
 #include "conformance/spec/versions.h"
 
@@ -59,14 +60,13 @@ OutcomeTally* SlotFor(const std::string& outcome, std::vector<OutcomeTally>& out
   return &outcomes.emplace_back(OutcomeTally{outcome});
 }
 
-}  // namespace
-
-std::string Describe(const Observation& seen) {
-  std::string text;
-  if (!seen.situation.IsUsual()) text = seen.situation.Sentence() + ": ";
-  if (seen.detail.empty()) return text + seen.outcome;
-  return text + (seen.adds_to_outcome ? seen.outcome + ": " : "") + seen.detail;
+// One case without a fault shows that none is needed, so the others no longer matter.
+void AddSuspects(const Suspects& suspects, SuspectsOfCases& all) {
+  if (suspects.empty()) all = {suspects};
+  if (all.empty() || !all[0].empty()) AddIfNew(suspects, all);
 }
+
+}  // namespace
 
 bool ObservationJudge::Fails(const Judgement& judgement) const {
   return IsFinding(judgement.documented) ||
@@ -78,15 +78,15 @@ bool ObservationJudge::MustRepeat(const Observation& seen, const Judgement& judg
 }
 
 const Expectation* ObservationJudge::ExpectationFor(const Observation& seen) const {
-  const Expectation* known = expectations_.Find(seen.clause, seen.situation, seen.outcome);
+  const Expectation* known = ExpectationOf(seen, expectations_);
   const bool holds = known != nullptr && !known->IsAbsentFrom(build_);
-  return holds && known->Accepts(seen.outcome) ? known : nullptr;
+  return holds && Excuses(*known, seen) ? known : nullptr;
 }
 
 std::string ObservationJudge::NoteOn(const Observation& seen) const {
-  const Expectation* known = expectations_.Find(seen.clause, seen.situation, seen.outcome);
+  const Expectation* known = ExpectationOf(seen, expectations_);
   if (known == nullptr) return {};
-  if (known->Accepts(seen.outcome)) {
+  if (Excuses(*known, seen)) {
     if (!known->IsAbsentFrom(build_)) return {};
     if (IsBefore(build_.libqb, known->since_libqb))
       return " (known only since libqb " + known->since_libqb + ")";
@@ -110,17 +110,17 @@ void SituationTally::Meet(int64_t case_index, const Observation& seen) {
   if (OutcomeTally* one = SlotFor(seen.outcome, outcomes, false)) one->cases.Add(case_index);
 }
 
-void SituationTally::AddVerdicts(const std::string& outcome, const Judgement& judgement,
-                                 bool fails) {
+void SituationTally::AddVerdicts(const Observation& seen, const Judgement& judgement, bool fails) {
   Worsen(worst, judgement);
-  if (OutcomeTally* one = fails ? SlotFor(outcome, outcomes, true) : nullptr) {
+  if (OutcomeTally* one = fails ? SlotFor(seen.outcome, outcomes, true) : nullptr) {
+    AddSuspects(seen.suspects, one->suspects);
     one->finding = Worse(one->finding, Worse(judgement.documented, judgement.compatible));
   }
 }
 
 void SituationTally::Add(int64_t case_index, const Observation& seen, const Judgement& judgement,
                          bool fails) {
-  AddVerdicts(seen.outcome, judgement, fails);
+  AddVerdicts(seen, judgement, fails);
   Meet(case_index, seen);
   if (fails) failing.Add(case_index);
 }
@@ -135,12 +135,14 @@ void SituationTally::Merge(const SituationTally& later) {
     if (one == nullptr) continue;
     one->cases.count += from.cases.count;
     one->finding = Worse(one->finding, from.finding);
+    for (const Suspects& suspects : from.suspects) AddSuspects(suspects, one->suspects);
   }
 }
 
 void AddCause(const CauseTally& cause, std::vector<CauseTally>& causes) {
   const auto at = std::ranges::find_if(causes, [&cause](const CauseTally& one) {
-    return one.clause == cause.clause && one.situation == cause.situation;
+    return one.clause == cause.clause && one.situation == cause.situation &&
+           one.outcome == cause.outcome && one.suspects == cause.suspects;
   });
   if (at == causes.end()) return causes.push_back(cause);
   at->cases += cause.cases;
@@ -258,7 +260,8 @@ std::vector<std::string_view> Tally::Merge(Tally later) {
 
 void Tally::NoteCause(const std::vector<const Observation*>& findings) {
   if (findings.empty()) return;
-  CauseTally cause = {findings.front()->clause, findings.front()->situation, 1};
+  const Observation& first = *findings.front();
+  CauseTally cause = {first.clause, first.situation, 1, {}, first.outcome, first.suspects};
   for (const Observation* seen : findings) cause.clauses[seen->clause] = 1;
   AddCause(cause, causes_);
 }
@@ -278,7 +281,7 @@ void Tally::Confirm(std::string_view clause, const FailingCase& shown, const std
   const Judgement& found = tally.to_repeat.worst;
   Worsen(tally.result, found);
   dispatch_table_.Add(shown.case_index, shown.seen, found);
-  TallyOf(shown.seen.situation, tally.situations).AddVerdicts(shown.seen.outcome, found, true);
+  TallyOf(shown.seen.situation, tally.situations).AddVerdicts(shown.seen, found, true);
   NoteCause({&shown.seen});
   if (tally.first_failing) return;
   tally.first_failing = shown;
@@ -289,7 +292,7 @@ void Tally::CallFlaky(std::string_view clause, const FailingCase& shown, const s
   ClauseTally& tally = clauses_.at(clause);
   tally.to_repeat.settled = true;
   const Judgement flaky = AsFlaky(tally.to_repeat.worst);
-  TallyOf(shown.seen.situation, tally.situations).AddVerdicts(shown.seen.outcome, flaky, false);
+  TallyOf(shown.seen.situation, tally.situations).AddVerdicts(shown.seen, flaky, false);
   dispatch_table_.Add(shown.case_index, shown.seen, flaky);
   if (Worsen(tally.result, flaky)) SetShownObservation(shown.seen, note, tally.result);
 }

@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "conformance/judge/judge.h"
+#include "conformance/judge/observation_text.h"
 #include "conformance/judge/verdict.h"
 #include "conformance/search/target_report.h"
 #include "conformance/spec/expectations.h"
@@ -89,6 +90,7 @@ struct OutcomeTally {
   std::string outcome;
   CaseCount cases = {};
   Verdict finding = Verdict::kPass;  // the worst verdict of its findings; kPass: it was never one
+  SuspectsOfCases suspects = {};
 };
 
 // The counts, verdicts and outcomes of one clause in one situation.
@@ -103,7 +105,7 @@ struct SituationTally {
   // Counts the situation as met. That is all for a finding that must be seen again.
   void Meet(int64_t case_index, const Observation& seen);
   // Enters the verdicts of an outcome. `fails`: it is a finding.
-  void AddVerdicts(const std::string& outcome, const Judgement& judgement, bool fails);
+  void AddVerdicts(const Observation& seen, const Judgement& judgement, bool fails);
   // Does both.
   void Add(int64_t case_index, const Observation& seen, const Judgement& judgement, bool fails);
   // `later` has cases that come after these.
@@ -121,8 +123,10 @@ struct CauseTally {
   int64_t cases = 0;
   // Clauses that failed in these cases, this one among them, with the number of cases.
   std::map<std::string_view, int64_t> clauses = {};
+  std::string outcome = {};
+  Suspects suspects = {};
 };
-// Adds the counts to the cause with the same clause and situation, or appends a new cause.
+// Adds the counts to the cause that is the same but for them, or appends a new cause.
 void AddCause(const CauseTally& cause, std::vector<CauseTally>& causes);
 
 // The sum of all observations of one clause.
@@ -193,9 +197,6 @@ class Tally {
   DispatchTable dispatch_table_;
   CaseCount injected_;
 };
-
-// Describes the observation in words, for reports.
-[[nodiscard]] std::string Describe(const Observation& seen);
 
 }  // namespace search
 }  // namespace cmapsim
