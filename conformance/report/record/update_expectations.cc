@@ -1,5 +1,8 @@
 #include "conformance/report/record/update_expectations.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <cctype>
 #include <map>
@@ -10,6 +13,7 @@
 
 #include "conformance/judge/verdict.h"
 #include "conformance/search/lists.h"
+#include "conformance/search/tally/fault_blame.h"
 #include "conformance/spec/clause_ids.h"
 #include "conformance/spec/expectations.h"
 
@@ -33,13 +37,46 @@ struct SeenOutcomes {
 using ClauseInSituation = std::pair<std::string, std::string>;
 using ByClauseInSituation = std::map<ClauseInSituation, SeenOutcomes>;
 
-void Enter(const TargetReport& report, const SituationSummary& met, SeenOutcomes& shown) {
+// The effects of one group (fault_blame.h), of which one entry is made.
+struct FaultEntry {
+  std::vector<FaultEffect> effects;
+  std::string detail;
+  std::string plan;
+};
+
+struct Seen {
+  ByClauseInSituation by_clause;
+  InOrder<std::string, FaultEntry> by_fault;
+};
+
+// Enters the failures with this outcome that are blamed on faults. Tells whether there are any.
+bool EnterFaults(const TargetReport& report, const SituationSummary& met,
+                 const std::string& outcome, const FaultBlame& blame, Seen& seen) {
+  const auto cases = met.suspects.find(outcome);
+  if (cases == met.suspects.end()) return false;
+  for (const Suspects& suspects : cases->second) {
+    const FaultEffect* const effect = blame.Of(met.clause, met.situation, outcome, suspects);
+    if (effect == nullptr) return false;
+    FaultEntry& entry = seen.by_fault[GroupOf(*effect)];
+    entry.effects.push_back(*effect);
+    const auto cause = std::ranges::find(report.causes, GroupOf(*effect), &CheckCause::fault);
+    if (cause == report.causes.end() || !entry.plan.empty()) continue;
+    entry.detail = cause->detail;
+    entry.plan = cause->plan;
+  }
+  return true;
+}
+
+void Enter(const TargetReport& report, const SituationSummary& met, const FaultBlame& blame,
+           Seen& seen) {
+  SeenOutcomes& shown = seen.by_clause[{met.clause, met.situation}];
   const bool finding = IsBad(report, met);
   shown.mended = shown.mended || met.mended;
   for (const auto& [outcome, cases] : met.outcomes) {
     AddIfNew(outcome, shown.outcomes);
     const auto at = met.findings.find(outcome);
     if (!finding || at == met.findings.end()) continue;
+    if (EnterFaults(report, met, outcome, blame, seen)) continue;
     AddIfNew(std::string(ExpectedForm(outcome)),
              at->second == Verdict::kFail ? shown.failures : shown.passes);
   }
@@ -56,12 +93,15 @@ void Enter(const TargetReport& report, const SituationSummary& met, SeenOutcomes
   }
 }
 
-ByClauseInSituation SeenInReports(const std::vector<TargetReport>& reports) {
-  ByClauseInSituation all;
+Seen SeenInReports(const std::vector<TargetReport>& reports) {
+  std::vector<SituationSummary> situations;
+  for (const TargetReport& report : reports)
+    situations.insert(situations.end(), report.situations.begin(), report.situations.end());
+  const FaultBlame blame(situations);
+  Seen all;
   for (const TargetReport& report : reports) {
     for (const SituationSummary& met : report.situations) {
-      if (met.clause != id::undocumented_abi_functions)
-        Enter(report, met, all[{met.clause, met.situation}]);
+      if (met.clause != id::undocumented_abi_functions) Enter(report, met, blame, all);
     }
   }
   return all;
@@ -92,16 +132,29 @@ std::string PlaceWords(const ClauseInSituation& place) {
   return place.first + (place.second == kUsualSituation ? "" : " (" + place.second + ")") + ": ";
 }
 
-// A new entry names no `versions`, which would require the departure of each case.
-std::string EntryOf(const std::string& indent, const ClauseInSituation& place,
-                    const SeenOutcomes& shown, const std::string& command) {
-  const auto& [clause, situation] = place;
-  const std::string field = indent + "  ";
-  std::string entry = indent + "- clause: " + clause + "\n";
-  if (situation != kUsualSituation) entry += field + "situation: " + situation + "\n";
-  entry += field + "accept: " + ListOf(shown.failures) + "\n";
-  entry += field + "reason: " + InQuotes("Not explained yet. " + shown.detail) + "\n";
-  return entry + field + "evidence: " + InQuotes(shown.plan.empty() ? command : shown.plan) + "\n";
+// Returns the fields of an entry that name the fault and the functions, as far as they were seen.
+std::vector<std::string> FaultFields(const std::vector<FaultEffect>& effects) {
+  std::set<std::string_view> functions;
+  std::set<std::string_view> situations;
+  std::set<std::string_view> calls;
+  std::set<std::string_view> errnos;
+  for (const FaultEffect& effect : effects) {
+    functions.insert(effect.function);
+    situations.insert(effect.fault.row().id);
+    if (std::string_view failed = effect.fault.parameter(); !failed.empty()) {
+      calls.insert(TakeTo(failed, "."));
+      errnos.insert(failed);
+    }
+  }
+  std::vector<std::string> fields = {
+      fmt::format("clause: {}", functions.size() == 1 ? effects[0].clause : "\"*.returns\"")};
+  if (situations.size() == 1) fields.push_back(fmt::format("situation: {}", *situations.begin()));
+  if (!calls.empty()) fields.push_back(fmt::format("calls: [{}]", fmt::join(calls, ", ")));
+  if (!calls.empty()) fields.push_back(fmt::format("errnos: [{}]", fmt::join(errnos, ", ")));
+  // For an effect on later calls, `in` would name those, which depend on the seed.
+  if (functions.size() > 1 && std::ranges::all_of(effects, &FaultEffect::is_in_call))
+    fields.push_back(fmt::format("in: [{}]", fmt::join(functions, ", ")));
+  return fields;
 }
 
 // Returns the position after the last text of `accept` in an entry. npos: `accept` is no list
@@ -138,8 +191,11 @@ bool IsEntrysOwn(const std::string& line) {
 
 class Updating {
  public:
-  Updating(std::string_view text, const Expectations& old, ByClauseInSituation shown)
-      : lines_(LinesOf(text)), old_(old), shown_(std::move(shown)) {}
+  Updating(std::string_view text, const Expectations& old, Seen seen)
+      : lines_(LinesOf(text)),
+        old_(old),
+        shown_(std::move(seen.by_clause)),
+        faults_(std::move(seen.by_fault)) {}
 
   ErrorOr<ExpectationsUpdate> Run(const std::string& command,
                                   const std::optional<std::vector<std::string>>& lacks) {
@@ -162,25 +218,43 @@ class Updating {
     }
     for (const auto& [place, shown] : shown_) {
       if (shown.failures.empty()) continue;
-      added_ += EntryOf(indent_, place, shown, command);
+      std::vector<std::string> fields = {"clause: " + place.first};
+      if (place.second != kUsualSituation) fields.push_back("situation: " + place.second);
+      Add(fields, shown.failures, shown.detail, shown.plan.empty() ? command : shown.plan);
       update_.changes.push_back("added: " + PlaceWords(place) + ListOf(shown.failures));
-      ++left_;
+    }
+    for (const auto& [group, entry] : faults_) {
+      const std::vector<std::string> fields = FaultFields(entry.effects);
+      Add(fields, {entry.effects[0].outcome}, entry.detail,
+          entry.plan.empty() ? command : entry.plan);
+      update_.changes.push_back(fmt::format("added: {} ({})", group, fmt::join(fields, "; ")));
     }
     WriteList();
     if (lacks && !std::ranges::is_permutation(*lacks, old_.lacks)) WriteLacks(*lacks);
     for (const std::string& line : lines_) update_.text += line;
-    if (const auto again = LoadExpectations(update_.text, "the new file"); !again)
-      return Error("expected an old file with one field on each line: " + again.error());
+    auto again = LoadExpectations(update_.text, "the new file");
+    if (!again) return Error("expected an old file with one field on each line: " + again.error());
+    update_.expectations = std::move(*again);
     return std::move(update_);
   }
 
  private:
+  // A new entry names no `versions`, which would require the departure of each case.
+  void Add(std::vector<std::string> fields, const std::vector<std::string>& outcomes,
+           const std::string& detail, const std::string& evidence) {
+    fields.insert(fields.end(), {"accept: " + ListOf(outcomes),
+                                 "reason: " + InQuotes("Not explained yet. " + detail),
+                                 "evidence: " + InQuotes(evidence)});
+    added_ += fmt::format("{}- {}\n", indent_, fmt::join(fields, "\n  " + indent_));
+    ++left_;
+  }
+
   // Updates one entry, and removes its outcomes from the new ones. False: the entry's text has a
   // form that this class cannot change.
   bool Update(const Expectation& e, size_t line, size_t next) {
     const auto at = shown_.find({e.clause, e.situation.Id()});
     ++left_;
-    if (at == shown_.end()) return true;
+    if (at == shown_.end() || !e.calls.empty()) return true;
     const bool holds = std::ranges::any_of(at->second.outcomes,
                                            [&e](const std::string& one) { return e.Accepts(one); });
     const std::string place = PlaceWords(at->first);
@@ -252,6 +326,7 @@ class Updating {
   std::vector<std::string> lines_;
   const Expectations& old_;
   ByClauseInSituation shown_;
+  InOrder<std::string, FaultEntry> faults_;
   std::string indent_ = "  ";
   std::string added_;
   int64_t left_ = 0;

@@ -5,7 +5,8 @@
 //   update->text                                            // of the new file
 //
 // The update keeps comments, entries that are still true, and entries that no case tested. It drops
-// departures that no longer show, and adds new ones with their evidence.
+// departures that no longer show, and adds new ones with their evidence. Failures that need a
+// fault get one entry for each kind of fault and effect, which names what was seen.
 #pragma once
 
 #include <string>
@@ -22,6 +23,7 @@ inline namespace report {
 struct ExpectationsUpdate {
   std::string text;
   std::vector<std::string> changes;  // a line for each, for people
+  Expectations expectations;         // of `text`
 };
 
 // Returns the text of a first file of expectations for a library that is not corosync's. It has

@@ -61,6 +61,30 @@ TEST(UpdateExpectationsTest, WritesACrashWithoutItsSignal) {
   EXPECT_NE(text.find("accept: [\"crash\"]\n"), text.npos) << text;
 }
 
+TEST(UpdateExpectationsTest, WritesOneEntryWithTheFaultsThatAreToBlame) {
+  const FaultEffect in_get = {"cmap_get",
+                              "cmap_get.returns",
+                              {SituationId::kErrnoInRequest, "malloc.ENOMEM"},
+                              "crash in the call",
+                              true};
+  const FaultEffect in_dispatch = {"cmap_dispatch",
+                                   "cmap_dispatch.returns",
+                                   {SituationId::kErrnoInDispatch, "realloc.ENOMEM"},
+                                   "crash in the call",
+                                   true};
+  FaultEffect innocent = in_get;
+  innocent.fault = {SituationId::kErrnoInRequest, "recv.EINTR"};
+  SituationSummary get = Met("cmap_get.returns", "crash SIGABRT", kFail);
+  get.suspects["crash SIGABRT"] = {{in_get}, {innocent, in_get}};
+  SituationSummary dispatch = Met("cmap_dispatch.all", "crash SIGABRT", kFail);
+  dispatch.suspects["crash SIGABRT"] = {{in_dispatch}};
+  EXPECT_EQ(Updated("target: mine\n", {get, dispatch}),
+            "target: mine\nexpectations:\n  - clause: \"*.returns\"\n    calls: [malloc, realloc]\n"
+            "    errnos: [ENOMEM]\n    in: [cmap_dispatch, cmap_get]\n"
+            "    accept: [\"crash in the call\"]\n    reason: \"Not explained yet. \"\n"
+            "    evidence: \"cmapsim check\"\n");
+}
+
 TEST(UpdateExpectationsTest, DropsEntriesThatNoLongerShow) {
   std::string said;
   const auto kept = Met("cmap_dispatch.all", "CS_OK", Verdict::kUnexpectedPass);

@@ -18,6 +18,7 @@
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/output.h"
+#include "tools/commands/core/search/expectations_file.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -49,6 +50,7 @@ ErrorOr<void> WriteExpectations(const CheckCommandOptions& options, const CheckO
   const auto update = UpdateExpectations(*text, outcome.reports, outcome.identity.command);
   if (!update) return Error("--update-expectations=" + path + ": " + update.error());
   for (const std::string& change : update->changes) Inform(change);
+  WarnOfExcusedCrashes(update->expectations, path);
   Inform("expectations: " + path + ", " + Count(update->changes.size(), "change"));
   return WriteOutput(path, update->text);
 }

@@ -1,9 +1,23 @@
 #include "tools/commands/core/search/expectations_file.h"
 
+#include <fmt/format.h>
+
+#include "conformance/report/terminal/wrap.h"
 #include "sim/core/files/read_file.h"
 
 namespace cmapsim {
 inline namespace tools {
+
+void WarnOfExcusedCrashes(const Expectations& expectations, const std::string& path) {
+  for (const Expectation& entry : expectations.list()) {
+    if (!entry.ExcusesEveryCrash()) continue;
+    Inform(fmt::format(
+        "cmapsim: warning: {}:{}: this entry names no fault and no situation, so it hides every "
+        "crash that breaks {}; mend the crash, or remove the entry and use --update-expectations "
+        "if only a fault causes it",
+        path, entry.line, entry.clause));
+  }
+}
 
 ErrorOr<Expectations> ReadExpectations(const std::string& path, bool concerns_service) {
   if (path.empty()) return CorosyncExpectations();
@@ -11,6 +25,7 @@ ErrorOr<Expectations> ReadExpectations(const std::string& path, bool concerns_se
   if (!text) return Error("--expectations=" + path + ": " + text.error());
   auto expectations = LoadExpectations(*text, path);
   if (!expectations) return expectations;
+  WarnOfExcusedCrashes(*expectations, path);
   if (!concerns_service) expectations->InheritFromService();
   // The file of a service does not describe the library.
   if (concerns_service || expectations->target == CorosyncExpectations().target) {

@@ -19,5 +19,8 @@ inline namespace tools {
 // Overwrites the versions in `library` with those that the expectations state, if they state any.
 void TakeVersions(const Expectations& expectations, LibraryFile& library);
 
+// Prints a warning for each entry that excuses every crash of a function.
+void WarnOfExcusedCrashes(const Expectations& expectations, const std::string& path);
+
 }  // namespace tools
 }  // namespace cmapsim
