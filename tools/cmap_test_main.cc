@@ -22,10 +22,8 @@
 #include "conformance/search/findings/finding_directory.h"
 #include "conformance/search/lists.h"
 #include "conformance/search/search_jobs.h"
-#include "conformance/spec/clause.h"
 #include "conformance/spec/clause_pattern.h"
 #include "conformance/targets/replay_command.h"
-#include "conformance/written/project_plans.h"
 #include "conformance/written/written_cases.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
@@ -94,18 +92,6 @@ ErrorOr<void> ReadRapidCheckParameters(Session& session) {
     }
   }
   return {};
-}
-
-// Returns the beginning of a plan, without its comments.
-std::string StepsOfPlan(const std::string& path) {
-  constexpr size_t kMostLines = 60;
-  std::vector<std::string> lines = SplitLines(TextOfPlan(path));
-  std::erase_if(lines, [](const std::string& line) { return line.starts_with('#'); });
-  if (lines.size() > kMostLines) {
-    lines.resize(kMostLines);
-    lines.back() = "  ...";
-  }
-  return fmt::format("  {}\n", fmt::join(lines, "\n  "));
 }
 
 // Each case connects, so only the clauses of the pages that a property is written for show that it
@@ -249,7 +235,7 @@ class TargetTests {
 
   // A test that has judged nothing is skipped.
   [[nodiscard]] TestEnd EndOf(const TargetReport& report, const Property* property) const {
-    if (IsBad(report)) return {TestEnd::kFailed, Failure(report)};
+    if (IsBad(report)) return {TestEnd::kFailed, FailureText(report)};
     if (!report.problem.empty()) return {TestEnd::kNotJudged, "not complete: " + report.problem};
     if (!report.unprepared.empty())
       return {TestEnd::kNotJudged, "not prepared: " + report.unprepared};
@@ -271,13 +257,12 @@ class TargetTests {
     return {TestEnd::kPassed, "", departures};
   }
 
-  [[nodiscard]] std::string Failure(const TargetReport& report) const {
+  [[nodiscard]] std::string FailureText(const TargetReport& report) const {
     const CheckCause& cause = report.causes.at(0);
-    const Clause* const clause = ClauseRegister::Get().Find(cause.clause);
-    std::string text =
-        fmt::format("broken promise {}: {}\nseen at seed {}: {}\n", cause.clause,
-                    clause == nullptr ? "" : clause->text, report.seed, cause.detail);
-    if (!cause.stack.empty()) text += fmt::format("stack:\n  {}\n", fmt::join(cause.stack, "\n  "));
+    const Failure& failure = cause.failure;
+    const std::string text = fmt::format("{}\nbreaks {}, seen at seed {}\n{}",
+                                         failure.headline.empty() ? cause.detail : failure.headline,
+                                         cause.clause, report.seed, failure.Text(""));
     if (cause.plan.empty()) return text;
     std::string replay = ReplayCommand(report.target, cause.plan);
     const std::string& outputs = session_.outputs;
@@ -286,7 +271,7 @@ class TargetTests {
       replay.erase(at, outputs.size() + 1);
       replay += "\nBazel keeps that file in test.outputs, beside the log of this test.";
     }
-    return text + "plan:\n" + StepsOfPlan(cause.plan) + "replay: " + replay;
+    return text + "replay: " + replay;
   }
 
   const PlannedTarget& planned_;

@@ -5,11 +5,9 @@
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
 
 #include "conformance/debug/unwind.h"
 #include "conformance/search/lists.h"
-#include "conformance/targets/worker_target.h"
 #include "sim/core/process/files.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/world/corosync/build_environment.h"
@@ -50,22 +48,42 @@ class CrashWatch : public WorkerDebugger {
     return State::kGone;
   }
 
-  [[nodiscard]] std::vector<std::string> Lines() {
+  // Returns the stack without the runtimes and the worker. Only the function that the innermost of
+  // the other frames has called stays before them, such as strlen.
+  [[nodiscard]] CallStack OwnStack() {
     lseek(frames_.fd(), 0, SEEK_SET);
     if (link_[0] < 0) stack_ = StackOf(SplitLines(ReadAll(frames_.fd()).value_or("")));
-    const auto name = [](const std::filesystem::path& path) { return path.filename().string(); };
+    if (const CallFrame* own = stack_.OwnFrame(); own && IsOfWorker(*own)) stack_.advice.clear();
+    const auto is_foreign = [this](const CallFrame& one) {
+      return IsOfWorker(one) || IsRuntimeFrame(one);
+    };
     std::vector<CallFrame>& frames = stack_.frames;
-    if (const CallFrame* own = stack_.OwnFrame(); own && name(own->module) == name(worker_))
-      stack_.advice.clear();
-    std::erase_if(frames, [&](const CallFrame& one) { return name(one.module) == name(worker_); });
-    while (!frames.empty() && IsSystemLibrary(name(frames.back().module))) frames.pop_back();
-    return LinesOf(stack_);
+    auto first = std::ranges::find_if_not(frames, is_foreign);
+    if (first == frames.end()) {
+      std::erase_if(frames, [this](const CallFrame& one) { return IsOfWorker(one); });
+      return stack_;
+    }
+    for (auto frame = frames.begin(); frame != first; ++frame) {
+      if (IsOfWorker(*frame)) interposed_ = frame->function;
+    }
+    frames.erase(std::remove_if(first, frames.end(), is_foreign), frames.end());
+    if (first != frames.begin() && !IsOfWorker(first[-1])) --first;
+    frames.erase(frames.begin(), first);
+    return stack_;
   }
 
+  // After OwnStack: the function of the virtual host that the library has called, if any.
+  [[nodiscard]] const std::string& interposed() const { return interposed_; }
+
  private:
+  [[nodiscard]] bool IsOfWorker(const CallFrame& frame) const {
+    return BaseNameOf(frame.module) == BaseNameOf(worker_);
+  }
+
   std::array<int, 2> link_ = {-1, -1};
   MemoryFile frames_{"cmapsim-frames"};
   std::string worker_;
+  std::string interposed_;
   CallStack stack_;
 };
 

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <span>
 #include <string_view>
 #include <utility>
 
@@ -20,7 +19,6 @@ namespace cmapsim {
 inline namespace report {
 namespace {
 
-constexpr size_t kFramesShown = 8;
 constexpr size_t kAlsoNamed = 6;
 constexpr size_t kLackingInSummary = 5;
 constexpr size_t kPartsInSummary = 3;
@@ -204,10 +202,10 @@ class Summary {
       std::string targets;
       std::string debug;
     };
-    InOrder<std::string, Told> told;  // by clause
+    InOrder<std::string, Told> told;
     for (const TargetReport& report : reports_) {
       for (const CheckCause& cause : report.causes) {
-        Told& one = told[cause.clause];
+        Told& one = told[cause.Key()];
         if (one.cause == nullptr && !cause.plan.empty())
           one.debug = DebugCommand(report.target, cause.plan, "clause=" + cause.clause);
         if (one.cause == nullptr) one.cause = &cause;
@@ -215,26 +213,22 @@ class Summary {
       }
     }
     size_t number = 0;
-    bool has_stack = false;
-    for (const auto& [clause, one] : told) {
+    for (const auto& [key, one] : told) {
       const auto& [cause, targets, debug] = one;
       if (number == kCausesShown) {
         out_ += fmt::format("and {} more (-v)\n", Count(told.size() - number, "cause"));
         break;
       }
       if (number == 0) out_ += "\n";
-      out_ += fmt::format("{}. {}: fails in {} of {} ({})\n", ++number, cause->clause, cause->cases,
+      const Failure& failure = cause->failure;
+      out_ += fmt::format("{}. {}\n", ++number,
+                          failure.headline.empty() ? cause->detail : failure.headline);
+      out_ += fmt::format("   {}: fails in {} of {} ({})\n", cause->clause, cause->cases,
                           Count(cause->of, "case"), targets);
-      if (!cause->detail.empty()) out_ += fmt::format("   {}\n", cause->detail);
-      if (!cause->stack.empty() && !std::exchange(has_stack, true)) {
-        const auto frames =
-            std::span(cause->stack).first(std::min(cause->stack.size(), kFramesShown));
-        out_ += fmt::format("   stack: {}\n", fmt::join(frames, "\n          "));
-      }
+      out_ += failure.Text("   ", /*is_brief=*/number > 1);
       if (!cause->plan.empty()) out_ += fmt::format("   plan: {}\n", cause->plan);
       if (!debug.empty() && number == 1) out_ += fmt::format("   debug: {}\n", debug);
-      if (!cause->also.empty())
-        out_ += "   by the same cases: " + Few(cause->also, kAlsoNamed) + "\n";
+      if (!cause->also.empty()) out_ += "   also fails: " + Few(cause->also, kAlsoNamed) + "\n";
     }
   }
 

@@ -5,7 +5,7 @@
 //
 // It shows the identity, the targets, the dispatch types by groups of situations and by error
 // codes, the functions, and the failures by cause (conformance/search/tally/causes.h). The last
-// line sums up the check (outcome.h). It has at most 40 lines, or 60 if something fails.
+// line sums up the check (outcome.h). It has at most 40 lines unless something fails.
 // FormatTable shows every clause.
 #pragma once
 

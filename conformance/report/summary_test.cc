@@ -131,10 +131,13 @@ TEST(Summary, ShowsEachCauseOnceWithWhatElseFailed) {
   other.target.name = "libcmap, simulated, socket";
   const std::string text = SummaryOf({report, other});
   EXPECT_TRUE(Has(text,
-                  "\n1. cmap_dec.decreases: fails in 9 of 10 cases (simulated, shm; simulated, "
-                  "socket)\n   expected 1, got 2\n   plan: p.yaml\n"
+                  "\n1. expected 1, got 2\n   cmap_dec.decreases: fails in 9 of 10 cases "
+                  "(simulated, shm; simulated, "
+                  "socket)\n"));
+  EXPECT_TRUE(Has(text,
+                  "\n   plan: p.yaml\n"
                   "   debug: cmapsim replay --gdb=clause=cmap_dec.decreases --library="));
-  EXPECT_TRUE(Has(text, "   by the same cases: a, b, c, d, e, f and 1 more\n"));
+  EXPECT_TRUE(Has(text, "   also fails: a, b, c, d, e, f and 1 more\n"));
   EXPECT_FALSE(Has(text, "\n2. "));
   EXPECT_TRUE(text.ends_with("\ndoes not conform: 1 clause: cmap_dec.decreases\n"));
 }

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <map>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "conformance/generate/cases.h"
@@ -23,11 +24,13 @@
 #include "conformance/search/search_jobs.h"
 #include "conformance/search/tally/causes.h"
 #include "conformance/search/tally/dispatch_modes.h"
+#include "conformance/search/tally/fault_blame.h"
 #include "conformance/search/tally/situations_met.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_filter.h"
 #include "conformance/targets/replay_command.h"
 #include "conformance/written/project_plans.h"
+#include "sim/core/process/files.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
@@ -38,22 +41,13 @@ namespace {
 using Clock = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
-// The number of findings of a target that are shown in full. The others are only files.
-constexpr int kFindingsShown = 3;
+// The number of findings of a live target that get a new daemon in any case.
+constexpr int kFindingsRunAlone = 3;
 // Why the plan of a finding does not show it.
 constexpr std::string_view kNeedsEarlierCases =
     "it needs earlier cases: its plan does not fail in this way in a new process";
 constexpr std::string_view kNotAgain = "it did not fail in this way when it was run once more";
 constexpr int kPropertiesAnnounced = 3;  // properties of one clause
-// The maximum number of lines of a trace that are shown.
-constexpr size_t kLinesShown = 60;
-
-// A long case may still have a thousand steps when it is shrunk.
-std::string BeginningOf(const std::string& plan) {
-  size_t end = 0;
-  for (size_t i = 0; i < kLinesShown && end < plan.size(); ++i) end = plan.find('\n', end) + 1;
-  return end < plan.size() ? plan.substr(0, end) + "  ...\n" : plan;
-}
 
 // One check of one target.
 class CheckRun {
@@ -92,7 +86,7 @@ class CheckRun {
       report.cases_injected += job.tally.injected();
       if (job.property->is_optional && !job.unprepared.empty()) {
         options_.say("note: " + info_.name +
-                     ": left out: " + job.unprepared.substr(0, job.unprepared.find('\n')));
+                     ": left out: " + std::string(Trimmed(job.unprepared, "\n")));
         continue;
       }
       if (report.unprepared.empty()) report.unprepared = job.unprepared;
@@ -128,7 +122,9 @@ class CheckRun {
       report.shrink_time = std::chrono::duration_cast<milliseconds>(Clock::now() - searched);
       WriteResults(report);
     }
-    if (problem_.empty() && options_.crash_stack) AddStack(report.causes);
+    const size_t shown = !problem_.empty() ? 0 : options_.keeps_one_plan ? 1 : kCausesShown;
+    for (size_t i = 0; i < std::min(shown, report.causes.size()); ++i)
+      Explain(report.causes[i], fixed);
     report.dispatch_modes =
         DispatchModesMet(jobs_, fixed, options_.clause_glob, observation_judge_);
     report.dispatch_departures = DispatchDepartures(report.situations, *options_.expectations);
@@ -328,7 +324,7 @@ class CheckRun {
   ErrorOr<void> ReproduceFixed(std::vector<WrittenCase>& cases) {
     std::set<std::string_view> clauses;
     for (WrittenCase& one : cases) {
-      if (real_time() || (live() && std::ssize(clauses) == kFindingsShown)) break;
+      if (real_time() || (live() && std::ssize(clauses) == kFindingsRunAlone)) break;
       if (!one.seen || !observation_judge_.Fails(JudgementOf(one, observation_judge_))) continue;
       if (!clauses.insert(one.clause).second) continue;
       targets_[0]->Renew();
@@ -409,12 +405,17 @@ class CheckRun {
     return &last_run_->second;
   }
 
-  // Returns the finding that fails as its clause mostly does, and at the earliest step.
-  [[nodiscard]] FindingToShrink MostTypical(FindingToShrink best,
+  // Returns the finding of the cause's fault that fails as its clause mostly does, and at the
+  // earliest step.
+  [[nodiscard]] FindingToShrink MostTypical(FindingToShrink best, const CheckCause& cause,
                                             const TargetReport& report) const {
-    const auto rank = [&report](const Observation& seen) {
-      return std::pair(CasesWith(report.situations, seen.clause, seen.situation.Id(), seen.outcome),
-                       -seen.step);
+    const FaultBlame blame(report.situations);
+    const auto rank = [&](const Observation& seen) {
+      const std::string situation = seen.situation.Id();
+      return std::tuple(
+          blame.GroupFor(seen.clause, situation, seen.outcome, seen.suspects) == cause.fault,
+          cause.fault.empty() == seen.suspects.empty(),
+          CasesWith(report.situations, seen.clause, situation, seen.outcome), -seen.step);
     };
     for (const SearchJob& job : jobs_) {
       const auto at = job.tally.clauses().find(best.failing->seen.clause);
@@ -425,23 +426,25 @@ class CheckRun {
     return best;
   }
 
-  // Returns one finding of each clause: a typical one for each shown cause, and then the first of
-  // each other clause.
+  // Returns a typical finding for each shown cause, and then the first of each other clause.
   [[nodiscard]] std::vector<FindingToShrink> ChooseFindings(const TargetReport& report) const {
     const std::span causes(report.causes);
-    std::vector<FindingToShrink> findings = first_findings_;
-    auto next = findings.begin();
+    std::vector<FindingToShrink> findings;
     for (const CheckCause& cause : causes.first(std::min(causes.size(), kCausesShown))) {
       // A clause that is judged as another one is a cause only if that was not selected.
       const Clause* const clause = ClauseRegister::Get().Find(cause.clause);
-      const auto its = std::find_if(next, findings.end(), [&](const FindingToShrink& one) {
+      const auto its = std::ranges::find_if(first_findings_, [&](const FindingToShrink& one) {
         const std::string_view broken = one.failing->seen.clause;
         return broken == cause.clause || (clause != nullptr && IsListed(broken, clause->judged_as));
       });
-      if (its == findings.end()) continue;
-      *its = MostTypical(*its, report);
-      its->is_cause = true;
-      std::rotate(next++, its, its + 1);
+      if (its == first_findings_.end()) continue;
+      const FindingToShrink typical = MostTypical(*its, cause, report);
+      if (std::ranges::count(findings, typical.failing, &FindingToShrink::failing) == 0)
+        findings.push_back({typical.job, typical.failing, /*is_cause=*/true});
+    }
+    const auto clause_of = [](const FindingToShrink& one) { return one.failing->seen.clause; };
+    for (const FindingToShrink& first : first_findings_) {
+      if (std::ranges::count(findings, clause_of(first), clause_of) == 0) findings.push_back(first);
     }
     if (options_.keeps_one_plan) findings.resize(1);
     return findings;
@@ -469,7 +472,7 @@ class CheckRun {
     ShrunkPlan shown = shrunk.plan;
     // A live run of a plan that hangs its daemon takes seconds. So once the time is up, only the
     // first few findings run again.
-    const bool late = live() && ++reproduced_ > kFindingsShown && Clock::now() > shrunk.deadline;
+    const bool late = live() && ++reproduced_ > kFindingsRunAlone && Clock::now() > shrunk.deadline;
     auto seen = late ? failing.seen : FailsAlone(shown.plan, failing.seen);
     // Shrinking may have left out steps whose effect the process still had from an earlier plan.
     if (!seen && shown.accepted > 0) {
@@ -487,16 +490,41 @@ class CheckRun {
     examples_.insert_or_assign({job.property, failing.seen.clause}, std::move(small));
   }
 
-  // Gives the first shown cause that is a crash its stack.
-  void AddStack(std::span<CheckCause> causes) const {
-    for (CheckCause& cause : causes.first(std::min(causes.size(), kCausesShown))) {
-      const auto plan = ParsePlan(TextOfPlan(cause.plan), cause.plan);
-      if (plan && !options_.interrupted()) cause.stack = options_.crash_stack(*targets_[0], *plan);
-      if (cause.stack.empty()) continue;
-      options_.show(fmt::format("stack of the crash in {}:\n  {}", cause.plan,
-                                fmt::join(cause.stack, "\n  ")));
-      return;
+  // Returns what the cause's plan shows, or null, and the remarks on it.
+  [[nodiscard]] std::pair<const Observation*, std::string_view> SeenIn(
+      const CheckCause& cause, const WrittenCases& fixed) const {
+    for (const auto& [key, example] : examples_) {
+      if (example.path == cause.plan) return {&example.failing.seen, example.note};
     }
+    const Observation* seen = nullptr;
+    for (size_t i = 0; i < fixed.cases.size(); ++i) {
+      const Result& result = fixed_results_[i];
+      if (result.plan != cause.plan || !IsFinding(WorstOf(result))) continue;
+      if (seen == nullptr || result.clause == cause.clause) seen = &*fixed.cases[i].seen;
+    }
+    return {seen, {}};
+  }
+
+  // Runs the cause's plan once more, to show what happens in it.
+  void Explain(CheckCause& cause, const WrittenCases& fixed) const {
+    const auto plan = ParsePlan(TextOfPlan(cause.plan), cause.plan);
+    const auto [found, note] = SeenIn(cause, fixed);
+    if (!plan || found == nullptr || options_.interrupted()) return;
+    const auto trace = targets_[0]->Run(*plan, TraceLevel::kApi);
+    if (!trace) return;
+    Observation seen = *found;
+    if (cause.fault.empty()) seen.suspects.clear();
+    std::ranges::stable_partition(
+        seen.suspects, [&cause](const FaultEffect& one) { return GroupOf(one) == cause.fault; });
+    cause.failure = FailureOf(*plan, *trace, seen, targets_[0]->Output());
+    if (!note.empty()) cause.failure.headline.append("; ").append(note);
+    if (options_.crash_stack) cause.failure.stack = options_.crash_stack(*targets_[0], *plan);
+    const std::string program = std::filesystem::path(cause.plan).replace_extension(".c");
+    const std::string debug = DebugCommand(info_, cause.plan, "clause=" + cause.clause);
+    options_.show(fmt::format(
+        "finding: {}: {}\nplan: {}\n{}{}replay: {}{}", cause.clause, cause.failure.headline,
+        cause.plan, cause.failure.Text(""), IsFile(program) ? "C program: " + program + "\n" : "",
+        ReplayCommand(info_, cause.plan), debug.empty() ? "" : "\ndebug: " + debug));
   }
 
   [[nodiscard]] std::optional<Observation> FailsAlone(const Plan& plan, const Observation& seen) {
@@ -520,10 +548,9 @@ class CheckRun {
     return std::nullopt;
   }
 
-  // Writes the trace of a shrunk finding beside its plan. Shows the first few.
+  // Writes the trace of a shrunk finding beside its plan.
   void Keep(const CaseFinding& small, const Plan& plan) {
-    const std::string* const trace = KeepTrace(small, plan);
-    if (trace == nullptr) return;
+    if (KeepTrace(small, plan) == nullptr) return;
     const std::string& path = small.path;
     // If the finding needs no faults or tasks, a C program can show it without cmapsim.
     const auto program =
@@ -531,18 +558,6 @@ class CheckRun {
                        std::filesystem::absolute(path).replace_extension(".c").lexically_normal(),
                        info_.is_driver ? "" : info_.library);
     if (program) Note(WriteBeside(small, ".c", *program));
-    // Only the first few plans are shown, and each once: one defect often breaks several clauses.
-    if (std::ssize(shown_) >= kFindingsShown || IsListed(plan, shown_)) return;
-    shown_.push_back(plan);
-    const std::string debug = DebugCommand(info_, path, "clause=" + small.id);
-    options_.show(
-        "finding, shrunk: " + path + "\n" +
-        (small.note.empty() ? "" : "note: " + std::string(small.note) + "\n") +
-        BeginningOf(FormatPlan(plan)) + "trace:\n" + IndentedApiTrace(*trace, kLinesShown) +
-        (program
-             ? "C program: " + std::filesystem::path(path).replace_extension(".c").string() + "\n"
-             : "") +
-        "replay: " + ReplayCommand(info_, path) + (debug.empty() ? "" : "\ndebug: " + debug));
   }
 
   [[nodiscard]] Result ResultOf(const SearchJob& job, std::string_view clause,
@@ -561,6 +576,7 @@ class CheckRun {
     result.detail = small.detail + result.note;
     if (!small.note.empty()) result.detail.append("; ").append(small.note);
     result.outcome = small.failing.seen.outcome;
+    result.suspects = small.failing.seen.suspects;
     result.steps = small.rank;
     return result;
   }
@@ -579,6 +595,7 @@ class CheckRun {
     result.cases = fixed.cases;
     result.situation = fixed.seen->situation.Id();
     if (!fixed.plan.empty() || fixed.cell) result.outcome = fixed.seen->outcome;
+    result.suspects = fixed.seen->suspects;
     if (const Expectation* known = observation_judge_.ExpectationFor(*fixed.seen)) {
       result.reason = known->reason;
     }
@@ -652,7 +669,6 @@ class CheckRun {
   // The plans that results name. Only a shrunk one has a rank, which is its number of steps.
   std::map<std::pair<const Property*, std::string_view>, CaseFinding> examples_;
   mutable std::optional<std::pair<Plan, std::string>> last_run_;  // of TraceOf
-  std::vector<Plan> shown_;
   int reproduced_ = 0;
   std::map<std::string_view, int> announced_;  // by clause, of the register or of the judge
   int unannounced_ = 0;

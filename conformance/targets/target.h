@@ -85,6 +85,8 @@ class Target {
   // Waits until the target is ready for another run, and returns what the last one cost. Calling
   // this is optional, because the next Run waits too.
   [[nodiscard]] virtual LostDaemons AwaitCleanUp() { return {}; }
+  // The end of what the client, and a real service, have printed in the last run.
+  [[nodiscard]] virtual std::string Output() const { return {}; }
   // The next run has new processes, in which nothing is left of earlier runs.
   virtual void Renew() {}
 };

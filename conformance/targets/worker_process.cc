@@ -305,14 +305,14 @@ ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level,
     Shared(mapping_).trap_size = debugger_->Attach(pid_, options_.executable);
   // The log is only used for its last lines after a failure, so old output can go.
   constexpr off_t kMostLog = off_t{16} << 20;
-  off_t log_size = lseek(log_.fd(), 0, SEEK_END);
-  if (log_size > kMostLog && ftruncate(log_.fd(), 0) == 0) log_size = 0;
+  log_before_run_ = lseek(log_.fd(), 0, SEEK_END);
+  if (log_before_run_ > kMostLog && ftruncate(log_.fd(), 0) == 0) log_before_run_ = 0;
   const auto sent = SendRequest();
   const ErrorOr<std::string> message = sent ? Receive() : Error(sent.error());
   if (!message) {
     if (WasInterrupted()) return Error(std::string(kInterrupted));
     // The virtual host says so and aborts if it gets no memory for itself.
-    const bool no_memory = died_of() == SIGABRT && lseek(log_.fd(), 0, SEEK_END) > log_size &&
+    const bool no_memory = died_of() == SIGABRT && !Output().empty() &&
                            (LogTail(1).starts_with("cmapsim: cannot ") ||
                             (plan.faults.empty() && LogTail(1).ends_with("std::bad_alloc\n")));
     AppendEnding(no_memory ? "limit memory" : message.error());
@@ -331,13 +331,18 @@ std::optional<std::string> WorkerProcess::AwaitCleanUp() {
   return message->substr(1);
 }
 
-std::string WorkerProcess::LogTail(size_t lines) const {
+std::string WorkerProcess::LogFrom(off_t begin) const {
   constexpr off_t kMost = 16384;
   const off_t size = lseek(log_.fd(), 0, SEEK_END);
-  const off_t from = std::max<off_t>(0, size - kMost);
+  const off_t from = std::clamp(size - kMost, std::min(begin, size), size);
   std::string text(static_cast<size_t>(size - from), '\0');
   const ssize_t n = pread(log_.fd(), text.data(), text.size(), from);
   text.resize(n > 0 ? static_cast<size_t>(n) : 0);
+  return text;
+}
+
+std::string WorkerProcess::LogTail(size_t lines) const {
+  std::string text = LogFrom(0);
   size_t at = text.size();
   for (size_t i = 0; i <= lines && at != std::string::npos && at > 0; ++i)
     at = text.rfind('\n', at - 1);

@@ -112,6 +112,8 @@ class WorkerProcess {
   [[nodiscard]] ErrorOr<void> WaitFor(short event);
   std::string Reap();
   void Kill();
+  // Returns the log from this position on, or its end if that is too much.
+  std::string LogFrom(off_t begin) const;
   std::string_view TraceText() const;
   void AppendEnding(std::string_view ending);
 

@@ -46,6 +46,7 @@ class WorkerTarget : public Target {
                                                       uint32_t repeat);
   [[nodiscard]] std::string unprepared() const override { return worker_->unprepared(); }
   [[nodiscard]] LostDaemons AwaitCleanUp() override;
+  [[nodiscard]] std::string Output() const override { return worker_->Output(); }
   void Renew() override { worker_->End(); }
   // The worker's process, for measuring it.
   [[nodiscard]] pid_t worker_pid() const { return worker_->pid(); }

@@ -4,6 +4,7 @@
 #include <tuple>
 #include <utility>
 
+#include "conformance/judge/observation_text.h"
 #include "conformance/spec/clause.h"
 #include "sim/core/sha256.h"
 
@@ -84,7 +85,7 @@ void WrittenCaseOptions::AddFindings(const std::string& path, Plan plan, Transpo
     if (!broken.emplace(seen.clause, seen.situation.Id(), seen.outcome).second) continue;
     WrittenCase& one = cases.emplace_back(
         WrittenCase{.clause = std::string(seen.clause), .property = property, .plan = path});
-    one.detail = seen.outcome + (seen.detail.empty() ? "" : ": " + seen.detail);
+    one.detail = Describe(seen);
     one.seen = std::move(seen);
   }
 }

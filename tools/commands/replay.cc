@@ -1,15 +1,22 @@
 // cmapsim replay: runs one plan and prints its trace and the trace's digest.
 
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include <cstdio>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "conformance/debug/crash_stack.h"
 #include "conformance/programs/runner/prepared_world.h"
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/search/findings/failure.h"
+#include "conformance/search/lists.h"
+#include "conformance/search/tally/tally.h"
+#include "conformance/written/project_plans.h"
 #include "sim/core/words.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/trace/line.h"
@@ -121,7 +128,50 @@ ErrorOr<std::string> ReplayProgram(const ReplayOptions& options) {
   return trace;
 }
 
-ErrorOr<std::string> Replay(const ReplayOptions& options) {
+// Returns the clause that the head of a finding's plan names, or nothing.
+std::string ClauseInHead(const std::string& path) {
+  constexpr std::string_view kLabel = "# clause: ";
+  const std::string text = path == "-" ? "" : TextOfPlan(path);
+  return text.starts_with(kLabel) ? SplitLines(text)[0].substr(kLabel.size()) : "";
+}
+
+// Describes the failure for which the plan was saved, or else the first that corosync's library does
+// not have. Only --expect decides the exit status.
+std::string NoteOnFailure(const ReplayOptions& options, Target& target, const Plan& plan,
+                          const std::string& trace) {
+  constexpr size_t kLongestTrace = size_t{8} << 20;
+  const TargetInfo& info = target.info();
+  const std::string clause = ClauseInHead(options.run.plan);
+  const ObservationJudge judge(CorosyncExpectations(), {info.version, info.libqb});
+  // The check that saved the plan may not have had corosync's entries for failed calls.
+  Expectations none;
+  none.compatible = false;
+  const JudgeOptions judging = {.live = info.live(),
+                                .in_world = info.in_world(),
+                                .is_driver = info.is_driver,
+                                .known = clause.empty() ? nullptr : &none};
+  const std::string output = target.Output();
+  const auto ending = EndingOf(trace);
+  const bool breaks_down = ending && IsBreakdown(*ending, /*of_program=*/false);
+  std::optional<Observation> shown;
+  for (Observation& seen :
+       trace.size() > kLongestTrace ? std::vector<Observation>() : Judge(plan, trace, judging)) {
+    const bool fails = judge.Fails(judge.Of(seen));
+    const bool is_named =
+        seen.clause == clause && (fails || seen.conformity == Conformity::kDeparts);
+    const bool is_end = breaks_down && seen.conformity == Conformity::kDeparts;
+    if (is_named || (!shown && (fails || is_end))) shown = std::move(seen);
+    if (is_named) break;
+  }
+  if (!shown) return {};
+  Failure failure = FailureOf(plan, trace, *shown, output);
+  if (breaks_down) failure.stack = CrashStackOf(target, plan);
+  return fmt::format("cmapsim: note: {}: {}\n{}", shown->clause, failure.headline,
+                     Trimmed(failure.Text("  "), "\n"));
+}
+
+// `after_trace` gets what is to be said once the trace is printed.
+ErrorOr<std::string> Replay(const ReplayOptions& options, std::string& after_trace) {
   if (!options.program.empty()) return ReplayProgram(options);
   const auto plan = ReadPlan(options.run.plan);
   if (!plan) return Error(plan.error());
@@ -137,17 +187,20 @@ ErrorOr<std::string> Replay(const ReplayOptions& options) {
   if (const auto ending = EndingOf(*trace); ending && ending->kind == EndingKind::kLimit) {
     Inform("cmapsim: note: " + options.run.plan + ": " + std::string(WhyLimit(ending->detail)));
   }
+  if (!options.debug.any()) after_trace = NoteOnFailure(options, **target, *plan, *trace);
   return *trace;
 }
 
 int Run(const ReplayOptions& options) {
   if (auto known = CheckExpectation(options.expect); !known) return FailWith(known.error());
-  const auto trace = Replay(options);
+  std::string failure;
+  const auto trace = Replay(options, failure);
   if (!trace) return FailWith(trace.error());
   const std::string digest = TraceDigest(*trace);
   if (auto written = WriteOutput({}, *trace + "digest " + digest + "\n"); !written) {
     return FailWith(written.error());
   }
+  if (!failure.empty()) Inform(failure);
   const auto ending = EndingOf(*trace);
   if (options.expect.empty() && ending && ending->kind == EndingKind::kLimit) {
     return FailWith(options.run.plan + ": the run is not complete: it ended as " +

@@ -11,19 +11,33 @@ inline namespace search {
 
 namespace {
 
+// Without debugging information, a name of Rust stays mangled. Its first word is its crate.
+bool IsOfRustsLibrary(std::string_view function) {
+  if (function.starts_with("_$LT$")) function.remove_prefix(sizeof "_$LT$" - 1);
+  constexpr std::string_view kCrates[] = {"std..", "core..", "alloc..",   "3std",
+                                          "4core", "5alloc", "7___rustc", "11panic_abort"};
+  if (function.starts_with("_R")) function.remove_prefix(function.find('_', 1) + 1);
+  return BeginsWithOneOf(function, kCrates);
+}
+
+}  // namespace
+
 // Static programs, templates, Rust and Go have their language's library in their own file.
 bool IsRuntimeFrame(const CallFrame& frame) {
   constexpr std::string_view kSources[] = {"/usr/include/", "/rustc/", "/usr/src/rustc"};
   constexpr std::string_view kFunctions[] = {
-      "__rust", "__libc", "std::", "core::", "runtime.", "syscall.", "rust_panic"};
+      "__rust",   "__libc",     "std::",   "core::",           "runtime.",
+      "syscall.", "rust_panic", "alloc::", "rust_begin_unwind"};
   constexpr std::string_view kWhole[] = {"abort", "raise", "gsignal", "pthread_kill", "exit"};
   // A reserved name counts only if the frame has no source file: users write such names too.
   constexpr std::string_view kReserved[] = {"__", "_start"};
   if (frame.source.empty() && BeginsWithOneOf(frame.function, kReserved)) return true;
-  return IsSystemLibrary(BaseNameOf(frame.module)) || BeginsWithOneOf(frame.source, kSources) ||
-         BeginsWithOneOf(frame.function, kFunctions) ||
+  return IsSystemLibrary(BaseNameOf(frame.module)) || IsOfRustsLibrary(frame.function) ||
+         BeginsWithOneOf(frame.source, kSources) || BeginsWithOneOf(frame.function, kFunctions) ||
          std::ranges::count(kWhole, frame.function) != 0;
 }
+
+namespace {
 
 std::string OffsetOf(const CallFrame& frame) {
   return fmt::format("{}+{:#x}", BaseNameOf(frame.module), frame.offset);
@@ -91,8 +105,11 @@ std::string CallStack::Function() const {
 
 std::string PlaceOf(const CallStack& stack) {
   const CallFrame* const own = stack.OwnFrame();
-  if (own == nullptr) return {};
-  return own->source.empty() ? TextOf(*own) : SourceOf(*own);
+  return own == nullptr ? "" : PlaceOf(*own);
+}
+
+std::string PlaceOf(const CallFrame& frame) {
+  return frame.source.empty() ? TextOf(frame) : SourceOf(frame);
 }
 
 std::vector<std::string> LinesOf(const CallStack& stack) {

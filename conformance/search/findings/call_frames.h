@@ -37,6 +37,9 @@ struct CallFrame {
   int line = 0;
 };
 
+// Tells whether the frame is of a language's library, and not of the code that uses it.
+[[nodiscard]] bool IsRuntimeFrame(const CallFrame& frame);
+
 struct CallStack {
   std::string program;            // its name
   std::vector<CallFrame> frames;  // from the innermost. An inlined function has one of its own
@@ -53,6 +56,7 @@ struct CallStack {
 // Formats the innermost frame of the program's own code: "print_key at client.c:19", "print_key
 // (client+0x11a9)" or "client+0x11a9". Empty: the stack has no such frame.
 [[nodiscard]] std::string PlaceOf(const CallStack& stack);
+[[nodiscard]] std::string PlaceOf(const CallFrame& frame);
 // A line for each of the innermost frames, and one for the advice.
 [[nodiscard]] std::vector<std::string> LinesOf(const CallStack& stack);
 

@@ -89,16 +89,17 @@ for mode in ONE ALL BLOCKING ONE_NONBLOCKING; do
   done
 done
 
-# --- A failure has the promise, the stack of a crash, the plan and a command that shows it again.
+# --- A failure has the call, the stack of a crash, the plan and a command that shows it again.
 plant '*(volatile int *)8 = 0'
 for target in simulated_socket live_shm; do
   RC_PARAMS='seed=5 max_success=1' suite 1 "$one:$target.dispatch/ONE/CS_ERR_LIBRARY" --library="$work/planted.so"
   prints 'seen at seed 5'
   [[ $out != *SKIPPED* ]] || continue
   out=${out##*RUN}
-  prints 'broken promise cmap_dispatch.'
+  prints 'cmap_dispatch(ONE) crashes with SIGSEGV'
+  prints 'breaks cmap_dispatch.'
   prints $'stack:\n  in cmap_dispatch at '
-  prints 'op: dispatch'
+  prints '> - {op: dispatch'
   eval "call 0 $(sed -n 's/^replay: cmapsim //p' <<<"$out")"
   prints '= crash SIGSEGV'
 done

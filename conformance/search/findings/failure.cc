@@ -1,0 +1,227 @@
+#include "conformance/search/findings/failure.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <span>
+
+#include "conformance/judge/history.h"
+#include "conformance/judge/observation_text.h"
+#include "conformance/search/lists.h"
+#include "conformance/spec/clause.h"
+#include "sim/plan/yaml/plan_yaml.h"
+
+namespace cmapsim {
+inline namespace search {
+namespace {
+
+constexpr size_t kLinesBefore = 12;  // of the plan, before the failing step
+constexpr size_t kLinesAfter = 3;
+constexpr size_t kLinesOfEachPart =
+    4;                                 // the first of the keys, the faults, the steps and the tasks
+constexpr size_t kCallbacksShown = 3;  // the last ones of a call
+constexpr size_t kOutputLines = 8;
+constexpr size_t kFramesShown = 8;
+constexpr size_t kBriefFramesShown = 3;
+
+// A value may have thousands of bytes.
+std::string WithShortWords(std::string_view line) {
+  constexpr size_t kEnds = 32;
+  std::string text;
+  for (const std::string_view word : SplitAt(line, ' ')) {
+    text += word.size() <= 3 * kEnds
+                ? fmt::format("{} ", word)
+                : fmt::format("{}[{} more]{} ", word.substr(0, kEnds), word.size() - 2 * kEnds,
+                              word.substr(word.size() - kEnds));
+  }
+  return text.erase(text.find_last_not_of(' ') + 1);
+}
+
+std::string FieldsOf(const TraceEvent& event) {
+  std::string text;
+  for (const TraceField& field : event.fields) {
+    if (!field.name.empty()) text += fmt::format(" {}={}", field.name, field.value);
+  }
+  return text;
+}
+
+// A callback's step can run several times. Without a step, the last call that had a fault is taken.
+const Operation* FailingCall(const History& history, const Observation& seen) {
+  const Operation* found = nullptr;
+  for (const Operation& call : history.operations) {
+    if (seen.step >= 0 ? call.step->id != seen.step : call.hits.faults.empty()) continue;
+    if (std::cmp_equal(call.index.number(), seen.operation)) return &call;
+    found = &call;
+  }
+  return found;
+}
+
+std::string EndingText(const History& history) {
+  return fmt::format("{} {}", EndingName(history.ending.value_or(EndingKind::kFinished)),
+                     history.ending_detail);
+}
+
+std::string HeadlineOf(const History& history, const Operation* call, const Observation& seen) {
+  if (seen.aspect == ObservationTopic::kLeftovers)
+    return "after the last cmap_finalize: " + seen.outcome;
+  if (call == nullptr) return seen.outcome;
+  const Step& step = *call->step;
+  std::string text = IsLibraryCall(step.op) ? FunctionOf(step.op) : std::string(OpName(step.op));
+  if (step.op == Op::kDispatch) text += "(" + DispatchModeName(step.mode) + ")";
+  if (call->returned == kNotReturned) {
+    return text + (history.ending == EndingKind::kCrash
+                       ? fmt::format(" crashes with {}", history.ending_detail)
+                   : history.ending == EndingKind::kExit
+                       ? " ends the process: " + EndingText(history)
+                       : " never returns: " + EndingText(history));
+  }
+  text += fmt::format(" returns {}", call->result);
+  if (step.op == Op::kDispatch) text += " after " + Count(call->callbacks, "callback");
+  const std::string outputs = FieldsOf(*call->outputs);
+  if (!outputs.empty()) text += " with" + outputs;
+  return seen.adds_to_outcome && !seen.outcome.starts_with(call->result)
+             ? text + ": " + seen.outcome
+             : text;
+}
+
+std::string ExpectedText(Observation seen) {
+  seen.suspects.clear();  // the headline has the fault
+  const Expectation* const recorded = CorosyncExpectations().Find(seen.clause, seen.situation);
+  if (seen.conformity == Conformity::kUndocumented && recorded != nullptr) {
+    seen.detail = fmt::format("expected {} as corosync, got {}",
+                              fmt::join(recorded->accept, ", or "), seen.outcome);
+  }
+  return Describe(seen);
+}
+
+// Returns what came of the call: a comment for its line, and one for each of its last callbacks.
+std::vector<std::string> ResultsOf(const History& history, const Operation& call) {
+  std::vector<std::string> lines = {call.returned == kNotReturned
+                                        ? EndingText(history)
+                                        : std::string(call.result) + FieldsOf(*call.outputs)};
+  if (call.ByOther() && call.Ok()) return {};
+  if (call.Took() > 0) lines[0] += ", after " + FormatDuration(call.Took());
+  for (const Hit& hit :
+       std::span(call.hits.faults).first(std::min<size_t>(call.hits.faults.size(), 2)))
+    lines[0] +=
+        fmt::format(", hit by {}", history.moments[static_cast<size_t>(hit.line)].event->word);
+  if (call.hits.Has(DispatchRow::kSignal)) lines[0] += ", interrupted by a signal";
+  if (std::cmp_greater(call.callbacks, kCallbacksShown))
+    lines[0] += ", " + Count(call.callbacks, "callback");
+  for (const Moment& moment : history.moments) {
+    if (moment.kind != Moment::Kind::kCallback || moment.operation != call.index) continue;
+    if (lines.size() > kCallbacksShown) lines.erase(lines.begin() + 1);
+    lines.push_back("callback" + FieldsOf(*moment.event) +
+                    (moment.step == nullptr ? " user_data=unknown" : ""));
+  }
+  return lines;
+}
+
+// Returns the plan's lines from its keys on, with one line for each step, also of callbacks and
+// tasks. The steps are written in the order of their ids.
+std::vector<std::string> LinesOfPlan(const Plan& plan) {
+  constexpr std::string_view kStep = "{op: ";
+  std::vector<std::string> lines;
+  for (const std::string& line : SplitLines(FormatPlan(plan))) {
+    if (lines.empty() && !line.ends_with(':')) continue;
+    for (size_t begin = 0, end = 0; begin < line.size(); begin = end) {
+      end = std::min(line.find(kStep, begin + sizeof "  - "), line.size());
+      const std::string_view before = std::string_view(line).substr(0, begin);
+      const auto depth = static_cast<size_t>(std::max<ptrdiff_t>(
+          0, std::ranges::count(before, '{') - std::ranges::count(before, '}')));
+      lines.push_back(std::string(begin == 0 ? 0 : 4 + 2 * depth, ' ') +
+                      line.substr(begin, end - begin));
+    }
+  }
+  return lines;
+}
+
+void AddSteps(const Plan& plan, const History& history, const Operation* failing,
+              const std::string& expected, Failure& failure) {
+  const std::vector<std::string> lines = LinesOfPlan(plan);
+  std::vector<size_t> line_of_step;
+  for (size_t i = 0; i < lines.size(); ++i) {
+    if (lines[i].find("{op: ") != std::string::npos) line_of_step.push_back(i);
+  }
+  std::vector<const Operation*> calls(lines.size());
+  for (const Operation& call : history.operations) {
+    const Operation*& shown = calls[line_of_step[static_cast<size_t>(call.step->id)]];
+    if (shown == nullptr || shown != failing) shown = &call;
+  }
+  const size_t marked =
+      failing == nullptr ? lines.size() - 1 : line_of_step[static_cast<size_t>(failing->step->id)];
+  for (size_t i = 0, part = 0, left_out = 0; i < lines.size(); ++i) {
+    if (!lines[i].starts_with(' ')) part = i;
+    if (i > part + kLinesOfEachPart && (i + kLinesBefore < marked || i > marked + kLinesAfter)) {
+      if (left_out++ == 0) failure.steps.emplace_back();
+      failure.steps.back() = "  # " + Count(left_out, "more line");
+      continue;
+    }
+    left_out = 0;
+    const std::vector<std::string> results =
+        calls[i] ? ResultsOf(history, *calls[i]) : std::vector<std::string>();
+    failure.steps.push_back(
+        WithShortWords(lines[i] + (results.empty() ? "" : "  # " + results[0])));
+    if (i == marked) {
+      failure.marked = failure.steps.size() - 1;
+      if (failing != nullptr) failure.steps.back()[0] = '>';
+      failure.steps.push_back("  ^ " + WithShortWords(expected));
+    }
+    for (size_t k = 1; k < results.size(); ++k)
+      failure.steps.push_back("      # " + WithShortWords(results[k]));
+  }
+}
+
+// Rust prints its frames behind the message of a panic, and would push that out.
+std::vector<std::string> LastLines(std::string_view output) {
+  std::vector<std::string> lines;
+  bool is_backtrace = false;
+  for (const std::string& line : SplitLines(output)) {
+    is_backtrace = line == "stack backtrace:" || (is_backtrace && line.starts_with(' '));
+    if (is_backtrace || line.empty()) continue;
+    if (lines.size() == kOutputLines) lines.erase(lines.begin());
+    constexpr size_t kLongest = 400;
+    std::string& kept = lines.emplace_back(line.substr(0, kLongest));
+    std::ranges::replace_if(
+        kept, [](char c) { return c >= 0 && c < ' ' && c != '\t'; }, '?');
+  }
+  return lines;
+}
+
+}  // namespace
+
+std::string Failure::Text(std::string_view indent, bool is_brief) const {
+  std::string text;
+  const auto add = [&](std::string_view title, std::span<const std::string> lines, size_t most) {
+    if (!title.empty() && !lines.empty()) text += fmt::format("{}{}\n", indent, title);
+    for (const std::string& line : lines.first(std::min(lines.size(), most)))
+      text += fmt::format("{}{}{}\n", indent, title.empty() ? "" : "  ", line);
+  };
+  if (!is_brief && !promise.empty()) text += fmt::format("{}clause: {}\n", indent, promise);
+  add("", std::span(steps).subspan(is_brief ? marked : 0), is_brief ? 2 : SIZE_MAX);
+  add("last output:", output, SIZE_MAX);
+  add("stack:", stack, is_brief ? kBriefFramesShown : kFramesShown);
+  return text;
+}
+
+Failure FailureOf(const Plan& plan, std::string_view trace, const Observation& seen,
+                  std::string_view output) {
+  const auto events = ParseTrace(trace).value_or(std::vector<TraceEvent>());
+  const History history = ReadHistory(PlanSteps(plan), plan.faults, events);
+  const Operation* const call = FailingCall(history, seen);
+  Failure failure = {WithShortWords(HeadlineOf(history, call, seen))};
+  if (!seen.suspects.empty()) failure.headline += ", after " + seen.suspects[0].fault.Sentence();
+  const Clause* const clause = ClauseRegister::Get().Find(seen.clause);
+  const bool returns = call == nullptr || call->returned != kNotReturned;
+  // That a function succeeds, or does not crash, need not be said.
+  if (clause != nullptr && !seen.clause.ends_with(".returns") &&
+      history.ending != EndingKind::kCrash)
+    failure.promise = clause->text;
+  AddSteps(plan, history, call,
+           ExpectedText(seen) + (returns ? "" : "; expected the call to return"), failure);
+  failure.output = LastLines(output);
+  return failure;
+}
+
+}  // namespace search
+}  // namespace cmapsim
