@@ -104,7 +104,21 @@ std::vector<std::string> CrashStackOf(Target& target, const Plan& plan) {
   const bool crashes = Crashes(target, plan);
   const std::vector<std::string> report = SanitizerReportIn(worker->LogTail(SIZE_MAX));
   worker->UseDebugger(nullptr);
-  return !crashes || !report.empty() ? report : watch.Lines();
+  return !crashes || !report.empty() ? report : LinesOf(watch.OwnStack());
+}
+
+std::string CallThatNeedsWorld(WorkerTarget& target, const Plan& plan) {
+  CrashWatch watch(/*in_world=*/false);
+  target.UseDebugger(&watch);
+  static_cast<void>(target.WorkerTarget::Run(plan, TraceLevel::kApi));
+  target.UseDebugger(nullptr);
+  const CallStack stack = watch.OwnStack();
+  const auto caller = std::ranges::find_if_not(stack.frames, &IsRuntimeFrame);
+  if (caller == stack.frames.end()) return {};
+  // A raw system call comes through a signal handler of the worker.
+  const bool is_function =
+      !watch.interposed().empty() && !watch.interposed().starts_with("cmapsim");
+  return (is_function ? watch.interposed() + ", " : "") + "called by " + PlaceOf(*caller);
 }
 
 }  // namespace debug

@@ -288,6 +288,7 @@ ErrorOr<void> WorkerProcess::SendRequest() {
 
 ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level, uint32_t repeat) {
   unprepared_.clear();
+  called_imports_.clear();
   if (pid_ > 0 && WasStartedByAnotherThread()) KillAndReap();
   static_cast<void>(AwaitCleanUp());
   if (WasInterrupted()) return Error(std::string(kInterrupted));
@@ -319,7 +320,10 @@ ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level,
     return TraceText();
   }
   is_cleaning_up_ = !options_.is_simulated;
-  if (message->starts_with('D')) return TraceText();
+  if (message->starts_with('D')) {
+    called_imports_ = message->substr(1);
+    return TraceText();
+  }
   if (message->starts_with('P')) unprepared_ = message->substr(1);
   return Refusal(*message);
 }

@@ -94,6 +94,10 @@ class WorkerProcess {
   [[nodiscard]] const std::string& information() const { return information_; }
   // The last lines that the target printed.
   [[nodiscard]] std::string LogTail(size_t lines) const;
+  // As Target::Output.
+  [[nodiscard]] std::string Output() const { return LogFrom(log_before_run_); }
+  // The imports of --watch-import that this worker has first called in the last Run, between spaces.
+  [[nodiscard]] const std::string& called_imports() const { return called_imports_; }
 
  private:
   explicit WorkerProcess(WorkerOptions options) : options_(std::move(options)) {}
@@ -131,6 +135,8 @@ class WorkerProcess {
   std::string information_;
   std::string request_;
   std::string unprepared_;
+  std::string called_imports_;
+  off_t log_before_run_ = 0;  // its size
 };
 
 }  // namespace targets

@@ -63,6 +63,7 @@ class WorkerTarget : public Target {
  protected:
   WorkerTarget(TargetInfo info, std::unique_ptr<WorkerProcess> worker)
       : info_(std::move(info)), worker_(std::move(worker)) {}
+  [[nodiscard]] const std::string& called_imports() const { return worker_->called_imports(); }
   // Returns the options of a worker for this library.
   [[nodiscard]] static WorkerOptions OptionsFor(const std::string& executable,
                                                 const std::string& library,

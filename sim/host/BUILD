@@ -49,6 +49,7 @@ cc_library(
             "**/*_test.cc",
             "calls/allocation.cc",
             "calls/copies.cc",
+            "process/called_imports.cc",
             "process/imports_test_library.cc",
             "process/worker.cc",
         ],
@@ -82,7 +83,10 @@ cc_library(
 # One process for each target. It must link neither libcmap nor libqb.
 cc_binary(
     name = "worker",
-    srcs = ["process/worker.cc"],
+    srcs = [
+        "process/called_imports.cc",
+        "process/worker.cc",
+    ],
     # For plans that need a world.
     data = ["//sim/preload:guest_worker"],
     linkopts = ["-rdynamic"],

@@ -54,6 +54,7 @@ TESTS = {
         "//fixtures/wrong:dec_does_nothing.so",
         "//fixtures/wrong:right.so",
     ],
+    "failures_test": [],
     "gdb_test": [
         "//fixtures/clusters/daemon:defects.so",
         "//fixtures/programs:debugged",
@@ -192,6 +193,7 @@ TESTS = {
 
 # The sizes of those that the quick suite leaves out.
 SIZES = {
+    "failures_test": "enormous",
     "long_input_test": "large",
     "printed_commands_test": "large",
     "program_costs_test": "large",

@@ -59,7 +59,7 @@ TEST(InWorlds, TheTargetTellsOnceWhatTheVirtualHostLacks) {
   const auto target = OpenForTest(Transport::kShm, kEventLoop);
   ASSERT_NE(target, nullptr);
   std::string told;
-  target->OnNeedOfWorld([&told](std::string_view lacking) { told += lacking; });
+  target->OnNeedOfWorld([&told](std::string_view lacking, const Plan&) { told += lacking; });
   for (const std::string op : {"inc", "dec", "dec"}) {
     EXPECT_HAS(TraceOf(*target, PlanOf("steps: [{op: fork}]")), "= finished");
     EXPECT_HAS(TraceOf(*target, PlanOf(kBegin + ("- {op: " + op) + ", key: test.a}\n")),
@@ -73,7 +73,7 @@ TEST(InWorlds, ARawSystemCallNeedsOneIfItConcernsTheVirtualHost) {
   const auto target = OpenForTest(Transport::kShm, "conformance/targets/raw_call_library.so");
   ASSERT_NE(target, nullptr);
   std::string told;
-  target->OnNeedOfWorld([&told](std::string_view lacking) { told += lacking; });
+  target->OnNeedOfWorld([&told](std::string_view lacking, const Plan&) { told += lacking; });
   const std::string begin(kBegin);
   EXPECT_HAS(TraceOf(*target, PlanOf(begin + "- {op: inc, key: test.a}\n")), "< 2 CS_OK");
   EXPECT_EQ(told, "");

@@ -7,6 +7,7 @@
 
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/files.h"
+#include "sim/core/text.h"
 #include "sim/host/process/imports.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/trace/line.h"
@@ -38,14 +39,6 @@ std::vector<std::string> OwnFiles(const std::vector<std::string>& files,
   return own;
 }
 
-std::vector<std::string> CallsWithoutRow(const std::vector<std::string>& files) {
-  const auto missing = UnknownImports(files);
-  if (!missing) return {"imports that cannot be read: " + missing.error()};
-  std::vector<std::string> calls;
-  for (const UnknownImport& one : *missing) calls.push_back(one.symbol + " of " + one.file);
-  return calls;
-}
-
 // The runtimes of Go and of rustix read the clock without the C library, and without a system call.
 bool NamesClockOfVdso(const std::string& file) {
   return ReadWhole(file).value_or("").find("__vdso_clock_gettime") != std::string::npos;
@@ -54,12 +47,22 @@ bool NamesClockOfVdso(const std::string& file) {
 }  // namespace
 
 ErrorOr<std::unique_ptr<SimulatedTarget>> SimulatedTarget::Open(const TargetSpec& spec) {
-  auto worker = WorkerProcess::Start(OptionsFor(spec.worker, spec.library, spec.libqb_directory));
+  WorkerOptions options = OptionsFor(spec.worker, spec.library, spec.libqb_directory);
+  auto worker = WorkerProcess::Start(options);
   if (!worker) return Error(worker.error());
   const std::string& said = (*worker)->information();
   TargetInfo info = InfoOf(spec, "simulated", said);
   const std::vector<std::string> files = OwnFiles(ListOf(LineOf(said, "files")), info.library);
-  info.calls_without_row = CallsWithoutRow(files);
+  const auto unknown = UnknownImports(files);
+  if (!unknown) info.calls_without_row = {"imports that cannot be read: " + unknown.error()};
+  if (unknown && !unknown->empty()) {
+    for (const UnknownImport& one : *unknown) {
+      info.calls_without_row.push_back(one.symbol + " of " + one.file);
+      options.arguments.push_back("--watch-import=" + one.symbol);
+    }
+    worker = WorkerProcess::Start(std::move(options));
+    if (!worker) return Error(worker.error());
+  }
   std::unique_ptr<SimulatedTarget> target(
       new SimulatedTarget(std::move(info), std::move(*worker), spec.worker));
   target->reads_vdso_ = std::ranges::any_of(files, &NamesClockOfVdso);
@@ -70,7 +73,13 @@ ErrorOr<std::unique_ptr<SimulatedTarget>> SimulatedTarget::Open(const TargetSpec
 
 ErrorOr<std::string_view> SimulatedTarget::Run(const Plan& plan, TraceLevel level) {
   if (reads_vdso_) return RunInWorld(plan, level, "the clock of the vDSO", /*is_bypass=*/true);
+  ran_in_world_ = false;
   auto trace = WorkerTarget::Run(plan, level);
+  for (const std::string& name : SplitWords(called_imports())) {
+    for (const std::string& call : info().calls_without_row) {
+      if (call.starts_with(name + " ")) told_of_call_(call);
+    }
+  }
   const auto ending = trace ? EndingOf(*trace) : std::nullopt;
   if (!ending || ending->kind != EndingKind::kLimit || ending->detail != "world") return trace;
   // The case may have ended inside the runtime, whose locks no worker restores.
@@ -81,7 +90,7 @@ ErrorOr<std::string_view> SimulatedTarget::Run(const Plan& plan, TraceLevel leve
 
 ErrorOr<std::string_view> SimulatedTarget::RunInWorld(const Plan& plan, TraceLevel level,
                                                       const std::string& lacking, bool is_bypass) {
-  if (told_ && !lacking.empty()) std::exchange(told_, nullptr)(lacking);
+  if (told_ && !lacking.empty()) std::exchange(told_, nullptr)(lacking, plan);
   if (in_worlds_ == nullptr) {
     const std::filesystem::path root = RootOfFile(executable_, kSimulatedWorker);
     auto worker = WorkerProcess::Start(
@@ -96,6 +105,7 @@ ErrorOr<std::string_view> SimulatedTarget::RunInWorld(const Plan& plan, TraceLev
                    "; check it with --service=corosync --real-time");
     }
   }
+  ran_in_world_ = true;
   return in_worlds_->WorkerTarget::Run(plan, level);
 }
 

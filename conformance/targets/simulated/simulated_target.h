@@ -28,9 +28,19 @@ class SimulatedTarget : public WorkerTarget {
   [[nodiscard]] std::string LogTail(size_t lines) const override {
     return WorkerTarget::LogTail(lines) + (in_worlds_ != nullptr ? in_worlds_->LogTail(lines) : "");
   }
+  [[nodiscard]] std::string Output() const override {
+    return ran_in_world_ ? in_worlds_->Output() : WorkerTarget::Output();
+  }
   [[nodiscard]] bool has_needed_world() const { return in_worlds_ != nullptr; }
-  // `told` gets what the virtual host lacks, such as "socketpair", when the library first needs it.
-  void OnNeedOfWorld(std::function<void(std::string_view)> told) { told_ = std::move(told); }
+  // `told` gets what the virtual host lacks, such as "socketpair", and the plan, when the library first
+  // needs a world.
+  void OnNeedOfWorld(std::function<void(std::string_view, const Plan&)> told) {
+    told_ = std::move(told);
+  }
+  // `told` gets each of TargetInfo::calls_without_row that a run has made, at least once.
+  void OnCallWithoutRow(std::function<void(const std::string&)> told) {
+    told_of_call_ = std::move(told);
+  }
 
  private:
   SimulatedTarget(TargetInfo info, std::unique_ptr<WorkerProcess> worker, std::string executable)
@@ -46,7 +56,9 @@ class SimulatedTarget : public WorkerTarget {
   bool reads_vdso_ = false;
   bool is_sanitized_ = false;
   bool has_tried_worlds_ = false;
-  std::function<void(std::string_view)> told_;
+  bool ran_in_world_ = false;  // the last plan
+  std::function<void(std::string_view, const Plan&)> told_;
+  std::function<void(const std::string&)> told_of_call_ = [](const std::string&) {};
   std::unique_ptr<SimulatedTarget> in_worlds_;  // null until a plan needs it
 };
 

@@ -15,13 +15,18 @@ namespace {
 
 int g_frames_fd = -1;
 
-_Unwind_Reason_Code WriteCrashFrame(_Unwind_Context* frame, void* count) {
-  constexpr int kMostFrames = 48;
-  int& written = *static_cast<int*>(count);
+struct FrameWalk {
+  bool is_in_handler = false;
+  int written = 0;
+};
+
+_Unwind_Reason_Code WriteCrashFrame(_Unwind_Context* frame, void* walk) {
+  constexpr int kMostFrames = 96;  // a panic of Rust has dozens before the library's own
+  auto& [is_in_handler, written] = *static_cast<FrameWalk*>(walk);
   int is_interrupted = 0;
   const auto* const next = reinterpret_cast<const char*>(_Unwind_GetIPInfo(frame, &is_interrupted));
   // The frames of this handler come before the interrupted one.
-  if (written == 0 && is_interrupted == 0) return _URC_NO_REASON;
+  if (is_in_handler && written == 0 && is_interrupted == 0) return _URC_NO_REASON;
   const char* const instruction = is_interrupted != 0 || next == nullptr ? next : next - 1;
   if (Dl_info file = {}; dladdr(instruction, &file) != 0) {
     dprintf(g_frames_fd, "0x%tx %s\n", instruction - static_cast<const char*>(file.dli_fbase),
@@ -34,13 +39,18 @@ void OnFatalSignal(int signal, siginfo_t* info, void* /*context*/) {
   const HarnessScope harness;
   if (signal == SIGSEGV && info->si_code == SEGV_ACCERR && g_target_memory->OnWrite(info->si_addr))
     return;
-  int written = 0;
-  _Unwind_Backtrace(&WriteCrashFrame, &written);
+  FrameWalk walk = {.is_in_handler = true};
+  _Unwind_Backtrace(&WriteCrashFrame, &walk);
   Real().signal(signal, SIG_DFL);
   Real().raise(signal);
 }
 
 }  // namespace
+
+void WriteFramesIfAsked() {
+  const HarnessScope harness;
+  if (FrameWalk walk; g_frames_fd >= 0) _Unwind_Backtrace(&WriteCrashFrame, &walk);
+}
 
 void WriteFramesAtCrash(int fd) {
   g_frames_fd = fd;

@@ -69,10 +69,8 @@ constexpr std::string_view kHarmless[] = {
     // Environment and program name. The worker's environment is empty.
     "getenv secure_getenv __environ environ program_invocation_name program_invocation_short_name "
     "__progname __progname_full",
-    // Added by C++. Its new and delete use malloc and free, which are interposed.
-    "__cxa_pure_virtual __gxx_personality_v0 _Unwind_Resume _Znwm _Znam _ZdlPv _ZdaPv _ZdlPvm "
-    "_ZdaPvm "
-    "_ZTVN10__cxxabiv117__class_type_infoE _ZTVN10__cxxabiv120__si_class_type_infoE",
+    // These only read a name on the machine.
+    "getcwd getauxval gnu_get_libc_version",
     // The identity of a thread.
     "pthread_self pthread_equal",
     // These are of use only after another call, which has already moved the case to a world.
@@ -84,6 +82,12 @@ constexpr std::string_view kHarmless[] = {
     "dlsym dlerror dladdr dl_iterate_phdr",
 };
 // NOLINTEND(bugprone-suspicious-missing-comma)
+
+// How the names of sanitizers, of the unwinder and of C++ begin. These runtimes reach the host
+// through the C library, whose functions are interposed for them too.
+constexpr std::string_view kOfRuntimes[] = {"__asan_",  "__ubsan_",       "__sanitizer_",
+                                            "_Unwind_", "__cxa_",         "__gxx_",
+                                            "__gcc_",   "__dynamic_cast", "_Z"};
 
 // A section, and the strings that it refers to. libelf finds no entry in one that is not there.
 struct ElfTable {
@@ -196,11 +200,9 @@ ImportClass ClassifyImport(std::string_view symbol) {
     }
     return all;
   }();
-  for (const std::string_view of_sanitizer : {"__asan_", "__ubsan_", "__sanitizer_"}) {
-    if (symbol.starts_with(of_sanitizer)) return ImportClass::kHarmless;
-  }
   const auto at = classes.find(symbol);
-  return at == classes.end() ? ImportClass::kUnknown : at->second;
+  if (at != classes.end()) return at->second;
+  return BeginsWithOneOf(symbol, kOfRuntimes) ? ImportClass::kHarmless : ImportClass::kUnknown;
 }
 
 tl::expected<std::vector<UnknownImport>, std::string> UnknownImports(

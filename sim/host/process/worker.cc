@@ -12,15 +12,18 @@
 #include <cstdio>
 #include <cstring>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "sim/core/text.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/injection/forked_children.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/memory/stack_memory.h"
 #include "sim/host/memory/target_memory.h"
+#include "sim/host/process/called_imports.h"
 #include "sim/host/process/crash_frames.h"
 #include "sim/plan/client/build_library.h"
 #include "sim/plan/client/client_task.h"
@@ -69,11 +72,11 @@ class Worker {
         command_(command),
         shared_(reinterpret_cast<SharedState*>(mapping)),
         trace_(shared_, mapping + kTraceTextOffset, kTraceTextCapacity),
-        host_(trace_, shared_),
+        host_(trace_, shared_, ClientCode::kLibrary, {.lacks = [](auto) { WriteFramesIfAsked(); }}),
         task_(api_, host_, trace_) {}
 
   // Returns an empty text, or why the library cannot be used.
-  std::string Load(const std::string& library) {
+  std::string Load(const std::string& library, const std::vector<std::string>& watched_imports) {
     std::vector<std::string> before = LoadedFiles();
     const auto starts_threads = LoadCmapApi(library, api_);
     if (!starts_threads) return starts_threads.error();
@@ -83,6 +86,7 @@ class Worker {
           !IsSanitizerRuntime(file))
         own_files_.push_back(file);
     }
+    WatchImports(own_files_, watched_imports);
     memory_.Watch(own_files_);
     return {};
   }
@@ -104,7 +108,7 @@ class Worker {
       constexpr std::string_view kUndecoded =
           "Ethe plan could not be decoded: command and worker are of different builds";
       if (plan) RunPlan(*plan, request);
-      if (!command_.Send(plan ? "D" : kUndecoded)) return;
+      if (!command_.Send(plan ? "D" + NewlyCalledImports() : std::string(kUndecoded))) return;
     }
   }
 
@@ -173,7 +177,11 @@ int Main(int argc, char** argv, StackMemory& stack) {
   DetachForkedChildren({{mapping, kTraceFileSize}}, kWorkerControlFd);
   RestoreSettings();
   const auto worker = std::make_unique<Worker>(command, static_cast<char*>(mapping), stack);
-  const std::string problem = worker->Load(library);
+  std::vector<std::string> watched_imports;
+  for (std::string_view argument : std::span(argv, argv + argc)) {
+    if (TakeTo(argument, "=") == "--watch-import") watched_imports.emplace_back(argument);
+  }
+  const std::string problem = worker->Load(library, watched_imports);
   if (!problem.empty()) {
     static_cast<void>(command.Send("E" + problem));
     return 2;

@@ -9,6 +9,7 @@
 #include <mutex>
 #include <utility>
 
+#include "conformance/debug/crash_stack.h"
 #include "conformance/report/terminal/paths.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/lists.h"
@@ -54,25 +55,27 @@ ErrorOr<bool> DaemonMayLag(const TargetSpec& spec) {
   return known[daemon] = (*target)->SendsEventsLate();
 }
 
-void NoteWorldsOnce(std::string_view lacking) {
+// A target of its own looks for the caller, because the first one may be in a debugger.
+void NoteWorldsOnce(const TargetSpec& spec, std::string_view lacking, const Plan& plan) {
   static std::once_flag said;
   std::call_once(said, [&] {
+    const auto target = SimulatedTarget::Open(spec);
+    const std::string caller = target ? CallThatNeedsWorld(**target, plan) : "";
     Inform("cmapsim: note: the library needs what the virtual host lacks: " + std::string(lacking) +
+           (caller.empty() ? "" : " (" + caller + ")") +
            "; such cases run in worlds, which take about 30 times as long");
   });
 }
 
-// Warns only once in a process, even if it opens several targets.
-void WarnOnce(const std::vector<std::string>& calls_without_row) {
-  static std::once_flag said;
-  if (calls_without_row.empty()) return;
-  std::call_once(said, [&] {
-    for (const std::string& call : calls_without_row) {
-      Inform("cmapsim: warning: " + call +
-             " is not in the table of interposed calls: its calls reach the real host, no fault "
-             "can be injected into them, and runs may differ");
-    }
-  });
+// Warns of each call only once in a process, even if it opens several targets.
+void WarnOnce(const std::string& call_without_row) {
+  static std::mutex mutex;
+  static std::vector<std::string> said;
+  const std::lock_guard lock(mutex);
+  if (!AddIfNew(call_without_row, said)) return;
+  Inform("cmapsim: warning: " + call_without_row +
+         " is not in the table of interposed calls: its calls reach the real host, no fault can be "
+         "injected into them, and runs may differ");
 }
 
 ErrorOr<void> CheckProgram(const std::string& path) {
@@ -284,10 +287,11 @@ OpenedTarget TestSetup::OpenSimulated(Transport transport) const {
   }
   auto worker = FindWorker(kSimulatedWorker);
   if (!worker) return Error(std::move(worker.error()));
-  auto target = SimulatedTarget::Open(SpecOf(*this, *worker, transport));
+  const TargetSpec spec = SpecOf(*this, *worker, transport);
+  auto target = SimulatedTarget::Open(spec);
   if (target) {
-    WarnOnce((*target)->info().calls_without_row);
-    (*target)->OnNeedOfWorld(&NoteWorldsOnce);
+    (*target)->OnCallWithoutRow(&WarnOnce);
+    (*target)->OnNeedOfWorld(std::bind_front(&NoteWorldsOnce, spec));
   }
   return target;
 }

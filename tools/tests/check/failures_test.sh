@@ -1,0 +1,126 @@
+#!/usr/bin/env bash
+# What the author of a library is told: failures and their causes, new expectations, and notes. Each
+# library is corosync's, with a few lines of C around some functions.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+library=--library=$work/planted.so
+check=(check --service=sim --transport=shm --shrink-seconds=1 --findings="$work/findings" "$library")
+adjusting=("${check[@]}" --cases=100 --clause='cmap_dec.*:cmap_inc.*')
+
+# build: compiles standard input, in which GENUINE(f) is corosync's function.
+build() {
+  {
+    printf '#include <%s.h>\n' assert corosync/cmap dlfcn fcntl pthread stdlib string sys/stat unistd
+    echo '#define GENUINE(f) ((__typeof__(f) *)dlsym(RTLD_NEXT, #f))'
+    cat
+  } >"$work/planted.c"
+  gcc -g -w -D_GNU_SOURCE -shared -fPIC -o "$work/planted.so" "$work/planted.c" -Wl,--no-as-needed -lcmap
+}
+# plant CODE: cmap_inc and cmap_dec run this code after their work.
+plant() {
+  build <<END
+static __thread volatile int calls;
+static cs_error_t adjusted(cs_error_t result, int step) { $1; return result; }
+cs_error_t cmap_inc(cmap_handle_t h, const char *key) { return adjusted(GENUINE(cmap_inc)(h, key), 1); }
+cs_error_t cmap_dec(cmap_handle_t h, const char *key) { return adjusted(GENUINE(cmap_dec)(h, key), -1); }
+END
+}
+causes() { jq -r '.[0].causes[] | .fault // .clause' "$work/result.json" | sort | paste -sd '|'; }
+
+# --- A failure has the call, the marked step, the output and the library's frames, also in a replay.
+plant 'assert(step > 0 && "never negative")'
+call 1 "${adjusting[@]}" --update-expectations="$work/all.yaml"
+says 'so it hides every crash that breaks cmap_dec.returns'
+for again in '' "$(sed -n 's/^replay: cmapsim //p' <<<"$err" | head -n 1)"; do
+  [[ -z $again ]] || eval "call 0 $again"
+  says ': cmap_dec crashes with SIGABRT'
+  says '> - {op: dec, '
+  says '"never negative"'"' failed"
+  says 'in adjusted at planted.c:'
+  [[ $err != *'in raise'* ]] || fail "$last" 'shows the frames of the C library' "$err"
+done
+call 0 "${adjusting[@]}" --expectations="$work/all.yaml"
+says 'so it hides every crash that breaks cmap_dec.returns'
+
+# The step is shown however long the plan is, and also within a callback.
+write_plan "steps: [{op: initialize}, $(printf '{op: inc, key: test.a}, %.0s' {1..200})
+  {op: track_add, key: test.b, track: [add], on_callback: [{nth: 1, steps: [{op: dec, key: test.b}]}]},
+  {op: set, key: test.b, value: 'uint8:1'}, {op: dispatch, mode: ONE}]"
+call 0 replay "$library" "$work/plan.yaml"
+[[ $err == *' more lines'*'>  '*'{op: dec, '*'# crash SIGABRT'* ]] || fail "$last" 'no marked step' "$err"
+
+# --- One fault is one cause and one entry, whatever the function. The entry excuses nothing else.
+without_memory='void *volatile block = malloc(8); if (!block) abort(); free(block)'
+plant "$without_memory"
+call 1 "${adjusting[@]}" --json="$work/result.json" --update-expectations="$work/new.yaml"
+[[ $(causes) == 'a failed allocation: crash in the call' ]] || fail "$last" "$(causes)"
+[[ $(grep -c '^added' <<<"$err") == 1 && $err != *warning* ]] || fail "$last" 'not one entry' "$err"
+says 'calls: [malloc]; errnos: [ENOMEM]; in: [cmap_dec, cmap_inc]'
+call 0 "${adjusting[@]}" --expectations="$work/new.yaml"
+plant "$without_memory; if (step < 0 && result == CS_ERR_NOT_EXIST) *(volatile int *)8 = 0"
+call 1 "${adjusting[@]}" --expectations="$work/new.yaml"
+call 1 "${adjusting[@]}" --json="$work/result.json"
+[[ $(causes) == 'a failed allocation: crash in the call|cmap_dec.returns' ]] || fail "$last" "$(causes)"
+says 'cmap_dec crashes with SIGSEGV'
+
+# So it is with faults that are no failed calls.
+plant 'if (result == CS_ERR_TRY_AGAIN) abort()'
+call 1 "${adjusting[@]}" --update-expectations="$work/busy.yaml"
+says 'situation: fault.error_reply'
+call 0 "${adjusting[@]}" --expectations="$work/busy.yaml"
+plant 'if (result == CS_ERR_TRY_AGAIN || result == CS_ERR_NOT_EXIST) abort()'
+call 1 "${adjusting[@]}" --expectations="$work/busy.yaml"
+
+# --- statx and lseek need no world, and only an import that is called gets a warning.
+write_plan 'steps: [{op: initialize}, {op: inc, key: test.a}, {op: finalize}]'
+build <<'END'
+#include <dirent.h>
+#include <stdio.h>
+cs_error_t cmap_inc(cmap_handle_t h, const char *key) {
+  char path[600] = "/dev/shm";
+  for (int depth = 0; depth < 2; ++depth) {
+    DIR *directory = opendir(path);
+    struct dirent *entry;
+    do entry = readdir(directory); while (entry->d_name[0] == '.');
+    strcat(strcat(path, "/"), entry->d_name);
+    closedir(directory);
+  }
+  struct statx by_path, by_descriptor;
+  struct stat status;
+  int fd = open(path, O_RDWR), ends[2];
+  assert(fstat(fd, &status) == 0 && status.st_size > 0);
+  assert(statx(AT_FDCWD, path, 0, STATX_ALL, &by_path) == 0 && by_path.stx_size == status.st_size);
+  assert(statx(fd, "", AT_EMPTY_PATH, STATX_ALL, &by_descriptor) == 0);
+  assert(by_descriptor.stx_size == status.st_size && S_ISREG(by_descriptor.stx_mode));
+  assert(statx(AT_FDCWD, "/dev/shm/none", 0, STATX_ALL, &by_path) == -1);
+  assert(lseek(fd, -8, SEEK_END) == status.st_size - 8 && lseek(fd, 3, SEEK_CUR) == status.st_size - 5);
+  assert(lseek(fd, -1, SEEK_SET) == -1 && pipe(ends) == 0 && lseek(ends[0], 0, SEEK_CUR) == -1);
+  if (h == 0) getloadavg(NULL, 0);
+  return getpgrp() > 0 ? GENUINE(cmap_inc)(h, key) : CS_ERR_LIBRARY;
+}
+END
+call 0 replay --expect=finished "$library" "$work/plan.yaml"
+[[ $err == 'cmapsim: warning: getpgrp of '* && $err != *$'\n'* ]] || fail "$last" "$err"
+plant 'close(dup(1))'
+call 0 replay --expect=finished "$library" "$work/plan.yaml"
+says 'lacks: dup (dup, called by adjusted at planted.c:'
+
+# --- Right libraries: one with a thread, and one with a thread-local variable.
+build <<'END'
+static void *nothing(void *unused) { return unused; }
+cs_error_t cmap_initialize_map(cmap_handle_t *handle, cmap_map_t map) {
+  pthread_t thread;
+  if (pthread_create(&thread, NULL, nothing, NULL) == 0) pthread_join(thread, NULL);
+  return GENUINE(cmap_initialize_map)(handle, map);
+}
+END
+call 0 "${check[@]}" --cases=1 --clause=undocumented.recorded_runs
+plant '++calls'
+write_plan 'faults: [{fault: host.malloc.errno, errno: ENOMEM, from: 7}]
+steps: [{op: initialize}, {op: inc, key: test.a}]'
+if "$cmapsim" replay --service=corosync "$work/plan.yaml" >/dev/null 2>&1; then
+  call 0 replay --service=corosync --expect=finished "$library" "$work/plan.yaml"
+fi
+finish
