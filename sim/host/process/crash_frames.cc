@@ -6,6 +6,7 @@
 #include <csignal>
 #include <cstdio>
 
+#include "sim/host/calls/real_calls.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/memory/target_memory.h"
 
