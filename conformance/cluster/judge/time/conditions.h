@@ -22,8 +22,8 @@ inline namespace cluster {
 
 class Conditions {
  public:
-  // When one direction of a link became flawless, and when it then began to drop everything. A link that is
-  // only degraded has neither time.
+  // When one direction of a link became flawless, and when it then began to drop everything. A link
+  // that is only degraded has neither time.
   struct LinkTimes {
     std::optional<Nanos> whole_since = {};
     std::optional<Nanos> silent_since = {};

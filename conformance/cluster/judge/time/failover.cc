@@ -95,7 +95,10 @@ Failover FailoverAfter(const LinkCut& cut, const ClusterPlan& plan, const Condit
       timeout = std::max(timeout, *own);
     }
   }
-  const Nanos given_up = timeout + kHeartbeat + 4 * conditions.turn();
+  // knet adds twice a link's average latency to its timeout. That average remembers old delays for
+  // thousands of pings, but takes in none above the timeout.
+  const Nanos of_latency = cut.had_delays ? 2 * timeout : 4 * conditions.turn();
+  const Nanos given_up = timeout + of_latency + kHeartbeat;
   if (timeout == 0 || timeout >= conditions.token() || given_up >= conditions.earliest_notice())
     return Failover::kNotPromised;
   // The last token that is sent again in time leaves at over two thirds of the token's timeout.

@@ -1,6 +1,6 @@
 // What knet's redundant links promise when some of them are cut in a stable cluster.
 //
-//   FailoverAfter({.cut_at = now, .steady_since = 0, .longest_token = token}, plan, conditions, cluster)
+//   FailoverAfter({.at = now, .longest_token = token}, plan, conditions, cluster)
 #pragma once
 
 #include <cstdint>
@@ -21,6 +21,7 @@ struct LinkCut {
   Nanos at = 0;             // the links that are silent from this time on belong to the cut
   Nanos steady_since = 0;   // since then no daemon has started, stood still or reloaded
   Nanos longest_token = 0;  // of the run; knet's pings may be derived from an earlier `token`
+  bool had_delays = false;  // a slow link or a pause may have delayed the answers to pings
 };
 
 [[nodiscard]] Failover FailoverAfter(const LinkCut& cut, const ClusterPlan& plan,

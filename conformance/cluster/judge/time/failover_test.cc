@@ -54,6 +54,12 @@ TEST(Failover, NeedsLinksAndDaemonsThatHaveBeenSteady) {
   EXPECT_FALSE(IsBlamed(TwoLinks().Step(60, kCut), "a", "freeze: b, for: 9s", 70));
 }
 
+TEST(Failover, KeepsOnlyTheMembersAfterEarlierDelays) {
+  const auto once_slow = TwoLinks().Step(1, "latency: 600ms, ring: 0").Step(10, "heal: all");
+  EXPECT_FALSE(IsBlamed(once_slow, "ab"));
+  EXPECT_TRUE(IsBlamed(once_slow, "a"));
+}
+
 TEST(Failover, DependsOnThePingTimeoutOfTheCutLink) {
   EXPECT_TRUE(IsBlamed(WithTimeout(0, 1000), "ab"));
   EXPECT_FALSE(IsBlamed(WithTimeout(0, 2900), "ab"));

@@ -171,6 +171,8 @@ class TimeJudge : public EventJudge {
     }
     if (step.reloads()) failover_ = Failover::kNotPromised;
     if (step.reloads() || step.has(StepRow::kSuspends)) Unsteady(now_ + step.duration);
+    cut_.had_delays |= step.has(StepRow::kSuspends) || step.verb == Verb::kLatency ||
+                       step.verb == Verb::kJitter || step.verb == Verb::kRate;
     if (step.has(StepRow::kSuspends)) {
       const bool is_harmless =
           was_calm && step.duration <= conditions_.harmless_hold() && is_past_hold();
