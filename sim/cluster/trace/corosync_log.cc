@@ -42,6 +42,7 @@ constexpr LogPhrase kLogPhrases[] = {
     {"fragmented continuation", kDropsFragment},
     {"Unknown node", kDropsUnknownSender},
     {"A processor failed", kChecksInterface},
+    {"FAILED TO RECEIVE", kFailsToReceive},
     {"Knet pMTU change: ", kHasImpossibleMtu},
     {"Config reload requested", kReloads},
     {"Unable to reload config file", kRefusesReload},

@@ -110,6 +110,7 @@ enum class LogMeaning : uint8_t {
   kEndsRecovery,     // it has waited for the messages up to `received`; the last one is `message`
   kMergesJoin,
   kHasImpossibleMtu,  // knet has computed one that no datagram can have
+  kFailsToReceive,    // it has missed a message for `fail_recv_const` rotations of the token
 };
 
 // Why a clause has no full verdict.

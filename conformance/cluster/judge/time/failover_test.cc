@@ -60,6 +60,13 @@ TEST(Failover, KeepsOnlyTheMembersAfterEarlierDelays) {
   EXPECT_TRUE(IsBlamed(once_slow, "a"));
 }
 
+TEST(Failover, PromisesNothingAfterAFailureToReceive) {
+  MadeUpCluster cluster = TwoLinks().Step(60, kCut);
+  cluster.Event(61, "b", ev::Log{"error [TOTEM ] FAILED TO RECEIVE"}).Ring(62, "a", false);
+  EXPECT_EQ(cluster.Ids("links."), "");
+  EXPECT_TRUE(cluster.ResultOf("links.failover").starts_with("not judged"));
+}
+
 TEST(Failover, DependsOnThePingTimeoutOfTheCutLink) {
   EXPECT_TRUE(IsBlamed(WithTimeout(0, 1000), "ab"));
   EXPECT_FALSE(IsBlamed(WithTimeout(0, 2900), "ab"));

@@ -244,6 +244,9 @@ class TimeJudge : public EventJudge {
       case EventKind::kPhase:
         return OnPhase(event, node);
       case EventKind::kSays:
+        // The token can go round `fail_recv_const` times before knet gives a link up.
+        if (event.As<ev::Says>().meaning == LogMeaning::kFailsToReceive)
+          failover_ = Failover::kNotPromised;
         if (!Has(unread_, event.node) || event.As<ev::Says>().meaning != LogMeaning::kReloads)
           return;
         unread_ &= ~self;
