@@ -31,6 +31,7 @@
 #include "conformance/targets/replay_command.h"
 #include "conformance/written/project_plans.h"
 #include "sim/core/process/files.h"
+#include "sim/core/text.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
 

@@ -34,6 +34,17 @@ prints 'not prepared: '
 # The keys of a case are deleted by an iteration.
 check 1 endless_iteration cmap_iter_next.next 3
 
+# --- A build without udpu
+cat >"$work/corosync" <<SCRIPT
+#!/bin/sh
+for word; do
+  if grep -qs 'transport: udpu' -- "\$word"; then echo 'udpu is not built in' >&2 && exit 8; fi
+done
+exec $corosync "\$@"
+SCRIPT
+call 0 check "${live[@]}" --clause=cmap_get.value --cases=20
+says $'the last lines of its log:\n  udpu is not built in'
+
 # --- Statistics that are there, but wrong
 check 1 counts_twice cmap_keys.stats.ipcs 2
 prints 'stats.ipcs.global.active has changed by +4; expected +2'
