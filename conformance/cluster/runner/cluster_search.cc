@@ -15,6 +15,7 @@
 #include "conformance/search/lists.h"
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/replay_command.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -111,8 +112,7 @@ class Searcher {
       lines += SaveUnjudgedRun(settings_.directory + "/not-judged-" + run, search_.plan_of(number),
                                builds_, why, both);
     }
-    lines.pop_back();
-    progress_.Say("run " + run + ": " + lines);
+    progress_.Say("run " + run + ": " + std::string(Trimmed(lines, "\n")));
   }
 
   void RunFrom(int64_t first) {
