@@ -37,6 +37,20 @@ ends 0 env -C "$work" ./tool -jobs=1 -workers=1 -runs=10 -- -ab 'two words'
 fuzz 2 tool 10 -ab
 says "expected the program's own arguments behind --"
 
+# Two libraries may define the same variable, and its overflow is still found.
+for name in one two; do
+  build "lib$name.so" cc -shared -fPIC -x c - <<<"int twice[2]; int $name(int at) { return twice[at]; }"
+done
+build twice cc "$work"/lib{one,two}.so -x c - <<<'#include <corosync/cmap.h>
+int one(int), two(int);
+int main(int count, char** words) {
+  cmap_handle_t handle;
+  return words && cmap_initialize(&handle) == CS_OK ? one(0) + two(count) : 1;
+}'
+fuzz 0 twice 200
+ends 1 env -C "$work" ./twice -runs=200 -- beyond
+says global-buffer-overflow
+
 build daemon cc "$from/daemon.c"
 ASAN_OPTIONS=detect_stack_use_after_return=1 fuzz 0 daemon 2000 -- none
 while read -r defect status finding; do
