@@ -53,6 +53,14 @@ XML_OUTPUT_FILE='' says 0 passing '[  PASSED  ] 1 test' 'starts again from its b
 compile plain -fsanitize=address || exit 1 # its library must be loaded before cmapsim's
 script failing "'$cmapsim' run --pass-status -- '$TEST_TMPDIR/wrapper' plain"
 says 1 failing 'expected: value == '
+# The first start of this wrapper keeps the second one from the failing test.
+script once "mkdir '$TEST_TMPDIR/done' || exit 0; '$TEST_TMPDIR/plain'"
+script untested "'$cmapsim' run --pass-status -- '$TEST_TMPDIR/once'"
+says 2 untested 'no test program has run'
+# The wrapper is outside of worlds, so it may start other programs in worlds of their own.
+script mixed "'$TEST_TMPDIR/gtest' && '$cmapsim' run --pass-status -- sh -c 'exit 7'"
+script both "'$cmapsim' run --pass-status -- '$TEST_TMPDIR/mixed'"
+XML_OUTPUT_FILE='' says 7 both '[  PASSED  ] 1 test'
 # All other nesting is refused.
 script swept "'$cmapsim' sweep --output='$TEST_TMPDIR/findings' -- '$TEST_TMPDIR/plain'"
 says 2 swept 'has started inside a world'

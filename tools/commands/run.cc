@@ -152,7 +152,7 @@ int RunOwnTests(const RunOptions& options, const std::string& program,
         program +
         " is statically linked, and cmapsim gives tests their worlds by a library; link "
         "it dynamically");
-  const auto preload = FindPreload(kTestHost);
+  const auto preload = FindTestHost();
   if (!preload) return FailWith(preload.error());
   TestProgram tests = {.preload = *preload,
                        .program = program,

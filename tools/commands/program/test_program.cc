@@ -3,19 +3,23 @@
 #include <unistd.h>
 
 #include <cstdlib>
+#include <fstream>
 #include <map>
 
 #include "conformance/programs/runner/executable.h"
 #include "conformance/programs/runner/program_kind.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/machine/runfiles.h"
+#include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 
 namespace cmapsim {
 inline namespace tools {
 namespace {
 
-constexpr const char* kInSandbox = "CMAPSIM_IN_SANDBOX";
+// Behind a wrapper, this variable names a file of the command that has made the sandbox. Its first
+// line is the library to preload, and each test program that starts adds a line.
+constexpr const char* kWrapperFile = "CMAPSIM_WRAPPER_FILE";
 
 std::vector<std::string> EnvironmentOf(const TestProgram& tests) {
   std::map<std::string, std::string> variables;
@@ -27,7 +31,6 @@ std::vector<std::string> EnvironmentOf(const TestProgram& tests) {
   for (const std::string& variable : tests.variables) add(variable);
   if (tests.is_wrapper) {
     variables["CMAPSIM"] = OwnExecutable();
-    variables[kInSandbox] = "1";
   } else {
     variables["CMAPSIM_TESTS"] = "1";
     variables["LD_BIND_NOW"] = "1";  // otherwise the first call of each function allocates memory
@@ -42,10 +45,56 @@ std::vector<std::string> EnvironmentOf(const TestProgram& tests) {
   return all;
 }
 
+ErrorOr<int> RunInSandbox(const TestProgram& tests, Isolation& isolation) {
+  IsolatedStart start;
+  start.program = tests.program;
+  start.arguments = tests.arguments;
+  start.variables = EnvironmentOf(tests);
+  if (const auto begun = isolation.Start(start); !begun) return Error(begun.error());
+  IsolatedEnd end;
+  static_cast<void>(isolation.Ended(end, -1));
+  if (auto ran = CheckStarted(tests.program, end); !ran) return Error(ran.error());
+  // Prints these only if a call was refused, because tests may start programs.
+  for (const std::string& sentence : end.refused > 0 ? end.told : std::vector<std::string>()) {
+    Inform("cmapsim: " + sentence);
+  }
+  return ShellStatus(end.status);
+}
+
+// The wrapper has run before, in a world, and what it did there may keep it from its tests now.
+ErrorOr<int> RunWrapper(TestProgram wrapper, Isolation& isolation) {
+  std::string path = "/tmp/cmapsim-wrapper-XXXXXX";
+  const int fd = mkstemp(path.data());
+  if (fd < 0) return SystemError("cannot make a file in /tmp");
+  close(fd);
+  const std::string first_line = wrapper.preload + "\n";
+  std::ofstream(path) << first_line;
+  wrapper.variables.push_back(std::string(kWrapperFile) + "=" + path);
+  auto status = RunInSandbox(wrapper, isolation);
+  const bool has_tested = ReadWhole(path).value_or("").size() > first_line.size();
+  unlink(path.c_str());
+  if (!status || *status != 0 || has_tested) return status;
+  return Error(wrapper.arguments.front() +
+               " has exited with 0 at its second start, but no test program has run under this "
+               "command; with --env=CMAPSIM_TESTS=1 it starts only once");
+}
+
 }  // namespace
 
+ErrorOr<std::string> FindTestHost() {
+  const char* const file = std::getenv(kWrapperFile);
+  if (file == nullptr) return FindPreload(kTestHost);
+  std::string library = FirstLineOf(file);
+  if (!library.empty()) return library;
+  return Error(std::string(kWrapperFile) + "=" + file +
+               ": cannot be read; expected the file of a `cmapsim run` that has not ended");
+}
+
 ErrorOr<void> BecomeWithoutSandbox(const TestProgram& tests) {
-  if (std::getenv("CMAPSIM_NO_FORK") == nullptr && std::getenv(kInSandbox) == nullptr) return {};
+  const char* const file = std::getenv(kWrapperFile);
+  if (file == nullptr && std::getenv("CMAPSIM_NO_FORK") == nullptr) return {};
+  if (file != nullptr && !tests.is_wrapper)
+    std::ofstream(file, std::ios::app) << tests.program << '\n';
   execve(tests.program.c_str(), Pointers(tests.arguments).data(),
          Pointers(EnvironmentOf(tests)).data());
   return SystemError("cannot start " + tests.program);
@@ -61,19 +110,7 @@ ErrorOr<void> UseCorosync(const CorosyncSetup& corosync, TestProgram& tests) {
 }
 
 ErrorOr<int> RunTests(const TestProgram& tests, Isolation& isolation) {
-  IsolatedStart start;
-  start.program = tests.program;
-  start.arguments = tests.arguments;
-  start.variables = EnvironmentOf(tests);
-  if (const auto begun = isolation.Start(start); !begun) return Error(begun.error());
-  IsolatedEnd end;
-  static_cast<void>(isolation.Ended(end, -1));
-  if (auto ran = CheckStarted(tests.program, end); !ran) return Error(ran.error());
-  // Prints these only if a call was refused, because tests may start programs.
-  for (const std::string& sentence : end.refused > 0 ? end.told : std::vector<std::string>()) {
-    Inform("cmapsim: " + sentence);
-  }
-  return ShellStatus(end.status);
+  return tests.is_wrapper ? RunWrapper(tests, isolation) : RunInSandbox(tests, isolation);
 }
 
 }  // namespace tools

@@ -1,7 +1,7 @@
 // Runs a test program for `cmapsim run`. Each of its tests has its own world
 // (cmapsim/test.h).
 //
-//   TestProgram tests{.preload = *FindPreload(kTestHost), .program = "./client_test"};
+//   TestProgram tests{.preload = *FindTestHost(), .program = "./client_test"};
 //   const auto become = BecomeWithoutSandbox(tests);         // may not return
 //   const auto status = RunTests(tests, **isolation);        // as in a shell
 //
@@ -30,6 +30,9 @@ struct TestProgram {
   bool is_wrapper = false;
 };
 
+// Returns the library that gives tests their worlds.
+[[nodiscard]] ErrorOr<std::string> FindTestHost();
+
 // Replaces this process by the program if CMAPSIM_NO_FORK is set, because a debugger follows only
 // one process, or if it is in the sandbox of a wrapper already. Otherwise it returns.
 [[nodiscard]] ErrorOr<void> BecomeWithoutSandbox(const TestProgram& tests);
@@ -38,7 +41,7 @@ struct TestProgram {
 [[nodiscard]] ErrorOr<void> UseCorosync(const CorosyncSetup& corosync, TestProgram& tests);
 
 // Runs the test program in the sandbox. Returns its exit status, or 128 plus the number of the
-// signal that ended it.
+// signal that ended it. It is an error if a wrapper exits with 0 without having started a test.
 [[nodiscard]] ErrorOr<int> RunTests(const TestProgram& tests, Isolation& isolation);
 
 }  // namespace tools
