@@ -18,6 +18,7 @@
 
 #include "sim/core/files/elf_header.h"
 #include "sim/core/process/files.h"
+#include "sim/core/process/proc.h"
 #include "sim/world/sandbox/cluster_names.h"
 #include "sim/world/sandbox/processes.h"
 
@@ -40,6 +41,11 @@ bool Is32Bit(const std::string& path) {
 std::string SignalText(int signal) {
   const char* const name = sigabbrev_np(signal);
   return name != nullptr ? std::string("SIG") + name : "signal " + std::to_string(signal);
+}
+
+// Counts the pid namespaces that the process is in, from that of /proc inwards.
+size_t DepthOf(pid_t process) {
+  return NumbersIn(FieldOf(ProcOf(ProcIdOf(process)) + "/status", "NStgid:")).size();
 }
 
 }  // namespace
@@ -206,8 +212,12 @@ Supervisor::Answer Supervisor::DecideExec(pid_t process, int directory, uint64_t
 // A signal to all processes goes only to those of the run. As in kill(2), the sender gets none.
 Supervisor::Answer Supervisor::DecideSignal(pid_t process, pid_t target, int signal) {
   if (signal == 0) return {};
-  if (target != -1) return {EPERM, RefusedAction::kSignal, SignalText(signal)};
   const pid_t asks = ProcessOf(process);
+  // In a further pid namespace, such as that of another cmapsim, the number means other processes,
+  // and Linux keeps the signal among them.
+  const size_t own_depth = DepthOf(getpid());
+  if (own_depth > 0 && DepthOf(asks) > own_depth) return {};
+  if (target != -1) return {EPERM, RefusedAction::kSignal, SignalText(signal)};
   for (const pid_t other : Descendants()) {
     if (other != asks) kill(other, signal);
   }
