@@ -43,6 +43,7 @@ cc_interposing_library(
     deps = [
         ":inputs",
         "//sim/host:without_allocation",
+        "//sim/world/nesting",
     ],
 )
 

@@ -1,9 +1,7 @@
 #include "sim/api/fuzz/guards/real_runs.h"
 
-#include <sys/auxv.h>
 #include <sys/un.h>
 
-#include <cerrno>
 #include <string>
 #include <utility>
 
@@ -11,7 +9,7 @@
 #include "sim/api/fuzz/refusal.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/service/client_ends.h"
-#include "sim/world/kernel/shared/memory.h"
+#include "sim/world/nesting/nesting.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -64,12 +62,6 @@ int ConnectUnlessToCmap(int fd, const sockaddr* address, socklen_t size) {
       "inside `run` or `main`, and not in a constructor");
 }
 
-bool RunsInWorld() {
-  const int before = std::exchange(errno, 0);
-  getauxval(kIsCounted);
-  return std::exchange(errno, before) == 0;
-}
-
 }  // namespace
 
 bool ConnectsToCmap(const LoadedFile& file) {
@@ -80,7 +72,7 @@ bool ConnectsToCmap(const LoadedFile& file) {
 void GuardRealService(bool is_fuzzer) {
   g_guards_fuzzer = is_fuzzer;
   g_linked_files = LoadedFile::All().size();
-  if (RunsInWorld()) return;
+  if (cmapsim_is_in_world()) return;
   // This library defines connect for all files, also for those that are loaded later.
   auto* const calls = new RealLibcCalls(Real());
   g_connect = std::exchange(calls->connect, &ConnectUnlessToCmap);

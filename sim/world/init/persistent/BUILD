@@ -6,5 +6,6 @@ cc_component(
     name = "persistent",
     deps = [
         "//sim/world/kernel/shared",
+        "//sim/world/nesting",
     ],
 )

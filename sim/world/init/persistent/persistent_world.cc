@@ -1,15 +1,14 @@
 #include "sim/world/init/persistent/persistent_world.h"
 
 #include <signal.h>
-#include <sys/auxv.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
 #include <utility>
 #include <vector>
 
 #include "sim/world/kernel/shared/memory.h"
+#include "sim/world/nesting/nesting.h"
 
 namespace cmapsim {
 inline namespace init {
@@ -37,11 +36,7 @@ void HoldSiblings(bool hold) {
 }  // namespace
 
 bool IsInWorld() {
-  static const bool inside = [] {
-    errno = 0;
-    getauxval(kIsCounted);
-    return errno == 0;
-  }();
+  static const bool inside = cmapsim_is_in_world();
   return inside;
 }
 
