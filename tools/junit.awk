@@ -36,8 +36,10 @@ quoted { if (index($0, "]]>")) quoted = 0; next }
   next
 }
 /^skipped[ >\/]/ {
-  outcome = has_clauses ? "inapplicable" : "skipped"
   message = attribute("message")
+  # A clause whose cases have decided nothing, or could not start, does apply.
+  applies = !has_clauses || message ~ /(^|; )inconclusive: |cannot be prepared/
+  outcome = applies ? "skipped" : "inapplicable"
   # GoogleTest puts file and line into the first line.
   sub(/^[^ ]*:[0-9]+\n/, "", message)
   gsub(/[\n\t]+/, " ", message)

@@ -58,6 +58,7 @@ cat >"$work/test.xml" <<'END'
 <testsuite name="t"><properties><property name="library" value="l"/></properties>
 <testcase classname="t" name="a"/>
 <testcase classname="t" name="b"><skipped message="skipped: not offered: the statistics"/></testcase>
+<testcase classname="t" name="c"><skipped message="inconclusive: saw nothing"/></testcase>
 </testsuite><testsuite name="not done">
 <testcase classname="t" name="live"><skipped message="live: skipped: no corosync found"/></testcase>
 </testsuite>
@@ -69,7 +70,8 @@ echo '{"id": {"testResult": {"label": "//t"}}, "testResult": {"status": "PASSED"
   "testActionOutput": [{"name": "test.xml", "uri": "file://$work/test.xml"}]}}' >"\${BASH_REMATCH[1]}"
 END
 ends 0 "$tree/tools/test"
-prints 'Counted apart: 1 clause'
-prints $'\nSKIPPED 1 case: no corosync found\n1 passed, 0 failed, 1 skipped'
+prints 'Counted apart: 1 clause '
+prints 'SKIPPED 1 case: inconclusive: saw nothing'
+prints $'\nSKIPPED 1 case: no corosync found\n1 passed, 0 failed, 2 skipped'
 
 finish
