@@ -17,7 +17,7 @@ work=$(mktemp -d /tmp/cmapsim-newcomer.XXXXXX)
 trap 'rm -rf --one-file-system "$work"' EXIT
 chmod 755 "$work"
 umask 022
-make_debian_13 "$work/root" "$work" sudo || exit 2
+make_debian_13 "$work/root" "$work" passwd,sudo || exit 2
 home=$work/home
 copy_clone "$clone" "$home/cmapsim"
 in_root() { "${as_root_there[@]}" env -i PATH=/usr/sbin:/usr/bin "$@" </dev/null; }

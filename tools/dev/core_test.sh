@@ -52,6 +52,7 @@ installs 'core pages' //conformance/report/...
 installs tests //sim/... //tools/tests:cluster_test
 installs tests //conformance/...
 installs tests
+installs 'tests machines' --all
 
 # --- tools/test counts the clauses that a target does not have apart from what could not run.
 cat >"$work/test.xml" <<'END'
