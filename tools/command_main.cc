@@ -54,8 +54,9 @@ constexpr const char* kFooter =
 std::string PlaceOfManual() {
   const std::string place = "share/doc/cmapsim/docs/README.md";
   const auto found = FindShippedFile("../../" + place);
+  if (!found) return place + " below the prefix of an installation,\nor docs/README.md in a clone";
   std::error_code error;
-  return found ? std::filesystem::canonical(*found, error).string() : "PREFIX/" + place;
+  return std::filesystem::canonical(*found, error).string();
 }
 
 const Command* FindCommand(const std::vector<Command>& commands, const std::string& name) {
