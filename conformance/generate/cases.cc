@@ -91,7 +91,7 @@ std::vector<int64_t> SpreadCases(int64_t total, const std::vector<const Property
   const auto n = std::ssize(properties);
   // Most tables come last, and would never get a part of the remainder. A small check has no
   // case to spare for them.
-  const int64_t rounded = total < 2 * n ? 0 : (2 * total + n) / (2 * n);
+  const int64_t rounded = n == 0 || total < 2 * n ? 0 : (2 * total + n) / (2 * n);
   std::vector<size_t> generated;
   for (size_t i = 0; i < properties.size(); ++i) {
     if (properties[i]->table == 0) {

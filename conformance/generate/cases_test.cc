@@ -96,6 +96,7 @@ TEST(Cases, OfAFixedTableRunOnceAndLeaveTheRestToOthers) {
   EXPECT_EQ(SpreadCases(102, {&generated, &table, &generated}), (std::vector<int64_t>{50, 2, 50}));
   EXPECT_EQ(SpreadCases(3, {&generated, &table, &generated}), (std::vector<int64_t>{1, 1, 1}));
   EXPECT_EQ(SpreadCases(100, {&table}), (std::vector<int64_t>{2}));
+  EXPECT_TRUE(SpreadCases(100, std::vector<const Property*>()).empty());
 }
 
 }  // namespace
