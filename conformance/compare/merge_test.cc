@@ -172,6 +172,20 @@ TEST(MergeIsAssociativeAndCommutative, ForLibrarySweeps) { ExpectLawsOfMerging(&
 TEST(MergeIsAssociativeAndCommutative, ForClusters) { ExpectLawsOfMerging(&AnyClusters); }
 TEST(MergeIsAssociativeAndCommutative, ForTables) { ExpectLawsOfMerging(&AnyTable); }
 
+TEST(MergeOfChecks, HasOneCauseForOneFaultInSeveralFunctions) {
+  std::vector<RecordedTarget> shards;
+  for (const char* const clause : {"cmap_get.returns", "cmap_set.returns"}) {
+    RecordedTarget shard = {{made_up::Report({})}};
+    shard.identity.shard = {.index = std::ssize(shards) + 1, .count = 2};
+    shard.causes = {{.clause = clause, .cases = 3, .of = 9, .fault = "a failed allocation: crash"}};
+    shards.push_back(Reread(shard));
+  }
+  const RecordedTarget merged = Merge(shards, "");
+  ASSERT_EQ(merged.causes.size(), 1u);
+  EXPECT_EQ(merged.causes[0].cases, 6);
+  EXPECT_EQ(merged.causes[0].also, std::vector<std::string>{"cmap_set.returns"});
+}
+
 TEST(MergeOfClusters, IsTheWholeSearch) {
   for (uint64_t seed = 1; seed <= kSeeds; ++seed) {
     Random random(seed);

@@ -58,11 +58,17 @@ void AddShard(const RecordedCheck& shard, RecordedCheck& sum) {
       AddSituation(met, *same);
   }
   for (const CheckCause& cause : shard.causes) {
-    CheckCause* const same = FindOrInsert(cause, &CheckCause::fault, sum.causes);
-    if (same == nullptr) continue;
+    // Each shard may have named the cause of one fault after another function.
+    const auto same = std::ranges::find(sum.causes, cause.Key(), &CheckCause::Key);
+    if (same == sum.causes.end()) {
+      sum.causes.push_back(cause);
+      continue;
+    }
     same->cases += cause.cases;
     same->of += cause.of;
+    AddIfNew(cause.clause, same->also);
     for (const std::string& clause : cause.also) AddIfNew(clause, same->also);
+    std::erase(same->also, same->clause);
   }
   for (size_t i = 0; i < std::min(shard.dispatch_modes.size(), sum.dispatch_modes.size()); ++i)
     AddMode(shard.dispatch_modes[i], sum.dispatch_modes[i]);
