@@ -17,9 +17,8 @@ namespace {
 
 constexpr size_t kLinesBefore = 12;  // of the plan, before the failing step
 constexpr size_t kLinesAfter = 3;
-constexpr size_t kLinesOfEachPart =
-    4;                                 // the first of the keys, the faults, the steps and the tasks
-constexpr size_t kCallbacksShown = 3;  // the last ones of a call
+constexpr size_t kLinesOfEachPart = 4;  // the first of the keys, faults, steps and tasks
+constexpr size_t kCallbacksShown = 3;   // the last ones of a call
 constexpr size_t kOutputLines = 8;
 constexpr size_t kFramesShown = 8;
 constexpr size_t kBriefFramesShown = 3;
@@ -79,9 +78,10 @@ std::string HeadlineOf(const History& history, const Operation* call, const Obse
   if (step.op == Op::kDispatch) text += " after " + Count(call->callbacks, "callback");
   const std::string outputs = FieldsOf(*call->outputs);
   if (!outputs.empty()) text += " with" + outputs;
-  return seen.adds_to_outcome && !seen.outcome.starts_with(call->result)
-             ? text + ": " + seen.outcome
-             : text;
+  if (seen.adds_to_outcome && !seen.outcome.starts_with(call->result))
+    return text + ": " + seen.outcome;
+  // The result of the call says nothing about a wrong or missing callback.
+  return seen.aspect == ObservationTopic::kResult ? text : text + ": " + DepartureText(seen);
 }
 
 std::string ExpectedText(Observation seen) {
