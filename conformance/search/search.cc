@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "conformance/generate/cases.h"
-#include "conformance/judge/aftermath.h"
 #include "conformance/search/case_budget.h"
 #include "conformance/search/judged_case.h"
 #include "conformance/targets/jobs.h"
@@ -126,7 +125,9 @@ class Searcher {
                                      std::string_view trace) const {
     const auto ending = EndingOf(trace);
     return ending && std::any_of(observations.begin(), observations.end(), [&](const auto& seen) {
-             if (!seen.suspects.empty() && seen.suspects[0].outcome == kCrashInCall) return true;
+             // Its effect is "crash in the call", or "crash" for a later call.
+             if (!seen.suspects.empty() && seen.suspects[0].outcome.starts_with("crash"))
+               return true;
              return ExpectedForm(seen.outcome) == ExpectedForm(ending->words) &&
                     observation_judge_.expectations().Accepts(seen.clause, seen.situation,
                                                               seen.outcome);

@@ -1,5 +1,6 @@
 #include "tools/commands/core/check_command.h"
 
+#include <algorithm>
 #include <cstdio>
 #include <memory>
 #include <string>
@@ -51,6 +52,10 @@ ErrorOr<void> WriteExpectations(const CheckCommandOptions& options, const CheckO
   if (!update) return Error("--update-expectations=" + path + ": " + update.error());
   for (const std::string& change : update->changes) Inform(change);
   WarnOfExcusedCrashes(update->expectations, path);
+  if (std::ranges::any_of(outcome.reports, &TargetReport::cases_left_out)) {
+    Inform("cmapsim: note: cases were left out after others had crashed or hung, so a check with " +
+           path + " may find more; update that file in the same way");
+  }
   Inform("expectations: " + path + ", " + Count(update->changes.size(), "change"));
   return WriteOutput(path, update->text);
 }
