@@ -350,7 +350,7 @@ std::string ExpectationsSchema() {
                   "The calls that fail: anywhere, or in a situation such as errno.in_request.")},
        {"errnos", Described(texts, "The errnos of these calls; all by default.")},
        {"accept", Described(texts, "The outcomes that are accepted.")},
-       {"in", Described(texts, "With a fault: the functions in which the outcomes are accepted.")},
+       {"in", Described(texts, "With calls: the functions in which the outcomes are accepted.")},
        {"after", Described(texts,
                            "With calls: one of these must have happened since the failed call: a "
                            "function, or wrong result.")},

@@ -36,8 +36,7 @@ struct FailedCall {
   }
   [[nodiscard]] FaultEffect Effect(std::string outcome) const {
     const bool is_in_call = outcome == kCrashInCall || outcome == in->result;
-    return {FunctionClauses(in->step->op).function, Clause(), Met(), std::move(outcome),
-            is_in_call};
+    return {Clause(), Met(), std::move(outcome), is_in_call};
   }
 };
 
@@ -298,13 +297,13 @@ void AddOtherSuspects(const History& history, const Operation& call, Observation
     const bool kills = other.step->op == Op::kService && other.step->action == ServiceAction::kKill;
     return other.called < call.returned && (kills || other.hits.Has(DispatchRow::kDeath));
   };
-  const FunctionRow& row = FunctionClauses(call.step->op);
+  const std::string_view clause = FunctionClauses(call.step->op).returns;
   for (const auto& [has_met, fault] :
        {std::pair(call.hits.Has(FaultMeaning::kAnswers), SituationId::kUnderRefusal),
         {call.hits.Has(DispatchRow::kSignal), SituationId::kUnderSignal},
         {std::ranges::any_of(history.operations, has_killed), SituationId::kUnderDeath},
         {call.hits.Has(DispatchRow::kDelay), SituationId::kUnderDelay}}) {
-    if (has_met) seen.suspects.push_back({row.function, row.returns, fault, outcome, true});
+    if (has_met) seen.suspects.push_back({clause, fault, outcome, true});
   }
 }
 

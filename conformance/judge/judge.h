@@ -45,11 +45,10 @@ enum class ObservationTopic : uint8_t { kResult, kCallback, kMissingEvent, kLeft
 
 // A departure as the effect of a fault, in the words of an expectation that names it (aftermath.h).
 struct FaultEffect {
-  std::string_view function;  // that the fault has hit: "cmap_get"
-  std::string_view clause;    // its clause "cmap_get.returns"
-  Situation fault;            // errno.in_request(malloc.ENOMEM), or fault.signal
-  std::string outcome;        // "crash in the call"
-  bool is_in_call = false;    // and not in a later one
+  std::string_view clause;  // of the function that the fault has hit: "cmap_get.returns"
+  Situation fault;          // errno.in_request(malloc.ENOMEM), or fault.signal
+  std::string outcome;      // "crash in the call"
+  bool is_in_call = false;  // and not in a later one
 
   bool operator==(const FaultEffect&) const = default;
 };

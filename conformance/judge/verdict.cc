@@ -81,11 +81,10 @@ std::string_view VerdictName(Verdict verdict) {
 
 bool Excuses(const Expectation& entry, const Observation& seen) {
   if (!entry.NamesFault() || seen.situation.IsFault()) return entry.Accepts(seen.outcome);
-  // What follows in later calls needs the history, and so aftermath.h has restated it.
+  // Later calls, `in` and `after` need the history, and so aftermath.h has restated those.
   return std::ranges::any_of(seen.suspects, [&entry](const FaultEffect& effect) {
-    return effect.is_in_call && entry.after.empty() && entry.Accepts(effect.outcome) &&
-           entry.Covers(effect.clause, effect.fault) &&
-           (entry.in.empty() || std::ranges::count(entry.in, effect.function) > 0);
+    return effect.is_in_call && entry.in.empty() && entry.after.empty() &&
+           entry.Accepts(effect.outcome) && entry.Covers(effect.clause, effect.fault);
   });
 }
 

@@ -8,6 +8,7 @@
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_ids.h"
+#include "conformance/spec/clause_pattern.h"
 #include "conformance/spec/dispatch_errors.h"
 #include "conformance/spec/versions.h"
 #include "sim/core/match/glob.h"
@@ -120,7 +121,7 @@ std::string FailedCalls(const Expectation& e) {
 std::string Known(const Clause& clause, const Expectations& expectations) {
   std::string out;
   for (const Expectation& e : expectations.list()) {
-    if (!Glob::Checked(e.clause).Matches(clause.id)) continue;
+    if (!ClausePattern::Checked(e.clause).Matches(clause.id)) continue;
     out += "\n" + expectations.target;
     if (!e.versions.empty()) out += " " + VersionWords(e.versions);
     if (!e.libqb.empty()) out += " with libqb " + VersionWords(e.libqb);
@@ -177,8 +178,9 @@ std::string ExplainSituation(const Situation& situation, const Expectations& exp
   out += "\nclauses that can be judged in it:\n" + ClausesOf(row);
   std::string known;
   for (const Expectation& e : expectations.list()) {
-    const bool same = situation.parameter().empty() ? e.situation.id() == situation.id()
-                                                    : e.Covers(e.clause, situation);
+    const bool same = situation.parameter().empty()
+                          ? e.situation.id() == situation.id()
+                          : e.Covers(SplitAt(e.clause, ':')[0], situation);
     if (same) known += "  " + e.clause + " [" + e.situation.Id() + "]: " + Accepted(e) + "\n";
   }
   if (!known.empty()) out += "\nexpectations of " + expectations.target + ":\n" + known;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "conformance/spec/clause.h"
+#include "conformance/spec/clause_pattern.h"
 #include "conformance/spec/earlier/situation_sentences.h"
 #include "conformance/spec/embedded.h"
 #include "conformance/spec/versions.h"
@@ -135,16 +136,14 @@ std::vector<std::string> AllFunctions() {
   return all;
 }
 
-void ReadLaterCalls(FieldReader& fields, const std::vector<Situation>& situations, Expectation& e) {
+void ReadLaterCalls(FieldReader& fields, Expectation& e) {
   const std::vector<std::string> functions = AllFunctions();
   std::vector<std::string_view> words(functions.begin(), functions.end());
   e.in = ReadWords(fields, "in", words);
   words.push_back(kWrongResult);
   e.after = ReadWords(fields, "after", words);
-  const bool names_kind =
-      !situations.empty() && situations[0].IsFault() && situations[0].parameter().empty();
-  if (e.calls.empty() && (!e.after.empty() || (!e.in.empty() && !names_kind))) {
-    fields.Refuse(e.after.empty() ? "in" : "after",
+  if (e.calls.empty() && e.in.size() + e.after.size() > 0) {
+    fields.Refuse(e.in.empty() ? "after" : "in",
                   "expected the calls that fail beside it, such as calls: [recv]");
   }
 }
@@ -164,10 +163,13 @@ void ReadFailedCalls(FieldReader& fields, const std::vector<Situation>& situatio
   }
 }
 
-// Only an entry that names a fault may have a glob.
+// Only an entry that names a fault may have globs.
 bool NamesClause(const Expectation& e) {
   if (!e.NamesFault()) return ClauseRegister::Get().Find(e.clause) != nullptr;
-  return Glob::Parse(e.clause) && !ClauseRegister::Get().Match(e.clause).empty();
+  const std::vector<Glob> globs = ClausePattern::Checked(e.clause).included;
+  return !globs.empty() && std::ranges::none_of(globs, [](const Glob& glob) {
+    return ClauseRegister::Get().Match(glob.text()).empty();
+  });
 }
 
 // Returns one expectation for each situation.
@@ -178,7 +180,7 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
   e.clause = fields.Text("clause");
   const std::vector<Situation> situations = ReadSituations(fields, e.clause);
   ReadFailedCalls(fields, situations, e);
-  ReadLaterCalls(fields, situations, e);
+  ReadLaterCalls(fields, e);
   if (!situations.empty()) e.situation = situations[0];
   e.accept = ReadOutcomes(fields);
   e.line = node.line;
@@ -231,13 +233,13 @@ std::string_view ExpectedForm(std::string_view outcome) {
 
 bool Expectation::Covers(std::string_view judged, const Situation& met) const {
   if (!NamesFault()) return situation == met && clause == judged;
-  if (calls.empty()) return situation == met && Glob::Checked(clause).Matches(judged);
+  if (calls.empty()) return situation == met && ClausePattern::Checked(clause).Matches(judged);
   std::string_view error = met.parameter();
   const std::string_view call = TakeTo(error, ".");
   return (situation.id() == met.id() || (situation.IsUsual() && met.IsFault())) &&
          std::ranges::count(calls, call) > 0 &&
          (errnos.empty() || std::ranges::count(errnos, error) > 0) &&
-         Glob::Checked(clause).Matches(judged);
+         ClausePattern::Checked(clause).Matches(judged);
 }
 
 bool Expectation::ExcusesEveryCrash() const {
@@ -294,7 +296,9 @@ void Expectations::InheritFromService() {
 
 void Expectations::InheritLaterEntries() {
   const auto has_calls = [](const Expectation& e) { return !e.calls.empty(); };
-  const bool knows_failed_calls = std::ranges::any_of(list_, has_calls);
+  // --update-expectations adds entries without a situation, which leave an old copy as old as it is.
+  const bool knows_failed_calls = std::ranges::any_of(
+      list_, [&](const Expectation& e) { return has_calls(e) && !e.situation.IsUsual(); });
   bool concerns_failed_calls = false;
   for (const Expectation& later : CorosyncExpectations().list()) {
     concerns_failed_calls = concerns_failed_calls || has_calls(later);

@@ -25,7 +25,7 @@
 //       added: 2                # optional: copies of earlier revisions inherit the entry
 //       evidence: fixtures/plans/...yaml
 //       shows: [shm, live shm]  # optional: where the evidence showed it
-//     - clause: "*.returns"     # a glob, for an entry that names a fault
+//     - clause: "*.returns"     # globs, for an entry that names a fault
 //       situation: errno.in_request   # optional beside `calls`; or a kind, such as fault.signal
 //       calls: [send, recv]     # of the C library
 //       errnos: [EINTR]         # optional: without it, every errno

@@ -37,7 +37,7 @@ struct SeenOutcomes {
 using ClauseInSituation = std::pair<std::string, std::string>;
 using ByClauseInSituation = std::map<ClauseInSituation, SeenOutcomes>;
 
-// The effects of one group (fault_blame.h), of which one entry is made.
+// The effects of one group (fault_blame.h), and its example.
 struct FaultEntry {
   std::vector<FaultEffect> effects;
   std::string detail;
@@ -132,29 +132,40 @@ std::string PlaceWords(const ClauseInSituation& place) {
   return place.first + (place.second == kUsualSituation ? "" : " (" + place.second + ")") + ": ";
 }
 
-// Returns the fields of an entry that name the fault and the functions, as far as they were seen.
-std::vector<std::string> FaultFields(const std::vector<FaultEffect>& effects) {
-  std::set<std::string_view> functions;
-  std::set<std::string_view> situations;
-  std::set<std::string_view> calls;
-  std::set<std::string_view> errnos;
+// Returns the fields that name the faults and the functions that they have hit, for each entry. An
+// entry accepts each of its errnos of each of its calls, so calls share one only if they were seen
+// with the same errnos.
+std::vector<std::vector<std::string>> FaultFields(const std::vector<FaultEffect>& effects) {
+  using Names = std::set<std::string_view>;
+  struct Faults {
+    Names calls;
+    Names clauses;
+  };
+  std::map<std::string_view, Names> errnos_of_call;
   for (const FaultEffect& effect : effects) {
-    functions.insert(effect.function);
-    situations.insert(effect.fault.row().id);
-    if (std::string_view failed = effect.fault.parameter(); !failed.empty()) {
-      calls.insert(TakeTo(failed, "."));
-      errnos.insert(failed);
+    std::string_view error = effect.fault.parameter();
+    const std::string_view call = TakeTo(error, ".");
+    errnos_of_call[call].insert(error);
+  }
+  std::map<Names, Faults> by_errnos;
+  for (const FaultEffect& effect : effects) {
+    const std::string_view call = FailedCallOf(effect);
+    Faults& faults = by_errnos[errnos_of_call[call]];
+    faults.calls.insert(call);
+    faults.clauses.insert(effect.clause);
+  }
+  std::vector<std::vector<std::string>> entries;
+  for (const auto& [errnos, faults] : by_errnos) {
+    std::vector<std::string>& fields = entries.emplace_back();
+    fields.push_back(fmt::format("clause: {}", fmt::join(faults.clauses, ":")));
+    if (FailedCallOf(effects[0]).empty()) {
+      fields.push_back("situation: " + effects[0].fault.Id());
+    } else {
+      fields.push_back(fmt::format("calls: [{}]", fmt::join(faults.calls, ", ")));
+      fields.push_back(fmt::format("errnos: [{}]", fmt::join(errnos, ", ")));
     }
   }
-  std::vector<std::string> fields = {
-      fmt::format("clause: {}", functions.size() == 1 ? effects[0].clause : "\"*.returns\"")};
-  if (situations.size() == 1) fields.push_back(fmt::format("situation: {}", *situations.begin()));
-  if (!calls.empty()) fields.push_back(fmt::format("calls: [{}]", fmt::join(calls, ", ")));
-  if (!calls.empty()) fields.push_back(fmt::format("errnos: [{}]", fmt::join(errnos, ", ")));
-  // For an effect on later calls, `in` would name those, which depend on the seed.
-  if (functions.size() > 1 && std::ranges::all_of(effects, &FaultEffect::is_in_call))
-    fields.push_back(fmt::format("in: [{}]", fmt::join(functions, ", ")));
-  return fields;
+  return entries;
 }
 
 // Returns the position after the last text of `accept` in an entry. npos: `accept` is no list
@@ -224,10 +235,11 @@ class Updating {
       update_.changes.push_back("added: " + PlaceWords(place) + ListOf(shown.failures));
     }
     for (const auto& [group, entry] : faults_) {
-      const std::vector<std::string> fields = FaultFields(entry.effects);
-      Add(fields, {entry.effects[0].outcome}, entry.detail,
-          entry.plan.empty() ? command : entry.plan);
-      update_.changes.push_back(fmt::format("added: {} ({})", group, fmt::join(fields, "; ")));
+      for (const std::vector<std::string>& fields : FaultFields(entry.effects)) {
+        Add(fields, {entry.effects[0].outcome}, entry.detail,
+            entry.plan.empty() ? command : entry.plan);
+        update_.changes.push_back(fmt::format("added: {} ({})", group, fmt::join(fields, "; ")));
+      }
     }
     WriteList();
     if (lacks && !std::ranges::is_permutation(*lacks, old_.lacks)) WriteLacks(*lacks);

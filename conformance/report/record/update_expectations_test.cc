@@ -62,13 +62,11 @@ TEST(UpdateExpectationsTest, WritesACrashWithoutItsSignal) {
 }
 
 TEST(UpdateExpectationsTest, WritesOneEntryWithTheFaultsThatAreToBlame) {
-  const FaultEffect in_get = {"cmap_get",
-                              "cmap_get.returns",
+  const FaultEffect in_get = {"cmap_get.returns",
                               {SituationId::kErrnoInRequest, "malloc.ENOMEM"},
                               "crash in the call",
                               true};
-  const FaultEffect in_dispatch = {"cmap_dispatch",
-                                   "cmap_dispatch.returns",
+  const FaultEffect in_dispatch = {"cmap_dispatch.returns",
                                    {SituationId::kErrnoInDispatch, "realloc.ENOMEM"},
                                    "crash in the call",
                                    true};
@@ -79,10 +77,38 @@ TEST(UpdateExpectationsTest, WritesOneEntryWithTheFaultsThatAreToBlame) {
   SituationSummary dispatch = Met("cmap_dispatch.all", "crash SIGABRT", kFail);
   dispatch.suspects["crash SIGABRT"] = {{in_dispatch}};
   EXPECT_EQ(Updated("target: mine\n", {get, dispatch}),
-            "target: mine\nexpectations:\n  - clause: \"*.returns\"\n    calls: [malloc, realloc]\n"
-            "    errnos: [ENOMEM]\n    in: [cmap_dispatch, cmap_get]\n"
+            "target: mine\nexpectations:\n  - clause: cmap_dispatch.returns:cmap_get.returns\n"
+            "    calls: [malloc, realloc]\n    errnos: [ENOMEM]\n"
             "    accept: [\"crash in the call\"]\n    reason: \"Not explained yet. \"\n"
             "    evidence: \"cmapsim check\"\n");
+}
+
+TEST(UpdateExpectationsTest, AcceptsNoOtherErrnoOfACallAndNoOtherFunction) {
+  const auto after = [](std::string_view clause, const char* fault) {
+    return Suspects{{clause, {SituationId::kErrnoInRequest, fault}, "wrong result"}};
+  };
+  SituationSummary get = Met("cmap_get.value", "another value", kFail);
+  get.suspects["another value"] = {after("cmap_set.returns", "send.EINTR"),
+                                   after("cmap_inc.returns", "send.EINTR"),
+                                   after("cmap_set.returns", "recv.ENOMEM")};
+  const auto known = LoadExpectations(Updated("target: mine\n", {get}), "new");
+  ASSERT_TRUE(known);
+  const auto accepts = [&known](std::string_view clause, const char* fault) {
+    return known->Accepts(clause, {SituationId::kErrnoInRequest, fault}, "wrong result");
+  };
+  EXPECT_TRUE(accepts("cmap_inc.returns", "send.EINTR"));
+  EXPECT_TRUE(accepts("cmap_set.returns", "recv.ENOMEM"));
+  EXPECT_FALSE(accepts("cmap_set.returns", "send.ENOMEM"));
+  EXPECT_FALSE(accepts("cmap_dec.returns", "send.EINTR"));
+}
+
+TEST(UpdateExpectationsTest, WritesARaceWithItsSituationAndNotWithItsFault) {
+  SituationSummary race = Met("cmap_dispatch.blocking", "blocked", kFail);
+  race.situation = Situation(SituationId::kSeveralTasks).Id();
+  race.suspects["blocked"] = {
+      {{"cmap_dispatch.returns", SituationId::kUnderDeath, "never returns", true}}};
+  const std::string text = Updated("target: mine\n", {race});
+  EXPECT_NE(text.find("situation: " + race.situation), std::string::npos) << text;
 }
 
 TEST(UpdateExpectationsTest, DropsEntriesThatNoLongerShow) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "conformance/judge/aftermath.h"
 #include "conformance/search/lists.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/trace/ending.h"
@@ -9,9 +10,13 @@
 namespace cmapsim {
 inline namespace search {
 
-std::string GroupOf(const FaultEffect& effect) {
+std::string_view FailedCallOf(const FaultEffect& effect) {
   std::string_view failed = effect.fault.parameter();
-  const auto call = ParseLibcCall(TakeTo(failed, "."));
+  return TakeTo(failed, ".");
+}
+
+std::string GroupOf(const FaultEffect& effect) {
+  const auto call = ParseLibcCall(FailedCallOf(effect));
   const std::string kind = !call              ? effect.fault.Sentence()
                            : Allocates(*call) ? "a failed allocation"
                                               : "a failed system call";
@@ -52,7 +57,11 @@ const FaultEffect* FaultBlame::Of(std::string_view clause, std::string_view situ
     }
     return most;
   };
-  return &*std::ranges::max_element(suspects, {}, likeness);
+  const FaultEffect& likeliest = *std::ranges::max_element(suspects, {}, likeness);
+  // What goes wrong only beside another thread is a race, which a signal or a delay merely decides.
+  const bool is_race = parsed.id() == SituationId::kSeveralTasks &&
+                       FailedCallOf(likeliest).empty() && likeliest.outcome != kCrashInCall;
+  return is_race ? nullptr : &likeliest;
 }
 
 std::string FaultBlame::GroupFor(std::string_view clause, std::string_view situation,

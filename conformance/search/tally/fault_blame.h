@@ -17,6 +17,9 @@
 namespace cmapsim {
 inline namespace search {
 
+// Returns the function of the C library that has failed. Empty: the fault is of another kind.
+[[nodiscard]] std::string_view FailedCallOf(const FaultEffect& effect);
+
 // Names the kind of the fault and its effect. Failures with the same name count as one defect.
 [[nodiscard]] std::string GroupOf(const FaultEffect& effect);
 

@@ -57,7 +57,7 @@ plant "$without_memory"
 call 1 "${adjusting[@]}" --json="$work/result.json" --update-expectations="$work/new.yaml"
 [[ $(causes) == 'a failed allocation: crash in the call' ]] || fail "$last" "$(causes)"
 [[ $(grep -c '^added' <<<"$err") == 1 && $err != *warning* ]] || fail "$last" 'not one entry' "$err"
-says 'calls: [malloc]; errnos: [ENOMEM]; in: [cmap_dec, cmap_inc]'
+says 'clause: cmap_dec.returns:cmap_inc.returns; calls: [malloc]; errnos: [ENOMEM]'
 call 0 "${adjusting[@]}" --expectations="$work/new.yaml"
 plant "$without_memory; if (step < 0 && result == CS_ERR_NOT_EXIST) *(volatile int *)8 = 0"
 call 1 "${adjusting[@]}" --expectations="$work/new.yaml"
