@@ -204,7 +204,7 @@ std::vector<std::string> LeftOutLines(const TargetReport& report) {
   if (report.cases_left_out > 0)
     lines.push_back(Count(report.cases_left_out, "more case") + " " + kLeftOut);
   if (report.cases_not_asked > 0)
-    lines.push_back(Count(report.cases_not_asked, "written case") + " " + kNotAsked);
+    lines.push_back(Count(report.cases_not_asked, "written plan") + " " + kNotAsked);
   return lines;
 }
 

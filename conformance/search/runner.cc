@@ -72,7 +72,7 @@ class CheckRun {
       report.longest_reply_ms = waits.request_ns / kMillisecond;
     report.claims_compatibility = options_.expectations->compatible;
     const Clock::time_point begin = Clock::now();
-    Attempt([&] { return Search(properties); });
+    Attempt([&] { return Search(properties, report); });
     Attempt([&] { return GenerateMore(); });
     Attempt([&] { return Repeat(); });
     if (!problem_.empty()) CallUnrepeatedFlaky(jobs_);
@@ -153,11 +153,12 @@ class CheckRun {
     return false;
   }
 
-  ErrorOr<void> Search(const std::vector<Property>& properties) {
+  ErrorOr<void> Search(const std::vector<Property>& properties, TargetReport& report) {
     ChosenJobs chosen = ChooseJobs(properties, options_, info_);
     if (options_.interrupted()) return Error(std::string(kInterrupted));
     jobs_ = std::move(chosen.jobs);
     for (const auto& [property, why] : chosen.skipped) Skip(*property, why);
+    if (IsFirstShard()) report.cases_not_asked = chosen.plans_not_asked;
     if (jobs_.empty()) return {};
     return RunSearch(jobs_, targets_, options_, observation_judge_, announce_);
   }
@@ -316,7 +317,7 @@ class CheckRun {
     fixed.counts = &plans;
     auto cases = options_.fixed_cases(*targets_[0], fixed);
     report.cases_written = std::ssize(plans.run);
-    report.cases_not_asked = std::ssize(plans.not_asked);
+    report.cases_not_asked += std::ssize(plans.not_asked);
     return cases;
   }
 

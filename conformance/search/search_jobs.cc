@@ -98,8 +98,12 @@ class JobChooser {
     std::vector<SmallPlan> all_plans = property.small_plans(options_.generate);
     std::vector<SmallPlan> plans;
     for (size_t i = 0; i < all_plans.size(); ++i) {
-      if (IsInShare(property.name + std::to_string(i), of_plans))
-        NumberSteps(plans.emplace_back(std::move(all_plans[i])).plan);
+      NumberSteps(all_plans[i].plan);
+      if (IsInShare(property.name + std::to_string(i), of_plans)) {
+        plans.push_back(std::move(all_plans[i]));
+      } else if (is_asked || asked_.CanFailIn(all_plans[i].plan)) {
+        ++chosen_.plans_not_asked;
+      }
     }
     const auto can_fail = [this](const SmallPlan& small) { return asked_.CanFailIn(small.plan); };
     if (!is_asked && std::ranges::none_of(plans, can_fail)) return;

@@ -19,6 +19,7 @@ struct ChosenJobs {
   std::vector<SearchJob> jobs;
   // The properties that were asked for and cannot run on the target, each with the reason.
   std::vector<std::pair<const Property*, std::string>> skipped;
+  int64_t plans_not_asked = 0;  // small plans beyond a driver's share, which give no cases
 };
 
 [[nodiscard]] ChosenJobs ChooseJobs(const std::vector<Property>& properties,
