@@ -71,8 +71,8 @@ std::string DescribeCause(const CheckCause& cause) {
     text += fmt::format(": first to go wrong in {} of {}", cause.cases, Count(cause.of, "case"));
   }
   if (cause.also.empty()) return text;
-  return text + fmt::format("; {} more failed by the same cases: {}", cause.also.size(),
-                            fmt::join(cause.also, ", "));
+  return text +
+         fmt::format("; {} more failed by it: {}", cause.also.size(), fmt::join(cause.also, ", "));
 }
 
 // Returns the clause that failed before this one. Empty: there is none, or this clause is a cause

@@ -210,9 +210,8 @@ TEST_F(JunitTest, AFailureNamesItsCause) {
             "follows from a.unlike: two: expected <this>, got \"that\" & more");
   EXPECT_NE(failures[0]->text.find("\ncause: a.unlike\n"), std::string::npos);
   EXPECT_EQ(failures[1]->attributes.at("message"), "one: not as corosync") << "the cause itself";
-  EXPECT_EQ(
-      xml.Named("property").back()->attributes.at("value"),
-      "a.unlike: first to go wrong in 3 of 4 cases; 1 more failed by the same cases: a.fails");
+  EXPECT_EQ(xml.Named("property").back()->attributes.at("value"),
+            "a.unlike: first to go wrong in 3 of 4 cases; 1 more failed by it: a.fails");
 }
 
 TEST_F(JunitTest, ATargetThatWasNotTestedIsSkipped) {

@@ -228,6 +228,9 @@ class Summary {
       out_ += failure.Text("   ", /*is_brief=*/number > 1);
       if (!cause->plan.empty()) out_ += fmt::format("   plan: {}\n", cause->plan);
       if (!debug.empty() && number == 1) out_ += fmt::format("   debug: {}\n", debug);
+      // Each of these calls may have a defect of its own.
+      if (cause->failed_calls.size() > 1)
+        out_ += "   calls whose failure does this: " + Few(cause->failed_calls, kAlsoNamed) + "\n";
       if (!cause->also.empty()) out_ += "   also fails: " + Few(cause->also, kAlsoNamed) + "\n";
     }
   }

@@ -32,6 +32,7 @@
 #include "conformance/written/project_plans.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
+#include "sim/plan/trace/ending.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
@@ -157,8 +158,8 @@ class CheckRun {
     ChosenJobs chosen = ChooseJobs(properties, options_, info_);
     if (options_.interrupted()) return Error(std::string(kInterrupted));
     jobs_ = std::move(chosen.jobs);
-    for (const auto& [property, why] : chosen.skipped) Skip(*property, why);
     if (IsFirstShard()) report.cases_not_asked = chosen.plans_not_asked;
+    for (const auto& [property, why] : chosen.skipped) Skip(*property, why);
     if (jobs_.empty()) return {};
     return RunSearch(jobs_, targets_, options_, observation_judge_, announce_);
   }
@@ -514,13 +515,17 @@ class CheckRun {
     if (!plan || found == nullptr || options_.interrupted()) return;
     const auto trace = targets_[0]->Run(*plan, TraceLevel::kApi);
     if (!trace) return;
+    const auto ending = EndingOf(*trace);
+    const bool hangs = ending && ending->kind == EndingKind::kHang && ending->service_ended.empty();
     Observation seen = *found;
     if (cause.fault.empty()) seen.suspects.clear();
     std::ranges::stable_partition(
         seen.suspects, [&cause](const FaultEffect& one) { return GroupOf(one) == cause.fault; });
     cause.failure = FailureOf(*plan, *trace, seen, targets_[0]->Output());
     if (!note.empty()) cause.failure.headline.append("; ").append(note);
-    if (options_.crash_stack) cause.failure.stack = options_.crash_stack(*targets_[0], *plan);
+    // A hang has no stack, and each run of it takes seconds.
+    if (options_.crash_stack && !hangs)
+      cause.failure.stack = options_.crash_stack(*targets_[0], *plan);
     const std::string program = std::filesystem::path(cause.plan).replace_extension(".c");
     const std::string debug = DebugCommand(info_, cause.plan, "clause=" + cause.clause);
     options_.show(fmt::format(
@@ -653,6 +658,10 @@ class CheckRun {
       failing.push_back(&result);
     }
     report.causes = CausesOf(jobs_, failing, report.situations);
+    // A case may have been counted for each clause and situation of its cause.
+    const int64_t all = report.cases + report.cases_enumerated + report.cases_written;
+    for (CheckCause& cause : report.causes)
+      cause.of = std::max(cause.cases, std::min(cause.of, all));
   }
 
   const RunnerOptions& options_;

@@ -102,7 +102,9 @@ struct CheckCause {
   std::vector<std::string> also = {};  // other clauses that fail by it
   // Its kind of fault with the effect (tally/fault_blame.h). Empty: it needs no fault.
   std::string fault = {};
-  Failure failure = {};  // in its plan; result files do not have it
+  // Result files do not have these two.
+  std::vector<std::string> failed_calls = {};  // of the C library, which have had that effect
+  Failure failure = {};                        // in its plan
 
   // It is the same for the same defect on each target.
   [[nodiscard]] const std::string& Key() const { return fault.empty() ? clause : fault; }

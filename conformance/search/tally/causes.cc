@@ -1,6 +1,7 @@
 #include "conformance/search/tally/causes.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <string_view>
 #include <tuple>
@@ -185,18 +186,24 @@ std::string KeyWithoutFunction(const CheckCause& cause, const Met& met) {
   return topic + " " + cause.situation.substr(0, cause.situation.find('(')) + " " + outcome;
 }
 
-// Tells whether the cause also shows in the plan of a written case, or is that function's outcome.
-bool Explains(const CheckCause& cause, const Result& written,
+// Tells whether the cause accounts for most written cases in which the clause fails: it also shows
+// in their plans, or has that outcome in the same function.
+bool Explains(const CheckCause& cause, std::string_view clause,
               const std::vector<const Result*>& failing, const Met& met) {
-  const auto is_in_same_plan = [&](const Result* other) {
-    return other->clause == cause.clause && other->plan == written.plan;
-  };
-  const std::string_view page =
-      std::string_view(cause.clause).substr(0, cause.clause.find('.') + 1);
-  if (written.plan.empty() || written.outcome.empty()) return false;
-  return std::ranges::any_of(failing, is_in_same_plan) ||
-         (written.clause.starts_with(page) &&
-          met.UsualFinding(cause.clause, cause.situation) == written.outcome);
+  std::set<std::string_view> plans;
+  for (const Result* result : failing) {
+    if (result->clause == cause.clause && !result->plan.empty()) plans.insert(result->plan);
+  }
+  const bool is_same_page = clause.starts_with(cause.clause.substr(0, cause.clause.find('.') + 1));
+  const std::string outcome = met.UsualFinding(cause.clause, cause.situation);
+  int majority = 0;
+  for (const Result* written : failing) {
+    if (written->clause != clause) continue;
+    const bool is_alike =
+        plans.contains(written->plan) || (is_same_page && written->outcome == outcome);
+    majority += is_alike && !written->plan.empty() && !written->outcome.empty() ? 1 : -1;
+  }
+  return majority > 0;
 }
 
 // If only one function accepts a finalized handle, that function is wrong, not cmap_finalize.
@@ -229,10 +236,14 @@ std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
   const Met met(situations);
   const FaultBlame blame(situations);
   std::vector<CauseTally> tallies;  // each with the group of its fault in place of its outcome
+  std::map<std::string, std::vector<std::string>> failed_calls;  // by group
   for (const SearchJob& job : jobs) {
     for (CauseTally cause : job.tally.causes()) {
-      cause.outcome =
-          blame.GroupFor(cause.clause, cause.situation.Id(), cause.outcome, cause.suspects);
+      const FaultEffect* const effect =
+          blame.Of(cause.clause, cause.situation.Id(), cause.outcome, cause.suspects);
+      cause.outcome = effect == nullptr ? "" : GroupOf(*effect);
+      if (effect != nullptr)
+        AddIfNew(std::string(FailedCallOf(*effect)), failed_calls[cause.outcome]);
       cause.suspects.clear();
       AddCause(cause, tallies);
     }
@@ -260,7 +271,7 @@ std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
     // A generated case describes the same defect better, because its plan is shrunk.
     const std::string fault = FaultOf(*result, blame);
     const auto same = std::ranges::find_if(causes, [&](const CheckCause& cause) {
-      return fault.empty() ? Explains(cause, *result, failing, met) : cause.fault == fault;
+      return fault.empty() ? Explains(cause, result->clause, failing, met) : cause.fault == fault;
     });
     if (same != causes.end()) {
       same->also.push_back(result->clause);
@@ -276,7 +287,10 @@ std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
   std::vector<CheckCause> merged =
       Merged(Merged(std::move(causes), [](const CheckCause& cause) { return cause.Key(); }),
              [&met](const CheckCause& cause) { return KeyWithoutFunction(cause, met); });
-  for (CheckCause& cause : merged) ChooseExample(failing, met, blame, cause);
+  for (CheckCause& cause : merged) {
+    ChooseExample(failing, met, blame, cause);
+    cause.failed_calls = failed_calls[cause.fault];
+  }
   std::stable_sort(merged.begin(), merged.end(), IsLikelier);
   PutItsFunctionFirst(met, merged);
   return merged;
