@@ -307,6 +307,12 @@ INTERPOSED(AsClient, sched_setaffinity, (process, size, set), Real().sched_setaf
 INTERPOSED(AsClient, sched_setparam, (process, values), Real().sched_setparam(host.has_idle_machine() ? process : OwnProcess(host, process, "sched_setparam of another process"), values))
 INTERPOSED(AsClient, sched_setscheduler, (process, policy, values), Real().sched_setscheduler(host.has_idle_machine() ? process : OwnProcess(host, process, "sched_setscheduler of another process"), policy, values))
 
+// The C library would keep a library's environment and locale beyond the run, but not their memory.
+INTERPOSED(WorldIf, setenv, (name, value, replaces), g_host->code() == ClientCode::kLibrary)
+INTERPOSED(WorldIf, putenv, (variable), g_host->code() == ClientCode::kLibrary)
+INTERPOSED(WorldIf, unsetenv, (name), g_host->code() == ClientCode::kLibrary)
+INTERPOSED(WorldIf, setlocale, (category, name), name != nullptr && g_host->code() == ClientCode::kLibrary)
+
 // Random numbers: the plan's seed is the only source, until the client gives one.
 INTERPOSED(AsClient, random, (), RandomNumber(host))
 INTERPOSED(AsClient, rand, (), static_cast<int>(random()))

@@ -18,6 +18,9 @@
 #include <sys/xattr.h>
 #include <utime.h>
 
+#include <clocale>
+#include <cstdlib>
+
 #include "sim/host/injection/c_library.h"
 
 // Only fortified programs see these declarations.
