@@ -81,6 +81,12 @@ ErrorOr<std::string_view> SimulatedTarget::Run(const Plan& plan, TraceLevel leve
     }
   }
   const auto ending = trace ? EndingOf(*trace) : std::nullopt;
+  if (ending && ending->kind == EndingKind::kHang && plan.schedule.at_copies) {
+    // A task that has lost its turn at a copy may hold a lock on which another one spins.
+    Plan without = plan;
+    without.schedule.at_copies = false;
+    return Run(without, level);
+  }
   if (!ending || ending->kind != EndingKind::kLimit || ending->detail != "world") return trace;
   // The case may have ended inside the runtime, whose locks no worker restores.
   if (is_sanitized_) WorkerTarget::Renew();
