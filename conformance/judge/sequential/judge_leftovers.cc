@@ -100,8 +100,9 @@ void JudgeSharedFiles(const RunState& state, const StepObserver& last, std::stri
 }  // namespace
 
 void NoteMemory(RunState& state, const History& history, const Call& sleep) {
-  const auto bytes = ParseNumber<int64_t>(sleep.Output("memory"));
-  if (!bytes || state.injected) return;
+  const std::string_view unit = sleep.Output("bytes").empty() ? "blocks" : "bytes";
+  const auto amount = ParseNumber<int64_t>(sleep.Output(unit));
+  if (!amount || state.injected) return;
   int64_t held = std::ranges::count_if(
       state.trackers, [](const Tracker& t) { return t.state != Tracker::State::kDeleted; });
   for (const Connection& c : state.connections)
@@ -113,18 +114,19 @@ void NoteMemory(RunState& state, const History& history, const Call& sleep) {
     if (call.Ok() ? op == Op::kIterInit : op == Op::kTrackAdd) ++held;
     if (call.Ok() && op == Op::kIterFinalize) --held;
   }
-  state.memory.push_back({sleep.operation, *bytes, held});
+  state.memory.push_back({sleep.operation, unit, *amount, held});
 }
 
 // A table or a cache may grow at first. So the rule needs growth in the second quarter of a long
-// run, and again in its second half, which a buffer that doubles has too.
+// run, and again in its second half. A buffer that doubles also grows in both.
 void JudgeGrowth(RunState& state) {
   constexpr int32_t kFewestLines = 200;
   const auto at_half_of = [&state](const MemoryReading* later) -> const MemoryReading* {
     const auto found =
         std::find_if(state.memory.rbegin(), state.memory.rend(), [later](const MemoryReading& one) {
-          return later != nullptr && one.held == later->held && one.sleep->called >= kFewestLines &&
-                 5 * one.sleep->called <= 3 * later->sleep->called;
+          return later != nullptr && &one != later && one.held == later->held &&
+                 one.sleep->called >= kFewestLines &&
+                 one.sleep->called <= (later->sleep->called + kFewestLines) / 2;
         });
     return found == state.memory.rend() ? nullptr : &*found;
   };
@@ -132,16 +134,16 @@ void JudgeGrowth(RunState& state) {
   const MemoryReading* const half = at_half_of(last);
   const MemoryReading* const quarter = at_half_of(half);
   if (quarter == nullptr) return;
-  const bool grows = quarter->bytes < half->bytes && half->bytes < last->bytes;
+  const bool grows = quarter->amount < half->amount && half->amount < last->amount;
   state.observations.Add(
       {id::undocumented_memory_in_use,
        {},
        grows ? "grows" : "steady",
        Conformity::kUndocumented,
        last->sleep->step->id,
-       fmt::format("the library had {}, {} and {} bytes at steps {}, {} and {}", quarter->bytes,
-                   half->bytes, last->bytes, quarter->sleep->step->id, half->sleep->step->id,
-                   last->sleep->step->id)});
+       fmt::format("the library had {}, {} and {} {} at steps {}, {} and {}", quarter->amount,
+                   half->amount, last->amount, last->unit, quarter->sleep->step->id,
+                   half->sleep->step->id, last->sleep->step->id)});
 }
 
 void JudgeLeftovers(RunState& state, const History& history, std::string_view trace) {

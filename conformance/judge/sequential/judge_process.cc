@@ -22,6 +22,7 @@ struct ProcessPart {
   std::string_view outcome;
 };
 constexpr ProcessPart kProcessParts[] = {
+    {"loading", id::undocumented_process_signals, "changes signals while it is loaded"},
     {"handlers", id::undocumented_process_signals, "changes a handler"},
     {"mask", id::undocumented_process_signals, "changes the mask"},
     {"alarm", id::undocumented_process_signals, "changes the alarm"},
@@ -56,7 +57,8 @@ void RecordChanges(const History& history, std::vector<Observation>& observation
     const std::string_view changed = moment.event->Field("process");
     for (const auto& [word, clause, outcome] : kProcessParts) {
       if (changed.find(word) == changed.npos || !recorded.insert(clause).second) continue;
-      observations.push_back(Recorded(clause, outcome, call.id, "in " + FunctionOf(call.op)));
+      observations.push_back(Recorded(
+          clause, outcome, call.id, (word == "loading" ? "before " : "in ") + FunctionOf(call.op)));
     }
   }
   for (const ProcessPart& part : kProcessParts) {

@@ -44,7 +44,8 @@ struct PendingStep {
 // The library's memory at a sleep of the plan.
 struct MemoryReading {
   const Operation* sleep;
-  int64_t bytes;
+  std::string_view unit;  // of `amount`
+  int64_t amount;
   // The connections, trackers, iterators and events for which the library may need memory.
   int64_t held;
 };

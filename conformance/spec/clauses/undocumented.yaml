@@ -155,12 +155,12 @@ clauses:
     place: every page
     text: >-
       Whether the program's descriptors keep their flags, the library's descriptors close on exec, and
-      its sockets do not block.
+      its sockets to the service do not block.
   - id: undocumented.process.settings
     place: every page
     text: >-
-      Whether a call leaves the umask, the working directory, resource limits, the priority, the
-      environment, the locale and the seed of random(3) as they were.
+      Whether a call leaves the umask, the working directory, resource limits, the environment, the
+      locale, the seed of random(3) and the settings of its thread as they were.
   - id: undocumented.process.signal_in_wait
     place: every page
     text: >-

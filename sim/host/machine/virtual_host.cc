@@ -79,13 +79,13 @@ void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLe
   service_.Begin(plan, keys);
   if (runs_process()) descriptors_.OpenInput();
   if (has_idle_machine_) BeginIdleMachine(*this);
-  if (plan.watch_process && code_ == ClientCode::kLibrary) PrepareToWatch(OwnSignals(plan.seed));
+  if (plan.watch_process && code_ == ClientCode::kLibrary) PrepareToWatch(OwnSignals(plan));
 }
 
 // A library that touches the alarm runs in a world, so none is set here.
 void VirtualHost::PrepareToWatch(const OwnSignals& own) {
   RestoreSettings();
-  for (const int signal : OwnSignals::kSignals) signals_.SetAction(signal, own.action);
+  for (const int signal : own.handled) signals_.SetAction(signal, own.action);
   tasks_.current().blocked_signals = MaskOf(own.blocked);
 }
 
@@ -106,11 +106,11 @@ ProcessState VirtualHost::LookAtProcess() {
   return state;
 }
 
-std::optional<int64_t> VirtualHost::LiveBytes() {
+std::optional<MemoryInUse> VirtualHost::LiveMemory() {
   if (TargetArena() == nullptr) return std::nullopt;
   size_t bytes = TargetArena()->live_bytes();
   for (const Mapping& mapping : client_mappings_) bytes += mapping.size;
-  return bytes;
+  return MemoryInUse{"bytes", static_cast<int64_t>(bytes)};
 }
 
 void VirtualHost::EndRun() {

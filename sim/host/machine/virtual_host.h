@@ -151,7 +151,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   }
   RestPeriod RestNeeded() override;
   ProcessState LookAtProcess() override;
-  std::optional<int64_t> LiveBytes() override;
+  std::optional<MemoryInUse> LiveMemory() override;
 
   // For the interposed calls -------------------------------------------------------------------
 

@@ -53,15 +53,15 @@ void ClientTask::Sleep(const Step& step) {
   BeginCall(step).Field("duration", step.duration_ns).End();
   world_.Sleep(step.duration_ns);
   TraceWriter& line = BeginReturn(step, CS_OK);
-  if (const auto bytes = plan_->watch_process ? world_.LiveBytes() : std::nullopt)
-    line.Field("memory", *bytes);
+  if (const auto memory = plan_->watch_process ? world_.LiveMemory() : std::nullopt)
+    line.Field(memory->unit, memory->amount);
   line.End();
 }
 
-// While a handler runs, the mask of signals is that of the handler.
+// Nothing is compared while a handler runs, because the mask of signals is then the handler's.
 void ClientTask::NoteProcess(const Step& step) {
-  if (looks_left_ > 0 && running_handlers_ == 0 && !process_ && IsLibraryCall(step.op))
-    process_ = world_.LookAtProcess();
+  if (!IsLibraryCall(step.op)) return process_.reset();
+  if (looks_left_ > 0 && running_handlers_ == 0 && !process_) process_ = world_.LookAtProcess();
 }
 
 TraceWriter& ClientTask::AddChanges(TraceWriter& line) {
@@ -69,7 +69,8 @@ TraceWriter& ClientTask::AddChanges(TraceWriter& line) {
   --looks_left_;
   const ProcessState now = world_.LookAtProcess();
   const ProcessState before = *std::exchange(process_, now);
-  const std::string_view changed = ListOf({{"handlers", now.handlers != before.handlers},
+  const std::string_view changed = ListOf({{"loading", api_.changed_signals},
+                                           {"handlers", now.handlers != before.handlers},
                                            {"mask", now.mask != before.mask},
                                            {"alarm", now.alarm != before.alarm},
                                            {"descriptors", now.descriptors != before.descriptors},

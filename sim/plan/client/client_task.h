@@ -74,10 +74,10 @@ class ClientEnvironment {
   // false, and takes none, if the process may not have so many.
   [[nodiscard]] virtual bool OpenFiles();
   [[nodiscard]] virtual RestPeriod RestNeeded() { return {}; }
-  // By default it asks Linux.
+  // Returns the state of the process. The default implementation asks Linux.
   [[nodiscard]] virtual ProcessState LookAtProcess();
-  // How much memory the library has allocated or mapped, if that is known.
-  [[nodiscard]] virtual std::optional<int64_t> LiveBytes() { return std::nullopt; }
+  // Returns how much memory the library has now, if that is known.
+  [[nodiscard]] virtual std::optional<MemoryInUse> LiveMemory() { return std::nullopt; }
   // Sets the effective ids of the process. Returns false if it cannot be another user.
   [[nodiscard]] virtual bool ActAs(uint32_t /*user*/, uint32_t /*group*/) { return false; }
 };

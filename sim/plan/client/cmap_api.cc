@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "sim/plan/client/build_library.h"
+#include "sim/plan/client/process_state.h"
 
 namespace cmapsim {
 inline namespace client {
@@ -21,8 +22,10 @@ std::vector<std::string> ResolveCmapApi(void* dl_handle, CmapApi& api) {
 
 ErrorOr<bool> LoadCmapApi(const std::string& path, CmapApi& api) {
   const size_t threads = CountOwnThreads();
+  const uint64_t signals = DigestOfCommonSignals();
   const auto library = OpenLibraryOfBuild(path);
   if (!library) return Error("cannot load the library: " + library.error());
+  api.changed_signals = DigestOfCommonSignals() != signals;
   std::string missing;
   for (const std::string& name : ResolveCmapApi(*library, api))
     missing += (missing.empty() ? "" : ", ") + name;

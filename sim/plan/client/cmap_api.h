@@ -79,7 +79,8 @@ struct CmapApi {
 #define CMAPSIM_X(name, needed) decltype(&::name) name = nullptr;
   CMAPSIM_CMAP_FUNCTIONS(CMAPSIM_X)
 #undef CMAPSIM_X
-  bool is_driver = false;  // the functions only pass the calls on to a driver
+  bool is_driver = false;        // the functions only pass the calls on to a driver
+  bool changed_signals = false;  // the library did so while it was loaded
 };
 
 // A function returns this if it cannot make one particular call, for example because its language

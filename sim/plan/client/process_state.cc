@@ -1,11 +1,16 @@
 #include "sim/plan/client/process_state.h"
 
 #include <fcntl.h>
+#include <pthread.h>
+#include <sched.h>
+#include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/time.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <climits>
 #include <clocale>
@@ -19,6 +24,8 @@ inline namespace client {
 namespace {
 
 constexpr std::array kLimits = {RLIMIT_NOFILE, RLIMIT_CORE, RLIMIT_STACK, RLIMIT_MEMLOCK};
+constexpr std::array kCommonSignals = {SIGHUP,  SIGINT,  SIGQUIT, SIGUSR1, SIGUSR2,
+                                       SIGPIPE, SIGALRM, SIGTERM, SIGCHLD};
 
 template <typename... Numbers>
 uint64_t Digest(Numbers... numbers) {
@@ -36,12 +43,46 @@ struct Settings {
     umask(mask);
     if (getcwd(directory, sizeof directory) == nullptr) directory[0] = '\0';
     for (size_t i = 0; i < kLimits.size(); ++i) getrlimit(kLimits[i], &limits[i]);
+    prctl(PR_GET_NAME, name);
+    pthread_setcancelstate(PTHREAD_CANCEL_DISABLE, &cancellation);
+    pthread_setcancelstate(cancellation, nullptr);
   }
 
   mode_t mask;
   char directory[PATH_MAX];
   std::array<rlimit, kLimits.size()> limits = {};
+  char name[kMaxProcessName + 1] = {};
+  int cancellation = 0;
+  int priority = getpriority(PRIO_PROCESS, 0);
+  int policy = sched_getscheduler(0);
 };
+
+uint64_t DigestOfRealAction(int signal) {
+  struct sigaction action = {};
+  return sigaction(signal, nullptr, &action) == 0 ? DigestOfAction(signal, action) : 0;
+}
+
+uint64_t RealMask() {
+  sigset_t blocked = {};
+  pthread_sigmask(SIG_BLOCK, nullptr, &blocked);
+  return FirstBitsOf(blocked);
+}
+
+// The ends of a socketpair(2) have no names.
+bool HasNamedPeer(int fd) {
+  sockaddr_storage peer = {};
+  socklen_t size = sizeof peer;
+  return getpeername(fd, reinterpret_cast<sockaddr*>(&peer), &size) == 0 &&
+         size > sizeof peer.ss_family;
+}
+
+bool UsesSignal(const Plan& plan, int signal) {
+  const auto injects = [signal](const Fault& fault) {
+    return fault.kind == FaultKind::kHostSignal && fault.number == signal;
+  };
+  return std::ranges::any_of(plan.faults, injects) ||
+         std::ranges::count(StepsById(plan), signal, &Step::signal) > 0;
+}
 
 }  // namespace
 
@@ -63,18 +104,23 @@ uint64_t DigestOfRealDescriptor(int fd) {
   if (own_flags < 0) return 0;
   const int flags = fcntl(fd, F_GETFL);
   if (fd <= STDERR_FILENO) return Digest(fd, own_flags, flags);
-  struct stat status = {};
-  return DigestOfDescriptor(
-      fd, (own_flags & FD_CLOEXEC) != 0,
-      (flags & O_NONBLOCK) == 0 && fstat(fd, &status) == 0 && S_ISSOCK(status.st_mode));
+  return DigestOfDescriptor(fd, (own_flags & FD_CLOEXEC) != 0,
+                            (flags & O_NONBLOCK) == 0 && HasNamedPeer(fd));
 }
 
 uint64_t DigestOfSettings() {
   const Settings now;
-  uint64_t digest = Digest(now.mask, DigestOfText(now.directory), getpriority(PRIO_PROCESS, 0),
-                           DigestOfText(std::setlocale(LC_ALL, nullptr)));
+  uint64_t digest =
+      Digest(now.mask, DigestOfText(now.directory), DigestOfText(now.name), now.cancellation,
+             now.priority, now.policy, DigestOfText(std::setlocale(LC_ALL, nullptr)));
   for (const rlimit& limit : now.limits) digest = Digest(digest, limit.rlim_cur, limit.rlim_max);
   for (char** at = environ; at != nullptr && *at != nullptr; ++at) digest += DigestOfText(*at);
+  return digest;
+}
+
+uint64_t DigestOfCommonSignals() {
+  uint64_t digest = RealMask();
+  for (const int signal : kCommonSignals) digest += DigestOfRealAction(signal);
   return digest;
 }
 
@@ -82,34 +128,43 @@ void RestoreSettings() {
   if (fcntl(STDIN_FILENO, F_GETFD) < 0) open("/dev/null", O_RDONLY);
   static const Settings first;
   static const int flags[] = {fcntl(0, F_GETFL), fcntl(1, F_GETFL), fcntl(2, F_GETFL)};
-  umask(first.mask);
+  umask(first.mask | S_IXOTH);
   [[maybe_unused]] const int may_be_gone = chdir(first.directory);
-  for (size_t i = 0; i < kLimits.size(); ++i) setrlimit(kLimits[i], &first.limits[i]);
+  for (size_t i = 0; i < kLimits.size(); ++i) {
+    rlimit limit = first.limits[i];
+    if (limit.rlim_cur == limit.rlim_max && limit.rlim_cur > 0) --limit.rlim_cur;
+    setrlimit(kLimits[i], &limit);
+  }
+  prctl(PR_SET_NAME, first.name);
+  pthread_setcancelstate(first.cancellation, nullptr);
+  // These two fail where only root may undo the change.
+  setpriority(PRIO_PROCESS, 0, first.priority);
+  const sched_param no_priority = {};
+  sched_setscheduler(0, first.policy, &no_priority);
   for (int fd = 0; fd <= STDERR_FILENO; ++fd) {
     fcntl(fd, F_SETFL, flags[fd]);
     fcntl(fd, F_SETFD, 0);
   }
 }
 
-OwnSignals::OwnSignals(uint64_t seed) : has_alarm(seed % 3 == 1) {
-  if (seed % 3 == 1) {
-    action.sa_handler = [](int signal) { raise(signal); };
-    action.sa_flags = SA_RESETHAND | SA_NODEFER;
-  } else if (seed % 3 == 2) {
-    for (const int signal : {SIGPIPE, SIGRTMAX}) sigaddset(&blocked, signal);
+OwnSignals::OwnSignals(const Plan& plan) {
+  const bool handles = plan.seed % 3 == 1;
+  const bool blocks = plan.seed % 3 == 2;
+  has_alarm = handles;
+  action.sa_handler = [](int signal) { raise(signal); };
+  action.sa_flags = SA_RESETHAND | SA_NODEFER;
+  for (const int signal : kCommonSignals) {
+    if (UsesSignal(plan, signal)) continue;
+    if (handles) handled.push_back(signal);
+    // The handler of SIGCHLD must not interrupt a call when a child ends.
+    if (blocks || (handles && signal == SIGCHLD)) sigaddset(&blocked, signal);
   }
 }
 
 ProcessState ClientEnvironment::LookAtProcess() {
   constexpr int kDescriptors = 48;  // each costs a system call
-  ProcessState state = {.settings = DigestOfSettings()};
-  for (int signal = 1; signal <= SIGSYS; ++signal) {
-    struct sigaction action = {};
-    if (sigaction(signal, nullptr, &action) == 0) state.handlers += DigestOfAction(signal, action);
-  }
-  sigset_t blocked = {};
-  pthread_sigmask(SIG_BLOCK, nullptr, &blocked);
-  state.mask = FirstBitsOf(blocked);
+  ProcessState state = {.mask = RealMask(), .settings = DigestOfSettings()};
+  for (int signal = 1; signal <= SIGSYS; ++signal) state.handlers += DigestOfRealAction(signal);
   itimerval timer = {};
   state.alarm = getitimer(ITIMER_REAL, &timer) == 0 && timerisset(&timer.it_value);
   for (int fd = 0; fd < kDescriptors; ++fd) state.descriptors += DigestOfRealDescriptor(fd);

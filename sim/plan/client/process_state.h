@@ -9,6 +9,10 @@
 
 #include <csignal>
 #include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "sim/plan/plan.h"
 
 namespace cmapsim {
 inline namespace client {
@@ -22,24 +26,35 @@ struct ProcessState {
   uint64_t random = 0;       // whether random(3) has been seeded
 };
 
+struct MemoryInUse {
+  std::string_view unit;  // "bytes", or "blocks" in a world, which counts only those
+  int64_t amount = 0;
+};
+
 [[nodiscard]] uint64_t DigestOfAction(int signal, const struct sigaction& action);
-// 0 for a descriptor like those that corosync's library keeps.
+// Returns 0 for a descriptor like those that corosync's library keeps. `is_blocking_socket` is only
+// for a connection to the service, because no program sees a library's private pair of sockets.
 [[nodiscard]] uint64_t DigestOfDescriptor(int fd, bool closes_on_exec, bool is_blocking_socket);
-// Of a standard stream, every flag counts.
+// For a standard stream, the digest covers every flag.
 [[nodiscard]] uint64_t DigestOfRealDescriptor(int fd);
-// The umask, the working directory, resource limits, the priority, the environment and the locale.
+// Covers the umask, the working directory, resource limits, the environment and the locale, and the
+// running thread's name, priority, scheduling policy and state of cancellation.
 [[nodiscard]] uint64_t DigestOfSettings();
-// The first call notes the settings and the flags of the standard streams. Later calls restore
-// them, so that a change shows in every run of a process.
+// Covers Linux's handlers and mask of the signals that programs commonly handle.
+[[nodiscard]] uint64_t DigestOfCommonSignals();
+// The first call notes the settings and the flags of the standard streams. Each call restores them,
+// so that a change shows in every run of a process. The umask and the soft limits become unusual
+// ones, so that a library is also detected if it sets the usual ones.
 void RestoreSettings();
 
 // What the program has done with signals before its first call. It varies with the plan's seed,
-// because a library that resets a handler or the mask changes nothing in a fresh process.
+// because a library that resets a handler or the mask changes nothing in a fresh process. Signals
+// that the plan itself uses are left alone.
 struct OwnSignals {
-  explicit OwnSignals(uint64_t seed);
+  explicit OwnSignals(const Plan& plan);
 
-  static constexpr int kSignals[] = {SIGPIPE, SIGALRM};
-  struct sigaction action = {};  // of kSignals; a handler ends the process as the signal would
+  std::vector<int> handled;
+  struct sigaction action = {};  // for `handled`; it ends the process as the signal would
   sigset_t blocked = {};
   bool has_alarm = false;
 };

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <clocale>
 #include <csignal>
 #include <cstdio>
 #include <cstring>
@@ -91,7 +92,10 @@ class Waiting {
 };
 
 void SetUp(const OwnSignals& own) {
-  for (const int signal : OwnSignals::kSignals) sigaction(signal, &own.action, nullptr);
+  RestoreSettings();
+  // A library that sets the locale "C", or that of the environment, would otherwise change nothing.
+  if (own.has_alarm) std::setlocale(LC_ALL, "C.UTF-8");
+  for (const int signal : own.handled) sigaction(signal, &own.action, nullptr);
   pthread_sigmask(SIG_BLOCK, &own.blocked, nullptr);
   constexpr unsigned kSecondsOfYears = 400'000'000;  // no plan takes so long
   if (own.has_alarm) alarm(kSecondsOfYears);
@@ -161,7 +165,7 @@ GuestCase::GuestCase(const Plan& plan) : plan_(plan) {
 void GuestCase::Run(const CmapApi& api, bool counts_blocks) {
   ClientTask task(api, *this, g_world_client->trace);
   const int64_t blocks = g_program_blocks;
-  if (plan_.watch_process && !api.is_driver) SetUp(OwnSignals(plan_.seed));
+  if (plan_.watch_process && !api.is_driver) SetUp(OwnSignals(plan_));
   task.Run(plan_);
   if (TheConfig().traces)
     NoteLeft(counts_blocks ? std::optional(g_program_blocks - blocks) : std::nullopt);
@@ -254,6 +258,10 @@ bool GuestCase::JoinTask(int32_t number) {
 }
 
 int32_t GuestCase::RunningTask() { return RunningThread().task; }
+
+std::optional<MemoryInUse> GuestCase::LiveMemory() {
+  return MemoryInUse{"blocks", g_program_blocks};
+}
 
 RestPeriod GuestCase::RestNeeded() {
   const bool has_threads = TheProgram().counts[static_cast<size_t>(LibcCall::pthread_create)] > 0;

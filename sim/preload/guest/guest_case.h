@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -51,6 +52,7 @@ class GuestCase : public ClientEnvironment {
   bool JoinTask(int32_t number) override;
   [[nodiscard]] int32_t RunningTask() override;
   [[nodiscard]] RestPeriod RestNeeded() override;
+  [[nodiscard]] std::optional<MemoryInUse> LiveMemory() override;
 
  private:
   struct Task {
