@@ -57,6 +57,20 @@ Nanos LongestWait(const RehearseFn& rehearse, const std::function<Plan(Nanos)>& 
   return WaitLimits::kNone;
 }
 
+// Only the returns of sleeps have such a field.
+bool MemoryGrew(std::string_view trace) {
+  for (const std::string_view unit : {"bytes", "blocks"}) {
+    const std::string start = " CS_OK " + std::string(unit) + "=";
+    const size_t first = trace.find(start);
+    if (first == trace.npos) continue;
+    const auto amount_at = [&](size_t at) {
+      return NumberIn(trace.substr(at, trace.find('\n', at) - at), unit);
+    };
+    return amount_at(trace.rfind(start)) > amount_at(first);
+  }
+  return false;
+}
+
 void ShortenSteps(std::vector<Step>& steps, const WaitLimits& limits) {
   for (Step& step : steps) {
     // A request may wait for a step of the service.
@@ -85,6 +99,7 @@ std::optional<Rehearsal> ReadRehearsal(std::string_view trace) {
       ending->kind != EndingKind::kStall) {
     return std::nullopt;
   }
+  ran.memory_grew = MemoryGrew(trace);
   ReadOccurrences(SummaryIn(trace, "counts"), ran.counts);
   ReadOccurrences(SummaryIn(trace, "reached"), ran.counts);
   return ran;

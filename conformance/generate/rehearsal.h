@@ -25,6 +25,7 @@ struct Rehearsal {
   Nanos end_ns = 0;
   bool finished = false;  // false: a call waits for ever
   int64_t trace_bytes = 0;
+  bool memory_grew = false;  // between the first and the last sleep, with Plan::watch_process
 
   [[nodiscard]] int64_t Calls() const;
 };

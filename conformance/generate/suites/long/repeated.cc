@@ -66,9 +66,27 @@ void UseOldHandles(Script& s) {
 
 using Round = std::vector<Step>;
 
-// Shrinking can take a step out of all rounds at once.
-void BetweenOldHandles(Script& s, uint32_t rounds, const std::function<Round(uint32_t)>& round) {
+constexpr int64_t kMostTraceBytes = 48 << 20;  // of the 64 MiB that a trace may have
+
+// The plan has a quarter of its rounds so far. If the library's memory grows in them, it may only
+// be filling a cache. Returns more rounds then, so that such a cache is full before their middle.
+uint32_t RoundsForGrowth(Script& s) {
+  Plan plan = s.plan();
+  NumberSteps(plan);
+  const auto ran = s.options().rehearse ? s.options().rehearse(plan) : std::nullopt;
+  uint32_t times = 1;
+  while (ran && ran->memory_grew && times < 8 && 8 * times * ran->trace_bytes <= kMostTraceBytes)
+    times *= 2;
+  return times * kMostRounds;
+}
+
+// Shrinking can take a step out of all rounds at once. The trace has the library's memory at each
+// sleep, so a long case sleeps whenever the number of its rounds has doubled.
+void BetweenOldHandles(Script& s, uint32_t rounds, const std::function<Round(uint32_t)>& round,
+                       bool leaves_nothing = true) {
   s.plan().watch_process = !s.live();
+  const bool is_measured = !s.live() && leaves_nothing && rounds >= kMostRounds / 2;
+  uint32_t next_sleep = kMostRounds / 8;
   MakeOldHandles(s);
   std::vector<bool> is_kept;
   for (uint32_t i = 0; i < rounds; ++i) {
@@ -77,8 +95,10 @@ void BetweenOldHandles(Script& s, uint32_t rounds, const std::function<Round(uin
     for (size_t at = 0; at < steps.size(); ++at) {
       if (is_kept[at]) s.Add(std::move(steps[at]));
     }
-    // The trace has the library's memory at each sleep.
-    if (!s.live() && rounds > kMostRounds / 2 && (i + 1) % (rounds / 4) == 0) s.Add(Sleep(0));
+    if (!is_measured || i + 1 != next_sleep) continue;
+    s.Add(Sleep(0));
+    if (rounds == kMostRounds && next_sleep == kMostRounds / 8 * 2) rounds = RoundsForGrowth(s);
+    next_sleep *= 2;
   }
   UseOldHandles(s);
 }
@@ -140,22 +160,27 @@ void Keys(Script& s) {
   // corosync's library keeps a refused tracker until cmap_finalize, and its grown table for ever.
   // One connection stays open, so that the memory which is left is not judged.
   s.Add(Initialize(kNew));
-  BetweenOldHandles(s, Rounds(s), [&](uint32_t round) {
+  const auto steps_of = [&](uint32_t round) {
     return Round{Set(kKey, Value::Integer(ValueType::kUInt16, round)),
                  OnKey(Op::kInc, kKey),
                  Get(kKey, 8),
                  Delete(kKey),
                  Get(kKey, 8),
                  TrackAdd(kNew, kKey, /*track=*/64)};
-  });
+  };
+  BetweenOldHandles(s, Rounds(s), steps_of, /*leaves_nothing=*/false);
 }
 
+// Each round also has a name that no other round has, and the event of a deleted tracker.
 void Requests(Script& s) {
   BetweenOldHandles(s, Rounds(s), [&](uint32_t round) {
     Round steps = RequestsOfEachKind(0);
     Append(steps, {ByShortcut(Set(kNewKey, Value::String(std::string(round % 4 * 300, 'v')))),
                    GetTyped(ValueType::kString, kNewKey), GetTyped(ValueType::kUInt8, kNewKey),
-                   Get(kNewKey, 4), Set("?", Small(1)), FdGet(), Dispatch(kDispatchAll)});
+                   Get(kNewKey, 4), Set("?", Small(1)), FdGet()});
+    const std::string key = "test.round." + std::to_string(round);
+    Append(steps, {TrackAdd(kNew, key, kTrackAll), Set(key, Small(1)), Get(key, 8),
+                   TrackDelete(kNew), Delete(key), Dispatch(kDispatchAll)});
     return steps;
   });
 }
@@ -224,7 +249,6 @@ std::vector<Step> ChainOfEvents(uint32_t events, bool by_peer) {
 // Returns how many events of such a chain fit into a trace, with this library's calls.
 uint32_t EventsThatFit(const Script& s, bool by_peer) {
   constexpr uint32_t kTried = 100;
-  constexpr int64_t kMostBytes = 48 << 20;  // of the 64 MiB that a trace may have
   const auto bytes_of = [&](uint32_t events) -> int64_t {
     Plan plan;
     plan.steps = ChainOfEvents(events, by_peer);
@@ -234,7 +258,7 @@ uint32_t EventsThatFit(const Script& s, bool by_peer) {
     return ran ? ran->trace_bytes : 0;
   };
   const int64_t each = (bytes_of(kTried) - bytes_of(0)) / kTried;
-  return static_cast<uint32_t>(kMostBytes / std::max<int64_t>(each, 1));
+  return static_cast<uint32_t>(kMostTraceBytes / std::max<int64_t>(each, 1));
 }
 
 // The client makes as many requests, unless the trace would be too long for them.
