@@ -20,8 +20,7 @@ constexpr char kOnlySimulated[] =
     "need what a real daemon does not show or survive: only simulated";
 constexpr char kOnlyVirtual[] = "need a schedule of tasks: not in real time";
 constexpr char kOneThread[] = "need several threads: a driver has only one";
-constexpr char kOnlyCorosync[] =
-    "need corosync's own daemon in a world, and some of them a library that is loaded";
+constexpr char kOnlyCorosync[] = "need the real corosync in a world";
 
 class JobChooser {
  public:

@@ -12,6 +12,7 @@ namespace own_keys {
 namespace {
 
 constexpr uint32_t kBuffer = 64;
+constexpr size_t kMostBelowPrefix = 50;  // keys, for the prefixes that are iterated
 constexpr char kInUse[] = "runtime.config.totem.";
 
 void Read(Script& s, const std::string& key, ValueType type) {
@@ -74,6 +75,7 @@ void Settings(Script& s) {
     }
     for (Step& change : changes) {
       Make(s, std::move(change));
+      s.Add(Get(key, kBuffer));
       Read(s, kInUse + name, value.type);
       for (size_t other = 0; i < kRelated && other < kRelated; ++other)
         s.Add(Get(kInUse + settings[other].first, kBuffer));
@@ -104,40 +106,88 @@ void Version(Script& s) {
   }
 }
 
-// The keys that begin or continue a read-only name are ordinary ones.
+// Each kind of change is refused, and has no effect. The first value is that of the node's id, which
+// a daemon must refuse although it would change nothing.
+void Refused(Script& s, const std::string& key) {
+  s.Add(Get(key, kBuffer));
+  s.Track(key, kTrackAll);
+  for (const Step& change : {Set(key, Value::Integer(ValueType::kUInt32, 1)), Set(key, Small(2)),
+                             OnKey(Op::kInc, key), OnKey(Op::kDec, key), Delete(key)}) {
+    s.Add(change);
+    s.Add(Get(key, kBuffer));
+  }
+}
+
+void Accepted(Script& s, const std::string& key) {
+  for (const Step& step : {Get(key, kBuffer), Set(key, Value::String("off")), Get(key, kBuffer)})
+    s.Add(step);
+}
+
+// A key whose name only begins like a read-only one is an ordinary key. In the end, iterations must
+// return the keys that were read.
 void Access(Script& s) {
   s.Connect();
   for (const std::string_view name : kAlwaysReadOnly) {
     const bool is_prefix = name.ends_with('.');
-    const std::string key = std::string(name) + (is_prefix ? "new" : "");
-    for (const Step& change : {Set(key, Small(1)), OnKey(Op::kInc, key), Delete(key)})
-      s.Add(change);
+    Refused(s, std::string(name) + (is_prefix ? "new" : ""));
     const std::string near = std::string(name.substr(0, name.size() - (is_prefix ? 1 : 0))) + "_x";
-    if (near.starts_with("runtime.")) continue;
-    for (const Step& step : {Get(near, kBuffer), Set(near, Small(1)), Get(near, kBuffer)})
-      s.Add(step);
+    if (!near.starts_with("runtime.")) Accepted(s, near);
   }
+  for (const char* const key :
+       {"internal_configuration.service.0.ver", "nodelist.local_node_pos", "nodelist.node.0.nodeid",
+        "nodelist.node.0.name", "runtime.config.totem.token", "runtime.services.cmap.0.tx",
+        "system.move_to_root_cgroup"}) {
+    Refused(s, key);
+  }
+  // cmap_keys(7) lets clients change these. Their effects do not show in the map.
+  for (const char* const key :
+       {"logging.debug", "logging.logger_subsys.CMAP.debug", "runtime.blackbox.dump_state"})
+    Accepted(s, key);
+  s.Add(Dispatch(kDispatchAll));
+  for (const char* const prefix :
+       {"nodelist.", "totem.", "runtime.config.", "runtime.services.cmap."})
+    s.Iterate(0, prefix, kMostBelowPrefix);
 }
 
 // Only the simulated service changes such keys at will, as a reload or another node would.
 void ChangedByService(Script& s) {
   s.Connect();
-  for (const std::string key :
-       {"nodelist.local_node_pos", "nodelist.node.0.nodeid", "nodelist.node.0.name",
-        "nodelist.node.1.ring0_addr", "totem.cluster_name", "totem.transport", "totem.nodeid",
-        "runtime.members.1.status", "runtime.votequorum.this_node_id", "runtime.services.cpg.0.tx",
-        "runtime.config.totem.token", "quorum.provider", "logging.to_stderr", "system.sched_rr",
-        "internal_configuration.service.0.name", "config.reload_in_progress", "uidgid.config.uid.1",
-        "resources.watchdog_device"}) {
+  for (const std::string key : {"nodelist.local_node_pos",
+                                "nodelist.node.0.nodeid",
+                                "nodelist.node.0.name",
+                                "nodelist.node.1.ring0_addr",
+                                "totem.cluster_name",
+                                "totem.transport",
+                                "totem.nodeid",
+                                "nodelist.node.0.ring0_addr",
+                                "runtime.members.1.ip",
+                                "runtime.members.1.status",
+                                "runtime.votequorum.this_node_id",
+                                "runtime.services.cpg.0.tx",
+                                "runtime.config.totem.token",
+                                "quorum.provider",
+                                "logging.to_stderr",
+                                "system.sched_rr",
+                                "internal_configuration.service.0.name",
+                                "config.reload_in_progress",
+                                "uidgid.config.uid.1",
+                                "resources.watchdog_device"}) {
     s.Track(key, kTrackAll);
     for (const auto& value : std::initializer_list<std::optional<Value>>{
              Value::Integer(ValueType::kUInt32, 7), Value::Integer(ValueType::kUInt32, 8),
-             std::nullopt, Value::String("first"), Value::String("the second")}) {
+             std::nullopt, Value::String("first"), Value::String("the second"), Small(1), Small(2),
+             Value::Integer(ValueType::kUInt64, 3), Value::Integer(ValueType::kUInt64, 4)}) {
       s.Add(ChangeStep(key, value, std::nullopt));
       Read(s, key, value ? value->type : ValueType::kUInt32);
       s.Iterate(0, key, 2);
     }
     s.Add(Dispatch(kDispatchAll));
+  }
+  // Programs find the nodes by iterations over these prefixes.
+  for (const std::string prefix : {"nodelist.", "nodelist.node.", "runtime.members."}) {
+    s.Iterate(0, prefix, kMostBelowPrefix);
+    s.Add(ChangeStep(prefix + "2.name", Value::String("new"), std::nullopt));
+    s.Iterate(0, prefix, kMostBelowPrefix);
   }
 }
 
@@ -186,6 +236,7 @@ void Users(Script& s) {
     }
   }
   connect(user, 0, true);
+  connect(0, group, true);
 }
 
 }  // namespace

@@ -235,8 +235,10 @@ void JudgeTypedGet(const Call& call, const MapModel::Entry& entry) {
 void LearnKey(RunState& state, const Call& call) {
   const std::string& key = *call.step->key;
   if (!state.own_keys.IsSteady(key)) return;
+  // corosync may create a key below runtime. later, but only clients create those of the blackbox.
+  const bool may_appear = key.starts_with("runtime.") && !key.starts_with("runtime.blackbox.");
   if (call.result == "CS_ERR_NOT_EXIST" && state.map.IsServiceKey(key) && !state.injected &&
-      !key.starts_with("runtime.")) {
+      !may_appear) {
     return state.map.Learn(key, std::nullopt);
   }
   const auto value = ParseValue(call.Output("value"));
