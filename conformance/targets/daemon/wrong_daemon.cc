@@ -18,7 +18,7 @@
 //   awaits_handshake         serves nobody until a new client has sent its first bytes
 //   admits_for_ever          keeps a key that admits a user, when a client deletes it
 //   tells_first_of_twins     drops the event of a statistic if it has just sent the same one
-//   queues_8192              sends only so many events from the queue of a connection
+//   queues_10000             sends only so many events from the queue of a connection
 //   aborts_at_queue          aborts when it first sends an event from its queue
 //
 // With event_after_reply it is right: a timer sends each event a millisecond later.
@@ -214,7 +214,7 @@ extern "C" ssize_t qb_ipcs_event_send(qb_ipcs_connection_t* c, const void* data,
   if (Defect() == "aborts_at_queue") abort();
   Client& client = ClientOf(c);
   const bool drops = Defect() == "drops_queue" || client.drops_queue ||
-                     (Defect() == "queues_8192" && client.sent_from_queue == 8192);
+                     (Defect() == "queues_10000" && client.sent_from_queue == 10000);
   const ssize_t sent = drops ? static_cast<ssize_t>(size) : genuine(c, data, size);
   client.sent_from_queue += !drops && sent > 0 ? 1 : 0;
   return sent;

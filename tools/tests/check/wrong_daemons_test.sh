@@ -83,7 +83,7 @@ check 1 frees_statistics cmap_iter_finalize.returns 500
 says 'by enumerated/iteration-of-statistics'
 check 1 awaits_handshake cmap_initialize.returns 1000
 says 'by enumerated/silent-client'
-check 1 queues_8192 cmap_dispatch.blocking 1000
+check 1 queues_10000 cmap_dispatch.blocking 1000
 says 'by enumerated/backlog'
 check 1 tells_first_of_twins cmap_keys.stats.tracked_key 1000
 says 'by enumerated/actors/doubled-trackers'

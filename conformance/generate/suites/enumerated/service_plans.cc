@@ -242,15 +242,15 @@ Plans Silences(const GenerateOptions& options) {
   return plans;
 }
 
-// A client takes none of 11,000 or 5,000 events, while another one is served. In the end its dispatch waits
-// for ever, and no event may be left.
+// A client takes none of 20,000 or 5,000 events, while another one is served. In the end its
+// dispatch waits for ever, and no event may be left.
 Plans Backlogs(const GenerateOptions& options) {
-  constexpr uint32_t kChanges = 1000;
+  constexpr uint32_t kChanges = 250;
   Plans plans;
   for (const bool stands : {false, true}) {
     Steps steps = {Initialize(), Initialize(kOther),
                    Set("test.a", Value::Integer(ValueType::kUInt32, 0))};
-    for (int32_t i = 0; i < (stands ? 5 : 11); ++i)
+    for (int32_t i = 0; i < (stands ? 20 : 80); ++i)
       steps.push_back(TrackAdd(i, "test.a", kTrackAll));
     steps.insert(steps.end(), kChanges, OnKey(Op::kInc, "test.a", kOther));
     // A jump of the clock fires a timer only once, so there are several.
@@ -293,7 +293,7 @@ void AddServicePlans(std::vector<Property>& out) {
       .is_optional = true;
   add("silent-client", "another client is served while one is silent at each place",
       {id::cmap_initialize_returns, id::cmap_set_returns}, &of_service::Silences);
-  add("backlog", "none of 11,000 pending events is lost, and none of 5,000 in a day",
+  add("backlog", "none of 20,000 pending events is lost, and none of 5,000 in a day",
       CallbackClauses({id::cmap_dispatch_blocking}), &of_service::Backlogs);
 }
 
