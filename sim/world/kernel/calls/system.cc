@@ -155,6 +155,10 @@ long ReadLink(Call& call) {
     constexpr size_t kLongest = 4095;
     size = Syscall(SYS_readlinkat, call.DirectoryOf(first), entry.name, target.data(), kLongest);
     if (size > 0) target.Cut(static_cast<size_t>(ProgramsFileName(target.data(), size)));
+    struct stat link = {};
+    if (size > 0 && Syscall(SYS_newfstatat, call.DirectoryOf(first), entry.name, &link,
+                            AT_SYMLINK_NOFOLLOW) == 0)
+      NoteFileEvent(link, FileEvent::kRead);
   }
   if (size < 0) return size;
   const char* const in_proc = ProgramsProcName(target.view(), entry.scratch);

@@ -57,7 +57,8 @@ void NoteRead(const struct stat& status) {
                                     : TimesIn(TheProgram().changed, status);
   if (times == nullptr) return;
   const timespec now = ToTimespec(DateNow());
-  if (times->is_read && now.tv_sec - times->at[FileTimes::kAccess].tv_sec < kDay / kSecond) return;
+  const time_t age = now.tv_sec - times->at[FileTimes::kAccess].tv_sec;
+  if (age < 0 || (times->is_read && age < kDay / kSecond)) return;
   SetTime(*times, FileTimes::kAccess, now);
   times->is_read = true;
 }
