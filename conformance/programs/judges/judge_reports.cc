@@ -4,8 +4,8 @@
 
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/lines.h"
+#include "conformance/programs/runs/script_errors.h"
 #include "conformance/programs/runs/subject.h"
-#include "conformance/programs/runs/uncaught_errors.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/search/lists.h"
 #include "sim/core/match/pattern.h"
@@ -76,8 +76,9 @@ MaybeFinding JudgeHarmfulChange(const Baseline& baseline, const Trial& trial,
 
 MaybeFinding JudgeUncaught(const ProgramOutcome& usual, const ProgramOutcome& run,
                            const std::string& when) {
-  for (const UncaughtError& error : UncaughtErrorsIn(run)) {
-    if (std::ranges::count(UncaughtErrorsIn(usual), error.place, &UncaughtError::place) > 0)
+  for (const ScriptError& error : ScriptErrorsIn(run)) {
+    if (error.is_caught || !error.of_programming ||
+        std::ranges::count(ScriptErrorsIn(usual), error.place, &ScriptError::place) > 0)
       continue;
     return ProgramFinding{
         FindingKind::kCrash,

@@ -134,7 +134,7 @@ void BlameSharedHandle(const Baseline& baseline, const Trial& trial, const Progr
 // Finds a traceback or a hang at a change that any client may make (Baseline::harmful).
 [[nodiscard]] MaybeFinding JudgeHarmfulChange(const Baseline& baseline, const Trial& trial,
                                               const ProgramOutcome& run);
-// Finds an error of programming that a script has not caught (runs/uncaught_errors.h), unless
+// Finds an error of programming that a script has not caught (runs/script_errors.h), unless
 // `usual` has it too. `when` is as for JudgeTraceback.
 [[nodiscard]] MaybeFinding JudgeUncaught(const ProgramOutcome& usual, const ProgramOutcome& run,
                                          const std::string& when = {});

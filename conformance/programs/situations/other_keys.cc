@@ -13,6 +13,7 @@
 #include "conformance/judge/trace_lines.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/processes.h"
+#include "conformance/programs/runs/script_errors.h"
 #include "conformance/programs/trials/listings.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/search/lists.h"
@@ -117,6 +118,15 @@ std::string WhenOtherStart(const Trial& trial) {
   if (IsOptionalKeyStart(trial))
     return " when " + *change.key + " exists, with the value " + FormatValue(*change.value);
   return " when a key's name has " + Count(kLongestKey, "character");
+}
+
+// Tells whether a script only logs failures that it has expected. It may fail to parse the value of
+// an optional key, which is invented, but not what a real cluster can have.
+bool OnlyLogsFailures(const Trial& trial, const ProgramOutcome& run) {
+  const std::vector<ScriptError> errors = ScriptErrorsIn(run);
+  return !errors.empty() && std::ranges::all_of(errors, [&trial](const ScriptError& error) {
+    return error.is_caught && (!error.of_programming || IsOptionalKeyStart(trial));
+  });
 }
 
 // Returns the type with which corosync stores a setting that a read without a type asks for.
@@ -244,7 +254,7 @@ MaybeFinding JudgeOtherStart(const Baseline& baseline, const Trial& trial,
   // The plan's signal may end a program that waits for the key before it installs its handler.
   const bool is_ended = run.ending.signal && !IsSignalOfDefect(*run.ending.signal);
   if (!finding || finding->kind != FindingKind::kCrash || (is_ended && finding->place.empty()))
-    return JudgeTraceback(baseline, run, when);
+    return OnlyLogsFailures(trial, run) ? std::nullopt : JudgeTraceback(baseline, run, when);
   finding->detail += when;
   return finding;
 }

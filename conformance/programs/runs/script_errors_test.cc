@@ -1,4 +1,4 @@
-#include "conformance/programs/runs/uncaught_errors.h"
+#include "conformance/programs/runs/script_errors.h"
 
 #include <gtest/gtest.h>
 
@@ -9,12 +9,14 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-// Returns "PLACE TEXT" for each error that this standard error shows.
+// Returns "PLACE TEXT" for each uncaught error of programming that this standard error shows.
 std::string Uncaught(const std::string& errors) {
   ProgramOutcome run;
   run.errors = errors;
   std::string text;
-  for (const UncaughtError& error : UncaughtErrorsIn(run)) text += error.place + " " + error.text;
+  for (const ScriptError& error : ScriptErrorsIn(run)) {
+    if (error.of_programming && !error.is_caught) text += error.place + " " + error.text;
+  }
   return text;
 }
 
@@ -25,7 +27,7 @@ std::string Traceback(const std::string& file, const std::string& function,
          error + "\n";
 }
 
-TEST(UncaughtErrors, AreThoseOfProgramming) {
+TEST(ScriptErrors, AreOfProgrammingByTheirClass) {
   EXPECT_EQ(Uncaught("no ring\n" + Traceback("/opt/check.py", "<module>", "KeyError: 'a'")),
             "check.py:17 KeyError: 'a'");
   EXPECT_EQ(Uncaught(Traceback("/opt/check.py", "<module>", "RuntimeError: no corosync")), "");
@@ -35,24 +37,37 @@ TEST(UncaughtErrors, AreThoseOfProgramming) {
   EXPECT_EQ(Uncaught("/opt/a.rb:3:in `main': no corosync (RuntimeError)\n"), "");
 }
 
-TEST(UncaughtErrors, MayEndInPythonsLibraryButNotInTheScript) {
+TEST(ScriptErrors, AreCaughtWhereTheirTracebackBegins) {
   EXPECT_NE(Uncaught(Traceback("/usr/lib/python3.11/threading.py", "_bootstrap", "KeyError")), "");
   EXPECT_EQ(Uncaught(Traceback("/opt/check.py", "main", "KeyError")), "");
   EXPECT_EQ(Uncaught(Traceback("/usr/lib/python3/dist-packages/a.py", "main", "KeyError")), "");
-  EXPECT_EQ(Uncaught(Traceback("/opt/check.py", "<module>", "KeyError") +
+  EXPECT_EQ(Uncaught(Traceback("/lib/python3.11/concurrent/futures/thread.py", "run", "KeyError")),
+            "");
+}
+
+TEST(ScriptErrors, OfAChainAreOnlyTheLast) {
+  EXPECT_EQ(Uncaught("a.rb:5:in `rescue in f': no ring (RuntimeError)\n\tfrom a.rb:2:in `f'\n"
+                     "a.rb:3:in `f': undefined method `[]' for nil (NoMethodError)\n"),
+            "");
+  EXPECT_EQ(Uncaught(Traceback("/opt/check.py", "<module>", "ValueError: one\ntwo") +
                      "\nThe above exception was the direct cause of the following exception:\n"),
             "");
 }
 
-TEST(UncaughtErrors, AreNotThoseThatTheTopLevelCatches) {
-  const auto is_uncaught = [](const std::string& handlers) {
+TEST(ScriptErrors, AreCaughtAtTheTopLevelIfTheSourceSaysSo) {
+  const auto is_uncaught = [](const std::string& handlers, const char* error = "KeyError") {
     const std::string file = testing::TempDir() + "top_level.py";
     std::ofstream(file) << "try:\n    parse()\n" << handlers;
-    return !Uncaught(Traceback(file, "<module>", "KeyError")).empty();
+    return !Uncaught(Traceback(file, "<module>", error)).empty();
   };
   EXPECT_FALSE(is_uncaught("except Exception:\n    logging.exception('no')\n    sys.exit(1)\n"));
   EXPECT_FALSE(
       is_uncaught("except OSError:\n    raise\nexcept (IndexError, KeyError):\n    log()\n"));
+  EXPECT_FALSE(
+      is_uncaught("except (\n    ValueError,  # (\n):\n    log()\n", "json.JSONDecodeError"));
+  EXPECT_FALSE(is_uncaught("except:\n    if debug:\n        raise\n    log()\n"));
+  EXPECT_FALSE(is_uncaught("    print('''\nit's\n''')\nexcept LookupError: log()\n"));
+  EXPECT_TRUE(is_uncaught("except LookupError:\n    log()\n", "TypeError"));
   EXPECT_TRUE(is_uncaught("except KeyboardInterrupt:\n    pass\n"));
   EXPECT_TRUE(is_uncaught("except:\n    log()\n    raise\n"));
   EXPECT_TRUE(is_uncaught("    try:\n        a()\n    except:\n        pass\n"));

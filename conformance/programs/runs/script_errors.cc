@@ -1,0 +1,216 @@
+#include "conformance/programs/runs/script_errors.h"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <span>
+#include <string_view>
+#include <utility>
+
+#include "conformance/search/lists.h"
+#include "sim/core/process/files.h"
+#include "sim/core/text.h"
+
+namespace cmapsim {
+inline namespace programs {
+namespace {
+
+struct PythonError {
+  std::string_view name;
+  std::string_view base = "Exception";
+};
+constexpr auto kErrorsOfPython = std::to_array<PythonError>({
+    {"AttributeError"},
+    {"IndexError", "LookupError"},
+    {"JSONDecodeError", "ValueError"},
+    {"KeyError", "LookupError"},
+    {"NameError"},
+    {"TypeError"},
+    {"UnboundLocalError", "NameError"},
+    {"UnicodeDecodeError", "ValueError"},
+    {"ValueError"},
+    {"ZeroDivisionError", "ArithmeticError"},
+});
+constexpr auto kErrorsOfRuby = std::to_array<std::string_view>(
+    {"NoMethodError", "NameError", "TypeError", "ZeroDivisionError"});
+constexpr std::string_view kPythonTraceback = "Traceback (most recent call last):";
+
+// As TakeTo, but the separator is a whole text.
+std::string_view TakeBefore(std::string_view& text, std::string_view separator) {
+  const std::string_view taken = text.substr(0, text.find(separator));
+  text.remove_prefix(std::min(taken.size() + separator.size(), text.size()));
+  return taken;
+}
+
+std::string SourceOfScript(const std::string& file) {
+  return IsFile(file) ? ReadWhole(file).value_or("") : "";
+}
+
+// A line of a traceback: `  File "/opt/check.py", line 17, in main`.
+struct PythonFrame {
+  std::string file;
+  size_t line = 0;
+  bool is_top_level = false;
+
+  [[nodiscard]] bool IsOfPython() const {
+    return file.starts_with("<frozen ") ||
+           (file.find("/lib/python3") != file.npos && file.find("-packages/") == file.npos);
+  }
+  // These modules print what a module, a thread, a process or a server's handler has not caught.
+  [[nodiscard]] bool PrintsUncaught() const {
+    constexpr auto kModules = std::to_array<std::string_view>(
+        {"<frozen runpy>", "/runpy.py", "/threading.py", "/multiprocessing/process.py",
+         "/socketserver.py", "/wsgiref/handlers.py", "/asyncio/events.py"});
+    return IsOfPython() && std::ranges::any_of(kModules, [this](std::string_view name) {
+             return file.ends_with(name);
+           });
+  }
+};
+
+// A statement of Python, or the head of a block, with its continuation lines.
+struct PythonStatement {
+  size_t line = 0;
+  size_t depth = 0;  // its indentation
+  std::string code;  // without comments and the content of strings
+};
+
+std::vector<PythonStatement> StatementsOf(std::string_view source) {
+  std::vector<PythonStatement> statements;
+  std::string_view quote;  // what ends the open string
+  int brackets = 0;
+  size_t number = 0;
+  for (std::string_view line : SplitAt(source, '\n')) {
+    ++number;
+    if (quote.empty() && brackets == 0)
+      statements.push_back({number, line.find_first_not_of(" \t"), {}});
+    for (size_t size = 1; !line.empty(); line.remove_prefix(std::min(size, line.size()))) {
+      const char c = line.front();
+      size = c == '\\' ? 2 : 1;
+      if (!quote.empty()) {
+        if (line.starts_with(quote)) size = std::exchange(quote, {}).size();
+      } else if (c == '"' || c == '\'') {
+        size = line.starts_with(std::string(3, c)) ? 3 : 1;
+        quote = line.substr(0, size);
+      } else if (c == '#') {
+        break;
+      } else {
+        brackets += c == '(' || c == '[' || c == '{'   ? 1
+                    : c == ')' || c == ']' || c == '}' ? -1
+                                                       : 0;
+        statements.back().code += c;
+      }
+    }
+  }
+  for (PythonStatement& one : statements) one.code = std::string(Trimmed(one.code));
+  std::erase_if(statements, [](const PythonStatement& one) { return one.code.empty(); });
+  return statements;
+}
+
+// Tells whether the `try` that is the first of the statements has a handler for the error that does
+// not always raise it again.
+bool TryCatches(std::span<const PythonStatement> statements, const PythonError& error) {
+  const std::array<std::string_view, 4> names = {error.name, error.base, "Exception",
+                                                 "BaseException"};
+  const size_t depth = statements.front().depth;
+  size_t handler = 0;  // the index of the `except` that matches
+  for (size_t i = 1; i < statements.size(); ++i) {
+    const PythonStatement& one = statements[i];
+    if (one.depth > depth) {
+      if (handler != 0 && one.depth == statements[handler + 1].depth && one.code == "raise")
+        return false;
+      continue;
+    }
+    if (handler != 0 || one.depth < depth || !one.code.starts_with("except")) break;
+    const auto words = SplitWords(one.code.substr(0, one.code.find(':')), " (),.");
+    if (words.size() > 1 && std::ranges::find_first_of(words, names) == words.end()) continue;
+    if (one.code.ends_with(": raise")) return false;
+    handler = i;
+  }
+  return handler != 0;
+}
+
+// Tells whether a `try` around the frame's line catches the error. Only the source shows that,
+// because logging.exception prints the same as the interpreter.
+bool IsCaughtAt(const PythonFrame& frame, const PythonError& error) {
+  const std::vector<PythonStatement> statements = StatementsOf(SourceOfScript(frame.file));
+  size_t depth = SIZE_MAX;
+  for (size_t i = statements.size(); i-- > 0;) {
+    if (statements[i].line > frame.line || statements[i].depth >= depth) continue;
+    depth = statements[i].depth;
+    if (statements[i].code.starts_with("try:") &&
+        TryCatches(std::span(statements).subspan(i), error))
+      return true;
+  }
+  return false;
+}
+
+// `lines` follow the first line of a traceback.
+std::optional<ScriptError> ErrorOfPython(std::span<const std::string> lines) {
+  std::vector<PythonFrame> frames;
+  for (; !lines.empty() && lines.front().starts_with(' '); lines = lines.subspan(1)) {
+    std::string_view rest = lines.front();
+    if (TakeTo(rest, "\"") != "  File ") continue;
+    const std::string file(TakeBefore(rest, "\", line "));
+    const size_t line = ParseNumber<size_t>(TakeBefore(rest, ", in ")).value_or(0);
+    frames.push_back({file, line, rest == "<module>"});
+  }
+  if (lines.empty() || frames.empty()) return {};
+  // A chain of exceptions ends with the one that was raised last.
+  for (const std::string& line : lines) {
+    if (line.ends_with(kPythonTraceback)) break;
+    if (BeginsWithOneOf(line, {"During handling of the above", "The above exception was"}))
+      return {};
+  }
+  std::string name = lines.front().substr(0, lines.front().find(':'));
+  name.erase(0, name.rfind('.') + 1);
+  const auto known = std::ranges::find(kErrorsOfPython, name, &PythonError::name);
+  const bool of_programming = known != kErrorsOfPython.end();
+  // A traceback begins where the error was caught.
+  const PythonFrame& outermost = frames.front();
+  const bool is_caught = outermost.is_top_level
+                             ? IsCaughtAt(outermost, of_programming ? *known : PythonError{name})
+                             : !outermost.PrintsUncaught();
+  const auto own =
+      std::find_if(frames.rbegin(), frames.rend(), [](auto& one) { return !one.IsOfPython(); });
+  const PythonFrame& frame = own == frames.rend() ? frames.back() : *own;
+  return ScriptError{lines.front(),
+                     std::string(BaseNameOf(frame.file)) + ":" + std::to_string(frame.line),
+                     of_programming, is_caught};
+}
+
+// "check.rb:17:in `main': undefined method `split' for nil:NilClass (NoMethodError)"
+std::optional<ScriptError> ErrorOfRuby(std::string_view line) {
+  const std::string_view place = TakeBefore(line, ":in ");
+  TakeBefore(line, "': ");
+  const size_t open = line.rfind(" (");
+  if (open == line.npos || !line.ends_with(')')) return {};
+  const std::string_view name = line.substr(open + 2, line.size() - open - 3);
+  // With this method a script prints an error as the interpreter does.
+  const std::string source = SourceOfScript(std::string(place.substr(0, place.rfind(':'))));
+  return ScriptError{std::string(line), std::string(BaseNameOf(place)),
+                     IsListed(name, kErrorsOfRuby), source.find(".full_message") != source.npos};
+}
+
+}  // namespace
+
+std::vector<ScriptError> ScriptErrorsIn(const ProgramOutcome& run) {
+  std::vector<ScriptError> errors;
+  for (const std::string& text : {SaidBy(run), run.output}) {
+    if (text.find(kPythonTraceback) == text.npos && text.find(":in ") == text.npos) continue;
+    const std::vector<std::string> lines = SplitLines(text);
+    for (size_t i = 0; i < lines.size(); ++i) {
+      std::optional<ScriptError> error;
+      if (lines[i].ends_with(kPythonTraceback)) {
+        error = ErrorOfPython(std::span(lines).subspan(i + 1));
+      } else if (i == 0 || !lines[i - 1].starts_with("\tfrom ")) {
+        // Ruby prints the cause of an error directly below that error's backtrace.
+        error = ErrorOfRuby(lines[i]);
+      }
+      if (error) errors.push_back(std::move(*error));
+    }
+  }
+  return errors;
+}
+
+}  // namespace programs
+}  // namespace cmapsim
