@@ -43,6 +43,8 @@ WrongLine WrongPlaceOf(const ProgramCause& cause) {
   const RunStacks& places = cause.places;
   const FindingKind kind = cause.finding.kind;
   const bool exits = cause.run.ending.kind == EndingKind::kExit;
+  // The place is a line of a script, which no call stack shows.
+  if (cause.finding.place.starts_with("traceback from ")) return {nullptr, ""};
   if (kind == kCrash && places.crash) return {&*places.crash, "crashes"};
   if (kind == kSpins && places.spin) return {&*places.spin, "loops"};
   if (kind == kCrash && IsInOwnCode(places.end)) return {&*places.end, "ends"};

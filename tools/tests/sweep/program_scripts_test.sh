@@ -31,6 +31,7 @@ search 1 'finding: lost change' fuzz --runs=20 -- $scripts/set_property.sh wrong
 
 # --- an uncaught error of programming is a crash
 search 1 'has no len()", from node_count.py:19' sweep --faults='service kill' -- $scripts/node_count.py wrong
+[[ $out != *'corosync-cmapctl ends in'* ]] || fail "$last" 'the place of a traceback is in the script'
 
 # --- what corosync's tools do wrong is listed apart, unless the tool itself is swept
 search 0 'because corosync-cmapctl exits with 0 after an error' sweep \
@@ -42,6 +43,13 @@ search 1 'the real corosync never sends CS_ERR_TRY_AGAIN' sweep --faults='servic
 # --- a key that was absent is once present
 search 1 'when quorum.two_node exists, with the value uint8:1' sweep --faults='unusual*' \
   -- sh -c '! corosync-cmapctl -g quorum.two_node || kill -SEGV $$'
+search 0 'no finding' sweep --faults='unusual*' -- python3 -c 'import logging, subprocess
+def main():
+    try:
+        assert not subprocess.run(["corosync-cmapctl", "-g", "app.mode"], capture_output=True).stdout
+    except AssertionError:
+        logging.exception("app.mode is not supported")
+main()'
 
 search 2 'without any fault: exit 2: CRITICAL: no ring;' sweep -- sh -c 'echo CRITICAL: no ring; echo; exit 2'
 
