@@ -43,7 +43,7 @@ bool HasUnsentReply(const Trial& trial, const ProgramOutcome& run) {
       return false;
     for (std::string_view trace = run.trace; !trace.empty();) {
       const TraceLine line = TakeLine(trace);
-      if (line.Word(0) == "service" && NumberIn(line.rest, "nth") == fault.nth)
+      if (line.Word(0) == "service" && InjectsAt(fault, NumberIn(line.rest, "nth").value_or(0)))
         return !BeginsWithOneOf(FieldIn(line.rest, "request"),
                                 {"cfg", "cpg", "quorum", "votequorum"});
     }
