@@ -290,8 +290,9 @@ class ProgramSubject : public SweepSubject {
       if (one.run.history().failed_steps.size() <= baseline_.run.history().failed_steps.size()) {
         report.degraded[state] = std::move(one);
       } else {
-        report.baseline.told.push_back("it was not tried in a cluster " + state +
-                                       ", because corosync refuses that with this configuration");
+        report.baseline.told.push_back(
+            "it was not tried in a cluster " + state +
+            ", because corosync refuses the reload that makes this state");
       }
     }
     for (const ProgramCause& cause : report.not_repeated)

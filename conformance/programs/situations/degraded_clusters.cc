@@ -23,15 +23,17 @@ FirstKey NumberSetting(std::string key, uint32_t number) {
   return {std::move(key), Value::Integer(ValueType::kUInt32, number)};
 }
 
-// The size of the cluster in the baseline run.
-struct ClusterSize {
-  explicit ClusterSize(const std::string& keys) {
+// The nodes and links of the cluster in the baseline run.
+struct ClusterShape {
+  explicit ClusterShape(const std::string& keys) {
     const auto has = [&keys](const std::string& key) { return !ValueIn(keys, key).empty(); };
     const auto number = [&keys](const std::string& key, uint32_t usual) {
       const std::string_view value = ValueIn(keys, key);
       return ParseNumber<uint32_t>(value.substr(value.find(':') + 1)).value_or(usual);
     };
     while (has(AddressKey(0, links))) ++links;
+    // One colon follows the type of the value.
+    has_ipv6 = std::ranges::count(ValueIn(keys, AddressKey(0, 0)), ':') > 1;
     for (; has(AddressKey(nodes, 0)) || has(KeyOfNode(nodes, "name")); ++nodes) {
       votes += number(KeyOfNode(nodes, "quorum_votes"), 1);
       last_id = std::max(last_id, number(KeyOfNode(nodes, "nodeid"), 0));
@@ -43,6 +45,7 @@ struct ClusterSize {
   uint32_t links = 0;
   uint32_t votes = 0;
   uint32_t last_id = 0;
+  bool has_ipv6 = false;
 };
 
 Step ReloadWith(std::vector<FirstKey> keys, std::vector<std::string> deleted = {}) {
@@ -54,39 +57,40 @@ Step ReloadWith(std::vector<FirstKey> keys, std::vector<std::string> deleted = {
 }
 
 // Adds a node to the nodelist, with addresses that a world gives to no other.
-void ListFurtherNode(ClusterSize& size, Step& reload) {
-  const uint32_t node = size.nodes++;
-  const uint32_t id = ++size.last_id;
+void ListFurtherNode(ClusterShape& shape, Step& reload) {
+  const uint32_t node = shape.nodes++;
+  const uint32_t id = ++shape.last_id;
   reload.keys.push_back({KeyOfNode(node, "name"), Value::String("node" + std::to_string(id))});
   reload.keys.push_back(NumberSetting(KeyOfNode(node, "nodeid"), id));
-  for (uint32_t link = 0; link < size.links; ++link) {
-    const std::string address = "10.0." + std::to_string(link) + "." + std::to_string(node + 101);
+  for (uint32_t link = 0; link < shape.links; ++link) {
+    const std::string address = (shape.has_ipv6 ? "fd00:c::" : "10.0.") + std::to_string(link) +
+                                (shape.has_ipv6 ? ":" : ".") + std::to_string(node + 101);
     reload.keys.push_back({AddressKey(node, link), Value::String(address)});
   }
 }
 
 // Two further nodes are listed and never come, and the others have less than half of the votes.
-Trial WithoutQuorum(ClusterSize size) {
-  Step reload =
-      ReloadWith({NumberSetting("quorum.expected_votes", 2 * size.votes + 1)}, {"quorum.two_node"});
-  ListFurtherNode(size, reload);
-  ListFurtherNode(size, reload);
+Trial WithoutQuorum(ClusterShape shape) {
+  Step reload = ReloadWith({NumberSetting("quorum.expected_votes", 2 * shape.votes + 1)},
+                           {"quorum.two_node"});
+  ListFurtherNode(shape, reload);
+  ListFurtherNode(shape, reload);
   return {{}, {reload}};
 }
 
 // A further link has loopback addresses, at which no node reaches another. A link needs two nodes,
 // so a single one gets a peer.
-Trial WithDeadLink(ClusterSize size) {
+Trial WithDeadLink(ClusterShape shape) {
   Trial trial = {{}, {ReloadWith({})}};
-  if (size.nodes == 1) {
-    ListFurtherNode(size, trial.steps[0]);
+  if (shape.nodes == 1) {
+    ListFurtherNode(shape, trial.steps[0]);
     Step& joins = trial.steps.emplace_back();
     joins.op = Op::kMember;
-    joins.node = size.last_id;
+    joins.node = shape.last_id;
   }
-  for (uint32_t node = 0; node < size.nodes; ++node) {
+  for (uint32_t node = 0; node < shape.nodes; ++node) {
     trial.steps[0].keys.push_back(
-        {AddressKey(node, size.links), Value::String("127.0.0." + std::to_string(node + 1))});
+        {AddressKey(node, shape.links), Value::String("127.0.0." + std::to_string(node + 1))});
   }
   return trial;
 }
@@ -103,20 +107,23 @@ Trial WithQuorumDevice() {
                       {"quorum.two_node", "quorum.expected_votes"})}};
 }
 
-Trial WithoutNodeNames(const ClusterSize& size) {
-  std::vector<std::string> names(size.nodes);
-  for (uint32_t node = 0; node < size.nodes; ++node) names[node] = KeyOfNode(node, "name");
+Trial WithoutNodeNames(const ClusterShape& shape) {
+  std::vector<std::string> names(shape.nodes);
+  for (uint32_t node = 0; node < shape.nodes; ++node) names[node] = KeyOfNode(node, "name");
   return {{}, {ReloadWith({}, names)}};
 }
 
 }  // namespace
 
 void AddDegradedClusters(const Baseline& baseline, std::vector<Trial>& trials) {
-  const ClusterSize size(baseline.run.keys);
-  if (!baseline.real_corosync || size.nodes == 0) return;
-  if (!ValueIn(baseline.run.keys, "quorum.provider").empty())
-    trials.insert(trials.end(), {WithoutQuorum(size), WithQuorumDevice()});
-  trials.insert(trials.end(), {WithDeadLink(size), WithoutNodeNames(size)});
+  const ClusterShape shape(baseline.run.keys);
+  if (!baseline.real_corosync || shape.nodes == 0) return;
+  const bool has_quorum = !ValueIn(baseline.run.keys, "quorum.provider").empty();
+  // In the alphabetical order of their texts, a finding's id and its plan have the same state.
+  trials.push_back(WithDeadLink(shape));
+  if (has_quorum) trials.push_back(WithQuorumDevice());
+  trials.push_back(WithoutNodeNames(shape));
+  if (has_quorum) trials.push_back(WithoutQuorum(shape));
 }
 
 }  // namespace programs
