@@ -25,7 +25,7 @@ inline namespace programs {
 // From the worst to the least bad. Reports, file names and users' scripts contain the names.
 // clang-format off
 #define CMAPSIM_PROGRAM_FINDINGS(X)                                                                     \
-  X(kCrash,       "crash",             "A signal ends it, or a sanitizer reports an error.")            \
+  X(kCrash,       "crash",             "A signal ends it, or a sanitizer or a traceback shows an error.") \
   X(kWrongAnswer, "wrong answer",      "It keeps running or ends with status 0, but its output lacks, cuts or repeats what it should print, or is out of date.") \
   X(kLostChange,  "lost change",       "It ends with status 0 and reports no error, but the service's map lacks what it should have changed.") \
   X(kEmptied,     "emptied file",      "It reports an error, and leaves a file empty that has content otherwise.") \
