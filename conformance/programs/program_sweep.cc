@@ -331,8 +331,10 @@ ErrorOr<ProgramSweepReport> SweepProgram(const Plan& plan,
                                          const SweepProgress& progress) {
   auto baseline = MakeBaseline(plan, *runners.front(), options.baseline);
   if (!baseline) return Error(baseline.error());
-  // The plan of an earlier finding has its signal, so the baseline has tried no change.
   for (const Trial& trial : options.trials) {
+    if (const std::string state(DegradationOf(trial)); !state.empty() && !baseline->real_corosync)
+      return Error("--again has a finding in a cluster " + state + "; expected --corosync");
+    // The plan of an earlier finding has its signal, so the baseline has tried no change.
     if (trial.size() == 1 && trial.steps.size() == 1 && trial.steps[0].op == Op::kSet &&
         TracebackIn(baseline->run).empty() && !HangsInCallback(baseline->run)) {
       baseline->harmful.push_back(trial.steps[0]);

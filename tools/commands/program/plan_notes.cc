@@ -85,10 +85,12 @@ class ServiceLife {
 
   // Returns why the step has no effect. Empty: it may have one.
   std::string_view Take(const Step& step) {
+    // A node that a reload adds does not run before its step.
+    for (const FirstKey& one : step.keys) adds_nodes_ = adds_nodes_ || one.key.ends_with(".nodeid");
     if (step.op == Op::kMember && is_real_) {
       const bool changes =
           step.joined ? left_.erase(step.node) > 0 : left_.insert(step.node).second;
-      if (changes || !is_known_ || has_acted_) return {};
+      if (changes || !is_known_ || has_acted_ || adds_nodes_) return {};
       return step.joined ? "the node was running" : "the node had left";
     }
     if (step.op != Op::kService) return {};
@@ -112,6 +114,7 @@ class ServiceLife {
   State state_ = kRunning;
   bool is_known_ = true;
   bool has_acted_ = false;  // on the first node, whose id the plan does not have
+  bool adds_nodes_ = false;
   std::set<uint32_t> left_;
 };
 

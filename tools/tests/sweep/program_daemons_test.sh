@@ -44,7 +44,9 @@ if is_long_part; then
   sweep 1 'traceback in a cluster with a dead link' '*link' -- $report link
   finding=$(echo "$work"/findings/cluster_report.py/crash-*)
   run 1 --corosync --plan="$finding/plan.yaml" -- $report link
+  [[ $err != *'had no effect'* ]] || fail "$last" "$err"
   search 1 '1 finding' sweep --corosync --again="$finding" -- $report link
+  search 2 'expected --corosync' sweep --again="$finding" -- corosync-cmapctl
   sweep 0 'corosync-quorumtool ends by SIGSEGV' 'host.malloc*' -- sh -c 'corosync-quorumtool -s >/dev/null; exit'
   sweep 0 'defects of libcmap or libqb' 'host.send.errno ENOBUFS*' \
     -- python3 -c 'import subprocess; exit(subprocess.run(["corosync-quorumtool"], capture_output=True).returncode)'
