@@ -38,7 +38,7 @@ search 0 'because corosync-cmapctl exits with 0 after an error' sweep \
   --faults='service.reply.error*MEMORY' -- sh -ec 'corosync-cmapctl -b totem.v; true'
 search 1 'finding: wrong answer' sweep --faults='service.reply.error*MEMORY' -- env corosync-cmapctl -b totem.v
 [[ $out != *'never sends'* ]] || fail "$last" 'corosync can lack memory'
-search 1 'the real corosync never sends CS_ERR_TRY_AGAIN' sweep --faults='service.reply.error*AGAIN' -- corosync-cmapctl -b totem.v
+search 1 'the real corosync never sends CS_ERR_TRY_AGAIN' sweep --faults='service.reply.error*AGAIN' -- corosync-cmapctl -b totem.
 
 # --- a key that was absent is once present
 search 1 'when quorum.two_node exists, with the value uint8:1' sweep --faults='unusual*' \
