@@ -200,11 +200,12 @@ class StackReader {
     cib_ = std::move(*cib);
     plan_.resources = cib_->resources;
     plan_.talk = ProbeTraffic::kNone;
-    // A nodelist without names leaves them to the machines.
+    // A node without a name in the nodelist has that of its machine, which the CIB knows.
     const std::vector<std::string> ids = ValuesOf("nodelist.node.nodeid");
     const std::vector<std::string> addresses = ValuesOf("nodelist.node.ring0_addr");
-    const bool has_names = !ValuesOf("nodelist.node.name").empty();
-    for (size_t i = 0; !has_names && i < std::min(addresses.size(), plan_.nodes.size()); ++i) {
+    const std::vector<std::string> names = ValuesOf("nodelist.node.name");
+    for (size_t i = 0; i < std::min(addresses.size(), plan_.nodes.size()); ++i) {
+      if (IsListed(plan_.nodes[i].name, names)) continue;
       const auto known = std::ranges::find_if(cib_->nodes, [&](const CibNode& one) {
         return i < ids.size() ? one.id == ids[i] : IsIdOfAddress(one.id, addresses[i]);
       });

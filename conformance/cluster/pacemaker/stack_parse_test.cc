@@ -43,6 +43,24 @@ steps: [{slow: g, operation: stop, by: 9s, on: b}, {hang: /dev/sdc}, {reset: a}]
   }
 }
 
+TEST(StackParse, TakesAMissingNameFromTheCib) {
+  std::string cib = CibWith("");
+  cib.insert(cib.find("<resources>"),
+             "<nodes><node id='1' uname='old'/><node id='1' uname='a'/><node id='2' uname='b'/>"
+             "</nodes>");
+  const std::string configuration =
+      FileWith("half.conf",
+               "nodelist {\nnode {\nname: a\nnodeid: 1\nring0_addr: 10.0.0.1\n}\n"
+               "node {\nnodeid: 2\nring0_addr: 10.0.0.2\n}\n}\n");
+  const auto plan = ParseClusterPlan(
+      "cmapsim: 1\nconfiguration: " + configuration + "\ncib: " + FileWith("half.xml", cib),
+      "p.yaml", [](const std::string&) -> ErrorOr<std::vector<std::string>> {
+        return std::vector<std::string>{"a", "node2"};
+      });
+  ASSERT_TRUE(plan) << plan.error();
+  EXPECT_EQ(plan->NameOf(0) + " " + plan->NameOf(1), "a b");
+}
+
 TEST(StackParse, TakesTheSettingsOfSbdAsPeopleSaveThem) {
   const std::string file = FileWith("sbd",
                                     "## Type: x\r\nSBD_DEVICE=\"/dev/a;/dev/b\" # "
