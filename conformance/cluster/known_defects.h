@@ -57,7 +57,7 @@ struct KnownDefect {
 [[nodiscard]] const KnownDefect* FindKnownDefect(const std::vector<KnownDefect>& defects,
                                                  std::string_view id, std::string_view version);
 
-// The id of a cluster that does not form because knet has a hash and no cipher.
+// The id of a node whose links do not work because its knet has a hash and no cipher.
 inline constexpr char kIdOfHashOnly[] = "members.return/hash-only";
 
 // The id of a finding that may follow from a node that has rejoined while pacemaker waited for its

@@ -23,7 +23,6 @@ struct MemberNotes {
   bool has_old_nodelist = false;
   // The node's interface is down, and the daemon has not checked it since.
   bool is_down_unchecked = false;
-  bool has_impossible_mtu = false;
   Nanos since = 0;               // when the quorum that it reports last changed
   bool is_moved_out = false;     // it has lost its quorum in a change that brought other nodes
   bool has_old_vote = false;     // it has become quorate by a vote that the device does not give it
@@ -174,7 +173,7 @@ class MembersJudge : public EventJudge {
     if (votes_changed_at_ && verdicts_.IsSuspended("quorum.votes")) LeaveFinalQuorum();
     switch (event.kind) {
       case EventKind::kUnformed:
-        return TellUnformed(event.at);
+        return TellUnformed();
       case EventKind::kStep:
         for (int i = 0; i < plan_.size(); ++i)
           At(i).is_down_unchecked |= StepOf(event).verb == Verb::kDown && StepOf(event).is_on(i);
@@ -253,7 +252,7 @@ class MembersJudge : public EventJudge {
         }
         if (event.As<ev::Says>().meaning == LogMeaning::kChecksInterface)
           node.is_down_unchecked = false;
-        node.has_impossible_mtu |= event.As<ev::Says>().meaning == LogMeaning::kHasImpossibleMtu;
+        if (event.As<ev::Says>().meaning == LogMeaning::kHasImpossibleMtu) OnImpossibleMtu(event);
         return;
       case EventKind::kCmap:
         node.cmap = event.As<ev::Cmap>().members;
@@ -309,15 +308,20 @@ class MembersJudge : public EventJudge {
                        knows_return ? "a part of the end" : "the end", why);
   }
 
-  void TellUnformed(Nanos now) {
-    for (const int i : NodesIn(cluster_.running())) {
-      const std::string crypto = CryptoIn(cluster_.SettingsOf(i));
-      if (!At(i).has_impossible_mtu || !crypto.starts_with("none") || crypto.ends_with("none"))
-        continue;
-      verdicts_.Find({now, i}, kIdOfHashOnly,
-                     "joins no other node: with a hash and no cipher, its knet has computed an "
-                     "impossible MTU");
-    }
+  // Such a knet drops each link soon after it has come up. The cluster may still form for a moment,
+  // and would then break many clauses, so the run ends here.
+  void OnImpossibleMtu(TimeAndNode at) {
+    const std::string crypto = CryptoIn(cluster_.SettingsOf(at.node));
+    if (!crypto.starts_with("none") || crypto.ends_with("none") ||
+        std::has_single_bit(plan_.members()))
+      return;
+    verdicts_.Find(at, kIdOfHashOnly,
+                   "can keep no link: with a hash and no cipher, its knet has computed an "
+                   "impossible MTU");
+    verdicts_.GiveUp({"knet on " + trace_.NameOf(at.node) + " has an impossible MTU"});
+  }
+
+  void TellUnformed() {
     std::string states = "waited for all nodes that start at once to be members, and quorate:\n";
     for (const int i : NodesIn(cluster_.running())) {
       const ev::Quorum quorum = cluster_[i].quorum();

@@ -63,8 +63,8 @@ TEST(MembersJudge, KnowsAHashWithoutACipherByItsImpossibleMtu) {
   const auto ids = [](const std::string& cipher, const std::string& mtu) {
     return MadeUpCluster(2, "totem.crypto_hash: sha1, totem.crypto_cipher: " + cipher)
         .Event(1, "a", ev::Log{"debug [TOTEM ] Knet pMTU change: " + mtu})
-        .OfAll(60, ev::Unformed())
-        .Ids("members.");
+        .Ring(3, "a", false)
+        .Ids("members.return");
   };
   EXPECT_EQ(ids("none", "-27"), "members.return/hash-only");
   EXPECT_EQ(ids("none", "418"), "");

@@ -73,9 +73,11 @@ says '/not-judged-1.yaml'
 grep -q 'version' "$work"/found/*/not-judged-1.log || fail "$last" "expected the daemon's log"
 call 2 cluster --corosync="$work/release" "$work"/found/*/not-judged-1.yaml
 printf '#!/bin/sh\nMALLOC_PERTURB_=65 exec corosync "$@"\n' >"$work/dirty" && chmod +x "$work/dirty"
-hash_only=("${gate[@]}" --corosync="$work/dirty" --seed=9044 --cases=200 --shard=163/200)
-call 0 "${hash_only[@]}"
-prints 'known: members.return/hash-only'
+# The first of these clusters never forms, and the second one does for a moment.
+for run in 163 223; do
+  call 0 "${gate[@]}" --corosync="$work/dirty" --seed=9044 --cases=500 --shard="$run/500"
+  prints 'known: members.return/hash-only'
+done
 
 # --- the build's own tools
 
