@@ -64,7 +64,7 @@ TEST(Failover, PromisesNothingAfterAFailureToReceive) {
   MadeUpCluster cluster = TwoLinks().Step(60, kCut);
   cluster.Event(61, "b", ev::Log{"error [TOTEM ] FAILED TO RECEIVE"}).Ring(62, "a", false);
   EXPECT_EQ(cluster.Ids("links."), "");
-  EXPECT_TRUE(cluster.ResultOf("links.failover").starts_with("not judged"));
+  EXPECT_TRUE(cluster.ResultOf("links.failover").ends_with("`fail_recv_const`"));
 }
 
 TEST(Failover, DependsOnThePingTimeoutOfTheCutLink) {

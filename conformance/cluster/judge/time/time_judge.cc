@@ -72,7 +72,8 @@ class TimeJudge : public EventJudge {
                         "the links are neither good nor cleanly partitioned");
     if (!has_judged_failover_)
       verdicts_.Suspend(0, "links.failover",
-                        "no link was cut in a stable cluster that has long had another one");
+                        "no link was cut in a stable cluster that has long had another one, and "
+                        "whose timeouts promise a failover");
     if (first_loss_ && !has_timed_loss_)
       verdicts_.Suspend(*first_loss_, "members.prompt",
                         "no `kill`, `stop` or partition came alone in a stable cluster");
@@ -245,8 +246,9 @@ class TimeJudge : public EventJudge {
         return OnPhase(event, node);
       case EventKind::kSays:
         // The token can go round `fail_recv_const` times before knet gives a link up.
-        if (event.As<ev::Says>().meaning == LogMeaning::kFailsToReceive)
-          failover_ = Failover::kNotPromised;
+        if (event.As<ev::Says>().meaning == LogMeaning::kFailsToReceive &&
+            failover_ != Failover::kNotPromised)
+          verdicts_.Suspend(now_, "links.failover", "a node has exceeded `fail_recv_const`");
         if (!Has(unread_, event.node) || event.As<ev::Says>().meaning != LogMeaning::kReloads)
           return;
         unread_ &= ~self;
