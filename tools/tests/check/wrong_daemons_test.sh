@@ -34,7 +34,7 @@ prints 'not prepared: '
 # The keys of a case are deleted by an iteration.
 check 1 endless_iteration cmap_iter_next.next 3
 
-# --- A build without udpu
+# --- A build without udpu. A smaller check does not reach the case that needs udpu.
 cat >"$work/corosync" <<SCRIPT
 #!/bin/sh
 for word; do
@@ -42,7 +42,7 @@ for word; do
 done
 exec $corosync "\$@"
 SCRIPT
-call 0 check "${live[@]}" --clause=cmap_get.value --cases=20
+call 0 check "${live[@]}" --clause=cmap_get.value --cases=300
 says $'the last lines of its log:\n  udpu is not built in'
 
 # --- Statistics that are there, but wrong
