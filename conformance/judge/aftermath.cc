@@ -1,6 +1,7 @@
 #include "conformance/judge/aftermath.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <map>
 #include <optional>
 #include <set>
@@ -133,6 +134,7 @@ class Aftermath {
     std::vector<std::string> outcomes = {HarmOf(failed, seen)};
     if (call != failed.in && OutcomeInCall(history_, *failed.in, seen) == kCrashInCall)
       outcomes.emplace(outcomes.begin(), kCrashInCall);
+    if (call == failed.in && MayHaveAskedAgain(failed)) outcomes.emplace_back(kWrongResult);
     if (call != nullptr && call->returned != kNotReturned && GaveDeadHandle(failed))
       outcomes.emplace_back("dead handle");
     if (seen.aspect == ObservationTopic::kMissingEvent && !StaysMissing(seen))
@@ -174,6 +176,16 @@ class Aftermath {
   }
 
  private:
+  // A library may repeat a read after CS_ERR_INTERRUPT, or after CS_ERR_INVALID_PARAM, which also
+  // means that its buffer was too small. The second request then counts as a later call: libqb
+  // gives CS_ERR_TRY_AGAIN if the reply to the first one does not fit its buffer.
+  static bool MayHaveAskedAgain(const FailedCall& failed) {
+    const int number = failed.hit.fault->number;
+    return EffectOf(failed.in->step->op) == OpEffect::kReads &&
+           failed.in->result == "CS_ERR_TRY_AGAIN" &&
+           (number == EINTR || number == EINVAL || number == EMSGSIZE);
+  }
+
   // Tells whether the call has made a connection whose handle is refused, and has never worked.
   [[nodiscard]] bool GaveDeadHandle(const FailedCall& failed) const {
     bool is_refused = false;

@@ -222,6 +222,21 @@ cases:
       < 2 CS_OK
       READS_1
     departs: cmap_inc.returns [errno.in_request(send.ENOMEM)] wrong result
+  - name: a read that asks again after EINVAL may get the reply to its first request
+    plan: |
+      keys: [{key: test.a, value: string:"a"}]
+      faults: [{fault: host.send.errno, nth: 2, errno: EINVAL}]
+    steps: |
+      {op: initialize}
+      {op: get_string, key: test.a}
+    trace: |
+      > 0 initialize
+      < 0 CS_OK handle=h1
+      > 1 get_string
+      * 0 host.send.errno nth=2
+      < 1 CS_ERR_TRY_AGAIN
+      = finished
+    departs: cmap_get.returns [errno.in_request(send.EINVAL)] wrong result
   - name: an errno gives no false CS_ERR_NOT_EXIST
     plan: SEND_FAILS
     steps: INC_AND_GET
