@@ -106,8 +106,8 @@ void Version(Script& s) {
   }
 }
 
-// Each kind of change is refused, and has no effect. The first value is that of the node's id, which
-// a daemon must refuse although it would change nothing.
+// Each kind of change is refused, and has no effect. The first value is that of the node's id,
+// which a daemon must refuse although it would change nothing.
 void Refused(Script& s, const std::string& key) {
   s.Add(Get(key, kBuffer));
   s.Track(key, kTrackAll);

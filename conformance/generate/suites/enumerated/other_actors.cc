@@ -40,18 +40,26 @@ std::vector<Plan> PlainPlans(GenerateOptions options) {
   return plans;
 }
 
-// The twin outlives its tracker, and takes no steps.
+// The twin outlives its tracker, and takes no steps. Between the two comes a tracker of a key that
+// never exists, which must not keep events from either.
 Plans DoubledTrackers(const GenerateOptions& options) {
-  constexpr int32_t kTwins = (kMaxSlot + 1) / 2;
+  constexpr int32_t kTwins = (kMaxSlot + 1) / 4;
+  constexpr size_t kShortKey = 200;  // a longer name may have no room for a suffix
   Plans plans;
   for (Plan& plan : PlainPlans(options)) {
     std::vector<Step> steps;
     for (const Step& step : plan.steps) {
       steps.push_back(step);
       if (step.op != Op::kTrackAdd || step.tracker >= kTwins) continue;
-      Step& twin = steps.emplace_back(step);
+      Step twin = step;
       twin.tracker += kTwins;
       twin.on_callback.clear();
+      if (step.key && step.key->size() <= kShortKey) {
+        Step& idle = steps.emplace_back(twin);
+        idle.tracker += kTwins;
+        idle.key->append(".missing");
+      }
+      steps.push_back(std::move(twin));
     }
     if (steps.size() == plan.steps.size()) continue;
     plan.steps = std::move(steps);
@@ -99,9 +107,9 @@ Plans EndedThread(const GenerateOptions& options) {
 }  // namespace actors
 
 void AddOtherActors(std::vector<Property>& out) {
-  PropertyAdder(out, "enumerated/actors")("doubled-trackers", "each tracker has a twin",
-                                          CallbackClauses({id::cmap_track_add_several_times}),
-                                          nullptr)
+  PropertyAdder(out, "enumerated/actors")(
+      "doubled-trackers", "each tracker has a twin and an idle neighbour",
+      CallbackClauses({id::cmap_track_add_several_times}), nullptr)
       .small_plans = &actors::DoubledTrackers;
   const PropertyAdder add(out, "enumerated/actors", TargetNeeds::kTasks);
   const Clauses clauses = {id::cmap_get_returns, id::cmap_dispatch_all};
