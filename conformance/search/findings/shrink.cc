@@ -181,8 +181,9 @@ class PlanShrinker : public Shrinker<Plan> {
     }
     SetFirst([&](Plan& plan) { return &at(plan)->duration_ns; }, SmallerTimes(step.duration_ns));
     if (step.op == Op::kGet) {
+      // corosync writes behind an empty buffer, which would distract from the finding.
       SetFirst([&](Plan& plan) { return &*at(plan)->buffer_size; },
-               Smaller<uint32_t>(step.buffer_size.value_or(0), {0, 1, 8}));
+               Smaller<uint32_t>(step.buffer_size.value_or(0), {1, 8}));
     } else if (step.buffer_size) {
       Try([&](Plan& plan) { at(plan)->buffer_size.reset(); });
     }
