@@ -402,7 +402,7 @@ TEST_F(Runs, ShowTheGeneratedPlanIfOnlyThatFailsAlone) {
   EXPECT_EQ(plan.find("# note:"), std::string::npos) << plan;
 }
 
-TEST_F(Runs, ShowSmallFindingsWithTheirTraceAndHowToReplayThem) {
+TEST_F(Runs, ShowSmallFindingsWithTheirStepsAndHowToReplayThem) {
   std::vector<std::string> shown;
   options_.show = [&shown](const std::string& text) { shown.push_back(text); };
   const TargetReport report = Check();
@@ -412,7 +412,7 @@ TEST_F(Runs, ShowSmallFindingsWithTheirTraceAndHowToReplayThem) {
   EXPECT_EQ(EndingOf(trace).value().kind, EndingKind::kFinished);
   EXPECT_NE(Read(fs::path(path).replace_extension(".c")).find("nanosleep"), std::string::npos);
   EXPECT_NE(shown[0].find("op: sleep"), std::string::npos) << shown[0];
-  EXPECT_NE(shown[0].find("  " + trace), std::string::npos) << shown[0];
+  EXPECT_NE(shown[0].find("\n  ^ "), std::string::npos) << shown[0];
   EXPECT_NE(shown[0].find("replay: cmapsim replay --library=" + kFakeLibrary + " " + path),
             std::string::npos)
       << shown[0];
