@@ -75,8 +75,8 @@ struct RunnerOptions : CaseOptions {
   std::function<void(const std::string& line)> announce = [](const std::string&) {};
   // Prints all other notes.
   std::function<void(const std::string& line)> say = [](const std::string&) {};
-  // Prints each of the first causes after shrinking: its failure (findings/failure.h) and the command
-  // that replays it.
+  // Prints each of the first causes after shrinking: its failure (findings/failure.h), and the
+  // command that replays it.
   std::function<void(const std::string& text)> show = [](const std::string&) {};
 };
 

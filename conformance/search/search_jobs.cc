@@ -91,8 +91,8 @@ class JobChooser {
   void AddEnumerated(const Property& property) {
     const bool is_asked = asked_.Selects(property.clauses);
     if (!is_asked && !asked_.CanFailInPlans()) return;
-    // Each small plan is rehearsed, which costs a driver as much as a case. So it gets only some of
-    // them.
+    // Each small plan first runs without a fault, which costs a driver a new world. So a driver
+    // gets only some of the plans; the square root leaves it a few even with --cases=1.
     const double of_plans = info_.is_driver ? std::sqrt(options_.enumerated_share) : 1;
     std::vector<SmallPlan> all_plans = property.small_plans(options_.generate);
     std::vector<SmallPlan> plans;

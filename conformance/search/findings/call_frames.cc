@@ -11,7 +11,8 @@ inline namespace search {
 
 namespace {
 
-// Without debugging information, a name of Rust stays mangled. Its first word is its crate.
+// Without debugging information, the name of a Rust function stays mangled. Such a name begins with
+// the crate that defines the function.
 bool IsOfRustsLibrary(std::string_view function) {
   if (function.starts_with("_$LT$")) function.remove_prefix(sizeof "_$LT$" - 1);
   constexpr std::string_view kCrates[] = {"std..", "core..", "alloc..",   "3std",
