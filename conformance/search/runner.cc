@@ -43,7 +43,7 @@ namespace {
 using Clock = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
-// The number of findings of a live target that get a new daemon in any case.
+// A finding of a live target is run again with a new daemon. This many are, even if time is up.
 constexpr int kFindingsRunAlone = 3;
 // Why the plan of a finding does not show it.
 constexpr std::string_view kNeedsEarlierCases =
@@ -124,9 +124,7 @@ class CheckRun {
       report.shrink_time = std::chrono::duration_cast<milliseconds>(Clock::now() - searched);
       WriteResults(report);
     }
-    const size_t shown = !problem_.empty() ? 0 : options_.keeps_one_plan ? 1 : kCausesShown;
-    for (size_t i = 0; i < std::min(shown, report.causes.size()); ++i)
-      Explain(report.causes[i], fixed);
+    if (problem_.empty()) ExplainCauses(report, fixed);
     report.dispatch_modes =
         DispatchModesMet(jobs_, fixed, options_.clause_glob, observation_judge_);
     report.dispatch_departures = DispatchDepartures(report.situations, *options_.expectations);
@@ -526,6 +524,31 @@ class CheckRun {
     // A hang has no stack, and each run of it takes seconds.
     if (options_.crash_stack && !hangs)
       cause.failure.stack = options_.crash_stack(*targets_[0], *plan);
+  }
+
+  // Explains and prints the first causes. Crashes at the same place become one cause.
+  void ExplainCauses(TargetReport& report, const WrittenCases& fixed) const {
+    std::vector<CheckCause>& causes = report.causes;
+    const ptrdiff_t most = options_.keeps_one_plan ? 1 : kCausesShown;
+    for (auto cause = causes.begin(); cause != causes.end() && cause - causes.begin() < most;) {
+      Explain(*cause, fixed);
+      const auto same = std::find_if(causes.begin(), cause, [&](const CheckCause& earlier) {
+        return earlier.fault == cause->fault && earlier.failure.CrashesWhere(cause->failure);
+      });
+      if (same == cause) {
+        Show(*cause++);
+      } else {
+        MergeCause(*cause, *same);
+        cause = causes.erase(cause);
+      }
+    }
+    // A case may have been counted for each clause and situation of its cause.
+    const int64_t all = report.cases + report.cases_enumerated + report.cases_written;
+    for (CheckCause& cause : causes) cause.of = std::max(cause.cases, std::min(cause.of, all));
+  }
+
+  void Show(const CheckCause& cause) const {
+    if (cause.failure.headline.empty()) return;
     const std::string program = std::filesystem::path(cause.plan).replace_extension(".c");
     const std::string debug = DebugCommand(info_, cause.plan, "clause=" + cause.clause);
     options_.show(fmt::format(
@@ -658,10 +681,6 @@ class CheckRun {
       failing.push_back(&result);
     }
     report.causes = CausesOf(jobs_, failing, report.situations);
-    // A case may have been counted for each clause and situation of its cause.
-    const int64_t all = report.cases + report.cases_enumerated + report.cases_written;
-    for (CheckCause& cause : report.causes)
-      cause.of = std::max(cause.cases, std::min(cause.of, all));
   }
 
   const RunnerOptions& options_;

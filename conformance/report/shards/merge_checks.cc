@@ -5,6 +5,7 @@
 #include "conformance/judge/parts.h"
 #include "conformance/report/shards/merge.h"
 #include "conformance/search/evidence.h"
+#include "conformance/search/tally/causes.h"
 
 namespace cmapsim {
 inline namespace report {
@@ -60,15 +61,7 @@ void AddShard(const RecordedCheck& shard, RecordedCheck& sum) {
   for (const CheckCause& cause : shard.causes) {
     // Each shard may have named the cause of one fault after another function.
     const auto same = std::ranges::find(sum.causes, cause.Key(), &CheckCause::Key);
-    if (same == sum.causes.end()) {
-      sum.causes.push_back(cause);
-      continue;
-    }
-    same->cases += cause.cases;
-    same->of += cause.of;
-    AddIfNew(cause.clause, same->also);
-    for (const std::string& clause : cause.also) AddIfNew(clause, same->also);
-    std::erase(same->also, same->clause);
+    same != sum.causes.end() ? MergeCause(cause, *same) : sum.causes.push_back(cause);
   }
   for (size_t i = 0; i < std::min(shard.dispatch_modes.size(), sum.dispatch_modes.size()); ++i)
     AddMode(shard.dispatch_modes[i], sum.dispatch_modes[i]);

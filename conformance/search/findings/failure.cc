@@ -9,6 +9,7 @@
 #include "conformance/judge/observation_text.h"
 #include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
+#include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
@@ -88,10 +89,24 @@ std::string ExpectedText(Observation seen) {
   seen.suspects.clear();  // the headline has the fault
   const Expectation* const recorded = CorosyncExpectations().Find(seen.clause, seen.situation);
   if (seen.conformity == Conformity::kUndocumented && recorded != nullptr) {
-    seen.detail = fmt::format("expected {} as corosync, got {}",
-                              fmt::join(recorded->accept, ", or "), seen.outcome);
+    seen.detail = fmt::format("expected \"{}\" as with corosync, got \"{}\"{}{}",
+                              fmt::join(recorded->accept, "\" or \""), seen.outcome,
+                              seen.detail.empty() ? "" : ": ", seen.detail);
   }
   return Describe(seen);
+}
+
+// A clause expects its usual result, although a failed call of the C library allows some errors.
+std::string AllowedErrorsText(const Operation& call) {
+  if (call.Ok() || call.excuse != Excuse::kNone) return {};
+  constexpr int64_t kLastCode = 100;  // CS_ERR_SECURITY
+  std::string codes;
+  for (int64_t code = 2; code <= kLastCode; ++code) {
+    const std::string name = CsErrorName(code);
+    const Excuse excuse = ExcuseFor(call.hits, name);
+    if (excuse == Excuse::kNoEffect || excuse == Excuse::kOpenEffect) AddListed(codes, name);
+  }
+  return codes.empty() ? "" : "; the fault also allows " + codes;
 }
 
 // Returns what came of the call: a comment for its line, and one for each of its last callbacks.
@@ -172,13 +187,16 @@ void AddSteps(const Plan& plan, const History& history, const Operation* failing
   }
 }
 
-// Rust prints its frames behind the message of a panic, and would push that out.
+// Leaves out the frames that Rust prints behind the message of a panic, and the routine lines of
+// corosync's log. Both would push out the lines that matter.
 std::vector<std::string> LastLines(std::string_view output) {
   std::vector<std::string> lines;
   bool is_backtrace = false;
   for (const std::string& line : SplitLines(output)) {
     is_backtrace = line == "stack backtrace:" || (is_backtrace && line.starts_with(' '));
-    if (is_backtrace || line.empty()) continue;
+    const bool is_routine =
+        line.find(" info    [") != line.npos || line.find(" notice  [") != line.npos;
+    if (is_backtrace || is_routine || line.empty()) continue;
     if (lines.size() == kOutputLines) lines.erase(lines.begin());
     constexpr size_t kLongest = 400;
     std::string& kept = lines.emplace_back(line.substr(0, kLongest));
@@ -189,6 +207,12 @@ std::vector<std::string> LastLines(std::string_view output) {
 }
 
 }  // namespace
+
+bool Failure::CrashesWhere(const Failure& other) const {
+  constexpr size_t kFrames = 3;  // one may be abort, and one a helper with many callers
+  return output == other.output && stack.size() >= kFrames && other.stack.size() >= kFrames &&
+         std::equal(stack.begin(), stack.begin() + kFrames, other.stack.begin());
+}
 
 std::string Failure::Text(std::string_view indent, bool is_brief) const {
   std::string text;
@@ -217,8 +241,10 @@ Failure FailureOf(const Plan& plan, std::string_view trace, const Observation& s
   if (clause != nullptr && !seen.clause.ends_with(".returns") &&
       history.ending != EndingKind::kCrash)
     failure.promise = clause->text;
-  AddSteps(plan, history, call,
-           ExpectedText(seen) + (returns ? "" : "; expected the call to return"), failure);
+  std::string expected = ExpectedText(seen);
+  if (!returns) expected += "; expected the call to return";
+  if (returns && call != nullptr) expected += AllowedErrorsText(*call);
+  AddSteps(plan, history, call, expected, failure);
   failure.output = LastLines(output);
   return failure;
 }

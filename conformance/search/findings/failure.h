@@ -29,6 +29,8 @@ struct Failure {
   std::vector<std::string> output = {};  // the last lines that were printed
   std::vector<std::string> stack = {};   // of a crash
 
+  // Tells whether both are crashes with the same innermost frames, and the same output.
+  [[nodiscard]] bool CrashesWhere(const Failure& other) const;
   // Returns all but the headline. `is_brief`: with only the failing step, and fewer frames.
   [[nodiscard]] std::string Text(std::string_view indent, bool is_brief = false) const;
 };

@@ -163,12 +163,7 @@ std::vector<CheckCause> Merged(std::vector<CheckCause> causes, const auto& key_o
       merged.push_back(std::move(cause));
       continue;
     }
-    same->cases += cause.cases;
-    same->of += cause.of;
-    cause.also.push_back(cause.clause);
-    for (const std::string& clause : cause.also) {
-      if (clause != same->clause) AddIfNew(clause, same->also);
-    }
+    MergeCause(cause, *same);
   }
   return merged;
 }
@@ -218,6 +213,15 @@ void PutItsFunctionFirst(const Met& met, std::vector<CheckCause>& causes) {
 }
 
 }  // namespace
+
+void MergeCause(const CheckCause& cause, CheckCause& into) {
+  into.cases += cause.cases;
+  into.of += cause.of;
+  for (const std::string& clause : cause.also) AddIfNew(clause, into.also);
+  AddIfNew(cause.clause, into.also);
+  std::erase(into.also, into.clause);
+  for (const std::string& call : cause.failed_calls) AddIfNew(call, into.failed_calls);
+}
 
 int64_t CasesWith(const std::vector<SituationSummary>& situations, std::string_view clause,
                   std::string_view situation, std::string_view outcome) {
@@ -291,6 +295,10 @@ std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
     ChooseExample(failing, met, blame, cause);
     cause.failed_calls = failed_calls[cause.fault];
   }
+  // A wrong result under a fault and its effects on later calls may shrink to the same plan.
+  merged = Merged(std::move(merged), [](const CheckCause& cause) {
+    return cause.plan.empty() ? cause.Key() : cause.clause + " " + cause.plan;
+  });
   std::stable_sort(merged.begin(), merged.end(), IsLikelier);
   PutItsFunctionFirst(met, merged);
   return merged;

@@ -28,5 +28,8 @@ inline namespace search {
                                 std::string_view clause, std::string_view situation,
                                 std::string_view outcome);
 
+// Adds the counts and the clauses of a cause to another one that has the same defect.
+void MergeCause(const CheckCause& cause, CheckCause& into);
+
 }  // namespace search
 }  // namespace cmapsim

@@ -65,7 +65,22 @@ call 1 "${adjusting[@]}" --json="$work/result.json"
 [[ $(causes) == 'a failed allocation: crash in the call|cmap_dec.returns' ]] || fail "$last" "$(causes)"
 says 'cmap_dec crashes with SIGSEGV'
 
-# So it is with faults that are no failed calls.
+# A wrong code is shown with the right one.
+plant 'void *volatile block = malloc(8); if (!block) return CS_ERR_BUSY; free(block)'
+call 1 "${adjusting[@]}"
+says 'the fault also allows CS_ERR_NO_MEMORY'
+
+# Crashes at one place are one cause.
+build <<'END'
+static void give_up(void) { abort(); }
+static void check(cs_error_t result) { if (result == CS_ERR_NOT_EXIST) give_up(); }
+cs_error_t cmap_inc(cmap_handle_t h, const char *key) { cs_error_t r = GENUINE(cmap_inc)(h, key); check(r); return r; }
+cs_error_t cmap_dec(cmap_handle_t h, const char *key) { cs_error_t r = GENUINE(cmap_dec)(h, key); check(r); return r; }
+END
+call 1 "${adjusting[@]}" --json="$work/result.json"
+[[ $(causes) == cmap_??c.returns ]] || fail "$last" "$(causes)"
+
+# An entry also names a fault that is no failed call.
 plant 'if (result == CS_ERR_TRY_AGAIN) abort()'
 call 1 "${adjusting[@]}" --update-expectations="$work/busy.yaml"
 says 'situation: fault.error_reply'
