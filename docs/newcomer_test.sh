@@ -46,7 +46,7 @@ follow() {
 }
 # Only the statuses of the README's commands are compared, because its outputs have counts and times.
 {
-  echo '```console'
+  printf '%s\n' '# The commands of the README' '```console'
   sed -n -e 's/=BUILD/=\/usr/' -e '/^```text/,/^```$/{s/^\(\$ \|\(tools\/\|export \)\)/$ \2/p}' README.md
   echo '```'
 } >"$home/README.md"
