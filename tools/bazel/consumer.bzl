@@ -4,7 +4,9 @@ Bazel reads only the .bazelrc of the main workspace. So there the targets themse
 language and the optimisation levels of cmapsim's .bazelrc.
 """
 
-IN_CONSUMER = Label("//tools/bazel").workspace_root != ""
+# The path of cmapsim's files in the main workspace, such as "external/cmapsim".
+OWN_ROOT = Label("//tools/bazel").workspace_root
+IN_CONSUMER = OWN_ROOT != ""
 
 # Most of the time of a run is spent in these. Other packages gain little above -O1.
 _HOT = ("sim/", "conformance/judge", "conformance/targets")

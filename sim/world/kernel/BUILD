@@ -4,7 +4,7 @@
 
 load("@rules_cc//cc:defs.bzl", "cc_binary")
 load("//tools/bazel:component.bzl", "cc_library", "cc_test")
-load("//tools/bazel:consumer.bzl", "consumer_copts")
+load("//tools/bazel:consumer.bzl", "OWN_ROOT", "consumer_copts")
 load("//tools/bazel:joined.bzl", "joined")
 
 package(default_visibility = ["//visibility:public"])
@@ -23,6 +23,14 @@ cc_library(
     textual_hdrs = ["calls/calls.inc"],
 )
 
+# The components whose headers the kernel includes bring -lcrypto along. The kernel calls nothing of
+# it, but its static link needs a libcrypto.a, which Fedora and RHEL do not have.
+genrule(
+    name = "empty_crypto",
+    outs = ["empty/libcrypto.a"],
+    cmd = "echo '!<arch>' >$@",
+)
+
 # What each process of a world begins with. It has no C library, and stands where no program is.
 cc_binary(
     name = "kernel",
@@ -34,6 +42,7 @@ cc_binary(
         ),
         apart = ["syscall.cc"],
     ),
+    additional_linker_inputs = [":empty_crypto"],
     copts = consumer_copts() + [
         "-O2",
         "-U_FORTIFY_SOURCE",
@@ -49,6 +58,7 @@ cc_binary(
         "-mno-red-zone",
     ],
     linkopts = [
+        "-L$(GENDIR)/{}/sim/world/kernel/empty".format(OWN_ROOT),
         "-fno-sanitize=all",
         "-no-pie",
         "-nostdlib",
