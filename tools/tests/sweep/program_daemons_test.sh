@@ -37,7 +37,7 @@ fi
 
 if is_long_part; then
   report=fixtures/programs/scripts/cluster_report.py
-  sweep 0 '4 runs' 'unusual*' -- $report
+  sweep 0 'no finding' 'unusual*' -- $report
   for row in without-quorum:quorum with-a-dead-link:link with-a-quorum-device:device without-node-names:names; do
     expect 0 "unusual: ${row#*:}" cat "$work/findings/cluster_report.py.clusters/${row%:*}.txt"
   done
