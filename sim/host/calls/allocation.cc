@@ -22,8 +22,8 @@ void* OrNoMemory(void* block) {
   return block;
 }
 
-// Returns the arena's block. If the arena has no space for a block of ordinary size, the client
-// allocates without end. Then the run ends, as the kernel would end the process.
+// Passes on the result of an allocation from the arena. If even a block of ordinary size did not
+// fit, the client must be allocating without end, so the run ends as out of memory.
 void* FromClientArena(void* block, size_t size) {
   constexpr size_t kOrdinary = size_t{16} << 20;
   if (block == nullptr && size <= kOrdinary) {
@@ -32,8 +32,8 @@ void* FromClientArena(void* block, size_t size) {
   return OrNoMemory(block);
 }
 
-// Counts an allocation of client code, and injects its faults. Returns whether it fails. A handler
-// runs before the arena is touched, so it may allocate too.
+// Counts an allocation of client code, and injects its faults. Returns whether it fails. The
+// handler of an injected signal runs before the arena is touched, so that handler may allocate too.
 bool Fails(LibcCall id) {
   if (!InClient() || !g_host->injector().Count(id)) return false;
   const HarnessScope harness;

@@ -14,7 +14,8 @@
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/memory/target_memory.h"
 
-// Null without a sanitizer. A program with a static one exports them because of these references.
+// These two are null without a sanitizer. If the sanitizer is linked statically, these references
+// make the program export them.
 extern "C" [[gnu::weak]] void __sanitizer_set_report_path(const char* path);
 extern "C" [[gnu::weak]] void __sanitizer_set_death_callback(void (*callback)());
 
@@ -29,8 +30,8 @@ static_assert(static_cast<int>(Caller::kHarness) == SYSCALL_DISPATCH_FILTER_ALLO
 greg_t g_restorer = 0;
 constexpr size_t kRestorerSize = 10;
 
-// A sanitizer makes its own system calls, for example to start its symbolizer. It has no symbol for
-// them, but their source is linked between those of the two functions above.
+// Whether a sanitizer makes this system call for itself, for example to start its symbolizer. It
+// exports no symbol for that code, but the linker places the code between the two functions above.
 bool IsOfSanitizer(const RealSystemCall& call, const void* address) {
   const void* const begin = reinterpret_cast<const void*>(&__sanitizer_set_report_path);
   const void* const end = reinterpret_cast<const void*>(&__sanitizer_set_death_callback);
@@ -74,8 +75,9 @@ void OnWatchedCall(int signal, siginfo_t* info, void* given) {
   const RealSystemCall call = {
       info->si_syscall, {r[REG_RDI], r[REG_RSI], r[REG_RDX], r[REG_R10], r[REG_R8], r[REG_R9]}};
   r[REG_RAX] = CarryOutWatched(call, info->si_call_addr);
-  // The return from this handler sets both from the context. Linux would end the process at a
-  // watched call while SIGSYS is blocked.
+  // When this handler returns, Linux restores the signal stack and the signal mask from the
+  // context, so the client's change of either must be copied there. SIGSYS stays unblocked, because
+  // Linux would otherwise kill the process at the next watched call.
   if (call.number == SYS_sigaltstack) sigaltstack(nullptr, &context.uc_stack);
   if (call.number == SYS_rt_sigprocmask) {
     uint64_t& mask = context.uc_sigmask.__val[0];
@@ -87,7 +89,7 @@ void OnWatchedCall(int signal, siginfo_t* info, void* given) {
 thread_local constinit bool t_is_watched = false;
 
 bool InstallHandler() {
-  // Valgrind's own calls would be watched.
+  // Under Valgrind nothing is watched, because Valgrind's own system calls would be caught too.
   const char* const preload = std::getenv("LD_PRELOAD");
   if (preload != nullptr && std::strstr(preload, "vgpreload_core") != nullptr) return false;
   struct sigaction action = {};
@@ -106,7 +108,7 @@ bool IsThisThreadWatched() { return t_is_watched; }
 bool WatchThisThread(ClientCode code) {
   if (code == ClientCode::kLibrary && t_is_watched) return true;
   static const bool has_handler = InstallHandler();
-  // The program may have blocked it since the last run.
+  // The program may have blocked SIGSYS since the last run.
   const uint64_t mask = SignalBit(SIGSYS);
   Real().syscall(SYS_rt_sigprocmask, SIG_UNBLOCK, &mask, nullptr, sizeof mask);
   if (has_handler && !t_is_watched) {

@@ -1,6 +1,6 @@
-// Sees the system calls that client code makes past the interposed functions, for example in the
-// assembly code of Rust or Go. Of a fuzzed client it also sees those inside the C library, and lets
-// only the harmless ones reach Linux (harmless_calls.h).
+// Intercepts the system calls that client code makes without the interposed functions, for example
+// in the assembly code of Rust or Go. For a fuzzed client it also intercepts those inside the C
+// library, and lets only the harmless ones reach Linux (harmless_calls.h).
 //
 //   if (!WatchThisThread(ClientCode::kFuzzTarget)) ...   // Linux before 5.11 does not offer it
 //

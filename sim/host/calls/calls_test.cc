@@ -90,7 +90,8 @@ TEST(CallsTest, WhatTheHostLacksEndsTheRunAndDoesNothing) {
   EXPECT_EQ(ends[1], -1);
 }
 
-// Older versions of Linux take such a chain if it is built from its top.
+// This is no LikeLinux test, because older versions of Linux accept a longer chain if it is built
+// from the outermost epoll inwards.
 TEST(CallsTest, AChainOfEpollsHasAtMostFive) {
   std::vector<int> results;
   TestHost& host = TestHost::Get();

@@ -67,7 +67,8 @@ int WaitInEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos tim
 [[nodiscard]] inline int NumberOf(DIR* stream) {
   return static_cast<int>(reinterpret_cast<intptr_t>(stream));
 }
-// Whether it is the C library's own stream, which only a whole process can have.
+// Whether `stream` is a real DIR of the C library, and not a cast number. Client code gets real
+// ones only if the run is a whole process.
 [[nodiscard]] inline bool IsReal(DIR* stream) {
   return reinterpret_cast<intptr_t>(stream) >= Descriptors::kFirst + Descriptors::kMost &&
          g_host->runs_process();
@@ -105,12 +106,13 @@ struct Deadline {
   clockid_t clock = CLOCK_REALTIME;
 
   [[nodiscard]] bool IsValid() const { return IsWaitClock(clock) && HasValidNanos(time); }
-  // Converts a valid one to virtual time.
+  // Converts a valid deadline to virtual time.
   [[nodiscard]] Nanos On(VirtualHost& host) const;
 };
 // Whether code outside of a run has started a thread since this function was last called.
 [[nodiscard]] bool HasStartedOtherThread();
-// The thread_local objects that the main thread makes outside of a run are then never destroyed.
+// After this call, the destructors of thread_local objects that the main thread makes outside of a
+// run are not registered, and so never run.
 void SkipLocalsOfMainThread();
 int JoinThread(VirtualHost& host, pthread_t thread, void** result, Deadline until = {});
 // The thread exits at its next wait, read or write that is a cancellation point (pthreads(7)).
@@ -146,9 +148,9 @@ int SetAction(VirtualHost& host, int signal, const struct sigaction* action, str
 int SetBlocked(VirtualHost& host, int how, const sigset_t* set, sigset_t* old);
 // pthread_kill(3), but it fails with -errno.
 int SignalThread(VirtualHost& host, pthread_t thread, int signal);
-// The whole sigtimedwait(2), which fails with -1 and errno. It counts as a ppoll(2).
+// sigtimedwait(2). It counts the call itself, as a ppoll(2), and fails with -1 and errno.
 int TakeSignal(const sigset_t& set, siginfo_t* info, Nanos timeout_ns, OnSignal on_signal);
-// The whole alarm(2), and the whole setitimer(2) of real time.
+// alarm(2), and setitimer(2) with ITIMER_REAL. These calls are not counted.
 unsigned SetAlarm(VirtualHost& host, unsigned seconds);
 int SetAlarm(VirtualHost& host, const itimerval& value, itimerval* old);
 // kill(2). Client code can signal only its own process.
@@ -160,7 +162,7 @@ Nanos ReadClock(VirtualHost& host, clockid_t clock);
 // Finds a sanitizer's wrapper of clock_gettime. From then on only the calls that come through it
 // count as the client's, because the sanitizer's allocator reads the clock too, under a lock.
 void FindClockInterceptor();
-// The whole interposed clock_gettime(2): counts the call, and fails with -1 and errno.
+// clock_gettime(2). It counts the call itself, and fails with -1 and errno.
 int GetTime(clockid_t clock, timespec* out);
 // gettimeofday(2).
 int GetTimeOfDay(VirtualHost& host, timeval* out, struct timezone* zone);
@@ -176,7 +178,8 @@ int GetResolution(clockid_t clock, timespec* out);
 // How long clock_nanosleep(2) with these arguments sleeps, as Checked returns it.
 Nanos DurationOf(VirtualHost& host, clockid_t clock, int flags, const timespec* when);
 int Sleep(HostCall& call, Nanos duration_ns, timespec* left);
-// random(3). After srandom(3) it gives the numbers of the C library, and before those of the plan.
+// random(3). The numbers come from the plan's seed until client code calls srandom(3). After that
+// they are the same as the C library's.
 long RandomNumber(VirtualHost& host);
 void SeedRandom(VirtualHost& host, unsigned seed);
 // A system call that client code makes by its number. Returns the result or -errno.

@@ -73,7 +73,7 @@ Nanos DurationOf(VirtualHost& host, clockid_t clock, int flags, const timespec* 
   return when_ns < 0 ? when_ns : std::max<Nanos>(when_ns - from_ns, 0);
 }
 
-// A sleep never goes on after a handler (signal(7)).
+// A signal handler always ends a sleep, even with SA_RESTART (signal(7)).
 int Sleep(HostCall& call, Nanos duration_ns, timespec* left) {
   if (duration_ns < 0) return duration_ns == -EINVAL ? -EINVAL : -EFAULT;
   const Nanos until_ns = call.host.Now() + duration_ns;

@@ -9,7 +9,7 @@ namespace cmapsim {
 inline namespace host {
 namespace {
 
-// All these calls have the same values for these two flags.
+// pipe2, eventfd, signalfd and timerfd_create all use the same values for these two flags.
 constexpr int kOpenFlags = O_NONBLOCK | O_CLOEXEC;
 
 }  // namespace

@@ -34,7 +34,8 @@ bool IsUnwatched() { return InFuzzedClient() && !g_host->has_idle_machine(); }
 
 bool IsStandard(FILE* stream) { return stream == stdin || stream == stdout || stream == stderr; }
 
-// The idle machine has the rest of /dev/shm.
+// Whether the simulated service handles this virtual path. With an idle machine, it handles below
+// /dev/shm only the directories of its connections, and the idle machine handles the rest.
 bool IsOfService(const VirtualPath& at) {
   return !g_host->has_idle_machine() || !at.view().starts_with("/dev/shm/") ||
          g_host->service().FindConnection(at.view()) >= 0;
@@ -87,7 +88,8 @@ bool IsVirtualToChange(int directory, const char* path, VirtualPath& at, std::st
   return false;
 }
 
-// Only a world has a path that leaves a virtual directory, or is about the process itself.
+// Without the idle machine, two kinds of paths need a world: one that leads out of a virtual
+// directory, and one of the client's own files in /proc.
 bool IsVirtual(int directory, const char* path, VirtualPath& at) {
   if (!InClient()) return false;
   const bool in_virtual = Descriptors::IsVirtual(directory) && !OnPlain(directory) &&
@@ -109,7 +111,7 @@ bool IsVirtual(int directory, const char* path, VirtualPath& at) {
   return false;
 }
 
-// The stream of a fuzz target is noted, because it may be a leak.
+// A fuzz target's stream is recorded, so that it can be reported as a leak if it stays open.
 FILE* OpenStream(VirtualHost& host, const char* path, const char* mode) {
   const bool writes = std::strpbrk(mode, "wa+") != nullptr;
   if (!host.has_idle_machine() &&
@@ -234,7 +236,7 @@ off_t SeekIn(VirtualHost& host, VirtualFile& file, off_t by, int whence) {
   return file.HasPath() ? host.NeedWorld("lseek of a directory in /dev/shm") : -ESPIPE;
 }
 
-// The service has already given the file its size.
+// posix_fallocate has nothing to do, because the service has already given the file its size.
 int Resize(VirtualFile& file, off_t size, bool only_grows) {
   const auto* const of_service = file.As<ServiceFile>();
   if (of_service == nullptr || size < 0) return -EINVAL;
@@ -335,7 +337,8 @@ int closedir(DIR* stream) {
 // On Linux, close frees the descriptor even if it fails, except with EBADF (close(2)).
 int close(int fd) {
   if (InClient() && g_host->IsOwnStream(fd)) return 0;
-  // A daemon closes thousands of numbers at its start. That is no spin, and no place for faults.
+  // A daemon closes thousands of descriptors that it never opened when it starts. These calls are
+  // not counted, so they do not look like a livelock, and no fault hits them.
   if (const auto result = InClient() ? g_host->descriptors().CloseForeign(fd) : std::nullopt)
     return *result < 0 ? (errno = -*result, -1) : 0;
   if (!OnVirtual(fd) || (fd <= STDERR_FILENO && g_host->has_idle_machine())) {
@@ -356,7 +359,8 @@ int fcntl(int fd, int command, ...) {
     if (!g_host->has_idle_machine()) g_host->NeedWorld("fcntl with F_DUPFD");
     return Real().fcntl(fd, command, argument);
   }
-  // As in close: a daemon may give thousands of numbers FD_CLOEXEC.
+  // A daemon may set FD_CLOEXEC on thousands of descriptors that are not open. As in close(), these
+  // calls are not counted.
   if (command == F_SETFD && OnVirtual(fd) && g_host->descriptors().has_inherited() &&
       g_host->descriptors().Find(fd) == nullptr) {
     errno = EBADF;

@@ -46,7 +46,7 @@ constexpr long kReadingFile[] = {
     SYS_getsockname, SYS_getpeername, SYS_getsockopt};
 constexpr long kChangingOwnFile[] = {
     SYS_close, SYS_ftruncate, SYS_fallocate, SYS_timerfd_settime, SYS_timerfd_gettime};
-// These only fail unless the descriptor is a socket.
+// These are harmless on a descriptor that is no socket, because there they just fail.
 constexpr long kUsingSocket[] = {
     SYS_connect, SYS_bind, SYS_shutdown, SYS_setsockopt, SYS_sendto, SYS_sendmsg, SYS_recvfrom,
     SYS_recvmsg};
@@ -72,13 +72,13 @@ const T* Pointee(long argument) {
   return reinterpret_cast<const T*>(argument);  // NOLINT(performance-no-int-to-ptr)
 }
 
-// null, zero, random and urandom.
+// Whether the file is /dev/null, /dev/zero, /dev/random or /dev/urandom.
 bool IsHarmlessDevice(const struct stat& status) {
   return S_ISCHR(status.st_mode) && major(status.st_rdev) == 1 &&
          IsAmong(minor(status.st_rdev), {3, 5, 8, 9});
 }
 
-// Linux refuses any call on such a number.
+// A call on a closed descriptor is harmless, because Linux fails it with EBADF.
 bool IsClosed(int fd) { return !Descriptors::IsVirtual(fd) && Real().fcntl(fd, F_GETFD) < 0; }
 
 bool MayWrite(VirtualHost& host, int fd) {
@@ -88,7 +88,7 @@ bool MayWrite(VirtualHost& host, int fd) {
          (Real().fstat(fd, &status) != 0 || IsHarmlessDevice(status));
 }
 
-// mprotect(2) can make any shared mapping of such a file writable.
+// If a file is open with O_RDWR, mprotect(2) can make even a read-only shared mapping writable.
 bool IsReadAndWritten(int fd) { return (Real().fcntl(fd, F_GETFL) & O_ACCMODE) == O_RDWR; }
 
 bool IsSocket(int fd) {
@@ -101,7 +101,8 @@ bool IsMissing(int directory, long path) {
   return Real().fstatat(directory, Pointee<char>(path), &status, AT_SYMLINK_NOFOLLOW) != 0;
 }
 
-// Linux's number for the client or one of its threads. The C library knows the real ones.
+// Returns the id that Linux knows for the client or one of its threads, where 0 means the caller.
+// `process` may be a real id already, because the C library uses those internally.
 std::optional<pid_t> RealNumberOfOwn(VirtualHost& host, pid_t process) {
   if (IsAmong(process, {0, kClientPid, ThreadId(host)})) return 0;
   const ClientThread* const task = host.tasks().Find(process - kClientPid);
@@ -124,7 +125,7 @@ std::optional<size_t> ProcessArgument(const RealSystemCall& call) {
 long SetSimulatedMask(VirtualHost& host, const RealSystemCall& call) {
   const auto& a = call.arguments;
   if (a[3] != sizeof(uint64_t)) return -EINVAL;
-  // abort(3) needs its real signal.
+  // Signals are unblocked on Linux too, because abort(3) relies on a real SIGABRT.
   if (a[0] == SIG_UNBLOCK)
     static_cast<void>(RealSystemCall{call.number, {a[0], a[1], 0, a[3]}}.Make());
   sigset_t set = {};
@@ -136,10 +137,10 @@ long SetSimulatedMask(VirtualHost& host, const RealSystemCall& call) {
   return result;
 }
 
-constinit std::array<char, PATH_MAX> g_left_directory = {};  // empty: the client has left none
+// The working directory before the client's first chdir(2). Empty if it has not called that.
+constinit std::array<char, PATH_MAX> g_left_directory = {};
 
-// The C library first asks this daemon for users and groups, and reads their files if there is
-// none.
+// The C library first asks nscd for users and groups. If it cannot connect, it reads their files.
 bool ConnectsToNameCache(const RealSystemCall& call) {
   const auto* const address = Pointee<sockaddr_un>(call.arguments[1]);
   return call.number == SYS_connect && address != nullptr && address->sun_family == AF_UNIX &&
@@ -193,10 +194,11 @@ bool IsHarmless(VirtualHost& host, const RealSystemCall& call) {
   if (IsAmong(call.number, kUsingSocket)) return is_real_file && !IsSocket(first);
   if (const auto index = ProcessArgument(call))
     return RealNumberOfOwn(host, static_cast<pid_t>(a[*index])).has_value();
-  return call.number == SYS_setpriority && first != PRIO_PGRP && first != PRIO_USER;  // it fails
+  // Any other setpriority is harmless only if `which` is invalid, so that Linux rejects it.
+  return call.number == SYS_setpriority && first != PRIO_PGRP && first != PRIO_USER;
 }
 
-// The text must outlast the run.
+// Ends the run with NeedWorld. That keeps only a view of the text, so the string is static.
 [[noreturn]] void RefuseByName(VirtualHost& host, std::string_view name, std::string_view how) {
   SetClient(Caller::kHarness);
   static auto& lacking = *new std::string;
@@ -267,7 +269,8 @@ long MakeIfHarmless(VirtualHost& host, RealSystemCall call) {
     return *result;
   if (call.number == SYS_rt_sigprocmask) return SetSimulatedMask(host, call);
   RequireHarmless(host, call);
-  // The client's own number is another process's on the machine.
+  // The client's pid is virtual. On the real machine it may belong to another process, so the call
+  // gets the real id.
   if (const auto index = ProcessArgument(call))
     a[*index] = RealNumberOfOwn(host, static_cast<pid_t>(a[*index])).value_or(a[*index]);
   if (IsAmong(call.number, {SYS_chdir, SYS_fchdir}) && g_left_directory[0] == '\0')
@@ -289,7 +292,8 @@ pid_t OwnProcess(VirtualHost& host, pid_t process, std::string_view lacking) {
 pid_t RealNumberOf(const ClientThread& task) {
   clockid_t clock = 0;
   pthread_getcpuclockid(task.thread, &clock);
-  return ~(clock >> 3);  // Linux makes a thread's clock of its number
+  // Linux encodes the thread id in the id of the thread's CPU clock, and this decodes it.
+  return ~(clock >> 3);
 }
 
 void RestoreDirectory() {

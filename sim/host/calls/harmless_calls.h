@@ -30,13 +30,15 @@ struct RealSystemCall {
 void RequireHarmless(VirtualHost& host, const RealSystemCall& call);
 [[nodiscard]] long MakeIfHarmless(VirtualHost& host, RealSystemCall call);
 
-// What opening a real file needs that could change the machine, or empty. Libraries obey this too.
+// Returns why opening this real file could change the machine, such as "open for writing", or an
+// empty text if it is harmless. This check also applies to libraries, not only to fuzz targets.
 [[nodiscard]] std::string_view HarmOfOpening(int directory, const char* path, int flags);
 // Ends the run unless this function of the C library is harmless on that real descriptor.
 void RequireHarmlessOn(VirtualHost& host, LibcCall call, int fd);
-// Returns Linux's number if `process` is the client or one of its threads. Ends the run otherwise.
+// Returns the id that Linux knows for `process`, if that is the client or one of its threads.
+// Otherwise the run ends, because it needs a world.
 pid_t OwnProcess(VirtualHost& host, pid_t process, std::string_view lacking);
-// Linux's number for the thread of a task that has not finished.
+// The real thread id of a task that has not finished.
 [[nodiscard]] pid_t RealNumberOf(const ClientThread& task);
 // Undoes the calls of chdir(2) that client code has made.
 void RestoreDirectory();

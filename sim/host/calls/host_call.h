@@ -24,7 +24,7 @@
 namespace cmapsim {
 inline namespace host {
 
-// Ends the running thread, whose wait pthread_cancel(3) has ended.
+// Exits the running thread, after pthread_cancel(3) has interrupted its wait.
 [[noreturn]] void ExitCancelledThread();
 
 // One interposed call in progress, with the faults injected into it.
@@ -52,21 +52,21 @@ struct HostCall {
     errno = result < 0 ? static_cast<int>(-result) : client_errno;
     return result < 0 ? -1 : result;
   }
-  // First writes the line "<name> <argument> result=<result>".
+  // Writes the line "<name> <argument> result=<result>", and then calls Leave.
   [[nodiscard]] int64_t Return(int64_t argument, int64_t result) const {
     host.lines().Result(id, argument, result);
     return Leave(result);
   }
 };
 
-// Whether client code runs and the descriptor has a file that the idle machine serves at Linux's
-// entry (open_files.h). The interposed function then calls that of the C library.
+// Whether client code runs and the descriptor is a PlainFile (open_files.h). The interposed
+// function then calls the C library's, and the idle machine serves the resulting system call.
 [[nodiscard]] inline bool OnPlain(int fd) {
   const VirtualFile* const file = InClient() ? g_host->descriptors().Find(fd) : nullptr;
   return file != nullptr && file->IsPlain();
 }
 
-// Whether client code runs and the descriptor is any other that the virtual host handles.
+// Whether client code runs and the virtual host handles the descriptor, unless it is OnPlain.
 [[nodiscard]] inline bool OnVirtual(int fd) {
   if (!InClient()) return false;
   const VirtualFile* const file = g_host->descriptors().Find(fd);
@@ -74,7 +74,8 @@ struct HostCall {
                          : Descriptors::IsVirtual(fd) || g_host->descriptors().IsHidden(fd);
 }
 
-// OnVirtual for a call that is otherwise made on Linux, which a fuzzed client may not always do.
+// The same for a call that goes to Linux if the descriptor is real. In that case it ends the run of
+// a fuzzed client, unless the call is harmless.
 [[nodiscard]] inline bool OnVirtual(int fd, LibcCall call) {
   if (OnVirtual(fd)) return true;
   if (InFuzzedClient() && !OnPlain(fd)) RequireHarmlessOn(*g_host, call, fd);

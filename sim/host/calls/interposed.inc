@@ -11,19 +11,19 @@
 //
 //   OnHost       traced         `traced` is in the trace's line
 //   ErrorOnHost  traced         likewise, but the function returns its error and leaves errno alone
-//   OnFile                      `file` is behind the first parameter; a real one passes
+//   OnFile                      `file` is behind the first parameter; a real one goes to Linux
 //   OnSocket                    likewise, and `file` is a socket
-//   OnPath       directory, path   `file` is what the virtual path names; a real one passes
+//   OnPath       directory, path   `file` is what the path names; a real path goes to Linux
 //   ChangesPath  directory, path   likewise, but a real file that exists needs a world
 //   OnThreads                   the expression and the result are an errno
 //   OwnLine                     the expression looks at faults, and writes the line
 //   AsClient                    not counted; the expression is client code, and gives the result
 //   World                       without an expression: the plan runs in a world instead
-//   WorldIf      condition      likewise, if that holds; otherwise the call passes
+//   WorldIf      condition      likewise, if that holds; otherwise the call goes to Linux
 //   Idle, IdleIf                like World and WorldIf, but the idle machine serves its calls
 //   InProcess                   like AsClient if the run is a whole process, or else like World
 //   IdleOrWorld                 like AsClient on the idle machine, or else like World
-//   IdleOrReal                  not counted; it passes unless there is the idle machine
+//   IdleOrReal                  not counted; without the idle machine the call goes to Linux
 //   ByHand                      without parameters: a source in this directory defines it
 
 // Sockets.
@@ -50,7 +50,7 @@ INTERPOSED(OnSocket, recvfrom, (fd, out, size, flags, address, length), address 
 INTERPOSED(OnSocket, recvmsg, (fd, message, flags), ReceiveMessage(call, file, *message, flags))
 INTERPOSED(ByHand, read)
 INTERPOSED(ByHand, readv)
-// The C library would give the kernel a number that it does not know.
+// With a virtual descriptor, these would make system calls on a number that Linux does not know.
 INTERPOSED(IdleIf, fdopen, (fd, mode), Descriptors::IsVirtual(fd))
 INTERPOSED(IdleIf, vdprintf, (fd, format, arguments), Descriptors::IsVirtual(fd))
 INTERPOSED(IdleIf, __vdprintf_chk, (fd, flag, format, arguments), Descriptors::IsVirtual(fd))
@@ -101,7 +101,7 @@ INTERPOSED(ChangesPath, rmdir, (path), AT_FDCWD, path, file.RemoveDirectory())
 INTERPOSED(Idle, remove, (path))
 INTERPOSED(IdleOrWorld, mkostemps, (path, suffix, flags), MakeTemporaryFile(host, path, suffix, flags))
 INTERPOSED(IdleOrWorld, mkdtemp, (path), MakeTemporaryDirectory(host, path))
-// Only a world and the idle machine can keep a change from the machine's files.
+// These may change files. Only a world or the idle machine can keep the real files unchanged.
 INTERPOSED(AsClient, fopen, (path, mode), OpenStream(host, path, mode))
 INTERPOSED(AsClient, fopen64, (path, mode), OpenStream(host, path, mode))
 INTERPOSED(AsClient, fclose, (stream), CloseStream(host, stream))
@@ -313,7 +313,7 @@ INTERPOSED(WorldIf, putenv, (variable), g_host->code() == ClientCode::kLibrary)
 INTERPOSED(WorldIf, unsetenv, (name), g_host->code() == ClientCode::kLibrary)
 INTERPOSED(WorldIf, setlocale, (category, name), name != nullptr && g_host->code() == ClientCode::kLibrary)
 
-// Random numbers: the plan's seed is the only source, until the client gives one.
+// Random numbers: the plan's seed is the only source, until the client sets its own.
 INTERPOSED(AsClient, random, (), RandomNumber(host))
 INTERPOSED(AsClient, rand, (), static_cast<int>(random()))
 INTERPOSED(AsClient, srandom, (seed), SeedRandom(host, seed))

@@ -19,7 +19,7 @@ namespace {
 class LikeLinux : public testing::Test {
  protected:
   void Compare(const std::function<void()>& program) {
-    // A thread of its own keeps the program's mask of signals from later tests.
+    // The program runs in its own thread, so that its signal mask does not affect later tests.
     std::thread(program).join();
     const std::string on_linux = std::exchange(log_, "");
     TestHost& host = TestHost::Get();

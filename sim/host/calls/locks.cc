@@ -69,7 +69,8 @@ int Lock(HostCall& call, pthread_rwlock_t* lock, Deadline until) {
   });
 }
 
-// libqb takes one for each of its handles whenever it makes a new one. So this is not atomic.
+// This uses no atomic instruction. It needs none, because only one task runs at a time, and it must
+// be fast: libqb takes a spin lock for each of its handles whenever it makes a new one.
 int Lock(VirtualHost& host, pthread_spinlock_t* lock) {
   return TakeLock(host, const_cast<const int*>(lock), LibcCall::pthread_spin_lock, {}, [lock] {
     if (*lock != kSpinIsFree) return EBUSY;

@@ -31,7 +31,7 @@ ssize_t MapReal(VirtualHost& host, void* address, size_t size, int protection, i
 ssize_t MapAgain(VirtualHost& host, char* memory, char* address, size_t size, int protection,
                  int flags) {
   const bool fixed = (flags & MAP_FIXED) != 0;
-  // A size of 0 leaves the old mapping where it is (mremap(2)).
+  // With an old size of 0, mremap(2) maps the same pages again and keeps the old mapping.
   void* const made = fixed ? mremap(memory, 0, size, MREMAP_MAYMOVE | MREMAP_FIXED, address)
                            : mremap(memory, 0, size, MREMAP_MAYMOVE);
   if (made == MAP_FAILED || mprotect(made, size, protection) != 0) return -errno;

@@ -46,9 +46,10 @@ void NoteIfCut(HostCall& call, size_t size, ssize_t result) {
     call.host.injector().NoteCut(call.injected, call.host.Now());
 }
 
-// Whether a read that takes at most `most` bytes now differs from a longer one.
+// Whether limiting a read to `most` bytes makes a difference now: more bytes are there, or the
+// unlimited read would have to wait.
 bool HasMoreThan(VirtualFile& file, size_t most) {
-  if ((file.Readiness() & (POLLIN | POLLHUP | POLLERR)) == 0) return true;  // that one would wait
+  if ((file.Readiness() & (POLLIN | POLLHUP | POLLERR)) == 0) return true;
   return static_cast<size_t>(file.BytesToRead()) > most;
 }
 
@@ -67,7 +68,8 @@ ssize_t ReceiveParts(HostCall& call, VirtualFile& file, std::span<const iovec> p
   return result;
 }
 
-// The kernel cannot write to pages that are protected until their first write (target_memory.h).
+// Reads through a buffer of the harness. `out` may be write-protected until its first write
+// (target_memory.h), and the kernel would then fail with EFAULT instead of raising SIGSEGV.
 ssize_t ReadReal(int fd, void* out, size_t size) {
   constexpr size_t kMost = size_t{16} << 20;
   const HarnessScope harness;
@@ -171,7 +173,7 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 
 extern "C" {
 
-// Unlike recv, it takes no message if it has no space.
+// Unlike recv, a read of 0 bytes from a socket returns at once and consumes no message.
 ssize_t read(int fd, void* out, size_t size) {
   if (OnPlain(fd)) return Real().read(fd, out, size);
   if (!OnVirtual(fd)) return InClient() ? ReadReal(fd, out, size) : Real().read(fd, out, size);

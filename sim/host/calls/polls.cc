@@ -19,7 +19,8 @@ int AwaitAny(HostCall& call, std::span<pollfd> fds, Nanos timeout_ns, const sigs
                                     [&] { return call.host.AwaitDescriptors(fds, timeout_ns); });
 }
 
-// Null: the descriptor is not open. A fuzz target may have made a real one before its client ran.
+// Returns null if the descriptor is not open. A real descriptor needs a world; a fuzz target may
+// have opened one before the run.
 VirtualFile* FileForEpoll(VirtualHost& host, int fd) {
   if (host.descriptors().Find(fd) == nullptr && host.descriptors().IsOpen(fd))
     host.NeedWorld("epoll with a real descriptor, such as one from before the run");
@@ -116,7 +117,8 @@ int ControlEpoll(VirtualHost& host, int set, int operation, int fd, epoll_event*
     host.NeedWorld("epoll_ctl with EPOLLEXCLUSIVE");
   const int result = epoll->Control(operation, *watched, event);
   if (result != 0 || operation != EPOLL_CTL_ADD || watched->As<Epoll>() == nullptr) return result;
-  // The sets above this one have become deeper too.
+  // Adding an epoll also deepens every epoll that contains this one. If one of those is now nested
+  // too deeply, the addition is undone.
   const auto is_too_deep = [](const auto& other) {
     return other != nullptr && other->template As<Epoll>() != nullptr &&
            other->template As<Epoll>()->DepthWithout(Epoll()) > Epoll::kMostNested;

@@ -1,4 +1,4 @@
-// What a library does with its process: random numbers, the log, copies of it, and its end.
+// What a library does with its process: random numbers, the log, fork, exec and exit.
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -19,7 +19,7 @@ namespace {
               {text.data(), std::to_chars(text.begin(), text.end(), status & 0xff).ptr});
 }
 
-// execl(3) by execv(3). It allocates nothing, because a child of fork may call it.
+// Implements execl(3) by execv(3). It allocates nothing, because a child of fork may call it.
 template <typename WithList>
 int Execute(WithList with_list, const char* path, const char* first, va_list& others) {
   std::array<const char*, 256> words = {first};
@@ -59,12 +59,13 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 
 extern "C" {
 
-// The child is real, and no client: see sim/host/injection/forked_children.h.
+// The child is a real process, and does not count as client code (injection/forked_children.h).
 pid_t fork() noexcept {
   if (!InClient()) return Real().fork();
   if (g_host->has_idle_machine())
     return g_host->fuzz_hooks().forks(__builtin_return_address(0), std::nullopt);
-  // The child would share no virtual descriptor, and a pipe is there to be shared.
+  // Virtual descriptors are not shared with the child. A client that has a pipe probably wants to
+  // share it, so it needs a world.
   const auto is_pipe = [](const auto& file) { return file && file->template As<PipeEnd>(); };
   if (g_host->code() == ClientCode::kFuzzTarget ||
       std::ranges::any_of(g_host->descriptors().all(), is_pipe)) {
@@ -109,7 +110,7 @@ void exit(int status) noexcept { Exit(status, Real().exit); }
 void _exit(int status) { Exit(status, Real()._exit); }
 void quick_exit(int status) noexcept { Exit(status, Real().quick_exit); }
 
-// The harness logs nothing either.
+// These do nothing whoever calls them, because the harness does not use the system's log.
 void syslog(int, const char*, ...) {}
 void __syslog_chk(int, int, const char*, ...) {}
 void __vsyslog_chk(int, int, const char*, va_list) {}

@@ -23,7 +23,7 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
     HostCall call(counted_as::name); \
     __VA_ARGS__;                     \
   }()
-// `traced` is taken first, because other tasks may run when the call begins.
+// `traced` is evaluated before HostCall is constructed, which may let other tasks run.
 #define CMAPSIM_TRACED(name, traced, ...)                                             \
   [&](int64_t argument) {                                                             \
     HostCall call(counted_as::name);                                                  \

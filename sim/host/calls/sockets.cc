@@ -26,7 +26,7 @@ std::string_view NameIn(const sockaddr* address, socklen_t size) {
   return {reinterpret_cast<const sockaddr_un*>(address)->sun_path, size - kNameAt};
 }
 
-// Without libqb's padding of NULs. Empty for any other address.
+// The name in an abstract address, without libqb's padding of NULs. Empty for any other address.
 std::string_view AbstractName(const sockaddr* address, socklen_t size) {
   const std::string_view name = NameIn(address, size);
   return name.starts_with('\0') ? name.substr(1, name.find('\0', 1) - 1) : "";
@@ -79,7 +79,8 @@ int ConnectSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* addr
   if (socket.connected() && socket.As<ServiceDatagrams>() == nullptr) return -EISCONN;
   if (auto* const stream = socket.As<ServiceStream>()) {
     if (name == kServiceName) return stream->Connect();
-    // A fuzz target would only ever test how its client gives up.
+    // The virtual host has no other service. If it refused the connection, the fuzzer would only
+    // ever test how the client gives up.
     if (!name.empty() && host.code() == ClientCode::kFuzzTarget &&
         (!host.has_idle_machine() || IsOfCorosync(name)))
       host.NeedWorld("another service than CMAP, such as CPG or quorum");
@@ -94,7 +95,8 @@ int ConnectSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* addr
   return path[0] != '\0' && access(path.c_str(), F_OK) != 0 ? -errno : -ECONNREFUSED;
 }
 
-// A library may take any name from a broken answer of the service. It needs no world for that.
+// A datagram socket may bind any abstract name without needing a world, because a library takes the
+// name from the service's answer, which a fault may have corrupted.
 int BindSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* address, socklen_t size) {
   const std::string_view name = AbstractName(address, size);
   auto* const datagrams = socket.As<ServiceDatagrams>();

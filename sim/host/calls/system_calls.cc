@@ -1,6 +1,6 @@
-// syscall(2). GLib, C++ and Rust make their locks of futex(2) through it. Other system calls
-// are real: of a library those that do not concern the virtual host, and of a fuzzed client the
-// harmless ones.
+// syscall(2). GLib, C++ and Rust call futex(2) through it for their locks, so futexes are
+// simulated. Most other calls go to Linux: for a library only if they do not concern the virtual
+// host, and for a fuzzed client only if they are harmless.
 #include <linux/futex.h>
 #include <sys/syscall.h>
 
@@ -64,7 +64,8 @@ bool IsBesideHost(const RealSystemCall& call) {
 
 long MakeForLibrary(VirtualHost& host, const RealSystemCall& call) {
   if (IsBesideHost(call)) return call.Make();
-  // No handler or mask, and so nothing simulated, concerns these signals.
+  // SIGKILL and SIGSTOP cannot be handled or blocked, so nothing of the simulation affects them,
+  // and they can be sent to the real process.
   if (call.number == SYS_kill && call.arguments[0] == kClientPid &&
       (call.arguments[1] == SIGKILL || call.arguments[1] == SIGSTOP))
     return RealSystemCall{SYS_kill, {Real().getpid(), call.arguments[1]}}.Make();

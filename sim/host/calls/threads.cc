@@ -156,7 +156,7 @@ int pthread_setspecific(pthread_key_t key, const void* value) noexcept {
   if (key < kFirstKey) return Real().pthread_setspecific(key, value);
   auto& values = g_host->tasks().current().values;
   if (key - kFirstKey >= values.size()) return EINVAL;
-  values[key - kFirstKey] = const_cast<void*>(value);  // as the C library has it
+  values[key - kFirstKey] = const_cast<void*>(value);
   return 0;
 }
 
