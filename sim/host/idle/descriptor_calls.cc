@@ -1,5 +1,5 @@
-// The system calls of the idle machine that take a descriptor. Those on a real file under its real
-// number are left to the list of harmless calls, unless they copy or lock it.
+// The system calls of the idle machine that take a descriptor. A call on a real descriptor is left
+// to harmless_calls.h, unless it duplicates or locks the descriptor.
 #include <sys/syscall.h>
 
 #include <algorithm>
@@ -13,7 +13,8 @@ namespace cmapsim {
 inline namespace host {
 namespace {
 
-// The number must be open.
+// Returns the virtual file that a duplicate of `fd` shares. A real descriptor is first wrapped in a
+// MachineFile. `fd` must be open.
 VirtualFile& FileToCopy(VirtualHost& host, int fd) {
   Descriptors& all = host.descriptors();
   VirtualFile* const file = all.Find(fd);
@@ -26,7 +27,7 @@ int DuplicateTo(VirtualHost& host, int fd, int to, int flags) {
   return to;
 }
 
-// A read or write that may wait is the same as through the interposed function.
+// A read or write that may wait is counted and subject to faults, like the interposed function.
 template <typename Body>
 long AsCountedCall(LibcCall id, int fd, Body body) {
   const HarnessScope harness;
@@ -166,8 +167,8 @@ int Allocate(PlainFile& file, long mode, off_t at, off_t size) {
   return file.Stat(&status) == 0 && status.st_size >= at + size ? 0 : file.Resize(at + size);
 }
 
-// The calls that only a number of the virtual host's table brings here. `file` is null if it is
-// closed.
+// Serves the calls that the idle machine handles only for a virtual descriptor. `file` is null if
+// the descriptor is not open.
 std::optional<long> ServeOnFile(VirtualHost& host, VirtualFile* file, const RealSystemCall& call) {
   const auto& a = call.arguments;
   const auto fd = static_cast<int>(a[0]);
@@ -234,8 +235,8 @@ int Duplicate(VirtualHost& host, int fd, int least, int flags) {
   return host.descriptors().Add(FileToCopy(host, fd), least, flags);
 }
 
-// The file keeps a real number if it can, because the C library keeps some files from one input to
-// the next, such as that of getpwent(3).
+// The file keeps a real descriptor if possible. Virtual ones are closed after each input, but the C
+// library keeps some files open from one input to the next, such as that of getpwent(3).
 int AdoptReal(VirtualHost& host, long real, int flags) {
   Descriptors& all = host.descriptors();
   auto fd = static_cast<int>(real);

@@ -55,13 +55,13 @@ class SilentDevice final : public Device {
  public:
   using Device::Device;
 
-  // A disk does not let its reader wait for ever.
+  // A read of a block device fails, because a real disk would never block for ever.
   ssize_t Read(char* /*out*/, size_t /*size*/, bool /*peek*/) override {
     return S_ISBLK(status_.st_mode) ? -EIO : -EAGAIN;
   }
   ssize_t ReadAt(char* /*out*/, size_t /*size*/, off_t /*at*/) override { return -EIO; }
   ssize_t Write(std::string_view bytes) override {
-    // The program itself may be the reader.
+    // The data for a named pipe cannot be discarded, because the program itself may read it.
     return S_ISFIFO(status_.st_mode) ? host_.NeedWorld("a write to a named pipe")
                                      : std::ssize(bytes);
   }
@@ -73,8 +73,9 @@ class SilentDevice final : public Device {
   int timeout_s_ = 60;  // of a watchdog
 };
 
-// A request that only tells the device something succeeds. One that asks fails, because an invented
-// answer could cause a false finding. The answers of a watchdog are known.
+// An ioctl that only passes data to the device succeeds. One that asks for data fails, because an
+// invented answer could cause a false finding. Only a watchdog answers, since its answers are
+// known.
 int SilentDevice::Control(unsigned request, void* argument) {
   if (_IOC_TYPE(request) != WATCHDOG_IOCTL_BASE)
     return _IOC_DIR(request) == _IOC_WRITE ? 0 : -ENOTTY;

@@ -32,7 +32,7 @@ class FileLocks {
   [[nodiscard]] const FileLock* Obstacle(const FileLock& wanted) const;
   // Replaces what the same owner holds in this range.
   void Set(const FileLock& wanted);
-  // The file is closed.
+  // Drops the locks that end when this file is closed.
   void Release(PlainFile& file);
 
  private:

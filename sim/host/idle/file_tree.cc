@@ -22,7 +22,8 @@ bool IsNumeral(std::string_view name) {
   return !name.empty() && name.size() < 10 && name.find_first_not_of("0123456789") == name.npos;
 }
 
-// Other processes, and the files of their connections to a real service.
+// Whether the path is hidden from the program: the directories of other processes in /proc, and the
+// files of real libqb connections in /dev/shm.
 bool IsOfOthers(std::string_view path) {
   return path.starts_with("/dev/shm/qb-") ||
          (path.starts_with("/proc/") && IsNumeral(path.substr(6)) && path != "/proc/1");
@@ -37,7 +38,8 @@ std::string BeginOfRealFile(const std::string& path) {
   return text;
 }
 
-// An ordinary user cannot make a device, so a regular file stands for it.
+// An ordinary user cannot make a device. So a regular file among the given files of /dev stands for
+// one, and may hold its numbers as "MAJOR:MINOR".
 void MakeGivenDevice(PathEntry& entry) {
   unsigned major_number = 0;
   unsigned minor_number = 0;
@@ -97,7 +99,8 @@ int FileTree::ChangeDirectory(PathEntry entry) {
   return 0;
 }
 
-// The user may lack the right to search the directories above the working one.
+// Returns the path to pass to Linux. It is relative if it lies below the real working directory,
+// because the user may lack the right to search the directories above that.
 std::string FileTree::OnMachine(const std::string& path) const {
   const size_t size = real_directory_.size();
   const bool is_within = path.starts_with(real_directory_) && (path[size] == '/' || !path[size]);
@@ -108,7 +111,7 @@ std::string FileTree::OnMachine(const std::string& path) const {
 bool FileTree::FindReal(PathEntry& entry, bool may_be_given) {
   const auto exists = [&entry](std::string path) {
     entry.real_path = std::move(path);
-    // The link /proc/self would lead to the real number of the process.
+    // /proc/self is treated as a directory, because the link's target would reveal the real pid.
     const int flags = entry.path == "/proc/self" ? 0 : AT_SYMLINK_NOFOLLOW;
     return Real().fstatat(AT_FDCWD, entry.real_path.c_str(), &entry.real_status, flags) == 0;
   };
@@ -116,7 +119,8 @@ bool FileTree::FindReal(PathEntry& entry, bool may_be_given) {
   if (entry.is_given && entry.Is(S_IFREG) && entry.IsBelow("/dev") && !entry.IsBelow("/dev/shm"))
     MakeGivenDevice(entry);
   if (entry.is_given || (!IsOfOthers(entry.path) && exists(OnMachine(entry.path)))) return true;
-  // A node of a cluster has these two, whether this machine has them or not.
+  // A cluster's node has /dev/watchdog and /proc/sysrq-trigger, so they exist here even if the real
+  // machine lacks them.
   const bool is_watchdog = entry.path == "/dev/watchdog";
   entry.real_status.st_mode = is_watchdog ? S_IFCHR | 0600 : S_IFREG | 0200;
   entry.real_status.st_rdev = is_watchdog ? makedev(10, 130) : 0;
@@ -192,7 +196,7 @@ PathEntry FileTree::Find(int directory, const char* path, Links links) {
   PathEntry from = whole[0] == '/' ? Root() : working_directory();
   PathEntry entry = Walk(std::move(from), std::move(whole), links);
   if (entry.error != 0 || entry.inode != nullptr) return entry;
-  if (entry.real_status.st_nlink == 0 && entry.Is(S_IFDIR)) {  // the walk has not left its begin
+  if (entry.real_status.st_nlink == 0 && entry.Is(S_IFDIR)) {  // the walk ended where it began
     Real().fstatat(AT_FDCWD, entry.real_path.c_str(), &entry.real_status, 0);
   } else if (entry.is_given && seen_given_.insert(entry.path).second) {
     host_.pretended().Note(Pretence::kGivenFile);
@@ -283,7 +287,8 @@ void FileTree::SetName(const PathEntry& entry, std::shared_ptr<Inode> inode) {
   count(entry.inode.get(), -1);
   count(inode.get(), +1);
   if (entry.directory) entry.directory->status.st_mtim = Now();
-  // A new directory hides the machine's files anyway.
+  // A removed name normally stays in changed_, to hide the machine's file. A directory that the
+  // program has made has no such files.
   if (!inode && entry.directory && entry.directory->is_new) return void(changed_.erase(entry.path));
   changed_[entry.path] = std::move(inode);
 }
@@ -305,7 +310,7 @@ Inode& FileTree::CopyToMemory(PathEntry& entry) {
   inode->reboots = entry.path == kSysrqTrigger;
   if (entry.Is(S_IFLNK)) inode->link_target = TargetOf(entry);
   if (entry.Is(S_IFREG) && !inode->reboots && Check(entry, R_OK) == 0) {
-    // Linux does not tell the sizes of these files.
+    // stat(2) does not give the true size of a file in /proc or /sys, so it is read at once.
     const bool is_of_kernel = !entry.is_given && (entry.IsBelow("/proc") || entry.IsBelow("/sys"));
     is_of_kernel ? void(inode->Write(BeginOfRealFile(entry.real_path), 0))
                  : inode->BeginWith(entry.real_path, entry.real_status.st_size);
@@ -335,7 +340,7 @@ int FileTree::Remove(const PathEntry& entry, bool is_directory) {
   if (entry.Is(S_IFDIR) != is_directory) return is_directory ? -ENOTDIR : -EISDIR;
   if (const int error = CheckInode(entry.directory.get(), W_OK)) return error;
   if (is_directory) {
-    // In configfs and cgroupfs, a directory's files go with it.
+    // In configfs and cgroupfs, a directory can be removed while it still has files.
     const auto stays = [&](const auto& each) {
       return each.second == DT_DIR || !entry.IsBelow("/sys");
     };

@@ -61,7 +61,7 @@ class FileTree {
   // An inode without a name. Null if there is no space.
   [[nodiscard]] std::shared_ptr<Inode> MakeInode(mode_t mode);
   int Create(PathEntry& entry, mode_t mode);
-  // Gives an existing entry its inode.
+  // Copies an existing file into memory, unless it is there already, and returns its inode.
   Inode& CopyToMemory(PathEntry& entry);
   int Truncate(Inode& inode, off_t size) const;
   int Link(PathEntry& from, const PathEntry& to);

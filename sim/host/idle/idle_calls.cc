@@ -15,7 +15,8 @@ namespace {
 
 constinit bool g_forgoes_idle_machine = false;
 
-// SQLite lets its mappings grow. The end of the run must unmap them where they are then.
+// mremap(2), with which SQLite grows its mappings. The new address and size are recorded, so that
+// the end of the run unmaps the right range.
 long Remap(VirtualHost& host, const RealSystemCall& call) {
   const long made = call.Make();
   for (VirtualHost::Mapping& mapping : host.client_mappings()) {
@@ -45,7 +46,8 @@ std::optional<long> ServeMachineCall(VirtualHost& host, const RealSystemCall& ca
       EndByReboot(host);
     case SYS_memfd_create: {
       const int fd = AdoptReal(host, call.Make(), (a[1] & MFD_CLOEXEC) != 0 ? O_CLOEXEC : 0);
-      // The C library keeps no memfd for itself, so this one ends with the process.
+      // The C library never keeps a memfd for itself, so this one is the program's, and is closed
+      // at the end of the run.
       return fd < 0 || host.descriptors().NoteReal(fd) ? fd : -EMFILE;
     }
     default:
@@ -79,7 +81,7 @@ std::optional<long> ServeOnIdleMachine(VirtualHost& host, const RealSystemCall& 
   return result;
 }
 
-// For the process that is the same as being killed.
+// To the program, a reboot is the same as being killed.
 void EndByReboot(VirtualHost& host) {
   host.pretended().Note(Pretence::kReboot);
   host.End(EndingKind::kCrash, "SIGKILL");

@@ -10,7 +10,7 @@
 //   open_files.h    open files                  idle_sockets.h        sockets
 //   devices.h       devices                     idle_calls.cc         mounts, reboots
 //   file_locks.h    locks                       pretended.h           what the user is told
-//   settings.h      priorities and limits
+//   settings.h      priorities and limits       processes.h           other processes
 #pragma once
 
 #include <cstdio>
@@ -21,8 +21,9 @@
 namespace cmapsim {
 inline namespace host {
 
-// The later runs of this process get no idle machine. That is for a trial of code which will run
-// unwatched afterwards, so that a call which would change the machine must be refused.
+// Turns the idle machine off for the later runs of this process. This is for a trial run of code
+// that will run unwatched afterwards: a call that would change the real machine must then be
+// refused, not simulated.
 void ForgoIdleMachine();
 [[nodiscard]] bool ForgoesIdleMachine();
 
@@ -49,8 +50,8 @@ int Duplicate(VirtualHost& host, int fd, int least, int flags);
 int AdoptReal(VirtualHost& host, long real, int flags);
 [[noreturn]] void EndByReboot(VirtualHost& host);
 
-// temporary_files.cc. These are whole functions of the C library, whose own would take their names
-// from the real clock.
+// temporary_files.cc. These replace the C library's functions, which derive names from the real
+// clock.
 int MakeTemporaryFile(VirtualHost& host, char* path, int suffix, int flags);
 char* MakeTemporaryDirectory(VirtualHost& host, char* path);
 

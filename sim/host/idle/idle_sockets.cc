@@ -45,7 +45,7 @@ class SilentSocket final : public ServiceSocket {
     return peer.empty() ? ServiceSocket::Shutdown(how) : 0;
   }
 
-  std::string peer;  // of datagrams
+  std::string peer;  // the address that a datagram socket is connected to
 };
 
 std::string BytesOf(const sockaddr* address, socklen_t size) {
@@ -115,7 +115,8 @@ bool LeadsToItself(VirtualHost& host, const ServiceSocket& socket, std::string a
   return HasSocketAt(host, socket, address, receives);
 }
 
-// 0 for a datagram to the network, which is lost.
+// Returns the result of connecting or sending to this address. That is 0 only for a datagram to the
+// network, which is then lost, and otherwise -errno.
 int Reach(VirtualHost& host, ServiceSocket& socket, const sockaddr* address, socklen_t size) {
   if (const int error = CheckAddress(socket, address, size)) return error;
   const std::string bytes = BytesOf(address, size);
@@ -250,8 +251,9 @@ std::optional<long> ServeSocketCall(VirtualHost& host, const RealSystemCall& cal
       return on_socket(LibcCall::getpeername, [&](HostCall&, ServiceSocket& socket) {
         return GetPeerName(socket, PointerIn<sockaddr>(a[1]), PointerIn<socklen_t>(a[2]));
       });
-    // The C library would wait for ever for an answer, as in getifaddrs(3). It needs a real unix
-    // socket to ask for the names of interfaces.
+    // This is a socket that the C library opens for itself. Only a unix socket is allowed, which it
+    // needs to ask for the names of interfaces. On another kind it would wait for ever for an
+    // answer, as in getifaddrs(3).
     case SYS_socket:
       return first == AF_UNIX ? AdoptReal(host, call.Make(), second) : -EAFNOSUPPORT;
     case SYS_connect:

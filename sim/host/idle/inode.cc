@@ -91,7 +91,7 @@ ssize_t Inode::Map(void* address, size_t size, int protection, int flags, off_t 
   void* const made =
       Real().mmap(address, size, kWritable, MAP_PRIVATE | MAP_ANONYMOUS | placing, -1, 0);
   if (made == MAP_FAILED) return -errno;
-  // A size of 0 leaves the old mapping where it is (mremap(2)).
+  // With an old size of 0, mremap(2) maps the same pages again and keeps the old mapping.
   if (is_shared && mremap(shared_ + at, 0, size, MREMAP_MAYMOVE | MREMAP_FIXED, made) != made)
     return -errno;
   if (!is_shared) Read(static_cast<char*>(made), size, at);

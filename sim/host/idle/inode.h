@@ -36,16 +36,16 @@ class Inode : public std::enable_shared_from_this<Inode> {
   struct stat status;
   std::string link_target;
   bool is_new = false;   // the program has made it, so no file of the machine is in it
-  bool reboots = false;  // a write does that
+  bool reboots = false;  // a write reboots the machine (/proc/sysrq-trigger)
 
  private:
   int Load();
 
   off_t& used_;
   std::string real_path_;
-  off_t unread_ = 0;        // so many of the first bytes are only in the real file
-  std::string bytes_;       // those that follow, without the zeros at the end
-  char* shared_ = nullptr;  // has all bytes instead, from the first shared mapping on
+  off_t unread_ = 0;        // how many leading bytes are still only in the real file
+  std::string bytes_;       // the bytes after those; trailing zeros may be left out
+  char* shared_ = nullptr;  // replaces bytes_ once the file has had a shared mapping
 };
 
 }  // namespace host

@@ -26,7 +26,7 @@ ssize_t MemoryFile::Write(std::string_view bytes) {
   return result;
 }
 
-// Linux appends in pwrite(2) too.
+// With O_APPEND, Linux appends even in pwrite(2), and ignores the offset.
 ssize_t MemoryFile::WriteAt(std::string_view bytes, off_t at) {
   if (inode_->reboots) EndByReboot(host_);
   inode_->status.st_mtim = inode_->status.st_ctim = host_.files().Now();
@@ -71,7 +71,8 @@ ssize_t ListedDirectory::ReadNames(char* out, size_t size) {
   return static_cast<ssize_t>(done);
 }
 
-// The copy is beyond the real numbers that a program can have.
+// The duplicate gets a number of at least kFirst, so it cannot collide with the program's real
+// descriptors.
 MachineFile::MachineFile(VirtualHost& host, int real, bool is_own)
     : PlainFile(host, Real().fcntl(real, F_GETFL)),
       real_(Real().fcntl(real, F_DUPFD_CLOEXEC, Descriptors::kFirst)),

@@ -1,6 +1,6 @@
 // What is behind a descriptor that a program has got from open(2) on the idle machine, and behind
 // its standard output. As with a real file, the calls on these are not counted, and no fault hits
-// them: they reach Linux's entry, where the watch takes them to descriptor_calls.cc.
+// them. They become system calls, which call_watch.h intercepts and descriptor_calls.cc serves.
 //
 // The functions return a count, 0 or -errno.
 #pragma once

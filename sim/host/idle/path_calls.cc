@@ -97,7 +97,8 @@ int OpenPath(VirtualHost& host, int directory, const char* path, int flags, mode
     entry.inode = tree.MakeInode(mode);
     return entry.inode ? OpenEntry(host, entry, flags & ~O_TMPFILE) : -ENOSPC;
   }
-  // In configfs and cgroupfs, the kernel fills a new directory with files.
+  // In configfs and cgroupfs, the kernel fills a new directory with files. So a program may open
+  // any name there for writing, even without O_CREAT.
   const bool is_attribute = entry.is_free && entry.IsBelow("/sys") && entry.directory &&
                             entry.directory->is_new && access != O_RDONLY;
   int error = 0;
@@ -123,7 +124,8 @@ int StatPath(VirtualHost& host, int directory, const char* path, long flags, str
   return entry.error;
 }
 
-// statfs(2). What is given or in memory lies in the file system that Linux usually has there.
+// statfs(2). A given file, or one in memory, reports the file system that Linux usually has at its
+// path.
 int DescribeFileSystem(FileTree& tree, const PathEntry& entry, struct statfs* out) {
   constexpr long kConfigfs = 0x62656570;
   constexpr off_t kBlock = 4096;
@@ -158,7 +160,7 @@ int ChangeStatus(VirtualHost& host, int directory, const char* path, long flags,
   }
   PathEntry entry =
       host.files().Find(directory, NamesDescriptor(path, flags) ? "." : path, LinksOf(flags));
-  // The C library's lchmod(3) names its file in this way.
+  // The C library's lchmod(3) names its file as /proc/self/fd/N.
   if (entry.descriptor >= 0) return ChangeStatus(host, entry.descriptor, "", AT_EMPTY_PATH, change);
   if (entry.error == 0) apply(host.files().CopyToMemory(entry));
   return entry.error;

@@ -34,7 +34,7 @@ enum class Pretence : uint8_t {
 };
 inline constexpr size_t kPretences = static_cast<size_t>(Pretence::kReboot) + 1;
 
-// These are plain bytes, so that processes can share them.
+// The counts by kind. The class holds no pointer, so that it can live in shared memory.
 class Pretended {
  public:
   void Note(Pretence what) { ++counts_[static_cast<size_t>(what)]; }

@@ -11,8 +11,9 @@ namespace {
 
 constinit pid_t g_latest_child = 0;
 
-// A thread that starts a child and waits for it expects an end, as of a script. With threads that
-// work meanwhile, it may well watch a helper that must not end.
+// Whether a wait for this child lets it exit. A thread that starts a child and then waits for it
+// expects it to end, like a script. If another thread waits, or one was started after the fork, the
+// child is more likely a helper that must keep running.
 bool IsExpectedToEnd(VirtualHost& host, const Processes::Other& child) {
   return child.forking_task == host.RunningTask() &&
          child.last_task >= host.tasks().all().back()->number;
@@ -42,7 +43,8 @@ pid_t WaitForChild(VirtualHost& host, pid_t wanted, int options, Processes::Othe
   return ended.pid;
 }
 
-// Plans have no name for a wait, so it counts as a kill(2). That shows a loop that spins.
+// Plans have no name for waitpid(2), so it is counted as a kill(2). It must be counted, so that a
+// busy loop around it is found as a livelock.
 pid_t CountedWait(pid_t wanted, int options, Processes::Other& ended) {
   HostCall call(LibcCall::kill);
   const pid_t result = WaitForChild(call.host, wanted, options, ended);

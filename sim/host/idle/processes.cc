@@ -19,7 +19,8 @@ constexpr pid_t kInitPid = 1;
 // one or a later one can reach a process of the machine.
 constexpr pid_t kShellPid = 1 << 22;
 
-// A program sends any other signal because the receiver has a handler for it.
+// Whether the signal ends the other process. Any other signal is assumed to go to a handler that
+// lets the process live on.
 bool IsMeantToEnd(int signal) {
   constexpr int kEnding[] = {SIGKILL, SIGTERM, SIGINT, SIGQUIT, SIGABRT, SIGSEGV};
   return std::ranges::count(kEnding, signal) > 0;
@@ -109,7 +110,7 @@ void Processes::Reap(pid_t child) {
   std::erase_if(children_, [child](const Other& each) { return each.pid == child; });
 }
 
-// A handler for such a signal would clean up and exit.
+// If the receiver handles a signal that IsMeantToEnd, it is assumed to clean up and exit with 0.
 void Processes::Receive(Other& other, int signal) {
   if (signal == 0 || other.status || !IsMeantToEnd(signal)) return;
   if ((other.ignored_signals & SignalBit(signal)) != 0) return;
@@ -136,7 +137,8 @@ int Processes::Signal(pid_t process, int signal) {
   return !Exists(process) ? -ESRCH : signal == 0 ? 0 : -EPERM;
 }
 
-// Until it forks, the program leads its group but may still do this, as if a script had started it.
+// setsid(2). Linux refuses it to the leader of a group, which the program is until it forks. It is
+// allowed here, because a program that a script has started would not be the leader.
 pid_t Processes::BeginSession() {
   if (session_ == own_) return -EPERM;
   return session_ = group_ = own_;

@@ -30,14 +30,14 @@ enum class ForkSide : uint8_t { kParent, kChild, kParentAlone, kChildAlone };
 
 class Processes {
  public:
-  // One that the program knows by its number.
+  // A child or an ancestor of the program.
   struct Other {
     pid_t pid = 0;
     std::optional<int> status;  // once it has ended
     uint64_t handled_signals = 0;
     uint64_t ignored_signals = 0;
     int forking_task = 0;
-    int last_task = 0;  // that had been started at the fork
+    int last_task = 0;  // the highest number of a task at the time of the fork
     std::vector<VirtualFile*> pipes;
   };
 

@@ -16,7 +16,7 @@ namespace cmapsim {
 inline namespace host {
 namespace {
 
-// These are the answers of the system calls that read them.
+// What the program has set, each in the form in which the system call that reads it returns it.
 struct Priorities {
   std::optional<long> nice, policy, real_time, io;
 };
@@ -48,7 +48,7 @@ Priorities& PrioritiesOf(VirtualHost& host, long argument) {
 
 long NiceAsAnswer(int nice) { return 20 - std::clamp(nice, -20, 19); }
 
-// The limit of descriptors stays real: a daemon closes each number up to it.
+// prlimit(2). RLIMIT_NOFILE is not simulated, because a daemon closes every descriptor up to it.
 std::optional<long> ServeLimit(VirtualHost& host, const RealSystemCall& call) {
   const auto& a = call.arguments;
   const auto resource = static_cast<unsigned>(a[1]);
@@ -85,7 +85,8 @@ std::optional<long> ServeSettingCall(VirtualHost& host, const RealSystemCall& ca
       return ServeLimit(host, {SYS_prlimit64, {0, a[0], 0, a[1]}});
     case SYS_setrlimit:
       return ServeLimit(host, {SYS_prlimit64, {0, a[0], a[1], 0}});
-    // A change of capabilities would last for all inputs, and an ordinary user has none to keep.
+    // Changes of capabilities succeed without effect. A real one would last for all later inputs,
+    // and an ordinary user has no capabilities anyway.
     case SYS_capset:
       return 0;
     case SYS_prctl:

@@ -10,7 +10,7 @@ namespace cmapsim {
 inline namespace host {
 
 void ForgetSettings();
-// Returns nothing for another call, and for a question that Linux must answer.
+// Returns nothing if the call is about no setting, or reads one that Linux must supply.
 [[nodiscard]] std::optional<long> ServeSettingCall(VirtualHost& host, const RealSystemCall& call);
 
 }  // namespace host

@@ -76,7 +76,7 @@ void PairedSocket::EndInput() {
   Wake(POLLIN | POLLOUT);
 }
 
-// The other end of datagrams notices nothing.
+// The peer of a datagram socket is not told of a shutdown.
 int PairedSocket::Shutdown(int how) {
   if (how < SHUT_RD || how > SHUT_RDWR) return -EINVAL;
   PairedSocket* const told = type == SOCK_DGRAM ? nullptr : other_;
