@@ -58,7 +58,7 @@ struct InjectedFaults {
   [[nodiscard]] bool HasCut(size_t size, int64_t result) const {
     return Most(size) < size && result == most;
   }
-  // What poll(2) does if it is `ready`.
+  // Replaces poll(2) if `ready` is set: reports `revents` for all descriptors, and counts them.
   [[nodiscard]] int Pretend(std::span<pollfd> fds) const;
 };
 
@@ -75,7 +75,8 @@ class Injector {
   // Call this when the plan has other faults than before, and none of them has been injected. The
   // counts stay.
   void ReplaceFaults();
-  // For calls that others count: whether Take must be asked, and the counts to tell it before.
+  // For a caller that counts the calls itself, instead of using Count. If `armed` is true, it must
+  // call SetCounts and then Take.
   [[nodiscard]] bool armed(LibcCall call) const { return armed_[static_cast<size_t>(call)]; }
   void SetCounts(std::span<const int64_t> counts);
   // Called at each injection, on the stack of the call that it hits. It must not allocate.
@@ -87,8 +88,8 @@ class Injector {
     ++counts_[static_cast<size_t>(call)];
     return armed_[static_cast<size_t>(call)];
   }
-  // For the occurrence that was counted last. `ignores` tells whether a signal for the calling
-  // thread would be discarded; empty: none is.
+  // Returns the faults for the call that was counted last. `ignores` tells whether a signal for the
+  // calling thread would be discarded; empty: none is.
   [[nodiscard]] InjectedFaults Take(LibcCall call, Nanos now_ns,
                                     const std::function<bool(int signal)>& ignores = {});
   // Call this if the call HasCut.
@@ -118,7 +119,7 @@ class Injector {
   [[nodiscard]] int64_t reached_at_injection(FaultKind kind) const {
     return reached_at_injection_[static_cast<size_t>(kind)];
   }
-  // When all threads have got over the faults so far (TimeToRecover).
+  // The time by which all threads should have recovered from the faults so far (TimeToRecover).
   [[nodiscard]] Nanos recovered_ns() const { return recovered_ns_; }
   // How often each of the plan's faults was injected.
   [[nodiscard]] std::span<const int64_t> injections() const { return injections_; }

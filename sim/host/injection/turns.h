@@ -26,7 +26,7 @@ class Turns {
     std::ranges::stable_sort(switches_, {}, &Switch::at);
     next_ = static_cast<size_t>(std::ranges::count(switches_, Switch::kAtCreation, &Switch::at));
     one_in_ = plan.schedule.one_in;
-    // A sequence of its own, apart from those of the faults.
+    // The schedule has its own random sequence, so that faults do not change it.
     random_ = Random(plan.seed ^ Random(0).Next());
   }
 

@@ -1,4 +1,4 @@
-// Defines the rows of composed.inc, but for the older functions of signals.
+// Defines the rows of composed.inc, except for those in older_signals.cc.
 #include <threads.h>
 
 #include <algorithm>
@@ -42,7 +42,7 @@ void* RunC11Thread(void* start) {
   return reinterpret_cast<void*>(static_cast<intptr_t>(mine.run(mine.argument)));
 }
 
-// What a fortified call checks.
+// Returns `size`, or aborts as a fortified call does if the buffer is smaller than that.
 size_t Within(size_t size, size_t capacity) {
   if (size > capacity) std::abort();
   return size;
@@ -57,7 +57,7 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 // NOLINTBEGIN(bugprone-macro-parentheses): names, and lists of them
 #define CALLS(name, parameters, expression) \
   CMAPSIM_DEFINE(name, parameters) { return expression; }
-// A jump works for any parameters.
+// An alias is a jump in assembly, which works whatever parameters the function has.
 #define SAME_AS(name, other)                                                         \
   __asm__(".pushsection .text\n.globl " #name "\n.type " #name ", @function\n" #name \
           ":\njmp " #other "@PLT\n.size " #name ", .-" #name "\n.popsection");

@@ -52,7 +52,8 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 
 extern "C" {
 
-// The handler is for one signal, which it does not block (signal(2)).
+// As in System V, the handler is reset when it is called, and does not block its signal
+// (signal(2)).
 sighandler_t __sysv_signal(int signal, sighandler_t handler) noexcept {
   return SetHandler(signal, handler, static_cast<int>(SA_RESETHAND) | SA_NODEFER);
 }
@@ -79,7 +80,8 @@ int siggetmask() noexcept { return MaskOfBsd(SIG_BLOCK, 0); }
 
 int __sigpause(int signal_or_mask, int is_signal) { return Pause(signal_or_mask, is_signal != 0); }
 int __xpg_sigpause(int signal) { return Pause(signal, true); }
-// The header gives the name `sigpause` to the function above. Old programs mean this one.
+// <signal.h> redirects `sigpause` to the function above. The symbol `sigpause` itself is the BSD
+// function, which old programs call.
 int PauseOfBsd(int mask) __asm__("sigpause");
 int PauseOfBsd(int mask) { return Pause(mask, false); }
 

@@ -15,7 +15,8 @@ namespace {
 
 using Parts = std::span<const iovec>;
 
-// Calls `real` with the parts that hold the first `most` bytes. It has a large frame.
+// Calls `real` with the parts that hold the first `most` bytes. It is not inlined, so that calls
+// without a fault do not get its large stack frame.
 template <typename RealCall>
 [[gnu::noinline]] ssize_t WithFirstBytes(Parts parts, size_t most, RealCall real) {
   std::array<iovec, IOV_MAX> first;
@@ -32,7 +33,7 @@ struct Source {
   int flags;
 };
 
-// Without a fault the parts are not read here, since Linux must judge their address.
+// Without a fault the parts are passed on unread, so that a bad pointer gives EFAULT and no crash.
 template <typename RealCall>
 ssize_t MoveParts(Faults injected, std::optional<Source> source, Parts parts, RealCall real) {
   if (injected.most < 0 || parts.size() > IOV_MAX) return real(parts);

@@ -28,7 +28,8 @@ bool IsOfDynamicLinker(void* code) {
   });
 }
 
-// `is_new`: it is one block more. It is inlined, so that it sees the caller of malloc.
+// `is_new` is false if the call only resizes a block. This function must be inlined, so that
+// __builtin_return_address gives the caller of malloc.
 template <typename RealCall>
 [[gnu::always_inline]] inline void* Allocate(LibcCall id, RealCall real, bool is_new = true) {
   if (!InClient()) return real();

@@ -24,7 +24,8 @@ bool IsCountedPath(int directory, const char* path, VirtualPath& at) {
 
 namespace {
 
-// closedir(3) takes null, although its declaration says otherwise.
+// closedir(3) accepts null, although it is declared nonnull. `volatile` keeps the compiler from
+// removing the check.
 bool IsCountedStream(DIR* given) {
   DIR* const volatile stream = given;
   return InWorld() && stream != nullptr && IsCounted(dirfd(stream));

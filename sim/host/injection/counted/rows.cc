@@ -11,8 +11,8 @@ namespace cmapsim {
 inline namespace injection {
 namespace {
 
-// Passes on the result of a real call. Remembers what an epoll waits for, and in a world two
-// descriptors that it has opened, and the end of a mapping.
+// Passes on the result of a real call, and records its effect: which descriptors an epoll watches,
+// and in a world also a new pipe or socket pair, or the removal of a mapping.
 template <typename Result, typename... Given>
 Result Remember([[maybe_unused]] LibcCall call, Result result, [[maybe_unused]] Given... given) {
   if constexpr ((std::is_same_v<Given, int*> || ...)) {

@@ -50,7 +50,8 @@ bool HasLeftBytes(int fd, int flags, size_t got) {
   } else if (static_cast<size_t>(bytes) > ((flags & MSG_PEEK) != 0 ? got : 0)) {
     has_left = true;
   } else if (got == 0 || WaitsForAll(fd, flags)) {
-    has_left = bytes > 0 || !IsReadable(fd);  // without bytes, only the end is readable
+    // An empty stream is readable only at its end. Anywhere else the longer read would have waited.
+    has_left = bytes > 0 || !IsReadable(fd);
   }
   errno = before;
   return has_left;

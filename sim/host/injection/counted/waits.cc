@@ -205,13 +205,15 @@ int pthread_create(pthread_t* thread, const pthread_attr_t* attributes, void* (*
                    void* argument) noexcept {
   return OnThreads(LibcCall::pthread_create, [&] {
     if (InWorld()) return StartInWorld(thread, attributes, start, argument);
-    // As on the virtual host, its allocation is not the client's: a failure would come as EAGAIN.
+    // As on the virtual host, the allocations inside pthread_create do not count as the client's. A
+    // fault injected into one would show as EAGAIN, and not as ENOMEM.
     const HarnessScope harness;
     return Real().pthread_create(thread, attributes, start, argument);
   });
 }
 
-// Only one thread of a world runs: the owner must get the turn.
+// In a world, and where tasks take turns, only one thread runs at a time. A waiter must then sleep
+// instead of spinning, so that the lock's owner gets the turn.
 int pthread_spin_lock(pthread_spinlock_t* lock) noexcept {
   return OnThreads(LibcCall::pthread_spin_lock, [&] {
     if (!InWorld() && g_real_client.take_turns == nullptr) return Real().pthread_spin_lock(lock);

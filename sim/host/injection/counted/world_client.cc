@@ -32,7 +32,7 @@ bool Opens(LibcCall call) {
   return std::ranges::count(kOpening, call) != 0;
 }
 
-// What epolls wait for: by their descriptor, and the one that they watch.
+// The events that epolls wait for. The key is the epoll's descriptor and the watched descriptor.
 auto& Watched() {
   static auto* const watched = new std::map<std::pair<int, int>, struct epoll_event>;
   return *watched;
@@ -69,7 +69,8 @@ void TakeTurns() {
   SwitchTo(*others[turn->random_number % others.size()], g_world_client->calls);
 }
 
-// The signal of a fault comes now if the call has not waited.
+// Ends the current interposed call. It notes the faults that the service has injected meanwhile,
+// and raises the signal of a fault if no wait in the call has done so.
 void EndCall() {
   Thread& me = RunningThread();
   me.libc_call = 0;
@@ -122,7 +123,7 @@ void CountWork(LibcCall call) {
   me.libc_call = static_cast<int>(call) + 1;
 }
 
-// What hits the call that `counts` has counted last.
+// Adds to `all` the faults that this injector has for the call that `counts` has counted last.
 void Inject(Injector& injector, const CallCounts& counts, LibcCall call, InjectedFaults& all) {
   if (!injector.armed(call)) return;
   injector.SetCounts(counts);
@@ -235,10 +236,12 @@ InjectedFaults CountInWorld(LibcCall call) {
   const auto index = static_cast<size_t>(call);
   const bool first = IsMainProcessOfProgram();
   const int before = errno;
-  if (!Allocates(call)) EndCall();  // one without a line
+  // End the previous call, in case it wrote no line and so has not been ended yet.
+  if (!Allocates(call)) EndCall();
   SetClient(Caller::kHarness);
   ++client.calls;
-  if (!Allocates(call)) CountWork(call);  // they are too many, and never wait
+  // Allocations take no time and switch no thread, because they are too many and never wait.
+  if (!Allocates(call)) CountWork(call);
   ++client.program.counts[index];
   if (first) ++state.counts[index];
   if (call == LibcCall::connect) client.program.is_client = true;
@@ -255,7 +258,8 @@ InjectedFaults CountInWorld(LibcCall call) {
   const int signal = std::exchange(injected.signal, 0);
   if (!Allocates(call)) RunningThread().raises = signal;
   SetClient(Caller::kClient);
-  if (Allocates(call) && signal != 0) RaiseReally(signal);  // it has no line, and so no end
+  // An allocation writes no line, so EndCall does not follow it, and its signal is raised here.
+  if (Allocates(call) && signal != 0) RaiseReally(signal);
   errno = before;
   return injected;
 }
@@ -284,7 +288,7 @@ void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result) {
     return;
   }
   if (result >= 0 && Opens(call)) SetCounted(static_cast<int>(result), true);
-  // A mapping's result is an address (descriptors.cc).
+  // The result of mmap is an address, which no line may contain, so descriptors.cc writes its line.
   TraceWriter* const line = call == LibcCall::mmap ? nullptr : WorldLine(call);
   if (line == nullptr) return;
   if (argument != nullptr) line->Int(*argument);

@@ -32,7 +32,7 @@ inline namespace injection {
 // A memory mapping of client code, recorded so that it can be reported as a leak.
 struct GuestMapping {
   size_t size;
-  bool has_file;  // in some part of it; otherwise it is only memory
+  bool has_file;  // some part of it maps a file; otherwise it is anonymous
 };
 
 // The state for counting, tracing and injecting faults in one process of a world.
@@ -40,13 +40,13 @@ struct WorldClient {
   SharedState& shared;
   TraceWriter trace;
   NamedProgram& program;
-  bool traces;                              // the host level
+  bool traces;                              // whether the trace has the host level
   bool lists_calls;                         // a line before each call has its number
-  Plan plan;                                // as FaultsOf gave it,
-  size_t faults_size;                       // when World had this size for it: a guest adds faults
+  Plan plan;                                // the faults, as FaultsOf gave them
+  size_t faults_size;                       // their size then; it changes when a guest adds some
   Injector of_first{trace};                 // faults without `process`
   Injector of_program{trace};               // faults that name this program
-  std::array<bool, 1 << 16> counted_fds{};  // by descriptor: on the virtual host it is virtual
+  std::array<bool, 1 << 16> counted_fds{};  // by descriptor: see IsCounted
   std::map<uintptr_t, GuestMapping> mappings = {};  // by address
   int32_t last_task = 0;
   int64_t calls = 0;                       // of the first process
@@ -75,8 +75,8 @@ inline int64_t g_program_blocks = 0;
 // Whether this is the process of the program under test itself, and not one of its children.
 [[nodiscard]] bool IsMainProcessOfProgram();
 
-// While it exists, system calls take no time, and the thread keeps its turn. For what cmapsim does
-// only in some runs of a plan.
+// While it exists, system calls take no time, and the thread keeps its turn. This is for calls that
+// cmapsim makes only in some runs of a plan, which must not change the run.
 class UntimedCalls {
  public:
   UntimedCalls();
