@@ -54,7 +54,7 @@ int Descriptors::Add(VirtualFile& file, int least, int flags) {
   return fd;
 }
 
-// An inherited file stays open behind the number, for the next run.
+// If `fd` is an inherited real file, that is only hidden, and stays open for the next run.
 void Descriptors::Put(VirtualFile& file, int fd, int flags) {
   file.Hold();
   Close(fd);
@@ -91,7 +91,8 @@ void Descriptors::Release(VirtualFile& file) {
   if (--file.holders_ > 0) return;
   file.OnClose();
   for (size_t i = 0; file.watched && i < kept_.size(); ++i) kept_[i]->OnCloseOf(file);
-  // Most files are closed soon.
+  // The search starts with the newest file, because most files are closed soon after they are
+  // opened.
   const auto is_it = [&file](const auto& each) { return each.get() == &file; };
   kept_.erase(std::find_if(kept_.rbegin(), kept_.rend(), is_it).base() - 1);
 }

@@ -61,14 +61,14 @@ class Descriptors {
   // Whether client code has this number, for a virtual file or a real one.
   [[nodiscard]] bool IsOpen(int fd);
   [[nodiscard]] std::vector<int> Numbers();
-  // Takes a new file, which lives until its last number is closed.
+  // Takes ownership of a new file, which lives until its last descriptor is closed.
   VirtualFile& Keep(std::unique_ptr<VirtualFile> file) {
     return *kept_.emplace_back(std::move(file));
   }
   // Gives a kept file the lowest number from `least` on that is not open, or returns -EMFILE.
   // `flags` may have O_CLOEXEC.
   [[nodiscard]] int Add(VirtualFile& file, int least, int flags);
-  // Likewise, but it closes what has this number.
+  // Gives a kept file the number `fd`, and first closes whatever has that number.
   void Put(VirtualFile& file, int fd, int flags);
   [[nodiscard]] auto ClosesOnExec(int fd) { return closes_on_exec_[static_cast<size_t>(fd)]; }
 
@@ -93,7 +93,8 @@ class Descriptors {
     const auto index = static_cast<size_t>(fd);
     return fd >= 0 && !IsVirtual(fd) && (real_[index] || by_system_call_[index]);
   }
-  // The C library may keep such a file for itself, so it is no leak, and outlasts the run.
+  // Records a real file that was opened or closed inside the C library. The C library may keep it
+  // for itself, so it is no leak, and stays open after the run.
   void NoteSystemCall(int fd, bool is_open) {
     if (fd >= 0 && !IsVirtual(fd)) by_system_call_[static_cast<size_t>(fd)] = is_open;
   }
@@ -108,9 +109,9 @@ class Descriptors {
     if (fd <= STDERR_FILENO) return has_streams_;
     return inherited_ && !IsOwn(fd) && !(*inherited_)[static_cast<size_t>(fd)];
   }
-  // close(2) of a number that client code has not got in this run: returns 0 or -EBADF. An
-  // inherited file stays open for the next run. Returns nothing for a number of the client's own,
-  // and without a call of Inherit.
+  // close(2) of a descriptor that client code has not opened in this run: returns 0 or -EBADF. An
+  // inherited file only seems closed, and stays open for the next run. Returns nothing if the
+  // caller must do an ordinary close, which is always so unless Inherit was called.
   [[nodiscard]] std::optional<int> CloseForeign(int fd);
 
   // The real files that client code has opened, and not closed.

@@ -18,7 +18,8 @@ uint32_t Epoll::Item::ReadyEvents() const {
   return ready & ((asked.events & kConditions) | kAlways);
 }
 
-// A file that never woke a waiter comes before all others.
+// The latest wake of the file for the events that were asked for. The 1 is added so that a file
+// that was never woken still differs from the initial seen_wake of 0.
 uint64_t Epoll::Item::LastWake() const {
   const bool in = (asked.events & (EPOLLIN | EPOLLRDNORM | EPOLLRDHUP)) != 0;
   const bool out = (asked.events & (EPOLLOUT | EPOLLWRNORM)) != 0;
@@ -39,7 +40,7 @@ int Epoll::Control(int operation, VirtualFile& file, const epoll_event* event) {
   if (operation != EPOLL_CTL_ADD && item == items_.end()) return -ENOENT;
   file.watched = true;
   if (operation == EPOLL_CTL_ADD) items_.push_back({&file, *event});
-  // As if it had just been added: a ready file is an edge again.
+  // A modified item starts afresh, so a file that is ready counts as a new edge.
   if (operation == EPOLL_CTL_MOD) *item = {&file, *event, item->queued};
   if (operation == EPOLL_CTL_DEL) OnCloseOf(file);
   Collect();
@@ -68,7 +69,8 @@ void Epoll::OnCloseOf(const VirtualFile& other) {
 void Epoll::Collect() {
   const auto before = std::ssize(queue_);
   for (Item& item : items_) {
-    if (item.ReadyEvents() == 0) continue;  // first, because some files learn of a wake only here
+    // Readiness is checked before LastWake, because a signalfd or an epoll notes a wake only then.
+    if (item.ReadyEvents() == 0) continue;
     if (item.LastWake() > last_wake_) {
       last_wake_ = item.LastWake();
       Wake(POLLIN);

@@ -53,7 +53,9 @@ class Epoll final : public VirtualFile {
 
   std::list<Item> items_;
   std::deque<Item*> queue_;
-  uint64_t last_wake_ = 0;  // of a ready item: each later one is an edge of this set itself
+  // The latest wake of a ready item. A later one also wakes this epoll, for an epoll that watches
+  // it.
+  uint64_t last_wake_ = 0;
 };
 
 }  // namespace host

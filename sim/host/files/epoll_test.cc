@@ -25,7 +25,7 @@ class EpollTest : public testing::Test {
   Epoll* Open() {
     return descriptors_.Find(descriptors_.Open(std::make_unique<Epoll>()))->As<Epoll>();
   }
-  // It is readable after a write.
+  // Opens a file that becomes readable after Write().
   int Counter() { return descriptors_.Open(std::make_unique<TestFile>()); }
   TestFile& File(int fd) { return static_cast<TestFile&>(*descriptors_.Find(fd)); }
   void Write(int fd) {

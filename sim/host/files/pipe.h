@@ -38,7 +38,7 @@ class PipeEnd final : public VirtualFile {
   int BytesToRead() override;
   short Readiness() override;
   ssize_t Read(char* out, size_t size, bool peek) override;
-  // Takes as many bytes as fit. Up to a page, that is all or none.
+  // Takes as many bytes as fit. A write of at most one page is atomic.
   ssize_t Write(std::string_view bytes) override;
   bool CanWrite() override { return Readiness() != 0; }
   void OnClose() override;

@@ -81,7 +81,8 @@ int ShmEntry::Truncate(off_t size) const {
   return 0;
 }
 
-// Over sockets the client itself removes file and directory when it finalizes: that is no damage.
+// With the socket transport, the client itself removes the file and the directory when it
+// finalizes. So a removal counts as damage only with shared memory.
 int ShmEntry::Unlink() const {
   if (is_directory()) return -EISDIR;
   connection().files &= ~(1U << kind_);

@@ -3,8 +3,8 @@
 //   const ShmEntry entry(service, path);
 //   return entry.error() != 0 ? entry.error() : entry.Unlink();
 //
-// The only list of /dev/shm is that of the service's connections: each has a directory and its
-// files. A library that makes a file there needs a world. The functions return 0 or -errno.
+// The virtual /dev/shm holds only the service's connections: each has a directory and its files. A
+// library that makes a file there needs a world. The functions return 0 or -errno.
 #pragma once
 
 #include <dirent.h>
@@ -36,7 +36,7 @@ class ShmEntry {
   // If this is not 0, the path names nothing, and no other function may be called.
   [[nodiscard]] int error() const { return error_; }
   [[nodiscard]] bool is_directory() const { return kind_ == kFileKinds; }
-  // Of a file.
+  // The connection to which the entry belongs. /dev/shm itself has none.
   [[nodiscard]] VirtualConnection& connection() const;
   [[nodiscard]] int kind() const { return kind_; }
 

@@ -21,7 +21,7 @@ class VirtualFile {
   enum class Kind : uint8_t {
     kStream,
     kOfOtherService,  // a stream to a stand-in of sim/api/fuzz/services
-    kSilentSocket,    // this and the next are of the idle machine, like kPlain
+    kSilentSocket,    // only the idle machine has this, kPairedSocket and kPlain
     kPairedSocket,
     kDatagrams,
     kOfService,
@@ -61,17 +61,19 @@ class VirtualFile {
 
   // Bits of poll(2).
   [[nodiscard]] virtual short Readiness() { return POLLIN | POLLOUT; }
-  // The same, with the bits that mean the same. Linux leaves them out for the last three kinds.
+  // Readiness() plus POLLRDNORM for POLLIN and POLLWRNORM for POLLOUT. Linux does not report these
+  // two for an eventfd, a timerfd or a signalfd.
   [[nodiscard]] short AllReadiness() {
     const short ready = Readiness();
     if (kind_ >= Kind::kEvents) return ready;
     return static_cast<short>(ready | ((ready & POLLIN) != 0 ? POLLRDNORM : 0) |
                               ((ready & POLLOUT) != 0 ? POLLWRNORM : 0));
   }
-  // Client code has closed it, or a file that is `watched`. The end of a run calls neither.
+  // OnClose is called when client code has closed this file, and OnCloseOf when it has closed
+  // another file that is `watched`. Neither is called at the end of a run.
   virtual void OnClose() {}
   virtual void OnCloseOf(const VirtualFile& /*other*/) {}
-  // Keeps it while a call waits, even if another task closes it: until Descriptors::Release.
+  // Keeps the file alive until Descriptors::Release, even if another task closes it during a wait.
   void Hold() { ++holders_; }
   // Call this when bytes, space or an end have come (POLLIN, POLLOUT). It is an edge for epoll.
   void Wake(int conditions) {
@@ -82,7 +84,7 @@ class VirtualFile {
 
   bool nonblocking = false;
   bool watched = false;  // by an epoll
-  uint64_t woke_in = 0;  // only their order counts
+  uint64_t woke_in = 0;  // the sequence number of the last Wake with POLLIN
   uint64_t woke_out = 0;
 
  private:
