@@ -78,7 +78,7 @@ class ServiceSocket : public VirtualFile {
         service_(service) {}
 
   VirtualService& service_;
-  int connection_ = -1;  // where it leads
+  int connection_ = -1;  // the index of the service's connection
   bool connected_ = false;
   bool shut_ = false;  // by this end
   int error_ = 0;
@@ -93,7 +93,7 @@ class ServiceStream final : public ServiceSocket, public Recycled<ServiceStream>
   // Returns 0 or -errno.
   int Connect();
 
-  // For the service. Lend makes no copy: see StreamBuffer.
+  // The service calls these to send to the client. Lend makes no copy: see StreamBuffer.
   [[nodiscard]] bool HasSpace() const { return incoming_.CanSend(); }
   void Give(std::string_view bytes);
   void Lend(std::string_view bytes);
@@ -125,9 +125,9 @@ class ServiceDatagrams final : public ServiceSocket, public Recycled<ServiceData
   bool Connect(std::string_view name);
   [[nodiscard]] const std::string& bound() const { return name_; }
 
-  // For the service. It writes the new datagram into the string.
+  // Queues an empty datagram for the client, and returns it for the service to fill.
   [[nodiscard]] std::string& Give();
-  // Reports an end, as Linux does only for streams.
+  // Makes the socket report a hang-up. Linux itself does that only for streams.
   void HangUp() {
     shut_ = true;
     Wake(POLLIN | POLLOUT);
@@ -145,7 +145,7 @@ class ServiceDatagrams final : public ServiceSocket, public Recycled<ServiceData
   [[nodiscard]] size_t send_buffer() { return static_cast<size_t>(options.send_buffer); }
 
   std::string name_;
-  ServiceDatagrams** held_at_ = nullptr;  // where the service has this socket
+  ServiceDatagrams** held_at_ = nullptr;  // the connection's pointer to this socket
   std::list<std::string> incoming_;
 };
 

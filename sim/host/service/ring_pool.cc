@@ -133,7 +133,7 @@ void RingPool::Release(RingBlock* block) {
   if (std::erase(used_, block) > 0) Keep(block);
 }
 
-// The next run gets the blocks in the same order.
+// Releases in reverse, so that the next run acquires the blocks in the same order as this one.
 void RingPool::ReleaseAll() {
   unmapped_.clear();
   for (; !used_.empty(); used_.pop_back()) Keep(used_.back());

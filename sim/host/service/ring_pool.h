@@ -59,7 +59,7 @@ class RingBlock {
 
   View client;
   View server;
-  int connection = -1;  // that has it; -1: none
+  int connection = -1;  // the connection that uses this block; -1: none
   [[nodiscard]] size_t data_size() const { return data_size_; }
   void Protect();  // the client's headers become inaccessible
   void Unprotect();

@@ -111,7 +111,8 @@ void VirtualService::Start() {
 
 bool VirtualService::Happen(const Scheduler::Entry& event) {
   const auto due = static_cast<TimelineEventKind>(event.kind);
-  // The service does not do these itself, so they happen even if it is stopped.
+  // Another process continues or restarts the service, so these events happen even while it is
+  // stopped.
   const bool passes =
       due == TimelineEventKind::kServiceContinue || due == TimelineEventKind::kServiceStart;
   if (!passes && KeepWhileStopped(event)) return false;
@@ -178,7 +179,7 @@ void VirtualService::SetFlowControl(int32_t flow) {
 }
 
 void VirtualService::EndSync() {
-  if (IsSynchronising()) return;  // another one has begun
+  if (IsSynchronising()) return;  // a later synchronisation is still going on
   SetFlowControl(0);
   for (int i = 0; i < connection_count_; ++i) {
     if (connection(i).stage == VirtualConnection::Stage::kEstablished) ScheduleReadable(i);

@@ -95,7 +95,7 @@ struct VirtualConnection {
     constexpr uint32_t kUsual = 212992, kMost = 4194304;  // net.core.wmem_default, wmem_max
     return max_message < kUsual ? kUsual : 2 * size_t{std::min(max_message, kMost)};
   }
-  // The kernel keeps 32 bytes for itself, and a ring 12.
+  // A ring needs 12 bytes of its size for itself, and the kernel 32 bytes of a send buffer.
   [[nodiscard]] size_t LargestReply() const {
     return shm ? wire::RingDataSize(max_message) - 12 : SendBuffer() - 32;
   }
@@ -143,9 +143,10 @@ class VirtualService : private server::Endpoint::Below {
   void NoteProgress() { time_.Progress(); }
   // The connection whose directory this path or name begins with, or -1.
   [[nodiscard]] int FindConnection(std::string_view path) const;
-  // Where a connection holds the client's socket of this name. Null: it sends nothing there.
+  // Returns the field in which a connection points to the client's socket of this name. Null if the
+  // service never sends to that name.
   [[nodiscard]] ServiceDatagrams** FindBound(std::string_view name);
-  // The connection behind a remote datagram name, or -1.
+  // The connection for which the service has a datagram socket of this name, or -1.
   [[nodiscard]] int FindRemote(std::string_view name) const;
   [[nodiscard]] VirtualConnection& connection(int index) {
     return *connections_[static_cast<size_t>(index)];
@@ -193,7 +194,7 @@ class VirtualService : private server::Endpoint::Below {
   void Handle(int index, std::string_view message);
   void Notify(int index, const cmap::Notification& n);
 
-  // For the endpoint, whose clients are connections.
+  // Endpoint::Below. A ClientId is the index of a connection.
   [[nodiscard]] Nanos Now() override;
   [[nodiscard]] std::optional<uint64_t> SeedOfFaults() override;
   void SendReply(server::Endpoint::ClientId index, std::string_view bytes) override;
@@ -235,7 +236,7 @@ class VirtualService : private server::Endpoint::Below {
   wire::InjectFn inject_;
   server::Endpoint::Counts counts_;
   server::Endpoint endpoint_{*this, inject_, counts_};
-  bool full_ = false;  // an event or its byte has found no space
+  bool full_ = false;  // an event or its wakeup byte is waiting for space
   std::vector<Scheduler::Entry> kept_;
   std::string reply_;
   std::string refusal_;  // of a connection set-up

@@ -198,7 +198,7 @@ int VirtualService::FindConnection(std::string_view path) const {
     return !directory.empty() && path.starts_with(directory) &&
            (path.size() == directory.size() || path[directory.size()] == '/');
   };
-  int index = connection_count_ - 1;  // most paths are of the newest
+  int index = connection_count_ - 1;  // most paths belong to the newest connection
   if (has(index)) return index;
 
   constexpr std::string_view kBegin = "/dev/shm/qb-";

@@ -161,7 +161,7 @@ TEST_P(EventsOverSockets, TheControlPageCountsWhatWasSent) {
   });
 }
 
-// As beside corosync 3.1.7, where the daemon was stopped before the client read anything.
+// The count was observed with corosync 3.1.7, which was stopped before the client read anything.
 TEST_P(EventsOverSockets, SmallEventsFillTheSendersBufferByTheMemoryThatTheyTake) {
   RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(TrackMessage("test.", 1)), kOk);
@@ -176,7 +176,7 @@ TEST_P(EventsOverSockets, SmallEventsFillTheSendersBufferByTheMemoryThatTheyTake
 }
 
 TEST_P(EventsOverSharedMemory, EachEventSendsAByteThatWaitsForSpace) {
-  // As many messages of one byte as a stream socket holds (descriptors.h).
+  // As many messages of one byte as a stream socket holds (stream_buffer.h).
   constexpr int kFit = 278;
   RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(TrackMessage("test.", 1)), kOk);

@@ -53,7 +53,9 @@ void VirtualService::ReadRequests(int index) {
   VirtualConnection& c = connection(index);
   if (IsSynchronising()) return;  // until EndSync
   LetTimePass();
-  if (c.truncated != 0 && (c.wakeups > 0 || !c.requests.empty())) return Kill();  // of SIGBUS
+  // The client has truncated a file of the connection, so the real daemon would die of SIGBUS when
+  // it reads the request.
+  if (c.truncated != 0 && (c.wakeups > 0 || !c.requests.empty())) return Kill();
   if (!c.shm) {
     while (!c.requests.empty()) {
       if (!Admit(index)) return;
@@ -74,7 +76,8 @@ void VirtualService::ReadRequests(int index) {
     }
     const auto message = ring.Peek();
     if (!message) return Disconnect(index);
-    if (message->empty()) {  // libqb takes it for nothing, and never gets past it
+    // libqb takes an empty chunk for no request and never reclaims it, so it blocks all later ones.
+    if (message->empty()) {
       ring.Take();
       --c.wakeups;
       continue;
