@@ -73,14 +73,15 @@ class Timeline {
     return timeout_ns < 0 ? kForever : now_ns_ + timeout_ns;
   }
 
-  // All tasks wait until then.
+  // Moves time forward because all tasks wait.
   void AdvanceTo(Nanos until_ns);
-  // A task works until then.
+  // Moves time forward because a task works. This also counts as processor time.
   void WorkTo(Nanos until_ns);
   // The plan's `clock: {reading}`, and how far the next reading moves time.
   [[nodiscard]] Nanos reading_ns() const { return reading_ns_; }
   [[nodiscard]] Nanos ReadingStep() const;
-  // The step never grows, so a busy wait of more than a moment is a livelock.
+  // Stops ReadingStep from growing. A busy wait on the clock of more than a moment is then a
+  // livelock.
   void KeepReadingStep() { keeps_step_ = true; }
 
   // Timers -------------------------------------------------------------------------------------
@@ -96,7 +97,8 @@ class Timeline {
     pending_.At(at_ns, static_cast<uint32_t>(due), which);
     if (due != TimelineEventKind::kStats) ++besides_statistics_;
   }
-  // The updates of a tracked statistic go on for ever.
+  // Whether all pending events, if any, are updates of statistics. Those repeat for ever while a
+  // client tracks one, so they must not hide a deadlock.
   [[nodiscard]] bool has_only_statistics() const { return besides_statistics_ == 0; }
   [[nodiscard]] Nanos NextEvent() const { return pending_.NextTime().value_or(kForever); }
   void HappenDue() {
@@ -105,7 +107,8 @@ class Timeline {
 
   // Stalls and livelocks -----------------------------------------------------------------------
 
-  // The plan asks for a wait until then, so the horizon counts from there.
+  // The plan itself asks to wait until `until_ns`. That is no stall, so the horizon counts from
+  // there.
   void Expect(Nanos until_ns) { last_event_ns_ = until_ns; }
   [[nodiscard]] bool Expects(Nanos until_ns) const { return until_ns <= last_event_ns_; }
   // Whether only the client's own timeouts are pending, and this instant is past the

@@ -82,7 +82,8 @@ void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLe
   if (plan.watch_process && code_ == ClientCode::kLibrary) PrepareToWatch(OwnSignals(plan));
 }
 
-// A library that touches the alarm runs in a world, so none is set here.
+// Gives the process the signal handlers and the mask that the library must leave unchanged. The
+// alarm of `own` is not set, because a library that uses alarms runs in a world.
 void VirtualHost::PrepareToWatch(const OwnSignals& own) {
   RestoreSettings();
   for (const int signal : own.handled) signals_.SetAction(signal, own.action);
@@ -137,7 +138,7 @@ EndingKind VirtualHost::Run(const Plan& plan, const cmap::KeyTable& keys, TraceL
   return ending_;
 }
 
-// Client code is left, and gets no errno: so a library cannot hide a deadlock by trying again.
+// The interposed call does not return an error, so a library cannot hide a deadlock by retrying.
 void VirtualHost::End(EndingKind kind, std::string_view detail) {
   SetClient(Caller::kHarness);
   WriteEnding(kind, detail);
@@ -173,7 +174,9 @@ bool VirtualHost::IsSkippedLock(LibcCall call) {
          ++locks_ % kLocksOfACall != 0;
 }
 
-// Only calls without end take a short plan so far. A long one may have so much work.
+// Called when the run has made too many calls or filled the trace. For a short plan, or without
+// progress, that is a livelock. A long plan may really have so much work, so it is allowed more
+// calls, and then ends as a limit.
 void VirtualHost::EndEndlessCalls() {
   constexpr size_t kStepsOfLongPlan = 500;
   if (time_.calls().idle > kIdleCallsMax || plan_->steps.size() < kStepsOfLongPlan) {
@@ -195,7 +198,7 @@ VirtualHost::Alarm VirtualHost::SetAlarm(Alarm alarm) {
 
 bool VirtualHost::Happen(const Scheduler::Entry& event) {
   if (static_cast<TimelineEventKind>(event.kind) == TimelineEventKind::kAlarm) {
-    if (alarm_.at_ns > Now()) return false;  // it was replaced
+    if (alarm_.at_ns > Now()) return false;  // the alarm was cancelled or postponed
     fuzz_hooks_.before_alarm();
     const Nanos interval_ns = alarm_.interval_ns;
     SetAlarm({interval_ns > 0 ? Now() + interval_ns : kForever, interval_ns});
@@ -208,7 +211,8 @@ bool VirtualHost::Happen(const Scheduler::Entry& event) {
   }
   if (static_cast<TimelineEventKind>(event.kind) != TimelineEventKind::kOtherStep)
     return service_.Happen(event);
-  // What another process causes also happens while the service is stopped.
+  // A stopped service postpones the steps that it must carry out itself. Steps such as a signal or
+  // a kill come from another process, and so happen anyway.
   const Step& step = *other_steps_[static_cast<size_t>(event.a)];
   const bool passes = HappensOutsideClient(step.op) && EffectOf(step.op) != OpEffect::kOfCluster;
   if (!passes && service_.KeepWhileStopped(event)) return false;

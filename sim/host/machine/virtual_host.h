@@ -13,8 +13,8 @@
 //
 // It has what a client of the service and its event loop need. For anything else, such as a
 // listening socket or a child process, the run ends with NeedWorld, and the command runs this one
-// plan again in a world (sim/preload/guest). Imports could not decide that: libqb has such calls
-// too, for its servers.
+// plan again in a world (sim/preload/guest). A library's imports cannot tell in advance whether it
+// needs one: libqb imports such calls too, for its servers.
 //
 // End() leaves client code by longjmp. This is sound because the target's memory is restored
 // afterwards (target_memory.h), and no object of cmapsim on the abandoned stack owns a resource.
@@ -107,13 +107,14 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   EndingKind Run(const Plan& plan, const cmap::KeyTable& keys, TraceLevel level,
                  const std::function<void()>& client);
   [[noreturn]] void End(EndingKind kind, std::string_view detail) override;
-  // `lacking` names the call. The type lets this function stand for a result.
+  // Ends the run, so that the plan is run again in a world. `lacking` names the call. The return
+  // type only allows its use in an expression, in place of a result.
   [[noreturn]] int NeedWorld(std::string_view lacking) {
     lacking_ = lacking;
     if (fuzz_hooks_.lacks != nullptr) fuzz_hooks_.lacks(lacking);
     End(EndingKind::kLimit, "world");
   }
-  // The same for a library that works past the C library. It may not run in a world either.
+  // The same for a library that bypasses the C library. A world may not be able to run it either.
   [[noreturn]] void NeedWorldForBypass(std::string_view how) {
     is_bypassed_ = true;
     NeedWorld(how);
@@ -129,7 +130,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   };
   Alarm SetAlarm(Alarm alarm);
   [[nodiscard]] bool has_alarm() const { return alarm_.at_ns != kForever; }
-  // Carries out a step of others now.
+  // Carries out a step that is not the client's own, such as a peer's, at once.
   void CarryOut(const Step& step);
 
   // ClientEnvironment.
@@ -142,7 +143,8 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   bool StartTask(int32_t number, std::function<void()> body) override;
   bool JoinTask(int32_t number) override;
   int32_t RunningTask() override { return tasks_.current().number; }
-  // A child would share no virtual descriptor with its parent. The library lacks nothing here.
+  // A plan that forks needs a world, because the child would share no virtual descriptor with its
+  // parent. No call is named as lacking, because the cause is the plan and not the library.
   void BeforeFork() override { NeedWorld({}); }
   void AfterFailedConnect() override {}  // no virtual descriptor has the number 0
   bool OpenFiles() override {
@@ -188,7 +190,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   // Whether the idle machine (sim/host/idle) surrounds this run. It needs a whole process whose
   // system calls are watched.
   [[nodiscard]] bool has_idle_machine() const { return has_idle_machine_; }
-  // What it has pretended in this run, or else in the last one.
+  // What the idle machine has pretended in the current run, or between runs in the last one.
   [[nodiscard]] Pretended& pretended() { return pretended_; }
   [[nodiscard]] const Surroundings& surroundings() const { return fuzz_hooks_.surroundings; }
   [[nodiscard]] FileTree& files() { return files_; }
@@ -246,7 +248,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   Signals signals_;
   SignalDelivery delivery_;
   Waits waits_;
-  FileTree files_{*this};  // it outlasts the open files
+  FileTree files_{*this};  // must be destroyed after descriptors_
   FileLocks file_locks_;
   Descriptors descriptors_;
   VirtualService service_;

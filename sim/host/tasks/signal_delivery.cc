@@ -40,7 +40,8 @@ void SignalDelivery::Discard(uint64_t mask) {
   for (const auto& task : tasks_.all()) task->pending_signals &= ~mask;
 }
 
-// No task runs until SIGCONT or SIGKILL comes. The service and the steps of others go on.
+// Stops the client: no task runs until SIGCONT or SIGKILL comes. The service and the plan's other
+// steps go on.
 void SignalDelivery::Stop(int signal) {
   for (stopped_ = true; stopped_; time_.HappenDue()) {
     if (time_.has_only_statistics()) EndBy(EndingKind::kDeadlock, signal);
@@ -52,7 +53,7 @@ void SignalDelivery::Stop(int signal) {
 }
 
 void SignalDelivery::EndBy(EndingKind kind, int signal) {
-  char name[32];  // End runs no destructors
+  char name[32];  // no std::string, because End runs no destructors
   const size_t size = SignalName(signal).copy(name, sizeof name);
   run_.End(kind, {name, size});
 }

@@ -67,7 +67,7 @@ ClientThread* Tasks::Create(int number, std::function<void()> body) {
   ReleaseJoined();
   std::unique_ptr<TaskThread>& kept = kept_[number];
   if (kept == nullptr || !kept->lives()) {
-    kept = nullptr;  // the old one must free its place first
+    kept = nullptr;  // the old thread must first unmap its stack, whose address is fixed
     kept = std::make_unique<TaskThread>(number);
     if (!kept->Start()) return nullptr;
   }
@@ -127,7 +127,7 @@ void Tasks::NoteFinished(ClientThread& task) {
   --alive_;
 }
 
-// In the reverse order of their construction.
+// Objects are destroyed in the reverse order of their construction.
 void Tasks::DestroyLocals() {
   for (ClientThread& me = *current_; !me.destructors.empty();) {
     const LocalDestructor last = me.destructors.back();

@@ -2,7 +2,7 @@
 //
 //   Tasks tasks;
 //   tasks.Begin();                                  // whoever calls it is task 0
-//   Task& other = *tasks.Create(1, [] { ... });     // waits for its first turn
+//   auto& other = *tasks.Create(1, [] { ... });     // waits for its first turn
 //   tasks.SwitchTo(other);                          // returns when this task has the turn again
 //   tasks.EndOthers();  // by task 0: the others end, and run no code of theirs
 //
@@ -56,7 +56,8 @@ struct TaskWait {
   bool planned;  // the plan asked for this deadline, so the wait is no stall
   bool alone;    // there was no other task when it began
   bool may_be_cancelled = false;
-  mutable bool is_marked = false;  // a fuzzer tells this wait from a later one in the same call
+  // The fuzzer's check for deadlocks sets this, to see later whether it is still the same wait.
+  mutable bool is_marked = false;
 };
 
 // A destructor of a thread_local object.
@@ -78,7 +79,7 @@ struct ClientThread {
   bool joined = false;
   bool detached = false;
   bool is_cancelled = false;     // by pthread_cancel(3)
-  bool exits_at_return = false;  // that has ended a wait of its current call
+  bool exits_at_return = false;  // a cancellation has ended the wait of its current call
   bool keeps_turn = false;       // the plan's schedule does not take the turn from it
   void* result = nullptr;        // of a library's thread
 
@@ -86,7 +87,7 @@ struct ClientThread {
   uint64_t blocked_signals = 0;
   uint64_t pending_signals = 0;
 
-  // The parts of a message that it writes or reads, in one piece.
+  // A buffer in which calls such as writev(2) and readv(2) join the parts of a message.
   std::string gathered;
 
   // Thread-specific data.
@@ -95,7 +96,9 @@ struct ClientThread {
 
   pthread_t thread{};
   std::jmp_buf
-      base;  // where longjmp leads at the run's end: set by task 0's owner, and at a thread's begin
+      // The target of the longjmp at the end of a run. Task 0's owner sets it for task 0, and
+      // RunBody for the others.
+      base;
 
  private:
   friend class Tasks;
@@ -155,7 +158,7 @@ class Tasks {
   [[nodiscard]] std::map<pthread_key_t, void (*)(void*)>& lasting_keys() { return lasting_keys_; }
   // Call this at the end of the current task.
   void RunDestructors();
-  // The part of it that exit(3) does too.
+  // Destroys only the current task's thread_local objects, as exit(3) does.
   void DestroyLocals();
 
  private:

@@ -41,7 +41,8 @@ WakeReason Waits::Wait(TaskWait waiting) {
     me.waiting = &waiting;
     SwitchTo(NextTask(), 0);
     me.waiting = nullptr;
-    // A cancelled thread must not swallow the signal of a condition.
+    // A wakeup wins over a cancellation. Otherwise a cancelled thread would consume a
+    // pthread_cond_signal that another waiter needs.
     const bool holds = waiting.holds(waiting.condition);
     const bool was_woken = holds && waiting.on_signal == OnSignal::kCancelOnly;
     if (waiting.may_be_cancelled && !was_woken && TakesCancellation())
@@ -83,7 +84,8 @@ void Waits::AwaitRest(const char* what) {
 
 // Lets time pass until a task can run.
 ClientThread& Waits::NextTask() {
-  // If an hour's updates of the statistics have woken no task, later ones will not either.
+  // Updates of tracked statistics never stop. If an hour of them has woken no task, later ones will
+  // not either, and the run is a deadlock.
   constexpr int kMostUpdates = 2400;
   for (int updates = 0;;) {
     time_.HappenDue();
