@@ -121,7 +121,8 @@ void* Arena::Take(size_t size, bool& zero) {
     klass = static_cast<uint32_t>(k);
     if (free_[k] != nullptr) {
       block = reinterpret_cast<char*>(free_[k]);
-      // The link is an address, which a read beyond a tiny block would show.
+      // Clear the link of the free list. It is an address, which a read beyond a tiny block would
+      // otherwise bring into the trace.
       free_[k] = std::exchange(free_[k]->next, nullptr);
     } else if (ClassSize(k) + sizeof(Header) <=
                static_cast<size_t>(begin_ + kSmallCapacity - small_)) {
@@ -188,7 +189,8 @@ void Arena::Free(void* block) {
     zeroed_blocks_[static_cast<size_t>(entry - zeroed_blocks_.data())].live = false;
     --live_blocks_;
     live_bytes_ -= entry->size;
-    // A block that nobody has written holds nothing stale. None of these is given out again.
+    // Zeroed blocks are never reused, so they need no quarantine. One that is still write-protected
+    // holds no stale data, and is not poisoned.
     if (written_[static_cast<size_t>(entry->begin - zeroed_begin()) / kPiece])
       std::memset(block, kFreedByte, kPage);
     return;
@@ -225,7 +227,7 @@ void Arena::ReleaseOldest() {
   list = entry;
 }
 
-// A fresh large block must be zero.
+// Zeroes the used part, because AllocateLarge promises that a fresh block is zero.
 void Arena::ClearLarge() {
   char* const begin = begin_ + kSmallCapacity;
   const auto used = static_cast<size_t>(large_ - begin);

@@ -112,7 +112,7 @@ class Arena {
   size_t live_blocks_ = 0;
   size_t live_bytes_ = 0;
   std::array<char*, kQuarantineBlocks> quarantine_{};  // a ring
-  size_t oldest_ = 0;                                  // its place in the ring
+  size_t oldest_ = 0;                                  // an index into quarantine_
   size_t waiting_ = 0;
   size_t waiting_bytes_ = 0;
   char* zeroed_ = nullptr;        // next free byte of the zeroed part

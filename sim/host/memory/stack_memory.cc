@@ -128,7 +128,8 @@ __attribute__((noinline)) void StackMemory::ForgetBelow() {
     ReleasePagesIfWorthIt(PageOf(end));
     ForgetUpToHere(end);
   } else {
-    // The mapping may end earlier. The part beyond was never used.
+    // The stack may be smaller than kDepth, so an error is ignored: the unmapped part holds no
+    // data.
     (void)madvise(Pointer(end - kDepth), kDepth, MADV_DONTNEED);
     ForgetShallow();
   }
@@ -140,9 +141,10 @@ void StackMemory::Clear(size_t end) {
   }
 }
 
-// Decides whether to give pages back. That costs two system calls and the faults of the next cases.
-// Keeping the pages of one odd case costs their clearing in every other case. If most cases are
-// deep, giving back does not help, so it happens half as often each time.
+// Decides whether to give the noted pages back to the kernel. That costs two system calls, and new
+// page faults in the next cases. Keeping them costs too, because the pages of one deep case are
+// then cleared for every later case. If most cases are deep, giving back does not help, so the
+// interval doubles each time.
 void StackMemory::ReleasePagesIfWorthIt(size_t end) {
   faults_ = 0;
   ++cases_;

@@ -78,8 +78,8 @@ class TargetMemory {
 // linker would make the copy at the first use, with client code's malloc.
 void TouchTargetLocals();
 
-// Where client code's malloc allocates, and the pages whose faults the handler of SIGSEGV lets
-// through. Null: no target is loaded.
+// The target's memory, for the interposed malloc and the handler of SIGSEGV. Null if no target is
+// loaded.
 [[gnu::visibility("hidden")]] inline constinit TargetMemory* g_target_memory = nullptr;
 
 // The arena behind client code's malloc; null before there is a TargetMemory.

@@ -16,8 +16,8 @@ inline namespace host {
 // Call this once, after these files are loaded and before their memory is watched.
 void WatchImports(const std::vector<std::string>& files, const std::vector<std::string>& names);
 
-// Returns the imports that were called for the first time since the last question, each after a
-// space.
+// Returns the imports that were first called since the last call of this function. A space precedes
+// each name.
 [[nodiscard]] std::string NewlyCalledImports();
 
 }  // namespace host

@@ -89,7 +89,8 @@ constexpr std::string_view kOfRuntimes[] = {"__asan_",  "__ubsan_",       "__san
                                             "_Unwind_", "__cxa_",         "__gxx_",
                                             "__gcc_",   "__dynamic_cast", "_Z"};
 
-// A section, and the strings that it refers to. libelf finds no entry in one that is not there.
+// An ELF section and the index of its string table. For a missing section `entries` is null, which
+// libelf treats as having no entries.
 struct ElfTable {
   Elf* elf = nullptr;
   Elf_Data* entries = nullptr;
@@ -168,7 +169,7 @@ tl::expected<DynamicSymbols, std::string> ParseDynamicSymbols(std::string_view b
     if (symbol.st_shndx == SHN_UNDEF) continue;
     GElf_Versym number = 0;
     gelf_getversym(numbers.entries, i, &number);
-    // The highest bit hides a version from the linker.
+    // The highest bit only marks the version as hidden, and is not part of its number.
     out.versions_of_exports.push_back(versions[number & 0x7fff]);
   }
   return out;
