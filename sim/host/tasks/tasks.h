@@ -95,10 +95,9 @@ struct ClientThread {
   std::vector<LocalDestructor> destructors;
 
   pthread_t thread{};
-  std::jmp_buf
-      // The target of the longjmp at the end of a run. Task 0's owner sets it for task 0, and
-      // RunBody for the others.
-      base;
+  // The target of the longjmp at the end of a run. Task 0's owner sets it for task 0, and RunBody
+  // for the others.
+  std::jmp_buf base;
 
  private:
   friend class Tasks;
