@@ -39,9 +39,12 @@ void FindClockInterceptor() {
 
 int GetTime(clockid_t clock, timespec* out) {
   HostCall call(LibcCall::clock_gettime);
-  return static_cast<int>(call.Return(clock, call.UnlessInjected([&] {
-    return IsClock(clock) ? (*out = ToTimespec(ReadClock(call.host, clock)), 0) : -EINVAL;
-  })));
+  const int64_t result = call.UnlessInjected([&] {
+    if (!IsClock(clock)) return -EINVAL;
+    *out = ToTimespec(ReadClock(call.host, clock));
+    return 0;
+  });
+  return static_cast<int>(call.Return(clock, result));
 }
 
 int GetTimeOfDay(VirtualHost& host, timeval* out, struct timezone* zone) {
@@ -53,12 +56,13 @@ int GetTimeOfDay(VirtualHost& host, timeval* out, struct timezone* zone) {
 
 time_t ReadSeconds(VirtualHost& host, time_t* out) {
   const time_t now = ReadClock(host, CLOCK_REALTIME) / kSecond;
-  return out == nullptr ? now : *out = now;
+  if (out != nullptr) *out = now;
+  return now;
 }
 
 int GetResolution(clockid_t clock, timespec* out) {
   constexpr Nanos kTickOfDebian = 4 * kMillisecond;
-  if (!IsClock(clock)) return errno = EINVAL, -1;
+  if (!IsClock(clock)) return FailWithErrno(EINVAL);
   const bool is_coarse = clock == CLOCK_REALTIME_COARSE || clock == CLOCK_MONOTONIC_COARSE;
   if (out != nullptr) *out = {0, is_coarse ? kTickOfDebian : 1};
   return 0;

@@ -176,7 +176,7 @@ int CloseStream(VirtualHost& host, FILE* stream) {
 int CloseRange(VirtualHost& host, unsigned first, unsigned last, int flags) {
   Descriptors& all = host.descriptors();
   if (!all.has_inherited()) host.NeedWorld("close_range");
-  if (first > last) return errno = EINVAL, -1;
+  if (first > last) return FailWithErrno(EINVAL);
   if ((flags & CLOSE_RANGE_CLOEXEC) != 0) return 0;
   const int before = errno;
   for (size_t fd = first; fd <= last && fd < Descriptors::kFirst + all.all().size(); ++fd) {
@@ -220,13 +220,17 @@ struct statx StatxOf(const struct stat& status) {
 }
 
 off_t SeekInFile(off_t size, off_t& position, off_t by, int whence) {
-  if (whence == SEEK_DATA || whence == SEEK_HOLE)
-    return by < 0 || by >= size ? -ENXIO : position = whence == SEEK_DATA ? by : size;
+  if (whence == SEEK_DATA || whence == SEEK_HOLE) {
+    if (by < 0 || by >= size) return -ENXIO;
+    position = whence == SEEK_DATA ? by : size;
+    return position;
+  }
   const off_t from = whence == SEEK_CUR ? position : whence == SEEK_END ? size : 0;
   off_t to = 0;
   if (whence < SEEK_SET || whence > SEEK_END || __builtin_add_overflow(from, by, &to) || to < 0)
     return -EINVAL;
-  return position = to;
+  position = to;
+  return position;
 }
 
 off_t SeekIn(VirtualHost& host, VirtualFile& file, off_t by, int whence) {
@@ -310,8 +314,10 @@ dirent* readdir(DIR* stream) {
   if (directory == nullptr) g_host->NeedWorld("readdir");
   HostCall call(LibcCall::readdir);
   dirent* entry = nullptr;
-  const int64_t result =
-      call.UnlessInjected([&] { return (entry = directory->Next()) != nullptr; });
+  const int64_t result = call.UnlessInjected([&] {
+    entry = directory->Next();
+    return entry != nullptr;
+  });
   if (TraceWriter* const line = call.host.lines().Line("readdir")) {
     line->Word(entry == nullptr ? "" : entry->d_name).Field("result", result).End();
   }
@@ -340,7 +346,7 @@ int close(int fd) {
   // A daemon closes thousands of descriptors that it never opened when it starts. These calls are
   // not counted, so they do not look like a livelock, and no fault hits them.
   if (const auto result = InClient() ? g_host->descriptors().CloseForeign(fd) : std::nullopt)
-    return *result < 0 ? (errno = -*result, -1) : 0;
+    return *result < 0 ? FailWithErrno(-*result) : 0;
   if (!OnVirtual(fd) || (fd <= STDERR_FILENO && g_host->has_idle_machine())) {
     if (IsUnwatched()) RequireHarmless(*g_host, {SYS_close, {fd}});
     const int result = Real().close(fd);

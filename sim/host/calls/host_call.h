@@ -27,6 +27,12 @@ inline namespace host {
 // Exits the running thread, after pthread_cancel(3) has interrupted its wait.
 [[noreturn]] void ExitCancelledThread();
 
+// Sets errno and returns -1, as a failing function of the C library does.
+[[nodiscard]] inline int FailWithErrno(int error) {
+  errno = error;
+  return -1;
+}
+
 // One interposed call in progress, with the faults injected into it.
 struct HostCall {
   VirtualHost& host = *g_host;

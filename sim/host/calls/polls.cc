@@ -80,7 +80,11 @@ int Select(HostCall& call, int count, SelectSets sets, Nanos timeout_ns, const s
     if ((each.revents & POLLNVAL) != 0) return -EBADF;
     const auto tell = [&](fd_set* set, int asked, int also) {
       if ((each.events & asked) == 0) return;
-      (each.revents & (asked | also)) != 0 ? void(++ready) : FD_CLR(each.fd, set);
+      if ((each.revents & (asked | also)) != 0) {
+        ++ready;
+      } else {
+        FD_CLR(each.fd, set);
+      }
     };
     tell(sets.read, POLLIN, POLLHUP | POLLERR);
     tell(sets.write, POLLOUT, POLLERR);

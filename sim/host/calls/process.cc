@@ -24,7 +24,7 @@ template <typename WithList>
 int Execute(WithList with_list, const char* path, const char* first, va_list& others) {
   std::array<const char*, 256> words = {first};
   for (size_t i = 1; words[i - 1] != nullptr; ++i) {
-    if (i == words.size()) return errno = E2BIG, -1;
+    if (i == words.size()) return FailWithErrno(E2BIG);
     words[i] = va_arg(others, const char*);
   }
   return with_list(path, const_cast<char* const*>(words.data()));

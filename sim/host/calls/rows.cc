@@ -70,7 +70,7 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
                    host.has_idle_machine() ? void() : void(host.NeedWorld(#name)), __VA_ARGS__)
 #define CMAPSIM_IdleOrReal(name, parameters, ...)                        \
   CMAPSIM_IF(InClient() && g_host->has_idle_machine(), name, parameters, \
-             [](int result) { return result < 0 ? (errno = -result, -1) : result; }(__VA_ARGS__))
+             [](int result) { return result < 0 ? FailWithErrno(-result) : result; }(__VA_ARGS__))
 #define CMAPSIM_ByHand(name)
 
 #define INTERPOSED(how, name, ...) CMAPSIM_##how(name __VA_OPT__(, ) __VA_ARGS__)

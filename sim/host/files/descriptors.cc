@@ -121,8 +121,12 @@ void Descriptors::FillBelow(int fd) {
 bool Descriptors::NoteReal(int fd) {
   if (has_streams_ && Find(fd) != nullptr) return true;  // the idle machine has opened it
   const HarnessScope harness;
-  IsVirtual(fd) ? void(Real().close(fd)) : void(real_.set(static_cast<size_t>(fd)));
-  return !IsVirtual(fd);
+  if (IsVirtual(fd)) {
+    Real().close(fd);
+    return false;
+  }
+  real_.set(static_cast<size_t>(fd));
+  return true;
 }
 
 std::vector<int> Descriptors::OpenReal() const {

@@ -91,7 +91,11 @@ long CopyBytes(VirtualHost& host, int from, off_t* from_at, int to, off_t* to_at
     moved = serve(to_at ? SYS_pwrite64 : SYS_write, to, buffer, moved, to_at ? *to_at : 0);
   if (moved <= 0) return moved;
   if (to_at != nullptr) *to_at += moved;
-  from_at != nullptr ? void(*from_at += moved) : void(serve(SYS_lseek, from, moved, SEEK_CUR));
+  if (from_at != nullptr) {
+    *from_at += moved;
+  } else {
+    serve(SYS_lseek, from, moved, SEEK_CUR);
+  }
   return moved;
 }
 
@@ -120,7 +124,10 @@ int LockWhole(VirtualHost& host, PlainFile* file, int operation) {
 int LockRange(VirtualHost& host, PlainFile* file, int command, struct flock* range) {
   if (range == nullptr) return -EFAULT;
   const bool asks = command == F_GETLK || command == F_OFD_GETLK;
-  if (file == nullptr || file->inode() == nullptr) return asks ? range->l_type = F_UNLCK, 0 : 0;
+  if (file == nullptr || file->inode() == nullptr) {
+    if (asks) range->l_type = F_UNLCK;
+    return 0;
+  }
   const off_t from = range->l_start + (range->l_whence == SEEK_CUR   ? file->Seek(0, SEEK_CUR)
                                        : range->l_whence == SEEK_END ? file->inode()->status.st_size
                                                                      : 0);
@@ -139,7 +146,10 @@ int LockRange(VirtualHost& host, PlainFile* file, int command, struct flock* ran
     return TakeFileLock(host, *file, wanted, command == F_SETLKW || command == F_OFD_SETLKW);
   }
   const FileLock* const other = host.file_locks().Obstacle(wanted);
-  if (other == nullptr) return range->l_type = F_UNLCK, 0;
+  if (other == nullptr) {
+    range->l_type = F_UNLCK;
+    return 0;
+  }
   *range = {other->type, SEEK_SET, other->begin,
             other->end == FileLock::kEnd ? 0 : other->end - other->begin,
             other->owner != nullptr ? -1 : kClientPid};
@@ -246,7 +256,10 @@ int AdoptReal(VirtualHost& host, long real, int flags) {
   while (has_streams && fd >= 0 && fd < Descriptors::kFirst && all.Find(fd) != nullptr)
     Real().close(std::exchange(fd, Real().fcntl(fd, command, fd + 1)));
   if (fd < 0) return -EMFILE;
-  if (has_streams && fd < Descriptors::kFirst) return all.NoteSystemCall(fd, true), fd;
+  if (has_streams && fd < Descriptors::kFirst) {
+    all.NoteSystemCall(fd, true);
+    return fd;
+  }
   VirtualFile& file = all.Keep(std::make_unique<MachineFile>(host, fd, true));
   Real().close(fd);
   return all.Add(file, 0, flags);

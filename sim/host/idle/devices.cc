@@ -19,7 +19,10 @@ class Device : public PlainFile {
   Device(VirtualHost& host, int open_flags, const struct stat& status)
       : PlainFile(host, open_flags), status_(status) {}
 
-  int Stat(struct stat* out) final { return *out = status_, 0; }
+  int Stat(struct stat* out) final {
+    *out = status_;
+    return 0;
+  }
   ssize_t WriteAt(std::string_view bytes, off_t /*at*/) final { return Write(bytes); }
   off_t Seek(off_t by, int whence) final {
     return S_ISBLK(status_.st_mode) && whence == SEEK_SET ? by : 0;

@@ -66,7 +66,8 @@ void FileTree::Reset() {
   next_number_ = 0;
   static const mode_t first_umask = [] {
     const mode_t mask = ::umask(0);
-    return ::umask(mask), mask;
+    ::umask(mask);
+    return mask;
   }();
   umask = first_umask;
 }
@@ -301,7 +302,8 @@ int FileTree::Create(PathEntry& entry, mode_t mode) {
   SetName(entry, inode);
   entry.inode = inode;
   entry.is_free = false;
-  return entry.error = 0;
+  entry.error = 0;
+  return 0;
 }
 
 Inode& FileTree::CopyToMemory(PathEntry& entry) {
@@ -312,12 +314,17 @@ Inode& FileTree::CopyToMemory(PathEntry& entry) {
   if (entry.Is(S_IFREG) && !inode->reboots && Check(entry, R_OK) == 0) {
     // stat(2) does not give the true size of a file in /proc or /sys, so it is read at once.
     const bool is_of_kernel = !entry.is_given && (entry.IsBelow("/proc") || entry.IsBelow("/sys"));
-    is_of_kernel ? void(inode->Write(BeginOfRealFile(entry.real_path), 0))
-                 : inode->BeginWith(entry.real_path, entry.real_status.st_size);
+    if (is_of_kernel) {
+      inode->Write(BeginOfRealFile(entry.real_path), 0);
+    } else {
+      inode->BeginWith(entry.real_path, entry.real_status.st_size);
+    }
   }
   host_.pretended().Note(entry.Is(S_IFDIR) ? Pretence::kDirectory : Pretence::kFile);
   FollowIntoMemory(host_, inode);
-  return *(entry.inode = changed_[entry.path] = inode);
+  changed_[entry.path] = inode;
+  entry.inode = inode;
+  return *inode;
 }
 
 int FileTree::Truncate(Inode& inode, off_t size) const {

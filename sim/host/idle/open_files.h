@@ -61,7 +61,10 @@ class MemoryFile final : public PlainFile {
   MemoryFile(VirtualHost& host, int open_flags, std::shared_ptr<Inode> inode)
       : PlainFile(host, open_flags), inode_(std::move(inode)) {}
 
-  int Stat(struct stat* out) override { return *out = inode_->status, 0; }
+  int Stat(struct stat* out) override {
+    *out = inode_->status;
+    return 0;
+  }
   ssize_t Read(char* out, size_t size, bool peek) override;
   ssize_t Write(std::string_view bytes) override;
   ssize_t ReadAt(char* out, size_t size, off_t at) override { return inode_->Read(out, size, at); }
@@ -83,7 +86,10 @@ class ListedDirectory final : public PlainFile {
   ListedDirectory(VirtualHost& host, int open_flags, PathEntry entry)
       : PlainFile(host, open_flags), entry_(std::move(entry)) {}
 
-  int Stat(struct stat* out) override { return *out = entry_.status(), 0; }
+  int Stat(struct stat* out) override {
+    *out = entry_.status();
+    return 0;
+  }
   ssize_t Read(char* /*out*/, size_t /*size*/, bool /*peek*/) override { return -EISDIR; }
   off_t Seek(off_t by, int whence) override;
   ssize_t ReadNames(char* out, size_t size) override;

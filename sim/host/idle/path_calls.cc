@@ -238,7 +238,8 @@ std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& given
       PathEntry entry = find(2, kKeepLast);
       if (IsEmptyPath(PointerIn(a[0]))) return -ENOENT;
       if (const int error = tree.Create(entry, S_IFLNK | ACCESSPERMS)) return error;
-      entry.inode->status.st_size = std::ssize(entry.inode->link_target = PointerIn(a[0]));
+      entry.inode->link_target = PointerIn(a[0]);
+      entry.inode->status.st_size = std::ssize(entry.inode->link_target);
       return 0;
     }
     case SYS_linkat: {

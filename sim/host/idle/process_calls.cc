@@ -57,7 +57,10 @@ pid_t CountedWait(pid_t wanted, int options, Processes::Other& ended) {
 
 pid_t ContinueOn(ForkSide side) {
   HostCall call(LibcCall::fork);
-  const auto fork = [&] { return g_latest_child = call.host.processes().Fork(side); };
+  const auto fork = [&] {
+    g_latest_child = call.host.processes().Fork(side);
+    return g_latest_child;
+  };
   return static_cast<pid_t>(call.Return(0, call.UnlessInjected(fork)));
 }
 
@@ -116,13 +119,13 @@ int Spawn(pid_t* child) {
 
 int FailCommand(VirtualHost& host) {
   host.pretended().Note(Pretence::kFailedCommand);
-  return errno = ENOSYS, -1;
+  return FailWithErrno(ENOSYS);
 }
 
 int QueueSignal(VirtualHost& host, pid_t process, int signal, sigval value) {
   if (process == host.processes().own() && value.sival_ptr != nullptr)
     host.NeedWorld("sigqueue of a value to itself");
-  return process > 0 ? kill(process, signal) : (errno = ESRCH, -1);
+  return process > 0 ? kill(process, signal) : FailWithErrno(ESRCH);
 }
 
 pid_t AwaitChild(pid_t wanted, int* status, int options, rusage* usage) {
@@ -134,7 +137,7 @@ pid_t AwaitChild(pid_t wanted, int* status, int options, rusage* usage) {
 }
 
 int AwaitChild(idtype_t type, id_t id, siginfo_t* info, int options) {
-  if (type != P_ALL && type != P_PID && type != P_PGID) return errno = EINVAL, -1;
+  if (type != P_ALL && type != P_PID && type != P_PGID) return FailWithErrno(EINVAL);
   const auto pid = static_cast<pid_t>(id);
   Processes::Other ended;
   const pid_t result = CountedWait(type == P_ALL ? -1 : type == P_PID ? pid : -pid, options, ended);

@@ -141,7 +141,8 @@ int Processes::Signal(pid_t process, int signal) {
 // allowed here, because a program that a script has started would not be the leader.
 pid_t Processes::BeginSession() {
   if (session_ == own_) return -EPERM;
-  return session_ = group_ = own_;
+  session_ = group_ = own_;
+  return session_;
 }
 
 int Processes::SetGroup(pid_t process, pid_t group) {

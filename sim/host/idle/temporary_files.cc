@@ -1,6 +1,7 @@
 // mkostemps(3) and mkdtemp(3), with names that are the same in each run of an input.
 #include <cstring>
 
+#include "sim/host/calls/host_call.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/idle/idle_calls.h"
 
@@ -16,7 +17,7 @@ int TryNames(VirtualHost& host, char* path, int suffix, Make make) {
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
   const ssize_t begin = static_cast<ssize_t>(std::strlen(path)) - suffix - std::ssize(kPattern);
   if (suffix < 0 || begin < 0 || !std::string_view(path + begin).starts_with(kPattern))
-    return errno = EINVAL, -1;
+    return FailWithErrno(EINVAL);
   for (const int before = errno;; errno = before) {
     for (char& letter : std::span(path + begin, kPattern.size()))
       letter = kLetters[host.client_random().Below(kLetters.size())];

@@ -261,7 +261,10 @@ int VirtualHost::Poll(struct pollfd* fds, int count, Nanos timeout_ns) {
 
 int VirtualHost::AwaitDescriptors(std::span<pollfd> fds, Nanos timeout_ns) {
   int count = 0;
-  const auto ready = [&] { return (count = descriptors_.Poll(fds)) > 0; };
+  const auto ready = [&] {
+    count = descriptors_.Poll(fds);
+    return count > 0;
+  };
   const WakeReason woken =
       waits_.Until(time_.After(timeout_ns), ready, "poll", OnSignal::kInterrupt);
   return woken == WakeReason::kInterrupted ? -EINTR : count;

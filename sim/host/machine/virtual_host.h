@@ -164,7 +164,10 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
     if (injector_.Count(call)) Take(call, injected);
     shared_->calls.store(++calls_, std::memory_order_relaxed);
     auto& [idle, still] = time_.calls();
-    if (idle < kExactLocks || !IsSkippedLock(call)) ++idle, ++still;
+    if (idle < kExactLocks || !IsSkippedLock(call)) {
+      ++idle;
+      ++still;
+    }
     if (idle > kIdleCallsMax || still > kStillCallsMax || trace_.full()) EndEndlessCalls();
     if (trace_.text().size() > long_trace_size_) fuzz_hooks_.has_long_trace();
     if (service_.has_queued()) service_.FlushQueues();

@@ -53,8 +53,11 @@ TEST(ArenaTest, AFreedBlockIsPoisonedAndNotGivenOutAtOnce) {
   EXPECT_EQ(arena.live_bytes(), 0U);
   EXPECT_TRUE(All(block, 500, Arena::kFreedByte));
   int others = 0;
-  for (void* other; (other = arena.Allocate(500)) != block && others < 1000; ++others)
+  for (;; ++others) {
+    void* const other = arena.Allocate(500);
+    if (other == block || others == 1000) break;
     arena.Free(other);
+  }
   EXPECT_GT(others, 100);
   EXPECT_LT(others, 1000);
 }

@@ -103,7 +103,8 @@ struct ElfTable {
 };
 
 ElfTable TableOf(Elf* elf, uint32_t type) {
-  for (Elf_Scn* section = nullptr; (section = elf_nextscn(elf, section)) != nullptr;) {
+  for (Elf_Scn* section = elf_nextscn(elf, nullptr); section != nullptr;
+       section = elf_nextscn(elf, section)) {
     GElf_Shdr head;
     if (gelf_getshdr(section, &head) == nullptr || head.sh_type != type) continue;
     return {elf, elf_getdata(section, nullptr), head.sh_link};

@@ -15,7 +15,10 @@ ucred ServiceSocket::Peer() {
 }
 
 int ServiceSocket::Shutdown(int how) {
-  if (std::exchange(listens, false)) return Wake(POLLIN), 0;
+  if (std::exchange(listens, false)) {
+    Wake(POLLIN);
+    return 0;
+  }
   if (!connected_) return -ENOTCONN;
   shut_ = shut_ || how == SHUT_RDWR;
   return 0;
@@ -93,7 +96,8 @@ bool ServiceDatagrams::Connect(std::string_view name) {
   const int connection = service_.FindRemote(name);
   if (connection < 0) return false;
   connection_ = connection;
-  return connected_ = true;
+  connected_ = true;
+  return true;
 }
 
 std::string& ServiceDatagrams::Give() {

@@ -60,7 +60,8 @@ bool Waits::TakesCancellation() {
   ClientThread& me = tasks_.current();
   if (!me.is_cancelled || !AllowsCancellation()) return false;
   me.is_cancelled = false;
-  return me.exits_at_return = true;
+  me.exits_at_return = true;
+  return true;
 }
 
 bool Waits::CanRun(const ClientThread& task) const {

@@ -21,7 +21,8 @@ template <typename RealCall>
 [[gnu::noinline]] ssize_t WithFirstBytes(Parts parts, size_t most, RealCall real) {
   std::array<iovec, IOV_MAX> first;
   std::ranges::transform(parts, first.begin(), [&most](iovec part) {
-    most -= part.iov_len = std::min(part.iov_len, most);
+    part.iov_len = std::min(part.iov_len, most);
+    most -= part.iov_len;
     return part;
   });
   return real(Parts(first.data(), parts.size()));

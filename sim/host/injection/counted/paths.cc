@@ -73,7 +73,10 @@ DIR* opendir(const char* path) {
   VirtualPath at;
   if (!IsCountedPath(AT_FDCWD, path, at)) return Real().opendir(path);
   DIR* stream = nullptr;
-  const auto real = [&](Faults) { return (stream = Real().opendir(path)) == nullptr ? -1 : 0; };
+  const auto real = [&](Faults) {
+    stream = Real().opendir(path);
+    return stream == nullptr ? -1 : 0;
+  };
   if (Counted(LibcCall::opendir, real, at.text) == 0 && InWorld()) SetCounted(dirfd(stream), true);
   return stream;
 }
@@ -81,14 +84,20 @@ DIR* opendir(const char* path) {
 DIR* fdopendir(int fd) {
   if (!InWorld() || !IsCounted(fd)) return Real().fdopendir(fd);
   DIR* stream = nullptr;
-  Counted(LibcCall::opendir, [&](Faults) { return (stream = Real().fdopendir(fd)) ? 0 : -1; });
+  Counted(LibcCall::opendir, [&](Faults) {
+    stream = Real().fdopendir(fd);
+    return stream == nullptr ? -1 : 0;
+  });
   return stream;
 }
 
 dirent* readdir(DIR* stream) {
   if (!IsCountedStream(stream)) return Real().readdir(stream);
   dirent* entry = nullptr;
-  Counted(LibcCall::readdir, [&](Faults) { return (entry = Real().readdir(stream)) ? 1 : 0; });
+  Counted(LibcCall::readdir, [&](Faults) {
+    entry = Real().readdir(stream);
+    return entry == nullptr ? 0 : 1;
+  });
   return entry;
 }
 
