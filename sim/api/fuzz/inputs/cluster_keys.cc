@@ -15,7 +15,8 @@ namespace {
 constexpr std::string_view kOfMembers = "runtime.members.";
 constexpr char kProvider[] = "quorum.provider";
 
-// As corosync 3.1.7 has them once all nodes have joined.
+// Returns the keys of votequorum and of the members, as corosync 3.1.7 has them once all nodes have
+// joined.
 KeyValues ClusterKeys(const KeyReader& keys) {
   const ClusterView cluster = ReadCluster(keys);
   const ClusterVotes votes = ReadVotes(keys, cluster);
@@ -78,7 +79,7 @@ Plan WithClusterKeys(Plan plan) {
 }
 
 void FollowNodelist(const KeyValues& first, ChangedKeys& changed) {
-  // votequorum answers in any case.
+  // An input may not delete quorum.provider, because the simulated votequorum answers in any case.
   std::erase_if(changed, [](const auto& each) { return each.first == kProvider && !each.second; });
   if (changed.empty()) return;
   const KeyValues before = ClusterKeys(first, {});
@@ -90,7 +91,7 @@ void FollowNodelist(const KeyValues& first, ChangedKeys& changed) {
     if (now == after.end()) changed.emplace(key, std::nullopt);
     if (now != after.end() && now->second != value) changed.emplace(key, now->second);
   }
-  // A step lets a new node join.
+  // Add the new keys, except those of a new member: a step of the plan lets that node join.
   for (const auto& [key, value] : after) {
     if (!before.contains(key) && !first.contains(key) && !key.starts_with(kOfMembers))
       changed.emplace(key, value);

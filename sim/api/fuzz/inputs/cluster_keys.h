@@ -11,9 +11,11 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-// What the plan itself says about a key holds. So a plan with `keys` stays as it is.
+// Adds those keys, except the ones that the plan itself adds or removes. A plan with `keys` lists
+// the whole map, so it stays as it is.
 [[nodiscard]] Plan WithClusterKeys(Plan plan);
-// Adds the changes that follow from these ones. A key that has disagreed before stays as it is.
+// Adds to `changed` the changes of cluster keys that follow from it. A key whose first value
+// already disagrees with the nodelist stays as it is.
 void FollowNodelist(const KeyValues& first, ChangedKeys& changed);
 
 }  // namespace fuzz

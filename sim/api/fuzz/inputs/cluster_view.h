@@ -13,7 +13,7 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-// The ordinary map, as the service has it or as it will begin.
+// Reads keys of the ordinary map, either from the running service or from its initial keys.
 class KeyReader {
  public:
   using Lookup = std::function<std::optional<cmap::ValueView>(std::string_view key)>;

@@ -58,7 +58,7 @@ ErrorOr<std::vector<FirstKey>> ReadKeys(const char* const* entries) {
 
 Plan FirstPlanOf(const FuzzTarget& target) {
   Plan plan = target.first;
-  // A list that has only statistics stands for the fresh keys.
+  // If `keys` lists only statistics, the ordinary map still has the keys of a fresh corosync.
   if (plan.keys && !plan.keys->empty() &&
       std::ranges::count(*plan.keys, kIcmap, &FirstKey::map) == 0)
     plan.added_keys = *std::exchange(plan.keys, std::nullopt);
@@ -80,7 +80,7 @@ ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given, InputFormat for
                  "CMAPSIM_ALLOCATIONS");
   }
   if (given.faults != 0) target.faults &= given.faults;
-  // Less is most likely a number of seconds or milliseconds.
+  // A value below 1 ms is refused, because the user has most likely meant seconds or milliseconds.
   if (given.reconnect_ns != 0 && (given.reconnect_ns < kMillisecond || given.reconnect_ns > kDay)) {
     return Error("reconnect_ns is " + std::to_string(given.reconnect_ns) +
                  "; expected nanoseconds for 1 ms to a day, such as 30 * CMAPSIM_SECOND, or 0");

@@ -24,17 +24,17 @@ enum class InputFormat : uint8_t { kFirst, kSecond };
 struct FuzzTarget {
   InputFormat format = InputFormat::kFirst;
   Plan first;  // has the first keys, and corosync's release
-  // What inputs change. In format 2 such a key need not exist, and its type may be unset. In a
-  // program, its value is a word with which the program compares it.
+  // The keys that inputs change. In format 2 such a key need not exist, and its type may be unset.
+  // For a program, the value here is a string with which the program compares that key's value.
   std::vector<FirstKey> keys;
-  // A byte of the input chooses among them.
+  // The signals that inputs send. A byte of the input is the index.
   std::array<int, 8> signals = {kInterruptingSignal, kInterruptingSignal, kInterruptingSignal,
                                 kRestartingSignal,   kInterruptingSignal, kInterruptingSignal,
                                 kInterruptingSignal, kRestartingSignal};
   Nanos begin_ns = 0;  // the times of an input count from here
   unsigned faults = CMAPSIM_DELAYS | CMAPSIM_SIGNALS | CMAPSIM_ERRORS;
   bool is_main = false;           // `run` calls a program's main
-  bool connects = true;           // a program does so in a run without faults
+  bool connects = true;           // the program has connected in a learning run
   bool has_cluster_keys = false;  // see cluster_keys.h
   Nanos quiet_ns = 0;
   void (*run)() = nullptr;

@@ -36,7 +36,7 @@ enum class Action : uint8_t {
 };
 using enum Action;
 
-// By the lower five bits of the first byte.
+// The lower five bits of an action's first byte are the index into these tables, one per format.
 constexpr std::array<Action, 32> kActions = {
     kSet,       kSet,        kSet,        kSet,        kSet,    kSet,    kSet,      kSet,
     kSet,       kSetAnyType, kSetAnyType, kSetAnyType, kNewKey, kNewKey, kDelete,   kDelete,
@@ -48,7 +48,7 @@ constexpr std::array<Action, 32> kSecondActions = {
     kRepeat,     kRepeat, kOutage, kOutage, kPause,      kSignal,     kOfService, kOfService,
     kOfService,  kErrno,  kAtCall, kAtCall, kAllocation, kAllocation, kSchedule,  kSetting};
 constexpr std::array kVerbs = {kSet, kSetAnyType, kNewKey, kDelete, kCopy, kReload};  // by KeyVerb
-// By its upper three bits.
+// The upper three bits of the first byte choose the time since the previous action.
 constexpr std::array<Nanos, 8> kGaps = {
     0, 0, 100 * kMicrosecond, kMillisecond, 100 * kMillisecond, kSecond, 3 * kSecond, 10 * kSecond};
 constexpr std::array<Nanos, 8> kSecondGaps = {
@@ -62,7 +62,8 @@ constexpr std::array<size_t, 6> kLongValues = {64, 255, 256, 1024, 4096, 16'383}
 
 // Unless an input asks for an early begin, a client has this time to connect.
 constexpr Nanos kUsualBegin = 100 * kMillisecond;
-// Ten readings end libqb's busy wait for the last millisecond of a timer.
+// The time that one reading of the clock takes. libqb waits busily for the last millisecond of a
+// timer, and ten readings end that wait.
 constexpr Nanos kReading = 100 * kMicrosecond;
 
 // What the last action has added to the plan, for kRepeat.
@@ -246,7 +247,8 @@ class Decoding {
 
   void AddKey() {
     FirstKey key = {.key = NewName(), .value = AnyValue()};
-    // A client may rely on the keys of corosync that it has not listed.
+    // A new key must not replace one of corosync's, because a client may rely on those that it has
+    // not listed in `keys`.
     const bool exists = MapOfKey(key.key) != kIcmap || first_values_.contains(key.key);
     if (exists || new_keys_.size() == kMostNewKeys) return;
     AddChange(key.key, key.value);
@@ -261,7 +263,8 @@ class Decoding {
 
   void Repeat(Added what, Nanos gap_ns) {
     const unsigned byte = Byte();
-    // Most clusters are small, and large ones are slow.
+    // A copy may add a node. It is usually repeated only a few times, because most real clusters
+    // are small and large ones slow the search down.
     const bool are_few =
         what == Added::kKeyAction && key_actions_.back().verb == KeyVerb::kCopy && byte < 0xe0;
     const unsigned times = are_few ? 2 + byte % 4 : 2U << (byte % 7);
@@ -297,7 +300,8 @@ class Decoding {
   }
 
   void Interrupt(ServiceAction begin, ServiceAction end, cmapsim_fault_kind kind) {
-    // Mostly, the time of the next action counts from the end.
+    // Usually the time of the next action counts from the end of the interruption. For a quarter of
+    // the byte's values it counts from the beginning, so that the two can overlap.
     const bool overlaps = !bytes_.empty() && bytes_.front() >= 0xc0;
     const Nanos length_ns = Length(Byte());
     if ((target_.faults & kind) == 0 || plan_.steps.size() + 2 > kMostSteps) return;
@@ -409,7 +413,8 @@ void InputDecoder::SetFirstKeys(const ChangedKeys& changed, Plan& plan) const {
     if (value) keys.push_back({key, *value, plan.keys && first_keys_.IsReadOnly(key)});
     if (!value && !plan.keys && fresh.Find(key)) plan.removed_keys.push_back(key);
   }
-  // The plan of a fuzz target shows all of its `keys`.
+  // The plan of a program leaves out the keys that a fresh corosync has with the same value. The
+  // plan of a fuzz target shows all of its `keys`.
   if (!target_.is_main) return;
   std::erase_if(plan.added_keys, [&fresh](const FirstKey& key) {
     const auto usual = fresh.Find(key.key);

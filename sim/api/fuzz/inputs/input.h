@@ -45,9 +45,9 @@ struct ActionPlace {
 
   size_t begin = 0;
   size_t end = 0;
-  size_t value = 0;  // it lasts to the end; 0: the action has none
+  size_t value = 0;  // where the value begins, which lasts to `end`; 0: the action has none
   Ending ending = Ending::kFixed;
-  bool repeats = false;           // the action before it
+  bool repeats = false;           // this action repeats the one before it
   const FirstKey* key = nullptr;  // in format 2: its hash follows the first byte
 };
 

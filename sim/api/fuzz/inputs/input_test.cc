@@ -183,7 +183,8 @@ TEST(Input, StoredOnesKeepTheirMeaning) {
     ++inputs;
   }
   EXPECT_GE(inputs, 3);
-  // These reach each row of the tables.
+  // These random inputs reach each row of the decoder's tables, so a changed row changes the
+  // digest.
   std::string texts;
   for (const Plan& plan : RandomPlans(1000, 128)) texts += FormatPlan(plan);
   EXPECT_EQ(TraceDigest(texts), "ba7939316aa49a49f9969498cb3c1b3de6901dcb4902a5c86a4fe857208d2675");

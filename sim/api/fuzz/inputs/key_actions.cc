@@ -12,15 +12,17 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-// By the lower bits of `form`. Most are just above the usual sizes of buffers.
+// The sizes to which a value is padded, indexed by the lower bits of `form`. Apart from 0, most are
+// just too large for a buffer of a usual size.
 constexpr std::array<size_t, 32> kGrownSizes = {0,  0,  0,  0,  0,   0,   0,   0,    0,    0,     0,
                                                 0,  0,  0,  0,  0,   0,   0,   0,    0,    0,     0,
                                                 16, 32, 64, 65, 128, 255, 256, 1024, 4096, 16'383};
-// Values of `choice` from which an action is for the last copy, or for the last new key.
+// From these values of `choice` on, an action applies to the last copy, or to the last new key.
 constexpr uint8_t kOfCopy = 0x80;
 constexpr uint8_t kOfNewKey = 0xc0;
 
-// The same key in the other subtree, if the two are siblings.
+// Returns the key's name in `subtree` if that is a sibling of the key's own subtree: "a.1.b" and
+// "a.2." give "a.2.b". Otherwise it returns the key itself.
 std::string InSubtree(const std::string& key, const std::string& subtree) {
   const auto parent = [](std::string_view of) {
     return of.substr(0, of.rfind('.', of.size() - 2));
@@ -90,7 +92,7 @@ void HashedKeys::Apply(std::span<const KeyAction> actions, KeyChanges& changes) 
     const ValueType type = is_free ? any_type : usual;
     const std::string& bytes = action.operand;
     changes.At(action.at_ns);
-    // corosync adds and deletes such keys with a connection.
+    // corosync adds and deletes these statistics with a connection, so a peer connects or leaves.
     if (key.starts_with("stats.ipcs.")) {
       if (action.verb == KeyVerb::kAdd || action.verb == KeyVerb::kCopy) changes.Connect(bytes);
       if (action.verb == KeyVerb::kDelete) changes.Disconnect();

@@ -12,7 +12,7 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-constexpr uint32_t kMostNodes = 72;  // more than a table of 64 holds
+constexpr uint32_t kMostNodes = 72;  // enough to overflow a client's table of 64 nodes
 constexpr size_t kMostReloads = 16;
 constexpr std::string_view kLocalPlace = "nodelist.local_node_pos";
 
@@ -34,7 +34,8 @@ Value WithType(ValueType type, Value value) {
   return {type, std::move(value.bytes)};
 }
 
-// An address of IPv4, of IPv6 or a host's name, whichever `like` is. Each node has its own.
+// Returns an IPv4 address, an IPv6 address or a host name, whichever `like` is. The result differs
+// for each node and link.
 Value AddressLike(std::string_view like, std::string_view field, uint32_t place) {
   constexpr size_t kLongestHost = 253;
   const std::string link(field.substr(4, 1));
@@ -66,7 +67,7 @@ void KeyChanges::Set(const std::string& key, Value value) {
   if (source == KeySource::kClients) return Write(key, std::move(value));
   if (source == KeySource::kDerived) return SetDerived(key, value);
   if (source == KeySource::kCounter) {
-    if (type == ValueType::kUInt8) value.bytes[0] &= 1;  // these are flags
+    if (type == ValueType::kUInt8) value.bytes[0] &= 1;  // statistics of this type are flags
     if (IsIntegerType(type) && !IsOfRemovedLink(key)) Write(key, std::move(value));
     return;
   }
@@ -91,7 +92,8 @@ void KeyChanges::SetDerived(const std::string& key, const Value& value) {
   if (key.starts_with("config.")) Reload();
 }
 
-// The key's node leaves, or joins again. The local node never leaves, so the last other one does.
+// Lets the key's node leave, or join again. The local node never leaves, so for its key the last
+// other node does. If there is no other node, one is added.
 void KeyChanges::ToggleMember(std::string_view key) {
   const Value* id = nullptr;
   for (uint32_t place = 0, count = CountNodes(); place < count; ++place) {
@@ -116,7 +118,8 @@ void KeyChanges::Delete(const std::string& key) {
   if (!node || (node->field != "nodeid" && !IsAddress(node->field))) return Edit(key, std::nullopt);
   if (node->field != "nodeid" && node->field != "ring0_addr")
     return SetLink(node->field, std::nullopt);
-  // A node cannot lack these, so the last one goes: the places have no gaps.
+  // A node must have a nodeid and a ring0_addr, so deleting either removes a whole node. That is
+  // always the last node, because the positions in the nodelist must have no gaps.
   if (CountNodes() <= LocalPlace() + 1) return;
   for (const auto& [name, value] : Below(OfNode(CountNodes() - 1))) Edit(name, std::nullopt);
 }
@@ -156,7 +159,8 @@ void KeyChanges::Disconnect() {
   peers_.pop_back();
 }
 
-// A step would create such a statistic, and corosync never has one without the others of its link.
+// Whether the key is a statistic of a link that the input has removed. Setting it would create it
+// again, and corosync never has one statistic of a link without the others.
 bool KeyChanges::IsOfRemovedLink(std::string_view key) const {
   const ChangedKeys none;
   const auto is_listed = [&](const ChangedKeys& changed) {
@@ -175,7 +179,7 @@ bool KeyChanges::IsOfRemovedLink(std::string_view key) const {
 
 // The nodelist -----------------------------------------------------------------------------------
 
-// Only the last node ever goes, so the search begins at the last result.
+// Nodes are added and removed only at the end of the list, so counting resumes at the last result.
 uint32_t KeyChanges::CountNodes() const {
   const auto exists = [this](uint32_t place) {
     return Find(OfNode(place, "ring0_addr")) != nullptr || Find(OfNode(place, "nodeid")) != nullptr;
@@ -275,7 +279,8 @@ KeyValues KeyChanges::Below(std::string_view prefix) const {
   return found;
 }
 
-// This is a step also before the start, because a restart loses what clients have written.
+// A client's write is a step even if it comes before the start. It cannot be an initial key,
+// because a restart of the service keeps those and loses what clients have written.
 void KeyChanges::Write(const std::string& key, std::optional<Value> value) {
   if (!cmap::IsKeyName(key) || plan_.steps.size() >= kMostSteps) return;
   if (SourceOf(key) != KeySource::kFile) changed_[key] = value;
@@ -287,8 +292,8 @@ void KeyChanges::Edit(const std::string& key, const std::optional<Value>& value)
     const Value* const its = name != key ? Find(name) : value ? &*value : nullptr;
     return its == nullptr ? std::nullopt : std::optional(cmap::ValueView{its->type, its->bytes});
   };
-  if (key.size() == cmap::kMaxKeyName) return;  // the parser would cut it
-  // Only a reload derives the settings.
+  if (key.size() == cmap::kMaxKeyName) return;  // corosync's parser would cut the name
+  // Only a reload derives the totem settings, so their keys need one even before the start.
   const bool is_setting = cmap::ChangesTotemSettings(key);
   if (!cmap::IsKeyName(key) || (is_setting && !cmap::AreAccepted(cmap::TotemSettings(find, 1))))
     return;

@@ -38,10 +38,12 @@ class KeyChanges {
   KeyChanges& At(Nanos at_ns) { return now_ns_ = at_ns, *this; }
   // Changes the key as its usual writer does. Where that is corosync, it chooses the type.
   void Set(const std::string& key, Value value);
-  // Changes it as any client can, or else like Set with the type `usual`.
+  // Writes the key as any client can. If clients cannot write it, this is Set with the type
+  // `usual`.
   void SetAsClient(const std::string& key, Value value, ValueType usual);
   void Delete(const std::string& key);
-  // Copies the key's subtree, and returns the new one. A node gets the next place instead.
+  // Copies the key's subtree to the given number, and returns the new subtree's prefix. For a key
+  // of the nodelist it appends a node instead, whose id is that number if it is free.
   std::string Copy(const std::string& key, uint32_t number);
   void Reload() { ReloadStep(); }
   // Another client connects, and so gets keys below `stats.ipcs.`. Any bytes make its name.
@@ -77,9 +79,9 @@ class KeyChanges {
   Plan& plan_;
   Nanos now_ns_ = kBeforeStart;
   ChangedKeys changed_first_;
-  ChangedKeys changed_;         // also those
-  std::set<uint32_t> left_;     // ids of nodes
-  std::vector<int32_t> peers_;  // that are connected
+  ChangedKeys changed_;         // all changes so far, including `changed_first_`
+  std::set<uint32_t> left_;     // the ids of the nodes that have left
+  std::vector<int32_t> peers_;  // the peers that are connected
   mutable uint32_t counted_nodes_ = 0;
   std::vector<size_t> reloads_;  // indices of steps
 };

@@ -80,7 +80,8 @@ class Mutation {
   }
 
   void Change() {
-    // Bursts take most of the time, and a corpus collects them, since they raise the counters.
+    // Half of the mutations drop the actions that repeat another one. Those take most of the run
+    // time, and a corpus collects them because they raise the coverage counters.
     if (random_.Below(2) == 0)
       std::erase_if(pieces_, [](const Piece& each) { return each.repeats; });
     if (pieces_.empty()) return Insert();
@@ -114,7 +115,7 @@ class Mutation {
     if (!keys.empty()) piece.SetKey(keys[random_.Below(keys.size())]);
   }
 
-  // Missing bytes of a number are zeros.
+  // The value may be shorter than the key's type, because the missing bytes of a number are zeros.
   std::string FreshValue(const FirstKey* key) {
     if (key != nullptr && !key->value.bytes.empty() && random_.Below(4) == 0)
       return key->value.bytes.substr(0, kLongestOperand);
