@@ -14,9 +14,9 @@ namespace cmapsim {
 inline namespace fuzz {
 
 void WrapAllocations(const LoadedFile& file);
-// The caller keeps the numbers of those that fail.
+// `failing` has the numbers of the allocations that are to fail, and must outlive the input.
 void BeginAllocations(std::span<const int64_t> failing);
-// Whether one has failed in this input.
+// Whether an allocation has failed in this input.
 [[nodiscard]] bool HasLackedMemory();
 
 }  // namespace fuzz

@@ -21,8 +21,8 @@ constexpr size_t kUsualInput = 128;
 
 char* Lasting(std::string_view text) { return (new std::string(text))->data(); }
 
-// The driver of AFL++ would pass over a missing file and a directory, and would take a name such as
-// 7 for a count.
+// Lists the stored inputs file by file. The driver of AFL++ would skip a directory and a missing
+// file, and would take a name such as 7 for a count, so each relative path gets a "./".
 void AddStoredFiles(std::vector<char*>& words) {
   const StoredInputs& stored = TheStoredInputs();
   if (!stored.problem().empty()) Refuse(stored.problem());

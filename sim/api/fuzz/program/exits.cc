@@ -73,10 +73,11 @@ void GnuError(int status, int number, Place... place, const char* format, ...) {
   if (status != 0) ExitProcess(status);
 }
 
-// The C++ library throws these at a mistake of its caller, such as a std::string of a null pointer.
+// Whether the current exception is one that the C++ library throws at a mistake of its caller, such
+// as a std::string of a null pointer. An abort for such an exception is never deliberate.
 bool HandlesMistake() {
   const HarnessScope harness;
-  // cmapsim has a C++ library of its own.
+  // Look up the program's function, because cmapsim is linked with a C++ library of its own.
   const auto current = reinterpret_cast<decltype(&abi::__cxa_current_exception_type)>(
       dlsym(RTLD_DEFAULT, "__cxa_current_exception_type"));
   const std::type_info* const type = current == nullptr ? nullptr : current();
@@ -129,7 +130,7 @@ Functions ExitFunctions() {
                          {"error", Address<void(int, int, Text, ...)>(&GnuError<::error>)},
                          {"error_at_line", Address<void(int, int, Text, unsigned, Text, ...)>(
                                                &GnuError<error_at_line, Text, unsigned>)}};
-  // A library of the program may have a function `error` of its own.
+  // Replace only the C library's functions: another library may have an `error` of its own.
   void* const libc = dlopen("libc.so.6", RTLD_LAZY | RTLD_NOLOAD);
   std::erase_if(functions, [libc](const auto& each) {
     return dlsym(RTLD_DEFAULT, each.first.data()) != dlsym(libc, each.first.data());

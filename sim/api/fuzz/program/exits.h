@@ -19,12 +19,14 @@ inline namespace fuzz {
 [[nodiscard]] bool HasReasonToGiveUp();
 // Call this when such an end is taken as no finding. The summary counts those after a helper.
 void NoteGivingUp();
-// While this holds, the program's constructors run. Each input then has the handlers of atexit(3)
-// that they register, and the fuzzer's own process has none of them but those in `fuzzers_code`.
+// Set this while the program's constructors run. The atexit(3) handlers that they register then run
+// at the end of each input, and not when the fuzzer exits. Handlers whose code lies in
+// `fuzzers_code` are the exception: they stay with the fuzzer's process.
 void SetConstructing(bool is_constructing, Memory fuzzers_code = {});
-// A fuzz target gets none of them, because it may still use its objects after `run`.
+// Gives the next input the handlers of the constructors. A fuzz target gets none of them, because
+// it may still use its objects after `run`.
 void ResetExitHandlers(bool has_main);
-// They hold the handlers' arguments.
+// The memory of the registered handlers, whose arguments keep blocks from counting as leaked.
 [[nodiscard]] Memory ExitHandlers();
 [[noreturn]] void ExitProcess(int status);
 

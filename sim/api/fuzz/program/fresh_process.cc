@@ -20,7 +20,7 @@ bool IsOneOf(const LoadedFile& file, std::initializer_list<std::string_view> nam
   return std::ranges::any_of(names, [&file](auto name) { return file.IsNamed(name); });
 }
 
-// The fuzzer and cmapsim use these between two inputs.
+// These libraries are not restored, because the fuzzer and cmapsim use them between two inputs.
 bool IsShared(const LoadedFile& file) {
   return IsOneOf(file,
                  {"ld-linux", "libc.so", "libm.so", "libgcc_s.so", "libunwind.so", "libcmapsim_"});
@@ -32,8 +32,10 @@ void AddTexts(char** list, std::vector<Memory>& parts) {
   parts.push_back(MemoryOf(list, count + 1));
 }
 
-// An input may have ended within a word such as -ab. Only a first call changes optopt, and that
-// call must be the program's, because it decides whether arguments are permuted.
+// The last input may have ended within a word such as -ab, whose rest getopt(3) would return next,
+// so the loop consumes that rest. It is skipped while optopt still has its initial '?', which shows
+// that getopt was never called. The first call must be the program's, because that call decides
+// whether arguments are permuted.
 void ResetGetopt(char** arguments) {
   opterr = 0;
   for (optind = 1; optopt != '?' && getopt(1, arguments, "") != -1;) optind = 1;
@@ -60,7 +62,8 @@ void FreshProcess::Make(std::vector<Memory> kept, char** arguments) {
   current_->kept_ = std::move(kept);
   current_->arguments_ = arguments;
   current_->NoteInherited();
-  // A daemon closes each number up to its limit, which may be a billion.
+  // Lower the limit of open files, because a daemon may close each descriptor up to that limit,
+  // which can be a billion.
   rlimit files = {};
   getrlimit(RLIMIT_NOFILE, &files);
   files.rlim_cur = std::min<rlim_t>(files.rlim_cur, Descriptors::kFirst + Descriptors::kMost);
@@ -123,7 +126,8 @@ std::vector<LoadedFile> FreshProcess::NewFiles() const {
   return {files.begin() + static_cast<ptrdiff_t>(std::min(files_, files.size())), files.end()};
 }
 
-// The C library itself loads modules for names and character sets.
+// A new file that need not be restored is only noted, and not refused, because the C library itself
+// loads modules for name lookups and character sets.
 void FreshProcess::NoteLoadedFiles() {
   for (const LoadedFile& file : NewFiles()) {
     ++files_;

@@ -22,7 +22,8 @@ inline namespace fuzz {
 [[nodiscard]] bool IsInstrumented(const LoadedFile& file);
 // The same, but false for libcmap and libqb.
 [[nodiscard]] bool IsOwnCode(const LoadedFile& file);
-// Whether inputs would go wrong if the variables of this module lasted.
+// Whether the file's variables must be restored before each input: cmapsim-cc has built the file,
+// or it uses libcmap or connects through libqb.
 [[nodiscard]] bool MustBeRestored(const LoadedFile& file);
 
 // glibc's struct pthread. Except in the main thread, the stack ends there.
@@ -58,7 +59,7 @@ class FreshProcess {
   static inline constinit FreshProcess* current_ = nullptr;
   std::vector<Memory> kept_;
   char** arguments_ = nullptr;
-  size_t files_ = 0;  // that are loaded; 0 before the first input
+  size_t files_ = 0;  // how many files are loaded; 0 before the first input
   std::vector<Memory> restored_;
   std::vector<Memory> unrestored_;
   Descriptors::RealSet inherited_;

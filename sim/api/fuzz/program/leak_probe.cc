@@ -15,13 +15,14 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-// A leak has grown after 2, 4, 8 and so on of these rounds. A full cache stops before.
+// A count is a leak only if it has grown at each check, after 1, 2, 4 and so on up to this many
+// rounds. A cache stops growing earlier, when it is full.
 constexpr unsigned kRoundsOfLeak = 256;
 
 // Call this only if each other task waits.
 void AddStack(VirtualHost& host, const ClientThread& task, char* main_end,
               std::vector<Memory>& roots) {
-  constexpr size_t kSavedRegisters = 2048;  // they lie below the wait
+  constexpr size_t kSavedRegisters = 2048;  // the task's registers are saved below `waiting`
   const Memory descriptor = DescriptorOf(task.thread);
   char* const begin = &task == &host.tasks().current()
                           ? static_cast<char*>(__builtin_frame_address(0))

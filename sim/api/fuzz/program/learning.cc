@@ -24,7 +24,7 @@ struct Lessons {
   struct Key {
     std::array<char, cmap::kMaxKeyName + 1> name;
     ValueType type;
-    std::array<char, kLongestOperand + 1> word;  // with which the program has compared its text
+    std::array<char, kLongestOperand + 1> word;  // what the program has compared the value with
   };
   size_t count;
   std::array<Key, kMostGivenKeys + 1> keys;
@@ -36,12 +36,14 @@ constinit Lessons* g_lessons = nullptr;
 constinit Lessons::Key* g_last_read = nullptr;
 constinit const cmap::Service* g_first_map = nullptr;
 
-// Whether the key was not made by a run that teaches. The type of such a key says nothing.
+// Whether the key is a statistic or one of the initial keys. Any other key was created during a
+// learning run, so its type does not tell which type the program expects.
 bool IsFirstKey(std::string_view name) {
   return MapOfKey(name) != kIcmap || g_first_map->Peek(name);
 }
 
-// Such a statistic comes and goes with its node, which a run that teaches has added.
+// Whether the key is a statistic of a link to a node that a learning run has added. It exists only
+// with that node, so it is not learnt.
 bool IsOfLaterLink(std::string_view name) {
   const auto has_it = [name](const cmap::Service& service) {
     bool is_found = false;
@@ -55,7 +57,8 @@ bool IsOfLaterLink(std::string_view name) {
 
 // Returns null if no input can change the key.
 Lessons::Key* AddLesson(std::string_view name, ValueType type) {
-  // The statistics of a connection go with it. The actions on this key make connections.
+  // The statistics of one connection vanish with it, so they are not learnt. The global count takes
+  // their place, because an input's actions on that key make peers connect and leave.
   if (name.starts_with("stats.ipcs.service"))
     return AddLesson("stats.ipcs.global.active", ValueType::kUInt64);
   if (!cmap::IsKeyName(name) || IsOfLaterLink(name)) return nullptr;
@@ -69,8 +72,9 @@ Lessons::Key* AddLesson(std::string_view name, ValueType type) {
   return &key;
 }
 
-// A callback compares the name that it gets with such texts, and never asks for those keys. A
-// program may also ask for one only if another key has a certain value.
+// Learns each string constant of the program that begins with the prefix as the name of a key. No
+// call may show such a key: a callback may only compare it with the name that it gets, and a
+// program may read it only if another key has a certain value.
 void LearnNamesInCode(std::string_view prefix) {
   static std::set<std::string, std::less<>> searched;
   if (prefix.size() < cmap::kMinKeyName || !searched.emplace(prefix).second) return;
@@ -86,7 +90,7 @@ void LearnNamesInCode(std::string_view prefix) {
   }
 }
 
-// What a run that teaches does to the known keys. It then changes some of them.
+// What a learning run first does to the known keys. It then changes the values of some of them.
 enum class Teaching : uint8_t {
   kCreateLater,
   kCreateFirst,
@@ -98,7 +102,8 @@ std::string TeachingInput(const FuzzTarget& target, Teaching how) {
   std::string changes;
   for (const auto& [name, type, word] : std::span(g_lessons->keys).first(target.keys.size())) {
     const std::string_view key = name.data();
-    // Each further node would have further keys.
+    // Change only the first node. A change of another one may add a node, with yet more keys to
+    // learn.
     if (key.starts_with("nodelist.node.") && !key.starts_with("nodelist.node.0.")) continue;
     const bool is_text = type == ValueType::kString;
     if (how == Teaching::kDeleteFirst && IsFirstKey(key)) {
@@ -113,8 +118,9 @@ std::string TeachingInput(const FuzzTarget& target, Teaching how) {
   return begin + changes;
 }
 
-// Any other signal would only end the program. Each place has its signal, and an input keeps its
-// meaning if the program learns to handle another one.
+// Inputs send only signals that the program handles, because any other would just end it. Each
+// index has a fixed signal, and the first handled one stands in for those that are not handled. So
+// a stored input keeps its meaning for the handled signals if the program later handles more.
 void ChooseSignals(FuzzTarget& target) {
   constexpr std::array kSent = {SIGHUP, SIGUSR1, SIGUSR2, SIGWINCH,
                                 SIGHUP, SIGUSR1, SIGINT,  SIGTERM};
@@ -145,7 +151,7 @@ void TakeLessons(FuzzTarget& target) {
   target.begin_ns = g_lessons->connected_ns.value_or(0) / kSecond * kSecond;
 }
 
-// Begins the lessons with a run without changes, in which the program has long to connect.
+// Starts learning anew with a run without changes, in which the program has a long time to connect.
 RunEnding RunFirst(FuzzTarget& target, const LearningRun& run) {
   constexpr Nanos kToConnect = 120 * kSecond;
   ForgetLessons(target);
@@ -156,8 +162,9 @@ RunEnding RunFirst(FuzzTarget& target, const LearningRun& run) {
   return ending;
 }
 
-// A program may fork only when a key changes, and a side that has inherited its connection may call
-// libcmap only then.
+// Runs the program without and with changes of keys, and adds up the calls. The second run is
+// needed because a program may fork only when a key changes, and a side that has inherited its
+// connection may call libcmap only then.
 RunEnding TrySides(FuzzTarget& target, const LearningRun& run) {
   RunEnding ending = RunFirst(target, run);
   if (!ending.tested.has_connected) return ending;
@@ -185,7 +192,7 @@ void Learn(FuzzTarget& target, const LearningRun& explore, const LearningRun& ru
     TakeLessons(target);
     if (runs > 2 && target.keys.size() == before) break;
   }
-  // The statistics of links come and go only with the nodes, which inputs make from this key.
+  // The statistics of links come and go only with nodes, and inputs add nodes by copying this key.
   const auto is_of_knet = [](const FirstKey& each) { return each.key.starts_with("stats.knet."); };
   if (std::ranges::any_of(target.keys, is_of_knet)) {
     AddLesson("nodelist.node.0.nodeid", ValueType::kUInt32);
@@ -231,11 +238,12 @@ void LearnPrefix(std::string_view prefix) {
     if (usual.key.starts_with(prefix)) AddLesson(usual.key, usual.value.type);
   }
   LearnNamesInCode(prefix);
-  // New keys are made from the names of known ones.
+  // Inputs derive the names of new keys from known ones, so a prefix without keys needs a first
+  // name.
   if (count == 0) AddLesson(std::string(prefix) + "0", ValueType::kUnset);
 }
 
-// A program that blocks a signal reads it with sigwait(3) or from a signalfd.
+// A blocked signal counts as handled: the program reads it with sigwait(3) or from a signalfd.
 void LearnSignals() {
   if (g_lessons == nullptr) return;
   g_lessons->handled_signals |= g_host->tasks().first().blocked_signals;

@@ -22,9 +22,9 @@ namespace {
 // A module that stays loaded, whatever the program does.
 struct AdoptedModule {
   Snapshot fresh;
-  bool has_blocks = false;  // that its constructors have allocated
-  uint64_t run = 0;         // the last one that has opened it
-  int opens = 0;            // of that run, without those that it has closed
+  bool has_blocks = false;  // its constructors have allocated memory
+  uint64_t run = 0;         // the number of the last run that has opened it
+  int opens = 0;            // that run's calls of dlopen, minus those of dlclose
 };
 
 std::map<void*, AdoptedModule>& g_adopted = *new std::map<void*, AdoptedModule>;  // by handle
@@ -37,14 +37,14 @@ void SaveModule(const LoadedFile& file) {
   module.has_blocks = !ProgramHeap::Get().MakeLasting(file.Data()).empty();
 }
 
-// Loads them for good, in this order. Returns false if one cannot be loaded.
+// Loads the modules for good, in this order. Returns false if one cannot be loaded.
 bool LoadModules(const std::vector<std::string>& paths) {
   const auto load = [](const std::string& path, int scope) {
     return dlopen(path.c_str(), RTLD_LAZY | RTLD_NODELETE | scope) != nullptr;
   };
   for (auto path = paths.begin(); path != paths.end(); ++path) {
     if (load(*path, RTLD_LOCAL)) continue;
-    // It needs a symbol of an earlier module, which the program loads with RTLD_GLOBAL.
+    // The module may need a symbol of an earlier one, which the program loads with RTLD_GLOBAL.
     std::for_each(paths.begin(), path, [load](const auto& earlier) { load(earlier, RTLD_GLOBAL); });
     if (!load(*path, RTLD_LOCAL)) return false;
   }
@@ -57,8 +57,9 @@ uint64_t HashOf(const std::vector<Memory>& parts) {
   return hash;
 }
 
-// Nothing will watch their constructors, so these must first pass as the client's code.
-// They must also leave the program's variables alone, because `main` may overwrite those.
+// Whether the modules may be loaded before `main`, where nothing watches their constructors. A
+// trial first runs the constructors as client code, in which a harmful call is refused. They must
+// also leave the program's variables alone, because `main` may overwrite those.
 bool AreHarmless(const std::vector<std::string>& paths) {
   static const std::vector<std::string>* wanted = nullptr;
   const Trial trial = RunTrial([&paths] {
@@ -95,8 +96,9 @@ Trial TryWithModules(const std::function<void()>& run, void (*adopt)(const Loade
       AdoptModules(trial.modules, adopt);
       run();
     });
-    // A constructor may depend on what `main` has done. But a refusal or a finding may only have
-    // come because the module called its libraries past cmapsim.
+    // If loading the modules early changes the ending, a constructor depends on what `main` has
+    // done, so they are left alone. A refusal or a finding is not compared: it may have come only
+    // because the module's calls of its libraries were not yet redirected to cmapsim.
     const bool has_ended = trial.ending.kind == RunEnding::Kind::kExit ||
                            trial.ending.kind == RunEnding::Kind::kSignal;
     if (has_ended && !trial.ending.HasSameCause(early.ending)) break;
@@ -106,7 +108,8 @@ Trial TryWithModules(const std::function<void()>& run, void (*adopt)(const Loade
   return trial;
 }
 
-// The sanitizer intercepts dlopen(3), so the caller's file has no influence on the search anyway.
+// dlopen(3) searches the run path of the file that calls it. This wrapper changes nothing about
+// that, because the sanitizer's interceptor already hides the caller.
 // NOLINTNEXTLINE(bugprone-reserved-identifier): see allocations.h
 extern "C" void* __wrap_dlopen(const char* path, int flags) {
   void* const handle = dlopen(path, flags);

@@ -178,7 +178,8 @@ int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char
   target.has_cluster_keys = NeedsClusterKeys();
   target.is_main = true;
   target.first = ReadFirstKeys();
-  static_cast<void>(GivenFiles());  // a learning run would only note its refusal
+  // Check CMAPSIM_FUZZ_FILES now, because a learning run would only record the refusal and go on.
+  static_cast<void>(GivenFiles());
   if (g_program->target == nullptr) {
     KeepChosenFaults(target);
     Learn(target, &Explore, &TryInput);

@@ -14,7 +14,8 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-// The linker gold would give a local one the address of another variable.
+// This variable is not in the unnamed namespace, because the linker gold would then give it the
+// address of another variable.
 [[gnu::tls_model("initial-exec")]] inline thread_local constinit bool t_runs_inputs = false;
 
 namespace {
@@ -23,11 +24,13 @@ namespace {
 constexpr size_t kWeightOfBlock = 1024;
 constexpr size_t kMostGarbage = size_t{4} << 20;
 
-// Only one of these threads runs at a time, so the heap needs no lock.
+// Whether this thread's allocations are recorded. Only one such thread runs at a time, so the
+// records need no lock.
 bool IsFollowedThread() { return t_runs_inputs || InClient(); }
 
-// The sanitizer would report a free(3) of what `new` has allocated, and has no function that tells
-// which is which. Since LLVM 12, two bits of the block's header say it.
+// Frees a block of malloc or of `new`. The sanitizer would report a free(3) of the latter, and has
+// no function that tells them apart. Since LLVM 12 two bits of the block's header say which it is,
+// so they are set to malloc first.
 void FreeAnyBlock(void* block) {
   constexpr uint8_t kFromMalloc = 1;
   const auto kind = [](void* of) -> volatile uint8_t& { return static_cast<uint8_t*>(of)[-15]; };
@@ -72,7 +75,8 @@ void ProgramHeap::Watch() {
       Get().weight_ -= old.mapped().size + kWeightOfBlock;
   };
   __sanitizer_install_malloc_and_free_hooks(allocated, freed);
-  // Since glibc 2.32 it imports no allocator, and looks one up.
+  // Since glibc 2.32 the dynamic linker does not import malloc, but looks it up and keeps a
+  // pointer. So that pointer is replaced.
   for (const LoadedFile& file : LoadedFile::All()) {
     if (!file.IsNamed("ld-linux")) continue;
     file.Replace(Address(&malloc), Address<void*(size_t)>(&AllocateForLinker<malloc>));
@@ -84,7 +88,7 @@ void ProgramHeap::Watch() {
 bool ProgramHeap::ClientCalls() const { return InClient() || (t_runs_inputs && is_beside_run_); }
 
 void ProgramHeap::Mark(std::vector<Memory> roots) {
-  // Another thread may have freed a block.
+  // Forget the blocks that were freed by a thread whose calls are not recorded.
   std::erase_if(blocks_,
                 [](const auto& each) { return __sanitizer_get_ownership(each.first) == 0; });
   std::vector<std::pair<char*, Block*>> sorted;

@@ -26,8 +26,9 @@ namespace {
 
 TestFunction g_hand_written = nullptr;
 
-// Shows state that lasts. The run adds nothing to an input's coverage, because the next Restore
-// resets the counters of libFuzzer, and AFL++ gets other ones meanwhile.
+// Runs the empty input again, to detect state that lasts from one input to the next. The run adds
+// nothing to an input's coverage: the next Restore resets libFuzzer's counters, and AFL++ counts
+// into a spare array meanwhile.
 void RunEmptyInputAgain() {
   constexpr size_t kMostCounters = size_t{1} << 29;
   if (SearchSummary::Get().empty_input().kind == RunEnding::Kind::kFinding) return;
@@ -38,7 +39,8 @@ void RunEmptyInputAgain() {
   if (counters != nullptr) std::swap(*counters, spare);
 }
 
-// No saved input would repeat a finding of the empty input that only comes after others.
+// If the empty input has a finding only after other inputs, no saved input could reproduce it. So
+// the search ends with a refusal that names the lasting state, and not with a finding.
 void NoteFinding(RunningInput& input) {
   if (RunningInput::purpose() == RunPurpose::kAgain &&
       SearchSummary::Get().empty_input().kind != RunEnding::Kind::kUnknown) {
@@ -50,7 +52,7 @@ void NoteFinding(RunningInput& input) {
 
 void EndInputs(int status, void* /*unused*/) {
   if (status == 0 && !TheEngine().is_under_afl) RunEmptyInputAgain();
-  // The further handlers of atexit(3) must not find what an input has left.
+  // The atexit(3) handlers that run after this one must not see what the last input has left.
   FreshProcess::Current()->Restore();
 }
 
@@ -110,7 +112,7 @@ int RunFresh(RunPurpose purpose, std::string_view input) {
   }
   if (purpose == RunPurpose::kTrial) return result;
   FreshProcess::Current()->NoteLoadedFiles();
-  // A fuzz target need not call cmapsim_fuzz.
+  // A hand-written target may return without calling cmapsim_fuzz, and then there is no ending.
   if (input.empty() && purpose != RunPurpose::kLeaks && RunningInput::CountRuns() > runs_before)
     NoteEmptyInput(RunningInput::Latest()->Ending());
   return result;

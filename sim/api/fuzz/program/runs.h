@@ -13,7 +13,7 @@ using TestFunction = int (*)(const uint8_t* data, size_t size);
 
 // The program's LLVMFuzzerTestOneInput. If that is null, MainTarget runs in its place.
 void SetHandWritten(TestFunction target);
-// A process may change it until its first run.
+// The target that calls the program's main. A process may change it until its first run.
 [[nodiscard]] FuzzTarget& MainTarget();
 
 // Makes one run.

@@ -28,8 +28,9 @@ void BeginStreams() {
   BeginOutput();
 }
 
-// fclose(3) would call the functions of a cookie, or write to memory that is gone. A stream whose
-// descriptor is still open is the C library's own.
+// The streams are only unlinked, because fclose(3) would call the functions of fopencookie(3), or
+// write to memory that is gone. A stream whose descriptor is still open belongs to the C library,
+// and stays.
 void EndStreams() {
   EndOutput();
   for (FILE* next = _IO_list_all; next != nullptr;) {

@@ -70,7 +70,7 @@ Functions FunctionsFor(const std::array<std::string_view, 6>& names) {
 
 }  // namespace
 
-// The sanitizer defines these in the program itself.
+// The sanitizer defines these functions in the program itself, so there is no import to rebind.
 // NOLINTBEGIN(bugprone-reserved-identifier): see allocations.h
 extern "C" {
 int __wrap_getresuid(id_t* real, id_t* effective, id_t* saved) {
