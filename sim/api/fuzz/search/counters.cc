@@ -27,7 +27,8 @@ const char* RelativeTarget(const char* at) {
   return at + sizeof offset + offset;
 }
 
-// The function that has reached libcmap may have done so by a jump, as its last act.
+// Returns an address in the function that has called libcmap. If that was a tail call, the return
+// address belongs to its caller, so the target of the call instruction there is taken instead.
 const char* CallerOf(const LoadedFile& file, const char* return_address) {
   const char* const call = return_address - 5;
   const char* const callee = RelativeTarget(call + 1);
@@ -37,7 +38,8 @@ const char* CallerOf(const LoadedFile& file, const char* return_address) {
   return is_import ? call : callee;
 }
 
-// Empty without a table for unwinding, which cmapsim-cc gives each function.
+// Returns the code of the function that contains the address. It is empty if the function has no
+// unwind table; cmapsim-cc gives each function one.
 std::span<const char> FunctionAt(const char* address) {
   std::array<char*, 3> bases = {};
   if (const uint32_t* const entry = _Unwind_Find_FDE(address, &bases)) return {bases[2], entry[3]};
@@ -55,7 +57,8 @@ bool IsInTableOfLibFuzzer(const LoadedFile& file, std::span<const char> function
   });
 }
 
-// AFL++ has no table. The function loads the address of the counters, directly or through the GOT.
+// AFL++ has no such table, so this looks for an instruction that loads the address of its counters,
+// directly or through the GOT.
 bool UsesCountersOfAfl(const LoadedFile& file, std::span<const char> function) {
   const char* const variable = reinterpret_cast<char*>(TheEngine().afl_counters);
   for (size_t i = 0; i + sizeof(uint32_t) <= function.size(); ++i) {
@@ -69,7 +72,7 @@ bool UsesCountersOfAfl(const LoadedFile& file, std::span<const char> function) {
   return false;
 }
 
-// The program itself always has some.
+// The executable, whose path is empty, always counts as having coverage counters.
 bool HasCounters(const LoadedFile& file) {
   return *file.path() == '\0' ||
          file.ImportsOne(TheEngine().afl_counters != nullptr ? "__afl_area_ptr"
@@ -93,12 +96,14 @@ void NoteCaller(const void* return_address) {
   static auto& known = *new std::set<const void*>;
   Evidence& all = TheEvidence();
   if (!SharesEvidence() || !InClient()) return;
-  // AFL++ prints no note, and each of its processes would look at the same calls again.
+  // Stop looking once there is nothing left to learn. Under AFL++ a call without counters gets no
+  // note, and each forked process would examine the same calls again.
   if (all.has_counters && (all.has_blind_call || TheEngine().is_under_afl)) return;
   const HarnessScope harness;
   if (!known.insert(return_address).second) return;
   for (const LoadedFile& file : LoadedFile::All()) {
-    // A jump from another file cannot be followed.
+    // If the file does not import libcmap, another file has made a tail call, which cannot be
+    // traced.
     if (!file.Contains(return_address) || !file.ImportsOne("cmap_") || !HasCounters(file)) continue;
     const char* const caller = CallerOf(file, static_cast<const char*>(return_address));
     if (TheEngine().afl_counters != nullptr ? UsesCountersOfAfl(file, FunctionAt(caller))

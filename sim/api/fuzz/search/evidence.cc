@@ -35,7 +35,8 @@ int InheritedEvidence() {
   return is_it ? fd : -1;
 }
 
-// The program can reach no real descriptor with such a high number.
+// Creates the memfd, with a number from Descriptors::kFirst on. For the program those numbers are
+// virtual descriptors, so it cannot close this one.
 int OpenEvidence() {
   const int low = memfd_create("cmapsim-evidence", MFD_ALLOW_SEALING);
   if (ftruncate(low, sizeof(Evidence)) != 0 || fcntl(low, F_ADD_SEALS, kFixedSize) != 0) return -1;
@@ -63,7 +64,7 @@ void ShareEvidence() {
   g_evidence = inherited >= 0 ? static_cast<Evidence*>(memory) : new (memory) Evidence;
   OnRefusal([](std::string_view problem) {
     g_evidence->NoteRefusal(problem);
-    // After any other status, -fork would start the next process.
+    // This is libFuzzer's status for an interrupt. After any other, -fork starts the next process.
     constexpr int kInterrupted = 72;
     if (g_is_started_by_engine && TheEngine().ignores_crashes) _exit(kInterrupted);
   });

@@ -49,7 +49,7 @@ class Evidence {
   Pretended pretended;  // the most of each kind in one input
   std::atomic<uint64_t> findings = 0;
   std::atomic<uint64_t> timeouts = 0;        // among the findings
-  std::atomic<uint64_t> awaiting_child = 0;  // inputs that seemed to do so at the end of the plan
+  std::atomic<uint64_t> awaiting_child = 0;  // inputs that seemed to wait for a child at the end
   std::atomic<uint64_t> aborts_after_helper = 0;  // see HasReasonToGiveUp
   std::atomic<bool> has_connected = false;        // in a run that was not for learning
   std::atomic<bool> has_counters = false;         // code with coverage counters has called libcmap

@@ -19,10 +19,11 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-// A fault may make a program skip a fork, so the order of all forks would not name one.
+// Identifies a fork by its call site. Its position among all forks would not do, because a fault
+// may make the program skip an earlier fork.
 struct ForkPlace {
   const void* caller;
-  int earlier;  // calls from there
+  int earlier;  // how often that site has forked before
 
   auto operator<=>(const ForkPlace&) const = default;
 };
@@ -33,19 +34,19 @@ struct MetForks {
 
   size_t count = 0;
   std::array<ForkPlace, 16> places;       // the first ones at which both sides can continue
-  std::array<bool, 16> is_followed = {};  // by a call of libcmap
-  std::optional<size_t> without_changes;  // so many were met in the first run
+  std::array<bool, 16> is_followed = {};  // a call of libcmap has come after that fork
+  std::optional<size_t> without_changes;  // the value of `count` after the run without changes
   int as_child = 0;
 };
 
-// What a child does at once, because the program would wait for that.
+// What a child is taken to do right after the fork, for a program that waits for that.
 enum class ChildAction : uint8_t { kExec, kExit };
 
 struct Sides {
   std::map<ForkPlace, ForkSide> at;
   std::map<const void*, ChildAction> of_children;  // by the caller of fork
   size_t settled = 0;  // so many of the first forks are not varied any more
-  int as_child = 0;    // with the calls of daemon(3)
+  int as_child = 0;    // how many forks continue as the child, including those of daemon(3)
 };
 
 struct Tried {
@@ -65,10 +66,11 @@ Sides& g_sides = *new Sides;
 constinit bool g_has_dropped_calls = false;
 constinit MetForks* g_met = nullptr;
 constinit std::vector<ForkHandlers> g_fork_handlers;
-// Of the running input.
+// These three variables describe the running input.
 std::map<const void*, int>& g_earlier_forks = *new std::map<const void*, int>;
 constinit int g_forks_as_child = 0;
-constinit std::vector<std::pair<ForkPlace, uint64_t>> g_calls_before;  // of libcmap, for each fork
+// Each fork, with the number of calls of libcmap before it.
+constinit std::vector<std::pair<ForkPlace, uint64_t>> g_calls_before;
 
 uint64_t CountCalls() { return RunningInput::Latest()->tested().call_count; }
 
@@ -83,11 +85,13 @@ int WorthOfEnding(const RunEnding& ending) {
   return HasExitedWell(ending) ? 0 : ending.tested.was_stopped ? 1 : 2;
 }
 
-// Of two sides with equal calls, one that just exits has only started the other.
+// Prefers a side that connects, then one that keeps running to one that just exits, and then the
+// one with more calls of libcmap. A side that just exits has usually only started the other.
 bool IsBetter(const RunEnding& ending, const RunEnding& best) {
   const uint64_t calls = ending.tested.call_count;
   if (ending.tested.has_connected != best.tested.has_connected) return ending.tested.has_connected;
-  // A child that lists the keys and exits makes more calls than the main loop does.
+  // The number of calls must not decide here: a child that lists the keys and exits makes more
+  // calls than the main loop does.
   if (ending.tested.has_connected) {
     if (ending.tested.was_stopped && HasExitedWell(best)) return true;
     if (best.tested.was_stopped && HasExitedWell(ending)) return false;
@@ -110,7 +114,8 @@ void Search(const std::function<RunEnding()>& run, std::initializer_list<ForkSid
             std::optional<Tried>& best) {
   constexpr int kMostRuns = 64;
   std::deque<Sides> untried(1);
-  std::map<ForkPlace, bool> calls_as_child;  // the first side that was seen to call libcmap
+  // For each fork, whether the first side that was seen to call libcmap was the child.
+  std::map<ForkPlace, bool> calls_as_child;
   for (int runs = 0; runs < kMostRuns && !untried.empty(); ++runs, untried.pop_front()) {
     const Tried tried = Try(run, untried.front());
     if (!best || IsBetter(tried.ending, best->ending)) best = tried;
@@ -121,7 +126,8 @@ void Search(const std::function<RunEnding()>& run, std::initializer_list<ForkSid
       if (calls_as_child.try_emplace(tried.met.places[i], is_child).first->second != is_child)
         g_has_dropped_calls = true;
     }
-    // The child of a fork that only a change causes is a helper, such as a hook.
+    // Vary only the forks of the run without changes. A fork that happens only after a change of a
+    // key starts a helper, such as a hook, so the parent continues there.
     for (size_t i = tried.sides.settled; i < tried.met.CountWithoutChanges(); ++i) {
       for (const ForkSide side : others) {
         Sides& next = untried.emplace_back(Sides{tried.sides.at, {}, i + 1});
@@ -131,7 +137,8 @@ void Search(const std::function<RunEnding()>& run, std::initializer_list<ForkSid
   }
 }
 
-// A program that calls libcmap no more after a fork may wait for the child.
+// A program that does not call libcmap after a fork may be waiting for the child. So this tries
+// whether it gets further if the child calls exec, or exits, at once.
 void SearchActions(const std::function<RunEnding()>& run, Tried& best) {
   constexpr int kMostRuns = 32;
   std::deque<std::pair<Sides, bool>> untried;  // with whether only a change causes the fork
@@ -153,7 +160,8 @@ void SearchActions(const std::function<RunEnding()>& run, Tried& best) {
     const auto& [sides, follows_change] = untried.front();
     const Tried tried = Try(run, sides);
     const TestedByInput& now = tried.ending.tested;
-    // A program that only starts its helper again repeats the calls that it has made.
+    // More calls alone are no progress, because a program that only restarts its helper repeats the
+    // calls that it has made. So a new call is required, unless a change has caused the fork.
     const bool is_further = follows_change || (now.calls & ~best.ending.tested.calls).any();
     if (is_further && now.call_count > best.ending.tested.call_count) best = tried;
     vary(tried);
@@ -177,7 +185,8 @@ ForkSide SideAt(const void* caller) {
   return DoesChild(ChildAction::kExit, caller) ? ForkSide::kParentAlone : ForkSide::kParent;
 }
 
-// The C library would keep the handlers of each input.
+// The handlers that an input registers are kept only here, because the C library would keep them
+// for all later inputs.
 int RegisterHandlers(void (*prepare)(), void (*parent)(), void (*child)(), void* file) {
   g_fork_handlers.push_back({prepare, parent, child, InClient()});
   return InClient() ? 0 : __register_atfork(prepare, parent, child, file);

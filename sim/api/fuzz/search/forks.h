@@ -1,5 +1,6 @@
-// Which side of each fork(2) continues. Runs before the first input try the sides, and keep those
-// that make the most calls of libcmap. No input has a say, so each keeps its meaning.
+// Chooses which side of each fork(2) continues. Runs before the first input try the sides, and keep
+// those that make the most calls of libcmap. Inputs have no influence on that choice, so a stored
+// input keeps its meaning.
 //
 //   ChooseSides([] { ...; return ending; });      // runs the program in a child process
 //   BeginForks(host);                             // for each input

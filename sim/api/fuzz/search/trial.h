@@ -16,7 +16,7 @@ inline namespace fuzz {
 struct Trial {
   RunEnding ending;
   std::string refusal;  // empty: there was none
-  std::string said;     // by cmapsim on standard error, such as the refused call's stack
+  std::string said;     // what cmapsim has printed, such as the stack of a refused call
   std::vector<std::string> modules;  // the absolute paths of what it has loaded with dlopen
 };
 

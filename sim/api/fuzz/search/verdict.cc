@@ -16,10 +16,11 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-// A shorter run of libFuzzer only shows that a fuzz target of another compiler starts.
+// A run of libFuzzer with fewer inputs is not judged as a search. Unless cmapsim-cc has built the
+// fuzz target, such a run only has to show that the target starts.
 constexpr uint64_t kInputsOfSearch = 100;
 
-// How much can be expected by now.
+// When the evidence is checked. A later moment requires more of it.
 enum class Moment : uint8_t { kAfterInput, kEnd, kEndOfLongSearch };
 
 constinit bool g_has_empty_connected = false;
@@ -52,7 +53,8 @@ std::string Lacking(Moment moment) {
            ". Expected a program that does not depend on state that lasts from one input to the "
            "next, such as its limits, its locale or a module that it loads late";
   }
-  // The runs of a main before the first input have shown what the others will do.
+  // A program with a main is judged from its first input on, because its learning runs have already
+  // shown what the inputs will do.
   const bool is_due = moment == Moment::kEndOfLongSearch ||
                       (SharesEvidence() && (moment == Moment::kEnd || summary.is_main()));
   if (!is_due) return {};
@@ -76,7 +78,7 @@ std::string Lacking(Moment moment) {
          "`run` waits until `settled` wakes it, or a target without `settled`";
 }
 
-// Also says where the pretended processes may have kept the search from the program's code.
+// Prints the summary, and warns where a child that runs no code may have left code untested.
 void PrintSummary() {
   const SearchSummary& summary = SearchSummary::Get();
   const Evidence& all = TheEvidence();
@@ -109,7 +111,8 @@ void RequireEvidence(Moment moment) {
 Moment MomentOfExit() {
   const Engine& engine = TheEngine();
   const uint64_t inputs = SearchSummary::Get().counts().inputs;
-  // The target may have kept most inputs from cmapsim_fuzz, or all.
+  // The target may have passed few inputs to cmapsim_fuzz, or none, so the engine's limits count
+  // too.
   const bool is_long = inputs >= kInputsOfSearch || engine.runs >= int64_t{kInputsOfSearch} ||
                        (engine.runs < 0 && engine.has_end && inputs == 0);
   return engine.searches && is_long ? Moment::kEndOfLongSearch : Moment::kEnd;
@@ -121,7 +124,7 @@ void JudgeAfterInput(const TestedByInput& input) {
   const Engine& engine = TheEngine();
   SearchSummary::Get().Add(input);
   if (!engine.searches && !engine.is_under_afl) return;
-  // A search without an end would test nothing for ever.
+  // A search without a limit is judged at intervals, or it could test nothing for ever.
   const bool is_due =
       !engine.has_end && SearchSummary::Get().counts().inputs % kInputsOfSearch == 0;
   RequireEvidence(!is_due           ? Moment::kAfterInput
@@ -147,20 +150,22 @@ void JudgeAtExit(int status) {
     if (!TheStoredInputs().problem().empty()) Refuse(TheStoredInputs().problem());
     if (all.counts.inputs == 0 && all.refusal().empty()) return;
   }
-  // libFuzzer would take the status 2 for a crash, and start the same work again.
+  // A process that libFuzzer has started for other work than a search leaves its refusal to the
+  // parent. libFuzzer would take the status 2 for a crash, and start the same work again.
   if (IsStartedByEngine() && !engine.searches) {
     const bool has_run = SearchSummary::Get().counts().inputs > 0;
     if (const std::string lacking = Lacking(Moment::kEnd); has_run && !lacking.empty())
       all.NoteRefusal(lacking);
     return;
   }
-  // libFuzzer skips the files of the corpus that crash, and goes on.
+  // With -fork, libFuzzer skips the files of the corpus that crash, and may still exit with 0.
   if (status == 0 && engine.forks_to_first_crash && all.findings > all.timeouts) {
     constexpr int kFinding = 77;
     Say("a process of -fork has saved a finding, which libFuzzer has not reported; run its file");
     _exit(kFinding);
   }
-  // libFuzzer passes over what it cannot read. But it may have made a directory that was missing.
+  // libFuzzer silently skips a path that it cannot read, so refuse that here. The paths are read
+  // again first, because libFuzzer may have created a directory that was missing.
   if (SharesEvidence() && engine.is_libfuzzer && !IsStartedByEngine() &&
       !TheStoredInputs().problem().empty()) {
     if (const StoredInputs now(engine.paths); !now.problem().empty()) Refuse(now.problem());

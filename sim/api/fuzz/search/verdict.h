@@ -1,5 +1,5 @@
-// Decides whether a fuzzer without a finding may exit with the status 0. One function says which
-// evidence is lacking, and those here only choose when to ask it. They then exit with the status 2.
+// Decides whether a fuzzer without a finding may exit with the status 0. These functions check the
+// same evidence at different moments, and exit with the status 2 if some of it is lacking.
 #pragma once
 
 #include "sim/api/fuzz/search/run_ending.h"
