@@ -38,7 +38,7 @@ cc_interposing_library(
         exclude = INPUTS + ["**/*_test.cc"],
     ),
     archives = ["libyaml-cpp.a"],
-    # The sanitizer follows these to tell where a block was allocated.
+    # The sanitizer follows the frame pointers to tell where a block was allocated.
     copts = ["-fno-omit-frame-pointer"],
     deps = [
         ":inputs",

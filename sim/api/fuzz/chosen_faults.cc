@@ -16,7 +16,7 @@ constexpr std::array<std::string_view, 4> kKindNames = {"delays", "signals", "er
 constexpr std::array<unsigned, kKindNames.size()> kKindBits = {CMAPSIM_DELAYS, CMAPSIM_SIGNALS,
                                                                CMAPSIM_ERRORS, CMAPSIM_ALLOCATIONS};
 
-// As the variable has them.
+// Formats the kinds as a value of CMAPSIM_FUZZ_FAULTS, such as "delays,errors".
 std::string KindsText(unsigned kinds) {
   std::string text;
   for (size_t i = 0; i < kKindBits.size(); ++i) {

@@ -10,7 +10,7 @@ namespace {
 
 constexpr size_t kSmallBytes = size_t{16} << 20;
 constexpr size_t kBlockHeader = 16;
-// libqb allocates so much for each connection, and hardly ever touches it.
+// libqb allocates a block of this size for each connection, and hardly ever touches it.
 constexpr size_t kLargeBlock = size_t{1} << 20;
 constexpr size_t kLargeBlocks = 256;
 constexpr size_t kHeapBytes = kSmallBytes + kLargeBlocks * kLargeBlock;

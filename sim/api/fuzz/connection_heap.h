@@ -36,7 +36,7 @@ class ConnectionHeap {
   // Nothing if the block is of another heap.
   [[nodiscard]] std::optional<size_t> SizeOf(const void* block) const;
   void Clear();
-  // They hold the client's contexts.
+  // The search for leaks scans these blocks, because they hold the client's context pointers.
   [[nodiscard]] Memory small_blocks() const { return {small_, small_size_}; }
 
  private:

@@ -19,7 +19,8 @@ namespace {
 constinit std::array<struct sigaction, NSIG> g_earlier = {};
 constinit std::pair<uint64_t, uint64_t> g_progress = {};  // at the last tick of OnProcessorTime
 
-// Whether libFuzzer is about to end the process. It has begun to count a moment earlier.
+// Whether libFuzzer is about to end the process for a timeout. libFuzzer starts to time an input a
+// moment before cmapsim does, so the comparison has a margin.
 bool HasTimedOut() {
   const std::chrono::seconds timeout(TheEngine().timeout_s);
   return RunningInput::Current() != nullptr && timeout.count() > 0 &&
@@ -44,7 +45,8 @@ void PassOn(int signal, siginfo_t* info, void* context) {
   if ((signal == SIGINT || signal == SIGTERM) && TheEngine().searches) SearchSummary::Get().Print();
   const struct sigaction& earlier = g_earlier[static_cast<size_t>(signal)];
   if (IsHandler(earlier)) return earlier.sa_sigaction(signal, info, context);
-  if (signal == SIGTRAP) std::abort();  // libFuzzer would write no file
+  // Nobody has a handler for this SIGTRAP, so only an abort makes libFuzzer save the input.
+  if (signal == SIGTRAP) std::abort();
   sigaction(signal, &earlier, nullptr);
   raise(signal);
 }

@@ -18,7 +18,7 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-// It is made at its first use, which may come before the constructors of this file.
+// The object is made at its first use, which may come before the constructors of this file.
 Engine& OwnEngine() {
   static auto* const engine = new Engine;
   return *engine;
@@ -36,7 +36,7 @@ void AddSeeds(std::string_view given, std::vector<std::string>& paths) {
   for (std::string_view rest = list; !rest.empty();) paths.emplace_back(TakeTo(rest, ","));
 }
 
-// With such an option, AddressSanitizer starts a thread that watches the memory.
+// With one of these options, AddressSanitizer starts a thread that watches the memory.
 bool HasSanitizerThread() {
   const char* const given = std::getenv("ASAN_OPTIONS");
   const std::string_view options = given == nullptr ? "" : given;

@@ -15,22 +15,22 @@ inline namespace fuzz {
 
 struct Engine {
   bool is_libfuzzer = false;
-  char** afl_counters = nullptr;  // AFL++'s pointer to them; null with any other engine
+  char** afl_counters = nullptr;  // null unless the engine is AFL++; points to its counters
   bool is_under_afl = false;  // a tool of AFL++ has started the process, and gives it the inputs
   bool only_helps = false;    // libFuzzer prints its options
   std::vector<std::string> paths;  // of stored inputs, and of directories of them
-  bool has_files = false;          // that it is to run or to minimise
+  bool has_files = false;          // `paths` has a file to run or to minimise
   // libFuzzer generates inputs. It does not if it runs files, merges, minimises or starts jobs.
   bool searches = false;
-  bool starts_searches = false;       // in other processes
+  bool starts_searches = false;       // libFuzzer starts other processes that search
   bool forks_to_first_crash = false;  // -fork without -ignore_crashes
   bool ignores_crashes = false;       // the processes of -fork have that option too
   size_t most_bytes = 0;              // of one input, if the user has said so
-  bool has_end = false;               // without a finding too
-  int64_t runs = -1;                  // that it is to make; below 0: there is no limit
+  bool has_end = false;               // the search has a limit of runs or of time
+  int64_t runs = -1;                  // the value of -runs; below 0: there is no limit
   size_t most_mib = 0;                // of one allocation; 0: there is no limit
   size_t timeout_s = 0;               // of one input; 0: there is none
-  size_t threads = 0;                 // of its own, and of the sanitizer
+  size_t threads = 0;                 // how many threads the engine and the sanitizer start
 };
 
 // A program that was linked with release 0.13 does not show whether it has libFuzzer.

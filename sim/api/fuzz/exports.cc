@@ -29,8 +29,9 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-// A sanitizer would check each of these calls, and give the fuzzer the operands of the harness's
-// comparisons among those of the client.
+// Returns the C library's own string functions, for cmapsim's use. A sanitizer's versions would
+// check each call, and would report cmapsim's comparisons to the fuzzer as if they were the
+// client's.
 Functions PlainStringFunctions() {
   Functions functions;
   for (const char* const name : {"bcmp", "memchr", "memcmp", "memcpy", "memmove", "memset",
@@ -91,7 +92,9 @@ void WatchExit() {
   WrapLibraryCalls(files);
 }
 
-// A target may keep some of the fuzzer's bytes for itself. The places of actions are unknown then.
+// A target may keep some of the fuzzer's bytes for itself, and pass only the rest to cmapsim_fuzz.
+// The size then differs from that of the last mutation. The mutator cannot know where the actions
+// lie in such an input, so it falls back to mutating bytes.
 constinit std::optional<size_t> g_mutated_size;
 constinit bool g_gets_whole_inputs = true;
 

@@ -10,7 +10,8 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-// The last lines of the API level. Of the host level only the very last lines are of interest.
+// Returns the last lines of the trace. Lines of the host level are kept only among the very last
+// ones, so that they do not crowd out the calls of the API.
 std::string EndOfTrace(std::string_view trace) {
   constexpr int kLines = 20;
   constexpr int kLinesOfAnyLevel = 6;

@@ -22,12 +22,13 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-// Address space. The host has the trace emptied long before it is full.
+// This size only reserves address space. The host has the trace emptied long before it is full.
 constexpr size_t kTraceSize = 2 * kLongTraceSize;
 
-// Such a thread would run in real time, and miss what the client tells it through simulated calls.
+// Refuses a program that has started a thread before `run`. That thread would run in real time, and
+// would miss what the client tells it through simulated calls.
 void RefuseEarlierThreads(size_t own) {
-  // A main thread may wait for the one that fuzzes.
+  // If the inputs do not run on the main thread, the main thread exists too and is allowed.
   const size_t expected = own + TheEngine().threads + (gettid() == getpid() ? 1 : 2);
   // Linux lists a thread for a moment after it was joined.
   for (int tries = 0; tries < 100; ++tries, usleep(10'000)) {
@@ -74,7 +75,8 @@ FuzzHooks Fuzzer::Hooks() const {
 }
 
 Fuzzer& Fuzzer::Get(std::unique_ptr<Client> (*make_client)()) {
-  // AFL++ forks. A child has none of our threads and timers, and would share the rings.
+  // AFL++ forks this process. The child needs a new Fuzzer, because it has none of the old one's
+  // threads and timers, and would share libqb's rings with its parent.
   [[maybe_unused]] static const int once = pthread_atfork(nullptr, nullptr, [] {
     current_ = nullptr;
     RunningInput::ForgetLatest();
@@ -119,7 +121,8 @@ void Fuzzer::Run(std::span<const uint8_t> bytes) {
     RefuseEarlierThreads(client_->CountThreads());
   answers_.clear();
   WatchOrSaySo();
-  std::fflush(nullptr);  // the rest is the client's
+  // After this flush, whatever the streams hold has been written by the client.
+  std::fflush(nullptr);
   input_.Begin(bytes);
   BeginLibraryCalls(std::ssize(input_.plan().steps) + 1);
   client_->BeginInput(input_);

@@ -43,7 +43,7 @@ std::deque<Tracked> g_tracked;
 std::map<cmap_handle_t, OpenHandles> g_open_handles;
 std::vector<const void*> g_given_pointers;
 void* g_glib = nullptr;
-std::vector<int> g_wakeups;  // of GLib
+std::vector<int> g_wakeups;  // the eventfds that GLib has opened in this input
 
 template <typename Fields>
 void WriteLine(char mark, int64_t call, Fields fields) {
@@ -79,7 +79,8 @@ void NoteCall(std::string_view function, const char* name, cs_error_t result) {
     LearnKey(name, ValueType::kUnset);
 }
 
-// A client that has tried to give a handle back has done what it can.
+// Counts the open iterators and trackers. One counts as released even if the call that releases it
+// fails, because the client can do no more than try.
 void CountHandles(std::string_view function, cmap_handle_t handle, cs_error_t result) {
   const auto give_back = [](size_t& count) { count -= count > 0 ? 1 : 0; };
   if (!g_host->runs_process()) return;
@@ -101,7 +102,8 @@ cs_error_t TraceCall(std::string_view name, [[maybe_unused]] Handle handle, cons
   if (name != "finalize" && name != "track_delete") ++RunningInput::Current()->tested().call_count;
   RunningInput::Current()->NoteUseOfLibrary();
   WriteLine('>', call, [&](TraceWriter& line) { inputs(line.Word(name)); });
-  // After a failed set-up libqb closes its socket twice, and another thread may have that number.
+  // No other thread may run during cmap_initialize. After a failed set-up libqb closes its socket
+  // twice, and another thread could have got that descriptor's number in between.
   bool& keeps_turn = g_host->tasks().current().keeps_turn;
   const bool before = std::exchange(keeps_turn, keeps_turn || name.starts_with("initialize"));
   const cs_error_t result = real();
@@ -195,9 +197,9 @@ cs_error_t GetValue(cmap_handle_t handle, const char* key, void* value, size_t* 
 
 }  // namespace
 
-// libcmap's own function gives a text without an end if the key gets another type between its two
-// requests. This one is the same otherwise, and also leaves a pointer to freed memory after an
-// error: a client can avoid that, and sweeps blame one that does not.
+// Replaces cmap_get_string, which returns a string without a NUL if the key gets another type
+// between its two requests. Like the original, this one leaves a pointer to freed memory in `out`
+// after an error: a client can avoid using it, and sweeps blame one that does not.
 //
 // It is exported, so that the stack of a sanitizer names it after the installation has stripped
 // this library.
@@ -228,7 +230,7 @@ auto WithoutFaults(Call call) {
   return result;
 }
 
-// It does not check its calls, and crashes then or later if one of them fails.
+// qb_loop_create does not check its calls, and libqb crashes then or later if one of them fails.
 void* CreateLoop() { return WithoutFaults(g_qb_loop_create); }
 
 // GLib aborts if it gets no descriptor with which to wake a loop.
@@ -237,8 +239,8 @@ int OpenWakeup(unsigned count, int flags) {
   return g_wakeups.emplace_back(WithoutFaults([=] { return eventfd(count, flags); }));
 }
 
-// libqb's tables of handles are not safe if threads switch at these locks. Without such switches,
-// they need no lock.
+// libqb's tables of handles are not safe if threads switch at its spin locks, so these locks do
+// nothing. Only one thread runs at a time, and without a switch here the tables need no lock.
 int SkipSpinLock(pthread_spinlock_t* /*lock*/) { return 0; }
 
 // If it cannot make its socket, libqb shuts down and closes descriptor 0 in its place.

@@ -85,7 +85,7 @@ void* LibraryMemory::Reallocate(void* block, size_t size) {
   return fresh;
 }
 
-// The sanitizer gets a block that is unknown here, and so it reports a second free.
+// A block that is unknown here is passed on too, so that the sanitizer reports a double free.
 void LibraryMemory::Free(void* block) {
   if (ConnectionHeap::Get().SizeOf(block) || lasting_.contains(block)) return;
   blocks_.erase(block);

@@ -24,7 +24,7 @@ class LibraryMemory {
   [[nodiscard]] static LibraryMemory& Get();
 
   void Adopt(const std::vector<LoadedFile>& files);
-  // Call this in place of the next two if a FreshProcess restores these libraries with the rest.
+  // Call this in place of BeginInput and EndInput if a FreshProcess restores these libraries.
   void LeaveToProcess() { phase_ = Phase::kBetweenInputs; }
   // The first call saves what EndInput goes back to.
   void BeginInput();

@@ -118,7 +118,7 @@ void LoadedFile::Overwrite(void** slot, void* function) const {
 bool LoadedFile::DefinesVersions() const {
   const auto* entry = reinterpret_cast<const ElfW(Dyn)*>(Last(PT_DYNAMIC).data());
   while (entry->d_tag != DT_NULL && entry->d_tag != DT_VERDEFNUM) ++entry;
-  return entry->d_un.d_val > 1;  // the first is the file's name
+  return entry->d_un.d_val > 1;  // the first version definition is only the file's name
 }
 
 std::array<uintptr_t, DT_NUM> LoadedFile::Tags() const {

@@ -37,12 +37,12 @@ class LoadedFile {
   [[nodiscard]] static std::vector<LoadedFile> All();
 
   [[nodiscard]] const char* path() const { return info_.dlpi_name; }
-  // Also if it was loaded by a relative path, and the process has left that directory.
+  // This works also if the file was loaded by a relative path, and the directory has changed since.
   [[nodiscard]] std::string AbsolutePath() const;
   // Whether the name of the file, without its directory, begins like this.
   [[nodiscard]] bool IsNamed(std::string_view begin) const;
   [[nodiscard]] bool Contains(const void* address) const;
-  // Whether it gives its exports versions. They then replace no function of another file.
+  // Whether the file exports versioned symbols. Those replace no function of another file.
   [[nodiscard]] bool DefinesVersions() const;
   // Its variables, without the table in which the dynamic linker notes the functions that it has
   // found.

@@ -19,7 +19,7 @@ constinit bool g_has_streams = false;
 // stdin, stdout and stderr before the input. A program may assign its log to one of them.
 constinit std::array<FILE*, 3> g_streams = {};
 
-// A refusal may come before the constructors of this file.
+// The text is made at its first use, because a refusal may come before this file's constructors.
 std::string& Output() {
   static auto& text = *new std::string;
   return text;
@@ -42,14 +42,15 @@ void BeginOutput() {
   g_has_streams = true;
 }
 
-// Spares the system call of a flush.
+// Takes the pending output straight from the streams' buffers, which saves the system calls of a
+// flush.
 void EndOutput() {
   if (g_has_streams) std::tie(stdin, stdout, stderr) = std::tuple_cat(g_streams);
   for (FILE* const stream : {stdout, stderr}) {
     KeepOutput({stream->_IO_write_base, __fpending(stream)});
     __fpurge(stream);
   }
-  // The program may have given it a buffer.
+  // The program may have given stderr a buffer, so make it unbuffered again.
   if (__fbufsize(stderr) > 1 || __flbf(stderr) != 0) setvbuf(stderr, nullptr, _IONBF, 0);
   g_has_streams = false;
 }

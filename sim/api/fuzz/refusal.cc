@@ -24,9 +24,9 @@ namespace {
 void (*g_on_refusal)(std::string_view) = nullptr;
 constinit bool g_needs_corosync = false;
 
-// AFL++ discards a target's output, and takes any exit for the end of an ordinary input. So the
-// message goes to its own standard error, and its fork server ends, which is a copy of this
-// program. Before there is such a server, AFL++ itself is the parent.
+// AFL++ discards a target's output, and takes any exit for the end of an ordinary input. So this
+// function writes the message to AFL++'s own standard error, and kills the fork server. That server
+// is a copy of this program and the parent of this process; until it starts, AFL++ is the parent.
 void StopAfl(const std::string& line) {
   if (std::getenv("__AFL_SHM_ID") == nullptr) return;
   const std::string parent = ProcOf(getppid());
@@ -45,7 +45,9 @@ void Say(const std::string& text) { std::fputs(("cmapsim: " + text + "\n").c_str
 void Refuse(const std::string& problem) {
   SetClient(Caller::kHarness);
   ShowOutput();
-  std::fflush(stdout);  // another stream may hold what the client may not write
+  // Only stdout is flushed: another stream may hold data for a file that the client must not
+  // change.
+  std::fflush(stdout);
   if (g_on_refusal != nullptr) g_on_refusal(problem);
   Say(problem);
   StopAfl("cmapsim: " + problem + "\n");

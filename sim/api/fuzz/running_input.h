@@ -61,11 +61,12 @@ class RunningInput {
   [[nodiscard]] const cmap::KeyTable& first_keys() const { return *first_keys_; }
   [[nodiscard]] const InputExtras& extras() const { return extras_; }
   [[nodiscard]] TestedByInput& tested() { return tested_; }
-  // Of a whole process. While the input runs, that is a finding.
+  // How the program's process has ended. While the input still runs, the result is a finding,
+  // because only the report of a finding asks at that time.
   [[nodiscard]] RunEnding Ending() const;
   // The steps that cmapsim has added to those of the input.
   [[nodiscard]] std::vector<Step>& later_steps() { return later_steps_; }
-  // It changes whenever the client makes a call.
+  // The result changes whenever the client makes a call.
   [[nodiscard]] std::pair<uint64_t, uint64_t> progress() const { return {number_, shared_.calls}; }
   // When the input began, by the real clock.
   [[nodiscard]] std::chrono::steady_clock::time_point begin() const { return begin_; }
@@ -74,7 +75,8 @@ class RunningInput {
   void NoteRead(std::string_view key) const;
   // The client calls libcmap, or gets a callback.
   void NoteUseOfLibrary() { tested_.earlier_helpers = CountIdleHelpers(); }
-  // Whether the client has since then started a command or a child, which runs no code here.
+  // Whether the client has started a command or a child since the last NoteUseOfLibrary. Such a
+  // helper runs no code in a fuzzer.
   [[nodiscard]] bool HasStartedHelper() const {
     return CountIdleHelpers() > tested_.earlier_helpers;
   }

@@ -57,7 +57,8 @@ void SearchSummary::NoteTrackedPrefix(std::string_view prefix) {
   while (key != unseen_.end() && key->starts_with(prefix)) key = unseen_.erase(key);
 }
 
-// A client may make any number of names of the values that it reads. The first are the usual ones.
+// A client may build any number of key names from the values that it reads. Only the first names
+// are kept, because the client reads its usual keys first.
 void SearchSummary::NoteUnlisted(std::string_view key) {
   if (unlisted_.size() <= kMostNamedKeys && !unlisted_.contains(key)) unlisted_.emplace(key);
 }

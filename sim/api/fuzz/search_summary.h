@@ -31,11 +31,11 @@ class SearchSummary {
 
   void SetEmptyInput(const RunEnding& ending);
 
-  // Those of this process, or of all if it has only started others.
+  // The counts of this process, or those of all processes if this one has only started others.
   [[nodiscard]] const InputCounts& counts() const {
     return own_.inputs > 0 ? own_ : TheEvidence().counts;
   }
-  // How it has ended at its first run.
+  // How the first run of the empty input has ended.
   [[nodiscard]] const RunEnding& empty_input() const { return empty_input_; }
   [[nodiscard]] bool is_main() const { return is_main_; }
   [[nodiscard]] bool has_learning_connected() const { return connects_; }

@@ -15,7 +15,8 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-// Fewer are copied more quickly than Linux is asked.
+// A shorter run of zeros is saved like other data, because copying it back is quicker than asking
+// Linux which of its pages were touched.
 constexpr ptrdiff_t kLeastZeros = 16 * kPageBytes;
 constexpr std::array<char, kPageBytes> kZeroPage = {};
 

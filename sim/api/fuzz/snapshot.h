@@ -44,7 +44,7 @@ template <typename T>
 [[nodiscard]] char* Reserve(size_t size, int sharing);
 // Cuts `hole` out of the parts.
 void Exclude(Memory hole, std::vector<Memory>& parts);
-// Calls `take` for the share of each page that has been read or written.
+// Calls `take` for each page that has been read or written, with the part of it inside `memory`.
 void ForEachTouched(Memory memory, const std::function<void(Memory)>& take);
 // Fills an anonymous mapping with zeros again.
 void ClearTouched(Memory memory);

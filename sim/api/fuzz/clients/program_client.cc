@@ -86,7 +86,8 @@ bool HasUnreadEvent(VirtualHost& host) {
   return has;
 }
 
-// A main loop calls libcmap now and then, or it polls and takes the events that have come.
+// Guesses whether the program waits for its child, and not in its main loop. A main loop calls
+// libcmap now and then, or it polls and leaves no event of the service unread.
 bool SeemsToAwaitChild(VirtualHost& host) {
   const std::string_view wait = WaitAfterFork(host);
   if (wait == "read" || wait == "recv" || MayAwaitPostOfChild(host)) return true;
@@ -94,7 +95,8 @@ bool SeemsToAwaitChild(VirtualHost& host) {
   return (wait != "poll" && wait != "epoll_wait") || HasUnreadEvent(host);
 }
 
-// `ended_children` have been ended so far, because the program has waited for their output.
+// Ends the program when the plan is over. If it waits for a child's output, that child exits first
+// and the program gets another second. `ended_children` counts how often that has happened.
 void Terminate(RunningInput& input, int ended_children = 0) {
   constexpr int kMostChildren = 16;
   VirtualHost& host = input.host();
@@ -108,7 +110,7 @@ void Terminate(RunningInput& input, int ended_children = 0) {
   }
   LearnSignals();  // a daemon may give up its handlers when it ends
   input.tested().was_stopped = true;
-  // The signal would end the process, and hide a deadlock.
+  // Without a handler, SIGTERM would end the process and hide a deadlock, so look for one first.
   const bool is_fatal = host.signals().action(SIGTERM).sa_handler == SIG_DFL;
   is_fatal ? TryHandlers(input, &AskToEnd) : AskToEnd(input);
 }

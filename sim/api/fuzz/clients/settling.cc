@@ -28,7 +28,7 @@ void Settling::EndPlan(RunningInput& input) {
   if (input.target().settled == nullptr) return KillService(input);
   ClientThread& task = input.host().StartThreadOn(*thread_, [this, &input] { Settle(input); });
   task.keeps_turn = true;
-  task.blocked_signals = ~uint64_t{0};  // they are for the client's threads
+  task.blocked_signals = ~uint64_t{0};  // signals must go to the client's threads
 }
 
 void Settling::KillService(RunningInput& input) const {
@@ -55,7 +55,8 @@ void Settling::Settle(RunningInput& input) const {
   input.target().settled();
   SetClient(Caller::kHarness);
   ClientThread& me = host.tasks().current();
-  // raise(3) stops many a client, and its signal would end with this task.
+  // Many a `settled` stops the client with raise(3). That signal is pending only for this task and
+  // would be lost at its end, so it is sent to the whole process.
   for (int signal = 1; signal <= kSignalMax; ++signal) {
     if ((me.pending_signals & SignalBit(signal)) != 0) host.delivery().Raise(signal);
   }

@@ -27,7 +27,8 @@ class TargetClient final : public Client {
     input.host().LeaveClient();
     CheckConnection(input);
     CheckWhatIsLeft(input);
-    // Otherwise a write to a stream from before `run` would pass until its buffer is full.
+    // Flush as the client, so that a write to a stream that was opened before `run` is refused in
+    // this input, and not only when the stream's buffer is full.
     SetClient(Caller::kClient);
     std::fflush(nullptr);
     SetClient(Caller::kHarness);
@@ -53,7 +54,7 @@ class TargetClient final : public Client {
 
   Settling settling_{{}};
   DescriptorReader earlier_trace_;
-  bool has_connected_ = false;  // in any input, or the user knows that it has not
+  bool has_connected_ = false;  // some input has connected, or the note has been printed
 };
 
 void TargetClient::CheckConnection(RunningInput& input) {

@@ -25,7 +25,8 @@ const void* FileWith(const void* address) {
   return dladdr(address, &info) != 0 ? info.dli_fbase : nullptr;
 }
 
-// The handlers of the engine, the profiler and cmapsim must run. The program's own go to exits.cc.
+// Only the exit handlers of other files than the executable and cmapsim are guarded, because those
+// of the engine, the profiler and cmapsim must run. program/exits.cc takes the program's own.
 bool IsGuarded(const void* owner) {
   if (!g_guards_destructors) return false;
   const void* const file = FileWith(owner);
@@ -47,7 +48,8 @@ void GuardDestructors() {
   SkipLocalsOfMainThread();
 }
 
-// A module calls these from its constructors, before its imports can be rebound.
+// These functions are defined here and not rebound, because a module calls them from its
+// constructors, before its imports can be rebound.
 extern "C" {
 
 // NOLINTNEXTLINE(bugprone-reserved-identifier): the C library's name

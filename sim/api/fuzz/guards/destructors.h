@@ -6,7 +6,8 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-// Call this before any constructor. They then run only as client code, as in dlclose(3).
+// Call this before any constructor. Those destructors then run only when client code causes it, as
+// in dlclose(3).
 void GuardDestructors();
 
 }  // namespace fuzz

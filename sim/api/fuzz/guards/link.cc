@@ -22,7 +22,8 @@ void RequireExports(bool is_fuzzer) {
   };
   const char* const hooks = "__sanitizer_install_malloc_and_free_hooks";
   require(hooks, dlsym(RTLD_DEFAULT, hooks));
-  // dlsym would also find a function with another version, which no library calls.
+  // Take the address of malloc as this library is bound to it. dlsym would also find a malloc with
+  // another symbol version, which no library calls.
   if (is_fuzzer) require("the sanitizer's malloc", Address(&std::malloc));
 }
 

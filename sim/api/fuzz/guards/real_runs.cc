@@ -73,7 +73,8 @@ void GuardRealService(bool is_fuzzer) {
   g_guards_fuzzer = is_fuzzer;
   g_linked_files = LoadedFile::All().size();
   if (cmapsim_is_in_world()) return;
-  // This library defines connect for all files, also for those that are loaded later.
+  // The connect(2) of every file, also of one that is loaded later, is this library's and ends in
+  // the table of real calls. So the guard goes into that table.
   auto* const calls = new RealLibcCalls(Real());
   g_connect = std::exchange(calls->connect, &ConnectUnlessToCmap);
   g_real_calls<RealLibcCalls> = calls;

@@ -1,6 +1,6 @@
-// Keeps a program of cmapsim-cc from running for real by mistake. One that is no fuzzer must run,
-// because `configure` builds many. But it must not pass for a search, and must not reach the CMAP
-// service of the machine.
+// Keeps a program of cmapsim-cc from running for real by mistake. A program that is no fuzzer must
+// still run, because `configure` builds many of them. But its run must not be taken for a search,
+// and it must not reach the CMAP service of the machine.
 #pragma once
 
 #include <span>
@@ -10,7 +10,8 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-// Such a file makes the program a fuzzer, if cmapsim-cc has built it.
+// Whether the file imports a function that connects to CMAP. If cmapsim-cc has built such a file,
+// the program is a fuzzer.
 [[nodiscard]] bool ConnectsToCmap(const LoadedFile& file);
 // From now on a real connection to CMAP ends the program, unless it runs in a world. Call this
 // before all constructors, because that of a library may connect, also in a fuzzer.

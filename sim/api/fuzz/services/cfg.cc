@@ -38,7 +38,8 @@ cs_error_t GetAddresses(uint32_t id, std::span<corosync_cfg_node_address_t> out,
 }
 
 void DescribeKnetLinks(const ListedNode& node, corosync_cfg_node_status_v1& status) {
-  // What knet leaves of Ethernet's MTU. A node reaches itself only by a loopback as link 0.
+  // The MTU of a link to another node is what knet's headers leave of Ethernet's. A node reaches
+  // itself only through a loopback, which is link 0.
   const bool is_plain =
       TheKeys().Text("totem.crypto_hash").empty() || TheKeys().Text("totem.crypto_hash") == "none";
   const bool is_local = node.id == TheCluster().local_id;
@@ -87,7 +88,7 @@ std::string StatusOfLink(int number) {
 }
 
 cs_error_t GetRingStatus(char**& names, char**& states, unsigned& count) {
-  // The blocks are the program's, which must free them.
+  // Allocate as the client, because the program owns these blocks and must free them.
   SetClient(Caller::kClient);
   names = static_cast<char**>(std::calloc(LocalNode().links.size(), sizeof(char*)));
   states = static_cast<char**>(std::calloc(LocalNode().links.size(), sizeof(char*)));

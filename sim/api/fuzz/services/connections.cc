@@ -29,7 +29,8 @@ std::string_view ServiceOf(std::string_view function) {
   return function.substr(0, function.find('_'));
 }
 
-// Counts as a call that no input can give a fault, so that a spin is detected.
+// Runs `body` as one call of the virtual host, so that a program that spins on these services is
+// detected. It counts as getsockname, because no input injects a fault into that call.
 cs_error_t Serve(std::string_view function, const auto& body) {
   if (!InClient())
     RefuseHere("the program calls " + std::string(function) +
@@ -77,7 +78,8 @@ cs_error_t RunCallbacks(std::string_view function, ServiceConnection& connection
   return CS_OK;
 }
 
-// Refusals, each of which knows one name.
+// Functions that take the place of the unserved ones. Each refuses the call with the name that has
+// its index in g_unserved.
 constinit std::vector<std::string_view> g_unserved;
 constexpr auto kRefusals = []<size_t... kIndex>(std::index_sequence<kIndex...>) {
   return std::array<void (*)(), sizeof...(kIndex)>{[] { RefuseCall(g_unserved[kIndex]); }...};
@@ -95,7 +97,8 @@ bool IsOfServedLibrary(std::string_view function) {
   });
 }
 
-// The sanitizer would object to a memcmp that passes the end of a constant.
+// This uses std::search, because the sanitizer would report a memcmp that reads past the end of one
+// constant.
 bool NamesKeyOfVotequorum(const LoadedFile& file) {
   return IsOwnCode(file) && std::ranges::any_of(file.Constants(), [](Memory part) {
            constexpr std::string_view kPrefix = "runtime.votequorum.";

@@ -40,8 +40,11 @@ struct ServiceConnection {
   int fd = -1;  // -1 once cmapsim has closed it
   EventSocket* socket = nullptr;
   bool is_finalized = false;
-  int dispatches = 0;  // that are running; they keep the descriptor open after it is finalized
-  std::list<EventSocket::Event> running;  // not on the stack, because a callback may end the input
+  // How many dispatches are running. They keep the descriptor open after a finalize.
+  int dispatches = 0;
+  // The events whose callbacks run. They are not on the stack, because a callback may end the
+  // input.
+  std::list<EventSocket::Event> running;
 };
 
 using Answer = std::function<cs_error_t(ServiceConnection&)>;
@@ -60,7 +63,7 @@ cs_error_t GetDescriptor(std::string_view function, uint64_t handle, int* fd);
 cs_error_t GetContext(std::string_view function, uint64_t handle, const void** context);
 cs_error_t SetContext(std::string_view function, uint64_t handle, const void* context);
 
-// Those of this input, also the closed ones.
+// The connections of this input, including the closed ones.
 [[nodiscard]] std::deque<ServiceConnection>& ServiceConnections();
 void BeginServices();
 // Call this after a reload, and when the service has died.

@@ -24,7 +24,7 @@ struct CpgState {
   std::optional<cpg_name> group = {};
   bool has_left = false;
   bool is_member = false;  // it stays one if its leave has named another group
-  int64_t joined_at = 0;   // the number of that call
+  int64_t joined_at = 0;   // the number of calls before the join, which orders the joins
   // What each iteration has yet to give, from the last to the first.
   std::map<cpg_iteration_handle_t, std::vector<cpg_iteration_description_t>> iterations = {};
   uint64_t iterations_begun = 0;

@@ -23,7 +23,8 @@ void EventSocket::Send(Event event, Nanos delay_ns) {
   NoteArrivals();
 }
 
-// Each wait asks the socket first, so one timer for the next event is enough.
+// One timer for the next event is enough, because each wait checks the socket's readiness first,
+// which calls this function again.
 void EventSocket::NoteArrivals() {
   for (; arrived_ < events_.size(); ++arrived_, ++bytes_) {
     const Sent& next = events_[arrived_];

@@ -45,8 +45,8 @@ class EventSocket final : public ServiceSocket {
 
   EventSocket*& owner_;
   std::deque<Sent> events_;
-  size_t arrived_ = 0;  // of these events
-  size_t bytes_ = 0;    // fewer than that if the program has read some itself
+  size_t arrived_ = 0;  // how many of `events_` have arrived
+  size_t bytes_ = 0;    // unread bytes; fewer than `arrived_` if the program has read some
 };
 
 }  // namespace fuzz
