@@ -59,13 +59,14 @@ void* RunLater(void* given) {
   return nullptr;
 }
 
-// The service may also die while it has the request.
+// CS_ERR_LIBRARY means that the service has died while it had the request.
 cmapsim_service_state StateIn(std::string_view answer) {
   if (answer == "dead" || answer == "CS_ERR_LIBRARY") return CMAPSIM_DEAD;
   return answer == "stopped" ? CMAPSIM_STOPPED : CMAPSIM_RUNNING;
 }
 
-// Tells whether the test has such a fault, so that it cannot know the service's state.
+// Whether the test has a fault with one of these meanings. The test then cannot know the service's
+// state.
 bool HasFault(std::initializer_list<FaultMeaning> meanings) {
   return std::ranges::any_of(FaultsOf(TheMemory()).faults, [&](const Fault& fault) {
     return std::ranges::count(meanings, MeaningOf(fault.kind)) > 0;
@@ -74,7 +75,7 @@ bool HasFault(std::initializer_list<FaultMeaning> meanings) {
 
 bool MayHaveDied() { return HasFault({FaultMeaning::kKills, FaultMeaning::kRestarts}); }
 
-// A test that relies on such a fault has not tested it.
+// Prints a note for each fault that was never injected, because the test has not tested it.
 void NoteUnreachedFaults() {
   const UntimedCalls unnoticed;
   const std::vector<Fault> faults = FaultsOf(TheMemory()).faults;
@@ -164,7 +165,7 @@ void Body::Fail(std::string_view file, int line, std::string_view message) {
 
 void Body::Finish() {
   SetClient(Caller::kHarness);
-  // Without a fork, no test program is left to print them.
+  // Without a fork, End stops the test program itself, so the reports must be printed here.
   if (!forked()) {
     for (const auto& report : reports_.Read()) std::fprintf(stderr, "%s\n", report.message.c_str());
   }
@@ -297,7 +298,8 @@ void Body::Inject(const char* fault, int64_t nth, bool at_once) {
                                      " needs a call; expected service.process.kill, "
                                      "service.process.restart or service.connection.close");
   }
-  // Count from now on, not from the start of the body. The service does that itself.
+  // `nth` counts from now on, not from the start of the body. For its own faults the service takes
+  // care of that.
   if (added.nth > 0 && RowOf(added.kind).OfHost()) added.nth += OccurredInWorld(added);
   if (const auto done = AddFault(added, at_once); !done) Misuse("cmapsim_inject", done.error());
 }

@@ -31,8 +31,9 @@ struct BodyPlan {
 // A running test body. It implements the functions of cmapsim/test.h.
 class Body {
  public:
-  // `again` lets the body begin again with the plan in `reports`, and does not return. Null: this
-  // process runs only the body, and ends for that.
+  // `again` lets the body begin again with the plan in `reports`, and does not return. It is null
+  // if this process was forked for the body; the process then exits, and the test program forks
+  // anew.
   Body(const Reports& reports, const BodyPlan& plan, std::function<void()> again)
       : again_(std::move(again)), reports_(reports), plan_(plan) {}
   ~Body();
@@ -82,7 +83,7 @@ class Body {
   const std::function<void()> again_;
   Reports reports_;
   const BodyPlan& plan_;
-  int32_t steps_ = 0;         // so far, beside those of the plan
+  int32_t steps_ = 0;         // the steps that the body has added to those of the plan
   std::set<int> later_;       // threads of After: their numbers
   std::string answer_;        // of Get
   std::string trace_answer_;  // of TraceText

@@ -37,7 +37,7 @@ bool LeavesProcess(bool is_forked) {
 
 std::vector<std::string> FilesLeft() {
   std::vector<std::string> files;
-  if (HasCorosync()) return files;  // some belong to the daemon
+  if (HasCorosync()) return files;  // the real daemon has files in /dev/shm too
   std::error_code error;
   for (const auto& entry : std::filesystem::recursive_directory_iterator("/dev/shm", error)) {
     if (!entry.is_directory(error) && !IsFileOfLibqb(entry.path().native()))

@@ -41,7 +41,8 @@ std::vector<std::string> CrashPlaces(const SharedState& shared) {
     if (space == frame.npos) continue;
     const std::string_view offset = frame.substr(0, space);
     const std::string_view module = FileName(frame.substr(space + 1));
-    // Leave out how abort(3) raises its signal.
+    // Leave out the innermost frames of the C library, such as those in which abort(3) raises
+    // SIGABRT.
     if (places.empty() && module.starts_with("libc.so") && !frames.empty()) continue;
     std::string place = Described(offset, frame.substr(space + 1));
     const bool known = !place.empty();

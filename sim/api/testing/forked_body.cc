@@ -89,7 +89,7 @@ std::string ReadErrors(int fd) {
   return bytes;
 }
 
-// What the world could not do fails the one test.
+// Moves the world's result into `end`. An error of the world itself fails only this test.
 void Take(ErrorOr<RunResult> ended, Reports& reports, BodyEnd& end) {
   if (!ended) {
     reports.Add(CMAPSIM_FATAL, "", 0, ended.error());
@@ -149,7 +149,7 @@ BodyEnd RunHere(Reports& reports, const BodyPlan& plan, void (*body)(void*), voi
   if (auto joined = world->Join(); !joined) Refuse("CMAPSIM_NO_FORK: " + joined.error());
   std::jmp_buf again;
   {
-    // A body that ends early jumps back here. That skips its destructors, so its memory may leak.
+    // A body that loads a plan jumps back here. That skips its destructors, so its memory may leak.
     Body own(reports, plan, [&again] { std::longjmp(again, 1); });
     if (setjmp(again) == 0) own.Run(body, context);
   }
@@ -168,7 +168,7 @@ BodyEnd RunBody(void (*body)(void* context), void* context) {
   const auto run = std::getenv("CMAPSIM_NO_FORK") == nullptr ? &RunForked : &RunHere;
   BodyPlan plan;
   BodyEnd end = run(reports, plan, body, context);
-  if (!reports.plan().empty()) {  // the body has checked it
+  if (!reports.plan().empty()) {  // the body has asked for a plan, and has checked that it parses
     plan = {std::string(reports.plan()), ParsePlan(reports.plan(), "plan").value_or(Plan())};
     reports.Clear();
     end = run(reports, plan, body, context);

@@ -27,8 +27,8 @@ std::string TextOfFault(const Fault& fault) {
   return text;
 }
 
-// The share of all variants of a row. Each request can meet a late reply or an error, and after the
-// service's death there is little left to test.
+// The weight that all variants of a row share. Errors and late replies weigh much, because each
+// request can meet them. The service's death weighs little, because it leaves little to test.
 int ShareOf(const FaultRow& row) {
   switch (row.kind) {
     case FaultKind::kServiceReplyError:
@@ -46,7 +46,8 @@ int ShareOf(const FaultRow& row) {
   }
 }
 
-// A client tries to connect again and again while the service is away, which costs real time.
+// A restart gets a shorter delay than other faults, because a client tries to connect again and
+// again while the service is away, which costs real time.
 Nanos LongestDelayOf(const FaultRow& row) {
   if (!row.Takes(FaultField::kDelay)) return 0;
   return row.meaning == FaultMeaning::kRestarts ? 60 * kSecond : 2 * kHour;

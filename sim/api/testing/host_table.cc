@@ -32,7 +32,7 @@ TestResult& Result() {
   return *result;
 }
 
-// A test may change its directory.
+// A relative CMAPSIM_TRACE counts from this directory, because a test may change to another one.
 const char* const g_first_directory = getcwd(nullptr, 0);
 
 // With CMAPSIM_TRACE=DIR, writes the trace of each test into a file with the test's name.

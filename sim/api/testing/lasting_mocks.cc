@@ -18,7 +18,8 @@ namespace cmapsim {
 inline namespace testing {
 namespace {
 
-// GoogleMock offers no list of its mocks. These types are its own from 1.10 on, with libstdc++.
+// GoogleMock offers no list of its mocks, so cmapsim reads its private registry. These types mirror
+// the layout that GoogleMock has from 1.10 on, with libstdc++.
 using Expectation = std::shared_ptr<void>;
 struct MockedFunction {  // UntypedFunctionMockerBase
   const void* table;
@@ -83,7 +84,7 @@ void CallWithMocks(void (*body)(void* context), void* context) {
   SetClient(Caller::kHarness);
   ForEachFunction([](void* mock, std::vector<Expectation>& all) {
     kept.insert(kept.end(), all.begin(), all.end());
-    // The test program verifies those itself.
+    // Expectations from before the body are left out, because the test program verifies them.
     std::erase_if(all, [](const Expectation& one) { return inherited.contains(one); });
     if (!all.empty()) expecting.push_back(mock);
   });

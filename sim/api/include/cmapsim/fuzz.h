@@ -43,8 +43,8 @@ extern "C" {
 
 struct cmapsim_fuzz_target {
   /* The keys that the service begins with and that inputs change, each as "NAME=VALUE" with a value
-   * as in cmapsim_set. NULL ends the list, of at most 10,000. Inputs add up to eight keys beside
-   * them. */
+   * as in cmapsim_set. NULL ends the list, of at most 10,000. Inputs also add keys of their own, in
+   * format 1 up to eight. */
   const char* const* keys CMAPSIM_ZERO;
 
   /* The client's whole life. When it returns, it must have ended its threads, closed its

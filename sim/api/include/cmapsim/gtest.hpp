@@ -43,7 +43,8 @@ class SuiteOf : public ::testing::Test {
   }
 
  protected:
-  // GoogleTest takes the two functions from the first test of a suite.
+  // GoogleTest takes SetUpTestSuite and TearDownTestSuite from the first test of a suite. If that
+  // test was defined by another macro, the fixture's own functions are never called.
   static bool LacksSetUp() { return !IsSetUp() && (IsOwn(Begin()) || IsOwn(End())); }
 
  private:
@@ -82,7 +83,8 @@ inline void RunTest(const std::function<void()>& body) {
 
 }  // namespace cmapsim
 
-// A body may also choose the style of its death tests itself. All their macros use these two.
+// A body may set the style of its death tests itself, so each death test sets it back to "fast".
+// All of GoogleTest's macros for death tests expand to these two.
 #if defined(EXPECT_EXIT) && defined(GTEST_DEATH_TEST_)
 #undef EXPECT_EXIT
 #undef ASSERT_EXIT

@@ -57,7 +57,7 @@ class GoogleTestAdapter : public Listener {
     return *one;
   }
 
-  // The test program prints the failures.
+  // Keeps the body's process from printing its failures, because the test program prints them.
   static void Silence() {
     if (std::getenv("CMAPSIM_NO_FORK") != nullptr) return;  // this is the test program
     auto& all = UnitTest::GetInstance()->listeners();
@@ -109,7 +109,7 @@ class GoogleTestAdapter : public Listener {
   std::vector<Failure> last_case_;
 };
 
-// These functions are static because each source has its own answer.
+// These functions are static because UnitTest may be complete in one source and not in another.
 template <typename UnitTest, size_t = sizeof(UnitTest)>
 static void RegisterIfComplete(int /*preferred*/) {
   GoogleTestAdapter<UnitTest>::Register();

@@ -167,7 +167,7 @@ inline rc::Gen<Fault> AnyFault(int kinds = internal::kAllKinds) {
   if (rows.empty()) {
     internal::ThrowWrongUse("AnyFault: expected CMAPSIM_DELAYS, CMAPSIM_SIGNALS or CMAPSIM_ERRORS");
   }
-  std::vector<size_t> ends;  // of the rows' shares
+  std::vector<size_t> ends;  // the running sums of the rows' weights
   for (const cmapsim_fault_row& row : rows) {
     ends.push_back((ends.empty() ? 0 : ends.back()) + static_cast<size_t>(row.weight));
   }
@@ -212,7 +212,8 @@ void AwaitQuiet(const Faults& faults, std::chrono::nanoseconds reconnect = std::
 // property that passes, a line on standard error says in how many cases each fault was injected.
 inline void Property(const std::function<void()>& body) {
   const internal::Outcome outcome = internal::RunBody("property", body);
-  // A test may expect that RC_ASSERT fails, and so rc::check. It cannot mean a crash.
+  // A failed RC_ASSERT fails only the case, because a test may expect that rc::check fails. No test
+  // expects any other failure, such as a crash, so that also fails the running GoogleTest test.
   if (outcome.by_googletest || (!outcome.result.passed && !outcome.by_rapidcheck)) {
     internal::TellTest(outcome);
   }

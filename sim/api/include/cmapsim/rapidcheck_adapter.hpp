@@ -33,7 +33,8 @@ class RapidCheckAdapter : public rc::detail::PropertyContext, private std::strea
     adapter.enter = [] { Get().Enter(); };
     adapter.after = [] { Get().Leave(); };
     adapter.takes_exception = &TakesException;
-    // Only a property's context accepts results, and a success changes none of them.
+    // A property runs if the context accepts a result. Reporting a success does not change the
+    // case.
     adapter.in_property = [] { return Context()->reportResult(CaseResult(Type::Success, "")); };
     adapter.tell = [](const Outcome& outcome) { Context()->reportResult(CaseOf(outcome)); };
   }
@@ -70,7 +71,8 @@ class RapidCheckAdapter : public rc::detail::PropertyContext, private std::strea
 
   void Enter() {
     Context() = this;
-    // A body that loads a plan begins again, and with CMAPSIM_NO_FORK in the same process.
+    // The handler may be set already: a body that loads a plan begins again, and with
+    // CMAPSIM_NO_FORK it does so in the same process.
     if (std::get_terminate() != &Terminate) terminate_ = std::set_terminate(&Terminate);
   }
 
