@@ -7,7 +7,8 @@ cd "$work" || exit 1
 export ASAN_OPTIONS=symbolize=0 OUTSIDER=$$
 cmapsim-cc -o forks "$from/forks.c" -lcmap || exit 1
 
-# Without a change, nothing is blamed. One stored input then reaches the callback in each way.
+# Each way of forking must pass with the empty input, and must reach the callback with the one
+# stored input that changes app.stop.
 fuzz 77 forks 5000 -- none
 mv crash stop
 touch empty kept

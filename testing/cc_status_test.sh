@@ -101,7 +101,7 @@ cmapsim-cc -o mixed indirect.o -lcmap -include corosync/cmap.h -x c - \
 fuzz 0 mixed 10
 says 'mixed+0x'
 
-# That holds if libFuzzer starts other processes, too.
+# A search also passes only on evidence if libFuzzer starts other processes.
 mkdir faults
 printf '\x18\x00\x00\x00\x00' >faults/first
 for mode in '-jobs=1 -runs=5 faults' '-fork=1 -runs=5 faults' '-merge=1 merged faults' \

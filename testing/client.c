@@ -77,8 +77,9 @@ static void start_again(int argc, char** argv) {
   _exit(2);
 }
 
-/* GoogleTest takes any early end of a death test's process for the expected death. So this reports
- * through the pipe at the end of the flag that the statement has not died. */
+/* GoogleTest takes any early end of a death test's process for the expected death. So this writes
+ * "L" (lived) to the pipe whose descriptor ends the flag, to report that the statement has not
+ * died. */
 static void refuse_death_test(int argc, char** argv) {
   static const char flag[] = "--gtest_internal_run_death_test=";
   for (int i = 1; i < argc; ++i) {
@@ -92,7 +93,8 @@ static void refuse_death_test(int argc, char** argv) {
   }
 }
 
-/* A world preloads its library into most programs. The others can only refuse. */
+/* A test program cannot run inside a world. If the world has preloaded its library, as it does for
+ * most programs, that library ends the world. Otherwise the program can only refuse to run. */
 static void leave_world(void) {
   void (*const end_world)(void) =
       (void (*)(void))dlsym(RTLD_DEFAULT, "cmapsim_end_world_for_tests");

@@ -90,7 +90,7 @@ CMAPSIM_TEST_F(Cmap, WaitsWhileTheTestActs) {
   EXPECT_EQ(calls, 1);
 }
 
-// Meanwhile the client waits inside libcmap and holds its locks.
+// While the function of After runs, the client waits inside libcmap and holds its locks.
 CMAPSIM_TEST_F(Cmap, CanBeUsedByFunctionsThatRunLater) {
   int changes = 0;
   Track("test.a", changes);

@@ -26,7 +26,8 @@ __attribute__((constructor)) static void construct(void) { cmapsim_fuzz_construc
 
 int __wrap_main(int argc, char** argv) { return cmapsim_fuzz_main_1(__real_main, argc, argv); }
 
-/* What is held at the end is no finding, and must not fail a test of `configure`. The sanitizer's
- * list of thread-local blocks would be lost with each input. */
+/* LeakSanitizer is off, because memory that a program holds at its end is no finding, and must not
+ * fail a test of `configure`. The sanitizer must not track thread-local blocks either, because its
+ * list of them would be lost with each input. */
 const char* __lsan_default_options(void) { return "detect_leaks=0:intercept_tls_get_addr=0"; }
 /* NOLINTEND(bugprone-reserved-identifier) */
