@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <type_traits>
 #include <utility>
 
 #include "sim/api/fuzz/connection_heap.h"
@@ -53,8 +54,16 @@ void WriteLine(char mark, int64_t call, Fields fields) {
   line.End();
 }
 
-// TRACED passes on `key`. A parameter of that name hides this one, which stands for no key.
-constexpr const char* key = nullptr;  // NOLINT(readability-identifier-naming)
+// The key or prefix among the arguments of a call of libcmap, which is its first string, or null.
+const char* KeyAmong() { return nullptr; }
+template <typename First, typename... Rest>
+const char* KeyAmong([[maybe_unused]] First first, [[maybe_unused]] Rest... rest) {
+  if constexpr (std::is_convertible_v<First, const char*>) {
+    return first;
+  } else {
+    return KeyAmong(rest...);
+  }
+}
 
 void NoteCall(std::string_view function, const char* name, cs_error_t result) {
   TestedByInput& tested = RunningInput::Current()->tested();
@@ -161,13 +170,13 @@ cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_
 }
 
 // NOLINTBEGIN(bugprone-macro-parentheses): types, and lists of names
-#define TRACED(name, parameters, inputs, outputs)                                 \
-  cs_error_t Traced_##name(CMAPSIM_TYPED(cmap_##name, CMAPSIM_LIST parameters)) { \
-    NoteCaller(__builtin_return_address(0));                                      \
-    return TraceCall(                                                             \
-        #name, handle, key, [&] { return g_libcmap.cmap_##name parameters; },     \
-        [&]([[maybe_unused]] TraceWriter& line) { inputs; },                      \
-        [&]([[maybe_unused]] TraceWriter& line) { outputs; });                    \
+#define TRACED(name, parameters, inputs, outputs)                                             \
+  cs_error_t Traced_##name(CMAPSIM_TYPED(cmap_##name, CMAPSIM_LIST parameters)) {             \
+    NoteCaller(__builtin_return_address(0));                                                  \
+    return TraceCall(                                                                         \
+        #name, handle, KeyAmong parameters, [&] { return g_libcmap.cmap_##name parameters; }, \
+        [&]([[maybe_unused]] TraceWriter& line) { inputs; },                                  \
+        [&]([[maybe_unused]] TraceWriter& line) { outputs; });                                \
   }
 #include "sim/host/injection/cmap_calls.inc"
 #undef TRACED
