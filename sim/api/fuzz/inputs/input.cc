@@ -119,7 +119,8 @@ class Decoding {
   void TakeKeyAction(KeyVerb verb, Nanos gap_ns) {
     KeyAction& action = key_actions_.emplace_back();
     action.verb = verb;
-    action.at_ns = gap_ns == kBeforeStart ? gap_ns : now_ns_ += gap_ns;
+    if (gap_ns != kBeforeStart) now_ns_ += gap_ns;
+    action.at_ns = gap_ns == kBeforeStart ? kBeforeStart : now_ns_;
     added_ = Added::kKeyAction;
     if (verb == KeyVerb::kReload) return;
     action.hash = cmap::NumberOf(Bytes(sizeof action.hash));
@@ -286,7 +287,9 @@ class Decoding {
          ++i) {
       KeyAction& action = key_actions_.emplace_back(KeyAction(key_actions_.back()));
       Advance(action.operand, /*is_text=*/false);
-      if (action.at_ns != kBeforeStart) action.at_ns = now_ns_ += gap_ns;
+      if (action.at_ns == kBeforeStart) continue;
+      now_ns_ += gap_ns;
+      action.at_ns = now_ns_;
     }
   }
 

@@ -35,7 +35,10 @@ class KeyChanges {
  public:
   KeyChanges(const KeyValues& first, Plan& plan) : first_(first), plan_(plan) {}
 
-  KeyChanges& At(Nanos at_ns) { return now_ns_ = at_ns, *this; }
+  KeyChanges& At(Nanos at_ns) {
+    now_ns_ = at_ns;
+    return *this;
+  }
   // Changes the key as its usual writer does. Where that is corosync, it chooses the type.
   void Set(const std::string& key, Value value);
   // Writes the key as any client can. If clients cannot write it, this is Set with the type

@@ -38,7 +38,8 @@ Plan WholePlan(const InputDecoder& decoder, std::span<const uint8_t> input) {
 // Returns inputs of which each is a mutation of the one before.
 std::vector<std::vector<uint8_t>> MutatedInputs(const InputDecoder& decoder, unsigned count) {
   const auto flip = [](uint8_t* data, size_t size, size_t /*most*/) {
-    return data[size / 2] ^= 0x55, size;
+    data[size / 2] ^= 0x55;
+    return size;
   };
   std::vector<std::vector<uint8_t>> inputs;
   std::array<uint8_t, 128> bytes;

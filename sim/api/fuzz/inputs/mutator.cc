@@ -42,7 +42,8 @@ class Mutation {
     const FirstKey* key;
 
     void SetKey(const FirstKey& other) {
-      const uint32_t hash = HashOfKey((key = &other)->key);
+      key = &other;
+      const uint32_t hash = HashOfKey(other.key);
       std::memcpy(&bytes[1], &hash, sizeof hash);
     }
     void SetValue(std::string other) {

@@ -20,8 +20,9 @@ constinit int64_t g_allocations = 0;
 constinit bool g_has_failed = false;
 
 bool AllocationFails(std::string_view function) {
-  if (!InClient() || std::ranges::count(g_failing, ++g_allocations) == 0 ||
-      !RunningInput::Current()->MayInject())
+  if (!InClient()) return false;
+  ++g_allocations;
+  if (std::ranges::count(g_failing, g_allocations) == 0 || !RunningInput::Current()->MayInject())
     return false;
   const HarnessScope harness;
   g_has_failed = true;
@@ -50,8 +51,9 @@ void* __wrap_realloc(void* block, size_t size) {
   return size > 0 && AllocationFails("realloc") ? nullptr : ProgramHeap::Reallocate(block, size);
 }
 void* __wrap_reallocarray(void* block, size_t count, size_t size) {
-  return __builtin_mul_overflow(count, size, &size) ? (errno = ENOMEM, nullptr)
-                                                    : __wrap_realloc(block, size);
+  if (!__builtin_mul_overflow(count, size, &size)) return __wrap_realloc(block, size);
+  errno = ENOMEM;
+  return nullptr;
 }
 char* __wrap_strdup(const char* text) { return AllocationFails("strdup") ? nullptr : strdup(text); }
 char* __wrap_strndup(const char* text, size_t most) {

@@ -68,8 +68,10 @@ FuzzerCommand ReadFuzzerCommand(std::span<char*> words, bool has_main) {
   if (lists_files) AddStoredFiles(command.of_engine);
   if (dashes != words.end()) {
     std::string all;
-    for (const char* const word : std::span(dashes + 1, words.end()))
-      AppendEscaped(word, all), all += ' ';
+    for (const char* const word : std::span(dashes + 1, words.end())) {
+      AppendEscaped(word, all);
+      all += ' ';
+    }
     setenv(kInheritedArguments, all.c_str(), 1);
   }
   const char* const all = std::getenv(kInheritedArguments);

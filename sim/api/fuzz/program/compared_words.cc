@@ -41,7 +41,10 @@ void NoteWord(const char* text) {
   extern "C" int __wrap_##name(const char* one, const char* other) {            \
     static const auto real =                                                    \
         reinterpret_cast<decltype(&__wrap_##name)>(dlsym(RTLD_DEFAULT, #name)); \
-    if (InClient()) NoteWord(one), NoteWord(other);                             \
+    if (InClient()) {                                                           \
+      NoteWord(one);                                                            \
+      NoteWord(other);                                                          \
+    }                                                                           \
     return real(one, other);                                                    \
   }
 CMAPSIM_WRAP_COMPARISON(strcmp)

@@ -82,8 +82,8 @@ void LearnNamesInCode(std::string_view prefix) {
   for (const LoadedFile& file : LoadedFile::All()) {
     for (const Memory part : IsOwnCode(file) ? file.Constants() : std::vector<Memory>()) {
       const std::string_view all(part.data(), part.size());
-      for (size_t at = 0; (at = all.find(begin, at)) != all.npos;) {
-        const std::string_view name = cmap::BeforeNul(all.substr(++at));
+      for (size_t at = all.find(begin); at != all.npos; at = all.find(begin, at + 1)) {
+        const std::string_view name = cmap::BeforeNul(all.substr(at + 1));
         if (!name.ends_with('.')) LearnKey(name, ValueType::kUnset);
       }
     }
@@ -128,7 +128,10 @@ void ChooseSignals(FuzzTarget& target) {
     return (g_lessons->handled_signals & SignalBit(signal)) != 0;
   };
   const auto* const first = std::ranges::find_if(kSent, is_handled);
-  if (first == kSent.end()) return void(target.faults &= ~unsigned{CMAPSIM_SIGNALS});
+  if (first == kSent.end()) {
+    target.faults &= ~unsigned{CMAPSIM_SIGNALS};
+    return;
+  }
   std::ranges::replace_copy_if(kSent, target.signals.begin(), std::not_fn(is_handled), *first);
 }
 

@@ -174,7 +174,8 @@ int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char
   for (const auto& [begin, end] : g_program->kept) kept.emplace_back(begin, end);
   FreshProcess::Make(std::move(kept), g_command.of_program.data());
   SetHandWritten(g_program->target);
-  FuzzTarget& target = MainTarget() = *ReadTarget({.run = &RunMain}, InputFormat::kSecond);
+  FuzzTarget& target = MainTarget();
+  target = *ReadTarget({.run = &RunMain}, InputFormat::kSecond);
   target.has_cluster_keys = NeedsClusterKeys();
   target.is_main = true;
   target.first = ReadFirstKeys();

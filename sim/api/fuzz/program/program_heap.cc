@@ -184,7 +184,9 @@ ProgramHeap::Lost ProgramHeap::FindLost(std::vector<Memory> roots) {
   for (const auto& [begin, block] : blocks_) {
     if (block.is_reached || !IsOfThisInput(begin)) continue;
     ++lost.count;
-    if (block.number >= newest) newest = block.number, lost.newest = begin;
+    if (block.number < newest) continue;
+    newest = block.number;
+    lost.newest = begin;
   }
   return lost;
 }

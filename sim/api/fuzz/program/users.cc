@@ -35,7 +35,11 @@ std::array<Ids, 2>& CurrentIds() {
 
 bool IsRoot() { return CurrentIds()[kOfUser][1] == 0; }
 
-int SetGroups() { return IsRoot() ? 0 : (errno = EPERM, -1); }
+int SetGroups() {
+  if (IsRoot()) return 0;
+  errno = EPERM;
+  return -1;
+}
 
 template <IdKind kKind>
 int SetIds(id_t real, id_t effective, id_t saved) {
@@ -43,7 +47,10 @@ int SetIds(id_t real, id_t effective, id_t saved) {
   Ids wanted = {real, effective, saved};
   for (size_t i = 0; i < ids.size(); ++i) {
     if (wanted[i] == kSameId) wanted[i] = ids[i];
-    if (!IsRoot() && std::ranges::count(ids, wanted[i]) == 0) return errno = EPERM, -1;
+    if (!IsRoot() && std::ranges::count(ids, wanted[i]) == 0) {
+      errno = EPERM;
+      return -1;
+    }
   }
   ids = wanted;
   return 0;

@@ -23,15 +23,20 @@ cs_error_t GetAddresses(uint32_t id, std::span<corosync_cfg_node_address_t> out,
   count = static_cast<int>(node->links.size());
   for (const auto& [number, link] : node->links) {
     if (out.empty()) break;
-    corosync_cfg_node_address_t& one = out.front() = {};
+    corosync_cfg_node_address_t& one = out.front();
+    one = {};
     out = out.subspan(1);
     sockaddr_in four = {};
     sockaddr_in6 six = {};
-    if (inet_pton(four.sin_family = AF_INET, link.address.c_str(), &four.sin_addr) == 1) {
-      std::memcpy(one.address, &four, one.address_length = sizeof four);
+    if (inet_pton(AF_INET, link.address.c_str(), &four.sin_addr) == 1) {
+      four.sin_family = AF_INET;
+      one.address_length = sizeof four;
+      std::memcpy(one.address, &four, sizeof four);
     } else {
-      inet_pton(six.sin6_family = AF_INET6, link.address.c_str(), &six.sin6_addr);
-      std::memcpy(one.address, &six, one.address_length = sizeof six);
+      inet_pton(AF_INET6, link.address.c_str(), &six.sin6_addr);
+      six.sin6_family = AF_INET6;
+      one.address_length = sizeof six;
+      std::memcpy(one.address, &six, sizeof six);
     }
   }
   return CS_OK;
@@ -67,7 +72,8 @@ cs_error_t GetNodeStatus(std::string_view function, uint64_t handle, uint32_t id
   return Ask(function, handle, [=](ServiceConnection& /*connection*/) {
     const ListedNode* const node = TheCluster().Find(id);
     if (node == nullptr && UsesKnet()) return CS_ERR_FAILED_OPERATION;
-    auto& status = *static_cast<corosync_cfg_node_status_v1*>(out) = {};
+    auto& status = *static_cast<corosync_cfg_node_status_v1*>(out);
+    status = {};
     status.version = version;
     status.nodeid = id;
     if (node == nullptr) return CS_OK;
@@ -108,8 +114,8 @@ Functions CfgFunctions() {
       CMAPSIM_COMMON_CALLS(corosync_cfg),
       CMAPSIM_SERVED(corosync_cfg_initialize, (auto handle, auto),
                      OpenConnection(function, handle, {})),
-      CMAPSIM_ASKED(corosync_cfg_local_get, (auto handle, auto id), *id = TheCluster().local_id,
-                    CS_OK),
+      CMAPSIM_ASKED(corosync_cfg_local_get, (auto handle, auto id),
+                    StoreAnswer(id, TheCluster().local_id)),
       CMAPSIM_ASKED(corosync_cfg_get_node_addrs,
                     (auto handle, auto id, auto most, auto count, auto out),
                     GetAddresses(id, {out, most}, *count)),

@@ -116,7 +116,11 @@ const KeyReader& TheKeys() {
 }
 
 const ClusterView& TheCluster() {
-  if (!g_cluster) g_cluster.emplace(ReadCluster(TheKeys())).ring = g_ring += kRingStep;
+  if (!g_cluster) {
+    g_cluster = ReadCluster(TheKeys());
+    g_ring += kRingStep;
+    g_cluster->ring = g_ring;
+  }
   return *g_cluster;
 }
 
@@ -138,8 +142,10 @@ void BeginServices() {
 void FollowCluster() {
   const std::optional<ClusterView> before = std::exchange(g_cluster, {});
   const bool is_alive = g_host->service().alive();
-  if (before && is_alive && TheCluster().ids == before->ids)
-    return void(g_cluster->ring = g_ring = before->ring);
+  if (before && is_alive && TheCluster().ids == before->ids) {
+    g_cluster->ring = g_ring = before->ring;
+    return;
+  }
   if (!is_alive) g_device = {};
   g_device.AwaitInNewRing(TheKeys());
   for (ServiceConnection& connection : g_connections) {
@@ -172,7 +178,8 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any 
     connection.service = ServiceOf(function);
     *handle = connection.handle = kFirstHandle + g_connections.size() - 1;
     connection.state = std::move(state);
-    KeepPointer(connection.context = context);
+    connection.context = context;
+    KeepPointer(context);
     return CS_OK;
   });
 }
@@ -215,17 +222,19 @@ cs_error_t CloseConnection(std::string_view function, uint64_t handle) {
 
 cs_error_t GetDescriptor(std::string_view function, uint64_t handle, int* fd) {
   return WithConnection(function, handle,
-                        [fd](auto& connection) { return *fd = connection.fd, CS_OK; });
+                        [fd](auto& connection) { return StoreAnswer(fd, connection.fd); });
 }
 
 cs_error_t GetContext(std::string_view function, uint64_t handle, const void** context) {
   return WithConnection(function, handle,
-                        [=](auto& connection) { return *context = connection.context, CS_OK; });
+                        [=](auto& connection) { return StoreAnswer(context, connection.context); });
 }
 
 cs_error_t SetContext(std::string_view function, uint64_t handle, const void* context) {
   return WithConnection(function, handle, [=](auto& connection) {
-    return KeepPointer(connection.context = context), CS_OK;
+    connection.context = context;
+    KeepPointer(context);
+    return CS_OK;
   });
 }
 
@@ -236,7 +245,8 @@ extern "C" int __wrap_getsockopt(int fd, int level, int option, void* value, soc
       std::ranges::count(g_connections, fd, &ServiceConnection::fd) == 0)
     return getsockopt(fd, level, option, value, size);
   const ucred peer = {g_host->service().pid(), 0, 0};
-  std::memcpy(value, &peer, *size = std::min<socklen_t>(*size, sizeof peer));
+  *size = std::min<socklen_t>(*size, sizeof peer);
+  std::memcpy(value, &peer, *size);
   return 0;
 }
 

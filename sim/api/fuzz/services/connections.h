@@ -1,7 +1,7 @@
 // What cfg, CPG, quorum and votequorum share in a fuzzer of cmapsim-cc. They answer as in one
 // healthy cluster of the nodelist's nodes, in place of their libraries' functions.
 //
-//   CMAPSIM_ASKED(cpg_local_get, (auto handle, auto id), *id = TheCluster().local_id, CS_OK)
+//   CMAPSIM_ASKED(cpg_local_get, (auto handle, auto id), StoreAnswer(id, TheCluster().local_id))
 #pragma once
 
 #include <corosync/corotypes.h>
@@ -11,6 +11,7 @@
 #include <functional>
 #include <list>
 #include <string>
+#include <type_traits>
 #include <vector>
 
 #include "sim/api/fuzz/inputs/cluster_view.h"
@@ -48,6 +49,13 @@ struct ServiceConnection {
 };
 
 using Answer = std::function<cs_error_t(ServiceConnection&)>;
+
+// Completes a function that only fills in an output parameter.
+template <typename T>
+cs_error_t StoreAnswer(T* out, std::type_identity_t<T> value) {
+  *out = value;
+  return CS_OK;
+}
 
 // Each `function` is the name of a library's function, and begins with that of its service.
 cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any state,

@@ -206,7 +206,7 @@ Functions CpgFunctions() {
               ? CS_ERR_INVALID_PARAM
               : OpenCpg(function, handle,
                         given == nullptr ? Model() : *reinterpret_cast<Model*>(given), context)),
-      CMAPSIM_ASKED(cpg_local_get, (auto handle, auto id), *id = TheCluster().local_id, CS_OK),
+      CMAPSIM_ASKED(cpg_local_get, (auto handle, auto id), StoreAnswer(id, TheCluster().local_id)),
       CMAPSIM_ASKED_OF_GROUP(cpg_join, (auto handle, auto group), Join(connection, *group)),
       CMAPSIM_ASKED_OF_GROUP(cpg_leave, (auto handle, auto group), Leave(connection, *group)),
       CMAPSIM_ASKED(cpg_mcast_joined, (auto handle, auto, auto parts, auto count),
@@ -220,12 +220,13 @@ Functions CpgFunctions() {
       CMAPSIM_SERVED(cpg_iteration_next, (auto iteration, auto out),
                      TakeNext(function, iteration, out)),
       CMAPSIM_SERVED(cpg_iteration_finalize, (auto iteration), EndIteration(function, iteration)),
-      CMAPSIM_SERVED(cpg_flow_control_state_get, (auto handle, auto state),
-                     AskLibrary(function, handle,
-                                [=](auto&) { return *state = CPG_FLOW_CONTROL_DISABLED, CS_OK; })),
+      CMAPSIM_SERVED(
+          cpg_flow_control_state_get, (auto handle, auto state),
+          AskLibrary(function, handle,
+                     [=](auto&) { return StoreAnswer(state, CPG_FLOW_CONTROL_DISABLED); })),
       CMAPSIM_SERVED(cpg_max_atomic_msgsize_get, (auto handle, auto size),
                      AskLibrary(function, handle,
-                                [=](auto&) { return *size = kLongestAtomicMessage, CS_OK; })),
+                                [=](auto&) { return StoreAnswer(size, kLongestAtomicMessage); })),
   };
 }
 

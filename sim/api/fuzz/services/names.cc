@@ -41,7 +41,9 @@ int GetHostName(char* out, size_t size) {
     g_host->pretended().Note(Pretence::kHostName);
   }
   std::memcpy(out, name.data(), std::min(needed, size));
-  return needed <= size ? 0 : (errno = ENAMETOOLONG, -1);
+  if (needed <= size) return 0;
+  errno = ENAMETOOLONG;
+  return -1;
 }
 
 int GetCheckedHostName(char* out, size_t size, size_t room) {

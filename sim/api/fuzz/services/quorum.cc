@@ -60,6 +60,11 @@ cs_error_t Track(ServiceConnection& connection, unsigned flags,
   return CS_OK;
 }
 
+cs_error_t StopTracking(ServiceConnection& connection) {
+  connection.on_members = nullptr;
+  return CS_OK;
+}
+
 cs_error_t OpenQuorum(std::string_view function, uint64_t* handle, quorum_model_t model,
                       const void* data, uint32_t* type, void* context) {
   if (model != QUORUM_MODEL_V0 && model != QUORUM_MODEL_V1) return CS_ERR_INVALID_PARAM;
@@ -130,12 +135,12 @@ Functions QuorumFunctions() {
       CMAPSIM_SERVED(quorum_initialize, (auto... arguments), OpenOldQuorum(function, arguments...)),
       CMAPSIM_SERVED(quorum_model_initialize, (auto... arguments),
                      OpenQuorum(function, arguments...)),
-      CMAPSIM_ASKED(quorum_getquorate, (auto handle, auto is_quorate), *is_quorate = 1, CS_OK),
+      CMAPSIM_ASKED(quorum_getquorate, (auto handle, auto is_quorate), StoreAnswer(is_quorate, 1)),
       CMAPSIM_ASKED(
           quorum_trackstart, (auto handle, auto flags),
           Track(connection, flags,
                 [&connection](const NodeIds& before) { SendQuorum(connection, before); })),
-      CMAPSIM_ASKED(quorum_trackstop, (auto handle), connection.on_members = nullptr, CS_OK),
+      CMAPSIM_ASKED(quorum_trackstop, (auto handle), StopTracking(connection)),
       CMAPSIM_COMMON_CALLS(votequorum),
       CMAPSIM_CONTEXT_CALLS(votequorum),
       CMAPSIM_SERVED(
