@@ -195,7 +195,11 @@ void cmapsim_fail(const char* file, int line, const char* message) {
 }
 void cmapsim_report(enum cmapsim_kind kind, const char* file, int line, const char* message) {
   for_body(__func__)->report(kind, file, line, message);
-  *(kind == CMAPSIM_SKIPPED ? &g_has_skip : &g_has_failure) = true;
+  if (kind == CMAPSIM_SKIPPED) {
+    g_has_skip = true;
+  } else {
+    g_has_failure = true;
+  }
 }
 void cmapsim_set(const char* key, const char* value) { for_body(__func__)->set(key, value); }
 void cmapsim_set_string(const char* key, const char* text) {

@@ -26,7 +26,8 @@ void cmapsim_fuzz_input_1(const uint8_t*, size_t, const struct cmapsim_fuzz_targ
 static void run(void) {}
 int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   static const struct cmapsim_fuzz_target target = {.run = run};
-  return cmapsim_fuzz_input_1(data, size, &target), 0;
+  cmapsim_fuzz_input_1(data, size, &target);
+  return 0;
 }') -x none
 fuzz 0 earlier 10
 

@@ -204,7 +204,7 @@ TEST(Leaks, AreNamedUnlessTheyAreOfLibqb) {
 std::string Shell(const std::string& script) {
   std::FILE* const pipe = popen(("PATH=$PATH:/usr/sbin; " + script).c_str(), "r");
   std::string output;
-  for (int c = 0; (c = std::fgetc(pipe)) != EOF;) output += static_cast<char>(c);
+  for (int c = std::fgetc(pipe); c != EOF; c = std::fgetc(pipe)) output += static_cast<char>(c);
   pclose(pipe);
   return output;
 }

@@ -265,7 +265,9 @@ const char* Body::Get(const char* key) {
                      "cmapsim_continue first");
   }
   for (const FirstKey& last : LastKeys()) {
-    if (last.key == key) return (answer_ = FormatValue(last.value)).c_str();
+    if (last.key != key) continue;
+    answer_ = FormatValue(last.value);
+    return answer_.c_str();
   }
   return nullptr;
 }

@@ -105,8 +105,9 @@ void LoadPlan(const char* path) {
   const int fd = Real().openat(AT_FDCWD, path, O_RDONLY | O_CLOEXEC);
   char block[4096];
   ssize_t size = fd < 0 ? -1 : 0;
-  while (fd >= 0 && text.size() <= kMaxPlanTextSize &&
-         (size = Real().read(fd, block, sizeof block)) > 0) {
+  while (fd >= 0 && text.size() <= kMaxPlanTextSize) {
+    size = Real().read(fd, block, sizeof block);
+    if (size <= 0) break;
     text.append(block, static_cast<size_t>(size));
   }
   if (size < 0) {
