@@ -32,15 +32,15 @@ struct Cost {
   // these are slow, that takes more than a second.
   static constexpr int64_t kOutOfMemory = 5000;
   static constexpr int64_t kLoop = 100;
-  // On an idle machine a start takes a tenth of this. But a daemon that dies or hangs in one case
-  // does so in other cases too, and again when they are repeated.
+  // The cost of a new daemon. On an idle machine a start takes a tenth of this. But a daemon that
+  // dies or hangs in one case does so in other cases too, and again when they are repeated.
   static constexpr int64_t kDaemon = 5000;
   // A daemon that left a request unanswered is asked once more before it is replaced.
   static constexpr int64_t kStall = 3000;
   static constexpr Nanos kSlow = 4 * kSecond;  // libqb waits 2 s for a dead service
   static constexpr int kDeathsPerRun = 5;
 
-  int64_t ms = 0;            // about, of waiting and computing
+  int64_t ms = 0;            // an estimate of the time spent waiting and computing
   int64_t costly = 0;        // cases that cost a new daemon, or much more time than others
   int64_t lost_daemons = 0;  // between cases, which no trace shows
   int hangs = 0;
@@ -92,9 +92,9 @@ class Budget {
     // so a lost daemon counts as a finding.
     if (cost.lost_daemons > 0) NoteFinding();
   }
-  // Notes that something failed. Before that, a live target may be slow for another reason, such as
-  // a loaded machine, and skipped cases would be missing as evidence. So until then only jobs with
-  // costly cases are cut short.
+  // Notes that something failed. Until then a live target may only be slow, as on a loaded machine,
+  // and skipped cases would be missing as evidence. So the limit on the total time applies to it
+  // only from now on; the limit on a job's costly cases always applies.
   void NoteFinding() { limits_all_ = true; }
   [[nodiscard]] bool IsSpent(size_t job) {
     return (limits_all_ && spent_ms_ >= kMostMs) || costly_[job] >= kCostlyPerJob;

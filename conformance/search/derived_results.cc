@@ -71,7 +71,7 @@ std::string WhyNotDerived(const Clause& clause) {
   return clause.not_judged.empty() ? "no property of this version exercises it" : clause.not_judged;
 }
 
-// Empty: the library has the function of the clause.
+// Returns the detail for a clause whose function the library lacks. Empty: it has the function.
 std::string WhyNotOffered(const TargetInfo& target, std::string_view clause) {
   const std::string function(LackingFunction(target.lacking_functions, clause));
   return function.empty() ? "" : "not offered: " + function;

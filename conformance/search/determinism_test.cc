@@ -33,7 +33,7 @@ uint64_t NumberOf(const char* variable, uint64_t usual) {
   return number.value_or(0);
 }
 
-// Counts the ending and the faults that were injected, which show how much the campaign has met.
+// Counts the trace's ending and its injected faults. The totals show what the random plans cover.
 void CountMet(std::string_view trace, std::map<std::string, int64_t>& met) {
   for (const TraceEvent& event : ParseTrace(trace).value_or(std::vector<TraceEvent>())) {
     if (event.mark == '*') ++met["injected " + std::string(event.word)];

@@ -30,7 +30,7 @@ int64_t EvidenceIn(const ClauseTally& tally, Part part) {
 struct Want {
   std::string_view clause;
   Part part = {};
-  int64_t met = 0;  // by all jobs
+  int64_t met = 0;  // the evidence that all jobs together have for it
 
   [[nodiscard]] int64_t MetBy(const SearchJob& job) const {
     const auto at = job.tally.clauses().find(clause);
@@ -55,8 +55,8 @@ std::vector<Want> WantsOf(const std::vector<ClauseLackingEvidence>& lacking,
   return wants;
 }
 
-// Returns the job to take cases from. Nothing: no job is meant to meet it. `generated`: the cases
-// of each job that were generated after the search.
+// Returns the job whose cases have given the wanted evidence at the highest rate. Nothing: no job
+// with generated cases exercises the clause. `generated`: how many further cases each job has had.
 std::optional<size_t> JobFor(const Want& want, const std::vector<SearchJob>& jobs,
                              const std::vector<int64_t>& generated) {
   std::optional<size_t> chosen;

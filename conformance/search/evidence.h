@@ -36,7 +36,8 @@ inline constexpr int64_t kShownWanted = 2;  // observations of each of its parts
 
 // Returns the clauses with too little evidence, in the register's order. It looks at those that the
 // user asked for, and those that they are judged as. `live`: the target runs beside a real daemon.
-// `hopes`: also return what seems to need a function that the target lacks.
+// `hopes`: also return clauses and parts that no case has shown and whose properties all call a
+// function that the target lacks.
 [[nodiscard]] std::vector<ClauseLackingEvidence> FindLacking(
     const std::vector<SearchJob>& jobs, const ClauseFilter& asked, const TargetInfo& target,
     bool live, const std::vector<WrittenCase>& fixed = {}, bool hopes = false);

@@ -10,8 +10,8 @@ namespace cmapsim {
 inline namespace search {
 namespace {
 
-// Returns how the service broke down where no trace shows it. Empty: it did not. In real time a
-// daemon that does not answer may only be slow.
+// Returns how the daemon broke down after the trace had ended. Empty: it did not. A daemon that
+// does not answer counts as hanging only in a world, because in real time it may just be slow.
 std::string_view LostBy(const LostDaemons& lost_daemons, bool in_world) {
   if (lost_daemons.ended_by[0] != '\0') return lost_daemons.ended_by.data();
   return in_world && lost_daemons.daemons_stuck > 0 ? EndingName(EndingKind::kHang) : "";
@@ -54,7 +54,8 @@ std::optional<int64_t> BlocksWithoutFaults(Target& target, const Plan& plan) {
     if (!ending || ending->kind != EndingKind::kFinished) return {};
     return NumberIn(SummaryIn(*trace, "left"), "heap_blocks");
   };
-  // Other faults may make a library's tables grow, or keep it from making them.
+  // The plan's other faults may make the library keep more blocks, or fewer. So the plan runs with
+  // and without those faults, and the larger number counts.
   std::erase_if(without.faults, allocates);
   const auto with_others = blocks();
   if (!with_others || without.faults.empty()) return with_others;

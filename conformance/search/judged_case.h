@@ -29,8 +29,8 @@ struct JudgedCase {
 // leaves. Nothing: no allocation fails in the plan, or it does not finish.
 [[nodiscard]] std::optional<int64_t> BlocksWithoutFaults(Target& target, const Plan& plan);
 
-// Adds a failure if the service has broken down after the plan, unless the trace shows one, which
-// would be nearer the cause.
+// Adds a failure if the service has broken down after the plan. It adds none if `observations` have
+// a failure already, because that one is nearer to the cause.
 void AddLostService(const Plan& plan, const LostDaemons& lost, bool in_world,
                     const ObservationJudge& observation_judge,
                     std::vector<Observation>& observations);

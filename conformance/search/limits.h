@@ -50,7 +50,7 @@ struct SearchLimits {
 
   [[nodiscard]] bool IsLate() const { return duration > 0 && RealNow() - begin >= duration; }
   [[nodiscard]] bool Stops() const { return WasInterrupted() || IsLate(); }
-  // For a search that has ended because of Stops.
+  // Returns the message for a search that has ended because Stops() held.
   [[nodiscard]] static std::string WhyStopped() {
     if (WasInterrupted()) return std::string(kInterrupted);
     return "the time was over; give it more with --for, or split it with --shard";

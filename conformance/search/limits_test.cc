@@ -31,7 +31,8 @@ TEST(FileNames, DifferForDifferentTexts) {
   EXPECT_EQ(names.Of("a/b"), "a-b");
   EXPECT_NE(names.Of("a b"), "a-b");
   EXPECT_EQ(names.Of("a/b"), "a-b");
-  // Each shard has its own FileNames, so names that lose letters must differ without its memory.
+  // Each shard has its own FileNames, so texts that differ only outside ASCII must get different
+  // names from separate objects too.
   EXPECT_NE(FileNames().Of("vip.ö fails"), FileNames().Of("vip.ü fails"));
   EXPECT_LT(names.Of(std::string(300, 'a')).size(), 240U);
 }

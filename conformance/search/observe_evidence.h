@@ -53,7 +53,7 @@ inline bool IsDeparture(const Expectation& e) {
          ClauseRegister::Get().Find(e.clause)->level != ClauseLevel::kUndocumented;
 }
 
-// The entries that each libqb shows, and so the machine's too.
+// Returns the expectations that have no `since_libqb`, because this machine's libqb may be older.
 inline std::vector<Expectation> ExpectationsOfEachLibqb() {
   std::vector<Expectation> all = CorosyncExpectations().list();
   std::erase_if(all, [](const Expectation& e) { return !e.since_libqb.empty(); });

@@ -135,7 +135,7 @@ class CheckRun {
   }
 
  private:
-  // Runs no further phase after one that could not be completed.
+  // Runs the phase, unless the check is interrupted or an earlier phase could not be completed.
   template <typename Phase>
   void Attempt(Phase phase) {
     if (problem_.empty() && options_.interrupted()) problem_ = kInterrupted;
@@ -193,8 +193,8 @@ class CheckRun {
     const auto run = [&](std::vector<SearchJob>& round) {
       return RunSearch(round, targets_, search, observation_judge_, [](const auto&, auto) {});
     };
-    // The first shard gathers the evidence alone, so it may add as many cases as the other shards
-    // run.
+    // The first shard does not see the evidence of the other shards. To make up for that, it may
+    // add as many cases as they run.
     const int64_t of_others = options_.cases - options_.shard.Count(0, options_.cases);
     const auto cases =
         Steer(jobs_, options_.steered_cases + of_others, batch, lacking, run, announce_);
@@ -320,8 +320,8 @@ class CheckRun {
     return cases;
   }
 
-  // Runs the first failing case of each clause as `replay` would. A new daemon is costly, so only a
-  // few get one.
+  // Runs the first failing case of each clause again in a new process, as `replay` would, and notes
+  // if it passes there. In a world each needs a new daemon, so only a few run; in real time none.
   ErrorOr<void> ReproduceFixed(std::vector<WrittenCase>& cases) {
     std::set<std::string_view> clauses;
     for (WrittenCase& one : cases) {
@@ -365,7 +365,8 @@ class CheckRun {
     options_.announce(line);
   }
 
-  // Returns the plan of a fixed case, if no file has it with the target's transport.
+  // Returns the plan of a fixed case if it must be written to a file: a cell of the errno matrix
+  // has no file, and a shipped file may name another transport than the target's.
   [[nodiscard]] std::optional<Plan> UnwrittenPlanOf(const WrittenCase& fixed) const {
     auto plan = fixed.cell ? fixed.cell->MakePlan() : ParsePlan(TextOfPlan(fixed.plan), fixed.plan);
     if (!plan || (!fixed.cell && plan->transport == info_.transport)) return std::nullopt;
@@ -432,7 +433,8 @@ class CheckRun {
     const std::span causes(report.causes);
     std::vector<FindingToShrink> findings;
     for (const CheckCause& cause : causes.first(std::min(causes.size(), kCausesShown))) {
-      // A clause that is judged as another one is a cause only if that was not selected.
+      // The cause's clause may be a derived one, if the user has not selected the clauses that it
+      // is judged as. Its finding then belongs to one of those.
       const Clause* const clause = ClauseRegister::Get().Find(cause.clause);
       const auto its = std::ranges::find_if(first_findings_, [&](const FindingToShrink& one) {
         const std::string_view broken = one.failing->seen.clause;
@@ -660,8 +662,9 @@ class CheckRun {
             {.clause = clause, .property = job.property->name, .detail = WhyNotSeen(job)});
       }
     }
-    // The sum of a clause has the words and the plan of its first failure, and the other failures
-    // name that plan too.
+    // Reports show the detail and the plan of a clause's first failing result. So results with a
+    // shrunk plan come first, and then other failures with a plan. A failure without a plan gets
+    // that of its clause's first result.
     const auto others = std::stable_partition(out.begin(), out.end(),
                                               [](const Result& one) { return one.steps > 0; });
     std::stable_partition(others, out.end(), [&](const Result& one) {

@@ -87,7 +87,7 @@ class TargetChecker {
  public:
   [[nodiscard]] static ErrorOr<TargetChecker> Open(const RunnerOptions& options);
 
-  // The given options, with what the target has shown of itself.
+  // The options given to Open, completed with the target's features and its measured waits.
   [[nodiscard]] const RunnerOptions& options() const { return options_; }
   [[nodiscard]] const TargetInfo& info() const { return targets_[0]->info(); }
   // As CheckTarget. `options` are a copy of options(), which may ask for other cases.

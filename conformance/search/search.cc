@@ -139,7 +139,8 @@ class Searcher {
     return IsSpent(run);
   }
 
-  // A job's short first runs count as one, which a hang or a few crashes end.
+  // Tells whether the budget leaves this run out. A job's first turns are shorter than a full run,
+  // so their costs are added up: a hang or a few crashes end them all, as they end a full run.
   [[nodiscard]] bool IsSpent(const CaseRun& run) {
     return budget_.IsSpent(run.job) || (run.first < length_ && early_costs_[run.job].EndsRun());
   }

@@ -37,7 +37,8 @@ class JobChooser {
     std::erase_if(chosen_.jobs, [](const SearchJob& job) {
       return job.cases == 0 && (!job.is_asked || job.enumeration);
     });
-    // The first findings then come from the properties that are written for their clauses.
+    // The jobs that were asked for come first, so that a clause's first finding comes from a
+    // property that is written for it.
     std::stable_partition(chosen_.jobs.begin(), chosen_.jobs.end(),
                           [](const SearchJob& job) { return job.is_asked; });
     int64_t first = 0;
@@ -63,7 +64,8 @@ class JobChooser {
     return run;
   }
 
-  // The size of a case depends on its property's share in the check of all clauses.
+  // Adds a job for each property. The size of a case depends on the job's `spread`, which is
+  // therefore the property's share in a check of all clauses, whichever clauses are selected.
   void AddGenerated(const std::vector<const Property*>& run) {
     const std::vector<int64_t> shares = SpreadCases(options_.cases, run);
     std::vector<const Property*> asked;
@@ -79,7 +81,8 @@ class JobChooser {
       }
       of_others += job.cases = std::ssize(job.chosen);
     }
-    // Without steering, the properties that were asked for need all cases for their evidence.
+    // With steering, the cases of the other properties are taken out of the total. Without it,
+    // nothing would make up for lacking evidence, so the selected properties get the whole total.
     const std::vector<int64_t> counts =
         SpreadCases(options_.cases - (options_.steered_cases > 0 ? of_others : 0), asked);
     auto count = counts.begin();

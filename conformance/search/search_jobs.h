@@ -2,8 +2,9 @@
 //
 //   const ChosenJobs chosen = ChooseJobs(AllProperties(), options, target.info());
 //
-// A check of some clauses must hide no failure of them. So it has each case of the check of all
-// clauses that can break one, and further cases of the properties that are written for them.
+// A check of selected clauses must find each failure of them that a full check finds. So it runs
+// each case of the full check that can break one of them, and further cases of the properties that
+// are written for them.
 #pragma once
 
 #include <string>

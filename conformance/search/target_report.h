@@ -56,7 +56,7 @@ struct Result {
       0;  // observations that are neither right nor wrong; `cases` does not count them
   Suspects suspects = {};  // of `outcome`
 
-  // A result file has this as the detail, and no reason.
+  // Returns the detail as a result file stores it, which has no separate field for the reason.
   [[nodiscard]] std::string DetailWithReason() const {
     return reason.empty() ? detail : detail + " (known: " + reason + ")";
   }
@@ -182,8 +182,6 @@ struct TargetReport {
   std::chrono::milliseconds search_time{0};
   std::chrono::milliseconds shrink_time{0};
 };
-
-// In these functions `judged` is a Result or a SituationSummary.
 
 // Returns the worse of the two verdicts. Here and below, `judged` is a Result or a
 // SituationSummary.

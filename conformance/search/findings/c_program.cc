@@ -46,7 +46,7 @@ constexpr std::string_view kHeadsEnd = R"(    default: printf("%d", (int)result)
   return result == CS_OK;
 }
 )";
-// For plans that read values.
+// The C function that prints a value. Only programs that read values get it.
 constexpr std::string_view kShowValue = R"(
 #define SHOW(tag, ctype, format) \
   if (type == CMAP_VALUETYPE_##tag && len == sizeof(ctype)) { \
@@ -65,8 +65,8 @@ void show(const char *name, cmap_value_types_t type, const void *data, size_t le
 }
 )";
 
-// How a step is written in C. Statement has the meaning of each {name}. {out} is `output`, or NULL
-// if the step passes no place for its result. With `before`, the statement is a block.
+// How a step is written in C. The function Statement fills in each {name}. {out} is `output`, or
+// NULL if the step passes no place for its result. With `before`, the statement is a block.
 struct StepInC {
   Page page;
   bool typed;  // a shortcut, such as cmap_get_uint8
@@ -157,7 +157,7 @@ std::string NumberOf(const Value& value) {
   return value.type == ValueType::kUInt32 ? digits + "U" : digits;
 }
 
-// Returns the handle that a step names by its number, or else that of its slot.
+// Returns a handle in C: the literal number if the step gives one, or else its slot in `array`.
 std::string HandleOf(const std::optional<uint64_t>& raw, std::string_view array, int32_t slot) {
   return raw ? fmt::format("UINT64_C({})", *raw) : fmt::format("{}[{}]", array, slot);
 }
@@ -298,7 +298,6 @@ class Program {
   std::string Text(std::string_view shows, const std::string& file, const std::string& library) {
     const bool named = file.ends_with(".c");
     const std::string program = named ? file.substr(0, file.size() - 2) : file + ".out";
-    // A file in the current directory needs "./" to be run.
     const std::string run = program.find('/') == std::string::npos ? "./" + program : program;
     std::string comment = "// ";
     // A line break would end the C comment, and a final backslash would continue it.

@@ -23,7 +23,8 @@ bool IsOfRustsLibrary(std::string_view function) {
 
 }  // namespace
 
-// Static programs, templates, Rust and Go have their language's library in their own file.
+// The module alone does not decide this: with static linking, C++ templates, Rust and Go, code of
+// the language's library is in the program's own file. So sources and function names count too.
 bool IsRuntimeFrame(const CallFrame& frame) {
   constexpr std::string_view kSources[] = {"/usr/include/", "/rustc/", "/usr/src/rustc"};
   constexpr std::string_view kFunctions[] = {

@@ -13,7 +13,8 @@
 namespace cmapsim {
 inline namespace search {
 
-// How the names of their files begin. Those from kFirstOfService on speak to one service each.
+// The prefixes of the file names of corosync's client libraries. Each library from the index
+// kFirstOfService on is the client of one service.
 inline constexpr std::array<std::string_view, 7> kClientLibraries = {
     "libqb.so",  "libcorosync_common.so", "libcmap.so",      "libcfg.so",
     "libcpg.so", "libquorum.so",          "libvotequorum.so"};
@@ -31,9 +32,9 @@ inline constexpr std::array<std::string_view, 8> kSystemLibraries = {
 struct CallFrame {
   std::string module;    // the path of the program or library
   uint64_t offset = 0;   // of the instruction in it
-  uint64_t address = 0;  // in the process: where the frame goes on
+  uint64_t address = 0;  // in the process: where execution continues in this frame
   std::string function;  // empty: it is not known
-  std::string source;    // the path of its file; likewise
+  std::string source;    // the path of its source file; empty: it is not known
   int line = 0;
 };
 

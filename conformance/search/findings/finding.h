@@ -31,7 +31,8 @@ struct Finding {
   int64_t runs = 0;         // that showed it
   size_t rank = 0;          // of the example: its size, or its place among the runs
 
-  // Returns whether these runs give the new example: the first one with the lowest rank.
+  // Counts `more` runs. Returns whether the caller must make them the finding's example, which it
+  // must if they are the first runs or have a lower rank than the present example.
   bool AddRuns(int64_t more, size_t their_rank);
 };
 
@@ -55,8 +56,8 @@ struct KnownFindings {
 // other characters into one "-".
 [[nodiscard]] std::string FileNameOf(std::string_view text);
 
-// Gives each text of a search a name of its own: that of FileNameOf, and a hash of the text if
-// letters are lost, or if another text has this name.
+// Gives each text a file name that no other text of the search has. It is that of FileNameOf, with
+// a hash of the text appended if the text is too long or not ASCII, or if the name is taken.
 class FileNames {
  public:
   [[nodiscard]] std::string Of(const std::string& text);
@@ -69,7 +70,7 @@ class FileNames {
 [[nodiscard]] std::string Commented(std::string_view text);
 // Pairs of a label and a text that describe a finding.
 using FindingFacts = std::vector<std::pair<std::string_view, std::string>>;
-// Returns one comment "# label: text" for each fact that has a text, even of several lines.
+// Returns a comment line "# label: text" for each fact that has a text. Line breaks become spaces.
 [[nodiscard]] std::string FindingHead(const FindingFacts& facts);
 
 // Leaves out lines in the middle of a text of more than `most` bytes, and says which.

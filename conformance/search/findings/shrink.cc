@@ -121,8 +121,8 @@ void RenumberSlots(Plan& plan) {
   }
 }
 
-// A user must be able to read the plan again. Writing and reading also drops fields that a step
-// does not use.
+// Formats the plan and parses it again, because a shrunk plan must be valid as a file. This also
+// drops the fields that a step does not use. Returns false if the text cannot be parsed.
 bool PassThroughText(Plan& plan) {
   NumberSteps(plan);
   auto read = ParsePlan(FormatPlan(plan), "shrunk");

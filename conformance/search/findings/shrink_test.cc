@@ -131,7 +131,7 @@ TEST(ShrinkStructure, KeepsFirstKeysThatAreNeeded) {
   EXPECT_EQ(small, Text("keys: [{key: second, value: uint8:1}]\nsteps: []"));
 }
 
-// Otherwise the plan would not run with a real corosync, or as a C program.
+// A plan whose first key clients cannot set would not run with a real corosync, or as a C program.
 TEST(ShrinkStructure, LeavesAFirstKeyANameThatClientsCanSet) {
   const auto small = [](std::string_view text) {
     const auto shows = [first = PlanOf(text).keys.has_value()](const Plan& plan) {

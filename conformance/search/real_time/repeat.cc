@@ -128,7 +128,8 @@ class Repeating {
     }
   }
 
-  // Counts how often hard evidence is seen again.
+  // Repeats a failure that does not rest on time, and so counts already. The repetitions only add
+  // to its detail how often it was seen again.
   ErrorOr<void> Tell(std::string_view clause, const Sighting& sighting) {
     int again = 0;
     int of = 0;

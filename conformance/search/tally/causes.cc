@@ -47,8 +47,9 @@ class Met {
  public:
   explicit Met(const std::vector<SituationSummary>& situations) : situations_(situations) {}
 
-  // Some situations are named only by departures, so nobody knows how many cases kept the promise
-  // there. For them all cases of the clause count.
+  // Returns the number of cases that judged the clause in this situation. The judge names some
+  // situations only when a case fails, so their passing cases are unknown. For those situations,
+  // all cases of the clause count.
   [[nodiscard]] int64_t CasesOf(std::string_view clause, const Situation& situation) const {
     const bool any = situation.row().of_departures;
     const std::string id = situation.Id();

@@ -145,7 +145,7 @@ TEST_F(Causes, OfFunctionsWeighMoreThanThoseOfStatistics) {
   EXPECT_EQ(causes[0].clause, "cmap_get.value");
 }
 
-// Only failing cases meet such a situation.
+// The judge names the situation kSeveralTasks only for failing cases, so all of its cases fail.
 TEST_F(Causes, InASituationThatOnlyDeparturesNameAreJudgedByAllCases) {
   situation_ = SituationId::kSeveralTasks;
   for (int i = 0; i < 8; ++i) Case({"cmap_track_add.notify_fn"});

@@ -15,8 +15,9 @@ namespace cmapsim {
 inline namespace search {
 namespace {
 
-// Returns nothing if the file does not accept the outcome. A copy of an earlier release's file for
-// corosync has no effects, so it gets the shipped ones.
+// Returns the effect that the expectations give for this outcome, or else their reason. Nothing:
+// they do not accept the outcome. A user's copy of an earlier release's expectations for corosync
+// has no effects, so those of the shipped file are used.
 std::optional<std::string> EffectOf(const Expectations& known, std::string_view clause,
                                     const Situation& situation, std::string_view outcome) {
   const Expectation* const entry = known.Find(clause, situation, outcome);
@@ -34,7 +35,8 @@ bool AsksForDispatchErrors(std::string_view clause_glob) {
   });
 }
 
-// The plan of an error code is judged by its last dispatch.
+// Counts the results of the written plans that show an error code of cmap_dispatch. Each counts for
+// the mode of its last dispatch, which is the call that is judged.
 void AddWitnessed(const std::vector<WrittenCase>& cases, DispatchErrorTally& tally) {
   for (const FunctionErrorCode& pair : ErrorPairs()) {
     if (!pair.clause->id.starts_with(kDispatchErrorClauses)) continue;

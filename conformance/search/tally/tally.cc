@@ -42,7 +42,7 @@ bool Worsen(Result& result, const Judgement& by) {
   return WorstOf(result) != before;
 }
 
-// Makes the observation the one that the result tells of.
+// Makes the result's situation and detail describe this observation.
 void SetShownObservation(const Observation& seen, const std::string& note, Result& result) {
   result.situation = seen.situation.Id();
   result.detail = Describe(seen) + note;
@@ -50,8 +50,8 @@ void SetShownObservation(const Observation& seen, const std::string& note, Resul
   result.reason.clear();
 }
 
-// Returns null if there is no space for another outcome.
-// Findings have more, because expectations are written from them.
+// Returns the outcome's tally, and adds one if it is new. Null: the list is full. The limit is
+// higher for findings, because new expectations are written from their outcomes.
 OutcomeTally* SlotFor(const std::string& outcome, std::vector<OutcomeTally>& outcomes, bool fails) {
   constexpr size_t kWithFindings = 128;
   const auto at = std::ranges::find(outcomes, outcome, &OutcomeTally::outcome);
@@ -150,7 +150,8 @@ void AddCause(const CauseTally& cause, std::vector<CauseTally>& causes) {
 }
 
 void DispatchTable::Add(int64_t case_index, const Observation& seen, const Judgement& judgement) {
-  // A known departure of another page says nothing about the mode.
+  // Only observations that belong to a row count. A known departure from another function's clause
+  // is left out too, because it says nothing about the dispatch mode.
   const bool is_own = seen.rows != 0 && seen.clause.starts_with("cmap_dispatch.");
   if (!is_own && (seen.rows == 0 || judgement.documented == Verdict::kExpectedFail)) return;
   for (size_t row = 0; row < kDispatchRowCount; ++row) {

@@ -102,11 +102,12 @@ struct SituationTally {
   Judgement worst = {Verdict::kSkipped, Verdict::kSkipped};
   std::vector<OutcomeTally> outcomes = {};
 
-  // Counts the situation as met. That is all for a finding that must be seen again.
+  // Counts the case and its outcome, but no verdict. A finding that must be seen again gets only
+  // this at first.
   void Meet(int64_t case_index, const Observation& seen);
   // Enters the verdicts of an outcome. `fails`: it is a finding.
   void AddVerdicts(const Observation& seen, const Judgement& judgement, bool fails);
-  // Does both.
+  // Does what Meet and AddVerdicts do, and counts the case as failing if `fails` is set.
   void Add(int64_t case_index, const Observation& seen, const Judgement& judgement, bool fails);
   // `later` has cases that come after these.
   void Merge(const SituationTally& later);
