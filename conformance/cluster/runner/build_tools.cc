@@ -40,7 +40,7 @@ void UseToolsOf(const CorosyncBuild& build, std::vector<PlannedFile>& files,
 }
 
 ErrorOr<void> CheckMemoryFootprint(const CorosyncBuild& build) {
-  // `corosync -v` prints this word among its features.
+  // The daemon's file contains this word if it has the feature, because `corosync -v` prints it.
   if (build.daemon == FindCorosync() || HasOwnLibrary(build, "libcpg.so.4") ||
       ReadFile(build.daemon).value_or("").find(" small-memory-footprint") == std::string::npos)
     return {};

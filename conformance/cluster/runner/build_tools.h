@@ -15,8 +15,8 @@ inline namespace cluster {
 void UseToolsOf(const CorosyncBuild& build, std::vector<PlannedFile>& files,
                 std::vector<std::string>& variables);
 
-// Fails for a daemon with a small memory footprint that would get the long messages of a usual
-// libcpg.
+// Fails if the daemon is built with a small memory footprint but would be used with the machine's
+// libcpg, whose messages may be too long for it.
 [[nodiscard]] ErrorOr<void> CheckMemoryFootprint(const CorosyncBuild& build);
 
 // Returns the line that says which tools and client libraries are the build's.

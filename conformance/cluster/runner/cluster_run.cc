@@ -49,7 +49,7 @@ bool CanBecomeOtherUsers() {
   return geteuid() == 0 && fchown(file.fd(), 1, 1) == 0;
 }
 
-// The first process has its own bounds of virtual time.
+// Virtual time has no bound here, because the cluster's first process limits it.
 constexpr RunBounds kClusterBounds = {.call_limit = kDefaultCallLimit,
                                       .cpu_limit_ns = 20 * kSecond,
                                       .real_limit_ns = kDefaultRealLimit,
@@ -63,7 +63,8 @@ RunBounds BoundsFor(const ClusterPlan& plan, const Builds& builds) {
   return bounds;
 }
 
-// Gives the files their content. None may be one that the machine would get.
+// Reads the content of each file that has a `from`. Fails if a file's path is in a directory that
+// the nodes share with the real machine, because writing it would change the user's files.
 ErrorOr<void> LoadFiles(std::vector<PlannedFile>& files, const WorldSpec& spec) {
   for (PlannedFile& file : files) {
     if (IsMachinesToChange(spec, file.path)) {
@@ -79,7 +80,8 @@ ErrorOr<void> LoadFiles(std::vector<PlannedFile>& files, const WorldSpec& spec) 
   return {};
 }
 
-// `option`: the one that has given the directories.
+// Puts the colon-separated `directories` before the build's own library directories. `option` is
+// the command-line option that named them, for messages.
 ErrorOr<CorosyncBuild> WithLibraries(CorosyncBuild build, const std::string& option,
                                      const std::string& directories) {
   if (directories.empty()) return build;
@@ -117,7 +119,8 @@ ErrorOr<std::multimap<size_t, ClusterEvent>> SimulatedEffects(const ClusterPlan&
   if (!run) return Error(run.error());
   if (run->problem)
     return Error("not judged: the simulated run has stopped: " + run->problem->line);
-  // A real command may be quicker than the steps, so an effect counts from the first command on.
+  // In real time a command may act earlier relative to the steps than it did in the simulation. So
+  // each effect is entered for every step from the first command up to where it was simulated.
   const size_t first = has_programs ? 0 : static_cast<size_t>(run_step - plan.steps.begin()) + 1;
   size_t steps = 0;
   for (const ClusterEvent& event : run->trace.events) {
@@ -155,7 +158,7 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options, const std::string& optio
   for (const CorosyncBuild* const build : {&builds.other, &builds.first}) {
     const auto bytes = ReadFile(build->daemon);
     if (!bytes) return Error(build->daemon + ": " + bytes.error());
-    // `corosync -v` prints these words among its features.
+    // The daemon's file contains the names of its features, because `corosync -v` prints them.
     if (bytes->find(" without_udpu") != std::string::npos) builds.has_udpu = false;
     if (bytes->find(std::string_view(".gcda\0", 6)) != std::string::npos)
       builds.has_coverage = true;
@@ -204,7 +207,8 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   if (!corosync) return Error(corosync.error());
   ClusterCase judged = {plan, RulesOf(plan, *configuration), options.source};
   for (size_t i = 0; i < plan.nodes.size(); ++i) judged.files.push_back(corosync->FileOf(i));
-  // The equivalent of a file of corosync 2 has other lines.
+  // Messages can name lines of the user's file only if the configuration begins with that file
+  // unchanged. It does not if the file was converted from the format of corosync 2.
   if (!plan.configuration.empty() &&
       configuration->starts_with(
           ReadClusterFile(plan.configuration, ClusterFileKind::kConfiguration).value_or(""))) {
@@ -229,7 +233,8 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   size_t read = 0;
   const auto follow = [&](std::string_view events) {
     const std::string_view lines = events.substr(0, events.rfind('\n') + 1);
-    // A run begins again if it has failed after a checkpoint.
+    // If a run from a checkpoint fails, the run starts over and `events` is shorter than before.
+    // The judge gets only the lines that it has not read yet.
     if (lines.size() > read) judge.Read(lines.substr(std::exchange(read, lines.size())));
     if (options.follows) options.follows(judge.trace());
     return !judge.problem() && !WasInterrupted();

@@ -32,8 +32,8 @@ struct Builds {
   std::string words = {};     // the options that name the builds, each after a space
   mutable std::optional<std::string> known_version = {};
 
-  // That of the first daemon. Empty: it is unknown. It is asked for only once, and only on demand,
-  // because the daemon, which may be a script, then runs outside a world.
+  // The version of the first daemon. Empty: it is unknown. It is asked for only once, and only on
+  // demand, because the daemon, which may be a script, then runs outside a world.
   [[nodiscard]] const std::string& version() const;
 };
 // The name of the daemon's process, as in StoppedThread::program.

@@ -64,7 +64,8 @@ class Searcher {
 
   static size_t RankOf(const ClusterPlan& plan) { return plan.steps.size() * plan.nodes.size(); }
 
-  // An id that the reference has excused is compared again only at the end.
+  // Whether a finding ends the search. One that the reference has excused before does not; it is
+  // compared with the reference again only after the search.
   [[nodiscard]] bool MustStop() const {
     return settings_.stops_at_finding && std::ranges::any_of(findings_, [&](auto& one) {
              return settings_.is_new(one) && settings_.is_sure(one) && !one.is_by_chance &&
@@ -72,7 +73,8 @@ class Searcher {
            });
   }
 
-  // Whether the run may become a finding's example, which in a check need not be the smallest run.
+  // Whether the run has a problem, or may become a finding's example. In a check any run with a
+  // finding may, because there the example need not be the smallest run.
   [[nodiscard]] bool HasNews(const ClusterPlan& plan, const ClusterRun& run) const {
     const auto is_new = [&](const ev::Finding& finding) {
       const auto known = examples_.find(finding.id);
@@ -121,7 +123,8 @@ class Searcher {
     CheckpointStore store;
     const auto run = [&](int64_t number) {
       const ClusterPlan plan = search_.plan_of(number);
-      // The checkpoint is for the run `jobs` places later, since those before it may have begun.
+      // This run saves a checkpoint for the run that comes `jobs` places later in the shard. The
+      // runs in between may have begun already, and so could not use it.
       const int64_t later = limits.shard.Nth(limits.shard.Count(0, number) + limits.jobs);
       const auto common =
           later < search_.runs ? CommonCheckpoint(plan, search_.plan_of(later)) : std::nullopt;
@@ -201,7 +204,8 @@ class Searcher {
     if (WasInterrupted() || settings_.stops_at_finding || settings_.shrink_runs == 0) return {};
     std::vector<ClusterFinding*> all;
     for (ClusterFinding& found : findings_) all.push_back(&found);
-    // What a fixed plan expects holds only after all of its steps.
+    // Only new findings that count are shrunk. A fixed plan is never shrunk, because what it
+    // expects holds only after all of its steps.
     std::erase_if(all, [&](const ClusterFinding* found) {
       return !settings_.is_new(*found) || found->is_by_chance || !found->fixed_plan.empty();
     });

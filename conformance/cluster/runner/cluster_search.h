@@ -24,7 +24,7 @@ struct FixedPlan {
   std::string name;
   std::string promise = {};  // the comment at its head
   bool is_evidence = false;  // the plan shows a known defect, so a genuine build fails it
-  // A defect of this release, by which it breaks the promise. Null: there is none.
+  // The known defect by which the tested release fails this plan. Null: there is none.
   const KnownDefect* broken_by = nullptr;
   std::string unmet_need = {};  // why it is skipped; empty: it runs
 };
@@ -71,8 +71,9 @@ struct ClusterSearchResult {
 };
 
 // Makes the shard's runs among `runs`, each in a process, and gives `take` their results in order,
-// until it returns false. Both functions get the run's number in the whole search. Returns why
-// runs are left, unless `take` has ended them. `first`: the number before which all are made.
+// until it returns false. Both functions get the run's number in the whole search. Runs with a
+// number below `first` are skipped, because they have been made. Returns why the search was cut
+// short. Empty: it was not, or `take` has ended it.
 [[nodiscard]] std::string RunShard(const SearchLimits& limits, int64_t runs, bool is_open_ended,
                                    Progress& progress,
                                    const std::function<std::string(int64_t)>& work,

@@ -19,10 +19,10 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// All that a run depends on up to the place.
+// Returns the plan without all that has no effect on a run before it reaches `place`.
 ClusterPlan PlanUpTo(int place, ClusterPlan plan) {
   plan.steps.resize(static_cast<size_t>(place));
-  // The last step has only waited for its moment.
+  // At the place, the last step has waited but not yet acted, so only its timing matters.
   if (place > 0) plan.steps.back() = plan.steps.back().Moment();
   plan.oracles.clear();
   plan.allow.clear();
@@ -31,14 +31,16 @@ ClusterPlan PlanUpTo(int place, ClusterPlan plan) {
   return plan;
 }
 
-// A step that waits for a phase, or not at all, acts while the nodes are at work.
+// Whether the cluster is probably idle at the place, as it is after a timed wait. A step that waits
+// for a phase, or does not wait at all, acts while the nodes are busy.
 bool IsAtRest(int place, const ClusterPlan& plan) {
   if (place == 0) return plan.rest_after_forming() >= kClusterTick;
   const ClusterStep& step = plan.steps[static_cast<size_t>(place - 1)];
   return step.wait > 0 || (step.when == Phase::kNone && step.after > 0);
 }
 
-// A checkpoint has neither the log of calls, nor what was synced, nor the machine's files.
+// A checkpoint cannot hold the log of system calls, the record of which data was synced, or files
+// of the real machine. Runs that need one of these, and runs in real time, use none.
 bool CanHaveCheckpoints(const WorldSpec& spec) {
   return !std::get<ClusterEntry>(spec.entry).is_real && spec.files.changes == FileSpec::kPrivate &&
          WritableDirectories().empty() && spec.files.coverage.empty() && !spec.files.tracks_syncs &&
@@ -55,7 +57,8 @@ void WithholdUntypedDescriptors() {
   }
 }
 
-// An installation has one first process for all worlds: that of clusters, in the usual place.
+// The source tree has a separate first process for clusters. An installation has only one for all
+// worlds, which can run clusters too and is found as WorldFiles().init.
 EncodedScenario Encoded(const ClusterScenario& scenario) {
   constexpr char kOfClusters[] = "sim/cluster/first_process";
   return {EncodeScenario(scenario), scenario.plan.seed, scenario.plan.forming_seed(),
@@ -84,7 +87,8 @@ ErrorOr<RunResult> RunFromCommonStart(const CommonStart& start, const ClusterPla
       taken.obstacle = "it cannot hold --writable files, coverage or unsynced data";
     return RunWorld(spec, std::cref(encoded), follows);
   }
-  // The timing follows from all steps: a later one may change a timeout.
+  // The key includes the timing, because that is derived from the whole plan: a step after the
+  // place may change a timeout.
   const std::string timing = std::to_string(scenario.timing.token) + " " +
                              std::to_string(scenario.timing.detect) + " " +
                              std::to_string(scenario.timing.patience) + "\n";

@@ -49,7 +49,8 @@ void AddAt(std::string& sum, std::string_view added, size_t at) {
 std::optional<CounterFile> ParseCounters(std::string_view bytes) {
   constexpr size_t kMostZeros = 1 << 28;
   if (bytes.size() < 16 || !bytes.starts_with("adcg")) return std::nullopt;
-  // The version of GCC 12.2 is "B22*", backwards.
+  // Bytes 4 to 7 are GCC's version, backwards: "B22*" is 12.2. From GCC 12 on, the head is longer,
+  // and lengths are in bytes and not in words.
   const bool is_new = bytes[7] > 'B' || (bytes[7] == 'B' && bytes[6] >= '2');
   CounterFile file = {std::string(bytes.substr(0, is_new ? 16 : 12)), is_new ? 1U : 4U};
   for (bytes.remove_prefix(file.head.size()); bytes.size() >= 8;) {
@@ -67,7 +68,8 @@ std::optional<CounterFile> ParseCounters(std::string_view bytes) {
   return file;
 }
 
-// libgcov locks the file in the same way.
+// Adds the counters to a .gcda file. It locks the file as libgcov does, because other processes may
+// write to it at the same time.
 ErrorOr<void> AddToFile(const std::filesystem::path& path, std::string_view added) {
   std::error_code error;
   std::filesystem::create_directories(path.parent_path(), error);
@@ -82,7 +84,8 @@ ErrorOr<void> AddToFile(const std::filesystem::path& path, std::string_view adde
   return done;
 }
 
-// As gcov(1) explains GCOV_PREFIX and GCOV_PREFIX_STRIP. `named` lacks its first slash.
+// Returns where a .gcda file belongs, by GCOV_PREFIX and GCOV_PREFIX_STRIP as in gcov(1). `named`
+// is the absolute path that the compiler gave it, without the first slash.
 std::filesystem::path PlaceOfCounters(std::string_view named) {
   const char* const prefix = std::getenv("GCOV_PREFIX");
   const unsigned stripped = ParseNumber<unsigned>(OwnVariable("GCOV_PREFIX_STRIP")).value_or(0);

@@ -21,8 +21,9 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// Where a program of the user's runs when an invariant is found broken, if possible on a node of
-// the finding. Empty: it is another finding, or none runs.
+// For a finding of an oracle or of `once`, returns the value of --gdb that stops one of the user's
+// programs at the moment of that check, if possible on a node that the finding names. Empty: the
+// finding is of another kind, or no such program runs then.
 std::string PlaceOfInvariant(const ClusterTrace& trace, const ClusterEvent& finding) {
   const auto& found = finding.As<ev::Finding>();
   const bool is_oracle = MatchesId(kOracleId, found.id);
@@ -111,7 +112,8 @@ std::string DebugPlaceOf(const ClusterTrace& trace, const ClusterEvent& finding)
       process = ",process=" + std::to_string(id);
   }
   if (clause.ends_with(".crash") || clause.ends_with(".sanitizer")) return "crash" + node + process;
-  // The process has ended when such a finding is made.
+  // These findings are made only after the process has ended, so the debugger must stop at its end
+  // and not at the finding's time.
   if (clause.ends_with(".exit") || clause == "run.ends") return "end" + node + process;
   return FormatSeconds(finding.at - trace.formed()) + "s" + (process.empty() ? node : process);
 }

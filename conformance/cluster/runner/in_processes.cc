@@ -21,7 +21,8 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// A world stays on its first processor. So if the jobs need all processors, each is pinned to one.
+// A world stays on the processor on which it starts. So if the jobs need all processors, each is
+// pinned to one, or two worlds could share a processor while another is idle.
 void TakeProcessor(int job, int jobs) {
   cpu_set_t allowed;
   if (sched_getaffinity(0, sizeof allowed, &allowed) != 0 || jobs < CPU_COUNT(&allowed)) return;
@@ -31,7 +32,7 @@ void TakeProcessor(int job, int jobs) {
   sched_setaffinity(0, sizeof allowed, &allowed);
 }
 
-// Lets this process wait for the end of a child so that other signals end the wait, too.
+// Blocks SIGCHLD, so that Await can wait for it. Other signals, such as Ctrl-C, end that wait too.
 class ChildSignal {
  public:
   ChildSignal() {
@@ -90,7 +91,8 @@ ErrorOr<void> InProcesses(int64_t count, int jobs, const std::function<std::stri
     }
     int status = 0;
     const pid_t pid = waitpid(-1, &status, WNOHANG);
-    // A piece that was interrupted has no result, and the others may take minutes.
+    // After Ctrl-C, return at once: an interrupted child has no result, and the others may take
+    // minutes. ~Job kills them, but must not signal a child that was just reaped.
     if (WasInterrupted()) {
       const auto ended = std::ranges::find(running, pid, &Job::pid);
       if (ended != running.end()) ended->pid = -1;

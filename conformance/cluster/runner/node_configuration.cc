@@ -16,7 +16,8 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// The first process follows the phases in the log. Nobody reads the black box, which takes 8 MiB.
+// The first process reads totem's phases from the debug messages of TOTEM and SYNC. The black box
+// is turned off, because it takes 8 MiB and nobody reads it.
 constexpr std::string_view kLogging =
     "logging {\n  timestamp: off\n  blackbox: off\n  logfile_priority: info\n"
     "  logger_subsys {\n    subsys: TOTEM\n    debug: on\n  }\n"
@@ -26,8 +27,8 @@ constexpr std::string_view kLogging =
 constexpr std::string_view kWithoutPrivileges =
     "system {\n  sched_rr: no\n  allow_knet_handle_fallback: yes\n}\n";
 
-// cmapsim turns the log file and the black box off only for speed, so the user's values are
-// repeated at the end.
+// Returns the user's own settings for the log file and the black box. cmapsim turns both off only
+// for speed, so these settings are appended after its own, and override them.
 std::string UsersLogging(const std::string& configuration) {
   const auto given = ConfigurationFile(configuration).Keys();
   ConfigurationFile again("");
@@ -56,8 +57,9 @@ bool NamesSecauth(const ClusterPlan& plan) {
          std::ranges::any_of(plan.steps, names_it, &ClusterStep::sections);
 }
 
-// Returns the file that cmapsim has made for `nodes`, followed by the plan's sections. What these
-// say about a node's id and addresses goes into its own section, by which its machine is made.
+// Returns the file that cmapsim has made for `nodes`, followed by the plan's sections. A node's id
+// and addresses are moved from those sections into the node's entry in the first nodelist, because
+// its machine is set up from that entry.
 std::string WithPlansSections(ConfigurationFile file, const std::string& sections) {
   ConfigurationFile rest(sections);
   bool has_moved = false;
@@ -99,8 +101,9 @@ ErrorOr<std::string> ConfigurationFor(const ClusterPlan& plan, const Builds& bui
   }
   const CorosyncBuild& strictest = builds.first.encryption.empty() ? builds.other : builds.first;
   ConfigurationFile file(ClusterConfigurationOf(names, plan.rings, strictest.encryption));
-  // A cipher and a hash would override secauth. The judges take a file without all three for
-  // unencrypted.
+  // If the plan sets secauth, the default cipher and hash must go, because they would override it.
+  // The judges take a file with none of the three as unencrypted, so secauth is turned on for a
+  // build that enforces encryption.
   if (NamesSecauth(plan)) {
     file.Delete("totem.crypto_cipher");
     file.Delete("totem.crypto_hash");
@@ -117,7 +120,7 @@ ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const Builds& builds,
   if (!setup) return setup;
   setup->configuration += UsersLogging(configuration);
   if (!builds.real_time) setup->configuration += WithoutMulticast(configuration);
-  // A later nodelist changes the nodes of the first.
+  // A second nodelist in the file only changes the nodes of the first, so its entries are dropped.
   const auto members =
       static_cast<size_t>(std::ranges::count(plan.nodes, true, &PlannedNode::member));
   setup->nodes.resize(members);

@@ -41,8 +41,8 @@ bool FindsFirst(std::string_view directories, std::string_view name, const std::
   return first && std::filesystem::equivalent(*first, wanted, error);
 }
 
-// The PATH of systemd, behind those directories of the caller's that have another program of the
-// stack. They keep their order.
+// Returns systemd's PATH, preceded by each directory of the caller's PATH that supplies a program
+// of the stack which would otherwise be missing or a different file. These keep their order.
 std::string PathOfStack() {
   std::string path;
   for (const std::string& directory : SplitWords(OwnVariable("PATH"), ":")) {
@@ -60,7 +60,8 @@ std::string PathOfStack() {
 
 std::vector<std::string> VariablesOfNodes(const ClusterPlan& plan, const CorosyncBuild& corosync,
                                           bool is_sanitized) {
-  // With other builds, the options of sanitizers concern only the user's programs.
+  // Only a sanitized build gets cmapsim's options for sanitizers. With any other build they would
+  // affect nothing but the user's programs.
   std::vector<std::string> own;
   if (is_sanitized) own = VariablesOfBuild(corosync.libraries, BuildUser::kNodes);
   if (!HasOwnCommands(plan)) own.insert(own.end(), {"PATH=" + PathOfStack(), "HOME=/nonexistent"});

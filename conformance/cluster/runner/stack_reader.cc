@@ -69,7 +69,8 @@ void StackReader::ReadStack(const WorldStop& stop) {
 }
 
 void StackReader::ReadFailure(const WorldStop& stop) {
-  // A script may poll with a command that fails, and a stack takes milliseconds.
+  // Only a program's first failures get a stack, because reading one takes milliseconds, and a
+  // script may poll with a command that fails.
   constexpr int kMostStacks = 8;
   const StoppedThread thread = stop.subject();
   const auto [source, index] = *thread.command;

@@ -19,8 +19,9 @@ void ExpectedDefects::Mark(ClusterFinding& finding) const {
   };
   if (finding.id == sought_) finding.is_expected = false;
   if (defect == nullptr) return;
-  // A fixed plan that is no evidence allows the known defects that it meets, so its finding only
-  // looks like one.
+  // A fixed plan that is not the evidence of a defect lists the known defects that it meets in
+  // `allow`. If it still has a finding with a known id, that is a new defect. Defects of other
+  // releases are an exception, because the plans are not written for them.
   if (!defect->is_of_other_releases() && !std::ranges::all_of(finding.fixed_plans, is_evidence))
     return;
   finding.known = defect->reason;

@@ -12,8 +12,8 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-// Nothing: the daemon or a library of its own is gone, or has been built again. Such a program is
-// never started.
+// Returns the build that the old results were made with. Nothing: its daemon or one of its own
+// libraries is gone or has another hash now. A file that has changed is never run.
 std::optional<Builds> BuildsOf(const RecordedTarget& old) {
   const auto is_intact = [](const std::string& path, const std::string& sha256) {
     const auto bytes = ReadFile(path);

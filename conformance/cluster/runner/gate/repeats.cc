@@ -66,8 +66,9 @@ RunsOnBoth CountOnBoth(const VariationCounter& build, const VariationCounter& re
   return both;
 }
 
-// The circumstances in an id vary with the timing, so the clause counts. Known defects are left
-// out, because both builds have them, and they would hide a new one.
+// Returns which ids count as this finding in a repetition. The part of an id after its clause
+// varies with the timing, so any id of the clause does. A known defect matches only itself, because
+// both builds have it, and it would hide a new one.
 Repeater::IdFilter Repeater::FilterFor(const ClusterFinding& finding) const {
   return [this, own = finding.id](const std::string& id) {
     return id == own ||
@@ -136,7 +137,9 @@ bool Repeater::IsInReferenceToo(const ClusterFinding& finding) {
   const Builds& reference = reference_->builds;
   if (reference.sha256 == builds_.sha256 && reference.first.libraries == builds_.first.libraries)
     return false;
-  // What the old results have is for their comparison to say.
+  // Only a reference that the user has named can excuse a finding, and only one that is no crash
+  // and comes from fixed plans alone. If the reference is the build of the old results, the
+  // comparison with those results decides instead.
   if (!reference_->is_named || reference_->comes_from_old_results || IsIdOfCrash(finding.id) ||
       finding.runs != std::ssize(finding.fixed_plans) ||
       finding.runs != std::ssize(finding.numbers) || !done_) {

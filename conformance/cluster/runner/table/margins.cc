@@ -15,7 +15,8 @@ namespace {
 
 constexpr int64_t kFinestMs = 100;
 constexpr int64_t kLargestMs = 180'000;
-// A value is safe only if it is so at each of these moments. Their checkpoints all fit the store.
+// Each value is tried at this many moments, and is safe only if none leads to fencing. The number
+// is small enough for the store to keep a checkpoint for each moment.
 constexpr int64_t kMoments = 4;
 
 using StepsOfFault = std::function<std::vector<ClusterStep>(NodeSet node, Nanos value)>;
@@ -93,7 +94,8 @@ ErrorOr<std::vector<Margin>> FindMargins(const UserFiles& files, const std::vect
     Steps steps;
     for (const std::string& disk : plan.disks)
       steps.push_back({.verb = Verb::kSlow, .duration = value, .part = disk});
-    // A step without an effect, so that sbd's round of two reads has ended once.
+    // This step changes nothing. Its wait keeps the run going until sbd has finished one round,
+    // which takes two slow reads.
     steps.push_back({.verb = Verb::kHeal, .wait = 3 * value});
     return steps;
   };

@@ -74,7 +74,8 @@ struct RemedyTrial {
   }
 };
 
-// `runs`: with the changed files. `given`: a plan with the user's own, whose names the causes keep.
+// Makes the runs, whose plans have the changed files. `given` is a plan with the user's original
+// files, so that causes name those files and not the copies.
 ErrorOr<RemedyTrial> RunTrial(const std::vector<TrialRun>& runs, const ClusterPlan& given,
                               const std::vector<std::string>& applied, const Builds& builds,
                               const SearchLimits& limits) {

@@ -19,7 +19,8 @@ struct TrialRun {
   // Null: the run has shown the cause. Otherwise it shows what the change costs, beside this row.
   const FailureRow* control = nullptr;
 
-  // A remedy need not end each lasting harm of its own rows, but must cause none in a sound one.
+  // Whether the run fails with the remedy: its row is down or has a finding, or the membership is
+  // disturbed on a bad link. "Degraded" fails only in a control that was `ok` without the remedy.
   [[nodiscard]] bool Fails(Severity severity, const ClusterTrace& trace) const;
 };
 

@@ -193,7 +193,7 @@ class TableRun {
     std::vector<std::pair<RowRuns*, const RowRun*>> runs;  // one for each row
   };
 
-  // All shards give a row the same file.
+  // Every shard adds every row in the same order, so all give a row the same file name.
   void AddRow(const PlannedRow& row) {
     const std::string node = row.node == kNoNode ? "" : files_.plan.NameOf(row.node);
     const std::string name = NameOfFailure(row.kind, node);
@@ -203,8 +203,9 @@ class TableRun {
     return row.planned.PlanOf(files_.plan);
   }
 
-  // The cluster forms once for each DC, and the runs share its checkpoint. But pacemaker's random
-  // delays follow from how it has formed, so with those each variation has its own.
+  // Returns the variation that decides how the cluster forms. There is only one for each node that
+  // may become the DC, so that runs share checkpoints. But pacemaker's random fencing delays depend
+  // on how the cluster has formed, so with pcmk_delay_max each variation forms its own.
   [[nodiscard]] int64_t FormingOf(int64_t variation) const {
     const bool has_random_delay = !files_.cib.All("nvpair", "name", "pcmk_delay_max").empty();
     return has_random_delay || variation == 0
@@ -212,7 +213,8 @@ class TableRun {
                : (variation - 1) % std::popcount(files_.plan.members()) + 1;
   }
 
-  // Each run has its own moment, or rows that cut the same link would be the same sample of a race.
+  // Returns a variation of the row's plan. The moment of its failure differs from row to row too.
+  // Otherwise rows that cut the same link would all try the same timing of a race.
   [[nodiscard]] ClusterPlan Varied(const RowRuns& row, int64_t variation) const {
     const int64_t own = variation * std::ssize(rows_) + (&row - rows_.data());
     ClusterPlan plan = VariedPlan(PlanOf(row), files_.timing, FormingOf(variation));
@@ -255,7 +257,8 @@ class TableRun {
     return run ? FormatTraceAndLogs(run->trace) : run.error();
   }
 
-  // A short run that is not `ok` may only lack its node. Returns those, to be made in full.
+  // Makes the runs. Returns the short ones that were not `ok`, which must be made again in full,
+  // because their verdict may only come from the fenced node not returning.
   std::vector<PendingRun> Make(const std::string& what, const std::vector<PendingRun>& runs,
                                const Shard& shard = {}) {
     if (runs.empty() || !results_.problem.empty()) return {};
@@ -288,7 +291,8 @@ class TableRun {
     Make("failures", runs, settings_.limits.shard);
   }
 
-  // A row whose start has not failed begins anew, on the node that pacemaker has chosen.
+  // If a row's fault has missed the start of its resource, the row runs again with the fault on the
+  // node where pacemaker has started that resource.
   void FollowStarts() {
     std::vector<PendingRun> moved;
     for (RowRuns& row : rows_) {
@@ -314,8 +318,9 @@ class TableRun {
     }
   }
 
-  // The runs that share a checkpoint follow each other. If the first run of a row was `ok`, and its
-  // node has returned after the race, the others leave that out.
+  // Repeats the rows at other moments, each at most as often as `most` says. Runs that share a
+  // checkpoint follow each other. If a row's first run was `ok`, and its fenced node returned only
+  // after the race was decided, the repeats are short runs, in which that node stays off.
   void Repeat(const std::vector<int64_t>& most) {
     std::vector<PendingRun> repeats;
     for (size_t i = 0; i < most.size(); ++i) {
@@ -324,9 +329,11 @@ class TableRun {
       const ClusterTrace& first = row.kept[0].trace;
       const bool has_monitor = AfterMonitor(PlanOf(row), first).has_value();
       if (has_monitor) repeats.push_back({&row, 0});
-      // A row that has two runs already has moved, so its first one says nothing of a race.
+      // A row has two runs already if FollowStarts has moved its fault. Its first run then missed
+      // the failure, and cannot rule out a race.
       row.may_race = row.all.size() > 1 || MayRace(row.planned, first);
-      // A congested link takes long, and a warning needs no second sample.
+      // Runs with a congested link take long. Unless --runs asks for it, such a row is not repeated
+      // if its first run is already not `ok`.
       if (settings_.runs == 0 && row.planned.loses_packets() &&
           row.all[0].severity != Severity::kOk)
         continue;
@@ -430,7 +437,8 @@ class TableRun {
       results_.clusters.Add(found);
     }
     row.needs_strict = has_excused && !has_counting;
-    // A finding outranks a missing verdict in the row, even one that does not count.
+    // A row with a finding does not show that one of its runs was not judged. If that finding does
+    // not count, the table could pass, so it is marked as incomplete.
     if ((row.needs_guess || row.needs_strict) && runs.lacks_verdict)
       Stop(runs.name + ": a run is not judged in full");
     row.advice = AdviceOn(row, runs.planned, runs.ids);
@@ -498,7 +506,8 @@ class TableRun {
       Diagnosed& found = diagnosed_[changes.id];
       const size_t known = subjects_.size();
       subjects_.insert(changes.subjects.begin(), changes.subjects.end());
-      // A later change about single resources includes those of the rows before it.
+      // If these changes are about a new resource or constraint, they replace the earlier ones.
+      // They include those, because the diagnosis was given `subjects_`.
       if (found.runs.empty() || subjects_.size() > known) found.changes = std::move(changes);
       found.runs.emplace_back(&runs, &run);
     }
@@ -518,8 +527,8 @@ class TableRun {
         rules.kind = RowRules::kHarsh;
       return rules;
     };
-    // A row whose findings count anyway makes the status 1, so others then need no trial of their
-    // own.
+    // A row with excused findings needs a trial to decide whether they count, and so is tried even
+    // beyond the limit. That is not needed if another row already makes the exit status 1.
     const bool fails_anyway =
         std::ranges::any_of(results_.clusters.table.rows, [&](const FailureRow& one) {
           return one.always_fails() && !rows_[static_cast<size_t>(one.number)].needs_trial();
