@@ -219,7 +219,8 @@ class CommandJudge : public EventJudge {
     command.last_lines.push_back(line);
   }
 
-  // In a pipe, a list or the background, the status does not show that a program is missing.
+  // Looks for a message that a program is missing. The command's exit status does not show that if
+  // the program is in a pipe, in a list or in the background.
   void OnMessage(const ClusterEvent& event, const Key& key, const std::string& line) {
     const std::optional<MissingProgram> missing = MissingProgramIn(line);
     if (!missing || ExpectsMissing(key)) return;
@@ -286,7 +287,7 @@ class CommandJudge : public EventJudge {
     // This service is cmapsim's own query of the scheduler. Its failure is no finding, because a DC
     // that has just failed cannot answer.
     if (IsOfService(&key, Service::kSimulation)) return;
-    // The status of such a tool is a part of its answer, which other judges have.
+    // The exit status of a status tool is a part of its answer, which other judges check.
     if (key.source == Source::kService && IsStatusTool(static_cast<Service>(key.index))) return;
     // A panic is the way in which a node fences itself, as no-quorum-policy=suicide asks.
     if (IsOfService(&key, Service::kPacemaker) && status == kPacemakerPanics)

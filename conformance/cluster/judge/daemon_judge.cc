@@ -222,8 +222,9 @@ class DaemonJudge : public EventJudge {
     }
   }
 
-  // At a start the machine may lack something. After that, only what a reload asks for can excuse
-  // the daemon.
+  // A link that cannot be created at a start is no finding, because the machine may lack something.
+  // After a reload it is one, unless a reload has asked for a link that may be impossible here, or
+  // a command has edited the files.
   void OnMissingLink(TimeAndNode at, const std::string& message, const DaemonHome& home) {
     if (home.daemon.served && home.daemon.was_asked && !home.has_edited_files &&
         are_links_possible_)
@@ -233,7 +234,8 @@ class DaemonJudge : public EventJudge {
         {DaemonOn(at.node) + " could not create a link: " + message, LastWords(at.node)});
   }
 
-  // A world has no SCTP, and a program of the plan may hold a port.
+  // Whether the links that this reload asks for can surely be created. A world has no SCTP, and a
+  // program of the plan may hold the port.
   [[nodiscard]] bool AsksForPossibleLinks(const ClusterStep& step) const {
     const auto is_doubtful = [&](const Setting& setting) {
       const std::string_view name = NameOfSetting(setting.key);
@@ -326,7 +328,7 @@ class DaemonJudge : public EventJudge {
                               "daemon.crash/" + signal + (daemon.stops ? "-at-stop" : ""),
                               "corosync crashes with " + signal, /*names_function=*/true);
     }
-    // The id has the function, because builds differ in the line.
+    // The id names the assertion's function and not its line, which differs between builds.
     verdicts_.FindIn(kDaemonProgram, event, "daemon.crash/" + daemon.assertion->name,
                      daemon.assertion->line);
   }

@@ -169,7 +169,8 @@ class MembersJudge : public EventJudge {
   }
 
   void OfCluster(const ClusterEvent& event) {
-    // An edited option is harmless only while the model of votes can follow it.
+    // After a command has changed the votes, the final quorum is judged only as long as the model
+    // of votequorum can follow, which it cannot once `quorum.votes` is suspended.
     if (votes_changed_at_ && verdicts_.IsSuspended("quorum.votes")) LeaveFinalQuorum();
     switch (event.kind) {
       case EventKind::kUnformed:
@@ -275,7 +276,8 @@ class MembersJudge : public EventJudge {
     node.since = at.at;
     node.has_old_vote = rules_.device_poll != 0 && now.is_quorate &&
                         now.members == before.members && !Has(now.members, 0);
-    // A client does not hear of a membership whose synchronisation is interrupted.
+    // A client does not hear of a membership whose synchronisation is interrupted. So after such an
+    // interruption, new nodes may have come even if the client sees none.
     node.is_moved_out =
         before.is_quorate && !now.is_quorate &&
         ((now.members & ~before.members) != 0 || recoveries_.interrupted_at() <= at.at);
@@ -345,7 +347,8 @@ class MembersJudge : public EventJudge {
         values.insert(SettingIn(At(i).first_settings, key, ""));
         values.insert(SettingIn(cluster_.SettingsOf(i), key, ""));
       }
-      // Keys in deeper sections have numbers in their names, which `key` lacks.
+      // Only keys directly in `totem` can be compared. Those of deeper sections have numbers in
+      // their full names, which `key` lacks, so they count as different.
       return values.size() <= 1 && SectionOfSetting(key) == "totem";
     });
   }
@@ -357,7 +360,8 @@ class MembersJudge : public EventJudge {
     if (plan_.Where([&](int i) { return At(i).has_old_nodelist && !cluster_[i].stops; }) != 0) {
       return LeaveOutEnd(event, "a node has missed the reload of the nodelist");
     }
-    // A request to end can wait behind other messages until the run's time is over.
+    // A daemon's request to end can wait behind other messages until the run is nearly over. The
+    // other nodes have then had no time to recover.
     if (ended_at_ && event.at < *ended_at_ + 2 * rules_.timing.detect) {
       return LeaveOutEnd(event, "a daemon has only just ended");
     }

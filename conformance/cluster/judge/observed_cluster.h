@@ -104,7 +104,8 @@ class ObservedCluster {
   [[nodiscard]] const std::string& FileOf(int node) const {
     return configurations_.at(static_cast<size_t>(node)).file;
   }
-  // What the node's daemon has read at its start or its last reload. It keeps its transport.
+  // The settings that the node's daemon has read at its start or its last reload. The transport is
+  // always that of the start, because a reload does not change it.
   [[nodiscard]] const Settings& SettingsOf(int node) const {
     return configurations_.at(static_cast<size_t>(node)).in_force;
   }

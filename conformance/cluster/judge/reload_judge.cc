@@ -28,8 +28,9 @@ std::string ValueOf(const KeyValues& keys, const std::string& key) {
 
 constexpr std::string_view kRuntime = "runtime.config.";
 
-// Whether runtime.config must repeat this key of the file. 0 asks for the default, `token` grows
-// with the nodes, and only knet reads the settings of an interface.
+// Whether runtime.config must have the file's value for this key. It need not for 0, which asks for
+// the default, for `token`, which grows with the nodes, or for the settings of an interface, which
+// only knet reads.
 bool IsUsedAsWritten(const std::string& key, const std::string& value, const std::string& used) {
   return SectionOfSetting(key) == "totem" && key != "totem.token" && value.starts_with("uint32:") &&
          used.starts_with("uint32:") && value != "uint32:0";
@@ -136,7 +137,8 @@ class ReloadJudge : public EventJudge {
     const std::string text =
         fmt::format("a refused reload changes {} from {} to {}", key,
                     before.empty() ? "missing" : before, after.empty() ? "missing" : after);
-    // The last good reload has left these at the values of the `token` before it.
+    // corosync derives knet's ping times from the `token` before a reload. So after an accepted
+    // reload, even a refused one may bring them up to date.
     if (key.starts_with(kRuntime) && NameOfSetting(key).starts_with("knet_ping_") &&
         has_reloaded_ && !cluster_.SettingsOf(at.node).contains(key.substr(kRuntime.size())))
       return verdicts_.Remark(at, text + "; corosync computes it one reload late");

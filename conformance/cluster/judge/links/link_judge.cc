@@ -27,8 +27,8 @@ std::string ModeIn(const Settings& settings) {
   return SettingIn(settings, "totem.link_mode", "passive");
 }
 
-// The key that corosync.conf(5) chooses. A command may write any file, so a plan with commands
-// knows only the key in the configuration.
+// Returns the node's encryption key, chosen as corosync.conf(5) says. Nothing: it is unused or
+// unknown. A command may write any file, so in a plan with commands only `totem.key` is known.
 std::optional<std::string> KeyIn(const Settings& settings, const ClusterPlan& plan, int node) {
   constexpr char kUsualFile[] = "/etc/corosync/authkey";
   if (CryptoIn(settings) == "none and none") return std::nullopt;
@@ -168,7 +168,7 @@ class LinkJudge : public EventJudge {
     has_traffic_ = true;
     const auto priority = [&](const auto& link) {
       const std::string key = fmt::format("totem.interface.{}.knet_link_priority", link.first);
-      // corosync takes 0 for the default.
+      // corosync replaces a priority of 0 with the default, which is 1.
       return std::max(
           ParseNumber<int>(SettingIn(cluster_.SettingsOf(at.node), key, "")).value_or(0), 1);
     };

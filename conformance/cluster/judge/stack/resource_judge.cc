@@ -243,7 +243,8 @@ class ResourceJudge : public EventJudge {
       verdicts_.Remark(at, "the membership does not settle, so pacemaker can hardly act");
     if (const NodeSet nodes = cluster_.With(&ObservedNode::shuts_down); nodes != 0)
       verdicts_.Remark(at, "the shutdown of " + trace_.NamesOf(nodes) + " has not ended");
-    // A ban may come from the user's file, so a run without a failed operation needs this, too.
+    // Even a run without a failed operation needs the list of failures, because the status in the
+    // user's CIB may already ban a resource.
     if (lacks_failures_ && !is_unstable_)
       LeaveOutPlaces(at, "crm_simulate, crm_mon or cibadmin fails, so a ban would go unnoticed");
     // The missing resources, by the id and the sentence of their finding. An empty id is a remark.
@@ -427,7 +428,8 @@ class ResourceJudge : public EventJudge {
     return std::ranges::max_element(nodes_, {}, rank)->answer;
   }
 
-  // Whether the quorum device, if there is one, has been left alone.
+  // Whether no step so far has acted on qnetd's machine, or on its link to `part`. True without
+  // one.
   [[nodiscard]] bool IsOnlyLoss(NodeSet part) const {
     return plan_.qnetd < 0 ||
            std::ranges::none_of(

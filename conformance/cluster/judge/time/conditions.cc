@@ -98,7 +98,7 @@ bool Conditions::IsLittle(int64_t loss) const {
   return loss == 0 || (udpu_ && loss <= kOnePercent);
 }
 
-// Whether the step leaves its links worse than the plan has made them, in its own respect.
+// Whether the loss, latency, jitter or MTU that the step sets makes its links count as degraded.
 bool Conditions::DegradesLink(const ClusterStep& step) const {
   if (step.verb == Verb::kLoss) return !IsLittle(step.share_ppm);
   if (step.verb == Verb::kLatency) return step.duration != plan_.latency;

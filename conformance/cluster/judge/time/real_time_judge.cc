@@ -22,7 +22,8 @@ class RealTimeJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
-  // A delay must be known before the other judges find that it has made them miss a deadline.
+  // This is Before and not Take, so that a delay is recorded before the other judges can report a
+  // deadline that was missed because of it.
   void Before(const ClusterEvent& event) override {
     if (event.kind == EventKind::kRealTime) {
       is_real_ = true;
