@@ -30,7 +30,8 @@ constexpr RenamedProperty kRenamed[] = {{"stonith-enabled", "fencing-enabled"},
                                         {"stop-orphan-resources", "stop-removed-resources"},
                                         {"stop-orphan-actions", "cancel-removed-actions"}};
 
-// If both names are set, pacemaker 3 reads the newer one.
+// Gives renamed properties their older names, and `no-quorum-policy` its older spelling. If both
+// names are set, the value of the newer one is kept, because pacemaker 3 reads that.
 void UseOlderNames(XmlElement& properties) {
   for (const auto& [older, newer] : kRenamed) {
     if (properties.All("nvpair", "name", newer).empty()) continue;

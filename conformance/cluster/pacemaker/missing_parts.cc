@@ -29,7 +29,8 @@ void AddMissingNode(const ClusterPlan& plan, const Cib& cib, int node, MissingPa
       missing.in_standby |= Only(node);
   }
   const bool is_unlisted = !cib.nodes.empty() && listed == cib.nodes.end();
-  // A CIB from the disk has no status at all.
+  // A node without a state counts as offline only if other nodes have one, because a CIB from the
+  // disk has no status at all.
   const bool is_unseen = states.empty() && !cib.status.All("node_state").empty();
   const bool lacks_vote =
       is_unlisted || is_unseen || (!states.empty() && SaysOffline(states[0]->Get("in_ccm")));

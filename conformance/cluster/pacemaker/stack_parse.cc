@@ -65,7 +65,8 @@ bool StartsDaemon(const YamlNode& node, std::string_view daemon) {
                              [&](auto& child) { return StartsDaemon(child, daemon); });
 }
 
-// Without a nodeid, corosync takes the IPv4 address, with `clear_node_high_bit` all but one bit.
+// Whether `id` is the nodeid that corosync derives from this IPv4 address if the file has none. The
+// highest bit is ignored, because `clear_node_high_bit` clears it.
 bool IsIdOfAddress(const std::string& id, const std::string& address) {
   in_addr ip = {};
   const auto number = ParseNumber<uint32_t>(id);
@@ -73,7 +74,8 @@ bool IsIdOfAddress(const std::string& id, const std::string& address) {
          (*number ^ ntohl(ip.s_addr)) << 1 == 0;
 }
 
-// Each node is named as its machine, and has one watchdog.
+// Removes -n (node name) and -w (watchdog device) from sbd's options. All simulated nodes get the
+// same options, and each is named as its machine and has one watchdog.
 std::string WithoutOptionsOfNode(std::string_view options) {
   std::string kept;
   for (bool is_argument = false; !options.empty();) {
@@ -148,7 +150,7 @@ class StackReader {
   }
 
   void ReadLinks() {
-    // The plan's reader comes to this field only later.
+    // `rings` is needed here, before the reader of the plan's other fields comes to it.
     if (const YamlNode* node = map_["rings"])
       plan_.rings = ReadNumber<int>(*node, 1, kMostPlannedRings);
     std::vector<int> numbers;
@@ -200,7 +202,8 @@ class StackReader {
     cib_ = std::move(*cib);
     plan_.resources = cib_->resources;
     plan_.talk = ProbeTraffic::kNone;
-    // A node without a name in the nodelist has that of its machine, which the CIB knows.
+    // A node without a name in the nodelist is named as its machine. That name is taken from the
+    // CIB, whose nodes are matched by their ids.
     const std::vector<std::string> ids = ValuesOf("nodelist.node.nodeid");
     const std::vector<std::string> addresses = ValuesOf("nodelist.node.ring0_addr");
     const std::vector<std::string> names = ValuesOf("nodelist.node.name");
@@ -240,7 +243,7 @@ class StackReader {
     std::string_view lines = *text;
     if (lines.starts_with("\xef\xbb\xbf")) lines.remove_prefix(3);
     for (int number = 1; !lines.empty(); ++number) {
-      // As systemd reads an EnvironmentFile.
+      // Comments, continued lines and quotes are read as systemd does in an EnvironmentFile.
       std::string whole(Trimmed(TakeTo(lines, "\n")));
       if (whole.empty() || whole.starts_with('#') || whole.starts_with(';')) continue;
       for (; whole.ends_with('\\'); ++number)

@@ -63,7 +63,7 @@ std::string VerdictOfRepeats(const ClusterFinding& finding) {
                      Count(own.runs, "run"));
 }
 
-// A table promises a verdict for each of its rows.
+// Whether a row is not judged. A table is complete only with a verdict for each of its rows.
 bool LacksRows(const FailureTable& table) {
   return std::ranges::count(table.rows, Severity::kNotJudged, &FailureRow::severity) > 0;
 }

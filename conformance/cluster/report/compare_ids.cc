@@ -11,8 +11,8 @@ namespace cmapsim {
 inline namespace report {
 namespace {
 
-// A search has dozens of ids, and their runs are no fresh sample, so the bound is far lower than
-// kSignificance.
+// The bound is far lower than kSignificance, because a search tests dozens of ids at once, and does
+// so with the same runs in which it has found them.
 bool IsFarMoreOften(const RepeatedRuns& one, const RepeatedRuns& other) {
   return one.ChanceBeside(other) < 1e-6;
 }
@@ -68,7 +68,8 @@ void ComparePresent(const RecordedTarget& before, const RecordedTarget& after,
       IsFarMoreOften({after.cases, finding.runs}, {before.cases, old ? old->runs : 0});
   change.passed_before = has_risen || was_clean || on_old.runs > 0;
   if (!has_risen && finding.repeats.are_compared() && !finding.is_expected) {
-    // Another reference says nothing about a failure that the old build has, too.
+    // If the old results have this id too, a comparison with some other reference does not show
+    // that it has become worse. It then must not have counted before, and must show more often now.
     const bool is_worse =
         old == nullptr || has_old_build ||
         (!old->counts() && finding.repeats.on_build.Exceed(old->repeats.on_build));

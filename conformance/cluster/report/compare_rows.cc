@@ -20,7 +20,8 @@ bool HasNewClause(const FailureRow& now, const FailureRow& old) {
                              [&](auto& clause) { return !IsListed(clause, old.clauses); });
 }
 
-// Any change of a CIB moves the moments of a run a little.
+// Whether the outage of `one` is clearly longer. A tenth and a second are tolerated, because any
+// change of a CIB shifts the timing of a run a little.
 bool IsLonger(const FailureRow& one, const FailureRow& other) {
   if (one.outage_lasts || other.outage_lasts) return !other.outage_lasts;
   return one.longest_outage_ms > other.longest_outage_ms * 11 / 10 + 1000;
@@ -40,9 +41,9 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
     for (const FailureRow& other : before.clusters.table.rows) {
       if (old == nullptr && other.kind == now.kind && find(after, other) == nullptr) old = &other;
     }
-    // A row that was not judged says nothing.
     const bool was_judged = old != nullptr && old->severity != Severity::kNotJudged;
-    // With so many runs, the old table has made one of those that now have the worst verdict.
+    // The row is known to have passed only if the old table has made one of the runs that now get
+    // the worst verdict. That is certain if it had more runs than now have a better verdict.
     const bool passed_before = was_judged && old->runs > now.runs - now.worst_runs;
     const auto add = [&](Change::Kind kind, const std::string& detail) {
       out.changes.push_back({kind, after.target.name, now.id(), "", Described(old), Described(&now),

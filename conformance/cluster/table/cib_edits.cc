@@ -154,7 +154,8 @@ void CibEdits::ChangePairs(XmlElement& owner, const std::string& name, const std
   }
 }
 
-// Leaves in `values` what each primitive of the template must have itself.
+// If the template has this parameter and all its primitives are in `values`, gives it their common
+// value, or removes it if they differ. Afterwards `values` has what each primitive must set itself.
 void CibEdits::SetInTemplate(XmlElement& owner, const std::string& name,
                              std::map<std::string, std::string>& values) {
   if (!HasPair(owner, name)) return;
@@ -180,7 +181,8 @@ void CibEdits::SetInPrimitive(XmlElement& primitive, const std::string& name,
                               const std::string& value) {
   if (ValueInSets(primitive, kParameterSet, name) == value) return;
   const std::string id = primitive.Get("id");
-  // pcs and crm write into the first set, whatever else depends on that.
+  // pcs and crm always write into the first set, even if it has a rule or is shared. So their
+  // commands are used only for a primitive with at most one plain set; others need cibadmin.
   const XmlElement* const first = primitive.Child(kParameterSet);
   const bool is_plain =
       primitive.Get("template").empty() &&
@@ -228,7 +230,8 @@ void CibEdits::SetProperty(const std::string& name, const std::string& value) {
       refused_.push_back("set the property" + words);
       continue;
     }
-    // pcs and crm differ in which other set they take.
+    // pcs and crm agree on which set to change only if it is the usual one and comes first. In all
+    // other cases the command is one of cibadmin.
     constexpr char kUsualSet[] = "cib-bootstrap-options";
     const bool is_plain = std::ranges::all_of(section.children, [&](const XmlElement& set) {
       return &set == section.children.data()
@@ -248,7 +251,8 @@ void CibEdits::SetProperty(const std::string& name, const std::string& value) {
       }
     }
     if (!is_plain) continue;
-    // An older pcs does not know the newer names, and each refuses this timeout beside sbd's disks.
+    // An older pcs needs --force for the newer names. Every pcs refuses stonith-watchdog-timeout if
+    // sbd has disks, so crm_attribute sets that.
     AddCommands(name == "stonith-watchdog-timeout"
                     ? fmt::format("crm_attribute --name={} --update={}", own, ShellWord(value))
                     : "pcs property set" + words + (own == name ? "" : " --force"),
@@ -272,7 +276,8 @@ void CibEdits::RemoveNode(const std::string& name) {
 void CibEdits::AddMonitor(const std::string& resource, std::string role, int seconds) {
   const std::string older = role.empty() ? "" : IsPromotedRole(role) ? "Master" : "Slave";
   if (HasOlderPacemaker(root_)) role = older;
-  const std::string of_pcs = role.empty() ? "" : " role=" + role;  // it writes what the schema has
+  // pcs takes the role by its pacemaker's name for it, and writes the name that the schema has.
+  const std::string of_pcs = role.empty() ? "" : " role=" + role;
   if (HasOlderSchema(root_)) role = older;
   const std::string interval = std::to_string(seconds) + "s";
   XmlElement operation = {"op",

@@ -23,7 +23,8 @@ class CibEdits {
  public:
   explicit CibEdits(XmlElement root = {}) : root_(std::move(root)) {}
 
-  // `values`: by the id of a fence device. An empty one removes the parameter, which is a delay.
+  // `values`: the new value for each fence device, by its id. An empty value removes the parameter.
+  // Only delays may be removed, because one that a shared template has is overridden with "0".
   void SetParameter(const std::string& name, std::map<std::string, std::string> values);
   // `name`: the property's older name, if pacemaker 3 has renamed it.
   void SetProperty(const std::string& name, const std::string& value);

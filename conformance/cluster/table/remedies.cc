@@ -28,7 +28,7 @@ struct RunEvidence {
   const std::set<std::string>& subjects;  // the Changes::subjects of other runs
   NodeSet quorate = 0;                    // in the end
   Fencings fencings = FencingsIn(trace);
-  std::vector<const PlannedResource*> down = {};  // in the end, and not only as at time 0
+  std::vector<const PlannedResource*> down = {};  // resources that run nowhere in the end
   std::vector<std::string> crashed = {};          // an instance has failed, and is not recovered
   NodeSet outside = 0;                            // nodes whose pacemaker has ended for good
   bool is_split = false;                          // two partitions are quorate in the end
@@ -61,7 +61,8 @@ struct RunEvidence {
 
 namespace {
 
-// More than a fence device takes to switch the power, and than two nodes differ in detecting a cut.
+// This delay is longer than a fence device takes to switch the power, and longer than the time
+// between two nodes' detection of the same cut.
 constexpr std::string_view kRaceDelay = "10s";
 
 // pacemaker's default for stonith-timeout.
@@ -76,7 +77,8 @@ void SetVariable(Changes& changes, const std::string& name, const std::string& v
                  fmt::format("in sbd's settings on each node: {}=\"{}\"", name, value));
 }
 
-// The end of a cause whose remedy has pcmk_delay_base=NODE:TIME.
+// Returns the note to append to a cause whose remedy has pcmk_delay_base=NODE:TIME, which needs
+// pacemaker 2.1.2.
 std::string VersionForDelayByNode(const RunEvidence& run) {
   const std::string version = run.files.Property("dc-version");
   const std::string own = version.substr(0, version.find_first_not_of("0123456789."));

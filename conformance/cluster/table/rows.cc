@@ -56,8 +56,9 @@ ClusterStep HealAfter(Nanos wait) { return {.verb = Verb::kHeal, .wait = wait}; 
 
 bool HasPeers(const Subject& one) { return std::popcount(one.plan().members()) > 1; }
 bool HasCib(const Subject& one) { return !one.plan().cib.empty(); }
-// With `watchdog`, the step `stop` stops only corosync, which ends with a reset. So these rows
-// run without a watchdog that is guessed.
+// Whether the table has the rows in which nodes shut down. With `watchdog`, the step `stop` stops
+// only corosync, and the node is reset. So a cluster whose plan sets a watchdog lacks these rows; a
+// watchdog that is only guessed is turned off for them.
 bool CanShutDown(const Subject& one) {
   return one.plan().watchdog == 0 || one.files.guesses_watchdog;
 }
@@ -81,7 +82,8 @@ void FailSwitch(const Subject& one, PlannedRow& row) {
   if (plan.links().size() > 1) row.other_id = std::exchange(row.kind, "all links fail and return");
   row.duration = std::max(30 * kSecond, 2 * one.files.timing.detect);
   row.steps = {CutOfAll(plan), HealAfter(row.duration)};
-  // Watchdogs are meant to reset each node without quorum.
+  // Without two_node, every node loses its quorum here. Watchdogs and the policy `suicide` are
+  // meant to reset such nodes, so it is then allowed that all are off.
   if (one.files.Setting("quorum.two_node") == "1") return;
   if (plan.watchdog != 0 || !plan.sbd.empty() ||
       one.files.Property("no-quorum-policy") == "suicide")
@@ -179,8 +181,8 @@ void RepairAfter(Nanos duration, PlannedRow& row) {
   row.steps.push_back({.verb = Verb::kRepair, .wait = duration, .part = row.steps[0].part});
 }
 
-// The resource crashes. Its next node is usually the same one; otherwise AimedAtActualStart
-// corrects it.
+// Crashes the resource, and makes its next start on the same node fail. If pacemaker starts it on
+// another node, AimedAtActualStart moves the fault there.
 void FailStart(const Subject& one, PlannedRow& row) {
   row.steps = {OnOperation(one, Verb::kFail, "start"), OnOperation(one, Verb::kFail, "")};
   row.rules.own_ban = one.resource->id;
@@ -219,9 +221,9 @@ struct RowKind {
   std::string_view advice = {};
 };
 
-// A node may be fenced each time that it comes back, and may hear of that when it is back.
-// In long or interrupted synchronisations, corosync polls its clients and misinforms the group of
-// `talk`, whatever the files say.
+// The ids that rows with a bad link allow. A node may be fenced each time that it comes back, and
+// its pacemaker may then hear of that and exit. In long or interrupted synchronisations, corosync
+// polls its clients and misinforms the CPG group of `talk`, whatever the user's files say.
 constexpr std::string_view kOnBadLink =
     "fencing.all-off fencing.loop program.exit/pacemakerd daemon.spin/client-waits group.*";
 
@@ -409,7 +411,8 @@ std::vector<int64_t> RepeatsOfRows(const std::vector<PlannedRow>& rows, int64_t 
       left -= given;
     }
   };
-  // The runs of harsh rows are long. Those with random loss get the fewest that show a spread.
+  // The runs of harsh rows are long, so `deal` gives them no repeats. Rows with random packet loss
+  // get two, the fewest that show how their outcome varies.
   for (size_t i = 0; i < rows.size() && left > 0; ++i) {
     if (rows[i].loses_packets()) left -= repeats[i] = 2;
   }
@@ -491,7 +494,8 @@ bool ReturnsAfterRace(const ClusterTrace& first) {
 std::optional<ClusterPlan> AfterMonitor(ClusterPlan plan, const ClusterTrace& first) {
   if (plan.steps.size() != 1 || !CrashesResource(plan, plan.steps[0], plan.steps[0].part))
     return std::nullopt;
-  // Up to the monitor that has detected the failure, the run is the same without it.
+  // Without the crash, the monitor that has detected it runs at the same time. So a crash just
+  // after that time stays unnoticed for a whole interval.
   for (const ClusterEvent& event : first.events) {
     const auto* const failed = event.If<ev::OperationFails>();
     if (failed == nullptr || failed->operation != "monitor" || event.at < first.formed()) continue;

@@ -25,7 +25,7 @@ namespace {
 
 constexpr size_t kLargestFile = 16 << 20;
 constexpr char kTooLarge[] = "is too large; expected at most 16 MiB";
-// To skip a member, a reader must decompress it.
+// The unpacked size of an archive is limited too, because even skipping a member decompresses it.
 constexpr int64_t kLargestArchive = int64_t{1} << 30;
 constexpr size_t kMostRead = 256 << 20;  // of all members that may be needed
 constexpr int64_t kMostMembers = 200'000;
@@ -99,7 +99,8 @@ class MemberChoice {
     if (text && !row->sign.empty() &&
         (text->find(row->sign) == text->npos || text->find('\0') != text->npos))
       return {};
-    // Without sbd's files, the output says what is assumed.
+    // An unreadable CIB or corosync.conf is kept, so that its error is reported. An unreadable file
+    // of sbd is dropped, because the output then says which settings are assumed.
     if (text || row->kind == ClusterFileKind::kCib || row->kind == ClusterFileKind::kConfiguration)
       Offer(row->kind, {member, std::move(text)});
     return {};
@@ -137,7 +138,7 @@ ErrorOr<ClusterFiles> ReadDirectory(const std::string& path) {
       continue;
     }
     const auto taken = choice.Consider(member, [&]() -> ErrorOr<std::string> {
-      // A link of a report may lead to a file of this machine.
+      // Links are not followed, because one in a report may lead to a file of this machine.
       if (!fs::is_regular_file(status)) return Error(kIsLink);
       return entry->file_size(error) > kLargestFile ? Error(kTooLarge) : ReadWhole(entry->path());
     });

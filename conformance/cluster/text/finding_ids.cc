@@ -139,7 +139,8 @@ bool SelectsOneOf(const std::string& glob, std::string_view clauses) {
 
 // Whether a run may give an id that the glob matches, though none of the `known` ones does.
 bool IsOpen(const std::string& glob, const std::set<std::string>& known) {
-  // The function follows the signal, which is known. Only a failed assertion has none.
+  // In the id of a crash, only the function after the signal is unknown before a run, so the part
+  // up to it must match a known id. The id of a failed assertion has no signal.
   if (glob.starts_with("daemon.crash/SIG"))
     return MatchesAny(glob.substr(0, glob.find('/', ClauseOfId(glob).size() + 1)), known);
   return SelectsOneOf(glob, kOpenClauses);
@@ -172,7 +173,8 @@ ErrorOr<void> CheckIdGlob(const std::string& glob, const ClusterPlan* plan) {
                           : selects_resources ? ": the CIB has no such primitive"
                                               : "";
   std::vector<std::string_view> ids(known.begin(), known.end());
-  // If the plan names nothing of that kind, no other id is what the user means.
+  // For an oracle or a resource, suggest only ids of that kind. If the plan has none, nothing is
+  // suggested.
   std::erase_if(ids, [&](std::string_view id) {
     return selects_oracles ? !id.starts_with(kOracleId) : selects_resources && id == ClauseOfId(id);
   });
