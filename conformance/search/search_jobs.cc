@@ -79,7 +79,8 @@ class JobChooser {
            ++index) {
         if (asked_.CanFailIn(CaseOfJob(job, as_written_, index))) job.chosen.push_back(index);
       }
-      of_others += job.cases = std::ssize(job.chosen);
+      job.cases = std::ssize(job.chosen);
+      of_others += job.cases;
     }
     // With steering, the cases of the other properties are taken out of the total. Without it,
     // nothing would make up for lacking evidence, so the selected properties get the whole total.

@@ -69,7 +69,8 @@ std::string ShortNameOf(std::string_view function) {
   for (const char* const suffix :
        {" [clone", ".isra", ".part.", ".constprop", ".cold", ".lto_priv", ".llvm."})
     name.resize(std::min(name.find(suffix), name.size()));
-  for (size_t at = 0; (at = name.find(kUnnamed)) != name.npos;) name.erase(at, kUnnamed.size());
+  for (size_t at = name.find(kUnnamed); at != name.npos; at = name.find(kUnnamed))
+    name.erase(at, kUnnamed.size());
   if (name.ends_with(") const")) name.resize(name.rfind(' '));
   if (const size_t hash = name.rfind("::h");
       hash != name.npos && name.size() - hash == kHashOfRust &&

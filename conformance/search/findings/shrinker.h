@@ -85,7 +85,10 @@ class Shrinker {
     return !was_spent_;
   }
 
-  [[nodiscard]] bool IsSpent() { return was_spent_ = was_spent_ || is_spent_(); }
+  [[nodiscard]] bool IsSpent() {
+    if (!was_spent_) was_spent_ = is_spent_();
+    return was_spent_;
+  }
   [[nodiscard]] const T& best() const { return best_; }
   [[nodiscard]] int64_t tried() const { return tried_; }
   [[nodiscard]] int64_t accepted() const { return accepted_; }
