@@ -349,7 +349,7 @@ std::string WithoutSecrets(std::string text, const std::vector<std::string>& sec
   };
   constexpr size_t kDistinct = 6;  // a shorter secret is hidden only where it is a whole word
   for (const std::string& secret : secrets) {
-    for (size_t at = 0; (at = text.find(secret, at)) != text.npos; ++at) {
+    for (size_t at = text.find(secret); at != text.npos; at = text.find(secret, at + 1)) {
       if (secret.size() < kDistinct && (is_in_word(at - 1) || is_in_word(at + secret.size())))
         continue;
       text.replace(at, secret.size(), kHidden);

@@ -95,7 +95,9 @@ ErrorOr<RunResult> RunFromCommonStart(const CommonStart& start, const ClusterPla
   const auto key = [&](int place) { return timing + FormatClusterPlan(PlanUpTo(place, plan)); };
   std::unique_ptr<CheckpointStore::Lease> from;
   for (auto place = static_cast<int>(plan.steps.size()); place >= 0 && from == nullptr; --place) {
-    if (IsAtRest(place, plan) && (from = start.store->Find(key(place)))) taken.place = place;
+    if (!IsAtRest(place, plan)) continue;
+    from = start.store->Find(key(place));
+    if (from != nullptr) taken.place = place;
   }
   if (auto into = start.place > taken.place ? start.store->Reserve(key(*start.place)) : nullptr) {
     spec.checkpoint = {.from = from ? from->fd() : -1, .into = into->fd(), .place = *start.place};

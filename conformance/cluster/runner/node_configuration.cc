@@ -67,7 +67,11 @@ std::string WithPlansSections(ConfigurationFile file, const std::string& section
     const std::string_view name = NameOfSetting(key);
     if (!key.starts_with("nodelist.node.") || (name != "nodeid" && !name.ends_with("_addr")))
       continue;
-    value == kRemovedValue ? file.Delete(key) : file.Set(key, value);
+    if (value == kRemovedValue) {
+      file.Delete(key);
+    } else {
+      file.Set(key, value);
+    }
     rest.Delete(key);
     has_moved = true;
   }

@@ -119,7 +119,8 @@ std::string FenceRace(const RunEvidence& run, Changes& changes) {
   std::map<std::string, std::string> delays;
   for (const FenceDevice& device : run.files.devices) {
     if ((device.targets & run.fencings.racing) == 0) continue;
-    std::string& delay = delays[device.id()] = DelaysOfOtherNodes(run, device);
+    std::string& delay = delays[device.id()];
+    delay = DelaysOfOtherNodes(run, device);
     if (!Has(device.targets, winner)) continue;
     if (place.empty()) place = run.Place(device.primitive);
     if (device.targets == Only(winner)) {
@@ -358,7 +359,8 @@ std::string HostList(const RunEvidence& run, Changes& changes) {
     std::string list = device.Parameter(parameter);
     size_t at = 0;
     for (const std::string& stranger : strangers) {
-      if (lacking == 0 || (at = list.find(stranger, at)) == list.npos) break;
+      at = list.find(stranger, at);
+      if (lacking == 0 || at == list.npos) break;
       const NodeSet alike = lacking & run.plan.Where([&](int node) {
         const std::string& name = run.plan.NameOf(node);
         return (stranger + " " + device.id()).find(name.substr(0, name.find('.'))) != name.npos;

@@ -414,7 +414,9 @@ std::vector<int64_t> RepeatsOfRows(const std::vector<PlannedRow>& rows, int64_t 
   // The runs of harsh rows are long, so `deal` gives them no repeats. Rows with random packet loss
   // get two, the fewest that show how their outcome varies.
   for (size_t i = 0; i < rows.size() && left > 0; ++i) {
-    if (rows[i].loses_packets()) left -= repeats[i] = 2;
+    if (!rows[i].loses_packets()) continue;
+    repeats[i] = 2;
+    left -= repeats[i];
   }
   for (int round = 0; round < kRounds; ++round) {
     deal(kForCut, [](const PlannedRow& row) { return row.cuts_links(); });

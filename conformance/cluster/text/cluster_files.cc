@@ -158,7 +158,9 @@ std::string ProblemOf(archive* reader) {
 ErrorOr<std::string> ReadMember(archive* reader) {
   std::string text;
   std::array<char, 65536> bytes;
-  for (la_ssize_t size = 0; (size = archive_read_data(reader, bytes.data(), bytes.size())) != 0;) {
+  for (;;) {
+    const la_ssize_t size = archive_read_data(reader, bytes.data(), bytes.size());
+    if (size == 0) break;
     if (size < 0) return Error(ProblemOf(reader));
     if (text.append(bytes.data(), static_cast<size_t>(size)).size() > kLargestFile)
       return Error(kTooLarge);
@@ -197,7 +199,9 @@ ErrorOr<ClusterFiles> ReadArchive(const std::string& path) {
       std::string damage;
       const auto taken = choice.Consider(name, [&]() -> ErrorOr<std::string> {
         if (archive_entry_filetype(entry) != AE_IFREG) return Error(kIsLink);
-        return ReadMember(reader).map_error([&](const std::string& why) { return damage = why; });
+        ErrorOr<std::string> text = ReadMember(reader);
+        if (!text) damage = text.error();
+        return text;
       });
       if (!damage.empty()) return Error(QuotedMember(name) + " " + damage);
       if (!taken) return Error(taken.error());

@@ -159,8 +159,9 @@ class LinkJudge : public EventJudge {
     int64_t total = 0;
     for (const ev::Link& link : node.links) {
       if (Has(link.changed, peer)) return;
-      if (Has(link.connected, peer))
-        total += uses[link.number] = link.uses.at(static_cast<size_t>(peer));
+      if (!Has(link.connected, peer)) continue;
+      uses[link.number] = link.uses.at(static_cast<size_t>(peer));
+      total += uses[link.number];
     }
     // The counters of the links are read one after the other, so the first and the last message may
     // show on only some of them. A mode that uses all links therefore needs two more uses.

@@ -144,8 +144,10 @@ void Conditions::ChangeNetwork(const ClusterStep& step, Nanos now) {
   was_down_ = was_down_ || down_ != 0;
   loses_ = false;
   for (int from = 0; from < plan_.size(); ++from) {
-    NodeSet& on_all = reach[static_cast<size_t>(from)] = plan_.all();
-    NodeSet& on_some = partly[static_cast<size_t>(from)] = Only(from);
+    NodeSet& on_all = reach[static_cast<size_t>(from)];
+    NodeSet& on_some = partly[static_cast<size_t>(from)];
+    on_all = plan_.all();
+    on_some = Only(from);
     for (int to = 0; to < plan_.size(); ++to) {
       for (const int ring : from == to ? std::vector<int>() : plan_.links()) {
         LinkFaults& link = links_[{from, to, ring}];
@@ -154,7 +156,11 @@ void Conditions::ChangeNetwork(const ClusterStep& step, Nanos now) {
         degraded_ = degraded_ || !link.degraded_by.empty();
         loses_ = loses_ || link.loss_ppm != 0;
         FollowLink(link, now, times_[{from, to, ring}]);
-        link.is_cut ? on_all &= ~Only(to) : on_some |= Only(to);
+        if (link.is_cut) {
+          on_all &= ~Only(to);
+        } else {
+          on_some |= Only(to);
+        }
       }
     }
   }

@@ -226,7 +226,13 @@ class TimeJudge : public EventJudge {
         return notice_.reset();
       case EventKind::kStop:
         // With a CIB, corosync stops long after its step, so the leave is expected only now.
-        if (!plan_.cib.empty()) IsCalm() ? ExpectNotice(Notice::kLeave) : notice_.reset();
+        if (!plan_.cib.empty()) {
+          if (IsCalm()) {
+            ExpectNotice(Notice::kLeave);
+          } else {
+            notice_.reset();
+          }
+        }
         stopping_ |= self;
         return Disturb(now_);
       case EventKind::kEnd:

@@ -59,8 +59,10 @@ class Bisection {
       return fences ? kFenced : run->problem ? run->problem->line : kSafe;
     };
     std::string last;
-    const auto done = InProcesses(kMoments, limits_.jobs, work,
-                                  [&](int64_t, auto& result) { return (last = result) == kSafe; });
+    const auto done = InProcesses(kMoments, limits_.jobs, work, [&](int64_t, auto& result) {
+      last = result;
+      return last == kSafe;
+    });
     if (!done) return Error(done.error());
     if (limits_.Stops()) return Error(SearchLimits::WhyStopped());
     if (last != kSafe && last != kFenced) return Error(last);
