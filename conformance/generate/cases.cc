@@ -16,8 +16,8 @@ rc::Random RandomOfCase(const Property& property, uint64_t seed, int64_t index) 
       rc::Random::Key{seed, Fnv(property.name), static_cast<uint64_t>(index), 0x636d617073696d});
 }
 
-// Beside a real daemon a connection costs thousands of calls, so lists are several times as long
-// there.
+// With a real daemon, one connection costs as much as thousands of calls. So cases are larger
+// there, and do more with each connection.
 int ScaleOf(const GenerateOptions& options) { return options.live ? 4 : 1; }
 
 struct WrittenCase {

@@ -19,7 +19,7 @@ using Injection = Enumeration::Injection;
 
 // Longer than the timeouts that libraries usually have.
 constexpr Nanos kLongDelay = 90 * kSecond;
-// Each of so many like calls of one step is a place. Of later ones only some are.
+// The number of calls of one kind in a step that all get faults. IsPlace selects among later ones.
 constexpr int64_t kEarlyCalls = 20;
 constexpr int32_t kNewConnection = 9;
 
@@ -50,8 +50,9 @@ class Injections {
     all_.push_back({fault, std::move(before)});
   }
 
-  // A queue that doubles grows just after a power of two, and each earlier growth puts that off by
-  // one allocation.
+  // Tells whether call `number` of the step's `count` calls of this kind gets faults. Allocations
+  // just after a power of two do, because a queue that doubles grows there. Each earlier growth
+  // adds an allocation, and so moves that place by one.
   [[nodiscard]] bool IsPlace(const InjectedCall& row, int64_t number, int64_t count) const {
     if (number == 1 || number == count) return true;
     if (options_.live) return false;
@@ -69,7 +70,8 @@ class Injections {
       if (!IsPlace(row, number, count)) continue;
       const int64_t nth = before + number;
       if (coverage_ == Coverage::kOneErrno) {
-        // After an interrupted wait a dispatch may say that nothing is pending, with another code.
+        // Waits get no EINTR, because the dispatch may then report that nothing is pending, instead
+        // of returning the code of that errno.
         const bool fits =
             row.kind == CallKind::kReceives || (row.kind == CallKind::kWaits && error_ != EINTR);
         if (fits) Add({.kind = FaultKind::kHostErrno, .call = row.call, .number = error_}, nth);
@@ -101,7 +103,8 @@ class Injections {
     }
   }
 
-  // Libraries try again after EINTR, and give up after most other errnos.
+  // Returns the errnos to inject into the call. Below kAll, EINTR and one other errno are enough,
+  // because libraries try again after EINTR, and give up after most other errnos.
   [[nodiscard]] std::vector<int> ErrnosOf(const InjectedCall& row) const {
     std::vector<int> errnos = EveryErrnoOf(row, options_);
     if (all() || errnos.size() <= 2) return errnos;
@@ -180,10 +183,12 @@ class Injections {
 
 std::vector<Injection> InjectionsOf(const SmallPlan& small, const GenerateOptions& options) {
   if (small.coverage == Coverage::kNone) return {};
-  // The case without a fault shows why a rehearsal does not reach the step.
+  // If the rehearsal does not reach the step, the plan gets no faults. It still runs as it is
+  // written, and that case shows what went wrong.
   const auto before = RehearseSteps(small.plan, small.step, options);
   if (!before || !before->finished) return {};
-  // Another thread's calls are over only when that thread is joined.
+  // Delays are also injected into other threads, whose calls end only when they are joined. So the
+  // whole plan is rehearsed for them.
   const size_t last =
       small.coverage == Coverage::kDelays ? small.plan.steps.size() : small.step + 1;
   const auto after = RehearseSteps(small.plan, last, options);
@@ -220,7 +225,8 @@ Plan Enumeration::CaseOf(int64_t index) const {
   if (const std::optional<Fault>& fault = injection.fault) {
     plan.faults.push_back(*fault);
     const FaultMeaning meaning = MeaningOf(fault->kind);
-    // The next request is to meet a late reply, so the client waits only for the other delays.
+    // The client sleeps until a pause or a restart of the service is over. It does not sleep after
+    // a mere delay, because its next request is meant to meet the late reply.
     if (meaning != FaultMeaning::kDelays && fault->delay_ns > 0) {
       plan.steps.insert(plan.steps.begin() + step + 1, suite::Sleep(fault->delay_ns + 3 * kSecond));
     }

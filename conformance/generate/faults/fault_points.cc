@@ -52,10 +52,10 @@ class Chooser {
   void Add(Fault fault) {
     const auto [before, count] = points_.RangeOf(fault);
     if (count <= 0) return;
-    // The last occurrence is where the step waits, or has just waited.
+    // The last occurrence is preferred, because the step waits there, or has just waited.
     const int64_t any = s_.OneIn(4) ? count - 1 : s_.Below(static_cast<size_t>(count));
     fault.nth = before + 1 + (aim_.at_first ? 0 : any);
-    // A second fault at the same point is one at the retry.
+    // If the plan has this fault at that occurrence already, the new one hits the retry.
     const auto is_there = [&](const Fault& other) {
       return other.kind == fault.kind && other.call == fault.call && other.nth == fault.nth;
     };
@@ -69,7 +69,8 @@ class Chooser {
       return;
     }
     if (fault.kind == FaultKind::kHostErrno && fault.call == C::kCount) {
-      // A wait is repeated after EINTR, so only a receive shows that errno.
+      // For EINTR a receive comes first, because libraries repeat an interrupted wait, and so only
+      // a receive passes that errno on to the caller.
       std::vector<C> calls = fault.number == EINTR ? CallsMadeAmong({kReceives, kWaits})
                                                    : CallsMadeAmong({kWaits, kReceives});
       if (calls.empty()) return;
@@ -90,7 +91,7 @@ class Chooser {
       chosen_.signal_after_ns = std::max<Nanos>(part_ns / 16 * s_.Between(1, 15), 1);
       return;
     }
-    // A request waits only for a slow service.
+    // A request waits only if the service is slow, so the reply is delayed for the signal.
     if (SendsRequest(step_.op) && MayAdd(FaultKind::kServiceReplyDelay) && s_.OneIn(2)) {
       Add({.kind = FaultKind::kServiceReplyDelay, .delay_ns = 10 * kMillisecond});
       chosen_.signal_after_ns = 5 * kMillisecond;
@@ -103,7 +104,8 @@ class Chooser {
     Add({.kind = FaultKind::kHostSignal, .call = call, .number = kEmptySignal});
   }
 
-  // The judge follows one outage at a time.
+  // Tells whether the plan already kills, stops or pauses the service. It may then get no second
+  // outage, because the judge follows only one at a time.
   [[nodiscard]] bool HasOutage() const {
     const auto is_outage = [](const Fault& fault) {
       const FaultMeaning meaning = MeaningOf(fault.kind);
@@ -127,8 +129,8 @@ class Chooser {
     if (faults.empty()) return;
     Fault fault = s_.Pick(faults);
     const bool of_host = fault.kind == FaultKind::kHostDelay;
-    // A real daemon does nothing else while it accepts late, and a live client's own delay looks
-    // like a wait for ever.
+    // Two delays are kept short in live runs: a late accept, during which a real daemon does
+    // nothing else, and a delay of the client's own call, which looks like a wait for ever.
     const bool is_short = s_.live() && (of_host || fault.kind == FaultKind::kServiceAcceptDelay);
     const bool is_long = !is_short && !of_host && s_.OneIn(16);
     fault.delay_ns = s_.AnyDelay(is_short ? 10 * kMillisecond : is_long ? kHour : 90 * kSecond);
@@ -145,10 +147,12 @@ class Chooser {
     return bytes > size_t{1} << 19;
   }
 
-  // Returns false if the step makes no request, or the plan too many.
+  // Adds a fault that closes the connection, or kills or restarts the service. Returns false if the
+  // step makes no request, or if the plan's requests may fill the ring.
   bool Loss() {
     if (!MayAdd(FaultKind::kServiceConnectionClose) || MayFillRing()) return false;
-    // A real daemon costs its start, and comes back without the first keys of the plan.
+    // A real daemon is seldom killed, because its start takes long. It is never killed if the plan
+    // has first keys, because it would come back without them.
     const bool may_die = !HasOutage() && (!s_.live() || (!plan_.keys && s_.OneIn(4)));
     const uint32_t way = may_die ? s_.Below(3) : 0;
     if (way == 0) Add({.kind = FaultKind::kServiceConnectionClose});

@@ -37,8 +37,8 @@ Steps Listing(const std::string& prefix, size_t most_keys, int32_t connection = 
 // One key is the prefix of the next one.
 constexpr const char* kIterated[] = {"test.b", "test.d", "test.d.d", "test.f"};
 
-// The changes of one kind. They are made over another connection, because over sockets corosync
-// takes a request before the first cmap_iter_next for the prefix.
+// Returns the changes that are made while an iterator is open. They use another connection, because
+// over sockets corosync mistakes a request before the first cmap_iter_next for the prefix.
 std::vector<Steps> ChangesBesideIterator() {
   std::vector<Steps> changes;
   Steps modify_all;
@@ -154,7 +154,7 @@ Steps WithEachFunction(const Value& value) {
           Dispatch(kDispatchAll)};
 }
 
-// A plan has several of the list, because a connection costs more than their requests.
+// Each plan tests several elements of `all`, because a connection costs more than their requests.
 template <typename T>
 Plans InGroups(const GenerateOptions& options, const Steps& first, const std::vector<T>& all) {
   constexpr size_t kOfPlan = 16;
@@ -253,7 +253,7 @@ Plans Backlogs(const GenerateOptions& options) {
     for (int32_t i = 0; i < (stands ? 20 : 80); ++i)
       steps.push_back(TrackAdd(i, "test.a", kTrackAll));
     steps.insert(steps.end(), kChanges, OnKey(Op::kInc, "test.a", kOther));
-    // A jump of the clock fires a timer only once, so there are several.
+    // The client sleeps several times, because one jump of the clock fires a timer only once.
     for (const Nanos duration_ns : {kHour, kHour, kDay}) {
       if (!stands) break;
       Append(steps, {Sleep(std::min(duration_ns, options.waits.dispatch_ns)),

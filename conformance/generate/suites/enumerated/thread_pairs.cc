@@ -19,7 +19,7 @@ using Plans = std::vector<SmallPlan>;
 
 constexpr Nanos kHeld = 60 * kSecond;
 constexpr int32_t kNew = 2;  // the slot of a connection or a tracker that a call makes
-// Each connection has the tracker of its number, on one of these keys.
+// Connection N has tracker N, which tracks the key kTracked[N].
 constexpr const char* kTracked[] = {"test.a", "test.b"};
 
 Step Change(int32_t connection, uint32_t number) {
@@ -70,8 +70,8 @@ SmallPlan Connected(const GenerateOptions& options) {
   return small;
 }
 
-// Each of these adds the steps in which one thread is held and the other makes the call. It returns
-// false if the pair cannot be asked.
+// A Hold adds the steps in which one thread is held while the other makes `call`. It returns false
+// if this pair cannot be tested.
 using Hold = std::function<bool(Plan& plan, const SecondCall& call, bool same_connection,
                                 const GenerateOptions& options)>;
 
@@ -130,7 +130,8 @@ bool AfterEnd(Plan& plan, const SecondCall& call, bool /*same_connection*/,
   return true;
 }
 
-// Joins the calls that end nothing and do not wait, because a case costs far more than its calls.
+// Joins the calls that neither end something nor wait into two sequences, one without requests and
+// one with them, because a case costs far more than its calls.
 std::vector<SecondCall> Joined(const std::vector<SecondCall>& calls) {
   std::vector<SecondCall> joined = {{}, {{}, true}};
   for (const SecondCall& call : calls) {
@@ -166,7 +167,8 @@ std::vector<Hold> HoldsInRequests() {
   return holds;
 }
 
-// The first `single` holds get a case for each call. A real service gets only those holds.
+// The first `single` holds get one case for each call, and the others get the joined calls. A real
+// service gets only the first `single` holds, with the joined calls.
 Plans PairsOf(const std::vector<Hold>& holds, size_t single, const GenerateOptions& options) {
   Plans plans;
   for (size_t i = 0; i < (options.live ? single : holds.size()); ++i) {
@@ -195,7 +197,7 @@ Plans DeathsUnderSignals(const GenerateOptions& options) {
     for (const Step& call : {Get(kTracked[0], 8), Set(kTracked[0], Small(2)), Initialize(kNew),
                              Dispatch(kDispatchOne), Dispatch(kDispatchBlocking)}) {
       for (const bool restart : {false, true}) {
-        // Each such case costs a new daemon.
+        // A real daemon gets only a few of these cases, because each one kills it.
         if (options.live && (restart || period_ns != 90 * kMillisecond || call.op == Op::kSet))
           continue;
         Steps steps = {EmptyHandler(restart), Initialize(), TrackAdd(0, kTracked[0], kTrackAll),

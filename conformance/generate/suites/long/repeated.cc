@@ -22,7 +22,8 @@ constexpr int32_t kNew = 2;    // it begins and ends in each round
 constexpr char kOldKey[] = "test.old.a";
 constexpr char kNewKey[] = "test.new";
 
-// The plan's seed is the number of the case. A check with few cases gets only the short ones.
+// Picks one of `counts` by the number of the case, which is the plan's seed. The counts rise, so a
+// check with few cases gets only the short ones.
 uint32_t ByCase(Script& s, std::initializer_list<uint32_t> counts) {
   return s.AtMost(counts.begin()[std::min<size_t>(s.plan().seed, counts.size() - 1)]);
 }
@@ -80,8 +81,9 @@ uint32_t RoundsForGrowth(Script& s) {
   return times * kMostRounds;
 }
 
-// Shrinking can take a step out of all rounds at once. The trace has the library's memory at each
-// sleep, so a long case sleeps whenever the number of its rounds has doubled.
+// Repeats `round` between making and using the old handles. Whether a step is kept is chosen once
+// for all rounds, so that shrinking can take it out of all of them at once. The trace has the
+// library's memory at each sleep, so a long case sleeps whenever its rounds have doubled.
 void BetweenOldHandles(Script& s, uint32_t rounds, const std::function<Round(uint32_t)>& round,
                        bool leaves_nothing = true) {
   s.plan().watch_process = !s.live();
@@ -228,12 +230,14 @@ void Signals(Script& s) {
 // and no event may be left.
 std::vector<Step> ChainOfEvents(uint32_t events, bool by_peer) {
   constexpr uint32_t kPending = 3;
-  // A run with too many calls at one instant counts as a livelock.
+  // The chain sleeps after this many callbacks, because a run with too many calls at one instant
+  // counts as a livelock.
   constexpr uint32_t kAtOneInstant = 1000;
   const Step count = ByPeerIf(by_peer, OnKey(Op::kInc, kNewKey));
   Step track = TrackAdd(0, kNewKey, kTrackModify);
   for (uint32_t i = 1; i <= kPending; ++i) track.on_callback.push_back({events + i, {}});
-  // Only a wrong library makes one more callback. The chain must not begin again then.
+  // Only a wrong library makes one more callback. That callback finalizes the connection, so that
+  // the chain does not begin again.
   track.on_callback.push_back({events + kPending + 1, {Finalize()}});
   for (uint32_t nth = kAtOneInstant; nth <= events; nth += kAtOneInstant) {
     track.on_callback.push_back({nth, {count, Sleep(kMillisecond)}});
@@ -261,7 +265,8 @@ uint32_t EventsThatFit(const Script& s, bool by_peer) {
   return static_cast<uint32_t>(kMostTraceBytes / std::max<int64_t>(each, 1));
 }
 
-// The client makes as many requests, unless the trace would be too long for them.
+// The client causes each event with a request of its own. If the trace would be too long for these
+// requests, the peer makes them.
 void Events(Script& s) {
   const uint32_t events = ByCase(s, {3, 300, 70'000});
   const bool by_peer = EventsThatFit(s, /*by_peer=*/false) < events;
