@@ -77,12 +77,14 @@ class Aftermath {
     const Operation* const call = CallOf(history_, seen);
     if (call == nullptr || call == failed.in) return true;
     if (call->returned < failed.hit.line) return false;
-    // One that has succeeded may still be blamed, as the last call, for the service's end.
+    // A failed cmap_finalize is seldom an effect of the failed call. One that has succeeded is not
+    // excluded here, because as the plan's last call it may be blamed for the service's end.
     const bool fails_to_finalize = call->step->op == Op::kFinalize && !call->Ok();
     if (fails_to_finalize && !MayBreakFinalize(failed, *call) && !GaveDeadHandle(failed))
       return false;
     if (MayShareConnection(*call, *failed.in)) return true;
-    // A trace does not say which task has crashed.
+    // A trace does not say which task has crashed. So a crash may come from any call that is still
+    // open on the connection of the failed call.
     const auto is_open_there = [&](const Operation& other) {
       return other.returned == kNotReturned && MayShareConnection(other, *failed.in);
     };
@@ -97,7 +99,8 @@ class Aftermath {
       return true;
     }
     const Op op = call->step->op;
-    // A table of handles belongs to the whole process.
+    // A failed allocation can also break calls of its kind on other connections, because a table of
+    // handles belongs to the whole process.
     const bool same_table =
         EffectOf(op) == EffectOf(failed.in->step->op) && Allocates(failed.hit.fault->call);
     if (MakesConnection(op)) return same_table;
@@ -123,7 +126,8 @@ class Aftermath {
                                                     const Observation& seen) const {
     const Operation* const call = CallOf(history_, seen);
     const auto is_slow = [&](const Operation& request) {
-      // The service may also have died, or have had no space for the reply. A signal ends the wait.
+      // A request also counts as slow if its reply never came, because the service had died or had
+      // no space for it. Such a request waits long, or until a signal comes.
       const bool is_unanswered =
           request.hits.Has(DispatchRow::kSignal) || request.Took() >= kSecond;
       return request.called > failed.hit.line &&
@@ -151,12 +155,13 @@ class Aftermath {
     const auto is_in_time = [&](const Operation& other) {
       return !other.ByOther() && (call == nullptr || other.called <= call->returned);
     };
-    // Nobody can list what a defect does together with each second fault.
+    // With a second fault, `in` and `after` are not checked, because no entry can list what a
+    // defect does together with each other fault.
     const auto has_second_fault = [&](const Operation& other) {
       return is_in_time(other) && other.hits.faults.size() > (&other == failed.in ? 1U : 0U);
     };
     if (std::ranges::any_of(history_.operations, has_second_fault)) return true;
-    // A trace does not say which task has crashed.
+    // A trace does not say which task has crashed, so `in` may name any call that is still open.
     const auto shows = [&](const Operation& other) {
       return (&other == call ||
               (call->returned == kNotReturned && other.returned == kNotReturned)) &&
@@ -341,7 +346,8 @@ DispatchRows RowsOf(const History& history, const Operation& dispatch, const Obs
                          (seen.clause.starts_with(ClauseOf(*dispatch.step)) ||
                           seen.clause.starts_with(kDispatchErrorClauses) ||
                           seen.clause == FunctionClauses(Op::kDispatch).returns);
-  // An invalid handle is refused before the mode matters.
+  // An observation about an invalid handle counts in no row, because the handle is refused before
+  // the mode matters.
   const bool of_handle = seen.situation.row().parameter == SituationParameter::kMaybeFunction;
   if (of_handle || (!of_result && !departs)) return 0;
   DispatchRows codes = 0;
@@ -350,7 +356,8 @@ DispatchRows RowsOf(const History& history, const Operation& dispatch, const Obs
   const DispatchRows death = dispatch.hits.kinds & Bit(DispatchRow::kDeath);
   if (seen.situation.id() == SituationId::kErrnoInDispatch) {
     if (!of_result || seen.outcome != dispatch.result) return Bit(DispatchRow::kError);
-    // Other faults of the call did not cause the known departure.
+    // The departure counts only for the failed call that its situation names, and not for the other
+    // faults of the dispatch.
     Hits cause = {.faults = {}, .kinds = death};
     for (const Hit& hit : dispatch.hits.faults) {
       if (FailsCall(*hit.fault) && FailedCall{&dispatch, hit}.Met() == seen.situation)
@@ -358,13 +365,14 @@ DispatchRows RowsOf(const History& history, const Operation& dispatch, const Obs
     }
     return Bit(DispatchRow::kError) | death | RowOfCode(dispatch.result) | cause.Codes();
   }
-  // Beside another thread, a delay only decides which of the two takes an event.
+  // If the service dies beside several tasks, the departure counts only for the death. A delay
+  // merely decides which of the threads takes an event.
   if (departs && death != 0 && seen.situation.id() == SituationId::kSeveralTasks) {
     return death | RowOfCode("CS_ERR_LIBRARY");
   }
   if (dispatch.hits.kinds != 0) return dispatch.hits.kinds | codes;
-  // A call without a fault of its own shows what earlier faults have broken, but is no evidence for
-  // them.
+  // If a dispatch without a fault of its own departs, that counts for the faults before it. If it
+  // conforms, that is no evidence for them, and it counts as a usual dispatch.
   const DispatchRows before = departs ? InjectedBefore(history, dispatch) : 0;
   return (before != 0 ? before : Bit(DispatchRow::kUsual)) | codes;
 }
@@ -384,7 +392,8 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
     return known.Accepts(clause, met, outcome) ||
            (known.compatible && CorosyncExpectations().Accepts(clause, met, outcome));
   };
-  // The tested build may have the fix, and a failed call is then the only explanation.
+  // Tells whether the departure is known even without a failed call. An entry that some version has
+  // fixed does not count, because the tested build may have the fix.
   const auto is_known_anyway = [&](const Observation& seen) {
     const Expectation* const own = known.Find(seen.clause, seen.situation, seen.outcome);
     const bool has_fix = own != nullptr && !(own->mended.empty() && own->mended_libqb.empty());
@@ -420,8 +429,9 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
       if (aftermath.Reaches(failed, seen)) causes.push_back(&failed);
     }
     if (!causes.empty() && seen.conformity != Conformity::kDeparts) {
-      // Nobody has recorded what corosync does here where the pages are silent. And a broken
-      // connection keeps a clause only by chance.
+      // Some observations after a failed call are dropped. Where the pages are silent, nobody has
+      // recorded what corosync does after such a call. And where the call has done harm, or a
+      // departure is known, the clause is kept only by chance.
       if (seen.conformity == Conformity::kUndocumented || std::ranges::any_of(causes, did_harm) ||
           known.Find(seen.clause, seen.situation) != nullptr) {
         continue;
@@ -472,7 +482,8 @@ void MarkDispatchRows(const History& history, std::vector<Observation>& observat
     if (call->step->op != Op::kDispatch || !IsDispatchType(call->step->mode)) continue;
     seen.mode = call->step->mode;
     seen.rows = RowsOf(history, *call, seen);
-    // A departure also counts for the code that it has failed to return.
+    // A dispatch that counts for CS_ERR_INTERRUPT may have failed to return that code. Then that
+    // code, and not its result, decides whether the errno was forged.
     constexpr std::string_view kInterrupted = "CS_ERR_INTERRUPT";
     const bool of_eintr = (seen.rows & RowOfCode(kInterrupted)) != 0;
     seen.is_forged = call->hits.IsForged(of_eintr ? kInterrupted : call->result);

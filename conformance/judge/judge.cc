@@ -99,7 +99,8 @@ void JudgeChangedArguments(const History& history, std::vector<Observation>& obs
       {"new", id::cmap_track_add_callback_new_value},
       {"old", id::cmap_track_add_callback_old_value}};
   for (const Moment& moment : history.moments) {
-    // A forged length may reach into memory that the library uses for other things.
+    // After a fault outside the contract nothing is judged, because a forged length may reach into
+    // memory that the library uses for other things.
     if (moment.fault != nullptr && !IsInContract(*moment.fault)) return;
     if (moment.kind != Moment::Kind::kBack || !moment.operation) continue;
     const std::string_view changed = moment.event->Field("changed");
@@ -181,7 +182,8 @@ std::pair<int64_t, int64_t> Misfit(const std::vector<Observation>& observations,
   return misfit;
 }
 
-// The run has more possible assumptions than were tried, so its departures prove nothing.
+// Drops what does not depart, and marks the departures as unknown. They prove nothing if the run
+// has more possible assumptions than were tried.
 void GiveUp(std::vector<Observation>& observations) {
   std::erase_if(observations,
                 [](const Observation& seen) { return seen.conformity != Conformity::kDeparts; });

@@ -31,7 +31,7 @@ class ClearedStatistics {
     std::string_view what;  // one of ClearableStatistics()
     uint64_t before;
   };
-  // `what` is static.
+  // Notes that a subsystem was cleared. `what` is kept, so it must have static storage.
   void Clear(std::string_view what);
   // Notes that the key was read. If the key was cleared since the last reading, returns its earlier
   // value.

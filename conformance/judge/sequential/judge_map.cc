@@ -321,7 +321,8 @@ void JudgeGet(RunState& state, const Call& call) {
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
   JudgeWritten(call);
   const bool lacks_output = step.null_output || (step.buffer_size && step.null_value_len);
-  // After a fault the key may be missing, and then nothing is written.
+  // A NULL output shows nothing if the library has nothing to write. That is so if the service is
+  // dead, and may be so after a fault, when the key can be missing.
   if (lacks_output && (call.surely_dead || state.injected)) return;
   if (step.null_output) {
     return call.Records(id::undocumented_null_output, call.result, SituationId::kTypedGetters);

@@ -72,7 +72,8 @@ void JudgeStatisticsKey(RunState& state, const Call& call) {
   if (again && !key.starts_with(kConnectionStatistics)) {
     call.DepartsWith(id::cmap_iter_next_next, "a key twice", key);
   }
-  // Traces rename the processes and addresses in the keys of connections.
+  // Traces rename the processes and addresses in the keys of connections, so such a key cannot be
+  // compared with a prefix that reaches into these parts.
   const bool is_renamed = iterator->prefix.size() > kConnectionStatistics.size() + 2;
   if (is_renamed && key.starts_with(kConnectionStatistics)) return;
   if (key.starts_with(iterator->prefix)) {

@@ -109,7 +109,7 @@ Situation OpenSituation(std::string_view open, const Step& step) {
                                           : SituationId::kAddedWithoutPrefix;
 }
 
-// Empty: the call names no tracker of its connection.
+// Returns the tracker that the call names. Empty: it names no tracker of its connection.
 Index<Tracker> TrackerToDelete(const RunState& state, const Call& call) {
   const Step& step = *call.step;
   if (step.raw_track || state.failed_trackers.contains(step.tracker)) return {};
@@ -176,7 +176,8 @@ void JudgeTrackDelete(RunState& state, const Call& call) {
     return state.delivery.Doubt([](const Event& /*any*/) { return true; });
   }
   state.statistic_watches.Untrack(tracker);
-  // An earlier call that failed may have deleted it.
+  // An error is not judged if the tracker is uncertain: an earlier call that failed may have
+  // deleted it.
   if (call.Ok() || state.trackers[tracker].state == Tracker::State::kLive) JudgeOk(call);
   if (call.Ok()) return state.delivery.DeleteTracker(state.trackers[tracker]);
   DoubtTracking(state, call);

@@ -79,7 +79,8 @@ bool SequentialJudge::Next(const Moment& moment) {
   switch (moment.kind) {
     case Moment::Kind::kCall:
       if (StartsOrJoins(moment.step)) return OnStartOrJoin(history_.operations[moment.operation]);
-      // The model does not know what such a call acts on.
+      // An invalid handle may happen to equal one that the library has issued. The model does not
+      // know which connection such a call acts on, so it cannot follow the rest of the run.
       state_.derailed = state_.derailed || moment.has_issued_handle;
       return OnCall(history_.operations[moment.operation], now_ns);
     case Moment::Kind::kReturn:
@@ -145,7 +146,8 @@ std::optional<std::span<const Step>> SequentialJudge::StepsAfter(const Operation
   return std::nullopt;
 }
 
-// The first task does nothing between the two, so the other task's calls stand in their place.
+// The first task does nothing between its `start` and its `join`, so the walk follows the other
+// task's calls in their place.
 bool SequentialJudge::OnStartOrJoin(const Operation& call) {
   if (call.step->op == Op::kStart) {
     task_steps_left_ = std::ranges::find(state_.plan.tasks, call.step->task, &Task::task)->steps;
@@ -186,7 +188,8 @@ void SequentialJudge::NoteBeginning(Call& call) {
   }
   if (step.op == Op::kDispatch || step.op == Op::kPoll) {
     call.at_begin = state_.delivery.Look(*call.connection, call.begun_ns);
-    // The thread that reads the connection may not have seen its end yet.
+    // A library that reads the connection in a thread of its own may not have seen the end of the
+    // connection yet.
     const Nanos rested_since_ns = call.begun_ns - history_.rest_ns;
     if (call.surely_dead && history_.rest_ns > 0 &&
         (rested_since_ns < killed_ns_ || state_.delivery.IsHeldUpAfter(rested_since_ns))) {
@@ -220,7 +223,8 @@ void SequentialJudge::JudgeReturn(Call& call) {
     state_.failed_trackers.insert(call.step->tracker);
   }
   if (MakesConnection(call.step->op) && call.Ok()) {
-    // A library may try again until the service is back.
+    // The service is up now, even if it was dead when the call began: a library may try again until
+    // the service is back.
     state_.service.Answered();
     call.surely_dead = call.surely_dead && state_.service.SurelyDead();
   }
@@ -286,7 +290,8 @@ void SequentialJudge::OnFault(const Moment& moment) {
   has_delayed_events_ = has_delayed_events_ || meaning == FaultMeaning::kDelaysEvents;
   state_.injected = state_.injected || fault.kind != FaultKind::kHostSignal;
   Call* const call = state_.Running();
-  // The service has closed the connection of a request that has timed out. No line says which.
+  // If the running call does not ask the service, the closed connection is that of an earlier
+  // request that has timed out. No line says which one, so the model cannot follow.
   if (meaning == FaultMeaning::kCuts && (call == nullptr || !AsksService(call->step->op))) {
     state_.derailed = true;
   }
@@ -297,7 +302,8 @@ void SequentialJudge::OnFault(const Moment& moment) {
   if (meaning == FaultMeaning::kStops) call->perhaps_stopped = true;
 }
 
-// The fault may have hit a thread of the library, which may work for any connection.
+// Allows events and replies to be late after a fault. The fault may have hit a thread of the
+// library, which may work for any connection.
 void SequentialJudge::HoldUpThreads(const Fault& fault, Nanos now_ns) {
   const Nanos held_ns = TimeToRecover(fault);
   if (held_ns == 0) return;
@@ -323,7 +329,8 @@ void SequentialJudge::OnReturn() {
     if (call.perhaps_stopped && step.key && step.key == call.step->key) state_.map.Doubt(*step.key);
   }
   NoteDelays(call, call.outputs->at_ns);
-  // After a fault, the request that counts may have reached the service at any time in the call.
+  // After a fault, the call's request may have reached the service at any time during the call. So
+  // each walk assumes how many of the other clients' steps came before it.
   std::span<const Operation* const> later = call.others;
   if (!later.empty() && (call.hits().kinds != 0 || (call.perhaps_stopped && state_.injected))) {
     for (size_t n = state_.assumed.Choose(later.size() + 1); n > 0; --n) {
