@@ -125,7 +125,8 @@ class Fuzzer {
     std::vector<Trial> pieces = TrialsOf(*baseline, *counts, options_.unfair);
     RemoveHostFaultsInTools(*baseline, pieces);
     if (transport == given_.transport) {
-      // The generator draws single faults often enough.
+      // The trials of a sweep run too, except those with nothing but faults, which the generator
+      // makes often enough.
       std::ranges::copy_if(pieces, std::back_inserter(written_),
                            [](const Trial& trial) { return trial.faults.size() != trial.size(); });
       std::ranges::move(TrialsOfSituations(*baseline), std::back_inserter(written_));
@@ -189,7 +190,7 @@ class Fuzzer {
       return result;
     }
     result.finding = ground.judge.Find(one.trial, *run, runner);
-    // A written trial must not be mutated, so it stays out of the corpus.
+    // A trial of a sweep must not be mutated. It gets no features, so it stays out of the corpus.
     if (!one.is_written) result.features = FeaturesOf(*run);
     const bool is_one_fault =
         one.trial.size() == 1 && one.trial.faults.size() == 1 && run->injections().size() == 1;

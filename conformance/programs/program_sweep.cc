@@ -28,8 +28,8 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-// Ranks put single faults first, then further trials, and then pairs. They stay below 2^53, which
-// any reader of JSON keeps.
+// Ranks put single faults first, then further trials, and then pairs. They stay below 2^53, so that
+// a JSON reader that uses doubles keeps them exact.
 constexpr size_t kRankOfFurther = size_t{1} << 31;
 constexpr size_t kRankOfPairs = size_t{1} << 52;
 
@@ -65,7 +65,8 @@ class ProgramSubject : public SweepSubject {
         ++rank;
       }
     }
-    // The ranks of pairs follow from the order of the runs.
+    // The most urgent trials run first. With pairs the order must stay, because the ranks of pairs
+    // follow from the order of the runs.
     if (!options_.pairs)
       std::ranges::stable_sort(ranked, {}, [](const auto& one) { return UrgencyOf(one.second); });
     std::vector<Trial> trials;
@@ -127,7 +128,8 @@ class ProgramSubject : public SweepSubject {
         !further && (ending == EndingKind::kHang || ending == EndingKind::kLimit || spins);
     if (!NeverInjected(run->trace, faults).empty()) {
       const Fault& last = plan.faults.back();
-      // A program may ignore a signal for some time.
+      // A signal that was never injected is not reported, because a program may ignore the signal
+      // for some time.
       if (!MayChangeNothing(last) && last.kind != FaultKind::kHostSignal)
         tried.not_taken = DisturbanceText(trial) + " nth=" + std::to_string(last.nth);
     } else if (!turn.is_pair && !further) {
@@ -269,7 +271,8 @@ class ProgramSubject : public SweepSubject {
     std::vector<ProgramCause> confirmed;
     for (CauseTable* const table : {&of_singles_, &of_pairs_}) {
       for (ProgramCause& cause : table->Take()) {
-        // A defect of the libraries gets only a line, and no plan.
+        // A defect of the libraries is not made smaller, because the report gives it only a line,
+        // and no plan. Pairs always are, to find out whether one of their faults is enough.
         const bool smaller =
             !swept.ended() && (table == &of_pairs_ || cause.finding.library.empty());
         Confirm(cause, baseline_, {*runners_.front(), options_.baseline, plan, smaller});
@@ -334,14 +337,16 @@ ErrorOr<ProgramSweepReport> SweepProgram(const Plan& plan,
   for (const Trial& trial : options.trials) {
     if (const std::string state(DegradationOf(trial)); !state.empty() && !baseline->real_corosync)
       return Error("--again has a finding in a cluster " + state + "; expected --corosync");
-    // The plan of an earlier finding has its signal, so the baseline has tried no change.
+    // With --again, the given plan already has its final signal, so MakeBaseline has tried no
+    // changes and knows no harmful ones. A trial that only sets a key is taken for one.
     if (trial.size() == 1 && trial.steps.size() == 1 && trial.steps[0].op == Op::kSet &&
         TracebackIn(baseline->run).empty() && !HangsInCallback(baseline->run)) {
       baseline->harmful.push_back(trial.steps[0]);
     }
   }
   if (options.every_point) baseline->likeness = PointSimilarity::kNone;
-  // KeepSample thins a daemon's loops over keys. Its main loop is too long even for every_point.
+  // A daemon always gets kSameKeys, even with every_point, because its main loop is too long for
+  // all points. Its loops over different keys stay, and KeepSample thins them out.
   if (baseline->daemon) baseline->likeness = PointSimilarity::kSameKeys;
   return ProgramSubject(std::move(*baseline), runners, options, progress).Run(plan);
 }

@@ -82,7 +82,8 @@ bool IsSameDefect(const ProgramCause& one, const ProgramCause& other) {
   if (one.finding.kind == other.finding.kind) {
     if (one.detail == other.detail) return true;
     if (!one.finding.place.empty() && one.finding.place == other.finding.place) return true;
-    // An outage breaks a connection as the faults of has_loss do, but has no call site to compare.
+    // An outage by steps of the plan breaks a connection just as a fault that kills the service or
+    // closes the connection does. It has no call site to compare, so the two count as one defect.
     const auto is_outage = [](const ProgramCause& cause) {
       return cause.finding.place.empty() && cause.disturbance_kind == "service";
     };
@@ -102,13 +103,15 @@ bool IsSameDefect(const ProgramCause& one, const ProgramCause& other) {
 }
 
 void JoinCauses(std::vector<ProgramCause>& causes, std::vector<ProgramCause>& of_libraries) {
-  // A crash inside a library is the library's, whatever else the program does wrong.
+  // A finding of the libraries is dropped if it also shows a defect of the program. Crashes and
+  // leaks stay, because they are the library's whatever else the program does wrong.
   std::erase_if(of_libraries, [&causes](const ProgramCause& cause) {
     return cause.finding.kind != FindingKind::kCrash &&
            cause.finding.kind != FindingKind::kLeftOpen &&
            std::ranges::any_of(causes, [&](const auto& own) { return IsSameDefect(own, cause); });
   });
-  // A program that no longer reads the map has no right values to show either.
+  // If the program has stopped reacting or answers wrongly, that explains why it shows a value that
+  // it has not read. So the latter is no cause of its own.
   const bool is_explained = std::ranges::any_of(causes, [](const ProgramCause& cause) {
     const FindingKind kind = cause.finding.kind;
     return kind == FindingKind::kStopped || kind == FindingKind::kNoRecovery ||
@@ -184,7 +187,8 @@ void ProgramCause::SetExample(ProgramFinding found, ProgramOutcome in, Trial wit
 }
 
 std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run, const Trial& trial) {
-  // Only the change disturbs a slow callback, and other trials make such changes without a fault.
+  // The delay of a slow callback is left out of the key. Only the change disturbs the program, and
+  // other trials make such changes without a fault.
   const CallSite injected = IsSlowCallback(trial) ? CallSite() : InjectionSite(run);
   std::string key(FindingKindName(finding.kind));
   if (!finding.place.empty() && finding.library.empty()) return key + "|" + finding.place;

@@ -33,7 +33,8 @@ constexpr std::string_view kText = "finding.txt";
 std::string Called(const ProgramCause& cause) {
   const CallSite& site = cause.site;
   std::string text = site.function;
-  // A call through libffi comes from a script. A call stack does not show the place in the script.
+  // A place in libffi is left out below: such a call comes from a script, and a call stack does not
+  // show the place in the script.
   const std::string known = TextOfPlace(WhereInjected(cause));
   // A place without a function's name is only an offset, and says no more than site.program.
   const bool says_more = !known.empty() && (site.function.empty() || known.find(' ') != known.npos);
@@ -224,7 +225,8 @@ void NameCauses(std::vector<ProgramCause>& causes, const KnownFindings& known) {
       plain = PlainId(cause) + "-" + std::to_string(number);
     if (cause.function_in_id.empty()) cause.function_in_id = FunctionInId(cause);
     cause.id = plain + cause.function_in_id;
-    // A build without symbols has the plain id, and so have stored expectations.
+    // Both ids are looked up, because a build without symbols has only the plain id, and stored
+    // expectations may name that one.
     for (const std::string& id : {plain, cause.id}) {
       if (const KnownFinding* entry = known.Find(id)) cause.known = entry->reason;
     }

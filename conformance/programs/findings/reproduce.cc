@@ -13,7 +13,8 @@ namespace {
 
 constexpr int kTries = 100;  // plans that are tried for each cause
 
-// Never starts the program anew, because that takes many times as long as a run.
+// A runner whose RunAfresh does not start the program anew, because that takes many times as long
+// as a run.
 class QuickRunner : public ProgramRunner {
  public:
   explicit QuickRunner(ProgramRunner& runner) : runner_(runner) {}
@@ -46,8 +47,8 @@ bool ShowsAgain(ProgramCause& cause, const Baseline& baseline, const Trial& tria
 void MakeSmaller(ProgramCause& cause, const Baseline& baseline, const Reproduction& how) {
   int tries = 0;
   const auto is_spent = [&tries] { return tries >= kTries; };
-  // Only the kind of finding must stay the same, because with fewer disturbances the same defect
-  // may show in another place.
+  // While the trial shrinks, the key is empty and only the kind of finding must stay the same,
+  // because with fewer disturbances the same defect may show in another place.
   std::string key;
   const auto shows = [&](const Baseline& usual, const Trial& trial) {
     ++tries;
@@ -89,7 +90,8 @@ void Confirm(ProgramCause& cause, const Baseline& baseline, const Reproduction& 
   }
   const std::string key = CauseKey(cause.finding, cause.run, cause.trial);
   cause.baseline = baseline.run;
-  // Something that earlier runs have left must not pass for a defect of the program.
+  // The program is started anew, so that something that earlier runs have left cannot pass for a
+  // defect of the program.
   const bool afresh = cause.finding.library.empty();
   cause.repeated = ShowsAgain(cause, baseline, cause.trial, key, how.runner, afresh);
   if (cause.repeated && how.smaller && cause.finding.kind != FindingKind::kHang &&

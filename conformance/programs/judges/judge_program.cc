@@ -70,7 +70,8 @@ class OutcomeJudge {
     if (auto finding = JudgeInterrupted(baseline_, trial_, run_)) return finding;
     if (auto finding = JudgeEnding()) return finding;
     if (auto finding = JudgeUndone(baseline_, trial_, run_)) return finding;
-    // The program owes nothing after a signal that may end it.
+    // JudgeEnding has accepted the signal that ended the program, so only an emptied file is left
+    // to judge.
     if (run_.ending.kind == EndingKind::kCrash && run_.ending != baseline_.run.ending)
       return JudgeEmptied();
     if (run_.ending.kind == EndingKind::kExit && run_.ending.status != 0 &&
@@ -173,7 +174,8 @@ class OutcomeJudge {
     const std::vector<Call>& calls = run_.history().calls;
     const auto last = std::find_if(calls.rbegin(), calls.rend(),
                                    [](const Call& call) { return call.op == Op::kGetString; });
-    // The pointer is allocated after the first reply. A second request need not reach the service.
+    // libcmap allocates the string after the reply to its first request, so the call must have got
+    // that far. Its second request may have failed before it reached the service.
     return last != calls.rend() && !last->result.empty() && !last->IsOk() &&
            (last->requests > 1 || (last->requests == 1 && last->Failed())) &&
            !SharedHandleIn(baseline_, trial_, run_);
@@ -225,7 +227,8 @@ class OutcomeJudge {
     const bool signalled = baseline_.signal_ns >= 0 && run_.end_ns >= baseline_.signal_ns;
     // While the program is late, another client may replace the value that it waits for.
     if (!signalled && meaning_.surprises && meaning_.takes_time) return {};
-    // A program may ask again and again for what never comes back.
+    // If the disturbance never ends, a program may rightly keep trying. Then only a deadlock, or to
+    // survive the plan's signal, is a finding.
     const bool lasts =
         meaning_.service_gone || DisturbanceEnd(baseline_, trial_, run_) == INT64_MAX;
     if (lasts && !signalled && run_.ending.kind != EndingKind::kDeadlock) return {};

@@ -37,8 +37,8 @@ namespace {
 
 constexpr Nanos kWait = kMillisecond;  // a program that makes no call for so long waits
 
-// Tells whether a finding compares what the program did with the baseline run. To react to one
-// change as if there were several, or to drop an event, is wrong in any order.
+// Tells whether a finding rests on a comparison with the baseline run, so that another order of the
+// changes may excuse it. No order excuses a repeated reaction or a dropped event.
 bool Compares(const ProgramFinding& finding) {
   const FindingKind kind = finding.kind;
   return finding.place != "repeated" && finding.place != "dropped" &&
@@ -78,9 +78,9 @@ Busy BusyAt(std::string_view trace, Nanos at_ns) {
   return busy;
 }
 
-// The plan of a program that is `late_ns` late from `from_ns` on. Its clock goes on, so the changes
-// come earlier for it. Those that come while it is busy move before or behind that time.
-// Those after `end_ns` come too late in any order.
+// Returns the plan as it looks to a program that is `late_ns` late from `from_ns` on: the changes
+// come that much earlier. A change that then falls into `busy` moves before or behind that time.
+// Changes after `end_ns` stay, because they come too late in any order.
 Plan Late(const Plan& plan, Nanos from_ns, Nanos end_ns, Nanos late_ns, const Busy& busy,
           bool before) {
   Plan order = plan;
@@ -107,9 +107,9 @@ std::string LikeThese(std::string_view keys, const std::string& others) {
   return lines;
 }
 
-// Removes the steps that a program need not notice if it looks only at the end of a time: earlier
-// changes of a key, and earlier signals of a number. The signals that stay come after the changes.
-// `each_change`: keeps earlier changes, which a program may get as events.
+// Removes the steps that a program need not notice if it looks only at the end of an interval: all
+// but the last change of each key, and all but the last of each signal. The signals that stay come
+// after the changes. `each_change`: keeps all changes, which a program may get as events.
 void KeepLast(Plan& plan, Nanos begin_ns, Nanos end_ns, Nanos last_signal_ns, bool each_change) {
   const auto is_between = [&](const Step& step) {
     const Nanos at_ns = TimeOf(step);
@@ -161,8 +161,8 @@ bool ReadsAfterChanges(const Plan& plan, const ProgramOutcome& run, Nanos begin_
   return unread.empty();
 }
 
-// The orders for a program that goes on until a signal. While there is a disturbance it may miss
-// what lasts only for a short time, but not the last change of a key.
+// Returns the other orders of the plan's steps that a program which runs until a signal may have
+// seen. During a disturbance it may miss a short-lived value, but not the last change of a key.
 std::vector<Plan> OrdersOfLasting(const Baseline& baseline, const Trial& trial,
                                   const ProgramOutcome& run) {
   const Nanos over_ns = DisturbanceEnd(baseline, trial, run);
@@ -196,7 +196,8 @@ std::vector<Plan> OrdersOfLasting(const Baseline& baseline, const Trial& trial,
   return orders;
 }
 
-// The orders for a program that ends by itself, and is early or late.
+// Returns the other orders of the plan's steps that a program which ends by itself may have seen,
+// because the disturbance has made it early or late.
 std::vector<Plan> OrdersOfEnding(const Baseline& baseline, const Trial& trial,
                                  const ProgramOutcome& run) {
   std::vector<Plan> orders;
@@ -221,14 +222,14 @@ std::vector<Plan> OrdersOfEnding(const Baseline& baseline, const Trial& trial,
   return orders;
 }
 
-// Tells whether the program waits for a change that the service has lost. It does the same without
-// disturbance if nobody makes that change.
+// Tells whether the program may be waiting for a change that the service has lost. That is no
+// defect if it also waits in an undisturbed run in which nobody makes that change.
 bool WaitsForLost(const ProgramFinding& finding, const Trial& trial) {
   return finding.kind == FindingKind::kWaits && MeaningOf(trial).loses_state;
 }
 
-// Tells whether the run did what the control run did. What comes again and again may come less
-// often.
+// Tells whether the run did what the control run did. A line that the control run repeats many
+// times need come only twice.
 bool DidAs(const Baseline& control, const ProgramOutcome& run) {
   constexpr int64_t kOften = 2;
   LineCounts owed = control.Done(control.run);
@@ -251,9 +252,11 @@ std::string_view ProgramJudge::WhyNotJudged(const Trial& trial, const ProgramOut
     return "not judged: it computes without end when a new thread runs first, and may only wait "
            "for another thread; a call in its loop, such as sched_yield, lets that thread go on";
   }
-  // The rounds that fit into the trace show what piles up.
+  // A trial that deletes and sets a key many times is judged even if the trace is full, because the
+  // rounds that fit into the trace show what piles up.
   if (run.ending.limit != RunLimit::kTrace || IsRemake(trial)) return {};
-  // A program that polls fills the trace of a long wait, and some trials allow it to wait for ever.
+  // A program that polls fills the trace during a long wait. So the run counts as judged if this
+  // trial would allow the program to wait for ever.
   if (run.end_ns > baseline_.run.end_ns) {
     ProgramOutcome waiting = run;
     waiting.ending = RunEnding::Parse("until");
@@ -307,7 +310,7 @@ MaybeFinding ProgramJudge::FindAny(const Trial& trial, const ProgramOutcome& run
   if (IsSlowCallback(trial)) return or_expected(JudgeSlowCallback(baseline_, trial, run));
   if (IsRemake(trial)) {
     auto finding = JudgeProgram(baseline_, trial, run);
-    // So many events may fill the trace of a daemon that does not spin.
+    // The many events of this trial may fill the trace even if the program does not spin.
     const bool is_full = run.ending.limit == RunLimit::kTrace;
     return or_expected(BreaksDown(finding) && !is_full ? finding : JudgePiles(run));
   }

@@ -161,7 +161,9 @@ class LibraryJudge {
     return injected.empty();
   }
 
-  // This is a known departure of libqb (cmap_fd_get.poll in docs/corosync/departures.md).
+  // Tells whether the program may have missed the service's death because the descriptor of a
+  // socket never became ready. That is a known departure of libqb (cmap_fd_get.poll in
+  // docs/corosync/departures.md).
   [[nodiscard]] bool IsDeafOverSockets() const {
     return baseline_.plan.transport == Transport::kSocket && MeaningOf(trial_).service_goes &&
            !KnowsOfLoss() &&
@@ -177,7 +179,8 @@ class LibraryJudge {
         trial_.faults, [](const Fault& fault) { return RowOf(fault.kind).OfHost(); });
     if (ended_.innermost.empty()) return injected_.in_library && of_host;
     if (!ended_.in_library) return false;
-    // Libcmap uses the program's pointers, which may be null after an error of an earlier call.
+    // A crash in libcmap may come from a null pointer that the program passes after an earlier
+    // error. So libcmap is blamed only if it crashes in the call that had the fault.
     const bool by_argument = ended_.innermost.starts_with("libcmap.so");
     return !by_argument || (injected_.in_library && injected_.function == ended_.function &&
                             injected_.program == ended_.program);
@@ -217,7 +220,8 @@ class LibraryJudge {
       case Suffering::kFalseReply:
         return kind_ != FindingKind::kLeftOpen;
       case Suffering::kCutOff:
-        // A program that ends by itself can report that it got nothing.
+        // A program that ends by itself could report that it got nothing, so being cut off does not
+        // excuse its wrong answer or its lost change.
         return kind_ != FindingKind::kCrash && kind_ != FindingKind::kLeftOpen &&
                (lives || (kind_ != FindingKind::kLostChange && kind_ != FindingKind::kWrongAnswer));
     }
@@ -235,7 +239,8 @@ class LibraryJudge {
                  : "";
     }
     const CallSite site = SiteOf(injected);
-    // A static function of libcmap has no name in a call stack.
+    // A static function of libcmap has no name in a call stack, so the trace must say which call
+    // was running.
     const std::string during(run_.injections()[nth].during);
     const std::string called = !site.in_library ? site.function
                                : during.empty() ? ""

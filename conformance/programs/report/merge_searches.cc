@@ -46,8 +46,8 @@ void AddPart(SummedPart more, SummedParts& parts) {
   for (const auto& [fault, runs] : more.cause.faults) sum.cause.faults[fault] += runs;
 }
 
-// Takes back the further trials that only shards have (further_reaction.h). Adds the points of
-// those that stay, because `of_whole` counts no further trial.
+// Takes back the further trials (further_reaction.h) that the shards have run, but that the whole
+// search would not. Adds the points of those that stay, because `of_whole` counts no further trial.
 void DropSurplus(SummedParts& parts, RecordedSearch& sum) {
   std::vector<LateChangeRun>& further = sum.share.further;
   if (further.empty()) return;

@@ -111,7 +111,8 @@ void RecordSweep(const LibrarySweepReport& report, const TargetInfo& target,
                    .debug = found.debug};
     ProgramCause& part = search.share.causes.emplace_back();
     part.key = id;
-    // The shortest plan is the example, and of these the first.
+    // This rank makes the merge of shards take the shortest plan as the example, and of several
+    // such plans the first.
     part.rank = found.rank << 32 | found.unit;
   }
 }
@@ -163,7 +164,8 @@ Outcome OutcomeOf(const RecordedSearch& search, bool with_problem) {
   } else if (fresh == 0 && !why_not.empty()) {
     line += "; not complete: " + why_not;
   }
-  // The released status of a program's search that has ended early is 2, even with findings.
+  // A program's search that has ended early has status 2 even with findings, because released
+  // versions behave so.
   const bool counts = fresh > 0 && (search.concerns_library || search.problem.empty());
   return {ExitStatusOf(counts, why_not.empty()), line};
 }

@@ -153,7 +153,8 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
     spec.recording = {.traces = true, .keys = true, .notes = true};
     exec.own_input = true;
     spec.files.changes = FileSpec::kPrivate;
-    // Python would write the same cache in each run, and so none could begin at a snapshot.
+    // Python must not write its cache: it would do so in each run, and then no run could begin at a
+    // snapshot.
     spec.variables.emplace_back("PYTHONDONTWRITEBYTECODE=1");
     if (!check.empty()) {
       auto host = SandboxHost::Make(jobs > 1 ? job : -1);
@@ -174,7 +175,8 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
       WorldProgram::Begin& begin = program.begins_[i];
       begin.place = static_cast<SnapshotPoint>(i);
       if (begin.place == SnapshotPoint::kFunction && snapshot == "main") continue;
-      // A host costs several runs, so kService shares that of kNone: they seldom alternate.
+      // To make a host costs as much as several runs. So kService uses the host of kNone, since
+      // runs seldom alternate between the two.
       if (begin.place == SnapshotPoint::kService) {
         begin.host = program.begins_.front().host;
         continue;
@@ -196,7 +198,8 @@ bool WorldProgram::IsSample(const Begin& begin) {
 }
 
 bool WorldProgram::FitsFunction(const Plan& plan) {
-  // A new snapshot costs several runs, so a plan needs this lead over the current one.
+  // A new snapshot costs several runs. So it is taken only for a plan that was asked for this many
+  // times more than the plan of the current snapshot.
   constexpr int64_t kWorthwhile = 3;
   // Bounds asked_, because fuzzing generates many plans that come only once.
   constexpr size_t kMostAsked = 1000;
@@ -213,7 +216,8 @@ bool WorldProgram::FitsFunction(const Plan& plan) {
   // A run without faults counts no fault points, unlike the snapshot, which has NoFault().
   if (plan.faults.empty()) return false;
   if (common == common_) return true;
-  // The other jobs start after the baseline, so they begin here, and may need no snapshot at main.
+  // A job other than the first takes this snapshot at once. It starts after the baseline run, and
+  // so may never need a snapshot at main.
   const bool begins =
       common_.empty() && &begins_[static_cast<size_t>(SnapshotPoint::kMain)] != jobs_->first_main;
   if (!begins && asked < asked_[common_] + kWorthwhile) return false;
@@ -294,7 +298,7 @@ ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin&
   const bool lost = begin.snapshot() == nullptr;
   ++begin.runs;
   begin.losses += lost ? 1 : 0;
-  // A new snapshot costs about as much as two new worlds.
+  // A lost snapshot weighs double, because a new one costs about as much as two new worlds.
   begin.risks[risk] += lost ? 2 : -1;
   return ended;
 }
@@ -339,7 +343,8 @@ ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
     if (!IsSample(begin) || outcome.ending.kind == EndingKind::kHang || outcome.ending.limit) {
       return outcome;
     }
-    // A run from main will do: the baseline has just compared one with a new world.
+    // The early sample may be compared with a run from main instead of one in a new world, because
+    // the baseline has just shown that these two agree.
     const bool with_main =
         begin.place > SnapshotPoint::kMain && begin.runs == kEarlySample && jobs_->reaches_main;
     return Compared(std::move(outcome), plan, with_main);

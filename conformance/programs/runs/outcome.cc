@@ -138,7 +138,8 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
     } else if (word == "struck") {
       outcome.injected.emplace_back(line);
     } else if (word == "crashed" || word == "ended") {
-      // A child that has crashed says more than where the first process waits in the end.
+      // The place of a crash is kept, because it says more than where the first process waits in
+      // the end.
       if (!std::exchange(has_crashed, has_crashed || word == "crashed")) outcome.where = line;
     } else if (word == "waited") {
       outcome.waited.emplace_back(line);

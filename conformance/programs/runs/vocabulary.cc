@@ -99,7 +99,8 @@ bool Vocabulary::Says(Topic topic, const std::string& line) const {
   for (std::string_view rest = message; !rest.empty();) {
     const std::string token = TakeToken(rest);
     const bool is_known = names_.contains(token) || (!words.is_state && usual_.contains(token));
-    // A program with the name "leader" can still say that it is the leader.
+    // A known token that is nothing but a word of the topic stays that word: a program with the
+    // name "leader" can still say that it is the leader.
     const std::string word = is_known ? words.pattern.FirstIn(token) : token;
     const bool is_name =
         word != token && (!word.empty() || token.find_first_of("-_./", 1) != token.npos);

@@ -116,8 +116,9 @@ std::optional<Plan> FromStart(const Plan& plan, const Trial& trial) {
   return before;
 }
 
-// For a trial that sets LongText, returns one that deletes the key instead. Only if the key has had
-// several words: a name or an address may rightly be rejected as too long.
+// For a trial that sets LongText, returns one that deletes the key instead. It does so only if the
+// plan gives the key a text of several words, because a program may rightly reject a name or an
+// address as too long.
 std::optional<Trial> WithoutText(const Baseline& baseline, const Trial& trial) {
   const Step& change = trial.steps.back();
   if (!change.value || *change.value != LongText()) return std::nullopt;

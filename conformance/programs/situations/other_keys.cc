@@ -51,8 +51,8 @@ Value OfOtherType(const Baseline& baseline, const Call& read) {
   return is_text ? Value::Integer(ValueType::kUInt8, 1) : Value::String("cma");
 }
 
-// Returns the indices of the reads in callbacks, but only the first of those that are alike, and
-// none of a key that the program sets itself.
+// Returns the indices of the reads in callbacks, but only the first two of those that are alike,
+// and none of a key that the program sets itself.
 std::vector<size_t> ReadsInCallbacks(const History& history) {
   constexpr int kAlikeReads = 2;
   std::set<std::string_view> own;
@@ -165,7 +165,8 @@ bool SpinsInCallback(const ProgramOutcome& run, Nanos at_ns) {
 }  // namespace
 
 bool MayVanish(const Baseline& baseline, const std::string& key) {
-  // corosync deletes these with a node or a connection. Beside the real one, a step cannot.
+  // corosync deletes the keys with these prefixes when a node or a connection goes. A step can do
+  // that only with the simulated service.
   return AnyClientMayChange(baseline, key) ||
          (!baseline.real_corosync &&
           BeginsWithOneOf(key, {"nodelist.node.", "stats.knet.node", "stats.ipcs.service"}));
@@ -177,7 +178,8 @@ void AddSlowCallbacks(const Baseline& baseline, std::vector<Trial>& trials) {
   int reads = 0;
   for (const size_t index : ReadsInCallbacks(baseline.run.history())) {
     const Call& read = baseline.run.history().calls[index];
-    // PlanOf would move the signal behind the change, and so give the run another course.
+    // Reads after the plan's signal are left out, because PlanOf would move the signal behind the
+    // change, and so give the run another course.
     if (baseline.signal_ns >= 0 && read.begin_ns >= baseline.signal_ns) break;
     if (!MayVanish(baseline, read.key)) continue;
     if (++reads > kMostReads) break;
@@ -200,7 +202,8 @@ MaybeFinding JudgeSlowCallback(const Baseline& baseline, const Trial& trial,
   if (!finding) finding = JudgeCallback(baseline, trial, run);
   if (!finding && SpinsInCallback(run, TimeOf(change)))
     return ProgramFinding{FindingKind::kSpins, "it makes calls without end" + when};
-  // A script that goes on may have logged an exception that it has handled.
+  // A traceback does not count if the run ends as usual, because the script may only have logged an
+  // exception that it has handled.
   if (finding || run.ending == baseline.run.ending) return finding;
   return JudgeTraceback(baseline, run, when);
 }
@@ -251,7 +254,8 @@ MaybeFinding JudgeOtherStart(const Baseline& baseline, const Trial& trial,
                              const ProgramOutcome& run) {
   const std::string when = WhenOtherStart(trial);
   auto finding = JudgeProgram(baseline, trial, run);
-  // The plan's signal may end a program that waits for the key before it installs its handler.
+  // To be ended by the plan's signal is no crash here: a program that waits for the missing key may
+  // not have installed its handler yet.
   const bool is_ended = run.ending.signal && !IsSignalOfDefect(*run.ending.signal);
   if (!finding || finding->kind != FindingKind::kCrash || (is_ended && finding->place.empty()))
     return OnlyLogsFailures(trial, run) ? std::nullopt : JudgeTraceback(baseline, run, when);

@@ -255,7 +255,8 @@ Plan PlanOf(const Plan& plan, const Trial& trial) {
 Plan PlanOf(const Baseline& baseline, const Trial& trial) {
   if (!baseline.daemon) return PlanOf(baseline.plan, trial);
   Plan plan = baseline.plan;
-  // PutEndOff would also move the change that causes the callback.
+  // A slow callback does not postpone the end, because PutEndOff would also move the change that
+  // causes the callback.
   if (!IsSlowCallback(trial)) {
     for (const Step& step : trial.steps) PutEndOff(plan, TimeOf(step) + kDaemonsTime);
   }
@@ -333,7 +334,8 @@ std::string DisturbanceText(const Trial& trial) {
                     : "peer set " + trial.steps.front().key.value_or("") + " ") +
            (times > kChanges ? "steadily" : std::to_string(times) + " times");
   }
-  // An id has the text that is first in the alphabet, so a new text must come after "service".
+  // A finding's id has the text of its trials that comes first in the alphabet. Ids must not
+  // change, so the text of a new kind of trial must sort after "service".
   if (IsSlowCallback(trial)) return "slow callback + " + DisturbanceText({{}, trial.steps});
   if (const std::string_view state = DegradationOf(trial); !state.empty())
     return "unusual start " + std::string(state);
