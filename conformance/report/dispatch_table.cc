@@ -51,7 +51,8 @@ bool IsOnlyForged(const DispatchCellSummary& cell) {
   return cell.cases > 0 && cell.forged == cell.cases;
 }
 
-// A case that has met the cell, with any service, shows that it is possible for this library.
+// Tells whether no case can reach the cell. A case that has reached it, with any service, shows
+// that it is possible for this library.
 bool IsImpossible(std::span<const ServiceCells> services, size_t row, size_t mode) {
   return !WhyImpossible(kDispatchOne + static_cast<int32_t>(mode), DispatchRowName(row)).empty() &&
          std::ranges::all_of(services, [&](const ServiceCells& service) {
@@ -233,7 +234,7 @@ std::string FormatDispatchCauses(std::span<const TargetReport> reports) {
   for (const FunctionErrorCode& pair : ErrorPairs()) {
     if (!pair.clause->id.starts_with(kDispatchErrorClauses)) continue;
     const std::string code = pair.code.substr(kCodePrefix.size());
-    // The usual injection comes first. A code that it does not give gets a second injection.
+    // The usual injection is shown first. The others follow only until one has given the code.
     std::vector<const ErrorWitness*> ways;
     for (const ErrorWitness& one : pair.witnesses)
       ways.insert(one.way.empty() ? ways.begin() : ways.end(), &one);

@@ -55,7 +55,8 @@ class Summary {
     WriteUnmet();
     WriteMended();
     WriteCauses();
-    // More cases are not generated for a target that fails.
+    // Lacking evidence is not shown for a check that fails, because a target that fails gets no
+    // further cases.
     if (!fails_) WriteLacking();
     for (const std::string& line : check_.skipped) out_ += line + "\n";
     for (const TargetReport& report : reports_) {
@@ -141,8 +142,9 @@ class Summary {
       AddListed(lines[worst], page);
       if (worst != Verdict::kPass) lines[worst] += fmt::format(" ({})", clauses.at(worst).size());
     }
-    // The table is followed by the known departures of cmap_dispatch, and -v has the others. Beside
-    // them, a list of the pages that pass would suggest that the rest fail.
+    // Pages with known departures are not listed here: those of cmap_dispatch follow its table, and
+    // -v has the others. Then the pages that pass are not listed either, because that would suggest
+    // that the rest fail.
     if (lines.erase(Verdict::kExpectedFail) > 0) lines.erase(Verdict::kPass);
     if (!lines.empty()) out_ += "\n";
     for (const Verdict verdict : kAllVerdicts) {

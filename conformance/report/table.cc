@@ -35,8 +35,8 @@ struct Row {
   std::vector<std::string> also = {};  // clauses that are judged as this one, and have its verdict
 };
 
-// The matrix of error codes shows its results. Those that depart are also shown like other
-// departures.
+// Tells whether the result for an error code also gets a row and details, as other departures do.
+// Otherwise only the matrix of error codes shows it.
 bool IsToldInFull(const Result& result) {
   return result.verdict != Verdict::kNotReached && result.verdict != Verdict::kSkipped &&
          !Passes(result);
@@ -289,7 +289,8 @@ class Table {
       out_ += options_.verbose ? ListLacking(report_, "    ", SIZE_MAX, 0)
                                : ListLacking(report_, "    ", kLackingNamed, kPartsNamed);
     }
-    // The text above and the last line name the clauses that fail.
+    // This line does not name the clauses that fail, because the text above and the report's last
+    // line do.
     const std::string line =
         IsBad(report_) ? "does not conform" : OutcomeOf({&report_, 1}, scope_).line;
     out_ += fmt::format("  {}: {}\n", report_.target.name, line);

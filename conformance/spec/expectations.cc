@@ -286,7 +286,8 @@ void Expectations::InheritFromService() {
       accept.insert(accept.end(), known.accept.begin(), known.accept.end());
       continue;
     }
-    // A library may hide the departure, and its version says nothing about the service.
+    // The inherited entry names no versions. A library may hide the departure, so it is not
+    // required, and the library's version says nothing about the service.
     known.versions = known.libqb = {};
     known.mended = known.mended_libqb = {};
     known.is_inherited = true;

@@ -85,7 +85,8 @@ void Enter(const TargetReport& report, const SituationSummary& met, const FaultB
     if (result.clause != met.clause || result.situation != met.situation) continue;
     if (!IsBad(report, result)) continue;
     if (shown.detail.empty()) shown.detail = result.detail;
-    // Other results may name the same plan, which shows the situation of the first one.
+    // Several results of a clause may name the same plan. It shows the situation of the first of
+    // them, so it is evidence only for that situation.
     const auto first = std::ranges::find_if(report.results, [&result](const Result& other) {
       return other.clause == result.clause && other.plan == result.plan;
     });
@@ -271,7 +272,8 @@ class Updating {
                                            [&e](const std::string& one) { return e.Accepts(one); });
     const std::string place = PlaceWords(at->first);
     if (!holds && (at->second.mended || !at->second.passes.empty())) {
-      // Other failures in this situation are new.
+      // The entry is removed. Its situation stays in `shown_`, so that other failures in it get a
+      // new entry.
       for (size_t i = line; i < next && IsEntrysOwn(lines_[i]); ++i) lines_[i].clear();
       --left_;
       update_.changes.push_back("dropped: " + place + ListOf(e.accept) + " no longer shows");
@@ -351,7 +353,7 @@ std::string ShownDeparturesOfCorosync(const std::vector<TargetReport>& reports) 
   std::set<const Expectation*> shown;  // in the order of the file
   for (const TargetReport& report : reports) {
     for (const SituationSummary& met : report.situations) {
-      // Beside a failure, a known outcome has no reason.
+      // A situation that fails may have known outcomes too, although `known` is empty then.
       if (met.known.empty() && met.verdict != Verdict::kFail) continue;
       const auto situation = ParseSituation(met.situation);
       for (size_t i = 0; situation && i < met.outcomes.size(); ++i) {
@@ -367,7 +369,8 @@ std::string ShownDeparturesOfCorosync(const std::vector<TargetReport>& reports) 
   for (const Expectation* e : shown) {
     auto line = lines.begin() + e->line - 1;
     do {
-      // The versions are those of corosync and of libqb.
+      // The fields with versions are left out, because they are about corosync and libqb, and not
+      // about this library.
       const bool of_version = line->starts_with("    versions:") ||
                               line->starts_with("    libqb:") || line->starts_with("    mended:");
       if (!of_version) text += *line;

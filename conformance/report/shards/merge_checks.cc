@@ -11,7 +11,8 @@ namespace cmapsim {
 inline namespace report {
 namespace {
 
-// The entries of a clause stay together. Null: the entry is new, and has been inserted.
+// Returns the entry of `all` with the same clause and name. If there is none, inserts `entry`
+// behind the others of its clause, and returns null.
 template <typename Entry>
 Entry* FindOrInsert(const Entry& entry, std::string Entry::*name, std::vector<Entry>& all) {
   auto at = std::ranges::find(all, entry.clause, &Entry::clause);
