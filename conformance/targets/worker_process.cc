@@ -270,7 +270,8 @@ void WorkerProcess::AppendEnding(std::string_view ending) {
   shared.trace_size.store(size + line.size(), std::memory_order_release);
 }
 
-// A worker that the last case left stopped reads nothing, and no plan may wait for it for ever.
+// Sends without blocking, so that the watchdog still runs: a worker that the last case has left
+// stopped reads nothing.
 ErrorOr<void> WorkerProcess::SendRequest() {
   for (size_t done = 0; done < request_.size();) {
     const ssize_t n = send(control_fd_, request_.data() + done, request_.size() - done,

@@ -58,7 +58,8 @@ class WorkerDebugger {
   // Returns SharedState::trap_size.
   [[nodiscard]] virtual uint64_t Attach(pid_t worker, const std::string& executable) = 0;
   enum class State : uint8_t { kAttached, kGone, kEndsRun };
-  // Is asked many times a second, with the trace so far. While it is attached, no worker hangs.
+  // Is called many times a second, with the trace so far. While it returns kAttached, the worker
+  // does not count as hung.
   [[nodiscard]] virtual State Look(const std::function<std::string_view()>& trace) = 0;
 };
 

@@ -62,7 +62,8 @@ Lacks LacksWithin(std::chrono::milliseconds limit, const std::string& library) {
                std::to_string(limit.count()) + " ms");
 }
 
-// Some services ignore the option and begin to serve; then Start returns.
+// Returns the version that `COMMAND --version` prints. Empty: it prints none. Some services ignore
+// the option and begin to serve; Start succeeds for those.
 std::string VersionOf(DaemonOptions options) {
   options.command += " --version";
   Daemon daemon(options);

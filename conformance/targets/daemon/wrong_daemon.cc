@@ -129,7 +129,8 @@ void PutOff(qb_ipcs_connection_t* to, const std::string& event) {
 
 std::map<int32_t, qb_ipcs_connection_closed_fn> g_on_closed;  // by service
 
-// libqb has closed the connection's descriptors, and another connection may get their numbers.
+// Drops the late events of a closed connection. libqb has closed its descriptors, and another
+// connection may get their numbers.
 int32_t DropLateEvents(qb_ipcs_connection_t* closed) {
   g_late_events.erase(closed);
   return g_on_closed[qb_ipcs_service_id_get(closed)](closed);
@@ -208,7 +209,7 @@ extern "C" ssize_t qb_ipcs_event_sendv(qb_ipcs_connection_t* c, const iovec* iov
   return genuine(c, &whole, 1);
 }
 
-// It sends an event from its queue by this one.
+// corosync sends an event from its queue by this function.
 extern "C" ssize_t qb_ipcs_event_send(qb_ipcs_connection_t* c, const void* data, size_t size) {
   GENUINE(qb_ipcs_event_send);
   if (Defect() == "aborts_at_queue") abort();
@@ -250,7 +251,8 @@ extern "C" int32_t qb_map_rm(qb_map_t* map, const char* key) {
     if (position != key) continue;
     position.clear();
     if (Defect() != "frees_statistics" || !std::string_view(key).starts_with("stats.")) continue;
-    // A statistic has its name, and then a pointer to its type. The allocator overwrites both.
+    // Imitates freed memory. A statistic has its name, and then a pointer to its type, which the
+    // allocator would overwrite.
     const auto get = reinterpret_cast<decltype(&qb_map_get)>(dlsym(RTLD_NEXT, "qb_map_get"));
     static_cast<uintptr_t*>(get(map, key))[1] = 1;
   }

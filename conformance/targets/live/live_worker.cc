@@ -344,7 +344,8 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
   return WEXITSTATUS(*status);
 }
 
-// The world knows the standard input as what leads outside.
+// Moves the socket to the command away from standard input. It is passed there because a world
+// knows that its standard input leads outside.
 void MoveLinkFromInput(Options& options) {
   options.control_fd = dup(STDIN_FILENO);
   const int nothing = open("/dev/null", O_RDONLY);
@@ -378,7 +379,7 @@ int Main(int argc, char** argv) {
   // come from the heap, and each of its pages would be written.
   constexpr int kUsualThreshold = 128 << 10;
   mallopt(M_MMAP_THRESHOLD, kUsualThreshold);
-  // A start takes at most a second on an idle machine.
+  // This limit is generous: a start takes at most a second on an idle machine.
   options->daemon.ready_timeout = std::chrono::seconds(60);
   options->daemon.shim = options->watcher_fd >= 0 ? NameOfPreload() : ShimPath();
   const MessageChannel control(options->control_fd);

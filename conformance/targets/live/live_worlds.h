@@ -34,8 +34,8 @@ class WorldSequence {
  public:
   explicit WorldSequence(int fd) : fd_(fd) {}
 
-  // When the daemon has started.
-  // Returns what the worker before has left, which may be empty. Nothing: this is the first one.
+  // The worker calls this when its daemon has started. Returns the request that the previous worker
+  // has left, which may be empty. Nothing: this is the first worker.
   [[nodiscard]] std::optional<std::string> Arrive() const;
   // Returns the exit status after which the next worker begins, and answers `request`.
   [[nodiscard]] int Leave(std::string_view request) const;

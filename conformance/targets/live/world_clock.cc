@@ -1,4 +1,5 @@
-// In a world it is known what each thread waits for, and time is only spent where nobody can run.
+// The clock of a live case that runs in a world. There it is known what each thread waits for, and
+// time passes only while no thread can run.
 #include "conformance/targets/live/world_clock.h"
 
 #include <sys/syscall.h>
@@ -20,13 +21,13 @@ namespace cmapsim {
 inline namespace targets {
 namespace {
 
-// After the last line the daemon gets so much time of its own, in which it may send what it owes.
-// It is longer than the interval of its statistics, and than a slice of libqb's waits.
+// A round is the time that the daemon gets after the trace's last line, to send what it owes. It is
+// longer than the interval of the daemon's statistics, and than a slice of libqb's waits.
 constexpr Nanos kRound = 2 * kSecond + 100 * kMillisecond;
-// A call that wakes now and then in so many rounds, and does not return, is a stall.
+// A call is a stall if it wakes now and then, but has not returned after this many rounds.
 constexpr int64_t kRoundsOfAStall = 5;
-// So is a client that goes on for so long while the plan has nothing to come: the daemon's own
-// changes can call it back for ever.
+// A client is also a stall if it goes on for this long while the plan has no step to come, because
+// the daemon's own changes can cause callbacks for ever.
 constexpr Nanos kLongestAlone = 600 * kSecond;
 // What remains of a wait when the rest is skipped. The shim sets its timers anew in this time.
 constexpr Nanos kLead = 2 * ServiceOrders::kLongestTimer;
@@ -34,13 +35,15 @@ constexpr Nanos kLead = 2 * ServiceOrders::kLongestTimer;
 constexpr size_t kEntriesMax = 20'000;
 constexpr size_t kEntriesOfAStep = 100;
 
-// wait() would need the libstdc++ of GCC 12, and the archive runs with that of GCC 11.
+// Waits with the pthread function, because std::condition_variable::wait would need the libstdc++
+// of GCC 12, and the released archive must run with that of GCC 11.
 template <typename Holds>
 void WaitUntil(std::condition_variable& changed, std::unique_lock<std::mutex>& lock, Holds holds) {
   while (!holds()) pthread_cond_wait(changed.native_handle(), lock.mutex()->native_handle());
 }
 
-// Others finish their work before and after each call, and at once. Only a world has tasks.
+// The client's environment in a world. It lets other processes finish their work before and after
+// each call, which takes no time. Only in a world can a live client have tasks.
 class WorldEnvironment final : public LiveEnvironment {
  public:
   using LiveEnvironment::LiveEnvironment;

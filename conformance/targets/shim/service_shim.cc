@@ -172,7 +172,7 @@ void ServiceShim::Close(server::Endpoint::ClientId client) {
   CloseLater(client);
 }
 
-// Libqb still uses the connection when Process returns.
+// Closes the connection from the main loop, because libqb still uses it when Process returns.
 void ServiceShim::CloseLater(server::Endpoint::ClientId client) {
   closing_.insert(ConnectionOf(client));
   Qb().job_add.call(loop_, QB_LOOP_HIGH, ConnectionOf(client), [](void* to) {
@@ -225,7 +225,8 @@ void ServiceShim::Wake(uintptr_t timer) {
     endpoint_.Wake(wakes_.extract(wakes_.begin()).mapped());
   }
   NoteNextDue();
-  // Events that wait for space are not due, but need another attempt.
+  // No timer is needed once nothing is delayed or queued. Events that wait for space have no due
+  // time, but need another attempt.
   if (!endpoint_.NextDue() && endpoint_.queued_bytes() == 0) wakes_.clear();
   if (!wakes_.empty()) SetTimer();
 }

@@ -88,7 +88,8 @@ ErrorOr<std::string_view> SimulatedTarget::Run(const Plan& plan, TraceLevel leve
     return Run(without, level);
   }
   if (!ending || ending->kind != EndingKind::kLimit || ending->detail != "world") return trace;
-  // The case may have ended inside the runtime, whose locks no worker restores.
+  // A sanitized library gets a new worker, because the case may have ended inside the sanitizer's
+  // runtime, whose locks the worker cannot restore.
   if (is_sanitized_) WorkerTarget::Renew();
   return RunInWorld(plan, level, std::string(SummaryIn(*trace, "lacks")),
                     !SummaryIn(*trace, "bypassed").empty());
