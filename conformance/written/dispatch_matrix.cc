@@ -40,8 +40,8 @@ Plan BasePlan(int32_t mode, bool pending) {
 // The step of the dispatch with the fault.
 const Step& JudgedStep(const Plan& plan) { return plan.steps[plan.steps.size() - 2]; }
 
-// Adds a cell for each errno of each call inside the dispatch. A call that waits for ever is in the
-// ending.
+// Adds a cell for each errno of each call inside the dispatch. A call that waits for ever has no
+// line of its own, so its name is taken from the trace's ending.
 void AddCells(std::string_view trace, const Step& dispatch, bool pending,
               std::vector<DispatchCell>& cells) {
   // Only the first few calls of a kind get faults: corosync's dispatch makes none more than twice.
@@ -150,7 +150,8 @@ ErrorOr<std::vector<DispatchCell>> DispatchMatrix(
       const Plan plan = BasePlan(mode, pending);
       const auto trace = target.Run(plan, TraceLevel::kHost);
       if (!trace) return Error(trace.error());
-      // The record is of runs in which each step was carried out.
+      // A library that lacks a function of the plan gets no cells, because corosync's record is of
+      // runs in which each step was carried out.
       if (trace->find(kNotOfferedResult) != trace->npos) continue;
       AddCells(*trace, JudgedStep(plan), pending, cells);
     }

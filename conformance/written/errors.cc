@@ -53,7 +53,8 @@ Conformity JudgeOtherOutcome(const Plan& plan, std::string_view trace, const Ope
   const bool lied = !std::ranges::all_of(plan.faults, &IsInContract);
   if (call.returned == kNotReturned || (call.hits.kinds == 0 && !lied)) return Conformity::kDeparts;
   Conformity conformity = lied ? Conformity::kUnknown : Conformity::kConforms;
-  // The judge knows no result for the service's own keys, which exist and may be read-only.
+  // The judge predicts no result for the service's own keys. They exist and may be read-only, so
+  // CS_OK, and CS_ERR_ACCESS for a change, need no observation that explains them.
   bool is_explained =
       lied || call.Ok() || (ChangesKey(call.step->op) && call.result == "CS_ERR_ACCESS");
   for (const Observation& seen : Judge(plan, trace, {})) {
@@ -111,7 +112,8 @@ ErrorOr<void> RunWitnesses(const std::vector<WitnessRun>& runs, Target& target,
     breakdowns.CountService(trace);
     if (lost.daemons_ended + lost.daemons_stuck > 0) breakdowns.CountDaemon();
     if (shown.seen) breakdowns.Count(shown.seen->outcome);
-    // What else the run shows. A departure from the code's own clause tells it already.
+    // The judge adds its other findings in this run, unless the run already departs from the code's
+    // own clause.
     if (!shown.seen || shown.seen->conformity != Conformity::kDeparts) {
       const ErrorWitness& witness = *runs[i].witness;
       options.AddFindings(witness.path, witness.plan, target.info().transport, trace, cases, lost);

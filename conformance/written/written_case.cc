@@ -14,7 +14,8 @@ inline namespace written {
 WrittenCase WrittenCase::Saw(std::string outcome, std::string why, Situation situation,
                              Conformity conformity) const {
   WrittenCase one = SawNothing(why);
-  // An observation needs an id that outlives the case.
+  // The id comes from the register, because an observation keeps only a view of it, and may outlive
+  // this case.
   one.seen = {ClauseRegister::Get().Find(clause)->id,
               std::move(situation),
               std::move(outcome),

@@ -63,7 +63,7 @@ ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target, const WrittenCaseO
     options.waits.Shorten(plan);
     const auto trace = target.Run(plan, TraceLevel::kApi);
     if (!trace) return Error(trace.error());
-    // The plans of error codes are judged where they run as such.
+    // The plans of error codes are not judged here, because RunErrorCodes judges them.
     if (!WitnessesErrorCode(file)) {
       options.AddFindings(file.path, std::move(plan), target.info().transport, *trace, cases);
     }
