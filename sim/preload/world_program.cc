@@ -79,7 +79,8 @@ void FlushAtExit(int signal, siginfo_t* /*information*/, void* context) {
   Real().raise(signal);
 }
 
-// The last entry serves all programs for which there is no space.
+// Returns the entry of this process's program, and adds it if it is new. If the table is full, its
+// last entry serves all further programs.
 NamedProgram& OwnProgram() {
   std::string_view path = reinterpret_cast<const char*>(getauxval(AT_EXECFN));
   ProgramName name = {};
@@ -93,7 +94,8 @@ NamedProgram& OwnProgram() {
   return state.named[state.programs - 1];
 }
 
-// The plan of a run that begins here has other faults.
+// Offers the snapshot point kFunction. If the call returns in a run that begins at this snapshot,
+// that run has another plan, so the faults are read again.
 void ReachFunction() {
   if (!IsMainProcessOfProgram()) return;
   const UntimedCalls unnoticed;
@@ -142,7 +144,7 @@ void CountCalls() {
   g_world_client = &client;
   client.note_injections = &NoteInjectionsOfService;
   if (TheConfig().lists_calls && TheProgram().takes_notes) client.note_place = &NotePlace;
-  // Each process generates other numbers for faults with a chance.
+  // Each further process gets another seed, so that faults with a chance hit it at other calls.
   if (!IsMainProcessOfProgram())
     client.plan.seed += static_cast<uint64_t>(client.program.processes);
   ++client.program.processes;

@@ -61,12 +61,12 @@ inline constexpr Nanos kNotableDelay = 100 * kMillisecond;
 // The exit statuses of a shell whose command does not run.
 inline constexpr int kCannotStart = 126;
 inline constexpr int kNotFound = 127;
-// It adds this to the number of a signal that has ended the command.
+// A shell adds this to the number of a signal that has ended the command.
 inline constexpr int kBySignal = 128;
 
 inline constexpr int kNoNode = -1;
-// The index of a node id that is not in the plan. A set has no further bit, so among 64 nodes a
-// stranger is taken for the last one.
+// The index of a node id that is not in the plan. A set of nodes has only 64 bits, so in a cluster
+// of 64 nodes such an id is taken for the last node.
 inline constexpr int kStranger = 63;
 
 inline constexpr int64_t kProcessesOfNode = 1'000'000;

@@ -32,7 +32,8 @@ void ClientTask::Fork(const Step& step) {
   if (api_.is_driver) return BeginReturn(step, kNotOffered).End();
   world_.BeforeFork();
   const auto child = static_cast<pid_t>(Call(world_, &ForkChildThatExits));
-  // An exit handler may wait for a thread, which the child does not have.
+  // The child is killed if it does not end, because an exit handler may wait for a thread that the
+  // child does not have.
   for (Nanos pause_ns = kMillisecond; child > 0 && waitpid(child, nullptr, WNOHANG) == 0;
        pause_ns *= 2) {
     if (pause_ns > kSecond) kill(child, SIGKILL);
@@ -44,7 +45,8 @@ void ClientTask::Fork(const Step& step) {
 void ClientTask::OpenFiles(const Step& step) {
   BeginCall(step).End();
   const bool opened = world_.OpenFiles();
-  // select(2) now reads beyond an fd_set on the stack. Zeros there would hide that mistake.
+  // With such high descriptors, select(2) reads beyond an fd_set on the stack. The stack is filled
+  // with ones, because zeros there would hide that mistake.
   if (opened) g_stack_filling = UINT64_MAX;
   BeginReturn(step, opened ? CS_OK : CS_ERR_NO_RESOURCES).End();
 }

@@ -142,7 +142,8 @@ void ClientTask::RunSteps(const std::vector<Step>& steps) {
 
 void ClientTask::RunStep(const Step& step) {
   if (IsOtherStep(step)) {
-    // The rest comes first, so that the step falls into the call for which it was timed.
+    // The client takes its pause (RestPeriod) before it schedules the step, so that the step falls
+    // into the call for which it was timed.
     if (step.after_ns) AwaitRest();
     has_rested_ = has_rested_ && step.after_ns;
     world_.OtherStep(step);
@@ -472,7 +473,8 @@ void ClientTask::TrackAdd(const Step& step) {
   BeginCallWithKey(step).Field("track", step.track).End();
   const int32_t slot = step.tracker % kTrackerSlots;
   Slot(trackers_, slot) = Tracker{&step, 0, 0};
-  // If the call fails, the slot is empty, even though its old tracker may have had the handle 0.
+  // The slot no longer owns an old tracker with the handle 0. If the call fails, the slot holds 0
+  // as well, and MarkIfIssued must not take that for the slot's own handle.
   for (auto [at, end] = open_.equal_range({handle, OpenHandle::kTracker}); at != end; ++at) {
     if (at->second == slot) at->second = kNoSlot;
   }

@@ -93,7 +93,8 @@ FirstKey PlanReader::ReadFirstKey(const YamlNode& node) {
   static constexpr std::string_view kNames[] = {"key", "value", "read_only", "map"};
   const FieldMap fields(node, kNames, "an initial key");
   FirstKey first;
-  // Stored plans have names of one letter, which the simulated service holds.
+  // Names shorter than corosync's minimum are accepted, because stored plans have names of one
+  // letter, and the simulated service holds them.
   first.key = ReadFirstKeyName(fields.Needed("key"), 1);
   first.value = ReadValue(fields.Needed("value"));
   CheckFirstValue(fields.Needed("value"), first.value);
@@ -103,7 +104,8 @@ FirstKey PlanReader::ReadFirstKey(const YamlNode& node) {
   return first;
 }
 
-// `keys` were read from the children of `list`. Nobody knows which of two values is meant.
+// Refuses a key that the list has twice with different values, because nobody knows which one is
+// meant. `keys` were read from the children of `list`.
 void RefuseTwoValues(const YamlNode& list, const std::vector<FirstKey>& keys) {
   std::map<std::pair<int32_t, std::string_view>, size_t> places;
   for (size_t i = 0; i < keys.size(); ++i) {

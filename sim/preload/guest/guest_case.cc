@@ -29,9 +29,11 @@ namespace cmapsim {
 inline namespace preload {
 namespace {
 
-// As on the virtual host. But a world counts a call of the C library, and its system call too.
+// This is twice the limit of the virtual host, because a world counts both a call of the C library
+// and its system call.
 constexpr uint64_t kIdleCalls = 100'000;
-// Only calls without end take a short plan so far. A long one may have so much work.
+// The limit of calls for a short plan, which only an endless loop reaches. A long plan may rightly
+// need as many calls, and so has no limit.
 constexpr uint64_t kStillCalls = 400'000;
 constexpr size_t kStepsOfLongPlan = 500;
 constexpr uint64_t kMostPrinted = uint64_t{64} << 20;
@@ -60,7 +62,7 @@ ErrorOr<std::unique_ptr<World>> BeginWorld(const CaseWorker& worker, const Plan&
   return World::Start(ChildHost::WithKeeper(worker.files), spec, std::cref(of_service));
 }
 
-// The ending always has space.
+// Copies the trace to the command. If it is too long, the lines before its ending are cut.
 void GiveTrace(std::string_view trace, char* mapping) {
   const size_t ending = trace.rfind('\n', trace.size() - 2) + 1;
   const std::string_view last = trace.substr(ending);
@@ -179,7 +181,7 @@ void GuestCase::End(std::string_view ending) {
   _exit(0);
 }
 
-// Each line of the client asks for the time first.
+// The trace is brought up to date here, because the client asks for the time before each line.
 Nanos GuestCase::Now() {
   g_world_client->trace.Follow();
   if (g_world_client->trace.full()) CallKernel(kTraceIsFull);

@@ -36,7 +36,7 @@ struct KeyNode {
   NodeId first_child = kNoNode;  // children ascend by label, as signed characters
   NodeId next_sibling = kNoNode;
   int32_t item = kNoItem;  // the value, or none
-  // One of the map, and one of each iterator that came here while the key was alive.
+  // The map holds one reference, and so does each iterator that came here while the key was alive.
   int32_t references = 0;
   int32_t first_tracker = kNoTracker;
   int32_t last_tracker = kNoTracker;

@@ -47,7 +47,8 @@ struct Service::Impl {
       : icmap(service, first_keys, connections), stats(connections) {}
 
   Map& MapOf(int32_t map) { return map == kStatsMap ? static_cast<Map&>(stats) : icmap; }
-  // The same, with all that it has below this prefix.
+  // Like the function above, but first makes the keys that the map creates only on demand, if
+  // `prefix` can cover them.
   Map& MapOf(int32_t map, std::string_view prefix) {
     if (map == kStatsMap && (prefix.empty() || prefix.starts_with("stats.knet.node")))
       links.MakeKeys();

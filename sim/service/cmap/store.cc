@@ -18,7 +18,7 @@ void KeyTable::Content::Insert(const std::vector<FirstKey>& keys) {
   entries.reserve(keys.size());
   for (const FirstKey& key : keys) {
     if (key.map != kIcmap) continue;
-    // No request finds the value of the root.
+    // An empty key is stored at the root, where no request finds it.
     const NodeId node = key.key.empty() ? kRootNode : growing.Insert(key.key);
     if (growing.At(node).item == kNoItem) {
       growing.Edit(node).item = static_cast<int32_t>(entries.size());
@@ -95,7 +95,8 @@ bool KeyTable::Content::IsReadOnly(std::string_view key) const {
 Store::Store(const KeyTable& first_keys) { Reset(first_keys); }
 
 void Store::Reset(const KeyTable& first_keys) {
-  // The tree may still compare with the old image, so keep the old content until then.
+  // `old` keeps the previous content alive, because KeyTree::Reset compares the address of its
+  // image with that of the new one.
   const std::shared_ptr<const KeyTable::Content> old = std::exchange(first_, first_keys.content_);
   tree_.Reset(first_->tree);
   free_items_.clear();

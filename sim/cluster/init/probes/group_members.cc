@@ -31,7 +31,8 @@ struct GroupConnection {
   uint64_t handle = 0;
   int descriptor = -1;  // -1: it is closed
   bool is_in = false;
-  // A call has not come back as a change yet. libcpg would repeat the next one without any pause.
+  // The last join or leave has not come back as a membership change yet. The next one waits for
+  // that, because libcpg would otherwise retry it without any pause.
   bool is_changing = false;
   bool owes_message = false;
 };
@@ -67,7 +68,7 @@ class MemberProcess {
     }
   }
 
-  // The callbacks have no context.
+  // There is one instance, because libcpg's callbacks have no argument for a context.
   static MemberProcess& The() {
     static MemberProcess instance;
     return instance;

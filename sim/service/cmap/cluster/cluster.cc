@@ -50,7 +50,8 @@ class Reloading {
     SetNumber(service_, "config.totemconfig_reload_in_progress", ValueType::kUInt8, 1);
     SetNumber(service_, "config.reload_in_progress", ValueType::kUInt8, 1);
     for (const std::string_view section : kSections) DeleteIn(section);
-    // These follow from the token timeout before the reload. So they are one reload late.
+    // In these releases the ping times follow from the token timeout before the reload, and so they
+    // are one reload late.
     if (!release.pings_follow_at_once) SetEach(PingTimes(service_.Peek(kTokenTimeout)));
     const auto settings = Settings();
     const bool accepted = AreAccepted(settings);
@@ -141,7 +142,7 @@ class Reloading {
     return times;
   }
 
-  // Adds those that follow from the token timeout among the keys.
+  // Adds the ping times that follow from the token timeout in `keys`.
   void AddPingTimes(Configuration::Keys& keys) const {
     const auto token = keys.find(std::string(kTokenTimeout));
     if (token == keys.end()) return;
