@@ -16,7 +16,7 @@ namespace cmapsim {
 inline namespace world {
 namespace {
 
-// The world's tables know files by their inodes.
+// Replaces the inodes in the world's tables by those of the restored files, which have new ones.
 void Renumber(const NewInodes& inodes, uint64_t device, WorldMemory& memory) {
   std::map<uint64_t, uint64_t> identities;
   std::vector<RestoredFile> files;

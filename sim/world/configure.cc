@@ -22,7 +22,8 @@ bool Enters(const WorldSpec& spec) {
   return std::holds_alternative<Entry>(spec.entry);
 }
 
-// An own first process starts its daemon itself.
+// Tells whether the world has real daemons. With OwnInitEntry the first process starts one itself,
+// so the spec names none.
 bool HasDaemons(const WorldSpec& spec) { return spec.corosync || Enters<OwnInitEntry>(spec); }
 
 template <size_t kSize>

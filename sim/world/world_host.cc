@@ -19,7 +19,9 @@ namespace cmapsim {
 inline namespace world {
 namespace {
 
-// Says the path, or why there is none. A message in return dismisses it. All signals are blocked.
+// The body of the remover's process. It makes the directory, and sends its path or the error. It
+// removes the directory when `link` is closed, unless a message has dismissed it. All signals are
+// blocked.
 [[noreturn]] void MakeAndRemove(int link) {
   setsid();
   prctl(PR_SET_NAME, "world-remover");
@@ -30,7 +32,7 @@ namespace {
   send(0, said.data(), said.size(), MSG_NOSIGNAL);
   char byte = 0;
   if (!path || TEMP_FAILURE_RETRY(read(0, &byte, 1)) > 0) _exit(0);
-  // Processes of the world may still run and make files.
+  // The removal is repeated, because processes of the world may still run and make files.
   constexpr int kTries = 1000;
   constexpr useconds_t kPauseUs = 10'000;
   for (int i = 0; i < kTries && !RemoveTree(*path); ++i) usleep(kPauseUs);

@@ -122,7 +122,8 @@ int NextThatMayFind(int& from) {
   return -1;
 }
 
-// With data or space, Linux may have sent SIGIO.
+// Wakes a thread whose process is the owner of a descriptor, because Linux may have sent it SIGIO
+// when data or space came.
 void WakeForIoSignal(Thread& thread) {
   if (!thread.gets_io_signals || thread.state == State::kFree) return;
   ++TheScheduler().signals;
@@ -138,8 +139,9 @@ bool AwaitsOutside(const Thread& thread, WaitReason way) {
   return thread.state == State::kWaits && (thread.awaits & way) != 0 && !IsHeld(thread);
 }
 
-// The next thread after `from` that waits for the outside, or -1. It gets the turn for a wait in
-// real time, which has an end if it is `brief`, or if another thread waits so too.
+// Returns the next thread after `from` that waits for the outside, or -1. It gets the turn in order
+// to wait in real time. That wait is limited if `brief` is set, or if another thread waits for the
+// outside too.
 int NextByOutside(int from, bool brief) {
   const int top = TheScheduler().top;
   int next = -1;
@@ -197,7 +199,8 @@ void MoveForCalls() {
 int NextOfService() {
   if (const int backlog = TheAdopted().backlog; backlog != 0 && Me().of_program) {
     Thread& server = ThreadAt(backlog);
-    // Its wait ends as by a signal.
+    // The service has a backlog, and the program's call may have made space for it. So its wait
+    // ends, as it would by a signal.
     if (!server.of_program && server.epoll != 0) {
       server.closes = true;
       MarkForPoll(server);

@@ -63,7 +63,8 @@ void GoOnInside(Sandbox sandbox, bool awaits_children) {
   }
   sandbox.link = KeepOnly(sandbox.link);
   const int status = AwaitSandbox(sandbox);
-  // Process 1 of a container may never reap an orphan.
+  // This process reaps its earlier children itself, because process 1 of a container may never reap
+  // them as orphans.
   while (awaits_children && TEMP_FAILURE_RETRY(wait(nullptr)) > 0) {
   }
   EndLike(status);

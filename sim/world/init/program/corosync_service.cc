@@ -29,7 +29,8 @@ namespace {
 constexpr char kLog[] = "/var/log/corosync/corosync.log";
 constexpr size_t kMostLines = 12;
 constexpr Nanos kPatience = 5 * 60 * kSecond;
-// Between two checks for readiness. Each opens connections, with megabytes of shared memory.
+// The pause between two checks for readiness. Each check opens connections, with megabytes of
+// shared memory.
 constexpr Nanos kPause = 100 * kMillisecond;
 
 std::string EndOf(int status) {
@@ -128,7 +129,8 @@ int ServeCorosync(int ready, int input) {
   const size_t listed = NodesOf(nodes.front().Configuration()).size();
   for (size_t i = 0; i < listed; ++i) StartDaemon(nodes.at(i));
   if (!AwaitReady(nodes, static_cast<int>(listed), client)) return 1;
-  // Until here no fault and no step has mattered, and no client is connected.
+  // The plan is read only now, because until here no fault and no step has mattered, and no client
+  // is connected.
   const Plan plan = AwaitPlan(ready);
   if (NeedsShim(plan) && !CorosyncStateOf(TheMemory()).attached) {
     GiveUp(std::string(CorosyncStateOf(TheMemory()).daemon.c_str()) +

@@ -47,7 +47,8 @@ struct Row {
 
 long PassOn(Call& call) { return call.Pass(); }
 long Missing(Call& call) {
-  // The C library tries clone3 for each thread, and does without.
+  // clone3 is not noted as lacking: the C library tries it for each thread, and falls back to
+  // clone.
   if (int& first = TheProgram().lacking_call;
       first == 0 && Me().of_program && call.number != SYS_clone3)
     first = static_cast<int>(call.number);

@@ -164,7 +164,8 @@ void CountOutput(uint64_t bytes) {
   }
 }
 
-// One call can copy gigabytes, so it stops right behind the limit of the output.
+// Shortens a copy so that it ends one byte beyond the limit of the output, because one call can
+// copy gigabytes.
 void LimitCopy(uint64_t& size) {
   const uint64_t limit = TheConfig().output_limit;
   if (limit != 0) size = std::min(size, limit - std::min(limit, TheFiles().written) + 1);
@@ -186,7 +187,7 @@ void DateCopy(int from, int to) {
   NoteFileEvent(StatusOfDescriptor(to), FileEvent::kWritten);
 }
 
-// The indices of arguments. Flags follow the size.
+// The indices of the arguments of sendfile, splice or tee. The flags, if any, follow the size.
 struct TransferArguments {
   int from, to, size;
 };

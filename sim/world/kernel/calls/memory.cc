@@ -71,7 +71,8 @@ long Map(Call& call) {
   if (result > 0) static_cast<void>(TakeAddresses(size));
   if (result > 0 && (flags & MAP_ANONYMOUS) == 0)
     NoteFileEvent(StatusOfDescriptor(call.Int(4)), FileEvent::kRead);
-  // Only the dynamic linker has this flag, for the first mapping of a library.
+  // Only the dynamic linker passes MAP_DENYWRITE, and it does so for the first mapping of a
+  // library.
   if (result > 0 && (flags & MAP_DENYWRITE) != 0 && offset == 0 && (protection & PROT_READ) != 0) {
     NoteLoadedObject(address, size);
   }
@@ -126,7 +127,7 @@ long SetHeapEnd(Call& call) {
         Syscall(SYS_mmap, old_end, end - old_end, PROT_READ | PROT_WRITE, kOwn | MAP_FIXED, -1, 0);
     if (mapped < 0) return static_cast<long>(heap);
     NoteGrowth(end - old_end);
-    // With lazy zeros, most pages of a heap are never used.
+    // With lazy zeros the heap gets no large pages, because most of its pages are never used.
     const int advice = TheConfig().lazy_zeros ? MADV_NOHUGEPAGE : MADV_HUGEPAGE;
     if (HasLargeHeap(wanted)) Syscall(SYS_madvise, old_end, end - old_end, advice);
   } else if (end < old_end) {

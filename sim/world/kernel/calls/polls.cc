@@ -65,7 +65,8 @@ long LookUntil(const Call& call, uint32_t awaits, Nanos deadline, Look look,
     if (result != 0 || waits) Own().empty_looks = 0;
     if (result != 0) return result;
     if (TheClock().now >= deadline) break;
-    // The program's waits with a timeout see only what is there.
+    // If the program's wait has a timeout, it does not wait in real time for data from outside the
+    // world. It sees only the data that is already there.
     const bool outside = (deadline == kNever || !Me().of_program) && leads_outside();
     if (idle && !outside) ExpectWakeup(*idle);
     if (WaitInterrupted(call, outside ? awaits | kOutside : awaits, deadline, false)) return -EINTR;

@@ -81,7 +81,8 @@ long GetTime(Call& call) {
   return now;
 }
 
-// Real processor time would not repeat, so the times are zero but for the node's head start.
+// Real processor time would differ from run to run. So the times are zero, except for the fixed
+// user time of the node (Machine::head_start).
 long GetUsage(Call& call) {
   rusage usage = {};
   usage.ru_utime.tv_usec = MachineAt(Me().node).head_start / kMicrosecond;
