@@ -66,7 +66,8 @@ struct Session {
   int64_t cases = 0;  // of each property; 0: its share in a check
   std::string findings;
   std::string outputs;  // the directory that Bazel packs after the test; empty: there is none
-  // A test may use a tenth of what is left, because one defect can fail hundreds of tests.
+  // The time that is left for shrinking. A test may use a tenth of it, because one defect can fail
+  // hundreds of tests.
   std::chrono::milliseconds shrink_time{30'000};
   std::vector<TargetReport> tables;  // only the cells of the table of cmap_dispatch
   std::vector<KnownTest> tests;
@@ -94,8 +95,8 @@ ErrorOr<void> ReadRapidCheckParameters(Session& session) {
   return {};
 }
 
-// Each case connects, so only the clauses of the pages that a property is written for show that it
-// has judged something.
+// Tells whether the clause is on a page that the property is written for. Only such clauses show
+// that a test has judged something, because every case connects and so exercises some others.
 bool IsOwn(std::string_view clause, const Property* property) {
   const std::string_view page = clause.substr(0, clause.find('.') + 1);
   return property == nullptr ||
@@ -206,7 +207,8 @@ class TargetTests {
       if (asked.group.empty()) asked.group = group.name;
       return RunWrittenCases(target, asked);
     };
-    // The judge gives a shipped plan a result only if it breaks a clause.
+    // A shipped plan gets a result only if it breaks a clause. So this notes whether any was
+    // judged, to tell a test that passes from one that is skipped.
     options.judge = [this](auto&&... run) {
       std::vector<Observation> seen = planned_.runner.judge(run...);
       has_judged_plan_ = has_judged_plan_ || !seen.empty();

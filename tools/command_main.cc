@@ -100,7 +100,8 @@ Command AddHelp(CommandLine& line, const std::vector<Command>& commands,
           }};
 }
 
-// A test's command is below a directory that is gone when people read of it.
+// Returns the word by which printed commands call cmapsim. In a Bazel test that is the plain name,
+// because the test's directory is gone when people read its output.
 std::string CommandWord(const std::string& argv0) {
   const auto bazel = ReadBazelTest([](const char* name) { return std::getenv(name); });
   if (!bazel || !bazel->tmpdir.empty()) return "cmapsim";

@@ -161,7 +161,7 @@ std::string Unknown(const std::string& word) {
   std::vector<std::string_view> known;
   const std::vector<Clause>& clauses = ClauseRegister::Get().clauses();
   for (const Clause& clause : clauses) {
-    // cmap_dispatch of cmap_dispatch(3)
+    // The page "cmap_dispatch(3)" gives the word "cmap_dispatch".
     const std::string_view page = clause.page;
     if (page.find('(') != page.npos) known.push_back(page.substr(0, page.find('(')));
   }

@@ -60,7 +60,8 @@ struct RunOptions {
   std::vector<std::string> program;
 };
 
-// RunResult::frames is not about a child, or a static program.
+// Returns the stack of the run's crash. It prefers `seen`, which the watcher has read, because
+// RunResult::frames has nothing for a child or a static program.
 CallStack StackOfCrash(const RunResult& run, const CallStack& seen) {
   if (run.crash == 0 && run.ending.kind != EndingKind::kCrash) return {};
   return seen.frames.empty() ? StackOf(run.frames) : seen;

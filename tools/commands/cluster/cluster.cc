@@ -98,7 +98,7 @@ void SayDebugCommands(const ClusterOptions& options, const ClusterTrace& trace,
   for (const std::string& command : commands) Inform("cmapsim: debug: " + command);
 }
 
-// Each is tried with this one run.
+// Prints the remedies for the run's findings. Each remedy is tried with this run's plan only.
 void SayRemedies(const ClusterOptions& options, const ClusterPlan& plan, const ClusterTrace& trace,
                  const Builds& builds) {
   if ((plan.cib.empty() && plan.sbd.empty() && plan.watchdog == 0) || options.debug.any() ||
@@ -118,7 +118,7 @@ void SayRemedies(const ClusterOptions& options, const ClusterPlan& plan, const C
   if (found.empty() && !trace.findings().empty()) Inform("cmapsim: no remedy is known");
 }
 
-// For JSON and JUnit.
+// Returns the record of one run, for JSON and JUnit.
 RecordedTarget ResultsOfRun(const ClusterOptions& options, const ClusterPlan& plan,
                             const ClusterRun& run, const Builds& builds, const Replay& replay) {
   RecordedTarget results = NewClusterRecord(plan.seed, options.search.clause);
@@ -137,7 +137,8 @@ RecordedTarget ResultsOfRun(const ClusterOptions& options, const ClusterPlan& pl
   return results;
 }
 
-// With --clause, of each selected clause. Otherwise of those that a judge has left out.
+// Prints the result of each clause that --clause selects. Without that option, it prints only the
+// clauses that a judge has left out.
 void SayResults(const ClusterOptions& options, const ClusterRun& run,
                 std::vector<ClauseResult> results) {
   std::erase_if(results, [&](const ClauseResult& result) {
@@ -191,7 +192,7 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterPlan& plan, co
   return found ? kFinding : verdict == Verdict::kSkipped ? kProblem : kConforms;
 }
 
-// As `cluster --trace` writes it.
+// Returns the event in line `number` of the trace, as `cluster --trace` writes it.
 std::optional<ClusterEvent> EventInLine(const ClusterTrace& trace, int64_t number) {
   const std::string text = FormatClusterTrace(trace);
   std::string_view lines = text;
@@ -324,8 +325,8 @@ ErrorOr<int> ShowStoppedRun(const ClusterOptions& options, const ClusterPlan& pl
   return status;
 }
 
-// In real time no run can be repeated, and beside a reference one run says nothing. So all are
-// made, and counted.
+// Reports how often each finding came in all runs. This is for runs in real time, which cannot be
+// repeated, and for a comparison with a reference, in which one run says nothing.
 ErrorOr<int> TellCounts(const SearchOptions& search, const Builds& builds, RecordedTarget results,
                         const Builds* reference = nullptr,
                         const RecordedTarget& on_reference = {}) {
@@ -406,7 +407,8 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file, co
   const bool is_found = !results.clusters.findings.empty();
   const bool has_stopped = !Interrupted() && (is_found || has_problem);
   if (end.begun > 0 && (has_stopped || !options.log.empty())) {
-    // Once more, for what only one run tells: the logs of its daemons and its system calls.
+    // The last run is repeated, because the search does not keep the daemons' logs or the system
+    // calls.
     const ClusterPlan plan = plan_of(end.begun - 1);
     const auto run =
         RunCluster(plan, builds, {.source = file.source, .logs = !options.log.empty()});

@@ -34,7 +34,7 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-// Each id once, by the first row that shows it.
+// Explains each finding once, with the detail of the first row that shows it.
 std::string ExplanationsOf(const ClusterTally& tally, const std::string& version) {
   std::string text;
   for (const ClusterFinding& finding : tally.findings) {
@@ -85,7 +85,8 @@ std::string NoteOnProxmox(const ClusterPlan& plan) {
       OwnCommand());
 }
 
-// Whoever signs the page wants the version of each program, and each of the user's files.
+// Adds sbd's files and the packages' versions, because whoever signs off the table needs the
+// version of each program, and each of the user's files.
 Identity IdentityOfTable(const SearchOptions& options, const Builds& builds,
                          const ClusterPlanFile& file) {
   Identity identity = IdentityOfClusters(options, builds, file.plan);
@@ -127,7 +128,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   const std::string json = directory + "/table" + options.ShardSuffix() + ".json";
   std::remove(json.c_str());  // it must not pass for this table's if that fails
   const std::string guess = files->guesses_watchdog ? NoteOnProxmox(plan) : "";
-  // A wrapped command could not be pasted.
+  // This note is not wrapped, so that the user can paste the command in it.
   if (!guess.empty()) fmt::print(stderr, "cmapsim: note: {}\n", guess);
   auto end = RunTable({options.clause, options.limits, options.runs, table_options.margins,
                        directory, file.source, table_options.strict},

@@ -44,10 +44,12 @@ constexpr char kExpectedFiles[] =
 ErrorOr<ClusterFiles> FilesIn(const std::string& path) {
   if (IsPacked(path)) {
     auto files = ReadPacked(path);
-    // The plan's reader looks for a dump in each archive.
+    // An archive with several files is not named as sbd's dump, because the plan's reader looks for
+    // a dump in each archive anyway.
     if (files && files->size() > 1) files->erase(ClusterFileKind::kSbdDump);
     if (files && files->empty()) return Error(path + ": has no corosync.conf and no CIB");
-    // Any machine with sbd has its settings. The plan's reader takes them if the CIB needs sbd.
+    // Nor is it named as sbd's settings, which any machine with sbd has. The plan's reader takes
+    // them from the archive if the CIB needs sbd.
     if (files && files->size() > 1) files->erase(ClusterFileKind::kSbd);
     return files;
   }
@@ -59,8 +61,8 @@ ErrorOr<ClusterFiles> FilesIn(const std::string& path) {
                (advice.empty() ? "is of an unknown type" + std::string(kExpectedFiles) : advice));
 }
 
-// A plan for the files of a real cluster, each of which is known by what it has. A plan has no
-// field for the output of `sbd dump`, so its path goes into `source`.
+// Returns a plan for the files of a real cluster. The content of each file tells its kind. A plan
+// has no field for the output of `sbd dump`, so its path goes into `source`.
 ErrorOr<std::string> PlanForFiles(const std::vector<std::string>& paths, PlanSource& source) {
   std::map<ClusterFileKind, std::string> given;
   std::map<ClusterFileKind, std::string> members;  // a file of its own takes their place
@@ -110,7 +112,8 @@ std::string NoteOnMsgwait(const ClusterPlan& plan, bool lacks_plan) {
                                 : "the plan's `sbd` has the `msgwait` that " + dump + " shows");
 }
 
-// False only if a whole run shows that no command does.
+// Tells whether a command of the plan may register a quorum device. It is false only if a whole run
+// shows that none does.
 bool MayRegisterDevice(const ClusterPlan& plan, Builds builds) {
   builds.real_time = false;  // only the simulator records the effects of commands
   const auto run = RunCluster(plan, builds);
@@ -121,7 +124,8 @@ bool MayRegisterDevice(const ClusterPlan& plan, Builds builds) {
          });
 }
 
-// `allow` may name such an id, but it must not be said to hold. Empty: a run can judge it.
+// Returns why no run of the plan can judge this id. Empty: a run can. `allow` may name such an id,
+// but a report must not say that it holds.
 std::string_view WhyNeverJudged(const std::string& id, const ClusterPlan& plan) {
   if (!plan.tools && (id == "links.status/cfgtool" || id == "members.answers/quorumtool"))
     return "lacks `tools: true`";

@@ -61,7 +61,8 @@ GeneratorOptions OptionsOfGeneratedClusters(const SearchOptions& options, const 
   return generation;
 }
 
-// Empty: it is unknown. A script that starts the daemon does not show its libraries.
+// Returns the version of the daemon's libknet. Empty: it is unknown, as for a script that starts
+// the daemon, which does not show its libraries.
 std::string VersionOfKnet(const CorosyncBuild& build) {
   constexpr std::string_view kKnet[] = {"libknet"};
   const auto loaded = LinkedLibraries(build.daemon, build.libraries, kKnet);
@@ -148,7 +149,7 @@ ErrorOr<ClusterPlanFile> ReadWithNotes(const SearchOptions& options,
   return file;
 }
 
-// The run of the plan as it is. It fails if it has nothing to tell but a problem.
+// Runs the plan as it is. That is an error if the run has a problem and no finding.
 ErrorOr<ClusterTrace> FirstRun(const SearchOptions& options, const ClusterPlanFile& file,
                                const Builds& builds) {
   auto run = RunCluster(file.plan, builds, {file.source});

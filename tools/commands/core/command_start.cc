@@ -60,7 +60,7 @@ constexpr bool kIsSanitized = false;
 ErrorOr<void> CheckOwnFile(std::string_view place, const std::string& path) {
   if (InterceptedBy(place).empty()) return {};
   if (auto outside = CheckOutsideWorld(); !outside) return outside;
-  // Each worker finds one more file by itself.
+  // The file that a worker later finds by itself is checked here too.
   const std::string_view further = place == kSimulatedWorker ? kGuestWorker
                                    : place == kLiveWorker    ? kServiceShim
                                                              : "";

@@ -27,7 +27,8 @@ ErrorOr<Expectations> ReadExpectations(const std::string& path, bool concerns_se
   if (!expectations) return expectations;
   WarnOfExcusedCrashes(*expectations, path);
   if (!concerns_service) expectations->InheritFromService();
-  // The file of a service does not describe the library.
+  // A service's file does not describe the library, so it inherits corosync's later entries, as a
+  // copy of corosync's file does.
   if (concerns_service || expectations->target == CorosyncExpectations().target) {
     expectations->InheritLaterEntries();
   }

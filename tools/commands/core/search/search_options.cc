@@ -73,7 +73,7 @@ constexpr OptionRow kOptionRows[] = {
                           : "A finding of a generated plan counts only if this build has it less "
                             "often (default: the daemon of --baseline, or the machine's)");
      }},
-    // `check` and `shrink` have it for libraries, too.
+    // `check` and `shrink` are missing here, because they already have this option for libraries.
     {kSweepCluster | kFuzzClusters | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption(
@@ -244,7 +244,7 @@ ErrorOr<void> CheckSearchOptions(const SearchOptions& options, std::vector<std::
       (options.format != "junit" && overwrites(options.junit, options.output))) {
     return Error("two of --output, --json and --junit name one file; expected one for each format");
   }
-  // A sweep prints the plans that it cannot write.
+  // A sweep does not need the directory, because it prints the plans that it cannot write.
   const bool needs_directory = (options.line->form() & (kChecks | kClusterSearches)) != 0;
   if (needs_directory && IsFile(options.findings)) {
     return Error("--findings=" + options.findings + ": is a file; expected a directory");

@@ -38,8 +38,9 @@ constexpr std::string_view kInstallCorosync =
     "no corosync found; install it (Debian: apt-get install --no-install-recommends corosync, "
     "which starts the daemon unless you first run systemctl mask corosync) or pass --corosync=PATH";
 
-// The machine's corosync sends each event before the reply. Another build is tried once in a
-// process, by a daemon of its own. In real time a try proves nothing.
+// Tells whether the daemon may send an event after its reply. The machine's corosync does not.
+// Another build is tested once in each process, with a daemon of its own. In real time such a test
+// proves nothing, so the answer is yes.
 ErrorOr<bool> DaemonMayLag(const TargetSpec& spec) {
   const bool is_usual =
       spec.corosync == FindCorosync().value_or("") && spec.corosync_library_dir.empty();
@@ -166,7 +167,7 @@ ErrorOr<void> FindClient(const TargetOptions& options, TestSetup& setup) {
   return {};
 }
 
-// The installed libcmap asks, because the library under test may be wrong.
+// Probes the service with the installed libcmap, because the library under test may be wrong.
 ErrorOr<ProbedService> ProbeCommand(const TestSetup& setup) {
   const auto library = FindLibcmap();
   if (!library) {
