@@ -92,7 +92,8 @@ std::string Section(const Expectations& all, const Alike& group, const ReadPlanT
 
 // Escapes a text for a cell of a table.
 std::string Cell(std::string text) {
-  for (size_t at = 0; (at = text.find('|', at)) != text.npos; at += 2) text.insert(at, "\\");
+  for (size_t at = text.find('|'); at != text.npos; at = text.find('|', at + 2))
+    text.insert(at, "\\");
   return text;
 }
 

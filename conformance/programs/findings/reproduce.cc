@@ -36,7 +36,8 @@ bool ShowsAgain(ProgramCause& cause, const Baseline& baseline, const Trial& tria
   if (!key.empty() && CauseKey(*finding, *run, trial) != key) return false;
   if (finding->later_end_ns > 0) {
     PutEndOff(plan, finding->later_end_ns);
-    if (run = runner.Run(plan); !run) return false;
+    run = runner.Run(plan);
+    if (!run) return false;
   }
   cause.SetExample(std::move(*finding), std::move(*run), trial);
   cause.baseline = baseline.run;

@@ -99,7 +99,8 @@ RecordedSearch SumOfShards(const std::vector<RecordedSearch>& shards) {
   const RecordedSearch& first = shards.front();
   RecordedSearch sum = {first.identity, {}, first.search, first.program, {}, {}, {}};
   sum.concerns_library = first.concerns_library;
-  RecordedShare& share = sum.share = {{}, first.share.known, first.share.of_whole};
+  sum.share = {{}, first.share.known, first.share.of_whole};
+  RecordedShare& share = sum.share;
   SummedParts parts;
   for (const RecordedSearch& shard : shards) {
     AddCounts(shard.counts, sum.counts);

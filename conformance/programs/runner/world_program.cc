@@ -384,7 +384,10 @@ ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const 
   ReadNotes(ended.notes, EndSignalOf(plan), outcome);
   outcome.crashed = ended.crash;
   std::ranges::move(TrackedIn(outcome.trace), std::back_inserter(outcome.tracked));
-  if (ended.encoded_keys != last_keys_) last_lines_ = LinesOfKeys(last_keys_ = ended.encoded_keys);
+  if (ended.encoded_keys != last_keys_) {
+    last_keys_ = ended.encoded_keys;
+    last_lines_ = LinesOfKeys(last_keys_);
+  }
   outcome.keys = last_lines_;
   // The files of the first run are read in each run, even in one that has not written them.
   std::set<std::string> paths(outcome.wrote.begin(), outcome.wrote.end());

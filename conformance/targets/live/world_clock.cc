@@ -50,7 +50,8 @@ class WorldEnvironment final : public LiveEnvironment {
 
   bool StartTask(int32_t number, std::function<void()> body) override {
     if (tasks_.contains(number)) return false;
-    RunningBody& task = tasks_[number] = {std::move(body)};
+    RunningBody& task = tasks_[number];
+    task.body = std::move(body);
     std::thread([this, &task] {
       task.body();
       const std::lock_guard lock(finishing_);
