@@ -212,11 +212,12 @@ Nanos ClientTask::AwaitRest() {
   RestPeriod rest = world_.RestNeeded();
   if (rest.duration_ns == 0) return 0;
   Nanos since_ns = world_.Now() - (has_rested_ ? rest.duration_ns : 0);
-  for (int i = 0; i < kMostPauses; ++i, rest = world_.RestNeeded()) {
+  for (int i = 0; i < kMostPauses; ++i) {
     since_ns = std::max(since_ns, rest.recovered_ns);
     const Nanos left_ns = since_ns + rest.duration_ns - world_.Now();
     if (left_ns <= 0) break;
     world_.Sleep(left_ns);
+    rest = world_.RestNeeded();
   }
   has_rested_ = true;
   return rest.duration_ns;

@@ -60,7 +60,9 @@ std::optional<std::vector<std::string>> CorosyncClient::Keys(const std::string& 
     cs_error_t next = iter_init_(handle_, prefix.c_str(), &iterator);
     if (next != CS_OK) return next;
     std::array<char, CMAP_KEYNAME_MAXLEN + 1> key = {};
-    while ((next = iter_next_(handle_, iterator, key.data(), nullptr, nullptr)) == CS_OK) {
+    for (;;) {
+      next = iter_next_(handle_, iterator, key.data(), nullptr, nullptr);
+      if (next != CS_OK) break;
       keys.emplace_back(key.data());
     }
     iter_finalize_(handle_, iterator);

@@ -107,7 +107,9 @@ void PretendTurn(Thread& thread) {
 // The next thread after `from` that can run and may find something, or -1. `from` becomes the last
 // one whose turn was pretended.
 int NextThatMayFind(int& from) {
-  for (int next = 0; (next = Queue().NextAfter(from)) >= 0; WaitOn(ThreadAt(next))) {
+  for (;;) {
+    const int next = Queue().NextAfter(from);
+    if (next < 0) return -1;
     Thread& thread = ThreadAt(next);
     if (!WaitsOnlyForDescriptors(thread)) return next;
     if (thread.epoll != 0 && thread.pid == ThreadAt(from).pid) {
@@ -118,8 +120,8 @@ int NextThatMayFind(int& from) {
       PretendTurn(thread);
       from = next;
     }
+    WaitOn(thread);
   }
-  return -1;
 }
 
 // Wakes a thread whose process is the owner of a descriptor, because Linux may have sent it SIGIO
@@ -316,7 +318,7 @@ void Sleep(void (*before)()) {
   const timespec* const timeout = looks_around ? &patience : nullptr;
   uint64_t calls = 0;
   Nanos since = 0;
-  for (uint32_t go = 0; (go = me.go) != kHasTurn;) {
+  for (uint32_t go = me.go; go != kHasTurn; go = me.go) {
     if (go >= kFirstCheckpointRequest) {
       JoinCheckpoint();
     } else if (go == kEndStop) {

@@ -44,7 +44,9 @@ void KeepUntilEnd(pid_t child, pid_t caller, int link) {
   sigaddset(&ends, SIGCHLD);
   for (; getppid() == caller; sigwaitinfo(&ends, nullptr)) {
     int status = 0;
-    for (pid_t ended = 0; (ended = waitpid(-1, &status, WNOHANG)) > 0;) {
+    for (;;) {
+      const pid_t ended = waitpid(-1, &status, WNOHANG);
+      if (ended <= 0) break;
       if (ended != child) continue;
       Say(link, std::to_string(status));
       return;

@@ -51,13 +51,14 @@ void ShowLog(int node) {
 // Reaps children, and reports the first daemon that has ended.
 bool OneHasEnded(std::deque<Node>& nodes) {
   int status = 0;
-  for (pid_t pid = 0; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
+  for (;;) {
+    const pid_t pid = waitpid(-1, &status, WNOHANG);
+    if (pid <= 0) return false;
     const Node* const node = NodeOfCorosync(nodes, pid, status);
     if (node == nullptr) continue;
     TellEnd(*node, /*with_log=*/true);
     return true;
   }
-  return false;
 }
 
 // With a quorum device, quorum is not awaited: the device's vote may come from the program.

@@ -170,7 +170,9 @@ void ProgramSteps::Tell(std::string_view word) {
 
 void ProgramSteps::LookAtDaemons() {
   int status = 0;
-  for (pid_t pid = 0; (pid = waitpid(-1, &status, WNOHANG | WUNTRACED)) > 0;) {
+  for (;;) {
+    const pid_t pid = waitpid(-1, &status, WNOHANG | WUNTRACED);
+    if (pid <= 0) return;
     const Node* const node = NodeOfCorosync(nodes_, pid, status);
     if (node == nullptr) continue;
     const bool by_fault = node == &first_ && std::exchange(state_.raised, false);

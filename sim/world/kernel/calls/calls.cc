@@ -249,7 +249,8 @@ long Execute(Call& call) {
     NoteReaction(call);
     CopyBorrowedFor(call);
     NetworkSocket* const socket = NetworkSocketOf(call);
-    const bool makes_events = Own().makes_events = !OnlyLooks(call.number, socket != nullptr);
+    const bool makes_events = !OnlyLooks(call.number, socket != nullptr);
+    Own().makes_events = makes_events;
     result = socket == nullptr ? row.function(call) : CallOnNetwork(call, *socket, row.function);
     if (socket == nullptr) result = GoBeyondRealBuffer(call, row.function, result);
     if (socket == nullptr && result >= 0) NoteForCheckpoint(call);

@@ -71,7 +71,8 @@ long ListNumbers(const Call& call, int pid) {
     std::memset(bytes, 0, kLength);
     auto& entry = *reinterpret_cast<dirent64*>(bytes);
     entry.d_ino = static_cast<uint64_t>(number) + 1;
-    entry.d_off = position = kNumbersAt + number;
+    position = kNumbersAt + number;
+    entry.d_off = position;
     entry.d_reclen = kLength;
     bytes[call.number == SYS_getdents ? kLength - 1 : offsetof(dirent64, d_type)] = DT_DIR;
     const Text<12> name = Text<12>() << static_cast<uint64_t>(number);

@@ -145,7 +145,8 @@ long CreateTimer(Call& call) {
     timer.value = event == nullptr ? static_cast<uint64_t>(id)
                                    : reinterpret_cast<uint64_t>(event->sigev_value.sival_ptr);
     if (event != nullptr && event->sigev_notify == SIGEV_THREAD_ID) {
-      const Thread* const thread = LivingThread(timer.tid = PidFor(event->_sigev_un._tid));
+      timer.tid = PidFor(event->_sigev_un._tid);
+      const Thread* const thread = LivingThread(timer.tid);
       if (thread == nullptr || thread->pid != Me().pid) return -EINVAL;
     }
     timer.pid = Me().pid;
