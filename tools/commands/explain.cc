@@ -213,11 +213,11 @@ int Run(const std::string& word) {
   } else if (const auto id = CheckIdGlob(word, nullptr);
              !id && cluster::CheckClauseGlob(word) && ListProperties(*glob).empty()) {
     return FailWith(id.error());
-  } else if (text = ListSteps(*glob) + ListClauses(word) + ListClusterClauses(word) +
-                    ListRemedies(word, *glob) + ListProgramFindings(word, *glob) +
-                    ListFaults(*glob) + ListProperties(*glob) + ListSituations(*glob);
-             text.empty()) {
-    return FailWith(Unknown(word));
+  } else {
+    text = ListSteps(*glob) + ListClauses(word) + ListClusterClauses(word) +
+           ListRemedies(word, *glob) + ListProgramFindings(word, *glob) + ListFaults(*glob) +
+           ListProperties(*glob) + ListSituations(*glob);
+    if (text.empty()) return FailWith(Unknown(word));
   }
   if (auto written = WriteText(text); !written) return FailWith(written.error());
   return kConforms;

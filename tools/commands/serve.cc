@@ -189,8 +189,9 @@ int Tell(const ServeOptions& options) {
     const ssize_t size = recv(fd, bytes.data(), bytes.size(), 0);
     if (size <= 0) break;
     said.append(bytes.data(), static_cast<size_t>(size));
-    for (size_t end = 0; (end = said.find('\n')) != said.npos; said.erase(0, end + 1)) {
+    for (size_t end = said.find('\n'); end != said.npos; end = said.find('\n')) {
       const std::string line = said.substr(0, end);
+      said.erase(0, end + 1);
       std::puts(line.c_str());
       if (!line.starts_with("CS_") && !line.starts_with("error: ")) continue;
       ++answered;

@@ -166,7 +166,8 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
       paths.size() > 1 || IsPacked(path) ||
       (!IsClusterPlan(*text) && (KindOfText(*text) || !AdviceOnShownCib(*text).empty()));
   PlanSource source;
-  if (lacks_plan && !(text = PlanForFiles(paths, source))) return Error(text.error());
+  if (lacks_plan) text = PlanForFiles(paths, source);
+  if (!text) return Error(text.error());
   const auto names_in = [](const std::string& configuration) {
     return ReadClusterFile(configuration, ClusterFileKind::kConfiguration)
         .and_then([&](const std::string& all) {

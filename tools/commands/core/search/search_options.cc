@@ -26,7 +26,8 @@ constexpr unsigned kSearches = kChecks | kSweeps | kFuzzers | kRunCluster;
 
 // CLI11 would accept -1 and numbers that are too large.
 ErrorOr<void> ParseSeed(const std::string& text, std::optional<uint64_t>& seed) {
-  if ((seed = ParseNumber<uint64_t>(text))) return {};
+  seed = ParseNumber<uint64_t>(text);
+  if (seed) return {};
   return Error(Quoted(text) + " is not a number; expected one from 0 to 2^64 - 1");
 }
 

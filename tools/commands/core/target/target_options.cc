@@ -53,7 +53,9 @@ ErrorOr<bool> DaemonMayLag(const TargetSpec& spec) {
   if (const auto found = known.find(daemon); found != known.end()) return found->second;
   const auto target = LiveTarget::Open(spec);
   if (!target) return Error(target.error());
-  return known[daemon] = (*target)->SendsEventsLate();
+  const bool lags = (*target)->SendsEventsLate();
+  known[daemon] = lags;
+  return lags;
 }
 
 // A target of its own looks for the caller, because the first one may be in a debugger.
