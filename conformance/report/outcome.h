@@ -1,7 +1,7 @@
 // Sums up a check in one line and one exit status.
 //
 //   const Outcome outcome = OutcomeOf(reports, {.clause_glob = "cmap_set.*"});
-//   outcome.line      // "conforms in what was asked: 40 of 588 clauses (--clause=cmap_set.*)"
+//   outcome.line      // "conforms in what was asked: 40 of 42 clauses judged, 548 left out ..."
 //   outcome.status    // 0
 //
 // Each first word has one meaning and one status:

@@ -1,7 +1,7 @@
 // Remembers which callbacks the trackers of statistics must still get, and which counts were
 // cleared.
 //
-//   watches.Track(connection, tracker, "stats.ipcs.global.closed", kTrackModify);
+//   watches.Track(connection, tracker, "k1", "stats.ipcs.global.closed", kTrackModify);
 //   watches.ConnectionWent(now_ns);         // the count of closed connections changes
 //   watches.TakeOwed(connection, later_ns)  // callbacks that are overdue
 #pragma once

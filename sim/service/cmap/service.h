@@ -4,7 +4,7 @@
 //   Service service(FreshCorosyncKeys());
 //   service.SetNotify([](ConnectionId to, const Notification& n) { ... });
 //   service.Connect(1);
-//   service.TrackAdd(1, "test.", kTrackAdd | kTrackPrefix, /*instance=*/77);
+//   service.TrackAdd(1, "test.", kTrackAdd | kTrackPrefix, /*instance=*/77, track_handle);
 //   // Notifies connection 1 before it returns:
 //   CsError e = service.Set(1, "test.a", ValueType::kUInt8, bytes);
 //

@@ -4,7 +4,7 @@
 // with changes on top. So the cost of starting a run does not depend on the number of initial keys.
 //
 //   Store store(FreshCorosyncKeys());
-//   Change change = store.Set("test.a", ValueType::kUInt8, "\x07");   // change.event == kTrackAdd
+//   Change change = store.Set(kNoNode, "test.a", ValueType::kUInt8, "\x07");   // event: kTrackAdd
 //   ... tell the trackers of change.node and of its ancestors ...
 //   store.Finish(change);                                             // frees the old value
 #pragma once
