@@ -115,7 +115,8 @@ class ResultsTest(unittest.TestCase):
             for daemon, status in checks:
                 results.append(path, results.result_of(daemon, None, status, target))
             daemons = [WRONG, HARMLESS]
-            return '\n'.join(results.section(daemons, results.latest(path, daemons)))
+            latest = results.latest(path, daemons)
+            return '\n'.join(results.section(daemons, latest) + results.each_daemon(daemons, latest))
 
     def test_the_latest_result_counts(self) -> None:
         page = self.page((WRONG, 0), (HARMLESS, 0), (WRONG, 1))
@@ -128,11 +129,11 @@ class ResultsTest(unittest.TestCase):
         self.assertIn('detects 0 of 1', page)
         self.assertIn('0 of 1 harmless', page)
 
-    def test_names_the_commit_and_only_the_cause_of_a_problem(self) -> None:
+    def test_the_page_names_the_commit_and_no_daemon(self) -> None:
         result = results.Result(WRONG.name, WRONG.change, None, results.NOT_JUDGED, None, 1, None,
                                 'too small: no memory; the limit is 1: raise it', '0123abcd')
         page = '\n'.join(results.section([WRONG], {WRONG.name: result}))
-        self.assertIn('| not judged: no memory |', page)
+        self.assertNotIn(WRONG.name, page)
         self.assertIn('recorded in commit 0123abcd.', page)
 
     def test_the_result_of_another_change_does_not_count(self) -> None:

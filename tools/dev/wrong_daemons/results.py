@@ -3,7 +3,6 @@
 import dataclasses
 import json
 import pathlib
-import re
 from collections.abc import Sequence
 
 from samples import Mutant
@@ -12,10 +11,8 @@ from table import Daemon
 MISSED, DETECTED, NOT_JUDGED = 0, 1, 125
 # No status of a check: the daemon forms no cluster, so any test would detect it.
 NO_CLUSTER = -1
-# A measurement that cannot be repeated, because the check has met those defects since.
 ON_UNKNOWN_DEFECTS = [
     'The check was improved with these daemons in hand, so that is not its rate for a new defect.',
-    'Of 10 reverted fixes that it had not met, it stopped 3, at commit eef9f288.',
     '`check --cluster` is for regressions of membership and messaging, and a pass is no proof.',
 ]
 
@@ -85,21 +82,20 @@ def section(daemons: list[Daemon], results: dict[str, Result]) -> list[str]:
     wrong = [daemon for daemon in daemons if not daemon.harmless]
     real = [daemon for daemon in wrong if daemon.commit]
     harmless = [daemon for daemon in daemons if daemon.harmless]
-    lines = ['## Wrong daemons', '',
-             f'`cmapsim check --cluster` detects {right(wrong)} of {len(wrong)} daemons with one '
-             f'defect each ({100 * right(wrong) / len(wrong):.1f} %).',
-             f'Of the {len(real)} that revert a fix of corosync, it detects '
-             f'{right(real)}.',
-             f'{right(harmless)} of {len(harmless)} harmless builds pass.',
-             recorded(daemons, results), '', *ON_UNKNOWN_DEFECTS, '',
-             '| daemon | defect | reverts | result |', '|---|---|---|---|']
-    for daemon in daemons:
-        words = results[daemon.name].words(daemon) if daemon.name in results else 'not run'
-        # The page gets only the cause, without its context and the advice.
-        words = re.sub(r'^(not judged: ).*: ', r'\1', words.partition(';')[0])
-        cells = [daemon.name, daemon.effect, daemon.commit, ' '.join(words.split())]
-        lines.append('| ' + ' | '.join(cell.replace('|', r'\|') for cell in cells) + ' |')
-    return lines
+    return ['## Wrong daemons', '',
+            f'`cmapsim check --cluster` detects {right(wrong)} of {len(wrong)} daemons with one '
+            f'defect each ({100 * right(wrong) / len(wrong):.1f} %).',
+            f'Of the {len(real)} that revert a fix of corosync, it detects '
+            f'{right(real)}.',
+            f'{right(harmless)} of {len(harmless)} harmless builds pass.',
+            recorded(daemons, results), '', *ON_UNKNOWN_DEFECTS]
+
+
+def each_daemon(daemons: list[Daemon], results: dict[str, Result]) -> list[str]:
+    """A line for each daemon, with its defect and the result of its check."""
+    return [f'{one.name}: {one.effect} '
+            f'({results[one.name].words(one) if one.name in results else "not run"})'
+            for one in daemons]
 
 
 def sample_line(mutants: list[Mutant], results: dict[str, Result]) -> str:
@@ -118,11 +114,14 @@ def sample_line(mutants: list[Mutant], results: dict[str, Result]) -> str:
 
 
 def sample_section(mutants: list[Mutant], results: dict[str, Result]) -> list[str]:
-    """The lines for docs/reference/matrix.md: the figure of a sample, and what is not detected."""
-    missed = [one for one in mutants if one.name in results and not one.harmless
-              and results[one.name].status in (MISSED, NOT_JUDGED)]
+    """The lines for docs/reference/matrix.md: the figure of a sample."""
     return [f'## Random mutants of the daemon, sample {mutants[0].sample}', '',
             *sample_line(mutants, results).replace('. ', '.\n').splitlines(),
-            recorded(mutants, results), '',
-            *(f'- `{one.name}`: {one.effect or "It is not studied."}'.replace('. ', '.\n  ')
-              for one in missed)]
+            recorded(mutants, results)]
+
+
+def missed_mutants(mutants: list[Mutant], results: dict[str, Result]) -> list[str]:
+    """A line for each harmful mutant that its check has not detected."""
+    return [f'{one.name}: {one.effect or "It is not studied."}' for one in mutants
+            if one.name in results and not one.harmless
+            and results[one.name].status in (MISSED, NOT_JUDGED)]
