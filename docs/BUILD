@@ -61,13 +61,16 @@ sh_test(
     ],
 )
 
-# Commands in documents run. CI runs them as an ordinary user, in tools/dev/machines.
+# Commands in documents run, and print what the documents show.
+# CI runs them as an ordinary user, in tools/dev/machines.
 sh_test(
     name = "commands_test",
     size = "enormous",
     srcs = ["commands_test.sh"],
     data = DOCUMENTS + [
+        "samples.sh",
         "//conformance/differential:campaign",
+        "//tools:cmap_test",
         "//tools:cmapsim",
         "//tools:setup",
         "//tools:test",
@@ -84,6 +87,7 @@ sh_test(
     srcs = ["tutorials_test.sh"],
     args = ["docs/tutorials/{}.md".format(name)],
     data = [
+        "samples.sh",
         "tutorials/{}.md".format(name),
         "//fixtures/clusters",
         "//tools:cmapsim",

@@ -44,10 +44,12 @@ follow() {
   in_root setpriv --reuid=new --regid=new --init-groups env -C "$home" HOME="$home" USER=new PATH="$2" \
     sh -ec 'export TEST_TMPDIR=$(mktemp -d); exec cmapsim/docs/tutorials_test.sh "$@"' sh "$1" "${@:3}"
 }
-# Only the statuses of the README's commands are compared, because its outputs have counts and times.
+# commands_test compares the samples of the README's `console` blocks, with Debian 12's corosync.
+# Those of its `text` blocks need an installation, and are compared here.
 {
   printf '%s\n' '# The commands of the README' '```console'
-  sed -n -e 's/=BUILD/=\/usr/' -e '/^```text/,/^```$/{s/^\(\$ \|\(tools\/\|export \)\)/$ \2/p}' README.md
+  sed -n -e 's/=BUILD/=\/usr/' -e '/^```console/,/^```$/{/^\$ /p}' \
+    -e '/^```text/,/^```$/{/^```/d; s/^\(tools\/\|export \)/$ &/; p}' README.md
   echo '```'
 } >"$home/README.md"
 usual=/usr/local/bin:/usr/bin:/bin failed=0

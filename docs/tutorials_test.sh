@@ -4,9 +4,10 @@
 #
 # - A block of code after a line that ends with "as `NAME`:" is saved in that file.
 # - In a `console` block, "$ " begins a command, which may end with "# exit status N". Lines that
-#   begin with "(gdb) " are its input. The others must be in its output, in this order; "..." in
-#   them stands for any text.
+#   begin with "(gdb) " are its input. The others are a sample of its output (samples.sh).
 set -uo pipefail
+# shellcheck source=docs/samples.sh
+source "$(dirname "${BASH_SOURCE[0]}")/samples.sh"
 mapfile -t lines < <(sed -n "/^#* ${FIRST_HEADING-}/,\$p" "$1")
 root=$PWD
 unset TEST_UNDECLARED_OUTPUTS_DIR # findings would go there
@@ -28,7 +29,7 @@ fail() {
 }
 
 run() {
-  local wanted=0 status=0 line pattern
+  local wanted=0 status=0 missing
   [[ $command != *'# exit status '? ]] || wanted=${command: -1}
   if [[ $command == export* ]]; then
     eval "$command" >"$out"
@@ -36,15 +37,8 @@ run() {
     bash -c "$command" <<<"$input" >"$out" 2>&1 || status=$?
   fi
   ((status == wanted)) || fail "exit status $status"
-  exec 3< <(sed 's/(gdb) //g' "$out" | tr -s '[:blank:]' ' ')
-  for line in "${expected[@]}"; do
-    pattern=$(tr -s '[:blank:]' ' ' <<<"$line" | sed -e 's/[][\\*?()]/\\&/g' -e 's/\.\.\./*/g')
-    [[ $pattern =~ [^*\ ] ]] || continue
-    # shellcheck disable=SC2053 # it is a pattern
-    while IFS= read -r -u 3 got; do [[ $got != $pattern ]] || continue 2; done
-    fail "does not print next: $line"
-    break
-  done
+  sed -i 's/(gdb) //g' "$out"
+  missing=$(has_sample "$out" "${expected[@]}") || fail "does not print next: $missing"
   count=$((count + 1))
 }
 finish_command() {
