@@ -224,5 +224,6 @@ sh_test(
     data = [
         "cmapsim.1",
         "//tools:cmapsim",
+        "//tools/tests:run_testing.sh",
     ],
 )

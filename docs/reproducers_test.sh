@@ -6,6 +6,7 @@ source tools/tests/run_testing.sh
 PATH=$PATH:/usr/sbin
 page=docs/corosync/findings-corosync.md directory=docs/corosync/reproducers
 
+test_case 'a reproducer refuses to run without namespaces'
 mkdir "$work/bin" && ln -s /bin/false "$work/bin/unshare"
 PATH=$work/bin:$PATH "$directory/still-hears.sh" 2>"$work/err"
 [[ $? == 2 && $(<"$work/err") == *'cannot make namespaces' ]] || fail 'it needs no namespaces'
@@ -21,6 +22,7 @@ without_numbers() { sed -E 's/[0-9]+/N/g'; }
 for script in "$directory"/*.sh; do
   name=${script##*/}
   [[ $name != cluster.sh ]] || continue
+  test_case "$name"
   "$script" >"$work/out" 2>&1
   [[ $? == 1 ]] || fail "$name" 'it has not shown its defect' "$(<"$work/out")"
   echo "$name: $(tail -n 1 "$work/out")"

@@ -258,6 +258,7 @@ sh_test(
         ":library_file",
         "//sim/api:header_files",
         "//tools:cmapsim",
+        "//tools/tests:run_testing.sh",
     ],
     tags = NO_SANITIZER,
 )
@@ -269,6 +270,7 @@ sh_test(
     data = [
         "bad_bodies.cc",
         ":bad_bodies",
+        "//tools/tests:run_testing.sh",
     ],
     tags = NO_SANITIZER,
 )

@@ -2,6 +2,8 @@
 # If a test's body ends in a wrong way, that test fails and shows its trace. The other tests still
 # run.
 set -uo pipefail
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
 program=testing/bad_bodies
 log=$TEST_TMPDIR/log
 export CMAPSIM_TRACE=$TEST_TMPDIR/traces
@@ -10,13 +12,9 @@ mkdir -p "$CMAPSIM_TRACE"
 # The cases of the program fail on purpose: they are not this test's cases.
 unset XML_OUTPUT_FILE
 
+test_case 'each bad body fails its own test'
 "$program" >"$log" 2>&1
 status=$?
-failed=0
-fail() {
-  echo "FAILED: $*"
-  failed=1
-}
 ((status == 1)) || fail "exit status $status, expected 1"
 
 # Prints GoogleTest's output about one test.
@@ -28,7 +26,7 @@ says() { # TEST RESULT TEXT...
   for text in "${@:3}"; do
     [[ $said == *"$text"* ]] || fail "$1: does not say: $text"
   done
-  ((failed == 0)) || echo "$said"
+  ((failures == 0)) || echo "$said"
 }
 line_of() { grep -n "$1" testing/bad_bodies.cc | head -n 1 | cut -d: -f1; }
 
@@ -83,10 +81,12 @@ says DoesNotReachAFault '     OK' 'the fault service.reply.error was never injec
 says ComesAfterAllOthers '     OK'
 grep -q '= deadlock poll' "$CMAPSIM_TRACE/Bad.WaitsForEver.trace" || fail 'no trace in CMAPSIM_TRACE'
 
+test_case 'run --strict has no effect on a test program'
 tools/cmapsim run --strict -- "$program" --gtest_filter=Bad.ComesAfterAllOthers >"$log" 2>&1 || fail 'run --strict'
 grep -q -- '--strict has no effect' "$log" || fail 'run --strict has no note'
 
-# For debuggers, bodies can run in the test program itself. It stops where a body cannot go on.
+test_case 'for debuggers, bodies can run in the test program itself'
+# It stops where a body cannot go on.
 ends_with() { # STATUS TEST
   # cat waits for the world's keeper too, which removes the directory in /dev/shm of a dead program.
   CMAPSIM_NO_FORK=1 "$program" --gtest_filter="Bad.$2" 2>&1 | cat >"$log"
@@ -101,4 +101,4 @@ says ExpectsInAProperty 'FAILED ' "$shrunk"
 CMAPSIM_TRACE=$TEST_TMPDIR/missing ends_with 2 ComesAfterAllOthers
 ends_with 133 WaitsForEver # SIGTRAP
 
-exit $failed
+finish

@@ -16,7 +16,7 @@ is_library() {
   if ! grep -q 'U __asan_init' symbols || grep -q cmapsim_fuzz symbols; then fail "$last" "expected a library: $1"; fi
 }
 
-# Response files, with all kinds of quotes.
+test_case 'response files, with all kinds of quotes'
 cat >'in ner' <<'END'
 -DLIBRARY	-fPIC "-sha"'red'
 -o lib\ \"a\'.so '-DUNUSED=it\'s -c'
@@ -33,7 +33,7 @@ expect 1 "no such file or directory: '@missing'" cmapsim-cc @missing
 printf -- '-E -P -x c - -DTEXT=\\"%0600000d\\" -DOTHER=\\"a\\\\\\ b\\"' 0 >long
 [[ $(cmapsim-cc @long <<<OTHER) == '"a\ b"' ]] || fail 'a long response file has lost a word'
 
-# The linker's options are not the compiler's, but say what is linked.
+test_case "the linker's options are not the compiler's, but say what is linked"
 ends 0 cmapsim-cc -DLIBRARY -fPIC -c -o library.o indirect.c
 ends 0 cmapsim-cc -Wl,-soname,libb.so,-shared -o libb.so library.o -lcmap
 is_library libb.so
@@ -43,7 +43,7 @@ is_fuzzer program
 expect 0 '/a,b:' readelf -d program
 expect 2 '-Xlinker is the last argument' cmapsim-cc joined.o -Xlinker
 
-# Nothing is linked here.
+test_case 'commands that link nothing'
 echo 'int declared(void);' >header.h
 for engine in libfuzzer afl; do
   [[ $engine != afl ]] || command -v afl-clang-fast >/dev/null || { echo 'skipped: AFL++ is missing' && continue; }
@@ -54,12 +54,13 @@ for engine in libfuzzer afl; do
 done
 unset CMAPSIM_FUZZ_ENGINE
 
+test_case 'switching AddressSanitizer off gets a note'
 ends 0 cmapsim-cc -fno-sanitize=undefined,address -fsyntax-only indirect.c
 says 'switches AddressSanitizer off'
 ends 0 cmapsim-cc -fno-sanitize=all -fsanitize=undefined,address -fsyntax-only indirect.c
 [[ $err != *note* ]] || fail "$last" 'expected no note' "$err"
 
-# Links that would hide what cmapsim needs.
+test_case 'links that would hide what cmapsim needs'
 echo '{ local: *; };' >all.map
 echo '--exclude-libs ALL' >for_linker
 ends 0 cmapsim-cc -o program indirect.o -lcmap -Wl,-O1,-version-script -Xlinker all.map -Wl,@for_linker,--gc-sections --ld-path=ld.gold

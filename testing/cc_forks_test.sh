@@ -7,6 +7,7 @@ cd "$work" || exit 1
 export ASAN_OPTIONS=symbolize=0 OUTSIDER=$$
 cmapsim-cc -o forks "$from/forks.c" -lcmap || exit 1
 
+test_case 'ways of forking'
 # Each way of forking must pass with the empty input, and must reach the callback with the one
 # stored input that changes app.stop.
 fuzz 77 forks 5000 -- none
@@ -24,6 +25,7 @@ says 'continued as the child'
 [[ ! -e made ]] || fail commands 'a command has run'
 [[ -e kept ]] || fail destructor 'it has removed a real file'
 
+test_case 'ways of waiting for a child'
 cmapsim-cc -o children "$from/children.c" -lcmap || exit 1
 for way in output cloexec cloexec-last sigchld wnohang in-callback polls-output spawns dumps hook; do
   CMAPSIM_FUZZ_FAULTS=delays fuzz 77 children 2000 -- $way
@@ -40,12 +42,14 @@ for way in command exit-code; do
   says 'may or may not be a defect'
 done
 
+test_case 'a family of processes prints what it prints on Linux'
 cc -o plain "$from/forks.c" -lcmap || exit 1
 ./plain family alone >on-linux || fail family 'it has failed on Linux'
 ends 77 ./forks empty -- family
 sed -n "/^The end of the program's output/,/^\$/s/^  //p" "$work/err" | diff on-linux - ||
   fail "$last" 'expected the output that it has on Linux'
 
+test_case 'what is not simulated is named, with the command that can run it'
 fuzz 2 forks 0 -- needs-command
 fuzz 2 forks 0 -- queues-value
 says 'the program needs sigqueue of a value'

@@ -30,6 +30,7 @@ mkdir -p given/{dev,sys/kernel/config/dlm}
 echo 10:130 >given/dev/given-dog
 printf given >given/sys/kernel/config/dlm/name
 
+test_case 'files, sockets and logs answer as on Linux'
 for scene in names bytes changes locks numbers sockets logs; do
   prepare
   ends 0 env -C home ../plain $scene
@@ -40,17 +41,20 @@ for scene in names bytes changes locks numbers sockets logs; do
   same_files "the idle machine (>) differs from Linux (<) in $scene" real simulated
 done
 
+test_case 'a missing directory of given files is refused'
 CMAPSIM_FUZZ_FILES=missing fuzzes 2 ../empty -- alone
 says 'CMAPSIM_FUZZ_FILES: missing is no directory'
 
+test_case 'files in memory have a limit'
 fuzzes 77 ../empty -- full abort
 says '64 MiB, then No space left on device'
 [[ $err != *fails* ]] || fail "$last" 'expected that a shorter file frees its space' "$err"
 
+test_case 'each input begins with fresh files'
 fuzzes 0 -runs=300 -seed=1 -- fresh
 says 'cmapsim: pretended: in memory: 2 files'
 
-# cmapsim loads a module before `main`, where nothing watches it, only if that changes nothing.
+test_case 'cmapsim loads a module before main, where nothing watches it, only if that changes nothing'
 gcc -shared -fPIC -o module.so "$from/rude_module.c" || exit 1
 MODULE=removes fuzzes 0 -runs=5 -seed=1 -- loads
 sleep 60 &
@@ -60,16 +64,18 @@ kill "$victim"
 wait "$victim"
 (($? == 128 + 15)) || fail "$last" 'it has killed a real process'
 
-# No destructor runs when the fuzzer exits.
+test_case 'no destructor runs when the fuzzer exits'
 MODULE=registers fuzzes 0 -runs=5 -seed=1 -- loads
 LOCAL=1 fuzzes 0 -runs=5 -seed=1 -- nothing
 
+test_case 'a mapping writes to no real file'
 echo old >mapped
 fuzzes 0 -runs=5 -seed=1 -- maps 9<mapped
 fuzzes 2 -runs=5 -seed=1 -- maps 9<>mapped
 says 'needs mmap'
 [[ $(<mapped) == old ]] || fail "$last" 'it has written through a mapping'
 
+test_case 'the summary says what was pretended'
 fuzzes 0 -runs=20 -seed=1 -- assigns
 says 'cmapsim: pretended: in memory: 1 file'
 fuzzes 77 ../empty -- assigns abort
@@ -78,6 +84,7 @@ says 'cmapsim: crash: SIGABRT'
 fuzzes 0 -runs=20 -seed=1 -- settings
 says 'without effect: 2 changes of priority'
 
+test_case 'mounts and reboots do not reach the machine'
 # If the idle machine failed, the next scenes would only reach these namespaces and this file.
 : >trigger
 apart=(unshare -Urmnpf --mount-proc sh -ec '

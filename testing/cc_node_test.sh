@@ -11,12 +11,14 @@ gcc -o plain "${program[@]}" && cmapsim-cc -o fuzzer "${program[@]}" || exit 1
 : >empty
 export ASAN_OPTIONS=symbolize=0 # no stack is needed
 
+test_case 'the program runs as root'
 as_user=()
 ((EUID != 0)) || as_user=(unshare --map-user=7 --map-group=7)
 ends 77 "${as_user[@]}" ./fuzzer empty -- root
 says 'ran as root'
 ends 77 "${as_user[@]}" ./fuzzer empty -- user
 
+test_case 'CMAPSIM_FUZZ_FAULTS chooses the kinds of faults'
 fuzz 1 fuzzer 3000 -- careless
 says 'CMAPSIM_FUZZ_FAULTS=delays,errors searches without failed allocations'
 CMAPSIM_FUZZ_FAULTS=delays,errors ends 0 ./fuzzer crash -- careless
@@ -27,7 +29,7 @@ export CMAPSIM_FUZZ_FAULTS=none
 fuzz 0 fuzzer 200
 says 'and 0 had a fault injected'
 
-# The plan of each finding repeats it without the fuzzer.
+test_case 'the plan of each finding repeats it without the fuzzer'
 for scene in link peer nameless; do
   fuzz 77 fuzzer 20000 -- "$scene"
   take_plan
@@ -36,6 +38,7 @@ for scene in link peer nameless; do
   says SIGABRT
 done
 
+test_case 'a key that cannot be removed gets a note'
 idle="totem.tokn in \`removed_keys\` had no effect"
 write_plan 'removed_keys: [totem.cluster_name, runtime.force_gather, totem.tokn]'
 CMAPSIM_FUZZ_PLAN=plan.yaml ends 77 ./fuzzer empty -- nameless

@@ -11,7 +11,7 @@ gcc -o libplain.so "${library[@]}" && gcc -DEARLY -o libearly.so "${library[@]}"
   cmapsim-cc -DLINKED -o linked "$from/indirect.c" ./libplain.so &&
   cmapsim-cc -DLOADS -o loads "$from/indirect.c" || exit 1
 
-# The options of a search end such a program before its main.
+test_case 'the options of a search end a program that is no fuzzer before its main'
 for option in -runs=10 -max_total_time=1; do
   ends 2 ./linked -seed=1 $option
   prints_just ''
@@ -21,7 +21,7 @@ ends 2 ./loads ./libplugin.so -runs=10
 prints_just ''
 says 'If a plug-in calls libcmap'
 
-# Otherwise it runs until it connects.
+test_case 'without such options, it runs until it connects'
 ends 3 ./loads ./missing.so -- -runs=10
 while read -r program argument reason; do
   ends 2 "$program" "$argument"
@@ -35,11 +35,11 @@ done <<'END'
 ./loads libcmap.so.4 not through dlsym
 END
 
-# What the message advises makes a fuzzer.
+test_case 'what the message advises makes a fuzzer'
 cmapsim-cc -DLOADS -o advised "$from/indirect.c" -Wl,--no-as-needed ./libplugin.so || exit 1
 fuzz 0 advised 100 -- ./libplugin.so
 
-# The constructor of a library runs before cmapsim's own, in a fuzzer too.
+test_case "the constructor of a library runs before cmapsim's own, in a fuzzer too"
 cmapsim-cc -o early "$from/indirect.c" -Wl,--no-as-needed ./libearly.so -lcmap || exit 1
 fuzz 2 early 100
 says 'not in a constructor'

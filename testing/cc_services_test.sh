@@ -18,6 +18,7 @@ options() { tr ';' '\n' <<<"$1"; }
 # its id. The fuzzer gets the keys that the real corosync has made of them.
 compare() {
   local scene
+  test_case "totem: $1; quorum: $2; ${*:3}"
   options "totem {; version: 2; cluster_name: test; $1; }" >corosync.conf
   options "quorum {; provider: corosync_votequorum; $2; }; nodelist {" >>corosync.conf
   shift 2

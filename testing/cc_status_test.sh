@@ -8,7 +8,7 @@ cd "$work" || exit 1
 # The symbolizer would take most of the time.
 export ASAN_OPTIONS=symbolize=0
 
-# A deliberate end is a finding unless an allocation has failed.
+test_case 'a deliberate end is a finding unless an allocation has failed'
 read -ra glib < <(pkg-config --cflags --libs glib-2.0)
 cmapsim-c++ -std=c++20 -o gives_up "$from/gives_up.cc" -lcmap "${glib[@]}" || exit 1
 fuzz 77 gives_up 5000 -- unchecked
@@ -19,7 +19,7 @@ for way in bad-alloc g-error trap raise quit cleans-up; do
   fuzz 77 gives_up 0 -- always-$way
 done
 
-# A wait is a deadlock unless a handler can end it.
+test_case 'a wait is a deadlock unless a handler can end it'
 for way in waits-{for-handler,for-signalled,after-term}; do
   fuzz 0 gives_up 100 -- "$way"
 done
@@ -28,7 +28,7 @@ for way in waits-{for-crash,for-mutex,for-condition,blocked}; do
   says 'cmapsim: deadlock:'
 done
 
-# What an input leaves is gone, and the program sees only the descriptors that it has inherited.
+test_case 'what an input leaves is gone, and the program sees only the descriptors that it has inherited'
 cmapsim-cc -rdynamic -o habits "$from/habits.c" -lcmap || exit 1
 mkdir small merged
 echo 1 >small/one
@@ -40,6 +40,7 @@ done
 ends 0 ./habits -merge=1 merged small -- closes-range 9<small/one
 fuzz 0 habits 100 -- holds-memfd
 
+test_case 'libraries that the program loads with dlopen'
 gcc -shared -fPIC -o libplain.so "$from/module.c" || exit 1
 gcc -shared -fPIC -DEAGER -o libeager.so "$from/module.c" || exit 1
 gcc -shared -fPIC -DCLIENT -o libblind.so "$from/module.c" -lcmap || exit 1
@@ -63,7 +64,7 @@ cmapsim-cc -shared -fPIC -DREGISTERS -o libregisters.so "$from/module.c" || exit
 fuzz 2 habits 10 -- loads ./libregisters.so
 says 'an input has loaded ./libregisters.so with dlopen'
 
-# The summary shows how far the program got.
+test_case 'the summary shows how far the program got'
 fuzz 0 habits 200 -- gives-up
 says $'0 inputs reached a callback\ncmapsim: the run without faults ended with status 3 after 0.00'
 says $'was:\n  2\n  3\n  4\n  5\n  no device\ncmapsim: warning: every input ended with an error'
@@ -71,7 +72,7 @@ ends 0 ./habits -jobs=2 -workers=1 -runs=200 -seed=1 -- none
 says 'cmapsim: of 400 inputs, '
 [[ $err != *' 0 inputs reached'* && $err != *warning* ]] || fail "$last" 'expected callbacks' "$err"
 
-# A search passes only on evidence.
+test_case 'a search passes only on evidence'
 fuzz 2 habits 3 -- starts-once
 says 'Later it ended with status 1 after'
 fuzz 2 habits -1 -- tracks-once
@@ -101,7 +102,7 @@ cmapsim-cc -o mixed indirect.o -lcmap -include corosync/cmap.h -x c - \
 fuzz 0 mixed 10
 says 'mixed+0x'
 
-# A search also passes only on evidence if libFuzzer starts other processes.
+test_case 'a search also passes only on evidence if libFuzzer starts other processes'
 mkdir faults
 printf '\x18\x00\x00\x00\x00' >faults/first
 for mode in '-jobs=1 -runs=5 faults' '-fork=1 -runs=5 faults' '-merge=1 merged faults' \
@@ -117,7 +118,7 @@ ends 2 ./blind -merge=1 merged small -- none
 ends 0 ./habits -minimize_crash=1 -runs=20 has-key -- late-crash
 ends 0 ./habits -help=1
 
-# A stored input runs whole, and with the probe for leaks.
+test_case 'a stored input runs whole, and with the probe for leaks'
 mkdir -p long/inner leaking
 { printf '\x1f\x00%.0s' {1..70} && cat has-key; } >long/inner/crash
 ends 77 ./habits -runs=0 long -- late-crash

@@ -8,7 +8,7 @@ nodes=$PWD/fixtures/example_workspace/program/nodes.c
 # build NAME cc|c++ ARGUMENT...
 build() { "$prefix/bin/cmapsim-$2" -Wall -Wextra -Werror -o "$work/$1" "${@:3}" -lcmap || exit 1; }
 
-# The README's example. Its crash repeats alone, and its plan in a plain build.
+test_case "the README's example: its crash repeats alone, and its plan in a plain build"
 build right cc -fprofile-instr-generate="$work/profile" "$nodes"
 build wrong cc -DWRONG "$nodes"
 fuzz 0 right 5000
@@ -27,6 +27,7 @@ steps: []'
 ends 0 "$cmapsim" run --plan="$work/plan.yaml" --trace="$work/trace" -- "$work/plain"
 grep -qE '^[0-9]{1,6} < [0-9]+ CS_OK handle=h1' "$work/trace" || fail "$last" 'expected a connection within 1 ms'
 
+test_case 'a tool with a library and with arguments of its own'
 build libfresh.so cc -shared -fPIC -Wl,-z,relro,--no-undefined "$from/fresh_library.c"
 build tool c++ -std=c++17 "$from/fresh_tool.cc" "$work/libfresh.so"
 ASAN_OPTIONS=quarantine_size_mb=1 fuzz 0 tool 2000 -print_final_stats=1 -- -ab 'two words'
@@ -37,7 +38,7 @@ ends 0 env -C "$work" ./tool -jobs=1 -workers=1 -runs=10 -- -ab 'two words'
 fuzz 2 tool 10 -ab
 says "expected the program's own arguments behind --"
 
-# Two libraries may define the same variable, and its overflow is still found.
+test_case 'two libraries may define the same variable, and its overflow is still found'
 for name in one two; do
   build "lib$name.so" cc -shared -fPIC -x c - <<<"int twice[2]; int $name(int at) { return twice[at]; }"
 done
@@ -51,6 +52,7 @@ fuzz 0 twice 200
 ends 1 env -C "$work" ./twice -runs=200 -- beyond
 says global-buffer-overflow
 
+test_case 'each defect of a daemon is found'
 build daemon cc "$from/daemon.c"
 ASAN_OPTIONS=detect_stack_use_after_return=1 fuzz 0 daemon 2000 -- none
 while read -r defect status finding; do
@@ -79,13 +81,14 @@ fuzz 2 daemon 200
 says 'nothing was tested'
 ends 2 "$work/daemon" "$nodes"
 
-# An input's trace does not depend on the inputs before it.
+test_case "an input's trace does not depend on the inputs before it"
 build traces cc -DDRIVER -Wl,--wrap=LLVMFuzzerRunDriver "$from"/{daemon,random_inputs}.c
 ends 0 "$work/traces" 0 300 -- none
 later=$(tail -n 20 <<<"$out")
 ends 0 "$work/traces" 281 300 -- none
 prints_just "$later"
 
+test_case 'the other services of corosync'
 build services cc "$from/other_services.c" -lcfg -lcpg -lquorum -lvotequorum
 fuzz 0 services 1000
 for mode in follow death; do
@@ -99,7 +102,7 @@ says 'node 7 is node1'
 says 'needs corosync_cfg_reload_config,'
 CMAPSIM_FUZZ_PLAN=$work/missing fuzz 2 services 10
 
-# A hand-written target may exit and use GLib's default context.
+test_case "a hand-written target may exit and use GLib's default context"
 read -ra glib < <(pkg-config --cflags --libs glib-2.0)
 build clients cc -fsanitize=fuzzer "$from"/{mirror,plain_loops,glib_loop,libqb_loop,odd_clients}.c -lqb "${glib[@]}"
 CLIENT=exits_by_err fuzz 2 clients 10
@@ -107,7 +110,7 @@ says 'the run without faults ended with status 1'
 CLIENT=glib DEFECT=default-context fuzz 0 clients 500
 CLIENT=glib DEFECT=tries-once fuzz 77 clients 5000
 
-# Any other program runs as usual, also with a leak.
+test_case 'any other program runs as usual, also with a leak'
 build usual cc -x c - <<<'#include <stdlib.h>
 int main(int count, char** words) { return malloc(1) && words ? count : 0; }'
 ends 3 "$work/usual" -- -runs=1

@@ -2,8 +2,9 @@
 # Tests the C headers with cmocka, Check, GoogleTest and a plain main.
 # Skips what is not installed, and says so.
 set -uo pipefail
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
 library=$(find -L testing -name libcmapsim_test.a | head -n 1)
-failed=0
 
 compile() { # NAME LIBRARY...
   gcc -Wall -Wextra -Werror -Isim/api/include "testing/frameworks/$1.c" "$library" \
@@ -13,20 +14,22 @@ says() { # STATUS NAME TEXT...
   local said status text
   said=$("$TEST_TMPDIR/$2" 2>&1)
   status=$?
-  ((status == $1)) || { echo "FAILED: $2: status $status, expected $1"; failed=1; }
+  ((status == $1)) || fail "$2: status $status, expected $1"
   for text in "${@:3}"; do
-    [[ $said == *"$text"* ]] || { echo "FAILED: $2 does not say: $text"; failed=1; }
+    [[ $said == *"$text"* ]] || fail "$2 does not say: $text"
   done
-  ((failed == 0)) || echo "$said"
+  ((failures == 0)) || echo "$said"
 }
 at() { # NAME CODE: its place
   echo "$1.c:$(grep -nF "$2" "testing/frameworks/$1.c" | head -n 1 | cut -d: -f1)"
 }
 has() { gcc -E -include "$1" -x c /dev/null >/dev/null 2>&1; }
 
+test_case 'a plain main'
 compile plain || exit 1
 says 1 plain "$(at plain 'value ==')"': expected: value == *(const uint32_t *)expected' '= finished'
 
+test_case 'GoogleTest'
 g++ -std=c++14 -Isim/api/include testing/frameworks/gtest.cc "$library" -o "$TEST_TMPDIR/gtest" -lgtest_main -lgtest || exit 1
 XML_OUTPUT_FILE='' says 0 gtest '[  PASSED  ] 1 test'
 
@@ -36,7 +39,7 @@ XML_OUTPUT_FILE='' says 1 late '[  PASSED  ] 1 test' '[  SKIPPED ] Late.Skips' '
 g++ -DOWN_NAME -Isim/api/include testing/frameworks/late_gtest.cc "$library" -o "$TEST_TMPDIR/own_name" || exit 1
 says 0 own_name
 
-# Newer versions of Bazel give cmapsim's directory another name.
+test_case "newer versions of Bazel give cmapsim's directory another name"
 for name in cmapsim+ cmapsim~ _main; do
   runfiles=$TEST_TMPDIR/runfiles_$name
   mkdir -p "$runfiles/$name/tools"
@@ -44,8 +47,7 @@ for name in cmapsim+ cmapsim~ _main; do
   RUNFILES_DIR=$runfiles TEST_SRCDIR='' says 1 plain '= finished'
 done
 
-# Behind a wrapper, as libtool makes one, a test program runs as it does alone.
-cmapsim=$PWD/tools/cmapsim
+test_case 'behind a wrapper, as libtool makes one, a test program runs as it does alone'
 script() { printf '#!/bin/sh\n%s\n' "$2" >"$TEST_TMPDIR/$1" && chmod +x "$TEST_TMPDIR/$1"; } # NAME CODE
 script wrapper "exec '$TEST_TMPDIR'/\$1"
 script passing "'$cmapsim' run --pass-status -- '$TEST_TMPDIR/wrapper' gtest"
@@ -61,7 +63,7 @@ says 2 untested 'no test program has run'
 script mixed "'$TEST_TMPDIR/gtest' && '$cmapsim' run --pass-status -- sh -c 'exit 7'"
 script both "'$cmapsim' run --pass-status -- '$TEST_TMPDIR/mixed'"
 XML_OUTPUT_FILE='' says 7 both '[  PASSED  ] 1 test'
-# All other nesting is refused.
+test_case 'all other nesting is refused'
 script swept "'$cmapsim' sweep --output='$TEST_TMPDIR/findings' -- '$TEST_TMPDIR/plain'"
 says 2 swept 'has started inside a world'
 for command in 'run -- true' 'check --service=sim' 'serve -- true'; do
@@ -69,6 +71,7 @@ for command in 'run -- true' 'check --service=sim' 'serve -- true'; do
   says 2 nested 'worlds cannot be nested'
 done
 
+test_case 'Check'
 if has check.h; then
   compile check -lcheck -lsubunit -lm -lrt -pthread || exit 1
   for forks in yes no; do
@@ -82,6 +85,7 @@ else
   echo 'SKIPPED Check: there is no check.h; install the package check'
 fi
 
+test_case 'cmocka'
 if echo '#include <cmapsim/cmocka.h>' | gcc -Isim/api/include -E - >/dev/null 2>&1; then
   compile cmocka -lcmocka || exit 1
   says 4 cmocka "$(at cmocka _non_null): error: Failure!" \
@@ -90,4 +94,4 @@ if echo '#include <cmapsim/cmocka.h>' | gcc -Isim/api/include -E - >/dev/null 2>
 else
   echo 'SKIPPED cmocka: there is no cmocka.h; install the package libcmocka-dev'
 fi
-exit $failed
+finish

@@ -16,6 +16,7 @@ tries() {
 }
 
 for way in "$work/plain" "$work/sanitized" "$unwatched $work/plain"; do
+  test_case "calls that would leave the process, by $way"
   read -ra client <<<"$way"
   while read -r what name; do
     tries 2 "$what"
@@ -45,12 +46,13 @@ END
   says "connects to a service outside of \`run\`"
 done
 
+test_case 'harmless calls are allowed'
 client=(env ASAN_OPTIONS=hard_rss_limit_mb=2000 "$work/sanitized")
 tries 0 harmless
 client=("$work/plain")
 for what in chdir jumps profiled; do tries 0 $what; done
 
-# What cannot be simulated is refused too.
+test_case 'what cannot be simulated is refused'
 for what in starts-early starts-late; do
   tries 2 $what
   says "has started a thread before \`run\`"

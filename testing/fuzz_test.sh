@@ -9,7 +9,7 @@ compile_clients clients gcc fixtures/fuzz/random_inputs.c
 compile_clients sanitized gcc -fsanitize=address fixtures/fuzz/random_inputs.c
 readonly aborts=134
 
-# Right clients have no finding, and an input's trace does not depend on the inputs before it.
+test_case "right clients have no finding, and an input's trace does not depend on the inputs before it"
 for client in once select epoll thread glib glib-thread libqb; do
   ends 0 env CLIENT=$client "$work/clients" 0 1000
   (($(cut -d' ' -f2 <<<"$out" | sort -u | wc -l) > 800)) || fail "$last" 'expected different traces'
@@ -20,6 +20,7 @@ for client in once select epoll thread glib glib-thread libqb; do
   done
 done
 
+test_case 'each defect of a client is found, with its plan'
 while read -r client defect finding; do
   ends $aborts env CLIENT="$client" DEFECT="$defect" "$work/clients" 0 5000
   says "$finding"
@@ -49,12 +50,13 @@ leaks_before_locks none has left open: the connection h1
 END
 ends 139 env CLIENT=crashes "$work/clients" 0 0
 says 'cmapsim: crash: SIGSEGV'
+test_case 'unusual but right clients have no finding'
 ends 0 env CLIENT=gets_two "$work/clients" 0 0
 ends 0 env CLIENT=takes_locks "$work/clients" 0 0
 ends 0 env CLIENT=closes_stream "$work/clients" 0 1
 says "cmapsim: note: \`run\` has returned without connecting"
 
-# What is wrong with the target, and what is not simulated, is no finding.
+test_case 'what is wrong with the target, and what is not simulated, is no finding'
 ends 2 env CLIENT=once DEFECT=wrong-key "$work/clients" 0 0
 says "cmapsim_fuzz_target: keys[1], 'app.b=7', has a value that"
 ends 2 env CLIENT=forks "$work/clients" 0 0
@@ -67,7 +69,7 @@ ends 2 env CLIENT=pairs_sockets "$work/clients" 0 0
 says 'the client needs socketpair,'
 says 'cmapsim fuzz -- PROGRAM'
 
-# Stored inputs are a test, and the plan of a crash repeats it in a world.
+test_case 'stored inputs are a test, and the plan of a crash repeats it in a world'
 compile values gcc fixtures/fuzz/values.c testing/libcmapsim_fuzz_main.a
 gcc -DPROGRAM -o "$work/program" fixtures/fuzz/values.c -lcmap || exit 1
 ends 0 "$work/values" fixtures/stored/fuzz
@@ -78,6 +80,7 @@ for defect in number command; do
   run 1 --plan="$work/plan.yaml" --env=DEFECT=$defect -- "$work/program"
   says 'crash SIGABRT'
 done
+test_case 'the summary says what the inputs have reached'
 compile_clients corpus gcc testing/libcmapsim_fuzz_main.a
 mkdir "$work/inputs"
 printf '\x18\x00\x00\x00\x00' >"$work/inputs/fault"
@@ -93,6 +96,7 @@ says 'no input has connected'
 ends 2 env CLIENT=returns_early "$work/corpus" "$work/inputs"
 says "\`settled\` was never called"
 ends 0 env CLIENT=returns_early "$work/corpus" "$work/inputs/fault"
+test_case 'missing inputs are refused'
 mkdir "$work/empty"
 ends 2 "$work/values" "$work/empty"
 ends 2 "$work/values" fixtures/stored/fuzz "$work/missing"

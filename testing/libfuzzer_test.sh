@@ -10,17 +10,19 @@ compile values clang -fsanitize=fuzzer,address fixtures/fuzz/values.c
 compile virtual clang++ -std=c++20 -fsanitize=fuzzer,address,undefined fixtures/fuzz/virtual_call.cc
 compile_clients clients clang -fsanitize=fuzzer,address,undefined
 
+test_case "the example's defect is found, and its right version passes"
 fuzz 0 right 5000
 fuzz 0 virtual 10
 fuzz 77 wrong 50000
 ends 77 "$work/wrong" "$work/crash"
 ends 0 "$work/right" "$work/crash"
 
+test_case "a target's own mutator is used"
 compile own_mutator clang -fsanitize=fuzzer fixtures/fuzz/values.c -x c <(echo '#include <unistd.h>
 void LLVMFuzzerCustomMutator(void) { _exit(42); }') -x none
 ends 42 "$work/own_mutator" -runs=10
 
-# A target that was linked with release 0.13 hides libFuzzer, whose thread is still no client's.
+test_case "a target that was linked with release 0.13 hides libFuzzer, whose thread is still no client's"
 compile earlier clang -fsanitize=fuzzer,address -Wl,--exclude-libs=libclang_rt.fuzzer-x86_64.a -x c <(echo '#include <cmapsim/fuzz.h>
 void cmapsim_fuzz_input_1(const uint8_t*, size_t, const struct cmapsim_fuzz_target*);
 static void run(void) {}
@@ -31,9 +33,10 @@ int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
 }') -x none
 fuzz 0 earlier 10
 
-# The fuzzer finds the operands of comparisons.
+test_case 'the fuzzer finds the operands of comparisons'
 for defect in number command; do DEFECT=$defect fuzz 77 values 300000; done
 
+test_case "right clients pass, and wrong ones get the sanitizers' reports"
 for client in glib-thread libqb; do CLIENT=$client fuzz 0 clients 2000; done
 CLIENT=once DEFECT=frees-after-error fuzz 1 clients 100000
 says 'double-free'
@@ -57,7 +60,7 @@ says 'cmapsim: out of memory'
 for client in computes computes_and_waits; do CLIENT=$client fuzz 70 clients 10 -timeout=1; done
 CLIENT=pairs_sockets fuzz 2 clients 10
 
-# A search that has tested nothing does not pass, also if it would never end.
+test_case 'a search that has tested nothing does not pass, also if it would never end'
 CLIENT=returns_early fuzz 2 clients 300
 says 'cmapsim: of 300 inputs, '
 CLIENT=does_nothing fuzz 2 clients -1

@@ -19,7 +19,9 @@ cd "$TEST_TMPDIR/client" || exit 1
 unset RUNFILES_DIR TEST_SRCDIR XML_OUTPUT_FILE
 export PATH=$prefix/bin:$PATH PKG_CONFIG_PATH=$prefix/lib/pkgconfig
 
+test_case "the example's tests pass"
 expect 0 '[  PASSED  ] 4 tests.' make -s check
+test_case "the example's wrong client fails its test and its sweep"
 expect 0 '' make -s busy_test
 expect 1 'Which is: 100' ./busy_test
 expect 2 'wrong answer' make -s sweep

@@ -14,6 +14,7 @@ source tools/tests/run_testing.sh
 # needs FILE NAME...: it needs the C library, and otherwise at most these, in any version.
 needs() {
   local allowed=" libc libm libdl libpthread libgcc_s ld-linux-x86-64 $crypto ${*:2} " name
+  test_case "$1"
   expect 0 '[libc.so' readelf --dynamic "$1"
   while read -r name; do
     [[ $allowed == *" $name "* ]] || fail "$1 needs $name" "expected at most:$allowed"

@@ -27,6 +27,7 @@ note() {
 # compare STATUS BEFORE AFTER
 compare() { expect "$1" '' tools/dev/baseline --compare "$work/$2" "$work/$3"; }
 
+test_case 'two runs give the same files'
 note first "$library"
 note second "$library"
 cmp -s "$work/first/plans.txt" "$work/second/plans.txt" || fail "plans: two runs differ"
@@ -40,7 +41,7 @@ for kind in runs seen result; do
   grep -q "	$kind	" "$work/first/check.txt" || fail "check: no line of kind $kind"
 done
 
-# One observation is changed into a departure.
+test_case 'one observation is changed into a departure'
 cp -r "$work/first" "$work/planted"
 sed -i '0,/	seen	.*	conforms	pass	pass/s/	conforms	pass	/	departs	fail	/' "$work/planted/plans.txt"
 compare 1 first planted
@@ -48,19 +49,20 @@ prints 'planted/plans.txt'
 prints '	departs	fail	pass'
 [[ $out != *check.txt* ]] || fail "$last" "$out"
 
-# One is missing.
+test_case 'one observation is missing'
 cp -r "$work/first" "$work/less"
 sed -i '$d' "$work/less/check.txt"
 compare 1 first less
 prints "-$(tail -n 1 "$work/first/check.txt")"
 
-# Another library gives other results.
+test_case 'another library gives other results'
 note wrong "$wrong"
 compare 1 first wrong
 grep -q '	cmap_initialize.handle_identifies	.*	departs	fail	' "$work/wrong/check.txt" ||
   fail "a library that is wrong departs from nothing"
 prints 'wrong/check.txt'
 
+test_case 'a directory without a baseline is refused'
 compare 2 first nothing
 mkdir "$work/empty"
 compare 2 first empty

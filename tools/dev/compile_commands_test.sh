@@ -20,14 +20,14 @@ printf 'int ignored;\n' >ignored.cc
 printf 'int with_space;\n' >'with space.cc'
 git add -A
 
-# The script works from another directory.
+test_case 'the script works from another directory'
 said=$(cd tools/dev && ./compile_commands 2>&1) || fail "exit status $?: $said"
 [[ $said == 'compile_commands.json: 2 files' ]] || fail "got: $said"
 jq -e . compile_commands.json >/dev/null || fail "not JSON: $(cat compile_commands.json)"
 files=$(jq -r '[.[].file] | sort | join(", ")' compile_commands.json)
 [[ $files == 'sim/core/text.cc, with space.cc' ]] || fail "has: $files"
 
-# The command of a known source compiles it, in the directory that it names.
+test_case 'the command of a known source compiles it, in the directory that it names'
 directory=$(jq -r '.[] | select(.file == "sim/core/text.cc").directory' compile_commands.json)
 [[ $directory == "$work" ]] || fail "in $directory, expected $work"
 mapfile -t command < <(
@@ -35,7 +35,7 @@ mapfile -t command < <(
 )
 (cd "$directory" && "${command[@]}" -fsyntax-only) || fail "does not compile: ${command[*]}"
 
-# A second run includes a new file that git does not track yet, and leaves no other file.
+test_case 'a second run includes a new file that git does not track yet, and leaves no other file'
 printf 'int more;\n' >more.cc
 tools/dev/compile_commands >/dev/null || fail "the second time: exit status $?"
 [[ $(jq length compile_commands.json) == 3 ]] || fail "a new file has no entry"

@@ -6,6 +6,7 @@ set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
 
+test_case 'the core depends on nothing else'
 ends 0 cat tools/dev/beyond_core
 prints_just ''
 
@@ -19,7 +20,7 @@ printf '#!/bin/sh\necho "setup [$*]" >&2\n' >"$tree/tools/setup"
 chmod +x "$work/bin/bazel" "$tree/tools/setup"
 PATH=$work/bin:$PATH
 
-# --- A plain check needs only the core, and gives the results of the whole command.
+test_case 'a plain check needs only the core, and gives the results of the whole command'
 check=(--service=sim --transport=shm --clause='cmap_get.*' --cases=200 --findings="$work/findings")
 ends 0 "$tree/tools/check" "${check[@]}" --json="$work/core.json"
 says ' //tools:core_check'
@@ -32,7 +33,7 @@ prints "again: $tree/tools/run check "
 ends 2 tools/core_check check --cluster
 says 'use tools/check, or cmapsim'
 
-# --- All else builds the whole command, and says why.
+test_case 'all else builds the whole command, and says why'
 ends 0 "$tree/tools/check" "${check[@]}" --baseline "$work/core.json"
 says 'Building all of cmapsim, which --baseline needs'
 says ' //tools:cmapsim'
@@ -42,6 +43,7 @@ says ' //tools:cmapsim'
 ends 0 "$tree/tools/run" explain cmap_get.value
 says ' //tools:cmapsim'
 
+test_case 'tools/test installs only what the named tests need'
 # installs WORDS TARGET...
 installs() {
   out=$("$tree/tools/test" "${@:2}" 2>&1)
@@ -54,7 +56,7 @@ installs tests //conformance/...
 installs tests
 installs 'tests machines' --all
 
-# --- tools/test counts the clauses that a target does not have apart from what could not run.
+test_case 'tools/test counts the clauses that a target does not have apart from what could not run'
 cat >"$work/test.xml" <<'END'
 <testsuite name="t"><properties><property name="library" value="l"/></properties>
 <testcase classname="t" name="a"/>

@@ -9,6 +9,7 @@ dependencies=$PWD/tools/dev/dependencies
 
 # check STATUS TEXT EDGE...: each edge is "FROM TO".
 check() {
+  test_case "edges: ${*:3}"
   printf '%s\n' "${@:3}" | grep . >"$work/edges"
   expect "$1" "$2" "$dependencies" "$work/edges"
 }

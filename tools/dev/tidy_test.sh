@@ -48,7 +48,8 @@ printf 'int header;\n' >header.h
 printf 'int with_space;\n' >'with space.cc'
 commit
 
-# Without an upstream, it compares with the commit before HEAD. Uncommitted changes count too.
+test_case 'without an upstream, it compares with the commit before HEAD'
+# Uncommitted changes count too.
 check 0 --changed
 looks changed.cc 'with space.cc'
 prints "tools/dev/tidy: files changed since $(git rev-parse --short HEAD~1): 2"
@@ -57,7 +58,7 @@ printf 'int ignored;\n' >ignored.tmp.cc
 check 0 --changed
 looks changed.cc new.cc 'with space.cc'
 
-# It can compare with a given commit.
+test_case 'it can compare with a given commit'
 check 0 --changed HEAD
 looks new.cc
 rm new.cc
@@ -65,7 +66,7 @@ check 0 --changed HEAD
 looks
 prints "tools/dev/tidy: files changed since $(git rev-parse --short HEAD): 0"
 
-# If there are too many files, it checks the first and names the others.
+test_case 'if there are too many files, it checks the first and names the others'
 check 0 --changed --most=1
 looks changed.cc
 prints 'tools/dev/tidy: looks at 1 of 2 changed files; not at: with space.cc'
@@ -73,7 +74,7 @@ check 0 --changed --most=2
 looks changed.cc 'with space.cc'
 [[ $out != *'not at'* ]] || says 'nothing left out'
 
-# With an upstream, it compares with the commit where this branch left it.
+test_case 'with an upstream, it compares with the commit where this branch left it'
 git branch -q upstream
 git branch -q --set-upstream-to=upstream main 2>/dev/null
 printf 'int first;\n' >first.cc
@@ -84,7 +85,7 @@ check 0 --changed
 looks first.cc second.cc
 prints "files changed since $(git rev-parse --short upstream)"
 
-# Wrong use.
+test_case 'wrong use'
 check 2 --changed no-such-commit
 prints 'tools/dev/tidy: no-such-commit: no such commit to compare with'
 looks
@@ -92,13 +93,13 @@ check 2 --chnaged
 prints 'usage: tools/dev/tidy'
 looks
 
-# It can check given files, or all files.
+test_case 'it can check given files, or all files'
 check 0 kept.cc
 looks "$PWD/kept.cc"
 check 0
 looks changed.cc elsewhere.cc first.cc kept.cc second.cc 'with space.cc'
 
-# If it finds a problem, the exit status is 1.
+test_case 'if it finds a problem, the exit status is 1'
 printf 'int bad;\n' >second.cc
 check 1 --changed
 looks first.cc second.cc

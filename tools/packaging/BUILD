@@ -79,6 +79,7 @@ sh_test(
     data = [
         "//docs:guides/install.md",
         "//tools:setup",
+        "//tools/tests:run_testing.sh",
     ],
 )
 

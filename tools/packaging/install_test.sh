@@ -14,12 +14,14 @@ has_line() {
   grep -qE -- "$2" <<<"$out" || fail "$last" "expected: $2" "$(tail -n 20 <<<"$out")"
 }
 
+test_case 'help and wrong use'
 has_line 0 '^Builds cmapsim and installs it' "$install" --help
 has_line 2 'unknown option' "$install" --prefix=
 has_line 2 'is a second prefix' "$install" --prefix=/opt "$work/x" /usr
 has_line 2 'PREFIX opt: is relative' "$install" "$work/x" opt
 has_line 2 'PREFIX=/usr: is not a directory' "$install" PREFIX=/usr
 has_line 2 'cannot be written' "$install" /dev/null /usr
+test_case 'an installation with DESTDIR'
 has_line 0 "^installed: $work/stage/opt/cmapsim/bin/cmapsim" env DESTDIR="$work/stage" PREFIX=/opt/cmapsim "$install"
 # Arguments override the environment. Installed files name the prefix, and not DESTDIR.
 grep -q '^prefix=/opt/cmapsim$' "$work/stage/opt/cmapsim/lib/pkgconfig/cmapsim.pc" || fail 'another prefix in cmapsim.pc'
@@ -27,7 +29,7 @@ grep -q '^prefix=/opt/cmapsim$' "$work/stage/opt/cmapsim/lib/pkgconfig/cmapsim.p
 paths=$(grep -rlE "$(realpath "$install" | sed 's|/tools/install$||')|/execroot/|bazel-out/.*/bin/(sim|tools)" "$work/stage")
 [[ -z $paths ]] || fail "a path of the build is in: $paths"
 
-# Each program and library that is built with the command must be installed.
+test_case 'each program and library that is built with the command must be installed'
 programs=0
 while IFS= read -r program; do
   programs=$((programs + 1))
@@ -36,7 +38,7 @@ while IFS= read -r program; do
 done < <(find -L sim conformance tools -type f -exec sh -c 'head -c 4 "$1" | grep -q ELF' sh {} \; -print)
 ((programs > 5)) || fail "only $programs programs are built with the command"
 
-# A directory with a blank works, and --uninstall leaves what was there before.
+test_case 'a directory with a blank works, and --uninstall leaves what was there before'
 blank="$work/with space"
 mkdir -p "$blank/bin" "$blank/include" && touch "$blank/bin/other"
 before=$(find "$blank" | sort)
@@ -51,6 +53,7 @@ has_line 0 '^removed' "$install" --uninstall --prefix="$blank"
 [[ $(find "$blank" | sort) == "$before" ]] || fail "after --uninstall there is: $(find "$blank")"
 has_line 2 'expected the DESTDIR and PREFIX of an installation' "$install" --uninstall '' "$blank"
 
+test_case 'the commands work after the directory was moved'
 mv "$work/stage/opt/cmapsim" "$work/moved"
 prefix=$work/moved
 mkdir "$work/elsewhere"
@@ -80,12 +83,12 @@ else
   echo 'SKIPPED serve, check --service=corosync: no corosync; install the package corosync'
 fi
 
-# Installed documents have no dead links.
+test_case 'installed documents have no dead links'
 while IFS=: read -r document target; do
   [[ -e $(dirname "$document")/$target ]] || fail "$document: no $target"
 done < <(grep -roHE --include='*.md' '\]\([^)#:]+\)' "$prefix/share/doc/cmapsim" | sed -E 's/\]\(([^)]*)\)/\1/')
 
-# The shells' completion has all options of the help texts.
+test_case "the shells' completion has all options of the help texts"
 cat >"$work/complete" <<'END'
 source "$1/share/bash-completion/completions/cmapsim"
 COMP_WORDS=("${@:2}") COMP_CWORD=$(($# - 2))
@@ -116,6 +119,7 @@ try() {
   (cd "$1" && bash -ec "$3") >"$work/out" 2>&1
   grep -qE -- "$4" "$work/out" || fail "$1: $(tail -n 30 "$work/out")"
 }
+test_case 'other projects can use the installation'
 try make example_workspace/client 'make -s check' '^\[  PASSED  \] 4 tests'
 try clang example_workspace/program 'make CC=cmapsim-cc LDLIBS=-lcmap nodes; ./nodes -seed=1 -runs=200' '^cmapsim: of 200 inputs'
 try automake example_project 'autoreconf --install; ./configure --quiet; make check' '^# PASS:  2$'

@@ -10,6 +10,7 @@ if ! command -v dpkg-shlibdeps >/dev/null; then
   exit 0
 fi
 
+test_case 'the package has its dependencies, and passes lintian'
 # Without compression, because that takes most of the time.
 export DPKG_DEB_COMPRESSOR_TYPE=gzip DPKG_DEB_COMPRESSOR_LEVEL=1
 deb=$(tools/package "$work") || exit 1
@@ -23,6 +24,7 @@ else
   echo 'SKIPPED lintian: install the package lintian'
 fi
 
+test_case 'the package works in a fresh root'
 tools/packaging/fresh_root.sh "$work/root" "$deb" || exit 1
 [[ ! -e $work/root/usr/sbin/corosync ]] || fail 'there is more in the root than the package needs'
 if said=$(tools/packaging/in_root.sh "$work/root" true 2>&1); then
@@ -34,7 +36,7 @@ else
   echo "SKIPPED check in the fresh root: this machine refuses another root: $said"
 fi
 
-# The archive runs from a directory with a blank, and without the package's libraries.
+test_case "the archive runs from a directory with a blank, and without the package's libraries"
 if ! command -v patchelf >/dev/null; then
   echo 'SKIPPED archive: install the package patchelf'
 elif tools/packaging/in_root.sh "$work/root" true 2>/dev/null; then

@@ -2,6 +2,8 @@
 # Tests what tools/setup asks apt for on a machine without any of its packages, and what the scripts
 # of packages then find. The apt-get here only writes this down.
 set -uo pipefail
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
 
 export SAID=$TEST_TMPDIR/said
 mkdir "$TEST_TMPDIR/bin"
@@ -27,13 +29,11 @@ for name in awk bash cat chmod comm dirname env fold grep ln mkdir mktemp rm sed
 done
 PATH=$TEST_TMPDIR/bin
 
-failures=0
 expect() { # PATTERN
   # shellcheck disable=SC2053 # it is a glob
-  [[ $(<"$SAID") == $1 ]] && return
-  echo "FAILED: expected $1, got: $(<"$SAID")"
-  failures=$((failures + 1))
+  [[ $(<"$SAID") == $1 ]] || fail "expected $1, got: $(<"$SAID")"
 }
+test_case 'each group installs its own packages'
 tools/setup
 expect '*--no-remove* bazel-bootstrap * corosync *'
 expect '* nettle-dev *'
@@ -51,7 +51,7 @@ expect '!(*chromium*)'
 tools/setup browser
 expect '* chromium-headless-shell *'
 
-# A Bazel that is there stays, and one that is too old is named.
+test_case 'a Bazel that is there stays, and one that is too old is named'
 with_bazel() { # VERSION
   printf '#!/bin/sh\necho "bazel %s"\n' "$1" >"$TEST_TMPDIR/bin/bazel" && chmod +x "$TEST_TMPDIR/bin/bazel"
   said=$(tools/setup 2>&1) || echo "$said: status $?" >"$SAID"
@@ -71,14 +71,14 @@ for version in 6.5.0 7.3.2; do
   expect "*/bin/bazel is Bazel $version, which is too old; expected 7.4 *status 2"
 done
 
-# Another processor is refused before apt is asked.
+test_case 'another processor is refused before apt is asked'
 rm "$TEST_TMPDIR/bin/uname"
 printf '#!/bin/sh\necho aarch64\n' >"$TEST_TMPDIR/bin/uname" && chmod +x "$TEST_TMPDIR/bin/uname"
 { tools/setup 2>&1; echo "status $?"; } >"$SAID"
 expect '*aarch64*only on x86-64*status 2'
 PATH=$whole_path
 
-# Without apt, it goes on if the files are there, and otherwise names those that are missing.
+test_case 'without apt, it goes on if the files are there, and otherwise names the missing ones'
 other=$TEST_TMPDIR/other
 mkdir "$other"
 for name in as awk bash bazel g++ ld uname; do ln -s "$(command -v "$name")" "$other/"; done
@@ -96,10 +96,8 @@ rm "$other/bazel"
 lacking 'libyaml-cpp.a|libnettle'
 expect $'*has no apt*:\n  bazel, *bazel-bootstrap\n  libyaml-cpp.a, *libyaml-cpp-dev\n  libnettle.so, *\nstatus 2'
 
-# The manual lists each file that a build needs.
+test_case 'the manual lists each file that a build needs'
 while read -r file; do
-  grep -qF "\`$file\`" docs/guides/install.md && continue
-  echo "FAILED: docs/guides/install.md does not list $file"
-  failures=$((failures + 1))
+  grep -qF "\`$file\`" docs/guides/install.md || fail "docs/guides/install.md does not list $file"
 done < <(sed -n '/^needs=(/,/^for_static/p' tools/setup | grep -v '#' | grep -oP ':\K[^: )]+')
-((failures == 0))
+finish

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # What the test scripts share. They source this file, and end with `finish`.
 #
+#   test_case NAME                 names the commands that follow, for the message of a failure
 #   ends STATUS COMMAND...         runs a command, which must end so; $out and $err have its output
 #   call STATUS ARGUMENT...        the same for cmapsim
 #   run STATUS ARGUMENT...         the same for `cmapsim run`
@@ -21,11 +22,15 @@ plans=fixtures/plans/run
 work=$TEST_TMPDIR
 failures=0
 count=0
+case_name=
+# Bazel starts the script by a link that has the name of the target.
+test_script=$(basename "$(realpath "$0")")
 
+test_case() { case_name=$1; }
+# fail LINE...: names the case, and the script's own line that has led here through any functions.
 fail() {
-  echo "FAILED: $1" >&2
-  shift
-  (($# == 0)) || printf '  %s\n' "$@" >&2
+  echo "FAILED: $test_script:${BASH_LINENO[-2]}${case_name:+: $case_name}" >&2
+  printf '  %s\n' "$@" >&2
   failures=$((failures + 1))
 }
 finish() {

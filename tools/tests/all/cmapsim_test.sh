@@ -16,7 +16,7 @@ refuses() {
   (($(wc -l <"$work/err") <= 2)) || fail "$last" "more than one message" "$err"
 }
 
-# --- wrong use
+test_case 'wrong use'
 call 0 --help
 help=$out
 for word in check compare report replay run sweep fuzz serve shrink explain; do prints "  $word "; done
@@ -62,7 +62,7 @@ says 'expectations.yaml:3:'
 refuses check --corosync="$work/no-corosync"
 says no-corosync
 
-# --- libraries that cannot be tested
+test_case 'libraries that cannot be tested'
 refuses check --library="$work/none.so"
 says 'none.so: No such file or directory'
 refuses check --library="$work"
@@ -90,7 +90,7 @@ elf '\002' '\003' '\076' >"$work/empty.so"
 refuses check --service=sim --library="$work/empty.so"
 says empty.so
 
-# --- values that are empty, unknown or out of range
+test_case 'values that are empty, unknown or out of range'
 refuses check --clause= --service=sim
 says '--clause: there is no value after =; expected GLOB'
 refuses run --plan= -- true
@@ -106,8 +106,8 @@ says 'unknown option "--versio"; did you mean "--version"?'
 refuses check --service=sim --findings="$plans/scenarios/event-after-a-day.yaml"
 says 'is a file; expected a directory'
 
-# --- options that would have no effect; tools/commands/option_rules_test.cc walks through
-# all pairs
+test_case 'options that would have no effect'
+# tools/commands/option_rules_test.cc walks through all pairs.
 plan=$plans/scenarios/whole.yaml
 refuses sweep --scenario='ONE/*' "$plan"
 says '--scenario cannot be used with PLAN: '
@@ -124,7 +124,7 @@ says 'name one file'
 call 125 check --service=sim --real-time --bisect --junit="$work/refused.xml"
 grep -q -- --real-time "$work/refused.xml" || fail "$last" 'the JUnit file does not have the reason'
 
-# --- paths and ids that do not exist
+test_case 'paths and ids that do not exist'
 refuses check --corosync-library-dir="$work/none"
 says "--corosync-library-dir=$work/none: No such file or directory"
 refuses replay "$plans/scenario/whol.yaml"
@@ -136,7 +136,7 @@ says 'no clause matches; did you mean "cmap_dispatch.*"?'
 refuses sweep --scenario=ONE/one-pendign
 says 'did you mean "ONE/one-pending"?'
 
-# --- explain
+test_case 'explain'
 refuses explain cmap_dispach
 says 'did you mean "cmap_dispatch"?'
 call 0 explain livelock
@@ -171,7 +171,7 @@ refuses explain 'handle.finalized(cmap_sett)'
 says 'did you mean "cmap_set"'
 refuses explain
 
-# --- plans that cannot be run
+test_case 'plans that cannot be run'
 refuses replay
 refuses replay "$work/none.yaml"
 says 'none.yaml: No such file'
@@ -199,7 +199,7 @@ if ! compgen -G '../system/lib/*/libcmap.so.4' >/dev/null && [[ ! -e ../system/l
   finish
 fi
 
-# --- replay
+test_case 'replay'
 for level in host api; do
   call 0 replay --level="$level" "$plans/scenarios/whole.yaml"
   prints '= finished'
@@ -223,7 +223,7 @@ call 0 replay "$work/late.yaml"
 says 'late.yaml: fault 1, host.poll.errno, never injected'
 [[ $err != *'fault 0'* ]] || fail "$last" 'an injected fault is said not to be'
 
-# --- sweep
+test_case 'sweep'
 printf 'cmapsim: 1\nfaults: [{fault: host.poll.errno, errno: EINTR}]\nsteps: [{op: initialize}]\n' >"$work/broken.yaml"
 refuses sweep "$work/broken.yaml"
 says 'faults of its own'
@@ -242,7 +242,7 @@ call 1 "${sweep[@]}" --expectations="$work/nothing-known.yaml" --jobs=1
 call 0 replay "$work/found/sweep/left-open-connections-cmap_get-host.malloc.errno-ENOMEM-shm.yaml"
 prints '* 0 host.malloc.errno'
 
-# --- sweep and shrink have the notes of replay
+test_case 'sweep and shrink have the notes of replay'
 write_plan 'steps: [{op: initialize}, {op: set, by: peer, after: 1h, key: test.a, value: uint8:1}]'
 for command in 'sweep --transport=shm --documented-only' shrink; do
   # shellcheck disable=SC2086 # it has several words
@@ -252,7 +252,7 @@ done
 call 0 replay --service=sim --corosync=/bin/false "$work/plan.yaml"
 says 'note: --corosync has no effect with --service=sim: the daemon is not run'
 
-# --- shrink
+test_case 'shrink'
 refuses shrink
 refuses shrink "$work/bad.yaml"
 says 'bad.yaml:3:10:'
@@ -277,7 +277,7 @@ call 1 shrink --library="$wrong/crashes.so" --output="$work/again.yaml" "$work/s
 prints_just ''
 cmp -s "$work/small.yaml" "$work/again.yaml" || fail "$last" 'a small plan was made smaller still'
 
-# --- check
+test_case 'check'
 small=(--service=sim --transport=shm --cases=200 --shrink-seconds=0)
 cd "$work" || exit 2
 root=$OLDPWD
@@ -359,7 +359,7 @@ echo before >kept.json
 refuses "${json[@]}" --library="$work/text.so" --output=kept.json
 [[ $(<kept.json) == before ]] || fail "$last" 'a failed run touched the file'
 
-# --- what changed between two checks
+test_case 'what changed between two checks'
 few=(check "${small[@]}" --format=json)
 call 0 "${few[@]}" --output=old.json
 call 0 "${few[@]}" --output=other-seed.json --seed=2
@@ -387,7 +387,7 @@ call 1 check "${small[@]}" --library="$root/$wrong/same_handle.so" --baseline=ol
 call 125 check --library="$work/text.so" --bisect
 call 1 "${one_failure[@]}" --bisect
 
-# --- replay as a regression test
+test_case 'replay as a regression test'
 plan=fixtures/plans/scenarios/event-after-a-day.yaml
 call 0 replay --expect=finished "$root/$plan"
 digest=$(tail -n 1 "$work/out")
@@ -399,7 +399,7 @@ says 'did you mean "finished"'
 refuses replay /dev/zero
 says 'is longer than 64 MiB'
 
-# --- after an interrupt, the command writes its results
+test_case 'after an interrupt, the command writes its results'
 set -m
 "$cmapsim" check --service=sim --transport=shm --cases=100000000 --format=json --output=cut-short.json \
   2>"$work/err" &
@@ -412,7 +412,7 @@ status=$?
 ((status == 130)) || fail 'check, interrupted' "exit status $status" "$(<"$work/err")"
 grep -q '"trouble": "interrupted"' cut-short.json || fail 'check, interrupted' 'not marked so'
 
-# --- readers that close the pipe, and full disks
+test_case 'readers that close the pipe, and full disks'
 "$cmapsim" check "${small[@]}" "$clause" | true
 status=${PIPESTATUS[0]}
 ((status <= 2)) || fail 'check | true' "exit status $status"
@@ -421,7 +421,7 @@ status=$?
 ((status == 2)) || fail 'check >/dev/full' "exit status $status"
 grep -q 'No space left' "$work/err" || fail 'check >/dev/full' "$(<"$work/err")"
 
-# --- live
+test_case 'live'
 if "$cmapsim" check --service=corosync --transport=shm --cases=1 >"$work/out" 2>"$work/err" ||
   ! grep -q '^cmapsim: --service=corosync:' "$work/err"; then
   printf '#!/bin/sh\necho "out of patience" >&2\nexit 1\n' >no-daemon

@@ -30,6 +30,7 @@ refuses() {
   says "of the $exported functions"
 }
 
+test_case 'each file must export all functions that it intercepts'
 replay=("$cmapsim" replay fixtures/plans/scenarios/event-after-a-day.yaml)
 refuses sim/host/worker "${replay[@]}"
 refuses sim/preload/guest_worker "${replay[@]}"
@@ -48,7 +49,7 @@ gcc -Isim/api/include -o "$work/target" fixtures/fuzz/values.c testing/libcmapsi
   -L"$root/sim/api/fuzz" -lcmapsim_fuzz_host -Wl,-rpath,"$root/sim/api/fuzz" -lcmap || exit 1
 refuses sim/api/fuzz/libcmapsim_fuzz_host.so "$work/target" fixtures/stored/fuzz
 
-# A linker has hidden the functions, as GNU ld does with --exclude-libs,ALL, or given them versions.
+test_case 'a linker has hidden the functions, as GNU ld does with --exclude-libs,ALL, or given them versions'
 for way in linked:sweep linked:fuzz versioned:sweep; do
   cp "sim/preload/wrongly_${way%:*}.so" "$root/sim/preload/libcmapsim_preload.so"
   call 2 "${way#*:}" --output="$work/findings" -- corosync-cmapctl -g totem.version

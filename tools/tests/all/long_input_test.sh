@@ -18,7 +18,7 @@ begin() { printf 'cmapsim: 1\nsteps:\n- {op: initialize}\n'; }
 # steps COUNT FIELDS: & in the fields stands for the number of the step.
 steps() { seq "$1" | sed "s/.*/- {$2}/"; }
 
-# --- a finite plan is no livelock and no crash
+test_case 'a finite plan is no livelock and no crash'
 {
   begin
   steps 1000 'op: track_add, tracker: &, key: t., track: [add, modify, prefix]'
@@ -29,7 +29,7 @@ ends_on 2 'its run ended early, as limit trace' shrink --seconds=0 --clause='cma
 { begin && steps 600 'op: initialize, connection: &'; } >connections.yaml
 (ulimit -v 8388608 && ends_on 2 '= limit memory' replay connections.yaml && finish) || failures=$((failures + 1))
 
-# --- without time, shrink stops
+test_case 'without time, shrink stops'
 {
   begin
   steps 1 'op: track_add, key: t.a, track: [add]}\n- {op: set, key: t.a, value: uint8:1}\n- {op: dispatch'
@@ -38,7 +38,7 @@ ends_on 2 'its run ended early, as limit trace' shrink --seconds=0 --clause='cma
 "$cmapsim" shrink --seconds=0 --library="$wrong" long.yaml >small.yaml 2>out
 grep -q 'stopped by --seconds' out || fail 'shrink does not say that it stopped'
 
-# --- the bounds of fuzz hold for its corpus
+test_case 'the bounds of fuzz hold for its corpus'
 mkdir corpus
 for nth in {1..100}; do
   echo "{cmapsim: 1, faults: [{fault: host.open.errno, nth: $nth, errno: ENFILE}]}" >"corpus/$nth.yaml"
@@ -46,7 +46,7 @@ done
 ends_on 0 'only [0-9]{1,2} of its 100 cases ran' fuzz --for=1ns --corpus=corpus -- true
 ends_on 0 '^10 runs' fuzz --runs=10 --corpus=corpus -- true
 
-# --- a sweep of a plan that is twice as long has hardly more runs
+test_case 'a sweep of a plan that is twice as long has hardly more runs'
 runs_of() {
   { begin && steps "$1" 'op: set, key: t.a, value: uint32:&'; } >sets.yaml
   ends_on 0 'repeated points left out.*: complete' sweep --transport=socket --documented-only sets.yaml

@@ -56,7 +56,7 @@ walk(json.load(open(sys.argv[2])))
 END
 }
 
-# --- a finding of check, in each format
+test_case 'a finding of check, in each format'
 check=(check --library="$library" --service=sim --transport=shm --clause=cmap_dispatch.all --cases=200
   --shrink-seconds=2 --findings="it's found")
 "$cmapsim" "${check[@]}" >table 2>said
@@ -74,7 +74,7 @@ mapfile -d '' -t found < <(find "it's found" -name '*.yaml' -print0)
 take 1 'a plan of a finding' '^# replay: ' "${found[@]}"
 take 1 'the index of findings' '^again: ' "it's found"/*/index.txt
 
-# --- C programs, beside a simulated service
+test_case 'c programs, beside a simulated service'
 if command -v cc >/dev/null && [[ -e /usr/include/corosync/cmap.h ]]; then
   "$cmapsim" shrink --library="$library" --seconds=5 --c-program="it's small.c" "${found[0]}" >/dev/null 2>&1
   mapfile -d '' -t programs < <(find "it's found" -name '*.c' -print0)
@@ -87,7 +87,7 @@ else
   echo 'SKIPPED: C programs: install gcc and libcmap-dev'
 fi
 
-# --- sweeps of a plan
+test_case 'sweeps of a plan'
 "$cmapsim" sweep --transport=shm --documented-only --expectations="nothing's known.yaml" \
   --output="it's swept" "$plan" >swept 2>&1
 mapfile -d '' -t found < <(find "it's swept" -name '*.yaml' -print0)
@@ -96,7 +96,7 @@ said=$(tail -n 1 swept)
 [[ ${said%% finding*} == "$(grep -c '^finding: ' swept)" ]] ||
   fail "sweep counts other findings than it lists: $said"
 
-# --- sweeps and fuzzing of a program
+test_case 'sweeps and fuzzing of a program'
 for search in "sweep --faults=service.connection.close" "fuzz --runs=30"; do
   read -ra words <<<"$search"
   "$cmapsim" "${words[@]}" --plan="it's empty.yaml" --output="it's of a program" --json="it's of a program.json" \
@@ -108,7 +108,7 @@ mapfile -d '' -t found < <(find "it's of a program" -name finding.txt -print0)
 grep -hE "cmapsim'? (run|sweep) --" "${found[@]}" >commands
 take 2 'a finding of a program' '^  ' commands
 
-# --- the examples of the help, which the man page has too, with files of the names that they use
+test_case 'the examples of the help, which the man page has too, with files of the names that they use'
 mkdir -p elsewhere/BUILD/lib elsewhere/cmapsim-findings
 cd elsewhere || exit 2
 ln -s "$root/fixtures" fixtures

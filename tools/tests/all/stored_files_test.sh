@@ -15,7 +15,7 @@ opens() {
   [[ $(tail -n 1 out) == $2 ]] || fail "$last" "the last line is not $2" "$(tail -n 5 out err)"
 }
 
-# --- a finding of check, its results, and expectations
+test_case 'a finding of check, its results, and expectations'
 opens 0 'digest *' replay --expect=finished "$stored/finding.yaml"
 opens 0 '' shrink "$stored/finding.yaml"
 opens 0 '0 newly failing, *' compare "$stored/result.json" "$stored/result.json"
@@ -28,11 +28,11 @@ opens 0 'conforms in what was asked: *' check "${few[@]}" --clause=cmap_initiali
 opens 0 'conforms in what was asked: *' check "${few[@]}" --clause=cmap_initialize.several \
   --expectations="$stored/expectations-with-sentences.yaml"
 
-# --- known findings of plans
+test_case 'known findings of plans'
 printf 'cmapsim: 1\nsteps: [{op: initialize}, {op: get, key: a, buffer: 8}, {op: finalize}]\n' >get.yaml
 opens 0 'no finding' sweep --transport=shm --documented-only --expectations="$stored/known-findings.yaml" get.yaml
 
-# --- findings, expectations and a corpus of programs
+test_case 'findings, expectations and a corpus of programs'
 list=(-- corosync-cmapctl -b totem.)
 closed='--faults=service.connection.close'
 # Beside the stored finding, it ends with 0 after an error message.
@@ -46,7 +46,7 @@ cp -r --no-preserve=mode "$stored/corpus" corpus
 opens 0 'no finding' fuzz --runs=20 --corpus=corpus --expect-output='^totem.version|CS_ERR' \
   -- corosync-cmapctl -g totem.version
 
-# --- clusters: a plan with every field, its trace, the results of a search and their finding
+test_case 'clusters: a plan with every field, its trace, the results of a search and their finding'
 cluster=$stored/cluster
 call 0 cluster "$cluster/plan.yaml"
 for line in 'beta | beta is up' 'app.size (u32) = 7' 'gamma not quorate: gamma' 'gamma corosync ends' \
@@ -71,7 +71,7 @@ else
   echo 'SKIPPED the stored finding of a cluster: it needs corosync 3.1.7'
 fi
 
-# --- traces with pacemaker, of a plan and of a table; cluster_stored_test runs the plans
+test_case 'traces with pacemaker, of a plan and of a table; cluster_stored_test runs the plans'
 call 0 report "$stored/pacemaker/run.trace"
 for line in 'slow: vip, operation: start, by: 2s' 'down, 1.000000 to 6.169387 s' 'beta fences alpha' \
   'is the DC, 22.282707 to 64.584000 s'; do
@@ -84,14 +84,14 @@ for line in 'class="split"' 'off: fenced by alpha' 'off: fenced by beta' fencing
   prints "$line"
 done
 
-# --- the shards of a table
+test_case 'the shards of a table'
 opens 0 '' report --strict --format=json --output=table.json "$stored"/table/shard-{2,1}.json
 says 'nothing found in 20 failures'
 call 0 report table.json
 for line in 'alpha is cut off for 10 s' 'corosync is killed on beta' '<svg'; do prints "$line"; done
 opens 0 '0 newly failing, *' compare table.json table.json
 
-# --- results of check --cluster, with their ids
+test_case 'results of check --cluster, with their ids'
 gate=$stored/gate/result.json
 call 0 report "$gate"
 for id in daemon.spin/client-waits group.ghost/ended group.leave group.same/fragments; do
@@ -100,7 +100,7 @@ done
 opens 0 '0 newly failing, *' compare "$gate" "$gate"
 opens 0 '0 newly failing, *' compare "$gate" "$cluster/result.json"
 
-# --- a shipped plan by its released name
+test_case 'a shipped plan by its released name'
 call 0 replay fixtures/plans/sweep/death-leaves-an-empty-folder.yaml
 
 finish

@@ -15,7 +15,7 @@ matches() {
   [[ $out == *$2* ]] || fail "$last" "expected: $2" "got: $out"
 }
 
-# --- plans
+test_case 'plans'
 plan() { printf 'cmapsim: 1\n%b\n' "$1" >p; }
 clean='added_keys:\n  - {key: t.a, value: uint8:1, read_only: true}\nsteps:\n  - {op: initialize}\n  - {op: sleep, duration: 90m}\n  - {op: inc, key: t.a}'
 plan "$clean"
@@ -56,7 +56,7 @@ value 'float:1.5' 'expected float:0x3fc00000'
 value 'bool:1' 'unknown type "bool"'
 value '3000' 'is no type with a payload'
 
-# --- expectations
+test_case 'expectations'
 expectations() { # HEAD ENTRY
   printf 'target: mine\n%b\nexpectations:\n- clause: cmap_dispatch.one\n  situation: deleted_tracker.only\n  %b\n  evidence: y\n' "$1" "$2" >e
 }
@@ -75,19 +75,19 @@ expectations '' "${entry/reason/raeson}" && matches 2 'e:7:3: unknown field "rae
 printf 'output:\n- ok\n- "(a"\n' >e && matches 2 'e:3:3: "(a": *regular expression' sweep --expectations=e -- true
 printf 'keys: [a.b = 1]\n' >e && matches 2 'e:1:8: *without a blank before =' sweep --expectations=e -- true
 
-# --- results
+test_case 'results'
 iconv -t UTF-16 "$stored/result.json" >r && matches 2 'r:1: is no JSON: it is UTF-16' report r
 { echo 'Building ...' && cat "$stored/result.json"; } >r && matches 2 'r:1: is no JSON: "Building ..."' report r
 matches 2 'nothing was compared' compare "$stored/program-result.json" "$stored/result.json"
 
-# --- a corpus with Windows's line ends is read, and stays as it is
+test_case "a corpus with Windows's line ends is read, and stays as it is"
 mkdir corpus
 for file in "$stored"/corpus/*.yaml; do sed 's/$/\r/' "$file" >"corpus/${file##*/}"; done
 before=$(cat corpus/*)
 matches 0 '2 runs' fuzz --runs=2 --corpus=corpus -- true
 [[ $(cat corpus/*) == "$before" ]] || fail 'the corpus was written again'
 
-# --- lines to the control socket of serve
+test_case 'lines to the control socket of serve'
 cat >say.py <<'END'
 import socket
 user = socket.socket(socket.AF_UNIX)

@@ -33,6 +33,7 @@ trace() { # LIBRARY PLAN
 }
 calls() { grep -c ' | ' <<<"$1"; }
 
+test_case 'a library in its own directory gives the trace of the installed one'
 build shared
 with_own_libqb own
 for plan in "$plans/scenarios/whole.yaml" "$plans/scenarios/event-after-a-day.yaml" "$plans/scenarios/backlog.yaml"; do
@@ -49,11 +50,11 @@ for directory in shared own; do
   call 0 "${small[@]}" --library="$work/$directory/libcmap.so.4"
   ! grep -q 'not in the table' "$work/err" || fail "$last" "$(<"$work/err")"
 done
-# A file name without a directory means the current directory.
+test_case 'a file name without a directory means the current directory'
 (cd "$work/own" && "$cmapsim" "${small[@]}" --transport=shm --clause='cmap_initialize.*' --library=libcmap.so.4 >/dev/null 2>&1) ||
   fail 'a bare name' 'is not found'
 
-# cmapsim uses the directory's libqb: with a broken one, the check fails.
+test_case "cmapsim uses the directory's libqb: with a broken one, the check fails"
 for directory in shared own; do
   cp -r "$work/$directory" "$work/$directory-broken"
   echo 'no library' | tee "$work/$directory-broken/"libq?.so.100 >/dev/null
@@ -61,7 +62,7 @@ for directory in shared own; do
   says libq
 done
 
-# --- the daemon
+test_case 'the daemon'
 if ! [[ -x /usr/sbin/corosync ]]; then
   echo 'SKIPPED: no corosync on this machine: install corosync'
   finish
@@ -86,7 +87,7 @@ echo 'no library' >"$work/daemon/libqb.so.100"
 call 2 "${live[@]}" --corosync="$work/daemon/sbin/corosync" --corosync-library-dir="$work/daemon"
 says libqb
 
-# --- a daemon that refuses to run without encryption, as those after 3.1.10 do
+test_case 'a daemon that refuses to run without encryption, as those after 3.1.10 do'
 cat >"$work/encrypted" <<'SCRIPT'
 #!/bin/sh
 if grep -q 'crypto_cipher: none' "${3:-/dev/null}"; then
@@ -119,7 +120,8 @@ chmod +x "$work/no-crypto"
 call 2 "${live[@]}" --corosync="$work/no-crypto"
 says 'Debian: libknet1'
 
-# --- another localstatedir, which need not exist or be writable; both names have the same length
+test_case 'another localstatedir, which need not exist or be writable'
+# Both names have the same length.
 lock() { # NAME LOCALSTATEDIR
   LC_ALL=C sed "s@/var/run/corosync[.]pid@$2/run/corosync.pid@" /usr/sbin/corosync >"$work/$1"
   chmod +x "$work/$1"
@@ -135,7 +137,7 @@ call 0 "${live[@]}" --corosync="$work/below-opt"
 wait $! || fail 'two at a time' "$(tail -n 20 "$work/other")"
 [[ ! -e /opt/run && ! -e /c5y ]] || fail 'localstatedir' 'something was made on the machine'
 
-# --- the build tree of autotools
+test_case 'the build tree of autotools'
 tree=$work/tree
 mkdir -p "$tree"/{exec,lib,common_lib}/.libs
 cp /usr/sbin/corosync "$tree/exec/.libs/corosync"

@@ -11,6 +11,7 @@ suite() { ends "$1" tools/cmap_test --gtest_filter="$2" --gtest_output="xml:$wor
 failed() { grep -B 1 '<failure' "$work/result.xml" | sed -n 's/.*<testcase name="\([^"]*\)".*/\1/p'; }
 readonly one=simulated_shm.dispatch/ONE/one_pending
 
+test_case 'filters and options select tests'
 suite 0 '*ONE_NONBLOCKING*' --gtest_list_tests
 prints $'live_socket.\n  dispatch/ONE_NONBLOCKING/'
 suite 0 simulated_shm.dispatch/ONE/deleted_tracker
@@ -23,14 +24,14 @@ suite 0 $one --transport=socket
 prints 'the options leave this target out'
 suite 2 $one --corosync="$work/absent"
 
-# --- What was not judged gives 2, as in `check`.
+test_case 'what was not judged gives 2, as in check'
 suite 2 $one --library="$(gcc -print-file-name=libqb.so)"
 prints 'not judged: '
 says 'cmap_test: not judged: '
 suite 2 '*_shm.dispatch/ONE/one_pending' --corosync=/bin/false
 says 'not judged: '
 
-# --- A wildcard must select a test that is not skipped, in whichever shard.
+test_case 'a wildcard must select a test that is not skipped, in whichever shard'
 suite 2 'live_shm.*' --service=sim
 says 'only tests that are skipped: the options leave this target out'
 [[ ${out##*$'\n'} == 'live_shm: the whole target is skipped: '* ]] || fail "$last" "the last line: ${out##*$'\n'}"
@@ -44,7 +45,8 @@ for shard in 0 1 2; do
 done
 unset GTEST_TOTAL_SHARDS GTEST_SHARD_INDEX
 
-# --- Results that cannot be written give 2. Others go where GoogleTest would put them.
+test_case 'results that cannot be written give 2'
+# Others go where GoogleTest would put them.
 for place in xml:/dev/full json:/dev/full xml:/dev/null/result.xml html:result.html; do
   suite 2 $one --gtest_output=$place
 done
@@ -58,6 +60,7 @@ for name in cmap_test cmap_test_1; do
   ends 0 jq --exit-status '.tests == 1' "$work/new/$name.json"
 done
 
+test_case 'RC_PARAMS sets the number of cases'
 RC_PARAMS='max_success=7 noshrink=1' suite 0 $one
 says 'noshrink=1 has no effect'
 grep -qE 'cases(" value)?="7"' "$work/result.xml" || fail "$last" 'expected 7 cases'
@@ -79,7 +82,7 @@ cs_error_t cmap_dispatch(cmap_handle_t handle, cs_dispatch_flags_t mode) {
 END
 }
 
-# --- One wrong code in one mode fails the test of that name, and none of another code or mode.
+test_case 'one wrong code in one mode fails the test of that name, and none of another code or mode'
 for mode in ONE ALL BLOCKING ONE_NONBLOCKING; do
   for code in CS_ERR_{TRY_AGAIN,INVALID_PARAM,ACCESS,LIBRARY,INTERRUPT,NOT_SUPPORTED,MESSAGE_ERROR,NO_MEMORY}; do
     [[ $code != CS_ERR_TRY_AGAIN || $mode == ONE_NONBLOCKING ]] || continue
@@ -89,7 +92,7 @@ for mode in ONE ALL BLOCKING ONE_NONBLOCKING; do
   done
 done
 
-# --- A failure has the call, the stack of a crash, the plan and a command that shows it again.
+test_case 'a failure has the call, the stack of a crash, the plan and a command that shows it again'
 plant '*(volatile int *)8 = 0'
 for target in simulated_socket live_shm; do
   RC_PARAMS='seed=5 max_success=1' suite 1 "$one:$target.dispatch/ONE/CS_ERR_LIBRARY" --library="$work/planted.so"

@@ -29,6 +29,7 @@ in_bazel() {
 xml_has() { grep -q -- "$1" "$dir/test.xml" || fail "expected in the XML: $1"; }
 cases_run() { sed -n 's/.*"cases" value="\([0-9]*\)".*/\1/p' "$dir/test.xml"; }
 
+test_case 'wrong variables and options are refused'
 in_bazel 2 TEST_RANDOM_SEED=-1
 says 'TEST_RANDOM_SEED=-1'
 in_bazel 2 TEST_TOTAL_SHARDS=2 TEST_SHARD_INDEX=2
@@ -45,12 +46,12 @@ if ! compgen -G '../system/lib/*/libcmap.so.4' >/dev/null; then
   finish
 fi
 
-# --test_arg comes behind the rule's attributes, and overrides them.
+test_case "--test_arg comes behind the rule's attributes, and overrides them"
 in_bazel 0 --cases=9000 --transport=socket --cases=60
 [[ $(cases_run) == 60 ]] || fail "$last" "$(cases_run) cases, expected 60"
 xml_has 'classname="libcmap.simulated.socket"'
 
-# The filter chooses clauses, and the XML has one case for each.
+test_case 'the filter chooses clauses, and the XML has one case for each'
 in_bazel 0 TESTBRIDGE_TEST_ONLY='cmap_initialize.*' --cases=60
 xml_has '<testcase classname="libcmap.simulated.shm" name="cmap_initialize.several"/>'
 ! grep -q 'name="cmap_get' "$dir/test.xml" || fail 'clauses that the filter leaves out'
@@ -59,19 +60,20 @@ xml_has '<testcase classname="libcmap.simulated.shm" name="cmap_initialize.sever
 grep -q '"id":"cmap_initialize.several"' "$dir/outputs/report.html" || fail 'no report.html, or none of this check'
 grep -Eq 'libcmap, simulated, shm: (conforms|no difference) in ' "$work/out" || fail 'no table in the log'
 
-# A daemon runs only if it is named.
+test_case 'a daemon runs only if it is named'
 ! grep -q 'libcmap, live' "$work/out" || fail 'a daemon ran, although none is named'
 in_bazel 2 --corosync=/bin/false --clause=cmap_initialize.several --cases=5
 says 'libcmap, live, shm'
 
-# 100 runs have 100 different seeds, which never change.
+test_case '100 runs have 100 different seeds, which never change'
 seed_of() { sed -n 's/.*"seed" value="\([0-9]*\)".*/\1/p' "$dir/test.xml"; }
 for seed in 1 2 100; do
   in_bazel 0 TEST_RANDOM_SEED=$seed --clause=cmap_initialize.several --cases=5
   [[ $(seed_of) == "$seed" ]] || fail "seed $(seed_of)"
 done
 
-# Shards split the cases evenly. The status file tells Bazel that the test supports shards.
+test_case 'shards split the cases evenly'
+# The status file tells Bazel that the test supports shards.
 sum=0
 for index in 0 1 2; do
   in_bazel 0 TEST_TOTAL_SHARDS=3 TEST_SHARD_INDEX=$index TEST_SHARD_STATUS_FILE="$work/status.$index" --cases=1000
@@ -81,6 +83,7 @@ for index in 0 1 2; do
 done
 ((sum == 1000)) || fail "the shards ran $sum cases together"
 
+test_case 'a failure has its evidence in the XML and in the outputs'
 # For a failure, the XML has the evidence, and the outputs have plan and trace. bazel_variables_test
 # shows that shrinking keeps to Bazel's time limit; here a clock would decide.
 in_bazel 1 TEST_TIMEOUT=8 --library="$wrong" --cases=300 --shrink-seconds=1000
@@ -95,7 +98,7 @@ xml_has "plan: $dir/outputs/cmapsim-findings/"
 xml_has '<property name="cause" value="cmap_initialize.handle_identifies'
 [[ ! -e $dir/machine ]] || fail 'the machine is blamed for what the library does'
 
-# If the machine causes a problem, the library does not fail, and Bazel gets a message.
+test_case 'if the machine causes a problem, the library does not fail, and Bazel gets a message'
 blames_the_machine() { # TEXT
   [[ $(<"$dir/machine") == machine*"$1"* ]] || fail "Bazel is not told of the machine: $1"
 }

@@ -16,6 +16,7 @@ check() {
     --clause='cmap_dec.*' --findings="$work/findings" --library="$3" "${@:4}"
 }
 
+test_case '--update-expectations adds what fails, and nothing else'
 cat >"$old" <<'FILE'
 # What is known of mine.
 target: mine
@@ -37,6 +38,7 @@ check 0 ', 0 changes' "$wrong" --expectations="$new" --update-expectations="$wor
 same_files 'it changes again' "$new" "$work/same.yaml"
 check 2 'is also what the command reads' "$wrong" --expectations="$new" --update-expectations="$new"
 
+test_case 'the version decides whether a departure is expected'
 # Versions 2.0.0 to 2.4.0 are known to show the departure, and 2.6.0 is the first without it.
 version() {
   sed -e "s/^target: mine/&\nversion: $1/" -e 's/^    accept: .*/&\n    versions: 2.0.0..2.4.0\n    mended: 2.6.0/' \
@@ -49,7 +51,7 @@ check 1 'fixed in 2.6.0' "$wrong" "$(version 2.6.0)"
 check 1 'the expectation no longer holds' "$right" "$(version 2.2.0)"
 check 0 'known departure no longer shows' "$right" "$(version 2.5.0)" -v
 check 0 '' "$right" "$(version 2.6.0)"
-# Departures that no longer show are dropped, and the rest stays.
+test_case 'departures that no longer show are dropped, and the rest stays'
 check 1 'dropped: cmap_dec.decreases: ' "$right" "$(version 2.2.0)" --update-expectations="$work/dropped.yaml"
 diff <(sed 's/^target: mine/&\nversion: 2.2.0/' "$old") "$work/dropped.yaml" || fail 'more was dropped'
 finish

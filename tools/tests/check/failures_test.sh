@@ -29,7 +29,7 @@ END
 }
 causes() { jq -r '.[0].causes[] | .fault // .clause' "$work/result.json" | sort | paste -sd '|'; }
 
-# --- A failure has the call, the marked step, the output and the library's frames, also in a replay.
+test_case "a failure has the call, the marked step, the output and the library's frames, also in a replay"
 plant 'assert(step > 0 && "never negative")'
 call 1 "${adjusting[@]}" --update-expectations="$work/all.yaml"
 says 'so it hides every crash that breaks cmap_dec.returns'
@@ -51,7 +51,8 @@ write_plan "steps: [{op: initialize}, $(printf '{op: inc, key: test.a}, %.0s' {1
 call 0 replay "$library" "$work/plan.yaml"
 [[ $err == *' more lines'*'>  '*'{op: dec, '*'# crash SIGABRT'* ]] || fail "$last" 'no marked step' "$err"
 
-# --- One fault is one cause and one entry, whatever the function. The entry excuses nothing else.
+test_case 'one fault is one cause and one entry, whatever the function'
+# The entry excuses nothing else.
 without_memory='void *volatile block = malloc(8); if (!block) abort(); free(block)'
 plant "$without_memory"
 call 1 "${adjusting[@]}" --json="$work/result.json" --update-expectations="$work/new.yaml"
@@ -88,7 +89,7 @@ call 0 "${adjusting[@]}" --expectations="$work/busy.yaml"
 plant 'if (result == CS_ERR_TRY_AGAIN || result == CS_ERR_NOT_EXIST) abort()'
 call 1 "${adjusting[@]}" --expectations="$work/busy.yaml"
 
-# --- statx and lseek need no world, and only an import that is called gets a warning.
+test_case 'statx and lseek need no world, and only an import that is called gets a warning'
 write_plan 'steps: [{op: initialize}, {op: inc, key: test.a}, {op: finalize}]'
 build <<'END'
 #include <dirent.h>
@@ -122,7 +123,7 @@ plant 'close(dup(1))'
 call 0 replay --expect=finished "$library" "$work/plan.yaml"
 says 'lacks: dup (dup, called by adjusted at planted.c:'
 
-# --- Right libraries: one with a thread, and one with a thread-local variable.
+test_case 'right libraries: one with a thread, and one with a thread-local variable'
 build <<'END'
 static void *nothing(void *unused) { return unused; }
 cs_error_t cmap_initialize_map(cmap_handle_t *handle, cmap_map_t map) {

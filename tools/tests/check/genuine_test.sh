@@ -7,7 +7,7 @@ set -uo pipefail
 source tools/tests/run_testing.sh
 regressions=fixtures/plans/regressions
 
-# --- Undefined behaviour is a known departure of the interrupted request, whichever signal ends it.
+test_case 'undefined behaviour is a known departure of the interrupted request, whichever signal ends it'
 call 1 shrink --seconds=1 --clause=cmap_track_add.returns $regressions/read-beyond-buffer.yaml
 says 'known departure: '
 call 1 shrink --seconds=1 --clause=cmap_track_add.returns --driver='python3 fixtures/drivers/driver.py' \
@@ -20,7 +20,7 @@ if [[ ! -x $corosync ]]; then
   finish
 fi
 
-# --- An event that the daemon holds back is not pending yet.
+test_case 'an event that the daemon holds back is not pending yet'
 call 0 replay --service=corosync $regressions/event-held-back.yaml
 callbacks=$(grep -c ' ! ' <<<"$out")
 ((callbacks == 12)) || fail "$last" "$callbacks callbacks, expected 12 of 13"
@@ -38,7 +38,7 @@ steps() { printf '  - {op: %s}\n' "$@"; }
 tracks() { steps 'track_add, key: test., track: [modify, prefix]'; }
 is_accepted() { call 0 shrink --service=corosync --seconds=1 "$work/plan.yaml"; }
 
-# --- The daemon's monotonic clock counts from 1,000 s, also after a day that it has not seen.
+test_case "the daemon's monotonic clock counts from 1,000 s, also after a day that it has not seen"
 cat >"$work/with_uptime" <<SCRIPT
 #!/bin/sh
 LD_PRELOAD="\$LD_PRELOAD:$PWD/conformance/targets/wrong_daemon.so" WRONG_DAEMON=knows_uptime exec $corosync "\$@"
@@ -62,7 +62,8 @@ is_accepted
 } | plan socket
 is_accepted
 
-# --- A dispatch that waits for it is no deadlock, also on the machine's clock. The ring holds 31.
+test_case "a dispatch that waits for it is no deadlock, also on the machine's clock"
+# The ring holds 31.
 { tracks && sets {1..40} && for _ in {1..40}; do steps 'dispatch, mode: ONE'; done; } | plan shm
 call 0 replay --service=corosync --real-time --expect=finished "$work/plan.yaml"
 

@@ -6,7 +6,7 @@ set -uo pipefail
 source tools/tests/run_testing.sh
 check=(check --service=sim --transport=shm --shrink-seconds=0 --findings="$work/findings")
 
-# --- a library loses functions by their names
+test_case 'a library loses functions by their names'
 LC_ALL=C sed 's/cmap_i\(ter_next\|nc\)/cmap_x\1/g' fixtures/reimplementation/libcmap.so.4 >"$work/less.so"
 less=("${check[@]}" --library="$work/less.so")
 printf '%s\n' 'target: mine' 'compatible: no' >"$work/mine.yaml"
@@ -27,13 +27,13 @@ echo '  - cmap_itr_next' >>"$work/new.yaml"
 call 2 "${less[@]}" --expectations="$work/new.yaml"
 says 'did you mean "cmap_iter_next"?'
 
-# --- the service's departures count only where the service is under test
+test_case "the service's departures count only where the service is under test"
 own=("${check[@]}" --library=fixtures/reimplementation/libcmap.so.4 --cases=300)
 call 0 "${own[@]}" --expectations="$work/mine.yaml" --clause='cmap_iter_init.*'
 echo 'target: corosync' >"$work/corosync.yaml"
 call 1 "${own[@]}" --expectations="$work/corosync.yaml" --clause='cmap_iter_init.*'
 
-# --- a first check fits on a screen, and its next command ends the failures
+test_case 'a first check fits on a screen, and its next command ends the failures'
 call 1 "${own[@]}"
 (($(wc -l <<<"$out$err") <= 50)) || fail "$last" 'is longer than a screen' "$out" "$err"
 next=$(sed -n 's/^next: .*: \(.*\)=new-expectations.yaml$/\1/p' <<<"$out")
@@ -41,12 +41,12 @@ ends 1 bash -c "$cmapsim${next#cmapsim}=$work/own.yaml --findings=$work/findings
 call 0 "${own[@]}" --expectations="$work/own.yaml"
 ! grep -q crash "$work/own.yaml" || fail "$next" "excuses the crashes of corosync's library"
 
-# --- that command keeps the verdict of a library that opens corosync's with dlopen
+test_case "--update-expectations keeps the verdict of a library that opens corosync's with dlopen"
 wrapper=("${check[@]}" --library=fixtures/wrong/right.so --cases=100)
 call 0 "${wrapper[@]}" --update-expectations="$work/wrapper.yaml"
 call 0 "${wrapper[@]}" --expectations="$work/wrapper.yaml"
 
-# --- so it is for wrong libraries, whatever the seed, the version and the old file
+test_case 'new expectations make wrong libraries pass, whatever the seed, the version and the old file'
 RANDOM=${CMAPSIM_SEED:-1}
 wrong=(fixtures/wrong/*.so)
 wrong=("${wrong[@]/hangs.so/all_waits.so}") # each hang costs a second

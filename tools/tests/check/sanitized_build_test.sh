@@ -26,6 +26,7 @@ library() {
   call "$1" check --library="$work/libcmap.so.0" --transport=shm --clause=cmap_context_set.returns --cases=4 \
     --shrink-seconds=0 --jobs=1 --findings="$work/found" "${@:4}"
 }
+test_case 'a library with sanitizers'
 for compiler in gcc clang; do
   if ! command -v $compiler >/dev/null; then
     echo "SKIPPED a library of $compiler: it is not installed"
@@ -42,6 +43,7 @@ if [[ ! -x $corosync ]]; then
   finish
 fi
 
+test_case 'a daemon with sanitizers'
 # The daemon loads this libcorosync_common, and so do the probes of a cluster.
 cat >"$work/common.c" <<'END'
 #define _GNU_SOURCE

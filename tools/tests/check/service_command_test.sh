@@ -10,7 +10,7 @@ plans=fixtures/plans/expectations
 
 check() { expect "$1" '' "$cmapsim" check --shrink-seconds=0 --findings="$work/findings" "${@:2}"; }
 
-# --- No service
+test_case 'no service'
 check 2 --service-command=no-such-program
 prints '--service-command=no-such-program: the service ended with exit status 127'
 prints 'no-such-program: not found'
@@ -22,23 +22,23 @@ prints '--service-command cannot be used with --service=sim'
 check 2 --service-command="$server" --transport=shm
 prints 'speaks no shm'
 
-# --- The correct service
+test_case 'the correct service'
 check 0 --service-command="$server" --cases=100
 prints 'service             1.0 '
 prints 'not offered by the service: the statistics'
 prints 'service, shm: skipped: the service does not speak it'
 [[ $out != *' fail,'* ]] || fail "$last" 'a clause fails' "$out"
 
-# --- No page says that an event comes before the reply
+test_case 'no page says that an event comes before the reply'
 check 0 --service-command="$server --late-events" --cases=60 --clause='cmap_dispatch.all*'
 
-# --- The service can be stopped and killed, also if a shell waits for it
+test_case 'the service can be stopped and killed, also if a shell waits for it'
 for command in "$server" "$server; true"; do
   call 0 replay --service-command="$command" --expect=stall "$plans/stopped-service.yaml"
   call 0 replay --service-command="$command" --expect=finished "$plans/waiting-when-service-died.yaml"
 done
 
-# --- `finished` means that the service lived, too
+test_case 'finished means that the service lived, too'
 cat >"$work/delete.yaml" <<'END'
 cmapsim: 1
 steps: [{op: initialize}, {op: delete, key: test.a}]
@@ -50,7 +50,7 @@ says 'expected the ending "finished", got "finished service-ended exit status 3"
 call 1 shrink --service-command="$server --defect=ends-at-delete" --seconds=0 "$work/delete.yaml"
 says 'service-ended exit status 3'
 
-# --- Planted defects: the first cause must be the clause that defects.py names
+test_case 'planted defects: the first cause must be the clause that defects.py names'
 while read -r defect clause; do
   check 1 --service-command="$server --defect=$defect" --cases=60 --clause="${clause%%.*}.*" \
     --format=json --output="$work/result.json"

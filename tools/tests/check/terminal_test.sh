@@ -9,6 +9,7 @@ PATH=$PWD/tools:$PATH
 cd "$TEST_TMPDIR" || exit 1
 
 fits() {
+  test_case "cmapsim $1"
   script --quiet --command "stty cols 80 && cmapsim $1" /dev/null </dev/null |
     sed 's/\r$//; s/\x1b\[[0-9;]*[A-Za-z]//g' | tr '\r' '\n' |
     sed -E 's/k{60,}/k/g' >screen # a generated key may be longer than any line

@@ -28,7 +28,7 @@ closed_connections() { corosync-cmapctl -m stats -g stats.ipcs.global.closed | g
 closed_before=$(closed_connections)
 state_of_machine >"$work/before"
 
-# --- Two checks side by side, each with a daemon of its own
+test_case 'two checks side by side, each with a daemon of its own'
 "${as_root[@]}" $imitate container "${live[@]}" --cases=50 --transport=socket >"$work/beside" 2>&1 &
 expect 0 'libcmap, live, shm' "${as_user[@]}" $imitate apparmor "${live[@]}" --cases=50 --transport=shm
 prints 'no difference in 50 cases'
@@ -40,14 +40,16 @@ few=("$cmapsim" check --transport=socket --cases=20 --clause=cmap_get.value --fi
 in_container 2 'speaks no shm' "$cmapsim" check --transport=shm --service-command=fixtures/services/cmap_server.py
 in_container 2 'ipcmk uses System V IPC' "${few[@]}" --service-command='ipcmk --queue'
 
-# --- A process that outlives its world does not keep the name `cmap` in the next one. Here that is
-# the daemon, because only the shell ends with its parent. Each case of statistics gets a new world.
+test_case 'a process that outlives its world does not keep the name cmap in the next one'
+# Here that is the daemon, because only the shell ends with its parent. Each case of statistics gets
+# a new world.
 printf '#!/bin/sh\n/usr/sbin/corosync "$@"\nexit\n' >"$work/corosync"
 chmod +x "$work/corosync"
 in_container 0 'libcmap, live, shm' "$cmapsim" check --corosync="$work/corosync" --service=corosync \
   --transport=shm --jobs=1 --cases=3 --clause='cmap_keys.stats.ipcs'
 
-# --- The real clock needs namespaces. The machine's daemon may be skipped, but not a named one.
+test_case 'the real clock needs namespaces'
+# The machine's daemon may be skipped, but not a named one.
 in_container 2 'the daemon with --real-time did not run: no namespaces' "${few[@]}" --real-time
 prints 'apparmor=unconfined'
 in_container 2 'no namespaces' "${few[@]}" --real-time --service-command=fixtures/services/cmap_server.py
@@ -57,7 +59,7 @@ in_container 2 '--service=both: no namespaces' tools/cmap_test "${driver[@]}" --
 in_container 0 'live_shm: the whole target is skipped: no namespaces' tools/cmap_test "${driver[@]}" \
   --gtest_filter=live_shm.dispatch/ONE/one_pending
 
-# --- Ctrl-C, which a terminal sends to all processes of a job
+test_case 'Ctrl-C, which a terminal sends to all processes of a job'
 set -m
 "${as_user[@]}" $imitate container "${live[@]}" >/dev/null 2>&1 &
 set +m
@@ -71,6 +73,7 @@ for ((i = 0; i < 600; ++i)); do
   sleep 0.05
 done
 
+test_case 'the checks have not touched the machine'
 state_of_machine >"$work/after"
 same_files 'the keys or the files of the machine have changed' "$work/before" "$work/after"
 (($(closed_connections) == closed_before + 1)) || fail "a check has connected to the machine's service"

@@ -26,7 +26,7 @@ check() {
   call "$1" check "${live[@]}" --clause="$3" --cases="$4" --shrink-seconds=0 --findings="$work/findings"
 }
 
-# --- A case that cannot be prepared is left out, and the check goes on.
+test_case 'a case that cannot be prepared is left out, and the check goes on'
 check 1 refuses_set cmap_set.returns 20
 prints 'does not conform: 1 clause: cmap_set.returns'
 check 2 refuses_set cmap_delete.read_only 1
@@ -34,7 +34,8 @@ prints 'not prepared: '
 # The keys of a case are deleted by an iteration.
 check 1 endless_iteration cmap_iter_next.next 3
 
-# --- A build without udpu. A smaller check does not reach the case that needs udpu.
+test_case 'a build without udpu'
+# A smaller check does not reach the case that needs udpu.
 cat >"$work/corosync" <<SCRIPT
 #!/bin/sh
 for word; do
@@ -45,11 +46,11 @@ SCRIPT
 call 0 check "${live[@]}" --clause=cmap_get.value --cases=300
 says $'the last lines of its log:\n  udpu is not built in'
 
-# --- Statistics that are there, but wrong
+test_case 'statistics that are there, but wrong'
 check 1 counts_twice cmap_keys.stats.ipcs 2
 prints 'stats.ipcs.global.active has changed by +4; expected +2'
 
-# --- Events that do not come
+test_case 'events that do not come'
 check 1 no_delete_of_statistic cmap_keys.stats.tracked_prefix 1
 prints 'not called'
 check 1 drops_queue cmap_dispatch.one 55
@@ -64,19 +65,19 @@ sed 's/mode: ALL/mode: BLOCKING/' fixtures/plans/regressions/event-held-back.yam
 call 1 shrink --corosync="$work/corosync" "$work/lost.yaml"
 says 'it still shows: '
 
-# --- Events that a request or a quiet time costs
+test_case 'events that a request or a quiet time costs'
 check 1 untrack_drops_queue cmap_track_add.notify_fn 200
 says 'by long/backlog'
 check 1 forgets_quiet_client cmap_dispatch.one 130
 says 'by connections/quiet'
 
-# --- Slots that are used again
+test_case 'slots that are used again'
 check 1 any_handle_of_slot cmap_iter_finalize.frees 6
 says 'by reused-slot/iterator'
 check 1 event_for_slot cmap_track_add.notify_fn 150
 says 'by reused-slot/tracker'
 
-# --- What only an enumerated case reaches
+test_case 'what only an enumerated case reaches'
 check 1 skips_after_deletion cmap_iter_next.next 300
 says 'by enumerated/iteration,'
 check 1 frees_statistics cmap_iter_finalize.returns 500
@@ -88,11 +89,11 @@ says 'by enumerated/backlog'
 check 1 tells_first_of_twins cmap_keys.stats.tracked_key 1000
 says 'by enumerated/actors/doubled-trackers'
 
-# --- corosync's own keys
+test_case "corosync's own keys"
 check 1 admits_for_ever cmap_keys.uidgid 3
 prints 'expected CS_ERR_ACCESS, got CS_OK'
 
-# --- A program that takes no events fills the daemon's own queue, unless a fault needs the shim's.
+test_case "a program that takes no events fills the daemon's own queue, unless a fault needs the shim's"
 {
   printf 'cmapsim: 1\nsteps:\n  - {op: signal, signal: SIGSTOP, after: 1s}\n'
   printf '  - {op: set, by: peer, after: 2s, key: test.a, value: uint32:%d}\n' {1..400}
@@ -105,7 +106,7 @@ says SIGABRT
 echo 'faults: [{fault: service.event.delay, nth: 1, delay: 1ms}]' >>"$work/full.yaml"
 call 143 "${full[@]}" -- corosync-cmapctl -t test.
 
-# --- The genuine daemon waits for the byte that announces a request, and never sends the reply.
+test_case 'the genuine daemon waits for the byte that announces a request, and never sends the reply'
 cat >"$work/blocked.yaml" <<'PLAN'
 cmapsim: 1
 faults:
@@ -120,7 +121,7 @@ call 0 replay --service=corosync --expect=stall "$work/blocked.yaml"
 call 1 shrink --seconds=1 --service=corosync "$work/blocked.yaml"
 says 'known departure: '
 
-# --- libqb closes descriptor 0 after each failed socket, and no connection may have that number.
+test_case 'libqb closes descriptor 0 after each failed socket, and no connection may have that number'
 cat >"$work/sockets.yaml" <<'PLAN'
 cmapsim: 1
 faults:
@@ -135,10 +136,11 @@ PLAN
 call 0 replay --service=corosync "$work/sockets.yaml"
 prints '< 3 CS_OK'
 
-# --- A daemon may send an event after its reply.
+test_case 'a daemon may send an event after its reply'
 check 0 event_after_reply 'cmap_dispatch.all*' 60
 
-# --- Ctrl-C ends the wait for a worker. This daemon never starts, which the worker would wait for.
+test_case 'Ctrl-C ends the wait for a worker'
+# This daemon never starts, which the worker would wait for.
 mkfifo "$work/started"
 cat >"$work/corosync" <<SCRIPT
 #!/bin/sh
@@ -158,7 +160,7 @@ out=$(<"$work/out")
 ((status == 130)) || fail "$last" "exit status $status, expected 130" "$out"
 prints interrupted
 
-# --- a genuine daemon gives two connections of one virtual instant different names
+test_case 'a genuine daemon gives two connections of one virtual instant different names'
 cat >"$work/again.yaml" <<'END'
 cmapsim: 1
 transport: socket

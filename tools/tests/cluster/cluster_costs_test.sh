@@ -18,7 +18,7 @@ counted() {
 below() { (($2 < $3)) || fail "$last" "$1: $2, expected fewer than $3"; }
 one_node="nodes: 1"$'\n'"$quick"$'\ntalk: none\n'
 
-# --- who waits for something else gets no turn
+test_case 'who waits for something else gets no turn'
 
 counted "${one_node}steps: [{run: $waiters crowd 0}]"
 alone=$sleeps
@@ -32,7 +32,7 @@ for corner in two_threads two_processes same_number signal_descriptor; do
   prints "$corner: after 1"
 done
 
-# --- large zeroed buffers are not written
+test_case 'large zeroed buffers are not written'
 
 # connections OPTIONS: libqb clears three rings of 256 pages for each.
 connections() {
@@ -49,7 +49,7 @@ of_two=$largest_mib
 counted $'nodes: 8\ntalk: none'
 below 'MiB of a daemon with six more peers' $((largest_mib - of_two)) 6
 
-# --- sets of more than 32 nodes
+test_case 'sets of more than 32 nodes'
 
 cluster 0 "nodes: [a]
 hosts: [$(printf 'h%s, ' {1..62})z]

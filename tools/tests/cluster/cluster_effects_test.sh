@@ -15,6 +15,7 @@ files: {/usr/local/bin/job: {text: '$3', mode: 755}}
 steps: [{after: 1s, run: /usr/local/bin/job}, {after: 4s, kill: c}]" --clause="$2" --junit="$work/junit.xml"
 }
 
+test_case 'a command excuses only the clauses that it affects'
 after 0 '[qm]*' "echo quorumtool -e two_node; cp $conf $conf.old; echo \\# >>$conf; corosync-cfgtool -R;
   corosync-cmapctl -s app.expected_votes u8 1; corosync-quorumtool -s; pkill -USR2 -x corosync"
 says 'quorum.majority, quorum.votes, quorum.stale, members.prompt, members.stable, members.return, members.cmap, members.answers: held'
@@ -38,7 +39,7 @@ cluster 2 'nodes: 2
 corosync: {totem.transport: udpu, totem.token: 1000, system.qb_ipc_type: socket}
 steps: [{run: corosync-quorumtool -e 3}]' --clause=quorum.votes
 
-# --- power
+test_case 'power'
 
 pair 1 'watchdog: 6s
 steps: [{run: echo testing the watchdog}, {after: 2s, kill: b}]'
@@ -52,7 +53,7 @@ pair 0 'boot: 1s
 steps: [{run: "for i in 1 2 3 4; do fence_cmapsim -o reboot -n b; sleep 6; done", status: 0}]'
 says 'a fences b 4 times'
 
-# --- without a quorum provider
+test_case 'without a quorum provider'
 
 printf '%s\n' 'totem {' 'version: 2' 'cluster_name: x' 'transport: udpu' 'token: 1000' '}' 'nodelist {' >"$work/free.conf"
 printf 'node {\nname: %s\nnodeid: %s\nring0_addr: 10.0.0.%s\n}\n' a 1 1 b 2 2 >>"$work/free.conf"
@@ -66,7 +67,7 @@ steps: [{after: 1s, cut: b}, {after: 9s, heal: all}]" --clause='[qm]*'
 done
 call 2 cluster "$work/plan.yaml" --clause='quorum.*'
 
-# --- searches
+test_case 'searches'
 
 call 2 check --cluster --cases=1 --clause=resource.place --findings="$work/found" --format=json
 prints '"verdict": "not reached"'

@@ -14,7 +14,7 @@ table() { pair "$1" "$2" --each-failure --findings="$work/rows" "${@:3}"; }
 sed -e '/10.0.0.3/,/nodeid: 3/d' "$examples/shop.conf" | tr '\n' '~' | sed 's/    node {~    }~//' | tr '~' '\n' >"$work/plain.conf"
 sed 's/provider: corosync_votequorum/&\n    two_node: 1/' "$work/plain.conf" >"$work/two.conf"
 
-# --- with a CIB: rows, remedies and the page
+test_case 'with a CIB: rows, remedies and the page'
 
 with_cib 0 "$examples/fence-race.xml" 'hosts: [clients]
 resources: {vip: {reached_from: clients}}' --each-failure --runs=1 --shard=9/99 --findings="$work/clients" -v
@@ -64,7 +64,7 @@ else
   echo 'SKIPPED the page in a browser: there is no chromium-headless-shell; run tools/setup browser'
 fi
 
-# --- without a CIB
+test_case 'without a CIB'
 
 call 0 cluster "$work/plain.conf" --runs=1 --findings="$work/rows"
 has_row 'alpha or beta dies +no quorum +lasts +down'
@@ -98,7 +98,7 @@ table 0 'watchdog: 6s' --margins --shard=1/99 --clause='quorum.*'
 has_row 'the longest pause of a node without fencing: [2-5].[0-9] s; [2-6].[0-9] s ends with fencing'
 has_row 'the longest cut without fencing: [1-5].[0-9] s; [1-6].[0-9] s ends with fencing'
 
-# --- Proxmox VE
+test_case 'Proxmox VE'
 
 {
   echo 'nodelist {'
@@ -122,7 +122,7 @@ in_order "the switch fails beyond" down 'remedy.second-link' 'it helps'
 table 0 '' --shard=1/99 --writable="$work/pve"
 says 'a checkpoint is refused'
 
-# --- what is refused
+test_case 'what is refused'
 
 printf 'totem {\nversion: 2\ninterface {\nmcastaddr: 239.1.1.1\n}\n}\n' >"$work/old.conf"
 call 2 cluster "$work/old.conf" "$examples/shop.xml"

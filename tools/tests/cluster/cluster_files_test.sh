@@ -12,7 +12,7 @@ is_not_on_machine() {
   for path in "$@"; do [[ ! -e $path ]] || fail "$last" "the machine has $path"; done
 }
 
-# --- a node's files survive its power failure, apart from /run and /dev/shm
+test_case "a node's files survive its power failure, apart from /run and /dev/shm"
 pair 0 "shared: /srv/cmapsim-test
 steps:
   - {run: 'mkdir $own; for d in $own /run /dev/shm /srv/cmapsim-test; do echo of a >\$d/file; done', on: a, status: 0}
@@ -24,7 +24,7 @@ steps:
 in_order 'b | 2' 'b | of a' 'b | 0' 'a | of a' 'a | 3' 'a | more'
 is_not_on_machine $own /srv/cmapsim-test
 
-# --- the manual's example, and `files` of a node
+test_case "the manual's example, and files of a node"
 sed -n '/^### Files/,/^In place/p' docs/guides/cluster.md | sed -n '/^cmapsim/,/^```/p' | sed '$d' >"$work/example.yaml"
 call 0 cluster "$work/example.yaml"
 prints 'beta | standby'
@@ -55,7 +55,7 @@ files: {/etc/app: {mode: 600}}|either `text` or `from`
 files: [/etc/app]|a map from paths
 END
 
-# --- what was not synced is lost only if the step says so
+test_case 'what was not synced is lost only if the step says so'
 for fate in kept lost; do
   pair 0 "files: {$own/first: \"first\\n\"}
 steps:
@@ -68,7 +68,7 @@ steps:
   prints "a | early first half new / ${left[$fate]}"
 done
 
-# --- a single run writes to the working directory, and a search does not
+test_case 'a single run writes to the working directory, and a search does not'
 mkdir "$work/here" && cd "$work/here" || exit 2
 printf 'cmapsim: 1\nnodes: [a, b]\n%s\n%s\n' "$quick" \
   "steps: [{run: 'echo of a >file', on: a}, {wait: 1s, run: cat file, on: b, prints: of a}]" >../shares.yaml
@@ -77,7 +77,7 @@ is_not_on_machine file
 call 0 cluster ../shares.yaml
 [[ $(cat file) == 'of a' ]] || fail "$last" 'has not written the file'
 
-# The log file gets its directory, and a note names the setting that is not in force.
+test_case 'the log file gets its directory, and a note names the setting that is not in force'
 cluster 0 'nodes: 2
 corosync: {totem.transport: udpu, logging.to_logfile: true, logging.to_syslog: true,
            logging.logfile: /var/log/of-this-test/corosync.log}
@@ -85,7 +85,7 @@ steps: [{wait: 1s, run: test -s /var/log/of-this-test/corosync.log, on: all, sta
 says 'not in force: cmapsim sets logging.to_syslog to no'
 [[ ! -e /var/log/of-this-test ]] || fail "$last" "it has changed the machine's files"
 
-# libqb's log thread loses its turn while it holds its spin lock.
+test_case "libqb's log thread loses its turn while it holds its spin lock"
 pair 0 'turns: 30%
 steps: [{reload: {logging.to_logfile: true, logging.logfile: /var/log/corosync/log}},
         {wait: 1s, cut: b}]'

@@ -9,7 +9,7 @@ wrong=$(with exit)
 crash=$(with crash)
 gate=(check --cluster --findings="$work/found")
 
-# --- shipped plans
+test_case 'shipped plans'
 
 call 0 "${gate[@]}" --cases=5 --shard=5/5 --clause=quorum.split
 in_order $'\nknown: quorum.split/last-man, in 1 run: When a partition moves, ' $'\n\nagain: ' 'there is no reference'
@@ -32,7 +32,7 @@ call 0 "${first[@]}" "$wrong" --reference="$work/earlier"
 prints 'The reference fails ended-process-joins.yaml in the same way'
 call 1 "${first[@]}" "$wrong" --reference="$(command -v corosync)"
 
-# --- older releases
+test_case 'older releases'
 
 # release VERSION [EDIT]: a daemon that says so, and that first edits its corosync.conf. By default
 # it waits too long to give up a silent node.
@@ -65,7 +65,7 @@ echo '# features: without_udpu' >>"$work/blocks"
 call 0 "${gate[@]}" "$blocks" --cases=139 --shard=122/139
 prints 'known: command.expected/step, in 1 run: knet 1.35'
 
-# --- runs that are not judged, and a hash without a cipher
+test_case 'runs that are not judged, and a hash without a cipher'
 
 release 3.1.7 's/version: 2/version: 9/'
 call 2 "${gate[@]}" --corosync="$work/release" --cases=1
@@ -79,7 +79,7 @@ for run in 163 223; do
   prints 'known: members.return/hash-only'
 done
 
-# --- the build's own tools
+test_case "the build's own tools"
 
 mkdir -p "$work/build/exec" "$work/build/tools"
 ln -s "$(command -v corosync)" "$work/build/exec/corosync"
@@ -90,12 +90,12 @@ pair 0 "steps: [{run: corosync-cfgtool -s, prints: 'own tool: -s'}, {run: corosy
 call 0 "${first[@]}" --corosync="$work/build"
 prints 'tools and libraries of the build: corosync-cfgtool; of this machine: corosync-cmapctl'
 
-# --- generated configurations
+test_case 'generated configurations'
 
 call 0 fuzz --cluster --runs=8 --shard=2/2 --clause='links.crypto' --findings="$work/found"
 prints 'links.crypto: broken in 0 of '
 
-# --- one generated plan
+test_case 'one generated plan'
 
 generated=("${gate[@]}" --cases=400 --shard=400/400 --clause=daemon.exit --shrink-runs=0 "$wrong")
 call 1 "${generated[@]}"
@@ -123,7 +123,7 @@ says "--reference=$work/absent: No such file"
 call 125 "${generated[@]}" --reference="$work/exit" --bisect=mended
 says '--reference cannot be used with --bisect=mended'
 
-# --- the proof of a fix
+test_case 'the proof of a fix'
 
 pair 0 'until: 3s' --runs=8 --reference="$work/exit"
 in_order 'daemon.exit/status-3: in 0 of 8 runs, and in 8 of 8 on the reference: less often' 'the builds differ'
@@ -132,7 +132,7 @@ in_order 'in 2 of 2 runs, and in 0 of 2' 'these runs show no difference'
 pair 2 'until: 3s' --runs=2 --reference=/bin/false
 prints 'not complete: on the reference, '
 
-# --- leaks
+test_case 'leaks'
 
 pair 1 'steps: [{wait: 1s, measure: a, rounds: 8}]' "$(with leak)"
 in_order '! daemon.growth/descriptors' '! daemon.growth/mappings' '! daemon.growth/memory'

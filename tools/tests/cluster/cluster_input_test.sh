@@ -6,7 +6,7 @@ set -uo pipefail
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
 source tools/tests/cluster/cluster_testing.sh
 
-# --- what people type
+test_case 'what people type'
 
 cluster 0 'nodes: [a, b, c]
 talk: none
@@ -40,7 +40,7 @@ pair 2 'steps:
   - {start: b, corosync: {totem.join: soon}}'
 says_last 'plan.yaml:7: corosync on b did not start'
 
-# --- the caller's PATH and user do not matter
+test_case "the caller's PATH and user do not matter"
 
 PATH=/usr/bin:/bin pair 0 'programs: corosync-cmapctl -g totem.version
 oracles: corosync-quorumtool -s
@@ -49,7 +49,7 @@ steps:
   - {run: id -u | sed s/^/user=/, prints: user=0}
   - {run: touch /run/f && chown 7:7 /run/f && setpriv --reuid=7 --regid=7 --clear-groups id, prints: uid=7}'
 
-# --- lines appear as they happen, and Ctrl-C keeps what is known
+test_case 'lines appear as they happen, and Ctrl-C keeps what is known'
 
 printf '%s\n' 'cmapsim: 1' 'nodes: [a, b]' "$quick" 'talk: none' \
   'steps: [{run: echo x, prints: y}, {after: 3000d, cut: a}]' >"$work/long.yaml"
@@ -71,7 +71,7 @@ says_last 'the rest is not judged: interrupted'
 call 0 report "$work/long.trace"
 prints 'command.expected/step'
 
-# --- explain and help
+test_case 'explain and help'
 
 while read -r clause; do
   call 0 explain "$clause"
@@ -100,7 +100,7 @@ for command in check fuzz sweep shrink; do
   prints --other
 done
 
-# --- `again:` runs from where it was printed
+test_case 'again: runs from where it was printed'
 
 mkdir "$work/it's elsewhere"
 cd "$work/it's elsewhere" || exit 2
@@ -115,7 +115,7 @@ repeats
 call 0 "${search[@]}" <(printf '%s\n' 'cmapsim: 1' 'nodes: 2' "$quick" 'talk: none')
 repeats
 
-# --- builds of libknet and libqb
+test_case 'builds of libknet and libqb'
 mkdir "$work/libraries"
 pair 2 '' --corosync-library-dir="$work/libraries"
 says 'loads no library from there'

@@ -6,7 +6,7 @@ set -uo pipefail
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
 source tools/tests/cluster/cluster_testing.sh
 
-# --- each oracle is a finding of its own, with its last words
+test_case 'each oracle is a finding of its own, with its last words'
 oracles='oracles: [{name: agree, run: "echo first; echo values differ; false"}, test -e /run/none, "true"]'
 pair 1 "$oracles"
 in_order 'command.expected/oracle/agree: ' 'values differ' '> first' 'command.expected/oracle/2: '
@@ -22,7 +22,7 @@ call 2 fuzz --cluster --clause=command.expected/oracle
 pair 2 'oracles: [{name: a, run: x}, {name: a, run: y}]'
 says 'plan.yaml:5:37: another oracle has this name'
 
-# --- only corosync, or only one program, is killed, and `start` brings it back
+test_case 'only corosync, or only one program, is killed, and start brings it back'
 programs='programs: ["echo one >>/run/starts; sleep 1000", "echo two >>/run/starts; sleep 1001 & wait"]'
 pair 0 "$programs
 steps:
@@ -46,7 +46,7 @@ done
 pair 2 "$programs"$'\nsteps: [{kill_program: 3}]'
 says 'there is no such program'
 
-# --- a search keeps the plan, injects what is asked for, and opens the user's program
+test_case "a search keeps the plan, injects what is asked for, and opens the user's program"
 printf '%s\n' 'cmapsim: 1' 'nodes: [a, b, c]' "$quick" 'talk: none' 'until: 100s' 'once: /run/leader' \
   'programs: "sleep 90; touch /run/leader; sleep 1000"' 'steps: [{run: "true"}]' >"$work/plan.yaml"
 fuzz=(fuzz --cluster --runs=1 --findings="$work/found" "$work/plan.yaml")

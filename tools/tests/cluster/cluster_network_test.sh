@@ -16,7 +16,7 @@ talk: none
 $1"
 }
 
-# --- TCP waits behind a cut, and tries again 0.2, 0.4, 0.8 ... seconds after it has sent
+test_case 'TCP waits behind a cut, and tries again 0.2, 0.4, 0.8 ... seconds after it has sent'
 
 with_server "until: 13s
 steps:
@@ -30,7 +30,7 @@ prints 'much: 100000 after 7.4'
 prints 'late: 7000 after 9.0'
 prints 'silent: nothing after 10.0'
 
-# --- a node without power says nothing, and knows no connection when it is back
+test_case 'a node without power says nothing, and knows no connection when it is back'
 
 with_server "until: 13s
 steps:
@@ -48,7 +48,7 @@ with_server "latency: 400ms
 steps: [{after: 1s, run: $peer h ping}, {after: 1100ms, kill: h}, {start: h}]"
 prints 'ping: nothing after 1.0'
 
-# --- datagrams
+test_case 'datagrams'
 
 datagrams="jitter: 1ms
 steps: [{after: 1s, run: $peer h sizes closed_port order, status: 0}]"
@@ -59,7 +59,7 @@ prints 'order: changed'
 with_server "ordered: true"$'\n'"$datagrams"
 prints 'order: kept'
 
-# --- only links that keep the order oblige a cluster to come back
+test_case 'only links that keep the order oblige a cluster to come back'
 
 restless='jitter: 100us
 steps: [{run: pkill -STOP -x corosync, on: b}]'
@@ -67,7 +67,7 @@ pair 0 "$restless"
 says_last 'reorders'
 pair 1 "ordered: true"$'\n'"$restless"
 
-# --- knet hears of a closed port, finds Ethernet's MTU, and starts before its interface is up
+test_case "knet hears of a closed port, finds Ethernet's MTU, and starts before its interface is up"
 
 cluster 0 'nodes: [a, b]
 talk: none

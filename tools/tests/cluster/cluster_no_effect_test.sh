@@ -19,6 +19,7 @@ has_its_notes() {
   done <"$work/plan.yaml"
 }
 
+test_case 'steps of nodes and links'
 cluster 0 "nodes: [a, b, {name: c, later: true}]
 $quick
 programs: sleep 1000
@@ -66,6 +67,7 @@ in_order '* heal: all' '* step 1 has no effect: its links have no fault'
 call 0 report "$work/trace"
 prints 'heal: all (no effect)'
 
+test_case 'steps of resources and disks'
 with_cib 0 "$PWD/fixtures/clusters/pacemaker/fence-delay.xml" 'attributes: {alpha: {sight: east, standby: "off"}}
 disks: /dev/sdb
 steps:
@@ -80,7 +82,7 @@ has_its_notes
 says 'the attribute sight has no effect'
 [[ $err != *'attribute standby'* ]] || fail "$last" 'has a wrong note' "$err"
 
-# --- --strict, and searches
+test_case '--strict, and searches'
 idle='steps:
   - {start: a} # running already
   - {stop: b}'
@@ -99,7 +101,7 @@ has_its_notes
 pair 2 'first: all' --each-failure --strict --shard=99/99 "${search[@]}"
 says_last '--strict: '
 
-# --- ids and options
+test_case 'ids and options'
 pair 2 '' --clause=resource.place/vip
 says 'the CIB has no such primitive'
 pair 2 '' --clause=program.exit/sbd

@@ -12,7 +12,7 @@ helps() {
   says 'tried, and it helps'
 }
 
-# --- the examples
+test_case 'the examples'
 
 call 1 cluster "$examples/fence-race.yaml" --trace="$work/race.trace"
 in_order 'vip starts on alpha' 'alpha fences beta' 'beta fences alpha' '! fencing.all-off/race'
@@ -39,12 +39,12 @@ call 0 cluster "$examples/promotable.yaml"
 in_order 'stop: gamma' 'db is demoted on gamma' 'db is promoted on' 'gamma corosync ends' 'fences beta'
 says 'downtime: data '
 
-# --- sbd's message on the disk resets a node that still runs
+test_case "sbd's message on the disk resets a node that still runs"
 
 with_cib 0 "$examples/sbd-disk.xml" 'steps: [{after: 1s, cut: beta}]'
 in_order 'alpha fences beta' 'beta is off: reset by its own sbd'
 
-# --- a node that is back before msgwait is over hears that it was fenced, unless sbd starts later
+test_case 'a node that is back before msgwait is over hears that it was fenced, unless sbd starts later'
 
 for delay in no yes; do
   cluster "$([[ $delay == no ]] && echo 1 || echo 0)" "nodes: [alpha, beta]
@@ -60,13 +60,13 @@ steps: [{after: 1s, reset: beta}]"
   [[ $out$err != *dbgsym* && $err != *--gdb* ]] || fail "$last" 'debugs a fault of the configuration' "$out$err"
 done
 
-# --- a disk that is slower than sbd's timeouts
+test_case "a disk that is slower than sbd's timeouts"
 
 with_cib 1 "$examples/sbd-disk.xml" 'sbd: {SBD_PACEMAKER: "no"}
 steps: [{after: 1s, slow: /dev/disk/by-id/scsi-sbd, by: 3s}]'
 helps 'SBD_WATCHDOG_TIMEOUT="12"'
 
-# --- two nodes without two_node, and a fence device that takes only the storage away
+test_case 'two nodes without two_node, and a fence device that takes only the storage away'
 
 cluster 1 "nodes: [alpha, beta]
 $quick
@@ -79,7 +79,7 @@ with_cib 0 scsi.xml 'steps: [{after: 1s, cut: beta}]'
 in_order ': from the storage' 'its own key is gone'
 [[ $out != *'is off'* ]] || fail "$last" 'a node is off' "$out"
 
-# --- a stop that hangs leads to fencing, and a fence device can share its node's power
+test_case "a stop that hangs leads to fencing, and a fence device can share its node's power"
 
 with_cib 0 "$examples/fence-race.xml" 'resources: {vip: {runs_on: beta}}
 steps: [{hang: vip, operation: stop, on: alpha}, {after: 1s, fail: vip}]'
@@ -89,7 +89,7 @@ steps: [{after: 1s, kill: alpha}]'
 in_order 'the device does not answer' '! fencing.fails' '! resource.nowhere/fencing'
 says 'what happened: fencing of alpha fails'
 
-# --- without fencing a resource runs twice; a real agent runs, and its password stays hidden
+test_case 'without fencing a resource runs twice; a real agent runs, and its password stays hidden'
 
 sed -e 's/"stonith-enabled" value="true"/"stonith-enabled" value="false"/' -e 's/$/\r/' \
   -e 's/provider="heartbeat" type="IPaddr2"/provider="pacemaker" type="Dummy"/' \
@@ -107,14 +107,14 @@ helps 'pcmk_delay_base=10s'
 says 'this pacemaker lacks the schema pacemaker-9.9'
 ! grep -e hunter22 -e example-secret "$work/out" "$work/err" "$work/unfenced.trace" || fail "$last" 'shows a password'
 
-# --- pcs and crm accept the fence agent
+test_case 'pcs and crm accept the fence agent'
 
 with_cib 0 "$examples/fence-race.xml" 'steps:
   - {run: pcs stonith create one fence_cmapsim pcmk_host_list=alpha delay=3, status: 0}
   - {after: 5s, run: crm configure primitive two stonith:fence_cmapsim params host=beta, status: 0}
   - {after: 10s, run: stonith_admin --list-registered, prints: 4 fence devices}'
 
-# --- why a resource runs nowhere; ping; a DC that loses its corosync
+test_case 'why a resource runs nowhere; ping; a DC that loses its corosync'
 
 ban='<constraints><rsc_location id="not-beta" rsc="vip" node="beta" score="-INFINITY"/></constraints>'
 sed "s|<constraints/>|$ban|" "$examples/fence-race.xml" >"$work/banned.xml"
@@ -130,7 +130,7 @@ says 'answer here even if their node is dead'
 with_cib 1 unfenced.xml 'steps: [{after: 1s, run: pkill -9 -x corosync, on: alpha}]'
 [[ $out != *crm_simulate* ]] || fail "$last" "$out"
 
-# --- what cannot be judged
+test_case 'what cannot be judged'
 
 # Without crm_simulate's answer nobody knows whether a resource that is down could run.
 with_cib 2 banned.xml 'files: {/usr/sbin/crm_simulate: {text: "#!/bin/sh\nexit 1\n", mode: 755}}

@@ -5,7 +5,7 @@ set -uo pipefail
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
 source tools/tests/cluster/cluster_testing.sh
 
-# --- each way to lose the power
+test_case 'each way to lose the power'
 
 pair 0 'boot: 3s
 steps:
@@ -20,7 +20,7 @@ in_order '1.000000 b is off: reset by the plan' 'b is off, so the step does noth
   '30.000000 * start: b'
 [[ $out != *'| runs'* && $out != *'| lives'* && ${out#*switched off} != *boots* ]] || fail "$last" "$out"
 
-# --- the watchdog: one opener, the magic close, and a frozen node
+test_case 'the watchdog: one opener, the magic close, and a frozen node'
 
 cat >"$work/watchdog.pl" <<'END'
 open my $dog, '>', '/dev/watchdog' or die $!;
@@ -54,7 +54,7 @@ steps: [{after: 100ms, cut: a}]"
 prints 'a is off: reset by its watchdog'
 says 'what happened: a is reset by its watchdog'
 
-# --- a shared disk, and its faults
+test_case 'a shared disk, and its faults'
 
 read_disk='dd if=/dev/disk/by-id/x iflag=direct bs=512 count=1 status=none | head -c 5'
 pair 0 "disks: /dev/disk/by-id/x
@@ -72,7 +72,7 @@ steps:
 in_order '5.00' 'b | hello' '20.000000 * repair' 'a | hello'
 [[ ! -e /dev/disk/by-id/x ]] || fail "$last" 'the machine has the disk'
 
-# --- fence_cmapsim
+test_case 'fence_cmapsim'
 
 cluster 0 "nodes: [a, b]
 hosts: [bmc]

@@ -6,7 +6,7 @@ set -uo pipefail
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
 source tools/tests/cluster/cluster_testing.sh
 
-# Process 1 adopts the orphans of commands and of programs, and takes no harm from their signals.
+test_case 'process 1 adopts the orphans of commands and of programs, and takes no harm from their signals'
 cat >"$work/orphan" <<'END'
 import os, signal, time
 if os.fork() == 0:
@@ -20,7 +20,7 @@ steps: [{run: python3 $work/orphan, on: a}, {wait: 2s, run: echo on}]"
 in_order 'a | parent 1' 'a | on'
 prints 'c | parent 1'
 
-# Signals reach neither another node, nor another command's group, nor cmapsim's own processes.
+test_case "signals reach neither another node, nor another command's group, nor cmapsim's own processes"
 pair 0 'programs: sleep 1d
 shared: /srv/test
 steps:
@@ -33,7 +33,7 @@ in_order 'a | not here' 'a | init corosync' '/sleep' 'a | alone' 'a | 0 0'
 prints 'b | 1 1'
 [[ $out != *'| '*cmapsim* ]] || fail "$last" 'lists processes of cmapsim' "$out"
 
-# A node boots again after a power failure, but not after a restart of its corosync.
+test_case 'a node boots again after a power failure, but not after a restart of its corosync'
 look='run: "echo up $(cut -d. -f1 /proc/uptime) $(cat /proc/sys/kernel/random/boot_id)", on: [a, b]'
 pair 0 "steps:
   - {$look}
@@ -50,7 +50,7 @@ pair 0 'hosts: [c]
 steps: [{kill: c}, {wait: 1s, start: c}, {wait: 10s, run: cat /proc/uptime, on: c}]'
 prints 'c | 70.0'
 
-# The sizes of a process follow its mappings, agree in all three files, and repeat.
+test_case 'the sizes of a process follow its mappings, agree in all three files, and repeat'
 cat >"$work/sizes.py" <<'END'
 import mmap
 

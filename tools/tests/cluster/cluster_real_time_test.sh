@@ -58,7 +58,7 @@ await() {
   ((tries > 0)) || fail "waited in vain for: $*"
 }
 
-# --- a plan, whose command ends a corosync: only the simulator sees who has done that
+test_case 'a plan, whose command ends a corosync: only the simulator sees who has done that'
 plan "nodes: [a, b, c]
 steps:
   - {cut: c}
@@ -71,7 +71,7 @@ says 'of real time'
 call 0 report "$work/trace" --output="$work/page.html"
 grep -q 'in real time' "$work/page.html" || fail 'the page does not say that the run was real'
 
-# --- the guards
+test_case 'the guards'
 cat >"$work/try" <<'END'
 for file in /dev/watchdog /dev/shm/of-machine /run/of-machine /.machine/dev/watchdog; do
   test -e $file && echo "REACHED $file"
@@ -96,7 +96,7 @@ prints 'tried on a, with changed'
 for file in "${stand_ins[@]}"; do [[ $(<"$file") == untouched ]] || fail "$file has changed"; done
 for file in new below/new /etc/of-node; do [[ ! -e $file ]] || fail "$file exists"; done
 
-# --- a machine that stands still makes no finding, and SIGKILL leaves nothing
+test_case 'a machine that stands still makes no finding, and SIGKILL leaves nothing'
 plan 'nodes: 2
 steps: [{run: echo begun}, {after: 2s, run: echo ended}]'
 (
@@ -125,7 +125,7 @@ is_clean() {
 await is_clean
 [[ $(</proc/self/mountinfo) == "$mounts" ]] || fail 'the mounts have changed'
 
-# --- refusals
+test_case 'refusals'
 plan 'nodes: 1
 programs: no-such-program 2>/dev/null | cat'
 call 2 cluster --real-time "$work/plan.yaml"

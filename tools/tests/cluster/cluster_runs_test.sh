@@ -12,19 +12,20 @@ repeats_it() {
   prints_just "$story"
 }
 
-# The first run is the plan as it is written, in which alpha is the DC.
+test_case 'the first run is the plan as it is written, in which alpha is the DC'
 with_cib 1 "$PWD/fixtures/clusters/pacemaker/fence-delay.xml" \
   'steps: [{run: crmadmin --dc_lookup, on: alpha, prints: alpha}]' --runs=2 "${runs[@]}"
 says 'found in run 2'
 prints 'beta'
 repeats_it
 
-# Pacemaker elects the node with most processor time. A restarted one has no more than others.
+test_case 'pacemaker elects the node with most processor time'
+# A restarted one has no more than others.
 pair 0 'first: b
 steps: [{run: bash -c times, on: b, prints: 0m0.100s}, {stop: b}, {after: 1s, start: b},
   {after: 1s, run: bash -c times | head -1, on: b, prints: 0m0.000s 0m0.000s}]'
 
-# A program that begins with the cluster has other random numbers, and another date.
+test_case 'a program that begins with the cluster has other random numbers, and another date'
 for source in 'od -An -N8 -tx8 /dev/urandom' 'date +%s'; do
   plan="programs: ['$source >/run/number']"$'\n''steps: [{after: 1s, on: a, run: "echo n$(cat /run/number)n"'
   pair 0 "$plan}]"
@@ -32,6 +33,7 @@ for source in 'od -An -N8 -tx8 /dev/urandom' 'date +%s'; do
   says 'found in run 2'
 done
 
+test_case 'a shard of the runs has its JSON and its trace'
 pair 0 'steps: [{after: 1s, cut: a}]' --runs=4 --shard=2/2 --format=json "${runs[@]}" \
   --trace="$work/last.trace"
 says_last 'nothing found in 2 runs'

@@ -16,6 +16,7 @@ plans=(pacemaker/fence-race.yaml findings/{moving-tie-breaker,two-node-of-three}
 ((${GTEST_SHARD_INDEX:-0} == 0)) ||
   mapfile -t plans < <(cd fixtures/clusters && printf '%s\n' pacemaker/{fence-loop,large-cluster}.yaml findings/{,*/}*.yaml)
 for plan in "${plans[@]}"; do
+  test_case "$plan"
   # Whether a rare plan shows its defect depends on the build.
   if [[ $plan == findings/rare/* ]] && "$cmapsim" cluster "fixtures/clusters/$plan" >/dev/null 2>&1; then
     continue

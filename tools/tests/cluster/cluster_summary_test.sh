@@ -7,7 +7,7 @@ source tools/tests/cluster/cluster_testing.sh
 examples=$PWD/fixtures/clusters/pacemaker
 tells() { [[ $(tr -s '\n ' ' ' <<<"$out") == *"$1"* ]] || fail "$last" "expected: $1" "$out"; }
 
-# --- each resource has another reason
+test_case 'each resource has another reason'
 
 primitives() { printf '<primitive id="%s" class="ocf" provider="heartbeat" type="Dummy"/>' "$@"; }
 with_meta() {
@@ -38,7 +38,7 @@ tells 'second runs nowhere: it lacks first on alpha (pair)'
 says 'the fence device ipmi-beta is stopped'
 says 'ipmi-beta needs a cleanup on alpha'
 
-# --- a failed start does not count after a cleanup, and a node's leave is timed
+test_case "a failed start does not count after a cleanup, and a node's leave is timed"
 
 with_cib 0 "$examples/fence-race.xml" 'steps:
   - {fail: vip, operation: start}
@@ -49,7 +49,7 @@ with_cib 0 "$examples/fence-race.xml" 'steps:
 tells 'vip runs nowhere: it has target-role=Stopped'
 says 'members.prompt, members.stable, members.return'
 
-# --- pacemaker declines a request to fence, which then excuses nothing
+test_case 'pacemaker declines a request to fence, which then excuses nothing'
 
 with_cib 1 "$examples/fence-race.xml" 'steps:
   - {run: crm_attribute -n maintenance-mode -v true}
@@ -60,20 +60,20 @@ with_cib 1 "$examples/fence-race.xml" 'steps:
 in_order 'alpha wants to fence alpha' 'alpha does not fence alpha: pacemaker manages no resource' \
   '! fencing.all-off/race'
 
-# --- a healthy node may be fenced on request
+test_case 'a healthy node may be fenced on request'
 
 for command in 'stonith_admin -B beta' 'sbd message beta reset' 'attrd_updater -N beta -n terminate -U true'; do
   with_cib 0 "$examples/sbd-disk.xml" "steps: [{run: $command}]"
   prints 'beta is off'
 done
 
-# --- a command on a killed node does not revive the fence device that depends on it
+test_case 'a command on a killed node does not revive the fence device that depends on it'
 
 with_cib 1 "$examples/fence-race.xml" 'resources: {ipmi-alpha: {host: alpha}}
 steps: [{after: 1s, kill: alpha}, {after: 2s, run: "true"}]'
 prints '! fencing.fails'
 
-# --- a harmless command does not explain a monitor that the plan makes fail
+test_case 'a harmless command does not explain a monitor that the plan makes fail'
 
 sed 's/name="monitor" interval="10s"/name="monitor" interval="2s" on-fail="fence"/' "$examples/fence-race.xml" >"$work/fences.xml"
 cluster 1 "nodes: [alpha, beta]
@@ -86,14 +86,14 @@ steps:
   - {repair: vip}"
 prints '! fencing.loop'
 
-# --- a lost ticket may demand fencing
+test_case 'a lost ticket may demand fencing'
 
 sed 's|<constraints/>|<constraints><rsc_ticket id="t" rsc="vip" ticket="site" loss-policy="fence"/></constraints>|' \
   "$examples/fence-race.xml" >"$work/ticket.xml"
 with_cib 0 ticket.xml 'steps: [{run: crm_ticket -t site -g --force}, {after: 5s, run: crm_ticket -t site -r --force}]'
 prints ' is off: fenced by'
 
-# --- a resource's own reason comes first, and a start that has failed earlier is none
+test_case "a resource's own reason comes first, and a start that has failed earlier is none"
 
 sed -e "s|</resources>|$(primitives web)<primitive id=\"held\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\">\
 <operations><op id=\"held-check\" name=\"monitor\" interval=\"2s\" on-fail=\"block\"/></operations></primitive>&|" \
@@ -115,7 +115,7 @@ with_cib 0 "$examples/fence-race.xml" 'steps:
   - {after: 10s, kill: beta}'
 tells 'beta is not fenced'
 
-# --- a guess is marked as one
+test_case 'a guess is marked as one'
 
 with_cib 1 "$examples/diskless-sbd.xml" 'programs: logger about sbd'
 says 'seem to start sbd'

@@ -41,7 +41,7 @@ configuration 2 'two_node: 1' >"$work/two.conf"
 configuration 3 '' >"$work/three.conf"
 two=("$work/two.conf" "$work/cib.xml")
 
-# --- the status
+test_case 'the status'
 
 # A program that ends when a link is down stands for a defect on such links.
 cat >"$work/partial.yaml" <<'END'
@@ -76,7 +76,7 @@ plan 0 'resources: {fence: {host: alpha}}
 allow: [fencing.fails, resource.nowhere]
 steps: [{after: 1s, kill: alpha}]'
 
-# --- verdicts and advice
+test_case 'verdicts and advice'
 
 cib "$(device fence_scsi "<meta_attributes id='m'>$(pairs provides=unfencing)</meta_attributes>")$vip"
 plan 0 'steps: [{after: 1s, freeze: beta, for: 10s}]'
@@ -96,7 +96,7 @@ row 0 99 "${two[@]}"
 says 'beta has the promotion score master-db=-1'
 prints 'db can be promoted only on alpha'
 
-# --- causes
+test_case 'causes'
 
 cib "<group id='site'>${vip%/>}><meta_attributes id='m'><nvpair id='own' name='is-managed' value='true'/>
   </meta_attributes></primitive><meta_attributes id='n'>$(pairs is-managed=false)</meta_attributes>

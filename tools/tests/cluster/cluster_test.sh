@@ -6,7 +6,7 @@ set -uo pipefail
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
 source tools/tests/cluster/cluster_testing.sh
 
-# --- faults of nodes, over knet: each time the same
+test_case 'faults of nodes, over knet: each time the same'
 
 plan='nodes: [alpha, beta, gamma]
 corosync: "totem {\ntoken: 1000\ntoken_coefficient: 0\n}"
@@ -38,7 +38,7 @@ kill "$busy"
 cmp -s "$work/idle" "$work/busy" ||
   fail "$last" 'its calls differ' "$(diff "$work/idle" "$work/busy" | head -n 6)"
 
-# --- faults of links: each one parts the nodes
+test_case 'faults of links: each one parts the nodes'
 
 for fault in 'cut: a, from: b' 'loss: 100%' 'latency: 5s, on: a' 'mtu: 68' 'rate: 1kbit' 'down: b' \
   'pause: b, for: 4s'; do
@@ -49,7 +49,7 @@ steps: [{$fault}, {after: 4s, heal: all}]"
   in_order 'a not quorate: a' 'heal: all' 'a quorate: a b'
 done
 
-# --- what is found
+test_case 'what is found'
 
 cluster 1 "nodes: 2
 $quick
@@ -69,7 +69,7 @@ call 125 cluster "$work/plan.yaml" --bisect --corosync="$work"
 call 0 shrink --cluster "$work/plan.yaml" --clause=resource.once --runs=3
 [[ $out == *'touch /run/r'* && $out != *pkill* ]] || fail "$last" 'expected fewer steps' "$out"
 
-# --- searches
+test_case 'searches'
 
 # Its own run passes. One in which b dies again and stays dead does not.
 printf '%s\n' 'cmapsim: 1' 'nodes: [a, b]' "$quick" 'talk: none' 'oracles: corosync-quorumtool -s' \
@@ -94,7 +94,7 @@ in_order 'newly failing' 'command.expected/step' 'in 0 of 1 run'
 call 0 report "$work/new.json"
 in_order 'command.expected/step' '<svg'
 
-# --- the defects of docs/corosync/findings.md
+test_case 'the defects of docs/corosync/findings.md'
 
 if [[ $(corosync -v) == *"'3.1.7'"* ]]; then
   # Each row of the page's table has a command and the id that it prints.
@@ -113,7 +113,7 @@ else
   echo 'SKIPPED the defects of corosync 3.1.7: another version is installed'
 fi
 
-# --- a new nodelist reaches each part
+test_case 'a new nodelist reaches each part'
 
 cat >"$work/parted.yaml" <<'END'
 cmapsim: 1
@@ -126,7 +126,7 @@ steps:
 END
 call 0 cluster "$work/parted.yaml"
 
-# --- a daemon that has much to do does not spin
+test_case 'a daemon that has much to do does not spin'
 
 cat >"$work/busy.yaml" <<'END'
 cmapsim: 1
@@ -136,7 +136,7 @@ steps: [{after: 1s, say: 300, size: 20000}]
 END
 call 0 cluster "$work/busy.yaml"
 
-# --- examples that need more than corosync
+test_case 'examples that need more than corosync'
 
 for example in corosync-qdevice+corosync-qnetd:quorum-device pacemakerd+crm_resource:pacemaker; do
   programs=${example%:*}
@@ -163,7 +163,7 @@ steps: [{run: echo corosync-qdevice}, {after: 5s, kill: b}]'
   [[ $(grep ' a .*quorate' <<<"$out" | tail -n 1) == *' a quorate: a' ]] || fail "$last" "$out"
 fi
 
-# --- clusters that never form
+test_case 'clusters that never form'
 
 cluster 2 "nodes: [a, {name: b, later: true}]
 $quick"

@@ -17,7 +17,8 @@ steps:
 $1"
 }
 
-# qdevice brings its corosync back, but not after `stop`. qnetd comes back only after a bad signal.
+test_case 'qdevice brings its corosync back, but not after stop'
+# qnetd comes back only after a bad signal.
 with_device '  - {after: 3s, kill_corosync: a}
   - {after: 3s, run: pkill -KILL corosync-qnetd, on: qnetd}
   - {after: 6s, run: pgrep -x corosync, on: a, status: 0}
@@ -26,12 +27,12 @@ with_device '  - {after: 3s, kill_corosync: a}
   - {after: 12s, run: pgrep corosync, on: a, status: 1}
   - {after: 12s, run: pgrep corosync-qnetd, on: qnetd, status: 1}'
 
-# Five starts in ten seconds are the limit.
+test_case 'five starts in ten seconds are the limit'
 with_device '  - {after: 1s, run: "for i in 1 2 3 4; do pkill -KILL corosync-qnetd; sleep 1; done", on: qnetd}
   - {after: 6s, run: pkill -KILL corosync-qnetd, on: qnetd, status: 0}
   - {after: 8s, run: pgrep corosync-qnetd, on: qnetd, status: 1}'
 
-# A pacemaker that outlasts its stop timeout is not killed, and the shutdown goes on.
+test_case 'a pacemaker that outlasts its stop timeout is not killed, and the shutdown goes on'
 sed '/uname="beta"/d' "$examples/fence-race.xml" >"$work/alone.xml"
 cluster 0 "nodes: [alpha]
 corosync: {totem.transport: udpu, totem.token: 30000}
@@ -42,7 +43,7 @@ steps:
   - {wait: 1805s, run: pgrep -x pacemakerd, status: 0}
   - {run: pgrep -x corosync, status: 1}"
 
-# A start of sbd that outlasts its timeout keeps the node out.
+test_case 'a start of sbd that outlasts its timeout keeps the node out'
 cluster 0 "nodes: [alpha, beta]
 corosync: {quorum.two_node: 1, totem.transport: udpu, totem.token: 1000}
 cib: $examples/sbd-disk.xml

@@ -33,7 +33,7 @@ prefers() {
 }
 unfenced=$(pairs cluster_property_set fencing-enabled=false no-quorum-policy=fenced colour=red)
 
-# --- a report of corosync 2 and pacemaker 3, with a ticket, attributes and a rule on a class
+test_case 'a report of corosync 2 and pacemaker 3, with a ticket, attributes and a rule on a class'
 
 mkdir -p report/{alpha,beta}
 printf '%s\n' 'totem {' 'version: 2' 'transport: udpu' 'rrp_mode: passive' '}' 'nodelist {' 'node {' \
@@ -84,7 +84,7 @@ printf 'Cluster Name: web\nResources:\n' >pcs.txt
 call 2 cluster "$examples/shop.conf" pcs.txt
 says 'pcs cluster cib'
 
-# --- two agents that get one stand-in; a resource that bans itself
+test_case 'two agents that get one stand-in; a resource that bans itself'
 
 cib "$unfenced" "<primitive id='one' class='systemd' type='x'/><primitive id='two' class='lsb' type='x'/>
     $(primitive flag pacemaker:attribute)" "$(prefers flag opa-flag | sed 's/2000/-INFINITY/')" \
@@ -95,7 +95,7 @@ says 'pacemaker treats one otherwise'
 in_order 'flag starts' 'flag stops' 'flag starts'
 says_last 'starts or promotes flag again and again'
 
-# --- stand-ins
+test_case 'stand-ins'
 
 hana() {
   echo "<master id='$1-clone'>$(primitive "$1" suse:SAPHana "$(pairs instance_attributes "${@:2}" | sed "s/id='/&$1/")")</master>"
@@ -127,7 +127,7 @@ says 'the promotion scores of db are assumed'
 says 'takeover is promoted on beta, and stopped on alpha'
 says 'local comes back on alpha;'
 
-# --- an old fail count; a killed pacemakerd; attributes that a stop deletes; a monitor that is due
+test_case 'an old fail count; a killed pacemakerd; attributes that a stop deletes; a monitor that is due'
 
 cib "$unfenced" "$(primitive vip a:b "$(pairs meta_attributes migration-threshold=2)")
     $(primitive uplink pacemaker:ping "$(pairs instance_attributes host_list=x dampen=0)")
@@ -147,7 +147,7 @@ says 'vip needs a cleanup on alpha'
 says 'pdu needs a cleanup on alpha'
 prints 'crm_resource --cleanup --resource=vip'
 
-# --- multicast; links that begin with 1, and are not in their order
+test_case 'multicast; links that begin with 1, and are not in their order'
 
 sed 's/transport: .*//; s/version: 2/&\n transport: udp\n interface {\n ttl: 2\n }/; /crypto_\|secauth/d' "$examples/shop.conf" >udp.conf
 cluster 0 'configuration: udp.conf'
@@ -159,7 +159,7 @@ steps:
   - {after: 20s, run: corosync-cmapctl -m stats -g stats.knet.node2.link3.connected, prints: "= 0"}
   - {run: corosync-cmapctl -m stats -g stats.knet.node2.link1.connected, prints: "= 1"}'
 
-# --- the file of one node; a heuristic needs each target
+test_case 'the file of one node; a heuristic needs each target'
 
 printf '%s\n' '; as pcs writes it' 'SBD_OPTS="-n alpha"' 'SBD_WATCHDOG_TIMEOUT=5s' 'OTHER=1' >sbd
 with_cib 0 "$examples/sbd-disk.xml" 'sbd: sbd
@@ -171,7 +171,7 @@ steps:
   - {after: 1s, kill: beta}'
 prints 'alpha considers beta fenced'
 
-# --- names of IPv6, Proxmox's watchdog, and the call of Debian 13's libaio
+test_case "names of IPv6, Proxmox's watchdog, and the call of Debian 13's libaio"
 
 sed -E 's/ring0_addr: 10.0.0.(.)/ring0_addr: host\1/; s/version: 2/&\n ip_version: ipv6/' "$examples/shop.conf" >six.conf
 cluster 0 'configuration: six.conf

@@ -5,7 +5,7 @@ set -uo pipefail
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
 source tools/tests/cluster/cluster_testing.sh
 
-# --- programs
+test_case 'programs'
 
 pair 1 "programs: perl -e 'exit if fork; sleep 1; kill ABRT => \$\$' >/dev/null 2>&1"
 # The id has the function if perl exports it, as Debian 12's does.
@@ -35,7 +35,7 @@ pair 0 "programs: sh -c '(/bin/false &); sleep 1d' &"
 pair 2 'programs: /etc/passwd'
 says_last '"/etc/passwd" cannot start on '
 
-# --- commands
+test_case 'commands'
 
 pair 2 'steps: [{run: corosync-quorumtol -s, prints: quorum}]'
 says_last '"corosync-quorumtol" is not found on a'
@@ -69,7 +69,7 @@ pair 2 'keys: [{key: runtime.config.totem.token, value: "uint32:1"}]'
 says_last 'plan.yaml:5: corosync on '
 says_last CS_ERR_ACCESS
 
-# --- what is not judged
+test_case 'what is not judged'
 
 pair 0 'steps: [{cut: a, from: b}]'
 says_last 'the end is not judged: a link works in one direction only'
@@ -80,7 +80,7 @@ says 'a link works in one direction only'
 pair 2 $'oracles: "true"\nsteps: [{cut: a, from: b}]'
 says_last 'what the oracles say is not judged'
 
-# --- only the links of the nodelist count
+test_case 'only the links of the nodelist count'
 
 rings=$'nodes: 2\nrings: 2\ntalk: none\ncorosync: {totem.token: 1000'
 unlisted='nodelist.node.0.ring1_addr: null, nodelist.node.1.ring1_addr: null'
@@ -92,7 +92,7 @@ steps: [{loss: 50%, ring: 1}, $cut]" --clause=members.return
 cluster 0 "$rings}
 steps: [{reload: {$unlisted, totem.join: 1}}, $cut]" --clause=members.return
 
-# --- daemons
+test_case 'daemons'
 
 pair 0 $'tools: true\nsteps: [{kill: b}]' -v
 in_order 'LINK ID 0' disconnected 'Membership information'
@@ -108,7 +108,7 @@ pair 0 'steps: [{kill: b}, {down: b}, {start: b}, {wait: 3s, heal: all}, {start:
 pair 0 'steps: [{run: corosync-cfgtool -k 2}]'
 prints 'b corosync ends with status'
 
-# --- searches
+test_case 'searches'
 
 small=$(with small)
 echo '# small-memory-footprint' >>"$work/small"

@@ -19,7 +19,7 @@ check --output=bad.json --library="$library"
 
 report() { "$cmapsim" report "$@" || fail "report $*: status $?"; }
 
-# --- the page
+test_case 'the page'
 report good.json bad.json --output=report.html
 report good.json --output=one.html
 "$cmapsim" sweep --faults='service.connection.*' --json=sweep.json -- corosync-cmapctl totem. >log 2>&1
@@ -47,7 +47,7 @@ size=$(report "${five[@]}" | wc -c)
 ((size < 3000000)) || fail "a report of five targets has $size bytes"
 echo "five targets: $size bytes"
 
-# --- a checklist, whose length is limited
+test_case 'a checklist, whose length is limited'
 jq '.[0].causes |= [range(500) as $i | .[0] + {clause: "c\($i)"}]' bad.json >many.json
 for results in good.json bad.json many.json; do
   report "$results" --format=markdown >list.md
@@ -60,7 +60,7 @@ grep -q '^- and [0-9]* more$' list.md || fail 'the checklist does not say what i
 jq '.[0].summary.outcome = "words " * 50' good.json >long.json
 report long.json --format=markdown | grep -q 'words words \.\.\.$' || fail 'a long text ends within a word'
 
-# --- traces for Perfetto: each slice that begins also ends, and time goes on
+test_case 'traces for Perfetto: each slice that begins also ends, and time goes on'
 jq '.[0] |= (.plans[].trace |= .[:3] | .traces[].trace |= .[:3])' bad.json >short.json
 for results in bad.json short.json; do
   report "$results" --format=perfetto >trace.json
@@ -69,7 +69,7 @@ for results in bad.json short.json; do
     trace.json >/dev/null || fail "the trace of $results for Perfetto"
 done
 
-# --- wrong input: a message of one line, status 2, and no file
+test_case 'wrong input: a message of one line, status 2, and no file'
 refuses() {
   local expected=$1 status
   shift
@@ -96,12 +96,12 @@ refuses '33 targets' wide.json
 refuses 'have no trace' --format=perfetto silent.json
 refuses 'is longer than' /dev/zero
 
-# --- the page is not printed on a terminal
+test_case 'the page is not printed on a terminal'
 script --quiet --return --command "stty cols 80 && '$cmapsim' report good.json" typescript >out </dev/null
 status=$?
 [[ $status == 2 && $(wc -l <out) == 2 && $(<out) == *--output=report.html* ]] || fail "a page on a terminal: status $status" "$(head -c 300 out)"
 
-# --- an output that cannot be written, or is an input
+test_case 'an output that cannot be written, or is an input'
 cp good.json kept.json
 ln -s kept.json link.json
 for output in kept.json ./link.json /none/report.html .; do

@@ -13,7 +13,7 @@ commands() {
   export CMAPSIM_GDB
 }
 
-# --- without gdb
+test_case 'without gdb'
 
 CMAPSIM_GDB=no-gdb run 2 --gdb -- $client totem.cluster_name
 [[ $err == 'cmapsim: --gdb: no-gdb is not found; install the package gdb' ]] || fail "$last" "$err"
@@ -42,7 +42,7 @@ ends 2 python3 -c "$refusing" "$cmapsim" run --gdb -- $client missing
 ends 1 python3 -c "$refusing" "$cmapsim" run -- sh -c "$client missing"
 says "in Width at $(at 'crashes here')"
 
-# --- a core
+test_case 'a core'
 
 run 1 --core="$work/core" -- $client missing
 says "debug: gdb "
@@ -61,7 +61,7 @@ run 1 --core="$work/none" -- $client totem.cluster_name probe-exit
 says 'no process has crashed'
 [[ ! -e $work/none ]] || fail "$last" 'a signal that is handled has left a core'
 
-# --- a client
+test_case 'a client'
 
 commands 'print text' 'thread apply all bt'
 run 1 --gdb -- $client missing
@@ -143,7 +143,7 @@ run 0 --gdb=line="$line" -- $client totem.cluster_name
 prints 'cmap_finalize(handle);'
 says "at line $((line - 1)) of the trace"
 
-# --- a library
+test_case 'a library'
 
 plan=fixtures/plans/scenarios/event-after-a-day.yaml
 call 0 replay $plan
@@ -171,7 +171,7 @@ prints 'cmap_initialize + '
 call 2 replay --gdb=clause=cmap_dec.decreses "$work/plan.yaml"
 says 'unknown clause'
 
-# --- a library and a real corosync
+test_case 'a library and a real corosync'
 
 live=(replay --service=corosync "$work/plan.yaml")
 write_plan 'steps: [{op: initialize}, {op: set, key: a.b, value: uint8:1}, {op: dec, key: a.b}]'
@@ -194,7 +194,7 @@ else
   echo 'SKIPPED: a live check cannot run here'
 fi
 
-# --- corosync on the second of three nodes
+test_case 'corosync on the second of three nodes'
 
 printf '#!/bin/sh\nDEFECT=$(cat /etc/defect 2>/dev/null) LD_PRELOAD=%q exec corosync "$@"\n' \
   "$PWD/fixtures/clusters/daemon/defects.so" >"$work/daemon"
@@ -234,7 +234,7 @@ for node in alpha beta gamma; do
 done
 grep -q '<svg' "$found.html" || fail "$last" 'no page'
 
-# --- other findings of a cluster
+test_case 'other findings of a cluster'
 
 commands 'print how'
 for how in 'exit|in main at '"$(at 'exit(3)')" 'return|returned by main at '"$(at '^int main')"; do

@@ -9,7 +9,7 @@ source tools/tests/run_testing.sh
 
 programs=fixtures/programs
 
-# --- one service
+test_case 'one service'
 
 shared='set: 0
 get: 1 value 1
@@ -57,13 +57,13 @@ for script in 'v=$(corosync-cmapctl -g test.a) || echo none' 'corosync-cmapctl -
   grep -q "$injected" "$work/trace" || fail "$last" 'the trace lacks the injection' "$(tail -5 "$work/trace")"
 done
 
-# --- everything else that processes share
+test_case 'everything else that processes share'
 
 $programs/family >"$work/native"
 run 0 -- $programs/family
 cmp -s "$work/native" "$work/out" || fail "$last" "$(diff "$work/native" "$work/out")" "$err"
 
-# --- bad endings
+test_case 'bad endings'
 
 run 1 -- sh -c 'kill -STOP $$; echo on'
 says 'cmapsim: deadlock SIGSTOP after 0 of virtual time'
@@ -93,7 +93,7 @@ chmod +x "$work/empty"
 run 2 -- "$work/empty"
 says 'it is not a program: expected an ELF file, or a script that begins with #!'
 
-# --- faults that a trace shows have their effect
+test_case 'faults that a trace shows have their effect'
 
 write_plan 'faults: [{fault: host.signal, signal: SIGTERM, call: malloc}]'
 run 1 --plan="$work/plan.yaml" -- sleep 1
@@ -136,7 +136,7 @@ pthread_sigmask(SIG_UNBLOCK, [SIGWINCH]), signal(SIGWINCH, lambda *_: print("han
 prints_just handled
 injected host.signal '3 4'
 
-# --- standard input, and many connections
+test_case 'standard input, and many connections'
 
 write_plan 'steps:
   - {op: input, value: "string:\"a line\\x0a\""}

@@ -16,7 +16,7 @@ configuration() { # configuration TRANSPORT NODE...
   printf '}\nquorum {\n  provider: corosync_votequorum\n}\n'
 }
 
-# --- all its services, in its own places
+test_case 'all its services, in its own places'
 
 run 0 --corosync -- sh -c 'corosync-cmapctl -g totem.version
 corosync-quorumtool -s | grep Quorate:; corosync-cfgtool -s | head -n 1; corosync-cpgtool | head -n 1
@@ -31,7 +31,7 @@ Group Name	       PID	   Node ID
 /var/lib/pacemaker/cib
 node1'
 
-# --- first keys and the steps of others
+test_case 'first keys and the steps of others'
 
 write_plan 'keys: [{key: test.a, value: "uint8:1"}]
 steps:
@@ -73,7 +73,7 @@ write_plan 'steps: [{op: reload, keys: [{key: totem.a, value: "binary:00"}]}]'
 run 2 --corosync --plan="$work/plan.yaml" -- true
 says 'step 0 (reload): corosync.conf cannot hold the value of totem.a'
 
-# --- faults of the service are injected as in the simulated one
+test_case 'faults of the service are injected as in the simulated one'
 
 write_plan 'keys: [{key: test.a, value: "uint8:0"}]
 faults:
@@ -118,7 +118,7 @@ write_plan 'faults: [{fault: host.socket.errno, errno: EMFILE, nth: 0, process: 
 run 2 --corosync --plan="$work/plan.yaml" -- true
 says 'Too many open files'
 
-# --- a cluster that its file describes
+test_case 'a cluster that its file describes'
 
 configuration knet alpha beta gamma >"$work/three.conf"
 run 0 --corosync --config="$work/three.conf" -- sh -c \
@@ -128,7 +128,7 @@ Nodes:            3
 Quorate:          Yes
 10.0.0.3'
 
-# --- replay, of a program and of a plan's own steps
+test_case "replay, of a program and of a plan's own steps"
 
 write_plan 'faults: [{fault: service.connection.close, nth: 5}]'
 replay() { "$cmapsim" replay "$@" >"$work/out" 2>"$work/err" || fail "replay $*" "$(<"$work/err")"; }
@@ -139,7 +139,7 @@ write_plan 'steps: [{op: initialize}, {op: set, by: service, key: a.b.c, value: 
 "$cmapsim" replay --corosync "$work/plan.yaml" 2>&1 | grep -q -- '--corosync: .*only the simulated' ||
   ((PIPESTATUS[1] == 0)) || fail 'replay --corosync is simulated'
 
-# --- what does not start
+test_case 'what does not start'
 
 { configuration knet alpha; printf 'totem {\n  token: soon\n}\n'; } >"$work/wrong.conf"
 run 2 --corosync --config="$work/wrong.conf" -- true
@@ -155,7 +155,7 @@ says 'corosync never became ready'
 run 2 --corosync=/nonexistent -- true
 says '--corosync=/nonexistent: No such file or directory'
 
-# --- the same calls in each run, also beside busy processes
+test_case 'the same calls in each run, also beside busy processes'
 
 for transport in knet udpu; do
   configuration "$transport" node1 >"$work/one.conf"

@@ -7,6 +7,7 @@ set -uo pipefail
 source tools/tests/run_testing.sh
 directories=fixtures/programs/directories
 
+test_case 'directories behave as without cmapsim'
 # Other tests have worlds at the same time.
 in_shm() { find /dev/shm -mindepth 1 -maxdepth 1 ! -name 'cmapsim-??????' | sort; }
 before=$(in_shm)
@@ -17,7 +18,8 @@ same_files 'differs from a run without cmapsim' "$work/native" "$work/out"
 grep -q ' | left fds=0 \(maps=0 files=0 .*\)\?connections=0$' "$work/first" || fail "$directories" "$(tail -n 2 "$work/first")"
 [[ $(in_shm) == "$before" ]] || fail "$directories" 'something was made in the real /dev/shm' "$(ls /dev/shm)"
 
-# Each call of the program fails once. The fault must be injected, and two runs must be the same.
+test_case 'each call of the program fails once'
+# The fault must be injected, and two runs must be the same.
 calls=$(sed -n 's/.* | counts //p' "$work/first" | tr ' ' '\n' | sed 's/=.*//')
 for call in mkdir access chmod chown rename opendir readdir closedir rmdir unlink open stat; do
   grep -qx "$call" <<<"$calls" || fail "$directories" "does not call $call"

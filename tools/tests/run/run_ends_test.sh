@@ -9,7 +9,7 @@ source tools/tests/run_testing.sh
 ends=fixtures/programs/ends
 clocks=fixtures/programs/clocks
 
-# --- every way in which a process can end: the output is the same as without cmapsim
+test_case 'every way in which a process can end: the output is the same as without cmapsim'
 
 modes=$("$ends")
 (($(wc -l <<<"$modes") >= 23)) || fail "$ends" "has too few modes:" "$modes"
@@ -57,7 +57,7 @@ printf 'cmapsim: 1\nfaults: [{fault: service.reply.error, nth: 2, error: CS_ERR_
 run 0 --plan="$work/fault.yaml" -- fixtures/programs/uses_cmap_last
 prints 'destructor: get 2'
 
-# --- time moves while a program works
+test_case 'time moves while a program works'
 
 run 0 -- $clocks differ
 prints_just '1000 2000 2000 2000 3000 1 1'
@@ -109,7 +109,7 @@ sed -i '/^clock/d' "$work/client.yaml"
 "$cmapsim" replay "$work/client.yaml" >"$work/first"
 grep -q '^0 = finished$' "$work/first" || fail "replay without a clock" "time moved" "$(<"$work/first")"
 
-# --- bounds
+test_case 'bounds'
 
 run 1 -- $clocks heartbeat
 says 'cmapsim: stall poll'
@@ -191,7 +191,7 @@ done
 run 0 --output-limit=98KiB -- cp "$work/big" "$work/copy"
 same_files 'the copy differs' "$work/big" "$work/copy"
 
-# --- wrong use
+test_case 'wrong use'
 run 2 --until=2x -- true
 says '--until: "2x" is not a duration'
 run 2 --until=0 -- true

@@ -55,6 +55,7 @@ killed() {
 seconds=1000000
 for surroundings in with_namespaces without_namespaces; do
   for signal in KILL TERM HUP INT; do
+    test_case "SIG$signal, $surroundings"
     # Each run has another mark, also if the test runs twice at the same time.
     echo "$((seconds += 1)).$$" >"$mark"
     sleep=$(<"$mark")
@@ -66,7 +67,7 @@ for surroundings in with_namespaces without_namespaces; do
   done
 done
 
-# A signal that comes just as the directory of the world appears leaves nothing in /dev/shm.
+test_case 'a signal that comes just as the directory of the world appears leaves nothing in /dev/shm'
 early='import os, signal, subprocess, sys, time
 for name in ("SIGTERM", "SIGHUP", "SIGUSR1", "SIGALRM") * 5:
     run = subprocess.Popen([sys.argv[1], "run", "--real-time", "--", "sleep", "1h"],

@@ -13,7 +13,7 @@ ln -s /dev/shm link
 ln -s "$real" to_file
 name=${real##*/}
 
-# The world has not the machine's file, and the machine does not get the world's.
+test_case "the world does not see the machine's file, and the machine does not get the world's"
 for way in /dev/shm /dev/./shm/ /usr/../dev/shm link link/../shm "$(realpath --relative-to=. /dev/shm)" \
   /proc/self/root/dev/shm /proc/self/cwd/link /dev/fd/3/shm; do
   run 0 --env=name="$name" -- sh -ec \
@@ -23,18 +23,18 @@ done
 run 0 -- sh -c "cd /dev && rm -f shm/$name; find /dev -name '$name' -delete; echo new >'$work/to_file'"
 [[ -e $real && ! -s $real ]] || fail "$last" "has changed $real"
 
-# A path that only contains the name of an own directory is the user's.
+test_case "a path that only contains the name of an own directory is the user's"
 mkdir -p copy/var/lib/pacemaker && echo old >copy/var/lib/pacemaker/cib
 run 0 -- sh -ec 'cd "$0"; cat "$0/cib"; echo new >"$0/made"' "$work/copy/var/lib/pacemaker"
 prints_just old
 [[ -s copy/var/lib/pacemaker/made ]] || fail "$last" 'the file is missing'
 
-# A directory gets the virtual time of its last change.
+test_case 'a directory gets the virtual time of its last change'
 run 0 -- sh -ec 'sleep 5; mkdir spool; stat -c %Y spool; sleep 5; touch spool/a; stat -c %Y spool
   sleep 5; rm spool/a; stat -c %Y spool'
 prints_just $'1800000005\n1800000010\n1800000015'
 
-# Devices
+test_case 'devices'
 run 0 -- sh -ec 'for d in zero full random urandom; do head -c 1 /dev/$d >/dev/null; done'
 each_read='import os
 fd, parts = os.open("/dev/urandom", 0), [bytearray(4) for _ in range(4)]

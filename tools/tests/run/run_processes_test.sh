@@ -6,7 +6,7 @@ set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
 
-# --- Linux answers as it does without a world
+test_case 'Linux answers as it does without a world'
 
 for program in sim/world/kernel/tests/{processes,descriptors}_test_program; do
   "$program" "$work" >"$work/linux" || fail "$program" 'fails without a world'
@@ -14,7 +14,7 @@ for program in sim/world/kernel/tests/{processes,descriptors}_test_program; do
   same_files 'differs from Linux' "$work/linux" "$work/out"
 done
 
-# --- cmapsim's own processes are in no list, and signals do nothing to them
+test_case "cmapsim's own processes are in no list, and signals do nothing to them"
 
 run 0 -- sh -c 'sleep 1h & sleep 61; ps -e -o comm=; ps -p $! -o etime=,args=; pidof sleep'
 prints_just 'init
@@ -27,7 +27,7 @@ run 0 -- bash -c 'for pid in 1 100 101 103; do kill -KILL $pid; done 2>/dev/null
 pkill -KILL "cmapsim|init"; corosync-cmapctl -g totem.version'
 prints_just 'totem.version (u32) = 2'
 
-# --- the sizes of a process agree with each other, and its peaks stay
+test_case 'the sizes of a process agree with each other, and its peaks stay'
 
 sizes='import mmap, os, resource
 def sizes():
@@ -53,7 +53,7 @@ first=$out
 run 0 -- python3 -IS -c "$sizes"
 prints_just "$first"
 
-# --- the machine
+test_case 'the machine'
 
 machine='head -n 2 /proc/meminfo; getconf _NPROCESSORS_ONLN; grep -c ^processor /proc/cpuinfo
 getconf _NPROCESSORS_CONF; cat /proc/sys/kernel/random/{uuid,uuid,boot_id}'
@@ -65,7 +65,7 @@ first=$out
 run 0 -- bash -c "$machine"
 prints_just "$first"
 
-# --- requests are work, but a loop of them still reaches a deadline
+test_case 'requests are work, but a loop of them still reaches a deadline'
 
 requests='import ctypes, sys, time
 cmap, handle, value = ctypes.CDLL("libcmap.so.4"), ctypes.c_uint64(), ctypes.c_uint32()

@@ -45,14 +45,14 @@ compiled() {
   return 1
 }
 
-# --- threads, children, sockets, files, signals and times, in every way that the fixtures know
+test_case 'threads, children, sockets, files, signals and times, in every way that the fixtures know'
 for program in thread_kinds sockets file_times signal_names times working; do
   same $program $programs/$program
   twice 0 -- $programs/$program
 done
 same children $programs/children
 
-# --- other languages and their libraries
+test_case 'other languages and their libraries'
 compiled jthread g++ -std=c++20 $others/jthread.cc -pthread && same 'C++20: std::jthread' "$work/jthread"
 compiled rust rustc $others/threads.rs && same 'Rust: std::thread' "$work/rust"
 compiled qb cc $others/qb_loop.c -lqb && same "libqb's loop" "$work/qb"
@@ -67,7 +67,7 @@ else
   skipped+=('Python (no /usr/bin/python3)')
 fi
 
-# --- a child that takes too long, and one that does not
+test_case 'a child that takes too long, and one that does not'
 run 0 -- timeout 5 sleep 0.1
 says "cmapsim: exit 0 after 100ms of virtual time"
 run 1 -- timeout 0.3 sleep 100
@@ -77,7 +77,7 @@ mkfifo "$work/fifo"
 run 1 --real-limit=30s -- timeout 7d sh -c "exec 3<>'$work/fifo'; read x <&3"
 says 'cmapsim: exit 124 after 7d of virtual time'
 
-# --- input can come from a pipe or a terminal
+test_case 'input can come from a pipe or a terminal'
 last='a pipe on standard input'
 (sleep 0.2 && printf q) | "$cmapsim" run -- corosync-cmapctl -t test.a >"$work/out" 2>"$work/err" ||
   fail "$last" "exit status $?" "$(<"$work/err")"
@@ -93,7 +93,7 @@ else
   skipped+=('a terminal (no script)')
 fi
 
-# --- other pipes and sockets may lead outside too
+test_case 'other pipes and sockets may lead outside too'
 
 # Runs a script, and answers its questions from outside. Each answer comes only when the script is
 # about to wait for it, and a little later.
@@ -149,7 +149,7 @@ watched.register(3), watched.unregister(3), watched.register(os.pipe()[0])
 watched.poll()' 3< <(:)
 says 'cmapsim: deadlock epoll_wait'
 
-# --- sanitizers
+test_case 'sanitizers'
 for compiler in gcc clang; do
   compiled "sanitized-$compiler" $compiler -g -fsanitize=address,undefined $others/heap_overflow.c -lcmap || continue
   run 1 -- "$work/sanitized-$compiler"

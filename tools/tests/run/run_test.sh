@@ -5,7 +5,7 @@ set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
 
-# --- get, set, list, delete
+test_case 'get, set, list, delete'
 run 0 -- corosync-cmapctl
 prints 'internal_configuration.service.0.name (str) = corosync_cmap'
 says 'cmapsim: exit 0 after 0 of virtual time'
@@ -22,7 +22,7 @@ run 1 --plan="$work/keys.yaml" -- corosync-cmapctl -g test.c
 says 'CS_ERR_NOT_EXIST'
 says 'exit 1'
 
-# --- tracking over days of virtual time, over both transports; two runs give the same trace
+test_case 'tracking over days of virtual time, over both transports; two runs give the same trace'
 changes=$'Type "q" to finish\ncreate> test.a (u8) = 1\nmodify> test.a (u8) = 2\ndelete> test.a (u8) = 2'
 for plan in tracking-over-days tracking-over-days-by-socket; do
   twice 0 --plan=$plans/$plan.yaml -- corosync-cmapctl -t test.a
@@ -32,14 +32,14 @@ for plan in tracking-over-days tracking-over-days-by-socket; do
   [[ $(tail -n 1 "$work/first") =~ ^3456000000000[0-9]{2}' = exit 0'$ ]] || fail "$last" "$(tail -n 1 "$work/first")"
 done
 
-# --- calls that only a daemon makes
+test_case 'calls that only a daemon makes'
 run 0 --plan=$plans/reload.yaml -- corosync-cmapctl -T nodelist. -T runtime.members.
 prints 'create> runtime.members.2.ip (str) = r(0) ip(127.0.0.2) '
 prints $'modify> runtime.members.2.status (str) = left'
 run 0 --plan=$plans/reload.yaml -- corosync-cmapctl -T config.reload
 prints_just $'Type "q" to finish\ncreate> config.reload_in_progress (u8) = 1\ncreate> config.reload_status (i32) = 1\nmodify> config.reload_in_progress (u8) = 0'
 
-# --- under faults
+test_case 'under faults'
 run 0 --plan=$plans/service-dies.yaml -- corosync-cmapctl -t test.a
 prints 'create> test.a (u8) = 1'
 says 'CS_ERR_LIBRARY'
@@ -56,7 +56,7 @@ run 0 --plan=$plans/poll-interrupted.yaml --trace="$work/trace" -- corosync-cmap
 says 'poll: Interrupted system call'
 grep -q ' \* 0 host.poll.errno nth=5$' "$work/trace" || fail "$last" "the fault was not injected"
 
-# --- threads, in many orders; each order gives the same trace twice
+test_case 'threads, in many orders; each order gives the same trace twice'
 threads=fixtures/programs/threads
 run 0 -- $threads
 prints_just 'all as it should be'
@@ -67,13 +67,13 @@ for seed in 1 2 3 4 5 6 7 8 9 10; do
   grep -q '| switch ' "$work/first" || fail "$last" "nobody's turn came"
 done
 
-# --- the timeout of epoll is virtual
+test_case 'the timeout of epoll is virtual'
 run 0 -- python3 -c 'import select, time
 begin = time.monotonic()
 print(select.epoll().poll(3600), round(time.monotonic() - begin))'
 prints_just '[] 3600'
 
-# --- waiting in every way: the same output as without cmapsim, and twice the same trace
+test_case 'waiting in every way: the same output as without cmapsim, and twice the same trace'
 waiting=fixtures/programs/waiting
 "$waiting" >"$work/native" || fail "$waiting" "exit status $?"
 twice 0 -- $waiting
@@ -106,7 +106,7 @@ printf 'cmapsim: 1\nfaults: [{fault: host.epoll_wait.ready, revents: [IN, HUP], 
 run 0 --plan="$work/ready.yaml" -- $waiting
 prints 'pipe: -1'
 
-# --- pipes to other programs, which are real
+test_case 'pipes to other programs, which are real'
 # shellcheck disable=SC2016 # the program's own shell expands it
 run 0 -- bash -c 'x=$(echo hi); echo "$x" | tr a-z A-Z'
 prints_just HI
@@ -135,16 +135,16 @@ rm -r "$shm"
 run 0 -- bash -c '(setsid sleep 1234 & echo $!) & wait'
 [[ -n $out && ! -e /proc/$out ]] || fail "$last" "process $out is still there"
 
-# --- --real-time: virtual time is not faster than real time
+test_case '--real-time: virtual time is not faster than real time'
 begin=$(date +%s%N)
 run 0 --real-time -- sleep 0.03
 (($(date +%s%N) - begin >= 30000000)) || fail "$last" "it took less than it slept"
 
-# --- this program ends inside the C library, by error(3)
+test_case 'this program ends inside the C library, by error(3)'
 run 1 -- date --date=nonsense
 says 'cmapsim: exit 1'
 
-# --- wrong use
+test_case 'wrong use'
 run 2 -- no-such-program
 says 'there is no program no-such-program in PATH'
 run 2 -- ./no-such-program

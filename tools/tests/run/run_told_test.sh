@@ -9,7 +9,7 @@ source tools/tests/run_testing.sh
 
 sampler=fixtures/programs/sampler
 
-# --- what the program gets
+test_case 'what the program gets'
 SAMPLER=here run 1 -- $sampler name
 prints_just "$sampler unset"
 says 'cmapsim: exit 3 after 0 of virtual time'
@@ -24,7 +24,7 @@ says 'has no name'
 run 0 -- corosync-cmapctl -h
 prints 'usage:  corosync-cmapctl '
 
-# --- parts of the plan that had no effect
+test_case 'parts of the plan that had no effect'
 cat >"$work/undone.yaml" <<'END'
 cmapsim: 1
 faults: [{fault: service.process.kill, nth: 99}]
@@ -78,13 +78,13 @@ run 2 --strict --plan="$work/plan.yaml" -- sleep 1
 says 'totem.tokne in `deleted` of step 0, reload, had no effect: there is no such key'
 [[ $err != *'version in'* && $err != *'0. in'* ]] || fail "$last" "$err"
 
-# --- services that the simulated one lacks
+test_case 'services that the simulated one lacks'
 run 0 -- corosync-cmapctl -g totem.version
 [[ $err != *note* ]] || fail "$last" "$err"
 run 1 -- corosync-quorumtool -s
 says "note: the program was refused corosync's quorum: of corosync's services only cmap is simulated; --corosync"
 
-# --- statistics: clients cannot set them, and they count by themselves
+test_case 'statistics: clients cannot set them, and they count by themselves'
 printf 'cmapsim: 1\nsteps: [{op: set, by: peer, key: stats.srp.mcast_tx, value: uint64:7}]\n' >"$work/statistic.yaml"
 run 0 --plan="$work/statistic.yaml" -- corosync-cmapctl -m stats -g stats.srp.mcast_tx
 prints_just 'stats.srp.mcast_tx (u64) = 4'
@@ -98,14 +98,14 @@ if [[ -x /usr/bin/python3 ]]; then
   prints_just "$simulated"
 fi
 
-# --- connections: any number one after the other; a note names those that stay open
+test_case 'connections: any number one after the other; a note names those that stay open'
 run 0 --strict --until=10d -- $sampler often 1000
 prints_just '1000 samples'
 run 0 -- $sampler open 300
 prints_just '300 connections'
 says 'note: 300 connections were open when the program ended'
 
-# --- the trace: requests, and the program's calls
+test_case "the trace: requests, and the program's calls"
 run 0 --trace="$work/trace" -- corosync-cmapctl -s test.a u8 7
 for line in ' > [0-9]+ set_uint8 handle=h1 key=test.a value=uint8:7$' ' < [0-9]+ CS_OK$' \
   ' \| service connection=0 request=set key=test.a value=uint8:7 nth=2$'; do
@@ -122,7 +122,7 @@ nth=$(sed -n 's/.* | nth poll=//p' "$work/trace" | tail -n 1)
 printf 'cmapsim: 1\nfaults: [{fault: host.poll.errno, errno: EINTR, nth: %s}]\n' "$nth" >"$work/poll.yaml"
 run 0 --strict --plan="$work/poll.yaml" -- corosync-cmapctl -g totem.version
 
-# --- the keys at the end are a plan
+test_case 'the keys at the end are a plan'
 run 0 --dump-keys -- corosync-cmapctl -s test.a str there
 prints '  - {key: test.a, value: string:"there"}'
 cp "$work/out" "$work/keys.yaml"
@@ -130,7 +130,7 @@ run 0 --plan="$work/keys.yaml" -- corosync-cmapctl -g test.a
 prints_just 'test.a (str) = there'
 ends 2 sh -c '"$0" run --dump-keys -- true >/dev/full' "$cmapsim"
 
-# --- a crash has a call stack
+test_case 'a crash has a call stack'
 run 1 --trace="$work/trace" -- $sampler crash
 says 'cmapsim: crash SIGSEGV after '
 says 'in Read at sampler.cc:'
@@ -139,12 +139,12 @@ says 'in main at sampler.cc:'
 grep -Eq ' \| frame 0x[0-9a-f]+ sampler$' "$work/trace" || fail "$last" "the trace has no frames" "$(tail -n 5 "$work/trace")"
 run 139 --pass-status -- $sampler crash
 
-# --- a program that starts processes without end reaches a bound
+test_case 'a program that starts processes without end reaches a bound'
 run 1 -- $sampler forks
 says 'cmapsim: limit processes after '
 says "more than 512 processes at once"
 
-# --- if a program cannot run, the message has the reason
+test_case 'if a program cannot run, the message has the reason'
 printf '#!/no/such/interpreter\n' >"$work/script"
 cp /usr/bin/env "$work/foreign"
 printf '\xb7' | dd of="$work/foreign" bs=1 seek=18 conv=notrunc status=none
@@ -154,7 +154,7 @@ says 'is a script whose interpreter /no/such/interpreter is not there'
 run 2 -- "$work/foreign"
 says 'is for AArch64'
 
-# --- messages suggest the nearest word
+test_case 'messages suggest the nearest word'
 run 2 --servce -- true
 says 'unknown option "--servce"'
 run 2 corosync-cmapctl -g test.a
@@ -168,7 +168,7 @@ for wrong in 'fault: service.kill, nth: 1' 'fault: service.reply.error, nth: 1, 
     fail "$last" "no suggestion" "$err"
 done
 
-# --- the command never overwrites its input
+test_case 'the command never overwrites its input'
 cp $plans/tracking-over-days.yaml "$work/kept.yaml"
 run 2 --plan="$work/kept.yaml" --trace="$work/../${work##*/}/kept.yaml" -- true
 says "--trace="

@@ -12,7 +12,7 @@ leaves_nothing() {
   [[ $out == [0-9]* && -z $(find /dev/shm -inum "$out" 2>/dev/null) ]] || fail "$last" 'leaves files'
 }
 
-# --- one clock, one service
+test_case 'one clock, one service'
 
 run 0 -- sh -c 'sleep 3600; corosync-cmapctl -g totem.version; date +%H:%M'
 prints_just 'totem.version (u32) = 2
@@ -28,7 +28,7 @@ test.a (u8) = 1
 test.peer (u8) = 3'
 says 'fault 1, service.reply.delay, never injected'
 
-# --- the service dies and comes back
+test_case 'the service dies and comes back'
 
 client=fixtures/programs/reconnecting
 for plan in 'faults: [{fault: service.process.restart, nth: 3, delay: 100s}, {fault: service.connection.close, nth: 9}]' \
@@ -60,7 +60,7 @@ for line in ' | in corosync-cmapctl connect [0-9]* result=-111$' ' > [0-9]* init
   grep -q "$line" "$work/trace" || fail "$last" "the trace lacks $line"
 done
 
-# --- Linux answers as it does without a world
+test_case 'Linux answers as it does without a world'
 
 for program in sim/world/kernel/tests/{{calls,network}_test_program,sockets_test_program.py}; do
   "$program" >"$work/linux" || fail "$program" 'fails without a world'
@@ -96,7 +96,7 @@ threading.stack_size(65536)
 threading.Thread(target=cmap.cmap_dispatch, args=(handle, 4)).start()'
 says 'crash SIGSEGV'
 
-# --- a network of its own
+test_case 'a network of its own'
 
 run 0 -- python3 -c 'import http.server, socket, threading, urllib.request
 class Handler(http.server.BaseHTTPRequestHandler):
@@ -120,7 +120,7 @@ prints_just '104
     104     102 sleep 1000
 143'
 
-# --- endings
+test_case 'endings'
 
 run 0 -- sh -c 'stat -c %i /dev/shm; echo >/dev/shm/x; echo >/run/x; sleep 1000 &'
 leaves_nothing
@@ -169,7 +169,7 @@ kill -KILL "$pid"
 wait $!
 [[ $(<"$work/killed") == 137 ]] || fail 'killed while it had the turn' "$(<"$work/killed")" "$(<"$work/err")"
 
-# --- an earlier log names the first call that differs
+test_case 'an earlier log names the first call that differs'
 
 echo 1 >"$work/read"
 run 0 --world-log="$work/first.log" -- cat "$work/read"
@@ -183,7 +183,7 @@ says 'expected a file that --world-log has written'
 run 2 --world-log="$work/both" --trace="$work/both" -- true
 says 'name one file'
 
-# --- the same calls in each run, also beside busy processes
+test_case 'the same calls in each run, also beside busy processes'
 
 programs=(
   'sleep 2; date; echo $$ $PPID; ls / | head -n 3; (sleep 1; kill -TERM $$) & trap "echo caught" TERM; wait'

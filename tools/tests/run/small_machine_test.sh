@@ -6,7 +6,7 @@ set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
 
-# --- the buffers of sockets are those of a stock Linux, and anybody may force larger ones
+test_case 'the buffers of sockets are those of a stock Linux, and anybody may force larger ones'
 run 0 -- python3 -c '
 import os, socket
 SO_SNDBUFFORCE = 32
@@ -32,7 +32,7 @@ os.writev(writer.fileno(), [sent[:16], sent[16:]])
 print(reader.recv(16, socket.MSG_PEEK) == sent[:16], reader.recv(2 << 20) == sent)'
 prints_just 'True True'
 
-# --- limits of the machine
+test_case 'limits of the machine'
 limited() { # OPTION VALUE STATUS TEXT ARGUMENT...
   expect "$3" "$4" bash -c 'ulimit "$1" "$2" && exec "${@:3}"' - "$1" "$2" "$cmapsim" "${@:5}"
 }
@@ -47,13 +47,13 @@ threading.stack_size(200 << 20)
 threading.Thread().start()'
 limited -v 500000 2 'ulimit -v' run -- true
 
-# --- limits that the program sets itself, and what no machine has, are the program's affair
+test_case "limits that the program sets itself, and what no machine has, are the program's affair"
 expect 1 'Too many open files' "$cmapsim" run -- sh -c 'ulimit -n 300 && python3 -c "$0"' "$opens"
 expect 1 MemoryError "$cmapsim" run -- sh -c 'ulimit -d 150000 && python3 -c "bytearray(200 << 20)"'
 expect 1 MemoryError "$cmapsim" run -- python3 -c 'bytearray(1 << 50)'
 expect 1 'No space left' "$cmapsim" run -- cp tools/tests/run_testing.sh /dev/full
 
-# --- /dev/shm
+test_case '/dev/shm'
 with_shm() { # SIZE STATUS TEXT ARGUMENT...
   expect "$2" "$3" unshare --map-root-user --mount \
     sh -c 'mount -t tmpfs -o "size=$0" tmpfs /dev/shm && exec "$@"' "$1" "$cmapsim" "${@:4}"
@@ -72,7 +72,7 @@ else
   echo 'SKIPPED a small /dev/shm: this machine refuses a mount namespace'
 fi
 
-# --- processes: the limit does not bind root
+test_case 'processes: the limit does not bind root'
 if ((EUID == 0)) && setpriv --ruid=65533 --bounding-set=-all true 2>/dev/null; then
   expect 2 'new process or thread' prlimit --nproc=40 setpriv --ruid=65533 --bounding-set=-all \
     "$cmapsim" run -- sh -c 'for i in $(seq 60); do sleep 1 & done; wait'

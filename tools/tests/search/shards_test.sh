@@ -39,6 +39,7 @@ printf '%s\n' 'totem {' 'version: 2' 'cluster_name: a' 'transport: udpu' 'token:
 printf '%s\n' 'cmapsim: 1' 'configuration: corosync.conf' 'talk: none' \
   'steps: [{run: echo no, prints: "yes"}]' >given/wrong.yaml
 
+test_case 'the shards of a table of failures'
 adds_up 0 "$of_clusters" cluster given/corosync.conf
 replays 0 '.[0].rows[-1].replay'
 rm -r cmapsim-findings
@@ -47,11 +48,13 @@ call 0 compare worse.json 1.json 2.json 3.json
 prints '0 newly failing, 1 fixed'
 ends 1 test -e cmapsim-findings
 
+test_case 'the shards of a search of clusters'
 fuzz=(fuzz --cluster --clause='command.*' --runs=3 --shrink-runs=0)
 adds_up 1 "$of_clusters" "${fuzz[@]}" given/wrong.yaml
 replays 1 '.[0].plans[0].replay'
 call 0 report 1.json 2.json 3.json
 prints '1 finding in 3 runs'
+test_case 'missing, repeated and foreign shards are named'
 call 0 report 1.json 3.json
 prints 'not complete: shard 2 of 3 is missing'
 call 2 report --strict 1.json 3.json
@@ -93,6 +96,7 @@ call 2 report --strict 1.json 2.json
 says '2.json is a foreign shard'
 call 2 cluster --runs=2 --json=/dev/full given/script.yaml
 
+test_case 'the shards of sweeps'
 # An id names the first fault of all shards, so the whole may know a finding that a shard does not.
 program=(--faults='service.*' -- corosync-cmapctl -g totem.version)
 adds_up 1 "$of_sweeps" sweep "${program[@]}"
@@ -107,6 +111,7 @@ adds_up 0 "$of_sweeps" sweep --expectations=given/known.yaml "${program[@]}"
 # A watcher gets further trials.
 adds_up 1 "$of_sweeps" sweep --faults='service.reply.*' -- "$root/fixtures/programs/wrong/tracks_twice_wrong"
 adds_up 0 "$of_sweeps" sweep --scenario=ONE/one-pending --documented-only
+test_case 'the shards of a check'
 check=(check --service=sim --transport=shm --cases=300 --clause='cmap_dec.*' --shrink-seconds=0
   --library="$root/fixtures/wrong/dec_does_nothing.so")
 adds_up 1 '.[] | [.results[] | select(.verdict == "fail") | .clause] | unique' "${check[@]}"
@@ -115,11 +120,13 @@ jq '.[0].situations = []' 1.json >clean.json
 call 1 "${check[@]}" --shard=1/3 --baseline=clean.json
 call 2 "${check[@]}" --baseline=clean.json
 
+test_case 'the shards of fuzz'
 for shard in 1 2; do call 0 fuzz --runs=9 --shard=$shard/2 --json=$shard.json --corpus=corpus -- true; done
 call 0 report --strict --format=json 1.json 2.json
 prints '"runs": 9'
 
-# --- GNU parallel, with this machine as its worker. The first try loses a shard.
+test_case 'GNU parallel, with this machine as its worker'
+# The first try loses a shard.
 cat >bin/worker <<END
 #!/bin/sh
 echo "\$2" >>'$work/begun'

@@ -28,6 +28,7 @@ terminated() {
   rm -f cut.json
 }
 
+test_case 'a search that gets SIGTERM'
 {
   printf '%s\n' 'totem {' 'version: 2' 'cluster_name: a' 'transport: udpu' '}' 'nodelist {'
   for node in 1 2 3 4 5 6; do printf '%s\n' 'node {' "name: n$node" "nodeid: $node" "ring0_addr: 10.0.0.$node" '}'; done
@@ -38,9 +39,11 @@ prints 'what happened'
 prints 'each row has run once' # the plan was there before the table had ended
 terminated 'corpus/*.yaml' fuzz --corpus=corpus -- true
 
+test_case 'a check whose time is over'
 expect 2 'the time was over' "$cmapsim" check --service=sim --for=1ms
 is_not_complete
 
+test_case 'findings and results that cannot be written'
 # A directory in the place of a file is as good as a full disk.
 printf '%s\n' 'cmapsim: 1' 'nodes: 1' 'talk: none' 'steps: [{run: echo no, prints: "yes"}]' >wrong.yaml
 fuzz=(fuzz --cluster --clause='command.*' --runs=1 --shrink-runs=0 wrong.yaml)
@@ -57,7 +60,7 @@ call 2 sweep --junit=/dev/full --faults='host.open.*' -- corosync-cmapctl -g tot
 says_last 'not complete'
 ends 2 sh -c '"$0" --help >/dev/full' "$cmapsim"
 
-# A search that fails leaves no earlier results, but its inputs.
+test_case 'a search that fails leaves no earlier results, but its inputs'
 check=(check --service=sim --transport=shm --cases=10 --clause=cmap_dec.decreases --shrink-seconds=0)
 call 0 "${check[@]}" --json=green.json --junit=green.xml
 for failing in 'sweep -- false' 'check --no-such-option' 'fuzz --runs=x' 'cluster none.yaml' \
@@ -80,7 +83,7 @@ call 2 cluster --trace flow.yaml
 call 2 cluster --json flow.yaml
 [[ -s green.json && -s corosync.conf && -s flow.yaml ]] || fail "$last" 'an input is gone'
 
-# A check keeps the findings of another one, and replaces its own.
+test_case 'a check keeps the findings of another one, and replaces its own'
 check+=(--findings=checks "--library=$wrong")
 call 1 "${check[@]}"
 first=$(echo checks/*)

@@ -32,6 +32,7 @@ beside='
   until [[ -z $(find /dev/shm -maxdepth 1 -name "qb-*" 2>&1) ]]; do sleep 0.01; done
   echo "$answered answered"'
 
+test_case 'a correct client is served beside hostile ones'
 # Each row: transport, hostile clients, connections. Over shared memory each connection takes 3 MiB.
 for row in 'shm 16 50' 'socket 9 1000'; do
   read -r transport peers connections <<<"$row"
@@ -42,7 +43,7 @@ $peers answered"
   [[ $out == "$expected" ]] || fail "$transport: expected $expected, got: $out"
 done
 
-# The client alone chooses the largest message.
+test_case 'the client alone chooses the largest message'
 for transport in shm socket; do
   for size in 4096 1048576 2097152; do
     # shellcheck disable=SC2016 # the inner shell expands it
@@ -52,7 +53,7 @@ for transport in shm socket; do
   done
 done
 
-# With few descriptors, the service refuses connections with EMFILE, and open ones still work.
+test_case 'with few descriptors, the service refuses connections with EMFILE, and open ones still work'
 # shellcheck disable=SC2016 # the inner shell expands it
 out=$(ulimit -n 200 && "$cmapsim" serve --transport=socket -- \
   bash -c '"$hostile" socket many 100 </dev/null' 2>&1)

@@ -8,7 +8,7 @@ source tools/tests/run_testing.sh
 export cmapsim
 export PATH=$PATH:/usr/sbin
 
-# --- Clients, over both transports
+test_case 'clients, over both transports'
 for transport in shm socket; do
   call 0 serve --transport=$transport -- sh -c \
     'corosync-cmapctl -s test.a u8 1; corosync-cmapctl -g test.a; fixtures/isolation/static_setter test.b; corosync-cmapctl -g test.b'
@@ -23,20 +23,20 @@ for transport in shm socket; do
     until [[ -z $(files) ]]; do sleep 0.01; done'
 done
 
-# --- Messages name services that are not served
+test_case 'messages name services that are not served'
 call 0 serve -- sh -c 'corosync-quorumtool -s; corosync-quorumtool -s; corosync-cmapctl -g totem.version'
 prints 'totem.version (u32) = 2'
 [[ $err == *"cmapsim: a client was refused corosync's quorum: of corosync's services only cmap is served"* ]] ||
   fail "$last" "$err"
 
-# --- The command's status
+test_case "the command's status"
 call 7 serve -- sh -c 'exit 7'
 call 143 serve -- sh -c 'kill -TERM $$'
 says "sh was ended by SIGTERM"
 call 2 serve -- /no/such/program
 says "/no/such/program"
 
-# --- A plan
+test_case 'a plan'
 call 0 serve --plan=fixtures/plans/serve/others-and-faults.yaml -- sh -c \
   'corosync-cmapctl -g test.first; corosync-cmapctl -g test.first; corosync-cmapctl -g test.peer'
 prints $'test.first (u8) = 1\n'
@@ -49,7 +49,7 @@ says "fault 1, service.connection.close, never injected"
 call 2 serve --plan=fixtures/plans/run/poll-interrupted.yaml -- true
 says "is a fault of a client's host"
 
-# --- The control socket
+test_case 'the control socket'
 # shellcheck disable=SC2016 # the inner shell expands it
 call 0 serve -- sh -c '
   "$cmapsim" serve --tell="{op: set, key: test.a, value: uint8:1}" --tell="{op: get, key: test.a}"
@@ -107,7 +107,7 @@ says 'cannot be used with --tell'
 call 2 serve --tell=' ' --control="$work/control"
 says 'the line is empty'
 
-# --- Without a command, and while another service has the name
+test_case 'without a command, and while another service has the name'
 # shellcheck disable=SC2016
 call 0 serve -- bash -c '
   "$cmapsim" serve 2>&1 | cut -c1-49
@@ -116,7 +116,7 @@ call 0 serve -- bash -c '
   kill "$pid"; wait "$pid"; echo "status $?"'
 prints_just $'cmapsim: another service has the name cmap in thi\nstatus 0'
 
-# --- `check` fails a daemon that never notifies trackers
+test_case 'check fails a daemon that never notifies trackers'
 call 1 check --corosync=fixtures/wrong/daemon/without_events --service=corosync --transport=shm --cases=20 \
   --shrink-seconds=0 --findings="$work/findings"
 prints "does not conform"

@@ -41,13 +41,14 @@ while read -r uid gid keys answer; do
   [[ $keys == - ]] || "$cmapsim" serve --tell="{op: delete, $key}" >/dev/null
 done <<<"$cases"'
 
+test_case 'the uidgid keys decide who may connect'
 for transport in shm socket; do
   wrong=$("$cmapsim" serve --transport="$transport" -- bash -c "$try" 2>&1)
   status=$?
   [[ $status == 0 && -z $wrong ]] || fail "over $transport, status $status" "$wrong"
 done
 
-# An ordinary user may serve root, although he can give root no files.
+test_case 'an ordinary user may serve root, although he can give root no files'
 # shellcheck disable=SC2016 # the inner shell expands it
 serve_root='
 mount -t tmpfs none /dev/shm

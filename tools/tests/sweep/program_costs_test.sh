@@ -15,7 +15,7 @@ count_runs() {
   runs=${BASH_REMATCH[1]-0}
 }
 
-# --- a loop over keys is a loop
+test_case 'a loop over keys is a loop'
 count_runs -- corosync-cmapctl
 ((runs <= 730)) || fail "$last" "$runs runs"
 says '--every-point takes all'
@@ -23,7 +23,7 @@ count_runs --every-point -- corosync-cmapctl
 ((runs >= 4000)) || fail "$last" "$runs runs"
 [[ $err != *'left out'* ]] || fail "$last" "$err"
 
-# --- a defect at one key of the loop is still found
+test_case 'a defect at one key of the loop is still found'
 for where in last type name place; do
   sweep 1 --faults='service.reply.error*' -- "$clients/skips_key_wrong" "$where"
   prints 'finding: wrong answer'
@@ -37,7 +37,7 @@ count_page_faults() {
   faults=$out
 }
 
-# --- neither a run nor its check makes rings, or starts a world
+test_case 'neither a run nor its check makes rings, or starts a world'
 get=(-- corosync-cmapctl -g totem.version)
 count_page_faults --faults='host.mmap.delay' "${get[@]}"
 of_12_runs=$faults
@@ -49,7 +49,7 @@ count_page_faults --faults='host.*.delay' --check=true "${get[@]}"
 each=$(((faults - of_85_runs) / 85))
 ((each <= 150)) || fail "$last" "$each page faults for a check"
 
-# --- a program whose threads end keeps its snapshot
+test_case 'a program whose threads end keeps its snapshot'
 sweep 0 --faults='host.mmap.*' -- fixtures/programs/joins_threads
 [[ $out != *'no run began'* ]] || fail "$last" "$out"
 

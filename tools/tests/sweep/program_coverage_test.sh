@@ -20,6 +20,7 @@ features() {
 
 none=$(features)
 for coverage in inline-8bit-counters trace-pc-guard; do
+  test_case "$coverage"
   count=$((count + 1))
   seen=$(features -fsanitize-coverage=$coverage)
   ((seen > none)) || fail "fuzz with $coverage" "$seen features, and $none without" "$(<"$work/err")"

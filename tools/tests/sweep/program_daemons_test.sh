@@ -11,8 +11,9 @@ PATH=$PATH:/usr/sbin
 # sweep STATUS TEXT FAULTS ARGUMENT...: expects this exit status, and TEXT in what it prints.
 sweep() { search "$1" "$2" sweep --corosync --jobs=1 --faults="$3" "${@:4}"; }
 
-# --- each defect has its kind; a short life keeps the runs quick
+test_case 'each defect has its kind'
 
+# A short life keeps the runs quick.
 printf 'cmapsim: 1\nsteps: [{op: signal, signal: SIGTERM, after: 4s}]\n' >"$work/short.yaml"
 short=--plan=$work/short.yaml
 while IFS='|' read -r defect faults kind; do
@@ -33,7 +34,7 @@ if is_long_part; then
   [[ $(tail -n 1 "${finding%/*}/trace.txt") =~ ^3[0-9]{11}\  ]] || fail 'the end of the run' "$(<"${finding%/*}/plan.yaml")"
 fi
 
-# --- degraded clusters, and the defects of the tools that a script starts there
+test_case 'degraded clusters, and the defects of the tools that a script starts there'
 
 if is_long_part; then
   report=fixtures/programs/scripts/cluster_report.py
@@ -68,7 +69,7 @@ sweep 0 'no finding' 'service *' "$short" -- $member waits
 sweep 0 'no finding' 'service kill' "$short" -- $member ends
 search 0 '' fuzz --corosync "$short" --runs=4 --jobs=1 -- $member waits
 
-# --- a sample is never complete
+test_case 'a sample is never complete'
 echo '{cmapsim: 1, steps: [{op: signal, signal: SIGTERM, after: 1500ms}]}' >"$work/shorter.yaml"
 sweep 0 ': a sample' 'host.*' --plan="$work/shorter.yaml" -- $member waits
 sample='^no finding in a sample: ([0-9]+) of ([0-9]+) faults; --every-point takes all$'
@@ -82,7 +83,7 @@ shard 2 --for=1h
 call 2 report --strict "$work/1.json" "$work/2.json"
 says '2.json is a foreign shard'
 
-# --- real programs
+test_case 'real programs'
 
 out=$("$cmapsim" sweep --output="$work/findings" -- corosync-quorumtool -s 2>&1)
 [[ $out == *'--corosync gives it all services'* ]] || fail 'no advice' "$out"

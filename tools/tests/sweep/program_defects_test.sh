@@ -22,6 +22,7 @@ wrong_and_right() {
   done
 }
 
+test_case 'each wrong client has one finding, and its right version has none'
 wrong_and_right <<'END'
 frees_twice|service.reply.*|crash: cmap_get_string
 takes_one_event|host.epoll_wait.delay|silently stopped
@@ -43,7 +44,7 @@ for seconds in 0 1000; do
 done
 search 1 'with schedule' fuzz --runs=200 -- "$clients/starts_thread_early_wrong"
 
-# --- the finding says what to correct
+test_case 'the finding says what to correct'
 while IFS='|' read -r client faults finding words; do
   sweep 1 --faults="$faults" -- "$clients/${client}_wrong"
   prints "finding: $finding"
@@ -72,7 +73,7 @@ for client in keeps_tail list_ends_early lists_before_tracking polls_other_descr
 done
 sweep 0 --faults='host.signal*' -- "$clients/ends_at_signal_right"
 
-# --- changes that only some trackers notice
+test_case 'changes that only some trackers notice'
 cat >"$work/limit.yaml" <<'END'
 cmapsim: 1
 added_keys: [{key: app.limit, value: uint32:3}]
@@ -89,7 +90,7 @@ tracks_prefix|wrong answer|it takes app.limitcmapsim for app.limit
 END
 sweep 0 --faults='*peer*' --plan="$work/limit.yaml" -- "$clients/watcher_right"
 
-# --- the search of another plan neither replaces nor removes a finding
+test_case 'the search of another plan neither replaces nor removes a finding'
 sweep 1 --faults='*peer*' --plan="$work/limit.yaml" -- "$clients/tracks_no_add_wrong"
 cp -r "$work/findings/tracks_no_add_wrong" "$work/of_first_plan"
 sed s/uint32:3/uint32:9/ "$work/limit.yaml" >"$work/other.yaml"
@@ -100,7 +101,7 @@ sweep 1 --again="$other" -- "$clients/tracks_no_add_wrong"
 prints "$other"
 diff -r "$work/findings/tracks_no_add_wrong" "$work/of_first_plan" || fail "$last" 'it has replaced a finding'
 
-# --- situations that compare several runs
+test_case 'situations that compare several runs'
 cat >"$work/situations.yaml" <<'END'
 cmapsim: 1
 added_keys: [{key: app.text, value: 'string:"open"'}, {key: app.limit.a, value: uint8:1}]
@@ -114,7 +115,7 @@ takes_silence|peer delete*|wrong answer|for a change of disk.released that does 
 wakes_early|host.signal*sleep|wrong answer|when SIGUSR1 ends sleep early
 END
 
-# --- a callback of Python that ends with an exception
+test_case 'a callback of Python that ends with an exception'
 cat >"$work/size.yaml" <<'END'
 cmapsim: 1
 steps:
@@ -126,7 +127,7 @@ sweep 1 "${size[@]}" wrong
 prints 'an exception leaves its callback, which loses the change: "ValueError'
 sweep 0 "${size[@]}" right
 
-# --- a key that others change, and that the program does not track
+test_case 'a key that others change, and that the program does not track'
 cat >"$work/role.yaml" <<'END'
 cmapsim: 1
 added_keys: [{key: app.role, value: 'string:"active"'}]
@@ -136,7 +137,7 @@ sweep 1 --faults='*peer*' --plan="$work/role.yaml" -- "$clients/keeps_old_role_w
 prints 'it connects again, but then does not read app.role again'
 sweep 0 --faults='*peer*' --plan="$work/role.yaml" -- "$clients/keeps_old_role_right"
 
-# --- programs that go on after a failure, and have lost something by it
+test_case 'programs that go on after a failure, and have lost something by it'
 cat >"$work/soon.yaml" <<'END'
 cmapsim: 1
 added_keys: [{key: app.limit, value: uint32:3}, {key: siren.east, value: uint8:1}]
@@ -151,7 +152,7 @@ keeps_mark|service.reply.*|lost change|leaves alerts.muted at uint8:1
 listener_ends|service.reply.*|silently stopped|long after the fault it does not print
 END
 
-# --- `run` notes events that are never read
+test_case 'run notes events that are never read'
 cat >"$work/change.yaml" <<'END'
 cmapsim: 1
 steps: [{op: set, by: peer, after: 1h, key: app.limit, value: uint32:7}]
@@ -161,12 +162,12 @@ says 'never read an event'
 run 0 --until=2h --plan="$work/change.yaml" -- "$clients/polls_other_descriptor_right"
 [[ $err != *note:* ]] || fail "$last" "$err"
 
-# --- a crash of libqb, which any client can cause
+test_case 'a crash of libqb, which any client can cause'
 sweep 0 --faults='host.malloc.*' -- "$clients/frees_twice_right"
 prints 'which do not count against the program'
 prints '  crash: cmap_initialize'
 
-# --- missing deletions
+test_case 'missing deletions'
 cat >"$work/keys.yaml" <<'END'
 cmapsim: 1
 added_keys: [{key: app.limit, value: uint32:3}, {key: app.mode, value: uint32:4}]

@@ -14,7 +14,7 @@ faults='service.*'
 # sweep STATUS TEXT ARGUMENT...: expects this exit status, and TEXT on standard output or error.
 sweep() { search "$1" "$2" sweep --faults="$faults" "${@:3}"; }
 
-# --- the baseline run must meet the expectations
+test_case 'the baseline run must meet the expectations'
 sweep 2 'not as expected: no line that it prints matches ^nothing' --expect-output='^nothing' -- "${version[@]}"
 sweep 2 'key totem.version is uint32:2 at its end, expected 3' --expect-key=totem.version=3 -- "${version[@]}"
 sweep 2 'key a.b is not in the map' --expect-key=a.b=3 -- "${version[@]}"
@@ -28,7 +28,7 @@ fi
 faults='service.reply.dealy*' sweep 2 'did you mean "service.reply.delay' -- "${version[@]}"
 faults='no*' sweep 2 'no fault that applies to it matches' -- "${version[@]}"
 
-# --- every other run must meet them too
+test_case 'every other run must meet them too'
 sweep 0 'no finding' --expect-output='^totem.version|CS_ERR' --expect-key=totem.version=2 \
   --expect-exit=0 --expect-exit=1 --check='grep -q . "$CMAPSIM_OUTPUT" "$CMAPSIM_ERRORS" &&
     grep -q "^totem.version uint32:2$" "$CMAPSIM_KEYS" && grep -q "= exit" "$CMAPSIM_TRACE"' -- "${version[@]}"
@@ -46,13 +46,13 @@ retries=(-- sh -c 'until corosync-cmapctl -g totem.version 2>&1 | grep =; do ech
 faults=service.process.kill sweep 0 'no finding' --check='grep -q totem "$CMAPSIM_OUTPUT"' "${retries[@]}"
 faults=service.process.kill sweep 1 '(3 runs)' --check='! grep -q BAD "$CMAPSIM_OUTPUT"' "${retries[@]}"
 
-# --- a search has the notes of `run` on its plan, also if it fails
+test_case 'a search has the notes of run on its plan, also if it fails'
 write_plan 'steps: [{op: set, by: peer, key: runtime.config.totem.token, value: uint32:1}]'
 refused='plan.yaml: step 0, set by a peer, failed: CS_ERR_ACCESS'
 faults='service.reply.delay*' sweep 0 "$refused" --plan="$work/plan.yaml" -- "${version[@]}"
 search 2 "$refused" fuzz --plan="$work/plan.yaml" -- false
 
-# --- a file can have the same expectations, and known findings
+test_case 'a file can have the same expectations, and known findings'
 cat >"$work/expected.yaml" <<'END'
 output: ['^totem.version|CS_ERR']
 exit: [0, 1]
@@ -76,7 +76,7 @@ sweep 2 'did you mean "lost-change"?' --expectations="$work/mistyped.yaml" -- $w
 echo 'knwon: []' >>"$work/expected.yaml"
 sweep 2 'unknown field "knwon"' --expectations="$work/expected.yaml" -- $wrong
 
-# --- a directory of findings can be its own baseline, again and again
+test_case 'a directory of findings can be its own baseline, again and again'
 sweep 1 '1 finding' -- $wrong
 faults='host.clock*' sweep 0 'no finding' -- $wrong
 [[ -n $(compgen -G "$work/findings/set_unchecked_wrong/lost-change-*") ]] ||
@@ -85,7 +85,7 @@ for _ in 1 2; do
   sweep 0 'known: 1 finding' --baseline="$work/findings/set_unchecked_wrong" -- $wrong
 done
 
-# --- --again injects only the fault of a finding
+test_case '--again injects only the fault of a finding'
 cp -r "$work/findings/set_unchecked_wrong" "$work/again"
 faults='*' sweep 1 '1 fault, 1 run,' --again="$work/again" -- $wrong
 faults='*' sweep 0 'no finding' --again="$work/again" -- ${wrong/_wrong/_right}
@@ -96,7 +96,7 @@ prints 'note: --unfair has no effect'
 faults='*' sweep 2 'is left out: expected --transport=shm' --again="$one" --transport=socket -- $wrong
 faults='*' sweep 0 'no finding' --again="$one" -- ${wrong/_wrong/_right}
 
-# --- JSON and JUnit reports; two shards together have the faults of the whole sweep
+test_case 'JSON and JUnit reports; two shards together have the faults of the whole sweep'
 for part in 1 2; do
   sweep 1 '"kind": "lost change"' --shard=$part/2 --format=json --junit="$work/$part.xml" -- $wrong
   mv "$work/out" "$work/$part.json"
@@ -114,7 +114,7 @@ suite = xml.etree.ElementTree.parse(work / "1.xml").getroot()[0]
 assert suite.get("failures") == "1" and suite.get("errors") == "0", suite.attrib
 END
 
-# --- with a full disk, the report has the finding with its plan
+test_case 'with a full disk, the report has the finding with its plan'
 mkdir -p "$work/small"
 if unshare -m true 2>/dev/null; then
   unshare -m sh -c 'mount -t tmpfs -o size=4k none "$1" && shift && exec "$@"' - "$work/small" \
@@ -124,10 +124,10 @@ if unshare -m true 2>/dev/null; then
   grep -q 'fault: service.reply.error' "$work/out" || fail 'the plan is lost' "$(<"$work/out")"
 fi
 
-# --- a program that starts processes without end is killed together with them
+test_case 'a program that starts processes without end is killed together with them'
 sweep 2 'limit processes' -- bash -c 'while :; do (kill -STOP $BASHPID) & done'
 
-# --- the sweep ignores times of day, but compares the rest of the line
+test_case 'the sweep ignores times of day, but compares the rest of the line'
 faults='host.clock*' sweep 0 'numbers that the time' -- bash -c 'printf "%(%T)T limit 7\n"'
 
 finish

@@ -32,7 +32,7 @@ is_as_before() {
 }
 read_key='corosync-cmapctl -g totem.version >/dev/null'
 
-# --- `set -e` makes each run fail that does not find the files as they were at first
+test_case 'set -e makes each run fail that does not find the files as they were at first'
 while IFS= read -r change; do
   search 0 'no finding' sweep --faults=service.process.kill -- sh -ec "$read_key; $change"
   is_as_before
@@ -63,12 +63,12 @@ cd tree/below; echo new >../../small; echo new >/proc/self/cwd/file; cd /; echo 
 echo through >fifo & grep -q through fifo
 END
 
-# --- several jobs, of a program that changes files only after a fault
+test_case 'several jobs, of a program that changes files only after a fault'
 expect 0 'no finding' "$cmapsim" sweep --output="$work/findings" --jobs=4 --faults='service.connection.*' \
   -- sh -c "$read_key 2>&1 && exit; mv small small.bak && sleep 1 && echo new >small; echo failed >&2; exit 1"
 is_as_before
 
-# --- the command is killed while the program has removed a file
+test_case 'the command is killed while the program has removed a file'
 mkdir "$work/marks"
 "$cmapsim" sweep --cpu-limit=600s --writable="$work/marks" -- \
   sh -c "$read_key; rm -r tree; touch '$work/marks/removed'; while :; do :; done" >/dev/null 2>&1 &
@@ -78,13 +78,13 @@ wait 2>/dev/null
 is_as_before
 search 2 'missing: No such file or directory' sweep --writable="$work/missing" -- sh -c "$read_key"
 
-# --- a file of any size
+test_case 'a file of any size'
 truncate -s 20G "$work/huge"
 search 0 'no finding' sweep --faults=service.process.kill -- \
   sh -ec "$read_key; echo end >>'$work/huge'; mv '$work/huge' huge; [ \$(tail -c 4 huge) = end ]"
 [[ $(stat -c %s "$work/huge") == 21474836480 ]] || fail "$last" 'the file has changed'
 
-# --- a check sees the files of its run, and changes the machine's no more than the run does
+test_case "a check sees the files of its run, and changes the machine's no more than the run does"
 search 0 'no finding' sweep --faults=service.process.kill --check='rm small && echo new >>large' -- \
   sh -ec "$read_key"
 search 0 'no finding' sweep --faults='service.reply.delay' --writable="$work/marks" \
@@ -95,7 +95,7 @@ search 1 'the check ended with status 1' sweep --faults='service.connection.*' -
   sh -c 'corosync-cmapctl -g totem.version >answer'
 is_as_before
 
-# --- a file and its copy are one file: each script prints what it prints alone
+test_case 'a file and its copy are one file: each script prints what it prints alone'
 watch=$tests/watch_directory.py
 while IFS= read -r script; do
   rm -rf "$work/marks/printed" "$work/alone" && cp -a . "$work/alone"
@@ -117,12 +117,12 @@ mkdir -p copy/__pycache__; rm -r copy; ls copy
 python3 -I $watch tree/below 'echo more >>file' 'mv file other' 'rm other'; ls tree/below; rmdir tree/below
 END
 
-# --- runs side by side, and a program of the machine, do not exclude each other
+test_case 'runs side by side, and a program of the machine, do not exclude each other'
 exec 9<small && flock 9
 search 0 'no finding' sweep --faults=service.process.kill -- sh -ec "exec 8<small; flock -n 8; $read_key" 9<&-
 exec 9<&-
 
-# --- generated changes have the results that they have on Linux
+test_case 'generated changes have the results that they have on Linux'
 for tree in linux layer; do python3 "$operations" "$work/$tree" 12 make; done
 python3 "$operations" "$work/linux" 12 >"$work/on_linux"
 find "$work/layer" -printf '%p %y %m %s %T@\n' | sort >"$work/before"

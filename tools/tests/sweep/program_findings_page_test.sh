@@ -28,6 +28,7 @@ why_skipped() {
 
 before=
 while IFS=$'\t' read -r plan command text; do
+  test_case "$plan"
   eval "words=(${command/bazel-bin\//})"
   read -r program _ <<<"${command#* -- }"
   [[ $program == @(pacemakerd|sbd|*_right) ]] && part=1 || part=0

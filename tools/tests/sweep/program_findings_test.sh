@@ -5,6 +5,7 @@ set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
 
+test_case 'corosync-cmapctl cuts a list short without a message'
 run 0 -- corosync-cmapctl
 whole=$(wc -l <"$work/out")
 run 0 --plan="$plans/list-cut-short.yaml" -- corosync-cmapctl
@@ -12,14 +13,17 @@ part=$(wc -l <"$work/out")
 ((part > 0 && part < whole / 2)) || fail "$last" "$part of $whole keys"
 [[ $err != *CS_ERR* ]] || fail "$last" "it told of the error" "$err"
 
+test_case 'corosync-cmapctl exits with 0 after a refused get'
 run 0 --plan="$plans/get-refused.yaml" -- corosync-cmapctl -g totem.version
 prints_just ''
 says 'CS_ERR_LIBRARY'
 
+test_case 'corosync-cmapctl cuts a deletion short without a message'
 run 0 --plan="$plans/deletion-cut-short.yaml" --trace="$work/trace" -- corosync-cmapctl -D app.
 [[ $(grep -c ' delete ' "$work/trace") == 1 ]] || fail "$last" 'it must delete one of two keys'
 [[ $err != *CS_ERR* ]] || fail "$last" "it told of the error" "$err"
 
+test_case 'a tracker gets no more events after a failed allocation'
 watcher=fixtures/programs/wrong/watcher_right
 run 0 --plan="$plans/tracking-never-again.yaml" -- $watcher
 prints_just ''
@@ -27,9 +31,11 @@ sed '/^faults/,/malloc/d' "$plans/tracking-never-again.yaml" >"$work/no-fault.ya
 run 0 --plan="$work/no-fault.yaml" -- $watcher
 prints_just $'limit 0\nlimit 7'
 
+test_case 'a failed connection leaves a descriptor'
 run 1 --plan="$plans/busy-map-stays-connected.yaml" --trace="$work/trace" -- corosync-cmapctl -g totem.version
 grep -q '| left fds=1 ' "$work/trace" || fail "$last" "$(tail -n 3 "$work/trace")"
 
+test_case 'corosync-notifyd does not report changes of members'
 if [[ -x /usr/sbin/corosync-notifyd ]]; then
   plan=$plans/member-left-untold.yaml
   run 0 --plan="$plan" -- corosync-notifyd -f -o -n

@@ -19,6 +19,7 @@ has_plain_faults() {
   [[ $faults == "$plain" ]] || fail "$*" "$faults faults, and $plain without coverage"
 }
 
+test_case 'a build for coverage has the faults of a plain build'
 gcc -o program "$source" -lcmap || exit 1
 faults 0
 plain=$faults
@@ -33,12 +34,12 @@ has_plain_faults gcc --coverage -Wl,--retain-symbols-file=/dev/null,-x
 has_plain_faults clang --coverage -s
 has_plain_faults clang -fprofile-instr-generate -s
 
-# The runtime is in a library.
+test_case 'the runtime is in a library'
 gcc --coverage -shared -fPIC -o libwhole.so "$source" -lcmap && gcc -o program -L. -lwhole -Wl,-rpath,"$PWD" || exit 1
 faults 0
 [[ $faults == "$plain" ]] || fail 'a library with coverage' "$faults faults, and $plain without coverage"
 
-# It is in a plugin with a relative name, and allocates while that is loaded.
+test_case 'the runtime is in a plugin with a relative name, and allocates while that is loaded'
 loader='#include <dlfcn.h>
 #include <stdio.h>
 int main(void) {
@@ -48,7 +49,7 @@ int main(void) {
 clang --coverage -Dmain=work -shared -fPIC -o libwhole.so "$source" -lcmap && gcc -o program -x c <(echo "$loader") || exit 1
 faults 0
 
-# The program's own exit handler still gets its faults.
+test_case "the program's own exit handler still gets its faults"
 gcc --coverage -DWRONG -o program "$source" -lcmap || exit 1
 faults 1
 

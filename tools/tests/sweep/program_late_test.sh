@@ -6,7 +6,7 @@ set -uo pipefail
 source tools/tests/run_testing.sh
 programs=fixtures/programs/right
 
-# The service dies of the program's last request, after the program has ended.
+test_case "the service dies of the program's last request, after the program has ended"
 mkdir "$work/late"
 for file in plan trial; do
   echo '{cmapsim: 1, transport: socket, steps: [], faults: [{fault: service.process.kill, nth: 1},
@@ -14,7 +14,7 @@ for file in plan trial; do
 done
 search 0 'no finding' sweep --again="$work/late" -- $programs/check_members
 
-# While the program is late, another client replaces the order that would end it.
+test_case 'while the program is late, another client replaces the order that would end it'
 echo '{cmapsim: 1, faults: [{fault: host.sem_getvalue.delay, nth: 5, delay: 3601s}],
   steps: [{op: set, by: peer, after: 61m, key: app.order, value: uint8:1}]}' >"$work/late/trial.yaml"
 search 0 'no finding' sweep --again="$work/late" --plan=$programs/until_stop.yaml -- $programs/until_stop

@@ -11,7 +11,7 @@ ends 0 cc -g $source -lcmap -o "$watcher"
 write_plan 'added_keys: [{key: app.level, value: uint32:1}, {key: app.limit, value: uint32:8}]'
 plan=(--jobs=1 --plan="$work/plan.yaml")
 
-# --- A failure at the sweep's own change is judged; one under the user's plan is not.
+test_case "a failure at the sweep's own change is judged; one under the user's plan is not"
 search 1 'finding: crash' sweep "${plan[@]}" --faults='peer set uint32' -- "$watcher" crashes
 prints 'level_watcher.c:'
 search 1 'it prints a traceback when app.level changes: "KeyError: 0"' \
@@ -23,27 +23,27 @@ printf 'cmapsim: 1\nsteps: [{op: set, by: peer, key: app.level, value: uint32:0,
 search 2 'it fails without any fault: crash SIGFPE' sweep --plan="$work/zero.yaml" -- "$watcher" crashes
 search 2 'a world lacks the system call io_uring_setup' sweep "${plan[@]}" -- "$watcher" needs_io_uring
 
-# --- A service that is not ready for long, and one that dies after a reply
+test_case 'a service that is not ready for long, and one that dies after a reply'
 for service in --jobs=1 --corosync; do
   search 1 'without a pause' sweep "$service" --faults='* for 30s' -- "$watcher" spins
   search 0 'no finding' sweep "$service" --faults='* for 30s' -- "$watcher"
   search 1 'finding: livelock' sweep "$service" --faults='* after a reply' -- "$watcher" awaits_own_change
 done
 
-# --- fuzz has the judges of a sweep, and varies the order and the values of changes.
+test_case 'fuzz has the judges of a sweep, and varies the order and the values of changes'
 search 1 'it survives SIGTERM' fuzz "${plan[@]}" --runs=16 -- "$watcher" ignores_sigterm
 search 1 'without a pause' fuzz "${plan[@]}" --runs=256 -- "$watcher" spins
 search 1 'SIGABRT' fuzz "${plan[@]}" --runs=1500 -- "$watcher" overflows
 search 0 'no finding' fuzz "${plan[@]}" --runs=256 -- "$watcher"
 
-# --- Nothing can be preloaded into this build, so only the service sees its trackers.
+test_case 'nothing can be preloaded into this build, so only the service sees its trackers'
 if cc -g -fsanitize=thread $source -lcmap -o "$work/threads" 2>/dev/null; then
   search 1 'finding: crash' sweep "${plan[@]}" --faults='peer set uint32' -- "$work/threads" crashes
 else
   echo 'SKIPPED a build with ThreadSanitizer: the compiler has none'
 fi
 
-# --- The runtime of a build for coverage reports libqb's own crash.
+test_case "the runtime of a build for coverage reports libqb's own crash"
 if clang -g -fsanitize-coverage=inline-8bit-counters $source -lcmap -o "$work/covered" 2>/dev/null; then
   search 0 'no finding' sweep "${plan[@]}" --faults='host.malloc*' -- "$work/covered"
   UBSAN_OPTIONS=symbolize=0 search 0 'no finding' sweep "${plan[@]}" --faults='host.malloc*' -- "$work/covered"

@@ -27,6 +27,7 @@ judge() {
 export -f blames judge
 export cmapsim work programs
 
+test_case 'right programs'
 names=0
 for program in "$programs"/*; do
   name=${program##*/}
@@ -38,6 +39,7 @@ awk "NR % $GTEST_TOTAL_SHARDS == $GTEST_SHARD_INDEX" "$work/names" |
 [[ ! -s $work/blamed ]] || fail 'correct programs are blamed' "$(<"$work/blamed")"
 ((names >= 40)) || fail 'correct programs' "there are only $names"
 
+test_case 'right scripts'
 # The parts share the faults of each right script.
 scripts=fixtures/programs/scripts
 for script in fence_agent.sh set_property.sh exporter.py token_timeout.py; do

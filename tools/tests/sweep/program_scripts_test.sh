@@ -7,7 +7,8 @@ set -uo pipefail
 source tools/tests/run_testing.sh
 scripts=fixtures/programs/scripts
 
-# --- each wrong script is found; program_right_test sweeps the right ones
+test_case 'each wrong script is found'
+# program_right_test sweeps the right ones.
 while read -r script kind; do
   search 1 "finding: $kind" sweep --plan=$scripts/cluster.yaml --faults='service.reply.error*AGAIN' \
     -- "$scripts/$script" wrong
@@ -18,7 +19,7 @@ exporter.py wrong answer
 token_timeout.py wrong answer
 END
 
-# --- faults of the host hit children, and the printed commands repeat the finding
+test_case 'faults of the host hit children, and the printed commands repeat the finding'
 search 1 'with host.socket.errno EMFILE in corosync-cmapctl' sweep --plan=$scripts/cluster.yaml \
   --faults='host.socket.errno EMFILE*' -- $scripts/fence_agent.sh wrong
 finding=$(echo "$work"/findings/fence_agent.sh-*/*EMFILE*)
@@ -29,18 +30,18 @@ search 0 'no finding' sweep --again="$finding" -- $scripts/fence_agent.sh
 
 search 1 'finding: lost change' fuzz --runs=20 -- $scripts/set_property.sh wrong
 
-# --- an uncaught error of programming is a crash
+test_case 'an uncaught error of programming is a crash'
 search 1 'has no len()", from node_count.py:19' sweep --faults='service kill' -- $scripts/node_count.py wrong
 [[ $out != *'corosync-cmapctl ends in'* ]] || fail "$last" 'the place of a traceback is in the script'
 
-# --- what corosync's tools do wrong is listed apart, unless the tool itself is swept
+test_case "what corosync's tools do wrong is listed apart, unless the tool itself is swept"
 search 0 'because corosync-cmapctl exits with 0 after an error' sweep \
   --faults='service.reply.error*MEMORY' -- sh -ec 'corosync-cmapctl -b totem.v; true'
 search 1 'finding: wrong answer' sweep --faults='service.reply.error*MEMORY' -- env corosync-cmapctl -b totem.v
 [[ $out != *'never sends'* ]] || fail "$last" 'corosync can lack memory'
 search 1 'the real corosync never sends CS_ERR_TRY_AGAIN' sweep --faults='service.reply.error*AGAIN' -- corosync-cmapctl -b totem.
 
-# --- a key that was absent is once present
+test_case 'a key that was absent is once present'
 search 1 'when quorum.two_node exists, with the value uint8:1' sweep --faults='unusual*' \
   -- sh -c '! corosync-cmapctl -g quorum.two_node || kill -SEGV $$'
 search 0 'no finding' sweep --faults='unusual*' -- python3 -c 'import logging, subprocess
@@ -53,14 +54,14 @@ main()'
 
 search 2 'without any fault: exit 2: CRITICAL: no ring;' sweep -- sh -c 'echo CRITICAL: no ring; echo; exit 2'
 
-# --- a child that crashes, although its parent ends well
+test_case 'a child that crashes, although its parent ends well'
 search 1 'one of its processes ends by SIGSEGV' sweep --faults='host.malloc.*' \
   -- sh -c 'fixtures/programs/wrong/memory_unchecked_wrong; true'
 
-# --- a daemon below a shell hears of changes
+test_case 'a daemon below a shell hears of changes'
 search 0 'no finding' sweep --faults='service kill*' -- sh -c 'exec fixtures/programs/wrong/watcher_right'
 
-# --- files that children write are judged, and are afterwards as they were
+test_case 'files that children write are judged, and are afterwards as they were'
 echo old >"$work/state"
 search 1 'finding: emptied file' sweep --faults='service kill' \
   -- sh -c 'corosync-cmapctl -g totem.version >"$0"' "$work/state"

@@ -15,6 +15,7 @@ opens() {
   CMAPSIM_GDB='gdb -nx -batch' expect "$1" "$2" env PATH="$PWD/tools:$PATH" sh -c "$command"
 }
 
+test_case 'a crash has its place, its caller and a command for gdb'
 id=crash-cmap_get_string-service.reply.error-CS_ERR_NO_MEMORY
 search 1 "called from main at $(at 'reads here')" sweep "$errors" --json="$work/found.json" \
   -- env A=1 $client totem.cluster_name
@@ -26,7 +27,7 @@ expect 0 'Where the run leaves the baseline run:' cat "$work/findings/debugged/$
 prints ' * 0 service.reply.error'
 prints 'Standard output (- baseline, + this run):'
 
-# Expectations of a build without symbols, and of earlier versions, have no function.
+test_case 'expectations of a build without symbols, and of earlier versions, have no function'
 for known in "$id" "$id-in-Width"; do
   echo "known: [{finding: $known, reason: later}]" >"$work/known.yaml"
   search 0 'known: 1 finding' sweep "$errors" --expectations="$work/known.yaml" -- $client totem.cluster_name
@@ -38,7 +39,7 @@ if [[ -e /var/lib/dpkg/info/corosync.list ]] && ! dpkg-query -W corosync-dbgsym 
   search 1 'install the package corosync-dbgsym' sweep "$errors" -- corosync-cmapctl -g totem.version
 fi
 
-# Findings without a crash have a second place too.
+test_case 'findings without a crash have a second place too'
 while IFS='|' read -r name faults words code; do
   line=$(grep -n -- "$code" "$wrong/$name.cc" | head -n 1 | cut -d : -f 1)
   search 1 "${name}_wrong $words in main at $name.cc:$line"$'\n' sweep --faults="$faults" -- "$wrong/${name}_wrong"
@@ -56,7 +57,7 @@ expect 0 'fault: host.malloc.errno' cat "$work"/findings/finalizes_twice_wrong-*
 search 0 'which do not count' sweep --faults='host.send.*' -- "$wrong/list_is_complete_wrong"
 [[ $out != *'_wrong+0x'* ]] || fail "$last" "$out"
 
-# The child spins, while its parent is idle.
+test_case 'the child spins, while its parent is idle'
 search 1 'finding: livelock' sweep --faults=service.connection.close \
   -- sh -c "$wrong/retries_without_pause_wrong; exit"
 directory=$(echo "$work"/findings/retries_without_pause_wrong/livelock*)
@@ -66,7 +67,7 @@ says_in=$(sed -n '/^Where it loops/,/^$/p' "$directory/finding.txt")
 (($(du -sb "$directory" | cut -f 1) < 5000000)) || fail "$directory" 'it has 5 MB or more'
 grep -q '^\.\.\. lines [0-9]* to [0-9]* are left out' "$directory/trace.txt" || fail "$directory" 'the trace is whole'
 
-# The command that repeats a livelock ends as one, and not by the plan's later SIGTERM.
+test_case "the command that repeats a livelock ends as one, and not by the plan's later SIGTERM"
 search 1 'finding: livelock' sweep --faults='service kill*' -- "$wrong/ignores_dispatch_wrong"
 command=$(sed -n '/^Repeat it:/{n;p;q}' "$work"/findings/ignores_dispatch_wrong/livelock*/finding.txt)
 expect 1 'cmapsim: livelock' env PATH="$PWD/tools:$PATH" sh -c "$command"

@@ -10,8 +10,8 @@ clients=fixtures/programs/wrong
 # sweep STATUS TEXT ARGUMENT...: expects this exit status, and TEXT on standard output or error.
 sweep() { search "$1" "$2" sweep "${@:3}"; }
 
-# --- each defect gives a finding of the right kind, with the faults that show it;
-# program_defects_test.sh has more
+test_case 'each defect gives a finding of the right kind, with the faults that show it'
+# program_defects_test.sh has more.
 while IFS='|' read -r client faults kind; do
   sweep 1 "finding: $kind" --faults="$faults" -- "$clients/${client}_wrong"
   prints ': complete'
@@ -28,7 +28,7 @@ tracks_twice|service.reply.*|wrong answer
 trusts_type|peer *|crash
 END
 
-# --- a change that the plan makes must be reacted to, whatever changes after it
+test_case 'a change that the plan makes must be reacted to, whatever changes after it'
 cat >"$work/changes.yaml" <<'END'
 cmapsim: 1
 steps:
@@ -40,7 +40,7 @@ sweep 1 'finding: silently stopped' --plan="$work/changes.yaml" --faults=host.se
 prints '"limit 7" after a change of app.limit'
 sweep 0 'no finding' --plan="$work/changes.yaml" --faults=host.send.delay -- $clients/watcher_right
 
-# --- memory that is kept at each change
+test_case 'memory that is kept at each change'
 cat >"$work/names.yaml" <<'END'
 cmapsim: 1
 steps:
@@ -50,7 +50,7 @@ END
 sweep 1 'finding: memory grows' --plan="$work/names.yaml" --faults='*times' -- $clients/keeps_text_wrong
 sweep 0 'no finding' --plan="$work/names.yaml" --faults='*times' -- $clients/keeps_text_right
 
-# --- the correct versions have no finding; for those with many points, one shard runs
+test_case 'the correct versions have no finding; for those with many points, one shard runs'
 while read -r client part; do
   sweep 0 'no finding' --shard="$part" -- "$clients/${client}_right"
   prints ': complete'
@@ -63,14 +63,14 @@ set_unchecked 1/1
 watcher 1/8
 END
 
-# --- a defect in an error path takes two faults
+test_case 'a defect in an error path takes two faults'
 sweep 0 'no finding' --faults='service.reply.*' -- $clients/retry_unchecked_wrong
 sweep 1 'finding: lost change' --faults='service.reply.*' --pairs -- $clients/retry_unchecked_wrong
 [[ $out == *"two at a time: "*": complete"* ]] || fail 'pairs' "they are not complete" "$out"
 sweep 0 'no finding' --faults='service.reply.*' --pairs -- $clients/retry_unchecked_right
 sweep 0 'no finding' --faults='service[ .][pk]*' --pairs -- $clients/watcher_right
 
-# --- the files of a finding
+test_case 'the files of a finding'
 sweep 1 '1 finding' --faults='service.*' -- $clients/set_unchecked_wrong
 prints 'finding: lost change'
 prints ': complete'
@@ -80,7 +80,7 @@ for file in finding.txt plan.yaml output.diff trace.txt; do
 done
 run 0 --plan="$directory/plan.yaml" -- $clients/set_unchecked_wrong
 
-# --- fuzz makes the same runs from the same seed, whatever --jobs is, and continues from its corpus
+test_case 'fuzz makes the same runs from the same seed, whatever --jobs is, and continues from its corpus'
 for jobs in 1 3; do
   search 1 'finding: wrong answer: cmap_iter_next' fuzz --runs=100 --jobs=$jobs --corpus="$work/corpus-$jobs" \
     -- $clients/list_is_complete_wrong
@@ -89,13 +89,13 @@ diff -r "$work/corpus-1" "$work/corpus-3" || fail "fuzz" "the corpus depends on 
 cases=("$work"/corpus-1/*.yaml)
 search 1 'finding: wrong answer' fuzz --runs=${#cases[@]} --corpus="$work/corpus-1" -- $clients/list_is_complete_wrong
 
-# --- a correct daemon has no finding, over both transports
+test_case 'a correct daemon has no finding, over both transports'
 search 0 'no finding' fuzz --runs=64 -- $clients/watcher_right
 
-# --- for a program with threads, fuzz generates their turns
+test_case 'for a program with threads, fuzz generates their turns'
 search 1 'with schedule' fuzz --runs=256 -- $clients/threads_unlocked_wrong
 
-# --- large programs of Debian
+test_case 'large programs of Debian'
 cat >"$work/version.py" <<'END'
 import ctypes, subprocess
 lib = ctypes.CDLL("libcmap.so.4")
@@ -121,10 +121,10 @@ done <<'END'
 corosync-notifyd --faults='service.reply.error*' -- corosync-notifyd -f -o
 END
 
-# --- a shell ends by the signal that it gets, as it should
+test_case 'a shell ends by the signal that it gets, as it should'
 sweep 0 'no finding' --faults='host.signal SIGINT*' -- sh -c 'echo "$(echo token 1000)"'
 
-# --- programs that cannot be swept, or show little, and what to do
+test_case 'programs that cannot be swept, or show little, and what to do'
 sweep 2 'it needs a terminal, ' -- /bin/sh -c 'echo "stdin is not a terminal" >&2; exit 1'
 sweep 2 'exit 1 without a message; it may need arguments' -- /bin/false
 sweep 2 'a plan or a program is required'

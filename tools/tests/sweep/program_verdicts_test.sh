@@ -20,7 +20,7 @@ steps:
 END
 limit=--plan=$work/limit.yaml
 
-# --- each wrong client has one finding, and its right version has none
+test_case 'each wrong client has one finding, and its right version has none'
 while IFS='|' read -r client argument faults words; do
   sweep 1 "$words" "$limit" --faults="$faults" -- "$clients/${client}_wrong" ${argument:+"$argument"}
   prints '1 finding'
@@ -46,7 +46,7 @@ reacts_elsewhere|/run/limit|service kill, start|does not write "/run/limit: limi
 END
 )
 
-# --- a finding says what the trace shows
+test_case 'a finding says what the trace shows'
 while IFS='|' read -r client faults words; do
   sweep 1 "$words" --faults="$faults" -- "$clients/${client}_wrong"
   [[ $out != *'goes on'* && $out != *'forget the pointer'* ]] || fail "$last" 'says more than happens' "$out"
@@ -80,16 +80,16 @@ fi
 sweep 1 'but ends with status 0' "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
   'corosync-cmapctl -g app.limit 2>&1 | grep = || exit 1; corosync-cmapctl -g app.mode; true'
 
-# --- a race is one finding, whatever shows it
+test_case 'a race is one finding, whatever shows it'
 for client in thread_tracks_late loses_wake_up; do
   sweep 1 '1 finding' "$limit" -- "$clients/${client}_wrong"
 done
 
-# --- the defect of a program is not the libraries' too
+test_case "the defect of a program is not the libraries' too"
 sweep 1 '1 finding' "$limit" --faults='host.send.errno*' -- $clients/shows_zero_wrong
 [[ $out != *'to any program'* ]] || fail "$last" "$out"
 
-# --- a runtime that has no memory is not the program
+test_case 'a runtime that has no memory is not the program'
 if rustc --version >/dev/null 2>&1; then
   cat >"$work/version.rs" <<'END'
 #[link(name = "cmap")]
@@ -103,7 +103,7 @@ else
 fi
 sweep 0 'no finding' --faults='host.[mc]alloc.errno*' --shard=1/4 -- perl -e 'print "ready\n"'
 
-# --- programs that cannot be judged
+test_case 'programs that cannot be judged'
 sweep 2 'it never calls libcmap, ' -- perl -e 'print "ready\n"'
 search 2 'it never calls libcmap, ' fuzz --runs=1 -- true
 echo '{cmapsim: 1, faults: [{fault: service.reply.drop, nth: 2}]}' >"$work/drop.yaml"
@@ -124,7 +124,7 @@ sweep 0 'no finding' --plan="$work/plan.yaml" --faults='peer set uint32' -- "$wo
 sweep 2 'the trace is full' --plan="$work/plan.yaml" --faults='service.reply.error*AGAIN' --shard=1/2 \
   -- "$work/polls" stuck
 
-# --- a server, and the recipe for it
+test_case 'a server, and the recipe for it'
 sweep 2 'it waits for requests on a socket' -- $scripts/http_exporter.py
 if type -P curl >/dev/null; then
   ask=(--faults='service kill' -- "$scripts/ask_server.sh" localhost:9664 "$scripts/http_exporter.py")
@@ -134,7 +134,7 @@ else
   echo 'skipped: the recipe for servers (curl is not installed)'
 fi
 
-# --- the program's surroundings
+test_case "the program's surroundings"
 of_key=(-- sh -c 'corosync-cmapctl -g "$KEY" 2>/dev/null; true')
 sweep 1 'does not print "totem.version' --env=KEY=totem.version --faults='service kill' "${of_key[@]}"
 grep -q 'run --env=KEY=totem.version ' "$work"/findings/corosync-cmapctl*/*/finding.txt ||
