@@ -1,13 +1,19 @@
 // Requests per second of one client, to a real corosync and to cmapsim's own service.
 #include <corosync/cmap.h>
+#include <sched.h>
+#include <time.h>
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "conformance/generate/steps.h"
+#include "sim/core/process/proc.h"
+#include "sim/core/real_machine.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/world/corosync/local/service_command.h"
 #include "tools/bench/figures.h"
 #include "tools/bench/sides.h"
 
@@ -18,20 +24,43 @@ namespace {
 constexpr int kRequests = 10'000;
 constexpr char kKey[] = "totem.version";
 
-// Requests a second of a bare loop over libcmap.
-Rate BareLoop(const std::string& service, Transport transport) {
-  return BesideDaemon(service, transport, [] {
-    cmap_handle_t handle = 0;
-    bool works = cmap_initialize(&handle) == CS_OK;
-    const double seconds = SecondsOf([&] {
-      for (int i = 0; i < kRequests && works; ++i) {
-        uint32_t value = 0;
-        works = cmap_get_uint32(handle, kKey, &value) == CS_OK;
-      }
-    });
-    cmap_finalize(handle);
-    return works ? kRequests / seconds : -1;
+// Requests of a bare loop over libcmap per second of `clock`, or less than 0 if one failed.
+double LoopRate(const std::function<Nanos()>& clock) {
+  cmap_handle_t handle = 0;
+  bool works = cmap_initialize(&handle) == CS_OK;
+  const Nanos begin_ns = clock();
+  for (int i = 0; i < kRequests && works; ++i) {
+    uint32_t value = 0;
+    works = cmap_get_uint32(handle, kKey, &value) == CS_OK;
+  }
+  const double seconds = static_cast<double>(clock() - begin_ns) / static_cast<double>(kSecond);
+  cmap_finalize(handle);
+  return works ? kRequests / seconds : -1;
+}
+
+// Requests to corosync per second of real time.
+Rate BareLoop(Transport transport) {
+  return BesideDaemon(kCorosync, transport, [] { return LoopRate([] { return RealNow(); }); });
+}
+
+// Requests per second of the processor time that the client and the service use together. Both run
+// on the same processor, because waking a process on another one can cost more than the request.
+// Otherwise the rate would show where Linux has placed them.
+Rate PinnedLoop(const std::string& service, Transport transport) {
+  cpu_set_t allowed;
+  if (sched_getaffinity(0, sizeof allowed, &allowed) != 0) return Error("sched_getaffinity failed");
+  cpu_set_t one;
+  CPU_ZERO(&one);
+  CPU_SET(CpuForJob(0), &one);
+  // The sandbox and the service inherit the processor.
+  if (sched_setaffinity(0, sizeof one, &one) != 0) return Error("sched_setaffinity failed");
+  const Rate rate = BesideDaemon(service, transport, []() -> double {
+    const pid_t listener = ListenerPid();
+    if (ProcessCpuTime(listener) == 0) return -1;
+    return LoopRate([=] { return RealNow(CLOCK_PROCESS_CPUTIME_ID) + ProcessCpuTime(listener); });
   });
+  sched_setaffinity(0, sizeof allowed, &allowed);
+  return rate;
 }
 
 Plan Requests(Transport transport) {
@@ -71,8 +100,8 @@ void CompareRequests() {
     Compare({.figure = "requests to cmapsim serve, " + name,
              .instead = "to corosync",
              .open = [transport] {
-               return ComparedRates{.ours = [=] { return BareLoop(kServedService, transport); },
-                                    .instead = [=] { return BareLoop(kCorosync, transport); }};
+               return ComparedRates{.ours = [=] { return PinnedLoop(kServedService, transport); },
+                                    .instead = [=] { return PinnedLoop(kCorosync, transport); }};
              }});
     Compare({.figure = "requests as steps of a live plan, " + name,
              .instead = "in a bare loop",
@@ -86,7 +115,7 @@ void CompareRequests() {
                  return RateOf(*trace);
                };
                return ComparedRates{.ours = as_steps,
-                                    .instead = [=] { return BareLoop(kCorosync, transport); }};
+                                    .instead = [=] { return BareLoop(transport); }};
              }});
   }
 }
