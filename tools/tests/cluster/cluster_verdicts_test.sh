@@ -53,6 +53,7 @@ pair 0 'steps: [{run: "if optional; then exit 1; fi", status: 0}]'
 pair 0 'steps: [{run: sleep 1d}, {run: optional && echo yes; true}]'
 says_last 'a part of "sleep 1d" is not judged: it has not ended'
 says_last '"optional" is not found'
+# shellcheck disable=SC2016 # the node expands it
 pair 1 'steps: [{run: "echo $((1 + 1)) files; echo $((1 + 2)) are bad; exit 1", status: 0}]'
 in_order '! command.expected/step' '> 2 files' '> 3 are bad'
 pair 1 $'programs: "echo $((1 + 1)) files; exit 1"\nuntil: 1s'
