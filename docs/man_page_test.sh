@@ -7,7 +7,7 @@ source tools/tests/run_testing.sh
 page=docs/cmapsim.1
 expect() {
   # As the page writes it.
-  grep -qF -- "${1//-/\\-}" "$page" || fail "$page does not have: $1"
+  must_have "in $page" "$(<"$page")" "${1//-/\\-}"
 }
 
 test_case 'each command and each option'

@@ -20,13 +20,10 @@ status=$?
 # Prints GoogleTest's output about one test.
 said_of() { sed -n "/^\[ RUN      \] Bad\.$1\$/,/^\[  .*\] Bad\.$1 /p" "$log"; }
 says() { # TEST RESULT TEXT...
-  local said text
+  local last=$1 said text
   said=$(said_of "$1")
-  [[ $said == *"[  $2 ] Bad.$1 "* ]] || fail "$1: expected $2"
-  for text in "${@:3}"; do
-    [[ $said == *"$text"* ]] || fail "$1: does not say: $text"
-  done
-  ((failures == 0)) || echo "$said"
+  [[ $said == *"[  $2 ] Bad.$1 "* ]] || fail "$1: expected $2" "$said"
+  for text in "${@:3}"; do must_have 'in its output' "$said" "$text"; done
 }
 line_of() { grep -n "$1" testing/bad_bodies.cc | head -n 1 | cut -d: -f1; }
 

@@ -66,7 +66,7 @@ says 'an input has loaded ./libregisters.so with dlopen'
 
 test_case 'the summary shows how far the program got'
 fuzz 0 habits 200 -- gives-up
-says $'0 inputs reached a callback\ncmapsim: the run without faults ended with status 3 after 0.00'
+says $'0 inputs reached a callback\ncmapsim: the run without faults ended with status 3 after 0.00...'
 says $'was:\n  2\n  3\n  4\n  5\n  no device\ncmapsim: warning: every input ended with an error'
 ends 0 ./habits -jobs=2 -workers=1 -runs=200 -seed=1 -- none
 says 'cmapsim: of 400 inputs, '
@@ -100,7 +100,7 @@ says 'the search is blind'
 cmapsim-cc -o mixed indirect.o -lcmap -include corosync/cmap.h -x c - \
   <<<'int library_connect(); int main() { cmap_handle_t h; cmap_initialize(&h); library_connect(); }' || exit 1
 fuzz 0 mixed 10
-says 'mixed+0x'
+says 'mixed+0x...'
 
 test_case 'a search also passes only on evidence if libFuzzer starts other processes'
 mkdir faults

@@ -11,14 +11,9 @@ compile() { # NAME LIBRARY...
     -o "$TEST_TMPDIR/$1" "${@:2}" -lcmap -ldl
 }
 says() { # STATUS NAME TEXT...
-  local said status text
-  said=$("$TEST_TMPDIR/$2" 2>&1)
-  status=$?
-  ((status == $1)) || fail "$2: status $status, expected $1"
-  for text in "${@:3}"; do
-    [[ $said == *"$text"* ]] || fail "$2 does not say: $text"
-  done
-  ((failures == 0)) || echo "$said"
+  local text
+  expect "$1" '' "$work/$2"
+  for text in "${@:3}"; do prints "$text"; done
 }
 at() { # NAME CODE: its place
   echo "$1.c:$(grep -nF "$2" "testing/frameworks/$1.c" | head -n 1 | cut -d: -f1)"

@@ -11,7 +11,7 @@ unset "${!TEST_@}" DESTDIR PREFIX
 # has_line STATUS PATTERN COMMAND...: expects this exit status, and a line of output that matches.
 has_line() {
   expect "$1" '' "${@:3}"
-  grep -qE -- "$2" <<<"$out" || fail "$last" "expected: $2" "$(tail -n 20 <<<"$out")"
+  grep -qwE -- "$2" <<<"$out" || fail "$last" "expected: $2" "$(tail -n 20 <<<"$out")"
 }
 
 test_case 'help and wrong use'
@@ -117,7 +117,7 @@ try() {
   fi
   cp -R "$prefix/share/cmapsim/fixtures/$2" "$1"
   (cd "$1" && bash -ec "$3") >"$work/out" 2>&1
-  grep -qE -- "$4" "$work/out" || fail "$1: $(tail -n 30 "$work/out")"
+  grep -qwE -- "$4" "$work/out" || fail "$1: $(tail -n 30 "$work/out")"
 }
 test_case 'other projects can use the installation'
 try make example_workspace/client 'make -s check' '^\[  PASSED  \] 4 tests'

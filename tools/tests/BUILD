@@ -236,6 +236,13 @@ DIVIDED = {
     tags = NO_SANITIZER,
 ) for name, size in DIVIDED.items()]
 
+sh_test(
+    name = "matching_test",
+    size = "small",
+    srcs = ["all/matching_test.sh"],
+    data = ["run_testing.sh"],
+)
+
 # These need a second user, and the sandbox has one.
 sh_test(
     name = "cluster_stored_test",

@@ -10,6 +10,10 @@
 #   search STATUS TEXT sweep|fuzz ARGUMENT...   the same for cmapsim; findings are in $work/findings
 #   write_plan TEXT                writes $work/plan.yaml, with the text behind its first line
 #   says TEXT; prints TEXT; prints_just TEXT    what $err and $out must have
+#   in_order TEXT...               what $out must have, in this order
+#
+# A TEXT never matches a part of a word or of a number: '1 finding' is not in "11 findings". If its
+# last word may go on, as the digits of a time do, end it with three dots: 'after 4.00...'.
 #
 # For a test in two parts (tools/bazel/parts.bzl), both of which run all its other commands:
 #
@@ -23,6 +27,7 @@ work=$TEST_TMPDIR
 failures=0
 count=0
 case_name=
+last=
 # Bazel starts the script by a link that has the name of the target.
 test_script=$(basename "$(realpath "$0")")
 
@@ -66,8 +71,30 @@ expect() {
 search() { expect "$1" "$2" "$cmapsim" "$3" --output="$work/findings" "${@:4}"; }
 write_plan() { printf 'cmapsim: 1\n%s\n' "$1" >"$work/plan.yaml"; }
 
-says() { [[ $err == *"$1"* ]] || fail "$last" "expected on standard error: $1" "got: $err"; }
-prints() { [[ $out == *"$1"* ]] || fail "$last" "expected in the output: $1" "got: ${out:0:3000}"; }
+# find_text OUTPUT TEXT: prints what follows the first match. Without a match its status is 1, and
+# it quotes the place where the text is a part of a word, if there is one. This uses perl because
+# the shell's own removal of a prefix is too slow for megabytes.
+find_text() {
+  printf %s "$1" | LC_ALL=C perl -e '
+    my ($text, $output) = (shift, join "", <STDIN>);
+    my $start = qr/(?! (?<=\w) \w | (?<=\d[.,]) \d )/x;
+    my $end = $text =~ s/\.\.\.\z// ? "" : qr/(?! (?<=\w) \w | (?<=\d) [.,]\d )/x;
+    if ($output =~ /$start\Q$text\E$end/) { print substr $output, $+[0]; exit 0 }
+    print "it is only a part of a word or number in: $1" if $output =~ /(.{0,40}\Q$text\E.{0,40})/;
+    exit 1' -- "$2"
+}
+# must_have WHERE OUTPUT TEXT: sets $rest to what follows the text, or else to the whole output.
+must_have() {
+  rest=$(find_text "$2" "$3") && return
+  fail "$last" "expected $1: $3" ${rest:+"$rest"} "got: ${2:0:30000}"
+  rest=$2
+}
+says() { must_have 'on standard error' "$err" "$1"; }
+prints() { must_have 'in the output' "$out" "$1"; }
+in_order() {
+  local rest=$out text
+  for text in "$@"; do must_have next "$rest" "$text"; done
+}
 prints_just() { [[ $out == "$1" ]] || fail "$last" "expected just: $1" "got: ${out:0:3000}"; }
 # same_files WHAT_ELSE FILE FILE
 same_files() { cmp -s "$2" "$3" || fail "$last" "$1" "$(diff "$2" "$3" | head -n 20)"; }

@@ -11,7 +11,7 @@ cd "$TEST_TMPDIR" || exit 1
 ends_on() {
   "$cmapsim" "${@:3}" 2>&1 </dev/null | tail -n 40 >out
   local status=${PIPESTATUS[0]}
-  [[ $status == "$1" ]] && grep -qE -- "$2" out && return
+  [[ $status == "$1" ]] && grep -qwE -- "$2" out && return
   fail "${*:3}: status $status, expected $1 and: $2" "$(tail -n 5 out)"
 }
 begin() { printf 'cmapsim: 1\nsteps:\n- {op: initialize}\n'; }

@@ -8,11 +8,12 @@ source tools/tests/run_testing.sh
 stored=$PWD/fixtures/stored
 cd "$TEST_TMPDIR" || exit 1
 
-# matches STATUS GLOB ARG...
+# matches STATUS TEXT ARG...: each * in the text stands for anything.
 matches() {
   expect "$1" '' "$cmapsim" "${@:3}"
-  # shellcheck disable=SC2053 # it is a glob
-  [[ $out == *$2* ]] || fail "$last" "expected: $2" "got: $out"
+  local parts
+  mapfile -t -d '*' parts < <(printf %s "$2")
+  in_order "${parts[@]}"
 }
 
 test_case 'plans'
@@ -44,14 +45,14 @@ refused 'steps:\n- {op: sleep, duration: 3000}' '3:25: "3000" has no unit*3000ms
 refused 'steps:\n- {op: initialize\n- {op: finalize}' '*a { before this place is not closed'
 refused 'added_keys:\n  totem.token (u32) = 3000\n  a.b (str) = c' '3:3: a line of corosync-cmapctl*{key: totem.token, value: uint32:3000}'
 refused 'added_keys:\ntotem {\n\tversion: 2\n}' '3:1: a section of corosync.conf'
-refused 'steps:\n- {op: set, key: a, value: string:"a, b"}' '3:28: YAML ends this value within its text*string:"a?x2c?x20b"'
+refused 'steps:\n- {op: set, key: a, value: string:"a, b"}' '3:28: YAML ends this value within its text*string:"a\x2c\x20b"'
 value() { refused "steps:\n- op: set\n  key: a\n  value: $1" "5:10: *$2"; }
 value 'uint32: 3000' 'a blank after the colon*expected uint32:3000'
 value 'uint8:256' 'from 0 to 255'
 value 'int16:-32769' 'from -32768 to 32767'
 value 'uint32:0x10' 'expected uint32:16'
 value 'u32:7' 'expected uint32:7'
-value 'string:my node' 'lacks straight double quotes*string:"my?x20node"'
+value 'string:my node' 'lacks straight double quotes*string:"my\x20node"'
 value 'float:1.5' 'expected float:0x3fc00000'
 value 'bool:1' 'unknown type "bool"'
 value '3000' 'is no type with a payload'

@@ -59,7 +59,7 @@ for directory in shared own; do
   cp -r "$work/$directory" "$work/$directory-broken"
   echo 'no library' | tee "$work/$directory-broken/"libq?.so.100 >/dev/null
   call 2 "${small[@]}" --transport=shm --library="$work/$directory-broken/libcmap.so.4"
-  says libq
+  says libq...
 done
 
 test_case 'the daemon'

@@ -12,7 +12,7 @@ has_its_notes() {
     ((++number))
     note=$(grep "note: .*plan.yaml:$number: " <<<"$err")
     if [[ $line == *' # '* ]]; then
-      [[ $note == *"${line##* # }"* ]] || fail "$last" "expected a note on: $line" "$err"
+      must_have "in a note on line $number" "$note" "${line##* # }"
     elif [[ -n $note ]]; then
       fail "$last" "expected no note on: $line" "$note"
     fi

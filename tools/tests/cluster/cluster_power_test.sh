@@ -35,10 +35,10 @@ steps:
   - {run: test -c /dev/watchdog, status: 0}
   - {run: perl $work/watchdog.pl V 0, on: b, prints: busy}
   - {after: 10s, run: perl $work/watchdog.pl . 0, on: b}"
-in_order '14.00' 'b is off: reset by its watchdog'
+in_order '14.00...' 'b is off: reset by its watchdog'
 pair 0 "boot: never
 steps: [{run: perl $work/watchdog.pl V 9, on: b}]"
-in_order '4.00' 'b is off: reset by its watchdog'
+in_order '4.00...' 'b is off: reset by its watchdog'
 cluster 0 "nodes: [a, b, c]
 $quick
 watchdog: 6s
@@ -69,7 +69,7 @@ steps:
   - {after: 10s, hang: /dev/disk/by-id/x}
   - {run: '$read_disk', prints: hello}
   - {after: 20s, repair: /dev/disk/by-id/x}"
-in_order '5.00' 'b | hello' '20.000000 * repair' 'a | hello'
+in_order '5.00...' 'b | hello' '20.000000 * repair' 'a | hello'
 [[ ! -e /dev/disk/by-id/x ]] || fail "$last" 'the machine has the disk'
 
 test_case 'fence_cmapsim'
@@ -91,8 +91,8 @@ steps:
   - {run: fence_cmapsim -o reboot -n b, status: 0}
   - {run: fence_cmapsim -o reboot -n c, status: 1}
   - {run: fence_nothing, status: 0}"
-in_order '2.00' 'a fences b: off' '3.00' 'b is off: fenced by a' 'a switches b on' '13.00' 'b boots' \
-  'a fails to fence b: the device reports an error' '26.00' 'a fails to fence b: the device does not answer'
+in_order '2.00...' 'a fences b: off' '3.00...' 'b is off: fenced by a' 'a switches b on' '13.00...' 'b boots' \
+  'a fails to fence b: the device reports an error' '26.00...' 'a fails to fence b: the device does not answer'
 [[ ${out#*kill: b} != *boots* ]] || fail "$last" 'a killed node boots' "$out"
 [[ ! -e /usr/sbin/fence_cmapsim ]] || fail "$last" 'the machine has the agent'
 

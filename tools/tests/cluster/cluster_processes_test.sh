@@ -41,14 +41,14 @@ pair 0 "steps:
   - {stop: b}
   - {wait: 100s, start: all}
   - {wait: 5500ms, $look}"
-in_order 'a | up 100' 'a | up 65 '
-prints 'b | up 110'
+in_order 'a | up 1000' 'a | up 65 '
+prints 'b | up 110...'
 [[ $(grep -o '| up .*' <<<"$out" | cut -d ' ' -f 4 | sort -u | wc -l) == 3 ]] ||
   fail "$last" 'expected three boot ids' "$out"
 # So does a host on which nothing starts.
 pair 0 'hosts: [c]
 steps: [{kill: c}, {wait: 1s, start: c}, {wait: 10s, run: cat /proc/uptime, on: c}]'
-prints 'c | 70.0'
+prints 'c | 70.00'
 
 test_case 'the sizes of a process follow its mappings, agree in all three files, and repeat'
 cat >"$work/sizes.py" <<'END'

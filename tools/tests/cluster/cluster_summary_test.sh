@@ -5,7 +5,7 @@ set -uo pipefail
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
 source tools/tests/cluster/cluster_testing.sh
 examples=$PWD/fixtures/clusters/pacemaker
-tells() { [[ $(tr -s '\n ' ' ' <<<"$out") == *"$1"* ]] || fail "$last" "expected: $1" "$out"; }
+tells() { must_have 'in the output' "$(tr -s '\n ' ' ' <<<"$out")" "$1"; }
 
 test_case 'each resource has another reason'
 

@@ -32,13 +32,4 @@ with() {
   echo "--corosync=$work/$1"
 }
 
-in_order() {
-  local rest=$out line
-  for line in "$@"; do
-    [[ $rest == *"$line"* ]] || fail "$last" "expected next: $line" "$out"
-    rest=${rest#*"$line"}
-  done
-}
-says_last() {
-  [[ ${err##*$'\n'} == *"$1"* ]] || fail "$last" "expected in the last line: $1" "got: $err"
-}
+says_last() { must_have 'in the last line' "$(tail -n 1 <<<"$err")" "$1"; }

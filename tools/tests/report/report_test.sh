@@ -76,8 +76,9 @@ refuses() {
   rm -f refused.html
   "$cmapsim" report --output=refused.html "$@" >out 2>err </dev/null
   status=$?
-  [[ $status == 2 && ! -s out && ! -e refused.html && $(wc -l <err) == 1 && $(<err) == *"$expected"* ]] ||
-    fail "report $*: status $status, expected 2 and: $expected" "$(<err)"
+  [[ $status == 2 && ! -s out && ! -e refused.html && $(wc -l <err) == 1 ]] ||
+    fail "report $*: status $status, expected 2 and one line" "$(<err)"
+  must_have 'on standard error' "$(<err)" "$expected"
 }
 echo 'no json' >text.json
 echo '[]' >empty.json

@@ -180,7 +180,7 @@ if "$cmapsim" "${live[@]}" >"$work/alone"; then
   call 0 "${live[@]}" --gdb
   says 'corosync (process '
   says ' > 2 dec '
-  prints '"corosync" hit Breakpoint 1'
+  prints '"corosync" hit Breakpoint 1...'
   prints 'cmap_set in section'
   prints "$(tail -n 1 "$work/alone")"
   printf '#!/bin/sh\nDEFECT=crash LD_PRELOAD="$LD_PRELOAD":%q exec corosync "$@"\n' \

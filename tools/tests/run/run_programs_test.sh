@@ -176,7 +176,7 @@ prints_just 'imported'
 last='twenty waits for an idle pipe'
 wait "$waits_for_idle"
 err=$(<"$work/idle.err")
-says 'cmapsim: exit 124 after 20'
+says 'cmapsim: exit 124 after 20s'
 
 for each in "${skipped[@]}"; do echo "skipped: $each"; done
 finish
