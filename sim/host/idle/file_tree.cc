@@ -183,7 +183,7 @@ PathEntry FileTree::Walk(PathEntry from, std::string rest, Links links) {
 }
 
 PathEntry FileTree::Find(int directory, const char* path, Links links) {
-  if (IsEmptyPath(path)) return Failed(path == nullptr ? -EFAULT : -ENOENT);
+  if (IsEmptyPath(path)) return Failed(IsNullPath(path) ? -EFAULT : -ENOENT);
   std::string whole = path;
   if (whole.size() >= PATH_MAX) return Failed(-ENAMETOOLONG);
   if (path[0] != '/' && directory != AT_FDCWD) {

@@ -1,5 +1,6 @@
 #include "sim/host/injection/virtual_path.h"
 
+#include <cstdint>
 #include <cstring>
 
 namespace cmapsim {
@@ -18,7 +19,12 @@ bool IsPlain(std::string_view path) {
 
 }  // namespace
 
-bool IsEmptyPath(const char* path) { return path == nullptr || path[0] == '\0'; }
+bool IsNullPath(const char* path) {
+  constexpr uintptr_t kPage = 4096;
+  return reinterpret_cast<uintptr_t>(path) < kPage;
+}
+
+bool IsEmptyPath(const char* path) { return IsNullPath(path) || path[0] == '\0'; }
 
 bool VirtualPath::Append(std::string_view more) {
   if (size == 0 && IsPlain(more)) {

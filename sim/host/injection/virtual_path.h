@@ -34,6 +34,9 @@ struct VirtualPath {
   }
 };
 
+// Whether the path is null, or an array in a struct at null. Linux fails such a call with EFAULT,
+// and libqb relies on that when it cleans up a ring that it could not create.
+[[nodiscard]] bool IsNullPath(const char* path);
 // Whether the path is null or "". With AT_EMPTY_PATH such a path stands for the descriptor itself.
 [[nodiscard]] bool IsEmptyPath(const char* path);
 
