@@ -227,4 +227,15 @@ first=$out
 run 0 -- /usr/bin/python3 -c "$name" "$work/XXXXXX" "$(printf '%0300d' 0)"
 prints_just "$first"
 
+# A fault makes an epoll report only the descriptors that are still open.
+write_plan 'faults: [{fault: host.epoll_wait.ready, revents: [IN], nth: 1}]
+steps: []'
+run 0 --plan="$work/plan.yaml" -- /usr/bin/python3 -c 'import os, select
+epoll, closed, kept = select.epoll(), os.eventfd(0), os.eventfd(0)
+epoll.register(closed, select.EPOLLIN)
+epoll.register(kept, select.EPOLLIN)
+os.close(closed)
+print(epoll.poll(1) == [(kept, select.EPOLLIN)])'
+prints_just True
+
 finish

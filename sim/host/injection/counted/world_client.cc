@@ -38,6 +38,17 @@ auto& Watched() {
   return *watched;
 }
 
+// Asks Linux, because closing a descriptor removes it from an epoll without a call of epoll_ctl.
+bool IsStillWatched(int epoll, int fd) {
+  struct epoll_event none = {};
+  const int error = errno;
+  const bool is_added = Real().epoll_ctl(epoll, EPOLL_CTL_ADD, fd, &none) == 0;
+  const bool is_watched = !is_added && errno == EEXIST;
+  if (is_added) Real().epoll_ctl(epoll, EPOLL_CTL_DEL, fd, nullptr);
+  errno = error;
+  return is_watched;
+}
+
 Turns& OwnTurns() {
   static auto* const turns = new Turns;
   return *turns;
@@ -332,7 +343,7 @@ void NoteWatched(int epoll, int operation, int fd, const struct epoll_event* eve
 int PretendWatched(int epoll, struct epoll_event* events, int most, short revents) {
   int count = 0;
   for (const auto& [fds, event] : Watched()) {
-    if (fds.first != epoll || count == most) continue;
+    if (fds.first != epoll || count == most || !IsStillWatched(epoll, fds.second)) continue;
     events[count++] = {static_cast<uint16_t>(revents), event.data};
   }
   return count;
