@@ -27,11 +27,6 @@ namespace {
 // Makes kOwnCall from outside the kernel, so that it is caught.
 void (*call_kernel)(uint64_t argument, int number) = nullptr;
 
-// At most 146 years, so that it can be added to an instant.
-Nanos NanosOf(const timespec& time) {
-  return std::min(time.tv_sec, kNever / kSecond / 2) * kSecond + time.tv_nsec;
-}
-
 // What a clock shows at the instant 0.
 Nanos StartOf(int clock) {
   if (IsCpuTimeClock(clock)) return TheProgram().worked - WorkedBefore() - TheClock().now;
@@ -161,6 +156,14 @@ bool IsTime(const timespec& time) {
 }
 
 bool IsTime(const itimerspec& spec) { return IsTime(spec.it_value) && IsTime(spec.it_interval); }
+
+Nanos NanosOf(const timespec& time) {
+  return std::min(time.tv_sec, kNever / kSecond / 2) * kSecond + time.tv_nsec;
+}
+
+Nanos NanosOf(const timeval& time) {
+  return NanosOf(timespec{time.tv_sec, time.tv_usec * kMicrosecond});
+}
 
 Nanos After(const timespec* duration) {
   if (duration == nullptr || duration->tv_sec > kNever / kSecond / 2) return kNever;

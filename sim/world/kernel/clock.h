@@ -4,6 +4,7 @@
 #pragma once
 
 #include <signal.h>
+#include <sys/time.h>
 #include <time.h>
 
 #include <cstdint>
@@ -38,6 +39,9 @@ inline constexpr Nanos kClockTick = 10 * kMillisecond;
 // Ends the world, because computation takes no virtual time, and so such a timer would be wrong.
 [[noreturn]] void RefuseCpuTimer(std::string_view function, std::string_view clock);
 
+// At most 146 years, so that the result can be added to an instant.
+[[nodiscard]] Nanos NanosOf(const timespec& time);
+[[nodiscard]] Nanos NanosOf(const timeval& time);
 // Now plus `duration`; kNever for a null pointer.
 [[nodiscard]] Nanos After(const timespec* duration);
 [[nodiscard]] Nanos AfterMs(int64_t duration_ms);  // negative: never

@@ -274,7 +274,7 @@ Nanos SocketDeadline(int fd, int option) {
   socklen_t size = sizeof timeout;
   const long known = Syscall(SYS_getsockopt, fd, SOL_SOCKET, option, &timeout, &size);
   if (known != 0 || (timeout.tv_sec == 0 && timeout.tv_usec == 0)) return kNever;
-  return TheClock().now + timeout.tv_sec * kSecond + timeout.tv_usec * kMicrosecond;
+  return TheClock().now + NanosOf(timeout);
 }
 
 bool IsSignalDescriptor(int fd) {

@@ -25,9 +25,6 @@ constexpr int kAlarm = -1;  // the id of the timer of alarm and setitimer
 // free, so a child inherits none.
 std::array<Timer, kMostTimers> program_timers;
 
-Nanos NanosOf(const timespec& time) { return time.tv_sec * kSecond + time.tv_nsec; }
-Nanos NanosOf(const timeval& time) { return time.tv_sec * kSecond + time.tv_usec * kMicrosecond; }
-
 bool IsValid(const timeval& time) {
   return time.tv_sec >= 0 && time.tv_usec >= 0 && time.tv_usec < kSecond / kMicrosecond;
 }

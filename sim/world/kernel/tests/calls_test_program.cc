@@ -203,6 +203,8 @@ void Timers() {
   const itimerspec once = {.it_interval = {}, .it_value = {.tv_sec = 0, .tv_nsec = 20'000'000}};
   timerfd_settime(fd, 0, &once, nullptr);
   pollfd polled = {fd, POLLIN, 0};
+  const itimerval never = {.it_interval = {}, .it_value = {.tv_sec = INT64_MAX, .tv_usec = 0}};
+  Print("the longest timer", setitimer(ITIMER_REAL, &never, nullptr));
   Print("poll a timer", poll(&polled, 1, 5000));
   uint64_t times = 0;
   Print("timerfd", read(fd, &times, sizeof times) > 0 ? static_cast<long>(times) : -1);
