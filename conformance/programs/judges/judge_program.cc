@@ -53,7 +53,9 @@ class OutcomeJudge {
 
   MaybeFinding Find() {
     auto finding = FindAny();
-    if (finding && finding->place != kStatusZero) {
+    // A false reply of libqb may come before the double free, but has not caused it.
+    const bool frees_twice = finding && finding->kind == FindingKind::kCrash && FreesLeftovers();
+    if (finding && finding->place != kStatusZero && !frees_twice) {
       finding->library = LibraryFault(baseline_, trial_, run_, finding->kind);
     }
     return finding;
