@@ -4,7 +4,7 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/outages.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -9,8 +9,8 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/plan_text.h"
-#include "conformance/search/lists.h"
 #include "sim/cluster/plan/client_calls.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

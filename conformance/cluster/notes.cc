@@ -10,7 +10,7 @@
 
 #include "conformance/cluster/known_settings.h"
 #include "conformance/cluster/pacemaker/node_attributes.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -4,8 +4,8 @@
 #include <string_view>
 #include <utility>
 
-#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace compare {

@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <string_view>
 
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/plan/trace/trace.h"
 
 namespace cmapsim {

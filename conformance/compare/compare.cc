@@ -11,7 +11,7 @@
 
 #include "conformance/cluster/report/compare_ids.h"
 #include "conformance/cluster/report/compare_rows.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace compare {

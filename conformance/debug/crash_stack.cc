@@ -7,7 +7,7 @@
 #include <array>
 
 #include "conformance/debug/unwind.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/world/corosync/build_environment.h"

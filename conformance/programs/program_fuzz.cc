@@ -16,8 +16,8 @@
 #include "conformance/programs/situations/further_reaction.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/trial_generator.h"
-#include "conformance/search/lists.h"
 #include "sim/core/fnv.h"
+#include "sim/core/lists.h"
 #include "sim/plan/trace/trace.h"
 
 namespace cmapsim {

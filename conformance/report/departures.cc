@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <vector>
 
-#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/versions.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -5,12 +5,12 @@
 #include <algorithm>
 
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_ids.h"
 #include "conformance/spec/clause_pattern.h"
 #include "conformance/spec/dispatch_errors.h"
 #include "conformance/spec/versions.h"
+#include "sim/core/lists.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"

@@ -6,8 +6,8 @@
 #include <chrono>
 #include <vector>
 
-#include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -8,9 +8,9 @@
 #include <string_view>
 
 #include "conformance/search/evidence.h"
-#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/situations.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace report {

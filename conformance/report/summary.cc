@@ -11,9 +11,9 @@
 #include "conformance/report/dispatch_table.h"
 #include "conformance/report/terminal/paths.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 #include "conformance/targets/replay_command.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace report {

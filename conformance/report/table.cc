@@ -11,8 +11,8 @@
 #include "conformance/report/error_codes.h"
 #include "conformance/report/terminal/paths.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace report {

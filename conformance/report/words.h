@@ -13,7 +13,7 @@
 #include <string>
 
 #include "conformance/judge/verdict.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace report {

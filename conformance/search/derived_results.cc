@@ -8,8 +8,8 @@
 #include <string_view>
 #include <unordered_map>
 
-#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace search {

@@ -8,9 +8,9 @@
 #include <utility>
 
 #include "conformance/judge/parts.h"
-#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_ids.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace search {

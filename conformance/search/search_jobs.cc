@@ -6,10 +6,10 @@
 #include <span>
 
 #include "conformance/generate/cases.h"
-#include "conformance/search/lists.h"
 #include "conformance/spec/clause_filter.h"
 #include "conformance/targets/daemon/service_offer.h"
 #include "conformance/targets/live/live_faults.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace search {

@@ -9,7 +9,7 @@
 #include <tuple>
 #include <vector>
 
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/time.h"
 #include "sim/plan/trace/trace.h"

@@ -4,8 +4,8 @@
 
 #include <utility>
 
-#include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
+#include "sim/core/lists.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {

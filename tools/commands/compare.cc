@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "conformance/report/shards/shard_sets.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/output.h"

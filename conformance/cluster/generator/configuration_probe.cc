@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "conformance/cluster/generator/configuration_table.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/random.h"
 #include "sim/core/text.h"
 

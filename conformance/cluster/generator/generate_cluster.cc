@@ -12,7 +12,7 @@
 #include "conformance/cluster/generator/reloads.h"
 #include "conformance/cluster/pacemaker/failures.h"
 #include "conformance/cluster/variations.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/random.h"
 
 namespace cmapsim {

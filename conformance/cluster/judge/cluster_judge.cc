@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "conformance/cluster/pacemaker/stand_ins.h"
-#include "conformance/search/lists.h"
 #include "sim/cluster/trace/corosync_log.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

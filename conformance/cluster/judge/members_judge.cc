@@ -12,7 +12,7 @@
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/cluster/judge/votequorum/voting.h"
 #include "conformance/cluster/known_defects.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace cluster {

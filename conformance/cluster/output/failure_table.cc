@@ -12,7 +12,7 @@
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/pacemaker/fencings.h"
 #include "conformance/cluster/pacemaker/stack_story.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -8,7 +8,7 @@
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/output/failure_table.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

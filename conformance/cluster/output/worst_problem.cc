@@ -9,7 +9,7 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/output/table_text.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace cluster {

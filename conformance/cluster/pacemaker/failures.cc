@@ -7,7 +7,7 @@
 #include <optional>
 #include <utility>
 
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/random.h"
 
 namespace cmapsim {

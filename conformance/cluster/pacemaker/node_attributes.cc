@@ -6,8 +6,8 @@
 #include <map>
 #include <set>
 
-#include "conformance/search/lists.h"
 #include "sim/cluster/plan/stand_in_rows.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -6,9 +6,9 @@
 
 #include "conformance/cluster/pacemaker/cib.h"
 #include "conformance/cluster/pacemaker/references.h"
-#include "conformance/search/lists.h"
 #include "sim/cluster/plan/services.h"
 #include "sim/cluster/trace/events.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

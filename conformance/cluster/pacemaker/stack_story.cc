@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -11,8 +11,8 @@
 
 #include "conformance/cluster/pacemaker/missing_parts.h"
 #include "conformance/cluster/pacemaker/node_attributes.h"
-#include "conformance/search/lists.h"
 #include "sim/cluster/plan/stand_in_rows.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

@@ -5,7 +5,7 @@
 
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/report/cluster_results.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -9,7 +9,7 @@
 #include "conformance/cluster/output/table_text.h"
 #include "conformance/cluster/report/cluster_layout.h"
 #include "conformance/report/junit.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "conformance/cluster/clauses.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <string_view>
 
-#include "conformance/search/lists.h"
 #include "sim/core/files/read_file.h"
+#include "sim/core/lists.h"
 #include "sim/core/process/process.h"
 #include "sim/core/shell.h"
 #include "sim/world/corosync/build_tree.h"

@@ -9,7 +9,7 @@
 #include <set>
 
 #include "conformance/cluster/pacemaker/node_attributes.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/machine/memory_file.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"

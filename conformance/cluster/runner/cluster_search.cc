@@ -12,9 +12,9 @@
 #include "conformance/cluster/runner/in_processes.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/search/findings/finding.h"
-#include "conformance/search/lists.h"
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/replay_command.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

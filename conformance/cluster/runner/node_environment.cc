@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <string_view>
 
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/world/corosync/build_environment.h"

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace cluster {

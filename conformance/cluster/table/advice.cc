@@ -8,7 +8,7 @@
 #include "conformance/cluster/clauses.h"
 #include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/known_defects.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/shell.h"
 
 namespace cmapsim {

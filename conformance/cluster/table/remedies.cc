@@ -12,9 +12,9 @@
 #include "conformance/cluster/pacemaker/fencings.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/cluster/text/cluster_files.h"
-#include "conformance/search/lists.h"
 #include "conformance/spec/versions.h"
 #include "sim/cluster/plan/services.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/typed_text.h"
 

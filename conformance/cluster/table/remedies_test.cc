@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "conformance/cluster/table/table_for_test.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace cluster {

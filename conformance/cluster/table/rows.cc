@@ -11,8 +11,8 @@
 #include "conformance/cluster/judge/observed_cluster.h"
 #include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/pacemaker/failures.h"
-#include "conformance/search/lists.h"
 #include "sim/cluster/plan/part_faults.h"
+#include "sim/core/lists.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
 

@@ -6,7 +6,7 @@
 #include <bit>
 
 #include "conformance/cluster/judge/votequorum/demand.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -3,7 +3,7 @@
 #include <bit>
 
 #include "conformance/cluster/text/cluster_files.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
 

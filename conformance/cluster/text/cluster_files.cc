@@ -13,7 +13,7 @@
 #include <memory>
 #include <tuple>
 
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"

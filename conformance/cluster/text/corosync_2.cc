@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <map>
 
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/plan/corosync/configuration_file.h"
 

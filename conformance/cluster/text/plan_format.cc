@@ -5,7 +5,7 @@
 
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/text/units.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

@@ -10,7 +10,7 @@
 #include "conformance/cluster/plan_text.h"
 #include "conformance/cluster/text/sections_parse.h"
 #include "conformance/cluster/text/units.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/core/words.h"

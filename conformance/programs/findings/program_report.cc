@@ -13,8 +13,8 @@
 #include "conformance/programs/runs/processes.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
-#include "conformance/search/lists.h"
 #include "conformance/sweep/points.h"
+#include "sim/core/lists.h"
 #include "sim/core/shell.h"
 #include "sim/plan/yaml/plan_yaml.h"
 

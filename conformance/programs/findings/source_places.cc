@@ -7,7 +7,7 @@
 
 #include "conformance/programs/findings/divergence.h"
 #include "conformance/programs/runs/lines.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
 #include "sim/plan/trace/line.h"

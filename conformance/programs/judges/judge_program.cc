@@ -18,7 +18,7 @@
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/plan/trace/trace.h"
 
 namespace cmapsim {

@@ -11,7 +11,7 @@
 #include "conformance/programs/trials/race_windows.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/time.h"
 #include "sim/plan/fault.h"

@@ -7,7 +7,7 @@
 #include "conformance/programs/runs/script_errors.h"
 #include "conformance/programs/runs/subject.h"
 #include "conformance/programs/trials/disturbance.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/match/pattern.h"
 #include "sim/core/match/ubsan.h"
 

@@ -26,7 +26,7 @@
 #include "conformance/programs/situations/stream.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/steps.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/trace/trace.h"

@@ -4,7 +4,7 @@
 #include <array>
 
 #include "conformance/programs/runs/call_site.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/plan/trace/line.h"
 

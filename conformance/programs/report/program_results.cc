@@ -9,9 +9,9 @@
 #include "conformance/programs/findings/source_places.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/report/junit.h"
-#include "conformance/search/lists.h"
 #include "conformance/sweep/report.h"
 #include "conformance/targets/replay_command.h"
+#include "sim/core/lists.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/yaml/plan_yaml.h"
 

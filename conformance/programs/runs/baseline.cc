@@ -15,7 +15,7 @@
 #include "conformance/programs/trials/daemon_trials.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/steps.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/plan/fault.h"

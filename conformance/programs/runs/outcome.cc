@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/trace/trace.h"

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
 

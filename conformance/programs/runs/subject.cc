@@ -8,7 +8,7 @@
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/runs/vocabulary.h"
 #include "conformance/search/findings/finding.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/plan/trace/line.h"
 

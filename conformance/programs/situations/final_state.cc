@@ -16,7 +16,7 @@
 #include "conformance/programs/runs/statements.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/value.h"
 #include "sim/plan/fresh_corosync.h"
 #include "sim/plan/trace/trace.h"

@@ -13,7 +13,7 @@
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace programs {

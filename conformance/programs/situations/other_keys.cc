@@ -16,7 +16,7 @@
 #include "conformance/programs/runs/script_errors.h"
 #include "conformance/programs/trials/listings.h"
 #include "conformance/programs/trials/steps.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/plan/fresh_corosync.h"
 

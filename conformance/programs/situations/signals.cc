@@ -15,7 +15,7 @@
 #include "conformance/programs/trials/skipped_points.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/waits.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/operations.h"
 

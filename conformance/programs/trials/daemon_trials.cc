@@ -12,7 +12,7 @@
 #include "conformance/programs/runs/daemon_life.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/trials/steps.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/trace/trace.h"

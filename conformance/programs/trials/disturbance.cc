@@ -9,7 +9,7 @@
 
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/plan/fault.h"
 
 namespace cmapsim {

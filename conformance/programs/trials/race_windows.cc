@@ -13,7 +13,7 @@
 #include "conformance/judge/trace_lines.h"
 #include "conformance/programs/runs/history.h"
 #include "conformance/programs/trials/steps.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/plan/operations.h"

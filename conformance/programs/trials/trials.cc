@@ -15,8 +15,8 @@
 #include "conformance/programs/trials/skipped_points.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/waits.h"
-#include "conformance/search/lists.h"
 #include "conformance/sweep/points.h"
+#include "sim/core/lists.h"
 #include "sim/plan/corosync/configuration_file.h"
 #include "sim/plan/fairness/fair_faults.h"
 

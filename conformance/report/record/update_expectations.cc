@@ -12,10 +12,10 @@
 #include <utility>
 
 #include "conformance/judge/verdict.h"
-#include "conformance/search/lists.h"
 #include "conformance/search/tally/fault_blame.h"
 #include "conformance/spec/clause_ids.h"
 #include "conformance/spec/expectations.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace report {

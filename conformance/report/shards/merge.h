@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "conformance/report/record/recorded_check.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -9,7 +9,7 @@
 #include <tuple>
 #include <utility>
 
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -9,7 +9,7 @@
 
 #include "conformance/judge/function_clauses.h"
 #include "conformance/judge/model/map_model.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
 #include "sim/plan/host_calls.h"

@@ -7,8 +7,8 @@
 
 #include "conformance/judge/history.h"
 #include "conformance/judge/observation_text.h"
-#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
+#include "sim/core/lists.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
 

@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <system_error>
 
-#include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/files/atomic_file.h"
+#include "sim/core/lists.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {

@@ -4,8 +4,8 @@
 #include <map>
 #include <set>
 
-#include "conformance/search/lists.h"
 #include "conformance/search/tally/situations_met.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace search {

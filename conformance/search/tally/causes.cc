@@ -7,10 +7,10 @@
 #include <tuple>
 #include <utility>
 
-#include "conformance/search/lists.h"
 #include "conformance/search/tally/fault_blame.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/situations.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace search {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "conformance/judge/aftermath.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/trace/ending.h"
 

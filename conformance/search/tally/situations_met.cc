@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <map>
 
-#include "conformance/search/lists.h"
 #include "conformance/spec/clause.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace search {

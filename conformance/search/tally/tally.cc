@@ -5,9 +5,9 @@
 
 #include "conformance/judge/evidence_kind.h"
 #include "conformance/judge/parts.h"
-#include "conformance/search/lists.h"
 #include "conformance/spec/dispatch_errors.h"
 #include "conformance/spec/versions.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace search {

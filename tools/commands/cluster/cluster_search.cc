@@ -19,7 +19,7 @@
 #include "conformance/cluster/text/cluster_files.h"
 #include "conformance/compare/result_file.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/sha256.h"
 #include "sim/world/corosync/build.h"
 #include "tools/commands/cluster/plan_file.h"

@@ -9,7 +9,7 @@
 #include "conformance/cluster/output/picture.h"
 #include "conformance/cluster/output/table_text.h"
 #include "conformance/cluster/output/worst_problem.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace tools {

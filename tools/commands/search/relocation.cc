@@ -9,8 +9,8 @@
 #include "conformance/cluster/plan_text.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/finding.h"
-#include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
+#include "sim/core/lists.h"
 #include "sim/core/sha256.h"
 #include "tools/commands/core/target/library.h"
 

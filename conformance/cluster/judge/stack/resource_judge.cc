@@ -13,10 +13,10 @@
 #include "conformance/cluster/outages.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/cluster/pacemaker/scheduler_answer.h"
-#include "conformance/search/lists.h"
 #include "sim/cluster/plan/part_faults.h"
 #include "sim/cluster/plan/stand_in_rows.h"
 #include "sim/cluster/trace/pacemaker_log.h"
+#include "sim/core/lists.h"
 #include "sim/core/shell.h"
 
 namespace cmapsim {

@@ -5,7 +5,7 @@
 
 #include "conformance/cluster/judge/tools/tool_output.h"
 #include "conformance/cluster/judge/votequorum/voting.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

@@ -4,7 +4,7 @@
 
 #include <array>
 
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "conformance/cluster/judge/cluster_for_test.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace cluster {

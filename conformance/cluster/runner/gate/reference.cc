@@ -3,8 +3,8 @@
 #include <string_view>
 #include <utility>
 
-#include "conformance/search/lists.h"
 #include "sim/core/files/read_file.h"
+#include "sim/core/lists.h"
 #include "sim/core/sha256.h"
 #include "sim/world/corosync/build_tree.h"
 

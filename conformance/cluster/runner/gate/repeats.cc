@@ -10,8 +10,8 @@
 #include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/variations.h"
 #include "conformance/report/progress.h"
-#include "conformance/search/lists.h"
 #include "conformance/targets/interruption.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace cluster {

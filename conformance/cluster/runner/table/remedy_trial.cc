@@ -11,7 +11,7 @@
 #include "conformance/cluster/runner/in_processes.h"
 #include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/runner/stack_setup.h"
-#include "conformance/search/lists.h"
+#include "sim/core/lists.h"
 #include "sim/world/files/writable.h"
 
 namespace cmapsim {

@@ -21,8 +21,8 @@
 #include "conformance/cluster/table/rows.h"
 #include "conformance/cluster/table/spares.h"
 #include "conformance/cluster/variations.h"
-#include "conformance/search/lists.h"
 #include "conformance/targets/replay_command.h"
+#include "sim/core/lists.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/words.h"
 

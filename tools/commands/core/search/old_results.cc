@@ -7,8 +7,8 @@
 #include <filesystem>
 #include <string_view>
 
-#include "conformance/search/lists.h"
 #include "sim/core/files/atomic_file.h"
+#include "sim/core/lists.h"
 #include "sim/core/process/files.h"
 
 namespace cmapsim {

@@ -3,8 +3,8 @@
 #include <filesystem>
 
 #include "conformance/search/findings/finding.h"
-#include "conformance/search/lists.h"
 #include "sim/core/files/read_file.h"
+#include "sim/core/lists.h"
 #include "sim/core/sha256.h"
 
 namespace cmapsim {

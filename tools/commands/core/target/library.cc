@@ -18,9 +18,9 @@
 #include <vector>
 
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/search/lists.h"
 #include "conformance/spec/versions.h"
 #include "sim/core/files/elf_header.h"
+#include "sim/core/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 #include "sim/core/sha256.h"

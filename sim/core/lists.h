@@ -14,7 +14,7 @@
 #include "sim/core/text.h"
 
 namespace cmapsim {
-inline namespace search {
+inline namespace core {
 
 // Appends the item to the text, with `between` before it unless the text is empty.
 inline void AddListed(std::string& list, std::string_view item, std::string_view between = ", ") {
@@ -61,5 +61,5 @@ struct InOrder : std::vector<std::pair<Key, Value>> {
   }
 };
 
-}  // namespace search
+}  // namespace core
 }  // namespace cmapsim
