@@ -65,7 +65,7 @@ cc_binary(
     linkopts = ["-rdynamic"],
     deps = [
         ":targets",
-        "//sim/host/injection/counted:definitions",
+        "//sim/injection/counted:definitions",
     ],
 )
 

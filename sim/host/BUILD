@@ -1,4 +1,5 @@
-# The virtual host runs one process in virtual time, and injection/ injects faults into its calls.
+# The virtual host runs one process in virtual time, and sim/injection injects faults into its
+# calls.
 #
 # Its time is in machine/, its threads in tasks/, its descriptors in files/ and
 # service/, and its memory in memory/. calls/ writes the host level of a trace.
@@ -34,7 +35,7 @@ cc_library(
     apart = PLAIN,
     textual_hdrs = glob(["**/*.inc"]) + ["system_call_names.inc"],
     deps = [
-        "//sim/host/injection/counted",
+        "//sim/injection/counted",
         "//sim/service/server",
         "@system//:dw",
     ],
@@ -55,11 +56,11 @@ cc_library(
         ],
     ),
     as_one = True,
-    # See //sim/host/injection:composed.
+    # See //sim/injection:composed.
     copts = ["-U_FORTIFY_SOURCE"],
     deps = [
         ":host",
-        "//sim/host/injection:composed",
+        "//sim/injection:composed",
     ],
     alwayslink = 1,
 )
@@ -118,7 +119,7 @@ cc_component_tests(
         ),
         "deps": [
             ":virtual_host",
-            "//sim/host/injection/counted",
+            "//sim/injection/counted",
         ],
         # Exported, as in the worker: only so does a definition interpose.
         "linkopts": ["-rdynamic"],

@@ -23,7 +23,7 @@ cc_component(
         "program_calls.cc",
         "program_multicasts.cc",
     ],
-    deps = ["//sim/host/injection/counted:definitions"],
+    deps = ["//sim/injection/counted:definitions"],
     alwayslink = 1,
 )
 

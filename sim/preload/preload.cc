@@ -2,8 +2,8 @@
 // counted (world_program.h). Calls that their libraries made while they were loaded were not.
 #include <string_view>
 
-#include "sim/host/injection/c_library.h"
-#include "sim/host/injection/counted/world_client.h"
+#include "sim/injection/c_library.h"
+#include "sim/injection/counted/world_client.h"
 #include "sim/preload/facts/call_stack.h"
 #include "sim/preload/program_end.h"
 #include "sim/preload/world_program.h"

@@ -20,10 +20,10 @@
 #include <string_view>
 #include <utility>
 
-#include "sim/host/injection/caller.h"
-#include "sim/host/injection/cmap_lines.h"
-#include "sim/host/injection/counted/world_client.h"
-#include "sim/host/injection/definitions.h"
+#include "sim/injection/caller.h"
+#include "sim/injection/cmap_lines.h"
+#include "sim/injection/counted/world_client.h"
+#include "sim/injection/definitions.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/world/kernel/shared/memory.h"
@@ -207,7 +207,7 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): libcmap's nam
         [&]([[maybe_unused]] TraceWriter& line) { inputs; },      \
         [&]([[maybe_unused]] TraceWriter& line) { outputs; });    \
   }
-#include "sim/host/injection/cmap_calls.inc"
+#include "sim/injection/cmap_calls.inc"
 // NOLINTEND(bugprone-macro-parentheses)
 
 extern "C" cs_error_t cmap_track_add(cmap_handle_t handle, const char* key, int32_t track_type,

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "sim/host/injection/c_library.h"
-#include "sim/host/injection/caller.h"
+#include "sim/injection/c_library.h"
+#include "sim/injection/caller.h"
 
 namespace cmapsim {
 inline namespace preload {

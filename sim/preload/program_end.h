@@ -12,7 +12,7 @@
 // runs after the handlers of at_quick_exit(3).
 //
 // Our function is called once, on the thread that ends the process, whichever code that thread ran
-// (Caller in sim/host/injection/caller.h). After that the C library only flushes stdio's buffers.
+// (Caller in sim/injection/caller.h). After that the C library only flushes stdio's buffers.
 //
 // Objects of this library are never destroyed, because the destructors of others are client code
 // until the very end.

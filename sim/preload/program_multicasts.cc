@@ -8,7 +8,7 @@
 #include <cerrno>
 #include <string_view>
 
-#include "sim/host/injection/counted/world_client.h"
+#include "sim/injection/counted/world_client.h"
 #include "sim/preload/program_calls.h"
 #include "sim/world/kernel/shared/memory.h"
 

@@ -10,8 +10,8 @@
 #include <numeric>
 #include <string_view>
 
-#include "sim/host/injection/counted/real_calls.h"
-#include "sim/host/injection/counted/world_client.h"
+#include "sim/injection/counted/real_calls.h"
+#include "sim/injection/counted/world_client.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/preload/facts/call_stack.h"
 #include "sim/preload/facts/crash_record.h"

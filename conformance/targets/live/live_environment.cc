@@ -9,8 +9,8 @@
 #include <utility>
 
 #include "sim/core/real_machine.h"
-#include "sim/host/injection/counted/live_client.h"
-#include "sim/host/injection/forked_children.h"
+#include "sim/injection/counted/live_client.h"
+#include "sim/injection/forked_children.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/world/init/persistent/persistent_world.h"
 

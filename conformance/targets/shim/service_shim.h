@@ -23,7 +23,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/host/injection/injector.h"
+#include "sim/injection/injector.h"
 #include "sim/plan/client/trace_writer.h"
 #include "sim/service/server/endpoint.h"
 #include "sim/service/wire/message_faults.h"

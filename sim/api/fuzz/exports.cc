@@ -22,8 +22,8 @@
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/running_input.h"
 #include "sim/api/fuzz/search/verdict.h"
-#include "sim/host/injection/c_library.h"
 #include "sim/host/process/interposers.h"
+#include "sim/injection/c_library.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -14,8 +14,8 @@
 #include "sim/core/fnv.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/files/event_files.h"
-#include "sim/host/injection/cmap_lines.h"
-#include "sim/host/injection/definitions.h"
+#include "sim/injection/cmap_lines.h"
+#include "sim/injection/definitions.h"
 #include "sim/plan/client/cmap_api.h"
 
 namespace cmapsim {
@@ -178,14 +178,14 @@ cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_
         [&]([[maybe_unused]] TraceWriter& line) { inputs; },                                  \
         [&]([[maybe_unused]] TraceWriter& line) { outputs; });                                \
   }
-#include "sim/host/injection/cmap_calls.inc"
+#include "sim/injection/cmap_calls.inc"
 #undef TRACED
 
 Functions TracedFunctions() {
 #define TRACED(name, ...) {"cmap_" #name, Address(&Traced_##name)},
   return {
       {"cmap_track_add", Address(&AddTracker)},
-#include "sim/host/injection/cmap_calls.inc"
+#include "sim/injection/cmap_calls.inc"
   };
 #undef TRACED
 }

@@ -14,8 +14,8 @@
 #include "sim/api/fuzz/output.h"
 #include "sim/core/process/proc.h"
 #include "sim/host/calls/call_watch.h"
-#include "sim/host/injection/caller.h"
 #include "sim/host/machine/virtual_host.h"
+#include "sim/injection/caller.h"
 
 namespace cmapsim {
 inline namespace fuzz {

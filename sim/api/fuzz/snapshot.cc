@@ -9,7 +9,7 @@
 
 #include "sim/api/fuzz/refusal.h"
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/injection/caller.h"
+#include "sim/injection/caller.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -20,7 +20,7 @@ cc_binary(
         "*.h",
     ]),
     apart = ["longjmp.cc"],
-    # As in //sim/host/injection: with -c opt the headers make longjmp a call of __longjmp_chk.
+    # As in //sim/injection: with -c opt the headers make longjmp a call of __longjmp_chk.
     copts = ["-U_FORTIFY_SOURCE"],
     linkopts = [
         "-Wl,--exclude-libs=libcrypto.a",  # the program may have an OpenSSL of its own

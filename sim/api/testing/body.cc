@@ -13,8 +13,8 @@
 
 #include "sim/api/testing/body_leaks.h"
 #include "sim/api/testing/generated_faults.h"
-#include "sim/host/injection/counted/real_calls.h"
-#include "sim/host/injection/counted/world_client.h"
+#include "sim/injection/counted/real_calls.h"
+#include "sim/injection/counted/world_client.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/preload/guest/guest_client.h"

@@ -6,7 +6,7 @@
 #include <filesystem>
 
 #include "sim/core/text.h"
-#include "sim/host/injection/counted/world_client.h"
+#include "sim/injection/counted/world_client.h"
 #include "sim/plan/fairness/leaks.h"
 #include "sim/world/init/service/corosync_state.h"
 #include "sim/world/kernel/shared/record.h"

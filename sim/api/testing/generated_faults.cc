@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "sim/core/time.h"
-#include "sim/host/injection/caller.h"
+#include "sim/injection/caller.h"
 #include "sim/plan/fairness/fair_faults.h"
 #include "sim/plan/trace/trace.h"
 

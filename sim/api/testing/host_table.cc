@@ -19,8 +19,8 @@
 #include "sim/api/testing/generated_faults.h"
 #include "sim/api/testing/lasting_mocks.h"
 #include "sim/api/testing/test_result.h"
-#include "sim/host/injection/caller.h"
-#include "sim/host/injection/counted/real_calls.h"
+#include "sim/injection/caller.h"
+#include "sim/injection/counted/real_calls.h"
 
 namespace cmapsim {
 inline namespace testing {

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "sim/api/testing/body.h"
-#include "sim/host/injection/caller.h"
+#include "sim/injection/caller.h"
 #include "sim/preload/facts/own_file.h"
 
 namespace cmapsim {

@@ -9,7 +9,7 @@
 #include <cstdint>
 
 #include "sim/api/testing/body.h"
-#include "sim/host/injection/counted/world_client.h"
+#include "sim/injection/counted/world_client.h"
 
 namespace cmapsim {
 inline namespace testing {

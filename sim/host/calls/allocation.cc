@@ -8,10 +8,10 @@
 #include <cstdint>
 #include <cstring>
 
-#include "sim/host/injection/c_library.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/memory/arena.h"
 #include "sim/host/memory/target_memory.h"
+#include "sim/injection/c_library.h"
 
 namespace cmapsim {
 inline namespace host {

@@ -33,7 +33,7 @@ TEST(CallsTest, EveryRowOfTheTableIsDefinedHere) {
   const std::string ours = FileThatDefines("main");
 #define ROW(name) EXPECT_EQ(FileThatDefines(#name), ours) << #name;
 #include "sim/host/calls/interposed.inc"
-#include "sim/host/injection/composed/composed.inc"
+#include "sim/injection/composed/composed.inc"
 #undef ROW
 }
 
@@ -56,7 +56,7 @@ TEST(CallsTest, EveryAliasOfACallHasARow) {
 #define PASSING(name, reason) rows.insert(#name);
 #include "sim/host/calls/interposed.inc"
 #include "sim/host/calls/passing.inc"
-#include "sim/host/injection/composed/composed.inc"
+#include "sim/injection/composed/composed.inc"
 #undef ROW
 #undef PASSING
   int others = 0;
@@ -75,7 +75,7 @@ TEST(CallsTest, EveryAliasOfACallHasARow) {
 // Otherwise a fault of that call would not be injected, and the plan would not move into a world.
 TEST(CallsTest, EveryCallThatAWorldCountsIsKnownHere) {
 #define COUNTED(how, name, ...) EXPECT_NE(ClassifyImport(#name), ImportClass::kUnknown) << #name;
-#include "sim/host/injection/counted/counted.inc"
+#include "sim/injection/counted/counted.inc"
 }
 
 TEST(CallsTest, WhatTheHostLacksEndsTheRunAndDoesNothing) {

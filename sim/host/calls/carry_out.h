@@ -6,7 +6,7 @@
 #include <span>
 
 #include "sim/host/calls/host_call.h"
-#include "sim/host/injection/times.h"
+#include "sim/injection/times.h"
 
 namespace cmapsim {
 inline namespace host {

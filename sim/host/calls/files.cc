@@ -10,7 +10,7 @@
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/files/pipe.h"
 #include "sim/host/idle/open_files.h"
-#include "sim/host/injection/definitions.h"
+#include "sim/injection/definitions.h"
 
 namespace cmapsim {
 inline namespace host {

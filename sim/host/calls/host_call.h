@@ -16,10 +16,10 @@
 #include "sim/host/calls/harmless_calls.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/files/shm_entry.h"
-#include "sim/host/injection/definitions.h"
-#include "sim/host/injection/virtual_path.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/service/client_ends.h"
+#include "sim/injection/definitions.h"
+#include "sim/injection/virtual_path.h"
 
 namespace cmapsim {
 inline namespace host {

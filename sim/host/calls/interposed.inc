@@ -1,6 +1,6 @@
 // The interposed calls: functions of the C library that the virtual host carries out for a library.
 // They touch descriptors, shared memory, time, signals or threads. Other names for them are in
-// sim/host/injection/composed/composed.inc.
+// sim/injection/composed/composed.inc.
 //
 //   INTERPOSED(HOW, FUNCTION, (parameters), ..., what the host does)
 //

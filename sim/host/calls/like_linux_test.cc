@@ -9,8 +9,8 @@
 #include <string>
 #include <thread>
 
-#include "sim/host/injection/c_library.h"
 #include "sim/host/machine/test_host.h"
+#include "sim/injection/c_library.h"
 
 namespace cmapsim {
 inline namespace host {

@@ -6,7 +6,7 @@
 
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/idle/open_files.h"
-#include "sim/host/injection/call_lines.h"
+#include "sim/injection/call_lines.h"
 
 namespace cmapsim {
 inline namespace host {

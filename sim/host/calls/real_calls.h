@@ -21,7 +21,7 @@
 #include <clocale>
 #include <cstdlib>
 
-#include "sim/host/injection/c_library.h"
+#include "sim/injection/c_library.h"
 
 // Only fortified programs see these declarations.
 extern "C" {

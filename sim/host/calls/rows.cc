@@ -4,8 +4,8 @@
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/idle/idle_calls.h"
 #include "sim/host/idle/process_calls.h"
-#include "sim/host/injection/definitions.h"
-#include "sim/host/injection/signal_actions.h"
+#include "sim/injection/definitions.h"
+#include "sim/injection/signal_actions.h"
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 

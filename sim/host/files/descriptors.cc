@@ -6,7 +6,7 @@
 
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/files/pipe.h"
-#include "sim/host/injection/caller.h"
+#include "sim/injection/caller.h"
 
 namespace cmapsim {
 inline namespace host {

@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "sim/host/files/virtual_file.h"
-#include "sim/host/injection/virtual_path.h"
+#include "sim/injection/virtual_path.h"
 
 namespace cmapsim {
 inline namespace host {

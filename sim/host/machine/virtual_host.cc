@@ -9,10 +9,10 @@
 #include "sim/host/calls/call_watch.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/idle/idle_calls.h"
-#include "sim/host/injection/forked_children.h"
 #include "sim/host/memory/stack_memory.h"
 #include "sim/host/memory/target_memory.h"
 #include "sim/host/process/run_summary.h"
+#include "sim/injection/forked_children.h"
 #include "sim/plan/host_calls.h"
 #include "sim/service/cmap/store.h"
 

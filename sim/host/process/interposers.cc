@@ -20,14 +20,14 @@ namespace {
 #define TRACED(name, ...) "cmap_" #name " "
 constexpr std::string_view kOfVirtualHost =
 #include "sim/host/calls/interposed.inc"
-#include "sim/host/injection/composed/composed.inc"
+#include "sim/injection/composed/composed.inc"
     ;
 constexpr std::string_view kCounted =
-#include "sim/host/injection/composed/composed.inc"
-#include "sim/host/injection/counted/counted.inc"
+#include "sim/injection/composed/composed.inc"
+#include "sim/injection/counted/counted.inc"
     ;
 constexpr std::string_view kOfLibcmap = "cmap_track_add qb_ipcc_sendv "
-#include "sim/host/injection/cmap_calls.inc"
+#include "sim/injection/cmap_calls.inc"
     ;
 
 // These are in no table. tools/tests/all/interposers_test.sh compares them with what the files

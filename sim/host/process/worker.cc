@@ -19,12 +19,12 @@
 
 #include "sim/core/text.h"
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/injection/forked_children.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/memory/stack_memory.h"
 #include "sim/host/memory/target_memory.h"
 #include "sim/host/process/called_imports.h"
 #include "sim/host/process/crash_frames.h"
+#include "sim/injection/forked_children.h"
 #include "sim/plan/client/build_library.h"
 #include "sim/plan/client/client_task.h"
 #include "sim/plan/client/cmap_api.h"

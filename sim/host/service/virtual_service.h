@@ -24,12 +24,12 @@
 #include <vector>
 
 #include "sim/core/scheduler.h"
-#include "sim/host/injection/injector.h"
 #include "sim/host/machine/host_lines.h"
 #include "sim/host/machine/timeline.h"
 #include "sim/host/service/client_ends.h"
 #include "sim/host/service/ring_pool.h"
 #include "sim/host/service/sent_datagrams.h"
+#include "sim/injection/injector.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"

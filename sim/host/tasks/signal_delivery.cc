@@ -2,7 +2,7 @@
 
 #include <ucontext.h>
 
-#include "sim/host/injection/caller.h"
+#include "sim/injection/caller.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {

@@ -3,7 +3,7 @@
 #include <bit>
 #include <cstring>
 
-#include "sim/host/injection/signal_actions.h"
+#include "sim/injection/signal_actions.h"
 
 namespace cmapsim {
 inline namespace host {

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/injection/caller.h"
 #include "sim/host/memory/target_memory.h"
+#include "sim/injection/caller.h"
 
 namespace cmapsim {
 inline namespace host {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "sim/host/injection/call_lines.h"
-#include "sim/host/injection/caller.h"
+#include "sim/injection/call_lines.h"
+#include "sim/injection/caller.h"
 
 namespace cmapsim {
 inline namespace host {

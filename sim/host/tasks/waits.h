@@ -12,11 +12,11 @@
 #include <cstdint>
 #include <utility>
 
-#include "sim/host/injection/turns.h"
 #include "sim/host/machine/host_lines.h"
 #include "sim/host/machine/timeline.h"
 #include "sim/host/tasks/signal_delivery.h"
 #include "sim/host/tasks/tasks.h"
+#include "sim/injection/turns.h"
 
 namespace cmapsim {
 inline namespace host {

@@ -12,7 +12,7 @@ cc_component(
     name = "driver",
     without = PRELOADED,
     deps = [
-        "//sim/host/injection/counted",
+        "//sim/injection/counted",
         "@system//:nlohmann_json",
     ],
 )

@@ -6,8 +6,8 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "sim/host/injection/caller.h"
-#include "sim/host/injection/counted/real_calls.h"
+#include "sim/injection/caller.h"
+#include "sim/injection/counted/real_calls.h"
 #include "sim/preload/driver/remote_api.h"
 
 namespace cmapsim {

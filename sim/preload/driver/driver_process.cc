@@ -29,8 +29,8 @@
 #include <utility>
 
 #include "sim/core/machine/runfiles.h"
-#include "sim/host/injection/caller.h"
-#include "sim/host/injection/counted/real_calls.h"
+#include "sim/injection/caller.h"
+#include "sim/injection/counted/real_calls.h"
 #include "sim/plan/client/cmap_api.h"
 #include "sim/plan/client/message_channel.h"
 #include "sim/plan/client/worker_protocol.h"

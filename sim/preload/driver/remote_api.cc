@@ -5,7 +5,7 @@
 #include <cstring>
 #include <nlohmann/json.hpp>
 
-#include "sim/host/injection/caller.h"
+#include "sim/injection/caller.h"
 
 namespace cmapsim {
 inline namespace driver {

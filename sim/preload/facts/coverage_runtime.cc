@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/host/injection/counted/world_client.h"
+#include "sim/injection/counted/world_client.h"
 #include "sim/preload/facts/own_file.h"
 
 namespace cmapsim {

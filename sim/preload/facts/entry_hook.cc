@@ -9,9 +9,9 @@
 #include <cstdint>
 #include <string_view>
 
-#include "sim/host/injection/caller.h"
-#include "sim/host/injection/counted/real_calls.h"
-#include "sim/host/injection/counted/world_client.h"
+#include "sim/injection/caller.h"
+#include "sim/injection/counted/real_calls.h"
+#include "sim/injection/counted/world_client.h"
 #include "sim/preload/facts/own_file.h"
 
 namespace cmapsim {

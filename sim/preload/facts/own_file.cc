@@ -12,7 +12,7 @@
 
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
-#include "sim/host/injection/counted/real_calls.h"
+#include "sim/injection/counted/real_calls.h"
 
 namespace cmapsim {
 inline namespace preload {

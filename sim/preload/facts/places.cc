@@ -11,7 +11,7 @@
 #include <string_view>
 
 #include "sim/core/fnv.h"
-#include "sim/host/injection/counted/world_client.h"
+#include "sim/injection/counted/world_client.h"
 #include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {

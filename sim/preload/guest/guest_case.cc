@@ -13,8 +13,8 @@
 #include <memory>
 #include <utility>
 
-#include "sim/host/injection/counted/real_calls.h"
-#include "sim/host/injection/counted/world_client.h"
+#include "sim/injection/counted/real_calls.h"
+#include "sim/injection/counted/world_client.h"
 #include "sim/plan/client/message_channel.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan_codec.h"

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <string>
 
-#include "sim/host/injection/counted/real_calls.h"
-#include "sim/host/injection/counted/world_client.h"
+#include "sim/injection/counted/real_calls.h"
+#include "sim/injection/counted/world_client.h"
 #include "sim/preload/guest/service_requests.h"
 #include "sim/world/kernel/shared/memory.h"
 

@@ -13,7 +13,7 @@ void ServerFaults::Replaced() {
   while (chances_.size() < faults_.size()) Added();
 }
 
-// Like the virtual host (sim/host/injection/injector.cc), gives each fault a random sequence of its
+// Like the virtual host (sim/injection/injector.cc), gives each fault a random sequence of its
 // own.
 void ServerFaults::Added() {
   const size_t index = chances_.size();

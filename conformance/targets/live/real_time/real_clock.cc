@@ -10,7 +10,7 @@
 
 #include "conformance/targets/live/real_time/client_watch.h"
 #include "sim/core/real_machine.h"
-#include "sim/host/injection/counted/live_client.h"
+#include "sim/injection/counted/live_client.h"
 #include "sim/world/sandbox/processes.h"
 
 namespace cmapsim {

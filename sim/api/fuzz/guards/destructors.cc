@@ -7,7 +7,7 @@
 
 #include "sim/api/fuzz/loaded_file.h"
 #include "sim/host/calls/carry_out.h"
-#include "sim/host/injection/c_library.h"
+#include "sim/injection/c_library.h"
 
 namespace cmapsim {
 inline namespace fuzz {

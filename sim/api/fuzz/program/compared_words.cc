@@ -8,7 +8,7 @@
 #include "sim/api/fuzz/inputs/key_actions.h"
 #include "sim/api/fuzz/program/fresh_process.h"
 #include "sim/api/fuzz/program/learning.h"
-#include "sim/host/injection/caller.h"
+#include "sim/injection/caller.h"
 
 namespace cmapsim {
 inline namespace fuzz {

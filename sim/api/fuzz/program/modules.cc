@@ -13,7 +13,7 @@
 #include "sim/api/fuzz/running_input.h"
 #include "sim/core/fnv.h"
 #include "sim/host/idle/idle_calls.h"
-#include "sim/host/injection/caller.h"
+#include "sim/injection/caller.h"
 
 namespace cmapsim {
 inline namespace fuzz {

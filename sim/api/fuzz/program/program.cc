@@ -32,7 +32,7 @@
 #include "sim/api/fuzz/services/connections.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
-#include "sim/host/injection/c_library.h"
+#include "sim/injection/c_library.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {

@@ -9,7 +9,7 @@
 #include "sim/api/fuzz/program/sanitizer.h"
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/running_input.h"
-#include "sim/host/injection/caller.h"
+#include "sim/injection/caller.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -8,8 +8,8 @@
 #include <cerrno>
 #include <tuple>
 
-#include "sim/host/injection/caller.h"
 #include "sim/host/machine/virtual_host.h"
+#include "sim/injection/caller.h"
 
 namespace cmapsim {
 inline namespace fuzz {

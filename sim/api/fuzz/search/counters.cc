@@ -11,7 +11,7 @@
 #include "sim/api/fuzz/engine.h"
 #include "sim/api/fuzz/refusal.h"
 #include "sim/api/fuzz/search/evidence.h"
-#include "sim/host/injection/caller.h"
+#include "sim/injection/caller.h"
 
 // NOLINTNEXTLINE(bugprone-reserved-identifier): libgcc's; the last of the bases is the function
 extern "C" const uint32_t* _Unwind_Find_FDE(const void* address, std::array<char*, 3>* bases);

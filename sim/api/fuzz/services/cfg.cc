@@ -6,7 +6,7 @@
 #include <cstring>
 
 #include "sim/api/fuzz/services/connections.h"
-#include "sim/host/injection/caller.h"
+#include "sim/injection/caller.h"
 
 namespace cmapsim {
 inline namespace fuzz {

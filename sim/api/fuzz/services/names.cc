@@ -10,7 +10,7 @@
 
 #include "sim/api/fuzz/running_input.h"
 #include "sim/api/fuzz/services/connections.h"
-#include "sim/host/injection/caller.h"
+#include "sim/injection/caller.h"
 
 namespace cmapsim {
 inline namespace fuzz {

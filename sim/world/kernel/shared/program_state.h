@@ -1,5 +1,5 @@
 // What a world knows of the program that it runs, and of its children. The kernel, the
-// library that counts their calls (sim/host/injection/counted/world_client.h) and the service write
+// library that counts their calls (sim/injection/counted/world_client.h) and the service write
 // it. The command reads it at the end.
 #pragma once
 

@@ -5,9 +5,9 @@
 #include <optional>
 #include <span>
 
-#include "sim/host/injection/call_lines.h"
-#include "sim/host/injection/counted/counting.h"
-#include "sim/host/injection/definitions.h"
+#include "sim/injection/call_lines.h"
+#include "sim/injection/counted/counting.h"
+#include "sim/injection/definitions.h"
 
 namespace cmapsim {
 inline namespace injection {

@@ -1,4 +1,4 @@
-#include "sim/host/injection/virtual_path.h"
+#include "sim/injection/virtual_path.h"
 
 #include <cstdint>
 #include <cstring>

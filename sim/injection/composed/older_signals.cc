@@ -5,7 +5,7 @@
 #include <csignal>
 #include <cstring>
 
-#include "sim/host/injection/signal_actions.h"
+#include "sim/injection/signal_actions.h"
 
 namespace cmapsim {
 inline namespace injection {

@@ -13,11 +13,11 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "sim/host/injection/counted/live_client.h"
-#include "sim/host/injection/counted/real_calls.h"
-#include "sim/host/injection/counted/short_read.h"
-#include "sim/host/injection/counted/world_client.h"
-#include "sim/host/injection/virtual_path.h"
+#include "sim/injection/counted/live_client.h"
+#include "sim/injection/counted/real_calls.h"
+#include "sim/injection/counted/short_read.h"
+#include "sim/injection/counted/world_client.h"
+#include "sim/injection/virtual_path.h"
 
 namespace cmapsim {
 inline namespace injection {

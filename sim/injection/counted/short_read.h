@@ -9,7 +9,7 @@
 
 #include <cstddef>
 
-#include "sim/host/injection/counted/live_client.h"
+#include "sim/injection/counted/live_client.h"
 
 namespace cmapsim {
 inline namespace injection {

@@ -5,8 +5,8 @@
 #include <cerrno>
 #include <cstdint>
 
-#include "sim/host/injection/c_library.h"
-#include "sim/host/injection/definitions.h"
+#include "sim/injection/c_library.h"
+#include "sim/injection/definitions.h"
 
 namespace cmapsim {
 inline namespace injection {
@@ -62,7 +62,7 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
   __asm__(".pushsection .text\n.globl " #name "\n.type " #name ", @function\n" #name \
           ":\njmp " #other "@PLT\n.size " #name ", .-" #name "\n.popsection");
 #define BY_HAND(name)
-#include "sim/host/injection/composed/composed.inc"
+#include "sim/injection/composed/composed.inc"
 // NOLINTEND(bugprone-macro-parentheses)
 
 extern "C" {

@@ -1,4 +1,4 @@
-#include "sim/host/injection/counted/short_read.h"
+#include "sim/injection/counted/short_read.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -7,8 +7,8 @@
 
 #include <cerrno>
 
-#include "sim/host/injection/counted/real_calls.h"
-#include "sim/host/injection/counted/world_client.h"
+#include "sim/injection/counted/real_calls.h"
+#include "sim/injection/counted/world_client.h"
 
 namespace cmapsim {
 inline namespace injection {

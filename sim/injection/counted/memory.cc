@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <span>
 
-#include "sim/host/injection/counted/counting.h"
+#include "sim/injection/counted/counting.h"
 
 namespace cmapsim {
 inline namespace injection {

@@ -1,8 +1,8 @@
 // Calls on paths, and the streams of directories: see counted.inc.
 #include <array>
 
-#include "sim/host/injection/counted/counting.h"
-#include "sim/host/injection/definitions.h"
+#include "sim/injection/counted/counting.h"
+#include "sim/injection/definitions.h"
 
 namespace cmapsim {
 inline namespace injection {

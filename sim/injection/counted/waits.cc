@@ -3,10 +3,10 @@
 #include <array>
 #include <span>
 
-#include "sim/host/injection/call_lines.h"
-#include "sim/host/injection/counted/counting.h"
-#include "sim/host/injection/definitions.h"
-#include "sim/host/injection/times.h"
+#include "sim/injection/call_lines.h"
+#include "sim/injection/counted/counting.h"
+#include "sim/injection/definitions.h"
+#include "sim/injection/times.h"
 
 namespace cmapsim {
 inline namespace injection {

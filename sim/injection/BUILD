@@ -21,7 +21,7 @@ cc_library(
     # versions of these functions: there vsyslog is a call of __vsyslog_chk.
     copts = [
         "-U_FORTIFY_SOURCE",
-        "-fno-exceptions",  # see //sim/host/injection/counted:definitions
+        "-fno-exceptions",  # see //sim/injection/counted:definitions
     ],
     visibility = ["//visibility:public"],
     deps = [":injection"],

@@ -1,4 +1,4 @@
-#include "sim/host/injection/forked_children.h"
+#include "sim/injection/forked_children.h"
 
 #include <fcntl.h>
 #include <pthread.h>
@@ -9,7 +9,7 @@
 #include <array>
 #include <csignal>
 
-#include "sim/host/injection/caller.h"
+#include "sim/injection/caller.h"
 
 namespace cmapsim {
 inline namespace injection {

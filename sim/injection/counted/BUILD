@@ -14,13 +14,13 @@ cc_component(
     name = "counted",
     without = DEFINITIONS,
     deps = [
-        "//sim/host/injection",
+        "//sim/injection",
         "//sim/world/kernel/shared",
     ],
 )
 
 # A process that links these has them in place of the C library's own. See
-# //sim/host/injection:composed.
+# //sim/injection:composed.
 cc_library(
     name = "definitions",
     srcs = DEFINITIONS,
@@ -34,7 +34,7 @@ cc_library(
     visibility = ["//visibility:public"],
     deps = [
         ":counted",
-        "//sim/host/injection:composed",
+        "//sim/injection:composed",
     ],
     alwayslink = 1,
 )

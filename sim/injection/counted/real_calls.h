@@ -3,7 +3,7 @@
 //   Real().read(fd, out, size);     // Linux's read, whoever calls
 #pragma once
 
-#include "sim/host/injection/c_library.h"
+#include "sim/injection/c_library.h"
 
 namespace cmapsim {
 inline namespace injection {
@@ -11,7 +11,7 @@ inline namespace injection {
 // A pointer to the C library's own function for each interposed call.
 struct RealCalls {
 #define COUNTED(how, name, ...) decltype(&::name) name = NextFunction{#name};
-#include "sim/host/injection/counted/counted.inc"
+#include "sim/injection/counted/counted.inc"
 #undef COUNTED
 };
 

@@ -1,4 +1,4 @@
-#include "sim/host/injection/injector.h"
+#include "sim/injection/injector.h"
 
 #include <gtest/gtest.h>
 

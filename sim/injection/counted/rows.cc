@@ -3,9 +3,9 @@
 #include <tuple>
 #include <type_traits>
 
-#include "sim/host/injection/counted/counting.h"
-#include "sim/host/injection/definitions.h"
-#include "sim/host/injection/times.h"
+#include "sim/injection/counted/counting.h"
+#include "sim/injection/definitions.h"
+#include "sim/injection/times.h"
 
 namespace cmapsim {
 inline namespace injection {
@@ -100,6 +100,6 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 #define CMAPSIM_ByHand(name)
 
 #define COUNTED(how, name, ...) CMAPSIM_##how(name __VA_OPT__(, ) __VA_ARGS__)
-#include "sim/host/injection/counted/counted.inc"
+#include "sim/injection/counted/counted.inc"
 #undef COUNTED
 // NOLINTEND(bugprone-macro-parentheses)

@@ -1,4 +1,4 @@
-#include "sim/host/injection/counted/world_client.h"
+#include "sim/injection/counted/world_client.h"
 
 #include <linux/futex.h>
 #include <sys/syscall.h>
@@ -11,10 +11,10 @@
 #include <utility>
 #include <vector>
 
-#include "sim/host/injection/call_lines.h"
-#include "sim/host/injection/counted/live_client.h"
-#include "sim/host/injection/counted/real_calls.h"
-#include "sim/host/injection/turns.h"
+#include "sim/injection/call_lines.h"
+#include "sim/injection/counted/live_client.h"
+#include "sim/injection/counted/real_calls.h"
+#include "sim/injection/turns.h"
 #include "sim/world/kernel/shared/memory.h"
 #include "sim/world/kernel/shared/record.h"
 

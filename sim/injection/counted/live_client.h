@@ -8,8 +8,8 @@
 #include <cstdint>
 
 #include "sim/core/time.h"
-#include "sim/host/injection/caller.h"
-#include "sim/host/injection/injector.h"
+#include "sim/injection/caller.h"
+#include "sim/injection/injector.h"
 
 namespace cmapsim {
 inline namespace injection {

@@ -1,4 +1,4 @@
-#include "sim/host/injection/counted/live_client.h"
+#include "sim/injection/counted/live_client.h"
 
 #include <poll.h>
 #include <sys/syscall.h>
@@ -8,9 +8,9 @@
 #include <ctime>
 #include <utility>
 
-#include "sim/host/injection/counted/real_calls.h"
-#include "sim/host/injection/counted/world_client.h"
-#include "sim/host/injection/signal_actions.h"
+#include "sim/injection/counted/real_calls.h"
+#include "sim/injection/counted/world_client.h"
+#include "sim/injection/signal_actions.h"
 
 namespace cmapsim {
 inline namespace injection {

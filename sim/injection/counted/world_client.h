@@ -15,8 +15,8 @@
 #include <cstdint>
 #include <map>
 
-#include "sim/host/injection/caller.h"
-#include "sim/host/injection/injector.h"
+#include "sim/injection/caller.h"
+#include "sim/injection/injector.h"
 #include "sim/plan/client/trace_writer.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/host_calls.h"
