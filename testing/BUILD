@@ -1,4 +1,5 @@
-# This directory has what users' unit tests and fuzz targets link, and the compiler cmapsim-cc.
+# This directory has what users' unit tests and fuzz targets link. include/ has the public headers,
+# unit/ and fuzz/ the libraries that run them, and cc/ the compiler cmapsim-cc.
 
 load("@rules_cc//cc:defs.bzl", "cc_binary", "cc_library")
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
@@ -24,13 +25,13 @@ cc_library(
     name = "cmapsim_test",
     srcs = ["client.c"],
     # They are listed here so that dependents may include them under clang's layering check too.
-    hdrs = ["//sim/api:header_files"],
+    hdrs = ["//testing/include:header_files"],
     data = ["//tools:cmapsim"],
     linkopts = ["-ldl"],
     deps = [
-        "//sim/api:headers",
-        "//sim/api/testing:host_table",
         "//sim/world/nesting",
+        "//testing/include:headers",
+        "//testing/unit:host_table",
     ],
 )
 
@@ -47,14 +48,14 @@ cc_library(
     name = "cmapsim_fuzz",
     srcs = [
         "fuzz.c",
-        "//sim/api/fuzz:libcmapsim_fuzz_host.so",
+        "//testing/fuzz:libcmapsim_fuzz_host.so",
     ],
-    hdrs = ["//sim/api:header_files"],
+    hdrs = ["//testing/include:header_files"],
     linkopts = ["-Wl,--wrap=__ubsan_handle_dynamic_type_cache_miss,--wrap=__ubsan_handle_dynamic_type_cache_miss_abort"],
     linkstatic = 1,
     deps = [
-        "//sim/api:headers",
-        "//sim/api/fuzz:host_header",
+        "//testing/fuzz:host_header",
+        "//testing/include:headers",
     ],
 )
 
@@ -64,7 +65,7 @@ cc_library(
     linkstatic = 1,
     deps = [
         ":cmapsim_fuzz",
-        "//sim/api/fuzz:host_header",
+        "//testing/fuzz:host_header",
     ],
 )
 
@@ -73,7 +74,7 @@ cc_library(
     name = "cmapsim_" + name,
     srcs = ["cc/{}.c".format(name)],
     linkstatic = 1,
-    deps = ["//sim/api/fuzz:host_header"],
+    deps = ["//testing/fuzz:host_header"],
 ) for name in [
     "start",
     "target",
@@ -88,8 +89,8 @@ filegroup(
         ":cmapsim_fuzz_main",
         ":cmapsim_start",
         ":cmapsim_target",
-        "//sim/api:header_files",
-        "//sim/api/fuzz:libcmapsim_fuzz_host.so",
+        "//testing/fuzz:libcmapsim_fuzz_host.so",
+        "//testing/include:header_files",
     ],
 )
 
@@ -243,7 +244,7 @@ sh_test(
         "//:fixtures/example_workspace/client/quota.h",
         "//:fixtures/example_workspace/client/quota.yaml",
         "//:fixtures/example_workspace/client/quota_test.cc",
-        "//sim/api:header_files",
+        "//testing/include:header_files",
         "//tools:cmapsim",
         "//tools/tests:run_testing.sh",
     ],
@@ -256,7 +257,7 @@ sh_test(
     srcs = ["frameworks_test.sh"],
     data = glob(["frameworks/*"]) + [
         ":library_file",
-        "//sim/api:header_files",
+        "//testing/include:header_files",
         "//tools:cmapsim",
         "//tools/tests:run_testing.sh",
     ],

@@ -13,7 +13,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/api/testing/host_table.h"
+#include "testing/unit/host_table.h"
 #include "sim/world/nesting/nesting.h"
 
 /* `cmapsim run` knows test programs by this section (conformance/programs/runner/program_kind.cc). */

@@ -7,7 +7,7 @@ source tools/tests/run_testing.sh
 library=$(find -L testing -name libcmapsim_test.a | head -n 1)
 
 compile() { # NAME LIBRARY...
-  gcc -Wall -Wextra -Werror -Isim/api/include "testing/frameworks/$1.c" "$library" \
+  gcc -Wall -Wextra -Werror -Itesting/include "testing/frameworks/$1.c" "$library" \
     -o "$TEST_TMPDIR/$1" "${@:2}" -lcmap -ldl
 }
 says() { # STATUS NAME TEXT...
@@ -25,13 +25,13 @@ compile plain || exit 1
 says 1 plain "$(at plain 'value ==')"': expected: value == *(const uint32_t *)expected' '= finished'
 
 test_case 'GoogleTest'
-g++ -std=c++14 -Isim/api/include testing/frameworks/gtest.cc "$library" -o "$TEST_TMPDIR/gtest" -lgtest_main -lgtest || exit 1
+g++ -std=c++14 -Itesting/include testing/frameworks/gtest.cc "$library" -o "$TEST_TMPDIR/gtest" -lgtest_main -lgtest || exit 1
 XML_OUTPUT_FILE='' says 0 gtest '[  PASSED  ] 1 test'
 
-g++ -Isim/api/include testing/frameworks/late_gtest.cc "$library" -o "$TEST_TMPDIR/late" -lgtest_main -lgtest || exit 1
+g++ -Itesting/include testing/frameworks/late_gtest.cc "$library" -o "$TEST_TMPDIR/late" -lgtest_main -lgtest || exit 1
 XML_OUTPUT_FILE='' says 1 late '[  PASSED  ] 1 test' '[  SKIPPED ] Late.Skips' '[  FAILED  ] Late.Fails' \
   'the failure is fatal' 'the statement has not run'
-g++ -DOWN_NAME -Isim/api/include testing/frameworks/late_gtest.cc "$library" -o "$TEST_TMPDIR/own_name" || exit 1
+g++ -DOWN_NAME -Itesting/include testing/frameworks/late_gtest.cc "$library" -o "$TEST_TMPDIR/own_name" || exit 1
 says 0 own_name
 
 test_case "newer versions of Bazel give cmapsim's directory another name"
@@ -81,7 +81,7 @@ else
 fi
 
 test_case 'cmocka'
-if echo '#include <cmapsim/cmocka.h>' | gcc -Isim/api/include -E - >/dev/null 2>&1; then
+if echo '#include <cmapsim/cmocka.h>' | gcc -Itesting/include -E - >/dev/null 2>&1; then
   compile cmocka -lcmocka || exit 1
   says 4 cmocka "$(at cmocka _non_null): error: Failure!" \
     "$(at cmocka '(1, 2)'): error: Failure!" '[  SKIPPED ] skips' '= deadlock poll' '[       OK ] passes' \

@@ -2,7 +2,7 @@
  * definitions of these hooks there, which would win over those of a shared library. */
 #include <stdio.h>
 
-#include "sim/api/fuzz/host.h"
+#include "testing/fuzz/host.h"
 
 int cmapsim_fuzz(const uint8_t* data, size_t size, const struct cmapsim_fuzz_target* target) {
   cmapsim_fuzz_input_1(data, size, target);

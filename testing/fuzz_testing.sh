@@ -5,8 +5,8 @@ source tools/tests/run_testing.sh
 
 # compile NAME COMPILER ARGUMENT...: builds $work/NAME.
 compile() {
-  "${@:2}" -O1 -g -Wall -Wextra -Werror -Isim/api/include -o "$work/$1" testing/libcmapsim_fuzz.a \
-    -Lsim/api/fuzz -lcmapsim_fuzz_host -Wl,-rpath,"$PWD/sim/api/fuzz" -lcmap \
+  "${@:2}" -O1 -g -Wall -Wextra -Werror -Itesting/include -o "$work/$1" testing/libcmapsim_fuzz.a \
+    -Ltesting/fuzz -lcmapsim_fuzz_host -Wl,-rpath,"$PWD/testing/fuzz" -lcmap \
     "$(grep -o -- '-Wl,--wrap.*' testing/cmapsim-fuzz.pc.in)" || exit 1
 }
 # compile_clients NAME COMPILER ARGUMENT...: those among which the variable CLIENT chooses.

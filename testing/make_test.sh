@@ -8,7 +8,7 @@ source tools/tests/run_testing.sh
 root=$PWD
 prefix=$TEST_TMPDIR/prefix
 mkdir -p "$prefix"/{bin,include,lib/pkgconfig} "$TEST_TMPDIR/client"
-cp -r sim/api/include/cmapsim "$prefix/include/"
+cp -r testing/include/cmapsim "$prefix/include/"
 cp "$(find -L testing -name 'libcmapsim_test.a' | head -n 1)" "$prefix/lib/"
 sed "s|@PREFIX@|$prefix|; s|@LIBDIR@|lib|; s|@VERSION@|0|" testing/cmapsim.pc.in >"$prefix/lib/pkgconfig/cmapsim.pc"
 ln -s "$root/tools/cmapsim" "$prefix/bin/cmapsim"

@@ -26,8 +26,8 @@ cc_binary(
     name = "cmapsim",
     srcs = ["cmapsim.cc"],
     data = FOR_CHECK + [
-        "//sim/api/testing:libcmapsim_tests.so",
         "//sim/cluster:first_process",
+        "//testing/unit:libcmapsim_tests.so",
     ],
     deps = [
         ":command_main",

@@ -25,10 +25,10 @@ needs sim/host/worker libstdc++
 needs sim/preload/guest_worker libstdc++
 needs conformance/targets/live_worker libstdc++
 needs conformance/targets/service_shim.so libstdc++
-needs sim/api/testing/libcmapsim_tests.so libstdc++ libyaml-cpp
+needs testing/unit/libcmapsim_tests.so libstdc++ libyaml-cpp
 # These have a C++ library of their own, which the program does not see.
 needs sim/preload/libcmapsim_preload.so
 needs sim/preload/driver/libcmapsim_driver.so
-needs sim/api/fuzz/libcmapsim_fuzz_host.so
+needs testing/fuzz/libcmapsim_fuzz_host.so
 
 finish

@@ -9,7 +9,7 @@ OWN_ROOT = Label("//tools/bazel").workspace_root
 IN_CONSUMER = OWN_ROOT != ""
 
 # Most of the time of a run is spent in these. Other packages gain little above -O1.
-_HOT = ("sim/", "conformance/judge", "conformance/targets")
+_HOT = ("sim/", "testing/", "conformance/judge", "conformance/targets")
 _COLD = ("sim/cluster", "sim/preload/driver", "sim/plan/fairness", "sim/world")
 _KERNEL = "sim/world/kernel"
 _NOT_INTERPOSED = ("sim/plan/client", "sim/service/cmap", "sim/host", "sim/service/wire")

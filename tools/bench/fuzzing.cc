@@ -18,10 +18,10 @@ class FuzzedPrograms {
     if (auto there = Needs("clang", "clang"); !there) return Error(there.error());
     auto programs = std::make_shared<FuzzedPrograms>();
     if (mkdtemp(programs->directory_.data()) == nullptr) return SystemError("no directory");
-    const std::string compile = "clang -O1 -g -Isim/api/include -o " + programs->directory_;
+    const std::string compile = "clang -O1 -g -Itesting/include -o " + programs->directory_;
     const std::string as_target =
-        " -fsanitize=fuzzer,address testing/libcmapsim_fuzz.a -Lsim/api/fuzz -lcmapsim_fuzz_host "
-        "-Wl,-rpath,\"$PWD/sim/api/fuzz\" -lcmap";
+        " -fsanitize=fuzzer,address testing/libcmapsim_fuzz.a -Ltesting/fuzz -lcmapsim_fuzz_host "
+        "-Wl,-rpath,\"$PWD/testing/fuzz\" -lcmap";
     for (const std::string& rest :
          {"/values fixtures/fuzz/values.c" + as_target,
           "/limit fixtures/example_workspace/fuzz/*.c" + as_target,

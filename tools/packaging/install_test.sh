@@ -26,16 +26,17 @@ has_line 0 "^installed: $work/stage/opt/cmapsim/bin/cmapsim" env DESTDIR="$work/
 # Arguments override the environment. Installed files name the prefix, and not DESTDIR.
 grep -q '^prefix=/opt/cmapsim$' "$work/stage/opt/cmapsim/lib/pkgconfig/cmapsim.pc" || fail 'another prefix in cmapsim.pc'
 # Installed files must not contain paths of the build.
-paths=$(grep -rlE "$(realpath "$install" | sed 's|/tools/install$||')|/execroot/|bazel-out/.*/bin/(sim|tools)" "$work/stage")
+paths=$(grep -rlE "$(realpath "$install" | sed 's|/tools/install$||')|/execroot/|bazel-out/.*/bin/(sim|testing|tools)" "$work/stage")
 [[ -z $paths ]] || fail "a path of the build is in: $paths"
 
 test_case 'each program and library that is built with the command must be installed'
 programs=0
 while IFS= read -r program; do
   programs=$((programs + 1))
-  program=${program/api\/fuzz/fuzz}
+  program=${program/#testing\/fuzz/sim/fuzz}
+  program=${program/#testing\/unit/sim/api/testing}
   [[ -e $work/stage/opt/cmapsim/lib/cmapsim/${program/cluster\/first/world/init/first} ]] || fail "$program is not installed: add it to tools/install"
-done < <(find -L sim conformance tools -type f -exec sh -c 'head -c 4 "$1" | grep -q ELF' sh {} \; -print)
+done < <(find -L sim testing/{fuzz,unit} conformance tools -type f -exec sh -c 'head -c 4 "$1" | grep -q ELF' sh {} \; -print)
 ((programs > 5)) || fail "only $programs programs are built with the command"
 
 test_case 'a directory with a blank works, and --uninstall leaves what was there before'

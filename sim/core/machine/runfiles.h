@@ -43,7 +43,7 @@ void RememberCommand(const char* argv0, FileCheck check = nullptr);
 // The library that is preloaded into a program in a world, with an absolute path.
 inline constexpr std::string_view kProgramHost = "sim/preload/libcmapsim_preload.so";
 // The library for test programs.
-inline constexpr std::string_view kTestHost = "sim/api/testing/libcmapsim_tests.so";
+inline constexpr std::string_view kTestHost = "testing/unit/libcmapsim_tests.so";
 // The library for drivers.
 inline constexpr std::string_view kDriverHost = "sim/preload/driver/libcmapsim_driver.so";
 // The library for a real corosync.

@@ -20,7 +20,7 @@ class VirtualFile {
  public:
   enum class Kind : uint8_t {
     kStream,
-    kOfOtherService,  // a stream to a stand-in of sim/api/fuzz/services
+    kOfOtherService,  // a stream to a stand-in of testing/fuzz/services
     kSilentSocket,    // only the idle machine has this, kPairedSocket and kPlain
     kPairedSocket,
     kDatagrams,

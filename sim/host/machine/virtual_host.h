@@ -68,7 +68,7 @@ inline constexpr size_t kLongTraceSize = size_t{64} << 20;
 // Whether the virtual host runs a library with a plan's calls, or a user's fuzz target.
 enum class ClientCode : uint8_t {
   kLibrary,     // its memory is restored after each run
-  kFuzzTarget,  // its memory lasts, and it must not wait busily (sim/api/fuzz)
+  kFuzzTarget,  // its memory lasts, and it must not wait busily (testing/fuzz)
 };
 
 // What the idle machine (sim/host/idle) needs to know.

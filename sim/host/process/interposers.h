@@ -14,7 +14,7 @@
 namespace cmapsim {
 inline namespace host {
 
-inline constexpr std::string_view kFuzzHost = "sim/api/fuzz/libcmapsim_fuzz_host.so";
+inline constexpr std::string_view kFuzzHost = "testing/fuzz/libcmapsim_fuzz_host.so";
 
 // The functions that the file at this place of the repository intercepts. Most files have none.
 [[nodiscard]] std::vector<std::string> InterceptedBy(std::string_view place);

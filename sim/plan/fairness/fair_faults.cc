@@ -19,7 +19,7 @@ struct FairRow {
 };
 
 // Calls that have no errno in this table fail only by a mistake of the caller. Stored inputs of
-// fuzzers select faults by position, so read sim/api/fuzz/inputs/input_faults.h before a change.
+// fuzzers select faults by position, so read testing/fuzz/inputs/input_faults.h before a change.
 const std::vector<FairRow>& FairRows() {
   using C = LibcCall;
   constexpr int kTryAgain = 6;  // in cs_error_t

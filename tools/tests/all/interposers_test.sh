@@ -8,7 +8,7 @@ source tools/tests/run_testing.sh
 
 root=$work/root
 mkdir "$root"
-cp -RL conformance fixtures sim tools "$root/"
+cp -RL conformance fixtures sim testing tools "$root/"
 chmod -R u+w "$root"
 cmapsim=$root/tools/cmapsim
 
@@ -42,12 +42,12 @@ refuses sim/preload/libcmapsim_preload.so "$cmapsim" run -- true
 one_test='#include <cmapsim/test.h>
 static void body(void* context) { (void)context; }
 int main(void) { return !cmapsim_run("body", body, 0)->passed; }'
-gcc -Isim/api/include -o "$work/tests" -x c <(echo "$one_test") -x none testing/libcmapsim_test.a || exit 1
-refuses sim/api/testing/libcmapsim_tests.so env CMAPSIM="$cmapsim" "$work/tests"
+gcc -Itesting/include -o "$work/tests" -x c <(echo "$one_test") -x none testing/libcmapsim_test.a || exit 1
+refuses testing/unit/libcmapsim_tests.so env CMAPSIM="$cmapsim" "$work/tests"
 
-gcc -Isim/api/include -o "$work/target" fixtures/fuzz/values.c testing/libcmapsim_fuzz{,_main}.a \
-  -L"$root/sim/api/fuzz" -lcmapsim_fuzz_host -Wl,-rpath,"$root/sim/api/fuzz" -lcmap || exit 1
-refuses sim/api/fuzz/libcmapsim_fuzz_host.so "$work/target" fixtures/stored/fuzz
+gcc -Itesting/include -o "$work/target" fixtures/fuzz/values.c testing/libcmapsim_fuzz{,_main}.a \
+  -L"$root/testing/fuzz" -lcmapsim_fuzz_host -Wl,-rpath,"$root/testing/fuzz" -lcmap || exit 1
+refuses testing/fuzz/libcmapsim_fuzz_host.so "$work/target" fixtures/stored/fuzz
 
 test_case 'a linker has hidden the functions, as GNU ld does with --exclude-libs,ALL, or given them versions'
 for way in linked:sweep linked:fuzz versioned:sweep; do

@@ -1,0 +1,225 @@
+#include "testing/fuzz/clients/program_client.h"
+
+#include <algorithm>
+#include <array>
+
+#include "sim/host/idle/process_calls.h"
+#include "sim/plan/host_calls.h"
+#include "testing/fuzz/clients/given_files.h"
+#include "testing/fuzz/clients/settling.h"
+#include "testing/fuzz/finding_text.h"
+#include "testing/fuzz/output.h"
+#include "testing/fuzz/program/allocations.h"
+#include "testing/fuzz/program/deadlocks.h"
+#include "testing/fuzz/program/exits.h"
+#include "testing/fuzz/program/fresh_process.h"
+#include "testing/fuzz/program/leak_probe.h"
+#include "testing/fuzz/program/learning.h"
+#include "testing/fuzz/program/streams.h"
+#include "testing/fuzz/program/users.h"
+#include "testing/fuzz/refusal.h"
+#include "testing/fuzz/search/forks.h"
+#include "testing/fuzz/services/connections.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+void CheckDeadlock(RunningInput& input) {
+  const std::string waits = FindDeadlock(input.host());
+  if (!waits.empty()) input.Fail(EndingText(EndingKind::kDeadlock, waits));
+}
+
+void SendSignal(RunningInput& input, int signal) {
+  Step& step = input.AddLaterStep(Op::kSignal);
+  step.signal = signal;
+  input.host().CarryOut(step);
+}
+
+// Returns 0 if the program handles no signal but those of `sent`. The usual ones come first,
+// because the handler of another one may abort.
+int NextHandledSignal(const Signals& signals, uint64_t sent) {
+  const auto is_next = [&](int signal) {
+    const auto handler = signals.action(signal).sa_handler;
+    return handler != SIG_DFL && handler != SIG_IGN && handler != &Settling::HandleFaultSignal &&
+           !IsSignalOfDefect(signal) && (sent & SignalBit(signal)) == 0;
+  };
+  for (const int signal : {SIGHUP, SIGUSR1, SIGUSR2, SIGTERM, SIGINT}) {
+    if (is_next(signal)) return signal;
+  }
+  for (int signal = 1; signal <= kSignalMax; ++signal) {
+    if (is_next(signal)) return signal;
+  }
+  return 0;
+}
+
+// If all threads wait, each handled signal is sent once, until one ends a wait. Calls `then`
+// unless there is a deadlock.
+void TryHandlers(RunningInput& input, void (*then)(RunningInput&), uint64_t sent = 0) {
+  constexpr Nanos kForHandler = kSecond / 10;
+  VirtualHost& host = input.host();
+  const bool all_wait = sent == 0 ? MarkWaits(host) : StillWait(host);
+  const int signal = all_wait ? NextHandledSignal(host.signals(), sent) : 0;
+  if (signal == 0) {
+    CheckDeadlock(input);
+    return then(input);
+  }
+  SendSignal(input, signal);
+  host.CallAt(host.Now() + kForHandler,
+              [=, &input] { TryHandlers(input, then, sent | SignalBit(signal)); });
+}
+
+void Kill(RunningInput& input) { input.host().End(EndingKind::kCrash, "SIGKILL"); }
+
+void AskToEnd(RunningInput& input) {
+  constexpr Nanos kUntilKill = 5 * kSecond;
+  SendSignal(input, SIGTERM);
+  input.host().CallAt(input.host().Now() + kUntilKill, [&input] { TryHandlers(input, &Kill); });
+}
+
+bool HasUnreadEvent(VirtualHost& host) {
+  bool has = false;
+  host.descriptors().ForEach([&has](int /*fd*/, VirtualFile& file) {
+    if (file.As<ServiceStream>() != nullptr || file.As<ServiceDatagrams>() != nullptr)
+      has = has || file.BytesToRead() > 0;
+  });
+  return has;
+}
+
+// Guesses whether the program waits for its child, and not in its main loop. A main loop calls
+// libcmap now and then, or it polls and leaves no event of the service unread.
+bool SeemsToAwaitChild(VirtualHost& host) {
+  const std::string_view wait = WaitAfterFork(host);
+  if (wait == "read" || wait == "recv" || MayAwaitPostOfChild(host)) return true;
+  if (wait.empty() || wait.starts_with("pthread_") || !IsSilentSinceFork()) return false;
+  return (wait != "poll" && wait != "epoll_wait") || HasUnreadEvent(host);
+}
+
+// Ends the program when the plan is over. If it waits for a child's output, that child exits first
+// and the program gets another second. `ended_children` counts how often that has happened.
+void Terminate(RunningInput& input, int ended_children = 0) {
+  constexpr int kMostChildren = 16;
+  VirtualHost& host = input.host();
+  if (ended_children == 0) NoteCallsAfterForks();
+  if (input.tested().has_connected && !IsTryingSides() && SeemsToAwaitChild(host)) {
+    if (ended_children == 0 && RunningInput::purpose() == RunPurpose::kInput)
+      ++TheEvidence().awaiting_child;
+    if (ended_children < kMostChildren && EndChildOfReader(host))
+      return host.CallAt(host.Now() + kSecond,
+                         [=, &input] { Terminate(input, ended_children + 1); });
+  }
+  LearnSignals();  // a daemon may give up its handlers when it ends
+  input.tested().was_stopped = true;
+  // Without a handler, SIGTERM would end the process and hide a deadlock, so look for one first.
+  const bool is_fatal = host.signals().action(SIGTERM).sa_handler == SIG_DFL;
+  is_fatal ? TryHandlers(input, &AskToEnd) : AskToEnd(input);
+}
+
+void TerminateLater(RunningInput& input) {
+  input.host().CallAt(input.host().Now() + input.target().quiet_ns, [&input] { Terminate(input); });
+}
+
+class ProgramClient : public Client {
+ public:
+  void AddHooks(FuzzHooks& hooks) const final {
+    hooks.before_alarm = [] { CheckDeadlock(*RunningInput::Current()); };
+    hooks.prints = &KeepOutput;
+    hooks.forks = &Fork;
+    hooks.surroundings = {GivenFiles(), &EffectiveUser, &EffectiveGroup};
+  }
+
+  void BeginInput(RunningInput& input) final {
+    input.host().service().OnClusterChange(&FollowCluster);
+    leaks_.reset();
+    BeginServices();
+    BeginAllocations(input.extras().failing_allocations);
+    BeginStreams();
+  }
+  void SetUp(VirtualHost& host) override {
+    host.descriptors().Inherit(FreshProcess::Current()->inherited());
+  }
+  void Run(RunningInput& input) final {
+    if (RunningInput::purpose() == RunPurpose::kLeaks) {
+      leaks_.emplace(input.plan(), input.first_keys(),
+                     static_cast<char*>(__builtin_frame_address(0)));
+    }
+    BeginForks(input.host());
+    input.CallRun();
+    ExitProcess(0);
+  }
+  // A process may also die of a signal that cmapsim or the program itself sends to end it.
+  [[nodiscard]] bool IsUsual(RunningInput& input, EndingKind ending) const final {
+    if (ending != EndingKind::kCrash) return ending == EndingKind::kExit;
+    const std::string_view name = EndingOf(input.trace().text())->detail;
+    const auto is_named = [name](int signal) { return name == SignalName(signal); };
+    if (std::ranges::any_of(std::array{SIGTERM, SIGKILL, SIGINT, SIGALRM}, is_named) ||
+        std::ranges::any_of(input.target().signals, is_named) ||
+        std::ranges::any_of(input.later_steps(), is_named, &Step::signal))
+      return true;
+    // A program that gives up may raise any signal on purpose, but SIGPIPE comes by mistake.
+    if (!HasReasonToGiveUp() || !name.starts_with("SIG") || is_named(SIGPIPE)) return false;
+    NoteGivingUp();
+    return true;
+  }
+  void EndInput(RunningInput& input) final {
+    EndStreams();
+    if (!input.tested().was_stopped) NoteCallsAfterForks();
+    const TraceEnding ending = *EndingOf(input.trace().text());
+    input.tested().has_error = ending.detail != "0" && !input.tested().was_stopped;
+  }
+
+  void EndPlan(RunningInput& input) final { leaks_ ? ProbeLeaks(input) : Stop(input); }
+  [[noreturn]] void OnRealExit(RunningInput& /*input*/, int /*status*/) final {
+    RefuseCall("an exit inside the C library");
+  }
+
+ private:
+  virtual void Stop(RunningInput& input) { Terminate(input); }
+  void ProbeLeaks(RunningInput& input);
+
+  std::optional<LeakProbe> leaks_;
+};
+
+void ProgramClient::ProbeLeaks(RunningInput& input) {
+  VirtualHost& host = input.host();
+  if (!leaks_->WantsRound(host)) {
+    if (const std::string finding = leaks_->Finding(); !finding.empty()) {
+      input.later_steps().clear();
+      input.NoteBeyondPlan("a leak shows only in the fuzzer, which repeats the steps");
+      input.Fail(finding);
+    }
+    Kill(input);
+  }
+  Nanos length_ns = 0;
+  for (const Step& step : leaks_->round()) {
+    *input.later_steps().emplace_back(step).after_ns += host.Now();
+    length_ns = std::max(length_ns, *step.after_ns);
+    host.OtherStep(step);
+  }
+  host.CallAt(host.Now() + length_ns + input.target().quiet_ns,
+              [this, &input] { ProbeLeaks(input); });
+}
+
+class ProgramWithTarget final : public ProgramClient {
+ public:
+  void Prepare(const FuzzTarget& target) override { settling_.Prepare(target); }
+  [[nodiscard]] size_t CountThreads() const override { return settling_.CountThreads(); }
+  void SetUp(VirtualHost& host) override { Settling::SetHandlers(host); }
+  [[nodiscard]] std::string_view Advice(RunningInput& input, EndingKind ending) const override {
+    return Settling::Advice(input, ending);
+  }
+
+ private:
+  void Stop(RunningInput& input) override { settling_.EndPlan(input); }
+
+  Settling settling_{{.before = &FreshProcess::RestoreThread, .after = &TerminateLater}};
+};
+
+}  // namespace
+
+std::unique_ptr<Client> MakeProgramClient() { return std::make_unique<ProgramClient>(); }
+
+std::unique_ptr<Client> MakeProgramWithTarget() { return std::make_unique<ProgramWithTarget>(); }
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,82 @@
+#include "testing/fuzz/clients/settling.h"
+
+#include "sim/plan/fairness/fair_faults.h"
+#include "testing/fuzz/library_calls.h"
+#include "testing/fuzz/refusal.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+void Settling::Prepare(const FuzzTarget& target) {
+  if (target.settled == nullptr || thread_) return;
+  if (!thread_.emplace().Start()) Refuse("the machine has no thread left for `settled`");
+  thread_->Prepare(&PrepareThreadForLibraries);
+  sem_post(&thread_->turn());
+  thread_->AwaitEnd();
+}
+
+void Settling::SetHandlers(VirtualHost& host) {
+  for (const int signal : {kInterruptingSignal, kRestartingSignal}) {
+    struct sigaction action = {};
+    action.sa_handler = &HandleFaultSignal;
+    action.sa_flags = signal == kRestartingSignal ? SA_RESTART : 0;
+    host.signals().SetAction(signal, action);
+  }
+}
+
+void Settling::EndPlan(RunningInput& input) {
+  if (input.target().settled == nullptr) return KillService(input);
+  ClientThread& task = input.host().StartThreadOn(*thread_, [this, &input] { Settle(input); });
+  task.keeps_turn = true;
+  task.blocked_signals = ~uint64_t{0};  // signals must go to the client's threads
+}
+
+void Settling::KillService(RunningInput& input) const {
+  Step& step = input.AddLaterStep(Op::kService);
+  step.action = ServiceAction::kKill;
+  input.host().CarryOut(step);
+  if (hooks_.after != nullptr) hooks_.after(input);
+  // Over sockets, libqb gives the client a datagram socket to wait for, and Linux would never
+  // report its end. That is not the client's defect, and `run` must return.
+  VirtualService& service = input.host().service();
+  for (int i = 0; i < service.connection_count(); ++i) {
+    if (ServiceDatagrams* const events = service.connection(i).events) events->HangUp();
+  }
+}
+
+void Settling::Settle(RunningInput& input) const {
+  VirtualHost& host = input.host();
+  host.waits().AwaitRest("settled");
+  if (input.has_returned()) return;
+  input.tested().has_settled = true;
+  WatchOrSaySo();
+  if (hooks_.before != nullptr) hooks_.before();
+  SetClient(Caller::kClient);
+  input.target().settled();
+  SetClient(Caller::kHarness);
+  ClientThread& me = host.tasks().current();
+  // Many a `settled` stops the client with raise(3). That signal is pending only for this task and
+  // would be lost at its end, so it is sent to the whole process.
+  for (int signal = 1; signal <= kSignalMax; ++signal) {
+    if ((me.pending_signals & SignalBit(signal)) != 0) host.delivery().Raise(signal);
+  }
+  me.pending_signals = 0;
+  if (hooks_.after != nullptr) hooks_.after(input);
+  me.destructors.clear();  // the thread goes on, and so do its thread_local objects
+}
+
+std::string_view Settling::Advice(RunningInput& input, EndingKind ending) {
+  if (ending == EndingKind::kCrash)
+    return ". Only a handler or SIG_IGN that is set inside `run` counts";
+  if (ending != EndingKind::kDeadlock && ending != EndingKind::kStall) return {};
+  if (!input.later_steps().empty()) {
+    return ". The service has died for good, and `run` has not returned. A client that is meant to "
+           "go on needs `settled`";
+  }
+  if (!input.tested().has_settled || input.has_returned()) return {};
+  return ". `settled` was called, and `run` has not returned. `settled` has a thread of its own, "
+         "so it must wake the client's loop";
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,97 @@
+#include "testing/fuzz/clients/target_client.h"
+
+#include <cstdio>
+
+#include "testing/fuzz/clients/settling.h"
+#include "testing/fuzz/finding_text.h"
+#include "testing/fuzz/library_calls.h"
+#include "testing/fuzz/library_memory.h"
+#include "testing/fuzz/refusal.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+class TargetClient final : public Client {
+ public:
+  void Prepare(const FuzzTarget& target) override { settling_.Prepare(target); }
+  [[nodiscard]] size_t CountThreads() const override { return settling_.CountThreads(); }
+
+  void BeginInput(RunningInput& /*input*/) override {
+    earlier_trace_ = {};
+    LibraryMemory::Get().BeginInput();
+  }
+  void SetUp(VirtualHost& host) override { Settling::SetHandlers(host); }
+  void Run(RunningInput& input) override {
+    input.CallRun();
+    input.host().LeaveClient();
+    CheckConnection(input);
+    CheckWhatIsLeft(input);
+    // Flush as the client, so that a write to a stream that was opened before `run` is refused in
+    // this input, and not only when the stream's buffer is full.
+    SetClient(Caller::kClient);
+    std::fflush(nullptr);
+    SetClient(Caller::kHarness);
+    input.host().client_mappings().clear();  // the client may keep them, like its heap
+  }
+  [[nodiscard]] bool IsUsual(RunningInput& /*input*/, EndingKind ending) const override {
+    return ending == EndingKind::kFinished;
+  }
+  void EndInput(RunningInput& /*input*/) override { LibraryMemory::Get().EndInput(); }
+
+  void EndPlan(RunningInput& input) override { settling_.EndPlan(input); }
+  [[noreturn]] void OnRealExit(RunningInput& input, int status) override {
+    input.Fail(EndingText(EndingKind::kExit, std::to_string(status)));
+  }
+  void ReadTrace(std::string_view text) override { earlier_trace_.Read(text); }
+  [[nodiscard]] std::string_view Advice(RunningInput& input, EndingKind ending) const override {
+    return Settling::Advice(input, ending);
+  }
+
+ private:
+  void CheckConnection(RunningInput& input);
+  void CheckWhatIsLeft(RunningInput& input);
+
+  Settling settling_{{}};
+  DescriptorReader earlier_trace_;
+  bool has_connected_ = false;  // some input has connected, or the note has been printed
+};
+
+void TargetClient::CheckConnection(RunningInput& input) {
+  if (input.host().injector().count(LibcCall::connect) > 0) {
+    has_connected_ = true;
+    if (CountLibcmapCalls() == 0) {
+      Refuse(
+          "the client connects without the shared library libcmap, for example with a static one, "
+          "or loads it late; expected a program that is linked only with -lcmap");
+    }
+  } else if (input.plan().faults.empty() && !std::exchange(has_connected_, true)) {
+    Say("note: `run` has returned without connecting to the service, so no key or fault of an "
+        "input reaches the client");
+  }
+}
+
+void TargetClient::CheckWhatIsLeft(RunningInput& input) {
+  VirtualHost& host = input.host();
+  if (host.tasks().several()) {
+    input.SuspendFaults(+1);
+    const auto alone = [&host] { return !host.tasks().several(); };
+    const Nanos until_ns = host.Now() + input.target().quiet_ns;
+    host.time().Expect(until_ns);
+    if (host.waits().Until(until_ns, alone, "the end of its threads") != WakeReason::kReady)
+      input.Fail("leak: `run` has returned, and a thread of the client goes on; end and join it");
+  }
+  const std::string open = LeftOpen(host.descriptors(), earlier_trace_, input.trace().text());
+  if (open.empty()) return;
+  input.Fail("leak: `run` has returned, and has left open: " + open +
+             (HasOpenMainContext() ? ". GLib has an eventfd for each GMainContext, and never frees "
+                                     "the default one; make and free one of your own"
+                                   : ""));
+}
+
+}  // namespace
+
+std::unique_ptr<Client> MakeTargetClient() { return std::make_unique<TargetClient>(); }
+
+}  // namespace fuzz
+}  // namespace cmapsim

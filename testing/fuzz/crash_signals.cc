@@ -1,0 +1,98 @@
+#include "testing/fuzz/crash_signals.h"
+
+#include <array>
+#include <cstdlib>
+
+#include "sim/core/text.h"
+#include "sim/host/calls/real_calls.h"
+#include "sim/plan/host_calls.h"
+#include "testing/fuzz/engine.h"
+#include "testing/fuzz/program/exits.h"
+#include "testing/fuzz/program/sanitizer.h"
+#include "testing/fuzz/running_input.h"
+#include "testing/fuzz/search_summary.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+constinit std::array<struct sigaction, NSIG> g_earlier = {};
+constinit std::pair<uint64_t, uint64_t> g_progress = {};  // at the last tick of OnProcessorTime
+
+// Whether libFuzzer is about to end the process for a timeout. libFuzzer starts to time an input a
+// moment before cmapsim does, so the comparison has a margin.
+bool HasTimedOut() {
+  const std::chrono::seconds timeout(TheEngine().timeout_s);
+  return RunningInput::Current() != nullptr && timeout.count() > 0 &&
+         std::chrono::steady_clock::now() - RunningInput::Current()->begin() >
+             timeout - std::chrono::milliseconds(20);
+}
+
+bool IsHandler(const struct sigaction& action) {
+  return action.sa_handler != SIG_DFL && action.sa_handler != SIG_IGN;
+}
+
+void PassOn(int signal, siginfo_t* info, void* context) {
+  if (GivesUpAtTrap(signal, *info, *static_cast<ucontext_t*>(context))) return;
+  const HarnessScope harness;
+  if (signal == SIGALRM && HasTimedOut()) {
+    ++TheEvidence().timeouts;
+    RunningInput::Current()->Report(
+        "timeout: the input has taken as long as the fuzzer's -timeout allows");
+  }
+  if (IsSignalOfDefect(signal) && RunningInput::Current() != nullptr)
+    RunningInput::Current()->Report("crash: " + SignalName(signal));
+  if ((signal == SIGINT || signal == SIGTERM) && TheEngine().searches) SearchSummary::Get().Print();
+  const struct sigaction& earlier = g_earlier[static_cast<size_t>(signal)];
+  if (IsHandler(earlier)) return earlier.sa_sigaction(signal, info, context);
+  // Nobody has a handler for this SIGTRAP, so only an abort makes libFuzzer save the input.
+  if (signal == SIGTRAP) std::abort();
+  sigaction(signal, &earlier, nullptr);
+  raise(signal);
+}
+
+void OnProcessorTime(int /*signal*/) {
+  if (RunningInput::Current() == nullptr) return;
+  if (const auto now = RunningInput::Current()->progress(); std::exchange(g_progress, now) == now)
+    RunningInput::Current()->Fail(
+        "spin: the client has used the processor for 10 s without any call");
+}
+
+void OnAllocation(void* /*block*/, size_t size) {
+  const size_t most_mib = TheEngine().most_mib;
+  if (most_mib > 0 && size >> 20 >= most_mib && InClient())
+    RunningInput::Current()->Fail("out of memory: the client allocates " + std::to_string(size) +
+                                  " bytes");
+}
+
+void Wrap(int signal, bool without_handler) {
+  struct sigaction action = {};
+  Real().sigaction(signal, nullptr, &action);
+  if (action.sa_sigaction == PassOn || (!IsHandler(action) && !without_handler)) return;
+  g_earlier[static_cast<size_t>(signal)] = action;
+  action.sa_sigaction = PassOn;
+  action.sa_flags |= SA_SIGINFO;
+  Real().sigaction(signal, &action, nullptr);
+}
+
+}  // namespace
+
+void WatchAllocations() {
+  if (&__sanitizer_install_malloc_and_free_hooks != nullptr)
+    __sanitizer_install_malloc_and_free_hooks(&OnAllocation, [](void* /*block*/) {});
+}
+
+void WatchCrashSignals() {
+  for (int signal = 1; signal < NSIG; ++signal) {
+    if (signal != SIGSYS) Wrap(signal, /*without_handler=*/IsSignalOfDefect(signal));
+  }
+  struct sigaction action = {};
+  action.sa_handler = OnProcessorTime;
+  action.sa_flags = SA_RESTART;
+  Real().sigaction(SIGVTALRM, &action, nullptr);
+  constexpr itimerval kTick = {.it_interval = {10, 0}, .it_value = {10, 0}};
+  Real().setitimer(ITIMER_VIRTUAL, &kTick, nullptr);
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,182 @@
+// The functions of libcmapsim_fuzz_host.so, and what it does when it is loaded.
+//
+// The library is shared, so that a call of the client goes to the sanitizer, then to the virtual
+// host, and then to the C library.
+#include <algorithm>
+#include <new>
+#include <string>
+
+#include "sim/host/process/interposers.h"
+#include "sim/injection/c_library.h"
+#include "testing/fuzz/clients/program_client.h"
+#include "testing/fuzz/clients/target_client.h"
+#include "testing/fuzz/crash_signals.h"
+#include "testing/fuzz/engine.h"
+#include "testing/fuzz/fuzzer.h"
+#include "testing/fuzz/host.h"
+#include "testing/fuzz/inputs/mutator.h"
+#include "testing/fuzz/library_calls.h"
+#include "testing/fuzz/library_memory.h"
+#include "testing/fuzz/program/compared_words.h"
+#include "testing/fuzz/program/fresh_process.h"
+#include "testing/fuzz/program/program.h"
+#include "testing/fuzz/program/program_heap.h"
+#include "testing/fuzz/refusal.h"
+#include "testing/fuzz/running_input.h"
+#include "testing/fuzz/search/verdict.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+// Returns the C library's own string functions, for cmapsim's use. A sanitizer's versions would
+// check each call, and would report cmapsim's comparisons to the fuzzer as if they were the
+// client's.
+Functions PlainStringFunctions() {
+  Functions functions;
+  for (const char* const name : {"bcmp", "memchr", "memcmp", "memcpy", "memmove", "memset",
+                                 "strchr", "strcmp", "strlen", "strncmp", "strnlen"}) {
+    functions[name] = FindNext(name);
+  }
+  return functions;
+}
+
+void CheckExports(const LoadedFile& own) {
+  void* const handle = dlopen(own.path(), RTLD_LAZY | RTLD_NOLOAD);
+  const auto checked = CheckInterposer(kFuzzHost, own.path(), [&](const std::string& name) {
+    return !own.DefinesVersions() && own.Contains(dlsym(handle, name.c_str()));
+  });
+  if (!checked) Refuse(checked.error());
+}
+
+bool ConnectsToOtherService(const LoadedFile& file) {
+  return file.ImportsOne("corosync_cfg_") || file.ImportsOne("cpg_") ||
+         file.ImportsOne("quorum_") || file.ImportsOne("votequorum_");
+}
+
+void WatchExit() {
+  static const pid_t searching = getpid();
+  on_exit(
+      [](int status, void* /*unused*/) {
+        if (getpid() == searching) JudgeAtExit(status);
+      },
+      nullptr);
+}
+
+// The C library passes the program's arguments.
+[[gnu::constructor]] void AdoptProcess(int argc, char** argv) {
+  const std::vector<LoadedFile> files = LoadedFile::All();
+  if (std::ranges::any_of(files, &ConnectsToOtherService)) NoteOtherServices();
+  if (!AdoptProgram(files)) return;
+  if (dlsym(RTLD_NEXT, "poll") == nullptr)
+    Refuse("the C library is linked before cmapsim-fuzz; expected -lc after it, or not at all");
+  for (const auto& [symbol, name] :
+       {std::pair("__tsan_init", "ThreadSanitizer"), {"__msan_init", "MemorySanitizer"}}) {
+    if (dlsym(RTLD_DEFAULT, symbol) == nullptr) continue;
+    Refuse(std::string(name) +
+           " does not see what the simulated calls do, and would blame a right "
+           "client; expected -fsanitize=address,undefined, or no sanitizer");
+  }
+  const auto has_this_release = [](const LoadedFile& file) {
+    return file.Imports().contains("cmapsim_fuzz_input_2");
+  };
+  DetectEngine({argv, static_cast<size_t>(argc)}, std::ranges::none_of(files, has_this_release));
+  WatchExit();
+  WatchAllocations();
+  for (const LoadedFile& file : files) {
+    if (!file.Contains(Address(&AdoptProcess))) continue;
+    CheckExports(file);
+    file.Rebind(PlainStringFunctions());
+  }
+  LibraryMemory::Get().Adopt(files);
+  WrapLibraryCalls(files);
+}
+
+// A target may keep some of the fuzzer's bytes for itself, and pass only the rest to cmapsim_fuzz.
+// The size then differs from that of the last mutation. The mutator cannot know where the actions
+// lie in such an input, so it falls back to mutating bytes.
+constinit std::optional<size_t> g_mutated_size;
+constinit bool g_gets_whole_inputs = true;
+
+void RunTarget(const cmapsim_fuzz_target* target, InputFormat format,
+               std::span<const uint8_t> input) {
+  if (target == nullptr) Refuse("cmapsim_fuzz: the target is NULL");
+  if (std::exchange(g_mutated_size, {}).value_or(input.size()) != input.size())
+    g_gets_whole_inputs = false;
+  const bool was_beside = ProgramHeap::Get().SetBesideRun(false);
+  Fuzzer& fuzzer =
+      Fuzzer::Get(FreshProcess::Current() == nullptr ? &MakeTargetClient : &MakeProgramWithTarget);
+  fuzzer.SetTarget(*target, format);
+  fuzzer.Run(input);
+  ProgramHeap::Get().SetBesideRun(was_beside);
+}
+
+}  // namespace
+}  // namespace fuzz
+}  // namespace cmapsim
+
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): the names for C follow
+
+// Only this library sees these. The harness keeps out of the sanitizer's heap: libFuzzer looks for
+// leaks, which is slow, after each input that has allocated more blocks than it has freed.
+// The version script alone does not hide them from the linker gold.
+__asm__(".hidden _Znwm, _ZdlPv, _ZdlPvm");
+void* operator new(size_t size) {
+  void* const block = __libc_malloc(size);
+  if (block == nullptr) throw std::bad_alloc();
+  return block;
+}
+void operator delete(void* block) noexcept { __libc_free(block); }
+void operator delete(void* block, size_t /*size*/) noexcept { __libc_free(block); }
+
+extern "C" {
+
+void cmapsim_fuzz_input_1(const uint8_t* data, size_t size, const cmapsim_fuzz_target* target) {
+  RunTarget(target, InputFormat::kFirst, {data, size});
+}
+
+void cmapsim_fuzz_input_2(const uint8_t* data, size_t size, const cmapsim_fuzz_target* target) {
+  RunTarget(target, InputFormat::kSecond, {data, size});
+}
+
+size_t cmapsim_fuzz_mutate_1(uint8_t* data, size_t size, size_t most, unsigned seed,
+                             MutateBytes mutate_bytes) {
+  const Fuzzer* const fuzzer = Fuzzer::Current();
+  if (fuzzer == nullptr || fuzzer->decoder() == nullptr || !g_gets_whole_inputs)
+    return mutate_bytes(data, size, most);
+  return g_mutated_size.emplace(
+      Mutate(*fuzzer->decoder(), {data, most}, size, seed, mutate_bytes, ComparedWords()));
+}
+
+void cmapsim_fuzz_report_1(const char* finding) {
+  SetClient(Caller::kHarness);
+  if (RunningInput::Latest() != nullptr) RunningInput::Latest()->Report(finding);
+}
+
+void cmapsim_fuzz_conclude_1() { Conclude(); }
+
+void cmapsim_fuzz_outside_1(void (*function)(void*, void*, void*), void* a, void* b, void* c) {
+  const HarnessScope harness;
+  function(a, b, c);
+}
+
+void cmapsim_fail(const char* file, int line, const char* message) {
+  const std::string finding = std::string(file) + ":" + std::to_string(line) + ": " + message;
+  if (RunningInput::Latest() != nullptr) RunningInput::Latest()->Fail(finding);
+  Refuse(finding);
+}
+
+const char* cmapsim_get(const char* key) {
+  const HarnessScope harness;
+  if (RunningInput::Current() == nullptr)
+    Refuse("cmapsim_get works only in `run` and `settled` of a fuzz target");
+  return Fuzzer::Current()->ValueOf(key);
+}
+
+const char* cmapsim_trace() {
+  static auto& answer = *new std::string;
+  answer = RunningInput::Latest() == nullptr ? "" : RunningInput::Latest()->trace().text();
+  return answer.c_str();
+}
+
+}  // extern "C"

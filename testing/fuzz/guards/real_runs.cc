@@ -1,0 +1,92 @@
+#include "testing/fuzz/guards/real_runs.h"
+
+#include <sys/un.h>
+
+#include <string>
+#include <utility>
+
+#include "sim/host/calls/real_calls.h"
+#include "sim/host/service/client_ends.h"
+#include "sim/world/nesting/nesting.h"
+#include "testing/fuzz/loaded_file.h"
+#include "testing/fuzz/refusal.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+constinit bool g_guards_fuzzer = false;
+constinit size_t g_linked_files = 0;  // the others were loaded with dlopen
+decltype(&::connect) g_connect = nullptr;
+
+// Says why the program is no fuzzer, and how it becomes one.
+std::string WhyNoFuzzer() {
+  const std::vector<LoadedFile> files = LoadedFile::All();
+  for (size_t i = 0; i < files.size(); ++i) {
+    if (!ConnectsToCmap(files[i])) continue;
+    const std::string path = files[i].path();
+    if (i < g_linked_files) {
+      return "it calls libcmap only through " + path +
+             ", which cmapsim-cc has not built. Build that library with cmapsim-cc";
+    }
+    return "it calls libcmap only through " + path +
+           ", which it has loaded with dlopen. Build that library with cmapsim-cc, and put it on "
+           "the program's link line behind -Wl,--no-as-needed";
+  }
+  return "neither it nor a library that it is linked with imports cmap_initialize or "
+         "cmap_initialize_map. Link it with the shared libcmap and call that directly, not through "
+         "dlsym. If a plug-in calls libcmap, build that with cmapsim-cc, and put it on the "
+         "program's link line behind -Wl,--no-as-needed";
+}
+
+[[noreturn]] void RefuseNonFuzzer(const std::string& occasion) {
+  Refuse(std::string(program_invocation_name) + " " + occasion + ", but it is no fuzzer: " +
+         WhyNoFuzzer() + ". Or fuzz a plain build with " + CommandForWorld());
+}
+
+// libqb uses an abstract name, or a file in /run if /etc/libqb/force-filesystem-sockets exists.
+bool IsAddressOfCmap(const sockaddr* address, socklen_t size) {
+  constexpr size_t kPathAt = offsetof(sockaddr_un, sun_path);
+  if (address == nullptr || size <= kPathAt || address->sa_family != AF_UNIX) return false;
+  std::string_view name(reinterpret_cast<const sockaddr_un*>(address)->sun_path, size - kPathAt);
+  name = name.substr(0, name.find('\0', 1));
+  return name.starts_with('\0') ? name.substr(1) == kServiceName
+                                : name.ends_with("/run/" + std::string(kServiceName));
+}
+
+int ConnectUnlessToCmap(int fd, const sockaddr* address, socklen_t size) {
+  if (!IsAddressOfCmap(address, size)) return g_connect(fd, address, size);
+  if (!g_guards_fuzzer) RefuseNonFuzzer("would connect to the CMAP service of this machine");
+  RefuseHere(
+      "the program would connect to the CMAP service of this machine; expected cmap_initialize "
+      "inside `run` or `main`, and not in a constructor");
+}
+
+}  // namespace
+
+bool ConnectsToCmap(const LoadedFile& file) {
+  const auto imports = file.Imports();
+  return imports.contains("cmap_initialize") || imports.contains("cmap_initialize_map");
+}
+
+void GuardRealService(bool is_fuzzer) {
+  g_guards_fuzzer = is_fuzzer;
+  g_linked_files = LoadedFile::All().size();
+  if (cmapsim_is_in_world()) return;
+  // The connect(2) of every file, also of one that is loaded later, is this library's and ends in
+  // the table of real calls. So the guard goes into that table.
+  auto* const calls = new RealLibcCalls(Real());
+  g_connect = std::exchange(calls->connect, &ConnectUnlessToCmap);
+  g_real_calls<RealLibcCalls> = calls;
+}
+
+void RefuseSearchOptions(std::span<char*> arguments) {
+  for (const std::string_view word : arguments) {
+    if (word == "--") break;
+    if (word.starts_with("-runs=") || word.starts_with("-max_total_time="))
+      RefuseNonFuzzer("has got " + std::string(word));
+  }
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

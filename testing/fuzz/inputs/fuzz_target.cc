@@ -1,0 +1,96 @@
+#include "testing/fuzz/inputs/fuzz_target.h"
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "sim/core/typed_text.h"
+#include "sim/service/cmap/rules.h"
+#include "testing/fuzz/inputs/cluster_keys.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+ErrorOr<FirstKey> ReadKey(std::string_view entry) {
+  if (const auto pasted = ReadCmapctlLine(entry); pasted && entry.find(' ') < entry.find('='))
+    return Error("is a line of corosync-cmapctl; expected " + pasted->key + "=" + pasted->value);
+  const size_t sign = entry.find('=');
+  if (sign == entry.npos) return Error("has no =; expected NAME=VALUE, such as app.a=uint32:1");
+  const std::string name(entry.substr(0, sign));
+  if (!cmap::IsKeyName(name)) {
+    return Error("has no key's name before its =; expected 3 to 255 letters, digits and ._-/:");
+  }
+  const std::string_view text = entry.substr(sign + 1);
+  const auto value = ParseValue(text);
+  if (!value) return Error("has a value that " + ValueProblem(text));
+  if (ValueTypeName(value->type).empty() || value->type == ValueType::kUnset ||
+      !cmap::IsValueLength(value->type, value->bytes)) {
+    return Error(
+        "has a value that corosync refuses; expected one such as uint32:7 or "
+        "string:\"text\", of at most 16 KiB");
+  }
+  return FirstKey{.key = name, .value = *value, .map = MapOfKey(name)};
+}
+
+ErrorOr<std::vector<FirstKey>> ReadKeys(const char* const* entries) {
+  std::vector<FirstKey> keys;
+  std::map<std::string, size_t> indices;
+  for (size_t i = 0; entries != nullptr && entries[i] != nullptr; ++i) {
+    const std::string place = "keys[" + std::to_string(i) + "], '" + entries[i] + "', ";
+    if (i == kMostGivenKeys) {
+      return Error(place + "is one key too many; expected at most " + std::to_string(i) +
+                   ", and NULL after the last one");
+    }
+    const auto key = ReadKey(entries[i]);
+    if (!key) return Error(place + key.error());
+    if (const auto [same, is_new] = indices.emplace(key->key, i); !is_new) {
+      return Error(place + "has the name of keys[" + std::to_string(same->second) +
+                   "]; expected each key once");
+    }
+    keys.push_back(*key);
+  }
+  return keys;
+}
+
+}  // namespace
+
+Plan FirstPlanOf(const FuzzTarget& target) {
+  Plan plan = target.first;
+  // If `keys` lists only statistics, the ordinary map still has the keys of a fresh corosync.
+  if (plan.keys && !plan.keys->empty() &&
+      std::ranges::count(*plan.keys, kIcmap, &FirstKey::map) == 0)
+    plan.added_keys = *std::exchange(plan.keys, std::nullopt);
+  return target.has_cluster_keys ? WithClusterKeys(plan) : plan;
+}
+
+ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given, InputFormat format) {
+  // A request to a dead service fails only after libqb has waited for two seconds.
+  constexpr Nanos kToNotice = 5 * kSecond;
+  constexpr Nanos kUsualReconnect = 10 * kSecond;
+  FuzzTarget target = {
+      .format = format, .first = {}, .keys = {}, .run = given.run, .settled = given.settled};
+  if (format == InputFormat::kSecond) target.faults |= CMAPSIM_ALLOCATIONS;
+  if (given.run == nullptr) return Error("run is NULL; expected the function that runs the client");
+  if (given.faults != CMAPSIM_NO_FAULTS && (given.faults & ~target.faults) != 0) {
+    return Error("faults is " + std::to_string(given.faults) +
+                 "; expected 0, CMAPSIM_NO_FAULTS alone, or some of CMAPSIM_DELAYS | "
+                 "CMAPSIM_SIGNALS | CMAPSIM_ERRORS, and with CMAPSIM_FUZZ_FORMAT 2 also "
+                 "CMAPSIM_ALLOCATIONS");
+  }
+  if (given.faults != 0) target.faults &= given.faults;
+  // A value below 1 ms is refused, because the user has most likely meant seconds or milliseconds.
+  if (given.reconnect_ns != 0 && (given.reconnect_ns < kMillisecond || given.reconnect_ns > kDay)) {
+    return Error("reconnect_ns is " + std::to_string(given.reconnect_ns) +
+                 "; expected nanoseconds for 1 ms to a day, such as 30 * CMAPSIM_SECOND, or 0");
+  }
+  target.quiet_ns = (given.reconnect_ns == 0 ? kUsualReconnect : given.reconnect_ns) + kToNotice;
+  auto keys = ReadKeys(given.keys);
+  if (!keys) return Error(keys.error());
+  target.first.added_keys = target.keys = *std::move(keys);
+  return target;
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,446 @@
+#include "testing/fuzz/inputs/input.h"
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <utility>
+
+#include "sim/plan/fairness/fair_faults.h"
+#include "sim/service/cmap/rules.h"
+#include "testing/fuzz/inputs/cluster_keys.h"
+#include "testing/fuzz/inputs/input_faults.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+// The comments name the bytes that follow the first one.
+enum class Action : uint8_t {
+  kSet,         // key, a value of the key's first type
+  kSetAnyType,  // key, type, value
+  kNewKey,      // a given key, how to derive the name, a part of the name, type, value
+  kDelete,      // key
+  kRepeat,      // how often: the action before, with other values or at the next occurrences
+  kOutage,      // length: the service dies, and comes back
+  kPause,       // length: the service stops, and goes on
+  kSignal,      // which
+  kOfService,   // position in that list of faults, two for the occurrence, length
+  kErrno,       // likewise
+  kAtCall,      // likewise
+  kSchedule,    // a chance or a task, two for the seed or the call
+  kSetting,     // bits: the socket transport, an early begin, the seed
+  // Only format 2 has these.
+  kCopy,
+  kReload,
+  kAllocation,  // two for the occurrence
+};
+using enum Action;
+
+// The lower five bits of an action's first byte are the index into these tables, one per format.
+constexpr std::array<Action, 32> kActions = {
+    kSet,       kSet,        kSet,        kSet,        kSet,    kSet,    kSet,      kSet,
+    kSet,       kSetAnyType, kSetAnyType, kSetAnyType, kNewKey, kNewKey, kDelete,   kDelete,
+    kDelete,    kDelete,     kRepeat,     kOutage,     kOutage, kPause,  kSignal,   kSignal,
+    kOfService, kOfService,  kOfService,  kErrno,      kAtCall, kAtCall, kSchedule, kSetting};
+constexpr std::array<Action, 32> kSecondActions = {
+    kSet,        kSet,    kSet,    kSet,    kSet,        kSet,        kSet,       kSetAnyType,
+    kSetAnyType, kNewKey, kNewKey, kDelete, kDelete,     kCopy,       kCopy,      kReload,
+    kRepeat,     kRepeat, kOutage, kOutage, kPause,      kSignal,     kOfService, kOfService,
+    kOfService,  kErrno,  kAtCall, kAtCall, kAllocation, kAllocation, kSchedule,  kSetting};
+constexpr std::array kVerbs = {kSet, kSetAnyType, kNewKey, kDelete, kCopy, kReload};  // by KeyVerb
+// The upper three bits of the first byte choose the time since the previous action.
+constexpr std::array<Nanos, 8> kGaps = {
+    0, 0, 100 * kMicrosecond, kMillisecond, 100 * kMillisecond, kSecond, 3 * kSecond, 10 * kSecond};
+constexpr std::array<Nanos, 8> kSecondGaps = {
+    kBeforeStart, kBeforeStart,       0,       100 * kMicrosecond,
+    kMillisecond, 100 * kMillisecond, kSecond, 10 * kSecond};
+constexpr std::array<Nanos, 16> kLengthsMs = {1,      10,     100,    300,    500,  1000,
+                                              1500,   2500,   3000,   4000,   6000, 9000,
+                                              15'000, 25'000, 40'000, 130'000};
+// A type's byte can ask for a string or a binary value of one of these sizes.
+constexpr std::array<size_t, 6> kLongValues = {64, 255, 256, 1024, 4096, 16'383};
+
+// Unless an input asks for an early begin, a client has this time to connect.
+constexpr Nanos kUsualBegin = 100 * kMillisecond;
+// The time that one reading of the clock takes. libqb waits busily for the last millisecond of a
+// timer, and ten readings end that wait.
+constexpr Nanos kReading = 100 * kMicrosecond;
+
+// What the last action has added to the plan, for kRepeat.
+enum class Added : uint8_t { kNothing, kSet, kFault, kKeyAction };
+
+class Decoding {
+ public:
+  Decoding(const FuzzTarget& target, const KeyValues& first_values, const HashedKeys& hashed,
+           std::span<const uint8_t> bytes, Plan& plan)
+      : target_(target), first_values_(first_values), hashed_(hashed), bytes_(bytes), plan_(plan) {}
+
+  InputExtras Run() {
+    while (TakeNext()) continue;
+    if (!key_actions_.empty()) {
+      std::ranges::stable_sort(key_actions_, {}, &KeyAction::at_ns);
+      KeyChanges changes(first_values_, plan_);
+      hashed_.Apply(key_actions_, changes);
+      extras_.first_keys = std::move(changes.changed_first());
+    }
+    const Nanos begin_ns = target_.begin_ns + (begins_early_ ? 0 : kUsualBegin);
+    for (Step& step : plan_.steps)
+      step.after_ns = step.after_ns == kBeforeStart ? 0 : *step.after_ns + begin_ns;
+    // Over sockets, libqb gives the client a descriptor that does not show the service's death.
+    if (has_death_) plan_.transport = Transport::kShm;
+    return std::move(extras_);
+  }
+
+  std::vector<ActionPlace> Places(size_t most) {
+    only_places_ = true;
+    std::vector<ActionPlace> places;
+    while (places.size() < most && TakeNext()) places.push_back(place_);
+    return places;
+  }
+
+ private:
+  bool TakeNext() {
+    if (actions_++ == kMostActions || bytes_.empty()) return false;
+    place_ = {.begin = place_.end, .end = place_.end};
+    const uint8_t first = Byte();
+    const size_t kind = first % kActions.size();
+    const size_t gap = first / kActions.size();
+    if (target_.format == InputFormat::kFirst) {
+      Take(kActions[kind], kGaps[gap]);
+    } else if (const auto* verb = std::ranges::find(kVerbs, kSecondActions[kind]);
+               verb != kVerbs.end()) {
+      TakeKeyAction(static_cast<KeyVerb>(verb - kVerbs.begin()), kSecondGaps[gap]);
+    } else {
+      Take(kSecondActions[kind], std::max<Nanos>(kSecondGaps[gap], 0));
+    }
+    return true;
+  }
+
+  void TakeKeyAction(KeyVerb verb, Nanos gap_ns) {
+    KeyAction& action = key_actions_.emplace_back();
+    action.verb = verb;
+    if (gap_ns != kBeforeStart) now_ns_ += gap_ns;
+    action.at_ns = gap_ns == kBeforeStart ? kBeforeStart : now_ns_;
+    added_ = Added::kKeyAction;
+    if (verb == KeyVerb::kReload) return;
+    action.hash = cmap::NumberOf(Bytes(sizeof action.hash));
+    action.choice = Byte();
+    action.form = Byte();
+    action.operand = ValueOf(ValueType::kBinary).bytes;
+    place_.key = &hashed_.Find(action.hash);
+  }
+
+  void Take(Action action, Nanos gap_ns) {
+    const bool has_time = action <= kSignal && action != kRepeat;
+    if (has_time) now_ns_ += gap_ns;
+    const Added before = std::exchange(added_, Added::kNothing);
+    switch (action) {
+      case kSet:
+      case kSetAnyType:
+      case kDelete:
+        return ChangeKey(action);
+      case kNewKey:
+        return AddKey();
+      case kRepeat:
+        return Repeat(before, std::min(gap_ns, kSecond));
+      case kOutage:
+        return Interrupt(ServiceAction::kKill, ServiceAction::kStart, CMAPSIM_ERRORS);
+      case kPause:
+        return Interrupt(ServiceAction::kStop, ServiceAction::kContinue, CMAPSIM_DELAYS);
+      case kSignal:
+        return SendSignal();
+      case kOfService:
+        return AddFault(InputFaults::Get().of_service);
+      case kErrno:
+        return AddFault(InputFaults::Get().errnos);
+      case kAtCall:
+        return AddFault(InputFaults::Get().at_calls);
+      case kSchedule:
+        return ChangeSchedule();
+      case kSetting:
+        return ChangeSetting();
+      case kAllocation:
+        return FailAllocation();
+      case kCopy:
+      case kReload:
+        return;
+    }
+  }
+
+  // Bytes ----------------------------------------------------------------------------------------
+
+  std::string Bytes(size_t size) {
+    const size_t there = std::min(size, bytes_.size());
+    std::string taken(bytes_.begin(), bytes_.begin() + static_cast<ptrdiff_t>(there));
+    bytes_ = bytes_.subspan(there);
+    taken.resize(size);
+    place_.end += size;
+    return taken;
+  }
+  uint8_t Byte() {
+    ++place_.end;
+    return bytes_.empty() ? 0 : std::exchange(bytes_, bytes_.subspan(1)).front();
+  }
+  unsigned TwoBytes() {
+    const unsigned low = Byte();
+    return low | unsigned{Byte()} << 8;
+  }
+  size_t KeyChoice() { return target_.keys.size() <= kMostKeysOfAByte ? Byte() : TwoBytes(); }
+  int64_t Occurrence() {
+    constexpr std::array<unsigned, 4> kOccurrences = {2, 8, 32, 1024};  // early ones are likelier
+    const unsigned when = TwoBytes();
+    return 1 + when % kOccurrences[when >> 14];
+  }
+  static Nanos Length(uint8_t byte) { return kLengthsMs[byte % kLengthsMs.size()] * kMillisecond; }
+  [[nodiscard]] int Signal(uint8_t byte) const {
+    return target_.signals[byte % target_.signals.size()];
+  }
+  // Also takes the byte that ends the text.
+  std::string TextWhile(bool (*belongs)(uint8_t), size_t most) {
+    const auto some = bytes_.first(std::min(most, bytes_.size()));
+    std::string text =
+        Bytes(static_cast<size_t>(std::ranges::find_if_not(some, belongs) - some.begin()));
+    Byte();
+    return text;
+  }
+
+  // Keys -----------------------------------------------------------------------------------------
+
+  Value ValueOf(ValueType type) {
+    const size_t size =
+        type == ValueType::kBinary ? Byte() % (kLongestOperand + 1) : FixedValueSize(type);
+    place_.value = place_.end;
+    if (type == ValueType::kBinary) place_.ending = ActionPlace::Ending::kLengthBefore;
+    if (type != ValueType::kString) return {type, Bytes(size)};
+    place_.ending = ActionPlace::Ending::kTerminator;
+    return {type,
+            TextWhile([](uint8_t byte) { return byte >= kLeastTextByte; }, kLongValues.back())};
+  }
+
+  Value AnyValue() {
+    constexpr size_t kTypes = 12;
+    constexpr size_t kFirstLong = 256 / kTypes + 1 - kLongValues.size();
+    const size_t choice = Byte();
+    Value value = ValueOf(static_cast<ValueType>(1 + choice % kTypes));
+    if (FixedValueSize(value.type) == 0 && choice / kTypes >= kFirstLong)
+      value.bytes.resize(kLongValues[choice / kTypes - kFirstLong], 'x');
+    return value;
+  }
+
+  void ChangeKey(Action action) {
+    const size_t choice = KeyChoice();
+    const size_t given = target_.keys.size();
+    if (given + new_keys_.size() == 0) return;
+    const size_t index = choice % (given + new_keys_.size());
+    const FirstKey& key = index < given ? target_.keys[index] : new_keys_[index - given];
+    if (action == kDelete) return AddChange(key.key, std::nullopt);
+    AddChange(key.key, action == kSet ? ValueOf(key.value.type) : AnyValue());
+  }
+
+  std::string NewName() {
+    const size_t choice = KeyChoice();
+    const std::string like =
+        target_.keys.empty() ? "fuzz.a" : target_.keys[choice % target_.keys.size()].key;
+    const unsigned how = Byte();
+    const std::string part = TextWhile(&IsNameByte, cmap::kMaxKeyName);
+    return NameLike(like, how, part.empty() ? std::to_string(new_keys_.size()) : part);
+  }
+
+  void AddKey() {
+    FirstKey key = {.key = NewName(), .value = AnyValue()};
+    // A new key must not replace one of corosync's, because a client may rely on those that it has
+    // not listed in `keys`.
+    const bool exists = MapOfKey(key.key) != kIcmap || first_values_.contains(key.key);
+    if (exists || new_keys_.size() == kMostNewKeys) return;
+    AddChange(key.key, key.value);
+    new_keys_.push_back(std::move(key));
+  }
+
+  void AddChange(const std::string& key, std::optional<Value> value) {
+    if (plan_.steps.size() == kMostSteps || only_places_) return;
+    if (value) added_ = Added::kSet;
+    plan_.steps.push_back(ChangeStep(key, std::move(value), now_ns_));
+  }
+
+  void Repeat(Added what, Nanos gap_ns) {
+    const unsigned byte = Byte();
+    // A copy may add a node. It is usually repeated only a few times, because most real clusters
+    // are small and large ones slow the search down.
+    const bool are_few =
+        what == Added::kKeyAction && key_actions_.back().verb == KeyVerb::kCopy && byte < 0xe0;
+    const unsigned times = are_few ? 2 + byte % 4 : 2U << (byte % 7);
+    place_.repeats = true;
+    if (only_places_) return;
+    if (what == Added::kFault) {
+      constexpr unsigned kMostInARow = 16;
+      for (unsigned i = 1; i < std::min(times, kMostInARow) && plan_.faults.size() < kMostFaults;
+           ++i)
+        ++plan_.faults.emplace_back(Fault(plan_.faults.back())).nth;
+    }
+    for (unsigned i = 1; what == Added::kSet && i < times; ++i) {
+      Step step = plan_.steps.back();
+      Advance(step.value->bytes, step.value->type == ValueType::kString);
+      now_ns_ += gap_ns;
+      AddChange(*step.key, std::move(step.value));
+    }
+    for (unsigned i = 1; what == Added::kKeyAction && i < times && key_actions_.size() < kMostSteps;
+         ++i) {
+      KeyAction& action = key_actions_.emplace_back(KeyAction(key_actions_.back()));
+      Advance(action.operand, /*is_text=*/false);
+      if (action.at_ns == kBeforeStart) continue;
+      now_ns_ += gap_ns;
+      action.at_ns = now_ns_;
+    }
+  }
+
+  // Faults ---------------------------------------------------------------------------------------
+
+  Step& AddStep(Op op, Nanos at_ns) {
+    Step& step = plan_.steps.emplace_back();
+    step.op = op;
+    step.after_ns = at_ns;
+    return step;
+  }
+
+  void Interrupt(ServiceAction begin, ServiceAction end, cmapsim_fault_kind kind) {
+    // Usually the time of the next action counts from the end of the interruption. For a quarter of
+    // the byte's values it counts from the beginning, so that the two can overlap.
+    const bool overlaps = !bytes_.empty() && bytes_.front() >= 0xc0;
+    const Nanos length_ns = Length(Byte());
+    if ((target_.faults & kind) == 0 || plan_.steps.size() + 2 > kMostSteps) return;
+    AddStep(Op::kService, now_ns_).action = begin;
+    AddStep(Op::kService, now_ns_ + length_ns).action = end;
+    has_death_ = has_death_ || begin == ServiceAction::kKill;
+    if (!overlaps) now_ns_ += length_ns;
+  }
+
+  void SendSignal() {
+    const int signal = Signal(Byte());
+    if ((target_.faults & CMAPSIM_SIGNALS) != 0 && plan_.steps.size() < kMostSteps)
+      AddStep(Op::kSignal, now_ns_).signal = signal;
+  }
+
+  void AddFault(std::span<const Fault> list) {
+    Fault fault = list[Byte() % list.size()];
+    fault.nth = Occurrence();
+    const uint8_t last = Byte();
+    if (fault.kind == FaultKind::kHostSignal && target_.is_main) fault.number = Signal(last);
+    const FaultRow& row = RowOf(fault.kind);
+    if (row.Takes(FaultField::kDelay)) fault.delay_ns = Length(last);
+    const auto kind = static_cast<unsigned>(GroupOf(row));
+    if ((target_.faults & kind) == 0 || plan_.faults.size() == kMostFaults) return;
+    plan_.faults.push_back(fault);
+    has_death_ = has_death_ || row.meaning == FaultMeaning::kRestarts;
+    added_ = Added::kFault;
+  }
+
+  void FailAllocation() {
+    const int64_t nth = Occurrence();
+    if ((target_.faults & CMAPSIM_ALLOCATIONS) != 0) extras_.failing_allocations.push_back(nth);
+  }
+
+  void ChangeSchedule() {
+    const unsigned how = Byte();
+    const unsigned number = TwoBytes();
+    if (how % 2 == 0) {
+      plan_.schedule.one_in = 2 << (how / 2 % 5);
+      plan_.seed = number;
+    } else {
+      plan_.schedule.switches.push_back({1 + number % 1024, static_cast<int32_t>(how / 2 % 4)});
+    }
+  }
+
+  void ChangeSetting() {
+    const unsigned bits = Byte();
+    plan_.transport = (bits & 1) != 0 ? Transport::kSocket : Transport::kShm;
+    begins_early_ = (bits & 2) != 0;
+    plan_.seed = bits >> 2;
+  }
+
+  const FuzzTarget& target_;
+  const KeyValues& first_values_;
+  const HashedKeys& hashed_;
+  std::span<const uint8_t> bytes_;  // the rest
+  Plan& plan_;
+  InputExtras extras_;
+  size_t actions_ = 0;
+  ActionPlace place_;  // of the current action
+  bool only_places_ = false;
+  std::vector<KeyAction> key_actions_;
+  std::vector<FirstKey> new_keys_;
+  Nanos now_ns_ = 0;
+  Added added_ = Added::kNothing;
+  bool begins_early_ = false;
+  bool has_death_ = false;
+};
+
+}  // namespace
+
+InputDecoder::InputDecoder(const FuzzTarget& target)
+    : target_(target),
+      first_(FirstPlanOf(target)),
+      first_keys_(cmap::FirstKeysOf(first_)),
+      hashed_(target.keys) {
+  first_keys_.ForEach([this](std::string_view key, const cmap::ValueView& value) {
+    first_values_.emplace(key, Value{value.type, std::string(value.bytes)});
+  });
+}
+
+InputExtras InputDecoder::Decode(std::span<const uint8_t> bytes, Plan& plan) const {
+  plan.seed = 0;
+  plan.transport = Transport::kShm;
+  plan.faults.clear();
+  plan.steps.clear();
+  plan.schedule = {};
+  plan.clock_reading_ns = kReading;
+  InputExtras extras = Decoding(target_, first_values_, hashed_, bytes, plan).Run();
+  if (target_.has_cluster_keys && !first_.keys) FollowNodelist(first_values_, extras.first_keys);
+  NumberSteps(plan);
+  return extras;
+}
+
+std::vector<ActionPlace> InputDecoder::PlacesIn(std::span<const uint8_t> bytes, size_t most) const {
+  Plan unused;
+  return Decoding(target_, first_values_, hashed_, bytes, unused).Places(most);
+}
+
+void InputDecoder::SetFirstKeys(const ChangedKeys& changed, Plan& plan) const {
+  const cmap::KeyTable& fresh = cmap::FreshCorosyncKeys(first_.corosync);
+  plan.keys = first_.keys;
+  plan.added_keys = first_.added_keys;
+  plan.removed_keys = first_.removed_keys;
+  std::vector<FirstKey>& keys = plan.keys ? *plan.keys : plan.added_keys;
+  std::erase_if(keys, [&changed](const FirstKey& key) { return changed.contains(key.key); });
+  std::erase_if(plan.removed_keys, [&changed](const auto& key) { return changed.contains(key); });
+  for (const auto& [key, value] : changed) {
+    if (value) keys.push_back({key, *value, plan.keys && first_keys_.IsReadOnly(key)});
+    if (!value && !plan.keys && fresh.Find(key)) plan.removed_keys.push_back(key);
+  }
+  // The plan of a program leaves out the keys that a fresh corosync has with the same value. The
+  // plan of a fuzz target shows all of its `keys`.
+  if (!target_.is_main) return;
+  std::erase_if(plan.added_keys, [&fresh](const FirstKey& key) {
+    const auto usual = fresh.Find(key.key);
+    return usual && !key.read_only && key.value == Value{usual->type, std::string(usual->bytes)};
+  });
+}
+
+cmap::KeyTable InputDecoder::FirstKeysWith(const ChangedKeys& changed) const {
+  return first_keys_.With(changed);
+}
+
+std::string ActionThatChanges(std::string_view key, std::optional<std::string_view> value,
+                              bool is_first) {
+  const auto gap =
+      std::ranges::find(kSecondGaps, is_first ? kBeforeStart : kSecond) - kSecondGaps.begin();
+  const auto kind =
+      std::ranges::find(kSecondActions, value ? kSet : kDelete) - kSecondActions.begin();
+  constexpr char kAsNumber = static_cast<char>(ValueType::kUInt32) - 1;
+  return static_cast<char>(gap * std::ssize(kActions) + kind) +
+         Value::Integer(ValueType::kUInt32, HashOfKey(key)).bytes +
+         std::string{kAsNumber, 0, static_cast<char>(value.value_or("").size())}.append(
+             value.value_or(""));
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

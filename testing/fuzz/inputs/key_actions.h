@@ -1,0 +1,56 @@
+// The actions on keys in format 2 (input.h). Except in a reload, these follow the first byte:
+//
+//   4 bytes   the hash of a key's name; if no key has it, the next higher hash counts
+//   1 byte    the type, if the action chooses one, and whether the input has made the key
+//   1 byte    the length to which a text grows, and for a new key how its name is made
+//   1 byte    how many bytes follow, below 64
+//   ...       the value; for a new key a part of its name comes first, and for a copy its number
+//
+// So no field depends on the list of keys, and a further key changes no input that names others.
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "testing/fuzz/inputs/fuzz_target.h"
+#include "testing/fuzz/inputs/key_changes.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+inline constexpr size_t kLongestOperand = 63;
+
+enum class KeyVerb : uint8_t { kSet, kSetAnyType, kAdd, kDelete, kCopy, kReload };
+
+struct KeyAction {
+  KeyVerb verb = KeyVerb::kSet;
+  Nanos at_ns = kBeforeStart;
+  uint32_t hash = 0;
+  uint8_t choice = 0;
+  uint8_t form = 0;
+  std::string operand;
+};
+
+[[nodiscard]] uint32_t HashOfKey(std::string_view key);
+// Makes a new name by changing a part of `like`, so that the client's trackers are likely to see
+// the new key: app.node.1.id gives app.node.1.x, app.node.x, app.node.x.id or app.node.1.idx.
+[[nodiscard]] std::string NameLike(const std::string& like, unsigned how, const std::string& part);
+[[nodiscard]] bool IsNameByte(uint8_t byte);
+// Gives a value other bytes, because corosync announces only changes.
+void Advance(std::string& bytes, bool is_text);
+
+// The keys of a target, by their hashes.
+class HashedKeys {
+ public:
+  explicit HashedKeys(const std::vector<FirstKey>& keys);
+  [[nodiscard]] const FirstKey& Find(uint32_t hash) const;
+  // Carries out the actions, which are in the order of their times.
+  void Apply(std::span<const KeyAction> actions, KeyChanges& changes) const;
+
+ private:
+  std::map<uint32_t, FirstKey> keys_;
+};
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,172 @@
+#include "testing/fuzz/inputs/mutator.h"
+
+#include <algorithm>
+#include <cstring>
+#include <vector>
+
+#include "sim/core/random.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+class Mutation {
+ public:
+  Mutation(const InputDecoder& decoder, unsigned seed, MutateBytes mutate_bytes,
+           std::span<const std::string_view> words)
+      : decoder_(decoder), random_(seed), mutate_bytes_(mutate_bytes), words_(words) {}
+
+  size_t Run(std::span<uint8_t> buffer, size_t size) {
+    const bool is_blind = size > 0 && random_.Below(8) == 0;
+    if (is_blind) size = mutate_bytes_(buffer.data(), size, buffer.size());
+    pieces_ = Split(buffer.first(size));
+    if (!is_blind) Change();
+    size = 0;
+    for (const Piece& piece : pieces_) {
+      if (size > 0 && size + piece.bytes.size() > buffer.size()) continue;
+      const size_t taken = std::min(piece.bytes.size(), buffer.size() - size);
+      std::copy_n(piece.bytes.begin(), taken, buffer.subspan(size).begin());
+      size += taken;
+    }
+    return size;
+  }
+
+ private:
+  using Ending = ActionPlace::Ending;
+  // One whole action.
+  struct Piece {
+    std::string bytes;
+    size_t value;  // where it begins; 0: there is none
+    Ending ending;
+    bool repeats;
+    const FirstKey* key;
+
+    void SetKey(const FirstKey& other) {
+      key = &other;
+      const uint32_t hash = HashOfKey(other.key);
+      std::memcpy(&bytes[1], &hash, sizeof hash);
+    }
+    void SetValue(std::string other) {
+      if (ending == Ending::kFixed) other.resize(bytes.size() - value);
+      if (ending == Ending::kLengthBefore) bytes[value - 1] = static_cast<char>(other.size());
+      if (ending == Ending::kTerminator) {
+        std::erase_if(other, [](uint8_t byte) { return byte < kLeastTextByte; });
+        other += '\0';
+      }
+      bytes.replace(value, bytes.npos, other);
+    }
+  };
+
+  [[nodiscard]] std::vector<Piece> Split(std::span<const uint8_t> input,
+                                         size_t most = kMostActions) const {
+    std::vector<Piece> pieces;
+    for (const ActionPlace& place : decoder_.PlacesIn(input, most)) {
+      Piece& piece = pieces.emplace_back(
+          Piece{{input.data() + place.begin, input.data() + std::min(place.end, input.size())},
+                place.value == 0 ? 0 : place.value - place.begin,
+                place.ending,
+                place.repeats,
+                place.key});
+      piece.bytes.resize(place.end - place.begin);
+      if (place.key != nullptr) piece.SetKey(*place.key);
+    }
+    return pieces;
+  }
+
+  auto AnyPiece() {
+    return pieces_.begin() + static_cast<ptrdiff_t>(random_.Below(pieces_.size()));
+  }
+  auto Anywhere() {
+    return pieces_.begin() + static_cast<ptrdiff_t>(random_.Below(pieces_.size() + 1));
+  }
+
+  void Change() {
+    // Half of the mutations drop the actions that repeat another one. Those take most of the run
+    // time, and a corpus collects them because they raise the coverage counters.
+    if (random_.Below(2) == 0)
+      std::erase_if(pieces_, [](const Piece& each) { return each.repeats; });
+    if (pieces_.empty()) return Insert();
+    auto piece = AnyPiece();
+    const uint64_t choice = random_.Below(16);
+    for (int tries = 0; choice < 6 && tries < 4; ++tries, piece = AnyPiece()) {
+      if (piece->value != 0) return ChangeValue(*piece);
+    }
+    if (choice == 6) return ChangeField(*piece);
+    if (choice == 7) return void(pieces_.insert(Anywhere(), Piece(*piece)));
+    if (choice >= 8 && choice < 11 && pieces_.size() > 1) {
+      pieces_.erase(piece,
+                    piece + 1 + static_cast<ptrdiff_t>(random_.Below(pieces_.end() - piece)));
+      if (!pieces_.empty()) return;
+    }
+    Insert();
+  }
+
+  void Insert() {
+    for (uint64_t count = 1 + random_.Below(5); count > 0; --count) {
+      const std::array<uint64_t, 2> bytes = {random_.Next(), random_.Next()};
+      Piece piece = Split({reinterpret_cast<const uint8_t*>(&bytes), sizeof bytes}, 1).front();
+      if (piece.key != nullptr) ChooseKey(piece);
+      if (piece.value != 0) piece.SetValue(FreshValue(piece.key));
+      pieces_.insert(Anywhere(), std::move(piece));
+    }
+  }
+
+  void ChooseKey(Piece& piece) {
+    const std::vector<FirstKey>& keys = decoder_.target().keys;
+    if (!keys.empty()) piece.SetKey(keys[random_.Below(keys.size())]);
+  }
+
+  // The value may be shorter than the key's type, because the missing bytes of a number are zeros.
+  std::string FreshValue(const FirstKey* key) {
+    if (key != nullptr && !key->value.bytes.empty() && random_.Below(4) == 0)
+      return key->value.bytes.substr(0, kLongestOperand);
+    if (!words_.empty() && random_.Below(4) == 0)
+      return std::string(words_[random_.Below(words_.size())]);
+    const uint64_t choice = random_.Below(8);
+    if (choice == 0) return {};
+    if (choice == 1) return std::string(1 << random_.Below(4), '\xff');
+    if (choice == 2) return {static_cast<char>(1 + random_.Below(16))};
+    std::string text(1 + random_.Below(12), '\0');
+    for (char& each : text)
+      each = static_cast<char>(choice == 3 ? random_.Next() : ' ' + random_.Below(95));
+    return text;
+  }
+
+  void ChangeField(Piece& piece) {
+    constexpr unsigned kTimeBits = 0xe0;
+    const size_t at = random_.Below(piece.key != nullptr ? piece.value - 1
+                                    : piece.value != 0   ? 1
+                                                         : piece.bytes.size());
+    if (piece.key != nullptr && at > 0 && at <= sizeof(uint32_t)) return ChooseKey(piece);
+    piece.bytes[at] =
+        static_cast<char>(piece.bytes[at] ^ (random_.Next() & (at == 0 ? kTimeBits : 0xff)));
+  }
+
+  void ChangeValue(Piece& piece) {
+    std::string value = piece.bytes.substr(piece.value);
+    const size_t fixed = piece.ending == Ending::kFixed ? value.size()
+                         : piece.key != nullptr         ? FixedValueSize(piece.key->value.type)
+                                                        : 0;
+    if (piece.ending == Ending::kTerminator) value.pop_back();
+    const size_t size = fixed != 0 ? fixed : std::max<size_t>(value.size(), 1);
+    value.resize(fixed != 0 ? fixed : std::max(size, kLongestOperand));
+    value.resize(mutate_bytes_(reinterpret_cast<uint8_t*>(value.data()), size, value.size()));
+    piece.SetValue(std::move(value));
+  }
+
+  const InputDecoder& decoder_;
+  Random random_;
+  const MutateBytes mutate_bytes_;
+  const std::span<const std::string_view> words_;
+  std::vector<Piece> pieces_;
+};
+
+}  // namespace
+
+size_t Mutate(const InputDecoder& decoder, std::span<uint8_t> buffer, size_t size, unsigned seed,
+              MutateBytes mutate_bytes, std::span<const std::string_view> words) {
+  return Mutation(decoder, seed, mutate_bytes, words).Run(buffer, std::min(size, buffer.size()));
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

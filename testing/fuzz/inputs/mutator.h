@@ -1,0 +1,25 @@
+// Mutates an input action by action, for libFuzzer. A mutation of bytes mostly gives all actions
+// behind it another meaning.
+//
+//   size = Mutate(decoder, {data, most}, size, seed, &LLVMFuzzerMutate);
+#pragma once
+
+#include <cstdint>
+#include <span>
+
+#include "testing/fuzz/inputs/input.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+// libFuzzer's own mutator, which knows the operands of the client's comparisons.
+using MutateBytes = size_t (*)(uint8_t* data, size_t size, size_t most);
+
+// Returns the new size. In format 2, each action of the result has the exact hash of a key. Some
+// new values are one of the `words`.
+[[nodiscard]] size_t Mutate(const InputDecoder& decoder, std::span<uint8_t> buffer, size_t size,
+                            unsigned seed, MutateBytes mutate_bytes,
+                            std::span<const std::string_view> words = {});
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,335 @@
+#include "testing/fuzz/library_calls.h"
+
+#include <algorithm>
+#include <deque>
+#include <type_traits>
+#include <utility>
+
+#include "sim/core/fnv.h"
+#include "sim/host/calls/real_calls.h"
+#include "sim/host/files/event_files.h"
+#include "sim/injection/cmap_lines.h"
+#include "sim/injection/definitions.h"
+#include "sim/plan/client/cmap_api.h"
+#include "testing/fuzz/connection_heap.h"
+#include "testing/fuzz/program/learning.h"
+#include "testing/fuzz/refusal.h"
+#include "testing/fuzz/running_input.h"
+#include "testing/fuzz/search/counters.h"
+#include "testing/fuzz/search_summary.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+class HandleNames {
+ public:
+  int64_t Of(uint64_t raw) {
+    return seen_.try_emplace(raw, static_cast<int64_t>(seen_.size()) + 1).first->second;
+  }
+
+ private:
+  std::map<uint64_t, int64_t> seen_;
+};
+
+constinit CmapApi g_libcmap;
+decltype(&cmap_get) g_get = nullptr;  // libcmap's own
+void* (*g_qb_loop_create)() = nullptr;
+constinit int64_t g_first_call = 0;
+constinit int64_t g_next_call = 0;
+HandleNames g_handles;
+HandleNames g_trackers;
+HandleNames g_iterators;
+std::deque<Tracked> g_tracked;
+std::map<cmap_handle_t, OpenHandles> g_open_handles;
+std::vector<const void*> g_given_pointers;
+void* g_glib = nullptr;
+std::vector<int> g_wakeups;  // the eventfds that GLib has opened in this input
+
+template <typename Fields>
+void WriteLine(char mark, int64_t call, Fields fields) {
+  const HarnessScope harness;
+  TraceWriter& line = RunningInput::Current()->trace().Begin(g_host->Now(), mark);
+  fields(line.By(g_host->RunningTask()).Int(call));
+  line.End();
+}
+
+// The key or prefix among the arguments of a call of libcmap, which is its first string, or null.
+const char* KeyAmong() { return nullptr; }
+template <typename First, typename... Rest>
+const char* KeyAmong([[maybe_unused]] First first, [[maybe_unused]] Rest... rest) {
+  if constexpr (std::is_convertible_v<First, const char*>) {
+    return first;
+  } else {
+    return KeyAmong(rest...);
+  }
+}
+
+void NoteCall(std::string_view function, const char* name, cs_error_t result) {
+  TestedByInput& tested = RunningInput::Current()->tested();
+  const bool reads = name != nullptr && function.starts_with("get");
+  tested.calls.set(Fnv(reads ? name : "", Fnv(function)) % tested.calls.size());
+  if (function.starts_with("initialize") && result == CS_OK) {
+    tested.has_connected = true;
+    if (RunningInput::purpose() != RunPurpose::kTrial) TheEvidence().has_connected = true;
+    LearnConnection();
+  }
+  if (function == "iter_init") LearnPrefix(name == nullptr ? "" : name);
+  if (name == nullptr) return;
+  if (reads) {
+    RunningInput::Current()->NoteRead(name);
+    LearnKey(name,
+             ParseValueType(function.substr(function.find('_') + 1)).value_or(ValueType::kUnset));
+  } else if (result == CS_OK &&
+             (function == "iter_next" || function == "inc" || function == "dec")) {
+    SearchSummary::Get().NoteSeen(name);
+  }
+  if (function == "inc" || function == "dec" || function == "delete")
+    LearnKey(name, ValueType::kUnset);
+}
+
+// Counts the open iterators and trackers. One counts as released even if the call that releases it
+// fails, because the client can do no more than try.
+void CountHandles(std::string_view function, cmap_handle_t handle, cs_error_t result) {
+  const auto give_back = [](size_t& count) { count -= count > 0 ? 1 : 0; };
+  if (!g_host->runs_process()) return;
+  if (function == "finalize") g_open_handles.erase(handle);
+  if (function == "iter_init" && result == CS_OK) ++g_open_handles[handle].iterators;
+  if (function == "track_add" && result == CS_OK) ++g_open_handles[handle].trackers;
+  if (function == "iter_finalize" && result != CS_ERR_BAD_HANDLE)
+    give_back(g_open_handles[handle].iterators);
+  if (function == "track_delete" && result != CS_ERR_BAD_HANDLE)
+    give_back(g_open_handles[handle].trackers);
+}
+
+template <typename Handle, typename Call, typename Inputs, typename Outputs>
+cs_error_t TraceCall(std::string_view name, [[maybe_unused]] Handle handle, const char* its_key,
+                     Call real, Inputs inputs, Outputs outputs) {
+  if (!InClient()) return real();
+  const LibcmapScope inside(true);
+  const int64_t call = g_next_call++;
+  if (name != "finalize" && name != "track_delete") ++RunningInput::Current()->tested().call_count;
+  RunningInput::Current()->NoteUseOfLibrary();
+  WriteLine('>', call, [&](TraceWriter& line) { inputs(line.Word(name)); });
+  // No other thread may run during cmap_initialize. After a failed set-up libqb closes its socket
+  // twice, and another thread could have got that descriptor's number in between.
+  bool& keeps_turn = g_host->tasks().current().keeps_turn;
+  const bool before = std::exchange(keeps_turn, keeps_turn || name.starts_with("initialize"));
+  const cs_error_t result = real();
+  keeps_turn = before;
+  WriteLine('<', call, [&](TraceWriter& line) {
+    NoteCall(name, its_key, result);
+    if constexpr (!std::is_pointer_v<Handle>) CountHandles(name, handle, result);
+    line.Word(CsErrorName(result));
+    if (result == CS_OK) outputs(line);
+  });
+  return result;
+}
+
+void Notify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, const char* key,
+            cmap_notify_value new_value, cmap_notify_value old_value, void* user_data) {
+  const Tracked& tracker = *static_cast<const Tracked*>(user_data);
+  WriteLine('!', tracker.call, [&](TraceWriter& line) {
+    line.Named("handle", "h", g_handles.Of(handle)).Named("track", "k", g_trackers.Of(track));
+    SearchSummary::Get().NoteSeen(key);
+    AddNotification(line, event, key, new_value, old_value);
+  });
+  RunningInput::Current()->tested().has_called_back = true;
+  RunningInput::Current()->NoteUseOfLibrary();
+  const LibcmapScope inside(false);
+  tracker.notify(handle, track, event, key, new_value, old_value, tracker.user_data);
+  WriteLine('~', tracker.call, [](TraceWriter& /*line*/) {});
+}
+
+cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_notify_fn_t notify,
+                      void* user_data, cmap_track_handle_t* track) {
+  NoteCaller(__builtin_return_address(0));
+  if (InClient() && notify != nullptr) {
+    KeepPointer(user_data);
+    user_data = &g_tracked.emplace_back(Tracked{notify, user_data, g_next_call});
+    notify = &Notify;
+  }
+  return TraceCall(
+      "track_add", handle, key,
+      [&] { return g_libcmap.cmap_track_add(handle, key, mask, notify, user_data, track); },
+      [&](TraceWriter& line) {
+        line.Named("handle", "h", g_handles.Of(handle))
+            .Field("key", KeyText(key))
+            .Field("track", int64_t{mask});
+      },
+      [&](TraceWriter& line) {
+        line.Named("track", "k", g_trackers.Of(*track));
+        if (key == nullptr || (mask & CMAP_TRACK_PREFIX) != 0) {
+          SearchSummary::Get().NoteTrackedPrefix(key == nullptr ? "" : key);
+          LearnPrefix(key == nullptr ? "" : key);
+        } else {
+          RunningInput::Current()->NoteRead(key);
+          LearnKey(key, ValueType::kUnset);
+        }
+      });
+}
+
+// NOLINTBEGIN(bugprone-macro-parentheses): types, and lists of names
+#define TRACED(name, parameters, inputs, outputs)                                             \
+  cs_error_t Traced_##name(CMAPSIM_TYPED(cmap_##name, CMAPSIM_LIST parameters)) {             \
+    NoteCaller(__builtin_return_address(0));                                                  \
+    return TraceCall(                                                                         \
+        #name, handle, KeyAmong parameters, [&] { return g_libcmap.cmap_##name parameters; }, \
+        [&]([[maybe_unused]] TraceWriter& line) { inputs; },                                  \
+        [&]([[maybe_unused]] TraceWriter& line) { outputs; });                                \
+  }
+#include "sim/injection/cmap_calls.inc"
+#undef TRACED
+
+Functions TracedFunctions() {
+#define TRACED(name, ...) {"cmap_" #name, Address(&Traced_##name)},
+  return {
+      {"cmap_track_add", Address(&AddTracker)},
+#include "sim/injection/cmap_calls.inc"
+  };
+#undef TRACED
+}
+// NOLINTEND(bugprone-macro-parentheses)
+
+// What libcmap does wrong -------------------------------------------------------------------------
+
+// With a buffer of 0 bytes, libcmap copies a value of any size. A client that asks for the length
+// first gets there if an empty value changes in between.
+cs_error_t GetValue(cmap_handle_t handle, const char* key, void* value, size_t* size,
+                    cmap_value_types_t* type) {
+  if (value == nullptr || size == nullptr || *size > 0)
+    return g_get(handle, key, value, size, type);
+  size_t needed = 0;
+  const cs_error_t result = g_get(handle, key, nullptr, &needed, type);
+  return result == CS_OK && needed > 0 ? CS_ERR_INVALID_PARAM : result;
+}
+
+}  // namespace
+
+// Replaces cmap_get_string, which returns a string without a NUL if the key gets another type
+// between its two requests. Like the original, this one leaves a pointer to freed memory in `out`
+// after an error: a client can avoid using it, and sweeps blame one that does not.
+//
+// It is exported, so that the stack of a sanitizer names it after the installation has stripped
+// this library.
+extern "C" cs_error_t cmapsim_cmap_get_string(cmap_handle_t handle, const char* key, char** out) {
+  size_t size = 0;
+  cmap_value_types_t type = {};
+  const auto get = [&](void* text) {
+    const cs_error_t result = g_get(handle, key, text, &size, &type);
+    return result == CS_OK && type != CMAP_VALUETYPE_STRING ? CS_ERR_INVALID_PARAM : result;
+  };
+  if (const cs_error_t result = get(nullptr); result != CS_OK) return result;
+  *out = static_cast<char*>(std::malloc(size));
+  const cs_error_t result = *out == nullptr ? CS_ERR_NO_MEMORY : get(*out);
+  if (result != CS_OK) std::free(*out);
+  return result;
+}
+
+namespace {
+
+// What libqb and GLib do wrong --------------------------------------------------------------------
+
+template <typename Call>
+auto WithoutFaults(Call call) {
+  if (!InClient()) return call();
+  RunningInput::Current()->SuspendFaults(+1);
+  const auto result = call();
+  RunningInput::Current()->SuspendFaults(-1);
+  return result;
+}
+
+// qb_loop_create does not check its calls, and libqb crashes then or later if one of them fails.
+void* CreateLoop() { return WithoutFaults(g_qb_loop_create); }
+
+// GLib aborts if it gets no descriptor with which to wake a loop.
+int OpenWakeup(unsigned count, int flags) {
+  if (!InClient()) return eventfd(count, flags);
+  return g_wakeups.emplace_back(WithoutFaults([=] { return eventfd(count, flags); }));
+}
+
+// libqb's tables of handles are not safe if threads switch at its spin locks, so these locks do
+// nothing. Only one thread runs at a time, and without a switch here the tables need no lock.
+int SkipSpinLock(pthread_spinlock_t* /*lock*/) { return 0; }
+
+// If it cannot make its socket, libqb shuts down and closes descriptor 0 in its place.
+int CloseForLibqb(int fd) { return fd == STDIN_FILENO && InClient() ? 0 : close(fd); }
+int ShutDownForLibqb(int fd, int how) {
+  return fd == STDIN_FILENO && InClient() ? 0 : shutdown(fd, how);
+}
+
+// Outside of `run`, libqb would connect to the machine's own corosync.
+int ConnectForLibqb(int fd, const sockaddr* address, socklen_t size) {
+  if (InClient()) return connect(fd, address, size);
+  RefuseHere(
+      "the program connects to a service outside of `run`, where it would reach the machine's own; "
+      "expected cmap_initialize inside `run` or `main`, and not in a constructor");
+}
+
+void* HandleOf(const LoadedFile& file) { return dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD); }
+
+}  // namespace
+
+void WrapLibraryCalls(const std::vector<LoadedFile>& files) {
+  Functions wrapped;
+  for (const LoadedFile& file : files) {
+    if (file.IsNamed("libcmap.so")) {
+      static_cast<void>(ResolveCmapApi(HandleOf(file), g_libcmap));
+      g_get = std::exchange(g_libcmap.cmap_get, &GetValue);
+      g_libcmap.cmap_get_string = &cmapsim_cmap_get_string;
+      wrapped.merge(TracedFunctions());
+    } else if (file.IsNamed("libqb.so")) {
+      g_qb_loop_create = reinterpret_cast<void* (*)()>(dlsym(HandleOf(file), "qb_loop_create"));
+      wrapped["qb_loop_create"] = Address(&CreateLoop);
+      file.Rebind({{"pthread_spin_lock", Address(&SkipSpinLock)},
+                   {"pthread_spin_unlock", Address(&SkipSpinLock)},
+                   {"close", Address(&CloseForLibqb)},
+                   {"shutdown", Address(&ShutDownForLibqb)},
+                   {"connect", Address(&ConnectForLibqb)}});
+    } else if (file.IsNamed("libglib-2.0.so")) {
+      g_glib = HandleOf(file);
+      file.Rebind({{"eventfd", Address(&OpenWakeup)}});
+    }
+  }
+  for (const LoadedFile& file : files) file.Rebind(wrapped);
+}
+
+// A GLib that is built with sysprof takes a lock and reads the clock in a thread's first iteration.
+void PrepareThreadForLibraries() {
+  if (g_glib == nullptr || g_host->runs_process()) return;
+  void* const context = reinterpret_cast<void* (*)()>(dlsym(g_glib, "g_main_context_new"))();
+  reinterpret_cast<int (*)(void*, int)>(dlsym(g_glib, "g_main_context_iteration"))(context, 0);
+  reinterpret_cast<void (*)(void*)>(dlsym(g_glib, "g_main_context_unref"))(context);
+}
+
+int64_t CountLibcmapCalls() { return g_next_call - g_first_call; }
+
+OpenHandles CountOpenHandles() {
+  OpenHandles all;
+  for (const auto& [handle, open] : g_open_handles)
+    all = {all.iterators + open.iterators, all.trackers + open.trackers};
+  return all;
+}
+
+void KeepPointer(const void* pointer) { g_given_pointers.push_back(pointer); }
+
+Memory GivenPointers() { return MemoryOf(g_given_pointers.data(), g_given_pointers.size()); }
+
+bool HasOpenMainContext() {
+  return std::ranges::any_of(g_wakeups, [](int fd) {
+    VirtualFile* const file = g_host->descriptors().Find(fd);
+    return file != nullptr && file->As<EventFile>() != nullptr;
+  });
+}
+
+void BeginLibraryCalls(int64_t first_call) {
+  g_next_call = g_first_call = first_call;
+  g_handles = g_trackers = g_iterators = {};
+  g_tracked.clear();
+  g_open_handles.clear();
+  g_given_pointers.clear();
+  g_wakeups.clear();
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,35 @@
+// Stands between the client and its libraries. It writes the calls of libcmap to the trace, as a
+// world does for a program, and it avoids the defects with which libcmap, libqb or GLib
+// would crash whatever the client does (docs/guides/fuzzing.md).
+#pragma once
+
+#include <vector>
+
+#include "testing/fuzz/loaded_file.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+// Redirects the imports of these files to the wrappers. Call this when the program is loaded.
+void WrapLibraryCalls(const std::vector<LoadedFile>& files);
+// Lets GLib do now what it does only once in a process or thread, so that no input's trace has it.
+// Call this in each thread that outlasts an input.
+void PrepareThreadForLibraries();
+// How often the client has called the wrappers of libcmap in this input.
+[[nodiscard]] int64_t CountLibcmapCalls();
+// What the client has got and not given back, on connections that it has not finalized.
+struct OpenHandles {
+  size_t iterators = 0;
+  size_t trackers = 0;
+};
+[[nodiscard]] OpenHandles CountOpenHandles();
+// Notes a pointer of the client that cmapsim keeps in place of a library, so that it is not lost.
+void KeepPointer(const void* pointer);
+[[nodiscard]] Memory GivenPointers();
+// Whether GLib has opened the eventfd of a GMainContext in this input, and not closed it.
+[[nodiscard]] bool HasOpenMainContext();
+// Resets the wrappers for a new input: the trace numbers handles from 1, calls from `first_call`.
+void BeginLibraryCalls(int64_t first_call);
+
+}  // namespace fuzz
+}  // namespace cmapsim

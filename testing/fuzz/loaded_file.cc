@@ -1,0 +1,173 @@
+#include "testing/fuzz/loaded_file.h"
+
+#include <dlfcn.h>
+#include <sys/mman.h>
+
+#include <algorithm>
+#include <array>
+#include <climits>
+
+#include "sim/core/text.h"
+
+// NOLINTNEXTLINE(bugprone-reserved-identifier): the ABI's function, for a module and an offset
+extern "C" void* __tls_get_addr(const size_t* index);
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+template <typename T>
+T* At(uintptr_t address) {
+  return reinterpret_cast<T*>(address);  // NOLINT(performance-no-int-to-ptr): ELF has numbers
+}
+
+uintptr_t PageOfAddress(const void* address) {
+  return reinterpret_cast<uintptr_t>(address) / kPageBytes * kPageBytes;
+}
+
+}  // namespace
+
+std::vector<LoadedFile> LoadedFile::All() {
+  std::vector<LoadedFile> files;
+  dl_iterate_phdr(
+      [](dl_phdr_info* info, size_t, void* out) {
+        static_cast<std::vector<LoadedFile>*>(out)->push_back(LoadedFile(*info));
+        return 0;
+      },
+      &files);
+  return files;
+}
+
+std::string LoadedFile::AbsolutePath() const {
+  std::array<char, PATH_MAX> directory = {};
+  void* const handle = *path() == '/' ? nullptr : dlopen(path(), RTLD_LAZY | RTLD_NOLOAD);
+  if (handle == nullptr || dlinfo(handle, RTLD_DI_ORIGIN, directory.data()) != 0) return path();
+  return std::string(directory.data()).append("/").append(BaseNameOf(path()));
+}
+
+bool LoadedFile::IsNamed(std::string_view begin) const {
+  const std::string_view whole = path();
+  return whole.substr(whole.rfind('/') + 1).starts_with(begin);
+}
+
+std::span<char> LoadedFile::Segment(const ElfW(Phdr) & header) const {
+  return {At<char>(info_.dlpi_addr + header.p_vaddr), header.p_memsz};
+}
+
+std::span<char> LoadedFile::Last(uint32_t type) const {
+  std::span<char> last;
+  for (const auto& header : std::span(info_.dlpi_phdr, info_.dlpi_phnum)) {
+    if (header.p_type == type && (type != PT_LOAD || (header.p_flags & PF_W) != 0))
+      last = Segment(header);
+  }
+  return last;
+}
+
+bool LoadedFile::Contains(const void* address) const {
+  return std::ranges::any_of(std::span(info_.dlpi_phdr, info_.dlpi_phnum), [&](const auto& header) {
+    return header.p_type == PT_LOAD && LiesIn(address, Segment(header));
+  });
+}
+
+// The part that is read-only after relocation lies at the begin of a writable segment.
+std::vector<Memory> LoadedFile::Data() const {
+  const std::span<char> data = Last(PT_LOAD);
+  const std::span<char> fixed = Last(PT_GNU_RELRO);
+  char* const end = data.data() + data.size();
+  std::vector<Memory> parts = {{std::clamp(fixed.data() + fixed.size(), data.data(), end), end}};
+  constexpr size_t kReservedSlots = 3;
+  const auto tags = Tags();
+  Exclude(
+      MemoryOf(At<void*>(tags[DT_PLTGOT]), kReservedSlots + tags[DT_PLTRELSZ] / sizeof(ElfW(Rela))),
+      parts);
+  return parts;
+}
+
+Memory LoadedFile::ThreadData() const {
+  if (info_.dlpi_tls_modid == 0) return {};
+  const std::array<size_t, 2> first = {info_.dlpi_tls_modid, 0};
+  return {static_cast<char*>(__tls_get_addr(first.data())), Last(PT_TLS).size()};
+}
+
+std::vector<Memory> LoadedFile::Constants() const {
+  std::vector<Memory> parts;
+  for (const auto& header : std::span(info_.dlpi_phdr, info_.dlpi_phnum)) {
+    if (header.p_type == PT_LOAD && header.p_flags == PF_R) parts.push_back(Segment(header));
+  }
+  return parts;
+}
+
+std::vector<Memory> LoadedFile::Segments() const {
+  std::vector<Memory> parts;
+  for (const auto& header : std::span(info_.dlpi_phdr, info_.dlpi_phnum)) {
+    if (header.p_type == PT_LOAD) parts.push_back(Segment(header).first(header.p_filesz));
+  }
+  return parts;
+}
+
+void LoadedFile::Overwrite(void** slot, void* function) const {
+  const std::span<char> fixed = Last(PT_GNU_RELRO);
+  const uintptr_t page = PageOfAddress(slot);
+  const bool is_protected =
+      page >= PageOfAddress(fixed.data()) && page < PageOfAddress(fixed.data() + fixed.size());
+  if (is_protected) mprotect(At<void>(page), kPageBytes, PROT_READ | PROT_WRITE);
+  *slot = function;
+  if (is_protected) mprotect(At<void>(page), kPageBytes, PROT_READ);
+}
+
+bool LoadedFile::DefinesVersions() const {
+  const auto* entry = reinterpret_cast<const ElfW(Dyn)*>(Last(PT_DYNAMIC).data());
+  while (entry->d_tag != DT_NULL && entry->d_tag != DT_VERDEFNUM) ++entry;
+  return entry->d_un.d_val > 1;  // the first version definition is only the file's name
+}
+
+std::array<uintptr_t, DT_NUM> LoadedFile::Tags() const {
+  std::array<uintptr_t, DT_NUM> tags = {};  // the dynamic linker has made the addresses absolute
+  const auto* entry = reinterpret_cast<const ElfW(Dyn)*>(Last(PT_DYNAMIC).data());
+  for (; entry != nullptr && entry->d_tag != DT_NULL; ++entry) {
+    if (entry->d_tag < DT_NUM) tags[static_cast<size_t>(entry->d_tag)] = entry->d_un.d_ptr;
+  }
+  return tags;
+}
+
+void LoadedFile::ForEachSlot(Calls calls,
+                             const std::function<void(const char*, void**)>& take) const {
+  const auto tags = Tags();
+  for (const auto& [table, size] : {std::pair(DT_JMPREL, DT_PLTRELSZ), {DT_RELA, DT_RELASZ}}) {
+    for (const auto& one :
+         std::span(At<ElfW(Rela)>(tags[table]), tags[size] / sizeof(ElfW(Rela)))) {
+      const auto type = ELF64_R_TYPE(one.r_info);
+      if (type != R_X86_64_JUMP_SLOT && type != R_X86_64_GLOB_DAT && type != R_X86_64_64) continue;
+      const ElfW(Sym)& symbol = At<ElfW(Sym)>(tags[DT_SYMTAB])[ELF64_R_SYM(one.r_info)];
+      if (calls == Calls::kOwnToo || symbol.st_shndx == SHN_UNDEF)
+        take(At<char>(tags[DT_STRTAB]) + symbol.st_name, At<void*>(info_.dlpi_addr + one.r_offset));
+    }
+  }
+}
+
+std::set<std::string_view> LoadedFile::Imports() const {
+  std::set<std::string_view> names;
+  ForEachSlot(Calls::kImported,
+              [&names](const char* name, void** /*slot*/) { names.insert(name); });
+  return names;
+}
+
+bool LoadedFile::ImportsOne(std::string_view begin) const {
+  return std::ranges::any_of(Imports(), [begin](auto name) { return name.starts_with(begin); });
+}
+
+void LoadedFile::Rebind(const Functions& functions, Calls calls) const {
+  ForEachSlot(calls, [&](const char* name, void** slot) {
+    if (const auto found = functions.find(name); found != functions.end())
+      Overwrite(slot, found->second);
+  });
+}
+
+void LoadedFile::Replace(const void* function, void* other) const {
+  for (char* const& word : WordsOf(Last(PT_GNU_RELRO))) {
+    if (word == function) Overwrite(reinterpret_cast<void**>(const_cast<char**>(&word)), other);
+  }
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

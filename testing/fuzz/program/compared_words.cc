@@ -1,0 +1,63 @@
+#include "testing/fuzz/program/compared_words.h"
+
+#include <dlfcn.h>
+
+#include <algorithm>
+#include <array>
+
+#include "sim/injection/caller.h"
+#include "testing/fuzz/inputs/key_actions.h"
+#include "testing/fuzz/program/fresh_process.h"
+#include "testing/fuzz/program/learning.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+constinit std::array<std::string_view, 256> g_words;
+constinit size_t g_word_count = 0;
+
+std::vector<Memory>& OwnConstants() {
+  static auto& parts = *new std::vector<Memory>;
+  return parts;
+}
+
+void NoteWord(const char* text) {
+  const auto has_it = [text](Memory part) { return LiesIn(text, part); };
+  if (std::ranges::none_of(OwnConstants(), has_it)) return;
+  const std::string_view word = text;
+  LearnWord(word);
+  const auto known = ComparedWords();
+  if (g_word_count < g_words.size() && word.size() <= kLongestOperand &&
+      std::ranges::find(known, word) == known.end())
+    g_words[g_word_count++] = word;
+}
+
+}  // namespace
+
+// The sanitizer's function checks the operands, and gives them to libFuzzer.
+// NOLINTBEGIN(bugprone-reserved-identifier): see allocations.h
+#define CMAPSIM_WRAP_COMPARISON(name)                                           \
+  extern "C" int __wrap_##name(const char* one, const char* other) {            \
+    static const auto real =                                                    \
+        reinterpret_cast<decltype(&__wrap_##name)>(dlsym(RTLD_DEFAULT, #name)); \
+    if (InClient()) {                                                           \
+      NoteWord(one);                                                            \
+      NoteWord(other);                                                          \
+    }                                                                           \
+    return real(one, other);                                                    \
+  }
+CMAPSIM_WRAP_COMPARISON(strcmp)
+CMAPSIM_WRAP_COMPARISON(strcasecmp)
+// NOLINTEND(bugprone-reserved-identifier)
+
+void WatchComparisons(const LoadedFile& file) {
+  if (IsOwnCode(file)) std::ranges::copy(file.Constants(), std::back_inserter(OwnConstants()));
+  if (IsOwnCode(file) || file.IsNamed("libglib-2.0.so"))
+    file.Rebind({{"strcmp", Address(&__wrap_strcmp)}, {"strcasecmp", Address(&__wrap_strcasecmp)}});
+}
+
+std::span<const std::string_view> ComparedWords() { return std::span(g_words).first(g_word_count); }
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,41 @@
+// Tells a leak that grows with the number of events from what a daemon merely holds. After the
+// steps of an input, it undoes and repeats them, for as long as something keeps growing.
+//
+//   LeakProbe probe(plan, first_keys, stack_end);
+//   while (probe.WantsRound(host)) ...     // carry out probe.round(), and wait until all is quiet
+//   probe.Finding();
+#pragma once
+
+#include <array>
+#include <string>
+#include <vector>
+
+#include "sim/host/machine/virtual_host.h"
+#include "testing/fuzz/inputs/key_changes.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+class LeakProbe {
+ public:
+  // The client's frames on the main thread lie below `stack_end`.
+  LeakProbe(const Plan& plan, const cmap::KeyTable& first_keys, char* stack_end);
+  [[nodiscard]] bool WantsRound(VirtualHost& host);
+  [[nodiscard]] const std::vector<Step>& round() const { return round_; }
+  // Empty if nothing has kept growing. For lost memory it first prints where that was allocated.
+  [[nodiscard]] std::string Finding() const;
+
+ private:
+  enum Kind : uint8_t { kIterators, kTrackers, kBlocks, kKinds };
+
+  std::vector<Step> round_;
+  char* const stack_end_;
+  unsigned rounds_ = 0;
+  std::array<size_t, kKinds> first_ = {};
+  std::array<size_t, kKinds> last_ = {};
+  std::array<bool, kKinds> grows_ = {true, true, true};
+  void* newest_block_ = nullptr;
+};
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,197 @@
+#include "testing/fuzz/program/program.h"
+
+#include <dlfcn.h>
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "sim/core/process/files.h"
+#include "sim/core/text.h"
+#include "sim/injection/c_library.h"
+#include "sim/plan/yaml/plan_yaml.h"
+#include "testing/fuzz/chosen_faults.h"
+#include "testing/fuzz/clients/given_files.h"
+#include "testing/fuzz/engine.h"
+#include "testing/fuzz/guards/destructors.h"
+#include "testing/fuzz/guards/link.h"
+#include "testing/fuzz/guards/real_runs.h"
+#include "testing/fuzz/host.h"
+#include "testing/fuzz/library_memory.h"
+#include "testing/fuzz/program/allocations.h"
+#include "testing/fuzz/program/command_line.h"
+#include "testing/fuzz/program/compared_words.h"
+#include "testing/fuzz/program/exits.h"
+#include "testing/fuzz/program/fresh_process.h"
+#include "testing/fuzz/program/learning.h"
+#include "testing/fuzz/program/modules.h"
+#include "testing/fuzz/program/program_heap.h"
+#include "testing/fuzz/program/runs.h"
+#include "testing/fuzz/program/users.h"
+#include "testing/fuzz/refusal.h"
+#include "testing/fuzz/search/counters.h"
+#include "testing/fuzz/search/forks.h"
+#include "testing/fuzz/search/stored_inputs.h"
+#include "testing/fuzz/search/verdict.h"
+#include "testing/fuzz/search_summary.h"
+#include "testing/fuzz/services/connections.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+constinit const cmapsim_program_1* g_program = nullptr;
+constinit bool g_is_fuzzer = false;
+int (*g_main)(int, char**, char**) = nullptr;
+FuzzerCommand& g_command = *new FuzzerCommand;
+
+bool ImportsCmap(const LoadedFile& file) { return IsInstrumented(file) && ConnectsToCmap(file); }
+
+// GLib before 2.76 has an allocator of its own, in which no sanitizer sees anything.
+const char* VariableForGlib(const char* name) {
+  return name == std::string_view("G_SLICE") ? "always-malloc" : std::getenv(name);
+}
+
+Plan ReadFirstKeys() {
+  const char* const path = std::getenv("CMAPSIM_FUZZ_PLAN");
+  if (path == nullptr || *path == '\0') return {};
+  if (g_program->target != nullptr)
+    Refuse("CMAPSIM_FUZZ_PLAN is for programs; expected a fuzz target's keys in its field `keys`");
+  const auto text = IsFile(path, R_OK) ? ReadWhole(path) : Error("is no file that can be read");
+  if (!text)
+    Refuse("CMAPSIM_FUZZ_PLAN: " + std::string(path) + ": " + text.error() +
+           "; expected a plan with `keys` or `added_keys`");
+  const auto given = ParsePlan(*text, path);
+  if (!given) Refuse("CMAPSIM_FUZZ_PLAN: " + given.error());
+  Plan first;
+  first.keys = given->keys;
+  first.added_keys = given->added_keys;
+  first.removed_keys = given->removed_keys;
+  first.corosync = given->corosync;
+  for (const std::string& name : cmap::IdleRemovals(first))
+    Say("note: " + name + " in `removed_keys` had no effect: a fresh corosync has no such key");
+  if (first != *given)
+    Say("note: CMAPSIM_FUZZ_PLAN gives only the first keys and corosync's version; inputs choose "
+        "the rest of a plan");
+  return first;
+}
+
+void RunMain() {
+  ExitProcess(g_main(static_cast<int>(g_command.of_program.size()) - 1, g_command.of_program.data(),
+                     environ));
+}
+
+void Adopt(const LoadedFile& file) {
+  WrapAllocations(file);
+  ServeOtherServices(file);
+  WatchComparisons(file);
+  WrapUnloading(file);
+  WrapForkHandlers(file);
+  file.Rebind(UserFunctions());
+  file.Rebind(AbortFunctions());
+  if (!file.IsNamed("libstdc++")) file.Rebind(ExitFunctions());
+}
+
+Trial TrialOf(std::string_view input) {
+  const auto run = [input] {
+    RunFresh(RunPurpose::kTrial, input);
+    LearnSignals();
+  };
+  return TryWithModules(run, &Adopt);
+}
+
+RunEnding Explore(std::string_view input) { return TrialOf(input).ending; }
+
+// A refusal only goes into the evidence, because a stored input may still show its finding.
+RunEnding TryInput(std::string_view input) {
+  const Trial trial = TrialOf(input);
+  if (!trial.refusal.empty()) {
+    const std::string problem = "in a learning run, " + trial.refusal + "\n" + trial.said;
+    TheEvidence().NoteRefusal(Trimmed(problem, "\n"));
+  }
+  return trial.ending;
+}
+
+int RunDriver(std::vector<char*>& words) {
+  int count = static_cast<int>(words.size()) - 1;
+  char** first = words.data();
+  const int status = g_program->run_driver(&count, &first, &RunInput);
+  // The driver of AFL++ passes over an empty file.
+  if (!TheEngine().is_libfuzzer && TheStoredInputs().Contains(""))
+    RunInput(std::array<uint8_t, 1>().data(), 0);
+  return status;
+}
+
+}  // namespace
+
+bool AdoptProgram(const std::vector<LoadedFile>& files) {
+  if (g_program == nullptr) return true;
+  for (const LoadedFile& file : files) {
+    if (file.IsNamed("libcmapsim_")) continue;
+    if (g_is_fuzzer) {
+      Adopt(file);
+    } else {
+      for (const char* const name : {"syslog", "__syslog_chk", "__vsyslog_chk"})
+        file.Rebind({{name, FindNext(name)}});
+    }
+  }
+  LibraryMemory::Get().LeaveToProcess();
+  return g_is_fuzzer;
+}
+
+extern "C" {
+
+// No constructor of this library has run yet.
+void cmapsim_fuzz_load_1(const cmapsim_program_1* program) {
+  g_program = program;
+  const std::vector<LoadedFile> files = LoadedFile::All();
+  g_is_fuzzer = program->target != nullptr || std::ranges::any_of(files, &ImportsCmap);
+  RequireExports(g_is_fuzzer);
+  GuardRealService(g_is_fuzzer);
+  if (!g_is_fuzzer) return;
+  GuardDestructors();
+  ProgramHeap::Get().Watch();
+  for (const LoadedFile& file : files) {
+    if (file.IsNamed("libglib-2.0.so")) file.Rebind({{"getenv", Address(&VariableForGlib)}});
+  }
+}
+
+void cmapsim_fuzz_construct_1() {
+  if (!g_is_fuzzer) return;
+  SkipDestructors();
+  SetConstructing(true, {g_program->profiler[0], g_program->profiler[1]});
+}
+
+int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char** argv) {
+  if (!g_is_fuzzer) {
+    RefuseSearchOptions({argv, static_cast<size_t>(argc)});
+    return program_main(argc, argv, environ);
+  }
+  SetConstructing(false);
+  g_main = program_main;
+  ShareEvidence();
+  g_command = ReadFuzzerCommand({argv, static_cast<size_t>(argc)}, g_program->target == nullptr);
+  std::vector<Memory> kept;
+  for (const auto& [begin, end] : g_program->kept) kept.emplace_back(begin, end);
+  FreshProcess::Make(std::move(kept), g_command.of_program.data());
+  SetHandWritten(g_program->target);
+  FuzzTarget& target = MainTarget();
+  target = *ReadTarget({.run = &RunMain}, InputFormat::kSecond);
+  target.has_cluster_keys = NeedsClusterKeys();
+  target.is_main = true;
+  target.first = ReadFirstKeys();
+  // Check CMAPSIM_FUZZ_FILES now, because a learning run would only record the refusal and go on.
+  static_cast<void>(GivenFiles());
+  if (g_program->target == nullptr) {
+    KeepChosenFaults(target);
+    Learn(target, &Explore, &TryInput);
+    SearchSummary::Get().AddTarget(target);
+    NoteEmptyInput(TryInput(""));
+  }
+  if (!IsStartedByEngine()) NoteLibrariesWithoutCounters();
+  return RunDriver(g_command.of_engine);
+}
+
+}  // extern "C"
+
+}  // namespace fuzz
+}  // namespace cmapsim

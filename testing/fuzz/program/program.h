@@ -1,0 +1,15 @@
+// Makes a fuzzer of a program that cmapsim-cc has linked, if that is a client of CMAP.
+#pragma once
+
+#include <vector>
+
+#include "testing/fuzz/loaded_file.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+// Call this when cmapsim's library is loaded. Returns false for a program that is to run as usual.
+[[nodiscard]] bool AdoptProgram(const std::vector<LoadedFile>& files);
+
+}  // namespace fuzz
+}  // namespace cmapsim

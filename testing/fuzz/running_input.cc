@@ -1,0 +1,133 @@
+#include "testing/fuzz/running_input.h"
+
+#include <algorithm>
+#include <cstdio>
+
+#include "sim/host/calls/harmless_calls.h"
+#include "sim/service/cmap/rules.h"
+#include "testing/fuzz/finding_text.h"
+#include "testing/fuzz/output.h"
+#include "testing/fuzz/search_summary.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+void RunningInput::SetDecoder(const InputDecoder& decoder) {
+  decoder_ = &decoder;
+  plan_ = target().first;
+}
+
+void RunningInput::Begin(std::span<const uint8_t> bytes) {
+  extras_ = decoder_->Decode(bytes, plan_);
+  first_keys_ = decoder_->FirstKeysWith(extras_.first_keys);
+  faults_ = plan_.faults;
+  suspended_ = 0;
+  last_injection_ns_ = 0;
+  later_steps_.clear();
+  beyond_plan_.clear();
+  tested_ = {};
+  has_returned_ = has_reported_ = false;
+  ++number_;
+  begin_ = std::chrono::steady_clock::now();
+  latest_ = this;
+  is_running_ = true;
+}
+
+void RunningInput::CallRun() {
+  host_.EnterClient();
+  errno = 0;
+  target().run();
+  has_returned_ = true;
+}
+
+void RunningInput::End() {
+  is_running_ = false;
+  if (purpose_ == RunPurpose::kInput) TheEvidence().pretended.Include(host_.pretended());
+  const auto was_fault = [this](const Step& step) {
+    return (step.op == Op::kService || step.op == Op::kSignal) && *step.after_ns <= host_.Now();
+  };
+  tested_.had_fault = tested_.had_fault || std::ranges::any_of(plan_.steps, was_fault);
+}
+
+RunEnding RunningInput::Ending() const {
+  using enum RunEnding::Kind;
+  RunEnding ending = {
+      .kind = kFinding, .detail = {}, .at_ns = host_.Now(), .tested = tested_, .output = {}};
+  if (is_running_) return ending;
+  const TraceEnding last = *EndingOf(trace_.text());
+  ending.kind = last.kind == EndingKind::kExit ? kExit : kSignal;
+  ending.detail.Set(last.detail);
+  ending.output.Set(LastOutput());
+  return ending;
+}
+
+void RunningInput::NoteRead(std::string_view key) const {
+  SearchSummary& summary = SearchSummary::Get();
+  const auto changes_it = [key](const Step& step) { return step.key == key; };
+  const bool may_be_copy = target().format == InputFormat::kSecond && !SubtreeOf(key).empty();
+  if (!summary.NoteSeen(key) && !may_be_copy && cmap::IsKeyName(key) &&
+      std::ranges::none_of(plan_.steps, changes_it))
+    summary.NoteUnlisted(key);
+}
+
+void RunningInput::SuspendFaults(int change) {
+  suspended_ += change;
+  for (size_t i = 0; i < faults_.size(); ++i)
+    plan_.faults[i].nth = suspended_ > 0 ? INT64_MAX : faults_[i].nth;
+}
+
+void RunningInput::NoteInjection() {
+  last_injection_ns_ = host_.Now();
+  tested_.had_fault = true;
+}
+
+Nanos RunningInput::EndOfPlan() const {
+  Nanos over_ns = std::max(last_injection_ns_, target().begin_ns);
+  for (size_t i = 0; i < faults_.size(); ++i) {
+    if (host_.injector().injections()[i] > 0 && RowOf(faults_[i].kind).Takes(FaultField::kDelay))
+      over_ns += faults_[i].delay_ns;
+  }
+  for (const Step& step : plan_.steps) over_ns = std::max(over_ns, *step.after_ns);
+  return over_ns;
+}
+
+Step& RunningInput::AddLaterStep(Op op) {
+  Step& step = later_steps_.emplace_back();
+  step.op = op;
+  step.after_ns = host_.Now();
+  step.id = static_cast<int32_t>(plan_.steps.size() + later_steps_.size() - 1);
+  return step;
+}
+
+Plan RunningInput::PlanSoFar() const {
+  Plan plan = plan_;
+  decoder_->SetFirstKeys(extras_.first_keys, plan);
+  plan.steps.insert(plan.steps.end(), later_steps_.begin(), later_steps_.end());
+  std::erase_if(plan.steps, [this](const Step& step) { return *step.after_ns > host_.Now(); });
+  if (target().format == InputFormat::kSecond)
+    std::ranges::stable_sort(plan.steps, {}, &Step::after_ns);
+  plan.faults.clear();
+  for (size_t i = 0; i < faults_.size(); ++i) {
+    if (host_.injector().injections()[i] > 0) plan.faults.push_back(faults_[i]);
+  }
+  return plan;
+}
+
+void RunningInput::Report(std::string_view finding) {
+  if ((target().is_main && !is_running_) || std::exchange(has_reported_, true)) return;
+  if (on_finding_ != nullptr) on_finding_(*this);
+  RestoreDirectory();  // the fuzzer writes its files there
+  ShowOutput();
+  std::fflush(stdout);
+  std::fputs(FindingText(finding, trace_.text(), PlanSoFar(), beyond_plan_).c_str(), stderr);
+  host_.pretended().Print(stderr);
+}
+
+void RunningInput::Fail(std::string_view finding) {
+  SetClient(Caller::kHarness);
+  Report(finding);
+  std::abort();
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

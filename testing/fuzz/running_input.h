@@ -1,0 +1,135 @@
+// The input that runs: its plan, and what has happened to it so far. The code that stands between
+// the client and its libraries needs no more of the fuzzer than this.
+//
+//   if (RunningInput* const input = RunningInput::Current()) input->Fail("double-free: ...");
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/host/machine/virtual_host.h"
+#include "testing/fuzz/inputs/input.h"
+#include "testing/fuzz/search/run_ending.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+enum class RunPurpose : uint8_t {
+  kInput,
+  // The summary counts none of the following.
+  kLeaks,  // the input's steps are repeated
+  kTrial,  // it is in a child process, before the first input
+  kAgain,  // the empty input runs again after others
+};
+
+// One object serves all inputs of a process, because most of their plans have the same first keys.
+class RunningInput {
+ public:
+  RunningInput(VirtualHost& host, TraceWriter& trace, const SharedState& shared)
+      : host_(host), trace_(trace), shared_(shared) {}
+  // Null unless an input runs.
+  [[nodiscard]] static RunningInput* Current() {
+    return latest_ != nullptr && latest_->is_running_ ? latest_ : nullptr;
+  }
+  // The input that runs, or else the last one. Null before the first.
+  [[nodiscard]] static RunningInput* Latest() { return latest_; }
+  [[nodiscard]] static uint64_t CountRuns() { return latest_ == nullptr ? 0 : latest_->number_; }
+  static void ForgetLatest() { latest_ = nullptr; }
+  // Report calls this function first. It may end the process.
+  using FindingHook = void (*)(RunningInput&);
+  static void OnFinding(FindingHook note) { on_finding_ = note; }
+  // The purpose holds for the next inputs too.
+  static void SetPurpose(RunPurpose purpose) { purpose_ = purpose; }
+  [[nodiscard]] static RunPurpose purpose() { return purpose_; }
+
+  // The caller keeps the decoder.
+  void SetDecoder(const InputDecoder& decoder);
+  void Begin(std::span<const uint8_t> bytes);
+  // Calls the target's `run`, and returns as the client.
+  void CallRun();
+  void End();
+
+  [[nodiscard]] VirtualHost& host() { return host_; }
+  [[nodiscard]] TraceWriter& trace() { return trace_; }
+  [[nodiscard]] const FuzzTarget& target() const { return decoder_->target(); }
+  [[nodiscard]] const Plan& plan() const { return plan_; }
+  [[nodiscard]] const cmap::KeyTable& first_keys() const { return *first_keys_; }
+  [[nodiscard]] const InputExtras& extras() const { return extras_; }
+  [[nodiscard]] TestedByInput& tested() { return tested_; }
+  // How the program's process has ended. While the input still runs, the result is a finding,
+  // because only the report of a finding asks at that time.
+  [[nodiscard]] RunEnding Ending() const;
+  // The steps that cmapsim has added to those of the input.
+  [[nodiscard]] std::vector<Step>& later_steps() { return later_steps_; }
+  // The result changes whenever the client makes a call.
+  [[nodiscard]] std::pair<uint64_t, uint64_t> progress() const { return {number_, shared_.calls}; }
+  // When the input began, by the real clock.
+  [[nodiscard]] std::chrono::steady_clock::time_point begin() const { return begin_; }
+
+  // The client asks for the value of this key.
+  void NoteRead(std::string_view key) const;
+  // The client calls libcmap, or gets a callback.
+  void NoteUseOfLibrary() { tested_.earlier_helpers = CountIdleHelpers(); }
+  // Whether the client has started a command or a child since the last NoteUseOfLibrary. Such a
+  // helper runs no code in a fuzzer.
+  [[nodiscard]] bool HasStartedHelper() const {
+    return CountIdleHelpers() > tested_.earlier_helpers;
+  }
+  // Something has happened that a plan cannot say. A report names it.
+  void NoteBeyondPlan(std::string_view fact) { beyond_plan_.emplace_back(fact); }
+  // Whether `run` of a fuzz target has returned.
+  [[nodiscard]] bool has_returned() const { return has_returned_; }
+
+  // No fault is injected while the sum of these changes is above 0.
+  void SuspendFaults(int change);
+  [[nodiscard]] bool MayInject() const { return suspended_ == 0; }
+  void NoteInjection();
+  // When the last step or fault is over. A fault that the client has yet to reach will move that.
+  [[nodiscard]] Nanos EndOfPlan() const;
+  // Adds a step that is due now. The caller completes it, and carries it out.
+  Step& AddLaterStep(Op op);
+
+  // Prints what was found, the end of the trace and the plan, at most once for an input.
+  void Report(std::string_view finding);
+  // Reports, and aborts.
+  [[noreturn]] void Fail(std::string_view finding);
+
+ private:
+  [[nodiscard]] Plan PlanSoFar() const;
+  [[nodiscard]] uint32_t CountIdleHelpers() const {
+    return host_.pretended().count(Pretence::kFailedCommand) +
+           host_.pretended().count(Pretence::kContinuedAsParent);
+  }
+
+  static inline constinit RunningInput* latest_ = nullptr;
+  static inline constinit FindingHook on_finding_ = nullptr;
+  static inline constinit RunPurpose purpose_ = RunPurpose::kInput;
+
+  VirtualHost& host_;
+  TraceWriter& trace_;
+  const SharedState& shared_;
+  const InputDecoder* decoder_ = nullptr;
+  uint64_t number_ = 0;
+  std::chrono::steady_clock::time_point begin_;
+
+  Plan plan_;
+  InputExtras extras_;
+  std::optional<cmap::KeyTable> first_keys_;
+  std::vector<Fault> faults_;  // as the input has them, also while they are suspended
+  int suspended_ = 0;
+  Nanos last_injection_ns_ = 0;
+  std::vector<Step> later_steps_;
+  std::vector<std::string> beyond_plan_;
+  TestedByInput tested_;
+  bool is_running_ = false;
+  bool has_returned_ = false;
+  bool has_reported_ = false;
+};
+
+}  // namespace fuzz
+}  // namespace cmapsim

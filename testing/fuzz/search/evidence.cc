@@ -1,0 +1,80 @@
+#include "testing/fuzz/search/evidence.h"
+
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cstdlib>
+#include <string>
+
+#include "sim/core/text.h"
+#include "sim/host/files/descriptors.h"
+#include "testing/fuzz/engine.h"
+#include "testing/fuzz/refusal.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+// The number of the descriptor that children inherit.
+constexpr char kEvidenceVariable[] = "CMAPSIM_FUZZ_EVIDENCE";
+constexpr int kFixedSize = F_SEAL_SHRINK | F_SEAL_GROW;
+
+constinit Evidence g_own_evidence;
+constinit Evidence* g_evidence = &g_own_evidence;
+constinit bool g_is_started_by_engine = false;
+
+// Returns -1 unless a parent has left its evidence.
+int InheritedEvidence() {
+  const char* const given = std::getenv(kEvidenceVariable);
+  const int fd = given == nullptr ? -1 : ParseNumber<int>(given).value_or(-1);
+  struct stat status = {};
+  const bool is_it = fcntl(fd, F_GET_SEALS) == kFixedSize && fstat(fd, &status) == 0 &&
+                     status.st_size == sizeof(Evidence);
+  return is_it ? fd : -1;
+}
+
+// Creates the memfd, with a number from Descriptors::kFirst on. For the program those numbers are
+// virtual descriptors, so it cannot close this one.
+int OpenEvidence() {
+  const int low = memfd_create("cmapsim-evidence", MFD_ALLOW_SEALING);
+  if (ftruncate(low, sizeof(Evidence)) != 0 || fcntl(low, F_ADD_SEALS, kFixedSize) != 0) return -1;
+  const int fd = fcntl(low, F_DUPFD, Descriptors::kFirst);
+  close(low);
+  setenv(kEvidenceVariable, std::to_string(fd).c_str(), 1);
+  return fd;
+}
+
+}  // namespace
+
+void Evidence::NoteRefusal(std::string_view problem) {
+  if (is_refusal_claimed_.exchange(true)) return;
+  refusal_.Set(problem);
+  has_refusal_ = true;
+}
+
+void ShareEvidence() {
+  const int inherited = InheritedEvidence();
+  g_is_started_by_engine = inherited >= 0;
+  void* const memory = mmap(nullptr, sizeof(Evidence), PROT_READ | PROT_WRITE, MAP_SHARED,
+                            inherited >= 0 ? inherited : OpenEvidence(), 0);
+  if (memory == MAP_FAILED)
+    Refuse("cmapsim cannot make a memfd; expected a limit of more than 64 open files");
+  g_evidence = inherited >= 0 ? static_cast<Evidence*>(memory) : new (memory) Evidence;
+  OnRefusal([](std::string_view problem) {
+    g_evidence->NoteRefusal(problem);
+    // This is libFuzzer's status for an interrupt. After any other, -fork starts the next process.
+    constexpr int kInterrupted = 72;
+    if (g_is_started_by_engine && TheEngine().ignores_crashes) _exit(kInterrupted);
+  });
+}
+
+bool SharesEvidence() { return g_evidence != &g_own_evidence; }
+
+bool IsStartedByEngine() { return g_is_started_by_engine; }
+
+Evidence& TheEvidence() { return *g_evidence; }
+
+}  // namespace fuzz
+}  // namespace cmapsim

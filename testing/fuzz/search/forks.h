@@ -1,0 +1,36 @@
+// Chooses which side of each fork(2) continues. Runs before the first input try the sides, and keep
+// those that make the most calls of libcmap. Inputs have no influence on that choice, so a stored
+// input keeps its meaning.
+//
+//   ChooseSides([] { ...; return ending; });      // runs the program in a child process
+//   BeginForks(host);                             // for each input
+#pragma once
+
+#include <functional>
+#include <optional>
+
+#include "sim/host/machine/virtual_host.h"
+#include "testing/fuzz/loaded_file.h"
+#include "testing/fuzz/search/run_ending.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+// Returns how `run` ends with the chosen sides. Any other fork continues as the parent.
+RunEnding ChooseSides(const std::function<RunEnding()>& run);
+// Whether both sides of a fork have called libcmap, so that the search leaves calls out.
+[[nodiscard]] bool HasDroppedCalls();
+// Whether ChooseSides has started this run.
+[[nodiscard]] bool IsTryingSides();
+// Call this once in a run, when the program ends by itself or before cmapsim stops it.
+void NoteCallsAfterForks();
+// Whether the program has forked in this run, and has not called libcmap since.
+[[nodiscard]] bool IsSilentSinceFork();
+
+void WrapForkHandlers(const LoadedFile& file);
+void BeginForks(VirtualHost& host);
+// See FuzzHooks::forks.
+pid_t Fork(const void* caller, std::optional<ForkSide> side);
+
+}  // namespace fuzz
+}  // namespace cmapsim

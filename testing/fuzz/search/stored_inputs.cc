@@ -1,0 +1,61 @@
+#include "testing/fuzz/search/stored_inputs.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/core/fnv.h"
+#include "sim/core/process/files.h"
+#include "testing/fuzz/engine.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+StoredInputs::StoredInputs(const std::vector<std::string>& paths) {
+  for (const std::string& path : paths) Add(path);
+  const auto is_file = [](const std::string& path) { return IsFile(path); };
+  if (problem_.empty() && TheEngine().has_files && TheEngine().is_libfuzzer &&
+      !std::ranges::all_of(paths, is_file))
+    problem_ = "libFuzzer has got files and directories; expected only the one or the other";
+}
+
+void StoredInputs::Add(const std::string& path) {
+  std::error_code error;
+  const std::filesystem::file_status status = std::filesystem::status(path, error);
+  std::string why = error ? error.message() : "";
+  if (is_directory(status)) {
+    std::set<std::string> inner;
+    for (const auto& entry : std::filesystem::directory_iterator(path, error)) {
+      // Like libFuzzer, it skips hidden directories, in which AFL++ keeps its state.
+      std::error_code unknown;
+      if (!entry.is_directory(unknown) || !entry.path().filename().string().starts_with('.'))
+        inner.insert(entry.path());
+    }
+    if (error) why = error.message();
+    for (const std::string& each : inner) Add(each);
+  } else if (is_regular_file(status)) {
+    const auto bytes = ReadWhole(path);
+    if (bytes) {
+      files_.push_back(path);
+      hashes_.insert(Fnv(*bytes));
+      longest_ = std::max(longest_, bytes->size());
+    } else {
+      why = bytes.error();
+    }
+  } else if (!error) {
+    why = "is no regular file";
+  }
+  if (problem_.empty() && !why.empty())
+    problem_ = path + ": " + why + "; expected an input, or a directory of inputs";
+}
+
+bool StoredInputs::Contains(std::string_view bytes) const {
+  return !hashes_.empty() && hashes_.contains(Fnv(bytes));
+}
+
+const StoredInputs& TheStoredInputs() {
+  static const auto* const stored = new StoredInputs(TheEngine().paths);
+  return *stored;
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

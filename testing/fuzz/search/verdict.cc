@@ -1,0 +1,196 @@
+#include "testing/fuzz/search/verdict.h"
+
+#include <unistd.h>
+
+#include <optional>
+#include <string>
+
+#include "sim/core/text.h"
+#include "testing/fuzz/engine.h"
+#include "testing/fuzz/refusal.h"
+#include "testing/fuzz/search/forks.h"
+#include "testing/fuzz/search/stored_inputs.h"
+#include "testing/fuzz/search_summary.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+// A run of libFuzzer with fewer inputs is not judged as a search. Unless cmapsim-cc has built the
+// fuzz target, such a run only has to show that the target starts.
+constexpr uint64_t kInputsOfSearch = 100;
+
+// When the evidence is checked. A later moment requires more of it.
+enum class Moment : uint8_t { kAfterInput, kEnd, kEndOfLongSearch };
+
+constinit bool g_has_empty_connected = false;
+constinit std::optional<RunEnding> g_other_ending;  // of the empty input
+
+std::string WhyNotConnected() {
+  return std::string("nothing was tested, because no input has connected to the service; ") +
+         (SearchSummary::Get().is_main()
+              ? "expected arguments behind -- with which the program calls cmap_initialize. If it "
+                "needs another process that answers, fuzz plain builds of both with " +
+                    CommandForWorld() + ", where PROGRAM is a script that starts them"
+              : "expected that `run` calls cmap_initialize of the real libcmap, and not of a mock");
+}
+
+// Says which evidence is lacking. Empty if none is.
+std::string Lacking(Moment moment) {
+  const SearchSummary& summary = SearchSummary::Get();
+  const Evidence& all = TheEvidence();
+  const InputCounts& counts = summary.counts();
+  if (!all.refusal().empty()) return std::string(all.refusal());
+  if (g_has_empty_connected && !summary.has_learning_connected()) {
+    return "no key was learnt, because the empty input connects and the learning runs have not; "
+           "expected a program that starts in the same way in a child process";
+  }
+  if (g_other_ending) {
+    const std::string first = summary.empty_input().Text();
+    const std::string again = g_other_ending->Text();
+    return "the empty input depends on the inputs before it. At first it ended " + first +
+           ". Later it ended " + (again == first ? "after other calls of libcmap" : again) +
+           ". Expected a program that does not depend on state that lasts from one input to the "
+           "next, such as its limits, its locale or a module that it loads late";
+  }
+  // A program with a main is judged from its first input on, because its learning runs have already
+  // shown what the inputs will do.
+  const bool is_due = moment == Moment::kEndOfLongSearch ||
+                      (SharesEvidence() && (moment == Moment::kEnd || summary.is_main()));
+  if (!is_due) return {};
+  if (all.counts.inputs == 0 && all.findings == 0) {
+    return summary.is_main() ? "nothing was tested, because no input has run"
+                             : "nothing was tested; expected that the target calls cmapsim_fuzz";
+  }
+  if (!all.has_connected) return WhyNotConnected();
+  if (SharesEvidence() && !all.has_counters) {
+    return "the search is blind, because no code that has called libcmap has coverage counters; "
+           "expected that cmapsim-cc compiles those sources, and does not only link them";
+  }
+  if (moment != Moment::kEndOfLongSearch) return {};
+  if (summary.is_main() && counts.connected < counts.inputs / 100) {
+    return "nearly nothing was tested, because few inputs have connected; expected a program whose "
+           "start does not depend on state that lasts from one input to the next, such as its "
+           "limits";
+  }
+  if (!summary.has_settled() || counts.settled > 0) return {};
+  return "`settled` was never called, because `run` returned first in each input; expected that "
+         "`run` waits until `settled` wakes it, or a target without `settled`";
+}
+
+// Prints the summary, and warns where a child that runs no code may have left code untested.
+void PrintSummary() {
+  const SearchSummary& summary = SearchSummary::Get();
+  const Evidence& all = TheEvidence();
+  summary.Print();
+  if (HasDroppedCalls())
+    Say("note: both sides of a fork call libcmap, and only the one that continues was tested");
+  if (all.aborts_after_helper > 0) {
+    Say("warning: " + std::to_string(all.aborts_after_helper) +
+        " of the inputs aborted after starting a command or a child, which runs no code here");
+  }
+  if (all.awaiting_child > 0) {
+    Say("warning: in " + std::to_string(all.awaiting_child) +
+        " of the inputs the program seemed to wait for a child, which runs no code here, so what "
+        "follows that wait may be untested");
+  } else if (all.counts.connected > 0 && all.counts.called_back == 0 &&
+             summary.empty_input().tested.was_stopped &&
+             all.pretended.count(Pretence::kContinuedAsParent) > 0) {
+    Say("note: no input reached a callback; if the program has one, it may wait for a child, "
+        "which runs no code here");
+  }
+}
+
+void RequireEvidence(Moment moment) {
+  const std::string lacking = Lacking(moment);
+  if (lacking.empty()) return;
+  PrintSummary();
+  Refuse(lacking);
+}
+
+Moment MomentOfExit() {
+  const Engine& engine = TheEngine();
+  const uint64_t inputs = SearchSummary::Get().counts().inputs;
+  // The target may have passed few inputs to cmapsim_fuzz, or none, so the engine's limits count
+  // too.
+  const bool is_long = inputs >= kInputsOfSearch || engine.runs >= int64_t{kInputsOfSearch} ||
+                       (engine.runs < 0 && engine.has_end && inputs == 0);
+  return engine.searches && is_long ? Moment::kEndOfLongSearch : Moment::kEnd;
+}
+
+}  // namespace
+
+void JudgeAfterInput(const TestedByInput& input) {
+  const Engine& engine = TheEngine();
+  SearchSummary::Get().Add(input);
+  if (!engine.searches && !engine.is_under_afl) return;
+  // A search without a limit is judged at intervals, or it could test nothing for ever.
+  const bool is_due =
+      !engine.has_end && SearchSummary::Get().counts().inputs % kInputsOfSearch == 0;
+  RequireEvidence(!is_due           ? Moment::kAfterInput
+                  : engine.searches ? Moment::kEndOfLongSearch
+                                    : Moment::kEnd);
+}
+
+void NoteEmptyInput(const RunEnding& ending) {
+  SearchSummary& summary = SearchSummary::Get();
+  if (ending.tested.has_connected) TheEvidence().has_connected = g_has_empty_connected = true;
+  if (summary.empty_input().kind == RunEnding::Kind::kUnknown) return summary.SetEmptyInput(ending);
+  if (!g_other_ending && !ending.IsLike(summary.empty_input())) g_other_ending = ending;
+}
+
+void JudgeAtExit(int status) {
+  const Engine& engine = TheEngine();
+  Evidence& all = TheEvidence();
+  if (engine.only_helps || engine.is_under_afl) return;
+  if (status != 0) {
+    const bool ends_by_refusal = engine.ignores_crashes && !all.refusal().empty();
+    if (!SharesEvidence() || (all.findings > 0 && !ends_by_refusal)) return;
+    // libFuzzer has the same status for a missing file and for a finding.
+    if (!TheStoredInputs().problem().empty()) Refuse(TheStoredInputs().problem());
+    if (all.counts.inputs == 0 && all.refusal().empty()) return;
+  }
+  // A process that libFuzzer has started for other work than a search leaves its refusal to the
+  // parent. libFuzzer would take the status 2 for a crash, and start the same work again.
+  if (IsStartedByEngine() && !engine.searches) {
+    const bool has_run = SearchSummary::Get().counts().inputs > 0;
+    if (const std::string lacking = Lacking(Moment::kEnd); has_run && !lacking.empty())
+      all.NoteRefusal(lacking);
+    return;
+  }
+  // With -fork, libFuzzer skips the files of the corpus that crash, and may still exit with 0.
+  if (status == 0 && engine.forks_to_first_crash && all.findings > all.timeouts) {
+    constexpr int kFinding = 77;
+    Say("a process of -fork has saved a finding, which libFuzzer has not reported; run its file");
+    _exit(kFinding);
+  }
+  // libFuzzer silently skips a path that it cannot read, so refuse that here. The paths are read
+  // again first, because libFuzzer may have created a directory that was missing.
+  if (SharesEvidence() && engine.is_libfuzzer && !IsStartedByEngine() &&
+      !TheStoredInputs().problem().empty()) {
+    if (const StoredInputs now(engine.paths); !now.problem().empty()) Refuse(now.problem());
+  }
+  RequireEvidence(MomentOfExit());
+  if (all.has_blind_call) {
+    Say("note: the code at " + std::string(all.blind_call.view()) +
+        " calls libcmap and has no coverage counters, so the search is blind to it; build its "
+        "object or static library with cmapsim-cc");
+  }
+  if (status == 0 && (engine.searches || (engine.starts_searches && SharesEvidence())))
+    PrintSummary();
+  // The search has gone on after such aborts, because it could still make a finding.
+  if (status == 0 && all.aborts_after_helper > 0 && !IsStartedByEngine()) {
+    Refuse(
+        "an abort after `system`, `popen` or `fork` may or may not be a defect; expected a build "
+        "without that call, or fuzz a plain build with " +
+        CommandForWorld());
+  }
+}
+
+void Conclude() {
+  RequireEvidence(Moment::kEndOfLongSearch);
+  PrintSummary();
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,271 @@
+#include "testing/fuzz/services/connections.h"
+
+#include <dlfcn.h>
+
+#include <algorithm>
+#include <cstring>
+#include <utility>
+
+#include "sim/host/calls/host_call.h"
+#include "testing/fuzz/library_calls.h"
+#include "testing/fuzz/program/fresh_process.h"
+#include "testing/fuzz/refusal.h"
+#include "testing/fuzz/running_input.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+constexpr uint64_t kFirstHandle = uint64_t{0x6b8b4567} << 32;
+constexpr uint64_t kRingStep = 4;
+
+std::deque<ServiceConnection> g_connections;
+std::optional<ClusterView> g_cluster;  // made when it is needed
+QuorumDevice g_device;
+constinit uint64_t g_ring = 0;
+constinit bool g_needs_cluster_keys = false;
+
+std::string_view ServiceOf(std::string_view function) {
+  return function.substr(0, function.find('_'));
+}
+
+// Runs `body` as one call of the virtual host, so that a program that spins on these services is
+// detected. It counts as getsockname, because no input injects a fault into that call.
+cs_error_t Serve(std::string_view function, const auto& body) {
+  if (!InClient())
+    RefuseHere("the program calls " + std::string(function) +
+               " outside of `main` or `run`; expected it inside");
+  const HostCall call(LibcCall::getsockname);
+  const cs_error_t result = body();
+  call.host.lines().Line(function)->Word(CsErrorName(result)).End();
+  call.Leave(0);
+  return result;
+}
+
+cs_error_t WithConnection(std::string_view function, uint64_t handle, const auto& body) {
+  return Serve(function, [&] {
+    if (handle - kFirstHandle >= g_connections.size()) return CS_ERR_BAD_HANDLE;
+    ServiceConnection& connection = g_connections[handle - kFirstHandle];
+    return connection.is_finalized || connection.service != ServiceOf(function) ? CS_ERR_BAD_HANDLE
+                                                                                : body(connection);
+  });
+}
+
+void CloseIfUnused(ServiceConnection& connection) {
+  if (connection.is_finalized && connection.dispatches == 0)
+    g_host->descriptors().Close(std::exchange(connection.fd, -1));
+}
+
+// The libraries take an unknown mode for CS_DISPATCH_BLOCKING.
+cs_error_t RunCallbacks(std::string_view function, ServiceConnection& connection,
+                        cs_dispatch_flags_t mode) {
+  const auto is_ready = [&] { return !connection.IsAlive() || connection.socket->HasEvent(); };
+  do {
+    if (mode != CS_DISPATCH_ALL && mode != CS_DISPATCH_ONE_NONBLOCKING)
+      g_host->waits().Until(kForever, is_ready, function.data(), OnSignal::kCancelOnly);
+    if (!connection.IsAlive()) return CS_ERR_LIBRARY;
+    if (!is_ready()) return mode == CS_DISPATCH_ALL ? CS_OK : CS_ERR_TRY_AGAIN;
+    const auto event =
+        connection.running.insert(connection.running.end(), connection.socket->TakeEvent());
+    RunningInput::Current()->tested().has_called_back = true;
+    RunningInput::Current()->NoteUseOfLibrary();
+    SetClient(Caller::kClient);
+    (*event)();
+    SetClient(Caller::kHarness);
+    connection.running.erase(event);
+    if (connection.is_finalized) return CS_ERR_BAD_HANDLE;
+  } while (mode != CS_DISPATCH_ONE && mode != CS_DISPATCH_ONE_NONBLOCKING);
+  return CS_OK;
+}
+
+// Functions that take the place of the unserved ones. Each refuses the call with the name that has
+// its index in g_unserved.
+constinit std::vector<std::string_view> g_unserved;
+constexpr auto kRefusals = []<size_t... kIndex>(std::index_sequence<kIndex...>) {
+  return std::array<void (*)(), sizeof...(kIndex)>{[] { RefuseCall(g_unserved[kIndex]); }...};
+}
+(std::make_index_sequence<40>());
+
+// A module may have loaded the library for itself alone, so the library is asked by its own handle.
+bool IsOfServedLibrary(std::string_view function) {
+  const std::string service(function.starts_with("corosync_cfg_") ? "cfg" : ServiceOf(function));
+  if (service != "cfg" && service != "cpg" && service != "quorum" && service != "votequorum")
+    return false;
+  return std::ranges::any_of(LoadedFile::All(), [&](const LoadedFile& file) {
+    return file.IsNamed("lib" + service + ".so") &&
+           dlsym(dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD), function.data()) != nullptr;
+  });
+}
+
+// This uses std::search, because the sanitizer would report a memcmp that reads past the end of one
+// constant.
+bool NamesKeyOfVotequorum(const LoadedFile& file) {
+  return IsOwnCode(file) && std::ranges::any_of(file.Constants(), [](Memory part) {
+           constexpr std::string_view kPrefix = "runtime.votequorum.";
+           return std::search(part.begin(), part.end(), kPrefix.begin(), kPrefix.end()) !=
+                  part.end();
+         });
+}
+
+}  // namespace
+
+const KeyReader& TheKeys() {
+  static const auto* const keys =
+      new KeyReader([](std::string_view key) { return g_host->service().maps().Peek(key); });
+  return *keys;
+}
+
+const ClusterView& TheCluster() {
+  if (!g_cluster) {
+    g_cluster = ReadCluster(TheKeys());
+    g_ring += kRingStep;
+    g_cluster->ring = g_ring;
+  }
+  return *g_cluster;
+}
+
+QuorumDevice& TheDevice() { return g_device; }
+
+std::deque<ServiceConnection>& ServiceConnections() { return g_connections; }
+
+void ServiceConnection::Send(EventSocket::Event event, Nanos delay_ns) const {
+  if (IsAlive()) socket->Send(std::move(event), delay_ns);
+}
+
+void BeginServices() {
+  g_connections.clear();
+  g_cluster.reset();
+  g_ring = 1;
+  g_device = {};
+}
+
+void FollowCluster() {
+  const std::optional<ClusterView> before = std::exchange(g_cluster, {});
+  const bool is_alive = g_host->service().alive();
+  if (before && is_alive && TheCluster().ids == before->ids) {
+    g_cluster->ring = g_ring = before->ring;
+    return;
+  }
+  if (!is_alive) g_device = {};
+  g_device.AwaitInNewRing(TheKeys());
+  for (ServiceConnection& connection : g_connections) {
+    if (!connection.IsAlive()) continue;
+    if (!is_alive) {
+      connection.socket->End();
+    } else if (before && connection.on_members) {
+      connection.on_members(before->ids);
+    }
+  }
+}
+
+cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any state,
+                          const void* context) {
+  return Serve(function, [&] {
+    if (!g_host->service().alive()) return CS_ERR_LIBRARY;
+    static_cast<void>(TheCluster());
+    if (g_connections.empty()) {
+      RunningInput::Current()->NoteBeyondPlan(
+          "the program has used cfg, CPG or quorum, which `cmapsim run` serves only with "
+          "--corosync");
+    }
+    ServiceConnection& connection = g_connections.emplace_back();
+    connection.fd = g_host->descriptors().Open(std::make_unique<EventSocket>(connection.socket),
+                                               O_NONBLOCK | O_CLOEXEC);
+    if (connection.fd < 0) {
+      g_connections.pop_back();
+      return CS_ERR_LIBRARY;
+    }
+    connection.service = ServiceOf(function);
+    *handle = connection.handle = kFirstHandle + g_connections.size() - 1;
+    connection.state = std::move(state);
+    connection.context = context;
+    KeepPointer(context);
+    return CS_OK;
+  });
+}
+
+cs_error_t Ask(std::string_view function, uint64_t handle, const Answer& answer) {
+  return WithConnection(function, handle, [&](ServiceConnection& connection) {
+    return connection.IsAlive() ? answer(connection) : CS_ERR_LIBRARY;
+  });
+}
+
+cs_error_t AskLibrary(std::string_view function, uint64_t handle, const Answer& answer) {
+  return WithConnection(function, handle, answer);
+}
+
+cs_error_t DispatchEvents(std::string_view function, uint64_t handle, cs_dispatch_flags_t mode) {
+  const bool checks_mode = ServiceOf(function).ends_with("quorum");
+  if (checks_mode && (mode < CS_DISPATCH_ONE || mode > CS_DISPATCH_ONE_NONBLOCKING))
+    return CS_ERR_INVALID_PARAM;
+  return WithConnection(function, handle, [&](ServiceConnection& connection) {
+    ++connection.dispatches;
+    const cs_error_t result = RunCallbacks(function, connection, mode);
+    --connection.dispatches;
+    CloseIfUnused(connection);
+    return result;
+  });
+}
+
+// This does not wake a thread that waits in a dispatch. Only libcpg tells the service, which then
+// sends no more events.
+cs_error_t CloseConnection(std::string_view function, uint64_t handle) {
+  return WithConnection(function, handle, [](ServiceConnection& connection) {
+    const bool is_request = connection.service == "cpg";
+    const cs_error_t result = is_request && !connection.IsAlive() ? CS_ERR_LIBRARY : CS_OK;
+    if (is_request) connection.on_members = nullptr;
+    connection.is_finalized = true;
+    CloseIfUnused(connection);
+    return result;
+  });
+}
+
+cs_error_t GetDescriptor(std::string_view function, uint64_t handle, int* fd) {
+  return WithConnection(function, handle,
+                        [fd](auto& connection) { return StoreAnswer(fd, connection.fd); });
+}
+
+cs_error_t GetContext(std::string_view function, uint64_t handle, const void** context) {
+  return WithConnection(function, handle,
+                        [=](auto& connection) { return StoreAnswer(context, connection.context); });
+}
+
+cs_error_t SetContext(std::string_view function, uint64_t handle, const void* context) {
+  return WithConnection(function, handle, [=](auto& connection) {
+    connection.context = context;
+    KeepPointer(context);
+    return CS_OK;
+  });
+}
+
+// pacemaker checks that root serves a connection.
+// NOLINTNEXTLINE(bugprone-reserved-identifier): see program/allocations.h
+extern "C" int __wrap_getsockopt(int fd, int level, int option, void* value, socklen_t* size) {
+  if (!InClient() || level != SOL_SOCKET || option != SO_PEERCRED || fd < 0 ||
+      std::ranges::count(g_connections, fd, &ServiceConnection::fd) == 0)
+    return getsockopt(fd, level, option, value, size);
+  const ucred peer = {g_host->service().pid(), 0, 0};
+  *size = std::min<socklen_t>(*size, sizeof peer);
+  std::memcpy(value, &peer, *size);
+  return 0;
+}
+
+void ServeOtherServices(const LoadedFile& file) {
+  Functions served = NameFunctions();
+  served["getsockopt"] = Address(&__wrap_getsockopt);
+  for (Functions more : {CfgFunctions(), CpgFunctions(), QuorumFunctions()}) served.merge(more);
+  for (const std::string_view name : file.Imports()) {
+    if (!IsOfServedLibrary(name)) continue;
+    g_needs_cluster_keys = true;
+    if (served.contains(name)) continue;
+    if (std::ranges::count(g_unserved, name) == 0) g_unserved.push_back(name);
+    served[name] = Address(kRefusals.at(std::ranges::find(g_unserved, name) - g_unserved.begin()));
+  }
+  file.Rebind(served);
+  g_needs_cluster_keys = g_needs_cluster_keys || NamesKeyOfVotequorum(file);
+}
+
+bool NeedsClusterKeys() { return g_needs_cluster_keys; }
+
+}  // namespace fuzz
+}  // namespace cmapsim

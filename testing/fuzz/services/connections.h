@@ -1,0 +1,117 @@
+// What cfg, CPG, quorum and votequorum share in a fuzzer of cmapsim-cc. They answer as in one
+// healthy cluster of the nodelist's nodes, in place of their libraries' functions.
+//
+//   CMAPSIM_ASKED(cpg_local_get, (auto handle, auto id), StoreAnswer(id, TheCluster().local_id))
+#pragma once
+
+#include <corosync/corotypes.h>
+
+#include <any>
+#include <deque>
+#include <functional>
+#include <list>
+#include <string>
+#include <type_traits>
+#include <vector>
+
+#include "testing/fuzz/inputs/cluster_view.h"
+#include "testing/fuzz/loaded_file.h"
+#include "testing/fuzz/services/event_socket.h"
+#include "testing/fuzz/services/quorum_device.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+[[nodiscard]] const KeyReader& TheKeys();  // as the service has them now
+[[nodiscard]] const ClusterView& TheCluster();
+[[nodiscard]] QuorumDevice& TheDevice();
+
+struct ServiceConnection {
+  // Queues a call of a callback.
+  void Send(EventSocket::Event event, Nanos delay_ns = 0) const;
+  // False once the service has died, or the descriptor is closed.
+  [[nodiscard]] bool IsAlive() const { return socket != nullptr && !socket->ended(); }
+
+  std::string_view service;
+  uint64_t handle = 0;
+  std::any state;  // of that service
+  const void* context = nullptr;
+  // Is called when the members have changed, with those from before. It may be empty.
+  std::function<void(const std::vector<uint32_t>& before)> on_members;
+  int fd = -1;  // -1 once cmapsim has closed it
+  EventSocket* socket = nullptr;
+  bool is_finalized = false;
+  // How many dispatches are running. They keep the descriptor open after a finalize.
+  int dispatches = 0;
+  // The events whose callbacks run. They are not on the stack, because a callback may end the
+  // input.
+  std::list<EventSocket::Event> running;
+};
+
+using Answer = std::function<cs_error_t(ServiceConnection&)>;
+
+// Completes a function that only fills in an output parameter.
+template <typename T>
+cs_error_t StoreAnswer(T* out, std::type_identity_t<T> value) {
+  *out = value;
+  return CS_OK;
+}
+
+// Each `function` is the name of a library's function, and begins with that of its service.
+cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any state,
+                          const void* context = nullptr);
+// A request. It fails if the service has died since the connection was made.
+cs_error_t Ask(std::string_view function, uint64_t handle, const Answer& answer);
+// A call that the library answers itself, and so also after the death of the service.
+cs_error_t AskLibrary(std::string_view function, uint64_t handle, const Answer& answer);
+// These are the same for all services.
+cs_error_t DispatchEvents(std::string_view function, uint64_t handle, cs_dispatch_flags_t mode);
+cs_error_t CloseConnection(std::string_view function, uint64_t handle);
+cs_error_t GetDescriptor(std::string_view function, uint64_t handle, int* fd);
+cs_error_t GetContext(std::string_view function, uint64_t handle, const void** context);
+cs_error_t SetContext(std::string_view function, uint64_t handle, const void* context);
+
+// The connections of this input, including the closed ones.
+[[nodiscard]] std::deque<ServiceConnection>& ServiceConnections();
+void BeginServices();
+// Call this after a reload, and when the service has died.
+void FollowCluster();
+
+// A row of Functions. The compiler compares its parameters with those of corosync's header, and
+// `function` is its name.
+#define CMAPSIM_SERVED(name, parameters, ...)                              \
+  {                                                                        \
+#name, Address < decltype(::name)>([] parameters -> cs_error_t {       \
+             [[maybe_unused]] constexpr std::string_view function = #name; \
+             return __VA_ARGS__;                                           \
+           })                                                              \
+  }
+// The same for a request, whose first parameter is `handle`. The expression also has `connection`.
+#define CMAPSIM_ASKED(name, parameters, ...) \
+  CMAPSIM_SERVED(name, parameters,           \
+                 Ask(function, handle,       \
+                     [&]([[maybe_unused]] ServiceConnection& connection) { return __VA_ARGS__; }))
+#define CMAPSIM_COMMON_CALLS(service)                                                   \
+  CMAPSIM_SERVED(service##_finalize, (auto handle), CloseConnection(function, handle)), \
+      CMAPSIM_SERVED(service##_fd_get, (auto handle, auto fd),                          \
+                     GetDescriptor(function, handle, fd)),                              \
+      CMAPSIM_SERVED(service##_dispatch, (auto handle, auto mode),                      \
+                     DispatchEvents(function, handle, mode))
+#define CMAPSIM_CONTEXT_CALLS(service)                                         \
+  CMAPSIM_SERVED(service##_context_get, (auto handle, auto out),               \
+                 GetContext(function, handle, const_cast<const void**>(out))), \
+      CMAPSIM_SERVED(service##_context_set, (auto handle, auto context),       \
+                     SetContext(function, handle, context))
+
+[[nodiscard]] Functions CfgFunctions();
+[[nodiscard]] Functions CpgFunctions();
+[[nodiscard]] Functions QuorumFunctions();  // of votequorum too
+[[nodiscard]] Functions NameFunctions();
+// Gives the file all of these, and refusals for the other functions of those libraries.
+void ServeOtherServices(const LoadedFile& file);
+// Whether one of those files uses these services, or names a key of votequorum. The program then
+// gets the first keys of inputs/cluster_keys.h.
+[[nodiscard]] bool NeedsClusterKeys();
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,42 @@
+// The quorum device of the local node, which a program registers with votequorum and polls. The
+// answers are those of corosync's votequorum.c.
+#pragma once
+
+#include <corosync/corotypes.h>
+
+#include <string>
+#include <string_view>
+
+#include "sim/core/time.h"
+#include "testing/fuzz/inputs/cluster_view.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+class QuorumDevice {
+ public:
+  cs_error_t Register(std::string_view name);
+  // These fail unless a device of this name has registered.
+  cs_error_t Unregister(std::string_view name);
+  cs_error_t Rename(std::string_view name, std::string_view new_name);
+  cs_error_t SetMasterWins(std::string_view name, bool master_wins);
+  cs_error_t Poll(std::string_view name, bool casts_vote, bool knows_ring, const KeyReader& keys);
+  // The members have changed, so a living device gets more time for its next poll.
+  void AwaitInNewRing(const KeyReader& keys);
+
+  // Empty if none has registered.
+  [[nodiscard]] const std::string& name() const { return name_; }
+  [[nodiscard]] unsigned Flags() const;  // VOTEQUORUM_INFO_QDEVICE_*
+
+ private:
+  [[nodiscard]] cs_error_t CheckName(std::string_view name) const;
+  [[nodiscard]] bool IsAlive() const;
+
+  std::string name_;
+  Nanos alive_until_ns_ = 0;
+  bool casts_vote_ = false;
+  bool master_wins_ = false;
+};
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,367 @@
+#include "testing/unit/body.h"
+
+#include <cxxabi.h>
+#include <pthread.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <csignal>
+#include <cstdio>
+#include <cstdlib>
+#include <memory>
+#include <utility>
+
+#include "sim/injection/counted/real_calls.h"
+#include "sim/injection/counted/world_client.h"
+#include "sim/plan/trace/trace.h"
+#include "sim/plan/yaml/plan_yaml.h"
+#include "sim/preload/guest/guest_client.h"
+#include "sim/preload/guest/service_requests.h"
+#include "sim/preload/world_program.h"
+#include "sim/world/init/service/corosync_state.h"
+#include "sim/world/kernel/shared/record.h"
+#include "testing/unit/body_leaks.h"
+#include "testing/unit/generated_faults.h"
+
+extern "C" void* __libc_stack_end;
+
+namespace cmapsim {
+inline namespace unit {
+namespace {
+
+Body* g_current = nullptr;
+
+constexpr size_t kMostFaults = 4095;
+
+// A debugger stops here, with the body's frames below.
+void Trap() { __asm__ volatile("int3"); }
+
+// The upper end of the calling thread's stack, which has this frame. glibc puts the descriptor of
+// each thread there, except that of the main thread.
+uintptr_t StackEnd(uintptr_t frame) {
+  const uintptr_t descriptor = pthread_self();
+  return descriptor > frame ? descriptor : reinterpret_cast<uintptr_t>(__libc_stack_end);
+}
+
+struct Later {
+  Nanos due_ns;
+  void (*function)(void* context);
+  void* context;
+};
+
+void* RunLater(void* given) {
+  SetClient(Caller::kHarness);
+  const Later later = *std::unique_ptr<Later>(static_cast<Later*>(given));
+  SleepInWorld(later.due_ns - TheClock().now);
+  SetClient(Caller::kClient);
+  later.function(later.context);
+  SetClient(Caller::kHarness);
+  return nullptr;
+}
+
+// CS_ERR_LIBRARY means that the service has died while it had the request.
+cmapsim_service_state StateIn(std::string_view answer) {
+  if (answer == "dead" || answer == "CS_ERR_LIBRARY") return CMAPSIM_DEAD;
+  return answer == "stopped" ? CMAPSIM_STOPPED : CMAPSIM_RUNNING;
+}
+
+// Whether the test has a fault with one of these meanings. The test then cannot know the service's
+// state.
+bool HasFault(std::initializer_list<FaultMeaning> meanings) {
+  return std::ranges::any_of(FaultsOf(TheMemory()).faults, [&](const Fault& fault) {
+    return std::ranges::count(meanings, MeaningOf(fault.kind)) > 0;
+  });
+}
+
+bool MayHaveDied() { return HasFault({FaultMeaning::kKills, FaultMeaning::kRestarts}); }
+
+// Prints a note for each fault that was never injected, because the test has not tested it.
+void NoteUnreachedFaults() {
+  const UntimedCalls unnoticed;
+  const std::vector<Fault> faults = FaultsOf(TheMemory()).faults;
+  if (faults.empty()) return;
+  for (const size_t i : NeverInjected(TraceOf(TheMemory()), faults.size())) {
+    std::fprintf(stderr,
+                 "cmapsim: note: the fault %s was never injected: the test did not reach it, or it "
+                 "would change nothing\n",
+                 FaultName(faults[i]).c_str());
+  }
+}
+
+}  // namespace
+
+Body* Body::Current() { return g_current; }
+
+Body::~Body() {
+  g_current = nullptr;
+  g_world_client = nullptr;
+}
+
+void Body::Run(void (*body)(void* context), void* context) {
+  g_current = this;
+  body_frame_ = reinterpret_cast<uintptr_t>(__builtin_frame_address(0));
+  stack_end_ = StackEnd(body_frame_);
+  CountCalls();
+  SetClient(Caller::kHarness);
+  // Registered last, this handler ends the process before the test program's own exit handlers run.
+  on_exit(
+      [](int status, void* /*unused*/) {
+        if (g_current != nullptr) g_current->EndProcess(status);
+      },
+      nullptr);
+  if (!forked()) {
+    void (*const trap)(int) = [](int signal) {
+      if (signal == kCloseSignal) Trap();
+      Real().raise(signal);
+    };
+    RunningThread().exit_handler = reinterpret_cast<uint64_t>(trap);
+  }
+  SetClient(Caller::kClient);
+  try {
+    body(context);
+  } catch (abi::__forced_unwind&) {  // pthread_exit(3)
+    End("exit pthread_exit");
+  }
+  SetClient(Caller::kHarness);
+  if (!IsMainProcessOfProgram()) {
+    reports_.NoteCopy();
+    _exit(0);
+  }
+  if (!allows_leaks_ && reports_.empty()) {
+    for (const std::string& leak : LeaksOfBody(later_, forked()))
+      reports_.Add(CMAPSIM_FAILED, "", 0, leak);
+  }
+  // A property counts its faults over all cases.
+  if (!reports_.HasNote(CMAPSIM_NOTE_PROPERTY)) NoteUnreachedFaults();
+  NoteLeft(0);
+  NoteEnding("finished");
+}
+
+// Ends of a body other than a return -------------------------------------------------------------
+
+bool Body::Leaves(uintptr_t stack) const {
+  return IsMainProcessOfProgram() && stack > body_frame_ && stack < stack_end_;
+}
+
+void Body::End(std::string_view ending) {
+  SetClient(Caller::kHarness);
+  if (IsMainProcessOfProgram()) NoteEnding(ending);
+  EndProcess(IsMainProcessOfProgram() ? 0 : 1);
+}
+
+void Body::EndProcess(int status) const {
+  SetClient(Caller::kHarness);
+  std::fflush(nullptr);
+  if (!forked() && IsMainProcessOfProgram()) Trap();
+  _exit(status);
+  __builtin_unreachable();
+}
+
+void Body::Fail(std::string_view file, int line, std::string_view message) {
+  SetClient(Caller::kHarness);
+  reports_.Add(CMAPSIM_FATAL, file, line, message);
+  Finish();
+}
+
+void Body::Finish() {
+  SetClient(Caller::kHarness);
+  // Without a fork, End stops the test program itself, so the reports must be printed here.
+  if (!forked()) {
+    for (const auto& report : reports_.Read()) std::fprintf(stderr, "%s\n", report.message.c_str());
+  }
+  End("finished");
+}
+
+void Body::Misuse(const char* asker, const std::string& problem) {
+  Fail("", 0, std::string(asker) + ": " + problem);
+}
+
+void Body::Report(cmapsim_kind kind, std::string_view file, int line, std::string_view message) {
+  const HarnessScope harness;
+  reports_.Add(kind, file, line, message);
+}
+
+// The service ------------------------------------------------------------------------------------
+
+std::string Body::Tell(Step step) {
+  used_ = true;
+  step.id = static_cast<int32_t>(plan_.plan.steps.size()) + steps_++;
+  return RequestStep(step);
+}
+
+std::string Body::Read(const std::string& key) {
+  used_ = true;
+  Step step;
+  step.op = Op::kGet;
+  step.key = key;
+  return RequestStep(step);
+}
+
+cmapsim_service_state Body::State() {
+  const HarnessScope harness;
+  return StateIn(Read("totem.version"));
+}
+
+void Body::AwaitService(const char* asker) {
+  const Nanos begin_ns = Now();
+  const Nanos most_ns = HasFault({FaultMeaning::kPauses}) ? 30 * kDay : 0;
+  while (State() == CMAPSIM_STOPPED) {
+    const Nanos waited_ns = Now() - begin_ns;
+    if (waited_ns >= most_ns) {
+      Misuse(asker,
+             "the service is stopped and cannot change its map; call cmapsim_continue first");
+    }
+    SleepInWorld(std::max(waited_ns / 4, kMillisecond));
+  }
+}
+
+void Body::Change(const char* asker, const char* name, const Value* value) {
+  const HarnessScope harness;
+  const std::string key = name;
+  const Step step = ChangeStep(key, value != nullptr ? std::optional(*value) : std::nullopt, {});
+  if (HasCorosync() && step.map != kIcmap) {
+    Misuse(asker, key + ": only the simulated service can change statistics");
+  }
+  std::string answer = Tell(step);
+  while (StateIn(answer) == CMAPSIM_STOPPED) {
+    AwaitService(asker);
+    // The simulated service has kept the step, and carries it out as soon as it goes on.
+    answer = HasCorosync() ? Tell(step) : "CS_OK";
+  }
+  const bool is_dead = StateIn(answer) == CMAPSIM_DEAD;
+  if (answer == "CS_OK" || ((is_dead || answer == "CS_ERR_NOT_EXIST") && MayHaveDied())) return;
+  if (is_dead) {
+    Misuse(asker,
+           "the service is not running, and a map has no other owner; call cmapsim_start first");
+  }
+  if (answer == "CS_ERR_ACCESS" && HasCorosync()) {
+    Misuse(asker, key + ": is read-only in the real corosync; expected it in --config");
+  }
+  Misuse(asker, key + ": " + (answer == "CS_ERR_NOT_EXIST" ? "there is no such key" : answer));
+}
+
+const char* Body::Get(const char* key) {
+  const HarnessScope harness;
+  const std::string name = key;
+  if (HasCorosync() && MapOfKey(name) != kIcmap) {
+    Misuse("cmapsim_get", name + ": beside the real corosync, read statistics with libcmap");
+  }
+  answer_ = Read(name);
+  while (HasCorosync() && StateIn(answer_) == CMAPSIM_STOPPED &&
+         HasFault({FaultMeaning::kPauses})) {
+    AwaitService("cmapsim_get");
+    answer_ = Read(name);
+  }
+  constexpr std::string_view kFound = "CS_OK ";
+  if (answer_.starts_with(kFound)) return answer_.c_str() + kFound.size();
+  if (answer_ == "CS_ERR_NOT_EXIST") return nullptr;
+  if (StateIn(answer_) == CMAPSIM_RUNNING) Misuse("cmapsim_get", name + ": " + answer_);
+  if (HasCorosync()) {
+    const bool is_dead = StateIn(answer_) == CMAPSIM_DEAD;
+    if (is_dead && MayHaveDied()) return nullptr;
+    Misuse("cmapsim_get",
+           is_dead ? "the real corosync is dead, and only it has the keys; call cmapsim_start first"
+                   : "the real corosync is stopped, and only it has the keys; call "
+                     "cmapsim_continue first");
+  }
+  for (const FirstKey& last : LastKeys()) {
+    if (last.key != key) continue;
+    answer_ = FormatValue(last.value);
+    return answer_.c_str();
+  }
+  return nullptr;
+}
+
+void Body::Act(ServiceAction action) {
+  const HarnessScope harness;
+  Step step;
+  step.op = Op::kService;
+  step.action = action;
+  const std::string answer = Tell(std::move(step));
+  if (answer != "CS_OK") Misuse("the service's process", answer);
+}
+
+// Faults and plans -------------------------------------------------------------------------------
+
+void Body::Inject(const char* fault, int64_t nth, bool at_once) {
+  const HarnessScope harness;
+  used_ = true;
+  if (nth < 0)
+    Misuse("cmapsim_inject", "nth is " + std::to_string(nth) + "; expected 1 or more, or 0");
+  const auto parsed = ParsePlan(
+      "cmapsim: 1\nfaults:\n- {nth: " + std::to_string(nth) + ", fault: " + fault + "}\n", "fault");
+  // Drop the position: the user has not written this plan.
+  if (!parsed) Misuse("cmapsim_inject", parsed.error().substr(parsed.error().find(": ") + 2));
+  if (FaultsOf(TheMemory()).faults.size() >= kMostFaults)
+    Misuse("cmapsim_inject", "a test has at most 4,095 faults");
+  Fault added = parsed->faults.front();
+  if (at_once && !NeedsNoRequest(RowOf(added.kind))) {
+    Misuse("cmapsim_inject_now", FaultName(added) +
+                                     " needs a call; expected service.process.kill, "
+                                     "service.process.restart or service.connection.close");
+  }
+  // `nth` counts from now on, not from the start of the body. For its own faults the service takes
+  // care of that.
+  if (added.nth > 0 && RowOf(added.kind).OfHost()) added.nth += OccurredInWorld(added);
+  if (const auto done = AddFault(added, at_once); !done) Misuse("cmapsim_inject", done.error());
+}
+
+void Body::UsePlan(const char* asker, std::string_view text, std::string_view name) {
+  const HarnessScope harness;
+  if (plan_.text == text && !text.empty() && !used_) return;  // it has begun again, with this plan
+  if (used_ || !plan_.text.empty() || g_world_client->program.is_client ||
+      !IsMainProcessOfProgram()) {
+    Misuse(asker, "call it before everything else in the body, and once");
+  }
+  auto plan = ParsePlan(text, name);
+  if (!plan) Misuse(asker, plan.error());
+  for (const Step& step : plan->steps) {
+    if (!IsOtherStep(step) || step.op == Op::kInput) {
+      Misuse(asker, std::string(name) + ": step " + std::to_string(step.id) + " is " +
+                        std::string(OpName(step.op)) +
+                        "; expected steps of others alone, because the client is the test");
+    }
+    if (HasCorosync() &&
+        (step.op == Op::kReload || step.op == Op::kInitializeMap || step.map != kIcmap)) {
+      Misuse(asker, std::string(name) + ": step " + std::to_string(step.id) +
+                        " needs the simulated service; leave --corosync out");
+    }
+  }
+  reports_.AskForPlan(text);
+  if (!forked()) again_();
+  End("finished");
+}
+
+const char* Body::TraceText() {
+  const HarnessScope harness;
+  trace_answer_ = TraceOf(TheMemory());
+  return trace_answer_.c_str();
+}
+
+// Time -------------------------------------------------------------------------------------------
+
+int64_t Body::Now() const { return TheClock().now - TheInit().program_start; }
+
+void Body::Advance(int64_t duration_ns) {
+  const HarnessScope harness;
+  used_ = true;
+  if (duration_ns < 0) Misuse("cmapsim_advance", "time does not go back");
+  SleepInWorld(duration_ns);
+}
+
+void Body::After(int64_t delay_ns, void (*function)(void* context), void* context) {
+  const HarnessScope harness;
+  used_ = true;
+  if (delay_ns < 0) Misuse("cmapsim_after", "time does not go back");
+  ExpectWait(delay_ns);
+  pthread_t thread = {};
+  auto* const later = new Later{TheClock().now + delay_ns, function, context};
+  const int error = StartInWorld(&thread, nullptr, &RunLater, later);
+  SetClient(Caller::kHarness);
+  if (error != 0) Misuse("cmapsim_after", "the machine has no more threads");
+  later_.insert(TheProcesses().last_number);
+  pthread_detach(thread);
+}
+
+}  // namespace unit
+}  // namespace cmapsim

@@ -1,0 +1,97 @@
+// Runs the body of a user's test, its function, in a process that has joined a world
+// (sim/world/kernel/shared/adopted_process.h).
+//
+//   Body body(reports, plan, nullptr);      // in the body's process, which has joined the world
+//   body.Run(function, context);            // returns when the function has returned
+//
+// While it runs, Body::Current() carries out the functions of cmapsim/test.h, also in the body's
+// threads and forked children. They belong to the harness: their own calls are not counted.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "sim/core/time.h"
+#include "sim/plan/plan.h"
+#include "testing/unit/reports.h"
+
+namespace cmapsim {
+inline namespace unit {
+
+// The plan that a test has passed to cmapsim_use_plan or cmapsim_load_plan, as text and parsed.
+struct BodyPlan {
+  std::string text;  // empty: there is none
+  Plan plan;
+};
+
+// A running test body. It implements the functions of cmapsim/test.h.
+class Body {
+ public:
+  // `again` lets the body begin again with the plan in `reports`, and does not return. It is null
+  // if this process was forked for the body; the process then exits, and the test program forks
+  // anew.
+  Body(const Reports& reports, const BodyPlan& plan, std::function<void()> again)
+      : again_(std::move(again)), reports_(reports), plan_(plan) {}
+  ~Body();
+  Body(const Body&) = delete;
+  Body& operator=(const Body&) = delete;
+
+  void Run(void (*body)(void* context), void* context);
+
+  // Null outside of a body.
+  [[nodiscard]] static Body* Current();
+
+  // The functions of cmapsim/test.h; `asker` is the function's name, for messages.
+  [[noreturn]] void Fail(std::string_view file, int line, std::string_view message);
+  void Report(cmapsim_kind kind, std::string_view file, int line, std::string_view message);
+  [[noreturn]] void Finish();
+  void Note(cmapsim_topic topic, std::string_view text) { reports_.Note(topic, text); }
+  // Without a value, it deletes the key.
+  void Change(const char* asker, const char* name, const Value* value);
+  [[nodiscard]] const char* Get(const char* key);
+  void Act(ServiceAction action);
+  [[nodiscard]] cmapsim_service_state State();
+  void Inject(const char* fault, int64_t nth, bool at_once = false);
+  void Advance(int64_t duration_ns);
+  void After(int64_t delay_ns, void (*function)(void* context), void* context);
+  void UsePlan(const char* asker, std::string_view text, std::string_view name);
+  [[nodiscard]] const char* TraceText();
+  [[nodiscard]] int64_t Now() const;
+  void AllowLeaks() { allows_leaks_ = true; }
+  [[nodiscard]] bool has_reports() const { return !reports_.empty(); }
+  [[nodiscard]] bool forked() const { return again_ == nullptr; }
+
+  // Whether a longjmp(3) of client code to this stack pointer leaves the body.
+  [[nodiscard]] bool Leaves(uintptr_t stack) const;
+  // Call this if such a longjmp has left the body.
+  [[noreturn]] void Jumped() { End("exit longjmp"); }
+
+ private:
+  [[noreturn]] void Misuse(const char* asker, const std::string& problem);
+  [[nodiscard]] std::string Tell(Step step);
+  // Returns the service's answer to a read of the key.
+  [[nodiscard]] std::string Read(const std::string& key);
+  // Returns when the service is not stopped.
+  void AwaitService(const char* asker);
+  [[noreturn]] void End(std::string_view ending);
+  [[noreturn]] void EndProcess(int status) const;
+
+  const std::function<void()> again_;
+  Reports reports_;
+  const BodyPlan& plan_;
+  int32_t steps_ = 0;         // the steps that the body has added to those of the plan
+  std::set<int> later_;       // threads of After: their numbers
+  std::string answer_;        // of Get
+  std::string trace_answer_;  // of TraceText
+  uintptr_t body_frame_ = 0;
+  uintptr_t stack_end_ = 0;  // the test program's frames lie between these two
+  bool allows_leaks_ = false;
+  bool used_ = false;  // the body has called one of these functions
+};
+
+}  // namespace unit
+}  // namespace cmapsim

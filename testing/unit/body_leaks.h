@@ -1,0 +1,18 @@
+// Finds what the body of a test has left behind, when it has returned.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+namespace cmapsim {
+inline namespace unit {
+
+// Returns a message for each kind of leak. What libcmap or libqb leaks does not count
+// (sim/plan/fairness/leaks.h). `own_threads`: the numbers of cmapsim's threads. `is_forked`: the
+// process runs only this body.
+[[nodiscard]] std::vector<std::string> LeaksOfBody(const std::set<int>& own_threads,
+                                                   bool is_forked);
+
+}  // namespace unit
+}  // namespace cmapsim

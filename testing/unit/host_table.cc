@@ -1,0 +1,178 @@
+// The table that test programs find in the preloaded library: the functions of cmapsim/test.h.
+//
+// A test program itself runs on the real host. Each cmapsim_run puts its body into a new world
+// (forked_body.h).
+#include "testing/unit/host_table.h"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+#include <string>
+
+#include "sim/injection/caller.h"
+#include "sim/injection/counted/real_calls.h"
+#include "testing/unit/body.h"
+#include "testing/unit/forked_body.h"
+#include "testing/unit/generated_faults.h"
+#include "testing/unit/lasting_mocks.h"
+#include "testing/unit/test_result.h"
+
+namespace cmapsim {
+inline namespace unit {
+namespace {
+
+// Never destroyed: destructors of the test program may still use it.
+TestResult& Result() {
+  static auto* const result = new TestResult;
+  return *result;
+}
+
+// A relative CMAPSIM_TRACE counts from this directory, because a test may change to another one.
+const char* const g_first_directory = getcwd(nullptr, 0);
+
+// With CMAPSIM_TRACE=DIR, writes the trace of each test into a file with the test's name.
+void KeepTrace(std::string name, const std::string& trace) {
+  const char* const directory = std::getenv("CMAPSIM_TRACE");
+  if (directory == nullptr || *directory == '\0') return;
+  std::replace(name.begin(), name.end(), '/', '_');
+  constexpr size_t kLongestName = 240;  // a file's name has up to 255 bytes
+  const bool is_relative = *directory != '/' && g_first_directory != nullptr;
+  const std::string path = (is_relative ? g_first_directory + std::string("/") : "") + directory +
+                           "/" + name.substr(0, kLongestName) + ".trace";
+  std::FILE* const file = std::fopen(path.c_str(), "we");
+  const bool written =
+      file != nullptr && std::fwrite(trace.data(), 1, trace.size(), file) == trace.size();
+  if ((file != nullptr && std::fclose(file) != 0) || !written) {
+    std::fprintf(
+        stderr, "cmapsim: CMAPSIM_TRACE: %s cannot be written: %s; expected a writable directory\n",
+        path.c_str(), std::strerror(errno));
+    std::fflush(nullptr);
+    _exit(2);
+  }
+}
+
+const cmapsim_result* Run(const char* name, void (*body)(void* context), void* context) {
+  if (Body::Current() != nullptr) {
+    Body::Current()->Fail("", 0, "cmapsim_run: a body cannot run another test");
+  }
+  BodyEnd end = RunBody(body, context);
+  KeepTrace(name, end.trace);
+  const bool told =
+      end.ending.kind == EndingKind::kFinished;  // else the failure contains the errors
+  if (told && !end.errors.empty()) std::fwrite(end.errors.data(), 1, end.errors.size(), stderr);
+  Result().Fill(std::move(end));
+  return &Result().view();
+}
+
+// The body from which the caller was called. Aborts if there is none.
+Body& BodyFor(const char* asker) {
+  Body* const body = Body::Current();
+  if (body != nullptr) return *body;
+  std::fprintf(stderr, "cmapsim: %s: this works only in a test's body; call it from there\n",
+               asker);
+  std::abort();
+}
+
+void SetValue(const char* key, const char* value) {
+  Body& body = BodyFor("cmapsim_set");
+  const HarnessScope harness;
+  const auto parsed = ParseValue(value);
+  if (!parsed) {
+    body.Fail("", 0,
+              std::string("cmapsim_set: ") + key + ": " + value +
+                  " is not a value; expected a text such as uint32:7 or string:\"blue\"; "
+                  "cmapsim_set_string, SetString in C++, takes any text");
+  }
+  body.Change("cmapsim_set", key, &*parsed);
+}
+
+void SetString(const char* key, const char* text) {
+  Body& body = BodyFor("cmapsim_set_string");
+  const HarnessScope harness;
+  const Value value = Value::String(text);
+  body.Change("cmapsim_set_string", key, &value);
+}
+
+void LoadPlan(const char* path) {
+  Body& body = BodyFor("cmapsim_load_plan");
+  const HarnessScope harness;
+  std::string text;
+  const int fd = Real().openat(AT_FDCWD, path, O_RDONLY | O_CLOEXEC);
+  char block[4096];
+  ssize_t size = fd < 0 ? -1 : 0;
+  while (fd >= 0 && text.size() <= kMaxPlanTextSize) {
+    size = Real().read(fd, block, sizeof block);
+    if (size <= 0) break;
+    text.append(block, static_cast<size_t>(size));
+  }
+  if (size < 0) {
+    body.Fail("", 0, std::string("cmapsim_load_plan: ") + path + ": " + std::strerror(errno));
+  }
+  Real().close(fd);
+  body.UsePlan("cmapsim_load_plan", text, path);
+}
+
+const char* Noted(cmapsim_topic topic, size_t* size) {
+  const std::string& text = Result().notes().at(topic);
+  *size = text.size();
+  return text.c_str();
+}
+
+[[noreturn]] void Fail(const char* file, int line, const char* message) {
+  BodyFor("cmapsim_fail").Fail(file, line, message);
+}
+
+}  // namespace
+}  // namespace unit
+}  // namespace cmapsim
+
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): the table's names are C's
+
+extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_host_1 = {
+    .size = sizeof(cmapsim_host),
+    .run = &Run,
+    .fail = &Fail,
+    .report =
+        [](cmapsim_kind kind, const char* file, int line, const char* message) {
+          BodyFor("cmapsim_report").Report(kind, file, line, message);
+        },
+    .set = &SetValue,
+    .set_string = &SetString,
+    .delete_key =
+        [](const char* key) { BodyFor("cmapsim_delete").Change("cmapsim_delete", key, nullptr); },
+    .get = [](const char* key) { return BodyFor("cmapsim_get").Get(key); },
+    .kill = [] { BodyFor("cmapsim_kill").Act(ServiceAction::kKill); },
+    .start = [] { BodyFor("cmapsim_start").Act(ServiceAction::kStart); },
+    .stop = [] { BodyFor("cmapsim_stop").Act(ServiceAction::kStop); },
+    .continue_service = [] { BodyFor("cmapsim_continue").Act(ServiceAction::kContinue); },
+    .inject = [](const char* fault, int64_t nth) { BodyFor("cmapsim_inject").Inject(fault, nth); },
+    .now = [] { return BodyFor("cmapsim_now").Now(); },
+    .advance = [](int64_t duration_ns) { BodyFor("cmapsim_advance").Advance(duration_ns); },
+    .after = [](int64_t delay_ns, void (*function)(void* context),
+                void* context) { BodyFor("cmapsim_after").After(delay_ns, function, context); },
+    .load_plan = &LoadPlan,
+    .use_plan =
+        [](const char* plan) {
+          BodyFor("cmapsim_use_plan").UsePlan("cmapsim_use_plan", plan, "plan");
+        },
+    .trace = [] { return BodyFor("cmapsim_trace").TraceText(); },
+    .allow_leaks = [] { BodyFor("cmapsim_allow_leaks").AllowLeaks(); },
+    .in_body = [] { return Body::Current() != nullptr ? 1 : 0; },
+    .state = [] { return BodyFor("cmapsim_state").State(); },
+    .fair_fault = &GeneratedFault,
+    .end = [] { BodyFor("cmapsim_end").Finish(); },
+    .note =
+        [](cmapsim_topic topic, const char* text, size_t size) {
+          BodyFor("cmapsim_note").Note(topic, {text, size});
+        },
+    .noted = &Noted,
+    .inject_now =
+        [](const char* fault) { BodyFor("cmapsim_inject_now").Inject(fault, 1, /*at_once=*/true); },
+    .find_mocks = &FindMocks,
+    .call_with_mocks = &CallWithMocks,
+};

@@ -1,0 +1,52 @@
+/* What the preloaded host of tests offers to the library that test programs are linked with.
+ *
+ *   const struct cmapsim_host *host = dlsym(RTLD_DEFAULT, CMAPSIM_HOST_SYMBOL);
+ *
+ * The library is linked statically and can be older than the host that is preloaded. So entries
+ * are only added, at the end, and never changed. An incompatible change gets another symbol. Each
+ * entry is the function of the same name in cmapsim/test.h. */
+#ifndef SIM_TESTING_HOST_TABLE_H
+#define SIM_TESTING_HOST_TABLE_H
+
+#include <stdbool.h>
+
+#include "testing/include/cmapsim/test.h"
+
+#define CMAPSIM_HOST_SYMBOL "cmapsim_host_1"
+
+/* NOLINTBEGIN(modernize-redundant-void-arg): (void) has a meaning in C */
+struct cmapsim_host {
+  size_t size; /* of this struct, as the host has it */
+  const struct cmapsim_result* (*run)(const char* name, void (*body)(void* context), void* context);
+  void (*fail)(const char* file, int line, const char* message); /* does not return */
+  void (*report)(enum cmapsim_kind kind, const char* file, int line, const char* message);
+  void (*set)(const char* key, const char* value);
+  void (*set_string)(const char* key, const char* text);
+  void (*delete_key)(const char* key);
+  const char* (*get)(const char* key);
+  void (*kill)(void);
+  void (*start)(void);
+  void (*stop)(void);
+  void (*continue_service)(void);
+  void (*inject)(const char* fault, int64_t nth);
+  int64_t (*now)(void);
+  void (*advance)(int64_t duration_ns);
+  void (*after)(int64_t delay_ns, void (*function)(void* context), void* context);
+  void (*load_plan)(const char* path);
+  void (*use_plan)(const char* plan);
+  const char* (*trace)(void);
+  void (*allow_leaks)(void);
+  int (*in_body)(void); /* 1 while a body runs in this process; not in cmapsim/test.h */
+  enum cmapsim_service_state (*state)(void);
+  const struct cmapsim_fault_row* (*fair_fault)(size_t index);
+  void (*end)(void); /* does not return */
+  void (*note)(enum cmapsim_topic topic, const char* text, size_t size);
+  const char* (*noted)(enum cmapsim_topic topic, size_t* size);
+  void (*inject_now)(const char* fault);
+  /* These two are in lasting_mocks.h. */
+  void (*find_mocks)(bool (*verify)(void* mock));
+  void (*call_with_mocks)(void (*body)(void* context), void* context);
+};
+/* NOLINTEND(modernize-redundant-void-arg) */
+
+#endif /* SIM_TESTING_HOST_TABLE_H */

@@ -1,0 +1,120 @@
+#include "testing/unit/test_result.h"
+
+#include <utility>
+
+#include "sim/plan/trace/ending.h"
+#include "sim/plan/trace/line.h"
+#include "sim/plan/trace/trace.h"
+
+namespace cmapsim {
+inline namespace unit {
+namespace {
+
+constexpr size_t kLines = 40;
+constexpr size_t kMostShownErrors = 4096;
+constexpr std::string_view kLongjmp = "longjmp";  // body.h
+
+// What an ending means for a body, which should return.
+std::string Explain(const TraceEnding& ending) {
+  switch (ending.kind) {
+    case EndingKind::kFinished:
+      return {};
+    case EndingKind::kDeadlock:
+      return "the body waits for what never comes";
+    case EndingKind::kStall:
+      return "the body waits again and again, and nothing has happened for 30 days, or for the "
+             "horizon of its plan, or for 2 hours beside the real corosync";
+    case EndingKind::kLivelock:
+      return "the body makes calls without end, and waits for nothing";
+    case EndingKind::kHang:
+      return "the body computes, and makes no system call";
+    case EndingKind::kCrash:
+      return "a signal ended the body";
+    case EndingKind::kUntil:
+    case EndingKind::kLimit:
+      return "the body reached a limit";
+    case EndingKind::kExit:
+      if (ending.detail == kLongjmp) {
+        return "the body was left by longjmp, as a failed assertion of a test framework does";
+      }
+      return "the body ended its process; expected it to return";
+  }
+  return {};
+}
+
+// The end of the body's output, where an assertion or a sanitizer explains what is wrong.
+std::string_view EndOf(std::string_view errors) {
+  if (errors.size() > kMostShownErrors) errors.remove_prefix(errors.size() - kMostShownErrors);
+  while (errors.ends_with('\n')) errors.remove_suffix(1);
+  return errors;
+}
+
+std::string Placed(const Report& report) {
+  if (report.file.empty()) return report.message;
+  return report.file + ":" + std::to_string(report.line) + ": " + report.message;
+}
+
+// The last lines of a trace, without those of interposed calls.
+std::string EndOfTrace(std::string_view trace) {
+  std::string text = IndentedApiTrace(trace);
+  std::string_view rest = text;
+  size_t begin = text.size();
+  for (size_t lines = 0; lines < kLines && !rest.empty(); ++lines) {
+    static_cast<void>(TakeLastLine(rest));
+    begin = rest.size();
+  }
+  text.erase(0, begin);
+  return begin == 0 ? text : "  ...\n" + text;
+}
+
+}  // namespace
+
+void TestResult::AddEnding() {
+  const auto ending = EndingOf(end_.trace);
+  if (!ending || ending->kind == EndingKind::kFinished) return;
+  const bool skipped = !end_.reports.empty() && end_.reports.back().kind == CMAPSIM_SKIPPED;
+  if (skipped && ending->detail == kLongjmp) return;
+  std::string message(EndOf(end_.errors));
+  if (!message.empty()) message += '\n';
+  message += Explain(*ending) + ": " + std::string(ending->words);
+  for (const std::string& place : end_.places) message += "\n  in " + place;
+  end_.reports.push_back({CMAPSIM_FAILED, "", 0, std::move(message)});
+}
+
+void TestResult::Fill(BodyEnd end) {
+  end_ = std::move(end);
+  failures_.clear();
+  message_.clear();
+  AddEnding();
+  if (end_.reports.empty() && end_.has_copy) {
+    end_.reports.push_back(
+        {CMAPSIM_FAILED, "", 0,
+         "a process that the body forked came back from the body; end it by _exit(2)"});
+  }
+
+  view_.skipped = 0;
+  view_.passed = 1;
+  for (const Report& report : end_.reports) {
+    if (report.kind == CMAPSIM_SKIPPED) {
+      view_.skipped = 1;
+    } else {
+      view_.passed = 0;
+    }
+  }
+  if (view_.passed == 0) {
+    end_.reports.back().message += "\nThe end of the trace:\n" + EndOfTrace(end_.trace);
+  }
+  for (const Report& report : end_.reports) {
+    failures_.push_back({report.kind, report.file.c_str(), report.line, report.message.c_str()});
+    message_ += message_.empty() ? "" : "\n";
+    message_ += Placed(report);
+  }
+  view_.message = message_.c_str();
+  view_.ending = end_.ending.text.c_str();
+  view_.trace = end_.trace.c_str();
+  view_.failure_count = failures_.size();
+  view_.failures = failures_.data();
+}
+
+}  // namespace unit
+}  // namespace cmapsim
