@@ -10,7 +10,7 @@
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/sanitizer.h"
 #include "testing/fuzz/running_input.h"
-#include "testing/fuzz/search_summary.h"
+#include "testing/fuzz/search/search_summary.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -14,8 +14,8 @@
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/library_calls.h"
 #include "testing/fuzz/refusal.h"
+#include "testing/fuzz/search/search_summary.h"
 #include "testing/fuzz/search/verdict.h"
-#include "testing/fuzz/search_summary.h"
 #include "testing/fuzz/services/connections.h"
 
 namespace cmapsim {

@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "sim/host/machine/virtual_host.h"
-#include "testing/fuzz/clients/client.h"
+#include "testing/fuzz/client.h"
 #include "testing/fuzz/inputs/fuzz_target.h"
 #include "testing/fuzz/inputs/input.h"
 #include "testing/fuzz/running_input.h"

@@ -16,7 +16,7 @@
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/running_input.h"
 #include "testing/fuzz/search/counters.h"
-#include "testing/fuzz/search_summary.h"
+#include "testing/fuzz/search/search_summary.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "testing/fuzz/connection_heap.h"
-#include "testing/fuzz/program/program_heap.h"
+#include "testing/fuzz/program/heap/program_heap.h"
 
 namespace cmapsim {
 inline namespace fuzz {

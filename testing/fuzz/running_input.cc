@@ -7,7 +7,7 @@
 #include "sim/service/cmap/rules.h"
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/output.h"
-#include "testing/fuzz/search_summary.h"
+#include "testing/fuzz/search/search_summary.h"
 
 namespace cmapsim {
 inline namespace fuzz {

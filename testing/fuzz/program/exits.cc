@@ -12,8 +12,8 @@
 #include <typeinfo>
 
 #include "sim/host/calls/carry_out.h"
-#include "testing/fuzz/program/allocations.h"
-#include "testing/fuzz/program/program_heap.h"
+#include "testing/fuzz/program/heap/allocations.h"
+#include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/running_input.h"
 
 // NOLINTBEGIN(bugprone-reserved-identifier,readability-redundant-declaration): for NDEBUG

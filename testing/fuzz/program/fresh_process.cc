@@ -9,7 +9,7 @@
 #include <cstring>
 
 #include "testing/fuzz/connection_heap.h"
-#include "testing/fuzz/program/program_heap.h"
+#include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/refusal.h"
 
 namespace cmapsim {

@@ -10,7 +10,7 @@
 #include "testing/fuzz/library_calls.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"
-#include "testing/fuzz/program/program_heap.h"
+#include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/program/runs.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/running_input.h"

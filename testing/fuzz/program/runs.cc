@@ -7,18 +7,18 @@
 #include <cstdlib>
 
 #include "sim/core/fnv.h"
-#include "testing/fuzz/clients/program_client.h"
 #include "testing/fuzz/engine.h"
 #include "testing/fuzz/fuzzer.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"
-#include "testing/fuzz/program/program_heap.h"
+#include "testing/fuzz/program/heap/program_heap.h"
+#include "testing/fuzz/program/program_client.h"
 #include "testing/fuzz/program/users.h"
 #include "testing/fuzz/search/forks.h"
+#include "testing/fuzz/search/search_summary.h"
 #include "testing/fuzz/search/stored_inputs.h"
 #include "testing/fuzz/search/trial.h"
 #include "testing/fuzz/search/verdict.h"
-#include "testing/fuzz/search_summary.h"
 
 namespace cmapsim {
 inline namespace fuzz {

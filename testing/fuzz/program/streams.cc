@@ -7,7 +7,7 @@
 
 #include "sim/host/machine/virtual_host.h"
 #include "testing/fuzz/output.h"
-#include "testing/fuzz/program/program_heap.h"
+#include "testing/fuzz/program/heap/program_heap.h"
 
 // NOLINTBEGIN(bugprone-reserved-identifier): glibc exports its list of all FILEs
 extern "C" FILE* _IO_list_all;

@@ -9,8 +9,8 @@
 #include "testing/fuzz/engine.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/search/forks.h"
+#include "testing/fuzz/search/search_summary.h"
 #include "testing/fuzz/search/stored_inputs.h"
-#include "testing/fuzz/search_summary.h"
 
 namespace cmapsim {
 inline namespace fuzz {

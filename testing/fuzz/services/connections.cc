@@ -239,7 +239,7 @@ cs_error_t SetContext(std::string_view function, uint64_t handle, const void* co
 }
 
 // pacemaker checks that root serves a connection.
-// NOLINTNEXTLINE(bugprone-reserved-identifier): see program/allocations.h
+// NOLINTNEXTLINE(bugprone-reserved-identifier): see program/heap/allocations.h
 extern "C" int __wrap_getsockopt(int fd, int level, int option, void* value, socklen_t* size) {
   if (!InClient() || level != SOL_SOCKET || option != SO_PEERCRED || fd < 0 ||
       std::ranges::count(g_connections, fd, &ServiceConnection::fd) == 0)

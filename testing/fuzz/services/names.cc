@@ -77,7 +77,7 @@ std::string_view HostOfAddress(std::string_view address) {
 
 }  // namespace
 
-// NOLINTBEGIN(bugprone-reserved-identifier): see program/allocations.h
+// NOLINTBEGIN(bugprone-reserved-identifier): see program/heap/allocations.h
 extern "C" int __wrap_getaddrinfo(const char* host, const char* port, const addrinfo* given,
                                   addrinfo** out) {
   if (!InClient() || (host == nullptr && port == nullptr))

@@ -1,12 +1,12 @@
-#include "testing/fuzz/clients/target_client.h"
+#include "testing/fuzz/target/target_client.h"
 
 #include <cstdio>
 
-#include "testing/fuzz/clients/settling.h"
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/library_calls.h"
 #include "testing/fuzz/library_memory.h"
 #include "testing/fuzz/refusal.h"
+#include "testing/fuzz/target/settling.h"
 
 namespace cmapsim {
 inline namespace fuzz {

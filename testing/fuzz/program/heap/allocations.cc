@@ -1,4 +1,4 @@
-#include "testing/fuzz/program/allocations.h"
+#include "testing/fuzz/program/heap/allocations.h"
 
 #include <dlfcn.h>
 
@@ -8,7 +8,7 @@
 
 #include "testing/fuzz/chosen_faults.h"
 #include "testing/fuzz/program/fresh_process.h"
-#include "testing/fuzz/program/program_heap.h"
+#include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/running_input.h"
 
 namespace cmapsim {

@@ -1,25 +1,25 @@
-#include "testing/fuzz/clients/program_client.h"
+#include "testing/fuzz/program/program_client.h"
 
 #include <algorithm>
 #include <array>
 
 #include "sim/host/idle/process_calls.h"
 #include "sim/plan/host_calls.h"
-#include "testing/fuzz/clients/given_files.h"
-#include "testing/fuzz/clients/settling.h"
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/output.h"
-#include "testing/fuzz/program/allocations.h"
 #include "testing/fuzz/program/deadlocks.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"
-#include "testing/fuzz/program/leak_probe.h"
+#include "testing/fuzz/program/given_files.h"
+#include "testing/fuzz/program/heap/allocations.h"
+#include "testing/fuzz/program/heap/leak_probe.h"
 #include "testing/fuzz/program/learning.h"
 #include "testing/fuzz/program/streams.h"
 #include "testing/fuzz/program/users.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/search/forks.h"
 #include "testing/fuzz/services/connections.h"
+#include "testing/fuzz/target/settling.h"
 
 namespace cmapsim {
 inline namespace fuzz {

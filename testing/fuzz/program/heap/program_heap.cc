@@ -1,4 +1,4 @@
-#include "testing/fuzz/program/program_heap.h"
+#include "testing/fuzz/program/heap/program_heap.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,4 +1,4 @@
-#include "testing/fuzz/clients/given_files.h"
+#include "testing/fuzz/program/given_files.h"
 
 #include <unistd.h>
 

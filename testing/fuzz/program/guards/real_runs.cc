@@ -1,4 +1,4 @@
-#include "testing/fuzz/guards/real_runs.h"
+#include "testing/fuzz/program/guards/real_runs.h"
 
 #include <sys/un.h>
 

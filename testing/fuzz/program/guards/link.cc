@@ -1,4 +1,4 @@
-#include "testing/fuzz/guards/link.h"
+#include "testing/fuzz/program/guards/link.h"
 
 #include <dlfcn.h>
 

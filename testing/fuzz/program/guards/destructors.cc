@@ -1,4 +1,4 @@
-#include "testing/fuzz/guards/destructors.h"
+#include "testing/fuzz/program/guards/destructors.h"
 
 #include <dlfcn.h>
 #include <sys/auxv.h>

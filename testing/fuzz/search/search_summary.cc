@@ -1,4 +1,4 @@
-#include "testing/fuzz/search_summary.h"
+#include "testing/fuzz/search/search_summary.h"
 
 #include <cinttypes>
 #include <cstdio>

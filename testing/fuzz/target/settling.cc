@@ -1,4 +1,4 @@
-#include "testing/fuzz/clients/settling.h"
+#include "testing/fuzz/target/settling.h"
 
 #include "sim/plan/fairness/fair_faults.h"
 #include "testing/fuzz/library_calls.h"

@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "testing/fuzz/clients/client.h"
+#include "testing/fuzz/client.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -1,4 +1,4 @@
-#include "testing/fuzz/program/leak_probe.h"
+#include "testing/fuzz/program/heap/leak_probe.h"
 
 #include <algorithm>
 #include <bit>
@@ -8,7 +8,7 @@
 #include "testing/fuzz/library_calls.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"
-#include "testing/fuzz/program/program_heap.h"
+#include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/program/sanitizer.h"
 
 namespace cmapsim {
