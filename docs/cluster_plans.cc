@@ -4,9 +4,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "conformance/cluster/clauses.h"
-#include "conformance/cluster/plan_text.h"
-#include "conformance/cluster/text/units.h"
+#include "conformance/cluster/judge/spec/clauses.h"
+#include "conformance/cluster/plan/plan_text.h"
+#include "conformance/cluster/plan/units.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -25,7 +25,7 @@ std::vector<DescribedField> DescribedFields() {
   return {
 #define PLAIN(name, unit, help) {#name, (unit).schema, help},
 #define OWN(name, statement, value, schema, help) {#name, schema, help},
-#include "conformance/cluster/text/plan_fields.inc"
+#include "conformance/cluster/plan/plan_fields.inc"
   };
 }
 

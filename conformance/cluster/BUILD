@@ -1,9 +1,9 @@
-# Generates and judges clusters. The rules are in judge/, each id in text/finding_ids.cc, and the
-# clauses of votequorum in conformance/spec/votequorum.yaml. A field of a plan is a row of
-# text/plan_fields.inc, and text/cluster_files.cc and text/corosync_2.cc read users' files.
-# table/rows.cc and table/remedies.cc make the table of failures. A known defect has an entry in
-# fixtures/expectations/corosync_cluster.yaml, a plan in fixtures/clusters/findings, and a section
-# in docs/corosync/findings-corosync.md.
+# This directory generates and judges clusters. The rules are in judge/, each id in
+# judge/spec/finding_ids.cc, and the clauses of votequorum in conformance/spec/votequorum.yaml.
+# A field of a plan is a row of plan/plan_fields.inc, and plan/cluster_files.cc and
+# plan/corosync_2.cc read users' files. table/ makes the table of failures. A known defect has an
+# entry in fixtures/expectations/corosync_cluster.yaml, a plan in fixtures/clusters/findings, and a
+# section in docs/corosync/findings-corosync.md.
 
 load("//conformance/spec:embed.bzl", "embed_texts")
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")

@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/clauses.h"
-#include "conformance/cluster/finding_ids.h"
-#include "conformance/cluster/known_defects.h"
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/judge/spec/clauses.h"
+#include "conformance/cluster/judge/spec/finding_ids.h"
+#include "conformance/cluster/judge/spec/known_defects.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "conformance/cluster/table/remedies.h"
 #include "conformance/generate/suite.h"
 #include "conformance/programs/judges/judge_program.h"

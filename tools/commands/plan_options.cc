@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/simulated/simulated_target.h"
 #include "conformance/written/project_plans.h"

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/clause_results.h"
+#include "conformance/cluster/judge/results/clause_results.h"
 #include "conformance/compare/checklist.h"
 #include "conformance/compare/chrome_trace.h"
 #include "conformance/compare/page_of_files.h"

@@ -21,7 +21,7 @@ check 1 'conformance/judge may not use sim/service/cmap' 'conformance/judge/judg
 check 1 'sim/plan/plan.h includes sim/host/clock.h' 'sim/plan/plan.h sim/host/clock.h'
 check 0 '' 'sim/world/world.cc sim/world/kernel/shared/memory.h'
 check 1 'tools may not use sim/world/kernel/shared' 'tools/commands/run.cc sim/world/kernel/shared/memory.h'
-check 1 'conformance/report may not use conformance/cluster' 'conformance/report/junit.cc conformance/cluster/clauses.h'
+check 1 'conformance/report may not use conformance/cluster' 'conformance/report/junit.cc conformance/cluster/judge/spec/clauses.h'
 check 1 'tools/commands/core may not use tools' 'tools/commands/core/check_run.cc tools/commands/cluster/searches.h'
 check 1 'is in no component' 'conformance/new/thing.cc sim/core/time.h'
 check 1 'no edges'

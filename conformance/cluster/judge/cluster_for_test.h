@@ -10,10 +10,10 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/cluster/clause_results.h"
-#include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/judge/cluster_judge.h"
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/judge/results/clause_results.h"
+#include "conformance/cluster/judge/spec/finding_ids.h"
+#include "conformance/cluster/plan/plan_text.h"
 
 namespace cmapsim {
 inline namespace cluster {

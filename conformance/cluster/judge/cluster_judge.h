@@ -1,4 +1,5 @@
-// Judges one run of a cluster by its clauses (conformance/cluster/clauses.h), while it happens.
+// Judges one run of a cluster by its clauses (conformance/cluster/judge/spec/clauses.h), while it
+// happens.
 //
 //   ClusterJudge judge({plan, RulesOf(plan, configuration)});
 //   judge.Read(lines_of_the_world);        // as often as there are new ones
@@ -12,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 #include "conformance/cluster/judge/verdicts.h"
 #include "sim/plan/ending/run_ending.h"
 

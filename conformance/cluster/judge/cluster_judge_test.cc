@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

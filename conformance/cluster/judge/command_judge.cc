@@ -8,10 +8,10 @@
 #include <set>
 #include <utility>
 
-#include "conformance/cluster/finding_ids.h"
 #include "conformance/cluster/judge/sanitizer_lines.h"
+#include "conformance/cluster/judge/spec/finding_ids.h"
+#include "conformance/cluster/judge/spec/known_defects.h"
 #include "conformance/cluster/judge/verdicts.h"
-#include "conformance/cluster/known_defects.h"
 #include "sim/cluster/plan/services.h"
 #include "sim/cluster/trace/corosync_log.h"
 #include "sim/cluster/trace/pacemaker_log.h"

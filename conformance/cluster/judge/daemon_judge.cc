@@ -12,7 +12,7 @@
 
 #include "conformance/cluster/judge/sanitizer_lines.h"
 #include "conformance/cluster/judge/verdicts.h"
-#include "conformance/cluster/text/cluster_files.h"
+#include "conformance/cluster/plan/cluster_files.h"
 #include "sim/cluster/trace/corosync_log.h"
 #include "sim/cluster/trace/pacemaker_log.h"
 #include "sim/core/text.h"

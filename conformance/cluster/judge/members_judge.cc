@@ -8,10 +8,10 @@
 #include <tuple>
 #include <utility>
 
-#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/judge/spec/clauses.h"
+#include "conformance/cluster/judge/spec/known_defects.h"
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/cluster/judge/votequorum/voting.h"
-#include "conformance/cluster/known_defects.h"
 #include "sim/core/lists.h"
 
 namespace cmapsim {

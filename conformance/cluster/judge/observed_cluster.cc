@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "conformance/cluster/text/units.h"
+#include "conformance/cluster/plan/units.h"
 #include "sim/cluster/plan/services.h"
 #include "sim/plan/corosync/configuration_file.h"
 

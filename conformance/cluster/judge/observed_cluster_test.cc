@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "sim/cluster/plan/services.h"
 
 namespace cmapsim {

@@ -2,7 +2,7 @@
 
 #include <signal.h>
 
-#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/judge/spec/clauses.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {

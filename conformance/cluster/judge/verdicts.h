@@ -15,13 +15,13 @@
 #include <variant>
 #include <vector>
 
-#include "conformance/cluster/clauses.h"
-#include "conformance/cluster/cluster_trace.h"
 #include "conformance/cluster/judge/missing_program.h"
 #include "conformance/cluster/judge/observed_cluster.h"
 #include "conformance/cluster/judge/recovery_log.h"
-#include "conformance/cluster/plan_source.h"
-#include "conformance/cluster/settings.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
+#include "conformance/cluster/judge/spec/clauses.h"
+#include "conformance/cluster/plan/plan_source.h"
+#include "conformance/cluster/plan/settings.h"
 #include "conformance/search/findings/call_frames.h"
 
 namespace cmapsim {

@@ -8,8 +8,8 @@
 #include <map>
 #include <utility>
 
-#include "conformance/cluster/clauses.h"
-#include "conformance/cluster/outages.h"
+#include "conformance/cluster/judge/results/outages.h"
+#include "conformance/cluster/judge/spec/clauses.h"
 #include "conformance/cluster/pacemaker/fencings.h"
 #include "conformance/cluster/pacemaker/stack_story.h"
 #include "sim/core/lists.h"

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "conformance/cluster/clause_results.h"
+#include "conformance/cluster/judge/results/clause_results.h"
 #include "conformance/cluster/report/failure_rows.h"
 
 namespace cmapsim {

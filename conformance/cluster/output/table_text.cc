@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "conformance/cluster/outages.h"
+#include "conformance/cluster/judge/results/outages.h"
 #include "conformance/cluster/output/failure_table.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/lists.h"

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/judge/spec/clauses.h"
 #include "conformance/cluster/output/table_text.h"
 #include "sim/core/lists.h"
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "conformance/cluster/pacemaker/references.h"
-#include "conformance/cluster/text/cluster_files.h"
+#include "conformance/cluster/plan/cluster_files.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 

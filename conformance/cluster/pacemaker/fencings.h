@@ -1,7 +1,7 @@
 // Which nodes of a run have fenced each other, and which could not be fenced.
 #pragma once
 
-#include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 
 namespace cmapsim {
 inline namespace cluster {

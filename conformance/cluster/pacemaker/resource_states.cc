@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <bit>
 
-#include "conformance/cluster/outages.h"
+#include "conformance/cluster/judge/results/outages.h"
 
 namespace cmapsim {
 inline namespace cluster {

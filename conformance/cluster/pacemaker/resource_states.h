@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/cluster/cluster_trace.h"
 #include "conformance/cluster/judge/observed_cluster.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 
 namespace cmapsim {
 inline namespace cluster {

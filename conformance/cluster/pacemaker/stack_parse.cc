@@ -11,11 +11,11 @@
 #include <optional>
 
 #include "conformance/cluster/pacemaker/cib.h"
-#include "conformance/cluster/plan_text.h"
-#include "conformance/cluster/settings.h"
-#include "conformance/cluster/text/cluster_files.h"
-#include "conformance/cluster/text/corosync_2.h"
-#include "conformance/cluster/text/units.h"
+#include "conformance/cluster/plan/cluster_files.h"
+#include "conformance/cluster/plan/corosync_2.h"
+#include "conformance/cluster/plan/plan_text.h"
+#include "conformance/cluster/plan/settings.h"
+#include "conformance/cluster/plan/units.h"
 #include "sim/cluster/plan/services.h"
 #include "sim/core/lists.h"
 #include "sim/core/text.h"

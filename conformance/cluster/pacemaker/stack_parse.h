@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "conformance/cluster/plan_source.h"
-#include "conformance/cluster/text/plan_fields.h"
+#include "conformance/cluster/plan/plan_fields.h"
+#include "conformance/cluster/plan/plan_source.h"
 
 namespace cmapsim {
 inline namespace cluster {

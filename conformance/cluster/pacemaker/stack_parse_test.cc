@@ -4,7 +4,7 @@
 
 #include "conformance/cluster/pacemaker/cib_for_test.h"
 #include "conformance/cluster/pacemaker/failures.h"
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/plan/plan_text.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/judge/spec/clauses.h"
 #include "conformance/cluster/report/cluster_results.h"
 #include "sim/core/text.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/judge/spec/clauses.h"
 #include "conformance/cluster/report/cluster_results.h"
 #include "sim/core/lists.h"
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <functional>
 
-#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/judge/spec/clauses.h"
 #include "conformance/cluster/output/table_text.h"
 #include "conformance/cluster/report/cluster_layout.h"
 #include "conformance/report/junit.h"

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/cluster/clause_results.h"
+#include "conformance/cluster/judge/results/clause_results.h"
 #include "conformance/cluster/report/recorded_target.h"
 
 namespace cmapsim {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/judge/spec/clauses.h"
 #include "sim/core/lists.h"
 
 namespace cmapsim {

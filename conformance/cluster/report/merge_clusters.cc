@@ -2,7 +2,7 @@
 #include <iterator>
 #include <utility>
 
-#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/judge/spec/clauses.h"
 #include "conformance/cluster/report/cluster_results.h"
 #include "conformance/report/shards/merge.h"
 

@@ -12,13 +12,13 @@
 #include <vector>
 
 #include "conformance/cluster/judge/cluster_judge.h"
+#include "conformance/cluster/plan/cluster_files.h"
 #include "conformance/cluster/runner/build_tools.h"
 #include "conformance/cluster/runner/coverage.h"
 #include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/runner/node_environment.h"
 #include "conformance/cluster/runner/stack_reader.h"
 #include "conformance/cluster/runner/stack_setup.h"
-#include "conformance/cluster/text/cluster_files.h"
 #include "conformance/spec/versions.h"
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/replay_command.h"

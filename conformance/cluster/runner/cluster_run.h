@@ -8,10 +8,10 @@
 #include <optional>
 #include <string>
 
-#include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 #include "conformance/cluster/judge/verdicts.h"
+#include "conformance/cluster/plan/settings.h"
 #include "conformance/cluster/runner/common_start.h"
-#include "conformance/cluster/settings.h"
 #include "sim/core/error_or.h"
 #include "sim/world/corosync/build.h"
 

@@ -5,12 +5,12 @@
 #include <map>
 #include <set>
 
-#include "conformance/cluster/clauses.h"
-#include "conformance/cluster/finding_ids.h"
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/generate/variations.h"
+#include "conformance/cluster/judge/spec/clauses.h"
+#include "conformance/cluster/judge/spec/finding_ids.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/in_processes.h"
-#include "conformance/cluster/variations.h"
 #include "conformance/search/findings/finding.h"
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/replay_command.h"

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/known_defects.h"
+#include "conformance/cluster/judge/spec/known_defects.h"
 #include "conformance/cluster/report/cluster_results.h"
 #include "conformance/cluster/runner/cluster_run.h"
 #include "conformance/report/progress.h"

@@ -8,7 +8,7 @@
 #include <memory>
 #include <utility>
 
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "conformance/targets/interruption.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/proc.h"

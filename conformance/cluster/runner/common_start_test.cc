@@ -11,9 +11,9 @@
 #include <stdexcept>
 #include <string>
 
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/generate/variations.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "conformance/cluster/runner/cluster_run.h"
-#include "conformance/cluster/variations.h"
 #include "sim/core/machine/memory_file.h"
 
 namespace cmapsim {

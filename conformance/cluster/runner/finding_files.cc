@@ -6,13 +6,13 @@
 #include <optional>
 #include <span>
 
-#include "conformance/cluster/clause_results.h"
-#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/judge/observed_cluster.h"
-#include "conformance/cluster/output/picture.h"
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/judge/results/clause_results.h"
+#include "conformance/cluster/judge/spec/clauses.h"
+#include "conformance/cluster/plan/plan_text.h"
+#include "conformance/cluster/report/picture.h"
+#include "conformance/cluster/report/story.h"
 #include "conformance/cluster/runner/real_time/refusals.h"
-#include "conformance/cluster/story.h"
 #include "conformance/search/findings/finding.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/world/files/writable.h"

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <utility>
 
-#include "conformance/cluster/text/cluster_files.h"
-#include "conformance/cluster/text/corosync_2.h"
+#include "conformance/cluster/plan/cluster_files.h"
+#include "conformance/cluster/plan/corosync_2.h"
 #include "sim/core/text.h"
 #include "sim/world/corosync/configuration.h"
 #include "sim/world/corosync/nodelist.h"

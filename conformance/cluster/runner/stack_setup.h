@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/settings.h"
+#include "conformance/cluster/plan/settings.h"
 #include "sim/core/error_or.h"
 #include "sim/world/corosync/nodelist.h"
 

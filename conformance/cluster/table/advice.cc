@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <initializer_list>
 
-#include "conformance/cluster/clauses.h"
-#include "conformance/cluster/finding_ids.h"
-#include "conformance/cluster/known_defects.h"
+#include "conformance/cluster/judge/spec/clauses.h"
+#include "conformance/cluster/judge/spec/finding_ids.h"
+#include "conformance/cluster/judge/spec/known_defects.h"
 #include "sim/core/lists.h"
 #include "sim/core/shell.h"
 

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "conformance/cluster/plan_text.h"
-#include "conformance/cluster/text/cluster_files.h"
+#include "conformance/cluster/plan/cluster_files.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

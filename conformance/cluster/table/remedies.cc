@@ -7,11 +7,11 @@
 #include <map>
 #include <set>
 
-#include "conformance/cluster/clauses.h"
+#include "conformance/cluster/judge/spec/clauses.h"
 #include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/pacemaker/fencings.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
-#include "conformance/cluster/text/cluster_files.h"
+#include "conformance/cluster/plan/cluster_files.h"
 #include "conformance/spec/versions.h"
 #include "sim/cluster/plan/services.h"
 #include "sim/core/lists.h"

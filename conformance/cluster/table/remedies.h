@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 #include "conformance/cluster/table/changes.h"
 
 namespace cmapsim {

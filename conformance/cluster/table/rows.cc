@@ -7,9 +7,9 @@
 #include <map>
 #include <utility>
 
-#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/judge/observed_cluster.h"
-#include "conformance/cluster/known_defects.h"
+#include "conformance/cluster/judge/spec/clauses.h"
+#include "conformance/cluster/judge/spec/known_defects.h"
 #include "conformance/cluster/pacemaker/failures.h"
 #include "sim/cluster/plan/part_faults.h"
 #include "sim/core/lists.h"

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 #include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/table/user_files.h"
 

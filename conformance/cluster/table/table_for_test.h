@@ -4,7 +4,7 @@
 #include <string>
 
 #include "conformance/cluster/pacemaker/cib_for_test.h"
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "conformance/cluster/table/user_files.h"
 
 namespace cmapsim {

@@ -2,7 +2,7 @@
 
 #include <bit>
 
-#include "conformance/cluster/text/cluster_files.h"
+#include "conformance/cluster/plan/cluster_files.h"
 #include "sim/core/lists.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"

@@ -9,7 +9,7 @@
 #include "conformance/cluster/judge/votequorum/voting.h"
 #include "conformance/cluster/pacemaker/cib.h"
 #include "conformance/cluster/pacemaker/missing_parts.h"
-#include "conformance/cluster/settings.h"
+#include "conformance/cluster/plan/settings.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -78,7 +78,8 @@ struct PlannedResource {
   bool operator==(const PlannedResource&) const = default;
 };
 
-// A pattern of `allow` or --clause. ReadClusterGlob (conformance/cluster/clauses.h) makes it.
+// A pattern of `allow` or --clause. ReadClusterGlob (conformance/cluster/judge/spec/clauses.h)
+// makes it.
 struct ClusterGlob {
   std::string text;
   bool selects_rows = false;  // of the table of failures, and not of the ids of findings

@@ -1,5 +1,5 @@
 // The fields of a ClusterStep: FIELD(type, name, value if it is not given, unit).
-// The units are those of conformance/cluster/text/units.h.
+// The units are those of conformance/cluster/plan/units.h.
 
 FIELD(Nanos, after, 0, Instant())
 FIELD(Phase, when, Phase::kNone, Choice("phase", kPhaseNames))

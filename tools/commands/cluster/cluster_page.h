@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/output/picture.h"
+#include "conformance/cluster/report/picture.h"
 #include "conformance/compare/result_file.h"
 #include "sim/core/error_or.h"
 

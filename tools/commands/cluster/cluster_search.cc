@@ -8,15 +8,15 @@
 #include <filesystem>
 #include <vector>
 
-#include "conformance/cluster/clauses.h"
-#include "conformance/cluster/finding_ids.h"
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/judge/spec/clauses.h"
+#include "conformance/cluster/judge/spec/finding_ids.h"
+#include "conformance/cluster/plan/cluster_files.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "conformance/cluster/report/compare_ids.h"
 #include "conformance/cluster/runner/build_tools.h"
 #include "conformance/cluster/runner/gate/expected_defects.h"
 #include "conformance/cluster/runner/gate/repeats.h"
 #include "conformance/cluster/runner/stack_setup.h"
-#include "conformance/cluster/text/cluster_files.h"
 #include "conformance/compare/result_file.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/lists.h"

@@ -8,13 +8,13 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/finding_ids.h"
-#include "conformance/cluster/known_defects.h"
-#include "conformance/cluster/outages.h"
+#include "conformance/cluster/judge/results/outages.h"
+#include "conformance/cluster/judge/spec/finding_ids.h"
+#include "conformance/cluster/judge/spec/known_defects.h"
 #include "conformance/cluster/output/table_text.h"
 #include "conformance/cluster/output/worst_problem.h"
 #include "conformance/cluster/pacemaker/stand_ins.h"
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/table/table_run.h"
 #include "conformance/cluster/table/user_files.h"

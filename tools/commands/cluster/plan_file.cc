@@ -9,17 +9,17 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/cluster/clauses.h"
-#include "conformance/cluster/finding_ids.h"
-#include "conformance/cluster/notes.h"
+#include "conformance/cluster/judge/spec/clauses.h"
+#include "conformance/cluster/judge/spec/finding_ids.h"
 #include "conformance/cluster/pacemaker/cib.h"
 #include "conformance/cluster/pacemaker/stand_ins.h"
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/plan/cluster_files.h"
+#include "conformance/cluster/plan/corosync_2.h"
+#include "conformance/cluster/plan/notes.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "conformance/cluster/runner/node_configuration.h"
 #include "conformance/cluster/runner/stack_setup.h"
 #include "conformance/cluster/table/user_files.h"
-#include "conformance/cluster/text/cluster_files.h"
-#include "conformance/cluster/text/corosync_2.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/finding.h"
 #include "sim/cluster/plan/services.h"

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/plan_source.h"
+#include "conformance/cluster/plan/plan_source.h"
 #include "conformance/cluster/runner/cluster_run.h"
 #include "sim/cluster/plan/cluster_plan.h"
 #include "sim/core/error_or.h"

@@ -5,13 +5,13 @@
 #include <cstdio>
 #include <span>
 
-#include "conformance/cluster/generator/plan_series.h"
-#include "conformance/cluster/known_defects.h"
-#include "conformance/cluster/notes.h"
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/generate/plan_series.h"
+#include "conformance/cluster/generate/variations.h"
+#include "conformance/cluster/judge/spec/known_defects.h"
+#include "conformance/cluster/plan/notes.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "conformance/cluster/runner/build_tools.h"
 #include "conformance/cluster/runner/node_configuration.h"
-#include "conformance/cluster/variations.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/cluster/plan/services.h"
 #include "sim/core/lists.h"

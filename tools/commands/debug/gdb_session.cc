@@ -11,7 +11,7 @@
 #include <string>
 #include <utility>
 
-#include "conformance/cluster/cluster_trace.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 #include "conformance/debug/unwind.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/process/proc.h"

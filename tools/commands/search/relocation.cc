@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/finding.h"
 #include "conformance/targets/replay_command.h"

@@ -10,7 +10,7 @@
 
 #include "conformance/cluster/judge/tools/tool_output.h"
 #include "conformance/cluster/judge/verdicts.h"
-#include "conformance/cluster/text/units.h"
+#include "conformance/cluster/plan/units.h"
 #include "sim/core/lists.h"
 #include "sim/core/text.h"
 

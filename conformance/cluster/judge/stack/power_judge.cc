@@ -4,11 +4,11 @@
 #include <map>
 #include <utility>
 
+#include "conformance/cluster/judge/spec/known_defects.h"
 #include "conformance/cluster/judge/verdicts.h"
-#include "conformance/cluster/known_defects.h"
 #include "conformance/cluster/pacemaker/fencings.h"
 #include "conformance/cluster/pacemaker/stack_story.h"
-#include "conformance/cluster/settings.h"
+#include "conformance/cluster/plan/settings.h"
 #include "sim/cluster/plan/part_faults.h"
 
 namespace cmapsim {

@@ -8,9 +8,9 @@
 #include <span>
 #include <tuple>
 
+#include "conformance/cluster/judge/results/outages.h"
+#include "conformance/cluster/judge/spec/known_defects.h"
 #include "conformance/cluster/judge/verdicts.h"
-#include "conformance/cluster/known_defects.h"
-#include "conformance/cluster/outages.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/cluster/pacemaker/scheduler_answer.h"
 #include "sim/cluster/plan/part_faults.h"

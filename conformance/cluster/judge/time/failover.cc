@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "conformance/cluster/settings.h"
+#include "conformance/cluster/plan/settings.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

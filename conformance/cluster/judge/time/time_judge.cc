@@ -5,10 +5,10 @@
 #include <optional>
 #include <utility>
 
+#include "conformance/cluster/judge/results/outages.h"
 #include "conformance/cluster/judge/time/conditions.h"
 #include "conformance/cluster/judge/time/failover.h"
 #include "conformance/cluster/judge/verdicts.h"
-#include "conformance/cluster/outages.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "conformance/cluster/clauses.h"
 #include "conformance/cluster/judge/cluster_for_test.h"
+#include "conformance/cluster/judge/spec/clauses.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "conformance/cluster/settings.h"
+#include "conformance/cluster/plan/settings.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "conformance/cluster/clauses.h"
-#include "conformance/cluster/known_defects.h"
+#include "conformance/cluster/judge/spec/clauses.h"
+#include "conformance/cluster/judge/spec/known_defects.h"
 
 namespace cmapsim {
 inline namespace cluster {

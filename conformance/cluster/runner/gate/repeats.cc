@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "conformance/cluster/clauses.h"
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/generate/variations.h"
+#include "conformance/cluster/judge/spec/clauses.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "conformance/cluster/report/compare_ids.h"
 #include "conformance/cluster/runner/in_processes.h"
 #include "conformance/cluster/runner/node_configuration.h"
-#include "conformance/cluster/variations.h"
 #include "conformance/report/progress.h"
 #include "conformance/targets/interruption.h"
 #include "sim/core/lists.h"

@@ -1,7 +1,7 @@
 // Which plans can run with real processes on the machine's clock (sim/cluster/init/real).
 #pragma once
 
-#include "conformance/cluster/plan_source.h"
+#include "conformance/cluster/plan/plan_source.h"
 #include "sim/cluster/plan/cluster_plan.h"
 #include "sim/core/error_or.h"
 

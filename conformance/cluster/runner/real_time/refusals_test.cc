@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/plan/plan_text.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -5,9 +5,9 @@
 #include <cmath>
 #include <functional>
 
+#include "conformance/cluster/generate/variations.h"
 #include "conformance/cluster/runner/in_processes.h"
 #include "conformance/cluster/table/rows.h"
-#include "conformance/cluster/variations.h"
 
 namespace cmapsim {
 inline namespace cluster {

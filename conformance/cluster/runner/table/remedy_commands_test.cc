@@ -8,7 +8,7 @@
 #include <set>
 
 #include "conformance/cluster/pacemaker/cib.h"
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "conformance/cluster/runner/cluster_run.h"
 #include "conformance/cluster/table/cib_edits.h"
 #include "sim/core/random.h"

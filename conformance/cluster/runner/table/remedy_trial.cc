@@ -6,7 +6,7 @@
 #include <deque>
 #include <iterator>
 
-#include "conformance/cluster/outages.h"
+#include "conformance/cluster/judge/results/outages.h"
 #include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/runner/in_processes.h"
 #include "conformance/cluster/runner/node_configuration.h"

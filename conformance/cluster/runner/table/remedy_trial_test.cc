@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/plan/plan_text.h"
 
 namespace cmapsim {
 inline namespace cluster {

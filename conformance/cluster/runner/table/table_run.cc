@@ -8,11 +8,12 @@
 #include <tuple>
 #include <utility>
 
-#include "conformance/cluster/clauses.h"
-#include "conformance/cluster/finding_ids.h"
-#include "conformance/cluster/outages.h"
+#include "conformance/cluster/generate/variations.h"
+#include "conformance/cluster/judge/results/outages.h"
+#include "conformance/cluster/judge/spec/clauses.h"
+#include "conformance/cluster/judge/spec/finding_ids.h"
 #include "conformance/cluster/output/failure_table.h"
-#include "conformance/cluster/plan_text.h"
+#include "conformance/cluster/plan/plan_text.h"
 #include "conformance/cluster/runner/cluster_search.h"
 #include "conformance/cluster/runner/finding_files.h"
 #include "conformance/cluster/runner/table/margins.h"
@@ -20,7 +21,6 @@
 #include "conformance/cluster/table/advice.h"
 #include "conformance/cluster/table/rows.h"
 #include "conformance/cluster/table/spares.h"
-#include "conformance/cluster/variations.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/lists.h"
 #include "sim/core/match/glob.h"

@@ -1,0 +1,85 @@
+#include "conformance/cluster/judge/results/clause_results.h"
+
+#include <gtest/gtest.h>
+#include <signal.h>
+
+#include "conformance/cluster/judge/cluster_for_test.h"
+#include "conformance/cluster/judge/spec/clauses.h"
+
+namespace cmapsim {
+inline namespace cluster {
+namespace {
+
+using enum CommandEffect;
+
+MadeUpCluster Three() { return {3, "totem.token: 1000"}; }
+
+TEST(ClauseResults, NameTheClausesOfEachJudgeThatStops) {
+  const std::pair<MadeUpCluster, std::vector<std::string>> cases[] = {
+      {Three().Event(2, "a", ev::Effect{kSignalsDaemon, SIGSTOP}),
+       {"quorum.stale", "members.prompt", "members.stable"}},
+      {Three().Event(2, "a", ev::Effect{kSetsKey, 0, "totem.token"}), {"members.prompt"}},
+      {Three().Event(2, "a", ev::Effect{kEditsSetting, 0, "logging.to_stderr"}),
+       {"members.prompt", "quorum.votes"}},
+      {Three().Step(2, "loss: 30%"), {"quorum.stale", "members.prompt", "members.stable"}},
+      {Three().Step(2, "reload: {totem.hold: 900}"), {"members.stable", "reload.keys"}},
+      {Three().Kill(2, "b").Kill(2, "c").Ring(9, "a", false), {"members.prompt"}},
+      {Three().Event(2, "a", ev::Effect{kSetsVotes}),
+       {"quorum.agreed", "quorum.majority", "quorum.votes"}},
+      {Three().Event(0, "a", ev::NoProvider()),
+       {"quorum.split", "quorum.votes", "members.answers"}},
+      {Three().OfAll(2, ev::Restless()), {"members.cmap", "daemon.hang"}},
+      {Three().Step(2, "run: x, status: 0").Kill(2, "a"), {"command.expected"}},
+      {Three().OfAll(2, ev::Storm{9}), {"daemon.crash", "program.exit", "fencing.loop"}}};
+  for (const auto& [cluster, clauses] : cases) {
+    for (const std::string& clause : clauses) {
+      EXPECT_EQ(Three().Step(2, "run: date").ResultOf(clause), "held") << clause;
+      EXPECT_TRUE(cluster.ResultOf(clause).starts_with("not judged")) << clause;
+      EXPECT_EQ(VerdictOfRun(ResultsOfClauses(cluster.Judged(1000), clause)), Verdict::kSkipped)
+          << clause;
+    }
+  }
+  EXPECT_EQ(Three().ResultOf("group.gap"), "not judged: the plan has `talk: none`");
+  EXPECT_EQ(Three().ResultOf("resource.nowhere"), "not judged: the plan has no CIB");
+}
+
+TEST(ClauseResults, DecideTheVerdictOfARun) {
+  const auto verdict = [](const MadeUpCluster& cluster, const std::string& glob) {
+    return VerdictOfRun(ResultsOfClauses(cluster.Judged(9), glob));
+  };
+  EXPECT_EQ(ResultsOfClauses(Three().Judged(9), "*").size(), ClusterClauses().size());
+  EXPECT_EQ(verdict(Three().Event(2, "a", ev::Effect{kSetsVotes}), "*"), Verdict::kPass);
+  EXPECT_EQ(verdict(Three().Step(2, "run: x, status: 0").Kill(2, "a"), "[cd]*"), Verdict::kSkipped);
+  const MadeUpCluster crashed = Three().Event(2, "a", ev::End{SIGSEGV});
+  EXPECT_EQ(verdict(crashed, "daemon.*"), Verdict::kFail);
+  const std::string other = "daemon.crash/SIGBUS";
+  EXPECT_EQ(verdict(crashed, other), Verdict::kPass);
+  EXPECT_EQ(FormatClauseResults(ResultsOfClauses(crashed.Judged(9), other), other).at(0),
+            other + ": held");
+  EXPECT_EQ(MadeUpCluster(3, "", "allow: daemon.crash")
+                .Event(2, "a", ev::End{SIGSEGV})
+                .ResultOf("daemon.crash"),
+            "broken, which is allowed");
+}
+
+TEST(ClauseResults, LeaveASplitUnjudgedOnlyIfVotesMayHaveChanged) {
+  const auto after = [](const std::string& key) {
+    return Three()
+        .Event(1, "a", ev::Effect{kSetsKey, 0, key})
+        .Reach(2, "a")
+        .Reach(2, "bc")
+        .Ring(9, "a", true)
+        .Ring(9, "bc", true)
+        .ResultOf("quorum.split");
+  };
+  EXPECT_EQ(after("nodelist.node.0.rack"), "broken");
+  EXPECT_TRUE(after("nodelist.node.0.quorum_votes").starts_with("not judged from 9.0 s on"));
+}
+
+TEST(ClauseResults, HaveNoFindingAboutAnEmptyMembership) {
+  EXPECT_EQ(Three().Event(2, "ab", ev::Quorum{true, 0}).Ids("quorum.split"), "");
+}
+
+}  // namespace
+}  // namespace cluster
+}  // namespace cmapsim
