@@ -5,7 +5,7 @@
 //              [&](size_t i, Verdict verdict) { return /*goes on=*/verdict == Verdict::kPass; });
 //
 // Results are taken in the order of their numbers, so the number of jobs never changes what a
-// search finds. Clusters need a process for each run: conformance/cluster/runner/in_processes.h.
+// search finds. Clusters need a process for each run: conformance/cluster/run/in_processes.h.
 #pragma once
 
 #include <atomic>

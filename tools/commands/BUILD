@@ -7,7 +7,7 @@ cc_component(
     name = "commands",
     as_one = True,
     deps = [
-        "//conformance/cluster/runner",
+        "//conformance/cluster/run",
         "//conformance/compare",
         "//conformance/programs/runner",
         "//tools/commands/core",

@@ -17,7 +17,7 @@ inline namespace cluster {
 // The plans of fixtures/clusters that `check --cluster` runs before it generates others.
 extern const EmbeddedTexts kCheckedClusters;
 
-// So many runs of one plan begin alike (runner/common_start.h). The next ones begin otherwise,
+// So many runs of one plan begin alike (run/common_start.h). The next ones begin otherwise,
 // since defects may show while a cluster forms.
 inline constexpr int64_t kRunsOfOneStart = 8;
 

@@ -110,7 +110,7 @@ class ClusterSteps {
   const ClusterStep& StepAt(int number) { return plan_.steps[static_cast<size_t>(number)]; }
 
   // A world restored from this checkpoint has another plan with the same beginning, so the rest of
-  // the plan is read again (conformance/cluster/runner/common_start.h).
+  // the plan is read again (conformance/cluster/run/common_start.h).
   void ReachCheckpoint(int place) {
     if (TheCheckpoint().wanted != place + 1) return;
     CallKernel(kTakeCheckpoint);

@@ -7,7 +7,7 @@
 
 #include <string>
 
-#include "conformance/cluster/runner/cluster_search.h"
+#include "conformance/cluster/run/cluster_search.h"
 #include "tools/commands/search/record_report.h"
 
 namespace cmapsim {

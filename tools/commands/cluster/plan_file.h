@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "conformance/cluster/plan/plan_source.h"
-#include "conformance/cluster/runner/cluster_run.h"
+#include "conformance/cluster/run/cluster_run.h"
 #include "sim/cluster/plan/cluster_plan.h"
 #include "sim/core/error_or.h"
 

@@ -1,0 +1,34 @@
+# Runs clusters. gate/ decides what counts in `check --cluster`; a plan for a setting is in
+# fixtures/clusters/promises, with its row in docs/reference/settings.md. common_start.cc chooses
+# the checkpoints, and real_time/refusals.cc says what cannot run in real time.
+
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_component", "cc_component_tests")
+
+cc_component(
+    name = "run",
+    as_one = True,
+    deps = [
+        "//conformance/cluster",
+        "//conformance/debug",
+        "//sim/world/sandboxed",
+    ],
+)
+
+WORLD = [
+    "//conformance/targets:service_shim.so",
+    "//sim/cluster:first_process",
+    "//sim/world/kernel",
+    "//sim/preload:libcmapsim_preload.so",
+    "@system//:corosync_daemon",
+]
+
+cc_component_tests(
+    data = ["holds_state.py"] + WORLD,
+    others = {"remedy_commands_test": dict(
+        size = "enormous",
+        data = WORLD,
+        tags = NO_SANITIZER + ["no-sandbox"],
+    )},
+    tags = NO_SANITIZER,
+    deps = [":run"],
+)
