@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "conformance/cluster/report/compare_ids.h"
-#include "conformance/cluster/report/compare_rows.h"
+#include "conformance/cluster/table/compare_rows.h"
 #include "sim/core/lists.h"
 
 namespace cmapsim {

@@ -8,6 +8,7 @@ cc_component(
     as_one = True,
     deps = [
         "//conformance/cluster/run",
+        "//conformance/cluster/table/run",
         "//conformance/compare",
         "//conformance/programs/runner",
         "//tools/commands/core",

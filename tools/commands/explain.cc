@@ -14,7 +14,7 @@
 #include "conformance/cluster/judge/spec/finding_ids.h"
 #include "conformance/cluster/judge/spec/known_defects.h"
 #include "conformance/cluster/plan/plan_text.h"
-#include "conformance/cluster/table/remedies.h"
+#include "conformance/cluster/table/remedies/remedies.h"
 #include "conformance/generate/suite.h"
 #include "conformance/programs/judges/judge_program.h"
 #include "conformance/report/terminal/wrap.h"

@@ -6,8 +6,8 @@
 #include <functional>
 
 #include "conformance/cluster/judge/spec/clauses.h"
-#include "conformance/cluster/output/table_text.h"
 #include "conformance/cluster/report/cluster_layout.h"
+#include "conformance/cluster/table/table_text.h"
 #include "conformance/report/junit.h"
 #include "sim/core/lists.h"
 #include "sim/core/text.h"

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/report/failure_rows.h"
+#include "conformance/cluster/table/failure_rows.h"
 #include "conformance/search/findings/finding.h"
 
 namespace cmapsim {

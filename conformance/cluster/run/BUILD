@@ -14,21 +14,24 @@ cc_component(
     ],
 )
 
-WORLD = [
-    "//conformance/targets:service_shim.so",
-    "//sim/cluster:first_process",
-    "//sim/world/kernel",
-    "//sim/preload:libcmapsim_preload.so",
-    "@system//:corosync_daemon",
-]
+# What a test needs to run a cluster.
+filegroup(
+    name = "world",
+    data = [
+        "//conformance/targets:service_shim.so",
+        "//sim/cluster:first_process",
+        "//sim/preload:libcmapsim_preload.so",
+        "//sim/world/kernel",
+        "@system//:corosync_daemon",
+    ],
+    visibility = ["//conformance/cluster:__subpackages__"],
+)
 
 cc_component_tests(
-    data = ["holds_state.py"] + WORLD,
-    others = {"remedy_commands_test": dict(
-        size = "enormous",
-        data = WORLD,
-        tags = NO_SANITIZER + ["no-sandbox"],
-    )},
+    data = [
+        "holds_state.py",
+        ":world",
+    ],
     tags = NO_SANITIZER,
     deps = [":run"],
 )

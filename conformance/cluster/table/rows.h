@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "conformance/cluster/judge/results/cluster_trace.h"
-#include "conformance/cluster/output/failure_table.h"
+#include "conformance/cluster/table/failure_table.h"
 #include "conformance/cluster/table/user_files.h"
 
 namespace cmapsim {

@@ -4,8 +4,8 @@
 
 #include <numeric>
 
-#include "conformance/cluster/report/failure_rows.h"
 #include "conformance/cluster/table/advice.h"
+#include "conformance/cluster/table/failure_rows.h"
 #include "conformance/cluster/table/table_for_test.h"
 
 namespace cmapsim {

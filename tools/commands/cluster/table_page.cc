@@ -6,9 +6,9 @@
 #include <array>
 #include <vector>
 
-#include "conformance/cluster/output/table_text.h"
-#include "conformance/cluster/output/worst_problem.h"
 #include "conformance/cluster/report/picture.h"
+#include "conformance/cluster/table/table_text.h"
+#include "conformance/cluster/table/worst_problem.h"
 #include "sim/core/lists.h"
 
 namespace cmapsim {

@@ -1,10 +1,10 @@
 #include <gtest/gtest.h>
 
 #include "conformance/cluster/judge/cluster_for_test.h"
-#include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/pacemaker/cib_for_test.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/cluster/pacemaker/scheduler_answer.h"
+#include "conformance/cluster/table/failure_table.h"
 #include "sim/cluster/plan/services.h"
 
 namespace cmapsim {

@@ -1,4 +1,4 @@
-#include "conformance/cluster/run/table/remedy_trial.h"
+#include "conformance/cluster/table/run/remedy_trial.h"
 
 #include <fmt/format.h>
 
@@ -7,10 +7,10 @@
 #include <iterator>
 
 #include "conformance/cluster/judge/results/outages.h"
-#include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/run/in_processes.h"
 #include "conformance/cluster/run/node_configuration.h"
 #include "conformance/cluster/run/stack_setup.h"
+#include "conformance/cluster/table/failure_table.h"
 #include "sim/core/lists.h"
 #include "sim/world/files/writable.h"
 

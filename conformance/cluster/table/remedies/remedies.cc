@@ -1,4 +1,4 @@
-#include "conformance/cluster/table/remedies.h"
+#include "conformance/cluster/table/remedies/remedies.h"
 
 #include <fmt/format.h>
 
@@ -8,10 +8,10 @@
 #include <set>
 
 #include "conformance/cluster/judge/spec/clauses.h"
-#include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/pacemaker/fencings.h"
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/cluster/plan/cluster_files.h"
+#include "conformance/cluster/table/failure_table.h"
 #include "conformance/spec/versions.h"
 #include "sim/cluster/plan/services.h"
 #include "sim/core/lists.h"

@@ -1,4 +1,4 @@
-#include "conformance/cluster/output/table_text.h"
+#include "conformance/cluster/table/table_text.h"
 
 #include <fmt/format.h>
 
@@ -6,7 +6,7 @@
 #include <array>
 
 #include "conformance/cluster/judge/results/outages.h"
-#include "conformance/cluster/output/failure_table.h"
+#include "conformance/cluster/table/failure_table.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/lists.h"
 #include "sim/core/text.h"

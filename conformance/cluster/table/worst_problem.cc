@@ -1,4 +1,4 @@
-#include "conformance/cluster/output/worst_problem.h"
+#include "conformance/cluster/table/worst_problem.h"
 
 #include <algorithm>
 #include <set>
@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "conformance/cluster/judge/spec/clauses.h"
-#include "conformance/cluster/output/table_text.h"
+#include "conformance/cluster/table/table_text.h"
 #include "sim/core/lists.h"
 
 namespace cmapsim {

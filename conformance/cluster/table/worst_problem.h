@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "conformance/cluster/report/failure_rows.h"
+#include "conformance/cluster/table/failure_rows.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -1,4 +1,4 @@
-#include "conformance/cluster/table/changes.h"
+#include "conformance/cluster/table/remedies/changes.h"
 
 #include <fmt/format.h>
 

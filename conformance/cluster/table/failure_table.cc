@@ -1,4 +1,4 @@
-#include "conformance/cluster/output/failure_table.h"
+#include "conformance/cluster/table/failure_table.h"
 
 #include <fmt/format.h>
 

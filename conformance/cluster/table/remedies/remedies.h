@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "conformance/cluster/judge/results/cluster_trace.h"
-#include "conformance/cluster/table/changes.h"
+#include "conformance/cluster/table/remedies/changes.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -1,4 +1,4 @@
-#include "conformance/cluster/run/table/margins.h"
+#include "conformance/cluster/table/run/margins.h"
 
 #include <algorithm>
 #include <bit>

@@ -10,7 +10,7 @@
 #include "conformance/cluster/pacemaker/cib.h"
 #include "conformance/cluster/plan/plan_text.h"
 #include "conformance/cluster/run/cluster_run.h"
-#include "conformance/cluster/table/cib_edits.h"
+#include "conformance/cluster/table/remedies/cib_edits.h"
 #include "sim/core/random.h"
 
 namespace cmapsim {

@@ -11,7 +11,7 @@
 #include "sim/core/lists.h"
 
 namespace cmapsim {
-inline namespace report {
+inline namespace cluster {
 
 // The verdict of a row, from the best to the worst.
 enum class Severity : uint8_t { kOk, kUnstable, kDegraded, kDown, kNotJudged, kFinding };
@@ -126,5 +126,5 @@ struct FailureTable {
   std::vector<std::string> spares = {};  // lines on what it has left to spare
 };
 
-}  // namespace report
+}  // namespace cluster
 }  // namespace cmapsim

@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/report/failure_rows.h"
-#include "conformance/cluster/table/cib_edits.h"
+#include "conformance/cluster/table/failure_rows.h"
+#include "conformance/cluster/table/remedies/cib_edits.h"
 #include "conformance/cluster/table/user_files.h"
 #include "sim/core/machine/memory_file.h"
 

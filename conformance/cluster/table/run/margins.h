@@ -4,8 +4,8 @@
 
 #include <vector>
 
-#include "conformance/cluster/report/failure_rows.h"
 #include "conformance/cluster/run/cluster_run.h"
+#include "conformance/cluster/table/failure_rows.h"
 #include "conformance/cluster/table/user_files.h"
 #include "conformance/search/limits.h"
 

@@ -1,8 +1,8 @@
-#include "conformance/cluster/output/table_text.h"
+#include "conformance/cluster/table/table_text.h"
 
 #include <gtest/gtest.h>
 
-#include "conformance/cluster/output/worst_problem.h"
+#include "conformance/cluster/table/worst_problem.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -1,9 +1,9 @@
-#include "conformance/cluster/report/compare_rows.h"
+#include "conformance/cluster/table/compare_rows.h"
 
 #include <gtest/gtest.h>
 
 namespace cmapsim {
-inline namespace report {
+inline namespace cluster {
 namespace {
 
 using enum Severity;
@@ -61,5 +61,5 @@ TEST(CompareRows, FailsNoRowThatOnlyWarns) {
 }
 
 }  // namespace
-}  // namespace report
+}  // namespace cluster
 }  // namespace cmapsim

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "conformance/cluster/judge/results/clause_results.h"
-#include "conformance/cluster/report/failure_rows.h"
+#include "conformance/cluster/table/failure_rows.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -1,4 +1,4 @@
-#include "conformance/cluster/report/compare_rows.h"
+#include "conformance/cluster/table/compare_rows.h"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include "sim/core/lists.h"
 
 namespace cmapsim {
-inline namespace report {
+inline namespace cluster {
 namespace {
 
 std::string Described(const FailureRow* row) {
@@ -80,5 +80,5 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
   if (!gone.empty()) out.notes.push_back("only in the old table: " + Few(gone, 8));
 }
 
-}  // namespace report
+}  // namespace cluster
 }  // namespace cmapsim

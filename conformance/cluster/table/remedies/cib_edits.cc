@@ -1,4 +1,4 @@
-#include "conformance/cluster/table/cib_edits.h"
+#include "conformance/cluster/table/remedies/cib_edits.h"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "conformance/cluster/table/remedies.h"
+#include "conformance/cluster/table/remedies/remedies.h"
 
 #include <gtest/gtest.h>
 

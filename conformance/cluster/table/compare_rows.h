@@ -5,11 +5,11 @@
 #include "conformance/report/record/comparison.h"
 
 namespace cmapsim {
-inline namespace report {
+inline namespace cluster {
 
 // Adds the differences to `out`. A row with a worse verdict counts as newly failing, unless it is
 // allowed; one with another outage counts as a changed outcome.
 void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comparison& out);
 
-}  // namespace report
+}  // namespace cluster
 }  // namespace cmapsim

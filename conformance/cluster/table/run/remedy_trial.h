@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/run/cluster_run.h"
-#include "conformance/cluster/table/remedies.h"
+#include "conformance/cluster/table/failure_table.h"
+#include "conformance/cluster/table/remedies/remedies.h"
 #include "conformance/search/limits.h"
 
 namespace cmapsim {
@@ -26,8 +26,8 @@ struct TrialRun {
 
 // Reads and parses the corosync.conf and the CIB with which the plan runs.
 [[nodiscard]] ErrorOr<UserFiles> UserFilesOf(const ClusterPlan& plan, const Builds& builds);
-// Returns the remedies for the state at the end of a run (table/remedies.h). If there is none, and
-// `must_serve` is set, returns those for the state at its last step.
+// Returns the remedies for the state at the end of a run (table/remedies/remedies.h). If there is
+// none, and `must_serve` is set, returns those for the state at its last step.
 [[nodiscard]] std::vector<Changes> DiagnoseRun(const UserFiles& files, const ClusterPlan& plan,
                                                const ClusterTrace& trace, bool must_serve,
                                                const std::set<std::string>& subjects = {});

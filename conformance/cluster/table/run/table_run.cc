@@ -1,4 +1,4 @@
-#include "conformance/cluster/run/table/table_run.h"
+#include "conformance/cluster/table/run/table_run.h"
 
 #include <fmt/format.h>
 
@@ -12,14 +12,14 @@
 #include "conformance/cluster/judge/results/outages.h"
 #include "conformance/cluster/judge/spec/clauses.h"
 #include "conformance/cluster/judge/spec/finding_ids.h"
-#include "conformance/cluster/output/failure_table.h"
 #include "conformance/cluster/plan/plan_text.h"
 #include "conformance/cluster/run/cluster_search.h"
 #include "conformance/cluster/run/finding_files.h"
-#include "conformance/cluster/run/table/margins.h"
-#include "conformance/cluster/run/table/remedy_trial.h"
 #include "conformance/cluster/table/advice.h"
+#include "conformance/cluster/table/failure_table.h"
 #include "conformance/cluster/table/rows.h"
+#include "conformance/cluster/table/run/margins.h"
+#include "conformance/cluster/table/run/remedy_trial.h"
 #include "conformance/cluster/table/spares.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/lists.h"

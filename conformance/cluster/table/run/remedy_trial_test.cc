@@ -1,4 +1,4 @@
-#include "conformance/cluster/run/table/remedy_trial.h"
+#include "conformance/cluster/table/run/remedy_trial.h"
 
 #include <gtest/gtest.h>
 
