@@ -152,7 +152,7 @@ class TargetTests {
   void Register() {
     for (const Property* property : EveryProperty())
       Register(TestNameOf(property->name, property->mode), [=, this] { return Run(*property); });
-    for (const FixedGroup& group : FixedGroups()) {
+    for (const WrittenGroup& group : WrittenGroups()) {
       if (group.runs_live || !planned_.runner.generate.live)
         Register(TestNameOf(group.name), [=, this] { return Run(group); });
     }
@@ -178,7 +178,7 @@ class TargetTests {
     options.seed = session_.seed;
     options.steered_cases = 0;
     options.enumerated = {};
-    options.fixed_cases = {};
+    options.written_cases = {};
     options.keeps_one_plan = true;
     options.findings_directory = session_.findings;
     options.say = [](const std::string& line) { Inform(line); };
@@ -200,14 +200,14 @@ class TargetTests {
     return Check(&property, options);
   }
 
-  TestEnd Run(const FixedGroup& group) {
+  TestEnd Run(const WrittenGroup& group) {
     RunnerOptions options = checker().options();
     options.clause_glob = group.clause_glob;
-    options.fixed_cases = [&group](Target& target, WrittenCaseOptions asked) {
+    options.written_cases = [&group](Target& target, WrittenCaseOptions asked) {
       if (asked.group.empty()) asked.group = group.name;
       return RunWrittenCases(target, asked);
     };
-    // A shipped plan gets a result only if it breaks a clause. So this notes whether any was
+    // A written plan gets a result only if it breaks a clause. So this notes whether any was
     // judged, to tell a test that passes from one that is skipped.
     options.judge = [this](auto&&... run) {
       std::vector<Observation> seen = planned_.runner.judge(run...);

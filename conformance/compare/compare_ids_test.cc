@@ -21,7 +21,7 @@ RecordedTarget Search(int64_t runs, ClusterFinding finding = {}) {
   RecordedTarget search = NewClusterRecord(1, "*");
   search.target.library_sha256 = search.clusters.old_build_sha256 = "1";
   search.cases = 500;
-  search.clusters.fixed_plans = {"a.yaml"};
+  search.clusters.written_plans = {"a.yaml"};
   search.clusters.Add({{.id = "group.gap/other", .runs = 500}});
   finding.id = "group.gap/x";
   finding.runs = runs;
@@ -31,11 +31,11 @@ RecordedTarget Search(int64_t runs, ClusterFinding finding = {}) {
   return ReadResults(FormatJson({Concluded(search)}), "a.json").value().targets.at(0);
 }
 
-ClusterFinding With(RepeatedRuns repeats, RepeatedRuns on_old_build = {}, bool is_fixed = false,
+ClusterFinding With(RepeatedRuns repeats, RepeatedRuns on_old_build = {}, bool is_written = false,
                     bool is_expected = false) {
   ClusterFinding finding;
   finding.repeats = {repeats, on_old_build};
-  finding.fixed_plans.resize(is_fixed ? 1 : 0, "a.yaml");
+  finding.written_plans.resize(is_written ? 1 : 0, "a.yaml");
   finding.is_expected = is_expected;
   return finding;
 }
@@ -52,7 +52,7 @@ TEST(CompareIds, CountsANewIdUnlessItIsRareAndDoesNotComeAgain) {
   EXPECT_EQ(KindOf(Search(0), Search(3)), kNewlyFailing);
   EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 1}))), kNewlyFailing);
   EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 0}))), kByChance);
-  EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 0}, {}, /*is_fixed=*/true))), kNewlyFailing);
+  EXPECT_EQ(KindOf(Search(0), Search(1, With({8, 0}, {}, /*is_written=*/true))), kNewlyFailing);
 }
 
 TEST(CompareIds, AsksTheOldBuild) {
@@ -63,11 +63,11 @@ TEST(CompareIds, AsksTheOldBuild) {
   EXPECT_EQ(KindOf(Search(0), after), kNewlyFailing);
 }
 
-TEST(CompareIds, CountsAnOldIdIfItComesFarMoreOftenOrInAFixedPlan) {
+TEST(CompareIds, CountsAnOldIdIfItComesFarMoreOftenOrInAWrittenPlan) {
   EXPECT_EQ(KindOf(Search(20), Search(35)), std::nullopt);
   EXPECT_EQ(KindOf(Search(90), Search(20)), std::nullopt);
   EXPECT_EQ(KindOf(Search(20), Search(90, With({}, {}, false, true))), kNewlyFailing);
-  EXPECT_EQ(KindOf(Search(20), Search(20, With({}, {}, /*is_fixed=*/true))), kNewlyFailing);
+  EXPECT_EQ(KindOf(Search(20), Search(20, With({}, {}, /*is_written=*/true))), kNewlyFailing);
 }
 
 TEST(CompareIds, CountsAKnownDefectThatIsBackWithAllDelays) {
@@ -96,9 +96,9 @@ TEST(CompareIds, CallsNothingFixedThatChanceExplains) {
   EXPECT_EQ(KindOf(Search(9), Search(0, With({8, 0}))), kByChance);
   EXPECT_EQ(KindOf(Search(9), Search(0, With({96, 0}, {96, 4}))), kByChance);
   EXPECT_EQ(KindOf(Search(9), Search(0, With({24, 0}, {24, 9}))), kFixed);
-  EXPECT_EQ(KindOf(Search(1, With({}, {}, /*is_fixed=*/true)), Search(0)), kByChance);
-  EXPECT_EQ(KindOf(Search(1, With({8, 5}, {}, /*is_fixed=*/true)), Search(0)), kByChance);
-  const RecordedTarget steady = Search(1, With({8, 8}, {}, /*is_fixed=*/true));
+  EXPECT_EQ(KindOf(Search(1, With({}, {}, /*is_written=*/true)), Search(0)), kByChance);
+  EXPECT_EQ(KindOf(Search(1, With({8, 5}, {}, /*is_written=*/true)), Search(0)), kByChance);
+  const RecordedTarget steady = Search(1, With({8, 8}, {}, /*is_written=*/true));
   EXPECT_EQ(KindOf(steady, Search(0)), kFixed);
   EXPECT_EQ(KindOf(steady, Search(0, With({24, 1}))), kByChance);
 }

@@ -80,7 +80,7 @@ std::optional<size_t> JobFor(const Want& want, const std::vector<SearchJob>& job
 
 std::vector<ClauseLackingEvidence> FindLacking(const std::vector<SearchJob>& jobs,
                                                const ClauseFilter& asked, const TargetInfo& target,
-                                               bool live, const std::vector<WrittenCase>& fixed,
+                                               bool live, const std::vector<WrittenCase>& written,
                                                bool hopes) {
   std::set<std::string_view> exercised;
   // The clauses of properties whose cases call only functions that the target has.
@@ -94,7 +94,7 @@ std::vector<ClauseLackingEvidence> FindLacking(const std::vector<SearchJob>& job
       offered.insert(job.property->clauses.begin(), job.property->clauses.end());
   }
   std::set<std::string_view> shown;
-  for (const WrittenCase& one : fixed) {
+  for (const WrittenCase& one : written) {
     if (one.seen) shown.insert(one.clause);
   }
   std::vector<ClauseLackingEvidence> all;

@@ -40,7 +40,7 @@ inline constexpr int64_t kShownWanted = 2;  // observations of each of its parts
 // function that the target lacks.
 [[nodiscard]] std::vector<ClauseLackingEvidence> FindLacking(
     const std::vector<SearchJob>& jobs, const ClauseFilter& asked, const TargetInfo& target,
-    bool live, const std::vector<WrittenCase>& fixed = {}, bool hopes = false);
+    bool live, const std::vector<WrittenCase>& written = {}, bool hopes = false);
 
 // Lets `run` search rounds of further cases, until nothing is lacking or `most` were generated.
 // Adds their tallies to those of `jobs`, and returns the number of cases that ran.

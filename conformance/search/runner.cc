@@ -28,7 +28,7 @@
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_filter.h"
 #include "conformance/targets/replay_command.h"
-#include "conformance/written/project_plans.h"
+#include "conformance/written/written_plans.h"
 #include "sim/core/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
@@ -95,28 +95,28 @@ class CheckRun {
       if (problem_.empty()) report.cases_left_out += CasesOfShard(job) - job.cases_run;
     }
     report.cases_steered = cases_steered_;
-    WrittenCases fixed;
+    WrittenCases written;
     Attempt([&]() -> ErrorOr<void> {
       auto run = RunWrittenCases(report);
       if (!run) return Error(run.error());
-      fixed = std::move(*run);
-      auto flaky = RepeatWrittenCases(fixed.cases, *targets_[0], options_.fixed_cases,
+      written = std::move(*run);
+      auto flaky = RepeatWrittenCases(written.cases, *targets_[0], options_.written_cases,
                                       OptionsOfWritten(), observation_judge_);
       if (!flaky) return Error(flaky.error());
-      flaky_fixed_ = std::move(*flaky);
-      return ReproduceFixed(fixed.cases);
+      flaky_written_ = std::move(*flaky);
+      return ReproduceWrittenCases(written.cases);
     });
-    for (const WrittenCase& one : fixed.cases) {
+    for (const WrittenCase& one : written.cases) {
       if (!report.unprepared.empty() || one.unprepared.empty()) continue;
       report.unprepared = one.property + ": " + one.unprepared;
     }
     if (IsFirstShard() && problem_.empty()) {
-      report.lacking = FindLacking(jobs_, asked_, info_, live(), fixed.cases);
+      report.lacking = FindLacking(jobs_, asked_, info_, live(), written.cases);
     }
-    report.situations = SituationsMet(jobs_, fixed.cases, observation_judge_, info_);
+    report.situations = SituationsMet(jobs_, written.cases, observation_judge_, info_);
     std::erase_if(report.situations,
                   [this](const SituationSummary& met) { return !asked_.Fits(met.clause); });
-    for (const WrittenCase& one : fixed.cases) fixed_results_.push_back(ResultOf(one));
+    for (const WrittenCase& one : written.cases) written_results_.push_back(ResultOf(one));
     WriteResults(report);
     if (problem_.empty() && !first_findings_.empty()) {
       const Clock::time_point searched = Clock::now();
@@ -124,12 +124,12 @@ class CheckRun {
       report.shrink_time = std::chrono::duration_cast<milliseconds>(Clock::now() - searched);
       WriteResults(report);
     }
-    if (problem_.empty()) ExplainCauses(report, fixed);
+    if (problem_.empty()) ExplainCauses(report, written);
     report.dispatch_modes =
-        DispatchModesMet(jobs_, fixed, options_.clause_glob, observation_judge_);
+        DispatchModesMet(jobs_, written, options_.clause_glob, observation_judge_);
     report.dispatch_departures = DispatchDepartures(report.situations, *options_.expectations);
-    report.tables = std::move(fixed.tables);
-    report.traces = std::move(fixed.traces);
+    report.tables = std::move(written.tables);
+    report.traces = std::move(written.traces);
     report.problem = problem_.empty() ? unwritten_ : problem_;
     return report;
   }
@@ -290,12 +290,12 @@ class CheckRun {
   }
 
   [[nodiscard]] WrittenCaseOptions OptionsOfWritten() const {
-    WrittenCaseOptions fixed = {
+    WrittenCaseOptions written = {
         .clause_glob = options_.clause_glob, .live = live(), .lacks = options_.expectations->lacks};
-    fixed.waits = options_.generate.waits;
+    written.waits = options_.generate.waits;
     // Each plan costs a driver a new world.
-    if (info_.is_driver) fixed.share = options_.enumerated_share;
-    fixed.findings = [this](const Plan& plan, std::string_view trace, const LostDaemons& lost) {
+    if (info_.is_driver) written.share = options_.enumerated_share;
+    written.findings = [this](const Plan& plan, std::string_view trace, const LostDaemons& lost) {
       std::vector<Observation> seen =
           options_.judge(plan, trace, JudgeOptionsOf(info_, options_, observation_judge_));
       AddLostService(plan, lost, options_.generate.in_world, observation_judge_, seen);
@@ -305,16 +305,16 @@ class CheckRun {
       });
       return seen;
     };
-    return fixed;
+    return written;
   }
 
   ErrorOr<WrittenCases> RunWrittenCases(TargetReport& report) {
-    if (!options_.fixed_cases || !IsFirstShard() || IsBeyondHelp()) return {};
-    WrittenCaseOptions fixed = OptionsOfWritten();
-    for (size_t i = 1; i < targets_.size(); ++i) fixed.others.push_back(targets_[i].get());
-    WrittenPlans plans;
-    fixed.counts = &plans;
-    auto cases = options_.fixed_cases(*targets_[0], fixed);
+    if (!options_.written_cases || !IsFirstShard() || IsBeyondHelp()) return {};
+    WrittenCaseOptions written = OptionsOfWritten();
+    for (size_t i = 1; i < targets_.size(); ++i) written.others.push_back(targets_[i].get());
+    WrittenPlanCounts plans;
+    written.counts = &plans;
+    auto cases = options_.written_cases(*targets_[0], written);
     report.cases_written = std::ssize(plans.run);
     report.cases_not_asked += std::ssize(plans.not_asked);
     return cases;
@@ -322,15 +322,15 @@ class CheckRun {
 
   // Runs the first failing case of each clause again in a new process, as `replay` would, and notes
   // if it passes there. In a world each needs a new daemon, so only a few run; in real time none.
-  ErrorOr<void> ReproduceFixed(std::vector<WrittenCase>& cases) {
+  ErrorOr<void> ReproduceWrittenCases(std::vector<WrittenCase>& cases) {
     std::set<std::string_view> clauses;
     for (WrittenCase& one : cases) {
       if (real_time() || (live() && std::ssize(clauses) == kFindingsRunAlone)) break;
       if (!one.seen || !observation_judge_.Fails(JudgementOf(one, observation_judge_))) continue;
       if (!clauses.insert(one.clause).second) continue;
       targets_[0]->Renew();
-      const auto fails = FailsOnceMore(one, *targets_[0], options_.fixed_cases, OptionsOfWritten(),
-                                       observation_judge_);
+      const auto fails = FailsOnceMore(one, *targets_[0], options_.written_cases,
+                                       OptionsOfWritten(), observation_judge_);
       if (!fails) return Error(fails.error());
       if (!*fails) one.detail.append("; ").append(kNeedsEarlierCases);
     }
@@ -365,23 +365,24 @@ class CheckRun {
     options_.announce(line);
   }
 
-  // Returns the plan of a fixed case if it must be written to a file: a cell of the errno matrix
+  // Returns the plan of a written case if it must be written to a file: a cell of the errno matrix
   // has no file, and a shipped file may name another transport than the target's.
-  [[nodiscard]] std::optional<Plan> UnwrittenPlanOf(const WrittenCase& fixed) const {
-    auto plan = fixed.cell ? fixed.cell->MakePlan() : ParsePlan(TextOfPlan(fixed.plan), fixed.plan);
-    if (!plan || (!fixed.cell && plan->transport == info_.transport)) return std::nullopt;
+  [[nodiscard]] std::optional<Plan> PlanWithoutFileOf(const WrittenCase& written) const {
+    auto plan =
+        written.cell ? written.cell->MakePlan() : ParsePlan(TextOfPlan(written.plan), written.plan);
+    if (!plan || (!written.cell && plan->transport == info_.transport)) return std::nullopt;
     plan->transport = info_.transport;
     return std::move(*plan);
   }
 
-  void Announce(const WrittenCase& fixed, Result& result) {
-    const auto plan = UnwrittenPlanOf(fixed);
-    if (plan && announced_[fixed.seen->clause]++ == 0) {
-      CaseFinding found(fixed.property, {0, *fixed.seen});
-      if (Note(directory_.WriteGenerated(found, *plan)) && fixed.cell) KeepTrace(found, *plan);
+  void Announce(const WrittenCase& written, Result& result) {
+    const auto plan = PlanWithoutFileOf(written);
+    if (plan && announced_[written.seen->clause]++ == 0) {
+      CaseFinding found(written.property, {0, *written.seen});
+      if (Note(directory_.WriteGenerated(found, *plan)) && written.cell) KeepTrace(found, *plan);
       result.plan = found.path;
     }
-    options_.announce("finding: " + info_.name + ": " + fixed.clause + " by " + fixed.property +
+    options_.announce("finding: " + info_.name + ": " + written.clause + " by " + written.property +
                       ClockNote() + (result.plan.empty() ? "" : ": " + result.plan));
   }
 
@@ -495,23 +496,23 @@ class CheckRun {
 
   // Returns what the cause's plan shows, or null, and the remarks on it.
   [[nodiscard]] std::pair<const Observation*, std::string_view> SeenIn(
-      const CheckCause& cause, const WrittenCases& fixed) const {
+      const CheckCause& cause, const WrittenCases& written) const {
     for (const auto& [key, example] : examples_) {
       if (example.path == cause.plan) return {&example.failing.seen, example.note};
     }
     const Observation* seen = nullptr;
-    for (size_t i = 0; i < fixed.cases.size(); ++i) {
-      const Result& result = fixed_results_[i];
+    for (size_t i = 0; i < written.cases.size(); ++i) {
+      const Result& result = written_results_[i];
       if (result.plan != cause.plan || !IsFinding(WorstOf(result))) continue;
-      if (seen == nullptr || result.clause == cause.clause) seen = &*fixed.cases[i].seen;
+      if (seen == nullptr || result.clause == cause.clause) seen = &*written.cases[i].seen;
     }
     return {seen, {}};
   }
 
   // Runs the cause's plan once more, to show what happens in it.
-  void Explain(CheckCause& cause, const WrittenCases& fixed) const {
+  void Explain(CheckCause& cause, const WrittenCases& written) const {
     const auto plan = ParsePlan(TextOfPlan(cause.plan), cause.plan);
-    const auto [found, note] = SeenIn(cause, fixed);
+    const auto [found, note] = SeenIn(cause, written);
     if (!plan || found == nullptr || options_.interrupted()) return;
     const auto trace = targets_[0]->Run(*plan, TraceLevel::kApi);
     if (!trace) return;
@@ -529,11 +530,11 @@ class CheckRun {
   }
 
   // Explains and prints the first causes. Crashes at the same place become one cause.
-  void ExplainCauses(TargetReport& report, const WrittenCases& fixed) const {
+  void ExplainCauses(TargetReport& report, const WrittenCases& written) const {
     std::vector<CheckCause>& causes = report.causes;
     const ptrdiff_t most = options_.keeps_one_plan ? 1 : kCausesShown;
     for (auto cause = causes.begin(); cause != causes.end() && cause - causes.begin() < most;) {
-      Explain(*cause, fixed);
+      Explain(*cause, written);
       const auto same = std::find_if(causes.begin(), cause, [&](const CheckCause& earlier) {
         return earlier.fault == cause->fault && earlier.failure.CrashesWhere(cause->failure);
       });
@@ -613,28 +614,28 @@ class CheckRun {
     return result;
   }
 
-  [[nodiscard]] Result ResultOf(const WrittenCase& fixed) {
-    Result result = {.clause = fixed.clause,
-                     .property = fixed.property,
-                     .detail = fixed.detail,
-                     .plan = fixed.plan};
-    if (fixed.skipped) result.verdict = result.compatible = Verdict::kSkipped;
-    if (!fixed.seen) return result;
-    Judgement judgement = JudgementOf(fixed, observation_judge_);
-    if (flaky_fixed_.contains(&fixed)) judgement = {Verdict::kFlaky, Verdict::kFlaky};
+  [[nodiscard]] Result ResultOf(const WrittenCase& written) {
+    Result result = {.clause = written.clause,
+                     .property = written.property,
+                     .detail = written.detail,
+                     .plan = written.plan};
+    if (written.skipped) result.verdict = result.compatible = Verdict::kSkipped;
+    if (!written.seen) return result;
+    Judgement judgement = JudgementOf(written, observation_judge_);
+    if (flaky_written_.contains(&written)) judgement = {Verdict::kFlaky, Verdict::kFlaky};
     result.verdict = judgement.documented;
     result.compatible = judgement.compatible;
-    result.cases = fixed.cases;
-    result.situation = fixed.seen->situation.Id();
-    if (!fixed.plan.empty() || fixed.cell) result.outcome = fixed.seen->outcome;
-    result.suspects = fixed.seen->suspects;
-    if (const Expectation* known = observation_judge_.ExpectationFor(*fixed.seen)) {
+    result.cases = written.cases;
+    result.situation = written.seen->situation.Id();
+    if (!written.plan.empty() || written.cell) result.outcome = written.seen->outcome;
+    result.suspects = written.seen->suspects;
+    if (const Expectation* known = observation_judge_.ExpectationFor(*written.seen)) {
       result.reason = known->reason;
     }
-    if (!fixed.tolerated.empty()) result.reason = fixed.tolerated;
+    if (!written.tolerated.empty()) result.reason = written.tolerated;
     if (observation_judge_.Fails(judgement)) {
-      result.detail += observation_judge_.NoteOn(*fixed.seen);
-      Announce(fixed, result);
+      result.detail += observation_judge_.NoteOn(*written.seen);
+      Announce(written, result);
     }
     return result;
   }
@@ -674,7 +675,7 @@ class CheckRun {
       if (!IsBad(report, result) || !result.plan.empty()) continue;
       result.plan = std::ranges::find(out, result.clause, &Result::clause)->plan;
     }
-    out.insert(out.end(), fixed_results_.begin(), fixed_results_.end());
+    out.insert(out.end(), written_results_.begin(), written_results_.end());
     if (IsFirstShard()) out.insert(out.end(), skipped_.begin(), skipped_.end());
     CompleteResults(info_, asked_, IsFirstShard(), out);
     std::vector<const Result*> failing;
@@ -697,7 +698,7 @@ class CheckRun {
   };
   std::vector<SearchJob> jobs_;
   std::vector<Result> skipped_;  // of properties that cannot run on this target
-  std::vector<Result> fixed_results_;
+  std::vector<Result> written_results_;
   std::vector<FindingToShrink> first_findings_;  // of each clause
   // The plans that results name. Only a shrunk one has a rank, which is its number of steps.
   std::map<std::pair<const Property*, std::string_view>, CaseFinding> examples_;
@@ -705,7 +706,7 @@ class CheckRun {
   int reproduced_ = 0;
   std::map<std::string_view, int> announced_;  // by clause, of the register or of the judge
   int unannounced_ = 0;
-  std::set<const WrittenCase*> flaky_fixed_;
+  std::set<const WrittenCase*> flaky_written_;
   std::string problem_;            // why the check ended early
   mutable std::string unwritten_;  // the first file that could not be written
   int64_t cases_steered_ = 0;

@@ -6,7 +6,7 @@
 //   auto report = CheckTarget(AllProperties(), options);
 //   for (const Result& r : report->results) ...
 //
-// Each shard runs its share of the cases. The first shard also runs the fixed cases, and reports
+// Each shard runs its share of the cases. The first shard also runs the written cases, and reports
 // the results that have no case.
 //
 // A check has these phases:
@@ -67,8 +67,8 @@ struct RunnerOptions : CaseOptions {
       std::chrono::steady_clock::time_point::max();
   bool keeps_one_plan = false;  // that of the first cause, and not one for each failing clause
   std::string findings_directory = "cmapsim-findings";
-  // Runs after the search, on one target object. Empty: there are no fixed cases.
-  WrittenCasesFn fixed_cases;
+  // Runs after the search, on one target object. Empty: there are no written cases.
+  WrittenCasesFn written_cases;
   // Returns the lines that say where a plan crashes, if it does. Empty: nobody asks.
   std::function<std::vector<std::string>(Target&, const Plan&)> crash_stack;
   // Prints findings for the user as soon as they are made.

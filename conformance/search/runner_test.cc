@@ -555,7 +555,7 @@ TEST_F(Runs, FailADaemonThatBreaksDownAfterAWrittenCase) {
   options_.judge = &JudgeLeniently;
   options_.clause_glob = "cmap_iter_next.returns";
   options_.generate.live = options_.generate.in_world = true;
-  options_.fixed_cases = &RunWrittenCases;
+  options_.written_cases = &RunWrittenCases;
   EXPECT_FALSE(IsBad(Check({})));
   behaviour_->lost_daemons = {.daemons_ended = 1, .ended_by = {"signal SIGABRT"}};
   EXPECT_TRUE(IsBad(Check({})));
@@ -643,7 +643,7 @@ TEST_F(Runs, SplitTheirCasesOverShards) {
 
 TEST_F(Runs, RunWrittenCasesInTheFirstShardOnly) {
   int calls = 0;
-  options_.fixed_cases = [&calls](Target&, const WrittenCaseOptions&) {
+  options_.written_cases = [&calls](Target&, const WrittenCaseOptions&) {
     ++calls;
     return ErrorOr<WrittenCases>();
   };
@@ -658,7 +658,7 @@ TEST_F(Runs, OpenOneTargetForEachThreadAndGiveAllToTheWrittenCases) {
   options_.judge = &JudgeLeniently;
   options_.threads = 4;
   size_t others = 0;
-  options_.fixed_cases = [&others](Target&, const WrittenCaseOptions& asked) {
+  options_.written_cases = [&others](Target&, const WrittenCaseOptions& asked) {
     others = asked.others.size();
     return ErrorOr<WrittenCases>();
   };
@@ -675,29 +675,29 @@ TEST_F(Runs, ShrinkNoLongerThanToTheDeadline) {
 }
 
 WrittenCase Written(std::string property, Conformity conformity) {
-  WrittenCase fixed;
-  fixed.clause = "test.written";
-  fixed.property = std::move(property);
-  fixed.plan = "fixtures/" + fixed.property + ".yaml";
-  fixed.seen = Seen("test.written", conformity, "what came");
-  fixed.detail = "told";
-  return fixed;
+  WrittenCase written;
+  written.clause = "test.written";
+  written.property = std::move(property);
+  written.plan = "fixtures/" + written.property + ".yaml";
+  written.seen = Seen("test.written", conformity, "what came");
+  written.detail = "told";
+  return written;
 }
 
 TEST_F(Runs, GiveAResultForEachWrittenCase) {
   options_.judge = &JudgeLeniently;
   std::vector<std::string> asked_for;
-  options_.fixed_cases = [&](Target&, const WrittenCaseOptions& asked) -> ErrorOr<WrittenCases> {
+  options_.written_cases = [&](Target&, const WrittenCaseOptions& asked) -> ErrorOr<WrittenCases> {
     asked_for.push_back(asked.clause_glob + " " + asked.group);
-    WrittenCases fixed;
-    fixed.cases = {Written("kept", Conformity::kConforms), Written("broken", Conformity::kDeparts),
-                   Written("unlike", Conformity::kConforms),
-                   Written("none", Conformity::kConforms)};
-    fixed.cases[2].unlike_corosync = true;
-    fixed.cases[2].cell.emplace();
-    fixed.cases[3].seen.reset();
-    fixed.tables = {"a table"};
-    return fixed;
+    WrittenCases written;
+    written.cases = {
+        Written("kept", Conformity::kConforms), Written("broken", Conformity::kDeparts),
+        Written("unlike", Conformity::kConforms), Written("none", Conformity::kConforms)};
+    written.cases[2].unlike_corosync = true;
+    written.cases[2].cell.emplace();
+    written.cases[3].seen.reset();
+    written.tables = {"a table"};
+    return written;
   };
   const TargetReport report = Check();
   EXPECT_EQ(report.tables, std::vector<std::string>{"a table"});
@@ -716,7 +716,7 @@ TEST_F(Runs, GiveAResultForEachWrittenCase) {
 }
 
 TEST_F(Runs, ReportAWrittenPlanWithTheTransportOverWhichItFailed) {
-  options_.fixed_cases = [](auto&&...) -> ErrorOr<WrittenCases> {
+  options_.written_cases = [](auto&&...) -> ErrorOr<WrittenCases> {
     return WrittenCases{{Written("plans/scenarios/whole", Conformity::kDeparts)}, {}, {}};
   };
   const auto path = [this] { return Find(Check(), "test.written", "plans/scenarios/whole").plan; };
@@ -729,11 +729,11 @@ TEST_F(Runs, CallAWrittenCaseThatStallsOnceFlakyOnlyInRealTime) {
   options_.judge = &JudgeLeniently;
   options_.generate.live = true;
   int runs = 0;
-  options_.fixed_cases = [&](Target&, const WrittenCaseOptions&) -> ErrorOr<WrittenCases> {
-    WrittenCases fixed;
-    fixed.cases = {Written("once", ++runs == 1 ? Conformity::kDeparts : Conformity::kConforms)};
-    fixed.cases[0].seen->outcome = "stall";
-    return fixed;
+  options_.written_cases = [&](Target&, const WrittenCaseOptions&) -> ErrorOr<WrittenCases> {
+    WrittenCases written;
+    written.cases = {Written("once", ++runs == 1 ? Conformity::kDeparts : Conformity::kConforms)};
+    written.cases[0].seen->outcome = "stall";
+    return written;
   };
   const TargetReport report = Check();
   EXPECT_EQ(Find(report, "test.written", "once").verdict, Verdict::kFlaky);
@@ -746,7 +746,7 @@ TEST_F(Runs, CallAWrittenCaseThatStallsOnceFlakyOnlyInRealTime) {
 }
 
 TEST_F(Runs, ReportWrittenCasesThatCannotRun) {
-  options_.fixed_cases = [](Target&, const WrittenCaseOptions&) {
+  options_.written_cases = [](Target&, const WrittenCaseOptions&) {
     return ErrorOr<WrittenCases>(Error("worn out"));
   };
   EXPECT_EQ(Check().problem, "worn out");

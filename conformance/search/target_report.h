@@ -142,7 +142,7 @@ struct DispatchCellSummary {
 struct DispatchModeSummary {
   std::string mode;            // "ONE"
   NamedCounts generated = {};  // cases, for each listed error code that was returned
-  NamedCounts fixed = {};      // the same for the errno matrix and the plans of error codes
+  NamedCounts written = {};    // the same for the errno matrix and the plans of error codes
   int64_t errnos = 0;          // cells of the errno matrix that were compared with corosync's
   int64_t errnos_differing = 0;
   std::vector<DispatchCellSummary> cells = {};  // those that a case has reached
@@ -169,8 +169,8 @@ struct TargetReport {
   std::vector<ClauseLackingEvidence>
       lacking;                      // clauses that need more evidence; only in the first shard
   bool evidence_owed = true;        // false: fewer cases were asked for than are usual
-  std::vector<std::string> tables;  // of fixed cases, for people
-  std::vector<PlanTrace> traces;    // of the project's plans; simulated targets only
+  std::vector<std::string> tables;  // of written cases, for people
+  std::vector<PlanTrace> traces;    // of the written plans; simulated targets only
   // For each of the four modes. Empty: the check did not ask for errors of cmap_dispatch.
   std::vector<DispatchModeSummary> dispatch_modes;
   // What a caller of cmap_dispatch gets by each known departure that a case has shown.

@@ -176,10 +176,10 @@ std::vector<std::string> WaysOf(const Clause& clause, const std::set<std::string
   const bool has_code = std::any_of(
       pairs.begin(), pairs.end(),
       [&clause](const FunctionErrorCode& pair) { return pair.clause->id == clause.id; });
-  const bool fixed = clause.id == id::undocumented_dispatch_errno ||
-                     clause.id == id::undocumented_recorded_runs ||
-                     clause.id.starts_with("undocumented.abi.");  // conformance/written/abi.h
-  if (exercised.contains(clause.id) || has_code || fixed) {
+  const bool written = clause.id == id::undocumented_dispatch_errno ||
+                       clause.id == id::undocumented_recorded_runs ||
+                       clause.id.starts_with("undocumented.abi.");  // conformance/written/abi.h
+  if (exercised.contains(clause.id) || has_code || written) {
     ways.emplace_back("exercised");
   }
   if (!clause.judged_as.empty()) ways.emplace_back("judged_as");

@@ -1,6 +1,6 @@
 // Limits how often a target may crash, hang or loop, or its daemon may die. After that the other
-// fixed cases are left out. Each time costs a new process. A hang also costs a second of computing,
-// and a livelock a tenth of a second.
+// written cases are left out. Each time costs a new process. A hang also costs a second of
+// computing, and a livelock a tenth of a second.
 //
 //   BreakdownCounter breakdowns;
 //   for (...) {

@@ -6,7 +6,7 @@
 #include "conformance/spec/embedded.h"
 #include "conformance/spec/errno_codes.h"
 #include "conformance/spec/yaml_fields.h"
-#include "conformance/written/project_plans.h"
+#include "conformance/written/written_plans.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/text.h"
 #include "sim/core/yaml_tree.h"
@@ -62,7 +62,7 @@ struct ErrorTable {
     for (const Reason& reason : Embedded(ReadReasons())) Add(reason);
   }
 
-  void Add(const ProjectPlan& file, Plan plan) {
+  void Add(const WrittenPlan& file, Plan plan) {
     const std::string stem = file.stem();
     std::string_view way = stem;
     const std::string_view function = TakeTo(way, ".");

@@ -10,7 +10,7 @@
 #include "conformance/targets/jobs.h"
 #include "conformance/targets/live/live_faults.h"
 #include "conformance/written/breakdowns.h"
-#include "conformance/written/project_plans.h"
+#include "conformance/written/written_plans.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/trace/trace.h"
@@ -147,7 +147,7 @@ WrittenCase JudgeErrorWitness(const FunctionErrorCode& pair, const ErrorWitness&
 
   const std::string outcome(
       call.returned != kNotReturned ? call.result : EndingOf(trace).value_or(TraceEnding()).words);
-  const Situation situation(SituationId::kPlan, ProjectPlan{witness.path, {}}.stem());
+  const Situation situation(SituationId::kPlan, WrittenPlan{witness.path, {}}.stem());
   why = witness.means + (witness.possible ? "" : " (Robustness: no correct system does this.)");
   if (outcome == pair.code) return one.Saw(outcome, why, situation);
   const Conformity conformity = JudgeOtherOutcome(witness.plan, trace, call);

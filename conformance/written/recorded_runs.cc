@@ -56,7 +56,7 @@ std::string DigestsOf(std::string_view text) {
   return digests;
 }
 
-WrittenCase RecordedCase(const ProjectPlan& plan) {
+WrittenCase RecordedCase(const WrittenPlan& plan) {
   return {.clause = id::undocumented_recorded_runs,
           .property = "recorded/" + plan.stem(),
           .plan = plan.path};
@@ -79,7 +79,7 @@ std::string RecordingOf(std::string_view trace) {
   return text.size() > kLongestRecording ? DigestsOf(text) : text;
 }
 
-WrittenCase CompareWithRecording(const ProjectPlan& plan, std::string_view recording,
+WrittenCase CompareWithRecording(const WrittenPlan& plan, std::string_view recording,
                                  std::string_view trace) {
   const WrittenCase one = RecordedCase(plan);
   if (trace.find(" NOT_OFFERED") != trace.npos) {

@@ -17,8 +17,8 @@
 #include <vector>
 
 #include "conformance/targets/target.h"
-#include "conformance/written/project_plans.h"
 #include "conformance/written/written_case.h"
+#include "conformance/written/written_plans.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim {
@@ -33,7 +33,7 @@ inline namespace written {
 [[nodiscard]] std::string RecordingOf(std::string_view trace);
 
 // Compares a trace of the plan with its recording.
-[[nodiscard]] WrittenCase CompareWithRecording(const ProjectPlan& plan, std::string_view recording,
+[[nodiscard]] WrittenCase CompareWithRecording(const WrittenPlan& plan, std::string_view recording,
                                                std::string_view trace);
 
 }  // namespace written

@@ -1,4 +1,4 @@
-// Fixed cases are the same in every check. Their plans are written in files, not generated.
+// Written cases are the same in every check. Their plans come with cmapsim, and are not generated.
 //
 //   const WrittenCase soname = {.clause = "undocumented.abi.soname", .property = "abi"};
 //   return is_driver ? soname.Skipped("no library is loaded") : soname.Saw("libcmap.so.4");
@@ -23,14 +23,14 @@
 namespace cmapsim {
 inline namespace written {
 
-// The note in reports about cases that were left out, fixed or generated.
+// The note in reports about cases that were left out, written or generated.
 inline constexpr char kLeftOut[] =
     "left out, after others that crashed, hung, or cost a new daemon";
 
 // The same about the plans beyond WrittenCaseOptions::share.
 inline constexpr char kNotAsked[] = "left out by --cases";
 
-// The result of one fixed case for one clause.
+// The result of one written case for one clause.
 struct WrittenCase {
   std::string clause = {};
   std::string property = {};  // "errors/cmap_set/CS_ERR_TRY_AGAIN"
@@ -59,7 +59,7 @@ struct WrittenCase {
   [[nodiscard]] WrittenCase Unprepared(std::string why) const;
 };
 
-// What a simulated target does in one of the project's plans, at the API level. With it, users
+// What a simulated target does in one of the written plans, at the API level. With it, users
 // compare two builds line by line.
 struct PlanTrace {
   std::string plan;
@@ -68,7 +68,7 @@ struct PlanTrace {
 };
 inline constexpr size_t kMostTraceLines = 200;
 
-// Everything that the fixed cases of one target have produced.
+// Everything that the written cases of one target have produced.
 struct WrittenCases {
   std::vector<WrittenCase> cases;
   std::vector<std::string> tables;  // for people; shown for every verdict
@@ -76,19 +76,19 @@ struct WrittenCases {
   std::vector<DispatchCell> dispatch_cells = {};  // of the errno matrix, if it was run
 };
 
-// The property of what the judge finds in a shipped plan: "plans/scenarios/whole".
+// The property of what the judge finds in a written plan: "plans/scenarios/whole".
 [[nodiscard]] std::string PropertyOfPlan(const std::string& path);
 
 // Chooses this share of all names, and always the same ones.
 [[nodiscard]] bool IsInShare(const std::string& name, double share);
 
 // The names of the plans that were run, and of those beyond WrittenCaseOptions::share.
-struct WrittenPlans {
+struct WrittenPlanCounts {
   std::set<std::string> run;
   std::set<std::string> not_asked;
 };
 
-// Which fixed cases to run, and how.
+// Which written cases to run, and how.
 struct WrittenCaseOptions {
   std::string clause_glob = "*";
   // The property of one case, or its beginning up to a slash: "errors/cmap_set". Empty: all.
@@ -101,21 +101,21 @@ struct WrittenCaseOptions {
   // Judges a run, and returns its departures, also the known ones. Empty: nobody does.
   std::function<std::vector<Observation>(const Plan&, std::string_view trace, const LostDaemons&)>
       findings = {};
-  double share = 1;                // of the plans; their names decide which
-  WrittenPlans* counts = nullptr;  // null: nobody counts
+  double share = 1;                     // of the plans; their names decide which
+  WrittenPlanCounts* counts = nullptr;  // null: nobody counts
 
   // Tells whether the plan with this name is in the share, and counts it.
   [[nodiscard]] bool Admits(const std::string& name) const;
   // Tells whether the cases of this property belong to the group.
   [[nodiscard]] bool Takes(const std::string& property) const;
-  // Tells whether the judge is to see the run of this shipped plan.
+  // Tells whether the judge is to see the run of this written plan.
   [[nodiscard]] bool Judges(const std::string& path) const;
-  // Adds a case for each way in which the run of a shipped plan breaks a clause.
+  // Adds a case for each way in which the run of a written plan breaks a clause.
   void AddFindings(const std::string& path, Plan plan, Transport ran_over, std::string_view trace,
                    std::vector<WrittenCase>& cases, const LostDaemons& lost = {}) const;
 };
 
-// Runs the fixed cases on a target. An error means that the target could not be run.
+// Runs the written cases on a target. An error means that the target could not be run.
 using WrittenCasesFn =
     std::function<ErrorOr<WrittenCases>(Target& target, const WrittenCaseOptions& options)>;
 

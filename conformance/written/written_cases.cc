@@ -14,8 +14,8 @@
 #include "conformance/written/dispatch_errnos.h"
 #include "conformance/written/error_codes.h"
 #include "conformance/written/errors.h"
-#include "conformance/written/project_plans.h"
 #include "conformance/written/recorded_runs.h"
+#include "conformance/written/written_plans.h"
 #include "sim/core/sha256.h"
 #include "sim/core/text.h"
 #include "sim/plan/trace/ending.h"
@@ -29,15 +29,15 @@ constexpr char kOnlyWhereAsked[] =
     "is judged live where it is asked for: --clause=undocumented.dispatch_errno";
 constexpr std::string_view kDispatchErrors = id::cmap_dispatch_errors_CS_ERR_INTERRUPT;
 
-bool WitnessesErrorCode(const ProjectPlan& plan) {
+bool WitnessesErrorCode(const WrittenPlan& plan) {
   return plan.path.starts_with("fixtures/plans/errors/");
 }
 
 // There are hundreds of plans for error codes. Only those are traced that are evidence of a known
 // departure.
-std::vector<ProjectPlan> TracedPlans() {
-  std::vector<ProjectPlan> plans = ProjectPlans();
-  std::erase_if(plans, [](const ProjectPlan& plan) {
+std::vector<WrittenPlan> TracedPlans() {
+  std::vector<WrittenPlan> plans = WrittenPlans();
+  std::erase_if(plans, [](const WrittenPlan& plan) {
     return WitnessesErrorCode(plan) &&
            std::ranges::none_of(CorosyncExpectations().list(),
                                 [&](const Expectation& one) { return one.evidence == plan.path; });
@@ -95,15 +95,15 @@ bool AsksForDispatchErrnos(std::string_view clause_glob) {
          });
 }
 
-std::vector<FixedGroup> FixedGroups() {
-  std::vector<FixedGroup> groups = {{"abi"},
-                                    {"recorded"},
-                                    {"dispatch-errno", false},
-                                    {"plans/errors"},
-                                    {"plans/recorded"},
-                                    {"plans/expectations", false},
-                                    {"plans/scenarios", false},
-                                    {"plans/tasks", false}};
+std::vector<WrittenGroup> WrittenGroups() {
+  std::vector<WrittenGroup> groups = {{"abi"},
+                                      {"recorded"},
+                                      {"dispatch-errno", false},
+                                      {"plans/errors"},
+                                      {"plans/recorded"},
+                                      {"plans/expectations", false},
+                                      {"plans/scenarios", false},
+                                      {"plans/tasks", false}};
   for (const FunctionErrorCode& pair : ErrorPairs()) {
     if (!pair.witnesses.empty()) groups.push_back({pair.property(), true, pair.clause->id});
   }

@@ -1,6 +1,6 @@
-// Runs all fixed cases, such as the error codes and the matrix of cmap_dispatch and errnos.
+// Runs all written cases, such as the error codes and the matrix of cmap_dispatch and errnos.
 //
-//   runner_options.fixed_cases = &RunWrittenCases;
+//   runner_options.written_cases = &RunWrittenCases;
 //
 // Cases run only if the clause glob matches their clauses. The functions below look at the clauses
 // that a glob matches, never at its text.
@@ -26,14 +26,14 @@ inline namespace written {
 // the clause of cmap_dispatch's errnos, and at least one of them must be about cmap_dispatch.
 [[nodiscard]] bool AsksForDispatchErrnos(std::string_view clause_glob);
 
-// Some fixed cases, as WrittenCaseOptions select them.
-struct FixedGroup {
+// Some written cases, as WrittenCaseOptions select them.
+struct WrittenGroup {
   std::string name;
   bool runs_live = true;
   std::string clause_glob = "*";
 };
-// Each fixed case belongs to one of these.
-[[nodiscard]] std::vector<FixedGroup> FixedGroups();
+// Each written case belongs to one of these.
+[[nodiscard]] std::vector<WrittenGroup> WrittenGroups();
 
 }  // namespace written
 }  // namespace cmapsim

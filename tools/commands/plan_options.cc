@@ -5,7 +5,7 @@
 #include "conformance/cluster/plan/plan_text.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/simulated/simulated_target.h"
-#include "conformance/written/project_plans.h"
+#include "conformance/written/written_plans.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/corosync/build.h"
 #include "sim/world/corosync/build_tree.h"

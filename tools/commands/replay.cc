@@ -15,7 +15,7 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/failure.h"
 #include "conformance/search/tally/tally.h"
-#include "conformance/written/project_plans.h"
+#include "conformance/written/written_plans.h"
 #include "sim/core/lists.h"
 #include "sim/core/words.h"
 #include "sim/plan/trace/ending.h"

@@ -225,8 +225,8 @@ Written NoteChecks(const Options& options) {
       runner.shrink_limit = std::chrono::milliseconds(0);
       runner.findings_directory = scratch.path();
       runner.judge = std::bind_front(&Seen::Judge, &seen);
-      // Fixed cases are the same for each seed, so they run only once.
-      if (seed == 1 && !options.generated_alone) runner.fixed_cases = &RunWrittenCases;
+      // Written cases are the same for each seed, so they run only once.
+      if (seed == 1 && !options.generated_alone) runner.written_cases = &RunWrittenCases;
       runner.generate = {.transport = transport};
       runner.expectations = &*expectations;
       runner.open = [&] { return setup->OpenSimulated(transport); };

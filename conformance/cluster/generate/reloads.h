@@ -31,7 +31,7 @@ struct ReloadedSetting {
   ClusterRequirement needs = ClusterRequirement::kNothing;
 };
 
-// Cipher and hash are left to a fixed plan, because a reload of them can split a genuine cluster
+// Cipher and hash are left to a written plan, because a reload of them can split a genuine cluster
 // (docs/corosync/findings-knet.md).
 inline constexpr ReloadedSetting kSettingsWithFault[] = {
     {"totem.token", {"1500", "2500"}, RevealingFault::kDeath},

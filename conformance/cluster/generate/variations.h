@@ -1,4 +1,4 @@
-// Plans for searches: fixed ones, generated ones, those that inject a fault at each moment, and
+// Plans for searches: written ones, generated ones, those that inject a fault at each moment, and
 // smaller ones.
 #pragma once
 

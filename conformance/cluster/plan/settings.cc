@@ -104,7 +104,7 @@ bool HasOnlyOwnAddresses(const ClusterPlan& plan, std::string_view sections) {
 }
 
 bool IsReloadable(std::string_view key) {
-  // A reload of the cipher, the hash or the key needs corosync 3.1, and has its own shipped plans.
+  // A reload of the cipher, the hash or the key needs corosync 3.1, and has its own written plans.
   constexpr std::string_view kNames[] = {"token",
                                          "token_coefficient",
                                          "consensus",

@@ -38,8 +38,8 @@ void Fields(auto& field, ClusterFinding& finding) {
   field("id", finding.id);
   field("known", OrNull{finding.known});
   field("expected", finding.is_expected);
-  field("fixed_plans", finding.fixed_plans);
-  field("fixed_plan", finding.fixed_plan, Key::kIfSet);
+  field("fixed_plans", finding.written_plans);
+  field("fixed_plan", finding.written_plan, Key::kIfSet);
   field("promise", finding.promise, Key::kIfSet);
   field("repeats", finding.repeats.on_build);
   field("on_baseline", finding.repeats.on_reference);
@@ -115,7 +115,7 @@ void FieldsOfClusters(auto& field, RecordedTarget& report) {
   if (report.has_ids) ids = ListOfIds(clusters);
   field("ids", ids, of_clusters);
   if (kReads<decltype(field)> && IsClusterRecord(report)) ReadClusterLayout(ids, report);
-  field("fixed_plans", clusters.fixed_plans, of_clusters);
+  field("fixed_plans", clusters.written_plans, of_clusters);
   field("reference", clusters.reference, Key::kIfSet);
   field("lacks_reference", clusters.lacks_reference, Key::kIfSet);
   field("skipped_plans", clusters.skipped_plans, Key::kIfSet);

@@ -95,8 +95,8 @@ void AddClusterRun(const ClusterTrace& trace, RecordedTarget& results) {
     tally.omitted = FormatOmissions(trace, clauses);
 }
 
-bool AddOmissionsOfFixedPlan(const std::string& name, const ClusterTrace& trace,
-                             RecordedTarget& results) {
+bool AddOmissionsOfWrittenPlan(const std::string& name, const ClusterTrace& trace,
+                               RecordedTarget& results) {
   if (!trace.findings().empty()) return true;
   bool is_judged = true;
   for (const ClauseResult& one : ResultsOfClauses(trace, results.scope.clause_glob)) {
@@ -174,7 +174,7 @@ std::string SuiteOfClusters(const RecordedTarget& results) {
       if (ClauseOfId(finding.id) != clause.id || !(finding.counts() || finding.needs_strict))
         continue;
       std::string evidence = "# replay: " + finding.replay + "\n" + finding.plan;
-      if (!finding.fixed_plan.empty()) evidence.insert(0, "# " + PromiseOf(finding) + "\n");
+      if (!finding.written_plan.empty()) evidence.insert(0, "# " + PromiseOf(finding) + "\n");
       for (const std::string& line : finding.report) evidence += "# " + line + "\n";
       const std::string message = finding.id + ": " + finding.detail;
       if (finding.counts()) {
@@ -211,7 +211,7 @@ std::vector<std::string> FormatSelectedClauses(const RecordedTarget& results) {
 }
 
 std::string PromiseOf(const ClusterFinding& finding) {
-  return "the shipped plan " + finding.fixed_plan + " says: " + finding.promise;
+  return "the shipped plan " + finding.written_plan + " says: " + finding.promise;
 }
 
 std::string FormatClusterFindings(const RecordedTarget& results, bool verbose) {
@@ -231,9 +231,9 @@ std::string FormatClusterFindings(const RecordedTarget& results, bool verbose) {
     }
     text += fmt::format("\n{}, in {}\n  {}\n", finding.id, runs, finding.detail);
     if (!finding.known.empty()) text += "  known: " + finding.known + "\n";
-    if (!finding.fixed_plan.empty()) text += "  " + PromiseOf(finding) + "\n";
-    std::vector<std::string> others = finding.fixed_plans;
-    std::erase(others, finding.fixed_plan);
+    if (!finding.written_plan.empty()) text += "  " + PromiseOf(finding) + "\n";
+    std::vector<std::string> others = finding.written_plans;
+    std::erase(others, finding.written_plan);
     if (!others.empty()) text += "  also in " + Few(others, 5) + "\n";
     if (const std::string verdict = VerdictOfRepeats(finding); !verdict.empty())
       text += "  " + verdict + "\n";

@@ -24,8 +24,8 @@ inline namespace report {
 void AddClusterRun(const ClusterTrace& trace, RecordedTarget& results);
 // Records what the run of a plan that cmapsim ships has left unjudged, as no other run replaces it.
 // Returns false if that keeps the search from being complete.
-bool AddOmissionsOfFixedPlan(const std::string& name, const ClusterTrace& trace,
-                             RecordedTarget& results);
+bool AddOmissionsOfWrittenPlan(const std::string& name, const ClusterTrace& trace,
+                               RecordedTarget& results);
 // Returns a finding for each id of a run that the glob matches.
 [[nodiscard]] std::vector<ClusterFinding> FindingsOfRun(const ClusterTrace& trace,
                                                         const std::string& glob,
@@ -43,7 +43,7 @@ bool AddOmissionsOfFixedPlan(const std::string& name, const ClusterTrace& trace,
 
 // With --clause, a line for each clause: "members.prompt: broken in 0 of 9 runs".
 [[nodiscard]] std::vector<std::string> FormatSelectedClauses(const RecordedTarget& results);
-// Names the fixed plan that is the finding's example, and what it promises.
+// Names the written plan that is the finding's example, and what it promises.
 [[nodiscard]] std::string PromiseOf(const ClusterFinding& finding);
 // The findings as text. A known defect that does not count has its details only with `verbose`.
 [[nodiscard]] std::string FormatClusterFindings(const RecordedTarget& results,

@@ -49,12 +49,12 @@ TEST(OutcomeOfClusters, KeepsTheVerdictOfTheShardThatBlamesTheBuild) {
   EXPECT_EQ(OutcomeOfClusters(results).status, 1);
 }
 
-TEST(ClusterResults, SayWhatAShippedPlanHasLeftUnjudged) {
+TEST(ClusterResults, SayWhatAWrittenPlanHasLeftUnjudged) {
   const auto after = [](NotJudgedReason omission) {
     ClusterTrace trace;
     trace.events.emplace_back(TimeAndNode(), ev::LeftOut{omission, "daemon.growth", "it", "so"});
     RecordedTarget results = NewClusterRecord(1, "*");
-    AddOmissionsOfFixedPlan("cut.yaml", trace, results);
+    AddOmissionsOfWrittenPlan("cut.yaml", trace, results);
     const Outcome outcome = OutcomeOfClusters(results);
     return std::to_string(outcome.status) + " " + outcome.line;
   };

@@ -43,13 +43,14 @@ ClusterFinding& ClusterTally::Add(const ClusterFinding& more) {
   };
   if (order(other) < order(sum)) {
     std::swap(other, sum);
-    std::swap(other.fixed_plans, sum.fixed_plans);  // they stay in the order in which they came
+    std::swap(other.written_plans, sum.written_plans);  // they stay in the order in which they came
   }
   sum.runs += other.runs;
   sum.numbers.insert(sum.numbers.end(), other.numbers.begin(), other.numbers.end());
   std::ranges::sort(sum.numbers);
   sum.numbers.resize(std::min(sum.numbers.size(), kMostNumbers));
-  sum.fixed_plans.insert(sum.fixed_plans.end(), other.fixed_plans.begin(), other.fixed_plans.end());
+  sum.written_plans.insert(sum.written_plans.end(), other.written_plans.begin(),
+                           other.written_plans.end());
   if (other.known.empty()) sum.known.clear();
   sum.is_expected = sum.is_expected && other.is_expected;
   sum.is_by_chance = sum.is_by_chance && (sum.repeats.are_compared() || sum.is_rare());

@@ -54,17 +54,17 @@ struct ClusterFinding : Finding {
   std::string real_time = {};            // and on the real kernel and clock
   std::vector<int64_t> numbers = {};     // of its first runs, from 1, among those of all shards
   int64_t example = 0;                   // the number of the run that its plan comes from
-  std::vector<std::string> fixed_plans = {};  // that have shown it
-  bool is_expected = false;                   // it is known, and does not count
-  std::string fixed_plan = {};                // the one of those that is the example
-  std::string promise = {};                   // of that plan
+  std::vector<std::string> written_plans = {};  // that have shown it
+  bool is_expected = false;                     // it is known, and does not count
+  std::string written_plan = {};                // the one of those that is the example
+  std::string promise = {};                     // of that plan
   RunsOnBoth repeats = {};
   bool is_by_chance = false;  // its repeats do not blame this build, so it does not count
   bool is_guessed = false;    // it needs a guess about the cluster, so it does not count
   bool needs_strict = false;  // as in FailureRow, and the table is not strict
 
   // Without a reference, only such a finding can be a matter of chance.
-  [[nodiscard]] bool is_rare() const { return runs < kCommonRuns && fixed_plans.empty(); }
+  [[nodiscard]] bool is_rare() const { return runs < kCommonRuns && written_plans.empty(); }
   [[nodiscard]] bool counts() const {
     return !is_expected && !is_by_chance && !counts_only_if_strict();
   }
@@ -91,12 +91,12 @@ struct ClusterTally {
   int64_t skipped = 0;                            // runs that left out what was asked for
   std::string omitted = {};                       // by the last run
   FailureTable table = {};                        // without rows: it is another search
-  std::vector<std::string> fixed_plans = {};      // that have run
-  std::vector<std::string> skipped_plans = {};    // fixed ones, each with its reason
+  std::vector<std::string> written_plans = {};    // that have run
+  std::vector<std::string> skipped_plans = {};    // written ones, each with its reason
   std::map<std::string, RunsOnBoth> absent = {};  // ids of only the reference or old results
   std::string reference = {};                     // the path of its daemon
   bool lacks_reference = false;                   // a check had none, or one that cannot run a plan
-  bool lacks_memory = false;          // a shipped plan could not measure that of the daemons
+  bool lacks_memory = false;          // a written plan could not measure that of the daemons
   std::string old_build_sha256 = {};  // of the reference, if it is the daemon of the old results
 
   void Add(const std::string& clause, const ClauseRuns& more);

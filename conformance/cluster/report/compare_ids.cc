@@ -17,17 +17,17 @@ bool IsFarMoreOften(const RepeatedRuns& one, const RepeatedRuns& other) {
   return one.ChanceBeside(other) < 1e-6;
 }
 
-std::vector<std::string> FixedPlansShowing(const RecordedTarget& report, const std::string& id) {
+std::vector<std::string> WrittenPlansShowing(const RecordedTarget& report, const std::string& id) {
   const std::vector<ClusterFinding>& all = report.clusters.findings;
   const auto found = std::ranges::find(all, id, &Finding::id);
-  return found == all.end() ? std::vector<std::string>() : found->fixed_plans;
+  return found == all.end() ? std::vector<std::string>() : found->written_plans;
 }
 
-// Whether the other search has run one of the finding's fixed plans without showing its id.
+// Whether the other search has run one of the finding's written plans without showing its id.
 bool IsCleanIn(const RecordedTarget& other, const ClusterFinding& finding) {
-  const std::vector<std::string> theirs = FixedPlansShowing(other, finding.id);
-  return std::ranges::any_of(finding.fixed_plans, [&](const std::string& plan) {
-    return IsListed(plan, other.clusters.fixed_plans) && !IsListed(plan, theirs);
+  const std::vector<std::string> theirs = WrittenPlansShowing(other, finding.id);
+  return std::ranges::any_of(finding.written_plans, [&](const std::string& plan) {
+    return IsListed(plan, other.clusters.written_plans) && !IsListed(plan, theirs);
   });
 }
 
@@ -35,7 +35,7 @@ std::string ShareOf(const RecordedTarget& report, const std::string& id, const R
   const ClusterFinding* const finding = FindingWithId(report, id);
   std::string text =
       fmt::format("in {} of {}", finding ? finding->runs : 0, Count(report.cases, "run"));
-  for (const std::string& plan : FixedPlansShowing(report, id)) text += ", in " + plan;
+  for (const std::string& plan : WrittenPlansShowing(report, id)) text += ", in " + plan;
   if (more.runs == 0) return text;
   return text +
          fmt::format("; its plan shows it in {} of {}", more.showing, Count(more.runs, "run"));
@@ -95,7 +95,7 @@ void CompareAbsent(const RecordedTarget& before, const RecordedTarget& after,
   auto [repeats, on_old] = absent.contains(id) ? absent.at(id) : RunsOnBoth();
   if (after.clusters.old_build_sha256 != before.target.library_sha256 || on_old.runs == 0)
     on_old = old.repeats.on_build;
-  // One clean run of a shipped plan is enough, unless repeats have shown that the plan fails only
+  // One clean run of a written plan is enough, unless repeats have shown that the plan fails only
   // at times, or it has met a known defect.
   const bool was_steady = on_old.runs > 0 ? on_old.showing == on_old.runs : old.counts();
   const bool is_gone = (repeats.are_clean() || !absent.contains(id)) &&

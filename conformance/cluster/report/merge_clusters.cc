@@ -38,7 +38,8 @@ void AddTally(const ClusterTally& more, ClusterTally& sum) {
   for (const auto& [id, repeats] : more.absent) sum.absent[id] = repeats;
   sum.partial += more.partial;
   sum.skipped += more.skipped;
-  sum.fixed_plans.insert(sum.fixed_plans.end(), more.fixed_plans.begin(), more.fixed_plans.end());
+  sum.written_plans.insert(sum.written_plans.end(), more.written_plans.begin(),
+                           more.written_plans.end());
   if (!more.old_build_sha256.empty()) sum.old_build_sha256 = more.old_build_sha256;
   if (!more.reference.empty()) sum.reference = more.reference;
   sum.lacks_reference |= more.lacks_reference;
@@ -64,9 +65,9 @@ RecordedTarget SumOfClusters(const std::vector<RecordedTarget>& shards) {
   }
   for (ClusterFinding& finding : tally.findings) {
     tally.absent.erase(finding.id);
-    std::ranges::sort(finding.fixed_plans);
+    std::ranges::sort(finding.written_plans);
   }
-  std::ranges::sort(tally.fixed_plans);
+  std::ranges::sort(tally.written_plans);
   std::ranges::sort(tally.table.rows, {}, &FailureRow::number);
   return sum;
 }

@@ -147,11 +147,13 @@ class Searcher {
   // Returns whether the search goes on.
   bool Take(int64_t number, const std::string& result) {
     last_ = number;
-    const FixedPlan* const fixed = number < std::ssize(search_.fixed_plans)
-                                       ? &search_.fixed_plans[static_cast<size_t>(number)]
-                                       : nullptr;
-    if (fixed != nullptr && !fixed->unmet_need.empty()) {
-      results_.clusters.skipped_plans.push_back(fixed->name + " (needs " + fixed->unmet_need + ")");
+    const WrittenClusterPlan* const written =
+        number < std::ssize(search_.written_plans)
+            ? &search_.written_plans[static_cast<size_t>(number)]
+            : nullptr;
+    if (written != nullptr && !written->unmet_need.empty()) {
+      results_.clusters.skipped_plans.push_back(written->name + " (needs " + written->unmet_need +
+                                                ")");
       return true;
     }
     const auto trace = ParseClusterTrace(TraceIn(result));
@@ -167,26 +169,26 @@ class Searcher {
     last_judged_ = {number, result};
     AddIdsOfRun(*trace, ids_);
     SayNotes(number, *trace);
-    if (fixed != nullptr) results_.clusters.fixed_plans.push_back(fixed->name);
+    if (written != nullptr) results_.clusters.written_plans.push_back(written->name);
     AddClusterRun(*trace, results_);
-    if (fixed != nullptr && !fixed->is_evidence &&
-        !AddOmissionsOfFixedPlan(fixed->name, *trace, results_))
+    if (written != nullptr && !written->is_evidence &&
+        !AddOmissionsOfWrittenPlan(written->name, *trace, results_))
       TellUnjudged(number, results_.problem + "\n", result);
     for (const ev::Finding& event : trace->findings(settings_.clause)) {
       const ClusterPlan plan = search_.plan_of(number);
       ClusterFinding once = {{.id = event.id, .runs = 1, .rank = RankOf(plan)}};
       once.example = number + 1;
       once.numbers = {once.example};
-      if (fixed != nullptr) {
-        const KnownDefect* const defect = fixed->broken_by;
+      if (written != nullptr) {
+        const KnownDefect* const defect = written->broken_by;
         once.is_expected = defect != nullptr && defect->in_evidence == event.id &&
                            IsListed(event.text, defect->texts);
         if (once.is_expected) once.known = defect->reason;
         // The best example is a plan that a right build is known to pass.
-        once.rank = fixed->is_evidence || once.is_expected ? 1 : 0;
-        once.fixed_plans = {fixed->name};
-        once.fixed_plan = fixed->name;
-        once.promise = fixed->promise;
+        once.rank = written->is_evidence || once.is_expected ? 1 : 0;
+        once.written_plans = {written->name};
+        once.written_plan = written->name;
+        once.promise = written->promise;
       }
       ClusterFinding& sum = results_.clusters.Add(once);
       if (sum.example == once.example) {
@@ -204,10 +206,10 @@ class Searcher {
     if (WasInterrupted() || settings_.stops_at_finding || settings_.shrink_runs == 0) return {};
     std::vector<ClusterFinding*> all;
     for (ClusterFinding& found : findings_) all.push_back(&found);
-    // Only new findings that count are shrunk. A fixed plan is never shrunk, because what it
+    // Only new findings that count are shrunk. A written plan is never shrunk, because what it
     // expects holds only after all of its steps.
     std::erase_if(all, [&](const ClusterFinding* found) {
-      return !settings_.is_new(*found) || found->is_by_chance || !found->fixed_plan.empty();
+      return !settings_.is_new(*found) || found->is_by_chance || !found->written_plan.empty();
     });
     progress_.Begin("shrinking");
     const auto shrink = [&](int64_t i) {
@@ -256,7 +258,7 @@ class Searcher {
     finding.real_time = RealTimeCommandOf(example.plan, builds_, finding.path);
     const std::string head =
         Commented(finding.id + ": " + finding.detail +
-                  (finding.fixed_plan.empty() ? "" : "\n" + PromiseOf(finding)) + "\nreplay: " +
+                  (finding.written_plan.empty() ? "" : "\n" + PromiseOf(finding)) + "\nreplay: " +
                   finding.replay + (finding.debug.empty() ? "" : "\ndebug: " + finding.debug));
     if (auto written = WriteRunFiles(name, example.result, finding.id, finding.replay); !written)
       return written;

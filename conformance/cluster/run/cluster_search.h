@@ -20,7 +20,7 @@ namespace cmapsim {
 inline namespace cluster {
 
 // A plan that cmapsim ships.
-struct FixedPlan {
+struct WrittenClusterPlan {
   std::string name;
   std::string promise = {};  // the comment at its head
   bool is_evidence = false;  // the plan shows a known defect, so a genuine build fails it
@@ -36,9 +36,9 @@ struct ClusterSearch {
   bool is_open_ended = false;  // any number of its runs is a complete search
   PlanSource source = {};      // of the plan that the others are made from
   std::function<ClusterPlan(int64_t)> plan_of;
-  std::vector<FixedPlan> fixed_plans = {};  // the first plans, which are not generated
-  bool expects_known = false;               // known defects do not count
-  std::optional<ClusterPlan> given = {};    // the user's plan, with which all others begin
+  std::vector<WrittenClusterPlan> written_plans = {};  // the first plans, which are not generated
+  bool expects_known = false;                          // known defects do not count
+  std::optional<ClusterPlan> given = {};  // the user's plan, with which all others begin
   // The notes on the user's plan that follow from a run. The search prints each of them once.
   std::function<std::vector<std::string>(const ClusterTrace&)> notes_on = {};
 };

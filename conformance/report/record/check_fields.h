@@ -153,7 +153,7 @@ void Fields(auto& field, DispatchCellSummary& cell) {
 void Fields(auto& field, DispatchModeSummary& met) {
   field("mode", met.mode);
   field("generated", met.generated);
-  field("fixed", met.fixed);
+  field("fixed", met.written);
   field("errnos", met.errnos);
   field("errnos_differing", met.errnos_differing);
   field("cells", met.cells, Key::kLater);

@@ -34,7 +34,7 @@ struct Change {
   bool passed_before = false;  // runs of the old search would have shown this failure
 };
 
-// One of the project's plans that both checks ran, with different traces.
+// One of the written plans that both checks ran, with different traces.
 struct TraceChange {
   std::string target;
   std::string plan;

@@ -7,7 +7,7 @@
 
 #include "conformance/search/findings/c_program.h"
 #include "conformance/targets/replay_command.h"
-#include "conformance/written/project_plans.h"
+#include "conformance/written/written_plans.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
@@ -51,7 +51,7 @@ class ExampleChooser {
   const std::string& TextOf(const std::string& path) {
     const auto [at, is_new] = texts_.try_emplace(path);
     if (!is_new) return at->second;
-    if (const ProjectPlan* plan = FindProjectPlan(path)) {
+    if (const WrittenPlan* plan = FindWrittenPlan(path)) {
       at->second = plan->text;
     } else if (read_) {
       at->second = read_(path);
@@ -77,14 +77,14 @@ class ExampleChooser {
   ExamplePlan ReadExample(const std::string& path) {
     ExamplePlan plan;
     plan.plan = path;
-    const bool of_project = FindProjectPlan(path) != nullptr;
-    // The paths of the project's plans are relative to the root of its sources.
-    plan.replay = of_project ? OwnCommand() + " replay " + OptionOf(report_.target) + " " + path
+    const bool is_written = FindWrittenPlan(path) != nullptr;
+    // The paths of the written plans are relative to the root of cmapsim's sources.
+    plan.replay = is_written ? OwnCommand() + " replay " + OptionOf(report_.target) + " " + path
                              : ReplayCommand(report_.target, path);
     const std::string& text = TextOf(path);
     if (text.empty() || text.size() > kMostExampleBytes) return plan;
     plan.text = text;
-    if (!of_project) plan.trace = TraceBeside(path);
+    if (!is_written) plan.trace = TraceBeside(path);
     if (const auto parsed = ParsePlan(text, path)) {
       const auto program = FormatCProgram(*parsed, path);
       if (program && program->size() <= kMostExampleBytes) plan.c_program = *program;

@@ -3,7 +3,7 @@
 //
 //   for (const ExamplePlan& plan : ExamplePlans(report, read)) ...
 //
-// `read` reads the plans of findings from files. The project's own plans are compiled in.
+// `read` reads the plans of findings from files. The written plans are compiled in.
 #pragma once
 
 #include <functional>
@@ -25,7 +25,7 @@ struct ExamplePlan {
   std::string text;
   std::string replay;  // the command that runs it again
   std::vector<std::string>
-      trace;              // the API level; the project's plans have it in TargetReport::traces
+      trace;              // the API level; the written plans have it in TargetReport::traces
   std::string c_program;  // empty: only cmapsim can run this plan
 };
 

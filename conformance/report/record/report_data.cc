@@ -237,7 +237,7 @@ class Data {
     cell["text"] = texts_.Add(plan.text);
     if (need == Need::kPasses) return;
     cell["program"] = texts_.Add(plan.c_program);
-    // Live checks keep no traces of the project's plans. The trace of a simulated target with the
+    // Live checks keep no traces of the written plans. The trace of a simulated target with the
     // same library shows the same behaviour.
     size_t from = column;
     const std::vector<std::string>* trace = columns_[column].report->TraceOf(plan);

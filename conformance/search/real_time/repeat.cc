@@ -153,11 +153,11 @@ class Repeating {
   int costly_again_ = 0;
 };
 
-// Each repetition runs all fixed cases of a clause, and a call that never returns takes ten
+// Each repetition runs all written cases of a clause, and a call that never returns takes ten
 // seconds. So after this many cases that failed again, the others count without a repetition.
 constexpr int kMostAgain = 3;
 constexpr int kMostRepeated = 20;
-constexpr int kFixedTries = 3;
+constexpr int kWrittenCaseTries = 3;
 
 bool IsSuspect(const WrittenCase& one, const ObservationJudge& observation_judge) {
   if (!one.seen || one.unlike_corosync) return false;
@@ -208,7 +208,7 @@ ErrorOr<std::set<const WrittenCase*>> RepeatWrittenCases(
     if (!IsSuspect(one, observation_judge)) continue;
     ++repeated;
     bool again = false;
-    for (int of = 0; !again && of < kFixedTries; ++of) {
+    for (int of = 0; !again && of < kWrittenCaseTries; ++of) {
       const auto fails = FailsOnceMore(one, target, run, options, observation_judge);
       if (!fails) return Error(fails.error());
       again = *fails;
@@ -217,7 +217,7 @@ ErrorOr<std::set<const WrittenCase*>> RepeatWrittenCases(
       ++failed_again;
       continue;
     }
-    one.detail += "; not again in " + Count(kFixedTries, "run");
+    one.detail += "; not again in " + Count(kWrittenCaseTries, "run");
     flaky.insert(&one);
   }
   return flaky;

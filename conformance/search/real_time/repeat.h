@@ -41,12 +41,12 @@ using RerunFn = std::function<ErrorOr<Rerun>(const SearchJob& job, int64_t case_
 // Marks each finding as flaky that still had to be repeated, for a check that can run no more.
 void CallUnrepeatedFlaky(std::vector<SearchJob>& jobs);
 
-// Runs a failing fixed case by itself, and tells whether it fails again.
+// Runs a failing written case by itself, and tells whether it fails again.
 [[nodiscard]] ErrorOr<bool> FailsOnceMore(const WrittenCase& one, Target& target,
                                           const WrittenCasesFn& run, WrittenCaseOptions options,
                                           const ObservationJudge& observation_judge);
 
-// Repeats the failing fixed cases that rest on time, up to three times.
+// Repeats the failing written cases that rest on time, up to three times.
 // Returns the flaky ones, which did not fail again, and notes that in
 // their details. An error means that they could not be run.
 [[nodiscard]] ErrorOr<std::set<const WrittenCase*>> RepeatWrittenCases(

@@ -17,7 +17,7 @@ namespace cmapsim {
 inline namespace search {
 
 // Returns the causes, the likeliest first. `failing` and `situations` are those of the report. A
-// failing result without a case, which is derived or comes from a fixed case, joins the cause of
+// failing result without a case, which is derived or comes from a written case, joins the cause of
 // its clause or gets one of its own.
 [[nodiscard]] std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
                                                const std::vector<const Result*>& failing,

@@ -63,14 +63,15 @@ NamedCounts CountsOfMode(int32_t mode, const DispatchErrorTally& tally) {
 }  // namespace
 
 std::vector<DispatchModeSummary> DispatchModesMet(const std::vector<SearchJob>& jobs,
-                                                  const WrittenCases& fixed,
+                                                  const WrittenCases& written,
                                                   std::string_view clause_glob,
                                                   const ObservationJudge& observation_judge) {
   if (!AsksForDispatchErrors(clause_glob)) return {};
   DispatchErrorTally of_generated;
   DispatchTable table;
-  for (const WrittenCase& one : fixed.cases) {
-    if (one.seen) table.Add(&one - fixed.cases.data(), *one.seen, observation_judge.Of(*one.seen));
+  for (const WrittenCase& one : written.cases) {
+    if (one.seen)
+      table.Add(&one - written.cases.data(), *one.seen, observation_judge.Of(*one.seen));
   }
   for (const SearchJob& job : jobs) {
     table.Merge(job.tally.dispatch_table());
@@ -78,18 +79,18 @@ std::vector<DispatchModeSummary> DispatchModesMet(const std::vector<SearchJob>& 
       of_generated[key].count += cases.count;
     }
   }
-  DispatchErrorTally of_fixed;
-  AddWitnessed(fixed.cases, of_fixed);
-  for (const DispatchCell& cell : fixed.dispatch_cells) {
-    ++of_fixed[{cell.mode, DispatchErrorIn(cell.outcome.result)}].count;
+  DispatchErrorTally of_written;
+  AddWitnessed(written.cases, of_written);
+  for (const DispatchCell& cell : written.dispatch_cells) {
+    ++of_written[{cell.mode, DispatchErrorIn(cell.outcome.result)}].count;
   }
   std::vector<DispatchModeSummary> modes;
   for (int32_t mode = kDispatchOne; mode <= kDispatchOneNonblocking; ++mode) {
     DispatchModeSummary met = {.mode = DispatchModeName(mode),
                                .generated = CountsOfMode(mode, of_generated),
-                               .fixed = CountsOfMode(mode, of_fixed),
+                               .written = CountsOfMode(mode, of_written),
                                .cells = table.CellsOf(mode)};
-    for (const DispatchCell& cell : fixed.dispatch_cells) {
+    for (const DispatchCell& cell : written.dispatch_cells) {
       if (cell.mode != mode || cell.of_corosync == nullptr) continue;
       ++met.errnos;
       if (*cell.of_corosync != cell.outcome) ++met.errnos_differing;

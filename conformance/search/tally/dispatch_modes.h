@@ -1,6 +1,6 @@
-// Sums up which error codes cmap_dispatch returned in each mode, in generated and in fixed cases.
+// Sums up which error codes cmap_dispatch returned in each mode, in generated and in written cases.
 //
-//   report.dispatch_modes = DispatchModesMet(jobs, fixed, "*", observation_judge);
+//   report.dispatch_modes = DispatchModesMet(jobs, written, "*", observation_judge);
 #pragma once
 
 #include <string>
@@ -17,7 +17,7 @@ inline namespace search {
 // Returns the summary of each dispatch mode. Empty: the glob selects neither an error code of
 // cmap_dispatch nor the errno matrix.
 [[nodiscard]] std::vector<DispatchModeSummary> DispatchModesMet(
-    const std::vector<SearchJob>& jobs, const WrittenCases& fixed, std::string_view clause_glob,
+    const std::vector<SearchJob>& jobs, const WrittenCases& written, std::string_view clause_glob,
     const ObservationJudge& observation_judge);
 
 // Returns the effect of each known departure of cmap_dispatch that these situations have shown,

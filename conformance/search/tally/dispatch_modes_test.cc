@@ -36,7 +36,7 @@ class DispatchModes : public testing::TestWithParam<Transport> {
  protected:
   void SetUp() override { CMAPSIM_NEEDS_LIBCMAP(); }
 
-  static TargetReport Check(uint64_t seed, const std::string& glob, const WrittenCasesFn& fixed,
+  static TargetReport Check(uint64_t seed, const std::string& glob, const WrittenCasesFn& written,
                             int64_t cases_of_mode = 1) {
     std::vector<Property> properties = AllProperties();
     std::erase_if(properties,
@@ -51,7 +51,7 @@ class DispatchModes : public testing::TestWithParam<Transport> {
     options.clause_glob = glob;
     options.expectations = &CorosyncExpectations();
     options.findings_directory = testing::TempDir();
-    options.fixed_cases = fixed;
+    options.written_cases = written;
     return CheckTarget(properties, options).value();
   }
 };
@@ -69,7 +69,7 @@ TEST_P(DispatchModes, GeneratedCasesReachEachPossibleCodeAndNoOther) {
         const auto cell = std::ranges::find(met.cells, code, &DispatchCellSummary::row);
         EXPECT_TRUE(cell != met.cells.end() && cell->cases > 0) << met.mode << " " << code;
       }
-      EXPECT_TRUE(met.fixed.empty());
+      EXPECT_TRUE(met.written.empty());
     }
   }
 }
@@ -79,7 +79,7 @@ TEST_P(DispatchModes, TheErrnoMatrixReachesEachPossibleCodeAndNoOther) {
   ASSERT_EQ(report.dispatch_modes.size(), 4U);
   int32_t mode = kDispatchOne;
   for (const DispatchModeSummary& met : report.dispatch_modes) {
-    EXPECT_EQ(CodesIn(met.fixed), PossibleCodes(mode++)) << met.mode;
+    EXPECT_EQ(CodesIn(met.written), PossibleCodes(mode++)) << met.mode;
     EXPECT_GT(met.errnos, 50);
     EXPECT_EQ(met.errnos_differing, 0);
   }
@@ -90,7 +90,7 @@ TEST_P(DispatchModes, ThePlanOfOneCodeShowsOnlyItsOwnCell) {
   ASSERT_EQ(report.dispatch_modes.size(), 4U);
   for (const DispatchModeSummary& met : report.dispatch_modes) {
     const NamedCounts own = {{"CS_ERR_ACCESS", 1}};
-    EXPECT_EQ(met.fixed, met.mode == "ONE_NONBLOCKING" ? own : NamedCounts()) << met.mode;
+    EXPECT_EQ(met.written, met.mode == "ONE_NONBLOCKING" ? own : NamedCounts()) << met.mode;
   }
   EXPECT_TRUE(Check(1, "cmap_get.*", &RunWrittenCases).dispatch_modes.empty());
 }

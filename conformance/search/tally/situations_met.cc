@@ -55,17 +55,17 @@ SituationSummary MetOf(const Clause& clause, const SituationTally& tally,
 
 }  // namespace
 
-Judgement JudgementOf(const WrittenCase& fixed, const ObservationJudge& observation_judge) {
-  if (!fixed.tolerated.empty()) return {Verdict::kPass, Verdict::kExpectedFail};
-  if (!fixed.unlike_corosync) return observation_judge.Of(*fixed.seen);
-  const bool known = observation_judge.ExpectationFor(*fixed.seen) != nullptr;
-  const bool is_open = fixed.seen->conformity == Conformity::kUnknown;
+Judgement JudgementOf(const WrittenCase& written, const ObservationJudge& observation_judge) {
+  if (!written.tolerated.empty()) return {Verdict::kPass, Verdict::kExpectedFail};
+  if (!written.unlike_corosync) return observation_judge.Of(*written.seen);
+  const bool known = observation_judge.ExpectationFor(*written.seen) != nullptr;
+  const bool is_open = written.seen->conformity == Conformity::kUnknown;
   return {is_open ? Verdict::kInconclusive : Verdict::kPass,
           known ? Verdict::kExpectedFail : Verdict::kFail};
 }
 
 std::vector<SituationSummary> SituationsMet(const std::vector<SearchJob>& jobs,
-                                            const std::vector<WrittenCase>& fixed,
+                                            const std::vector<WrittenCase>& written,
                                             const ObservationJudge& observation_judge,
                                             const TargetInfo& target) {
   std::map<std::string_view, std::vector<SituationTally>> by_clause;
@@ -77,7 +77,7 @@ std::vector<SituationSummary> SituationsMet(const std::vector<SearchJob>& jobs,
     }
   }
   int64_t number = 0;
-  for (const WrittenCase& one : fixed) {
+  for (const WrittenCase& one : written) {
     if (!one.seen) continue;
     const Judgement judgement = JudgementOf(one, observation_judge);
     TallyOf(one.seen->situation, by_clause[one.clause])

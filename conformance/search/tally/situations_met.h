@@ -1,6 +1,6 @@
 // Collects what all properties of a check saw of each situation of each clause.
 //
-//   for (const SituationSummary& met : SituationsMet(jobs, fixed, observation_judge, info)) ...
+//   for (const SituationSummary& met : SituationsMet(jobs, written, observation_judge, info)) ...
 #pragma once
 
 #include <vector>
@@ -13,14 +13,14 @@
 namespace cmapsim {
 inline namespace search {
 
-// Returns the verdicts of a fixed case that has an observation.
-[[nodiscard]] Judgement JudgementOf(const WrittenCase& fixed,
+// Returns the verdicts of a written case that has an observation.
+[[nodiscard]] Judgement JudgementOf(const WrittenCase& written,
                                     const ObservationJudge& observation_judge);
 
 // Returns a summary of each situation in which a clause was judged, sorted by clause in the
-// register's order, then by situation id. Fixed cases without an observation are left out.
+// register's order, then by situation id. Written cases without an observation are left out.
 [[nodiscard]] std::vector<SituationSummary> SituationsMet(const std::vector<SearchJob>& jobs,
-                                                          const std::vector<WrittenCase>& fixed,
+                                                          const std::vector<WrittenCase>& written,
                                                           const ObservationJudge& observation_judge,
                                                           const TargetInfo& target);
 

@@ -32,7 +32,7 @@ ErrorOr<std::string> PageOfClusters(const std::vector<ResultFile>& files,
                                         finding.runs, Count(report.cases, "run"),
                                         finding.numbers.front()));
         }
-        if (!finding.fixed_plan.empty() && finding.counts())
+        if (!finding.written_plan.empty() && finding.counts())
           remarks.push_back(finding.id + ": " + PromiseOf(finding));
         if (finding.plan.empty() && finding.trace.empty()) continue;
         auto trace = ParseClusterTrace(fmt::format("{}\n", fmt::join(finding.trace, "\n")));

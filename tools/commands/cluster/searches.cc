@@ -70,10 +70,10 @@ std::string VersionOfKnet(const CorosyncBuild& build) {
 }
 
 // `as_run`: the file's plan, with the transport that the build gives it.
-FixedPlan DescriptionOf(const EmbeddedText& file, const ClusterPlan& as_run,
-                        const std::string& version, const std::string& knet) {
+WrittenClusterPlan DescriptionOf(const EmbeddedText& file, const ClusterPlan& as_run,
+                                 const std::string& version, const std::string& knet) {
   const bool has_knet = !HasUdpu(ConfigurationFile(as_run.corosync).Keys());
-  FixedPlan plan = {std::string(file.name)};
+  WrittenClusterPlan plan = {std::string(file.name)};
   for (std::string_view lines = file.text; lines.starts_with("# ");)
     AddListed(plan.promise, std::string(TakeTo(lines, "\n").substr(2)), " ");
   for (const KnownDefect& defect : CorosyncDefects()) {
@@ -235,25 +235,25 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
   const GeneratorOptions generation = OptionsOfGeneratedClusters(options, *builds);
   const PlanSeries series(seed, generation);
-  std::vector<ClusterPlan> fixed;
-  std::vector<FixedPlan> described;
+  std::vector<ClusterPlan> written;
+  std::vector<WrittenClusterPlan> described;
   const std::string& version = builds->version();
   const std::string knet = VersionOfKnet(builds->first);
   for (const EmbeddedText& text : kCheckedClusters) {
-    fixed.push_back(Embedded(ParseClusterPlan(text.text, std::string(text.name), {})));
-    if (!builds->has_udpu) fixed.back().corosync += "totem {\n  transport: knet\n}\n";
-    described.push_back(DescriptionOf(text, fixed.back(), version, knet));
-    described.back().unmet_need = UnmetNeed(fixed.back(), *builds);
+    written.push_back(Embedded(ParseClusterPlan(text.text, std::string(text.name), {})));
+    if (!builds->has_udpu) written.back().corosync += "totem {\n  transport: knet\n}\n";
+    described.push_back(DescriptionOf(text, written.back(), version, knet));
+    described.back().unmet_need = UnmetNeed(written.back(), *builds);
   }
   const auto has_id = [&](const ClusterPlan& plan) {
     return CheckSelectedIds(options.clause, plan).has_value();
   };
   if (auto named = CheckIdsOfGenerated(options.clause, generation);
-      !named && std::ranges::none_of(fixed, has_id))
+      !named && std::ranges::none_of(written, has_id))
     return Error(named.error());
   const auto plan_of = [&](int64_t run) {
-    return run < std::ssize(fixed) ? fixed[static_cast<size_t>(run)]
-                                   : series.Nth(run - std::ssize(fixed));
+    return run < std::ssize(written) ? written[static_cast<size_t>(run)]
+                                     : series.Nth(run - std::ssize(written));
   };
   if (options.runs == 0 && options.limits.duration == 0)
     options.runs = builds->has_udpu ? kCheckedRuns : kCheckedRunsWithoutUdpu;
@@ -262,7 +262,7 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
                          .runs = options.runs == 0 ? kMostRuns : options.runs,
                          .is_open_ended = true,
                          .plan_of = plan_of,
-                         .fixed_plans = described,
+                         .written_plans = described,
                          .expects_known = true});
 }
 

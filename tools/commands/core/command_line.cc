@@ -16,7 +16,7 @@
 #include <utility>
 
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/written/project_plans.h"
+#include "conformance/written/written_plans.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/world/corosync/build.h"

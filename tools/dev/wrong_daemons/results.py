@@ -25,7 +25,7 @@ class Result:
     status: int
     id: str | None  # of the first finding that counts
     run: int  # how many runs the check took; it stops at that finding
-    plan: str | None  # the fixed plan that shows the finding
+    plan: str | None  # the written plan that shows the finding
     problem: str | None  # why the check was not judged
     commit: str = 'unknown'  # of cmapsim's clone at the time of the check
 

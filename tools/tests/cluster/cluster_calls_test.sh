@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Tests the fixed plans of `check --cluster`, the step `call`, the keys after a reload, and the
+# Tests the written plans of `check --cluster`, the step `call`, the keys after a reload, and the
 # coverage of daemons.
 set -uo pipefail
 
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
 source tools/tests/cluster/cluster_testing.sh
 
-test_case 'the fixed plans pass, and are judged'
+test_case 'the written plans pass, and are judged'
 for plan in $(printf '%s\n' fixtures/clusters/promises/{,*/}*.yaml | rows_of_part); do
   call 0 cluster "$plan"
   # The judges cannot follow some calls and reloads, whose plans expect answers in their place.

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests that harmless commands, and other names of resources, leave the ids of each shipped plan
+# Tests that harmless commands, and other names of resources, leave the ids of each written plan
 # with a finding as they are. The first part (tools/bazel/parts.bzl) has only three plans.
 set -uo pipefail
 

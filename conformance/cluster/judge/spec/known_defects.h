@@ -40,7 +40,7 @@ struct KnownDefect {
 
   // Tells whether a build with these versions may have it. An empty one is unknown.
   [[nodiscard]] bool IsIn(std::string_view corosync, std::string_view knet = {}) const;
-  // The shipped plans are written for a build without such a defect, so any of them may meet it.
+  // The written plans are meant for a build without such a defect, so any of them may meet it.
   [[nodiscard]] bool is_of_other_releases() const { return !since.empty() || !since_knet.empty(); }
   [[nodiscard]] bool HasEvidence(const std::string& name) const {
     return std::ranges::any_of(evidence, [&](auto& path) { return path.ends_with("/" + name); });

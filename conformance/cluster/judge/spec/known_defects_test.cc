@@ -52,12 +52,12 @@ TEST(KnownDefects, HaveIdsAndVersions) {
   EXPECT_FALSE(Loaded("id: group.leave"));
 }
 
-TEST(ShippedPlans, AreAsManyAsTheTutorialRuns) {
+TEST(WrittenClusterPlans, AreAsManyAsTheTutorialRuns) {
   EXPECT_EQ(kCheckedClusters.size(), 139U) << "change docs/guides/cluster.md, too";
 }
 
 // tools/tests/cluster runs these plans. The rare ones depend on the timing of one build.
-TEST(KnownDefects, HaveAFixedPlanThatNamesTheirId) {
+TEST(KnownDefects, HaveAWrittenPlanThatNamesTheirId) {
   for (const KnownDefect& defect : CorosyncDefects()) {
     for (const std::string& path : defect.evidence) {
       if (path.starts_with("fixtures/clusters/findings/rare/")) continue;

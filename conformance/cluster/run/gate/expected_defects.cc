@@ -15,21 +15,21 @@ bool ExpectedDefects::IsKnown(const std::string& id) const {
 void ExpectedDefects::Mark(ClusterFinding& finding) const {
   const KnownDefect* const defect = FindKnownDefect(CorosyncDefects(), finding.id, version_);
   const auto is_evidence = [&](const std::string& name) {
-    return std::ranges::find(search_.fixed_plans, name, &FixedPlan::name)->is_evidence;
+    return std::ranges::find(search_.written_plans, name, &WrittenClusterPlan::name)->is_evidence;
   };
   if (finding.id == sought_) finding.is_expected = false;
   if (defect == nullptr) return;
-  // A fixed plan that is not the evidence of a defect lists the known defects that it meets in
+  // A written plan that is not the evidence of a defect lists the known defects that it meets in
   // `allow`. If it still has a finding with a known id, that is a new defect. Defects of other
   // releases are an exception, because the plans are not written for them.
-  if (!defect->is_of_other_releases() && !std::ranges::all_of(finding.fixed_plans, is_evidence))
+  if (!defect->is_of_other_releases() && !std::ranges::all_of(finding.written_plans, is_evidence))
     return;
   finding.known = defect->reason;
   finding.is_expected = search_.expects_known && finding.id != sought_;
 }
 
 bool ExpectedDefects::AlwaysCounts(const ClusterFinding& finding) const {
-  return !search_.expects_known || finding.id == sought_ || !finding.fixed_plans.empty() ||
+  return !search_.expects_known || finding.id == sought_ || !finding.written_plans.empty() ||
          IsIdOfCrash(finding.id);
 }
 

@@ -12,11 +12,11 @@ TEST(ExpectedDefects, ExcuseOnlyARareFindingThatDoesNotComeAgain) {
   const auto counts = [](const std::string& id, const std::vector<int64_t>& numbers,
                          RepeatedRuns repeats, bool is_check = true) {
     const ClusterSearch search = {
-        .plan_of = {}, .fixed_plans = {{"a.yaml"}}, .expects_known = is_check};
+        .plan_of = {}, .written_plans = {{"a.yaml"}}, .expects_known = is_check};
     ClusterFinding finding;
     finding.id = id;
     finding.runs = std::ssize(numbers);
-    if (numbers.front() == 0) finding.fixed_plans = {"a.yaml"};
+    if (numbers.front() == 0) finding.written_plans = {"a.yaml"};
     finding.repeats.on_build = repeats;
     ExpectedDefects(search, "3.1.7").MarkChance(finding);
     return finding.counts();

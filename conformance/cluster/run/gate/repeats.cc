@@ -138,10 +138,10 @@ bool Repeater::IsInReferenceToo(const ClusterFinding& finding) {
   if (reference.sha256 == builds_.sha256 && reference.first.libraries == builds_.first.libraries)
     return false;
   // Only a reference that the user has named can excuse a finding, and only one that is no crash
-  // and comes from fixed plans alone. If the reference is the build of the old results, the
+  // and comes from written plans alone. If the reference is the build of the old results, the
   // comparison with those results decides instead.
   if (!reference_->is_named || reference_->comes_from_old_results || IsIdOfCrash(finding.id) ||
-      finding.runs != std::ssize(finding.fixed_plans) ||
+      finding.runs != std::ssize(finding.written_plans) ||
       finding.runs != std::ssize(finding.numbers) || !done_) {
     return false;
   }
@@ -169,7 +169,7 @@ bool Repeater::IsInReferenceToo(const ClusterFinding& finding) {
 void Repeater::Compare(ClusterFinding& finding) {
   if (!reference_ || !expected_.Counts(finding)) return;
   if (IsInReferenceToo(finding)) {
-    finding.known = "The reference fails " + Few(finding.fixed_plans, 3) + " in the same way.";
+    finding.known = "The reference fails " + Few(finding.written_plans, 3) + " in the same way.";
     finding.is_expected = true;
   }
   if (expected_.AlwaysCounts(finding)) return;
@@ -186,10 +186,10 @@ void Repeater::Compare(ClusterFinding& finding) {
 }
 
 void Repeater::RepeatPresent(ClusterFinding& finding) {
-  const bool is_fixed = !finding.fixed_plans.empty();
+  const bool is_written = !finding.written_plans.empty();
   if (finding.is_expected) {
-    // Only a fixed plan can show that a known defect is back.
-    if (!is_fixed || old_builds() == nullptr) return;
+    // Only a written plan can show that a known defect is back.
+    if (!is_written || old_builds() == nullptr) return;
     finding.repeats = CountOnBoth(Variations(SavedPlanOf(finding), finding, builds_),
                                   Variations(SavedPlanOf(finding), finding, *old_builds()));
     return;

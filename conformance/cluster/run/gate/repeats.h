@@ -52,7 +52,7 @@ class Repeater {
                               const Builds& builds);
   // Changes only the delays of the finding's own plan, from this variation on.
   RepeatedRuns WithDelays(const ClusterFinding& finding, int64_t first, const Builds& builds);
-  // Tells whether the named reference fails each fixed plan of the finding in the same words.
+  // Tells whether the named reference fails each written plan of the finding in the same words.
   [[nodiscard]] bool IsInReferenceToo(const ClusterFinding& finding);
   void RepeatPresent(ClusterFinding& finding);
   RunsOnBoth RepeatAbsent(const ClusterFinding& old);

@@ -133,7 +133,7 @@ RunnerOptions CheckTargets::OptionsFor(Transport transport, bool live, int64_t c
     const bool beyond = !WhyServiceCannotRun(plan, setup_.service.not_offered).empty();
     return beyond ? std::vector<Observation>() : Judge(plan, trace, options);
   };
-  runner.fixed_cases = &RunWrittenCases;
+  runner.written_cases = &RunWrittenCases;
   runner.crash_stack = &CrashStackOf;
   return runner;
 }

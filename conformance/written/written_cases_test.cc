@@ -1,9 +1,9 @@
-#include <gtest/gtest.h>
-
 #include "conformance/written/written_cases.h"
 
+#include <gtest/gtest.h>
+
 namespace cmapsim {
-inline namespace generate {
+inline namespace written {
 namespace {
 
 TEST(WrittenCases, AGlobAsksForErrorCodesIfItMatchesOnlyThem) {
@@ -29,5 +29,5 @@ TEST(WrittenCases, AGlobForErrorsOfDispatchAsksForTheTableOfErrnos) {
 }
 
 }  // namespace
-}  // namespace generate
+}  // namespace written
 }  // namespace cmapsim

@@ -1,7 +1,7 @@
-// The project's own plans, as texts that are compiled in.
+// The written plans, as texts that are compiled in.
 //
 //   for (const auto& [file, plan] : ParseAll(PlansIn("recorded"))) ...
-//   FindProjectPlan("fixtures/plans/scenarios/whole.yaml")
+//   FindWrittenPlan("fixtures/plans/scenarios/whole.yaml")
 #pragma once
 
 #include <string>
@@ -16,7 +16,7 @@ namespace cmapsim {
 inline namespace written {
 
 // A file of fixtures/plans that is compiled in.
-struct ProjectPlan {
+struct WrittenPlan {
   std::string path;  // "fixtures/plans/expectations/one-deleted-tracker.yaml"
   std::string_view text;
 
@@ -24,22 +24,22 @@ struct ProjectPlan {
 };
 
 // Returns the plans of a directory of fixtures/plans, in the order of their names.
-[[nodiscard]] std::vector<ProjectPlan> PlansIn(std::string_view directory);
+[[nodiscard]] std::vector<WrittenPlan> PlansIn(std::string_view directory);
 
 // Returns the plans of fixtures/plans/{scenarios,expectations,tasks,errors}, in this order.
-[[nodiscard]] const std::vector<ProjectPlan>& ProjectPlans();
+[[nodiscard]] const std::vector<WrittenPlan>& WrittenPlans();
 
-using ParsedPlans = std::vector<std::pair<ProjectPlan, Plan>>;
+using ParsedPlans = std::vector<std::pair<WrittenPlan, Plan>>;
 // Returns each file with its parsed plan. Aborts if a file is not a valid plan.
-[[nodiscard]] ParsedPlans ParseAll(const std::vector<ProjectPlan>& files);
+[[nodiscard]] ParsedPlans ParseAll(const std::vector<WrittenPlan>& files);
 
 // Returns null if no plan has this path.
-[[nodiscard]] const ProjectPlan* FindProjectPlan(std::string_view path);
+[[nodiscard]] const WrittenPlan* FindWrittenPlan(std::string_view path);
 
 // Like ReadFile, but also finds the plans that are compiled in, and those that have a new name.
 [[nodiscard]] ErrorOr<std::string> ReadPlanFile(const std::string& path);
 
-// Returns the text of the project's plan with this path, or else of the file. Empty: there is none.
+// Returns the text of the written plan with this path, or else of the file. Empty: there is none.
 [[nodiscard]] std::string TextOfPlan(const std::string& path);
 
 }  // namespace written

@@ -1,4 +1,4 @@
-#include "conformance/written/project_plans.h"
+#include "conformance/written/written_plans.h"
 
 #include <unistd.h>
 
@@ -24,26 +24,26 @@ extern const EmbeddedTexts kScenarioPlanTexts;
 extern const EmbeddedTexts kExpectationPlanTexts;
 extern const EmbeddedTexts kTaskPlanTexts;
 
-std::string ProjectPlan::stem() const {
+std::string WrittenPlan::stem() const {
   const size_t begin = path.rfind('/') + 1;
   return path.substr(begin, path.rfind(".yaml") - begin);
 }
 
-ParsedPlans ParseAll(const std::vector<ProjectPlan>& files) {
+ParsedPlans ParseAll(const std::vector<WrittenPlan>& files) {
   ParsedPlans plans;
-  for (const ProjectPlan& file : files)
+  for (const WrittenPlan& file : files)
     plans.emplace_back(file, Embedded(ParsePlan(file.text, file.path)));
   return plans;
 }
 
-std::vector<ProjectPlan> PlansIn(std::string_view directory) {
+std::vector<WrittenPlan> PlansIn(std::string_view directory) {
   const std::map<std::string_view, EmbeddedTexts> directories = {
       {"scenarios", kScenarioPlanTexts},
       {"expectations", kExpectationPlanTexts},
       {"tasks", kTaskPlanTexts},
       {"errors", kErrorPlanTexts},
       {"recorded", kRecordedPlanTexts}};
-  std::vector<ProjectPlan> plans;
+  std::vector<WrittenPlan> plans;
   for (const EmbeddedText& text : directories.at(directory)) {
     plans.push_back(
         {"fixtures/plans/" + std::string(directory) + "/" + std::string(text.name), text.text});
@@ -51,28 +51,28 @@ std::vector<ProjectPlan> PlansIn(std::string_view directory) {
   return plans;
 }
 
-const std::vector<ProjectPlan>& ProjectPlans() {
-  static const std::vector<ProjectPlan> all = [] {
-    std::vector<ProjectPlan> plans;
+const std::vector<WrittenPlan>& WrittenPlans() {
+  static const std::vector<WrittenPlan> all = [] {
+    std::vector<WrittenPlan> plans;
     for (const char* directory : {"scenarios", "expectations", "tasks", "errors"}) {
-      for (ProjectPlan& plan : PlansIn(directory)) plans.push_back(std::move(plan));
+      for (WrittenPlan& plan : PlansIn(directory)) plans.push_back(std::move(plan));
     }
     return plans;
   }();
   return all;
 }
 
-const ProjectPlan* FindProjectPlan(std::string_view path) {
-  const std::vector<ProjectPlan>& all = ProjectPlans();
-  const auto at = std::ranges::find(all, path, &ProjectPlan::path);
+const WrittenPlan* FindWrittenPlan(std::string_view path) {
+  const std::vector<WrittenPlan>& all = WrittenPlans();
+  const auto at = std::ranges::find(all, path, &WrittenPlan::path);
   return at == all.end() ? nullptr : &*at;
 }
 
 ErrorOr<std::string> ReadPlanFile(const std::string& path) {
   auto text = ReadFile(path);
   if (text || access(path.c_str(), F_OK) == 0) return text;
-  if (const ProjectPlan* plan = FindProjectPlan(path)) return std::string(plan->text);
-  // Two shipped plans were released under other names.
+  if (const WrittenPlan* plan = FindWrittenPlan(path)) return std::string(plan->text);
+  // Two written plans were released under other names.
   constexpr std::string_view kOld = "-leaves-an-empty-folder.yaml";
   if (!path.ends_with(kOld)) return text;
   return ReadPlanFile(path.substr(0, path.size() - kOld.size()) +
@@ -80,11 +80,11 @@ ErrorOr<std::string> ReadPlanFile(const std::string& path) {
 }
 
 std::string TextOfPlan(const std::string& path) {
-  for (const ProjectPlan& recorded : PlansIn("recorded")) {
+  for (const WrittenPlan& recorded : PlansIn("recorded")) {
     if (recorded.path == path) return std::string(recorded.text);
   }
-  const ProjectPlan* const shipped = FindProjectPlan(path);
-  return shipped != nullptr ? std::string(shipped->text) : ReadPlanFile(path).value_or("");
+  const WrittenPlan* const written = FindWrittenPlan(path);
+  return written != nullptr ? std::string(written->text) : ReadPlanFile(path).value_or("");
 }
 
 }  // namespace written
