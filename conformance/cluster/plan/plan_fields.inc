@@ -16,8 +16,8 @@ OWN(hosts, GIVEN(ReadHosts), NodesText(plan, false),
     "Additional machines without corosync.")
 OWN(corosync, GIVEN(ReadCorosync), SectionsText(plan.corosync), Sections().schema,
     "Sections that are appended to `corosync.conf`, and override it.")
-// ReadStack reads these seven together, because they depend on each other.
-OWN(cib, ReadStack(map, source_, plan_), PathText(plan.cib), R"({"type": "string"})",
+// ReadPacemaker reads these seven together, because they depend on each other.
+OWN(cib, ReadPacemaker(map, source_, plan_), PathText(plan.cib), R"({"type": "string"})",
     "The path of a CIB. pacemaker starts on each node after corosync.")
 OWN(resources, , ResourcesText(plan),
     R"({"type": "object", "additionalProperties": {"$ref": "#/definitions/resource"}})",

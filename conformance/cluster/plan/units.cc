@@ -7,7 +7,7 @@
 
 #include "conformance/cluster/judge/spec/clauses.h"
 #include "conformance/cluster/judge/spec/finding_ids.h"
-#include "conformance/cluster/pacemaker/stack_parse.h"
+#include "conformance/cluster/pacemaker/pacemaker_parse.h"
 #include "conformance/cluster/plan/plan_text.h"
 #include "conformance/cluster/plan/sections_parse.h"
 #include "conformance/spec/versions.h"

@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "conformance/cluster/judge/results/clause_results.h"
-#include "conformance/cluster/pacemaker/stack_story.h"
+#include "conformance/cluster/pacemaker/pacemaker_story.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -287,7 +287,7 @@ class Picture {
                     is_left ? left + length : left, y, is_left ? "end" : "start", Html(text));
   }
 
-  void TakeOfStack(const ClusterEvent& event, Lane& lane) {
+  void TakePacemakerEvent(const ClusterEvent& event, Lane& lane) {
     if (event.kind == EventKind::kFence) RenderFence(event);
     if (event.kind == EventKind::kPower)
       lane.off = ": " + CauseOfPowerOff(trace_, event.As<ev::Power>());
@@ -367,7 +367,7 @@ class Picture {
           fmt::format("<li>{} s: {}</li>\n", FormatSeconds(event.at - begin_), Html(sentence));
     if (event.node == kNoNode || event.node >= std::ssize(lanes_)) return;
     Lane& lane = At(event.node);
-    TakeOfStack(event, lane);
+    TakePacemakerEvent(event, lane);
     if (event.kind == EventKind::kGot && Shows(event.at, event.at + 1)) {
       below_ += fmt::format(R"(<path class="got" d="M{:.1f} {}v7"/>)", X(event.at),
                             Y(event.node) + kBand + 6);
@@ -397,7 +397,7 @@ class Picture {
   ObservedCluster cluster_;
   const ResourceStates resources_;
   const bool has_links_;
-  StackStory story_;
+  PacemakerStory story_;
   std::string links_;  // the last step that has changed the links, unless all are healed
   Nanos links_since_ = 0;
   std::map<double, double> label_ends_;  // where the labels of fences end, by their line

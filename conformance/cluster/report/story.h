@@ -10,7 +10,7 @@
 #include <string>
 
 #include "conformance/cluster/judge/results/cluster_trace.h"
-#include "conformance/cluster/pacemaker/stack_story.h"
+#include "conformance/cluster/pacemaker/pacemaker_story.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -32,7 +32,7 @@ class ClusterStory {
  private:
   bool verbose_;
   std::string (*fit_)(const std::string&);
-  StackStory stack_;
+  PacemakerStory pacemaker_;
   size_t told_ = 0;  // the number of events told so far
   std::optional<Nanos> formed_;
   bool begun_ = false;                 // the forming is told

@@ -17,8 +17,8 @@
 #include "conformance/cluster/run/coverage.h"
 #include "conformance/cluster/run/node_configuration.h"
 #include "conformance/cluster/run/node_environment.h"
+#include "conformance/cluster/run/pacemaker_setup.h"
 #include "conformance/cluster/run/stack_reader.h"
-#include "conformance/cluster/run/stack_setup.h"
 #include "conformance/spec/versions.h"
 #include "conformance/targets/interruption.h"
 #include "conformance/targets/replay_command.h"
@@ -220,10 +220,10 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
     if (!std::filesystem::is_regular_file(path, error)) return std::nullopt;
     return ReadFile(path).value_or("");
   };
-  const auto stack =
-      SetUpStack(plan, ConfigurationFile(*configuration).settings(), corosync->nodes);
-  if (!stack) return Error(stack.error());
-  judged.secrets = stack->secrets;
+  const auto pacemaker =
+      SetUpPacemaker(plan, ConfigurationFile(*configuration).settings(), corosync->nodes);
+  if (!pacemaker) return Error(pacemaker.error());
+  judged.secrets = pacemaker->secrets;
   if (builds.real_time) {
     auto effects = SimulatedEffects(plan, builds, options.source);
     if (!effects) return Error(effects.error());
@@ -258,10 +258,11 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
                               .daemons = {builds.first.daemon, builds.other.daemon},
                               .libraries = {builds.first.libraries, builds.other.libraries},
                               .device_poll = judged.rules.device_poll,
-                              .needs_certificates = stack->needs_certificates};
-  std::ranges::copy(stack->variables, std::back_inserter(spec.variables));
-  std::ranges::copy(stack->shared, std::back_inserter(spec.files.shared));
-  scenario.plan.files.insert(scenario.plan.files.begin(), stack->files.begin(), stack->files.end());
+                              .needs_certificates = pacemaker->needs_certificates};
+  std::ranges::copy(pacemaker->variables, std::back_inserter(spec.variables));
+  std::ranges::copy(pacemaker->shared, std::back_inserter(spec.files.shared));
+  scenario.plan.files.insert(scenario.plan.files.begin(), pacemaker->files.begin(),
+                             pacemaker->files.end());
   UseToolsOf(builds.first, scenario.plan.files, spec.variables);
   for (const PlannedFile& log : LogFilesOf(*configuration)) {
     if (!IsMachinesToChange(spec, log.path))

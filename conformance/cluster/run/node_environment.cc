@@ -16,15 +16,15 @@ inline namespace cluster {
 namespace {
 
 // The programs that services, agents and the rows of a table start by their names.
-constexpr std::string_view kProgramsOfStack[] = {
+constexpr std::string_view kPacemakerPrograms[] = {
     "pacemakerd",     "attrd_updater", "cibadmin",   "crm_attribute", "crm_mon",
     "crm_resource",   "crm_simulate",  "crm_ticket", "sbd",           "corosync-qdevice",
     "corosync-qnetd", "certutil",      "pkill"};
 
-// Whether the command is more than one call of a program of the stack.
+// Whether the command is more than one call of a program of pacemaker.
 bool MayStartOtherProgram(std::string_view command) {
   return !command.empty() && (command.find_first_of(";&|`$~\n") != command.npos ||
-                              !IsListed(command.substr(0, command.find(' ')), kProgramsOfStack));
+                              !IsListed(command.substr(0, command.find(' ')), kPacemakerPrograms));
 }
 
 bool HasOwnCommands(const ClusterPlan& plan) {
@@ -42,8 +42,8 @@ bool FindsFirst(std::string_view directories, std::string_view name, const std::
 }
 
 // Returns systemd's PATH, preceded by each directory of the caller's PATH that supplies a program
-// of the stack which would otherwise be missing or a different file. These keep their order.
-std::string PathOfStack() {
+// of pacemaker which would otherwise be missing or a different file. These keep their order.
+std::string PathForPacemaker() {
   std::string path;
   for (const std::string& directory : SplitWords(OwnVariable("PATH"), ":")) {
     const auto supplies = [&](std::string_view name) {
@@ -51,7 +51,7 @@ std::string PathOfStack() {
       return FindInPath(std::string(name), "") == program &&
              !FindsFirst(path + std::string(kPathOfSystemd), name, program);
     };
-    if (std::ranges::any_of(kProgramsOfStack, supplies)) path += directory + ":";
+    if (std::ranges::any_of(kPacemakerPrograms, supplies)) path += directory + ":";
   }
   return path.append(kPathOfSystemd);
 }
@@ -64,7 +64,8 @@ std::vector<std::string> VariablesOfNodes(const ClusterPlan& plan, const Corosyn
   // affect nothing but the user's programs.
   std::vector<std::string> own;
   if (is_sanitized) own = VariablesOfBuild(corosync.libraries, BuildUser::kNodes);
-  if (!HasOwnCommands(plan)) own.insert(own.end(), {"PATH=" + PathOfStack(), "HOME=/nonexistent"});
+  if (!HasOwnCommands(plan))
+    own.insert(own.end(), {"PATH=" + PathForPacemaker(), "HOME=/nonexistent"});
   std::vector<std::string> variables = ProgramEnvironment(own);
   std::erase_if(variables, [](const std::string& variable) {
     return variable.starts_with("LD_LIBRARY_PATH=");

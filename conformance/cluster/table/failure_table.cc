@@ -11,7 +11,7 @@
 #include "conformance/cluster/judge/results/outages.h"
 #include "conformance/cluster/judge/spec/clauses.h"
 #include "conformance/cluster/pacemaker/fencings.h"
-#include "conformance/cluster/pacemaker/stack_story.h"
+#include "conformance/cluster/pacemaker/pacemaker_story.h"
 #include "sim/core/lists.h"
 
 namespace cmapsim {
@@ -37,7 +37,7 @@ std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
   std::map<std::string, int> counts;
   const Nanos formed = trace.formed();
   NodeSet fenced = 0;  // nodes being fenced now, perhaps by several nodes and devices
-  StackStory story;
+  PacemakerStory story;
   for (const ClusterEvent& event : trace.events) {
     const std::string told = story.Take(trace, event);
     if (event.at < formed) continue;
@@ -79,7 +79,7 @@ bool HasFailedCommand(const ClusterTrace& trace) {
 std::vector<std::string> MinorEventsOf(const ClusterTrace& trace) {
   std::vector<std::string> sentences;
   const Nanos formed = trace.formed();
-  StackStory story;
+  PacemakerStory story;
   for (const ClusterEvent& event : trace.events) {
     std::string told = story.Take(trace, event);
     if (event.kind == EventKind::kPhase) told = "the membership changes";

@@ -1,5 +1,5 @@
 // The commands that cmapsim itself runs on the nodes: for a plan's `cib` and `sbd`, for `tools`,
-// and for a quorum device. Their variables come from conformance/cluster/run/stack_setup.h.
+// and for a quorum device. Their variables come from conformance/cluster/run/pacemaker_setup.h.
 #pragma once
 
 #include <algorithm>

@@ -16,7 +16,7 @@
 #include "conformance/cluster/run/build_tools.h"
 #include "conformance/cluster/run/gate/expected_defects.h"
 #include "conformance/cluster/run/gate/repeats.h"
-#include "conformance/cluster/run/stack_setup.h"
+#include "conformance/cluster/run/pacemaker_setup.h"
 #include "conformance/compare/result_file.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/lists.h"
@@ -120,7 +120,7 @@ Identity IdentityOfClusters(const SearchOptions& options, const Builds& builds,
   if (builds.has_other) AddDaemon("other", builds.other.daemon, builds.other.libraries, identity);
   for (const std::string& tool : builds.first.tools)
     identity.files.push_back(HashedFile(std::filesystem::path(tool).filename(), tool));
-  for (const std::string& program : ProgramsOfStack(plan))
+  for (const std::string& program : PacemakerPrograms(plan))
     AddDaemon(std::filesystem::path(program).filename(), program, "", identity);
   identity.shard.inputs = InputsOf(plan);
   NameSearch(options, identity);

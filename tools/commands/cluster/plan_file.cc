@@ -18,7 +18,7 @@
 #include "conformance/cluster/plan/notes.h"
 #include "conformance/cluster/plan/plan_text.h"
 #include "conformance/cluster/run/node_configuration.h"
-#include "conformance/cluster/run/stack_setup.h"
+#include "conformance/cluster/run/pacemaker_setup.h"
 #include "conformance/cluster/table/user_files.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/finding.h"
@@ -188,7 +188,7 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
     plan = ParseClusterPlan(*text, path, names_in, &source);
   }
   if (!plan) return Error(plan.error());
-  auto notes = CheckStack(*plan);
+  auto notes = CheckPacemaker(*plan);
   if (!notes) return Error(notes.error());
   for (const auto& more : {source.notes, NotesOnMembers(*plan, source)})
     notes->insert(notes->begin(), more.begin(), more.end());

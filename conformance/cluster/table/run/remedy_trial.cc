@@ -9,7 +9,7 @@
 #include "conformance/cluster/judge/results/outages.h"
 #include "conformance/cluster/run/in_processes.h"
 #include "conformance/cluster/run/node_configuration.h"
-#include "conformance/cluster/run/stack_setup.h"
+#include "conformance/cluster/run/pacemaker_setup.h"
 #include "conformance/cluster/table/failure_table.h"
 #include "sim/core/lists.h"
 #include "sim/world/files/writable.h"

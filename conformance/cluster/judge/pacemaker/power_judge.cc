@@ -7,7 +7,7 @@
 #include "conformance/cluster/judge/spec/known_defects.h"
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/cluster/pacemaker/fencings.h"
-#include "conformance/cluster/pacemaker/stack_story.h"
+#include "conformance/cluster/pacemaker/pacemaker_story.h"
 #include "conformance/cluster/plan/settings.h"
 #include "sim/cluster/plan/part_faults.h"
 

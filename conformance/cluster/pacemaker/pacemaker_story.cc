@@ -1,4 +1,4 @@
-#include "conformance/cluster/pacemaker/stack_story.h"
+#include "conformance/cluster/pacemaker/pacemaker_story.h"
 
 #include <fmt/format.h>
 
@@ -54,8 +54,8 @@ std::string CauseOfPowerOff(const ClusterTrace& trace, const ev::Power& power) {
   }
 }
 
-std::string StackStory::EndWantedFencings(const ClusterTrace& trace, NodeSet nodes,
-                                          const std::string& why) {
+std::string PacemakerStory::EndWantedFencings(const ClusterTrace& trace, NodeSet nodes,
+                                              const std::string& why) {
   std::string text;
   for (auto& [ends, is_open] : wanted_fencings_) {
     if (!Has(nodes, ends.first) || !std::exchange(is_open, false)) continue;
@@ -64,7 +64,7 @@ std::string StackStory::EndWantedFencings(const ClusterTrace& trace, NodeSet nod
   return text.empty() ? text : text + ": " + why;
 }
 
-std::string StackStory::Take(const ClusterTrace& trace, const ClusterEvent& event) {
+std::string PacemakerStory::Take(const ClusterTrace& trace, const ClusterEvent& event) {
   const bool changes = states_.Take(event);
   if (const auto* const end = event.If<ev::Rest>()) {
     const bool are_back = std::ranges::all_of(wanted_fencings_, [&](const auto& fencing) {

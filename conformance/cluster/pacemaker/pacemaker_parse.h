@@ -11,7 +11,7 @@ inline namespace cluster {
 
 // Reads those fields from the plan's top-level map into `plan`, which must already have its nodes,
 // hosts and settings of corosync.
-void ReadStack(const FieldMap& map, PlanSource& source, ClusterPlan& plan);
+void ReadPacemaker(const FieldMap& map, PlanSource& source, ClusterPlan& plan);
 // Reads the name of one of the plan's resources, fence devices or disks, or throws a Mistake.
 [[nodiscard]] std::string ReadPart(const YamlNode& node, const ClusterPlan& plan);
 // Reads the name of an operation that this resource or fence device has, or throws a Mistake.

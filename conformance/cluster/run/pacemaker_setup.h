@@ -1,5 +1,5 @@
-// The *stack* is the software around corosync: pacemaker, sbd and a quorum device. This file has
-// what the nodes need to run it (sim/cluster/plan/services.h), and what this machine must have.
+// What the nodes need to run pacemaker (sim/cluster/plan/services.h), and what this machine must
+// have. Here "pacemaker" includes sbd and a quorum device.
 #pragma once
 
 #include <string>
@@ -12,8 +12,8 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// The environment variables, files and shared directories that the nodes get for the stack.
-struct StackSetup {
+// The environment variables, files and shared directories that the nodes get for pacemaker.
+struct PacemakerSetup {
   std::vector<std::string> variables = {};
   std::vector<PlannedFile> files = {};
   std::vector<std::string> shared = {};  // directories
@@ -22,19 +22,19 @@ struct StackSetup {
 };
 
 // Computes the setup for a plan, and writes nothing. `settings`: of the nodes' corosync.conf.
-[[nodiscard]] ErrorOr<StackSetup> SetUpStack(const ClusterPlan& plan,
-                                             const std::vector<Setting>& settings,
-                                             const std::vector<ListedNode>& nodes);
+[[nodiscard]] ErrorOr<PacemakerSetup> SetUpPacemaker(const ClusterPlan& plan,
+                                                     const std::vector<Setting>& settings,
+                                                     const std::vector<ListedNode>& nodes);
 
-// The paths of the stack's programs that the plan needs.
-[[nodiscard]] std::vector<std::string> ProgramsOfStack(const ClusterPlan& plan);
+// The paths of pacemaker's programs that the plan needs.
+[[nodiscard]] std::vector<std::string> PacemakerPrograms(const ClusterPlan& plan);
 
 // Fails if a program that the plan needs is missing.
 [[nodiscard]] ErrorOr<void> CheckPackages(const ClusterPlan& plan);
 
 // Fails if a package is missing, or if this pacemaker cannot read the CIB. Otherwise returns notes
 // for the user on how the simulation differs from the CIB.
-[[nodiscard]] ErrorOr<std::vector<std::string>> CheckStack(const ClusterPlan& plan);
+[[nodiscard]] ErrorOr<std::vector<std::string>> CheckPacemaker(const ClusterPlan& plan);
 
 }  // namespace cluster
 }  // namespace cmapsim

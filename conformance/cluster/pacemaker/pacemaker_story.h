@@ -11,7 +11,7 @@ namespace cmapsim {
 inline namespace cluster {
 
 // Turns the events of a run, taken in their order, into such sentences.
-class StackStory {
+class PacemakerStory {
  public:
   // Takes each event. The sentence begins with its subject. Empty: there is nothing new to say.
   [[nodiscard]] std::string Take(const ClusterTrace& trace, const ClusterEvent& event);

@@ -1,4 +1,4 @@
-#include "conformance/cluster/pacemaker/stack_parse.h"
+#include "conformance/cluster/pacemaker/pacemaker_parse.h"
 
 #include <arpa/inet.h>
 
@@ -100,9 +100,9 @@ std::vector<std::string_view> NamesOfParts(const ClusterPlan& plan, bool with_di
   return names;
 }
 
-class StackReader {
+class PacemakerReader {
  public:
-  StackReader(const FieldMap& map, PlanSource& source, ClusterPlan& plan)
+  PacemakerReader(const FieldMap& map, PlanSource& source, ClusterPlan& plan)
       : map_(map), source_(source), plan_(plan) {}
 
   void Read() {
@@ -507,8 +507,8 @@ class StackReader {
 
 }  // namespace
 
-void ReadStack(const FieldMap& map, PlanSource& source, ClusterPlan& plan) {
-  StackReader(map, source, plan).Read();
+void ReadPacemaker(const FieldMap& map, PlanSource& source, ClusterPlan& plan) {
+  PacemakerReader(map, source, plan).Read();
 }
 
 std::string ReadPart(const YamlNode& node, const ClusterPlan& plan) {

@@ -1,4 +1,4 @@
-#include "conformance/cluster/pacemaker/stack_parse.h"
+#include "conformance/cluster/pacemaker/pacemaker_parse.h"
 
 #include <gtest/gtest.h>
 
@@ -26,7 +26,7 @@ std::string SbdOf(const ClusterPlan& plan, const std::string& name) {
 
 constexpr char kDevice[] = "corosync: {quorum.device: {model: net, net: {host: 10.1.1.1}}}\n";
 
-TEST(StackParse, ReadsWhatItWritesAlsoWithGeneratedFailures) {
+TEST(PacemakerParse, ReadsWhatItWritesAlsoWithGeneratedFailures) {
   const auto plan = Parse(std::string(kDevice) + R"(boot: never
 resources: {g: {runs_on: [], longest_outage: 3s}, vip: {agent: real}, sbd: {host: qnetd}}
 steps: [{slow: g, operation: stop, by: 9s, on: b}, {hang: /dev/sdc}, {reset: a}])");
@@ -43,7 +43,7 @@ steps: [{slow: g, operation: stop, by: 9s, on: b}, {hang: /dev/sdc}, {reset: a}]
   }
 }
 
-TEST(StackParse, TakesAMissingNameFromTheCib) {
+TEST(PacemakerParse, TakesAMissingNameFromTheCib) {
   std::string cib = CibWith("");
   cib.insert(cib.find("<resources>"),
              "<nodes><node id='1' uname='old'/><node id='1' uname='a'/><node id='2' uname='b'/>"
@@ -61,7 +61,7 @@ TEST(StackParse, TakesAMissingNameFromTheCib) {
   EXPECT_EQ(plan->NameOf(0) + " " + plan->NameOf(1), "a b");
 }
 
-TEST(StackParse, TakesTheSettingsOfSbdAsPeopleSaveThem) {
+TEST(PacemakerParse, TakesTheSettingsOfSbdAsPeopleSaveThem) {
   const std::string file = FileWith("sbd",
                                     "## Type: x\r\nSBD_DEVICE=\"/dev/a;/dev/b\" # "
                                     "two\r\n\r\nSBD_WATCHDOG_TIMEOUT=15\r\nSBD_OPTS=\r\n");
@@ -75,12 +75,12 @@ TEST(StackParse, TakesTheSettingsOfSbdAsPeopleSaveThem) {
   EXPECT_TRUE(Parse("programs: sbd -d /dev/sdb watch")->sbd.empty());
 }
 
-TEST(StackParse, LeavesTheQuorumDeviceToAPlanThatStartsIt) {
+TEST(PacemakerParse, LeavesTheQuorumDeviceToAPlanThatStartsIt) {
   EXPECT_EQ(Parse(std::string(kDevice) + "programs: /usr/sbin/corosync-qdevice -f")->qnetd, -1);
   EXPECT_EQ(Parse(std::string(kDevice) + "steps: [{run: pkill -9 corosync-qnetd}]")->qnetd, 2);
 }
 
-TEST(StackParse, TakesANodelistWithoutItsFirstRing) {
+TEST(PacemakerParse, TakesANodelistWithoutItsFirstRing) {
   const auto parses = [](const std::string& text) {
     return ParseClusterPlan("cmapsim: 1\nconfiguration: " + FileWith("rings.conf", text), "p.yaml",
                             [](const std::string&) { return std::vector<std::string>{"a"}; })
@@ -90,7 +90,7 @@ TEST(StackParse, TakesANodelistWithoutItsFirstRing) {
   EXPECT_FALSE(parses("totem {\nversion: 2\n}\n"));
 }
 
-TEST(StackParse, SaysWhatIsWrong) {
+TEST(PacemakerParse, SaysWhatIsWrong) {
   const std::pair<const char*, const char*> cases[] = {
       {"steps: [{fail: vp}]", R"(did you mean "vip"?)"},
       {"steps: [{fail: sbd, operation: promote}]", "unknown operation"},

@@ -1,4 +1,4 @@
-#include "conformance/cluster/run/stack_setup.h"
+#include "conformance/cluster/run/pacemaker_setup.h"
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -112,9 +112,10 @@ ErrorOr<void> CheckSchema(const std::string& text, const std::string& schema,
 
 }  // namespace
 
-ErrorOr<StackSetup> SetUpStack(const ClusterPlan& plan, const std::vector<Setting>& settings,
-                               const std::vector<ListedNode>& nodes) {
-  StackSetup setup;
+ErrorOr<PacemakerSetup> SetUpPacemaker(const ClusterPlan& plan,
+                                       const std::vector<Setting>& settings,
+                                       const std::vector<ListedNode>& nodes) {
+  PacemakerSetup setup;
   std::string sbd_file;
   for (const auto& [name, value] : plan.sbd) {
     if (name == kSbdStartTimeout) continue;
@@ -167,7 +168,7 @@ ErrorOr<StackSetup> SetUpStack(const ClusterPlan& plan, const std::vector<Settin
   return setup;
 }
 
-std::vector<std::string> ProgramsOfStack(const ClusterPlan& plan) {
+std::vector<std::string> PacemakerPrograms(const ClusterPlan& plan) {
   std::vector<std::string> paths;
   for (const Need& need : NeedsOf(plan)) {
     if (const auto path = FindInPath(need.program, kSystemPath)) paths.push_back(*path);
@@ -184,7 +185,7 @@ ErrorOr<void> CheckPackages(const ClusterPlan& plan) {
   return {};
 }
 
-ErrorOr<std::vector<std::string>> CheckStack(const ClusterPlan& plan) {
+ErrorOr<std::vector<std::string>> CheckPacemaker(const ClusterPlan& plan) {
   if (auto checked = CheckPackages(plan).and_then([&] { return CheckRealAgents(plan); }); !checked)
     return Error(checked.error());
   if (plan.cib.empty()) return std::vector<std::string>();
