@@ -25,7 +25,7 @@ TESTS = {
     ],
     "cluster_effects_test": [],
     "cluster_files_test": ["//docs:guides/cluster.md"],
-    "cluster_gate_test": ["//fixtures/clusters/daemon:defects.so"],
+    "cluster_check_test": ["//fixtures/clusters/daemon:defects.so"],
     "cluster_input_test": [
         "//docs:reference/cluster-plans.md",
         "//fixtures/clusters",
@@ -212,7 +212,7 @@ SIZES = {
 # Those in two parts, with the size of the first.
 DIVIDED = {
     "cluster_calls_test": "large",
-    "cluster_gate_test": "medium",
+    "cluster_check_test": "medium",
     "gdb_test": "large",
     "program_verdicts_test": "large",
 }

@@ -1,4 +1,4 @@
-# Runs clusters. gate/ decides what counts in `check --cluster`; a plan for a setting is in
+# Runs clusters. regressions/ decides what counts in `check --cluster`; a plan for a setting is in
 # fixtures/clusters/promises, with its row in docs/reference/settings.md. common_start.cc chooses
 # the checkpoints, and real_time/refusals.cc says what cannot run in real time.
 

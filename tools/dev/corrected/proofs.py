@@ -142,8 +142,9 @@ class Prover:
                                          '--baseline=check-genuine.json')
         return judge_check(corrections, status, genuine, corrected)
 
-    def gate(self, corrections: list[Correction]) -> Verdict:
-        status, [results] = self._search('gate', 'check', '--cluster', '--shrink-runs=0',
+    def check_cluster(self, corrections: list[Correction]) -> Verdict:
+        status, [results] = self._search('check-cluster', 'check', '--cluster',
+                                         '--shrink-runs=0',
                                          f'--corosync={self.corrected}',
                                          f'--reference={self.genuine}')
         return judge_search(status, results, ids_left(corrections, results))

@@ -1,7 +1,7 @@
 # The mutants of samples.jsonl that `check --cluster` has missed, or that their code shows to be
 # beyond it, by name.
 #
-#   effect     what the change does, and perhaps what the gate lacks to detect it
+#   effect     what the change does, and perhaps what `check --cluster` lacks to detect it
 #   harmless   it breaks no documented promise to a client or to another node
 
 totempg.c-763-1-deletion:

@@ -92,13 +92,13 @@ for line in 'alpha is cut off for 10 s' 'corosync is killed on beta' '<svg'; do 
 opens 0 '0 newly failing, *' compare table.json table.json
 
 test_case 'results of check --cluster, with their ids'
-gate=$stored/gate/result.json
-call 0 report "$gate"
+checked=$stored/gate/result.json
+call 0 report "$checked"
 for id in daemon.spin/client-waits group.ghost/ended group.leave group.same/fragments; do
   prints "$id, corosync 3.1.7"
 done
-opens 0 '0 newly failing, *' compare "$gate" "$gate"
-opens 0 '0 newly failing, *' compare "$gate" "$cluster/result.json"
+opens 0 '0 newly failing, *' compare "$checked" "$checked"
+opens 0 '0 newly failing, *' compare "$checked" "$cluster/result.json"
 
 test_case 'a shipped plan by its released name'
 call 0 replay fixtures/plans/sweep/death-leaves-an-empty-folder.yaml

@@ -12,8 +12,8 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/run/gate/expected_defects.h"
-#include "conformance/cluster/run/gate/reference.h"
+#include "conformance/cluster/run/regressions/expected_defects.h"
+#include "conformance/cluster/run/regressions/reference.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -1,4 +1,4 @@
-#include "conformance/cluster/run/gate/reference.h"
+#include "conformance/cluster/run/regressions/reference.h"
 
 #include <string_view>
 #include <utility>

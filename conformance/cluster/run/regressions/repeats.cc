@@ -1,4 +1,4 @@
-#include "conformance/cluster/run/gate/repeats.h"
+#include "conformance/cluster/run/regressions/repeats.h"
 
 #include <algorithm>
 #include <utility>

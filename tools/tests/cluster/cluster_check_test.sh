@@ -7,16 +7,16 @@ source tools/tests/cluster/cluster_testing.sh
 
 wrong=$(with exit)
 crash=$(with crash)
-gate=(check --cluster --findings="$work/found")
+check=(check --cluster --findings="$work/found")
 
 test_case 'shipped plans'
 
-call 0 "${gate[@]}" --cases=5 --shard=5/5 --clause=quorum.split
+call 0 "${check[@]}" --cases=5 --shard=5/5 --clause=quorum.split
 in_order $'\nknown: quorum.split/last-man, in 1 run: When a partition moves, ' $'\n\nagain: ' 'there is no reference'
-call 0 "${gate[@]}" --cases=5 --shard=5/5 --clause=quorum.split -v
+call 0 "${check[@]}" --cases=5 --shard=5/5 --clause=quorum.split -v
 prints '  replay: '
 
-first=("${gate[@]}" --cases=1 --clause=daemon.exit)
+first=("${check[@]}" --cases=1 --clause=daemon.exit)
 call 0 "${first[@]}" --json="$work/old.json"
 call 1 "${first[@]}" --baseline="$work/old.json" --json="$work/new.json" "$wrong"
 prints 'the shipped plan ended-process-joins.yaml says: group.ghost/ended: a process ends'
@@ -45,7 +45,7 @@ exec $(command -v corosync) "\$@"
 END
   chmod +x "$work/release"
 }
-shipped=("${gate[@]}" --corosync="$work/release" --cases=139 --clause=command.expected)
+shipped=("${check[@]}" --corosync="$work/release" --cases=139 --clause=command.expected)
 release 3.1.6
 call 0 "${shipped[@]}" --shard=65/139
 prints 'known: command.expected/votequorum_getinfo'
@@ -62,20 +62,20 @@ prints 'does not print "dropped"'
 # Without udpu, the plan that was written for udpu meets the defect of knet 1.35 too.
 blocks=$(with blocks)
 echo '# features: without_udpu' >>"$work/blocks"
-call 0 "${gate[@]}" "$blocks" --cases=139 --shard=122/139
+call 0 "${check[@]}" "$blocks" --cases=139 --shard=122/139
 prints 'known: command.expected/step, in 1 run: knet 1.35'
 
 test_case 'runs that are not judged, and a hash without a cipher'
 
 release 3.1.7 's/version: 2/version: 9/'
-call 2 "${gate[@]}" --corosync="$work/release" --cases=1
+call 2 "${check[@]}" --corosync="$work/release" --cases=1
 says '/not-judged-1.yaml'
 grep -q 'version' "$work"/found/*/not-judged-1.log || fail "$last" "expected the daemon's log"
 call 2 cluster --corosync="$work/release" "$work"/found/*/not-judged-1.yaml
 printf '#!/bin/sh\nMALLOC_PERTURB_=65 exec corosync "$@"\n' >"$work/dirty" && chmod +x "$work/dirty"
 # The first of these clusters never forms, and the second one does for a moment.
 for run in 163 223; do
-  call 0 "${gate[@]}" --corosync="$work/dirty" --seed=9044 --cases=500 --shard="$run/500"
+  call 0 "${check[@]}" --corosync="$work/dirty" --seed=9044 --cases=500 --shard="$run/500"
   prints 'known: members.return/hash-only'
 done
 
@@ -97,7 +97,7 @@ prints 'links.crypto: broken in 0 of '
 
 test_case 'one generated plan'
 
-generated=("${gate[@]}" --cases=400 --shard=400/400 --clause=daemon.exit --shrink-runs=0 "$wrong")
+generated=("${check[@]}" --cases=400 --shard=400/400 --clause=daemon.exit --shrink-runs=0 "$wrong")
 call 1 "${generated[@]}"
 prints 'new: broken in 24 of 24 variations, and in 0 of 24 on the reference'
 call 0 "${generated[@]}" --reference="$work/exit"
@@ -114,7 +114,7 @@ exec "$work/crash" "\$@"
 END
 chmod +x "$work/later"
 if is_long_part; then
-  call 1 "${gate[@]}" --cases=400 --shard=400/400 --shrink-runs=0 --corosync="$work/later" \
+  call 1 "${check[@]}" --cases=400 --shard=400/400 --shrink-runs=0 --corosync="$work/later" \
     --reference="$work/exit" --clause='daemon.*'
   prints $'\ndaemon.crash'
 fi

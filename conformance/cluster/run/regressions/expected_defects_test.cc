@@ -1,4 +1,4 @@
-#include "conformance/cluster/run/gate/expected_defects.h"
+#include "conformance/cluster/run/regressions/expected_defects.h"
 
 #include <gtest/gtest.h>
 
