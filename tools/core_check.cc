@@ -23,7 +23,7 @@ std::vector<Command> AddOnlyCheck(CommandLine& line, const std::string& findings
       .check_clusters = [](SearchOptions&, const std::string&) -> ErrorOr<int> {
         return Lacks("--cluster");
       },
-      .read_baseline = [](const SearchOptions&) -> ErrorOr<CompareCheck> {
+      .comparison_with_old_results = [](const SearchOptions&) -> ErrorOr<CompareCheck> {
         return Lacks("--baseline");
       }};
   return {AddCheck(line, findings_directory, none)};

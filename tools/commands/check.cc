@@ -39,7 +39,7 @@ ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& old_results,
   return outcome.status() == kFinding ? kConforms : outcome.status();
 }
 
-ErrorOr<CompareCheck> ReadBaseline(const SearchOptions& options) {
+ErrorOr<CompareCheck> ComparisonWithOldResults(const SearchOptions& options) {
   auto old_results = ReadOldResults(options.old_results, options.limits.shard);
   if (!old_results) return Error(old_results.error());
   return CompareCheck(std::bind_front(&CompareWith, std::move(*old_results)));
@@ -48,7 +48,8 @@ ErrorOr<CompareCheck> ReadBaseline(const SearchOptions& options) {
 }  // namespace
 
 Command AddCheck(CommandLine& line, const std::string& findings_directory) {
-  return AddCheck(line, findings_directory, {&AddClusterRules, &CheckClusters, &ReadBaseline});
+  return AddCheck(line, findings_directory,
+                  {&AddClusterRules, &CheckClusters, &ComparisonWithOldResults});
 }
 
 }  // namespace tools

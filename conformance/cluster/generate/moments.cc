@@ -26,7 +26,7 @@ std::vector<ClusterStep> FaultStepsOf(const ClusterPlan& plan) {
 
 }  // namespace
 
-std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan, const ClusterTrace& baseline) {
+std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan, const ClusterTrace& first_run) {
   // The expected results of commands hold only without further faults, so they are removed.
   ClusterPlan calm = plan;
   for (ClusterStep& step : calm.steps) {
@@ -38,7 +38,7 @@ std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan, const ClusterTrace&
   std::vector<ClusterPlan> plans;
   int64_t last_step = -1;
   std::map<std::pair<int, Phase>, int> seen;  // counts by node and phase, since `last_step`
-  for (const ClusterEvent& event : baseline.events) {
+  for (const ClusterEvent& event : first_run.events) {
     if (event.kind == EventKind::kStep) {
       last_step = static_cast<int64_t>(event.As<ev::Step>().index);
       seen.clear();

@@ -55,9 +55,9 @@ void GenerateCalls(uint64_t seed, bool has_plain_quorum, ClusterPlan& plan);
 [[nodiscard]] ClusterPlan VariedPlan(ClusterPlan plan, const Timing& timing, int64_t run);
 
 // Copies of the plan that each repeat one of its faults just as a node enters a Phase: one for each
-// fault and each such moment after the first step of `baseline`, the plan's own run.
+// fault and each such moment after the first step of `first_run`, the plan's own run.
 [[nodiscard]] std::vector<ClusterPlan> SweptPlans(const ClusterPlan& plan,
-                                                  const ClusterTrace& baseline);
+                                                  const ClusterTrace& first_run);
 
 // Minimises a plan: removes steps, settings and nodes while `shows` holds, which is called at most
 // `runs` times. `given`: the user's plan that it was made from, whose steps, settings and nodes

@@ -214,9 +214,9 @@ ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
   if (!file) return Error(file.error());
   const ClusterPlan& plan = file->plan;
   InstallInterruptHandlers();
-  const auto baseline = FirstRun(options, *file, *builds);
-  if (!baseline) return Error(baseline.error());
-  std::vector<ClusterPlan> plans = SweptPlans(plan, *baseline);
+  const auto first_run = FirstRun(options, *file, *builds);
+  if (!first_run) return Error(first_run.error());
+  std::vector<ClusterPlan> plans = SweptPlans(plan, *first_run);
   if (plans.empty()) {
     return Error(files[0] + ": the membership never changes; expected a step such as cut or kill");
   }

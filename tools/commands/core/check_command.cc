@@ -68,7 +68,7 @@ ErrorOr<int> Run(CheckCommandOptions& options, const CheckExtensions& extensions
     return Error(ready.error());
   }
   const auto compare =
-      search.old_results.empty() ? CompareCheck() : extensions.read_baseline(search);
+      search.old_results.empty() ? CompareCheck() : extensions.comparison_with_old_results(search);
   if (!compare) return Error(compare.error());
   options.check.is_brief = HasSummary(search.clause) && !search.verbose;
   InstallInterruptHandlers();

@@ -19,7 +19,7 @@ using CompareCheck = std::function<ErrorOr<int>(const CheckOutcome& outcome, boo
 struct CheckExtensions {
   void (*add_cluster_rules)(CommandLine& line);
   ErrorOr<int> (*check_clusters)(SearchOptions& options, const std::string& corosync);
-  ErrorOr<CompareCheck> (*read_baseline)(const SearchOptions& options);
+  ErrorOr<CompareCheck> (*comparison_with_old_results)(const SearchOptions& options);
 };
 
 // Adds the subcommand `check` and its options to the command line.

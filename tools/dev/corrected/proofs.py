@@ -92,7 +92,7 @@ def judge_check(corrections: list[Correction], status: int, genuine: list[dict],
                 corrected: list[dict]) -> Verdict:
     """Takes the status of `cmapsim check --baseline`, and the results of each build."""
     named = [departure for row in corrections for departure in row.departures]
-    # With a baseline, the status leaves out what both builds fail.
+    # With --baseline, the status leaves out what both builds fail.
     worst = max(corrected, key=lambda results: results['summary']['status'])
     verdict = judge_search(status or worst['summary']['status'], worst,
                            [' in '.join(one) for one in named if one in departures_in(corrected)])
