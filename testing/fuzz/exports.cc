@@ -132,11 +132,11 @@ void operator delete(void* block, size_t /*size*/) noexcept { __libc_free(block)
 extern "C" {
 
 void cmapsim_fuzz_input_1(const uint8_t* data, size_t size, const cmapsim_fuzz_target* target) {
-  RunTarget(target, InputFormat::kFirst, {data, size});
+  RunTarget(target, InputFormat::kFormat1, {data, size});
 }
 
 void cmapsim_fuzz_input_2(const uint8_t* data, size_t size, const cmapsim_fuzz_target* target) {
-  RunTarget(target, InputFormat::kSecond, {data, size});
+  RunTarget(target, InputFormat::kFormat2, {data, size});
 }
 
 size_t cmapsim_fuzz_mutate_1(uint8_t* data, size_t size, size_t most, unsigned seed,

@@ -64,7 +64,7 @@ RunEnding RunningInput::Ending() const {
 void RunningInput::NoteRead(std::string_view key) const {
   SearchSummary& summary = SearchSummary::Get();
   const auto changes_it = [key](const Step& step) { return step.key == key; };
-  const bool may_be_copy = target().format == InputFormat::kSecond && !SubtreeOf(key).empty();
+  const bool may_be_copy = target().format == InputFormat::kFormat2 && !SubtreeOf(key).empty();
   if (!summary.NoteSeen(key) && !may_be_copy && cmap::IsKeyName(key) &&
       std::ranges::none_of(plan_.steps, changes_it))
     summary.NoteUnlisted(key);
@@ -104,7 +104,7 @@ Plan RunningInput::PlanSoFar() const {
   decoder_->SetFirstKeys(extras_.first_keys, plan);
   plan.steps.insert(plan.steps.end(), later_steps_.begin(), later_steps_.end());
   std::erase_if(plan.steps, [this](const Step& step) { return *step.after_ns > host_.Now(); });
-  if (target().format == InputFormat::kSecond)
+  if (target().format == InputFormat::kFormat2)
     std::ranges::stable_sort(plan.steps, {}, &Step::after_ns);
   plan.faults.clear();
   for (size_t i = 0; i < faults_.size(); ++i) {

@@ -12,7 +12,7 @@ namespace {
 // The plan of a program for an input that sets or deletes one key before the start.
 Plan PlanOfProgram(const std::string& given, bool has_cluster_keys, const std::string& key,
                    std::optional<std::string_view> value) {
-  FuzzTarget target = *ReadTarget({.run = [] {}}, InputFormat::kSecond);
+  FuzzTarget target = *ReadTarget({.run = [] {}}, InputFormat::kFormat2);
   target.is_main = true;
   target.has_cluster_keys = has_cluster_keys;
   target.first = ParsePlan("cmapsim: 1\n" + given, "given").value();

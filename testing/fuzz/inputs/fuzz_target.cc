@@ -71,7 +71,7 @@ ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given, InputFormat for
   constexpr Nanos kUsualReconnect = 10 * kSecond;
   FuzzTarget target = {
       .format = format, .first = {}, .keys = {}, .run = given.run, .settled = given.settled};
-  if (format == InputFormat::kSecond) target.faults |= CMAPSIM_ALLOCATIONS;
+  if (format == InputFormat::kFormat2) target.faults |= CMAPSIM_ALLOCATIONS;
   if (given.run == nullptr) return Error("run is NULL; expected the function that runs the client");
   if (given.faults != CMAPSIM_NO_FAULTS && (given.faults & ~target.faults) != 0) {
     return Error("faults is " + std::to_string(given.faults) +

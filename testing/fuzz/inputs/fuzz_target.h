@@ -18,11 +18,11 @@ inline constexpr size_t kMostGivenKeys = 10'000;
 // With at most so many, one byte chooses among them and the new keys, and otherwise two bytes do.
 inline constexpr size_t kMostKeysOfAByte = 248;
 
-enum class InputFormat : uint8_t { kFirst, kSecond };
+enum class InputFormat : uint8_t { kFormat1, kFormat2 };
 
 // A client to fuzz: its initial keys, the groups of faults to inject, and its entry points.
 struct FuzzTarget {
-  InputFormat format = InputFormat::kFirst;
+  InputFormat format = InputFormat::kFormat1;
   Plan first;  // has the first keys, and corosync's release
   // The keys that inputs change. In format 2 such a key need not exist, and its type may be unset.
   // For a program, the value here is a string with which the program compares that key's value.
@@ -46,7 +46,7 @@ struct FuzzTarget {
 
 // Validates and converts the user's struct. The error names what is wrong.
 [[nodiscard]] ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given,
-                                             InputFormat format = InputFormat::kFirst);
+                                             InputFormat format = InputFormat::kFormat1);
 
 }  // namespace fuzz
 }  // namespace cmapsim

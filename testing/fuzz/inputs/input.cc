@@ -37,21 +37,21 @@ enum class Action : uint8_t {
 using enum Action;
 
 // The lower five bits of an action's first byte are the index into these tables, one per format.
-constexpr std::array<Action, 32> kActions = {
+constexpr std::array<Action, 32> kFormat1Actions = {
     kSet,       kSet,        kSet,        kSet,        kSet,    kSet,    kSet,      kSet,
     kSet,       kSetAnyType, kSetAnyType, kSetAnyType, kNewKey, kNewKey, kDelete,   kDelete,
     kDelete,    kDelete,     kRepeat,     kOutage,     kOutage, kPause,  kSignal,   kSignal,
     kOfService, kOfService,  kOfService,  kErrno,      kAtCall, kAtCall, kSchedule, kSetting};
-constexpr std::array<Action, 32> kSecondActions = {
+constexpr std::array<Action, 32> kFormat2Actions = {
     kSet,        kSet,    kSet,    kSet,    kSet,        kSet,        kSet,       kSetAnyType,
     kSetAnyType, kNewKey, kNewKey, kDelete, kDelete,     kCopy,       kCopy,      kReload,
     kRepeat,     kRepeat, kOutage, kOutage, kPause,      kSignal,     kOfService, kOfService,
     kOfService,  kErrno,  kAtCall, kAtCall, kAllocation, kAllocation, kSchedule,  kSetting};
 constexpr std::array kVerbs = {kSet, kSetAnyType, kNewKey, kDelete, kCopy, kReload};  // by KeyVerb
 // The upper three bits of the first byte choose the time since the previous action.
-constexpr std::array<Nanos, 8> kGaps = {
+constexpr std::array<Nanos, 8> kFormat1Gaps = {
     0, 0, 100 * kMicrosecond, kMillisecond, 100 * kMillisecond, kSecond, 3 * kSecond, 10 * kSecond};
-constexpr std::array<Nanos, 8> kSecondGaps = {
+constexpr std::array<Nanos, 8> kFormat2Gaps = {
     kBeforeStart, kBeforeStart,       0,       100 * kMicrosecond,
     kMillisecond, 100 * kMillisecond, kSecond, 10 * kSecond};
 constexpr std::array<Nanos, 16> kLengthsMs = {1,      10,     100,    300,    500,  1000,
@@ -103,15 +103,15 @@ class Decoding {
     if (actions_++ == kMostActions || bytes_.empty()) return false;
     place_ = {.begin = place_.end, .end = place_.end};
     const uint8_t first = Byte();
-    const size_t kind = first % kActions.size();
-    const size_t gap = first / kActions.size();
-    if (target_.format == InputFormat::kFirst) {
-      Take(kActions[kind], kGaps[gap]);
-    } else if (const auto* verb = std::ranges::find(kVerbs, kSecondActions[kind]);
+    const size_t kind = first % kFormat1Actions.size();
+    const size_t gap = first / kFormat1Actions.size();
+    if (target_.format == InputFormat::kFormat1) {
+      Take(kFormat1Actions[kind], kFormat1Gaps[gap]);
+    } else if (const auto* verb = std::ranges::find(kVerbs, kFormat2Actions[kind]);
                verb != kVerbs.end()) {
-      TakeKeyAction(static_cast<KeyVerb>(verb - kVerbs.begin()), kSecondGaps[gap]);
+      TakeKeyAction(static_cast<KeyVerb>(verb - kVerbs.begin()), kFormat2Gaps[gap]);
     } else {
-      Take(kSecondActions[kind], std::max<Nanos>(kSecondGaps[gap], 0));
+      Take(kFormat2Actions[kind], std::max<Nanos>(kFormat2Gaps[gap], 0));
     }
     return true;
   }
@@ -432,11 +432,11 @@ cmap::KeyTable InputDecoder::FirstKeysWith(const ChangedKeys& changed) const {
 std::string ActionThatChanges(std::string_view key, std::optional<std::string_view> value,
                               bool is_first) {
   const auto gap =
-      std::ranges::find(kSecondGaps, is_first ? kBeforeStart : kSecond) - kSecondGaps.begin();
+      std::ranges::find(kFormat2Gaps, is_first ? kBeforeStart : kSecond) - kFormat2Gaps.begin();
   const auto kind =
-      std::ranges::find(kSecondActions, value ? kSet : kDelete) - kSecondActions.begin();
+      std::ranges::find(kFormat2Actions, value ? kSet : kDelete) - kFormat2Actions.begin();
   constexpr char kAsNumber = static_cast<char>(ValueType::kUInt32) - 1;
-  return static_cast<char>(gap * std::ssize(kActions) + kind) +
+  return static_cast<char>(gap * std::ssize(kFormat1Actions) + kind) +
          Value::Integer(ValueType::kUInt32, HashOfKey(key)).bytes +
          std::string{kAsNumber, 0, static_cast<char>(value.value_or("").size())}.append(
              value.value_or(""));

@@ -26,7 +26,7 @@ FuzzTarget ClusterTarget(const char* further_key = nullptr) {
                               "app.1.size=uint8:1",
                               further_key,
                               nullptr};
-  return *ReadTarget({.keys = keys, .run = [] {}}, InputFormat::kSecond);
+  return *ReadTarget({.keys = keys, .run = [] {}}, InputFormat::kFormat2);
 }
 
 Plan WholePlan(const InputDecoder& decoder, std::span<const uint8_t> input) {
@@ -86,7 +86,7 @@ size_t ExpectRealCluster(const cmap::Service& service) {
   return places.size();
 }
 
-TEST(SecondFormat, EachStateIsOneThatCorosyncAllowsAndReloadsAddAndRemoveNodes) {
+TEST(Format2, EachStateIsOneThatCorosyncAllowsAndReloadsAddAndRemoveNodes) {
   const FuzzTarget target = ClusterTarget();
   const InputDecoder decoder(target);
   std::set<int> growths;
@@ -107,7 +107,7 @@ TEST(SecondFormat, EachStateIsOneThatCorosyncAllowsAndReloadsAddAndRemoveNodes) 
   EXPECT_TRUE(growths.contains(1) && growths.contains(-1));
 }
 
-TEST(SecondFormat, PlansCanBeReadAgainAndAFurtherKeyChangesNone) {
+TEST(Format2, PlansCanBeReadAgainAndAFurtherKeyChangesNone) {
   const FuzzTarget target = ClusterTarget();
   const FuzzTarget grown = ClusterTarget("new.key=uint8:0");
   const InputDecoder decoder(target);
@@ -121,7 +121,7 @@ TEST(SecondFormat, PlansCanBeReadAgainAndAFurtherKeyChangesNone) {
   }
 }
 
-TEST(SecondFormat, AStoredInputKeepsItsMeaning) {
+TEST(Format2, AStoredInputKeepsItsMeaning) {
   const std::string input = ReadWhole("fixtures/stored/fuzz-2/each-action").value();
   const FuzzTarget target = ClusterTarget();
   const Plan plan = WholePlan(InputDecoder(target),
@@ -129,10 +129,10 @@ TEST(SecondFormat, AStoredInputKeepsItsMeaning) {
   EXPECT_EQ(FormatPlan(plan), ReadWhole("fixtures/stored/fuzz-2/each-action.yaml").value());
 }
 
-TEST(SecondFormat, OnlyItCanMakeAllocationsFail) {
+TEST(Format2, OnlyItCanMakeAllocationsFail) {
   const cmapsim_fuzz_target given = {.run = [] {}, .faults = CMAPSIM_ALLOCATIONS};
   EXPECT_FALSE(ReadTarget(given));
-  EXPECT_TRUE(ReadTarget(given, InputFormat::kSecond));
+  EXPECT_TRUE(ReadTarget(given, InputFormat::kFormat2));
 }
 
 }  // namespace

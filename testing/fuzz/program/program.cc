@@ -175,7 +175,7 @@ int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char
   FreshProcess::Make(std::move(kept), g_command.of_program.data());
   SetHandWritten(g_program->target);
   FuzzTarget& target = MainTarget();
-  target = *ReadTarget({.run = &RunMain}, InputFormat::kSecond);
+  target = *ReadTarget({.run = &RunMain}, InputFormat::kFormat2);
   target.has_cluster_keys = NeedsClusterKeys();
   target.is_main = true;
   target.first = ReadFirstKeys();
