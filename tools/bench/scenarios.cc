@@ -88,21 +88,21 @@ ErrorOr<ComparedRates> Scenarios(Transport transport) {
 constexpr int kBatch = 500;
 
 // A client of the real libcmap that sets a key and gets the events.
-class Client {
+class TrackingClient {
  public:
-  Client() {
+  TrackingClient() {
     if (cmap_initialize(&handle_) != CS_OK) return;
     cmap_track_handle_t tracker = 0;
     const auto count = [](cmap_handle_t, cmap_track_handle_t, int32_t, const char*,
                           cmap_notify_value, cmap_notify_value,
-                          void* client) { ++static_cast<Client*>(client)->events_; };
+                          void* client) { ++static_cast<TrackingClient*>(client)->events_; };
     works_ = cmap_set_uint32(handle_, "test.a", next_++) == CS_OK &&
              cmap_track_add(handle_, "test.", CMAP_TRACK_MODIFY | CMAP_TRACK_PREFIX, count, this,
                             &tracker) == CS_OK;
   }
-  ~Client() { cmap_finalize(handle_); }
-  Client(const Client&) = delete;
-  Client& operator=(const Client&) = delete;
+  ~TrackingClient() { cmap_finalize(handle_); }
+  TrackingClient(const TrackingClient&) = delete;
+  TrackingClient& operator=(const TrackingClient&) = delete;
 
   void Set() {
     for (int i = 0; i < kBatch; ++i) {
@@ -132,7 +132,7 @@ enum class Timed { kSets, kEvents };
 
 Rate LiveRate(Transport transport, Timed timed) {
   return BesideDaemon(kCorosync, transport, [timed] {
-    Client client;
+    TrackingClient client;
     double seconds = 0;
     for (int i = 0; i < kLiveBatches; ++i) {
       const double of_sets = SecondsOf([&] { client.Set(); });

@@ -22,7 +22,7 @@ struct LinkStatus {
   char source[256];
   char destination[256];
 };
-struct NodeStatus {
+struct CfgNodeStatus {
   int version;
   uint32_t node;
   uint8_t reachable;
@@ -44,7 +44,7 @@ bool IsAboutNode(cs_error_t result) {
          result == CS_ERR_EXIST;
 }
 
-void NoteStatus(int caller, int peer, cs_error_t result, const NodeStatus& status) {
+void NoteStatus(int caller, int peer, cs_error_t result, const CfgNodeStatus& status) {
   if (peer == kStranger || !IsAboutNode(result)) return;
   const auto [whole, cut] = RingsBetween(caller, peer);
   ev::PeerStatus event = {peer, result != CS_OK, status.reachable != 0, 0, 0, whole, cut};
@@ -69,7 +69,7 @@ uint32_t RingsWith(int peer, const Ip& ip, size_t size) {
 }
 
 std::string CfgStatusOfNode(Connection& cfg, int caller, uint32_t node) {
-  NodeStatus status = {};
+  CfgNodeStatus status = {};
   const cs_error_t result = cfg.Call("corosync_cfg_node_status_get", node, 1, &status);
   NoteStatus(caller, NodeOfId(node), result, status);
   std::vector<std::string> enabled;

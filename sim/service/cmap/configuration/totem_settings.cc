@@ -20,7 +20,7 @@ enum class Kind : uint8_t {
   kText,
 };
 
-struct Row {
+struct SettingRow {
   std::string_view name;
   Kind kind;
   uint32_t normal;  // the default; 0 if it follows from other settings
@@ -28,7 +28,7 @@ struct Row {
 };
 
 // In the daemon's order (totem_volatile_config_read and totem_volatile_config_validate, 3.1.7).
-constexpr Row kRows[] = {
+constexpr SettingRow kRows[] = {
     {"token_retransmits_before_loss_const", Kind::kNumber, 4, 0},
     {"token", Kind::kNumber, 3000, 30},
     {"token_warning", Kind::kAnyNumber, 75, 0},
@@ -76,7 +76,7 @@ class Deriving {
   Deriving(const FindKeyFn& find, uint32_t nodes) : find_(find), nodes_(nodes) {}
 
   std::vector<TotemSetting> Run() {
-    for (const Row& row : kRows) {
+    for (const SettingRow& row : kRows) {
       Add(row.name, ValueFor(row));
       if (row.name != "token" || nodes_ <= 2) continue;
       const uint32_t each = Given("token_coefficient", ValueType::kUInt32).value_or(650);
@@ -101,7 +101,7 @@ class Deriving {
     return held ? std::optional(NumberOf(held->bytes)) : std::nullopt;
   }
 
-  [[nodiscard]] uint32_t Normal(const Row& row) const {
+  [[nodiscard]] uint32_t Normal(const SettingRow& row) const {
     const auto before = [this](std::string_view name) { return NumberNamed(name, settings_); };
     if (row.name == "token_retransmit")
       return AsInt(before("token") / (before("token_retransmits_before_loss_const") + 0.2));
@@ -110,7 +110,7 @@ class Deriving {
     return row.normal;
   }
 
-  [[nodiscard]] Value ValueFor(const Row& row) const {
+  [[nodiscard]] Value ValueFor(const SettingRow& row) const {
     if (row.kind == Kind::kText) {
       const auto text = Held(row.name, ValueType::kString);
       return Value::String(text ? BeforeNul(text->bytes) : "none");
@@ -142,13 +142,13 @@ bool ChangesTotemSettings(std::string_view key) {
   const std::string_view name = key.substr(kTotem.size());
   return name == "token_coefficient" ||
          std::any_of(std::begin(kRows), std::end(kRows),
-                     [name](const Row& row) { return row.name == name; });
+                     [name](const SettingRow& row) { return row.name == name; });
 }
 
 bool AreAccepted(const std::vector<TotemSetting>& settings) {
   const auto number = [&settings](std::string_view name) { return NumberNamed(name, settings); };
   return number("token_warning") <= 100 && number("consensus") >= number("join") &&
-         std::all_of(std::begin(kRows), std::end(kRows), [&number](const Row& row) {
+         std::all_of(std::begin(kRows), std::end(kRows), [&number](const SettingRow& row) {
            return row.least == 0 || number(row.name) >= row.least;
          });
 }
