@@ -15,7 +15,7 @@ constexpr size_t kMostText = 160;
 constexpr size_t kFewLines = 4;
 
 // Cuts a long text between two words.
-std::string_view Begin(std::string_view text) {
+std::string_view Shortened(std::string_view text) {
   if (text.size() <= kMostText) return text;
   const size_t space = text.rfind(' ', kMostText);
   return text.substr(0, space == std::string_view::npos ? kMostText : space);
@@ -23,7 +23,7 @@ std::string_view Begin(std::string_view text) {
 
 // Makes one line of a text, and escapes the characters that Markdown or HTML would interpret.
 std::string Plain(std::string_view text) {
-  const std::string_view begin = Begin(text);
+  const std::string_view begin = Shortened(text);
   std::string out;
   for (const char c : begin) {
     const auto byte = static_cast<unsigned char>(c);

@@ -229,7 +229,7 @@ class Unwinder {
             },
         .set_initial_registers =
             [](Dwfl_Thread* thread, void* self) {
-              return static_cast<Unwinder*>(self)->Begin(thread);
+              return static_cast<Unwinder*>(self)->SetInitialRegisters(thread);
             },
         .detach = nullptr,
         .thread_detach = nullptr};
@@ -297,7 +297,7 @@ class Unwinder {
     return true;
   }
 
-  bool Begin(Dwfl_Thread* thread) {
+  bool SetInitialRegisters(Dwfl_Thread* thread) {
     constexpr int kInOrderOfDwarf[] = {REG_RAX, REG_RDX, REG_RCX, REG_RBX, REG_RSI, REG_RDI,
                                        REG_RBP, REG_RSP, REG_R8,  REG_R9,  REG_R10, REG_R11,
                                        REG_R12, REG_R13, REG_R14, REG_R15, REG_RIP};

@@ -81,7 +81,7 @@ std::optional<size_t> JobFor(const Want& want, const std::vector<SearchJob>& job
 std::vector<ClauseLackingEvidence> FindLacking(const std::vector<SearchJob>& jobs,
                                                const ClauseFilter& asked, const TargetInfo& target,
                                                bool live, const std::vector<WrittenCase>& written,
-                                               bool hopes) {
+                                               bool includes_not_offered) {
   std::set<std::string_view> exercised;
   // The clauses of properties whose cases call only functions that the target has.
   std::set<std::string_view> offered;
@@ -90,7 +90,7 @@ std::vector<ClauseLackingEvidence> FindLacking(const std::vector<SearchJob>& job
     for (const auto& [clause, tally] : job.tally.clauses()) tallies[clause].push_back(&tally);
     if (!job.is_asked) continue;
     exercised.insert(job.property->clauses.begin(), job.property->clauses.end());
-    if (job.not_offered.empty() || hopes)
+    if (job.not_offered.empty() || includes_not_offered)
       offered.insert(job.property->clauses.begin(), job.property->clauses.end());
   }
   std::set<std::string_view> shown;

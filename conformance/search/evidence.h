@@ -36,11 +36,11 @@ inline constexpr int64_t kShownWanted = 2;  // observations of each of its parts
 
 // Returns the clauses with too little evidence, in the register's order. It looks at those that the
 // user asked for, and those that they are judged as. `live`: the target runs beside a real daemon.
-// `hopes`: also return clauses and parts that no case has shown and whose properties all call a
-// function that the target lacks.
+// `includes_not_offered`: also return clauses and parts that no case has shown and whose properties
+// all call a function that the target lacks.
 [[nodiscard]] std::vector<ClauseLackingEvidence> FindLacking(
     const std::vector<SearchJob>& jobs, const ClauseFilter& asked, const TargetInfo& target,
-    bool live, const std::vector<WrittenCase>& written = {}, bool hopes = false);
+    bool live, const std::vector<WrittenCase>& written = {}, bool includes_not_offered = false);
 
 // Lets `run` search rounds of further cases, until nothing is lacking or `most` were generated.
 // Adds their tallies to those of `jobs`, and returns the number of cases that ran.

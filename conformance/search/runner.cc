@@ -174,7 +174,7 @@ class CheckRun {
 
   // Runs more cases in rounds, until each clause has its evidence or the bound is reached.
   ErrorOr<void> GenerateMore() {
-    if (options_.steered_cases == 0 || !IsFirstShard() || IsBeyondHelp()) return {};
+    if (options_.steered_cases == 0 || !IsFirstShard() || MoreCasesAreUseless()) return {};
     // A daemon that has failed may never give the lacking evidence, and more cases would not change
     // the result.
     if (options_.generate.in_world && AnythingFails()) return {};
@@ -188,7 +188,9 @@ class CheckRun {
       auto owed = FindLacking(jobs_, asked_, info_, live());
       // When no other evidence is owed, clauses that seem to need a function which the target lacks
       // get cases too, because they may only have been rare.
-      return owed.empty() ? FindLacking(jobs_, asked_, info_, live(), {}, /*hopes=*/true) : owed;
+      return owed.empty()
+                 ? FindLacking(jobs_, asked_, info_, live(), {}, /*includes_not_offered=*/true)
+                 : owed;
     };
     const auto run = [&](std::vector<SearchJob>& round) {
       return RunSearch(round, targets_, search, observation_judge_, [](const auto&, auto) {});
@@ -215,7 +217,7 @@ class CheckRun {
 
   // Tells whether to stop generating live cases: some were left out because they cost too much, and
   // there is a failure already. More cases would show nothing new.
-  [[nodiscard]] bool IsBeyondHelp() const {
+  [[nodiscard]] bool MoreCasesAreUseless() const {
     const auto has_lost = [](const SearchJob& job) { return job.lost_daemons > 0; };
     const auto is_cut = [this](const SearchJob& job) { return job.cases_run < CasesOfShard(job); };
     return live() && (std::ranges::any_of(jobs_, has_lost) || AnythingFails()) &&
@@ -309,7 +311,7 @@ class CheckRun {
   }
 
   ErrorOr<WrittenCases> RunWrittenCases(TargetReport& report) {
-    if (!options_.written_cases || !IsFirstShard() || IsBeyondHelp()) return {};
+    if (!options_.written_cases || !IsFirstShard() || MoreCasesAreUseless()) return {};
     WrittenCaseOptions written = OptionsOfWritten();
     for (size_t i = 1; i < targets_.size(); ++i) written.others.push_back(targets_[i].get());
     WrittenPlanCounts plans;

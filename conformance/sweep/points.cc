@@ -43,7 +43,7 @@ class Lister {
   explicit Lister(const FaultChoice& choice) : choice_(choice) {}
 
   void Call(LibcCall call, int64_t nth) {
-    if (!Begin({.kind = FaultKind::kHostErrno, .call = call, .nth = nth})) return;
+    if (!EnterPoint({.kind = FaultKind::kHostErrno, .call = call, .nth = nth})) return;
     for (const int error : DocumentedErrnos(call)) Add(FaultKind::kHostErrno).number = error;
     if (choice_.robustness && !Allocates(call)) {
       for (const int error : RobustnessErrnos(call)) Add(FaultKind::kHostErrno).number = error;
@@ -60,17 +60,17 @@ class Lister {
   }
 
   void Clock(int64_t nth) {
-    if (!Begin({.kind = FaultKind::kHostClockJump, .nth = nth})) return;
+    if (!EnterPoint({.kind = FaultKind::kHostClockJump, .nth = nth})) return;
     for (const Nanos jump : {kJump, -kJump}) Add(FaultKind::kHostClockJump).delay_ns = jump;
   }
 
   void Signal(LibcCall call, int64_t nth) {
-    if (!Begin({.kind = FaultKind::kHostErrno, .call = call, .nth = nth})) return;
+    if (!EnterPoint({.kind = FaultKind::kHostErrno, .call = call, .nth = nth})) return;
     Add(FaultKind::kHostSignal).number = kSweepSignal;
   }
 
   void Service(const FaultRow& row, int64_t nth) {
-    if (!Begin({.kind = row.kind, .nth = nth})) return;
+    if (!EnterPoint({.kind = row.kind, .nth = nth})) return;
     if (row.Takes(FaultField::kDelay)) point_.delay_ns = kDelay;
     if (row.Takes(FaultField::kError)) {
       for (int error = 2; error <= kCsErrorMax; ++error) {
@@ -91,7 +91,7 @@ class Lister {
 
  private:
   // Goes to this point, and tells whether it gets faults.
-  bool Begin(const Fault& point) {
+  bool EnterPoint(const Fault& point) {
     point_ = point;
     return !choice_.leaves_out || !choice_.leaves_out(point);
   }

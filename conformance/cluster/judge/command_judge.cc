@@ -63,7 +63,7 @@ class CommandJudge : public EventJudge {
       case EventKind::kStep:
         return OnStep(event.As<ev::Step>().index);
       case EventKind::kRuns:
-        return Begin(KeyOf<ev::Runs>(event));
+        return NoteStartOfCommand(KeyOf<ev::Runs>(event));
       case EventKind::kOutput:
         return OnOutput(event, KeyOf<ev::Output>(event), event.As<ev::Output>().line);
       case EventKind::kComplaint:
@@ -169,11 +169,11 @@ class CommandJudge : public EventJudge {
   void OnStep(size_t index) {
     const ClusterStep& step = plan_.steps.at(index);
     for (int i = 0; i < plan_.size() && !step.command.empty(); ++i) {
-      if (step.is_on(i)) Begin({i, Source::kStep, index});
+      if (step.is_on(i)) NoteStartOfCommand({i, Source::kStep, index});
     }
   }
 
-  void Begin(const Key& key) {
+  void NoteStartOfCommand(const Key& key) {
     Command& command = commands_[key];
     command = {.running = command.running + 1, .excused = command.running > 0};
     has_oracles_ = has_oracles_ || key.source == Source::kOracle;

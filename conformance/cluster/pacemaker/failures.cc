@@ -70,7 +70,7 @@ std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, const Resour
     const ResourceState& state = placed.Of(resource.id);
     const bool is_placed = placed.all().contains(resource.id);
     if (resource.is_fence_device() || (!is_placed && !placed.all().empty())) continue;
-    const NodeSet nodes = state.Wanted(state.now());
+    const NodeSet nodes = state.ReachableOn(state.now());
     failures.push_back({resource.id + " fails",
                         {.verb = Verb::kFail, .nodes = nodes & -nodes, .part = resource.id}});
   }

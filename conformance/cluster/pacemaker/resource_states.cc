@@ -26,7 +26,7 @@ Outages ResourceState::OutagesIn(Nanos begin, Nanos end) const {
   Nanos present = 0;
   bool has_run = false;
   for (size_t i = 0; i < placements.size(); ++i) {
-    outages.lasts = Wanted(placements[i]) == 0;
+    outages.lasts = ReachableOn(placements[i]) == 0;
     has_run = has_run || !outages.lasts;
     const Nanos until = i + 1 < placements.size() ? placements[i + 1].since : end;
     const Nanos length = std::max<Nanos>(until - std::max(placements[i].since, begin), 0);
@@ -142,7 +142,7 @@ int BusiestNode(const ClusterTrace& trace, NodeSet among) {
   }
   const auto load = [&](int node) {
     return std::ranges::count_if(states.all(), [&](const auto& one) {
-      return Has(one.second.Wanted(one.second.now()), node);
+      return Has(one.second.ReachableOn(one.second.now()), node);
     });
   };
   int busiest = std::countr_zero(among);

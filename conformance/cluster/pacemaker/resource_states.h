@@ -48,7 +48,7 @@ struct ResourceState {
 
   [[nodiscard]] const Placement& now() const { return placements.back(); }
   // The nodes on which clients find the resource.
-  [[nodiscard]] NodeSet Wanted(const Placement& placement) const {
+  [[nodiscard]] NodeSet ReachableOn(const Placement& placement) const {
     return (most_promoted > 0 ? placement.promoted : placement.serving) & ~placement.unreached;
   }
   // The time before the resource's first start does not count.

@@ -240,11 +240,11 @@ class Picture {
       for (size_t i = 1; i < state.placements.size(); ++i) {
         const Placement& placement = state.placements[i];
         const auto is_same = [&](const Placement& next) {
-          return state.Wanted(next) == state.Wanted(placement);
+          return state.ReachableOn(next) == state.ReachableOn(placement);
         };
         while (i + 1 < state.placements.size() && is_same(state.placements[i + 1])) ++i;
         const Nanos to = i + 1 < state.placements.size() ? state.placements[i + 1].since : end_;
-        const NodeSet nodes = state.Wanted(placement);
+        const NodeSet nodes = state.ReachableOn(placement);
         const bool is_right =
             nodes != 0 &&
             std::popcount(nodes) <= (state.most_promoted > 0 ? state.most_promoted : state.most);

@@ -103,8 +103,8 @@ Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, N
       places.clear();
       served = placement.serving;
     }
-    if (places.empty() || places.back() != state.Wanted(placement))
-      places.push_back(state.Wanted(placement));
+    if (places.empty() || places.back() != state.ReachableOn(placement))
+      places.push_back(state.ReachableOn(placement));
   }
   const bool is_promotable = state.most_promoted > 0;
   const NodeSet first = places.front();
@@ -281,7 +281,8 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     Course course = CourseOfResource(trace, state, quorate);
     if (course[0].empty()) continue;
     // Which instance is promoted, if any, follows from scores that the real agent may not have.
-    if (std::ranges::count(assumed, id, &ev::Assumed::id) != 0 && state.Wanted(state.now()) != 0)
+    if (std::ranges::count(assumed, id, &ev::Assumed::id) != 0 &&
+        state.ReachableOn(state.now()) != 0)
       course[2] += " (assumed)";
     by_course[course].push_back(id);
     const Outages outages = state.OutagesIn(trace.formed(), trace.events.back().at);

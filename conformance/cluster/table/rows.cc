@@ -302,14 +302,14 @@ std::vector<Subject> ResourceSubjects(const UserFiles& files, const ResourceStat
   InOrder<std::string, const PlannedResource*> outermost;
   for (const PlannedResource& resource : files.plan.resources) {
     const ResourceState& state = placed.Of(resource.id);
-    if (state.Wanted(state.now()) == 0) continue;
+    if (state.ReachableOn(state.now()) == 0) continue;
     outermost[resource.parents.empty() ? resource.id : resource.parents.front()] = &resource;
   }
   std::vector<Subject> subjects;
   for (const auto& [name, resource] : outermost) {
     const ResourceState& state = placed.all().at(resource->id);
     const Placement& now = state.now();
-    subjects.push_back({files, name, std::countr_zero(state.Wanted(now)), resource,
+    subjects.push_back({files, name, std::countr_zero(state.ReachableOn(now)), resource,
                         resource->is_promotable ? now.serving & ~now.promoted : 0});
   }
   return subjects;

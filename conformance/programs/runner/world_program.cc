@@ -171,30 +171,30 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
     // The sanitizers reserve terabytes of address space, so they get no memory limit.
     if (!prepared.has_sanitizer)
       spec.bounds.memory_limit = static_cast<uint64_t>(bounds.memory_bytes);
-    for (size_t i = 0; i < program.begins_.size(); ++i) {
-      WorldProgram::Begin& begin = program.begins_[i];
-      begin.place = static_cast<SnapshotPoint>(i);
-      if (begin.place == SnapshotPoint::kFunction && snapshot == "main") continue;
+    for (size_t i = 0; i < program.start_points_.size(); ++i) {
+      WorldProgram::StartPoint& start = program.start_points_[i];
+      start.place = static_cast<SnapshotPoint>(i);
+      if (start.place == SnapshotPoint::kFunction && snapshot == "main") continue;
       // To make a host costs as much as several runs. So kService uses the host of kNone, since
       // runs seldom alternate between the two.
-      if (begin.place == SnapshotPoint::kService) {
-        begin.host = program.begins_.front().host;
+      if (start.place == SnapshotPoint::kService) {
+        start.host = program.start_points_.front().host;
         continue;
       }
       auto host = SandboxHost::Make(jobs > 1 ? job : -1);
       if (!host) return Error(host.error());
-      begin.host = std::move(*host);
+      start.host = std::move(*host);
     }
     if (job == 0)
-      program.jobs_->first_main = &program.begins_[static_cast<size_t>(SnapshotPoint::kMain)];
+      program.jobs_->first_main = &program.start_points_[static_cast<size_t>(SnapshotPoint::kMain)];
   }
   return programs;
 }
 
-bool WorldProgram::IsSample(const Begin& begin) {
+bool WorldProgram::IsSample(const StartPoint& start) {
   constexpr int64_t kEach = 512;
-  std::atomic<bool>& has_early = jobs_->has_early_sample[static_cast<size_t>(begin.place)];
-  return (begin.runs == kEarlySample && !has_early.exchange(true)) || begin.runs % kEach == 0;
+  std::atomic<bool>& has_early = jobs_->has_early_sample[static_cast<size_t>(start.place)];
+  return (start.runs == kEarlySample && !has_early.exchange(true)) || start.runs % kEach == 0;
 }
 
 bool WorldProgram::FitsFunction(const Plan& plan) {
@@ -219,98 +219,99 @@ bool WorldProgram::FitsFunction(const Plan& plan) {
   // A job other than the first takes this snapshot at once. It starts after the baseline run, and
   // so may never need a snapshot at main.
   const bool begins =
-      common_.empty() && &begins_[static_cast<size_t>(SnapshotPoint::kMain)] != jobs_->first_main;
+      common_.empty() &&
+      &start_points_[static_cast<size_t>(SnapshotPoint::kMain)] != jobs_->first_main;
   if (!begins && asked < asked_[common_] + kWorthwhile) return false;
   common_ = std::move(common);
-  begins_.back().world.reset();
+  start_points_.back().world.reset();
   return true;
 }
 
-ErrorOr<RunResult> WorldProgram::RunNew(const Plan& plan, Begin& begin) {
-  begin.world.reset();
-  for (Begin& each : begins_) {
-    if (each.host == begin.host) each.world.reset();
+ErrorOr<RunResult> WorldProgram::RunNew(const Plan& plan, StartPoint& start) {
+  start.world.reset();
+  for (StartPoint& each : start_points_) {
+    if (each.host == start.host) each.world.reset();
   }
-  if (!begin.output.Fill({}) || !begin.errors.Fill({})) return SystemError("no memory for a run");
+  if (!start.output.Fill({}) || !start.errors.Fill({})) return SystemError("no memory for a run");
   WorldSpec& spec = prepared_.spec;
   spec.bounds.until_ns = plan.horizon_ns;
   const ReopenedFiles inherited(stand_ins_);
   spec.descriptors = inherited.pairs();
-  spec.output = begin.output.fd();
-  spec.errors = begin.errors.fd();
-  const bool is_named = begin.place == SnapshotPoint::kFunction && snapshot_ != kFirstCmapCall;
-  spec.snapshot = {begin.place, is_named ? snapshot_ : ""};
-  if (begin.place == SnapshotPoint::kFunction && at_start_) spec.snapshot.function = kAtStart;
+  spec.output = start.output.fd();
+  spec.errors = start.errors.fd();
+  const bool is_named = start.place == SnapshotPoint::kFunction && snapshot_ != kFirstCmapCall;
+  spec.snapshot = {start.place, is_named ? snapshot_ : ""};
+  if (start.place == SnapshotPoint::kFunction && at_start_) spec.snapshot.function = kAtStart;
   WorldSpec for_plan = spec;
   if (for_plan.corosync) for_plan.corosync->AddJoiningNodes(plan);
-  auto world = World::Start(begin.host, for_plan, std::cref(plan));
+  auto world = World::Start(start.host, for_plan, std::cref(plan));
   if (!world) return Error(world.error());
-  begin.world = std::move(*world);
-  auto ended = begin.world->Run();
-  if (!ended) return ErrorOf(ended.error(), begin.errors);
+  start.world = std::move(*world);
+  auto ended = start.world->Run();
+  if (!ended) return ErrorOf(ended.error(), start.errors);
   return ended;
 }
 
-ErrorOr<void> WorldProgram::TakeSnapshot(const Plan& plan, Begin& begin) {
+ErrorOr<void> WorldProgram::TakeSnapshot(const Plan& plan, StartPoint& start) {
   Plan harmless = plan;
   harmless.faults = {NoFault()};
-  auto ended = RunNew(harmless, begin);
+  auto ended = RunNew(harmless, start);
   if (!ended) return Error(ended.error());
-  if (ended->paused && begin.place == SnapshotPoint::kMain) jobs_->reaches_main = true;
+  if (ended->paused && start.place == SnapshotPoint::kMain) jobs_->reaches_main = true;
   if (ended->paused) return {};
   // The program never calls libcmap, so try kAtStart. That is of no use with the real corosync,
   // which already runs at main, nor if no snapshot could be taken at main.
-  if (begin.place == SnapshotPoint::kFunction && snapshot_ == kFirstCmapCall &&
+  if (start.place == SnapshotPoint::kFunction && snapshot_ == kFirstCmapCall &&
       ended->obstacle == SnapshotObstacle::kNeverThere && !prepared_.spec.corosync &&
       jobs_->reaches_main && !std::exchange(at_start_, true)) {
-    return TakeSnapshot(plan, begin);
+    return TakeSnapshot(plan, start);
   }
-  begin.obstacle = ended->obstacle;
+  start.obstacle = ended->obstacle;
   return {};
 }
 
-ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, Begin& begin,
+ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, StartPoint& start,
                                                         WorldWatcher* watcher) {
-  if (!begin.host || begin.obstacle != SnapshotObstacle::kNone || begin.IsInVain()) {
+  if (!start.host || start.obstacle != SnapshotObstacle::kNone || start.IsInVain()) {
     return std::nullopt;
   }
   // No run may kill a service that the snapshot contains. The simulated one starts after main.
-  const bool has_service = prepared_.spec.corosync || begin.place == SnapshotPoint::kFunction;
+  const bool has_service = prepared_.spec.corosync || start.place == SnapshotPoint::kFunction;
   if (has_service && KillsService(plan)) return std::nullopt;
   const std::string risk = RiskOf(plan);
-  if (begin.risks[risk] > 0 || (begin.place == SnapshotPoint::kFunction && !FitsFunction(plan))) {
+  if (start.risks[risk] > 0 || (start.place == SnapshotPoint::kFunction && !FitsFunction(plan))) {
     return std::nullopt;
   }
-  if (begin.snapshot() == nullptr) {
-    if (auto taken = TakeSnapshot(plan, begin); !taken) return Error(taken.error());
+  if (start.snapshot() == nullptr) {
+    if (auto taken = TakeSnapshot(plan, start); !taken) return Error(taken.error());
   }
-  if (begin.snapshot() == nullptr || !begin.snapshot()->IsEarlyFor(plan)) return std::nullopt;
-  if (watcher != nullptr && !begin.snapshot()->IsEarlyFor(watcher->Request())) return std::nullopt;
-  StayOn(begin.snapshot()->processor());
-  const auto restored = begin.world->Restore(plan, {}, watcher);
+  if (start.snapshot() == nullptr || !start.snapshot()->IsEarlyFor(plan)) return std::nullopt;
+  if (watcher != nullptr && !start.snapshot()->IsEarlyFor(watcher->Request())) return std::nullopt;
+  StayOn(start.snapshot()->processor());
+  const auto restored = start.world->Restore(plan, {}, watcher);
   if (!restored) return Error(restored.error());
   std::optional<RunResult> ended;
   if (*restored) {
-    auto run = begin.world->Run();
-    if (!run) return ErrorOf(run.error(), begin.errors);
+    auto run = start.world->Run();
+    if (!run) return ErrorOf(run.error(), start.errors);
     ended = std::move(*run);
   }
-  const bool lost = begin.snapshot() == nullptr;
-  ++begin.runs;
-  begin.losses += lost ? 1 : 0;
+  const bool lost = start.snapshot() == nullptr;
+  ++start.runs;
+  start.losses += lost ? 1 : 0;
   // A lost snapshot weighs double, because a new one costs about as much as two new worlds.
-  begin.risks[risk] += lost ? 2 : -1;
+  start.risks[risk] += lost ? 2 : -1;
   return ended;
 }
 
-WorldProgram::Begin* WorldProgram::BeginAt(SnapshotPoint place, SharedLock& lock) {
+WorldProgram::StartPoint* WorldProgram::StartPointAt(SnapshotPoint place, SharedLock& lock) {
   // Beyond this many shared runs, or this wait for the lock, a job's own snapshot is cheaper.
   constexpr int64_t kMostShared = 8;
   constexpr std::chrono::milliseconds kLongestWait(20);
-  Begin* const own = &begins_[static_cast<size_t>(place)];
+  StartPoint* const own = &start_points_[static_cast<size_t>(place)];
   if (place != SnapshotPoint::kMain) return own;
   const bool is_first = own == jobs_->first_main;
-  const bool shares = is_first || (begins_.back().snapshot() != nullptr &&
+  const bool shares = is_first || (start_points_.back().snapshot() != nullptr &&
                                    own->snapshot() == nullptr && ++shared_runs_ <= kMostShared);
   if (shares) lock = SharedLock(jobs_->first_main_mutex, kLongestWait);
   if (lock) return jobs_->first_main;
@@ -330,23 +331,23 @@ bool WorldProgram::NeedsNewWorld(const Plan& plan) const {
 
 ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
   const bool afresh = NeedsNewWorld(plan);
-  for (size_t i = begins_.size() - 1; i > 0 && !afresh; --i) {
+  for (size_t i = start_points_.size() - 1; i > 0 && !afresh; --i) {
     SharedLock lock;
-    Begin* const found = BeginAt(static_cast<SnapshotPoint>(i), lock);
+    StartPoint* const found = StartPointAt(static_cast<SnapshotPoint>(i), lock);
     if (found == nullptr) continue;
-    Begin& begin = *found;
-    auto ended = RunFrom(plan, begin);
+    StartPoint& start = *found;
+    auto ended = RunFrom(plan, start);
     if (!ended) return Error(ended.error());
     if (!*ended) continue;
-    ProgramOutcome outcome = OutcomeOf(std::move(**ended), plan, begin);
+    ProgramOutcome outcome = OutcomeOf(std::move(**ended), plan, start);
     // A run that a limit has ended may stop anywhere, so its trace cannot be compared.
-    if (!IsSample(begin) || outcome.ending.kind == EndingKind::kHang || outcome.ending.limit) {
+    if (!IsSample(start) || outcome.ending.kind == EndingKind::kHang || outcome.ending.limit) {
       return outcome;
     }
     // The early sample may be compared with a run from main instead of one in a new world, because
     // the baseline has just shown that these two agree.
     const bool with_main =
-        begin.place > SnapshotPoint::kMain && begin.runs == kEarlySample && jobs_->reaches_main;
+        start.place > SnapshotPoint::kMain && start.runs == kEarlySample && jobs_->reaches_main;
     return Compared(std::move(outcome), plan, with_main);
   }
   return RunAfresh(plan);
@@ -355,7 +356,7 @@ ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
 ErrorOr<ProgramOutcome> WorldProgram::Compared(ProgramOutcome sample, const Plan& plan,
                                                bool with_main) {
   if (SharedLock lock;
-      Begin* const main = with_main ? BeginAt(SnapshotPoint::kMain, lock) : nullptr) {
+      StartPoint* const main = with_main ? StartPointAt(SnapshotPoint::kMain, lock) : nullptr) {
     const auto ended = RunFrom(plan, *main);
     if (!ended) return Error(ended.error());
     if (*ended && (*ended)->trace == sample.trace) return sample;
@@ -366,20 +367,20 @@ ErrorOr<ProgramOutcome> WorldProgram::Compared(ProgramOutcome sample, const Plan
 }
 
 ErrorOr<ProgramOutcome> WorldProgram::RunAfresh(const Plan& plan) {
-  Begin& begin = begins_.front();
-  ++begin.runs;
-  auto ended = RunNew(plan, begin);
+  StartPoint& start = start_points_.front();
+  ++start.runs;
+  auto ended = RunNew(plan, start);
   if (!ended) return Error(ended.error());
-  return OutcomeOf(std::move(*ended), plan, begin);
+  return OutcomeOf(std::move(*ended), plan, start);
 }
 
-ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const Begin& begin) {
+ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const StartPoint& start) {
   ProgramOutcome outcome;
   outcome.ending =
       ended.ending.limit == RunLimit::kCpuTime ? RunEnding::Parse("hang") : ended.ending;
   outcome.end_ns = ended.end_ns;
-  outcome.output = begin.output.Read();
-  outcome.errors = begin.errors.Read();
+  outcome.output = start.output.Read();
+  outcome.errors = start.errors.Read();
   outcome.trace = std::move(ended.trace);
   ReadNotes(ended.notes, EndSignalOf(plan), outcome);
   outcome.crashed = ended.crash;
@@ -393,7 +394,7 @@ ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const 
   std::set<std::string> paths(outcome.wrote.begin(), outcome.wrote.end());
   std::call_once(jobs_->has_usual, [&] { jobs_->usual = paths; });
   paths.insert(jobs_->usual.begin(), jobs_->usual.end());
-  const std::string& directory = begin.host->facts().directory;
+  const std::string& directory = start.host->facts().directory;
   outcome.files = LinesOfFiles(directory, paths);
   if (ended.may_have_files) outcome.files += LinesBelowRun(directory);
   if (check_) outcome.checked = check_->Of(outcome, ended.may_have_files ? directory : "");
@@ -415,22 +416,22 @@ ErrorOr<std::vector<FirstCallAtSite>> WorldProgram::FindPlaces(const Plan& plan)
 }
 
 RunStacks WorldProgram::Locate(const Plan& plan, const WantedStacks& wanted) {
-  for (size_t i = begins_.size(); i-- > 0;) {
-    Begin& begin = begins_[i];
-    if (begin.snapshot() == nullptr || NeedsNewWorld(plan)) continue;
+  for (size_t i = start_points_.size(); i-- > 0;) {
+    StartPoint& start = start_points_[i];
+    if (start.snapshot() == nullptr || NeedsNewWorld(plan)) continue;
     Locator locator(wanted);
-    if (RunFrom(plan, begin, &locator).value_or(std::nullopt)) return locator.places();
+    if (RunFrom(plan, start, &locator).value_or(std::nullopt)) return locator.places();
   }
   Locator locator(wanted);
   prepared_.spec.watcher = &locator;
-  static_cast<void>(RunNew(plan, begins_.front()));
+  static_cast<void>(RunNew(plan, start_points_.front()));
   prepared_.spec.watcher = nullptr;
-  begins_.front().world.reset();
+  start_points_.front().world.reset();
   return locator.places();
 }
 
 int64_t WorldProgram::RunsFrom(SnapshotPoint place) const {
-  return begins_[static_cast<size_t>(place)].runs;
+  return start_points_[static_cast<size_t>(place)].runs;
 }
 
 std::string WorldProgram::WhySlow() const {
@@ -439,19 +440,20 @@ std::string WorldProgram::WhySlow() const {
            "longer";
   }
   const auto is_unused = [this](SnapshotPoint place) {
-    const Begin& begin = begins_[static_cast<size_t>(place)];
-    return begin.obstacle != SnapshotObstacle::kNone || begin.IsInVain();
+    const StartPoint& start = start_points_[static_cast<size_t>(place)];
+    return start.obstacle != SnapshotObstacle::kNone || start.IsInVain();
   };
   if (is_unused(SnapshotPoint::kMain) &&
-      (is_unused(SnapshotPoint::kFunction) || !begins_.back().host)) {
-    const SnapshotObstacle obstacle = begins_[static_cast<size_t>(SnapshotPoint::kMain)].obstacle;
+      (is_unused(SnapshotPoint::kFunction) || !start_points_.back().host)) {
+    const SnapshotObstacle obstacle =
+        start_points_[static_cast<size_t>(SnapshotPoint::kMain)].obstacle;
     // PrepareWorld has already told the user that cmapsim cannot interpose in such a program.
     if (obstacle == SnapshotObstacle::kNeverThere) return {};
     return "no run began at main, so it was started for each run, which takes longer: " +
            TextOf(obstacle, snapshot_);
   }
   // A script never calls libcmap itself, which needs no note.
-  const SnapshotObstacle obstacle = begins_.back().obstacle;
+  const SnapshotObstacle obstacle = start_points_.back().obstacle;
   const bool never_calls =
       at_start_ || (obstacle == SnapshotObstacle::kNeverThere && snapshot_ == kFirstCmapCall);
   if (!is_unused(SnapshotPoint::kFunction) || never_calls) return {};

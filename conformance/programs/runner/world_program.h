@@ -69,7 +69,7 @@ class WorldProgram : public ProgramRunner {
       const PreparedWorld& prepared, int jobs, const ProgramRunLimits& bounds,
       const std::string& snapshot, const std::string& check);
 
-  struct Begin {
+  struct StartPoint {
     SnapshotPoint place = {};
     std::shared_ptr<SandboxHost> host;  // null: no run begins here
     std::unique_ptr<World> world;       // the last one
@@ -96,35 +96,37 @@ class WorldProgram : public ProgramRunner {
     std::atomic<bool> afresh = false;
     std::array<std::atomic<bool>, 4> has_early_sample = {};  // by SnapshotPoint
     // Most jobs have only a few runs from main, and the first job's snapshot serves for those.
-    Begin* first_main = nullptr;
+    StartPoint* first_main = nullptr;
     std::timed_mutex first_main_mutex;
     std::atomic<bool> reaches_main = false;  // a job has taken a snapshot at main
     std::once_flag has_usual;
     std::set<std::string> usual;  // the files that the first run writes
   };
 
-  // Whether the latest run from `begin` is to be compared with one that begins earlier.
-  [[nodiscard]] bool IsSample(const Begin& begin);
+  // Whether the latest run from `start` is to be compared with one that begins earlier.
+  [[nodiscard]] bool IsSample(const StartPoint& start);
   // Repeats the sample's plan in a new world, unless `with_main` and a run from main agrees.
   [[nodiscard]] ErrorOr<ProgramOutcome> Compared(ProgramOutcome sample, const Plan& plan,
                                                  bool with_main);
   [[nodiscard]] bool NeedsNewWorld(const Plan& plan) const;
   [[nodiscard]] bool FitsFunction(const Plan& plan);
   // Runs a new world, up to its end or its snapshot.
-  [[nodiscard]] ErrorOr<RunResult> RunNew(const Plan& plan, Begin& begin);
-  [[nodiscard]] ErrorOr<void> TakeSnapshot(const Plan& plan, Begin& begin);
-  // Nothing: the plan cannot run from the snapshot of `begin`.
-  [[nodiscard]] ErrorOr<std::optional<RunResult>> RunFrom(const Plan& plan, Begin& begin,
+  [[nodiscard]] ErrorOr<RunResult> RunNew(const Plan& plan, StartPoint& start);
+  [[nodiscard]] ErrorOr<void> TakeSnapshot(const Plan& plan, StartPoint& start);
+  // Nothing: the plan cannot run from the snapshot of `start`.
+  [[nodiscard]] ErrorOr<std::optional<RunResult>> RunFrom(const Plan& plan, StartPoint& start,
                                                           WorldWatcher* watcher = nullptr);
-  // BeginAt locks a Begin that jobs share. It returns null if another job holds that too long.
+  // StartPointAt locks a StartPoint that jobs share. It returns null if another job holds that too
+  // long.
   using SharedLock = std::unique_lock<std::timed_mutex>;
-  [[nodiscard]] Begin* BeginAt(SnapshotPoint place, SharedLock& lock);
-  [[nodiscard]] ProgramOutcome OutcomeOf(RunResult ended, const Plan& plan, const Begin& begin);
+  [[nodiscard]] StartPoint* StartPointAt(SnapshotPoint place, SharedLock& lock);
+  [[nodiscard]] ProgramOutcome OutcomeOf(RunResult ended, const Plan& plan,
+                                         const StartPoint& start);
 
   PreparedWorld prepared_;
-  std::string snapshot_;         // as the user has named it
-  bool at_start_ = false;        // the program never calls libcmap: kAtStart is used
-  std::array<Begin, 4> begins_;  // by SnapshotPoint
+  std::string snapshot_;                    // as the user has named it
+  bool at_start_ = false;                   // the program never calls libcmap: kAtStart is used
+  std::array<StartPoint, 4> start_points_;  // by SnapshotPoint
   std::shared_ptr<Jobs> jobs_;
   std::vector<std::pair<int, int>> stand_ins_;  // inherited.h
   std::string common_;                    // the plan of the snapshot at a function, without faults

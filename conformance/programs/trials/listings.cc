@@ -40,7 +40,7 @@ std::string ShapeOf(const TraceLine& line) {
 class LoopReader {
  public:
   void Read(const TraceLine& line) {
-    if (line.mark == '>') Begin(line);
+    if (line.mark == '>') BeginCall(line);
     if (calls_.empty()) return;
     if (line.mark == '<' && line.Word(1) == "CS_OK") Return(line);
     LoopCall& last = calls_.back();
@@ -51,7 +51,7 @@ class LoopReader {
   [[nodiscard]] const std::vector<LoopCall>& calls() const { return calls_; }
 
  private:
-  void Begin(const TraceLine& line) {
+  void BeginCall(const TraceLine& line) {
     LoopCall call = {{}, line.Word(1), FieldIn(line.rest, "key")};
     if (const auto iterator = iterators_.find(FieldIn(line.rest, "iter"));
         iterator != iterators_.end()) {

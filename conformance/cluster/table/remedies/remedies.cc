@@ -691,7 +691,7 @@ std::vector<Changes> Diagnose(const UserFiles& files, const ClusterPlan& plan,
     const ResourceState& state = states.Of(resource.id);
     // A resource that never starts is diagnosed in the run without steps, and not in each row.
     const bool counts = has_run || plan.steps.empty() || states.all().empty();
-    if (counts && state.Wanted(state.now()) == 0 && resource.is_enabled &&
+    if (counts && state.ReachableOn(state.now()) == 0 && resource.is_enabled &&
         !resource.is_fence_device())
       run.down.push_back(&resource);
     if (std::ranges::any_of(state.instances, [](auto& one) { return one.second.has_crashed; }))

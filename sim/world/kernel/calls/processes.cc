@@ -99,7 +99,7 @@ extern "C" [[noreturn, gnu::used]] void CmapsimBegin(Beginning* beginning) {
   CmapsimResume(&beginning->context);
 }
 
-struct Wanted {
+struct CloneArguments {
   uint64_t flags = 0;
   uint64_t stack = 0;
   uint64_t parent_tid = 0;
@@ -108,8 +108,8 @@ struct Wanted {
 };
 
 // For a child without a stack of its own: it returns from here, as from fork(2).
-long Fork(const Wanted& wanted, int index) {
-  const long pid = Syscall(SYS_clone, wanted.flags, 0, 0, wanted.child_tid, wanted.tls);
+long Fork(const CloneArguments& arguments, int index) {
+  const long pid = Syscall(SYS_clone, arguments.flags, 0, 0, arguments.child_tid, arguments.tls);
   if (pid != 0) return pid;
   const OwnThread parent = Own();
   BecomeThread(index);
@@ -125,40 +125,40 @@ long Fork(const Wanted& wanted, int index) {
   return 0;
 }
 
-long BeginOnStack(const Call& call, const Wanted& wanted, int index) {
+long CloneWithStack(const Call& call, const CloneArguments& arguments, int index) {
   const uint64_t top = HandlerStackOf(index) + kHandlerStack;
   auto* const beginning = reinterpret_cast<Beginning*>((top - sizeof(Beginning)) & ~uint64_t{63});
   beginning->context = *call.context;
   beginning->context.uc_mcontext.gregs[REG_RAX] = 0;
-  beginning->context.uc_mcontext.gregs[REG_RSP] = static_cast<greg_t>(wanted.stack);
+  beginning->context.uc_mcontext.gregs[REG_RSP] = static_cast<greg_t>(arguments.stack);
   beginning->context.uc_mcontext.fpregs = nullptr;
   beginning->index = index;
-  beginning->flags = wanted.flags;
-  return CmapsimClone(wanted.flags, beginning, 0, wanted.child_tid, wanted.tls);
+  beginning->flags = arguments.flags;
+  return CmapsimClone(arguments.flags, beginning, 0, arguments.child_tid, arguments.tls);
 }
 
-long Begin(const Call& call, Wanted wanted) {
-  if ((wanted.flags & kNamespaces) != 0) return -EPERM;
-  if ((wanted.flags & CLONE_PIDFD) != 0) return -EINVAL;
+long CreateChild(const Call& call, CloneArguments arguments) {
+  if ((arguments.flags & kNamespaces) != 0) return -EPERM;
+  if ((arguments.flags & CLONE_PIDFD) != 0) return -EINVAL;
   // A vfork without a new stack becomes a fork: the child would overwrite this handler's stack.
-  if ((wanted.flags & CLONE_VFORK) != 0 && wanted.stack == 0) {
-    wanted.flags &= ~uint64_t{CLONE_VFORK | CLONE_VM};
+  if ((arguments.flags & CLONE_VFORK) != 0 && arguments.stack == 0) {
+    arguments.flags &= ~uint64_t{CLONE_VFORK | CLONE_VM};
   }
   Thread& me = Me();
   const int index = NewThread();
-  if (wanted.stack != 0 && HandlerStackOf(index) == 0) return -EAGAIN;
+  if (arguments.stack != 0 && HandlerStackOf(index) == 0) return -EAGAIN;
   Thread& child = ThreadAt(index);
-  const bool is_thread = (wanted.flags & CLONE_THREAD) != 0;
-  const bool borrows = (wanted.flags & CLONE_VFORK) != 0;
+  const bool is_thread = (arguments.flags & CLONE_THREAD) != 0;
+  const bool borrows = (arguments.flags & CLONE_VFORK) != 0;
   const int number = child.number = ++TheProcesses().last_number;
   child.process = is_thread ? me.process : number;
   static_cast<ThreadInheritance&>(child) = me;
   if (is_thread) child.peaks = me.peaks;
   ChangeState(child, State::kReady);
-  if ((wanted.flags & CLONE_CHILD_CLEARTID) != 0) child.clear_tid = wanted.child_tid;
-  const uint64_t flags = wanted.flags;
+  if ((arguments.flags & CLONE_CHILD_CLEARTID) != 0) child.clear_tid = arguments.child_tid;
+  const uint64_t flags = arguments.flags;
   // Linux would store its own thread id, so the world's number is stored below.
-  wanted.flags &= ~uint64_t{CLONE_PARENT_SETTID | CLONE_CHILD_SETTID};
+  arguments.flags &= ~uint64_t{CLONE_PARENT_SETTID | CLONE_CHILD_SETTID};
   if (borrows) {  // Linux holds this thread until the child has a program of its own
     child.borrows = true;
     child.lender = Own().index;
@@ -166,9 +166,10 @@ long Begin(const Call& call, Wanted wanted) {
     ChangeState(me, State::kLends);
     TheScheduler().running = index;
   }
-  const long tid = wanted.stack == 0 ? Fork(wanted, index) : BeginOnStack(call, wanted, index);
+  const long tid =
+      arguments.stack == 0 ? Fork(arguments, index) : CloneWithStack(call, arguments, index);
   if (tid == 0) {
-    if ((flags & CLONE_CHILD_SETTID) != 0) *reinterpret_cast<int*>(wanted.child_tid) = number;
+    if ((flags & CLONE_CHILD_SETTID) != 0) *reinterpret_cast<int*>(arguments.child_tid) = number;
     return 0;
   }
   if (tid < 0) {
@@ -187,9 +188,9 @@ long Begin(const Call& call, Wanted wanted) {
   child.tid = static_cast<int>(tid);
   NameProcess(child, me.process);
   if (!is_thread) InheritTimerDescriptors(me.pid, child.pid);
-  if ((flags & CLONE_PARENT_SETTID) != 0) *reinterpret_cast<int*>(wanted.parent_tid) = number;
+  if ((flags & CLONE_PARENT_SETTID) != 0) *reinterpret_cast<int*>(arguments.parent_tid) = number;
   if ((flags & CLONE_CHILD_SETTID) != 0 && (flags & CLONE_VM) != 0) {
-    *reinterpret_cast<int*>(wanted.child_tid) = number;
+    *reinterpret_cast<int*>(arguments.child_tid) = number;
   }
   return number;
 }
@@ -264,7 +265,7 @@ void NoteIfLost(int pid) {
 }
 
 // After a wait for a child. One that has only stopped is not reaped.
-void TellUsage(int pid, bool reaps, rusage* out) {
+void CopyUsageOfChild(int pid, bool reaps, rusage* out) {
   const rusage usage = UsageOfChild(pid, reaps && LivingThread(pid) == nullptr);
   if (out != nullptr) *out = usage;
 }
@@ -313,11 +314,11 @@ long CatchCalls() {
 
 long Clone(Call& call) {
   NoteSharing(call.arguments[0]);
-  return Begin(call, {call.arguments[0], call.arguments[1], call.arguments[2], call.arguments[3],
-                      call.arguments[4]});
+  return CreateChild(call, {call.arguments[0], call.arguments[1], call.arguments[2],
+                            call.arguments[3], call.arguments[4]});
 }
 
-long ForkProcess(Call& call) { return Begin(call, {.flags = SIGCHLD}); }
+long ForkProcess(Call& call) { return CreateChild(call, {.flags = SIGCHLD}); }
 
 long ExecuteProgram(Call& call) {
   static Interpreter found;  // large, and only one thread runs
@@ -411,7 +412,7 @@ long WaitForChild(Call& call) {
     const long result =
         Syscall(call.number, pid, call.arguments[1], options | WNOHANG, call.arguments[3]);
     if (result != 0 || (options & WNOHANG) != 0) {
-      TellUsage(static_cast<int>(result), /*reaps=*/true, call.Pointer<rusage>(3));
+      CopyUsageOfChild(static_cast<int>(result), /*reaps=*/true, call.Pointer<rusage>(3));
       NoteIfLost(static_cast<int>(result));
       return NumberOrError(result);
     }
@@ -434,7 +435,7 @@ long WaitForId(Call& call) {
         Syscall(call.number, call.Int(0), pid, &information, options | WNOHANG, call.arguments[4]);
     if (result != 0 || information.si_pid != 0 || (options & WNOHANG) != 0) {
       NoteIfLost(information.si_pid);
-      TellUsage(information.si_pid, (options & WNOWAIT) == 0, call.Pointer<rusage>(4));
+      CopyUsageOfChild(information.si_pid, (options & WNOWAIT) == 0, call.Pointer<rusage>(4));
       if (information.si_pid != 0) information.si_pid = NumberOf(information.si_pid);
       return result;
     }
