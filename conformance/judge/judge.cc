@@ -164,8 +164,8 @@ std::vector<Observation> JudgeOnce(RunState& state, History& history, std::strin
 
 // How badly assumptions explain a run: by its new departures, and then by known harm of failed
 // calls and by differences from corosync.
-std::pair<int64_t, int64_t> Misfit(const std::vector<Observation>& observations,
-                                   const Expectations& known) {
+std::pair<int64_t, int64_t> CostOfAssumptions(const std::vector<Observation>& observations,
+                                              const Expectations& known) {
   std::pair<int64_t, int64_t> misfit;
   for (const Observation& seen : observations) {
     if (seen.conformity == Conformity::kUndocumented) {
@@ -219,7 +219,7 @@ std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
     MarkDispatchRows(history, seen);
     const bool has_more = assumed.Next();
     if (!has_more && !least) return seen;
-    if (const auto misfit = Misfit(seen, known); !least || misfit < *least) {
+    if (const auto misfit = CostOfAssumptions(seen, known); !least || misfit < *least) {
       least = misfit;
       best = std::move(seen);
     }

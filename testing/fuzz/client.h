@@ -26,7 +26,7 @@ class Client {
   virtual void SetUp(VirtualHost& /*host*/) {}  // its run has begun, and no step has happened
   virtual void Run(RunningInput& input) = 0;
   // Whether that ending of the run is no finding.
-  [[nodiscard]] virtual bool IsUsual(RunningInput& input, EndingKind ending) const = 0;
+  [[nodiscard]] virtual bool IsExpectedEnding(RunningInput& input, EndingKind ending) const = 0;
   virtual void EndInput(RunningInput& input) = 0;
 
   // Makes the client end. It is called during Run, once all has been quiet for a while.

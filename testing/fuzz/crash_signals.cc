@@ -32,7 +32,7 @@ bool IsHandler(const struct sigaction& action) {
   return action.sa_handler != SIG_DFL && action.sa_handler != SIG_IGN;
 }
 
-void PassOn(int signal, siginfo_t* info, void* context) {
+void ReportAndForwardSignal(int signal, siginfo_t* info, void* context) {
   if (GivesUpAtTrap(signal, *info, *static_cast<ucontext_t*>(context))) return;
   const HarnessScope harness;
   if (signal == SIGALRM && HasTimedOut()) {
@@ -68,9 +68,10 @@ void OnAllocation(void* /*block*/, size_t size) {
 void Wrap(int signal, bool without_handler) {
   struct sigaction action = {};
   Real().sigaction(signal, nullptr, &action);
-  if (action.sa_sigaction == PassOn || (!IsHandler(action) && !without_handler)) return;
+  if (action.sa_sigaction == ReportAndForwardSignal || (!IsHandler(action) && !without_handler))
+    return;
   g_earlier[static_cast<size_t>(signal)] = action;
-  action.sa_sigaction = PassOn;
+  action.sa_sigaction = ReportAndForwardSignal;
   action.sa_flags |= SA_SIGINFO;
   Real().sigaction(signal, &action, nullptr);
 }

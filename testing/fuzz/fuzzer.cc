@@ -120,7 +120,7 @@ void Fuzzer::Run(std::span<const uint8_t> bytes) {
   if (HasStartedOtherThread() || RunningInput::Latest() == nullptr)
     RefuseEarlierThreads(client_->CountThreads());
   answers_.clear();
-  WatchOrSaySo();
+  WatchSystemCallsOrWarn();
   // After this flush, whatever the streams hold has been written by the client.
   std::fflush(nullptr);
   input_.Begin(bytes);
@@ -133,7 +133,7 @@ void Fuzzer::Run(std::span<const uint8_t> bytes) {
         EndPlanWhenQuiet();
         client_->Run(input_);
       });
-  if (!client_->IsUsual(input_, ending)) {
+  if (!client_->IsExpectedEnding(input_, ending)) {
     input_.Fail(EndingText(ending, EndingOf(trace_.text())->detail)
                     .append(client_->Advice(input_, ending)));
   }

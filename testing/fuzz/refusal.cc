@@ -71,7 +71,7 @@ void RefuseHere(const std::string& problem) {
   Refuse(problem);
 }
 
-void WatchOrSaySo() {
+void WatchSystemCallsOrWarn() {
   static bool has_said = false;
   if (WatchThisThread(ClientCode::kFuzzTarget) || std::exchange(has_said, true)) return;
   Say("note: cmapsim cannot watch the client's system calls, which takes Linux 5.11 and no "

@@ -15,7 +15,7 @@ void Say(const std::string& text);
 void OnRefusal(void (*note)(std::string_view problem));
 
 // Watches the system calls of this thread, or says once that it cannot.
-void WatchOrSaySo();
+void WatchSystemCallsOrWarn();
 // The program imports a function of cfg, CPG, quorum or votequorum.
 void NoteOtherServices();
 // The command that fuzzes a plain build of this program, in backquotes.

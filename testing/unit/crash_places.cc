@@ -13,7 +13,7 @@ inline namespace unit {
 namespace {
 
 // "Read at /src/sampler.c:39", or only the name if the place is unknown. Empty if nothing is known.
-std::string Described(std::string_view offset, std::string_view module) {
+std::string SourceLocationOf(std::string_view offset, std::string_view module) {
   const std::string command = "LD_PRELOAD= addr2line -Cfpe " + ShellWord(module) + " " +
                               std::string(offset) + " 2>/dev/null";
   std::string line;
@@ -44,7 +44,7 @@ std::vector<std::string> CrashPlaces(const SharedState& shared) {
     // Leave out the innermost frames of the C library, such as those in which abort(3) raises
     // SIGABRT.
     if (places.empty() && module.starts_with("libc.so") && !frames.empty()) continue;
-    std::string place = Described(offset, frame.substr(space + 1));
+    std::string place = SourceLocationOf(offset, frame.substr(space + 1));
     const bool known = !place.empty();
     place.append(known ? " (" : "").append(module).append("+").append(offset);
     places.push_back(place.append(known ? ")" : ""));

@@ -78,7 +78,7 @@ bool CheckpointStore::TakeIfUnused(size_t index) const {
   return ftruncate(files_[index].fd(), 0) == 0;
 }
 
-void CheckpointStore::Shed() {
+void CheckpointStore::EvictOldest() {
   constexpr int64_t kBlock = 512;
   const std::array<size_t, kFiles> order = table_->ByAge();
   int64_t bytes = 0;
@@ -133,7 +133,7 @@ void CheckpointStore::Lease::Keep() {
   const Table::Guard guard(store_);
   store_.table_->rows[index_].is_whole = true;
   store_.Lock(index_, F_RDLCK, F_SETLK);
-  store_.Shed();
+  store_.EvictOldest();
 }
 
 void CheckpointStore::Lease::Reject(std::string_view why) {

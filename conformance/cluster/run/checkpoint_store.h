@@ -55,7 +55,7 @@ class CheckpointStore {
   // Locks end with their process, so one that is killed leaves none behind.
   bool Lock(size_t index, int type, int command) const;
   [[nodiscard]] bool TakeIfUnused(size_t index) const;
-  void Shed();
+  void EvictOldest();
 
   MemoryFile table_file_{"cmapsim-checkpoints"};
   Table* table_;  // null: the store keeps nothing

@@ -75,7 +75,7 @@ class Searcher {
 
   // Whether the run has a problem, or may become a finding's example. In a check any run with a
   // finding may, because there the example need not be the smallest run.
-  [[nodiscard]] bool HasNews(const ClusterPlan& plan, const ClusterRun& run) const {
+  [[nodiscard]] bool MayBecomeExample(const ClusterPlan& plan, const ClusterRun& run) const {
     const auto is_new = [&](const ev::Finding& finding) {
       const auto known = examples_.find(finding.id);
       return search_.expects_known || known == examples_.end() ||
@@ -90,7 +90,7 @@ class Searcher {
                                         const CommonStart& start = {}) const {
     const auto run = RunCluster(plan, builds_, {.source = search_.source, .start = start});
     // Users replay a run without a checkpoint, so a new finding must show without one too.
-    if (run && run->start.place && HasNews(plan, *run)) return ResultOfRun(plan);
+    if (run && run->start.place && MayBecomeExample(plan, *run)) return ResultOfRun(plan);
     if (!run) return run.error() + "\n";
     // A check expects this defect, even if it selects other clauses.
     const bool is_expected = search_.expects_known && !run->trace.findings(kIdOfHashOnly).empty();
@@ -98,7 +98,7 @@ class Searcher {
       return run->problem->line + "\n" + run->problem->details + '\0' +
              FormatTraceAndLogs(run->trace);
     }
-    const bool needs_logs = run->trace.findings().empty() || HasNews(plan, *run);
+    const bool needs_logs = run->trace.findings().empty() || MayBecomeExample(plan, *run);
     return needs_logs || !start.store ? FormatTraceAndLogs(run->trace)
                                       : FormatClusterTrace(run->trace);
   }

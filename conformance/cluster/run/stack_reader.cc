@@ -19,7 +19,7 @@ constexpr StopReason kReasonsForStack[] = {StopReason::kCrash, StopReason::kFail
                                            StopReason::kSpin, StopReason::kHang, StopReason::kEnd};
 
 // Whether the program is a shell or wrapper, whose call stack says nothing about its command.
-bool PassesStatusOn(std::string_view file) {
+bool IsShellOrWrapper(std::string_view file) {
   constexpr std::string_view kNames[] = {"sh", "dash", "bash", "timeout", "flock", "su", "runuser"};
   return std::ranges::count(kNames, BaseNameOf(file)) != 0;
 }
@@ -77,7 +77,7 @@ void StackReader::ReadFailure(const WorldStop& stop) {
   const FailedCommand name(static_cast<Source>(source), index, WEXITSTATUS(stop.state().status));
   const Nanos now = stop.moment().at;
   KeptStack kept = {.stack = {}, .process = thread.process, .who = thread.program};
-  if (PassesStatusOn(stop.FileOf(thread))) {
+  if (IsShellOrWrapper(stop.FileOf(thread))) {
     const auto child = failed_at_.find({thread.node, name});
     if (child != failed_at_.end() && now - child->second < kLogDelay) return;
   } else {

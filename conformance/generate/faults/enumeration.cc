@@ -19,7 +19,8 @@ using Injection = Enumeration::Injection;
 
 // Longer than the timeouts that libraries usually have.
 constexpr Nanos kLongDelay = 90 * kSecond;
-// The number of calls of one kind in a step that all get faults. IsPlace selects among later ones.
+// The number of calls of one kind in a step that all get faults. GetsFaults selects among later
+// ones.
 constexpr int64_t kEarlyCalls = 20;
 constexpr int32_t kNewConnection = 9;
 
@@ -53,7 +54,7 @@ class Injections {
   // Tells whether call `number` of the step's `count` calls of this kind gets faults. Allocations
   // just after a power of two do, because a queue that doubles grows there. Each earlier growth
   // adds an allocation, and so moves that place by one.
-  [[nodiscard]] bool IsPlace(const InjectedCall& row, int64_t number, int64_t count) const {
+  [[nodiscard]] bool GetsFaults(const InjectedCall& row, int64_t number, int64_t count) const {
     if (number == 1 || number == count) return true;
     if (options_.live) return false;
     const auto earlier = static_cast<uint64_t>(number - 1);
@@ -67,7 +68,7 @@ class Injections {
     const Fault failure = {.kind = FaultKind::kHostErrno, .call = row.call};
     const auto [before, count] = points_.RangeOf(failure);
     for (int64_t number = 1; number <= count; ++number) {
-      if (!IsPlace(row, number, count)) continue;
+      if (!GetsFaults(row, number, count)) continue;
       const int64_t nth = before + number;
       if (coverage_ == Coverage::kOneErrno) {
         // Waits get no EINTR, because the dispatch may then report that nothing is pending, instead

@@ -359,7 +359,7 @@ class OutcomeJudge {
     if (run_.keys.empty()) return {};
     // Under a fault that never ends, the program may still have been trying when it was stopped.
     if (baseline_.signal_ns >= 0 && DisturbanceEnd(baseline_, trial_, run_) == INT64_MAX) return {};
-    if (const std::string key = StillThere(); !key.empty()) {
+    if (const std::string key = FirstUndeletedKey(); !key.empty()) {
       return ProgramFinding{
           FindingKind::kLostChange,
           "it ends as " + run_.ending.text + " and reports no error, but the map still has " + key};
@@ -440,7 +440,7 @@ class OutcomeJudge {
   }
 
   // Returns the first key that the program should have deleted.
-  [[nodiscard]] std::string StillThere() const {
+  [[nodiscard]] std::string FirstUndeletedKey() const {
     std::set<std::string_view> names;
     for (const Call& call : baseline_.run.history().calls) {
       if (call.op == Op::kDelete && call.IsOk()) names.insert(call.name);

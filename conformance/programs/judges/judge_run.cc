@@ -39,7 +39,7 @@ constexpr Nanos kWait = kMillisecond;  // a program that makes no call for so lo
 
 // Tells whether a finding rests on a comparison with the baseline run, so that another order of the
 // changes may excuse it. No order excuses a repeated reaction or a dropped event.
-bool Compares(const ProgramFinding& finding) {
+bool RestsOnBaseline(const ProgramFinding& finding) {
   const FindingKind kind = finding.kind;
   return finding.place != "repeated" && finding.place != "dropped" &&
          (kind == FindingKind::kWrongAnswer || kind == FindingKind::kLostChange ||
@@ -81,8 +81,8 @@ Busy BusyAt(std::string_view trace, Nanos at_ns) {
 // Returns the plan as it looks to a program that is `late_ns` late from `from_ns` on: the changes
 // come that much earlier. A change that then falls into `busy` moves before or behind that time.
 // Changes after `end_ns` stay, because they come too late in any order.
-Plan Late(const Plan& plan, Nanos from_ns, Nanos end_ns, Nanos late_ns, const Busy& busy,
-          bool before) {
+Plan PlanAsSeenLate(const Plan& plan, Nanos from_ns, Nanos end_ns, Nanos late_ns, const Busy& busy,
+                    bool before) {
   Plan order = plan;
   for (Step& step : order.steps) {
     const Nanos at_ns = TimeOf(step);
@@ -99,7 +99,7 @@ Plan Late(const Plan& plan, Nanos from_ns, Nanos end_ns, Nanos late_ns, const Bu
 }
 
 // Returns the lines of a map whose keys `others` has, too.
-std::string LikeThese(std::string_view keys, const std::string& others) {
+std::string LinesWithKeysOf(std::string_view keys, const std::string& others) {
   std::string lines;
   for (const std::string& line : SplitLines(keys)) {
     if (!ValueIn(others, line.substr(0, line.find(' '))).empty()) lines += line + "\n";
@@ -216,7 +216,7 @@ std::vector<Plan> OrdersOfEnding(const Baseline& baseline, const Trial& trial,
   const Nanos end_ns = std::max(run.end_ns, baseline.run.end_ns);
   for (const Nanos late_ns : delays) {
     for (const bool before : {true, false}) {
-      orders.push_back(Late(baseline.plan, injected_ns, end_ns, late_ns, busy, before));
+      orders.push_back(PlanAsSeenLate(baseline.plan, injected_ns, end_ns, late_ns, busy, before));
     }
   }
   return orders;
@@ -230,7 +230,7 @@ bool WaitsForLost(const ProgramFinding& finding, const Trial& trial) {
 
 // Tells whether the run did what the control run did. A line that the control run repeats many
 // times need come only twice.
-bool DidAs(const Baseline& control, const ProgramOutcome& run) {
+bool DidSameAs(const Baseline& control, const ProgramOutcome& run) {
   constexpr int64_t kOften = 2;
   LineCounts owed = control.Done(control.run);
   for (auto& [line, count] : owed) count = std::min(count, kOften);
@@ -346,7 +346,7 @@ MaybeFinding ProgramJudge::FindUsual(const Trial& trial, const ProgramOutcome& r
   auto finding = JudgeProgram(baseline_, trial, run);
   if (!finding || !finding->library.empty()) return finding;
   const bool waits = WaitsForLost(*finding, trial);
-  if (!waits && !Compares(*finding)) return finding;
+  if (!waits && !RestsOnBaseline(*finding)) return finding;
   const auto& steps = baseline_.plan.steps;
   if (MeaningOf(trial).surprises || std::ranges::none_of(steps, IsChange)) {
     return finding;
@@ -360,10 +360,10 @@ MaybeFinding ProgramJudge::FindUsual(const Trial& trial, const ProgramOutcome& r
     if (!control) continue;
     if (waits && control->run.ending == run.ending) return {};
     if (waits || control->run.ending != baseline_.run.ending) continue;
-    if (!ends && DidAs(*control, run)) return {};
+    if (!ends && DidSameAs(*control, run)) return {};
     if (!ends) continue;
     auto other = JudgeProgram(*control, trial, run);
-    if (!other || !Compares(*other)) return other;
+    if (!other || !RestsOnBaseline(*other)) return other;
   }
   return finding;
 }
@@ -384,7 +384,7 @@ std::shared_ptr<const Baseline> ProgramJudge::ControlRunOf(const Plan& order,
     control->run = std::move(*run);
     control->lines = control->OutputLines(control->run);
     control->errors = CountLines(control->run.errors, control->ignored);
-    control->steady_keys = LikeThese(control->run.keys, baseline_.steady_keys);
+    control->steady_keys = LinesWithKeysOf(control->run.keys, baseline_.steady_keys);
     control->responses.clear();
     control->change_ns = -1;
   }

@@ -203,7 +203,7 @@ bool Explains(const CheckCause& cause, std::string_view clause,
 }
 
 // If only one function accepts a finalized handle, that function is wrong, not cmap_finalize.
-void PutItsFunctionFirst(const Met& met, std::vector<CheckCause>& causes) {
+void PutOnlyFailingFunctionFirst(const Met& met, std::vector<CheckCause>& causes) {
   if (causes.empty()) return;
   const std::string function = met.OnlyFunction(causes.front().clause);
   if (function.empty()) return;
@@ -301,7 +301,7 @@ std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
     return cause.plan.empty() ? cause.Key() : cause.clause + " " + cause.plan;
   });
   std::stable_sort(merged.begin(), merged.end(), IsLikelier);
-  PutItsFunctionFirst(met, merged);
+  PutOnlyFailingFunctionFirst(met, merged);
   return merged;
 }
 

@@ -79,7 +79,7 @@ FILE* OpenStream(VirtualHost& host, const char* path, const char* mode);
 // Without the idle machine, a whole process may send its standard streams to /dev/null or to each
 // other, which changes nothing. Any other freopen(3) or dup2(2) needs a world.
 FILE* ReopenStream(VirtualHost& host, const char* path, const char* mode, FILE* stream);
-[[nodiscard]] bool IsSilencing(VirtualHost& host, int fd, int at);
+[[nodiscard]] bool IsHarmlessRedirect(VirtualHost& host, int fd, int at);
 // Notes the descriptor of a real directory that a whole process has opened, and returns it.
 DIR* NoteDirectory(VirtualHost& host, DIR* stream);
 // fclose(3).

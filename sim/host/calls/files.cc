@@ -30,7 +30,7 @@ int Open(VirtualHost& host, const VirtualPath& at, const ShmEntry& entry, int fl
 }
 
 // Whether a real call must be checked here, because the idle machine will not see it.
-bool IsUnwatched() { return InFuzzedClient() && !g_host->has_idle_machine(); }
+bool NeedsHarmCheck() { return InFuzzedClient() && !g_host->has_idle_machine(); }
 
 bool IsStandard(FILE* stream) { return stream == stdin || stream == stdout || stream == stderr; }
 
@@ -92,7 +92,7 @@ bool IsVirtualToChange(int directory, const char* path, VirtualPath& at, std::st
 // directory, and one of the client's own files in /proc.
 bool IsVirtual(int directory, const char* path, VirtualPath& at) {
   if (!InClient()) return false;
-  const bool in_virtual = Descriptors::IsVirtual(directory) && !OnPlain(directory) &&
+  const bool in_virtual = Descriptors::IsVirtual(directory) && !IsPlainFd(directory) &&
                           (IsEmptyPath(path) || path[0] != '/');
   if (in_virtual) {
     VirtualFile* const file = g_host->descriptors().Find(directory);
@@ -148,7 +148,7 @@ FILE* ReopenStream(VirtualHost& host, const char* path, const char* mode, FILE* 
   return stream;
 }
 
-bool IsSilencing(VirtualHost& host, int fd, int at) {
+bool IsHarmlessRedirect(VirtualHost& host, int fd, int at) {
   const HarnessScope harness;
   struct stat status = {};
   return host.IsOwnStream(at) &&
@@ -166,7 +166,7 @@ int CloseStream(VirtualHost& host, FILE* stream) {
   const int fd = fileno(stream);
   if (host.IsOwnStream(fd)) return fflush(stream);
   if (host.has_idle_machine() && IsStandard(stream)) return fflush(stream) | close(fd);
-  if (IsUnwatched()) RequireHarmless(host, {SYS_close, {fd}});
+  if (NeedsHarmCheck()) RequireHarmless(host, {SYS_close, {fd}});
   const int result = Real().fclose(stream);
   host.descriptors().ForgetReal(fd);
   return result;
@@ -286,7 +286,7 @@ int fstatat(int directory, const char* path, struct stat* out, int flags) noexce
 // It is counted as fstat or stat.
 int statx(int directory, const char* path, int flags, unsigned mask, struct statx* out) noexcept {
   const bool is_of_descriptor = (flags & AT_EMPTY_PATH) != 0 && directory >= 0 && IsEmptyPath(path);
-  if (is_of_descriptor ? !OnVirtual(directory) : !IsVirtual(directory, path))
+  if (is_of_descriptor ? !IsVirtualFd(directory) : !IsVirtual(directory, path))
     return Real().statx(directory, path, flags, mask, out);
   struct stat status = {};
   if (fstatat(directory, path, &status, flags) != 0) return -1;
@@ -347,8 +347,8 @@ int close(int fd) {
   // not counted, so they do not look like a livelock, and no fault hits them.
   if (const auto result = InClient() ? g_host->descriptors().CloseForeign(fd) : std::nullopt)
     return *result < 0 ? FailWithErrno(-*result) : 0;
-  if (!OnVirtual(fd) || (fd <= STDERR_FILENO && g_host->has_idle_machine())) {
-    if (IsUnwatched()) RequireHarmless(*g_host, {SYS_close, {fd}});
+  if (!IsVirtualFd(fd) || (fd <= STDERR_FILENO && g_host->has_idle_machine())) {
+    if (NeedsHarmCheck()) RequireHarmless(*g_host, {SYS_close, {fd}});
     const int result = Real().close(fd);
     if (InClient()) g_host->descriptors().ForgetReal(fd);
     return result;
@@ -367,13 +367,13 @@ int fcntl(int fd, int command, ...) {
   }
   // A daemon may set FD_CLOEXEC on thousands of descriptors that are not open. As in close(), these
   // calls are not counted.
-  if (command == F_SETFD && OnVirtual(fd) && g_host->descriptors().has_inherited() &&
+  if (command == F_SETFD && IsVirtualFd(fd) && g_host->descriptors().has_inherited() &&
       g_host->descriptors().Find(fd) == nullptr) {
     errno = EBADF;
     return -1;
   }
-  if (IsUnwatched() && !OnVirtual(fd)) RequireHarmless(*g_host, {SYS_fcntl, {fd, command}});
-  if (!OnVirtual(fd)) return Real().fcntl(fd, command, argument);
+  if (NeedsHarmCheck() && !IsVirtualFd(fd)) RequireHarmless(*g_host, {SYS_fcntl, {fd, command}});
+  if (!IsVirtualFd(fd)) return Real().fcntl(fd, command, argument);
   return static_cast<int>(OnFile(LibcCall::fcntl, fd, [&](HostCall& call, VirtualFile&) {
     return ControlFile(call.host, fd, command, argument);
   }));
@@ -381,16 +381,16 @@ int fcntl(int fd, int command, ...) {
 
 int ioctl(int fd, unsigned long request, ...) noexcept {
   auto* const argument = CMAPSIM_ARGUMENT_AFTER(request, int*);
-  if (IsUnwatched() && !OnVirtual(fd))
+  if (NeedsHarmCheck() && !IsVirtualFd(fd))
     RequireHarmless(*g_host, {SYS_ioctl, {fd, static_cast<long>(request)}});
-  if (!OnVirtual(fd)) return Real().ioctl(fd, request, argument);
+  if (!IsVirtualFd(fd)) return Real().ioctl(fd, request, argument);
   return static_cast<int>(OnFile(LibcCall::ioctl, fd, [&](HostCall& call, VirtualFile&) {
     return ControlDevice(call.host, fd, request, argument);
   }));
 }
 
 int posix_fallocate(int fd, off_t offset, off_t size) {
-  if (!OnVirtual(fd, LibcCall::posix_fallocate)) return Real().posix_fallocate(fd, offset, size);
+  if (!IsVirtualFd(fd, LibcCall::posix_fallocate)) return Real().posix_fallocate(fd, offset, size);
   const auto grow = [&](HostCall&, VirtualFile& file) { return Resize(file, offset + size, true); };
   return AsError([&] { return OnFile(LibcCall::posix_fallocate, fd, grow); });
 }

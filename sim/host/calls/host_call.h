@@ -67,13 +67,13 @@ struct HostCall {
 
 // Whether client code runs and the descriptor is a PlainFile (open_files.h). The interposed
 // function then calls the C library's, and the idle machine serves the resulting system call.
-[[nodiscard]] inline bool OnPlain(int fd) {
+[[nodiscard]] inline bool IsPlainFd(int fd) {
   const VirtualFile* const file = InClient() ? g_host->descriptors().Find(fd) : nullptr;
   return file != nullptr && file->IsPlain();
 }
 
-// Whether client code runs and the virtual host handles the descriptor, unless it is OnPlain.
-[[nodiscard]] inline bool OnVirtual(int fd) {
+// Whether client code runs and the virtual host handles the descriptor, unless it is IsPlainFd.
+[[nodiscard]] inline bool IsVirtualFd(int fd) {
   if (!InClient()) return false;
   const VirtualFile* const file = g_host->descriptors().Find(fd);
   return file != nullptr ? !file->IsPlain()
@@ -82,9 +82,9 @@ struct HostCall {
 
 // The same for a call that goes to Linux if the descriptor is real. In that case it ends the run of
 // a fuzzed client, unless the call is harmless.
-[[nodiscard]] inline bool OnVirtual(int fd, LibcCall call) {
-  if (OnVirtual(fd)) return true;
-  if (InFuzzedClient() && !OnPlain(fd)) RequireHarmlessOn(*g_host, call, fd);
+[[nodiscard]] inline bool IsVirtualFd(int fd, LibcCall call) {
+  if (IsVirtualFd(fd)) return true;
+  if (InFuzzedClient() && !IsPlainFd(fd)) RequireHarmlessOn(*g_host, call, fd);
   return false;
 }
 

@@ -64,7 +64,7 @@ INTERPOSED(ByHand, fcntl)
 INTERPOSED(ByHand, ioctl)
 INTERPOSED(AsClient, close_range, (first, last, flags), CloseRange(host, first, last, flags))
 INTERPOSED(Idle, dup, (fd))
-INTERPOSED(InProcess, dup2, (fd, to), host.has_idle_machine() ? Real().dup2(fd, to) : IsSilencing(host, fd, to) ? to : host.NeedWorld("dup2"))
+INTERPOSED(InProcess, dup2, (fd, to), host.has_idle_machine() ? Real().dup2(fd, to) : IsHarmlessRedirect(host, fd, to) ? to : host.NeedWorld("dup2"))
 INTERPOSED(Idle, dup3, (fd, at, flags))
 
 // The files of event loops.
@@ -122,7 +122,7 @@ INTERPOSED(ByHand, closedir)
 INTERPOSED(AsClient, dirfd, (stream), IsReal(stream) ? Real().dirfd(stream) : NumberOf(stream))
 INTERPOSED(WorldIf, rewinddir, (stream), !IsReal(stream))
 INTERPOSED(WorldIf, telldir, (stream), !IsReal(stream))
-INTERPOSED(WorldIf, fdopendir, (fd), !g_host->runs_process() || (Descriptors::IsVirtual(fd) && !OnPlain(fd)))
+INTERPOSED(WorldIf, fdopendir, (fd), !g_host->runs_process() || (Descriptors::IsVirtual(fd) && !IsPlainFd(fd)))
 INTERPOSED(IdleIf, scandir, (path, entries, choose, compare), !g_host->runs_process() || IsVirtual(AT_FDCWD, path))
 
 // Files and memory.

@@ -25,8 +25,8 @@ bool RaisesPipeSignal(VirtualFile& file) {
 
 // Calls `attempt` again while it returns -EAGAIN, whenever the file is `ready`.
 template <typename Attempt, typename Ready>
-ssize_t Persist(VirtualHost& host, VirtualFile& file, int flags, Nanos timeout_ns, const char* what,
-                Attempt attempt, Ready ready) {
+ssize_t RetryUntilReady(VirtualHost& host, VirtualFile& file, int flags, Nanos timeout_ns,
+                        const char* what, Attempt attempt, Ready ready) {
   if (file.HasPath()) host.NeedWorld("reading or writing in /dev/shm");
   if (host.waits().TakesCancellation()) return -EINTR;
   ssize_t result = attempt();
@@ -94,8 +94,8 @@ ssize_t Send(HostCall& call, VirtualFile& file, const void* bytes, size_t size, 
     done += static_cast<size_t>(taken);
     return done < message.size() ? -EAGAIN : taken;
   };
-  const ssize_t result = Persist(call.host, file, flags, OptionsOf(file).send_timeout_ns, "write",
-                                 attempt, [&] { return file.CanWrite(); });
+  const ssize_t result = RetryUntilReady(call.host, file, flags, OptionsOf(file).send_timeout_ns,
+                                         "write", attempt, [&] { return file.CanWrite(); });
   if (result == -EPIPE && (flags & MSG_NOSIGNAL) == 0 && raises) {
     call.host.delivery().RaiseHere(SIGPIPE);
   }
@@ -139,7 +139,7 @@ ssize_t Receive(HostCall& call, VirtualFile& file, void* out, size_t size, int f
     has_more = most < size && HasMoreThan(file, most);
     return file.Read(static_cast<char*>(out), most, peek);
   };
-  const ssize_t result = Persist(
+  const ssize_t result = RetryUntilReady(
       call.host, file, flags, OptionsOf(file).receive_timeout_ns, file.IsSocket() ? "recv" : "read",
       attempt, [&] { return (file.Readiness() & (POLLIN | POLLHUP | POLLERR)) != 0; });
   if (has_more) NoteIfCut(call, size, result);
@@ -175,8 +175,8 @@ extern "C" {
 
 // Unlike recv, a read of 0 bytes from a socket returns at once and consumes no message.
 ssize_t read(int fd, void* out, size_t size) {
-  if (OnPlain(fd)) return Real().read(fd, out, size);
-  if (!OnVirtual(fd)) return InClient() ? ReadReal(fd, out, size) : Real().read(fd, out, size);
+  if (IsPlainFd(fd)) return Real().read(fd, out, size);
+  if (!IsVirtualFd(fd)) return InClient() ? ReadReal(fd, out, size) : Real().read(fd, out, size);
   return OnFile(LibcCall::read, fd, [&](HostCall& call, VirtualFile& file) {
     if (call.injected.Most(size) != 0 || !file.IsSocket()) return Receive(call, file, out, size, 0);
     if (HasMoreThan(file, 0)) NoteIfCut(call, size, 0);
@@ -185,9 +185,9 @@ ssize_t read(int fd, void* out, size_t size) {
 }
 
 ssize_t readv(int fd, const iovec* parts, int count) {
-  if (!InClient() || (g_host->has_idle_machine() && !OnVirtual(fd)))
+  if (!InClient() || (g_host->has_idle_machine() && !IsVirtualFd(fd)))
     return Real().readv(fd, parts, count);
-  if (!OnVirtual(fd)) g_host->NeedWorld("readv of a real descriptor");
+  if (!IsVirtualFd(fd)) g_host->NeedWorld("readv of a real descriptor");
   return OnFile(LibcCall::readv, fd, [&](HostCall& call, VirtualFile& file) {
     return ReceiveParts(call, file, {parts, static_cast<size_t>(count)}, 0);
   });

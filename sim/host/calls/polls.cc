@@ -125,7 +125,7 @@ int ControlEpoll(VirtualHost& host, int set, int operation, int fd, epoll_event*
   // too deeply, the addition is undone.
   const auto is_too_deep = [](const auto& other) {
     return other != nullptr && other->template As<Epoll>() != nullptr &&
-           other->template As<Epoll>()->DepthWithout(Epoll()) > Epoll::kMostNested;
+           other->template As<Epoll>()->DepthUnlessContains(Epoll()) > Epoll::kMostNested;
   };
   if (std::ranges::none_of(host.descriptors().all(), is_too_deep)) return 0;
   epoll->OnCloseOf(*watched);

@@ -36,8 +36,8 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
   CMAPSIM_AsClient(name, parameters, CMAPSIM_TRACED(name, __VA_ARGS__))
 #define CMAPSIM_ErrorOnHost(name, parameters, ...) \
   CMAPSIM_AsClient(name, parameters, AsError([&] { return CMAPSIM_TRACED(name, __VA_ARGS__); }))
-#define CMAPSIM_ON(On, name, parameters, ...)                                         \
-  CMAPSIM_IF(OnVirtual(CMAPSIM_FIRST parameters, counted_as::name), name, parameters, \
+#define CMAPSIM_ON(On, name, parameters, ...)                                           \
+  CMAPSIM_IF(IsVirtualFd(CMAPSIM_FIRST parameters, counted_as::name), name, parameters, \
              On(counted_as::name, CMAPSIM_FIRST parameters, CMAPSIM_BODY(__VA_ARGS__)))
 #define CMAPSIM_OnFile(...) CMAPSIM_ON(OnFile, __VA_ARGS__)
 #define CMAPSIM_OnSocket(...) CMAPSIM_ON(OnSocket, __VA_ARGS__)

@@ -102,7 +102,7 @@ int BindSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* address
   auto* const datagrams = socket.As<ServiceDatagrams>();
   if (datagrams != nullptr && !datagrams->bound().empty()) return -EINVAL;
   if (datagrams == nullptr || name.empty())
-    return host.has_idle_machine() ? BindAlone(host, socket, address, size)
+    return host.has_idle_machine() ? BindSilently(host, socket, address, size)
                                    : host.NeedWorld("bind");
   if (IsBound(host, name)) return -EADDRINUSE;
   datagrams->Bind(name);

@@ -44,7 +44,7 @@ bool TakesDescriptor(long number) {
 
 // Tells whether the call needs nothing that the virtual host simulates: descriptors, shared files,
 // time, signals or threads.
-bool IsBesideHost(const RealSystemCall& call) {
+bool NeedsNoSimulation(const RealSystemCall& call) {
   constexpr long kAlways[] = {
       SYS_getppid,           SYS_getuid,    SYS_geteuid,   SYS_getgid,    SYS_getegid,   SYS_uname,
       SYS_sysinfo,           SYS_getcpu,    SYS_getrusage, SYS_getrlimit, SYS_prlimit64, SYS_prctl,
@@ -63,7 +63,7 @@ bool IsBesideHost(const RealSystemCall& call) {
 }
 
 long MakeForLibrary(VirtualHost& host, const RealSystemCall& call) {
-  if (IsBesideHost(call)) return call.Make();
+  if (NeedsNoSimulation(call)) return call.Make();
   // SIGKILL and SIGSTOP cannot be handled or blocked, so nothing of the simulation affects them,
   // and they can be sent to the real process.
   if (call.number == SYS_kill && call.arguments[0] == kClientPid &&
@@ -110,7 +110,7 @@ extern "C" long syscall(long number, ...) noexcept {
     if (number == SYS_close_range)
       return CloseRange(*g_host, first, static_cast<unsigned>(a[1]), static_cast<int>(a[2]));
   }
-  if (OnVirtual(static_cast<int>(a[0])) && TakesDescriptor(number) && !g_host->has_idle_machine())
+  if (IsVirtualFd(static_cast<int>(a[0])) && TakesDescriptor(number) && !g_host->has_idle_machine())
     g_host->NeedWorld("syscall with a descriptor");
   if (!InClient()) return Real().syscall(number, a[0], a[1], a[2], a[3], a[4], a[5]);
   const int before = errno;

@@ -31,7 +31,7 @@ int Epoll::Control(int operation, VirtualFile& file, const epoll_event* event) {
   if (operation != EPOLL_CTL_DEL && event == nullptr) return -EFAULT;
   if (auto* const inner = file.As<Epoll>()) {
     if (inner == this) return -EINVAL;
-    const int depth = operation == EPOLL_CTL_ADD ? inner->DepthWithout(*this) : 0;
+    const int depth = operation == EPOLL_CTL_ADD ? inner->DepthUnlessContains(*this) : 0;
     if (depth < 0 || depth >= kMostNested) return -ELOOP;
   }
   Collect();  // files that are already ready are queued before this one
@@ -47,13 +47,13 @@ int Epoll::Control(int operation, VirtualFile& file, const epoll_event* event) {
   return 0;
 }
 
-int Epoll::DepthWithout(const Epoll& outer) const {
+int Epoll::DepthUnlessContains(const Epoll& outer) const {
   if (this == &outer) return -1;
   int depth = 0;
   for (const Item& item : items_) {
     const auto* const inner = item.file->As<Epoll>();
     if (inner == nullptr) continue;
-    const int below = inner->DepthWithout(outer);
+    const int below = inner->DepthUnlessContains(outer);
     if (below < 0) return -1;
     depth = std::max(depth, below + 1);
   }

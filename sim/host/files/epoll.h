@@ -35,7 +35,7 @@ class Epoll final : public VirtualFile {
   short Readiness() override;
   void OnCloseOf(const VirtualFile& other) override;
   // The longest chain of sets below this one, or -1 if it is or contains `outer`.
-  [[nodiscard]] int DepthWithout(const Epoll& outer) const;
+  [[nodiscard]] int DepthUnlessContains(const Epoll& outer) const;
 
  private:
   struct Item {

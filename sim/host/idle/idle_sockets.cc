@@ -180,7 +180,8 @@ int OpenSilentSocket(VirtualHost& host, int domain, int type) {
   return host.descriptors().Open(std::move(socket), type);
 }
 
-int BindAlone(VirtualHost& host, ServiceSocket& socket, const sockaddr* address, socklen_t size) {
+int BindSilently(VirtualHost& host, ServiceSocket& socket, const sockaddr* address,
+                 socklen_t size) {
   constexpr int kFirstFreePort = 32768;
   if (const int error = CheckAddress(socket, address, size)) return error;
   if (!socket.address.empty()) return -EINVAL;

@@ -12,7 +12,7 @@ inline namespace host {
 
 // socket(2) of any kind with which a client cannot reach the service.
 int OpenSilentSocket(VirtualHost& host, int domain, int type);
-int BindAlone(VirtualHost& host, ServiceSocket& socket, const sockaddr* address, socklen_t size);
+int BindSilently(VirtualHost& host, ServiceSocket& socket, const sockaddr* address, socklen_t size);
 // connect(2) to any other address than the service's.
 int ConnectToNobody(VirtualHost& host, ServiceSocket& socket, const sockaddr* address,
                     socklen_t size);

@@ -80,7 +80,7 @@ MachineFile::MachineFile(VirtualHost& host, int real, bool is_own)
 
 MachineFile::~MachineFile() { Real().close(real_); }
 
-int MachineFile::ToChange() const {
+int MachineFile::WritableFd() const {
   return is_own_ ? real_ : host_.NeedWorld("a change of a file that was open before the run");
 }
 
@@ -91,7 +91,7 @@ ssize_t MachineFile::Read(char* out, size_t size, bool /*peek*/) {
 }
 
 ssize_t MachineFile::Write(std::string_view bytes) {
-  return OrErrno(Real().write(ToChange(), bytes.data(), bytes.size()));
+  return OrErrno(Real().write(WritableFd(), bytes.data(), bytes.size()));
 }
 
 ssize_t MachineFile::ReadAt(char* out, size_t size, off_t at) {
@@ -99,15 +99,17 @@ ssize_t MachineFile::ReadAt(char* out, size_t size, off_t at) {
 }
 
 ssize_t MachineFile::WriteAt(std::string_view bytes, off_t at) {
-  return OrErrno(Real().pwrite(ToChange(), bytes.data(), bytes.size(), at));
+  return OrErrno(Real().pwrite(WritableFd(), bytes.data(), bytes.size(), at));
 }
 
 off_t MachineFile::Seek(off_t by, int whence) { return OrErrno(Real().lseek(real_, by, whence)); }
 
-int MachineFile::Resize(off_t size) { return Real().ftruncate(ToChange(), size) == 0 ? 0 : -errno; }
+int MachineFile::Resize(off_t size) {
+  return Real().ftruncate(WritableFd(), size) == 0 ? 0 : -errno;
+}
 
 ssize_t MachineFile::Map(void* address, size_t size, int protection, int how, off_t at) {
-  const int fd = (how & MAP_SHARED) != 0 && MayWrite() ? ToChange() : real_;
+  const int fd = (how & MAP_SHARED) != 0 && MayWrite() ? WritableFd() : real_;
   return OrErrno(reinterpret_cast<ssize_t>(Real().mmap(address, size, protection, how, fd, at)));
 }
 

@@ -119,7 +119,7 @@ class MachineFile final : public PlainFile {
   ssize_t Map(void* address, size_t size, int protection, int how, off_t at) override;
 
  private:
-  [[nodiscard]] int ToChange() const;
+  [[nodiscard]] int WritableFd() const;
 
   const int real_;
   const bool is_own_;

@@ -180,7 +180,7 @@ class VirtualService : private server::Endpoint::Below {
   [[nodiscard]] bool IsSynchronising() const;
   void SetFlowControl(int32_t flow);  // of all connections
   // A number for a new connection, or -1.
-  [[nodiscard]] int FreeConnection();
+  [[nodiscard]] int AllocateConnection();
   void Establish(VirtualConnection& c, int index);
   void Name(VirtualConnection& c, int index) const;
   void Refuse(VirtualConnection& c, int error);

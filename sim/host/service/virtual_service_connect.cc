@@ -25,7 +25,7 @@ constexpr std::string_view kRingNames[] = {"request", "response", "event"};
 
 }  // namespace
 
-int VirtualService::FreeConnection() {
+int VirtualService::AllocateConnection() {
   if (connection_count_ >= kNumberedConnections && any_closed_) {
     for (int i = 0; i < connection_count_; ++i) {
       VirtualConnection& c = connection(i);
@@ -43,7 +43,7 @@ int VirtualService::FreeConnection() {
 
 int VirtualService::Connect(ServiceStream* stream) {
   if (!alive_) return -ECONNREFUSED;
-  const int index = FreeConnection();
+  const int index = AllocateConnection();
   if (index < 0) return -ECONNREFUSED;
   VirtualConnection& c = connection(index);
   c.stage = VirtualConnection::Stage::kAuthenticating;

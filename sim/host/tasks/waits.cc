@@ -94,7 +94,7 @@ ClientThread& Waits::NextTask() {
       if (CanRun(*task)) return *task;
     }
     if (time_.has_only_statistics() && NextDeadline() == kForever && ++updates > kMostUpdates)
-      EndInVain(EndingKind::kDeadlock);
+      EndAsStuck(EndingKind::kDeadlock);
     LetTimePass();
   }
 }
@@ -108,13 +108,13 @@ void Waits::LetTimePass() {
     until_ns = std::min(until_ns, task->waiting->deadline_ns);
     planned = planned || task->waiting->planned;
   }
-  if (until_ns == kForever) EndInVain(EndingKind::kDeadlock);
-  if (!planned && time_.Stalls(until_ns)) EndInVain(EndingKind::kStall);
+  if (until_ns == kForever) EndAsStuck(EndingKind::kDeadlock);
+  if (!planned && time_.Stalls(until_ns)) EndAsStuck(EndingKind::kStall);
   time_.AdvanceTo(until_ns);
 }
 
 // Ends the run with the detail "poll", or "task 0: poll; task 1: pthread_mutex_lock".
-void Waits::EndInVain(EndingKind kind) {
+void Waits::EndAsStuck(EndingKind kind) {
   char text[2048];  // End runs no destructors, so no object may own memory
   size_t size = 0;
   for (const auto& task : tasks_.all()) {

@@ -97,7 +97,7 @@ class Waits {
   [[nodiscard]] Nanos NextDeadline() const;
   [[nodiscard]] ClientThread& NextTask();
   void LetTimePass();
-  void EndInVain(EndingKind kind);
+  void EndAsStuck(EndingKind kind);
   void SwitchTo(ClientThread& next, int64_t at);
   ClientThread& Finish(ClientThread& me);
 

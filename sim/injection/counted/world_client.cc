@@ -114,7 +114,7 @@ TraceWriter* HostLine() {
                                   : &line.Word("in").Word(g_world_client->program.name.data());
 }
 
-void PayCall() {
+void ChargeCall() {
   Thread& me = RunningThread();
   if (!me.of_program) return;
   if (std::exchange(g_world_client->outputs, cmapsim_outputs) != cmapsim_outputs)
@@ -126,7 +126,7 @@ void PayCall() {
 void CountWork(LibcCall call) {
   WorldClient& client = *g_world_client;
   Thread& me = RunningThread();
-  PayCall();
+  ChargeCall();
   if (me.work.idle > kMostIdleCalls) ++TheProgram().untraced;
   if (client.last_task > 0 && IsMainProcessOfProgram() && OwnTurns().armed()) TakeTurns();
   if (client.trace.full() && !TheStops().request.only_counts_lines) CallKernel(kTraceIsFull);
@@ -237,7 +237,7 @@ void NoteUnlock(pthread_spinlock_t* lock) {
 }
 
 void WorkInWorld() {
-  if (InWorld()) PayCall();
+  if (InWorld()) ChargeCall();
 }
 
 InjectedFaults CountInWorld(LibcCall call) {

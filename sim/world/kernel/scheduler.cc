@@ -47,7 +47,7 @@ char StateOf(int pid, int tid) {
   return end == std::string_view::npos ? 'X' : text[end + 2];
 }
 
-void AwaitWhoLeft() {
+void AwaitExitingThread() {
   const int pid = TheScheduler().leaving_pid;
   const int tid = TheScheduler().leaving_tid;
   const PendingExit leaving = std::exchange(TheScheduler().leaving, PendingExit::kNobody);
@@ -144,7 +144,7 @@ bool AwaitsOutside(const Thread& thread, WaitReason way) {
 // Returns the next thread after `from` that waits for the outside, or -1. It gets the turn in order
 // to wait in real time. That wait is limited if `brief` is set, or if another thread waits for the
 // outside too.
-int NextByOutside(int from, bool brief) {
+int NextWaitingForOutside(int from, bool brief) {
   const int top = TheScheduler().top;
   int next = -1;
   for (int i = 1; i <= top; ++i) {
@@ -160,13 +160,13 @@ int NextByOutside(int from, bool brief) {
 // The thread that runs before time moves to this instant, or -1. Closes the world at a deadlock.
 int NextBefore(Nanos instant, int from) {
   if (instant == kNever) {
-    const int next = NextByOutside(from, /*brief=*/false);
+    const int next = NextWaitingForOutside(from, /*brief=*/false);
     return next >= 0 ? next : Close(WorldEnd::kDeadlock, from);
   }
   const auto holds = [](const Thread& thread) { return AwaitsOutside(thread, kHoldsTime); };
   const bool is_held = TheFiles().channel_count > 0 && instant > TheClock().now &&
                        std::ranges::any_of(UsedThreads(), holds);
-  return is_held ? NextByOutside(from, /*brief=*/true) : -1;
+  return is_held ? NextWaitingForOutside(from, /*brief=*/true) : -1;
 }
 
 void MoveTo(Nanos instant) {
@@ -456,7 +456,7 @@ void AwaitTurn(void (*before)()) {
   if (TheAdopted().leaves) Syscall(SYS_exit, 0);
   Me().go = 0;
   BeginToRun();
-  AwaitWhoLeft();
+  AwaitExitingThread();
   AttendToNetwork();
 }
 

@@ -18,7 +18,7 @@ bool WaitsForThreads(const ClientThread& task) {
 }
 
 // Whether the owners of mutexes and the joined threads form a circle, or an owner has ended.
-bool NeverGoesOn(const ClientThread* task, const std::vector<const ClientThread*>& living) {
+bool IsInDeadlock(const ClientThread* task, const std::vector<const ClientThread*>& living) {
   for (size_t steps = 0; steps <= living.size(); ++steps) {
     if (!WaitsForThreads(*task)) return false;
     if (task->joining != nullptr) {
@@ -74,7 +74,7 @@ std::string FindDeadlock(VirtualHost& host) {
   const bool all_wait = StillWait(host);
   std::string text;
   for (const ClientThread* const task : living) {
-    if (all_wait || NeverGoesOn(task, living))
+    if (all_wait || IsInDeadlock(task, living))
       text += (text.empty() ? "task " : "; task ") + std::to_string(task->number) + ": " +
               task->waiting->what;
   }

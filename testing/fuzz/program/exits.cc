@@ -75,7 +75,7 @@ void GnuError(int status, int number, Place... place, const char* format, ...) {
 
 // Whether the current exception is one that the C++ library throws at a mistake of its caller, such
 // as a std::string of a null pointer. An abort for such an exception is never deliberate.
-bool HandlesMistake() {
+bool IsHandlingLogicError() {
   const HarnessScope harness;
   // Look up the program's function, because cmapsim is linked with a C++ library of its own.
   const auto current = reinterpret_cast<decltype(&abi::__cxa_current_exception_type)>(
@@ -85,7 +85,7 @@ bool HandlesMistake() {
          (*type == typeid(std::logic_error) || *type == typeid(std::out_of_range));
 }
 
-bool MayGiveUp() { return InClient() && HasReasonToGiveUp() && !HandlesMistake(); }
+bool MayGiveUp() { return InClient() && HasReasonToGiveUp() && !IsHandlingLogicError(); }
 
 [[noreturn]] void GiveUp() {
   NoteGivingUp();

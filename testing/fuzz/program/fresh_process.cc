@@ -21,12 +21,12 @@ bool IsOneOf(const LoadedFile& file, std::initializer_list<std::string_view> nam
 }
 
 // These libraries are not restored, because the fuzzer and cmapsim use them between two inputs.
-bool IsShared(const LoadedFile& file) {
+bool IsUsedBetweenInputs(const LoadedFile& file) {
   return IsOneOf(file,
                  {"ld-linux", "libc.so", "libm.so", "libgcc_s.so", "libunwind.so", "libcmapsim_"});
 }
 
-void AddTexts(char** list, std::vector<Memory>& parts) {
+void AddStringArray(char** list, std::vector<Memory>& parts) {
   size_t count = 0;
   for (; list[count] != nullptr; ++count) parts.emplace_back(list[count], std::strlen(list[count]));
   parts.push_back(MemoryOf(list, count + 1));
@@ -79,14 +79,15 @@ void FreshProcess::Save() {
   std::vector<Memory> roots = {MemoryOf(&specifics_)};
   for (const LoadedFile& file : LoadedFile::All()) {
     ++files_;
-    std::ranges::copy(file.Data(), std::back_inserter(IsShared(file) ? unrestored_ : restored_));
+    std::ranges::copy(file.Data(),
+                      std::back_inserter(IsUsedBetweenInputs(file) ? unrestored_ : restored_));
     unrestored_.push_back(file.ThreadData());
-    if (!IsShared(file)) roots.push_back(file.ThreadData());
+    if (!IsUsedBetweenInputs(file)) roots.push_back(file.ThreadData());
   }
   for (const Memory part : kept_) Exclude(part, restored_);
   restored_.push_back(MemoryOf(&environ));
-  AddTexts(environ, restored_);
-  AddTexts(arguments_, restored_);
+  AddStringArray(environ, restored_);
+  AddStringArray(arguments_, restored_);
   for (pthread_key_t each = 0; each < specifics_.size(); ++each)
     specifics_[each] = pthread_getspecific(each);
   // The C library has further pointers in the thread's descriptor.

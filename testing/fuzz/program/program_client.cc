@@ -148,7 +148,7 @@ class ProgramClient : public Client {
     ExitProcess(0);
   }
   // A process may also die of a signal that cmapsim or the program itself sends to end it.
-  [[nodiscard]] bool IsUsual(RunningInput& input, EndingKind ending) const final {
+  [[nodiscard]] bool IsExpectedEnding(RunningInput& input, EndingKind ending) const final {
     if (ending != EndingKind::kCrash) return ending == EndingKind::kExit;
     const std::string_view name = EndingOf(input.trace().text())->detail;
     const auto is_named = [name](int signal) { return name == SignalName(signal); };

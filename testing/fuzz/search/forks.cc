@@ -168,7 +168,7 @@ void SearchActions(const std::function<RunEnding()>& run, Tried& best) {
   }
 }
 
-bool DoesChild(ChildAction action, const void* caller) {
+bool ChildTakesAction(ChildAction action, const void* caller) {
   const auto found = g_sides.of_children.find(caller);
   return found != g_sides.of_children.end() && found->second == action;
 }
@@ -182,7 +182,7 @@ ForkSide SideAt(const void* caller) {
     g_met->places[g_met->count++] = place;
   const auto chosen = g_sides.at.find(place);
   if (chosen != g_sides.at.end()) return chosen->second;
-  return DoesChild(ChildAction::kExit, caller) ? ForkSide::kParentAlone : ForkSide::kParent;
+  return ChildTakesAction(ChildAction::kExit, caller) ? ForkSide::kParentAlone : ForkSide::kParent;
 }
 
 // The handlers that an input registers are kept only here, because the C library would keep them
@@ -248,7 +248,7 @@ pid_t Fork(const void* caller, std::optional<ForkSide> side) {
   for (size_t i = count; i-- > 0;) call(g_fork_handlers[i].prepare);
   const pid_t result = ContinueOn(*side);
   const int error = errno;
-  if (result > 0 && DoesChild(ChildAction::kExec, caller)) {
+  if (result > 0 && ChildTakesAction(ChildAction::kExec, caller)) {
     const HarnessScope harness;
     PretendExec(*g_host, result);
   }

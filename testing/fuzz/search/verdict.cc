@@ -36,7 +36,7 @@ std::string WhyNotConnected() {
 }
 
 // Says which evidence is lacking. Empty if none is.
-std::string Lacking(Moment moment) {
+std::string MissingEvidence(Moment moment) {
   const SearchSummary& summary = SearchSummary::Get();
   const Evidence& all = TheEvidence();
   const InputCounts& counts = summary.counts();
@@ -102,7 +102,7 @@ void PrintSummary() {
 }
 
 void RequireEvidence(Moment moment) {
-  const std::string lacking = Lacking(moment);
+  const std::string lacking = MissingEvidence(moment);
   if (lacking.empty()) return;
   PrintSummary();
   Refuse(lacking);
@@ -154,7 +154,7 @@ void JudgeAtExit(int status) {
   // parent. libFuzzer would take the status 2 for a crash, and start the same work again.
   if (IsStartedByEngine() && !engine.searches) {
     const bool has_run = SearchSummary::Get().counts().inputs > 0;
-    if (const std::string lacking = Lacking(Moment::kEnd); has_run && !lacking.empty())
+    if (const std::string lacking = MissingEvidence(Moment::kEnd); has_run && !lacking.empty())
       all.NoteRefusal(lacking);
     return;
   }

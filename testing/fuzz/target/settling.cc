@@ -49,7 +49,7 @@ void Settling::Settle(RunningInput& input) const {
   host.waits().AwaitRest("settled");
   if (input.has_returned()) return;
   input.tested().has_settled = true;
-  WatchOrSaySo();
+  WatchSystemCallsOrWarn();
   if (hooks_.before != nullptr) hooks_.before();
   SetClient(Caller::kClient);
   input.target().settled();

@@ -34,7 +34,7 @@ class TargetClient final : public Client {
     SetClient(Caller::kHarness);
     input.host().client_mappings().clear();  // the client may keep them, like its heap
   }
-  [[nodiscard]] bool IsUsual(RunningInput& /*input*/, EndingKind ending) const override {
+  [[nodiscard]] bool IsExpectedEnding(RunningInput& /*input*/, EndingKind ending) const override {
     return ending == EndingKind::kFinished;
   }
   void EndInput(RunningInput& /*input*/) override { LibraryMemory::Get().EndInput(); }

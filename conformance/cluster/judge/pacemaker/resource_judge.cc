@@ -51,7 +51,7 @@ class ResourceJudge : public EventJudge {
 
   void Take(const ClusterEvent& event) override {
     const NodeSet frozen = states_.frozen();
-    if (states_.Take(event) || states_.frozen() != frozen) JudgeNumbers(event);
+    if (states_.Take(event) || states_.frozen() != frozen) JudgeInstanceCounts(event);
     CountStart(event);
     if (event.kind == EventKind::kFormed && !has_had_coordinator_ &&
         cluster_.With(&ObservedNode::has_lost_power) == 0)
@@ -154,7 +154,7 @@ class ResourceJudge : public EventJudge {
     if (std::ranges::count(errors_, text) == 0) errors_.push_back(text);
   }
 
-  void JudgeNumbers(const ClusterEvent& event) {
+  void JudgeInstanceCounts(const ClusterEvent& event) {
     for (const auto& [id, state] : states_.all()) {
       for (const bool promoted : {false, true}) {
         NodeSet nodes = 0;
@@ -369,7 +369,7 @@ class ResourceJudge : public EventJudge {
       if (Has(quorate_, i))
         return {"blocked", though + ": pacemaker does not execute its transition"};
       // Losing quorum is intended if several nodes are missing, but hardly if only one is.
-      if (std::popcount(plan_.members() & ~members) <= 1 && IsOnlyLoss(members))
+      if (std::popcount(plan_.members() & ~members) <= 1 && IsQnetdUntouched(members))
         return {"no-quorum", though + ": there is no quorum"};
     }
     if (!has_quorum) return {"", ": there is no quorum"};
@@ -430,7 +430,7 @@ class ResourceJudge : public EventJudge {
 
   // Whether no step so far has acted on qnetd's machine, or on its link to `part`. True without
   // one.
-  [[nodiscard]] bool IsOnlyLoss(NodeSet part) const {
+  [[nodiscard]] bool IsQnetdUntouched(NodeSet part) const {
     return plan_.qnetd < 0 ||
            std::ranges::none_of(
                std::span(plan_.steps).first(cluster_.steps_taken()), [&](const ClusterStep& step) {

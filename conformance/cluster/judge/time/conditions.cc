@@ -93,14 +93,14 @@ Nanos Conditions::longest_disuse() const { return udpu_ ? 0 : kPathDiscovery; }
 
 // udpu tolerates a small loss, because totem sends a lost token again. knet does not, because it
 // gives a link up if two of its pings are lost.
-bool Conditions::IsLittle(int64_t loss) const {
+bool Conditions::IsTolerableLoss(int64_t loss) const {
   constexpr int64_t kOnePercent = 10'000;
   return loss == 0 || (udpu_ && loss <= kOnePercent);
 }
 
 // Whether the loss, latency, jitter or MTU that the step sets makes its links count as degraded.
 bool Conditions::DegradesLink(const ClusterStep& step) const {
-  if (step.verb == Verb::kLoss) return !IsLittle(step.share_ppm);
+  if (step.verb == Verb::kLoss) return !IsTolerableLoss(step.share_ppm);
   if (step.verb == Verb::kLatency) return step.duration != plan_.latency;
   if (step.verb == Verb::kJitter) return step.duration != plan_.jitter;
   constexpr int64_t kEthernetMtu = 1500;
@@ -112,7 +112,7 @@ void Conditions::ChangeLink(const ClusterStep& step, bool is_concerned, LinkFaul
   if (!is_concerned) return;
   if (step.has(StepRow::kRestoresLinks)) {
     link = {.loss_ppm = plan_.loss};
-    if (!IsLittle(plan_.loss)) link.degraded_by = {Verb::kLoss};
+    if (!IsTolerableLoss(plan_.loss)) link.degraded_by = {Verb::kLoss};
   } else if (step.has(StepRow::kCutsLinks)) {
     link.is_cut = true;
   } else if (DegradesLink(step)) {
@@ -175,7 +175,7 @@ bool Conditions::Take(const ClusterStep& step, Nanos now, const ObservedCluster&
   if (step.row().changes_network()) {
     const bool was_good = are_good();
     ChangeNetwork(step, now);
-    if (step.has(StepRow::kLosesShare) && IsLittle(step.share_ppm) && was_good) return false;
+    if (step.has(StepRow::kLosesShare) && IsTolerableLoss(step.share_ppm) && was_good) return false;
     longest_delay_ += step.duration;
     if (!step.changes_links()) longest_delay_ = std::max(longest_delay_, longest_disuse());
   } else if (step.reloads()) {

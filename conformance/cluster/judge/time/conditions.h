@@ -85,7 +85,7 @@ class Conditions {
   [[nodiscard]] TokenTimeouts TimeoutsOfFile() const {
     return settings_.TimeoutsFor(std::popcount(plan_.members()));
   }
-  [[nodiscard]] bool IsLittle(int64_t loss) const;
+  [[nodiscard]] bool IsTolerableLoss(int64_t loss) const;
   [[nodiscard]] bool DegradesLink(const ClusterStep& step) const;
   void ChangeLink(const ClusterStep& step, bool is_concerned, LinkFaults& link) const;
   static void FollowLink(const LinkFaults& link, Nanos now, LinkTimes& times);

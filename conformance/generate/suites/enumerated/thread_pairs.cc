@@ -85,7 +85,7 @@ bool InCallback(int32_t mode, Plan& plan, const SecondCall& call, bool same_conn
   return true;
 }
 
-void Beside(const Step& held, Plan& plan, const SecondCall& call) {
+void HoldTaskDuringCall(const Step& held, Plan& plan, const SecondCall& call) {
   plan.tasks.push_back({1, {held}});
   Append(plan.steps, {OfTask(Op::kStart), Sleep(kSecond)});
   Append(plan.steps, call.steps);
@@ -94,7 +94,7 @@ void Beside(const Step& held, Plan& plan, const SecondCall& call) {
 
 bool InWaitForEvent(int32_t mode, Plan& plan, const SecondCall& call, bool /*same_connection*/,
                     const GenerateOptions& /*options*/) {
-  Beside(Dispatch(mode), plan, call);
+  HoldTaskDuringCall(Dispatch(mode), plan, call);
   return true;
 }
 
@@ -111,7 +111,7 @@ bool InWaitForService(FaultKind delay, const Steps& steps, Plan& plan, const Sec
   Fault fault = {.kind = delay, .delay_ns = kHeld};
   fault.nth = StepPoints{*before, *before}.RangeOf(fault).first + 1;
   plan.faults.push_back(fault);
-  Beside(held, plan, call);
+  HoldTaskDuringCall(held, plan, call);
   return true;
 }
 
