@@ -1,4 +1,4 @@
-# Reads, compares and merges the stored results of checks, programs and clusters.
+# This directory reads, compares and merges the stored results of checks, programs and clusters.
 #
 # After a change to schemas.cc or to the keys of a record, run `bazel run //docs:write_schemas`.
 

@@ -1,4 +1,4 @@
-# Reads call stacks and cores.
+# This directory reads call stacks and cores.
 
 load("//tools/bazel:component.bzl", "cc_component")
 

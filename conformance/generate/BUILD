@@ -1,6 +1,6 @@
-# Generates plans. faults/injected_calls.cc lists the calls that get faults. faults/fault_points.cc
-# and added_faults.cc choose where a generated fault goes, and faults/enumeration.cc lists the
-# faults of the enumerated cases.
+# This directory generates plans. faults/injected_calls.cc lists the calls that get faults.
+# faults/fault_points.cc and added_faults.cc choose where a generated fault goes, and
+# faults/enumeration.cc lists the faults of the enumerated cases.
 
 load("//tools/bazel:component.bzl", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")
 

@@ -1,5 +1,5 @@
-# Decides whether a trace keeps the clauses. It has a model of its own, in model/, and uses none of
-# the logic of the service.
+# This directory decides whether a trace keeps the clauses. It has a model of its own, in model/,
+# and uses none of the logic of the service.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 

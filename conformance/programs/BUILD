@@ -1,4 +1,5 @@
-# Sweeps and fuzzes programs. A kind of finding is a rule in judges/, with a case in judges/cases.
+# This directory sweeps and fuzzes programs. A kind of finding is a rule in judges/, with a case in
+# judges/cases.
 # The English words that it knows are in runs/vocabulary.cc and docs/reference/words.md.
 # runner/world_program.cc chooses the snapshots.
 

@@ -1,5 +1,5 @@
-# The reports of a check: its screen, its status, JUnit XML and `explain`. record/ has its record
-# and JSON, shards/ the merge, and page/ the HTML page.
+# This directory makes the reports of a check: its screen, its status, JUnit XML and `explain`.
+# record/ has its record and JSON, shards/ the merge, and page/ the HTML page.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 

@@ -1,4 +1,4 @@
-# Runs and counts the cases of `check`, and shrinks its findings.
+# This directory runs and counts the cases of `check`, and shrinks its findings.
 
 load("//tools/bazel:component.bzl", "LIVE", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")
 

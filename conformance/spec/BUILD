@@ -1,5 +1,6 @@
-# The clauses and the expectations. A situation is a row of situations.inc, and its sentences of
-# earlier releases stay in earlier/. errno_codes.h has the codes that an errno may give.
+# This directory has the clauses and the expectations. A situation is a row of situations.inc, and
+# its sentences of earlier releases stay in earlier/. errno_codes.h has the codes that an errno may
+# give.
 
 # What the pages promise, and what is known of corosync.
 

@@ -1,5 +1,5 @@
-# Sweeps libraries. judge_plan.h judges each run by conformance/judge/baseline, and then by the
-# clauses.
+# This directory sweeps libraries. judge_plan.h judges each run by conformance/judge/baseline, and
+# then by the clauses.
 
 load("//conformance/spec:embed.bzl", "embed_texts")
 load("//tools/bazel:component.bzl", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")

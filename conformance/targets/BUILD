@@ -1,6 +1,6 @@
-# Runs the code under test: on the virtual host (simulated/), beside a real daemon (live/, with
-# shim/ and daemon/), or through a driver. worker_process.h has the bounds for hangs, jobs.h the
-# parallel jobs, and live/live_worlds.cc the use of snapshots.
+# This directory runs the code under test: on the virtual host (simulated/), beside a real daemon
+# (live/, with shim/ and daemon/), or through a driver. worker_process.h has the bounds for hangs,
+# jobs.h the parallel jobs, and live/live_worlds.cc the use of snapshots.
 
 load("@rules_cc//cc:defs.bzl", plain_cc_binary = "cc_binary")
 load("//tools/bazel:component.bzl", "LIVE", "NO_SANITIZER", "SIMULATED", "cc_binary", "cc_component", "cc_component_tests")

@@ -1,5 +1,5 @@
-# The cases that are not generated. An error code needs a plan in fixtures/plans/errors that reaches
-# it, or a reason in error_codes.yaml.
+# This directory has the cases that are not generated. An error code needs a plan in
+# fixtures/plans/errors that reaches it, or a reason in error_codes.yaml.
 
 load("//conformance/spec:embed.bzl", "embed_texts")
 load("//tools/bazel:component.bzl", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")

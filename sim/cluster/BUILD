@@ -1,4 +1,5 @@
-# Runs whole clusters: their plans, their events, and the first process of their worlds.
+# This directory runs whole clusters: their plans, their events, and the first process of their
+# worlds.
 #
 # A new step of a cluster has a row in plan/steps.inc, and its effect in init/. init/step_effects.cc
 # says when it has none. A field of a step is a row of plan/step_fields.inc; after either, run

@@ -1,5 +1,5 @@
-# The virtual host runs one process in virtual time, and sim/injection injects faults into its
-# calls.
+# This is the virtual host. It runs one process in virtual time, and sim/injection injects faults
+# into its calls.
 #
 # Its time is in machine/, its threads in tasks/, its descriptors in files/ and
 # service/, and its memory in memory/. calls/ writes the host level of a trace.

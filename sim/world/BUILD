@@ -1,5 +1,6 @@
-# A world runs real processes in virtual time. kernel/ handles their system calls, init/ is its
-# first process, sandbox/ isolates it, and corosync/ starts a real daemon.
+# This directory starts worlds. A world runs real processes in virtual time. kernel/ handles their
+# system calls, init/ is its first process, sandbox/ isolates it, and corosync/ starts a real
+# daemon.
 #
 # The files here start a world, and read its result. configure.cc has its bounds, files/mounts.cc
 # its mounts, and stops/watcher.cc the stops for gdb. snapshot.cc and checkpoint.cc are the outside

@@ -1,5 +1,5 @@
-# Runs users' fuzz targets, which link testing/fuzz.c. Never change the meaning of an input's bytes,
-# because users store corpora.
+# This directory runs users' fuzz targets, which link testing/fuzz.c. Never change the meaning of an
+# input's bytes, because users store corpora.
 
 load("@rules_cc//cc:defs.bzl", plain_cc_library = "cc_library")
 load("//tools/bazel:component.bzl", "cc_component_tests", "cc_interposing_library", "cc_library")

@@ -1,5 +1,5 @@
-# Gives users' unit tests a world. The adapters of frameworks are in ../include, and the shares
-# of the faults in a property are in generated_faults.cc. Users link testing/client.c.
+# This directory gives users' unit tests a world. The adapters of frameworks are in ../include, and
+# the shares of the faults in a property are in generated_faults.cc. Users link testing/client.c.
 
 load("@rules_cc//cc:defs.bzl", "cc_library")
 load("//tools/bazel:component.bzl", "cc_binary")

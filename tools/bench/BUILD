@@ -1,4 +1,4 @@
-# Measures speed, as ratios within one run.
+# This directory measures speed, as ratios within one run.
 
 load("//tools/bazel:component.bzl", "LIVE", "cc_binary")
 

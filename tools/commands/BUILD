@@ -1,5 +1,5 @@
-# The commands, each in the file of its name. A new one also needs a row in commands.cc. debug/ has
-# --gdb.
+# This directory has the commands, each in the file of its name. A new one also needs a row in
+# commands.cc. debug/ has --gdb.
 
 load("//tools/bazel:component.bzl", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")
 

@@ -1,4 +1,4 @@
-# The scripts of maintainers.
+# This directory has the scripts of maintainers.
 
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 load("//tools/bazel:component.bzl", "LIVE", "NO_SANITIZER", "cc_binary")

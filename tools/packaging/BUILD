@@ -1,4 +1,4 @@
-# Makes and tests the package and the archive.
+# This directory makes and tests the package and the archive.
 
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 

@@ -1,4 +1,4 @@
-# The tests of the command, in a directory for each of its subcommands.
+# This directory has the tests of the command, in a directory for each of its subcommands.
 
 load("@rules_shell//shell:sh_binary.bzl", "sh_binary")
 load("@rules_shell//shell:sh_test.bzl", "sh_test")

@@ -1,6 +1,7 @@
-# Runs clusters. regressions/ decides what counts in `check --cluster`; a plan for a setting is in
-# fixtures/clusters/promises, with its row in docs/reference/settings.md. common_start.cc chooses
-# the checkpoints, and real_time/refusals.cc says what cannot run in real time.
+# This directory runs clusters. regressions/ decides what counts in `check --cluster`; a plan for a
+# setting is in fixtures/clusters/promises, with its row in docs/reference/settings.md.
+# common_start.cc chooses the checkpoints, and real_time/refusals.cc says what cannot run in real
+# time.
 
 load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_component", "cc_component_tests")
 

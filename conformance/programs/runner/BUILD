@@ -1,4 +1,4 @@
-# Starts a program in a world, and gives the outcome of its run.
+# This directory starts a program in a world, and gives the outcome of its run.
 
 load("//tools/bazel:component.bzl", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")
 

@@ -1,4 +1,4 @@
-# Makes the HTML page of a report.
+# This directory makes the HTML page of a report.
 
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 load("//conformance/spec:embed.bzl", "embed_texts")

@@ -1,4 +1,5 @@
-# Defines the functions of the C library whose calls are counted. Each is a row of counted.inc.
+# This directory defines the functions of the C library whose calls are counted. Each is a row of
+# counted.inc.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_library")
 

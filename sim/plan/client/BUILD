@@ -1,5 +1,5 @@
-# The test client. It writes the API level of a trace. outputs.h has what it does to its buffers,
-# and client_process.cc its forks and descriptors.
+# This is the test client. It writes the API level of a trace. outputs.h has what it does to its
+# buffers, and client_process.cc its forks and descriptors.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 

@@ -1,4 +1,4 @@
-# Says which faults a client must cope with, and which leaks are not its own.
+# This directory says which faults a client must cope with, and which leaks are not its own.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 

@@ -1,4 +1,4 @@
-# Reads traces, and defines their endings.
+# This directory reads traces, and defines their endings.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 

@@ -1,4 +1,4 @@
-# Lets a program in another language make the calls of a plan.
+# This directory lets a program in another language make the calls of a plan.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_interposing_library")
 

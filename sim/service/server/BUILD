@@ -1,4 +1,4 @@
-# Connects clients to the service, and injects its faults.
+# This directory connects clients to the service, and injects its faults.
 
 load("//tools/bazel:component.bzl", "cc_binary", "cc_component", "cc_component_tests")
 

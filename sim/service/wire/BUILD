@@ -1,4 +1,4 @@
-# Encodes the messages and rings of the service, as libqb does.
+# This directory encodes the messages and rings of the service, as libqb does.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 

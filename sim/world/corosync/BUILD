@@ -1,4 +1,4 @@
-# Finds, configures, starts and awaits a real corosync.
+# This directory finds, configures, starts and awaits a real corosync.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 

@@ -1,5 +1,5 @@
-# The first process of a world. node.cc controls a node's power, and program/ takes the steps of
-# others beside a program.
+# This is the first process of a world. node.cc controls a node's power, and program/ takes the
+# steps of others beside a program.
 
 load("//tools/bazel:component.bzl", "cc_binary", "cc_component")
 

@@ -1,6 +1,6 @@
-# The kernel of a world. entry.cc and calls/shortcuts.cc intercept system calls, scheduler.cc and
-# clock.cc decide who runs when, and shortage.cc handles a lack of resources. stops.cc stops a world
-# for gdb. Each directory has the topic of its name.
+# This is the kernel of a world. entry.cc and calls/shortcuts.cc intercept system calls,
+# scheduler.cc and clock.cc decide who runs when, and shortage.cc handles a lack of resources.
+# stops.cc stops a world for gdb. Each directory has the topic of its name.
 
 load("@rules_cc//cc:defs.bzl", "cc_binary")
 load("//tools/bazel:component.bzl", "cc_library", "cc_test")

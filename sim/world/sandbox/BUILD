@@ -1,4 +1,4 @@
-# Isolates real processes from the machine's corosync, and ends them.
+# This directory isolates real processes from the machine's corosync, and ends them.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 

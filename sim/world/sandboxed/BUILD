@@ -1,4 +1,4 @@
-# Starts a world inside a sandbox.
+# This directory starts a world inside a sandbox.
 
 load("//tools/bazel:component.bzl", "cc_component")
 

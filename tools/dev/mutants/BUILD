@@ -1,4 +1,4 @@
-# Makes and checks mutants of the reimplementation and of the service.
+# This directory makes and checks mutants of the reimplementation and of the service.
 
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 

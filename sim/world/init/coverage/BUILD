@@ -1,4 +1,4 @@
-# Collects the coverage of a daemon in a world.
+# This directory collects the coverage of a daemon in a world.
 
 load("//tools/bazel:component.bzl", "cc_binary")
 

@@ -1,4 +1,5 @@
-# Writes the trace of the service of a world, and keeps the state that outlives its daemon.
+# This directory writes the trace of the service of a world, and keeps the state that outlives its
+# daemon.
 
 load("//tools/bazel:component.bzl", "cc_component")
 

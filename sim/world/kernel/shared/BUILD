@@ -1,4 +1,4 @@
-# Defines the memory that all processes of a world map.
+# This directory defines the memory that all processes of a world map.
 
 load("//tools/bazel:component.bzl", "cc_component")
 

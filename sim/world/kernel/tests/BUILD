@@ -1,4 +1,5 @@
-# Programs that print the same on Linux and in a world, and one that takes a feature of Linux away.
+# This directory has programs that print the same on Linux and in a world, and one that takes a
+# feature of Linux away.
 
 load("@rules_cc//cc:defs.bzl", "cc_binary")
 

@@ -1,4 +1,4 @@
-# Makes the namespaces and filters of a sandbox.
+# This directory makes the namespaces and filters of a sandbox.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
