@@ -85,10 +85,10 @@ sh_test(
     name = "tutorial_{}_test".format(name.replace("-", "_")),
     size = size,
     srcs = ["tutorials_test.sh"],
-    args = ["docs/tutorials/{}.md".format(name)],
+    args = ["docs/{}/{}.md".format(directory, name)],
     data = [
         "samples.sh",
-        "tutorials/{}.md".format(name),
+        "{}/{}.md".format(directory, name),
         "//fixtures/clusters",
         "//tools:cmapsim",
         "@system//:corosync_daemon",
@@ -102,12 +102,12 @@ sh_test(
         "no-asan",
         "no-sandbox",
     ],
-) for name, size in {
-    "check-a-build": "enormous",
-    "find-a-defect": "large",
-    "test-a-cluster-program": "large",
-    "your-cluster": "enormous",
-}.items()]
+) for directory, name, size in [
+    ("tutorials", "check-a-build", "enormous"),
+    ("tutorials", "find-a-defect", "large"),
+    ("clusters/tutorials", "test-a-cluster-program", "large"),
+    ("clusters/tutorials", "your-cluster", "enormous"),
+]]
 
 # The reproducers run real daemons in real time, in namespaces of their own.
 sh_test(
@@ -157,7 +157,7 @@ sh_test(
     ],
 )
 
-# Writes schemas/*.schema.json and reference/cluster-plans.md.
+# Writes schemas/*.schema.json and clusters/reference/cluster-plans.md.
 cc_binary(
     name = "write_schemas",
     srcs = [
@@ -177,7 +177,7 @@ sh_test(
     size = "small",
     srcs = ["schemas_test.sh"],
     data = glob(["schemas/*.json"]) + [
-        "reference/cluster-plans.md",
+        "clusters/reference/cluster-plans.md",
         "schemas_test.py",
         ":write_schemas",
         "//fixtures/clusters",
@@ -188,15 +188,15 @@ sh_test(
     ],
 )
 
-# Each setting of corosync's manual pages has a row in reference/settings.md.
+# Each setting of corosync's manual pages has a row in clusters/reference/settings.md.
 sh_test(
     name = "settings_test",
     size = "small",
     srcs = ["settings_test.sh"],
     args = ["$(rootpaths //fixtures/clusters:checked)"],
     data = [
-        "reference/cluster-plans.md",
-        "reference/settings.md",
+        "clusters/reference/cluster-plans.md",
+        "clusters/reference/settings.md",
         "settings_test.py",
         "//fixtures/clusters:checked",
         "@system//:cmap_man_pages",

@@ -116,7 +116,7 @@ constexpr std::string_view kPage = R"(# Plans of clusters
 <!-- `bazel run //docs:write_schemas` writes this page. -->
 
 These are the fields, steps and clauses of [`cmapsim cluster`](../guides/cluster.md).
-A plan begins with `cmapsim: 1`, and has a [schema](../schemas/cluster.schema.json).
+A plan begins with `cmapsim: 1`, and has a [schema](../../schemas/cluster.schema.json).
 
 ## Fields
 

@@ -18,7 +18,7 @@ if (($#)); then
   trap 'rm -rf "$work"' EXIT
 else
   root=$PWD programs=$PWD/tools/ work=${TEST_TMPDIR:?}/commands least=8
-  documents=("$root"/README.md "$root"/CONTRIBUTING.md "$root"/CHANGELOG.md "$root"/docs/{,*/}*.md)
+  documents=("$root"/README.md "$root"/CONTRIBUTING.md "$root"/CHANGELOG.md "$root"/docs/{,*/,clusters/*/}*.md)
   mkdir -p "$work"
   ln -sfn "$root/fixtures" "$work/fixtures"
 fi

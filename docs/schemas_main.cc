@@ -1,4 +1,5 @@
-// Writes docs/schemas and docs/reference/cluster-plans.md. A given directory stands for docs.
+// Writes docs/schemas and docs/clusters/reference/cluster-plans.md. A given directory stands for
+// docs.
 //
 //   bazel run //docs:write_schemas
 #include <cstdlib>
@@ -23,7 +24,7 @@ int main(int argc, char** argv) {
       {"schemas/results.schema.json", cmapsim::ResultsSchema()},
       {"schemas/programs.schema.json", cmapsim::ProgramsSchema()},
       {"schemas/cluster.schema.json", cmapsim::ClusterSchema()},
-      {"reference/cluster-plans.md", cmapsim::ClusterPlansPage()},
+      {"clusters/reference/cluster-plans.md", cmapsim::ClusterPlansPage()},
   };
   for (const auto& [name, text] : schemas) {
     const std::string path = directory + "/" + name;

@@ -56,11 +56,11 @@ def accept(schema, document, name):
 
 def check_generated():
     made = pathlib.Path(os.environ["TEST_TMPDIR"])
-    for directory in ("schemas", "reference"):
-        (made / directory).mkdir()
+    for directory in ("schemas", "clusters/reference"):
+        (made / directory).mkdir(parents=True)
     subprocess.run(["docs/write_schemas", made], check=True)
     names = ("plan", "expectations", "results", "programs", "cluster")
-    for file in ["reference/cluster-plans.md", *(f"schemas/{name}.schema.json" for name in names)]:
+    for file in ["clusters/reference/cluster-plans.md", *(f"schemas/{name}.schema.json" for name in names)]:
         expect(
             (made / file).read_text() == (SCHEMAS.parent / file).read_text(),
             f"docs/{file} is not what its generator makes: bazel run //docs:write_schemas",

@@ -1,4 +1,4 @@
-"""Tests docs/reference/settings.md against the installed manual pages, the plans and the clauses.
+"""Tests docs/clusters/reference/settings.md against the installed manual pages, the plans and the clauses.
 
     python3 docs/settings_test.py PLAN...
 
@@ -12,8 +12,8 @@ import re
 import sys
 from collections.abc import Iterator
 
-TABLE = pathlib.Path('docs/reference/settings.md')
-CLAUSES = pathlib.Path('docs/reference/cluster-plans.md')
+TABLE = pathlib.Path('docs/clusters/reference/settings.md')
+CLAUSES = pathlib.Path('docs/clusters/reference/cluster-plans.md')
 MANUAL = pathlib.Path('/usr/share/man')
 
 Setting = tuple[str, str]  # a section, or `CMAP` for a key, and a name

@@ -72,7 +72,7 @@ def cmap_cluster_test(
 
     Args:
       name: of the test.
-      plan: a label of a cluster's plan (docs/guides/cluster.md). Its commands run in the test's runfiles:
+      plan: a label of a cluster's plan (docs/clusters/guides/cluster.md). Its commands run in the test's runfiles:
         name your programs in `data`.
       mode: "run" (the plan as it is), "table" (the table of failures for its cluster; add "--strict"
         to `options` to fail if a row is down), "sweep" (each failure at each phase) or "fuzz" (generated

@@ -4,7 +4,7 @@
 
 Part I of N is the target NAME_I, which has every N-th row. NAME runs all parts.
 A script may instead leave its slow commands to its second part: see tools/tests/run_testing.sh.
-docs/reference/testing.md says which suite runs which sizes.
+docs/development/testing.md says which suite runs which sizes.
 """
 
 load("@rules_shell//shell:sh_test.bzl", "sh_test")

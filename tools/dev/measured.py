@@ -1,4 +1,4 @@
-"""Names the commit that a script measures, for the pages in docs/reference."""
+"""Names the commit that a script measures, for the pages in docs/development."""
 
 import pathlib
 import subprocess

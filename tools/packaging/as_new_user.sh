@@ -24,7 +24,7 @@ try() {
 }
 
 pages=("$documents/docs/README.md")
-[[ $place != user ]] || pages+=("$documents"/docs/*/*.md)
+[[ $place != user ]] || pages+=("$documents"/docs/{*,clusters/*}/*.md)
 "$(dirname "${BASH_SOURCE[0]}")/commands_test.sh" "${pages[@]}" || failed=1
 
 lacks=

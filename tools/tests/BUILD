@@ -24,10 +24,10 @@ TESTS = {
         "cluster/waiters.py",
     ],
     "cluster_effects_test": [],
-    "cluster_files_test": ["//docs:guides/cluster.md"],
+    "cluster_files_test": ["//docs:clusters/guides/cluster.md"],
     "cluster_check_test": ["//fixtures/clusters/daemon:defects.so"],
     "cluster_input_test": [
-        "//docs:reference/cluster-plans.md",
+        "//docs:clusters/reference/cluster-plans.md",
         "//fixtures/clusters",
     ],
     "cluster_network_test": ["cluster/network_peer.py"],

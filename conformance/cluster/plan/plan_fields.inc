@@ -1,5 +1,5 @@
 // The fields of a cluster's plan, in the order in which they are read and written. The schema and
-// docs/reference/cluster-plans.md come from these rows: `bazel run //docs:write_schemas`.
+// docs/clusters/reference/cluster-plans.md come from these rows: `bazel run //docs:write_schemas`.
 //
 //   PLAIN(member of ClusterPlan, unit of units.h, help)
 //   OWN(name, statement of plan_parse.cc that reads it, expression of plan_format.cc that gives its

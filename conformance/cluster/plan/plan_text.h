@@ -1,4 +1,4 @@
-// A cluster's plan as text (docs/reference/cluster-plans.md).
+// A cluster's plan as text (docs/clusters/reference/cluster-plans.md).
 //
 //   auto plan = ParseClusterPlan(text, "a.yaml", names_in);   // the error names line and column
 //   ParseClusterPlan(FormatClusterPlan(*plan), ...) == plan

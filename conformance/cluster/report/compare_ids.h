@@ -1,7 +1,7 @@
 // Finds what changed between two searches of clusters, by the ids of their findings.
 //
 // Each change of a daemon changes its timing, so that even the same plans meet other rare defects.
-// So a difference counts only if chance does not explain it (docs/reference/clusters.md).
+// So a difference counts only if chance does not explain it (docs/clusters/reference/clusters.md).
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// A cluster's plan as a value. docs/reference/cluster-plans.md explains each field.
+// A cluster's plan as a value. docs/clusters/reference/cluster-plans.md explains each field.
 #pragma once
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // The steps of a cluster's plan. The parser, the formatter, the schema, `cmapsim explain` and
-// docs/reference/cluster-plans.md come from these rows; `bazel run //docs:write_schemas` writes the
-// two files. The effect of a step is in sim/cluster/init.
+// docs/clusters/reference/cluster-plans.md come from these rows; `bazel run //docs:write_schemas`
+// writes the two files. The effect of a step is in sim/cluster/init.
 //
 //   STEP(Verb, name, target, properties, the field behind its name, further fields, help)
 //

@@ -4,7 +4,7 @@
 //   std::vector<std::string> missing = ResolveCmapApi(dl_handle, api);
 //
 // A function that the library lacks is null. Nothing here links libcmap: see
-// docs/reference/architecture.md.
+// docs/development/architecture.md.
 #pragma once
 
 #include <corosync/cmap.h>

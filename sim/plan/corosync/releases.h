@@ -4,7 +4,7 @@
 //   if (RowOf(*release).counts_each_sent_token) ...
 //
 // A plan names one with `corosync`. No other code asks for a version: it reads a member of the row.
-// For a new version, add an enumerator and a row; docs/reference/testing.md says how to ask its
+// For a new version, add an enumerator and a row; docs/development/testing.md says how to ask its
 // daemon.
 #pragma once
 

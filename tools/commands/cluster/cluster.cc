@@ -508,7 +508,8 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
   AddDebugOptions(cluster, options->debug);
   cluster.SetFooter(
       "With --cluster, the commands fuzz, sweep, shrink and check are about clusters.\n"
-      "docs/guides/failures.md is about your own cluster, with its corosync.conf and its CIB.\n\n"
+      "docs/clusters/guides/failures.md is about your own cluster, with its corosync.conf and its "
+      "CIB.\n\n"
       "Examples:\n"
       "  cmapsim cluster fixtures/clusters/partition.yaml\n"
       "  cmapsim fuzz --cluster --help");

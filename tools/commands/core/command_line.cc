@@ -288,7 +288,7 @@ void CommandLine::HideOtherForms(bool of_clusters) {
   if (!of_clusters) return;
   app_->description(forms_.of_clusters)->footer("");
   app_->get_option("--cluster")
-      ->description("The command is about clusters (docs/guides/cluster.md)");
+      ->description("The command is about clusters (docs/clusters/guides/cluster.md)");
 }
 
 std::string CommandLine::DescribeOtherForm() const {

@@ -2,7 +2,7 @@
 
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 
-# A few mutants, as the campaign runs all of them: docs/reference/testing.md.
+# A few mutants, as the campaign runs all of them: docs/development/testing.md.
 sh_test(
     name = "mutation_test",
     size = "enormous",
@@ -35,7 +35,7 @@ sh_test(
     ]) + [
         "//conformance/spec:clauses",
         "//conformance/written:error_codes.yaml",
-        "//docs:reference/matrix.md",
+        "//docs:development/matrix.md",
         "//fixtures/plans",
         "//fixtures/wrong:wrong.bzl",
         "//tools/dev:matrix",

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests that docs/reference/matrix.md has the right number of planted defects.
+# Tests that docs/development/matrix.md has the right number of planted defects.
 set -uo pipefail
 
 now=$(tools/dev/matrix --planted) || exit 1
@@ -7,7 +7,7 @@ now=$(tools/dev/matrix --planted) || exit 1
   echo "FAILED tools/dev/matrix --planted counts nothing: $now" >&2
   exit 1
 }
-[[ $(<docs/reference/matrix.md) == *"$now"* ]] && exit
-echo 'FAILED docs/reference/matrix.md: its part of planted defects is old; run tools/dev/matrix, or replace it by:' >&2
+[[ $(<docs/development/matrix.md) == *"$now"* ]] && exit
+echo 'FAILED docs/development/matrix.md: its part of planted defects is old; run tools/dev/matrix, or replace it by:' >&2
 echo "$now" >&2
 exit 1

@@ -75,7 +75,7 @@ def recorded(daemons: Sequence[Daemon | Mutant], results: dict[str, Result]) -> 
 
 
 def section(daemons: list[Daemon], results: dict[str, Result]) -> list[str]:
-    """The lines for docs/reference/matrix.md. A daemon that was not run or not judged is not detected."""
+    """The lines for docs/development/matrix.md. A daemon that was not run or not judged is not detected."""
     def right(some: list[Daemon]) -> int:
         return sum(one.name in results and results[one.name].is_right(one) for one in some)
 
@@ -114,7 +114,7 @@ def sample_line(mutants: list[Mutant], results: dict[str, Result]) -> str:
 
 
 def sample_section(mutants: list[Mutant], results: dict[str, Result]) -> list[str]:
-    """The lines for docs/reference/matrix.md: the figure of a sample."""
+    """The lines for docs/development/matrix.md: the figure of a sample."""
     return [f'## Random mutants of the daemon, sample {mutants[0].sample}', '',
             *sample_line(mutants, results).replace('. ', '.\n').splitlines(),
             recorded(mutants, results)]

@@ -76,11 +76,11 @@ test_case 'explain and help'
 while read -r clause; do
   call 0 explain "$clause"
   prints "$clause, of clusters"
-done < <(sed -n '/^| clause/,/^$/p' docs/reference/cluster-plans.md | cut -d '|' -f 2 | grep -oE '[a-z]+\.[a-z-]+')
+done < <(sed -n '/^| clause/,/^$/p' docs/clusters/reference/cluster-plans.md | cut -d '|' -f 2 | grep -oE '[a-z]+\.[a-z-]+')
 call 0 explain '*'
 prints "heal, a step of a cluster's plan"
 while read -r clause; do
-  grep -qF "\`$clause\`" docs/reference/cluster-plans.md || fail "$last" "docs/reference/cluster-plans.md lacks $clause"
+  grep -qF "\`$clause\`" docs/clusters/reference/cluster-plans.md || fail "$last" "docs/clusters/reference/cluster-plans.md lacks $clause"
 done < <(sed -n 's/, of clusters$//p' "$work/out")
 for step in cut hang reload; do
   call 0 explain $step

@@ -1,5 +1,5 @@
 // The *clauses* of a cluster: the promises by which its runs are judged. `cmapsim explain` and
-// docs/reference/cluster-plans.md show their texts.
+// docs/clusters/reference/cluster-plans.md show their texts.
 #pragma once
 
 #include <algorithm>

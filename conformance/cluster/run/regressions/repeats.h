@@ -1,5 +1,5 @@
 // Runs variations of the plans of a check's findings, to tell a change of corosync from a change of
-// its timing. docs/reference/clusters.md has the rules.
+// its timing. docs/clusters/reference/clusters.md has the rules.
 //
 //   Repeater repeater(search, expected, builds, reference, /*jobs=*/2);
 //   repeater.Compare(finding);             // each one, before it is shrunk
