@@ -11,7 +11,8 @@ namespace cmapsim {
 inline namespace debug {
 
 // Runs the plan, and if something crashes, once more to see where. Returns a sanitizer's report, or
-// else a line for each of their own frames. Empty: nothing crashes, or the target does not show its stack.
+// else a line for each of their own frames. Empty: nothing crashes, or the target does not show its
+// stack.
 [[nodiscard]] std::vector<std::string> CrashStackOf(Target& target, const Plan& plan);
 
 // Runs a plan that needs a world on the virtual host, and says where it ends there: "dup, called by

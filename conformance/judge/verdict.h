@@ -42,8 +42,8 @@ struct Judgement {
   Verdict documented;
   Verdict compatible;
 };
-// Returns the target's own entry for the observation: that for its clause and situation, or one that
-// accepts it as the effect of a fault in the same call. Null: there is none.
+// Returns the target's own entry for the observation: that for its clause and situation, or one
+// that accepts it as the effect of a fault in the same call. Null: there is none.
 [[nodiscard]] const Expectation* ExpectationOf(const Observation& seen, const Expectations& known);
 // Tells whether such an entry accepts the observation, whatever the version.
 [[nodiscard]] bool Excuses(const Expectation& entry, const Observation& seen);

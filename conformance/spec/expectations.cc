@@ -297,7 +297,8 @@ void Expectations::InheritFromService() {
 
 void Expectations::InheritLaterEntries() {
   const auto has_calls = [](const Expectation& e) { return !e.calls.empty(); };
-  // --update-expectations adds entries without a situation, which leave an old copy as old as it is.
+  // --update-expectations adds entries without a situation, which leave an old copy as old as it
+  // is.
   const bool knows_failed_calls = std::ranges::any_of(
       list_, [&](const Expectation& e) { return has_calls(e) && !e.situation.IsUsual(); });
   bool concerns_failed_calls = false;

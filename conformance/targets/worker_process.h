@@ -97,7 +97,8 @@ class WorkerProcess {
   [[nodiscard]] std::string LogTail(size_t lines) const;
   // As Target::Output.
   [[nodiscard]] std::string Output() const { return LogFrom(log_before_run_); }
-  // The imports of --watch-import that this worker has first called in the last Run, between spaces.
+  // The imports of --watch-import that this worker has first called in the last Run, between
+  // spaces.
   [[nodiscard]] const std::string& called_imports() const { return called_imports_; }
 
  private:

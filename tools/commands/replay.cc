@@ -135,8 +135,8 @@ std::string ClauseInHead(const std::string& path) {
   return text.starts_with(kLabel) ? SplitLines(text)[0].substr(kLabel.size()) : "";
 }
 
-// Describes the failure for which the plan was saved, or else the first that corosync's library does
-// not have. Only --expect decides the exit status.
+// Describes the failure for which the plan was saved, or else the first that corosync's library
+// does not have. Only --expect decides the exit status.
 std::string NoteOnFailure(const ReplayOptions& options, Target& target, const Plan& plan,
                           const std::string& trace) {
   constexpr size_t kLongestTrace = size_t{8} << 20;

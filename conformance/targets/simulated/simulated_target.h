@@ -32,8 +32,8 @@ class SimulatedTarget : public WorkerTarget {
     return ran_in_world_ ? in_worlds_->Output() : WorkerTarget::Output();
   }
   [[nodiscard]] bool has_needed_world() const { return in_worlds_ != nullptr; }
-  // `told` gets what the virtual host lacks, such as "socketpair", and the plan, when the library first
-  // needs a world.
+  // `told` gets what the virtual host lacks, such as "socketpair", and the plan, when the library
+  // first needs a world.
   void OnNeedOfWorld(std::function<void(std::string_view, const Plan&)> told) {
     told_ = std::move(told);
   }

@@ -8,8 +8,8 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-// Whether the program has an idle child, and a thread waits for a semaphore or a condition in memory
-// that the program has mapped. That is no deadlock, because the child may share that memory.
+// Whether the program has an idle child, and a thread waits for a semaphore or a condition in
+// memory that the program has mapped. That is no deadlock, because the child may share that memory.
 [[nodiscard]] bool MayAwaitPostOfChild(VirtualHost& host);
 // Marks the waits of threads for each other, and returns whether all threads are in such a wait.
 // The handler of a signal may still end one of them.
