@@ -81,9 +81,11 @@ void WrittenCaseOptions::AddFindings(const std::string& path, Plan plan, Transpo
   if (!Judges(path)) return;
   plan.transport = ran_over;
   const std::string property = PropertyOfPlan(path);
-  std::set<std::tuple<std::string_view, std::string, std::string>> broken;
+  std::set<std::tuple<std::string_view, std::string, std::string, std::string>> broken;
   for (Observation& seen : findings(plan, trace, lost)) {
-    if (!broken.emplace(seen.clause, seen.situation.Id(), seen.outcome).second) continue;
+    // A fault's effect on a later call needs another expectation than that on the call that it hit.
+    const std::string effect = seen.suspects.empty() ? "" : seen.suspects[0].outcome;
+    if (!broken.emplace(seen.clause, seen.situation.Id(), seen.outcome, effect).second) continue;
     WrittenCase& one = cases.emplace_back(
         WrittenCase{.clause = std::string(seen.clause), .property = property, .plan = path});
     one.detail = Describe(seen);
