@@ -154,13 +154,16 @@ std::string NoteOnFailure(const ReplayOptions& options, Target& target, const Pl
   const auto ending = EndingOf(trace);
   const bool breaks_down = ending && IsBreakdown(*ending, /*of_program=*/false);
   std::optional<Observation> shown;
+  bool has_failure = false;
   for (Observation& seen :
        trace.size() > kLongestTrace ? std::vector<Observation>() : Judge(plan, trace, judging)) {
     const bool fails = judge.Fails(judge.Of(seen));
     const bool is_named =
         seen.clause == clause && (fails || seen.conformity == Conformity::kDeparts);
+    // If corosync's library breaks down in the same way, the last departure says how.
     const bool is_end = breaks_down && seen.conformity == Conformity::kDeparts;
-    if (is_named || (!shown && (fails || is_end))) shown = std::move(seen);
+    if (is_named || (!has_failure && (fails || is_end))) shown = std::move(seen);
+    has_failure = has_failure || fails;
     if (is_named) break;
   }
   if (!shown) return {};

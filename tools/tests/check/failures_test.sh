@@ -12,7 +12,7 @@ adjusting=("${check[@]}" --cases=100 --clause='cmap_dec.*:cmap_inc.*')
 # build: compiles standard input, in which GENUINE(f) is corosync's function.
 build() {
   {
-    printf '#include <%s.h>\n' assert corosync/cmap dlfcn fcntl pthread stdlib string sys/stat unistd
+    printf '#include <%s.h>\n' assert corosync/cmap dlfcn fcntl pthread sched stdlib string sys/stat unistd
     echo '#define GENUINE(f) ((__typeof__(f) *)dlsym(RTLD_NEXT, #f))'
     cat
   } >"$work/planted.c"
@@ -113,12 +113,13 @@ cs_error_t cmap_inc(cmap_handle_t h, const char *key) {
   assert(statx(AT_FDCWD, "/dev/shm/none", 0, STATX_ALL, &by_path) == -1);
   assert(lseek(fd, -8, SEEK_END) == status.st_size - 8 && lseek(fd, 3, SEEK_CUR) == status.st_size - 5);
   assert(lseek(fd, -1, SEEK_SET) == -1 && pipe(ends) == 0 && lseek(ends[0], 0, SEEK_CUR) == -1);
+  close(fd), close(ends[0]), close(ends[1]);
   if (h == 0) getloadavg(NULL, 0);
-  return getpgrp() > 0 ? GENUINE(cmap_inc)(h, key) : CS_ERR_LIBRARY;
+  return sched_getcpu() >= 0 ? GENUINE(cmap_inc)(h, key) : CS_ERR_LIBRARY;
 }
 END
 call 0 replay --expect=finished "$library" "$work/plan.yaml"
-[[ $err == 'cmapsim: warning: getpgrp of '* && $err != *$'\n'* ]] || fail "$last" "$err"
+[[ $err == 'cmapsim: warning: sched_getcpu of '* && $err != *$'\n'* ]] || fail "$last" "$err"
 plant 'close(dup(1))'
 call 0 replay --expect=finished "$library" "$work/plan.yaml"
 says 'lacks: dup (dup, called by adjusted at planted.c:'
