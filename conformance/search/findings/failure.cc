@@ -17,6 +17,7 @@ inline namespace search {
 namespace {
 
 constexpr size_t kLinesBefore = 12;  // of the plan, before the failing step
+constexpr size_t kBriefLinesBefore = 2;
 constexpr size_t kLinesAfter = 3;
 constexpr size_t kLinesOfEachPart = 4;  // the first of the keys, faults, steps and tasks
 constexpr size_t kCallbacksShown = 3;   // the last ones of a call
@@ -64,7 +65,7 @@ std::string EndingText(const History& history) {
 std::string HeadlineOf(const History& history, const Operation* call, const Observation& seen) {
   if (seen.aspect == ObservationTopic::kLeftovers)
     return "after the last cmap_finalize: " + seen.outcome;
-  if (call == nullptr) return seen.outcome;
+  if (call == nullptr) return "the plan as a whole gives " + seen.outcome;
   const Step& step = *call->step;
   std::string text = IsLibraryCall(step.op) ? FunctionOf(step.op) : std::string(OpName(step.op));
   if (step.op == Op::kDispatch) text += "(" + DispatchModeName(step.mode) + ")";
@@ -77,6 +78,7 @@ std::string HeadlineOf(const History& history, const Operation* call, const Obse
   }
   text += fmt::format(" returns {}", call->result);
   if (step.op == Op::kDispatch) text += " after " + Count(call->callbacks, "callback");
+  if (call->Took() >= kSecond) text += " (it took " + FormatDuration(call->Took()) + ")";
   const std::string outputs = FieldsOf(*call->outputs);
   if (!outputs.empty()) text += " with" + outputs;
   if (seen.adds_to_outcome && !seen.outcome.starts_with(call->result))
@@ -122,7 +124,8 @@ std::vector<std::string> ResultsOf(const History& history, const Operation& call
         fmt::format(", hit by {}", history.moments[static_cast<size_t>(hit.line)].event->word);
   if (call.hits.Has(DispatchRow::kSignal)) lines[0] += ", interrupted by a signal";
   if (std::cmp_greater(call.callbacks, kCallbacksShown))
-    lines[0] += ", " + Count(call.callbacks, "callback");
+    lines[0] +=
+        fmt::format(", {} callbacks, of which the last {} follow", call.callbacks, kCallbacksShown);
   for (const Moment& moment : history.moments) {
     if (moment.kind != Moment::Kind::kCallback || moment.operation != call.index) continue;
     if (lines.size() > kCallbacksShown) lines.erase(lines.begin() + 1);
@@ -222,7 +225,8 @@ std::string Failure::Text(std::string_view indent, bool is_brief) const {
       text += fmt::format("{}{}{}\n", indent, title.empty() ? "" : "  ", line);
   };
   if (!is_brief && !promise.empty()) text += fmt::format("{}clause: {}\n", indent, promise);
-  add("", std::span(steps).subspan(is_brief ? marked : 0), is_brief ? 2 : SIZE_MAX);
+  const size_t first = is_brief ? marked - std::min(marked, kBriefLinesBefore) : 0;
+  add("", std::span(steps).subspan(first), is_brief ? marked - first + 2 : SIZE_MAX);
   add("last output:", output, SIZE_MAX);
   add("stack:", stack, is_brief ? kBriefFramesShown : kFramesShown);
   return text;
@@ -242,7 +246,8 @@ Failure FailureOf(const Plan& plan, std::string_view trace, const Observation& s
       history.ending != EndingKind::kCrash)
     failure.promise = clause->text;
   std::string expected = ExpectedText(seen);
-  if (!returns) expected += "; expected the call to return";
+  if (!returns && seen.conformity == Conformity::kDeparts)
+    expected += "; expected the call to return";
   if (returns && call != nullptr) expected += AllowedErrorsText(*call);
   AddSteps(plan, history, call, expected, failure);
   failure.output = LastLines(output);
