@@ -8,8 +8,8 @@
 
 #include "conformance/judge/model/map_model.h"
 #include "conformance/spec/clause_ids.h"
+#include "conformance/spec/keys/statistics.h"
 #include "conformance/spec/part_words.h"
-#include "conformance/spec/statistics.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "conformance/generate/suites/registry.h"
-#include "conformance/spec/read_only_keys.h"
+#include "conformance/spec/keys/read_only_keys.h"
 
 namespace cmapsim {
 inline namespace generate {

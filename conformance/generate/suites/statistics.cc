@@ -1,7 +1,7 @@
 // Tests the map of statistics: the keys that cmap_keys(7) lists, the allowed operations, and the
 // notifications.
 
-#include "conformance/spec/statistics.h"
+#include "conformance/spec/keys/statistics.h"
 
 #include <string>
 

@@ -10,7 +10,7 @@
 #include <string>
 #include <utility>
 
-#include "conformance/spec/statistics.h"
+#include "conformance/spec/keys/statistics.h"
 
 namespace cmapsim {
 inline namespace judge {

@@ -20,7 +20,7 @@
 #include <string_view>
 #include <vector>
 
-#include "conformance/spec/read_only_keys.h"
+#include "conformance/spec/keys/read_only_keys.h"
 #include "sim/core/value.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/trace/trace.h"

@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-#include "conformance/spec/statistics.h"
+#include "conformance/spec/keys/statistics.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "conformance/judge/sequential/rules.h"
-#include "conformance/spec/statistics.h"
+#include "conformance/spec/keys/statistics.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

@@ -4,7 +4,7 @@
 
 #include "conformance/generate/faults/enumeration.h"
 #include "conformance/generate/suites/registry.h"
-#include "conformance/spec/statistics.h"
+#include "conformance/spec/keys/statistics.h"
 
 namespace cmapsim {
 inline namespace generate {

@@ -1,4 +1,4 @@
-#include "conformance/spec/statistics.h"
+#include "conformance/spec/keys/statistics.h"
 
 #include <algorithm>
 #include <array>
