@@ -53,6 +53,23 @@ cases:
       < 3 CS_OK value=uint32:3000
       = finished
     departs: cmap_keys.runtime.config [] another value
+  - name: a buffer of no bytes shows nothing of a setting
+    steps: |
+      {op: initialize}
+      {op: get_uint32, key: runtime.config.totem.token}
+      {op: set, key: totem.token, value: uint32:7000}
+      {op: get, key: runtime.config.totem.token, buffer: 0}
+    trace: |
+      > 0 initialize
+      < 0 CS_OK handle=h1
+      > 1 get_uint32
+      < 1 CS_OK value=uint32:3000
+      > 2 set
+      < 2 CS_OK
+      > 3 get
+      < 3 CS_OK type=uint32 len=4
+      = finished
+    departs: cmap_get.short_buffer [buffer.empty] CS_OK
   - name: a text of corosync is read twice
     steps: |
       {op: initialize}

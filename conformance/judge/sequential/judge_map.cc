@@ -340,12 +340,14 @@ void JudgeGet(RunState& state, const Call& call) {
   const MapModel::Entry& entry = state.map.Find(*step.key);
   if (entry.presence == MapModel::Presence::kAbsent) return JudgeGetOfAbsent(call, entry);
   if (!entry.value) return LearnKey(state, call);
+  const size_t length = entry.value->bytes.size();
+  const bool is_typed = TypeGotBy(step.op).has_value();
+  if (!is_typed && step.buffer_size && *step.buffer_size < length)
+    return JudgeShortBuffer(call, length);
   if (const auto clause = state.own_keys.ClauseOf(*step.key); !clause.empty() && call.Ok()) {
     if (!JudgeReaction(call, clause, *entry.value)) return;
   }
-  if (TypeGotBy(step.op)) return JudgeTypedGet(call, entry);
-  const size_t length = entry.value->bytes.size();
-  if (step.buffer_size && *step.buffer_size < length) return JudgeShortBuffer(call, length);
+  if (is_typed) return JudgeTypedGet(call, entry);
   JudgeOk(call);
   if (call.Ok()) return JudgeGetOutputs(call, entry);
   if (IsConnectionError(call.result)) return;
