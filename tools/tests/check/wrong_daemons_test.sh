@@ -57,7 +57,7 @@ check 1 drops_queue cmap_dispatch.one 55
 says 'by full-ring/'
 # A dispatch of ALL need not get an event that was held back, but a later one must.
 call 1 check --service=corosync --corosync="$work/corosync" --transport=socket --shrink-seconds=0 \
-  --clause=cmap_track_add.notify_fn --seed=13 --findings="$work/findings" --format=json
+  --clause=cmap_track_add.notify_fn --seed=13 --cases=1000 --findings="$work/findings" --format=json
 out=$(jq -r '.[].results[] | select(.verdict == "fail") | .property' <<<"$out")
 prints dispatch/one-nonblocking/large-values
 # Shrinking goes on after a plan whose first keys the daemon refuses.
@@ -96,15 +96,19 @@ prints 'expected CS_ERR_ACCESS, got CS_OK'
 test_case "a program that takes no events fills the daemon's own queue, unless a fault needs the shim's"
 {
   printf 'cmapsim: 1\nsteps:\n  - {op: signal, signal: SIGSTOP, after: 1s}\n'
-  printf '  - {op: set, by: peer, after: 2s, key: test.a, value: uint32:%d}\n' {1..400}
+  printf '  - {op: set, by: peer, after: 2s, key: test.a, value: string:"%08000d"}\n' {1..100}
   printf '  - {op: signal, signal: %s}\n' 'SIGCONT, after: 3s' 'SIGTERM, after: 9s'
 } >"$work/full.yaml"
 daemon aborts_at_queue
+# The defect is loaded before the shim, so that only the daemon's own calls reach it.
+# shellcheck disable=SC2016 # the variable is part of the script
+sed -i 's/"\$LD_PRELOAD:\([^"]*\)"/"\1:$LD_PRELOAD"/' "$work/corosync"
 full=(run --corosync="$work/corosync" --plan="$work/full.yaml")
-call 1 "${full[@]}" -- corosync-cmapctl -t test.
-says SIGABRT
+call 2 "${full[@]}" -- corosync-cmapctl -t test.a
+says 'corosync on node1 ended with Aborted'
 echo 'faults: [{fault: service.event.delay, nth: 1, delay: 1ms}]' >>"$work/full.yaml"
-call 143 "${full[@]}" -- corosync-cmapctl -t test.
+call 1 "${full[@]}" -- corosync-cmapctl -t test.a
+says 'crash SIGTERM'
 
 test_case 'the genuine daemon waits for the byte that announces a request, and never sends the reply'
 cat >"$work/blocked.yaml" <<'PLAN'
