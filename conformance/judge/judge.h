@@ -86,6 +86,8 @@ struct JudgeOptions {
   bool in_world = false;
   // A driver made the calls, with buffers of its own.
   bool is_driver = false;
+  // The user's own service answered. It need not treat corosync's own keys as corosync does.
+  bool is_other_service = false;
   // The target's known departures. They decide what counts as the effect of a failed system call
   // (aftermath.h). Null: those of corosync.
   const Expectations* known = nullptr;

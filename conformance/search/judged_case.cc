@@ -39,6 +39,7 @@ JudgeOptions JudgeOptionsOf(const TargetInfo& target, const CaseOptions& options
   return {.live = options.generate.live,
           .in_world = options.generate.in_world,
           .is_driver = target.is_driver,
+          .is_other_service = target.is_other_service(),
           .known = &observation_judge.expectations()};
 }
 

@@ -60,6 +60,7 @@ void PlanJudge::JudgeClauses(const Plan& plan, std::vector<PlanFinding>& unknown
                       {.live = live_,
                       .in_world = target_.info().in_world(),
                       .is_driver = target_.info().is_driver,
+                      .is_other_service = target_.info().is_other_service(),
                       .known = &observation_judge_.expectations(),
                       .blocks_without_faults = BlocksWithoutFaults(target_, plan)})) {
     if (too_long && seen.outcome == EndingName(EndingKind::kLimit)) continue;

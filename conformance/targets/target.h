@@ -22,6 +22,9 @@
 namespace cmapsim {
 inline namespace targets {
 
+// TargetInfo::service begins with this text if a command starts the service. The command follows.
+inline constexpr std::string_view kByCommand = "command ";
+
 // Describes a target: its client library, service and transport, and what they lack.
 struct TargetInfo {
   std::string name;     // "libcmap, simulated, shm"
@@ -50,6 +53,8 @@ struct TargetInfo {
 
   // Tells whether plans run beside a service in its own process.
   [[nodiscard]] bool live() const { return service != "sim"; }
+  // Tells whether the service is one that the user's command starts.
+  [[nodiscard]] bool is_other_service() const { return service.starts_with(kByCommand); }
   [[nodiscard]] bool in_world() const { return live() && !real_time; }
   // Tells whether cmapsim's scheduler runs the client's threads. A plan's tasks and gdb need that.
   [[nodiscard]] bool schedules_client() const { return !is_driver && !real_time; }

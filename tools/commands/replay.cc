@@ -149,6 +149,7 @@ std::string NoteOnFailure(const ReplayOptions& options, Target& target, const Pl
   const JudgeOptions judging = {.live = info.live(),
                                 .in_world = info.in_world(),
                                 .is_driver = info.is_driver,
+                                .is_other_service = info.is_other_service(),
                                 .known = clause.empty() ? nullptr : &none};
   const std::string output = target.Output();
   const auto ending = EndingOf(trace);

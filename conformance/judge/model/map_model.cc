@@ -103,7 +103,8 @@ bool GetShows(const Step& get, const TraceEvent& outputs, const HeldValue& held)
          (!(shortcut || get.buffer_size) || outputs.Field("value") == ShownByGet(get, held));
 }
 
-MapModel::MapModel(const Plan& plan, bool live) : plan_(&plan), live_(live) {
+MapModel::MapModel(const Plan& plan, bool live, bool is_other_service)
+    : plan_(&plan), live_(live), is_other_service_(is_other_service) {
   std::set<std::string> read_only;
   if (plan.keys) {
     for (const FirstKey& first : *plan.keys) {

@@ -66,9 +66,9 @@ std::optional<bool> IsAdmitted(const Step& step, const MapModel& map) {
   return is_admitted;
 }
 
-OwnKeys::OwnKeys(const Plan& plan, bool real_time)
+OwnKeys::OwnKeys(const Plan& plan, bool is_predictable)
     : plan_(plan),
-      is_calm_(!real_time && !plan.keys && plan.faults.empty() && !plan.clock_jumps &&
+      is_calm_(is_predictable && !plan.keys && plan.faults.empty() && !plan.clock_jumps &&
                std::ranges::none_of(StepsById(plan), &DisturbsOwnKeys)) {}
 
 bool OwnKeys::IsSteady(std::string_view key) const {

@@ -30,8 +30,9 @@ inline namespace judge {
 
 class OwnKeys {
  public:
-  // The plan must outlive the model.
-  OwnKeys(const Plan& plan, bool real_time);
+  // The plan must outlive the model. `is_predictable`: the service reacts as corosync does, and
+  // runs on a virtual clock.
+  OwnKeys(const Plan& plan, bool is_predictable);
 
   // Tells whether only the plan's steps and the reactions to them change the key.
   [[nodiscard]] bool IsSteady(std::string_view key) const;

@@ -13,8 +13,8 @@ RunState::RunState(const Plan& plan, const PlanSteps& steps, const JudgeOptions&
       steps(steps),
       assumed(assumed),
       service(options.live ? 2 * kSecond : 0),
-      map(plan, options.live),
-      own_keys(plan, options.live && !options.in_world),
+      map(plan, options.live, options.is_other_service),
+      own_keys(plan, !options.is_other_service && (!options.live || options.in_world)),
       delivery(plan, options.live, service, trackers),
       lost(delivery) {}
 

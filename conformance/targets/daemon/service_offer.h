@@ -22,9 +22,6 @@ inline constexpr std::string_view kReadOnlyKeys = "the read-only keys of corosyn
 // The read-only key that exists in every configuration.
 inline constexpr std::string_view kReadOnlyKey = "runtime.config.totem.token";
 
-// TargetInfo::service begins with this text if a command starts the service. The command follows.
-inline constexpr std::string_view kByCommand = "command ";
-
 // Returns why the plan cannot test a service that lacks the features `not_offered`. Empty: it can.
 [[nodiscard]] std::string WhyServiceCannotRun(const Plan& plan,
                                               const std::vector<std::string>& not_offered);

@@ -39,7 +39,10 @@ class PlanDebugger : public WorkerDebugger {
       : session_(session),
         target_(target),
         trace_(std::move(trace)),
-        observations_(Judge(plan, trace_, {.live = target.live(), .in_world = target.in_world()})) {
+        observations_(Judge(plan, trace_,
+                            {.live = target.live(),
+                             .in_world = target.in_world(),
+                             .is_other_service = target.is_other_service()})) {
     for (std::string_view rest = trace_; !rest.empty();) lines_.push_back(TakeLine(rest));
   }
   ~PlanDebugger() override { CloseLink(); }
