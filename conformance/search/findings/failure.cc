@@ -17,7 +17,6 @@ inline namespace search {
 namespace {
 
 constexpr size_t kLinesBefore = 12;  // of the plan, before the failing step
-constexpr size_t kBriefLinesBefore = 2;
 constexpr size_t kLinesAfter = 3;
 constexpr size_t kLinesOfEachPart = 4;  // the first of the keys, faults, steps and tasks
 constexpr size_t kCallbacksShown = 3;   // the last ones of a call
@@ -225,8 +224,7 @@ std::string Failure::Text(std::string_view indent, bool is_brief) const {
       text += fmt::format("{}{}{}\n", indent, title.empty() ? "" : "  ", line);
   };
   if (!is_brief && !promise.empty()) text += fmt::format("{}clause: {}\n", indent, promise);
-  const size_t first = is_brief ? marked - std::min(marked, kBriefLinesBefore) : 0;
-  add("", std::span(steps).subspan(first), is_brief ? marked - first + 2 : SIZE_MAX);
+  add("", std::span(steps).subspan(is_brief ? marked : 0), is_brief ? 2 : SIZE_MAX);
   add("last output:", output, SIZE_MAX);
   add("stack:", stack, is_brief ? kBriefFramesShown : kFramesShown);
   return text;

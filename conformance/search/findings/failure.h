@@ -31,7 +31,7 @@ struct Failure {
 
   // Tells whether both are crashes with the same innermost frames, and the same output.
   [[nodiscard]] bool CrashesWhere(const Failure& other) const;
-  // Returns all but the headline. `is_brief`: with fewer steps and frames.
+  // Returns all but the headline. `is_brief`: with only the failing step, and fewer frames.
   [[nodiscard]] std::string Text(std::string_view indent, bool is_brief = false) const;
 };
 
