@@ -57,14 +57,16 @@ std::vector<Want> WantsOf(const std::vector<ClauseLackingEvidence>& lacking,
 
 // Returns the job whose cases have given the wanted evidence at the highest rate. Nothing: no job
 // with generated cases exercises the clause. `generated`: how many further cases each job has had.
+// `takes_tables`: a fixed table may get cases too, if this shard has run only a part of it.
 std::optional<size_t> JobFor(const Want& want, const std::vector<SearchJob>& jobs,
-                             const std::vector<int64_t>& generated) {
+                             const std::vector<int64_t>& generated, bool takes_tables) {
   std::optional<size_t> chosen;
   double best = 0;
   for (size_t i = 0; i < jobs.size(); ++i) {
     const SearchJob& job = jobs[i];
-    // A property with a fixed table has no further cases to generate.
-    if (job.property->table > 0 || job.enumeration || !job.is_asked) continue;
+    if (job.enumeration || !job.is_asked) continue;
+    const int64_t table = job.property->table;
+    if (table > 0 && (!takes_tables || job.cases_run + generated[i] >= table)) continue;
     const int64_t met = want.MetBy(job);
     if (met == 0 && !IsListed(want.clause, job.property->clauses)) continue;
     const auto run = static_cast<double>(std::max<int64_t>(job.cases_run + generated[i], 1));
@@ -139,7 +141,8 @@ ErrorOr<int64_t> Steer(std::vector<SearchJob>& jobs, int64_t most, int64_t batch
     // For each job of the round, the index of the job in `jobs` that it continues.
     std::vector<size_t> places;
     for (const Want& want : WantsOf(now, jobs)) {
-      const std::optional<size_t> place = JobFor(want, jobs, generated);
+      std::optional<size_t> place = JobFor(want, jobs, generated, /*takes_tables=*/false);
+      if (!place) place = JobFor(want, jobs, generated, /*takes_tables=*/true);
       if (!place || most == 0 || !AddIfNew(*place, places)) continue;
       const SearchJob& job = jobs[*place];
       const int64_t count = std::min(batch, most);
