@@ -106,7 +106,10 @@ void NoteCoverageRuntime(const void* caller) {
   if (!CoverageRuntimes().contains(loaded->l_addr)) LookForRuntime(loaded, /*surely_has_one=*/true);
 }
 
-[[gnu::constructor]] void OfferToWorldClient() { g_coverage_runtime_calls = &CoverageRuntimeCalls; }
+[[gnu::constructor]] void OfferToWorldClient() {
+  LookAtPlugins();  // notes the last file, since a plugin may make the first counted call
+  g_coverage_runtime_calls = &CoverageRuntimeCalls;
+}
 
 }  // namespace
 }  // namespace preload
