@@ -89,8 +89,8 @@ test_case 'a failure has its evidence in the XML and in the outputs'
 in_bazel 1 TEST_TIMEOUT=8 --library="$wrong" --cases=300 --shrink-seconds=1000
 says 'finding: libcmap, simulated, shm: cmap_initialize.handle_identifies'
 xml_has '<failure message="[^"]*" type="documented: fail">property: '
-plan=$(find "$dir/outputs" -name '*.cmap_initialize.handle_identifies.yaml' | head -n 1)
-[[ -s $plan ]] || fail 'no plan in the outputs'
+plan=$(sed -n 's/^plan: \(.*\.cmap_initialize\.handle_identifies\.yaml\)$/\1/p' <<<"$err")
+[[ -s $plan && $plan == "$dir"/outputs/* ]] || fail 'no plan in the outputs'
 [[ -s ${plan%.yaml}.trace ]] || fail 'no trace beside the plan'
 says "replay: cmapsim replay --library=$wrong "
 xml_has "plan: $dir/outputs/cmapsim-findings/"
