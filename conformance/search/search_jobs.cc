@@ -52,12 +52,17 @@ class JobChooser {
  private:
   [[nodiscard]] bool live() const { return options_.generate.live; }
 
+  // A whole simulated check does not reach what only the real daemon does, which is no skip.
+  [[nodiscard]] bool IsLeftToLiveChecks(const Property& property) const {
+    return !live() && !property.HasService(options_.generate) && options_.clause_glob == "*";
+  }
+
   std::vector<const Property*> Runnable(std::span<const Property> properties) {
     std::vector<const Property*> run;
     for (const Property& property : properties) {
       if (std::string why = WhyNotRun(property); why.empty()) {
         run.push_back(&property);
-      } else if (asked_.Selects(property.clauses)) {
+      } else if (asked_.Selects(property.clauses) && !IsLeftToLiveChecks(property)) {
         chosen_.skipped.emplace_back(&property, std::move(why));
       }
     }
