@@ -25,7 +25,7 @@
   given: READER; > 9 get_string key=app.mode; | service request=get; REFUSED; < 9 CS_ERR_NO_MEMORY
   breaks: says free() detected a double free; ends crash SIGABRT
   keeps: ends exit 1
-- finds: crash [cmap_get_string] it frees the pointer that a failed cmap_get_string left
+- finds: crash [] it frees the pointer that a failed cmap_get_string left
   given: |
     READER; note struck libcmap.so.4:cmap_get_string app:main
     > 9 get_string handle=h1 key=app.mode; | service request=get
