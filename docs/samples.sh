@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+#!/usr/bin/env bash
 # Compares the output of a command with the sample that a page shows, for commands_test.sh and
 # tutorials_test.sh.
 

@@ -142,7 +142,7 @@ run 0 -- timeout 1 cat <(sleep 0.3 && echo hello)
 prints_just hello
 # Nobody outside knows the pipes that the program has made.
 run 1 -- sh -c "mkfifo '$work/own'; cat '$work/own'"
-says 'cmapsim: deadlock open'
+says 'cmapsim: deadlock openat'
 run 1 -- python3 -c 'import os, select
 watched = select.epoll()
 watched.register(3), watched.unregister(3), watched.register(os.pipe()[0])
