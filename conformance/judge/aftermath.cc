@@ -447,7 +447,8 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
           seen.suspects.insert(seen.suspects.begin(),
                                cause->Effect(aftermath.OutcomesOf(*cause, seen)[0]));
         }
-        std::ranges::stable_partition(seen.suspects, &FaultEffect::is_in_call);
+        std::stable_partition(seen.suspects.begin(), seen.suspects.end(),
+                              [](const FaultEffect& one) { return one.is_in_call; });
       }
     }
     kept.push_back(std::move(seen));

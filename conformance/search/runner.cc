@@ -522,8 +522,8 @@ class CheckRun {
     const bool hangs = ending && ending->kind == EndingKind::kHang && ending->service_ended.empty();
     Observation seen = *found;
     if (cause.fault.empty()) seen.suspects.clear();
-    std::ranges::stable_partition(
-        seen.suspects, [&cause](const FaultEffect& one) { return GroupOf(one) == cause.fault; });
+    std::stable_partition(seen.suspects.begin(), seen.suspects.end(),
+                          [&cause](const FaultEffect& one) { return GroupOf(one) == cause.fault; });
     cause.failure = FailureOf(*plan, *trace, seen, targets_[0]->Output());
     if (!note.empty()) cause.failure.headline.append("; ").append(note);
     // A hang has no stack, and each run of it takes seconds.
