@@ -72,11 +72,14 @@ void LookForRuntime(const link_map* loaded, bool surely_has_one) {
 
 // The runtime in a file that dlopen(3) loads may allocate before it reads its variable.
 void LookAtPlugins() {
-  static uint64_t seen = 0;  // the address of the last file
-  const link_map* last = _r_debug.r_map;
-  while (last->l_next != nullptr) last = last->l_next;
-  const uint64_t before = std::exchange(seen, last->l_addr);
-  if (before != 0 && before != seen) LookForRuntime(last, /*surely_has_one=*/false);
+  static size_t seen = 0;  // the number of files at the last look
+  size_t count = 0;
+  for (const link_map* file = _r_debug.r_map; file != nullptr; file = file->l_next) {
+    ++count;
+    if (seen == 0 || count <= seen) continue;
+    LookForRuntime(file, /*surely_has_one=*/false);
+  }
+  seen = count;
 }
 
 bool CoverageRuntimeCalls() {
@@ -107,7 +110,7 @@ void NoteCoverageRuntime(const void* caller) {
 }
 
 [[gnu::constructor]] void OfferToWorldClient() {
-  LookAtPlugins();  // notes the last file, since a plugin may make the first counted call
+  LookAtPlugins();  // counts the first files, since a plugin may make the first counted call
   g_coverage_runtime_calls = &CoverageRuntimeCalls;
 }
 
