@@ -12,7 +12,7 @@ namespace {
 
 // Returns how the daemon broke down after the trace had ended. Empty: it did not. A daemon that
 // does not answer counts as hanging only in a world, because in real time it may just be slow.
-std::string_view LostBy(const LostDaemons& lost_daemons, bool in_world) {
+std::string_view HowServiceWasLost(const LostDaemons& lost_daemons, bool in_world) {
   if (lost_daemons.ended_by[0] != '\0') return lost_daemons.ended_by.data();
   return in_world && lost_daemons.daemons_stuck > 0 ? EndingName(EndingKind::kHang) : "";
 }
@@ -29,7 +29,7 @@ bool AnyFails(const std::vector<Observation>& observations,
 void AddLostService(const Plan& plan, const LostDaemons& lost, bool in_world,
                     const ObservationJudge& observation_judge,
                     std::vector<Observation>& observations) {
-  const std::string_view how = LostBy(lost, in_world);
+  const std::string_view how = HowServiceWasLost(lost, in_world);
   if (!how.empty() && !AnyFails(observations, observation_judge))
     observations.push_back(JudgeLostService(plan, how));
 }

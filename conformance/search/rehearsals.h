@@ -25,7 +25,7 @@ class Rehearsals {
   explicit Rehearsals(Open open) : open_(std::move(open)) {}
 
   [[nodiscard]] std::optional<Rehearsal> Run(const Plan& plan) {
-    auto target = Take();
+    auto target = TakeIdleTarget();
     const auto trace = target ? (*target)->Run(plan, TraceLevel::kHost) : Error(target.error());
     std::optional<Rehearsal> ran = trace ? ReadRehearsal(*trace) : std::nullopt;
     const std::lock_guard lock(mutex_);
@@ -42,7 +42,7 @@ class Rehearsals {
   }
 
  private:
-  ErrorOr<std::unique_ptr<Target>> Take() {
+  ErrorOr<std::unique_ptr<Target>> TakeIdleTarget() {
     std::unique_lock lock(mutex_);
     if (!problem_.empty()) return Error(problem_);
     if (idle_.empty()) {

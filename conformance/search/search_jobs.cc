@@ -30,8 +30,8 @@ class JobChooser {
   }
 
   ChosenJobs Choose(const std::vector<Property>& properties) {
-    AddGenerated(Runnable(properties));
-    for (const Property* property : Runnable(options_.enumerated)) {
+    AddGenerated(RunnableProperties(properties));
+    for (const Property* property : RunnableProperties(options_.enumerated)) {
       if (!options_.interrupted()) AddEnumerated(*property);
     }
     std::erase_if(chosen_.jobs, [](const SearchJob& job) {
@@ -57,7 +57,7 @@ class JobChooser {
     return !live() && !property.HasService(options_.generate) && options_.clause_glob == "*";
   }
 
-  std::vector<const Property*> Runnable(std::span<const Property> properties) {
+  std::vector<const Property*> RunnableProperties(std::span<const Property> properties) {
     std::vector<const Property*> run;
     for (const Property& property : properties) {
       if (std::string why = WhyNotRun(property); why.empty()) {

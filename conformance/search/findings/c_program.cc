@@ -111,7 +111,7 @@ constexpr char kGetListed[] =
 // clang-format on
 
 // Null: no C program can take this step.
-const StepInC* InC(const Step& step) {
+const StepInC* FindStepInC(const Step& step) {
   const bool typed = RowOf(step.op).type != ValueType::kUnset;
   for (const StepInC& row : kStepsInC) {
     if (row.page == PageOf(step.op) && row.typed == typed) return &row;
@@ -187,7 +187,7 @@ struct Passed {
   std::string variable = {};  // a declaration that the call needs
 };
 
-Passed ForSet(const Value& value) {
+Passed ArgumentsOfSet(const Value& value) {
   if (!IsIntegerType(value.type) || value.bytes.size() != FixedValueSize(value.type)) {
     return {
         fmt::format("{}, {}, {}", Literal(value.bytes), value.bytes.size(), TypeOf(value.type))};
@@ -196,11 +196,11 @@ Passed ForSet(const Value& value) {
           fmt::format("const {}_t value = {};", ValueTypeName(value.type), NumberOf(value))};
 }
 
-Passed PassedBy(const Step& step) {
+Passed ArgumentsOfStep(const Step& step) {
   const ValueType type = RowOf(step.op).type;
   const bool is_text = type == ValueType::kString;
   if (type == ValueType::kUnset) {
-    return step.value ? ForSet(*step.value) : Passed{"NULL, 0, CMAP_VALUETYPE_UINT8"};
+    return step.value ? ArgumentsOfSet(*step.value) : Passed{"NULL, 0, CMAP_VALUETYPE_UINT8"};
   }
   if (PageOf(step.op) == Page::kGet) {
     if (is_text) return {"", "char *value = NULL;"};
@@ -210,20 +210,20 @@ Passed PassedBy(const Step& step) {
   return {is_text ? Literal(step.value->bytes.c_str()) : NumberOf(*step.value)};
 }
 
-std::string ShowTyped(ValueType type) {
+std::string StatementThatPrints(ValueType type) {
   return "show(\"value\", " + TypeOf(type) +
          (type == ValueType::kString ? ", value, value ? strlen(value) + 1 : 0); free(value);"
                                      : ", &value, sizeof value);");
 }
 
-std::string Block(const std::string& before, const std::string& statement) {
+std::string BlockWithDeclaration(const std::string& before, const std::string& statement) {
   return before.empty() ? statement : "{ " + before + "\n    " + statement + " }";
 }
 
 std::string Statement(const Step& step) {
   using fmt::arg;
-  const StepInC& row = *InC(step);
-  const Passed passed = PassedBy(step);
+  const StepInC& row = *FindStepInC(step);
+  const Passed passed = ArgumentsOfStep(step);
   const uint64_t size = step.buffer_size.value_or(0);
   const bool by_peer = step.by == Actor::kPeer;
   const auto fill = [&](const char* text, const std::string& out = {}) {
@@ -236,7 +236,7 @@ std::string Statement(const Step& step) {
         arg("iter", HandleOf(step.raw_iterator, "iterator", step.iterator)),
         arg("key", step.key ? Literal(*step.key) : "NULL"), arg("value", passed.arguments),
         arg("variable", passed.variable), arg("map", step.mode), arg("mode", ModeOf(step.mode)),
-        arg("show", ShowTyped(RowOf(step.op).type)), arg("context", step.context),
+        arg("show", StatementThatPrints(RowOf(step.op).type)), arg("context", step.context),
         arg("mask", MaskOf(step.track)),
         arg("notify", step.null_notify ? "NULL" : fmt::format("notify_{}", step.id)),
         arg("buffer", step.buffer_size ? "value" : "NULL"),
@@ -250,15 +250,17 @@ std::string Statement(const Step& step) {
   const std::string said = fmt::format("said({}, \"{}\", {})", step.id, OpName(step.op), call);
   const bool gets_listed = step.op == Op::kIterNext && step.buffer_size;
   const std::string if_ok = fill(row.if_ok) + (gets_listed ? fill(kGetListed) : "");
-  return Block(fill(row.before),
-               if_ok.empty() ? said + ";" : fmt::format("if ({}) {{\n      {} }}", said, if_ok));
+  return BlockWithDeclaration(
+      fill(row.before),
+      if_ok.empty() ? said + ";" : fmt::format("if ({}) {{\n      {} }}", said, if_ok));
 }
 
 // Returns an error if a C program cannot make this step.
 ErrorOr<void> CheckPossible(const Step& step) {
   if (step.after_ns) return Error("a step happens while the client waits");
   if (step.user != 0 || step.group != 0) return Error("it connects as another user");
-  if (InC(step) == nullptr) return Error("it needs " + std::string(OpName(step.op)) + " steps");
+  if (FindStepInC(step) == nullptr)
+    return Error("it needs " + std::string(OpName(step.op)) + " steps");
   if (step.duration_ns > kLongestSleep) return Error("it takes longer than a minute");
   if (step.value && step.value->bytes.size() > kLongestLiteral) return Error("a value is too long");
   const auto shortcut = TypeSetBy(step.op);
@@ -313,9 +315,9 @@ class Program {
     std::string main_body;
     if (NeedsPeer()) main_body += "  if (cmap_initialize(&peer) != CS_OK) return 2;\n";
     for (const FirstKey& key : plan_.keys.value_or(std::vector<FirstKey>())) {
-      const Passed passed = ForSet(key.value);
+      const Passed passed = ArgumentsOfSet(key.value);
       const std::string call = "(void)cmap_set(peer, " + Literal(key.key) + ", " + passed.arguments;
-      main_body += "  " + Block(passed.variable, call + ");") + "\n";
+      main_body += "  " + BlockWithDeclaration(passed.variable, call + ");") + "\n";
     }
     main_body += Body(plan_.steps, "  ");
     std::string head(kHead);
@@ -323,8 +325,9 @@ class Program {
       head += fmt::format("    case CS_{0}: printf(\"CS_{0}\"); break;\n", TakeTo(names, " "));
     }
     return comment + head + std::string(kHeadsEnd) + std::string(ReadsValues() ? kShowValue : "") +
-           Variables() + Notifies() + "\nint main(void) {\n  setvbuf(stdout, NULL, _IOLBF, 0);\n" +
-           main_body + "  return 0;\n}\n";
+           Variables() + CallbackFunctions() +
+           "\nint main(void) {\n  setvbuf(stdout, NULL, _IOLBF, 0);\n" + main_body +
+           "  return 0;\n}\n";
   }
 
  private:
@@ -348,7 +351,7 @@ class Program {
   }
 
   // Declares an array that has all slots of this kind.
-  [[nodiscard]] std::string Slots(std::string_view array, int32_t Step::*slot) const {
+  [[nodiscard]] std::string DeclareSlots(std::string_view array, int32_t Step::*slot) const {
     int32_t most = 0;
     for (const Step* step : steps_) most = std::max(most, step->*slot);
     return fmt::format("{}[{}];\n", array, most + 1);
@@ -361,19 +364,19 @@ class Program {
   [[nodiscard]] std::string Variables() const {
     std::string text = "\n";
     if (NeedsPeer()) text += "static cmap_handle_t peer;\n";
-    text += Slots("cmap_handle_t connection", &Step::connection);
+    text += DeclareSlots("cmap_handle_t connection", &Step::connection);
     if (Uses({Op::kTrackAdd, Op::kTrackDelete})) {
-      text += Slots("cmap_track_handle_t tracker", &Step::tracker);
+      text += DeclareSlots("cmap_track_handle_t tracker", &Step::tracker);
     }
     if (Uses({Op::kIterInit, Op::kIterNext, Op::kIterFinalize})) {
-      text += Slots("cmap_iter_handle_t iterator", &Step::iterator);
+      text += DeclareSlots("cmap_iter_handle_t iterator", &Step::iterator);
     }
     return text;
   }
 
   // Declares a callback for each tracker. The declarations come first, because callbacks can add
   // trackers.
-  [[nodiscard]] std::string Notifies() const {
+  [[nodiscard]] std::string CallbackFunctions() const {
     std::string declared;
     std::string defined;
     for (const Step* step : steps_) {

@@ -54,7 +54,7 @@ std::string FileNames::Of(const std::string& text) {
   return FileNameOf(name + "-" + Sha256Hex(text).substr(0, 8));
 }
 
-std::string Commented(std::string_view text) {
+std::string AsYamlComment(std::string_view text) {
   std::string comment;
   while (!text.empty()) comment.append("# ").append(TakeTo(text, "\r\n")).append("\n");
   return comment;

@@ -19,7 +19,7 @@ constexpr std::string_view kIndex = "index.txt";
 constexpr size_t kDigits = 12;
 constexpr std::array<std::string_view, 3> kOurs = {".yaml", ".trace", ".c"};
 
-bool IsOurs(const fs::path& path) {
+bool IsFileOfACheck(const fs::path& path) {
   return IsListed(path.extension().string(), kOurs) || path.filename() == kIndex;
 }
 
@@ -74,7 +74,7 @@ ErrorOr<void> ClearFindings(const std::string& directory) {
   if (!fs::exists(fs::path(directory) / kIndex, error)) return {};
   std::vector<fs::path> old;
   for (const fs::directory_entry& entry : fs::recursive_directory_iterator(directory, error)) {
-    if (entry.is_regular_file(error) && IsOurs(entry.path())) old.push_back(entry.path());
+    if (entry.is_regular_file(error) && IsFileOfACheck(entry.path())) old.push_back(entry.path());
   }
   for (const fs::path& path : old) {
     if (!fs::remove(path, error) && error) {

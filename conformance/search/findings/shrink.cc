@@ -49,7 +49,7 @@ T* At(const std::vector<T*>& all, size_t index) {
 // Returns numbers below `now`, the smallest first: the round ones, and others that come closer and
 // closer to `now`.
 template <typename Number>
-std::vector<Number> Smaller(Number now, std::initializer_list<Number> round) {
+std::vector<Number> SmallerNumbers(Number now, std::initializer_list<Number> round) {
   std::vector<Number> all;
   for (const Number number : round) {
     if (number < now) all.push_back(number);
@@ -63,7 +63,7 @@ std::vector<Number> Smaller(Number now, std::initializer_list<Number> round) {
 }
 
 std::vector<Nanos> SmallerTimes(Nanos now) {
-  return Smaller<Nanos>(now, {0, kMillisecond, kSecond, kHour, kDay});
+  return SmallerNumbers<Nanos>(now, {0, kMillisecond, kSecond, kHour, kDay});
 }
 
 // Measures how far a value is from the simplest one. A new value must weigh less, so that shrinking
@@ -78,7 +78,7 @@ size_t Weight(const Value& value) {
 std::vector<Value> SimplerValues(const Value& value) {
   std::vector<Value> all = {Value::Integer(ValueType::kUInt8, 1)};
   if (FixedValueSize(value.type) == 0) {
-    for (const size_t size : Smaller<size_t>(value.bytes.size(), {0, 1})) {
+    for (const size_t size : SmallerNumbers<size_t>(value.bytes.size(), {0, 1})) {
       all.push_back({value.type, value.bytes.substr(0, size)});
     }
     all.push_back({value.type, std::string(value.bytes.size(), 'a')});
@@ -183,7 +183,7 @@ class PlanShrinker : public Shrinker<Plan> {
     if (step.op == Op::kGet) {
       // corosync writes behind an empty buffer, which would distract from the finding.
       SetFirst([&](Plan& plan) { return &*at(plan)->buffer_size; },
-               Smaller<uint32_t>(step.buffer_size.value_or(0), {1, 8}));
+               SmallerNumbers<uint32_t>(step.buffer_size.value_or(0), {1, 8}));
     } else if (step.buffer_size) {
       Try([&](Plan& plan) { at(plan)->buffer_size.reset(); });
     }
@@ -194,13 +194,13 @@ class PlanShrinker : public Shrinker<Plan> {
       if ((step.track & bit) != 0) Try([&](Plan& plan) { at(plan)->track &= ~bit; });
     }
     SetFirst([&](Plan& plan) { return &at(plan)->context; },
-             Smaller<uint64_t>(step.context, {0, 1}));
+             SmallerNumbers<uint64_t>(step.context, {0, 1}));
     for (const auto flag : {&Step::null_notify, &Step::null_output, &Step::restart}) {
       if (step.*flag) Try([&](Plan& plan) { at(plan)->*flag = false; });
     }
     for (size_t r = 0; r < at(best_)->on_callback.size(); ++r) {
       const auto nth = [&](Plan& plan) { return &at(plan)->on_callback[r].nth; };
-      SetFirst(nth, Smaller<int64_t>(*nth(best_), {0, 1}));
+      SetFirst(nth, SmallerNumbers<int64_t>(*nth(best_), {0, 1}));
     }
   }
 
@@ -209,9 +209,9 @@ class PlanShrinker : public Shrinker<Plan> {
     const auto set = [&](int64_t Fault::*field, const std::vector<int64_t>& values) {
       SetFirst([&](Plan& plan) { return &(plan.faults[i].*field); }, values);
     };
-    set(&Fault::nth, Smaller<int64_t>(fault.nth, {1}));
-    set(&Fault::from, Smaller<int64_t>(fault.from, {1}));
-    set(&Fault::size, Smaller<int64_t>(fault.size, {0, 1}));
+    set(&Fault::nth, SmallerNumbers<int64_t>(fault.nth, {1}));
+    set(&Fault::from, SmallerNumbers<int64_t>(fault.from, {1}));
+    set(&Fault::size, SmallerNumbers<int64_t>(fault.size, {0, 1}));
     set(&Fault::delay_ns, SmallerTimes(fault.delay_ns));
     if (fault.one_in == 0) return;
     // A random fault can often be replaced by one that is injected at the first occurrence.
@@ -229,7 +229,7 @@ class PlanShrinker : public Shrinker<Plan> {
     for (const std::string& key : keys) {
       // With a real corosync, a client sets the first keys, so their names must stay valid.
       const bool is_first = best_.keys && std::ranges::count(*best_.keys, key, &FirstKey::key) > 0;
-      for (const size_t size : Smaller<size_t>(key.size(), {0, 1, 3, 4})) {
+      for (const size_t size : SmallerNumbers<size_t>(key.size(), {0, 1, 3, 4})) {
         if (is_first && !KeyLengthFits(key.substr(0, size))) continue;
         if (Try([&](Plan& plan) { RenameKey(plan, key, key.substr(0, size)); })) break;
       }

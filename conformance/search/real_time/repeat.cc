@@ -29,11 +29,11 @@ struct Sighting {
   size_t turn = 0;  // its place among the cases of its job
 };
 
-std::string Again(int again, int of) {
+std::string RepetitionsText(int again, int of) {
   return "; failed again in " + std::to_string(again) + " of " + Count(of, "repetition");
 }
 
-bool Has(const std::vector<Observation>& failing, const Observation& seen) {
+bool HasSameFailure(const std::vector<Observation>& failing, const Observation& seen) {
   return std::any_of(failing.begin(), failing.end(), [&seen](const Observation& other) {
     return other.clause == seen.clause && other.outcome == seen.outcome;
   });
@@ -61,22 +61,23 @@ class Repeating {
       // Takes the first case of each job, then the second of each, and so on, because cases of one
       // property are similar.
       std::ranges::stable_sort(sightings, {}, &Sighting::turn);
-      if (auto tried = TryAgain(clause, sightings); !tried) return tried;
+      if (auto tried = RepeatUntilItFails(clause, sightings); !tried) return tried;
     }
     for (const auto& [clause, sighting] : hard) {
-      if (auto told = Tell(clause, sighting); !told) return told;
+      if (auto told = CountRepeatedFailures(clause, sighting); !told) return told;
     }
     return {};
   }
 
  private:
-  [[nodiscard]] bool EnoughToTell(const Rerun& last) const {
+  [[nodiscard]] bool HasRepeatedEnough(const Rerun& last) const {
     return last.costly || runs_ > kRunsToTell;
   }
 
   // Runs the cases again until one fails. Any failure in a repeated case counts, also one of
   // another clause: it shows that the first failure was no accident.
-  ErrorOr<void> TryAgain(std::string_view clause, const std::vector<Sighting>& sightings) {
+  ErrorOr<void> RepeatUntilItFails(std::string_view clause,
+                                   const std::vector<Sighting>& sightings) {
     if (costly_again_ >= kMostCostly) {
       for (const Sighting& sighting : sightings) {
         sighting.job->tally.Confirm(clause, sighting.failing,
@@ -100,17 +101,17 @@ class Repeating {
         shown = &next;
         if (rerun->costly) ++costly_again_;
       }
-      if (shown != nullptr && EnoughToTell(*rerun)) break;
+      if (shown != nullptr && HasRepeatedEnough(*rerun)) break;
     }
-    Settle(clause, sightings, shown, again, of);
+    SetVerdicts(clause, sightings, shown, again, of);
     return {};
   }
 
-  static void Settle(std::string_view clause, const std::vector<Sighting>& sightings,
-                     const Sighting* shown, int again, int of) {
+  static void SetVerdicts(std::string_view clause, const std::vector<Sighting>& sightings,
+                          const Sighting* shown, int again, int of) {
     std::set<const SearchJob*> settled;
     if (shown != nullptr) {
-      shown->job->tally.Confirm(clause, shown->failing, Again(again, of));
+      shown->job->tally.Confirm(clause, shown->failing, RepetitionsText(again, of));
       settled.insert(shown->job);
     }
     for (const Sighting& sighting : sightings) {
@@ -118,7 +119,7 @@ class Repeating {
       Tally& tally = sighting.job->tally;
       if (shown != nullptr) {
         tally.Confirm(clause, sighting.failing,
-                      Again(again, of) + " by " + shown->job->property->name);
+                      RepetitionsText(again, of) + " by " + shown->job->property->name);
       } else {
         tally.CallFlaky(clause, sighting.failing,
                         "; seen in " +
@@ -130,7 +131,7 @@ class Repeating {
 
   // Repeats a failure that does not rest on time, and so counts already. The repetitions only add
   // to its detail how often it was seen again.
-  ErrorOr<void> Tell(std::string_view clause, const Sighting& sighting) {
+  ErrorOr<void> CountRepeatedFailures(std::string_view clause, const Sighting& sighting) {
     int again = 0;
     int of = 0;
     while (of < kTold && runs_ <= kRunsToTell && costly_again_ < kMostCostly) {
@@ -138,11 +139,11 @@ class Repeating {
       if (!rerun) return Error(rerun.error());
       ++runs_;
       ++of;
-      if (Has(rerun->failing, sighting.failing.seen)) ++again;
+      if (HasSameFailure(rerun->failing, sighting.failing.seen)) ++again;
       if (rerun->costly) ++costly_again_;
-      if (EnoughToTell(*rerun)) break;
+      if (HasRepeatedEnough(*rerun)) break;
     }
-    if (of > 0) sighting.job->tally.AddNote(clause, Again(again, of));
+    if (of > 0) sighting.job->tally.AddNote(clause, RepetitionsText(again, of));
     return {};
   }
 

@@ -25,7 +25,7 @@ constexpr double kNearlyAlways = 0.95;
 // A clause fails clearly less often than another from this ratio on.
 constexpr double kClearlyLess = 0.8;
 
-bool IsPromised(const CheckCause& cause) {
+bool IsOfDocumentedClause(const CheckCause& cause) {
   const Clause* clause = ClauseRegister::Get().Find(cause.clause);
   return clause == nullptr || clause->level != ClauseLevel::kUndocumented;
 }
@@ -38,7 +38,7 @@ double WeightOf(const CheckCause& cause) {
 }
 
 bool IsLikelier(const CheckCause& a, const CheckCause& b) {
-  if (IsPromised(a) != IsPromised(b)) return IsPromised(a);
+  if (IsOfDocumentedClause(a) != IsOfDocumentedClause(b)) return IsOfDocumentedClause(a);
   return WeightOf(a) > WeightOf(b);
 }
 
@@ -155,7 +155,7 @@ void ChooseExample(const std::vector<const Result*>& failing, const Met& met,
 }
 
 // Merges the causes with the same key into one, which the likeliest describes.
-std::vector<CheckCause> Merged(std::vector<CheckCause> causes, const auto& key_of) {
+std::vector<CheckCause> MergeCausesByKey(std::vector<CheckCause> causes, const auto& key_of) {
   std::stable_sort(causes.begin(), causes.end(), IsLikelier);
   std::vector<CheckCause> merged;
   for (CheckCause& cause : causes) {
@@ -289,15 +289,15 @@ std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
                       .fault = fault});
   }
   // One defect may show first in several situations of a clause, and in several functions.
-  std::vector<CheckCause> merged =
-      Merged(Merged(std::move(causes), [](const CheckCause& cause) { return cause.Key(); }),
-             [&met](const CheckCause& cause) { return KeyWithoutFunction(cause, met); });
+  std::vector<CheckCause> merged = MergeCausesByKey(
+      MergeCausesByKey(std::move(causes), [](const CheckCause& cause) { return cause.Key(); }),
+      [&met](const CheckCause& cause) { return KeyWithoutFunction(cause, met); });
   for (CheckCause& cause : merged) {
     ChooseExample(failing, met, blame, cause);
     cause.failed_calls = failed_calls[cause.fault];
   }
   // A wrong result under a fault and its effects on later calls may shrink to the same plan.
-  merged = Merged(std::move(merged), [](const CheckCause& cause) {
+  merged = MergeCausesByKey(std::move(merged), [](const CheckCause& cause) {
     return cause.plan.empty() ? cause.Key() : cause.clause + " " + cause.plan;
   });
   std::stable_sort(merged.begin(), merged.end(), IsLikelier);

@@ -16,7 +16,7 @@ constexpr int64_t kKeptWanted = 10;
 
 // Tells whether the departure shows on such a target. An expectation that names no transports shows
 // on all.
-bool ShownBy(const Expectation& known, const TargetInfo& target) {
+bool ShowsOnTarget(const Expectation& known, const TargetInfo& target) {
   if (known.shows.empty()) return true;
   const std::string place =
       std::string(target.live() ? "live " : "") + std::string(TransportName(target.transport));
@@ -32,8 +32,9 @@ bool IsMended(const SituationTally& tally, const Expectation& known, const Teste
       tally.outcomes, [&known](const OutcomeTally& one) { return known.Accepts(one.outcome); });
 }
 
-SituationSummary MetOf(const Clause& clause, const SituationTally& tally,
-                       const ObservationJudge& observation_judge, const TargetInfo& target) {
+SituationSummary SummaryOfSituation(const Clause& clause, const SituationTally& tally,
+                                    const ObservationJudge& observation_judge,
+                                    const TargetInfo& target) {
   SituationSummary met = {
       clause.id,         tally.situation.Id(), tally.worst.documented, tally.worst.compatible,
       tally.cases.count, tally.failing.count};
@@ -48,7 +49,7 @@ SituationSummary MetOf(const Clause& clause, const SituationTally& tally,
     // A departure is not reported as mended if its expectation already says so for this version.
     met.mended = !known->is_inherited && !known->IsAbsentFrom(observation_judge.build()) &&
                  IsMended(tally, *known, observation_judge.build()) &&
-                 clause.level != ClauseLevel::kUndocumented && ShownBy(*known, target);
+                 clause.level != ClauseLevel::kUndocumented && ShowsOnTarget(*known, target);
   }
   return met;
 }
@@ -87,7 +88,7 @@ std::vector<SituationSummary> SituationsMet(const std::vector<SearchJob>& jobs,
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
     const std::ptrdiff_t first = std::ssize(all);
     for (const SituationTally& tally : by_clause[clause.id]) {
-      all.push_back(MetOf(clause, tally, observation_judge, target));
+      all.push_back(SummaryOfSituation(clause, tally, observation_judge, target));
     }
     std::sort(all.begin() + first, all.end(),
               [](const auto& a, const auto& b) { return a.situation < b.situation; });

@@ -26,7 +26,7 @@ void AddEvidence(int64_t case_index, const Observation& seen, const Step* step,
   for (const size_t part : shown) ++tally.result.parts[part];
 }
 
-void Worsen(Judgement& worst, const Judgement& by) {
+void KeepWorse(Judgement& worst, const Judgement& by) {
   worst = {Worse(worst.documented, by.documented), Worse(worst.compatible, by.compatible)};
 }
 
@@ -35,7 +35,7 @@ Judgement AsFlaky(const Judgement& judgement) {
 }
 
 // Enters the verdicts. Tells whether they are graver than those before.
-bool Worsen(Result& result, const Judgement& by) {
+bool KeepWorse(Result& result, const Judgement& by) {
   const Verdict before = WorstOf(result);
   result.verdict = Worse(result.verdict, by.documented);
   result.compatible = Worse(result.compatible, by.compatible);
@@ -111,7 +111,7 @@ void SituationTally::Meet(int64_t case_index, const Observation& seen) {
 }
 
 void SituationTally::AddVerdicts(const Observation& seen, const Judgement& judgement, bool fails) {
-  Worsen(worst, judgement);
+  KeepWorse(worst, judgement);
   if (OutcomeTally* one = fails ? SlotFor(seen.outcome, outcomes, true) : nullptr) {
     AddSuspects(seen.suspects, one->suspects);
     one->finding = Worse(one->finding, Worse(judgement.documented, judgement.compatible));
@@ -129,7 +129,7 @@ void SituationTally::Merge(const SituationTally& later) {
   cases.count += later.cases.count;
   failing.count += later.failing.count;
   kept += later.kept;
-  Worsen(worst, later.worst);
+  KeepWorse(worst, later.worst);
   for (const OutcomeTally& from : later.outcomes) {
     OutcomeTally* one = SlotFor(from.outcome, outcomes, IsFinding(from.finding));
     if (one == nullptr) continue;
@@ -157,7 +157,7 @@ void DispatchTable::Add(int64_t case_index, const Observation& seen, const Judge
   for (size_t row = 0; row < kDispatchRowCount; ++row) {
     if ((seen.rows & Bit(static_cast<DispatchRow>(row))) == 0) continue;
     Cell& cell = cells_[{seen.mode, row}];
-    Worsen(cell.worst, judgement);
+    KeepWorse(cell.worst, judgement);
     const bool is_unknown = seen.conformity == Conformity::kUnknown;
     (is_unknown ? cell.unknown : cell.judged).Add(case_index);
     if (!is_unknown && (row < kDispatchSituations.size() || !seen.is_forged))
@@ -168,7 +168,7 @@ void DispatchTable::Add(int64_t case_index, const Observation& seen, const Judge
 void DispatchTable::Merge(const DispatchTable& later) {
   for (const auto& [place, from] : later.cells_) {
     Cell& cell = cells_[place];
-    Worsen(cell.worst, from.worst);
+    KeepWorse(cell.worst, from.worst);
     cell.judged.count += from.judged.count;
     cell.unforged.count += from.unforged.count;
     cell.unknown.count += from.unknown.count;
@@ -202,7 +202,7 @@ bool Tally::Add(int64_t case_index, const Observation& seen,
   if (observation_judge.MustRepeat(seen, judgement)) {
     situation.Meet(case_index, seen);
     UnconfirmedFindings& findings = tally.to_repeat;
-    Worsen(findings.worst, judgement);
+    KeepWorse(findings.worst, judgement);
     if (findings.cases.Add(case_index) && findings.first.size() < UnconfirmedFindings::kKept) {
       findings.first.push_back({case_index, seen});
     }
@@ -212,7 +212,7 @@ bool Tally::Add(int64_t case_index, const Observation& seen,
   situation.Add(case_index, seen, judgement, fails);
   dispatch_table_.Add(case_index, seen, judgement);
   const Verdict gravity = Worse(judgement.documented, judgement.compatible);
-  const bool graver = Worsen(tally.result, judgement);
+  const bool graver = KeepWorse(tally.result, judgement);
   if (graver && gravity == Verdict::kPass) {
     tally.result.situation = kUsualSituation;
     tally.result.detail.clear();
@@ -237,7 +237,7 @@ std::vector<std::string_view> Tally::Merge(Tally later) {
     into.decisive.count += from.decisive.count;
     if (into.evidence.empty()) into.evidence = std::move(from.evidence);
     UnconfirmedFindings& findings = into.to_repeat;
-    Worsen(findings.worst, from.to_repeat.worst);
+    KeepWorse(findings.worst, from.to_repeat.worst);
     findings.cases.count += from.to_repeat.cases.count;
     for (FailingCase& failing : from.to_repeat.first) {
       if (findings.first.size() < UnconfirmedFindings::kKept)
@@ -280,7 +280,7 @@ void Tally::Confirm(std::string_view clause, const FailingCase& shown, const std
   ClauseTally& tally = clauses_.at(clause);
   tally.to_repeat.settled = true;
   const Judgement& found = tally.to_repeat.worst;
-  Worsen(tally.result, found);
+  KeepWorse(tally.result, found);
   dispatch_table_.Add(shown.case_index, shown.seen, found);
   TallyOf(shown.seen.situation, tally.situations).AddVerdicts(shown.seen, found, true);
   NoteCause({&shown.seen});
@@ -295,7 +295,7 @@ void Tally::CallFlaky(std::string_view clause, const FailingCase& shown, const s
   const Judgement flaky = AsFlaky(tally.to_repeat.worst);
   TallyOf(shown.seen.situation, tally.situations).AddVerdicts(shown.seen, flaky, false);
   dispatch_table_.Add(shown.case_index, shown.seen, flaky);
-  if (Worsen(tally.result, flaky)) SetShownObservation(shown.seen, note, tally.result);
+  if (KeepWorse(tally.result, flaky)) SetShownObservation(shown.seen, note, tally.result);
 }
 
 void Tally::AddNote(std::string_view clause, const std::string& note) {
