@@ -286,8 +286,16 @@ ErrorOr<void> CheckPossible(const Plan& plan) {
   return {};
 }
 
+// Tells whether this is the machine's library, which `-lcmap` alone finds.
+bool IsInLinkersDirectory(const std::filesystem::path& library) {
+  constexpr std::string_view kDirectories[] = {"/lib", "/lib64", "/usr/lib", "/usr/lib64"};
+  const std::filesystem::path directory = library.parent_path();
+  const bool is_multiarch = directory.filename().string().find("-linux-") != std::string::npos;
+  return IsListed((is_multiarch ? directory.parent_path() : directory).string(), kDirectories);
+}
+
 std::string WordsToLink(const std::string& library) {
-  if (library.empty() || library.starts_with("/usr/lib") || library.starts_with("/lib")) return {};
+  if (library.empty() || IsInLinkersDirectory(library)) return {};
   const std::filesystem::path file = std::filesystem::absolute(library).lexically_normal();
   return " -x none " + ShellWord(file.string()) + " -Xlinker " +
          ShellWord("-rpath=" + file.parent_path().string());

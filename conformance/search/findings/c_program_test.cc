@@ -136,6 +136,17 @@ steps:
   - {op: finalize}
 )"};
 
+TEST(CProgram, LinksTheCheckedLibraryUnlessItIsTheMachines) {
+  const auto names = [](const std::string& library) {
+    const Plan plan = PlanOf("steps: [{op: initialize}]");
+    return FormatCProgram(plan, "", "a.c", library).value().find(library) != std::string::npos;
+  };
+  EXPECT_FALSE(names("/usr/lib/x86_64-linux-gnu/libcmap.so.4"));
+  EXPECT_FALSE(names("/lib64/libcmap.so.4"));
+  EXPECT_TRUE(names("/usr/lib/mine/libcmap.so.4"));
+  EXPECT_TRUE(names("/libraries/libcmap.so.4"));
+}
+
 TEST(CProgram, SaysWhyNoProgramCanShowIt) {
   EXPECT_EQ(Why("faults: [{fault: host.poll.errno, errno: EINTR}]\nsteps: []"), "it needs faults");
   EXPECT_EQ(Why("steps: [{op: service, action: kill}]"), "it needs service steps");
