@@ -30,19 +30,6 @@ parts:
 
 cases:
   # --- connections
-  - name: a connection
-    steps: |
-      {op: initialize}
-      {op: finalize}
-    trace: |
-      CONNECTED
-      > 1 finalize
-      < 1 CS_OK
-      = finished
-    conforms:
-      - cmap_initialize.returns [] CS_OK
-      - cmap_initialize.handle_identifies [] a new handle
-      - cmap_finalize.returns [] CS_OK
   - name: no connection
     steps: |
       {op: initialize}
@@ -83,7 +70,10 @@ cases:
       > 2 initialize
       < 2 CS_OK handle=h1
       = finished
-    conforms: cmap_initialize.handle_identifies [] a new handle
+    conforms:
+      - cmap_initialize.returns [] CS_OK
+      - cmap_finalize.returns [] CS_OK
+      - cmap_initialize.handle_identifies [] a new handle
   - name: finalized twice
     steps: |
       {op: initialize}

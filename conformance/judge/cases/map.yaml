@@ -14,16 +14,6 @@ parts:
 
 cases:
   # --- cmap_set
-  - name: set
-    steps: |
-      {op: initialize}
-      {op: set, key: test.a, value: uint8:1}
-    trace: |
-      CONNECTED
-      > 1 set
-      < 1 CS_OK
-      = finished
-    conforms: cmap_set.returns [] CS_OK
   - name: not set
     steps: |
       {op: initialize}
@@ -309,22 +299,6 @@ cases:
       - cmap_get.value [] another value
 
   # --- cmap_delete, cmap_inc and cmap_dec
-  - name: delete
-    plan: KEYS
-    steps: |
-      {op: initialize}
-      {op: delete, key: test.text}
-      {op: get, key: test.text}
-    trace: |
-      CONNECTED
-      > 1 delete
-      < 1 CS_OK
-      > 2 get
-      < 2 CS_ERR_NOT_EXIST
-      = finished
-    conforms:
-      - cmap_delete.returns [] CS_OK
-      - cmap_get.not_exist [] CS_ERR_NOT_EXIST
   - name: delete what is not there
     steps: |
       {op: initialize}

@@ -50,6 +50,7 @@ cases:
       < 2 CS_OK type=int8 len=1 value=int8:7
       = finished
     conforms:
+      - cmap_set.returns [] CS_OK
       - cmap_set.types.int8 [] as stored
       - cmap_get.types.int8 [] as stored
       - cmap_set.stores [] as stored
@@ -202,7 +203,10 @@ cases:
       > 2 get
       < 2 CS_ERR_NOT_EXIST
       = finished
-    conforms: cmap_delete.deletes [] gone
+    conforms:
+      - cmap_delete.returns [] CS_OK
+      - cmap_get.not_exist [] CS_ERR_NOT_EXIST
+      - cmap_delete.deletes [] gone
   - name: a key that is still there
     plan: KEYS
     steps: |

@@ -40,15 +40,6 @@ parts:
 
 cases:
   # --- cmap_track_add
-  - name: a tracker added
-    steps: TRACK_A
-    trace: |
-      CONNECTED
-      TRACKED
-      = finished
-    conforms:
-      - cmap_track_add.returns [] CS_OK
-      - cmap_track_add.cmap_track_handle [] a new handle
   - name: a tracker refused
     steps: TRACK_A
     trace: |
@@ -200,17 +191,6 @@ cases:
     records: undocumented.null_output [function(cmap_track_add)] CS_ERR_INVALID_PARAM
 
   # --- cmap_track_delete
-  - name: a tracker deleted
-    steps: |
-      TRACK_A
-      {op: track_delete}
-    trace: |
-      CONNECTED
-      TRACKED
-      > 2 track_delete
-      < 2 CS_OK
-      = finished
-    conforms: cmap_track_delete.returns [] CS_OK
   - name: a tracker not deleted
     steps: |
       TRACK_A
@@ -237,7 +217,11 @@ cases:
       > 3 track_delete
       < 3 CS_ERR_BAD_HANDLE
       = finished
-    conforms: cmap_track_delete.bad_handle [] CS_ERR_BAD_HANDLE
+    conforms:
+      - cmap_track_add.returns [] CS_OK
+      - cmap_track_add.cmap_track_handle [] a new handle
+      - cmap_track_delete.returns [] CS_OK
+      - cmap_track_delete.bad_handle [] CS_ERR_BAD_HANDLE
   - name: a tracker that there is not is deleted
     steps: |
       {op: initialize}
