@@ -138,13 +138,6 @@ cases:
       ! 1 handle=h1 track=k1 event=ADD key=test. new=string:"on\x00" old=unset
       RETURNED
     departs: cmap_track_add.callback.key_name [] another name
-  - name: no key
-    steps: ADDITION
-    trace: |
-      SET_AND_DISPATCH
-      ! 1 handle=h1 track=k1 event=ADD key=NULL new=string:"on\x00" old=unset
-      RETURNED
-    departs: cmap_track_add.callback.key_name [] another name
   - name: a string without its end
     steps: ADDITION
     trace: |

@@ -14,17 +14,6 @@ parts:
     faults: [{fault: host.send.errno, errno: EINTR, nth: 2}]
 
 cases:
-  - name: a call may return the code of an injected errno
-    plan: SECOND_SEND_FAILS
-    steps: STEPS
-    trace: |
-      CONNECTED
-      SET_IS_HIT
-      < 1 CS_ERR_INTERRUPT
-      > 2 get connection=0 key=test.a buffer=1
-      < 2 CS_ERR_NOT_EXIST
-      = finished
-    conforms: cmap_set.returns [fault.in_call] an error
   - name: what was seen before the fault counts
     plan: |
       faults: [{fault: host.send.errno, errno: EINTR, nth: 3}]

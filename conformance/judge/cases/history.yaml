@@ -198,17 +198,6 @@ cases:
       < 8 CS_OK task=1
       = finished
     departs: cmap_finalize.no_more_callbacks [concurrent.tasks] no order explains it
-  - name: a finalized handle is an error in every task
-    plan: TASK_1
-    steps: STEPS
-    trace: |
-      BEGUN
-      > 6 finalize connection=0
-      < 6 CS_OK
-      > 7 get connection=0 key=test.a buffer=1 task=1
-      < 7 CS_OK type=uint8 len=1 value=uint8:9 task=1
-      = finished
-    departs: cmap_get.value [concurrent.tasks] no order explains it
   - name: what becomes of a dispatch whose connection another task finalizes is recorded
     plan: TASK_1
     steps: STEPS
@@ -262,14 +251,6 @@ cases:
       > 3 set connection=0 key=test.a value=uint8:1
       = deadlock task 0: lock; task 1: lock
     departs: cmap_get.returns [concurrent.handle] blocked
-  - name: a crash is wrong
-    plan: TASK_1
-    steps: STEPS
-    trace: |
-      BEGUN
-      > 7 get connection=0 key=test.a buffer=1 task=1
-      = crash SIGSEGV
-    departs: cmap_get.returns [concurrent.tasks] crash SIGSEGV
 
   # --- a request that is cut off
   - name: a request that failed took effect

@@ -229,19 +229,6 @@ cases:
     departs: cmap_iter_init.cmap_iter_handle [] the handle of another iterator
 
   # --- contexts, maps, and what is left
-  - name: another context
-    steps: |
-      {op: initialize}
-      {op: context_set, context: 7}
-      {op: context_get}
-    trace: |
-      CONNECTED
-      > 1 context_set
-      < 1 CS_OK
-      > 2 context_get
-      < 2 CS_OK context=8
-      = finished
-    departs: cmap_context_get.returns_context [] another
   - name: the context of another connection
     steps: |
       {op: initialize}

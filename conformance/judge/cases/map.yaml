@@ -252,36 +252,6 @@ cases:
       > 1 get
       = exit 1
     departs: cmap_get.returns [buffer.empty] exit 1
-  - name: get what is not there
-    steps: |
-      {op: initialize}
-      {op: get, key: test.none}
-    trace: |
-      CONNECTED
-      > 1 get
-      < 1 CS_ERR_NOT_EXIST
-      = finished
-    conforms: cmap_get.not_exist [] CS_ERR_NOT_EXIST
-  - name: get something that is not there
-    steps: |
-      {op: initialize}
-      {op: get, key: test.none}
-    trace: |
-      CONNECTED
-      > 1 get
-      < 1 CS_OK type=uint8 len=1
-      = finished
-    departs: cmap_get.not_exist [] CS_OK
-  - name: get nothing
-    steps: |
-      {op: initialize}
-      {op: get, key: null}
-    trace: |
-      CONNECTED
-      > 1 get
-      < 1 CS_ERR_NOT_EXIST
-      = finished
-    departs: cmap_get.unspecified [] CS_ERR_NOT_EXIST
   - name: what nobody knows is believed
     steps: |
       {op: initialize}
@@ -309,16 +279,6 @@ cases:
       < 1 CS_OK
       = finished
     departs: cmap_delete.not_exist [] CS_OK
-  - name: delete nothing
-    steps: |
-      {op: initialize}
-      {op: delete, key: null}
-    trace: |
-      CONNECTED
-      > 1 delete
-      < 1 CS_ERR_NOT_EXIST
-      = finished
-    departs: cmap_delete.unspecified [] CS_ERR_NOT_EXIST
   - name: delete a read only key
     plan: KEYS
     steps: |

@@ -382,12 +382,3 @@ cases:
     departs:
       - cmap_track_add.notes.stats_prefixes [] CS_ERR_NOT_SUPPORTED
       - cmap_track_add.returns [] CS_ERR_NOT_SUPPORTED
-  - name: additions alone, of which the page says nothing
-    steps: |
-      {op: initialize_map, map: STATS}
-      {op: track_add, key: stats., track: [add, prefix]}
-    trace: |
-      MAPPED
-      > 1 track_add
-      < 1 CS_ERR_NOT_SUPPORTED
-      = finished

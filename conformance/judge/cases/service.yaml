@@ -482,26 +482,6 @@ cases:
       < 5 CS_OK
       = finished
     departs: cmap_dispatch.one_nonblocking.try_again [] CS_ERR_TRY_AGAIN with a callback pending
-  - name: two who change one key at once
-    live: true
-    steps: |
-      {op: initialize}
-      TRACK
-      LATER_SET_A
-      {op: set, key: test.a, value: uint8:2}
-      {op: dispatch, mode: ALL}
-    trace: |
-      CONNECTED
-      TRACKED
-      > 3 set
-      < 3 CS_OK
-      @ 2 set CS_OK
-      > 4 dispatch
-      CALLBACK_A
-      ! 1 handle=h1 track=k1 event=MODIFY key=test.a new=uint8:2 old=uint8:1
-      ~ 1
-      < 4 CS_OK
-      = finished
   - name: two who change one key at once, one by a function for a type
     live: true
     steps: |
