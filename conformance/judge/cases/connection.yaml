@@ -27,6 +27,9 @@ parts:
     > 2 finalize
     < 2 CS_OK
     ~ 1
+  FD_GET: |
+    {op: initialize}
+    {op: fd_get}
 
 cases:
   # --- connections
@@ -225,9 +228,7 @@ cases:
 
   # --- descriptors
   - name: a descriptor
-    steps: |
-      {op: initialize}
-      {op: fd_get}
+    steps: FD_GET
     trace: |
       CONNECTED
       > 1 fd_get
@@ -235,9 +236,7 @@ cases:
       = finished
     conforms: cmap_fd_get.returns [] CS_OK
   - name: no descriptor
-    steps: |
-      {op: initialize}
-      {op: fd_get}
+    steps: FD_GET
     trace: |
       CONNECTED
       > 1 fd_get
@@ -245,9 +244,7 @@ cases:
       = finished
     departs: cmap_fd_get.poll [] no descriptor
   - name: an error for a descriptor
-    steps: |
-      {op: initialize}
-      {op: fd_get}
+    steps: FD_GET
     trace: |
       CONNECTED
       > 1 fd_get

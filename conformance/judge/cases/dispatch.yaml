@@ -22,14 +22,48 @@ parts:
   EVENT_IS_LATE: |
     faults:
     - {fault: service.event.delay, nth: 1, delay: 1s}
+  ONE_WITH_AN_EVENT: |
+    CONNECT_AND_TRACK
+    SET_A
+    {op: dispatch, mode: ONE}
+  ONE_WITHOUT_EVENTS: |
+    CONNECT_AND_TRACK
+    {op: dispatch, mode: ONE}
+  ALL_WITH_TWO_EVENTS: |
+    CONNECT_AND_TRACK
+    SET_A
+    SET_B
+    {op: dispatch, mode: ALL}
+  ALL_WITHOUT_EVENTS: |
+    CONNECT_AND_TRACK
+    {op: dispatch, mode: ALL}
+  BLOCKING_WITH_AN_EVENT: |
+    CONNECT_AND_TRACK
+    SET_A
+    {op: dispatch, mode: BLOCKING}
+  NONBLOCKING_WITH_TWO_EVENTS: |
+    CONNECT_AND_TRACK
+    SET_A
+    SET_B
+    {op: dispatch, mode: ONE_NONBLOCKING}
+  NONBLOCKING_WITHOUT_EVENTS: |
+    CONNECT_AND_TRACK
+    {op: dispatch, mode: ONE_NONBLOCKING}
+  NONBLOCKING_THEN_ALL: |
+    CONNECT_AND_TRACK
+    SET_A
+    {op: dispatch, mode: ONE_NONBLOCKING}
+    {op: dispatch, mode: ALL}
+  NONBLOCKING_WITH_A_STALE_EVENT: |
+    CONNECT_AND_TRACK
+    SET_A
+    {op: track_delete}
+    {op: dispatch, mode: ONE_NONBLOCKING}
 
 cases:
   # --- ONE
   - name: one dispatches what is pending
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      {op: dispatch, mode: ONE}
+    steps: ONE_WITH_AN_EVENT
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -55,27 +89,21 @@ cases:
       5 = finished
     conforms: cmap_dispatch.one [] CS_OK, 1 callback
   - name: one blocks while nothing can come
-    steps: |
-      CONNECT_AND_TRACK
-      {op: dispatch, mode: ONE}
+    steps: ONE_WITHOUT_EVENTS
     trace: |
       CONNECTED
       > 2 dispatch
       = deadlock poll
     conforms: cmap_dispatch.one [] blocked
   - name: one may wait in slices
-    steps: |
-      CONNECT_AND_TRACK
-      {op: dispatch, mode: ONE}
+    steps: ONE_WITHOUT_EVENTS
     trace: |
       CONNECTED
       > 2 dispatch
       9 = stall poll
     conforms: cmap_dispatch.one [] blocked
   - name: one returns without a callback
-    steps: |
-      CONNECT_AND_TRACK
-      {op: dispatch, mode: ONE}
+    steps: ONE_WITHOUT_EVENTS
     trace: |
       CONNECTED
       > 2 dispatch
@@ -83,9 +111,7 @@ cases:
       = finished
     departs: cmap_dispatch.one [] CS_OK, 0 callbacks
   - name: one gives up
-    steps: |
-      CONNECT_AND_TRACK
-      {op: dispatch, mode: ONE}
+    steps: ONE_WITHOUT_EVENTS
     trace: |
       CONNECTED
       > 2 dispatch
@@ -93,10 +119,7 @@ cases:
       9 = finished
     departs: cmap_dispatch.one [] CS_ERR_TRY_AGAIN, 0 callbacks
   - name: one blocks beside a pending callback
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      {op: dispatch, mode: ONE}
+    steps: ONE_WITH_AN_EVENT
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -104,10 +127,7 @@ cases:
       = deadlock poll
     departs: cmap_dispatch.one [] blocked with a callback pending
   - name: one blocks after its callback
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      {op: dispatch, mode: ONE}
+    steps: ONE_WITH_AN_EVENT
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -135,11 +155,7 @@ cases:
 
   # --- ALL
   - name: all dispatches all that waits
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      SET_B
-      {op: dispatch, mode: ALL}
+    steps: ALL_WITH_TWO_EVENTS
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -152,9 +168,7 @@ cases:
     conforms: cmap_dispatch.all [] CS_OK, several callbacks
     records: undocumented.order.changes [] in the order of the changes
   - name: all with nothing to do
-    steps: |
-      CONNECT_AND_TRACK
-      {op: dispatch, mode: ALL}
+    steps: ALL_WITHOUT_EVENTS
     trace: |
       CONNECTED
       > 2 dispatch
@@ -162,11 +176,7 @@ cases:
       = finished
     conforms: cmap_dispatch.all [] CS_OK, 0 callbacks
   - name: all in another order
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      SET_B
-      {op: dispatch, mode: ALL}
+    steps: ALL_WITH_TWO_EVENTS
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -197,11 +207,7 @@ cases:
       = finished
     departs: cmap_dispatch.all [] callbacks left waiting
   - name: all stops early at the end
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      SET_B
-      {op: dispatch, mode: ALL}
+    steps: ALL_WITH_TWO_EVENTS
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -212,18 +218,14 @@ cases:
       = finished
     departs: cmap_dispatch.all [] callbacks left waiting
   - name: all waits
-    steps: |
-      CONNECT_AND_TRACK
-      {op: dispatch, mode: ALL}
+    steps: ALL_WITHOUT_EVENTS
     trace: |
       CONNECTED
       > 2 dispatch
       = deadlock poll
     departs: cmap_dispatch.all [] blocked
   - name: all takes its time
-    steps: |
-      CONNECT_AND_TRACK
-      {op: dispatch, mode: ALL}
+    steps: ALL_WITHOUT_EVENTS
     trace: |
       CONNECTED
       > 2 dispatch
@@ -231,9 +233,7 @@ cases:
       7 = finished
     departs: cmap_dispatch.all [] waited
   - name: all says try again
-    steps: |
-      CONNECT_AND_TRACK
-      {op: dispatch, mode: ALL}
+    steps: ALL_WITHOUT_EVENTS
     trace: |
       CONNECTED
       > 2 dispatch
@@ -243,10 +243,7 @@ cases:
 
   # --- BLOCKING
   - name: blocking goes on for ever
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      {op: dispatch, mode: BLOCKING}
+    steps: BLOCKING_WITH_AN_EVENT
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -255,10 +252,7 @@ cases:
       = deadlock poll
     conforms: cmap_dispatch.blocking [] blocked
   - name: blocking returns after a callback
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      {op: dispatch, mode: BLOCKING}
+    steps: BLOCKING_WITH_AN_EVENT
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -278,10 +272,7 @@ cases:
       = finished
     departs: cmap_dispatch.blocking [] CS_ERR_TRY_AGAIN, 0 callbacks
   - name: blocking blocks beside a pending callback
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      {op: dispatch, mode: BLOCKING}
+    steps: BLOCKING_WITH_AN_EVENT
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -291,11 +282,7 @@ cases:
 
   # --- ONE_NONBLOCKING
   - name: one nonblocking dispatches one
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      SET_B
-      {op: dispatch, mode: ONE_NONBLOCKING}
+    steps: NONBLOCKING_WITH_TWO_EVENTS
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -306,9 +293,7 @@ cases:
       = finished
     conforms: cmap_dispatch.one_nonblocking [] CS_OK, 1 callback
   - name: one nonblocking with nothing pending
-    steps: |
-      CONNECT_AND_TRACK
-      {op: dispatch, mode: ONE_NONBLOCKING}
+    steps: NONBLOCKING_WITHOUT_EVENTS
     trace: |
       CONNECTED
       > 2 dispatch
@@ -316,11 +301,7 @@ cases:
       = finished
     conforms: cmap_dispatch.one_nonblocking.try_again [] CS_ERR_TRY_AGAIN, 0 callbacks
   - name: one nonblocking dispatches two
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      SET_B
-      {op: dispatch, mode: ONE_NONBLOCKING}
+    steps: NONBLOCKING_WITH_TWO_EVENTS
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -332,9 +313,7 @@ cases:
       = finished
     departs: cmap_dispatch.one_nonblocking [] CS_OK, several callbacks
   - name: one nonblocking says ok with nothing pending
-    steps: |
-      CONNECT_AND_TRACK
-      {op: dispatch, mode: ONE_NONBLOCKING}
+    steps: NONBLOCKING_WITHOUT_EVENTS
     trace: |
       CONNECTED
       > 2 dispatch
@@ -342,11 +321,7 @@ cases:
       = finished
     departs: cmap_dispatch.one_nonblocking.try_again [] CS_OK, 0 callbacks
   - name: one nonblocking looks away
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      {op: dispatch, mode: ONE_NONBLOCKING}
-      {op: dispatch, mode: ALL}
+    steps: NONBLOCKING_THEN_ALL
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -371,11 +346,7 @@ cases:
       = finished
     departs: cmap_dispatch.one_nonblocking.try_again [] CS_ERR_TRY_AGAIN, 1 callback
   - name: one nonblocking dispatches nothing
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      {op: dispatch, mode: ONE_NONBLOCKING}
-      {op: dispatch, mode: ALL}
+    steps: NONBLOCKING_THEN_ALL
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -387,9 +358,7 @@ cases:
       = finished
     departs: cmap_dispatch.one_nonblocking [] CS_OK, 0 callbacks
   - name: one nonblocking waits
-    steps: |
-      CONNECT_AND_TRACK
-      {op: dispatch, mode: ONE_NONBLOCKING}
+    steps: NONBLOCKING_WITHOUT_EVENTS
     trace: |
       CONNECTED
       > 2 dispatch
@@ -451,11 +420,7 @@ cases:
     conforms: cmap_dispatch.one_nonblocking.try_again [] CS_ERR_TRY_AGAIN, 0 callbacks
   - name: an event of a deleted tracker that is delayed may not be there
     plan: EVENT_IS_LATE
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      {op: track_delete}
-      {op: dispatch, mode: ONE_NONBLOCKING}
+    steps: NONBLOCKING_WITH_A_STALE_EVENT
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -466,11 +431,7 @@ cases:
       = finished
     conforms: cmap_dispatch.one_nonblocking.try_again [] CS_ERR_TRY_AGAIN, 0 callbacks
   - name: one that is not delayed is
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      {op: track_delete}
-      {op: dispatch, mode: ONE_NONBLOCKING}
+    steps: NONBLOCKING_WITH_A_STALE_EVENT
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -576,10 +537,7 @@ cases:
 
   # --- The thread of a callback
   - name: a callback runs on a thread of the library
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      {op: dispatch, mode: ONE}
+    steps: ONE_WITH_AN_EVENT
     trace: |
       CONNECTED
       @ 2 set CS_OK

@@ -24,16 +24,23 @@ parts:
   STATS: |
     > 0 initialize_map
     < 0 CS_OK handle=h1
+  ITERATE_TO_THE_END: |
+    ITERATE
+    {op: iter_next}
+    {op: iter_next}
+    {op: iter_next}
+  ITERATE_ONE_KEY: |
+    ITERATE
+    {op: iter_next}
+  ITERATE_AND_READ: |
+    ITERATE
+    {op: iter_next, buffer: 8}
 
 cases:
   # --- iterations
   - name: each key once
     plan: KEYS
-    steps: |
-      ITERATE
-      {op: iter_next}
-      {op: iter_next}
-      {op: iter_next}
+    steps: ITERATE_TO_THE_END
     trace: |
       BEGUN
       FIRST
@@ -89,9 +96,7 @@ cases:
     departs: cmap_iter_next.next [] a key twice
   - name: a key that is not there
     plan: KEYS
-    steps: |
-      ITERATE
-      {op: iter_next}
+    steps: ITERATE_ONE_KEY
     trace: |
       BEGUN
       > 2 iter_next
@@ -113,9 +118,7 @@ cases:
     departs: cmap_iter_init.prefix [] a key without the prefix
   - name: another type and length
     plan: KEYS
-    steps: |
-      ITERATE
-      {op: iter_next}
+    steps: ITERATE_ONE_KEY
     trace: |
       BEGUN
       > 2 iter_next
@@ -126,11 +129,7 @@ cases:
       - cmap_iter_next.value_len [] another
   - name: another error at the end
     plan: KEYS
-    steps: |
-      ITERATE
-      {op: iter_next}
-      {op: iter_next}
-      {op: iter_next}
+    steps: ITERATE_TO_THE_END
     trace: |
       BEGUN
       FIRST
@@ -141,9 +140,7 @@ cases:
     departs: cmap_iter_next.no_sections [] CS_ERR_NOT_EXIST
   - name: an error before the end
     plan: KEYS
-    steps: |
-      ITERATE
-      {op: iter_next}
+    steps: ITERATE_ONE_KEY
     trace: |
       BEGUN
       > 2 iter_next
@@ -339,9 +336,7 @@ cases:
   # --- a read of the returned key
   - name: a listed key is read
     plan: KEYS
-    steps: |
-      ITERATE
-      {op: iter_next, buffer: 8}
+    steps: ITERATE_AND_READ
     trace: |
       BEGUN
       > 2 iter_next
@@ -350,9 +345,7 @@ cases:
     conforms: cmap_get.value [] as listed
   - name: a listed key cannot be read
     plan: KEYS
-    steps: |
-      ITERATE
-      {op: iter_next, buffer: 8}
+    steps: ITERATE_AND_READ
     trace: |
       BEGUN
       > 2 iter_next
@@ -361,9 +354,7 @@ cases:
     departs: cmap_get.returns [] CS_ERR_NOT_EXIST
   - name: a listed key is read with another type
     plan: KEYS
-    steps: |
-      ITERATE
-      {op: iter_next, buffer: 8}
+    steps: ITERATE_AND_READ
     trace: |
       BEGUN
       > 2 iter_next

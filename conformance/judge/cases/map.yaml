@@ -11,6 +11,9 @@ parts:
   CONNECTED: |
     > 0 initialize
     < 0 CS_OK handle=h1
+  GET_WITHOUT_BUFFER: |
+    {op: initialize}
+    {op: get, key: test.text}
 
 cases:
   # --- cmap_set
@@ -123,9 +126,7 @@ cases:
       - cmap_get.value [] as stored
   - name: get without a buffer
     plan: KEYS
-    steps: |
-      {op: initialize}
-      {op: get, key: test.text}
+    steps: GET_WITHOUT_BUFFER
     trace: |
       CONNECTED
       > 1 get
@@ -134,9 +135,7 @@ cases:
     conforms: cmap_get.value [] as stored
   - name: get that wants a buffer
     plan: KEYS
-    steps: |
-      {op: initialize}
-      {op: get, key: test.text}
+    steps: GET_WITHOUT_BUFFER
     trace: |
       CONNECTED
       > 1 get
@@ -148,9 +147,7 @@ cases:
       - cmap_get.types.string [] CS_ERR_INVALID_PARAM
   - name: get another length
     plan: KEYS
-    steps: |
-      {op: initialize}
-      {op: get, key: test.text}
+    steps: GET_WITHOUT_BUFFER
     trace: |
       CONNECTED
       > 1 get

@@ -12,7 +12,6 @@ parts:
     < 1 CS_OK value=uint32:3000
     > 2 set
     < 2 CS_OK
-    > 3 get_uint32
   GATHER: |
     {op: initialize}
     {op: initialize_map, connection: 1, map: STATS}
@@ -38,6 +37,7 @@ cases:
       {op: get_uint32, key: runtime.config.totem.token}
     trace: |
       CHANGED
+      > 3 get_uint32
       < 3 CS_OK value=uint32:7000
       > 4 delete
       < 4 CS_OK
@@ -50,6 +50,7 @@ cases:
       TOKEN
     trace: |
       CHANGED
+      > 3 get_uint32
       < 3 CS_OK value=uint32:3000
       = finished
     departs: cmap_keys.runtime.config [] another value
@@ -60,12 +61,7 @@ cases:
       {op: set, key: totem.token, value: uint32:7000}
       {op: get, key: runtime.config.totem.token, buffer: 0}
     trace: |
-      > 0 initialize
-      < 0 CS_OK handle=h1
-      > 1 get_uint32
-      < 1 CS_OK value=uint32:3000
-      > 2 set
-      < 2 CS_OK
+      CHANGED
       > 3 get
       < 3 CS_OK type=uint32 len=4
       = finished

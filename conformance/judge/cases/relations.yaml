@@ -16,6 +16,14 @@ parts:
     < 0 CS_OK handle=h1
     > 1 start task=1
     < 1 CS_OK
+  DISPATCH_AND_DELETE: |
+    {op: initialize}
+    {op: start, task: 1}
+    {op: dispatch, mode: ONE_NONBLOCKING}
+    {op: delete, key: test.a}
+  CLOSED_BESIDE_BLOCKING: |
+    faults: [{fault: service.connection.close, nth: 1}]
+    tasks: [{task: 1, steps: [{op: dispatch, mode: BLOCKING}]}]
 
 cases:
   - name: a dispatch may not wait for a dead service
@@ -28,14 +36,8 @@ cases:
       = deadlock poll
     departs: cmap_dispatch.errors.CS_ERR_LIBRARY [concurrent.tasks] blocked
   - name: a dispatch beside another one misses a closed connection as it misses a death
-    plan: |
-      faults: [{fault: service.connection.close, nth: 1}]
-      tasks: [{task: 1, steps: [{op: dispatch, mode: BLOCKING}]}]
-    steps: |
-      {op: initialize}
-      {op: start, task: 1}
-      {op: dispatch, mode: ONE_NONBLOCKING}
-      {op: delete, key: test.a}
+    plan: CLOSED_BESIDE_BLOCKING
+    steps: DISPATCH_AND_DELETE
     trace: |
       BEGUN
       > 4 dispatch task=1
@@ -47,14 +49,8 @@ cases:
       = deadlock poll
     departs: cmap_dispatch.errors.CS_ERR_LIBRARY [concurrent.tasks] blocked
   - name: an earlier dispatch does not explain that a closed connection is missed
-    plan: |
-      faults: [{fault: service.connection.close, nth: 1}]
-      tasks: [{task: 1, steps: [{op: dispatch, mode: BLOCKING}]}]
-    steps: |
-      {op: initialize}
-      {op: start, task: 1}
-      {op: dispatch, mode: ONE_NONBLOCKING}
-      {op: delete, key: test.a}
+    plan: CLOSED_BESIDE_BLOCKING
+    steps: DISPATCH_AND_DELETE
     trace: |
       BEGUN
       > 2 dispatch

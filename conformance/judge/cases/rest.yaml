@@ -19,6 +19,14 @@ parts:
   # A plan with a task is judged as a history.
   IDLE_TASK: |
     tasks: [{task: 1, steps: [{op: fd_get}]}]
+  SET_AND_DISPATCH_WITH_TASK: |
+    SET_AND_DISPATCH
+    {op: start, task: 1}
+  KILL_AND_DISPATCH_WITH_TASK: |
+    CONNECT_AND_TRACK
+    {op: service, action: kill}
+    {op: dispatch, mode: ALL}
+    {op: start, task: 1}
 
 cases:
   - name: an event is not due before the rest is over
@@ -88,9 +96,7 @@ cases:
     departs: cmap_dispatch.errors.CS_ERR_LIBRARY [] CS_OK, 0 callbacks
   - name: an event is not due before the rest is over, in a history
     plan: IDLE_TASK
-    steps: |
-      SET_AND_DISPATCH
-      {op: start, task: 1}
+    steps: SET_AND_DISPATCH_WITH_TASK
     trace: |
       CONNECTED
       1 @ 2 set CS_OK
@@ -100,9 +106,7 @@ cases:
     conforms: cmap_dispatch.all [] CS_OK, 0 callbacks
   - name: an event is due after the rest, in a history
     plan: IDLE_TASK
-    steps: |
-      SET_AND_DISPATCH
-      {op: start, task: 1}
+    steps: SET_AND_DISPATCH_WITH_TASK
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -114,9 +118,7 @@ cases:
     plan: |
       SLOW_THREAD
       IDLE_TASK
-    steps: |
-      SET_AND_DISPATCH
-      {op: start, task: 1}
+    steps: SET_AND_DISPATCH_WITH_TASK
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -129,9 +131,7 @@ cases:
     plan: |
       SLOW_THREAD
       IDLE_TASK
-    steps: |
-      SET_AND_DISPATCH
-      {op: start, task: 1}
+    steps: SET_AND_DISPATCH_WITH_TASK
     trace: |
       CONNECTED
       @ 2 set CS_OK
@@ -142,11 +142,7 @@ cases:
     departs: cmap_dispatch.all [concurrent.tasks] callbacks left waiting
   - name: a death is not noticed before the rest is over, in a history
     plan: IDLE_TASK
-    steps: |
-      CONNECT_AND_TRACK
-      {op: service, action: kill}
-      {op: dispatch, mode: ALL}
-      {op: start, task: 1}
+    steps: KILL_AND_DISPATCH_WITH_TASK
     trace: |
       CONNECTED
       1 @ 2 service CS_OK
@@ -155,11 +151,7 @@ cases:
       100 = finished
   - name: a death is noticed after the rest, in a history
     plan: IDLE_TASK
-    steps: |
-      CONNECT_AND_TRACK
-      {op: service, action: kill}
-      {op: dispatch, mode: ALL}
-      {op: start, task: 1}
+    steps: KILL_AND_DISPATCH_WITH_TASK
     trace: |
       CONNECTED
       @ 2 service CS_OK

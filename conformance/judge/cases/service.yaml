@@ -18,6 +18,11 @@ parts:
   CALLBACK_A: |
     ! 1 handle=h1 track=k1 event=ADD key=test.a new=uint8:1 old=unset
     ~ 1
+  LATER_SET_AND_DISPATCH: |
+    {op: initialize}
+    TRACK
+    LATER_SET_A
+    {op: dispatch, mode: ONE}
 
 cases:
   # --- death
@@ -395,11 +400,7 @@ cases:
   # --- beside a real daemon
   - name: a callback before the line of its change
     live: true
-    steps: |
-      {op: initialize}
-      TRACK
-      LATER_SET_A
-      {op: dispatch, mode: ONE}
+    steps: LATER_SET_AND_DISPATCH
     trace: |
       CONNECTED
       TRACKED
@@ -410,11 +411,7 @@ cases:
       = finished
     conforms: cmap_dispatch.one [] CS_OK, 1 callback
   - name: on the virtual host that is spurious
-    steps: |
-      {op: initialize}
-      TRACK
-      LATER_SET_A
-      {op: dispatch, mode: ONE}
+    steps: LATER_SET_AND_DISPATCH
     trace: |
       CONNECTED
       TRACKED
@@ -445,11 +442,7 @@ cases:
     conforms: cmap_dispatch.one_nonblocking.try_again [] CS_ERR_TRY_AGAIN, 0 callbacks
   - name: a callback that no change under way explains
     live: true
-    steps: |
-      {op: initialize}
-      TRACK
-      LATER_SET_A
-      {op: dispatch, mode: ONE}
+    steps: LATER_SET_AND_DISPATCH
     trace: |
       CONNECTED
       TRACKED

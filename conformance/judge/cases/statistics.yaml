@@ -29,6 +29,27 @@ parts:
     {op: finalize, connection: 1}
     {op: sleep, duration: 5s}
     {op: dispatch, mode: ALL}
+  COUNT_AROUND_FINALIZE: |
+    {op: initialize_map, map: STATS}
+    {op: initialize, connection: 1}
+    {op: get, key: stats.ipcs.global.active, buffer: 8}
+    {op: get, key: stats.ipcs.global.active, buffer: 8}
+    {op: finalize, connection: 1}
+    {op: get, key: stats.ipcs.global.active, buffer: 8}
+    {op: get, key: stats.ipcs.global.active, buffer: 8}
+  COUNT_READ_AGAIN: |
+    STATS
+    > 1 initialize
+    < 1 CS_OK handle=h2
+    > 2 get
+    < 2 CS_OK type=uint64 len=8 value=uint64:5
+    > 3 get
+    < 3 CS_OK type=uint64 len=8 value=uint64:5
+    > 4 finalize
+    < 4 CS_OK
+    > 5 get
+    < 5 CS_OK type=uint64 len=8 value=uint64:5
+    > 6 get
 
 cases:
   - name: a statistic that the page lists
@@ -91,53 +112,17 @@ cases:
     departs: cmap_keys.stats.ipcs [] missing
   - name: live, the count of open connections falls, though not at once
     live: true
-    steps: |
-      {op: initialize_map, map: STATS}
-      {op: initialize, connection: 1}
-      {op: get, key: stats.ipcs.global.active, buffer: 8}
-      {op: get, key: stats.ipcs.global.active, buffer: 8}
-      {op: finalize, connection: 1}
-      {op: get, key: stats.ipcs.global.active, buffer: 8}
-      {op: get, key: stats.ipcs.global.active, buffer: 8}
+    steps: COUNT_AROUND_FINALIZE
     trace: |
-      STATS
-      > 1 initialize
-      < 1 CS_OK handle=h2
-      > 2 get
-      < 2 CS_OK type=uint64 len=8 value=uint64:5
-      > 3 get
-      < 3 CS_OK type=uint64 len=8 value=uint64:5
-      > 4 finalize
-      < 4 CS_OK
-      > 5 get
-      < 5 CS_OK type=uint64 len=8 value=uint64:5
-      > 6 get
+      COUNT_READ_AGAIN
       < 6 CS_OK type=uint64 len=8 value=uint64:4
       = finished
     conforms: cmap_keys.stats.ipcs [] falls
   - name: live, the count of open connections does not fall
     live: true
-    steps: |
-      {op: initialize_map, map: STATS}
-      {op: initialize, connection: 1}
-      {op: get, key: stats.ipcs.global.active, buffer: 8}
-      {op: get, key: stats.ipcs.global.active, buffer: 8}
-      {op: finalize, connection: 1}
-      {op: get, key: stats.ipcs.global.active, buffer: 8}
-      {op: get, key: stats.ipcs.global.active, buffer: 8}
+    steps: COUNT_AROUND_FINALIZE
     trace: |
-      STATS
-      > 1 initialize
-      < 1 CS_OK handle=h2
-      > 2 get
-      < 2 CS_OK type=uint64 len=8 value=uint64:5
-      > 3 get
-      < 3 CS_OK type=uint64 len=8 value=uint64:5
-      > 4 finalize
-      < 4 CS_OK
-      > 5 get
-      < 5 CS_OK type=uint64 len=8 value=uint64:5
-      > 6 get
+      COUNT_READ_AGAIN
       < 6 CS_OK type=uint64 len=8 value=uint64:5
       = finished
     departs: cmap_keys.stats.ipcs [] miscounted

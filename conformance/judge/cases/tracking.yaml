@@ -37,6 +37,16 @@ parts:
     < 2 CS_OK track=k2
     @ 3 set CS_OK
     > 4 dispatch
+  ALL_WITH_A_STALE_EVENT: |
+    TRACK_A
+    SET_A
+    {op: track_delete}
+    {op: dispatch, mode: ALL}
+  ONE_WITH_A_STALE_EVENT: |
+    TRACK_A
+    SET_A
+    {op: track_delete}
+    {op: dispatch, mode: ONE}
 
 cases:
   # --- cmap_track_add
@@ -247,11 +257,7 @@ cases:
       = finished
     departs: cmap_track_delete.bad_handle [] CS_OK
   - name: a deleted tracker is told nothing
-    steps: |
-      TRACK_A
-      SET_A
-      {op: track_delete}
-      {op: dispatch, mode: ALL}
+    steps: ALL_WITH_A_STALE_EVENT
     trace: |
       CONNECTED
       TRACKED
@@ -263,11 +269,7 @@ cases:
       = finished
     conforms: cmap_dispatch.all [deleted_tracker.only] CS_OK, 0 callbacks
   - name: a deleted tracker is told
-    steps: |
-      TRACK_A
-      SET_A
-      {op: track_delete}
-      {op: dispatch, mode: ALL}
+    steps: ALL_WITH_A_STALE_EVENT
     trace: |
       CONNECTED
       TRACKED
@@ -280,11 +282,7 @@ cases:
       = finished
     departs: cmap_track_delete.removes [] called after cmap_track_delete
   - name: one with only an event of a deleted tracker
-    steps: |
-      TRACK_A
-      SET_A
-      {op: track_delete}
-      {op: dispatch, mode: ONE}
+    steps: ONE_WITH_A_STALE_EVENT
     trace: |
       CONNECTED
       TRACKED
@@ -296,11 +294,7 @@ cases:
       = finished
     departs: cmap_dispatch.one [deleted_tracker.only] CS_ERR_BAD_HANDLE, 0 callbacks
   - name: one may block with only an event of a deleted tracker
-    steps: |
-      TRACK_A
-      SET_A
-      {op: track_delete}
-      {op: dispatch, mode: ONE}
+    steps: ONE_WITH_A_STALE_EVENT
     trace: |
       CONNECTED
       TRACKED

@@ -7,13 +7,14 @@ parts:
   CONNECTED: |
     > 0 initialize
     < 0 CS_OK handle=h1
+  GET_NUMBER: |
+    {op: initialize}
+    {op: get_uint8, key: test.n}
 
 cases:
   - name: its own type
     plan: KEYS
-    steps: |
-      {op: initialize}
-      {op: get_uint8, key: test.n}
+    steps: GET_NUMBER
     trace: |
       CONNECTED
       > 1 get_uint8
@@ -22,9 +23,7 @@ cases:
     conforms: cmap_get.shortcuts.uint8 [] as stored
   - name: another value
     plan: KEYS
-    steps: |
-      {op: initialize}
-      {op: get_uint8, key: test.n}
+    steps: GET_NUMBER
     trace: |
       CONNECTED
       > 1 get_uint8
@@ -33,9 +32,7 @@ cases:
     departs: cmap_get.shortcuts.uint8 [] another value
   - name: an error for its own type
     plan: KEYS
-    steps: |
-      {op: initialize}
-      {op: get_uint8, key: test.n}
+    steps: GET_NUMBER
     trace: |
       CONNECTED
       > 1 get_uint8
