@@ -170,7 +170,12 @@ int Tell(const ServeOptions& options) {
   }
   sockaddr_un address = {};
   address.sun_family = AF_UNIX;
-  std::strncpy(address.sun_path, path.c_str(), sizeof address.sun_path - 1);
+  if (path.size() >= sizeof address.sun_path) {
+    return FailWith("cannot reach the control socket " + path + ": the path has more than " +
+                    Count(sizeof address.sun_path - 1, "byte") +
+                    "; expected a shorter one, such as a relative path");
+  }
+  path.copy(address.sun_path, path.size());
   const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
   if (connect(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
     const std::string why = std::strerror(errno);

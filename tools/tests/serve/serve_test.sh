@@ -107,6 +107,12 @@ says 'cannot be used with --tell'
 call 2 serve --tell=' ' --control="$work/control"
 says 'the line is empty'
 
+test_case 'a control path that is too long for a socket is refused, and not cut'
+longest=$(printf 'c%.0s' {1..107})
+ends 2 env -C "$work" "$cmapsim" serve --control="$longest" -- "$cmapsim" serve --tell=dump --control="${longest}d"
+says 'the path has more than 107 bytes'
+ends 0 env -C "$work" "$cmapsim" serve --control="$longest" -- "$cmapsim" serve --tell=dump
+
 test_case 'without a command, and while another service has the name'
 # shellcheck disable=SC2016
 call 0 serve -- bash -c '
