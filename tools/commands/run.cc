@@ -14,6 +14,7 @@
 #include "conformance/programs/runner/program_file.h"
 #include "conformance/programs/runner/program_kind.h"
 #include "conformance/report/terminal/wrap.h"
+#include "sim/core/lists.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/text.h"
 #include "sim/plan/plan.h"
@@ -91,7 +92,7 @@ std::vector<std::string> NotesOf(const RunOptions& options, const Plan& plan, co
         "descriptor of cmap_fd_get is ready");
   }
   std::string services;
-  for (const std::string& name : run.refused) services += (services.empty() ? "" : ", ") + name;
+  for (const std::string& name : run.refused) AddListed(services, name);
   if (!services.empty()) {
     notes.push_back("the program was refused corosync's " + services +
                     ": of corosync's services only cmap is simulated; --corosync gives it all");

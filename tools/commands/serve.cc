@@ -131,12 +131,10 @@ int ServeCommand(server::PlannedServiceOptions options, const std::vector<std::s
                     "; in a container allow them, as with docker run --security-opt "
                     "seccomp=unconfined --cap-add SYS_ADMIN, or serve without a command");
   }
-  IsolatedStart start = {.program = *program, .arguments = command, .variables = {}};
-  for (char** variable = environ; *variable != nullptr; ++variable) {
-    if (!std::string(*variable).starts_with(std::string(kControlVariable) + "="))
-      start.variables.emplace_back(*variable);
-  }
-  start.variables.push_back(std::string(kControlVariable) + "=" + options.control);
+  const IsolatedStart start = {
+      .program = *program,
+      .arguments = command,
+      .variables = OwnVariables({std::string(kControlVariable) + "=" + options.control})};
   if (const auto begun = (*isolation)->Start(start); !begun) return FailWith(begun.error());
   IsolatedEnd end;
   while (!(*isolation)->Ended(end, -1)) {

@@ -2,7 +2,9 @@
 
 #include <sys/utsname.h>
 
+#include <algorithm>
 #include <filesystem>
+#include <iterator>
 #include <span>
 #include <utility>
 #include <vector>
@@ -112,13 +114,9 @@ Identity IdentityOf(const TestSetup& setup, bool live) {
   files.push_back({.role = "libcmap", .path = setup.library.path});
   const std::string directories =
       DirectoriesOfLibrary(setup.library.path, setup.library.libqb_directory);
-  for (FileIdentity& file : LibrariesOf(setup.library.path, directories)) {
-    files.push_back(std::move(file));
-  }
+  std::ranges::move(LibrariesOf(setup.library.path, directories), std::back_inserter(files));
   if (!setup.service_command.empty()) {
-    for (FileIdentity& file : FilesOfCommand(setup.service_command)) {
-      files.push_back(std::move(file));
-    }
+    std::ranges::move(FilesOfCommand(setup.service_command), std::back_inserter(files));
   } else if (live) {
     files.push_back({.role = "corosync", .path = setup.corosync});
     for (FileIdentity& file : LibrariesOf(setup.corosync, setup.corosync_library_dir)) {

@@ -16,8 +16,6 @@
 namespace cmapsim {
 inline namespace tools {
 
-// These leave out the command and the shard (tools/commands/core/search/search_report.h).
-
 // The identity of a check: its library, and if `live` its daemon. These functions leave out the
 // command and the shard, which NameSearch adds (tools/commands/core/search/search_report.h).
 [[nodiscard]] Identity IdentityOf(const TestSetup& setup, bool live);
