@@ -46,11 +46,8 @@ cc_binary(
 
 cc_library(
     name = "for_bazel",
-    srcs = glob(
-        ["bazel_*.cc"],
-        exclude = ["*_test.cc"],
-    ),
-    hdrs = glob(["bazel_*.h"]),
+    srcs = ["bazel_variables.cc"],
+    hdrs = ["bazel_variables.h"],
     deps = ["//tools/commands/core"],
 )
 

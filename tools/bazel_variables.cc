@@ -23,6 +23,11 @@ std::string TextOf(const Variable& variable, const char* name) {
   return value == nullptr ? "" : value;
 }
 
+bool AsksForDaemon(const TargetOptions& target) {
+  return !target.corosync.empty() || !target.corosync_library_dir.empty() ||
+         !target.service_command.empty() || target.real_time;
+}
+
 }  // namespace
 
 ErrorOr<BazelTest> ReadBazelTest(const Variable& variable) {
@@ -78,6 +83,19 @@ ErrorOr<BazelTest> BeginBazelTest() {
 
 std::string BazelTest::FindingsDirectory() const {
   return FindingsDirectoryIn(outputs_dir.empty() ? tmpdir : outputs_dir);
+}
+
+void ApplyTo(const BazelTest& bazel, std::chrono::steady_clock::time_point begin,
+             CheckOptions& options) {
+  if (options.service.empty()) options.service = AsksForDaemon(options.target) ? "both" : "sim";
+  SearchOptions& search = options.search;
+  if (bazel.seed) search.seed = bazel.seed;
+  search.limits.shard = {.index = bazel.shard_index, .total = bazel.shard_total};
+  if (!bazel.filter.empty()) search.clause = bazel.filter;
+  search.findings = bazel.FindingsDirectory();
+  search.junit = bazel.xml_output_file;
+  if (!bazel.outputs_dir.empty()) search.json = bazel.outputs_dir + "/result.json";
+  if (bazel.timeout.count() > 0) options.shrink_deadline = begin + bazel.timeout * 3 / 4;
 }
 
 void NoteUnusedFilter(const BazelTest& bazel) {

@@ -5,7 +5,7 @@
 //   options.directory = FindingsDirectory(&std::getenv);    // a command may run in a test
 //
 // No other code of cmapsim reads these variables, except tests. If the program is run by hand, all
-// are absent. tools/bazel_check.h says how a check uses them.
+// are absent.
 #pragma once
 
 #include <chrono>
@@ -15,6 +15,7 @@
 #include <string>
 
 #include "sim/core/error_or.h"
+#include "tools/commands/core/check_run.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -51,6 +52,12 @@ struct BazelTest {
 
 // Reads the variables of this process, and tells Bazel that it understands shards.
 [[nodiscard]] ErrorOr<BazelTest> BeginBazelTest();
+
+// Copies Bazel's seed, shard, filter and output paths into `options`. Shrinking ends when three
+// quarters of the test's timeout have passed since `begin`; the rest is for reports. An empty
+// `service` becomes "sim", or "both" if an option is about a daemon.
+void ApplyTo(const BazelTest& bazel, std::chrono::steady_clock::time_point begin,
+             CheckOptions& options);
 
 // Prints a note if --test_filter is given to a test that has no use for it. It is no error, because
 // Bazel gives one filter to all tests of a command.

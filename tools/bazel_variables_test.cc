@@ -7,8 +7,6 @@
 #include <map>
 #include <string>
 
-#include "tools/bazel_check.h"
-
 namespace cmapsim {
 inline namespace tools {
 namespace {

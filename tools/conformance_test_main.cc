@@ -12,7 +12,6 @@
 #include "conformance/report/page/page.h"
 #include "conformance/report/progress.h"
 #include "conformance/report/record/report_data.h"
-#include "tools/bazel_check.h"
 #include "tools/bazel_variables.h"
 #include "tools/commands/core/check_run.h"
 #include "tools/commands/core/command.h"
