@@ -42,6 +42,7 @@ TESTS = {
     "cmap_test_test": ["//tools:cmap_test"],
     "cmapsim_test": [
         "//:CHANGELOG.md",
+        "//fixtures/drivers:sources",
         "//fixtures/wrong:crashes.so",
         "//fixtures/wrong:same_handle.so",
     ],

@@ -223,6 +223,11 @@ call 0 replay "$work/late.yaml"
 says 'late.yaml: fault 1, host.poll.errno, never injected'
 [[ $err != *'fault 0'* ]] || fail "$last" 'an injected fault is said not to be'
 
+test_case 'driver-test names the call whose answer is wrong'
+call 1 driver-test -- python3 -B fixtures/drivers/wrong.py width
+in_order 'WRONG        cmap_set_uint64' 'call      get_uint64 connection=0 key=test.a' \
+  'expected  CS_OK value=uint64:4294967296' 'got       CS_OK value=uint64:0' '20 as expected, 1 wrong'
+
 test_case 'sweep'
 printf 'cmapsim: 1\nfaults: [{fault: host.poll.errno, errno: EINTR}]\nsteps: [{op: initialize}]\n' >"$work/broken.yaml"
 refuses sweep "$work/broken.yaml"

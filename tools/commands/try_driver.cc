@@ -1,18 +1,57 @@
-#include "tools/commands/driver/lessons.h"
+// cmapsim driver-test: shows the author of a driver, function by function, what is missing.
+//
+// A *lesson* is a short plan for a group of functions, with the answers of the genuine library.
+// The conformance cases are those of `cmapsim check`.
+
+#include <fmt/format.h>
 
 #include <algorithm>
+#include <memory>
 #include <span>
+#include <string>
 #include <string_view>
+#include <vector>
 
+#include "conformance/targets/driver/driver_target.h"
+#include "sim/core/machine/runfiles.h"
+#include "sim/core/shell.h"
 #include "sim/core/text.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "tools/commands/commands.h"
+#include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/output.h"
 
 namespace cmapsim {
 inline namespace tools {
 namespace {
+
+// No lesson has so many lines.
+constexpr size_t kMostLines = 100;
+
+struct DriverTestOptions {
+  std::vector<std::string> program;
+  std::string transport = "shm";
+  bool verbose = false;
+};
+
+// A test of a driver: a short plan that calls some functions, and the answers that it must get.
+struct DriverTest {
+  std::string functions;  // "cmap_set, cmap_get"
+  std::string steps;      // of the plan, in YAML
+  std::string answers;    // the trace's returns and callbacks, one on each line
+};
+
+// The result of one DriverTest, with the first answer that differs from the expected one.
+struct DriverTestResult {
+  enum Outcome { kAsExpected, kNotOffered, kOtherwise };
+  Outcome outcome = kAsExpected;
+  std::string step;      // the call that differed, as in the trace
+  std::string expected;  // the expected answer
+  std::string got;
+};
 
 constexpr std::string_view kHead = "cmapsim: 1\nsteps:\n- {op: initialize}\n";
 constexpr std::string_view kConnected = "0 CS_OK handle=h1\n";
@@ -105,13 +144,7 @@ std::string_view CallOf(std::string_view answer, std::span<const std::string_vie
   return call == calls.end() ? std::string_view() : call->substr(number.size());
 }
 
-}  // namespace
-
-const std::vector<DriverTest>& DriverLessons() {
-  static const std::vector<DriverTest> lessons = MakeLessons();
-  return lessons;
-}
-
+// Runs the lesson's plan on the target and compares the answers. Fails if the target cannot be run.
 ErrorOr<DriverTestResult> Try(const DriverTest& lesson, Target& target) {
   const auto plan = ParsePlan(std::string(kHead) + lesson.steps, lesson.functions);
   if (!plan) return Error(plan.error());
@@ -132,6 +165,78 @@ ErrorOr<DriverTestResult> Try(const DriverTest& lesson, Target& target) {
                             .got = std::string(WithoutNumber(answer))};
   }
   return DriverTestResult{};
+}
+
+// The lines of the last plan. Each plan begins with a connection.
+std::string LastSession(const std::string& talk) {
+  constexpr size_t kMark = 2;  // who says the line
+  const size_t begin = talk.rfind(R"({"call":"cmap_initialize",)");
+  return begin == talk.npos ? talk : talk.substr(begin - kMark);
+}
+
+std::string Indented(std::string_view text) {
+  if (text.ends_with('\n')) text.remove_suffix(1);
+  return fmt::format("      {}", fmt::join(SplitAt(text, '\n'), "\n      "));
+}
+
+std::string Told(const DriverTest& lesson, const DriverTestResult& tried) {
+  constexpr std::string_view kOutcomes[] = {"ok", "not offered", "WRONG"};
+  std::string text = fmt::format("{:<12} {}\n", kOutcomes[tried.outcome], lesson.functions);
+  if (tried.outcome != DriverTestResult::kOtherwise) return text;
+  return text + fmt::format("    call      {}\n    expected  {}\n    got       {}\n", tried.step,
+                            tried.expected, tried.got);
+}
+
+int Run(const DriverTestOptions& options) {
+  if (options.program.empty()) {
+    return FailWith("expected a driver after --, as in: cmapsim driver-test -- python3 driver.py");
+  }
+  auto host = FindPreload(kDriverHost);
+  if (!host) return FailWith(host.error());
+  std::string command;
+  for (const std::string& word : options.program)
+    command += (command.empty() ? "" : " ") + ShellWord(word);
+  const Transport transport = options.transport == "shm" ? Transport::kShm : Transport::kSocket;
+  const auto target = DriverTarget::Open(
+      {.worker = *host, .driver = command, .transport = transport}, /*talks=*/true);
+  if (!target) return FailWith(target.error());
+  std::string text = (*target)->introduction() + "\n";
+  int outcomes[3] = {};
+  for (const DriverTest& lesson : MakeLessons()) {
+    const auto tried = Try(lesson, **target);
+    if (!tried) return FailWith(tried.error());
+    ++outcomes[tried->outcome];
+    text += Told(lesson, *tried);
+    if (options.verbose || tried->outcome == DriverTestResult::kOtherwise) {
+      text += Indented(LastSession((*target)->LogTail(kMostLines))) + "\n";
+    }
+  }
+  text += fmt::format(
+      "{} as expected, {} wrong, {} not offered\n", outcomes[DriverTestResult::kAsExpected],
+      outcomes[DriverTestResult::kOtherwise], outcomes[DriverTestResult::kNotOffered]);
+  const bool tried_none =
+      outcomes[DriverTestResult::kAsExpected] + outcomes[DriverTestResult::kOtherwise] == 0;
+  if (tried_none) text += "nothing was judged: the driver does not offer cmap_initialize\n";
+  if (auto written = WriteText(text); !written) return FailWith(written.error());
+  if (tried_none) return kProblem;
+  return outcomes[DriverTestResult::kOtherwise] > 0 ? kFinding : kConforms;
+}
+
+}  // namespace
+
+Command AddDriverTest(CommandLine& line) {
+  auto options = std::make_shared<DriverTestOptions>();
+  CommandLine& test = line.AddSubcommand(
+      "driver-test", "Report what a driver for another language does not do yet");
+  test.TakeProgram(options->program);
+  test.AddChoice("--transport", {"shm", "socket"}, options->transport,
+                 "Transport of the service (default: shm)");
+  test.AddFlag("-v", options->verbose, "Show the lines of both sides for all functions");
+  test.SetFooter(
+      "Examples:\n"
+      "  cmapsim driver-test -- python3 fixtures/drivers/driver.py\n"
+      "  cmapsim check --driver='python3 fixtures/drivers/driver.py'");
+  return {&test, [options] { return Run(*options); }};
 }
 
 }  // namespace tools
