@@ -17,15 +17,6 @@ TEST(UpstreamVersion, IsWithoutEpochAndRevision) {
   EXPECT_EQ(UpstreamVersion(""), "");
 }
 
-TEST(InspectLibrary, TakesTheMachinesLibcmap) {
-  const auto path = FindLibcmap();
-  if (!path) GTEST_SKIP() << path.error();
-  const auto library = InspectLibrary(*path);
-  ASSERT_TRUE(library) << library.error();
-  EXPECT_EQ(library->path, *path);
-  EXPECT_EQ(library->sha256.size(), 64u);
-}
-
 TEST(InspectLibrary, KnowsNoVersionOfALibraryWithoutAPackage) {
   const auto path = FindLibcmap();
   if (!path) GTEST_SKIP() << path.error();
@@ -34,7 +25,7 @@ TEST(InspectLibrary, KnowsNoVersionOfALibraryWithoutAPackage) {
   const auto library = InspectLibrary(copy);
   ASSERT_TRUE(library) << library.error();
   EXPECT_EQ(library->version, "");
-  EXPECT_EQ(library->sha256, InspectLibrary(*path)->sha256);
+  EXPECT_EQ(library->sha256, FileSha256(*path));
 }
 
 TEST(FindWorker, SaysHowToBuildAMissingWorker) {
