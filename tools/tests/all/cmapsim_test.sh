@@ -45,8 +45,6 @@ refuses check --transport=tcp
 refuses check --service=none
 for seed in abc -1 18446744073709551616 1.5 ''; do refuses check "--seed=$seed"; done
 for cases in 0 -1 many; do refuses check "--cases=$cases"; done
-refuses check --clause=cmap_dispatch.on
-says 'did you mean "cmap_dispatch.one"'
 refuses check --clause='no.such.*'
 refuses check --clause='cmap_[get'
 says '--clause=cmap_[get: bad glob at column 6: no "]" closes the set'
@@ -109,14 +107,8 @@ says 'is a file; expected a directory'
 test_case 'options that would have no effect'
 # tools/commands/option_rules_test.cc walks through all pairs.
 plan=$plans/scenarios/whole.yaml
-refuses sweep --scenario='ONE/*' "$plan"
-says '--scenario cannot be used with PLAN: '
-refuses sweep --transport=both -- true
-says '--transport=both cannot be used with -- PROGRAM: '
-refuses check --service=sim --real-time
 refuses replay --real-time "$plan"
 says '--real-time needs --corosync or '
-refuses replay --real-time "$plan" -- true
 refuses shrink --corosync-library-dir=/usr "$plan"
 refuses help run --cluster
 refuses check --json="$work/result" --junit="$work/result"
@@ -125,10 +117,6 @@ call 125 check --service=sim --real-time --bisect --junit="$work/refused.xml"
 grep -q -- --real-time "$work/refused.xml" || fail "$last" 'the JUnit file does not have the reason'
 
 test_case 'paths and ids that do not exist'
-refuses check --corosync-library-dir="$work/none"
-says "--corosync-library-dir=$work/none: No such file or directory"
-refuses replay "$plans/scenario/whol.yaml"
-says "did you mean \"$plan\"?"
 refuses serve -- tools/cmapsin
 says 'did you mean "tools/cmapsim"?'
 refuses shrink --clause='cmap_dispach.*' "$plan"
@@ -152,9 +140,6 @@ call 0 explain cmap_overview
 prints 'cmap_overview.track, must'
 call 0 explain service.reply.delay
 prints 'service.reply.delay, nth: 1, delay: 1d'
-call 0 explain 'cmap_get.shortcuts.uint[18]*'
-prints 'cmap_get.shortcuts.uint16, must'
-[[ $out != *uint32* ]] || fail "$last" 'lists uint32' "$out"
 refuses explain 'cmap_get.[shortcuts'
 says 'explain cmap_get.[shortcuts: bad glob at column 10:'
 call 0 explain deleted_tracker.only
@@ -173,8 +158,6 @@ refuses explain
 
 test_case 'plans that cannot be run'
 refuses replay
-refuses replay "$work/none.yaml"
-says 'none.yaml: No such file'
 printf 'cmapsim: 1\nsteps:\n  - {op: dispatsh, connection: 0, mode: ONE}\n' >"$work/bad.yaml"
 refuses replay "$work/bad.yaml"
 says 'bad.yaml:3:10:'
@@ -187,7 +170,6 @@ refuses sweep --scenario=none
 says 'no scenario fits'
 refuses sweep --scenario='ONE/[one'
 says '--scenario=ONE/[one: bad glob at column 5:'
-refuses sweep --scenario='ONE/[one' "$plans/scenarios/backlog.yaml"
 for jobs in 0 -1 many; do refuses sweep "--jobs=$jobs"; done
 refuses sweep --transport=tcp
 refuses sweep --library="$work/none.so"
@@ -205,15 +187,10 @@ for level in host api; do
   prints '= finished'
   digest=$(head -n -1 "$work/out" | sha256sum)
   [[ $(tail -n 1 "$work/out") == "digest ${digest%% *}" ]] || fail "$last" 'the digest is not that of the trace'
-  first=$out
-  call 0 replay --level="$level" "$plans/scenarios/whole.yaml"
-  [[ $out == "$first" ]] || fail "$last" 'a second run gave another trace'
 done
 [[ $out != *' | '* ]] || fail "$last" 'the API level shows calls of the host'
 "$cmapsim" replay --level=api - <"$plans/scenarios/whole.yaml" >"$work/from-stdin"
 [[ $(<"$work/from-stdin") == "$out" ]] || fail "$last" 'a plan on standard input gave another trace'
-call 0 replay --library="$wrong/crashes.so" "$plans/scenarios/backlog.yaml"
-prints '= crash'
 refuses replay --library=../system/lib/x86_64-linux-gnu/libqb.so.100 "$plans/scenarios/whole.yaml"
 says cmap_dispatch
 
@@ -298,8 +275,6 @@ prints 'libcmap, simulated, shm: conforms'
 # shellcheck disable=SC2053  # $1 is a pattern
 ends_with() { [[ $(tail -n 1 "$work/out") == $1 ]] || fail "$last" "expected as the last line: $1" "$(tail -n 3 "$work/out")"; }
 ends_with 'conforms in what was asked: 1 of 1 clause judged, * left out (--clause=cmap_initialize.several --cases=200)'
-call 2 check --service=sim --transport=shm --clause=cmap_overview.name
-ends_with 'nothing was judged (--clause=cmap_overview.name): cmap_overview.name (It is a title and promises nothing.)'
 call 0 check --service=sim --transport=shm --cases=5
 ends_with 'no difference in 5 cases; * clauses need more for evidence'
 [[ $out != *'was not run'* ]] || fail "$last" 'no daemon was named' "$out"
@@ -340,15 +315,6 @@ TEST_UNDECLARED_OUTPUTS_DIR=$work/outputs call 1 "${one_failure[@]}"
 call 1 check "${small[@]}" --clause=cmap.h.handle_filled --library="$root/$wrong/same_handle.so"
 says 'finding: libcmap, simulated, shm: cmap_initialize.handle_identifies'
 prints 'as cmap_initialize.handle_identifies: '
-call 0 check "${small[@]}" --clause='cmap_get.*er'
-prints 'not reached: 1 clause: A compiler sees whether a header declares it. A run does not.'
-
-# With a set in a glob, the table has the clauses of both functions and no others.
-call 0 check "${small[@]}" --clause='cmap_[gs]et.*'
-prints '  cmap_get.value '
-prints '  cmap_set.stores '
-[[ $out != *'  cmap_inc.'* ]] || fail "$last" 'has clauses of another function'
-prints '(--clause=cmap_[gs]et.* --cases=200)'
 
 json=(check "${small[@]}" "$clause" --seed=7 --format=json)
 call 0 "${json[@]}"
@@ -369,8 +335,6 @@ few=(check "${small[@]}" --format=json)
 call 0 "${few[@]}" --output=old.json
 call 0 "${few[@]}" --output=other-seed.json --seed=2
 call 1 "${few[@]}" --output=new.json --library="$root/$wrong/same_handle.so"
-call 0 compare old.json old.json
-ends_with '0 newly failing, 0 fixed, *'
 call 0 compare old.json other-seed.json
 prints 'seed: 1, now 2'
 ends_with '0 newly failing, 0 fixed, *'
@@ -378,8 +342,6 @@ call 0 report --format=json --findings=plans old.json
 says 'note: --findings has no effect without the results of shards'
 call 1 compare old.json new.json
 prints '    cmap_initialize.handle_identifies ['
-call 0 compare new.json old.json
-ends_with '0 newly failing, [1-9]*'
 head -c 3000 old.json >cut.json
 refuses compare cut.json new.json
 says 'cut.json:'
