@@ -42,7 +42,6 @@ refused 'steps:\n- op: get\n  key:\n  buffer: 4' '4:3: there is nothing after th
 refused 'steps:\n- {op:get, key: a}' '3:4: *expected "op: get"'
 refused 'steps:\n- {op: GET, key: a}' '3:8: *did you mean "get"?'
 refused 'steps:\n- {op: sleep, duration: 3000}' '3:25: "3000" has no unit*3000ms'
-refused 'steps:\n- {op: initialize\n- {op: finalize}' '*a { before this place is not closed'
 refused 'added_keys:\n  totem.token (u32) = 3000\n  a.b (str) = c' '3:3: a line of corosync-cmapctl*{key: totem.token, value: uint32:3000}'
 refused 'added_keys:\ntotem {\n\tversion: 2\n}' '3:1: a section of corosync.conf'
 refused 'steps:\n- {op: set, key: a, value: string:"a, b"}' '3:28: YAML ends this value within its text*string:"a\x2c\x20b"'

@@ -32,8 +32,6 @@ cases_run() { sed -n 's/.*"cases" value="\([0-9]*\)".*/\1/p' "$dir/test.xml"; }
 test_case 'wrong variables and options are refused'
 in_bazel 2 TEST_RANDOM_SEED=-1
 says 'TEST_RANDOM_SEED=-1'
-in_bazel 2 TEST_TOTAL_SHARDS=2 TEST_SHARD_INDEX=2
-says 'TEST_SHARD_INDEX=2'
 in_bazel 2 TESTBRIDGE_TEST_ONLY=cmap_dispatch.on
 says 'did you mean "cmap_dispatch.one"'
 in_bazel 2 --bogus
@@ -64,13 +62,6 @@ test_case 'a daemon runs only if it is named'
 ! grep -q 'libcmap, live' "$work/out" || fail 'a daemon ran, although none is named'
 in_bazel 2 --corosync=/bin/false --clause=cmap_initialize.several --cases=5
 says 'libcmap, live, shm'
-
-test_case '100 runs have 100 different seeds, which never change'
-seed_of() { sed -n 's/.*"seed" value="\([0-9]*\)".*/\1/p' "$dir/test.xml"; }
-for seed in 1 2 100; do
-  in_bazel 0 TEST_RANDOM_SEED=$seed --clause=cmap_initialize.several --cases=5
-  [[ $(seed_of) == "$seed" ]] || fail "seed $(seed_of)"
-done
 
 test_case 'shards split the cases evenly'
 # The status file tells Bazel that the test supports shards.

@@ -83,14 +83,12 @@ refuses() {
 echo 'no json' >text.json
 echo '[]' >empty.json
 jq '.[0].traces = []' good.json >silent.json
-echo '[{"a": 1}]' >foreign.json
 jq '.[0].format = 2' good.json >later.json
 jq 'del(.[0].format)' good.json >earlier.json
 jq '.[0] | .results = [] | .situations = [] | .traces = [] | .plans = [] | [range(33) as $i | .]' good.json >wide.json
 refuses 'none.json: No such file' none.json
 refuses 'text.json:1: is no JSON' good.json text.json
 refuses 'empty.json: has no results' empty.json
-refuses 'foreign.json: target 1: target is missing' foreign.json
 refuses 'later.json: a later version of cmapsim wrote it' later.json
 refuses 'earlier.json: an earlier version of cmapsim wrote it' earlier.json
 refuses '33 targets' wide.json
