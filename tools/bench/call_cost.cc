@@ -1,5 +1,5 @@
-#include "tools/bench/call_cost.h"
-
+// Compares calls of client code on the virtual host, none of them faulted, with the C library's own
+// calls, in one run. The difference is the cost of interposing.
 #include <poll.h>
 #include <semaphore.h>
 #include <sys/socket.h>
@@ -24,6 +24,7 @@
 #include "sim/plan/plan.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/service/cmap/store.h"
+#include "tools/bench/figures.h"
 
 namespace cmapsim {
 inline namespace tools {

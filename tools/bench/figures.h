@@ -27,12 +27,14 @@ void RegisterRates();
 // Benchmarks of how run time grows with steps, events, trackers, keys, connections and tasks.
 void RegisterScaling();
 
-// Counted, the same on every machine. ------------------------------------------------------------
+// Printed after the benchmarks. ------------------------------------------------------------------
 
 // Prints the system calls and page faults of a whole scenario.
 [[nodiscard]] ErrorOr<void> PrintCaseCosts();
 // Prints the memory use of a worker, and of one more simulated connection.
 [[nodiscard]] ErrorOr<void> PrintMemory();
+// Prints the time of some calls on the virtual host, beside that of the C library's own.
+[[nodiscard]] ErrorOr<void> PrintCallCosts();
 
 }  // namespace tools
 }  // namespace cmapsim

@@ -15,7 +15,6 @@
 #include <system_error>
 
 #include "sim/core/machine/runfiles.h"
-#include "tools/bench/call_cost.h"
 #include "tools/bench/comparison.h"
 #include "tools/bench/figures.h"
 
