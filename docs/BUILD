@@ -6,27 +6,23 @@ load("@rules_shell//shell:sh_test.bzl", "sh_test")
 # The documents, for the tests that hold them to the truth.
 exports_files(glob(["**/*.md"]) + ["recipes/spread.sh"])
 
-# What tools/install takes.
-filegroup(
-    name = "installed",
-    srcs = glob([
-        "**/*.md",
-        "**/*.png",
-        "corosync/reproducers/*",
-        "recipes/**",
-        "schemas/*.json",
-    ]) + ["man_page.sh"],
-    visibility = ["//tools/packaging:__pkg__"],
-)
-
-# The documents, and the files that their links and commands name.
-DOCUMENTS = glob([
+MANUAL = glob([
     "**/*.md",
     "**/*.png",
     "corosync/reproducers/*",
     "recipes/**",
     "schemas/*.json",
-]) + [
+])
+
+# What tools/install takes.
+filegroup(
+    name = "installed",
+    srcs = MANUAL + ["man_page.sh"],
+    visibility = ["//tools/packaging:__pkg__"],
+)
+
+# The documents, and the files that their links and commands name.
+DOCUMENTS = MANUAL + [
     "//:CHANGELOG.md",
     "//:CONTRIBUTING.md",
     "//:LICENSE",

@@ -76,6 +76,10 @@ TESTS = {
         "//testing:library_file",
     ],
     "long_input_test": ["//fixtures/wrong:callback_twice.so"],
+    "new_library_test": [
+        "//fixtures/reimplementation:libcmap.so.4",
+        "//fixtures/wrong:libraries",
+    ],
     "printed_commands_test": [
         "//fixtures/clusters",
         "//fixtures/drivers:sources",
@@ -196,6 +200,7 @@ TESTS = {
 SIZES = {
     "failures_test": "enormous",
     "long_input_test": "large",
+    "new_library_test": "large",
     "printed_commands_test": "large",
     "program_costs_test": "large",
     "program_defects_test": "large",
@@ -250,17 +255,6 @@ sh_test(
     srcs = ["cluster/cluster_stored_test.sh"],
     data = COMMAND + ["//fixtures/stored"],
     tags = NO_SANITIZER + ["no-sandbox"],
-)
-
-sh_test(
-    name = "new_library_test",
-    size = "large",
-    srcs = ["check/new_library_test.sh"],
-    data = COMMAND + [
-        "//fixtures/reimplementation:libcmap.so.4",
-        "//fixtures/wrong:libraries",
-    ],
-    tags = NO_SANITIZER,
 )
 
 [sh_test(
