@@ -8,6 +8,7 @@
 #   twice STATUS ARGUMENT...       two such runs, with equal traces $work/first and $work/second
 #   expect STATUS TEXT COMMAND...  as `ends`; $out has both outputs, and must have TEXT
 #   search STATUS TEXT sweep|fuzz ARGUMENT...   the same for cmapsim; findings are in $work/findings
+#   needs_corosync; needs_libcmap  skip the rest of the test if the machine lacks it
 #   write_plan TEXT                writes $work/plan.yaml, with the text behind its first line
 #   says TEXT; prints TEXT; prints_just TEXT    what $err and $out must have
 #   in_order TEXT...               what $out must have, in this order
@@ -41,6 +42,15 @@ fail() {
 finish() {
   echo "$count commands, $failures failures"
   exit $((failures > 0))
+}
+
+skip_rest() {
+  echo "SKIPPED the rest: $1"
+  finish
+}
+needs_corosync() { [[ -x $TEST_SRCDIR/system/sbin/corosync ]] || skip_rest 'install the package corosync'; }
+needs_libcmap() {
+  [[ -n $(find "$TEST_SRCDIR/system" -name libcmap.so.4) ]] || skip_rest 'install the package libcmap4'
 }
 
 is_long_part() { ((${GTEST_SHARD_INDEX:-0} > 0)); }

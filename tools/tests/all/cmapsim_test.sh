@@ -176,10 +176,7 @@ refuses sweep --library="$work/none.so"
 says 'none.so: No such file or directory'
 refuses sweep --expectations="$work/none.yaml"
 
-if ! compgen -G '../system/lib/*/libcmap.so.4' >/dev/null && [[ ! -e ../system/lib/libcmap.so.4 ]]; then
-  echo 'SKIPPED: no libcmap.so.4 on this machine: install libcmap4'
-  finish
-fi
+needs_libcmap
 
 test_case 'replay'
 for level in host api; do

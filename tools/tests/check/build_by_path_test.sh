@@ -63,10 +63,7 @@ for directory in shared own; do
 done
 
 test_case 'the daemon'
-if ! [[ -x /usr/sbin/corosync ]]; then
-  echo 'SKIPPED: no corosync on this machine: install corosync'
-  finish
-fi
+needs_corosync
 build daemon
 mkdir -p "$work/daemon/sbin"
 cp /usr/sbin/corosync "$work/daemon/sbin/"

@@ -39,10 +39,7 @@ in_bazel 2 --library="$work/none.so"
 says 'none.so: No such file'
 [[ ! -e $dir/test.xml ]] || fail 'there is XML although nothing was tested'
 
-if ! compgen -G '../system/lib/*/libcmap.so.4' >/dev/null; then
-  echo 'SKIPPED: no libcmap.so.4 on this machine: install libcmap4'
-  finish
-fi
+needs_libcmap
 
 test_case "--test_arg comes behind the rule's attributes, and overrides them"
 in_bazel 0 --cases=9000 --transport=socket --cases=60

@@ -15,10 +15,7 @@ call 1 shrink --seconds=1 --clause=cmap_track_add.returns --driver='python3 fixt
 says 'known departure: '
 
 corosync=$TEST_SRCDIR/system/sbin/corosync
-if [[ ! -x $corosync ]]; then
-  echo 'SKIPPED the daemon: no corosync is installed; install the package corosync'
-  finish
-fi
+needs_corosync
 
 test_case 'an event that the daemon holds back is not pending yet'
 call 0 replay --service=corosync $regressions/event-held-back.yaml

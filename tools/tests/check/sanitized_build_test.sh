@@ -38,10 +38,7 @@ for compiler in gcc clang; do
   says 'AddressSanitizer: stack-buffer-overflow'
 done
 
-if [[ ! -x $corosync ]]; then
-  echo 'SKIPPED the daemon: no corosync is installed; install the package corosync'
-  finish
-fi
+needs_corosync
 
 test_case 'a daemon with sanitizers'
 # The daemon loads this libcorosync_common, and so do the probes of a cluster.

@@ -6,10 +6,7 @@ set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
 corosync=$TEST_SRCDIR/system/sbin/corosync
-if [[ ! -x $corosync ]]; then
-  echo 'SKIPPED: no corosync is installed; install the package corosync'
-  finish
-fi
+needs_corosync
 
 # daemon DEFECT: writes the program $work/corosync.
 daemon() {
