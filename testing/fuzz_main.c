@@ -33,8 +33,12 @@ static void run_file(const char* path, size_t size) {
   free(data);
 }
 
-/* AFL++ keeps its own state in hidden directories. */
-static int is_shown(const struct dirent* entry) { return entry->d_name[0] != '.'; }
+/* Like libFuzzer, this program runs hidden files and skips hidden directories, in which AFL++ keeps
+ * its own state. */
+static int is_hidden_directory(const char* path) {
+  struct stat status;
+  return strrchr(path, '/')[1] == '.' && stat(path, &status) == 0 && S_ISDIR(status.st_mode);
+}
 
 static int g_has_directory;
 
@@ -50,13 +54,13 @@ static long run_all(const char* path) {
   }
   g_has_directory = 1;
   struct dirent** entries = NULL;
-  const int count = scandir(path, &entries, is_shown, alphasort);
+  const int count = scandir(path, &entries, NULL, alphasort);
   if (count < 0) refuse(path);
   long inputs = 0;
   for (int i = 0; i < count; ++i) {
     char* inner = NULL;
     if (asprintf(&inner, "%s/%s", path, entries[i]->d_name) < 0) refuse(path);
-    inputs += run_all(inner);
+    if (!is_hidden_directory(inner)) inputs += run_all(inner);
     free(inner);
     free(entries[i]);
   }

@@ -96,6 +96,12 @@ says 'no input has connected'
 ends 2 env CLIENT=returns_early "$work/corpus" "$work/inputs"
 says "\`settled\` was never called"
 ends 0 env CLIENT=returns_early "$work/corpus" "$work/inputs/fault"
+test_case 'hidden files are inputs, and hidden directories are skipped, as in libFuzzer'
+mkdir -p "$work/hidden/.state"
+cp fixtures/stored/fuzz/number "$work/hidden/.number"
+cp fixtures/stored/fuzz/command "$work/hidden/.state/command"
+ends $aborts env DEFECT=number "$work/values" "$work/hidden"
+ends 0 env DEFECT=command "$work/values" "$work/hidden"
 test_case 'missing inputs are refused'
 mkdir "$work/empty"
 ends 2 "$work/values" "$work/empty"
