@@ -19,7 +19,6 @@
 #include "testing/fuzz/program/fresh_process.h"
 #include "testing/fuzz/program/given_files.h"
 #include "testing/fuzz/program/guards/destructors.h"
-#include "testing/fuzz/program/guards/link.h"
 #include "testing/fuzz/program/guards/real_runs.h"
 #include "testing/fuzz/program/heap/allocations.h"
 #include "testing/fuzz/program/heap/program_heap.h"
@@ -45,6 +44,24 @@ int (*g_main)(int, char**, char**) = nullptr;
 FuzzerCommand& g_command = *new FuzzerCommand;
 
 bool ImportsCmap(const LoadedFile& file) { return IsInstrumented(file) && ConnectsToCmap(file); }
+
+// Refuses a program whose link has hidden the functions of the sanitizer. cmapsim-cc leaves out the
+// usual options that do so, but a linker script can do it too.
+void RequireExports(bool is_fuzzer) {
+  const LoadedFile executable = LoadedFile::All().front();
+  const auto require = [&](const char* name, const void* found) {
+    if (executable.Contains(found)) return;
+    Refuse("the program does not export " + std::string(name) +
+           ", so cmapsim cannot run it; expected a link with the static runtime of "
+           "AddressSanitizer, and without a linker script or an option that hides symbols or gives "
+           "them versions");
+  };
+  const char* const hooks = "__sanitizer_install_malloc_and_free_hooks";
+  require(hooks, dlsym(RTLD_DEFAULT, hooks));
+  // Take the address of malloc as this library is bound to it. dlsym would also find a malloc with
+  // another symbol version, which no library calls.
+  if (is_fuzzer) require("the sanitizer's malloc", Address(&std::malloc));
+}
 
 // GLib before 2.76 has an allocator of its own, in which no sanitizer sees anything.
 const char* VariableForGlib(const char* name) {
