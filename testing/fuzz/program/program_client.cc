@@ -1,7 +1,10 @@
 #include "testing/fuzz/program/program_client.h"
 
+#include <stdio_ext.h>
+
 #include <algorithm>
 #include <array>
+#include <cstdio>
 
 #include "sim/host/idle/process_calls.h"
 #include "sim/plan/host_calls.h"
@@ -13,13 +16,18 @@
 #include "testing/fuzz/program/given_files.h"
 #include "testing/fuzz/program/heap/allocations.h"
 #include "testing/fuzz/program/heap/leak_probe.h"
+#include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/program/learning.h"
-#include "testing/fuzz/program/streams.h"
 #include "testing/fuzz/program/users.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/search/forks.h"
 #include "testing/fuzz/services/connections.h"
 #include "testing/fuzz/target/settling.h"
+
+// NOLINTBEGIN(bugprone-reserved-identifier): glibc exports its list of all FILEs
+extern "C" FILE* _IO_list_all;
+extern "C" void _IO_un_link(FILE* stream);
+// NOLINTEND(bugprone-reserved-identifier)
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -117,6 +125,31 @@ void Terminate(RunningInput& input, int ended_children = 0) {
 
 void TerminateLater(RunningInput& input) {
   input.host().CallAt(input.host().Now() + input.target().quiet_ns, [&input] { Terminate(input); });
+}
+
+void BeginStreams() {
+  static std::array<char, 1 << 16> buffer;
+  if (stdout->_IO_buf_base != buffer.data() || __flbf(stdout) != 0)
+    setvbuf(stdout, buffer.data(), _IOFBF, buffer.size());
+  for (FILE* const stream : {stdin, stdout, stderr}) {
+    __fsetlocking(stream, FSETLOCKING_BYCALLER);  // an input may end while a thread reads
+    clearerr(stream);
+  }
+  __fpurge(stdin);
+  BeginOutput();
+}
+
+// Drops the FILEs that the input has left open. The virtual host has closed their descriptors.
+// The streams are only unlinked, because fclose(3) would call the functions of fopencookie(3), or
+// write to memory that is gone. A stream whose descriptor is still open belongs to the C library,
+// and stays.
+void EndStreams() {
+  EndOutput();
+  for (FILE* next = _IO_list_all; next != nullptr;) {
+    FILE* const stream = std::exchange(next, next->_chain);
+    if (ProgramHeap::Get().IsOfThisInput(stream) && !g_host->descriptors().IsOwn(stream->_fileno))
+      _IO_un_link(stream);
+  }
 }
 
 class ProgramClient : public Client {
