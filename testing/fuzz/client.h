@@ -1,7 +1,8 @@
-// What the fuzzer runs: a fuzz target whose memory lasts (target_client.h), or a program of
-// cmapsim-cc, which is a fresh process for each input (program_client.h).
+// What the fuzzer runs: a fuzz target whose memory lasts (target/target_client.cc), or a program of
+// cmapsim-cc, which is a fresh process for each input (program/program_client.cc).
 #pragma once
 
+#include <memory>
 #include <string>
 #include <string_view>
 
@@ -41,6 +42,13 @@ class Client {
     return {};
   }
 };
+
+// A fuzz target that another compiler than cmapsim-cc has built.
+[[nodiscard]] std::unique_ptr<Client> MakeTargetClient();
+// A program of cmapsim-cc. The target's `run` calls the program's main.
+[[nodiscard]] std::unique_ptr<Client> MakeProgramClient();
+// A program of cmapsim-cc that has a fuzz target in place of a main.
+[[nodiscard]] std::unique_ptr<Client> MakeProgramWithTarget();
 
 }  // namespace fuzz
 }  // namespace cmapsim

@@ -8,6 +8,7 @@
 
 #include "sim/host/process/interposers.h"
 #include "sim/injection/c_library.h"
+#include "testing/fuzz/client.h"
 #include "testing/fuzz/crash_signals.h"
 #include "testing/fuzz/engine.h"
 #include "testing/fuzz/fuzzer.h"
@@ -19,11 +20,9 @@
 #include "testing/fuzz/program/fresh_process.h"
 #include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/program/program.h"
-#include "testing/fuzz/program/program_client.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/running_input.h"
 #include "testing/fuzz/search/verdict.h"
-#include "testing/fuzz/target/target_client.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -1,13 +1,14 @@
-#include "testing/fuzz/program/program_client.h"
-
+// What cmapsim-cc has built. Each input is a fresh process (fresh_process.h), which may be cut off.
 #include <stdio_ext.h>
 
 #include <algorithm>
 #include <array>
 #include <cstdio>
+#include <memory>
 
 #include "sim/host/idle/process_calls.h"
 #include "sim/plan/host_calls.h"
+#include "testing/fuzz/client.h"
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/output.h"
 #include "testing/fuzz/program/deadlocks.h"

@@ -7,12 +7,12 @@
 #include <cstdlib>
 
 #include "sim/core/fnv.h"
+#include "testing/fuzz/client.h"
 #include "testing/fuzz/engine.h"
 #include "testing/fuzz/fuzzer.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"
 #include "testing/fuzz/program/heap/program_heap.h"
-#include "testing/fuzz/program/program_client.h"
 #include "testing/fuzz/program/users.h"
 #include "testing/fuzz/search/forks.h"
 #include "testing/fuzz/search/search_summary.h"

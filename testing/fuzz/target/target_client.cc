@@ -1,7 +1,9 @@
-#include "testing/fuzz/target/target_client.h"
-
+// A fuzz target that another compiler than cmapsim-cc has built. Its memory is not restored, so
+// `run` must return for each input, and must leave nothing behind.
 #include <cstdio>
+#include <memory>
 
+#include "testing/fuzz/client.h"
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/library_calls.h"
 #include "testing/fuzz/library_memory.h"
