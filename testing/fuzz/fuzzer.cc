@@ -7,7 +7,6 @@
 #include "sim/host/calls/real_calls.h"
 #include "sim/plan/client/cmap_api.h"
 #include "sim/service/cmap/rules.h"
-#include "testing/fuzz/chosen_faults.h"
 #include "testing/fuzz/connection_heap.h"
 #include "testing/fuzz/crash_signals.h"
 #include "testing/fuzz/engine.h"
@@ -17,6 +16,7 @@
 #include "testing/fuzz/search/search_summary.h"
 #include "testing/fuzz/search/verdict.h"
 #include "testing/fuzz/services/connections.h"
+#include "testing/fuzz/user_variables.h"
 
 namespace cmapsim {
 inline namespace fuzz {

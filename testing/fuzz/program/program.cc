@@ -9,7 +9,6 @@
 #include "sim/core/text.h"
 #include "sim/injection/c_library.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "testing/fuzz/chosen_faults.h"
 #include "testing/fuzz/engine.h"
 #include "testing/fuzz/host.h"
 #include "testing/fuzz/library_memory.h"
@@ -17,7 +16,6 @@
 #include "testing/fuzz/program/compared_words.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"
-#include "testing/fuzz/program/given_files.h"
 #include "testing/fuzz/program/guards/destructors.h"
 #include "testing/fuzz/program/guards/real_runs.h"
 #include "testing/fuzz/program/heap/allocations.h"
@@ -33,6 +31,7 @@
 #include "testing/fuzz/search/stored_inputs.h"
 #include "testing/fuzz/search/verdict.h"
 #include "testing/fuzz/services/connections.h"
+#include "testing/fuzz/user_variables.h"
 
 namespace cmapsim {
 inline namespace fuzz {

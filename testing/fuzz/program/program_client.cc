@@ -14,7 +14,6 @@
 #include "testing/fuzz/program/deadlocks.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"
-#include "testing/fuzz/program/given_files.h"
 #include "testing/fuzz/program/heap/allocations.h"
 #include "testing/fuzz/program/heap/leak_probe.h"
 #include "testing/fuzz/program/heap/program_heap.h"
@@ -24,6 +23,7 @@
 #include "testing/fuzz/search/forks.h"
 #include "testing/fuzz/services/connections.h"
 #include "testing/fuzz/target/settling.h"
+#include "testing/fuzz/user_variables.h"
 
 // NOLINTBEGIN(bugprone-reserved-identifier): glibc exports its list of all FILEs
 extern "C" FILE* _IO_list_all;

@@ -6,10 +6,10 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "testing/fuzz/chosen_faults.h"
 #include "testing/fuzz/program/fresh_process.h"
 #include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/running_input.h"
+#include "testing/fuzz/user_variables.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -1,7 +1,10 @@
-#include "testing/fuzz/chosen_faults.h"
+#include "testing/fuzz/user_variables.h"
+
+#include <unistd.h>
 
 #include <array>
 #include <cstdlib>
+#include <filesystem>
 
 #include "sim/core/text.h"
 #include "sim/core/words.h"
@@ -39,6 +42,18 @@ unsigned ReadKinds(std::string_view text) {
   return kinds;
 }
 
+std::string ReadGivenFiles() {
+  const char* const path = std::getenv("CMAPSIM_FUZZ_FILES");
+  if (path == nullptr || *path == '\0') return {};
+  std::error_code error;
+  if (!std::filesystem::is_directory(path, error) || access(path, R_OK | X_OK) != 0) {
+    Refuse("CMAPSIM_FUZZ_FILES: " + std::string(path) +
+           " is no directory that can be read; expected one whose files lie over the machine's, "
+           "such as DIRECTORY/sys/kernel/config for /sys/kernel/config");
+  }
+  return std::filesystem::canonical(path, error).string();
+}
+
 }  // namespace
 
 void KeepChosenFaults(FuzzTarget& target) {
@@ -55,6 +70,11 @@ void KeepChosenFaults(FuzzTarget& target) {
 std::string AdviceOnAllocations(const FuzzTarget& target) {
   return "CMAPSIM_FUZZ_FAULTS=" + KindsText(target.faults & ~unsigned{CMAPSIM_ALLOCATIONS}) +
          " searches without failed allocations";
+}
+
+const std::string& GivenFiles() {
+  static const auto& path = *new std::string(ReadGivenFiles());
+  return path;
 }
 
 }  // namespace fuzz
