@@ -6,13 +6,12 @@
 #include <cstdlib>
 #include <string_view>
 
+#include "sim/core/process/files.h"
 #include "sim/core/text.h"
 
 // Null without libFuzzer. The driver of AFL++ may have it too.
 extern "C" [[gnu::weak]] void LLVMFuzzerRunDriver();
 extern "C" [[gnu::weak]] char* __afl_area_ptr;  // NOLINT(bugprone-reserved-identifier)
-
-#include "sim/core/process/files.h"
 
 namespace cmapsim {
 inline namespace fuzz {

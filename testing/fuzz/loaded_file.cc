@@ -46,8 +46,7 @@ std::string LoadedFile::AbsolutePath() const {
 }
 
 bool LoadedFile::IsNamed(std::string_view begin) const {
-  const std::string_view whole = path();
-  return whole.substr(whole.rfind('/') + 1).starts_with(begin);
+  return BaseNameOf(path()).starts_with(begin);
 }
 
 std::span<char> LoadedFile::Segment(const ElfW(Phdr) & header) const {

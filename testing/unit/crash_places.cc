@@ -27,8 +27,6 @@ std::string SourceLocationOf(std::string_view offset, std::string_view module) {
   return line.substr(0, line.find(" at ??:"));
 }
 
-std::string_view FileName(std::string_view path) { return path.substr(path.rfind('/') + 1); }
-
 }  // namespace
 
 std::vector<std::string> CrashPlaces(const SharedState& shared) {
@@ -40,7 +38,7 @@ std::vector<std::string> CrashPlaces(const SharedState& shared) {
     const size_t space = frame.find(' ');
     if (space == frame.npos) continue;
     const std::string_view offset = frame.substr(0, space);
-    const std::string_view module = FileName(frame.substr(space + 1));
+    const std::string_view module = BaseNameOf(frame.substr(space + 1));
     // Leave out the innermost frames of the C library, such as those in which abort(3) raises
     // SIGABRT.
     if (places.empty() && module.starts_with("libc.so") && !frames.empty()) continue;

@@ -1,7 +1,9 @@
 #include "testing/unit/test_result.h"
 
+#include <algorithm>
 #include <utility>
 
+#include "sim/core/lists.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
@@ -56,15 +58,11 @@ std::string Placed(const Report& report) {
 
 // The last lines of a trace, without those of interposed calls.
 std::string EndOfTrace(std::string_view trace) {
-  std::string text = IndentedApiTrace(trace);
-  std::string_view rest = text;
-  size_t begin = text.size();
-  for (size_t lines = 0; lines < kLines && !rest.empty(); ++lines) {
-    static_cast<void>(TakeLastLine(rest));
-    begin = rest.size();
-  }
-  text.erase(0, begin);
-  return begin == 0 ? text : "  ...\n" + text;
+  const std::string text = IndentedApiTrace(trace);
+  std::string_view earlier = text;
+  for (size_t lines = 0; lines < kLines && !earlier.empty(); ++lines)
+    static_cast<void>(TakeLastLine(earlier));
+  return earlier.empty() ? text : "  ...\n" + text.substr(earlier.size());
 }
 
 }  // namespace
@@ -92,22 +90,15 @@ void TestResult::Fill(BodyEnd end) {
          "a process that the body forked came back from the body; end it by _exit(2)"});
   }
 
-  view_.skipped = 0;
-  view_.passed = 1;
-  for (const Report& report : end_.reports) {
-    if (report.kind == CMAPSIM_SKIPPED) {
-      view_.skipped = 1;
-    } else {
-      view_.passed = 0;
-    }
-  }
+  const auto skips = std::ranges::count(end_.reports, CMAPSIM_SKIPPED, &Report::kind);
+  view_.skipped = skips > 0 ? 1 : 0;
+  view_.passed = skips == std::ssize(end_.reports) ? 1 : 0;
   if (view_.passed == 0) {
     end_.reports.back().message += "\nThe end of the trace:\n" + EndOfTrace(end_.trace);
   }
   for (const Report& report : end_.reports) {
     failures_.push_back({report.kind, report.file.c_str(), report.line, report.message.c_str()});
-    message_ += message_.empty() ? "" : "\n";
-    message_ += Placed(report);
+    AddListed(message_, Placed(report), "\n");
   }
   view_.message = message_.c_str();
   view_.ending = end_.ending.text.c_str();

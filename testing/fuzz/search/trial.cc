@@ -5,8 +5,8 @@
 
 #include <climits>
 
+#include "sim/core/lists.h"
 #include "sim/core/process/files.h"
-#include "sim/core/text.h"
 #include "testing/fuzz/loaded_file.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/running_input.h"
@@ -62,10 +62,10 @@ Trial RunTrial(const std::function<void()>& run) {
   if (child == 0) RunAsTrial(run, log);
   while (waitpid(child, nullptr, 0) < 0 && errno == EINTR) continue;
   lseek(log, 0, SEEK_SET);
-  Trial trial = {
-      g_trial->ending, std::string(g_trial->refusal.view()), ReadAll(log).value_or(""), {}};
-  for (std::string_view rest = g_trial->modules.view(); !rest.empty();)
-    trial.modules.emplace_back(TakeTo(rest, "\n"));
+  Trial trial = {.ending = g_trial->ending,
+                 .refusal = std::string(g_trial->refusal.view()),
+                 .said = ReadAll(log).value_or(""),
+                 .modules = SplitLines(g_trial->modules.view())};
   close(log);
   munmap(std::exchange(g_trial, nullptr), sizeof(TrialResult));
   return trial;
