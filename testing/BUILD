@@ -113,6 +113,7 @@ filegroup(
     tags = NO_SANITIZER,
 ) for name, size in [
     ("cc_arguments_test", "large"),
+    ("cc_forks_test", "medium"),
     ("cc_idle_test", "medium"),
     ("cc_real_run_test", "large"),
     ("cc_status_test", "large"),
@@ -121,20 +122,6 @@ filegroup(
     ("fuzz_test", "medium"),
     ("libfuzzer_test", "large"),
 ]]
-
-sh_test(
-    name = "cc_forks_test",
-    size = "medium",
-    srcs = ["cc_forks_test.sh"],
-    data = [
-        "cc_testing.sh",
-        "fuzz_testing.sh",
-        ":fuzz_files",
-        "//fixtures/fuzz",
-        "//tools/tests:run_testing.sh",
-    ],
-    tags = NO_SANITIZER,
-)
 
 [sh_test(
     name = name,
