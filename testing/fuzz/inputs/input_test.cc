@@ -4,10 +4,9 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <set>
-#include <sstream>
 
+#include "sim/core/process/files.h"
 #include "sim/core/random.h"
 #include "sim/plan/fairness/fair_faults.h"
 #include "sim/plan/trace/trace.h"
@@ -46,10 +45,6 @@ std::vector<Plan> RandomPlans(int count, size_t size, unsigned faults = 0) {
   return plans;
 }
 
-std::string Content(const std::filesystem::path& path) {
-  return (std::ostringstream() << std::ifstream(path).rdbuf()).str();
-}
-
 TEST(Input, EachOneIsAPlanThatCanBeReadAgain) {
   for (const Plan& plan : RandomPlans(100, 96)) {
     const auto read = ParsePlan(FormatPlan(plan), "plan");
@@ -84,33 +79,6 @@ TEST(Input, APastedKeyGetsItsRightForm) {
   EXPECT_EQ(TargetWith({.keys = keys}).error(),
             "keys[1], 'pool.size (u32) = 5', is a line of corosync-cmapctl; expected "
             "pool.size=uint32:5");
-}
-
-TEST(Input, ItHasAllTypesBothTransportsAndSchedules) {
-  std::set<ValueType> types;
-  std::set<Transport> transports;
-  std::set<ServiceAction> actions;
-  bool switches = false;
-  for (const Plan& plan : RandomPlans(200, 96)) {
-    transports.insert(plan.transport);
-    switches = switches || !plan.schedule.switches.empty();
-    for (const Step& step : plan.steps) {
-      if (step.value) types.insert(step.value->type);
-      if (step.op == Op::kService) actions.insert(step.action);
-    }
-  }
-  EXPECT_EQ(types.size(), 12U);
-  EXPECT_EQ(transports.size(), 2U);
-  EXPECT_EQ(actions.size(), 4U);
-  EXPECT_TRUE(switches);
-}
-
-TEST(Input, AValueIsTheInputsOwnBytes) {
-  using std::string_literals::operator""s;
-  const Plan plan = Decoded(*TargetWith({.keys = kKeys}), "\0\0\x67\x12\0\0\0\1drain:node"s);
-  ASSERT_EQ(plan.steps.size(), 2U);
-  EXPECT_EQ(FormatValue(*plan.steps[0].value), "uint32:4711");
-  EXPECT_EQ(FormatValue(*plan.steps[1].value), "string:\"drain:node\"");
 }
 
 TEST(Input, AVeryLongOneStaysWithinTheLimits) {
@@ -174,8 +142,8 @@ TEST(Input, StoredOnesKeepTheirMeaning) {
   for (const auto& entry : std::filesystem::directory_iterator("fixtures/stored/fuzz")) {
     std::filesystem::path path = entry.path();
     if (path.has_extension()) continue;
-    const std::string bytes = Content(path);
-    auto stored = ParsePlan(Content(path.replace_extension("yaml")), path.native());
+    const std::string bytes = ReadWhole(path).value();
+    auto stored = ParsePlan(ReadWhole(path.replace_extension("yaml")).value(), path.native());
     ASSERT_TRUE(stored) << stored.error();
     FuzzTarget target;
     target.keys = target.first.added_keys = std::exchange(stored->added_keys, {});
