@@ -147,23 +147,11 @@ std::string IdWithForm(const SituationRow& row) {
   return std::string(row.id) + (form.empty() ? "" : "(" + std::string(form) + ")");
 }
 
-std::string Unknown(std::string_view id) {
-  std::vector<std::string_view> ids;
-  for (const Clause& clause : ClauseRegister::Get().clauses()) ids.push_back(clause.id);
-  std::string message = "there is no clause \"" + std::string(id) + "\"";
-  if (const auto near = NearestWord(id, ids))
-    message += "; did you mean \"" + std::string(*near) + "\"?";
-  const auto below = ClauseRegister::Get().Match(std::string(id) + ".*");
-  if (!below.empty()) message += "\nthere are:";
-  for (const Clause* clause : below) message += "\n  " + clause->id;
-  return message;
-}
-
 }  // namespace
 
 ErrorOr<std::string> ExplainClause(std::string_view id, const ClauseKnowledge& knowledge) {
   const Clause* clause = ClauseRegister::Get().Find(id);
-  if (clause == nullptr) return Error(Unknown(id));
+  if (clause == nullptr) return Error("there is no clause " + Quoted(id));
   return Head(*clause) + Tested(*clause, knowledge) + Known(*clause, knowledge.expectations);
 }
 

@@ -27,7 +27,7 @@ struct ClauseKnowledge {
   const std::vector<FunctionErrorCode>& pairs;
 };
 
-// Returns the explanation of a clause. For an unknown id, the error names similar ids.
+// Returns the explanation of a clause. An unknown id is an error.
 [[nodiscard]] ErrorOr<std::string> ExplainClause(std::string_view id,
                                                  const ClauseKnowledge& knowledge);
 

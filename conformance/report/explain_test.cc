@@ -109,18 +109,6 @@ TEST(ExplainTest, LinesFitAScreen) {
   }
 }
 
-TEST(ExplainTest, AnUnknownClauseNamesTheNearest) {
-  const auto text = ExplainClause("cmap_dispatch.on", Knowledge());
-  ASSERT_FALSE(text.has_value());
-  EXPECT_NE(text.error().find("cmap_dispatch.one"), std::string::npos) << text.error();
-}
-
-TEST(ExplainTest, APageNamesItsClauses) {
-  const auto text = ExplainClause("cmap_fd_get", Knowledge());
-  ASSERT_FALSE(text.has_value());
-  EXPECT_NE(text.error().find("\n  cmap_fd_get.poll"), std::string::npos) << text.error();
-}
-
 TEST(ExplainTest, ASituationNamesItsClausesAndWhatIsExpected) {
   const std::string text =
       ExplainSituation(SituationId::kOnlyDeletedTrackers, CorosyncExpectations());
