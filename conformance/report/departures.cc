@@ -59,7 +59,7 @@ std::string Places(const Expectation& e, const std::string& plan) {
 }
 
 // Returns the expectation with the shortest plan, the first one if several are equal.
-const Expectation* Shortest(const Alike& group, const ReadPlanText& read) {
+const Expectation* Shortest(const Alike& group, const ReadTextFn& read) {
   return *std::ranges::min_element(group, {},
                                    [&](const auto* a) { return read(a->evidence).size(); });
 }
@@ -70,7 +70,7 @@ std::string Promise(const Expectation& e) {
          ") promises: " + clause.text + "\n";
 }
 
-std::string Section(const Expectations& all, const Alike& group, const ReadPlanText& read) {
+std::string Section(const Expectations& all, const Alike& group, const ReadTextFn& read) {
   std::vector<std::string> clauses;
   std::vector<std::string> situations;
   for (const Expectation* e : group) {
@@ -152,7 +152,7 @@ std::string FormatUnderFaults(const KnownFindings& known) {
   return out;
 }
 
-std::string FormatDepartures(const Expectations& expectations, const ReadPlanText& read) {
+std::string FormatDepartures(const Expectations& expectations, const ReadTextFn& read) {
   const auto groups = Groups(expectations);
   size_t count = 0;
   for (const auto& [cause, group] : groups) count += group.size();

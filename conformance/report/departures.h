@@ -7,20 +7,18 @@
 // Departures with the same reason are grouped, with the shortest of their plans.
 #pragma once
 
-#include <functional>
 #include <string>
 
+#include "conformance/report/record/example_plans.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/sweep/known.h"
 
 namespace cmapsim {
 inline namespace report {
 
-// Returns the text of the plan at a path. Empty: there is none.
-using ReadPlanText = std::function<std::string(const std::string& path)>;
-
+// `read` gives the text of the plan at a path.
 [[nodiscard]] std::string FormatDepartures(const Expectations& expectations,
-                                           const ReadPlanText& read);
+                                           const ReadTextFn& read);
 
 // Formats the last part of the document: what the library does wrong under one fault of the
 // client's host.

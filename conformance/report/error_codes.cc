@@ -57,8 +57,8 @@ class ErrorCodes {
     return std::move(out_);
   }
 
+ private:
   [[nodiscard]] std::string Counts() const {
-    if (pairs_.empty()) return {};
     std::map<std::string_view, int> counts;
     for (const Pair& pair : pairs_) ++counts[CellOf(pair.verdict)];
     std::string text;
@@ -69,7 +69,6 @@ class ErrorCodes {
     return fmt::format("pairs of function and error code: {} of {}", text, pairs_.size());
   }
 
- private:
   void Enter(const Result& result) {
     std::string_view name = std::string_view(result.property).substr(kProperty.size());
     const std::string function(TakeTo(name, "/"));
