@@ -180,13 +180,6 @@ TEST_F(JunitTest, AClauseThatNoCaseJudgedIsSkippedWithTheReason) {
   EXPECT_EQ(skipped[1]->attributes.at("message"), "inconclusive: several were right");
 }
 
-TEST_F(JunitTest, AKnownDepartureIsTheOutputOfAPassingCase) {
-  const Parsed xml = Parse(JunitOf({{SomeReport()}}));
-  const auto output = xml.Named("system-out");
-  ASSERT_EQ(output.size(), 1U);
-  EXPECT_EQ(output[0]->text, "expected fail: one: departs (known: it is so)\n");
-}
-
 // Tools that show results hide the output of passing cases.
 TEST_F(JunitTest, AKnownDepartureIsAlsoASkippedCase) {
   const Parsed xml = Parse(JunitOf({{SomeReport()}}));

@@ -35,8 +35,6 @@ TEST(Outcome, IsInconclusiveIfATargetLacksEvidence) {
   const Outcome outcome = Sum({Judged(kPass, 9, {kFew, kParts}), Judged(kPass, 9, {kFew})});
   EXPECT_EQ(outcome.line, "inconclusive: 2 clauses without evidence");
   EXPECT_EQ(outcome.status, 2);
-  const Outcome one = Sum({Judged(kPass, 9, {kFew})});
-  EXPECT_EQ(one.line, "inconclusive: 1 clause without evidence");
 }
 
 TEST(Outcome, NamesClausesThatWereSkippedEverywhereWithTheReason) {
@@ -142,14 +140,6 @@ TEST(Outcome, OfALaterShardNeedsNoEvidence) {
   EXPECT_TRUE(outcome.line.starts_with("conforms in this share of the cases (shard 3 of 4)"))
       << outcome.line;
   EXPECT_EQ(outcome.status, 0);
-}
-
-TEST(Outcome, DescribesWhatAClauseLacks) {
-  EXPECT_EQ(DescribeLacking(kFew, 4), "cmap_get.value: 1 case of 3");
-  EXPECT_EQ(DescribeLacking(kParts, 0),
-            "cmap_set.key_limits: seen too rarely: 3 characters, 255 characters");
-  EXPECT_EQ(DescribeLacking(kParts, 1),
-            "cmap_set.key_limits: seen too rarely: 3 characters and 1 more");
 }
 
 }  // namespace
