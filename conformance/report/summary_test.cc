@@ -189,9 +189,9 @@ TEST(Summary, IgnoresSituationsThatOnlyDeparturesName) {
 TEST(Summary, NamesNoUnmetSituationsIfTheCheckWasCutShort) {
   TargetReport report = Named("t, simulated, shm");
   report.problem = "interrupted";
-  EXPECT_FALSE(Has(SummaryOf({report}), "no case reached: "));
+  EXPECT_FALSE(Has(SummaryOf({report}), "No case reached these situations: "));
   const CheckResults few = {.reports = {Named("t, simulated, shm")}, .scope = {.few_cases = 20}};
-  EXPECT_FALSE(Has(FormatSummary(few), "no case reached: "));
+  EXPECT_FALSE(Has(FormatSummary(few), "No case reached these situations: "));
 }
 
 TEST(WrapLines, BreaksBetweenWords) {
