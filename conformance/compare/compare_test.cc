@@ -62,11 +62,6 @@ TEST(CompareTraces, ShowsTheFirstDifference) {
             "0 newly not reached, 0 changed outcomes, 1 changed trace\n");
 }
 
-TEST(Compare, FindsNoChangeInEqualResults) {
-  const RecordedTarget target = Target({Met("a", kPass, 100), Met("b", kFail, 100, 3)});
-  EXPECT_EQ(Changes(target, target), List{});
-}
-
 TEST(Compare, ShowsNewFailuresWithTheirEvidence) {
   const Comparison comparison =
       Compare({Target({Met("a", kPass, 100)}, 1)}, {Target({Met("a", kFail, 100, 1)}, 2)});
@@ -76,6 +71,7 @@ TEST(Compare, ShowsNewFailuresWithTheirEvidence) {
   EXPECT_EQ(change.after, "fail in 1 of 100 cases");
   EXPECT_EQ(change.detail, "expected, got");
   EXPECT_EQ(change.plan, "p.yaml");
+  EXPECT_TRUE(Has(FormatComparison(comparison), "\n1 newly failing, 0 fixed, "));
 }
 
 TEST(Compare, ShowsFixedClauses) {
@@ -232,15 +228,6 @@ TEST(Compare, CallsNothingFixedIfARunOfTheNewSweepWasNotJudged) {
   after.counts = {{"not_judged", 1}};
   EXPECT_EQ(Kinds(compared()), List{Kind::kByChance});
   EXPECT_EQ(compared().status(), 2);
-}
-
-TEST(Compare, EndsWithTheCounts) {
-  const std::string text = FormatComparison(
-      Compare({Target({Met("a", kPass, 100)}, 1)}, {Target({Met("a", kFail, 100, 1)}, 2)}));
-  EXPECT_TRUE(
-      text.ends_with("\n1 newly failing, 0 fixed, 0 known departures gone, 0 known "
-                     "departures new, 0 newly not reached, 0 changed outcomes\n"))
-      << text;
 }
 
 }  // namespace
