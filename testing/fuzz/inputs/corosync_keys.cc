@@ -66,7 +66,7 @@ ValueType TypeInFile(std::string_view key, ValueType known) {
   return IsIntegerType(known) && !key.starts_with("nodelist.") ? known : ValueType::kString;
 }
 
-Value AsInFile(std::string_view key, Value value) {
+Value ValueThatParserAccepts(std::string_view key, Value value) {
   constexpr size_t kLongestText = 480;  // a line has at most 511 bytes
   if (value.type != ValueType::kString) return value;
   if (const KeyOfFile* const row = RowOfKey(key); row != nullptr && !row->words.empty()) {

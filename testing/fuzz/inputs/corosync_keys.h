@@ -23,7 +23,7 @@ enum class KeySource : uint8_t {
 // The type that corosync's parser gives to a key of the file. `known` may be unset.
 [[nodiscard]] ValueType TypeInFile(std::string_view key, ValueType known);
 // Makes a value of any bytes into one that the parser accepts for this key.
-[[nodiscard]] Value AsInFile(std::string_view key, Value value);
+[[nodiscard]] Value ValueThatParserAccepts(std::string_view key, Value value);
 // Keys that many clusters have, and a fresh corosync lacks. Only their types are set.
 [[nodiscard]] std::vector<FirstKey> UsualKeys();
 

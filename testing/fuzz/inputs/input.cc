@@ -76,7 +76,7 @@ class Decoding {
       : target_(target), first_values_(first_values), hashed_(hashed), bytes_(bytes), plan_(plan) {}
 
   InputExtras Run() {
-    while (TakeNext()) continue;
+    while (DecodeNextAction()) continue;
     if (!key_actions_.empty()) {
       std::ranges::stable_sort(key_actions_, {}, &KeyAction::at_ns);
       KeyChanges changes(first_values_, plan_);
@@ -94,43 +94,43 @@ class Decoding {
   std::vector<ActionPlace> Places(size_t most) {
     only_places_ = true;
     std::vector<ActionPlace> places;
-    while (places.size() < most && TakeNext()) places.push_back(place_);
+    while (places.size() < most && DecodeNextAction()) places.push_back(place_);
     return places;
   }
 
  private:
-  bool TakeNext() {
+  bool DecodeNextAction() {
     if (actions_++ == kMostActions || bytes_.empty()) return false;
     place_ = {.begin = place_.end, .end = place_.end};
-    const uint8_t first = Byte();
+    const uint8_t first = TakeByte();
     const size_t kind = first % kFormat1Actions.size();
     const size_t gap = first / kFormat1Actions.size();
     if (target_.format == InputFormat::kFormat1) {
-      Take(kFormat1Actions[kind], kFormat1Gaps[gap]);
+      DecodeAction(kFormat1Actions[kind], kFormat1Gaps[gap]);
     } else if (const auto* verb = std::ranges::find(kVerbs, kFormat2Actions[kind]);
                verb != kVerbs.end()) {
-      TakeKeyAction(static_cast<KeyVerb>(verb - kVerbs.begin()), kFormat2Gaps[gap]);
+      DecodeKeyAction(static_cast<KeyVerb>(verb - kVerbs.begin()), kFormat2Gaps[gap]);
     } else {
-      Take(kFormat2Actions[kind], std::max<Nanos>(kFormat2Gaps[gap], 0));
+      DecodeAction(kFormat2Actions[kind], std::max<Nanos>(kFormat2Gaps[gap], 0));
     }
     return true;
   }
 
-  void TakeKeyAction(KeyVerb verb, Nanos gap_ns) {
+  void DecodeKeyAction(KeyVerb verb, Nanos gap_ns) {
     KeyAction& action = key_actions_.emplace_back();
     action.verb = verb;
     if (gap_ns != kBeforeStart) now_ns_ += gap_ns;
     action.at_ns = gap_ns == kBeforeStart ? kBeforeStart : now_ns_;
     added_ = Added::kKeyAction;
     if (verb == KeyVerb::kReload) return;
-    action.hash = cmap::NumberOf(Bytes(sizeof action.hash));
-    action.choice = Byte();
-    action.form = Byte();
-    action.operand = ValueOf(ValueType::kBinary).bytes;
+    action.hash = cmap::NumberOf(TakeBytes(sizeof action.hash));
+    action.choice = TakeByte();
+    action.form = TakeByte();
+    action.operand = TakeValueOfType(ValueType::kBinary).bytes;
     place_.key = &hashed_.Find(action.hash);
   }
 
-  void Take(Action action, Nanos gap_ns) {
+  void DecodeAction(Action action, Nanos gap_ns) {
     const bool has_time = action <= kSignal && action != kRepeat;
     if (has_time) now_ns_ += gap_ns;
     const Added before = std::exchange(added_, Added::kNothing);
@@ -142,11 +142,11 @@ class Decoding {
       case kNewKey:
         return AddKey();
       case kRepeat:
-        return Repeat(before, std::min(gap_ns, kSecond));
+        return RepeatLastAction(before, std::min(gap_ns, kSecond));
       case kOutage:
-        return Interrupt(ServiceAction::kKill, ServiceAction::kStart, CMAPSIM_ERRORS);
+        return InterruptService(ServiceAction::kKill, ServiceAction::kStart, CMAPSIM_ERRORS);
       case kPause:
-        return Interrupt(ServiceAction::kStop, ServiceAction::kContinue, CMAPSIM_DELAYS);
+        return InterruptService(ServiceAction::kStop, ServiceAction::kContinue, CMAPSIM_DELAYS);
       case kSignal:
         return SendSignal();
       case kOfService:
@@ -169,7 +169,7 @@ class Decoding {
 
   // Bytes ----------------------------------------------------------------------------------------
 
-  std::string Bytes(size_t size) {
+  std::string TakeBytes(size_t size) {
     const size_t there = std::min(size, bytes_.size());
     std::string taken(bytes_.begin(), bytes_.begin() + static_cast<ptrdiff_t>(there));
     bytes_ = bytes_.subspan(there);
@@ -177,77 +177,81 @@ class Decoding {
     place_.end += size;
     return taken;
   }
-  uint8_t Byte() {
+  uint8_t TakeByte() {
     ++place_.end;
     return bytes_.empty() ? 0 : std::exchange(bytes_, bytes_.subspan(1)).front();
   }
-  unsigned TwoBytes() {
-    const unsigned low = Byte();
-    return low | unsigned{Byte()} << 8;
+  unsigned TakeTwoBytes() {
+    const unsigned low = TakeByte();
+    return low | unsigned{TakeByte()} << 8;
   }
-  size_t KeyChoice() { return target_.keys.size() <= kMostKeysOfAByte ? Byte() : TwoBytes(); }
-  int64_t Occurrence() {
+  size_t TakeKeyChoice() {
+    return target_.keys.size() <= kMostKeysOfAByte ? TakeByte() : TakeTwoBytes();
+  }
+  int64_t TakeOccurrence() {
     constexpr std::array<unsigned, 4> kOccurrences = {2, 8, 32, 1024};  // early ones are likelier
-    const unsigned when = TwoBytes();
+    const unsigned when = TakeTwoBytes();
     return 1 + when % kOccurrences[when >> 14];
   }
-  static Nanos Length(uint8_t byte) { return kLengthsMs[byte % kLengthsMs.size()] * kMillisecond; }
-  [[nodiscard]] int Signal(uint8_t byte) const {
+  static Nanos DurationOfByte(uint8_t byte) {
+    return kLengthsMs[byte % kLengthsMs.size()] * kMillisecond;
+  }
+  [[nodiscard]] int SignalOfByte(uint8_t byte) const {
     return target_.signals[byte % target_.signals.size()];
   }
   // Also takes the byte that ends the text.
-  std::string TextWhile(bool (*belongs)(uint8_t), size_t most) {
+  std::string TakeTextWhile(bool (*belongs)(uint8_t), size_t most) {
     const auto some = bytes_.first(std::min(most, bytes_.size()));
     std::string text =
-        Bytes(static_cast<size_t>(std::ranges::find_if_not(some, belongs) - some.begin()));
-    Byte();
+        TakeBytes(static_cast<size_t>(std::ranges::find_if_not(some, belongs) - some.begin()));
+    TakeByte();
     return text;
   }
 
   // Keys -----------------------------------------------------------------------------------------
 
-  Value ValueOf(ValueType type) {
+  Value TakeValueOfType(ValueType type) {
     const size_t size =
-        type == ValueType::kBinary ? Byte() % (kLongestOperand + 1) : FixedValueSize(type);
+        type == ValueType::kBinary ? TakeByte() % (kLongestOperand + 1) : FixedValueSize(type);
     place_.value = place_.end;
     if (type == ValueType::kBinary) place_.ending = ActionPlace::Ending::kLengthBefore;
-    if (type != ValueType::kString) return {type, Bytes(size)};
+    if (type != ValueType::kString) return {type, TakeBytes(size)};
     place_.ending = ActionPlace::Ending::kTerminator;
     return {type,
-            TextWhile([](uint8_t byte) { return byte >= kLeastTextByte; }, kLongValues.back())};
+            TakeTextWhile([](uint8_t byte) { return byte >= kLeastTextByte; }, kLongValues.back())};
   }
 
-  Value AnyValue() {
+  Value TakeValueOfAnyType() {
     constexpr size_t kTypes = 12;
     constexpr size_t kFirstLong = 256 / kTypes + 1 - kLongValues.size();
-    const size_t choice = Byte();
-    Value value = ValueOf(static_cast<ValueType>(1 + choice % kTypes));
+    const size_t choice = TakeByte();
+    Value value = TakeValueOfType(static_cast<ValueType>(1 + choice % kTypes));
     if (FixedValueSize(value.type) == 0 && choice / kTypes >= kFirstLong)
       value.bytes.resize(kLongValues[choice / kTypes - kFirstLong], 'x');
     return value;
   }
 
   void ChangeKey(Action action) {
-    const size_t choice = KeyChoice();
+    const size_t choice = TakeKeyChoice();
     const size_t given = target_.keys.size();
     if (given + new_keys_.size() == 0) return;
     const size_t index = choice % (given + new_keys_.size());
     const FirstKey& key = index < given ? target_.keys[index] : new_keys_[index - given];
     if (action == kDelete) return AddChange(key.key, std::nullopt);
-    AddChange(key.key, action == kSet ? ValueOf(key.value.type) : AnyValue());
+    AddChange(key.key, action == kSet ? TakeValueOfType(key.value.type) : TakeValueOfAnyType());
   }
 
-  std::string NewName() {
-    const size_t choice = KeyChoice();
+  std::string TakeNewName() {
+    const size_t choice = TakeKeyChoice();
     const std::string like =
         target_.keys.empty() ? "fuzz.a" : target_.keys[choice % target_.keys.size()].key;
-    const unsigned how = Byte();
-    const std::string part = TextWhile(&IsNameByte, cmap::kMaxKeyName);
-    return NameLike(like, how, part.empty() ? std::to_string(new_keys_.size()) : part);
+    const unsigned how = TakeByte();
+    const std::string part = TakeTextWhile(&IsNameByte, cmap::kMaxKeyName);
+    return DeriveKeyName(like, how, part.empty() ? std::to_string(new_keys_.size()) : part);
   }
 
   void AddKey() {
-    FirstKey key = {.key = NewName(), .value = AnyValue()};
+    FirstKey key = {.key = TakeNewName(), .value = TakeValueOfAnyType()};
     // A new key must not replace one of corosync's, because a client may rely on those that it has
     // not listed in `keys`.
     const bool exists = MapOfKey(key.key) != kIcmap || first_values_.contains(key.key);
@@ -262,8 +266,8 @@ class Decoding {
     plan_.steps.push_back(ChangeStep(key, std::move(value), now_ns_));
   }
 
-  void Repeat(Added what, Nanos gap_ns) {
-    const unsigned byte = Byte();
+  void RepeatLastAction(Added what, Nanos gap_ns) {
+    const unsigned byte = TakeByte();
     // A copy may add a node. It is usually repeated only a few times, because most real clusters
     // are small and large ones slow the search down.
     const bool are_few =
@@ -279,14 +283,14 @@ class Decoding {
     }
     for (unsigned i = 1; what == Added::kSet && i < times; ++i) {
       Step step = plan_.steps.back();
-      Advance(step.value->bytes, step.value->type == ValueType::kString);
+      ChangeBytes(step.value->bytes, step.value->type == ValueType::kString);
       now_ns_ += gap_ns;
       AddChange(*step.key, std::move(step.value));
     }
     for (unsigned i = 1; what == Added::kKeyAction && i < times && key_actions_.size() < kMostSteps;
          ++i) {
       KeyAction& action = key_actions_.emplace_back(KeyAction(key_actions_.back()));
-      Advance(action.operand, /*is_text=*/false);
+      ChangeBytes(action.operand, /*is_text=*/false);
       if (action.at_ns == kBeforeStart) continue;
       now_ns_ += gap_ns;
       action.at_ns = now_ns_;
@@ -302,11 +306,11 @@ class Decoding {
     return step;
   }
 
-  void Interrupt(ServiceAction begin, ServiceAction end, cmapsim_fault_kind kind) {
+  void InterruptService(ServiceAction begin, ServiceAction end, cmapsim_fault_kind kind) {
     // Usually the time of the next action counts from the end of the interruption. For a quarter of
     // the byte's values it counts from the beginning, so that the two can overlap.
     const bool overlaps = !bytes_.empty() && bytes_.front() >= 0xc0;
-    const Nanos length_ns = Length(Byte());
+    const Nanos length_ns = DurationOfByte(TakeByte());
     if ((target_.faults & kind) == 0 || plan_.steps.size() + 2 > kMostSteps) return;
     AddStep(Op::kService, now_ns_).action = begin;
     AddStep(Op::kService, now_ns_ + length_ns).action = end;
@@ -315,18 +319,18 @@ class Decoding {
   }
 
   void SendSignal() {
-    const int signal = Signal(Byte());
+    const int signal = SignalOfByte(TakeByte());
     if ((target_.faults & CMAPSIM_SIGNALS) != 0 && plan_.steps.size() < kMostSteps)
       AddStep(Op::kSignal, now_ns_).signal = signal;
   }
 
   void AddFault(std::span<const Fault> list) {
-    Fault fault = list[Byte() % list.size()];
-    fault.nth = Occurrence();
-    const uint8_t last = Byte();
-    if (fault.kind == FaultKind::kHostSignal && target_.is_main) fault.number = Signal(last);
+    Fault fault = list[TakeByte() % list.size()];
+    fault.nth = TakeOccurrence();
+    const uint8_t last = TakeByte();
+    if (fault.kind == FaultKind::kHostSignal && target_.is_main) fault.number = SignalOfByte(last);
     const FaultRow& row = RowOf(fault.kind);
-    if (row.Takes(FaultField::kDelay)) fault.delay_ns = Length(last);
+    if (row.Takes(FaultField::kDelay)) fault.delay_ns = DurationOfByte(last);
     const auto kind = static_cast<unsigned>(GroupOf(row));
     if ((target_.faults & kind) == 0 || plan_.faults.size() == kMostFaults) return;
     plan_.faults.push_back(fault);
@@ -335,13 +339,13 @@ class Decoding {
   }
 
   void FailAllocation() {
-    const int64_t nth = Occurrence();
+    const int64_t nth = TakeOccurrence();
     if ((target_.faults & CMAPSIM_ALLOCATIONS) != 0) extras_.failing_allocations.push_back(nth);
   }
 
   void ChangeSchedule() {
-    const unsigned how = Byte();
-    const unsigned number = TwoBytes();
+    const unsigned how = TakeByte();
+    const unsigned number = TakeTwoBytes();
     if (how % 2 == 0) {
       plan_.schedule.one_in = 2 << (how / 2 % 5);
       plan_.seed = number;
@@ -351,7 +355,7 @@ class Decoding {
   }
 
   void ChangeSetting() {
-    const unsigned bits = Byte();
+    const unsigned bits = TakeByte();
     plan_.transport = (bits & 1) != 0 ? Transport::kSocket : Transport::kShm;
     begins_early_ = (bits & 2) != 0;
     plan_.seed = bits >> 2;

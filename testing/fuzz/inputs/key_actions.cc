@@ -23,7 +23,7 @@ constexpr uint8_t kOfNewKey = 0xc0;
 
 // Returns the key's name in `subtree` if that is a sibling of the key's own subtree: "a.1.b" and
 // "a.2." give "a.2.b". Otherwise it returns the key itself.
-std::string InSubtree(const std::string& key, const std::string& subtree) {
+std::string NameInSubtree(const std::string& key, const std::string& subtree) {
   const auto parent = [](std::string_view of) {
     return of.substr(0, of.rfind('.', of.size() - 2));
   };
@@ -42,7 +42,7 @@ Value ValueFor(ValueType type, std::string bytes, uint8_t form) {
 
 uint32_t HashOfKey(std::string_view key) { return static_cast<uint32_t>(Random(Fnv(key)).Next()); }
 
-std::string NameLike(const std::string& like, unsigned how, const std::string& part) {
+std::string DeriveKeyName(const std::string& like, unsigned how, const std::string& part) {
   size_t dot = like.rfind('.');
   for (unsigned further = how % 4; further > 1 && dot != like.find('.'); --further)
     dot = like.rfind('.', dot - 1);
@@ -58,7 +58,7 @@ bool IsNameByte(uint8_t byte) {
   return cmap::IsKeyName(std::string(cmap::kMinKeyName, static_cast<char>(byte)));
 }
 
-void Advance(std::string& bytes, bool is_text) {
+void ChangeBytes(std::string& bytes, bool is_text) {
   if (bytes.empty()) bytes = "a";
   char& changed = is_text ? bytes.back() : bytes.front();
   changed = static_cast<char>(is_text && changed == '\xff' ? 'a' : changed + 1);
@@ -85,7 +85,7 @@ void HashedKeys::Apply(std::span<const KeyAction> actions, KeyChanges& changes) 
   for (const KeyAction& action : actions) {
     const FirstKey& chosen =
         action.choice >= kOfNewKey && !added.key.empty() ? added : Find(action.hash);
-    const std::string key = action.choice >= kOfCopy ? InSubtree(chosen.key, copy) : chosen.key;
+    const std::string key = action.choice >= kOfCopy ? NameInSubtree(chosen.key, copy) : chosen.key;
     const auto any_type = static_cast<ValueType>(1 + action.choice % kTypes);
     const ValueType usual = chosen.value.type;
     const bool is_free = usual == ValueType::kUnset && SourceOf(key) == KeySource::kClients;
@@ -107,7 +107,7 @@ void HashedKeys::Apply(std::span<const KeyAction> actions, KeyChanges& changes) 
       case KeyVerb::kAdd: {
         const std::string part(bytes.begin(), std::ranges::find_if_not(bytes, &IsNameByte));
         const std::string name =
-            NameLike(key, action.form, part.empty() ? std::to_string(additions++) : part);
+            DeriveKeyName(key, action.form, part.empty() ? std::to_string(additions++) : part);
         if (changes.Find(name) != nullptr || name.ends_with('.') ||
             SourceOf(name) > KeySource::kFile)
           break;

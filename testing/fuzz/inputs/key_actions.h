@@ -35,10 +35,11 @@ struct KeyAction {
 [[nodiscard]] uint32_t HashOfKey(std::string_view key);
 // Makes a new name by changing a part of `like`, so that the client's trackers are likely to see
 // the new key: app.node.1.id gives app.node.1.x, app.node.x, app.node.x.id or app.node.1.idx.
-[[nodiscard]] std::string NameLike(const std::string& like, unsigned how, const std::string& part);
+[[nodiscard]] std::string DeriveKeyName(const std::string& like, unsigned how,
+                                        const std::string& part);
 [[nodiscard]] bool IsNameByte(uint8_t byte);
 // Gives a value other bytes, because corosync announces only changes.
-void Advance(std::string& bytes, bool is_text);
+void ChangeBytes(std::string& bytes, bool is_text);
 
 // The keys of a target, by their hashes.
 class HashedKeys {

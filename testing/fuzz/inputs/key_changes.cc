@@ -16,15 +16,15 @@ constexpr uint32_t kMostNodes = 72;  // enough to overflow a client's table of 6
 constexpr size_t kMostReloads = 16;
 constexpr std::string_view kLocalPlace = "nodelist.local_node_pos";
 
-std::string OfNode(uint32_t place, std::string_view field = {}) {
+std::string KeyOfListedNode(uint32_t place, std::string_view field = {}) {
   return "nodelist.node." + std::to_string(place) + "." + std::string(field);
 }
 
-std::string OfMember(const Value& id) {
+std::string PrefixOfMember(const Value& id) {
   return "runtime.members." + std::to_string(cmap::NumberOf(id.bytes)) + ".";
 }
 
-bool IsAddress(std::string_view field) {
+bool IsAddressField(std::string_view field) {
   return field.starts_with("ring") && field.ends_with("_addr");
 }
 
@@ -64,29 +64,29 @@ void KeyChanges::Set(const std::string& key, Value value) {
   const KeySource source = SourceOf(key);
   const ValueType type = source == KeySource::kFile ? TypeInFile(key, value.type) : value.type;
   value = WithType(type, std::move(value));
-  if (source == KeySource::kClients) return Write(key, std::move(value));
+  if (source == KeySource::kClients) return WriteAsClient(key, std::move(value));
   if (source == KeySource::kDerived) return SetDerived(key, value);
   if (source == KeySource::kCounter) {
     if (type == ValueType::kUInt8) value.bytes[0] &= 1;  // statistics of this type are flags
-    if (IsIntegerType(type) && !IsOfRemovedLink(key)) Write(key, std::move(value));
+    if (IsIntegerType(type) && !IsOfRemovedLink(key)) WriteAsClient(key, std::move(value));
     return;
   }
-  value = AsInFile(key, std::move(value));
-  key.starts_with("nodelist.") ? SetOfNode(key, value) : Edit(key, value);
+  value = ValueThatParserAccepts(key, std::move(value));
+  key.starts_with("nodelist.") ? SetNodeKey(key, value) : EditConfiguration(key, value);
 }
 
 void KeyChanges::SetAsClient(const std::string& key, Value value, ValueType usual) {
   if (MapOfKey(key) != kIcmap || cmap::FreshCorosyncKeys().IsReadOnly(key))
     return Set(key, {usual, std::move(value.bytes)});
   const ValueType type = value.type;
-  Write(key, WithType(type, std::move(value)));
+  WriteAsClient(key, WithType(type, std::move(value)));
 }
 
 void KeyChanges::SetDerived(const std::string& key, const Value& value) {
   constexpr std::string_view kSettings = "runtime.config.";
   if (key == kLocalPlace && now_ns_ == kBeforeStart && CountNodes() > 0)
-    return SetFirst(key,
-                    Value::Integer(ValueType::kUInt32, cmap::NumberOf(value.bytes) % CountNodes()));
+    return SetInitialKey(
+        key, Value::Integer(ValueType::kUInt32, cmap::NumberOf(value.bytes) % CountNodes()));
   if (key.starts_with(kSettings) && cmap::ChangesTotemSettings(key.substr(kSettings.size())))
     return Set(key.substr(kSettings.size()), value);
   if (key.starts_with("config.")) Reload();
@@ -97,8 +97,8 @@ void KeyChanges::SetDerived(const std::string& key, const Value& value) {
 void KeyChanges::ToggleMember(std::string_view key) {
   const Value* id = nullptr;
   for (uint32_t place = 0, count = CountNodes(); place < count; ++place) {
-    const bool is_found = id != nullptr && key.starts_with(OfMember(*id));
-    if (place != LocalPlace() && !is_found) id = Find(OfNode(place, "nodeid"));
+    const bool is_found = id != nullptr && key.starts_with(PrefixOfMember(*id));
+    if (place != LocalNodePosition() && !is_found) id = Find(KeyOfListedNode(place, "nodeid"));
   }
   if (id == nullptr) return void(AddNode(0));
   if (plan_.steps.size() >= kMostSteps) return;
@@ -112,16 +112,18 @@ void KeyChanges::ToggleMember(std::string_view key) {
 }
 
 void KeyChanges::Delete(const std::string& key) {
-  if (SourceOf(key) == KeySource::kClients) return Write(key, std::nullopt);
+  if (SourceOf(key) == KeySource::kClients) return WriteAsClient(key, std::nullopt);
   if (SourceOf(key) != KeySource::kFile || Find(key) == nullptr) return;
   const auto node = cmap::ParseNodeKey(key);
-  if (!node || (node->field != "nodeid" && !IsAddress(node->field))) return Edit(key, std::nullopt);
+  if (!node || (node->field != "nodeid" && !IsAddressField(node->field)))
+    return EditConfiguration(key, std::nullopt);
   if (node->field != "nodeid" && node->field != "ring0_addr")
     return SetLink(node->field, std::nullopt);
   // A node must have a nodeid and a ring0_addr, so deleting either removes a whole node. That is
   // always the last node, because the positions in the nodelist must have no gaps.
-  if (CountNodes() <= LocalPlace() + 1) return;
-  for (const auto& [name, value] : Below(OfNode(CountNodes() - 1))) Edit(name, std::nullopt);
+  if (CountNodes() <= LocalNodePosition() + 1) return;
+  for (const auto& [name, value] : KeysBelow(KeyOfListedNode(CountNodes() - 1)))
+    EditConfiguration(name, std::nullopt);
 }
 
 std::string KeyChanges::Copy(const std::string& key, uint32_t number) {
@@ -131,7 +133,8 @@ std::string KeyChanges::Copy(const std::string& key, uint32_t number) {
     return {};
   std::string to(from.substr(0, from.rfind('.', from.size() - 2) + 1));
   to += std::to_string(number) + (from.ends_with('.') ? "." : "");
-  for (const auto& [name, value] : Below(from)) Write(to + name.substr(from.size()), value);
+  for (const auto& [name, value] : KeysBelow(from))
+    WriteAsClient(to + name.substr(from.size()), value);
   return to;
 }
 
@@ -165,13 +168,13 @@ bool KeyChanges::IsOfRemovedLink(std::string_view key) const {
   const ChangedKeys none;
   const auto is_listed = [&](const ChangedKeys& changed) {
     for (uint32_t place = 0;; ++place) {
-      const Value* const id = FindValue(first_, changed, OfNode(place, "nodeid"));
+      const Value* const id = FindValue(first_, changed, KeyOfListedNode(place, "nodeid"));
       if (id == nullptr) return false;
       const std::string links =
           "stats.knet.node" + std::to_string(cmap::NumberOf(id->bytes)) + ".link";
       if (!key.starts_with(links)) continue;
       const std::string link(key.substr(links.size(), 1));
-      return FindValue(first_, changed, OfNode(place, "ring" + link + "_addr")) != nullptr;
+      return FindValue(first_, changed, KeyOfListedNode(place, "ring" + link + "_addr")) != nullptr;
     }
   };
   return key.starts_with("stats.knet.node") && is_listed(none) && !is_listed(changed_);
@@ -182,7 +185,8 @@ bool KeyChanges::IsOfRemovedLink(std::string_view key) const {
 // Nodes are added and removed only at the end of the list, so counting resumes at the last result.
 uint32_t KeyChanges::CountNodes() const {
   const auto exists = [this](uint32_t place) {
-    return Find(OfNode(place, "ring0_addr")) != nullptr || Find(OfNode(place, "nodeid")) != nullptr;
+    return Find(KeyOfListedNode(place, "ring0_addr")) != nullptr ||
+           Find(KeyOfListedNode(place, "nodeid")) != nullptr;
   };
   while (counted_nodes_ > 0 && !exists(counted_nodes_ - 1)) --counted_nodes_;
   while (exists(counted_nodes_)) ++counted_nodes_;
@@ -191,39 +195,41 @@ uint32_t KeyChanges::CountNodes() const {
 
 bool KeyChanges::HasNodeWith(std::string_view field, const Value& value) const {
   for (uint32_t place = CountNodes(); place-- > 0;) {
-    if (const Value* const its = Find(OfNode(place, field)); its != nullptr && *its == value)
+    if (const Value* const its = Find(KeyOfListedNode(place, field));
+        its != nullptr && *its == value)
       return true;
   }
   return false;
 }
 
-uint32_t KeyChanges::LocalPlace() const {
+uint32_t KeyChanges::LocalNodePosition() const {
   const Value* const place = Find(kLocalPlace);
   return place == nullptr ? 0 : cmap::NumberOf(place->bytes);
 }
 
-void KeyChanges::SetOfNode(const std::string& key, const Value& value) {
+void KeyChanges::SetNodeKey(const std::string& key, const Value& value) {
   const auto node = cmap::ParseNodeKey(key);
-  if (!node || node->field.empty() || key != OfNode(node->place, node->field)) return;
+  if (!node || node->field.empty() || key != KeyOfListedNode(node->place, node->field)) return;
   if (node->place >= CountNodes()) AddNode(0);
   if (node->place >= CountNodes()) return;
   // A running corosync keeps its id, and refuses another address for a link.
   const bool runs = now_ns_ != kBeforeStart;
-  if (IsAddress(node->field)) {
+  if (IsAddressField(node->field)) {
     if (!runs || Find(key) == nullptr) SetLink(node->field, value);
     return;
   }
   const bool is_id = node->field == "nodeid";
   if ((is_id || node->field == "name") && HasNodeWith(node->field, value)) return;
-  if (is_id && (cmap::NumberOf(value.bytes) == 0 || (runs && node->place == LocalPlace()))) return;
+  if (is_id && (cmap::NumberOf(value.bytes) == 0 || (runs && node->place == LocalNodePosition())))
+    return;
   if (const Value* const old = Find(key); is_id && !runs && old != nullptr) {
-    const std::string member = OfMember(*old);
-    for (const auto& [name, its] : Below(member)) {
-      SetFirst(name, std::nullopt);
-      SetFirst(OfMember(value) + name.substr(member.size()), its);
+    const std::string member = PrefixOfMember(*old);
+    for (const auto& [name, its] : KeysBelow(member)) {
+      SetInitialKey(name, std::nullopt);
+      SetInitialKey(PrefixOfMember(value) + name.substr(member.size()), its);
     }
   }
-  Edit(key, value);
+  EditConfiguration(key, value);
 }
 
 // All nodes must have the same links, which are 0 to 7.
@@ -231,11 +237,12 @@ void KeyChanges::SetLink(std::string_view field, const std::optional<Value>& lik
   if (field.size() != std::string_view("ring0_addr").size() || field[4] < '0' || field[4] > '7')
     return;
   for (uint32_t place = 0, count = CountNodes(); place < count; ++place)
-    Edit(OfNode(place, field), like ? AddressLike(like->bytes, field, place) : like);
+    EditConfiguration(KeyOfListedNode(place, field),
+                      like ? AddressLike(like->bytes, field, place) : like);
 }
 
 std::string KeyChanges::AddNode(uint32_t id) {
-  const std::string like = OfNode(LocalPlace());
+  const std::string like = KeyOfListedNode(LocalNodePosition());
   const uint32_t place = CountNodes();
   if (place >= kMostNodes) return {};
   for (uint32_t next = place + 1;
@@ -245,16 +252,16 @@ std::string KeyChanges::AddNode(uint32_t id) {
   joins.op = Op::kMember;
   joins.node = id;
   left_.erase(id);
-  for (auto [name, value] : Below(like)) {
+  for (auto [name, value] : KeysBelow(like)) {
     const std::string field = name.substr(like.size());
     if (field == "nodeid") value = Value::Integer(ValueType::kUInt32, id);
     if (field == "name") value = Value::String("added" + std::to_string(place + 1));
-    if (IsAddress(field)) value = AddressLike(value.bytes, field, place);
-    Edit(OfNode(place, field), value);
+    if (IsAddressField(field)) value = AddressLike(value.bytes, field, place);
+    EditConfiguration(KeyOfListedNode(place, field), value);
   }
   joins.after_ns = now_ns_;
   if (plan_.steps.size() < kMostSteps) plan_.steps.push_back(std::move(joins));
-  return OfNode(place);
+  return KeyOfListedNode(place);
 }
 
 // The map and the file ---------------------------------------------------------------------------
@@ -266,7 +273,7 @@ const Value* FindValue(const KeyValues& first, const ChangedKeys& changed, std::
   return at == first.end() ? nullptr : &at->second;
 }
 
-KeyValues KeyChanges::Below(std::string_view prefix) const {
+KeyValues KeyChanges::KeysBelow(std::string_view prefix) const {
   KeyValues found;
   const auto add = [&](const auto& keys) {
     for (auto at = keys.lower_bound(prefix); at != keys.end() && at->first.starts_with(prefix);
@@ -281,13 +288,13 @@ KeyValues KeyChanges::Below(std::string_view prefix) const {
 
 // A client's write is a step even if it comes before the start. It cannot be an initial key,
 // because a restart of the service keeps those and loses what clients have written.
-void KeyChanges::Write(const std::string& key, std::optional<Value> value) {
+void KeyChanges::WriteAsClient(const std::string& key, std::optional<Value> value) {
   if (!cmap::IsKeyName(key) || plan_.steps.size() >= kMostSteps) return;
   if (SourceOf(key) != KeySource::kFile) changed_[key] = value;
   plan_.steps.push_back(ChangeStep(key, std::move(value), now_ns_));
 }
 
-void KeyChanges::Edit(const std::string& key, const std::optional<Value>& value) {
+void KeyChanges::EditConfiguration(const std::string& key, const std::optional<Value>& value) {
   const auto find = [&](std::string_view name) -> std::optional<cmap::ValueView> {
     const Value* const its = name != key ? Find(name) : value ? &*value : nullptr;
     return its == nullptr ? std::nullopt : std::optional(cmap::ValueView{its->type, its->bytes});
@@ -298,7 +305,7 @@ void KeyChanges::Edit(const std::string& key, const std::optional<Value>& value)
   if (!cmap::IsKeyName(key) || (is_setting && !cmap::AreAccepted(cmap::TotemSettings(find, 1))))
     return;
   if (now_ns_ == kBeforeStart && !is_setting) {
-    SetFirst(key, value);
+    SetInitialKey(key, value);
   } else if (Step* const reload = ReloadStep()) {
     changed_[key] = value;
     std::erase(reload->deleted, key);

@@ -60,20 +60,20 @@ class KeyChanges {
   [[nodiscard]] ChangedKeys& changed_first() { return changed_first_; }
 
  private:
-  [[nodiscard]] KeyValues Below(std::string_view prefix) const;
+  [[nodiscard]] KeyValues KeysBelow(std::string_view prefix) const;
   [[nodiscard]] uint32_t CountNodes() const;
   [[nodiscard]] bool HasNodeWith(std::string_view field, const Value& value) const;
-  [[nodiscard]] uint32_t LocalPlace() const;
+  [[nodiscard]] uint32_t LocalNodePosition() const;
   void SetDerived(const std::string& key, const Value& value);
   void ToggleMember(std::string_view key);
-  void SetOfNode(const std::string& key, const Value& value);
+  void SetNodeKey(const std::string& key, const Value& value);
   void SetLink(std::string_view field, const std::optional<Value>& like);
   std::string AddNode(uint32_t id);
-  void SetFirst(const std::string& key, const std::optional<Value>& value) {
+  void SetInitialKey(const std::string& key, const std::optional<Value>& value) {
     changed_first_[key] = changed_[key] = value;
   }
-  void Write(const std::string& key, std::optional<Value> value);
-  void Edit(const std::string& key, const std::optional<Value>& value);
+  void WriteAsClient(const std::string& key, std::optional<Value> value);
+  void EditConfiguration(const std::string& key, const std::optional<Value>& value);
   Step* ReloadStep();
   Step& AddPeerStep(Op op, int32_t peer);
   [[nodiscard]] bool IsOfRemovedLink(std::string_view key) const;

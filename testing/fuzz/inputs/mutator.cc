@@ -19,8 +19,8 @@ class Mutation {
   size_t Run(std::span<uint8_t> buffer, size_t size) {
     const bool is_blind = size > 0 && random_.Below(8) == 0;
     if (is_blind) size = mutate_bytes_(buffer.data(), size, buffer.size());
-    pieces_ = Split(buffer.first(size));
-    if (!is_blind) Change();
+    pieces_ = SplitIntoActions(buffer.first(size));
+    if (!is_blind) ChangeActions();
     size = 0;
     for (const Piece& piece : pieces_) {
       if (size > 0 && size + piece.bytes.size() > buffer.size()) continue;
@@ -57,8 +57,8 @@ class Mutation {
     }
   };
 
-  [[nodiscard]] std::vector<Piece> Split(std::span<const uint8_t> input,
-                                         size_t most = kMostActions) const {
+  [[nodiscard]] std::vector<Piece> SplitIntoActions(std::span<const uint8_t> input,
+                                                    size_t most = kMostActions) const {
     std::vector<Piece> pieces;
     for (const ActionPlace& place : decoder_.PlacesIn(input, most)) {
       Piece& piece = pieces.emplace_back(
@@ -76,38 +76,39 @@ class Mutation {
   auto AnyPiece() {
     return pieces_.begin() + static_cast<ptrdiff_t>(random_.Below(pieces_.size()));
   }
-  auto Anywhere() {
+  auto AnyInsertPosition() {
     return pieces_.begin() + static_cast<ptrdiff_t>(random_.Below(pieces_.size() + 1));
   }
 
-  void Change() {
+  void ChangeActions() {
     // Half of the mutations drop the actions that repeat another one. Those take most of the run
     // time, and a corpus collects them because they raise the coverage counters.
     if (random_.Below(2) == 0)
       std::erase_if(pieces_, [](const Piece& each) { return each.repeats; });
-    if (pieces_.empty()) return Insert();
+    if (pieces_.empty()) return InsertActions();
     auto piece = AnyPiece();
     const uint64_t choice = random_.Below(16);
     for (int tries = 0; choice < 6 && tries < 4; ++tries, piece = AnyPiece()) {
       if (piece->value != 0) return ChangeValue(*piece);
     }
     if (choice == 6) return ChangeField(*piece);
-    if (choice == 7) return void(pieces_.insert(Anywhere(), Piece(*piece)));
+    if (choice == 7) return void(pieces_.insert(AnyInsertPosition(), Piece(*piece)));
     if (choice >= 8 && choice < 11 && pieces_.size() > 1) {
       pieces_.erase(piece,
                     piece + 1 + static_cast<ptrdiff_t>(random_.Below(pieces_.end() - piece)));
       if (!pieces_.empty()) return;
     }
-    Insert();
+    InsertActions();
   }
 
-  void Insert() {
+  void InsertActions() {
     for (uint64_t count = 1 + random_.Below(5); count > 0; --count) {
       const std::array<uint64_t, 2> bytes = {random_.Next(), random_.Next()};
-      Piece piece = Split({reinterpret_cast<const uint8_t*>(&bytes), sizeof bytes}, 1).front();
+      Piece piece =
+          SplitIntoActions({reinterpret_cast<const uint8_t*>(&bytes), sizeof bytes}, 1).front();
       if (piece.key != nullptr) ChooseKey(piece);
       if (piece.value != 0) piece.SetValue(FreshValue(piece.key));
-      pieces_.insert(Anywhere(), std::move(piece));
+      pieces_.insert(AnyInsertPosition(), std::move(piece));
     }
   }
 
