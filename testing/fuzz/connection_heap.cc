@@ -17,7 +17,7 @@ constexpr size_t kHeapBytes = kSmallBytes + kLargeBlocks * kLargeBlock;
 
 }  // namespace
 
-ConnectionHeap::ConnectionHeap() : small_(Reserve(kHeapBytes, MAP_PRIVATE)) {}
+ConnectionHeap::ConnectionHeap() : small_(ReserveZeroPages(kHeapBytes, MAP_PRIVATE)) {}
 
 ConnectionHeap& ConnectionHeap::Get() {
   static auto* const heap = new ConnectionHeap;

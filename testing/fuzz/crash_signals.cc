@@ -65,7 +65,7 @@ void OnAllocation(void* /*block*/, size_t size) {
                                   " bytes");
 }
 
-void Wrap(int signal, bool without_handler) {
+void WrapSignalHandler(int signal, bool without_handler) {
   struct sigaction action = {};
   Real().sigaction(signal, nullptr, &action);
   if (action.sa_sigaction == ReportAndForwardSignal || (!IsHandler(action) && !without_handler))
@@ -85,7 +85,7 @@ void WatchAllocations() {
 
 void WatchCrashSignals() {
   for (int signal = 1; signal < NSIG; ++signal) {
-    if (signal != SIGSYS) Wrap(signal, /*without_handler=*/IsSignalOfDefect(signal));
+    if (signal != SIGSYS) WrapSignalHandler(signal, /*without_handler=*/IsSignalOfDefect(signal));
   }
   struct sigaction action = {};
   action.sa_handler = OnProcessorTime;

@@ -49,8 +49,8 @@ void CheckExports(const LoadedFile& own) {
 }
 
 bool ConnectsToOtherService(const LoadedFile& file) {
-  return file.ImportsOne("corosync_cfg_") || file.ImportsOne("cpg_") ||
-         file.ImportsOne("quorum_") || file.ImportsOne("votequorum_");
+  return file.HasImportWithPrefix("corosync_cfg_") || file.HasImportWithPrefix("cpg_") ||
+         file.HasImportWithPrefix("quorum_") || file.HasImportWithPrefix("votequorum_");
 }
 
 void WatchExit() {
@@ -102,12 +102,12 @@ void RunTarget(const cmapsim_fuzz_target* target, InputFormat format,
   if (target == nullptr) Refuse("cmapsim_fuzz: the target is NULL");
   if (std::exchange(g_mutated_size, {}).value_or(input.size()) != input.size())
     g_gets_whole_inputs = false;
-  const bool was_beside = ProgramHeap::Get().SetBesideRun(false);
+  const bool was_beside = ProgramHeap::Get().SetInTargetOutsideRun(false);
   Fuzzer& fuzzer =
       Fuzzer::Get(FreshProcess::Current() == nullptr ? &MakeTargetClient : &MakeProgramWithTarget);
   fuzzer.SetTarget(*target, format);
   fuzzer.Run(input);
-  ProgramHeap::Get().SetBesideRun(was_beside);
+  ProgramHeap::Get().SetInTargetOutsideRun(was_beside);
 }
 
 }  // namespace
@@ -152,7 +152,7 @@ void cmapsim_fuzz_report_1(const char* finding) {
   if (RunningInput::Latest() != nullptr) RunningInput::Latest()->Report(finding);
 }
 
-void cmapsim_fuzz_conclude_1() { Conclude(); }
+void cmapsim_fuzz_conclude_1() { ConcludeSearch(); }
 
 void cmapsim_fuzz_outside_1(void (*function)(void*, void*, void*), void* a, void* b, void* c) {
   const HarnessScope harness;

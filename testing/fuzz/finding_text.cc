@@ -63,8 +63,8 @@ std::string FindingText(std::string_view finding, std::string_view trace, const 
          "...\n\n";
 }
 
-std::string LeftOpen(const Descriptors& descriptors, DescriptorReader& earlier,
-                     std::string_view trace) {
+std::string ListOpenDescriptors(const Descriptors& descriptors, DescriptorReader& earlier,
+                                std::string_view trace) {
   std::vector<std::string> names;
   for (const int fd : descriptors.OpenReal()) names.push_back("the file " + std::to_string(fd));
   if (descriptors.open_count() > 0) {

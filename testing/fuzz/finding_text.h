@@ -22,8 +22,8 @@ inline namespace fuzz {
 
 // Lists what the client has left open: "the connection h1, descriptor 65 of eventfd". What libcmap
 // or libqb leak themselves is left out. `earlier` has read the lines before `trace`.
-[[nodiscard]] std::string LeftOpen(const Descriptors& descriptors, DescriptorReader& earlier,
-                                   std::string_view trace);
+[[nodiscard]] std::string ListOpenDescriptors(const Descriptors& descriptors,
+                                              DescriptorReader& earlier, std::string_view trace);
 
 }  // namespace fuzz
 }  // namespace cmapsim

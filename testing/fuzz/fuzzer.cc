@@ -39,7 +39,7 @@ void RefuseEarlierThreads(size_t own) {
       "that `run` starts and joins all threads of the client");
 }
 
-bool HasEntries(const char* const* entries, const std::vector<std::string>& expected) {
+bool EqualsStringArray(const char* const* entries, const std::vector<std::string>& expected) {
   for (const std::string& one : expected) {
     if (entries == nullptr || *entries == nullptr || one != *entries++) return false;
   }
@@ -50,7 +50,7 @@ bool HasEntries(const char* const* entries, const std::vector<std::string>& expe
 
 Fuzzer::Fuzzer(std::unique_ptr<Client> client)
     : client_(std::move(client)),
-      trace_(&shared_, Reserve(kTraceSize, MAP_PRIVATE), kTraceSize),
+      trace_(&shared_, ReserveZeroPages(kTraceSize, MAP_PRIVATE), kTraceSize),
       host_(trace_, &shared_, ClientCode::kFuzzTarget, Hooks()),
       input_(host_, trace_, shared_) {
   host_.injector().OnInjection([] { current_->input_.NoteInjection(); });
@@ -94,7 +94,7 @@ void Fuzzer::SetTarget(const cmapsim_fuzz_target& given, InputFormat format) {
     return std::tuple(of.run, of.settled, of.faults, of.reconnect_ns);
   };
   if (decoder_ && format == target_.format && fields(given) == fields(given_) &&
-      HasEntries(given.keys, given_keys_))
+      EqualsStringArray(given.keys, given_keys_))
     return;
   auto target = ReadTarget(given, format);
   if (!target) Refuse("cmapsim_fuzz_target: " + target.error());

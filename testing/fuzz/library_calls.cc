@@ -65,7 +65,7 @@ const char* KeyAmong([[maybe_unused]] First first, [[maybe_unused]] Rest... rest
   }
 }
 
-void NoteCall(std::string_view function, const char* name, cs_error_t result) {
+void RecordWhatCallTests(std::string_view function, const char* name, cs_error_t result) {
   TestedByInput& tested = RunningInput::Current()->tested();
   const bool reads = name != nullptr && function.starts_with("get");
   tested.calls.set(Fnv(reads ? name : "", Fnv(function)) % tested.calls.size());
@@ -118,7 +118,7 @@ cs_error_t TraceCall(std::string_view name, [[maybe_unused]] Handle handle, cons
   const cs_error_t result = real();
   keeps_turn = before;
   WriteLine('<', call, [&](TraceWriter& line) {
-    NoteCall(name, its_key, result);
+    RecordWhatCallTests(name, its_key, result);
     if constexpr (!std::is_pointer_v<Handle>) CountHandles(name, handle, result);
     line.Word(CsErrorName(result));
     if (result == CS_OK) outputs(line);
@@ -126,8 +126,8 @@ cs_error_t TraceCall(std::string_view name, [[maybe_unused]] Handle handle, cons
   return result;
 }
 
-void Notify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, const char* key,
-            cmap_notify_value new_value, cmap_notify_value old_value, void* user_data) {
+void TraceCallback(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, const char* key,
+                   cmap_notify_value new_value, cmap_notify_value old_value, void* user_data) {
   const Tracked& tracker = *static_cast<const Tracked*>(user_data);
   WriteLine('!', tracker.call, [&](TraceWriter& line) {
     line.Named("handle", "h", g_handles.Of(handle)).Named("track", "k", g_trackers.Of(track));
@@ -145,9 +145,9 @@ cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_
                       void* user_data, cmap_track_handle_t* track) {
   NoteCaller(__builtin_return_address(0));
   if (InClient() && notify != nullptr) {
-    KeepPointer(user_data);
+    KeepReachable(user_data);
     user_data = &g_tracked.emplace_back(Tracked{notify, user_data, g_next_call});
-    notify = &Notify;
+    notify = &TraceCallback;
   }
   return TraceCall(
       "track_add", handle, key,
@@ -311,7 +311,7 @@ OpenHandles CountOpenHandles() {
   return all;
 }
 
-void KeepPointer(const void* pointer) { g_given_pointers.push_back(pointer); }
+void KeepReachable(const void* pointer) { g_given_pointers.push_back(pointer); }
 
 Memory GivenPointers() { return MemoryOf(g_given_pointers.data(), g_given_pointers.size()); }
 

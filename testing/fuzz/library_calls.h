@@ -24,7 +24,7 @@ struct OpenHandles {
 };
 [[nodiscard]] OpenHandles CountOpenHandles();
 // Notes a pointer of the client that cmapsim keeps in place of a library, so that it is not lost.
-void KeepPointer(const void* pointer);
+void KeepReachable(const void* pointer);
 [[nodiscard]] Memory GivenPointers();
 // Whether GLib has opened the eventfd of a GMainContext in this input, and not closed it.
 [[nodiscard]] bool HasOpenMainContext();

@@ -53,7 +53,7 @@ std::span<char> LoadedFile::Segment(const ElfW(Phdr) & header) const {
   return {At<char>(info_.dlpi_addr + header.p_vaddr), header.p_memsz};
 }
 
-std::span<char> LoadedFile::Last(uint32_t type) const {
+std::span<char> LoadedFile::LastSegmentOfType(uint32_t type) const {
   std::span<char> last;
   for (const auto& header : std::span(info_.dlpi_phdr, info_.dlpi_phnum)) {
     if (header.p_type == type && (type != PT_LOAD || (header.p_flags & PF_W) != 0))
@@ -70,13 +70,13 @@ bool LoadedFile::Contains(const void* address) const {
 
 // The part that is read-only after relocation lies at the begin of a writable segment.
 std::vector<Memory> LoadedFile::Data() const {
-  const std::span<char> data = Last(PT_LOAD);
-  const std::span<char> fixed = Last(PT_GNU_RELRO);
+  const std::span<char> data = LastSegmentOfType(PT_LOAD);
+  const std::span<char> fixed = LastSegmentOfType(PT_GNU_RELRO);
   char* const end = data.data() + data.size();
   std::vector<Memory> parts = {{std::clamp(fixed.data() + fixed.size(), data.data(), end), end}};
   constexpr size_t kReservedSlots = 3;
-  const auto tags = Tags();
-  Exclude(
+  const auto tags = DynamicTags();
+  ExcludeRange(
       MemoryOf(At<void*>(tags[DT_PLTGOT]), kReservedSlots + tags[DT_PLTRELSZ] / sizeof(ElfW(Rela))),
       parts);
   return parts;
@@ -85,7 +85,7 @@ std::vector<Memory> LoadedFile::Data() const {
 Memory LoadedFile::ThreadData() const {
   if (info_.dlpi_tls_modid == 0) return {};
   const std::array<size_t, 2> first = {info_.dlpi_tls_modid, 0};
-  return {static_cast<char*>(__tls_get_addr(first.data())), Last(PT_TLS).size()};
+  return {static_cast<char*>(__tls_get_addr(first.data())), LastSegmentOfType(PT_TLS).size()};
 }
 
 std::vector<Memory> LoadedFile::Constants() const {
@@ -105,7 +105,7 @@ std::vector<Memory> LoadedFile::Segments() const {
 }
 
 void LoadedFile::Overwrite(void** slot, void* function) const {
-  const std::span<char> fixed = Last(PT_GNU_RELRO);
+  const std::span<char> fixed = LastSegmentOfType(PT_GNU_RELRO);
   const uintptr_t page = PageOfAddress(slot);
   const bool is_protected =
       page >= PageOfAddress(fixed.data()) && page < PageOfAddress(fixed.data() + fixed.size());
@@ -115,14 +115,14 @@ void LoadedFile::Overwrite(void** slot, void* function) const {
 }
 
 bool LoadedFile::DefinesVersions() const {
-  const auto* entry = reinterpret_cast<const ElfW(Dyn)*>(Last(PT_DYNAMIC).data());
+  const auto* entry = reinterpret_cast<const ElfW(Dyn)*>(LastSegmentOfType(PT_DYNAMIC).data());
   while (entry->d_tag != DT_NULL && entry->d_tag != DT_VERDEFNUM) ++entry;
   return entry->d_un.d_val > 1;  // the first version definition is only the file's name
 }
 
-std::array<uintptr_t, DT_NUM> LoadedFile::Tags() const {
+std::array<uintptr_t, DT_NUM> LoadedFile::DynamicTags() const {
   std::array<uintptr_t, DT_NUM> tags = {};  // the dynamic linker has made the addresses absolute
-  const auto* entry = reinterpret_cast<const ElfW(Dyn)*>(Last(PT_DYNAMIC).data());
+  const auto* entry = reinterpret_cast<const ElfW(Dyn)*>(LastSegmentOfType(PT_DYNAMIC).data());
   for (; entry != nullptr && entry->d_tag != DT_NULL; ++entry) {
     if (entry->d_tag < DT_NUM) tags[static_cast<size_t>(entry->d_tag)] = entry->d_un.d_ptr;
   }
@@ -131,7 +131,7 @@ std::array<uintptr_t, DT_NUM> LoadedFile::Tags() const {
 
 void LoadedFile::ForEachSlot(Calls calls,
                              const std::function<void(const char*, void**)>& take) const {
-  const auto tags = Tags();
+  const auto tags = DynamicTags();
   for (const auto& [table, size] : {std::pair(DT_JMPREL, DT_PLTRELSZ), {DT_RELA, DT_RELASZ}}) {
     for (const auto& one :
          std::span(At<ElfW(Rela)>(tags[table]), tags[size] / sizeof(ElfW(Rela)))) {
@@ -151,7 +151,7 @@ std::set<std::string_view> LoadedFile::Imports() const {
   return names;
 }
 
-bool LoadedFile::ImportsOne(std::string_view begin) const {
+bool LoadedFile::HasImportWithPrefix(std::string_view begin) const {
   return std::ranges::any_of(Imports(), [begin](auto name) { return name.starts_with(begin); });
 }
 
@@ -163,7 +163,7 @@ void LoadedFile::Rebind(const Functions& functions, Calls calls) const {
 }
 
 void LoadedFile::Replace(const void* function, void* other) const {
-  for (char* const& word : WordsOf(Last(PT_GNU_RELRO))) {
+  for (char* const& word : WordsOf(LastSegmentOfType(PT_GNU_RELRO))) {
     if (word == function) Overwrite(reinterpret_cast<void**>(const_cast<char**>(&word)), other);
   }
 }

@@ -55,7 +55,7 @@ class LoadedFile {
   [[nodiscard]] std::vector<Memory> Segments() const;
   [[nodiscard]] std::set<std::string_view> Imports() const;
   // Whether the name of an import begins like this.
-  [[nodiscard]] bool ImportsOne(std::string_view begin) const;
+  [[nodiscard]] bool HasImportWithPrefix(std::string_view begin) const;
   enum class Calls : uint8_t { kImported, kOwnToo };
   void Rebind(const Functions& functions, Calls calls = Calls::kImported) const;
   // Overwrites each pointer to a function among the variables that are read-only after relocation.
@@ -65,8 +65,8 @@ class LoadedFile {
   explicit LoadedFile(const dl_phdr_info& info) : info_(info) {}
   [[nodiscard]] std::span<char> Segment(const ElfW(Phdr) & header) const;
   // The last segment of this type. Empty if there is none.
-  [[nodiscard]] std::span<char> Last(uint32_t type) const;
-  [[nodiscard]] std::array<uintptr_t, DT_NUM> Tags() const;
+  [[nodiscard]] std::span<char> LastSegmentOfType(uint32_t type) const;
+  [[nodiscard]] std::array<uintptr_t, DT_NUM> DynamicTags() const;
   void ForEachSlot(Calls calls,
                    const std::function<void(const char* name, void** slot)>& take) const;
   void Overwrite(void** slot, void* function) const;

@@ -47,7 +47,7 @@ void BeginOutput() {
 void EndOutput() {
   if (g_has_streams) std::tie(stdin, stdout, stderr) = std::tuple_cat(g_streams);
   for (FILE* const stream : {stdout, stderr}) {
-    KeepOutput({stream->_IO_write_base, __fpending(stream)});
+    RecordProgramOutput({stream->_IO_write_base, __fpending(stream)});
     __fpurge(stream);
   }
   // The program may have given stderr a buffer, so make it unbuffered again.
@@ -55,7 +55,7 @@ void EndOutput() {
   g_has_streams = false;
 }
 
-void KeepOutput(std::string_view text) {
+void RecordProgramOutput(std::string_view text) {
   Output() += text.substr(text.size() - std::min(text.size(), kShownOutput));
   if (Output().size() > 2 * kShownOutput) Output().erase(0, Output().size() - kShownOutput);
 }

@@ -10,7 +10,7 @@ inline namespace fuzz {
 // Between these two calls, the buffers of stdout and stderr hold the input's output.
 void BeginOutput();
 void EndOutput();
-void KeepOutput(std::string_view text);
+void RecordProgramOutput(std::string_view text);
 // The last few lines of the last input, indented.
 [[nodiscard]] std::string LastOutput();
 // Prints the end of the last input's output on standard error, if it has any.

@@ -81,7 +81,7 @@ class RunningInput {
     return CountIdleHelpers() > tested_.earlier_helpers;
   }
   // Something has happened that a plan cannot say. A report names it.
-  void NoteBeyondPlan(std::string_view fact) { beyond_plan_.emplace_back(fact); }
+  void NoteWhatPlanCannotSay(std::string_view fact) { beyond_plan_.emplace_back(fact); }
   // Whether `run` of a fuzz target has returned.
   [[nodiscard]] bool has_returned() const { return has_returned_; }
 

@@ -24,7 +24,7 @@ char* PageAt(char* address) { return address - reinterpret_cast<uintptr_t>(addre
 
 }  // namespace
 
-char* Reserve(size_t size, int sharing) {
+char* ReserveZeroPages(size_t size, int sharing) {
   const HarnessScope unwatched;
   void* const memory = Real().mmap(nullptr, size, PROT_READ | PROT_WRITE,
                                    sharing | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
@@ -33,7 +33,7 @@ char* Reserve(size_t size, int sharing) {
   return static_cast<char*>(memory);
 }
 
-void Exclude(Memory hole, std::vector<Memory>& parts) {
+void ExcludeRange(Memory hole, std::vector<Memory>& parts) {
   for (const Memory part : std::exchange(parts, {})) {
     char* const end = part.data() + part.size();
     parts.emplace_back(part.data(), std::clamp(hole.data(), part.data(), end));

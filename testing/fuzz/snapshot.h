@@ -41,9 +41,9 @@ template <typename T>
 }
 
 // Maps zeros that need no memory until they are touched. `sharing` is MAP_PRIVATE or MAP_SHARED.
-[[nodiscard]] char* Reserve(size_t size, int sharing);
+[[nodiscard]] char* ReserveZeroPages(size_t size, int sharing);
 // Cuts `hole` out of the parts.
-void Exclude(Memory hole, std::vector<Memory>& parts);
+void ExcludeRange(Memory hole, std::vector<Memory>& parts);
 // Calls `take` for each page that has been read or written, with the part of it inside `memory`.
 void ForEachTouched(Memory memory, const std::function<void(Memory)>& take);
 // Fills an anonymous mapping with zeros again.

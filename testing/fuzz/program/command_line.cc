@@ -19,7 +19,7 @@ namespace {
 constexpr char kInheritedArguments[] = "CMAPSIM_FUZZ_INHERITED";
 constexpr size_t kUsualInput = 128;
 
-char* Lasting(std::string_view text) { return (new std::string(text))->data(); }
+char* NeverFreedCopyOf(std::string_view text) { return (new std::string(text))->data(); }
 
 // Lists the stored inputs file by file. The driver of AFL++ would skip a directory and a missing
 // file, and would take a name such as 7 for a count, so each relative path gets a "./".
@@ -29,7 +29,7 @@ void AddStoredFiles(std::vector<char*>& words) {
   if (stored.files().empty() && (words.size() < 2 || words[1] != std::string_view("-")))
     Refuse("there is no input; expected files, directories of files, or a start by afl-fuzz");
   for (const std::string& path : stored.files())
-    words.push_back(Lasting(path.starts_with('/') ? path : "./" + path));
+    words.push_back(NeverFreedCopyOf(path.starts_with('/') ? path : "./" + path));
 }
 
 }  // namespace
@@ -38,13 +38,13 @@ FuzzerCommand ReadFuzzerCommand(std::span<char*> words, bool has_main) {
   const auto dashes = has_main ? std::ranges::find(words, std::string_view("--")) : words.end();
   FuzzerCommand command = {{words[0]}, {words[0]}};
   if (TheEngine().is_libfuzzer) {
-    command.of_engine.push_back(Lasting("-len_control=0"));
-    command.of_engine.push_back(Lasting("-detect_leaks=0"));
+    command.of_engine.push_back(NeverFreedCopyOf("-len_control=0"));
+    command.of_engine.push_back(NeverFreedCopyOf("-detect_leaks=0"));
     // libFuzzer cuts longer inputs, also the stored ones.
     const size_t longest = TheStoredInputs().longest();
     if (!TheEngine().has_files)
       command.of_engine.push_back(
-          Lasting("-max_len=" + std::to_string(std::max(longest, kUsualInput))));
+          NeverFreedCopyOf("-max_len=" + std::to_string(std::max(longest, kUsualInput))));
     if (const size_t most = TheEngine().most_bytes;
         most > 0 && most < longest && !IsStartedByEngine())
       Say("note: -max_len cuts stored inputs, of which the longest has " + Count(longest, "byte"));
@@ -76,7 +76,7 @@ FuzzerCommand ReadFuzzerCommand(std::span<char*> words, bool has_main) {
   }
   const char* const all = std::getenv(kInheritedArguments);
   for (std::string_view rest = all == nullptr ? "" : all; !rest.empty();)
-    command.of_program.push_back(Lasting(Unescape(TakeTo(rest, " ")).value_or("")));
+    command.of_program.push_back(NeverFreedCopyOf(Unescape(TakeTo(rest, " ")).value_or("")));
   command.of_engine.push_back(nullptr);
   command.of_program.push_back(nullptr);
   return command;

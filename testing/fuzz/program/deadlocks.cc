@@ -59,10 +59,10 @@ bool MarkWaits(VirtualHost& host) {
   for (const ClientThread* const task : LivingThreads(host)) {
     if (WaitsForThreads(*task)) task->waiting->is_marked = true;
   }
-  return StillWait(host);
+  return AreAllStillWaiting(host);
 }
 
-bool StillWait(VirtualHost& host) {
+bool AreAllStillWaiting(VirtualHost& host) {
   if (host.has_alarm() || MayAwaitPostOfChild(host)) return false;
   return std::ranges::all_of(LivingThreads(host), [](auto* task) {
     return WaitsForThreads(*task) && task->waiting->is_marked;
@@ -71,7 +71,7 @@ bool StillWait(VirtualHost& host) {
 
 std::string FindDeadlock(VirtualHost& host) {
   const std::vector<const ClientThread*> living = LivingThreads(host);
-  const bool all_wait = StillWait(host);
+  const bool all_wait = AreAllStillWaiting(host);
   std::string text;
   for (const ClientThread* const task : living) {
     if (all_wait || IsInDeadlock(task, living))

@@ -15,7 +15,7 @@ inline namespace fuzz {
 // The handler of a signal may still end one of them.
 [[nodiscard]] bool MarkWaits(VirtualHost& host);
 // Whether all threads are still in the waits that were marked.
-[[nodiscard]] bool StillWait(VirtualHost& host);
+[[nodiscard]] bool AreAllStillWaiting(VirtualHost& host);
 // Says which threads wait for each other for ever, or are all still in the marked waits. Empty if
 // there are none.
 [[nodiscard]] std::string FindDeadlock(VirtualHost& host);

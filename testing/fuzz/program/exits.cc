@@ -36,15 +36,15 @@ std::vector<ExitHandler> g_exit_handlers;
 constinit bool g_is_constructing = false;
 constinit Memory g_fuzzers_code;
 
-bool Register(ExitHandler handler) {
+bool KeepHandlerForInput(ExitHandler handler) {
   if (LiesIn(Address(handler.plain), g_fuzzers_code)) return false;
-  if (!g_is_constructing && !ProgramHeap::Get().ClientCalls()) return false;
+  if (!g_is_constructing && !ProgramHeap::Get().IsClientCalling()) return false;
   (g_is_constructing ? g_constructed_handlers : g_exit_handlers).push_back(handler);
   return true;
 }
 
 int OnExit(void (*function)(int, void*), void* argument) {
-  return Register({nullptr, function, argument}) ? 0 : on_exit(function, argument);
+  return KeepHandlerForInput({nullptr, function, argument}) ? 0 : on_exit(function, argument);
 }
 
 // The C library's own err(3) and error(3) would call its own exit.
@@ -102,13 +102,17 @@ void AbortOnPurpose(Arguments... arguments) {
 
 // NOLINTNEXTLINE(bugprone-reserved-identifier): see allocations.h
 extern "C" int __wrap___cxa_atexit(void (*function)(void*), void* argument, void* file) {
-  return Register({function, nullptr, argument}) ? 0 : abi::__cxa_atexit(function, argument, file);
+  return KeepHandlerForInput({function, nullptr, argument})
+             ? 0
+             : abi::__cxa_atexit(function, argument, file);
 }
 
-bool HasReasonToGiveUp() { return HasLackedMemory() || RunningInput::Latest()->HasStartedHelper(); }
+bool HasReasonToGiveUp() {
+  return HasAllocationFailed() || RunningInput::Latest()->HasStartedHelper();
+}
 
 void NoteGivingUp() {
-  if (!HasLackedMemory() && RunningInput::purpose() == RunPurpose::kInput)
+  if (!HasAllocationFailed() && RunningInput::purpose() == RunPurpose::kInput)
     ++TheEvidence().aborts_after_helper;
 }
 

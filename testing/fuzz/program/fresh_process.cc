@@ -54,7 +54,8 @@ bool IsOwnCode(const LoadedFile& file) {
 }
 
 bool MustBeRestored(const LoadedFile& file) {
-  return IsInstrumented(file) || file.ImportsOne("qb_ipcc_connect") || file.ImportsOne("cmap_");
+  return IsInstrumented(file) || file.HasImportWithPrefix("qb_ipcc_connect") ||
+         file.HasImportWithPrefix("cmap_");
 }
 
 void FreshProcess::Make(std::vector<Memory> kept, char** arguments) {
@@ -84,7 +85,7 @@ void FreshProcess::Save() {
     unrestored_.push_back(file.ThreadData());
     if (!IsUsedBetweenInputs(file)) roots.push_back(file.ThreadData());
   }
-  for (const Memory part : kept_) Exclude(part, restored_);
+  for (const Memory part : kept_) ExcludeRange(part, restored_);
   restored_.push_back(MemoryOf(&environ));
   AddStringArray(environ, restored_);
   AddStringArray(arguments_, restored_);
@@ -109,7 +110,7 @@ void FreshProcess::Restore() {
     if (pthread_getspecific(each) != specifics_[each]) pthread_setspecific(each, specifics_[each]);
   }
   ConnectionHeap::Get().Clear();
-  if (heap.HasMuchGarbage()) heap.Collect(unrestored_);
+  if (heap.HasMuchGarbage()) heap.FreeUnreachableBlocks(unrestored_);
 }
 
 void FreshProcess::RestoreThread() {
@@ -140,7 +141,7 @@ void FreshProcess::NoteLoadedFiles() {
     Say("note: " + problem);
     dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD | RTLD_NODELETE);
     std::ranges::copy(file.Data(), std::back_inserter(unrestored_));
-    ProgramHeap::Get().KeepThisInput();
+    ProgramHeap::Get().KeepBlocksOfThisInput();
   }
 }
 
@@ -155,7 +156,7 @@ std::vector<Memory> FreshProcess::OwnVariables() const {
   for (const LoadedFile& file : LoadedFile::All()) {
     if (IsOwnCode(file)) std::ranges::copy(file.Data(), std::back_inserter(own));
   }
-  for (const Memory part : kept_) Exclude(part, own);
+  for (const Memory part : kept_) ExcludeRange(part, own);
   return own;
 }
 

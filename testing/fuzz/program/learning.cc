@@ -56,11 +56,11 @@ bool IsOfLaterLink(std::string_view name) {
 }
 
 // Returns null if no input can change the key.
-Lessons::Key* AddLesson(std::string_view name, ValueType type) {
+Lessons::Key* AddLearntKey(std::string_view name, ValueType type) {
   // The statistics of one connection vanish with it, so they are not learnt. The global count takes
   // their place, because an input's actions on that key make peers connect and leave.
   if (name.starts_with("stats.ipcs.service"))
-    return AddLesson("stats.ipcs.global.active", ValueType::kUInt64);
+    return AddLearntKey("stats.ipcs.global.active", ValueType::kUInt64);
   if (!cmap::IsKeyName(name) || IsOfLaterLink(name)) return nullptr;
   const auto known = std::span(g_lessons->keys).first(g_lessons->count);
   const auto at = std::ranges::find(
@@ -97,7 +97,7 @@ enum class Teaching : uint8_t {
   kDeleteFirst,  // a program may read another key in place of a missing one
 };
 
-std::string TeachingInput(const FuzzTarget& target, Teaching how) {
+std::string InputOfLearningRun(const FuzzTarget& target, Teaching how) {
   std::string begin;
   std::string changes;
   for (const auto& [name, type, word] : std::span(g_lessons->keys).first(target.keys.size())) {
@@ -135,16 +135,16 @@ void ChooseSignals(FuzzTarget& target) {
   std::ranges::replace_copy_if(kSent, target.signals.begin(), std::not_fn(is_handled), *first);
 }
 
-void ForgetLessons(FuzzTarget& target) {
+void ForgetWhatWasLearnt(FuzzTarget& target) {
   std::ranges::fill(std::span(g_lessons->keys).first(g_lessons->count), Lessons::Key{});
   g_lessons->count = g_lessons->handled_signals = 0;
   g_lessons->connected_ns.reset();
-  for (const FirstKey& given : target.first.added_keys) AddLesson(given.key, given.value.type);
+  for (const FirstKey& given : target.first.added_keys) AddLearntKey(given.key, given.value.type);
   target.keys.clear();
   target.begin_ns = 0;
 }
 
-void TakeLessons(FuzzTarget& target) {
+void CopyLearntKeysTo(FuzzTarget& target) {
   if (g_lessons->count > kMostGivenKeys)
     Refuse("the program looks at more than 10,000 keys; expected at most so many");
   target.keys.clear();
@@ -155,13 +155,13 @@ void TakeLessons(FuzzTarget& target) {
 }
 
 // Starts learning anew with a run without changes, in which the program has a long time to connect.
-RunEnding RunFirst(FuzzTarget& target, const LearningRun& run) {
+RunEnding RestartLearning(FuzzTarget& target, const LearningRun& run) {
   constexpr Nanos kToConnect = 120 * kSecond;
-  ForgetLessons(target);
+  ForgetWhatWasLearnt(target);
   const Nanos quiet_ns = std::exchange(target.quiet_ns, kToConnect);
   const RunEnding ending = run("");
   target.quiet_ns = quiet_ns;
-  TakeLessons(target);
+  CopyLearntKeysTo(target);
   return ending;
 }
 
@@ -169,9 +169,9 @@ RunEnding RunFirst(FuzzTarget& target, const LearningRun& run) {
 // needed because a program may fork only when a key changes, and a side that has inherited its
 // connection may call libcmap only then.
 RunEnding TrySides(FuzzTarget& target, const LearningRun& run) {
-  RunEnding ending = RunFirst(target, run);
+  RunEnding ending = RestartLearning(target, run);
   if (!ending.tested.has_connected) return ending;
-  const TestedByInput with_changes = run(TeachingInput(target, Teaching::kCreateLater)).tested;
+  const TestedByInput with_changes = run(InputOfLearningRun(target, Teaching::kCreateLater)).tested;
   ending.tested.call_count += with_changes.call_count;
   ending.tested.calls |= with_changes.calls;
   return ending;
@@ -184,22 +184,22 @@ void Learn(FuzzTarget& target, const LearningRun& explore, const LearningRun& ru
   const cmap::KeyTable first_keys = cmap::FirstKeysOf(FirstPlanOf(target));
   const cmap::Service first_map(first_keys);
   g_first_map = &first_map;
-  g_lessons = new (Reserve(sizeof(Lessons), MAP_SHARED)) Lessons;
+  g_lessons = new (ReserveZeroPages(sizeof(Lessons), MAP_SHARED)) Lessons;
   const auto try_sides = [&] { return TrySides(target, explore); };
   LearnUser([&] { return ChooseSides(try_sides).tested.has_connected; });
-  RunFirst(target, run);
+  RestartLearning(target, run);
   for (int runs = 1; runs < kMostRuns; ++runs) {
     const size_t before = target.keys.size();
-    run(TeachingInput(target, runs > 1 ? Teaching::kCreateFirst : Teaching::kCreateLater));
-    if (runs == 2) run(TeachingInput(target, Teaching::kDeleteFirst));
-    TakeLessons(target);
+    run(InputOfLearningRun(target, runs > 1 ? Teaching::kCreateFirst : Teaching::kCreateLater));
+    if (runs == 2) run(InputOfLearningRun(target, Teaching::kDeleteFirst));
+    CopyLearntKeysTo(target);
     if (runs > 2 && target.keys.size() == before) break;
   }
   // The statistics of links come and go only with nodes, and inputs add nodes by copying this key.
   const auto is_of_knet = [](const FirstKey& each) { return each.key.starts_with("stats.knet."); };
   if (std::ranges::any_of(target.keys, is_of_knet)) {
-    AddLesson("nodelist.node.0.nodeid", ValueType::kUInt32);
-    TakeLessons(target);
+    AddLearntKey("nodelist.node.0.nodeid", ValueType::kUInt32);
+    CopyLearntKeysTo(target);
   }
   target.connects = g_lessons->connected_ns.has_value();
   ChooseSignals(target);
@@ -217,7 +217,7 @@ void LearnKey(std::string_view name, ValueType type) {
                                         });
   }
   LearnNamesInCode(name.substr(0, name.find('.') + 1));
-  Lessons::Key* const key = AddLesson(name, type);
+  Lessons::Key* const key = AddLearntKey(name, type);
   g_last_read = g_host->service().maps().Peek(name) ? key : nullptr;
 }
 
@@ -235,15 +235,15 @@ void LearnPrefix(std::string_view prefix) {
                                       [&](std::string_view name, const cmap::ValueView& value) {
                                         if (!name.starts_with(prefix)) return;
                                         ++count;
-                                        if (IsFirstKey(name)) AddLesson(name, value.type);
+                                        if (IsFirstKey(name)) AddLearntKey(name, value.type);
                                       });
   for (const FirstKey& usual : UsualKeys()) {
-    if (usual.key.starts_with(prefix)) AddLesson(usual.key, usual.value.type);
+    if (usual.key.starts_with(prefix)) AddLearntKey(usual.key, usual.value.type);
   }
   LearnNamesInCode(prefix);
   // Inputs derive the names of new keys from known ones, so a prefix without keys needs a first
   // name.
-  if (count == 0) AddLesson(std::string(prefix) + "0", ValueType::kUnset);
+  if (count == 0) AddLearntKey(std::string(prefix) + "0", ValueType::kUnset);
 }
 
 // A blocked signal counts as handled: the program reads it with sigwait(3) or from a signalfd.

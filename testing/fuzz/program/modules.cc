@@ -60,7 +60,7 @@ uint64_t HashOf(const std::vector<Memory>& parts) {
 // Whether the modules may be loaded before `main`, where nothing watches their constructors. A
 // trial first runs the constructors as client code, in which a harmful call is refused. They must
 // also leave the program's variables alone, because `main` may overwrite those.
-bool AreHarmless(const std::vector<std::string>& paths) {
+bool MayLoadBeforeMain(const std::vector<std::string>& paths) {
   static const std::vector<std::string>* wanted = nullptr;
   const Trial trial = RunTrial([&paths] {
     wanted = &paths;
@@ -91,7 +91,7 @@ bool AdoptModules(const std::vector<std::string>& paths, void (*adopt)(const Loa
 
 Trial TryWithModules(const std::function<void()>& run, void (*adopt)(const LoadedFile&)) {
   Trial trial = RunTrial(run);
-  while (!trial.modules.empty() && AreHarmless(trial.modules)) {
+  while (!trial.modules.empty() && MayLoadBeforeMain(trial.modules)) {
     const Trial early = RunTrial([&] {
       AdoptModules(trial.modules, adopt);
       run();

@@ -96,7 +96,7 @@ void RunMain() {
                      environ));
 }
 
-void Adopt(const LoadedFile& file) {
+void RedirectImports(const LoadedFile& file) {
   WrapAllocations(file);
   ServeOtherServices(file);
   WatchComparisons(file);
@@ -107,19 +107,19 @@ void Adopt(const LoadedFile& file) {
   if (!file.IsNamed("libstdc++")) file.Rebind(ExitFunctions());
 }
 
-Trial TrialOf(std::string_view input) {
+Trial RunInputInChild(std::string_view input) {
   const auto run = [input] {
     RunFresh(RunPurpose::kTrial, input);
     LearnSignals();
   };
-  return TryWithModules(run, &Adopt);
+  return TryWithModules(run, &RedirectImports);
 }
 
-RunEnding Explore(std::string_view input) { return TrialOf(input).ending; }
+RunEnding TryInputIgnoringRefusal(std::string_view input) { return RunInputInChild(input).ending; }
 
 // A refusal only goes into the evidence, because a stored input may still show its finding.
 RunEnding TryInput(std::string_view input) {
-  const Trial trial = TrialOf(input);
+  const Trial trial = RunInputInChild(input);
   if (!trial.refusal.empty()) {
     const std::string problem = "in a learning run, " + trial.refusal + "\n" + trial.said;
     TheEvidence().NoteRefusal(Trimmed(problem, "\n"));
@@ -144,7 +144,7 @@ bool AdoptProgram(const std::vector<LoadedFile>& files) {
   for (const LoadedFile& file : files) {
     if (file.IsNamed("libcmapsim_")) continue;
     if (g_is_fuzzer) {
-      Adopt(file);
+      RedirectImports(file);
     } else {
       for (const char* const name : {"syslog", "__syslog_chk", "__vsyslog_chk"})
         file.Rebind({{name, FindNext(name)}});
@@ -199,7 +199,7 @@ int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char
   static_cast<void>(GivenFiles());
   if (g_program->target == nullptr) {
     KeepChosenFaults(target);
-    Learn(target, &Explore, &TryInput);
+    Learn(target, &TryInputIgnoringRefusal, &TryInput);
     SearchSummary::Get().AddTarget(target);
     NoteEmptyInput(TryInput(""));
   }

@@ -64,10 +64,10 @@ int NextHandledSignal(const Signals& signals, uint64_t sent) {
 
 // If all threads wait, each handled signal is sent once, until one ends a wait. Calls `then`
 // unless there is a deadlock.
-void TryHandlers(RunningInput& input, void (*then)(RunningInput&), uint64_t sent = 0) {
+void SendHandledSignals(RunningInput& input, void (*then)(RunningInput&), uint64_t sent = 0) {
   constexpr Nanos kForHandler = kSecond / 10;
   VirtualHost& host = input.host();
-  const bool all_wait = sent == 0 ? MarkWaits(host) : StillWait(host);
+  const bool all_wait = sent == 0 ? MarkWaits(host) : AreAllStillWaiting(host);
   const int signal = all_wait ? NextHandledSignal(host.signals(), sent) : 0;
   if (signal == 0) {
     CheckDeadlock(input);
@@ -75,7 +75,7 @@ void TryHandlers(RunningInput& input, void (*then)(RunningInput&), uint64_t sent
   }
   SendSignal(input, signal);
   host.CallAt(host.Now() + kForHandler,
-              [=, &input] { TryHandlers(input, then, sent | SignalBit(signal)); });
+              [=, &input] { SendHandledSignals(input, then, sent | SignalBit(signal)); });
 }
 
 void Kill(RunningInput& input) { input.host().End(EndingKind::kCrash, "SIGKILL"); }
@@ -83,7 +83,8 @@ void Kill(RunningInput& input) { input.host().End(EndingKind::kCrash, "SIGKILL")
 void AskToEnd(RunningInput& input) {
   constexpr Nanos kUntilKill = 5 * kSecond;
   SendSignal(input, SIGTERM);
-  input.host().CallAt(input.host().Now() + kUntilKill, [&input] { TryHandlers(input, &Kill); });
+  input.host().CallAt(input.host().Now() + kUntilKill,
+                      [&input] { SendHandledSignals(input, &Kill); });
 }
 
 bool HasUnreadEvent(VirtualHost& host) {
@@ -100,7 +101,7 @@ bool HasUnreadEvent(VirtualHost& host) {
 bool SeemsToAwaitChild(VirtualHost& host) {
   const std::string_view wait = WaitAfterFork(host);
   if (wait == "read" || wait == "recv" || MayAwaitPostOfChild(host)) return true;
-  if (wait.empty() || wait.starts_with("pthread_") || !IsSilentSinceFork()) return false;
+  if (wait.empty() || wait.starts_with("pthread_") || !HasNoCallSinceFork()) return false;
   return (wait != "poll" && wait != "epoll_wait") || HasUnreadEvent(host);
 }
 
@@ -121,7 +122,7 @@ void Terminate(RunningInput& input, int ended_children = 0) {
   input.tested().was_stopped = true;
   // Without a handler, SIGTERM would end the process and hide a deadlock, so look for one first.
   const bool is_fatal = host.signals().action(SIGTERM).sa_handler == SIG_DFL;
-  is_fatal ? TryHandlers(input, &AskToEnd) : AskToEnd(input);
+  is_fatal ? SendHandledSignals(input, &AskToEnd) : AskToEnd(input);
 }
 
 void TerminateLater(RunningInput& input) {
@@ -157,7 +158,7 @@ class ProgramClient : public Client {
  public:
   void AddHooks(FuzzHooks& hooks) const final {
     hooks.before_alarm = [] { CheckDeadlock(*RunningInput::Current()); };
-    hooks.prints = &KeepOutput;
+    hooks.prints = &RecordProgramOutput;
     hooks.forks = &Fork;
     hooks.surroundings = {GivenFiles(), &EffectiveUser, &EffectiveGroup};
   }
@@ -219,7 +220,7 @@ void ProgramClient::ProbeLeaks(RunningInput& input) {
   if (!leaks_->WantsRound(host)) {
     if (const std::string finding = leaks_->Finding(); !finding.empty()) {
       input.later_steps().clear();
-      input.NoteBeyondPlan("a leak shows only in the fuzzer, which repeats the steps");
+      input.NoteWhatPlanCannotSay("a leak shows only in the fuzzer, which repeats the steps");
       input.Fail(finding);
     }
     Kill(input);

@@ -33,7 +33,7 @@ void RunEmptyInputAgain() {
   constexpr size_t kMostCounters = size_t{1} << 29;
   if (SearchSummary::Get().empty_input().kind == RunEnding::Kind::kFinding) return;
   char** const counters = TheEngine().afl_counters;
-  static char* spare = counters == nullptr ? nullptr : Reserve(kMostCounters, MAP_PRIVATE);
+  static char* spare = counters == nullptr ? nullptr : ReserveZeroPages(kMostCounters, MAP_PRIVATE);
   if (counters != nullptr) std::swap(*counters, spare);
   RunFresh(RunPurpose::kAgain, "");
   if (counters != nullptr) std::swap(*counters, spare);
@@ -45,7 +45,7 @@ void NoteFinding(RunningInput& input) {
   if (RunningInput::purpose() == RunPurpose::kAgain &&
       SearchSummary::Get().empty_input().kind != RunEnding::Kind::kUnknown) {
     NoteEmptyInput(input.Ending());
-    Conclude();
+    ConcludeSearch();
   }
   ++TheEvidence().findings;
 }
@@ -102,9 +102,9 @@ int RunFresh(RunPurpose purpose, std::string_view input) {
   ResetUser();
   int result = 0;
   if (g_hand_written != nullptr) {
-    ProgramHeap::Get().SetBesideRun(true);
+    ProgramHeap::Get().SetInTargetOutsideRun(true);
     result = g_hand_written(bytes.data(), bytes.size());
-    ProgramHeap::Get().SetBesideRun(false);
+    ProgramHeap::Get().SetInTargetOutsideRun(false);
   } else {
     Fuzzer& fuzzer = Fuzzer::Get(&MakeProgramClient);
     if (fuzzer.decoder() == nullptr) fuzzer.SetTarget(MainTarget());

@@ -75,8 +75,8 @@ bool UsesCountersOfAfl(const LoadedFile& file, std::span<const char> function) {
 // The executable, whose path is empty, always counts as having coverage counters.
 bool HasCounters(const LoadedFile& file) {
   return *file.path() == '\0' ||
-         file.ImportsOne(TheEngine().afl_counters != nullptr ? "__afl_area_ptr"
-                                                             : "__sanitizer_cov_pcs_init");
+         file.HasImportWithPrefix(TheEngine().afl_counters != nullptr ? "__afl_area_ptr"
+                                                                      : "__sanitizer_cov_pcs_init");
 }
 
 // "./program+0x1a2b", as addr2line takes it.
@@ -104,7 +104,8 @@ void NoteCaller(const void* return_address) {
   for (const LoadedFile& file : LoadedFile::All()) {
     // If the file does not import libcmap, another file has made a tail call, which cannot be
     // traced.
-    if (!file.Contains(return_address) || !file.ImportsOne("cmap_") || !HasCounters(file)) continue;
+    if (!file.Contains(return_address) || !file.HasImportWithPrefix("cmap_") || !HasCounters(file))
+      continue;
     const char* const caller = CallerOf(file, static_cast<const char*>(return_address));
     if (TheEngine().afl_counters != nullptr ? UsesCountersOfAfl(file, FunctionAt(caller))
                                             : IsInTableOfLibFuzzer(file, FunctionAt(caller))) {
@@ -117,7 +118,7 @@ void NoteCaller(const void* return_address) {
 
 void NoteLibrariesWithoutCounters() {
   for (const LoadedFile& file : LoadedFile::All()) {
-    if (!file.ImportsOne("cmap_") || HasCounters(file)) continue;
+    if (!file.HasImportWithPrefix("cmap_") || HasCounters(file)) continue;
     Say("note: " + std::string(file.path()) +
         " calls libcmap and has no coverage counters, so the search is blind to its code; build it "
         "with cmapsim-cc");

@@ -74,7 +74,7 @@ constinit std::vector<std::pair<ForkPlace, uint64_t>> g_calls_before;
 
 uint64_t CountCalls() { return RunningInput::Latest()->tested().call_count; }
 
-bool HasExitedWell(const RunEnding& ending) {
+bool HasExitedWithoutError(const RunEnding& ending) {
   return ending.kind == RunEnding::Kind::kExit && !ending.tested.has_error &&
          !ending.tested.was_stopped;
 }
@@ -82,26 +82,26 @@ bool HasExitedWell(const RunEnding& ending) {
 // If no side connects, the user learns most from one that fails or is refused, and least from one
 // that just exits.
 int WorthOfEnding(const RunEnding& ending) {
-  return HasExitedWell(ending) ? 0 : ending.tested.was_stopped ? 1 : 2;
+  return HasExitedWithoutError(ending) ? 0 : ending.tested.was_stopped ? 1 : 2;
 }
 
 // Prefers a side that connects, then one that keeps running to one that just exits, and then the
 // one with more calls of libcmap. A side that just exits has usually only started the other.
-bool IsBetter(const RunEnding& ending, const RunEnding& best) {
+bool IsBetterEnding(const RunEnding& ending, const RunEnding& best) {
   const uint64_t calls = ending.tested.call_count;
   if (ending.tested.has_connected != best.tested.has_connected) return ending.tested.has_connected;
   // The number of calls must not decide here: a child that lists the keys and exits makes more
   // calls than the main loop does.
   if (ending.tested.has_connected) {
-    if (ending.tested.was_stopped && HasExitedWell(best)) return true;
-    if (best.tested.was_stopped && HasExitedWell(ending)) return false;
+    if (ending.tested.was_stopped && HasExitedWithoutError(best)) return true;
+    if (best.tested.was_stopped && HasExitedWithoutError(ending)) return false;
   }
   if (calls != best.tested.call_count) return calls > best.tested.call_count;
   if (calls == 0) return WorthOfEnding(ending) > WorthOfEnding(best);
-  return HasExitedWell(best) && ending.tested.was_stopped;
+  return HasExitedWithoutError(best) && ending.tested.was_stopped;
 }
 
-Tried Try(const std::function<RunEnding()>& run, const Sides& sides) {
+Tried RunWithSides(const std::function<RunEnding()>& run, const Sides& sides) {
   g_sides = sides;
   *g_met = {};
   const RunEnding ending = run();
@@ -110,15 +110,15 @@ Tried Try(const std::function<RunEnding()>& run, const Sides& sides) {
 }
 
 // Varies the earliest forks first. `others` are the sides to try beside ForkSide::kParent.
-void Search(const std::function<RunEnding()>& run, std::initializer_list<ForkSide> others,
-            std::optional<Tried>& best) {
+void SearchSides(const std::function<RunEnding()>& run, std::initializer_list<ForkSide> others,
+                 std::optional<Tried>& best) {
   constexpr int kMostRuns = 64;
   std::deque<Sides> untried(1);
   // For each fork, whether the first side that was seen to call libcmap was the child.
   std::map<ForkPlace, bool> calls_as_child;
   for (int runs = 0; runs < kMostRuns && !untried.empty(); ++runs, untried.pop_front()) {
-    const Tried tried = Try(run, untried.front());
-    if (!best || IsBetter(tried.ending, best->ending)) best = tried;
+    const Tried tried = RunWithSides(run, untried.front());
+    if (!best || IsBetterEnding(tried.ending, best->ending)) best = tried;
     for (size_t i = 0; i < tried.met.count; ++i) {
       if (!tried.met.is_followed[i]) continue;
       const auto chosen = tried.sides.at.find(tried.met.places[i]);
@@ -139,7 +139,7 @@ void Search(const std::function<RunEnding()>& run, std::initializer_list<ForkSid
 
 // A program that does not call libcmap after a fork may be waiting for the child. So this tries
 // whether it gets further if the child calls exec, or exits, at once.
-void SearchActions(const std::function<RunEnding()>& run, Tried& best) {
+void SearchChildActions(const std::function<RunEnding()>& run, Tried& best) {
   constexpr int kMostRuns = 32;
   std::deque<std::pair<Sides, bool>> untried;  // with whether only a change causes the fork
   const auto vary = [&untried](const Tried& from) {
@@ -158,7 +158,7 @@ void SearchActions(const std::function<RunEnding()>& run, Tried& best) {
   vary(best);
   for (int runs = 0; runs < kMostRuns && !untried.empty(); ++runs, untried.pop_front()) {
     const auto& [sides, follows_change] = untried.front();
-    const Tried tried = Try(run, sides);
+    const Tried tried = RunWithSides(run, sides);
     const TestedByInput& now = tried.ending.tested;
     // More calls alone are no progress, because a program that only restarts its helper repeats the
     // calls that it has made. So a new call is required, unless a change has caused the fork.
@@ -196,20 +196,20 @@ int RegisterHandlers(void (*prepare)(), void (*parent)(), void (*child)(), void*
 
 RunEnding ChooseSides(const std::function<RunEnding()>& run) {
   using enum ForkSide;
-  g_met = new (Reserve(sizeof(MetForks), MAP_SHARED)) MetForks;
+  g_met = new (ReserveZeroPages(sizeof(MetForks), MAP_SHARED)) MetForks;
   std::optional<Tried> best;
   g_has_dropped_calls = false;
-  Search(run, {kChild}, best);
+  SearchSides(run, {kChild}, best);
   // One side may wait for the end of the other before it connects.
   if (best->met.count > 0 && !best->ending.tested.has_connected)
-    Search(run, {kParentAlone, kChild, kChildAlone}, best);
-  if (best->ending.tested.has_connected) SearchActions(run, *best);
+    SearchSides(run, {kParentAlone, kChild, kChildAlone}, best);
+  if (best->ending.tested.has_connected) SearchChildActions(run, *best);
   munmap(std::exchange(g_met, nullptr), sizeof(MetForks));
   g_sides = best->sides;
   return best->ending;
 }
 
-bool HasDroppedCalls() { return g_has_dropped_calls; }
+bool BothSidesCallLibcmap() { return g_has_dropped_calls; }
 
 bool IsTryingSides() { return g_met != nullptr; }
 
@@ -223,7 +223,7 @@ void NoteCallsAfterForks() {
   }
 }
 
-bool IsSilentSinceFork() {
+bool HasNoCallSinceFork() {
   return !g_calls_before.empty() && g_calls_before.back().second == CountCalls();
 }
 

@@ -19,13 +19,13 @@ inline namespace fuzz {
 // Returns how `run` ends with the chosen sides. Any other fork continues as the parent.
 RunEnding ChooseSides(const std::function<RunEnding()>& run);
 // Whether both sides of a fork have called libcmap, so that the search leaves calls out.
-[[nodiscard]] bool HasDroppedCalls();
+[[nodiscard]] bool BothSidesCallLibcmap();
 // Whether ChooseSides has started this run.
 [[nodiscard]] bool IsTryingSides();
 // Call this once in a run, when the program ends by itself or before cmapsim stops it.
 void NoteCallsAfterForks();
 // Whether the program has forked in this run, and has not called libcmap since.
-[[nodiscard]] bool IsSilentSinceFork();
+[[nodiscard]] bool HasNoCallSinceFork();
 
 void WrapForkHandlers(const LoadedFile& file);
 void BeginForks(VirtualHost& host);

@@ -55,7 +55,7 @@ constinit TrialResult* g_trial = nullptr;
 }  // namespace
 
 Trial RunTrial(const std::function<void()>& run) {
-  g_trial = new (Reserve(sizeof(TrialResult), MAP_SHARED)) TrialResult;
+  g_trial = new (ReserveZeroPages(sizeof(TrialResult), MAP_SHARED)) TrialResult;
   const int log = memfd_create("cmapsim-trial", 0);
   const pid_t child = log < 0 ? -1 : fork();
   if (child < 0) Refuse("the machine has no process left in which to learn the program's keys");

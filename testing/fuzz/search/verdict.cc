@@ -83,7 +83,7 @@ void PrintSummary() {
   const SearchSummary& summary = SearchSummary::Get();
   const Evidence& all = TheEvidence();
   summary.Print();
-  if (HasDroppedCalls())
+  if (BothSidesCallLibcmap())
     Say("note: both sides of a fork call libcmap, and only the one that continues was tested");
   if (all.aborts_after_helper > 0) {
     Say("warning: " + std::to_string(all.aborts_after_helper) +
@@ -187,7 +187,7 @@ void JudgeAtExit(int status) {
   }
 }
 
-void Conclude() {
+void ConcludeSearch() {
   RequireEvidence(Moment::kEndOfLongSearch);
   PrintSummary();
 }

@@ -14,7 +14,7 @@ void NoteEmptyInput(const RunEnding& ending);
 // Call this when the process exits with that status.
 void JudgeAtExit(int status);
 // Prints the summary, and judges the inputs so far like those of a long search.
-void Conclude();
+void ConcludeSearch();
 
 }  // namespace fuzz
 }  // namespace cmapsim

@@ -69,7 +69,7 @@ void DescribeUdpLink(const ListedNode& node, corosync_knet_link_status_v1& link)
 cs_error_t GetNodeStatus(std::string_view function, uint64_t handle, uint32_t id,
                          corosync_cfg_node_status_version_t version, void* out) {
   if (out == nullptr || version != CFG_NODE_STATUS_V1) return CS_ERR_INVALID_PARAM;
-  return Ask(function, handle, [=](ServiceConnection& /*connection*/) {
+  return SendRequest(function, handle, [=](ServiceConnection& /*connection*/) {
     const ListedNode* const node = TheCluster().Find(id);
     if (node == nullptr && UsesKnet()) return CS_ERR_FAILED_OPERATION;
     auto& status = *static_cast<corosync_cfg_node_status_v1*>(out);

@@ -31,7 +31,7 @@ std::string_view ServiceOf(std::string_view function) {
 
 // Runs `body` as one call of the virtual host, so that a program that spins on these services is
 // detected. It counts as getsockname, because no input injects a fault into that call.
-cs_error_t Serve(std::string_view function, const auto& body) {
+cs_error_t ServeAsHostCall(std::string_view function, const auto& body) {
   if (!InClient())
     RefuseHere("the program calls " + std::string(function) +
                " outside of `main` or `run`; expected it inside");
@@ -43,7 +43,7 @@ cs_error_t Serve(std::string_view function, const auto& body) {
 }
 
 cs_error_t WithConnection(std::string_view function, uint64_t handle, const auto& body) {
-  return Serve(function, [&] {
+  return ServeAsHostCall(function, [&] {
     if (handle - kFirstHandle >= g_connections.size()) return CS_ERR_BAD_HANDLE;
     ServiceConnection& connection = g_connections[handle - kFirstHandle];
     return connection.is_finalized || connection.service != ServiceOf(function) ? CS_ERR_BAD_HANDLE
@@ -160,11 +160,11 @@ void FollowCluster() {
 
 cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any state,
                           const void* context) {
-  return Serve(function, [&] {
+  return ServeAsHostCall(function, [&] {
     if (!g_host->service().alive()) return CS_ERR_LIBRARY;
     static_cast<void>(TheCluster());
     if (g_connections.empty()) {
-      RunningInput::Current()->NoteBeyondPlan(
+      RunningInput::Current()->NoteWhatPlanCannotSay(
           "the program has used cfg, CPG or quorum, which `cmapsim run` serves only with "
           "--corosync");
     }
@@ -179,12 +179,12 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any 
     *handle = connection.handle = kFirstHandle + g_connections.size() - 1;
     connection.state = std::move(state);
     connection.context = context;
-    KeepPointer(context);
+    KeepReachable(context);
     return CS_OK;
   });
 }
 
-cs_error_t Ask(std::string_view function, uint64_t handle, const Answer& answer) {
+cs_error_t SendRequest(std::string_view function, uint64_t handle, const Answer& answer) {
   return WithConnection(function, handle, [&](ServiceConnection& connection) {
     return connection.IsAlive() ? answer(connection) : CS_ERR_LIBRARY;
   });
@@ -233,7 +233,7 @@ cs_error_t GetContext(std::string_view function, uint64_t handle, const void** c
 cs_error_t SetContext(std::string_view function, uint64_t handle, const void* context) {
   return WithConnection(function, handle, [=](auto& connection) {
     connection.context = context;
-    KeepPointer(context);
+    KeepReachable(context);
     return CS_OK;
   });
 }

@@ -61,7 +61,7 @@ cs_error_t StoreAnswer(T* out, std::type_identity_t<T> value) {
 cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any state,
                           const void* context = nullptr);
 // A request. It fails if the service has died since the connection was made.
-cs_error_t Ask(std::string_view function, uint64_t handle, const Answer& answer);
+cs_error_t SendRequest(std::string_view function, uint64_t handle, const Answer& answer);
 // A call that the library answers itself, and so also after the death of the service.
 cs_error_t AskLibrary(std::string_view function, uint64_t handle, const Answer& answer);
 // These are the same for all services.
@@ -88,9 +88,10 @@ void FollowCluster();
   }
 // The same for a request, whose first parameter is `handle`. The expression also has `connection`.
 #define CMAPSIM_ASKED(name, parameters, ...) \
-  CMAPSIM_SERVED(name, parameters,           \
-                 Ask(function, handle,       \
-                     [&]([[maybe_unused]] ServiceConnection& connection) { return __VA_ARGS__; }))
+  CMAPSIM_SERVED(                            \
+      name, parameters,                      \
+      SendRequest(function, handle,          \
+                  [&]([[maybe_unused]] ServiceConnection& connection) { return __VA_ARGS__; }))
 #define CMAPSIM_COMMON_CALLS(service)                                                   \
   CMAPSIM_SERVED(service##_finalize, (auto handle), CloseConnection(function, handle)), \
       CMAPSIM_SERVED(service##_fd_get, (auto handle, auto fd),                          \

@@ -36,7 +36,7 @@ CpgState& StateOf(ServiceConnection& connection) {
 
 cpg_address OwnAddress(cpg_reason_t reason) { return {TheCluster().local_id, kClientPid, reason}; }
 
-bool IsSame(const cpg_name& one, const cpg_name& other) {
+bool IsSameGroup(const cpg_name& one, const cpg_name& other) {
   return std::string_view(one.value, one.length) == std::string_view(other.value, other.length);
 }
 
@@ -46,7 +46,7 @@ std::vector<const CpgState*> Joiners(const cpg_name* group) {
   for (const ServiceConnection& each : ServiceConnections()) {
     const auto* const state = std::any_cast<CpgState>(&each.state);
     if (state == nullptr || !state->group || !each.IsAlive() || each.is_finalized) continue;
-    if (group == nullptr || IsSame(*state->group, *group)) found.push_back(state);
+    if (group == nullptr || IsSameGroup(*state->group, *group)) found.push_back(state);
   }
   std::ranges::sort(found, {}, &CpgState::joined_at);
   return found;
@@ -97,7 +97,7 @@ cs_error_t Join(ServiceConnection& of, const cpg_name& group) {
 cs_error_t Leave(ServiceConnection& of, const cpg_name& group) {
   CpgState& state = StateOf(of);
   if (!state.group || std::exchange(state.has_left, true)) return CS_ERR_NOT_EXIST;
-  state.is_member = !IsSame(*state.group, group);
+  state.is_member = !IsSameGroup(*state.group, group);
   if (!state.is_member) SendChange(of, group, CPG_REASON_LEAVE);
   return CS_OK;
 }
@@ -159,10 +159,10 @@ cpg_handle_t OwnerOf(cpg_iteration_handle_t iteration) {
   return 0;
 }
 
-cs_error_t TakeNext(std::string_view function, cpg_iteration_handle_t iteration,
-                    cpg_iteration_description_t* out) {
+cs_error_t TakeNextOfIteration(std::string_view function, cpg_iteration_handle_t iteration,
+                               cpg_iteration_description_t* out) {
   if (out == nullptr) return CS_ERR_INVALID_PARAM;
-  return Ask(function, OwnerOf(iteration), [=](ServiceConnection& owner) {
+  return SendRequest(function, OwnerOf(iteration), [=](ServiceConnection& owner) {
     auto& rest = StateOf(owner).iterations[iteration];
     if (rest.empty()) return CS_ERR_NO_SECTIONS;
     *out = rest.back();
@@ -172,20 +172,21 @@ cs_error_t TakeNext(std::string_view function, cpg_iteration_handle_t iteration,
 }
 
 cs_error_t EndIteration(std::string_view function, cpg_iteration_handle_t iteration) {
-  return Ask(function, OwnerOf(iteration), [=](ServiceConnection& owner) {
+  return SendRequest(function, OwnerOf(iteration), [=](ServiceConnection& owner) {
     StateOf(owner).iterations.erase(iteration);
     return CS_OK;
   });
 }
 
 // A row for a request with a parameter `group`, which libcpg checks before all else.
-#define CMAPSIM_ASKED_OF_GROUP(name, parameters, ...)                                              \
-  CMAPSIM_SERVED(name, parameters,                                                                 \
-                 group != nullptr && group->length > CPG_MAX_NAME_LENGTH                           \
-                     ? CS_ERR_NAME_TOO_LONG                                                        \
-                     : Ask(function, handle, [&]([[maybe_unused]] ServiceConnection& connection) { \
-                         return __VA_ARGS__;                                                       \
-                       }))
+#define CMAPSIM_ASKED_OF_GROUP(name, parameters, ...)                                           \
+  CMAPSIM_SERVED(                                                                               \
+      name, parameters,                                                                         \
+      group != nullptr && group->length > CPG_MAX_NAME_LENGTH                                   \
+          ? CS_ERR_NAME_TOO_LONG                                                                \
+          : SendRequest(function, handle, [&]([[maybe_unused]] ServiceConnection& connection) { \
+              return __VA_ARGS__;                                                               \
+            }))
 
 }  // namespace
 
@@ -218,7 +219,7 @@ Functions CpgFunctions() {
                              (auto handle, auto type, auto group, auto out),
                              BeginIteration(connection, type, group, out)),
       CMAPSIM_SERVED(cpg_iteration_next, (auto iteration, auto out),
-                     TakeNext(function, iteration, out)),
+                     TakeNextOfIteration(function, iteration, out)),
       CMAPSIM_SERVED(cpg_iteration_finalize, (auto iteration), EndIteration(function, iteration)),
       CMAPSIM_SERVED(
           cpg_flow_control_state_get, (auto handle, auto state),

@@ -52,8 +52,8 @@ void SendVotes(ServiceConnection& to, uint64_t context) {
   });
 }
 
-cs_error_t Track(ServiceConnection& connection, unsigned flags,
-                 const std::function<void(const NodeIds&)>& send) {
+cs_error_t StartTracking(ServiceConnection& connection, unsigned flags,
+                         const std::function<void(const NodeIds&)>& send) {
   if ((flags & (CS_TRACK_CURRENT | CS_TRACK_CHANGES)) != 0) send(TheCluster().ids);
   if (connection.on_members) return CS_ERR_EXIST;
   if ((flags & (CS_TRACK_CHANGES | CS_TRACK_CHANGES_ONLY)) != 0) connection.on_members = send;
@@ -119,10 +119,10 @@ cs_error_t AskDevice(std::string_view function, uint64_t handle,
     return name.empty() || name.size() >= VOTEQUORUM_QDEVICE_MAX_NAME_LEN;
   };
   return std::ranges::any_of(names, is_invalid) ? CS_ERR_INVALID_PARAM
-                                                : Ask(function, handle, answer);
+                                                : SendRequest(function, handle, answer);
 }
 
-bool IsCurrent(votequorum_ring_id_t ring) {
+bool IsCurrentRing(votequorum_ring_id_t ring) {
   return ring.nodeid == TheCluster().ids[0] && ring.seq == TheCluster().ring;
 }
 
@@ -138,8 +138,8 @@ Functions QuorumFunctions() {
       CMAPSIM_ASKED(quorum_getquorate, (auto handle, auto is_quorate), StoreAnswer(is_quorate, 1)),
       CMAPSIM_ASKED(
           quorum_trackstart, (auto handle, auto flags),
-          Track(connection, flags,
-                [&connection](const NodeIds& before) { SendQuorum(connection, before); })),
+          StartTracking(connection, flags,
+                        [&connection](const NodeIds& before) { SendQuorum(connection, before); })),
       CMAPSIM_ASKED(quorum_trackstop, (auto handle), StopTracking(connection)),
       CMAPSIM_COMMON_CALLS(votequorum),
       CMAPSIM_CONTEXT_CALLS(votequorum),
@@ -147,10 +147,11 @@ Functions QuorumFunctions() {
           votequorum_initialize, (auto handle, auto given),
           OpenConnection(function, handle, given == nullptr ? votequorum_callbacks_t() : *given)),
       CMAPSIM_ASKED(votequorum_getinfo, (auto handle, auto id, auto info), GetVotes(id, *info)),
-      CMAPSIM_ASKED(
-          votequorum_trackstart, (auto handle, auto context, auto flags),
-          Track(connection, flags,
-                [&connection, context](const NodeIds&) { SendVotes(connection, context); })),
+      CMAPSIM_ASKED(votequorum_trackstart, (auto handle, auto context, auto flags),
+                    StartTracking(connection, flags,
+                                  [&connection, context](const NodeIds&) {
+                                    SendVotes(connection, context);
+                                  })),
       CMAPSIM_ASKED(votequorum_trackstop, (auto handle),
                     std::exchange(connection.on_members, nullptr) ? CS_OK : CS_ERR_NOT_EXIST),
       CMAPSIM_SERVED(
@@ -169,7 +170,7 @@ Functions QuorumFunctions() {
       CMAPSIM_SERVED(votequorum_qdevice_poll, (auto handle, auto name, auto votes, auto ring),
                      AskDevice(function, handle, {name},
                                [=](auto&) {
-                                 return TheDevice().Poll(name, votes != 0, IsCurrent(ring),
+                                 return TheDevice().Poll(name, votes != 0, IsCurrentRing(ring),
                                                          TheKeys());
                                })),
   };

@@ -83,7 +83,8 @@ void TargetClient::CheckWhatIsLeft(RunningInput& input) {
     if (host.waits().Until(until_ns, alone, "the end of its threads") != WakeReason::kReady)
       input.Fail("leak: `run` has returned, and a thread of the client goes on; end and join it");
   }
-  const std::string open = LeftOpen(host.descriptors(), earlier_trace_, input.trace().text());
+  const std::string open =
+      ListOpenDescriptors(host.descriptors(), earlier_trace_, input.trace().text());
   if (open.empty()) return;
   input.Fail("leak: `run` has returned, and has left open: " + open +
              (HasOpenMainContext() ? ". GLib has an eventfd for each GMainContext, and never frees "

@@ -26,9 +26,9 @@ bool AllocationFails(std::string_view function) {
     return false;
   const HarnessScope harness;
   g_has_failed = true;
-  RunningInput::Current()->NoteBeyondPlan("allocation " + std::to_string(g_allocations) +
-                                          " of the program's own code has failed; " +
-                                          AdviceOnAllocations(RunningInput::Current()->target()));
+  RunningInput::Current()->NoteWhatPlanCannotSay(
+      "allocation " + std::to_string(g_allocations) + " of the program's own code has failed; " +
+      AdviceOnAllocations(RunningInput::Current()->target()));
   RunningInput::Current()->NoteInjection();
   g_host->lines()
       .Line(function)
@@ -71,7 +71,7 @@ void __wrap_free(void* block) { ProgramHeap::Free(block); }
   void __wrap_##name(void* block, size_t second, size_t third) {                \
     static const auto real =                                                    \
         reinterpret_cast<decltype(&__wrap_##name)>(dlsym(RTLD_DEFAULT, #name)); \
-    if (!ProgramHeap::Get().Retire(block)) real(block, second, third);          \
+    if (!ProgramHeap::Get().RetireIfLasting(block)) real(block, second, third); \
   }
 CMAPSIM_DELETES(CMAPSIM_WRAP_DELETE)
 }
@@ -94,7 +94,7 @@ void BeginAllocations(std::span<const int64_t> failing) {
   g_has_failed = false;
 }
 
-bool HasLackedMemory() { return g_has_failed; }
+bool HasAllocationFailed() { return g_has_failed; }
 
 }  // namespace fuzz
 }  // namespace cmapsim

@@ -17,7 +17,7 @@ void WrapAllocations(const LoadedFile& file);
 // `failing` has the numbers of the allocations that are to fail, and must outlive the input.
 void BeginAllocations(std::span<const int64_t> failing);
 // Whether an allocation has failed in this input.
-[[nodiscard]] bool HasLackedMemory();
+[[nodiscard]] bool HasAllocationFailed();
 
 }  // namespace fuzz
 }  // namespace cmapsim

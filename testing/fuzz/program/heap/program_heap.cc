@@ -65,7 +65,7 @@ void ProgramHeap::Watch() {
     ProgramHeap& heap = Get();
     heap.blocks_.insert_or_assign(
         block,
-        Block{size, heap.next_number_++, heap.ClientCalls() ? Owner::kInput : Owner::kOthers});
+        Block{size, heap.next_number_++, heap.IsClientCalling() ? Owner::kInput : Owner::kOthers});
     heap.weight_ += size + kWeightOfBlock;
     if (InClient()) g_host->tasks().current().fake_stack = __asan_get_current_fake_stack();
   };
@@ -85,9 +85,11 @@ void ProgramHeap::Watch() {
   }
 }
 
-bool ProgramHeap::ClientCalls() const { return InClient() || (t_runs_inputs && is_beside_run_); }
+bool ProgramHeap::IsClientCalling() const {
+  return InClient() || (t_runs_inputs && is_beside_run_);
+}
 
-void ProgramHeap::Mark(std::vector<Memory> roots) {
+void ProgramHeap::MarkReachableBlocks(std::vector<Memory> roots) {
   // Forget the blocks that were freed by a thread whose calls are not recorded.
   std::erase_if(blocks_,
                 [](const auto& each) { return __sanitizer_get_ownership(each.first) == 0; });
@@ -110,7 +112,7 @@ void ProgramHeap::Mark(std::vector<Memory> roots) {
 }
 
 std::vector<Memory> ProgramHeap::MakeLasting(std::vector<Memory> roots) {
-  Mark(std::move(roots));
+  MarkReachableBlocks(std::move(roots));
   std::vector<Memory> lasting;
   for (auto& [begin, block] : blocks_) {
     if (!block.is_reached || block.owner == Owner::kLinker) continue;
@@ -120,7 +122,7 @@ std::vector<Memory> ProgramHeap::MakeLasting(std::vector<Memory> roots) {
   return lasting;
 }
 
-bool ProgramHeap::Retire(void* block) {
+bool ProgramHeap::RetireIfLasting(void* block) {
   if (!IsFollowedThread()) return false;
   const auto at = blocks_.find(block);
   if (at == blocks_.end() || at->second.owner < Owner::kLasting) return false;
@@ -133,11 +135,11 @@ bool ProgramHeap::Retire(void* block) {
 }
 
 void ProgramHeap::Free(void* block) {
-  if (!Get().Retire(block)) std::free(block);
+  if (!Get().RetireIfLasting(block)) std::free(block);
 }
 
 void* ProgramHeap::Reallocate(void* block, size_t size) {
-  if (!Get().Retire(block)) return std::realloc(block, size);
+  if (!Get().RetireIfLasting(block)) return std::realloc(block, size);
   void* const fresh = std::malloc(size);
   return fresh == nullptr ? nullptr
                           : std::memcpy(fresh, block, std::min(size, Get().blocks_.at(block).size));
@@ -159,7 +161,7 @@ bool ProgramHeap::IsOfThisInput(void* block) const {
          at->second.number >= first_of_input_;
 }
 
-void ProgramHeap::KeepThisInput() {
+void ProgramHeap::KeepBlocksOfThisInput() {
   for (auto& [begin, block] : blocks_) {
     if (IsOfThisInput(begin)) block.owner = Owner::kOthers;
   }
@@ -167,8 +169,8 @@ void ProgramHeap::KeepThisInput() {
 
 bool ProgramHeap::HasMuchGarbage() const { return weight_ > collected_weight_ + kMostGarbage; }
 
-void ProgramHeap::Collect(std::vector<Memory> roots) {
-  Mark(std::move(roots));
+void ProgramHeap::FreeUnreachableBlocks(std::vector<Memory> roots) {
+  MarkReachableBlocks(std::move(roots));
   std::vector<void*> garbage;
   for (const auto& [begin, block] : blocks_) {
     if (block.owner == Owner::kInput && !block.is_reached) garbage.push_back(begin);
@@ -178,7 +180,7 @@ void ProgramHeap::Collect(std::vector<Memory> roots) {
 }
 
 ProgramHeap::Lost ProgramHeap::FindLost(std::vector<Memory> roots) {
-  Mark(std::move(roots));
+  MarkReachableBlocks(std::move(roots));
   Lost lost;
   uint64_t newest = 0;
   for (const auto& [begin, block] : blocks_) {

@@ -2,7 +2,7 @@
 //
 //   ProgramHeap::Get().Watch();               // before any constructor
 //   heap.MakeLasting(variables);              // what constructors have allocated is never freed
-//   heap.Collect(variables_of_libc);          // frees what inputs have left
+//   heap.FreeUnreachableBlocks(variables_of_libc);          // frees what inputs have left
 //
 // The C library keeps some blocks that an input has made it allocate, such as the time zone. So the
 // others are found as a garbage collector finds them: each word that points into a block keeps it.
@@ -31,8 +31,8 @@ class ProgramHeap {
   void Watch();
   // Whether the client's code runs on that thread, although the virtual host does not watch it.
   // Returns what held before.
-  bool SetBesideRun(bool is_beside) { return std::exchange(is_beside_run_, is_beside); }
-  [[nodiscard]] bool ClientCalls() const;
+  bool SetInTargetOutsideRun(bool is_beside) { return std::exchange(is_beside_run_, is_beside); }
+  [[nodiscard]] bool IsClientCalling() const;
 
   // Returns the blocks that the roots reach.
   std::vector<Memory> MakeLasting(std::vector<Memory> roots);
@@ -40,14 +40,14 @@ class ProgramHeap {
   static void Free(void* block);
   [[nodiscard]] static void* Reallocate(void* block, size_t size);
   // Returns false, and does nothing, unless the block is a lasting one.
-  bool Retire(void* block);
+  bool RetireIfLasting(void* block);
 
   void BeginInput();
   [[nodiscard]] bool IsOfThisInput(void* block) const;
   // The blocks of this input are never freed.
-  void KeepThisInput();
+  void KeepBlocksOfThisInput();
   [[nodiscard]] bool HasMuchGarbage() const;
-  void Collect(std::vector<Memory> roots);
+  void FreeUnreachableBlocks(std::vector<Memory> roots);
   // The blocks of this input that the roots do not reach.
   [[nodiscard]] Lost FindLost(std::vector<Memory> roots);
 
@@ -62,7 +62,7 @@ class ProgramHeap {
 
   template <auto kAllocate, typename... Arguments>
   static void* AllocateForLinker(Arguments... arguments);
-  void Mark(std::vector<Memory> roots);
+  void MarkReachableBlocks(std::vector<Memory> roots);
 
   std::unordered_map<void*, Block> blocks_;
   std::vector<void*> retired_;
