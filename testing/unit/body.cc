@@ -60,7 +60,7 @@ void* RunLater(void* given) {
 }
 
 // CS_ERR_LIBRARY means that the service has died while it had the request.
-cmapsim_service_state StateIn(std::string_view answer) {
+cmapsim_service_state StateInAnswer(std::string_view answer) {
   if (answer == "dead" || answer == "CS_ERR_LIBRARY") return CMAPSIM_DEAD;
   return answer == "stopped" ? CMAPSIM_STOPPED : CMAPSIM_RUNNING;
 }
@@ -124,7 +124,7 @@ void Body::Run(void (*body)(void* context), void* context) {
   }
   SetClient(Caller::kHarness);
   if (!IsMainProcessOfProgram()) {
-    reports_.NoteCopy();
+    reports_.NoteReturnOfChild();
     _exit(0);
   }
   if (!allows_leaks_ && reports_.empty()) {
@@ -139,7 +139,7 @@ void Body::Run(void (*body)(void* context), void* context) {
 
 // Ends of a body other than a return -------------------------------------------------------------
 
-bool Body::Leaves(uintptr_t stack) const {
+bool Body::JumpLeavesBody(uintptr_t stack) const {
   return IsMainProcessOfProgram() && stack > body_frame_ && stack < stack_end_;
 }
 
@@ -172,8 +172,8 @@ void Body::Finish() {
   End("finished");
 }
 
-void Body::Misuse(const char* asker, const std::string& problem) {
-  Fail("", 0, std::string(asker) + ": " + problem);
+void Body::FailForMisuse(const char* function_name, const std::string& problem) {
+  Fail("", 0, std::string(function_name) + ": " + problem);
 }
 
 void Body::Report(cmapsim_kind kind, std::string_view file, int line, std::string_view message) {
@@ -183,7 +183,7 @@ void Body::Report(cmapsim_kind kind, std::string_view file, int line, std::strin
 
 // The service ------------------------------------------------------------------------------------
 
-std::string Body::Tell(Step step) {
+std::string Body::SendStep(Step step) {
   used_ = true;
   step.id = static_cast<int32_t>(plan_.plan.steps.size()) + steps_++;
   return RequestStep(step);
@@ -199,55 +199,59 @@ std::string Body::Read(const std::string& key) {
 
 cmapsim_service_state Body::State() {
   const HarnessScope harness;
-  return StateIn(Read("totem.version"));
+  return StateInAnswer(Read("totem.version"));
 }
 
-void Body::AwaitService(const char* asker) {
+void Body::AwaitService(const char* function_name) {
   const Nanos begin_ns = Now();
   const Nanos most_ns = HasFault({FaultMeaning::kPauses}) ? 30 * kDay : 0;
   while (State() == CMAPSIM_STOPPED) {
     const Nanos waited_ns = Now() - begin_ns;
     if (waited_ns >= most_ns) {
-      Misuse(asker,
-             "the service is stopped and cannot change its map; call cmapsim_continue first");
+      FailForMisuse(
+          function_name,
+          "the service is stopped and cannot change its map; call cmapsim_continue first");
     }
     SleepInWorld(std::max(waited_ns / 4, kMillisecond));
   }
 }
 
-void Body::Change(const char* asker, const char* name, const Value* value) {
+void Body::ChangeKey(const char* function_name, const char* name, const Value* value) {
   const HarnessScope harness;
   const std::string key = name;
   const Step step = ChangeStep(key, value != nullptr ? std::optional(*value) : std::nullopt, {});
   if (HasCorosync() && step.map != kIcmap) {
-    Misuse(asker, key + ": only the simulated service can change statistics");
+    FailForMisuse(function_name, key + ": only the simulated service can change statistics");
   }
-  std::string answer = Tell(step);
-  while (StateIn(answer) == CMAPSIM_STOPPED) {
-    AwaitService(asker);
+  std::string answer = SendStep(step);
+  while (StateInAnswer(answer) == CMAPSIM_STOPPED) {
+    AwaitService(function_name);
     // The simulated service has kept the step, and carries it out as soon as it goes on.
-    answer = HasCorosync() ? Tell(step) : "CS_OK";
+    answer = HasCorosync() ? SendStep(step) : "CS_OK";
   }
-  const bool is_dead = StateIn(answer) == CMAPSIM_DEAD;
+  const bool is_dead = StateInAnswer(answer) == CMAPSIM_DEAD;
   if (answer == "CS_OK" || ((is_dead || answer == "CS_ERR_NOT_EXIST") && MayHaveDied())) return;
   if (is_dead) {
-    Misuse(asker,
-           "the service is not running, and a map has no other owner; call cmapsim_start first");
+    FailForMisuse(
+        function_name,
+        "the service is not running, and a map has no other owner; call cmapsim_start first");
   }
   if (answer == "CS_ERR_ACCESS" && HasCorosync()) {
-    Misuse(asker, key + ": is read-only in the real corosync; expected it in --config");
+    FailForMisuse(function_name,
+                  key + ": is read-only in the real corosync; expected it in --config");
   }
-  Misuse(asker, key + ": " + (answer == "CS_ERR_NOT_EXIST" ? "there is no such key" : answer));
+  FailForMisuse(function_name,
+                key + ": " + (answer == "CS_ERR_NOT_EXIST" ? "there is no such key" : answer));
 }
 
 const char* Body::Get(const char* key) {
   const HarnessScope harness;
   const std::string name = key;
   if (HasCorosync() && MapOfKey(name) != kIcmap) {
-    Misuse("cmapsim_get", name + ": beside the real corosync, read statistics with libcmap");
+    FailForMisuse("cmapsim_get", name + ": beside the real corosync, read statistics with libcmap");
   }
   answer_ = Read(name);
-  while (HasCorosync() && StateIn(answer_) == CMAPSIM_STOPPED &&
+  while (HasCorosync() && StateInAnswer(answer_) == CMAPSIM_STOPPED &&
          HasFault({FaultMeaning::kPauses})) {
     AwaitService("cmapsim_get");
     answer_ = Read(name);
@@ -255,14 +259,16 @@ const char* Body::Get(const char* key) {
   constexpr std::string_view kFound = "CS_OK ";
   if (answer_.starts_with(kFound)) return answer_.c_str() + kFound.size();
   if (answer_ == "CS_ERR_NOT_EXIST") return nullptr;
-  if (StateIn(answer_) == CMAPSIM_RUNNING) Misuse("cmapsim_get", name + ": " + answer_);
+  if (StateInAnswer(answer_) == CMAPSIM_RUNNING)
+    FailForMisuse("cmapsim_get", name + ": " + answer_);
   if (HasCorosync()) {
-    const bool is_dead = StateIn(answer_) == CMAPSIM_DEAD;
+    const bool is_dead = StateInAnswer(answer_) == CMAPSIM_DEAD;
     if (is_dead && MayHaveDied()) return nullptr;
-    Misuse("cmapsim_get",
-           is_dead ? "the real corosync is dead, and only it has the keys; call cmapsim_start first"
-                   : "the real corosync is stopped, and only it has the keys; call "
-                     "cmapsim_continue first");
+    FailForMisuse(
+        "cmapsim_get",
+        is_dead ? "the real corosync is dead, and only it has the keys; call cmapsim_start first"
+                : "the real corosync is stopped, and only it has the keys; call "
+                  "cmapsim_continue first");
   }
   for (const FirstKey& last : LastKeys()) {
     if (last.key != key) continue;
@@ -272,13 +278,13 @@ const char* Body::Get(const char* key) {
   return nullptr;
 }
 
-void Body::Act(ServiceAction action) {
+void Body::ControlService(ServiceAction action) {
   const HarnessScope harness;
   Step step;
   step.op = Op::kService;
   step.action = action;
-  const std::string answer = Tell(std::move(step));
-  if (answer != "CS_OK") Misuse("the service's process", answer);
+  const std::string answer = SendStep(std::move(step));
+  if (answer != "CS_OK") FailForMisuse("the service's process", answer);
 }
 
 // Faults and plans -------------------------------------------------------------------------------
@@ -287,44 +293,47 @@ void Body::Inject(const char* fault, int64_t nth, bool at_once) {
   const HarnessScope harness;
   used_ = true;
   if (nth < 0)
-    Misuse("cmapsim_inject", "nth is " + std::to_string(nth) + "; expected 1 or more, or 0");
+    FailForMisuse("cmapsim_inject", "nth is " + std::to_string(nth) + "; expected 1 or more, or 0");
   const auto parsed = ParsePlan(
       "cmapsim: 1\nfaults:\n- {nth: " + std::to_string(nth) + ", fault: " + fault + "}\n", "fault");
   // Drop the position: the user has not written this plan.
-  if (!parsed) Misuse("cmapsim_inject", parsed.error().substr(parsed.error().find(": ") + 2));
+  if (!parsed)
+    FailForMisuse("cmapsim_inject", parsed.error().substr(parsed.error().find(": ") + 2));
   if (FaultsOf(TheMemory()).faults.size() >= kMostFaults)
-    Misuse("cmapsim_inject", "a test has at most 4,095 faults");
+    FailForMisuse("cmapsim_inject", "a test has at most 4,095 faults");
   Fault added = parsed->faults.front();
   if (at_once && !NeedsNoRequest(RowOf(added.kind))) {
-    Misuse("cmapsim_inject_now", FaultName(added) +
-                                     " needs a call; expected service.process.kill, "
-                                     "service.process.restart or service.connection.close");
+    FailForMisuse("cmapsim_inject_now", FaultName(added) +
+                                            " needs a call; expected service.process.kill, "
+                                            "service.process.restart or service.connection.close");
   }
   // `nth` counts from now on, not from the start of the body. For its own faults the service takes
   // care of that.
   if (added.nth > 0 && RowOf(added.kind).OfHost()) added.nth += OccurredInWorld(added);
-  if (const auto done = AddFault(added, at_once); !done) Misuse("cmapsim_inject", done.error());
+  if (const auto done = AddFault(added, at_once); !done)
+    FailForMisuse("cmapsim_inject", done.error());
 }
 
-void Body::UsePlan(const char* asker, std::string_view text, std::string_view name) {
+void Body::UsePlan(const char* function_name, std::string_view text, std::string_view name) {
   const HarnessScope harness;
   if (plan_.text == text && !text.empty() && !used_) return;  // it has begun again, with this plan
   if (used_ || !plan_.text.empty() || g_world_client->program.is_client ||
       !IsMainProcessOfProgram()) {
-    Misuse(asker, "call it before everything else in the body, and once");
+    FailForMisuse(function_name, "call it before everything else in the body, and once");
   }
   auto plan = ParsePlan(text, name);
-  if (!plan) Misuse(asker, plan.error());
+  if (!plan) FailForMisuse(function_name, plan.error());
   for (const Step& step : plan->steps) {
     if (!IsOtherStep(step) || step.op == Op::kInput) {
-      Misuse(asker, std::string(name) + ": step " + std::to_string(step.id) + " is " +
+      FailForMisuse(function_name,
+                    std::string(name) + ": step " + std::to_string(step.id) + " is " +
                         std::string(OpName(step.op)) +
                         "; expected steps of others alone, because the client is the test");
     }
     if (HasCorosync() &&
         (step.op == Op::kReload || step.op == Op::kInitializeMap || step.map != kIcmap)) {
-      Misuse(asker, std::string(name) + ": step " + std::to_string(step.id) +
-                        " needs the simulated service; leave --corosync out");
+      FailForMisuse(function_name, std::string(name) + ": step " + std::to_string(step.id) +
+                                       " needs the simulated service; leave --corosync out");
     }
   }
   reports_.AskForPlan(text);
@@ -345,20 +354,20 @@ int64_t Body::Now() const { return TheClock().now - TheInit().program_start; }
 void Body::Advance(int64_t duration_ns) {
   const HarnessScope harness;
   used_ = true;
-  if (duration_ns < 0) Misuse("cmapsim_advance", "time does not go back");
+  if (duration_ns < 0) FailForMisuse("cmapsim_advance", "time does not go back");
   SleepInWorld(duration_ns);
 }
 
 void Body::After(int64_t delay_ns, void (*function)(void* context), void* context) {
   const HarnessScope harness;
   used_ = true;
-  if (delay_ns < 0) Misuse("cmapsim_after", "time does not go back");
+  if (delay_ns < 0) FailForMisuse("cmapsim_after", "time does not go back");
   ExpectWait(delay_ns);
   pthread_t thread = {};
   auto* const later = new Later{TheClock().now + delay_ns, function, context};
   const int error = StartInWorld(&thread, nullptr, &RunLater, later);
   SetClient(Caller::kHarness);
-  if (error != 0) Misuse("cmapsim_after", "the machine has no more threads");
+  if (error != 0) FailForMisuse("cmapsim_after", "the machine has no more threads");
   later_.insert(TheProcesses().last_number);
   pthread_detach(thread);
 }

@@ -45,20 +45,20 @@ class Body {
   // Null outside of a body.
   [[nodiscard]] static Body* Current();
 
-  // The functions of cmapsim/test.h; `asker` is the function's name, for messages.
+  // The functions of cmapsim/test.h; `function_name` is the function's name, for messages.
   [[noreturn]] void Fail(std::string_view file, int line, std::string_view message);
   void Report(cmapsim_kind kind, std::string_view file, int line, std::string_view message);
   [[noreturn]] void Finish();
   void Note(cmapsim_topic topic, std::string_view text) { reports_.Note(topic, text); }
   // Without a value, it deletes the key.
-  void Change(const char* asker, const char* name, const Value* value);
+  void ChangeKey(const char* function_name, const char* name, const Value* value);
   [[nodiscard]] const char* Get(const char* key);
-  void Act(ServiceAction action);
+  void ControlService(ServiceAction action);
   [[nodiscard]] cmapsim_service_state State();
   void Inject(const char* fault, int64_t nth, bool at_once = false);
   void Advance(int64_t duration_ns);
   void After(int64_t delay_ns, void (*function)(void* context), void* context);
-  void UsePlan(const char* asker, std::string_view text, std::string_view name);
+  void UsePlan(const char* function_name, std::string_view text, std::string_view name);
   [[nodiscard]] const char* TraceText();
   [[nodiscard]] int64_t Now() const;
   void AllowLeaks() { allows_leaks_ = true; }
@@ -66,17 +66,17 @@ class Body {
   [[nodiscard]] bool forked() const { return again_ == nullptr; }
 
   // Whether a longjmp(3) of client code to this stack pointer leaves the body.
-  [[nodiscard]] bool Leaves(uintptr_t stack) const;
+  [[nodiscard]] bool JumpLeavesBody(uintptr_t stack) const;
   // Call this if such a longjmp has left the body.
-  [[noreturn]] void Jumped() { End("exit longjmp"); }
+  [[noreturn]] void EndAfterLongjmp() { End("exit longjmp"); }
 
  private:
-  [[noreturn]] void Misuse(const char* asker, const std::string& problem);
-  [[nodiscard]] std::string Tell(Step step);
+  [[noreturn]] void FailForMisuse(const char* function_name, const std::string& problem);
+  [[nodiscard]] std::string SendStep(Step step);
   // Returns the service's answer to a read of the key.
   [[nodiscard]] std::string Read(const std::string& key);
   // Returns when the service is not stopped.
-  void AwaitService(const char* asker);
+  void AwaitService(const char* function_name);
   [[noreturn]] void End(std::string_view ending);
   [[noreturn]] void EndProcess(int status) const;
 

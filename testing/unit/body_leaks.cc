@@ -48,7 +48,8 @@ std::vector<std::string> FilesLeft() {
 }
 
 // Adds "fds=2 (5 of eventfd, 6 of socket)".
-void AddNames(std::string& text, const std::string& kind, const std::vector<std::string>& names) {
+void AppendCountAndNames(std::string& text, const std::string& kind,
+                         const std::vector<std::string>& names) {
   constexpr size_t kMostNamed = 8;
   if (names.empty()) return;
   text += (text.empty() ? "" : ", ") + kind + "=" + std::to_string(names.size());
@@ -57,7 +58,7 @@ void AddNames(std::string& text, const std::string& kind, const std::vector<std:
   text += names.size() > kMostNamed ? ", ...)" : ")";
 }
 
-std::string LeftOpen() {
+std::string ListWhatIsOpen() {
   const std::string_view trace = TraceOf(TheMemory());
   const auto traced = OpenDescriptorsIn(trace);
   std::set<std::string> connections;
@@ -81,10 +82,10 @@ std::string LeftOpen() {
   }
   std::ranges::sort(mappings);
   std::string text;
-  AddNames(text, "connections", {connections.begin(), connections.end()});
-  AddNames(text, "fds", descriptors);
-  AddNames(text, "maps", mappings);
-  AddNames(text, "files", FilesLeft());
+  AppendCountAndNames(text, "connections", {connections.begin(), connections.end()});
+  AppendCountAndNames(text, "fds", descriptors);
+  AppendCountAndNames(text, "maps", mappings);
+  AppendCountAndNames(text, "files", FilesLeft());
   return text;
 }
 
@@ -100,7 +101,7 @@ std::vector<std::string> LeaksOfBody(const std::set<int>& own_threads, bool is_f
         "the body started a process and did not wait for its end; end it by _exit(2) and call "
         "waitpid(2)");
   }
-  if (const std::string open = leaks.empty() ? LeftOpen() : ""; !open.empty()) {
+  if (const std::string open = leaks.empty() ? ListWhatIsOpen() : ""; !open.empty()) {
     leaks.push_back("the body left something open: " + open + "; release it");
   }
   for (std::string& leak : leaks) leak += ", or call cmapsim_allow_leaks";

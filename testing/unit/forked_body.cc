@@ -90,7 +90,7 @@ std::string ReadErrors(int fd) {
 }
 
 // Moves the world's result into `end`. An error of the world itself fails only this test.
-void Take(ErrorOr<RunResult> ended, Reports& reports, BodyEnd& end) {
+void StoreRunResult(ErrorOr<RunResult> ended, Reports& reports, BodyEnd& end) {
   if (!ended) {
     reports.Add(CMAPSIM_FATAL, "", 0, ended.error());
     end.ending = RunEnding::Parse("finished");
@@ -127,7 +127,7 @@ BodyEnd RunForked(Reports& reports, const BodyPlan& plan, void (*body)(void*), v
     if (SizeOf(errors) > kMostErrors) world->StopForOutput();
     return true;
   };
-  Take(world->Run(look), reports, end);
+  StoreRunResult(world->Run(look), reports, end);
   end.errors = ReadErrors(errors);
   close(errors);
   end.places = CrashPlaces(world->shared());
@@ -142,7 +142,7 @@ void AdviseDebugger() {
       stderr);
 }
 
-BodyEnd RunHere(Reports& reports, const BodyPlan& plan, void (*body)(void*), void* context) {
+BodyEnd RunWithoutFork(Reports& reports, const BodyPlan& plan, void (*body)(void*), void* context) {
   AdviseDebugger();
   PrepareEnvironment();
   const auto world = BeginWorld(plan.plan, /*forks=*/false);
@@ -154,7 +154,7 @@ BodyEnd RunHere(Reports& reports, const BodyPlan& plan, void (*body)(void*), voi
     if (setjmp(again) == 0) own.Run(body, context);
   }
   BodyEnd end;
-  Take(world->Leave(), reports, end);
+  StoreRunResult(world->Leave(), reports, end);
   return end;
 }
 
@@ -165,7 +165,7 @@ BodyEnd RunBody(void (*body)(void* context), void* context) {
                             MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
   if (memory == MAP_FAILED) Refuse(SystemError("no memory for its reports").value());
   Reports reports(memory);
-  const auto run = std::getenv("CMAPSIM_NO_FORK") == nullptr ? &RunForked : &RunHere;
+  const auto run = std::getenv("CMAPSIM_NO_FORK") == nullptr ? &RunForked : &RunWithoutFork;
   BodyPlan plan;
   BodyEnd end = run(reports, plan, body, context);
   if (!reports.plan().empty()) {  // the body has asked for a plan, and has checked that it parses

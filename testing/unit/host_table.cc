@@ -36,7 +36,7 @@ TestResult& Result() {
 const char* const g_first_directory = getcwd(nullptr, 0);
 
 // With CMAPSIM_TRACE=DIR, writes the trace of each test into a file with the test's name.
-void KeepTrace(std::string name, const std::string& trace) {
+void WriteTraceIfAsked(std::string name, const std::string& trace) {
   const char* const directory = std::getenv("CMAPSIM_TRACE");
   if (directory == nullptr || *directory == '\0') return;
   std::replace(name.begin(), name.end(), '/', '_');
@@ -61,20 +61,21 @@ const cmapsim_result* Run(const char* name, void (*body)(void* context), void* c
     Body::Current()->Fail("", 0, "cmapsim_run: a body cannot run another test");
   }
   BodyEnd end = RunBody(body, context);
-  KeepTrace(name, end.trace);
-  const bool told =
+  WriteTraceIfAsked(name, end.trace);
+  const bool has_finished =
       end.ending.kind == EndingKind::kFinished;  // else the failure contains the errors
-  if (told && !end.errors.empty()) std::fwrite(end.errors.data(), 1, end.errors.size(), stderr);
+  if (has_finished && !end.errors.empty())
+    std::fwrite(end.errors.data(), 1, end.errors.size(), stderr);
   Result().Fill(std::move(end));
   return &Result().view();
 }
 
 // The body from which the caller was called. Aborts if there is none.
-Body& BodyFor(const char* asker) {
+Body& BodyFor(const char* function_name) {
   Body* const body = Body::Current();
   if (body != nullptr) return *body;
   std::fprintf(stderr, "cmapsim: %s: this works only in a test's body; call it from there\n",
-               asker);
+               function_name);
   std::abort();
 }
 
@@ -88,14 +89,14 @@ void SetValue(const char* key, const char* value) {
                   " is not a value; expected a text such as uint32:7 or string:\"blue\"; "
                   "cmapsim_set_string, SetString in C++, takes any text");
   }
-  body.Change("cmapsim_set", key, &*parsed);
+  body.ChangeKey("cmapsim_set", key, &*parsed);
 }
 
 void SetString(const char* key, const char* text) {
   Body& body = BodyFor("cmapsim_set_string");
   const HarnessScope harness;
   const Value value = Value::String(text);
-  body.Change("cmapsim_set_string", key, &value);
+  body.ChangeKey("cmapsim_set_string", key, &value);
 }
 
 void LoadPlan(const char* path) {
@@ -117,7 +118,7 @@ void LoadPlan(const char* path) {
   body.UsePlan("cmapsim_load_plan", text, path);
 }
 
-const char* Noted(cmapsim_topic topic, size_t* size) {
+const char* NoteOfLastTest(cmapsim_topic topic, size_t* size) {
   const std::string& text = Result().notes().at(topic);
   *size = text.size();
   return text.c_str();
@@ -144,12 +145,15 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
     .set = &SetValue,
     .set_string = &SetString,
     .delete_key =
-        [](const char* key) { BodyFor("cmapsim_delete").Change("cmapsim_delete", key, nullptr); },
+        [](const char* key) {
+          BodyFor("cmapsim_delete").ChangeKey("cmapsim_delete", key, nullptr);
+        },
     .get = [](const char* key) { return BodyFor("cmapsim_get").Get(key); },
-    .kill = [] { BodyFor("cmapsim_kill").Act(ServiceAction::kKill); },
-    .start = [] { BodyFor("cmapsim_start").Act(ServiceAction::kStart); },
-    .stop = [] { BodyFor("cmapsim_stop").Act(ServiceAction::kStop); },
-    .continue_service = [] { BodyFor("cmapsim_continue").Act(ServiceAction::kContinue); },
+    .kill = [] { BodyFor("cmapsim_kill").ControlService(ServiceAction::kKill); },
+    .start = [] { BodyFor("cmapsim_start").ControlService(ServiceAction::kStart); },
+    .stop = [] { BodyFor("cmapsim_stop").ControlService(ServiceAction::kStop); },
+    .continue_service =
+        [] { BodyFor("cmapsim_continue").ControlService(ServiceAction::kContinue); },
     .inject = [](const char* fault, int64_t nth) { BodyFor("cmapsim_inject").Inject(fault, nth); },
     .now = [] { return BodyFor("cmapsim_now").Now(); },
     .advance = [](int64_t duration_ns) { BodyFor("cmapsim_advance").Advance(duration_ns); },
@@ -170,7 +174,7 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
         [](cmapsim_topic topic, const char* text, size_t size) {
           BodyFor("cmapsim_note").Note(topic, {text, size});
         },
-    .noted = &Noted,
+    .noted = &NoteOfLastTest,
     .inject_now =
         [](const char* fault) { BodyFor("cmapsim_inject_now").Inject(fault, 1, /*at_once=*/true); },
     .find_mocks = &FindMocks,

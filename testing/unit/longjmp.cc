@@ -25,7 +25,8 @@ uintptr_t StackOf(const __jmp_buf_tag* buffer) {
 
 [[noreturn]] void Jump(const char* name, __jmp_buf_tag* buffer, int value) {
   Body* const body = Body::Current();
-  if (InWorld() && body != nullptr && body->Leaves(StackOf(buffer))) body->Jumped();
+  if (InWorld() && body != nullptr && body->JumpLeavesBody(StackOf(buffer)))
+    body->EndAfterLongjmp();
   using Function = void (*)(__jmp_buf_tag*, int);
   reinterpret_cast<Function>(dlsym(RTLD_NEXT, name))(buffer, value);
   __builtin_unreachable();

@@ -59,7 +59,7 @@ class Reports {
     return {plan_begin(), std::min(head_->plan_size, kMaxPlanTextSize)};
   }
   // Notes that a process which the body forked has returned from the body too.
-  void NoteCopy() { head_->copy.store(true, std::memory_order_relaxed); }
+  void NoteReturnOfChild() { head_->copy.store(true, std::memory_order_relaxed); }
   [[nodiscard]] bool has_copy() const { return head_->copy.load(std::memory_order_relaxed); }
   [[nodiscard]] bool empty() const { return head_->size.load(std::memory_order_relaxed) == 0; }
   void Add(cmapsim_kind kind, std::string_view file, int line, std::string_view message);

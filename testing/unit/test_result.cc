@@ -17,7 +17,7 @@ constexpr size_t kMostShownErrors = 4096;
 constexpr std::string_view kLongjmp = "longjmp";  // body.h
 
 // What an ending means for a body, which should return.
-std::string Explain(const TraceEnding& ending) {
+std::string MeaningOfEnding(const TraceEnding& ending) {
   switch (ending.kind) {
     case EndingKind::kFinished:
       return {};
@@ -45,13 +45,13 @@ std::string Explain(const TraceEnding& ending) {
 }
 
 // The end of the body's output, where an assertion or a sanitizer explains what is wrong.
-std::string_view EndOf(std::string_view errors) {
+std::string_view EndOfErrors(std::string_view errors) {
   if (errors.size() > kMostShownErrors) errors.remove_prefix(errors.size() - kMostShownErrors);
   while (errors.ends_with('\n')) errors.remove_suffix(1);
   return errors;
 }
 
-std::string Placed(const Report& report) {
+std::string MessageWithLocation(const Report& report) {
   if (report.file.empty()) return report.message;
   return report.file + ":" + std::to_string(report.line) + ": " + report.message;
 }
@@ -72,9 +72,9 @@ void TestResult::AddEnding() {
   if (!ending || ending->kind == EndingKind::kFinished) return;
   const bool skipped = !end_.reports.empty() && end_.reports.back().kind == CMAPSIM_SKIPPED;
   if (skipped && ending->detail == kLongjmp) return;
-  std::string message(EndOf(end_.errors));
+  std::string message(EndOfErrors(end_.errors));
   if (!message.empty()) message += '\n';
-  message += Explain(*ending) + ": " + std::string(ending->words);
+  message += MeaningOfEnding(*ending) + ": " + std::string(ending->words);
   for (const std::string& place : end_.places) message += "\n  in " + place;
   end_.reports.push_back({CMAPSIM_FAILED, "", 0, std::move(message)});
 }
@@ -98,7 +98,7 @@ void TestResult::Fill(BodyEnd end) {
   }
   for (const Report& report : end_.reports) {
     failures_.push_back({report.kind, report.file.c_str(), report.line, report.message.c_str()});
-    AddListed(message_, Placed(report), "\n");
+    AddListed(message_, MessageWithLocation(report), "\n");
   }
   view_.message = message_.c_str();
   view_.ending = end_.ending.text.c_str();
