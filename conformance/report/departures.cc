@@ -20,12 +20,12 @@ bool IsDeparture(const Expectation& e) {
   return e.calls.empty() && clause->level != ClauseLevel::kUndocumented;
 }
 
-std::string Words(const Expectation& e) {
+std::string SituationInWords(const Expectation& e) {
   return e.situation.IsUsual() ? "always" : e.situation.Sentence();
 }
 
 // Departures with the same reason, in the order of their first ones.
-auto Groups(const Expectations& expectations) {
+auto DeparturesByReason(const Expectations& expectations) {
   InOrder<std::string, Alike> groups;
   for (const Expectation& e : expectations.list()) {
     if (IsDeparture(e)) groups[e.reason].push_back(&e);
@@ -33,7 +33,7 @@ auto Groups(const Expectations& expectations) {
   return groups;
 }
 
-std::string Outcomes(const Expectation& e) {
+std::string AcceptedOutcomes(const Expectation& e) {
   return fmt::format("`{}`", fmt::join(e.accept, "`, or `"));
 }
 
@@ -43,7 +43,7 @@ std::string LinkTo(const std::string& plan) {
 
 // Returns a text such as "simulated over shm and socket; live over shm". If the expectation names
 // no places, this is the transport of the plan.
-std::string Places(const Expectation& e, const std::string& plan) {
+std::string WhereItShows(const Expectation& e, const std::string& plan) {
   std::string simulated;
   std::string live;
   for (const std::string& place : e.shows) {
@@ -59,58 +59,61 @@ std::string Places(const Expectation& e, const std::string& plan) {
 }
 
 // Returns the expectation with the shortest plan, the first one if several are equal.
-const Expectation* Shortest(const Alike& group, const ReadTextFn& read) {
+const Expectation* EntryWithShortestPlan(const Alike& group, const ReadTextFn& read) {
   return *std::ranges::min_element(group, {},
                                    [&](const auto* a) { return read(a->evidence).size(); });
 }
 
-std::string Promise(const Expectation& e) {
+std::string FormatPromise(const Expectation& e) {
   const Clause& clause = *ClauseRegister::Get().Find(e.clause);
   return "- **`" + clause.id + "`** (" + clause.page + ", " + clause.place +
          ") promises: " + clause.text + "\n";
 }
 
-std::string Section(const Expectations& all, const Alike& group, const ReadTextFn& read) {
+std::string FormatDepartureGroup(const Expectations& all, const Alike& group,
+                                 const ReadTextFn& read) {
   std::vector<std::string> clauses;
   std::vector<std::string> situations;
   for (const Expectation* e : group) {
     AddIfNew(e->clause, clauses);
-    if (!e->situation.IsUsual()) AddIfNew(Words(*e), situations);
+    if (!e->situation.IsUsual()) AddIfNew(SituationInWords(*e), situations);
   }
-  std::string out = fmt::format(
-      "### {}{}\n\nWhy: {}\n\n", clauses.size() == 1 ? "`" + clauses[0] + "`: " : "",
-      situations.empty() ? Words(*group[0]) : fmt::format("{}", fmt::join(situations, "; ")),
-      group[0]->reason);
+  std::string out =
+      fmt::format("### {}{}\n\nWhy: {}\n\n", clauses.size() == 1 ? "`" + clauses[0] + "`: " : "",
+                  situations.empty() ? SituationInWords(*group[0])
+                                     : fmt::format("{}", fmt::join(situations, "; ")),
+                  group[0]->reason);
   for (const Expectation* e : group) {
-    out += Promise(*e) + "  " + all.target + " " + VersionWords(e->versions) +
-           (e->accept.size() > 1 ? " gives one of " : " gives ") + Outcomes(*e) +
-           (situations.size() > 1 ? " (" + Words(*e) + "): " : ": ") +
-           Places(*e, read(e->evidence)) + "; " + LinkTo(e->evidence) + ".\n";
+    out += FormatPromise(*e) + "  " + all.target + " " + VersionWords(e->versions) +
+           (e->accept.size() > 1 ? " gives one of " : " gives ") + AcceptedOutcomes(*e) +
+           (situations.size() > 1 ? " (" + SituationInWords(*e) + "): " : ": ") +
+           WhereItShows(*e, read(e->evidence)) + "; " + LinkTo(e->evidence) + ".\n";
   }
-  return out + "\n```yaml\n" + read(Shortest(group, read)->evidence) + "```\n\n";
+  return out + "\n```yaml\n" + read(EntryWithShortestPlan(group, read)->evidence) + "```\n\n";
 }
 
 // Escapes a text for a cell of a table.
-std::string Cell(std::string text) {
+std::string EscapeBars(std::string text) {
   for (size_t at = text.find('|'); at != text.npos; at = text.find('|', at + 2))
     text.insert(at, "\\");
   return text;
 }
 
 // ", in cmap_get, after cmap_set or wrong result"
-std::string Conditions(const Expectation& e) {
+std::string FormatConditions(const Expectation& e) {
   return (e.in.empty() ? "" : fmt::format(", in {}", fmt::join(e.in, " or "))) +
          (e.after.empty() ? "" : fmt::format(", after {}", fmt::join(e.after, " or ")));
 }
 
-std::string AfterFailedCalls(const Expectations& all) {
+std::string FormatFailedCalls(const Expectations& all) {
   std::string rows;
   for (const Expectation& e : all.list()) {
     if (e.calls.empty()) continue;
-    rows += fmt::format("| `{}`: {} | {} | {} | {} | {} | {} |\n", e.clause, Words(e),
+    rows += fmt::format("| `{}`: {} | {} | {} | {} | {} | {} |\n", e.clause, SituationInWords(e),
                         fmt::join(e.calls, ", "),
                         e.errnos.empty() ? "any" : fmt::format("{}", fmt::join(e.errnos, ", ")),
-                        Cell(Outcomes(e) + Conditions(e)), Cell(e.reason), LinkTo(e.evidence));
+                        EscapeBars(AcceptedOutcomes(e) + FormatConditions(e)), EscapeBars(e.reason),
+                        LinkTo(e.evidence));
   }
   if (rows.empty()) return rows;
   return "## After a failed call of the C library\n\nEach entry covers the call that was hit, and "
@@ -119,14 +122,14 @@ std::string AfterFailedCalls(const Expectations& all) {
          rows + "\n";
 }
 
-std::string Silences(const Expectations& all) {
+std::string FormatUndocumented(const Expectations& all) {
   std::string out;
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
     std::string rows;
     for (const Expectation& e : all.list()) {
       if (e.clause != clause.id || !e.calls.empty() || IsDeparture(e)) continue;
-      rows += "| " + Cell(Words(e)) + " | " + Cell(Outcomes(e)) + " | " + Cell(e.reason) + " | " +
-              LinkTo(e.evidence) + " |\n";
+      rows += "| " + EscapeBars(SituationInWords(e)) + " | " + EscapeBars(AcceptedOutcomes(e)) +
+              " | " + EscapeBars(e.reason) + " | " + LinkTo(e.evidence) + " |\n";
     }
     if (rows.empty()) continue;
     out += "### `" + clause.id + "`\n\n" + clause.text + " (" + clause.place +
@@ -146,14 +149,14 @@ std::string FormatUnderFaults(const KnownFindings& known) {
       "Each was simulated, unless [observed.md](observed.md) says more.\n\n| finding | why | plan "
       "|\n|---|---|---|\n";
   for (const KnownFinding& finding : known.list) {
-    out += "| `" + Cell(finding.id.text()) + "` | " + Cell(finding.reason) + " | " +
+    out += "| `" + EscapeBars(finding.id.text()) + "` | " + EscapeBars(finding.reason) + " | " +
            LinkTo(finding.evidence) + " |\n";
   }
   return out;
 }
 
 std::string FormatDepartures(const Expectations& expectations, const ReadTextFn& read) {
-  const auto groups = Groups(expectations);
+  const auto groups = DeparturesByReason(expectations);
   size_t count = 0;
   for (const auto& [cause, group] : groups) count += group.size();
   std::string out =
@@ -167,9 +170,9 @@ std::string FormatDepartures(const Expectations& expectations, const ReadTextFn&
       "`cmapsim replay` runs a plan again, and `cmapsim explain` explains a clause.\n\n## Where it "
       "departs\n\n" +
       Count(count, "departure") + " from clauses, with " + Count(groups.size(), "cause") + ".\n\n";
-  for (const auto& [cause, group] : groups) out += Section(expectations, group, read);
-  out +=
-      AfterFailedCalls(expectations) + "## Where the pages are silent\n\n" + Silences(expectations);
+  for (const auto& [cause, group] : groups) out += FormatDepartureGroup(expectations, group, read);
+  out += FormatFailedCalls(expectations) + "## Where the pages are silent\n\n" +
+         FormatUndocumented(expectations);
   while (out.ends_with("\n\n")) out.pop_back();
   return out;
 }

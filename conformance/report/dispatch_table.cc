@@ -81,8 +81,8 @@ std::vector<size_t> ShownRows(std::span<const ServiceCells> services, bool fails
 }
 
 // Each cell has a word for each of the services. `counted`: also its number of cases.
-std::string Grid(std::span<const ServiceCells> services, std::span<const size_t> rows, bool counted,
-                 const TextOptions& options) {
+std::string FormatGrid(std::span<const ServiceCells> services, std::span<const size_t> rows,
+                       bool counted, const TextOptions& options) {
   struct Text {
     std::string plain;
     std::string painted;
@@ -134,7 +134,7 @@ std::string Grid(std::span<const ServiceCells> services, std::span<const size_t>
 }
 
 // Says in one sentence what the whole table amounts to.
-std::string Headline(std::span<const ServiceCells> services) {
+std::string FormatHeadline(std::span<const ServiceCells> services) {
   std::set<Verdict> verdicts;
   for (const ServiceCells& service : services) {
     for (size_t row = 0; row < kDispatchRowCount; ++row) {
@@ -154,8 +154,8 @@ std::string Headline(std::span<const ServiceCells> services) {
 }
 
 // Explains the words of the cells, as far as they occur.
-std::string Legend(std::span<const ServiceCells> services, std::span<const size_t> rows,
-                   bool counted) {
+std::string FormatLegend(std::span<const ServiceCells> services, std::span<const size_t> rows,
+                         bool counted) {
   const auto any = [&](std::string_view only_row, const auto& fits) {
     return std::ranges::any_of(services, [&](const ServiceCells& service) {
       for (const size_t row : rows) {
@@ -187,7 +187,7 @@ std::string Legend(std::span<const ServiceCells> services, std::span<const size_
   return words;
 }
 
-std::string KnownLines(std::span<const TargetReport> reports) {
+std::string FormatKnownDepartures(std::span<const TargetReport> reports) {
   std::set<std::string> effects;
   for (const TargetReport& report : reports) {
     effects.insert(report.dispatch_departures.begin(), report.dispatch_departures.end());
@@ -215,8 +215,10 @@ std::string FormatDispatchVerdicts(std::span<const TargetReport> reports, bool f
   if (services.empty()) return {};
   const std::vector<size_t> rows = ShownRows(services, fails);
   // A check that fails has begun with its causes.
-  return (fails ? "" : Headline(services)) + Grid(services, rows, /*counted=*/false, options) +
-         Legend(services, rows, /*counted=*/false) + (fails ? "" : KnownLines(reports));
+  return (fails ? "" : FormatHeadline(services)) +
+         FormatGrid(services, rows, /*counted=*/false, options) +
+         FormatLegend(services, rows, /*counted=*/false) +
+         (fails ? "" : FormatKnownDepartures(reports));
 }
 
 std::string FormatDispatchCounts(std::span<const TargetReport> reports,
@@ -225,8 +227,8 @@ std::string FormatDispatchCounts(std::span<const TargetReport> reports,
   const std::vector<size_t> rows = ShownRows(services, /*fails=*/false);
   std::string out;
   for (const ServiceCells& one : services)
-    AddListed(out, Grid({&one, 1}, rows, /*counted=*/true, options), "\n");
-  return out + Legend(services, rows, /*counted=*/true) + KnownLines(reports);
+    AddListed(out, FormatGrid({&one, 1}, rows, /*counted=*/true, options), "\n");
+  return out + FormatLegend(services, rows, /*counted=*/true) + FormatKnownDepartures(reports);
 }
 
 std::string FormatDispatchCauses(std::span<const TargetReport> reports) {

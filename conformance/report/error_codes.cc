@@ -41,7 +41,7 @@ class ErrorCodes {
  public:
   explicit ErrorCodes(const std::vector<Result>& results) {
     for (const Result& result : results) {
-      if (IsErrorCodeResult(result)) Enter(result);
+      if (IsErrorCodeResult(result)) AddToPair(result);
     }
   }
 
@@ -49,7 +49,7 @@ class ErrorCodes {
     if (pairs_.empty()) return {};
     WriteMatrix(/*common=*/true);
     WriteMatrix(/*common=*/false);
-    out_ += "  " + Counts() + "\n";
+    out_ += "  " + FormatCountsOfCells() + "\n";
     if (details) {
       WriteWitnesses();
       WriteReasons();
@@ -58,7 +58,7 @@ class ErrorCodes {
   }
 
  private:
-  [[nodiscard]] std::string Counts() const {
+  [[nodiscard]] std::string FormatCountsOfCells() const {
     std::map<std::string_view, int> counts;
     for (const Pair& pair : pairs_) ++counts[CellOf(pair.verdict)];
     std::string text;
@@ -69,7 +69,7 @@ class ErrorCodes {
     return fmt::format("pairs of function and error code: {} of {}", text, pairs_.size());
   }
 
-  void Enter(const Result& result) {
+  void AddToPair(const Result& result) {
     std::string_view name = std::string_view(result.property).substr(kProperty.size());
     const std::string function(TakeTo(name, "/"));
     std::string_view code = TakeTo(name, "/");
@@ -85,7 +85,7 @@ class ErrorCodes {
 
   // Returns the functions or codes of one of the two tables, each once, in the order of the
   // results.
-  [[nodiscard]] std::vector<std::string> Names(std::string Pair::*name, bool common) const {
+  [[nodiscard]] std::vector<std::string> NamesInTable(std::string Pair::*name, bool common) const {
     std::vector<std::string> names;
     for (const Pair& pair : pairs_) {
       if (IsListed(pair.code, kCommon) == common) AddIfNew(pair.*name, names);
@@ -100,12 +100,12 @@ class ErrorCodes {
   }
 
   void WriteMatrix(bool common) {
-    const std::vector<std::string> codes = Names(&Pair::code, common);
+    const std::vector<std::string> codes = NamesInTable(&Pair::code, common);
     if (codes.empty()) return;
     std::string head = fmt::format("  {:<{}}", "", kFunctionWidth);
     for (const std::string& code : codes) head += fmt::format("{:<{}}", code, kCellWidth);
     WriteLine(head);
-    for (const std::string& function : Names(&Pair::function, common)) {
+    for (const std::string& function : NamesInTable(&Pair::function, common)) {
       std::string row = fmt::format("  {:<{}}", function, kFunctionWidth);
       for (const std::string& code : codes) {
         row += fmt::format("{:<{}}", Cell(function, code), kCellWidth);

@@ -29,7 +29,7 @@ std::string Wrapped(std::string_view text, size_t indent = 2) {
   return out;
 }
 
-std::string Head(const Clause& clause) {
+std::string FormatClauseHead(const Clause& clause) {
   std::string out = clause.id + "\n";
   if (!clause.page.empty()) out += "page: " + clause.page + "\n";
   out += "place: " + clause.place + "\n";
@@ -38,7 +38,8 @@ std::string Head(const Clause& clause) {
   return out + Wrapped(clause.text);
 }
 
-std::string Exercised(const Clause& clause, const std::vector<Property>& properties) {
+std::string ListExercisingProperties(const Clause& clause,
+                                     const std::vector<Property>& properties) {
   std::string out;
   for (const Property& property : properties) {
     if (!IsListed(clause.id, property.clauses)) continue;
@@ -48,7 +49,7 @@ std::string Exercised(const Clause& clause, const std::vector<Property>& propert
 }
 
 // Names the plans that make a function return a code, or says why there is none.
-std::string Witnessed(const FunctionErrorCode& pair) {
+std::string ListPlansOfErrorCode(const FunctionErrorCode& pair) {
   if (pair.witnesses.empty())
     return "\nno plan can make the function return it:\n" + Wrapped(pair.reason);
   std::string out = "\nplans that show it:\n";
@@ -62,7 +63,7 @@ std::string Witnessed(const FunctionErrorCode& pair) {
 }
 
 // Says for an error code of cmap_dispatch which modes return it, and why the others cannot.
-std::string ByDispatchMode(std::string_view code) {
+std::string ExplainEachDispatchMode(std::string_view code) {
   std::string out = "\nin each dispatch mode:\n";
   for (int32_t mode = kDispatchOne; mode <= kDispatchOneNonblocking; ++mode) {
     const std::string_view why = WhyImpossible(mode, code);
@@ -74,7 +75,7 @@ std::string ByDispatchMode(std::string_view code) {
 }
 
 // Says what tests a clause that no property exercises. Empty: properties exercise it.
-std::string JudgedOtherwise(const Clause& clause, const ClauseKnowledge& knowledge) {
+std::string ExplainIndirectJudging(const Clause& clause, const ClauseKnowledge& knowledge) {
   if (!clause.not_judged.empty()) return "\nnot judged:\n" + Wrapped(clause.not_judged);
   if (!clause.offered.empty()) {
     return "\njudged by whether the library has " + clause.offered + ", and a case called it\n";
@@ -82,18 +83,21 @@ std::string JudgedOtherwise(const Clause& clause, const ClauseKnowledge& knowled
   std::string out;
   for (const std::string& id : clause.judged_as) {
     const Clause& base = *ClauseRegister::Get().Find(id);
-    out += "\njudged as: " + id + "\n" + Wrapped(base.text) + Exercised(base, knowledge.properties);
+    out += "\njudged as: " + id + "\n" + Wrapped(base.text) +
+           ListExercisingProperties(base, knowledge.properties);
   }
   return out;
 }
 
 // Says what tests the clause.
-std::string Tested(const Clause& clause, const ClauseKnowledge& knowledge) {
-  std::string out = JudgedOtherwise(clause, knowledge) + Exercised(clause, knowledge.properties);
+std::string ExplainTests(const Clause& clause, const ClauseKnowledge& knowledge) {
+  std::string out = ExplainIndirectJudging(clause, knowledge) +
+                    ListExercisingProperties(clause, knowledge.properties);
   const auto pair = std::ranges::find(knowledge.pairs, &clause, &FunctionErrorCode::clause);
-  if (pair != knowledge.pairs.end()) out += Witnessed(*pair);
+  if (pair != knowledge.pairs.end()) out += ListPlansOfErrorCode(*pair);
   if (clause.id.starts_with(kDispatchErrorClauses)) {
-    out += ByDispatchMode(std::string_view(clause.id).substr(kDispatchErrorClauses.size()));
+    out +=
+        ExplainEachDispatchMode(std::string_view(clause.id).substr(kDispatchErrorClauses.size()));
   }
   if (clause.id == id::undocumented_dispatch_errno) {
     out +=
@@ -108,7 +112,7 @@ std::string Tested(const Clause& clause, const ClauseKnowledge& knowledge) {
   return out.empty() ? "\nno property exercises it yet\n" : out;
 }
 
-std::string Accepted(const Expectation& e) {
+std::string JoinAcceptedOutcomes(const Expectation& e) {
   return fmt::format("{}", fmt::join(e.accept, ", or "));
 }
 
@@ -118,7 +122,7 @@ std::string FailedCalls(const Expectation& e) {
                      e.errnos.empty() ? "any errno" : fmt::format("{}", fmt::join(e.errnos, ", ")));
 }
 
-std::string Known(const Clause& clause, const Expectations& expectations) {
+std::string ListExpectations(const Clause& clause, const Expectations& expectations) {
   std::string out;
   for (const Expectation& e : expectations.list()) {
     if (!ClausePattern::Checked(e.clause).Matches(clause.id)) continue;
@@ -126,7 +130,8 @@ std::string Known(const Clause& clause, const Expectations& expectations) {
     if (!e.versions.empty()) out += " " + VersionWords(e.versions);
     if (!e.libqb.empty()) out += " with libqb " + VersionWords(e.libqb);
     if (!e.situation.IsUsual()) out += ", " + e.situation.Sentence();
-    out += ": " + Accepted(e) + "\n" + Wrapped(e.reason) + "  evidence: " + e.evidence + "\n";
+    out += ": " + JoinAcceptedOutcomes(e) + "\n" + Wrapped(e.reason) + "  evidence: " + e.evidence +
+           "\n";
     if (!e.situation.IsUsual()) out += "  situation: " + e.situation.Id() + "\n";
     if (!e.calls.empty()) out += "  calls: " + FailedCalls(e) + "\n";
     if (!e.in.empty()) out += fmt::format("  in: {}\n", fmt::join(e.in, ", "));
@@ -152,7 +157,8 @@ std::string IdWithForm(const SituationRow& row) {
 ErrorOr<std::string> ExplainClause(std::string_view id, const ClauseKnowledge& knowledge) {
   const Clause* clause = ClauseRegister::Get().Find(id);
   if (clause == nullptr) return Error("there is no clause " + Quoted(id));
-  return Head(*clause) + Tested(*clause, knowledge) + Known(*clause, knowledge.expectations);
+  return FormatClauseHead(*clause) + ExplainTests(*clause, knowledge) +
+         ListExpectations(*clause, knowledge.expectations);
 }
 
 std::string ExplainSituation(const Situation& situation, const Expectations& expectations) {
@@ -169,7 +175,8 @@ std::string ExplainSituation(const Situation& situation, const Expectations& exp
     const bool same = situation.parameter().empty()
                           ? e.situation.id() == situation.id()
                           : e.Covers(SplitAt(e.clause, ':')[0], situation);
-    if (same) known += "  " + e.clause + " [" + e.situation.Id() + "]: " + Accepted(e) + "\n";
+    if (same)
+      known += "  " + e.clause + " [" + e.situation.Id() + "]: " + JoinAcceptedOutcomes(e) + "\n";
   }
   if (!known.empty()) out += "\nexpectations of " + expectations.target + ":\n" + known;
   return out;

@@ -44,7 +44,7 @@ std::string StartOfTag(std::string_view indent, std::string_view tag, XmlAttribu
   return text;
 }
 
-bool ShowsSomething(Verdict verdict) {
+bool IsDecided(Verdict verdict) {
   return verdict == Verdict::kPass || verdict == Verdict::kExpectedFail || IsFinding(verdict);
 }
 
@@ -137,7 +137,7 @@ std::string ElementsOf(const TargetReport& report, const ClauseResults& clause) 
   for (const Result& result : clause.all) {
     if (IsBad(report, result)) failures += FailureOf(report, result);
     if (VerdictFor(report, result) == Verdict::kFlaky) errors += FlakyError(result);
-    shown = shown || ShowsSomething(result.verdict) || ShowsSomething(result.compatible);
+    shown = shown || IsDecided(result.verdict) || IsDecided(result.compatible);
   }
   if (!failures.empty()) return failures;
   if (!errors.empty()) return errors;

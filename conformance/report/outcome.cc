@@ -68,7 +68,8 @@ size_t CountLacking(Reports reports, bool owed) {
 
 // Names the clauses that are not among `others`, behind `title` and grouped by the reason:
 // "cmap_x.y (needs z)". Empty: there are none.
-std::string LeftOut(std::string_view title, Reports reports, std::set<std::string_view> others) {
+std::string ListOtherClauses(std::string_view title, Reports reports,
+                             std::set<std::string_view> others) {
   std::map<std::string_view, std::vector<std::string>> by_reason;
   for (const TargetReport& report : reports) {
     for (const Result& result : report.results) {
@@ -82,12 +83,12 @@ std::string LeftOut(std::string_view title, Reports reports, std::set<std::strin
   return text.empty() ? text : text.insert(0, title);
 }
 
-std::string Skipped(Reports reports) {
-  return LeftOut("; skipped: ", reports, ClausesWith(reports, IsNotSkipped));
+std::string ListSkippedClauses(Reports reports) {
+  return ListOtherClauses("; skipped: ", reports, ClausesWith(reports, IsNotSkipped));
 }
 
 // Returns the options that make the check smaller than usual: "--clause=cmap_set.* --cases=5".
-std::string HowLittle(const CheckScope& scope) {
+std::string LimitingOptions(const CheckScope& scope) {
   std::string text;
   if (scope.clause_glob != "*") text = "--clause=" + scope.clause_glob;
   if (scope.few_cases > 0) AddListed(text, "--cases=" + std::to_string(scope.few_cases), " ");
@@ -102,7 +103,7 @@ std::string CasesLeftOut(Reports reports) {
 }
 
 // The functions that a library or a driver lacks.
-std::vector<std::string> LackedByAny(Reports reports) {
+std::vector<std::string> LackingFunctions(Reports reports) {
   std::vector<std::string> functions;
   for (const TargetReport& report : reports) {
     for (const std::string& name : report.target.lacking_functions) AddIfNew(name, functions);
@@ -111,7 +112,7 @@ std::vector<std::string> LackedByAny(Reports reports) {
 }
 
 // Returns the first line of why the check is not complete. Empty: it is.
-std::string Undone(Reports reports, const CheckScope& scope) {
+std::string WhyCheckIsIncomplete(Reports reports, const CheckScope& scope) {
   std::string why;
   for (const TargetReport& report : reports) {
     if (why.empty()) why = report.problem;
@@ -124,17 +125,17 @@ std::string Undone(Reports reports, const CheckScope& scope) {
 }
 
 // The result of a check with fewer cases than evidence needs, because the user asked for few.
-Outcome NoDifference(Reports reports, const CheckScope& scope, size_t lacking) {
+Outcome OutcomeOfFewCases(Reports reports, const CheckScope& scope, size_t lacking) {
   const std::string_view each = reports.size() > 1 ? " of each target" : "";
   return {0, fmt::format("no difference in {}{}; {} {} more for evidence{}",
                          Count(scope.few_cases, "case"), each, Count(lacking, "clause"),
                          lacking == 1 ? "needs" : "need",
-                         scope.clause_glob == "*" ? "" : " (" + HowLittle(scope) + ")")};
+                         scope.clause_glob == "*" ? "" : " (" + LimitingOptions(scope) + ")")};
 }
 
 Outcome ResultOf(Reports reports, const CheckScope& scope) {
   const std::vector<std::string> failing = FailingClauses(reports);
-  const std::string undone = Undone(reports, scope);
+  const std::string undone = WhyCheckIsIncomplete(reports, scope);
   if (!failing.empty()) {
     return {1, fmt::format("does not conform: {}: {}{}", Count(failing.size(), "clause"),
                            Few(failing, kClausesNamed),
@@ -145,20 +146,20 @@ Outcome ResultOf(Reports reports, const CheckScope& scope) {
     return {
         2, fmt::format("flaky: {} did not fail again: {}", Count(flaky, "clause"), kNotTheTargets)};
   }
-  if (std::ranges::count(LackedByAny(reports), "cmap_initialize") > 0) {
+  if (std::ranges::count(LackingFunctions(reports), "cmap_initialize") > 0) {
     return {2, "not complete: nearly each case needs cmap_initialize"};
   }
   const size_t judged = ClausesWith(reports, IsJudged).size();
-  const std::string few = HowLittle(scope);
+  const std::string few = LimitingOptions(scope);
   if (judged == 0 && scope.shard.index == 0 && !few.empty()) {
     // For example, a clause needs a real daemon, or promises nothing.
-    return {2, "nothing was judged (" + few + ")" + LeftOut(": ", reports, {})};
+    return {2, "nothing was judged (" + few + ")" + ListOtherClauses(": ", reports, {})};
   }
   if (const size_t lacking = CountLacking(reports, /*owed=*/true); lacking > 0) {
     return {2, fmt::format("inconclusive: {} without evidence", Count(lacking, "clause"))};
   }
   if (const size_t lacking = CountLacking(reports, /*owed=*/false); lacking > 0) {
-    if (CasesLeftOut(reports).empty()) return NoDifference(reports, scope, lacking);
+    if (CasesLeftOut(reports).empty()) return OutcomeOfFewCases(reports, scope, lacking);
     return {2, fmt::format("inconclusive: {} without evidence", Count(lacking, "clause"))};
   }
   if (scope.shard.index > 0) {
@@ -168,11 +169,12 @@ Outcome ResultOf(Reports reports, const CheckScope& scope) {
   }
   if (!few.empty()) {
     const size_t asked = ClauseRegister::Get().Select(scope.clause_glob).size();
-    return {0, fmt::format("conforms in what was asked: {} of {} judged, {} left out ({}){}",
-                           judged, Count(asked, "clause"),
-                           ClauseRegister::Get().clauses().size() - judged, few, Skipped(reports))};
+    return {
+        0, fmt::format("conforms in what was asked: {} of {} judged, {} left out ({}){}", judged,
+                       Count(asked, "clause"), ClauseRegister::Get().clauses().size() - judged, few,
+                       ListSkippedClauses(reports))};
   }
-  return {0, "conforms" + Skipped(reports)};
+  return {0, "conforms" + ListSkippedClauses(reports)};
 }
 
 }  // namespace
@@ -180,7 +182,7 @@ Outcome ResultOf(Reports reports, const CheckScope& scope) {
 Outcome OutcomeOf(Reports reports, const CheckScope& scope) {
   Outcome outcome = ResultOf(reports, scope);
   outcome.line += CasesLeftOut(reports);
-  if (const auto functions = LackedByAny(reports); !functions.empty()) {
+  if (const auto functions = LackingFunctions(reports); !functions.empty()) {
     outcome.line += "; not offered: " + Few(functions, kClausesNamed);
   }
   return outcome;

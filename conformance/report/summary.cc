@@ -52,8 +52,8 @@ class Summary {
     WriteWaits();
     WriteModes();
     WriteFunctions();
-    WriteUnmet();
-    WriteMended();
+    WriteUnmetSituations();
+    WriteFixedDepartures();
     WriteCauses();
     // Lacking evidence is not shown for a check that fails, because a target that fails gets no
     // further cases.
@@ -64,7 +64,7 @@ class Summary {
         out_ += fmt::format("{}: not complete: {}\n", report.target.name, report.problem);
       }
     }
-    if (fails_ && !check_.identity.command.empty()) WriteNext();
+    if (fails_ && !check_.identity.command.empty()) WriteNextStep();
     if (!reports_.empty()) out_ += "\n" + OutcomeOf(reports_, check_.scope).line + "\n";
     return WrapLines(WithPathsFrom(options_.directory, out_), options_.width);
   }
@@ -104,8 +104,8 @@ class Summary {
     const auto lacks = [](const TargetReport& report) {
       return !report.lacking.empty() || !report.target.not_offered().empty();
     };
-    if (fails_ || !IsWhole() || check_.scope.shard.total > 1 || check_.scope.clause_glob != "*" ||
-        reports_.empty() || std::ranges::any_of(reports_, lacks))
+    if (fails_ || !HasRunAllUsualCases() || check_.scope.shard.total > 1 ||
+        check_.scope.clause_glob != "*" || reports_.empty() || std::ranges::any_of(reports_, lacks))
       return;
     out_ +=
         "not reached: no case can show the clause there, as with advice to programmers; -v says "
@@ -165,10 +165,10 @@ class Summary {
     }
   }
 
-  void WriteUnmet() {
+  void WriteUnmetSituations() {
     if (check_.scope.clause_glob != "*" || reports_.empty()) return;
     const SituationCoverage coverage = CoverageOf(reports_);
-    if (coverage.unmet.empty() || !IsWhole()) return;
+    if (coverage.unmet.empty() || !HasRunAllUsualCases()) return;
     out_ +=
         InRed(fmt::format("No case reached these situations: {}", fmt::join(coverage.unmet, ", ")),
               options_) +
@@ -176,13 +176,13 @@ class Summary {
   }
 
   // Tells whether the check had as many cases as usual, and finished.
-  [[nodiscard]] bool IsWhole() const {
+  [[nodiscard]] bool HasRunAllUsualCases() const {
     return check_.scope.few_cases == 0 &&
            std::ranges::all_of(reports_,
                                [](const TargetReport& report) { return report.problem.empty(); });
   }
 
-  void WriteMended() {
+  void WriteFixedDepartures() {
     std::vector<std::string> mended;
     for (const TargetReport& report : reports_) {
       for (const SituationSummary& met : report.situations) {
@@ -237,7 +237,7 @@ class Summary {
     }
   }
 
-  void WriteNext() {
+  void WriteNextStep() {
     const auto keeps_pages = [](const TargetReport& report) {
       return std::ranges::none_of(report.results,
                                   [](const Result& one) { return IsFinding(one.verdict); });

@@ -37,7 +37,7 @@ struct Row {
 
 // Tells whether the result for an error code also gets a row and details, as other departures do.
 // Otherwise only the matrix of error codes shows it.
-bool IsToldInFull(const Result& result) {
+bool NeedsOwnRow(const Result& result) {
   return result.verdict != Verdict::kNotReached && result.verdict != Verdict::kSkipped &&
          !Passes(result);
 }
@@ -46,9 +46,9 @@ class Table {
  public:
   Table(const TargetReport& report, const CheckScope& scope, const TextOptions& options)
       : report_(report), scope_(scope), options_(options) {
-    for (const Result& result : report.results) Enter(result);
+    for (const Result& result : report.results) AddResultToRow(result);
     for (const Result& result : report.results) {
-      if (result.property.empty() && !IsNotOffered(result)) EnterDerived(result);
+      if (result.property.empty() && !IsNotOffered(result)) AddDerivedClause(result);
     }
     std::ranges::stable_sort(rows_, {}, [](const Row& row) { return row.results.front(); });
   }
@@ -68,7 +68,7 @@ class Table {
   }
 
  private:
-  void Enter(const Result& result) {
+  void AddResultToRow(const Result& result) {
     if (IsNotOffered(result)) {
       not_offered_.insert(result.clause);
       return;
@@ -76,7 +76,7 @@ class Table {
     if (result.property.empty()) return;
     if (IsErrorCodeResult(result)) {
       if (result.verdict == Verdict::kSkipped) skipped_[result.detail].insert(result.property);
-      if (!IsToldInFull(result)) return;
+      if (!NeedsOwnRow(result)) return;
     }
     if (rows_.empty() || rows_.back().sum.clause != result.clause) {
       return rows_.push_back({result, {&result}});
@@ -87,7 +87,7 @@ class Table {
 
   // Adds a clause without a property. If it is judged as another clause, it is listed in that
   // clause's row. If there is no such row, it gets its own.
-  void EnterDerived(const Result& result) {
+  void AddDerivedClause(const Result& result) {
     if (result.judged_as.empty()) {
       if (result.verdict == Verdict::kPass) {
         offered_.push_back(result.clause);
@@ -111,12 +111,12 @@ class Table {
   }
 
   // The space that a line has left after `columns`. SIZE_MAX: no limit is set, or nothing is left.
-  [[nodiscard]] size_t ColumnsBeside(size_t columns) const {
+  [[nodiscard]] size_t ColumnsLeftAfter(size_t columns) const {
     return options_.width > columns ? options_.width - columns : SIZE_MAX;
   }
 
   // Returns the name if it fits into its column. Otherwise writes it on a line of its own.
-  std::string NameIn(size_t width, const std::string& name) {
+  std::string FitNameIntoColumn(size_t width, const std::string& name) {
     if (name.size() <= width) return name;
     out_ += "  " + name + "\n";
     return {};
@@ -167,11 +167,11 @@ class Table {
     if (rows_.empty() && !report_.results.empty()) return;
     size_t width = std::string_view("clause").size();
     for (const Row& row : rows_) width = std::max(width, row.sum.clause.size());
-    width = std::min(width, ColumnsBeside(2 * kVerdictWidth + 13));
+    width = std::min(width, ColumnsLeftAfter(2 * kVerdictWidth + 13));
     out_ += fmt::format("  {:<{}}  {:<{}}{:<{}}{:>9}\n", "clause", width, "documented",
                         kVerdictWidth, "compatible", kVerdictWidth, "cases");
     for (const Row& row : rows_) {
-      out_ += fmt::format("  {:<{}}  {}{}{:>9}\n", NameIn(width, row.sum.clause), width,
+      out_ += fmt::format("  {:<{}}  {}{}{:>9}\n", FitNameIntoColumn(width, row.sum.clause), width,
                           Coloured(row.sum.verdict, kVerdictWidth),
                           Coloured(row.sum.compatible, kVerdictWidth), row.sum.cases);
     }
@@ -228,11 +228,12 @@ class Table {
     size_t width = kTitle.size();
     for (const SituationSummary& met : report_.situations)
       width = std::max(width, name(met).size());
-    width = std::max(kTitle.size(), std::min(width, ColumnsBeside(21)));
+    width = std::max(kTitle.size(), std::min(width, ColumnsLeftAfter(21)));
     out_ += fmt::format("\n  {:<{}}  {:>8}  {:>7}\n", kTitle, width, "cases", "failing");
     for (const SituationSummary& met : report_.situations) {
-      out_ += fmt::format("  {:<{}}  {:>8}  {:>7}{}\n", NameIn(width, name(met)), width, met.cases,
-                          met.failing, met.mended ? "  known departure no longer shows" : "");
+      out_ += fmt::format("  {:<{}}  {:>8}  {:>7}{}\n", FitNameIntoColumn(width, name(met)), width,
+                          met.cases, met.failing,
+                          met.mended ? "  known departure no longer shows" : "");
     }
   }
 

@@ -27,7 +27,7 @@ class ExampleChooser {
     for (const ClauseResults& clause : ClausesOf(report_)) {
       const auto cause = std::ranges::find(report_.causes, clause.sum.clause, &CheckCause::clause);
       const bool has_example = cause != report_.causes.end() && !cause->plan.empty();
-      const std::string plan = has_example ? cause->plan : Shortest(clause);
+      const std::string plan = has_example ? cause->plan : ShortestPlanOf(clause);
       if (plan.empty()) continue;
       auto at = std::ranges::find(shown, plan, &ExamplePlan::plan);
       if (at == shown.end()) at = shown.insert(at, ReadExample(plan));
@@ -60,7 +60,7 @@ class ExampleChooser {
   }
 
   // The shortest plan that shows the clause's worst verdict.
-  std::string Shortest(const ClauseResults& clause) {
+  std::string ShortestPlanOf(const ClauseResults& clause) {
     std::string shortest;
     size_t least = SIZE_MAX;
     for (const Result& result : clause.all) {
@@ -84,7 +84,7 @@ class ExampleChooser {
     const std::string& text = TextOf(path);
     if (text.empty() || text.size() > kMostExampleBytes) return plan;
     plan.text = text;
-    if (!is_written) plan.trace = TraceBeside(path);
+    if (!is_written) plan.trace = ReadTraceOfPlan(path);
     if (const auto parsed = ParsePlan(text, path)) {
       const auto program = FormatCProgram(*parsed, path);
       if (program && program->size() <= kMostExampleBytes) plan.c_program = *program;
@@ -92,7 +92,7 @@ class ExampleChooser {
     return plan;
   }
 
-  [[nodiscard]] std::vector<std::string> TraceBeside(const std::string& path) const {
+  [[nodiscard]] std::vector<std::string> ReadTraceOfPlan(const std::string& path) const {
     std::vector<std::string> lines;
     if (!read_) return lines;
     const std::string trace = read_(std::filesystem::path(path).replace_extension(".trace"));

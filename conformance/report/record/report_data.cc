@@ -23,17 +23,17 @@ using Json = nlohmann::ordered_json;
 constexpr size_t kMostDetail = 600;
 
 // Shortens a text. The result file has the rest.
-std::string Short(const std::string& text) {
+std::string ShortenDetail(const std::string& text) {
   return text.size() <= kMostDetail ? text : text.substr(0, kMostDetail) + " ...";
 }
 
 // The priority of a plan's text in the page. Plans of failures come first.
-enum class Need : uint8_t { kFails, kDeparts, kPasses };
-constexpr Need kNeeds[] = {Need::kFails, Need::kDeparts, Need::kPasses};
+enum class Priority : uint8_t { kFails, kDeparts, kPasses };
+constexpr Priority kPriorities[] = {Priority::kFails, Priority::kDeparts, Priority::kPasses};
 
-Need NeedOf(const RecordedCheck& target, const Result& clause) {
-  if (IsBad(target, clause)) return Need::kFails;
-  return Passes(clause) ? Need::kPasses : Need::kDeparts;
+Priority PriorityOf(const RecordedCheck& target, const Result& clause) {
+  if (IsBad(target, clause)) return Priority::kFails;
+  return Passes(clause) ? Priority::kPasses : Priority::kDeparts;
 }
 
 // Stores each text once, because several clauses and targets share it.
@@ -68,9 +68,9 @@ class Data {
   }
 
   Json Make() {
-    EnterClauses();
-    EnterSituations();
-    for (const Need need : kNeeds) EnterPlans(need);
+    AddClauses();
+    AddSituations();
+    for (const Priority priority : kPriorities) AddPlans(priority);
     Json targets = Json::array();
     for (const Column& column : columns_) targets.push_back(JsonOf(column));
     Json clauses = Json::array();
@@ -116,7 +116,7 @@ class Data {
                         {"situation", cause.situation},
                         {"cases", cause.cases},
                         {"of", cause.of},
-                        {"detail", Short(cause.detail)},
+                        {"detail", ShortenDetail(cause.detail)},
                         {"also", cause.also}});
     }
     Json lacking = Json::array();
@@ -182,18 +182,18 @@ class Data {
     return ids;
   }
 
-  void EnterClauses() {
+  void AddClauses() {
     for (size_t i = 0; i < columns_.size(); ++i) {
       for (const auto& [sum, all] : columns_[i].clauses) {
         ClauseOf(sum.clause)["cells"][i] = {{"documented", VerdictName(sum.verdict)},
                                             {"compatible", VerdictName(sum.compatible)},
                                             {"cases", sum.cases},
-                                            {"detail", Short(sum.detail)}};
+                                            {"detail", ShortenDetail(sum.detail)}};
       }
     }
   }
 
-  void EnterSituations() {
+  void AddSituations() {
     for (size_t i = 0; i < columns_.size(); ++i) {
       for (const SituationSummary& met : columns_[i].report->situations) {
         Json& cell = ClauseOf(met.clause)["cells"][i];
@@ -212,7 +212,7 @@ class Data {
     }
   }
 
-  void EnterPlans(Need need) {
+  void AddPlans(Priority priority) {
     for (size_t i = 0; i < columns_.size(); ++i) {
       std::map<std::string, const ExamplePlan*> plans;
       for (const ExamplePlan& plan : columns_[i].report->plans) {
@@ -220,22 +220,22 @@ class Data {
       }
       for (const auto& [sum, all] : columns_[i].clauses) {
         const ExamplePlan* const plan = plans[sum.clause];
-        if (plan == nullptr || NeedOf(*columns_[i].report, sum) != need) continue;
+        if (plan == nullptr || PriorityOf(*columns_[i].report, sum) != priority) continue;
         Json& cell = ClauseOf(sum.clause)["cells"][i];
-        EnterPlan(*plan, need, i, cell);
+        AddPlanToCell(*plan, priority, i, cell);
         const auto seen = std::ranges::find_if(all, [plan](const Result& result) {
           return result.plan == plan->plan && !result.outcome.empty();
         });
-        if (seen != all.end()) cell["seen"] = Short(seen->detail);
+        if (seen != all.end()) cell["seen"] = ShortenDetail(seen->detail);
       }
     }
   }
 
-  void EnterPlan(const ExamplePlan& plan, Need need, size_t column, Json& cell) {
+  void AddPlanToCell(const ExamplePlan& plan, Priority priority, size_t column, Json& cell) {
     cell["plan"] = plan.plan;
     cell["replay"] = plan.replay;
     cell["text"] = texts_.Add(plan.text);
-    if (need == Need::kPasses) return;
+    if (priority == Priority::kPasses) return;
     cell["program"] = texts_.Add(plan.c_program);
     // Live checks keep no traces of the written plans. The trace of a simulated target with the
     // same library shows the same behaviour.

@@ -50,8 +50,8 @@ struct Seen {
 };
 
 // Enters the failures with this outcome that are blamed on faults. Tells whether there are any.
-bool EnterFaults(const TargetReport& report, const SituationSummary& met,
-                 const std::string& outcome, const FaultBlame& blame, Seen& seen) {
+bool AddFailuresOfFaults(const TargetReport& report, const SituationSummary& met,
+                         const std::string& outcome, const FaultBlame& blame, Seen& seen) {
   const auto cases = met.suspects.find(outcome);
   if (cases == met.suspects.end()) return false;
   for (const Suspects& suspects : cases->second) {
@@ -67,8 +67,8 @@ bool EnterFaults(const TargetReport& report, const SituationSummary& met,
   return true;
 }
 
-void Enter(const TargetReport& report, const SituationSummary& met, const FaultBlame& blame,
-           Seen& seen) {
+void AddSeenOutcomes(const TargetReport& report, const SituationSummary& met,
+                     const FaultBlame& blame, Seen& seen) {
   SeenOutcomes& shown = seen.by_clause[{met.clause, met.situation}];
   const bool finding = IsBad(report, met);
   shown.mended = shown.mended || met.mended;
@@ -76,7 +76,7 @@ void Enter(const TargetReport& report, const SituationSummary& met, const FaultB
     AddIfNew(outcome, shown.outcomes);
     const auto at = met.findings.find(outcome);
     if (!finding || at == met.findings.end()) continue;
-    if (EnterFaults(report, met, outcome, blame, seen)) continue;
+    if (AddFailuresOfFaults(report, met, outcome, blame, seen)) continue;
     AddIfNew(std::string(ExpectedForm(outcome)),
              at->second == Verdict::kFail ? shown.failures : shown.passes);
   }
@@ -102,14 +102,15 @@ Seen SeenInReports(const std::vector<TargetReport>& reports) {
   Seen all;
   for (const TargetReport& report : reports) {
     for (const SituationSummary& met : report.situations) {
-      if (met.clause != id::undocumented_abi_functions) Enter(report, met, blame, all);
+      if (met.clause != id::undocumented_abi_functions) AddSeenOutcomes(report, met, blame, all);
     }
   }
   return all;
 }
 
 // Nothing: no report tells which functions the library lacks.
-std::optional<std::vector<std::string>> LacksIn(const std::vector<TargetReport>& reports) {
+std::optional<std::vector<std::string>> LackingFunctionsIn(
+    const std::vector<TargetReport>& reports) {
   for (const TargetReport& report : reports) {
     if (std::ranges::count(report.situations, id::undocumented_abi_functions,
                            &SituationSummary::clause) > 0)
@@ -196,7 +197,7 @@ std::vector<std::string> LinesOf(std::string_view text) {
   return lines;
 }
 
-bool IsEntrysOwn(const std::string& line) {
+bool IsNeitherBlankNorComment(const std::string& line) {
   const size_t begin = line.find_first_not_of(" \n");
   return begin != line.npos && line[begin] != '#';
 }
@@ -274,7 +275,7 @@ class Updating {
     if (!holds && (at->second.mended || !at->second.passes.empty())) {
       // The entry is removed. Its situation stays in `shown_`, so that other failures in it get a
       // new entry.
-      for (size_t i = line; i < next && IsEntrysOwn(lines_[i]); ++i) lines_[i].clear();
+      for (size_t i = line; i < next && IsNeitherBlankNorComment(lines_[i]); ++i) lines_[i].clear();
       --left_;
       update_.changes.push_back("dropped: " + place + ListOf(e.accept) + " no longer shows");
       return true;
@@ -331,7 +332,7 @@ class Updating {
     std::string text = lacks.empty() ? "" : std::string(kLacks) + "\n";
     for (const std::string& function : lacks) text += "  - " + function + "\n";
     for (size_t old = LineOf(kLacks), end = EndOfField(old); old < end; ++old) {
-      if (IsEntrysOwn(lines_[old])) lines_[old].clear();
+      if (IsNeitherBlankNorComment(lines_[old])) lines_[old].clear();
     }
     lines_.insert(lines_.begin() + static_cast<ptrdiff_t>(line), text);
     update_.changes.push_back("lacks: " + (lacks.empty() ? "nothing" : ListOf(lacks)));
@@ -384,7 +385,7 @@ ErrorOr<ExpectationsUpdate> UpdateExpectations(std::string_view text,
                                                const std::string& command) {
   const auto old = LoadExpectations(text, "expectations");
   if (!old) return Error(old.error());
-  return Updating(text, *old, SeenInReports(reports)).Run(command, LacksIn(reports));
+  return Updating(text, *old, SeenInReports(reports)).Run(command, LackingFunctionsIn(reports));
 }
 
 }  // namespace report

@@ -91,7 +91,7 @@ std::vector<ExamplePlan> PlansOf(const std::vector<RecordedCheck>& shards) {
 }
 
 // Only the first shard lists what it lacks. The others may have seen the parts of a clause.
-void DropWhatOthersSaw(RecordedCheck& sum) {
+void DropPartsThatOtherShardsSaw(RecordedCheck& sum) {
   std::map<std::string, std::vector<int64_t>> seen;
   for (const auto& [clause, all] : ClausesOf(sum)) seen[clause.clause] = clause.parts;
   std::vector<search::ClauseLackingEvidence> left;
@@ -114,7 +114,7 @@ RecordedCheck SumOfShards(std::vector<RecordedCheck> shards) {
   RecordedCheck sum = std::move(shards.front());
   for (size_t i = 1; i < shards.size(); ++i) AddShard(shards[i], sum);
   sum.plans = std::move(plans);
-  DropWhatOthersSaw(sum);
+  DropPartsThatOtherShardsSaw(sum);
   return sum;
 }
 

@@ -39,7 +39,7 @@ struct Gathered {
   [[nodiscard]] bool has_all() const { return std::ssize(by_index) == count(); }
 };
 
-std::string Missing(const Gathered& set) {
+std::string ListMissingShards(const Gathered& set) {
   const auto missing = static_cast<size_t>(set.count()) - set.by_index.size();
   std::string numbers;
   for (int64_t index = 1, named = 0; std::cmp_less(named, std::min(missing, kShardsNamed));
@@ -55,7 +55,7 @@ std::string Missing(const Gathered& set) {
 
 std::string WhyIncomplete(const Gathered& set, const std::vector<Gathered>& all,
                           const std::vector<GivenResult>& results) {
-  std::string why = set.has_all() ? "" : Missing(set);
+  std::string why = set.has_all() ? "" : ListMissingShards(set);
   for (const auto& [index, member] : set.by_index) {
     const std::string& unfinished = results[member].identity->shard.unfinished;
     if (unfinished.empty()) continue;
