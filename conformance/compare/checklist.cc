@@ -22,7 +22,7 @@ std::string_view Shortened(std::string_view text) {
 }
 
 // Makes one line of a text, and escapes the characters that Markdown or HTML would interpret.
-std::string Plain(std::string_view text) {
+std::string EscapeMarkdown(std::string_view text) {
   const std::string_view begin = Shortened(text);
   std::string out;
   for (const char c : begin) {
@@ -34,15 +34,15 @@ std::string Plain(std::string_view text) {
 }
 
 // Returns the id of a clause and its promise.
-std::string Promise(const std::string& id) {
+std::string ClauseWithPromise(const std::string& id) {
   const Clause* const clause = ClauseRegister::Get().Find(id);
-  return "`" + id + "`" + (clause == nullptr ? "." : ": " + Plain(clause->text));
+  return "`" + id + "`" + (clause == nullptr ? "." : ": " + EscapeMarkdown(clause->text));
 }
 
-std::string Name(const ResultFile& file, const RecordedTarget& report) {
+std::string NameOfTarget(const ResultFile& file, const RecordedTarget& report) {
   const TargetInfo& target = report.target;
   const std::string version = target.version.empty() ? "" : target.version + ", ";
-  return Plain(target.name) + " (" + version + Plain(file.path) + ")";
+  return EscapeMarkdown(target.name) + " (" + version + EscapeMarkdown(file.path) + ")";
 }
 
 struct Part {
@@ -56,7 +56,7 @@ std::string Box(bool done) { return done ? "- [x] " : "- [ ] "; }
 // Merges lines that differ only in their target.
 using ByTarget = InOrder<std::string, std::vector<std::string>>;
 
-std::vector<std::string> Boxes(const ByTarget& all, bool done) {
+std::vector<std::string> FormatBoxes(const ByTarget& all, bool done) {
   std::vector<std::string> lines;
   for (const auto& [begin, targets] : all) {
     lines.push_back(Box(done) + begin + " In " + Few(targets, 1) + ".");
@@ -64,20 +64,22 @@ std::vector<std::string> Boxes(const ByTarget& all, bool done) {
   return lines;
 }
 
-std::vector<std::string> ToMend(const std::vector<ResultFile>& files) {
+std::vector<std::string> ListCauses(const std::vector<ResultFile>& files) {
   ByTarget lines;
   for (const ResultFile& file : files) {
     for (const RecordedTarget& target : file.targets) {
       for (const CheckCause& cause : target.causes) {
-        lines[Promise(cause.clause)].push_back(Name(file, target) + ": " + Plain(cause.detail));
+        lines[ClauseWithPromise(cause.clause)].push_back(NameOfTarget(file, target) + ": " +
+                                                         EscapeMarkdown(cause.detail));
       }
     }
   }
-  return Boxes(lines, /*done=*/false);
+  return FormatBoxes(lines, /*done=*/false);
 }
 
 // Lists the clauses with this verdict.
-std::vector<std::string> With(const std::vector<ResultFile>& files, Verdict verdict, bool done) {
+std::vector<std::string> ListClausesWith(const std::vector<ResultFile>& files, Verdict verdict,
+                                         bool done) {
   ByTarget lines;
   for (const ResultFile& file : files) {
     for (const RecordedTarget& target : file.targets) {
@@ -85,11 +87,11 @@ std::vector<std::string> With(const std::vector<ResultFile>& files, Verdict verd
         // Skip clauses that are judged as others, because those are listed already.
         if (sum.detail.starts_with("as ")) continue;
         if (sum.verdict != verdict && sum.compatible != verdict) continue;
-        lines[Promise(sum.clause)].push_back(Name(file, target));
+        lines[ClauseWithPromise(sum.clause)].push_back(NameOfTarget(file, target));
       }
     }
   }
-  return Boxes(lines, done);
+  return FormatBoxes(lines, done);
 }
 
 std::vector<std::string> LackingClauses(const std::vector<ResultFile>& files) {
@@ -98,8 +100,8 @@ std::vector<std::string> LackingClauses(const std::vector<ResultFile>& files) {
     for (const RecordedTarget& target : file.targets) {
       const size_t count = target.lacking.size();
       if (count == 0) continue;
-      lines.push_back(Box(/*done=*/false) + Count(count, "clause") + " in " + Name(file, target) +
-                      ".");
+      lines.push_back(Box(/*done=*/false) + Count(count, "clause") + " in " +
+                      NameOfTarget(file, target) + ".");
     }
   }
   return lines;
@@ -107,15 +109,15 @@ std::vector<std::string> LackingClauses(const std::vector<ResultFile>& files) {
 
 // The lines of a part's head: its title between two empty lines, or one empty line for the first
 // part.
-size_t HeadOf(const Part& part) { return part.title.empty() ? 1 : 3; }
+size_t LinesOfHead(const Part& part) { return part.title.empty() ? 1 : 3; }
 
 // Distributes the lines. Each part gets a few, and the first parts, which matter most, get the
 // rest.
-std::string Fit(const std::string& title, std::vector<Part> parts) {
+std::string FitIntoChecklist(const std::string& title, std::vector<Part> parts) {
   std::erase_if(parts, [](const Part& part) { return part.lines.empty(); });
   std::string text = title + "\n";
   size_t left = kMostChecklistLines - 1;
-  for (const Part& part : parts) left -= HeadOf(part) + std::min(part.lines.size(), kFewLines);
+  for (const Part& part : parts) left -= LinesOfHead(part) + std::min(part.lines.size(), kFewLines);
   for (const Part& part : parts) {
     const std::vector<std::string>& lines = part.lines;
     const size_t share = left + std::min(lines.size(), kFewLines);
@@ -133,34 +135,36 @@ std::string Fit(const std::string& title, std::vector<Part> parts) {
 
 std::string FormatChecklist(const std::vector<ResultFile>& files) {
   Part targets;
-  Part to_mend = {"To fix", ToMend(files)};
+  Part to_mend = {"To fix", ListCauses(files)};
   size_t bad = 0;
   const auto add = [&](const std::string& name, const Outcome& outcome) {
     bad += outcome.status == 0 ? 0 : 1;
-    targets.lines.push_back(Box(outcome.status == 0) + name + ": " + Plain(outcome.line));
+    targets.lines.push_back(Box(outcome.status == 0) + name + ": " + EscapeMarkdown(outcome.line));
   };
   for (const ResultFile& file : files) {
-    for (const RecordedTarget& target : file.targets) add(Name(file, target), target.outcome);
+    for (const RecordedTarget& target : file.targets)
+      add(NameOfTarget(file, target), target.outcome);
     for (const RecordedSearch& search : file.searches) {
-      const std::string name = Plain(search.program.front());
-      add(name + " (" + Plain(file.path) + ")", search.outcome);
+      const std::string name = EscapeMarkdown(search.program.front());
+      add(name + " (" + EscapeMarkdown(file.path) + ")", search.outcome);
       for (const ProgramCause& finding : search.findings) {
         if (!finding.known.empty()) continue;
-        to_mend.lines.push_back(Box(/*done=*/false) + Plain(finding.kind) + " in " + name + ": " +
-                                Plain(finding.detail) + ".");
+        to_mend.lines.push_back(Box(/*done=*/false) + EscapeMarkdown(finding.kind) + " in " + name +
+                                ": " + EscapeMarkdown(finding.detail) + ".");
       }
     }
   }
   const size_t all = targets.lines.size();
   const std::string title =
       "# cmapsim: " + std::to_string(bad) + " of " + Count(all, "target") + " to look at";
-  return Fit(title, {std::move(targets),
-                     std::move(to_mend),
-                     {"Known departures that no longer show",
-                      With(files, Verdict::kUnexpectedPass, false)},
-                     {"Flaky: run the check again", With(files, Verdict::kFlaky, false)},
-                     {"Too little evidence", LackingClauses(files)},
-                     {"Known departures", With(files, Verdict::kExpectedFail, true)}});
+  return FitIntoChecklist(
+      title, {std::move(targets),
+              std::move(to_mend),
+              {"Known departures that no longer show",
+               ListClausesWith(files, Verdict::kUnexpectedPass, false)},
+              {"Flaky: run the check again", ListClausesWith(files, Verdict::kFlaky, false)},
+              {"Too little evidence", LackingClauses(files)},
+              {"Known departures", ListClausesWith(files, Verdict::kExpectedFail, true)}});
 }
 
 }  // namespace compare

@@ -25,7 +25,7 @@ constexpr double kNanosAMicrosecond = 1000;
 class Process {
  public:
   Process(int64_t pid, const std::string& name, Json& out) : pid_(pid), out_(out) {
-    Name("process_name", 0, name);
+    EmitName("process_name", 0, name);
   }
 
   void Add(const std::vector<std::string>& lines) {
@@ -57,15 +57,15 @@ class Process {
     const std::string word(event.word);
     switch (event.mark) {
       case '>':
-        return Begin(client, word, std::move(args));
+        return BeginSlice(client, word, std::move(args));
       case '!':
-        return Begin(client, event.Field("signal").empty() ? "callback" : "signal handler",
-                     std::move(args));
+        return BeginSlice(client, event.Field("signal").empty() ? "callback" : "signal handler",
+                          std::move(args));
       case '<':
         args["result"] = word;
         [[fallthrough]];
       case '~':
-        return End(client, std::move(args));
+        return EndSlice(client, std::move(args));
       case '@':
         return Emit("i", word == "service" ? kService : kPeers, word, std::move(args));
       case '*':
@@ -75,19 +75,19 @@ class Process {
     }
   }
 
-  void Begin(int64_t thread, const std::string& name, Json args) {
+  void BeginSlice(int64_t thread, const std::string& name, Json args) {
     ++open_[thread];
     Emit("B", thread, name, std::move(args));
   }
 
-  void End(int64_t thread, Json args) {
+  void EndSlice(int64_t thread, Json args) {
     if (open_[thread] == 0) return;
     --open_[thread];
     Emit("E", thread, {}, std::move(args));
   }
 
   void Emit(const char* phase, int64_t thread, const std::string& name, Json args) {
-    if (named_.emplace(thread, true).second) Name("thread_name", thread, ThreadName(thread));
+    if (named_.emplace(thread, true).second) EmitName("thread_name", thread, ThreadName(thread));
     Json event = {{"ph", phase}, {"pid", pid_}, {"tid", thread}, {"ts", now_}};
     if (!name.empty()) event["name"] = name;
     if (*phase == 'i') event["s"] = "t";
@@ -95,7 +95,7 @@ class Process {
     out_.push_back(std::move(event));
   }
 
-  void Name(const char* what, int64_t thread, const std::string& name) {
+  void EmitName(const char* what, int64_t thread, const std::string& name) {
     out_.push_back(
         {{"ph", "M"}, {"pid", pid_}, {"tid", thread}, {"name", what}, {"args", {{"name", name}}}});
   }

@@ -36,7 +36,7 @@ std::string Cases(int64_t cases) { return Count(cases, "case"); }
 
 // An event occurred in `seen` of `of` cases, and in none of `others` cases of another check. Tells
 // whether this is more than chance, by Fisher's exact test.
-bool IsMissed(int64_t seen, int64_t of, int64_t others) {
+bool IsAbsenceSignificant(int64_t seen, int64_t of, int64_t others) {
   double chance = 1;
   for (int64_t i = 0; i < std::min(seen, of) && chance >= kByChance; ++i) {
     chance *= static_cast<double>(of - i) / static_cast<double>(of + others - i);
@@ -66,9 +66,9 @@ class Pair {
     }
     for (const SituationSummary& met : before_.situations) old_[{met.clause, met.situation}] = &met;
     for (const SituationSummary& met : after_.situations) new_[{met.clause, met.situation}] = &met;
-    for (const SituationSummary& met : after_.situations) CompareMet(met);
+    for (const SituationSummary& met : after_.situations) CompareSituation(met);
     if (!whole_) return;
-    for (const SituationSummary& met : before_.situations) CompareUnmet(met);
+    for (const SituationSummary& met : before_.situations) CompareLostSituation(met);
   }
 
  private:
@@ -92,7 +92,7 @@ class Pair {
     });
   }
 
-  static std::string Words(const RecordedTarget& target, const SituationSummary* met) {
+  static std::string DescribeVerdict(const RecordedTarget& target, const SituationSummary* met) {
     if (met == nullptr) return "not met";
     if (!IsBad(target, *met))
       return fmt::format("{} in {}", VerdictName(met->verdict), Cases(met->cases));
@@ -112,16 +112,16 @@ class Pair {
   }
 
   void AddVerdicts(Kind kind, const SituationSummary& met) {
-    Add(kind, met.clause, met.situation, Words(before_, Find(old_, met)),
-        Words(after_, Find(new_, met)));
+    Add(kind, met.clause, met.situation, DescribeVerdict(before_, Find(old_, met)),
+        DescribeVerdict(after_, Find(new_, met)));
   }
 
   // Tells whether a failure counts that one check shows (`seen`) and the other does not (`unseen`;
   // null if it did not meet the situation). `other_fails`: the other check has some failure.
-  [[nodiscard]] bool Counts(bool other_fails, const SituationSummary& seen,
-                            const SituationSummary* unseen) const {
+  [[nodiscard]] bool IsSignificant(bool other_fails, const SituationSummary& seen,
+                                   const SituationSummary* unseen) const {
     if (same_cases_ || !other_fails) return true;
-    return unseen != nullptr && IsMissed(seen.failing, seen.cases, unseen->cases);
+    return unseen != nullptr && IsAbsenceSignificant(seen.failing, seen.cases, unseen->cases);
   }
 
   [[nodiscard]] bool WouldHaveShown(const SituationSummary& before,
@@ -130,10 +130,10 @@ class Pair {
     const bool has_old_cases = shard.search == before_.identity.shard.search && shard.count == 1 &&
                                shard.unfinished.empty();
     return (has_old_cases && before.cases > 0 && now.failing == now.cases) ||
-           IsMissed(now.failing, now.cases, before.cases);
+           IsAbsenceSignificant(now.failing, now.cases, before.cases);
   }
 
-  void CompareMet(const SituationSummary& now) {
+  void CompareSituation(const SituationSummary& now) {
     const SituationSummary* before = Find(old_, now);
     const bool fails = IsBad(after_, now);
     const bool failed = before != nullptr && IsBad(before_, *before);
@@ -141,14 +141,15 @@ class Pair {
       // The clause failed before too, in a situation that the old cases met.
       const bool known = before == nullptr && FailsIn(before_, now.clause);
       // After an unfinished old check, DoubtNewFailures decides.
-      const bool counts =
-          !before_.identity.shard.unfinished.empty() || (!known && Counts(old_fails_, now, before));
+      const bool counts = !before_.identity.shard.unfinished.empty() ||
+                          (!known && IsSignificant(old_fails_, now, before));
       AddVerdicts(counts ? Kind::kNewlyFailing : Kind::kByChance, now);
       out_.changes.back().passed_before = before != nullptr && WouldHaveShown(*before, now);
       return;
     }
     if (failed && !fails) {
-      return AddVerdicts(Counts(new_fails_, *before, &now) ? Kind::kFixed : Kind::kByChance, now);
+      return AddVerdicts(IsSignificant(new_fails_, *before, &now) ? Kind::kFixed : Kind::kByChance,
+                         now);
     }
     if (fails || before == nullptr) return;
     CompareDepartures(*before, now);
@@ -169,7 +170,7 @@ class Pair {
       const std::map<std::string, int64_t> others = in.CasesByOutcome();
       for (const auto& [outcome, cases] : from.CasesByOutcome()) {
         if (others.contains(outcome)) continue;
-        if (!same_cases_ && !IsMissed(cases, from.cases, in.cases)) continue;
+        if (!same_cases_ && !IsAbsenceSignificant(cases, from.cases, in.cases)) continue;
         AddListed(words, outcome + " in " + Cases(cases), "; ");
       }
       return words;
@@ -181,7 +182,7 @@ class Pair {
         gone.empty() ? "never so" : std::move(gone), come.empty() ? "never so" : std::move(come));
   }
 
-  void CompareUnmet(const SituationSummary& before) {
+  void CompareLostSituation(const SituationSummary& before) {
     if (Find(new_, before) != nullptr || Find(clauses_, before.clause) == nullptr) return;
     const bool failed = IsBad(before_, before);
     if (failed && !FailsIn(after_, before.clause)) return AddVerdicts(Kind::kByChance, before);
@@ -221,7 +222,7 @@ class Pair {
   Index new_;
 };
 
-std::string Named(const FileIdentity& file) {
+std::string DescribeFile(const FileIdentity& file) {
   return fmt::format("{}{} (sha256 {})", file.path,
                      file.version.empty() ? "" : ", version " + file.version,
                      file.sha256.substr(0, 12));
@@ -241,10 +242,10 @@ void NoteDifferences(const RecordedTarget& before, const RecordedTarget& after, 
     const auto old = std::ranges::find(old_files, file.role, &FileIdentity::role);
     if (old == old_files.end() || old->sha256 == file.sha256) continue;
     differ = true;
-    note(file.role + ": " + Named(*old) + ", now " + Named(file));
+    note(file.role + ": " + DescribeFile(*old) + ", now " + DescribeFile(file));
   }
   const std::string tested = after.target.name == "cluster" ? "corosync: " : "libcmap: ";
-  if (!differ) note(tested + Named(FilesOf(after).front()) + ", the same in both");
+  if (!differ) note(tested + DescribeFile(FilesOf(after).front()) + ", the same in both");
   if (before.seed != after.seed) note(fmt::format("seed: {}, now {}", before.seed, after.seed));
   if (before.cases != after.cases) {
     note(fmt::format("{}: {}, now {}", after.target.name, Cases(before.cases), after.cases));
@@ -278,7 +279,7 @@ TraceChange ChangeOf(const std::string& target, const PlanTrace& before, const P
   return change;
 }
 
-std::string Cut(const std::string& line) {
+std::string ShortenLine(const std::string& line) {
   return line.size() <= kWidest ? line : line.substr(0, kWidest - 3) + "...";
 }
 
@@ -313,10 +314,11 @@ std::string FormatTraceChanges(const std::vector<TraceChange>& changes) {
     }
     text += fmt::format("  {}, from line {}\n", change.plan, change.line);
     size_t width = 0;
-    for (const auto& [before, now] : change.rows) width = std::max(width, Cut(before).size());
+    for (const auto& [before, now] : change.rows)
+      width = std::max(width, ShortenLine(before).size());
     for (const auto& [before, now] : change.rows) {
-      text +=
-          fmt::format("    {:{}} {} {}\n", Cut(before), width, before == now ? ' ' : '|', Cut(now));
+      text += fmt::format("    {:{}} {} {}\n", ShortenLine(before), width,
+                          before == now ? ' ' : '|', ShortenLine(now));
     }
   }
   if (left_out > 0) text += fmt::format("  and {}\n", Count(left_out, "more plan"));
