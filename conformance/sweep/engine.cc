@@ -56,11 +56,11 @@ void Sweeper::InjectEach(const std::vector<Trial>& trials) {
     }
   });
   swept_.singles.points_taken = PointsOf(taken_);
-  TellNotTaken(swept_.singles);
+  MoveNotTakenTo(swept_.singles);
 }
 
 void Sweeper::CountPairs() {
-  for (auto& [order, first] : firsts_) SecondsOf(first);
+  for (auto& [order, first] : firsts_) SecondFaultsOf(first);
 }
 
 void Sweeper::InjectPairs() {
@@ -72,7 +72,7 @@ void Sweeper::InjectPairs() {
       if (first == firsts_.end()) continue;
       std::vector<Trial> taken;
       RunPosition turn = {job, order << kSecondBits, true};
-      for (Trial& second : SecondsOf(first->second)) {
+      for (Trial& second : SecondFaultsOf(first->second)) {
         Trial both = singles_[order];
         both.faults.insert(both.faults.end(), second.faults.begin(), second.faults.end());
         if (Inject(both, turn, hangs[subject_.TextOf(second)])) taken.push_back(std::move(second));
@@ -82,7 +82,7 @@ void Sweeper::InjectPairs() {
       swept_.pairs.points_taken += PointsOf(taken);
     }
   });
-  TellNotTaken(swept_.pairs);
+  MoveNotTakenTo(swept_.pairs);
 }
 
 std::vector<std::vector<size_t>> Sweeper::GroupsOf(std::span<const Trial> trials) const {
@@ -128,7 +128,7 @@ bool Sweeper::Inject(const Trial& trial, const RunPosition& turn, int64_t& hangs
 }
 
 // All pairs together would not fit into memory, so they are listed anew each time.
-std::vector<Trial> Sweeper::SecondsOf(First& first) {
+std::vector<Trial> Sweeper::SecondFaultsOf(First& first) {
   if (const std::lock_guard lock(mutex_); swept_.ended()) return {};
   std::vector<Trial> seconds = first.seconds();
   if (std::exchange(first.is_counted, true)) return seconds;
@@ -138,7 +138,7 @@ std::vector<Trial> Sweeper::SecondsOf(First& first) {
   return seconds;
 }
 
-void Sweeper::TellNotTaken(SweepCounts& counts) {
+void Sweeper::MoveNotTakenTo(SweepCounts& counts) {
   SweepCounts more;
   for (auto& [order, text] : std::exchange(not_taken_, {})) more.not_taken.push_back(text);
   counts.Add(more);

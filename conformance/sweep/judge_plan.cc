@@ -9,7 +9,7 @@
 namespace cmapsim {
 inline namespace sweep {
 
-ErrorOr<void> PlanBaseline::Take(Plan given, Target& target) {
+ErrorOr<void> PlanBaseline::RunWithoutFaults(Plan given, Target& target) {
   plan = std::move(given);
   plan.transport = target.info().transport;
   plan.faults = {NoFault()};
@@ -64,7 +64,7 @@ std::string PlanBaseline::SignatureOf(const RunFinding& finding, const std::stri
 
 ErrorOr<std::vector<std::string>> SignaturesOf(const Plan& plan, Target& target) {
   PlanBaseline baseline;
-  if (auto taken = baseline.Take(plan, target); !taken) return Error(taken.error());
+  if (auto taken = baseline.RunWithoutFaults(plan, target); !taken) return Error(taken.error());
   if (!baseline.judge) return Error("without its faults the plan does not come to an end");
   const auto run = baseline.RunWith(plan.faults, target);
   if (!run) return Error(run.error());

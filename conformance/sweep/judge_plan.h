@@ -27,7 +27,7 @@ inline namespace sweep {
 struct PlanBaseline {
   // Runs the plan without its faults, over the target's transport. An error means that the target
   // could not be run.
-  [[nodiscard]] ErrorOr<void> Take(Plan given, Target& target);
+  [[nodiscard]] ErrorOr<void> RunWithoutFaults(Plan given, Target& target);
   // Runs it with these faults. The result is valid until the target's next run.
   [[nodiscard]] ErrorOr<RunRecord> RunWith(std::span<const Fault> faults, Target& target);
   // Judges the last run by the baseline run. If that finds nothing, judges it by the clauses, as

@@ -80,7 +80,8 @@ ErrorOr<void> PlanJudge::JudgeFaults(const Plan& plan, std::vector<PlanFinding>&
   // Two runs with several tasks also differ in their turns. Live runs do not count fault points.
   if (plan.faults.empty() || live_ || !plan.tasks.empty() || !run) return {};
   PlanBaseline baseline;
-  if (auto taken = baseline.Take(plan, target_); !taken || !baseline.judge) return taken;
+  if (auto taken = baseline.RunWithoutFaults(plan, target_); !taken || !baseline.judge)
+    return taken;
   for (RunFinding& found : baseline.judge->Judge(plan.faults, *run)) {
     const KnownFinding* entry =
         CorosyncKnownFindings().Find(baseline.SignatureOf(found, FaultsText(plan.faults)));

@@ -42,7 +42,7 @@ class Lister {
  public:
   explicit Lister(const FaultChoice& choice) : choice_(choice) {}
 
-  void Call(LibcCall call, int64_t nth) {
+  void AddFaultsOfCall(LibcCall call, int64_t nth) {
     if (!EnterPoint({.kind = FaultKind::kHostErrno, .call = call, .nth = nth})) return;
     for (const int error : DocumentedErrnos(call)) Add(FaultKind::kHostErrno).number = error;
     if (choice_.robustness && !Allocates(call)) {
@@ -59,17 +59,17 @@ class Lister {
     if (choice_.timing && !Allocates(call)) Add(FaultKind::kHostDelay).delay_ns = kDelay;
   }
 
-  void Clock(int64_t nth) {
+  void AddClockJumps(int64_t nth) {
     if (!EnterPoint({.kind = FaultKind::kHostClockJump, .nth = nth})) return;
     for (const Nanos jump : {kJump, -kJump}) Add(FaultKind::kHostClockJump).delay_ns = jump;
   }
 
-  void Signal(LibcCall call, int64_t nth) {
+  void AddSignalAtCall(LibcCall call, int64_t nth) {
     if (!EnterPoint({.kind = FaultKind::kHostErrno, .call = call, .nth = nth})) return;
     Add(FaultKind::kHostSignal).number = kSweepSignal;
   }
 
-  void Service(const FaultRow& row, int64_t nth) {
+  void AddFaultsOfService(const FaultRow& row, int64_t nth) {
     if (!EnterPoint({.kind = row.kind, .nth = nth})) return;
     if (row.Takes(FaultField::kDelay)) point_.delay_ns = kDelay;
     if (row.Takes(FaultField::kError)) {
@@ -122,18 +122,18 @@ std::vector<Fault> FaultsAfter(const Occurrences& after, const Occurrences& unti
   Lister lister(choice);
   for (size_t i = 0; i < kLibcCallCount; ++i) {
     for (int64_t nth = after.calls[i] + 1; nth <= until.calls[i]; ++nth) {
-      lister.Call(static_cast<LibcCall>(i), nth);
+      lister.AddFaultsOfCall(static_cast<LibcCall>(i), nth);
     }
   }
   for (int64_t nth = ReadingsOfClocks(after) + 1; choice.timing && nth <= ReadingsOfClocks(until);
        ++nth) {
-    lister.Clock(nth);
+    lister.AddClockJumps(nth);
   }
   for (const FaultRow& row : FaultTable()) {
     if (row.OfHost() || (row.Lies() && !choice.wrong_service)) continue;
     const auto kind = static_cast<size_t>(row.kind);
     for (int64_t nth = after.kinds[kind] + 1; nth <= until.kinds[kind]; ++nth) {
-      lister.Service(row, nth);
+      lister.AddFaultsOfService(row, nth);
     }
   }
   return std::move(lister.faults);
@@ -144,7 +144,7 @@ std::vector<Fault> SignalsOf(const Occurrences& until, const FaultChoice& choice
   for (size_t i = 0; i < kLibcCallCount; ++i) {
     const auto call = static_cast<LibcCall>(i);
     if (Allocates(call)) continue;
-    for (int64_t nth = 1; nth <= until.calls[i]; ++nth) lister.Signal(call, nth);
+    for (int64_t nth = 1; nth <= until.calls[i]; ++nth) lister.AddSignalAtCall(call, nth);
   }
   return std::move(lister.faults);
 }

@@ -35,7 +35,7 @@ bool BeginsPair(const Fault& fault) {
          fault.kind != FaultKind::kHostClockJump;
 }
 
-std::vector<Trial> EachAlone(const std::vector<Fault>& faults) {
+std::vector<Trial> OneTrialForEach(const std::vector<Fault>& faults) {
   std::vector<Trial> trials;
   trials.reserve(faults.size());
   for (const Fault& fault : faults) trials.push_back({{fault}, {}});
@@ -70,7 +70,7 @@ class PlanSubject : public SweepSubject {
         sweeper_(*this, 1, options.most_hangs) {}
 
   void SweepSingles() {
-    if (auto taken = TakeBaseline(); !taken) {
+    if (auto taken = RunBaseline(); !taken) {
       report_.problem = taken.error();
       return;
     }
@@ -88,13 +88,14 @@ class PlanSubject : public SweepSubject {
       report_.classes[name].points += CountPoints(of_class);
       report_.classes[name].faults += std::ssize(of_class);
     }
-    sweeper_.InjectEach(EachAlone(faults));
+    sweeper_.InjectEach(OneTrialForEach(faults));
     report_.singles.Add(sweeper_.swept().singles);
     report_.problem = sweeper_.swept().problem;
   }
 
   void SweepPairs() {
-    static_cast<void>(SecondsIn({}, baseline_.run->counts));  // counts first points that repeat
+    static_cast<void>(
+        SecondFaultsBetween({}, baseline_.run->counts));  // counts first points that repeat
     sweeper_.InjectPairs();
     report_.pairs.Add(sweeper_.swept().pairs);
     report_.problem = sweeper_.swept().problem;
@@ -144,16 +145,19 @@ class PlanSubject : public SweepSubject {
     if (tried.ended_early) return tried;
     Occurrences after = run->at_injection;
     PassOver(last, after);
-    tried.seconds = [this, after, until = run->counts] { return SecondsIn(after, until); };
+    tried.seconds = [this, after, until = run->counts] {
+      return SecondFaultsBetween(after, until);
+    };
     return tried;
   }
 
  private:
-  ErrorOr<void> TakeBaseline() {
+  ErrorOr<void> RunBaseline() {
     if (!scenario_.plan.faults.empty()) {
       return Error("the plan has faults of its own: a sweep takes one without");
     }
-    if (auto taken = baseline_.Take(WithHandler(scenario_.plan, handler_), target_); !taken) {
+    if (auto taken = baseline_.RunWithoutFaults(WithHandler(scenario_.plan, handler_), target_);
+        !taken) {
       return taken;
     }
     if (!baseline_.run) return Error("the trace cannot be read");
@@ -179,10 +183,10 @@ class PlanSubject : public SweepSubject {
     return choice;
   }
 
-  std::vector<Trial> SecondsIn(const Occurrences& after, const Occurrences& until) {
+  std::vector<Trial> SecondFaultsBetween(const Occurrences& after, const Occurrences& until) {
     FaultChoice choice = ChoiceFor(report_.pairs);
     choice.timing = false;
-    return EachAlone(FaultsAfter(after, until, choice));
+    return OneTrialForEach(FaultsAfter(after, until, choice));
   }
 
   const Scenario& scenario_;
