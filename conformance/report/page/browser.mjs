@@ -51,11 +51,11 @@ export class Browser {
     pipe.on('data', (text) => {
       const messages = (rest + text).split('\0');
       rest = messages.pop();
-      for (const message of messages) this.take(JSON.parse(message));
+      for (const message of messages) this.handleMessage(JSON.parse(message));
     });
   }
 
-  take(message) {
+  handleMessage(message) {
     if (message.id === undefined) return this.listeners.forEach((listener) => listener(message));
     const {resolve, reject} = this.waiting.get(message.id);
     this.waiting.delete(message.id);

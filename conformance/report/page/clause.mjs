@@ -6,12 +6,12 @@ import {columnTitle} from './names.mjs';
 import {sequence} from './sequence.mjs';
 import {describe, VERDICT_NAMES, worse, worstOf} from './verdicts.mjs';
 
-function verdict(name) {
+function verdictLabel(name) {
   const {sign, tone} = describe(name);
   return h('span', {class: `verdict ${tone}`}, h('span', {'aria-hidden': 'true'}, sign), ` ${name}`);
 }
 
-function promise(clause) {
+function promiseSection(clause) {
   const source = [clause.page, clause.place].filter(Boolean).join(', ');
   return [
     h('p', {class: 'promise'}, clause.text ?? 'This version of cmapsim does not know the clause.'),
@@ -22,7 +22,7 @@ function promise(clause) {
   ];
 }
 
-function pick(clause, data, column, show) {
+function targetButtons(clause, data, column, show) {
   return h('div', {class: 'targets', role: 'group', 'aria-label': 'Target'},
     data.targets.map((target, i) => {
       const {sign, tone} = describe(worstOf(clause.cells[i], target));
@@ -32,7 +32,7 @@ function pick(clause, data, column, show) {
 }
 
 // The reasons of known departures, with the situations in which they show.
-function reasons(cell, sentences) {
+function knownDepartures(cell, sentences) {
   const known = new Map();
   for (const met of (cell.met ?? []).filter((one) => one.known)) {
     known.set(met.known, [...(known.get(met.known) ?? []), sentences[met.id]].filter(Boolean));
@@ -53,12 +53,12 @@ function situationTable(met, name) {
       h('th', {scope: 'col'}, title)))),
     h('tbody', {}, met.map((one) => h('tr', {},
       h('th', {scope: 'row'}, name(one.id)),
-      h('td', {}, verdict(one.documented)), h('td', {}, verdict(one.compatible)),
+      h('td', {}, verdictLabel(one.documented)), h('td', {}, verdictLabel(one.compatible)),
       h('td', {class: 'number'}, one.failing > 0 ? `${one.failing} of ${one.cases} fail` : String(one.cases)),
       h('td', {}, Object.entries(one.outcomes).map(([outcome, cases]) => h('p', {}, `${outcome} (${cases})`))))))));
 }
 
-function situations(clause, cell, sentences) {
+function situationsSection(clause, cell, sentences) {
   const rank = (one) => VERDICT_NAMES.indexOf(worse(one.documented, one.compatible));
   // What is wrong first: some clauses have dozens.
   const met = [...(cell.met ?? [])].sort((a, b) => rank(a) - rank(b));
@@ -74,7 +74,7 @@ function situations(clause, cell, sentences) {
       h('ul', {}, unmet.map((id) => h('li', {}, name(id))))));
 }
 
-function evidence(clause, cell, data) {
+function evidenceSections(clause, cell, data) {
   if (!cell.plan) return null;
   const text = data.texts[cell.text];
   const trace = data.texts[cell.trace];
@@ -108,17 +108,17 @@ export function fillClause(dialog, data, clause, column, show) {
       h('h2', {id: 'clause-title', tabindex: -1}, breakable(clause.id)),
       h('button', {type: 'button', class: 'quiet', 'aria-label': 'Close', onclick: () => dialog.close()}, '✕')),
     h('div', {class: 'body'},
-      promise(clause),
-      pick(clause, data, column, show),
+      promiseSection(clause),
+      targetButtons(clause, data, column, show),
       cell ? [
         h('dl', {class: 'facts'},
-          h('div', {}, h('dt', {}, 'documented'), h('dd', {}, verdict(cell.documented))),
-          h('div', {}, h('dt', {}, 'compatible'), h('dd', {}, verdict(cell.compatible))),
+          h('div', {}, h('dt', {}, 'documented'), h('dd', {}, verdictLabel(cell.documented))),
+          h('div', {}, h('dt', {}, 'compatible'), h('dd', {}, verdictLabel(cell.compatible))),
           h('div', {}, h('dt', {}, 'cases'), h('dd', {}, String(cell.cases)))),
-        reasons(cell, data.situations),
+        knownDepartures(cell, data.situations),
         ofPlan && seen,
-        evidence(clause, cell, data),
+        evidenceSections(clause, cell, data),
         !ofPlan && seen,
-        situations(clause, cell, data.situations),
+        situationsSection(clause, cell, data.situations),
       ] : h('p', {}, 'The results of this target do not have the clause.')));
 }

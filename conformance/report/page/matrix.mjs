@@ -28,7 +28,7 @@ function groupsOf(clauses) {
 }
 
 // How many clauses of each verdict, the worst first. What says nothing is told where nothing else is.
-function sums(clauses, column, target) {
+function verdictCounts(clauses, column, target) {
   const counts = new Map();
   for (const clause of clauses) {
     const worst = worstOf(clause.cells[column], target);
@@ -48,7 +48,7 @@ function nameOf(clause) {
   return h('th', {scope: 'row', 'aria-label': clause.id, title: `${clause.id}: ${clause.text ?? ''}`}, h('span', {class: 'unseen'}, page), breakable(rest));
 }
 
-function isWrong(clause, targets) {
+function failsInAnyTarget(clause, targets) {
   return clause.cells.some((cell, column) => isBad(worstOf(cell, targets[column])));
 }
 
@@ -59,7 +59,7 @@ function group(page, clauses, targets, open, isOpen) {
     type: 'button', class: 'page', tabindex: -1, 'aria-expanded': 'false', 'aria-label': `${page}, ${countOf(clauses.length, 'clause')}`, onclick: flip,
   }, h('span', {}, breakable(page), h('span', {class: 'muted'}, ` ${clauses.length}`)));
   body.append(h('tr', {class: 'group'}, h('th', {scope: 'rowgroup'}, toggle),
-    targets.map((target, column) => h('td', {}, sums(clauses, column, target)))));
+    targets.map((target, column) => h('td', {}, verdictCounts(clauses, column, target)))));
 
   function rowOf(clause) {
     if (!rows.has(clause)) {
@@ -72,7 +72,7 @@ function group(page, clauses, targets, open, isOpen) {
   // Rows are made when they are first seen: there are hundreds.
   function show(all) {
     toggle.setAttribute('aria-expanded', String(all));
-    const shown = all ? clauses : clauses.filter((clause) => isWrong(clause, targets));
+    const shown = all ? clauses : clauses.filter((clause) => failsInAnyTarget(clause, targets));
     body.replaceChildren(body.firstChild, ...shown.map(rowOf));
   }
   function flip() {
@@ -82,7 +82,7 @@ function group(page, clauses, targets, open, isOpen) {
   return body;
 }
 
-function heads(targets) {
+function tableHead(targets) {
   const files = [];
   for (const target of targets) {
     if (files.at(-1)?.file === target.file) files.at(-1).count += 1;
@@ -123,7 +123,7 @@ export function matrix(clauses, targets, open, openAll) {
   const groups = [...groupsOf(clauses)].map(([page, ofPage]) => group(page, ofPage, targets, open, openAll));
   const table = h('table', {class: 'matrix', '--targets': targets.length},
     h('caption', {class: 'unseen'}, 'Verdicts of each clause for each target. The arrow keys move between them.'),
-    heads(targets), groups);
+    tableHead(targets), groups);
   moveByArrows(table);
   return table;
 }

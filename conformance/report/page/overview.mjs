@@ -84,7 +84,7 @@ function card(target, column, targets) {
         h('div', {}, h('dt', {}, 'again'), h('dd', {}, h('code', {}, forReader(target.command)))))));
 }
 
-function more(rows, rest) {
+function withCountOfRest(rows, rest) {
   return rest > 0 ? [...rows, h('li', {class: 'muted'}, `and ${rest} more`)] : rows;
 }
 
@@ -97,7 +97,7 @@ function promiseOf(clause) {
   return h('span', {}, h('span', {class: 'muted'}, `${who}: `), clause.text);
 }
 
-function wrong(data, open) {
+function causesPanel(data, open) {
   const causes = causesOf(data.targets);
   const clauses = new Map(data.clauses.map((clause) => [clause.id, clause]));
   const rows = causes.slice(0, MOST_ROWS).map((cause) => h('li', {},
@@ -111,10 +111,10 @@ function wrong(data, open) {
         cause.columns.length < data.targets.length && cause.columns.map((column) => columnTitle(data.targets, column)).join('; '),
       ].filter(Boolean).join(' · ')))));
   return causes.length > 0 && h('section', {class: 'panel'},
-    h('h2', {}, 'What is wrong'), h('ul', {class: 'findings'}, more(rows, causes.length - MOST_ROWS)));
+    h('h2', {}, 'What is wrong'), h('ul', {class: 'findings'}, withCountOfRest(rows, causes.length - MOST_ROWS)));
 }
 
-function changed(data, open, showAll) {
+function changesPanel(data, open, showAll) {
   const changes = data.clauses
     .filter((clause) => !clause.judged_as)  // they change with what they are judged as
     .map((clause) => ({clause, change: changeOf(clause, data.targets)}))
@@ -140,7 +140,7 @@ export function overview(data, open, showChanged) {
   return [
     h('h1', {class: tone}, text),
     checked && tested(data.targets),
-    h('div', {class: 'panels'}, wrong(data, open), changed(data, open, showChanged)),
+    h('div', {class: 'panels'}, causesPanel(data, open), changesPanel(data, open, showChanged)),
     checked && h('section', {class: 'panel'}, h('h2', {}, 'Targets'), h('ul', {class: 'cards'}, data.targets.map(card))),
     ...data.programs.map((search) => programPanel(search, data.operations)),
   ];

@@ -66,7 +66,7 @@ class Actors {
 
 const SERVICE = 1;
 
-function ofOthers(event, steps, operations, actors) {
+function eventOfOthers(event, steps, operations, actors) {
   const step = steps[event.step]?.op === event.word ? steps[event.step] : {};
   const what = step.action ?? step.signal ?? [step.key, step.value].filter(Boolean).join(' = ');
   const common = {label: event.word, rest: [what, event.rest].filter(Boolean).join(', ')};
@@ -78,7 +78,7 @@ function ofOthers(event, steps, operations, actors) {
   return {...common, kind: 'call', from: actors.number(name), to: SERVICE, who: `the ${name}`};
 }
 
-function ofClient(event, operations, actors, open) {
+function eventOfClient(event, operations, actors, open) {
   const client = actors.client(event.task);
   const who = `the ${actors.names[client]}`;
   const inside = open.get(event.task) ?? [];
@@ -138,9 +138,9 @@ export function diagramOf(lines, planText, operations) {
     } else if (event.mark === '=') {
       shown = {kind: 'ending', from: 0, to: 0, label: event.word, rest: event.rest};
     } else if (event.mark === '@') {
-      shown = ofOthers(event, steps, operations, actors);
+      shown = eventOfOthers(event, steps, operations, actors);
     } else {
-      shown = ofClient(event, operations, actors, open);
+      shown = eventOfClient(event, operations, actors, open);
     }
     events.push({at: event.at, line, ...shown, words: sentenceOf(shown)});
   }

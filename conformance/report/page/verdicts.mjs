@@ -35,12 +35,12 @@ export function isBad(verdict) {
 }
 
 // Whether a verdict says something of the target. The others depend on which cases were generated.
-function saysSomething(verdict) {
+function isConclusive(verdict) {
   return ['bad', 'known', 'good'].includes(describe(verdict).tone);
 }
 
 // Columns to compare: those of one target over all files, or all of a single file.
-function comparable(targets) {
+function comparableColumns(targets) {
   const groups = new Map();
   targets.forEach((target, column) => {
     const key = hasSeveralFiles(targets) ? target.name : '';
@@ -51,8 +51,8 @@ function comparable(targets) {
 
 // Whether the targets differ in a clause: {from, to} are columns with different verdicts; else null.
 export function changeOf(clause, targets) {
-  for (const columns of comparable(targets)) {
-    const judged = columns.filter((column) => saysSomething(worstOf(clause.cells[column], targets[column])));
+  for (const columns of comparableColumns(targets)) {
+    const judged = columns.filter((column) => isConclusive(worstOf(clause.cells[column], targets[column])));
     const first = judged[0];
     const other = judged.findLast((column) =>
       worstOf(clause.cells[column], targets[column]) !== worstOf(clause.cells[first], targets[first]));
