@@ -102,12 +102,12 @@ void RunTarget(const cmapsim_fuzz_target* target, InputFormat format,
   if (target == nullptr) Refuse("cmapsim_fuzz: the target is NULL");
   if (std::exchange(g_mutated_size, {}).value_or(input.size()) != input.size())
     g_gets_whole_inputs = false;
-  const bool was_beside = ProgramHeap::Get().SetInTargetOutsideRun(false);
+  const bool was_outside = ProgramHeap::Get().SetInTargetOutsideRun(false);
   Fuzzer& fuzzer =
       Fuzzer::Get(FreshProcess::Current() == nullptr ? &MakeTargetClient : &MakeProgramWithTarget);
   fuzzer.SetTarget(*target, format);
   fuzzer.Run(input);
-  ProgramHeap::Get().SetInTargetOutsideRun(was_beside);
+  ProgramHeap::Get().SetInTargetOutsideRun(was_outside);
 }
 
 }  // namespace

@@ -86,7 +86,7 @@ void ProgramHeap::Watch() {
 }
 
 bool ProgramHeap::IsClientCalling() const {
-  return InClient() || (t_runs_inputs && is_beside_run_);
+  return InClient() || (t_runs_inputs && is_in_target_outside_run_);
 }
 
 void ProgramHeap::MarkReachableBlocks(std::vector<Memory> roots) {

@@ -2,7 +2,7 @@
 //
 //   ProgramHeap::Get().Watch();               // before any constructor
 //   heap.MakeLasting(variables);              // what constructors have allocated is never freed
-//   heap.FreeUnreachableBlocks(variables_of_libc);          // frees what inputs have left
+//   heap.FreeUnreachableBlocks(of_libc);      // frees what inputs have left
 //
 // The C library keeps some blocks that an input has made it allocate, such as the time zone. So the
 // others are found as a garbage collector finds them: each word that points into a block keeps it.
@@ -31,7 +31,9 @@ class ProgramHeap {
   void Watch();
   // Whether the client's code runs on that thread, although the virtual host does not watch it.
   // Returns what held before.
-  bool SetInTargetOutsideRun(bool is_beside) { return std::exchange(is_beside_run_, is_beside); }
+  bool SetInTargetOutsideRun(bool is_outside) {
+    return std::exchange(is_in_target_outside_run_, is_outside);
+  }
   [[nodiscard]] bool IsClientCalling() const;
 
   // Returns the blocks that the roots reach.
@@ -70,7 +72,7 @@ class ProgramHeap {
   uint64_t first_of_input_ = 0;
   size_t weight_ = 0;  // of all blocks
   size_t collected_weight_ = 0;
-  bool is_beside_run_ = false;
+  bool is_in_target_outside_run_ = false;
 };
 
 }  // namespace fuzz
