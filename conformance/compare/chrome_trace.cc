@@ -45,7 +45,7 @@ class Process {
 
  private:
   void Add(const TraceEvent& event) {
-    // An event is later than the last one, and not earlier than its own time.
+    // Events with the same virtual time are put a microsecond apart, so that viewers keep their order.
     const double at = static_cast<double>(event.at_ns) / kNanosAMicrosecond;
     now_ = std::max(at, now_ + 1);
     Json args = {{"virtual_ns", event.at_ns}, {"step", event.step}};

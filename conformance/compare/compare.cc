@@ -138,7 +138,7 @@ class Pair {
     const bool fails = IsBad(after_, now);
     const bool failed = before != nullptr && IsBad(before_, *before);
     if (fails && !failed) {
-      // The clause failed before too, in a situation that the old cases met.
+      // The failure is known if the old cases missed this situation, and the clause failed in another.
       const bool known = before == nullptr && FailsIn(before_, now.clause);
       // After an unfinished old check, DoubtNewFailures decides.
       const bool counts = !before_.identity.shard.unfinished.empty() ||

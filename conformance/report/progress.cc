@@ -46,7 +46,7 @@ void Progress::Update(int64_t done, int64_t total) {
                     .findings = findings_,
                     .passed = std::chrono::duration_cast<std::chrono::milliseconds>(now - begin_)});
   std::string text = what_ + ": " + line;
-  // A line that the terminal wraps cannot be rendered again.
+  // Cut the line to the width, because a line that the terminal wraps cannot be overwritten.
   const size_t width = TerminalWidth(fileno(out_));
   if (width > 0 && text.size() >= width)
     text.erase(std::min(text.rfind(',', width - 1), width - 1));

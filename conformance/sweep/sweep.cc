@@ -94,8 +94,8 @@ class PlanSubject : public SweepSubject {
   }
 
   void SweepPairs() {
-    static_cast<void>(
-        SecondFaultsBetween({}, baseline_.run->counts));  // counts first points that repeat
+    // Listing the faults of the whole run counts the first points that are left out as repetitions.
+    static_cast<void>(SecondFaultsBetween({}, baseline_.run->counts));
     sweeper_.InjectPairs();
     report_.pairs.Add(sweeper_.swept().pairs);
     report_.problem = sweeper_.swept().problem;

@@ -45,7 +45,7 @@ class Body {
   // Null outside of a body.
   [[nodiscard]] static Body* Current();
 
-  // The functions of cmapsim/test.h; `function_name` is the function's name, for messages.
+  // The functions of cmapsim/test.h; `function_name` is for messages.
   [[noreturn]] void Fail(std::string_view file, int line, std::string_view message);
   void Report(cmapsim_kind kind, std::string_view file, int line, std::string_view message);
   [[noreturn]] void Finish();

@@ -62,9 +62,8 @@ const cmapsim_result* Run(const char* name, void (*body)(void* context), void* c
   }
   BodyEnd end = RunBody(body, context);
   WriteTraceIfAsked(name, end.trace);
-  const bool has_finished =
-      end.ending.kind == EndingKind::kFinished;  // else the failure contains the errors
-  if (has_finished && !end.errors.empty())
+  // After any other ending, the failure's message contains the body's standard error.
+  if (end.ending.kind == EndingKind::kFinished)
     std::fwrite(end.errors.data(), 1, end.errors.size(), stderr);
   Result().Fill(std::move(end));
   return &Result().view();

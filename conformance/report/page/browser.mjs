@@ -34,7 +34,7 @@ export class Browser {
     this.process.stderr.on('data', (text) => { this.said += text; });
     this.process.on('error', (error) => this.fail(error));
     this.process.on('exit', (status) => this.fail(new Error(`${CHROMIUM} ended with ${status}:\n${this.said}`)));
-    // What the browser did not read when it ended is told by its end.
+    // Ignore a failed write to a browser that has ended, because the handler of 'exit' reports that.
     this.process.stdio[3].on('error', () => {});
     this.read(this.process.stdio[4]);
   }
@@ -86,7 +86,7 @@ export class Browser {
   async end() {
     if (this.error) return;
     const ended = new Promise((resolve) => this.process.once('exit', resolve));
-    this.send('Browser.close').catch(() => {});  // its end may be quicker than its answer
+    this.send('Browser.close').catch(() => {});  // the browser may exit before it answers
     await ended;
   }
 }

@@ -60,7 +60,7 @@ function situationTable(met, name) {
 
 function situationsSection(clause, cell, sentences) {
   const rank = (one) => VERDICT_NAMES.indexOf(worse(one.documented, one.compatible));
-  // What is wrong first: some clauses have dozens.
+  // The failing situations come first, because some clauses have dozens of situations.
   const met = [...(cell.met ?? [])].sort((a, b) => rank(a) - rank(b));
   const bare = new Set(met.map((one) => one.id.replace(/\(.*/s, '')));
   const unmet = (clause.situations ?? []).filter((id) => !bare.has(id));
@@ -99,7 +99,7 @@ function evidenceSections(clause, cell, data) {
 export function fillClause(dialog, data, clause, column, show) {
   const cell = clause.cells[column];
   const detail = (cell?.seen ?? cell?.detail)?.replace(/ \(known: .*\)$/s, '');
-  // The words of another case than the diagram's stand behind the diagram, and say so.
+  // If the detail is from another case than the diagram, it follows the diagram, and its title says so.
   const ofPlan = cell && (cell.seen !== undefined || !cell.plan);
   const seen = detail && h('section', {}, h('h3', {}, ofPlan ? 'What was seen' : 'Seen in another case'),
     h('p', {class: 'seen'}, sentence(withoutRuns(detail))));

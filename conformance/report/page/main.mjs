@@ -37,7 +37,7 @@ function filterOf(form) {
   return {...NO_FILTER, ...Object.fromEntries(values), changed: values.has('changed')};
 }
 
-// More rows would make each key of a search wait.
+// With more open rows, each keystroke in the search field would be slow.
 const MOST_OPEN = 80;
 
 function showClauses() {
@@ -105,7 +105,7 @@ showClause();
 
 addEventListener('hashchange', showClause);
 dialog.addEventListener('close', () => {
-  // A page from disk has an address too; without the clause it stays where it is.
+  // Remove the clause from the address. replaceState does that without scrolling the page.
   if (byId.has(decodeURIComponent(location.hash.slice(1)).split('/')[0])) history.replaceState(null, '', location.pathname);
 });
 dialog.addEventListener('click', (event) => event.target === dialog && dialog.close());
@@ -114,5 +114,5 @@ addEventListener('keydown', (event) => {
   event.preventDefault();
   filters.elements.search.focus();
 });
-// What the test waits for: from here on the page answers.
+// The browser test prints this time, from which on the page reacts to the user.
 document.documentElement.dataset.ready = String(Math.round(performance.now()));

@@ -27,7 +27,8 @@ function groupsOf(clauses) {
   return groups;
 }
 
-// How many clauses of each verdict, the worst first. What says nothing is told where nothing else is.
+// Counts the clauses of each verdict, the worst first. "not reached" and "skipped" are shown only if
+// there is no other verdict.
 function verdictCounts(clauses, column, target) {
   const counts = new Map();
   for (const clause of clauses) {
@@ -42,7 +43,8 @@ function verdictCounts(clauses, column, target) {
       h('span', {class: 'unseen'}, ` ${name}, `)));
 }
 
-// The page stands above: of an id only the rest is seen. The whole is there to be heard and found.
+// The group's row names the manual page, so only the rest of the id is visible. Screen readers and
+// the browser's search still get the whole id.
 function nameOf(clause) {
   const [, page, rest] = /^(cmap\.h\.|[^.]+\.)(.*)$/s.exec(clause.id) ?? [null, '', clause.id];
   return h('th', {scope: 'row', 'aria-label': clause.id, title: `${clause.id}: ${clause.text ?? ''}`}, h('span', {class: 'unseen'}, page), breakable(rest));

@@ -67,7 +67,7 @@ export function causesOf(targets) {
 
 function card(target, column, targets) {
   const {tone, sign} = statusOf(target);
-  // The clauses that fail stand above the cards, by cause. What was skipped stands below.
+  // The card leaves the failing clauses to the panel of causes, and has the skipped ones in its details.
   const [, said, skipped] = /^(.*?)(?:; skipped: (.*))?$/s.exec(target.outcome);
   const outcome = said.replace(/^(does not conform: \d+ clauses?):.*$/s, '$1');
   return h('li', {class: `card ${tone}`},
@@ -116,7 +116,7 @@ function causesPanel(data, open) {
 
 function changesPanel(data, open, showAll) {
   const changes = data.clauses
-    .filter((clause) => !clause.judged_as)  // they change with what they are judged as
+    .filter((clause) => !clause.judged_as)  // a clause that is judged as others would repeat their changes
     .map((clause) => ({clause, change: changeOf(clause, data.targets)}))
     .filter(({change}) => change !== null);
   if (!hasSeveralFiles(data.targets) || changes.length === 0) return null;

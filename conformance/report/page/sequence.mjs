@@ -1,5 +1,5 @@
-// A trace as a sequence diagram that can be stepped through. It is a list: who cannot see the arrows
-// hears the same events in the same order.
+// A trace as a sequence diagram that can be stepped through. It is a list, so that a screen reader
+// reads the same events in the same order.
 
 import {countOf, h, withoutRuns} from './dom.mjs';
 import {diagramOf, formatTime} from './trace.mjs';
@@ -28,7 +28,7 @@ function row(event, before, count, choose) {
       h('span', {class: shapeOf(event), 'aria-hidden': 'true'})));
 }
 
-// `name` is what the trace shows, for who cannot see it.
+// `name` says what the trace shows, for screen readers.
 export function sequence(lines, planText, operations, name) {
   const {actors, events} = diagramOf(lines, planText, operations);
   let current = -1;  // none yet

@@ -6,7 +6,7 @@
 
 const MARKS = new Set('><!~@*=');
 
-// Null of what is no line of the API level.
+// Returns null unless the line is of the API level.
 export function parseLine(line) {
   const match = /^(\d+) (\S)(?: (.*))?$/.exec(line);
   if (!match || !MARKS.has(match[2])) return null;
@@ -122,7 +122,7 @@ function sentenceOf(event) {
   }
 }
 
-// `operations`: where those are at work that are no calls of libcmap, 'client' or 'service'.
+// `operations` says who carries out each operation that is no call of libcmap: 'client' or 'service'.
 export function diagramOf(lines, planText, operations) {
   const actors = new Actors();
   const steps = stepsOf(planText);

@@ -109,9 +109,9 @@ class JsonWriter {
       return list;
     } else {
       JsonWriter writer;
-      // An object that grows copies all that it has.
+      // Reserve space, because a JSON object copies all its members whenever it grows.
       writer.object_.reserve(24);
-      // The reader shares the lists of fields. The writer changes nothing.
+      // Fields takes a mutable object, because the reader uses it too. The writer changes nothing.
       VisitFields(writer, const_cast<T&>(value));
       return std::move(writer.object_);
     }
