@@ -81,10 +81,7 @@ TEST(CallsTest, EveryCallThatAWorldCountsIsKnownHere) {
 TEST(CallsTest, WhatTheHostLacksEndsTheRunAndDoesNothing) {
   std::array<int, 2> ends = {-1, -1};
   TestHost& host = TestHost::Get();
-  host.Run([&] {
-    host->EnterClient();
-    ends[0] = socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data());
-  });
+  host.RunAsClient([&] { ends[0] = socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()); });
   EXPECT_EQ(host.ending(), "limit world");
   EXPECT_EQ(host->lacking(), "socketpair");
   EXPECT_EQ(ends[1], -1);
@@ -96,14 +93,12 @@ TEST(CallsTest, AChainOfEpollsHasAtMostFive) {
   std::vector<int> results;
   TestHost& host = TestHost::Get();
   results.reserve(5);
-  host.Run([&] {
-    host->EnterClient();
+  host.RunAsClient([&] {
     for (int i = 0, outer = epoll_create1(0); i < 5; ++i) {
       epoll_event event = {EPOLLIN, {}};
       const int inner = epoll_create1(0);
       results.push_back(epoll_ctl(std::exchange(outer, inner), EPOLL_CTL_ADD, inner, &event));
     }
-    host->LeaveClient();
   });
   EXPECT_EQ(results, (std::vector{0, 0, 0, 0, -1}));
 }
@@ -111,26 +106,20 @@ TEST(CallsTest, AChainOfEpollsHasAtMostFive) {
 TEST(CallsTest, TheFirstThreadHasTheNumberOfItsProcess) {
   bool is_same = false;
   TestHost& host = TestHost::Get();
-  host.Run([&] {
-    host->EnterClient();
-    is_same = gettid() == getpid();
-    host->LeaveClient();
-  });
+  host.RunAsClient([&] { is_same = gettid() == getpid(); });
   EXPECT_TRUE(is_same);
 }
 
 TEST(CallsTest, AWriteToAStreamThatHasEndedRaisesSigpipe) {
   TestHost& host = TestHost::Get();
   for (const int flags : {0, static_cast<int>(MSG_NOSIGNAL)}) {
-    host.Run([&] {
-      host->EnterClient();
+    host.RunAsClient([&] {
       const sockaddr_un address = {.sun_family = AF_UNIX, .sun_path = "\0cmap"};
       const int fd = socket(AF_UNIX, SOCK_STREAM, 0);
       if (connect(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0) {
         shutdown(fd, SHUT_WR);
         send(fd, "x", 1, flags);
       }
-      host->LeaveClient();
     });
     EXPECT_EQ(host.ending(), flags == 0 ? "crash SIGPIPE" : "finished") << host.trace();
   }
@@ -141,16 +130,15 @@ TEST(CallsTest, AReadIsShortOnlyIfItFindsMore) {
   plan.faults = {{.kind = FaultKind::kHostShort, .call = LibcCall::read, .nth = 0, .size = 3}};
   std::array<ssize_t, 2> results = {};
   TestHost& host = TestHost::Get();
-  host.Run(plan, [&] {
-    host->EnterClient();
+  const auto client = [&] {
     std::array<int, 2> ends = {};
     std::array<char, 9> bytes = {};
     if (pipe(ends.data()) != 0) return;
     for (size_t i = 0; i < results.size(); ++i) {
       if (write(ends[1], "abcd", 3 + i) > 0) results[i] = read(ends[0], bytes.data(), bytes.size());
     }
-    host->LeaveClient();
-  });
+  };
+  host.RunAsClient(client, plan);
   EXPECT_EQ(results, (std::array<ssize_t, 2>{3, 3}));
   EXPECT_EQ(host.trace().find("host.read.short nth=1"), std::string::npos) << host.trace();
   EXPECT_NE(host.trace().find("host.read.short nth=2"), std::string::npos) << host.trace();

@@ -23,11 +23,7 @@ class LikeLinux : public testing::Test {
     std::thread(program).join();
     const std::string on_linux = std::exchange(log_, "");
     TestHost& host = TestHost::Get();
-    host.Run([&] {
-      host->EnterClient();
-      program();
-      host->LeaveClient();
-    });
+    host.RunAsClient(program);
     EXPECT_EQ(host.ending(), "finished") << host->lacking();
     EXPECT_EQ(log_, on_linux);
     EXPECT_NE(on_linux, "");
@@ -329,8 +325,7 @@ TEST_F(LikeLinux, AFutexWaitsUntilItIsWoken) {
 
 TEST(EventFiles, APeriodicTimerDoesNotHideAStall) {
   TestHost& host = TestHost::Get();
-  host.Run([&] {
-    host->EnterClient();
+  host.RunAsClient([&] {
     const int fd = timerfd_create(CLOCK_MONOTONIC, 0);
     const itimerspec each_minute = {{60, 0}, {60, 0}};
     timerfd_settime(fd, 0, &each_minute, nullptr);
@@ -341,11 +336,9 @@ TEST(EventFiles, APeriodicTimerDoesNotHideAStall) {
 
 TEST(EventFiles, AChildThatSharesAPipeNeedsAWorld) {
   TestHost& host = TestHost::Get();
-  host.Run([&] {
-    host->EnterClient();
+  host.RunAsClient([&] {
     std::array<int, 2> ends;
     if (pipe(ends.data()) == 0 && fork() == 0) _exit(0);
-    host->LeaveClient();
   });
   EXPECT_EQ(host->lacking(), "fork");
 }

@@ -6,7 +6,7 @@
 //
 // A process has only one, because it has one virtual host. Each run starts from a clean state. A
 // run that ends badly leaves its frames by longjmp, so objects that own memory must stand outside
-// of the client. Calls of the C library go to the virtual host between EnterClient and LeaveClient.
+// of the client.
 #pragma once
 
 #include <functional>
@@ -37,6 +37,14 @@ class TestHost {
   EndingKind Run(const std::function<void()>& client) { return Run(Plan(), client); }
   EndingKind Run(const Plan& plan, const std::function<void()>& client) {
     return host_.Run(plan, keys_, TraceLevel::kHost, client);
+  }
+  // Runs `code` as client code, so that its calls of the C library go to the virtual host.
+  void RunAsClient(const std::function<void()>& code, const Plan& plan = {}) {
+    Run(plan, [&] {
+      host_.EnterClient();
+      code();
+      host_.LeaveClient();
+    });
   }
 
   // The lines of the run so far, or of the last one.
