@@ -11,6 +11,7 @@
 #include <set>
 #include <string>
 
+#include "sim/host/calls/carry_out.h"
 #include "sim/host/machine/test_host.h"
 #include "sim/host/process/imports.h"
 
@@ -142,6 +143,16 @@ TEST(CallsTest, AReadIsShortOnlyIfItFindsMore) {
   EXPECT_EQ(results, (std::array<ssize_t, 2>{3, 3}));
   EXPECT_EQ(host.trace().find("host.read.short nth=1"), std::string::npos) << host.trace();
   EXPECT_NE(host.trace().find("host.read.short nth=2"), std::string::npos) << host.trace();
+}
+
+// It does not call kill(2) itself, which would hit the machine if it were not interposed.
+TEST(CallsTest, ASignalToAllProcessesSparesItsSender) {
+  TestHost& host = TestHost::Get();
+  host.Run([&] {
+    EXPECT_EQ(SignalProcess(*host, -1, SIGTERM), -ESRCH);
+    host->OnReturn();
+  });
+  EXPECT_EQ(host.ending(), "finished");
 }
 
 TEST(CallsTest, AFunctionWithoutARowComesFromTheCLibrary) {

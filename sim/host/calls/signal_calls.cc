@@ -73,7 +73,8 @@ unsigned SetAlarm(VirtualHost& host, unsigned seconds) {
   return static_cast<unsigned>(old.it_value.tv_sec) + (old.it_value.tv_usec > 0 ? 1 : 0);
 }
 
-// Client code sees only itself, its own group, its parent and the service.
+// Client code sees only itself, its own group, its parent and the service. kill(-1) leaves out its
+// caller, and so reaches no process.
 int SignalProcess(VirtualHost& host, pid_t process, int signal) {
   if (signal < 0 || signal > kSignalMax) return -EINVAL;
   if (signal != 0 && ForgoesIdleMachine()) host.NeedWorld("kill");
@@ -81,8 +82,8 @@ int SignalProcess(VirtualHost& host, pid_t process, int signal) {
   if (host.has_idle_machine()) return host.processes().Signal(process, signal);
   if (process == getppid() && process != kClientPid)
     return signal == 0 ? 0 : host.NeedWorld("kill of its parent");
-  const bool is_own = process == 0 || process == -1 || process == kClientPid ||
-                      process == -kClientPid || process == -getpgrp();
+  const bool is_own =
+      process == 0 || process == kClientPid || process == -kClientPid || process == -getpgrp();
   if (is_own && signal != 0) host.delivery().RaiseHere(signal);
   return is_own ? 0 : -ESRCH;
 }
