@@ -155,6 +155,28 @@ TEST(CallsTest, ASignalToAllProcessesSparesItsSender) {
   EXPECT_EQ(host.ending(), "finished");
 }
 
+TEST(CallsTest, AHandlersWritevDoesNotChangeTheMessageOfAWaitingOne) {
+  static std::array<int, 2> ends;
+  static std::array<char, 65536> bytes;  // they fill a pipe
+  static constexpr auto kWrite = [](char letter) {
+    const iovec part = {&letter, 1};
+    return writev(ends[1], &part, 1);
+  };
+  Plan plan;
+  plan.faults = {{.kind = FaultKind::kHostSignal, .call = LibcCall::writev, .number = SIGUSR1}};
+  const auto client = [] {
+    signal(SIGUSR1, [](int) {
+      if (read(ends[0], bytes.data(), bytes.size()) > 0) kWrite('h');
+    });
+    ASSERT_EQ(pipe(ends.data()), 0);
+    ASSERT_EQ(write(ends[1], bytes.data(), bytes.size()), std::ssize(bytes));
+    ASSERT_EQ(kWrite('w'), 1);
+    ASSERT_EQ(read(ends[0], bytes.data(), bytes.size()), 2);
+  };
+  TestHost::Get().RunAsClient(client, plan);
+  EXPECT_STREQ(bytes.data(), "hw");
+}
+
 TEST(CallsTest, AFunctionWithoutARowComesFromTheCLibrary) {
   EXPECT_NE(FileThatDefines("getgrnam"), FileThatDefines("main"));
 }

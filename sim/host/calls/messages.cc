@@ -57,7 +57,7 @@ ssize_t ReceiveParts(HostCall& call, VirtualFile& file, std::span<const iovec> p
   if (parts.size() == 1) {
     return Receive(call, file, parts[0].iov_base, parts[0].iov_len, flags);
   }
-  std::string& bytes = call.host.tasks().current().gathered;
+  std::string& bytes = call.host.tasks().current().ScratchBuffer();
   bytes.clear();
   for (const iovec& part : parts) bytes.append(part.iov_len, '\0');
   const ssize_t result = Receive(call, file, bytes.data(), bytes.size(), flags);
@@ -73,7 +73,7 @@ ssize_t ReceiveParts(HostCall& call, VirtualFile& file, std::span<const iovec> p
 ssize_t ReadReal(int fd, void* out, size_t size) {
   constexpr size_t kMost = size_t{16} << 20;
   const HarnessScope harness;
-  std::string& bytes = g_host->tasks().current().gathered;
+  std::string& bytes = g_host->tasks().current().ScratchBuffer();
   bytes.resize(std::min(size, kMost));
   const ssize_t result = Real().read(fd, bytes.data(), bytes.size());
   if (result > 0) std::memcpy(out, bytes.data(), static_cast<size_t>(result));
@@ -105,7 +105,7 @@ ssize_t Send(HostCall& call, VirtualFile& file, const void* bytes, size_t size, 
 }
 
 ssize_t SendParts(HostCall& call, VirtualFile& file, std::span<const iovec> parts, int flags) {
-  std::string& bytes = call.host.tasks().current().gathered;
+  std::string& bytes = call.host.tasks().current().ScratchBuffer();
   bytes.clear();
   for (const iovec& part : parts)
     bytes.append(static_cast<const char*>(part.iov_base), part.iov_len);

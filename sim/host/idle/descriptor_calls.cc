@@ -78,7 +78,7 @@ long MoveParts(VirtualHost& host, int fd, std::span<const iovec> parts, std::opt
 
 // sendfile(2) and copy_file_range(2), which may move fewer bytes than were asked for.
 long CopyBytes(VirtualHost& host, int from, off_t* from_at, int to, off_t* to_at, size_t size) {
-  std::string& bytes = host.tasks().current().gathered;
+  std::string& bytes = host.tasks().current().ScratchBuffer();
   bytes.resize(std::min<size_t>(size, 1 << 20));
   const auto serve = [&](long number, int fd, long second, long third, long fourth = 0) {
     return MakeIfHarmless(host, {number, {fd, second, third, fourth}});

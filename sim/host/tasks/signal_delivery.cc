@@ -80,6 +80,7 @@ void SignalDelivery::RunHandler(int signal, const struct sigaction& action) {
   const uint64_t blocked = me.blocked_signals;
   me.blocked_signals |= MaskOf(action.sa_mask);
   if ((action.sa_flags & SA_NODEFER) == 0) me.blocked_signals |= SignalBit(signal);
+  ++me.running_handlers;
   time_.Progress();
   SetClient(Caller::kClient);
   if ((action.sa_flags & SA_SIGINFO) != 0) {
@@ -92,6 +93,7 @@ void SignalDelivery::RunHandler(int signal, const struct sigaction& action) {
     action.sa_handler(signal);
   }
   SetClient(Caller::kHarness);
+  --me.running_handlers;
   me.blocked_signals = blocked;
 }
 

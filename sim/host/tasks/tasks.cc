@@ -37,6 +37,7 @@ void Tasks::Begin() {
   me.joining = nullptr;
   me.finished = me.leave = me.keeps_turn = false;
   me.blocked_signals = me.pending_signals = 0;
+  me.running_handlers = 0;
   me.values.clear();
   me.destructors.clear();
   current_ = &me;

@@ -86,9 +86,11 @@ struct ClientThread {
   // Signals, bit n-1 for signal n.
   uint64_t blocked_signals = 0;
   uint64_t pending_signals = 0;
+  int running_handlers = 0;
 
-  // A buffer in which calls such as writev(2) and readv(2) join the parts of a message.
-  std::string gathered;
+  // A buffer in which calls such as writev(2) and readv(2) join the parts of a message. A signal
+  // handler gets another one, because the call that it interrupts may go on with its own.
+  [[nodiscard]] std::string& ScratchBuffer() { return buffers[running_handlers]; }
 
   // Thread-specific data.
   std::vector<void*> values;  // by key
@@ -102,6 +104,7 @@ struct ClientThread {
  private:
   friend class Tasks;
   class Tasks* tasks = nullptr;
+  std::map<int, std::string> buffers;  // by the number of running handlers
   sem_t own_turn;
   sem_t* turn = &own_turn;
   bool leave = false;
