@@ -85,14 +85,14 @@ void free(void* block) noexcept {
 
 void* realloc(void* block, size_t size) noexcept {
   if (Fails(LibcCall::realloc)) return OrNoMemory(nullptr);
-  if (Owned(block)) return OrNoMemory(TargetArena()->Reallocate(block, size));
+  if (Owned(block)) return FromClientArena(TargetArena()->Reallocate(block, size), size);
   if (!FromArena()) return __libc_realloc(block, size);
   void* fresh = TargetArena()->Allocate(size);
   if (fresh != nullptr && block != nullptr) {
     const size_t old = malloc_usable_size(block);
     std::memcpy(fresh, block, old < size ? old : size);
   }
-  return OrNoMemory(fresh);
+  return FromClientArena(fresh, size);
 }
 
 void* memalign(size_t alignment, size_t size) noexcept {
