@@ -92,12 +92,12 @@ ssize_t SignalFile::Read(char* out, size_t size, bool /*peek*/) {
   const uint64_t blocked = std::exchange(me.blocked_signals, ~mask_);
   size_t done = 0;
   for (; size - done >= sizeof(signalfd_siginfo); done += sizeof(signalfd_siginfo)) {
-    const uint64_t of_task = me.pending_signals;
+    const uint64_t of_task = me.pending_signals.mask;
     const int signal = signals_.Take(me);
     if (signal == 0) break;
     signalfd_siginfo info = {};
     info.ssi_signo = static_cast<uint32_t>(signal);
-    info.ssi_code = of_task == me.pending_signals ? SI_USER : SI_TKILL;
+    info.ssi_code = (of_task & SignalBit(signal)) == 0 ? SI_USER : SI_TKILL;
     const siginfo_t sent = signals_.InfoOf(signal);
     if (sent.si_code != SI_USER) info.ssi_code = sent.si_code;
     info.ssi_pid = static_cast<uint32_t>(sent.si_pid);

@@ -37,7 +37,7 @@ void SignalDelivery::NoteSent(int signal) {
 
 void SignalDelivery::Discard(uint64_t mask) {
   signals_.Discard(mask);
-  for (const auto& task : tasks_.all()) task->pending_signals &= ~mask;
+  for (const auto& task : tasks_.all()) task->pending_signals.mask &= ~mask;
 }
 
 // Stops the client: no task runs until SIGCONT or SIGKILL comes. The service and the plan's other

@@ -7,6 +7,16 @@
 
 namespace cmapsim {
 inline namespace host {
+namespace {
+
+void AddPending(PendingSignals& pending, int signal) {
+  constexpr int kFirstRealTime = 32;
+  uint32_t& count = pending.counts[static_cast<size_t>(signal)];
+  count = signal < kFirstRealTime || (pending.mask & SignalBit(signal)) == 0 ? 1 : count + 1;
+  pending.mask |= SignalBit(signal);
+}
+
+}  // namespace
 
 uint64_t MaskOf(const sigset_t& set) {
   uint64_t mask = 0;
@@ -35,21 +45,18 @@ siginfo_t Signals::InfoOf(int signal) const {
 }
 
 void Signals::Raise(int signal) {
-  constexpr int kFirstRealTime = 32;
-  uint32_t& count = sent_[static_cast<size_t>(signal)];
-  count = signal < kFirstRealTime || (pending_ & SignalBit(signal)) == 0 ? 1 : count + 1;
-  pending_ |= SignalBit(signal);
+  AddPending(pending_, signal);
   touched_ = true;
 }
+
+void Signals::RaiseFor(ClientThread& task, int signal) { AddPending(task.pending_signals, signal); }
 
 int Signals::Take(ClientThread& task) {
   if (!Concerns(task)) return 0;
   const int signal = std::countr_zero(PendingFor(task) & ~task.blocked_signals) + 1;
-  if ((task.pending_signals & SignalBit(signal)) != 0) {
-    task.pending_signals &= ~SignalBit(signal);
-  } else if (--sent_[static_cast<size_t>(signal)] == 0) {
-    pending_ &= ~SignalBit(signal);
-  }
+  const bool is_of_task = (task.pending_signals.mask & SignalBit(signal)) != 0;
+  PendingSignals& pending = is_of_task ? task.pending_signals : pending_;
+  if (--pending.counts[static_cast<size_t>(signal)] == 0) pending.mask &= ~SignalBit(signal);
   return signal;
 }
 

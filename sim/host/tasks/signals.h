@@ -45,19 +45,17 @@ class Signals {
   void SetAction(int signal, const struct sigaction& action);
   // For the process, or for one task.
   void Raise(int signal);
-  static void RaiseFor(ClientThread& task, int signal) {
-    task.pending_signals |= SignalBit(signal);
-  }
+  static void RaiseFor(ClientThread& task, int signal);
   [[nodiscard]] bool Concerns(const ClientThread& task) const {
-    return ((pending_ | task.pending_signals) & ~task.blocked_signals) != 0;
+    return (PendingFor(task) & ~task.blocked_signals) != 0;
   }
   [[nodiscard]] uint64_t PendingFor(const ClientThread& task) const {
-    return pending_ | task.pending_signals;
+    return pending_.mask | task.pending_signals.mask;
   }
   // Takes the lowest signal that the task must handle, or returns 0.
   [[nodiscard]] int Take(ClientThread& task);
   // Discards these signals where they are pending for the process.
-  void Discard(uint64_t mask) { pending_ &= ~mask; }
+  void Discard(uint64_t mask) { pending_.mask &= ~mask; }
   // What the receiver learns about the signal. Only a SIGCHLD can come from another process.
   [[nodiscard]] siginfo_t InfoOf(int signal) const;
   void NoteEndOfChild(const siginfo_t& info) {
@@ -74,8 +72,7 @@ class Signals {
 
  private:
   std::array<struct sigaction, kSignalMax + 1> actions_{};
-  std::array<uint32_t, kSignalMax + 1> sent_{};  // how often each is pending for the process
-  uint64_t pending_ = 0;
+  PendingSignals pending_;
   siginfo_t end_of_child_ = {};
   bool touched_ = false;
 };

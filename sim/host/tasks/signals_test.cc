@@ -50,13 +50,15 @@ TEST_F(SignalsTest, OneThatIsPendingTwiceComesOnce) {
 TEST_F(SignalsTest, ARealTimeSignalComesAsOftenAsItWasSent) {
   for (int i = 0; i < 2; ++i) signals_.Raise(SIGRTMIN);
   for (const int taken : {SIGRTMIN, SIGRTMIN, 0}) EXPECT_EQ(signals_.Take(task_), taken);
+  for (int i = 0; i < 2; ++i) signals_.RaiseFor(task_, SIGRTMIN);
+  for (const int taken : {SIGRTMIN, SIGRTMIN, 0}) EXPECT_EQ(signals_.Take(task_), taken);
 }
 
 TEST_F(SignalsTest, OneForTheTaskAndForTheProcessComesTwice) {
   signals_.Raise(SIGUSR1);
   signals_.RaiseFor(task_, SIGUSR1);
   EXPECT_EQ(signals_.Take(task_), SIGUSR1);
-  EXPECT_EQ(task_.pending_signals, 0U) << "the task's own goes first";
+  EXPECT_EQ(task_.pending_signals.mask, 0U) << "the task's own goes first";
   EXPECT_EQ(signals_.Take(task_), SIGUSR1);
   EXPECT_EQ(signals_.Take(task_), 0);
 }

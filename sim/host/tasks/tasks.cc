@@ -36,7 +36,7 @@ void Tasks::Begin() {
   me.awaited = nullptr;
   me.joining = nullptr;
   me.finished = me.leave = me.keeps_turn = false;
-  me.blocked_signals = me.pending_signals = 0;
+  me.blocked_signals = me.pending_signals.mask = 0;
   me.running_handlers = 0;
   me.values.clear();
   me.destructors.clear();

@@ -16,6 +16,7 @@
 #include <pthread.h>
 #include <semaphore.h>
 
+#include <array>
 #include <csetjmp>
 #include <cstddef>
 #include <cstdint>
@@ -60,6 +61,12 @@ struct TaskWait {
   mutable bool is_marked = false;
 };
 
+// The signals that are pending for a task, or for the process.
+struct PendingSignals {
+  uint64_t mask = 0;                     // bit n-1 for signal n
+  std::array<uint32_t, 65> counts = {};  // by signal; valid only for those in the mask
+};
+
 // A destructor of a thread_local object.
 struct LocalDestructor {
   void (*run)(void*);
@@ -83,9 +90,8 @@ struct ClientThread {
   bool keeps_turn = false;       // the plan's schedule does not take the turn from it
   void* result = nullptr;        // of a library's thread
 
-  // Signals, bit n-1 for signal n.
-  uint64_t blocked_signals = 0;
-  uint64_t pending_signals = 0;
+  uint64_t blocked_signals = 0;  // bit n-1 for signal n
+  PendingSignals pending_signals;
   int running_handlers = 0;
 
   // A buffer in which calls such as writev(2) and readv(2) join the parts of a message. A signal

@@ -102,10 +102,10 @@ TEST_F(TasksTest, OnFinishChoosesTheNextTask) {
 
 TEST_F(TasksTest, ATaskBeginsWithTheBlockedSignalsOfItsMaker) {
   tasks_.current().blocked_signals = 5;
-  tasks_.current().pending_signals = 2;
+  tasks_.current().pending_signals.mask = 2;
   const ClientThread& one = Create(1, [] {});
   EXPECT_EQ(one.blocked_signals, 5U);
-  EXPECT_EQ(one.pending_signals, 0U);
+  EXPECT_EQ(one.pending_signals.mask, 0U);
   tasks_.Begin();
   EXPECT_EQ(tasks_.current().blocked_signals, 0U);
 }
