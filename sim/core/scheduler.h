@@ -2,16 +2,15 @@
 // order in which they were scheduled, so a run has only one possible order.
 //
 //   Scheduler scheduler;
-//   scheduler.At(5 * kSecond, kReplyDue, connection, request);
-//   while (auto due = scheduler.PopDue(now_ns)) Carry(*due);        // due->kind, due->a, due->b
+//   scheduler.At(5 * kSecond, kReplyDue, connection);
+//   while (auto due = scheduler.PopDue(now_ns)) Carry(*due);        // due->kind, due->a
 //   if (auto next_ns = scheduler.NextTime()) now_ns = *next_ns;     // nothing happens before
 //
-// The caller defines the meaning of kind, a and b. Entries are plain data in one vector, which
+// The caller defines the meaning of kind and a. Entries are plain data in one vector, which
 // keeps its memory after Clear(). So a reused scheduler soon allocates no more.
 #pragma once
 
 #include <algorithm>
-#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <type_traits>
@@ -29,12 +28,11 @@ class Scheduler {
     uint64_t sequence = 0;  // number of the call of At, from 1
     uint32_t kind = 0;
     int64_t a = 0;
-    int64_t b = 0;
   };
   static_assert(std::is_trivially_copyable_v<Entry>);
 
-  void At(Nanos at_ns, uint32_t kind, int64_t a = 0, int64_t b = 0) {
-    heap_.push_back({at_ns, ++last_sequence_, kind, a, b});
+  void At(Nanos at_ns, uint32_t kind, int64_t a = 0) {
+    heap_.push_back({at_ns, ++last_sequence_, kind, a});
     std::push_heap(heap_.begin(), heap_.end(), Later);
   }
 
@@ -53,17 +51,7 @@ class Scheduler {
     return entry;
   }
 
-  // Removes the entries for which `unwanted(entry)` is true, such as the replies of a killed
-  // service. Returns their number. Linear.
-  template <typename Predicate>
-  size_t CancelIf(Predicate unwanted) {
-    const size_t removed = std::erase_if(heap_, unwanted);
-    if (removed != 0) std::make_heap(heap_.begin(), heap_.end(), Later);
-    return removed;
-  }
-
   [[nodiscard]] bool empty() const { return heap_.empty(); }
-  [[nodiscard]] size_t size() const { return heap_.size(); }
 
   // Returns to the state of a new scheduler, but keeps the memory.
   void Clear() {

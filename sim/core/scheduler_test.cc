@@ -35,25 +35,14 @@ TEST(Scheduler, EntriesOfOneInstantAreDueInTheOrderOfScheduling) {
 TEST(Scheduler, AnEntryIsNotDueBeforeItsInstant) {
   Scheduler scheduler;
   EXPECT_FALSE(scheduler.NextTime());
-  scheduler.At(5, 1, 2, 3);
+  scheduler.At(5, 1, 2);
   EXPECT_EQ(scheduler.NextTime(), 5);
   EXPECT_FALSE(scheduler.PopDue(4));
   const auto due = scheduler.PopDue(5);
   ASSERT_TRUE(due);
   EXPECT_EQ(due->kind, 1u);
   EXPECT_EQ(due->a, 2);
-  EXPECT_EQ(due->b, 3);
   EXPECT_FALSE(scheduler.PopDue(5));
-}
-
-TEST(Scheduler, ACancelledEntryIsNeverDue) {
-  Scheduler scheduler;
-  scheduler.At(1, 1);
-  scheduler.At(2, 2);
-  scheduler.At(3, 3);
-  EXPECT_EQ(scheduler.CancelIf([](const Scheduler::Entry& entry) { return entry.kind != 2; }), 2u);
-  EXPECT_EQ(scheduler.PopDue(9)->kind, 2u);
-  EXPECT_TRUE(scheduler.empty());
 }
 
 TEST(Scheduler, AfterClearItIsLikeNewAndAllocatesNothing) {

@@ -34,7 +34,7 @@ int VirtualService::OnDatagram(int index, std::string_view bytes, size_t buffer)
 bool VirtualService::Admit(int index) {
   const bool admitted = endpoint_.Admit(index);
   if (stopped_)
-    kept_.push_back({0, 0, static_cast<uint32_t>(TimelineEventKind::kServiceReadable), index, 0});
+    kept_.push_back({0, 0, static_cast<uint32_t>(TimelineEventKind::kServiceReadable), index});
   return admitted;
 }
 
