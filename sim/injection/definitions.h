@@ -69,8 +69,6 @@ inline constexpr LibcCall unlinkat = unlink;
 #define CMAPSIM_LIST(...) __VA_ARGS__
 #define CMAPSIM_FIRST(first, ...) first
 #define CMAPSIM_MORE(...) __VA_OPT__(, ) __VA_ARGS__  // behind another argument
-#define CMAPSIM_REST(first, ...) CMAPSIM_MORE(__VA_ARGS__)
-#define CMAPSIM_APPLY(macro, ...) macro(__VA_ARGS__)
 
 // The parameters with the types that `name` has for them: int fd, int how.
 #define CMAPSIM_TYPED(name, ...)                                                          \
