@@ -5,6 +5,7 @@
 #include <cstring>
 #include <nlohmann/json.hpp>
 
+#include "sim/core/lists.h"
 #include "sim/injection/caller.h"
 
 namespace cmapsim {
@@ -183,25 +184,28 @@ class RemoteCall {
   Json answer_;
 };
 
-// The functions -----------------------------------------------------------------------------------
+// The functions of libcmap, under their own names.
+namespace remote {
 
-cs_error_t Initialize(cmap_handle_t* handle) {
+cs_error_t cmap_initialize(cmap_handle_t* handle) {
   RemoteCall call("cmap_initialize");
   const cs_error_t result = call.Out("handle", handle).Make();
   call.Take("handle", handle);
   return result;
 }
 
-cs_error_t InitializeMap(cmap_handle_t* handle, cmap_map_t map) {
+cs_error_t cmap_initialize_map(cmap_handle_t* handle, cmap_map_t map) {
   RemoteCall call("cmap_initialize_map");
   const cs_error_t result = call.Out("handle", handle).With("map", static_cast<int>(map)).Make();
   call.Take("handle", handle);
   return result;
 }
 
-cs_error_t Finalize(cmap_handle_t handle) { return RemoteCall("cmap_finalize", handle).Make(); }
+cs_error_t cmap_finalize(cmap_handle_t handle) {
+  return RemoteCall("cmap_finalize", handle).Make();
+}
 
-cs_error_t FdGet(cmap_handle_t handle, int* fd) {
+cs_error_t cmap_fd_get(cmap_handle_t handle, int* fd) {
   RemoteCall call("cmap_fd_get", handle);
   const cs_error_t result = call.Out("fd", fd).Make();
   call.Take("fd", fd);
@@ -209,11 +213,11 @@ cs_error_t FdGet(cmap_handle_t handle, int* fd) {
   return result;
 }
 
-cs_error_t Dispatch(cmap_handle_t handle, cs_dispatch_flags_t mode) {
+cs_error_t cmap_dispatch(cmap_handle_t handle, cs_dispatch_flags_t mode) {
   return RemoteCall("cmap_dispatch", handle).With("dispatch_types", static_cast<int>(mode)).Make();
 }
 
-cs_error_t ContextGet(cmap_handle_t handle, const void** context) {
+cs_error_t cmap_context_get(cmap_handle_t handle, const void** context) {
   RemoteCall call("cmap_context_get", handle);
   const cs_error_t result = call.Out("context", context).Make();
   uintptr_t pointer = 0;
@@ -225,12 +229,12 @@ cs_error_t ContextGet(cmap_handle_t handle, const void** context) {
   return result;
 }
 
-cs_error_t ContextSet(cmap_handle_t handle, const void* context) {
+cs_error_t cmap_context_set(cmap_handle_t handle, const void* context) {
   return RemoteCall("cmap_context_set", handle).With("context", PointerValue(context)).Make();
 }
 
-cs_error_t Set(cmap_handle_t handle, const char* key, const void* value, size_t size,
-               cmap_value_types_t type) {
+cs_error_t cmap_set(cmap_handle_t handle, const char* key, const void* value, size_t size,
+                    cmap_value_types_t type) {
   return RemoteCall("cmap_set", handle)
       .Key(key)
       .With("value",
@@ -240,8 +244,8 @@ cs_error_t Set(cmap_handle_t handle, const char* key, const void* value, size_t 
       .Make();
 }
 
-cs_error_t Get(cmap_handle_t handle, const char* key, void* value, size_t* size,
-               cmap_value_types_t* type) {
+cs_error_t cmap_get(cmap_handle_t handle, const char* key, void* value, size_t* size,
+                    cmap_value_types_t* type) {
   RemoteCall call("cmap_get", handle);
   const size_t capacity = size == nullptr ? 0 : *size;
   const cs_error_t result = call.Key(key)
@@ -255,13 +259,13 @@ cs_error_t Get(cmap_handle_t handle, const char* key, void* value, size_t* size,
   return result;
 }
 
-cs_error_t Delete(cmap_handle_t handle, const char* key) {
+cs_error_t cmap_delete(cmap_handle_t handle, const char* key) {
   return RemoteCall("cmap_delete", handle).Key(key).Make();
 }
-cs_error_t Inc(cmap_handle_t handle, const char* key) {
+cs_error_t cmap_inc(cmap_handle_t handle, const char* key) {
   return RemoteCall("cmap_inc", handle).Key(key).Make();
 }
-cs_error_t Dec(cmap_handle_t handle, const char* key) {
+cs_error_t cmap_dec(cmap_handle_t handle, const char* key) {
   return RemoteCall("cmap_dec", handle).Key(key).Make();
 }
 
@@ -290,28 +294,28 @@ cs_error_t GetNumber(const char* function, cmap_handle_t handle, const char* key
   return result;
 }
 
-#define CMAPSIM_X(enumerator, name, type)                                     \
-  cs_error_t Set_##name(cmap_handle_t handle, const char* key, type value) {  \
-    return SetNumber("cmap_set_" #name, handle, key, value);                  \
-  }                                                                           \
-  cs_error_t Get_##name(cmap_handle_t handle, const char* key, type* value) { \
-    return GetNumber("cmap_get_" #name, handle, key, value);                  \
+#define CMAPSIM_X(enumerator, name, type)                                          \
+  cs_error_t cmap_set_##name(cmap_handle_t handle, const char* key, type value) {  \
+    return SetNumber("cmap_set_" #name, handle, key, value);                       \
+  }                                                                                \
+  cs_error_t cmap_get_##name(cmap_handle_t handle, const char* key, type* value) { \
+    return GetNumber("cmap_get_" #name, handle, key, value);                       \
   }
 CMAPSIM_NUMBERS(CMAPSIM_X)
 #undef CMAPSIM_X
 
-cs_error_t SetString(cmap_handle_t handle, const char* key, const char* value) {
+cs_error_t cmap_set_string(cmap_handle_t handle, const char* key, const char* value) {
   return RemoteCall("cmap_set_string", handle).Key(key).With("value", BytesOrNull(value)).Make();
 }
 
-cs_error_t GetString(cmap_handle_t handle, const char* key, char** value) {
+cs_error_t cmap_get_string(cmap_handle_t handle, const char* key, char** value) {
   RemoteCall call("cmap_get_string", handle);
   const cs_error_t result = call.Key(key).Out("value", value).Make();
   call.TakeString("value", value);
   return result;
 }
 
-cs_error_t IterInit(cmap_handle_t handle, const char* prefix, cmap_iter_handle_t* iterator) {
+cs_error_t cmap_iter_init(cmap_handle_t handle, const char* prefix, cmap_iter_handle_t* iterator) {
   RemoteCall call("cmap_iter_init", handle);
   const cs_error_t result =
       call.With("prefix", BytesOrNull(prefix)).Out("cmap_iter_handle", iterator).Make();
@@ -319,8 +323,8 @@ cs_error_t IterInit(cmap_handle_t handle, const char* prefix, cmap_iter_handle_t
   return result;
 }
 
-cs_error_t IterNext(cmap_handle_t handle, cmap_iter_handle_t iterator, char* key, size_t* size,
-                    cmap_value_types_t* type) {
+cs_error_t cmap_iter_next(cmap_handle_t handle, cmap_iter_handle_t iterator, char* key,
+                          size_t* size, cmap_value_types_t* type) {
   RemoteCall call("cmap_iter_next", handle);
   const cs_error_t result = call.With("iter_handle", iterator)
                                 .Out("key_name", key)
@@ -333,12 +337,12 @@ cs_error_t IterNext(cmap_handle_t handle, cmap_iter_handle_t iterator, char* key
   return result;
 }
 
-cs_error_t IterFinalize(cmap_handle_t handle, cmap_iter_handle_t iterator) {
+cs_error_t cmap_iter_finalize(cmap_handle_t handle, cmap_iter_handle_t iterator) {
   return RemoteCall("cmap_iter_finalize", handle).With("iter_handle", iterator).Make();
 }
 
-cs_error_t TrackAdd(cmap_handle_t handle, const char* key, int32_t track_type,
-                    cmap_notify_fn_t notify, void* user_data, cmap_track_handle_t* track) {
+cs_error_t cmap_track_add(cmap_handle_t handle, const char* key, int32_t track_type,
+                          cmap_notify_fn_t notify, void* user_data, cmap_track_handle_t* track) {
   if (notify != nullptr) g_notify = notify;
   RemoteCall call("cmap_track_add", handle);
   const cs_error_t result = call.Key(key)
@@ -351,47 +355,19 @@ cs_error_t TrackAdd(cmap_handle_t handle, const char* key, int32_t track_type,
   return result;
 }
 
-cs_error_t TrackDelete(cmap_handle_t handle, cmap_track_handle_t track) {
+cs_error_t cmap_track_delete(cmap_handle_t handle, cmap_track_handle_t track) {
   return RemoteCall("cmap_track_delete", handle).With("track_handle", track).Make();
 }
 
-CmapApi AllFunctions() {
-  CmapApi api;
-  api.cmap_initialize = &Initialize;
-  api.cmap_initialize_map = &InitializeMap;
-  api.cmap_finalize = &Finalize;
-  api.cmap_fd_get = &FdGet;
-  api.cmap_dispatch = &Dispatch;
-  api.cmap_context_get = &ContextGet;
-  api.cmap_context_set = &ContextSet;
-  api.cmap_set = &Set;
-  api.cmap_get = &Get;
-#define CMAPSIM_X(enumerator, name, type) \
-  api.cmap_set_##name = &Set_##name;      \
-  api.cmap_get_##name = &Get_##name;
-  CMAPSIM_NUMBERS(CMAPSIM_X)
-#undef CMAPSIM_X
-  api.cmap_set_string = &SetString;
-  api.cmap_get_string = &GetString;
-  api.cmap_delete = &Delete;
-  api.cmap_inc = &Inc;
-  api.cmap_dec = &Dec;
-  api.cmap_iter_init = &IterInit;
-  api.cmap_iter_next = &IterNext;
-  api.cmap_iter_finalize = &IterFinalize;
-  api.cmap_track_add = &TrackAdd;
-  api.cmap_track_delete = &TrackDelete;
-  return api;
-}
-
+}  // namespace remote
 }  // namespace
 
 CmapApi RemoteApi(Exchange& exchange, const std::vector<std::string>& lacks) {
   g_exchange = &exchange;
-  CmapApi api = AllFunctions();
+  CmapApi api;
   api.is_driver = true;
 #define CMAPSIM_X(name, needed) \
-  if (std::find(lacks.begin(), lacks.end(), #name) != lacks.end()) api.name = nullptr;
+  if (!IsListed(#name, lacks)) api.name = &remote::name;
   CMAPSIM_CMAP_FUNCTIONS(CMAPSIM_X)
 #undef CMAPSIM_X
   return api;
