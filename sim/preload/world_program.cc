@@ -114,7 +114,7 @@ void ReachFunction() {
 void HookFunction() {
   SnapshotState& snapshot = TheSnapshot();
   const std::string_view name = snapshot.function.data();
-  if (name.empty() || name == kAtStart || HookEntry({snapshot.function.data()}, &ReachFunction))
+  if (name.empty() || name == kAtStart || HookEntry(snapshot.function.data(), &ReachFunction))
     return;
   snapshot.obstacle = SnapshotObstacle::kNoFunction;
 }

@@ -1,6 +1,6 @@
-// Runs a hook when client code first enters one of the given functions.
+// Runs a hook when client code first enters the given function.
 //
-//   HookEntry({"cmap_initialize", "cmap_initialize_map"}, [] { ... });   // false: there is none
+//   HookEntry("cmap_initialize", [] { ... });   // false: there is none
 //
 // The hook runs once, as part of the harness, before the function's first instruction. Then client
 // code goes on as if there had been no hook. The function may be in a library or in the program
@@ -10,14 +10,11 @@
 // one that is not virtual. Before the hook runs, the signal gets back the handler that it had.
 #pragma once
 
-#include <string>
-#include <vector>
-
 namespace cmapsim {
 inline namespace preload {
 
-// Sets a breakpoint that runs `hook` on each of the functions. Returns false if none exists.
-[[nodiscard]] bool HookEntry(const std::vector<std::string>& functions, void (*hook)());
+// Sets a breakpoint that runs `hook` on the function. Returns false if that does not exist.
+[[nodiscard]] bool HookEntry(const char* function, void (*hook)());
 
 }  // namespace preload
 }  // namespace cmapsim
