@@ -76,7 +76,7 @@ TEST(CallsTest, EveryAliasOfACallHasARow) {
 
 // Otherwise a fault of that call would not be injected, and the plan would not move into a world.
 TEST(CallsTest, EveryCallThatAWorldCountsIsKnownHere) {
-#define COUNTED(how, name, ...) EXPECT_NE(ClassifyImport(#name), ImportClass::kUnknown) << #name;
+#define COUNTED(how, name, ...) EXPECT_TRUE(IsKnownImport(#name)) << #name;
 #include "sim/injection/counted/counted.inc"
 }
 

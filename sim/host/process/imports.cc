@@ -191,20 +191,17 @@ tl::expected<DynamicSymbols, std::string> ReadDynamicSymbols(const std::string& 
   return symbols;
 }
 
-ImportClass ClassifyImport(std::string_view symbol) {
+bool IsKnownImport(std::string_view symbol) {
   static const std::vector<std::string> interposed = InterceptedBy(kSimulatedWorker);
-  static const auto classes = [] {
-    std::map<std::string_view, ImportClass> all;
-    for (const std::string_view name : interposed) all.emplace(name, ImportClass::kInterposed);
-    for (const std::string_view name : kPassing) all.emplace(name, ImportClass::kPasses);
+  static const auto known = [] {
+    std::set<std::string_view> all(interposed.begin(), interposed.end());
+    all.insert(std::begin(kPassing), std::end(kPassing));
     for (std::string_view names : kHarmless) {
-      while (!names.empty()) all.emplace(TakeTo(names, " "), ImportClass::kHarmless);
+      while (!names.empty()) all.insert(TakeTo(names, " "));
     }
     return all;
   }();
-  const auto at = classes.find(symbol);
-  if (at != classes.end()) return at->second;
-  return BeginsWithOneOf(symbol, kOfRuntimes) ? ImportClass::kHarmless : ImportClass::kUnknown;
+  return known.contains(symbol) || BeginsWithOneOf(symbol, kOfRuntimes);
 }
 
 tl::expected<std::vector<UnknownImport>, std::string> UnknownImports(
@@ -221,7 +218,7 @@ tl::expected<std::vector<UnknownImport>, std::string> UnknownImports(
   std::vector<UnknownImport> missing;
   for (size_t i = 0; i < files.size(); ++i) {
     for (const std::string& name : symbols[i].imports) {
-      if (own.contains(name) || ClassifyImport(name) != ImportClass::kUnknown) continue;
+      if (own.contains(name) || IsKnownImport(name)) continue;
       missing.push_back({files[i], name});
     }
   }

@@ -34,14 +34,8 @@ struct DynamicSymbols {
 // Reads the ELF file at `path`, and returns its imports and exports.
 [[nodiscard]] tl::expected<DynamicSymbols, std::string> ReadDynamicSymbols(const std::string& path);
 
-// How the virtual host treats a function that a library imports.
-enum class ImportClass {
-  kInterposed,  // a row of interposed.inc
-  kPasses,      // a row of passing.inc: it reaches the real host on purpose
-  kHarmless,
-  kUnknown,
-};
-[[nodiscard]] ImportClass ClassifyImport(std::string_view symbol);
+// Whether the function is a row of interposed.inc or passing.inc, or is harmless.
+[[nodiscard]] bool IsKnownImport(std::string_view symbol);
 
 // An import of `file` that is neither interposed nor known to be harmless.
 struct UnknownImport {

@@ -48,22 +48,12 @@ TEST(ImportsTest, OnlyACallWithoutARowIsReported) {
   EXPECT_EQ((*missing)[0].file, kCallsWithoutRow);
 }
 
-TEST(ImportsTest, AFunctionOfAnotherLibraryIsUnknown) {
-  EXPECT_EQ(ClassifyImport("qb_ipcc_connect"), ImportClass::kUnknown);
-}
-
-TEST(ImportsTest, FortifiedNamesHaveTheirRows) {
+TEST(ImportsTest, RowsAndHarmlessFunctionsAreKnown) {
   for (const char* name : {"__recv_chk", "__read_chk", "__poll_chk", "__ppoll_chk", "__open64_2",
-                           "__recvfrom_chk", "__xstat", "__syslog_chk"}) {
-    EXPECT_EQ(ClassifyImport(name), ImportClass::kInterposed) << name;
+                           "__recvfrom_chk", "__xstat", "__syslog_chk", "umask", "strlen"}) {
+    EXPECT_TRUE(IsKnownImport(name)) << name;
   }
-}
-
-TEST(ImportsTest, EachNameHasOneClass) {
-  EXPECT_EQ(ClassifyImport("umask"), ImportClass::kPasses);
-  EXPECT_EQ(ClassifyImport("strlen"), ImportClass::kHarmless);
-  EXPECT_EQ(ClassifyImport(""), ImportClass::kUnknown);
-  EXPECT_EQ(ClassifyImport("no_such_function"), ImportClass::kUnknown);
+  for (const char* name : {"", "qb_ipcc_connect"}) EXPECT_FALSE(IsKnownImport(name)) << name;
 }
 
 TEST(ImportsTest, AFileThatIsNotElfIsAnError) {
