@@ -1,11 +1,14 @@
-#include "sim/host/idle/devices.h"
-
+// The devices of the idle machine. None of them is ever opened on Linux. null, zero, full, random
+// and urandom work as usual, with the random numbers of the plan. Any other device, and a named
+// pipe, is silent: it takes what is written, and never has anything to read.
 #include <linux/watchdog.h>
 #include <sys/sysmacros.h>
 
 #include <cstring>
+#include <memory>
 
 #include "sim/host/calls/carry_out.h"
+#include "sim/host/idle/open_files.h"
 
 namespace cmapsim {
 inline namespace host {

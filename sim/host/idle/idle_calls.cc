@@ -7,7 +7,6 @@
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/idle/idle_sockets.h"
 #include "sim/host/idle/open_files.h"
-#include "sim/host/idle/settings.h"
 
 namespace cmapsim {
 inline namespace host {

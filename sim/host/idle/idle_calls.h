@@ -8,9 +8,9 @@
 //   file_tree.h     the names of files          path_calls.cc         calls with a path
 //   inode.h         the bytes of a file         descriptor_calls.cc   calls with a descriptor
 //   open_files.h    open files                  idle_sockets.h        sockets
-//   devices.h       devices                     idle_calls.cc         mounts, reboots
+//   devices.cc      devices                     idle_calls.cc         mounts, reboots
 //   file_locks.h    locks                       pretended.h           what the user is told
-//   settings.h      priorities and limits       processes.h           other processes
+//   settings.cc     priorities and limits       processes.h           other processes
 #pragma once
 
 #include <cstdio>
@@ -35,6 +35,9 @@ void BeginIdleMachine(VirtualHost& host);
 [[nodiscard]] std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& call);
 [[nodiscard]] std::optional<long> ServeDescriptorCall(VirtualHost& host,
                                                       const RealSystemCall& call);
+// It also returns nothing for a setting that Linux must supply.
+[[nodiscard]] std::optional<long> ServeSettingCall(VirtualHost& host, const RealSystemCall& call);
+void ForgetSettings();
 
 // An argument of a system call that is a pointer.
 template <typename T = char>

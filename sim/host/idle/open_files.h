@@ -136,6 +136,9 @@ class OutputPipe final : public PlainFile {
   [[nodiscard]] bool CanBePolled() const override { return true; }
 };
 
+// Opens a device or a named pipe (devices.cc).
+[[nodiscard]] std::unique_ptr<PlainFile> OpenDevice(VirtualHost& host, int flags,
+                                                    const struct stat& status);
 // A real file has been copied into memory. Where the program has it open, it now reads the copy.
 void FollowIntoMemory(VirtualHost& host, const std::shared_ptr<Inode>& copy);
 // The path of the directory that the descriptor has open, or null.

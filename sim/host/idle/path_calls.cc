@@ -9,8 +9,8 @@
 
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/idle/devices.h"
 #include "sim/host/idle/idle_calls.h"
+#include "sim/host/idle/open_files.h"
 
 namespace cmapsim {
 inline namespace host {

@@ -1,5 +1,5 @@
-#include "sim/host/idle/settings.h"
-
+// The priorities and resource limits that a program sets on the idle machine. It reads them back
+// until the input ends, but they have no effect, because they would hit the fuzzer too.
 #include <sched.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
