@@ -67,11 +67,6 @@ bool IsAmong(long value, std::initializer_list<long> list) {
   return std::ranges::count(list, value) > 0;
 }
 
-template <typename T>
-const T* Pointee(long argument) {
-  return reinterpret_cast<const T*>(argument);  // NOLINT(performance-no-int-to-ptr)
-}
-
 // Whether the file is /dev/null, /dev/zero, /dev/random or /dev/urandom.
 bool IsHarmlessDevice(const struct stat& status) {
   return S_ISCHR(status.st_mode) && major(status.st_rdev) == 1 &&
@@ -98,7 +93,7 @@ bool IsSocket(int fd) {
 
 bool IsMissing(int directory, long path) {
   struct stat status = {};
-  return Real().fstatat(directory, Pointee<char>(path), &status, AT_SYMLINK_NOFOLLOW) != 0;
+  return Real().fstatat(directory, PointerIn(path), &status, AT_SYMLINK_NOFOLLOW) != 0;
 }
 
 // Returns the id that Linux knows for the client or one of its threads, where 0 means the caller.
@@ -130,10 +125,9 @@ long SetSimulatedMask(VirtualHost& host, const RealSystemCall& call) {
     static_cast<void>(RealSystemCall{call.number, {a[0], a[1], 0, a[3]}}.Make());
   sigset_t set = {};
   sigset_t old = {};
-  if (a[1] != 0) std::memcpy(&set, Pointee<char>(a[1]), sizeof(uint64_t));
+  if (a[1] != 0) std::memcpy(&set, PointerIn(a[1]), sizeof(uint64_t));
   const int result = SetBlocked(host, static_cast<int>(a[0]), a[1] != 0 ? &set : nullptr, &old);
-  if (a[2] != 0 && result == 0)
-    std::memcpy(const_cast<char*>(Pointee<char>(a[2])), &old, sizeof(uint64_t));
+  if (a[2] != 0 && result == 0) std::memcpy(PointerIn(a[2]), &old, sizeof(uint64_t));
   return result;
 }
 
@@ -142,7 +136,7 @@ constinit std::array<char, PATH_MAX> g_left_directory = {};
 
 // The C library first asks nscd for users and groups. If it cannot connect, it reads their files.
 bool ConnectsToNameCache(const RealSystemCall& call) {
-  const auto* const address = Pointee<sockaddr_un>(call.arguments[1]);
+  const auto* const address = PointerIn<sockaddr_un>(call.arguments[1]);
   return call.number == SYS_connect && address != nullptr && address->sun_family == AF_UNIX &&
          std::string_view(address->sun_path) == "/var/run/nscd/socket";
 }
@@ -156,9 +150,9 @@ bool IsHarmless(VirtualHost& host, const RealSystemCall& call) {
   const bool is_real_file = !Descriptors::IsVirtual(first);
   switch (call.number) {
     case SYS_open:
-      return HarmOfOpening(AT_FDCWD, Pointee<char>(a[0]), second).empty();
+      return HarmOfOpening(AT_FDCWD, PointerIn(a[0]), second).empty();
     case SYS_openat:
-      return HarmOfOpening(first, Pointee<char>(a[1]), static_cast<int>(a[2])).empty();
+      return HarmOfOpening(first, PointerIn(a[1]), static_cast<int>(a[2])).empty();
     case SYS_write:
     case SYS_writev:
       return MayWrite(host, first);

@@ -11,6 +11,8 @@
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/memory/stack_memory.h"
 
+extern "C" void* __tls_get_addr(void* local);
+
 namespace cmapsim {
 inline namespace host {
 namespace {
@@ -74,13 +76,6 @@ void CollectLocals(const struct dl_phdr_info& info) {
 }
 
 }  // namespace
-}  // namespace host
-}  // namespace cmapsim
-
-extern "C" void* __tls_get_addr(void* local);
-
-namespace cmapsim {
-inline namespace host {
 
 std::span<const char> LoadedSegmentAt(const void* address) {
   struct Search {

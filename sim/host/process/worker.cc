@@ -17,6 +17,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/machine/virtual_host.h"
@@ -42,12 +43,8 @@ constexpr struct rlimit kMostPrinted = {rlim_t{64} << 20, rlim_t{64} << 20};
 
 std::vector<std::string> LoadedFiles() {
   std::vector<std::string> files;
-  dl_iterate_phdr(
-      [](struct dl_phdr_info* info, size_t, void* out) {
-        static_cast<std::vector<std::string>*>(out)->emplace_back(info->dlpi_name);
-        return 0;
-      },
-      &files);
+  for (const link_map* file = _r_debug.r_map; file != nullptr; file = file->l_next)
+    files.emplace_back(file->l_name);
   return files;
 }
 
@@ -82,9 +79,7 @@ class Worker {
     if (!starts_threads) return starts_threads.error();
     starts_threads_ = *starts_threads;
     for (const std::string& file : LoadedFiles()) {
-      if (std::find(before.begin(), before.end(), file) == before.end() &&
-          !IsSanitizerRuntime(file))
-        own_files_.push_back(file);
+      if (!IsListed(file, before) && !IsSanitizerRuntime(file)) own_files_.push_back(file);
     }
     WatchImports(own_files_, watched_imports);
     memory_.Watch(own_files_);

@@ -164,7 +164,6 @@ void Tasks::RunDestructors() {
 
 void Tasks::SwitchTo(ClientThread& next) {
   ClientThread& me = *current_;
-  if (&next == &me) return;
   current_ = &next;
   Real().sem_post(next.turn);
   AwaitPost(*me.turn);

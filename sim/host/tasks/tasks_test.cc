@@ -74,11 +74,6 @@ TEST_F(TasksTest, TheTurnGoesWhereItIsGiven) {
   EXPECT_EQ(g_told, "one two zero one again ");
 }
 
-TEST_F(TasksTest, ASwitchToTheCurrentTaskDoesNothing) {
-  tasks_.SwitchTo(tasks_.first());
-  EXPECT_EQ(&tasks_.current(), &tasks_.first());
-}
-
 TEST_F(TasksTest, TheyStandInTheOrderOfTheirNumbers) {
   for (const int number : {3, 1, 2}) Create(number, [] {});
   std::vector<int> numbers;
