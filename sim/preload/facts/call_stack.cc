@@ -9,6 +9,8 @@
 #include <cstring>
 #include <string_view>
 
+#include "sim/core/text.h"
+
 // The linker's names for the two ends of this library's code.
 // NOLINTNEXTLINE(bugprone-reserved-identifier)
 extern "C" __attribute__((visibility("hidden"))) const char __ehdr_start[], _etext[];
@@ -34,11 +36,6 @@ struct Writer {
   }
 };
 
-std::string_view FileOf(const char* path) {
-  const std::string_view whole = path == nullptr ? "?" : path;
-  return whole.substr(whole.rfind('/') + 1);
-}
-
 void WriteFrame(Writer& out, uintptr_t address) {
   Dl_info info = {};
   void* extra = nullptr;
@@ -46,7 +43,7 @@ void WriteFrame(Writer& out, uintptr_t address) {
   const auto* const place = reinterpret_cast<const char*>(address - 1);
   const bool is_own = place >= +__ehdr_start && place < +_etext;
   if (is_own || dladdr1(place, &info, &extra, RTLD_DL_SYMENT) == 0) return;
-  const std::string_view file = FileOf(info.dli_fname);
+  const std::string_view file = BaseNameOf(info.dli_fname == nullptr ? "?" : info.dli_fname);
   const auto* const symbol = static_cast<const ElfW(Sym)*>(extra);
   const auto begin = reinterpret_cast<uintptr_t>(info.dli_saddr);
   char offset[24];

@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/core/text.h"
 #include "sim/injection/counted/world_client.h"
 #include "sim/preload/facts/own_file.h"
 
@@ -43,7 +44,7 @@ bool IsOfCoverageRuntime(std::string_view function) {
   if (function == "__gcov_fork") return false;
   constexpr std::string_view kPrefixes[] = {"__gcov_", "__llvm_gcov_", "llvm_gcda_", "llvm_gcov_",
                                             "__llvm_profile_"};
-  return std::ranges::any_of(kPrefixes, [&](auto prefix) { return function.starts_with(prefix); });
+  return BeginsWithOneOf(function, kPrefixes);
 }
 
 bool IsInCoverageRuntime(const char* address) {

@@ -3,7 +3,6 @@
 #include <dlfcn.h>
 #include <unwind.h>
 
-#include <algorithm>
 #include <array>
 #include <bitset>
 #include <charconv>
@@ -11,6 +10,7 @@
 #include <string_view>
 
 #include "sim/core/fnv.h"
+#include "sim/core/text.h"
 #include "sim/injection/counted/world_client.h"
 #include "sim/world/kernel/shared/memory.h"
 
@@ -39,10 +39,8 @@ int64_t SiteAt(uintptr_t address) {
       info.dli_fbase == own.dli_fbase || info.dli_fname == nullptr) {
     return 0;
   }
-  std::string_view file = info.dli_fname;
-  file.remove_prefix(file.rfind('/') + 1);
-  const auto is_it = [file](std::string_view name) { return file.starts_with(name); };
-  if (std::ranges::any_of(kPassedOver, is_it)) return 0;
+  const std::string_view file = BaseNameOf(info.dli_fname);
+  if (BeginsWithOneOf(file, kPassedOver)) return 0;
   const uint64_t hash = Fnv(file, address - reinterpret_cast<uintptr_t>(info.dli_fbase));
   return static_cast<int64_t>(hash >> 1 | 1);
 }
