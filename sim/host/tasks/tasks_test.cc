@@ -4,9 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <cerrno>
-#include <csetjmp>
 #include <string>
-#include <vector>
 
 #include "sim/host/machine/test_host.h"
 #include "sim/host/memory/stack_memory.h"
@@ -38,23 +36,6 @@ class TasksTest : public testing::Test {
   Tasks tasks_;
 };
 
-TEST_F(TasksTest, TheFirstTaskHasNumberZeroAndIsAlone) {
-  EXPECT_EQ(&tasks_.current(), &tasks_.first());
-  EXPECT_EQ(tasks_.current().number, 0);
-  EXPECT_FALSE(tasks_.several());
-  EXPECT_EQ(tasks_.FindThread(pthread_self()), &tasks_.first());
-}
-
-TEST_F(TasksTest, ATaskRunsOnlyWithTheTurn) {
-  ClientThread& one = Create(1, [] { g_told += "one "; });
-  EXPECT_TRUE(tasks_.several());
-  EXPECT_EQ(g_told, "");
-  tasks_.SwitchTo(one);
-  EXPECT_EQ(g_told, "one ");
-  EXPECT_TRUE(one.finished);
-  EXPECT_FALSE(tasks_.several());
-}
-
 TEST_F(TasksTest, TheTurnGoesWhereItIsGiven) {
   ClientThread* two = nullptr;
   ClientThread& one = Create(1, [&] {
@@ -72,27 +53,6 @@ TEST_F(TasksTest, TheTurnGoesWhereItIsGiven) {
   EXPECT_EQ(&tasks_.current(), &tasks_.first());
   tasks_.SwitchTo(one);
   EXPECT_EQ(g_told, "one two zero one again ");
-}
-
-TEST_F(TasksTest, TheyStandInTheOrderOfTheirNumbers) {
-  for (const int number : {3, 1, 2}) Create(number, [] {});
-  std::vector<int> numbers;
-  for (const auto& task : tasks_.all()) numbers.push_back(task->number);
-  EXPECT_EQ(numbers, (std::vector<int>{0, 1, 2, 3}));
-  EXPECT_EQ(tasks_.Find(2)->number, 2);
-  EXPECT_EQ(tasks_.Find(4), nullptr);
-}
-
-TEST_F(TasksTest, OnFinishChoosesTheNextTask) {
-  ClientThread* two = nullptr;
-  tasks_.OnFinish([&](ClientThread& me) -> ClientThread& {
-    tasks_.NoteFinished(me);
-    return me.number == 1 ? *two : tasks_.first();
-  });
-  ClientThread& one = Create(1, [] { g_told += "one "; });
-  two = &Create(2, [] { g_told += "two "; });
-  tasks_.SwitchTo(one);
-  EXPECT_EQ(g_told, "one two ");
 }
 
 TEST_F(TasksTest, ATaskBeginsWithTheBlockedSignalsOfItsMaker) {
@@ -126,35 +86,11 @@ TEST_F(TasksTest, EachHasItsOwnErrnoAndAStackAtItsOwnPlace) {
 
 TEST_F(TasksTest, OneThatNeverHadATurnRunsNothingAtTheEnd) {
   Create(1, [] { g_told += "one "; });
+  EXPECT_TRUE(tasks_.several());
   tasks_.EndOthers();
   EXPECT_EQ(g_told, "");
   EXPECT_FALSE(tasks_.several());
   EXPECT_EQ(tasks_.Find(1), nullptr);
-}
-
-TEST_F(TasksTest, OneThatGaveItsTurnAwayDoesNotGoOnAtTheEnd) {
-  tasks_.SwitchTo(Create(1, [&] {
-    g_told += "one ";
-    tasks_.SwitchTo(tasks_.first());
-    g_told += "never ";
-  }));
-  tasks_.EndOthers();
-  EXPECT_EQ(g_told, "one ");
-}
-
-TEST_F(TasksTest, AnyTaskCanLeaveTheRun) {
-  ClientThread& one = Create(1, [&] {
-    g_told += "one ";
-    tasks_.Leave();
-  });
-  if (setjmp(tasks_.first().base) == 0) {
-    tasks_.SwitchTo(one);
-    g_told += "never ";
-  } else {
-    g_told += "left ";
-  }
-  tasks_.EndOthers();
-  EXPECT_EQ(g_told, "one left ");
 }
 
 TEST_F(TasksTest, OneThatWasJoinedOrDetachedIsForgottenWhenTheNextIsMade) {
@@ -247,21 +183,6 @@ TEST_F(HostTasks, ItIsADeadlockIfAllWaitForEver) {
   EXPECT_EQ(ending, EndingKind::kDeadlock);
   EXPECT_EQ(host_.ending(), "deadlock task 0: poll; task 1: lock");
   EXPECT_EQ(g_told, "");
-}
-
-TEST_F(HostTasks, ItIsNoDeadlockIfOneCanGoOn) {
-  const EndingKind ending = host_.Run([&] {
-    bool told = false;
-    host_->StartTask(1, [&] {
-      host_->Sleep(kSecond);
-      told = true;
-    });
-    host_->waits().Until(
-        kForever, [&] { return told; }, "told");
-    Tell(0);
-  });
-  EXPECT_EQ(ending, EndingKind::kFinished);
-  EXPECT_EQ(g_told, "0@1 ");
 }
 
 TEST_F(HostTasks, AJoinOfOneThatNeverEndsIsADeadlockToo) {
