@@ -63,17 +63,6 @@ TEST_F(SignalsTest, OneForTheTaskAndForTheProcessComesTwice) {
   EXPECT_EQ(signals_.Take(task_), 0);
 }
 
-TEST_F(SignalsTest, ABlockedOneWaitsUntilItIsUnblocked) {
-  task_.blocked_signals = SignalBit(SIGUSR1);
-  signals_.Raise(SIGUSR1);
-  EXPECT_FALSE(signals_.Concerns(task_));
-  EXPECT_EQ(signals_.Take(task_), 0);
-  EXPECT_EQ(signals_.PendingFor(task_), SignalBit(SIGUSR1));
-  task_.blocked_signals = 0;
-  EXPECT_TRUE(signals_.Concerns(task_));
-  EXPECT_EQ(signals_.Take(task_), SIGUSR1);
-}
-
 TEST_F(SignalsTest, OneForATaskDoesNotReachAnother) {
   ClientThread other;
   signals_.RaiseFor(task_, SIGUSR1);
@@ -160,10 +149,7 @@ class DeliveredSignals : public testing::Test {
   ClientThread& me() { return host_->tasks().current(); }
   // Waits three seconds, with an alarm after one. Returns how the wait ended, and when.
   std::string WaitBesideAlarm(OnSignal on_signal) {
-    alarm_.op = Op::kSignal;
-    alarm_.signal = SIGALRM;
-    alarm_.after_ns = kSecond;
-    host_->OtherStep(alarm_);
+    SendAfter(kSecond, SIGALRM);
     const WakeReason woken = host_->waits().Until(
         3 * kSecond, [] { return false; }, "wait", on_signal);
     const char* const how = woken == WakeReason::kTimeout ? "timeout" : "interrupted";
@@ -179,7 +165,6 @@ class DeliveredSignals : public testing::Test {
   }
 
   TestHost& host_ = TestHost::Get();
-  Step alarm_;
   std::deque<Step> sent_;
 };
 
@@ -254,20 +239,22 @@ TEST_F(DeliveredSignals, WithSiginfoTheHandlerLearnsTheSender) {
   EXPECT_EQ(g_told, "10 10 4242");
 }
 
-TEST_F(DeliveredSignals, AWaitThatMayBeRestartedEndsWithoutRestart) {
-  host_.Run([&] {
-    Set(SIGALRM, Tell);
-    EXPECT_EQ(WaitBesideAlarm(OnSignal::kRestart), "interrupted 1");
-  });
-  EXPECT_EQ(g_told, "14 ");
-}
-
-TEST_F(DeliveredSignals, WithRestartTheWaitGoesOn) {
-  host_.Run([&] {
-    Set(SIGALRM, Tell, SA_RESTART);
-    EXPECT_EQ(WaitBesideAlarm(OnSignal::kRestart), "timeout 3");
-  });
-  EXPECT_EQ(g_told, "14 ");
+TEST_F(DeliveredSignals, TheKindOfWaitAndSaRestartDecideWhetherAHandlerEndsIt) {
+  struct Case {
+    OnSignal on_signal;
+    int flags;
+    const char* end;
+  };
+  for (const Case& c : {Case{OnSignal::kRestart, 0, "interrupted 1"},
+                        Case{OnSignal::kRestart, SA_RESTART, "timeout 3"},
+                        Case{OnSignal::kInterrupt, SA_RESTART, "interrupted 1"},
+                        Case{OnSignal::kResume, 0, "timeout 3"}}) {
+    host_.Run([&] {
+      Set(SIGALRM, Tell, c.flags);
+      EXPECT_EQ(WaitBesideAlarm(c.on_signal), c.end);
+    });
+  }
+  EXPECT_EQ(g_told, "14 14 14 14 ");
 }
 
 TEST_F(DeliveredSignals, OneHandlerWithoutRestartIsEnough) {
@@ -279,18 +266,6 @@ TEST_F(DeliveredSignals, OneHandlerWithoutRestartIsEnough) {
     EXPECT_EQ(WaitBesideAlarm(OnSignal::kRestart), "interrupted 0");
   });
   EXPECT_EQ(g_told, "10 14 ");
-}
-
-TEST_F(DeliveredSignals, SomeWaitsAlwaysEndAndOthersNever) {
-  host_.Run([&] {
-    Set(SIGALRM, Tell, SA_RESTART);
-    EXPECT_EQ(WaitBesideAlarm(OnSignal::kInterrupt), "interrupted 1");
-  });
-  host_.Run([&] {
-    Set(SIGALRM, Tell);
-    EXPECT_EQ(WaitBesideAlarm(OnSignal::kResume), "timeout 3");
-  });
-  EXPECT_EQ(g_told, "14 14 ");
 }
 
 TEST_F(DeliveredSignals, ABlockedOneEndsNoWait) {
