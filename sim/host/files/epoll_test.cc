@@ -1,5 +1,5 @@
-// Tests which events epoll reports: level-triggered, edge-triggered, one-shot, their order, and
-// several sets.
+// Tests which events epoll reports. calls/like_linux_test.cc compares plain levels and edges, and
+// their order, with Linux.
 #include "sim/host/files/epoll.h"
 
 #include <gtest/gtest.h>
@@ -71,28 +71,6 @@ class EpollTest : public testing::Test {
   Epoll* const epoll_ = Open();
 };
 
-TEST_F(EpollTest, ALevelIsReportedWhileItLasts) {
-  const int fd = Counter();
-  EXPECT_EQ(Add(fd, EPOLLIN), 0);
-  EXPECT_EQ(Take(), "");
-  Write(fd);
-  EXPECT_EQ(Take(), In(fd));
-  EXPECT_EQ(Take(), In(fd));
-  Read(fd);
-  EXPECT_EQ(Take(), "");
-}
-
-TEST_F(EpollTest, AnEdgeIsReportedOnce) {
-  const int fd = Counter();
-  EXPECT_EQ(Add(fd, EPOLLIN | EPOLLET), 0);
-  Write(fd);
-  EXPECT_EQ(Take(), In(fd));
-  EXPECT_EQ(Take(), "");
-  Write(fd);
-  EXPECT_EQ(Take(), In(fd)) << "more came, though nothing was read";
-  EXPECT_EQ(Take(), "");
-}
-
 TEST_F(EpollTest, AFileThatIsReadyWhenItIsAddedIsAnEdge) {
   const int fd = Counter();
   Write(fd);
@@ -148,15 +126,6 @@ TEST_F(EpollTest, AHangUpIsReportedEvenIfNotAskedFor) {
   EXPECT_EQ(Take(), "");
   File(reader).ready |= POLLHUP;
   EXPECT_EQ(Take(), std::to_string(reader) + ":hup");
-}
-
-TEST_F(EpollTest, FilesAreReportedInTheOrderInWhichTheyBecameReady) {
-  const int a = Counter();
-  const int b = Counter();
-  const int c = Counter();
-  for (const int fd : {a, b, c}) EXPECT_EQ(Add(fd, EPOLLIN | EPOLLET), 0);
-  for (const int fd : {c, a, b}) Write(fd);
-  EXPECT_EQ(Take(), In(c) + " " + In(a) + " " + In(b));
 }
 
 TEST_F(EpollTest, AReportedLevelMovesBehindTheOthers) {
