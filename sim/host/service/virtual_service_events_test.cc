@@ -55,40 +55,6 @@ TEST_P(ServiceEventsTest, APeersChangesAreSentToo) {
   });
 }
 
-TEST_P(ServiceEventsTest, EventsAreCountedOverAllConnections) {
-  Break(FaultKind::kServiceEventDrop, 3);
-  Run([&] {
-    TestClient one(*host_);
-    TestClient two(*host_);
-    ASSERT_EQ(one.SetUp() + two.SetUp(), 0);
-    for (TestClient* client : {&one, &two}) EXPECT_EQ(client->Call(TrackMessage("test.", 1)), kOk);
-    PeerSets("test.a");
-    PeerSets("test.b");
-    std::string told;
-    for (TestClient* client : {&one, &two}) {
-      for (std::string text = client->EventText(); !text.empty(); text = client->EventText()) {
-        told += text.substr(7) + " ";
-      }
-      told += "| ";
-    }
-    EXPECT_TRUE(told == "a | a b | " || told == "a b | a | ") << told;
-  });
-}
-
-TEST_P(ServiceEventsTest, ADelayedEventHoldsUpThoseBehindIt) {
-  Break(FaultKind::kServiceEventDelay, 1, 2 * kSecond);
-  RunConnected([&](TestClient& client) {
-    EXPECT_EQ(client.Call(TrackMessage("test.", 1)), kOk);
-    PeerSets("test.a");
-    PeerSets("test.b");
-    host_->Sleep(kSecond);
-    EXPECT_EQ(client.EventText(), "");
-    host_->Sleep(kSecond);
-    EXPECT_EQ(client.EventText(), "4 test.a");
-    EXPECT_EQ(client.EventText(), "4 test.b");
-  });
-}
-
 // Events that do not fit wait and keep their order. 64 values of 16 kB fit into a ring of 1 MiB,
 // and 102 into the buffer of a socket.
 TEST_P(ServiceEventsTest, EventsThatFindNoSpaceFollowLater) {

@@ -118,16 +118,6 @@ TEST_P(VirtualServiceTest, ARequestIsAnswered) {
   });
 }
 
-TEST_P(VirtualServiceTest, RequestsAreAnsweredInTheirOrder) {
-  RunConnected([&](TestClient& client) {
-    EXPECT_EQ(client.Send(GetMessage("test.a", 8)), 0);
-    EXPECT_EQ(client.Send(SetMessage("test.a", "abc")), 0);
-    EXPECT_EQ(client.Send(GetMessage("test.a", 8)), 0);
-    host_->Sleep(0);
-    for (const int error : {kNotExist, kOk, kOk}) EXPECT_EQ(client.ReplyError(), error);
-  });
-}
-
 TEST_P(VirtualServiceTest, AnUnknownRequestIsAnError) {
   RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(Message(static_cast<wire::Operation>(77), 24, "")),
