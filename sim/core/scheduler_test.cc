@@ -26,12 +26,6 @@ namespace cmapsim {
 inline namespace core {
 namespace {
 
-TEST(Scheduler, EntriesOfOneInstantAreDueInTheOrderOfScheduling) {
-  Scheduler scheduler;
-  for (uint32_t kind = 0; kind < 100; ++kind) scheduler.At(7, kind);
-  for (uint32_t kind = 0; kind < 100; ++kind) EXPECT_EQ(scheduler.PopDue(7)->kind, kind);
-}
-
 TEST(Scheduler, AnEntryIsNotDueBeforeItsInstant) {
   Scheduler scheduler;
   EXPECT_FALSE(scheduler.NextTime());

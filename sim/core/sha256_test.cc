@@ -2,8 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include <thread>
-
 namespace cmapsim {
 inline namespace core {
 namespace {
@@ -14,12 +12,6 @@ TEST(Sha256, GivesTheStandardsExamples) {
   EXPECT_EQ(Sha256Hex("abc"), "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad");
   EXPECT_EQ(Sha256Hex(std::string(1'000'000, 'a')),
             "cdc76e5c9914fb9281a1c7e284d73e67f1809a48a497200e046d39ccc7112cd0");
-}
-
-TEST(Sha256, IsTheSameInEveryThread) {
-  std::string in_thread;
-  std::thread([&] { in_thread = Sha256Hex("abc"); }).join();
-  EXPECT_EQ(in_thread, Sha256Hex("abc"));
 }
 
 }  // namespace

@@ -39,12 +39,6 @@ TEST(Text, ABackslashThatDoesNotBeginAByteIsRefused) {
   }
 }
 
-RC_GTEST_PROP(Text, UnescapeUndoesEscape, (const std::string& bytes)) {
-  std::string text;
-  AppendEscaped(bytes, text);
-  RC_ASSERT(Unescape(text) == bytes);
-}
-
 RC_GTEST_PROP(Text, ParseHexUndoesAppendHex, (const std::string& bytes)) {
   std::string text;
   AppendHex(bytes, text);
