@@ -2,26 +2,17 @@
 
 #include <gtest/gtest.h>
 
-#include <cstdio>
+#include "sim/core/process/process.h"
 
 namespace cmapsim {
 inline namespace core {
 namespace {
 
-std::string ReadByShell(const std::string& word) {
-  FILE* shell = popen(("printf %s " + word).c_str(), "r");
-  std::string text;
-  for (int c = std::fgetc(shell); c != EOF; c = std::fgetc(shell)) text += static_cast<char>(c);
-  pclose(shell);
-  return text;
-}
-
 TEST(ShellWord, IsReadUnchangedByTheShell) {
   for (const std::string text : {"plain/path-1.yaml", "a b", "it's", "$HOME", "`id`", "*", "~",
-                                 "a\nb", "\\", "-x", "\"q\"", "(a)", "ä", "#x", "!"}) {
-    EXPECT_EQ(ReadByShell(ShellWord(text)), text);
+                                 "a\nb", "\\", "-x", "\"q\"", "(a)", "ä", "#x", "!", ""}) {
+    EXPECT_EQ(OutputOf({"sh", "-c", "printf %s " + ShellWord(text)}), text);
   }
-  EXPECT_EQ(ReadByShell(ShellWord("")), "");
 }
 
 TEST(ShellWord, LeavesPlainWordsReadable) {
