@@ -71,26 +71,17 @@ __attribute__((noinline)) void TouchBelow(size_t depth) {
 // ForgetBelow cannot clear its own frame, nor the 128 bytes below it that the compiler may use.
 constexpr size_t kOwnFrame = 192;
 
-TEST(StackMemory, ForgetsWhatEarlierCallsLeft) {
-  OnWatchedStack([](StackMemory& stack) {
+TEST(StackMemory, ForgetsWhatEarlierCallsLeftWithAndWithoutWatch) {
+  const auto check = [](StackMemory& stack) {
     Fill();
     EXPECT_GT(CountLeft(), kSize / 2) << "there was nothing to forget";
     Fill();
     stack.ForgetBelow();
     EXPECT_LT(CountLeft(), kOwnFrame);
-  });
-}
-
-TEST(StackMemory, ForgetsAlsoWithoutWatch) {
-  StackMemory stack;
-  ASSERT_EQ(stack.Run([&] {
-    Fill();
-    EXPECT_GT(CountLeft(), kSize / 2) << "there was nothing to forget";
-    Fill();
-    stack.ForgetBelow();
-    EXPECT_LT(CountLeft(), kOwnFrame);
-  }),
-            0);
+  };
+  OnWatchedStack(check);
+  StackMemory unwatched;
+  ASSERT_EQ(unwatched.Run([&] { check(unwatched); }), 0);
 }
 
 TEST(StackMemory, FaultsOnceForAPageAndNotInEveryCase) {

@@ -6,11 +6,11 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
-#include <sstream>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "sim/core/process/files.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -18,13 +18,6 @@ namespace {
 
 constexpr char kDirectory[] = "../system/lib/x86_64-linux-gnu/";
 constexpr char kCallsWithoutRow[] = "sim/host/imports_test_library.so";
-
-std::string Bytes(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
-  std::stringstream bytes;
-  bytes << file.rdbuf();
-  return bytes.str();
-}
 
 TEST(ImportsTest, TheInstalledLibrariesHaveAllTheirRows) {
   std::vector<std::string> files;
@@ -77,7 +70,7 @@ TEST(ImportsTest, ALibraryHasASonameAndSymbolVersions) {
 }
 
 TEST(ImportsTest, DamagedFilesDoNoHarm) {
-  const std::string whole = Bytes(kCallsWithoutRow);
+  const std::string whole = ReadWhole(kCallsWithoutRow).value_or("");
   ASSERT_TRUE(ParseDynamicSymbols(whole).has_value());
   for (size_t size = 0; size < whole.size(); size += 97) {
     const auto parsed = ParseDynamicSymbols(std::string_view(whole).substr(0, size));
