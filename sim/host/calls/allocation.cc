@@ -24,7 +24,7 @@ void* OrNoMemory(void* block) {
 
 // Passes on the result of an allocation from the arena. If even a block of ordinary size did not
 // fit, the client must be allocating without end, so the run ends as out of memory.
-void* FromClientArena(void* block, size_t size) {
+void* BlockOrOutOfMemory(void* block, size_t size) {
   constexpr size_t kOrdinary = size_t{16} << 20;
   if (block == nullptr && size <= kOrdinary) {
     g_host->End(EndingKind::kCrash, "out-of-memory");
@@ -34,23 +34,25 @@ void* FromClientArena(void* block, size_t size) {
 
 // Counts an allocation of client code, and injects its faults. Returns whether it fails. The
 // handler of an injected signal runs before the arena is touched, so that handler may allocate too.
-bool Fails(LibcCall id) {
+bool InjectsAllocationFault(LibcCall id) {
   if (!InClient() || !g_host->injector().Count(id)) return false;
   const HarnessScope harness;
   const int client_errno = errno;
   InjectedFaults injected;
-  g_host->Take(id, injected);
+  g_host->InjectFaults(id, injected);
   if (injected.signal != 0) g_host->OnReturn();
   errno = client_errno;
   return injected.error != 0;
 }
 
-bool FromArena() { return InClient() && TargetArena() != nullptr; }
+bool UsesArena() { return InClient() && TargetArena() != nullptr; }
 
 // Whether the address is in the code or data of a loaded file, and so was never allocated.
-bool IsLoaded(const void* block) { return !LoadedSegmentAt(block).empty(); }
+bool IsInLoadedFile(const void* block) { return !LoadedSegmentAt(block).empty(); }
 
-bool Owned(const void* block) { return TargetArena() != nullptr && TargetArena()->Owns(block); }
+bool IsArenaBlock(const void* block) {
+  return TargetArena() != nullptr && TargetArena()->Owns(block);
+}
 
 }  // namespace
 }  // namespace host
@@ -61,49 +63,49 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 extern "C" {
 
 void* malloc(size_t size) noexcept {
-  if (Fails(LibcCall::malloc)) return OrNoMemory(nullptr);
-  if (!FromArena()) return __libc_malloc(size);
-  return FromClientArena(TargetArena()->Allocate(size), size);
+  if (InjectsAllocationFault(LibcCall::malloc)) return OrNoMemory(nullptr);
+  if (!UsesArena()) return __libc_malloc(size);
+  return BlockOrOutOfMemory(TargetArena()->Allocate(size), size);
 }
 
 void* calloc(size_t count, size_t size) noexcept {
-  if (Fails(LibcCall::calloc)) return OrNoMemory(nullptr);
-  if (!FromArena()) return __libc_calloc(count, size);
+  if (InjectsAllocationFault(LibcCall::calloc)) return OrNoMemory(nullptr);
+  if (!UsesArena()) return __libc_calloc(count, size);
   size_t bytes = 0;
   if (__builtin_mul_overflow(count, size, &bytes)) return OrNoMemory(nullptr);
-  return FromClientArena(TargetArena()->AllocateZeroed(bytes), bytes);
+  return BlockOrOutOfMemory(TargetArena()->AllocateZeroed(bytes), bytes);
 }
 
 void free(void* block) noexcept {
   if (block == nullptr) return;
-  if (Owned(block)) return TargetArena()->Free(block);
+  if (IsArenaBlock(block)) return TargetArena()->Free(block);
   // Does not free memory that the target allocated while it was loaded, because every case starts
   // from that state.
-  if (!FromArena()) return __libc_free(block);
-  if (IsLoaded(block)) AbortOfBrokenHeap();
+  if (!UsesArena()) return __libc_free(block);
+  if (IsInLoadedFile(block)) AbortOfBrokenHeap();
 }
 
 void* realloc(void* block, size_t size) noexcept {
-  if (Fails(LibcCall::realloc)) return OrNoMemory(nullptr);
-  if (Owned(block)) return FromClientArena(TargetArena()->Reallocate(block, size), size);
-  if (!FromArena()) return __libc_realloc(block, size);
+  if (InjectsAllocationFault(LibcCall::realloc)) return OrNoMemory(nullptr);
+  if (IsArenaBlock(block)) return BlockOrOutOfMemory(TargetArena()->Reallocate(block, size), size);
+  if (!UsesArena()) return __libc_realloc(block, size);
   void* fresh = TargetArena()->Allocate(size);
   if (fresh != nullptr && block != nullptr) {
     const size_t old = malloc_usable_size(block);
     std::memcpy(fresh, block, old < size ? old : size);
   }
-  return FromClientArena(fresh, size);
+  return BlockOrOutOfMemory(fresh, size);
 }
 
 void* memalign(size_t alignment, size_t size) noexcept {
-  if (Fails(LibcCall::posix_memalign)) return OrNoMemory(nullptr);
-  if (!FromArena()) return __libc_memalign(alignment, size);
-  return FromClientArena(TargetArena()->Allocate(size, alignment), size);
+  if (InjectsAllocationFault(LibcCall::posix_memalign)) return OrNoMemory(nullptr);
+  if (!UsesArena()) return __libc_memalign(alignment, size);
+  return BlockOrOutOfMemory(TargetArena()->Allocate(size, alignment), size);
 }
 
 size_t malloc_usable_size(void* block) noexcept {
   if (block == nullptr) return 0;
-  if (Owned(block)) return TargetArena()->SizeOf(block);
+  if (IsArenaBlock(block)) return TargetArena()->SizeOf(block);
   // The C library stores the chunk's size before the block, with three bits of flags. The user
   // cannot use all of the chunk: one word is lost, or two if the chunk was mapped.
   const size_t chunk = static_cast<const size_t*>(block)[-1];

@@ -64,12 +64,12 @@ int WaitInEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos tim
 
 // files.cc, mappings.cc
 // Returns the descriptor of a directory stream. Client code's DIR* is that number, cast.
-[[nodiscard]] inline int NumberOf(DIR* stream) {
+[[nodiscard]] inline int DescriptorOfDirectory(DIR* stream) {
   return static_cast<int>(reinterpret_cast<intptr_t>(stream));
 }
 // Whether `stream` is a real DIR of the C library, and not a cast number. Client code gets real
 // ones only if the run is a whole process.
-[[nodiscard]] inline bool IsReal(DIR* stream) {
+[[nodiscard]] inline bool IsRealDirectory(DIR* stream) {
   return reinterpret_cast<intptr_t>(stream) >= Descriptors::kFirst + Descriptors::kMost &&
          g_host->runs_process();
 }
@@ -107,7 +107,7 @@ struct Deadline {
 
   [[nodiscard]] bool IsValid() const { return IsWaitClock(clock) && HasValidNanos(time); }
   // Converts a valid deadline to virtual time.
-  [[nodiscard]] Nanos On(VirtualHost& host) const;
+  [[nodiscard]] Nanos ToVirtualTime(VirtualHost& host) const;
 };
 // Whether code outside of a run has started a thread since this function was last called.
 [[nodiscard]] bool HasStartedOtherThread();
@@ -128,7 +128,8 @@ int Lock(VirtualHost& host, pthread_mutex_t* mutex, Deadline until = {});
 int Lock(HostCall& call, pthread_rwlock_t* lock, Deadline until = {});
 int Lock(VirtualHost& host, pthread_spinlock_t* lock);
 // pthread_cond_wait(3) and its timed variants.
-int Await(HostCall& call, pthread_cond_t* condition, pthread_mutex_t* mutex, Deadline until = {});
+int WaitForCondition(HostCall& call, pthread_cond_t* condition, pthread_mutex_t* mutex,
+                     Deadline until = {});
 // The value of an unlocked pthread_spinlock_t in glibc on x86-64.
 inline constexpr int kSpinIsFree = 1;
 // The clock of the condition's timed waits, read from glibc's own fields.
@@ -136,7 +137,7 @@ inline constexpr int kSpinIsFree = 1;
   return (condition->__data.__wrefs & 2) != 0 ? CLOCK_MONOTONIC : CLOCK_REALTIME;
 }
 // Passes on the result of an unlock, and wakes those who wait for the lock.
-inline int Unlocked(VirtualHost& host, const volatile void* lock, int error) {
+inline int WakeAfterUnlock(VirtualHost& host, const volatile void* lock, int error) {
   if (error == 0) host.waits().Unpark(const_cast<const void*>(lock), true);
   return error;
 }
@@ -172,10 +173,10 @@ time_t ReadSeconds(VirtualHost& host, time_t* out);
 int GetResolution(clockid_t clock, timespec* out);
 // Converts a timeout to nanoseconds. Null gives -1, and an invalid one -EINVAL, with which Poll,
 // Select and Sleep then fail.
-[[nodiscard]] inline Nanos Checked(const timespec* timeout) {
+[[nodiscard]] inline Nanos TimeoutOrError(const timespec* timeout) {
   return IsTimeout(timeout) ? TimeoutOf(timeout) : -EINVAL;
 }
-// How long clock_nanosleep(2) with these arguments sleeps, as Checked returns it.
+// How long clock_nanosleep(2) with these arguments sleeps, as TimeoutOrError returns it.
 Nanos DurationOf(VirtualHost& host, clockid_t clock, int flags, const timespec* when);
 int Sleep(HostCall& call, Nanos duration_ns, timespec* left);
 // random(3). The numbers come from the plan's seed until client code calls srandom(3). After that

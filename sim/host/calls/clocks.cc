@@ -73,7 +73,7 @@ Nanos DurationOf(VirtualHost& host, clockid_t clock, int flags, const timespec* 
   if (!IsWaitClock(clock) && clock != CLOCK_BOOTTIME)
     host.NeedWorld("clock_nanosleep with this clock");
   const Nanos from_ns = (flags & TIMER_ABSTIME) != 0 ? ClockNow(host, clock) : 0;
-  const Nanos when_ns = Checked(when);
+  const Nanos when_ns = TimeoutOrError(when);
   return when_ns < 0 ? when_ns : std::max<Nanos>(when_ns - from_ns, 0);
 }
 

@@ -71,7 +71,7 @@ int SetTimer(VirtualHost& host, VirtualFile& file, int flags, itimerspec value, 
   const clockid_t clock = timer.clock() == CLOCK_BOOTTIME ? CLOCK_MONOTONIC : timer.clock();
   const Nanos time_ns = ToNanos(value.it_value);
   const Nanos due_ns =
-      flags == 0 ? host.Now() + time_ns : Deadline{&value.it_value, clock}.On(host);
+      flags == 0 ? host.Now() + time_ns : Deadline{&value.it_value, clock}.ToVirtualTime(host);
   timer.Set(time_ns == 0 ? kForever : due_ns, ToNanos(value.it_interval));
   return 0;
 }

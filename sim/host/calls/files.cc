@@ -36,7 +36,7 @@ bool IsStandard(FILE* stream) { return stream == stdin || stream == stdout || st
 
 // Whether the simulated service handles this virtual path. With an idle machine, it handles below
 // /dev/shm only the directories of its connections, and the idle machine handles the rest.
-bool IsOfService(const VirtualPath& at) {
+bool IsPathOfService(const VirtualPath& at) {
   return !g_host->has_idle_machine() || !at.view().starts_with("/dev/shm/") ||
          g_host->service().FindConnection(at.view()) >= 0;
 }
@@ -79,7 +79,8 @@ int ControlDevice(VirtualHost& host, int fd, unsigned long request, int* argumen
   return 0;
 }
 
-bool IsVirtualToChange(int directory, const char* path, VirtualPath& at, std::string_view lacking) {
+bool IsVirtualPathToChange(int directory, const char* path, VirtualPath& at,
+                           std::string_view lacking) {
   if (IsVirtual(directory, path, at)) return true;
   struct stat status = {};
   if (InClient() && !g_host->has_idle_machine() &&
@@ -102,7 +103,7 @@ bool IsVirtual(int directory, const char* path, VirtualPath& at) {
   } else if (IsEmptyPath(path) || path[0] != '/') {
     return false;
   }
-  if (at.Append(path) && at.IsVirtual()) return IsOfService(at);
+  if (at.Append(path) && at.IsVirtual()) return IsPathOfService(at);
   if (g_host->has_idle_machine()) return false;
   static_assert(kClientPid == 4242);
   if (in_virtual || at.view().starts_with("/proc/4242") || at.view().starts_with("/proc/self/fd")) {
@@ -308,8 +309,8 @@ DIR* opendir(const char* path) {
 }
 
 dirent* readdir(DIR* stream) {
-  if (!InClient() || IsReal(stream)) return Real().readdir(stream);
-  VirtualFile* const file = g_host->descriptors().Find(NumberOf(stream));
+  if (!InClient() || IsRealDirectory(stream)) return Real().readdir(stream);
+  VirtualFile* const file = g_host->descriptors().Find(DescriptorOfDirectory(stream));
   auto* const directory = file == nullptr ? nullptr : file->As<OpenDirectory>();
   if (directory == nullptr) g_host->NeedWorld("readdir");
   HostCall call(LibcCall::readdir);
@@ -327,13 +328,13 @@ dirent* readdir(DIR* stream) {
 
 int closedir(DIR* stream) {
   if (!InClient()) return Real().closedir(stream);
-  if (IsReal(stream)) {
+  if (IsRealDirectory(stream)) {
     const int real = Real().dirfd(stream);
     const int result = Real().closedir(stream);
     g_host->descriptors().ForgetReal(real);
     return result;
   }
-  const int fd = NumberOf(stream);
+  const int fd = DescriptorOfDirectory(stream);
   const auto close = [fd](HostCall& call, VirtualFile&) {
     return call.host.descriptors().Close(fd);
   };

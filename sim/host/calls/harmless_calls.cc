@@ -98,7 +98,7 @@ bool IsMissing(int directory, long path) {
 
 // Returns the id that Linux knows for the client or one of its threads, where 0 means the caller.
 // `process` may be a real id already, because the C library uses those internally.
-std::optional<pid_t> RealNumberOfOwn(VirtualHost& host, pid_t process) {
+std::optional<pid_t> RealIdIfOwn(VirtualHost& host, pid_t process) {
   if (IsAmong(process, {0, kClientPid, ThreadId(host)})) return 0;
   const ClientThread* const task = host.tasks().Find(process - kClientPid);
   if (task != nullptr && !task->finished) return RealNumberOf(*task);
@@ -187,7 +187,7 @@ bool IsHarmless(VirtualHost& host, const RealSystemCall& call) {
   if (IsAmong(call.number, kChangingOwnFile)) return is_own_file || IsClosed(first);
   if (IsAmong(call.number, kUsingSocket)) return is_real_file && !IsSocket(first);
   if (const auto index = ProcessArgument(call))
-    return RealNumberOfOwn(host, static_cast<pid_t>(a[*index])).has_value();
+    return RealIdIfOwn(host, static_cast<pid_t>(a[*index])).has_value();
   // Any other setpriority is harmless only if `which` is invalid, so that Linux rejects it.
   return call.number == SYS_setpriority && first != PRIO_PGRP && first != PRIO_USER;
 }
@@ -266,7 +266,7 @@ long MakeIfHarmless(VirtualHost& host, RealSystemCall call) {
   // The client's pid is virtual. On the real machine it may belong to another process, so the call
   // gets the real id.
   if (const auto index = ProcessArgument(call))
-    a[*index] = RealNumberOfOwn(host, static_cast<pid_t>(a[*index])).value_or(a[*index]);
+    a[*index] = RealIdIfOwn(host, static_cast<pid_t>(a[*index])).value_or(a[*index]);
   if (IsAmong(call.number, {SYS_chdir, SYS_fchdir}) && g_left_directory[0] == '\0')
     static_cast<void>(
         RealSystemCall{SYS_getcwd, {reinterpret_cast<long>(&g_left_directory), PATH_MAX}}.Make());
@@ -277,9 +277,9 @@ long MakeIfHarmless(VirtualHost& host, RealSystemCall call) {
   return result;
 }
 
-pid_t OwnProcess(VirtualHost& host, pid_t process, std::string_view lacking) {
+pid_t RealPidOrNeedWorld(VirtualHost& host, pid_t process, std::string_view lacking) {
   const HarnessScope harness;
-  const auto number = RealNumberOfOwn(host, process);
+  const auto number = RealIdIfOwn(host, process);
   return number ? *number : host.NeedWorld(lacking);
 }
 

@@ -37,7 +37,7 @@ void RequireHarmless(VirtualHost& host, const RealSystemCall& call);
 void RequireHarmlessOn(VirtualHost& host, LibcCall call, int fd);
 // Returns the id that Linux knows for `process`, if that is the client or one of its threads.
 // Otherwise the run ends, because it needs a world.
-pid_t OwnProcess(VirtualHost& host, pid_t process, std::string_view lacking);
+pid_t RealPidOrNeedWorld(VirtualHost& host, pid_t process, std::string_view lacking);
 // The real thread id of a task that has not finished.
 [[nodiscard]] pid_t RealNumberOf(const ClientThread& task);
 // Undoes the calls of chdir(2) that client code has made.

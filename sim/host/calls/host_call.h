@@ -110,8 +110,8 @@ int64_t OnSocket(LibcCall id, int fd, Body body) {
 [[nodiscard]] bool IsVirtual(int directory, const char* path, VirtualPath& at);
 // IsVirtual for a call that changes the file. If the path names a real file, the run ends, and the
 // plan is run again in a world.
-[[nodiscard]] bool IsVirtualToChange(int directory, const char* path, VirtualPath& at,
-                                     std::string_view lacking);
+[[nodiscard]] bool IsVirtualPathToChange(int directory, const char* path, VirtualPath& at,
+                                         std::string_view lacking);
 // Whether client code runs and the virtual host handles this path.
 [[nodiscard]] inline bool IsVirtual(int directory, const char* path) {
   VirtualPath at;

@@ -13,14 +13,15 @@ int TakeLock(VirtualHost& host, const void* lock, LibcCall id, Deadline until, T
     const int error = take();
     if (error != EBUSY) return error;
     if (!until.IsValid()) return EINVAL;
-    if (host.waits().Park(lock, until.On(host), LibcCallName(id).data()) == WakeReason::kTimeout)
+    if (host.waits().Park(lock, until.ToVirtualTime(host), LibcCallName(id).data()) ==
+        WakeReason::kTimeout)
       return ETIMEDOUT;
   }
 }
 
 }  // namespace
 
-Nanos Deadline::On(VirtualHost& host) const {
+Nanos Deadline::ToVirtualTime(VirtualHost& host) const {
   if (time == nullptr) return kForever;
   return ToNanos(*time) - (clock == CLOCK_REALTIME ? host.time().RealtimeStart() : kMonotonicStart);
 }
@@ -34,7 +35,7 @@ int TakeSemaphore(HostCall& call, sem_t* semaphore, Deadline until) {
     ClientThread& me = call.host.tasks().current();
     me.awaited = semaphore;
     const WakeReason woken = call.host.waits().Until(
-        until.On(call.host), ready, LibcCallName(call.id).data(), OnSignal::kRestart);
+        until.ToVirtualTime(call.host), ready, LibcCallName(call.id).data(), OnSignal::kRestart);
     me.awaited = nullptr;
     if (woken != WakeReason::kReady) result = woken == WakeReason::kTimeout ? -ETIMEDOUT : -EINTR;
   }
@@ -79,11 +80,13 @@ int Lock(VirtualHost& host, pthread_spinlock_t* lock) {
   });
 }
 
-int Await(HostCall& call, pthread_cond_t* condition, pthread_mutex_t* mutex, Deadline until) {
+int WaitForCondition(HostCall& call, pthread_cond_t* condition, pthread_mutex_t* mutex,
+                     Deadline until) {
   if (!until.IsValid()) return EINVAL;
   VirtualHost& host = call.host;
-  const Nanos deadline_ns = until.On(host);
-  if (const int error = Unlocked(host, mutex, Real().pthread_mutex_unlock(mutex))) return error;
+  const Nanos deadline_ns = until.ToVirtualTime(host);
+  if (const int error = WakeAfterUnlock(host, mutex, Real().pthread_mutex_unlock(mutex)))
+    return error;
   ClientThread& me = host.tasks().current();
   me.awaited = condition;
   const WakeReason woken = host.waits().Park(condition, deadline_ns, LibcCallName(call.id).data(),
@@ -112,7 +115,7 @@ int RunOnce(VirtualHost& host, pthread_once_t* once, void (*run)()) {
     throw;
   }
   *once = kDone;
-  return Unlocked(host, once, 0);
+  return WakeAfterUnlock(host, once, 0);
 }
 
 }  // namespace host

@@ -41,7 +41,7 @@ ssize_t MapAgain(VirtualHost& host, char* memory, char* address, size_t size, in
 
 // libqb reserves address space for both copies of a ring's data before it maps them. Returns the
 // place where both copies are already mapped.
-ssize_t Reserve(VirtualHost& host, size_t size) {
+ssize_t FindMappedRing(VirtualHost& host, size_t size) {
   VirtualService& service = host.service();
   for (int i = service.connection_count() - 1; i >= 0; --i) {
     VirtualConnection& c = service.connection(i);
@@ -85,7 +85,7 @@ ssize_t MapMemory(VirtualHost& host, void* address, size_t size, int protection,
                   off_t offset) {
   if (fd < 0 || (host.runs_process() && (flags & MAP_ANONYMOUS) != 0)) {
     if (protection == PROT_NONE && address == nullptr) {
-      if (const ssize_t reserved = Reserve(host, size)) return reserved;
+      if (const ssize_t reserved = FindMappedRing(host, size)) return reserved;
     }
     return MapReal(host, address, size, protection, flags, -1, 0);
   }

@@ -41,7 +41,7 @@ ssize_t RetryUntilReady(VirtualHost& host, VirtualFile& file, int flags, Nanos t
   return woken == WakeReason::kInterrupted ? -EINTR : result;
 }
 
-void NoteIfCut(HostCall& call, size_t size, ssize_t result) {
+void NoteIfCutShort(HostCall& call, size_t size, ssize_t result) {
   if (call.injected.HasCut(size, result))
     call.host.injector().NoteCut(call.injected, call.host.Now());
 }
@@ -100,7 +100,7 @@ ssize_t Send(HostCall& call, VirtualFile& file, const void* bytes, size_t size, 
     call.host.delivery().RaiseHere(SIGPIPE);
   }
   const ssize_t moved = done > 0 ? static_cast<ssize_t>(done) : result;
-  NoteIfCut(call, size, moved);
+  NoteIfCutShort(call, size, moved);
   return moved;
 }
 
@@ -142,7 +142,7 @@ ssize_t Receive(HostCall& call, VirtualFile& file, void* out, size_t size, int f
   const ssize_t result = RetryUntilReady(
       call.host, file, flags, OptionsOf(file).receive_timeout_ns, file.IsSocket() ? "recv" : "read",
       attempt, [&] { return (file.Readiness() & (POLLIN | POLLHUP | POLLERR)) != 0; });
-  if (has_more) NoteIfCut(call, size, result);
+  if (has_more) NoteIfCutShort(call, size, result);
   if (result > 0 && !peek) call.host.time().Progress();
   return result;
 }
@@ -179,7 +179,7 @@ ssize_t read(int fd, void* out, size_t size) {
   if (!IsVirtualFd(fd)) return InClient() ? ReadReal(fd, out, size) : Real().read(fd, out, size);
   return OnFile(LibcCall::read, fd, [&](HostCall& call, VirtualFile& file) {
     if (call.injected.Most(size) != 0 || !file.IsSocket()) return Receive(call, file, out, size, 0);
-    if (HasMoreThan(file, 0)) NoteIfCut(call, size, 0);
+    if (HasMoreThan(file, 0)) NoteIfCutShort(call, size, 0);
     return ssize_t{0};
   });
 }

@@ -21,7 +21,7 @@ namespace {
 
 // Implements execl(3) by execv(3). It allocates nothing, because a child of fork may call it.
 template <typename WithList>
-int Execute(WithList with_list, const char* path, const char* first, va_list& others) {
+int ExecWithArguments(WithList with_list, const char* path, const char* first, va_list& others) {
   std::array<const char*, 256> words = {first};
   for (size_t i = 1; words[i - 1] != nullptr; ++i) {
     if (i == words.size()) return FailWithErrno(E2BIG);
@@ -82,7 +82,7 @@ pid_t fork() noexcept {
 int execl(const char* path, const char* first, ...) noexcept {
   va_list others;
   va_start(others, first);
-  const int result = Execute(execv, path, first, others);
+  const int result = ExecWithArguments(execv, path, first, others);
   va_end(others);
   return result;
 }
@@ -93,7 +93,7 @@ int execle(const char* path, const char* first, ...) noexcept {
   const auto with_variables = [&others](const char* file, char* const* words) {
     return execve(file, words, va_arg(others, char* const*));
   };
-  const int result = Execute(with_variables, path, first, others);
+  const int result = ExecWithArguments(with_variables, path, first, others);
   va_end(others);
   return result;
 }
@@ -101,7 +101,7 @@ int execle(const char* path, const char* first, ...) noexcept {
 int execlp(const char* file, const char* first, ...) noexcept {
   va_list others;
   va_start(others, first);
-  const int result = Execute(execvp, file, first, others);
+  const int result = ExecWithArguments(execvp, file, first, others);
   va_end(others);
   return result;
 }

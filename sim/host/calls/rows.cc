@@ -44,9 +44,9 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 #define CMAPSIM_OnPath(name, parameters, directory, path, ...) \
   CMAPSIM_IF(IsVirtual(directory, path, at), name, parameters, \
              OnPath(counted_as::name, at, CMAPSIM_BODY(__VA_ARGS__)))
-#define CMAPSIM_ChangesPath(name, parameters, directory, path, ...)                             \
-  CMAPSIM_IF(IsVirtualToChange(directory, path, at, #name " of a real file"), name, parameters, \
-             OnPath(counted_as::name, at, CMAPSIM_BODY(__VA_ARGS__)))
+#define CMAPSIM_ChangesPath(name, parameters, directory, path, ...)                     \
+  CMAPSIM_IF(IsVirtualPathToChange(directory, path, at, #name " of a real file"), name, \
+             parameters, OnPath(counted_as::name, at, CMAPSIM_BODY(__VA_ARGS__)))
 #define CMAPSIM_OnThreads(name, parameters, ...)                                            \
   CMAPSIM_AsClient(name, parameters,                                                        \
                    CMAPSIM_CALL(name, const int injected = call.injected.error;             \

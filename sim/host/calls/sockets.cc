@@ -41,13 +41,13 @@ bool IsBound(VirtualHost& host, std::string_view name) {
   });
 }
 
-bool IsOfCorosync(std::string_view name) {
+bool IsCorosyncService(std::string_view name) {
   return name == "cfg" || name == "cpg" || name == "quorum" || name == "votequorum";
 }
 
 // Copies as many bytes of the answer as there is space for.
 template <typename T>
-int Give(const T& answer, void* value, socklen_t* size) {
+int CopyOptionOut(const T& answer, void* value, socklen_t* size) {
   *size = static_cast<socklen_t>(std::min<size_t>(*size, sizeof answer));
   std::memcpy(value, &answer, *size);
   return 0;
@@ -82,7 +82,7 @@ int ConnectSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* addr
     // The virtual host has no other service. If it refused the connection, the fuzzer would only
     // ever test how the client gives up.
     if (!name.empty() && host.code() == ClientCode::kFuzzTarget &&
-        (!host.has_idle_machine() || IsOfCorosync(name)))
+        (!host.has_idle_machine() || IsCorosyncService(name)))
       host.NeedWorld("another service than CMAP, such as CPG or quorum");
   } else if (socket.As<ServiceDatagrams>() && socket.As<ServiceDatagrams>()->Connect(name)) {
     return 0;
@@ -124,15 +124,15 @@ int GetOption(VirtualHost& host, ServiceSocket& socket, int level, int option, v
               socklen_t* size) {
   switch (level == SOL_SOCKET && static_cast<int>(*size) >= 0 ? option : -1) {
     case SO_SNDBUF:
-      return Give(socket.options.send_buffer, value, size);
+      return CopyOptionOut(socket.options.send_buffer, value, size);
     case SO_RCVBUF:
-      return Give(socket.options.receive_buffer, value, size);
+      return CopyOptionOut(socket.options.receive_buffer, value, size);
     case SO_ERROR:
-      return Give(socket.TakeError(), value, size);
+      return CopyOptionOut(socket.TakeError(), value, size);
     case SO_TYPE:
-      return Give(socket.type, value, size);
+      return CopyOptionOut(socket.type, value, size);
     case SO_PEERCRED:
-      return Give(socket.Peer(), value, size);
+      return CopyOptionOut(socket.Peer(), value, size);
     default:
       break;
   }
@@ -141,13 +141,13 @@ int GetOption(VirtualHost& host, ServiceSocket& socket, int level, int option, v
   if (is(SO_RCVTIMEO) || is(SO_SNDTIMEO)) {
     const Nanos timeout_ns =
         is(SO_RCVTIMEO) ? socket.options.receive_timeout_ns : socket.options.send_timeout_ns;
-    return Give(ToTimeval(std::max<Nanos>(timeout_ns, 0)), value, size);
+    return CopyOptionOut(ToTimeval(std::max<Nanos>(timeout_ns, 0)), value, size);
   }
-  return Give(is(SO_DOMAIN)       ? socket.domain
-              : is(SO_ACCEPTCONN) ? int{socket.listens}
-              : is(SO_PASSCRED)   ? int{socket.options.pass_credentials}
-                                  : socket.other_options[{level, option}],
-              value, size);
+  return CopyOptionOut(is(SO_DOMAIN)       ? socket.domain
+                       : is(SO_ACCEPTCONN) ? int{socket.listens}
+                       : is(SO_PASSCRED)   ? int{socket.options.pass_credentials}
+                                           : socket.other_options[{level, option}],
+                       value, size);
 }
 
 int SetOption(ServiceSocket& socket, int level, int option, const void* value, socklen_t size) {

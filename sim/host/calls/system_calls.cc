@@ -30,8 +30,8 @@ long Futex(VirtualHost& host, const uint32_t* word, int operation, uint32_t valu
   if (*word != value) return -EAGAIN;
   const clockid_t clock =
       (operation & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
-  const Nanos deadline_ns =
-      command == FUTEX_WAIT ? host.time().After(TimeoutOf(time)) : Deadline{time, clock}.On(host);
+  const Nanos deadline_ns = command == FUTEX_WAIT ? host.time().After(TimeoutOf(time))
+                                                  : Deadline{time, clock}.ToVirtualTime(host);
   return host.waits().Park(word, deadline_ns, "futex") == WakeReason::kTimeout ? -ETIMEDOUT : 0;
 }
 

@@ -57,7 +57,7 @@ int JoinThread(VirtualHost& host, pthread_t thread, void** result, Deadline unti
   ClientThread& me = host.tasks().current();
   me.joining = task;
   const WakeReason woken =
-      host.waits().Until(until.On(host), over, "pthread_join", OnSignal::kCancelOnly);
+      host.waits().Until(until.ToVirtualTime(host), over, "pthread_join", OnSignal::kCancelOnly);
   me.joining = nullptr;
   if (woken != WakeReason::kReady) return ETIMEDOUT;
   task->joined = true;

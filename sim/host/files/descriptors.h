@@ -56,7 +56,7 @@ class Descriptors {
   // Makes standard input an empty pipe that is never closed.
   void OpenInput();
   // From now on the standard streams are virtual files, or else closed.
-  void TakeStreams() { has_streams_ = true; }
+  void VirtualiseStreams() { has_streams_ = true; }
 
   // Whether client code has this number, for a virtual file or a real one.
   [[nodiscard]] bool IsOpen(int fd);

@@ -34,7 +34,7 @@ int Epoll::Control(int operation, VirtualFile& file, const epoll_event* event) {
     const int depth = operation == EPOLL_CTL_ADD ? inner->DepthUnlessContains(*this) : 0;
     if (depth < 0 || depth >= kMostNested) return -ELOOP;
   }
-  Collect();  // files that are already ready are queued before this one
+  QueueReadyItems();  // files that are already ready are queued before this one
   const auto item = std::ranges::find(items_, &file, &Item::file);
   if (operation == EPOLL_CTL_ADD && item != items_.end()) return -EEXIST;
   if (operation != EPOLL_CTL_ADD && item == items_.end()) return -ENOENT;
@@ -43,7 +43,7 @@ int Epoll::Control(int operation, VirtualFile& file, const epoll_event* event) {
   // A modified item starts afresh, so a file that is ready counts as a new edge.
   if (operation == EPOLL_CTL_MOD) *item = {&file, *event, item->queued};
   if (operation == EPOLL_CTL_DEL) OnCloseOf(file);
-  Collect();
+  QueueReadyItems();
   return 0;
 }
 
@@ -66,7 +66,7 @@ void Epoll::OnCloseOf(const VirtualFile& other) {
 }
 
 // Queues the files that have become ready since the last call, in the order in which they did.
-void Epoll::Collect() {
+void Epoll::QueueReadyItems() {
   const auto before = std::ssize(queue_);
   for (Item& item : items_) {
     // Readiness is checked before LastWake, because a signalfd or an epoll notes a wake only then.
@@ -87,12 +87,12 @@ void Epoll::Collect() {
 }
 
 short Epoll::Readiness() {
-  Collect();
+  QueueReadyItems();
   return std::ranges::any_of(queue_, &Item::ReadyEvents) ? POLLIN : short{0};
 }
 
 int Epoll::Take(epoll_event* out, int most) {
-  Collect();
+  QueueReadyItems();
   int count = 0;
   for (size_t left = queue_.size(); left > 0 && count < most; --left) {
     Item& item = *queue_.front();

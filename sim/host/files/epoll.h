@@ -49,7 +49,7 @@ class Epoll final : public VirtualFile {
     [[nodiscard]] uint64_t LastWake() const;
   };
 
-  void Collect();
+  void QueueReadyItems();
 
   std::list<Item> items_;
   std::deque<Item*> queue_;

@@ -77,7 +77,7 @@ int ShmEntry::Truncate(off_t size) const {
   VirtualConnection& c = connection();
   c.truncated |= 1U << kind_;
   NoteDamage();
-  if (c.block != nullptr) c.block->TakeFromClient(kind_ < kRingCount, kind_ % kRingCount);
+  if (c.block != nullptr) c.block->RevokeClientAccess(kind_ < kRingCount, kind_ % kRingCount);
   return 0;
 }
 

@@ -101,7 +101,7 @@ long CopyBytes(VirtualHost& host, int from, off_t* from_at, int to, off_t* to_at
 
 int TakeFileLock(VirtualHost& host, PlainFile& file, const FileLock& wanted, bool waits) {
   FileLocks& locks = host.file_locks();
-  const auto is_free = [&] { return locks.Obstacle(wanted) == nullptr; };
+  const auto is_free = [&] { return locks.FindConflict(wanted) == nullptr; };
   if (!is_free() && !waits) return -EAGAIN;
   file.Hold();
   const bool has_it = is_free() || host.waits().Until(kForever, is_free, "flock",
@@ -145,7 +145,7 @@ int LockRange(VirtualHost& host, PlainFile* file, int command, struct flock* ran
       return -EBADF;
     return TakeFileLock(host, *file, wanted, command == F_SETLKW || command == F_OFD_SETLKW);
   }
-  const FileLock* const other = host.file_locks().Obstacle(wanted);
+  const FileLock* const other = host.file_locks().FindConflict(wanted);
   if (other == nullptr) {
     range->l_type = F_UNLCK;
     return 0;

@@ -14,7 +14,7 @@ bool LocksOverlap(const FileLock& a, const FileLock& b) {
 
 }  // namespace
 
-const FileLock* FileLocks::Obstacle(const FileLock& wanted) const {
+const FileLock* FileLocks::FindConflict(const FileLock& wanted) const {
   if (wanted.type == F_UNLCK) return nullptr;
   for (const FileLock& each : held_) {
     if (LocksOverlap(each, wanted) && each.owner != wanted.owner &&

@@ -29,7 +29,7 @@ class FileLocks {
  public:
   void Reset() { held_.clear(); }
   // The first lock that is in the way, or null.
-  [[nodiscard]] const FileLock* Obstacle(const FileLock& wanted) const;
+  [[nodiscard]] const FileLock* FindConflict(const FileLock& wanted) const;
   // Replaces what the same owner holds in this range.
   void Set(const FileLock& wanted);
   // Drops the locks that end when this file is closed.

@@ -24,13 +24,13 @@ bool IsNumeral(std::string_view name) {
 
 // Whether the path is hidden from the program: the directories of other processes in /proc, and the
 // files of real libqb connections in /dev/shm.
-bool IsOfOthers(std::string_view path) {
+bool IsHiddenPath(std::string_view path) {
   return path.starts_with("/dev/shm/qb-") ||
          (path.starts_with("/proc/") && IsNumeral(path.substr(6)) && path != "/proc/1");
 }
 
 // The first page, which is all that most files of /proc and /sys have.
-std::string BeginOfRealFile(const std::string& path) {
+std::string ReadFirstPage(const std::string& path) {
   std::string text(4096, '\0');
   const int fd = Real().openat(AT_FDCWD, path.c_str(), O_RDONLY | O_NONBLOCK);
   text.resize(static_cast<size_t>(std::max<ssize_t>(Real().read(fd, text.data(), text.size()), 0)));
@@ -44,7 +44,7 @@ void MakeGivenDevice(PathEntry& entry) {
   unsigned major_number = 0;
   unsigned minor_number = 0;
   // NOLINTNEXTLINE(cert-err34-c): the numbers are optional
-  std::sscanf(BeginOfRealFile(entry.real_path).c_str(), "%u:%u", &major_number, &minor_number);
+  std::sscanf(ReadFirstPage(entry.real_path).c_str(), "%u:%u", &major_number, &minor_number);
   entry.real_status.st_mode = S_IFCHR | 0660;
   entry.real_status.st_rdev = makedev(major_number, minor_number);
   entry.real_status.st_size = 0;
@@ -102,7 +102,7 @@ int FileTree::ChangeDirectory(PathEntry entry) {
 
 // Returns the path to pass to Linux. It is relative if it lies below the real working directory,
 // because the user may lack the right to search the directories above that.
-std::string FileTree::OnMachine(const std::string& path) const {
+std::string FileTree::RealPathOf(const std::string& path) const {
   const size_t size = real_directory_.size();
   const bool is_within = path.starts_with(real_directory_) && (path[size] == '/' || !path[size]);
   return size > 0 && is_within ? "." + path.substr(size) : path.empty() ? "/" : path;
@@ -119,7 +119,7 @@ bool FileTree::FindReal(PathEntry& entry, bool may_be_given) {
   entry.is_given = may_be_given && exists(host_.surroundings().given_files + entry.path);
   if (entry.is_given && entry.Is(S_IFREG) && entry.IsBelow("/dev") && !entry.IsBelow("/dev/shm"))
     MakeGivenDevice(entry);
-  if (entry.is_given || (!IsOfOthers(entry.path) && exists(OnMachine(entry.path)))) return true;
+  if (entry.is_given || (!IsHiddenPath(entry.path) && exists(RealPathOf(entry.path)))) return true;
   // A cluster's node has /dev/watchdog and /proc/sysrq-trigger, so they exist here even if the real
   // machine lacks them.
   const bool is_watchdog = entry.path == "/dev/watchdog";
@@ -187,7 +187,7 @@ PathEntry FileTree::Find(int directory, const char* path, Links links) {
   std::string whole = path;
   if (whole.size() >= PATH_MAX) return Failed(-ENAMETOOLONG);
   if (path[0] != '/' && directory != AT_FDCWD) {
-    const std::string* const base = DirectoryBehind(host_, directory);
+    const std::string* const base = DirectoryPathOf(host_, directory);
     struct stat status = {};
     if (base == nullptr && StatDescriptor(host_, directory, &status) != 0) return Failed(-EBADF);
     if (base == nullptr && !S_ISDIR(status.st_mode)) return Failed(-ENOTDIR);
@@ -218,14 +218,14 @@ std::map<std::string, uint8_t> FileTree::List(const PathEntry& directory) {
     DIR* const stream = Real().opendir(path.c_str());
     if (stream == nullptr) return;
     while (const dirent* const each = Real().readdir(stream)) {
-      if (!IsOfOthers(prefix + each->d_name)) names[each->d_name] = each->d_type;
+      if (!IsHiddenPath(prefix + each->d_name)) names[each->d_name] = each->d_type;
     }
     Real().closedir(stream);
   };
   if (directory.path == kOwnDescriptors) {
     for (const int fd : host_.descriptors().Numbers()) names[std::to_string(fd)] = DT_LNK;
   } else if (!directory.inode || !directory.inode->is_new) {
-    add_real(OnMachine(directory.path));
+    add_real(RealPathOf(directory.path));
     if (directory.is_given) add_real(host_.surroundings().given_files + prefix);
   }
   if (directory.path == "/proc") names[std::to_string(kClientPid)] = DT_DIR;
@@ -315,13 +315,13 @@ Inode& FileTree::CopyToMemory(PathEntry& entry) {
     // stat(2) does not give the true size of a file in /proc or /sys, so it is read at once.
     const bool is_of_kernel = !entry.is_given && (entry.IsBelow("/proc") || entry.IsBelow("/sys"));
     if (is_of_kernel) {
-      inode->Write(BeginOfRealFile(entry.real_path), 0);
+      inode->Write(ReadFirstPage(entry.real_path), 0);
     } else {
-      inode->BeginWith(entry.real_path, entry.real_status.st_size);
+      inode->LoadLazilyFrom(entry.real_path, entry.real_status.st_size);
     }
   }
   host_.pretended().Note(entry.Is(S_IFDIR) ? Pretence::kDirectory : Pretence::kFile);
-  FollowIntoMemory(host_, inode);
+  RedirectReadersToCopy(host_, inode);
   changed_[entry.path] = inode;
   entry.inode = inode;
   return *inode;

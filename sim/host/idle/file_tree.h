@@ -80,7 +80,7 @@ class FileTree {
   [[nodiscard]] PathEntry Walk(PathEntry from, std::string rest, Links links);
   [[nodiscard]] PathEntry Child(const PathEntry& directory, std::string_view name);
   [[nodiscard]] bool FindReal(PathEntry& entry, bool may_be_given);
-  [[nodiscard]] std::string OnMachine(const std::string& path) const;
+  [[nodiscard]] std::string RealPathOf(const std::string& path) const;
   [[nodiscard]] int CheckInode(const Inode* inode, int access) const;
   void SetName(const PathEntry& entry, std::shared_ptr<Inode> inode);
 

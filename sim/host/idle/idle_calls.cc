@@ -64,7 +64,7 @@ void BeginIdleMachine(VirtualHost& host) {
   host.file_locks().Reset();
   ForgetSettings();
   Descriptors& descriptors = host.descriptors();
-  descriptors.TakeStreams();
+  descriptors.VirtualiseStreams();
   VirtualFile& output = descriptors.Keep(std::make_unique<OutputPipe>(host));
   for (const int fd : {STDOUT_FILENO, STDERR_FILENO}) descriptors.Put(output, fd, 0);
 }

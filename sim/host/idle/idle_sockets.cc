@@ -70,13 +70,13 @@ size_t SizeOfAddress(int domain) {
                                 : sizeof(sa_family_t);
 }
 
-std::string Unnamed(int domain) {
+std::string UnnamedAddress(int domain) {
   std::string bytes(SizeOfAddress(domain), '\0');
   bytes[0] = static_cast<char>(domain);
   return bytes;
 }
 
-int GiveAddress(std::string_view bytes, sockaddr* address, socklen_t* size) {
+int CopyAddressOut(std::string_view bytes, sockaddr* address, socklen_t* size) {
   if (address == nullptr || size == nullptr) return -EFAULT;
   bytes.copy(reinterpret_cast<char*>(address), std::exchange(*size, bytes.size()));
   return 0;
@@ -117,7 +117,8 @@ bool LeadsToItself(VirtualHost& host, const ServiceSocket& socket, std::string a
 
 // Returns the result of connecting or sending to this address. That is 0 only for a datagram to the
 // network, which is then lost, and otherwise -errno.
-int Reach(VirtualHost& host, ServiceSocket& socket, const sockaddr* address, socklen_t size) {
+int ResultOfSendingTo(VirtualHost& host, ServiceSocket& socket, const sockaddr* address,
+                      socklen_t size) {
   if (const int error = CheckAddress(socket, address, size)) return error;
   const std::string bytes = BytesOf(address, size);
   if (LeadsToItself(host, socket, bytes)) host.NeedWorld("connect to its own socket");
@@ -151,8 +152,8 @@ int Accept(HostCall& call, ServiceSocket& socket) {
 
 int GetPeerName(ServiceSocket& socket, sockaddr* address, socklen_t* size) {
   if (const auto* const silent = socket.As<SilentSocket>(); silent && !silent->peer.empty())
-    return GiveAddress(silent->peer, address, size);
-  return socket.connected() ? GiveAddress(Unnamed(AF_UNIX), address, size) : -ENOTCONN;
+    return CopyAddressOut(silent->peer, address, size);
+  return socket.connected() ? CopyAddressOut(UnnamedAddress(AF_UNIX), address, size) : -ENOTCONN;
 }
 
 int OpenSocketPair(VirtualHost& host, int domain, int type, int* fds) {
@@ -210,7 +211,7 @@ int BindSilently(VirtualHost& host, ServiceSocket& socket, const sockaddr* addre
 
 int ConnectToNobody(VirtualHost& host, ServiceSocket& socket, const sockaddr* address,
                     socklen_t size) {
-  if (const int error = Reach(host, socket, address, size)) return error;
+  if (const int error = ResultOfSendingTo(host, socket, address, size)) return error;
   socket.As<SilentSocket>()->peer = BytesOf(address, size);
   return 0;
 }
@@ -218,13 +219,13 @@ int ConnectToNobody(VirtualHost& host, ServiceSocket& socket, const sockaddr* ad
 ssize_t SendToNobody(VirtualHost& host, ServiceSocket& socket, const sockaddr* address,
                      socklen_t size, size_t bytes) {
   if (NeedsConnection(socket)) return socket.connected() ? -EISCONN : -ENOTCONN;
-  const int error = Reach(host, socket, address, size);
+  const int error = ResultOfSendingTo(host, socket, address, size);
   return error != 0 ? error : static_cast<ssize_t>(bytes);
 }
 
 int GetOwnName(const ServiceSocket& socket, sockaddr* address, socklen_t* size) {
-  return GiveAddress(socket.address.empty() ? Unnamed(socket.domain) : socket.address, address,
-                     size);
+  return CopyAddressOut(socket.address.empty() ? UnnamedAddress(socket.domain) : socket.address,
+                        address, size);
 }
 
 std::optional<long> ServeSocketCall(VirtualHost& host, const RealSystemCall& call) {

@@ -19,7 +19,7 @@ Inode::~Inode() {
   if (shared_ != nullptr) Real().munmap(shared_, kMemoryFileSpace);
 }
 
-void Inode::BeginWith(std::string real_path, off_t size) {
+void Inode::LoadLazilyFrom(std::string real_path, off_t size) {
   real_path_ = std::move(real_path);
   status.st_size = unread_ = size;
 }

@@ -26,7 +26,7 @@ class Inode : public std::enable_shared_from_this<Inode> {
 
   // The empty file begins with the bytes of this real one. They are read only when they are needed,
   // so a program can append to a long log.
-  void BeginWith(std::string real_path, off_t size);
+  void LoadLazilyFrom(std::string real_path, off_t size);
   ssize_t Read(char* out, size_t size, off_t at);
   ssize_t Write(std::string_view bytes, off_t at);
   int Resize(off_t size);

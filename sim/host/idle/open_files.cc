@@ -126,7 +126,7 @@ ssize_t OutputPipe::Write(std::string_view bytes) {
   return std::ssize(bytes);
 }
 
-void FollowIntoMemory(VirtualHost& host, const std::shared_ptr<Inode>& copy) {
+void RedirectReadersToCopy(VirtualHost& host, const std::shared_ptr<Inode>& copy) {
   Descriptors& all = host.descriptors();
   for (const int fd : all.OpenReal()) {
     struct stat status = {};
@@ -139,7 +139,7 @@ void FollowIntoMemory(VirtualHost& host, const std::shared_ptr<Inode>& copy) {
   }
 }
 
-const std::string* DirectoryBehind(VirtualHost& host, int fd) {
+const std::string* DirectoryPathOf(VirtualHost& host, int fd) {
   VirtualFile* const file = host.descriptors().Find(fd);
   if (file == nullptr) return nullptr;
   if (const auto* const of_service = file->As<OpenDirectory>()) return &of_service->path();

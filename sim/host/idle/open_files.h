@@ -140,9 +140,9 @@ class OutputPipe final : public PlainFile {
 [[nodiscard]] std::unique_ptr<PlainFile> OpenDevice(VirtualHost& host, int flags,
                                                     const struct stat& status);
 // A real file has been copied into memory. Where the program has it open, it now reads the copy.
-void FollowIntoMemory(VirtualHost& host, const std::shared_ptr<Inode>& copy);
+void RedirectReadersToCopy(VirtualHost& host, const std::shared_ptr<Inode>& copy);
 // The path of the directory that the descriptor has open, or null.
-[[nodiscard]] const std::string* DirectoryBehind(VirtualHost& host, int fd);
+[[nodiscard]] const std::string* DirectoryPathOf(VirtualHost& host, int fd);
 
 }  // namespace host
 }  // namespace cmapsim

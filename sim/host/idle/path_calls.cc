@@ -17,7 +17,7 @@ inline namespace host {
 namespace {
 
 // The same call in its most general form, such as openat for open.
-RealSystemCall Generalised(const RealSystemCall& call) {
+RealSystemCall ToGeneralForm(const RealSystemCall& call) {
   constexpr long kHere = AT_FDCWD;
   const auto& a = call.arguments;
   const auto empty = reinterpret_cast<long>("");
@@ -152,7 +152,7 @@ int ChangeStatus(VirtualHost& host, int directory, const char* path, long flags,
     change(inode.status);
     inode.status.st_ctim = host.files().Now();
   };
-  if (NamesDescriptor(path, flags) && DirectoryBehind(host, directory) == nullptr) {
+  if (NamesDescriptor(path, flags) && DirectoryPathOf(host, directory) == nullptr) {
     struct stat status = {};
     PlainFile* const file = host.descriptors().FindAs<PlainFile>(directory);
     if (file != nullptr && file->inode() != nullptr) apply(*file->inode());
@@ -178,7 +178,7 @@ void SetTimes(struct stat& status, const timespec* times, timespec now) {
 
 std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& given) {
   FileTree& tree = host.files();
-  const RealSystemCall call = Generalised(given);
+  const RealSystemCall call = ToGeneralForm(given);
   const auto& a = call.arguments;
   const auto directory = static_cast<int>(a[0]);
   const char* const path = PointerIn(a[1]);
@@ -204,7 +204,7 @@ std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& given
     case SYS_fstatfs:
       if (host.descriptors().Find(directory) == nullptr) return std::nullopt;
       return DescribeFileSystem(
-          tree, DirectoryBehind(host, directory) ? tree.Find(directory, ".", kFollow) : PathEntry(),
+          tree, DirectoryPathOf(host, directory) ? tree.Find(directory, ".", kFollow) : PathEntry(),
           PointerIn<struct statfs>(a[1]));
     case SYS_faccessat2:
       return tree.Check(find(1, LinksOf(a[3])), static_cast<int>(a[2]));

@@ -21,7 +21,7 @@ constexpr pid_t kShellPid = 1 << 22;
 
 // Whether the signal ends the other process. Any other signal is assumed to go to a handler that
 // lets the process live on.
-bool IsMeantToEnd(int signal) {
+bool IsTerminationSignal(int signal) {
   constexpr int kEnding[] = {SIGKILL, SIGTERM, SIGINT, SIGQUIT, SIGABRT, SIGSEGV};
   return std::ranges::count(kEnding, signal) > 0;
 }
@@ -110,9 +110,9 @@ void Processes::Reap(pid_t child) {
   std::erase_if(children_, [child](const Other& each) { return each.pid == child; });
 }
 
-// If the receiver handles a signal that IsMeantToEnd, it is assumed to clean up and exit with 0.
-void Processes::Receive(Other& other, int signal) {
-  if (signal == 0 || other.status || !IsMeantToEnd(signal)) return;
+// If the receiver handles a termination signal, it is assumed to clean up and exit with 0.
+void Processes::DeliverTo(Other& other, int signal) {
+  if (signal == 0 || other.status || !IsTerminationSignal(signal)) return;
   if ((other.ignored_signals & SignalBit(signal)) != 0) return;
   End(other, (other.handled_signals & SignalBit(signal)) != 0 ? 0 : signal);
 }
@@ -126,12 +126,12 @@ int Processes::Signal(pid_t process, int signal) {
     const pid_t child = children_[i].pid;
     if (!is_for_group && process != -1 && process != child && process != -child) continue;
     has_reached = true;
-    Receive(children_[i], signal);
+    DeliverTo(children_[i], signal);
   }
   for (Other& ancestor : ancestors_) {
     if (process != ancestor.pid || ancestor.status) continue;
     has_reached = true;
-    Receive(ancestor, signal);
+    DeliverTo(ancestor, signal);
   }
   if (has_reached) return 0;
   return !Exists(process) ? -ESRCH : signal == 0 ? 0 : -EPERM;

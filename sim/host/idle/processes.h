@@ -70,7 +70,7 @@ class Processes {
  private:
   [[nodiscard]] Other CopyOfProgram(pid_t pid);
   void BecomeChild();
-  void Receive(Other& other, int signal);
+  void DeliverTo(Other& other, int signal);
 
   VirtualHost& host_;
   pid_t own_ = kClientPid;

@@ -46,7 +46,7 @@ Priorities& PrioritiesOf(VirtualHost& host, long argument) {
   return TheSettings().priorities[is_own ? 0 : who];
 }
 
-long NiceAsAnswer(int nice) { return 20 - std::clamp(nice, -20, 19); }
+long NiceAsGetpriority(int nice) { return 20 - std::clamp(nice, -20, 19); }
 
 // prlimit(2). RLIMIT_NOFILE is not simulated, because a daemon closes every descriptor up to it.
 std::optional<long> ServeLimit(VirtualHost& host, const RealSystemCall& call) {
@@ -103,7 +103,7 @@ std::optional<long> ServeSettingCall(VirtualHost& host, const RealSystemCall& ca
       PointerIn<sched_param>(a[1])->sched_priority = static_cast<int>(*of(0).real_time);
       return 0;
     case SYS_setpriority:
-      of(1).nice = NiceAsAnswer(static_cast<int>(a[2]));
+      of(1).nice = NiceAsGetpriority(static_cast<int>(a[2]));
       break;
     case SYS_ioprio_set:
       of(1).io = static_cast<int>(a[2]);
@@ -120,7 +120,7 @@ std::optional<long> ServeSettingCall(VirtualHost& host, const RealSystemCall& ca
     case SYS_sched_setattr: {
       const auto* const wanted = PointerIn<SchedulingAttributes>(a[1]);
       if (wanted == nullptr) return -EINVAL;
-      of(0) = {NiceAsAnswer(wanted->nice), wanted->policy, wanted->real_time, of(0).io};
+      of(0) = {NiceAsGetpriority(wanted->nice), wanted->policy, wanted->real_time, of(0).io};
       break;
     }
     default:

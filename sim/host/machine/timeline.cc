@@ -71,11 +71,11 @@ Nanos Timeline::ReadingStep() const {
   return std::clamp<Nanos>(static_cast<Nanos>(step), reading_ns_, kLongestJump);
 }
 
-void Timeline::HappenAll() {
+void Timeline::PopAndRunDueEvents() {
   while (const auto event = pending_.PopDue(now_ns_)) {
     if (static_cast<TimelineEventKind>(event->kind) != TimelineEventKind::kStats)
       --besides_statistics_;
-    if (!run_.Happen(*event)) continue;
+    if (!run_.RunEvent(*event)) continue;
     last_event_ns_ = std::max(last_event_ns_, now_ns_);
     Progress();
   }

@@ -2,7 +2,7 @@
 //
 //   time.At(time.Now() + kSecond, TimelineEventKind::kAccept, connection);
 //   time.AdvanceTo(time.NextEvent());      // all tasks wait: waits.h decides that
-//   time.HappenDue();                      // calls HostRun::Happen
+//   time.RunDueEvents();                      // calls HostRun::RunEvent
 //
 // Events happen in the order of (instant, sequence). If none is pending, nothing new can reach the
 // client, and the run may be a stall.
@@ -47,7 +47,7 @@ class HostRun {
  public:
   virtual ~HostRun() = default;
   // Returns false if a stopped service keeps the event for later.
-  virtual bool Happen(const Scheduler::Entry& event) = 0;
+  virtual bool RunEvent(const Scheduler::Entry& event) = 0;
   // Writes the run's ending, and leaves client code.
   [[noreturn]] virtual void End(EndingKind kind, std::string_view detail) = 0;
 };
@@ -101,8 +101,8 @@ class Timeline {
   // client tracks one, so they must not hide a deadlock.
   [[nodiscard]] bool has_only_statistics() const { return besides_statistics_ == 0; }
   [[nodiscard]] Nanos NextEvent() const { return pending_.NextTime().value_or(kForever); }
-  void HappenDue() {
-    if (NextEvent() <= now_ns_) HappenAll();
+  void RunDueEvents() {
+    if (NextEvent() <= now_ns_) PopAndRunDueEvents();
   }
 
   // Stalls and livelocks -----------------------------------------------------------------------
@@ -113,7 +113,7 @@ class Timeline {
   [[nodiscard]] bool Expects(Nanos until_ns) const { return until_ns <= last_event_ns_; }
   // Whether only the client's own timeouts are pending, and this instant is past the
   // horizon.
-  [[nodiscard]] bool Stalls(Nanos next_ns) const {
+  [[nodiscard]] bool IsStalledUntil(Nanos next_ns) const {
     return pending_.empty() && next_ns - last_event_ns_ > horizon_ns_;
   }
 
@@ -127,7 +127,7 @@ class Timeline {
   void Progress() { calls_.idle = 0; }
 
  private:
-  void HappenAll();
+  void PopAndRunDueEvents();
   void MoveTo(Nanos until_ns);
 
   HostRun& run_;

@@ -130,7 +130,7 @@ EndingKind VirtualHost::Run(const Plan& plan, const cmap::KeyTable& keys, TraceL
     client();
     // Carries out what the client's last calls caused. For example, the service learns of a closed
     // connection even if no call follows.
-    time_.HappenDue();
+    time_.RunDueEvents();
     if (TargetArena() != nullptr) TargetArena()->EndQuarantine();
     WriteEnding(EndingKind::kFinished, {});
   }
@@ -196,7 +196,7 @@ VirtualHost::Alarm VirtualHost::SetAlarm(Alarm alarm) {
   return std::exchange(alarm_, alarm);
 }
 
-bool VirtualHost::Happen(const Scheduler::Entry& event) {
+bool VirtualHost::RunEvent(const Scheduler::Entry& event) {
   if (static_cast<TimelineEventKind>(event.kind) == TimelineEventKind::kAlarm) {
     if (alarm_.at_ns > Now()) return false;  // the alarm was cancelled or postponed
     fuzz_hooks_.before_alarm();
@@ -210,7 +210,7 @@ bool VirtualHost::Happen(const Scheduler::Entry& event) {
     return true;
   }
   if (static_cast<TimelineEventKind>(event.kind) != TimelineEventKind::kOtherStep)
-    return service_.Happen(event);
+    return service_.RunEvent(event);
   // A stopped service postpones the steps that it must carry out itself. Steps such as a signal or
   // a kill come from another process, and so happen anyway.
   const Step& step = *other_steps_[static_cast<size_t>(event.a)];
@@ -224,7 +224,7 @@ void VirtualHost::OtherStep(const Step& step) {
   const auto index = static_cast<int64_t>(other_steps_.size());
   other_steps_.push_back(&step);
   time_.At(Now() + step.after_ns.value_or(0), TimelineEventKind::kOtherStep, index);
-  time_.HappenDue();
+  time_.RunDueEvents();
 }
 
 void VirtualHost::CarryOut(const Step& step) {
@@ -287,7 +287,7 @@ RestPeriod VirtualHost::RestNeeded() {
           injector_.recovered_ns()};
 }
 
-void VirtualHost::Take(LibcCall call, InjectedFaults& injected) {
+void VirtualHost::InjectFaults(LibcCall call, InjectedFaults& injected) {
   injected = injector_.Take(
       call, Now(), [this](int signal) { return signals_.Ignored(signal, tasks_.current()); });
   time_.JumpRealtime(injected.jump_ns);

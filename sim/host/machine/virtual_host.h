@@ -161,7 +161,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   // call begins with it, and ends with OnReturn.
   void OnCall(LibcCall call, InjectedFaults& injected) {
     if (tasks_.several()) waits_.TakeTurns(injector_.calls() + 1);
-    if (injector_.Count(call)) Take(call, injected);
+    if (injector_.Count(call)) InjectFaults(call, injected);
     shared_->calls.store(++calls_, std::memory_order_relaxed);
     auto& [idle, still] = time_.calls();
     if (idle < kExactLocks || !IsSkippedLock(call)) {
@@ -171,13 +171,13 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
     if (idle > kIdleCallsMax || still > kStillCallsMax || trace_.full()) EndEndlessCalls();
     if (trace_.text().size() > long_trace_size_) fuzz_hooks_.has_long_trace();
     if (service_.has_queued()) service_.FlushQueues();
-    time_.HappenDue();
+    time_.RunDueEvents();
   }
   void OnReturn() {
     if (delivery_.IsDue(tasks_.current())) delivery_.Deliver();
   }
   // The part of OnCall that injects the faults of a counted call. An allocation needs no more.
-  void Take(LibcCall call, InjectedFaults& injected);
+  void InjectFaults(LibcCall call, InjectedFaults& injected);
   // poll(2). Returns -EINTR if a handler ends the wait.
   int AwaitDescriptors(std::span<pollfd> fds, Nanos timeout_ns);
   // A thread of the library. Null if the machine has no more.
@@ -237,7 +237,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   void WriteEnding(EndingKind kind, std::string_view detail);
   void EndEndlessCalls();
   [[nodiscard]] bool IsSkippedLock(LibcCall call);
-  bool Happen(const Scheduler::Entry& event) override;
+  bool RunEvent(const Scheduler::Entry& event) override;
 
   const ClientCode code_;
   const FuzzHooks fuzz_hooks_;

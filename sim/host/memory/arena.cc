@@ -110,7 +110,7 @@ void* Arena::AllocateLarge(size_t size, bool& zero) {
   return block;
 }
 
-void* Arena::Take(size_t size, bool& zero) {
+void* Arena::AllocateBlock(size_t size, bool& zero) {
   zero = false;
   char* block = nullptr;
   uint32_t klass = kLargeClass;
@@ -143,7 +143,8 @@ void* Arena::Allocate(size_t size, size_t alignment) {
     // rare. Only Reset gives such a block back.
     if (size > kLargeCapacity || alignment > kLargeCapacity) return nullptr;
     bool zero = false;
-    char* block = static_cast<char*>(Take(std::max(size + alignment, kSmallMax + 1), zero));
+    char* block =
+        static_cast<char*>(AllocateBlock(std::max(size + alignment, kSmallMax + 1), zero));
     if (block == nullptr) return nullptr;
     const auto address = reinterpret_cast<uintptr_t>(block);
     const size_t shift = alignment - address % alignment;
@@ -153,7 +154,7 @@ void* Arena::Allocate(size_t size, size_t alignment) {
     return aligned;
   }
   bool zero = false;
-  void* block = Take(size, zero);
+  void* block = AllocateBlock(size, zero);
   if (block != nullptr && size <= kSmallMax) std::memset(block, kFreshByte, size);
   return block;
 }
@@ -163,7 +164,7 @@ void* Arena::AllocateZeroed(size_t size) {
     if (void* block = AllocateLargeZeroed(size)) return block;
   }
   bool zero = false;
-  void* block = Take(size, zero);
+  void* block = AllocateBlock(size, zero);
   if (block != nullptr && !zero) std::memset(block, 0, size);
   return block;
 }

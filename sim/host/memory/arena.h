@@ -99,7 +99,7 @@ class Arena {
   [[nodiscard]] const ZeroedBlock* FindZeroed(const void* block) const;
   [[nodiscard]] void* AllocateLargeZeroed(size_t size);
   void* AllocateLarge(size_t size, bool& zero);
-  void* Take(size_t size, bool& zero);
+  void* AllocateBlock(size_t size, bool& zero);
   void ReleaseOldest();
   void ClearLarge();
   void ClearZeroed();

@@ -111,7 +111,7 @@ void StackMemory::Watch() {
   const auto here = reinterpret_cast<uintptr_t>(__builtin_frame_address(0));
   if (!kCanWatch || here - begin_ >= kSize) return;
   const size_t end = PageOf(here - kShallow);
-  GiveBack(end);
+  ReleasePages(end);
   for (size_t page = end; page < kPages; ++page) noted_.set(page);
   noted_count_ = noted_.count();
   given_back_ = 0;
@@ -155,10 +155,10 @@ void StackMemory::ReleasePagesIfWorthIt(size_t end) {
   if (surplus_ < patience_) return;
   constexpr int64_t kMostPatience = INT64_MAX / 4;
   patience_ = deep_cases_ * 2 > cases_ ? std::min(patience_ * 2, kMostPatience) : kPatience;
-  GiveBack(end);
+  ReleasePages(end);
 }
 
-void StackMemory::GiveBack(size_t end) {
+void StackMemory::ReleasePages(size_t end) {
   void* const first = Pointer(begin_ + kGuard * kPage);
   const size_t size = (end - kGuard) * kPage;
   (void)madvise(first, size, MADV_DONTNEED);

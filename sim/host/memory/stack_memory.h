@@ -73,7 +73,7 @@ class StackMemory {
 
   void Clear(size_t end);
   void ReleasePagesIfWorthIt(size_t end);
-  void GiveBack(size_t end);
+  void ReleasePages(size_t end);
   [[nodiscard]] bool Unprotect(size_t first, size_t last);
   [[nodiscard]] size_t PageOf(uintptr_t address) const { return (address - begin_) / kPage; }
 

@@ -69,7 +69,7 @@ void RingBlock::Protect() {
   protected_ = true;
 }
 
-void RingBlock::TakeFromClient(bool header, int ring) {
+void RingBlock::RevokeClientAccess(bool header, int ring) {
   mprotect(header ? client.header(ring) : client.data(ring),
            header ? kRingHeaderMapping : 2 * data_size_, PROT_NONE);
   taken_ = true;
@@ -118,7 +118,7 @@ RingBlock* RingPool::Find(const char* address) const {
   return address >= block->client.header(0) && block->connection >= 0 ? block : nullptr;
 }
 
-void RingPool::Keep(RingBlock* block) {
+void RingPool::Recycle(RingBlock* block) {
   block->connection = -1;
   block->Clean();
   if (free_.size() < (block->held() <= kSmall ? kSmallBlocksKept : kBlocksKept)) {
@@ -130,13 +130,13 @@ void RingPool::Keep(RingBlock* block) {
 
 void RingPool::Release(RingBlock* block) {
   std::erase(unmapped_, block);
-  if (std::erase(used_, block) > 0) Keep(block);
+  if (std::erase(used_, block) > 0) Recycle(block);
 }
 
 // Releases in reverse, so that the next run acquires the blocks in the same order as this one.
 void RingPool::ReleaseAll() {
   unmapped_.clear();
-  for (; !used_.empty(); used_.pop_back()) Keep(used_.back());
+  for (; !used_.empty(); used_.pop_back()) Recycle(used_.back());
 }
 
 }  // namespace host

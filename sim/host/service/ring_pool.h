@@ -64,7 +64,7 @@ class RingBlock {
   void Protect();  // the client's headers become inaccessible
   void Unprotect();
   // The client cut this file short. From now on an access to it kills the client.
-  void TakeFromClient(bool header, int ring);
+  void RevokeClientAccess(bool header, int ring);
   // Clean zeroes what a run may have written: the bytes up to the write index, or up to `bytes` as
   // noted here. `bytes` counts from the start of the data. It is data_size() if the index has
   // wrapped.
@@ -103,7 +103,7 @@ class RingPool {
   }
 
  private:
-  void Keep(RingBlock* block);
+  void Recycle(RingBlock* block);
 
   std::map<const char*, std::unique_ptr<RingBlock>> blocks_;  // by the end of the client's view
   std::vector<RingBlock*> free_;                              // the last one is given out first

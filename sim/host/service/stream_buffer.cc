@@ -12,15 +12,15 @@ void StreamBuffer::Push(const void* data, size_t size) {
     lent_ = {};
   }
   bytes_.append(static_cast<const char*>(data), size);
-  Account(size);
+  ChargeMessage(size);
 }
 
 void StreamBuffer::Lend(std::string_view bytes) {
   lent_ = bytes;
-  Account(bytes.size());
+  ChargeMessage(bytes.size());
 }
 
-void StreamBuffer::Account(size_t size) {
+void StreamBuffer::ChargeMessage(size_t size) {
   const size_t cost = std::max(kMessageOverhead, size + kMessageOverhead / 2);
   messages_.push_back({size, cost});
   accounted_ += cost;

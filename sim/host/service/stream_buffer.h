@@ -32,7 +32,7 @@ class StreamBuffer {
     size_t left;
     size_t cost;
   };
-  void Account(size_t size);
+  void ChargeMessage(size_t size);
   [[nodiscard]] std::string_view all() const { return lent_.empty() ? bytes_ : lent_; }
 
   std::string bytes_;

@@ -109,7 +109,7 @@ void VirtualService::Start() {
   BeginProcess();
 }
 
-bool VirtualService::Happen(const Scheduler::Entry& event) {
+bool VirtualService::RunEvent(const Scheduler::Entry& event) {
   const auto due = static_cast<TimelineEventKind>(event.kind);
   // Another process continues or restarts the service, so these events happen even while it is
   // stopped.
@@ -118,7 +118,7 @@ bool VirtualService::Happen(const Scheduler::Entry& event) {
   if (!passes && KeepWhileStopped(event)) return false;
 
   const auto which = static_cast<int>(event.a);  // a connection or a pid
-  if (due == TimelineEventKind::kServiceReadable) Readable(which);
+  if (due == TimelineEventKind::kServiceReadable) ReadFromClient(which);
   if (due == TimelineEventKind::kAccept) Accept(which);
   if (due == TimelineEventKind::kDelayed && alive_) endpoint_.Wake(which);
   if (due == TimelineEventKind::kServiceStart) Start();
@@ -130,7 +130,7 @@ bool VirtualService::Happen(const Scheduler::Entry& event) {
 
 // Statistics that count with time would keep a plan's run from ending. So they stand still, unless
 // the plan has a clock reading.
-void VirtualService::LetTimePass() {
+void VirtualService::UpdateUptime() {
   if (plan_->clock_reading_ns.value_or(0) > 0) {
     service_.SetUptime(time_.Now() - begun_ns_);
   }
@@ -145,7 +145,7 @@ void VirtualService::ScheduleStats() {
 
 void VirtualService::UpdateStats() {
   stats_scheduled_ = false;
-  LetTimePass();
+  UpdateUptime();
   service_.UpdateStats();
   ScheduleStats();
 }
@@ -192,7 +192,7 @@ cmap::CsError VirtualService::CarryOut(const Step& step) {
     Sync(step.duration_ns);
     return cmap::CsError::kOk;
   }
-  LetTimePass();
+  UpdateUptime();
   const cmap::CsError result = cmap::CarryOut(service_, kPeerConnection, step);
   if (step.op == Op::kReload) {
     reloads_.push_back(step);

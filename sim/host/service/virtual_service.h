@@ -157,7 +157,7 @@ class VirtualService : private server::Endpoint::Below {
   [[nodiscard]] RingPool& rings() { return rings_; }
 
   // Carries out an event of the service. Returns false if it is stopped, and keeps it for later.
-  bool Happen(const Scheduler::Entry& event);
+  bool RunEvent(const Scheduler::Entry& event);
   // Sends queued events where there is space now.
   void FlushQueues();
   [[nodiscard]] bool has_queued() const { return full_; }
@@ -169,7 +169,7 @@ class VirtualService : private server::Endpoint::Below {
   cmap::CsError CarryOut(const Step& step);
 
  private:
-  void Readable(int connection);
+  void ReadFromClient(int connection);
   void Accept(int connection);
   void UpdateStats();
   // Reads requests again if the synchronisation with other members is over.
@@ -182,7 +182,7 @@ class VirtualService : private server::Endpoint::Below {
   // A number for a new connection, or -1.
   [[nodiscard]] int AllocateConnection();
   void Establish(VirtualConnection& c, int index);
-  void Name(VirtualConnection& c, int index) const;
+  void NameFiles(VirtualConnection& c, int index) const;
   void Refuse(VirtualConnection& c, int error);
   void SetUpShm(VirtualConnection& c);
   void SetUpSocket(VirtualConnection& c, int index);
@@ -191,7 +191,7 @@ class VirtualService : private server::Endpoint::Below {
   // Returns false if the service died, stopped or closed the connection at this request. The
   // request is then not carried out.
   bool Admit(int index);
-  void Handle(int index, std::string_view message);
+  void AnswerRequest(int index, std::string_view message);
   void Notify(int index, const cmap::Notification& n);
 
   // Endpoint::Below. A ClientId is the index of a connection.
@@ -211,7 +211,7 @@ class VirtualService : private server::Endpoint::Below {
   void ScheduleReadable(int index);
   // Tells the statistics how long the service has run, because some count while nothing happens.
   // This is only for plans in which reading a clock moves time.
-  void LetTimePass();
+  void UpdateUptime();
   // Schedules the next update of the statistics, if it would change something.
   void ScheduleStats();
 

@@ -15,7 +15,7 @@ namespace {
 unsigned Bit(FileKind kind, int ring) { return 1U << (static_cast<int>(kind) + ring); }
 
 // Whether neither side still has a part of the connection.
-bool IsForgotten(const VirtualConnection& c) {
+bool IsUnused(const VirtualConnection& c) {
   return c.stage == VirtualConnection::Stage::kGone && c.stream == nullptr &&
          c.replies == nullptr && c.events == nullptr && !c.accepts_later && c.files == 0 &&
          !c.directory && c.open == 0 && c.mapped == 0 && c.damaged == 0;
@@ -29,7 +29,7 @@ int VirtualService::AllocateConnection() {
   if (connection_count_ >= kNumberedConnections && any_closed_) {
     for (int i = 0; i < connection_count_; ++i) {
       VirtualConnection& c = connection(i);
-      if (!IsForgotten(c)) continue;
+      if (!IsUnused(c)) continue;
       if (c.block != nullptr) rings_.Release(c.block);
       return i;
     }
@@ -82,7 +82,7 @@ void VirtualService::OnClientClosed(int index) {
   ScheduleReadable(index);
 }
 
-void VirtualService::Readable(int index) {
+void VirtualService::ReadFromClient(int index) {
   VirtualConnection& c = connection(index);
   if (!alive_ || c.stage == VirtualConnection::Stage::kGone) return;
   if (c.stage == VirtualConnection::Stage::kEstablished) {
@@ -118,7 +118,7 @@ void VirtualService::Accept(int index) {
 void VirtualService::Establish(VirtualConnection& c, int index) {
   constexpr uint32_t kMaxMessage = 64U << 20;  // what the virtual host has memory for
   c.shm = plan_->transport == Transport::kShm;
-  Name(c, index);
+  NameFiles(c, index);
   if (c.max_message > kMaxMessage) return Refuse(c, ENOMEM);
   if (c.shm) {
     SetUpShm(c);
@@ -133,7 +133,7 @@ void VirtualService::Establish(VirtualConnection& c, int index) {
   c.stream->Lend(c.response);
 }
 
-void VirtualService::Name(VirtualConnection& c, int index) const {
+void VirtualService::NameFiles(VirtualConnection& c, int index) const {
   const VirtualConnection::NamedFor named_for = {pid_, c.shm, c.max_message};
   if (c.named_for == named_for) return;
   c.named_for = named_for;
@@ -190,7 +190,7 @@ void VirtualService::SetUpSocket(VirtualConnection& c, int index) {
   c.files = Bit(FileKind::kControl, 0);
 }
 
-// The directory's name ends with the connection's number: see Name.
+// The directory's name ends with the connection's number: see NameFiles.
 int VirtualService::FindConnection(std::string_view path) const {
   const auto has = [&](int index) {
     if (index < 0 || index >= connection_count_) return false;

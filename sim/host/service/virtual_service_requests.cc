@@ -52,7 +52,7 @@ bool VirtualService::Raise(int signal, std::optional<Nanos> undone_after_ns) {
 void VirtualService::ReadRequests(int index) {
   VirtualConnection& c = connection(index);
   if (IsSynchronising()) return;  // until EndSync
-  LetTimePass();
+  UpdateUptime();
   // The client has truncated a file of the connection, so the real daemon would die of SIGBUS when
   // it reads the request.
   if (c.truncated != 0 && (c.wakeups > 0 || !c.requests.empty())) return Kill();
@@ -64,7 +64,7 @@ void VirtualService::ReadRequests(int index) {
       const auto message = c.inbox.Take(datagram);
       if (!message) return Disconnect(index);
       --c.control[0];
-      Handle(index, *message);
+      AnswerRequest(index, *message);
     }
     return;
   }
@@ -86,13 +86,13 @@ void VirtualService::ReadRequests(int index) {
     c.block->NoteWritten(
         kRequestRing, message->data() - c.block->server.data(kRequestRing) + message->size() + 16);
     ring.Take();
-    Handle(index, wire::ReadChunk(ring, *message));
+    AnswerRequest(index, wire::ReadChunk(ring, *message));
     ring.Reclaim();
     --c.wakeups;
   }
 }
 
-void VirtualService::Handle(int index, std::string_view message) {
+void VirtualService::AnswerRequest(int index, std::string_view message) {
   const wire::Request r = wire::ParseRequest(message);
   if (r.id == wire::kDisconnect) return Disconnect(index);
   if (TraceWriter* line = lines_.Line("service")) {

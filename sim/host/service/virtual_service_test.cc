@@ -395,10 +395,10 @@ TEST_P(VirtualServiceTest, TheEndOfAPauseContinuesOnlyThatProcess) {
     service().Kill();
     service().Start();
     service().Stop();
-    service().Happen(
+    service().RunEvent(
         {.kind = static_cast<uint32_t>(TimelineEventKind::kServiceContinue), .a = old});
     EXPECT_TRUE(service().stopped());
-    service().Happen(
+    service().RunEvent(
         {.kind = static_cast<uint32_t>(TimelineEventKind::kServiceContinue), .a = service().pid()});
     EXPECT_FALSE(service().stopped());
   });

@@ -9,25 +9,25 @@ namespace cmapsim {
 inline namespace host {
 
 void SignalDelivery::Raise(int signal) {
-  NoteSent(signal);
+  ApplySendingEffects(signal);
   if (!signals_.Ignored(signal, tasks_.first())) signals_.Raise(signal);
 }
 
 void SignalDelivery::RaiseFor(ClientThread& task, int signal) {
-  NoteSent(signal);
+  ApplySendingEffects(signal);
   if (!signals_.Ignored(signal, task)) Signals::RaiseFor(task, signal);
 }
 
 void SignalDelivery::RaiseHere(int signal) {
   ClientThread& me = tasks_.current();
   if ((me.blocked_signals & SignalBit(signal)) == 0) return RaiseFor(me, signal);
-  NoteSent(signal);
+  ApplySendingEffects(signal);
   signals_.Raise(signal);
 }
 
 // What a signal does when it is sent, even if it is blocked or ignored. SIGCONT and the signals
 // that stop a process discard each other (POSIX, "Signal Generation and Delivery").
-void SignalDelivery::NoteSent(int signal) {
+void SignalDelivery::ApplySendingEffects(int signal) {
   if (signal == SIGCONT || signal == SIGKILL) stopped_ = false;
   const uint64_t discarded = signal == SIGCONT                         ? kStopSignals
                              : (SignalBit(signal) & kStopSignals) != 0 ? SignalBit(SIGCONT)
@@ -43,7 +43,7 @@ void SignalDelivery::Discard(uint64_t mask) {
 // Stops the client: no task runs until SIGCONT or SIGKILL comes. The service and the plan's other
 // steps go on.
 void SignalDelivery::Stop(int signal) {
-  for (stopped_ = true; stopped_; time_.HappenDue()) {
+  for (stopped_ = true; stopped_; time_.RunDueEvents()) {
     if (time_.has_only_statistics()) EndBy(EndingKind::kDeadlock, signal);
     time_.AdvanceTo(time_.NextEvent());
   }

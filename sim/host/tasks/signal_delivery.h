@@ -27,12 +27,14 @@ class SignalDelivery {
   void Discard(uint64_t mask);
 
   // Whether the task has a signal to handle.
-  [[nodiscard]] bool IsDue(const ClientThread& task) const { return signals_.Concerns(task); }
+  [[nodiscard]] bool IsDue(const ClientThread& task) const {
+    return signals_.HasUnblockedPending(task);
+  }
   // Handles the running task's signals. Returns whether that ends a wait of this kind.
   bool Deliver(OnSignal on_signal = OnSignal::kResume);
 
  private:
-  void NoteSent(int signal);
+  void ApplySendingEffects(int signal);
   void Stop(int signal);
   void EndBy(EndingKind kind, int signal);
   void RunHandler(int signal, const struct sigaction& action);

@@ -52,7 +52,7 @@ void Signals::Raise(int signal) {
 void Signals::RaiseFor(ClientThread& task, int signal) { AddPending(task.pending_signals, signal); }
 
 int Signals::Take(ClientThread& task) {
-  if (!Concerns(task)) return 0;
+  if (!HasUnblockedPending(task)) return 0;
   const int signal = std::countr_zero(PendingFor(task) & ~task.blocked_signals) + 1;
   const bool is_of_task = (task.pending_signals.mask & SignalBit(signal)) != 0;
   PendingSignals& pending = is_of_task ? task.pending_signals : pending_;

@@ -46,7 +46,7 @@ class Signals {
   // For the process, or for one task.
   void Raise(int signal);
   static void RaiseFor(ClientThread& task, int signal);
-  [[nodiscard]] bool Concerns(const ClientThread& task) const {
+  [[nodiscard]] bool HasUnblockedPending(const ClientThread& task) const {
     return (PendingFor(task) & ~task.blocked_signals) != 0;
   }
   [[nodiscard]] uint64_t PendingFor(const ClientThread& task) const {

@@ -28,12 +28,12 @@ class SignalsTest : public testing::Test {
 };
 
 TEST_F(SignalsTest, TheLowestComesFirstWhicheverWasRaisedFirst) {
-  EXPECT_FALSE(signals_.Concerns(task_));
+  EXPECT_FALSE(signals_.HasUnblockedPending(task_));
   EXPECT_EQ(signals_.Take(task_), 0);
   signals_.Raise(SIGTERM);
   signals_.RaiseFor(task_, SIGUSR2);
   signals_.Raise(SIGHUP);
-  EXPECT_TRUE(signals_.Concerns(task_));
+  EXPECT_TRUE(signals_.HasUnblockedPending(task_));
   EXPECT_EQ(signals_.Take(task_), SIGHUP);
   EXPECT_EQ(signals_.Take(task_), SIGUSR2);
   EXPECT_EQ(signals_.Take(task_), SIGTERM);
@@ -66,7 +66,7 @@ TEST_F(SignalsTest, OneForTheTaskAndForTheProcessComesTwice) {
 TEST_F(SignalsTest, OneForATaskDoesNotReachAnother) {
   ClientThread other;
   signals_.RaiseFor(task_, SIGUSR1);
-  EXPECT_FALSE(signals_.Concerns(other));
+  EXPECT_FALSE(signals_.HasUnblockedPending(other));
   EXPECT_EQ(signals_.PendingFor(other), 0U);
   EXPECT_EQ(signals_.Take(other), 0);
   EXPECT_EQ(signals_.Take(task_), SIGUSR1);
@@ -103,7 +103,7 @@ TEST_F(SignalsTest, ARunBeginsWithoutHandlersAndWithNothingPending) {
   signals_.Raise(SIGUSR1);
   signals_.Begin();
   EXPECT_EQ(signals_.action(SIGUSR1).sa_handler, SIG_DFL);
-  EXPECT_FALSE(signals_.Concerns(task_));
+  EXPECT_FALSE(signals_.HasUnblockedPending(task_));
 }
 
 TEST_F(SignalsTest, AMaskNeverHasKillOrStop) {
@@ -148,7 +148,7 @@ class DeliveredSignals : public testing::Test {
   }
   ClientThread& me() { return host_->tasks().current(); }
   // Waits three seconds, with an alarm after one. Returns how the wait ended, and when.
-  std::string WaitBesideAlarm(OnSignal on_signal) {
+  std::string WaitWithAlarm(OnSignal on_signal) {
     SendAfter(kSecond, SIGALRM);
     const WakeReason woken = host_->waits().Until(
         3 * kSecond, [] { return false; }, "wait", on_signal);
@@ -251,7 +251,7 @@ TEST_F(DeliveredSignals, TheKindOfWaitAndSaRestartDecideWhetherAHandlerEndsIt) {
                         Case{OnSignal::kResume, 0, "timeout 3"}}) {
     host_.Run([&] {
       Set(SIGALRM, Tell, c.flags);
-      EXPECT_EQ(WaitBesideAlarm(c.on_signal), c.end);
+      EXPECT_EQ(WaitWithAlarm(c.on_signal), c.end);
     });
   }
   EXPECT_EQ(g_told, "14 14 14 14 ");
@@ -263,7 +263,7 @@ TEST_F(DeliveredSignals, OneHandlerWithoutRestartIsEnough) {
     Set(SIGUSR1, Tell);
     host_->delivery().RaiseHere(SIGALRM);
     host_->delivery().RaiseHere(SIGUSR1);
-    EXPECT_EQ(WaitBesideAlarm(OnSignal::kRestart), "interrupted 0");
+    EXPECT_EQ(WaitWithAlarm(OnSignal::kRestart), "interrupted 0");
   });
   EXPECT_EQ(g_told, "10 14 ");
 }
@@ -272,7 +272,7 @@ TEST_F(DeliveredSignals, ABlockedOneEndsNoWait) {
   host_.Run([&] {
     Set(SIGALRM, Tell);
     me().blocked_signals = SignalBit(SIGALRM);
-    EXPECT_EQ(WaitBesideAlarm(OnSignal::kInterrupt), "timeout 3");
+    EXPECT_EQ(WaitWithAlarm(OnSignal::kInterrupt), "timeout 3");
     EXPECT_EQ(g_told, "");
     me().blocked_signals = 0;
     host_->OnReturn();
@@ -288,7 +288,7 @@ TEST_F(DeliveredSignals, AMaskForOneWaitHoldsForThatWait) {
     sigemptyset(&none);
     std::string ended;
     host_->waits().WithMask(&none, [&] {
-      ended = WaitBesideAlarm(OnSignal::kInterrupt);
+      ended = WaitWithAlarm(OnSignal::kInterrupt);
       return 0;
     });
     EXPECT_EQ(ended, "interrupted 1");
@@ -300,12 +300,12 @@ TEST_F(DeliveredSignals, AMaskForOneWaitHoldsForThatWait) {
 TEST_F(DeliveredSignals, OneThatIsIgnoredInterruptsNothing) {
   host_.Run([&] {
     Set(SIGALRM, SIG_IGN);
-    EXPECT_EQ(WaitBesideAlarm(OnSignal::kInterrupt), "timeout 3");
+    EXPECT_EQ(WaitWithAlarm(OnSignal::kInterrupt), "timeout 3");
   });
 }
 
 TEST_F(DeliveredSignals, WithoutAHandlerTheRunEnds) {
-  EXPECT_EQ(host_.Run([&] { WaitBesideAlarm(OnSignal::kResume); }), EndingKind::kCrash);
+  EXPECT_EQ(host_.Run([&] { WaitWithAlarm(OnSignal::kResume); }), EndingKind::kCrash);
   EXPECT_EQ(host_.ending(), "crash SIGALRM");
 }
 
@@ -316,7 +316,7 @@ TEST_F(DeliveredSignals, AStoppedProcessRunsNoHandlerUntilItIsContinued) {
       Set(SIGALRM, [](int) { g_told += std::to_string(TestHost::Get()->Now() / kSecond); });
       SendAfter(kMillisecond, signal);
       SendAfter(7 * kSecond, SIGCONT);
-      EXPECT_EQ(WaitBesideAlarm(OnSignal::kResume), "timeout 7");
+      EXPECT_EQ(WaitWithAlarm(OnSignal::kResume), "timeout 7");
     });
     EXPECT_EQ(ending, EndingKind::kFinished) << signal;
     EXPECT_EQ(g_told, "7") << signal;

@@ -89,7 +89,7 @@ ClientThread& Waits::NextTask() {
   // not either, and the run is a deadlock.
   constexpr int kMostUpdates = 2400;
   for (int updates = 0;;) {
-    time_.HappenDue();
+    time_.RunDueEvents();
     for (const auto& task : tasks_.all()) {
       if (CanRun(*task)) return *task;
     }
@@ -109,7 +109,7 @@ void Waits::LetTimePass() {
     planned = planned || task->waiting->planned;
   }
   if (until_ns == kForever) EndAsStuck(EndingKind::kDeadlock);
-  if (!planned && time_.Stalls(until_ns)) EndAsStuck(EndingKind::kStall);
+  if (!planned && time_.IsStalledUntil(until_ns)) EndAsStuck(EndingKind::kStall);
   time_.AdvanceTo(until_ns);
 }
 
@@ -144,7 +144,7 @@ void Waits::TakeTurns(int64_t call) {
   if (!turns_.armed() || tasks_.current().keeps_turn) return;
   const auto turn = turns_.Before(call);
   if (!turn) return;
-  time_.HappenDue();
+  time_.RunDueEvents();
   ClientThread& me = tasks_.current();
   ClientThread* next = nullptr;
   if (turn->task >= 0) {
@@ -167,7 +167,7 @@ void Waits::TakeTurns(int64_t call) {
 // every task gets a turn.
 void Waits::Yield() {
   if (!tasks_.several()) return;
-  time_.HappenDue();
+  time_.RunDueEvents();
   const int mine = tasks_.current().number;
   ClientThread* next = nullptr;
   for (const auto& task : tasks_.all()) {
@@ -211,7 +211,7 @@ void Waits::Work(Nanos to_ns) {
   to_ns = std::min({to_ns, deadline_ns, event_ns});
   time_.WorkTo(to_ns);
   if (to_ns == event_ns) {
-    time_.HappenDue();
+    time_.RunDueEvents();
     time_.calls().still = 0;
   }
   if ((to_ns == event_ns || to_ns == deadline_ns) && !tasks_.current().keeps_turn) Yield();

@@ -37,7 +37,7 @@ class Waits {
                    OnSignal on_signal = OnSignal::kResume) {
     const bool alone = !tasks_.several();
     if (alone) {  // most waits end here
-      time_.HappenDue();
+      time_.RunDueEvents();
       if (ready()) return WakeReason::kReady;
     }
     const auto holds = [](void* condition) -> bool { return (*static_cast<Ready*>(condition))(); };
