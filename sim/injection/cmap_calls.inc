@@ -22,7 +22,8 @@ TRACED(inc, (handle, key), HANDLE_AND_KEY, )
 TRACED(dec, (handle, key), HANDLE_AND_KEY, )
 TRACED(set, (handle, key, value, size, type),
        HANDLE_AND_KEY.Field("value", ValueText(value, size, type)), )
-TRACED(get, (handle, key, value, size, type), HANDLE_AND_KEY, AddGotten(line, value, size, type))
+TRACED(get, (handle, key, value, size, type), HANDLE_AND_KEY,
+       AddOutputsOfGet(line, value, size, type))
 TRACED(set_string, (handle, key, value), HANDLE_AND_KEY.Field("value", StringText(value)), )
 TRACED(get_string, (handle, key, value), HANDLE_AND_KEY, line.Field("value", StringText(*value)))
 #define NUMBER(enumerator, name, type)                                                  \
@@ -35,6 +36,6 @@ CMAPSIM_NUMBERS(NUMBER)
 TRACED(iter_init, (handle, key, iterator), HANDLE_AND_KEY,
        line.Named("iter", "i", g_iterators.Of(*iterator)))
 TRACED(iter_next, (handle, iterator, key, size, type),
-       HANDLE.Named("iter", "i", g_iterators.Of(iterator)), AddNext(line, key, size))
+       HANDLE.Named("iter", "i", g_iterators.Of(iterator)), AddOutputsOfIterNext(line, key, size))
 TRACED(iter_finalize, (handle, iterator), HANDLE.Named("iter", "i", g_iterators.Of(iterator)), )
 TRACED(track_delete, (handle, track), HANDLE.Named("track", "k", g_trackers.Of(track)), )

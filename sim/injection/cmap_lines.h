@@ -64,14 +64,14 @@ inline void AddNotification(TraceWriter& line, int32_t event, const char* key,
 }
 
 // Adds to the line those outputs of cmap_get that the program has asked for.
-inline void AddGotten(TraceWriter& line, const void* value, const size_t* size,
-                      const cmap_value_types_t* type) {
+inline void AddOutputsOfGet(TraceWriter& line, const void* value, const size_t* size,
+                            const cmap_value_types_t* type) {
   if (size != nullptr) line.Field("len", static_cast<int64_t>(*size));
   if (value == nullptr || size == nullptr || type == nullptr) return;
   line.Field("value", ValueText(value, *size, *type));
 }
 // Adds to the line those outputs of cmap_iter_next that the program has asked for.
-inline void AddNext(TraceWriter& line, const char* key, const size_t* size) {
+inline void AddOutputsOfIterNext(TraceWriter& line, const char* key, const size_t* size) {
   line.Field("key", KeyText(key));
   if (size != nullptr) line.Field("len", static_cast<int64_t>(*size));
 }

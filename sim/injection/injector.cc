@@ -16,7 +16,7 @@ bool ReadsClock(LibcCall call) {
 }
 
 // Whether a fault can hit a call at all.
-bool Concerns(const Fault& fault, LibcCall call) {
+bool CanHit(const Fault& fault, LibcCall call) {
   switch (fault.kind) {
     case FaultKind::kHostSignal:
       return fault.call == LibcCall::kCount || fault.call == call;
@@ -66,7 +66,7 @@ void Injector::BeginAddedFaults() {
     chances_.emplace_back(plan_->seed ^ Random(i + 1).Next());
     if (!RowOf(fault.kind).OfHost() || fault.process != process_) continue;
     for (size_t call = 0; call < kLibcCallCount; ++call) {
-      if (Concerns(fault, static_cast<LibcCall>(call))) armed_[call] = true;
+      if (CanHit(fault, static_cast<LibcCall>(call))) armed_[call] = true;
     }
   }
 }
@@ -93,7 +93,7 @@ bool Injector::IsDue(size_t index, int64_t occurrence) {
   return InjectsAt(fault, occurrence);
 }
 
-void Injector::Note(size_t index, int64_t occurrence, Nanos now_ns) {
+void Injector::RecordInjection(size_t index, int64_t occurrence, Nanos now_ns) {
   ++injections_[index];
   if (const Nanos held_ns = TimeToRecover(plan_->faults[index]); held_ns > 0)
     recovered_ns_ = std::max(recovered_ns_, now_ns + held_ns);
@@ -109,7 +109,7 @@ void Injector::Note(size_t index, int64_t occurrence, Nanos now_ns) {
 
 // Whether another fault of the same call leaves this one without effect. Of several errnos the
 // first counts, and of other faults of one kind the last. Delays and jumps add up.
-bool Injector::IsOutdone(size_t index) const {
+bool Injector::IsOverridden(size_t index) const {
   const FaultKind kind = plan_->faults[index].kind;
   if (MeaningOf(kind) == FaultMeaning::kDelays) return plan_->faults[index].delay_ns == 0;
   return std::ranges::any_of(due_, [&](size_t other) {
@@ -125,7 +125,7 @@ InjectedFaults Injector::Take(LibcCall call, Nanos now_ns,
   due_.clear();
   for (size_t i = 0; i < plan_->faults.size(); ++i) {
     const Fault& fault = plan_->faults[i];
-    if (!RowOf(fault.kind).OfHost() || fault.process != process_ || !Concerns(fault, call)) {
+    if (!RowOf(fault.kind).OfHost() || fault.process != process_ || !CanHit(fault, call)) {
       continue;
     }
     if (!IsDue(i, Occurred(fault))) continue;
@@ -134,9 +134,9 @@ InjectedFaults Injector::Take(LibcCall call, Nanos now_ns,
   }
   InjectedFaults injected;
   for (const size_t i : due_) {
-    if (IsOutdone(i)) continue;
+    if (IsOverridden(i)) continue;
     const Fault& fault = plan_->faults[i];
-    if (fault.kind != FaultKind::kHostShort) Note(i, Occurred(fault), now_ns);
+    if (fault.kind != FaultKind::kHostShort) RecordInjection(i, Occurred(fault), now_ns);
     switch (fault.kind) {
       case FaultKind::kHostErrno:
         injected.error = fault.number;
@@ -176,7 +176,7 @@ const Fault* Injector::Inject(FaultKind kind, int64_t occurrence, Nanos now_ns,
   for (size_t i = 0; i < plan_->faults.size(); ++i) {
     if (plan_->faults[i].kind != kind || !IsDue(i, occurrence)) continue;
     if (changes && !changes(plan_->faults[i])) continue;
-    Note(i, occurrence, now_ns);
+    RecordInjection(i, occurrence, now_ns);
     return &plan_->faults[i];
   }
   return nullptr;

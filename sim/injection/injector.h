@@ -94,7 +94,7 @@ class Injector {
                                     const std::function<bool(int signal)>& ignores = {});
   // Call this if the call HasCut.
   void NoteCut(const InjectedFaults& injected, Nanos now_ns) {
-    Note(injected.short_index, injected.short_occurrence, now_ns);
+    RecordInjection(injected.short_index, injected.short_occurrence, now_ns);
   }
   // Which fault of the service, if any, is injected at this occurrence, from 1, of its operation.
   // `changes` tells whether one that is due would change anything; empty: it always does.
@@ -126,8 +126,8 @@ class Injector {
 
  private:
   [[nodiscard]] bool IsDue(size_t index, int64_t occurrence);
-  [[nodiscard]] bool IsOutdone(size_t index) const;
-  void Note(size_t index, int64_t occurrence, Nanos now_ns);
+  [[nodiscard]] bool IsOverridden(size_t index) const;
+  void RecordInjection(size_t index, int64_t occurrence, Nanos now_ns);
 
   TraceWriter& trace_;
   void (*on_injection_)() = nullptr;

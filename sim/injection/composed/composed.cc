@@ -28,8 +28,8 @@ int ToC11(int error) {
 }
 
 // The C library's types of C11 and of POSIX have the same layout.
-pthread_mutex_t* Of(mtx_t* mutex) { return reinterpret_cast<pthread_mutex_t*>(mutex); }
-pthread_cond_t* Of(cnd_t* condition) { return reinterpret_cast<pthread_cond_t*>(condition); }
+pthread_mutex_t* AsPosix(mtx_t* mutex) { return reinterpret_cast<pthread_mutex_t*>(mutex); }
+pthread_cond_t* AsPosix(cnd_t* condition) { return reinterpret_cast<pthread_cond_t*>(condition); }
 
 struct C11Start {
   thrd_start_t run;
@@ -43,7 +43,7 @@ void* RunC11Thread(void* start) {
 }
 
 // Returns `size`, or aborts as a fortified call does if the buffer is smaller than that.
-size_t Within(size_t size, size_t capacity) {
+size_t SizeOrAbort(size_t size, size_t capacity) {
   if (size > capacity) std::abort();
   return size;
 }
@@ -68,21 +68,21 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 extern "C" {
 
 ssize_t __recv_chk(int fd, void* out, size_t size, size_t capacity, int flags) {
-  return recv(fd, out, Within(size, capacity), flags);
+  return recv(fd, out, SizeOrAbort(size, capacity), flags);
 }
 ssize_t __recvfrom_chk(int fd, void* out, size_t size, size_t capacity, int flags,
                        sockaddr* address, socklen_t* length) {
-  return recvfrom(fd, out, Within(size, capacity), flags, address, length);
+  return recvfrom(fd, out, SizeOrAbort(size, capacity), flags, address, length);
 }
 ssize_t __read_chk(int fd, void* out, size_t size, size_t capacity) {
-  return read(fd, out, Within(size, capacity));
+  return read(fd, out, SizeOrAbort(size, capacity));
 }
 int __poll_chk(pollfd* fds, nfds_t count, int timeout_ms, size_t capacity) {
-  return poll(fds, Within(count, capacity / sizeof *fds), timeout_ms);
+  return poll(fds, SizeOrAbort(count, capacity / sizeof *fds), timeout_ms);
 }
 int __ppoll_chk(pollfd* fds, nfds_t count, const timespec* timeout, const sigset_t* mask,
                 size_t capacity) {
-  return ppoll(fds, Within(count, capacity / sizeof *fds), timeout, mask);
+  return ppoll(fds, SizeOrAbort(count, capacity / sizeof *fds), timeout, mask);
 }
 
 int open(const char* path, int flags, ...) {

@@ -12,7 +12,7 @@ inline namespace injection {
 namespace {
 
 // Blocks or unblocks one signal. Returns -1 for an error, or whether it was blocked before.
-int Mask(int how, int signal) {
+int ChangeMaskOf(int how, int signal) {
   sigset_t set;
   sigset_t old;
   sigemptyset(&set);
@@ -27,7 +27,7 @@ sigset_t SetOfBsd(int mask) {
   return set;
 }
 
-int MaskOfBsd(int how, int mask) {
+int ChangeBsdMask(int how, int mask) {
   const sigset_t set = SetOfBsd(mask);
   sigset_t old;
   if (sigprocmask(how, &set, &old) != 0) return -1;
@@ -35,7 +35,7 @@ int MaskOfBsd(int how, int mask) {
   return mask;
 }
 
-int Pause(int signal_or_mask, bool is_signal) {
+int SuspendWithMask(int signal_or_mask, bool is_signal) {
   sigset_t set = SetOfBsd(signal_or_mask);
   if (is_signal) {
     sigprocmask(SIG_BLOCK, nullptr, &set);
@@ -67,23 +67,26 @@ sighandler_t sigset(int signal, sighandler_t handler) noexcept {
     before = SetHandler(signal, handler, 0);
   }
   if (before == SIG_ERR) return SIG_ERR;
-  return Mask(handler == SIG_HOLD ? SIG_BLOCK : SIG_UNBLOCK, signal) == 1 ? SIG_HOLD : before;
+  return ChangeMaskOf(handler == SIG_HOLD ? SIG_BLOCK : SIG_UNBLOCK, signal) == 1 ? SIG_HOLD
+                                                                                  : before;
 }
 
-int sighold(int signal) noexcept { return Mask(SIG_BLOCK, signal) < 0 ? -1 : 0; }
-int sigrelse(int signal) noexcept { return Mask(SIG_UNBLOCK, signal) < 0 ? -1 : 0; }
+int sighold(int signal) noexcept { return ChangeMaskOf(SIG_BLOCK, signal) < 0 ? -1 : 0; }
+int sigrelse(int signal) noexcept { return ChangeMaskOf(SIG_UNBLOCK, signal) < 0 ? -1 : 0; }
 int sigignore(int signal) noexcept { return SetHandler(signal, SIG_IGN, 0) == SIG_ERR ? -1 : 0; }
 
-int sigblock(int mask) noexcept { return MaskOfBsd(SIG_BLOCK, mask); }
-int sigsetmask(int mask) noexcept { return MaskOfBsd(SIG_SETMASK, mask); }
-int siggetmask() noexcept { return MaskOfBsd(SIG_BLOCK, 0); }
+int sigblock(int mask) noexcept { return ChangeBsdMask(SIG_BLOCK, mask); }
+int sigsetmask(int mask) noexcept { return ChangeBsdMask(SIG_SETMASK, mask); }
+int siggetmask() noexcept { return ChangeBsdMask(SIG_BLOCK, 0); }
 
-int __sigpause(int signal_or_mask, int is_signal) { return Pause(signal_or_mask, is_signal != 0); }
-int __xpg_sigpause(int signal) { return Pause(signal, true); }
+int __sigpause(int signal_or_mask, int is_signal) {
+  return SuspendWithMask(signal_or_mask, is_signal != 0);
+}
+int __xpg_sigpause(int signal) { return SuspendWithMask(signal, true); }
 // <signal.h> redirects `sigpause` to the function above. The symbol `sigpause` itself is the BSD
 // function, which old programs call.
 int PauseOfBsd(int mask) __asm__("sigpause");
-int PauseOfBsd(int mask) { return Pause(mask, false); }
+int PauseOfBsd(int mask) { return SuspendWithMask(mask, false); }
 
 useconds_t ualarm(useconds_t first_us, useconds_t interval_us) noexcept {
   const struct itimerval value = {{0, static_cast<suseconds_t>(interval_us)},

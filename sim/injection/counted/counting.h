@@ -61,7 +61,7 @@ auto OnDescriptor(LibcCall id, int fd, RealCall real) {
 template <typename RealCall>
 ssize_t WriteAtMost(Faults injected, size_t size, RealCall real) {
   const ssize_t result = real(injected.Most(size));
-  if (injected.HasCut(size, result)) NoteRealCut(injected);
+  if (injected.HasCut(size, result)) NoteShortTransfer(injected);
   return result;
 }
 

@@ -28,7 +28,7 @@ void AwaitReply(int fd) {
 
 }  // namespace
 
-void DelayReally(Nanos delay_ns) {
+void SleepUninterrupted(Nanos delay_ns) {
   struct timespec left = ToTimespec(delay_ns);
   while (Real().nanosleep(&left, &left) != 0 && errno == EINTR) {
   }
@@ -60,16 +60,16 @@ InjectedFaults CountRealCall(LibcCall call, bool waits) {
   if (!armed) return {};
   const int before = errno;
   SetClient(Caller::kHarness);
-  const InjectedFaults injected = injector->Take(call, g_real_client.now(), &IgnoresReally);
+  const InjectedFaults injected = injector->Take(call, g_real_client.now(), &IsIgnoredByLinux);
   g_real_client.jump_ns += injected.jump_ns;
-  if (injected.delay_ns > 0) DelayReally(injected.delay_ns);
+  if (injected.delay_ns > 0) SleepUninterrupted(injected.delay_ns);
   SetClient(Caller::kClient);
   if (injected.signal != 0 && !waits) RaiseReally(injected.signal);
   errno = before;
   return injected;
 }
 
-void NoteRealCut(const InjectedFaults& injected) {
+void NoteShortTransfer(const InjectedFaults& injected) {
   const HarnessScope harness;
   const int before = errno;
   injected.short_of->NoteCut(injected,
@@ -77,7 +77,7 @@ void NoteRealCut(const InjectedFaults& injected) {
   errno = before;
 }
 
-bool IgnoresReally(int signal) {
+bool IsIgnoredByLinux(int signal) {
   const UntimedCalls unnoticed;
   struct sigaction action = {};
   sigset_t blocked;

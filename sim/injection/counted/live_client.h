@@ -45,7 +45,7 @@ void EnterRealClient();
 // caller raises the signal itself during its wait.
 [[nodiscard]] InjectedFaults CountRealCall(LibcCall call, bool waits = false);
 // Records that a fault has cut a read or write short (InjectedFaults::HasCut). Leaves errno alone.
-void NoteRealCut(const InjectedFaults& injected);
+void NoteShortTransfer(const InjectedFaults& injected);
 // Records that the client has sent a request, so that the next AwaitReplyToRequest waits.
 void NoteRealRequest();
 // Makes the first receive after a request wait a while for the reply, as on the virtual host.
@@ -65,9 +65,9 @@ void AllowEndOfWaits();
 bool UnblockEndOfWaitSignal(bool hear);
 
 // Sleeps for the whole time, whatever signals come.
-void DelayReally(Nanos delay_ns);
+void SleepUninterrupted(Nanos delay_ns);
 // Whether Linux would discard this signal for this thread. It keeps one that the thread blocks.
-[[nodiscard]] bool IgnoresReally(int signal);
+[[nodiscard]] bool IsIgnoredByLinux(int signal);
 // Raises a real signal in this thread.
 void RaiseReally(int signal);
 

@@ -14,11 +14,12 @@ namespace {
 // Passes on the result of a real call, and records its effect: which descriptors an epoll watches,
 // and in a world also a new pipe or socket pair, or the removal of a mapping.
 template <typename Result, typename... Given>
-Result Remember([[maybe_unused]] LibcCall call, Result result, [[maybe_unused]] Given... given) {
+Result RecordEffectOf([[maybe_unused]] LibcCall call, Result result,
+                      [[maybe_unused]] Given... given) {
   if constexpr ((std::is_same_v<Given, int*> || ...)) {
     const bool opens =
         call == LibcCall::pipe || call == LibcCall::pipe2 || call == LibcCall::socketpair;
-    if (opens && result == 0 && InWorld()) NotePair(std::get<int*>(std::tuple(given...)));
+    if (opens && result == 0 && InWorld()) SetPairCounted(std::get<int*>(std::tuple(given...)));
   }
   if constexpr ((std::is_same_v<Given, struct epoll_event*> || ...)) {
     if (result == 0 && (InWorld() || (InClient() && g_real_client.faults))) NoteWatched(given...);
@@ -51,9 +52,9 @@ auto OnlyInWorld(LibcCall id, std::invoke_result_t<RealCall> failed, RealCall re
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library's names follow
 
 // NOLINTBEGIN(bugprone-macro-parentheses): names, and lists of them
-#define CMAPSIM_REAL(name, parameters)                                                 \
-  [&](Faults = {}) {                                                                   \
-    return Remember(counted_as::name, Real().name parameters CMAPSIM_MORE parameters); \
+#define CMAPSIM_REAL(name, parameters)                                                       \
+  [&](Faults = {}) {                                                                         \
+    return RecordEffectOf(counted_as::name, Real().name parameters CMAPSIM_MORE parameters); \
   }
 #define CMAPSIM_RETURNS(name, parameters, ...) \
   CMAPSIM_DEFINE(name, parameters) { return __VA_ARGS__; }
@@ -96,7 +97,7 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
                   InWorld() ? OnThreads(counted_as::name, CMAPSIM_REAL(name, parameters)) \
                             : Real().name parameters)
 #define CMAPSIM_Works(name, parameters) \
-  CMAPSIM_RETURNS(name, parameters, WorkInWorld(), Real().name parameters)
+  CMAPSIM_RETURNS(name, parameters, ChargeUncountedCall(), Real().name parameters)
 #define CMAPSIM_ByHand(name)
 
 #define COUNTED(how, name, ...) CMAPSIM_##how(name __VA_OPT__(, ) __VA_ARGS__)

@@ -26,7 +26,7 @@ bool WaitsForAll(int fd, int flags) {
 
 }  // namespace
 
-bool HasMessages(int fd) {
+bool IsMessageSocket(int fd) {
   const UntimedCalls unnoticed;
   const int before = errno;
   int type = SOCK_STREAM;
@@ -40,7 +40,7 @@ ssize_t SizeOfNextMessage(int fd, int flags) {
   return Real().recv(fd, nullptr, 0, (flags & MSG_DONTWAIT) | MSG_PEEK | MSG_TRUNC);
 }
 
-bool HasLeftBytes(int fd, int flags, size_t got) {
+bool WouldReadMore(int fd, int flags, size_t got) {
   const UntimedCalls unnoticed;
   const int before = errno;
   int bytes = 0;

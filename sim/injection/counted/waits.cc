@@ -14,7 +14,7 @@ namespace {
 
 // Returns `time_is_up` if EndOfWaitSignal has ended the wait.
 template <typename Wait>
-int WaitEndably(int time_is_up, Wait wait) {
+int WaitUnlessEnded(int time_is_up, Wait wait) {
   if (!InClient() || !g_real_client.ends_waits) return wait();
   UnblockEndOfWaitSignal(true);
   const int result = wait();
@@ -60,7 +60,7 @@ int CountedPoll(LibcCall id, std::span<pollfd> fds, const timespec* timeout, con
       return Real().poll(fds.data(), fds.size(), timeout_ms);
     }
     const auto poll = [&] { return Real().ppoll(fds.data(), fds.size(), timeout, meanwhile); };
-    return timeout == nullptr ? poll() : WaitEndably(0, poll);
+    return timeout == nullptr ? poll() : WaitUnlessEnded(0, poll);
   };
   const int ready = injected.signal == 0 ? wait(mask) : WaitForSignal(injected.signal, wait);
   if (InWorld()) TracePoll(WorldLine(id), fds, TimeoutOf(timeout), ready < 0 ? -errno : ready);
@@ -99,7 +99,7 @@ int PretendSelected(int count, const std::array<fd_set*, 3>& sets, short revents
 }
 
 // How far faults have moved the real-time clock of a client beside a real service.
-Nanos Jump() { return InClient() ? g_real_client.jump_ns : 0; }
+Nanos RealtimeJump() { return InClient() ? g_real_client.jump_ns : 0; }
 
 }  // namespace
 }  // namespace injection
@@ -154,20 +154,21 @@ int epoll_pwait2(int fd, epoll_event* events, int most, const timespec* timeout,
 
 int sem_timedwait(sem_t* semaphore, const timespec* until) {
   return Counted(LibcCall::sem_timedwait, [&](Faults) {
-    return WaitEndably(-1, [&] { return Real().sem_timedwait(semaphore, until); });
+    return WaitUnlessEnded(-1, [&] { return Real().sem_timedwait(semaphore, until); });
   });
 }
 
 int sem_clockwait(sem_t* semaphore, clockid_t clock, const timespec* until) {
   return Counted(LibcCall::sem_timedwait, [&](Faults) {
-    return WaitEndably(-1, [&] { return Real().sem_clockwait(semaphore, clock, until); });
+    return WaitUnlessEnded(-1, [&] { return Real().sem_clockwait(semaphore, clock, until); });
   });
 }
 
 int clock_gettime(clockid_t clock, timespec* out) noexcept {
   return Always(LibcCall::clock_gettime, clock, [&](Faults) {
     const int result = Real().clock_gettime(clock, out);
-    if (result == 0 && Jump() != 0 && IsRealtime(clock)) *out = ToTimespec(ToNanos(*out) + Jump());
+    if (result == 0 && RealtimeJump() != 0 && IsRealtime(clock))
+      *out = ToTimespec(ToNanos(*out) + RealtimeJump());
     return result;
   });
 }
@@ -175,15 +176,15 @@ int clock_gettime(clockid_t clock, timespec* out) noexcept {
 int gettimeofday(timeval* out, void* zone) noexcept {
   return Always(LibcCall::gettimeofday, 0, [&](Faults) {
     const int result = Real().gettimeofday(out, zone);
-    if (result != 0 || Jump() == 0) return result;
-    *out = ToTimeval(out->tv_sec * kSecond + out->tv_usec * kMicrosecond + Jump());
+    if (result != 0 || RealtimeJump() == 0) return result;
+    *out = ToTimeval(out->tv_sec * kSecond + out->tv_usec * kMicrosecond + RealtimeJump());
     return 0;
   });
 }
 
 time_t time(time_t* out) noexcept {
   return Always(LibcCall::time, 0, [&](Faults) {
-    const time_t now = Real().time(nullptr) + Jump() / kSecond;
+    const time_t now = Real().time(nullptr) + RealtimeJump() / kSecond;
     if (out != nullptr) *out = now;
     return now;
   });
@@ -218,7 +219,7 @@ int pthread_spin_lock(pthread_spinlock_t* lock) noexcept {
   return OnThreads(LibcCall::pthread_spin_lock, [&] {
     if (!InWorld() && g_real_client.take_turns == nullptr) return Real().pthread_spin_lock(lock);
     while (Real().pthread_spin_trylock(lock) != 0) {
-      InWorld() ? AwaitUnlock(lock) : DelayReally(kMillisecond);
+      InWorld() ? AwaitUnlock(lock) : SleepUninterrupted(kMillisecond);
     }
     return 0;
   });

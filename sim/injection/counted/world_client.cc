@@ -25,7 +25,7 @@ inline namespace injection {
 namespace {
 
 // Calls whose result is a descriptor that the virtual host would have made.
-bool Opens(LibcCall call) {
+bool ReturnsNewDescriptor(LibcCall call) {
   using enum LibcCall;
   constexpr LibcCall kOpening[] = {socket,         accept,   open,         dup,          eventfd,
                                    timerfd_create, signalfd, epoll_create, epoll_create1};
@@ -33,7 +33,7 @@ bool Opens(LibcCall call) {
 }
 
 // The events that epolls wait for. The key is the epoll's descriptor and the watched descriptor.
-auto& Watched() {
+auto& EpollInterests() {
   static auto* const watched = new std::map<std::pair<int, int>, struct epoll_event>;
   return *watched;
 }
@@ -138,7 +138,7 @@ void CountWork(LibcCall call) {
 void Inject(Injector& injector, const CallCounts& counts, LibcCall call, InjectedFaults& all) {
   if (!injector.armed(call)) return;
   injector.SetCounts(counts);
-  const InjectedFaults injected = injector.Take(call, FollowWorld(), &IgnoresReally);
+  const InjectedFaults injected = injector.Take(call, FollowWorld(), &IsIgnoredByLinux);
   if (all.error == 0) all.error = injected.error;
   if (injected.most >= 0) {
     all.most = injected.most;
@@ -154,7 +154,7 @@ void Inject(Injector& injector, const CallCounts& counts, LibcCall call, Injecte
   if (injected.signal != 0) all.signal = injected.signal;
 }
 
-void FollowFaults(WorldClient& client) {
+void LoadAddedFaults(WorldClient& client) {
   client.faults_size = TheScenario().faults_size;
   client.plan.faults = FaultsOf(TheMemory()).faults;
   client.of_first.BeginAddedFaults();
@@ -236,7 +236,7 @@ void NoteUnlock(pthread_spinlock_t* lock) {
   if (TheProgram().spinners > 0) CallFutex(lock, FUTEX_WAKE, INT_MAX);
 }
 
-void WorkInWorld() {
+void ChargeUncountedCall() {
   if (InWorld()) ChargeCall();
 }
 
@@ -261,11 +261,11 @@ InjectedFaults CountInWorld(LibcCall call) {
     const CallCounts& counts = first ? state.counts : client.program.counts;
     line->Word("nth").Field(LibcCallName(call), counts[index]).End();
   }
-  if (client.faults_size != TheScenario().faults_size) FollowFaults(client);
+  if (client.faults_size != TheScenario().faults_size) LoadAddedFaults(client);
   InjectedFaults injected;
   if (first) Inject(client.of_first, state.counts, call, injected);
   Inject(client.of_program, client.program.counts, call, injected);
-  if (injected.delay_ns > 0) DelayReally(injected.delay_ns);
+  if (injected.delay_ns > 0) SleepUninterrupted(injected.delay_ns);
   const int signal = std::exchange(injected.signal, 0);
   if (!Allocates(call)) RunningThread().raises = signal;
   SetClient(Caller::kClient);
@@ -283,13 +283,13 @@ Nanos FollowWorld() {
 bool InjectsInClient(FaultKind kind) {
   const HarnessScope harness;
   WorldClient& client = *g_world_client;
-  if (client.faults_size != TheScenario().faults_size) FollowFaults(client);
+  if (client.faults_size != TheScenario().faults_size) LoadAddedFaults(client);
   const int64_t nth = ++TheProgram().points[static_cast<size_t>(kind)];
   return client.of_program.Inject(kind, nth, FollowWorld()) != nullptr;
 }
 
 void NoteRealCall(LibcCall call, const char* path, int64_t result) {
-  if (result >= 0 && Opens(call)) SetCounted(static_cast<int>(result), true);
+  if (result >= 0 && ReturnsNewDescriptor(call)) SetCounted(static_cast<int>(result), true);
   if (TraceWriter* const line = WorldLine(call)) line->Word(path).Field("result", result).End();
 }
 
@@ -298,7 +298,7 @@ void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result) {
     ++g_world_client->program.processes;
     return;
   }
-  if (result >= 0 && Opens(call)) SetCounted(static_cast<int>(result), true);
+  if (result >= 0 && ReturnsNewDescriptor(call)) SetCounted(static_cast<int>(result), true);
   // The result of mmap is an address, which no line may contain, so descriptors.cc writes its line.
   TraceWriter* const line = call == LibcCall::mmap ? nullptr : WorldLine(call);
   if (line == nullptr) return;
@@ -333,16 +333,16 @@ void NoteMapping(const void* address, size_t size, bool is_there, bool has_file)
 void NoteWatched(int epoll, int operation, int fd, const struct epoll_event* event) {
   SetClient(Caller::kHarness);
   if (operation == EPOLL_CTL_DEL) {
-    Watched().erase({epoll, fd});
+    EpollInterests().erase({epoll, fd});
   } else if (event != nullptr) {
-    Watched()[{epoll, fd}] = *event;
+    EpollInterests()[{epoll, fd}] = *event;
   }
   SetClient(Caller::kClient);
 }
 
 int PretendWatched(int epoll, struct epoll_event* events, int most, short revents) {
   int count = 0;
-  for (const auto& [fds, event] : Watched()) {
+  for (const auto& [fds, event] : EpollInterests()) {
     if (fds.first != epoll || count == most || !IsStillWatched(epoll, fds.second)) continue;
     events[count++] = {static_cast<uint16_t>(revents), event.data};
   }
@@ -351,7 +351,7 @@ int PretendWatched(int epoll, struct epoll_event* events, int most, short revent
 
 void ScheduleTurns(const Plan& plan) { OwnTurns().Begin(plan); }
 
-void NotePair(const int* fds) {
+void SetPairCounted(const int* fds) {
   SetCounted(fds[0], true);
   SetCounted(fds[1], true);
 }

@@ -120,7 +120,7 @@ void NoteUnlock(pthread_spinlock_t* lock);
 
 // Charges virtual time for a call that is not counted. This may end the turn
 // (sim/world/kernel/work.h).
-void WorkInWorld();
+void ChargeUncountedCall();
 // Counts a call before it is made, and returns the faults injected into it. The caller need not
 // apply delays, jumps of the clock or signals.
 [[nodiscard]] InjectedFaults CountInWorld(LibcCall call);
@@ -137,7 +137,7 @@ void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result);
 // The same for a call on a path: writes its line, and remembers a descriptor that it has opened.
 void NoteRealCall(LibcCall call, const char* path, int64_t result);
 // Marks the two descriptors of a new pipe or pair of sockets as counted.
-void NotePair(const int* fds);
+void SetPairCounted(const int* fds);
 // Records a mapping after mmap(2) (`is_there`), or forgets it after munmap(2), to detect leaks.
 void NoteMapping(const void* address, size_t size, bool is_there, bool has_file = false);
 // Records after epoll_ctl(2) which descriptors an epoll watches, for PretendWatched.
