@@ -36,7 +36,7 @@ extern "C" int __libc_start_main(int (*main)(int, char**, char**), int argc, cha
                                  void* stack_end) {
   const decltype(&__libc_start_main) real = cmapsim::NextFunction{"__libc_start_main"};
   cmapsim::g_main = main;
-  return real(&cmapsim::CountedMain, argc, argv, init, fini, cmapsim::EndLast(rtld_fini),
+  return real(&cmapsim::CountedMain, argc, argv, init, fini, cmapsim::WrapFinaliser(rtld_fini),
               stack_end);
 }
 

@@ -141,20 +141,20 @@ cs_error_t Traced(std::string_view name, const char* key, Real real, Inputs inpu
 }
 
 // The functions that dlsym found for the program.
-std::map<std::string, void*, std::less<>>& Remembered() {
+std::map<std::string, void*, std::less<>>& FunctionsFromDlsym() {
   static auto* const functions = new std::map<std::string, void*, std::less<>>;
   return *functions;
 }
 
 // Looks for a function in the module that has `address`, and in those that it was linked with.
-void* FindBeside(const void* address, const char* name) {
+void* FindInModuleOf(const void* address, const char* name) {
   Dl_info module = {};
   if (dladdr(address, &module) == 0) return nullptr;
   void* const handle = dlopen(module.dli_fname, RTLD_LAZY | RTLD_NOLOAD);
   void* const found = handle == nullptr ? nullptr : dlsym(handle, name);
-  // If dlsym returned this library's wrapper, it has put libcmap's own function in Remembered().
-  const auto at = Remembered().find(name);
-  return at == Remembered().end() ? found : at->second;
+  // If dlsym returned this library's wrapper, FunctionsFromDlsym has libcmap's own function.
+  const auto at = FunctionsFromDlsym().find(name);
+  return at == FunctionsFromDlsym().end() ? found : at->second;
 }
 
 void OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, const char* key,
@@ -179,13 +179,15 @@ void OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, co
 // be this library.
 void* FindFunction(const char* name, void* caller) {
   if (void* const next = dlsym(RTLD_NEXT, name)) return next;
-  if (const auto at = Remembered().find(name); at != Remembered().end()) return at->second;
-  if (!Remembered().empty()) return FindBeside(Remembered().begin()->second, name);
-  return FindBeside(caller, name);
+  if (const auto at = FunctionsFromDlsym().find(name); at != FunctionsFromDlsym().end())
+    return at->second;
+  if (!FunctionsFromDlsym().empty())
+    return FindInModuleOf(FunctionsFromDlsym().begin()->second, name);
+  return FindInModuleOf(caller, name);
 }
 
 void RememberFunction(const char* name, void* function) {
-  Remembered().try_emplace(name, function);
+  FunctionsFromDlsym().try_emplace(name, function);
 }
 
 }  // namespace preload

@@ -43,12 +43,12 @@ void Finalise() {
 
 }  // namespace
 
-void AtTrueEnd(EndFunction end) {
+void CallAfterDestructors(EndFunction end) {
   g_end = end;
   EndAtQuickExit();
 }
 
-void (*EndLast(void (*finaliser)()))() {
+void (*WrapFinaliser(void (*finaliser)()))() {
   g_finaliser = finaliser;
   return &Finalise;
 }

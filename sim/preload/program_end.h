@@ -1,15 +1,15 @@
 // The true end of a process: after every exit handler and every ELF destructor.
 //
 //   extern "C" int __libc_start_main(..., void (*rtld_fini)(), ...) {
-//     return real(&ProgramMain, ..., EndLast(rtld_fini), ...);
+//     return real(&ProgramMain, ..., WrapFinaliser(rtld_fini), ...);
 //   }
-//   AtTrueEnd([](int status) { ... });   // before the program's main
+//   CallAfterDestructors([](int status) { ... });   // before the program's main
 //
 // The dynamic linker's finaliser runs the destructors of the program and of all its libraries.
 // glibc registers this finaliser before any exit handler of the program, and so runs it last.
-// EndLast returns a finaliser that takes its place: it runs the destructors, then the handlers that
-// destructors registered, then our function. quick_exit(3) runs no destructor. There our function
-// runs after the handlers of at_quick_exit(3).
+// WrapFinaliser returns a finaliser that takes its place: it runs the destructors, then the
+// handlers that destructors registered, then our function. quick_exit(3) runs no destructor. There
+// our function runs after the handlers of at_quick_exit(3).
 //
 // Our function is called once, on the thread that ends the process, whichever code that thread ran
 // (Caller in sim/injection/caller.h). After that the C library only flushes stdio's buffers.
@@ -25,11 +25,11 @@ using EndFunction = void (*)(int status);
 
 // Sets the function that is called after all exit handlers and destructors. For quick_exit its
 // status is 0, because the C library does not pass it.
-void AtTrueEnd(EndFunction end);
+void CallAfterDestructors(EndFunction end);
 
 // Wraps the dynamic linker's finaliser, which may be null. The result runs it, and then the
-// function given to AtTrueEnd.
-[[nodiscard]] void (*EndLast(void (*finaliser)()))();
+// function given to CallAfterDestructors.
+[[nodiscard]] void (*WrapFinaliser(void (*finaliser)()))();
 
 }  // namespace preload
 }  // namespace cmapsim

@@ -164,7 +164,7 @@ void CountCalls() {
       client.before_connecting = &ReachFunction;
     }
   }
-  AtTrueEnd([](int status) {
+  CallAfterDestructors([](int status) {
     if (g_world_client == nullptr) return;  // a guest that has left its world
     if (status == 0 && g_has_noted_injection) Note("succeeded\n");
     NoteEnd();

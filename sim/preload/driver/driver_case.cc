@@ -48,7 +48,7 @@ std::string_view DriverCase::Ask(std::string_view line) {
   return answer_;
 }
 
-void DriverCase::Take(std::string_view line) {
+void DriverCase::HandleDriverLine(std::string_view line) {
   if (talks_) std::fprintf(stderr, "< %.*s\n", static_cast<int>(line.size()), line.data());
   if (line.starts_with(R"({"leave")")) {
     if (!in_call_) Refuse("the driver says \"leave\" without \"enter\"");

@@ -2,7 +2,7 @@
 //
 //   DriverCase a_case(plan, lacks, talks);       // in the guest of a world
 //   a_case.NextLine();                           // for the driver: {"call":"cmap_initialize",...}
-//   a_case.Take(R"({"enter":true})");            // from the driver
+//   a_case.HandleDriverLine(R"({"enter":true})");            // from the driver
 //
 // The plan's client task has a stack of its own beside the driver's. Its calls of libcmap become
 // lines to the driver (remote_api.h). Between the driver's "enter" and "leave" the process is
@@ -33,7 +33,7 @@ class DriverCase : public Exchange {
 
   // The next line for the driver, valid until the next call. Does not return if the plan has ended.
   [[nodiscard]] std::string_view NextLine();
-  void Take(std::string_view line);
+  void HandleDriverLine(std::string_view line);
 
   // Exchange.
   [[nodiscard]] std::string_view Ask(std::string_view line) override;

@@ -61,7 +61,7 @@ Plan ServeDriver(const std::string& information) {
 }
 
 // A driver that is started for one case finds its plan in place of the trace.
-void HandOn(const Plan& plan) {
+void PassPlanToDriver(const Plan& plan) {
   std::string bytes;
   EncodePlan(plan, bytes);
   const int fd = memfd_create("cmapsim-plan", 0);
@@ -72,7 +72,7 @@ void HandOn(const Plan& plan) {
   Real().close(fd);
 }
 
-Plan HandedOn() {
+Plan ReadPassedPlan() {
   std::string bytes(static_cast<size_t>(std::max<off_t>(lseek(kWorkerTraceFd, 0, SEEK_END), 0)), 0);
   const bool is_there = pread(kWorkerTraceFd, bytes.data(), bytes.size(), 0) > 0;
   auto plan = is_there ? DecodePlan(bytes) : std::nullopt;
@@ -130,7 +130,7 @@ class DriverProcess {
   }
 
   void TakeLine() {
-    if (case_ != nullptr) return case_->Take(written_);
+    if (case_ != nullptr) return case_->HandleDriverLine(written_);
     if (said_hello_) Refuse("the driver writes before it has read a call: " + written_);
     auto hello = ReadHello(written_);
     if (!hello) RefuseDriver(hello.error());
@@ -156,7 +156,7 @@ class DriverProcess {
       RefuseDriver(
           "the driver has several threads and cannot be forked; expected \"reset\":\"process\"");
     }
-    plan_ = IsCountedInWorld() ? HandedOn() : ServeDriver(Information());
+    plan_ = IsCountedInWorld() ? ReadPassedPlan() : ServeDriver(Information());
     case_ = std::make_unique<DriverCase>(plan_, hello_.lacks, talks_);
   }
 
@@ -199,7 +199,7 @@ FILE* g_input = nullptr;
 FILE* g_output = nullptr;
 
 // Replaces the C library's own streams, because they do not call our read(2) and write(2).
-void GiveStreams() {
+void ReplaceStandardStreams() {
   cookie_io_functions_t input = {};
   input.read = [](void*, char* out, size_t size) { return DriverRead(STDIN_FILENO, out, size); };
   cookie_io_functions_t output = {};
@@ -219,7 +219,7 @@ __attribute__((constructor)) void Attach() {
   Real().dup2(kWorkerLogFd, STDOUT_FILENO);
   Real().dup2(kWorkerLogFd, STDERR_FILENO);
   if (std::getenv("CMAPSIM_DRIVER_EACH") != nullptr && !IsCountedInWorld()) {
-    return HandOn(ServeDriver({}));
+    return PassPlanToDriver(ServeDriver({}));
   }
   // Never destroyed: exit handlers may write.
   g_process = new DriverProcess(std::strcmp(how, "talk") == 0);
@@ -230,7 +230,7 @@ __attribute__((constructor)) void Attach() {
   calls.writev = &DriverWriteParts;
   calls.connect = &DriverConnect;
   g_real_calls<RealCalls>.store(&calls, std::memory_order_release);
-  GiveStreams();
+  ReplaceStandardStreams();
 }
 
 }  // namespace

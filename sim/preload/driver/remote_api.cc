@@ -91,19 +91,19 @@ class RemoteCall {
   }
 
   template <typename T>
-  void Take(const char* name, T* place) {
+  void CopyNumberOut(const char* name, T* place) {
     if (place == nullptr || !answer_.contains(name)) return;
     *place = static_cast<T>(Number(answer_, name));
   }
   // Cuts bytes that do not fit. The driver has a buffer of its own, and the client's may be
   // smaller.
-  void TakeBytes(const char* name, void* place, size_t capacity) {
+  void CopyBytesOut(const char* name, void* place, size_t capacity) {
     if (place == nullptr || !answer_.contains(name)) return;
     const std::string bytes = Bytes(answer_, name);
     std::memcpy(place, bytes.data(), std::min(capacity, bytes.size()));
   }
   // Copies a string into memory that the client frees. Null if the driver returns null.
-  void TakeString(const char* name, char** place) {
+  void CopyStringOut(const char* name, char** place) {
     if (place == nullptr || !answer_.contains(name)) return;
     *place = answer_[name].is_null() ? nullptr : strdup(Bytes(answer_, name).c_str());
   }
@@ -190,14 +190,14 @@ namespace remote {
 cs_error_t cmap_initialize(cmap_handle_t* handle) {
   RemoteCall call("cmap_initialize");
   const cs_error_t result = call.Out("handle", handle).Make();
-  call.Take("handle", handle);
+  call.CopyNumberOut("handle", handle);
   return result;
 }
 
 cs_error_t cmap_initialize_map(cmap_handle_t* handle, cmap_map_t map) {
   RemoteCall call("cmap_initialize_map");
   const cs_error_t result = call.Out("handle", handle).With("map", static_cast<int>(map)).Make();
-  call.Take("handle", handle);
+  call.CopyNumberOut("handle", handle);
   return result;
 }
 
@@ -208,7 +208,7 @@ cs_error_t cmap_finalize(cmap_handle_t handle) {
 cs_error_t cmap_fd_get(cmap_handle_t handle, int* fd) {
   RemoteCall call("cmap_fd_get", handle);
   const cs_error_t result = call.Out("fd", fd).Make();
-  call.Take("fd", fd);
+  call.CopyNumberOut("fd", fd);
   if (fd != nullptr && result == CS_OK) *fd = g_exchange->Import(*fd);
   return result;
 }
@@ -223,7 +223,7 @@ cs_error_t cmap_context_get(cmap_handle_t handle, const void** context) {
   uintptr_t pointer = 0;
   if (context != nullptr) {
     std::memcpy(&pointer, context, sizeof pointer);  // unchanged if the driver does not name it
-    call.Take("context", &pointer);
+    call.CopyNumberOut("context", &pointer);
     std::memcpy(context, &pointer, sizeof pointer);
   }
   return result;
@@ -253,9 +253,9 @@ cs_error_t cmap_get(cmap_handle_t handle, const char* key, void* value, size_t* 
                                 .With("value_len", size == nullptr ? Json() : Json(capacity))
                                 .Out("type", type)
                                 .Make();
-  call.TakeBytes("value", value, capacity);
-  call.Take("value_len", size);
-  call.Take("type", reinterpret_cast<uint32_t*>(type));
+  call.CopyBytesOut("value", value, capacity);
+  call.CopyNumberOut("value_len", size);
+  call.CopyNumberOut("type", reinterpret_cast<uint32_t*>(type));
   return result;
 }
 
@@ -287,9 +287,9 @@ cs_error_t GetNumber(const char* function, cmap_handle_t handle, const char* key
   RemoteCall call(function, handle);
   const cs_error_t result = call.Key(key).Out("value", value).Make();
   if constexpr (std::is_integral_v<T>) {
-    call.Take("value", value);
+    call.CopyNumberOut("value", value);
   } else {
-    call.TakeBytes("value", value, sizeof *value);
+    call.CopyBytesOut("value", value, sizeof *value);
   }
   return result;
 }
@@ -311,7 +311,7 @@ cs_error_t cmap_set_string(cmap_handle_t handle, const char* key, const char* va
 cs_error_t cmap_get_string(cmap_handle_t handle, const char* key, char** value) {
   RemoteCall call("cmap_get_string", handle);
   const cs_error_t result = call.Key(key).Out("value", value).Make();
-  call.TakeString("value", value);
+  call.CopyStringOut("value", value);
   return result;
 }
 
@@ -319,7 +319,7 @@ cs_error_t cmap_iter_init(cmap_handle_t handle, const char* prefix, cmap_iter_ha
   RemoteCall call("cmap_iter_init", handle);
   const cs_error_t result =
       call.With("prefix", BytesOrNull(prefix)).Out("cmap_iter_handle", iterator).Make();
-  call.Take("cmap_iter_handle", iterator);
+  call.CopyNumberOut("cmap_iter_handle", iterator);
   return result;
 }
 
@@ -331,9 +331,9 @@ cs_error_t cmap_iter_next(cmap_handle_t handle, cmap_iter_handle_t iterator, cha
                                 .Out("value_len", size)
                                 .Out("type", type)
                                 .Make();
-  call.TakeBytes("key_name", key, CMAP_KEYNAME_MAXLEN + 1);
-  call.Take("value_len", size);
-  call.Take("type", reinterpret_cast<uint32_t*>(type));
+  call.CopyBytesOut("key_name", key, CMAP_KEYNAME_MAXLEN + 1);
+  call.CopyNumberOut("value_len", size);
+  call.CopyNumberOut("type", reinterpret_cast<uint32_t*>(type));
   return result;
 }
 
@@ -351,7 +351,7 @@ cs_error_t cmap_track_add(cmap_handle_t handle, const char* key, int32_t track_t
                                 .With("user_data", PointerValue(user_data))
                                 .Out("cmap_track_handle", track)
                                 .Make();
-  call.Take("cmap_track_handle", track);
+  call.CopyNumberOut("cmap_track_handle", track);
   return result;
 }
 

@@ -67,7 +67,7 @@ void WriteFrame(Writer& out, uintptr_t address) {
   out.Text(where);
 }
 
-_Unwind_Reason_Code Visit(_Unwind_Context* context, void* data) {
+_Unwind_Reason_Code VisitFrame(_Unwind_Context* context, void* data) {
   Writer& out = *static_cast<Writer*>(data);
   if (out.frames >= kFramesMax) return _URC_END_OF_STACK;
   const uintptr_t address = _Unwind_GetIP(context);
@@ -89,7 +89,7 @@ void NoteCallStack(std::string_view word, void (*write)(std::string_view line)) 
   char line[kMost + 16];
   char* const frames = line + word.copy(line, 15);
   Writer out = {.at = frames, .end = frames + kMost};
-  _Unwind_Backtrace(&Visit, &out);
+  _Unwind_Backtrace(&VisitFrame, &out);
   if (out.outermost != 0) WriteFrame(out, out.outermost);
   *out.at++ = '\n';
   write({line, out.at});

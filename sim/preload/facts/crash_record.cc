@@ -18,7 +18,7 @@ namespace {
 constexpr int kMostFrames = 40;
 
 // `returns`: the address is a return address, which is after the call itself.
-void Append(SharedState& shared, const void* address, bool returns, size_t& size) {
+void AppendFrame(SharedState& shared, const void* address, bool returns, size_t& size) {
   Dl_info module = {};
   if (dladdr(address, &module) == 0 || module.dli_fname == nullptr) return;
   const auto offset = static_cast<uint64_t>(static_cast<const char*>(address) -
@@ -66,10 +66,10 @@ void RecordFrames(SharedState& shared, const void* context) {
       std::find_if(std::make_reverse_iterator(end), std::make_reverse_iterator(frame), is_own);
   if (last_own.base() != frame) end = last_own.base() - 1;
   size_t size = 0;
-  Append(shared, where, false, size);
+  AppendFrame(shared, where, false, size);
   if (frame != end) ++frame;
   for (; frame != end; ++frame) {
-    if (!is_own(*frame)) Append(shared, *frame, true, size);
+    if (!is_own(*frame)) AppendFrame(shared, *frame, true, size);
   }
   shared.crash_size.store(static_cast<uint32_t>(size), std::memory_order_release);
 }

@@ -24,7 +24,7 @@ void CountGuard(const uint32_t* guard) {
 
 // Overwrites the function's code with a jump to `to`. Returns false if the function is too short
 // for that.
-bool Lead(std::span<char> function, void (*to)(const uint32_t*)) {
+bool RedirectFunction(std::span<char> function, void (*to)(const uint32_t*)) {
   std::string jump("\xff\x25\0\0\0\0", 6);  // jmp *0(%rip)
   jump.append(reinterpret_cast<const char*>(&to), sizeof to);
   if (function.size() < jump.size()) return false;
@@ -43,7 +43,7 @@ void FindEdges() {
   const auto guards = file.Section("__sancov_guards");
   if (guards.empty()) return;
   g_first_guard = reinterpret_cast<const uint32_t*>(guards.data());
-  if (!Lead(file.Function("__sanitizer_cov_trace_pc_guard"), &CountGuard)) return;
+  if (!RedirectFunction(file.Function("__sanitizer_cov_trace_pc_guard"), &CountGuard)) return;
   const size_t edges = guards.size() / sizeof(uint32_t);
   g_counters = {new uint8_t[edges](), edges};  // never freed
 }

@@ -63,7 +63,7 @@ ErrorOr<std::unique_ptr<World>> BeginWorld(const CaseWorker& worker, const Plan&
 }
 
 // Copies the trace to the command. If it is too long, the lines before its ending are cut.
-void GiveTrace(std::string_view trace, char* mapping) {
+void CopyTraceToCommand(std::string_view trace, char* mapping) {
   const size_t ending = trace.rfind('\n', trace.size() - 2) + 1;
   const std::string_view last = trace.substr(ending);
   const size_t capacity = kTraceTextCapacity - last.size();
@@ -93,7 +93,7 @@ class Waiting {
   Thread& me_;
 };
 
-void SetUp(const OwnSignals& own) {
+void SetUpWatchedProcess(const OwnSignals& own) {
   RestoreSettings();
   // A library that sets the locale "C", or that of the environment, would otherwise change nothing.
   if (own.has_alarm) std::setlocale(LC_ALL, "C.UTF-8");
@@ -123,7 +123,7 @@ bool ForkForCase(const CaseWorker& worker, const Plan& plan, TraceLevel level) {
   const auto lives = [&](std::string_view /*trace*/) { return ++shared.calls != 0; };
   const auto end = child ? (*world)->Run(lives) : Error(child.error());
   if (end) {
-    GiveTrace(end->trace, worker.mapping);
+    CopyTraceToCommand(end->trace, worker.mapping);
     shared.calls = (*world)->shared().calls.load();
   }
   // Die of SIGKILL too, so that the command checks whether it came from outside (killed_worker.h).
@@ -167,7 +167,7 @@ GuestCase::GuestCase(const Plan& plan) : plan_(plan) {
 void GuestCase::Run(const CmapApi& api, bool counts_blocks) {
   ClientTask task(api, *this, g_world_client->trace);
   const int64_t blocks = g_program_blocks;
-  if (plan_.watch_process && !api.is_driver) SetUp(OwnSignals(plan_));
+  if (plan_.watch_process && !api.is_driver) SetUpWatchedProcess(OwnSignals(plan_));
   task.Run(plan_);
   if (TheConfig().traces)
     NoteLeft(counts_blocks ? std::optional(g_program_blocks - blocks) : std::nullopt);

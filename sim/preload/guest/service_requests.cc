@@ -23,7 +23,7 @@ Nanos DelayOf(const Fault& fault) {
   return fault.kind == FaultKind::kHostClockJump ? 0 : fault.delay_ns;
 }
 
-std::string Ask(const Plan& plan, int64_t step) {
+std::string AskService(const Plan& plan, int64_t step) {
   std::string order(reinterpret_cast<const char*>(&step), sizeof step);
   EncodePlan(plan, order);
   const auto size = static_cast<uint32_t>(order.size());
@@ -50,7 +50,7 @@ std::string Ask(const Plan& plan, int64_t step) {
 std::string RequestStep(const Step& step) {
   Plan plan;
   plan.steps.push_back(step);
-  return Ask(plan, step.id);
+  return AskService(plan, step.id);
 }
 
 ErrorOr<void> AddFault(const Fault& fault, bool at_once) {
@@ -75,7 +75,7 @@ ErrorOr<void> AddFault(const Fault& fault, bool at_once) {
   if (HasCorosync()) return {};
   Plan one;
   one.faults.push_back(fault);
-  const std::string answer = Ask(one, at_once ? server::kAtOnce : 0);
+  const std::string answer = AskService(one, at_once ? server::kAtOnce : 0);
   if (answer.starts_with("error: ")) return Error(answer.substr(answer.find(' ') + 1));
   return {};
 }
@@ -88,7 +88,7 @@ ServiceLeftovers LeftInService() {
   ServiceLeftovers left;
   // With a real corosync, count no files: some belong to the daemon or to its other clients.
   if (HasCorosync()) return {.connections = SharedOf(TheMemory()).connections_left};
-  std::sscanf(Ask({}, 0).c_str(), "CS_OK %ld %ld", &left.connections, &left.damaged);
+  std::sscanf(AskService({}, 0).c_str(), "CS_OK %ld %ld", &left.connections, &left.damaged);
   std::error_code error;
   for (const auto& entry : std::filesystem::recursive_directory_iterator("/dev/shm", error)) {
     if (!entry.is_directory(error)) {
