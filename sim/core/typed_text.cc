@@ -65,7 +65,7 @@ std::optional<Value> MeantValue(ValueType type, std::string_view payload) {
 }
 
 // The text of that value. Empty: there is none, or it is too long for a message.
-std::string Advice(ValueType type, std::string_view payload) {
+std::string SuggestedText(ValueType type, std::string_view payload) {
   const auto value = MeantValue(type, payload);
   const std::string text = value ? FormatValue(*value) : "";
   return text.size() <= kLongestAdvice ? text : "";
@@ -82,7 +82,7 @@ std::string RangeOf(ValueType type) {
 
 // What is wrong with the payload of a known type, and what is expected.
 std::string PayloadProblem(ValueType type, std::string_view payload) {
-  const std::string advice = Advice(type, payload);
+  const std::string advice = SuggestedText(type, payload);
   const auto expected = [&advice](std::string_view otherwise) {
     return "; expected " + (advice.empty() ? std::string(otherwise) : advice);
   };
@@ -118,7 +118,7 @@ std::string PayloadProblem(ValueType type, std::string_view payload) {
   }
 }
 
-std::string OfCmapctl(std::string_view line) {
+std::string CmapctlLineProblem(std::string_view line) {
   const auto pasted = ReadCmapctlLine(line);
   if (!pasted) return {};
   return "a line of corosync-cmapctl; expected a list of keys, each as - {key: " + pasted->key +
@@ -133,7 +133,7 @@ bool BeginsSection(std::string_view line) {
 }
 
 // A value that YAML takes apart, because it has no quotes around it.
-std::optional<TypingMistake> BrokenValue(std::string_view line) {
+std::optional<TypingMistake> UnquotedValueMistake(std::string_view line) {
   constexpr std::string_view kField = "value: ";
   const size_t field = line.find(kField);
   if (field == line.npos) return std::nullopt;
@@ -145,7 +145,8 @@ std::optional<TypingMistake> BrokenValue(std::string_view line) {
   const std::string_view payload = line.substr(colon + 1);
   const int column = static_cast<int>(begin) + 1;
   if (payload.starts_with(' ')) {
-    const std::string advice = Advice(*type, payload.substr(0, payload.find_first_of(",}#")));
+    const std::string advice =
+        SuggestedText(*type, payload.substr(0, payload.find_first_of(",}#")));
     return TypingMistake{0, column,
                          "a blank after the colon of a value; expected " +
                              (advice.empty() ? "none, " + std::string(kValues) : advice)};
@@ -157,7 +158,7 @@ std::optional<TypingMistake> BrokenValue(std::string_view line) {
       (!in_braces || text.find_first_of(",[]{}?") == text.npos)) {
     return std::nullopt;
   }
-  const std::string advice = Advice(*type, text);
+  const std::string advice = SuggestedText(*type, text);
   return TypingMistake{
       0, column,
       "YAML ends this value within its text; expected single quotes around the whole "
@@ -175,7 +176,8 @@ std::optional<TypingMistake> MistakeIn(std::string_view line) {
               "a section of corosync.conf; expected YAML, in a plan a list of keys, each as - "
               "{key: totem.token, value: uint32:3000}");
   }
-  if (std::string message = OfCmapctl(line); !message.empty()) return at(begin, std::move(message));
+  if (std::string message = CmapctlLineProblem(line); !message.empty())
+    return at(begin, std::move(message));
   if (const size_t tab = line.find('\t'); tab < begin) {
     return at(tab, "a tab before the text; expected blanks, because YAML indents only by them");
   }
@@ -187,7 +189,7 @@ std::optional<TypingMistake> MistakeIn(std::string_view line) {
     const std::string_view name = HiddenCharacter(line.substr(i));
     if (!name.empty()) return at(i, std::string(name) + "; expected a blank, or nothing");
   }
-  return BrokenValue(line);
+  return UnquotedValueMistake(line);
 }
 
 }  // namespace
@@ -199,7 +201,7 @@ std::optional<PastedKey> ReadCmapctlLine(std::string_view line) {
   const auto type = TypeOfAnyName(line.substr(open + 2, close - open - 2));
   if (!type) return std::nullopt;
   const size_t key = line.find_last_of(" \t'\"", open - 1) + 1;
-  const std::string value = Advice(*type, line.substr(close + 3));
+  const std::string value = SuggestedText(*type, line.substr(close + 3));
   return PastedKey{std::string(line.substr(key, std::min(open - key, kLongestAdvice))),
                    value.empty() ? std::string(ValueTypeName(*type)) + ":..." : value};
 }
@@ -228,7 +230,7 @@ std::string ValueProblem(std::string_view text) {
     return "is not hexadecimal; expected two digits a byte after !";
   if (name == ValueTypeName(*type) && text[separator] == ':') return PayloadProblem(*type, payload);
   const std::string prefix = std::string(ValueTypeName(*type)) + ":";
-  const std::string advice = Advice(*type, payload);
+  const std::string advice = SuggestedText(*type, payload);
   return "does not begin with " + Quoted(prefix) + "; expected " +
          (advice.empty() ? "a value " + std::string(kValues) : advice);
 }

@@ -190,7 +190,7 @@ void RefuseControlCharacters(std::string_view text) {
 }
 
 // The text as yaml-cpp takes it. Lines and columns stay as they are.
-std::string Cleaned(std::string_view given) {
+std::string NormalisedText(std::string_view given) {
   if (given.starts_with("\xef\xbb\xbf")) given.remove_prefix(3);
   std::string text(given);
   for (size_t at = text.find('\r'); at != text.npos; at = text.find('\r', at + 1)) {
@@ -266,7 +266,7 @@ std::string InPlainWords(const std::string& message) {
 tl::expected<YamlNode, std::string> ReadYaml(std::string_view text, std::string_view file_name,
                                              size_t max_depth) {
   try {
-    return Read(Cleaned(text), max_depth);
+    return Read(NormalisedText(text), max_depth);
   } catch (const Refusal& refusal) {
     const YAML::Mark& mark = refusal.mark;
     return tl::unexpected(AtPlace(file_name, mark.line + 1, mark.column + 1, refusal.message));
@@ -282,7 +282,7 @@ tl::expected<YamlNode, std::string> ReadYaml(std::string_view text, std::string_
 
 std::string AtCause(std::string_view text, std::string_view file_name, int line, int column,
                     std::string_view message) {
-  const auto cause = MistypedLine(Cleaned(text), line);
+  const auto cause = MistypedLine(NormalisedText(text), line);
   return cause ? AtPlace(file_name, cause->line, cause->column, cause->message)
                : AtPlace(file_name, line, column, message);
 }

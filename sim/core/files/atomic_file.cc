@@ -16,12 +16,12 @@ inline namespace core {
 namespace {
 
 std::mutex g_unwritten_mutex;
-std::string& Unwritten() {
+std::string& StoredWriteError() {
   static auto* const first = new std::string;
   return *first;
 }
 
-std::string Problem(const std::string& path, int error) {
+std::string NoteUnwritable(const std::string& path, int error) {
   return NoteWriteError(path + ": cannot be written: " + std::strerror(error));
 }
 
@@ -45,11 +45,11 @@ bool IsLink(const std::string& path) {
 
 ErrorOr<void> WriteInPlace(const std::string& path, std::string_view text) {
   const int fd = open(path.c_str(), O_WRONLY | O_CLOEXEC);
-  if (fd < 0) return Error(Problem(path, errno));
+  if (fd < 0) return Error(NoteUnwritable(path, errno));
   const bool written = WriteAll(fd, text);
   const int error = errno;
   close(fd);
-  if (!written) return Error(Problem(path, error));
+  if (!written) return Error(NoteUnwritable(path, error));
   return {};
 }
 
@@ -68,13 +68,13 @@ int StandardStreamAt(const std::string& path) {
 
 std::string NoteWriteError(const std::string& error) {
   const std::lock_guard lock(g_unwritten_mutex);
-  if (Unwritten().empty()) Unwritten() = error;
+  if (StoredWriteError().empty()) StoredWriteError() = error;
   return error;
 }
 
 std::string FirstWriteError() {
   const std::lock_guard lock(g_unwritten_mutex);
-  return Unwritten();
+  return StoredWriteError();
 }
 
 ErrorOr<void> WriteFileAtomically(const std::string& path, std::string_view text) {
@@ -82,18 +82,18 @@ ErrorOr<void> WriteFileAtomically(const std::string& path, std::string_view text
   // If standard output goes to a file, the link /dev/stdout must not be replaced.
   if (const int fd = IsLink(path) ? StandardStreamAt(path) : -1; fd >= 0) {
     if (WriteAll(fd, text)) return {};
-    return Error(Problem(path, errno));
+    return Error(NoteUnwritable(path, errno));
   }
   std::string temporary = path + ".XXXXXX";
   const int fd = mkostemp(temporary.data(), O_CLOEXEC);
-  if (fd < 0) return Error(Problem(path, errno));
+  if (fd < 0) return Error(NoteUnwritable(path, errno));
   const bool written = WriteAll(fd, text) && fchmod(fd, NewFileMode()) == 0;
   int error = written ? 0 : errno;
   if (close(fd) != 0 && error == 0) error = errno;
   if (error == 0 && std::rename(temporary.c_str(), path.c_str()) != 0) error = errno;
   if (error == 0) return {};
   unlink(temporary.c_str());
-  return Error(Problem(path, error));
+  return Error(NoteUnwritable(path, error));
 }
 
 }  // namespace core

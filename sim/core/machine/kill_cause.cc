@@ -20,16 +20,16 @@ int64_t AllOutOfMemoryKills() {
          (group.empty() ? 0 : KillsIn("/sys/fs/cgroup" + group + "/memory.events"));
 }
 
-int64_t KillsAtTheNote() {
+int64_t KillsAtStart() {
   static const int64_t kills = AllOutOfMemoryKills();
   return kills;
 }
 
 }  // namespace
 
-void NoteOutOfMemoryKills() { KillsAtTheNote(); }
+void NoteOutOfMemoryKills() { KillsAtStart(); }
 
-int64_t OutOfMemoryKills() { return AllOutOfMemoryKills() - KillsAtTheNote(); }
+int64_t OutOfMemoryKills() { return AllOutOfMemoryKills() - KillsAtStart(); }
 
 std::string CauseOfKill() {
   const int64_t kills = OutOfMemoryKills();

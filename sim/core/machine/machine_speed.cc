@@ -14,7 +14,7 @@ constexpr int64_t kMost = 1000;
 
 int64_t CpuTimeUs() { return RealNow(CLOCK_THREAD_CPUTIME_ID) / kMicrosecond; }
 
-int64_t Measure() {
+int64_t MeasureSlowness() {
   const int64_t begin = CpuTimeUs();
   uint64_t number = 88172645463325252ULL;
   for (int64_t i = 0; i < kSteps; ++i) {
@@ -30,7 +30,7 @@ int64_t Measure() {
 }  // namespace
 
 int64_t MachineSlowness() {
-  static const int64_t slowness = Measure();
+  static const int64_t slowness = MeasureSlowness();
   return slowness;
 }
 
