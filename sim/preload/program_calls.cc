@@ -56,7 +56,7 @@ Names g_iterators(&ProgramState::iterators);
 class CallLine {
  public:
   CallLine(char mark, int64_t call) : line_(WorldLine(mark).By(WorldTask()).Int(call)) {
-    RunningThread().keeps_turn = true;  // through the system calls below: others write here too
+    RunningThread().keeps_turn = true;  // until the line ends: others write to the trace too
   }
   ~CallLine() {
     line_.End();
@@ -72,15 +72,16 @@ class CallLine {
   const HarnessScope harness_;
 };
 
-// Nobody else knows at the end which connections the program has closed, and whether it
-// has looked for events.
+// Makes the call, and records for the end of the run how many connections the program has open, and
+// whether it has tracked or dispatched.
 template <typename Real>
 cs_error_t CountConnections(std::string_view name, Real real) {
   if (name == "track_add") TheProgram().tracks = true;
   if (name == "dispatch") TheProgram().dispatches = true;
   const bool opens = name.starts_with("initialize");
   if ((!opens && name != "finalize") || !IsMainProcessOfProgram()) return real();
-  const bool before = std::exchange(t_in_library, true);  // one of them calls the other
+  // cmap_initialize calls cmap_initialize_map, which must not count as a second connection.
+  const bool before = std::exchange(t_in_library, true);
   const cs_error_t result = real();
   t_in_library = before;
   if (result == CS_OK) g_world_client->shared.connections_left += opens ? 1 : -1;
@@ -91,7 +92,7 @@ cs_error_t CountConnections(std::string_view name, Real real) {
 const char* KeyIn(auto... /*arguments*/) { return nullptr; }
 const char* KeyIn(cmap_handle_t /*handle*/, const char* key, auto... /*others*/) { return key; }
 
-// That a key is absent is an answer, unless the thread's last call has got it for the same key.
+// CS_ERR_NOT_EXIST counts as a failure only if the thread's last call got it for the same key.
 bool HasFailed(cs_error_t result, const char* key) {
   thread_local size_t t_absent = 0;  // a hash
   const bool is_absent = result == CS_ERR_NOT_EXIST && key != nullptr;
@@ -100,8 +101,8 @@ bool HasFailed(cs_error_t result, const char* key) {
   return result != CS_OK && result != CS_ERR_NOT_EXIST && result != CS_ERR_NO_SECTIONS;
 }
 
-// The kernel takes each request for work (sim/world/kernel/work.h). But who repeats one that fails
-// waits busily for the service.
+// The kernel counts each request as useful work (sim/world/kernel/work.h). But a program that
+// repeats a failing request waits busily for the service, so such a call counts as busy here.
 template <typename Real>
 cs_error_t CountCall(std::string_view name, const char* key, Real real) {
   const Work before = RunningThread().work;

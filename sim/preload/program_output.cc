@@ -1,5 +1,5 @@
 // Counts the calls with which a program writes by stdio. The C library makes the system calls
-// itself, so no interposed call shows that a loop gets on which writes a log with times.
+// itself, so no interposed call would show the progress of a loop that logs the time.
 #include "sim/injection/c_library.h"
 
 // OUTPUT(function) counts, and jumps to the C library's function with the caller's registers and

@@ -35,7 +35,7 @@ constexpr size_t kRestorerSize = 10;
 bool IsOfSanitizer(const RealSystemCall& call, const void* address) {
   const void* const begin = reinterpret_cast<const void*>(&__sanitizer_set_report_path);
   const void* const end = reinterpret_cast<const void*>(&__sanitizer_set_death_callback);
-  // A thread with a new stack could not return from the handler.
+  // A clone with a new stack is excluded, because its thread could not return from this handler.
   const bool changes_stack = call.number == SYS_clone && call.arguments[1] != 0;
   return begin != nullptr && address > begin && address < end && !changes_stack;
 }

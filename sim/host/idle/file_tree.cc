@@ -197,7 +197,8 @@ PathEntry FileTree::Find(int directory, const char* path, Links links) {
   PathEntry from = whole[0] == '/' ? Root() : working_directory();
   PathEntry entry = Walk(std::move(from), std::move(whole), links);
   if (entry.error != 0 || entry.inode != nullptr) return entry;
-  if (entry.real_status.st_nlink == 0 && entry.Is(S_IFDIR)) {  // the walk ended where it began
+  // The root and the working directory, where a walk begins, have no status yet.
+  if (entry.real_status.st_nlink == 0 && entry.Is(S_IFDIR)) {
     Real().fstatat(AT_FDCWD, entry.real_path.c_str(), &entry.real_status, 0);
   } else if (entry.is_given && seen_given_.insert(entry.path).second) {
     host_.pretended().Note(Pretence::kGivenFile);
@@ -253,7 +254,8 @@ int FileTree::Check(const PathEntry& entry, int access) const {
   if (entry.error != 0) return entry.error;
   if (entry.inode) return CheckInode(entry.inode.get(), access);
   if (!entry.Is(S_IFREG) || entry.descriptor >= 0 || (access & ~W_OK) == 0) return 0;
-  // A file that the user cannot read is empty for a program that writes it.
+  // Writing needs no right to the real file, because it goes to a copy in memory. If the user
+  // cannot read the real file, that copy begins empty.
   if ((access & W_OK) != 0) access &= ~(R_OK | W_OK);
   return Real().faccessat(AT_FDCWD, entry.real_path.c_str(), access, 0) == 0 ? 0 : -errno;
 }

@@ -36,7 +36,7 @@ std::optional<long> ServeMachineCall(VirtualHost& host, const RealSystemCall& ca
       return Remap(host, call);
     case SYS_sync:
       return 0;
-    case SYS_pidfd_open:  // GLib then watches its children with SIGCHLD
+    case SYS_pidfd_open:  // without it, GLib watches its children with SIGCHLD
       return -ENOSYS;
     case SYS_reboot:
       if (const auto command = static_cast<unsigned>(a[2]);

@@ -55,7 +55,8 @@ Turns& OwnTurns() {
 }
 
 void SwitchTo(const Thread& next, int64_t at) {
-  // The notes on a program's plan need the first switches.
+  // The first switches are traced even without the host level, because the notes on a program's
+  // plan need them.
   static int64_t switches = 0;
   if (g_world_client->traces || (!TheAdopted().expected && ++switches <= kMaxSteps)) {
     TraceSwitch(&WorldLine('|').Word("switch"), RunningThread().task, next.task, at);

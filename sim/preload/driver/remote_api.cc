@@ -137,7 +137,7 @@ class RemoteCall {
     const cmap_notify_value new_value = Value(said, "new_value", new_bytes);
     const cmap_notify_value old_value = Value(said, "old_value", old_bytes);
     if (g_notify == nullptr) Refuse("a notification, and nothing is tracked");
-    // Looking up a long name allocates, so it must not count as the client's.
+    // Read the fields before client code runs, because looking up a long name allocates.
     const uint64_t handle = Number(said, "cmap_handle");
     const uint64_t track = Number(said, "cmap_track_handle");
     const auto event = static_cast<int32_t>(Number(said, "event"));

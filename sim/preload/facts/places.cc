@@ -24,7 +24,7 @@ struct KnownAddress {
   std::bitset<kLibcCallCount> noted;
 };
 
-// The program's heap must stay as it is in other runs, so the table is not there.
+// The table is static, so that the program's heap is the same as in runs that note no places.
 std::array<KnownAddress, 8192> g_addresses;
 
 // Returns a number that does not depend on where the file is loaded.

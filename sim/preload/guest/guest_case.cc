@@ -116,7 +116,7 @@ bool ForkForCase(const CaseWorker& worker, const Plan& plan, TraceLevel level) {
   };
   const auto child = world ? (*world)->Fork(prepare) : Error(world.error());
   if (child == 0) {
-    static_cast<void>(world->release());  // its end would make calls in the world
+    static_cast<void>(world->release());  // its destructor would make calls in the world
     return true;
   }
   // The world detects hangs. Keep the count of calls rising, or the command would report one.

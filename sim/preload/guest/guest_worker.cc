@@ -18,7 +18,7 @@ int main(int argc, char** argv) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   const rlimit no_core = {0, 0};
   setrlimit(RLIMIT_CORE, &no_core);
-  static char printed[BUFSIZ];  // it is no block of the library
+  static char printed[BUFSIZ];  // static, so that it is not counted as the library's leak
   std::setvbuf(stdout, printed, _IOLBF, sizeof printed);
   dup2(kWorkerLogFd, STDOUT_FILENO);
   dup2(kWorkerLogFd, STDERR_FILENO);
