@@ -65,7 +65,7 @@ ErrorOr<BazelTest> ReadBazelTest(const Variable& variable) {
 
 int RunTestProgram(const char* speaker, int (*run)(int, char**), int argc, char** argv) {
   g_speaker = speaker;
-  TakeSigpipe();
+  SurviveSigpipe();
   try {
     return run(argc, argv);
   } catch (const std::exception& e) {
@@ -85,8 +85,8 @@ std::string BazelTest::FindingsDirectory() const {
   return FindingsDirectoryIn(outputs_dir.empty() ? tmpdir : outputs_dir);
 }
 
-void ApplyTo(const BazelTest& bazel, std::chrono::steady_clock::time_point begin,
-             CheckOptions& options) {
+void ApplyBazelSettings(const BazelTest& bazel, std::chrono::steady_clock::time_point begin,
+                        CheckOptions& options) {
   if (options.service.empty()) options.service = AsksForDaemon(options.target) ? "both" : "sim";
   SearchOptions& search = options.search;
   if (bazel.seed) search.seed = bazel.seed;

@@ -56,8 +56,8 @@ struct BazelTest {
 // Copies Bazel's seed, shard, filter and output paths into `options`. Shrinking ends when three
 // quarters of the test's timeout have passed since `begin`; the rest is for reports. An empty
 // `service` becomes "sim", or "both" if an option is about a daemon.
-void ApplyTo(const BazelTest& bazel, std::chrono::steady_clock::time_point begin,
-             CheckOptions& options);
+void ApplyBazelSettings(const BazelTest& bazel, std::chrono::steady_clock::time_point begin,
+                        CheckOptions& options);
 
 // Prints a note if --test_filter is given to a test that has no use for it. It is no error, because
 // Bazel gives one filter to all tests of a command.

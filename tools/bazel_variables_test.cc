@@ -39,7 +39,7 @@ TEST(BazelTestEnvironment, IsReadAsBazelDocumentsIt) {
   EXPECT_EQ(bazel->shard_status_file, "/status");
   const std::chrono::steady_clock::time_point begin{};
   CheckOptions options;
-  ApplyTo(*bazel, begin, options);
+  ApplyBazelSettings(*bazel, begin, options);
   EXPECT_EQ(options.search.seed, 17U);
   EXPECT_EQ(options.search.limits.shard.index, 2);
   EXPECT_EQ(options.search.limits.shard.total, 3);
@@ -56,7 +56,7 @@ TEST(BazelTestEnvironment, MayBeAbsentOrEmpty) {
     const auto bazel = Read(environment);
     ASSERT_TRUE(bazel) << bazel.error();
     CheckOptions options;
-    ApplyTo(*bazel, {}, options);
+    ApplyBazelSettings(*bazel, {}, options);
     EXPECT_EQ(options.search.seed, std::nullopt);
     EXPECT_EQ(options.search.limits.shard.total, 1);
     EXPECT_EQ(options.search.clause, "*");
@@ -65,12 +65,12 @@ TEST(BazelTestEnvironment, MayBeAbsentOrEmpty) {
   }
 }
 
-TEST(ApplyTo, RunsADaemonThatIsNamedUnlessTheServiceIsGiven) {
+TEST(ApplyBazelSettings, RunsADaemonThatIsNamedUnlessTheServiceIsGiven) {
   const auto service = [](const std::string& given, std::string TargetOptions::*option) {
     CheckOptions options;
     options.service = given;
     options.target.*option = "/my/build";
-    ApplyTo({}, {}, options);
+    ApplyBazelSettings({}, {}, options);
     return options.service;
   };
   EXPECT_EQ(service("", &TargetOptions::library), "sim");
@@ -82,7 +82,7 @@ TEST(ApplyTo, RunsADaemonThatIsNamedUnlessTheServiceIsGiven) {
 
 TEST(BazelTestEnvironment, WithoutUndeclaredOutputsFindingsGoToTheTemporaryDirectory) {
   CheckOptions options;
-  ApplyTo(*Read({{"TEST_TMPDIR", "/tmpdir"}}), {}, options);
+  ApplyBazelSettings(*Read({{"TEST_TMPDIR", "/tmpdir"}}), {}, options);
   EXPECT_EQ(options.search.findings, "/tmpdir/cmapsim-findings");
 }
 

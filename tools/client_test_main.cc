@@ -45,7 +45,7 @@ std::string CopyCorpus(const std::string& from, const std::string& to) {
 }
 
 // Three quarters of the test's timeout, so that findings are written before Bazel ends the test.
-std::string TimeOf(const BazelTest& bazel) {
+std::string SearchTimeOf(const BazelTest& bazel) {
   return std::to_string(bazel.timeout.count() * 3 / 4) + "s";
 }
 
@@ -56,7 +56,7 @@ std::vector<std::string> OptionsOf(const BazelTest& bazel, bool fuzz,
   if (!bazel.outputs_dir.empty()) options.push_back("--json=" + bazel.outputs_dir + "/result.json");
   const bool has_time = std::ranges::any_of(
       given, [](const std::string& word) { return word == "--for" || word.starts_with("--for="); });
-  if (bazel.timeout.count() > 0 && !has_time) options.push_back("--for=" + TimeOf(bazel));
+  if (bazel.timeout.count() > 0 && !has_time) options.push_back("--for=" + SearchTimeOf(bazel));
   const auto shards = static_cast<uint64_t>(bazel.shard_total);
   const auto shard = static_cast<uint64_t>(bazel.shard_index);
   if (!fuzz) {

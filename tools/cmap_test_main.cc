@@ -97,7 +97,7 @@ ErrorOr<void> ReadRapidCheckParameters(Session& session) {
 
 // Tells whether the clause is on a page that the property is written for. Only such clauses show
 // that a test has judged something, because every case connects and so exercises some others.
-bool IsOwn(std::string_view clause, const Property* property) {
+bool IsOnPageOfProperty(std::string_view clause, const Property* property) {
   const std::string_view page = clause.substr(0, clause.find('.') + 1);
   return property == nullptr ||
          std::ranges::any_of(property->clauses,
@@ -252,7 +252,7 @@ class TargetTests {
         return {TestEnd::kNotJudged, "flaky: " + result.clause + ": " + result.detail};
       if (verdict == Verdict::kExpectedFail && reasons.insert(result.reason).second)
         departures += fmt::format("known departure from {}: {}\n", result.clause, result.reason);
-      has_judged = has_judged || (result.cases > 0 && IsOwn(result.clause, property));
+      has_judged = has_judged || (result.cases > 0 && IsOnPageOfProperty(result.clause, property));
       if (result.cases == 0 && !result.detail.empty()) why_not = result.detail;
     }
     if (!has_judged) return {TestEnd::kSkipped, "nothing was judged: " + why_not, departures};
@@ -325,7 +325,7 @@ ClausePattern PatternOfFilter(const std::string& filter) {
 
 // For a process in which no test has judged anything. Returns why that is an error, or nothing if
 // it is none.
-std::optional<std::string> WhyFilterIsIdle(const Session& session) {
+std::optional<std::string> WhyFilterJudgesNothing(const Session& session) {
   const std::string filter = GTEST_FLAG_GET(filter);
   std::optional<std::string> why_skipped;
   if (session.reasons.contains(TestEnd::kSkipped))
@@ -353,7 +353,7 @@ int StatusOfTests(const Session& session, bool all_passed) {
     return FailWith(session.reasons.at(TestEnd::kNotJudged));
   if (!all_passed) return FailWith("an internal error has ended a test");
   if (session.reasons.contains(TestEnd::kPassed)) return kConforms;
-  const std::optional<std::string> why_idle = WhyFilterIsIdle(session);
+  const std::optional<std::string> why_idle = WhyFilterJudgesNothing(session);
   return why_idle ? FailWith(*why_idle) : kConforms;
 }
 

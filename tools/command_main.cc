@@ -74,7 +74,7 @@ int RefuseCommand(const std::vector<Command>& commands, const std::string& word)
   return FailWith("unknown command " + Quoted(word) + "; " + Suggestion(word, known));
 }
 
-int Refuse(const std::string& problem) {
+int RefuseWithHelpHint(const std::string& problem) {
   return FailWith(problem + "\nRun cmapsim help, or cmapsim help COMMAND, for the options.");
 }
 
@@ -105,11 +105,11 @@ Command AddHelp(CommandLine& line, const std::vector<Command>& commands,
 std::string CommandWord(const std::string& argv0) {
   const auto bazel = ReadBazelTest([](const char* name) { return std::getenv(name); });
   if (!bazel || !bazel->tmpdir.empty()) return "cmapsim";
-  return WordFor(argv0, OwnVariable("PATH"));
+  return ShellWordForCommand(argv0, OwnVariable("PATH"));
 }
 
 int Main(int argc, char** argv, AddCommandsFn add_commands) {
-  TakeSigpipe();
+  SurviveSigpipe();
   StartCommand(argc > 0 ? argv[0] : "");
   OwnCommand() = CommandWord(argc > 0 ? argv[0] : "");
   const std::vector<std::string> arguments = WithShippedExamples({argv, argv + argc});
@@ -131,7 +131,7 @@ int Main(int argc, char** argv, AddCommandsFn add_commands) {
     return RefuseCommand(commands, word);
   const auto refuse = [&](const std::string& problem) {
     RemoveOldResults(arguments);
-    return Refuse(problem);
+    return RefuseWithHelpHint(problem);
   };
   for (const Command& command : commands)
     command.line->BeforeFailure([&] { RemoveOldResults(arguments); });

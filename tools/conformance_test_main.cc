@@ -28,7 +28,7 @@ namespace {
 // Also writes a page for people.
 ErrorOr<void> WriteReports(const BazelTest& bazel, const SearchOptions& options,
                            const CheckOutcome& outcome) {
-  auto told = Tell(options, ReportOfCheck(outcome, {}));
+  auto told = WriteSearchReport(options, ReportOfCheck(outcome, {}));
   // Every target may have been skipped.
   if (!told || bazel.outputs_dir.empty() || outcome.reports.empty()) return told;
   const std::vector<RecordedCheck> records = RecordsWithPlans(outcome);
@@ -59,7 +59,7 @@ int Run(CheckOptions& options) {
   const auto begin = std::chrono::steady_clock::now();
   const auto bazel = BeginBazelTest();
   if (!bazel) return FailWith(bazel.error());
-  ApplyTo(*bazel, begin, options);
+  ApplyBazelSettings(*bazel, begin, options);
   if (const auto enough = CheckLimits(); !enough) {
     ReportMachineFailure(*bazel, enough.error());
     return FailWith(enough.error());
@@ -85,7 +85,7 @@ int Main(int argc, char** argv) {
   CheckOptions options;
   AddCheckOptions(line, options);
   line.LetLastValueWin();   // --test_arg follows the rule's attributes
-  options.service.clear();  // ApplyTo chooses one if none is given
+  options.service.clear();  // ApplyBazelSettings chooses one if none is given
   if (const auto status = line.Parse(argc, argv, FailWith)) return *status;
   return Run(options);
 }

@@ -12,7 +12,7 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-auto Lacks(const std::string& option) {
+auto ErrorOfMissingPart(const std::string& option) {
   return Error(option + ": this program is only a part of cmapsim; use tools/check, or cmapsim");
 }
 
@@ -21,10 +21,10 @@ std::vector<Command> AddOnlyCheck(CommandLine& line, const std::string& findings
   const CheckExtensions none = {
       .add_cluster_rules = [](CommandLine&) {},
       .check_clusters = [](SearchOptions&, const std::string&) -> ErrorOr<int> {
-        return Lacks("--cluster");
+        return ErrorOfMissingPart("--cluster");
       },
       .comparison_with_old_results = [](const SearchOptions&) -> ErrorOr<CompareCheck> {
-        return Lacks("--baseline");
+        return ErrorOfMissingPart("--baseline");
       }};
   return {AddCheck(line, findings_directory, none)};
 }

@@ -45,7 +45,7 @@ void MeasurePairs(benchmark::State& state, const Comparison& comparison) {
 }
 
 // "58,300" or "0.93": three digits are enough.
-std::string Short(double value) {
+std::string FormatFigure(double value) {
   if (value < 1000) return fmt::format("{:.3g}", value);
   return fmt::format("{}", fmt::group_digits(std::llround(value)));
 }
@@ -92,7 +92,7 @@ void ComparisonReporter::ReportRuns(const std::vector<Run>& runs) {
       others.push_back(run);
       continue;
     }
-    const auto figure = [&](const char* name) { return Short(counters.at(name).value); };
+    const auto figure = [&](const char* name) { return FormatFigure(counters.at(name).value); };
     fmt::print("{}: {} a second, {} {}: {} times ({} to {})\n", run.run_name.function_name,
                figure(kOurs), run.report_label, figure(kInstead), figure(kTimes), figure(kLeast),
                figure(kMost));

@@ -27,7 +27,7 @@ Plan GetOneKey(const char* fault_name, int error_number) {
 }
 
 // Measures how often per second a worker runs the plan. Every ending counts.
-ErrorOr<ComparedRates> Against(const Plan& plan, std::function<Rate()> instead) {
+ErrorOr<ComparedRates> CompareWithPlan(const Plan& plan, std::function<Rate()> instead) {
   constexpr uint32_t kRepeat = 20'000;
   auto opened = OpenSimulated(Transport::kShm);
   if (!opened) return Error(opened.error());
@@ -44,32 +44,33 @@ ErrorOr<ComparedRates> Against(const Plan& plan, std::function<Rate()> instead) 
   return ComparedRates{.ours = ours, .instead = std::move(instead)};
 }
 
-ErrorOr<ComparedRates> AnErrno() {
-  if (auto there = Needs("strace", "strace"); !there) return Error(there.error());
-  return Against(GetOneKey("host.send.errno", EPIPE), [] {
-    return CommandsBesideCorosync(std::string("strace -qq --seccomp-bpf -f -e trace=sendto "
-                                              "-e inject=sendto:error=EPIPE:when=1 ") +
-                                      kGet,
-                                  20, true);
+ErrorOr<ComparedRates> OpenErrnoComparison() {
+  if (auto there = RequireProgram("strace", "strace"); !there) return Error(there.error());
+  return CompareWithPlan(GetOneKey("host.send.errno", EPIPE), [] {
+    return RateOfCommandBesideCorosync(std::string("strace -qq --seccomp-bpf -f -e trace=sendto "
+                                                   "-e inject=sendto:error=EPIPE:when=1 ") +
+                                           kGet,
+                                       20, true);
   });
 }
 
-ErrorOr<ComparedRates> AFailingAllocation() {
-  if (auto there = Needs("fiu-run", "fiu-utils"); !there) return Error(there.error());
-  return Against(GetOneKey("host.malloc.errno", ENOMEM), [] {
-    return CommandsBesideCorosync(
+ErrorOr<ComparedRates> OpenAllocationComparison() {
+  if (auto there = RequireProgram("fiu-run", "fiu-utils"); !there) return Error(there.error());
+  return CompareWithPlan(GetOneKey("host.malloc.errno", ENOMEM), [] {
+    return RateOfCommandBesideCorosync(
         std::string("fiu-run -x -c 'enable name=libc/mm/malloc,onetime' ") + kGet, 20, true);
   });
 }
 
-ErrorOr<ComparedRates> AnHour() {
-  if (auto there = Needs("faketime", "faketime"); !there) return Error(there.error());
+ErrorOr<ComparedRates> OpenHourComparison() {
+  if (auto there = RequireProgram("faketime", "faketime"); !there) return Error(there.error());
   Plan plan = ReadPlan("event-after-a-day.yaml");
   for (Step& step : plan.steps) {
     if (step.after_ns > 0) step.after_ns = 3600 * kSecond;
   }
   // An hour takes a second. If time were much faster, the program's own start would take minutes.
-  return Against(plan, [] { return Commands("faketime -f '+0 x3600' sleep 3600", 1); });
+  return CompareWithPlan(plan,
+                         [] { return RateOfCommand("faketime -f '+0 x3600' sleep 3600", 1); });
 }
 
 }  // namespace
@@ -77,11 +78,11 @@ ErrorOr<ComparedRates> AnHour() {
 void CompareFaults() {
   Compare({.figure = "cases with an errno at the nth call",
            .instead = "with strace -e inject",
-           .open = AnErrno});
+           .open = OpenErrnoComparison});
   Compare({.figure = "cases with a failing allocation",
            .instead = "with libfiu",
-           .open = AFailingAllocation});
-  Compare({.figure = "waits of an hour", .instead = "with faketime", .open = AnHour});
+           .open = OpenAllocationComparison});
+  Compare({.figure = "waits of an hour", .instead = "with faketime", .open = OpenHourComparison});
 }
 
 }  // namespace tools

@@ -15,7 +15,7 @@ namespace {
 class FuzzedPrograms {
  public:
   static ErrorOr<std::shared_ptr<FuzzedPrograms>> Build() {
-    if (auto there = Needs("clang", "clang"); !there) return Error(there.error());
+    if (auto there = RequireProgram("clang", "clang"); !there) return Error(there.error());
     auto programs = std::make_shared<FuzzedPrograms>();
     if (mkdtemp(programs->directory_.data()) == nullptr) return SystemError("no directory");
     const std::string compile = "clang -O1 -g -Itesting/include -o " + programs->directory_;
@@ -26,7 +26,7 @@ class FuzzedPrograms {
          {"/values fixtures/fuzz/values.c" + as_target,
           "/limit fixtures/example_workspace/fuzz/*.c" + as_target,
           std::string("/program fixtures/fuzz/values.c -DPROGRAM -fsanitize=address -lcmap")}) {
-      if (const Rate built = Commands(compile + rest, 1); !built) return Error(built.error());
+      if (const Rate built = RateOfCommand(compile + rest, 1); !built) return Error(built.error());
     }
     return programs;
   }
@@ -47,20 +47,20 @@ class FuzzedPrograms {
 
  private:
   static Rate RateOfRuns(int runs, const std::string& before, const std::string& after = "") {
-    return Times(Commands(before + std::to_string(runs) + after, 1), runs);
+    return Times(RateOfCommand(before + std::to_string(runs) + after, 1), runs);
   }
 
   std::string directory_ = std::filesystem::temp_directory_path() / "cmapsim-bench-XXXXXX";
 };
 
-ErrorOr<ComparedRates> BesideTheCommand() {
+ErrorOr<ComparedRates> OpenCommandComparison() {
   return FuzzedPrograms::Build().map([](const auto& programs) {
     return ComparedRates{.ours = [programs] { return programs->Executions("values"); },
                          .instead = [programs] { return programs->RunsOfCommand(); }};
   });
 }
 
-ErrorOr<ComparedRates> WithSettled() {
+ErrorOr<ComparedRates> OpenSettlingComparison() {
   return FuzzedPrograms::Build().map([](const auto& programs) {
     return ComparedRates{.ours = [programs] { return programs->Executions("limit"); },
                          .instead = [programs] { return programs->Executions("values"); }};
@@ -72,10 +72,10 @@ ErrorOr<ComparedRates> WithSettled() {
 void CompareFuzzing() {
   Compare({.figure = "executions of a fuzz target with ASan",
            .instead = "runs of cmapsim fuzz, one job",
-           .open = BesideTheCommand});
+           .open = OpenCommandComparison});
   Compare({.figure = "executions of a fuzz target that reconnects and settles",
            .instead = "of one that does neither",
-           .open = WithSettled});
+           .open = OpenSettlingComparison});
 }
 
 }  // namespace tools

@@ -10,19 +10,19 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-ComparedRates ARun() {
+ComparedRates OpenRunComparison() {
   constexpr int kRuns = 20;
-  return {.ours = [] { return Commands(std::string(kCmapsim) + " run -- " + kGet, kRuns); },
-          .instead = [] { return CommandsBesideCorosync(kGet, kRuns); }};
+  return {.ours = [] { return RateOfCommand(std::string(kCmapsim) + " run -- " + kGet, kRuns); },
+          .instead = [] { return RateOfCommandBesideCorosync(kGet, kRuns); }};
 }
 
 // The kernel does next to nothing for this call.
-ErrorOr<ComparedRates> CaughtCalls() {
-  if (auto there = Needs("strace", "strace"); !there) return Error(there.error());
+ErrorOr<ComparedRates> OpenSystemCallComparison() {
+  if (auto there = RequireProgram("strace", "strace"); !there) return Error(there.error());
   const auto under = [](const std::string& tool, int calls) {
-    return Times(
-        Commands(tool + " perl -e 'umask 0 for 1.." + std::to_string(calls) + "'", /*times=*/1),
-        calls);
+    return Times(RateOfCommand(tool + " perl -e 'umask 0 for 1.." + std::to_string(calls) + "'",
+                               /*times=*/1),
+                 calls);
   };
   return ComparedRates{.ours = [=] { return under(std::string(kCmapsim) + " run --", 400'000); },
                        .instead = [=] { return under("strace -o /dev/null", 20'000); }};
@@ -30,7 +30,7 @@ ErrorOr<ComparedRates> CaughtCalls() {
 
 // Injects errnos that a sweep injects too, each in a run of its own. None of them makes the client
 // wait, because that would favour the sweep.
-Rate Traced() {
+Rate RateUnderStrace() {
   constexpr std::array kErrnos = {"socket:error=EMFILE", "socket:error=ENOMEM",
                                   "openat:error=EMFILE", "openat:error=ENOMEM"};
   std::string all;
@@ -39,24 +39,27 @@ Rate Traced() {
            std::string(fault.substr(0, fault.find(':'))) + " -e inject=" + std::string(fault) +
            ":when=1 " + kGet + "; ";
   }
-  return Times(CommandsBesideCorosync(all, 3, true), kErrnos.size());
+  return Times(RateOfCommandBesideCorosync(all, 3, true), kErrnos.size());
 }
 
-ErrorOr<ComparedRates> ASweep() {
-  if (auto there = Needs("strace", "strace"); !there) return Error(there.error());
+ErrorOr<ComparedRates> OpenSweepComparison() {
+  if (auto there = RequireProgram("strace", "strace"); !there) return Error(there.error());
   return ComparedRates{.ours = [] { return RunsOfSweep(std::string("--jobs=1 -- ") + kGet); },
-                       .instead = Traced};
+                       .instead = RateUnderStrace};
 }
 
 }  // namespace
 
 void ComparePrograms() {
-  Compare({.figure = "runs of corosync-cmapctl -g", .instead = "with corosync", .open = ARun});
+  Compare({.figure = "runs of corosync-cmapctl -g",
+           .instead = "with corosync",
+           .open = OpenRunComparison});
   Compare({.figure = "runs of a sweep of corosync-cmapctl -g, one job",
            .instead = "with strace -e inject",
-           .open = ASweep});
-  Compare(
-      {.figure = "system calls caught in a world", .instead = "by strace", .open = CaughtCalls});
+           .open = OpenSweepComparison});
+  Compare({.figure = "system calls caught in a world",
+           .instead = "by strace",
+           .open = OpenSystemCallComparison});
 }
 
 }  // namespace tools

@@ -40,7 +40,7 @@ double LoopRate(const std::function<Nanos()>& clock) {
 
 // Requests to corosync per second of real time.
 Rate BareLoop(Transport transport) {
-  return BesideDaemon(kCorosync, transport, [] { return LoopRate([] { return RealNow(); }); });
+  return RateBesideDaemon(kCorosync, transport, [] { return LoopRate([] { return RealNow(); }); });
 }
 
 // Requests per second of the processor time that the client and the service use together. Both run
@@ -54,7 +54,7 @@ Rate PinnedLoop(const std::string& service, Transport transport) {
   CPU_SET(CpuForJob(0), &one);
   // The sandbox and the service inherit the processor.
   if (sched_setaffinity(0, sizeof one, &one) != 0) return Error("sched_setaffinity failed");
-  const Rate rate = BesideDaemon(service, transport, []() -> double {
+  const Rate rate = RateBesideDaemon(service, transport, []() -> double {
     const pid_t listener = ListenerPid();
     if (ProcessCpuTime(listener) == 0) return -1;
     return LoopRate([=] { return RealNow(CLOCK_PROCESS_CPUTIME_ID) + ProcessCpuTime(listener); });

@@ -28,7 +28,7 @@ Plan WholeScenario() {
 }
 
 // Seconds for `repeat` runs of the plan.
-ErrorOr<double> Repeat(WorkerTarget& target, const Plan& plan, uint32_t repeat) {
+ErrorOr<double> SecondsOfRepeats(WorkerTarget& target, const Plan& plan, uint32_t repeat) {
   ErrorOr<std::string_view> trace;
   const double seconds =
       SecondsOf([&] { trace = target.RunRepeated(plan, TraceLevel::kHost, repeat); });
@@ -42,7 +42,7 @@ ErrorOr<double> Repeat(WorkerTarget& target, const Plan& plan, uint32_t repeat) 
 
 using Targets = std::vector<std::shared_ptr<SimulatedTarget>>;
 
-ErrorOr<Targets> OnEachCore(Transport transport) {
+ErrorOr<Targets> OpenTargetForEachCore(Transport transport) {
   Targets targets;
   for (unsigned i = 0; i < std::max(1U, std::thread::hardware_concurrency()); ++i) {
     auto target = OpenSimulated(transport);
@@ -54,10 +54,10 @@ ErrorOr<Targets> OnEachCore(Transport transport) {
 
 // Runs whole scenarios with one worker on each core, as `check` does. Beside corosync there is one
 // client, and the daemon has the other core.
-ErrorOr<ComparedRates> Scenarios(Transport transport) {
+ErrorOr<ComparedRates> OpenScenarioComparison(Transport transport) {
   constexpr uint32_t kSimulated = 10'000;
   constexpr uint32_t kLive = 200;
-  auto targets = OnEachCore(transport);
+  auto targets = OpenTargetForEachCore(transport);
   if (!targets) return Error(targets.error());
   auto opened = OpenLive(transport);
   if (!opened) return Error(opened.error());
@@ -67,7 +67,8 @@ ErrorOr<ComparedRates> Scenarios(Transport transport) {
     const double seconds = SecondsOf([&] {
       std::vector<std::thread> threads;
       for (size_t i = 0; i < targets.size(); ++i) {
-        threads.emplace_back([&, i] { taken[i] = Repeat(*targets[i], plan, kSimulated); });
+        threads.emplace_back(
+            [&, i] { taken[i] = SecondsOfRepeats(*targets[i], plan, kSimulated); });
       }
       for (std::thread& thread : threads) thread.join();
     });
@@ -77,7 +78,7 @@ ErrorOr<ComparedRates> Scenarios(Transport transport) {
     return PerSecond(static_cast<double>(kSimulated * targets.size()), seconds);
   };
   const auto run_live = [live, plan = WholeScenario()]() -> Rate {
-    const auto seconds = Repeat(*live, plan, kLive);
+    const auto seconds = SecondsOfRepeats(*live, plan, kLive);
     if (!seconds) return Error(seconds.error());
     return PerSecond(kLive, *seconds);
   };
@@ -131,7 +132,7 @@ constexpr int kLiveBatches = 20;
 enum class Timed { kSets, kEvents };
 
 Rate LiveRate(Transport transport, Timed timed) {
-  return BesideDaemon(kCorosync, transport, [timed] {
+  return RateBesideDaemon(kCorosync, transport, [timed] {
     TrackingClient client;
     double seconds = 0;
     for (int i = 0; i < kLiveBatches; ++i) {
@@ -144,7 +145,7 @@ Rate LiveRate(Transport transport, Timed timed) {
 }
 
 // The time of events is what their dispatch adds to a run.
-ErrorOr<ComparedRates> Batches(Timed timed, Transport transport) {
+ErrorOr<ComparedRates> OpenBatchComparison(Timed timed, Transport transport) {
   auto opened = OpenSimulated(transport);
   if (!opened) return Error(opened.error());
   const std::shared_ptr<SimulatedTarget> target = std::move(*opened);
@@ -152,7 +153,7 @@ ErrorOr<ComparedRates> Batches(Timed timed, Transport transport) {
     const Plan whole = TrackedSets(kBatch, timed == Timed::kEvents);
     // On a busy machine the difference can be negative, which must not fail CI.
     if (timed == Timed::kSets || brief_benchmark) {
-      return Repeat(*target, whole, kSimulatedBatches).and_then([](double seconds) {
+      return SecondsOfRepeats(*target, whole, kSimulatedBatches).and_then([](double seconds) {
         return PerSecond(kBatch * kSimulatedBatches, seconds);
       });
     }
@@ -161,8 +162,8 @@ ErrorOr<ComparedRates> Batches(Timed timed, Transport transport) {
     const Plan sets = TrackedSets(kBatch, false);
     std::vector<double> differences;
     while (std::ssize(differences) < kSimulatedBatches / kAtOnce) {
-      const auto seconds = Repeat(*target, whole, kAtOnce);
-      const auto of_sets = seconds ? Repeat(*target, sets, kAtOnce) : seconds;
+      const auto seconds = SecondsOfRepeats(*target, whole, kAtOnce);
+      const auto of_sets = seconds ? SecondsOfRepeats(*target, sets, kAtOnce) : seconds;
       if (!of_sets) return Error(of_sets.error());
       differences.push_back(*seconds - *of_sets);
     }
@@ -178,9 +179,10 @@ void CompareScenarios() {
     const auto add = [transport](const char* figure, std::function<ErrorOr<ComparedRates>()> open) {
       Compare({figure + std::string(TransportName(transport)), "with corosync", std::move(open)});
     };
-    add("whole scenarios, ", [=] { return Scenarios(transport); });
-    add("sets, ", [=] { return Batches(Timed::kSets, transport); });
-    add("pending events dispatched, ", [=] { return Batches(Timed::kEvents, transport); });
+    add("whole scenarios, ", [=] { return OpenScenarioComparison(transport); });
+    add("sets, ", [=] { return OpenBatchComparison(Timed::kSets, transport); });
+    add("pending events dispatched, ",
+        [=] { return OpenBatchComparison(Timed::kEvents, transport); });
   }
 }
 

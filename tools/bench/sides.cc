@@ -77,8 +77,8 @@ double SecondsOf(const std::function<void()>& body) {
   return std::chrono::duration<double>(Clock::now() - begin).count();
 }
 
-Rate BesideDaemon(const std::string& binary, Transport transport,
-                  const std::function<double()>& body, const std::string& configuration) {
+Rate RateBesideDaemon(const std::string& binary, Transport transport,
+                      const std::function<double()>& body, const std::string& configuration) {
   const auto text = RunInSandbox([&]() -> std::string {
     Daemon daemon({.binary = std::filesystem::absolute(binary),
                    .transport = transport,
@@ -94,20 +94,20 @@ Rate BesideDaemon(const std::string& binary, Transport transport,
   return rate;
 }
 
-Rate CommandsBesideCorosync(const std::string& command, int times, bool any_status) {
-  return BesideDaemon(
+Rate RateOfCommandBesideCorosync(const std::string& command, int times, bool any_status) {
+  return RateBesideDaemon(
       kCorosync, Transport::kShm, [&] { return CommandRate(command, times, any_status); },
       // corosync-quorumtool fails without it.
       "quorum {\n  provider: corosync_votequorum\n}\n");
 }
 
-Rate Commands(const std::string& command, int times) {
+Rate RateOfCommand(const std::string& command, int times) {
   const double rate = CommandRate(command, times, /*any_status=*/false);
   if (rate <= 0) return Error("this failed: " + command);
   return rate;
 }
 
-ErrorOr<void> Needs(const std::string& program, const std::string& package) {
+ErrorOr<void> RequireProgram(const std::string& program, const std::string& package) {
   if (std::system(("command -v " + program + " >/dev/null").c_str()) == 0) return {};
   return Error("not measured: " + program + " is missing (Debian package " + package + ")");
 }

@@ -38,23 +38,23 @@ inline constexpr char kServedService[] = "sim/service/server/corosync";
 
 // Calls `body` in a sandbox with a daemon that accepts clients. `body` returns a rate, or less than
 // 0 if something failed.
-[[nodiscard]] Rate BesideDaemon(const std::string& binary, Transport transport,
-                                const std::function<double()>& body,
-                                const std::string& configuration = "");
+[[nodiscard]] Rate RateBesideDaemon(const std::string& binary, Transport transport,
+                                    const std::function<double()>& body,
+                                    const std::string& configuration = "");
 
 // How many times per second a shell runs this command beside a corosync, one after another. Each
 // run must end with status 0, unless `any_status`.
-[[nodiscard]] Rate CommandsBesideCorosync(const std::string& command, int times,
-                                          bool any_status = false);
+[[nodiscard]] Rate RateOfCommandBesideCorosync(const std::string& command, int times,
+                                               bool any_status = false);
 // How many times per second a shell runs this command, without a sandbox or a daemon. Each run must
 // end with status 0.
-[[nodiscard]] Rate Commands(const std::string& command, int times);
+[[nodiscard]] Rate RateOfCommand(const std::string& command, int times);
 
 // How many runs per second `cmapsim sweep WORDS` makes, timed from its start to its last line.
 [[nodiscard]] Rate RunsOfSweep(const std::string& words);
 
 // Returns an error if a program that a comparison needs is not installed.
-[[nodiscard]] ErrorOr<void> Needs(const std::string& program, const std::string& package);
+[[nodiscard]] ErrorOr<void> RequireProgram(const std::string& program, const std::string& package);
 
 }  // namespace tools
 }  // namespace cmapsim

@@ -154,7 +154,8 @@ void RegisterSweeps() {
                       const std::string& command) {
     constexpr int kTimes = 20;
     Register({figure, kSweep + options + IfBrief(" --shard=1/16") + " -- " + command, kRuns,
-              "runs with corosync", [command] { return CommandsBesideCorosync(command, kTimes); }});
+              "runs with corosync",
+              [command] { return RateOfCommandBesideCorosync(command, kTimes); }});
   };
   const std::string get = kGet;
   add("sweep -- " + get, "", get);

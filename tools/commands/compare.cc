@@ -40,7 +40,7 @@ bool AreShardsOfOneSearch(const ResultFile& file, const ResultFile& other) {
 
 // Of the files that have one target or program, returns those of the new search. The first file is
 // of the old one. If all are of that search, repeated shards are the new one.
-ErrorOr<Files> NewAmong(const Files& files) {
+ErrorOr<Files> FilesOfNewSearch(const Files& files) {
   const auto is_like_first = [&](const auto* file) {
     return AreShardsOfOneSearch(*file, *files[0]);
   };
@@ -63,7 +63,7 @@ ErrorOr<Files> NewAmong(const Files& files) {
 }
 
 // Returns the old and the new results. One without a partner is old if the first file has it.
-ErrorOr<std::array<Side, 2>> SidesOf(const Side& files) {
+ErrorOr<std::array<Side, 2>> SplitIntoOldAndNew(const Side& files) {
   if (files.size() == 1) return Error("NEW.json is required");
   std::map<std::string, Files> by_name;
   for (const ResultFile& file : files) {
@@ -72,7 +72,7 @@ ErrorOr<std::array<Side, 2>> SidesOf(const Side& files) {
   }
   std::map<std::string, Files> new_by_name;
   for (const auto& [name, all] : by_name) {
-    const auto later = NewAmong(all);
+    const auto later = FilesOfNewSearch(all);
     if (!later) return Error(later.error());
     new_by_name[name] = later->empty() && all[0] != files.data() ? all : *later;
   }
@@ -105,8 +105,8 @@ const ShardIdentity* CommonShardOf(const Side& files) {
 
 Comparison CompareMerged(const Side& before, const Side& after, const std::string& findings) {
   Relocation relocation(findings);
-  Comparison comparison =
-      CompareFiles(Joined(MergeShards(before)), Joined(MergeShards(after, &relocation)));
+  Comparison comparison = CompareFiles(JoinResultFiles(MergeShards(before)),
+                                       JoinResultFiles(MergeShards(after, &relocation)));
   if (comparison.status() == kFinding) {
     relocation.WritePlans();
   } else {
@@ -131,12 +131,12 @@ ErrorOr<int> Run(const std::vector<std::string>& paths, const std::string& findi
     if (!file) return Error(file.error());
     files.push_back(std::move(*file));
   }
-  const auto sides = SidesOf(files);
+  const auto sides = SplitIntoOldAndNew(files);
   if (!sides) return Error(sides.error());
   const auto& [before, after] = *sides;
   Comparison comparison;
   if (const ShardIdentity* const shard = CommonShardOf(files)) {
-    comparison = CompareFiles(Joined(before), Joined(after));
+    comparison = CompareFiles(JoinResultFiles(before), JoinResultFiles(after));
     comparison.notes.push_back("only shard " + std::to_string(shard->index) +
                                " is compared; the others are missing");
   } else {

@@ -157,7 +157,7 @@ std::string ListSteps(const Glob& glob) {
 }
 
 // The message for an unknown word: similar words, and what can be explained.
-std::string Unknown(const std::string& word) {
+std::string DescribeUnknownWord(const std::string& word) {
   std::vector<std::string_view> known;
   const std::vector<Clause>& clauses = ClauseRegister::Get().clauses();
   for (const Clause& clause : clauses) {
@@ -217,7 +217,7 @@ int Run(const std::string& word) {
     text = ListSteps(*glob) + ListClauses(word) + ListClusterClauses(word) +
            ListRemedies(word, *glob) + ListProgramFindings(word, *glob) + ListFaults(*glob) +
            ListProperties(*glob) + ListSituations(*glob);
-    if (text.empty()) return FailWith(Unknown(word));
+    if (text.empty()) return FailWith(DescribeUnknownWord(word));
   }
   if (auto written = WriteText(text); !written) return FailWith(written.error());
   return kConforms;

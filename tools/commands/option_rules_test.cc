@@ -151,7 +151,7 @@ class RuleWalk {
       const ParsedUse use(words, facts);
       if (!use.syntax_error.empty()) continue;
       tried = fmt::to_string(fmt::join(words, " "));
-      const auto breaches = use.command().Breaches(use.command().rules()[index_], facts);
+      const auto breaches = use.command().DescribeBreaches(use.command().rules()[index_], facts);
       if (breaches.empty() == breaks) continue;
       if (breaks) ExpectSaid(use, breaches.front(), tried);
       return true;

@@ -19,7 +19,7 @@ constexpr std::string_view kOnlySimulated =
     "service`; expected --service=sim";
 
 // The program is the client, so the plan may only have steps of others.
-ErrorOr<void> CheckPlan(const Plan& plan, const std::string& file) {
+ErrorOr<void> CheckPlanSuitsProgram(const Plan& plan, const std::string& file) {
   for (const Step& step : plan.steps) {
     if (IsOtherStep(step)) continue;
     return Error(file + ": step " + std::to_string(step.id) + " (" + std::string(OpName(step.op)) +
@@ -61,7 +61,7 @@ ErrorOr<Plan> ReadPlan(const std::string& path) {
 ErrorOr<Plan> ReadProgramPlan(const std::string& path) {
   auto plan = ReadPlan(path);
   if (!plan) return plan;
-  if (auto fits = CheckPlan(*plan, path); !fits) return Error(fits.error());
+  if (auto fits = CheckPlanSuitsProgram(*plan, path); !fits) return Error(fits.error());
   return plan;
 }
 

@@ -62,14 +62,14 @@ ErrorOr<void> CheckExpectation(const std::string& text) {
 
 // An ending without a detail stands for all of its kind: "crash" for "crash SIGSEGV". But
 // "finished" means that the service lived, too.
-bool Fits(std::string_view words, std::string_view expected) {
+bool EndingMatches(std::string_view words, std::string_view expected) {
   return words == expected || (expected != EndingName(EndingKind::kFinished) &&
                                words.starts_with(std::string(expected) + " "));
 }
 
 // Describes a result that differs from the expected one. Empty if it is as expected.
-std::string Unexpected(const ReplayOptions& options, const std::string& trace,
-                       const std::string& digest) {
+std::string DescribeUnexpectedResult(const ReplayOptions& options, const std::string& trace,
+                                     const std::string& digest) {
   if (options.expect.empty()) return {};
   if (IsDigest(options.expect)) {
     return digest == options.expect ? ""
@@ -77,7 +77,7 @@ std::string Unexpected(const ReplayOptions& options, const std::string& trace,
   }
   const auto ending = EndingOf(trace);
   const std::string words = ending ? std::string(ending->words) : "no ending";
-  return Fits(words, options.expect)
+  return EndingMatches(words, options.expect)
              ? ""
              : "expected the ending " + Quoted(options.expect) + ", got " + Quoted(words);
 }
@@ -89,7 +89,7 @@ bool IsBreakdown(const TraceEnding& ending, bool of_program) {
          (ending.kind == kExit && !of_program) || !ending.service_ended.empty();
 }
 
-std::string_view WhyLimit(std::string_view limit) {
+std::string_view ExplainReachedLimit(std::string_view limit) {
   if (limit == "trace") return "the trace is full at 64 MiB; try --level=api, or a shorter plan";
   if (limit == "calls") return "it makes more than 100,000,000 calls; try a shorter plan";
   return "the virtual host got no more memory; raise ulimit -v, or let the plan hold fewer "
@@ -189,7 +189,8 @@ ErrorOr<std::string> Replay(const ReplayOptions& options, std::string& after_tra
   if (!trace) return Error(trace.error());
   SayPlanNotes(options.run.plan, *plan, *trace, UseByLibrary(*setup, **target, level));
   if (const auto ending = EndingOf(*trace); ending && ending->kind == EndingKind::kLimit) {
-    Inform("cmapsim: note: " + options.run.plan + ": " + std::string(WhyLimit(ending->detail)));
+    Inform("cmapsim: note: " + options.run.plan + ": " +
+           std::string(ExplainReachedLimit(ending->detail)));
   }
   if (!options.debug.any()) after_trace = NoteOnFailure(options, **target, *plan, *trace);
   return *trace;
@@ -214,7 +215,7 @@ int Run(const ReplayOptions& options) {
     Inform("cmapsim: note: " + options.run.plan + ": the run ended as " +
            std::string(ending->words) + "; replay judges the ending only with --expect");
   }
-  const std::string unexpected = Unexpected(options, *trace, digest);
+  const std::string unexpected = DescribeUnexpectedResult(options, *trace, digest);
   if (unexpected.empty()) return kConforms;
   static_cast<void>(FailWith(options.run.plan + ": " + unexpected));
   return kFinding;

@@ -32,8 +32,9 @@ struct ReportOptions {
   bool strict = false;
 };
 
-ErrorOr<std::string> Format(const std::vector<ResultFile>& files, const ResultFile& all,
-                            const std::vector<RunOnPage>& traces, const std::string& format) {
+ErrorOr<std::string> FormatResultsAs(const std::vector<ResultFile>& files, const ResultFile& all,
+                                     const std::vector<RunOnPage>& traces,
+                                     const std::string& format) {
   const bool has_cluster_results =
       all.searches.empty() && std::ranges::all_of(all.targets, IsClusterRecord);
   if (!traces.empty() && (!has_cluster_results || format != "html")) {
@@ -103,10 +104,11 @@ ErrorOr<int> Run(const CommandLine& line, const ReportOptions& options) {
   Relocation relocation(options.findings);
   const std::vector<ResultFile> files = MergeShards(given, &relocation);
   relocation.WritePlans();
-  const ResultFile all = Joined(files);
-  const auto written = Format(files, all, traces, options.format).and_then([&](const auto& text) {
-    return WriteOutput(options.output, text);
-  });
+  const ResultFile all = JoinResultFiles(files);
+  const auto written =
+      FormatResultsAs(files, all, traces, options.format).and_then([&](const auto& text) {
+        return WriteOutput(options.output, text);
+      });
   if (!written) return Error(written.error());
   if (options.strict || HasShards(given)) {
     for (const RecordedTarget& one : all.targets) Inform(one.target.name + ": " + one.outcome.line);

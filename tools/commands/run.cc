@@ -112,8 +112,8 @@ ErrorOr<void> PrintKeys(const RunResult& run) {
 }
 
 // Writes what the run has left, tells how it ended, and returns the command's exit status.
-int Finish(const RunOptions& options, const Plan& plan, const RunResult& run,
-           const PreparedWorld& world, const CallStack& crash) {
+int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult& run,
+                   const PreparedWorld& world, const CallStack& crash) {
   const RunBounds& bounds = world.spec.bounds;
   if (!options.trace.empty()) {
     if (auto written = WriteOutput(options.trace, run.trace); !written) {
@@ -215,8 +215,8 @@ std::optional<int> RunProgram(const RunOptions& options, const Plan& plan, const
       return FailWith(written.error());
     }
   }
-  const int status = Finish(options, plan, *ended, *world,
-                            StackOfCrash(*ended, crash.kept().value_or(CallStack())));
+  const int status = ReportEndOfRun(options, plan, *ended, *world,
+                                    StackOfCrash(*ended, crash.kept().value_or(CallStack())));
   if (ended->corosync_failed) {
     return FailWith("corosync itself failed during the run, as said above");
   }

@@ -95,7 +95,7 @@ ErrorOr<server::PlannedServiceOptions> ServiceOptionsOf(const ServeOptions& opti
   return service;
 }
 
-int ServeHere(const server::PlannedServiceOptions& options) {
+int ServeInThisProcess(const server::PlannedServiceOptions& options) {
   server::PlannedService service(options);
   if (auto begun = service.Begin(); !begun) return FailWith(begun.error());
   InformOfService("serving " + options.name + " over " +
@@ -155,7 +155,7 @@ std::vector<std::string> LinesToTell(const std::vector<std::string>& texts) {
 }
 
 // Sends the lines to a running `cmapsim serve`, and prints the answers.
-int Tell(const ServeOptions& options) {
+int SendControlLines(const ServeOptions& options) {
   const std::vector<std::string> lines = LinesToTell(options.tell);
   if (lines.empty()) return FailWith("--tell: the line is empty; expected a step, a fault or dump");
   const char* variable = std::getenv(kControlVariable);
@@ -207,10 +207,10 @@ int Tell(const ServeOptions& options) {
 }
 
 int Run(const ServeOptions& options) {
-  if (!options.tell.empty()) return Tell(options);
+  if (!options.tell.empty()) return SendControlLines(options);
   auto service = ServiceOptionsOf(options);
   if (!service) return FailWith(service.error());
-  return options.command.empty() ? ServeHere(*service)
+  return options.command.empty() ? ServeInThisProcess(*service)
                                  : ServeCommand(std::move(*service), options.command);
 }
 

@@ -50,7 +50,8 @@ struct ShrinkCommandOptions {
 };
 
 // Returns the first finding whose clause matches. An empty `clause` matches all.
-const PlanFinding* Choose(const std::vector<PlanFinding>& findings, const std::string& clause) {
+const PlanFinding* FirstMatchingFinding(const std::vector<PlanFinding>& findings,
+                                        const std::string& clause) {
   const ClausePattern pattern = ClausePattern::Checked(clause);
   for (const PlanFinding& finding : findings) {
     if (clause.empty() || pattern.Matches(finding.clause)) return &finding;
@@ -58,7 +59,8 @@ const PlanFinding* Choose(const std::vector<PlanFinding>& findings, const std::s
   return nullptr;
 }
 
-const PlanFinding* Find(const std::vector<PlanFinding>& findings, const std::string& id) {
+const PlanFinding* PlanFindingWithId(const std::vector<PlanFinding>& findings,
+                                     const std::string& id) {
   const auto at = std::ranges::find(findings, id, &Finding::id);
   return at == findings.end() ? nullptr : &*at;
 }
@@ -89,14 +91,14 @@ class ShrinkRun {
     const Clock::time_point deadline =
         begin + std::chrono::milliseconds(static_cast<int64_t>(options_.seconds * 1000)) -
         (Clock::now() - begin);
-    const PlanFinding* chosen = Choose(*findings, options_.clause);
+    const PlanFinding* chosen = FirstMatchingFinding(*findings, options_.clause);
     if (chosen == nullptr) return SayNothingFound(*findings);
     name_ = chosen->id;
     Inform("cmapsim: it shows: " + name_);
     plan = WithExplicitSchedule(std::move(plan));
     const size_t steps = CountSteps(plan);
     const ShrunkPlan small = ShrinkStructure(
-        std::move(plan), [this](const Plan& p) { return Shows(p); }, deadline);
+        std::move(plan), [this](const Plan& p) { return StillShowsFinding(p); }, deadline);
     if (!error_.empty()) return Error(error_);
     return Report(small, steps);
   }
@@ -114,25 +116,25 @@ class ShrinkRun {
     return kConforms;
   }
 
-  [[nodiscard]] bool Shows(const Plan& plan) {
+  [[nodiscard]] bool StillShowsFinding(const Plan& plan) {
     if (!error_.empty()) return false;
     const auto findings = judge_.Judge(plan);
     // A real daemon refuses some smaller plans, such as those with a too short first key.
     if (!findings && target_.unprepared().empty()) error_ = findings.error();
-    return findings && Find(*findings, name_) != nullptr;
+    return findings && PlanFindingWithId(*findings, name_) != nullptr;
   }
 
   // Replaces a random schedule by an explicit one, so that shrinking can remove single switches.
   Plan WithExplicitSchedule(Plan plan) {
     if (plan.tasks.empty() || plan.schedule.one_in == 0) return plan;
     Plan same = ExplicitSchedule(plan, judge_.trace());
-    return Shows(same) ? same : plan;
+    return StillShowsFinding(same) ? same : plan;
   }
 
   ErrorOr<int> Report(const ShrunkPlan& small, size_t steps) {
     const auto findings = judge_.Judge(small.plan);
     if (!findings) return Error(findings.error());
-    const PlanFinding* still = Find(*findings, name_);
+    const PlanFinding* still = PlanFindingWithId(*findings, name_);
     std::fprintf(stderr, "cmapsim: from %s to %zu, by trying %s%s\n", Count(steps, "step").c_str(),
                  CountSteps(small.plan), Count(small.tried, "plan").c_str(),
                  small.complete ? "" : "; stopped by --seconds");
@@ -191,7 +193,7 @@ ErrorOr<int> Shrink(const ShrinkCommandOptions& options) {
   if (!expectations) return Error(expectations.error());
   auto setup = PrepareTestSetup(options.run);
   if (!setup) return Error(setup.error());
-  TakeVersions(*expectations, setup->library);
+  ApplyStatedVersions(*expectations, setup->library);
   const auto target = OpenTargetOf(*setup, options.run, *plan);
   if (!target) return Error(target.error());
   return ShrinkRun(options, **target, *expectations).Run(*setup, *plan, begin);

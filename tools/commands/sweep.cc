@@ -110,7 +110,7 @@ class SweepWatch {
     return !limits_.Stops();
   }
 
-  void NoteUnits(int64_t done) {
+  void SetUnitsDone(int64_t done) {
     const std::lock_guard lock(mutex_);
     units_done_ = done;
   }
@@ -167,7 +167,8 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   sweep.go_on = [&watch](int64_t more_runs) { return watch.CountAndAskForMore(more_runs); };
   auto report = SweepAll(
       *scenarios, transports, [&](Transport transport) { return setup->OpenSimulated(transport); },
-      sweep, search.limits.jobs, [&](int64_t done, int64_t /*total*/) { watch.NoteUnits(done); });
+      sweep, search.limits.jobs,
+      [&](int64_t done, int64_t /*total*/) { watch.SetUnitsDone(done); });
   watch.End();
   if (!report) return Error(report.error());
   if (!options.plans.empty() && report->problem.empty() && !Interrupted()) {

@@ -38,14 +38,14 @@ struct DriverTestOptions {
 };
 
 // A test of a driver: a short plan that calls some functions, and the answers that it must get.
-struct DriverTest {
+struct DriverLesson {
   std::string functions;  // "cmap_set, cmap_get"
   std::string steps;      // of the plan, in YAML
   std::string answers;    // the trace's returns and callbacks, one on each line
 };
 
-// The result of one DriverTest, with the first answer that differs from the expected one.
-struct DriverTestResult {
+// The result of one DriverLesson, with the first answer that differs from the expected one.
+struct LessonResult {
   enum Outcome { kAsExpected, kNotOffered, kOtherwise };
   Outcome outcome = kAsExpected;
   std::string step;      // the call that differed, as in the trace
@@ -56,66 +56,72 @@ struct DriverTestResult {
 constexpr std::string_view kHead = "cmapsim: 1\nsteps:\n- {op: initialize}\n";
 constexpr std::string_view kConnected = "0 CS_OK handle=h1\n";
 
-DriverTest Connected(std::string functions, std::string steps, const std::string& answers) {
+DriverLesson LessonAfterConnecting(std::string functions, std::string steps,
+                                   const std::string& answers) {
   return {std::move(functions), std::move(steps), std::string(kConnected) + answers};
 }
 
 // The lesson for the typed functions of one type, such as cmap_set_uint8.
-DriverTest OfType(const std::string& type, const std::string& value) {
-  return Connected("cmap_set_" + type + ", cmap_get_" + type,
-                   "- {op: set_" + type + ", key: test.a, value: '" + type + ":" + value +
-                       "'}\n- {op: get_" + type + ", key: test.a}\n",
-                   "1 CS_OK\n2 CS_OK value=" + type + ":" + value + "\n");
+DriverLesson LessonOfType(const std::string& type, const std::string& value) {
+  return LessonAfterConnecting("cmap_set_" + type + ", cmap_get_" + type,
+                               "- {op: set_" + type + ", key: test.a, value: '" + type + ":" +
+                                   value + "'}\n- {op: get_" + type + ", key: test.a}\n",
+                               "1 CS_OK\n2 CS_OK value=" + type + ":" + value + "\n");
 }
 
-std::vector<DriverTest> MakeLessons() {
-  std::vector<DriverTest> lessons = {
-      Connected("cmap_initialize", "", ""),
-      Connected("cmap_finalize", "- {op: finalize}\n", "1 CS_OK\n"),
-      Connected("cmap_set, cmap_get",
-                "- {op: set, key: test.a, value: 'uint32:7'}\n"
-                "- {op: get, key: test.a, buffer: 16}\n"
-                "- {op: get, key: test.none, buffer: 16}\n",
-                "1 CS_OK\n2 CS_OK type=uint32 len=4 value=uint32:7\n3 CS_ERR_NOT_EXIST\n"),
-      Connected("cmap_delete, cmap_inc, cmap_dec",
-                "- {op: set, key: test.a, value: 'uint8:7'}\n- {op: inc, key: test.a}\n"
-                "- {op: dec, key: test.a}\n- {op: delete, key: test.a}\n"
-                "- {op: delete, key: test.a}\n",
-                "1 CS_OK\n2 CS_OK\n3 CS_OK\n4 CS_OK\n5 CS_ERR_NOT_EXIST\n"),
-      Connected("cmap_iter_init, cmap_iter_next, cmap_iter_finalize",
-                "- {op: set, key: test.a, value: 'uint8:7'}\n- {op: iter_init, key: test.}\n"
-                "- {op: iter_next}\n- {op: iter_next}\n- {op: iter_finalize}\n",
-                "1 CS_OK\n2 CS_OK iter=i1\n3 CS_OK key=test.a type=uint8 len=1\n"
-                "4 CS_ERR_NO_SECTIONS\n5 CS_OK\n"),
-      Connected("cmap_track_add, cmap_dispatch, cmap_track_delete",
-                "- {op: track_add, key: test.a, track: [add, modify, delete]}\n"
-                "- {op: set, key: test.a, value: 'uint8:7'}\n- {op: dispatch, mode: ALL}\n"
-                "- {op: track_delete}\n",
-                "1 CS_OK track=k1\n2 CS_OK\n"
-                "1 handle=h1 track=k1 event=ADD key=test.a new=uint8:7 old=unset!data\n"
-                "3 CS_OK\n4 CS_OK\n"),
-      Connected("calls within a notification",
-                "- op: track_add\n  key: test.a\n  track: [add]\n  on_callback:\n"
-                "  - steps: [{op: get, key: test.a, buffer: 16}]\n"
-                "- {op: set, key: test.a, value: 'uint8:7'}\n- {op: dispatch, mode: ONE}\n",
-                "1 CS_OK track=k1\n3 CS_OK\n"
-                "1 handle=h1 track=k1 event=ADD key=test.a new=uint8:7 old=unset!data\n"
-                "2 CS_OK type=uint8 len=1 value=uint8:7\n4 CS_OK\n"),
-      Connected("cmap_fd_get", "- {op: fd_get}\n- {op: poll, timeout: 0}\n",
-                "1 CS_OK fd=fd1\n2 CS_OK ready=none\n"),
-      Connected("cmap_context_set, cmap_context_get",
-                "- {op: context_set, context: 7}\n- {op: context_get}\n",
-                "1 CS_OK\n2 CS_OK context=7\n"),
-      Connected("cmap_initialize_map", "- {op: initialize_map, map: STATS, connection: 1}\n",
-                "1 CS_OK handle=h2\n"),
+std::vector<DriverLesson> MakeLessons() {
+  std::vector<DriverLesson> lessons = {
+      LessonAfterConnecting("cmap_initialize", "", ""),
+      LessonAfterConnecting("cmap_finalize", "- {op: finalize}\n", "1 CS_OK\n"),
+      LessonAfterConnecting(
+          "cmap_set, cmap_get",
+          "- {op: set, key: test.a, value: 'uint32:7'}\n"
+          "- {op: get, key: test.a, buffer: 16}\n"
+          "- {op: get, key: test.none, buffer: 16}\n",
+          "1 CS_OK\n2 CS_OK type=uint32 len=4 value=uint32:7\n3 CS_ERR_NOT_EXIST\n"),
+      LessonAfterConnecting("cmap_delete, cmap_inc, cmap_dec",
+                            "- {op: set, key: test.a, value: 'uint8:7'}\n- {op: inc, key: test.a}\n"
+                            "- {op: dec, key: test.a}\n- {op: delete, key: test.a}\n"
+                            "- {op: delete, key: test.a}\n",
+                            "1 CS_OK\n2 CS_OK\n3 CS_OK\n4 CS_OK\n5 CS_ERR_NOT_EXIST\n"),
+      LessonAfterConnecting(
+          "cmap_iter_init, cmap_iter_next, cmap_iter_finalize",
+          "- {op: set, key: test.a, value: 'uint8:7'}\n- {op: iter_init, key: test.}\n"
+          "- {op: iter_next}\n- {op: iter_next}\n- {op: iter_finalize}\n",
+          "1 CS_OK\n2 CS_OK iter=i1\n3 CS_OK key=test.a type=uint8 len=1\n"
+          "4 CS_ERR_NO_SECTIONS\n5 CS_OK\n"),
+      LessonAfterConnecting(
+          "cmap_track_add, cmap_dispatch, cmap_track_delete",
+          "- {op: track_add, key: test.a, track: [add, modify, delete]}\n"
+          "- {op: set, key: test.a, value: 'uint8:7'}\n- {op: dispatch, mode: ALL}\n"
+          "- {op: track_delete}\n",
+          "1 CS_OK track=k1\n2 CS_OK\n"
+          "1 handle=h1 track=k1 event=ADD key=test.a new=uint8:7 old=unset!data\n"
+          "3 CS_OK\n4 CS_OK\n"),
+      LessonAfterConnecting(
+          "calls within a notification",
+          "- op: track_add\n  key: test.a\n  track: [add]\n  on_callback:\n"
+          "  - steps: [{op: get, key: test.a, buffer: 16}]\n"
+          "- {op: set, key: test.a, value: 'uint8:7'}\n- {op: dispatch, mode: ONE}\n",
+          "1 CS_OK track=k1\n3 CS_OK\n"
+          "1 handle=h1 track=k1 event=ADD key=test.a new=uint8:7 old=unset!data\n"
+          "2 CS_OK type=uint8 len=1 value=uint8:7\n4 CS_OK\n"),
+      LessonAfterConnecting("cmap_fd_get", "- {op: fd_get}\n- {op: poll, timeout: 0}\n",
+                            "1 CS_OK fd=fd1\n2 CS_OK ready=none\n"),
+      LessonAfterConnecting("cmap_context_set, cmap_context_get",
+                            "- {op: context_set, context: 7}\n- {op: context_get}\n",
+                            "1 CS_OK\n2 CS_OK context=7\n"),
+      LessonAfterConnecting("cmap_initialize_map",
+                            "- {op: initialize_map, map: STATS, connection: 1}\n",
+                            "1 CS_OK handle=h2\n"),
   };
   constexpr std::string_view kIntegers[] = {"int8",  "uint8",  "int16", "uint16",
                                             "int32", "uint32", "int64", "uint64"};
   for (const std::string_view type : kIntegers)
-    lessons.push_back(OfType(std::string(type), type == "uint64" ? "4294967296" : "100"));
-  lessons.push_back(OfType("float", "0x3f800000"));
-  lessons.push_back(OfType("double", "0x3ff0000000000000"));
-  lessons.push_back(OfType("string", "\"sixteen-letters!\""));
+    lessons.push_back(LessonOfType(std::string(type), type == "uint64" ? "4294967296" : "100"));
+  lessons.push_back(LessonOfType("float", "0x3f800000"));
+  lessons.push_back(LessonOfType("double", "0x3ff0000000000000"));
+  lessons.push_back(LessonOfType("string", "\"sixteen-letters!\""));
   return lessons;
 }
 
@@ -145,7 +151,7 @@ std::string_view CallOf(std::string_view answer, std::span<const std::string_vie
 }
 
 // Runs the lesson's plan on the target and compares the answers. Fails if the target cannot be run.
-ErrorOr<DriverTestResult> Try(const DriverTest& lesson, Target& target) {
+ErrorOr<LessonResult> RunLesson(const DriverLesson& lesson, Target& target) {
   const auto plan = ParsePlan(std::string(kHead) + lesson.steps, lesson.functions);
   if (!plan) return Error(plan.error());
   const auto trace = target.Run(*plan, TraceLevel::kApi);
@@ -157,14 +163,13 @@ ErrorOr<DriverTestResult> Try(const DriverTest& lesson, Target& target) {
     const std::string_view wanted = TakeTo(expected, "\n");
     const std::string_view answer = i < got.size() ? got[i] : "nothing";
     if (answer == wanted) continue;
-    return DriverTestResult{.outcome = answer.ends_with(" NOT_OFFERED")
-                                           ? DriverTestResult::kNotOffered
-                                           : DriverTestResult::kOtherwise,
-                            .step = std::string(CallOf(wanted.empty() ? answer : wanted, calls)),
-                            .expected = std::string(WithoutNumber(wanted)),
-                            .got = std::string(WithoutNumber(answer))};
+    return LessonResult{.outcome = answer.ends_with(" NOT_OFFERED") ? LessonResult::kNotOffered
+                                                                    : LessonResult::kOtherwise,
+                        .step = std::string(CallOf(wanted.empty() ? answer : wanted, calls)),
+                        .expected = std::string(WithoutNumber(wanted)),
+                        .got = std::string(WithoutNumber(answer))};
   }
-  return DriverTestResult{};
+  return LessonResult{};
 }
 
 // The lines of the last plan. Each plan begins with a connection.
@@ -179,10 +184,10 @@ std::string Indented(std::string_view text) {
   return fmt::format("      {}", fmt::join(SplitAt(text, '\n'), "\n      "));
 }
 
-std::string Told(const DriverTest& lesson, const DriverTestResult& tried) {
+std::string DescribeLessonResult(const DriverLesson& lesson, const LessonResult& tried) {
   constexpr std::string_view kOutcomes[] = {"ok", "not offered", "WRONG"};
   std::string text = fmt::format("{:<12} {}\n", kOutcomes[tried.outcome], lesson.functions);
-  if (tried.outcome != DriverTestResult::kOtherwise) return text;
+  if (tried.outcome != LessonResult::kOtherwise) return text;
   return text + fmt::format("    call      {}\n    expected  {}\n    got       {}\n", tried.step,
                             tried.expected, tried.got);
 }
@@ -202,24 +207,24 @@ int Run(const DriverTestOptions& options) {
   if (!target) return FailWith(target.error());
   std::string text = (*target)->introduction() + "\n";
   int outcomes[3] = {};
-  for (const DriverTest& lesson : MakeLessons()) {
-    const auto tried = Try(lesson, **target);
+  for (const DriverLesson& lesson : MakeLessons()) {
+    const auto tried = RunLesson(lesson, **target);
     if (!tried) return FailWith(tried.error());
     ++outcomes[tried->outcome];
-    text += Told(lesson, *tried);
-    if (options.verbose || tried->outcome == DriverTestResult::kOtherwise) {
+    text += DescribeLessonResult(lesson, *tried);
+    if (options.verbose || tried->outcome == LessonResult::kOtherwise) {
       text += Indented(LastSession((*target)->LogTail(kMostLines))) + "\n";
     }
   }
-  text += fmt::format(
-      "{} as expected, {} wrong, {} not offered\n", outcomes[DriverTestResult::kAsExpected],
-      outcomes[DriverTestResult::kOtherwise], outcomes[DriverTestResult::kNotOffered]);
+  text +=
+      fmt::format("{} as expected, {} wrong, {} not offered\n", outcomes[LessonResult::kAsExpected],
+                  outcomes[LessonResult::kOtherwise], outcomes[LessonResult::kNotOffered]);
   const bool tried_none =
-      outcomes[DriverTestResult::kAsExpected] + outcomes[DriverTestResult::kOtherwise] == 0;
+      outcomes[LessonResult::kAsExpected] + outcomes[LessonResult::kOtherwise] == 0;
   if (tried_none) text += "nothing was judged: the driver does not offer cmap_initialize\n";
   if (auto written = WriteText(text); !written) return FailWith(written.error());
   if (tried_none) return kProblem;
-  return outcomes[DriverTestResult::kOtherwise] > 0 ? kFinding : kConforms;
+  return outcomes[LessonResult::kOtherwise] > 0 ? kFinding : kConforms;
 }
 
 }  // namespace

@@ -63,8 +63,8 @@ Written WriteSorted(const std::string& path, std::vector<std::string> lines) {
 // --- Plans --------------------------------------------------------------------
 
 // Adds the results of one plan over the target's transport. Each line starts with `begin`.
-Written NotePlan(const Plan& plan, Target& target, const std::string& begin,
-                 std::vector<std::string>& lines) {
+Written AddLinesOfPlan(const Plan& plan, Target& target, const std::string& begin,
+                       std::vector<std::string>& lines) {
   const auto api = target.Run(plan, TraceLevel::kApi);
   if (!api) return Error(api.error());
   lines.push_back(begin + "api\t" + Sha256Hex(*api));
@@ -92,7 +92,7 @@ Written NotePlan(const Plan& plan, Target& target, const std::string& begin,
   return {};
 }
 
-Written NotePlans(const Options& options) {
+Written WritePlanResults(const Options& options) {
   const auto setup = PrepareTestSetup(options.target);
   if (!setup) return Error(setup.error());
   std::vector<std::string> lines;
@@ -103,7 +103,7 @@ Written NotePlans(const Options& options) {
       const auto plan = ReadPlan(path);
       if (!plan) return Error(plan.error());
       const std::string begin = path + "\t" + std::string(TransportName(transport)) + "\t";
-      if (auto noted = NotePlan(*plan, **target, begin, lines); !noted) {
+      if (auto noted = AddLinesOfPlan(*plan, **target, begin, lines); !noted) {
         return Error(path + ": " + noted.error());
       }
     }
@@ -152,7 +152,7 @@ class Seen {
     return observations;
   }
 
-  void Note(const std::string& begin, std::vector<std::string>& lines) const {
+  void AddLines(const std::string& begin, std::vector<std::string>& lines) const {
     lines.push_back(begin + "runs\t" + std::to_string(runs_) + "\t" + traces_);
     for (const auto& [text, count] : counts_) {
       lines.push_back(begin + "seen\t" + text + "\t" + std::to_string(count));
@@ -188,7 +188,7 @@ class Results {
     passing.hash = Sha256Hex(passing.hash + seed + line);
   }
 
-  void Note(std::vector<std::string>& lines) const {
+  void AddLines(std::vector<std::string>& lines) const {
     for (const auto& [clause, passing] : passing_) {
       lines.push_back(clause + "\t" + std::to_string(passing.results) + "\t" +
                       std::to_string(passing.cases) + "\t" + passing.hash.substr(0, 16));
@@ -204,12 +204,12 @@ class Results {
   std::map<std::string, Passing> passing_;
 };
 
-Written NoteChecks(const Options& options) {
+Written WriteCheckResults(const Options& options) {
   auto setup = PrepareTestSetup(options.target);
   if (!setup) return Error(setup.error());
   auto expectations = ReadExpectations(options.expectations);
   if (!expectations) return Error(expectations.error());
-  TakeVersions(*expectations, setup->library);
+  ApplyStatedVersions(*expectations, setup->library);
   const ScratchDirectory scratch;
   Results results;
   std::vector<std::string> lines;
@@ -235,13 +235,13 @@ Written NoteChecks(const Options& options) {
       if (!report->problem.empty()) return Error(report->problem);
       const std::string seed_field = "seed " + std::to_string(seed) + "\t";
       const std::string transport_field = std::string(TransportName(transport)) + "\t";
-      seen.Note(seed_field + transport_field, lines);
+      seen.AddLines(seed_field + transport_field, lines);
       for (const Result& result : report->results) {
         results.Add(seed_field, transport_field, result, lines);
       }
     }
   }
-  results.Note(lines);
+  results.AddLines(lines);
   return WriteSorted(options.output, std::move(lines));
 }
 
@@ -272,7 +272,7 @@ int Main(int argc, char** argv) {
   check.AddFlag("--generated-alone", options.generated_alone,
                 "leave out the cases that are written down: error codes, errnos of cmap_dispatch");
   if (const auto status = line.Parse(argc, argv, Refuse)) return *status;
-  const Written written = plans.parsed() ? NotePlans(options) : NoteChecks(options);
+  const Written written = plans.parsed() ? WritePlanResults(options) : WriteCheckResults(options);
   return written ? 0 : Refuse(written.error());
 }
 

@@ -16,8 +16,8 @@ if [[ ! -e $library ]]; then
   exit 0
 fi
 
-# note DIRECTORY LIBRARY: writes the results of two plans and a small check.
-note() {
+# write_results DIRECTORY LIBRARY: writes the results of two plans and a small check.
+write_results() {
   mkdir -p "$work/$1"
   "$program" plans --library="$2" --output="$work/$1/plans.txt" fixtures/plans/scenarios/whole.yaml \
     fixtures/plans/sweep/death-leaves-an-empty-directory.yaml || fail "plans of $2"
@@ -28,8 +28,8 @@ note() {
 compare() { expect "$1" '' tools/dev/baseline --compare "$work/$2" "$work/$3"; }
 
 test_case 'two runs give the same files'
-note first "$library"
-note second "$library"
+write_results first "$library"
+write_results second "$library"
 compare 0 first second
 prints equal
 for kind in api host seen sweep; do
@@ -40,7 +40,7 @@ for kind in runs seen result; do
 done
 
 test_case 'another library gives other results'
-note wrong "$wrong"
+write_results wrong "$wrong"
 compare 1 first wrong
 grep -q '	cmap_initialize.handle_identifies	.*	departs	fail	' "$work/wrong/check.txt" ||
   fail "a library that is wrong departs from nothing"

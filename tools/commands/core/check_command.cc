@@ -79,11 +79,11 @@ ErrorOr<int> Run(CheckCommandOptions& options, const CheckExtensions& extensions
     for (const std::string& line : outcome->skipped) progress.Say(line);
   }
   const bool is_on_screen = search.prints_text() && search.output.empty();
-  const auto told =
-      Tell(search, ReportOfCheck(*outcome, {.colour = is_on_screen && OutputHasColours(),
-                                            .width = is_on_screen ? OutputWidth() : 0,
-                                            .verbose = search.verbose,
-                                            .directory = is_on_screen ? WorkingDirectory() : ""}));
+  const auto told = WriteSearchReport(
+      search, ReportOfCheck(*outcome, {.colour = is_on_screen && OutputHasColours(),
+                                       .width = is_on_screen ? OutputWidth() : 0,
+                                       .verbose = search.verbose,
+                                       .directory = is_on_screen ? WorkingDirectory() : ""}));
   if (!told) {
     const int status = FailWith(told.error());
     return search.old_results.empty() && outcome->status() == kFinding ? kFinding : status;

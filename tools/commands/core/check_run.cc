@@ -44,7 +44,7 @@ class Check {
     // Runs in the background, because the package manager takes most of a second.
     std::future<Identity> identity =
         std::async(std::launch::async, [&] { return IdentityOf(targets_.setup(), live); });
-    NameWhatWasFound();
+    PutFoundPathsIntoOptions();
     // A check removes its earlier findings, so one that --for cuts short is another search.
     const PlanDirectory directory(
         FindingDirectoryOf(search_.findings, targets_.setup().library.sha256, *search_.seed) +
@@ -52,9 +52,9 @@ class Check {
         OwnerOfSearch(search_, FormatDuration(search_.limits.duration)));
     findings_ = directory.path();
     if (auto cleared = ClearFindings(findings_); !cleared) return Error(cleared.error());
-    CheckOutcome outcome = CheckAll(planned);
+    CheckOutcome outcome = CheckEachTarget(planned);
     outcome.identity = identity.get();
-    if (!outcome.reports.empty()) NameRegained(outcome.reports.front().target);
+    if (!outcome.reports.empty()) ReportRegainedFunctions(outcome.reports.front().target);
     NameSearch(search_, outcome.identity);
     WriteIndex(outcome);
     // Otherwise the progress line would be in front of the message.
@@ -70,7 +70,7 @@ class Check {
 
  private:
   // The entry would hide that the function is lost again.
-  void NameRegained(const TargetInfo& target) {
+  void ReportRegainedFunctions(const TargetInfo& target) {
     for (const std::string& function : targets_.expectations().lacks) {
       if (!IsListed(function, target.lacking_functions))
         progress_.Say("fixed: " + function + " is there; take it out of `lacks`");
@@ -78,7 +78,7 @@ class Check {
   }
 
   // The command that repeats this check names what was found, and not where it was looked for.
-  void NameWhatWasFound() {
+  void PutFoundPathsIntoOptions() {
     if (targets_.setup().driver.empty()) options_.target.library = targets_.setup().library.path;
     if (!options_.target.service_command.empty() || options_.service == "sim" ||
         targets_.setup().served)
@@ -87,7 +87,7 @@ class Check {
     options_.target.corosync_library_dir = targets_.setup().corosync_library_dir;
   }
 
-  CheckOutcome CheckAll(const std::vector<PlannedTarget>& planned) {
+  CheckOutcome CheckEachTarget(const std::vector<PlannedTarget>& planned) {
     CheckOutcome outcome;
     const auto shrink_ms = static_cast<int64_t>(options_.shrink_seconds * 1000);
     for (const PlannedTarget& target : planned) {

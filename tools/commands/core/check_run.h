@@ -5,7 +5,7 @@
 //   ...
 //   Progress progress(stderr);
 //   auto outcome = RunCheck(options, progress);      // or an error
-//   auto told = Tell(options.search, ReportOfCheck(options.search, *outcome, {}));
+//   auto told = WriteSearchReport(options.search, ReportOfCheck(*outcome, {}));
 //   return outcome->status();
 #pragma once
 

@@ -90,7 +90,7 @@ std::vector<std::string> TextsOf(const auto& number) { return {fmt::to_string(nu
 
 // CLI11's own message names neither the given text nor the expected one.
 template <typename Number>
-CLI::Validator Between(Number least, Number most) {
+CLI::Validator RangeValidator(Number least, Number most) {
   const auto check = [range = CLI::Range(least, most), least, most](const std::string& text) {
     if (range(text).empty()) return std::string();
     return Quoted(text) + " is invalid; expected a number from " + TextOf(least) + " to " +
@@ -100,7 +100,7 @@ CLI::Validator Between(Number least, Number most) {
 }
 
 // Empty: the path exists, or it is an example that the command finds from any directory.
-std::string WhyMissing(const std::string& path, OptionType::Reads reads) {
+std::string WhyPathIsMissing(const std::string& path, OptionType::Reads reads) {
   struct stat status = {};
   if (stat(path.c_str(), &status) == 0) {
     const bool fits = reads != OptionType::kDirectories || S_ISDIR(status.st_mode);
@@ -132,12 +132,12 @@ CommandOption& CommandOption::Required() {
 // The help does not show validators. So the help text gives the range.
 
 CommandOption& CommandOption::InRange(int64_t least, int64_t most) {
-  option_->check(Between(least, most));
+  option_->check(RangeValidator(least, most));
   return *this;
 }
 
 CommandOption& CommandOption::InRealRange(double least, double most) {
-  option_->check(Between(least, most));
+  option_->check(RangeValidator(least, most));
   return *this;
 }
 
@@ -157,8 +157,8 @@ CommandLine& CommandLine::AddSubcommand(const std::string& name, const std::stri
   return *subcommands_.back();
 }
 
-CommandOption& CommandLine::Keep(CLI::Option* option, OptionType type,
-                                 std::function<std::vector<std::string>()> values) {
+CommandOption& CommandLine::RegisterOption(CLI::Option* option, OptionType type,
+                                           std::function<std::vector<std::string>()> values) {
   CommandOption& kept = options_.emplace_back(option);
   option->type_name(type.name);
   kept.kind_ = type.kind;
@@ -172,7 +172,7 @@ CommandOption& CommandLine::Keep(CLI::Option* option, OptionType type,
 CommandOption& CommandLine::AddOption(const std::string& name, OptionType type, Variable value,
                                       const std::string& help) {
   const auto add = [&](auto each) { return app_->add_option(name, each.get(), help); };
-  CommandOption& option = Keep(std::visit(add, value), type, [value] {
+  CommandOption& option = RegisterOption(std::visit(add, value), type, [value] {
     return std::visit(
         [](auto each) {
           if constexpr (std::is_same_v<typename decltype(each)::type, std::optional<uint64_t>>) {
@@ -216,19 +216,19 @@ CommandOption& CommandLine::AddParsed(const std::string& name, OptionType type,
       throw CLI::ValidationError(name, parsed.error());
     }
   };
-  return Keep(app_->add_option_function<std::string>(name, take, help), type,
-              [print] { return TextsOf(print()); });
+  return RegisterOption(app_->add_option_function<std::string>(name, take, help), type,
+                        [print] { return TextsOf(print()); });
 }
 
 CommandOption& CommandLine::AddFlag(const std::string& name, bool& value, const std::string& help) {
-  return Keep(app_->add_flag(name, value, help), "",
-              [&value] { return std::vector<std::string>(value ? 1 : 0); });
+  return RegisterOption(app_->add_flag(name, value, help), "",
+                        [&value] { return std::vector<std::string>(value ? 1 : 0); });
 }
 
 CommandOption& CommandLine::AddFlag(const std::string& name, OptionType type, std::string& value,
                                     const std::string& alone, const std::string& help) {
-  return Keep(app_->add_flag(name + "{" + alone + "}", value, help), type,
-              [&value] { return TextsOf(value); });
+  return RegisterOption(app_->add_flag(name + "{" + alone + "}", value, help), type,
+                        [&value] { return TextsOf(value); });
 }
 
 void CommandLine::Ignore(const std::vector<std::string>& names) {
@@ -337,8 +337,8 @@ std::string CommandLine::TypeOf(std::string_view term) const {
   return option == nullptr ? "" : option->option_->get_type_name();
 }
 
-bool CommandLine::Holds(std::string_view term, const std::vector<CommandFact>& facts,
-                        bool by_default) const {
+bool CommandLine::TermHolds(std::string_view term, const std::vector<CommandFact>& facts,
+                            bool by_default) const {
   if (term == kWithProgram) return program_ != nullptr && !program_->empty();
   if (const auto fact = std::ranges::find(facts, term, &CommandFact::term); fact != facts.end())
     return fact->holds;
@@ -350,11 +350,12 @@ bool CommandLine::Holds(std::string_view term, const std::vector<CommandFact>& f
          std::ranges::count(option->parsed_, term.substr(equals + 1)) > 0;
 }
 
-std::vector<std::string> CommandLine::Breaches(const OptionRule& rule,
-                                               const std::vector<CommandFact>& facts) const {
+std::vector<std::string> CommandLine::DescribeBreaches(
+    const OptionRule& rule, const std::vector<CommandFact>& facts) const {
   if ((rule.forms & form()) == 0) return {};
-  const auto other = std::ranges::find_if(
-      rule.others, [&](std::string_view term) { return Holds(term, facts, /*by_default=*/true); });
+  const auto other = std::ranges::find_if(rule.others, [&](std::string_view term) {
+    return TermHolds(term, facts, /*by_default=*/true);
+  });
   if (rule.needs == (other != rule.others.end())) return {};
   // An argument has its name in the help, such as PLAN.
   const auto name_of = [this](std::string_view term) {
@@ -367,7 +368,7 @@ std::vector<std::string> CommandLine::Breaches(const OptionRule& rule,
   const char* const note = rule.needs ? "has no effect without" : "has no effect with";
   std::vector<std::string> messages;
   for (const std::string_view term : rule.options) {
-    if (!Holds(term, facts, /*by_default=*/false)) continue;
+    if (!TermHolds(term, facts, /*by_default=*/false)) continue;
     messages.push_back(fmt::format("{} {} {}: {}", name_of(term), rule.is_note ? note : refusal,
                                    fmt::join(names, " or "), rule.reason));
   }
@@ -384,7 +385,7 @@ ErrorOr<void> CommandLine::CheckRules(const std::vector<CommandFact>& facts) con
       return std::ranges::count(facts, term, &CommandFact::term) > 0;
     };
     if (named.empty() != facts.empty() || !std::ranges::all_of(named, is_given)) continue;
-    for (std::string& message : Breaches(rule, facts)) {
+    for (std::string& message : DescribeBreaches(rule, facts)) {
       if (!rule.is_note) return Error(std::move(message));
       notes.push_back(std::move(message));
     }
@@ -393,7 +394,7 @@ ErrorOr<void> CommandLine::CheckRules(const std::vector<CommandFact>& facts) con
   return {};
 }
 
-ErrorOr<void> CommandLine::CheckSecondNames() const {
+ErrorOr<void> CommandLine::CheckAliasesAgree() const {
   std::map<const void*, const CLI::Option*> given;
   for (const CommandOption& one : options_) {
     if (one.variable_ == nullptr || one.option_->count() == 0) continue;
@@ -414,7 +415,7 @@ ErrorOr<void> CommandLine::CheckInputs() const {
       if (reads == OptionType::kBuild && value == kMachinesCorosync) continue;
       for (const std::string_view path :
            SplitAt(value, reads == OptionType::kDirectories ? ':' : 0)) {
-        const std::string why = path.empty() ? "" : WhyMissing(std::string(path), reads);
+        const std::string why = path.empty() ? "" : WhyPathIsMissing(std::string(path), reads);
         if (why.empty()) continue;
         return Error(fmt::format("{}{}{}: {}", name, name.starts_with('-') ? '=' : ' ', path, why));
       }
@@ -423,18 +424,18 @@ ErrorOr<void> CommandLine::CheckInputs() const {
   return {};
 }
 
-ErrorOr<void> CommandLine::CheckParsed() {
+ErrorOr<void> CommandLine::CheckParsedOptions() {
   for (CommandOption& option : options_) option.parsed_ = option.values_();
   for (const CLI::Option* const flag : ignored_) {
     if (flag->count() == 0) continue;
     Inform(fmt::format("{}: --{} has no effect; leave it out", g_speaker, flag->get_single_name()));
   }
-  return CheckSecondNames().and_then([this] { return CheckRules({}); }).and_then([this] {
+  return CheckAliasesAgree().and_then([this] { return CheckRules({}); }).and_then([this] {
     return CheckInputs();
   });
 }
 
-void CommandLine::CompleteAlone(std::vector<std::string>& words) const {
+void CommandLine::AddValueToLoneOption(std::vector<std::string>& words) const {
   const auto& [option, alone] = alone_;
   for (size_t i = 2; i < words.size() && !option.empty(); ++i) {
     if (words[i] != option) continue;
@@ -480,7 +481,7 @@ std::optional<int> CommandLine::Parse(
   for (const auto& subcommand : subcommands_) {
     if (argc >= 2 && subcommand->name() == argv[1]) named = subcommand.get();
   }
-  named->CompleteAlone(words);
+  named->AddValueToLoneOption(words);
   std::vector<const char*> pointers;
   for (const std::string& word : words) {
     pointers.push_back(word.c_str());
@@ -514,7 +515,7 @@ std::optional<int> CommandLine::Parse(
        {DescribeEmptyArgument(*named->app_), named->DescribeOtherForm()}) {
     if (!problem.empty()) return refuse(problem);
   }
-  const auto usable = named->CheckParsed();
+  const auto usable = named->CheckParsedOptions();
   if (usable) return std::nullopt;
   if (!named->fail_) return refuse(usable.error());
   if (named->before_failure_) named->before_failure_();

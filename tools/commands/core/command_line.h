@@ -205,8 +205,8 @@ class CommandLine {
   [[nodiscard]] ErrorOr<void> CheckRules(const std::vector<CommandFact>& facts) const;
   [[nodiscard]] const std::deque<OptionRule>& rules() const { return rules_; }
   // One message for each option that breaks the rule.
-  [[nodiscard]] std::vector<std::string> Breaches(const OptionRule& rule,
-                                                  const std::vector<CommandFact>& facts) const;
+  [[nodiscard]] std::vector<std::string> DescribeBreaches(
+      const OptionRule& rule, const std::vector<CommandFact>& facts) const;
   [[nodiscard]] bool IsFact(std::string_view term) const;
   // What the help shows for the value of a term's option, such as FILE or shm|socket.
   [[nodiscard]] std::string TypeOf(std::string_view term) const;
@@ -241,19 +241,19 @@ class CommandLine {
   explicit CommandLine(CLI::App* subcommand);
   // Returns how many of the arguments are left for the command itself.
   int SplitProgram(int argc, char** argv);
-  CommandOption& Keep(CLI::Option* option, OptionType type,
-                      std::function<std::vector<std::string>()> values);
+  CommandOption& RegisterOption(CLI::Option* option, OptionType type,
+                                std::function<std::vector<std::string>()> values);
   // Gives the option of AllowAlone its value after "=".
-  void CompleteAlone(std::vector<std::string>& words) const;
+  void AddValueToLoneOption(std::vector<std::string>& words) const;
   void HideOtherForms(bool of_clusters);
   [[nodiscard]] std::string DescribeOtherForm() const;
-  [[nodiscard]] ErrorOr<void> CheckSecondNames() const;
+  [[nodiscard]] ErrorOr<void> CheckAliasesAgree() const;
   [[nodiscard]] ErrorOr<void> CheckInputs() const;
-  [[nodiscard]] ErrorOr<void> CheckParsed();
+  [[nodiscard]] ErrorOr<void> CheckParsedOptions();
   // Null if the term names no option.
   [[nodiscard]] const CommandOption* OptionOf(std::string_view term) const;
-  [[nodiscard]] bool Holds(std::string_view term, const std::vector<CommandFact>& facts,
-                           bool by_default) const;
+  [[nodiscard]] bool TermHolds(std::string_view term, const std::vector<CommandFact>& facts,
+                               bool by_default) const;
 
   std::unique_ptr<CLI::App> own_;  // null for a subcommand, whose parent owns it
   CLI::App* app_;

@@ -21,7 +21,7 @@ inline namespace tools {
 namespace {
 
 // The word itself, unless it names an example that only the installation has.
-std::string ShippedOr(const std::string& word) {
+std::string ShippedPathOrWord(const std::string& word) {
   if (!word.starts_with("fixtures/") || access(word.c_str(), F_OK) == 0) return word;
   const auto shipped = FindShippedFile(word);
   std::error_code error;
@@ -33,7 +33,7 @@ std::string WithShippedWords(std::string_view command) {
   std::string changed;
   while (!command.empty()) {
     const std::string word(command.substr(0, std::max<size_t>(command.find(' '), 1)));
-    const std::string path = ShippedOr(word);
+    const std::string path = ShippedPathOrWord(word);
     changed += path == word ? word : ShellWord(path);
     command.remove_prefix(word.size());
   }
@@ -96,7 +96,7 @@ std::vector<std::string> WithShippedExamples(std::vector<std::string> arguments)
   for (std::string& word : arguments) {
     const size_t equals = word.find('=');
     if (of_program) {
-      word = ShippedOr(word);
+      word = ShippedPathOrWord(word);
     } else if (takes_command(before)) {
       word = WithShippedWords(word);
     } else if (equals != word.npos && takes_command(word.substr(0, equals))) {

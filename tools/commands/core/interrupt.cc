@@ -19,7 +19,7 @@ constexpr Nanos kSameInterrupt = 200 * kMillisecond;
 std::atomic<Nanos> g_interrupted_at{0};
 std::atomic<bool> g_terminated{false};
 
-void Note(int signal) {
+void HandleInterruptSignal(int signal) {
   if (signal == SIGTERM) g_terminated = true;
   if (NoteInterruption()) g_interrupted_at = RealNow();
   if (g_interrupted_at == 0 || RealNow() - g_interrupted_at < kSameInterrupt) return;
@@ -35,7 +35,7 @@ void InstallInterruptHandlers() {
     // If the caller started the command with the signal ignored, it stays ignored.
     if (sigaction(signal, nullptr, &action) == 0 && action.sa_handler == SIG_IGN) continue;
     action = {};
-    action.sa_handler = &Note;
+    action.sa_handler = &HandleInterruptSignal;
     action.sa_flags = SA_RESTART;
     sigaction(signal, &action, nullptr);
   }

@@ -20,7 +20,7 @@ namespace cmapsim {
 inline namespace tools {
 
 // Installs a handler instead of SIG_IGN, because programs would inherit SIG_IGN.
-void TakeSigpipe() {
+void SurviveSigpipe() {
   struct sigaction action = {};
   action.sa_handler = [](int) {};
   sigaction(SIGPIPE, &action, nullptr);

@@ -21,7 +21,7 @@ inline namespace tools {
                                         const std::vector<std::string>& inputs = {});
 
 // Keeps SIGPIPE from ending the command: from now on, a write to a closed pipe only fails.
-void TakeSigpipe();
+void SurviveSigpipe();
 
 // Writes the text to the file, or to standard output if `path` is empty. It is no error if the
 // reader has closed the pipe, because it did not want the rest.

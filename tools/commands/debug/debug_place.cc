@@ -31,7 +31,7 @@ std::optional<Nanos> ParseInstant(std::string_view text) {
   return sign * *sum;
 }
 
-bool Take(std::string_view word, DebugStop& place) {
+bool ParsePlaceWord(std::string_view word, DebugStop& place) {
   constexpr std::string_view kKinds[] = {kWhereItGoesWrong, "crash", "fault", "end"};
   std::string_view value = word;
   const std::string_view name = TakeTo(value, "=");
@@ -62,7 +62,7 @@ ErrorOr<DebugStop> ParseDebugPlace(std::string_view text) {
   DebugStop place;
   do {
     const std::string_view word = TakeTo(text, ", ");
-    if (Take(word, place)) continue;
+    if (ParsePlaceWord(word, place)) continue;
     return Error(Quoted(word) +
                  " is invalid; expected one of crash, fault, end, a time such as 90s or 12.5s, "
                  "and line=N, and optionally ,node=NAME and ,process=NAME or ,program=N");

@@ -25,7 +25,7 @@ inline namespace tools {
 
 namespace {
 
-std::string WhatHappens(const WorldStop& stop) {
+std::string DescribeWorldStop(const WorldStop& stop) {
   switch (stop.reason()) {
     case StopReason::kCrash:
       if (stop.state().signal == 0) return "at a sanitizer's report";
@@ -100,13 +100,14 @@ ErrorOr<void> Debugger::UseProgram(WorldSpec& spec, const Plan& plan) {
     static_cast<void>(RunWorld(quiet, std::cref(plan)));
   };
   only_counts_lines_ = !std::exchange(spec.recording.traces, true);
-  return session_.Use([&plan](const DebugStop& place) { return WithStepAsFault(plan, place); });
+  return session_.ResolvePlacesWith(
+      [&plan](const DebugStop& place) { return WithStepAsFault(plan, place); });
 }
 
 ErrorOr<void> Debugger::UseCluster(DebuggedCluster cluster) {
   crashes_ = cluster.crashes;
   cluster_ = std::move(cluster);
-  return session_.Use(cluster_->resolve, cluster_->formed);
+  return session_.ResolvePlacesWith(cluster_->resolve, cluster_->formed);
 }
 
 ErrorOr<void> Debugger::Repeat(const std::function<void()>& run) {
@@ -131,7 +132,7 @@ StopRequest Debugger::Request() {
   return request;
 }
 
-bool Debugger::Fits(const StoppedThread& thread) const {
+bool Debugger::MatchesPlace(const StoppedThread& thread) const {
   return !thread.is_own && (place().node.empty() || thread.node_name == place().node) &&
          (place().process.empty() || IsNamed(thread, place().process)) &&
          (place().program == 0 ||
@@ -143,21 +144,21 @@ bool Debugger::Fits(const StoppedThread& thread) const {
 bool Debugger::IsCrash(const StoppedThread& thread) {
   if (find_crashes_) std::exchange(find_crashes_, {})();
   const CrashSignal* const crash =
-      crashes_.Find([this](const StoppedThread& one) { return Fits(one); });
+      crashes_.Find([this](const StoppedThread& one) { return MatchesPlace(one); });
   if (crash == nullptr) return true;
   return (crash->is_fatal() || place().kind == DebugStop::kCrash) &&
          crash->thread.process == thread.process && crash->nth == so_far_.Of(thread.process)->nth;
 }
 
-bool Debugger::IsPlace(const WorldStop& stop) {
+bool Debugger::IsRequestedStop(const WorldStop& stop) {
   const StoppedThread subject = stop.subject();
   switch (stop.reason()) {
     case StopReason::kCrash:
-      return place().kind <= DebugStop::kCrash && Fits(subject) && IsCrash(subject);
+      return place().kind <= DebugStop::kCrash && MatchesPlace(subject) && IsCrash(subject);
     case StopReason::kEnd:
       return place().kind == DebugStop::kWrong || place().kind == DebugStop::kEnd;
     case StopReason::kExit:
-      return place().kind == DebugStop::kEnd && Fits(subject) &&
+      return place().kind == DebugStop::kEnd && MatchesPlace(subject) &&
              (!place().process.empty() || place().program > 0 ||
               (cluster_ ? IsNamed(subject, cluster_->daemon)
                         : subject.process == stop.first_process()));
@@ -170,11 +171,12 @@ bool Debugger::IsPlace(const WorldStop& stop) {
   }
 }
 
-ErrorOr<StoppedThread> Debugger::Choose(const WorldStop& stop) const {
+ErrorOr<StoppedThread> Debugger::ChooseThread(const WorldStop& stop) const {
   const StoppedThread subject = stop.subject();
   const bool is_at_time = stop.reason() == StopReason::kTime;
   const bool has_named = !place().node.empty() || !place().process.empty() || place().program > 0;
-  if (!is_at_time && Fits(subject) && (subject.of_program || stop.reason() != StopReason::kLine))
+  if (!is_at_time && MatchesPlace(subject) &&
+      (subject.of_program || stop.reason() != StopReason::kLine))
     return subject;
   std::vector<StoppedThread> threads = stop.Threads();
   std::erase_if(threads, [](const StoppedThread& thread) { return thread.is_own; });
@@ -183,7 +185,7 @@ ErrorOr<StoppedThread> Debugger::Choose(const WorldStop& stop) const {
   // preferred, unless the place names one.
   const auto rank = [&](const StoppedThread& thread) {
     const bool is_other = last && !has_named && thread.number != last->number;
-    return std::array{!Fits(thread),
+    return std::array{!MatchesPlace(thread),
                       is_other,
                       is_other && thread.node != last->node,
                       is_other && thread.program != last->program,
@@ -191,7 +193,7 @@ ErrorOr<StoppedThread> Debugger::Choose(const WorldStop& stop) const {
                       thread.waits_for_child};
   };
   const auto best = std::ranges::min_element(threads, {}, rank);
-  if (best != threads.end() && Fits(*best)) return *best;
+  if (best != threads.end() && MatchesPlace(*best)) return *best;
   std::string running;
   for (const StoppedThread& thread : threads) {
     const bool is_there = place().node.empty() || thread.node_name == place().node;
@@ -226,7 +228,7 @@ ErrorOr<void> Debugger::WriteCore() const {
 }
 
 void Debugger::OnStop(WorldStop& stop) {
-  session_.Follow(stop.moment());
+  session_.UpdatePosition(stop.moment());
   if (stop.reason() == StopReason::kRelease) return session_.AwaitRelease();
   // Under gdb the limit on processor time only interrupts.
   if (stop.reason() == StopReason::kEnd && stop.state().interrupts &&
@@ -237,8 +239,8 @@ void Debugger::OnStop(WorldStop& stop) {
   if (!options_.core.empty()) core_.OnStop(stop);
   if (session_.is_reached()) return;
   so_far_.OnStop(stop);
-  if (!IsPlace(stop)) return;
-  session_.Open(stop, Choose(stop), WhatHappens(stop));
+  if (!IsRequestedStop(stop)) return;
+  session_.Open(stop, ChooseThread(stop), DescribeWorldStop(stop));
   stop.request().Add(StopReason::kEnd);
 }
 

@@ -67,10 +67,10 @@ class Debugger : public WorldWatcher {
   };
 
   [[nodiscard]] const DebugStop& place() const { return session_.place(); }
-  [[nodiscard]] bool Fits(const StoppedThread& thread) const;
+  [[nodiscard]] bool MatchesPlace(const StoppedThread& thread) const;
   [[nodiscard]] bool IsCrash(const StoppedThread& thread);
-  [[nodiscard]] bool IsPlace(const WorldStop& stop);
-  [[nodiscard]] ErrorOr<StoppedThread> Choose(const WorldStop& stop) const;
+  [[nodiscard]] bool IsRequestedStop(const WorldStop& stop);
+  [[nodiscard]] ErrorOr<StoppedThread> ChooseThread(const WorldStop& stop) const;
   [[nodiscard]] static ErrorOr<Core> ReadCore(const WorldStop& stop);
   [[nodiscard]] ErrorOr<void> WriteCore() const;
 

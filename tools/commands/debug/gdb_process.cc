@@ -132,11 +132,11 @@ std::string GdbWord(const std::string& path) {
 }
 
 // gdb has no other way to hide what one command prints.
-std::string Quietly(const std::string& command) {
+std::string ScriptWithoutOutput(const std::string& command) {
   return "pipe -d __quiet -- " + command + " __quiet cat >/dev/null\n";
 }
 
-std::string ShowOwnFrame(const GdbTarget& target) {
+std::string ScriptToShowOwnFrame(const GdbTarget& target) {
   const CallFrame* const own = target.stack.OwnFrame();
   if (own == nullptr || target.stack.has_left_main) return {};
   std::string script = fmt::format("while $pc != {:#x}\n  up-silently\nend\n", own->address);
@@ -150,11 +150,11 @@ std::string ShowOwnFrame(const GdbTarget& target) {
 }
 
 // Several files may define it, and the first call is that of the plan.
-std::string RunInto(const std::string& function) {
-  return Quietly("tbreak " + function) + "continue\n";
+std::string ScriptToRunInto(const std::string& function) {
+  return ScriptWithoutOutput("tbreak " + function) + "continue\n";
 }
 
-std::string ShowFrameOfLibrary(const GdbTarget& target) {
+std::string ScriptToShowLibraryFrame(const GdbTarget& target) {
   std::error_code error;
   const std::string own = std::filesystem::canonical(target.library, error);
   const std::string maps = ReadWhole(ProcOf(target.pid) + "/maps").value_or("");
@@ -167,8 +167,8 @@ std::string ShowFrameOfLibrary(const GdbTarget& target) {
       if (!line.starts_with("r-x") || line.find(file) == line.npos) continue;
       script +=
           "set $cmapsim_frames = 0\n" +
-          Quietly(fmt::format("frame apply 100 -q -s -- with language c -- cmapsim-find 0x{} 0x{}",
-                              begin, end));
+          ScriptWithoutOutput(fmt::format(
+              "frame apply 100 -q -s -- with language c -- cmapsim-find 0x{} 0x{}", begin, end));
     }
   }
   return script + "if $cmapsim_level > 0\n  select-frame level $cmapsim_level\nend\nframe\n";
@@ -178,7 +178,7 @@ std::string ShowFrameOfLibrary(const GdbTarget& target) {
 
 GdbProcess::~GdbProcess() {
   while (runs()) {
-    if (Receive(-1)) Refuse();
+    if (Receive(-1)) RefuseRewind();
   }
 }
 
@@ -195,28 +195,31 @@ ErrorOr<void> GdbProcess::Attach(const GdbTarget& target) {
   if (std::exchange(program_, target.program) != target.program)
     script += "with confirm off -- file " + GdbWord(target.program) + "\n";
   if (!runs() && !target.kernel.empty())
-    script += "with confirm off -- " + Quietly("add-symbol-file " + GdbWord(target.kernel));
-  script += Quietly(fmt::format("attach {}", target.pid));
+    script +=
+        "with confirm off -- " + ScriptWithoutOutput("add-symbol-file " + GdbWord(target.kernel));
+  script += ScriptWithoutOutput(fmt::format("attach {}", target.pid));
   script += fmt::format("shell echo '{}' >&9\n", kAttached);
   if (target.kernel.empty()) {
     script += std::string(runs() ? "" : kPassTrackedWrites) + "set $cmapsim_address = -1\n" +
-              Quietly("continue");
-    script += target.function.empty() ? ShowFrameOfLibrary(target) : RunInto(target.function);
+              ScriptWithoutOutput("continue");
+    script += target.function.empty() ? ScriptToShowLibraryFrame(target)
+                                      : ScriptToRunInto(target.function);
   } else {
     script += fmt::format(
         "set $cmapsim_thread = $_thread\nthread apply all -q cmapsim-select "
         "{:#x}\n",
         target.registers);
-    script += Quietly("thread $cmapsim_thread") + "set $cmapsim_ret = $pc + 1\n";
+    script += ScriptWithoutOutput("thread $cmapsim_thread") + "set $cmapsim_ret = $pc + 1\n";
     if (target.gets_signal) script += "continue\n";
-    script += target.function.empty() ? ShowOwnFrame(target) + "frame\n" : RunInto(target.function);
+    script += target.function.empty() ? ScriptToShowOwnFrame(target) + "frame\n"
+                                      : ScriptToRunInto(target.function);
   }
   Send(attach_, script);
   if (auto started = runs() ? ErrorOr<void>() : Start(target); !started) return started;
   while (runs()) {
     const std::optional<std::string> line = Receive(-1);
     if (line == kAttached) return {};
-    if (line) Refuse();
+    if (line) RefuseRewind();
   }
   return Error("gdb has ended before it could attach");
 }
@@ -275,13 +278,13 @@ void GdbProcess::Send(const MemoryFile& file, const std::string& script) const {
   if (file.Fill(script) && runs()) send(socket_, "\n", 1, MSG_NOSIGNAL);
 }
 
-std::optional<std::string> GdbProcess::TakeRewind(int timeout_ms) {
+std::optional<std::string> GdbProcess::ReceiveRewind(int timeout_ms) {
   return runs() ? Receive(timeout_ms) : std::nullopt;
 }
 
-void GdbProcess::Refuse() { Send(answer_, ""); }
-void GdbProcess::Accept() { Send(answer_, kLeaveProcess); }
-void GdbProcess::Abandon() { Send(attach_, ""); }
+void GdbProcess::RefuseRewind() { Send(answer_, ""); }
+void GdbProcess::AcceptRewind() { Send(answer_, kLeaveProcess); }
+void GdbProcess::AbandonRewind() { Send(attach_, ""); }
 
 }  // namespace tools
 }  // namespace cmapsim

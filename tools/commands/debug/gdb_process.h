@@ -42,14 +42,14 @@ class GdbProcess {
 
   [[nodiscard]] static ErrorOr<void> CheckInstalled();
 
-  // Starts gdb, or ends its wait after Accept. Returns when it has attached.
+  // Starts gdb, or ends its wait after AcceptRewind. Returns when it has attached.
   [[nodiscard]] ErrorOr<void> Attach(const GdbTarget& target);
   // The arguments of a `rewind`, which waits for one of the next two calls.
-  [[nodiscard]] std::optional<std::string> TakeRewind(int timeout_ms);
-  void Refuse();
-  // gdb kills its process, and waits for Attach or Abandon.
-  void Accept();
-  void Abandon();
+  [[nodiscard]] std::optional<std::string> ReceiveRewind(int timeout_ms);
+  void RefuseRewind();
+  // gdb kills its process, and waits for Attach or AbandonRewind.
+  void AcceptRewind();
+  void AbandonRewind();
 
   [[nodiscard]] bool runs() const { return pid_ > 0; }
 

@@ -46,13 +46,13 @@ ErrorOr<void> GdbSession::Begin(const std::string& place) {
   return {};
 }
 
-ErrorOr<void> GdbSession::Use(Resolver resolve, std::optional<Nanos> formed) {
+ErrorOr<void> GdbSession::ResolvePlacesWith(Resolver resolve, std::optional<Nanos> formed) {
   resolve_ = std::move(resolve);
   formed_ = formed;
-  return Aim(place_);
+  return AimAtPlace(place_);
 }
 
-ErrorOr<void> GdbSession::Aim(const DebugStop& place) {
+ErrorOr<void> GdbSession::AimAtPlace(const DebugStop& place) {
   if (place.line < 0) return Error("--gdb: expected the number of a line, from 1");
   if (const Nanos start = -formed_.value_or(0); place.at < start)
     return Error("--gdb: the run begins after that time; expected " + FormatSeconds(start) +
@@ -73,9 +73,9 @@ ErrorOr<void> GdbSession::Repeat(const std::function<void()>& run) {
     if (!is_reached_) done_ = Error("--gdb: " + WhyNotReached(place_));
     if (!done_ && gdb_.runs()) {
       Inform("cmapsim: " + std::exchange(done_, {}).error());
-      gdb_.Abandon();
+      gdb_.AbandonRewind();
     }
-    while (gdb_.runs() && !rewinds_) Serve(-1);
+    while (gdb_.runs() && !rewinds_) HandleRewind(-1);
   } while (rewinds_);
   return done_;
 }
@@ -125,7 +125,7 @@ void GdbSession::Open(WorldStop& stop, const ErrorOr<StoppedThread>& thread,
 }
 
 void GdbSession::AwaitRelease() {
-  while (!rewinds_ && IsTraced(ProcOf(attached_))) Serve(1);
+  while (!rewinds_ && IsTraced(ProcOf(attached_))) HandleRewind(1);
 }
 
 bool GdbSession::Interrupt(const StoppedThread& thread) const {
@@ -133,7 +133,7 @@ bool GdbSession::Interrupt(const StoppedThread& thread) const {
          kill(attached_, SIGINT) == 0;
 }
 
-void GdbSession::Follow(const WorldMoment& moment) {
+void GdbSession::UpdatePosition(const WorldMoment& moment) {
   // At a stop for a time, the clock has not moved there yet.
   const Nanos at = moment.at - formed_.value_or(0);
   now_ = is_reached_ ? std::max(now_, at) : at;
@@ -143,13 +143,13 @@ void GdbSession::Follow(const WorldMoment& moment) {
 }
 
 bool GdbSession::GoesOn(const WorldMoment& moment) {
-  Follow(moment);
-  if (is_reached_ && !is_rewinding()) Serve(0);
+  UpdatePosition(moment);
+  if (is_reached_ && !is_rewinding()) HandleRewind(0);
   return !is_rewinding();
 }
 
-void GdbSession::Serve(int timeout_ms) {
-  const std::optional<std::string> words = gdb_.TakeRewind(timeout_ms);
+void GdbSession::HandleRewind(int timeout_ms) {
+  const std::optional<std::string> words = gdb_.ReceiveRewind(timeout_ms);
   if (!words) return;
   auto place = ParseDebugPlace(!words->empty() ? *words : formed_ ? "-1s" : "line=-1");
   if (place && place->at < 0) place->at = std::max(place->at + now_, -formed_.value_or(0));
@@ -157,10 +157,10 @@ void GdbSession::Serve(int timeout_ms) {
   const bool is_there = place_.kind == DebugStop::kLine && lines_ <= place_.line;
   if (place && place->line < 0 && !formed_)
     place->line = std::max<int64_t>(place->line + (is_there ? place_.line : lines_ + 1), 1);
-  const auto aimed = place ? Aim(*place) : Error("rewind: " + place.error());
+  const auto aimed = place ? AimAtPlace(*place) : Error("rewind: " + place.error());
   if (!aimed) Inform("cmapsim: " + aimed.error());
   rewinds_ = aimed.has_value();
-  return rewinds_ ? gdb_.Accept() : gdb_.Refuse();
+  return rewinds_ ? gdb_.AcceptRewind() : gdb_.RefuseRewind();
 }
 
 }  // namespace tools

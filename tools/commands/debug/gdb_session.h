@@ -24,7 +24,7 @@ class GdbSession {
   // `place`: the value of --gdb. Until then the session has no gdb.
   [[nodiscard]] ErrorOr<void> Begin(const std::string& place);
   // `formed`: only of a cluster, whose times count from there.
-  [[nodiscard]] ErrorOr<void> Use(Resolver resolve, std::optional<Nanos> formed = {});
+  [[nodiscard]] ErrorOr<void> ResolvePlacesWith(Resolver resolve, std::optional<Nanos> formed = {});
   // Calls `run` once, and again after each `rewind`, until gdb has ended. Fails if gdb could not
   // be opened at the place that the option names.
   [[nodiscard]] ErrorOr<void> Repeat(const std::function<void()>& run);
@@ -37,7 +37,7 @@ class GdbSession {
   void AwaitRelease();
   // Interrupts the thread if gdb has its process, and returns whether it has.
   [[nodiscard]] bool Interrupt(const StoppedThread& thread) const;
-  void Follow(const WorldMoment& moment);
+  void UpdatePosition(const WorldMoment& moment);
   // Also takes a `rewind`. False: the run is to end.
   [[nodiscard]] bool GoesOn(const WorldMoment& moment);
 
@@ -50,8 +50,8 @@ class GdbSession {
   [[nodiscard]] const std::optional<StoppedThread>& last() const { return last_; }
 
  private:
-  [[nodiscard]] ErrorOr<void> Aim(const DebugStop& place);
-  void Serve(int timeout_ms);
+  [[nodiscard]] ErrorOr<void> AimAtPlace(const DebugStop& place);
+  void HandleRewind(int timeout_ms);
 
   GdbProcess gdb_;
   Resolver resolve_;

@@ -54,8 +54,8 @@ int64_t LastLineWhere(std::span<const TraceLine> lines, Holds holds) {
 }
 
 // A wrong cmap_dec shows only in a later cmap_get, so the clause's own function counts.
-int64_t WrongCall(const std::string& clause, std::span<const TraceLine> lines,
-                  const std::vector<Observation>& observations) {
+int64_t LineOfWrongCall(const std::string& clause, std::span<const TraceLine> lines,
+                        const std::vector<Observation>& observations) {
   const auto broken = std::ranges::find_if(observations, [&](const Observation& seen) {
     return seen.clause == clause && seen.conformity != Conformity::kConforms;
   });
@@ -74,8 +74,8 @@ int64_t WrongCall(const std::string& clause, std::span<const TraceLine> lines,
 }
 
 // The number, from 1, of the trace line for `place`. Fails if the run does not come there.
-ErrorOr<int64_t> LineAt(const DebugStop& place, const std::vector<TraceLine>& trace,
-                        const std::vector<Observation>& observations) {
+ErrorOr<int64_t> LineOfPlace(const DebugStop& place, const std::vector<TraceLine>& trace,
+                             const std::vector<Observation>& observations) {
   const auto first = [&](auto holds) -> ErrorOr<int64_t> {
     const auto found = std::ranges::find_if(trace, holds);
     if (found == trace.end()) return Error(WhyNotReached(place));
@@ -84,7 +84,8 @@ ErrorOr<int64_t> LineAt(const DebugStop& place, const std::vector<TraceLine>& tr
   switch (place.kind) {
     case DebugStop::kWrong:
       if (ShowsCrash(trace.back())) return std::ssize(trace);
-      return WrongCall(trace.back().Word(0) == "finished" ? place.clause : "", trace, observations);
+      return LineOfWrongCall(trace.back().Word(0) == "finished" ? place.clause : "", trace,
+                             observations);
     case DebugStop::kCrash:
       return first(&ShowsCrash);
     case DebugStop::kFault:
@@ -136,7 +137,7 @@ class PlanDebugger : public WorkerDebugger {
       return Error("unknown clause " + Quoted(place.clause) + NearestClauseHint(place.clause) +
                    " (`cmapsim explain '*'` lists them)");
     }
-    auto line = LineAt(place, lines_, observations_);
+    auto line = LineOfPlace(place, lines_, observations_);
     if (!line) return Error(line.error());
     // Go back to where the call begins: a live target can stop only there, and after a return ('<')
     // the library has no frame to show.
@@ -165,7 +166,7 @@ class PlanDebugger : public WorkerDebugger {
                    .program = executable,
                    .function = FunctionCalledIn(line),
                    .library = target_.library},
-                  "gdb stops " + Where());
+                  "gdb stops " + DescribeWantedLine());
     if (session_.is_rewinding() || ShowsCrash(line)) return 0;
     // The command itself writes the last line of a worker that does not come so far.
     const bool is_missing = line.mark == '=' && (line.Word(0) == "hang" || line.Word(0) == "exit");
@@ -176,7 +177,7 @@ class PlanDebugger : public WorkerDebugger {
   State Look(const std::function<std::string_view()>& trace) override {
     constexpr int kNextStopMs = 20;
     const auto on_stop = [&](WorldStop& stop) {
-      session_.Follow(MomentAfter(trace()));
+      session_.UpdatePosition(MomentAfter(trace()));
       OnStop(stop);
     };
     while (target_.live() && WatcherLink(link_[0]).Attend(on_stop, kNextStopMs)) {
@@ -197,7 +198,7 @@ class PlanDebugger : public WorkerDebugger {
     return lines_.at(static_cast<size_t>(number - 1));
   }
   [[nodiscard]] const TraceLine& wanted() const { return Line(session_.place().line); }
-  [[nodiscard]] std::string Where() const {
+  [[nodiscard]] std::string DescribeWantedLine() const {
     return fmt::format("at line {} of the trace: {}", session_.place().line, wanted().text);
   }
 
@@ -218,9 +219,9 @@ class PlanDebugger : public WorkerDebugger {
     if (session_.lines() < session_.place().line) return;
     stop.request().Remove(StopReason::kCall);
     if (wants_client_)
-      return session_.Open(stop, stop.subject(), Where(), FunctionCalledIn(wanted()));
+      return session_.Open(stop, stop.subject(), DescribeWantedLine(), FunctionCalledIn(wanted()));
     session_.Open(stop, ServiceIn(stop),
-                  Where() +
+                  DescribeWantedLine() +
                       "\ncmapsim: with corosync's symbols, `rbreak ^message_handler_req_lib_cmap` "
                       "and `continue` lead to the request; process=client chooses the library");
   }
@@ -254,14 +255,15 @@ ErrorOr<std::string> RunPlanInGdb(Target& target, const Plan& plan, TraceLevel l
   }
   PlanDebugger debugger(session, target.info(), plan, *trace);
   const auto debugged =
-      session.Use([&](const DebugStop& one) { return debugger.Resolve(one); }).and_then([&] {
-        return session.Repeat([&] {
-          worker->UseDebugger(&debugger);
-          trace = run();
-          debugger.CloseLink();
-          worker->UseDebugger(nullptr);
-        });
-      });
+      session.ResolvePlacesWith([&](const DebugStop& one) { return debugger.Resolve(one); })
+          .and_then([&] {
+            return session.Repeat([&] {
+              worker->UseDebugger(&debugger);
+              trace = run();
+              debugger.CloseLink();
+              worker->UseDebugger(nullptr);
+            });
+          });
   if (!debugged) return Error(debugged.error());
   // gdb has left before the line, and so nobody has caught the signal for it.
   const auto ending = trace ? EndingOf(*trace) : std::nullopt;

@@ -60,7 +60,7 @@ void ReadList(FieldReader& fields, const List& list, ExpectationOptions& options
 }
 
 // Adds the file's expectations to the options.
-ErrorOr<void> ReadFileOf(ExpectationOptions& options, GivenExpectations& given) {
+ErrorOr<void> AddExpectationsOfFile(ExpectationOptions& options, GivenExpectations& given) {
   if (options.file.empty()) return {};
   const auto text = ReadFile(options.file);
   if (!text) return Error("--expectations=" + options.file + ": " + text.error());
@@ -112,7 +112,7 @@ ErrorOr<GivenExpectations> ReadExpectations(ExpectationOptions options) {
       return Error(std::string(list.option).append("=").append(text).append(": ").append(problem));
     }
   }
-  if (auto read = ReadFileOf(options, given); !read) return Error(read.error());
+  if (auto read = AddExpectationsOfFile(options, given); !read) return Error(read.error());
   for (const std::string& text : options.output) {
     given.every_run.output.push_back({text, *Pattern::Parse(text)});
   }

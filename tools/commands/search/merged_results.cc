@@ -12,10 +12,10 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-GivenResult AsGiven(const std::string& path, const RecordedTarget& target) {
+GivenResult AsGivenResult(const std::string& path, const RecordedTarget& target) {
   return {path, target.target.name, &target.identity, target.cases, target.outcome.status};
 }
-GivenResult AsGiven(const std::string& path, const RecordedSearch& search) {
+GivenResult AsGivenResult(const std::string& path, const RecordedSearch& search) {
   return {path, search.search, &search.identity, CountIn(search.counts, "runs"),
           search.outcome.status};
 }
@@ -27,7 +27,7 @@ void MergeKind(const std::vector<ResultFile>& files, std::vector<Record> ResultF
   std::vector<std::pair<size_t, const Record*>> records;  // each with its file
   for (size_t i = 0; i < files.size(); ++i) {
     for (const Record& record : files[i].*kind) {
-      given.push_back(AsGiven(files[i].path, record));
+      given.push_back(AsGivenResult(files[i].path, record));
       records.emplace_back(i, &record);
     }
   }
@@ -40,14 +40,14 @@ void MergeKind(const std::vector<ResultFile>& files, std::vector<Record> ResultF
     std::vector<Record> shards;
     for (const size_t member : set.members) {
       shards.push_back(*records[member].second);
-      if (relocation != nullptr) relocation->Move(given[member].path, shards.back());
+      if (relocation != nullptr) relocation->RewritePaths(given[member].path, shards.back());
     }
     Record& sum = (merged[file].*kind).emplace_back(Merge(std::move(shards), set.incomplete));
     if (!set.repeated.empty()) sum.outcome.line += "; " + set.repeated;
     ShardIdentity& shard = sum.identity.shard;
     sum.identity.command = shard.command;
     shard = {.search = shard.search, .inputs = shard.inputs, .unfinished = set.incomplete};
-    if (relocation != nullptr) relocation->KeepPlans(sum);
+    if (relocation != nullptr) relocation->CollectPlansToWrite(sum);
     if (set.members.size() > 1 && merged[file].path == files[file].path)
       merged[file].path += " and " + Count(set.members.size() - 1, "more shard");
   }
@@ -65,8 +65,9 @@ ErrorOr<std::vector<RecordedTarget>> ReadOldResults(const std::string& path, con
   if (path.empty()) return std::vector<RecordedTarget>();
   const auto file = ReadResultFile(path, ResultKinds::kOnlyTargets);
   if (!file) return Error("--baseline: " + file.error());
-  return HasOnlyShard(*file, shard.index + 1, shard.total) ? file->targets
-                                                           : Joined(MergeShards({*file})).targets;
+  return HasOnlyShard(*file, shard.index + 1, shard.total)
+             ? file->targets
+             : JoinResultFiles(MergeShards({*file})).targets;
 }
 
 std::vector<ResultFile> MergeShards(const std::vector<ResultFile>& files, Relocation* relocation) {
@@ -105,7 +106,7 @@ bool HasShards(const std::vector<ResultFile>& files) {
                               [](const ResultFile& file) { return HasOnlyShard(file, 1, 1); });
 }
 
-ResultFile Joined(const std::vector<ResultFile>& files) {
+ResultFile JoinResultFiles(const std::vector<ResultFile>& files) {
   ResultFile all;
   for (const ResultFile& file : files) {
     all.targets.insert(all.targets.end(), file.targets.begin(), file.targets.end());

@@ -37,7 +37,7 @@ inline namespace tools {
 [[nodiscard]] bool HasShards(const std::vector<ResultFile>& files);
 
 // All results, as if they were of one file.
-[[nodiscard]] ResultFile Joined(const std::vector<ResultFile>& files);
+[[nodiscard]] ResultFile JoinResultFiles(const std::vector<ResultFile>& files);
 
 }  // namespace tools
 }  // namespace cmapsim

@@ -15,7 +15,7 @@ ErrorOr<void> TellRecords(const SearchOptions& options, SearchReport report,
                           const ResultFile& records) {
   report.json = [&records] { return FormatJson(records.targets, records.searches); };
   report.junit = [&records] { return FormatJunit(records); };
-  return Tell(options, report);
+  return WriteSearchReport(options, report);
 }
 
 int TellSearch(const SearchOptions& options, RecordedSearch record, const std::string& text) {

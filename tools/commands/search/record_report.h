@@ -9,7 +9,7 @@
 namespace cmapsim {
 inline namespace tools {
 
-// Writes `report` like Tell, with JSON and JUnit XML made from the finished `records`.
+// Writes `report` like WriteSearchReport, with JSON and JUnit XML from the finished `records`.
 [[nodiscard]] ErrorOr<void> TellRecords(const SearchOptions& options, SearchReport report,
                                         const ResultFile& records);
 

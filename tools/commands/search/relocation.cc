@@ -71,8 +71,8 @@ void ReplacePaths(const Moves& moves, std::string (*quote)(std::string_view), st
 
 }  // namespace
 
-std::string Relocation::Find(const FileIdentity& file, const std::string& directory,
-                             const std::string& result_path) {
+std::string Relocation::FindLocalCopy(const FileIdentity& file, const std::string& directory,
+                                      const std::string& result_path) {
   const Path path = file.path;
   std::vector<Path> places;
   for (const Path& base : {Path(), Path(result_path).parent_path()}) {
@@ -92,13 +92,13 @@ std::string Relocation::Find(const FileIdentity& file, const std::string& direct
 }
 
 template <typename Record>
-void Relocation::Move(const std::string& result_path, Record& shard) {
+void Relocation::RewritePaths(const std::string& result_path, Record& shard) {
   ShardIdentity& own = shard.identity.shard;
   Moves moves;
   std::vector<std::string> lost;
   for (const auto* const files : {&shard.identity.files, &own.inputs}) {
     for (const FileIdentity& file : *files) {
-      const std::string found = Find(file, own.directory, result_path);
+      const std::string found = FindLocalCopy(file, own.directory, result_path);
       if (found.empty()) lost.push_back(file.path);
       // A command may name the directory of a build.
       for (Path from = file.path, to = found; from != to && to.has_filename();
@@ -147,7 +147,7 @@ void Relocation::Move(const std::string& result_path, Record& shard) {
 }
 
 template <typename Record>
-void Relocation::KeepPlans(Record& merged) {
+void Relocation::CollectPlansToWrite(Record& merged) {
   for (const KeptPlan& plan : KeptPlansOf(merged)) {
     if (moved_.contains(*plan.path)) kept_[*plan.path + plan.file_in_path] = *plan.text;
   }
@@ -164,10 +164,10 @@ void Relocation::WritePlans() const {
   }
 }
 
-template void Relocation::Move(const std::string&, RecordedTarget&);
-template void Relocation::Move(const std::string&, RecordedSearch&);
-template void Relocation::KeepPlans(RecordedTarget&);
-template void Relocation::KeepPlans(RecordedSearch&);
+template void Relocation::RewritePaths(const std::string&, RecordedTarget&);
+template void Relocation::RewritePaths(const std::string&, RecordedSearch&);
+template void Relocation::CollectPlansToWrite(RecordedTarget&);
+template void Relocation::CollectPlansToWrite(RecordedSearch&);
 
 }  // namespace tools
 }  // namespace cmapsim

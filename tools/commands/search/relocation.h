@@ -2,9 +2,9 @@
 // and commands to those of the same files on this machine.
 //
 //   Relocation relocation("cmapsim-findings");
-//   relocation.Move("results/2.json", shard);     // each shard, before they are merged
-//   relocation.KeepPlans(merged);
-//   relocation.WritePlans();                      // if the output names them
+//   relocation.RewritePaths("results/2.json", shard);   // each shard, before they are merged
+//   relocation.CollectPlansToWrite(merged);
+//   relocation.WritePlans();                            // if the output names them
 //
 // A file is known by its hash. It is looked for where it was relative to the worker's directory,
 // from the working directory and from that of the result file.
@@ -26,9 +26,9 @@ class Relocation {
 
   // `Record` is a RecordedTarget or a RecordedSearch.
   template <typename Record>
-  void Move(const std::string& result_path, Record& shard);
+  void RewritePaths(const std::string& result_path, Record& shard);
   template <typename Record>
-  void KeepPlans(Record& merged);
+  void CollectPlansToWrite(Record& merged);
   // Also names the files that were not found. Before this call, nothing is written or said.
   void WritePlans() const;
   // The path that a plan has on its worker, for an output that does without WritePlans.
@@ -38,8 +38,8 @@ class Relocation {
 
  private:
   // Empty: it is not on this machine.
-  std::string Find(const FileIdentity& file, const std::string& directory,
-                   const std::string& result_path);
+  std::string FindLocalCopy(const FileIdentity& file, const std::string& directory,
+                            const std::string& result_path);
 
   const std::string findings_;
   std::map<std::string, std::string> hashes_;  // by path

@@ -109,10 +109,10 @@ class Overlay:
         self.links = self.link_arguments(names)
         for name in (*PROGRAMS, subject.target):
             (directory / name).parent.mkdir(parents=True, exist_ok=True)
-            self.take((bin_directory / name).resolve(), directory / name)
+            self.link_or_copy((bin_directory / name).resolve(), directory / name)
 
     @staticmethod
-    def take(source: pathlib.Path, place: pathlib.Path) -> None:
+    def link_or_copy(source: pathlib.Path, place: pathlib.Path) -> None:
         """Makes a hard link or a copy. With a symbolic link the command would find Bazel's worker."""
         place.unlink(missing_ok=True)
         try:

@@ -33,9 +33,9 @@ runs() {
   ((status <= 1)) || fail "$2" "printed by $1: status $status" "$(tail -n 5 out err)"
 }
 
-# take WANTED PLACE PATTERN FILE...: runs what follows the pattern on each line. There must be at
-# least WANTED commands. Of more than three, only the first ones run.
-take() {
+# run_printed WANTED PLACE PATTERN FILE...: runs what follows the pattern on each line. There must
+# be at least WANTED commands. Of more than three, only the first ones run.
+run_printed() {
   local wanted=$1 place=$2 pattern=$3 command
   local -a commands
   shift 3
@@ -60,19 +60,19 @@ test_case 'a finding of check, in each format'
 check=(check --library="$library" --service=sim --transport=shm --clause=cmap_dispatch.all --cases=200
   --shrink-seconds=2 --findings="it's found")
 "$cmapsim" "${check[@]}" >table 2>said
-take 1 'check' '^again: ' table
-take 1 'check, of a finding' '^replay: ' said
+run_printed 1 'check' '^again: ' table
+run_printed 1 'check, of a finding' '^replay: ' said
 "$cmapsim" "${check[@]}" --format=json --output="it's a result.json" 2>/dev/null
 in_json command "it's a result.json" >commands
-take 1 'check --format=json' '^' commands
+run_printed 1 'check --format=json' '^' commands
 in_json replay "it's a result.json" >commands
-take 1 'check --format=json, of a plan' '^' commands
+run_printed 1 'check --format=json, of a plan' '^' commands
 "$cmapsim" "${check[@]}" --format=junit 2>/dev/null |
   python3 -c 'import html, sys; print(html.unescape(sys.stdin.read()))' >junit
-take 1 'check --format=junit' '^replay: ' junit
+run_printed 1 'check --format=junit' '^replay: ' junit
 mapfile -d '' -t found < <(find "it's found" -name '*.yaml' -print0)
-take 1 'a plan of a finding' '^# replay: ' "${found[@]}"
-take 1 'the index of findings' '^again: ' "it's found"/*/index.txt
+run_printed 1 'a plan of a finding' '^# replay: ' "${found[@]}"
+run_printed 1 'the index of findings' '^again: ' "it's found"/*/index.txt
 
 test_case 'c programs, beside a simulated service'
 if command -v cc >/dev/null && [[ -e /usr/include/corosync/cmap.h ]]; then
@@ -91,7 +91,7 @@ test_case 'sweeps of a plan'
 "$cmapsim" sweep --transport=shm --documented-only --expectations="nothing's known.yaml" \
   --output="it's swept" "$plan" >swept 2>&1
 mapfile -d '' -t found < <(find "it's swept" -name '*.yaml' -print0)
-take 1 'a plan of a sweep' '^# replay: ' "${found[@]}"
+run_printed 1 'a plan of a sweep' '^# replay: ' "${found[@]}"
 said=$(tail -n 1 swept)
 [[ ${said%% finding*} == "$(grep -c '^finding: ' swept)" ]] ||
   fail "sweep counts other findings than it lists: $said"
@@ -102,11 +102,11 @@ for search in "sweep --faults=service.connection.close" "fuzz --runs=30"; do
   "$cmapsim" "${words[@]}" --plan="it's empty.yaml" --output="it's of a program" --json="it's of a program.json" \
     -- "$program" -b "totem." >/dev/null 2>&1
   in_json command "it's of a program.json" >commands
-  take 1 "$search" '^' commands
+  run_printed 1 "$search" '^' commands
 done
 mapfile -d '' -t found < <(find "it's of a program" -name finding.txt -print0)
 grep -hE "cmapsim'? (run|sweep) --" "${found[@]}" >commands
-take 2 'a finding of a program' '^  ' commands
+run_printed 2 'a finding of a program' '^  ' commands
 
 test_case 'the examples of the help, which the man page has too, with files of the names that they use'
 mkdir -p elsewhere/BUILD/lib elsewhere/cmapsim-findings

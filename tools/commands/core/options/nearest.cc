@@ -35,7 +35,7 @@ std::set<std::string> NamesInDirectory(const std::filesystem::path& directory) {
 }
 
 // The manual's examples are found from any directory.
-std::filesystem::path RootOf(const std::string& path) {
+std::filesystem::path DirectoryToResolveFrom(const std::string& path) {
   std::error_code error;
   if (!path.starts_with("fixtures/") || std::filesystem::exists("fixtures", error)) return ".";
   constexpr std::string_view kExample = "fixtures/clusters/partition.yaml";
@@ -46,7 +46,7 @@ std::filesystem::path RootOf(const std::string& path) {
 }  // namespace
 
 std::string NearestPathHint(const std::string& path) {
-  const std::filesystem::path root = RootOf(path);
+  const std::filesystem::path root = DirectoryToResolveFrom(path);
   std::filesystem::path found;
   std::filesystem::path unchanged;  // the beginning of `path` that exists
   for (const std::filesystem::path& name : std::filesystem::path(path)) {

@@ -35,7 +35,7 @@ ErrorOr<Expectations> ReadExpectations(const std::string& path, bool concerns_se
   return expectations;
 }
 
-void TakeVersions(const Expectations& expectations, LibraryFile& library) {
+void ApplyStatedVersions(const Expectations& expectations, LibraryFile& library) {
   if (!expectations.version.empty()) library.version = expectations.version;
   if (!expectations.libqb.empty()) library.libqb = expectations.libqb;
 }

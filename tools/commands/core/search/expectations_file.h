@@ -17,7 +17,7 @@ inline namespace tools {
 [[nodiscard]] ErrorOr<Expectations> ReadExpectations(const std::string& path,
                                                      bool concerns_service = false);
 // Overwrites the versions in `library` with those that the expectations state, if they state any.
-void TakeVersions(const Expectations& expectations, LibraryFile& library);
+void ApplyStatedVersions(const Expectations& expectations, LibraryFile& library);
 
 // Prints a warning for each entry that excuses every crash of a function.
 void WarnOfExcusedCrashes(const Expectations& expectations, const std::string& path);

@@ -18,7 +18,7 @@ namespace {
 namespace fs = std::filesystem;
 
 // The last one counts.
-std::string FormatAmong(const std::vector<std::string>& words, std::string format) {
+std::string LastFormatOption(const std::vector<std::string>& words, std::string format) {
   constexpr std::string_view kOption = "--format=";
   for (size_t i = 2; i < words.size(); ++i) {
     if (words[i].starts_with(kOption)) format = words[i].substr(kOption.size());
@@ -28,10 +28,10 @@ std::string FormatAmong(const std::vector<std::string>& words, std::string forma
 }
 
 // The format of the file that the option names. Empty: it names no result.
-std::string FormatOf(const std::vector<std::string>& words, std::string_view option) {
+std::string FormatOfResultOption(const std::vector<std::string>& words, std::string_view option) {
   const std::string& command = words[1];
-  if (option == "--output" && command == "check") return FormatAmong(words, "text");
-  if (option == "--output" && command == "report") return FormatAmong(words, "html");
+  if (option == "--output" && command == "check") return LastFormatOption(words, "text");
+  if (option == "--output" && command == "report") return LastFormatOption(words, "html");
   if (option == "--trace" && command == "cluster") return "trace";
   constexpr std::string_view kCommands[] = {"check", "sweep", "fuzz", "cluster"};
   const bool is_result =
@@ -54,7 +54,7 @@ bool LooksLikeResult(const std::string& path, std::string_view format) {
   });
 }
 
-void Remove(const std::string& path) {
+void RemoveOrEmptyFile(const std::string& path) {
   // The file may be writable where its directory is not.
   std::error_code error;
   if (unlink(path.c_str()) != 0 && !fs::is_symlink(path, error)) fs::resize_file(path, 0, error);
@@ -71,7 +71,8 @@ void RemoveOldResults(const std::vector<std::string>& words) {
     const size_t equals = words[i].find('=');
     const bool has_value = equals != std::string::npos;
     const std::string value = has_value ? words[i].substr(equals + 1) : words[i];
-    const std::string format = has_options ? FormatOf(words, words[i].substr(0, equals)) : "";
+    const std::string format =
+        has_options ? FormatOfResultOption(words, words[i].substr(0, equals)) : "";
     if (format.empty() || (!has_value && i + 1 == words.size())) {
       others.insert(others.end(), {words[i], value});
       continue;
@@ -85,7 +86,7 @@ void RemoveOldResults(const std::vector<std::string>& words) {
       std::error_code error;
       return fs::equivalent(path, other, error);
     };
-    if (std::ranges::none_of(others, is_it)) Remove(path);
+    if (std::ranges::none_of(others, is_it)) RemoveOrEmptyFile(path);
   }
 }
 

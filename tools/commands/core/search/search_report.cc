@@ -66,7 +66,7 @@ void NameSearch(const SearchOptions& options, Identity& identity,
   shard.program = OwnCommand();
 }
 
-ErrorOr<void> Tell(const SearchOptions& options, const SearchReport& report) {
+ErrorOr<void> WriteSearchReport(const SearchOptions& options, const SearchReport& report) {
   const bool has_json = options.format == "json" || !options.json.empty();
   const std::string json = has_json ? report.json() : "";
   const bool has_junit = options.format == "junit" || !options.junit.empty();

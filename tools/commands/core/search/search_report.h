@@ -1,8 +1,8 @@
 // How every search ends: it writes its report, and returns its exit status.
 //
 //   NameSearch(options, identity);
-//   const auto told = Tell(options, {.text = text, .json = json, .junit = junit});
-//   return StatusOfSearch(options, told.map([&] { return record.outcome.status; }));
+//   auto written = WriteSearchReport(options, {.text = text, .json = json, .junit = junit});
+//   return StatusOfSearch(options, written.map([&] { return record.outcome.status; }));
 #pragma once
 
 #include <functional>
@@ -32,7 +32,8 @@ struct SearchReport {
 
 // Writes the report in each format and to each file that the options ask for, also after an error.
 // If the file of --output cannot be written, its content goes to standard output.
-[[nodiscard]] ErrorOr<void> Tell(const SearchOptions& options, const SearchReport& report);
+[[nodiscard]] ErrorOr<void> WriteSearchReport(const SearchOptions& options,
+                                              const SearchReport& report);
 
 // Returns the command's exit status, which with --bisect is the one for `git bisect run`. If
 // `status` is an error, prints it, and also writes it as JUnit XML.

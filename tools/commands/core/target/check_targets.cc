@@ -26,7 +26,7 @@ constexpr int64_t kSteeredShare = 5;
 constexpr int kLiveThreadsOfJob = 3;
 
 // Empty if the user has asked for no particular daemon.
-std::string NamedDaemon(const TargetOptions& target) {
+std::string DescribeRequestedDaemon(const TargetOptions& target) {
   if (!target.corosync.empty()) return "the daemon of --corosync";
   if (!target.corosync_library_dir.empty()) return "the daemon with --corosync-library-dir";
   return target.real_time ? "the daemon with --real-time" : "";
@@ -64,13 +64,13 @@ ErrorOr<void> CheckTargets::Find(const CheckTargetOptions& options, int64_t case
   }
   // Another service may differ from corosync where the manual pages say nothing.
   if (is_other && options.expectations.empty()) expectations_.compatible = false;
-  TakeVersions(expectations_, setup_.library);
+  ApplyStatedVersions(expectations_, setup_.library);
   if (options.service != "corosync" && !target.served && !is_other) {
     for (const Transport transport : transports) Add(transport, /*live=*/false, cases, jobs);
   } else if (!setup_.no_live.empty()) {
     return Error("--service=" + options.service + ": " + setup_.no_live);
   }
-  const std::string daemon = NamedDaemon(target);
+  const std::string daemon = DescribeRequestedDaemon(target);
   if (options.service == "sim") {
     if (!daemon.empty())
       skipped_.push_back("live: skipped: " + daemon + " was not run: --service=sim");

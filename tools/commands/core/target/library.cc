@@ -41,7 +41,7 @@ constexpr std::array<std::string_view, 6> kStandardDirectories = {"/lib/x86_64-l
                                                                   "/usr/lib"};
 
 // The linker's cache: "\tlibcmap.so.4 (libc6,x86-64) => /lib/x86_64-linux-gnu/libcmap.so.4".
-std::optional<std::string> InLinkerCache() {
+std::optional<std::string> FindInLinkerCache() {
   const auto cache = OutputOf({"/sbin/ldconfig", "-p"});
   if (!cache) return std::nullopt;
   for (const std::string& line : SplitLines(*cache)) {
@@ -60,7 +60,7 @@ std::string RealPath(const std::string& path) {
 }
 
 // Why the file is not a shared library for this machine; empty if it is one.
-std::string WrongElf(std::string_view bytes) {
+std::string WhyNotSharedLibrary(std::string_view bytes) {
   const auto header = ElfHeaderIn(bytes);
   if (!header) return "is not an ELF file";
   if (bytes.size() < sizeof *header) return "is cut off inside its ELF header";
@@ -94,7 +94,7 @@ std::vector<std::string> NamesInPackages(const std::string& path) {
 }
 
 // Returns a program's output, even if the program fails for some arguments.
-std::string Said(std::vector<std::string> command) {
+std::string OutputEvenOnFailure(std::vector<std::string> command) {
   return RunToEnd(std::move(command)).value_or(EndedProcess()).output;
 }
 
@@ -110,13 +110,13 @@ std::string VersionOf(const std::vector<std::string>& names, const Versions& ver
 
 // Lists the packages that match, with their upstream versions. dpkg prints "libcmap4:amd64
 // 3.1.7-1".
-std::vector<std::pair<std::string, std::string>> PackagesLike(
+std::vector<std::pair<std::string, std::string>> PackagesMatching(
     const std::vector<std::string>& patterns) {
   std::vector<std::string> ask = {"dpkg-query", "-W",
                                   "-f=${Package}:${Architecture} ${Version}\\n"};
   ask.insert(ask.end(), patterns.begin(), patterns.end());
   std::vector<std::pair<std::string, std::string>> packages;
-  std::istringstream lines(Said(std::move(ask)));
+  std::istringstream lines(OutputEvenOnFailure(std::move(ask)));
   for (std::string package, version; lines >> package >> version;) {
     packages.emplace_back(package, UpstreamVersion(version));
   }
@@ -126,12 +126,12 @@ std::vector<std::pair<std::string, std::string>> PackagesLike(
 // Lists the files of the usual packages. This takes a tenth of the time of a search for a file's
 // package.
 Versions VersionsInUsualPackages() {
-  const auto packages = PackagesLike({"corosync*", "libcmap*", "libcorosync*", "libqb*"});
+  const auto packages = PackagesMatching({"corosync*", "libcmap*", "libcorosync*", "libqb*"});
   if (packages.empty()) return {};
   std::vector<std::string> list = {"dpkg-query", "-L"};
   for (const auto& [package, version] : packages) list.push_back(package);
   Versions versions;
-  std::istringstream lines(Said(std::move(list)));
+  std::istringstream lines(OutputEvenOnFailure(std::move(list)));
   size_t at = 0;
   for (std::string line; std::getline(lines, line) && at < packages.size();) {
     if (line.empty()) {
@@ -150,14 +150,14 @@ Versions VersionsByOwner(const std::vector<std::string>& paths) {
   // "libcmap4:amd64: /usr/lib/x86_64-linux-gnu/libcmap.so.4.1.0"
   std::vector<std::pair<std::string, std::string>> owners;
   std::vector<std::string> names;
-  for (const std::string& line : SplitLines(Said(std::move(search)))) {
+  for (const std::string& line : SplitLines(OutputEvenOnFailure(std::move(search)))) {
     const size_t end = line.find(": ");
     if (end == line.npos) continue;
     names.push_back(line.substr(0, end));
     owners.emplace_back(names.back(), line.substr(end + 2));
   }
   if (names.empty()) return {};
-  const auto packages = PackagesLike(names);
+  const auto packages = PackagesMatching(names);
   Versions versions;
   for (const auto& [package, path] : owners) {
     // dpkg prints the architecture only for packages that can be installed for several.
@@ -262,7 +262,7 @@ void NoteIgnoredLibraryPath(std::string_view who, const std::string& directories
 ErrorOr<std::string> FindLibcmap() {
   if (const std::string directory = DirectoryInEnvironment(kName); !directory.empty())
     return directory + "/" + std::string(kName);
-  if (auto cached = InLinkerCache(); cached && IsFile(*cached)) return *cached;
+  if (auto cached = FindInLinkerCache(); cached && IsFile(*cached)) return *cached;
   for (const std::string_view directory : kStandardDirectories) {
     std::string path = std::string(directory) + "/" + std::string(kName);
     if (IsFile(path)) return path;
@@ -282,7 +282,7 @@ ErrorOr<LibraryFile> InspectLibrary(const std::string& path, bool versioned,
     return Error("library " + path + ": is not a file; expected a libcmap.so.4");
   const auto bytes = ReadWhole(path);
   if (!bytes) return Error("library " + path + ": cannot be read");
-  if (const std::string wrong = WrongElf(*bytes); !wrong.empty()) {
+  if (const std::string wrong = WhyNotSharedLibrary(*bytes); !wrong.empty()) {
     return Error("library " + path + ": " + wrong);
   }
   LibraryFile library = {path, Sha256Hex(*bytes), {}, {}, libqb_directory};

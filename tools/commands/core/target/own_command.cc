@@ -22,7 +22,7 @@ std::string FirstLine(const std::string& text) { return text.substr(0, text.find
 
 }  // namespace
 
-std::string WordFor(const std::string& argv0, std::string_view path) {
+std::string ShellWordForCommand(const std::string& argv0, std::string_view path) {
   if (argv0.find('/') == std::string::npos) return std::string(kOwnName);
   std::error_code error;
   while (!path.empty()) {
@@ -45,7 +45,7 @@ std::string PathOptionWord(const std::string& name, const std::string& path) {
 
 // BASE/execroot/NAME/bazel-out/CONFIGURATION/bin/tools/cmapsim; BASE/DO_NOT_BUILD_HERE names the
 // sources.
-std::string SourcesOf(const std::string& built) {
+std::string SourceDirectoryOf(const std::string& built) {
   constexpr std::string_view kDirectory = "execroot";
   const size_t base = built.rfind("/" + std::string(kDirectory) + "/");
   if (base == std::string::npos || built.find("/bin/external/", base) != std::string::npos)
@@ -57,7 +57,7 @@ std::string CommitOfBuild() {
   if (const char* said = std::getenv("CMAPSIM_COMMIT"); said != nullptr) return said;
   if (const auto file = FindShippedFile("commit")) return FirstLineOf(*file);
   const std::string self = OwnExecutable();
-  const std::string sources = SourcesOf(self);
+  const std::string sources = SourceDirectoryOf(self);
   struct stat status = {};
   if (sources.empty() || stat(self.c_str(), &status) != 0) return {};
   const std::string then = "HEAD@{" + std::to_string(status.st_mtim.tv_sec) + " +0000}";

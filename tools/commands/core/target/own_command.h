@@ -1,6 +1,6 @@
 // This command itself: how people call it again, and the commit that it was built at.
 //
-//   OwnCommand() = WordFor(argv[0], PATH);     // "cmapsim", or "/home/ann/bazel-bin/tools/cmapsim"
+//   OwnCommand() = ShellWordForCommand(argv[0], PATH);     // "cmapsim", or its absolute path
 //   identity.commit = CommitOfBuild();
 #pragma once
 
@@ -12,7 +12,7 @@ inline namespace tools {
 
 // The shell's word for a command that was called as `argv0`. It is "cmapsim" if a shell finds the
 // command in `path`, a list as in PATH. Otherwise it is the command's absolute path.
-[[nodiscard]] std::string WordFor(const std::string& argv0, std::string_view path);
+[[nodiscard]] std::string ShellWordForCommand(const std::string& argv0, std::string_view path);
 
 // An option of a printed command, after a blank: " --plan=a.yaml". Empty if `value` is empty.
 [[nodiscard]] std::string OptionWord(const std::string& name, const std::string& value);
@@ -26,7 +26,7 @@ inline namespace tools {
 
 // The directory of the sources from which Bazel made the file `built`. Empty if Bazel did not make
 // it, or if it is a part of another workspace.
-[[nodiscard]] std::string SourcesOf(const std::string& built);
+[[nodiscard]] std::string SourceDirectoryOf(const std::string& built);
 
 }  // namespace tools
 }  // namespace cmapsim

@@ -20,25 +20,26 @@ std::string DirectoryOf(const std::string& path) {
   return std::filesystem::path(path).parent_path();
 }
 
-TEST(WordForTest, IsTheNameWhereAShellFindsIt) {
+TEST(ShellWordForCommandTest, IsTheNameWhereAShellFindsIt) {
   const std::string command = NewFile("found/cmapsim");
-  EXPECT_EQ(WordFor("cmapsim", ""), "cmapsim");
-  EXPECT_EQ(WordFor(command, "/none:" + DirectoryOf(command)), "cmapsim");
+  EXPECT_EQ(ShellWordForCommand("cmapsim", ""), "cmapsim");
+  EXPECT_EQ(ShellWordForCommand(command, "/none:" + DirectoryOf(command)), "cmapsim");
 }
 
-TEST(WordForTest, IsThePathWhereAShellFindsAnotherOrNone) {
+TEST(ShellWordForCommandTest, IsThePathWhereAShellFindsAnotherOrNone) {
   const std::string command = NewFile("a directory/cmapsim");
   const std::string other = NewFile("other/cmapsim");
-  EXPECT_EQ(WordFor(command, "/none"), "'" + command + "'");
-  EXPECT_EQ(WordFor(command, DirectoryOf(other) + ":" + DirectoryOf(command)), "'" + command + "'");
+  EXPECT_EQ(ShellWordForCommand(command, "/none"), "'" + command + "'");
+  EXPECT_EQ(ShellWordForCommand(command, DirectoryOf(other) + ":" + DirectoryOf(command)),
+            "'" + command + "'");
 }
 
-TEST(SourcesOfTest, AreNamedByBazelsOutputDirectory) {
+TEST(SourceDirectoryTest, AreNamedByBazelsOutputDirectory) {
   const std::string base = DirectoryOf(NewFile("base/DO_NOT_BUILD_HERE", "/home/ann/cmapsim"));
   const std::string bin = base + "/execroot/cmapsim/bazel-out/k8-fastbuild/bin/";
-  EXPECT_EQ(SourcesOf(bin + "tools/cmapsim"), "/home/ann/cmapsim");
-  EXPECT_EQ(SourcesOf(bin + "external/cmapsim/tools/cmapsim"), "");
-  EXPECT_EQ(SourcesOf("/usr/bin/cmapsim"), "");
+  EXPECT_EQ(SourceDirectoryOf(bin + "tools/cmapsim"), "/home/ann/cmapsim");
+  EXPECT_EQ(SourceDirectoryOf(bin + "external/cmapsim/tools/cmapsim"), "");
+  EXPECT_EQ(SourceDirectoryOf("/usr/bin/cmapsim"), "");
 }
 
 }  // namespace

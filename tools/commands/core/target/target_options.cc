@@ -59,7 +59,8 @@ ErrorOr<bool> DaemonMayLag(const TargetSpec& spec) {
 }
 
 // A target of its own looks for the caller, because the first one may be in a debugger.
-void NoteWorldsOnce(const TargetSpec& spec, std::string_view lacking, const Plan& plan) {
+void SayOnceThatWorldsAreNeeded(const TargetSpec& spec, std::string_view lacking,
+                                const Plan& plan) {
   static std::once_flag said;
   std::call_once(said, [&] {
     const auto target = SimulatedTarget::Open(spec);
@@ -71,7 +72,7 @@ void NoteWorldsOnce(const TargetSpec& spec, std::string_view lacking, const Plan
 }
 
 // Warns of each call only once in a process, even if it opens several targets.
-void WarnOnce(const std::string& call_without_row) {
+void WarnOnceOfUnknownCall(const std::string& call_without_row) {
   static std::mutex mutex;
   static std::vector<std::string> said;
   const std::lock_guard lock(mutex);
@@ -187,7 +188,7 @@ ErrorOr<ProbedService> ProbeCommand(const TestSetup& setup) {
 }
 
 // A script that starts the daemon does not show its libraries, and so gets no note.
-void NoteUnusedLibraries(const TestSetup& setup, const std::string& directories) {
+void SayIfLibraryDirectoryIsUnused(const TestSetup& setup, const std::string& directories) {
   constexpr std::string_view kOwn[] = {"libqb", "libknet", "libcorosync_common"};
   const std::vector<LinkedLibrary> loaded =
       LinkedLibraries(setup.corosync, setup.corosync_library_dir, kOwn);
@@ -260,7 +261,8 @@ ErrorOr<TestSetup> PrepareTestSetup(const TargetOptions& given) {
     setup.corosync = FindCorosync().value_or("");
   }
   OptionsOfDaemon() += PathOptionWord("--corosync-library-dir", setup.corosync_library_dir);
-  if (!given.corosync_library_dir.empty()) NoteUnusedLibraries(setup, given.corosync_library_dir);
+  if (!given.corosync_library_dir.empty())
+    SayIfLibraryDirectoryIsUnused(setup, given.corosync_library_dir);
   if (!setup.served) NoteIgnoredLibraryPath("the daemon", setup.corosync_library_dir);
   if (setup.corosync.empty()) {
     setup.no_live = kInstallCorosync;
@@ -293,8 +295,8 @@ OpenedTarget TestSetup::OpenSimulated(Transport transport) const {
   const TargetSpec spec = SpecOf(*this, *worker, transport);
   auto target = SimulatedTarget::Open(spec);
   if (target) {
-    (*target)->OnCallWithoutRow(&WarnOnce);
-    (*target)->OnNeedOfWorld(std::bind_front(&NoteWorldsOnce, spec));
+    (*target)->OnCallWithoutRow(&WarnOnceOfUnknownCall);
+    (*target)->OnNeedOfWorld(std::bind_front(&SayOnceThatWorldsAreNeeded, spec));
   }
   return target;
 }
