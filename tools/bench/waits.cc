@@ -197,7 +197,8 @@ void RegisterNodes() {
 }  // namespace
 
 Rate RunsOfSweep(const std::string& words) {
-  // Only results have the number as a field. To name the software in them takes time of its own.
+  // A first sweep writes JSON, for the number of runs. A second one without JSON is timed, because
+  // looking up versions for the JSON takes time of its own.
   const auto counted = WaitFor(kSweep + words, kRuns);
   if (!counted) return Error(counted.error());
   constexpr Unit kCommands = {"commands", [](std::string_view) -> ErrorOr<double> { return 1; }};

@@ -24,7 +24,7 @@ ErrorOr<int> PrintComparisonWithBaseline(const std::vector<RecordedTarget>& old_
                                          const CheckOutcome& outcome, bool to_results) {
   const Comparison comparison = Compare(old_results, RecordsOf(outcome));
   std::string text = "\ncompared with the baseline\n" + FormatComparison(comparison);
-  // The last line is the reason for the exit status.
+  // If the check itself has a problem, its outcome comes last, because it explains the status 2.
   if (comparison.status() == kConforms && outcome.status() == kProblem) {
     if (!outcome.reports.empty()) text += OutcomeOf(outcome.reports, outcome.scope).line + "\n";
   }

@@ -24,7 +24,8 @@ namespace {
 using Side = std::vector<ResultFile>;
 using Files = std::vector<const ResultFile*>;
 
-// Null: it has none, or several different ones.
+// The identity of the one shard that the file is of. Null if it has none, or several different
+// ones.
 const Identity* OnlyShardIn(const ResultFile& file) {
   const std::vector<const Identity*> all = IdentitiesIn(file);
   if (all.empty()) return nullptr;

@@ -56,7 +56,7 @@ ErrorOr<std::string> FormatResultsAs(const std::vector<ResultFile>& files, const
       "them");
 }
 
-// That of the searches as a whole, but 2 if one of them is not complete.
+// The exit status of all searches together, but 2 if one of them is not complete.
 int StrictStatus(const ResultFile& all, const std::vector<RunOnPage>& traces) {
   bool is_complete = true;
   std::set<int> statuses;

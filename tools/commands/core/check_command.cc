@@ -41,7 +41,7 @@ bool IsReimplementation(const std::string& library) {
 // Writes new expectations from this run, and prints each change.
 ErrorOr<void> WriteExpectations(const CheckCommandOptions& options, const CheckOutcome& outcome) {
   const std::string& input = options.check.expectations;
-  // The first file of another library must not excuse defects that only corosync's has.
+  // A reimplementation starts with only those of corosync's departures that it has shown too.
   const auto text = !input.empty() ? ReadFile(input)
                     : IsReimplementation(options.check.target.library)
                         ? ShownDeparturesOfCorosync(outcome.reports)

@@ -45,7 +45,8 @@ class Check {
     std::future<Identity> identity =
         std::async(std::launch::async, [&] { return IdentityOf(targets_.setup(), live); });
     PutFoundPathsIntoOptions();
-    // A check removes its earlier findings, so one that --for cuts short is another search.
+    // A check removes the earlier findings in its directory. With --for it may find fewer, so the
+    // time limit is a part of what identifies the directory's owner.
     const PlanDirectory directory(
         FindingDirectoryOf(search_.findings, targets_.setup().library.sha256, *search_.seed) +
             search_.ShardSuffix(),
@@ -69,7 +70,7 @@ class Check {
   }
 
  private:
-  // The entry would hide that the function is lost again.
+  // A stale entry in `lacks` would hide it if the library lost that function again.
   void ReportRegainedFunctions(const TargetInfo& target) {
     for (const std::string& function : targets_.expectations().lacks) {
       if (!IsListed(function, target.lacking_functions))

@@ -357,7 +357,7 @@ std::vector<std::string> CommandLine::DescribeBreaches(
     return TermHolds(term, facts, /*by_default=*/true);
   });
   if (rule.needs == (other != rule.others.end())) return {};
-  // An argument has its name in the help, such as PLAN.
+  // A message calls a positional argument as the help does, such as PLAN.
   const auto name_of = [this](std::string_view term) {
     return term.starts_with('-') || IsFact(term) ? std::string(term) : TypeOf(term);
   };

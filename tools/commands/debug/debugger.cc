@@ -230,7 +230,7 @@ ErrorOr<void> Debugger::WriteCore() const {
 void Debugger::OnStop(WorldStop& stop) {
   session_.UpdatePosition(stop.moment());
   if (stop.reason() == StopReason::kRelease) return session_.AwaitRelease();
-  // Under gdb the limit on processor time only interrupts.
+  // Under gdb, the limit on processor time interrupts the process, and does not end the run.
   if (stop.reason() == StopReason::kEnd && stop.state().interrupts &&
       session_.Interrupt(stop.subject())) {
     Inform("cmapsim: it has computed for the time of --cpu-limit without a call");

@@ -149,7 +149,7 @@ std::string ScriptToShowOwnFrame(const GdbTarget& target) {
          (target.gets_signal ? "" : fmt::format("set $cmapsim_shown = {:#x}\n", own->address));
 }
 
-// Several files may define it, and the first call is that of the plan.
+// Several files may define the function. The breakpoint is temporary, and the plan calls it first.
 std::string ScriptToRunInto(const std::string& function) {
   return ScriptWithoutOutput("tbreak " + function) + "continue\n";
 }
@@ -237,7 +237,7 @@ ErrorOr<void> GdbProcess::Start(const GdbTarget& target) {
                       {attach_.fd(), kAttachFd},
                       {answer_.fd(), kAnswerFd},
                       {ends[1], kSocketFd}}};
-  // The process's dynamic linker knows that library by this descriptor.
+  // The process has loaded the preloaded library by a descriptor, so gdb needs the same number.
   const int preload = open(target.preload.c_str(), O_RDONLY | O_CLOEXEC);
   if (preload >= 0) start.descriptors.emplace_back(preload, target.preload_fd);
   const auto pid = Spawn(start);

@@ -22,7 +22,7 @@ inline namespace tools {
 namespace {
 
 // Whether a debugger that this process starts may attach. The error says what to change.
-// A child is to the process what the debugger will be. Linux detaches it when it ends.
+// A child tries it, because gdb will be a child too. Linux detaches the child when it ends.
 ErrorOr<void> CheckPtrace(pid_t pid) {
   const pid_t child = fork();
   if (child == 0) _exit(ptrace(PTRACE_SEIZE, pid, nullptr, nullptr) == 0 ? 0 : errno);
@@ -134,7 +134,7 @@ bool GdbSession::Interrupt(const StoppedThread& thread) const {
 }
 
 void GdbSession::UpdatePosition(const WorldMoment& moment) {
-  // At a stop for a time, the clock has not moved there yet.
+  // At a stop for a time, the world's clock is still before that time, and `now_` must not go back.
   const Nanos at = moment.at - formed_.value_or(0);
   now_ = is_reached_ ? std::max(now_, at) : at;
   const std::string_view more = moment.trace.substr(std::min(counted_, moment.trace.size()));
@@ -153,7 +153,7 @@ void GdbSession::HandleRewind(int timeout_ms) {
   if (!words) return;
   auto place = ParseDebugPlace(!words->empty() ? *words : formed_ ? "-1s" : "line=-1");
   if (place && place->at < 0) place->at = std::max(place->at + now_, -formed_.value_or(0));
-  // A stop for a line comes just before it, or just after.
+  // The run may have stopped just before its line was written. Then count back from that line.
   const bool is_there = place_.kind == DebugStop::kLine && lines_ <= place_.line;
   if (place && place->line < 0 && !formed_)
     place->line = std::max<int64_t>(place->line + (is_there ? place_.line : lines_ + 1), 1);

@@ -168,7 +168,7 @@ class PlanDebugger : public WorkerDebugger {
                    .library = target_.library},
                   "gdb stops " + DescribeWantedLine());
     if (session_.is_rewinding() || ShowsCrash(line)) return 0;
-    // The command itself writes the last line of a worker that does not come so far.
+    // After a hang or an exit, the command writes the last line, so the worker must stop before it.
     const bool is_missing = line.mark == '=' && (line.Word(0) == "hang" || line.Word(0) == "exit");
     return static_cast<uint64_t>(line.text.data() - trace_.data()) +
            (is_missing ? 0 : line.text.size() + 1);
@@ -186,7 +186,7 @@ class PlanDebugger : public WorkerDebugger {
     return session_.has_gdb() ? State::kAttached : State::kGone;
   }
 
-  // A worker then no longer waits at a stop.
+  // Without the link, a worker no longer waits at its stops.
   void CloseLink() {
     for (int& end : link_) {
       if (end >= 0) close(std::exchange(end, -1));
@@ -265,7 +265,7 @@ ErrorOr<std::string> RunPlanInGdb(Target& target, const Plan& plan, TraceLevel l
             });
           });
   if (!debugged) return Error(debugged.error());
-  // gdb has left before the line, and so nobody has caught the signal for it.
+  // If gdb has ended before the line, the SIGTRAP there has killed the worker: run the plan again.
   const auto ending = trace ? EndingOf(*trace) : std::nullopt;
   return ending && RunEnding::Parse(ending->words).signal == SIGTRAP ? run() : trace;
 }

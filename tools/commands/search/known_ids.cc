@@ -16,7 +16,7 @@ std::string ProblemOfFindingId(const std::string& id) {
     kinds.push_back(FileNameOf(FindingKindName(kind)));
     if (id.starts_with(kinds.back() + "-")) return {};
   }
-  // A kind has one word or several.
+  // A kind may have several words, so each beginning of the id up to a dash is tried.
   const std::vector<std::string_view> known(kinds.begin(), kinds.end());
   std::string hint;
   for (size_t end = id.find('-'); end != id.npos && hint.empty(); end = id.find('-', end + 1))

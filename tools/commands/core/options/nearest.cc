@@ -15,7 +15,7 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-// Quoted would cut a long path.
+// This does not use Quoted(), which would cut a long path.
 std::string DidYouMean(const std::string& word) { return "; did you mean \"" + word + "\"?"; }
 
 // The names are sorted, so the order of a directory does not decide between two that are as near.
@@ -64,7 +64,8 @@ std::string NearestPathHint(const std::string& path) {
 
 std::string NearestIdHint(std::string_view glob, std::span<const std::string_view> ids) {
   std::set<std::string> forms(ids.begin(), ids.end());
-  // The star stands after a separator, or else before one.
+  // For a glob, each beginning of an id is a candidate too: "a.*" for a glob that ends so, else
+  // "a*".
   constexpr std::string_view kSeparators = "./";
   const size_t kept = glob.ends_with(".*") || glob.ends_with("/*") ? 1 : 0;
   for (const std::string_view id : glob.ends_with('*') ? ids : ids.first(0)) {

@@ -17,7 +17,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// The last one counts.
+// The value of the last --format, or `format` if there is none.
 std::string LastFormatOption(const std::vector<std::string>& words, std::string format) {
   constexpr std::string_view kOption = "--format=";
   for (size_t i = 2; i < words.size(); ++i) {
@@ -42,7 +42,7 @@ std::string FormatOfResultOption(const std::vector<std::string>& words, std::str
 // The option may have taken an input for its value, and a cluster's plan names further inputs. So
 // only its content shows that a file is a result.
 bool LooksLikeResult(const std::string& path, std::string_view format) {
-  // Without blanks.
+  // How a file of each format begins, once its blanks are removed.
   constexpr std::pair<std::string_view, std::string_view> kBeginnings[] = {
       {"json", R"([{"format":)"}, {"json", R"([{"identity":)"}, {"junit", "<testsuite"},
       {"html", "<!doctypehtml"},  {"trace", "cmapsim:trace"},   {"markdown", "#cmapsim:"}};
@@ -55,7 +55,7 @@ bool LooksLikeResult(const std::string& path, std::string_view format) {
 }
 
 void RemoveOrEmptyFile(const std::string& path) {
-  // The file may be writable where its directory is not.
+  // If the directory is read-only, the file cannot be removed, but it can perhaps be emptied.
   std::error_code error;
   if (unlink(path.c_str()) != 0 && !fs::is_symlink(path, error)) fs::resize_file(path, 0, error);
 }

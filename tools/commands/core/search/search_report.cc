@@ -33,7 +33,7 @@ void NameSearch(const SearchOptions& options, Identity& identity,
   ShardIdentity& shard = identity.shard;
   shard.search = options.line->name();
   for (const GivenOption& option : options.line->Given()) {
-    // A shard that was cut short may get more time.
+    // --for does not identify the search, so that a shard can be run again with more time.
     if (option.name == "--shard" || option.name == "--for") continue;
     if (!option.name.empty()) shard.search += " " + option.name;
     if (option.kind == OptionType::kPath) {

@@ -103,7 +103,7 @@ RunnerOptions CheckTargets::OptionsFor(Transport transport, bool live, int64_t c
   RunnerOptions runner;
   const int64_t usual = live ? kLiveCases : kSimulatedCases;
   runner.cases = cases > 0 ? cases : usual;
-  // If the user asks for fewer cases, none are added.
+  // Cases are added for missing evidence only if the user has not asked for fewer than usual.
   if (runner.cases >= usual) {
     runner.steered_cases = usual / kSteeredShare;
   } else {

@@ -58,7 +58,7 @@ ErrorOr<bool> DaemonMayLag(const TargetSpec& spec) {
   return lags;
 }
 
-// A target of its own looks for the caller, because the first one may be in a debugger.
+// Opens a second target to find the call that needs a world, because gdb may hold the first one.
 void SayOnceThatWorldsAreNeeded(const TargetSpec& spec, std::string_view lacking,
                                 const Plan& plan) {
   static std::once_flag said;
