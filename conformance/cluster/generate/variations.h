@@ -45,6 +45,12 @@ inline constexpr Verb kGeneratedFaults[] = {
 // Generates a plan with random faults. The same seed and options give the same plan.
 [[nodiscard]] ClusterPlan GenerateClusterPlan(uint64_t seed, const GeneratorOptions& options);
 
+// Returns the function that generates the plan for each run of a search. Without a plan of the
+// user, every second plan varies the configuration, and the others vary the faults. Neighbouring
+// seeds share no plan.
+[[nodiscard]] std::function<ClusterPlan(int64_t)> PlanSeries(uint64_t seed,
+                                                             const GeneratorOptions& options);
+
 // Inserts random calls of cfg, cpg and votequorum among the steps of a generated cluster's plan.
 // With `has_plain_quorum` (no special options or votes), it may also add a quorum device.
 void GenerateCalls(uint64_t seed, bool has_plain_quorum, ClusterPlan& plan);

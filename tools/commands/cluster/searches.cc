@@ -5,7 +5,6 @@
 #include <cstdio>
 #include <span>
 
-#include "conformance/cluster/generate/plan_series.h"
 #include "conformance/cluster/generate/variations.h"
 #include "conformance/cluster/judge/spec/known_defects.h"
 #include "conformance/cluster/plan/notes.h"
@@ -192,7 +191,6 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
     Shard& shard = options.limits.shard;
     if (shard.total > 1 && runs >= kRunsOfOneStart * shard.total) shard.block = kRunsOfOneStart;
   }
-  const PlanSeries series(seed, generation);
   const ClusterPlan given = generation.base.value_or(ClusterPlan());
   return SearchClusters(
       options, *builds, given,
@@ -200,7 +198,7 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
        .runs = runs,
        .is_open_ended = true,
        .source = source,
-       .plan_of = [&](int64_t run) { return series.Nth(run); },
+       .plan_of = PlanSeries(seed, generation),
        .given = generation.base,
        .notes_on = [&](const ClusterTrace& trace) { return NotesOnRun(given, source, trace); }});
 }
@@ -234,7 +232,7 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
   if (!builds) return Error(builds.error());
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
   const GeneratorOptions generation = OptionsOfGeneratedClusters(options, *builds);
-  const PlanSeries series(seed, generation);
+  const auto generated_plan = PlanSeries(seed, generation);
   std::vector<ClusterPlan> written;
   std::vector<WrittenClusterPlan> described;
   const std::string& version = builds->version();
@@ -253,7 +251,7 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
     return Error(named.error());
   const auto plan_of = [&](int64_t run) {
     return run < std::ssize(written) ? written[static_cast<size_t>(run)]
-                                     : series.Nth(run - std::ssize(written));
+                                     : generated_plan(run - std::ssize(written));
   };
   if (options.runs == 0 && options.limits.duration == 0)
     options.runs = builds->has_udpu ? kCheckedRuns : kCheckedRunsWithoutUdpu;
