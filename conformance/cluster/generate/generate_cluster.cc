@@ -94,12 +94,8 @@ class Generator {
   NodeSet Some(NodeSet among, int count) {
     NodeSet chosen = 0;
     for (; count > 0 && among != 0; --count) {
-      NodeSet rest = among;
-      for (auto skip = random_.Below(static_cast<uint64_t>(std::popcount(among))); skip > 0;
-           --skip) {
-        rest &= rest - 1;
-      }
-      chosen |= Only(std::countr_zero(rest));
+      const std::vector<int> nodes = NodesIn(among);
+      chosen |= Only(nodes[random_.Below(nodes.size())]);
       among &= ~chosen;
     }
     return chosen;
