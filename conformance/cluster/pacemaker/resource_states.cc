@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <bit>
 
-#include "conformance/cluster/judge/results/outages.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 
 namespace cmapsim {
 inline namespace cluster {

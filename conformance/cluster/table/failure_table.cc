@@ -8,7 +8,7 @@
 #include <map>
 #include <utility>
 
-#include "conformance/cluster/judge/results/outages.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 #include "conformance/cluster/judge/spec/clauses.h"
 #include "conformance/cluster/pacemaker/fencings.h"
 #include "conformance/cluster/pacemaker/pacemaker_story.h"

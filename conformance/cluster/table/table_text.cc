@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "conformance/cluster/judge/results/outages.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 #include "conformance/cluster/table/failure_table.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/lists.h"

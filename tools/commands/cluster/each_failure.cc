@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/cluster/judge/results/outages.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 #include "conformance/cluster/judge/spec/finding_ids.h"
 #include "conformance/cluster/judge/spec/known_defects.h"
 #include "conformance/cluster/pacemaker/stand_ins.h"

@@ -8,7 +8,7 @@
 #include <span>
 #include <tuple>
 
-#include "conformance/cluster/judge/results/outages.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 #include "conformance/cluster/judge/spec/known_defects.h"
 #include "conformance/cluster/judge/verdicts.h"
 #include "conformance/cluster/pacemaker/resource_states.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "conformance/cluster/judge/results/outages.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 #include "conformance/cluster/judge/spec/clauses.h"
 #include "sim/core/lists.h"
 

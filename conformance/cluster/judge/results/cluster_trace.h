@@ -53,5 +53,13 @@ struct ClusterTrace {
 // Formats a duration in seconds with six decimals: "12.750905".
 [[nodiscard]] std::string FormatSeconds(Nanos duration);
 
+// Formats a duration in seconds, rounded to a tenth: "3.6 s".
+[[nodiscard]] std::string FormatTenths(Nanos duration);
+
+// A line with each node's longest time without a working membership: from when its daemon gave one
+// up, until its services had synchronised in another one. Empty: no daemon has given a membership
+// up since the forming.
+[[nodiscard]] std::string FormatOutages(const ClusterTrace& trace);
+
 }  // namespace cluster
 }  // namespace cmapsim

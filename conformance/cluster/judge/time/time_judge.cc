@@ -5,7 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include "conformance/cluster/judge/results/outages.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 #include "conformance/cluster/judge/time/conditions.h"
 #include "conformance/cluster/judge/time/failover.h"
 #include "conformance/cluster/judge/verdicts.h"

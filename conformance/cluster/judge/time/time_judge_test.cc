@@ -4,7 +4,7 @@
 #include <string>
 
 #include "conformance/cluster/judge/cluster_for_test.h"
-#include "conformance/cluster/judge/results/outages.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 
 namespace cmapsim {
 inline namespace cluster {

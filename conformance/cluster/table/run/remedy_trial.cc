@@ -6,7 +6,7 @@
 #include <deque>
 #include <iterator>
 
-#include "conformance/cluster/judge/results/outages.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 #include "conformance/cluster/run/in_processes.h"
 #include "conformance/cluster/run/node_configuration.h"
 #include "conformance/cluster/run/pacemaker_setup.h"

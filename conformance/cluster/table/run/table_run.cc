@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "conformance/cluster/generate/variations.h"
-#include "conformance/cluster/judge/results/outages.h"
+#include "conformance/cluster/judge/results/cluster_trace.h"
 #include "conformance/cluster/judge/spec/clauses.h"
 #include "conformance/cluster/judge/spec/finding_ids.h"
 #include "conformance/cluster/plan/plan_text.h"
