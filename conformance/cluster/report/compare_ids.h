@@ -21,5 +21,12 @@ inline namespace report {
 [[nodiscard]] std::vector<Change> CompareIds(const RecordedTarget& before,
                                              const RecordedTarget& after);
 
+// For `cluster --runs=N --reference=BUILD`, which makes the same runs on both builds: a line for
+// each id, one for each clause with several ids, and one that says whether the builds differ.
+[[nodiscard]] std::string FormatBothCounts(const RecordedTarget& build,
+                                           const RecordedTarget& reference);
+// Stores in `build` how often each id has shown on both builds, and any problem of the reference.
+void AddReferenceCounts(const RecordedTarget& reference, RecordedTarget& build);
+
 }  // namespace report
 }  // namespace cmapsim

@@ -21,7 +21,7 @@
 #include "conformance/cluster/pacemaker/resource_states.h"
 #include "conformance/cluster/plan/notes.h"
 #include "conformance/cluster/plan/plan_text.h"
-#include "conformance/cluster/report/both_counts.h"
+#include "conformance/cluster/report/compare_ids.h"
 #include "conformance/cluster/report/story.h"
 #include "conformance/cluster/run/finding_files.h"
 #include "conformance/cluster/run/node_configuration.h"
