@@ -17,9 +17,6 @@ inline namespace cluster {
 // with a blank line. The lines are not wrapped.
 [[nodiscard]] std::string FormatBriefTable(std::vector<FailureRow> rows);
 
-// The row's remarks that are not in `told`, which gets them, and its advice, as indented lines.
-[[nodiscard]] std::string LinesBelow(const FailureRow& row, std::vector<std::string>& told);
-
 // The merged names of the rows with this remedy. An empty id: those that need one and have none.
 [[nodiscard]] std::string RowsOfRemedy(const FailureTable& table, const std::string& id);
 // Formats a remedy: its cause, its commands and the result of trying it. `rows`: the names of the
@@ -34,6 +31,14 @@ inline namespace cluster {
 [[nodiscard]] std::string FormatRepeats(const FailureTable& table);
 // The summary of a table: "findings in 2 of 27 failures; down: 1 (alpha dies)".
 [[nodiscard]] std::string LastLineOfTable(const FailureTable& table);
+
+// The row's findings, if any, in plain words: "all nodes are off, and a resource runs nowhere".
+[[nodiscard]] std::string FindingsInWords(const FailureRow& row);
+
+// The end of the output, which stays on the screen: the remedies, and last the worst problem with
+// its own remedy. Each paragraph begins with a blank line. `fit` wraps all lines but commands.
+[[nodiscard]] std::string FormatRemediesAndWorstProblem(const FailureTable& table,
+                                                        std::string (*fit)(const std::string&));
 
 }  // namespace cluster
 }  // namespace cmapsim

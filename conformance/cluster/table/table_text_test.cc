@@ -2,8 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "conformance/cluster/table/worst_problem.h"
-
 namespace cmapsim {
 inline namespace cluster {
 namespace {

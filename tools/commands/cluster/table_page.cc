@@ -8,7 +8,6 @@
 
 #include "conformance/cluster/report/picture.h"
 #include "conformance/cluster/table/table_text.h"
-#include "conformance/cluster/table/worst_problem.h"
 #include "sim/core/lists.h"
 
 namespace cmapsim {
