@@ -33,7 +33,8 @@ struct PacemakerSetup {
 [[nodiscard]] ErrorOr<void> CheckPackages(const ClusterPlan& plan);
 
 // Fails if a package is missing, or if this pacemaker cannot read the CIB. Otherwise returns notes
-// for the user on how the simulation differs from the CIB.
+// for the user on how the simulation differs from the CIB. The tools that it asks get only files in
+// memory, and reach no cluster.
 [[nodiscard]] ErrorOr<std::vector<std::string>> CheckPacemaker(const ClusterPlan& plan);
 
 }  // namespace cluster
