@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "conformance/cluster/pacemaker/references.h"
 #include "conformance/cluster/plan/cluster_files.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"

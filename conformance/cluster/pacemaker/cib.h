@@ -40,6 +40,12 @@ struct Cib {
 // Reads and parses the CIB at a path, which may also be an archive or a directory that has one.
 [[nodiscard]] ErrorOr<Cib> ReadCib(const std::string& path);
 
+// Expands the references and templates of a CIB, so that each resource's element is self-contained.
+// Each `id-ref` of attributes and operations becomes a copy. The primitives of a template get what
+// it has, and it becomes a tag of them, which means the same in constraints.
+// Returns false if the copies would take more than 16 MiB; some references then stay.
+bool ResolveReferences(XmlElement& configuration);
+
 // The property's name in pacemaker 3, which has renamed some.
 [[nodiscard]] std::string NewerNameOf(const std::string& property);
 // Sets each renamed property under both names, so that each version of pacemaker reads it.

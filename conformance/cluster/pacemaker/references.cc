@@ -1,10 +1,10 @@
-#include "conformance/cluster/pacemaker/references.h"
-
 #include <algorithm>
 #include <map>
 #include <string>
 #include <utility>
 #include <vector>
+
+#include "conformance/cluster/pacemaker/cib.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "conformance/cluster/pacemaker/cib.h"
-#include "conformance/cluster/pacemaker/references.h"
 #include "sim/cluster/plan/services.h"
 #include "sim/cluster/trace/events.h"
 #include "sim/core/lists.h"

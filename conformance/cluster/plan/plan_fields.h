@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/cluster/plan/settings.h"
 #include "sim/cluster/plan/cluster_plan.h"
 #include "sim/plan/yaml/plan_nodes.h"
 
@@ -31,6 +32,15 @@ int ReadChoice(const YamlNode& node, std::string_view what,
 void CheckPath(const YamlNode& node, const std::string& path);
 // The absolute path of a file that the plan in `plan_file` names.
 [[nodiscard]] std::string BesidePlan(const std::string& plan_file, const std::string& name);
+
+// Reads sections of corosync.conf, and returns them as corosync reads them. These say the same:
+//
+//   "totem {\ntoken: 5000\n}"       {totem: {token: 5000}}       {totem.token: 5000}
+//
+// `plan`: the text that the node is from. `settings` gets what they set, with the lines of the
+// plan. `may_remove`: whether null may stand for a value.
+[[nodiscard]] std::string ReadSections(const YamlNode& node, std::string_view plan, bool may_remove,
+                                       std::vector<Setting>& settings);
 
 }  // namespace cluster
 }  // namespace cmapsim

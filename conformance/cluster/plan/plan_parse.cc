@@ -8,7 +8,6 @@
 #include "conformance/cluster/judge/spec/clauses.h"
 #include "conformance/cluster/pacemaker/pacemaker_parse.h"
 #include "conformance/cluster/plan/plan_text.h"
-#include "conformance/cluster/plan/sections_parse.h"
 #include "conformance/cluster/plan/units.h"
 #include "sim/core/lists.h"
 #include "sim/core/text.h"
@@ -61,6 +60,7 @@ class ClusterReader {
     [[maybe_unused]] const YamlNode* const node = map[#name]; \
     statement;                                                \
   }
+#include "conformance/cluster/plan/plan_fields.h"
 #include "conformance/cluster/plan/plan_fields.inc"
     return std::move(plan_);
   }

@@ -1,4 +1,3 @@
-#include "conformance/cluster/plan/sections_parse.h"
 
 #include <algorithm>
 #include <span>
