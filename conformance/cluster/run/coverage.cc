@@ -8,6 +8,7 @@
 #include <cstring>
 #include <filesystem>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "sim/core/process/files.h"
@@ -68,6 +69,30 @@ std::optional<CounterFile> ParseCounters(std::string_view bytes) {
   return file;
 }
 
+// The bytes of a .gcda file with the counters of both. If they are of different builds, `added`.
+std::string MergeCounters(std::string_view old, std::string_view added) {
+  const auto first = ParseCounters(old);
+  auto sum = ParseCounters(added);
+  if (!first || !sum || first->head != sum->head || first->records.size() != sum->records.size()) {
+    return std::string(added);
+  }
+  std::string bytes = sum->head;
+  for (size_t i = 0; i < sum->records.size(); ++i) {
+    auto& [tag, data] = sum->records[i];
+    const CounterRecord& other = first->records[i];
+    if (tag != other.tag || data.size() != other.data.size()) return std::string(added);
+    if (tag == kSummaryTag && data.size() >= 4) AddAt<uint32_t>(data, other.data, 0);  // the runs
+    for (size_t at = 0; tag == kArcsTag && at + 8 <= data.size(); at += 8) {
+      AddAt<uint64_t>(data, other.data, at);
+    }
+    for (const uint32_t word : {tag, static_cast<uint32_t>(data.size() / sum->unit)}) {
+      bytes.append(reinterpret_cast<const char*>(&word), sizeof word);
+    }
+    bytes += data;
+  }
+  return bytes.append(4, '\0');
+}
+
 // Adds the counters to a .gcda file. It locks the file as libgcov does, because other processes may
 // write to it at the same time.
 ErrorOr<void> AddToFile(const std::filesystem::path& path, std::string_view added) {
@@ -97,29 +122,6 @@ std::filesystem::path PlaceOfCounters(std::string_view named) {
 }
 
 }  // namespace
-
-std::string MergeCounters(std::string_view old, std::string_view added) {
-  const auto first = ParseCounters(old);
-  auto sum = ParseCounters(added);
-  if (!first || !sum || first->head != sum->head || first->records.size() != sum->records.size()) {
-    return std::string(added);
-  }
-  std::string bytes = sum->head;
-  for (size_t i = 0; i < sum->records.size(); ++i) {
-    auto& [tag, data] = sum->records[i];
-    const CounterRecord& other = first->records[i];
-    if (tag != other.tag || data.size() != other.data.size()) return std::string(added);
-    if (tag == kSummaryTag && data.size() >= 4) AddAt<uint32_t>(data, other.data, 0);  // the runs
-    for (size_t at = 0; tag == kArcsTag && at + 8 <= data.size(); at += 8) {
-      AddAt<uint64_t>(data, other.data, at);
-    }
-    for (const uint32_t word : {tag, static_cast<uint32_t>(data.size() / sum->unit)}) {
-      bytes.append(reinterpret_cast<const char*>(&word), sizeof word);
-    }
-    bytes += data;
-  }
-  return bytes.append(4, '\0');
-}
 
 CoverageOfRun::CoverageOfRun() : directory_("/tmp/cmapsim-coverage-XXXXXX") {
   if (mkdtemp(directory_.data()) == nullptr) directory_.clear();

@@ -8,15 +8,11 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 
 #include "sim/core/error_or.h"
 
 namespace cmapsim {
 inline namespace cluster {
-
-// The bytes of a .gcda file with the counters of both. If they are of different builds, `added`.
-[[nodiscard]] std::string MergeCounters(std::string_view old, std::string_view added);
 
 // A temporary directory for the counters of one run, from which Save merges them into the build's.
 class CoverageOfRun {
