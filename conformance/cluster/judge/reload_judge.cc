@@ -9,21 +9,14 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-using KeyValues = std::map<std::string, std::string>;
-
-KeyValues KeysIn(std::string_view text) {
-  KeyValues keys;
+Settings KeysIn(std::string_view text) {
+  Settings keys;
   while (!text.empty()) {
     std::string_view value = TakeTo(text, "\t");
     const std::string key(TakeTo(value, " "));
     keys[key] = value;
   }
   return keys;
-}
-
-std::string ValueOf(const KeyValues& keys, const std::string& key) {
-  const auto found = keys.find(key);
-  return found == keys.end() ? "missing" : found->second;
 }
 
 constexpr std::string_view kRuntime = "runtime.config.";
@@ -40,7 +33,7 @@ bool IsUsedAsWritten(const std::string& key, const std::string& value, const std
 // Each reload would show it, so it is no finding.
 enum class Habit : uint8_t { kNone, kUnused, kStalePing };
 
-Habit HabitOf(const std::string& key, const KeyValues& reloaded, const KeyValues& restarted) {
+Habit HabitOf(const std::string& key, const Settings& reloaded, const Settings& restarted) {
   // After 3.1.7, corosync stores the port of a link, but only at its start.
   if (key.starts_with(kRuntime) && NameOfSetting(key) == "mcastport" &&
       reloaded.contains(key) != restarted.contains(key))
@@ -51,7 +44,8 @@ Habit HabitOf(const std::string& key, const KeyValues& reloaded, const KeyValues
       restarted.contains(key.substr(kRuntime.size()))) {
     return Habit::kNone;
   }
-  const bool has_knet = ValueOf(restarted, "totem.transport").find("udp") == std::string::npos;
+  const bool has_knet =
+      SettingIn(restarted, "totem.transport", "").find("udp") == std::string::npos;
   return has_knet ? Habit::kStalePing : Habit::kUnused;
 }
 
@@ -83,7 +77,7 @@ class ReloadJudge : public EventJudge {
     if (!read->is_from_new_daemon) {
       if (!node.has_objected && !sets_keys_) node.reloaded.insert_or_assign(read->reload, event);
     } else if (node.reloaded.contains(read->reload)) {
-      const KeyValues restarted = KeysIn(read->keys);
+      const Settings restarted = KeysIn(read->keys);
       Compare(node.reloaded.at(read->reload), restarted);
       JudgeValuesInUse(node.reloaded.at(read->reload), restarted);
     }
@@ -151,15 +145,17 @@ class ReloadJudge : public EventJudge {
     verdicts_.Remark(at, text + "; corosync deletes what a file lacks before it checks the file");
   }
 
-  void Compare(const ClusterEvent& reloaded, const KeyValues& restarted) {
+  void Compare(const ClusterEvent& reloaded, const Settings& restarted) {
     is_owed_ = false;
-    const KeyValues keys = KeysIn(reloaded.As<ev::Keys>().keys);
-    for (const KeyValues* const some : {&restarted, &keys}) {
+    const Settings keys = KeysIn(reloaded.As<ev::Keys>().keys);
+    for (const Settings* const some : {&restarted, &keys}) {
       for (const auto& [key, value] : *some) {
-        if (ValueOf(keys, key) == ValueOf(restarted, key)) continue;
+        const std::string after_reload = SettingIn(keys, key, "missing");
+        const std::string after_start = SettingIn(restarted, key, "missing");
+        if (after_reload == after_start) continue;
         const std::string text =
             fmt::format("{} is {} after the reload, but {} after a start with that file", key,
-                        ValueOf(keys, key), ValueOf(restarted, key));
+                        after_reload, after_start);
         const Habit habit = HabitOf(key, keys, restarted);
         if (habit == Habit::kNone) {
           verdicts_.Find(reloaded, "reload.keys/" + key.substr(0, key.find('.')), text);
@@ -171,7 +167,7 @@ class ReloadJudge : public EventJudge {
   }
 
   // A daemon that ignores a setting does so at a start too, which Compare cannot see.
-  void JudgeValuesInUse(TimeAndNode at, const KeyValues& keys) {
+  void JudgeValuesInUse(TimeAndNode at, const Settings& keys) {
     for (const auto& [key, value] : keys) {
       const auto used = keys.find(std::string(kRuntime) + key);
       if (used == keys.end() || used->second == value) continue;

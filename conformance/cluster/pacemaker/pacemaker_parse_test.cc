@@ -19,11 +19,6 @@ ErrorOr<ClusterPlan> Parse(const std::string& fields) {
   return ParseClusterPlan("cmapsim: 1\nnodes: [a, b]\ncib: " + cib + "\n" + fields, "p.yaml", {});
 }
 
-std::string SbdOf(const ClusterPlan& plan, const std::string& name) {
-  const auto found = std::ranges::find(plan.sbd, name, &PlannedKey::key);
-  return found == plan.sbd.end() ? "" : found->value;
-}
-
 constexpr char kDevice[] = "corosync: {quorum.device: {model: net, net: {host: 10.1.1.1}}}\n";
 
 TEST(PacemakerParse, ReadsWhatItWritesAlsoWithGeneratedFailures) {
@@ -33,7 +28,7 @@ steps: [{slow: g, operation: stop, by: 9s, on: b}, {hang: /dev/sdc}, {reset: a}]
   ASSERT_TRUE(plan) << plan.error();
   EXPECT_EQ(plan->nodes.at(static_cast<size_t>(plan->qnetd)).address, "10.1.1.1");
   EXPECT_EQ(plan->FindResource("web")->longest_outage, 3 * kSecond);
-  EXPECT_EQ(SbdOf(*plan, "SBD_DEVICE"), "/dev/sdb;/dev/sdc");
+  EXPECT_EQ(plan->OfSbd("SBD_DEVICE"), "/dev/sdb;/dev/sdc");
   for (uint64_t seed = 0; seed < 50; ++seed) {
     const ClusterPlan generated = WithGeneratedFailures(*plan, seed);
     EXPECT_GE(generated.steps.size(), plan->steps.size() + 2);
@@ -67,8 +62,8 @@ TEST(PacemakerParse, TakesTheSettingsOfSbdAsPeopleSaveThem) {
                                     "two\r\n\r\nSBD_WATCHDOG_TIMEOUT=15\r\nSBD_OPTS=\r\n");
   const auto plan = Parse("sbd: {SBD_DELAY_START: 71, file: " + file + "}");
   ASSERT_TRUE(plan) << plan.error();
-  EXPECT_EQ(SbdOf(*plan, "SBD_DEVICE") + " " + SbdOf(*plan, "msgwait") + " " +
-                SbdOf(*plan, "SBD_DELAY_START"),
+  EXPECT_EQ(plan->OfSbd("SBD_DEVICE") + " " + plan->OfSbd("msgwait") + " " +
+                plan->OfSbd("SBD_DELAY_START"),
             "/dev/a;/dev/b 30 71");
   EXPECT_TRUE(Parse("sbd: false")->sbd.empty());
   EXPECT_EQ(*Parse("sbd: No"), *Parse("sbd: false"));
