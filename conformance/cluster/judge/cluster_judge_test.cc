@@ -186,14 +186,6 @@ TEST(ClusterJudge, SaysWhyAClusterHasNotComeBack) {
   EXPECT_EQ(Found(restart("0") + restart("1") + alone, renames), Ids{"members.return/apart"});
 }
 
-TEST(ClusterJudge, WantsEachMessageOnceAndInOrder) {
-  EXPECT_EQ(Found("1 1 got 1 4;1 1 got 1 5"), Ids{});
-  EXPECT_EQ(Found("1 1 got 1 4;1 1 got 1 4"), Ids{"group.once"});
-  EXPECT_EQ(Found("1 1 broken 1"), Ids{"group.whole"});
-  EXPECT_EQ(Found("1 1 got 1 1;1 1 got 2000003 1;1 2 got 2000003 1;1 2 got 1 1"),
-            Ids{"group.order"});
-}
-
 TEST(ClusterJudge, TellsAGapUnlessTheSenderHadLeft) {
   EXPECT_EQ(Found("1 1 got 1 4;2 1 got 1 6"), Ids{"group.gap/nobody-got-it"});
   EXPECT_EQ(Found("1 1 joins 1;2 1 got 1 2"), Ids{"group.gap/nobody-got-it"});

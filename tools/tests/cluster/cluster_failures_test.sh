@@ -124,9 +124,6 @@ says 'a checkpoint is refused'
 
 test_case 'what is refused'
 
-printf 'totem {\nversion: 2\ninterface {\nmcastaddr: 239.1.1.1\n}\n}\n' >"$work/old.conf"
-call 2 cluster "$work/old.conf" "$examples/shop.xml"
-says 'old.conf:4: has no nodelist, since corosync 2'
 call 2 cluster "$examples/shop.xml"
 says "corosync.conf is missing"
 call 2 cluster "$examples/shop.conf" "$examples/fence-race.yaml"

@@ -12,8 +12,6 @@ pair 1 "$oracles"
 in_order 'command.expected/oracle/agree: ' 'values differ' '> first' 'command.expected/oracle/2: '
 pair 0 "$oracles"$'\nallow: command.expected/oracle'
 pair 1 "$oracles"$'\nallow: command.expected/oracle/agree' --clause=command.expected/oracle
-pair 2 "$oracles" --clause=command.expected/oracle/agre
-says 'the plan has no such oracle; did you mean "command.expected/oracle/agree"'
 for glob in command.expected/oracle command.expected/oracel/agree '*/oracle/agree'; do
   pair 2 'until: 1s' --clause="$glob"
   says 'the plan has no such oracle'

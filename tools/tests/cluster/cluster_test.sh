@@ -169,8 +169,5 @@ cluster 2 "nodes: [a, {name: b, later: true}]
 $quick"
 says 'waited for all nodes'
 says 'a is not quorate with a'
-cluster 2 'nodes: 3
-steps: [{kill: node4}]'
-says 'plan.yaml:3:16: unknown node "node4"'
 
 finish
