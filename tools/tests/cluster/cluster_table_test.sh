@@ -29,10 +29,7 @@ cib() {
 # device AGENT [ELEMENTS]
 device() { echo "<primitive id='fence' class='stonith' type='$1'>${2:-}</primitive>"; }
 # plan STATUS FIELDS OPTION...: runs two nodes with cib.xml.
-plan() {
-  printf 'cmapsim: 1\nconfiguration: two.conf\ncib: cib.xml\n%s\n' "$2" >"$work/plan.yaml"
-  call "$1" cluster "$work/plan.yaml" "${@:3}"
-}
+plan() { cluster "$1" $'configuration: two.conf\ncib: cib.xml\n'"$2" "${@:3}"; }
 # row STATUS NUMBER FILE_OR_OPTION...
 row() { call "$1" cluster --runs=1 --shard="$2/99" --findings="$work/rows" "${@:3}"; }
 

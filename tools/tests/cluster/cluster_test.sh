@@ -115,26 +115,18 @@ fi
 
 test_case 'a new nodelist reaches each part'
 
-cat >"$work/parted.yaml" <<'END'
-cmapsim: 1
-nodes: [a, b, c, d]
+cluster 0 'nodes: [a, b, c, d]
 corosync: {totem.transport: udpu, totem.token: 1000, totem.token_coefficient: 0}
 steps:
   - {after: 1s, cut: a}
   - {remove: d}
-  - {wait: 10s, run: corosync-quorumtool -s, on: b, prints: "Expected votes:   3", status: 0}
-END
-call 0 cluster "$work/parted.yaml"
+  - {wait: 10s, run: corosync-quorumtool -s, on: b, prints: "Expected votes:   3", status: 0}'
 
 test_case 'a daemon that has much to do does not spin'
 
-cat >"$work/busy.yaml" <<'END'
-cmapsim: 1
-nodes: 1
+cluster 0 'nodes: 1
 corosync: {totem.transport: udpu, totem.token: 1000}
-steps: [{after: 1s, say: 300, size: 20000}]
-END
-call 0 cluster "$work/busy.yaml"
+steps: [{after: 1s, say: 300, size: 20000}]'
 
 test_case 'examples that need more than corosync'
 
