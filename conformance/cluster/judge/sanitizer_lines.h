@@ -12,7 +12,6 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// One report of a sanitizer.
 struct SanitizerFinding {
   TimeAndNode begin;
   std::string kind;     // for an id: "heap-use-after-free-in-deliver"

@@ -138,7 +138,6 @@ struct ClusterJudgeState {
   Verdicts verdicts{given.plan.allow};
 };
 
-// The base class of the judges.
 class EventJudge {
  public:
   explicit EventJudge(ClusterJudgeState& all)

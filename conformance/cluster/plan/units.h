@@ -56,11 +56,7 @@ inline constexpr std::string_view kKeptOrLost[] = {"kept", "lost"};
 inline constexpr std::string_view kWaysToLeave[] = {"kill", "cpg_leave"};
 inline constexpr std::string_view kCallsToLeave[] = {"cpg_leave", "cpg_finalize"};
 // Which machines a field may name: all, those with a corosync, or those that its step can act on.
-enum class Among : uint8_t {
-  kAll,
-  kMembers,
-  kTargets
-};  // kTargets: the nodes that the step can act on
+enum class Among : uint8_t { kAll, kMembers, kTargets };
 // A function that throws a Mistake at the YAML node if the text is not valid.
 using TextCheck = void(const YamlNode&, const std::string&);
 // Accepts only a path below /run, which the nodes do not share.

@@ -61,7 +61,6 @@ struct ClusterSearchSettings {
   bool names_old_findings = true;        // whether the progress names findings that are not new
 };
 
-// The result of RunClusterSearch.
 struct ClusterSearchResult {
   RecordedTarget results;          // the counts, findings and a problem
   int64_t begun = 0;               // a search of this many runs includes all that were made

@@ -26,7 +26,6 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// One entry of such a file.
 struct KnownDefect {
   std::vector<std::string> ids;  // the evidence shows the first id
   std::vector<std::string> versions;

@@ -14,7 +14,6 @@
 namespace cmapsim {
 inline namespace cluster {
 
-// The options of RunTable.
 struct TableSettings {
   std::string clause = "*";
   SearchLimits limits = {};
@@ -33,7 +32,6 @@ struct SavedRun {
   std::string replay;
 };
 
-// The result of RunTable.
 struct TableResult {
   RecordedTarget results;
   std::vector<SavedRun> saved = {};
