@@ -2,7 +2,6 @@
 #include <gtest/gtest.h>
 
 #include <string>
-#include <vector>
 
 #include "conformance/cluster/judge/cluster_for_test.h"
 

@@ -4,7 +4,6 @@
 // So a difference counts only if chance does not explain it (docs/clusters/reference/clusters.md).
 #pragma once
 
-#include <cstdint>
 #include <string>
 #include <vector>
 

@@ -6,7 +6,6 @@
 #include <initializer_list>
 
 #include "conformance/cluster/judge/spec/clauses.h"
-#include "conformance/cluster/judge/spec/finding_ids.h"
 #include "conformance/cluster/judge/spec/known_defects.h"
 #include "sim/core/lists.h"
 #include "sim/core/shell.h"

@@ -1,7 +1,6 @@
 #include "conformance/cluster/table/run/margins.h"
 
 #include <algorithm>
-#include <bit>
 #include <cmath>
 #include <functional>
 
