@@ -42,7 +42,7 @@ class ProbeMaker {
     // One ring more than the links need lets a reload add a link.
     plan_.rings =
         row_.has_udpu() ? 1 : std::max(last_link_ + 1, 2 + static_cast<int>(last_link_ == 1));
-    plan_.corosync = Sections(KeysOfRow(), {});
+    plan_.corosync = SectionsOfChange(KeysOfRow(), {});
     plan_.files = {{"/etc/corosync/key", KeyEndingIn('1')}, {kOtherKeyFile, KeyEndingIn('2')}};
     plan_.seed = 1 + random_.Below(1'000'000);
     plan_.latency = kMillisecond;
@@ -112,7 +112,8 @@ class ProbeMaker {
   }
 
   // The sections that make `keys` of `before`. No `before`: of the file that cmapsim writes.
-  [[nodiscard]] std::string Sections(const KeysOfFile& keys, const KeysOfFile& before) const {
+  [[nodiscard]] std::string SectionsOfChange(const KeysOfFile& keys,
+                                             const KeysOfFile& before) const {
     ConfigurationFile file("");
     for (const auto& [key, value] : keys) {
       const bool is_written = key.starts_with("totem.crypto_") || key == "totem.transport" ||
@@ -123,7 +124,7 @@ class ProbeMaker {
     return file.Text();
   }
 
-  void Add(ClusterStep step) {
+  void AddStep(ClusterStep step) {
     step.wait = std::exchange(wait_, 0);
     plan_.steps.push_back(std::move(step));
   }
@@ -141,12 +142,12 @@ class ProbeMaker {
                             IdOf(peer)),
                 "; ");
     }
-    Add({.verb = Verb::kCall, .nodes = Only(node), .calls = calls});
+    AddStep({.verb = Verb::kCall, .nodes = Only(node), .calls = calls});
     wait_ = 100 * kMillisecond;
   }
 
   // Adds or removes a link, or gives one setting another of its values. False: that is not allowed.
-  bool TryChange() {
+  bool TryChangeOfSetting() {
     const size_t setting = random_.Below(VariedSettings().size());
     const auto& [key, values] = VariedSettings()[setting];
     if (key == "links" || key == "addresses") {
@@ -169,9 +170,9 @@ class ProbeMaker {
 
   void Reload() {
     const KeysOfFile before = KeysOfRow();
-    while (!TryChange()) {
+    while (!TryChangeOfSetting()) {
     }
-    Add({.verb = Verb::kReload, .sections = Sections(KeysOfRow(), before)});
+    AddStep({.verb = Verb::kReload, .sections = SectionsOfChange(KeysOfRow(), before)});
     timing_ = RulesOf(plan_, plan_.corosync).timing;
     AskForStatus(AnyNode());
     // The time rules need a cluster that has been stable since the reload.
@@ -193,7 +194,7 @@ class ProbeMaker {
     file.Set("totem.token", "5000");
     for (const char* const key : {"quorum.two_node", "quorum.expected_votes"})
       file.Set(key, row_[key].empty() ? "1" : kRemovedValue);
-    Add({.verb = Verb::kBadReload, .sections = file.Text()});
+    AddStep({.verb = Verb::kBadReload, .sections = file.Text()});
   }
 
   void CutAndRepair() {
@@ -201,16 +202,16 @@ class ProbeMaker {
     const bool cuts_one_link = links_.size() > 1 && random_.Below(2) == 0;
     if (cuts_one_link) {
       const int link = links_[random_.Below(links_.size())];
-      Add({.verb = Verb::kCut,
-           .nodes = Only(node),
-           .others = plan_.all() & ~Only(node),
-           .ring = link});
+      AddStep({.verb = Verb::kCut,
+               .nodes = Only(node),
+               .others = plan_.all() & ~Only(node),
+               .ring = link});
     } else {
-      Add({.verb = Verb::kCut, .nodes = Only(node)});
+      AddStep({.verb = Verb::kCut, .nodes = Only(node)});
       wait_ = timing_.detect + timing_.token / 2;
     }
     AskForStatus(AnyNode(), /*has_cut=*/true);
-    Add({.verb = Verb::kHeal});
+    AddStep({.verb = Verb::kHeal});
     wait_ = timing_.detect + timing_.token / 2;
   }
 
@@ -221,15 +222,15 @@ class ProbeMaker {
     const bool has_file = !row_["totem.keyfile"].empty();
     const std::string key = has_file ? "totem.keyfile" : "totem.key";
     const auto start_with = [&](const std::string& value) {
-      Add({.verb = Verb::kStart,
-           .nodes = Only(node),
-           .sections = Sections({{key, value}}, {{key, "another"}})});
+      AddStep({.verb = Verb::kStart,
+               .nodes = Only(node),
+               .sections = SectionsOfChange({{key, value}}, {{key, "another"}})});
       wait_ = timing_.detect;
     };
-    Add({.verb = Verb::kKill, .nodes = Only(node), .loses_unsynced = true});
+    AddStep({.verb = Verb::kKill, .nodes = Only(node), .loses_unsynced = true});
     wait_ = timing_.detect + timing_.token / 2;
     start_with(has_file ? kOtherKeyFile : KeyEndingIn('4'));
-    Add({.verb = Verb::kStop, .nodes = Only(node)});
+    AddStep({.verb = Verb::kStop, .nodes = Only(node)});
     wait_ = timing_.token / 2;
     start_with(ValueOfKey(key));
     AskForStatus(node);

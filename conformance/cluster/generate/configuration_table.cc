@@ -57,8 +57,8 @@ ValuePair PairIn(const ConfigurationRow& row, size_t one, size_t other) {
 }
 
 // Gives the setting the value with the fewest conflicts, and then with the most wanted pairs.
-void Improve(ConfigurationRow& row, size_t setting, const std::set<ValuePair>& wanted,
-             const GeneratorOptions& options, Random& random) {
+void ChooseBestValue(ConfigurationRow& row, size_t setting, const std::set<ValuePair>& wanted,
+                     const GeneratorOptions& options, Random& random) {
   const size_t count = VariedSettings()[setting].values.size();
   const size_t first = random.Below(count);
   std::optional<std::pair<int, int>> least;
@@ -91,7 +91,7 @@ std::optional<ConfigurationRow> RowWith(const ValuePair& given, size_t transport
     for (size_t setting = 1; setting < row.choices.size(); ++setting) {
       // Later passes choose among equal values at random, and so get out of a dead end.
       if (setting != given[0].setting && setting != given[1].setting)
-        Improve(row, setting, pass == 0 ? wanted : none, options, random);
+        ChooseBestValue(row, setting, pass == 0 ? wanted : none, options, random);
     }
     if (row.Conflicts(options) == 0) return row;
   }

@@ -37,8 +37,8 @@ class CallGenerator {
       if (step.verb == Verb::kRejoin) step.by_cpg_leave = Chance(50);
       if (calls && std::popcount(step.nodes) == 1 && Chance(30)) EndByCall(step);
       plan_.steps.push_back(std::move(step));
-      if (calls && Chance(25)) Add(kHarmlessCalls[random_.Below(kHarmlessCalls.size())]);
-      if (votes && Chance(25)) Add(kVotingCalls[random_.Below(kVotingCalls.size())]);
+      if (calls && Chance(25)) AddCalls(kHarmlessCalls[random_.Below(kHarmlessCalls.size())]);
+      if (votes && Chance(25)) AddCalls(kVotingCalls[random_.Below(kVotingCalls.size())]);
     }
     if (has_plain_quorum && !votes && Chance(20)) AddDevice();
   }
@@ -47,7 +47,7 @@ class CallGenerator {
   bool Chance(uint64_t percent) { return random_.Below(100) < percent; }
   int AnyNode() { return static_cast<int>(random_.Below(plan_.nodes.size())); }
 
-  void Add(std::string_view calls) {
+  void AddCalls(std::string_view calls) {
     const int node = AnyNode();
     const int id = AnyNode() + 1;
     plan_.steps.push_back({.verb = Verb::kCall,

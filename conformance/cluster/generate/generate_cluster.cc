@@ -52,17 +52,17 @@ class Generator {
     // Most openings get no further faults, because some clauses are judged only by the final state,
     // which those faults would change.
     if (opening_ == nullptr || Chance(35)) {
-      for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !IsLong(); --left) PlayWithFault();
+      for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !HasManySteps(); --left) PlayWithFault();
       if (Chance(85)) Add({.verb = Verb::kHeal});
     }
     // With oracles, dead nodes more often stay dead, because an oracle sees what a program does
     // without its corosync only if that stays away.
-    if (dead_ != 0 && Chance(plan_.oracles.empty() ? 50 : 20)) Start(dead_);
+    if (dead_ != 0 && Chance(plan_.oracles.empty() ? 50 : 20)) StartNodes(dead_);
     if (options_.base) return std::move(plan_);
     GenerateOrder(has_own_jitter);
     if (!udpu_ && opening_ != &Generator::StartWithOtherCrypto && Chance(35)) GenerateEncryption();
     const bool has_weighted_votes = !has_options_ && Chance(20);
-    const bool relists = !has_options_ && plan_.size() > 2 && !IsLong() && Chance(15);
+    const bool relists = !has_options_ && plan_.size() > 2 && !HasManySteps() && Chance(15);
     if (has_weighted_votes) GenerateVotes();
     if (relists) ChangeNodelist();
     GenerateCalls(random_.Next(), !has_options_ && !has_weighted_votes && !relists, plan_);
@@ -78,7 +78,7 @@ class Generator {
     if (!has_own_jitter && Chance(85)) plan_.ordered = true;
   }
   // Many short runs find more than few long ones.
-  [[nodiscard]] bool IsLong() const {
+  [[nodiscard]] bool HasManySteps() const {
     return (plan_.steps.size() - given_) * plan_.nodes.size() > 40;
   }
   bool Chance(uint64_t percent) { return random_.Below(100) < percent; }
@@ -87,11 +87,11 @@ class Generator {
     return choices.begin()[random_.Below(choices.size())];
   }
   // Returns a multiple of `unit`, so that plans are easy to read.
-  Nanos Between(Nanos least, Nanos most, Nanos unit = kMillisecond) {
+  Nanos RandomTime(Nanos least, Nanos most, Nanos unit = kMillisecond) {
     const auto steps = static_cast<uint64_t>((most - least) / unit) + 1;
     return (least / unit + static_cast<Nanos>(random_.Below(steps))) * unit;
   }
-  NodeSet Some(NodeSet among, int count) {
+  NodeSet RandomNodes(NodeSet among, int count) {
     NodeSet chosen = 0;
     for (; count > 0 && among != 0; --count) {
       const std::vector<int> nodes = NodesIn(among);
@@ -100,11 +100,11 @@ class Generator {
     }
     return chosen;
   }
-  NodeSet One() { return Some(all_, 1); }
+  NodeSet RandomNode() { return RandomNodes(all_, 1); }
   // Chooses at least one node, and never all of them unless there is only one.
-  NodeSet Part() {
+  NodeSet RandomPart() {
     const auto most = static_cast<uint64_t>(std::max(std::popcount(all_) - 1, 1));
-    return Some(all_, Chance(40) ? 1 : 1 + static_cast<int>(random_.Below(most)));
+    return RandomNodes(all_, Chance(40) ? 1 : 1 + static_cast<int>(random_.Below(most)));
   }
 
   std::string GenerateQuorum(int nodes) {
@@ -151,16 +151,16 @@ class Generator {
     plan_.rings = Pick({2, 2, 3});
     const std::string mode =
         opening_ == &Generator::Reconfigure ? "" : Pick({"", "passive", "active", "rr"});
-    if (!mode.empty()) Configure("totem.link_mode", mode);
+    if (!mode.empty()) SetInitialKey("totem.link_mode", mode);
     for (int link = 0; link < plan_.rings; ++link) {
       if (Chance(65))
-        Configure(fmt::format("totem.interface.{}.knet_link_priority", link),
-                  Pick({"1", "5", "5", "10"}));
+        SetInitialKey(fmt::format("totem.interface.{}.knet_link_priority", link),
+                      Pick({"1", "5", "5", "10"}));
     }
   }
 
   // Sets a key in the corosync.conf with which the nodes begin. An empty value removes it.
-  void Configure(std::string_view key, const std::string& value) {
+  void SetInitialKey(std::string_view key, const std::string& value) {
     ConfigurationFile file(plan_.corosync);
     value.empty() ? file.Delete(key) : file.Set(key, value);
     plan_.corosync = file.Text();
@@ -203,7 +203,7 @@ class Generator {
     if (Chance(15)) plan_.talk = ProbeTraffic::kMuch;
     if (Chance(10)) plan_.turns = 20'000;
     timing_ = RulesOf(plan_, plan_.corosync).timing;
-    wait_ = Between(0, 2 * kSecond);
+    wait_ = RandomTime(0, 2 * kSecond);
   }
 
   void GenerateEncryption() {
@@ -227,14 +227,27 @@ class Generator {
     if (has_options_ && Chance(50)) return &Generator::MovePartition;
     if (options_.base && Chance(30))
       return Pick({&Generator::KillCorosync, &Generator::KillProgram});
-    return Pick(
-        {&Generator::Partition,         &Generator::Partition,     &Generator::Partition,
-         &Generator::MovePartition,     &Generator::CutOddly,      &Generator::CutOddly,
-         &Generator::DegradeLinks,      &Generator::DegradeLinks,  &Generator::LoseAndEnd,
-         &Generator::LoseAndEnd,        &Generator::StandStill,    &Generator::StandStill,
-         &Generator::StandStill,        &Generator::Restart,       &Generator::Restart,
-         &Generator::Restart,           &Generator::StartOutdated, &Generator::StartOutdated,
-         &Generator::TakeInterfaceDown, &Generator::Reload,        &Generator::DoSmallThings});
+    return Pick({&Generator::Partition,
+                 &Generator::Partition,
+                 &Generator::Partition,
+                 &Generator::MovePartition,
+                 &Generator::CutUnevenly,
+                 &Generator::CutUnevenly,
+                 &Generator::DegradeLinks,
+                 &Generator::DegradeLinks,
+                 &Generator::LoseMessagesAndNode,
+                 &Generator::LoseMessagesAndNode,
+                 &Generator::StandStill,
+                 &Generator::StandStill,
+                 &Generator::StandStill,
+                 &Generator::Restart,
+                 &Generator::Restart,
+                 &Generator::Restart,
+                 &Generator::StartOutdated,
+                 &Generator::StartOutdated,
+                 &Generator::TakeInterfaceDown,
+                 &Generator::Reload,
+                 &Generator::SetClockAndRejoin});
   }
 
   void Add(ClusterStep step) {
@@ -253,32 +266,32 @@ class Generator {
   }
   void Wait(Nanos duration) { wait_ += duration; }
   // The time that the token needs for a turn.
-  Nanos Turn() { return (plan_.latency + plan_.jitter) * std::popcount(all_); }
-  void WaitBriefly() { Wait(Between(0, 2 * Turn(), 10 * kMicrosecond)); }
+  Nanos TimeOfTurn() { return (plan_.latency + plan_.jitter) * std::popcount(all_); }
+  void WaitBriefly() { Wait(RandomTime(0, 2 * TimeOfTurn(), 10 * kMicrosecond)); }
   // Waits until all nodes have noticed the last fault.
-  void WaitLong() { Wait(Between(timing_.detect * 5 / 4, timing_.detect * 3 / 2)); }
+  void WaitLong() { Wait(RandomTime(timing_.detect * 5 / 4, timing_.detect * 3 / 2)); }
   // The duration of a fault. It is mostly close to a timeout, so that the two race.
-  Nanos Lasting() {
+  Nanos FaultDuration() {
     const Nanos near = Pick({timing_.token, timing_.detect, timing_.detect * 3 / 2});
-    if (Chance(25)) return Between(kMillisecond, 2 * timing_.detect);
-    return Between(near - timing_.token / 8, near + timing_.token / 4);
+    if (Chance(25)) return RandomTime(kMillisecond, 2 * timing_.detect);
+    return RandomTime(near - timing_.token / 8, near + timing_.token / 4);
   }
 
   void MaybeSay() {
     if (!joins_.empty()) ChangeGroups(Pick({0, 1, 2}));
     if (!Chance(35)) return;
     if (Chance(4)) {  // more than the daemon's queue holds
-      Add({.verb = Verb::kSay, .nodes = One(), .messages = 250, .message_bytes = 20'000});
+      Add({.verb = Verb::kSay, .nodes = RandomNode(), .messages = 250, .message_bytes = 20'000});
       return WaitBriefly();
     }
     const int64_t size = Pick({0, 0, 0, 100, 20'000, 20'000, 200'000, 1'200'000});
     const int64_t count = size > 100'000 ? 1 : size > 1000 ? Pick({3, 12}) : Pick({10, 60, 200});
-    const NodeSet nodes = size > 200'000 || Chance(50) ? One() : all_;
+    const NodeSet nodes = size > 200'000 || Chance(50) ? RandomNode() : all_;
     Add({.verb = Verb::kSay, .nodes = nodes, .messages = count, .message_bytes = size});
     WaitBriefly();
   }
 
-  void Start(NodeSet nodes) {
+  void StartNodes(NodeSet nodes) {
     ClusterStep step = {.verb = Verb::kStart, .nodes = nodes};
     if ((nodes & outdated_) != 0) step.sections = "totem {\nconfig_version: 2\n}\n";
     if (options_.has_other) step.build = Pick({0, 1});
@@ -286,11 +299,11 @@ class Generator {
     dead_ &= ~nodes;
     outdated_ &= ~nodes;
   }
-  void End(Verb verb, NodeSet nodes) {
+  void EndNodes(Verb verb, NodeSet nodes) {
     Add({.verb = verb, .nodes = nodes});
     dead_ |= nodes;
   }
-  void Hold(NodeSet nodes, Nanos duration) {
+  void FreezeOrPause(NodeSet nodes, Nanos duration) {
     Add({.verb = Pick({Verb::kFreeze, Verb::kFreeze, Verb::kPause}),
          .nodes = nodes,
          .duration = duration});
@@ -298,48 +311,49 @@ class Generator {
 
   // Call this after a step that changes the membership. With a chance of `percent`, it injects
   // another fault at a phase of that change, mostly on a node of `near`. Returns whether it did.
-  bool MaybeInject(NodeSet near, uint64_t percent) {
+  bool MaybeInjectFault(NodeSet near, uint64_t percent) {
     using enum Phase;
     if (!Chance(percent)) return false;
     when_ = Pick({kGather, kCommit, kRecovery, kRecovery, kMembership, kMembership, kSync, kCmap,
                   kCmap, kCmap, kCpg, kCpg, kQuorum, kVotequorum});
-    const NodeSet victim = Chance(60) ? Some(near, 1) : Part();
+    const NodeSet victim = Chance(60) ? RandomNodes(near, 1) : RandomPart();
     if (Chance(50)) at_ = victim;
     wait_ = 0;
     if (Chance(70)) WaitBriefly();
     const int64_t blow = Pick({0, 0, 0, 1, 1, 1, 2, 2, 3, 4, 5});
     if (blow == 0) Add({.verb = Verb::kCut, .nodes = victim});
-    if (blow == 1) Hold(victim, Lasting());
-    if (blow == 2) End(Verb::kKill, victim);
-    if (blow == 3) End(Verb::kStop, victim);
+    if (blow == 1) FreezeOrPause(victim, FaultDuration());
+    if (blow == 2) EndNodes(Verb::kKill, victim);
+    if (blow == 3) EndNodes(Verb::kStop, victim);
     if (blow == 4) Add({.verb = Verb::kRejoin, .nodes = victim});
     if (blow == 5) Add({.verb = Verb::kHeal});
-    Wait(Lasting());
+    Wait(FaultDuration());
     if (blow != 0 || Chance(30)) return true;
     Add({.verb = Verb::kHeal});
-    if (!MaybeInject(victim, 25)) Wait(Lasting());
+    if (!MaybeInjectFault(victim, 25)) Wait(FaultDuration());
     return true;
   }
 
   void Heal(NodeSet near) {
     Add({.verb = Verb::kHeal});
-    if (!MaybeInject(near, 65)) Wait(Lasting());
+    if (!MaybeInjectFault(near, 65)) Wait(FaultDuration());
   }
 
   void Partition() {
-    const NodeSet part = Part();
+    const NodeSet part = RandomPart();
     Add({.verb = Verb::kCut, .nodes = part});
-    if (!MaybeInject(all_, 25)) Wait(Lasting());
-    if (Chance(20)) Add({.verb = Verb::kRejoin, .nodes = One()});
+    if (!MaybeInjectFault(all_, 25)) Wait(FaultDuration());
+    if (Chance(20)) Add({.verb = Verb::kRejoin, .nodes = RandomNode()});
     Heal(part);
   }
 
   void MovePartition() {
     for (int64_t left = Pick({2, 3, 3, 4}); left > 0; --left) {
-      const NodeSet part = Chance(50) ? Some(all_, std::max(std::popcount(all_) / 2, 1)) : Part();
+      const NodeSet part =
+          Chance(50) ? RandomNodes(all_, std::max(std::popcount(all_) / 2, 1)) : RandomPart();
       Add({.verb = Verb::kCut, .nodes = part});
       if (std::popcount(all_ & ~part) > 1 && Chance(25)) {
-        const NodeSet third = Some(all_ & ~part, 1);
+        const NodeSet third = RandomNodes(all_ & ~part, 1);
         Add({.verb = Verb::kCut, .nodes = third, .others = all_ & ~third});
       }
       WaitLong();
@@ -348,9 +362,9 @@ class Generator {
     }
   }
 
-  void CutOddly() {
-    const NodeSet one = One();
-    const NodeSet others = Chance(50) ? Some(all_ & ~one, 1) : all_ & ~one;
+  void CutUnevenly() {
+    const NodeSet one = RandomNode();
+    const NodeSet others = Chance(50) ? RandomNodes(all_ & ~one, 1) : all_ & ~one;
     const bool inwards = Chance(50);
     if (others == 0) return;
     const bool one_way = Chance(60);
@@ -359,13 +373,13 @@ class Generator {
          .others = inwards ? others : one,
          .ring = plan_.rings > 1 ? Pick({-1, 0, 1}) : -1,
          .one_way = one_way});
-    Wait(Lasting());
+    Wait(FaultDuration());
     if (Chance(40)) WaitLong();
     Heal(one);
   }
 
   void DegradeLinks() {
-    const NodeSet nodes = Chance(60) ? One() : 0;
+    const NodeSet nodes = Chance(60) ? RandomNode() : 0;
     ClusterStep step = {.verb = Pick({Verb::kLoss, Verb::kLoss, Verb::kLatency, Verb::kJitter,
                                       Verb::kMtu, Verb::kRate, Verb::kRate}),
                         .nodes = nodes};
@@ -376,25 +390,25 @@ class Generator {
       step.duration = Pick({60, 200, 700, 2000}) * kMillisecond;
     Add(std::move(step));
     MaybeSay();
-    Wait(Between(0, timing_.token));
-    if (Chance(60)) Play(Pick({&Generator::Restart, &Generator::StandStill}));
-    Wait(Lasting());
+    Wait(RandomTime(0, timing_.token));
+    if (Chance(60)) PlayEpisode(Pick({&Generator::Restart, &Generator::StandStill}));
+    Wait(FaultDuration());
     Heal(all_);
   }
 
   // A node disappears with messages that nobody has got. The next membership has to recover the
   // messages that others have sent after them.
-  void LoseAndEnd() {
-    const NodeSet victim = One();
+  void LoseMessagesAndNode() {
+    const NodeSet victim = RandomNode();
     Add({.verb = Verb::kSay,
          .nodes = all_,
          .messages = 8,
          .message_bytes = Pick({0, 20'000, 20'000})});
-    Wait(Between(0, Turn(), 10 * kMicrosecond));
+    Wait(RandomTime(0, TimeOfTurn(), 10 * kMicrosecond));
     Add({.verb = Verb::kLoss, .nodes = victim, .share_ppm = Pick({25, 25, 50}) * 10'000});
-    Wait(Between(Turn(), 4 * Turn(), 10 * kMicrosecond));
+    Wait(RandomTime(TimeOfTurn(), 4 * TimeOfTurn(), 10 * kMicrosecond));
     if (Chance(50)) {
-      End(Verb::kKill, victim);
+      EndNodes(Verb::kKill, victim);
     } else {
       Add({.verb = Verb::kCut, .nodes = victim});
     }
@@ -403,55 +417,55 @@ class Generator {
   }
 
   void StandStill() {
-    const NodeSet nodes = Chance(10) ? all_ : Part();
-    const Nanos duration = Lasting();
-    Hold(nodes, duration);
+    const NodeSet nodes = Chance(10) ? all_ : RandomPart();
+    const Nanos duration = FaultDuration();
+    FreezeOrPause(nodes, duration);
     if (Chance(30)) {
-      const NodeSet more = Part();
-      const Nanos later = Between(0, duration);
+      const NodeSet more = RandomPart();
+      const Nanos later = RandomTime(0, duration);
       Wait(later);
-      Hold(more, Lasting());
+      FreezeOrPause(more, FaultDuration());
       Wait(duration - later);
     } else {
       Wait(duration);
     }
-    Mark(nodes);
-    if (!MaybeInject(all_, 60)) Wait(Lasting());
+    AddHarmlessStep(nodes);
+    if (!MaybeInjectFault(all_, 60)) Wait(FaultDuration());
   }
 
   // Adds a harmless step that uses up the pending wait. A step waits for its phase first and then
   // for its time, so a wait before a phase needs a step of its own.
-  void Mark(NodeSet nodes) { Add({.verb = Verb::kSay, .nodes = nodes, .messages = 3}); }
+  void AddHarmlessStep(NodeSet nodes) { Add({.verb = Verb::kSay, .nodes = nodes, .messages = 3}); }
 
   void Restart() {
-    const NodeSet nodes = Part();
-    End(Pick({Verb::kKill, Verb::kKill, Verb::kStop}), nodes);
-    if (!MaybeInject(all_, 20)) Wait(Chance(40) ? Between(0, kSecond) : Lasting());
+    const NodeSet nodes = RandomPart();
+    EndNodes(Pick({Verb::kKill, Verb::kKill, Verb::kStop}), nodes);
+    if (!MaybeInjectFault(all_, 20)) Wait(Chance(40) ? RandomTime(0, kSecond) : FaultDuration());
     // A node that starts while it is cut off has a process in the group before it meets the others.
     const bool alone = Chance(35);
     if (alone) Add({.verb = Verb::kCut, .nodes = nodes});
-    Start(nodes);
-    Wait(alone ? Lasting() : 0);
+    StartNodes(nodes);
+    Wait(alone ? FaultDuration() : 0);
     if (alone) return Heal(nodes);
-    if (!MaybeInject(nodes, 50)) Wait(Lasting());
+    if (!MaybeInjectFault(nodes, 50)) Wait(FaultDuration());
   }
 
   // Restarts the node soon, as a unit with `Restart=` does, or later or never, as a person does.
   void MaybeRestart(NodeSet node) {
-    Wait(Chance(40) ? Between(0, kSecond) : Lasting());
+    Wait(Chance(40) ? RandomTime(0, kSecond) : FaultDuration());
     if (Chance(50)) return;
-    Start(node);
-    if (!MaybeInject(node, 20)) Wait(Lasting());
+    StartNodes(node);
+    if (!MaybeInjectFault(node, 20)) Wait(FaultDuration());
   }
 
   void KillCorosync() {
-    const NodeSet node = One();
-    End(Verb::kKillCorosync, node);
+    const NodeSet node = RandomNode();
+    EndNodes(Verb::kKillCorosync, node);
     MaybeRestart(node);
   }
 
   void KillProgram() {
-    const NodeSet node = One();
+    const NodeSet node = RandomNode();
     const size_t programs = plan_.ProgramsOf(std::countr_zero(node)).size();
     if (programs == 0) return KillCorosync();
     const auto program = 1 + static_cast<int>(random_.Below(programs));
@@ -461,8 +475,8 @@ class Generator {
 
   void StartOutdated() {
     if (options_.base) return Restart();
-    const NodeSet node = One();
-    End(Pick({Verb::kKill, Verb::kStop}), node);
+    const NodeSet node = RandomNode();
+    EndNodes(Pick({Verb::kKill, Verb::kStop}), node);
     WaitLong();
     outdated_ |= node;
     // A daemon with an older config_version exits when it meets the others. The loop starts it
@@ -470,7 +484,7 @@ class Generator {
     for (int64_t left = Pick({1, 2, 3}); left > 0; --left) {
       Add({.verb = Verb::kCut, .nodes = node});
       Add({.verb = Verb::kStart, .nodes = node, .sections = "totem {\nconfig_version: 1\n}\n"});
-      Wait(Between(timing_.token / 4, timing_.token));
+      Wait(RandomTime(timing_.token / 4, timing_.token));
       Add({.verb = Verb::kHeal});
       WaitLong();
     }
@@ -484,7 +498,7 @@ class Generator {
           fmt::format(fmt::runtime(setting.values[i]), plan_.size() + 1, 2 * plan_.size() - 1);
     const auto [before, after] =
         Pick<std::pair<size_t, size_t>>({{2, 0}, {0, 2}, {0, 2}, {0, 1}, {1, 0}});
-    Configure(setting.key, before == 2 ? "" : values[before]);
+    SetInitialKey(setting.key, before == 2 ? "" : values[before]);
     return {values[before], values[after]};
   }
 
@@ -512,13 +526,13 @@ class Generator {
     using enum RevealingFault;
     const RevealingFault fault = reloaded_.fault;
     if (fault == kRestart) MaybeSay();
-    if (fault == kDeath || fault == kRestart) End(Verb::kKill, One());
-    if (fault == kPartition) Add({.verb = Verb::kCut, .nodes = Part()});
-    if (fault == kLoss) return LoseAndEnd();
-    if (fault == kOneWayCut) return CutOddly();
+    if (fault == kDeath || fault == kRestart) EndNodes(Verb::kKill, RandomNode());
+    if (fault == kPartition) Add({.verb = Verb::kCut, .nodes = RandomPart()});
+    if (fault == kLoss) return LoseMessagesAndNode();
+    if (fault == kOneWayCut) return CutUnevenly();
     if (fault == kLinkCut) return Chance(50) ? CutLink() : void();
     WaitLong();
-    if (fault == kRestart) Start(dead_);
+    if (fault == kRestart) StartNodes(dead_);
   }
 
   // Restarts a node with another cipher or hash. It must stay alone until it starts once more with
@@ -528,9 +542,9 @@ class Generator {
     const std::string key = is_cipher ? "totem.crypto_cipher" : "totem.crypto_hash";
     const std::string right = is_cipher ? "aes256" : "sha256";
     const std::string other = is_cipher ? Pick({"aes128", "aes192"}) : Pick({"sha1", "sha512"});
-    Configure("totem.crypto_cipher", "aes256");
-    Configure("totem.crypto_hash", "sha256");
-    const NodeSet node = One();
+    SetInitialKey("totem.crypto_cipher", "aes256");
+    SetInitialKey("totem.crypto_hash", "sha256");
+    const NodeSet node = RandomNode();
     for (const std::string& value : {other, right}) {
       ConfigurationFile sections("");
       sections.Set(key, value);
@@ -543,15 +557,15 @@ class Generator {
   // Parts that have been stable for a while meet again. Idle and busy parts have different ways to
   // find each other.
   void MergeParts() {
-    Add({.verb = Verb::kCut, .nodes = Part()});
+    Add({.verb = Verb::kCut, .nodes = RandomPart()});
     WaitLong();
     Wait(timing_.detect);
     const int64_t messages = Pick({0, 15});
-    if (messages > 0) Mark(all_);
+    if (messages > 0) AddHarmlessStep(all_);
     Add({.verb = Verb::kHeal});
     for (int64_t i = 0; i < messages; ++i) {
       Wait(100 * kMillisecond);
-      Mark(all_);
+      AddHarmlessStep(all_);
     }
     WaitLong();
   }
@@ -561,7 +575,7 @@ class Generator {
     // On a slow network libcpg gives up between the parts, which is a known defect.
     plan_.latency = std::min(plan_.latency, kMillisecond);
     plan_.jitter = std::min(plan_.jitter, kMillisecond);
-    const NodeSet nodes = Some(all_, Pick({2, 2, 3}));
+    const NodeSet nodes = RandomNodes(all_, Pick({2, 2, 3}));
     Add({.verb = Verb::kSay, .nodes = nodes, .messages = 1, .message_bytes = 1'200'000});
     WaitLong();
   }
@@ -569,15 +583,15 @@ class Generator {
   // Cuts one link of a node. The other links remain, so the membership should not change.
   void CutLink() {
     for (int64_t left = Pick({0, 1, 1, 2}); left > 0; --left) {
-      const NodeSet node = One();
+      const NodeSet node = RandomNode();
       const auto ring = static_cast<int>(random_.Below(static_cast<uint64_t>(plan_.rings)));
       Add({.verb = Verb::kCut, .nodes = node, .others = all_ & ~node, .ring = ring});
-      Wait(Between(timing_.token, 2 * timing_.token));
+      Wait(RandomTime(timing_.token, 2 * timing_.token));
       if (left == 1 && Chance(60)) break;
       Add({.verb = Verb::kHeal});
-      Wait(Between(timing_.token, 2 * timing_.token));
+      Wait(RandomTime(timing_.token, 2 * timing_.token));
     }
-    Mark(One());
+    AddHarmlessStep(RandomNode());
   }
 
   // Adds joins and leaves. To test how corosync compares group names, "app" is a prefix of "apple",
@@ -588,16 +602,16 @@ class Generator {
       if (!joins_.empty() && Chance(count > 3 ? 10 : 55)) {
         step = joins_[random_.Below(joins_.size())];
         step.verb = Verb::kLeave;
-        step.nodes = Chance(70) ? Some(step.nodes, 1) : step.nodes;
+        step.nodes = Chance(70) ? RandomNodes(step.nodes, 1) : step.nodes;
         step.by_cpg_finalize = Chance(40);
       } else {
-        step.nodes = Chance(60) ? all_ : Part();
+        step.nodes = Chance(60) ? all_ : RandomPart();
         step.group = Pick({"app", "app", "apple", "db"});
         step.process = Pick({1, 1, 2});
         joins_.push_back(step);
       }
       Add(std::move(step));
-      Wait(Chance(30) ? 0 : Between(0, 200 * kMillisecond));
+      Wait(Chance(30) ? 0 : RandomTime(0, 200 * kMillisecond));
     }
   }
 
@@ -607,60 +621,62 @@ class Generator {
     for (int64_t left = Pick({0, 1, 2, 2, 3}); left > 0; --left) {
       const bool is_apart = plan_.HasStep(Verb::kCut);
       if (dead_ != 0) {
-        Start(dead_);
+        StartNodes(dead_);
       } else if (is_apart && Chance(70)) {
         Add({.verb = Verb::kHeal});
       } else if (Chance(65)) {
-        Add({.verb = Verb::kCut, .nodes = Part()});
+        Add({.verb = Verb::kCut, .nodes = RandomPart()});
       } else {
-        const NodeSet nodes = Part();
-        End(Pick({Verb::kKill, Verb::kStop}), nodes);
+        const NodeSet nodes = RandomPart();
+        EndNodes(Pick({Verb::kKill, Verb::kStop}), nodes);
       }
       WaitLong();
       ChangeGroups(Pick({0, 1, 2, 3}));
     }
-    Mark(One());
+    AddHarmlessStep(RandomNode());
   }
 
   void Reload() {
     if (!options_.base && Chance(50)) {
       AddReload({}, {}, Pick({1, 2, 4}));
-      return Wait(Lasting());
+      return Wait(FaultDuration());
     }
     Add({.verb = Verb::kReload,
          .sections = fmt::format("totem {{\n{}\n}}\n",
                                  Pick({"token: 1500", "token: 2000", "join: 100", "max_messages: 5",
                                        "token_retransmits_before_loss_const: 10"}))});
-    if (Chance(50)) return Play(Pick({&Generator::Partition, &Generator::Restart}));
-    Wait(Lasting());
+    if (Chance(50)) return PlayEpisode(Pick({&Generator::Partition, &Generator::Restart}));
+    Wait(FaultDuration());
   }
 
   // This episode comes last, because the rules on time do not hold after a change of the nodelist.
   void ChangeNodelist() {
-    const NodeSet node = One();
+    const NodeSet node = RandomNode();
     WaitLong();
     Add({.verb = Verb::kRemove, .nodes = node});
     Wait(2 * timing_.detect);
     if (Chance(70)) Partition();
     if (Chance(30)) return;
     Add({.verb = Verb::kAdd, .nodes = node});
-    if (!MaybeInject(node, 30)) Wait(2 * timing_.detect);
+    if (!MaybeInjectFault(node, 30)) Wait(2 * timing_.detect);
     if (Chance(50)) Partition();
   }
 
   void TakeInterfaceDown() {
-    Add({.verb = Verb::kDown, .nodes = One()});
-    Wait(Lasting());
+    Add({.verb = Verb::kDown, .nodes = RandomNode()});
+    Wait(FaultDuration());
     if (Chance(50)) Heal(all_);
   }
 
-  void DoSmallThings() {
-    Add({.verb = Verb::kClock, .nodes = Part(), .jump = Pick({-3600, -10, 10, 86400}) * kSecond});
-    Add({.verb = Verb::kRejoin, .nodes = Part()});
+  void SetClockAndRejoin() {
+    Add({.verb = Verb::kClock,
+         .nodes = RandomPart(),
+         .jump = Pick({-3600, -10, 10, 86400}) * kSecond});
+    Add({.verb = Verb::kRejoin, .nodes = RandomPart()});
     WaitBriefly();
   }
 
-  void Play(Episode episode) {
+  void PlayEpisode(Episode episode) {
     MaybeSay();
     (this->*episode)();
   }
@@ -671,7 +687,7 @@ class Generator {
     constexpr int kMostTries = 2000;
     const auto before = std::tuple(plan_.steps, wait_, dead_);
     for (int tries = 0; tries < kMostTries; ++tries) {
-      Play(GenerateEpisode());
+      PlayEpisode(GenerateEpisode());
       const auto is_fault = [](const ClusterStep& step) {
         return IsListed(step.verb, kGeneratedFaults);
       };

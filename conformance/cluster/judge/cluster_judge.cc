@@ -65,13 +65,13 @@ void ClusterJudge::Take(const ClusterEvent& event) {
   if (IsOfService(event.If<ev::Output>(), Service::kSimulation)) {
     scheduler_output_ += event.As<ev::Output>().line;
   } else if (event.kind != EventKind::kKeys) {
-    Keep(event);
+    AddToTrace(event);
   }
   all_.recoveries.Take(event, all_.cluster);
   for (const auto& judge : judges_) judge->Before(event);
   all_.cluster.Take(event);
   for (const auto& judge : judges_) judge->Take(event);
-  for (ClusterEvent& verdict : verdicts_.Take()) Keep(std::move(verdict));
+  for (ClusterEvent& verdict : verdicts_.Take()) AddToTrace(std::move(verdict));
 }
 
 // In real time, the effects of commands come from a simulated run. Each is taken right at the step
@@ -108,11 +108,11 @@ void ClusterJudge::Finish(const RunEnding& ending) {
   } else if (has(kStorm)) {
     leave_rest("a storm of datagrams ends the run");
   }
-  for (ClusterEvent& verdict : verdicts_.Take()) Keep(std::move(verdict));
+  for (ClusterEvent& verdict : verdicts_.Take()) AddToTrace(std::move(verdict));
 }
 
 // The judges read the original event, but the trace that users see must not contain secrets.
-void ClusterJudge::Keep(ClusterEvent event) {
+void ClusterJudge::AddToTrace(ClusterEvent event) {
   if (!case_.secrets.empty())
     event.ChangeTexts([&](std::string& text) { text = WithoutSecrets(text, case_.secrets); });
   trace_.events.push_back(std::move(event));

@@ -48,7 +48,7 @@ class ClusterJudge {
  private:
   void Take(const ClusterEvent& event);
   void TakeSimulatedEffects(const ClusterEvent& event);
-  void Keep(ClusterEvent event);
+  void AddToTrace(ClusterEvent event);
 
   ClusterJudgeState all_;
   const ClusterCase& case_ = all_.given;

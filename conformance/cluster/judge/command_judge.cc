@@ -56,7 +56,7 @@ class CommandJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
-  void Before(const ClusterEvent& event) override { JudgeErrors(event.at - kLogDelay); }
+  void Before(const ClusterEvent& event) override { JudgeFailuresUntil(event.at - kLogDelay); }
 
   void Take(const ClusterEvent& event) override {
     switch (event.kind) {
@@ -89,25 +89,26 @@ class CommandJudge : public EventJudge {
         if (const auto& [target, succeeds, why] = event.As<ev::FenceResult>();
             succeeds && !cluster_[target].has_lost_power) {
           fenced_alive_ |= Only(target);
-          LoseDaemon(target, /*unnoticed=*/true);
+          ExcuseProgramsOn(target, /*unnoticed=*/true);
         }
         return;
       case EventKind::kSays:
-        if (ClosesConnections(event.As<ev::Says>())) LoseDaemon(event.node, /*unnoticed=*/true);
+        if (ClosesConnections(event.As<ev::Says>()))
+          ExcuseProgramsOn(event.node, /*unnoticed=*/true);
         return;
       case EventKind::kShutdown:
       case EventKind::kStop:
       case EventKind::kEnd:
-        return LoseDaemon(event.node, event.kind == EventKind::kEnd);
+        return ExcuseProgramsOn(event.node, event.kind == EventKind::kEnd);
       default:
         return;
     }
   }
 
   void Finish(Nanos now, bool whole) override {
-    JudgeErrors(now);
+    JudgeFailuresUntil(now);
     for (auto& [key, command] : commands_) {
-      Report(key, command.sanitizer.Finish(), command);
+      ReportSanitizer(key, command.sanitizer.Finish(), command);
       if (!whole || command.running == 0 || IsProgram(key)) continue;
       if (HasExpectation(key)) {
         verdicts_.Find({now, key.node}, "command.expected/ends",
@@ -157,12 +158,12 @@ class CommandJudge : public EventJudge {
                                          : plan_.steps.at(key.index).command;
   }
   // A step whose `prints` and `status` say what the plan expects of the command.
-  [[nodiscard]] ClusterStep WantedOf(const Key& key) const {
+  [[nodiscard]] ClusterStep ExpectationOf(const Key& key) const {
     if (key.source == Source::kStep) return plan_.steps.at(key.index);
     return {.status = key.source == Source::kOracle ? 0 : -1};
   }
   [[nodiscard]] bool HasExpectation(const Key& key) const {
-    const ClusterStep wanted = WantedOf(key);
+    const ClusterStep wanted = ExpectationOf(key);
     return !wanted.prints.empty() || wanted.status >= 0;
   }
 
@@ -186,7 +187,7 @@ class CommandJudge : public EventJudge {
 
   // Excuses the node's programs for failing from now on. `unnoticed`: they may have noticed the
   // loss before the first process did, so their failures that wait for a verdict are excused too.
-  void LoseDaemon(int node, bool unnoticed) {
+  void ExcuseProgramsOn(int node, bool unnoticed) {
     for (auto& [key, command] : commands_) command.excused = command.excused || key.node == node;
     if (unnoticed) std::erase_if(errors_, [&](const auto& error) { return error.node == node; });
   }
@@ -199,7 +200,7 @@ class CommandJudge : public EventJudge {
     errors_logged_.erase(event.node);
     for (auto& [key, command] : commands_) {
       if (key.node != event.node) continue;
-      Report(key, command.sanitizer.Finish(), command);
+      ReportSanitizer(key, command.sanitizer.Finish(), command);
       command.excused = true;
       if (std::exchange(command.running, 0) == 0 || !HasExpectation(key)) continue;
       verdicts_.LeaveOut(event, NotJudgedReason::kAsked, "command.expected", Quoted(TextOf(key)),
@@ -209,9 +210,9 @@ class CommandJudge : public EventJudge {
 
   void OnOutput(const ClusterEvent& event, const Key& key, const std::string& line) {
     Command& command = commands_[key];
-    Report(key, command.sanitizer.Take(event, line), command);
+    ReportSanitizer(key, command.sanitizer.Take(event, line), command);
     OnMessage(event, key, line);
-    if (!WantedOf(key).prints.empty()) command.output += line + "\n";
+    if (!ExpectationOf(key).prints.empty()) command.output += line + "\n";
     constexpr size_t kMostLines = 10;
     if (key.source == Source::kService || line.empty()) return;
     if (command.last_lines.size() == kMostLines)
@@ -238,7 +239,7 @@ class CommandJudge : public EventJudge {
   }
 
   [[nodiscard]] bool ExpectsMissing(const Key& key) const {
-    const int status = WantedOf(key).status;
+    const int status = ExpectationOf(key).status;
     return status == kCannotStart || status == kNotFound;
   }
 
@@ -257,7 +258,8 @@ class CommandJudge : public EventJudge {
     verdicts_.GiveUp({text});
   }
 
-  void Report(const Key& key, const std::optional<SanitizerFinding>& report, Command& command) {
+  void ReportSanitizer(const Key& key, const std::optional<SanitizerFinding>& report,
+                       Command& command) {
     if (!report) return;
     command.blamed = true;
     verdicts_.Find(report->begin, "program.sanitizer/" + report->kind,
@@ -267,7 +269,7 @@ class CommandJudge : public EventJudge {
   void OnCrash(TimeAndNode at, const Key& key, const ev::Crash& crash) {
     Command& command = commands_[key];
     const int signal = crash.signal;
-    if (WantedOf(key).status == kBySignal + signal || command.signals.contains(signal)) return;
+    if (ExpectationOf(key).status == kBySignal + signal || command.signals.contains(signal)) return;
     command.blamed = true;
     verdicts_.FindIn(crash.program, at, "program.crash/" + WordForId(crash.program),
                      fmt::format("{} crashes with {}, in {}", crash.program, SignalName(signal),
@@ -277,7 +279,7 @@ class CommandJudge : public EventJudge {
 
   void OnStatus(const ClusterEvent& event, const Key& key, int status) {
     Command& command = commands_[key];
-    Report(key, command.sanitizer.Finish(), command);
+    ReportSanitizer(key, command.sanitizer.Finish(), command);
     if (command.running == 0) return;
     --command.running;
     if ((status == kCannotStart || status == kNotFound) && !ExpectsMissing(key)) {
@@ -297,7 +299,7 @@ class CommandJudge : public EventJudge {
     if (PacemakerStaysDown(event) && !Has(fenced_alive_, key.node)) {
       // pacemaker has exited on purpose, so its call stack explains nothing.
       verdicts_.DropStack(key.node, FailedCommand(key.source, key.index, status));
-      return Blame(event);
+      return ReportFailedProgram(event);
     }
     const bool told = std::ranges::any_of(command.signals, [&](int signal) {
       return signal == SIGTERM || signal == SIGINT || signal == SIGQUIT || signal == SIGKILL ||
@@ -307,7 +309,7 @@ class CommandJudge : public EventJudge {
   }
 
   void JudgeExpected(const ClusterEvent& event, const Key& key, int status) {
-    const ClusterStep wanted = WantedOf(key);
+    const ClusterStep wanted = ExpectationOf(key);
     const std::string text = Quoted(TextOf(key));
     const std::string id =
         key.source == Source::kStep ? "command.expected/step" : IdOfOracle(plan_, key.index);
@@ -327,12 +329,12 @@ class CommandJudge : public EventJudge {
     return {lines.end() - std::min<ptrdiff_t>(std::ssize(lines), 6), lines.end()};
   }
 
-  void JudgeErrors(Nanos until) {
+  void JudgeFailuresUntil(Nanos until) {
     for (; !errors_.empty() && errors_.front().at <= until; errors_.pop_front())
-      Blame(errors_.front());
+      ReportFailedProgram(errors_.front());
   }
 
-  void Blame(const ClusterEvent& event) {
+  void ReportFailedProgram(const ClusterEvent& event) {
     const auto& [source, index, status] = event.As<ev::Status>();
     const std::string text = TextOf(KeyOf<ev::Status>(event));
     std::string fatal;

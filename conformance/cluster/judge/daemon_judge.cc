@@ -136,7 +136,7 @@ class DaemonJudge : public EventJudge {
         return refusals_.push_back(event);
       case EventKind::kEnd:
       case EventKind::kKill:
-        Report(home.daemon.sanitizer.Finish(), home.daemon, event.at);
+        ReportSanitizer(home.daemon.sanitizer.Finish(), home.daemon, event.at);
         if (event.kind == EventKind::kEnd) OnEnd(event, home);
         verdicts_.DropStack(event.node, kDaemonProgram);
         return;
@@ -147,13 +147,14 @@ class DaemonJudge : public EventJudge {
 
   void Finish(Nanos now, bool /*whole*/) override {
     JudgeRefusals(now);
-    for (DaemonHome& home : homes_) Report(home.daemon.sanitizer.Finish(), home.daemon, now);
+    for (DaemonHome& home : homes_)
+      ReportSanitizer(home.daemon.sanitizer.Finish(), home.daemon, now);
   }
 
  private:
   DaemonHome& HomeOf(int node) { return homes_.at(static_cast<size_t>(node)); }
   [[nodiscard]] std::string DaemonOn(int node) const { return "corosync on " + plan_.NameOf(node); }
-  [[nodiscard]] std::string LastWords(int node) {
+  [[nodiscard]] std::string LastLogLines(int node) {
     const std::deque<std::string>& lines = HomeOf(node).daemon.last_lines;
     std::string text = DaemonOn(node) + (lines.empty() ? " said nothing\n" : " said:\n");
     for (const std::string& line : lines) text += "  " + line + "\n";
@@ -203,7 +204,7 @@ class DaemonJudge : public EventJudge {
     constexpr size_t kMostLines = 6;
     daemon.last_lines.push_back(line);
     if (daemon.last_lines.size() > kMostLines) daemon.last_lines.pop_front();
-    Report(daemon.sanitizer.Take(at, line), daemon, at.at);
+    ReportSanitizer(daemon.sanitizer.Take(at, line), daemon, at.at);
   }
 
   void OnMeaning(TimeAndNode at, const ev::Says& says, DaemonHome& home) {
@@ -231,7 +232,7 @@ class DaemonJudge : public EventJudge {
       return verdicts_.Find(at, "links.status/after-reload",
                             "cannot create a link after a reload: " + message);
     verdicts_.GiveUp(
-        {DaemonOn(at.node) + " could not create a link: " + message, LastWords(at.node)});
+        {DaemonOn(at.node) + " could not create a link: " + message, LastLogLines(at.node)});
   }
 
   // Whether the links that this reload asks for can surely be created. A world has no SCTP, and a
@@ -248,7 +249,8 @@ class DaemonJudge : public EventJudge {
            std::ranges::none_of(file.settings(), is_doubtful);
   }
 
-  void Report(const std::optional<SanitizerFinding>& report, DaemonLife& daemon, Nanos now) {
+  void ReportSanitizer(const std::optional<SanitizerFinding>& report, DaemonLife& daemon,
+                       Nanos now) {
     if (!report) return;
     daemon.reported = now;
     verdicts_.Find(report->begin, "daemon.sanitizer/" + report->kind, report->summary, 0,
@@ -288,7 +290,7 @@ class DaemonJudge : public EventJudge {
     const bool refuses = !daemon.served && IsRefusal(status);
     if (WIFSIGNALED(status) && IsSignalOfDefect(WTERMSIG(status))) {
       JudgeCrash(event, daemon, SignalName(WTERMSIG(status)));
-    } else if (IsExplained(event, home, status) || (refuses && home.has_edited_files)) {
+    } else if (IsEndExplained(event, home, status) || (refuses && home.has_edited_files)) {
     } else if (refuses && home.unproven) {
       return GiveUpOnStart(event, home);
     } else if (daemon.joined || formed_) {
@@ -309,7 +311,7 @@ class DaemonJudge : public EventJudge {
     return WIFEXITED(status) && std::ranges::count(kRefusalsToStart, WEXITSTATUS(status)) != 0;
   }
 
-  static bool IsExplained(const ClusterEvent& event, const DaemonHome& home, int status) {
+  static bool IsEndExplained(const ClusterEvent& event, const DaemonHome& home, int status) {
     const DaemonLife& daemon = home.daemon;
     if (daemon.has_reason || (daemon.reported && event.at - *daemon.reported < kSecond))
       return true;
@@ -351,7 +353,7 @@ class DaemonJudge : public EventJudge {
     verdicts_.GiveUp({place + DaemonOn(event.node) +
                           (formed_ ? " did not start" : " ended before the cluster formed") +
                           (refuses && !complaint.empty() ? ": " + complaint : ""),
-                      LastWords(event.node)});
+                      LastLogLines(event.node)});
   }
 
   std::vector<DaemonHome> homes_ = std::vector<DaemonHome>(plan_.nodes.size());

@@ -251,7 +251,7 @@ class GroupJudge {
 
   // The end of the id for a message that `node` has missed, though `with` has sent or got it. Each
   // known defect that loses messages has its own signs (findings.md, "What an id needs").
-  std::string HowLost(Message message, int node, int with, Nanos from, Nanos to) {
+  std::string CauseOfLoss(Message message, int node, int with, Nanos from, Nanos to) {
     // A sender that lives gets its own messages, whoever else drops them.
     const bool is_unheard = !delivered_.contains(message);
     const auto end = ended_.find(message.first);
@@ -317,7 +317,7 @@ class GroupJudge {
       Find(
           event,
           "group.gap/" +
-              HowLost({sender, missing}, event.node, NodeOfProcess(sender), from, event.at),
+              CauseOfLoss({sender, missing}, event.node, NodeOfProcess(sender), from, event.at),
           fmt::format("misses {} of {}, and was not notified that it left",
                       missing == number - 1 ? fmt::format("message {}", missing)
                                             : fmt::format("messages {} to {}", missing, number - 1),
@@ -372,7 +372,7 @@ class GroupJudge {
 
   // Whether the process certainly came into the member's group after its end, which is a known
   // defect. The opposite is not certain if the end is unknown, or came at the same instant.
-  [[nodiscard]] bool HasAddedEnded(const GroupMember& member, Process process) const {
+  [[nodiscard]] bool HasAddedEndedProcess(const GroupMember& member, Process process) const {
     return ended_.contains(process) && member.added.contains(process) &&
            member.added.at(process) > ended_.at(process);
   }
@@ -408,10 +408,10 @@ class GroupJudge {
               *std::ranges::find(shown, message.first, &Message::first) == message;
           const std::string how =
               is_first && delivered_.at(message).is_in_parts ? "in-parts"
-              : HasAddedEnded(with, message.first)
+              : HasAddedEndedProcess(with, message.first)
                   ? "ended"
-                  : HowLost(message, NodeOfProcess(without.self), NodeOfProcess(with.self),
-                            std::min(mine.begin->at, theirs.begin->at), end->at);
+                  : CauseOfLoss(message, NodeOfProcess(without.self), NodeOfProcess(with.self),
+                                std::min(mine.begin->at, theirs.begin->at), end->at);
           Find({end->at, NodeOfProcess(one.self)}, "group.same/" + how,
                fmt::format("went through the same memberships as {}, but only {} got message {} of "
                            "{} in between",

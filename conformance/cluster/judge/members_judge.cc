@@ -47,9 +47,9 @@ class MembersJudge : public EventJudge {
 
   void Take(const ClusterEvent& event) override {
     if (event.node == kNoNode) {
-      OfCluster(event);
+      OnClusterEvent(event);
     } else {
-      OfNode(event, At(event.node));
+      OnNodeEvent(event, At(event.node));
     }
     if (event.kind == EventKind::kQuorum) LookForSplit(event.at);
   }
@@ -57,7 +57,7 @@ class MembersJudge : public EventJudge {
 
  private:
   MemberNotes& At(int node) { return nodes_.at(static_cast<size_t>(node)); }
-  [[nodiscard]] std::string WithOptions(const std::string& clause) const {
+  [[nodiscard]] std::string IdWithOptions(const std::string& clause) const {
     return rules_.options.empty() ? clause : clause + "/" + rules_.options;
   }
 
@@ -89,7 +89,7 @@ class MembersJudge : public EventJudge {
           if (is_first && !rules_.options.empty() && now == begin) continue;
           if (cluster_.With(&ObservedNode::may_have_edits) != 0 && now < begin + kLogDelay)
             continue;
-          std::string id = is_first ? "quorum.split" : WithOptions("quorum.split");
+          std::string id = is_first ? "quorum.split" : IdWithOptions("quorum.split");
           if (BreaksTiesOfWeights(i, one.members, other.members)) id = "quorum.split/tie-votes";
           if (At(i).has_old_vote || At(j).has_old_vote) id = "quorum.split/old-vote";
           if (HasStaleTwoNode(i) && id != "quorum.split/old-vote") id = "quorum.split/two-node";
@@ -158,22 +158,22 @@ class MembersJudge : public EventJudge {
     rules_.may_split = SentenceOfEffect(done);
     rules_.by_majority = false;
     votes_changed_at_ = votes_changed_at_.value_or(now);
-    if (!EditsQuorumOption(done)) return LeaveFinalQuorum();
+    if (!EditsQuorumOption(done)) return LeaveOutFinalQuorum();
     if (done.key == "quorum.expected_votes") verdicts_.Suspend(now, "quorum.majority", kOtherVotes);
   }
 
-  void LeaveFinalQuorum() {
+  void LeaveOutFinalQuorum() {
     verdicts_.Suspend(votes_changed_at_.value_or(0), "quorum.agreed,quorum.majority",
                       rules_.may_split, "a part of the final quorum");
   }
 
-  void OfCluster(const ClusterEvent& event) {
+  void OnClusterEvent(const ClusterEvent& event) {
     // After a command has changed the votes, the final quorum is judged only as long as the model
     // of votequorum can follow, which it cannot once `quorum.votes` is suspended.
-    if (votes_changed_at_ && verdicts_.IsSuspended("quorum.votes")) LeaveFinalQuorum();
+    if (votes_changed_at_ && verdicts_.IsSuspended("quorum.votes")) LeaveOutFinalQuorum();
     switch (event.kind) {
       case EventKind::kUnformed:
-        return TellUnformed();
+        return GiveUpOnForming();
       case EventKind::kStep:
         for (int i = 0; i < plan_.size(); ++i)
           At(i).is_down_unchecked |= StepOf(event).verb == Verb::kDown && StepOf(event).is_on(i);
@@ -216,7 +216,7 @@ class MembersJudge : public EventJudge {
     }
   }
 
-  void OfNode(const ClusterEvent& event, MemberNotes& node) {
+  void OnNodeEvent(const ClusterEvent& event, MemberNotes& node) {
     const ObservedNode& observed = cluster_[event.node];
     switch (event.kind) {
       case EventKind::kStart:
@@ -322,7 +322,7 @@ class MembersJudge : public EventJudge {
     verdicts_.GiveUp({"knet on " + trace_.NameOf(at.node) + " has an impossible MTU"});
   }
 
-  void TellUnformed() {
+  void GiveUpOnForming() {
     std::string states = "waited for all nodes that start at once to be members, and quorate:\n";
     for (const int i : NodesIn(cluster_.running())) {
       const ev::Quorum quorum = cluster_[i].quorum();
@@ -422,12 +422,12 @@ class MembersJudge : public EventJudge {
       const bool waits_again =
           rules_.waits_for_all && rules_.options.empty() && most && (losers & quorum.members) != 0;
       return verdicts_.Find(
-          at, waits_again ? "quorum.agreed/wait-for-all" : WithOptions("quorum.agreed"),
+          at, waits_again ? "quorum.agreed/wait-for-all" : IdWithOptions("quorum.agreed"),
           "only some members of one partition are quorate: " + members, quorum.members);
     }
     const bool whole = quorum.members == plan_.members();
     if ((rules_.by_majority || whole) && quorum.is_quorate != most) {
-      verdicts_.Find(at, WithOptions("quorum.majority"),
+      verdicts_.Find(at, IdWithOptions("quorum.majority"),
                      (quorum.is_quorate ? "is quorate with " : "is not quorate with ") + members);
     }
   }

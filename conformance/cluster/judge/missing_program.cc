@@ -90,11 +90,11 @@ class CodeReader {
     } else if (rest_.starts_with('#')) {
       rest_.remove_prefix(std::min(rest_.find('\n'), rest_.size()));
     } else if (Take("||")) {
-      Continue(FailureHandling::kTested);
+      ContinueList(FailureHandling::kTested);
     } else if (Take("&&")) {
-      Continue(FailureHandling::kUnclear);
+      ContinueList(FailureHandling::kUnclear);
     } else if (Take("|")) {
-      Continue(FailureHandling::kNone);
+      ContinueList(FailureHandling::kNone);
     } else if (Take("\n")) {
       ++line_;
       if (!continues_) EndList();
@@ -105,16 +105,16 @@ class CodeReader {
       EndList();
     } else if (Take("`")) {
       in_backquotes_ = !in_backquotes_;
-      in_backquotes_ ? Open(/*in_parentheses=*/false) : Close();
+      in_backquotes_ ? OpenBlock(/*in_parentheses=*/false) : CloseBlock();
     } else if (Take("()")) {
       if (std::exchange(in_command_, false)) {
         function_ = std::exchange(commands_.back().words, {""}).back();
       }
     } else if (Take("$(") || Take("(")) {
-      Open(/*in_parentheses=*/true);
+      OpenBlock(/*in_parentheses=*/true);
     } else if (Take(")")) {
       // Without a "(", a ")" ends a pattern of `case`.
-      blocks_.back().in_parentheses ? Close() : EndList();
+      blocks_.back().in_parentheses ? CloseBlock() : EndList();
     } else {
       return false;
     }
@@ -138,8 +138,8 @@ class CodeReader {
       }
     }
     if (Contains(word, "$?"))
-      Mark(blocks_.back().previous, blocks_.back().list, FailureHandling::kTested);
-    if (!word.empty() && (in_command_ || !TakeKeyword(word))) Add(word);
+      MarkHandling(blocks_.back().previous, blocks_.back().list, FailureHandling::kTested);
+    if (!word.empty() && (in_command_ || !TakeKeyword(word))) AddWord(word);
   }
 
   // Reads what follows a quote. Quoted text that has commands is not taken, and so is read as code.
@@ -157,12 +157,12 @@ class CodeReader {
 
   bool TakeKeyword(std::string_view word) {
     if (IsOneOf(word, {"if", "while", "until", "for", "case", "{"})) {
-      Open(/*in_parentheses=*/false);
+      OpenBlock(/*in_parentheses=*/false);
       blocks_.back().tested = word == "if";
     } else if (IsOneOf(word, {"then", "elif", "else", "do"})) {
       blocks_.back().tested = word == "elif";
     } else if (IsOneOf(word, {"fi", "done", "esac", "}"})) {
-      Close();
+      CloseBlock();
     } else if (word == "!") {
       blocks_.back().negated = true;
     } else {
@@ -171,7 +171,7 @@ class CodeReader {
     return true;
   }
 
-  void Add(const std::string& word) {
+  void AddWord(const std::string& word) {
     continues_ = false;
     if (!std::exchange(in_command_, true)) {
       const bool tested = std::ranges::any_of(
@@ -189,14 +189,14 @@ class CodeReader {
     if (code_follows_) in_command_ = false;
   }
 
-  void Mark(size_t from, size_t to, FailureHandling handling) {
+  void MarkHandling(size_t from, size_t to, FailureHandling handling) {
     for (size_t i = from; i < to; ++i) {
       commands_[i].handling = std::min(commands_[i].handling, handling);
     }
   }
 
-  void Continue(FailureHandling handling) {
-    Mark(blocks_.back().list, commands_.size(), handling);
+  void ContinueList(FailureHandling handling) {
+    MarkHandling(blocks_.back().list, commands_.size(), handling);
     if (handling != FailureHandling::kNone) blocks_.back().negated = false;
     in_command_ = false;
     continues_ = true;
@@ -208,7 +208,7 @@ class CodeReader {
     block.negated = in_command_ = continues_ = false;
   }
 
-  void Open(bool in_parentheses) {
+  void OpenBlock(bool in_parentheses) {
     const Block& outer = blocks_.back();
     blocks_.push_back({.in_parentheses = in_parentheses,
                        .list = commands_.size(),
@@ -218,7 +218,7 @@ class CodeReader {
     in_command_ = false;
   }
 
-  void Close() {
+  void CloseBlock() {
     if (blocks_.size() > 1) blocks_.pop_back();
     in_command_ = continues_ = false;
   }
@@ -243,7 +243,7 @@ class Code {
       : commands_(CodeReader(text).Read()), is_script_(is_script) {}
 
   // If several commands may have started the program, the best of them counts.
-  [[nodiscard]] FailureHandling Of(std::string_view program, int line) const {
+  [[nodiscard]] FailureHandling HandlingOfProgram(std::string_view program, int line) const {
     std::vector<const SimpleCommand*> found;
     for (const auto starts : {&IsFirstWord, &IsArgument, &IsVariable}) {
       for (const SimpleCommand& command : commands_) {
@@ -256,7 +256,8 @@ class Code {
     const auto elsewhere = [line](const SimpleCommand* command) { return command->line != line; };
     if (!std::ranges::all_of(found, elsewhere)) std::erase_if(found, elsewhere);
     FailureHandling best = FailureHandling::kNone;
-    for (const SimpleCommand* command : found) best = std::min(best, WithCallers(*command, 0));
+    for (const SimpleCommand* command : found)
+      best = std::min(best, HandlingWithCallers(*command, 0));
     return best;
   }
 
@@ -304,14 +305,14 @@ class Code {
   }
 
   // A command in a function also counts as handled if a caller tests the function's result.
-  [[nodiscard]] FailureHandling WithCallers(const SimpleCommand& command, int depth) const {
+  [[nodiscard]] FailureHandling HandlingWithCallers(const SimpleCommand& command, int depth) const {
     constexpr int kDeepest = 4;
     FailureHandling best =
         is_script_ && command.quiet ? FailureHandling::kTested : command.handling;
     if (command.function.empty() || depth == kDeepest) return best;
     for (const SimpleCommand& caller : commands_) {
       if (caller.words.front() != command.function) continue;
-      best = std::min(best, WithCallers(caller, depth + 1));
+      best = std::min(best, HandlingWithCallers(caller, depth + 1));
     }
     return best;
   }
@@ -321,17 +322,18 @@ class Code {
 };
 
 // How `code` handles the failure of a script that it starts, itself or through other scripts.
-FailureHandling OfScript(const Code& code, std::string_view script, const ScriptReader& read,
-                         int depth) {
+FailureHandling HandlingOfScript(const Code& code, std::string_view script,
+                                 const ScriptReader& read, int depth) {
   constexpr int kDeepest = 3;
-  const FailureHandling direct = code.Of(script, 0);
+  const FailureHandling direct = code.HandlingOfProgram(script, 0);
   if (direct != FailureHandling::kUnrelated || depth == kDeepest) return direct;
   for (const std::string& path : code.Scripts()) {
     const std::optional<std::string> text = read(path);
     if (!text || text->find('\0') != text->npos) continue;
     const FailureHandling inner =
-        OfScript(Code(*text, /*is_script=*/true), script, read, depth + 1);
-    if (inner != FailureHandling::kUnrelated) return std::min(inner, code.Of(path, 0));
+        HandlingOfScript(Code(*text, /*is_script=*/true), script, read, depth + 1);
+    if (inner != FailureHandling::kUnrelated)
+      return std::min(inner, code.HandlingOfProgram(path, 0));
   }
   return FailureHandling::kUnrelated;
 }
@@ -369,8 +371,9 @@ FailureHandling HandlingOf(const MissingProgram& missing, std::string_view comma
   if (missing.script.empty()) {
     // The message may come from the shell of any program that calls system(3). So it counts only if
     // the command names the missing program.
-    return Contains(command, BaseNameOf(missing.name)) ? own.Of(missing.name, missing.line)
-                                                       : FailureHandling::kUnrelated;
+    return Contains(command, BaseNameOf(missing.name))
+               ? own.HandlingOfProgram(missing.name, missing.line)
+               : FailureHandling::kUnrelated;
   }
   const ScriptReader find = [&](const std::string& path) {
     std::optional<std::string> text = read(path);
@@ -379,11 +382,12 @@ FailureHandling HandlingOf(const MissingProgram& missing, std::string_view comma
     }
     return text;
   };
-  const FailureHandling of_script = OfScript(own, missing.script, find, 0);
+  const FailureHandling of_script = HandlingOfScript(own, missing.script, find, 0);
   if (of_script == FailureHandling::kUnrelated) return of_script;
   const std::optional<std::string> text = find(missing.script);
   if (!text) return std::min(of_script, FailureHandling::kUnclear);
-  const FailureHandling inner = Code(*text, /*is_script=*/true).Of(missing.name, missing.line);
+  const FailureHandling inner =
+      Code(*text, /*is_script=*/true).HandlingOfProgram(missing.name, missing.line);
   return of_script == FailureHandling::kTested ? std::min(of_script, inner) : inner;
 }
 

@@ -70,21 +70,21 @@ class CibReader {
   [[nodiscard]] auto Refusal(const XmlElement& element, const std::string& text) const {
     return Error(fmt::format("{}:{}: {}", cib_.file, element.line, text));
   }
-  [[nodiscard]] std::string InSection(std::string_view section, std::string_view kind,
-                                      std::string_view name) const {
+  [[nodiscard]] std::string ValueInSection(std::string_view section, std::string_view kind,
+                                           std::string_view name) const {
     const XmlElement* const element = configuration_.Child(section);
     return element == nullptr ? "" : ValueInSets(*element, kind, name);
   }
   [[nodiscard]] std::string Property(std::string_view name) const {
-    return InSection("crm_config", "cluster_property_set", name);
+    return ValueInSection("crm_config", "cluster_property_set", name);
   }
   // A meta attribute of the primitive that is being read, which may be inherited.
-  [[nodiscard]] std::string Meta(std::string_view name) const {
+  [[nodiscard]] std::string MetaAttribute(std::string_view name) const {
     for (auto element = path_.rbegin(); element != path_.rend(); ++element) {
       if (auto value = ValueInSets(**element, "meta_attributes", name); !value.empty())
         return value;
     }
-    return InSection("rsc_defaults", "meta_attributes", name);
+    return ValueInSection("rsc_defaults", "meta_attributes", name);
   }
 
   ErrorOr<void> ReadChildren(const XmlElement& parent) {
@@ -113,7 +113,7 @@ class CibReader {
       if (operation.Get("name") != "monitor" || interval == 0) continue;
       Nanos timeout = ParseInterval(operation.Get("timeout"));
       if (timeout == 0)
-        timeout = ParseInterval(InSection("op_defaults", "meta_attributes", "timeout"));
+        timeout = ParseInterval(ValueInSection("op_defaults", "meta_attributes", "timeout"));
       longest = std::max(longest, interval + ParseInterval(operation.Get("start-delay")) +
                                       (timeout != 0 ? timeout : 20 * kSecond));
     }
@@ -132,18 +132,19 @@ class CibReader {
     const std::string provider =
         primitive.Get("class") == "ocf" ? primitive.Get("provider") + ":" : "";
     resource.agent = primitive.Get("class") + ":" + provider + primitive.Get("type");
-    if (resource.agent == "ocf:pacemaker:remote" || !Meta("remote-node").empty()) {
+    if (resource.agent == "ocf:pacemaker:remote" || !MetaAttribute("remote-node").empty()) {
       return Refusal(primitive, resource.id +
                                     " is a remote or guest node, which cmapsim does not "
                                     "simulate; expected a CIB without it");
     }
     for (const XmlElement* const parent : path_) {
       if (parent != &primitive) resource.parents.push_back(parent->Get("id"));
-      resource.is_promotable = resource.is_promotable || parent->name == "master" ||
-                               (parent->name == "clone" && IsTrueInCib(Meta("promotable")));
+      resource.is_promotable =
+          resource.is_promotable || parent->name == "master" ||
+          (parent->name == "clone" && IsTrueInCib(MetaAttribute("promotable")));
     }
-    resource.is_enabled = LowerCase(Meta("target-role")) != "stopped";
-    resource.forgets_failures = ParseInterval(Meta("failure-timeout")) != 0;
+    resource.is_enabled = LowerCase(MetaAttribute("target-role")) != "stopped";
+    resource.forgets_failures = ParseInterval(MetaAttribute("failure-timeout")) != 0;
     resource.monitor = LongestMonitor(primitive);
     if (MethodOfFenceAgent(resource.agent) == "sbd") {
       cib_.needs_sbd = cib_.needs_sbd_disk = true;

@@ -23,7 +23,7 @@ class ReferenceResolver {
   }
 
   bool Resolve(XmlElement& configuration) {
-    Descend(configuration, 0);
+    ResolveBelow(configuration, 0);
     TagTemplates(configuration);
     return copied_ <= kMostCopied;
   }
@@ -32,11 +32,11 @@ class ReferenceResolver {
   // The schema has nothing below this depth, so what refers to itself ends there.
   static constexpr int kDeepestReference = 8;
 
-  void Descend(XmlElement& element, int depth) {
-    for (XmlElement& child : element.children) Replace(child);
-    if (element.name == "primitive") Instantiate(element);
+  void ResolveBelow(XmlElement& element, int depth) {
+    for (XmlElement& child : element.children) ReplaceReference(child);
+    if (element.name == "primitive") ApplyTemplate(element);
     if (depth == kDeepestReference) return;
-    for (XmlElement& child : element.children) Descend(child, depth + 1);
+    for (XmlElement& child : element.children) ResolveBelow(child, depth + 1);
   }
 
   XmlElement CopyOf(XmlElement element) {
@@ -50,7 +50,7 @@ class ReferenceResolver {
     return element;
   }
 
-  void Replace(XmlElement& element) {
+  void ReplaceReference(XmlElement& element) {
     const bool may_refer = element.name == "nvpair" || element.name == "operations" ||
                            element.name.ends_with("_attributes");
     const auto found = by_id_.find(element.Get("id-ref"));
@@ -61,7 +61,7 @@ class ReferenceResolver {
     if (!name.empty()) element.Set("name", name);
   }
 
-  void Instantiate(XmlElement& primitive) {
+  void ApplyTemplate(XmlElement& primitive) {
     const auto kind = by_id_.find(primitive.Get("template"));
     if (kind == by_id_.end() || kind->second->name != "template" || copied_ > kMostCopied) return;
     for (const char* const name : {"class", "provider", "type"}) {
@@ -72,7 +72,7 @@ class ReferenceResolver {
     const XmlElement own = primitive;
     for (const XmlElement& child : kind->second->children) {
       XmlElement copy = CopyOf(child);
-      Replace(copy);
+      ReplaceReference(copy);
       // The primitive's own values override the template's. Remove the latter, because the versions
       // of pacemaker differ in which of two sets wins.
       for (const XmlElement& set : own.children) {
@@ -81,11 +81,11 @@ class ReferenceResolver {
           return pair.name == "nvpair" && !set.All("nvpair", "name", pair.Get("name")).empty();
         });
       }
-      Inherit(std::move(copy), primitive);
+      InheritChild(std::move(copy), primitive);
     }
   }
 
-  static void Inherit(XmlElement child, XmlElement& primitive) {
+  static void InheritChild(XmlElement child, XmlElement& primitive) {
     const auto own = std::ranges::find(primitive.children, "operations", &XmlElement::name);
     if (child.name != "operations" || own == primitive.children.end())
       return primitive.children.push_back(std::move(child));

@@ -59,13 +59,13 @@ bool ResourceStates::Take(const ClusterEvent& event) {
     const Nanos until = first->second;
     if (until > event.at) break;
     frozen_until_.erase(first);
-    Place(until);
+    UpdatePlacements(until);
   }
   cluster_.Take(event);
   if (event.node == kNoNode) return false;
   bool changes = false;
   if (event.kind == EventKind::kResource) {
-    changes = Change(event, event.As<ev::Resource>());
+    changes = ChangeInstance(event, event.As<ev::Resource>());
   } else if (const auto* clients = event.If<ev::ReachedFrom>()) {
     clients_[clients->id] = event.node;
   } else if (const auto* held = event.If<ev::Held>(); held && held->is_frozen) {
@@ -86,11 +86,11 @@ bool ResourceStates::Take(const ClusterEvent& event) {
   } else if (event.kind != EventKind::kReach) {
     return false;
   }
-  Place(event.at);
+  UpdatePlacements(event.at);
   return changes;
 }
 
-bool ResourceStates::Change(TimeAndNode at, const ev::Resource& told) {
+bool ResourceStates::ChangeInstance(TimeAndNode at, const ev::Resource& told) {
   const ResourceChange change = told.change;
   const std::pair key(at.node, told.instance);
   if (change == ResourceChange::kStarted) {
@@ -116,7 +116,7 @@ bool ResourceStates::Change(TimeAndNode at, const ev::Resource& told) {
   return true;
 }
 
-void ResourceStates::Place(Nanos at) {
+void ResourceStates::UpdatePlacements(Nanos at) {
   const NodeSet active = ~frozen();
   for (auto& [id, state] : all_) {
     Placement placement = {at};

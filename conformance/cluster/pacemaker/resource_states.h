@@ -74,8 +74,8 @@ class ResourceStates {
   [[nodiscard]] const ObservedCluster& cluster() const { return cluster_; }
 
  private:
-  bool Change(TimeAndNode at, const ev::Resource& told);
-  void Place(Nanos at);
+  bool ChangeInstance(TimeAndNode at, const ev::Resource& told);
+  void UpdatePlacements(Nanos at);
 
   std::map<std::string, ResourceState> all_;
   std::map<int, Nanos> frozen_until_;

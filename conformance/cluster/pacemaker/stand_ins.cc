@@ -97,7 +97,7 @@ class CibRewriter {
       if (element.Get("value-source") == "param") in_rules_.insert(element.Get("value"));
     });
     const std::vector<Agent> before = Agents();
-    Visit(root_, nullptr);
+    RewriteElement(root_, nullptr);
     KeepSelections(before, Agents());
     std::ranges::stable_sort(secrets_, std::greater(), &std::string::size);
     return std::move(secrets_);
@@ -158,16 +158,16 @@ class CibRewriter {
     return owner;
   }
 
-  void Visit(XmlElement& element, const PlannedResource* outer) {
+  void RewriteElement(XmlElement& element, const PlannedResource* outer) {
     const PlannedResource* const owner = OwnerOf(element, outer);
     std::vector<std::pair<std::string, std::string>> added;
     if (element.name == "primitive" && owner != nullptr && !KeepsItsFenceAgent(*owner))
-      added = Replace(element, *owner);
+      added = ReplaceAgent(element, *owner);
     for (XmlElement& child : element.children) {
       if (child.name != "nvpair") {
-        Visit(child, owner);
+        RewriteElement(child, owner);
       } else if (element.name != "utilization") {
-        Hide(child, element.name == "instance_attributes" ? owner : nullptr);
+        HideUnneededValue(child, element.name == "instance_attributes" ? owner : nullptr);
       }
     }
     if (added.empty()) return;
@@ -177,7 +177,7 @@ class CibRewriter {
     element.children.push_back(std::move(set));
   }
 
-  void Hide(XmlElement& pair, const PlannedResource* owner) {
+  void HideUnneededValue(XmlElement& pair, const PlannedResource* owner) {
     const std::string name = pair.Get("name");
     const std::string value = pair.Get("value");
     if (value.empty() || value == kHidden) return;
@@ -202,8 +202,8 @@ class CibRewriter {
   }
 
   // Returns the parameters that the new agent needs beside the old ones.
-  static std::vector<std::pair<std::string, std::string>> Replace(XmlElement& primitive,
-                                                                  const PlannedResource& resource) {
+  static std::vector<std::pair<std::string, std::string>> ReplaceAgent(
+      XmlElement& primitive, const PlannedResource& resource) {
     if (!resource.is_fence_device()) {
       primitive.Set("class", "ocf");
       primitive.Set("provider", "cmapsim");

@@ -86,7 +86,7 @@ class MemberChoice {
     const std::filesystem::path path = member;
     if (path.stem() == "cib.xml" &&
         IsListed(path.extension(), std::array{".gz", ".bz2", ".xz", ".zst"}))
-      Offer(ClusterFileKind::kCib, {member, Error("is compressed")});
+      KeepIfBetter(ClusterFileKind::kCib, {member, Error("is compressed")});
     const auto* const row =
         std::ranges::find(kMemberRows, path.filename().native(), &MemberRow::name);
     if (row == std::end(kMemberRows)) return {};
@@ -102,10 +102,10 @@ class MemberChoice {
     // An unreadable CIB or corosync.conf is kept, so that its error is reported. An unreadable file
     // of sbd is dropped, because the output then says which settings are assumed.
     if (text || row->kind == ClusterFileKind::kCib || row->kind == ClusterFileKind::kConfiguration)
-      Offer(row->kind, {member, std::move(text)});
+      KeepIfBetter(row->kind, {member, std::move(text)});
     return {};
   }
-  void Offer(ClusterFileKind kind, ClusterFile file) {
+  void KeepIfBetter(ClusterFileKind kind, ClusterFile file) {
     const Rank rank = RankOfMember(file);
     if (ranks_.contains(kind) && ranks_[kind] <= rank) return;
     ranks_[kind] = rank;
@@ -146,7 +146,8 @@ ErrorOr<ClusterFiles> ReadDirectory(const std::string& path) {
   }
   if (error) return Error(error.message());
   if (!closed.empty() && !choice.files().contains(ClusterFileKind::kCib))
-    choice.Offer(ClusterFileKind::kCib, {closed, Error("cannot be read, and may have the CIB")});
+    choice.KeepIfBetter(ClusterFileKind::kCib,
+                        {closed, Error("cannot be read, and may have the CIB")});
   return choice.files();
 }
 
@@ -194,7 +195,7 @@ ErrorOr<ClusterFiles> ReadArchive(const std::string& path) {
     if (archive_format(reader) == ARCHIVE_FORMAT_RAW) {
       const auto text = ReadMember(reader);
       if (!text) return Error(text.error());
-      if (const auto kind = KindOfText(*text)) choice.Offer(*kind, {"", text});
+      if (const auto kind = KindOfText(*text)) choice.KeepIfBetter(*kind, {"", text});
     } else if (name != nullptr && archive_entry_filetype(entry) != AE_IFDIR) {
       std::string damage;
       const auto taken = choice.Consider(name, [&]() -> ErrorOr<std::string> {

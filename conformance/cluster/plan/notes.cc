@@ -38,7 +38,7 @@ class CutFollower {
       earliest = std::max(earliest, step.after) + step.wait;
       if (step.has(StepRow::kRestoresLinks)) EndFaults(step);
       if (step.has(StepRow::kCutsLinks) || step.has(StepRow::kRestoresLinks)) {
-        Take(step, i);
+        FollowCuts(step, i);
       } else if (step.row().changes_network()) {
         fresh_faults_.push_back(i);
       }
@@ -49,7 +49,7 @@ class CutFollower {
  private:
   using Way = std::tuple<int, int, int>;  // from, to, ring
 
-  [[nodiscard]] bool Ends(const ClusterStep& heal, const ClusterStep& fault) const {
+  [[nodiscard]] bool EndsFault(const ClusterStep& heal, const ClusterStep& fault) const {
     const auto keeps_fault = [&](int from) {
       if (!fault.changes_links()) return fault.is_on(from) && !heal.is_on(from);
       const bool has_ring = heal.ring < 0 || heal.ring == fault.ring;
@@ -63,12 +63,12 @@ class CutFollower {
   void EndFaults(const ClusterStep& heal) {
     for (const size_t index : fresh_faults_) {
       const ClusterStep& fault = plan_.steps[index];
-      if (Ends(heal, fault))
+      if (EndsFault(heal, fault))
         notes_[index] = fmt::format("this {}{}", fault.row().name(), kHealComesAtOnce);
     }
   }
 
-  void Take(const ClusterStep& step, size_t index) {
+  void FollowCuts(const ClusterStep& step, size_t index) {
     for (int from = 0; from < plan_.size(); ++from) {
       for (int to = 0; to < plan_.size(); ++to) {
         for (const int ring : links_) {

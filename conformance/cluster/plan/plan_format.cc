@@ -12,7 +12,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-std::string Flow(const std::vector<std::string>& items) {
+std::string FlowList(const std::vector<std::string>& items) {
   return fmt::format("[{}]", fmt::join(items, ", "));
 }
 
@@ -35,7 +35,8 @@ std::string FilesText(const ClusterPlan& plan) {
     for (const PlannedFile& file : node.files) add(file, ", on: " + FormatScalar(node.name));
   }
   std::string text;
-  for (const auto& [path, all] : entries) text += "\n  " + FormatScalar(path) + ": " + Flow(all);
+  for (const auto& [path, all] : entries)
+    text += "\n  " + FormatScalar(path) + ": " + FlowList(all);
   return text;
 }
 
@@ -55,7 +56,7 @@ std::string NodesText(const ClusterPlan& plan, bool members) {
     nodes.push_back(plain ? FormatScalar(node.name)
                           : "{name: " + FormatScalar(node.name) + more + "}");
   }
-  return nodes.empty() ? "" : Flow(nodes);
+  return nodes.empty() ? "" : FlowList(nodes);
 }
 
 std::string SectionsText(std::string_view sections) {
@@ -130,7 +131,7 @@ std::string OraclesText(const ClusterPlan& plan) {
                                  : fmt::format("{{name: {}, run: {}}}", FormatScalar(name),
                                                FormatScalar(command)));
   }
-  return texts.empty() ? "" : Flow(texts);
+  return texts.empty() ? "" : FlowList(texts);
 }
 
 // Omits an `until` that precedes the last step, as after a search, since the parser refuses it.
@@ -153,7 +154,7 @@ void AddStepFields(const ClusterPlan& plan, const ClusterStep& step,
     if (one.field == ClusterField::nodes && !step.parts.empty()) {
       std::vector<std::string> lists(step.parts.size());
       for (size_t i = 0; i < lists.size(); ++i) lists[i] = FormatNodeList(plan, step.parts[i]);
-      value = Flow(lists);
+      value = FlowList(lists);
     }
     if (!value.empty()) AddListed(text, fmt::format("{}: {}", one.name, value));
   }

@@ -77,7 +77,7 @@ class ClusterReader {
   }
 
   // `file`: how a message begins, if the name is not in the plan.
-  void Add(const YamlNode& place, PlannedNode node, const std::string& file = {}) {
+  void AddNode(const YamlNode& place, PlannedNode node, const std::string& file = {}) {
     constexpr std::string_view kLetters =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
     const std::string& name = node.name;
@@ -95,7 +95,7 @@ class ClusterReader {
 
   void ReadNode(const YamlNode& node, bool member) {
     if (node.kind != YamlNode::Kind::kMap) {
-      return Add(node, {.name = ReadText(node, "a name"), .member = member});
+      return AddNode(node, {.name = ReadText(node, "a name"), .member = member});
     }
     static constexpr std::string_view kNames[] = {"name",     "programs", "later", "files",
                                                   "corosync", "build",    "listed"};
@@ -118,13 +118,13 @@ class ClusterReader {
       if (!IsIpAddress(planned.address))
         FailExpected(*map["address"], "an address such as 10.0.0.9");
     }
-    Add(map.Needed("name"), std::move(planned));
+    AddNode(map.Needed("name"), std::move(planned));
   }
 
   void ReadNodes(const YamlNode& node) {
     if (node.kind == YamlNode::Kind::kScalar) {
       const int count = ReadNumber<int>(node, 1, kMostPlannedNodes);
-      for (int i = 1; i <= count; ++i) Add(node, {"node" + std::to_string(i)});
+      for (int i = 1; i <= count; ++i) AddNode(node, {"node" + std::to_string(i)});
       return;
     }
     const std::vector<YamlNode>& names = ReadList(node, "a number, or a list of names");
@@ -145,7 +145,7 @@ class ClusterReader {
     plan_.configuration = BesidePlan(source_.file, name);
     const auto names = names_in_(plan_.configuration);
     if (!names) Fail(node, names.error());
-    for (const std::string& one : *names) Add(node, {one}, path.string() + ": ");
+    for (const std::string& one : *names) AddNode(node, {one}, path.string() + ": ");
   }
 
   void ReadKeys(const YamlNode& node) {
@@ -259,7 +259,7 @@ class ClusterReader {
   }
 
   // Completes a step that changes links.
-  void ReadEnds(const YamlNode& value, const FieldMap& map, ClusterStep& step) const {
+  void ReadEndsOfLinks(const YamlNode& value, const FieldMap& map, ClusterStep& step) const {
     if (map["from"] != nullptr && map["and"] != nullptr) {
       Fail(map.Name("and"), "expected `from` for one direction, or `and` for both");
     }
@@ -319,7 +319,7 @@ class ClusterReader {
     if (const NodeSet with = plan_.Where(has_program) & plan_.members();
         with == 0 || (step.program > 0 && (step.nodes & ~with) != 0))
       Fail(*map[row.name()], "there is no such program; expected its place in `programs`, from 1");
-    if (step.changes_links()) ReadEnds(*map[row.name()], map, step);
+    if (step.changes_links()) ReadEndsOfLinks(*map[row.name()], map, step);
     if (step.rounds > 1) WriteOutRounds(*map["rounds"]);
   }
 

@@ -28,7 +28,7 @@ std::vector<std::string> WrittenPlansShowing(const RecordedTarget& report, const
 }
 
 // Whether the other search has run one of the finding's written plans without showing its id.
-bool IsCleanIn(const RecordedTarget& other, const ClusterFinding& finding) {
+bool HasCleanPlanIn(const RecordedTarget& other, const ClusterFinding& finding) {
   const std::vector<std::string> theirs = WrittenPlansShowing(other, finding.id);
   return std::ranges::any_of(finding.written_plans, [&](const std::string& plan) {
     return IsListed(plan, other.clusters.written_plans) && !IsListed(plan, theirs);
@@ -61,7 +61,7 @@ void ComparePresent(const RecordedTarget& before, const RecordedTarget& after,
   const bool has_old_build = after.clusters.old_build_sha256 == before.target.library_sha256;
   const RepeatedRuns on_old = has_old_build ? finding.repeats.on_reference : RepeatedRuns();
   const ClusterFinding* const old = FindingWithId(before, id);
-  const bool was_clean = IsCleanIn(before, finding);
+  const bool was_clean = HasCleanPlanIn(before, finding);
   Change change = {Change::Kind::kNewlyFailing,
                    after.target.name,
                    id,
@@ -103,7 +103,7 @@ void CompareAbsent(const RecordedTarget& before, const RecordedTarget& after,
   // at times, or it has met a known defect.
   const bool was_steady = on_old.runs > 0 ? on_old.showing == on_old.runs : old.counts();
   const bool is_gone = (repeats.are_clean() || !absent.contains(id)) &&
-                       (on_old.Exceed(repeats) || (was_steady && IsCleanIn(after, old)) ||
+                       (on_old.Exceed(repeats) || (was_steady && HasCleanPlanIn(after, old)) ||
                         IsFarMoreOften({before.cases, old.runs}, {after.cases, 0}));
   changes.push_back({is_gone ? Change::Kind::kFixed : Change::Kind::kByChance,
                      after.target.name,

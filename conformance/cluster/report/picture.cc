@@ -101,7 +101,7 @@ class Picture {
 
   RenderedPicture Render() {
     RenderAxis();
-    for (const ClusterEvent& event : trace_.events) Take(event);
+    for (const ClusterEvent& event : trace_.events) RenderEvent(event);
     for (int node = 0; node < std::ssize(lanes_); ++node) {
       EndBand(node, end_);
       EndForming(node, end_);
@@ -133,7 +133,7 @@ class Picture {
   };
 
   [[nodiscard]] double width() const { return kWidth * zoom_; }
-  [[nodiscard]] bool Shows(Nanos since, Nanos until) const {
+  [[nodiscard]] bool IsInView(Nanos since, Nanos until) const {
     return until > from_ && since <= end_;
   }
   [[nodiscard]] double X(Nanos at) const {
@@ -178,7 +178,7 @@ class Picture {
 
   [[nodiscard]] std::string Box(std::string_view look, Nanos from, Nanos to, double y,
                                 double height, const std::string& title) const {
-    if (!Shows(from, to)) return {};
+    if (!IsInView(from, to)) return {};
     return fmt::format(R"(<rect class="{}" x="{:.1f}" y="{}" width="{:.1f}" height="{}">)"
                        "<title>{}, {} to {} s</title></rect>",
                        look, X(from), y, std::max(X(to) - X(from) - 1, 1.5), height, Html(title),
@@ -189,7 +189,7 @@ class Picture {
     const Lane& lane = At(node);
     const std::string state = lane.look == "alone" ? "not quorate: " : "quorate: ";
     if (lane.shown != 0)
-      Band(lane.look, lane.since, at, Y(node), trace_.NamesOf(lane.shown), state);
+      RenderBand(lane.look, lane.since, at, Y(node), trace_.NamesOf(lane.shown), state);
   }
 
   void EndForming(int node, Nanos at) {
@@ -197,16 +197,16 @@ class Picture {
     if (since >= 0) above_ += Box("forming", since, at, Y(node) + kBand, 4, "forms a membership");
   }
 
-  void Band(std::string_view look, Nanos from, Nanos to, double y, const std::string& text,
-            const std::string& title_prefix = {}) {
-    if (!Shows(from, to)) return;
+  void RenderBand(std::string_view look, Nanos from, Nanos to, double y, const std::string& text,
+                  const std::string& title_prefix = {}) {
+    if (!IsInView(from, to)) return;
     below_ += Box(look, from, to, y, kBand, title_prefix + text);
     below_ += Label(X(from), y, std::max(X(to) - X(from) - 3, 0.0), text);
   }
 
   void EndOff(int node, Nanos at) {
     const Nanos since = std::exchange(At(node).off_since, -1);
-    if (since >= 0) Band("off", since, at, Y(node), "off" + std::exchange(At(node).off, {}));
+    if (since >= 0) RenderBand("off", since, at, Y(node), "off" + std::exchange(At(node).off, {}));
   }
 
   void EndHeld(int node, Nanos at) {
@@ -218,7 +218,7 @@ class Picture {
 
   void EndCoordinator(int node, Nanos at) {
     const Nanos since = std::exchange(At(node).coordinator_since, -1);
-    if (since < 0 || !Shows(since, at)) return;
+    if (since < 0 || !IsInView(since, at)) return;
     below_ += Box("dc", since, at, Y(node) + kBand + 5, 11, "is the DC");
     if (X(at) - X(since) < 20) return;
     below_ += fmt::format(R"(<text class="dc" x="{:.1f}" y="{}">DC</text>)", X(since) + 3,
@@ -226,7 +226,8 @@ class Picture {
   }
 
   void EndLinks(Nanos at) {
-    if (!links_.empty()) Band("alone", links_since_, at, YOfRow(0), std::exchange(links_, {}));
+    if (!links_.empty())
+      RenderBand("alone", links_since_, at, YOfRow(0), std::exchange(links_, {}));
     links_since_ = at;
   }
 
@@ -249,8 +250,8 @@ class Picture {
             nodes != 0 &&
             std::popcount(nodes) <= (state.most_promoted > 0 ? state.most_promoted : state.most);
         const std::string verb = state.most_promoted > 0 ? "promoted on " : "on ";
-        Band(is_right ? "runs" : "split", placement.since, to, y,
-             nodes == 0 ? "down" : verb + trace_.NamesOf(nodes));
+        RenderBand(is_right ? "runs" : "split", placement.since, to, y,
+                   nodes == 0 ? "down" : verb + trace_.NamesOf(nodes));
       }
     }
   }
@@ -261,7 +262,7 @@ class Picture {
     const int target = event.As<ev::Fence>().target;
     const bool fails = effect == FenceEffect::kFails;
     const bool fences = FencesNode(effect);
-    if (!Shows(event.at, event.at + 1) || target < 0 || target >= std::ssize(lanes_) ||
+    if (!IsInView(event.at, event.at + 1) || target < 0 || target >= std::ssize(lanes_) ||
         !(fails || fences))
       return;
     const double x = X(event.at);
@@ -357,7 +358,7 @@ class Picture {
                     X(event.at), y + 3, Html(finding.id + " " + finding.text));
   }
 
-  void Take(const ClusterEvent& event) {
+  void RenderEvent(const ClusterEvent& event) {
     if (const auto* step = event.If<ev::Step>()) RenderStep(event, *step);
     if (const auto* finding = event.If<ev::Finding>(); finding && event.at <= end_)
       RenderFinding(event, *finding);
@@ -368,7 +369,7 @@ class Picture {
     if (event.node == kNoNode || event.node >= std::ssize(lanes_)) return;
     Lane& lane = At(event.node);
     TakePacemakerEvent(event, lane);
-    if (event.kind == EventKind::kGot && Shows(event.at, event.at + 1)) {
+    if (event.kind == EventKind::kGot && IsInView(event.at, event.at + 1)) {
       below_ += fmt::format(R"(<path class="got" d="M{:.1f} {}v7"/>)", X(event.at),
                             Y(event.node) + kBand + 6);
     }

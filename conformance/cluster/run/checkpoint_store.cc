@@ -72,7 +72,7 @@ bool CheckpointStore::Lock(size_t index, int type, int command) const {
   return fcntl(table_file_.fd(), command, &lock) == 0;
 }
 
-bool CheckpointStore::TakeIfUnused(size_t index) const {
+bool CheckpointStore::EmptyIfUnused(size_t index) const {
   if (leased_[index] || !Lock(index, F_WRLCK, F_SETLK)) return false;
   table_->rows[index] = {};
   return ftruncate(files_[index].fd(), 0) == 0;
@@ -86,7 +86,7 @@ void CheckpointStore::EvictOldest() {
     struct stat status = {};
     fstat(files_[*index].fd(), &status);
     bytes += status.st_blocks * kBlock;
-    if (bytes > kMostStoredBytes && TakeIfUnused(*index)) Lock(*index, F_UNLCK, F_SETLK);
+    if (bytes > kMostStoredBytes && EmptyIfUnused(*index)) Lock(*index, F_UNLCK, F_SETLK);
   }
 }
 
@@ -110,7 +110,7 @@ std::unique_ptr<CheckpointStore::Lease> CheckpointStore::Reserve(std::string_vie
     return nullptr;
   }
   for (const size_t index : table_->ByAge()) {
-    if (!TakeIfUnused(index)) continue;
+    if (!EmptyIfUnused(index)) continue;
     table_->rows[index] = {hash, false, ++table_->uses};
     leased_[index] = true;
     return std::make_unique<Lease>(*this, index);
@@ -129,7 +129,7 @@ CheckpointStore::Lease::~Lease() {
   store_.Lock(index_, F_UNLCK, F_SETLK);
 }
 
-void CheckpointStore::Lease::Keep() {
+void CheckpointStore::Lease::MarkComplete() {
   const Table::Guard guard(store_);
   store_.table_->rows[index_].is_whole = true;
   store_.Lock(index_, F_RDLCK, F_SETLK);

@@ -1,7 +1,7 @@
 // Keeps the last few checkpoints of worlds in memory, for this process and for those that it forks.
 //
 //   if (const auto kept = store.Find(key)) ... kept->fd() ...
-//   if (auto place = store.Reserve(key)) place->Keep();      // when it has been written
+//   if (auto place = store.Reserve(key)) place->MarkComplete();      // when it has been written
 #pragma once
 
 #include <array>
@@ -29,7 +29,7 @@ class CheckpointStore {
 
     [[nodiscard]] int fd() const { return store_.files_[index_].fd(); }
     // Marks the checkpoint as complete, so that Find returns it.
-    void Keep();
+    void MarkComplete();
     // Marks the checkpoint as unusable, so that Find and Reserve refuse its key.
     void Reject(std::string_view why);
 
@@ -54,7 +54,7 @@ class CheckpointStore {
 
   // Locks end with their process, so one that is killed leaves none behind.
   bool Lock(size_t index, int type, int command) const;
-  [[nodiscard]] bool TakeIfUnused(size_t index) const;
+  [[nodiscard]] bool EmptyIfUnused(size_t index) const;
   void EvictOldest();
 
   MemoryFile table_file_{"cmapsim-checkpoints"};

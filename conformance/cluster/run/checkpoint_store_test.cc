@@ -14,7 +14,7 @@ void Store(CheckpointStore& store, const std::string& key) {
   const auto lease = store.Reserve(key);
   ASSERT_NE(lease, nullptr);
   ASSERT_EQ(pwrite(lease->fd(), key.data(), key.size(), 0), std::ssize(key));
-  lease->Keep();
+  lease->MarkComplete();
 }
 
 TEST(CheckpointStoreTest, HasWhatAChildHasFinishedAndNotWhatOneHasBegun) {

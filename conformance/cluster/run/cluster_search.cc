@@ -44,10 +44,10 @@ class Searcher {
     // If each run has left out what was asked for, the last one stands for all.
     if (results_.cases > 0 && results_.clusters.skipped == results_.cases &&
         results_.problem.empty() && !settings_.stops_at_problem)
-      TellUnjudged(last_judged_.first, results_.clusters.omitted + "\n", last_judged_.second);
+      ReportUnjudgedRun(last_judged_.first, results_.clusters.omitted + "\n", last_judged_.second);
     if (auto done = ShrinkAll(); !done) results_.problem = done.error();
     for (ClusterFinding& found : findings_) {
-      if (auto written = Write(found); !written) {
+      if (auto written = WriteFinding(found); !written) {
         results_.problem = written.error();
         found.path.clear();
       }
@@ -105,7 +105,7 @@ class Searcher {
 
   // Says why a run is not judged, in whole lines, and saves it. A long search may have thousands
   // for one reason, of which only the first are saved.
-  void TellUnjudged(int64_t number, std::string lines, std::string_view both) {
+  void ReportUnjudgedRun(int64_t number, std::string lines, std::string_view both) {
     constexpr int kMostSaved = 50;
     const std::string run = std::to_string(number + 1);
     const std::string why = lines.substr(0, lines.find('\n'));
@@ -132,7 +132,7 @@ class Searcher {
     };
     const std::string left = RunShard(
         limits, search_.runs, search_.is_open_ended, progress_, run,
-        [&](int64_t number, const std::string& result) { return Take(number, result); }, first);
+        [&](int64_t number, const std::string& result) { return AddRun(number, result); }, first);
     if (!left.empty()) results_.problem = left;
   }
 
@@ -145,7 +145,7 @@ class Searcher {
   }
 
   // Returns whether the search goes on.
-  bool Take(int64_t number, const std::string& result) {
+  bool AddRun(int64_t number, const std::string& result) {
     last_ = number;
     const WrittenClusterPlan* const written =
         number < std::ssize(search_.written_plans)
@@ -159,7 +159,7 @@ class Searcher {
     const auto trace = ParseClusterTrace(TraceIn(result));
     if (!trace) {
       const std::string lines(TraceIn(result));
-      TellUnjudged(number, lines, result.substr(std::min(lines.size() + 1, result.size())));
+      ReportUnjudgedRun(number, lines, result.substr(std::min(lines.size() + 1, result.size())));
       results_.problem = std::to_string(++unjudged_) +
                          " more could not be judged: " + result.substr(0, result.find('\n'));
       // If none of the first runs can be judged, the build or the plan probably never works.
@@ -173,7 +173,7 @@ class Searcher {
     AddClusterRun(*trace, results_);
     if (written != nullptr && !written->is_evidence &&
         !AddOmissionsOfWrittenPlan(written->name, *trace, results_))
-      TellUnjudged(number, results_.problem + "\n", result);
+      ReportUnjudgedRun(number, results_.problem + "\n", result);
     for (const ev::Finding& event : trace->findings(settings_.clause)) {
       const ClusterPlan plan = search_.plan_of(number);
       ClusterFinding once = {{.id = event.id, .runs = 1, .rank = RankOf(plan)}};
@@ -232,7 +232,7 @@ class Searcher {
     return done;
   }
 
-  ErrorOr<void> Write(ClusterFinding& finding) {
+  ErrorOr<void> WriteFinding(ClusterFinding& finding) {
     const std::string name = settings_.directory + "/" + names_.Of(finding.id);
     finding.path = name + ".yaml";
     const ExampleRun& example = examples_.at(finding.id);

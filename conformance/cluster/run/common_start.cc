@@ -104,7 +104,7 @@ ErrorOr<RunResult> RunFromCommonStart(const CommonStart& start, const ClusterPla
     const auto saving =
         RunWorld(spec, std::cref(encoded), [](std::string_view) { return !WasInterrupted(); });
     if (saving && saving->saved) {
-      into->Keep();
+      into->MarkComplete();
       from = std::move(into);
       taken.place = start.place;
     } else {

@@ -23,7 +23,7 @@ namespace {
 
 // A world stays on the processor on which it starts. So if the jobs need all processors, each is
 // pinned to one, or two worlds could share a processor while another is idle.
-void TakeProcessor(int job, int jobs) {
+void PinToProcessor(int job, int jobs) {
   cpu_set_t allowed;
   if (sched_getaffinity(0, sizeof allowed, &allowed) != 0 || jobs < CPU_COUNT(&allowed)) return;
   const int processor = CpuForJob(job);
@@ -86,7 +86,7 @@ ErrorOr<void> InProcesses(int64_t count, int jobs, const std::function<std::stri
       if (job.pid > 0) continue;
       children.Unblock();
       prctl(PR_SET_PDEATHSIG, SIGKILL);
-      TakeProcessor(static_cast<int>(&job - running.data()), jobs);
+      PinToProcessor(static_cast<int>(&job - running.data()), jobs);
       _exit(job.result->Fill(work(job.number)) ? 0 : 1);
     }
     int status = 0;

@@ -22,7 +22,7 @@ bool HasNewClause(const FailureRow& now, const FailureRow& old) {
 
 // Whether the outage of `one` is clearly longer. A tenth and a second are tolerated, because any
 // change of a CIB shifts the timing of a run a little.
-bool IsLonger(const FailureRow& one, const FailureRow& other) {
+bool HasLongerOutage(const FailureRow& one, const FailureRow& other) {
   if (one.outage_lasts || other.outage_lasts) return !other.outage_lasts;
   return one.longest_outage_ms > other.longest_outage_ms * 11 / 10 + 1000;
 }
@@ -67,9 +67,9 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
     } else if (old != nullptr && now.worst_runs == now.runs && now.runs > 1 &&
                was != Severity::kOk && 2 * old->worst_runs <= old->runs) {
       add(kOutcomeChanged, "the row became worse: each run has its verdict");
-    } else if (old != nullptr && IsLonger(now, *old)) {
+    } else if (old != nullptr && HasLongerOutage(now, *old)) {
       add(kOutcomeChanged, "the row became worse: its outage is longer");
-    } else if (old != nullptr && IsLonger(*old, now)) {
+    } else if (old != nullptr && HasLongerOutage(*old, now)) {
       add(kOutcomeChanged, "its outage is shorter");
     }
   }

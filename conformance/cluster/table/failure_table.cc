@@ -91,7 +91,7 @@ std::vector<std::string> MinorEventsOf(const ClusterTrace& trace) {
 // The verb for one resource, that for several, and what follows. Empty: nothing has happened.
 using Course = std::array<std::string, 3>;
 
-Course Nowhere(bool runs) {
+Course CourseNowhere(bool runs) {
   return runs ? Course{"is promoted", "are promoted", "nowhere"} : Course{"runs", "run", "nowhere"};
 }
 
@@ -119,7 +119,7 @@ Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, N
   }
   if (last == 0 && state.now().unreached != 0)
     return {"is", "are", "out of reach on " + trace.NamesOf(state.now().unreached)};
-  if (last == 0) return Nowhere(state.now().serving != 0);
+  if (last == 0) return CourseNowhere(state.now().serving != 0);
   NodeSet others = 0;
   for (const NodeSet nodes : places) others |= nodes & ~first;
   const std::string to = trace.NamesOf(others) + (last == first ? " and back" : "");
@@ -162,7 +162,7 @@ bool AreForming(const ObservedCluster& cluster, NodeSet nodes) {
 
 // From when on the node can deliver messages, if nothing else happens. Its token is lost as soon as
 // a member is gone, which is long before the daemon notices.
-std::optional<Nanos> WorksFrom(const ObservedCluster& cluster, int node) {
+std::optional<Nanos> WorkingSince(const ObservedCluster& cluster, int node) {
   const ObservedNode& own = cluster[node];
   const NodeSet members = own.last_quorum.members;
   if (AreForming(cluster, Only(node)) || (members & ~(own.reach & cluster.running())) != 0)
@@ -181,7 +181,7 @@ Nanos LongestWithoutService(const ClusterTrace& trace) {
   for (const ClusterEvent& event : trace.events) {
     Nanos from = event.at + 1;
     for (const int node : NodesIn(cluster.quorate()))
-      from = std::min(from, WorksFrom(cluster, node).value_or(from));
+      from = std::min(from, WorkingSince(cluster, node).value_or(from));
     longest = std::max(longest, std::min(std::max(from, previous), event.at) - last);
     if (from <= event.at) last = std::max(last, event.at);
     previous = event.at;
@@ -295,7 +295,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
       sentences.push_back("the fence device " + stopped.id + " is stopped");
     } else if (!has_steps || failure.empty()) {
       // A table tells what never starts once, in the row without a failure.
-      AddIfNew(stopped.id, by_course[Nowhere(states.Of(stopped.id).now().serving != 0)]);
+      AddIfNew(stopped.id, by_course[CourseNowhere(states.Of(stopped.id).now().serving != 0)]);
       worst.lasts = true;
     }
   }

@@ -46,7 +46,7 @@ std::string NamesOfNodes(const ClusterPlan& plan, NodeSet nodes) {
   return Few(plan.NamesOf(nodes), kMostSpareNames);
 }
 
-std::string_view WithoutQuorum(const UserFiles& files) {
+std::string_view FateWithoutQuorum(const UserFiles& files) {
   const ClusterPlan& plan = files.plan;
   const std::string policy = files.Property("no-quorum-policy");
   if (files.guesses_watchdog) return "lose quorum, and with HA their watchdogs reset them";
@@ -86,7 +86,7 @@ std::string SpareVotes(const UserFiles& files, const Voting& voting) {
   if (voting.features.last_man_standing && all > 3) text += ", and more one by one";
   const bool are_equal = voting.has_one_vote_each() && !voting.features.tie_breaker;
   return text + fmt::format("; {}if {} node goes, the rest {}", are_equal ? "" : "at worst, ",
-                            spare == 0 ? "a" : "another", WithoutQuorum(files));
+                            spare == 0 ? "a" : "another", FateWithoutQuorum(files));
 }
 
 void AddSingleNodes(const UserFiles& files, const SchedulerAnswer& answer, std::string& text) {

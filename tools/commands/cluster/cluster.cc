@@ -66,7 +66,7 @@ ErrorOr<void> WriteLog(const ClusterOptions& options, const ClusterRun& run) {
   return options.log.empty() ? ErrorOr<void>() : WriteOutput(options.log, run.log);
 }
 
-void SayKnown(const std::vector<ev::Finding>& findings, const Builds& builds) {
+void SayKnownDefects(const std::vector<ev::Finding>& findings, const Builds& builds) {
   for (const ev::Finding& finding : findings) {
     if (const KnownDefect* const known =
             FindKnownDefect(CorosyncDefects(), finding.id, builds.version())) {
@@ -174,7 +174,7 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterPlan& plan, co
   if (const std::string command = RealTimeCommandOf(plan, builds, replay.plan);
       found && !command.empty() && replay.plan != "-" && !options.debug.any())
     Inform("cmapsim: in real time: " + command);
-  SayKnown(trace.findings(options.search.clause), builds);
+  SayKnownDefects(trace.findings(options.search.clause), builds);
   SayResults(options, run, results);
   SayRemedies(options, plan, trace, builds);
   if (run.problem && !found && !Interrupted()) return Error("not judged: " + run.problem->line);
@@ -241,8 +241,8 @@ DebuggedCluster DebuggedClusterOf(const ClusterTrace& trace, const CrashLog& cra
 }
 
 // `has_unused`: a note has said that a part of the plan has no effect.
-ErrorOr<int> TellRun(const ClusterOptions& options, const ClusterPlanFile& file,
-                     const ClusterRun& run, const Builds& builds, bool has_unused) {
+ErrorOr<int> ReportRun(const ClusterOptions& options, const ClusterPlanFile& file,
+                       const ClusterRun& run, const Builds& builds, bool has_unused) {
   const SearchOptions& search = options.search;
   has_unused |= SayNotes(NotesOnRun(file.plan, file.source, run.trace));
   std::set<std::string> ids;
@@ -256,7 +256,7 @@ ErrorOr<int> TellRun(const ClusterOptions& options, const ClusterPlanFile& file,
   if (search.wants_records()) {
     RecordedTarget results = ResultsOfRun(options, file.plan, run, builds, replay);
     if (fails_strictly && results.problem.empty()) results.problem = kNotesAreStrict;
-    told = TellClusters(search, results, "");
+    told = ReportClusters(search, results, "");
   }
   const auto status = Conclude(options, file.plan, run, builds, replay);
   if (told && fails_strictly && status == kConforms) return Error(kNotesAreStrict);
@@ -299,7 +299,7 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
   if (!run) return Error(run.error());
   if (!debugged) return Error(debugged.error());
   if (!written) return Error(written.error());
-  return TellRun(options, file, *run, builds, has_unused);
+  return ReportRun(options, file, *run, builds, has_unused);
 }
 
 // Saves the plan of the run with this number, which has its variation.
@@ -327,9 +327,9 @@ ErrorOr<int> ShowStoppedRun(const ClusterOptions& options, const ClusterPlan& pl
 
 // Reports how often each finding came in all runs. This is for runs in real time, which cannot be
 // repeated, and for a comparison with a reference, in which one run says nothing.
-ErrorOr<int> TellCounts(const SearchOptions& search, const Builds& builds, RecordedTarget results,
-                        const Builds* reference = nullptr,
-                        const RecordedTarget& on_reference = {}) {
+ErrorOr<int> ReportCounts(const SearchOptions& search, const Builds& builds, RecordedTarget results,
+                          const Builds* reference = nullptr,
+                          const RecordedTarget& on_reference = {}) {
   const std::string& version = builds.version();
   for (ClusterFinding& finding : results.clusters.findings) {
     if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), finding.id, version))
@@ -343,7 +343,7 @@ ErrorOr<int> TellCounts(const SearchOptions& search, const Builds& builds, Recor
     results.clusters.reference = reference->first.daemon;
     AddReferenceCounts(on_reference, results);
   }
-  return TellClusters(search, results, text);
+  return ReportClusters(search, results, text);
 }
 
 // A simulation stops at the first run with a finding or a problem, and shows only that one.
@@ -399,11 +399,11 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file, co
     settings.limits.duration = 0;
     runs.runs = end.begun;
     runs.notes_on = {};
-    return TellCounts(search, builds, results, &*reference,
-                      RunClusterSearch(settings, *reference, runs).results);
+    return ReportCounts(search, builds, results, &*reference,
+                        RunClusterSearch(settings, *reference, runs).results);
   }
-  if (builds.real_time) return TellCounts(search, builds, results);
-  auto status = TellClusters(search, results, "");
+  if (builds.real_time) return ReportCounts(search, builds, results);
+  auto status = ReportClusters(search, results, "");
   const bool is_found = !results.clusters.findings.empty();
   const bool has_stopped = !Interrupted() && (is_found || has_problem);
   if (end.begun > 0 && (has_stopped || !options.log.empty())) {

@@ -54,7 +54,7 @@ std::string VerdictInWords(const FailureRow& row) {
   return row.CountedVerdict() + (words.empty() ? "" : " (" + words + ")");
 }
 
-std::string Rows(const FailureTable& table) {
+std::string HtmlOfRows(const FailureTable& table) {
   std::string html =
       R"(<div class="wide"><table class="rows"><thead><tr><th>failure<th>what happened)"
       "<th>outage<th>verdict<tbody>\n";
@@ -67,7 +67,7 @@ std::string Rows(const FailureTable& table) {
   return html + "</table></div>\n" + Element("p", FormatRepeats(table), "muted");
 }
 
-std::string Remedies(const FailureTable& table) {
+std::string HtmlOfRemedies(const FailureTable& table) {
   std::string html;
   for (const Remedy& remedy : table.remedies) {
     html += "<section>" + Element("h3", remedy.id + ": " + RowsOfRemedy(table, remedy.id)) +
@@ -84,7 +84,7 @@ std::string Remedies(const FailureTable& table) {
   return html.empty() ? html : Element("h2", "Remedies") + html;
 }
 
-std::string Tested(const Identity& identity) {
+std::string HtmlOfIdentity(const Identity& identity) {
   std::string html = R"(<div class="wide"><table class="files"><thead><tr><th>what<th>file)"
                      "<th>version<th>SHA-256<tbody>\n";
   for (const auto* const files : {&identity.shard.inputs, &identity.files}) {
@@ -128,7 +128,7 @@ PictureView ViewOfFailure(const ClusterTrace& trace) {
   return {first, last + std::max(3 * kSecond, (last - first) / 8)};
 }
 
-std::string Timeline(const FailureRow& row) {
+std::string HtmlOfTimeline(const FailureRow& row) {
   std::string html = fmt::format("<section id=\"row-{}\">", row.number) +
                      Element("h3", row.title() + ": " + VerdictInWords(row), LookOf(row)) +
                      Element("p", row.course + "; outage: " + row.outage);
@@ -167,15 +167,15 @@ std::string FormatTablePage(const RecordedTarget& results) {
                      Element("h1", "Failover test" + of) +
                      Element("p", results.outcome.line, is_good ? "verdict" : "verdict finding");
   for (const std::string& line : table.spares) page += Element("p", line);
-  page += Remedies(table) + Element("h2", "Failures") + Rows(table);
+  page += HtmlOfRemedies(table) + Element("h2", "Failures") + HtmlOfRows(table);
   if (!table.margins.empty()) page += Element("h2", "Margins");
   for (const Margin& margin : table.margins) page += Element("p", FormatMargin(margin));
   page += Element("h2", "What was replaced, and so not tested") +
           Element("p", "The machines, their network, disks and watchdogs are simulated.");
   for (const std::string& note : table.notes) page += Element("p", note);
   page += Element("h2", "The worst run of each row") + std::string(PictureKey());
-  for (const FailureRow& row : table.rows) page += Timeline(row);
-  return page + Element("h2", "What was tested") + Tested(results.identity) + "</html>\n";
+  for (const FailureRow& row : table.rows) page += HtmlOfTimeline(row);
+  return page + Element("h2", "What was tested") + HtmlOfIdentity(results.identity) + "</html>\n";
 }
 
 }  // namespace

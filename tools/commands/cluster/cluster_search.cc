@@ -127,8 +127,8 @@ Identity IdentityOfClusters(const SearchOptions& options, const Builds& builds,
   return identity;
 }
 
-ErrorOr<int> TellClusters(const SearchOptions& options, const RecordedTarget& results,
-                          const std::string& text) {
+ErrorOr<int> ReportClusters(const SearchOptions& options, const RecordedTarget& results,
+                            const std::string& text) {
   RecordedTarget record = Concluded(results);
   if (Interrupted()) record.outcome.status = kInterruptedStatus;
   SearchReport report;
@@ -200,7 +200,7 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
                   settings.reference ? LineOfReference(*settings.reference) : "",
                   FormatClusterFindings(results, options.verbose), results.identity.command);
   for (const std::string& line : FormatSelectedClauses(results)) text += line + "\n";
-  auto status = TellClusters(options, results, text);
+  auto status = ReportClusters(options, results, text);
   if (status && !options.old_results.empty() && !Interrupted())
     status = CompareWith(*old_results, Concluded(results), expected, options.verbose);
   // The finding at which the search has stopped does not count, and the rest has not run.

@@ -23,8 +23,8 @@ inline namespace tools {
 
 // Writes the results in the formats that the options ask for, and returns the exit status. `text`
 // is the report without its last line. It is empty if the command has printed its own.
-[[nodiscard]] ErrorOr<int> TellClusters(const SearchOptions& options, const RecordedTarget& results,
-                                        const std::string& text);
+[[nodiscard]] ErrorOr<int> ReportClusters(const SearchOptions& options,
+                                          const RecordedTarget& results, const std::string& text);
 
 // Runs the search, reports its results, and returns the exit status.
 [[nodiscard]] ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds,

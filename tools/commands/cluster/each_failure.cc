@@ -177,7 +177,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   for (const std::string& line : table.spares) print(Fitted(line + "\n"));
   for (const Margin& margin : table.margins) print(Fitted(FormatMargin(margin) + "\n"));
   print(FormatRemediesAndWorstProblem(table, &Fitted) + "\n");
-  auto status = TellClusters(options, results, "");
+  auto status = ReportClusters(options, results, "");
   for (const std::string& line : FormatSelectedClauses(results)) Inform("cmapsim: " + line);
   Inform("cmapsim: " + OutcomeOfClusters(results).line);
   return status;

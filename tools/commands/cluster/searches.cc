@@ -119,7 +119,7 @@ ErrorOr<void> CheckIdsOfGenerated(const std::string& glob, const GeneratorOption
   return CheckSelectedIds(glob, plan);
 }
 
-ErrorOr<Builds> Prepare(SearchOptions& options, const std::string& corosync) {
+ErrorOr<Builds> PrepareBuilds(SearchOptions& options, const std::string& corosync) {
   if (!corosync.empty()) options.builds.corosync = corosync;
   for (const GivenOption& option : options.line->Given()) {
     if (option.name == "--corosync-library-dir") options.builds.libraries = option.value;
@@ -164,7 +164,7 @@ ErrorOr<ClusterTrace> FirstRun(const SearchOptions& options, const ClusterPlanFi
 
 ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
                           const std::string& faults, std::vector<std::string>& files) {
-  const auto builds = Prepare(options, corosync);
+  const auto builds = PrepareBuilds(options, corosync);
   if (!builds) return Error(builds.error());
   GeneratorOptions generation =
       files.empty() ? OptionsOfGeneratedClusters(options, *builds) : GeneratorOptionsFor(*builds);
@@ -206,7 +206,7 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
 ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
                           std::vector<std::string>& files) {
   if (files.size() != 1) return Error("expected one plan: the cluster and its steps");
-  const auto builds = Prepare(options, corosync);
+  const auto builds = PrepareBuilds(options, corosync);
   if (!builds) return Error(builds.error());
   const auto file = ReadWithNotes(options, files, *builds, ClusterPlanUse::kAsWritten);
   if (!file) return Error(file.error());
@@ -228,7 +228,7 @@ ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
 }
 
 ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) {
-  const auto builds = Prepare(options, corosync);
+  const auto builds = PrepareBuilds(options, corosync);
   if (!builds) return Error(builds.error());
   const uint64_t seed = options.seed.emplace(options.seed.value_or(1));
   const GeneratorOptions generation = OptionsOfGeneratedClusters(options, *builds);
@@ -266,7 +266,7 @@ ErrorOr<int> CheckClusters(SearchOptions& options, const std::string& corosync) 
 
 ErrorOr<int> ShrinkCluster(SearchOptions& options, const std::string& corosync,
                            const std::string& plan) {
-  const auto builds = Prepare(options, corosync);
+  const auto builds = PrepareBuilds(options, corosync);
   if (!builds) return Error(builds.error());
   const auto file = ReadWithNotes(options, {plan}, *builds, ClusterPlanUse::kAsWritten);
   if (!file) return Error(file.error());

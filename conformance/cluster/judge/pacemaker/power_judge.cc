@@ -33,7 +33,7 @@ class PowerJudge : public EventJudge {
         end && end->rest == Rest::kAtRest && has_only_watchdog())
       JudgeLastingSplit(event.at, "the watchdog");
     // A step `run` restarts the count of resets only if its command may have caused a failure.
-    if (has_new_command_ && MayBeOfCommand(event)) resets_.clear();
+    if (has_new_command_ && MayBeCausedByCommand(event)) resets_.clear();
     if (event.node == kNoNode) return;
     const NodeSet self = Only(event.node);
     switch (event.kind) {
@@ -88,7 +88,7 @@ class PowerJudge : public EventJudge {
   }
 
   // Whether a command may have made something fail that had worked since the last boot.
-  [[nodiscard]] bool MayBeOfCommand(const ClusterEvent& event) const {
+  [[nodiscard]] bool MayBeCausedByCommand(const ClusterEvent& event) const {
     if (const auto* failed = event.If<ev::OperationFails>()) {
       const auto& [operation, instance, result, id] = *failed;
       const PartFault injected =
@@ -131,7 +131,7 @@ class PowerJudge : public EventJudge {
   }
 
   // A DC that waits for a watchdog stalls if that node rejoins, so sbd may reset the other nodes.
-  [[nodiscard]] std::string IdAt(const ClusterEvent& event, const std::string& clause) const {
+  [[nodiscard]] std::string IdOfReset(const ClusterEvent& event, const std::string& clause) const {
     return IfRejoined(follows_rejoin_ && IsOwnReset(event), clause);
   }
 
@@ -139,7 +139,7 @@ class PowerJudge : public EventJudge {
     if (Has(suspects_ | ~working(), node)) return;
     if (!doubt_.empty())
       verdicts_.Suspend(event.at, "fencing.healthy", doubt_, "a part of fencing.healthy");
-    verdicts_.Find({event.at, node}, IdAt(event, "fencing.healthy"),
+    verdicts_.Find({event.at, node}, IdOfReset(event, "fencing.healthy"),
                    "is " + how + ", though nothing has happened to it, and it reaches " +
                        (std::popcount(working()) == 1 ? "all that is left" : "a majority"));
   }
@@ -171,7 +171,7 @@ class PowerJudge : public EventJudge {
                                         trace_.NameOf(event.node), trace_.NameOf(by)),
                             Only(event.node) | Only(by));
     }
-    verdicts_.Find({event.at}, IdAt(event, "fencing.all-off"),
+    verdicts_.Find({event.at}, IdOfReset(event, "fencing.all-off"),
                    "all nodes are off: the last one, " + trace_.NameOf(event.node) + ", is " + how,
                    Only(event.node));
   }

@@ -57,7 +57,7 @@ class ResourceJudge : public EventJudge {
         cluster_.With(&ObservedNode::has_lost_power) == 0)
       GiveUp("pacemaker has elected no DC");
     if (event.kind == EventKind::kRest) JudgeEnd({event.at}, event.As<ev::Rest>().rest);
-    if (event.node != kNoNode) OfNode(event, nodes_.at(static_cast<size_t>(event.node)));
+    if (event.node != kNoNode) OnNodeEvent(event, nodes_.at(static_cast<size_t>(event.node)));
   }
 
   void Finish(Nanos now, bool /*whole*/) override {
@@ -103,7 +103,7 @@ class ResourceJudge : public EventJudge {
            " again and again");
   }
 
-  void OfNode(const ClusterEvent& event, NodeView& node) {
+  void OnNodeEvent(const ClusterEvent& event, NodeView& node) {
     switch (event.kind) {
       case EventKind::kKill:
         node = {};
@@ -250,9 +250,9 @@ class ResourceJudge : public EventJudge {
     // The missing resources, by the id and the sentence of their finding. An empty id is a remark.
     std::map<std::pair<std::string, std::string>, std::vector<std::string>> missing;
     for (const PlannedResource& resource : PresentResources()) {
-      TellOfCleanup(at, resource.id);
+      RemarkOnCleanup(at, resource.id);
       if (resource.is_fence_device()) {
-        TellOfDevice(at, resource);
+        RemarkOnDevice(at, resource);
         continue;
       }
       const ResourceState& state = states_.Of(resource.id);
@@ -268,7 +268,7 @@ class ResourceJudge : public EventJudge {
       if (runs && (!resource.is_promotable || state.now().promoted != 0)) continue;
       const auto reason = ReasonOfAbsence(resource, state, fencing_fails);
       if (reason.first.empty() && !resource.is_enabled) {
-        TellOfDisabled(at, resource.id);
+        RemarkOnDisabled(at, resource.id);
         continue;
       }
       verdicts_.Note({at, ev::Stopped{.id = resource.id}});
@@ -293,7 +293,7 @@ class ResourceJudge : public EventJudge {
            (!why.empty() ? ", since " + why : "; " + ids[0] + " runs nowhere" + reason.second));
   }
 
-  void TellOfCleanup(TimeAndNode at, const std::string& id) {
+  void RemarkOnCleanup(TimeAndNode at, const std::string& id) {
     InOrder<SchedulerAnswer::Lasting, NodeSet> causes;
     for (int node = 0; node < plan_.size(); ++node)
       causes[Answer().WhyCleanup(id, trace_.NameOf(node))] |= Only(node);
@@ -307,14 +307,14 @@ class ResourceJudge : public EventJudge {
   }
 
   // A resource that was disabled from the start is no outage, so it gets only a remark.
-  void TellOfDisabled(TimeAndNode at, const std::string& id) {
+  void RemarkOnDisabled(TimeAndNode at, const std::string& id) {
     if (Answer().exists())
       verdicts_.Remark(at, id + " stays stopped: " + Answer().WhyStopped(id, false));
   }
 
-  void TellOfDevice(TimeAndNode at, const PlannedResource& resource) {
+  void RemarkOnDevice(TimeAndNode at, const PlannedResource& resource) {
     const std::string& device = resource.id;
-    if (!resource.is_enabled) return TellOfDisabled(at, device);
+    if (!resource.is_enabled) return RemarkOnDisabled(at, device);
     const auto runs = [&](const NodeView& node) { return !node.answer.NodesOf(device).empty(); };
     // Without quorum everything stops, which the summary says anyway.
     if (Answer().exists() && quorate_ != 0 && std::ranges::none_of(nodes_, runs)) {

@@ -138,7 +138,7 @@ bool SelectsOneOf(const std::string& glob, std::string_view clauses) {
 }
 
 // Whether a run may give an id that the glob matches, though none of the `known` ones does.
-bool IsOpen(const std::string& glob, const std::set<std::string>& known) {
+bool MayMatchLater(const std::string& glob, const std::set<std::string>& known) {
   // In the id of a crash, only the function after the signal is unknown before a run, so the part
   // up to it must match a known id. The id of a failed assertion has no signal.
   if (glob.starts_with("daemon.crash/SIG"))
@@ -168,7 +168,7 @@ ErrorOr<void> CheckIdGlob(const std::string& glob, const ClusterPlan* plan) {
   if (plan == nullptr &&
       (selects_oracles || selects_resources || SelectsOneOf(glob, "program.exit")))
     return {};
-  if (!selects_oracles && IsOpen(glob, known)) return {};
+  if (!selects_oracles && MayMatchLater(glob, known)) return {};
   const char* const why = selects_oracles     ? ": the plan has no such oracle"
                           : selects_resources ? ": the CIB has no such primitive"
                                               : "";

@@ -57,7 +57,7 @@ bool KeepsTimes(const Setting& setting) {
 }  // namespace
 
 Conditions::Conditions(const ClusterPlan& plan, std::string_view configuration) : plan_(plan) {
-  Read(configuration);
+  ReadSettings(configuration);
   TakeReloaded();
   token_of_pings_ = token();
   is_known_ = is_known_ && !configuration.empty() && (plan.jitter == 0 || plan.ordered) &&
@@ -65,7 +65,7 @@ Conditions::Conditions(const ClusterPlan& plan, std::string_view configuration) 
   ChangeNetwork({.verb = Verb::kHeal}, 0);
 }
 
-void Conditions::Read(std::string_view text) {
+void Conditions::ReadSettings(std::string_view text) {
   const ConfigurationFile file(text);
   udpu_ = HasUdpu(file.Keys());
   settings_ = {};
@@ -181,7 +181,7 @@ bool Conditions::Take(const ClusterStep& step, Nanos now, const ObservedCluster&
   } else if (step.reloads()) {
     const bool was_udpu = udpu_;
     const Nanos old_token = TimeoutsOfFile().token;
-    Read(cluster.FileOf(step.nodes == 0 ? 0 : std::countr_zero(step.nodes)));
+    ReadSettings(cluster.FileOf(step.nodes == 0 ? 0 : std::countr_zero(step.nodes)));
     // Running daemons keep their transport, and those that start take the new one.
     if (udpu_ != was_udpu) is_known_ = false;
     // Releases differ in which ping times a reload changes.

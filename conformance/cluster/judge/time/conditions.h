@@ -81,7 +81,7 @@ class Conditions {
     std::set<Verb> degraded_by = {};
   };
 
-  void Read(std::string_view text);
+  void ReadSettings(std::string_view text);
   [[nodiscard]] TokenTimeouts TimeoutsOfFile() const {
     return settings_.TimeoutsFor(std::popcount(plan_.members()));
   }

@@ -49,7 +49,7 @@ class TimeJudge : public EventJudge {
   }
 
   void Before(const ClusterEvent& event) override {
-    if (std::exchange(now_, event.at) != event.at) Pass();
+    if (std::exchange(now_, event.at) != event.at) JudgeDeadlines();
   }
 
   void Take(const ClusterEvent& event) override {
@@ -60,7 +60,7 @@ class TimeJudge : public EventJudge {
       FollowSettings(cluster_.steps_taken());
       OnStep(StepOf(event));
     }
-    if (event.node != kNoNode) OfNode(event, At(event.node));
+    if (event.node != kNoNode) OnNodeEvent(event, At(event.node));
   }
 
   void Finish(Nanos now, bool /*whole*/) override {
@@ -111,7 +111,7 @@ class TimeJudge : public EventJudge {
   bool IsCalm() { return is_good() && IsStable(); }
 
   // Records a disturbance, such as a fault, which justifies new memberships until `until`.
-  void Disturb(Nanos until) {
+  void JustifyChangesUntil(Nanos until) {
     if (!cluster_.formed()) return;
     RemarkOnRings();
     if (Awaits(Notice::kMerge)) notice_.reset();
@@ -122,10 +122,10 @@ class TimeJudge : public EventJudge {
 
   void FollowSettings(size_t steps_taken) {
     if (std::cmp_greater(steps_taken, case_.rules.even_steps))
-      LoseSettings("the nodes have different settings");
+      SuspendTimeClauses("the nodes have different settings");
   }
 
-  void LoseSettings(const std::string& why, const std::string& what = {}) {
+  void SuspendTimeClauses(const std::string& why, const std::string& what = {}) {
     knows_settings_ = false;
     failover_ = Failover::kNotPromised;
     verdicts_.Suspend(now_, kTimeClauses, why, what);
@@ -146,12 +146,12 @@ class TimeJudge : public EventJudge {
     if (AsksDaemonToEnd(done)) {
       stopping_ |= Only(node) & cluster_.running();
       notice_.reset();
-      Disturb(now_);
+      JustifyChangesUntil(now_);
     } else if (done.effect == kRegistersDevice) {
       verdicts_.Suspend(now_, "quorum.stale", "the synchronisation waits for a quorum device");
     } else if (is_timing_key || AffectsLog(done) || done.effect == kSignalsDaemon ||
                done.effect == kStartsDaemon || done.effect == kUsesSockets) {
-      LoseSettings(SentenceOfEffect(done), "a part of the timing");
+      SuspendTimeClauses(SentenceOfEffect(done), "a part of the timing");
     }
   }
 
@@ -164,21 +164,21 @@ class TimeJudge : public EventJudge {
     const bool had_loss = conditions_.loses();
     if (step.has(StepRow::kReloadsSections)) unread_ = cluster_.running();
     if (conditions_.Take(step, now_, cluster_))
-      Disturb(now_ + (was_good ? 0 : conditions_.longest_delay()));
+      JustifyChangesUntil(now_ + (was_good ? 0 : conditions_.longest_delay()));
     FollowConditions();
     if (step.changes_links() && knows_settings_ && (was_stable || continues_cut)) {
       if (!continues_cut) cut_.at = now_;
       failover_ = FailoverAfter(cut_, plan_, conditions_, cluster_);
     }
     if (step.reloads()) failover_ = Failover::kNotPromised;
-    if (step.reloads() || step.has(StepRow::kSuspends)) Unsteady(now_ + step.duration);
+    if (step.reloads() || step.has(StepRow::kSuspends)) MarkUnsteadyUntil(now_ + step.duration);
     cut_.had_delays |= step.has(StepRow::kSuspends) || step.verb == Verb::kLatency ||
                        step.verb == Verb::kJitter || step.verb == Verb::kRate;
     if (step.has(StepRow::kSuspends)) {
       const bool is_harmless =
           was_calm && step.duration <= conditions_.harmless_hold() && is_past_hold();
       held_until_ = std::max(held_until_, now_ + step.duration);
-      if (!is_harmless) Disturb(held_until_);
+      if (!is_harmless) JustifyChangesUntil(held_until_);
     }
     if (!step.has(StepRow::kJustifiesMembership) && !step.reloads()) return;
     notice_.reset();
@@ -196,7 +196,7 @@ class TimeJudge : public EventJudge {
     if (was_calm && parts) ExpectNotice(leaves ? Notice::kLeave : Notice::kDeath);
   }
 
-  void Unsteady(Nanos until) { cut_.steady_since = std::max(cut_.steady_since, until); }
+  void MarkUnsteadyUntil(Nanos until) { cut_.steady_since = std::max(cut_.steady_since, until); }
 
   void FindInFailover(TimeAndNode at, const std::string& what) {
     verdicts_.Find(
@@ -213,13 +213,13 @@ class TimeJudge : public EventJudge {
                .is_new = true};
   }
 
-  void OfNode(const ClusterEvent& event, TimedNode& node) {
+  void OnNodeEvent(const ClusterEvent& event, TimedNode& node) {
     const NodeSet self = Only(event.node);
     switch (event.kind) {
       case EventKind::kStart:
         notice_.reset();
-        Unsteady(now_);
-        return Disturb(now_);
+        MarkUnsteadyUntil(now_);
+        return JustifyChangesUntil(now_);
       case EventKind::kEffect:
         return OnEffect(event.node, event.As<ev::Effect>());
       case EventKind::kPower:
@@ -234,7 +234,7 @@ class TimeJudge : public EventJudge {
           }
         }
         stopping_ |= self;
-        return Disturb(now_);
+        return JustifyChangesUntil(now_);
       case EventKind::kEnd:
       case EventKind::kKill:
         return OnEnd(event, node);
@@ -272,7 +272,7 @@ class TimeJudge : public EventJudge {
     node = {};
     if (notice_) notice_->owing &= ~self;
     stopping_ &= ~self;
-    Disturb(now_);
+    JustifyChangesUntil(now_);
     if (Awaits(Notice::kLeave) && stopping_ == 0) notice_->since = now_;
   }
 
@@ -283,7 +283,7 @@ class TimeJudge : public EventJudge {
       const bool is_known = late && now_ < *late + timing_.detect;
       verdicts_.Find(event, is_known ? "members.stable/late-pings" : "members.stable/no-reason",
                      "abandons its membership, though no node or link has failed");
-      if (is_known) Disturb(now_);
+      if (is_known) JustifyChangesUntil(now_);
     }
     if (phase == Phase::kGather && failover_ == Failover::kKeepsMembership)
       FindInFailover(event, "abandons its membership");
@@ -308,13 +308,13 @@ class TimeJudge : public EventJudge {
     if (notice_) notice_->owing &= ~Only(event.node);
     if (node.rings >= kManyRings && IsOverdue()) {
       const auto known = IdOfStall("members.stable", cluster_[event.node].reach, now_);
-      verdicts_.Find(event, known.value_or("members.stable/endless"), RingsOf(node));
+      verdicts_.Find(event, known.value_or("members.stable/endless"), SentenceOfRings(node));
     }
   }
 
   // Checks the deadlines. It runs when the clock has moved, because only then are all events of the
   // last instant known.
-  void Pass() {
+  void JudgeDeadlines() {
     if (reread_at_ && unread_ == 0 && now_ >= *reread_at_ + conditions_.token()) {
       conditions_.TakeReloaded();
       reread_at_.reset();
@@ -331,7 +331,7 @@ class TimeJudge : public EventJudge {
       }
       verdicts_.Find({now_, i},
                      IdOfStall("quorum.stale", node.reach, now_).value_or("quorum.stale"),
-                     StallOf(*stalled_at, node) + ", though its links are good");
+                     SentenceOfStall(*stalled_at, node) + ", though its links are good");
     }
   }
 
@@ -388,11 +388,11 @@ class TimeJudge : public EventJudge {
                    notice.owing);
   }
 
-  [[nodiscard]] std::string StallOf(Nanos since, const ObservedNode& node) const {
+  [[nodiscard]] std::string SentenceOfStall(Nanos since, const ObservedNode& node) const {
     return fmt::format("has called itself quorate for {} without a working membership",
                        FormatTenths(now_ - std::max(since, node.held_until)));
   }
-  [[nodiscard]] std::string RingsOf(const TimedNode& node) const {
+  [[nodiscard]] std::string SentenceOfRings(const TimedNode& node) const {
     return fmt::format("has had {} memberships in {}, in which no node or link has changed",
                        node.rings, FormatTenths(undisturbed()));
   }
@@ -403,7 +403,7 @@ class TimeJudge : public EventJudge {
     const std::optional<Nanos> since = std::exchange(At(index).stalled_at, std::nullopt);
     if (since && node.quorum().is_quorate && !verdicts_.HasClause("quorum.stale") &&
         now_ > std::max(*since, node.held_until) + 4 * timing_.detect) {
-      verdicts_.Remark({now_, index}, StallOf(*since, node));
+      verdicts_.Remark({now_, index}, SentenceOfStall(*since, node));
     }
   }
 
@@ -413,7 +413,7 @@ class TimeJudge : public EventJudge {
         verdicts_.HasClause("members.stable")) {
       return;
     }
-    verdicts_.Remark({now_, static_cast<int>(most - nodes_.begin())}, RingsOf(*most));
+    verdicts_.Remark({now_, static_cast<int>(most - nodes_.begin())}, SentenceOfRings(*most));
   }
 
   const Timing& timing_ = case_.rules.timing;

@@ -9,7 +9,7 @@ inline namespace cluster {
 namespace {
 
 // A demand by the count of votes, named after the rule that explains the value of `expected`.
-RequiredQuorum ByVotes(const Voting& voting, bool quorate, int64_t votes, int64_t expected) {
+RequiredQuorum DemandByVotes(const Voting& voting, bool quorate, int64_t votes, int64_t expected) {
   std::string rule = quorate ? "majority" : "minority";
   const auto differs_with = [&](int64_t other) { return (2 * votes > other) != quorate; };
   if (differs_with(voting.expected())) {
@@ -21,7 +21,7 @@ RequiredQuorum ByVotes(const Voting& voting, bool quorate, int64_t votes, int64_
 }
 
 // The demand of auto_tie_breaker on a partition that has about half of the votes, but no majority.
-std::optional<RequiredQuorum> OnTie(const Voting& voting, const MembershipFacts& standing) {
+std::optional<RequiredQuorum> DemandOnTie(const Voting& voting, const MembershipFacts& standing) {
   if (standing.before == 0 || 2 * voting.VotesOf(standing.before) <= standing.most) {
     return std::nullopt;
   }
@@ -54,7 +54,8 @@ std::optional<RequiredQuorum> DemandOn(const Voting& voting, const MembershipFac
   // votequorum(5) defines wait_for_all for the first quorum only, not for one after a loss.
   const bool may_wait = voting.waits_for_all() && votes < standing.most && !standing.was_quorate;
   if (2 * votes > standing.most) {
-    return may_wait ? std::nullopt : std::optional(ByVotes(voting, true, votes, standing.most));
+    return may_wait ? std::nullopt
+                    : std::optional(DemandByVotes(voting, true, votes, standing.most));
   }
   if (2 * (votes + (standing.has_device ? 0 : features.device_votes)) > standing.least)
     return std::nullopt;
@@ -68,9 +69,9 @@ std::optional<RequiredQuorum> DemandOn(const Voting& voting, const MembershipFac
     return RequiredQuorum{true, "two_node", "two_node makes one vote enough"};
   }
   if (features.tie_breaker && votes >= standing.least / 2) {
-    return voting.has_one_vote_each() ? OnTie(voting, standing) : std::nullopt;
+    return voting.has_one_vote_each() ? DemandOnTie(voting, standing) : std::nullopt;
   }
-  return ByVotes(voting, false, votes, standing.least);
+  return DemandByVotes(voting, false, votes, standing.least);
 }
 
 }  // namespace cluster

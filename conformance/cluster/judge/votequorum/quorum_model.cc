@@ -15,7 +15,7 @@ QuorumModel::QuorumModel(Voting voting, Nanos grace)
       least_expected_(voting_.expected()),
       most_expected_(least_expected_) {}
 
-void QuorumModel::Pass(Nanos now) {
+void QuorumModel::AdvanceTo(Nanos now) {
   if (std::exchange(now_, now) == now) return;
   LowerLeastExpected();
   // Each daemon applies two_node by itself, but must tell the others of new votes.
@@ -26,7 +26,7 @@ void QuorumModel::Pass(Nanos now) {
   SettleTouched();
 }
 
-void QuorumModel::Rest() {
+void QuorumModel::MarkRecovered() {
   AdoptReload(0);
   SettleTouched();
 }
@@ -37,7 +37,7 @@ void QuorumModel::SettleTouched() {
   }
 }
 
-void QuorumModel::Form() {
+void QuorumModel::MarkFormed() {
   for (const int node : NodesIn(running_)) At(node).changed_at = now_ - kLogDelay;
   Settle(running_);
 }
@@ -49,7 +49,7 @@ void QuorumModel::Start(int node) {
   fresh_ |= Only(node);
   counted_ |= Only(node);
   most_expected_ = std::max(most_expected_, voting_.VotesOf(counted_));
-  Spread();
+  UpdateFreshNodes();
 }
 
 void QuorumModel::Leave(int node) {
@@ -66,14 +66,14 @@ void QuorumModel::End(int node) {
   }
 }
 
-void QuorumModel::Reach(int node, NodeSet reach) {
+void QuorumModel::SetReach(int node, NodeSet reach) {
   At(node).reach = reach;
-  Spread();
+  UpdateFreshNodes();
 }
 
-void QuorumModel::Enter(int node, Phase phase) {
+void QuorumModel::EnterPhase(int node, Phase phase) {
   Voter& voter = At(node);
-  Touch(node);
+  MarkChanged(node);
   voter.is_ready = phase == Phase::kReady;
   if (voter.settled && !voter.settled->until) voter.settled->until = now_;
   if (phase == Phase::kReady) voter.unreported_since.reset();
@@ -83,51 +83,51 @@ void QuorumModel::Enter(int node, Phase phase) {
   window_begin_ = window_begin_.value_or(now_);
 }
 
-void QuorumModel::Tell(int node, NodeSet members, bool quorate) {
-  Touch(node);
+void QuorumModel::ReportQuorum(int node, NodeSet members, bool quorate) {
+  MarkChanged(node);
   At(node).members = members;
   At(node).quorate = quorate;
   // A member that the model has not seen start, such as the daemon of a command, is not judged.
   if (members == 0 || (members & ~counted_) != 0) return;
   if ((members & ~fresh_) != 0) fresh_ &= ~members;
-  Judge(now_, node, DemandOn(voting_, LooseStanding(members)));
+  JudgeQuorum(now_, node, DemandOn(voting_, LooseFactsOf(members)));
 }
 
 void QuorumModel::Reload(const Voting& voting) {
-  Unsettle();
+  ForgetSettled();
   if (!next_ && voting == voting_) return;
   next_ = voting;
   unread_ = running_;
 }
 
-void QuorumModel::Reread(int node) {
-  Unsettle();
+void QuorumModel::MarkReloaded(int node) {
+  ForgetSettled();
   unread_ &= ~Only(node);
 }
 
 void QuorumModel::JudgeDevice(int favourite) {
   for (const int node : NodesIn(running_)) {
-    MembershipFacts standing = LooseStanding(At(node).members);
+    MembershipFacts standing = LooseFactsOf(At(node).members);
     standing.has_device = Has(standing.members, favourite);
-    Judge(now_, node, DemandOn(voting_, standing));
+    JudgeQuorum(now_, node, DemandOn(voting_, standing));
   }
 }
 
-void QuorumModel::Touch(int node) {
+void QuorumModel::MarkChanged(int node) {
   touched_ |= Only(node);
   At(node).changed_at = now_;
 }
 
 // A reload resets the expected votes to those of the file, so the settled bounds no longer hold.
-void QuorumModel::Unsettle() {
+void QuorumModel::ForgetSettled() {
   for (const int node : NodesIn(running_)) {
     At(node).settled.reset();
-    Touch(node);
+    MarkChanged(node);
   }
 }
 
 // A node is fresh until the links let it meet all nodes, or one that is not fresh.
-void QuorumModel::Spread() {
+void QuorumModel::UpdateFreshNodes() {
   for (NodeSet before = 0; std::exchange(before, fresh_) != fresh_;) {
     for (const int node : NodesIn(fresh_)) {
       const NodeSet met = (At(node).reach & running_) | Only(node);
@@ -180,7 +180,7 @@ void QuorumModel::AdoptReload(Nanos grace) {
   LowerLeastExpected();
 }
 
-MembershipFacts QuorumModel::LooseStanding(NodeSet members) const {
+MembershipFacts QuorumModel::LooseFactsOf(NodeSet members) const {
   return {.members = members,
           .least = std::max(least_expected_, voting_.VotesOf(members)),
           .most = most_expected_ + voting_.features.device_votes,
@@ -210,12 +210,12 @@ void QuorumModel::Settle(NodeSet members) {
   for (const int node : nodes) {
     At(node).settled = settled;
     At(node).rings = 0;
-    Judge(since, node, settled->demand);
+    JudgeQuorum(since, node, settled->demand);
   }
 }
 
 std::shared_ptr<QuorumModel::Settled> QuorumModel::Successor(NodeSet members, Nanos since) {
-  MembershipFacts standing = LooseStanding(members);
+  MembershipFacts standing = LooseFactsOf(members);
   const std::shared_ptr<Settled> last = At(std::countr_zero(members)).settled;
   const auto comes_from_last = [&](int node) {
     return At(node).settled == last && At(node).rings == 1;
@@ -235,16 +235,16 @@ std::shared_ptr<QuorumModel::Settled> QuorumModel::Successor(NodeSet members, Na
       standing.most = votes;
     }
   }
-  if (is_silent()) return std::make_shared<Settled>(Settled{LooseStanding(members), {}, since});
+  if (is_silent()) return std::make_shared<Settled>(Settled{LooseFactsOf(members), {}, since});
   return std::make_shared<Settled>(Settled{standing, DemandOn(voting_, standing), since});
 }
 
-void QuorumModel::Judge(Nanos at, int node, const std::optional<RequiredQuorum>& demand) {
+void QuorumModel::JudgeQuorum(Nanos at, int node, const std::optional<RequiredQuorum>& demand) {
   if (is_silent() || !demand || demand->quorate == At(node).quorate) return;
   // A daemon that ends unloads votequorum first, and may never send its votes to a new membership.
   const NodeSet ending = leaving_ | stopped_;
   if (demand->quorate && (At(node).members & ending) != 0) {
-    const auto without = DemandOn(voting_, LooseStanding(At(node).members & ~ending));
+    const auto without = DemandOn(voting_, LooseFactsOf(At(node).members & ~ending));
     if (!without || !without->quorate) return;
   }
   breaches_.push_back({at, node, At(node).members, *demand});

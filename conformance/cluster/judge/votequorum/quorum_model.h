@@ -1,8 +1,8 @@
 // Follows a cluster through its memberships, and finds those whose quorum votequorum(5) forbids.
 //
 //   QuorumModel model(voting, timing.detect);
-//   model.Pass(now);                       // before each of the calls below
-//   model.Tell(node, members, quorate);
+//   model.AdvanceTo(now);                       // before each of the calls below
+//   model.ReportQuorum(node, members, quorate);
 //   model.TakeBreaches();
 //
 // Nodes learn the expected votes from each other, also in memberships that no client hears of. So
@@ -33,23 +33,23 @@ class QuorumModel {
   // `grace`: how long a reload may take after the last daemon has begun it.
   QuorumModel(Voting voting, Nanos grace);
 
-  void Pass(Nanos now);
+  void AdvanceTo(Nanos now);
   // All daemons that run have synchronised, and have told their clients.
-  void Form();
+  void MarkFormed();
 
   void Start(int node);
   // The node's daemon begins a clean shutdown.
   void Leave(int node);
   void End(int node);
-  void Reach(int node, NodeSet reach);
-  void Enter(int node, Phase phase);
+  void SetReach(int node, NodeSet reach);
+  void EnterPhase(int node, Phase phase);
   // The quorum that the node reports to its clients. `members` is 0 when they lose the daemon.
-  void Tell(int node, NodeSet members, bool quorate);
+  void ReportQuorum(int node, NodeSet members, bool quorate);
   // The daemons are asked to reload these settings, whose `features` must be unchanged.
   void Reload(const Voting& voting);
-  void Reread(int node);
+  void MarkReloaded(int node);
   // The cluster has recovered, so a reload that all daemons have read is complete.
-  void Rest();
+  void MarkRecovered();
   // The device has had time to vote for the membership that has this node, and for no other.
   void JudgeDevice(int favourite);
 
@@ -78,16 +78,16 @@ class QuorumModel {
 
   Voter& At(int node) { return voters_.at(static_cast<size_t>(node)); }
   [[nodiscard]] bool is_silent() const { return next_ || downscales_; }
-  [[nodiscard]] MembershipFacts LooseStanding(NodeSet members) const;
-  void Touch(int node);
-  void Unsettle();
-  void Spread();
+  [[nodiscard]] MembershipFacts LooseFactsOf(NodeSet members) const;
+  void MarkChanged(int node);
+  void ForgetSettled();
+  void UpdateFreshNodes();
   void LowerLeastExpected();
   void AdoptReload(Nanos grace);
   void SettleTouched();
   void Settle(NodeSet members);
   [[nodiscard]] std::shared_ptr<Settled> Successor(NodeSet members, Nanos since);
-  void Judge(Nanos at, int node, const std::optional<RequiredQuorum>& demand);
+  void JudgeQuorum(Nanos at, int node, const std::optional<RequiredQuorum>& demand);
 
   Voting voting_;
   const Nanos grace_;

@@ -28,14 +28,14 @@ class VotesJudge : public EventJudge {
     if (differs_since_ && event.kind == EventKind::kPhase)
       return Suspend({*differs_since_}, kDiffer);
     if (event.kind == EventKind::kLook) DemandCommonSettings();
-    model_->Pass(event.at);
-    Report();
-    if (event.kind == EventKind::kCalm) model_->Rest();
-    if (event.kind == EventKind::kFormed) model_->Form();
+    model_->AdvanceTo(event.at);
+    ReportBreaches();
+    if (event.kind == EventKind::kCalm) model_->MarkRecovered();
+    if (event.kind == EventKind::kFormed) model_->MarkFormed();
     if (event.kind == EventKind::kCalm && case_.rules.device_poll != 0) model_->JudgeDevice(0);
     if (event.kind == EventKind::kStep) OnStep(event);
-    if (event.node != kNoNode && event.node < nodes_) OfNode(event);
-    Report();
+    if (event.node != kNoNode && event.node < nodes_) OnNodeEvent(event);
+    ReportBreaches();
   }
 
   void Finish(Nanos /*now*/, bool /*whole*/) override { DemandCommonSettings(); }
@@ -82,11 +82,11 @@ class VotesJudge : public EventJudge {
     voting_->features = features;
     model_->Reload(*voting_);
     for (int i = 0; i < nodes_; ++i) {
-      if (!Has(unread_, i)) model_->Reread(i);
+      if (!Has(unread_, i)) model_->MarkReloaded(i);
     }
   }
 
-  void OfNode(const ClusterEvent& event) {
+  void OnNodeEvent(const ClusterEvent& event) {
     const int node = event.node;
     const ObservedNode& observed = cluster_[node];
     switch (event.kind) {
@@ -99,12 +99,12 @@ class VotesJudge : public EventJudge {
       case EventKind::kKill:
         return model_->End(node);
       case EventKind::kReach:
-        return model_->Reach(node, observed.reach);
+        return model_->SetReach(node, observed.reach);
       case EventKind::kPhase:
-        return model_->Enter(node, observed.phase);
+        return model_->EnterPhase(node, observed.phase);
       case EventKind::kBlind:
       case EventKind::kQuorum:
-        model_->Tell(node, observed.quorum().members, observed.quorum().is_quorate);
+        model_->ReportQuorum(node, observed.quorum().members, observed.quorum().is_quorate);
         // A client can hear of a new quorum before the log shows the reload, and what a command
         // has edited. The membership is judged again when it has settled.
         if (Has(unread_, node) && observed.may_have_edits)
@@ -134,10 +134,10 @@ class VotesJudge : public EventJudge {
     if (says.meaning == LogMeaning::kRefusesReload) Suspend(event, "a daemon refuses its file");
     if (says.meaning != LogMeaning::kReloads) return;
     unread_ &= ~Only(event.node);
-    model_->Reread(event.node);
+    model_->MarkReloaded(event.node);
   }
 
-  void Report() {
+  void ReportBreaches() {
     for (const QuorumViolation& breach : model_->TakeBreaches()) {
       if (differs_since_) continue;
       verdicts_.Find({breach.at, breach.node}, "quorum.votes/" + breach.demand.rule,

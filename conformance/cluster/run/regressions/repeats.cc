@@ -124,8 +124,8 @@ VariationCounter Repeater::Variations(std::vector<ClusterPlan> plans, const Clus
   };
 }
 
-RepeatedRuns Repeater::WithDelays(const ClusterFinding& finding, int64_t first,
-                                  const Builds& builds) {
+RepeatedRuns Repeater::CountWithDelays(const ClusterFinding& finding, int64_t first,
+                                       const Builds& builds) {
   const std::vector<ClusterPlan> plans = SavedPlanOf(finding);
   return CountRuns(
       plans.empty() ? 0 : kRepeats,
@@ -194,8 +194,9 @@ void Repeater::RepeatPresent(ClusterFinding& finding) {
                                   Variations(SavedPlanOf(finding), finding, *old_builds()));
     return;
   }
-  if (finding.is_rare()) finding.repeats.on_build = WithDelays(finding, 1, builds_);
-  if (old_builds() != nullptr) finding.repeats.on_reference = WithDelays(finding, 0, *old_builds());
+  if (finding.is_rare()) finding.repeats.on_build = CountWithDelays(finding, 1, builds_);
+  if (old_builds() != nullptr)
+    finding.repeats.on_reference = CountWithDelays(finding, 0, *old_builds());
   expected_.MarkChance(finding);
 }
 

@@ -51,7 +51,7 @@ class Repeater {
   VariationCounter Variations(std::vector<ClusterPlan> plans, const ClusterFinding& finding,
                               const Builds& builds);
   // Changes only the delays of the finding's own plan, from this variation on.
-  RepeatedRuns WithDelays(const ClusterFinding& finding, int64_t first, const Builds& builds);
+  RepeatedRuns CountWithDelays(const ClusterFinding& finding, int64_t first, const Builds& builds);
   // Tells whether the named reference fails each written plan of the finding in the same words.
   [[nodiscard]] bool IsInReferenceToo(const ClusterFinding& finding);
   void RepeatPresent(ClusterFinding& finding);

@@ -110,7 +110,7 @@ std::string DelaysOfOtherNodes(const RunEvidence& run, const FenceDevice& device
   return kept;
 }
 
-std::string FenceRace(const RunEvidence& run, Changes& changes) {
+std::string DiagnoseFenceRace(const RunEvidence& run, Changes& changes) {
   if (run.fencings.racing == 0) return {};
   const int winner = BusiestNode(run.trace, run.fencings.racing);
   const std::string& name = run.plan.NameOf(winner);
@@ -140,7 +140,7 @@ std::string FenceRace(const RunEvidence& run, Changes& changes) {
          "delay for fencing " + name + " lets that node win" + version;
 }
 
-std::string FenceLoop(const RunEvidence& run, Changes& changes) {
+std::string DiagnoseFenceLoop(const RunEvidence& run, Changes& changes) {
   if (!run.Finds("fencing.loop") || run.fencings.mutual == 0) return {};
   if (run.files.Property("no-quorum-policy") == "ignore") {
     changes.cib.SetProperty("no-quorum-policy", "stop");
@@ -215,7 +215,7 @@ std::string AddQdevice(const RunEvidence& run, Changes& changes) {
          conflicts;
 }
 
-std::string SecondLink(const RunEvidence& run, Changes& changes) {
+std::string DiagnoseSecondLink(const RunEvidence& run, Changes& changes) {
   const ClusterPlan& plan = run.plan;
   const bool has_knet = IsListed(run.files.Setting("totem.transport"), std::array{"", "knet"});
   if (!run.files.is_proxmox || !has_knet || plan.links().size() != 1 || plan.steps.size() < 2 ||
@@ -244,7 +244,7 @@ std::string SecondLink(const RunEvidence& run, Changes& changes) {
          ": corosync has one link; add one with its own switch and no other traffic";
 }
 
-std::string TwoNodes(const RunEvidence& run, Changes& changes) {
+std::string DiagnoseTwoNodes(const RunEvidence& run, Changes& changes) {
   const bool has_two_node = run.files.Setting("quorum.two_node") == "1";
   // Watchdogs also reset nodes whose pacemaker has ended, and then the votes are not the cause.
   const bool is_all_off = (HasDisklessSbd(run.plan) || run.plan.watchdog != 0) &&
@@ -314,7 +314,7 @@ std::string RemoveStaleNodes(const RunEvidence& run, Changes& changes) {
          "fencing";
 }
 
-std::string NoFencing(const RunEvidence& run, Changes& changes) {
+std::string DiagnoseNoFencing(const RunEvidence& run, Changes& changes) {
   const bool is_off = run.files.TurnsOff("stonith-enabled");
   const bool has_other_means =
       !run.plan.sbd.empty() ||
@@ -347,7 +347,7 @@ std::string NoFencing(const RunEvidence& run, Changes& changes) {
          (lacking == 0 ? "" : ", and " + no_device) + stale;
 }
 
-std::string HostList(const RunEvidence& run, Changes& changes) {
+std::string DiagnoseHostList(const RunEvidence& run, Changes& changes) {
   NodeSet lacking = run.plan.members() & ~FenceableNodes(run.files);
   if ((run.fencings.failed & lacking) == 0) return {};
   std::string cause;
@@ -380,7 +380,7 @@ std::string HostList(const RunEvidence& run, Changes& changes) {
   return cause + "; the node that is meant is a guess" + RemoveStaleNodes(run, changes);
 }
 
-std::string LeftoverBan(const RunEvidence& run, Changes& changes) {
+std::string DiagnoseLeftoverBan(const RunEvidence& run, Changes& changes) {
   std::string cause;
   bool shows = false;
   for (const XmlElement* const ban : run.files.cib.All("rsc_location")) {
@@ -405,7 +405,7 @@ std::string LeftoverBan(const RunEvidence& run, Changes& changes) {
   return shows && run.fencings.failed == 0 ? cause : "";
 }
 
-std::string OnlyBoard(const RunEvidence& run, Changes& changes) {
+std::string DiagnoseOnlyBoard(const RunEvidence& run, Changes& changes) {
   InOrder<std::string, std::vector<std::string>> levels;
   NodeSet nodes = 0;
   std::string place;
@@ -441,7 +441,7 @@ void SetStartTimeout(const RunEvidence& run, int64_t delay, Changes& changes) {
                              needed));
 }
 
-std::string EarlyBoot(const RunEvidence& run, Changes& changes) {
+std::string DiagnoseEarlyBoot(const RunEvidence& run, Changes& changes) {
   if (const ClusterEvent* const late = run.trace.First(EventKind::kSbdTimesOut)) {
     // By sbd(8), `yes` is msgwait, and without a disk twice the watchdog's timeout.
     const std::string given = run.plan.OfSbd("SBD_DELAY_START");
@@ -490,7 +490,7 @@ std::string EarlyBoot(const RunEvidence& run, Changes& changes) {
       run.plan.sbd.empty() ? "" : "; a delay in seconds needs sbd 1.4");
 }
 
-std::string SlowDisk(const RunEvidence& run, Changes& changes) {
+std::string DiagnoseSlowDisk(const RunEvidence& run, Changes& changes) {
   constexpr Nanos kUsualIoTimeout = 3 * kSecond;  // of `sbd -I`
   Nanos delay = 0;
   for (const ClusterStep& step : run.plan.steps) {
@@ -531,7 +531,7 @@ std::string SlowDisk(const RunEvidence& run, Changes& changes) {
 }
 
 // pacemaker refuses to run with a stonith-watchdog-timeout without sbd, or below its timeout.
-std::string WrongWatchdogTimeout(const RunEvidence& run, Changes& changes) {
+std::string DiagnoseWatchdogTimeout(const RunEvidence& run, Changes& changes) {
   constexpr char kProperty[] = "stonith-watchdog-timeout";
   if (run.outside == 0 || !IsWatchdogTimeout(run.files.Property(kProperty))) return {};
   if (run.plan.refuses_sbd || (run.plan.sbd.empty() && run.files.TurnsOff("have-watchdog"))) {
@@ -552,7 +552,7 @@ std::string WrongWatchdogTimeout(const RunEvidence& run, Changes& changes) {
 }
 
 // `sbd message` returns only after msgwait, so a shorter timeout ends each fencing as a failure.
-std::string FenceTimeout(const RunEvidence& run, Changes& changes) {
+std::string DiagnoseFenceTimeout(const RunEvidence& run, Changes& changes) {
   const int64_t msgwait = NumberOfSbd(run.plan, kSbdMsgwait);
   const auto names_disk = [&](const ClusterStep& step) {
     return IsListed(step.part, run.plan.disks);
@@ -583,7 +583,7 @@ std::string FenceTimeout(const RunEvidence& run, Changes& changes) {
   return {};
 }
 
-std::string NoMonitor(const RunEvidence& run, Changes& changes) {
+std::string DiagnoseNoMonitor(const RunEvidence& run, Changes& changes) {
   bool shows = false;
   std::vector<std::string> ids;
   std::string place;
@@ -620,58 +620,58 @@ constexpr RemedyRow kRemedyRows[] = {
     {"remedy.fence-race", "fencing.all-off", "all nodes off",
      "Two nodes fence each other at once. A random delay only makes that rarer. A fixed "
      "pcmk_delay_base for fencing one of them lets that one win, and delays its own failover.",
-     FenceRace},
+     DiagnoseFenceRace},
     {"remedy.fence-loop", "fencing.loop", "a fence loop",
      "A fenced node boots, cannot reach the other one, and fences it. With wait_for_all, and "
      "without no-quorum-policy=ignore, it waits instead.",
-     FenceLoop},
+     DiagnoseFenceLoop},
     {"remedy.two-nodes", "resource.nowhere,quorum.split", "no quorum",
      "One of two nodes has no majority. With fence devices they need two_node. With only "
      "watchdogs, or without fencing, that gives a split brain, so they need a quorum device, which "
      "Proxmox VE calls a QDevice.",
-     TwoNodes},
+     DiagnoseTwoNodes},
     {"remedy.second-link", "fencing.all-off", "a lost node",
      "A cluster of Proxmox VE has one link, so a backup that congests it, or the failure of its "
      "switch, costs the quorum, and HA resets the nodes. A second link on its own network should "
      "have the higher priority.",
-     SecondLink},
+     DiagnoseSecondLink},
     {"remedy.no-fencing", "resource.once,fencing.fails", "a resource twice or nowhere",
      "stonith-enabled is false, or no device fences a node. A resource then runs twice, or does "
      "not fail over. A node of the CIB that corosync lacks must go, or it has to be fenced first.",
-     NoFencing},
+     DiagnoseNoFencing},
     {"remedy.host-list", "fencing.fails", "failed fencing",
      "pcmk_host_list or pcmk_host_map names no node of the cluster. Both take the names that "
      "corosync has; pcmk_host_map gives the device's own name after a colon.",
-     HostList},
+     DiagnoseHostList},
     {"remedy.leftover-ban", "resource.nowhere", "down",
      "A move or a ban has left a constraint cli-ban-*, which keeps a resource from the only node "
      "that is left.",
-     LeftoverBan},
+     DiagnoseLeftoverBan},
     {"remedy.only-ipmi", "fencing.fails", "failed fencing",
      "An IPMI board loses its power with its node, so nothing confirms the fencing, and nothing "
      "fails over. A second fencing level needs a device with its own power, or sbd.",
-     OnlyBoard},
+     DiagnoseOnlyBoard},
     {"remedy.early-boot", "program.exit", "a node that stays out",
      "A node that boots before its fencing has ended hears that it was fenced, and pacemaker stops "
      "there. SBD_DELAY_START must outlast the fencing, and systemd's TimeoutStartSec of "
      "sbd.service must outlast that.",
-     EarlyBoot},
+     DiagnoseEarlyBoot},
     {"remedy.slow-disk", "fencing.all-off,fencing.fails", "a reset or failed fencing",
      "sbd's disk answers later than its timeouts allow, as during a path failover. The watchdog "
      "timeout, msgwait, `sbd -I` and pacemaker's timeouts for fencing must grow together.",
-     SlowDisk},
+     DiagnoseSlowDisk},
     {"remedy.fence-timeout", "fencing.fails", "failed fencing",
      "A fencing by sbd's disk takes msgwait. If stonith-timeout, or the device's "
      "pcmk_reboot_timeout, is not longer than that, each fencing fails.",
-     FenceTimeout},
+     DiagnoseFenceTimeout},
     {"remedy.watchdog-timeout", "program.exit", "a node that stays out",
      "pacemaker shuts down if stonith-watchdog-timeout is below SBD_WATCHDOG_TIMEOUT. It should be "
      "twice as long, and 0 if sbd does not run.",
-     WrongWatchdogTimeout},
+     DiagnoseWatchdogTimeout},
     {"remedy.no-monitor", "resource.nowhere", "an undetected failure",
      "Without a recurring monitor, pacemaker never detects that a resource has failed. A "
      "promotable one needs a monitor for each role, with different intervals.",
-     NoMonitor},
+     DiagnoseNoMonitor},
 };
 
 }  // namespace

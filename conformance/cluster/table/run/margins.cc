@@ -30,7 +30,7 @@ class Bisection {
   ErrorOr<Margin> Find(const std::string& what, const StepsOfFault& fault) {
     Margin margin = {what};
     for (int64_t value = kLargestMs; value > margin.safe_ms && value != margin.fenced_ms;) {
-      const auto fences = Fences(fault, value * kMillisecond);
+      const auto fences = LeadsToFencing(fault, value * kMillisecond);
       if (!fences) return Error(what + ": " + fences.error());
       (*fences ? margin.fenced_ms : margin.safe_ms) = value;
       if (margin.fenced_ms * 20 <= margin.safe_ms * 21) break;
@@ -41,7 +41,7 @@ class Bisection {
   }
 
  private:
-  ErrorOr<bool> Fences(const StepsOfFault& fault, Nanos value) {
+  ErrorOr<bool> LeadsToFencing(const StepsOfFault& fault, Nanos value) {
     const auto work = [&](int64_t moment) -> std::string {
       const NodeSet node = Only(nodes_[static_cast<size_t>(moment) % nodes_.size()]);
       ClusterPlan plan = PlannedRow{.kind = {}, .steps = fault(node, value)}.PlanOf(files_.plan);

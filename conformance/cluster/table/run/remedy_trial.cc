@@ -44,8 +44,8 @@ struct RemedyTrial {
   std::optional<Changes> next = {};  // the changes for another cause that a run shows
 
   // `applied`: the ids of the remedies that `files` have.
-  void Take(const TrialRun& run, const ClusterTrace& trace, const UserFiles& files,
-            const std::vector<std::string>& applied) {
+  void AddRun(const TrialRun& run, const ClusterTrace& trace, const UserFiles& files,
+              const std::vector<std::string>& applied) {
     const FailureRow row = RowOfFailure(applied.front(), trace, "*", run.rules);
     const bool fails = run.Fails(row.severity, trace);
     if (run.control != nullptr && !fails && row.severity != Severity::kNotJudged) {
@@ -96,7 +96,7 @@ ErrorOr<RemedyTrial> RunTrial(const std::vector<TrialRun>& runs, const ClusterPl
   const auto take = [&](int64_t, const std::string& result) {
     const auto trace = ParseClusterTrace(result);
     if (trace) {
-      trial.Take(runs[taken++], *trace, *files, applied);
+      trial.AddRun(runs[taken++], *trace, *files, applied);
     } else {
       problem = result;
     }

@@ -152,12 +152,12 @@ class TableRun {
             TryRemedy(changes, {{plain}}, builds_, settings_.limits));
       return end_;
     }
-    NoteRefusal(first->start.obstacle);
+    SayRefusedCheckpoint(first->start.obstacle);
     // Each shard needs the run without a failure, but only the first reports it if it is sound.
     const bool is_first_shard = settings_.limits.shard.index == 0;
-    if (auto run = Read(rows_[0], plain, FormatTraceAndLogs(first->trace));
+    if (auto run = ReadRun(rows_[0], plain, FormatTraceAndLogs(first->trace));
         run && (!is_sound || is_first_shard))
-      Take(rows_[0], std::move(*run));
+      AddRun(rows_[0], std::move(*run));
     results_.clusters.table.cluster = files_.Setting("totem.cluster_name");
     if (is_sound) {
       results_.clusters.table.spares = SparesOf(files_, SchedulerAnswer(first->scheduler_output));
@@ -166,12 +166,12 @@ class TableRun {
       if (auto known = CheckAllowedRows(); !known) return Error(known.error());
       RunFirstPass();
       FollowStarts();
-      DropMissed();
-      Repeat(RepeatsOfRows(planned, settings_.runs));
+      DropMissedRows();
+      RepeatRows(RepeatsOfRows(planned, settings_.runs));
     }
-    if (first->start.obstacle.empty()) NoteRefusal(store_.WhyRejected());
+    if (first->start.obstacle.empty()) SayRefusedCheckpoint(store_.WhyRejected());
     for (RowRuns& row : rows_) {
-      if (!row.kept.empty()) Conclude(row);
+      if (!row.kept.empty()) ConcludeRow(row);
     }
     for (const auto& [id, found] : diagnosed_) TryChanges(found);
     for (FailureRow& row : results_.clusters.table.rows) AddFindings(row);
@@ -180,7 +180,7 @@ class TableRun {
       progress_.Update(0, 1);
       auto margins =
           FindMargins(files_, TypicalNodes(plain, first->trace), builds_, settings_.limits);
-      if (!margins) Stop(margins.error());
+      if (!margins) StopAtProblem(margins.error());
       if (margins) results_.clusters.table.margins = std::move(*margins);
     }
     if (WasInterrupted()) results_.problem = kInterrupted;
@@ -215,7 +215,7 @@ class TableRun {
 
   // Returns a variation of the row's plan. The moment of its failure differs from row to row too.
   // Otherwise rows that cut the same link would all try the same timing of a race.
-  [[nodiscard]] ClusterPlan Varied(const RowRuns& row, int64_t variation) const {
+  [[nodiscard]] ClusterPlan VariedPlanOf(const RowRuns& row, int64_t variation) const {
     const int64_t own = variation * std::ssize(rows_) + (&row - rows_.data());
     ClusterPlan plan = VariedPlan(PlanOf(row), files_.timing, FormingOf(variation));
     plan.seed += static_cast<uint64_t>(variation) * kFormingSeeds;
@@ -228,7 +228,7 @@ class TableRun {
     if (!run.variation) return PlanOf(row);
     if (*run.variation == 0)
       return AfterMonitor(PlanOf(row), row.kept[0].trace).value_or(PlanOf(row));
-    ClusterPlan plan = Varied(row, *run.variation);
+    ClusterPlan plan = VariedPlanOf(row, *run.variation);
     if (run.is_short) plan.boot = kNeverBoots;
     return plan;
   }
@@ -259,28 +259,29 @@ class TableRun {
 
   // Makes the runs. Returns the short ones that were not `ok`, which must be made again in full,
   // because their verdict may only come from the fenced node not returning.
-  std::vector<PendingRun> Make(const std::string& what, const std::vector<PendingRun>& runs,
-                               const Shard& shard = {}) {
+  std::vector<PendingRun> MakeRuns(const std::string& what, const std::vector<PendingRun>& runs,
+                                   const Shard& shard = {}) {
     if (runs.empty() || !results_.problem.empty()) return {};
     const auto work = [&](int64_t i) { return ResultOf(PlanOf(runs[static_cast<size_t>(i)])); };
     std::vector<PendingRun> again;
     const auto take = [&](int64_t i, const std::string& result) {
       const PendingRun& pending = runs[static_cast<size_t>(i)];
       const auto [row, variation, is_short] = pending;
-      auto run = Read(*row, PlanOf(pending), result);
+      auto run = ReadRun(*row, PlanOf(pending), result);
       if (!run) return false;
       if (is_short && run->row.severity != Severity::kOk) {
         again.push_back({row, variation});
       } else {
         row->short_runs += is_short ? 1 : 0;
-        Take(*row, std::move(*run));
+        AddRun(*row, std::move(*run));
       }
       return true;
     };
     SearchLimits limits = settings_.limits;
     limits.shard = shard;
     progress_.Begin(what);
-    Stop(RunShard(limits, std::ssize(runs), /*is_open_ended=*/false, progress_, work, take));
+    StopAtProblem(
+        RunShard(limits, std::ssize(runs), /*is_open_ended=*/false, progress_, work, take));
     return again;
   }
 
@@ -288,7 +289,7 @@ class TableRun {
   void RunFirstPass() {
     std::vector<PendingRun> runs;
     for (size_t i = 1; i < rows_.size(); ++i) runs.push_back({&rows_[i]});
-    Make("failures", runs, settings_.limits.shard);
+    MakeRuns("failures", runs, settings_.limits.shard);
   }
 
   // If a row's fault has missed the start of its resource, the row runs again with the fault on the
@@ -303,11 +304,11 @@ class TableRun {
       if (row.is_dispensable()) row = {row.planned, row.node, row.name, row.file};
       moved.push_back({&row});
     }
-    Make("starts on other nodes", moved);
+    MakeRuns("starts on other nodes", moved);
   }
 
   // Drops the rows whose operation pacemaker has not run, because their failure has not happened.
-  void DropMissed() {
+  void DropMissedRows() {
     for (RowRuns& row : rows_) {
       if (row.kept.empty() || !row.is_dispensable() ||
           !MissesOperation(row.planned, row.kept[0].trace))
@@ -321,7 +322,7 @@ class TableRun {
   // Repeats the rows at other moments, each at most as often as `most` says. Runs that share a
   // checkpoint follow each other. If a row's first run was `ok`, and its fenced node returned only
   // after the race was decided, the repeats are short runs, in which that node stays off.
-  void Repeat(const std::vector<int64_t>& most) {
+  void RepeatRows(const std::vector<int64_t>& most) {
     std::vector<PendingRun> repeats;
     for (size_t i = 0; i < most.size(); ++i) {
       RowRuns& row = rows_[i + 1];
@@ -344,10 +345,10 @@ class TableRun {
     }
     std::ranges::stable_sort(repeats, {},
                              [&](auto& one) { return FormingOf(one.variation.value_or(0)); });
-    while (!repeats.empty()) repeats = Make("other moments", repeats);
+    while (!repeats.empty()) repeats = MakeRuns("other moments", repeats);
   }
 
-  void NoteRefusal(const std::string& why) {
+  void SayRefusedCheckpoint(const std::string& why) {
     if (why.empty() || WasInterrupted()) return;
     progress_.Say(
         "cmapsim: note: a checkpoint is refused, so runs form their cluster anew, which takes "
@@ -355,16 +356,16 @@ class TableRun {
         why);
   }
 
-  void Stop(const std::string& why) {
+  void StopAtProblem(const std::string& why) {
     if (!why.empty()) results_.problem = why;
   }
 
   // `result`: a trace, or why there is none, which stops the table.
-  std::optional<RowRun> Read(const RowRuns& runs, const ClusterPlan& plan,
-                             const std::string& result) {
+  std::optional<RowRun> ReadRun(const RowRuns& runs, const ClusterPlan& plan,
+                                const std::string& result) {
     auto trace = ParseClusterTrace(TraceIn(result));
     if (!trace) {
-      Stop(runs.name + ": " + result);
+      StopAtProblem(runs.name + ": " + result);
       return std::nullopt;
     }
     FailureRow row = RowOfFailure(runs.planned.kind, *trace, settings_.clause, runs.planned.rules);
@@ -374,7 +375,7 @@ class TableRun {
     return RowRun{std::ssize(runs.all) + 1, plan, result, std::move(*trace), std::move(row)};
   }
 
-  void Take(RowRuns& runs, RowRun run) {
+  void AddRun(RowRuns& runs, RowRun run) {
     runs.all.push_back(run.row);
     AddIdsOfRun(run.trace, end_.ids);
     runs.lacks_verdict |= run.row.severity == Severity::kNotJudged ||
@@ -404,7 +405,7 @@ class TableRun {
     return WriteFindingFile(path + ".yaml", Commented(head) + FormatClusterPlan(run.plan));
   }
 
-  void Conclude(RowRuns& runs) {
+  void ConcludeRow(RowRuns& runs) {
     FailureRow row = runs.Summary();
     row.number = &runs - rows_.data();
     row.is_allowed = row.warns() && std::ranges::any_of(files_.plan.allow, [&](auto& glob) {
@@ -412,11 +413,11 @@ class TableRun {
                      });
     row.needs_guess = files_.guesses_watchdog && !runs.ids.empty();
     std::vector<std::string> told;  // the ids of the findings saved so far
-    Save(runs, runs.worst(), row, told);
+    SaveRun(runs, runs.worst(), row, told);
     for (const RowRun& run : runs.kept) {
       const auto is_new = [&](const ev::Finding& one) { return !IsListed(one.id, told); };
       if (std::ranges::any_of(run.trace.findings(settings_.clause), is_new))
-        Save(runs, run, row, told);
+        SaveRun(runs, run, row, told);
     }
     if (row.severity != Severity::kOk) row.remarks = RemarksOn(row, runs.worst().trace);
     results_.clusters.table.rows.push_back(std::move(row));
@@ -440,7 +441,7 @@ class TableRun {
     // A row with a finding does not show that one of its runs was not judged. If that finding does
     // not count, the table could pass, so it is marked as incomplete.
     if ((row.needs_guess || row.needs_strict) && runs.lacks_verdict)
-      Stop(runs.name + ": a run is not judged in full");
+      StopAtProblem(runs.name + ": a run is not judged in full");
     row.advice = AdviceOn(row, runs.planned, runs.ids);
   }
 
@@ -455,7 +456,7 @@ class TableRun {
       if (without && !HasClauseWith(Verdict::kSkipped, *without, id))
         return without->findings(id).empty() &&
                !HasClauseWith(Verdict::kInconclusive, *without, id);
-      Stop(runs.name + ": the run without the guessed watchdog is not judged");
+      StopAtProblem(runs.name + ": the run without the guessed watchdog is not judged");
       return false;
     };
     for (const ev::Finding& finding : run.trace.findings(settings_.clause)) {
@@ -467,7 +468,7 @@ class TableRun {
     return guessed;
   }
 
-  void Save(RowRuns& runs, const RowRun& run, FailureRow& row, std::vector<std::string>& told) {
+  void SaveRun(RowRuns& runs, const RowRun& run, FailureRow& row, std::vector<std::string>& told) {
     const ClusterTrace& trace = run.trace;
     const bool is_worst = &run == &runs.worst();
     const std::string path = PathOf(runs) + (is_worst ? "" : fmt::format("-run-{}", run.number));
@@ -476,7 +477,7 @@ class TableRun {
     const auto written = WriteRunFiles(path, run.result, row.failure(), replay).and_then([&] {
       return WritePlan(path, run);
     });
-    if (!written) Stop(written.error());
+    if (!written) StopAtProblem(written.error());
     if (is_worst) {
       AddClusterRun(trace, results_);
       std::tie(row.path, row.plan, row.replay) = std::tuple(path + ".yaml", plan, replay);
@@ -542,7 +543,7 @@ class TableRun {
     for (size_t i = 0; !racing.empty() && trial.size() < kMostRuns; ++i) {
       const RowRuns& row = *racing[i % racing.size()];
       const auto variation = static_cast<int64_t>(kMostRepeats + i / racing.size());
-      trial.push_back({Varied(row, variation), rules_of(row)});
+      trial.push_back({VariedPlanOf(row, variation), rules_of(row)});
     }
     std::vector<const RowRuns*> controls;
     for (const RowRuns& row : rows_) {
