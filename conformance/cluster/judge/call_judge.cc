@@ -26,7 +26,7 @@ class CallJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
-  void Take(const ClusterEvent& event) override {
+  void TakeEvent(const ClusterEvent& event) override {
     if (event.kind == EventKind::kStep) OnStep(StepOf(event), event.As<ev::Step>().index);
     if (event.kind == EventKind::kKill) OnKill(event);
     const auto* const output = event.If<ev::Output>();

@@ -49,7 +49,7 @@ void ClusterJudge::Read(std::string_view lines) {
       trace_.events.push_back(std::move(*event));
       continue;
     }
-    Take(*event);
+    TakeEvent(*event);
     TakeSimulatedEffects(*event);
     const auto* const log = event->If<ev::Log>();
     const auto says = log ? MeaningOfLog(log->line) : std::nullopt;
@@ -57,21 +57,21 @@ void ClusterJudge::Read(std::string_view lines) {
     // The judges do not hear that a daemon reads a bad file, and so hold it to its old settings.
     constexpr std::array kOfReload = {LogMeaning::kReloads, LogMeaning::kRefusesReload,
                                       LogMeaning::kIgnoresSetting};
-    if (says && !(has_bad_file_ && IsListed(says->meaning, kOfReload))) Take({*event, *says});
+    if (says && !(has_bad_file_ && IsListed(says->meaning, kOfReload))) TakeEvent({*event, *says});
   }
 }
 
-void ClusterJudge::Take(const ClusterEvent& event) {
+void ClusterJudge::TakeEvent(const ClusterEvent& event) {
   if (IsOfService(event.If<ev::Output>(), Service::kSimulation)) {
     scheduler_output_ += event.As<ev::Output>().line;
   } else if (event.kind != EventKind::kKeys) {
     AddToTrace(event);
   }
-  all_.recoveries.Take(event, all_.cluster);
-  for (const auto& judge : judges_) judge->Before(event);
-  all_.cluster.Take(event);
-  for (const auto& judge : judges_) judge->Take(event);
-  for (ClusterEvent& verdict : verdicts_.Take()) AddToTrace(std::move(verdict));
+  all_.recoveries.TakeEvent(event, all_.cluster);
+  for (const auto& judge : judges_) judge->BeforeEvent(event);
+  all_.cluster.TakeEvent(event);
+  for (const auto& judge : judges_) judge->TakeEvent(event);
+  for (ClusterEvent& verdict : verdicts_.TakeNew()) AddToTrace(std::move(verdict));
 }
 
 // In real time, the effects of commands come from a simulated run. Each is taken right at the step
@@ -83,7 +83,7 @@ void ClusterJudge::TakeSimulatedEffects(const ClusterEvent& event) {
        ++at) {
     ClusterEvent effect = at->second;
     effect.at = event.at;
-    Take(effect);
+    TakeEvent(effect);
   }
 }
 
@@ -108,7 +108,7 @@ void ClusterJudge::Finish(const RunEnding& ending) {
   } else if (has(kStorm)) {
     leave_rest("a storm of datagrams ends the run");
   }
-  for (ClusterEvent& verdict : verdicts_.Take()) AddToTrace(std::move(verdict));
+  for (ClusterEvent& verdict : verdicts_.TakeNew()) AddToTrace(std::move(verdict));
 }
 
 // The judges read the original event, but the trace that users see must not contain secrets.

@@ -46,7 +46,7 @@ class ClusterJudge {
   [[nodiscard]] const std::string& scheduler_output() const { return scheduler_output_; }
 
  private:
-  void Take(const ClusterEvent& event);
+  void TakeEvent(const ClusterEvent& event);
   void TakeSimulatedEffects(const ClusterEvent& event);
   void AddToTrace(ClusterEvent event);
 

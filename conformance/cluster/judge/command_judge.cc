@@ -56,9 +56,9 @@ class CommandJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
-  void Before(const ClusterEvent& event) override { JudgeFailuresUntil(event.at - kLogDelay); }
+  void BeforeEvent(const ClusterEvent& event) override { JudgeFailuresUntil(event.at - kLogDelay); }
 
-  void Take(const ClusterEvent& event) override {
+  void TakeEvent(const ClusterEvent& event) override {
     switch (event.kind) {
       case EventKind::kStep:
         return OnStep(event.As<ev::Step>().index);
@@ -210,7 +210,7 @@ class CommandJudge : public EventJudge {
 
   void OnOutput(const ClusterEvent& event, const Key& key, const std::string& line) {
     Command& command = commands_[key];
-    ReportSanitizer(key, command.sanitizer.Take(event, line), command);
+    ReportSanitizer(key, command.sanitizer.TakeLine(event, line), command);
     OnMessage(event, key, line);
     if (!ExpectationOf(key).prints.empty()) command.output += line + "\n";
     constexpr size_t kMostLines = 10;

@@ -103,9 +103,9 @@ class DaemonJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
-  void Before(const ClusterEvent& event) override { JudgeRefusals(event.at - kLogDelay); }
+  void BeforeEvent(const ClusterEvent& event) override { JudgeRefusals(event.at - kLogDelay); }
 
-  void Take(const ClusterEvent& event) override {
+  void TakeEvent(const ClusterEvent& event) override {
     // With a CIB, kFormed comes only after pacemaker's first work. Its first line in the log
     // already shows that corosync has formed the cluster.
     if (event.kind == EventKind::kFormed ||
@@ -204,7 +204,7 @@ class DaemonJudge : public EventJudge {
     constexpr size_t kMostLines = 6;
     daemon.last_lines.push_back(line);
     if (daemon.last_lines.size() > kMostLines) daemon.last_lines.pop_front();
-    ReportSanitizer(daemon.sanitizer.Take(at, line), daemon, at.at);
+    ReportSanitizer(daemon.sanitizer.TakeLine(at, line), daemon, at.at);
   }
 
   void OnMeaning(TimeAndNode at, const ev::Says& says, DaemonHome& home) {
@@ -214,7 +214,7 @@ class DaemonJudge : public EventJudge {
     if (says.meaning == kMustEnd) home.daemon.has_reason = true;
     if (says.meaning == kLacksLink && !home.daemon.was_down) OnMissingLink(at, message, home);
     if (reloading_step_ && says.meaning == kIgnoresSetting)
-      verdicts_.Note({at, ev::NoEffect{*reloading_step_, true, message}});
+      verdicts_.AddOnce({at, ev::NoEffect{*reloading_step_, true, message}});
     // Only the daemon that was asked answers, but each one reads its own file.
     if (reloading_step_ && says.meaning == kRefusesReload) {
       verdicts_.Find(at, "command.expected/reload",

@@ -87,7 +87,7 @@ class GroupJudge {
   }
 
   void Run() {
-    for (const ClusterEvent& event : trace_.events) Take(event);
+    for (const ClusterEvent& event : trace_.events) TakeEvent(event);
     if (verdicts_.HasClause("group.gap"))
       verdicts_.Suspend(0, "group.same", "a gap makes the messages differ, too");
     for (size_t i = 0; i < members_.size(); ++i) {
@@ -111,8 +111,8 @@ class GroupJudge {
     verdicts_.Find(at, id, text, Only(NodeOfProcess(other)));
   }
 
-  void Take(const ClusterEvent& event) {
-    cluster_.Take(event);
+  void TakeEvent(const ClusterEvent& event) {
+    cluster_.TakeEvent(event);
     if (event.kind == EventKind::kWatch) {
       living_[event.node] = &members_.emplace_back(GroupMember{event.As<ev::Watch>().process});
       members_.back().synchronised_at = event.at;

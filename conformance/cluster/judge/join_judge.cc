@@ -35,7 +35,7 @@ class JoinJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
-  void Take(const ClusterEvent& event) override {
+  void TakeEvent(const ClusterEvent& event) override {
     using enum EventKind;
     if (event.kind == kAsks || event.kind == kSees || event.kind == kSends) busy_at_ = event.at;
     if (event.kind == kStart) closed_ &= ~Only(event.node);

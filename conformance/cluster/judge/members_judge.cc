@@ -43,9 +43,9 @@ class MembersJudge : public EventJudge {
     if (!rules_.whole_quorate) verdicts_.Suspend(0, "quorum.majority", kOtherVotes);
   }
 
-  void Before(const ClusterEvent& event) override { LookForSplit(event.at); }
+  void BeforeEvent(const ClusterEvent& event) override { LookForSplit(event.at); }
 
-  void Take(const ClusterEvent& event) override {
+  void TakeEvent(const ClusterEvent& event) override {
     if (event.node == kNoNode) {
       OnClusterEvent(event);
     } else {
@@ -98,7 +98,7 @@ class MembersJudge : public EventJudge {
           verdicts_.Remark({now}, text);
           verdicts_.Suspend(now, "quorum.split", rules_.may_split, "a part of quorum.split");
         } else {
-          verdicts_.Note({{now}, ev::Allowed{"quorum.split", text + "; " + rules_.may_split}});
+          verdicts_.AddOnce({{now}, ev::Allowed{"quorum.split", text + "; " + rules_.may_split}});
         }
       }
     }

@@ -81,38 +81,38 @@ class CodeReader {
     std::string function = {};
   };
 
-  bool Take(std::string_view text) { return TakePrefix(rest_, text); }
+  bool TakeIfNext(std::string_view text) { return TakePrefix(rest_, text); }
 
   bool TakeOperator() {
-    if (Take(" ") || Take("\t")) return true;
-    if (Take("\\\n")) {
+    if (TakeIfNext(" ") || TakeIfNext("\t")) return true;
+    if (TakeIfNext("\\\n")) {
       ++line_;
     } else if (rest_.starts_with('#')) {
       rest_.remove_prefix(std::min(rest_.find('\n'), rest_.size()));
-    } else if (Take("||")) {
+    } else if (TakeIfNext("||")) {
       ContinueList(FailureHandling::kTested);
-    } else if (Take("&&")) {
+    } else if (TakeIfNext("&&")) {
       ContinueList(FailureHandling::kUnclear);
-    } else if (Take("|")) {
+    } else if (TakeIfNext("|")) {
       ContinueList(FailureHandling::kNone);
-    } else if (Take("\n")) {
+    } else if (TakeIfNext("\n")) {
       ++line_;
       if (!continues_) EndList();
-    } else if (Take("&")) {
+    } else if (TakeIfNext("&")) {
       if (in_command_) commands_.back().quiet = false;
       EndList();
-    } else if (Take(";")) {
+    } else if (TakeIfNext(";")) {
       EndList();
-    } else if (Take("`")) {
+    } else if (TakeIfNext("`")) {
       in_backquotes_ = !in_backquotes_;
       in_backquotes_ ? OpenBlock(/*in_parentheses=*/false) : CloseBlock();
-    } else if (Take("()")) {
+    } else if (TakeIfNext("()")) {
       if (std::exchange(in_command_, false)) {
         function_ = std::exchange(commands_.back().words, {""}).back();
       }
-    } else if (Take("$(") || Take("(")) {
+    } else if (TakeIfNext("$(") || TakeIfNext("(")) {
       OpenBlock(/*in_parentheses=*/true);
-    } else if (Take(")")) {
+    } else if (TakeIfNext(")")) {
       // Without a "(", a ")" ends a pattern of `case`.
       blocks_.back().in_parentheses ? CloseBlock() : EndList();
     } else {

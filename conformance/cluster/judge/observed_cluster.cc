@@ -118,7 +118,7 @@ ObservedCluster::ObservedCluster(const ClusterPlan& plan, const std::vector<std:
   for (size_t i = 0; i < files.size(); ++i) configurations_.at(i).file = files[i];
 }
 
-void ObservedCluster::Take(const ClusterEvent& event) {
+void ObservedCluster::TakeEvent(const ClusterEvent& event) {
   if (event.kind == EventKind::kFormed) formed_ = event.at;
   if (event.kind == EventKind::kLook) looked_at_ = event.at;
   if (const auto* const step = event.If<ev::Step>()) {

@@ -3,7 +3,7 @@
 // No other code turns events of quorum, reach or power into state.
 //
 //   ObservedCluster cluster(plan, files);
-//   cluster.Take(event);                   // each one
+//   cluster.TakeEvent(event);                   // each one
 //   cluster[node].quorum().members == (cluster[node].reach & cluster.running())
 #pragma once
 
@@ -80,7 +80,7 @@ class ObservedCluster {
   // `files`: the corosync.conf with which each node begins.
   ObservedCluster(const ClusterPlan& plan, const std::vector<std::string>& files);
 
-  void Take(const ClusterEvent& event);
+  void TakeEvent(const ClusterEvent& event);
 
   [[nodiscard]] const ObservedNode& operator[](int node) const {
     return nodes_.at(static_cast<size_t>(node));

@@ -13,7 +13,7 @@ namespace {
 
 // Gives the cluster these events of its second node, at the instant 5.
 const ObservedNode& After(ObservedCluster& cluster, auto... events) {
-  (cluster.Take({{5, 1}, events}), ...);
+  (cluster.TakeEvent({{5, 1}, events}), ...);
   return cluster[1];
 }
 
@@ -66,7 +66,7 @@ TEST(ObservedCluster, KnowsWhosePacemakerStaysDown) {
 
 class ObservedSettings : public testing::Test {
  protected:
-  void Step(size_t index) { cluster_.Take({{}, ev::Step{index}}); }
+  void Step(size_t index) { cluster_.TakeEvent({{}, ev::Step{index}}); }
   [[nodiscard]] std::string Token() const { return cluster_.SettingsOf(1).at("totem.token"); }
 
   const ClusterPlan plan_ = ParseClusterPlan(R"(

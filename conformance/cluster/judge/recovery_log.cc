@@ -57,7 +57,7 @@ std::optional<std::string> RecoveryLog::IdOfStall(const std::string& clause, Nod
   return std::nullopt;
 }
 
-void RecoveryLog::Take(const ClusterEvent& event, const ObservedCluster& cluster) {
+void RecoveryLog::TakeEvent(const ClusterEvent& event, const ObservedCluster& cluster) {
   FollowSynchronisation(event, cluster);
   FollowForming(event, cluster);
   const auto* const says = event.If<ev::Says>();

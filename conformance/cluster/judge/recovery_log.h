@@ -1,7 +1,7 @@
 // The signs of known defects in what the daemons log about their recovery and synchronisation.
 //
 //   RecoveryLog log;
-//   log.Take(event, cluster);              // each one
+//   log.TakeEvent(event, cluster);              // each one
 //   log.IdOfStall("quorum.stale", nodes, since) // "quorum.stale/failed-list"
 #pragma once
 
@@ -22,7 +22,7 @@ inline namespace cluster {
 class RecoveryLog {
  public:
   // A line of a log comes before the event of its phase, so `cluster` has the phase that it ends.
-  void Take(const ClusterEvent& event, const ObservedCluster& cluster);
+  void TakeEvent(const ClusterEvent& event, const ObservedCluster& cluster);
 
   // The clause with the name of the known defect that has kept one of these nodes from a working
   // membership, at some time from `since` on.

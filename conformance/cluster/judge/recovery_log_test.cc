@@ -15,8 +15,8 @@ void Log(RecoveryLog& log, std::initializer_list<const char*> lines) {
   ObservedCluster cluster;
   for (const char* const line : lines) {
     const ev::Says says = MeaningOfLog(std::string("debug   [TOTEM ] ") + line).value();
-    log.Take({{5, 0}, says}, cluster);
-    if (says.phase != Phase::kNone) cluster.Take({{5, 0}, ev::Phase{says.phase}});
+    log.TakeEvent({{5, 0}, says}, cluster);
+    if (says.phase != Phase::kNone) cluster.TakeEvent({{5, 0}, ev::Phase{says.phase}});
   }
 }
 

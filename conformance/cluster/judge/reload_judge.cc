@@ -55,7 +55,7 @@ class ReloadJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
-  void Take(const ClusterEvent& event) override {
+  void TakeEvent(const ClusterEvent& event) override {
     FollowBadReload(event);
     if (event.kind == EventKind::kStep && StepOf(event).reloads()) {
       sets_keys_ = false;

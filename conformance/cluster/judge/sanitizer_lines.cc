@@ -39,7 +39,8 @@ std::string FunctionIn(const std::vector<std::string>& lines) {
 
 }  // namespace
 
-std::optional<SanitizerFinding> SanitizerLines::Take(TimeAndNode where, const std::string& text) {
+std::optional<SanitizerFinding> SanitizerLines::TakeLine(TimeAndNode where,
+                                                         const std::string& text) {
   if (open_) {
     const bool ends = text.starts_with(kSummaryHead);
     if (ends || open_->lines.size() < kMostReportLines) open_->lines.push_back(text);

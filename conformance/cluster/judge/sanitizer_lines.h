@@ -1,6 +1,6 @@
 // Finds the reports of the sanitizers of gcc and clang among the lines that a process prints.
 //
-//   if (const auto report = lines.Take(at, line)) verdicts.Find(report->begin, report->kind, ...);
+//   if (const auto report = lines.TakeLine(at, line)) verdicts.Find(report->begin, ...);
 #pragma once
 
 #include <optional>
@@ -22,7 +22,8 @@ struct SanitizerFinding {
 class SanitizerLines {
  public:
   // Returns the report that ends with this line.
-  [[nodiscard]] std::optional<SanitizerFinding> Take(TimeAndNode where, const std::string& text);
+  [[nodiscard]] std::optional<SanitizerFinding> TakeLine(TimeAndNode where,
+                                                         const std::string& text);
   // Call this after the last line. Returns an unfinished report, if there is one.
   [[nodiscard]] std::optional<SanitizerFinding> Finish();
 

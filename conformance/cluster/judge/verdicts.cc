@@ -45,7 +45,7 @@ void Verdicts::FindIn(const StackOwner& owner, TimeAndNode at, std::string id, s
     events_.emplace_back(at, ev::Report{true, 0, line});
 }
 
-void Verdicts::Note(const ClusterEvent& event) {
+void Verdicts::AddOnce(const ClusterEvent& event) {
   ClusterEvent anywhere = event;
   static_cast<TimeAndNode&>(anywhere) = {};
   if (noted_.insert(FormatEvent(anywhere)).second) events_.push_back(event);

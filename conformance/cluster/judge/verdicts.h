@@ -68,14 +68,14 @@ class Verdicts {
   // As Find, with the place in the source. `names_function`: a crash's id gets the function's name.
   void FindIn(const StackOwner& owner, TimeAndNode at, std::string id, std::string text,
               bool names_function = false, const std::vector<std::string>& report = {});
-  // Adds an event, unless one that differs at most in time and node was noted before.
-  void Note(const ClusterEvent& event);
-  void Remark(TimeAndNode at, const std::string& text) { Note({at, ev::Remark{text}}); }
+  // Adds an event, unless one that differs at most in time and node was added before.
+  void AddOnce(const ClusterEvent& event);
+  void Remark(TimeAndNode at, const std::string& text) { AddOnce({at, ev::Remark{text}}); }
 
   // Something is not judged, but the clauses (a list for NamesClause) can still be broken.
   void LeaveOut(TimeAndNode at, NotJudgedReason omission, const std::string& clauses,
                 const std::string& what, const std::string& why) {
-    Note({at, ev::LeftOut{omission, clauses, what, why}});
+    AddOnce({at, ev::LeftOut{omission, clauses, what, why}});
   }
   // The only way in which a judge stops: these clauses get no more findings, and their results say
   // why. Without `what` they are inapplicable, and the last line does not mention them.
@@ -101,7 +101,7 @@ class Verdicts {
   }
   [[nodiscard]] const std::optional<ClusterProblem>& problem() const { return problem_; }
   // Returns the verdicts that were added since the last call.
-  [[nodiscard]] std::vector<ClusterEvent> Take() { return std::exchange(events_, {}); }
+  [[nodiscard]] std::vector<ClusterEvent> TakeNew() { return std::exchange(events_, {}); }
 
  private:
   const std::vector<ClusterGlob> allowed_;
@@ -148,9 +148,9 @@ class EventJudge {
         verdicts_(all.verdicts) {}
   virtual ~EventJudge() = default;
   // The clock has reached the event, but `cluster_` has not taken it. Deadlines are judged here.
-  virtual void Before(const ClusterEvent& /*event*/) {}
+  virtual void BeforeEvent(const ClusterEvent& /*event*/) {}
   // `cluster_` has taken the event.
-  virtual void Take(const ClusterEvent& /*event*/) {}
+  virtual void TakeEvent(const ClusterEvent& /*event*/) {}
   // No more events come. `whole`: the first process has come to the end of the plan.
   virtual void Finish(Nanos /*now*/, bool /*whole*/) {}
 

@@ -64,8 +64,8 @@ std::string PacemakerStory::EndWantedFencings(const ClusterTrace& trace, NodeSet
   return text.empty() ? text : text + ": " + why;
 }
 
-std::string PacemakerStory::Take(const ClusterTrace& trace, const ClusterEvent& event) {
-  const bool changes = states_.Take(event);
+std::string PacemakerStory::TakeEvent(const ClusterTrace& trace, const ClusterEvent& event) {
+  const bool changes = states_.TakeEvent(event);
   if (const auto* const end = event.If<ev::Rest>()) {
     const bool are_back = std::ranges::all_of(wanted_fencings_, [&](const auto& fencing) {
       const auto [node, target] = fencing.first;

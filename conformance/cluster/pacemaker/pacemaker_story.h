@@ -14,7 +14,7 @@ inline namespace cluster {
 class PacemakerStory {
  public:
   // Takes each event. The sentence begins with its subject. Empty: there is nothing new to say.
-  [[nodiscard]] std::string Take(const ClusterTrace& trace, const ClusterEvent& event);
+  [[nodiscard]] std::string TakeEvent(const ClusterTrace& trace, const ClusterEvent& event);
   // Whether the subject of the event's sentence is the event's node.
   [[nodiscard]] static bool BeginsWithNode(const ClusterEvent& event) {
     return event.node != kNoNode && event.kind != EventKind::kResource &&

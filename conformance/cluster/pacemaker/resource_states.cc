@@ -38,7 +38,7 @@ Outages ResourceState::OutagesIn(Nanos begin, Nanos end) const {
 }
 
 ResourceStates::ResourceStates(const ClusterTrace& trace) {
-  for (const ClusterEvent& event : trace.events) Take(event);
+  for (const ClusterEvent& event : trace.events) TakeEvent(event);
 }
 
 const ResourceState& ResourceStates::Of(const std::string& id) const {
@@ -52,7 +52,7 @@ NodeSet ResourceStates::frozen() const {
   return nodes;
 }
 
-bool ResourceStates::Take(const ClusterEvent& event) {
+bool ResourceStates::TakeEvent(const ClusterEvent& event) {
   while (!frozen_until_.empty()) {
     const auto first =
         std::ranges::min_element(frozen_until_, {}, [](auto& one) { return one.second; });
@@ -61,7 +61,7 @@ bool ResourceStates::Take(const ClusterEvent& event) {
     frozen_until_.erase(first);
     UpdatePlacements(until);
   }
-  cluster_.Take(event);
+  cluster_.TakeEvent(event);
   if (event.node == kNoNode) return false;
   bool changes = false;
   if (event.kind == EventKind::kResource) {
@@ -138,7 +138,7 @@ int BusiestNode(const ClusterTrace& trace, NodeSet among) {
   ResourceStates states;
   const Nanos formed = trace.formed();
   for (const ClusterEvent& event : trace.events) {
-    if (event.at <= formed) states.Take(event);
+    if (event.at <= formed) states.TakeEvent(event);
   }
   const auto load = [&](int node) {
     return std::ranges::count_if(states.all(), [&](const auto& one) {

@@ -1,6 +1,6 @@
 // Where the resources of a run are, and were, as their agents have told.
 //
-//   ResourceStates states(trace);          // or: states.Take(event) for each
+//   ResourceStates states(trace);          // or: states.TakeEvent(event) for each
 //   states.all().at("vip").now().serving;
 #pragma once
 
@@ -62,7 +62,7 @@ class ResourceStates {
   explicit ResourceStates(const ClusterTrace& trace);
 
   // Returns whether the event changes an instance.
-  bool Take(const ClusterEvent& event);
+  bool TakeEvent(const ClusterEvent& event);
 
   // The resources by id, without those that have never started.
   [[nodiscard]] const std::map<std::string, ResourceState>& all() const { return all_; }

@@ -362,7 +362,7 @@ class Picture {
     if (const auto* step = event.If<ev::Step>()) RenderStep(event, *step);
     if (const auto* finding = event.If<ev::Finding>(); finding && event.at <= end_)
       RenderFinding(event, *finding);
-    if (const std::string sentence = story_.Take(trace_, event);
+    if (const std::string sentence = story_.TakeEvent(trace_, event);
         !sentence.empty() && event.at >= begin_)
       course_ +=
           fmt::format("<li>{} s: {}</li>\n", FormatSeconds(event.at - begin_), Html(sentence));
@@ -385,7 +385,7 @@ class Picture {
     } else if (phase && lane.forming_since < 0) {
       lane.forming_since = event.at;
     }
-    cluster_.Take(event);
+    cluster_.TakeEvent(event);
     UpdateBands(event.at);
   }
 

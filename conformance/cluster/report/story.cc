@@ -109,7 +109,7 @@ std::string ClusterStory::Finish(const ClusterTrace& trace) {
       for (const auto& [node, line] : quorum_) text += fit_(whole(event.at, node, line));
     }
     if (event.kind == EventKind::kStart) quorum_.erase(event.node);
-    if (const std::string sentence = pacemaker_.Take(trace, event); !sentence.empty()) {
+    if (const std::string sentence = pacemaker_.TakeEvent(trace, event); !sentence.empty()) {
       const size_t subject = trace.NameOf(event.node).size() + 1;
       text += fit_(PacemakerStory::BeginsWithNode(event)
                        ? whole(event.at, event.node, sentence.substr(subject))

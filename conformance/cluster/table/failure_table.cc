@@ -39,7 +39,7 @@ std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
   NodeSet fenced = 0;  // nodes being fenced now, perhaps by several nodes and devices
   PacemakerStory story;
   for (const ClusterEvent& event : trace.events) {
-    const std::string told = story.Take(trace, event);
+    const std::string told = story.TakeEvent(trace, event);
     if (event.at < formed) continue;
     const std::string node = trace.NameOf(event.node);
     const auto* const result = event.If<ev::FenceResult>();
@@ -81,7 +81,7 @@ std::vector<std::string> MinorEventsOf(const ClusterTrace& trace) {
   const Nanos formed = trace.formed();
   PacemakerStory story;
   for (const ClusterEvent& event : trace.events) {
-    std::string told = story.Take(trace, event);
+    std::string told = story.TakeEvent(trace, event);
     if (event.kind == EventKind::kPhase) told = "the membership changes";
     if (event.at > formed && !told.empty()) AddIfNew(told, sentences);
   }
@@ -146,7 +146,7 @@ bool HasLostQuorum(const ClusterTrace& trace) {
   for (const ClusterEvent& event : trace.events) {
     if (event.at > previous && (states.cluster().quorate() & ~states.frozen()) == 0) return true;
     previous = std::max(previous, event.at);
-    states.Take(event);
+    states.TakeEvent(event);
   }
   return false;
 }
@@ -185,7 +185,7 @@ Nanos LongestWithoutService(const ClusterTrace& trace) {
     longest = std::max(longest, std::min(std::max(from, previous), event.at) - last);
     if (from <= event.at) last = std::max(last, event.at);
     previous = event.at;
-    cluster.Take(event);
+    cluster.TakeEvent(event);
   }
   return longest;
 }
@@ -392,7 +392,7 @@ bool IsDisturbed(const ClusterTrace& trace) {
   int64_t taken = 0;
   for (const ClusterEvent& event : trace.events) {
     if (event.kind == EventKind::kStep && ++taken == steps) break;
-    cluster.Take(event);
+    cluster.TakeEvent(event);
     if (taken + 1 < steps) continue;
     const auto* const phase = event.If<ev::Phase>();
     if (event.kind == EventKind::kPower || LosesMember(cluster, event) ||

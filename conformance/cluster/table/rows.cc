@@ -473,7 +473,7 @@ bool MayRace(const PlannedRow& row, const ClusterTrace& first) {
   constexpr Nanos kSoon = 30 * kSecond;
   ObservedCluster cluster;
   for (const ClusterEvent& event : first.events) {
-    cluster.Take(event);
+    cluster.TakeEvent(event);
     if (!IsFencingOrReset(event)) continue;
     const auto* const fence = event.If<ev::Fence>();
     const ObservedNode& node = cluster[fence ? fence->target : event.node];

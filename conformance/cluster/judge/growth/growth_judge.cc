@@ -47,7 +47,7 @@ class GrowthJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
-  void Take(const ClusterEvent& event) override {
+  void TakeEvent(const ClusterEvent& event) override {
     if (const auto* const size = event.If<ev::Size>()) sizes_[event.node].push_back(*size);
     if (event.kind == EventKind::kStart) EndDaemon(event);
     if (event.kind != EventKind::kStep) return;

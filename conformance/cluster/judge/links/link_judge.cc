@@ -53,7 +53,7 @@ class LinkJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
-  void Take(const ClusterEvent& event) override {
+  void TakeEvent(const ClusterEvent& event) override {
     if (event.kind == EventKind::kLook) {
       for (auto& [index, node] : nodes_) node.links.clear();
     }

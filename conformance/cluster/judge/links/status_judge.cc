@@ -36,12 +36,12 @@ class StatusJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
-  void Take(const ClusterEvent& event) override {
+  void TakeEvent(const ClusterEvent& event) override {
     FollowChanges(event);
     if (const auto* const status = event.If<ev::PeerStatus>()) JudgeStatus(event, *status);
     if (const auto* const answer = event.If<ev::PeerAddresses>()) JudgeAddresses(event, *answer);
     if (const auto* const link = event.If<ev::Link>()) JudgeStatistics(event, *link);
-    if (cfgtool_.Take(event)) JudgeCfgtool(event);
+    if (cfgtool_.TakeEvent(event)) JudgeCfgtool(event);
   }
 
   void Finish(Nanos now, bool whole) override {

@@ -19,12 +19,12 @@ class PowerJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
-  void Before(const ClusterEvent& event) override {
+  void BeforeEvent(const ClusterEvent& event) override {
     if (std::exchange(now_, event.at) != event.at && std::exchange(has_changed_, false))
       MarkOutvoted();
   }
 
-  void Take(const ClusterEvent& event) override {
+  void TakeEvent(const ClusterEvent& event) override {
     if (event.kind == EventKind::kFormed) has_changed_ = true;
     if (event.kind == EventKind::kQuorum || event.kind == EventKind::kAwaitsWatchdog)
       follows_rejoin_ |= cluster_.With(&ObservedNode::has_rejoined) != 0;

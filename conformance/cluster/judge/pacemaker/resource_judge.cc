@@ -41,17 +41,17 @@ class ResourceJudge : public EventJudge {
  public:
   explicit ResourceJudge(ClusterJudgeState& all) : EventJudge(all) {
     for (const PlannedResource& resource : plan_.resources) {
-      if (HasAssumedScores(resource)) verdicts_.Note({{0}, ev::Assumed{resource.id}});
+      if (HasAssumedScores(resource)) verdicts_.AddOnce({{0}, ev::Assumed{resource.id}});
       if (resource.reached_from < 0) continue;
       const ClusterEvent clients({0, resource.reached_from}, ev::ReachedFrom{resource.id});
-      states_.Take(clients);
-      verdicts_.Note(clients);
+      states_.TakeEvent(clients);
+      verdicts_.AddOnce(clients);
     }
   }
 
-  void Take(const ClusterEvent& event) override {
+  void TakeEvent(const ClusterEvent& event) override {
     const NodeSet frozen = states_.frozen();
-    if (states_.Take(event) || states_.frozen() != frozen) JudgeInstanceCounts(event);
+    if (states_.TakeEvent(event) || states_.frozen() != frozen) JudgeInstanceCounts(event);
     CountStart(event);
     if (event.kind == EventKind::kFormed && !has_had_coordinator_ &&
         cluster_.With(&ObservedNode::has_lost_power) == 0)
@@ -271,7 +271,7 @@ class ResourceJudge : public EventJudge {
         RemarkOnDisabled(at, resource.id);
         continue;
       }
-      verdicts_.Note({at, ev::Stopped{.id = resource.id}});
+      verdicts_.AddOnce({at, ev::Stopped{.id = resource.id}});
       missing[reason].push_back(runs ? resource.id + " (promoted)" : resource.id);
     }
     for (const auto& [reason, ids] : missing) {
@@ -300,7 +300,7 @@ class ResourceJudge : public EventJudge {
     for (const auto& [cause, nodes] : causes) {
       const auto& [why, is_ban] = cause;
       if (why.empty()) continue;
-      verdicts_.Note({at, ev::NeedsCleanup{nodes, is_ban, id}});
+      verdicts_.AddOnce({at, ev::NeedsCleanup{nodes, is_ban, id}});
       verdicts_.Remark(at, fmt::format("{} needs `crm_resource --cleanup --resource={}`: on {}, {}",
                                        id, ShellWord(id), trace_.NamesOf(nodes), why));
     }
@@ -318,7 +318,8 @@ class ResourceJudge : public EventJudge {
     const auto runs = [&](const NodeView& node) { return !node.answer.NodesOf(device).empty(); };
     // Without quorum everything stops, which the summary says anyway.
     if (Answer().exists() && quorate_ != 0 && std::ranges::none_of(nodes_, runs)) {
-      verdicts_.Note({at, ev::Stopped{true, Answer().HasFailed(device).value_or(false), device}});
+      verdicts_.AddOnce(
+          {at, ev::Stopped{true, Answer().HasFailed(device).value_or(false), device}});
       return verdicts_.Remark(
           at, "the fence device " + device + " is stopped: " + Answer().WhyStopped(device, false));
     }

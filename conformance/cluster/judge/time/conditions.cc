@@ -171,7 +171,7 @@ void Conditions::ChangeNetwork(const ClusterStep& step, Nanos now) {
   uneven_ = reach != partly || plan_.Where(is_odd) != 0;
 }
 
-bool Conditions::Take(const ClusterStep& step, Nanos now, const ObservedCluster& cluster) {
+bool Conditions::TakeStep(const ClusterStep& step, Nanos now, const ObservedCluster& cluster) {
   if (step.row().changes_network()) {
     const bool was_good = are_good();
     ChangeNetwork(step, now);

@@ -2,7 +2,7 @@
 // good or fully cut, and its settings are those whose effect on time is known.
 //
 //   Conditions conditions(plan, text_of_corosync_conf);
-//   conditions.Take(step, now, cluster);
+//   conditions.TakeStep(step, now, cluster);
 //   if (conditions.are_good()) ...
 #pragma once
 
@@ -32,7 +32,7 @@ class Conditions {
   Conditions(const ClusterPlan& plan, std::string_view configuration);
 
   // Returns whether the step is a reason for a new membership.
-  bool Take(const ClusterStep& step, Nanos now, const ObservedCluster& cluster);
+  bool TakeStep(const ClusterStep& step, Nanos now, const ObservedCluster& cluster);
   // All daemons have read the file of the last reload.
   void TakeReloaded() { shortest_ = longest_ = TimeoutsOfFile(); }
 

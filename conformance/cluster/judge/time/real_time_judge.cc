@@ -22,9 +22,9 @@ class RealTimeJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
-  // This is Before and not Take, so that a delay is recorded before the other judges can report a
-  // deadline that was missed because of it.
-  void Before(const ClusterEvent& event) override {
+  // This is BeforeEvent and not TakeEvent, so that a delay is recorded before the other judges can
+  // report a deadline that was missed because of it.
+  void BeforeEvent(const ClusterEvent& event) override {
     if (event.kind == EventKind::kRealTime) {
       is_real_ = true;
       verdicts_.Doubt("resource.outage", "in real time it depends on this machine's processors");

@@ -48,11 +48,11 @@ class TimeJudge : public EventJudge {
     FollowConditions();
   }
 
-  void Before(const ClusterEvent& event) override {
+  void BeforeEvent(const ClusterEvent& event) override {
     if (std::exchange(now_, event.at) != event.at) JudgeDeadlines();
   }
 
-  void Take(const ClusterEvent& event) override {
+  void TakeEvent(const ClusterEvent& event) override {
     if (event.kind == EventKind::kFormed) {
       for (TimedNode& node : nodes_) node.rings = 0;
     }
@@ -163,7 +163,7 @@ class TimeJudge : public EventJudge {
     const bool was_stable = IsStable();
     const bool had_loss = conditions_.loses();
     if (step.has(StepRow::kReloadsSections)) unread_ = cluster_.running();
-    if (conditions_.Take(step, now_, cluster_))
+    if (conditions_.TakeStep(step, now_, cluster_))
       JustifyChangesUntil(now_ + (was_good ? 0 : conditions_.longest_delay()));
     FollowConditions();
     if (step.changes_links() && knows_settings_ && (was_stable || continues_cut)) {

@@ -18,8 +18,8 @@ class QuorumtoolJudge : public EventJudge {
  public:
   using EventJudge::EventJudge;
 
-  void Take(const ClusterEvent& event) override {
-    if (!output_.Take(event)) return;
+  void TakeEvent(const ClusterEvent& event) override {
+    if (!output_.TakeEvent(event)) return;
     const auto [is_quorate, members] = cluster_[event.node].quorum();
     output_.Expect("its exit status", std::to_string(event.As<ev::Status>().status),
                    is_quorate ? "0" : "2");

@@ -15,7 +15,7 @@ constexpr char kNotCalm[] = "the membership or the quorum has changed meanwhile"
 
 }  // namespace
 
-bool ToolOutput::Take(const ClusterEvent& event) {
+bool ToolOutput::TakeEvent(const ClusterEvent& event) {
   using enum EventKind;
   if (const auto* const peer = event.If<ev::Peer>()) {
     peers_[peer->id] = *peer;

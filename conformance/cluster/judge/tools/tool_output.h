@@ -1,7 +1,7 @@
 // Collects what one of corosync's status tools prints at the end of a plan with `tools`. Its text
 // is what administrators and their scripts read, so that is what the judges parse.
 //
-//   if (output.Take(event)) output.Expect("the node id", output.After("Node ID: "), "2");
+//   if (output.TakeEvent(event)) output.Expect("the node id", output.After("Node ID: "), "2");
 #pragma once
 
 #include <map>
@@ -23,7 +23,7 @@ class ToolOutput {
       : tool_(tool), id_(std::move(id)), verdicts_(verdicts) {}
 
   // Returns true if the tool ends with this event, and no membership has changed meanwhile.
-  bool Take(const ClusterEvent& event);
+  bool TakeEvent(const ClusterEvent& event);
   // Blames a tool that has not ended. `is_wanted`: the plan has `tools`.
   void Finish(Nanos now, bool is_wanted);
   void LeaveOut(const std::string& why, NotJudgedReason reason = NotJudgedReason::kPartial);

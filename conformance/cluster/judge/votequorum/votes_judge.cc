@@ -18,7 +18,7 @@ class VotesJudge : public EventJudge {
     if (!voting_) verdicts_.Suspend(0, kClause, kUncovered);
   }
 
-  void Take(const ClusterEvent& event) override {
+  void TakeEvent(const ClusterEvent& event) override {
     if (verdicts_.IsSuspended(kClause)) return;
     // votequorum(5) does not say how a tie breaker or a device follows a change of the nodelist.
     if (unlisted_ != 0 && (voting_->features.tie_breaker || voting_->features.device)) {

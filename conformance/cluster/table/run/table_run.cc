@@ -388,8 +388,8 @@ class TableRun {
     }
     if (runs.all.size() == 1 && !runs.ids.empty()) progress_.SayFinding({});
     if (is_news) runs.kept.push_back(std::move(run));
-    // The plan of a row can be used while the table goes on. Save writes it again, and says if that
-    // fails.
+    // The plan of a row can be used while the table goes on. SaveRun writes it again, and says if
+    // that fails.
     if (runs.all.size() == 1) static_cast<void>(WritePlan(PathOf(runs), runs.kept[0]));
   }
 
