@@ -39,7 +39,7 @@ class ProbeMaker {
       plan_.nodes.push_back({"node" + std::to_string(i + 1)});
       if (options_.has_other) plan_.nodes.back().build = static_cast<int>(random_.Below(2));
     }
-    // One ring more than the links need lets a reload add a link.
+    // With knet the machines get a spare ring, so that a reload can add a link.
     plan_.rings =
         row_.has_udpu() ? 1 : std::max(last_link_ + 1, 2 + static_cast<int>(last_link_ == 1));
     plan_.corosync = SectionsOfChange(KeysOfRow(), {});
@@ -54,7 +54,7 @@ class ProbeMaker {
     if (random_.Below(3) == 0) ReloadBadFile();
     Reload();
     CutAndRepair();
-    // The timing is not judged after this, so it comes last.
+    // This comes last, because the timing is not judged once nodes have different keys.
     FailPowerAndChangeKey();
     return std::move(plan_);
   }
@@ -111,7 +111,8 @@ class ProbeMaker {
     return keys;
   }
 
-  // The sections that make `keys` of `before`. No `before`: of the file that cmapsim writes.
+  // Returns the sections that change the keys `before` into `keys`. If `before` is empty, they
+  // apply to the file that cmapsim writes.
   [[nodiscard]] std::string SectionsOfChange(const KeysOfFile& keys,
                                              const KeysOfFile& before) const {
     ConfigurationFile file("");

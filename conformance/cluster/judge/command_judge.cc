@@ -85,7 +85,8 @@ class CommandJudge : public EventJudge {
         return LeaveOutSbd(event, "systemd ends the start of sbd after " +
                                       FormatDuration(event.As<ev::SbdTimesOut>().timeout));
       case EventKind::kFenceResult:
-        // pacemaker ends when it hears that its node was fenced, which is wrong after a boot.
+        // pacemaker exits when it hears that its own node was fenced. That is excused only if the
+        // node has never lost its power: after a boot, the fencing should be over.
         if (const auto& [target, succeeds, why] = event.As<ev::FenceResult>();
             succeeds && !cluster_[target].has_lost_power) {
           fenced_alive_ |= Only(target);

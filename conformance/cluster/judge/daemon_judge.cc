@@ -215,7 +215,7 @@ class DaemonJudge : public EventJudge {
     if (says.meaning == kLacksLink && !home.daemon.was_down) OnMissingLink(at, message, home);
     if (reloading_step_ && says.meaning == kIgnoresSetting)
       verdicts_.AddOnce({at, ev::NoEffect{*reloading_step_, true, message}});
-    // Only the daemon that was asked answers, but each one reads its own file.
+    // The log shows a refusal on any node, while only the daemon that was asked answers the step.
     if (reloading_step_ && says.meaning == kRefusesReload) {
       verdicts_.Find(at, "command.expected/reload",
                      PlaceOfComplaint(case_, cluster_.FileOf(at.node), says.line) +

@@ -369,7 +369,7 @@ ErrorOr<ClusterPlan> ParseClusterPlan(std::string_view text, const std::string& 
     if (!root) return Error(root.error());
     return ClusterReader(text, names_in, *source).Read(*root);
   } catch (const Mistake& mistake) {
-    if (file.empty()) return Error(mistake.message);  // nobody has written this plan
+    if (file.empty()) return Error(mistake.message);  // the plan has no file to point into
     return Error(AtPlace(file, mistake.line, mistake.column, mistake.message));
   }
 }

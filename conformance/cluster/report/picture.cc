@@ -95,7 +95,7 @@ class Picture {
         lanes_(trace.names.size()),
         resources_(trace),
         has_links_(std::ranges::any_of(trace.events, &ChangesLinks)) {
-    // What is found at the last instant needs some space.
+    // A whole run gets a right margin, for the marks of findings at its last instant.
     end_ = view.to > from_ ? std::min(view.to, end_) : end_ + (end_ - begin_) / 25;
   }
 
@@ -168,7 +168,7 @@ class Picture {
     }
   }
 
-  // An inner picture cuts off what is too long.
+  // The label is a nested <svg>, which clips a text that is too long.
   static std::string Label(double x, double y, double width, const std::string& text) {
     return fmt::format(R"(<svg x="{0:.1f}" y="{1}" width="{2:.1f}" height="{3}">)"
                        R"(<text x="4" y="18"><title>{4}</title>{4}</text></svg>)"

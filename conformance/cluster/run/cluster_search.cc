@@ -41,7 +41,7 @@ class Searcher {
       }
       if (!has_stopped || MustStop() || WasInterrupted()) break;
     }
-    // If each run has left out what was asked for, the last one stands for all.
+    // If no run has judged what was asked for, the last run is saved as the example.
     if (results_.cases > 0 && results_.clusters.skipped == results_.cases &&
         results_.problem.empty() && !settings_.stops_at_problem)
       ReportUnjudgedRun(last_judged_.first, results_.clusters.omitted + "\n", last_judged_.second);

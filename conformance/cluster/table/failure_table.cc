@@ -327,7 +327,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   std::vector<std::string> clauses;
   const std::vector<ev::Finding> findings = trace.findings(glob);
   for (const ev::Finding& finding : findings) AddIfNew(ClauseOfId(finding.id), clauses);
-  // The commands of such a row cause its failure, and undo it.
+  // Such a row may inject and undo its failure by commands, so one that fails spoils the row.
   const bool lacks_failure = rules.must_serve && clauses.empty() && HasFailedCommand(trace);
   if (lacks_failure) sentences.emplace_back("the command of the row fails");
   const bool is_judged =

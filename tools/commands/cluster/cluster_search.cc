@@ -203,7 +203,8 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
   auto status = ReportClusters(options, results, text);
   if (status && !options.old_results.empty() && !Interrupted())
     status = CompareWith(*old_results, Concluded(results), expected, options.verbose);
-  // The finding at which the search has stopped does not count, and the rest has not run.
+  // If the search has stopped at a finding that then does not count, it is incomplete: the
+  // remaining plans have not run.
   const bool has_stopped =
       settings.stops_at_finding && has_runs_left &&
       std::ranges::any_of(results.clusters.findings, [&](const ClusterFinding& one) {

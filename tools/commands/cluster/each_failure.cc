@@ -125,7 +125,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   own.Claim();
   const std::string& directory = own.path();
   const std::string json = directory + "/table" + options.ShardSuffix() + ".json";
-  std::remove(json.c_str());  // it must not pass for this table's if that fails
+  std::remove(json.c_str());  // if this table fails, no older result may pass for its own
   const std::string guess = files->guesses_watchdog ? NoteOnProxmox(plan) : "";
   // This note is not wrapped, so that the user can paste the command in it.
   if (!guess.empty()) fmt::print(stderr, "cmapsim: note: {}\n", guess);

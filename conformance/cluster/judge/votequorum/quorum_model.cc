@@ -201,7 +201,8 @@ void QuorumModel::Settle(NodeSet members) {
   if (members == running_ && leaving_ == 0 && voting_.VotesOf(members) >= voting_.expected()) {
     least_expected_ = std::max(least_expected_, voting_.expected());
     downscales_ = false;
-    // A tie does not begin a new window, so an earlier one may still end in it.
+    // A tie does not restart the window of last_man_standing. So with a tie breaker, an earlier
+    // window may still end during a tie, and must be remembered.
     if (!voting_.features.tie_breaker) window_begin_.reset();
   }
   if (!settled || settled->standing.members != members) settled = Successor(members, since);
