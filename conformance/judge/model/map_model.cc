@@ -45,18 +45,6 @@ std::optional<HeldValue> Counted(const HeldValue& value, bool up) {
 
 }  // namespace
 
-bool IsWrapped(const HeldValue& value, bool up) {
-  const size_t bits = 8 * value.bytes.size();
-  uint64_t number = 0;
-  std::memcpy(&number, value.bytes.data(), value.bytes.size());
-  const auto kind = static_cast<int>(value.type);
-  const bool is_signed = (kind - static_cast<int>(ValueType::kInt8)) % 2 == 0;
-  const uint64_t all = ~uint64_t{0} >> (64 - bits);
-  const uint64_t greatest = is_signed ? all >> 1 : all;
-  const uint64_t least = is_signed ? greatest + 1 : 0;
-  return number == (up ? least : greatest);
-}
-
 bool ValueFits(const Value& value) {
   // The limit is ICMAP_MAX_VALUE_LEN of corosync 3.1.7. The pages name none, so longer values are
   // not judged.

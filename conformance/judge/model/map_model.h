@@ -42,9 +42,6 @@ struct HeldValue {
 // Returns how the map stores a value that is passed to cmap_set. Nothing: the value does not fit.
 [[nodiscard]] std::optional<HeldValue> Hold(const Value& value);
 
-// Tells whether an increment (`up`) or a decrement that gives this value must have wrapped around.
-[[nodiscard]] bool IsWrapped(const HeldValue& value, bool up);
-
 // Limits of key names in cmap_set(3).
 inline constexpr size_t kLongestKey = 255;  // CMAP_KEYNAME_MAXLEN
 // Tells whether cmap_set(3) allows a key name of this length.

@@ -97,7 +97,9 @@ std::string_view Suspect(const MapModel::Entry& entry) {
   if (!ShortcutThatSet(entry).empty()) return ShortcutThatSet(entry);
   if (!IsCounted(entry)) return id::cmap_get_value;
   const bool up = entry.cause->op == Op::kInc;
-  if (IsWrapped(*entry.value, up)) return up ? id::cmap_inc_overflow : id::cmap_dec_overflow;
+  const bool has_wrapped =
+      ValuePart(entry.value->type, entry.value->bytes).ends_with(up ? "least" : "most");
+  if (has_wrapped) return up ? id::cmap_inc_overflow : id::cmap_dec_overflow;
   return up ? id::cmap_inc_increases : id::cmap_dec_decreases;
 }
 
