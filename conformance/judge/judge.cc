@@ -11,7 +11,6 @@
 #include "conformance/judge/aftermath.h"
 #include "conformance/judge/concurrent/judge_history.h"
 #include "conformance/judge/history.h"
-#include "conformance/judge/sequential/judge_process.h"
 #include "conformance/judge/sequential/rules.h"
 #include "conformance/judge/sequential/walk.h"
 #include "conformance/judge/timing.h"

@@ -1,5 +1,3 @@
-#include "conformance/judge/sequential/judge_process.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -7,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "conformance/judge/sequential/rules.h"
 #include "conformance/judge/sequential/walk.h"
 #include "conformance/judge/timing.h"
 #include "conformance/spec/clause_ids.h"

@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
+#include <vector>
 
 #include "conformance/judge/function_clauses.h"
 #include "conformance/judge/sequential/callback_match.h"
@@ -78,6 +79,12 @@ void JudgeLeftovers(RunState& state, const History& history, std::string_view tr
 // Notes the library's memory if the sleep shows it. JudgeGrowth compares such readings.
 void NoteMemory(RunState& state, const History& history, const Call& sleep);
 void JudgeGrowth(RunState& state);
+
+// judge_process.cc. Records what a library does to the program's process: what its calls have
+// changed (sim/plan/client/process_state.h), and whether it holds back a signal that comes in a
+// wait.
+void JudgeProcess(const History& history, const JudgeOptions& options,
+                  std::vector<Observation>& observations);
 
 // judge_faults.cc. Judges an error that a fault explains, and applies what the call may have done.
 // Returns false if the usual rules must judge the call.
