@@ -94,10 +94,8 @@ void AddErrorSituations(std::vector<Property>& out);
 void AddBacklogSituations(std::vector<Property>& out);
 // Dispatches with an invalid type or handle.
 void AddInvalidSituations(std::vector<Property>& out);
-// cmap_initialize, cmap_finalize and cmap_fd_get.
+// cmap_initialize, cmap_finalize and cmap_fd_get, and each function with invalid handles.
 void AddLifecycleProperties(std::vector<Property>& out);
-// Each function with finalized handles, and with handles that were never issued.
-void AddHandleProperties(std::vector<Property>& out);
 // New handles that take an old handle's place in a table, while something of the old is pending.
 void AddReusedSlotProperties(std::vector<Property>& out);
 // More pending events than a connection's ring buffer or socket holds.

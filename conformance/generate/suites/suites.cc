@@ -83,7 +83,6 @@ const std::vector<Property>& AllProperties() {
     suite::AddInvalidSituations(all);
     suite::AddErrorSituations(all);
     suite::AddLifecycleProperties(all);
-    suite::AddHandleProperties(all);
     suite::AddReusedSlotProperties(all);
     suite::AddFullRingProperties(all);
     suite::AddTrackingProperties(all);
