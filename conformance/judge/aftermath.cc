@@ -12,6 +12,7 @@
 #include "conformance/judge/observation_text.h"
 #include "conformance/judge/observations.h"
 #include "conformance/judge/sequential/rules.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace judge {
@@ -175,7 +176,7 @@ class Aftermath {
       return is_in_time(other) && other.returned > failed.hit.line &&
              MayShareConnection(other, *failed.in) &&
              ((NamesFunction(entry.after, other) && !SparesTracker(other, failed, seen)) ||
-              (wrong.contains(&other) && Names(entry.after, kWrongResult)));
+              (wrong.contains(&other) && IsListed(kWrongResult, entry.after)));
     };
     return entry.after.empty() || std::ranges::any_of(history_.operations, has_happened);
   }
@@ -234,14 +235,11 @@ class Aftermath {
     });
   }
 
-  static bool Names(const std::vector<std::string>& list, std::string_view word) {
-    return std::ranges::count(list, word) > 0;
-  }
   // A typed function also counts as that of its page. A poll uses the descriptor of cmap_fd_get.
   static bool NamesFunction(const std::vector<std::string>& list, const Operation& call) {
     const Op op = call.step->op == Op::kPoll ? Op::kFdGet : call.step->op;
     return IsLibraryCall(op) &&
-           (Names(list, FunctionClauses(op).function) || Names(list, FunctionOf(op)));
+           (IsListed(FunctionClauses(op).function, list) || IsListed(FunctionOf(op), list));
   }
 
   // cmap_finalize needs no reply, so only damaged memory breaks it: a table that got no memory, or

@@ -11,8 +11,8 @@
 
 #include "conformance/judge/function_clauses.h"
 #include "conformance/spec/clause.h"
+#include "sim/core/lists.h"
 #include "sim/core/random.h"
-#include "sim/plan/trace/line.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
@@ -155,15 +155,9 @@ void ExpectBears(const Plan& plan, const std::string& trace) {
   }
 }
 
-std::vector<std::string> LinesOf(std::string_view text) {
-  std::vector<std::string> lines;
-  while (!text.empty()) lines.emplace_back(TakeLine(text).text);
-  return lines;
-}
-
 TEST(JudgeTest, AcceptsLinesInAnyOrder) {
   const Plan plan = PlanOf(kSteps);
-  const std::vector<std::string> lines = LinesOf(kTrace);
+  const std::vector<std::string> lines = SplitLines(kTrace);
   Random random(7);
   for (int round = 0; round < 5000; ++round) {
     std::string trace;
@@ -185,7 +179,7 @@ TEST(JudgeTest, AcceptsAnyWords) {
   Random random(11);
   for (int round = 0; round < 5000; ++round) {
     std::string trace;
-    for (std::string line : LinesOf(kTrace)) {
+    for (std::string line : SplitLines(kTrace)) {
       if (random.Below(4) == 0) {
         const size_t at = line.find_last_of(" =");
         line = line.substr(0, at + 1) + words[random.Below(std::size(words))];

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace judge {
@@ -10,12 +10,6 @@ inline namespace judge {
 void Observations::Add(Observation&& seen) {
   seen.part = about_;
   seen_.push_back(std::move(seen));
-}
-
-bool Observations::ShowsFirst(std::string_view clause) {
-  if (std::ranges::find(shown_, clause) != shown_.end()) return false;
-  shown_.push_back(clause);
-  return true;
 }
 
 void StepObserver::Add(std::string_view clause, std::string_view outcome, Conformity conformity,
@@ -33,12 +27,12 @@ void StepObserver::Conforms(std::string_view clause, std::string_view outcome,
                             const Situation& situation) const {
   // A long run would otherwise need hundreds of megabytes to say the same again and again.
   constexpr size_t kEnoughEvidence = 5'000;
-  if (all_->seen_.size() >= kEnoughEvidence && !all_->ShowsFirst(clause)) return;
+  if (all_->seen_.size() >= kEnoughEvidence && !AddIfNew(clause, all_->shown_)) return;
   Add(clause, outcome, Conformity::kConforms, {}, situation);
 }
 
 void StepObserver::ConformsOnce(std::string_view clause, std::string_view outcome) const {
-  if (all_->ShowsFirst(clause)) Add(clause, outcome, Conformity::kConforms, {}, {});
+  if (AddIfNew(clause, all_->shown_)) Add(clause, outcome, Conformity::kConforms, {}, {});
 }
 
 void StepObserver::Departs(std::string_view clause, std::string_view outcome, std::string detail,

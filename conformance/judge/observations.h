@@ -40,9 +40,6 @@ class Observations {
   friend class StepObserver;
   friend class ScopedPart;
 
-  // Tells whether the clause is new in `shown_`, and puts it there.
-  bool ShowsFirst(std::string_view clause);
-
   std::vector<Observation> seen_;
   std::string_view about_;  // goes into each observation's part; see ScopedPart
   // Clauses that are reported only once. They are few, so a linear search is enough.

@@ -10,6 +10,7 @@
 #include "conformance/spec/clause_ids.h"
 #include "conformance/spec/keys/statistics.h"
 #include "conformance/spec/part_words.h"
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 
@@ -180,8 +181,7 @@ Names StatisticsOf() {
   constexpr std::string_view kOwnClauses[] = {"tx_total_retries", "queue_size", "service_id"};
   Names names;
   for (const Statistic& statistic : Statistics()) {
-    const bool own = std::find(std::begin(kOwnClauses), std::end(kOwnClauses), statistic.name) !=
-                     std::end(kOwnClauses);
+    const bool own = IsListed(statistic.name, kOwnClauses);
     if (statistic.group == kGroup && !own) names.emplace_back(statistic.name);
   }
   return names;
@@ -275,8 +275,7 @@ void AddShownParts(const Observation& seen, const Step* step, std::vector<size_t
   const Entry& entry = at->second;
   const Sink show = [&](std::string_view part) {
     const auto place = entry.places.find(part);
-    if (place == entry.places.end()) return;
-    if (std::ranges::find(shown, place->second) == shown.end()) shown.push_back(place->second);
+    if (place != entry.places.end()) AddIfNew(place->second, shown);
   };
   for (const Dimension* dimension : entry.dimensions) dimension->shown(seen, step, show);
 }
