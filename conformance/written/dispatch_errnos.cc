@@ -2,6 +2,8 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
+
 #include "conformance/spec/clause_ids.h"
 #include "conformance/spec/errno_codes.h"
 #include "sim/plan/host_calls.h"

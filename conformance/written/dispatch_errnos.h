@@ -7,13 +7,12 @@
 // Calls that corosync 3.1.7 does not make are not judged.
 #pragma once
 
-#include <algorithm>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "conformance/written/dispatch_matrix.h"
 #include "conformance/written/written_case.h"
+#include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace written {
@@ -29,13 +28,8 @@ inline namespace written {
 // items.
 template <typename T, typename Name>
 [[nodiscard]] auto GroupedByName(const std::vector<T>& items, Name name) {
-  std::vector<std::pair<std::string, std::vector<T>>> groups;
-  for (const T& item : items) {
-    const std::string text = name(item);
-    auto at = std::ranges::find_if(groups, [&](const auto& group) { return group.first == text; });
-    if (at == groups.end()) at = groups.insert(at, {text, {}});
-    at->second.push_back(item);
-  }
+  InOrder<std::string, std::vector<T>> groups;
+  for (const T& item : items) groups[name(item)].push_back(item);
   return groups;
 }
 
