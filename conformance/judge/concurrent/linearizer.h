@@ -39,8 +39,7 @@ class Linearizer {
   using State = typename Model::State;
   using Operation = typename Model::Operation;
 
-  explicit Linearizer(Model model, int64_t limit = kWorkLimit)
-      : model_(std::move(model)), limit_(limit), candidates_{{{}, model_.Init()}} {}
+  explicit Linearizer(Model model) : model_(std::move(model)), candidates_{{{}, model_.Init()}} {}
 
   void Begin(Operation operation) { open_.push_back(operation); }
 
@@ -83,7 +82,7 @@ class Linearizer {
 
   [[nodiscard]] size_t size() const { return candidates_.size(); }
   [[nodiscard]] int64_t work() const { return work_; }
-  [[nodiscard]] bool gave_up() const { return work_ > limit_; }
+  [[nodiscard]] bool gave_up() const { return work_ > kWorkLimit; }
 
  private:
   struct Candidate {
@@ -158,7 +157,6 @@ class Linearizer {
   }
 
   Model model_;
-  int64_t limit_;
   int64_t work_ = 0;
   std::vector<Candidate> candidates_;
   std::vector<Operation> open_;  // those that may take effect
