@@ -2,8 +2,6 @@
 # its sentences of earlier releases stay in earlier/. errno_codes.h has the codes that an errno may
 # give.
 
-# What the pages promise, and what is known of corosync.
-
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 load(":embed.bzl", "embed_texts")
 
