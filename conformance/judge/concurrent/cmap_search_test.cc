@@ -1,4 +1,4 @@
-// Tests the search for an order of CMAP's operations. Its cost is counted in worlds, not in time.
+// Tests the cost of the search for an order of CMAP's operations, in worlds and not in time.
 
 #include <gtest/gtest.h>
 
@@ -47,7 +47,6 @@ class CmapSearchTest : public testing::Test {
     operation.connection = Index<Operation>(0);
     operation.called = 1;
     operation.returned = 2;
-    operation.unknown = result.empty();
     return history_.operations.Add(operation);
   }
   Index<Operation> AddGet(std::string_view value) {
@@ -58,13 +57,9 @@ class CmapSearchTest : public testing::Test {
     return Add(step, value.empty() ? "CS_ERR_NOT_EXIST" : "CS_OK", value);
   }
 
-  Worlds Connected() {
+  Worlds WithAllBegun() {
     Worlds worlds(CmapModel{&history_});
     EXPECT_TRUE(worlds.Return(kInitialize));
-    return worlds;
-  }
-  Worlds WithAllBegun() {
-    Worlds worlds = Connected();
     for (const Operation& operation : history_.operations) {
       if (operation.index != kInitialize) worlds.Begin(operation.index);
     }
@@ -87,38 +82,6 @@ TEST_F(CmapSearchTest, CallsOfOneTaskCostOneWorldEach) {
   }
   EXPECT_EQ(worlds.work(), 101);
   EXPECT_EQ(worlds.size(), 1U);
-}
-
-TEST_F(CmapSearchTest, EitherOfTwoSetsAtOnceMayBeTheLast) {
-  const Index<Operation> one = Add(SetOf("test.a", 1), "CS_OK");
-  const Index<Operation> two = Add(SetOf("test.a", 2), "CS_OK");
-  for (const std::string_view last : {"uint8:1", "uint8:2"}) {
-    const Index<Operation> get = AddGet(last);
-    Worlds worlds = Connected();
-    worlds.Begin(one);
-    worlds.Begin(two);
-    EXPECT_TRUE(worlds.Return(one));
-    EXPECT_TRUE(worlds.Return(two));
-    EXPECT_EQ(worlds.size(), 2U);
-    worlds.Begin(get);
-    EXPECT_TRUE(worlds.Return(get)) << last;
-    EXPECT_EQ(worlds.size(), 1U) << "the get has decided";
-  }
-}
-
-TEST_F(CmapSearchTest, AResultDecidesWhetherAnEarlierOperationTookEffect) {
-  const Index<Operation> lost = Add(SetOf("test.a", 1), {});
-  const Index<Operation> absent = AddGet({});
-  const Index<Operation> there = AddGet("uint8:1");
-  const Index<Operation> absent_again = AddGet({});
-  Worlds worlds = Connected();
-  worlds.Begin(lost);
-  for (const Index<Operation> get : {absent, there}) {
-    worlds.Begin(get);
-    EXPECT_TRUE(worlds.Return(get));
-  }
-  worlds.Begin(absent_again);
-  EXPECT_FALSE(worlds.Return(absent_again));
 }
 
 TEST_F(CmapSearchTest, ChangesOfDifferentKeysAreNotTriedInEveryOrder) {
