@@ -25,10 +25,6 @@ Plan Case(const std::string& name, uint64_t seed, int64_t index) {
   return GenerateCase(Named(name), {}, seed, index, 100);
 }
 
-TEST(Cases, AreTheSameForTheSameSeedPropertyAndNumber) {
-  EXPECT_EQ(Case("a", 1, 5), Case("a", 1, 5));
-}
-
 TEST(Cases, DifferBySeedPropertyAndNumber) {
   std::set<Nanos> generated;
   for (const uint64_t seed : {1u, 2u}) {

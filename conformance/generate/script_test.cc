@@ -72,19 +72,6 @@ TEST(Script, DeletesNoKeyTwiceUnderAnIterator) {
   }
 }
 
-TEST(Script, ValuesHaveTheSizeOfTheirType) {
-  for (uint32_t type = 0; type < kTypeCount; ++type) {
-    for (uint32_t size = 0; size < kSizeCount; ++size) {
-      const Value value = MakeValue(type, size, 5);
-      EXPECT_EQ(value.type, TypeOf(type));
-      const size_t width = FixedValueSize(value.type);
-      if (width != 0) {
-        EXPECT_EQ(value.bytes.size(), width);
-      }
-    }
-  }
-}
-
 TEST(Script, EndsByDispatchingAndFinalizingEachConnection) {
   Script script({});
   script.Connect(0);

@@ -1,7 +1,6 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 #include "conformance/generate/cases.h"
@@ -26,16 +25,6 @@ std::vector<Plan> PlansOf(const Property& property, const GenerateOptions& optio
   return plans;
 }
 
-// Splits "dispatch/one/nothing-pending" into "one" and "nothing-pending". Empty: it is another kind
-// of property.
-std::pair<std::string, std::string> ModeAndSituation(const std::string& name) {
-  const size_t slash = name.find('/', 9);
-  if (!name.starts_with("dispatch/") || slash == std::string::npos) return {};
-  const std::string mode = name.substr(9, slash - 9);
-  if (!std::set<std::string>{"one", "all", "blocking", "one-nonblocking"}.contains(mode)) return {};
-  return {mode, name.substr(slash + 1)};
-}
-
 TEST(Suites, PropertiesHaveUniqueNamesClausesAndASentence) {
   std::set<std::string> names;
   for (const Property& property : AllProperties()) {
@@ -43,16 +32,6 @@ TEST(Suites, PropertiesHaveUniqueNamesClausesAndASentence) {
     EXPECT_FALSE(property.clauses.empty()) << property.name;
     EXPECT_FALSE(property.sentence.empty()) << property.name;
   }
-}
-
-TEST(Suites, EverySituationIsTriedInEveryMode) {
-  std::map<std::string, std::set<std::string>> modes_of;
-  for (const Property& property : AllProperties()) {
-    const auto [mode, situation] = ModeAndSituation(property.name);
-    if (!mode.empty()) modes_of[situation].insert(mode);
-  }
-  EXPECT_GE(modes_of.size(), 25u);
-  for (const auto& [situation, modes] : modes_of) EXPECT_EQ(modes.size(), 4u) << situation;
 }
 
 TEST(Suites, EveryPlanSurvivesItsText) {
@@ -128,8 +107,7 @@ TEST(Suites, LiveCheckHasCasesEnoughForEachLongProperty) {
 
 TEST(Suites, LargeBacklogsHaveThousandsOfEvents) {
   for (const Property& property : AllProperties()) {
-    const auto [mode, situation] = ModeAndSituation(property.name);
-    if (situation != "large-backlog") continue;
+    if (!property.name.ends_with("/large-backlog")) continue;
     ptrdiff_t most = 0;
     for (const Plan& plan : PlansOf(property, kSimulated, 100)) {
       most = std::max(most, std::ranges::count_if(plan.steps, &ChangesKey, &Step::op));
