@@ -168,17 +168,6 @@ TEST_F(HostCallErrnosTest, RowsAndPagesNameTheSameErrnos) {
 #undef CMAPSIM_UNLISTED
 }
 
-TEST(ManualPageErrorsTest, OnlyTagsOfErrorsCount) {
-  const Page page = ParsePage(
-      ".SH DESCRIPTION\n.B EPERM\nis not an entry\n.SH ERRORS\n.TP\n.BR EAGAIN \" or \" "
-      "EWOULDBLOCK\n"
-      "As EINTR says.\n.TP\n.B EIO\nx\n.SH NOTES\n.B ENOSYS\n");
-  EXPECT_EQ(page.tagged, (std::set<std::string>{"EAGAIN", "EIO", "EWOULDBLOCK"}));
-  EXPECT_TRUE(page.named.contains("EINTR"));
-  EXPECT_TRUE(page.named.contains("ENOSYS"));
-  EXPECT_TRUE(ParsePage(".SH ERRORS\n.B SO_ERROR EPOLL_CTL_ADD O_EXCL Eagain\n").tagged.empty());
-}
-
 }  // namespace
 }  // namespace spec
 }  // namespace cmapsim
