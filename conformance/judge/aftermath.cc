@@ -28,7 +28,7 @@ struct FailedCall {
   Hit hit;
 
   [[nodiscard]] std::string_view Clause() const { return FunctionClauses(in->step->op).returns; }
-  [[nodiscard]] Situation Met() const {
+  [[nodiscard]] Situation SituationOfFailure() const {
     const Op op = in->step->op;
     return {MakesConnection(op)   ? SituationId::kErrnoInInitialize
             : op == Op::kDispatch ? SituationId::kErrnoInDispatch
@@ -38,7 +38,7 @@ struct FailedCall {
   }
   [[nodiscard]] FaultEffect Effect(std::string outcome) const {
     const bool is_in_call = outcome == kCrashInCall || outcome == in->result;
-    return {Clause(), Met(), std::move(outcome), is_in_call};
+    return {Clause(), SituationOfFailure(), std::move(outcome), is_in_call};
   }
 };
 
@@ -73,7 +73,7 @@ class Aftermath {
   [[nodiscard]] const std::vector<FailedCall>& failed() const { return failed_; }
 
   // Tells whether the failed call may be the cause of what was seen.
-  [[nodiscard]] bool Reaches(const FailedCall& failed, const Observation& seen) const {
+  [[nodiscard]] bool MayHaveCaused(const FailedCall& failed, const Observation& seen) const {
     if (seen.clause.starts_with("harness.")) return false;
     const Operation* const call = CallOf(history_, seen);
     if (call == nullptr || call == failed.in) return true;
@@ -150,8 +150,9 @@ class Aftermath {
   }
 
   // Tells whether the entry's `in` and `after` hold. `wrong`: the calls with a wrong result so far.
-  [[nodiscard]] bool Fits(const Expectation& entry, const FailedCall& failed,
-                          const Observation& seen, const std::set<const Operation*>& wrong) const {
+  [[nodiscard]] bool HoldsInAndAfter(const Expectation& entry, const FailedCall& failed,
+                                     const Observation& seen,
+                                     const std::set<const Operation*>& wrong) const {
     const Operation* const call = CallOf(history_, seen);
     const auto is_in_time = [&](const Operation& other) {
       return !other.ByOther() && (call == nullptr || other.called <= call->returned);
@@ -175,7 +176,8 @@ class Aftermath {
     const auto has_happened = [&](const Operation& other) {
       return is_in_time(other) && other.returned > failed.hit.line &&
              MayShareConnection(other, *failed.in) &&
-             ((NamesFunction(entry.after, other) && !SparesTracker(other, failed, seen)) ||
+             ((NamesFunction(entry.after, other) &&
+               !ConcernsOnlyOtherTracker(other, failed, seen)) ||
               (wrong.contains(&other) && IsListed(kWrongResult, entry.after)));
     };
     return entry.after.empty() || std::ranges::any_of(history_.operations, has_happened);
@@ -223,8 +225,8 @@ class Aftermath {
 
   // Tells whether an event is lost for good, and the call adds or deletes only another tracker. A
   // tracker that was added since the failed call may have got the number of any other.
-  [[nodiscard]] bool SparesTracker(const Operation& call, const FailedCall& failed,
-                                   const Observation& seen) const {
+  [[nodiscard]] bool ConcernsOnlyOtherTracker(const Operation& call, const FailedCall& failed,
+                                              const Observation& seen) const {
     const Step& step = *call.step;
     if (step.op != Op::kTrackAdd && step.op != Op::kTrackDelete) return false;
     if (seen.tracker < 0 || step.raw_track || !StaysMissing(seen)) return false;
@@ -280,7 +282,7 @@ class Aftermath {
 
   // libqb takes an unchecked handle for a real connection, and a trace does not say for which.
   [[nodiscard]] bool MayShareConnection(const Operation& call, const Operation& with) const {
-    return IsUnchecked(call.step->raw_handle) ||
+    return IsUncheckedHandle(call.step->raw_handle) ||
            connections_[call.index.number()] == connections_[with.index.number()];
   }
 
@@ -289,7 +291,7 @@ class Aftermath {
   std::vector<const Operation*> connections_;  // by operation: the call that made its connection
 };
 
-void Restate(const FailedCall& failed, std::string outcome, Observation& seen) {
+void RestateAsEffectOf(const FailedCall& failed, std::string outcome, Observation& seen) {
   const std::string departure = DepartureText(seen);
   seen.suspects = {failed.Effect(outcome)};
   seen.detail = seen.suspects[0].is_in_call
@@ -297,7 +299,7 @@ void Restate(const FailedCall& failed, std::string outcome, Observation& seen) {
                     : "then " + std::string(seen.clause) + " broke: " + departure;
   seen.adds_to_outcome = false;
   seen.clause = failed.Clause();
-  seen.situation = failed.Met();
+  seen.situation = failed.SituationOfFailure();
   seen.outcome = std::move(outcome);
   seen.step = failed.in->step->id;
   seen.operation = static_cast<int32_t>(failed.in->index.number());
@@ -358,7 +360,8 @@ DispatchRows RowsOf(const History& history, const Operation& dispatch, const Obs
     // faults of the dispatch.
     Hits cause = {.faults = {}, .kinds = death};
     for (const Hit& hit : dispatch.hits.faults) {
-      if (FailsCall(*hit.fault) && FailedCall{&dispatch, hit}.Met() == seen.situation)
+      if (FailsCall(*hit.fault) &&
+          FailedCall{&dispatch, hit}.SituationOfFailure() == seen.situation)
         cause.faults.push_back(hit);
     }
     return Bit(DispatchRow::kError) | death | RowOfCode(dispatch.result) | cause.Codes();
@@ -401,10 +404,10 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
   std::set<const Operation*> wrong;
   const auto accepts_harm = [&](const Expectations& file, const FailedCall& cause,
                                 const Observation& seen, std::string_view outcome) {
-    const Situation met = cause.Met();
+    const Situation met = cause.SituationOfFailure();
     return std::ranges::any_of(file.list(), [&](const Expectation& entry) {
       return entry.Covers(cause.Clause(), met) && entry.Accepts(outcome) &&
-             aftermath.Fits(entry, cause, seen, wrong);
+             aftermath.HoldsInAndAfter(entry, cause, seen, wrong);
     });
   };
   const auto known_harm = [&](const auto& causes, const Observation& seen) -> std::optional<Harm> {
@@ -424,7 +427,7 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
   for (Observation& seen : observations) {
     std::vector<const FailedCall*> causes;
     for (const FailedCall& failed : aftermath.failed()) {
-      if (aftermath.Reaches(failed, seen)) causes.push_back(&failed);
+      if (aftermath.MayHaveCaused(failed, seen)) causes.push_back(&failed);
     }
     if (!causes.empty() && seen.conformity != Conformity::kDeparts) {
       // Some observations after a failed call are dropped. Where the pages are silent, nobody has
@@ -438,7 +441,7 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
       if (const auto harm = known_harm(causes, seen)) {
         if (seen.aspect == ObservationTopic::kResult) wrong.insert(CallOf(history, seen));
         if (!harms[harm->first].insert(harm->second).second) continue;
-        Restate(*harm->first, harm->second, seen);
+        RestateAsEffectOf(*harm->first, harm->second, seen);
       } else {
         // The latest failed call is the likeliest, and one in the call itself comes before others.
         for (const FailedCall* cause : causes) {

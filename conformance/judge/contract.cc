@@ -16,13 +16,15 @@ constexpr std::string_view kNoMemory = "CS_ERR_NO_MEMORY";
 constexpr std::string_view kInterrupt = "CS_ERR_INTERRUPT";
 
 // Tells whether a real system can give the call the fault's errno.
-bool CanHave(const Fault& fault) {
+bool IsPossibleErrno(const Fault& fault) {
   return FailsCall(fault) &&
          (IsDenial(fault.number) || IsDocumentedErrno(fault.call, fault.number));
 }
 
 // The service chooses these errnos to say why it refuses, so CS_ERR_LIBRARY would hide the reason.
-bool IsReason(int refusal) { return refusal == EACCES || refusal == EAGAIN || refusal == ENOMEM; }
+bool IsMeaningfulRefusal(int refusal) {
+  return refusal == EACCES || refusal == EAGAIN || refusal == ENOMEM;
+}
 
 Excuse ExcuseBy(const Fault& fault, std::string_view result) {
   const auto no_effect_if = [](bool holds) { return holds ? Excuse::kNoEffect : Excuse::kNone; };
@@ -31,14 +33,15 @@ Excuse ExcuseBy(const Fault& fault, std::string_view result) {
   }
   if (fault.kind == FaultKind::kServiceAcceptRefuse) {
     return no_effect_if(StandsFor(result, fault.number) ||
-                        (result == kLibrary && !IsReason(fault.number)));
+                        (result == kLibrary && !IsMeaningfulRefusal(fault.number)));
   }
   if (!FailsCall(fault)) return Excuse::kNone;
   if (Allocates(fault.call)) return no_effect_if(result == kNoMemory);
   if (StandsFor(result, fault.number) || result == kLibrary) return Excuse::kOpenEffect;
   // These two are statements about the map, which the library does not know to be true.
   const bool of_map = result == "CS_ERR_NOT_EXIST" || result == "CS_ERR_NO_SECTIONS";
-  return HasCode(fault.number) || CanHave(fault) || of_map ? Excuse::kNone : Excuse::kOpenCode;
+  return HasCode(fault.number) || IsPossibleErrno(fault) || of_map ? Excuse::kNone
+                                                                   : Excuse::kOpenCode;
 }
 
 template <typename Fits>
@@ -111,7 +114,7 @@ DispatchRows Hits::Codes() const {
   if (Has(DispatchRow::kDeath)) rows |= RowOfCode(kLibrary);
   for (const Hit& hit : faults) {
     const bool is_usual = std::ranges::count(kCausesOfDispatchErrors, hit.fault->number) > 0;
-    if (!FailsCall(*hit.fault) || !(is_usual || CanHave(*hit.fault))) continue;
+    if (!FailsCall(*hit.fault) || !(is_usual || IsPossibleErrno(*hit.fault))) continue;
     for (const CodeOfErrno& one : kCodesOfErrnos) {
       if (hit.fault->number == one.number) rows |= RowOfCode(one.code);
     }
@@ -123,11 +126,11 @@ bool Hits::IsForged(std::string_view code) const {
   if (code == kInterrupt) return !Has(DispatchRow::kSignal) || HasErrno();
   if (code == kLibrary && Has(DispatchRow::kDeath)) return false;
   return HasErrno() && !AnyFault(*this, [&](const Fault& fault) {
-           return CanHave(fault) && ExcuseBy(fault, code) != Excuse::kNone;
+           return IsPossibleErrno(fault) && ExcuseBy(fault, code) != Excuse::kNone;
          });
 }
 
-void NoteWait(const Step& step, bool was_slow, Nanos waited_ns, Hits& hits) {
+void NoteWhetherSlow(const Step& step, bool was_slow, Nanos waited_ns, Hits& hits) {
   // libqb gives up the wait for a new connection at a signal. The page's words for
   // CS_ERR_TRY_AGAIN are true then.
   const bool gave_up = MakesConnection(step.op) && hits.Has(DispatchRow::kSignal);

@@ -69,7 +69,7 @@ struct Hits {
 
 // Sets `hits.slow` for a call that has returned: whether it may have timed out. Only a request can
 // time out, and only if it has waited.
-void NoteWait(const Step& step, bool was_slow, Nanos waited_ns, Hits& hits);
+void NoteWhetherSlow(const Step& step, bool was_slow, Nanos waited_ns, Hits& hits);
 
 inline constexpr std::string_view kRetriesForEver =
     "the fault comes again and again, and a library may retry";

@@ -92,7 +92,7 @@ class HistoryReader {
 
   // Calls `hit` with the hits of each call in which the library runs. Tells whether there is one.
   template <typename Hitting>
-  bool HitRunning(const Hitting& hit) {
+  bool ForEachRunningCall(const Hitting& hit) {
     bool any = false;
     for (auto frame = open_.begin(); frame != open_.end(); ++frame) {
       const auto of_task = [&](const Frame& later) { return later.task == frame->task; };
@@ -106,14 +106,15 @@ class HistoryReader {
   }
 
   Kind OnFault(const Fault& fault) {
-    const bool hit = HitRunning([&](Operation& running) { running.hits.Add(fault, line()); });
+    const bool hit =
+        ForEachRunningCall([&](Operation& running) { running.hits.Add(fault, line()); });
     if (!hit && FailsCall(fault)) between_calls_.Add(fault, line());
     return Kind::kFault;
   }
 
   // A handler in a thread of the library may have interrupted the work for any call.
   Kind OnHandler(const Moment& moment) {
-    HitRunning([&](Operation& running) {
+    ForEachRunningCall([&](Operation& running) {
       if (running.task == task_ || !moment.operation) running.hits.Add(DispatchRow::kSignal);
     });
     return Enter(Kind::kHandler, moment);
@@ -194,7 +195,7 @@ class HistoryReader {
 
 }  // namespace
 
-bool IsAnswer(std::string_view result) {
+bool IsServiceReply(std::string_view result) {
   constexpr std::array<std::string_view, 6> kAnswers = {
       "CS_ERR_NOT_EXIST",     "CS_ERR_ACCESS",      "CS_ERR_INVALID_PARAM",
       "CS_ERR_NAME_TOO_LONG", "CS_ERR_NO_SECTIONS", kNotOfferedResult};

@@ -33,7 +33,7 @@ inline constexpr int32_t kNotReturned = std::numeric_limits<int32_t>::max();
 inline constexpr std::string_view kNotOfferedResult = "NOT_OFFERED";
 
 // Tells whether the error is one that the service replies, and not a failure of the communication.
-[[nodiscard]] bool IsAnswer(std::string_view result);
+[[nodiscard]] bool IsServiceReply(std::string_view result);
 
 // One call of the client, or one action of the peer or the service, with its result.
 struct Operation {

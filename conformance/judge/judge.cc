@@ -19,7 +19,7 @@ namespace cmapsim {
 inline namespace judge {
 namespace {
 
-std::vector<Observation> NotATrace(int32_t step, std::string detail) {
+std::vector<Observation> BlameHarnessForTrace(int32_t step, std::string detail) {
   return {{id::harness_trace,
            {},
            "does not fit the plan",
@@ -83,7 +83,7 @@ std::vector<Observation> JudgeRest(RunState& state, History& history, size_t fro
   if (!OrderCanBeSearched(state)) {
     JudgeCrashAlone(state, history, from);
   } else if (!history.ending || std::ranges::any_of(history.moments, misfits)) {
-    return NotATrace(-1, "its calls and returns do not fit together");
+    return BlameHarnessForTrace(-1, "its calls and returns do not fit together");
   } else {
     JudgeHistory(state.observations, history, static_cast<int32_t>(from), state.options.live);
   }
@@ -145,7 +145,7 @@ std::vector<Observation> JudgeOnce(RunState& state, History& history, std::strin
       return JudgeRest(state, history, lines);
     }
     if (const TraceEvent& event = *moment.event; !walk.Next(moment)) {
-      return NotATrace(
+      return BlameHarnessForTrace(
           event.step,
           fmt::format("line {} of the API level: {} {} {} does not follow from the lines before it",
                       lines, event.mark, event.step, event.word));
@@ -153,7 +153,7 @@ std::vector<Observation> JudgeOnce(RunState& state, History& history, std::strin
     // The judge lost track of the run, so later lines mean nothing.
     if (state.derailed) return state.observations.Take();
   }
-  if (!history.ending) return NotATrace(-1, "the trace has no ending");
+  if (!history.ending) return BlameHarnessForTrace(-1, "the trace has no ending");
   state.observations.Of(ObservationTopic::kMissingEvent, [&] { state.lost.Judge(); });
   state.observations.Of(ObservationTopic::kLeftovers,
                         [&] { JudgeLeftovers(state, history, trace); });
@@ -183,7 +183,7 @@ std::pair<int64_t, int64_t> CostOfAssumptions(const std::vector<Observation>& ob
 
 // Drops what does not depart, and marks the departures as unknown. They prove nothing if the run
 // has more possible assumptions than were tried.
-void GiveUp(std::vector<Observation>& observations) {
+void MarkDeparturesUnknown(std::vector<Observation>& observations) {
   std::erase_if(observations,
                 [](const Observation& seen) { return seen.conformity != Conformity::kDeparts; });
   for (Observation& seen : observations) {
@@ -198,7 +198,7 @@ std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
                                const JudgeOptions& options) {
   constexpr int kMostWalks = 128;
   const auto events = ParseTrace(trace);
-  if (!events) return NotATrace(-1, "a line is not a trace line");
+  if (!events) return BlameHarnessForTrace(-1, "a line is not a trace line");
   const Expectations& known = options.known != nullptr ? *options.known : CorosyncExpectations();
   const PlanSteps steps(plan);
   Assumptions assumed;
@@ -224,7 +224,7 @@ std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
     }
     if (!has_more || *least == std::pair<int64_t, int64_t>()) return best;
     if (walks < kMostWalks) continue;
-    if (least->first > 0) GiveUp(best);
+    if (least->first > 0) MarkDeparturesUnknown(best);
     return best;
   }
 }

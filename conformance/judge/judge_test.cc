@@ -147,7 +147,7 @@ TEST(JudgeTest, EveryFunctionAndTypeHasItsClauses) {
 }
 
 // The judge must return for any trace, and name only registered clauses.
-void ExpectBears(const Plan& plan, const std::string& trace) {
+void ExpectOnlyRegisteredClauses(const Plan& plan, const std::string& trace) {
   for (const bool live : {false, true}) {
     for (const Observation& o : Judge(plan, trace, {.live = live})) {
       EXPECT_NE(ClauseRegister::Get().Find(o.clause), nullptr) << o.clause << "\n" << trace;
@@ -167,7 +167,7 @@ TEST(JudgeTest, AcceptsLinesInAnyOrder) {
       if (choice != 1) trace += used + "\n";
       if (choice == 2) trace += used + "\n";
     }
-    ExpectBears(plan, trace);
+    ExpectOnlyRegisteredClauses(plan, trace);
   }
 }
 
@@ -186,7 +186,7 @@ TEST(JudgeTest, AcceptsAnyWords) {
       }
       trace += line + "\n";
     }
-    ExpectBears(plan, trace);
+    ExpectOnlyRegisteredClauses(plan, trace);
   }
 }
 

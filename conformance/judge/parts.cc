@@ -25,8 +25,10 @@ constexpr std::string_view kOk = "CS_OK";
 
 // --- parts that the judge names in its observations
 
-void ToldByJudge(const Observation& seen, const Step*, const Sink& show) { show(seen.part); }
-void ToldBySituation(const Observation& seen, const Step*, const Sink& show) {
+void ShowPartNamedByJudge(const Observation& seen, const Step*, const Sink& show) {
+  show(seen.part);
+}
+void ShowPartNamedBySituation(const Observation& seen, const Step*, const Sink& show) {
   show(seen.situation.parameter());
 }
 
@@ -74,7 +76,7 @@ void RefusedLength(const Observation&, const Step* step, const Sink& show) {
   show(Count(length, "character"));
 }
 
-Names Limits() { return {"3 characters", "255 characters"}; }
+Names NameLengthLimits() { return {"3 characters", "255 characters"}; }
 void LimitOfLength(const Observation& seen, const Step* step, const Sink& show) {
   if (step == nullptr || !step->key) return;
   if (!IsAtLimitOfLength(*step->key)) return;
@@ -111,7 +113,7 @@ std::string_view KindOfRefused(char character) {
   return c < ' ' || c == 0x7f ? "control character" : "other mark";
 }
 
-Names Placed(std::initializer_list<std::string_view> kinds) {
+Names AtEachPlace(std::initializer_list<std::string_view> kinds) {
   Names names;
   for (const std::string_view place : kPlaces) {
     for (const std::string_view kind : kinds) {
@@ -121,10 +123,10 @@ Names Placed(std::initializer_list<std::string_view> kinds) {
   return names;
 }
 Names AllowedPlaced() {
-  return Placed({"lower-case letter", "upper-case letter", "digit", ".", "_", "-", "/", ":"});
+  return AtEachPlace({"lower-case letter", "upper-case letter", "digit", ".", "_", "-", "/", ":"});
 }
 Names RefusedPlaced() {
-  return Placed({"space", "control character", "other mark", "character beyond ASCII"});
+  return AtEachPlace({"space", "control character", "other mark", "character beyond ASCII"});
 }
 
 void ShowPlaced(const std::string& name, size_t at, std::string_view kind, const Sink& show) {
@@ -132,7 +134,7 @@ void ShowPlaced(const std::string& name, size_t at, std::string_view kind, const
 }
 
 // If the service accepted a name, it allows each of its characters.
-void Allowed(const Observation& seen, const Step* step, const Sink& show) {
+void ShowAllowedCharacters(const Observation& seen, const Step* step, const Sink& show) {
   if (step == nullptr || !step->key || seen.outcome != kOk) return;
   // Long names are skipped, because short ones give enough evidence.
   if (step->key->size() > 16) return;
@@ -143,7 +145,7 @@ void Allowed(const Observation& seen, const Step* step, const Sink& show) {
 }
 
 // If the service refused a name with one forbidden character, this character was the reason.
-void Refused(const Observation&, const Step* step, const Sink& show) {
+void ShowRefusedCharacter(const Observation&, const Step* step, const Sink& show) {
   if (step == nullptr || !step->key) return;
   const std::string& name = *step->key;
   const auto other = [](char c) { return KindOfAllowed(c).empty(); };
@@ -170,7 +172,7 @@ void ModeOf(const Observation&, const Step* step, const Sink& show) {
 }
 
 Names Buffers() { return {"no bytes", "one byte too few", "fewer"}; }
-Names Tracked() { return {"a key", "a prefix"}; }
+Names KindsOfTracker() { return {"a key", "a prefix"}; }
 Names Maps() { return {"the configuration", "the statistics"}; }
 Names UsesOfMap() { return {"a key", "an iteration"}; }
 Names ChangesOfMap() { return {"cmap_set", "cmap_delete", "cmap_inc", "cmap_dec"}; }
@@ -186,7 +188,7 @@ Names StatisticsOf() {
   }
   return names;
 }
-Names Cleared() { return {ClearableStatistics().begin(), ClearableStatistics().end()}; }
+Names ClearableSubsystems() { return {ClearableStatistics().begin(), ClearableStatistics().end()}; }
 Names ComingAndGoing() { return {"ADD", "DELETE"}; }
 
 // A set of parts that a clause has. `names` returns all of them, and `shown` those that an
@@ -194,47 +196,48 @@ Names ComingAndGoing() { return {"ADD", "DELETE"}; }
 struct Dimension {
   std::string_view clause;
   Names (*names)();
-  void (*shown)(const Observation& seen, const Step* step, const Sink& show) = &ToldByJudge;
+  void (*shown)(const Observation& seen, const Step* step,
+                const Sink& show) = &ShowPartNamedByJudge;
 };
 
 constexpr Dimension kDimensions[] = {
-    {id::cmap_set_returns, &AllowedPlaced, &Allowed},
+    {id::cmap_set_returns, &AllowedPlaced, &ShowAllowedCharacters},
     {id::cmap_set_returns, &LengthLimits, &LimitOfValue},
-    {id::cmap_set_key_characters, &RefusedPlaced, &Refused},
+    {id::cmap_set_key_characters, &RefusedPlaced, &ShowRefusedCharacter},
     {id::cmap_set_key_length, &RefusedLengths, &RefusedLength},
-    {id::cmap_set_key_limits, &Limits, &LimitOfLength},
-    {id::cmap_get_returns, &Limits, &LimitOfLengthTaken},
+    {id::cmap_set_key_limits, &NameLengthLimits, &LimitOfLength},
+    {id::cmap_get_returns, &NameLengthLimits, &LimitOfLengthTaken},
     {id::cmap_get_value, &ValueLimits},
     {id::cmap_get_short_buffer, &Buffers},
     {id::cmap_get_shortcuts_other_type, &PairsOfTypes},
-    {id::cmap_delete_returns, &Limits, &LimitOfLengthTaken},
-    {id::cmap_inc_returns, &Limits, &LimitOfLengthTaken},
+    {id::cmap_delete_returns, &NameLengthLimits, &LimitOfLengthTaken},
+    {id::cmap_inc_returns, &NameLengthLimits, &LimitOfLengthTaken},
     {id::cmap_inc_increases, &Integers},
     {id::cmap_inc_overflow, &Integers},
     {id::cmap_inc_types, &NoIntegers},
-    {id::cmap_dec_returns, &Limits, &LimitOfLengthTaken},
+    {id::cmap_dec_returns, &NameLengthLimits, &LimitOfLengthTaken},
     {id::cmap_dec_decreases, &Integers},
     {id::cmap_dec_overflow, &Integers},
     {id::cmap_dec_types, &NoIntegers},
-    {id::cmap_iter_init_returns, &Limits, &LimitOfLengthTaken},
+    {id::cmap_iter_init_returns, &NameLengthLimits, &LimitOfLengthTaken},
     {id::cmap_iter_init_prefix, &Maps},
     {id::cmap_iter_next_type, &AllTypes},
     {id::cmap_iter_next_value_len, &AllTypes},
-    {id::cmap_track_add_returns, &Limits, &LimitOfLengthTaken},
-    {id::cmap_track_add_track_type_add, &Tracked},
-    {id::cmap_track_add_track_type_delete, &Tracked},
-    {id::cmap_track_add_track_type_modify, &Tracked},
+    {id::cmap_track_add_returns, &NameLengthLimits, &LimitOfLengthTaken},
+    {id::cmap_track_add_track_type_add, &KindsOfTracker},
+    {id::cmap_track_add_track_type_delete, &KindsOfTracker},
+    {id::cmap_track_add_track_type_modify, &KindsOfTracker},
     {id::cmap_track_add_callback_new_value, &AllTypes},
     {id::cmap_track_add_callback_old_value, &AllTypes},
     {id::cmap_dispatch_dispatches, &Modes, &ModeOf},
     {id::cmap_initialize_map_stats, &UsesOfMap},
-    {id::undocumented_stats_map, &ChangesOfMap, &ToldBySituation},
+    {id::undocumented_stats_map, &ChangesOfMap, &ShowPartNamedBySituation},
     {id::cmap_keys_stats_read_only, &ChangesOfMap},
     {id::cmap_keys_stats_srp, &StatisticsOf<StatisticGroup::kTotem>},
     {id::cmap_keys_stats_knet, &StatisticsOf<StatisticGroup::kLink>},
     {id::cmap_keys_stats_ipcs, &StatisticsOf<StatisticGroup::kConnections>},
     {id::cmap_keys_stats_connection, &StatisticsOf<StatisticGroup::kConnection>},
-    {id::cmap_keys_stats_clear, &Cleared},
+    {id::cmap_keys_stats_clear, &ClearableSubsystems},
     {id::cmap_keys_stats_tracked_prefix, &ComingAndGoing},
 };
 
@@ -245,7 +248,7 @@ struct Entry {
 };
 
 using Entries = std::unordered_map<std::string_view, Entry>;
-const Entries& Get() {
+const Entries& EntriesByClause() {
   static const Entries table = [] {
     Entries made;
     for (const Dimension& dimension : kDimensions) {
@@ -265,13 +268,13 @@ const Entries& Get() {
 
 const std::vector<std::string>& PartsOf(std::string_view clause) {
   static const Names kNone;
-  const auto at = Get().find(clause);
-  return at == Get().end() ? kNone : at->second.names;
+  const auto at = EntriesByClause().find(clause);
+  return at == EntriesByClause().end() ? kNone : at->second.names;
 }
 
 void AddShownParts(const Observation& seen, const Step* step, std::vector<size_t>& shown) {
-  const auto at = Get().find(seen.clause);
-  if (at == Get().end()) return;
+  const auto at = EntriesByClause().find(seen.clause);
+  if (at == EntriesByClause().end()) return;
   const Entry& entry = at->second;
   const Sink show = [&](std::string_view part) {
     const auto place = entry.places.find(part);

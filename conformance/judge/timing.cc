@@ -83,19 +83,21 @@ class CallTimer {
     if (action == ServiceAction::kStart) return;
     is_stopped_ = action == ServiceAction::kStop;
     // What a stopped service had delayed may begin only now.
-    slow_until_ns_ = std::max(slow_until_ns_, Later(now_ns_, all_delays_ns_));
+    slow_until_ns_ = std::max(slow_until_ns_, ExtendDeadline(now_ns_, all_delays_ns_));
   }
 
   void OnFault(const Fault& fault) {
     const FaultMeaning meaning = MeaningOf(fault.kind);
     // The delayed thread may hold any lock.
-    if (fault.kind == FaultKind::kHostDelay) host_until_ns_ = Later(host_until_ns_, fault.delay_ns);
+    if (fault.kind == FaultKind::kHostDelay)
+      host_until_ns_ = ExtendDeadline(host_until_ns_, fault.delay_ns);
     if (meaning == FaultMeaning::kKills) OnService(ServiceAction::kKill);
-    if (meaning == FaultMeaning::kRestarts) dead_until_ns_ = Later(now_ns_, fault.delay_ns);
+    if (meaning == FaultMeaning::kRestarts)
+      dead_until_ns_ = ExtendDeadline(now_ns_, fault.delay_ns);
     if (meaning == FaultMeaning::kStops) is_stopped_ = true;
     if (!HoldsUpService(fault)) return;
     all_delays_ns_ = std::min(all_delays_ns_ + std::min(fault.delay_ns, kNoEnd), kNoEnd);
-    slow_until_ns_ = Later(slow_until_ns_, fault.delay_ns);
+    slow_until_ns_ = ExtendDeadline(slow_until_ns_, fault.delay_ns);
   }
 
   [[nodiscard]] bool HoldsUpService(const Fault& fault) const {
@@ -112,7 +114,7 @@ class CallTimer {
     return std::ranges::any_of(history_.operations, is_late);
   }
 
-  [[nodiscard]] Nanos Later(Nanos since_ns, Nanos duration_ns) const {
+  [[nodiscard]] Nanos ExtendDeadline(Nanos since_ns, Nanos duration_ns) const {
     return std::min(std::max(since_ns, now_ns_) + std::min(duration_ns, kNoEnd), kNoEnd);
   }
 
@@ -154,7 +156,7 @@ bool MayLackReply(const History& history, const Operation& request, bool live) {
   return false;
 }
 
-bool MustBePrompt(const Operation& call) {
+bool MustReturnPromptly(const Operation& call) {
   const Step& step = *call.step;
   const auto is_signal = [](const Hit& hit) { return hit.fault->kind == FaultKind::kHostSignal; };
   if (!std::ranges::all_of(call.hits.faults, is_signal)) return false;
@@ -190,7 +192,7 @@ std::optional<Observation> JudgeTime(const History& history, const Operation& ca
     }
     return seen;
   }
-  if (!MustBePrompt(call) || timer.unhindered_ns() <= kLongestCall) return std::nullopt;
+  if (!MustReturnPromptly(call) || timer.unhindered_ns() <= kLongestCall) return std::nullopt;
   if (AsksService(step.op) && MayLackReply(history, call, live)) return std::nullopt;
   seen.detail = fmt::format("the call took {} in which no fault held it up; expected at most {}",
                             FormatDuration(timer.unhindered_ns()), FormatDuration(kLongestCall));
@@ -205,7 +207,7 @@ void JudgeTimes(const History& history, const JudgeOptions& options,
   const auto first_death = std::ranges::find_if(history.moments, &IsKill) - history.moments.begin();
   for (const Operation& call : history.operations) {
     if (call.Took() <= kLongestCall || call.ByOther() || !IsLibraryCall(call.step->op)) continue;
-    if (call.returned < first_death && !MustBePrompt(call)) continue;
+    if (call.returned < first_death && !MustReturnPromptly(call)) continue;
     const auto has_departed = [&call](const Observation& seen) {
       return seen.conformity == Conformity::kDeparts && seen.aspect == ObservationTopic::kResult &&
              seen.step == call.step->id;

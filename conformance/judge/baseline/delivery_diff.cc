@@ -84,7 +84,7 @@ class Comparison {
  private:
   // Tells whether the event is an error that reports a lost connection. Such an error is not in the
   // baseline, and nothing works on the connection after it.
-  bool TellsOfLoss(const RunRecord& run, size_t at) const {
+  bool ReportsLostConnection(const RunRecord& run, size_t at) const {
     const TraceEvent& event = run.events[at];
     if (event.word != "CS_ERR_LIBRARY" && event.word != "CS_ERR_BAD_HANDLE") return false;
     if (expected_results_.count({event.step, event.word}) != 0) return false;
@@ -100,7 +100,7 @@ class Comparison {
 
   // Returns the last event at which the connection's queue was surely empty. A dispatch in which a
   // fault was injected does not prove that. Neither does one before a delayed event has arrived.
-  size_t EmptiedAt(const RunRecord& run, int32_t connection) const {
+  size_t LastEmptyQueueAt(const RunRecord& run, int32_t connection) const {
     size_t emptied = 0;
     bool injected_within = false;
     Nanos arrived_ns = 0;
@@ -116,7 +116,7 @@ class Comparison {
       }
       const Step* step = event.mark == '<' ? steps_.Of(event) : nullptr;
       if (step == nullptr || step->connection != connection) continue;
-      if (TellsOfLoss(run, i)) return emptied;
+      if (ReportsLostConnection(run, i)) return emptied;
       if (step->op != Op::kDispatch || event.word != "CS_ERR_TRY_AGAIN") continue;
       if (!injected_within && event.at_ns >= arrived_ns) emptied = i;
     }
@@ -130,7 +130,7 @@ class Comparison {
     std::map<std::string, std::vector<size_t>, std::less<>> of_key;         // changes and callbacks
     std::map<std::pair<std::string_view, std::string_view>, int64_t> told;  // by key and value
 
-    [[nodiscard]] int64_t TimesTold(std::string_view key, std::string_view value) const {
+    [[nodiscard]] int64_t CountCallbacks(std::string_view key, std::string_view value) const {
       const auto at = told.find({key, value});
       return at == told.end() ? 0 : at->second;
     }
@@ -157,7 +157,7 @@ class Comparison {
     return events;
   }
 
-  std::set<std::string_view> KeysTold() const {
+  std::set<std::string_view> NotifiedKeys() const {
     std::set<std::string_view> keys;
     for (const TrackerEvents* events : {&in_baseline_, &in_run_}) {
       for (const auto& [change, times] : events->told) keys.insert(change.first);
@@ -190,7 +190,7 @@ class Comparison {
 
   // Tells whether the tracker existed at this event of the run, and also when the event's call
   // began.
-  bool WasThere(const Step& tracker, size_t at) const {
+  bool TrackerExistedAt(const Step& tracker, size_t at) const {
     bool there = false;
     for (size_t i = 0; i < at; ++i) {
       const TraceEvent& event = run_.events[i];
@@ -207,7 +207,7 @@ class Comparison {
   }
 
   // Tells whether no other step can give the key this value.
-  bool OnlyOneSets(const Step& set) const {
+  bool IsOnlySourceOfValue(const Step& set) const {
     return sets_.at({*set.key, set.value->type, set.value->bytes}) == 1 &&
            !changed_otherwise_.contains(*set.key);
   }
@@ -228,7 +228,7 @@ class Comparison {
       if (event.mark == '>') begun[event.step] = i;
       const Step* step = ResultOf(event) == "CS_OK" ? steps_.Of(event) : nullptr;
       if (step == nullptr || step->op != Op::kSet || !step->value || !step->key) continue;
-      if (!OnlyOneSets(*step)) continue;
+      if (!IsOnlySourceOfValue(*step)) continue;
       made[{KeyText(*step->key), ValueText(step->value->type, step->value->bytes)}] = {
           event.mark == '<' ? begun[event.step] : i, i};
     }
@@ -256,30 +256,30 @@ class Comparison {
 
   void CompareChanges(const Step& tracker) {
     CompareOrder(tracker);
-    const size_t end = EmptiedAt(run_, tracker.connection);
+    const size_t end = LastEmptyQueueAt(run_, tracker.connection);
     for (size_t i = 0; i < run_.events.size(); ++i) {
       const Step* step = ResultOf(run_.events[i]) == "CS_OK" ? steps_.Of(run_.events[i]) : nullptr;
       if (step == nullptr || step->op != Op::kSet || !step->value || !step->key) continue;
       const std::string key = KeyText(*step->key);
       const std::string value = ValueText(step->value->type, step->value->bytes);
-      const int64_t expected = in_baseline_.TimesTold(key, value);
-      if (expected != 1 || !OnlyOneSets(*step)) continue;
-      const int64_t told = in_run_.TimesTold(key, value);
+      const int64_t expected = in_baseline_.CountCallbacks(key, value);
+      if (expected != 1 || !IsOnlySourceOfValue(*step)) continue;
+      const int64_t told = in_run_.CountCallbacks(key, value);
       if (told == 1) continue;
       const std::string of = " of the value " + value + " of " + key;
       if (told > 1) {
         wrong_.push_back({"event doubled", NameOf(tracker) + " was notified more than once" + of});
-      } else if (i < end && WasThere(tracker, i)) {
+      } else if (i < end && TrackerExistedAt(tracker, i)) {
         wrong_.push_back({"event lost", NameOf(tracker) + " was never notified" + of});
       }
     }
   }
 
   void CompareTracker(const Step& tracker) {
-    const size_t end = EmptiedAt(run_, tracker.connection);
+    const size_t end = LastEmptyQueueAt(run_, tracker.connection);
     if (end == 0) return;
-    const size_t baseline_end = EmptiedAt(baseline_, tracker.connection);
-    for (const std::string_view key : KeysTold()) {
+    const size_t baseline_end = LastEmptyQueueAt(baseline_, tracker.connection);
+    for (const std::string_view key : NotifiedKeys()) {
       const KeyHistory run = HistoryOf(run_, in_run_, end, SIZE_MAX, key);
       const KeyHistory expected =
           HistoryOf(baseline_, in_baseline_, baseline_end, run.happened.size(), key);

@@ -40,11 +40,11 @@ void AddValue(std::string_view key, ValueType type, const std::string& bytes,
   }
 }
 
-bool OnlyOfCorrectService(std::span<const Fault> faults) {
+bool HasNoLyingFault(std::span<const Fault> faults) {
   return std::ranges::none_of(faults, [](const Fault& fault) { return RowOf(fault.kind).Lies(); });
 }
 
-int64_t FailedCalls(std::span<const Fault> faults, std::initializer_list<LibcCall> calls) {
+int64_t CountFaultsOfCalls(std::span<const Fault> faults, std::initializer_list<LibcCall> calls) {
   return std::ranges::count_if(faults, [&](const Fault& fault) {
     return std::find(calls.begin(), calls.end(), fault.call) != calls.end();
   });
@@ -65,16 +65,17 @@ class RunJudging {
         open_(FunctionOf(open_step_)) {}
 
   std::vector<RunFinding> Judge() {
-    Follow();
+    FollowServiceAndConnections();
     if (run_.ending != baseline_.ending) JudgeEnding();
-    if (!OnlyOfCorrectService(faults_)) return std::move(findings_);
+    if (!HasNoLyingFault(faults_)) return std::move(findings_);
     for (const WrongDelivery& wrong :
          CompareDeliveries(judge_.steps_, faults_, baseline_, run_, WaitingConnection())) {
       Add(wrong.kind, WaitingConnection() ? open_ : injected_in_, wrong.detail);
     }
     JudgeValues();
     JudgeCalls();
-    if (run_.ending == EndingKind::kFinished && baseline_.ending == run_.ending) JudgeLeft();
+    if (run_.ending == EndingKind::kFinished && baseline_.ending == run_.ending)
+      JudgeLeftoverResources();
     return std::move(findings_);
   }
 
@@ -100,7 +101,7 @@ class RunJudging {
 
   // Notes the call in which the last fault was injected, and what became of the service and of the
   // connections.
-  void Follow() {
+  void FollowServiceAndConnections() {
     // The slots whose connections are open, or are being opened.
     std::set<int32_t> connections;
     for (const Moment& moment : history_.moments) {
@@ -158,7 +159,7 @@ class RunJudging {
   }
 
   void JudgeWaiting(const std::string& detail) {
-    if (!OnlyOfCorrectService(faults_)) return;
+    if (!HasNoLyingFault(faults_)) return;
     if (open_step_ != nullptr && service_.PerhapsStopped() && AsksService(open_step_->op)) return;
     // A wait for events on an intact connection is correct. CompareDeliveries reports lost events.
     if (MayWaitForEvents() && !open_one_is_gone_) return;
@@ -270,7 +271,7 @@ class RunJudging {
 
   // --- What is left open -------------------------------------------------------------------------
 
-  void CheckLeft(std::string_view what, std::string_view field, int64_t excused) {
+  void CheckLeftover(std::string_view what, std::string_view field, int64_t excused) {
     const int64_t more = run_.Left(field) - baseline_.Left(field);
     if (more <= excused) return;
     Add("left open: " + std::string(what), injected_in_,
@@ -290,35 +291,35 @@ class RunJudging {
 
   // Returns how many files may be left because calls of the clean-up failed. If the directory
   // cannot be opened, the two files of a ring stay.
-  int64_t FilesThatCannotGo() const {
+  int64_t CountUnremovableFiles() const {
     constexpr int64_t kFilesOfRing = 2;
-    return FailedCalls(faults_, {LibcCall::unlink, LibcCall::rmdir}) +
-           kFilesOfRing * FailedCalls(faults_, {LibcCall::open});
+    return CountFaultsOfCalls(faults_, {LibcCall::unlink, LibcCall::rmdir}) +
+           kFilesOfRing * CountFaultsOfCalls(faults_, {LibcCall::open});
   }
 
   // Returns how many connections died with the service without the client's knowledge. The client
   // learns of the death from poll (end of the stream) and kill (no such process), unless these
   // fail.
-  int64_t connections_not_cleaned() const {
-    const int64_t misled = FailedCalls(faults_, {LibcCall::poll, LibcCall::kill});
+  int64_t CountUnnoticedDeadConnections() const {
+    const int64_t misled = CountFaultsOfCalls(faults_, {LibcCall::poll, LibcCall::kill});
     return std::min(misled, died_with_service_);
   }
 
-  void JudgeLeft() {
+  void JudgeLeftoverResources() {
     if (!run_.has_summary || !baseline_.has_summary || lost_handle_) return;
-    const int64_t closing = FailedCalls(faults_, {LibcCall::close, LibcCall::shutdown});
-    CheckLeft("descriptors", "fds", FailedCalls(faults_, {LibcCall::close}));
-    CheckLeft("mappings", "maps", 2 * FailedCalls(faults_, {LibcCall::munmap}));
-    CheckLeft("memory", "heap_blocks", 0);
+    const int64_t closing = CountFaultsOfCalls(faults_, {LibcCall::close, LibcCall::shutdown});
+    CheckLeftover("descriptors", "fds", CountFaultsOfCalls(faults_, {LibcCall::close}));
+    CheckLeftover("mappings", "maps", 2 * CountFaultsOfCalls(faults_, {LibcCall::munmap}));
+    CheckLeftover("memory", "heap_blocks", 0);
     CheckDamage();
     // The service removes files, directories and connections, and a stopped service has not done so
     // yet. If the service died, the client removes the files once it learns of the death.
     if (service_.PerhapsStopped()) return;
-    const int64_t unremoved = closing + connections_not_cleaned();
-    CheckLeft("files", "files", kFilesOfConnection * unremoved + FilesThatCannotGo());
-    CheckLeft("empty folders", "empty_folders",
-              unremoved + FailedCalls(faults_, {LibcCall::rmdir}));
-    CheckLeft("connections", "connections", closing);
+    const int64_t unremoved = closing + CountUnnoticedDeadConnections();
+    CheckLeftover("files", "files", kFilesOfConnection * unremoved + CountUnremovableFiles());
+    CheckLeftover("empty folders", "empty_folders",
+                  unremoved + CountFaultsOfCalls(faults_, {LibcCall::rmdir}));
+    CheckLeftover("connections", "connections", closing);
   }
 
   const BaselineJudge& judge_;

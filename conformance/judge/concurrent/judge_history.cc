@@ -24,14 +24,14 @@ constexpr std::string_view kNoOrder = "no order explains it";
 
 // Tells whether the call depends on a world or changes it. The history alone judges the other
 // calls.
-bool TakesPart(const Operation& operation) {
+bool NeedsLinearization(const Operation& operation) {
   return IsLibraryCall(operation.step->op) && operation.step->op != Op::kDispatch;
 }
 
 // Tells whether so much is pending that a real daemon may hold events back.
-bool MayFlood(const Linearization& world) {
+bool MayOverflowQueue(const Linearization& world) {
   EventCapacity capacity;
-  for (const Linearization::Notification& n : world.pending()) capacity.Take(n.change);
+  for (const Linearization::Notification& n : world.pending()) capacity.AddEvent(n.change);
   return capacity.MayBeFull();
 }
 
@@ -50,8 +50,8 @@ class HistoryJudge {
     for (const Moment& moment : history_.moments) {
       // The model cannot follow the lines from `beyond` on, so only a crash is judged there.
       if (line_ >= history_.beyond) lost_ = true;
-      Follow(moment);
-      if (live_ && !lost_ && !flooded_) flooded_ = worlds_.Any(&MayFlood);
+      JudgeLine(moment);
+      if (live_ && !lost_ && !flooded_) flooded_ = worlds_.Any(&MayOverflowQueue);
       ++line_;
     }
   }
@@ -59,11 +59,11 @@ class HistoryJudge {
  private:
   const Operation& At(Index<Operation> index) const { return history_.operations[index]; }
 
-  void Follow(const Moment& moment) {
+  void JudgeLine(const Moment& moment) {
     switch (moment.kind) {
       case Moment::Kind::kCall:
         last_ = moment.operation;
-        if (TakesPart(At(moment.operation))) worlds_.Begin(moment.operation);
+        if (NeedsLinearization(At(moment.operation))) worlds_.Begin(moment.operation);
         return;
       case Moment::Kind::kReturn:
         return OnReturn(At(moment.operation));
@@ -83,8 +83,9 @@ class HistoryJudge {
   }
 
   // Adds an observation of the call, unless the current line lies before `from`.
-  void Say(Conformity conformity, std::string_view clause_id, std::string outcome,
-           const Operation& operation, std::string detail, const Situation& situation = {}) {
+  void AddObservation(Conformity conformity, std::string_view clause_id, std::string outcome,
+                      const Operation& operation, std::string detail,
+                      const Situation& situation = {}) {
     if (line_ < from_ || clause_id.empty() || operation.ByOther()) return;
     // The detail of a missing order or of a breakdown names the outcome already. Other details need
     // the outcome before them.
@@ -97,21 +98,23 @@ class HistoryJudge {
     observations_.Add(std::move(seen));
   }
   void Conforms(std::string_view clause_id, std::string_view outcome, const Operation& operation) {
-    if (!lost_) Say(Conformity::kConforms, clause_id, std::string(outcome), operation, {});
+    if (!lost_)
+      AddObservation(Conformity::kConforms, clause_id, std::string(outcome), operation, {});
   }
   void Departs(std::string_view clause_id, std::string outcome, const Operation& operation,
                const std::string& why, const Situation& situation = {}) {
     if (lost_) return;
-    Say(Conformity::kDeparts, clause_id, std::move(outcome), operation,
-        std::string(OpName(operation.step->op)) + " (step " + std::to_string(operation.step->id) +
-            ", task " + std::to_string(operation.task) + "): " + why,
-        situation.IsUsual() ? SituationOf(operation) : situation);
+    AddObservation(Conformity::kDeparts, clause_id, std::move(outcome), operation,
+                   std::string(OpName(operation.step->op)) + " (step " +
+                       std::to_string(operation.step->id) + ", task " +
+                       std::to_string(operation.task) + "): " + why,
+                   situation.IsUsual() ? SituationOf(operation) : situation);
     lost_ = true;
   }
-  void Unknown(const Operation& operation, std::string outcome, std::string why,
-               SituationId situation) {
-    Say(Conformity::kUnknown, ClauseOf(*operation.step), std::move(outcome), operation,
-        std::move(why), situation);
+  void MarkUnknown(const Operation& operation, std::string outcome, std::string why,
+                   SituationId situation) {
+    AddObservation(Conformity::kUnknown, ClauseOf(*operation.step), std::move(outcome), operation,
+                   std::move(why), situation);
   }
 
   SituationId SituationOf(const Operation& operation) const {
@@ -124,9 +127,10 @@ class HistoryJudge {
   // Returns true if nothing more can be judged. Reports once that the search reached its limit.
   bool GaveUp(const Operation& operation) {
     if (!worlds_.gave_up() || lost_) return lost_;
-    Unknown(operation, "not judged",
-            "the search for an order gave up after " + std::to_string(worlds_.work()) + " worlds",
-            SituationId::kTooManyOrders);
+    MarkUnknown(
+        operation, "not judged",
+        "the search for an order gave up after " + std::to_string(worlds_.work()) + " worlds",
+        SituationId::kTooManyOrders);
     lost_ = true;
     return true;
   }
@@ -137,7 +141,7 @@ class HistoryJudge {
     const FaultMeaning meaning = MeaningOf(fault.kind);
     if (meaning == FaultMeaning::kCuts) return OnClose();
     if ((meaning != FaultMeaning::kKills && meaning != FaultMeaning::kRestarts) || lost_) return;
-    (void)worlds_.Happens(
+    (void)worlds_.ApplyEvent(
         [&](Linearization& world) {
           world.Kill(/*comes_back=*/meaning == FaultMeaning::kRestarts);
           return true;
@@ -153,7 +157,8 @@ class HistoryJudge {
       if (operation.called > line_) break;
       if (operation.returned < line_ || !operation.hits.Has(FaultMeaning::kCuts)) continue;
       is_open = is_open || AsksService(operation.step->op);
-      worlds_.ForEach([&](Linearization& world) { world.Doubt(operation.connection); });
+      worlds_.ForEach(
+          [&](Linearization& world) { world.DoubtNotifications(operation.connection); });
     }
     if (!is_open) lost_ = true;
   }
@@ -161,11 +166,11 @@ class HistoryJudge {
   void OnOther(const Operation& operation) {
     if (operation.step->op == Op::kSignal) return;
     if (lost_) return;
-    if (worlds_.Happens([&](Linearization& world) { return world.Apply(operation); },
-                        [&](Index<Operation> other) {
-                          return operation.step->op == Op::kService ||
-                                 OrderMatters(At(other), operation);
-                        })) {
+    if (worlds_.ApplyEvent([&](Linearization& world) { return world.Apply(operation); },
+                           [&](Index<Operation> other) {
+                             return operation.step->op == Op::kService ||
+                                    OrderMatters(At(other), operation);
+                           })) {
       return;
     }
     // The other client's result contradicts an earlier result of the client under test. So the last
@@ -189,16 +194,17 @@ class HistoryJudge {
     const Step& step = *operation.step;
     if (lost_ || operation.result == kNotOfferedResult) return;
     if (operation.had_failed_call && operation.result == "CS_ERR_LIBRARY") {
-      worlds_.ForEach([&](Linearization& world) { world.Doubt(operation.connection); });
+      worlds_.ForEach(
+          [&](Linearization& world) { world.DoubtNotifications(operation.connection); });
     }
     if (operation.excuse != Excuse::kNone) {
       if (line_ >= from_) JudgeExcused({observations_, operation}, operation, operation.excuse);
-      if (operation.excuse == Excuse::kNoEffect && TakesPart(operation))
+      if (operation.excuse == Excuse::kNoEffect && NeedsLinearization(operation))
         worlds_.Drop(operation.index);
       return;
     }
     if (step.op == Op::kDispatch) return OnDispatch(operation);
-    if (!TakesPart(operation)) return;
+    if (!NeedsLinearization(operation)) return;
     const bool right = operation.unknown || worlds_.Return(operation.index);
     if (GaveUp(operation)) return;
     if (right && operation.unknown) return;
@@ -207,7 +213,7 @@ class HistoryJudge {
     if (right)
       return Conforms(ClauseOf(*operation.step), operation.Ok() ? "CS_OK" : "an error", operation);
     if (!operation.MayBeConfused() && step.key) {
-      if (const Operation* cause = UntrueCause(KeyText(*step.key))) {
+      if (const Operation* cause = FindCauseWithSwappedReply(KeyText(*step.key))) {
         return Departs(ClauseOf(*cause->step), std::string(kNoOrder), *cause,
                        "it returned " + std::string(cause->result) + ", then " +
                            std::string(OpName(step.op)) + " of the same key " +
@@ -227,8 +233,8 @@ class HistoryJudge {
       return Departs(id::cmap_track_add_user_data, "unknown", dispatch,
                      "a callback with unknown user data");
     }
-    const bool right = worlds_.Happens(
-        [&](Linearization& world) { return world.Take(moment, history_.operations); },
+    const bool right = worlds_.ApplyEvent(
+        [&](Linearization& world) { return world.TakeNotification(moment, history_.operations); },
         [&](Index<Operation> other) { return MayCauseEvents(At(other)); });
     if (GaveUp(dispatch)) return;
     if (right) return Conforms(id::cmap_track_add_notify_fn, "called", dispatch);
@@ -238,22 +244,22 @@ class HistoryJudge {
                             " old=" + std::string(moment.event->Field("old")) + ": " +
                             std::string(kNoOrder);
     const Operation* cause =
-        dispatch.MayBeConfused() ? nullptr : UntrueCause(moment.event->Field("key"));
+        dispatch.MayBeConfused() ? nullptr : FindCauseWithSwappedReply(moment.event->Field("key"));
     if (cause != nullptr) {
       return Departs(ClauseOf(*cause->step), std::string(kNoOrder), *cause,
                      "it returned " + std::string(cause->result) + ", and " + why);
     }
     Departs(CallbackClause(moment), std::string(kNoOrder), dispatch, why,
-            IsCut(moment) ? SituationId::kCutEvent : SituationId::kUsual);
+            MayBeTornEvent(moment) ? SituationId::kCutEvent : SituationId::kUsual);
   }
 
   // Tells whether another dispatch may have cut the event in two. Then the callback fits a pending
   // event except for the values, which come last in an event. Over shared memory an event is taken
   // in one step.
-  bool IsCut(const Moment& moment) const {
+  bool MayBeTornEvent(const Moment& moment) const {
     const Operation& dispatch = At(moment.operation);
     if (history_.plan->transport != Transport::kSocket || dispatch.MayBeConfused()) return false;
-    if (OtherDispatches(history_, dispatch, dispatch.called, line_) == 0) return false;
+    if (CountOtherDispatches(history_, dispatch, dispatch.called, line_) == 0) return false;
     return worlds_.Any([&](const Linearization& world) {
       return std::ranges::any_of(world.pending(), [&](const Linearization::Notification& n) {
         return n.tracker == moment.tracker && n.MatchesCallback(*moment.event);
@@ -263,7 +269,7 @@ class HistoryJudge {
 
   // Returns a change of the key whose reply may have been swapped with another request's. So it is
   // unknown whether the change was made.
-  const Operation* UntrueCause(std::string_view key) const {
+  const Operation* FindCauseWithSwappedReply(std::string_view key) const {
     for (const Operation& operation : history_.operations) {
       if (operation.called >= line_) break;
       const Step& step = *operation.step;
@@ -299,7 +305,7 @@ class HistoryJudge {
   }
 
   // Returns the line up to which the library must have seen all when the dispatch began.
-  int32_t SeenBefore(const Operation& dispatch) const {
+  int32_t LastLineSeenBy(const Operation& dispatch) const {
     int32_t line = dispatch.called;
     const Nanos rested_since_ns = dispatch.begun_ns - history_.rest_ns;
     while (line > At(dispatch.connection).called &&
@@ -312,7 +318,7 @@ class HistoryJudge {
 
   // Counts the notifications that this dispatch must have found: their causes had returned before
   // it began.
-  int64_t SurelyPending(const Linearization& world, const Operation& dispatch) const {
+  int64_t CountSurelyPending(const Linearization& world, const Operation& dispatch) const {
     if (dispatch.hits.HidesEvents() || IsHeldUp(dispatch)) return 0;
     if (event_delay_ns_ > 0 && history_.stops) return 0;
     return std::ranges::count_if(world.pending(), [&](const Linearization::Notification& n) {
@@ -322,15 +328,15 @@ class HistoryJudge {
     });
   }
 
-  bool LeavesNothing(const Operation& dispatch) {
-    const int64_t in_hand = OtherDispatches(history_, dispatch, line_, line_);
-    return worlds_.Keep(
-        [&](const Linearization& world) { return SurelyPending(world, dispatch) <= in_hand; });
+  bool RequireNothingPending(const Operation& dispatch) {
+    const int64_t in_hand = CountOtherDispatches(history_, dispatch, line_, line_);
+    return worlds_.KeepStatesIf(
+        [&](const Linearization& world) { return CountSurelyPending(world, dispatch) <= in_hand; });
   }
 
   // Returns the cause of a missing notification, if its reply may have been swapped with another
   // request's. Then the change may never have been made, and the dispatch had nothing to find.
-  const Operation* UntrueCause(const Operation& dispatch) const {
+  const Operation* FindCauseWithSwappedReply(const Operation& dispatch) const {
     const Operation* untrue = nullptr;
     const auto look = [&](const Linearization& world) {
       for (const Linearization::Notification& n : world.pending()) {
@@ -345,9 +351,9 @@ class HistoryJudge {
   }
 
   // Reports notifications that are missing. Blames their cause if its reply may have been swapped.
-  void Missed(std::string_view clause_id, std::string outcome, const Operation& dispatch,
-              const std::string& why) {
-    const Operation* cause = UntrueCause(dispatch);
+  void ReportMissedEvents(std::string_view clause_id, std::string outcome,
+                          const Operation& dispatch, const std::string& why) {
+    const Operation* cause = FindCauseWithSwappedReply(dispatch);
     if (cause == nullptr) {
       return observations_.Of(ObservationTopic::kMissingEvent,
                               [&] { Departs(clause_id, std::move(outcome), dispatch, why); });
@@ -373,42 +379,44 @@ class HistoryJudge {
     }
     if (At(dispatch.connection).step->op == Op::kInitializeMap) return;
     if (const Operation* finalize = FinalizeBefore(history_, dispatch, dispatch.returned)) {
-      return AfterFinalize(dispatch, *finalize, std::string(dispatch.result));
+      return JudgeDispatchAfterFinalize(dispatch, *finalize, std::string(dispatch.result));
     }
     const bool failed = dispatch.result == "CS_ERR_LIBRARY";
     if (KilledBefore(history_, dispatch, dispatch.returned)) {
       history_.operations[dispatch.index].hits.Add(DispatchRow::kDeath);
       if (failed) return Conforms(FunctionClauses(Op::kDispatch).dead, "an error", dispatch);
-      if (dispatch.callbacks == 0 && KilledBefore(history_, dispatch, SeenBefore(dispatch)) &&
+      if (dispatch.callbacks == 0 && KilledBefore(history_, dispatch, LastLineSeenBy(dispatch)) &&
           !MayMeetStaleEvent(dispatch) && !dispatch.hits.HidesEvents()) {
         return Departs(FunctionClauses(Op::kDispatch).dead, DispatchOutcome(dispatch.result, 0),
                        dispatch, "the service is gone, so it must return CS_ERR_LIBRARY");
       }
     }
     if (dispatch.had_failed_call && failed) return;
-    ByMode(dispatch);
+    JudgeDispatchMode(dispatch);
   }
 
   // `outcome`: the dispatch's result, or "blocked".
-  void AfterFinalize(const Operation& dispatch, const Operation& finalize, std::string outcome) {
+  void JudgeDispatchAfterFinalize(const Operation& dispatch, const Operation& finalize,
+                                  std::string outcome) {
     if (finalize.returned > dispatch.called) {
-      return Say(Conformity::kUndocumented, id::undocumented_dispatch_finalize_in_another_task,
-                 std::move(outcome), dispatch, {},
-                 {SituationId::kMode, DispatchModeName(dispatch.step->mode)});
+      return AddObservation(Conformity::kUndocumented,
+                            id::undocumented_dispatch_finalize_in_another_task, std::move(outcome),
+                            dispatch, {},
+                            {SituationId::kMode, DispatchModeName(dispatch.step->mode)});
     }
     constexpr std::string_view kId = id::cmap_finalize_handle_not_reused;
     if (outcome != "CS_OK" && outcome != "blocked") return Conforms(kId, "an error", dispatch);
     Departs(kId, std::move(outcome), dispatch, "its handle was finalized before");
   }
 
-  void ByMode(const Operation& dispatch) {
+  void JudgeDispatchMode(const Operation& dispatch) {
     const int32_t mode = dispatch.step->mode;
     const std::string_view id = ClauseOf(*dispatch.step);
     std::string outcome = DispatchOutcome(dispatch.result, dispatch.callbacks);
     const bool empty_handed = dispatch.callbacks == 0;
     if (dispatch.result == "CS_ERR_BAD_HANDLE" && empty_handed && MayMeetStaleEvent(dispatch)) {
-      Say(Conformity::kDeparts, id, std::move(outcome), dispatch,
-          "it took an event of a deleted tracker", SituationId::kDeletedTracker);
+      AddObservation(Conformity::kDeparts, id, std::move(outcome), dispatch,
+                     "it took an event of a deleted tracker", SituationId::kDeletedTracker);
       return;
     }
     if (!IsDispatchType(mode)) return;
@@ -416,8 +424,8 @@ class HistoryJudge {
       return Departs(id, outcome, dispatch, "no state of its connection explains its result");
     }
     if (mode == kDispatchAll && !flooded_) {
-      if (!LeavesNothing(dispatch)) {
-        return Missed(id, "callbacks left waiting", dispatch, "it left some pending");
+      if (!RequireNothingPending(dispatch)) {
+        return ReportMissedEvents(id, "callbacks left waiting", dispatch, "it left some pending");
       }
       // It may have missed events that a fault delays or hides.
       if (event_delay_ns_ == 0 && !dispatch.hits.HasErrno()) {
@@ -426,9 +434,9 @@ class HistoryJudge {
     }
     if (dispatch.Ok()) return Conforms(id, outcome, dispatch);
     constexpr std::string_view kTryAgain = id::cmap_dispatch_one_nonblocking_try_again;
-    if (flooded_ || LeavesNothing(dispatch)) return Conforms(kTryAgain, outcome, dispatch);
-    Missed(kTryAgain, "CS_ERR_TRY_AGAIN with a callback pending", dispatch,
-           "a callback was pending");
+    if (flooded_ || RequireNothingPending(dispatch)) return Conforms(kTryAgain, outcome, dispatch);
+    ReportMissedEvents(kTryAgain, "CS_ERR_TRY_AGAIN with a callback pending", dispatch,
+                       "a callback was pending");
   }
 
   // --- the end
@@ -445,10 +453,10 @@ class HistoryJudge {
 
   void OnBreakdown(EndingKind kind) {
     if (!last_) return;
-    const Operation& operation = Suspect(history_, last_);
+    const Operation& operation = LikeliestFatalCall(history_, last_);
     const std::string outcome = BreakdownOutcome(kind, history_.ending_detail);
     if (kind == EndingKind::kLivelock && (operation.hits.Repeats() || line_ >= history_.beyond)) {
-      return Unknown(operation, outcome, std::string(kRetriesForEver), kInjected);
+      return MarkUnknown(operation, outcome, std::string(kRetriesForEver), kInjected);
     }
     if (kind == EndingKind::kCrash && EndedBySignal(history_)) return;
     lost_ = false;
@@ -475,12 +483,12 @@ class HistoryJudge {
     if (lost_ || step.op == Op::kSleep || step.op == Op::kJoin || step.op == Op::kPoll) return;
     if (ClauseOf(*operation.step).empty()) return;
     if (operation.hits.Repeats()) {
-      return Unknown(operation, "blocked", std::string(kRetriesForEver), kInjected);
+      return MarkUnknown(operation, "blocked", std::string(kRetriesForEver), kInjected);
     }
     if (step.op == Op::kDispatch) return OnBlockedDispatch(operation);
     if (history_.stops) return;
     if (MayWaitForBlockedService(operation)) {
-      return Unknown(operation, "blocked", "the service may wait for a byte", kInjected);
+      return MarkUnknown(operation, "blocked", "the service may wait for a byte", kInjected);
     }
     Departs(FunctionClauses(step.op).returns, "blocked", operation, "it never returns");
   }
@@ -491,7 +499,7 @@ class HistoryJudge {
                      "its handle belongs to no connection");
     }
     if (const Operation* finalize = FinalizeBefore(history_, dispatch, line_)) {
-      return AfterFinalize(dispatch, *finalize, "blocked");
+      return JudgeDispatchAfterFinalize(dispatch, *finalize, "blocked");
     }
     if (KilledBefore(history_, dispatch, line_)) {
       history_.operations[dispatch.index].hits.Add(DispatchRow::kDeath);
@@ -514,14 +522,15 @@ class HistoryJudge {
     // A daemon that is stopped does not send the events that it holds back, so the wait is right.
     if (history_.stops && (flooded_ || event_delay_ns_ > 0)) return;
     if (dispatch.hits.HidesEvents()) return;
-    const bool right = worlds_.Keep([&](const Linearization& world) {
+    const bool right = worlds_.KeepStatesIf([&](const Linearization& world) {
       return std::ranges::none_of(world.pending(), [&](const Linearization::Notification& n) {
         return !n.perhaps && !world.IsDeleted(n.tracker) &&
                world.ConnectionOf(n.tracker) == dispatch.connection;
       });
     });
     if (!right) {
-      return Missed(id, "blocked with a callback pending", dispatch, "a callback is pending");
+      return ReportMissedEvents(id, "blocked with a callback pending", dispatch,
+                                "a callback is pending");
     }
     Conforms(id, "blocked", dispatch);
   }

@@ -13,13 +13,13 @@ namespace {
 
 constexpr int32_t kAllMasks = kTrackAdd | kTrackDelete | kTrackModify | kTrackPrefix;
 
-bool Fits(std::string_view expected, std::string_view shown) {
+bool MatchesValue(std::string_view expected, std::string_view shown) {
   return expected.empty() || expected == WithoutData(shown);
 }
 
-bool Shows(const Linearization::Notification& n, const TraceEvent& shown) {
-  return n.MatchesCallback(shown) && Fits(n.change.new_text, shown.Field("new")) &&
-         Fits(n.change.old_text, shown.Field("old"));
+bool MatchesCallbackAndValues(const Linearization::Notification& n, const TraceEvent& shown) {
+  return n.MatchesCallback(shown) && MatchesValue(n.change.new_text, shown.Field("new")) &&
+         MatchesValue(n.change.old_text, shown.Field("old"));
 }
 
 bool IsTracking(const Operation& operation) {
@@ -47,7 +47,7 @@ bool OrderMatters(const Operation& a, const Operation& b) {
   return keys && (a_changes || b_changes) && a.step->key == b.step->key;
 }
 
-std::optional<bool> Linearization::ByConnection(const Operation& operation) {
+std::optional<bool> Linearization::JudgeByConnectionState(const Operation& operation) {
   const auto at = connections_.find(operation.connection);
   if (at == connections_.end() || at->second.finalized_by) return !operation.Ok();
   Connection& c = at->second;
@@ -74,7 +74,7 @@ bool Linearization::Apply(const Operation& operation) {
   if (operation.ByOther()) {
     if (service_dead_ && step.op != Op::kService) return true;
   } else if (UsesConnection(step.op)) {
-    if (const auto decided = ByConnection(operation)) return *decided;
+    if (const auto decided = JudgeByConnectionState(operation)) return *decided;
   }
   switch (EffectOf(step.op)) {
     case OpEffect::kConnects:
@@ -114,7 +114,7 @@ bool Linearization::ApplyChange(const Operation& operation) {
     return refusal != RefusalReason::kNone;
   }
   if (HasToFail(refusal)) return false;
-  Change(operation);
+  ChangeKeyAndNotify(operation);
   return true;
 }
 
@@ -183,7 +183,7 @@ void Linearization::Kill(bool comes_back) {
   DoubtPending([](const Notification& /*any*/) { return true; });
 }
 
-bool Linearization::CarryOut(const Operation& operation) {
+bool Linearization::ApplyWithUnknownResult(const Operation& operation) {
   const Step& step = *operation.step;
   const auto at = connections_.find(operation.connection);
   if (at == connections_.end() || !at->second.modelled || at->second.dead) return false;
@@ -195,7 +195,7 @@ bool Linearization::CarryOut(const Operation& operation) {
     case OpEffect::kSets:
     case OpEffect::kDeletes:
     case OpEffect::kCounts:
-      return !HasToFail(map_.RefusalOf(step)) && Change(operation);
+      return !HasToFail(map_.RefusalOf(step)) && ChangeKeyAndNotify(operation);
     case OpEffect::kTracks:
       if (step.null_notify || (step.track & ~kAllMasks) != 0) return false;
       trackers_[operation.index] = {
@@ -219,10 +219,10 @@ bool Linearization::Notification::MatchesCallback(const TraceEvent& shown) const
          (change.event == 0 || EventWord(change.event) == shown.Field("event"));
 }
 
-bool Linearization::Change(const Operation& cause) {
+bool Linearization::ChangeKeyAndNotify(const Operation& cause) {
   Notification n;
   n.cause = cause.index;
-  n.change = map_.Carry(*cause.step);
+  n.change = map_.ApplyStep(*cause.step);
   if (n.change.unchanged) return false;
   const bool sure = !n.change.new_text.empty() && !n.change.old_text.empty();
   for (const auto& [track_add, tracker] : trackers_) {
@@ -237,7 +237,7 @@ bool Linearization::Change(const Operation& cause) {
   return true;
 }
 
-bool Linearization::Take(const Moment& callback, const Table<Operation>& operations) {
+bool Linearization::TakeNotification(const Moment& callback, const Table<Operation>& operations) {
   const auto at = trackers_.find(callback.tracker);
   if (at == trackers_.end()) return false;
   // Tells whether the call that ended the tracker or its connection had returned before the event
@@ -248,7 +248,7 @@ bool Linearization::Take(const Moment& callback, const Table<Operation>& operati
   if (over(at->second.deleted_by) || over(FinalizedBy(at->second.connection))) return false;
   auto found = pending_.end();
   for (auto n = pending_.begin(); n != pending_.end(); ++n) {
-    if (n->tracker != callback.tracker || !Shows(*n, *callback.event)) continue;
+    if (n->tracker != callback.tracker || !MatchesCallbackAndValues(*n, *callback.event)) continue;
     if (found == pending_.end() || !n->perhaps) found = n;
     if (!found->perhaps) break;
   }
@@ -263,7 +263,7 @@ void Linearization::DoubtPending(const Fits& fits) {
   std::sort(pending_.begin(), pending_.end());
 }
 
-void Linearization::Doubt(Index<Operation> connection) {
+void Linearization::DoubtNotifications(Index<Operation> connection) {
   const auto at = connections_.find(connection);
   if (at == connections_.end()) return;
   at->second.doubtful = true;

@@ -3,10 +3,10 @@
 // notifications. It has only what the manual pages promise.
 //
 //   Linearization world(plan);
-//   if (!world.Apply(set)) ...        // this world cannot give the set's result
-//   Linearization other = world;      // a copy: after a fault, both may be true
-//   other.CarryOut(interrupted_set);  // as if it had succeeded
-//   world == other                    // whether they are the same world
+//   if (!world.Apply(set)) ...                      // this world cannot give the set's result
+//   Linearization other = world;                    // a copy: after a fault, both may be true
+//   other.ApplyWithUnknownResult(interrupted_set);  // as if it had succeeded
+//   world == other                                  // whether they are the same world
 //
 // It shares no code with sim/service/cmap.
 #pragma once
@@ -32,7 +32,7 @@ class Linearization {
   // that result. The world must not be used after that.
   [[nodiscard]] bool Apply(const Operation& operation);
   // Applies an operation whose result is unknown. Returns false if it has no effect.
-  [[nodiscard]] bool CarryOut(const Operation& operation);
+  [[nodiscard]] bool ApplyWithUnknownResult(const Operation& operation);
   // The service dies. If it comes back by itself, its first answer shows when.
   void Kill(bool comes_back = false);
 
@@ -49,14 +49,14 @@ class Linearization {
   // Removes the pending notification that a callback reports. Returns false if there is none. Also
   // returns false if the tracker was deleted, or its connection finalized, before the event was
   // taken.
-  [[nodiscard]] bool Take(const Moment& callback, const Table<Operation>& operations);
+  [[nodiscard]] bool TakeNotification(const Moment& callback, const Table<Operation>& operations);
   [[nodiscard]] const std::vector<Notification>& pending() const { return pending_; }
   [[nodiscard]] bool IsDeleted(Index<Operation> tracker) const;
   // Returns the finalize that ended the connection, if one did.
   [[nodiscard]] Index<Operation> FinalizedBy(Index<Operation> connection) const;
   [[nodiscard]] Index<Operation> ConnectionOf(Index<Operation> tracker) const;
   // From now on, notifications on the connection may be missing.
-  void Doubt(Index<Operation> connection);
+  void DoubtNotifications(Index<Operation> connection);
   // Drops the connection's notifications of deleted trackers.
   void DropStaleEvents(Index<Operation> connection);
 
@@ -79,7 +79,7 @@ class Linearization {
 
   // Tells whether the state of the connection alone explains the result. Nothing: the call itself
   // must be judged.
-  [[nodiscard]] std::optional<bool> ByConnection(const Operation& operation);
+  [[nodiscard]] std::optional<bool> JudgeByConnectionState(const Operation& operation);
   [[nodiscard]] bool ApplyChange(const Operation& operation);
   [[nodiscard]] bool ApplyGet(const Operation& operation);
   [[nodiscard]] bool ApplyContext(const Operation& operation);
@@ -87,7 +87,7 @@ class Linearization {
   [[nodiscard]] bool ApplyTrackDelete(const Operation& operation);
   [[nodiscard]] bool ApplyService(ServiceAction action);
   // Returns false if the map stays as it is.
-  bool Change(const Operation& cause);
+  bool ChangeKeyAndNotify(const Operation& cause);
   // Marks the notifications that fit as uncertain, and sorts all of them again.
   template <typename Fits>
   void DoubtPending(const Fits& fits);
@@ -117,7 +117,7 @@ struct CmapModel {
   [[nodiscard]] bool Step(State& world, Operation index) const {
     const judge::Operation& operation = history->operations[index];
     if (operation.excuse == Excuse::kNoEffect) return false;
-    return operation.unknown ? world.CarryOut(operation) : world.Apply(operation);
+    return operation.unknown ? world.ApplyWithUnknownResult(operation) : world.Apply(operation);
   }
   [[nodiscard]] bool OrderMatters(Operation a, Operation b) const {
     return judge::OrderMatters(history->operations[a], history->operations[b]);

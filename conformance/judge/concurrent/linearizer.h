@@ -43,12 +43,12 @@ class Linearizer {
 
   void Begin(Operation operation) { open_.push_back(operation); }
 
-  // Return, Happens and Keep return false if no state is left. The states before are then kept, so
-  // that the caller can tell what was expected.
+  // Return, ApplyEvent and KeepStatesIf return false if no state is left. The states before are
+  // then kept, so that the caller can tell what was expected.
   [[nodiscard]] bool Return(Operation operation) {
-    const bool left =
-        Try([&](State& state) { return model_.Step(state, operation); },
-            [&](Operation other) { return model_.OrderMatters(other, operation); }, operation);
+    const bool left = TryEachOrder(
+        [&](State& state) { return model_.Step(state, operation); },
+        [&](Operation other) { return model_.OrderMatters(other, operation); }, operation);
     std::erase(open_, operation);
     for (Candidate& candidate : candidates_) std::erase(candidate.done, operation);
     return left;
@@ -59,12 +59,12 @@ class Linearizer {
   // Something happens at this instant. `step` changes a state, and returns false if this cannot
   // happen in it. `matters` tells whether the order with an open operation can be observed.
   template <typename Step, typename Matters>
-  [[nodiscard]] bool Happens(const Step& step, const Matters& matters) {
-    return Try(step, matters, std::nullopt);
+  [[nodiscard]] bool ApplyEvent(const Step& step, const Matters& matters) {
+    return TryEachOrder(step, matters, std::nullopt);
   }
   // Drops the states for which `holds` returns false.
   template <typename Holds>
-  [[nodiscard]] bool Keep(const Holds& holds) {
+  [[nodiscard]] bool KeepStatesIf(const Holds& holds) {
     if (gave_up()) return true;
     if (!Any(holds)) return false;
     std::erase_if(candidates_, [&](const Candidate& c) { return !holds(c.state); });
@@ -97,8 +97,8 @@ class Linearizer {
   // Returns the open operations that must be tried before an event: those whose order with the
   // event `matters`, and those whose order with one of these matters. The others can wait.
   template <typename Matters>
-  [[nodiscard]] std::vector<Operation> Concerned(const Matters& matters,
-                                                 std::optional<Operation> own) const {
+  [[nodiscard]] std::vector<Operation> OperationsToTryFirst(const Matters& matters,
+                                                            std::optional<Operation> own) const {
     std::vector<Operation> others = open_;
     if (own) std::erase(others, *own);
     std::vector<Operation> concerned;
@@ -117,9 +117,10 @@ class Linearizer {
   // Tries every order of open operations before `last`. If `last` is the step of an operation
   // `own`, it is left out in states where `own` took effect before.
   template <typename Last, typename Matters>
-  [[nodiscard]] bool Try(const Last& last, const Matters& matters, std::optional<Operation> own) {
+  [[nodiscard]] bool TryEachOrder(const Last& last, const Matters& matters,
+                                  std::optional<Operation> own) {
     if (gave_up()) return true;
-    const std::vector<Operation> concerned = Concerned(matters, own);
+    const std::vector<Operation> concerned = OperationsToTryFirst(matters, own);
     std::set<Candidate> tried;
     std::set<Candidate> found;
     std::vector<typename std::set<Candidate>::iterator> found_in_order;

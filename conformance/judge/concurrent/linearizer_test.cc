@@ -108,9 +108,9 @@ TEST(Linearizer, KeepsOnlyStatesThatFit) {
   ASSERT_TRUE(search.Return(one));
   ASSERT_TRUE(search.Return(two));
   EXPECT_EQ(search.size(), 2U);
-  EXPECT_TRUE(search.Keep([](int state) { return state == 2; }));
+  EXPECT_TRUE(search.KeepStatesIf([](int state) { return state == 2; }));
   EXPECT_EQ(search.size(), 1U);
-  EXPECT_FALSE(search.Keep([](int state) { return state == 1; }));
+  EXPECT_FALSE(search.KeepStatesIf([](int state) { return state == 1; }));
 }
 
 }  // namespace

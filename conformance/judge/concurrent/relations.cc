@@ -35,17 +35,17 @@ class RelationFinder {
   };
 
   Operation& At(Index<Operation> index) { return history_.operations[index]; }
-  void EndAt(int32_t line) { history_.beyond = std::min(history_.beyond, line); }
+  void StopJudgingAt(int32_t line) { history_.beyond = std::min(history_.beyond, line); }
 
   void Follow(Moment& moment) {
-    if (moment.has_issued_handle) EndAt(line_);
+    if (moment.has_issued_handle) StopJudgingAt(line_);
     if (moment.kind == Moment::Kind::kCall) OnCall(At(moment.operation));
     if (moment.kind == Moment::Kind::kReturn) OnReturn(At(moment.operation));
     if (moment.kind == Moment::Kind::kCallback) moment.tracker = TrackerNamed(moment);
     if (moment.kind == Moment::Kind::kHandler) history_.signalled = true;
     if (moment.kind != Moment::Kind::kFault) return;
     const Fault& fault = *moment.fault;
-    if (!IsInContract(fault)) EndAt(line_);
+    if (!IsInContract(fault)) StopJudgingAt(line_);
     if (MeaningOf(fault.kind) == FaultMeaning::kCuts || IsErrno(fault)) {
       for (const Operation* operation : open_)
         first_failed_call_.emplace(ConnectionOf(*operation), line_);
@@ -59,41 +59,42 @@ class RelationFinder {
     const Step& step = *operation.step;
     if (operation.interrupts) operation.confused = SituationId::kHandlerWithinCall;
     if (UsesConnection(step.op)) {
-      operation.connection = HeldBy(connections_[step.connection], step.raw_handle.has_value());
+      operation.connection =
+          CallThatFilled(connections_[step.connection], step.raw_handle.has_value());
     }
     if (step.op == Op::kTrackDelete) {
-      operation.tracker = HeldBy(trackers_[step.tracker], step.raw_track.has_value());
+      operation.tracker = CallThatFilled(trackers_[step.tracker], step.raw_track.has_value());
     }
-    if (Slot* slot = FilledBy(step)) ++slot->giving;
-    for (const Operation* other : open_) NoteCrowd(operation, *other);
+    if (Slot* slot = SlotFilledBy(step)) ++slot->giving;
+    for (const Operation* other : open_) NoteOverlappingCalls(operation, *other);
     open_.push_back(&operation);
   }
 
   void OnReturn(Operation& operation) {
     std::erase(open_, &operation);
-    Slot* const slot = FilledBy(*operation.step);
+    Slot* const slot = SlotFilledBy(*operation.step);
     if (slot == nullptr) return;
     --slot->giving;
     if (operation.Ok()) slot->holds = operation.index;
     // After a failed call the slot may hold its old handle or none, so later lines cannot be
     // judged.
-    if (!operation.Ok() && slot->holds) EndAt(line_ + 1);
+    if (!operation.Ok() && slot->holds) StopJudgingAt(line_ + 1);
   }
 
-  Slot* FilledBy(const Step& step) {
+  Slot* SlotFilledBy(const Step& step) {
     if (MakesConnection(step.op)) return &connections_[step.connection];
     return step.op == Op::kTrackAdd ? &trackers_[step.tracker] : nullptr;
   }
 
   // `raw`: the plan gives a number in place of the slot's handle.
-  Index<Operation> HeldBy(const Slot& slot, bool raw) {
-    if (raw || slot.giving > 0) EndAt(line_);
+  Index<Operation> CallThatFilled(const Slot& slot, bool raw) {
+    if (raw || slot.giving > 0) StopJudgingAt(line_);
     return raw ? Index<Operation>() : slot.holds;
   }
 
   // Notes open calls that can disturb each other: two that make connections, or two requests on one
   // connection.
-  void NoteCrowd(const Operation& later, const Operation& earlier) {
+  void NoteOverlappingCalls(const Operation& later, const Operation& earlier) {
     if (MakesConnection(later.step->op) && MakesConnection(earlier.step->op)) {
       at_once_.insert({later.index, earlier.index});
     }
@@ -132,31 +133,33 @@ class RelationFinder {
     };
     operation.had_failed_call = before_return(first_failed_call_);
     if (operation.outputs != nullptr) {
-      NoteWait(*operation.step, has_delays_, operation.Took(), operation.hits);
+      NoteWhetherSlow(*operation.step, has_delays_, operation.Took(), operation.hits);
       operation.excuse = ExcuseFor(operation.hits, operation.result);
-      const bool is_open = operation.interrupts && !operation.Ok() && !IsAnswer(operation.result);
+      const bool is_open =
+          operation.interrupts && !operation.Ok() && !IsServiceReply(operation.result);
       if (is_open && IsLibraryCall(operation.step->op)) operation.excuse = Excuse::kOpenCode;
     }
-    operation.unknown = IsUnknown(operation);
+    operation.unknown = HasUnknownEffect(operation);
     if (before_return(shared_)) operation.confused = SituationId::kSharedHandle;
     if (at_once_.contains(ConnectionOf(operation))) {
       operation.confused = SituationId::kConnectedAtOnce;
     }
   }
 
-  bool IsUnknown(const Operation& operation) {
+  bool HasUnknownEffect(const Operation& operation) {
     if (operation.returned == kNotReturned) return true;
     if (operation.Ok()) return false;
     if (operation.excuse != Excuse::kNone) return operation.excuse != Excuse::kNoEffect;
-    if (IsAnswer(operation.result)) return false;
+    if (IsServiceReply(operation.result)) return false;
     const bool may_have_failed =
         operation.had_failed_call || operation.hits.Has(DispatchRow::kDeath);
-    return (may_have_failed && operation.result == "CS_ERR_LIBRARY") || OverlapsEnd(operation);
+    return (may_have_failed && operation.result == "CS_ERR_LIBRARY") ||
+           OverlapsFinalizeOrServiceStep(operation);
   }
 
   // Tells whether its connection was finalized by another call, or the service was killed, stopped
   // or started, while it was open.
-  bool OverlapsEnd(const Operation& operation) {
+  bool OverlapsFinalizeOrServiceStep(const Operation& operation) {
     return std::ranges::any_of(history_.operations, [&](const Operation& other) {
       if (other.called > operation.returned || other.returned < operation.called) return false;
       if (other.step->op == Op::kService) return true;
@@ -226,8 +229,8 @@ bool KilledBefore(const History& history, const Operation& call, int32_t before)
          std::ranges::any_of(history.operations, shows_close);
 }
 
-int64_t OtherDispatches(const History& history, const Operation& dispatch, int32_t from,
-                        int32_t line) {
+int64_t CountOtherDispatches(const History& history, const Operation& dispatch, int32_t from,
+                             int32_t line) {
   return std::ranges::count_if(history.operations, [&](const Operation& other) {
     return other.index != dispatch.index && other.step->op == Op::kDispatch &&
            other.connection == dispatch.connection && other.called < line && other.returned > from;
@@ -242,7 +245,7 @@ bool IsOpen(const History& history, const Operation& operation) {
   });
 }
 
-const Operation& Suspect(const History& history, Index<Operation> last) {
+const Operation& LikeliestFatalCall(const History& history, Index<Operation> last) {
   const Operation* requesting = nullptr;
   for (const Operation& other : history.operations) {
     if (last < other.index) break;

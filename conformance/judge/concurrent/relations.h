@@ -36,8 +36,8 @@ void RelateOperations(History& history);
 
 // Counts the other dispatches on the connection that are open at some line between `from` and
 // `line`. Each of them may have taken an event.
-[[nodiscard]] int64_t OtherDispatches(const History& history, const Operation& dispatch,
-                                      int32_t from, int32_t line);
+[[nodiscard]] int64_t CountOtherDispatches(const History& history, const Operation& dispatch,
+                                           int32_t from, int32_t line);
 
 // Tells whether the call itself never returned. If a call in its callback or handler never
 // returned, that inner call is the open one.
@@ -46,7 +46,7 @@ void RelateOperations(History& history);
 // Returns the call in which the run most likely ended. The trace does not name its task. It is the
 // newest open request to the service, but requests whose replies may have been swapped come first.
 // Without an open request it is `last`, the newest call.
-[[nodiscard]] const Operation& Suspect(const History& history, Index<Operation> last);
+[[nodiscard]] const Operation& LikeliestFatalCall(const History& history, Index<Operation> last);
 
 // Tells whether a signal that the plan sends and does not handle has ended the client, or stopped
 // it for good. That is correct.

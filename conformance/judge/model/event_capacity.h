@@ -1,7 +1,7 @@
 // Tells whether a real daemon surely has space for another event on a connection.
 //
 //   EventCapacity capacity;
-//   for (const KeyChange& change : pending) capacity.Take(change);
+//   for (const KeyChange& change : pending) capacity.AddEvent(change);
 //   if (capacity.MayBeFull()) ...      // the daemon may hold back all further events
 //
 // Over shared memory there is space for 278 events, each of which is a byte on a socket, and for
@@ -22,7 +22,7 @@ class EventCapacity {
  public:
   // Linux charges a socket for the memory that a datagram takes. It rounds the first 16 KiB up to a
   // power of two and the rest up to pages, and adds its own records.
-  void Take(const KeyChange& change) {
+  void AddEvent(const KeyChange& change) {
     const size_t size = kHeader + change.bytes;
     bytes_ += size + std::min(size, kMostRounding) + kMostRecords;
     ++events_;

@@ -5,7 +5,7 @@
 namespace cmapsim {
 inline namespace judge {
 
-Iterator* Iterators::Named(const Step& step, const Connection* connection) {
+Iterator* Iterators::FindByStep(const Step& step, const Connection* connection) {
   const auto at = std::find_if(list_.rbegin(), list_.rend(),
                                [&](const Iterator& i) { return i.slot == step.iterator; });
   if (step.raw_iterator || at == list_.rend() || at->connection != connection) return nullptr;
@@ -18,14 +18,14 @@ bool Iterators::IsTaken(const Connection* connection, std::string_view name) con
   });
 }
 
-void Iterators::NoteKey(const std::string& key) {
-  NoteTree();
+void Iterators::NoteKeyAddedOrDeleted(const std::string& key) {
+  NoteTreeChanged();
   for (Iterator& i : list_) {
     if (!i.finalized) i.came_or_went.insert(key);
   }
 }
 
-void Iterators::NoteTree() {
+void Iterators::NoteTreeChanged() {
   for (Iterator& i : list_) {
     if (i.finalized) continue;
     i.tree_changed = true;
@@ -39,7 +39,7 @@ void Iterators::NoteRequest(const Connection* connection) {
   }
 }
 
-void Iterators::Distrust(const Connection* connection) {
+void Iterators::ForgetPositions(const Connection* connection) {
   for (Iterator& i : list_) {
     if (i.connection == connection) i.uncertain = true;
   }
@@ -51,13 +51,13 @@ void Iterators::Finalize(const Connection* connection) {
   }
 }
 
-bool Iterators::MayHold(std::string_view key) const {
+bool Iterators::MayOutliveDeletion(std::string_view key) const {
   if (stuck_.contains(key)) return true;
   return std::ranges::any_of(list_,
                              [key](const Iterator& i) { return !i.finalized && i.on == key; });
 }
 
-bool Iterators::MayTakeAway(std::string_view key) const {
+bool Iterators::MayDropNewKey(std::string_view key) const {
   const auto begins = [key](std::string_view other) {
     return other.size() > key.size() && other.starts_with(key);
   };

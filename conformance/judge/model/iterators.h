@@ -2,8 +2,8 @@
 //
 //   Iterators iterators;
 //   iterators.Add({.slot = 0, .connection = connection, .name = "i1", .prefix = "test."});
-//   iterators.NoteKey("test.b");         // added or deleted: may be returned or not
-//   iterators.MayHold("test.a")          // it may remain after its deletion
+//   iterators.NoteKeyAddedOrDeleted("test.b");  // added or deleted: may be returned or not
+//   iterators.MayOutliveDeletion("test.a")      // it may remain after its deletion
 //
 // The page says that each key is returned once. It does not say what happens to keys that are added
 // or deleted during the iteration. So an iterator may return these or not.
@@ -46,28 +46,28 @@ class Iterators {
  public:
   void Add(Iterator iterator) { list_.push_back(std::move(iterator)); }
   // Returns the connection's iterator that the step names, finalized or not. Null: there is none.
-  [[nodiscard]] Iterator* Named(const Step& step, const Connection* connection);
+  [[nodiscard]] Iterator* FindByStep(const Step& step, const Connection* connection);
   // Tells whether another open iterator of the connection has this handle.
   [[nodiscard]] bool IsTaken(const Connection* connection, std::string_view name) const;
 
   // A key was added or deleted, or may have been.
-  void NoteKey(const std::string& key);
+  void NoteKeyAddedOrDeleted(const std::string& key);
   // A tracker was added or deleted. That may change the service's tree under the iterators.
-  void NoteTree();
+  void NoteTreeChanged();
   // An iterator may stand on the key.
-  void NoteHeld(const std::string& key) { stuck_.insert(key); }
+  void NoteHeldKey(const std::string& key) { stuck_.insert(key); }
   // The connection sent a request that does not step an iterator.
   void NoteRequest(const Connection* connection);
   // From now on the positions of the connection's iterators are unknown.
-  void Distrust(const Connection* connection);
+  void ForgetPositions(const Connection* connection);
   void Finalize(const Connection* connection);
 
   // Tells whether the key may remain after its deletion. That happens if an iterator stands on the
   // key, or stood on it when the tree changed.
-  [[nodiscard]] bool MayHold(std::string_view key) const;
+  [[nodiscard]] bool MayOutliveDeletion(std::string_view key) const;
   // Tells whether a new key may vanish when an iterator moves. That happens if the iterator stands
   // on a longer key that begins with the new one.
-  [[nodiscard]] bool MayTakeAway(std::string_view key) const;
+  [[nodiscard]] bool MayDropNewKey(std::string_view key) const;
 
  private:
   std::vector<Iterator> list_;

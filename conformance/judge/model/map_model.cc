@@ -32,7 +32,7 @@ bool IsKeyCharacter(char c) {
 }
 
 // Returns the value plus or minus one, wrapped to the type's width. Nothing: it is not an integer.
-std::optional<HeldValue> Counted(const HeldValue& value, bool up) {
+std::optional<HeldValue> IncrementedOrDecremented(const HeldValue& value, bool up) {
   const size_t size = value.bytes.size();
   if (!IsIntegerType(value.type) || size > sizeof(uint64_t)) return std::nullopt;
   uint64_t number = 0;
@@ -58,7 +58,7 @@ bool ValueFits(const Value& value) {
   return value.type == ValueType::kBinary || (size != 0 && size == value.bytes.size());
 }
 
-std::optional<HeldValue> Hold(const Value& value) {
+std::optional<HeldValue> StoredValueOf(const Value& value) {
   if (!ValueFits(value)) return std::nullopt;
   HeldValue held{value.type, value.bytes};
   if (held.type == ValueType::kString && !held.bytes.ends_with('\0')) held.bytes += '\0';
@@ -107,7 +107,7 @@ void MapModel::Reset() {
   entries_.clear();
   if (!plan_->keys) return;
   for (const FirstKey& first : *plan_->keys) {
-    entries_[first.key] = {Presence::kPresent, Hold(first.value)};
+    entries_[first.key] = {Presence::kPresent, StoredValueOf(first.value)};
   }
 }
 
@@ -124,7 +124,7 @@ const MapModel::Entry& MapModel::Find(const std::string& key) const {
   return IsServiceKey(key) ? kUnknown : kAbsent;
 }
 
-std::vector<std::string> MapModel::Present(std::string_view prefix) const {
+std::vector<std::string> MapModel::KeysWithPrefix(std::string_view prefix) const {
   std::vector<std::string> keys;
   for (auto at = entries_.lower_bound(std::string(prefix)); at != entries_.end(); ++at) {
     if (!at->first.starts_with(prefix)) break;
@@ -133,7 +133,7 @@ std::vector<std::string> MapModel::Present(std::string_view prefix) const {
   return keys;
 }
 
-bool MapModel::MayHoldOthers(std::string_view prefix) const {
+bool MapModel::MayHaveServiceKeys(std::string_view prefix) const {
   if (plan_->keys && !live_) return false;
   return std::ranges::any_of(kServicePrefixes, [prefix](std::string_view own) {
     return own.starts_with(prefix) || prefix.starts_with(own);
@@ -165,7 +165,7 @@ RefusalReason MapModel::RefusalOf(const Step& step) const {
                                                                     : RefusalReason::kNone;
 }
 
-KeyChange MapModel::Carry(const Step& step) {
+KeyChange MapModel::ApplyStep(const Step& step) {
   const std::string& key = *step.key;
   Entry before = Find(key);
   before.cause = nullptr;
@@ -174,12 +174,13 @@ KeyChange MapModel::Carry(const Step& step) {
   if (step.op == Op::kDelete) {
     change.event = kTrackDelete;
   } else if (EffectOf(step.op) == OpEffect::kSets) {
-    after = {Presence::kPresent, Hold(*step.value)};
+    after = {Presence::kPresent, StoredValueOf(*step.value)};
     change.event = before.presence == Presence::kAbsent    ? kTrackAdd
                    : before.presence == Presence::kPresent ? kTrackModify
                                                            : 0;
   } else {
-    after.value = before.value ? Counted(*before.value, step.op == Op::kInc) : std::nullopt;
+    after.value =
+        before.value ? IncrementedOrDecremented(*before.value, step.op == Op::kInc) : std::nullopt;
     after.presence = after.value ? Presence::kPresent : Presence::kUnknown;
     // The call succeeded, although the model has no integer for the key. So its old value is
     // unknown.

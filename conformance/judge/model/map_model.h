@@ -2,10 +2,10 @@
 // describe it. It shares no code with sim/service/cmap.
 //
 //   MapModel map(plan, /*live=*/false);
-//   map.RefusalOf(set)                   // kNone: the set has to succeed
-//   const KeyChange change = map.Carry(set);
-//   change.event == kTrackAdd              // what trackers of the key are told
-//   map.Carry(set).unchanged               // the same value again is no change
+//   map.RefusalOf(set)            // kNone: the set has to succeed
+//   const KeyChange change = map.ApplyStep(set);
+//   change.event == kTrackAdd     // what trackers of the key are told
+//   map.ApplyStep(set).unchanged  // the same value again is no change
 //
 // The model knows nothing about a key that corosync may have made itself, until a plan uses the
 // key.
@@ -40,7 +40,7 @@ struct HeldValue {
 // not fit its type, or is very large.
 [[nodiscard]] bool ValueFits(const Value& value);
 // Returns how the map stores a value that is passed to cmap_set. Nothing: the value does not fit.
-[[nodiscard]] std::optional<HeldValue> Hold(const Value& value);
+[[nodiscard]] std::optional<HeldValue> StoredValueOf(const Value& value);
 
 // Limits of key names in cmap_set(3).
 inline constexpr size_t kLongestKey = 255;  // CMAP_KEYNAME_MAXLEN
@@ -132,14 +132,14 @@ class MapModel {
   // exists, or whether it may be changed.
   [[nodiscard]] bool IsServiceKey(std::string_view key) const;
   // Returns the keys with the prefix that surely exist, in order.
-  [[nodiscard]] std::vector<std::string> Present(std::string_view prefix) const;
+  [[nodiscard]] std::vector<std::string> KeysWithPrefix(std::string_view prefix) const;
   // Tells whether the service may have keys of its own with the prefix.
-  [[nodiscard]] bool MayHoldOthers(std::string_view prefix) const;
+  [[nodiscard]] bool MayHaveServiceKeys(std::string_view prefix) const;
 
   // Returns why the step, which changes a key, may fail or must fail.
   [[nodiscard]] RefusalReason RefusalOf(const Step& step) const;
   // Applies a successful step, and returns the change. Requires a key and, for a set, a value.
-  KeyChange Carry(const Step& step);
+  KeyChange ApplyStep(const Step& step);
   void NoteCause(const Step& step) { entries_[*step.key].cause = &step; }
   // Stores what cmap_get returned. Nothing: the key does not exist.
   void Learn(const std::string& key, std::optional<HeldValue> value);

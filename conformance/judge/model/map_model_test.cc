@@ -31,7 +31,7 @@ TEST(MapModelTest, AResetRestoresTheFirstKeys) {
   const Plan plan = WithKeys({{"test.a", Value::String("on"), true}});
   MapModel map(plan, false);
   EXPECT_EQ(map.Find("test.a").value->bytes, std::string("on\0", 3));
-  map.Carry(Of(Op::kDelete, "test.a"));
+  map.ApplyStep(Of(Op::kDelete, "test.a"));
   map.Reset();
   EXPECT_EQ(map.Find("test.a").presence, MapModel::Presence::kPresent);
 }
@@ -42,8 +42,8 @@ TEST(MapModelTest, TheServicesOwnKeysAreUnknownUntilTheyAreTouched) {
   EXPECT_EQ(map.Find("totem.token").presence, MapModel::Presence::kUnknown);
   EXPECT_EQ(map.Find("test.a").presence, MapModel::Presence::kAbsent);
   EXPECT_EQ(map.RefusalOf(Set("totem.token", UInt8(1))), RefusalReason::kUnknown);
-  EXPECT_FALSE(map.Carry(Set("totem.token", UInt8(1))).certain);
-  EXPECT_TRUE(map.Carry(Set("totem.token", UInt8(1))).unchanged);
+  EXPECT_FALSE(map.ApplyStep(Set("totem.token", UInt8(1))).certain);
+  EXPECT_TRUE(map.ApplyStep(Set("totem.token", UInt8(1))).unchanged);
 }
 
 TEST(MapModelTest, ADaemonHasKeysBesideTheFirstKeys) {
@@ -53,12 +53,12 @@ TEST(MapModelTest, ADaemonHasKeysBesideTheFirstKeys) {
 }
 
 TEST(MapModelTest, StringsAreStoredWithTheirNul) {
-  EXPECT_EQ(Hold(Value::String("on"))->bytes, std::string("on\0", 3));
-  EXPECT_EQ(Hold(Value::String(std::string("on\0", 3)))->bytes, std::string("on\0", 3));
-  EXPECT_FALSE(Hold(Value::String(std::string("o\0n", 3))).has_value());
-  EXPECT_EQ(Hold(Value::Binary(""))->bytes, "");
-  EXPECT_FALSE(Hold({ValueType::kUInt32, "ab"}).has_value());
-  EXPECT_FALSE(Hold({static_cast<ValueType>(77), ""}).has_value());
+  EXPECT_EQ(StoredValueOf(Value::String("on"))->bytes, std::string("on\0", 3));
+  EXPECT_EQ(StoredValueOf(Value::String(std::string("on\0", 3)))->bytes, std::string("on\0", 3));
+  EXPECT_FALSE(StoredValueOf(Value::String(std::string("o\0n", 3))).has_value());
+  EXPECT_EQ(StoredValueOf(Value::Binary(""))->bytes, "");
+  EXPECT_FALSE(StoredValueOf({ValueType::kUInt32, "ab"}).has_value());
+  EXPECT_FALSE(StoredValueOf({static_cast<ValueType>(77), ""}).has_value());
 }
 
 TEST(MapModelTest, KeyNamesHaveLimitedLengthAndCharacters) {

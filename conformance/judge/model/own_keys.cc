@@ -25,7 +25,7 @@ std::optional<uint64_t> NumberOf(const MapModel& map, const std::string& key, Va
 }
 
 // The formulas of corosync.conf(5), which the daemon computes as an int.
-std::optional<double> Computed(std::string_view name, const MapModel& map) {
+std::optional<double> ComputeDerivedSetting(std::string_view name, const MapModel& map) {
   const auto in_use = [&map](const char* other) {
     return NumberOf(map, std::string(kInUse) + other, ValueType::kUInt32);
   };
@@ -89,7 +89,7 @@ std::optional<bool> OwnKeys::HasGathered(uint64_t count) {
 void OwnKeys::Set(const std::string& key, const std::optional<HeldValue>& value,
                   std::string_view clause, MapModel& map) {
   if (!is_calm_ || !value || !map.Find(key).value) return map.Doubt(key);
-  KeyChange change = map.Carry(ChangeStep(key, Value{value->type, value->bytes}, std::nullopt));
+  KeyChange change = map.ApplyStep(ChangeStep(key, Value{value->type, value->bytes}, std::nullopt));
   // corosync counts in place, so its trackers get no old value.
   if (clause == id::cmap_keys_runtime_services) change.old_text.clear();
   clauses_[key] = clause;
@@ -107,14 +107,14 @@ std::optional<HeldValue> OwnKeys::SettingInUse(const std::string& name, const Ma
   if (given.presence == MapModel::Presence::kPresent && (!is_zero || name == "token_warning")) {
     if (name != "block_unlisted_ips" && name != "cancel_token_hold_on_retransmit")
       return given.value && given.value->type == before->type ? given.value : std::nullopt;
-    const bool is_on = given.value == Hold(Value::String("yes"));
-    if (!is_on && given.value != Hold(Value::String("no"))) return std::nullopt;
-    return Hold(Value::Integer(ValueType::kUInt32, is_on ? 1 : 0));
+    const bool is_on = given.value == StoredValueOf(Value::String("yes"));
+    if (!is_on && given.value != StoredValueOf(Value::String("no"))) return std::nullopt;
+    return StoredValueOf(Value::Integer(ValueType::kUInt32, is_on ? 1 : 0));
   }
   if (std::ranges::count(kComputed, name) == 0) return normal;
-  const auto number = Computed(name, map);
+  const auto number = ComputeDerivedSetting(name, map);
   if (!number || *number < 0 || *number > INT32_MAX) return std::nullopt;
-  return Hold(Value::Integer(ValueType::kUInt32, static_cast<uint32_t>(*number)));
+  return StoredValueOf(Value::Integer(ValueType::kUInt32, static_cast<uint32_t>(*number)));
 }
 
 // The daemon sends the version to all nodes. The plan must give the message time to come back.
@@ -124,7 +124,7 @@ void OwnKeys::ReactToVersion(const Step& step, const KeyChange& change, MapModel
                         next->duration_ns >= kSecond;
   for (const char* const key : {"runtime.services.cmap.0.tx", "runtime.services.cmap.0.rx"}) {
     const auto count = is_known ? NumberOf(map, key, ValueType::kUInt64) : std::nullopt;
-    Set(key, count ? Hold(Value::Integer(ValueType::kUInt64, *count + 1)) : std::nullopt,
+    Set(key, count ? StoredValueOf(Value::Integer(ValueType::kUInt64, *count + 1)) : std::nullopt,
         id::cmap_keys_runtime_services, map);
   }
   const bool is_number = is_known && NumberOf(map, *step.key, ValueType::kUInt64);
@@ -136,7 +136,8 @@ OwnKeys::Changes OwnKeys::React(const Step& step, const KeyChange& change, MapMo
   if (!CausesReaction(step)) return {};
   if (step.key == kForceGather) {
     map.Doubt(*step.key);  // the daemon resets it
-    is_forced_ = is_forced_ || (step.value && Hold(*step.value) == Hold(Value::String("yes")));
+    is_forced_ = is_forced_ ||
+                 (step.value && StoredValueOf(*step.value) == StoredValueOf(Value::String("yes")));
   } else if (step.key == "totem.config_version") {
     if (!change.unchanged) ReactToVersion(step, change, map);
   } else if (const std::string name = step.key->substr(kTotem.size());

@@ -1,9 +1,9 @@
 // What corosync does with its own keys when a client changes one of them (cmap_keys(7)). It shares
 // no code with sim/service/cmap.
 //
-//   map.Carry(set);                                    // totem.token becomes 7000
-//   own_keys.React(set, change, map);                  // and so does runtime.config.totem.token
-//   own_keys.ClauseOf("runtime.config.totem.token")    // cmap_keys.runtime.config
+//   map.ApplyStep(set);                              // totem.token becomes 7000
+//   own_keys.React(set, change, map);                // and so does runtime.config.totem.token
+//   own_keys.ClauseOf("runtime.config.totem.token")  // cmap_keys.runtime.config
 //
 // Versions have different defaults, so the model has none. It follows only keys that the plan has
 // read before, and marks the others as doubtful.

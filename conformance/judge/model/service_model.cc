@@ -3,36 +3,36 @@
 namespace cmapsim {
 inline namespace judge {
 
-void ServiceModel::Reach(Nanos now_ns) {
+void ServiceModel::AdvanceTo(Nanos now_ns) {
   if (!back_ns_ || now_ns <= *back_ns_) return;
-  Carried(restarts_ ? ServiceAction::kStart : ServiceAction::kContinue);
+  ApplyAction(restarts_ ? ServiceAction::kStart : ServiceAction::kContinue);
   back_ns_.reset();
 }
 
-void ServiceModel::Answered() {
-  if (back_ns_ && restarts_) Reach(*back_ns_ + 1);
+void ServiceModel::NoteAnswer() {
+  if (back_ns_ && restarts_) AdvanceTo(*back_ns_ + 1);
 }
 
 void ServiceModel::Follow(const Moment& moment) {
-  Reach(moment.event->at_ns);
+  AdvanceTo(moment.event->at_ns);
   if (moment.kind == Moment::Kind::kOther && moment.step->op == Op::kService) {
-    Carried(moment.step->action);
+    ApplyAction(moment.step->action);
   }
   if (moment.kind != Moment::Kind::kFault) return;
   const FaultMeaning meaning = MeaningOf(moment.fault->kind);
   const bool kills = meaning == FaultMeaning::kKills || meaning == FaultMeaning::kRestarts;
   if (!kills && meaning != FaultMeaning::kStops && meaning != FaultMeaning::kPauses) return;
   // A fault can stop only a service that is running, so any earlier outage is over.
-  if (!kills) Carried(ServiceAction::kStart);
+  if (!kills) ApplyAction(ServiceAction::kStart);
   back_ns_.reset();
-  Carried(kills ? ServiceAction::kKill : ServiceAction::kStop);
+  ApplyAction(kills ? ServiceAction::kKill : ServiceAction::kStop);
   if (meaning == FaultMeaning::kRestarts || meaning == FaultMeaning::kPauses) {
     back_ns_ = moment.event->at_ns + moment.fault->delay_ns + slack_ns_;
     restarts_ = kills;
   }
 }
 
-void ServiceModel::Carried(ServiceAction action) {
+void ServiceModel::ApplyAction(ServiceAction action) {
   if (action == ServiceAction::kKill && !dead_) ++epoch_;
   if (action == ServiceAction::kKill) dead_ = true;
   if (action == ServiceAction::kStart) dead_ = false;

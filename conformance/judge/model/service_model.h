@@ -24,11 +24,11 @@ class ServiceModel {
 
   // If the service comes back by itself, it counts as away until after that instant.
   void Follow(const Moment& moment);
-  void Reach(Nanos now_ns);
+  void AdvanceTo(Nanos now_ns);
   // The service has answered, so a restart is over.
-  void Answered();
+  void NoteAnswer();
   // A step of the service took effect.
-  void Carried(ServiceAction action);
+  void ApplyAction(ServiceAction action);
   // In a live run, a step of the service is now in flight (`delta` 1) or no longer (-1). It can
   // take effect at any time in between.
   void PendingStep(ServiceAction action, int32_t delta);

@@ -65,7 +65,7 @@ void StatisticWatches::Untrack(Index<Tracker> tracker) {
   std::erase_if(watches_, [tracker](const Watch& watch) { return watch.tracker == tracker; });
 }
 
-void StatisticWatches::Owe(News news, Nanos now_ns) {
+void StatisticWatches::ExpectCallbacks(News news, Nanos now_ns) {
   for (Watch& watch : watches_) {
     const bool tracked = news == News::kChanged ? watch.of_closed : watch.of_connections;
     std::optional<Nanos>& since = watch.since[static_cast<size_t>(news)];
@@ -73,15 +73,16 @@ void StatisticWatches::Owe(News news, Nanos now_ns) {
   }
 }
 
-void StatisticWatches::ConnectionCame(Nanos now_ns) { Owe(News::kCame, now_ns); }
+void StatisticWatches::ConnectionCame(Nanos now_ns) { ExpectCallbacks(News::kCame, now_ns); }
 
 void StatisticWatches::ConnectionWent(Nanos now_ns) {
   last_went_ns_ = now_ns;
-  Owe(News::kWent, now_ns);
-  Owe(News::kChanged, now_ns);
+  ExpectCallbacks(News::kWent, now_ns);
+  ExpectCallbacks(News::kChanged, now_ns);
 }
 
-bool StatisticWatches::Told(const Connection* connection, std::string_view name, News news) {
+bool StatisticWatches::SettleOwedCallback(const Connection* connection, std::string_view name,
+                                          News news) {
   bool owed = false;
   for (Watch& watch : watches_) {
     std::optional<Nanos>& since = watch.since[static_cast<size_t>(news)];
@@ -92,7 +93,8 @@ bool StatisticWatches::Told(const Connection* connection, std::string_view name,
   return owed;
 }
 
-void StatisticWatches::ToldKey(const Connection* connection, News news, std::string_view key) {
+void StatisticWatches::NoteKeyCallback(const Connection* connection, News news,
+                                       std::string_view key) {
   Heard& heard = heard_[connection];
   if (news == News::kCame) {
     heard.present.emplace(key);
@@ -103,12 +105,12 @@ void StatisticWatches::ToldKey(const Connection* connection, News news, std::str
   }
 }
 
-bool StatisticWatches::ToldCount(const Connection* connection, std::string_view tracker,
-                                 std::string_view value) {
+bool StatisticWatches::NoteCountCallback(const Connection* connection, std::string_view tracker,
+                                         std::string_view value) {
   return std::exchange(heard_[connection].counts[std::string(tracker)], value) != value;
 }
 
-std::string StatisticWatches::TakeKeyLeft(const Connection* connection, Nanos now_ns) {
+std::string StatisticWatches::TakeUndeletedKey(const Connection* connection, Nanos now_ns) {
   if (!last_went_ns_ || now_ns - *last_went_ns_ < kLongestDelay) return {};
   Heard& heard = heard_[connection];
   const auto left = std::ranges::find_if(heard.present, [&heard](const std::string& key) {
@@ -124,8 +126,8 @@ void StatisticWatches::Forget() {
   }
 }
 
-std::vector<StatisticWatches::News> StatisticWatches::TakeOwed(const Connection* connection,
-                                                               Nanos now_ns) {
+std::vector<StatisticWatches::News> StatisticWatches::TakeOverdueCallbacks(
+    const Connection* connection, Nanos now_ns) {
   std::vector<News> owed;
   for (Watch& watch : watches_) {
     if (watch.connection != connection) continue;

@@ -2,8 +2,8 @@
 // cleared.
 //
 //   watches.Track(connection, tracker, "k1", "stats.ipcs.global.closed", kTrackModify);
-//   watches.ConnectionWent(now_ns);         // the count of closed connections changes
-//   watches.TakeOwed(connection, later_ns)  // callbacks that are overdue
+//   watches.ConnectionWent(now_ns);                     // the count of closed connections changes
+//   watches.TakeOverdueCallbacks(connection, later_ns)  // callbacks that are overdue
 #pragma once
 
 #include <cstdint>
@@ -56,18 +56,19 @@ class StatisticWatches {
   void ConnectionCame(Nanos now_ns);
   void ConnectionWent(Nanos now_ns);
   // A callback reported the news. Returns false if the tracker of this name was not owed it.
-  bool Told(const Connection* connection, std::string_view name, News news);
+  bool SettleOwedCallback(const Connection* connection, std::string_view name, News news);
   // A callback reported that the key of a connection came or went.
-  void ToldKey(const Connection* connection, News news, std::string_view key);
+  void NoteKeyCallback(const Connection* connection, News news, std::string_view key);
   // A callback reported the count's value. Returns false if the one before had the same value.
-  bool ToldCount(const Connection* connection, std::string_view tracker, std::string_view value);
+  bool NoteCountCallback(const Connection* connection, std::string_view tracker,
+                         std::string_view value);
   // Returns and forgets a key that came and did not go, although other keys of its connection went.
   // Empty: there is none, or its callback may still come.
-  [[nodiscard]] std::string TakeKeyLeft(const Connection* connection, Nanos now_ns);
+  [[nodiscard]] std::string TakeUndeletedKey(const Connection* connection, Nanos now_ns);
   // Drops all expected callbacks, because they are no longer certain.
   void Forget();
   // Returns and removes the news that the connection should have got before `now_ns`.
-  [[nodiscard]] std::vector<News> TakeOwed(const Connection* connection, Nanos now_ns);
+  [[nodiscard]] std::vector<News> TakeOverdueCallbacks(const Connection* connection, Nanos now_ns);
 
  private:
   struct Watch {
@@ -78,7 +79,7 @@ class StatisticWatches {
     bool of_connections;            // tracks connections that come and go
     std::optional<Nanos> since[3];  // by News: since when the callback is due
   };
-  void Owe(News news, Nanos now_ns);
+  void ExpectCallbacks(News news, Nanos now_ns);
 
   // What the trackers of one connection were told.
   struct Heard {

@@ -21,10 +21,10 @@ auto FindUnderWay(RunState& state, const Step& step) {
                               [&](const PendingStep& u) { return u.step == &step; });
 }
 
-void Commit(RunState& state, PendingStep& under_way, Nanos now_ns, Nanos due_ns) {
+void ApplyPendingChange(RunState& state, PendingStep& under_way, Nanos now_ns, Nanos due_ns) {
   under_way.committed = true;
   under_way.change = state.Change(*under_way.step, now_ns);
-  if (under_way.change) state.delivery.MadeSince(under_way.change, under_way.since, due_ns);
+  if (under_way.change) state.delivery.MarkUnordered(under_way.change, under_way.since, due_ns);
 }
 
 }  // namespace
@@ -32,7 +32,7 @@ void Commit(RunState& state, PendingStep& under_way, Nanos now_ns, Nanos due_ns)
 void BeginUnderWay(RunState& state, const Step& step) {
   if (FindUnderWay(state, step) != state.under_way.end()) return;
   if (step.op == Op::kService) state.service.PendingStep(step.action, 1);
-  NoteRace(state, step);
+  DoubtKeyIfRaced(state, step);
   state.under_way.push_back({.step = &step, .since = state.delivery.changes().next()});
 }
 
@@ -41,31 +41,31 @@ bool EndUnderWay(RunState& state, const Step& step, bool succeeded, Nanos now_ns
   if (at == state.under_way.end()) return false;
   if (step.op == Op::kService) state.service.PendingStep(step.action, -1);
   if (succeeded && ChangesKey(step)) {
-    const Nanos due_ns =
-        state.delivery.DueOf(now_ns, static_cast<int64_t>(state.delivery.events().next().number()));
+    const Nanos due_ns = state.delivery.ArrivalTimeOf(
+        now_ns, static_cast<int64_t>(state.delivery.events().next().number()));
     if (!at->committed) {
-      Commit(state, *at, now_ns, due_ns);
+      ApplyPendingChange(state, *at, now_ns, due_ns);
     } else if (at->change) {
-      state.delivery.DueBy(at->change, due_ns);
+      state.delivery.MakeDueBy(at->change, due_ns);
     }
   }
   state.under_way.erase(at);
   return step.op != Op::kService;
 }
 
-bool CommitShownBy(RunState& state, const Callback& cb, Nanos now_ns) {
+bool ApplyPendingChangeShownBy(RunState& state, const Callback& cb, Nanos now_ns) {
   for (PendingStep& u : state.under_way) {
     if (u.committed || !ChangesKey(*u.step) || (u.step->value && !ValueFits(*u.step->value)))
       continue;
     // Applies the step to a copy of the map, to see whether the callback reports its change.
-    if (!TellsOf(cb, MapModel(state.map).Carry(*u.step))) continue;
-    Commit(state, u, now_ns, kNever);
+    if (!ReportsChange(cb, MapModel(state.map).ApplyStep(*u.step))) continue;
+    ApplyPendingChange(state, u, now_ns, kNever);
     return true;
   }
   return false;
 }
 
-void NoteRace(RunState& state, const Step& step) {
+void DoubtKeyIfRaced(RunState& state, const Step& step) {
   if (!ChangesKey(step)) return;
   if (std::ranges::any_of(state.under_way, [&](const PendingStep& u) {
         return u.step != &step && ChangesKey(*u.step) && u.step->key == step.key;

@@ -20,7 +20,7 @@ bool IsSwapped(const Callback& cb, const KeyChange& change) {
          WithoutData(cb.new_text) == change.old_text && WithoutData(cb.old_text) == change.new_text;
 }
 
-int Fit(const Callback& cb, const KeyChange& change) {
+int ScoreMatch(const Callback& cb, const KeyChange& change) {
   int fit = 0;
   if (cb.key == change.key) fit += 4;
   if (change.new_text.empty() || WithoutData(cb.new_text) == change.new_text) fit += 2;
@@ -62,7 +62,7 @@ struct Candidate {
 
 // Returns the event that a right library's callback is for: that of the oldest change, for the
 // tracker that it names. The events of a queue are in the order of changes, and then of trackers.
-Index<Event> UsualEvent(const Delivery& delivery, const Connection& c, const Callback& cb) {
+Index<Event> NextEventInOrder(const Delivery& delivery, const Connection& c, const Callback& cb) {
   const auto& queue = delivery.QueueOf(c);
   const auto named = c.trackers_by_name.lower_bound(cb.track);
   if (queue.empty() || named == c.trackers_by_name.end()) return {};
@@ -74,14 +74,15 @@ Index<Event> UsualEvent(const Delivery& delivery, const Connection& c, const Cal
   if (at == queue.end() || place(*at) != wanted) return {};
   const Event& e = delivery.events()[*at];
   const bool fits = e.state == Event::State::kWaiting &&
-                    Fit(cb, delivery.ChangeOf(e)) == kFitsWholly &&
+                    ScoreMatch(cb, delivery.ChangeOf(e)) == kFitsWholly &&
                     TrackerEvidence(cb, delivery.TrackerOf(e)) == kFullEvidence;
   return fits ? *at : Index<Event>();
 }
 
 // Returns the pending event of this connection that fits best, and the oldest of equal ones.
-Candidate BestWaiting(const Delivery& delivery, const Connection& c, const Callback& cb) {
-  if (const auto usual = UsualEvent(delivery, c, cb)) return {usual, kFitsWholly, kFullEvidence};
+Candidate BestPendingEvent(const Delivery& delivery, const Connection& c, const Callback& cb) {
+  if (const auto usual = NextEventInOrder(delivery, c, cb))
+    return {usual, kFitsWholly, kFullEvidence};
   Candidate best;
   // The change for which `fit` was computed. Its events are neighbours in the queue, and share it.
   Index<MapChange> fitted;
@@ -89,7 +90,7 @@ Candidate BestWaiting(const Delivery& delivery, const Connection& c, const Callb
   for (const Index<Event> index : delivery.QueueOf(c)) {
     const Event& e = delivery.events()[index];
     if (e.state != Event::State::kWaiting) continue;
-    if (e.change != fitted) fit = Fit(cb, delivery.ChangeOf(e));
+    if (e.change != fitted) fit = ScoreMatch(cb, delivery.ChangeOf(e));
     fitted = e.change;
     const int evidence = TrackerEvidence(cb, delivery.TrackerOf(e));
     if (fit < best.fit || (fit == best.fit && evidence < best.evidence)) continue;
@@ -107,8 +108,8 @@ Candidate BestWaiting(const Delivery& delivery, const Connection& c, const Callb
 
 // Tells why the tracker's callback may have run for this change, though no pending event explains
 // it.
-Match::Kind Explain(const Delivery& delivery, const Tracker& t, Index<Tracker> tracker,
-                    Index<MapChange> change) {
+Match::Kind ExplainUnexpectedCallback(const Delivery& delivery, const Tracker& t,
+                                      Index<Tracker> tracker, Index<MapChange> change) {
   if (std::ranges::any_of(delivery.events(), [&](const Event& e) {
         return e.tracker == tracker && e.change == change && e.state == Event::State::kDispatched;
       })) {
@@ -137,8 +138,9 @@ Match ExplainedByChange(const RunState& state, const Connection& connection, con
   }
   Match match{.tracker = claimed};
   match.change = state.delivery.changes().Last([&](const MapChange& c) {
-    if (!TellsOf(cb, c) && (nearly_fits || !IsSameSet(cb, c))) return false;
-    match.kind = Explain(state.delivery, t, claimed, state.delivery.changes().Of(c));
+    if (!ReportsChange(cb, c) && (nearly_fits || !IsSameSet(cb, c))) return false;
+    match.kind =
+        ExplainUnexpectedCallback(state.delivery, t, claimed, state.delivery.changes().Of(c));
     return match.kind != Match::Kind::kNothing;
   });
   if (!match.change && t.state == Tracker::State::kDeleted) {
@@ -178,26 +180,27 @@ Callback ReadCallback(const RunState& state, const TraceEvent& event) {
           event.Field("old")};
 }
 
-bool TellsOf(const Callback& cb, const KeyChange& change) {
-  return !change.unchanged && Fit(cb, change) == kFitsWholly;
+bool ReportsChange(const Callback& cb, const KeyChange& change) {
+  return !change.unchanged && ScoreMatch(cb, change) == kFitsWholly;
 }
 
-bool RepeatsLast(const RunState& state, const Connection& c, const Callback& cb) {
+bool RepeatsLastCallback(const RunState& state, const Connection& c, const Callback& cb) {
   const Index<Event> last = state.delivery.LastOf(c);
   if (!last) return false;
   const Event& e = state.delivery.events()[last];
   const MapChange& change = state.delivery.ChangeOf(e);
-  if (TrackerEvidence(cb, state.delivery.TrackerOf(e)) == 0 || !TellsOf(cb, change)) return false;
+  if (TrackerEvidence(cb, state.delivery.TrackerOf(e)) == 0 || !ReportsChange(cb, change))
+    return false;
   if (state.map.IsDoubtful(change.name)) return false;
-  const Candidate waiting = BestWaiting(state.delivery, c, cb);
+  const Candidate waiting = BestPendingEvent(state.delivery, c, cb);
   return waiting.fit < kFitsWholly || waiting.evidence == 0;
 }
 
 Match MatchCallback(RunState& state, const Connection& c, const Callback& cb, Nanos now_ns) {
   const Delivery& delivery = state.delivery;
-  Candidate best = BestWaiting(delivery, c, cb);
-  if (best.fit < kFitsWholly && CommitShownBy(state, cb, now_ns)) {
-    best = BestWaiting(delivery, c, cb);
+  Candidate best = BestPendingEvent(delivery, c, cb);
+  if (best.fit < kFitsWholly && ApplyPendingChangeShownBy(state, cb, now_ns)) {
+    best = BestPendingEvent(delivery, c, cb);
   }
   const auto by_event = [&](bool ambiguous) -> Match {
     const Event& e = delivery.events()[best.event];
@@ -210,7 +213,7 @@ Match MatchCallback(RunState& state, const Connection& c, const Callback& cb, Na
     return {.kind = Match::Kind::kUnknowable, .tracker = claimed};
   }
   const bool nearly_fits = best.fit >= kFitsNearly && best.evidence > 0;
-  if (nearly_fits && !RepeatsLast(state, c, cb) &&
+  if (nearly_fits && !RepeatsLastCallback(state, c, cb) &&
       IsSwapped(cb, delivery.ChangeOf(delivery.events()[best.event]))) {
     return by_event(false);
   }

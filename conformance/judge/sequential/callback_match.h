@@ -26,7 +26,7 @@ struct Callback {
 [[nodiscard]] Callback ReadCallback(const RunState& state, const TraceEvent& event);
 
 // Tells whether the callback's arguments fit this change exactly.
-[[nodiscard]] bool TellsOf(const Callback& cb, const KeyChange& change);
+[[nodiscard]] bool ReportsChange(const Callback& cb, const KeyChange& change);
 
 // The explanation of a callback: the pending event that it reports, or another likely cause.
 struct Match {
@@ -51,7 +51,8 @@ struct Match {
 };
 
 // Tells whether the callback repeats the connection's last one, and fits no pending event.
-[[nodiscard]] bool RepeatsLast(const RunState& state, const Connection& c, const Callback& cb);
+[[nodiscard]] bool RepeatsLastCallback(const RunState& state, const Connection& c,
+                                       const Callback& cb);
 
 // Finds the best explanation of a callback that ran on this connection.
 [[nodiscard]] Match MatchCallback(RunState& state, const Connection& c, const Callback& cb,

@@ -26,12 +26,13 @@ void Delivery::HoldUp(Nanos now_ns, Nanos until_ns) {
   }
 }
 
-Nanos Delivery::DueOf(Nanos now_ns, int64_t events_before) const {
+Nanos Delivery::ArrivalTimeOf(Nanos now_ns, int64_t events_before) const {
   return std::max(SaturatingAdd(now_ns, MostEventDelay(plan_, events_before, live_, rest_ns_)),
                   SaturatingAdd(held_until_ns_, rest_ns_));
 }
 
-Index<MapChange> Delivery::Tell(MapChange change, bool doubtful, Nanos now_ns, int32_t caused_in) {
+Index<MapChange> Delivery::AddChangeAndEvents(MapChange change, bool doubtful, Nanos now_ns,
+                                              int32_t caused_in) {
   const Index<MapChange> index = changes_.Add(std::move(change));
   const MapChange& c = changes_[index];
   if (c.unchanged) return index;
@@ -47,7 +48,7 @@ Index<MapChange> Delivery::Tell(MapChange change, bool doubtful, Nanos now_ns, i
     e.optional = !c.certain || doubtful || t.state == Tracker::State::kUncertain || t.TracksAll() ||
                  service_.PerhapsDead(connection.epoch);
     NoteFlood(connection);
-    e.due_ns = DueOf(now_ns, std::ssize(connection.queue_));
+    e.due_ns = ArrivalTimeOf(now_ns, std::ssize(connection.queue_));
     e.caused_in = caused_in;
     connection.queue_.push_back(events_.Add(e));
   }
@@ -63,7 +64,7 @@ void Delivery::NoteFlood(Connection& c) const {
   if (c.queue_.empty()) c.flooded_ = false;
   if (!live_ || c.flooded_) return;
   EventCapacity capacity;
-  for (const Index<Event> index : c.queue_) capacity.Take(ChangeOf(events_[index]));
+  for (const Index<Event> index : c.queue_) capacity.AddEvent(ChangeOf(events_[index]));
   c.flooded_ = capacity.MayBeFull();
 }
 
@@ -72,7 +73,7 @@ void Delivery::SendHeldBack(Connection& c, Nanos now_ns) {
   EventCapacity capacity;
   auto next = c.queue_.begin();
   for (; next != c.queue_.end() && !capacity.MayBeFull(); ++next)
-    capacity.Take(ChangeOf(events_[*next]));
+    capacity.AddEvent(ChangeOf(events_[*next]));
   c.flooded_ = next != c.queue_.end();
   for (auto sent = c.queue_.begin(); sent != next; ++sent) {
     Event& e = events_[*sent];
@@ -81,7 +82,7 @@ void Delivery::SendHeldBack(Connection& c, Nanos now_ns) {
   }
 }
 
-void Delivery::MadeSince(Index<MapChange> change, Index<MapChange> since, Nanos due_ns) {
+void Delivery::MarkUnordered(Index<MapChange> change, Index<MapChange> since, Nanos due_ns) {
   changes_[change].ordered = false;
   for (Event& e : events_) {
     if (e.change != change) continue;
@@ -91,7 +92,7 @@ void Delivery::MadeSince(Index<MapChange> change, Index<MapChange> since, Nanos 
   }
 }
 
-void Delivery::DueBy(Index<MapChange> change, Nanos now_ns) {
+void Delivery::MakeDueBy(Index<MapChange> change, Nanos now_ns) {
   for (Event& e : events_) {
     if (e.change == change) e.due_ns = std::min(e.due_ns, now_ns);
   }
@@ -153,7 +154,7 @@ void Delivery::DropOldestStaleEvent(Connection& c) {
   c.queue_.erase(stale_event);
 }
 
-Pending Delivery::Look(const Connection& c, Nanos now_ns) const {
+Pending Delivery::PendingAt(const Connection& c, Nanos now_ns) const {
   Pending pending;
   pending.next = events_.next();
   Index<MapChange> first_stale = changes_.next();

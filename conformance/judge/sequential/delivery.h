@@ -2,9 +2,9 @@
 // are pending on each connection.
 //
 //   Delivery delivery(plan, live, service, trackers);
-//   delivery.Tell(change, now_ns, caused_in);       // an event for each tracker of the key
-//   delivery.CountDue(connection, now_ns)           // events that must be dispatched by now
-//   delivery.Dispatched(connection, event, call);   // its callback ran
+//   delivery.AddChangeAndEvents(change, now_ns, caused_in);  // an event for each tracker
+//   delivery.CountDue(connection, now_ns)                    // the events that are due by now
+//   delivery.Dispatched(connection, event, call);            // its callback ran
 //
 // A *stale event* is an event of a tracker that was deleted meanwhile. It may still lie in the
 // queue of its connection.
@@ -134,17 +134,18 @@ class Delivery {
   // A fault holds up some thread until then, and so all events that are not due yet.
   void HoldUp(Nanos now_ns, Nanos until_ns);
   // When the event of a change at `now_ns` has arrived, if so many are before it.
-  [[nodiscard]] Nanos DueOf(Nanos now_ns, int64_t events_before) const;
+  [[nodiscard]] Nanos ArrivalTimeOf(Nanos now_ns, int64_t events_before) const;
   // Tells whether a fault may have held up a thread of the library after this time.
   [[nodiscard]] bool IsHeldUpAfter(Nanos at_ns) const { return at_ns < held_until_ns_; }
 
   // Adds a change, and an event for each tracker that must be told. `doubtful`: the events may
   // never come.
-  Index<MapChange> Tell(MapChange change, bool doubtful, Nanos now_ns, int32_t caused_in);
+  Index<MapChange> AddChangeAndEvents(MapChange change, bool doubtful, Nanos now_ns,
+                                      int32_t caused_in);
   // The time of the change is uncertain: it was made at some time after `since` was the next
   // change. Its events are due at `due_ns`.
-  void MadeSince(Index<MapChange> change, Index<MapChange> since, Nanos due_ns);
-  void DueBy(Index<MapChange> change, Nanos now_ns);
+  void MarkUnordered(Index<MapChange> change, Index<MapChange> since, Nanos due_ns);
+  void MakeDueBy(Index<MapChange> change, Nanos now_ns);
   // The daemon has had time to send the events that it held back, as far as they have space.
   void SendHeldBack(Connection& c, Nanos now_ns);
 
@@ -182,9 +183,9 @@ class Delivery {
     return e;
   }
 
-  [[nodiscard]] Pending Look(const Connection& c, Nanos now_ns) const;
+  [[nodiscard]] Pending PendingAt(const Connection& c, Nanos now_ns) const;
   [[nodiscard]] int32_t CountDue(const Connection& c, Nanos now_ns) const {
-    return Look(c, now_ns).due;
+    return PendingAt(c, now_ns).due;
   }
   // The time up to which events arrive for a call that waits for ever. A stopped daemon does not
   // send what it holds back.

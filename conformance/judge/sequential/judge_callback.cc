@@ -124,7 +124,7 @@ void CreditTracking(const RunState& state, const Call& call, const Tracker& t,
 
 // corosync 3.1.7 calls trackers of longer keys first. For one key, it first calls trackers without
 // CMAP_TRACK_PREFIX, newest first, and then those with it, oldest first (libqb 2.0.6, trie.c).
-bool ComesBefore(const Table<Tracker>& trackers, Index<Tracker> first, Index<Tracker> second) {
+bool IsNotifiedBefore(const Table<Tracker>& trackers, Index<Tracker> first, Index<Tracker> second) {
   const Tracker& a = trackers[first];
   const Tracker& b = trackers[second];
   if (a.key.size() != b.key.size()) return a.key.size() > b.key.size();
@@ -142,7 +142,7 @@ void RecordOrder(const RunState& state, const Call& call, const Event& e) {
                                                      ? "in the order of the changes"
                                                      : "not in the order of the changes");
   } else if (c.last_change && c.last_tracker != e.tracker) {
-    const bool as_known = ComesBefore(state.trackers, c.last_tracker, e.tracker);
+    const bool as_known = IsNotifiedBefore(state.trackers, c.last_tracker, e.tracker);
     call.Records(id::undocumented_order_trackers, as_known ? "longest key first" : "another order");
   }
   if (e.change < c.last_change) return;
@@ -157,7 +157,7 @@ struct Unfounded {
   std::string_view outcome;
 };
 
-Unfounded WhatIsWrong(const RunState& state, const Match& match) {
+Unfounded ClauseOfUnfoundedCallback(const RunState& state, const Match& match) {
   switch (match.kind) {
     case Match::Kind::kTold:
       return {id::cmap_track_add_notify_fn, "called twice for one change"};
@@ -208,11 +208,11 @@ void JudgeEvent(RunState& state, const Call& call, const Callback& cb, const Mat
   if (t.TracksAll()) call.Records(id::undocumented_track_add_null_key, "told", NullKeySituation(t));
   RecordOrder(state, call, e);
   state.delivery.Dispatched(*call.connection, match.event, call.serial);
-  state.lost.Came(match.event);
+  state.lost.NoteDelivered(match.event);
 }
 
 // Judges a callback in a call that must not run callbacks. Returns false if the call may run them.
-bool JudgedOutside(RunState& state, const Call& call, const Callback& cb) {
+bool JudgedAsForbiddenCallback(RunState& state, const Call& call, const Callback& cb) {
   if (call.finalized || call.handle_of_finalized) {
     call.DepartsWith(id::cmap_finalize_no_more_callbacks, "callback after cmap_finalize",
                      TextOfCallback(cb));
@@ -241,7 +241,7 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
     state.derailed = true;
     return;
   }
-  if (call.connection != nullptr && RepeatsLast(state, *call.connection, cb)) {
+  if (call.connection != nullptr && RepeatsLastCallback(state, *call.connection, cb)) {
     // Each repetition costs a look at all pending events, which is too much in a long run.
     constexpr size_t kLongRun = 5'000;
     if (state.observations.seen().size() > kLongRun) state.derailed = true;
@@ -251,7 +251,7 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
                             TextOfCallback(cb));
   }
   call.callbacks += 1;
-  if (JudgedOutside(state, call, cb)) return;
+  if (JudgedAsForbiddenCallback(state, call, cb)) return;
   Connection& c = *call.connection;
   if (!c.modelled) {
     if (c.map == kStatsMap && !state.injected)
@@ -262,7 +262,7 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
   const Match match = MatchCallback(state, c, cb, event.at_ns);
   if (match.kind == Match::Kind::kEvent) return JudgeEvent(state, call, cb, match);
   if (match.kind == Match::Kind::kUnknowable) return;
-  const Unfounded wrong = WhatIsWrong(state, match);
+  const Unfounded wrong = ClauseOfUnfoundedCallback(state, match);
   call.DepartsWith(wrong.clause, wrong.outcome, TextOfCallback(cb));
   if (match.kind == Match::Kind::kDeletedTracker && match.change) {
     state.delivery.DropStaleEventsBefore(c, match.change.Next());

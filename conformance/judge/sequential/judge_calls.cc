@@ -5,7 +5,7 @@
 namespace cmapsim {
 inline namespace judge {
 
-void NoteConnection(const Call& call) {
+void JudgeHandleAndConnection(const Call& call) {
   if (call.connection == nullptr) return;
   const FunctionRow& row = FunctionClauses(call.step->op);
   const bool asks = AsksService(call.step->op);
@@ -25,19 +25,19 @@ void NoteConnection(const Call& call) {
 }
 
 void JudgeOk(const Call& call) {
-  NoteConnection(call);
+  JudgeHandleAndConnection(call);
   call.Expects(FunctionClauses(call.step->op).returns, "CS_OK", call.result);
 }
 
 // No entry has the greatest number.
-bool IsUnchecked(const std::optional<uint64_t>& raw) {
+bool IsUncheckedHandle(const std::optional<uint64_t>& raw) {
   return raw && *raw >> 32 == 0xffff'ffff && *raw != UINT64_MAX;
 }
 
 SituationId InvalidHandleSituation(const Call& call) {
   if (call.handle_of_finalized) return SituationId::kFinalizedHandle;
-  return IsUnchecked(call.step->raw_handle) ? SituationId::kUncheckedHandle
-                                            : SituationId::kNeverIssuedHandle;
+  return IsUncheckedHandle(call.step->raw_handle) ? SituationId::kUncheckedHandle
+                                                  : SituationId::kNeverIssuedHandle;
 }
 
 void JudgeInvalidHandle(RunState& state, const Call& call) {
@@ -74,7 +74,7 @@ bool JudgedWithoutService(RunState& state, const Call& call) {
   const std::optional<std::string>& key = call.step->key;
   if (call.result == "CS_ERR_NAME_TOO_LONG" && key && !KeyLengthFits(*key)) return false;
   // The service died during the call, and may have sent its reply before.
-  if (!call.surely_dead && (call.Ok() || IsAnswer(call.result))) return false;
+  if (!call.surely_dead && (call.Ok() || IsServiceReply(call.result))) return false;
   call.Departs(
       row.dead, call.result,
       fmt::format("expected CS_ERR_LIBRARY, because the service is gone; got {}", call.result));

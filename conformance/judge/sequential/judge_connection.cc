@@ -43,7 +43,7 @@ void JudgeFinalizeInvalid(RunState& state, const Call& call) {
   const SituationId situation = InvalidHandleSituation(call);
   call.Expects(id::cmap_finalize_bad_handle, "CS_ERR_BAD_HANDLE", call.result, situation);
   const bool closed_another =
-      call.Ok() || (call.result != "CS_ERR_BAD_HANDLE" && IsUnchecked(call.step->raw_handle));
+      call.Ok() || (call.result != "CS_ERR_BAD_HANDLE" && IsUncheckedHandle(call.step->raw_handle));
   if (closed_another && !call.handle_of_finalized) state.derailed = true;
 }
 
@@ -58,7 +58,7 @@ SituationId GoneSituation(const RunState& state) {
                                                     : SituationId::kServiceGone;
 }
 
-void NotReadyThoughGone(const RunState& state, const Call& call) {
+void ReportPollMissedDeath(const RunState& state, const Call& call) {
   call.DepartsWith(id::cmap_fd_get_poll, "not ready though the service is gone",
                    "cmap_dispatch would return at once", GoneSituation(state));
 }
@@ -162,20 +162,21 @@ void JudgePoll(RunState& state, const Call& call) {
   // a system call of its connection has failed.
   if (call.Output("ready") == "failed" || (c.had_failed_call && (ready || c.epoch == kNone)))
     return;
-  if (call.surely_dead && !ready) return NotReadyThoughGone(state, call);
+  if (call.surely_dead && !ready) return ReportPollMissedDeath(state, call);
   if (call.surely_dead || call.died) {
     return call.Conforms(id::cmap_fd_get_poll, ready ? "ready" : "not ready", GoneSituation(state));
   }
   if (state.service.PerhapsDead(c.epoch)) return;
   const Nanos now_ns = call.outputs->at_ns;
-  const Pending pending = state.delivery.Look(c, now_ns);
+  const Pending pending = state.delivery.PendingAt(c, now_ns);
   if (pending.due > 0) {
     if (ready) return call.Conforms(id::cmap_fd_get_poll, "ready");
     // An event that arrived just as the poll timed out may have been too late for it. A live trace
     // does not show that instant, so there only events that were due before the poll count.
     const Nanos due_by_ns = state.options.live ? call.begun_ns : now_ns - 1;
     if (call.at_begin.due > 0 || state.delivery.CountDue(c, due_by_ns) > 0) {
-      state.lost.PassBy(call, id::cmap_fd_get_poll, "not ready with a callback pending", due_by_ns);
+      state.lost.NoteSkippedEvents(call, id::cmap_fd_get_poll, "not ready with a callback pending",
+                                   due_by_ns);
     }
     return;
   }
@@ -192,10 +193,10 @@ void JudgeBlockedPoll(RunState& state, const Call& call) {
   if (call.connection == nullptr) return;
   const Connection& c = *call.connection;
   if (!c.modelled || (c.had_failed_call && c.epoch == kNone)) return;
-  if (state.service.SurelyDead(c.epoch)) return NotReadyThoughGone(state, call);
+  if (state.service.SurelyDead(c.epoch)) return ReportPollMissedDeath(state, call);
   if (const Nanos end_ns = state.delivery.EndOfWait(); state.delivery.CountDue(c, end_ns) > 0) {
-    return state.lost.PassBy(call, id::cmap_fd_get_poll, "not ready with a callback pending",
-                             end_ns);
+    return state.lost.NoteSkippedEvents(call, id::cmap_fd_get_poll,
+                                        "not ready with a callback pending", end_ns);
   }
   call.Conforms(id::cmap_fd_get_poll, "not ready");
 }

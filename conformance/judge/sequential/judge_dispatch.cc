@@ -30,14 +30,14 @@ void Conforms(const Call& call, std::string_view clause_id,
 
 // Returns the situation of a dispatch that kept its clause. Only stale events that had surely
 // arrived count.
-SituationId MetSituation(const Call& call) {
+SituationId SituationOfKeptClause(const Call& call) {
   return call.at_begin.sure_stale_events == 0 ? SituationId::kUsual
                                               : StaleEventSituation(call.at_begin);
 }
 
-// Like MetSituation, for a dispatch that ran callbacks. So there were not only stale events.
-SituationId MetBesideCallbacks(const Call& call) {
-  const SituationId met = MetSituation(call);
+// Like SituationOfKeptClause, for a dispatch that ran callbacks. So there were not only stale events.
+SituationId SituationAfterCallbacks(const Call& call) {
+  const SituationId met = SituationOfKeptClause(call);
   return met == kOnlyStale ? SituationId::kUsual : met;
 }
 
@@ -49,7 +49,7 @@ bool ReturnedForStaleEvent(const Call& call) {
 
 void JudgeOne(const Call& call) {
   if (MayReturn(kDispatchOne, call.result, call.callbacks)) {
-    Conforms(call, id::cmap_dispatch_one, MetBesideCallbacks(call));
+    Conforms(call, id::cmap_dispatch_one, SituationAfterCallbacks(call));
     if (call.at_begin.due > 1) {
       call.Records(id::undocumented_dispatch_one_callbacks,
                    call.callbacks == 1 ? "one callback" : "several callbacks");
@@ -63,7 +63,7 @@ void JudgeOne(const Call& call) {
 }
 
 // Tells whether events that were due when the call began are still pending.
-bool AnyLeft(const Delivery& delivery, const Call& call) {
+bool LeftDueEvents(const Delivery& delivery, const Call& call) {
   const auto& queue = delivery.QueueOf(*call.connection);
   return !call.hits().HidesEvents() &&
          std::any_of(queue.begin(), queue.end(), [&](Index<Event> index) {
@@ -103,7 +103,7 @@ void RecordUndelivered(Delivery& delivery, const Call& call) {
 // Notes two clauses that a dispatch keeps if it runs no callback: deleted trackers are not told of
 // changes, and nobody is told without a tracker.
 void NoteClausesWithoutCallback(const RunState& state, const Call& call) {
-  if (state.delivery.Look(*call.connection, kNever).stale_events > 0) {
+  if (state.delivery.PendingAt(*call.connection, kNever).stale_events > 0) {
     call.Conforms(id::cmap_track_delete_removes, "no callback");
   }
   const bool tracks = std::any_of(
@@ -116,10 +116,11 @@ void NoteClausesWithoutCallback(const RunState& state, const Call& call) {
 void JudgeAll(RunState& state, const Call& call) {
   if (!call.Ok()) return Departs(call, id::cmap_dispatch_all, "CS_OK after every pending callback");
   RecordCausedEvents(state.delivery, call);
-  if (AnyLeft(state.delivery, call)) {
-    state.lost.PassBy(call, id::cmap_dispatch_all, "callbacks left waiting", call.begun_ns);
+  if (LeftDueEvents(state.delivery, call)) {
+    state.lost.NoteSkippedEvents(call, id::cmap_dispatch_all, "callbacks left waiting",
+                                 call.begun_ns);
   } else {
-    Conforms(call, id::cmap_dispatch_all, MetSituation(call));
+    Conforms(call, id::cmap_dispatch_all, SituationOfKeptClause(call));
     RecordUndelivered(state.delivery, call);
   }
   NoteClausesWithoutCallback(state, call);
@@ -132,14 +133,15 @@ void JudgeOneNonblocking(RunState& state, const Call& call) {
   if (call.callbacks > 1)
     return Departs(call, id::cmap_dispatch_one_nonblocking, "at most one callback");
   if (call.Ok() && call.callbacks == 1) {
-    return Conforms(call, id::cmap_dispatch_one_nonblocking, MetBesideCallbacks(call));
+    return Conforms(call, id::cmap_dispatch_one_nonblocking, SituationAfterCallbacks(call));
   }
   if (try_again && call.callbacks == 0) {
-    if (AnyLeft(state.delivery, call)) {
-      return state.lost.PassBy(call, id::cmap_dispatch_one_nonblocking_try_again,
-                               "CS_ERR_TRY_AGAIN with a callback pending", call.begun_ns);
+    if (LeftDueEvents(state.delivery, call)) {
+      return state.lost.NoteSkippedEvents(call, id::cmap_dispatch_one_nonblocking_try_again,
+                                          "CS_ERR_TRY_AGAIN with a callback pending",
+                                          call.begun_ns);
     }
-    Conforms(call, id::cmap_dispatch_one_nonblocking_try_again, MetSituation(call));
+    Conforms(call, id::cmap_dispatch_one_nonblocking_try_again, SituationOfKeptClause(call));
     return RecordUndelivered(state.delivery, call);
   }
   const SituationId situation = StaleEventSituation(call.at_begin);
@@ -191,16 +193,17 @@ void JudgeByMode(RunState& state, const Call& call) {
 }
 
 // Tells whether the result would be correct if the service were alive.
-bool RightWhileAlive(const Delivery& delivery, const Call& call) {
+bool WouldBeRightWithService(const Delivery& delivery, const Call& call) {
   if (call.surely_dead && call.callbacks == 0 && !call.hits().HidesEvents()) return false;
-  if (call.step->mode == kDispatchAll && AnyLeft(delivery, call)) return false;
+  if (call.step->mode == kDispatchAll && LeftDueEvents(delivery, call)) return false;
   return MayReturn(call.step->mode, call.result, call.callbacks);
 }
 
 // The service died before or during the call.
 void JudgeWithoutService(RunState& state, const Call& call) {
   const std::string_view dead = FunctionClauses(Op::kDispatch).dead;
-  const bool right = call.result == "CS_ERR_LIBRARY" || RightWhileAlive(state.delivery, call);
+  const bool right =
+      call.result == "CS_ERR_LIBRARY" || WouldBeRightWithService(state.delivery, call);
   const bool unnoticed = !call.surely_dead && call.callbacks > 0;
   if (unnoticed && !right) return JudgeByMode(state, call);
   const bool waited = call.at_begin.waiting > 0 || call.callbacks > 0;
@@ -276,10 +279,10 @@ void JudgeBlockedDispatch(RunState& state, const Call& call) {
   }
   if (call.hits().HidesEvents()) return;
   if (const Nanos end_ns = state.delivery.EndOfWait(); state.delivery.CountDue(c, end_ns) > 0) {
-    return state.lost.PassBy(call, id, "blocked with a callback pending", end_ns);
+    return state.lost.NoteSkippedEvents(call, id, "blocked with a callback pending", end_ns);
   }
   call.Conforms(id, "blocked",
-                mode == kDispatchBlocking ? MetSituation(call) : SituationId::kUsual);
+                mode == kDispatchBlocking ? SituationOfKeptClause(call) : SituationId::kUsual);
   NoteClausesWithoutCallback(state, call);
 }
 

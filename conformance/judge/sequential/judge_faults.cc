@@ -15,12 +15,12 @@ void FollowLoss(RunState& state, Call& call, Excuse excuse) {
   const bool recovered = call.result != kLibraryError && excuse == Excuse::kNone;
   // After a failed system call, the answer may be a stale reply.
   const bool had_failed_call = call.connection != nullptr && call.connection->had_failed_call;
-  if (recovered && !closed && !had_failed_call) state.service.Answered();
+  if (recovered && !closed && !had_failed_call) state.service.NoteAnswer();
   call.surely_dead = !recovered || state.service.SurelyDead();
   call.died = call.died && !recovered;
   if (call.connection == nullptr) return;
   state.Break(*call.connection);
-  state.iterators.Distrust(call.connection);
+  state.iterators.ForgetPositions(call.connection);
   if (recovered) call.connection->epoch = state.service.epoch();
 }
 
@@ -40,7 +40,7 @@ void AssumeEffect(RunState& state, const Call& call) {
 }
 
 // Tells whether the call is the first to show that its connection has failed for good.
-bool ShowsFailure(const Call& call) {
+bool ShowsBrokenConnection(const Call& call) {
   return call.result == kLibraryError && call.connection != nullptr &&
          call.connection->had_failed_call && NeedsService(call.step->op) && !call.surely_dead &&
          !call.died;
@@ -52,7 +52,7 @@ bool JudgedByFault(RunState& state, Call& call) {
   const Op op = call.step->op;
   const Excuse excuse = ExcuseFor(call.hits(), call.result);
   FollowLoss(state, call, excuse);
-  const bool fails = excuse == Excuse::kNone && ShowsFailure(call);
+  const bool fails = excuse == Excuse::kNone && ShowsBrokenConnection(call);
   if (call.connection != nullptr && call.hits().HasErrno()) call.connection->had_failed_call = true;
   if (fails) {
     AssumeEffect(state, call);

@@ -12,7 +12,7 @@ namespace {
 constexpr std::string_view kNoKey = "a key that is not there";
 
 // Returns the situation that may explain why an iteration does not follow the page.
-SituationId Excuse(const RunState& state, const Iterator& iterator) {
+SituationId ExcusingSituation(const RunState& state, const Iterator& iterator) {
   if (iterator.asked_between && state.plan.transport == Transport::kSocket) {
     return SituationId::kRequestBetweenOverSockets;
   }
@@ -21,8 +21,8 @@ SituationId Excuse(const RunState& state, const Iterator& iterator) {
 
 // Returns the keys that the iteration still has to return. They surely exist, and were neither
 // added nor deleted since it began.
-std::vector<std::string> StillOwed(const MapModel& map, const Iterator& iterator) {
-  std::vector<std::string> owed = map.Present(iterator.prefix);
+std::vector<std::string> KeysNotYetReturned(const MapModel& map, const Iterator& iterator) {
+  std::vector<std::string> owed = map.KeysWithPrefix(iterator.prefix);
   std::erase_if(owed, [&](const std::string& key) {
     return iterator.given.contains(key) || iterator.came_or_went.contains(key) ||
            map.IsDoubtful(key);
@@ -36,7 +36,7 @@ void JudgeInvalidIterator(RunState& state, const Call& call, bool finalized) {
   const std::string_view id = finalized                  ? id::cmap_iter_finalize_frees
                               : step.op == Op::kIterNext ? id::cmap_iter_next_iter_handle
                                                          : id::cmap_iter_finalize_iter_handle;
-  const bool unchecked = IsUnchecked(step.raw_iterator);
+  const bool unchecked = IsUncheckedHandle(step.raw_iterator);
   const SituationId kind = finalized   ? SituationId::kFinalizedIterator
                            : unchecked ? SituationId::kUncheckedHandle
                                        : SituationId::kForeignIterator;
@@ -47,7 +47,7 @@ void JudgeInvalidIterator(RunState& state, const Call& call, bool finalized) {
   }
   call.Departs(id, "CS_OK", "expected an error for " + Situation(kind).Sentence(),
                unchecked ? SituationId::kUncheckedHandle : SituationId::kUsual);
-  state.iterators.Distrust(call.connection);
+  state.iterators.ForgetPositions(call.connection);
 }
 
 void JudgeKeyType(const RunState& state, const Call& call, const std::string& key) {
@@ -66,8 +66,8 @@ void JudgeKeyType(const RunState& state, const Call& call, const std::string& ke
 }
 
 // Returns what is wrong with a returned key. Empty: nothing.
-std::string_view WhatIsWrong(const RunState& state, const Iterator& iterator,
-                             const std::string& key) {
+std::string_view DefectOfReturnedKey(const RunState& state, const Iterator& iterator,
+                                     const std::string& key) {
   if (!state.under_way.empty()) return {};
   if (iterator.given.contains(key)) return "a key twice";
   const bool open = iterator.came_or_went.contains(key) || state.map.IsDoubtful(key);
@@ -78,14 +78,14 @@ std::string_view WhatIsWrong(const RunState& state, const Iterator& iterator,
 void JudgeKey(const RunState& state, const Call& call, Iterator& iterator) {
   const std::string text(call.Output("key"));
   const std::string key = ParseTraceKey(text).value_or(text);
-  const SituationId excuse = Excuse(state, iterator);
+  const SituationId excuse = ExcusingSituation(state, iterator);
   const ScopedPart about(call, "the configuration");
   if (!key.starts_with(iterator.prefix)) {
     call.DepartsWith(id::cmap_iter_init_prefix, "a key without the prefix", text, excuse);
   } else {
     call.Conforms(id::cmap_iter_init_prefix, kAsDocumented);
   }
-  const std::string_view wrong = WhatIsWrong(state, iterator, key);
+  const std::string_view wrong = DefectOfReturnedKey(state, iterator, key);
   if (wrong.empty()) {
     call.Conforms(id::cmap_iter_next_next, kAsDocumented);
     call.ConformsOnce(id::cmap_iter_next_key_name, kAsDocumented);
@@ -106,7 +106,7 @@ void JudgeKey(const RunState& state, const Call& call, Iterator& iterator) {
 // Judges the cmap_get that the step has made of its key. The model need not know that key.
 void JudgeListedKey(RunState& state, const Call& call) {
   // An iterator may return a key that has gone since it began.
-  const Iterator* const iterator = state.iterators.Named(*call.step, call.connection);
+  const Iterator* const iterator = state.iterators.FindByStep(*call.step, call.connection);
   if (iterator == nullptr || iterator->tree_changed ||
       iterator->connections != state.ConnectionsSoFar())
     return;
@@ -137,12 +137,13 @@ void JudgeListedKey(RunState& state, const Call& call) {
 }
 
 // Judges an error of cmap_iter_next. Only CS_ERR_NO_SECTIONS after the last key is correct.
-void JudgeEnd(const RunState& state, const Call& call, Iterator& iterator) {
-  const std::vector<std::string> owed =
-      state.under_way.empty() ? StillOwed(state.map, iterator) : std::vector<std::string>();
+void JudgeIterationEnd(const RunState& state, const Call& call, Iterator& iterator) {
+  const std::vector<std::string> owed = state.under_way.empty()
+                                            ? KeysNotYetReturned(state.map, iterator)
+                                            : std::vector<std::string>();
   const bool ended = call.result == "CS_ERR_NO_SECTIONS";
   if (ended && owed.size() > iterator.lost_steps) {
-    const SituationId excuse = Excuse(state, iterator);
+    const SituationId excuse = ExcusingSituation(state, iterator);
     call.DepartsWith(iterator.all_keys ? id::cmap_iter_init_all_keys : id::cmap_iter_next_next,
                      "a key left out", owed.front(), excuse);
     // The trace does not show whether cmap_iter_init or cmap_iter_next was wrong, so both are
@@ -153,7 +154,7 @@ void JudgeEnd(const RunState& state, const Call& call, Iterator& iterator) {
     return;
   }
   if (!ended) {
-    const bool more = !owed.empty() || state.map.MayHoldOthers(iterator.prefix);
+    const bool more = !owed.empty() || state.map.MayHaveServiceKeys(iterator.prefix);
     return call.Departs(
         more ? FunctionClauses(Op::kIterNext).returns : id::cmap_iter_next_no_sections, call.result,
         more ? "expected the next key" : "expected CS_ERR_NO_SECTIONS");
@@ -178,8 +179,8 @@ void JudgeIterInit(RunState& state, const Call& call) {
     call.Records(id::undocumented_iter_init_long_prefix, call.result);
   } else if (call.connection->modelled) {
     const bool others =
-        state.map.MayHoldOthers(prefix) || state.map.HasDoubtful() || !state.under_way.empty();
-    if (!others && state.map.Present(prefix).empty()) {
+        state.map.MayHaveServiceKeys(prefix) || state.map.HasDoubtful() || !state.under_way.empty();
+    if (!others && state.map.KeysWithPrefix(prefix).empty()) {
       call.Expects(id::cmap_iter_init_no_sections, "CS_ERR_NO_SECTIONS", call.result);
     } else {
       JudgeOk(call);
@@ -205,37 +206,38 @@ void JudgeIterNext(RunState& state, const Call& call) {
   const Step& step = *call.step;
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
   if (step.null_output) {
-    if (call.Ok()) state.iterators.Distrust(call.connection);
+    if (call.Ok()) state.iterators.ForgetPositions(call.connection);
     return RecordNullOutput(call);
   }
   RecordOutputsAfterError(call);
   if (JudgedWithoutService(state, call)) return;
   JudgeListedKey(state, call);
   if (!call.connection->modelled) return JudgeOtherMap(state, call);
-  Iterator* iterator = state.iterators.Named(step, call.connection);
+  Iterator* iterator = state.iterators.FindByStep(step, call.connection);
   if (iterator == nullptr || iterator->finalized) {
     return JudgeInvalidIterator(state, call, iterator != nullptr);
   }
   if (iterator->uncertain) return;
-  if (!call.Ok()) return JudgeEnd(state, call, *iterator);
-  NoteConnection(call);
+  if (!call.Ok()) return JudgeIterationEnd(state, call, *iterator);
+  JudgeHandleAndConnection(call);
   call.Conforms(FunctionClauses(step.op).returns, call.result);
   JudgeKey(state, call, *iterator);
 }
 
 void DoubtIteration(RunState& state, const Call& call) {
-  Iterator* const iterator = state.iterators.Named(*call.step, call.connection);
+  Iterator* const iterator = state.iterators.FindByStep(*call.step, call.connection);
   if (iterator == nullptr || call.step->op == Op::kIterInit) return;
   ++iterator->lost_steps;
   // The service may hold any key for an iterator whose place is unknown.
-  for (const std::string& key : StillOwed(state.map, *iterator)) state.iterators.NoteHeld(key);
+  for (const std::string& key : KeysNotYetReturned(state.map, *iterator))
+    state.iterators.NoteHeldKey(key);
   if (call.step->op == Op::kIterFinalize) iterator->uncertain = true;
 }
 
 void JudgeIterFinalize(RunState& state, const Call& call) {
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
   if (JudgedWithoutService(state, call)) return;
-  Iterator* iterator = state.iterators.Named(*call.step, call.connection);
+  Iterator* iterator = state.iterators.FindByStep(*call.step, call.connection);
   if (iterator == nullptr || iterator->finalized) {
     return JudgeInvalidIterator(state, call, iterator != nullptr);
   }

@@ -49,7 +49,7 @@ bool MapWasRefused(const RunState& state) {
 
 // Returns the names of what is left. The service removes files and connections. If it died or was
 // stopped, it may not have done so yet, so these do not count.
-std::string Left(const RunState& state, std::string_view line) {
+std::string NamesOfLeftovers(const RunState& state, std::string_view line) {
   const bool only_ours = state.service.epoch() != 0 || state.service.PerhapsStopped();
   std::string left;
   for (const std::string_view name : {"fds", "maps", "files", "connections"}) {
@@ -78,7 +78,7 @@ bool IsEverStopped(const RunState& state) {
 
 // Tells whether the plan has no faults of the client's host. Such a fault can prevent the clean-up,
 // or mislead the library.
-bool IsHostWhole(const Plan& plan) {
+bool HasNoHostFaults(const Plan& plan) {
   return std::none_of(plan.faults.begin(), plan.faults.end(),
                       [](const Fault& fault) { return RowOf(fault.kind).OfHost(); });
 }
@@ -87,7 +87,7 @@ bool IsHostWhole(const Plan& plan) {
 // death, its clients must do so.
 void JudgeSharedFiles(const RunState& state, const StepObserver& last, std::string_view line,
                       bool failed_before) {
-  if (!IsHostWhole(state.plan)) return;
+  if (!HasNoHostFaults(state.plan)) return;
   last.Records(id::undocumented_shared_files_kept,
                NumberLeft(line, "damaged") > 0 ? "damaged" : "as they were");
   if (state.service.epoch() == 0 || failed_before || IsEverStopped(state)) return;
@@ -151,7 +151,7 @@ void JudgeLeftovers(RunState& state, const History& history, std::string_view tr
   if (line.empty() || !AllFinalized(state) || CleanUpFailed(history)) return;
   // Leftovers are reported for the plan's last step.
   const StepObserver last(state.observations, static_cast<int32_t>(state.steps.size()) - 1);
-  const std::string left = Left(state, line);
+  const std::string left = NamesOfLeftovers(state, line);
   if (MapWasRefused(state)) {
     if (state.injected) return;
     return last.Records(id::undocumented_unknown_map, left.empty() ? "nothing" : "left: " + left,

@@ -15,8 +15,8 @@ constexpr std::string_view kInvalidParam = "CS_ERR_INVALID_PARAM";
 
 // Judges a call that may return any error, and records which one. CS_OK breaks `clause_id`, if that
 // is not empty.
-void JudgeOpen(const Call& call, std::string_view clause_id, std::string_view open_clause,
-               const Situation& situation = {}) {
+void JudgeUnspecifiedError(const Call& call, std::string_view clause_id,
+                           std::string_view open_clause, const Situation& situation = {}) {
   if (call.Ok() && !clause_id.empty()) return call.Departs(clause_id, "CS_OK", "expected an error");
   if (!clause_id.empty()) call.Conforms(clause_id, "an error");
   call.Records(open_clause, call.result, situation);
@@ -35,8 +35,9 @@ SituationId ValueProblem(const Value& value) {
 // which error.
 void JudgeUnusualName(const Call& call) {
   const bool long_name = call.step->key->size() > kLongestKey;
-  JudgeOpen(call, FunctionClauses(call.step->op).not_exist, id::undocumented_looked_up_name,
-            long_name ? SituationId::kLongName : SituationId::kUnusualName);
+  JudgeUnspecifiedError(call, FunctionClauses(call.step->op).not_exist,
+                        id::undocumented_looked_up_name,
+                        long_name ? SituationId::kLongName : SituationId::kUnusualName);
 }
 
 // Judges a call with NULL in place of its key or value.
@@ -83,19 +84,19 @@ std::string_view ShortcutThatSet(const MapModel::Entry& entry) {
   return entry.cause != nullptr ? ShortcutClause(entry.cause->op) : std::string_view();
 }
 
-bool IsCounted(const MapModel::Entry& entry) {
+bool WasIncrementedOrDecremented(const MapModel::Entry& entry) {
   return entry.cause != nullptr && EffectOf(entry.cause->op) == OpEffect::kCounts;
 }
 // Tells whether the client under test stored the value with cmap_set.
-bool IsSet(const MapModel::Entry& entry) {
+bool WasSetByClient(const MapModel::Entry& entry) {
   return entry.cause != nullptr && entry.cause->op == Op::kSet && entry.cause->by == Actor::kClient;
 }
 
 // Returns the clause to blame for a wrong value: that of cmap_get, or that of the call that stored
 // the value.
-std::string_view Suspect(const MapModel::Entry& entry) {
+std::string_view ClauseOfWrongValue(const MapModel::Entry& entry) {
   if (!ShortcutThatSet(entry).empty()) return ShortcutThatSet(entry);
-  if (!IsCounted(entry)) return id::cmap_get_value;
+  if (!WasIncrementedOrDecremented(entry)) return id::cmap_get_value;
   const bool up = entry.cause->op == Op::kInc;
   const bool has_wrapped =
       ValuePart(entry.value->type, entry.value->bytes).ends_with(up ? "least" : "most");
@@ -111,10 +112,10 @@ void CreditValue(const Call& call, const MapModel::Entry& entry) {
   if (call.step->null_type) return call.ConformsOnce(id::cmap_get_type_null, kAsStored);
   if (!call.step->buffer_size) return;
   call.ConformsOnce(TypeClause(Op::kGet, type), kAsStored);
-  if (IsCounted(entry) || IsSet(entry)) {
+  if (WasIncrementedOrDecremented(entry) || WasSetByClient(entry)) {
     call.ConformsOnce(TypeClause(entry.cause->op, type), kAsStored);
   }
-  if (IsSet(entry)) call.ConformsOnce(id::cmap_set_stores, kAsStored);
+  if (WasSetByClient(entry)) call.ConformsOnce(id::cmap_set_stores, kAsStored);
   if (call.connection->by_map) call.ConformsOnce(id::cmap_initialize_map_icmap, kAsStored);
 }
 
@@ -132,10 +133,11 @@ void BlameValue(const Call& call, const MapModel::Entry& entry, std::string_view
     call.Departs(id::cmap_get_no_value, outcome, detail);
   }
   if (step.null_type) return call.Departs(id::cmap_get_type_null, outcome, detail);
-  if (IsCounted(entry)) return call.Departs(TypeClause(entry.cause->op, type), outcome, detail);
+  if (WasIncrementedOrDecremented(entry))
+    return call.Departs(TypeClause(entry.cause->op, type), outcome, detail);
   if (!ShortcutThatSet(entry).empty()) return;
-  if (!missing || !IsSet(entry)) call.Departs(TypeClause(Op::kGet, type), outcome, detail);
-  if (!IsSet(entry) || (outcome.starts_with("CS_") && !missing)) return;
+  if (!missing || !WasSetByClient(entry)) call.Departs(TypeClause(Op::kGet, type), outcome, detail);
+  if (!WasSetByClient(entry) || (outcome.starts_with("CS_") && !missing)) return;
   call.Departs(TypeClause(Op::kSet, type), outcome, detail);
   call.Departs(id::cmap_set_stores, outcome, detail);
 }
@@ -143,7 +145,7 @@ void BlameValue(const Call& call, const MapModel::Entry& entry, std::string_view
 // Compares the outputs of a successful cmap_get with the map.
 void JudgeGetOutputs(const Call& call, const MapModel::Entry& entry) {
   const HeldValue& held = *entry.value;
-  const std::string_view suspect = Suspect(entry);
+  const std::string_view suspect = ClauseOfWrongValue(entry);
   if (!GetShows(*call.step, *call.outputs, held)) {
     const std::string detail =
         fmt::format("expected {}, got type={} len={} value={}", ShownByGet(*call.step, held),
@@ -165,7 +167,7 @@ void JudgeGetOutputs(const Call& call, const MapModel::Entry& entry) {
 }
 
 // Judges what else the library wrote: behind the value, or although it returned an error.
-void JudgeWritten(const Call& call) {
+void JudgeStrayWrites(const Call& call) {
   const std::string_view beyond = call.Output("beyond");
   if (!beyond.empty()) {
     call.DepartsWith(id::cmap_get_length_checked, "writes behind the value",
@@ -245,7 +247,7 @@ void LearnKey(RunState& state, const Call& call) {
   }
   const auto value = ParseValue(call.Output("value"));
   if (call.Ok() && value && ValueFits(*value) && !call.step->null_type)
-    state.map.Learn(key, Hold(*value));
+    state.map.Learn(key, StoredValueOf(*value));
 }
 
 // Judges a key that corosync has set in reaction to a change. Returns whether it has that value.
@@ -276,7 +278,7 @@ void JudgeChange(RunState& state, const Call& call) {
   if (LacksArgument(step)) return JudgeLackingArgument(state, call);
   if (!call.connection->modelled) return JudgeOtherMap(state, call);
   if (JudgedWithoutService(state, call)) return;
-  NoteRace(state, step);
+  DoubtKeyIfRaced(state, step);
   const RefusalReason refusal = state.map.RefusalOf(step);
   const MapModel::Entry& entry = state.map.Find(*step.key);
   switch (refusal) {
@@ -294,15 +296,15 @@ void JudgeChange(RunState& state, const Call& call) {
       JudgeAbsentKey(call);
       break;
     case RefusalReason::kCharacters:
-      JudgeOpen(call, id::cmap_set_key_characters, id::undocumented_set_key_characters);
+      JudgeUnspecifiedError(call, id::cmap_set_key_characters, id::undocumented_set_key_characters);
       break;
     case RefusalReason::kValue:
-      JudgeOpen(call, {}, id::undocumented_set_value_length, ValueProblem(*step.value));
+      JudgeUnspecifiedError(call, {}, id::undocumented_set_value_length, ValueProblem(*step.value));
       break;
     case RefusalReason::kNotInteger: {
       const ScopedPart about(call, ValueTypeName(entry.value->type));
-      JudgeOpen(call, step.op == Op::kInc ? id::cmap_inc_types : id::cmap_dec_types,
-                id::undocumented_adjust_not_an_integer, InFunction(step.op));
+      JudgeUnspecifiedError(call, step.op == Op::kInc ? id::cmap_inc_types : id::cmap_dec_types,
+                            id::undocumented_adjust_not_an_integer, InFunction(step.op));
       break;
     }
     case RefusalReason::kUnknown:
@@ -321,7 +323,7 @@ void JudgeChange(RunState& state, const Call& call) {
 void JudgeGet(RunState& state, const Call& call) {
   const Step& step = *call.step;
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
-  JudgeWritten(call);
+  JudgeStrayWrites(call);
   const bool lacks_output = step.null_output || (step.buffer_size && step.null_value_len);
   // A NULL output shows nothing if the library has nothing to write. That is so if the service is
   // dead, and may be so after a fault, when the key can be missing.

@@ -55,7 +55,7 @@ void RecordType(const Call& call, const Statistic& statistic) {
 // and go with connections. So nothing is judged if a connection or a tracker came or went
 // meanwhile.
 Iterator* SteadyIterator(RunState& state, const Call& call) {
-  Iterator* i = state.iterators.Named(*call.step, call.connection);
+  Iterator* i = state.iterators.FindByStep(*call.step, call.connection);
   const bool steady = i != nullptr && !i->finalized && !i->uncertain && !i->tree_changed &&
                       !state.injected && !i->asked_between &&
                       i->connections == state.ConnectionsSoFar();
@@ -201,7 +201,7 @@ void JudgeOtherMap(RunState& state, const Call& call) {
   if (call.connection->map != kStatsMap || JudgedWithoutService(state, call)) return;
   const bool own = step.key && step.key->starts_with(kStatsPrefix);
   const ScopedPart about(call, step.op == Op::kIterNext ? "an iteration" : "a key");
-  if (call.Ok()) NoteConnection(call);
+  if (call.Ok()) JudgeHandleAndConnection(call);
   switch (EffectOf(step.op)) {
     case OpEffect::kIterates: {
       if (call.result == "CS_ERR_NO_SECTIONS") return JudgeStatisticsEnd(state, call);
@@ -240,19 +240,19 @@ void JudgeStatisticCallback(StatisticWatches& watches, const Call& call, const T
     call.DepartsWith(id::cmap_track_add_callback_event, "another event", std::string(word));
   }
   if (key == kClosedConnections) {
-    if (!watches.ToldCount(call.connection, event.Field("track"), event.Field("new"))) {
+    if (!watches.NoteCountCallback(call.connection, event.Field("track"), event.Field("new"))) {
       return call.DepartsWith(id::cmap_keys_stats_tracked_key, "called without a change",
                               fmt::format("{} is still {}", key, event.Field("new")));
     }
-    if (!watches.Told(call.connection, event.Field("track"), News::kChanged)) return;
+    if (!watches.SettleOwedCallback(call.connection, event.Field("track"), News::kChanged)) return;
     if (word == "MODIFY") return call.Conforms(id::cmap_keys_stats_tracked_key, "called");
     return call.DepartsWith(id::cmap_keys_stats_tracked_key, fmt::format("{} for MODIFY", word),
                             std::string(key));
   }
   if (!key.starts_with(kConnectionStatistics) || (word != "ADD" && word != "DELETE")) return;
   const News news = word == "ADD" ? News::kCame : News::kWent;
-  watches.ToldKey(call.connection, news, key);
-  if (!watches.Told(call.connection, event.Field("track"), news)) return;
+  watches.NoteKeyCallback(call.connection, news, key);
+  if (!watches.SettleOwedCallback(call.connection, event.Field("track"), news)) return;
   const ScopedPart about(call, word);
   call.Conforms(id::cmap_keys_stats_tracked_prefix, "called");
 }
@@ -261,7 +261,7 @@ void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call) {
   using News = StatisticWatches::News;
   const bool all = call.step->mode == kDispatchAll && call.Ok();
   if (!all || call.perhaps_dead || call.perhaps_stopped || call.finalized) return;
-  for (const News news : watches.TakeOwed(call.connection, call.begun_ns)) {
+  for (const News news : watches.TakeOverdueCallbacks(call.connection, call.begun_ns)) {
     const bool key = news == News::kChanged;
     const ScopedPart about(call, news == News::kCame ? "ADD" : "DELETE");
     call.DepartsWith(
@@ -269,7 +269,7 @@ void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call) {
         key ? "a connection was closed, and the tracker of the count was not notified"
             : "a connection came or went, and the tracker of the prefix was not notified");
   }
-  const std::string left = watches.TakeKeyLeft(call.connection, call.begun_ns);
+  const std::string left = watches.TakeUndeletedKey(call.connection, call.begun_ns);
   if (left.empty()) return;
   const ScopedPart about(call, "DELETE");
   call.DepartsWith(id::cmap_keys_stats_tracked_prefix, "not called",

@@ -24,7 +24,7 @@ void AddTracker(RunState& state, const Call& call, Tracker::State tracker_state)
   call.connection->trackers_by_name.emplace(t.name, state.trackers.next());
   call.connection->trackers_by_key[t.key].push_back(state.trackers.next());
   state.trackers.Add(std::move(t));
-  state.iterators.NoteTree();
+  state.iterators.NoteTreeChanged();
   state.failed_trackers.erase(call.step->tracker);
 }
 
@@ -42,7 +42,7 @@ void JudgeNewTrackHandle(const Table<Tracker>& trackers, const Call& call) {
 
 // Judges a call that must return CS_OK. If it fails beside another tracker, the clause about
 // several trackers is broken.
-void JudgeTracked(const Table<Tracker>& trackers, const Call& call) {
+void JudgeRequiredTrackAdd(const Table<Tracker>& trackers, const Call& call) {
   if (call.Ok()) return JudgeOk(call);
   bool same_key = false;
   bool other_key = false;
@@ -87,7 +87,7 @@ bool JudgeTrackedStatistics(const Call& call) {
 
 // Returns the clause for a question that the pages leave open. Any result is then correct. Empty:
 // there is no such question.
-std::string_view OpenQuestion(const Call& call) {
+std::string_view UndocumentedClauseOf(const Call& call) {
   const Step& step = *call.step;
   if (step.null_output) return id::undocumented_null_output;
   if (step.key && step.key->size() > kLongestKey) return id::undocumented_track_add_long_key;
@@ -124,7 +124,7 @@ Index<Tracker> TrackerToDelete(const RunState& state, const Call& call) {
 void JudgeTrackAdd(RunState& state, const Call& call) {
   const Step& step = *call.step;
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
-  const std::string_view open = OpenQuestion(call);
+  const std::string_view open = UndocumentedClauseOf(call);
   const bool bad_mask = (step.track & ~(kEventBits | kTrackPrefix)) != 0;
   if (step.null_notify || bad_mask) {
     const bool refused = call.result == "CS_ERR_INVALID_PARAM";
@@ -147,7 +147,7 @@ void JudgeTrackAdd(RunState& state, const Call& call) {
     if (call.Ok() && !step.null_output) AddTracker(state, call, Tracker::State::kLive);
     return;
   }
-  if (!JudgeTrackedStatistics(call)) JudgeTracked(state.trackers, call);
+  if (!JudgeTrackedStatistics(call)) JudgeRequiredTrackAdd(state.trackers, call);
   if (!call.Ok()) return;
   JudgeNewTrackHandle(state.trackers, call);
   AddTracker(state, call, Tracker::State::kLive);
@@ -166,8 +166,9 @@ void JudgeTrackDelete(RunState& state, const Call& call) {
   // For an invalid track handle, CS_ERR_BAD_HANDLE is correct even if the service is gone.
   if (!refused && JudgedWithoutService(state, call)) return;
   if (!valid) {
-    call.Expects(id::cmap_track_delete_bad_handle, "CS_ERR_BAD_HANDLE", call.result,
-                 IsUnchecked(step.raw_track) ? SituationId::kUncheckedHandle : SituationId::kUsual);
+    call.Expects(
+        id::cmap_track_delete_bad_handle, "CS_ERR_BAD_HANDLE", call.result,
+        IsUncheckedHandle(step.raw_track) ? SituationId::kUncheckedHandle : SituationId::kUsual);
     if (!call.Ok()) return;
     // The call accepted an invalid track handle, so it may have deleted any tracker, or none.
     for (Tracker& t : state.trackers) {

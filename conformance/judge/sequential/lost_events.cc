@@ -20,7 +20,7 @@ bool IsPrefixed(const Delivery& delivery, const Event& e) {
 
 // Tells whether another tracker that `fits` was told of the same change.
 template <typename Fits>
-bool ToldToAnother(const Delivery& delivery, const Event& lost, Fits fits) {
+bool WasDeliveredToAnother(const Delivery& delivery, const Event& lost, Fits fits) {
   return std::any_of(delivery.events().begin(), delivery.events().end(), [&](const Event& e) {
     return e.change == lost.change && e.tracker != lost.tracker &&
            e.state == Event::State::kDispatched && fits(delivery.TrackerOf(e));
@@ -48,8 +48,8 @@ struct LostEvents::Survey {
   }
 };
 
-void LostEvents::PassBy(const Call& call, std::string_view clause, std::string_view outcome,
-                        Nanos due_by_ns) {
+void LostEvents::NoteSkippedEvents(const Call& call, std::string_view clause,
+                                   std::string_view outcome, Nanos due_by_ns) {
   // The counts show the skipped event only if it was pending when the call began. It may also have
   // arrived while the call ran.
   const bool counts_tell = call.at_begin.due > call.callbacks;
@@ -61,14 +61,14 @@ void LostEvents::PassBy(const Call& call, std::string_view clause, std::string_v
   }
 }
 
-void LostEvents::Came(Index<Event> event) {
+void LostEvents::NoteDelivered(Index<Event> event) {
   const auto at = passed_by_.find(event);
   if (at == passed_by_.end()) return;
   for (const Index<Passing> passing : at->second) passings_[passing].convicted = true;
   passed_by_.erase(at);
 }
 
-LostEvents::Survey LostEvents::Look() const {
+LostEvents::Survey LostEvents::SurveyEvents() const {
   Survey survey;
   for (const Event& e : delivery_.events()) {
     if (e.state != Event::State::kDispatched) continue;
@@ -90,7 +90,7 @@ LostEvents::Survey LostEvents::Look() const {
 std::string_view LostEvents::ClauseOfLost(const Event& lost, const Survey& survey) const {
   const Tracker& t = delivery_.TrackerOf(lost);
   const int32_t kind = delivery_.ChangeOf(lost).event;
-  if (ToldToAnother(delivery_, lost, [&](const Tracker& other) {
+  if (WasDeliveredToAnother(delivery_, lost, [&](const Tracker& other) {
         return other.connection == t.connection && other.key == t.key &&
                other.IsPrefix() == t.IsPrefix();
       })) {
@@ -99,11 +99,13 @@ std::string_view LostEvents::ClauseOfLost(const Event& lost, const Survey& surve
   const bool prefix = survey.anything ? survey.PrefixesMissing() : IsPrefixed(delivery_, lost);
   if (prefix && !survey.OneKindMissing()) return id::cmap_track_add_track_type_prefix;
   if ((survey.kinds & kind) == 0) return EventClause(kind);
-  if (ToldToAnother(delivery_, lost,
-                    [&](const Tracker& other) { return other.connection != t.connection; })) {
+  if (WasDeliveredToAnother(delivery_, lost, [&](const Tracker& other) {
+        return other.connection != t.connection;
+      })) {
     return id::cmap_initialize_several;
   }
-  if (ToldToAnother(delivery_, lost, [&](const Tracker& other) { return other.key != t.key; })) {
+  if (WasDeliveredToAnother(delivery_, lost,
+                            [&](const Tracker& other) { return other.key != t.key; })) {
     return id::cmap_track_add_several_keys;
   }
   return id::cmap_track_add_notify_fn;
@@ -111,7 +113,7 @@ std::string_view LostEvents::ClauseOfLost(const Event& lost, const Survey& surve
 
 // Tells whether some call on this connection surely left other events pending, and broke the same
 // clause. Then that explains this event as well.
-bool LostEvents::ExplainedByConvicted(const std::vector<Index<Passing>>& passings) const {
+bool LostEvents::IsExplainedByEarlyReturn(const std::vector<Index<Passing>>& passings) const {
   return std::any_of(passings.begin(), passings.end(), [&](Index<Passing> index) {
     const Passing& own = passings_[index];
     return std::any_of(passings_.begin(), passings_.end(), [&](const Passing& other) {
@@ -123,8 +125,8 @@ bool LostEvents::ExplainedByConvicted(const std::vector<Index<Passing>>& passing
 // Tells whether the event was not lost, but only left pending. This is likely if a single call
 // skipped it and all newer events, because that call may just have stopped early. Polls dispatch
 // nothing, so an event that only polls skipped is not lost either.
-bool LostEvents::IsFaultOfCall(const Event& e, const std::vector<Index<Passing>>& passings,
-                               const Survey& survey) const {
+bool LostEvents::IsOnlyLeftPending(const Event& e, const std::vector<Index<Passing>>& passings,
+                                   const Survey& survey) const {
   if (std::all_of(passings.begin(), passings.end(), [&](Index<Passing> index) {
         return passings_[index].clause == id::cmap_fd_get_poll;
       })) {
@@ -137,14 +139,14 @@ bool LostEvents::IsFaultOfCall(const Event& e, const std::vector<Index<Passing>>
 
 void LostEvents::Judge() {
   if (passings_.empty()) return;
-  const Survey survey = Look();
+  const Survey survey = SurveyEvents();
   for (const auto& [event, passings] : passed_by_) {
     const Event& e = delivery_.events()[event];
     Passing& first = passings_[passings.front()];
     // After a failed system call, an expectation may accept late events but no lost ones.
-    if (e.optional || (!first.connection->had_failed_call && ExplainedByConvicted(passings)))
+    if (e.optional || (!first.connection->had_failed_call && IsExplainedByEarlyReturn(passings)))
       continue;
-    if (IsFaultOfCall(e, passings, survey)) {
+    if (IsOnlyLeftPending(e, passings, survey)) {
       first.convicted = true;
       continue;
     }

@@ -6,9 +6,9 @@
 // distinguishes it from the others: its kind of change, the prefix, the second tracker of a key, or
 // the second connection.
 //
-//   lost.PassBy(call, id::cmap_dispatch_all, "callbacks left waiting", call.begun_ns);
-//   lost.Came(event);      // it was dispatched after all
-//   lost.Judge();          // once, after the last line
+//   lost.NoteSkippedEvents(call, id::cmap_dispatch_all, "callbacks left waiting", call.begun_ns);
+//   lost.NoteDelivered(event);  // it was dispatched after all
+//   lost.Judge();               // once, after the last line
 #pragma once
 
 #include <map>
@@ -30,8 +30,9 @@ class LostEvents {
 
   // The call skipped the events that were due at `due_by_ns`, which may break the clause. The texts
   // must be static.
-  void PassBy(const Call& call, std::string_view clause, std::string_view outcome, Nanos due_by_ns);
-  void Came(Index<Event> event);
+  void NoteSkippedEvents(const Call& call, std::string_view clause, std::string_view outcome,
+                         Nanos due_by_ns);
+  void NoteDelivered(Index<Event> event);
   void Judge();
 
  private:
@@ -47,11 +48,11 @@ class LostEvents {
   };
   struct Survey;
 
-  [[nodiscard]] Survey Look() const;
+  [[nodiscard]] Survey SurveyEvents() const;
   [[nodiscard]] std::string_view ClauseOfLost(const Event& lost, const Survey& survey) const;
-  [[nodiscard]] bool ExplainedByConvicted(const std::vector<Index<Passing>>& passings) const;
-  [[nodiscard]] bool IsFaultOfCall(const Event& e, const std::vector<Index<Passing>>& passings,
-                                   const Survey& survey) const;
+  [[nodiscard]] bool IsExplainedByEarlyReturn(const std::vector<Index<Passing>>& passings) const;
+  [[nodiscard]] bool IsOnlyLeftPending(const Event& e, const std::vector<Index<Passing>>& passings,
+                                       const Survey& survey) const;
 
   const Delivery& delivery_;
   Table<Passing> passings_;

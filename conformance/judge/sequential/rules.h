@@ -98,9 +98,9 @@ void BeginUnderWay(RunState& state, const Step& step);
 // false if the caller must apply the step: it was not in flight, or it is one of the service.
 bool EndUnderWay(RunState& state, const Step& step, bool succeeded, Nanos now_ns);
 // If the callback reports the change of a step in flight, applies it to the model and returns true.
-bool CommitShownBy(RunState& state, const Callback& cb, Nanos now_ns);
+bool ApplyPendingChangeShownBy(RunState& state, const Callback& cb, Nanos now_ns);
 // Marks the key that `step` changes as doubtful if a step in flight changes it too.
-void NoteRace(RunState& state, const Step& step);
+void DoubtKeyIfRaced(RunState& state, const Step& step);
 
 // --- judge_calls.cc: what several pages have in common
 
@@ -108,7 +108,7 @@ void NoteRace(RunState& state, const Step& step);
 [[nodiscard]] SituationId InvalidHandleSituation(const Call& call);
 // Tells whether this is an invalid handle that libqb 2.0.6 does not check: one whose upper 32 bits
 // are all ones. libqb then uses the entry that the lower 32 bits name.
-[[nodiscard]] bool IsUnchecked(const std::optional<uint64_t>& raw);
+[[nodiscard]] bool IsUncheckedHandle(const std::optional<uint64_t>& raw);
 
 // Judges the result of a call whose handle belongs to no live connection.
 void JudgeInvalidHandle(RunState& state, const Call& call);
@@ -118,7 +118,7 @@ void JudgeInvalidHandle(RunState& state, const Call& call);
 [[nodiscard]] bool JudgedWithoutService(RunState& state, const Call& call);
 
 // Notes what the result shows about the handle and the connection, which are both valid.
-void NoteConnection(const Call& call);
+void JudgeHandleAndConnection(const Call& call);
 
 // Judges a call that must return CS_OK.
 void JudgeOk(const Call& call);

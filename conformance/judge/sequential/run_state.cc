@@ -39,7 +39,7 @@ void RunState::Finalize(Connection& connection) {
 
 void RunState::KillService() {
   if (service.SurelyDead()) return;
-  service.Carried(ServiceAction::kKill);
+  service.ApplyAction(ServiceAction::kKill);
   delivery.Doubt([](const Event& e) { return e.state == Event::State::kWaiting; });
   for (Call& call : calls) call.died = true;
   map.Reset();
@@ -57,18 +57,19 @@ Index<MapChange> RunState::Change(const Step& step, Nanos now_ns) {
     // The pages do not say what the map does with a value that is missing or does not fit its type.
     map.Forget(key);
     map.Doubt(key);
-    iterators.NoteKey(key);
+    iterators.NoteKeyAddedOrDeleted(key);
     return {};
   }
-  MapChange change{map.Carry(step), key, step.id};
+  MapChange change{map.ApplyStep(step), key, step.id};
   map.NoteCause(step);
   if (!change.unchanged && !(change.certain && change.event == kTrackModify)) {
     // The service keeps a deleted key while an iterator stands on it, and for ever if the iterator
     // lost its place. So it is unknown whether the key exists.
-    if (change.event == kTrackDelete ? iterators.MayHold(key) : iterators.MayTakeAway(key)) {
+    if (change.event == kTrackDelete ? iterators.MayOutliveDeletion(key)
+                                     : iterators.MayDropNewKey(key)) {
       map.Doubt(key);
     }
-    iterators.NoteKey(key);
+    iterators.NoteKeyAddedOrDeleted(key);
   }
   // If the innermost dispatch is running a callback, that callback caused the change.
   const auto inside = std::find_if(calls.rbegin(), calls.rend(),
@@ -76,10 +77,11 @@ Index<MapChange> RunState::Change(const Step& step, Nanos now_ns) {
   const bool caused = inside != calls.rend() && inside->in_callback;
   const int32_t caused_in = caused ? inside->serial : kNone;
   OwnKeys::Changes reactions = own_keys.React(step, change, map);
-  const auto made = delivery.Tell(std::move(change), map.IsDoubtful(key), now_ns, caused_in);
+  const auto made =
+      delivery.AddChangeAndEvents(std::move(change), map.IsDoubtful(key), now_ns, caused_in);
   for (auto& [other, reaction] : reactions) {
-    delivery.Tell({std::move(reaction), other, step.id, /*ordered=*/false}, map.IsDoubtful(other),
-                  now_ns, caused_in);
+    delivery.AddChangeAndEvents({std::move(reaction), other, step.id, /*ordered=*/false},
+                                map.IsDoubtful(other), now_ns, caused_in);
   }
   return made;
 }

@@ -11,13 +11,13 @@ inline namespace judge {
 namespace {
 
 // Tells whether the call may send a request to the service.
-bool Asks(const Step& step) {
+bool MaySendRequest(const Step& step) {
   const bool of_key = ChangesKey(step.op) || EffectOf(step.op) == OpEffect::kReads;
   return SendsRequest(step.op) && (step.key || !of_key) &&
          (step.value || PageOf(step.op) != Page::kSet) && !step.null_notify;
 }
 
-bool IsBeyond(const Step* step) {
+bool IsOutsideWalk(const Step* step) {
   const OpEffect effect = EffectOf(step->op);
   const auto takes_steps = [](const Reaction& reaction) { return !reaction.steps.empty(); };
   return !IsModelled(*step) ||
@@ -58,13 +58,13 @@ bool HasOneCallerAtATime(const Plan& plan) {
 
 bool WalkFollows(const Plan& plan) {
   return HasOneCallerAtATime(plan) && (!IsOnlySimulated(plan) || ServiceOnlyChangesKeys(plan)) &&
-         std::ranges::none_of(StepsById(plan), &IsBeyond);
+         std::ranges::none_of(StepsById(plan), &IsOutsideWalk);
 }
 
 SequentialJudge::SequentialJudge(RunState& state, History& history)
     : state_(state), history_(history), steps_left_(state.plan.steps) {
   state_.delivery.SetRest(history.rest_ns);
-  Reach(steps_left_);
+  BeginAsynchronousSteps(steps_left_);
 }
 
 bool SequentialJudge::Next(const Moment& moment) {
@@ -75,7 +75,7 @@ bool SequentialJudge::Next(const Moment& moment) {
     for (Connection& c : state_.connections) state_.delivery.SendHeldBack(c, now_ns);
   }
   last_ns_ = now_ns;
-  state_.service.Reach(now_ns);
+  state_.service.AdvanceTo(now_ns);
   switch (moment.kind) {
     case Moment::Kind::kCall:
       if (StartsOrJoins(moment.step)) return OnStartOrJoin(history_.operations[moment.operation]);
@@ -87,7 +87,7 @@ bool SequentialJudge::Next(const Moment& moment) {
       if (!StartsOrJoins(moment.step)) {
         OnReturn();
       } else if (moment.step->op == Op::kJoin) {
-        Reach(steps_left_);
+        BeginAsynchronousSteps(steps_left_);
       }
       return true;
     case Moment::Kind::kCallback:
@@ -119,7 +119,7 @@ bool SequentialJudge::DaemonHasCaughtUp(Nanos now_ns) const {
          !state_.service.PerhapsStopped();
 }
 
-void SequentialJudge::Reach(std::span<const Step> steps) {
+void SequentialJudge::BeginAsynchronousSteps(std::span<const Step> steps) {
   for (const Step& step : steps) {
     if (!state_.options.live || !IsOtherStep(step)) return;
     if (step.after_ns && step.op != Op::kSignal) BeginUnderWay(state_, step);
@@ -183,11 +183,11 @@ void SequentialJudge::NoteBeginning(Call& call) {
   const int32_t epoch = call.connection != nullptr ? call.connection->epoch : service.epoch();
   call.surely_dead = service.SurelyDead(epoch);
   call.perhaps_dead = service.PerhapsDead(epoch);
-  if (Asks(step) && step.op != Op::kIterNext && !call.surely_dead) {
+  if (MaySendRequest(step) && step.op != Op::kIterNext && !call.surely_dead) {
     state_.iterators.NoteRequest(call.connection);
   }
   if (step.op == Op::kDispatch || step.op == Op::kPoll) {
-    call.at_begin = state_.delivery.Look(*call.connection, call.begun_ns);
+    call.at_begin = state_.delivery.PendingAt(*call.connection, call.begun_ns);
     // A library that reads the connection in a thread of its own may not have seen the end of the
     // connection yet.
     const Nanos rested_since_ns = call.begun_ns - history_.rest_ns;
@@ -208,8 +208,8 @@ void SequentialJudge::NoteDelays(const Call& call, Nanos now_ns) const {
     const bool late = call.at_begin.waiting > call.at_begin.due && has_delayed_events_;
     if (waited || late || call.perhaps_stopped) hits.Add(DispatchRow::kDelay);
   }
-  NoteWait(*call.step, hits.slow || call.perhaps_stopped || call.begun_ns <= slow_until_ns_,
-           now_ns - call.begun_ns, hits);
+  NoteWhetherSlow(*call.step, hits.slow || call.perhaps_stopped || call.begun_ns <= slow_until_ns_,
+                  now_ns - call.begun_ns, hits);
 }
 
 void SequentialJudge::JudgeReturn(Call& call) {
@@ -225,7 +225,7 @@ void SequentialJudge::JudgeReturn(Call& call) {
   if (MakesConnection(call.step->op) && call.Ok()) {
     // The service is up now, even if it was dead when the call began: a library may try again until
     // the service is back.
-    state_.service.Answered();
+    state_.service.NoteAnswer();
     call.surely_dead = call.surely_dead && state_.service.SurelyDead();
   }
   if (JudgedByFault(state_, call)) return;
@@ -275,9 +275,9 @@ void SequentialJudge::OnFault(const Moment& moment) {
   if (meaning == FaultMeaning::kKills || meaning == FaultMeaning::kRestarts) {
     // The service has carried out the steps of others before it died.
     if (Call* const call = state_.Running()) {
-      for (const Operation* other : std::exchange(call->others, {})) Carry(*other);
+      for (const Operation* other : std::exchange(call->others, {})) ApplyOtherStep(*other);
     }
-    state_.service.Answered();
+    state_.service.NoteAnswer();
     state_.KillService();
     killed_ns_ = now_ns;
   }
@@ -334,7 +334,7 @@ void SequentialJudge::OnReturn() {
   std::span<const Operation* const> later = call.others;
   if (!later.empty() && (call.hits().kinds != 0 || (call.perhaps_stopped && state_.injected))) {
     for (size_t n = state_.assumed.Choose(later.size() + 1); n > 0; --n) {
-      Carry(*later.front());
+      ApplyOtherStep(*later.front());
       later = later.subspan(1);
     }
   }
@@ -349,9 +349,9 @@ void SequentialJudge::OnReturn() {
   const bool unsure = state_.options.live && next < state_.trackers.next() &&
                       state_.trackers[next].state == Tracker::State::kLive;
   if (unsure) state_.trackers[next].state = Tracker::State::kUncertain;
-  for (const Operation* other : later) Carry(*other);
+  for (const Operation* other : later) ApplyOtherStep(*other);
   if (unsure) state_.trackers[next].state = Tracker::State::kLive;
-  Reach(call.steps_after);
+  BeginAsynchronousSteps(call.steps_after);
 }
 
 bool SequentialJudge::OnCallback(const Moment& moment) {
@@ -366,17 +366,17 @@ bool SequentialJudge::OnCallback(const Moment& moment) {
   const int64_t nth = ++callbacks_[tracked->tracker];
   const auto reaction = std::ranges::find_if(
       tracked->on_callback, [nth](const Reaction& r) { return r.nth == 0 || r.nth == nth; });
-  if (reaction != tracked->on_callback.end()) Reach(reaction->steps);
+  if (reaction != tracked->on_callback.end()) BeginAsynchronousSteps(reaction->steps);
   return true;
 }
 
-void SequentialJudge::Carry(const Operation& other) {
+void SequentialJudge::ApplyOtherStep(const Operation& other) {
   const Step& step = *other.step;
   const Nanos now_ns = other.outputs->at_ns;
   if (EndUnderWay(state_, step, other.Ok(), now_ns) || !other.Ok()) return;
   if (step.op != Op::kService) {
-    state_.service.Answered();
-    NoteRace(state_, step);
+    state_.service.NoteAnswer();
+    DoubtKeyIfRaced(state_, step);
     state_.Change(step, now_ns);
     return;
   }
@@ -384,7 +384,7 @@ void SequentialJudge::Carry(const Operation& other) {
     killed_ns_ = now_ns;
     return state_.KillService();
   }
-  state_.service.Carried(step.action);
+  state_.service.ApplyAction(step.action);
   if (step.action == ServiceAction::kStop) DoubtLateEvents(now_ns);
   if (step.action == ServiceAction::kStart) state_.map.Reset();
 }
@@ -392,14 +392,15 @@ void SequentialJudge::Carry(const Operation& other) {
 void SequentialJudge::OnOther(const Operation& operation) {
   if (operation.step->op == Op::kSignal) return;
   Call* const call = state_.Running();
-  if (call == nullptr || !AsksService(call->step->op)) return Carry(operation);
+  if (call == nullptr || !AsksService(call->step->op)) return ApplyOtherStep(operation);
   // The service carried out the client's request first, so the call is judged first.
   call->others.push_back(&operation);
 }
 
 bool SequentialJudge::OnEnding() {
   if (!state_.calls.empty()) {
-    for (const Operation* other : std::exchange(state_.calls.back().others, {})) Carry(*other);
+    for (const Operation* other : std::exchange(state_.calls.back().others, {}))
+      ApplyOtherStep(*other);
     NoteDelays(state_.calls.back(), last_ns_);
   }
   const bool all_made = std::all_of(steps_left_.begin(), steps_left_.end(), &IsOtherStep);

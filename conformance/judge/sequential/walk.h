@@ -52,10 +52,10 @@ class SequentialJudge {
   void JudgeReturn(Call& call);
   // Notes whether the service was slow for the call, which has returned or never will.
   void NoteDelays(const Call& call, Nanos now_ns) const;
-  void Carry(const Operation& other);
+  void ApplyOtherStep(const Operation& other);
   [[nodiscard]] bool DaemonHasCaughtUp(Nanos now_ns) const;
   // In a live run, puts the asynchronous steps before the client's next one in flight.
-  void Reach(std::span<const Step> steps);
+  void BeginAsynchronousSteps(std::span<const Step> steps);
 
   RunState& state_;
   History& history_;
