@@ -18,7 +18,7 @@ constexpr int64_t kCallsOfLongRun = 1000;
 constexpr int32_t kSpareSlot = 1000;
 constexpr char kLaterKey[] = "test.later";
 
-bool Has(const Plan& plan, Op op) {
+bool HasOperation(const Plan& plan, Op op) {
   return std::ranges::any_of(StepsById(plan), [op](const Step* step) { return step->op == op; });
 }
 
@@ -30,7 +30,7 @@ bool IsConcurrent(const Plan& plan) {
 }
 
 // A request to a service that stays stopped would wait for as long as the plan has steps to come.
-bool Stops(const Plan& plan) {
+bool StopsService(const Plan& plan) {
   return std::ranges::any_of(plan.steps, [](const Step& step) {
     return step.op == Op::kService && step.action == ServiceAction::kStop;
   });
@@ -38,7 +38,7 @@ bool Stops(const Plan& plan) {
 
 // Returns the places of the steps at which a fault can be aimed. Those behind an endless dispatch
 // are seldom reached.
-std::vector<size_t> Targets(const Plan& plan) {
+std::vector<size_t> StepsThatCanGetFaults(const Plan& plan) {
   std::vector<size_t> places;
   for (size_t i = 0; i < plan.steps.size(); ++i) {
     const Step& step = plan.steps[i];
@@ -50,9 +50,9 @@ std::vector<size_t> Targets(const Plan& plan) {
   return places;
 }
 
-std::vector<AimedFault> AimAnywhere(Script& s, const Plan& plan) {
+std::vector<AimedFault> AimRandomFaults(Script& s, const Plan& plan) {
   using enum DispatchRow;
-  const std::vector<size_t> places = Targets(plan);
+  const std::vector<size_t> places = StepsThatCanGetFaults(plan);
   std::vector<AimedFault> aims;
   if (places.empty()) return aims;
   const size_t wanted = s.Pick<size_t>({1, 1, 1, 2, 2, 3, 4, 5});
@@ -93,7 +93,7 @@ std::vector<Step> WithRetry(const Step& step, bool iterates) {
 }
 
 void AddRetries(Plan& plan, std::vector<AimedFault>& aims) {
-  const bool iterates = Has(plan, Op::kIterInit);
+  const bool iterates = HasOperation(plan, Op::kIterInit);
   std::vector<Step> steps;
   auto aim = aims.begin();
   for (size_t i = 0; i < plan.steps.size(); ++i) {
@@ -137,7 +137,7 @@ void UseConnectionAgain(Script& s, Plan& plan, size_t last, size_t first_fault) 
   if (late_ns > 0) steps.push_back(Sleep(late_ns + (reconnects ? 3 * kSecond : 20 * kMillisecond)));
   steps.push_back(Dispatch(kDispatchAll, connection));
   steps.push_back(Dispatch(kDispatchOneNonblocking, connection));
-  if (!Has(plan, Op::kInitializeMap)) {
+  if (!HasOperation(plan, Op::kInitializeMap)) {
     steps.push_back(TrackAdd(kSpareSlot, kLaterKey, kTrackAll, connection));
     steps.push_back(ByPeer(Set(kLaterKey, Small(1))));
     steps.push_back(
@@ -162,7 +162,7 @@ void AddFaults(suite::Script& script, Plan& plan, bool anywhere) {
   if (!script.options().rehearse) return;
   std::vector<AimedFault> aims = script.aims();
   if (aims.empty() && anywhere) {
-    aims = AimAnywhere(script, plan);
+    aims = AimRandomFaults(script, plan);
     if (!IsConcurrent(plan)) AddRetries(plan, aims);
   }
   if (aims.empty()) return;
@@ -183,7 +183,7 @@ void AddFaults(suite::Script& script, Plan& plan, bool anywhere) {
     if (chosen.signal_after_ns) Insert(plan, aim.step, {EmptySignal(chosen.signal_after_ns)}, aims);
     if (script.aims().empty() && after->Calls() > kCallsOfLongRun) break;
   }
-  if (!IsConcurrent(plan) && !Stops(plan))
+  if (!IsConcurrent(plan) && !StopsService(plan))
     UseConnectionAgain(script, plan, aims.back().step, first_fault);
   NumberSteps(plan);
 }

@@ -25,8 +25,8 @@ struct WrittenCase {
   Choices choices;
 };
 
-WrittenCase Written(const Property& property, const GenerateOptions& options, Choices choices,
-                    int64_t index) {
+WrittenCase WriteCase(const Property& property, const GenerateOptions& options, Choices choices,
+                      int64_t index) {
   suite::Script script(options, property.mode, std::move(choices));
   script.plan().seed = static_cast<uint64_t>(index);
   property.write(script);
@@ -55,7 +55,7 @@ int SizeOfCase(int64_t index, int64_t count) {
 Plan GenerateCase(const Property& property, const GenerateOptions& options, uint64_t seed,
                   int64_t index, int64_t count) {
   const int size = ScaleOf(options) * SizeOfCase(index, count);
-  return Written(property, options, {RandomOfCase(property, seed, index), size}, index).plan;
+  return WriteCase(property, options, {RandomOfCase(property, seed, index), size}, index).plan;
 }
 
 rc::Shrinkable<Plan> GenerateShrinkableCase(const Property& property,
@@ -63,13 +63,13 @@ rc::Shrinkable<Plan> GenerateShrinkableCase(const Property& property,
                                             int64_t index, int64_t count) {
   const int size = ScaleOf(options) * SizeOfCase(index, count);
   const auto replay = [=, &property](const Numbers& numbers) {
-    return Written(property, options, Choices(numbers, size), index);
+    return WriteCase(property, options, Choices(numbers, size), index);
   };
   const auto shrinks = [replay](const Numbers& numbers) {
     return replay(numbers).choices.Shrinks();
   };
   const Numbers generated =
-      Written(property, options, {RandomOfCase(property, seed, index), size}, index)
+      WriteCase(property, options, {RandomOfCase(property, seed, index), size}, index)
           .choices.numbers();
   return rc::shrinkable::map(rc::shrinkable::shrinkRecur(generated, shrinks),
                              [replay](const Numbers& numbers) { return replay(numbers).plan; });

@@ -54,10 +54,10 @@ class Generator : private Choices {
     plan.seed = seed;
     plan.horizon_ns = 60 * kSecond;
     if (plan.tasks.empty() && OneIn(8)) AddTask(plan);
-    if (OneIn(3)) Insert(plan, 0, Handler(plan));
+    if (OneIn(3)) Insert(plan, 0, GenerateHandlerStep(plan));
     for (uint64_t steps = Below(3); steps > 0; --steps) {
       const size_t at = Below(plan.steps.size() + 1);
-      Insert(plan, at, FromOutside());
+      Insert(plan, at, GenerateExternalStep());
     }
     for (uint64_t faults = Below(5); faults > 0; --faults) plan.faults.push_back(GenerateFault());
     NumberSteps(plan);
@@ -67,7 +67,7 @@ class Generator : private Choices {
  private:
   static constexpr int32_t kSignals[] = {SIGUSR1, SIGALRM};
 
-  Nanos Duration() {
+  Nanos PickDuration() {
     return Pick<Nanos>({0, kMillisecond, 50 * kMillisecond, kSecond, 3 * kSecond, 20 * kSecond,
                         5 * (60 * kSecond), kHour});
   }
@@ -80,12 +80,12 @@ class Generator : private Choices {
   void AddTask(Plan& plan) {
     plan.tasks.push_back({.task = 1, .steps = plan.steps});
     plan.schedule.one_in = Below(20);
-    Insert(plan, 0, suite::OfTask(Op::kStart));
-    plan.steps.push_back(suite::OfTask(Op::kJoin));
+    Insert(plan, 0, suite::StartOrJoin(Op::kStart));
+    plan.steps.push_back(suite::StartOrJoin(Op::kJoin));
   }
 
   // Returns a step that sets a signal's handler. The handler may repeat one of the plan's calls.
-  Step Handler(const Plan& plan) {
+  Step GenerateHandlerStep(const Plan& plan) {
     Step step = suite::On(Op::kSigaction, 0);
     step.signal = Pick(kSignals);
     step.restart = OneIn(2);
@@ -97,7 +97,7 @@ class Generator : private Choices {
   }
 
   // Returns a signal, some input, or a change of the service.
-  Step FromOutside() {
+  Step GenerateExternalStep() {
     static constexpr ServiceAction kActions[] = {ServiceAction::kKill, ServiceAction::kStop,
                                                  ServiceAction::kContinue, ServiceAction::kStart};
     static constexpr Op kOps[] = {Op::kSignal, Op::kSignal, Op::kInput, Op::kService};
@@ -105,7 +105,7 @@ class Generator : private Choices {
     if (step.op == Op::kSignal) step.signal = Pick(kSignals);
     if (step.op == Op::kInput) step.value = Value::String("input");
     if (step.op == Op::kService) step.action = Pick(kActions);
-    if (!OneIn(3)) step.after_ns = Duration();
+    if (!OneIn(3)) step.after_ns = PickDuration();
     return step;
   }
 
@@ -163,7 +163,7 @@ class Generator : private Choices {
         fault.delay_ns = OneIn(2) ? kHour : -kHour;
         return;
       case FaultField::kDelay:
-        fault.delay_ns = Duration();
+        fault.delay_ns = PickDuration();
         return;
       case FaultField::kCall:
         if (OneIn(2)) fault.call = LibcCall::poll;

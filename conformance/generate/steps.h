@@ -146,7 +146,7 @@ inline constexpr int32_t kTrackAll = kTrackAdd | kTrackModify | kTrackDelete;
 }
 
 // A step that starts or joins the second task.
-[[nodiscard]] inline Step OfTask(Op op) {
+[[nodiscard]] inline Step StartOrJoin(Op op) {
   Step step = On(op, 0);
   step.task = 1;
   return step;

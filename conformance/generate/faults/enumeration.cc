@@ -35,11 +35,11 @@ class Injections {
         options_(options) {}
 
   std::vector<Injection> List() {
-    for (const InjectedCall& row : InjectedCalls()) AddOfHost(row);
+    for (const InjectedCall& row : InjectedCalls()) AddHostFaults(row);
     if (coverage_ <= Coverage::kSilences) return std::move(all_);
-    AddOfService();
-    if (step_.op == Op::kDispatch) AddOfEvents();
-    AddInWait();
+    AddServiceFaults();
+    if (step_.op == Op::kDispatch) AddEventDelays();
+    AddDisturbancesOfWait();
     return std::move(all_);
   }
 
@@ -64,7 +64,7 @@ class Injections {
     return may_grow || (coverage_ != Coverage::kLong && number <= kEarlyCalls);
   }
 
-  void AddOfHost(const InjectedCall& row) {
+  void AddHostFaults(const InjectedCall& row) {
     const Fault failure = {.kind = FaultKind::kHostErrno, .call = row.call};
     const auto [before, count] = points_.RangeOf(failure);
     for (int64_t number = 1; number <= count; ++number) {
@@ -128,7 +128,7 @@ class Injections {
     }
   }
 
-  void AddOfService() {
+  void AddServiceFaults() {
     const std::vector<int32_t> busy = {*ParseCsError("CS_ERR_TRY_AGAIN")};
     for (const int32_t code : all() ? AllAnswers() : busy) {
       AddAtEach({.kind = FaultKind::kServiceReplyError, .number = code});
@@ -153,7 +153,7 @@ class Injections {
 
   // The first or the last of the dispatch's events comes late, whether it was sent before the call
   // or in it.
-  void AddOfEvents() {
+  void AddEventDelays() {
     const Fault late = {.kind = FaultKind::kServiceEventDelay, .delay_ns = 10 * kSecond};
     const auto [before, count] = points_.RangeOf(late);
     if (!options_.service_faults || before + count == 0) return;
@@ -161,7 +161,7 @@ class Injections {
     if (before + count > 1) Add(late, before + count);
   }
 
-  void AddInWait() {
+  void AddDisturbancesOfWait() {
     const Nanos waited_ns =
         points_.after.finished ? points_.after.end_ns - points_.before.end_ns : kSecond;
     if (waited_ns < kMillisecond) return;

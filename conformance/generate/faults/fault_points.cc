@@ -21,28 +21,30 @@ class Chooser {
 
   ChosenFaults Choose() {
     if (aim_.fault) {
-      Place(*aim_.fault);
+      PlaceGivenFault(*aim_.fault);
     } else if (aim_.kind == DispatchRow::kSignal) {
-      Signal();
+      ChooseSignal();
     } else if (aim_.kind == DispatchRow::kDelay) {
-      Delay();
-    } else if (aim_.kind == DispatchRow::kError || !Loss()) {
-      Error();
+      ChooseDelay();
+    } else if (aim_.kind == DispatchRow::kError || !ChooseConnectionLoss()) {
+      ChooseError();
     }
     return std::move(chosen_);
   }
 
  private:
-  [[nodiscard]] bool Happens(const Fault& fault) const { return points_.RangeOf(fault).second > 0; }
+  [[nodiscard]] bool HasFaultPoint(const Fault& fault) const {
+    return points_.RangeOf(fault).second > 0;
+  }
   [[nodiscard]] bool MayAdd(FaultKind of_service) const {
-    return s_.options().service_faults && Happens({.kind = of_service});
+    return s_.options().service_faults && HasFaultPoint({.kind = of_service});
   }
 
   [[nodiscard]] std::vector<C> CallsMadeAmong(std::initializer_list<CallKind> kinds) const {
     std::vector<C> made;
     for (const CallKind kind : kinds) {
       for (const InjectedCall& row : InjectedCalls()) {
-        if (row.kind == kind && Happens({.kind = FaultKind::kHostErrno, .call = row.call}))
+        if (row.kind == kind && HasFaultPoint({.kind = FaultKind::kHostErrno, .call = row.call}))
           made.push_back(row.call);
       }
     }
@@ -63,7 +65,7 @@ class Chooser {
     chosen_.faults.push_back(fault);
   }
 
-  void Place(Fault fault) {
+  void PlaceGivenFault(Fault fault) {
     if (fault.kind == FaultKind::kHostErrno && fault.number == 0) {
       if (const auto any = AnyErrno()) Add(*any);
       return;
@@ -83,7 +85,7 @@ class Chooser {
     Add(fault);
   }
 
-  void Signal() {
+  void ChooseSignal() {
     const Nanos waited_ns = points_.after.end_ns - points_.before.end_ns;
     const bool is_endless = !points_.after.finished;
     if ((waited_ns > 1 || is_endless) && !s_.OneIn(4)) {
@@ -116,7 +118,7 @@ class Chooser {
                                [](const Step* one) { return one->op == Op::kService; });
   }
 
-  void Delay() {
+  void ChooseDelay() {
     std::vector<Fault> faults;
     for (const FaultKind kind : {FaultKind::kServiceReplyDelay, FaultKind::kServiceEventDelay,
                                  FaultKind::kServiceAcceptDelay, FaultKind::kServiceProcessPause}) {
@@ -149,7 +151,7 @@ class Chooser {
 
   // Adds a fault that closes the connection, or kills or restarts the service. Returns false if the
   // step makes no request, or if the plan's requests may fill the ring.
-  bool Loss() {
+  bool ChooseConnectionLoss() {
     if (!MayAdd(FaultKind::kServiceConnectionClose) || MayFillRing()) return false;
     // A real daemon is seldom killed, because its start takes long. It is never killed if the plan
     // has first keys, because it would come back without them.
@@ -162,7 +164,7 @@ class Chooser {
     return true;
   }
 
-  void Error() {
+  void ChooseError() {
     std::vector<Fault> faults;
     if (MayAdd(FaultKind::kServiceReplyError)) {
       const int32_t code =
@@ -182,12 +184,12 @@ class Chooser {
 
   std::optional<Fault> AnyErrno() {
     std::vector<InjectedCall> rows;
-    std::ranges::copy_if(InjectedCalls(), std::back_inserter(rows),
-                         [this](const InjectedCall& row) {
-                           return row.kind != kAllocates &&
-                                  Happens({.kind = FaultKind::kHostErrno, .call = row.call}) &&
-                                  !UsualErrnosOf(row, s_.options()).empty();
-                         });
+    std::ranges::copy_if(
+        InjectedCalls(), std::back_inserter(rows), [this](const InjectedCall& row) {
+          return row.kind != kAllocates &&
+                 HasFaultPoint({.kind = FaultKind::kHostErrno, .call = row.call}) &&
+                 !UsualErrnosOf(row, s_.options()).empty();
+        });
     if (rows.empty() || step_.op == Op::kFinalize) return std::nullopt;
     const InjectedCall row = s_.Pick(rows);
     const std::vector<int> errnos = UsualErrnosOf(row, s_.options());

@@ -15,7 +15,7 @@ constexpr char kKey[] = "test.a";
 constexpr size_t kAnswersPerCase = 4;
 
 // It comes last in its case, because an errno may break the connection.
-AimedFault OtherFault(Script& s) {
+AimedFault PickFinalFault(Script& s) {
   switch (s.plan().seed % 5) {
     case 0:
       return {.kind = DispatchRow::kDelay,
@@ -39,33 +39,33 @@ void InjectRepeatedly(Script& s, AimedFault aim) {
   for (int times = s.Pick({2, 3, 5, 5}); times > 0; --times) s.Inject(aim);
 }
 
-AimedFault Answer(int32_t code) {
+AimedFault ErrorReply(int32_t code) {
   return {.kind = DispatchRow::kError,
           .fault = Fault{.kind = FaultKind::kServiceReplyError, .number = code}};
 }
 
-AimedFault WorthARetry(Script& s) {
+AimedFault PickRetryableFault(Script& s) {
   if (s.OneIn(4))
     return s.Pick({HostFails(LibcCall::malloc, ENOMEM), AimedFault{.kind = DispatchRow::kSignal}});
-  return Answer(*ParseCsError(s.OneIn(3)
-                                  ? s.Pick({"CS_ERR_BUSY", "CS_ERR_INTERRUPT", "CS_ERR_NO_MEMORY"})
-                                  : "CS_ERR_TRY_AGAIN"));
+  return ErrorReply(
+      *ParseCsError(s.OneIn(3) ? s.Pick({"CS_ERR_BUSY", "CS_ERR_INTERRUPT", "CS_ERR_NO_MEMORY"})
+                               : "CS_ERR_TRY_AGAIN"));
 }
 
 // Calls `request` up to five times, and gives it a function that injects a fault into the step it
 // has added last. The plan's seed is the number of the case, and selects the faults.
-void MeetAnswers(Script& s,
-                 const std::function<void(const std::function<void()>& inject)>& request) {
+void RepeatWithErrorReplies(
+    Script& s, const std::function<void(const std::function<void()>& inject)>& request) {
   s.Connect();
   s.Add(ContextSet(7));
   const size_t first = s.plan().seed * kAnswersPerCase;
   if (first >= AllAnswers().size() && s.plan().seed % 3 == 0) {
-    request([&] { InjectRepeatedly(s, WorthARetry(s)); });
+    request([&] { InjectRepeatedly(s, PickRetryableFault(s)); });
   } else {
     for (size_t i = first; i < first + kAnswersPerCase; ++i) {
-      request([&] { s.Inject(Answer(AllAnswers()[i % AllAnswers().size()])); });
+      request([&] { s.Inject(ErrorReply(AllAnswers()[i % AllAnswers().size()])); });
     }
-    request([&] { s.Inject(OtherFault(s)); });
+    request([&] { s.Inject(PickFinalFault(s)); });
   }
   s.Add(ContextGet());
 }
@@ -75,7 +75,7 @@ Value NewNumber(Script& s) { return Value::Integer(ValueType::kUInt32, 7 * s.Nex
 // The request is made twice, and the key is read after each time.
 template <Step (*kRequest)(Script&)>
 void OnTrackedKey(Script& s) {
-  MeetAnswers(s, [&](const auto& inject) {
+  RepeatWithErrorReplies(s, [&](const auto& inject) {
     if (s.trackers() == 0) s.TrackAll();
     s.Add(ByPeer(Set(kKey, NewNumber(s))));
     const Step step = kRequest(s);
@@ -115,7 +115,7 @@ Step OnTheKey(Script& /*s*/) {
 template <Op kOp>
 void InIteration(Script& s) {
   for (const char* key : {"test.a", "test.b", "test.c"}) s.Add(ByPeer(Set(key, NewNumber(s))));
-  MeetAnswers(s, [&](const auto& inject) {
+  RepeatWithErrorReplies(s, [&](const auto& inject) {
     const auto add = [&](const Step& step, bool gets_fault) {
       s.Add(step);
       if (!gets_fault || step.op != kOp) return;
@@ -135,7 +135,7 @@ void InIteration(Script& s) {
 template <Op kOp>
 void InTracking(Script& s) {
   int32_t slot = 0;
-  MeetAnswers(s, [&](const auto& inject) {
+  RepeatWithErrorReplies(s, [&](const auto& inject) {
     for (const Step& step :
          {TrackAdd(slot, kKey, kTrackAll), TrackDelete(slot), TrackDelete(slot)}) {
       const bool is_first = s.plan().steps.size() < 3 || s.plan().steps.rbegin()[2].op != step.op;
@@ -151,7 +151,7 @@ void InTracking(Script& s) {
 // The read shows which map the connection has.
 void ChoosingMap(Script& s) {
   int32_t slot = 0;
-  MeetAnswers(s, [&](const auto& inject) {
+  RepeatWithErrorReplies(s, [&](const auto& inject) {
     s.Add(InitializeMap(kStatsMap, ++slot));
     inject();
     s.Add(Get("stats.ipcs.global.active", 8, slot));

@@ -38,7 +38,7 @@ std::string Bytes(size_t size) {
 // --- Values
 
 template <typename T>
-Value Of(ValueType type, T number) {
+Value ValueOfNumber(ValueType type, T number) {
   return {type, std::string(reinterpret_cast<const char*>(&number), sizeof(number))};
 }
 
@@ -47,19 +47,19 @@ std::vector<Value> LimitsOf(ValueType type) {
   using Limits = std::numeric_limits<T>;
   std::vector<Value> values;
   for (const T number : {Limits::lowest(), Limits::max(), T{0}, T{1}, static_cast<T>(-1)}) {
-    values.push_back(Of(type, number));
+    values.push_back(ValueOfNumber(type, number));
   }
   if constexpr (!Limits::is_integer) {
     for (const T number : {-T{0}, Limits::infinity(), -Limits::infinity(), Limits::quiet_NaN(),
                            Limits::min(), Limits::denorm_min()}) {
-      values.push_back(Of(type, number));
+      values.push_back(ValueOfNumber(type, number));
     }
   }
   return values;
 }
 
 // The map keeps a string with its NUL.
-std::vector<Value> Texts(ValueType type) {
+std::vector<Value> BoundaryTexts(ValueType type) {
   const size_t longest = kLongestValue - (type == ValueType::kString ? 1 : 0);
   std::vector<Value> values;
   for (const size_t size : {size_t{0}, size_t{1}, longest - 1, longest, longest + 1}) {
@@ -92,14 +92,14 @@ std::vector<Value> BoundariesOf(ValueType type) {
       return LimitsOf<double>(type);
     case ValueType::kString:
     case ValueType::kBinary:
-      return Texts(type);
+      return BoundaryTexts(type);
     case ValueType::kUnset:
       break;
   }
   return {};
 }
 
-Value Usual(ValueType type) {
+Value UsualValueOf(ValueType type) {
   const size_t size = FixedValueSize(type);
   return {type, Letters(size == 0 ? 3 : size)};
 }
@@ -129,7 +129,7 @@ void SetAndGet(Script& s, Op op, const Value& value) {
 }
 
 // Sets values whose bytes are the same, and only the type or the length is another.
-void SetAlike(Script& s) {
+void SetSimilarValues(Script& s) {
   const auto set = [&s](ValueType type, size_t size) {
     s.Add(Set("test.alike", {type, Letters(size)}));
     s.Add(Get("test.alike", kBuffer));
@@ -157,7 +157,7 @@ void Values(Script& s) {
       if (type != ValueType::kBinary) SetAndGet(s, TypedOp(Page::kSet, type), value);
     }
   }
-  SetAlike(s);
+  SetSimilarValues(s);
 }
 
 // --- Each parameter of each function
@@ -275,7 +275,7 @@ class Calls {
   [[nodiscard]] Step UsualStep(Op op) const {
     Step step = On(op, 0);
     if (TakesKey(op)) step.key = key_;
-    if (EffectOf(op) == OpEffect::kSets) step.value = Usual(ValueTypeOf(op));
+    if (EffectOf(op) == OpEffect::kSets) step.value = UsualValueOf(ValueTypeOf(op));
     if (op == Op::kGet) step.buffer_size = kBuffer;
     if (op == Op::kDispatch) step.mode = kDispatchAll;
     if (op == Op::kTrackAdd) step.track = kTrackModify;
@@ -301,7 +301,7 @@ class Calls {
       case OpEffect::kDeletes:
       case OpEffect::kCounts:
       case OpEffect::kReads:
-        if (held) script_.Add(By(Set(key, Usual(ValueTypeOf(op)))));
+        if (held) script_.Add(ByAlternatingClient(Set(key, UsualValueOf(ValueTypeOf(op)))));
         script_.Add(std::move(step));
         if (!key.empty()) script_.Add(Get(key, kBuffer));
         if (held) script_.Add(Dispatch(kDispatchAll));
@@ -314,7 +314,7 @@ class Calls {
         return;
       case OpEffect::kIterates:
         if (op != Op::kIterInit) script_.Add(IterInit(0, std::string(key_)));
-        if (held) script_.Add(By(Set(key, Usual(ValueType::kInt16))));
+        if (held) script_.Add(ByAlternatingClient(Set(key, UsualValueOf(ValueType::kInt16))));
         script_.Add(std::move(step));
         if (op == Op::kIterFinalize) return;
         for (int i = 0; i < 2; ++i) script_.Add(IterNext(0));
@@ -335,11 +335,11 @@ class Calls {
     const bool told = map_ == kStatsMap && all && (step.track & kComeAndGo) == kComeAndGo;
     script_.Add(std::move(step));
     if (map_ == kIcmap) {
-      script_.Add(By(Set("test.t", Usual(ValueType::kInt32))));
-      script_.Add(By(Set("test.t", Usual(ValueType::kString))));
-      script_.Add(By(Set("test.t.s", Usual(ValueType::kUInt16))));
-      script_.Add(By(Delete("test.t")));
-      script_.Add(By(Delete("test.t.s")));
+      script_.Add(ByAlternatingClient(Set("test.t", UsualValueOf(ValueType::kInt32))));
+      script_.Add(ByAlternatingClient(Set("test.t", UsualValueOf(ValueType::kString))));
+      script_.Add(ByAlternatingClient(Set("test.t.s", UsualValueOf(ValueType::kUInt16))));
+      script_.Add(ByAlternatingClient(Delete("test.t")));
+      script_.Add(ByAlternatingClient(Delete("test.t.s")));
       script_.Add(Dispatch(kDispatchAll));
     }
     if (told) {
@@ -352,7 +352,9 @@ class Calls {
   }
 
   // Another client and the task itself make the changes in turn.
-  [[nodiscard]] Step By(Step step) { return ByPeerIf(++changes_ % 2 != 0, std::move(step)); }
+  [[nodiscard]] Step ByAlternatingClient(Step step) {
+    return ByPeerIf(++changes_ % 2 != 0, std::move(step));
+  }
 
   Script& script_;
   const int32_t map_;

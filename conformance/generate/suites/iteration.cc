@@ -35,7 +35,7 @@ uint32_t SetAnyKeys(Script& s, uint32_t always = 0, uint32_t never = 0) {
   return keys;
 }
 
-void Quiet(Script& s) {
+void IterateUnchangedMap(Script& s) {
   s.Connect();
   SetAnyKeys(s);
   s.Add(IterInit(0, AnyPrefix(s)));
@@ -108,7 +108,7 @@ void ChangedMeanwhile(Script& s) {
 }
 
 // Changes only values during an iteration. Each key must be returned once, with its current value.
-void Modified(Script& s) {
+void IterateWhileValuesChange(Script& s) {
   s.Connect();
   const uint32_t keys = SetAnyKeys(s, 3);
   s.Add(IterInit(0, AnyPrefix(s)));
@@ -184,14 +184,14 @@ void AddIterationProperties(std::vector<Property>& out) {
       and_more({id::cmap_iter_init_iterates, id::cmap_iter_init_no_sections,
                 id::cmap_iter_next_no_sections, id::cmap_iter_finalize_returns,
                 id::cmap_iter_finalize_handle, id::undocumented_iter_order}),
-      &Quiet);
+      &IterateUnchangedMap);
   add("all-keys", "NULL or an empty prefix gives every key of the map",
       and_more({id::cmap_iter_init_all_keys}), &AllKeys);
   add("several", "several iterators on two connections, each for itself",
       and_more({id::cmap_iter_finalize_returns}), &SeveralIterators);
   add("changes", "keys and trackers come and go meanwhile: what stays comes once",
       and_more({id::cmap_iter_init_iterates}), &ChangedMeanwhile);
-  add("modified", "values change meanwhile", each, &Modified);
+  add("modified", "values change meanwhile", each, &IterateWhileValuesChange);
   add("handles", "iterators that are finalized, another connection's, or none",
       {id::cmap_iter_next_iter_handle, id::cmap_iter_finalize_iter_handle,
        id::cmap_iter_finalize_frees, id::undocumented_invalid_iterator},

@@ -22,7 +22,7 @@ Step AnyCallOnMap(Script& s, int32_t connection) {
 
 // Connections 0 and 2 use the configuration, and connection 1 uses the statistics. Changes of one
 // map must not show in the other.
-void Apart(Script& s) {
+void UseBothMaps(Script& s) {
   s.Connect(0);
   s.ConnectTo(kStatsMap, 1);
   s.ConnectTo(kIcmap, 2);
@@ -85,7 +85,7 @@ void MapsServiceGone(Script& s) {
 
 // The service dies while cmap_initialize_map asks for the map. Other connections are finalized
 // after it.
-void CutOff(Script& s) {
+void KilledWhileChoosingMap(Script& s) {
   s.AddFault(FaultKind::kServiceProcessKill, 1);
   s.Add(Initialize(0));
   const int32_t map = s.Pick({kIcmap, kStatsMap});
@@ -101,7 +101,7 @@ void AddMapProperties(std::vector<Property>& out) {
       {id::cmap_initialize_map_returns, id::cmap_initialize_map_connects,
        id::cmap_initialize_map_several, id::cmap_initialize_map_handle_identifies,
        id::cmap_initialize_map_icmap, id::cmap_initialize_map_stats, id::undocumented_stats_map},
-      &Apart);
+      &UseBothMaps);
   add("tracked", "of the statistics keys are tracked for one thing, and prefixes for another",
       {id::cmap_track_add_notes_stats_keys, id::cmap_track_add_notes_stats_prefixes}, &TrackedMaps);
   add("unknown", "a map that is not listed is refused, and spoils nothing",
@@ -110,7 +110,7 @@ void AddMapProperties(std::vector<Property>& out) {
       {id::cmap_initialize_map_errors_CS_ERR_LIBRARY}, &MapsServiceGone);
   // Only simulated runs show what a connection leaves.
   add("cut-off", "either map where the service dies during the call: what that leaves",
-      {id::cmap_finalize_closes}, &CutOff, /*live=*/false);
+      {id::cmap_finalize_closes}, &KilledWhileChoosingMap, /*live=*/false);
 }
 
 }  // namespace suite

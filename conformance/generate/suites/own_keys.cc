@@ -15,13 +15,13 @@ constexpr uint32_t kBuffer = 64;
 constexpr size_t kMostBelowPrefix = 50;  // keys, for the prefixes that are iterated
 constexpr char kInUse[] = "runtime.config.totem.";
 
-void Read(Script& s, const std::string& key, ValueType type) {
+void ReadPlainAndTyped(Script& s, const std::string& key, ValueType type) {
   s.Add(Get(key, kBuffer));
   s.Add(GetTyped(type, key));
 }
 
 // Makes a change, by the client itself or by another one.
-void Make(Script& s, Step change) { s.Add(ByPeerIf(s.OneIn(2), std::move(change))); }
+void ChangeByAnyClient(Script& s, Step change) { s.Add(ByPeerIf(s.OneIn(2), std::move(change))); }
 
 void TrackOwn(Script& s, std::string_view prefix, std::string_view key) {
   s.Track(prefix, kTrackAll | kTrackPrefix);
@@ -74,9 +74,9 @@ void Settings(Script& s) {
       changes.insert(changes.begin() + 1, {OnKey(Op::kInc, key), Set(key, number(0)), changes[0]});
     }
     for (Step& change : changes) {
-      Make(s, std::move(change));
+      ChangeByAnyClient(s, std::move(change));
       s.Add(Get(key, kBuffer));
-      Read(s, kInUse + name, value.type);
+      ReadPlainAndTyped(s, kInUse + name, value.type);
       for (size_t other = 0; i < kRelated && other < kRelated; ++other)
         s.Add(Get(kInUse + settings[other].first, kBuffer));
     }
@@ -90,7 +90,7 @@ void Version(Script& s) {
     s.Add(Sleep(kSecond));
     for (const char* key : {"runtime.services.cmap.0.tx", "runtime.services.cmap.0.rx",
                             "runtime.members.1.config_version"}) {
-      Read(s, key, ValueType::kUInt64);
+      ReadPlainAndTyped(s, key, ValueType::kUInt64);
     }
     s.Add(Dispatch(kDispatchAll));
   };
@@ -101,14 +101,14 @@ void Version(Script& s) {
   const Value version = Value::Integer(ValueType::kUInt64, (uint64_t{1} << 32) + s.Below(100));
   for (const Step& change : {Set(kKey, version), OnKey(Op::kInc, kKey), OnKey(Op::kDec, kKey),
                              Set(kKey, Value::Integer(ValueType::kUInt64, 2)), Delete(kKey)}) {
-    Make(s, change);
+    ChangeByAnyClient(s, change);
     read();
   }
 }
 
 // Each kind of change is refused, and has no effect. The first value is that of the node's id,
 // which a daemon must refuse although it would change nothing.
-void Refused(Script& s, const std::string& key) {
+void TryRefusedChanges(Script& s, const std::string& key) {
   s.Add(Get(key, kBuffer));
   s.Track(key, kTrackAll);
   for (const Step& change : {Set(key, Value::Integer(ValueType::kUInt32, 1)), Set(key, Small(2)),
@@ -118,7 +118,7 @@ void Refused(Script& s, const std::string& key) {
   }
 }
 
-void Accepted(Script& s, const std::string& key) {
+void SetOrdinaryKey(Script& s, const std::string& key) {
   for (const Step& step : {Get(key, kBuffer), Set(key, Value::String("off")), Get(key, kBuffer)})
     s.Add(step);
 }
@@ -129,20 +129,20 @@ void Access(Script& s) {
   s.Connect();
   for (const std::string_view name : kAlwaysReadOnly) {
     const bool is_prefix = name.ends_with('.');
-    Refused(s, std::string(name) + (is_prefix ? "new" : ""));
+    TryRefusedChanges(s, std::string(name) + (is_prefix ? "new" : ""));
     const std::string near = std::string(name.substr(0, name.size() - (is_prefix ? 1 : 0))) + "_x";
-    if (!near.starts_with("runtime.")) Accepted(s, near);
+    if (!near.starts_with("runtime.")) SetOrdinaryKey(s, near);
   }
   for (const char* const key :
        {"internal_configuration.service.0.ver", "nodelist.local_node_pos", "nodelist.node.0.nodeid",
         "nodelist.node.0.name", "runtime.config.totem.token", "runtime.services.cmap.0.tx",
         "system.move_to_root_cgroup"}) {
-    Refused(s, key);
+    TryRefusedChanges(s, key);
   }
   // cmap_keys(7) lets clients change these. Their effects do not show in the map.
   for (const char* const key :
        {"logging.debug", "logging.logger_subsys.CMAP.debug", "runtime.blackbox.dump_state"})
-    Accepted(s, key);
+    SetOrdinaryKey(s, key);
   s.Add(Dispatch(kDispatchAll));
   for (const char* const prefix :
        {"nodelist.", "totem.", "runtime.config.", "runtime.services.cmap."})
@@ -178,7 +178,7 @@ void ChangedByService(Script& s) {
              std::nullopt, Value::String("first"), Value::String("the second"), Small(1), Small(2),
              Value::Integer(ValueType::kUInt64, 3), Value::Integer(ValueType::kUInt64, 4)}) {
       s.Add(ChangeStep(key, value, std::nullopt));
-      Read(s, key, value ? value->type : ValueType::kUInt32);
+      ReadPlainAndTyped(s, key, value ? value->type : ValueType::kUInt32);
       s.Iterate(0, key, 2);
     }
     s.Add(Dispatch(kDispatchAll));
@@ -197,7 +197,7 @@ void Gather(Script& s) {
   s.ConnectTo(kStatsMap, 1);
   s.Add(read);
   for (int i = 0; i < 2; ++i) {
-    Make(s, Set("runtime.force_gather", Value::String("yes")));
+    ChangeByAnyClient(s, Set("runtime.force_gather", Value::String("yes")));
     s.Add(Sleep(kSecond));
     s.Add(read);
   }
@@ -224,14 +224,14 @@ void Users(Script& s) {
   connect(user, group, false);
   for (const std::string& key : {key_of("uid", user), key_of("gid", group)}) {
     for (const Step& shuts_out : {Delete(key), Set(key, Small(0))}) {
-      Make(s, Set(key, Small(1)));
+      ChangeByAnyClient(s, Set(key, Small(1)));
       connect(user, group, true);
       if (shuts_out.op == Op::kDelete) {
         connect(group, user, false);
         connect(user / 10, user / 10, false);
         connect(user, group, true);
       }
-      Make(s, shuts_out);
+      ChangeByAnyClient(s, shuts_out);
       connect(user, group, false);
     }
   }

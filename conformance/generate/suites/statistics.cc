@@ -45,7 +45,7 @@ void CountConnections(Script& s) {
 }
 
 // Reads each listed key, and tries each kind of change on one of them.
-void Listed(Script& s) {
+void ReadListedStatistics(Script& s) {
   const uint32_t first = s.Below(64);
   s.ConnectTo(kStatsMap, 0);
   const std::vector<std::string> keys = ListedKeys();
@@ -72,7 +72,7 @@ void IteratedStatistics(Script& s) {
 }
 
 // Reads counts that are not 0, clears them, and reads them again.
-void Cleared(Script& s) {
+void ClearStatistics(Script& s) {
   const uint32_t first = s.Below(64);
   s.ConnectTo(kStatsMap, 0);
   const auto names = ClearableStatistics();
@@ -100,7 +100,7 @@ void Cleared(Script& s) {
 
 // Opens and closes a connection. The tracker of a prefix gets its events at once. The tracker of a
 // count gets its event when the service next checks the counts, so the plan waits for that.
-void Told(Script& s) {
+void TrackConnectionStatistics(Script& s) {
   constexpr Nanos kLongEnough = 5 * kSecond;
   constexpr std::string_view kPrefixes[] = {"stats.", "stats.ipcs.", "stats.ipcs.service"};
   s.Add(InitializeMap(kStatsMap, 0));
@@ -131,16 +131,17 @@ void AddStatisticsProperties(std::vector<Property>& out) {
   add("listed", "the statistics that the page lists are there, and cannot be changed",
       {id::cmap_keys_stats_srp, id::cmap_keys_stats_knet, id::cmap_keys_stats_knet_retries,
        id::cmap_keys_stats_ipcs, id::cmap_keys_stats_read_only, id::undocumented_stats_types},
-      &Listed);
+      &ReadListedStatistics);
   add("iterated", "an iteration returns the statistics that the page lists",
       {id::cmap_keys_stats_srp, id::cmap_keys_stats_knet, id::cmap_keys_stats_ipcs,
        id::cmap_keys_stats_connection, id::cmap_keys_stats_connection_queue_size,
        id::cmap_keys_stats_connection_service_id},
       &IteratedStatistics);
   add("cleared", "a part of the statistics is cleared by its key", {id::cmap_keys_stats_clear},
-      &Cleared);
+      &ClearStatistics);
   add("told", "trackers are notified of connections that come and go, and of their count",
-      {id::cmap_keys_stats_tracked_key, id::cmap_keys_stats_tracked_prefix}, &Told);
+      {id::cmap_keys_stats_tracked_key, id::cmap_keys_stats_tracked_prefix},
+      &TrackConnectionStatistics);
 }
 
 }  // namespace suite

@@ -13,12 +13,12 @@ inline namespace generate {
 namespace suite {
 namespace {
 
-// How many kinds of calls AnyAct chooses from.
+// How many kinds of calls AnyCallOfKinds chooses from.
 constexpr uint32_t kSets = 1;
 constexpr uint32_t kRequests = 6;
 constexpr uint32_t kRequestsAndDispatches = 9;
 
-Step AnyAct(Script& s, uint32_t kinds, int32_t connection = 0) {
+Step AnyCallOfKinds(Script& s, uint32_t kinds, int32_t connection = 0) {
   const std::string key = s.Pick({"test.a", "test.b", "test.read-only"});
   const uint32_t number = s.Below(4);
   const uint32_t kind = s.Below(kinds);
@@ -32,15 +32,15 @@ Step AnyAct(Script& s, uint32_t kinds, int32_t connection = 0) {
   return kind == 7 ? Dispatch(kDispatchAll, connection) : FdGet(connection);
 }
 
-// Gives the plan the keys of AnyAct, and opens connections.
-void BeginActs(Script& s, int32_t connections) {
+// Gives the plan the keys of AnyCallOfKinds, and opens connections.
+void SetKeysAndConnect(Script& s, int32_t connections) {
   // No client can make a key of a real daemon read-only.
   s.plan().keys = {{"test.a", Small(1)}, {"test.read-only", Small(7), !s.live()}};
   for (int32_t i = 0; i < connections; ++i) s.Add(Initialize(i));
 }
 
 // Dispatches pending events, reads the keys, and finalizes the connections.
-void EndActs(Script& s, int32_t connections) {
+void ReadKeysAndFinalize(Script& s, int32_t connections) {
   for (int32_t i = 0; i < connections; ++i) s.Add(Dispatch(kDispatchAll, i));
   for (int32_t i = 0; i < connections; ++i) {
     s.Add(Get("test.a", 16, i));
@@ -51,49 +51,49 @@ void EndActs(Script& s, int32_t connections) {
 }
 
 // Two or three tasks make calls. `connection_of` says on which connection a task makes the next.
-void ActTogether(Script& s, int32_t tasks, size_t most, uint32_t kinds,
-                 const std::function<int32_t(int32_t task)>& connection_of) {
+void CallConcurrently(Script& s, int32_t tasks, size_t most, uint32_t kinds,
+                      const std::function<int32_t(int32_t task)>& connection_of) {
   s.Together([&] {
     s.Repeat(1, most, [&] {
       const int32_t task = s.Between(0, 2) % tasks;
-      s.AddTo(task, AnyAct(s, kinds, connection_of(task)));
+      s.AddTo(task, AnyCallOfKinds(s, kinds, connection_of(task)));
     });
   });
 }
 
 // The tasks make requests over one connection.
 void OneHandle(Script& s) {
-  BeginActs(s, 1);
-  ActTogether(s, s.Between(2, 3), 12, kRequests, [](int32_t) { return 0; });
-  EndActs(s, 1);
+  SetKeysAndConnect(s, 1);
+  CallConcurrently(s, s.Between(2, 3), 12, kRequests, [](int32_t) { return 0; });
+  ReadKeysAndFinalize(s, 1);
 }
 
 // The tasks also dispatch, and so take events from one queue.
 void OneHandleDispatched(Script& s) {
-  BeginActs(s, 1);
+  SetKeysAndConnect(s, 1);
   s.TrackAll();
-  ActTogether(s, s.Between(2, 3), 12, kRequestsAndDispatches, [](int32_t) { return 0; });
-  EndActs(s, 1);
+  CallConcurrently(s, s.Between(2, 3), 12, kRequestsAndDispatches, [](int32_t) { return 0; });
+  ReadKeysAndFinalize(s, 1);
 }
 
 // Each task has a connection and a tracker of its own.
 void SeveralHandles(Script& s) {
   const int32_t tasks = s.Between(2, 3);
-  BeginActs(s, tasks);
+  SetKeysAndConnect(s, tasks);
   for (int32_t i = 0; i < tasks; ++i) s.TrackAll(i);
-  ActTogether(s, tasks, 12, kRequestsAndDispatches, [](int32_t task) { return task; });
-  EndActs(s, tasks);
+  CallConcurrently(s, tasks, 12, kRequestsAndDispatches, [](int32_t task) { return task; });
+  ReadKeysAndFinalize(s, tasks);
 }
 
 // All tasks connect at the same time.
 void InitializeAtOnce(Script& s) {
   const int32_t tasks = s.Between(2, 3);
-  BeginActs(s, 0);
+  SetKeysAndConnect(s, 0);
   s.Together([&] {
     for (int32_t i = 0; i < tasks; ++i) s.AddTo(i, Initialize(i));
     s.Repeat(0, 6, [&] {
       const int32_t task = s.Between(0, 2) % tasks;
-      s.AddTo(task, AnyAct(s, kSets, task));
+      s.AddTo(task, AnyCallOfKinds(s, kSets, task));
     });
     for (int32_t i = 0; i < tasks; ++i) s.AddTo(i, Finalize(i));
   });
@@ -101,12 +101,12 @@ void InitializeAtOnce(Script& s) {
 
 // One task dispatches BLOCKING while another changes keys and dispatches too. The service's death
 // may end the wait.
-void BlockingBeside(Script& s) {
-  BeginActs(s, 1);
+void BlockingInOtherTask(Script& s) {
+  SetKeysAndConnect(s, 1);
   s.TrackAll();
   s.Together([&] {
     s.AddTo(1, Dispatch(kDispatchBlocking));
-    s.Repeat(0, 8, [&] { s.Add(AnyAct(s, kRequestsAndDispatches)); });
+    s.Repeat(0, 8, [&] { s.Add(AnyCallOfKinds(s, kRequestsAndDispatches)); });
     if (s.OneIn(2)) s.Add(TrackDelete(0));
     if (s.OneIn(2)) s.ServiceLater(ServiceAction::kKill, kSecond);
   });
@@ -115,12 +115,12 @@ void BlockingBeside(Script& s) {
 // A connection is finalized while another task dispatches on it.
 template <int32_t kMode>
 void FinalizeBeside(Script& s) {
-  BeginActs(s, 1);
+  SetKeysAndConnect(s, 1);
   s.TrackAll();
   s.Together([&] {
     s.AddTo(1, Dispatch(kMode));
     s.AddTo(1, Dispatch(kDispatchOneNonblocking));
-    s.Repeat(0, 4, [&] { s.Add(AnyAct(s, kSets)); });
+    s.Repeat(0, 4, [&] { s.Add(AnyCallOfKinds(s, kSets)); });
     if (s.OneIn(2)) s.Add(Sleep(kSecond));
     s.Add(Finalize());
   });
@@ -134,12 +134,12 @@ void HandlerCalls(Script& s) {
   handler.restart = s.OneIn(2);
   std::vector<Step>& handled = handler.on_callback.emplace_back().steps;
   const int32_t connection = s.Between(0, 1);
-  s.Repeat(0, 3, [&] { handled.push_back(AnyAct(s, kRequests, connection)); });
+  s.Repeat(0, 3, [&] { handled.push_back(AnyCallOfKinds(s, kRequests, connection)); });
   s.plan().faults = {{.kind = FaultKind::kHostSignal, .nth = s.Between(30, 69), .number = SIGUSR1}};
-  BeginActs(s, 2);
+  SetKeysAndConnect(s, 2);
   s.TrackAll();
-  s.Repeat(1, 8, [&] { s.Add(AnyAct(s, kRequestsAndDispatches)); });
-  EndActs(s, 2);
+  s.Repeat(1, 8, [&] { s.Add(AnyCallOfKinds(s, kRequestsAndDispatches)); });
+  ReadKeysAndFinalize(s, 2);
 }
 
 // Adds faults of the client's host, and such that a correct service can cause.
@@ -167,20 +167,20 @@ void AddAnyFaults(Script& s, size_t most) {
 
 void FaultsInOneTask(Script& s) {
   AddAnyFaults(s, 3);
-  BeginActs(s, 1);
+  SetKeysAndConnect(s, 1);
   s.TrackAll();
-  s.Repeat(1, 12, [&] { s.Add(AnyAct(s, kRequestsAndDispatches)); });
-  EndActs(s, 1);
+  s.Repeat(1, 12, [&] { s.Add(AnyCallOfKinds(s, kRequestsAndDispatches)); });
+  ReadKeysAndFinalize(s, 1);
 }
 
 void FaultsInSeveralTasks(Script& s) {
   AddAnyFaults(s, 2);
   const int32_t connections = s.Between(1, 2);
-  BeginActs(s, connections);
+  SetKeysAndConnect(s, connections);
   s.TrackAll();
-  ActTogether(s, s.Between(2, 3), 10, kRequestsAndDispatches,
-              [&](int32_t) { return s.Between(0, connections - 1); });
-  EndActs(s, connections);
+  CallConcurrently(s, s.Between(2, 3), 10, kRequestsAndDispatches,
+                   [&](int32_t) { return s.Between(0, connections - 1); });
+  ReadKeysAndFinalize(s, connections);
 }
 
 }  // namespace
@@ -197,7 +197,7 @@ void AddThreadProperties(std::vector<Property>& out) {
       {id::cmap_initialize_returns}, &InitializeAtOnce);
   add("blocking-beside",
       "BLOCKING in a task of its own while another changes keys, dispatches and ends tracking",
-      {id::cmap_dispatch_blocking}, &BlockingBeside);
+      {id::cmap_dispatch_blocking}, &BlockingInOtherTask);
   add("finalize-beside-one", "a connection is finalized while another task dispatches ONE",
       {id::cmap_finalize_returns, id::undocumented_dispatch_finalize_in_another_task},
       &FinalizeBeside<kDispatchOne>);

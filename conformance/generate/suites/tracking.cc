@@ -61,7 +61,7 @@ void TrackedNames(Script& s) {
 }
 
 // Sets a key to its old value, by the task or by another client. That is no change.
-void Unchanged(Script& s) {
+void SetUnchangedValues(Script& s) {
   s.Connect();
   s.TrackAll();
   const size_t times = s.Between(1, 4);
@@ -73,7 +73,7 @@ void Unchanged(Script& s) {
 
 // Adds several trackers with any mask, of keys and prefixes. The client makes changes by shortcuts,
 // cmap_set, cmap_inc and cmap_dec. One tracker deletes itself in its callback.
-void Combined(Script& s) {
+void SeveralMasksAndChanges(Script& s) {
   s.Connect();
   for (const int32_t trackers = s.Between(1, 4); s.trackers() < trackers;) {
     const int32_t mask = s.Between(0, 15);
@@ -154,10 +154,10 @@ void AddTrackingProperties(std::vector<Property>& out) {
        id::undocumented_track_add_long_key},
       &TrackedNames);
   add("unchanged", "setting a key to its current value reports nothing",
-      CallbackClauses({id::cmap_track_add_track_type_modify}), &Unchanged);
+      CallbackClauses({id::cmap_track_add_track_type_modify}), &SetUnchangedValues);
   add("combined", "several trackers of any mask, notified of what shortcuts, inc and dec change",
       CallbackClauses({id::cmap_track_add_several_times, id::cmap_track_add_several_keys}),
-      &Combined);
+      &SeveralMasksAndChanges);
   add("deleted", "a deleted tracker reports nothing more",
       {id::cmap_track_delete_removes, id::cmap_track_delete_returns, id::cmap_track_delete_handle},
       &Deleted);

@@ -55,7 +55,7 @@ void RoundTrip(Script& s) {
 
 // Sets one key several times: to the same value, to the same bytes with another type, or to another
 // length.
-void Again(Script& s) {
+void SetSameKeyAgain(Script& s) {
   s.Connect();
   s.TrackAll();
   s.Repeat(1, 10, [&] {
@@ -121,7 +121,7 @@ void Lengths(Script& s) {
 }
 
 // Sets values that are too long for the map, and some that are too long for the transport.
-void Large(Script& s) {
+void SetOversizedValue(Script& s) {
   const ValueType type = s.Pick({ValueType::kBinary, ValueType::kString});
   // None is between what a stock Linux carries over sockets and about a mebibyte.
   const size_t size = s.Pick({100'000U, 400'000U, kMebibyte - 700, kMebibyte, kMebibyte + 1,
@@ -256,7 +256,7 @@ void AddValueProperties(std::vector<Property>& out) {
                                        OfEachType("cmap_dec", kIntegerTypes, {})))),
       &EachType);
   add("again", "a value again, as another type, and with another length",
-      {id::cmap_set_returns, id::cmap_get_value}, &Again);
+      {id::cmap_set_returns, id::cmap_get_value}, &SetSameKeyAgain);
   add("names", "names of 0 to 300 characters, and characters that no name has",
       {id::cmap_set_key_length, id::cmap_set_key_limits, id::cmap_set_key_characters,
        id::cmap_get_value, id::cmap_get_not_exist, id::cmap_delete_not_exist,
@@ -266,7 +266,7 @@ void AddValueProperties(std::vector<Property>& out) {
   add("lengths", "values whose length fits their type, and others",
       {id::cmap_set_returns, id::cmap_get_value, id::undocumented_set_value_length}, &Lengths);
   add("large", "values that are larger than the map and the transport take",
-      {id::undocumented_set_value_length}, &Large);
+      {id::undocumented_set_value_length}, &SetOversizedValue);
   add("huge-buffer", "a buffer of more than a mebibyte", {id::cmap_get_returns}, &HugeBuffer,
       false);
   add("counting", "inc and dec of every type, from every limit",

@@ -85,7 +85,7 @@ Plans InOtherThreads(const GenerateOptions& options,
         }
         plan.tasks.push_back({static_cast<int32_t>(plan.tasks.size()) + 1, {step}});
         for (const Op op : {Op::kStart, Op::kJoin})
-          plan.steps.emplace_back(OfTask(op)).task = plan.tasks.back().task;
+          plan.steps.emplace_back(StartOrJoin(op)).task = plan.tasks.back().task;
       }
       plans.push_back({.plan = std::move(plan), .coverage = Coverage::kNone});
     }

@@ -63,7 +63,7 @@ class Writer {
     const Step request = Set(kSecondKey, NewNumber());
     if (options_.tasks) {
       small_.plan.tasks.push_back({1, {request, Dispatch(kDispatchAll)}});
-      Add({OfTask(Op::kStart), OfTask(Op::kJoin)});
+      Add({StartOrJoin(Op::kStart), StartOrJoin(Op::kJoin)});
     } else {
       Add({request, Dispatch(kDispatchAll)});
     }
@@ -76,9 +76,9 @@ class Writer {
   // dies, which must end the call's wait.
   SmallPlan TestBesideThread(const Step& step) {
     small_.plan.tasks.push_back({1, {Sleep(kMillisecond), Dispatch(kDispatchAll)}});
-    Add({OfService(ServiceAction::kKill, kSecond), OfTask(Op::kStart)});
+    Add({OfService(ServiceAction::kKill, kSecond), StartOrJoin(Op::kStart)});
     small_.step = small_.plan.steps.size();
-    Add({step, OfTask(Op::kJoin)});
+    Add({step, StartOrJoin(Op::kJoin)});
     small_.coverage = Coverage::kDelays;
     return std::move(small_);
   }

@@ -79,17 +79,17 @@ bool InCallback(int32_t mode, Plan& plan, const SecondCall& call, bool same_conn
                 const GenerateOptions& /*options*/) {
   const bool joins = !(same_connection && call.may_await_callback);
   plan.steps.back().on_callback.push_back(
-      {1, {OfTask(Op::kStart), joins ? OfTask(Op::kJoin) : Sleep(kSecond)}});
+      {1, {StartOrJoin(Op::kStart), joins ? StartOrJoin(Op::kJoin) : Sleep(kSecond)}});
   plan.tasks.push_back({1, call.steps});
-  Append(plan.steps, {Change(0, 2), Dispatch(mode), OfTask(Op::kJoin)});
+  Append(plan.steps, {Change(0, 2), Dispatch(mode), StartOrJoin(Op::kJoin)});
   return true;
 }
 
 void HoldTaskDuringCall(const Step& held, Plan& plan, const SecondCall& call) {
   plan.tasks.push_back({1, {held}});
-  Append(plan.steps, {OfTask(Op::kStart), Sleep(kSecond)});
+  Append(plan.steps, {StartOrJoin(Op::kStart), Sleep(kSecond)});
   Append(plan.steps, call.steps);
-  Append(plan.steps, {Change(0, 2), OfTask(Op::kJoin)});
+  Append(plan.steps, {Change(0, 2), StartOrJoin(Op::kJoin)});
 }
 
 bool InWaitForEvent(int32_t mode, Plan& plan, const SecondCall& call, bool /*same_connection*/,
@@ -124,8 +124,8 @@ bool AfterEnd(Plan& plan, const SecondCall& call, bool /*same_connection*/,
                IterInit(1, "test.a")});
   own.push_back(IterNext(1));
   plan.tasks.push_back({1, std::move(own)});
-  Append(plan.steps,
-         {OfTask(Op::kStart), OfTask(Op::kJoin), ContextGet(), IterNext(1), IterFinalize(1)});
+  Append(plan.steps, {StartOrJoin(Op::kStart), StartOrJoin(Op::kJoin), ContextGet(), IterNext(1),
+                      IterFinalize(1)});
   Append(plan.steps, call.steps);
   return true;
 }
@@ -252,9 +252,9 @@ Plans InLockstep(const GenerateOptions& options) {
     Plan& plan = plans.emplace_back(Connected(options)).plan;
     plan.schedule.at_copies = true;
     plan.tasks = {{1, calls_of(1)[i]}};
-    plan.steps.push_back(OfTask(Op::kStart));
+    plan.steps.push_back(StartOrJoin(Op::kStart));
     Append(plan.steps, calls_of(0)[i]);
-    plan.steps.push_back(OfTask(Op::kJoin));
+    plan.steps.push_back(StartOrJoin(Op::kJoin));
     for (const int32_t c : {0, 1})
       Append(plan.steps, {Get(kTracked[c], 16, c), Dispatch(kDispatchAll, c), Finalize(c)});
   }

@@ -24,15 +24,17 @@ constexpr char kNewKey[] = "test.new";
 
 // Picks one of `counts` by the number of the case, which is the plan's seed. The counts rise, so a
 // check with few cases gets only the short ones.
-uint32_t ByCase(Script& s, std::initializer_list<uint32_t> counts) {
+uint32_t PickCountByCase(Script& s, std::initializer_list<uint32_t> counts) {
   return s.AtMost(counts.begin()[std::min<size_t>(s.plan().seed, counts.size() - 1)]);
 }
 
 constexpr uint32_t kMostRounds = 1100;
-uint32_t Rounds(Script& s) { return ByCase(s, {3, 300, kMostRounds}); }
+uint32_t Rounds(Script& s) { return PickCountByCase(s, {3, 300, kMostRounds}); }
 
 // A connection costs a real daemon a hundred times as much as a request.
-uint32_t RoundsOfConnections(Script& s) { return s.live() ? ByCase(s, {3, 30, 300}) : Rounds(s); }
+uint32_t RoundsOfConnections(Script& s) {
+  return s.live() ? PickCountByCase(s, {3, 30, 300}) : Rounds(s);
+}
 
 Step Change(Script& s, const char* key) {
   return ByPeer(Set(key, Value::Integer(ValueType::kUInt32, s.NextNumber())));
@@ -84,8 +86,8 @@ uint32_t RoundsForGrowth(Script& s) {
 // Repeats `round` between making and using the old handles. Whether a step is kept is chosen once
 // for all rounds, so that shrinking can take it out of all of them at once. The trace has the
 // library's memory at each sleep, so a long case sleeps whenever its rounds have doubled.
-void BetweenOldHandles(Script& s, uint32_t rounds, const std::function<Round(uint32_t)>& round,
-                       bool leaves_nothing = true) {
+void RepeatBesideOldHandles(Script& s, uint32_t rounds, const std::function<Round(uint32_t)>& round,
+                            bool leaves_nothing = true) {
   s.plan().watch_process = !s.live();
   const bool is_measured = !s.live() && leaves_nothing && rounds >= kMostRounds / 2;
   uint32_t next_sleep = kMostRounds / 8;
@@ -107,7 +109,7 @@ void BetweenOldHandles(Script& s, uint32_t rounds, const std::function<Round(uin
 
 // Each connection ends with a tracker of its own.
 void Connections(Script& s) {
-  BetweenOldHandles(s, RoundsOfConnections(s), [&](uint32_t round) {
+  RepeatBesideOldHandles(s, RoundsOfConnections(s), [&](uint32_t round) {
     return Round{
         Initialize(kNew),   ContextSet(round + 8, kNew),  TrackAdd(kNew, kOldKey, kTrackAll, kNew),
         Change(s, kOldKey), Dispatch(kDispatchAll, kNew), Dispatch(kDispatchAll),
@@ -138,7 +140,7 @@ void RefusedConnections(Script& s) {
 }
 
 void Trackers(Script& s) {
-  BetweenOldHandles(s, Rounds(s), [&](uint32_t /*round*/) {
+  RepeatBesideOldHandles(s, Rounds(s), [&](uint32_t /*round*/) {
     return Round{TrackAdd(kNew, kNewKey, kTrackAll),
                  TrackDelete(kEnded),
                  Change(s, kOldKey),
@@ -150,7 +152,7 @@ void Trackers(Script& s) {
 
 // Every other iterator is finalized before its end.
 void Iterators(Script& s) {
-  BetweenOldHandles(s, Rounds(s), [&](uint32_t round) {
+  RepeatBesideOldHandles(s, Rounds(s), [&](uint32_t round) {
     return Round{IterInit(kNew, kNewKey), IterNext(kNew), IterNext(kEnded),
                  round % 2 == 0 ? IterNext(kNew) : ContextGet(), IterFinalize(kNew)};
   });
@@ -170,12 +172,12 @@ void Keys(Script& s) {
                  Get(kKey, 8),
                  TrackAdd(kNew, kKey, /*track=*/64)};
   };
-  BetweenOldHandles(s, Rounds(s), steps_of, /*leaves_nothing=*/false);
+  RepeatBesideOldHandles(s, Rounds(s), steps_of, /*leaves_nothing=*/false);
 }
 
 // Each round also has a name that no other round has, and the event of a deleted tracker.
 void Requests(Script& s) {
-  BetweenOldHandles(s, Rounds(s), [&](uint32_t round) {
+  RepeatBesideOldHandles(s, Rounds(s), [&](uint32_t round) {
     Round steps = RequestsOfEachKind(0);
     Append(steps, {ByShortcut(Set(kNewKey, Value::String(std::string(round % 4 * 300, 'v')))),
                    GetTyped(ValueType::kString, kNewKey), GetTyped(ValueType::kUInt8, kNewKey),
@@ -190,7 +192,7 @@ void Requests(Script& s) {
 // The events of 1,100 rounds go several times around a ring. Each round ends with a dispatch that
 // finds nothing.
 void Changes(Script& s) {
-  BetweenOldHandles(s, Rounds(s), [&](uint32_t round) {
+  RepeatBesideOldHandles(s, Rounds(s), [&](uint32_t round) {
     const std::string bytes(round % 8 * 400 + 1, static_cast<char>(round));
     return Round{ByPeerIf(round % 2 == 0, Set(kOldKey, {ValueType::kBinary, bytes})), Poll(0),
                  Dispatch(s.mode()), Dispatch(kDispatchOneNonblocking)};
@@ -200,7 +202,7 @@ void Changes(Script& s) {
 // Many signals come in a dispatch, a request and a connection's set-up. A call may return at the
 // first one, so a sleep follows in which the others come.
 void Signals(Script& s) {
-  const uint32_t signals = s.live() ? ByCase(s, {3, 30, 300}) : Rounds(s);
+  const uint32_t signals = s.live() ? PickCountByCase(s, {3, 30, 300}) : Rounds(s);
   const WaitLimits& waits = s.options().waits;
   const bool may_last = !s.live() && std::min(waits.dispatch_ns, waits.request_ns) >= kHour;
   const Nanos apart_ns = may_last ? s.Pick({kMillisecond, kSecond}) : kMillisecond;
@@ -268,7 +270,7 @@ uint32_t EventsThatFit(const Script& s, bool by_peer) {
 // The client causes each event with a request of its own. If the trace would be too long for these
 // requests, the peer makes them.
 void Events(Script& s) {
-  const uint32_t events = ByCase(s, {3, 300, 70'000});
+  const uint32_t events = PickCountByCase(s, {3, 300, 70'000});
   const bool by_peer = EventsThatFit(s, /*by_peer=*/false) < events;
   s.plan().watch_process = true;
   s.plan().steps =
@@ -280,7 +282,7 @@ void Events(Script& s) {
 void Backlog(Script& s) {
   constexpr uint32_t kTrackers = 10;
   const bool large = s.plan().seed < 2;
-  const uint32_t changes = ByCase(s, {10, 10, 500});
+  const uint32_t changes = PickCountByCase(s, {10, 10, 500});
   s.Connect();
   for (uint32_t i = 0; i < kTrackers; ++i) s.TrackAll();
   for (uint32_t i = 0; i < changes; ++i) {
