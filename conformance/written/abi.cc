@@ -18,7 +18,7 @@ constexpr std::string_view kVersion = "COROSYNC_CMAP_1.0";
 
 WrittenCase AbiCase(const char* id) { return {.clause = id, .property = "abi"}; }
 
-WrittenCase OfSoname(const DynamicSymbols& symbols) {
+WrittenCase CheckSoname(const DynamicSymbols& symbols) {
   const WrittenCase one = AbiCase(id::undocumented_abi_soname);
   if (symbols.soname == kSoname) return one.Saw(symbols.soname);
   if (symbols.soname.empty()) {
@@ -33,7 +33,7 @@ WrittenCase OfSoname(const DynamicSymbols& symbols) {
           "with -Wl,-soname,libcmap.so.4");
 }
 
-WrittenCase OfVersions(const DynamicSymbols& symbols) {
+WrittenCase CheckSymbolVersions(const DynamicSymbols& symbols) {
   const WrittenCase one = AbiCase(id::undocumented_abi_symbol_versions);
   const std::string expected = "expected the symbol version " + std::string(kVersion) + ", ";
   if (symbols.versions.empty()) {
@@ -69,8 +69,8 @@ WrittenCase OfVersions(const DynamicSymbols& symbols) {
 }
 
 // Also a library that does not claim to be like corosync's must not lose a function unnoticed.
-WrittenCase OfFunctions(const std::vector<std::string>& missing,
-                        const std::vector<std::string>& known) {
+WrittenCase CheckFunctions(const std::vector<std::string>& missing,
+                           const std::vector<std::string>& known) {
   const WrittenCase one = AbiCase(id::undocumented_abi_functions);
   if (missing.empty()) return one.Saw("all functions");
   std::vector<std::string> lost = missing;
@@ -92,7 +92,8 @@ WrittenCase OfFunctions(const std::vector<std::string>& missing,
 std::vector<WrittenCase> CompareAbi(const DynamicSymbols& symbols,
                                     const std::vector<std::string>& missing_functions,
                                     const std::vector<std::string>& known) {
-  return {OfSoname(symbols), OfVersions(symbols), OfFunctions(missing_functions, known)};
+  return {CheckSoname(symbols), CheckSymbolVersions(symbols),
+          CheckFunctions(missing_functions, known)};
 }
 
 std::vector<WrittenCase> CheckAbi(const TargetInfo& target, const std::vector<std::string>& known) {

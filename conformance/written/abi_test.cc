@@ -19,7 +19,8 @@ DynamicSymbols Genuine() {
 }
 
 // Returns a line for each clause that differs: "soname: expected ...".
-std::string Told(const DynamicSymbols& symbols, const std::vector<std::string>& missing = {}) {
+std::string DescribeDifferences(const DynamicSymbols& symbols,
+                                const std::vector<std::string>& missing = {}) {
   std::string told;
   for (const WrittenCase& one : CompareAbi(symbols, missing)) {
     const std::string name = one.clause.substr(one.clause.rfind('.') + 1);
@@ -31,32 +32,35 @@ std::string Told(const DynamicSymbols& symbols, const std::vector<std::string>& 
 }
 
 TEST(AbiTest, CorosyncsLibraryConforms) {
-  EXPECT_EQ(Told(Genuine()), "");
+  EXPECT_EQ(DescribeDifferences(Genuine()), "");
   DynamicSymbols newer = Genuine();  // 3.1.9 and later
   newer.versions_of_exports[1] = "COROSYNC_CMAP_1.0";
-  EXPECT_EQ(Told(newer), "");
+  EXPECT_EQ(DescribeDifferences(newer), "");
 }
 
 TEST(AbiTest, EachDifferenceIsReported) {
   DynamicSymbols soname = Genuine();
   soname.soname = "libcmap.so.5";
-  EXPECT_TRUE(
-      Told(soname).starts_with("soname: expected the soname libcmap.so.4, got libcmap.so.5"));
+  EXPECT_TRUE(DescribeDifferences(soname).starts_with(
+      "soname: expected the soname libcmap.so.4, got libcmap.so.5"));
   DynamicSymbols other = Genuine();
   other.versions = {"MINE_1"};
-  EXPECT_TRUE(Told(other).starts_with("symbol_versions: expected the symbol version"))
-      << Told(other);
+  EXPECT_TRUE(
+      DescribeDifferences(other).starts_with("symbol_versions: expected the symbol version"))
+      << DescribeDifferences(other);
   DynamicSymbols one = Genuine();
   one.versions_of_exports[1] = "MINE_1";
-  EXPECT_NE(Told(one).find("got cmap_get@MINE_1"), std::string::npos) << Told(one);
-  EXPECT_NE(Told(Genuine(), {"cmap_inc"}).find("functions: "), std::string::npos);
+  EXPECT_NE(DescribeDifferences(one).find("got cmap_get@MINE_1"), std::string::npos)
+      << DescribeDifferences(one);
+  EXPECT_NE(DescribeDifferences(Genuine(), {"cmap_inc"}).find("functions: "), std::string::npos);
 }
 
 TEST(AbiTest, ALibraryWithoutSymbolVersionsWorks) {
   DynamicSymbols none = Genuine();
   none.versions = {};
   none.versions_of_exports = {"", "", ""};
-  EXPECT_TRUE(Told(none).starts_with("symbol_versions is tolerated: ")) << Told(none);
+  EXPECT_TRUE(DescribeDifferences(none).starts_with("symbol_versions is tolerated: "))
+      << DescribeDifferences(none);
 }
 
 }  // namespace

@@ -4,7 +4,7 @@
 //
 //   BreakdownCounter breakdowns;
 //   for (...) {
-//     if (breakdowns.Enough()) break;
+//     if (breakdowns.HasReachedLimit()) break;
 //     breakdowns.Count(outcome);
 //     breakdowns.CountService(trace);
 //   }
@@ -34,7 +34,7 @@ class BreakdownCounter {
     if (ending && !ending->service_ended.empty()) CountDaemon();
   }
   void CountDaemon() { ++crashes_; }
-  [[nodiscard]] bool Enough() const {
+  [[nodiscard]] bool HasReachedLimit() const {
     return hangs_ >= kMostHangs || crashes_ >= kMostCrashes || loops_ >= kMostLoops;
   }
 

@@ -160,7 +160,7 @@ ErrorOr<std::vector<DispatchCell>> DispatchMatrix(
   std::vector<DispatchCell> done;
   for (DispatchCell& cell : cells) {
     const std::string name = cell.Columns(target.info().transport) + ErrnoName(cell.error);
-    if (breakdowns.Enough() || (admits && !admits(name))) continue;
+    if (breakdowns.HasReachedLimit() || (admits && !admits(name))) continue;
     auto outcome = RunDispatchCell(target, cell);
     if (!outcome) return Error(outcome.error());
     breakdowns.Count(outcome->result);

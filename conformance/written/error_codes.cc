@@ -41,7 +41,7 @@ ErrorOr<std::vector<Reason>> ReadReasons() {
   return reasons;
 }
 
-bool IsPossible(const Fault& fault) {
+bool CanHappenInCorrectSystem(const Fault& fault) {
   const FaultRow& row = RowOf(fault.kind);
   if (row.Lies()) return false;
   if (!row.OfCall() || !row.Takes(FaultField::kErrno)) return true;
@@ -71,7 +71,7 @@ struct ErrorTable {
       return p.function == function && p.code == code;
     });
     if (pair == pairs.end()) return idle.push_back(file.path);
-    const bool possible = std::ranges::all_of(plan.faults, &IsPossible);
+    const bool possible = std::ranges::all_of(plan.faults, &CanHappenInCorrectSystem);
     pair->witnesses.push_back({file.path, std::string(way), std::string(FirstComment(file.text)),
                                std::move(plan), possible});
   }

@@ -27,8 +27,8 @@ WrittenCase ErrorCase(const FunctionErrorCode& pair, const ErrorWitness& witness
 }
 
 // Returns why the judged call shows nothing about the code. Empty: it shows something.
-std::string ShowsNothing(const FunctionErrorCode& pair, const Plan& plan, const History& history,
-                         const Operation& call) {
+std::string WhyCallShowsNothing(const FunctionErrorCode& pair, const Plan& plan,
+                                const History& history, const Operation& call) {
   if (call.step->raw_handle && call.result == "CS_ERR_BAD_HANDLE" && call.result != pair.code) {
     return "the library gave out no handle such as the plan names";
   }
@@ -68,7 +68,7 @@ Conformity JudgeOtherOutcome(const Plan& plan, std::string_view trace, const Ope
 }
 
 // Returns why the plan's faults cannot be injected on this target. Empty: they can.
-std::string CannotInject(const Plan& plan, const TargetInfo& info) {
+std::string WhyFaultsCannotBeInjected(const Plan& plan, const TargetInfo& info) {
   if (!info.live()) return {};
   if (HasServiceFaults(plan) && !info.no_service_faults.empty()) return info.no_service_faults;
   if (info.is_driver && !plan.faults.empty()) {
@@ -106,7 +106,7 @@ ErrorOr<void> RunWitnesses(const std::vector<WitnessRun>& runs, Target& target,
     if (!unprepared.empty()) {
       shown = shown.Unprepared(unprepared);
       breakdowns.CountDaemon();
-      return !breakdowns.Enough();
+      return !breakdowns.HasReachedLimit();
     }
     shown = JudgeErrorWitness(*runs[i].pair, *runs[i].witness, trace);
     breakdowns.CountService(trace);
@@ -118,7 +118,7 @@ ErrorOr<void> RunWitnesses(const std::vector<WitnessRun>& runs, Target& target,
       const ErrorWitness& witness = *runs[i].witness;
       options.AddFindings(witness.path, witness.plan, target.info().transport, trace, cases, lost);
     }
-    return !breakdowns.Enough();
+    return !breakdowns.HasReachedLimit();
   });
 }
 
@@ -142,7 +142,7 @@ WrittenCase JudgeErrorWitness(const FunctionErrorCode& pair, const ErrorWitness&
       [&](const Operation& o) { return !o.ByOther() && function(o) == pair.function; });
   if (!last) return one.SawNothing("the run ended before " + pair.function + " was called");
   const Operation& call = operations[last];
-  std::string why = ShowsNothing(pair, witness.plan, history, call);
+  std::string why = WhyCallShowsNothing(pair, witness.plan, history, call);
   if (!why.empty()) return one.SawNothing(why);
 
   const std::string outcome(
@@ -176,10 +176,10 @@ ErrorOr<std::vector<WrittenCase>> RunErrorCodes(Target& target, const WrittenCas
     const size_t before = cases.size();
     for (const ErrorWitness& witness : pair.witnesses) {
       if (!witness.AppliesTo(target.info().transport)) continue;
-      const bool is_own = is_asked && options.Takes(ErrorCase(pair, witness).property);
-      if (!is_own && !(options.Judges(witness.path) && asked.CanFailIn(witness.plan))) continue;
-      std::string why = CannotInject(witness.plan, target.info());
-      if (why.empty() && !options.Admits(witness.path)) why = kNotAsked;
+      const bool is_own = is_asked && options.SelectsProperty(ErrorCase(pair, witness).property);
+      if (!is_own && !(options.JudgesPlan(witness.path) && asked.CanFailIn(witness.plan))) continue;
+      std::string why = WhyFaultsCannotBeInjected(witness.plan, target.info());
+      if (why.empty() && !options.AdmitIfInShare(witness.path)) why = kNotAsked;
       if (why.empty()) runs.push_back({&pair, &witness, cases.size()});
       cases.push_back(ErrorCase(pair, witness).Skipped(why.empty() ? kLeftOut : why));
     }

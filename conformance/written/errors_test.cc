@@ -237,7 +237,7 @@ class DyingTarget : public Target {
   std::string trace_;
 };
 
-std::vector<std::string> Told(Target& target, const std::vector<Target*>& others) {
+std::vector<std::string> RunAndDescribeCases(Target& target, const std::vector<Target*>& others) {
   const auto cases = RunErrorCodes(target, {.others = others});
   if (!cases) return {cases.error()};
   std::vector<std::string> told;
@@ -249,14 +249,14 @@ TEST(ErrorCodes, GiveTheSameResultsOnSeveralTargets) {
   Meeting alone;
   alone.slow_one_runs = true;
   DyingTarget only(alone, /*slow=*/false);
-  const std::vector<std::string> expected = Told(only, {});
+  const std::vector<std::string> expected = RunAndDescribeCases(only, {});
   EXPECT_EQ(alone.runs, 20) << "then the others are left out";
 
   Meeting together;
   DyingTarget slow(together, /*slow=*/true);
   DyingTarget second(together, /*slow=*/false);
   DyingTarget third(together, /*slow=*/false);
-  EXPECT_EQ(Told(slow, {&second, &third}), expected);
+  EXPECT_EQ(RunAndDescribeCases(slow, {&second, &third}), expected);
   EXPECT_GT(together.runs, 30) << "others did not run beside the slow one";
 }
 

@@ -119,12 +119,12 @@ ErrorOr<std::vector<WrittenCase>> RunRecordedPlans(Target& target,
   const ClauseFilter asked(options.clause_glob);
   BreakdownCounter breakdowns;
   for (const auto& [file, plan] : plans) {
-    if (breakdowns.Enough()) break;
+    if (breakdowns.HasReachedLimit()) break;
     const WrittenCase one = RecordedCase(file);
-    const bool is_own = asked.Needs(one.clause) && options.Takes(one.property);
-    if (!is_own && !(options.Judges(file.path) && asked.CanFailIn(plan))) continue;
+    const bool is_own = asked.Needs(one.clause) && options.SelectsProperty(one.property);
+    if (!is_own && !(options.JudgesPlan(file.path) && asked.CanFailIn(plan))) continue;
     if (info.live() && !CanRunLive(file.stem(), plan, info)) continue;
-    if (!options.Admits(file.path)) {
+    if (!options.AdmitIfInShare(file.path)) {
       cases.push_back(one.Skipped(kNotAsked));
       continue;
     }

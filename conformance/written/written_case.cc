@@ -55,7 +55,7 @@ std::string PropertyOfPlan(const std::string& path) {
   return path.substr(kDirectory.size(), path.rfind('.') - kDirectory.size());
 }
 
-bool WrittenCaseOptions::Takes(const std::string& property) const {
+bool WrittenCaseOptions::SelectsProperty(const std::string& property) const {
   return group.empty() || property == group || property.starts_with(group + "/");
 }
 
@@ -65,20 +65,20 @@ bool IsInShare(const std::string& name, double share) {
   return share >= 1 || std::stoi(Sha256Hex(name).substr(0, kDigits), nullptr, 16) < share * kValues;
 }
 
-bool WrittenCaseOptions::Admits(const std::string& name) const {
+bool WrittenCaseOptions::AdmitIfInShare(const std::string& name) const {
   const bool admits = IsInShare(name, share);
   if (counts != nullptr) (admits ? counts->run : counts->not_asked).insert(name);
   return admits;
 }
 
-bool WrittenCaseOptions::Judges(const std::string& path) const {
-  return findings && Takes(PropertyOfPlan(path));
+bool WrittenCaseOptions::JudgesPlan(const std::string& path) const {
+  return findings && SelectsProperty(PropertyOfPlan(path));
 }
 
 void WrittenCaseOptions::AddFindings(const std::string& path, Plan plan, Transport ran_over,
                                      std::string_view trace, std::vector<WrittenCase>& cases,
                                      const LostDaemons& lost) const {
-  if (!Judges(path)) return;
+  if (!JudgesPlan(path)) return;
   plan.transport = ran_over;
   const std::string property = PropertyOfPlan(path);
   std::set<std::tuple<std::string_view, std::string, std::string, std::string>> broken;

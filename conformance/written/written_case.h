@@ -105,11 +105,11 @@ struct WrittenCaseOptions {
   WrittenPlanCounts* counts = nullptr;  // null: nobody counts
 
   // Tells whether the plan with this name is in the share, and counts it.
-  [[nodiscard]] bool Admits(const std::string& name) const;
+  [[nodiscard]] bool AdmitIfInShare(const std::string& name) const;
   // Tells whether the cases of this property belong to the group.
-  [[nodiscard]] bool Takes(const std::string& property) const;
+  [[nodiscard]] bool SelectsProperty(const std::string& property) const;
   // Tells whether the judge is to see the run of this written plan.
-  [[nodiscard]] bool Judges(const std::string& path) const;
+  [[nodiscard]] bool JudgesPlan(const std::string& path) const;
   // Adds a case for each way in which the run of a written plan breaks a clause.
   void AddFindings(const std::string& path, Plan plan, Transport ran_over, std::string_view trace,
                    std::vector<WrittenCase>& cases, const LostDaemons& lost = {}) const;

@@ -54,12 +54,12 @@ ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target, const WrittenCaseO
   const ClauseFilter asked(options.clause_glob);
   int hangs = 0;
   for (const auto& [file, written] : plans) {
-    if (!options.Takes(PropertyOfPlan(file.path)) || !asked.CanFailIn(written)) continue;
+    if (!options.SelectsProperty(PropertyOfPlan(file.path)) || !asked.CanFailIn(written)) continue;
     Plan plan = written;
     // Each hang takes seconds, and nobody compares the traces of a library that hangs everywhere.
     if (hangs == kMostHangs) break;
     if (!plan.tasks.empty() && !target.info().schedules_client()) continue;
-    if (!options.Admits(file.path)) continue;
+    if (!options.AdmitIfInShare(file.path)) continue;
     options.waits.Shorten(plan);
     const auto trace = target.Run(plan, TraceLevel::kApi);
     if (!trace) return Error(trace.error());
@@ -121,7 +121,7 @@ ErrorOr<WrittenCases> RunWrittenCases(Target& target, const WrittenCaseOptions& 
   auto errors = RunErrorCodes(target, options);
   if (!errors) return Error(errors.error());
   std::ranges::move(*errors, std::back_inserter(all.cases));
-  if (options.Takes("abi"))
+  if (options.SelectsProperty("abi"))
     std::ranges::move(CheckAbi(target.info(), options.lacks), std::back_inserter(all.cases));
   if (asked.Needs(id::undocumented_recorded_runs) || asked.CanFailInPlans()) {
     auto recorded = RunRecordedPlans(target, options);
@@ -129,9 +129,9 @@ ErrorOr<WrittenCases> RunWrittenCases(Target& target, const WrittenCaseOptions& 
     std::move(recorded->begin(), recorded->end(), std::back_inserter(all.cases));
   }
   std::erase_if(all.cases, [&](const WrittenCase& one) {
-    return !asked.Needs(one.clause) || !options.Takes(one.property);
+    return !asked.Needs(one.clause) || !options.SelectsProperty(one.property);
   });
-  if (!options.Takes("dispatch-errno")) return all;
+  if (!options.SelectsProperty("dispatch-errno")) return all;
   const bool compare = asked.Needs(id::undocumented_dispatch_errno);
   const bool show = AsksForDispatchErrnos(options.clause_glob);
   if (options.live && compare && !show) {
@@ -140,8 +140,8 @@ ErrorOr<WrittenCases> RunWrittenCases(Target& target, const WrittenCaseOptions& 
     all.cases.push_back(matrix.Skipped(kOnlyWhereAsked));
   }
   if (!show && (options.live || !compare)) return all;
-  auto cells =
-      DispatchMatrix(target, [&options](const std::string& name) { return options.Admits(name); });
+  auto cells = DispatchMatrix(
+      target, [&options](const std::string& name) { return options.AdmitIfInShare(name); });
   if (!cells) return Error(cells.error());
   if (compare) std::ranges::move(CompareDispatchCells(*cells), std::back_inserter(all.cases));
   if (show && !cells->empty()) all.tables = {FormatDispatchTable(*cells)};
