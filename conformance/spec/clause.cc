@@ -29,7 +29,7 @@ std::string BareName(const std::string& page) {
 }
 
 // Counts the fields that say how the clause is judged.
-int WaysOf(const Clause& clause) {
+int CountVerdictSources(const Clause& clause) {
   return (clause.judged_as.empty() ? 0 : 1) + (clause.offered.empty() ? 0 : 1) +
          (clause.not_judged.empty() ? 0 : 1);
 }
@@ -121,7 +121,7 @@ ErrorOr<Clause> ReadClause(const YamlNode& node, const std::string& page,
   if ((clause.id + clause.place + clause.text).find('$') != std::string::npos) {
     fields.Refuse("id", "the clause has a word with $ that its row does not define");
   }
-  if (WaysOf(clause) > 1) {
+  if (CountVerdictSources(clause) > 1) {
     fields.Refuse("id", "at most one of judged_as, offered and not_judged may be there");
   }
   if (auto error = fields.Finish()) return Error(*error);
@@ -129,11 +129,11 @@ ErrorOr<Clause> ReadClause(const YamlNode& node, const std::string& page,
 }
 
 // Checks that the clauses in `judged_as` exist and are exercised themselves.
-ErrorOr<void> CheckBases(const ClauseRegister& clauses, const Clause& clause) {
+ErrorOr<void> CheckJudgedAs(const ClauseRegister& clauses, const Clause& clause) {
   for (const std::string& id : clause.judged_as) {
     const Clause* base = clauses.Find(id);
     if (base == nullptr) return Error(clause.id + " is judged as " + id + ", which there is not");
-    if (WaysOf(*base) > 0) {
+    if (CountVerdictSources(*base) > 0) {
       return Error(clause.id + " is judged as " + id + ", which is not exercised itself");
     }
   }
@@ -179,7 +179,7 @@ ErrorOr<ClauseRegister> ClauseRegister::Load(const std::vector<EmbeddedText>& fi
     if (auto error = fields.Finish()) return Error(*error);
   }
   for (const Clause& clause : all.clauses_) {
-    if (auto fits = CheckBases(all, clause); !fits) return Error(fits.error());
+    if (auto fits = CheckJudgedAs(all, clause); !fits) return Error(fits.error());
   }
   return all;
 }

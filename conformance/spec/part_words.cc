@@ -6,22 +6,26 @@ namespace {
 
 // Tells whether the bytes are all `of`, with `last` at the end. The map holds numbers in
 // little-endian order.
-bool IsRun(std::string_view bytes, char of, char last) {
+bool IsFilledWith(std::string_view bytes, char of, char last) {
   return !bytes.empty() && bytes.find_first_not_of(of) >= bytes.size() - 1 && bytes.back() == last;
 }
 
-std::string_view Limit(ValueType type, std::string_view held) {
+std::string_view NameOfLimit(ValueType type, std::string_view held) {
   switch (type) {
     case ValueType::kUInt8:
     case ValueType::kUInt16:
     case ValueType::kUInt32:
     case ValueType::kUInt64:
-      return IsRun(held, '\0', '\0') ? "least" : IsRun(held, '\xff', '\xff') ? "most" : "";
+      return IsFilledWith(held, '\0', '\0')       ? "least"
+             : IsFilledWith(held, '\xff', '\xff') ? "most"
+                                                  : "";
     case ValueType::kInt8:
     case ValueType::kInt16:
     case ValueType::kInt32:
     case ValueType::kInt64:
-      return IsRun(held, '\0', '\x80') ? "least" : IsRun(held, '\xff', '\x7f') ? "most" : "";
+      return IsFilledWith(held, '\0', '\x80')     ? "least"
+             : IsFilledWith(held, '\xff', '\x7f') ? "most"
+                                                  : "";
     case ValueType::kString:  // with its final zero
       return held.size() == 1 ? "least" : held.size() == kLongestValue + 1 ? "most" : "";
     case ValueType::kBinary:
@@ -34,7 +38,7 @@ std::string_view Limit(ValueType type, std::string_view held) {
 }  // namespace
 
 std::string ValuePart(ValueType type, std::string_view held) {
-  const std::string_view limit = Limit(type, held);
+  const std::string_view limit = NameOfLimit(type, held);
   if (limit.empty()) return {};
   return std::string(ValueTypeName(type)) + " " + std::string(limit);
 }

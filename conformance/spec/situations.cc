@@ -66,15 +66,16 @@ std::string CellSentence(std::string_view cell) {
          std::string(words[4]);
 }
 
-std::optional<std::string> NotAmong(std::string_view word,
-                                    std::span<const std::string_view> known) {
+std::optional<std::string> ProblemIfUnknown(std::string_view word,
+                                            std::span<const std::string_view> known) {
   if (std::find(known.begin(), known.end(), word) != known.end()) return std::nullopt;
   return Quoted(word) + ": " + Suggestion(word, known);
 }
 
-std::optional<std::string> NotAmong(std::string_view word, const std::vector<std::string>& known) {
+std::optional<std::string> ProblemIfUnknown(std::string_view word,
+                                            const std::vector<std::string>& known) {
   const std::vector<std::string_view> words(known.begin(), known.end());
-  return NotAmong(word, words);
+  return ProblemIfUnknown(word, words);
 }
 
 std::optional<std::string> ProblemOfPlan(std::string_view stem) {
@@ -93,13 +94,13 @@ std::optional<std::string> ProblemOfCell(std::string_view cell) {
   if (words.size() != kCellWords) {
     return Quoted(cell) + ": expected MODE.pending or MODE.nothing, then .CALL.NUMBER.ERRNO";
   }
-  if (auto problem = NotAmong(words[0], DispatchModeNames())) return problem;
-  if (auto problem = NotAmong(words[1], kPending)) return problem;
-  if (auto problem = NotAmong(words[2], LibcCallNames())) return problem;
+  if (auto problem = ProblemIfUnknown(words[0], DispatchModeNames())) return problem;
+  if (auto problem = ProblemIfUnknown(words[1], kPending)) return problem;
+  if (auto problem = ProblemIfUnknown(words[2], LibcCallNames())) return problem;
   if (ParseNumber<int>(words[3]).value_or(0) < 1) {
     return Quoted(words[3]) + ": expected a number from 1";
   }
-  return NotAmong(words[4], ErrnoNames());
+  return ProblemIfUnknown(words[4], ErrnoNames());
 }
 
 // Returns what is wrong with a parameter of this kind. Nothing: it is correct.
@@ -109,16 +110,16 @@ std::optional<std::string> ProblemOf(SituationParameter kind, std::string_view p
       return std::nullopt;
     case SituationParameter::kFunction:
     case SituationParameter::kMaybeFunction:
-      return NotAmong(parameter, PageFunctions());
+      return ProblemIfUnknown(parameter, PageFunctions());
     case SituationParameter::kMode:
-      return NotAmong(parameter, DispatchModeNames());
+      return ProblemIfUnknown(parameter, DispatchModeNames());
     case SituationParameter::kPlan:
       return ProblemOfPlan(parameter);
     case SituationParameter::kDispatchCell:
       return ProblemOfCell(parameter);
     case SituationParameter::kFailedCall:
-      if (auto problem = NotAmong(TakeTo(parameter, "."), LibcCallNames())) return problem;
-      return NotAmong(parameter, ErrnoNames());
+      if (auto problem = ProblemIfUnknown(TakeTo(parameter, "."), LibcCallNames())) return problem;
+      return ProblemIfUnknown(parameter, ErrnoNames());
   }
   return std::nullopt;
 }

@@ -76,7 +76,7 @@ std::string InWordsOfToday(std::string_view sentence) {
 
 // Tells whether the file "cmap_set.CS_ERR_TRY_AGAIN.overload.yaml" shows the clause
 // "cmap_set.errors.CS_ERR_TRY_AGAIN".
-bool Shows(std::string_view file, std::string_view clause) {
+bool IsPlanOfClause(std::string_view file, std::string_view clause) {
   constexpr std::string_view kErrors = ".errors.";
   const size_t at = clause.find(kErrors);
   if (at == std::string_view::npos) return false;
@@ -119,7 +119,7 @@ std::vector<std::string> ParametersIn(const SituationRow& row, std::string_view 
       return {sentence};
     case SituationParameter::kPlan:
       for (const EmbeddedText& plan : kErrorPlanTexts) {
-        if (!Shows(plan.name, clause) || FirstComment(plan.text) != sentence) continue;
+        if (!IsPlanOfClause(plan.name, clause) || FirstComment(plan.text) != sentence) continue;
         plans.emplace_back(plan.name.substr(0, plan.name.rfind('.')));
       }
       return plans;
