@@ -254,7 +254,8 @@ class Aftermath {
              call.returned > failed.hit.line;
     };
     const bool crashes = finalize.returned == kNotReturned && history_.ending == EndingKind::kCrash;
-    // The handle is overwritten if it has worked for a later read, and not for the call after it.
+    // A read has overwritten the handle if the handle was still valid in that read, and the next
+    // call returns CS_ERR_BAD_HANDLE.
     const auto loses_handle = [&](const Operation& read, const Operation& next) {
       return reads_later(read) && &read != failed.in && read.result != kBadHandle &&
              next.result == kBadHandle && next.returned < finalize.called;
@@ -443,7 +444,8 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
         if (!harms[harm->first].insert(harm->second).second) continue;
         RestateAsEffectOf(*harm->first, harm->second, seen);
       } else {
-        // The latest failed call is the likeliest, and one in the call itself comes before others.
+        // Order the suspects by likelihood: first the faults within the departing call, and then
+        // the other failed system calls, the latest first.
         for (const FailedCall* cause : causes) {
           seen.suspects.insert(seen.suspects.begin(),
                                cause->Effect(aftermath.OutcomesOf(*cause, seen)[0]));

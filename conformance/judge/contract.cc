@@ -38,7 +38,8 @@ Excuse ExcuseBy(const Fault& fault, std::string_view result) {
   if (!FailsCall(fault)) return Excuse::kNone;
   if (Allocates(fault.call)) return no_effect_if(result == kNoMemory);
   if (StandsFor(result, fault.number) || result == kLibrary) return Excuse::kOpenEffect;
-  // These two are statements about the map, which the library does not know to be true.
+  // A failed system call never excuses these two codes, because they make a claim about the keys
+  // that the library cannot know.
   const bool of_map = result == "CS_ERR_NOT_EXIST" || result == "CS_ERR_NO_SECTIONS";
   return HasCode(fault.number) || IsPossibleErrno(fault) || of_map ? Excuse::kNone
                                                                    : Excuse::kOpenCode;
@@ -131,8 +132,8 @@ bool Hits::IsForged(std::string_view code) const {
 }
 
 void NoteWhetherSlow(const Step& step, bool was_slow, Nanos waited_ns, Hits& hits) {
-  // libqb gives up the wait for a new connection at a signal. The page's words for
-  // CS_ERR_TRY_AGAIN are true then.
+  // libqb stops waiting for a new connection when a signal comes. That counts as a timeout, for
+  // which the manual page allows CS_ERR_TRY_AGAIN.
   const bool gave_up = MakesConnection(step.op) && hits.Has(DispatchRow::kSignal);
   hits.slow = gave_up || (was_slow && AsksService(step.op) && waited_ns >= kMillisecond);
 }

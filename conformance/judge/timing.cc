@@ -82,7 +82,7 @@ class CallTimer {
     if (action == ServiceAction::kStart) dead_until_ns_ = 0;
     if (action == ServiceAction::kStart) return;
     is_stopped_ = action == ServiceAction::kStop;
-    // What a stopped service had delayed may begin only now.
+    // Delays that were injected before or during a stop may only start when the service continues.
     slow_until_ns_ = std::max(slow_until_ns_, ExtendDeadline(now_ns_, all_delays_ns_));
   }
 
@@ -181,7 +181,8 @@ std::optional<Observation> JudgeTime(const History& history, const Operation& ca
     seen.detail =
         fmt::format("the call went on for {} after the service had died; expected at most {}",
                     FormatDuration(timer.after_death_ns()), FormatDuration(kLongestCall));
-    // This is how a dispatch is named that misses the death for good beside another one.
+    // If another thread dispatches on the same connection, use the situation and the outcome of a
+    // dispatch that never notices the service's death, so that one expectation covers both.
     const auto is_rival = [&](const Operation& other) {
       return SharesConnection(other, call) && other.step->op == Op::kDispatch &&
              other.task != call.task && other.returned > call.called;

@@ -427,7 +427,8 @@ class HistoryJudge {
       if (!RequireNothingPending(dispatch)) {
         return ReportMissedEvents(id, "callbacks left waiting", dispatch, "it left some pending");
       }
-      // It may have missed events that a fault delays or hides.
+      // The dispatch has taken all events of deleted trackers, unless a fault delays or hides
+      // events.
       if (event_delay_ns_ == 0 && !dispatch.hits.HasErrno()) {
         worlds_.ForEach([&](Linearization& world) { world.DropStaleEvents(dispatch.connection); });
       }

@@ -35,7 +35,8 @@ SituationId SituationOfKeptClause(const Call& call) {
                                               : StaleEventSituation(call.at_begin);
 }
 
-// Like SituationOfKeptClause, for a dispatch that ran callbacks. So there were not only stale events.
+// Like SituationOfKeptClause, for a dispatch that ran callbacks. So there were not only stale
+// events.
 SituationId SituationAfterCallbacks(const Call& call) {
   const SituationId met = SituationOfKeptClause(call);
   return met == kOnlyStale ? SituationId::kUsual : met;
@@ -168,7 +169,8 @@ void JudgeInvalidMode(const Call& call) {
 
 void JudgeByMode(RunState& state, const Call& call) {
   const int32_t mode = call.step->mode;
-  // Not each departure has a situation that shows these events, but each counts in their row.
+  // The dispatch counts in the row "deleted trackers" of the table if such events were pending,
+  // even if the situation of its observation does not mention them.
   if (call.at_begin.sure_stale_events > 0) call.hits().Add(DispatchRow::kDeletedTrackers);
   // A library may sleep before it repeats a call that has failed.
   const Nanos excused_ns =
@@ -239,7 +241,8 @@ void JudgeDispatch(RunState& state, const Call& call) {
   }
   const bool dead = call.surely_dead || call.died || state.service.SurelyDead(c.epoch);
   if (dead || (state.service.PerhapsDead(c.epoch) && call.result == "CS_ERR_LIBRARY")) {
-    // A connection that has failed for good after an errno says nothing about a death.
+    // If an injected errno has broken the connection, the service may be alive, so the dispatch
+    // does not count in the row "death".
     if (!c.had_failed_call || c.epoch != kNone) call.hits().Add(DispatchRow::kDeath);
     JudgeWithoutService(state, call);
   } else {

@@ -143,7 +143,9 @@ void LostEvents::Judge() {
   for (const auto& [event, passings] : passed_by_) {
     const Event& e = delivery_.events()[event];
     Passing& first = passings_[passings.front()];
-    // After a failed system call, an expectation may accept late events but no lost ones.
+    // Skip an event that is optional, or that a dispatch which returned early explains. After a
+    // failed system call the second excuse does not hold, because an expectation may accept late
+    // events there, but no lost ones.
     if (e.optional || (!first.connection->had_failed_call && IsExplainedByEarlyReturn(passings)))
       continue;
     if (IsOnlyLeftPending(e, passings, survey)) {
