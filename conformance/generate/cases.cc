@@ -89,8 +89,9 @@ std::vector<int64_t> SpreadCases(int64_t total, size_t properties) {
 std::vector<int64_t> SpreadCases(int64_t total, const std::vector<const Property*>& properties) {
   std::vector<int64_t> counts = SpreadCases(total, properties.size());
   const auto n = std::ssize(properties);
-  // Most tables come last, and would never get a part of the remainder. A small check has no
-  // case to spare for them.
+  // Most properties with a fixed table come last, and would never get a case of the remainder. So
+  // their share is rounded to the nearest number, unless the check has fewer than two cases for
+  // each property.
   const int64_t rounded = n == 0 || total < 2 * n ? 0 : (2 * total + n) / (2 * n);
   std::vector<size_t> generated;
   for (size_t i = 0; i < properties.size(); ++i) {

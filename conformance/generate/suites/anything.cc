@@ -18,7 +18,7 @@ class AnyCalls {
   // Connection 0 must be open.
   void Write(size_t most) {
     s_.Repeat(1, most, [this] {
-      // Most work is done on connection 0, so that it meets what was done before.
+      // Most calls use connection 0, so that they meet the trackers and iterators of earlier calls.
       const int32_t slot = s_.Pick({0, 0, 0, 0, 1, 1, 2, 3});
       if (!s_.OneIn(16) && slot != 0 && made_.insert(slot).second) s_.Add(Initialize(slot));
       const uint32_t topic = s_.Below(32);
@@ -59,7 +59,7 @@ class AnyCalls {
     const uint32_t call = s_.Below(10);
     if (call < 3) {
       s_.Add(IterInit(iterator, prefix, slot));
-      // Few later calls meet the same iterator on the same connection.
+      // Step the iterator at once, because few later calls pick the same iterator and connection.
       s_.AddTimes(s_.Below(3), IterNext(iterator, slot));
     } else {
       s_.Add(call < 9 ? IterNext(iterator, slot) : IterFinalize(iterator, slot));
@@ -77,7 +77,7 @@ class AnyCalls {
     } else if (call == 2) {
       if (s_.trackers() == 0) return;
       const int32_t tracker = s_.Between(0, s_.trackers() - 1);
-      // Otherwise few trackers have an event pending when they are deleted.
+      // Change a key first, or else few trackers would have an event pending when they are deleted.
       if (s_.OneIn(2)) s_.Add(ByPeer(Set("test.a", s_.AnyValue())));
       s_.Add(TrackDelete(tracker, s_.OneIn(4) ? slot : slots_of_trackers_[tracker]));
     } else if (call < 6) {

@@ -123,7 +123,7 @@ void Lengths(Script& s) {
 // Sets values that are too long for the map, and some that are too long for the transport.
 void SetOversizedValue(Script& s) {
   const ValueType type = s.Pick({ValueType::kBinary, ValueType::kString});
-  // None is between what a stock Linux carries over sockets and about a mebibyte.
+  // No size lies between Linux's default limit for a message on a socket and about a mebibyte.
   const size_t size = s.Pick({100'000U, 400'000U, kMebibyte - 700, kMebibyte, kMebibyte + 1,
                               2 * kMebibyte, 5 * kMebibyte});
   s.Connect();

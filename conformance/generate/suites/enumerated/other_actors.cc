@@ -18,7 +18,8 @@ using Plans = std::vector<SmallPlan>;
 bool IsPlain(const Plan& plan, const GenerateOptions& options) {
   constexpr size_t kMostSteps = 100;
   const auto is_plain = [&options](const Step* step) {
-    // A real daemon matters only for how it tells its trackers.
+    // With a real daemon these plans only test its notifications, so those that kill or stop it, or
+    // that have delayed steps, are left out.
     if (options.live && (step->op == Op::kService || step->after_ns)) return false;
     return step->op != Op::kSigaction && EffectOf(step->op) != OpEffect::kOfProcess;
   };
