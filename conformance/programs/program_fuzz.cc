@@ -12,8 +12,8 @@
 
 #include "conformance/programs/findings/reproduce.h"
 #include "conformance/programs/judges/judge_run.h"
-#include "conformance/programs/situations/all_situations.h"
 #include "conformance/programs/situations/further_reaction.h"
+#include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/trial_generator.h"
 #include "sim/core/fnv.h"

@@ -14,7 +14,7 @@
 #include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/responses.h"
 #include "conformance/programs/runs/subject.h"
-#include "conformance/programs/situations/stream.h"
+#include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"

@@ -1,5 +1,3 @@
-#include "conformance/programs/situations/bursts.h"
-
 #include <algorithm>
 #include <array>
 #include <map>
@@ -7,6 +5,7 @@
 
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/subject.h"
+#include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/waits.h"
 

@@ -1,9 +1,8 @@
-#include "conformance/programs/situations/degraded_clusters.h"
-
 #include <algorithm>
 #include <string>
 #include <utility>
 
+#include "conformance/programs/situations/situations.h"
 #include "sim/core/text.h"
 #include "sim/plan/corosync/configuration_file.h"
 

@@ -1,10 +1,9 @@
-#include "conformance/programs/situations/early_service.h"
-
 #include <algorithm>
 #include <array>
 #include <cerrno>
 #include <string>
 
+#include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/waits.h"
 #include "sim/core/text.h"

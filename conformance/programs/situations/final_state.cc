@@ -1,5 +1,3 @@
-#include "conformance/programs/situations/final_state.h"
-
 #include <algorithm>
 #include <cstddef>
 #include <map>
@@ -14,6 +12,7 @@
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/runs/responses.h"
 #include "conformance/programs/runs/statements.h"
+#include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
 #include "sim/core/lists.h"

@@ -1,11 +1,10 @@
-#include "conformance/programs/situations/new_keys.h"
-
 #include <algorithm>
 #include <set>
 #include <string>
 #include <utility>
 
 #include "conformance/judge/trace_lines.h"
+#include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/steps.h"
 
 namespace cmapsim {

@@ -1,5 +1,3 @@
-#include "conformance/programs/situations/other_keys.h"
-
 #include <algorithm>
 #include <array>
 #include <map>
@@ -14,6 +12,7 @@
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/processes.h"
 #include "conformance/programs/runs/script_errors.h"
+#include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/listings.h"
 #include "conformance/programs/trials/steps.h"
 #include "sim/core/lists.h"

@@ -1,7 +1,7 @@
-#include "conformance/programs/situations/other_keys.h"
-
 #include <fmt/format.h>
 #include <gtest/gtest.h>
+
+#include "conformance/programs/situations/situations.h"
 
 namespace cmapsim {
 inline namespace programs {

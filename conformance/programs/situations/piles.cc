@@ -1,4 +1,3 @@
-#include "conformance/programs/situations/piles.h"
 
 #include <algorithm>
 #include <map>
@@ -9,7 +8,7 @@
 #include <utility>
 
 #include "conformance/programs/runs/statements.h"
-#include "conformance/programs/situations/other_keys.h"
+#include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/steps.h"
 
 namespace cmapsim {

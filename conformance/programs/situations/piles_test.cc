@@ -1,10 +1,9 @@
-#include "conformance/programs/situations/piles.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include "conformance/programs/runs/statements.h"
-#include "conformance/programs/situations/all_situations.h"
+#include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/steps.h"
 
 namespace cmapsim {

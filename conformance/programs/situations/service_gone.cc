@@ -1,5 +1,3 @@
-#include "conformance/programs/situations/service_gone.h"
-
 #include <algorithm>
 #include <functional>
 #include <map>
@@ -9,6 +7,7 @@
 
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/subject.h"
+#include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/waits.h"

@@ -1,5 +1,3 @@
-#include "conformance/programs/situations/signals.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -12,6 +10,7 @@
 #include "conformance/programs/runs/history.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/runs/responses.h"
+#include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/skipped_points.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/waits.h"

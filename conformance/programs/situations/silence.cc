@@ -1,5 +1,3 @@
-#include "conformance/programs/situations/silence.h"
-
 #include <algorithm>
 #include <map>
 #include <string>
@@ -7,6 +5,7 @@
 
 #include "conformance/programs/runs/history.h"
 #include "conformance/programs/runs/lines.h"
+#include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/waits.h"
 #include "sim/core/value.h"

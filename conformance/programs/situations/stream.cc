@@ -1,10 +1,9 @@
-#include "conformance/programs/situations/stream.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "conformance/programs/runs/subject.h"
+#include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/steps.h"
 
 namespace cmapsim {

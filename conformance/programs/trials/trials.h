@@ -63,7 +63,7 @@ inline constexpr Nanos kSlowCallback = 22 * kMillisecond;
 
 // Tells whether the trial only starts the program with other keys, or in a degraded cluster.
 [[nodiscard]] bool IsOtherStart(const Trial& trial);
-// Returns the state of the cluster in a trial of situations/degraded_clusters.h, such as "without
+// Returns the state of the cluster in a trial of AddDegradedClusters, such as "without
 // quorum". Empty: it is no such trial.
 [[nodiscard]] std::string_view DegradationOf(const Trial& trial);
 // Tells whether the trial only starts the program with a key that is usually absent. Among the

@@ -1,19 +1,8 @@
-#include "conformance/programs/situations/all_situations.h"
+#include "conformance/programs/situations/situations.h"
 
 #include <utility>
 
 #include "conformance/programs/judges/judges.h"
-#include "conformance/programs/situations/bursts.h"
-#include "conformance/programs/situations/degraded_clusters.h"
-#include "conformance/programs/situations/early_service.h"
-#include "conformance/programs/situations/final_state.h"
-#include "conformance/programs/situations/new_keys.h"
-#include "conformance/programs/situations/other_keys.h"
-#include "conformance/programs/situations/piles.h"
-#include "conformance/programs/situations/service_gone.h"
-#include "conformance/programs/situations/signals.h"
-#include "conformance/programs/situations/silence.h"
-#include "conformance/programs/situations/stream.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
 
