@@ -1,4 +1,3 @@
-#include "conformance/programs/judges/judge_daemon.h"
 
 #include <algorithm>
 #include <iterator>

@@ -10,7 +10,6 @@
 
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/judges/library_fault.h"
-#include "conformance/programs/judges/sanitizer_stack.h"
 #include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/responses.h"
 #include "conformance/programs/runs/subject.h"
@@ -102,7 +101,7 @@ class OutcomeJudge {
     return JudgeLeft();
   }
 
-  // Judges a daemon's ending and handles. judge_daemon.h has the other rules.
+  // Judges a daemon's ending and handles. judge_daemon.cc has the other rules.
   MaybeFinding FindOfDaemon() {
     // A daemon's run lasts only minutes, so a full trace means that it spins.
     if (run_.ending.limit == RunLimit::kTrace) {

@@ -8,10 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/programs/judges/judge_daemon.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/judges/library_fault.h"
-#include "conformance/programs/judges/sanitizer_stack.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/situations/further_reaction.h"
 #include "conformance/programs/situations/situations.h"

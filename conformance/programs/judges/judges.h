@@ -127,6 +127,12 @@ void BlameSharedHandle(const Baseline& baseline, const Trial& trial, const Progr
 // status, or goes on. Both look as if the program had reported an error itself. Leaks do not count,
 // because the kernel frees the memory of a program that ends.
 [[nodiscard]] std::string SanitizerReport(std::string_view errors);
+// Tells whether the report (SanitizerReport) only tells of a signal that would have ended the
+// program anyway. Even a build for coverage has the runtime that prints such reports.
+[[nodiscard]] bool IsReportOfSignal(std::string_view report);
+// Returns the call stack of the run's first sanitizer report, in the form of ProgramOutcome::where.
+[[nodiscard]] std::string StackOfReport(const ProgramOutcome& run);
+
 // Finds a script whose callback ends with an exception. ctypes and cffi print it, and go on, so
 // that the script loses the change.
 [[nodiscard]] MaybeFinding JudgeCallback(const Baseline& baseline, const Trial& trial,
@@ -141,6 +147,15 @@ void BlameSharedHandle(const Baseline& baseline, const Trial& trial, const Progr
 // Finds a traceback, unless the baseline run has one too. `when`: " when app.limit changes".
 [[nodiscard]] MaybeFinding JudgeTraceback(const Baseline& baseline, const ProgramOutcome& run,
                                           const std::string& when);
+
+// --- judge_daemon.cc
+
+// Judges a run of a daemon (trials/daemon_trials.h) in which JudgeProgram has found nothing, by its
+// requests to corosync and by its processes. Its output is not used: real daemons log elsewhere,
+// and differently in each run. A daemon may end with an error when it loses corosync: its
+// supervisor starts it again. `runner` makes more runs to confirm a suspicion.
+[[nodiscard]] MaybeFinding JudgeDaemon(const Baseline& baseline, const Trial& trial,
+                                       const ProgramOutcome& run, ProgramRunner& runner);
 
 // --- expected.cc
 
