@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/programs/findings/share.h"
+#include "conformance/programs/findings/causes.h"
 #include "conformance/programs/runs/baseline.h"
 #include "conformance/programs/trials/trials.h"
 #include "sim/core/error_or.h"

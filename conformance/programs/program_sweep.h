@@ -18,8 +18,8 @@
 #include <string>
 #include <vector>
 
+#include "conformance/programs/findings/causes.h"
 #include "conformance/programs/findings/program_report.h"
-#include "conformance/programs/findings/share.h"
 #include "conformance/programs/runs/baseline.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/search/limits.h"

@@ -14,6 +14,7 @@
 
 #include "conformance/programs/judges/judge_program.h"
 #include "conformance/programs/runs/call_site.h"
+#include "conformance/programs/situations/further_reaction.h"
 #include "conformance/search/findings/finding.h"
 
 namespace cmapsim {
@@ -94,6 +95,14 @@ struct SortedCauses {
 // the same effect, or come from an error of the same call. Of the libraries' defects it removes
 // those that show such a defect, too. The ranks of `confirmed` decide, and not their order.
 [[nodiscard]] SortedCauses SortOut(std::vector<ProgramCause> confirmed);
+
+// The intermediate results of one shard, which the merge of all shards needs. Which causes are one
+// defect, and so their ids, can be decided only over all shards.
+struct ProgramShare {
+  std::vector<ProgramCause> causes = {};  // before SortOut
+  std::vector<LateChangeRun> further = {};
+  bool needs_further = true;  // false: the program is known not to react
+};
 
 // Returns a text that is equal for findings of the same cause.
 [[nodiscard]] std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run,

@@ -13,8 +13,8 @@
 #include <string>
 #include <string_view>
 
+#include "conformance/programs/findings/causes.h"
 #include "conformance/programs/findings/program_report.h"
-#include "conformance/programs/findings/share.h"
 #include "conformance/programs/report/recorded_search.h"
 #include "conformance/sweep/sweep.h"
 

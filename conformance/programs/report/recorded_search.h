@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "conformance/programs/findings/share.h"
+#include "conformance/programs/findings/causes.h"
 #include "conformance/report/identity.h"
 #include "conformance/report/outcome.h"
 #include "conformance/search/target_report.h"

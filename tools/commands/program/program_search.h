@@ -14,8 +14,8 @@
 #include <string>
 #include <vector>
 
+#include "conformance/programs/findings/causes.h"
 #include "conformance/programs/findings/program_report.h"
-#include "conformance/programs/findings/share.h"
 #include "conformance/programs/runner/world_program.h"
 #include "conformance/programs/runs/baseline.h"
 #include "sim/core/error_or.h"
