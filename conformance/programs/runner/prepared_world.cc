@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "conformance/programs/runner/executable.h"
 #include "conformance/programs/runner/program_file.h"
 #include "conformance/programs/runner/program_kind.h"
 #include "sim/world/environment.h"

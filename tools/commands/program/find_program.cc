@@ -1,6 +1,6 @@
 #include "tools/commands/program/find_program.h"
 
-#include "conformance/programs/runner/executable.h"
+#include "conformance/programs/runner/program_file.h"
 #include "tools/commands/core/options/nearest.h"
 
 namespace cmapsim {

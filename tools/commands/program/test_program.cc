@@ -6,7 +6,7 @@
 #include <fstream>
 #include <map>
 
-#include "conformance/programs/runner/executable.h"
+#include "conformance/programs/runner/program_file.h"
 #include "conformance/programs/runner/program_kind.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/machine/runfiles.h"
