@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "conformance/programs/trials/steps.h"
+
 namespace cmapsim {
 inline namespace programs {
 namespace {
@@ -17,28 +19,11 @@ constexpr const char* kNewHandle =
     "libqb.so.0:qb_hdb_handle_create libcmap.so.4:cmap_initialize app+0x10";
 constexpr const char* kOwn = "app+0x20";
 
-Fault NoMemory() {
-  Fault fault;
-  fault.kind = FaultKind::kHostErrno;
-  fault.call = LibcCall::malloc;
-  fault.number = ENOMEM;
-  return fault;
-}
-
-Fault LateLock() {
-  Fault fault;
-  fault.kind = FaultKind::kHostDelay;
-  fault.call = LibcCall::pthread_spin_lock;
-  return fault;
-}
-
-Fault Terminated() {
-  Fault fault;
-  fault.kind = FaultKind::kHostSignal;
-  fault.call = LibcCall::send;
-  fault.number = SIGTERM;
-  return fault;
-}
+constexpr Fault kNoMemory = {
+    .kind = FaultKind::kHostErrno, .call = LibcCall::malloc, .number = ENOMEM};
+constexpr Fault kLateLock = {.kind = FaultKind::kHostDelay, .call = LibcCall::pthread_spin_lock};
+constexpr Fault kTerminated = {
+    .kind = FaultKind::kHostSignal, .call = LibcCall::send, .number = SIGTERM};
 
 struct Row {
   const char* what;
@@ -52,27 +37,27 @@ struct Row {
 
 TEST(LibraryFault, TellsWhoseDefectItIs) {
   const std::vector<Row> rows = {
-      {"libqb crashes by itself", FindingKind::kCrash, NoMemory(), kInitialize,
+      {"libqb crashes by itself", FindingKind::kCrash, kNoMemory, kInitialize,
        "libqb.so.0:qb_array_index libcmap.so.4:cmap_initialize app+0x10", "", true},
-      {"the program crashes after an error of libcmap", FindingKind::kCrash, NoMemory(),
-       kInitialize, "libc.so.6:strlen app+0x30", "", false},
-      {"the program freed twice, and libqb allocates", FindingKind::kCrash, NoMemory(), kInitialize,
+      {"the program crashes after an error of libcmap", FindingKind::kCrash, kNoMemory, kInitialize,
+       "libc.so.6:strlen app+0x30", "", false},
+      {"the program freed twice, and libqb allocates", FindingKind::kCrash, kNoMemory, kInitialize,
        "libc.so.6:abort libqb.so.0:qb_ipcc_connect libcmap.so.4:cmap_initialize app+0x10",
        "malloc(): unaligned tcache chunk detected\n", false},
-      {"libcmap copies from memory that the program never got", FindingKind::kCrash, NoMemory(),
+      {"libcmap copies from memory that the program never got", FindingKind::kCrash, kNoMemory,
        kOwn, "libc.so.6:memcpy libcmap.so.4:cmap_set app+0x30", "", false},
-      {"libcmap copies from memory that it never got", FindingKind::kCrash, NoMemory(),
+      {"libcmap copies from memory that it never got", FindingKind::kCrash, kNoMemory,
        "libcmap.so.4:cmap_get app+0x30", "libc.so.6:memcpy libcmap.so.4:cmap_get app+0x30", "",
        true},
-      {"libcmap reads the pointer that an earlier call has not set", FindingKind::kCrash,
-       NoMemory(), "libcmap.so.4:cmap_get_string app+0x20",
+      {"libcmap reads the pointer that an earlier call has not set", FindingKind::kCrash, kNoMemory,
+       "libcmap.so.4:cmap_get_string app+0x20",
        "libc.so.6:strlen libcmap.so.4:cmap_set_string app+0x30", "", false},
-      {"a handler calls libcmap, which is at work", FindingKind::kCrash, Terminated(), kInitialize,
+      {"a handler calls libcmap, which is at work", FindingKind::kCrash, kTerminated, kInitialize,
        "libcmap.so.4:cmap_finalize app+0x40 libqb.so.0:qb_ipcc_send libcmap.so.4:cmap_get app+0x10",
        "", false},
-      {"libcmap waits for ever", FindingKind::kWaits, NoMemory(), kInitialize,
+      {"libcmap waits for ever", FindingKind::kWaits, kNoMemory, kInitialize,
        "libqb.so.0:qb_ipcc_recv libcmap.so.4:cmap_get app+0x30", "", true},
-      {"the program waits for ever", FindingKind::kWaits, NoMemory(), kOwn,
+      {"the program waits for ever", FindingKind::kWaits, kNoMemory, kOwn,
        "libqb.so.0:qb_ipcc_recv libcmap.so.4:cmap_dispatch app+0x30", "", false},
       {"the program waits for a message that was refused",
        FindingKind::kWaits,
@@ -81,22 +66,21 @@ TEST(LibraryFault, TellsWhoseDefectItIs) {
        "libqb.so.0:qb_ipcc_recv libcpg.so.4:cpg_dispatch app+0x30",
        "",
        false},
-      {"the loop of libqb lost a signal", FindingKind::kNoEnd, NoMemory(),
+      {"the loop of libqb lost a signal", FindingKind::kNoEnd, kNoMemory,
        "libqb.so.0+0x1 libqb.so.0:qb_loop_run app+0x50",
        "libqb.so.0+0x2 libqb.so.0:qb_loop_run app+0x50", "", true},
-      {"the loop of libqb waits after an error of the program", FindingKind::kNoEnd, NoMemory(),
+      {"the loop of libqb waits after an error of the program", FindingKind::kNoEnd, kNoMemory,
        kOwn, "libqb.so.0+0x2 libqb.so.0:qb_loop_run app+0x50", "", false},
-      {"libqb calls a null pointer", FindingKind::kCrash, NoMemory(),
+      {"libqb calls a null pointer", FindingKind::kCrash, kNoMemory,
        "libqb.so.0:qb_loop_create app+0x50", "libc.so.6+0x3c050", "", true},
-      {"the program calls a null pointer", FindingKind::kCrash, NoMemory(), kOwn,
+      {"the program calls a null pointer", FindingKind::kCrash, kNoMemory, kOwn,
        "libc.so.6+0x3c050", "", false},
-      {"libqb has no table of handles", FindingKind::kStopped, NoMemory(), kNewHandle, "", "",
-       true},
-      {"libqb is only late with a handle", FindingKind::kStopped, LateLock(), kNewHandle, "", "",
+      {"libqb has no table of handles", FindingKind::kStopped, kNoMemory, kNewHandle, "", "", true},
+      {"libqb is only late with a handle", FindingKind::kStopped, kLateLock, kNewHandle, "", "",
        false},
-      {"the program leaves a connection", FindingKind::kLeftOpen, NoMemory(), kOwn, "", "", false},
+      {"the program leaves a connection", FindingKind::kLeftOpen, kNoMemory, kOwn, "", "", false},
       {"a wrong answer is never the libraries' for want of memory", FindingKind::kWrongAnswer,
-       NoMemory(), "libcmap.so.4:cmap_get app+0x30", "", "", false}};
+       kNoMemory, "libcmap.so.4:cmap_get app+0x30", "", "", false}};
   for (const Row& row : rows) {
     SCOPED_TRACE(row.what);
     Trial trial;
@@ -116,7 +100,7 @@ TEST(LibraryFault, IsOnlyWhatAFailedConnectionHasLeftOpen) {
     run.injected = {kInitialize};
     run.trace = "0 > 0 initialize\n0 | socket 1 result=3\n0 * 0 injected\n" + calls +
                 "0 < 0 CS_ERR_NO_MEMORY\n0 | left " + left + "\n0 = exit 0\n";
-    return !LibraryFault(Baseline(), {{NoMemory()}, {}}, run, FindingKind::kLeftOpen).empty();
+    return !LibraryFault(Baseline(), {{kNoMemory}, {}}, run, FindingKind::kLeftOpen).empty();
   };
   EXPECT_TRUE(blames_library("", "fds=1 connections=0"));
   EXPECT_FALSE(blames_library("0 | close 3 result=0\n", "fds=1 connections=0"));
@@ -124,10 +108,7 @@ TEST(LibraryFault, IsOnlyWhatAFailedConnectionHasLeftOpen) {
 }
 
 TEST(LibraryFault, IsASilentDeadConnectionOnlyOverSockets) {
-  Trial trial;
-  trial.steps.resize(1);
-  trial.steps.front().op = Op::kService;
-  trial.steps.front().action = ServiceAction::kKill;
+  const Trial trial = {{}, {ServiceAt(ServiceAction::kKill, 0)}};
   Baseline baseline;
   EXPECT_EQ(LibraryFault(baseline, trial, {}, FindingKind::kNoRecovery), "");
   baseline.plan.transport = Transport::kSocket;

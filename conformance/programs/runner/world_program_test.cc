@@ -17,45 +17,6 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-struct ProgramRow {
-  std::string name;
-  std::string program;
-  std::vector<std::string> arguments;
-  std::string plan;
-};
-
-std::vector<ProgramRow> ProgramRows() {
-  return {{"lists", "/usr/sbin/corosync-cmapctl", {}, ""},
-          {"fails",
-           "/usr/sbin/corosync-cmapctl",
-           {"-g", "totem.version"},
-           "faults: [{fault: host.malloc.errno, errno: ENOMEM, nth: 9}]\n"},
-          {"tracks",
-           "/usr/sbin/corosync-cmapctl",
-           {"-t", "a."},
-           "transport: socket\nsteps: [{op: set, by: peer, after: 1h, key: a.b, value: uint8:1}, "
-           "{op: service, action: kill, after: 2h}]\n"},
-          {"watches",
-           "fixtures/programs/wrong/watcher_right",
-           {},
-           "steps: [{op: signal, signal: SIGTERM, after: 1h}]\n"}};
-}
-
-struct SnapshotRow {
-  std::string name;
-  std::string program;
-  std::vector<std::string> arguments;
-  std::string snapshot;
-  int64_t before = 0;  // at least this many faults are injected before the snapshot
-};
-
-std::vector<SnapshotRow> SnapshotRows() {
-  return {{"gets", "/usr/sbin/corosync-cmapctl", {"-g", "totem.version"}, "first-cmap-call"},
-          {"watches", "fixtures/programs/wrong/watcher_right", {}, "first-cmap-call"},
-          {"joins", "fixtures/programs/joins_threads", {}, "first-cmap-call"},
-          {"serves", "fixtures/programs/snapshots", {}, "BeginWork", 4}};
-}
-
 // Steps and faults of plans. Each fault is injected at its first points, and some of these come
 // before the snapshot.
 std::vector<std::string> EarlyFaults() {
@@ -69,14 +30,6 @@ std::vector<std::string> EarlyFaults() {
     }
   }
   return plans;
-}
-
-// Scripts that could harm the process that runs them, each with its expected ending.
-std::vector<std::pair<std::string, std::string>> HarmfulScripts() {
-  return {{"while :; do :; done", "hang"},
-          {"sleep 100 & sleep 100 & exit 3", "exit 3"},
-          {"while :; do echo 0123456789012345678901234567890123456789; done", "limit output"},
-          {"kill -SEGV $$", "crash SIGSEGV"}};
 }
 
 using enum SnapshotPoint;
@@ -122,13 +75,32 @@ ProgramOutcome ExpectAsAfresh(WorldProgram& program, const Plan& plan, int times
 }
 
 TEST(WorldProgram, RunsFromMainAreAsInANewWorld) {
-  std::vector<ProgramRow> rows = ProgramRows();
-  rows.push_back(
+  struct Row {
+    std::string name;
+    std::string program;
+    std::vector<std::string> arguments;
+    std::string plan;
+  };
+  const std::vector<Row> rows = {
+      {"lists", "/usr/sbin/corosync-cmapctl", {}, ""},
+      {"fails",
+       "/usr/sbin/corosync-cmapctl",
+       {"-g", "totem.version"},
+       "faults: [{fault: host.malloc.errno, errno: ENOMEM, nth: 9}]\n"},
+      {"tracks",
+       "/usr/sbin/corosync-cmapctl",
+       {"-t", "a."},
+       "transport: socket\nsteps: [{op: set, by: peer, after: 1h, key: a.b, value: uint8:1}, "
+       "{op: service, action: kill, after: 2h}]\n"},
+      {"watches",
+       "fixtures/programs/wrong/watcher_right",
+       {},
+       "steps: [{op: signal, signal: SIGTERM, after: 1h}]\n"},
       {"reads",
        "/bin/sh",
        {"-c", "read a; cd /run; echo $a >>f; cat f; corosync-cmapctl -s a.b u8 $a; sleep 9 &"},
-       "steps: [{op: input, value: 'string:\"7\"'}]\n"});
-  for (const ProgramRow& row : rows) {
+       "steps: [{op: input, value: 'string:\"7\"'}]\n"}};
+  for (const Row& row : rows) {
     SCOPED_TRACE(row.name);
     const auto program = Make(row.program, row.arguments);
     ExpectAsAfresh(*program, PlanOf(row.plan), 3);
@@ -177,8 +149,19 @@ TEST(WorldProgram, AProgramThatCannotGoBackStartsAnew) {
 }
 
 TEST(WorldProgram, RunsFromTheMiddleAreAsInANewWorld) {
-  for (const SnapshotRow& row : SnapshotRows()) {
-    SCOPED_TRACE(row.name);
+  struct Row {
+    std::string program;
+    std::vector<std::string> arguments;
+    std::string snapshot;
+    int64_t before = 0;  // at least this many faults are injected before the snapshot
+  };
+  const std::vector<Row> rows = {
+      {"/usr/sbin/corosync-cmapctl", {"-g", "totem.version"}, kFirstCmapCall},
+      {"fixtures/programs/wrong/watcher_right", {}, kFirstCmapCall},
+      {"fixtures/programs/joins_threads", {}, kFirstCmapCall},
+      {"fixtures/programs/snapshots", {}, "BeginWork", 4}};
+  for (const Row& row : rows) {
+    SCOPED_TRACE(row.program);
     const auto program = Make(row.program, row.arguments, row.snapshot);
     for (const std::string& faults : EarlyFaults()) {
       SCOPED_TRACE(faults);
@@ -258,8 +241,12 @@ TEST(WorldProgram, RunsFromMainIfNoLaterSnapshotIsPossible) {
 }
 
 TEST(WorldProgram, SurvivesHarmfulPrograms) {
-  auto rows = HarmfulScripts();
-  rows.emplace_back("kill -KILL $$", "crash SIGKILL");
+  const std::vector<std::pair<std::string, std::string>> rows = {
+      {"while :; do :; done", "hang"},
+      {"sleep 100 & sleep 100 & exit 3", "exit 3"},
+      {"while :; do echo 0123456789012345678901234567890123456789; done", "limit output"},
+      {"kill -SEGV $$", "crash SIGSEGV"},
+      {"kill -KILL $$", "crash SIGKILL"}};
   for (const auto& [script, ending] : rows) {
     SCOPED_TRACE(script);
     const auto shell =
