@@ -6,17 +6,16 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include <array>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
 #include <functional>
-#include <sstream>
 #include <string>
 #include <vector>
 
+#include "sim/core/process/files.h"
 #include "sim/world/corosync/local/daemon.h"
 #include "sim/world/sandbox/sandbox.h"
 
@@ -53,12 +52,7 @@ std::vector<Surroundings> AllSurroundings() {
           {"WorldUnderSupervisor", WithoutNamespaces() + UnderSupervisor(), false, false, true}};
 }
 
-std::string ReadFile(const std::string& path) {
-  std::ifstream file(path);
-  std::ostringstream text;
-  text << file.rdbuf();
-  return text.str();
-}
+std::string ContentOfFile(const std::string& path) { return ReadWhole(path).value_or(""); }
 
 struct Result {
   int status;
@@ -70,7 +64,7 @@ Result Execute(const std::string& command) {
   const std::string out = testing::TempDir() + "/out";
   const std::string err = testing::TempDir() + "/err";
   const int status = std::system((command + " >" + out + " 2>" + err + " </dev/null").c_str());
-  return {WEXITSTATUS(status), ReadFile(out), ReadFile(err)};
+  return {WEXITSTATUS(status), ContentOfFile(out), ContentOfFile(err)};
 }
 
 std::string Simulated(const Surroundings& surroundings, const std::string& command) {
@@ -83,12 +77,12 @@ struct Way {
   std::string command;  // sets KEY
 };
 
-// A script of one line, after its first.
+// Writes a script that sets the key in its argument, and returns the command that runs it.
 std::string Script(const std::string& name, const std::string& interpreter) {
   const std::string path = testing::TempDir() + "/" + name;
-  std::ofstream(path) << "#!" << interpreter << "\ncorosync-cmapctl -s KEY u8 1\n";
+  std::ofstream(path) << "#!" << interpreter << "\ncorosync-cmapctl -s $1 u8 1\n";
   chmod(path.c_str(), 0755);
-  return path;
+  return path + " KEY";
 }
 
 std::vector<Way> Ways() {
@@ -117,15 +111,6 @@ std::vector<Way> Ways() {
 }
 
 std::string WithKey(std::string command, const std::string& key) {
-  // A script has the key in itself.
-  if (command.find("KEY") == command.npos) {
-    std::string text = ReadFile(command);
-    text.replace(text.find("KEY"), 3, key);
-    command += "." + key;
-    std::ofstream(command) << text;
-    chmod(command.c_str(), 0755);
-    return command;
-  }
   for (size_t at = 0; (at = command.find("KEY", at)) != command.npos;) command.replace(at, 3, key);
   return command;
 }
@@ -204,7 +189,7 @@ class Client {
     pipe_ =
         popen(("echo $$ >" + file + "; exec corosync-cmapctl -t test. >/dev/null").c_str(), "w");
     std::string pid;
-    while (!pid.ends_with('\n')) pid = ReadFile(file);
+    while (!pid.ends_with('\n')) pid = ContentOfFile(file);
     part_of_names_ = "-" + pid.substr(0, pid.size() - 1) + "-";
   }
   ~Client() {

@@ -9,12 +9,12 @@
 #include <algorithm>
 #include <array>
 #include <cstdio>
-#include <filesystem>
-#include <memory>
-#include <optional>
+#include <fstream>
 #include <sstream>
 #include <string>
+#include <utility>
 
+#include "sim/plan/plan.h"
 #include "sim/world/corosync/local/daemon.h"
 #include "sim/world/sandbox/sandbox.h"
 
@@ -55,41 +55,25 @@ class RunLiveTest : public testing::TestWithParam<Transport> {
 
   static std::string Simulated(const std::string& program) {
     const std::string plan = testing::TempDir() + "/transport.yaml";
-    FILE* const file = fopen(plan.c_str(), "w");
-    if (file == nullptr) return "cannot write " + plan;
-    std::fputs(GetParam() == Transport::kShm ? "cmapsim: 1\n" : "cmapsim: 1\ntransport: socket\n",
-               file);
-    fclose(file);
+    std::ofstream(plan) << "cmapsim: 1\ntransport: " << TransportName(GetParam()) << "\n";
     return OutputOf("tools/cmapsim run --plan=" + plan + " -- " + program);
   }
 };
 
-TEST_P(RunLiveTest, AClientThatWaitsWithEpollPrintsTheSame) {
-  const std::string program = "fixtures/programs/epoll_watcher";
-  const std::string live = Live(program);
-  EXPECT_NE(live.find("9 events\nstatus 0\n"), live.npos) << live;
-  EXPECT_EQ(Simulated(program), live);
-}
-
-TEST_P(RunLiveTest, CmapsDescriptorAnswersTheSame) {
-  const std::string program = "fixtures/programs/cmap_descriptor";
-  const std::string live = Live(program);
-  EXPECT_NE(live.find("SO_PEERCRED: 0, "), live.npos) << live;
-  EXPECT_EQ(Simulated(program), live);
-}
-
-TEST_P(RunLiveTest, AProgramThatClosesAllDescriptorsPrintsTheSame) {
-  const std::string program = "fixtures/programs/close_range";
-  const std::string live = Live(program);
-  EXPECT_NE(live.find("get: 1\nstatus 0\n"), live.npos) << live;
-  EXPECT_EQ(Simulated(program), live);
-}
-
-TEST_P(RunLiveTest, AProgramAndItsChildrenHearOfEachOther) {
-  const std::string program = "fixtures/programs/sharing " + testing::TempDir() + "/socket";
-  const std::string live = Live(program);
-  EXPECT_NE(live.find("heard of test.a: event 4, value 1\n"), live.npos) << live;
-  EXPECT_EQ(Simulated(program), live);
+TEST_P(RunLiveTest, ProgramsPrintTheSame) {
+  // Each program has a text that shows that it has done its work.
+  const std::pair<std::string, std::string> rows[] = {
+      {"epoll_watcher", "9 events\nstatus 0\n"},
+      {"cmap_descriptor", "SO_PEERCRED: 0, "},
+      {"close_range", "get: 1\nstatus 0\n"},
+      {"sharing " + testing::TempDir() + "/socket", "heard of test.a: event 4, value 1\n"}};
+  for (const auto& [name, text] : rows) {
+    SCOPED_TRACE(name);
+    const std::string program = "fixtures/programs/" + name;
+    const std::string live = Live(program);
+    EXPECT_NE(live.find(text), live.npos) << live;
+    EXPECT_EQ(Simulated(program), live);
+  }
 }
 
 // What a daemon shows of its machine and of what was before: keys, or the beginnings of keys.
@@ -119,7 +103,7 @@ std::string FirstDifference(const std::string& left, const std::string& right) {
 TEST_P(RunLiveTest, CorosyncCmapctlPrintsTheSameWhenServed) {
   const std::string program = "bash fixtures/cmapctl/run_lines.sh fixtures/cmapctl/lines.txt";
   const std::string live = Live(program);
-  const std::string transport = GetParam() == Transport::kShm ? "shm" : "socket";
+  const std::string transport(TransportName(GetParam()));
   const std::string served =
       OutputOf("tools/cmapsim serve --transport=" + transport + " -- " + program);
   constexpr int kLines = 100;
