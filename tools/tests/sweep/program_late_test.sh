@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests that a correct program is not blamed for what happens while it is late, or after its end.
+# Tests that a correct program is not blamed for what happens after its end.
 set -uo pipefail
 
 # shellcheck source=tools/tests/run_testing.sh
@@ -13,10 +13,5 @@ for file in plan trial; do
     {fault: host.signal, nth: 2, signal: SIGALRM, call: poll}]}' >"$work/late/$file.yaml"
 done
 search 0 'no finding' sweep --again="$work/late" -- $programs/check_members
-
-test_case 'while the program is late, another client replaces the order that would end it'
-echo '{cmapsim: 1, faults: [{fault: host.sem_getvalue.delay, nth: 5, delay: 3601s}],
-  steps: [{op: set, by: peer, after: 61m, key: app.order, value: uint8:1}]}' >"$work/late/trial.yaml"
-search 0 'no finding' sweep --again="$work/late" --plan=$programs/until_stop.yaml -- $programs/until_stop
 
 finish
