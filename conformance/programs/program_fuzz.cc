@@ -18,7 +18,7 @@
 #include "conformance/programs/trials/trial_generator.h"
 #include "sim/core/fnv.h"
 #include "sim/core/lists.h"
-#include "sim/plan/trace/trace.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -8,7 +8,6 @@
 
 #include "conformance/programs/findings/reproduce.h"
 #include "conformance/programs/judges/judge_run.h"
-#include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/processes.h"
 #include "conformance/programs/runs/subject.h"
 #include "conformance/programs/situations/further_reaction.h"
@@ -16,7 +15,6 @@
 #include "conformance/programs/trials/daemon_sample.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/skipped_points.h"
-#include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/text.h"

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "conformance/programs/findings/divergence.h"
-#include "conformance/programs/runs/lines.h"
 #include "sim/core/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"

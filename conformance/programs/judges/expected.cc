@@ -8,7 +8,6 @@
 #include "conformance/judge/trace_lines.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/judges/library_fault.h"
-#include "conformance/programs/runs/lines.h"
 #include "conformance/programs/runs/subject.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/steps.h"
@@ -16,7 +15,6 @@
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/plan/trace/line.h"
-#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -9,7 +9,7 @@
 #include "conformance/programs/runs/responses.h"
 #include "conformance/programs/trials/steps.h"
 #include "sim/core/value.h"
-#include "sim/plan/trace/trace.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -13,7 +13,6 @@
 #include "conformance/programs/trials/steps.h"
 #include "sim/core/value.h"
 #include "sim/plan/fault.h"
-#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -16,7 +16,7 @@
 #include "sim/core/time.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
-#include "sim/plan/trace/trace.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -18,7 +18,7 @@
 #include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/plan/plan_codec.h"
-#include "sim/plan/trace/trace.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -15,7 +15,6 @@
 #include "conformance/programs/runner/locator.h"
 #include "conformance/programs/runner/written_files.h"
 #include "conformance/programs/trials/daemon_trials.h"
-#include "conformance/sweep/points.h"
 #include "sim/core/text.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/trace/line.h"

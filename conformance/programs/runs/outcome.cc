@@ -1,6 +1,5 @@
 #include "conformance/programs/runs/outcome.h"
 
-#include <csignal>
 #include <map>
 #include <utility>
 

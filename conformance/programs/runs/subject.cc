@@ -5,7 +5,6 @@
 
 #include "conformance/programs/judges/expected.h"
 #include "conformance/programs/runs/call_site.h"
-#include "conformance/programs/runs/lines.h"
 #include "conformance/programs/runs/vocabulary.h"
 #include "conformance/search/findings/finding.h"
 #include "sim/core/lists.h"

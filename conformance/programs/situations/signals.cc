@@ -9,7 +9,6 @@
 
 #include "conformance/programs/runs/history.h"
 #include "conformance/programs/runs/lines.h"
-#include "conformance/programs/runs/responses.h"
 #include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/skipped_points.h"
 #include "conformance/programs/trials/steps.h"

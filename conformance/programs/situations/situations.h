@@ -1,5 +1,6 @@
 // The trials of this directory, and their judges. Each trial brings a program into a difficult
-// situation, such as a burst of changes. A sweep and a fuzzing run them in addition to single faults.
+// situation, such as a burst of changes. A sweep and a fuzzing run them in addition to single
+// faults.
 #pragma once
 
 #include <string>

@@ -10,12 +10,11 @@
 #include <utility>
 
 #include "conformance/programs/runs/daemon_life.h"
-#include "conformance/programs/runs/lines.h"
 #include "conformance/programs/trials/steps.h"
 #include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/plan/host_calls.h"
-#include "sim/plan/trace/trace.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

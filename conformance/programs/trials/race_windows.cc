@@ -17,7 +17,7 @@
 #include "sim/core/text.h"
 #include "sim/core/value.h"
 #include "sim/plan/operations.h"
-#include "sim/plan/trace/trace.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -12,7 +12,6 @@
 #include "sim/core/value.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/trace/line.h"
-#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace programs {

@@ -15,7 +15,6 @@
 #include "sim/core/error_or.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/text.h"
-#include "sim/plan/yaml/plan_yaml.h"
 #include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/search/plan_directory.h"
 #include "tools/commands/plan_options.h"
