@@ -24,10 +24,10 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-uint64_t Mix(uint64_t a, uint64_t b) { return FnvStep(a, std::rotl(b, 29)); }
+uint64_t MixHashes(uint64_t a, uint64_t b) { return FnvStep(a, std::rotl(b, 29)); }
 
 // Returns an error as it is, and an empty text for every other result.
-std::string_view OutcomeIn(std::string_view rest) {
+std::string_view ErrorResultIn(std::string_view rest) {
   const std::string_view result = FieldIn(rest, "result");
   return result.starts_with('-') ? result : std::string_view();
 }
@@ -42,14 +42,14 @@ std::vector<uint64_t> FeaturesOf(const ProgramOutcome& run) {
   for (std::string_view trace = run.trace; !trace.empty();) {
     const TraceLine line = TakeLine(trace);
     if (line.mark != '|') continue;
-    const uint64_t call = Fnv(OutcomeIn(line.rest), Fnv(line.Word(0)));
-    ++pairs[Mix(before, call)];
+    const uint64_t call = Fnv(ErrorResultIn(line.rest), Fnv(line.Word(0)));
+    ++pairs[MixHashes(before, call)];
     before = call;
   }
   std::vector<uint64_t> features;
   features.reserve(pairs.size() + run.injected.size() + run.edges.size() + 1);
   for (const auto& [pair, count] : pairs) {
-    features.push_back(Mix(pair, static_cast<uint64_t>(std::bit_width(count))));
+    features.push_back(MixHashes(pair, static_cast<uint64_t>(std::bit_width(count))));
   }
   for (const std::string& place : run.injected) features.push_back(Fnv(place));
   for (const std::string& edge : run.edges) features.push_back(Fnv(edge));
@@ -89,12 +89,12 @@ class Fuzzer {
   ErrorOr<ProgramFuzzReport> Run() {
     for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
       if (TransportFor(transport) != transport) continue;
-      if (auto made = MakeGround(transport); !made) return Error(made.error());
+      if (auto made = PrepareTransport(transport); !made) return Error(made.error());
     }
     report_.baseline = grounds_.at(given_.transport).baseline;
     for (ProgramFinding& finding : FindingsOfBaseline(report_.baseline)) {
       Result result = {.run = report_.baseline.run, .finding = std::move(finding)};
-      TakeFinding({{}, given_.transport}, result);
+      RecordFinding({{}, given_.transport}, result);
     }
     std::vector<FuzzCase> round = GenerateRound();
     do {
@@ -111,7 +111,7 @@ class Fuzzer {
     return options_.baseline.real_corosync ? given_.transport : wanted;
   }
 
-  ErrorOr<void> MakeGround(Transport transport) {
+  ErrorOr<void> PrepareTransport(Transport transport) {
     Plan plan = given_;
     plan.transport = transport;
     auto baseline = MakeBaseline(plan, *runners_.front(), options_.baseline);
@@ -178,7 +178,8 @@ class Fuzzer {
     std::vector<Result> results(round.size());
     InThreads(round.size(), runners_.size(),
               [&](size_t job, size_t i) { results[i] = RunCase(round[i], i, *runners_[job]); });
-    for (size_t i = 0; i < round.size() && report_.problem.empty(); ++i) Take(round[i], results[i]);
+    for (size_t i = 0; i < round.size() && report_.problem.empty(); ++i)
+      RecordResult(round[i], results[i]);
   }
 
   Result RunCase(const FuzzCase& one, size_t index, ProgramRunner& runner) {
@@ -205,7 +206,7 @@ class Fuzzer {
     return result;
   }
 
-  void Take(const FuzzCase& one, Result& result) {
+  void RecordResult(const FuzzCase& one, Result& result) {
     report_.problem = result.problem;
     if (!report_.problem.empty()) return;
     FuzzState& state = report_.state;
@@ -218,13 +219,13 @@ class Fuzzer {
       corpus_.push_back(one);
       watch_.Keep(one);
     }
-    if (result.finding) return TakeFinding(one, result);
+    if (result.finding) return RecordFinding(one, result);
     if (result.why_not_judged.empty()) return;
     AddIfNew(std::string(result.why_not_judged), report_.baseline.told);
     ++state.not_judged;
   }
 
-  void TakeFinding(const FuzzCase& one, Result& result) {
+  void RecordFinding(const FuzzCase& one, Result& result) {
     // This check comes before shrinking, because most findings come again and again.
     if (!met_.insert(CauseKey(*result.finding, result.run, one.trial)).second) return;
     ProgramCause cause;
@@ -234,7 +235,7 @@ class Fuzzer {
     Confirm(cause, grounds_.at(one.transport).baseline,
             {*runners_.front(), options_.baseline, given});
     if (cause.finding.library.empty() && !cause.repeated) {
-      report_.baseline.told.push_back(NotRepeated(cause));
+      report_.baseline.told.push_back(NoteOnUnrepeatedCause(cause));
       return;
     }
     cause.key = CauseKey(cause.finding, cause.run, cause.trial);

@@ -32,7 +32,7 @@ constexpr size_t kRankOfFurther = size_t{1} << 31;
 constexpr size_t kRankOfPairs = size_t{1} << 52;
 
 // Returns the parts of a run that distinguish causes, as if only the `nth` fault had been injected.
-ProgramOutcome InjectedAt(const ProgramOutcome& run, size_t nth) {
+ProgramOutcome WithOnlyInjection(const ProgramOutcome& run, size_t nth) {
   ProgramOutcome one;
   one.where = run.where;
   if (nth < run.injected.size()) one.injected.push_back(run.injected[nth]);
@@ -91,7 +91,7 @@ class ProgramSubject : public SweepSubject {
       sweeper.CountPairs();
       sweeper.InjectPairs();
     }
-    return Report(sweeper.swept(), plan);
+    return ConfirmAndReport(sweeper.swept(), plan);
   }
 
   [[nodiscard]] std::string TextOf(const Trial& trial) const override {
@@ -117,7 +117,7 @@ class ProgramSubject : public SweepSubject {
     const auto run = degradation.empty() ? runner.Run(plan) : runner.RunAfresh(plan);
     if (!run) return Error(run.error());
     const auto finding = judge_.Find(trial, *run, runner);
-    const bool further = !turn.is_pair && !baseline_.daemon && IsFurther(baseline_, trial);
+    const bool further = !turn.is_pair && !baseline_.daemon && IsFurtherTrial(baseline_, trial);
     const auto ending = run->ending.kind;
     const bool spins = baseline_.daemon && !turn.is_pair && ending == EndingKind::kLivelock;
     const size_t rank = turn.is_pair ? kRankOfPairs + turn.order : ranks_[turn.order];
@@ -136,7 +136,7 @@ class ProgramSubject : public SweepSubject {
       const bool stays_single =
           Repetitions(trial) > 0 || IsOtherStart(trial) || IsSlowCallback(trial);
       if (options_.pairs && !stays_single && options_.shard.Has(static_cast<int64_t>(rank)))
-        AddSeconds(trial, *run, tried);
+        AddSecondFaults(trial, *run, tried);
     }
     const std::string_view why = finding ? "" : judge_.WhyNotJudged(trial, *run, runner);
     tried.not_judged = !why.empty();
@@ -187,7 +187,7 @@ class ProgramSubject : public SweepSubject {
     return trials;
   }
 
-  [[nodiscard]] std::vector<Trial> Matching(std::vector<Trial> trials) const {
+  [[nodiscard]] std::vector<Trial> TrialsMatchingGlob(std::vector<Trial> trials) const {
     if (!options_.faults) return trials;
     std::erase_if(trials,
                   [this](auto& one) { return !options_.faults->Matches(DisturbanceText(one)); });
@@ -210,7 +210,7 @@ class ProgramSubject : public SweepSubject {
       baseline_.places = std::move(*places);
     }
     const std::vector<Trial> all = options_.trials.empty() ? AllTrials(*counts) : options_.trials;
-    std::vector<Trial> trials = Matching(all);
+    std::vector<Trial> trials = TrialsMatchingGlob(all);
     if (trials.empty() && options_.faults) {
       std::set<std::string> texts;
       for (const Trial& trial : all) texts.insert(DisturbanceText(trial));
@@ -232,7 +232,7 @@ class ProgramSubject : public SweepSubject {
     return trials;
   }
 
-  void AddSeconds(const Trial& first, const ProgramOutcome& run, TrialResult& tried) const {
+  void AddSecondFaults(const Trial& first, const ProgramOutcome& run, TrialResult& tried) const {
     const auto record = ReadRun(run.trace);
     const bool ends = run.ending.kind == EndingKind::kExit || run.ending == baseline_.run.ending;
     tried.ended_early = !ends || !record || !record->has_summary;
@@ -244,14 +244,14 @@ class ProgramSubject : public SweepSubject {
     }
     tried.seconds = [this, after, until = record->counts,
                      alike = AlikePoints(run.trace, record->counts, baseline_.likeness)] {
-      return Matching(FaultTrialsOf(baseline_, after, until, alike, options_.unfair));
+      return TrialsMatchingGlob(FaultTrialsOf(baseline_, after, until, alike, options_.unfair));
     };
   }
 
   [[nodiscard]] bool IsFoundByOnePartAlone(const ProgramFinding& finding, const ProgramOutcome& run,
                                            const Trial& trial) const {
     const auto is_alone = [&](const Trial& one, size_t nth) {
-      return alone_.contains(CauseKey(finding, InjectedAt(run, nth), one));
+      return alone_.contains(CauseKey(finding, WithOnlyInjection(run, nth), one));
     };
     for (size_t i = 0; i < trial.faults.size(); ++i) {
       if (is_alone({{trial.faults[i]}, {}}, i)) return true;
@@ -260,7 +260,7 @@ class ProgramSubject : public SweepSubject {
   }
 
   // Runs each cause once more, and makes it smaller. A pair may then need only one of its faults.
-  ProgramSweepReport Report(SweepResult swept, const Plan& plan) {
+  ProgramSweepReport ConfirmAndReport(SweepResult swept, const Plan& plan) {
     if (options_.pairs && !is_first_shard()) {
       swept.singles = {.stopped = swept.singles.stopped, .not_taken = {}};
       of_singles_ = {};
@@ -297,7 +297,7 @@ class ProgramSubject : public SweepSubject {
       }
     }
     for (const ProgramCause& cause : report.not_repeated)
-      report.baseline.told.push_back(NotRepeated(cause));
+      report.baseline.told.push_back(NoteOnUnrepeatedCause(cause));
     for (ProgramCause& cause : report.causes) {
       if (!swept.ended())
         PreferFaultInId(cause, baseline_, {*runners_.front(), options_.baseline, plan});

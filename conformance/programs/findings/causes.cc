@@ -72,7 +72,7 @@ bool IsRace(const ProgramCause& cause) {
 }
 
 // Rates how well a race's text names the mistake. The clearest race stands for the others.
-int Clarity(const ProgramCause& cause) {
+int ClarityOfRace(const ProgramCause& cause) {
   const std::string& place = cause.finding.place;
   return place == kLostWakeUp ? 2 : place.empty() ? 0 : 1;
 }
@@ -129,7 +129,8 @@ void JoinCauses(std::vector<ProgramCause>& causes, std::vector<ProgramCause>& of
       joined.push_back(std::move(cause));
       continue;
     }
-    if (cause.is_race && same->is_race && Clarity(cause) > Clarity(*same)) std::swap(*same, cause);
+    if (cause.is_race && same->is_race && ClarityOfRace(cause) > ClarityOfRace(*same))
+      std::swap(*same, cause);
     if (same->named_after.empty()) same->named_after = same->faults.begin()->first;
     for (const auto& [fault, runs] : cause.faults) same->faults[fault] += runs;
     same->runs += cause.runs;

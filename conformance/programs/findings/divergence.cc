@@ -36,7 +36,7 @@ std::string_view WithoutNumber(std::string_view rest) {
   return rest.substr(std::min(rest.find_first_not_of("0123456789"), rest.size()));
 }
 
-size_t CommonLines(const std::vector<NumberedLine>& a, const std::vector<NumberedLine>& b) {
+size_t CountOfCommonLines(const std::vector<NumberedLine>& a, const std::vector<NumberedLine>& b) {
   const auto is_same = [](const NumberedLine& one, const NumberedLine& other) {
     return one.line.mark == other.line.mark &&
            WithoutNumber(one.line.rest) == WithoutNumber(other.line.rest);
@@ -72,14 +72,14 @@ std::string DifferenceIn(const char* what, const std::string& usual, const std::
 
 int64_t FirstOtherLine(const ProgramOutcome& baseline, const ProgramOutcome& run) {
   const std::vector<NumberedLine> lines = ApiLinesOf(run.trace);
-  const size_t common = CommonLines(ApiLinesOf(baseline.trace), lines);
+  const size_t common = CountOfCommonLines(ApiLinesOf(baseline.trace), lines);
   return common < lines.size() ? lines[common].number : 0;
 }
 
 std::string FormatDivergence(const ProgramOutcome& baseline, const ProgramOutcome& run) {
   const std::vector<NumberedLine> usual = ApiLinesOf(baseline.trace);
   const std::vector<NumberedLine> lines = ApiLinesOf(run.trace);
-  const size_t common = CommonLines(usual, lines);
+  const size_t common = CountOfCommonLines(usual, lines);
   std::string text;
   if (common < lines.size()) {
     const size_t before = std::min(common, kLinesBefore);

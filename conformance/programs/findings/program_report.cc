@@ -30,7 +30,7 @@ constexpr size_t kMostTrace = 3'000'000;
 constexpr size_t kMostOutput = 500'000;
 constexpr std::string_view kText = "finding.txt";
 
-std::string Called(const ProgramCause& cause) {
+std::string TextOfFaultyCall(const ProgramCause& cause) {
   const CallSite& site = cause.site;
   std::string text = site.function;
   // A place in libffi is left out below: such a call comes from a script, and a call stack does not
@@ -44,7 +44,7 @@ std::string Called(const ProgramCause& cause) {
   return text;
 }
 
-std::string FaultsOf(const ProgramCause& cause, size_t most = kFaultsNamed) {
+std::string ListOfFaults(const ProgramCause& cause, size_t most = kFaultsNamed) {
   std::string text;
   size_t named = 0;
   for (const auto& [fault, runs] : cause.faults) {
@@ -73,7 +73,7 @@ std::string PlainId(const ProgramCause& cause) {
 }
 
 std::string Headline(const ProgramCause& cause) {
-  const std::string called = Called(cause);
+  const std::string called = TextOfFaultyCall(cause);
   return std::string(FindingKindName(cause.finding.kind)) + (called.empty() ? "" : ": " + called);
 }
 
@@ -101,15 +101,15 @@ std::string DisturbanceSentences(const Trial& trial) {
   return text.empty() ? "  Nothing: it also happens without a fault.\n" : text;
 }
 
-std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
-                     const std::string& directory) {
+std::string DescribeFinding(const ProgramCause& cause, const ProgramCommand& command,
+                            const std::string& directory) {
   const FindingKind kind = cause.finding.kind;
   std::string text = "finding: " + Headline(cause) + "\nid: " + cause.id + "\n\n" + command.Text() +
                      "\n" + std::string(FindingKindSentence(kind)) + "\n" +
                      "In this run: " + cause.detail + ".\n\nWhat the plan injects:\n" +
                      DisturbanceSentences(cause.trial);
-  text += "This happened in " + Count(cause.runs, "run") + ", with: " + FaultsOf(cause, SIZE_MAX) +
-          ".\n";
+  text += "This happened in " + Count(cause.runs, "run") +
+          ", with: " + ListOfFaults(cause, SIZE_MAX) + ".\n";
   if (cause.needs_unsent_reply) text += "Note that " + std::string(kUnsentReply) + ".\n";
   if (DisturbanceText(cause.trial) != cause.fault_in_id())
     text += "The id names one of these, and the plan has another.\n";
@@ -136,7 +136,7 @@ std::string Describe(const ProgramCause& cause, const ProgramCommand& command,
 
 // Removes old directories of findings, and nothing else. A directory of a known finding stays,
 // because the user's expectations may refer to it.
-void RemoveOld(const std::string& directory, const std::vector<ProgramCause>& causes) {
+void RemoveOldFindings(const std::string& directory, const std::vector<ProgramCause>& causes) {
   std::set<std::string> old = ReadFindingIds(directory).value_or(std::set<std::string>());
   for (const ProgramCause& one : causes) {
     if (one.known.empty()) continue;
@@ -147,15 +147,15 @@ void RemoveOld(const std::string& directory, const std::vector<ProgramCause>& ca
   for (const std::string& id : old) fs::remove_all(fs::path(directory) / id, error);
 }
 
-ErrorOr<void> WriteOne(const ProgramCause& cause, const ProgramCommand& command,
-                       const std::string& directory) {
+ErrorOr<void> WriteDirectoryOfFinding(const ProgramCause& cause, const ProgramCommand& command,
+                                      const std::string& directory) {
   const auto kept = [](const ProgramOutcome& run) { return run.files + run.removed + run.log; };
   const std::pair<std::string, std::string> files[] = {
       {"plan.yaml", Commented("finding: " + Headline(cause) + "\nprogram: " + command.Text()) +
                         FormatPlan(cause.plan)},
       // The trial alone. `sweep --again` adds it to the plan of a new baseline run.
       {std::string(kTrialFile), FormatPlan(TrialPlan(cause.trial, cause.plan.transport))},
-      {std::string(kText), Describe(cause, command, directory)},
+      {std::string(kText), DescribeFinding(cause, command, directory)},
       {"output.diff",
        WithoutMiddle("--- without the fault, standard output\n+++ with it\n" +
                          DiffOf(cause.baseline.output, cause.run.output) +
@@ -242,12 +242,12 @@ std::string DebugCommandFor(const ProgramCause& cause, const ProgramCommand& com
 
 ErrorOr<void> WriteProgramFindings(const ProgramCommand& command, const std::string& directory,
                                    std::vector<ProgramCause>& causes, bool whole) {
-  if (whole) RemoveOld(directory, causes);
+  if (whole) RemoveOldFindings(directory, causes);
   ErrorOr<void> all;
   for (ProgramCause& one : causes) {
     if (!one.known.empty()) continue;
     const std::string path = directory + "/" + one.id;
-    auto written = WriteOne(one, command, path);
+    auto written = WriteDirectoryOfFinding(one, command, path);
     if (written) {
       one.path = path;
     } else if (all) {
@@ -280,7 +280,7 @@ std::string FormatCauses(const std::vector<ProgramCause>& causes, const ProgramC
     if (const std::string into = SentenceOnInjection(cause); !into.empty())
       text += "  " + into + "\n";
     if (const std::string call = SentenceOnCall(cause); !call.empty()) text += "  " + call + "\n";
-    text += "  with " + FaultsOf(cause) + "\n";
+    text += "  with " + ListOfFaults(cause) + "\n";
     if (cause.needs_unsent_reply) text += "  " + std::string(kUnsentReply) + "\n";
     for (const ProcessStack* const place : {WhereInjected(cause), wrong}) {
       const std::string advice = place == nullptr ? "" : place->stack.advice;
@@ -302,7 +302,7 @@ std::string FormatLibraryCauses(const std::vector<ProgramCause>& causes) {
     const std::string what =
         of_tool ? cause.kind + ", because " + cause.finding.library : Headline(cause);
     (of_tool ? of_tools : of_libraries) +=
-        "  " + what + " (" + Count(cause.runs, "run") + "), with " + FaultsOf(cause) + "\n";
+        "  " + what + " (" + Count(cause.runs, "run") + "), with " + ListOfFaults(cause) + "\n";
   }
   const auto section = [](const std::string& whose, const std::string& lines) {
     if (lines.empty()) return lines;

@@ -35,7 +35,7 @@ bool ShowsAgain(ProgramCause& cause, const Baseline& baseline, const Trial& tria
   if (!finding || finding->kind != cause.finding.kind) return false;
   if (!key.empty() && CauseKey(*finding, *run, trial) != key) return false;
   if (finding->later_end_ns > 0) {
-    PutEndOff(plan, finding->later_end_ns);
+    PostponeDaemonEndTo(plan, finding->later_end_ns);
     run = runner.Run(plan);
     if (!run) return false;
   }
@@ -112,7 +112,7 @@ void PreferFaultInId(ProgramCause& cause, const Baseline& baseline, const Reprod
     cause = std::move(other);
 }
 
-std::string NotRepeated(const ProgramCause& cause) {
+std::string NoteOnUnrepeatedCause(const ProgramCause& cause) {
   return "left out, because a second run with " + DisturbanceText(cause.trial) +
          " did not show it: " + std::string(FindingKindName(cause.finding.kind)) + ", " +
          cause.detail;

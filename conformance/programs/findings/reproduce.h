@@ -28,7 +28,7 @@ void Confirm(ProgramCause& cause, const Baseline& baseline, const Reproduction& 
 void PreferFaultInId(ProgramCause& cause, const Baseline& baseline, const Reproduction& how);
 
 // Returns the note that a cause is left out because a second run did not show it.
-[[nodiscard]] std::string NotRepeated(const ProgramCause& cause);
+[[nodiscard]] std::string NoteOnUnrepeatedCause(const ProgramCause& cause);
 
 }  // namespace programs
 }  // namespace cmapsim

@@ -99,7 +99,7 @@ std::string LineOfSource(const CallFrame* frame) {
          line.substr(std::min(line.find_first_not_of(" \t"), line.size()), kWidth) + "\n";
 }
 
-std::string Section(const std::string& title, const ProcessStack& place) {
+std::string FormatStackSection(const std::string& title, const ProcessStack& place) {
   if (place.stack.frames.empty()) return {};
   std::string text = "\n" + title + ", in " + place.stack.program + " (process " +
                      std::to_string(place.process) + "):\n" + LineOfSource(place.stack.OwnFrame());
@@ -202,12 +202,13 @@ std::string SentenceOnCall(const ProgramCause& cause) {
 std::string FormatPlaces(const ProgramCause& cause) {
   std::string text;
   for (const ProcessStack& fault : cause.places.faults)
-    text += Section("Where the fault is injected", fault);
+    text += FormatStackSection("Where the fault is injected", fault);
   if (cause.places.faults.empty() && cause.places.line)
-    text += Section("Where the program is when the run leaves the baseline", *cause.places.line);
+    text += FormatStackSection("Where the program is when the run leaves the baseline",
+                               *cause.places.line);
   const ProcessStack* const wrong = WhereWrong(cause);
   if (TextOfPlace(wrong).empty() || wrong == WhereInjected(cause)) return text;
-  return text + Section("Where it " + WrongPlaceOf(cause).verb, *wrong);
+  return text + FormatStackSection("Where it " + WrongPlaceOf(cause).verb, *wrong);
 }
 
 std::string BoundOptionsFor(const ProgramCause& cause) {

@@ -27,7 +27,7 @@ bool IsPrinted(const ExpectedLine& expected, const ProgramOutcome& run) {
 }
 
 template <typename T>
-bool Holds(const Value& value, T number) {
+bool HoldsNumber(const Value& value, T number) {
   if (value.bytes.size() != sizeof(T)) return false;
   T held = 0;
   std::memcpy(&held, value.bytes.data(), sizeof held);
@@ -36,12 +36,12 @@ bool Holds(const Value& value, T number) {
 
 // Compares a float or a double with a number such as "1.5". The texts of such values have bit
 // patterns.
-bool IsNumber(const Value& value, const std::string& wanted) {
+bool EqualsRealNumber(const Value& value, const std::string& wanted) {
   char* end = nullptr;
   const double number = std::strtod(wanted.c_str(), &end);
   if (wanted.empty() || *end != '\0') return false;
-  if (value.type == ValueType::kFloat) return Holds(value, static_cast<float>(number));
-  return value.type == ValueType::kDouble && Holds(value, number);
+  if (value.type == ValueType::kFloat) return HoldsNumber(value, static_cast<float>(number));
+  return value.type == ValueType::kDouble && HoldsNumber(value, number);
 }
 
 bool HasValue(std::string_view shown, const std::string& wanted) {
@@ -51,18 +51,18 @@ bool HasValue(std::string_view shown, const std::string& wanted) {
   if (value->type == ValueType::kString) {
     return value->bytes == wanted || "string:" + value->bytes == wanted;
   }
-  return shown.substr(shown.find(':') + 1) == wanted || IsNumber(*value, wanted);
+  return shown.substr(shown.find(':') + 1) == wanted || EqualsRealNumber(*value, wanted);
 }
 
 // Returns what is wrong with the key. Empty: it is as expected.
-std::string WrongKey(const ExpectedKey& expected, const ProgramOutcome& run) {
+std::string WhyKeyIsWrong(const ExpectedKey& expected, const ProgramOutcome& run) {
   const std::string_view value = ValueIn(run.keys, KeyText(expected.key));
   if (!value.empty() && HasValue(value, expected.value)) return {};
   return "key " + expected.key + " is " + std::string(value.empty() ? "not in the map" : value) +
          " at its end, expected " + expected.value;
 }
 
-void Append(std::string& text, const std::string& sentence) {
+void AppendSentence(std::string& text, const std::string& sentence) {
   if (!sentence.empty()) text += (text.empty() ? "" : "; ") + sentence;
 }
 
@@ -76,13 +76,13 @@ std::vector<ExpectedKey> KeysOfProgram(const Baseline& baseline, const Trial& tr
   const auto is_lost = [&](const ExpectedKey& key) {
     const Nanos over_ns = DisturbanceEnd(baseline, trial, run);
     const ProgramOutcome* const control = control_runs(WithoutChangesUntil(baseline.plan, over_ns));
-    return control != nullptr && !WrongKey(key, *control).empty();
+    return control != nullptr && !WhyKeyIsWrong(key, *control).empty();
   };
   std::vector<ExpectedKey> keys = baseline.expected.keys;
   std::erase_if(keys, [&](const ExpectedKey& key) {
     const auto changes = [&](const Step& step) { return step.key == key.key; };
     return std::ranges::any_of(trial.steps, changes) ||
-           (loses && !WrongKey(key, run).empty() && is_lost(key));
+           (loses && !WhyKeyIsWrong(key, run).empty() && is_lost(key));
   });
   return keys;
 }
@@ -132,12 +132,12 @@ std::string CheckOfUnfinished(const Baseline& baseline, const Trial& trial,
 std::string NotAsExpected(const ProgramExpectations& expected, const ProgramOutcome& run) {
   std::string text;
   for (const ExpectedLine& line : expected.output) {
-    if (!IsPrinted(line, run)) Append(text, "no line that it prints matches " + line.text);
+    if (!IsPrinted(line, run)) AppendSentence(text, "no line that it prints matches " + line.text);
   }
   if (!run.keys.empty()) {
-    for (const ExpectedKey& key : expected.keys) Append(text, WrongKey(key, run));
+    for (const ExpectedKey& key : expected.keys) AppendSentence(text, WhyKeyIsWrong(key, run));
   }
-  Append(text, run.checked);
+  AppendSentence(text, run.checked);
   return text;
 }
 

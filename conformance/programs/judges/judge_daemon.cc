@@ -32,7 +32,7 @@ int64_t MostInASecond(const std::vector<Nanos>& instants, const Outage& within) 
   return most;
 }
 
-std::string Seconds(Nanos duration_ns) {
+std::string RoundedToSeconds(Nanos duration_ns) {
   return FormatDuration((duration_ns + kSecond / 2) / kSecond * kSecond);
 }
 
@@ -48,7 +48,7 @@ class DaemonJudge {
         runner_(runner),
         meaning_(MeaningOf(trial)),
         signal_ns_(EndSignalOf(plan_)),
-        life_(LifeIn(run.trace, signal_ns_)),
+        life_(SummariseDaemon(run.trace, signal_ns_)),
         census_(life_.CensusAt(signal_ns_)),
         stays_(usual_.CensusAt(baseline.signal_ns).has_first) {}
 
@@ -61,7 +61,7 @@ class DaemonJudge {
     if (auto finding = JudgeGivingUp()) return finding;
     if (auto finding = JudgeChildren()) return finding;
     if (stays_ ? !census_.has_first : census_.alive.empty()) return JudgeEarlyEnd();
-    if (auto finding = JudgeReturn()) return finding;
+    if (auto finding = JudgeRecovery()) return finding;
     if (auto finding = JudgeMulticast()) return finding;
     if (auto finding = JudgeStandstill()) return finding;
     return JudgeDescriptors();
@@ -75,7 +75,8 @@ class DaemonJudge {
     const Nanos worked_ns = life_.CensusAt(INT64_MAX).worked_ns;
     if (worked_ns < kLong + kTimesAsLong * usual_.CensusAt(INT64_MAX).worked_ns) return {};
     return ProgramFinding{FindingKind::kSpins,
-                          "it makes calls for " + Seconds(worked_ns) + " without a wait", "busy"};
+                          "it makes calls for " + RoundedToSeconds(worked_ns) + " without a wait",
+                          "busy"};
   }
 
   [[nodiscard]] MaybeFinding JudgeRetries() const {
@@ -100,19 +101,21 @@ class DaemonJudge {
       for (Nanos i = 0; i < 3; ++i) {
         parts.push_back({outage.begin_ns + i * part_ns, outage.begin_ns + (i + 1) * part_ns});
       }
-      if (const std::string tries = Growth(parts, kMany); !tries.empty()) {
-        return found("it tries to connect " + tries + " times, each " + Seconds(part_ns), "tries");
+      if (const std::string tries = TextOfGrowingTries(parts, kMany); !tries.empty()) {
+        return found("it tries to connect " + tries + " times, each " + RoundedToSeconds(part_ns),
+                     "tries");
       }
     }
     constexpr int64_t kSome = 9;
-    if (const std::string tries = Growth(outages, kSome); !tries.empty()) {
+    if (const std::string tries = TextOfGrowingTries(outages, kSome); !tries.empty()) {
       return found("in outages of one length it tries to connect " + tries + " times", "tries");
     }
     return {};
   }
 
   // Returns "20, 40 and 80" if the tries grow over three equal periods, to `least` or more.
-  [[nodiscard]] std::string Growth(const std::vector<Outage>& times, int64_t least) const {
+  [[nodiscard]] std::string TextOfGrowingTries(const std::vector<Outage>& times,
+                                               int64_t least) const {
     if (times.size() != 3) return {};
     std::vector<int64_t> tries;
     for (const Outage& time : times) {
@@ -193,14 +196,14 @@ class DaemonJudge {
     return census_.alive.contains(use.program) || (stays_ && usual_.first_is_client);
   }
 
-  static Nanos AskedLast(const DaemonSummary& life, const ServiceUse& use) {
+  static Nanos TimeOfLastRequest(const DaemonSummary& life, const ServiceUse& use) {
     const auto asked = life.asked.find({use.program, use.service, ""});
     return asked == life.asked.end() ? -1 : asked->second;
   }
 
   // Describes what the daemon keeps doing in the baseline run, but not since `over_ns` in this one.
   // The second string is the finding's `place`.
-  [[nodiscard]] std::pair<std::string, std::string> Lack(Nanos over_ns) const {
+  [[nodiscard]] std::pair<std::string, std::string> MissingActivity(Nanos over_ns) const {
     const Nanos calm_ns = baseline_.signal_ns / 2;
     // The plan's changes are lost with corosync, and so is what they have led to.
     const bool forgets = !life_.deaths.empty() && std::ranges::any_of(plan_.steps, [&](auto& step) {
@@ -209,19 +212,19 @@ class DaemonJudge {
     for (const auto& [use, since_ns] : usual_.held) {
       if (since_ns > calm_ns || life_.held.contains(use) || !IsOwed(use)) continue;
       // The daemon may poll in place of the subscription.
-      const bool polls =
-          AskedLast(life_, use) > (over_ns + signal_ns_) / 2 && AskedLast(usual_, use) < calm_ns;
+      const bool polls = TimeOfLastRequest(life_, use) > (over_ns + signal_ns_) / 2 &&
+                         TimeOfLastRequest(usual_, use) < calm_ns;
       if (polls || (forgets && use.service == "cmap")) continue;
       return {use.program + " is without its " + use.request, use.program + " " + use.service};
     }
     const DaemonSummary before_changes =
-        LifeIn(baseline_.run.trace, baseline_.signal_ns - kLastChanges);
+        SummariseDaemon(baseline_.run.trace, baseline_.signal_ns - kLastChanges);
     for (const ServiceUse& use : before_changes.set) {
       if (life_.deaths.empty() || forgets || life_.set.contains(use) || !IsOwed(use)) continue;
       return {use.program + " does not " + use.request + " again", use.program + " " + use.request};
     }
     for (const auto& [use, last_ns] : before_changes.asked) {
-      if (last_ns < calm_ns || AskedLast(life_, use) >= over_ns || !IsOwed(use)) continue;
+      if (last_ns < calm_ns || TimeOfLastRequest(life_, use) >= over_ns || !IsOwed(use)) continue;
       if (!AsksAgainAndAgain(use, last_ns)) continue;
       return {use.program + " does not ask " + use.service + " any more",
               use.program + " " + use.service};
@@ -241,19 +244,19 @@ class DaemonJudge {
   [[nodiscard]] bool AsksAgainAndAgain(const ServiceUse& use, Nanos last_ns) const {
     const auto early = [&](const Step& step) { return TimeOf(step) < last_ns; };
     return std::ranges::none_of(baseline_.plan.steps, early) &&
-           AskedLast(LifeIn(baseline_.run.trace, last_ns - kSecond / 2), use) >
+           TimeOfLastRequest(SummariseDaemon(baseline_.run.trace, last_ns - kSecond / 2), use) >
                baseline_.signal_ns / 2;
   }
 
-  [[nodiscard]] bool HadTime(Nanos over_ns) const {
+  [[nodiscard]] bool HadTimeToRecover(Nanos over_ns) const {
     return signal_ns_ - over_ns >= kSettle - kSecond;
   }
 
   // Judges a run in which the daemon has time to recover from `over_ns` on.
-  MaybeFinding JudgeLonger(Nanos over_ns) {
+  MaybeFinding JudgeLongerRun(Nanos over_ns) {
     if (is_longer_) return {};
     Plan longer = plan_;
-    PutEndOff(longer, (over_ns / kSecond + 1) * kSecond + kSettle);
+    PostponeDaemonEndTo(longer, (over_ns / kSecond + 1) * kSecond + kSettle);
     const auto run = runner_.Run(longer);
     if (!run) return {};
     DaemonJudge judge(baseline_, trial_, std::move(longer), *run, runner_);
@@ -268,21 +271,21 @@ class DaemonJudge {
     const Nanos refused_ns = run_.first_injection();
     MaybeFinding finding = JudgeLostMulticast(baseline_, trial_, run_);
     if (!finding || refused_ns >= signal_ns_) return {};
-    return HadTime(refused_ns) ? finding : JudgeLonger(refused_ns);
+    return HadTimeToRecover(refused_ns) ? finding : JudgeLongerRun(refused_ns);
   }
 
-  MaybeFinding JudgeReturn() {
+  MaybeFinding JudgeRecovery() {
     const bool lost = life_.lost_ns >= 0;
     // A daemon may do less after an error if it says so. A silent one may log elsewhere.
     if (!lost && (SaysMore() || (run_.output.empty() && run_.errors.empty()))) return {};
     const Nanos over_ns = std::max(DisturbanceEnd(baseline_, trial_, run_), life_.back_ns);
     if (life_.is_away || over_ns >= signal_ns_) return {};
-    auto [lack, place] = Lack(over_ns);
+    auto [lack, place] = MissingActivity(over_ns);
     if (lack.empty()) return {};
-    if (!HadTime(over_ns)) return JudgeLonger(over_ns);
+    if (!HadTimeToRecover(over_ns)) return JudgeLongerRun(over_ns);
     constexpr Nanos kMinute = 60 * kSecond;
     return ProgramFinding{lost ? FindingKind::kNoRecovery : FindingKind::kStopped,
-                          Seconds((signal_ns_ - over_ns + kSecond) / kMinute * kMinute) +
+                          RoundedToSeconds((signal_ns_ - over_ns + kSecond) / kMinute * kMinute) +
                               (lost ? " after corosync is back, " : " later, ") + lack,
                           std::move(place)};
   }
@@ -291,7 +294,7 @@ class DaemonJudge {
     const auto said = [this](const ProgramOutcome& run) {
       return CountLines(AllTextOf(run), baseline_.ignored);
     };
-    return !Lacking(said(run_), said(baseline_.run)).empty();
+    return !MissingLines(said(run_), said(baseline_.run)).empty();
   }
 
   // Signals that come all the time, and that stay away while corosync is dead, tell a watchdog that
@@ -315,10 +318,10 @@ class DaemonJudge {
           step.action == ServiceAction::kStop ? ServiceAction::kKill : ServiceAction::kStart;
     }
     const auto run = runner_.Run(PlanOf(baseline_, dead));
-    if (!run || 4 * signs(LifeIn(run->trace, signal_ns_)) > sent) return {};
+    if (!run || 4 * signs(SummariseDaemon(run->trace, signal_ns_)) > sent) return {};
     return ProgramFinding{FindingKind::kVouches,
-                          "while corosync stands still for " + Seconds(stands_ns) + ", it sends " +
-                              std::to_string(sent) +
+                          "while corosync stands still for " + RoundedToSeconds(stands_ns) +
+                              ", it sends " + std::to_string(sent) +
                               " heartbeats, but stops them when corosync is dead",
                           "standstill"};
   }

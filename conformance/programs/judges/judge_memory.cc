@@ -25,7 +25,8 @@ bool IsAsWithoutChange(const Baseline& baseline, const std::string& line) {
 
 }  // namespace
 
-MaybeFinding JudgeDropped(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
+MaybeFinding JudgeDroppedEvent(const Baseline& baseline, const Trial& trial,
+                               const ProgramOutcome& run) {
   if (!MeaningOf(trial).exhausts || run.ending != baseline.run.ending || run.injected.empty()) {
     return {};
   }
@@ -35,10 +36,10 @@ MaybeFinding JudgeDropped(const Baseline& baseline, const Trial& trial, const Pr
   const LineCounts output = baseline.OutputLines(run);
   LineCounts owed = baseline.lines;
   for (auto& [line, count] : owed) count = std::min(count, kOften);
-  const std::vector<std::string> lacking = Lacking(owed, output);
-  if (lacking.empty() || CompareCourse(run.trace, baseline.run.trace) == CallComparison::kOther)
+  const std::vector<std::string> lacking = MissingLines(owed, output);
+  if (lacking.empty() || CompareCalls(run.trace, baseline.run.trace) == CallComparison::kOther)
     return {};
-  const std::vector<std::string> added = Lacking(output, baseline.lines);
+  const std::vector<std::string> added = MissingLines(output, baseline.lines);
   // Any other new line can tell of the disturbance.
   if (!std::ranges::all_of(added, [&](const std::string& line) {
         return baseline.lines.count(line) != 0 || IsAsWithoutChange(baseline, line);
@@ -46,11 +47,12 @@ MaybeFinding JudgeDropped(const Baseline& baseline, const Trial& trial, const Pr
     return {};
   }
   return WrongAnswer(
-      "it has no memory for an event, reports no error, and " + NotDone(baseline, lacking),
+      "it has no memory for an event, reports no error, and " + TextOfOmission(baseline, lacking),
       "dropped");
 }
 
-MaybeFinding JudgeGrowth(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
+MaybeFinding JudgeMemoryGrowth(const Baseline& baseline, const Trial& trial,
+                               const ProgramOutcome& run) {
   const int64_t times = Repetitions(trial);
   const int64_t more = run.blocks - baseline.run.blocks;
   if (run.ending != baseline.run.ending || more < times) return {};

@@ -24,7 +24,7 @@ bool FollowsMinus(const std::string& line, size_t at) {
 }
 
 // Tells whether the line has `text` as a separate word, outside of the key's name.
-bool Shows(std::string line, const std::string& key, const std::string& text) {
+bool HasAsWord(std::string line, const std::string& key, const std::string& text) {
   if (text.empty()) return false;
   if (const size_t at = line.find(key); !key.empty() && at != line.npos) line.erase(at, key.size());
   for (size_t at = line.find(text); at != line.npos; at = line.find(text, at + 1)) {
@@ -48,7 +48,7 @@ void AddNumber(const std::string& bytes, std::vector<std::string>& numbers) {
 
 // Returns the numbers that a program gets if it reads the bytes of a text as a number. One byte is
 // too short to be a clear sign.
-std::vector<std::string> NumbersOf(std::string bytes) {
+std::vector<std::string> BytesReadAsNumbers(std::string bytes) {
   if (bytes.size() < 2) return {};
   bytes.push_back('\0');
   std::vector<std::string> numbers;
@@ -76,7 +76,7 @@ std::string TextOfValue(const Value& value) {
 }
 
 // Returns the key's value before the change: the last one that the baseline's plan sets.
-const Value* ValueBefore(const Baseline& baseline, const Step& surprise) {
+const Value* LastPlannedValue(const Baseline& baseline, const Step& surprise) {
   const Value* value = nullptr;
   for (const Step& step : baseline.plan.steps) {
     if (step.op == Op::kSet && step.key == surprise.key && step.value) value = &*step.value;
@@ -85,7 +85,7 @@ const Value* ValueBefore(const Baseline& baseline, const Step& surprise) {
 }
 
 // Returns the texts that the program got from libcmap, in order.
-std::vector<std::string> TextsIn(std::string_view trace) {
+std::vector<std::string> StringsReceivedIn(std::string_view trace) {
   std::vector<std::string> texts;
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
@@ -97,8 +97,8 @@ std::vector<std::string> TextsIn(std::string_view trace) {
 }
 
 // Finds a program that uses one buffer for several texts, and prints the rest of a longer one.
-MaybeFinding JudgeLeftovers(const Baseline& baseline) {
-  const std::vector<std::string> texts = TextsIn(baseline.run.trace);
+MaybeFinding JudgeReusedBuffer(const Baseline& baseline) {
+  const std::vector<std::string> texts = StringsReceivedIn(baseline.run.trace);
   for (size_t i = 1; i < texts.size(); ++i) {
     const std::string& longer = texts[i - 1];
     const std::string& text = texts[i];
@@ -106,7 +106,7 @@ MaybeFinding JudgeLeftovers(const Baseline& baseline) {
     const std::string mixed = text + longer.substr(text.size());
     if (std::find(texts.begin(), texts.end(), mixed) != texts.end()) continue;
     for (const auto& [line, count] : baseline.lines) {
-      if (!Shows(line, {}, mixed)) continue;
+      if (!HasAsWord(line, {}, mixed)) continue;
       return WrongAnswer("it prints " + QuotedLine(line) + " for the value \"" + text +
                              "\": a string of cmap_get or of a callback need not end with a zero",
                          "shown", line);
@@ -116,7 +116,7 @@ MaybeFinding JudgeLeftovers(const Baseline& baseline) {
 }
 
 // Returns the key's value before a change of the plan. Null: it is unknown.
-const Value* Before(const Plan& plan, const Step& change) {
+const Value* ValueBeforeChange(const Plan& plan, const Step& change) {
   const Value* value = nullptr;
   for (const FirstKey& first : plan.added_keys) {
     if (first.key == change.key) value = &first.value;
@@ -133,14 +133,16 @@ const Value* Before(const Plan& plan, const Step& change) {
 
 MaybeFinding JudgeShownValues(const Baseline& baseline) {
   for (const Step& step : baseline.plan.steps) {
-    const Value* const before = step.op == Op::kSet ? Before(baseline.plan, step) : nullptr;
+    const Value* const before =
+        step.op == Op::kSet ? ValueBeforeChange(baseline.plan, step) : nullptr;
     if (before == nullptr || !step.value || TextOfValue(*before) == TextOfValue(*step.value))
       continue;
     for (const Response& response : baseline.responses) {
       if (response.key != step.key || response.at_ns != TimeOf(step)) continue;
       const auto shows = [&](const std::string& text) {
-        return std::ranges::find_if(
-            response.lines, [&](const auto& one) { return Shows(one.first, response.key, text); });
+        return std::ranges::find_if(response.lines, [&](const auto& one) {
+          return HasAsWord(one.first, response.key, text);
+        });
       };
       const auto old = shows(TextOfValue(*before));
       if (old == response.lines.end() || shows(TextOfValue(*step.value)) != response.lines.end())
@@ -155,7 +157,7 @@ MaybeFinding JudgeShownValues(const Baseline& baseline) {
                          "shown", old->first);
     }
   }
-  return JudgeLeftovers(baseline);
+  return JudgeReusedBuffer(baseline);
 }
 
 MaybeFinding JudgeMisread(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
@@ -163,13 +165,13 @@ MaybeFinding JudgeMisread(const Baseline& baseline, const Trial& trial, const Pr
   const Step& surprise = trial.steps.front();
   if (!trial.faults.empty() && !(IsSlowCallback(trial) && surprise.value)) return {};
   const LineCounts output = baseline.OutputLines(run);
-  const std::vector<std::string> added = Lacking(output, baseline.OutputLines(baseline.run));
+  const std::vector<std::string> added = MissingLines(output, baseline.OutputLines(baseline.run));
   if (surprise.op == Op::kDelete) {
-    const Value* const before = ValueBefore(baseline, surprise);
+    const Value* const before = LastPlannedValue(baseline, surprise);
     const std::string text = before == nullptr ? std::string() : TextOfValue(*before);
     for (const std::string& line : added) {
       // The program printed the same line for the old value.
-      if (baseline.lines.count(line) == 0 || !Shows(line, *surprise.key, text)) continue;
+      if (baseline.lines.count(line) == 0 || !HasAsWord(line, *surprise.key, text)) continue;
       return WrongAnswer(
           "it prints " + QuotedLine(line) + " again when " + *surprise.key + " is deleted", {},
           line);
@@ -177,9 +179,9 @@ MaybeFinding JudgeMisread(const Baseline& baseline, const Trial& trial, const Pr
     return {};
   }
   if (!surprise.value || surprise.value->type != ValueType::kString) return {};
-  for (const std::string& number : NumbersOf(surprise.value->bytes)) {
+  for (const std::string& number : BytesReadAsNumbers(surprise.value->bytes)) {
     for (const std::string& line : added) {
-      if (!Shows(line, *surprise.key, number)) continue;
+      if (!HasAsWord(line, *surprise.key, number)) continue;
       return WrongAnswer("it takes a string for a number and prints " + QuotedLine(line), {}, line);
     }
   }

@@ -20,7 +20,7 @@ namespace {
 
 // Returns the keys that the program sets before others change anything, and keeps until it is told
 // to end.
-std::set<std::string> SetAtStart(const Baseline& baseline) {
+std::set<std::string> KeysSetAtStart(const Baseline& baseline) {
   Nanos change_ns = baseline.signal_ns;
   std::set<std::string> others;
   for (const FirstKey& first : baseline.plan.added_keys) others.insert(first.key);
@@ -43,7 +43,7 @@ std::set<std::string> SetAtStart(const Baseline& baseline) {
 }
 
 // Returns when the service lost its map.
-Nanos LostAt(const Trial& trial, const ProgramOutcome& run) {
+Nanos TimeOfLostMap(const Trial& trial, const ProgramOutcome& run) {
   Nanos lost_ns = run.first_injection();
   for (const Step& step : trial.steps) {
     if (step.op == Op::kService) lost_ns = std::min(lost_ns, TimeOf(step));
@@ -53,7 +53,7 @@ Nanos LostAt(const Trial& trial, const ProgramOutcome& run) {
 
 // Tells whether others only refuse a request, or change another key. The program can still work
 // with the map.
-bool LeavesService(const Trial& trial) {
+bool KeepsServiceUsable(const Trial& trial) {
   return std::ranges::all_of(trial.faults,
                              [](const Fault& fault) {
                                return fault.kind == FaultKind::kServiceReplyError &&
@@ -85,7 +85,7 @@ struct SetKey {
 
 // Returns the keys that the program sets for a while, and takes back before a signal asks it to
 // end.
-std::map<std::string, SetKey> SetForWhile(const Baseline& baseline) {
+std::map<std::string, SetKey> KeysSetTemporarily(const Baseline& baseline) {
   std::map<std::string, SetKey> keys;
   for (const FirstKey& first : baseline.plan.added_keys) keys[first.key].before = first.value;
   for (const Call& call : baseline.run.history().calls) {
@@ -112,21 +112,21 @@ std::map<std::string, SetKey> SetForWhile(const Baseline& baseline) {
 
 }  // namespace
 
-MaybeFinding JudgeForgotten(const Baseline& baseline, const Trial& trial,
-                            const ProgramOutcome& run) {
+MaybeFinding JudgeForgottenKey(const Baseline& baseline, const Trial& trial,
+                               const ProgramOutcome& run) {
   const DisturbanceMeaning meaning = MeaningOf(trial);
   if (!meaning.loses_state || meaning.service_gone || baseline.signal_ns < 0 ||
       run.ending != baseline.run.ending) {
     return {};
   }
-  const std::set<std::string> keys = SetAtStart(baseline);
+  const std::set<std::string> keys = KeysSetAtStart(baseline);
   if (keys.empty()) return {};
   const Nanos over_ns = DisturbanceEnd(baseline, trial, run);
   const std::vector<Call>& calls = run.history().calls;
   const auto again = std::ranges::find_if(
       calls, [over_ns](const Call& call) { return call.Connected() && call.begin_ns >= over_ns; });
   if (again == calls.end() || run.end_ns - again->end_ns < kSettle) return {};
-  const Nanos lost_ns = LostAt(trial, run);
+  const Nanos lost_ns = TimeOfLostMap(trial, run);
   for (const std::string& key : keys) {
     // A set counts even if it fails. A delete does not: the program may try that at its end.
     const bool sets = std::ranges::any_of(calls, [&](const Call& call) {
@@ -142,11 +142,12 @@ MaybeFinding JudgeForgotten(const Baseline& baseline, const Trial& trial,
   return {};
 }
 
-MaybeFinding JudgeUndone(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
-  if (trial.size() == 0 || !LeavesService(trial) || run.ending.kind != EndingKind::kExit) {
+MaybeFinding JudgeUnrestoredKey(const Baseline& baseline, const Trial& trial,
+                                const ProgramOutcome& run) {
+  if (trial.size() == 0 || !KeepsServiceUsable(trial) || run.ending.kind != EndingKind::kExit) {
     return {};
   }
-  for (const auto& [key, set] : SetForWhile(baseline)) {
+  for (const auto& [key, set] : KeysSetTemporarily(baseline)) {
     const std::string name = KeyText(key);
     if (ValueIn(run.keys, name).empty()) continue;
     const Call* last = nullptr;

@@ -48,61 +48,63 @@ class OutcomeJudge {
         run_(run),
         meaning_(MeaningOf(trial)),
         output_(baseline.OutputLines(run)),
-        errors_(CountLines(SaidBy(run), baseline.ignored)) {}
+        errors_(CountLines(OwnErrorOutputOf(run), baseline.ignored)) {}
 
   MaybeFinding Find() {
     auto finding = FindAny();
     // A false reply of libqb may come before the double free, but has not caused it.
-    const bool frees_twice = finding && finding->kind == FindingKind::kCrash && FreesLeftovers();
+    const bool frees_twice =
+        finding && finding->kind == FindingKind::kCrash && FreesDanglingString();
     if (finding && finding->place != kStatusZero && !frees_twice) {
       finding->library = LibraryFault(baseline_, trial_, run_, finding->kind);
     }
     return finding;
   }
 
-  bool Reports() { return Told() || ReportsFailure(); }
+  bool Reports() { return PrintedError() || ReportsFailure(); }
 
  private:
   MaybeFinding FindAny() {
-    if (baseline_.daemon) return FindOfDaemon();
+    if (baseline_.daemon) return JudgeDaemonEnding();
     // The trace was full before the run ended, so nobody knows what the program did in the end.
     if (run_.ending.limit == RunLimit::kTrace) return {};
-    if (auto finding = JudgeBetween(baseline_, trial_, run_, Told())) return finding;
+    if (auto finding = JudgeChangeBetweenCalls(baseline_, trial_, run_, PrintedError()))
+      return finding;
     if (auto finding = JudgeInterrupted(baseline_, trial_, run_)) return finding;
     if (auto finding = JudgeEnding()) return finding;
-    if (auto finding = JudgeUndone(baseline_, trial_, run_)) return finding;
+    if (auto finding = JudgeUnrestoredKey(baseline_, trial_, run_)) return finding;
     // JudgeEnding has accepted the signal that ended the program, so only an emptied file is left
     // to judge.
     if (run_.ending.kind == EndingKind::kCrash && run_.ending != baseline_.run.ending)
-      return JudgeEmptied();
+      return JudgeEmptiedFile();
     if (run_.ending.kind == EndingKind::kExit && run_.ending.status != 0 &&
         run_.ending != baseline_.run.ending) {
-      if (auto finding = JudgeEmptied()) return finding;
+      if (auto finding = JudgeEmptiedFile()) return finding;
       return JudgeHandles();  // the program reports an error, which is correct
     }
     // The program still waits, or a signal ended it, so its output so far is not its answer.
     if (run_.ending.kind != EndingKind::kExit && run_.ending != baseline_.run.ending) return {};
     // The trial's signal may have ended the program before it finished its work.
     if (meaning_.ends && (run_.end_ns < baseline_.run.end_ns || meaning_.takes_time)) return {};
-    if (!Told()) {
-      if (auto finding = JudgeDropped(baseline_, trial_, run_)) return finding;
+    if (!PrintedError()) {
+      if (auto finding = JudgeDroppedEvent(baseline_, trial_, run_)) return finding;
     }
     if (auto finding = JudgeReactions()) return finding;
-    if (auto finding = JudgeForgotten(baseline_, trial_, run_)) return finding;
-    if (Told()) {
+    if (auto finding = JudgeForgottenKey(baseline_, trial_, run_)) return finding;
+    if (PrintedError()) {
       if (auto finding = JudgeStatus(baseline_, trial_, run_)) return finding;
     } else if (!ReportsFailure()) {
       if (auto finding = JudgeOutput()) return finding;
       if (auto finding = JudgeMap()) return finding;
       if (auto finding = JudgeMisread(baseline_, trial_, run_)) return finding;
     }
-    if (auto finding = JudgeStale()) return finding;
+    if (auto finding = JudgeStaleKey()) return finding;
     if (auto finding = JudgeHandles()) return finding;
-    return JudgeLeft();
+    return JudgeLeftOpen();
   }
 
   // Judges a daemon's ending and handles. judge_daemon.cc has the other rules.
-  MaybeFinding FindOfDaemon() {
+  MaybeFinding JudgeDaemonEnding() {
     // A daemon's run lasts only minutes, so a full trace means that it spins.
     if (run_.ending.limit == RunLimit::kTrace) {
       return ProgramFinding{FindingKind::kSpins, "its calls fill the trace"};
@@ -111,7 +113,8 @@ class OutcomeJudge {
     // Waiting is no finding if a stopped corosync holds the daemon up, or after a signal, because
     // it is not known who waits for a killed process.
     const bool waits = !EndsItself(run_);
-    if (waits && (meaning_.signals || LifeIn(run_.trace, INT64_MAX).is_stopped())) return {};
+    if (waits && (meaning_.signals || SummariseDaemon(run_.trace, INT64_MAX).is_stopped()))
+      return {};
     if (auto finding = JudgeEnding()) return finding;
     return JudgeHandles();
   }
@@ -122,17 +125,19 @@ class OutcomeJudge {
     if (crashed && meaning_.exhausts && IsInRuntime(InjectionSite(run_))) return {};
     const bool child_crashed = run_.crashed != baseline_.run.crashed && run_.crashed != 0;
     if (child_crashed && run_.ending.kind != EndingKind::kCrash) {
-      if (meaning_.exhausts && GivesUp(run_.crashed)) return {};
-      return ProgramFinding{FindingKind::kCrash,
-                            "one of its processes ends by " + SignalName(run_.crashed) + Where()};
+      if (meaning_.exhausts && AbortsWithMessage(run_.crashed)) return {};
+      return ProgramFinding{
+          FindingKind::kCrash,
+          "one of its processes ends by " + SignalName(run_.crashed) + TextOfEndingPlace()};
     }
     switch (run_.ending.kind) {
       case EndingKind::kCrash:
         return JudgeCrash();
       case EndingKind::kHang:
-        return ProgramFinding{FindingKind::kHang, "it stops making calls" + Where()};
+        return ProgramFinding{FindingKind::kHang, "it stops making calls" + TextOfEndingPlace()};
       case EndingKind::kLivelock:
-        return ProgramFinding{FindingKind::kSpins, "it makes calls without end" + Where()};
+        return ProgramFinding{FindingKind::kSpins,
+                              "it makes calls without end" + TextOfEndingPlace()};
       case EndingKind::kLimit:
         return ProgramFinding{
             run_.ending.limit == RunLimit::kProcesses ? FindingKind::kForks : FindingKind::kFloods,
@@ -158,9 +163,9 @@ class OutcomeJudge {
       if (run_.ending.signal == step.signal) return {};
     }
     const bool lacks = std::ranges::any_of(trial_.faults, Exhausts);
-    if (lacks && GivesUp(run_.ending.signal)) return {};
-    std::string detail = run_.ending.text + Where();
-    if (FreesLeftovers()) {
+    if (lacks && AbortsWithMessage(run_.ending.signal)) return {};
+    std::string detail = run_.ending.text + TextOfEndingPlace();
+    if (FreesDanglingString()) {
       detail +=
           ": it frees the pointer that a failed cmap_get_string left, which libcmap has freed "
           "already; forget the pointer after an error";
@@ -170,7 +175,7 @@ class OutcomeJudge {
 
   // Tells whether the program has freed the dangling pointer that a failed cmap_get_string may
   // leave (docs/corosync/findings-corosync.md).
-  [[nodiscard]] bool FreesLeftovers() const {
+  [[nodiscard]] bool FreesDanglingString() const {
     if (run_.errors.find("free()") == std::string::npos) return false;
     const std::vector<Call>& calls = run_.history().calls;
     const auto last = std::find_if(calls.rbegin(), calls.rend(),
@@ -183,7 +188,7 @@ class OutcomeJudge {
   }
 
   // Finds the first call with a finalized handle.
-  static MaybeFinding MisuseIn(std::string_view trace) {
+  static MaybeFinding FinalizedHandleUsedIn(std::string_view trace) {
     std::map<std::string_view, int64_t> finalized;  // handles, with the line of their finalize
     std::map<std::string_view, std::pair<std::string_view, int64_t>> open;  // pending finalizes
     for (int64_t number = 1; !trace.empty(); ++number) {
@@ -211,15 +216,15 @@ class OutcomeJudge {
   }
 
   MaybeFinding JudgeHandles() const {
-    const MaybeFinding finding = MisuseIn(run_.trace);
-    return finding && !MisuseIn(baseline_.run.trace) ? finding : std::nullopt;
+    const MaybeFinding finding = FinalizedHandleUsedIn(run_.trace);
+    return finding && !FinalizedHandleUsedIn(baseline_.run.trace) ? finding : std::nullopt;
   }
 
   // Tells whether the program aborted with a message, as GLib does when memory runs out.
-  [[nodiscard]] bool GivesUp(std::optional<int> signal) const {
+  [[nodiscard]] bool AbortsWithMessage(std::optional<int> signal) const {
     if (const int number = signal.value_or(0); number != SIGABRT && number != SIGTRAP) return false;
     // A daemon need not print the message, because its log may be elsewhere.
-    const bool says = baseline_.daemon || !Lacking(errors_, baseline_.errors).empty();
+    const bool says = baseline_.daemon || !MissingLines(errors_, baseline_.errors).empty();
     return says && !DamagedMemory(baseline_, run_);
   }
 
@@ -236,21 +241,21 @@ class OutcomeJudge {
     return ProgramFinding{
         signalled ? FindingKind::kNoEnd : FindingKind::kWaits,
         (signalled ? "it survives " + LastSignalName(baseline_.plan) + ": " : "it never ends: ") +
-            run_.ending.text + Where()};
+            run_.ending.text + TextOfEndingPlace()};
   }
 
   MaybeFinding JudgeReactions() {
     // If the C library had no memory to open a file or to print, the program need not try again.
     const CallSite injected = InjectionSite(run_);
     if (meaning_.exhausts && injected.calls_system && !injected.in_library) return {};
-    return JudgeResponses(baseline_, trial_, run_, Told());
+    return JudgeResponses(baseline_, trial_, run_, PrintedError());
   }
 
   // Tells whether the program printed anything about an error.
-  bool Told() {
-    if (!Lacking(errors_, baseline_.errors).empty()) return true;
+  bool PrintedError() {
+    if (!MissingLines(errors_, baseline_.errors).empty()) return true;
     if (OutputAndFilesOf(run_) == OutputAndFilesOf(baseline_.run)) return false;
-    const auto added = Lacking(output_, baseline_.OutputLines(baseline_.run));
+    const auto added = MissingLines(output_, baseline_.OutputLines(baseline_.run));
     // A new line that differs from a usual one only in its numbers is no error message, such as
     // "token timeout: 1000 ms".
     std::set<std::string> usual;
@@ -263,16 +268,16 @@ class OutcomeJudge {
   // Tells whether the program prints a new line that no map causes, such as "corosync_up 0".
   [[nodiscard]] bool ReportsFailure() const {
     if (trial_.faults.empty() && trial_.steps.empty()) return false;  // only thread switches
-    const auto added = Lacking(output_, baseline_.OutputLines(baseline_.run));
+    const auto added = MissingLines(output_, baseline_.OutputLines(baseline_.run));
     return std::ranges::any_of(added, [this](const std::string& line) {
       return baseline_.lines.count(line) == 0 &&
              (!baseline_.statements.DependsOnMap(line) ||
-              baseline_.words.Says(Topic::kBadHealth, line) || TurnsOff(line));
+              baseline_.words.Says(Topic::kBadHealth, line) || ReportsFlagAsOff(line));
     });
   }
 
   // Tells whether the line has 0 in place of the usual 1, and other lines about the map vanish.
-  [[nodiscard]] bool TurnsOff(const std::string& line) const {
+  [[nodiscard]] bool ReportsFlagAsOff(const std::string& line) const {
     const LineShape shape = ShapeOf(line);
     const LineCounts usual = baseline_.OutputLines(baseline_.run);
     const auto was_on = [&](std::string_view number) {
@@ -301,12 +306,12 @@ class OutcomeJudge {
     // The program may have missed changes that other clients made.
     if (meaning_.surprises) return {};
     const bool lives = baseline_.change_ns >= 0;
-    if (lives && !HadTime()) return {};
-    const auto lacking = Lacking(OwedLines(), output_);
+    if (lives && !StartedBeforeFirstChange()) return {};
+    const auto lacking = MissingLines(OwedLines(), output_);
     if (!lacking.empty()) {
       std::string detail = "it ends as " + run_.ending.text + " and reports no error, but " +
-                           NotDone(baseline_, lacking);
-      const auto added = Lacking(output_, baseline_.lines);
+                           TextOfOmission(baseline_, lacking);
+      const auto added = MissingLines(output_, baseline_.lines);
       if (!added.empty()) detail += "; instead it prints " + QuotedLines(added);
       return WrongAnswer(std::move(detail), {}, added.empty() ? "" : added.front());
     }
@@ -322,7 +327,7 @@ class OutcomeJudge {
   }
 
   // Tells whether a long-running program had time to finish its start before the first change.
-  [[nodiscard]] bool HadTime() const {
+  [[nodiscard]] bool StartedBeforeFirstChange() const {
     if (meaning_.takes_time || meaning_.service_goes) return false;
     if (baseline_.responses.empty()) return true;
     return baseline_.responses.front().at_ns - DisturbanceEnd(baseline_, trial_, run_) >= kSettle;
@@ -332,14 +337,14 @@ class OutcomeJudge {
   [[nodiscard]] LineCounts OwedLines() const {
     LineCounts owed = baseline_.lines;
     std::erase_if(owed, [this](const auto& one) {
-      return Responds(baseline_.ignored_in_responses.counters.Masked(one.first));
+      return IsResponseToChange(baseline_.ignored_in_responses.counters.Masked(one.first));
     });
     return owed;
   }
 
   // Finds an empty output file. A program that opens the file before it has the new content
   // destroys the old content, which others may still read.
-  MaybeFinding JudgeEmptied() const {
+  MaybeFinding JudgeEmptiedFile() const {
     if (meaning_.signals) return {};
     constexpr std::string_view kEmpty = " is empty";
     for (const std::string& line : SplitLines(run_.files)) {
@@ -364,9 +369,10 @@ class OutcomeJudge {
           "it ends as " + run_.ending.text + " and reports no error, but the map still has " + key};
     }
     if (run_.keys == baseline_.run.keys) return {};
-    auto lacking = Lacking(CountLines(baseline_.steady_keys, {}), CountLines(run_.keys, {}));
+    auto lacking = MissingLines(CountLines(baseline_.steady_keys, {}), CountLines(run_.keys, {}));
     std::erase_if(lacking, [this](const std::string& line) {
-      return !IsOwn(line) || SetsLater(line) || IsContested(line);
+      return !IsKeyChangedByProgram(line) || SetsKeyAfterDisturbance(line) ||
+             IsKeyChangedMeanwhile(line);
     });
     if (lacking.empty()) return {};
     return ProgramFinding{FindingKind::kLostChange,
@@ -376,7 +382,7 @@ class OutcomeJudge {
 
   // Tells whether another client changes the key of a line of the map while the program is late.
   // Then the key may end with either client's value.
-  [[nodiscard]] bool IsContested(const std::string& line) const {
+  [[nodiscard]] bool IsKeyChangedMeanwhile(const std::string& line) const {
     if (!meaning_.takes_time) return false;
     const auto key = ParseTraceKey(std::string_view(line).substr(0, line.find(' ')));
     const Nanos over_ns = DisturbanceEnd(baseline_, trial_, run_);
@@ -386,7 +392,7 @@ class OutcomeJudge {
   }
 
   // Tells whether the program itself changes the key of a line of the map.
-  [[nodiscard]] bool IsOwn(const std::string& line) const {
+  [[nodiscard]] bool IsKeyChangedByProgram(const std::string& line) const {
     const std::string key = " " + line.substr(0, line.find(' ') + 1);
     const LineCounts done = DoneIn(baseline_.run, baseline_.ignored);
     return std::ranges::any_of(done, [&key](const auto& one) {
@@ -396,7 +402,7 @@ class OutcomeJudge {
 
   // Finds a key that the program sets from time to time, and does not set again after an error. The
   // map then keeps an older value of the program's own.
-  MaybeFinding JudgeStale() const {
+  MaybeFinding JudgeStaleKey() const {
     if (meaning_.service_goes || meaning_.signals || meaning_.surprises) return {};
     if (run_.keys == baseline_.run.keys) return {};
     if (run_.end_ns - DisturbanceEnd(baseline_, trial_, run_) < kSettle) return {};
@@ -404,7 +410,7 @@ class OutcomeJudge {
     const auto sets = [&](const std::string& line) {
       return std::ranges::any_of(done, [&](const auto& one) {
         return one.first.starts_with("cmap_set") && one.first.ends_with(" " + line) &&
-               !Responds(one.first);
+               !IsResponseToChange(one.first);
       });
     };
     const std::vector<std::string> fresh = SplitLines(baseline_.steady_keys);
@@ -413,7 +419,7 @@ class OutcomeJudge {
       const auto owed = std::ranges::find_if(
           fresh, [&key](const std::string& one) { return one.starts_with(key); });
       if (owed == fresh.end() || *owed == line || !sets(line) || !sets(*owed)) continue;
-      if (SetsLater(line)) continue;
+      if (SetsKeyAfterDisturbance(line)) continue;
       return ProgramFinding{FindingKind::kLostChange,
                             "it goes on after the error, but never sets " + *owed +
                                 ": the map still has its older value, " + line.substr(key.size())};
@@ -423,7 +429,7 @@ class OutcomeJudge {
 
   // Tells whether the program has set the key of this line after the disturbance. Then it goes on
   // as it should, though a counter may lack what it could not count.
-  [[nodiscard]] bool SetsLater(const std::string& line) const {
+  [[nodiscard]] bool SetsKeyAfterDisturbance(const std::string& line) const {
     const std::string_view key = std::string_view(line).substr(0, line.find(' '));
     const Nanos over_ns = DisturbanceEnd(baseline_, trial_, run_);
     return std::ranges::any_of(run_.history().calls, [&](const Call& call) {
@@ -433,7 +439,7 @@ class OutcomeJudge {
   }
 
   // Tells whether the program does this in response to a change by others.
-  [[nodiscard]] bool Responds(const std::string& line) const {
+  [[nodiscard]] bool IsResponseToChange(const std::string& line) const {
     return std::ranges::any_of(baseline_.responses,
                                [&line](const Response& one) { return one.lines.count(line) != 0; });
   }
@@ -453,7 +459,7 @@ class OutcomeJudge {
 
   // Judges what is left open only if the run ended like the baseline. After an early end the kernel
   // closes everything.
-  MaybeFinding JudgeLeft() {
+  MaybeFinding JudgeLeftOpen() {
     const std::string_view before = SummaryIn(baseline_.run.trace, "left");
     const std::string_view after = SummaryIn(run_.trace, "left");
     if (before.empty() || after.empty() || run_.ending != baseline_.run.ending) return {};
@@ -468,7 +474,7 @@ class OutcomeJudge {
     return ProgramFinding{FindingKind::kLeftOpen, "leaked at exit: " + left};
   }
 
-  [[nodiscard]] std::string Where() const {
+  [[nodiscard]] std::string TextOfEndingPlace() const {
     const CallSite site = SiteOf(run_.where);
     std::string text;
     if (!site.innermost.empty()) text += " in " + site.innermost;
@@ -526,7 +532,7 @@ MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial, const Pr
       (end == EndingKind::kLivelock || end == EndingKind::kHang ||
        (end == EndingKind::kCrash && IsSignalOfDefect(run.ending.signal.value_or(0))));
   if (Repetitions(trial) > 0 && !IsStream(baseline, trial) && !breaks_down)
-    return JudgeGrowth(baseline, trial, run);
+    return JudgeMemoryGrowth(baseline, trial, run);
   return OutcomeJudge(baseline, trial, run).Find();
 }
 

@@ -23,7 +23,7 @@ inline namespace programs {
 namespace {
 
 // Returns the lines that both outputs have.
-LineCounts Common(const LineCounts& a, const LineCounts& b) {
+LineCounts LinesInBoth(const LineCounts& a, const LineCounts& b) {
   LineCounts common;
   for (const auto& [line, count] : a) {
     if (b.contains(line)) common[line] = std::min(count, CountOf(b, line));
@@ -36,7 +36,7 @@ bool HasAny(const LineCounts& output, const std::vector<std::string>& lines) {
 }
 
 // Tells whether the program was told this value of the key: by a callback, or because it asked.
-bool Learns(const History& history, const std::string& name, const Value& value) {
+bool LearnsValue(const History& history, const std::string& name, const Value& value) {
   const auto is_it = [&value](std::optional<Value> got) {
     if (got && got->type == ValueType::kString && got->bytes.ends_with('\0')) got->bytes.pop_back();
     return got == value;
@@ -53,7 +53,7 @@ bool Learns(const History& history, const std::string& name, const Value& value)
 // not know the value until then.
 bool CouldLearn(const ProgramOutcome& run, const Step& change) {
   const std::string name = KeyText(*change.key);
-  if (Learns(run.history(), name, *change.value)) return true;
+  if (LearnsValue(run.history(), name, *change.value)) return true;
   for (std::string_view trace = run.trace; !trace.empty();) {
     const TraceLine line = TakeLine(trace);
     if (ParseNumber<Nanos>(line.time).value_or(0) < TimeOf(change)) continue;
@@ -65,8 +65,8 @@ bool CouldLearn(const ProgramOutcome& run, const Step& change) {
   return false;
 }
 
-MaybeFinding JudgeTracked(const Baseline& baseline, const RacingChange& moment,
-                          const ProgramOutcome& run) {
+MaybeFinding JudgeReadBeforeTracking(const Baseline& baseline, const RacingChange& moment,
+                                     const ProgramOutcome& run) {
   const std::string& key = *moment.change().key;
   if (CouldLearn(run, moment.change())) return {};
   // kReadsBeforeTracks joins this finding with that of a delayed cmap_track_add.
@@ -78,7 +78,7 @@ MaybeFinding JudgeTracked(const Baseline& baseline, const RacingChange& moment,
       kReadsBeforeTracks};
 }
 
-std::string What(const RacingChange& moment) {
+std::string TextOfRacingChange(const RacingChange& moment) {
   const std::string& key = *moment.change().key;
   if (moment.change().op == Op::kDelete) return key + " is deleted";
   const size_t size = moment.change().value->bytes.size();
@@ -99,22 +99,22 @@ bool IsPadded(std::string_view line, std::string_view right, std::string_view ta
          (!tail.empty() && more.ends_with(tail));
 }
 
-MaybeFinding JudgeReads(const Baseline& baseline, const RacingChange& moment,
-                        const ProgramOutcome& run) {
+MaybeFinding JudgeChangeBetweenReads(const Baseline& baseline, const RacingChange& moment,
+                                     const ProgramOutcome& run) {
   const LineCounts output = baseline.OutputLines(run);
   const std::string when =
       moment.calls == BetweenCalls::kLength   ? " between cmap_get for its length and for its value"
       : moment.calls == BetweenCalls::kListed ? " after cmap_iter_next has named it"
                                               : " between two calls of cmap_get";
-  const auto lacking = Lacking(Common(baseline.lines, moment.from_start), output);
+  const auto lacking = MissingLines(LinesInBoth(baseline.lines, moment.from_start), output);
   if (!lacking.empty()) {
-    return WrongAnswer(
-        "it reports no error, but " + NotDone(baseline, lacking) + " if " + What(moment) + when,
-        "between");
+    return WrongAnswer("it reports no error, but " + TextOfOmission(baseline, lacking) + " if " +
+                           TextOfRacingChange(moment) + when,
+                       "between");
   }
   if (moment.change().op == Op::kDelete) return {};
-  const auto before = Lacking(baseline.lines, moment.from_start);
-  const auto after = Lacking(moment.from_start, baseline.lines);
+  const auto before = MissingLines(baseline.lines, moment.from_start);
+  const auto after = MissingLines(moment.from_start, baseline.lines);
   const auto odd = LinesNotIn(output, baseline.lines, moment.from_start);
   const std::string& now = moment.change().value->bytes;
   if (moment.calls == BetweenCalls::kAgain) {
@@ -122,8 +122,8 @@ MaybeFinding JudgeReads(const Baseline& baseline, const RacingChange& moment,
         now + moment.old_text.substr(std::min(now.size(), moment.old_text.size()));
     for (const std::string& line : odd) {
       if (line.find(mixed) == line.npos) continue;
-      return WrongAnswer("it prints " + QuotedLine(line) + " if " + What(moment) + when +
-                             ": the end of the old value is still in its buffer",
+      return WrongAnswer("it prints " + QuotedLine(line) + " if " + TextOfRacingChange(moment) +
+                             when + ": the end of the old value is still in its buffer",
                          "between", line);
     }
     return {};
@@ -132,8 +132,8 @@ MaybeFinding JudgeReads(const Baseline& baseline, const RacingChange& moment,
   for (const std::string& line : odd) {
     const auto pads = [&](const std::string& right) { return IsPadded(line, right, tail); };
     if (line.find(now) == line.npos || std::ranges::none_of(after, pads)) continue;
-    return WrongAnswer("it prints more bytes than the value has if " + What(moment) + when +
-                           ": take the length that comes with the value",
+    return WrongAnswer("it prints more bytes than the value has if " + TextOfRacingChange(moment) +
+                           when + ": take the length that comes with the value",
                        "between");
   }
   if (before.empty() || after.empty() || HasAny(output, before) || HasAny(output, after)) return {};
@@ -142,18 +142,19 @@ MaybeFinding JudgeReads(const Baseline& baseline, const RacingChange& moment,
                          " neither as it was nor as it is"
                    : "it prints " + QuotedLine(odd.front()) +
                          ", which is right neither for the old value nor for the new one") +
-          ", if " + What(moment) + when,
+          ", if " + TextOfRacingChange(moment) + when,
       "between", odd.empty() ? "" : odd.front());
 }
 
-bool Same(const Step& a, const Step& b) {
+bool HaveSameEffect(const Step& a, const Step& b) {
   return a.op == b.op && a.key == b.key && a.value == b.value && a.after_ns == b.after_ns &&
          a.action == b.action;
 }
 
 const RacingChange* MomentOf(const Baseline& baseline, const Trial& trial) {
   for (const RacingChange& one : baseline.between) {
-    if (one.faults == trial.faults && std::ranges::equal(one.steps, trial.steps, Same)) return &one;
+    if (one.faults == trial.faults && std::ranges::equal(one.steps, trial.steps, HaveSameEffect))
+      return &one;
   }
   return nullptr;
 }
@@ -166,14 +167,14 @@ bool ConnectedAfter(Nanos at_ns, const ProgramOutcome& run) {
 }
 
 // Finds a program that tracks the whole name of a key as a prefix, and takes a longer name for it.
-MaybeFinding JudgeNeighbour(const Baseline& baseline, const RacingChange& moment,
-                            const ProgramOutcome& run) {
+MaybeFinding JudgeLongerKeyName(const Baseline& baseline, const RacingChange& moment,
+                                const ProgramOutcome& run) {
   const LineCounts quiet = baseline.OutputLines(baseline.run);
   const LineCounts output = baseline.OutputLines(run);
-  const std::vector<std::string> added = Lacking(output, quiet);
+  const std::vector<std::string> added = MissingLines(output, quiet);
   std::string value = FormatValue(*moment.change().value);
   value.erase(0, value.find(':') + 1);
-  for (const std::string& line : Lacking(moment.from_start, quiet)) {
+  for (const std::string& line : MissingLines(moment.from_start, quiet)) {
     if (!IsListed(line, added)) continue;
     if (line.find(value) == line.npos) continue;
     return WrongAnswer("it takes " + *moment.change().key + " for " + moment.old_text +
@@ -185,8 +186,8 @@ MaybeFinding JudgeNeighbour(const Baseline& baseline, const RacingChange& moment
 }
 
 // Judges a program that follows a key. The last change must reach it, however it hears of it.
-MaybeFinding JudgeFollowed(const Baseline& baseline, const RacingChange& moment,
-                           const ProgramOutcome& run) {
+MaybeFinding JudgeFollowedKey(const Baseline& baseline, const RacingChange& moment,
+                              const ProgramOutcome& run) {
   const Step& change = moment.change();
   const std::string& key = *change.key;
   if (run.ending != baseline.run.ending || CouldLearn(run, change)) return {};
@@ -226,14 +227,14 @@ std::string WhyValueIsLost(const ProgramOutcome& run, const Step& change) {
   const auto tracks_after = [&](const Call& call) {
     return call.Tracks(key) && call.end_ns >= at_ns;
   };
-  if (run.history().Heard(key, at_ns, at_ns + kSecond) == 0) {
+  if (run.history().CountCallbacks(key, at_ns, at_ns + kSecond) == 0) {
     const bool is_between =
         std::ranges::any_of(calls, reads_before) && std::ranges::any_of(calls, tracks_after);
     return is_between ? " while it reads the key and calls cmap_track_add: track first, then read"
                       : "";
   }
   const auto is_overtaken = [&](const Call& call) {
-    return reads_before(call) && run.history().Heard(key, at_ns, call.end_ns) > 0;
+    return reads_before(call) && run.history().CountCallbacks(key, at_ns, call.end_ns) > 0;
   };
   return std::ranges::any_of(calls, is_overtaken)
              ? " while it reads the key: let no older value replace that of a callback"
@@ -242,18 +243,19 @@ std::string WhyValueIsLost(const ProgramOutcome& run, const Step& change) {
 
 }  // namespace
 
-MaybeFinding JudgeBetween(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
-                          bool told) {
+MaybeFinding JudgeChangeBetweenCalls(const Baseline& baseline, const Trial& trial,
+                                     const ProgramOutcome& run, bool told) {
   const RacingChange* const moment = MomentOf(baseline, trial);
   if (moment == nullptr || moment->calls == BetweenCalls::kRaces) return {};
   if (moment->calls == BetweenCalls::kWaits && !moment->old_text.empty()) {
-    if (auto finding = JudgeNeighbour(baseline, *moment, run)) return finding;
+    if (auto finding = JudgeLongerKeyName(baseline, *moment, run)) return finding;
   }
-  if (moment->calls >= BetweenCalls::kAway) return JudgeFollowed(baseline, *moment, run);
+  if (moment->calls >= BetweenCalls::kAway) return JudgeFollowedKey(baseline, *moment, run);
   const bool waits = !EndsItself(run);
   if (told || (run.ending != baseline.run.ending && !waits)) return {};
-  if (moment->calls == BetweenCalls::kTracked) return JudgeTracked(baseline, *moment, run);
-  return waits ? MaybeFinding() : JudgeReads(baseline, *moment, run);
+  if (moment->calls == BetweenCalls::kTracked)
+    return JudgeReadBeforeTracking(baseline, *moment, run);
+  return waits ? MaybeFinding() : JudgeChangeBetweenReads(baseline, *moment, run);
 }
 
 MaybeFinding JudgeLostValue(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
@@ -272,15 +274,15 @@ MaybeFinding JudgeLostValue(const Baseline& baseline, const Trial& trial, const 
     const ProgramOutcome* const control =
         control_runs(PlanOf(baseline.plan, {{}, {ChangeAt(*change.key, change.value, at_ns)}}));
     return control == nullptr || control->ending != run.ending ? LineCounts()
-                                                               : baseline.Done(*control);
+                                                               : baseline.LinesDoneIn(*control);
   };
-  const LineCounts done = baseline.Done(run);
-  const auto lacking = LinesNotIn(Common(done_with(0), done_with(later_ns)), done);
+  const LineCounts done = baseline.LinesDoneIn(run);
+  const auto lacking = LinesNotIn(LinesInBoth(done_with(0), done_with(later_ns)), done);
   if (lacking.empty()) return {};
   const std::string why = WhyValueIsLost(run, change);
   return ProgramFinding{baseline.signal_ns >= 0 ? FindingKind::kStopped : FindingKind::kWrongAnswer,
-                        "it " + NotDone(baseline, lacking) + " if " + *change.key + " changes" +
-                            (why.empty() ? " between two of its calls" : why),
+                        "it " + TextOfOmission(baseline, lacking) + " if " + *change.key +
+                            " changes" + (why.empty() ? " between two of its calls" : why),
                         kReadsBeforeTracks};
 }
 
@@ -298,7 +300,7 @@ MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,
   const bool watches = std::ranges::any_of(
       baseline.between, [](const RacingChange& one) { return one.calls == BetweenCalls::kWaits; });
   if (baseline.signal_ns < 0 && !watches &&
-      Lacking(baseline.lines, baseline.OutputLines(run)).empty()) {
+      MissingLines(baseline.lines, baseline.OutputLines(run)).empty()) {
     return {};
   }
   const std::string signal = SignalName(fault.number);

@@ -19,11 +19,11 @@ namespace cmapsim {
 inline namespace programs {
 namespace {
 
-bool IsTrace(const std::string& line) {
+bool IsLineOfTraceback(const std::string& line) {
   return line.starts_with(' ') || line.starts_with("Traceback");
 }
 
-bool IsLost(const std::string& line) {
+bool ReportsExceptionInCallback(const std::string& line) {
   return line.starts_with("Exception ignored on calling ctypes callback function") ||
          line.starts_with("From cffi callback");
 }
@@ -77,9 +77,9 @@ MaybeFinding JudgeCallback(const Baseline& baseline, const Trial& trial,
   if (meaning.exhausts || meaning.signals) return {};
   const std::vector<std::string> usual = SplitLines(baseline.run.errors);
   const std::vector<std::string> errors = SplitLines(run.errors);
-  const auto lost = std::ranges::find_if(errors, &IsLost);
-  if (lost == errors.end() || std::ranges::any_of(usual, &IsLost)) return {};
-  const auto what = std::find_if_not(lost + 1, errors.end(), &IsTrace);
+  const auto lost = std::ranges::find_if(errors, &ReportsExceptionInCallback);
+  if (lost == errors.end() || std::ranges::any_of(usual, &ReportsExceptionInCallback)) return {};
+  const auto what = std::find_if_not(lost + 1, errors.end(), &IsLineOfTraceback);
   return ProgramFinding{FindingKind::kStopped,
                         "an exception leaves its callback, which loses the change: " +
                             QuotedLine(what == errors.end() ? *lost : *what),
@@ -94,7 +94,7 @@ MaybeFinding JudgeHarmfulChange(const Baseline& baseline, const Trial& trial,
   };
   if (std::ranges::none_of(baseline.harmful, is_trial)) return {};
   const std::string when = " when " + *trial.steps[0].key + " changes";
-  if (HangsInCallback(run) || !HangIn(run).empty())
+  if (HangsInCallback(run) || !HangingFunctionIn(run).empty())
     return ProgramFinding{FindingKind::kWaits, "it hangs" + when, "hangs at change"};
   return JudgeTraceback(baseline, run, when);
 }
@@ -120,7 +120,7 @@ MaybeFinding JudgeTraceback(const Baseline& baseline, const ProgramOutcome& run,
   // Python names the exception below its traceback.
   const std::vector<std::string> errors = SplitLines(run.errors);
   const auto first = std::ranges::find(errors, TracebackIn(run));
-  const auto what = std::find_if_not(first, errors.end(), &IsTrace);
+  const auto what = std::find_if_not(first, errors.end(), &IsLineOfTraceback);
   return ProgramFinding{
       FindingKind::kCrash,
       "it prints a traceback" + when + ": " + QuotedLine(what == errors.end() ? *first : *what),

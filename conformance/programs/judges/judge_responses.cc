@@ -32,7 +32,7 @@ class ResponseJudge {
         told_(told),
         meaning_(MeaningOf(trial)),
         over_ns_(DisturbanceEnd(baseline, trial, run)),
-        done_(baseline.Done(run)) {}
+        done_(baseline.LinesDoneIn(run)) {}
 
   MaybeFinding Find() {
     if (meaning_.service_gone || meaning_.service_waits) return {};
@@ -41,8 +41,8 @@ class ResponseJudge {
     if (meaning_.surprises) return {};
     for (const Response& response : baseline_.responses) {
       if (SignalCameFirst(response)) continue;
-      auto finding = JudgeLacking(response);
-      if (!finding) finding = JudgeRepeated(response);
+      auto finding = JudgeMissingResponse(response);
+      if (!finding) finding = JudgeRepeatedResponse(response);
       if (finding) return finding;
     }
     return {};
@@ -55,19 +55,19 @@ class ResponseJudge {
     });
   }
 
-  MaybeFinding JudgeLacking(const Response& response) {
-    const std::vector<std::string> lacking = Lacking(response.lines, done_);
+  MaybeFinding JudgeMissingResponse(const Response& response) {
+    const std::vector<std::string> lacking = MissingLines(response.lines, done_);
     if (lacking.empty()) return {};
     const bool ended = run_.end_ns < response.at_ns || ExitsEarly(baseline_, trial_, run_);
     // Whatever it prints, a long-running program must reconnect to a lost service, or fail.
     if (told_ && (!meaning_.service_goes || !response.last())) return {};
     for (const LineCounts& other : {response.late, response.alone}) {
-      if (!other.empty() && Lacking(other, done_).empty()) return {};
+      if (!other.empty() && MissingLines(other, done_).empty()) return {};
     }
     if (std::ranges::count(run_.history().failed_steps, response.at_ns) > 0) return {};
-    if (CameAndWent(response) || Overwrote(response)) return {};
-    if (!Owes(response)) return {};
-    if (ended && told_) return StatusZero(baseline_, run_, "follows no further change");
+    if (WasUndoneDuringDisturbance(response) || OverwroteChange(response)) return {};
+    if (!MustHaveResponded(response)) return {};
+    if (ended && told_) return FindingOfStatusZero(baseline_, run_, "follows no further change");
     if (ended)
       return ProgramFinding{FindingKind::kStopped,
                             "it ends with status " +
@@ -76,7 +76,8 @@ class ResponseJudge {
     const Omission omission = OmissionFor(response);
     const bool away = meaning_.service_goes || omission.connected_again;
     const auto kind = away ? FindingKind::kNoRecovery : FindingKind::kStopped;
-    std::string detail = "it goes on, but " + NotDone(baseline_, lacking) + " after a change";
+    std::string detail =
+        "it goes on, but " + TextOfOmission(baseline_, lacking) + " after a change";
     if (!response.key.empty()) detail += " of " + response.key;
     if (omission.text.empty()) return ProgramFinding{kind, std::move(detail)};
     return ProgramFinding{kind, omission.text + ". It" + detail.substr(2), omission.place};
@@ -130,22 +131,22 @@ class ResponseJudge {
 
   // Tells whether a key was set and deleted again during the disturbance. A program that looks at
   // the map afterwards finds nothing new.
-  [[nodiscard]] bool CameAndWent(const Response& response) const {
+  [[nodiscard]] bool WasUndoneDuringDisturbance(const Response& response) const {
     if (!response.late.empty() || over_ns_ < response.at_ns) return false;
     return std::ranges::any_of(baseline_.responses, [&](const Response& before) {
       // Without the earlier change the later one has no response, so `before` has its lines, too.
       const auto is_own = [&](const std::string& line) { return !response.lines.contains(line); };
-      const std::vector<std::string> lacking = Lacking(before.lines, done_);
+      const std::vector<std::string> lacking = MissingLines(before.lines, done_);
       return before.key == response.key && before.until_ns == response.at_ns && !lacking.empty() &&
              (std::ranges::any_of(lacking, is_own) ||
-              Lacking(before.lines, response.lines).empty() || meaning_.service_goes ||
+              MissingLines(before.lines, response.lines).empty() || meaning_.service_goes ||
               meaning_.takes_time);
     });
   }
 
   // Tells whether a late change of the program has replaced that of the other client. CMAP cannot
   // set a key only if it is as it was read, so no program can avoid that.
-  [[nodiscard]] bool Overwrote(const Response& response) const {
+  [[nodiscard]] bool OverwroteChange(const Response& response) const {
     if (!meaning_.takes_time || over_ns_ < response.at_ns) return false;
     return std::ranges::any_of(run_.history().calls, [&](const Call& call) {
       return call.Changes() && call.IsOk() && call.key == response.key &&
@@ -154,11 +155,11 @@ class ResponseJudge {
   }
 
   // Tells whether the program must have responded by the end of the run.
-  [[nodiscard]] bool Owes(const Response& response) const {
+  [[nodiscard]] bool MustHaveResponded(const Response& response) const {
     if (run_.end_ns < response.at_ns) return baseline_.signal_ns >= 0;
     const bool settled = over_ns_ < response.at_ns;
     if (meaning_.loses_state && !settled) return false;
-    if (run_.history().Heard(response.key, response.at_ns, response.until_ns) > 0) {
+    if (run_.history().CountCallbacks(response.key, response.at_ns, response.until_ns) > 0) {
       return settled || (response.last() && run_.end_ns - over_ns_ >= kSettle);
     }
     const Nanos until_ns = std::min(response.until_ns, run_.end_ns);
@@ -175,13 +176,14 @@ class ResponseJudge {
   }
 
   // Finds a program that got two callbacks for one change, and took them for two changes.
-  MaybeFinding JudgeRepeated(const Response& response) {
+  MaybeFinding JudgeRepeatedResponse(const Response& response) {
     // After a delay, callbacks of several changes can come together.
     if (meaning_.takes_time || response.key.empty()) return {};
-    if (run_.history().Heard(response.key, response.at_ns, response.until_ns) <= response.heard) {
+    if (run_.history().CountCallbacks(response.key, response.at_ns, response.until_ns) <=
+        response.heard) {
       return {};
     }
-    const LineCounts before = baseline_.Done(baseline_.run);
+    const LineCounts before = baseline_.LinesDoneIn(baseline_.run);
     for (const auto& [line, count] : response.lines) {
       const int64_t expected = before.at(line);
       if (done_[line] <= expected) continue;

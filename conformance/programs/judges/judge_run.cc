@@ -35,7 +35,7 @@ bool RestsOnBaseline(const ProgramFinding& finding) {
           kind == FindingKind::kStopped || kind == FindingKind::kNoRecovery);
 }
 
-bool BreaksDown(const MaybeFinding& finding) {
+bool IsCrashHangOrLivelock(const MaybeFinding& finding) {
   using enum FindingKind;
   return finding && (finding->kind == kCrash || finding->kind == kHang || finding->kind == kSpins);
 }
@@ -48,7 +48,7 @@ struct Busy {
   Nanos end_ns = INT64_MAX;  // INT64_MAX: until its end
 };
 
-Busy BusyAt(std::string_view trace, Nanos at_ns) {
+Busy BusyPeriodAround(std::string_view trace, Nanos at_ns) {
   Busy busy;
   Nanos before_ns = 0;
   while (!trace.empty()) {
@@ -99,7 +99,8 @@ std::string LinesWithKeysOf(std::string_view keys, const std::string& others) {
 // Removes the steps that a program need not notice if it looks only at the end of an interval: all
 // but the last change of each key, and all but the last of each signal. The signals that stay come
 // after the changes. `each_change`: keeps all changes, which a program may get as events.
-void KeepLast(Plan& plan, Nanos begin_ns, Nanos end_ns, Nanos last_signal_ns, bool each_change) {
+void KeepOnlyLastSteps(Plan& plan, Nanos begin_ns, Nanos end_ns, Nanos last_signal_ns,
+                       bool each_change) {
   const auto is_between = [&](const Step& step) {
     const Nanos at_ns = TimeOf(step);
     return at_ns > begin_ns && at_ns <= end_ns && (IsChange(step) || IsSignal(step)) &&
@@ -152,18 +153,18 @@ bool ReadsAfterChanges(const Plan& plan, const ProgramOutcome& run, Nanos begin_
 
 // Returns the other orders of the plan's steps that a program which runs until a signal may have
 // seen. During a disturbance it may miss a short-lived value, but not the last change of a key.
-std::vector<Plan> OrdersOfLasting(const Baseline& baseline, const Trial& trial,
-                                  const ProgramOutcome& run) {
+std::vector<Plan> OrdersForLastingProgram(const Baseline& baseline, const Trial& trial,
+                                          const ProgramOutcome& run) {
   const Nanos over_ns = DisturbanceEnd(baseline, trial, run);
   if (over_ns == INT64_MAX) return {};
   Nanos begin_ns = DisturbanceBegin(trial, run);
   const bool tracks = TracksBefore(run.trace, begin_ns);
-  const Busy busy = BusyAt(run.trace, begin_ns);
+  const Busy busy = BusyPeriodAround(run.trace, begin_ns);
   begin_ns = std::max<Nanos>(busy.begin_ns - kWait, 0);  // with the change that woke the program
   std::vector<Plan> orders = {baseline.plan};
   if (MeaningOf(trial).loses_state) orders.assign(2, WithoutChangesUntil(baseline.plan, over_ns));
   const Plan usual = orders.back();
-  KeepLast(orders.back(), begin_ns, over_ns + kSettle, baseline.signal_ns, true);
+  KeepOnlyLastSteps(orders.back(), begin_ns, over_ns + kSettle, baseline.signal_ns, true);
   // The program may take signals before it looks at the changes.
   orders.push_back(orders.back());
   for (Step& step : orders.back().steps) {
@@ -172,7 +173,7 @@ std::vector<Plan> OrdersOfLasting(const Baseline& baseline, const Trial& trial,
     if (busy.end_ns != INT64_MAX) step.after_ns = busy.end_ns + kWait / 2;
   }
   orders.push_back(usual);
-  KeepLast(orders.back(), begin_ns, over_ns + kSettle, baseline.signal_ns, false);
+  KeepOnlyLastSteps(orders.back(), begin_ns, over_ns + kSettle, baseline.signal_ns, false);
   if (tracks && !ReadsAfterChanges(baseline.plan, run, begin_ns, over_ns)) return orders;
   // The program may begin after the changes.
   orders.push_back(orders.back());
@@ -187,8 +188,8 @@ std::vector<Plan> OrdersOfLasting(const Baseline& baseline, const Trial& trial,
 
 // Returns the other orders of the plan's steps that a program which ends by itself may have seen,
 // because the disturbance has made it early or late.
-std::vector<Plan> OrdersOfEnding(const Baseline& baseline, const Trial& trial,
-                                 const ProgramOutcome& run) {
+std::vector<Plan> OrdersForEndingProgram(const Baseline& baseline, const Trial& trial,
+                                         const ProgramOutcome& run) {
   std::vector<Plan> orders;
   const Nanos over_ns = DisturbanceEnd(baseline, trial, run);
   if (MeaningOf(trial).loses_state && over_ns != INT64_MAX) {
@@ -201,7 +202,7 @@ std::vector<Plan> OrdersOfEnding(const Baseline& baseline, const Trial& trial,
     const bool events = MeaningOf(fault.kind) == FaultMeaning::kDelaysEvents;
     if (fault.delay_ns > 0) delays.push_back(events ? -fault.delay_ns : fault.delay_ns);
   }
-  const Busy busy = BusyAt(baseline.run.trace, injected_ns);
+  const Busy busy = BusyPeriodAround(baseline.run.trace, injected_ns);
   const Nanos end_ns = std::max(run.end_ns, baseline.run.end_ns);
   for (const Nanos late_ns : delays) {
     for (const bool before : {true, false}) {
@@ -213,7 +214,7 @@ std::vector<Plan> OrdersOfEnding(const Baseline& baseline, const Trial& trial,
 
 // Tells whether the program may be waiting for a change that the service has lost. That is no
 // defect if it also waits in an undisturbed run in which nobody makes that change.
-bool WaitsForLost(const ProgramFinding& finding, const Trial& trial) {
+bool MayWaitForLostChange(const ProgramFinding& finding, const Trial& trial) {
   return finding.kind == FindingKind::kWaits && MeaningOf(trial).loses_state;
 }
 
@@ -221,9 +222,9 @@ bool WaitsForLost(const ProgramFinding& finding, const Trial& trial) {
 // times need come only twice.
 bool DidSameAs(const Baseline& control, const ProgramOutcome& run) {
   constexpr int64_t kOften = 2;
-  LineCounts owed = control.Done(control.run);
+  LineCounts owed = control.LinesDoneIn(control.run);
   for (auto& [line, count] : owed) count = std::min(count, kOften);
-  return run.ending == control.run.ending && Lacking(owed, control.Done(run)).empty();
+  return run.ending == control.run.ending && MissingLines(owed, control.LinesDoneIn(run)).empty();
 }
 
 // Tells whether the run may hang only because a new thread spins until its creator goes on. Linux
@@ -301,7 +302,8 @@ MaybeFinding ProgramJudge::FindAny(const Trial& trial, const ProgramOutcome& run
     auto finding = JudgeProgram(baseline_, trial, run);
     // The many events of this trial may fill the trace even if the program does not spin.
     const bool is_full = run.ending.limit == RunLimit::kTrace;
-    return or_expected(BreaksDown(finding) && !is_full ? finding : JudgePiles(run));
+    return or_expected(IsCrashHangOrLivelock(finding) && !is_full ? finding
+                                                                  : JudgePiledUpHandles(run));
   }
   if (baseline_.daemon) {
     auto finding = or_expected(JudgeProgram(baseline_, trial, run));
@@ -311,16 +313,18 @@ MaybeFinding ProgramJudge::FindAny(const Trial& trial, const ProgramOutcome& run
   if (IsSilence(baseline_, trial)) return or_expected(JudgeSilence(baseline_, trial, run));
   if (IsStream(baseline_, trial)) {
     auto finding = JudgeProgram(baseline_, trial, run);
-    return or_expected(BreaksDown(finding) ? finding
-                                           : JudgeStream(baseline_, trial, run, control_runs));
+    return or_expected(IsCrashHangOrLivelock(finding)
+                           ? finding
+                           : JudgeStream(baseline_, trial, run, control_runs));
   }
-  if (IsFurther(baseline_, trial))
-    return or_expected(JudgeFurther(baseline_, trial, run, control_runs));
-  auto finding = or_expected(FindUsual(trial, run, runner));
+  if (IsFurtherTrial(baseline_, trial))
+    return or_expected(JudgeFurtherReaction(baseline_, trial, run, control_runs));
+  auto finding = or_expected(JudgeWithControlRuns(trial, run, runner));
   if (!finding) finding = JudgeCutWait(baseline_, trial, run, runner);
   if (!finding) finding = JudgeCallback(baseline_, trial, run);
   if (!finding) finding = JudgeLostMulticast(baseline_, trial, run);
-  if (!finding && Repetitions(trial) > 0 && trial.faults.empty()) finding = JudgePiles(run);
+  if (!finding && Repetitions(trial) > 0 && trial.faults.empty())
+    finding = JudgePiledUpHandles(run);
   if (finding) return finding;
 
   for (const auto judge : {JudgeFinalState, JudgeNewKeys, JudgeFailedRead, JudgeCountedTwice,
@@ -330,19 +334,19 @@ MaybeFinding ProgramJudge::FindAny(const Trial& trial, const ProgramOutcome& run
   return JudgeBurst(baseline_, trial, control_runs);
 }
 
-MaybeFinding ProgramJudge::FindUsual(const Trial& trial, const ProgramOutcome& run,
-                                     ProgramRunner& runner) {
+MaybeFinding ProgramJudge::JudgeWithControlRuns(const Trial& trial, const ProgramOutcome& run,
+                                                ProgramRunner& runner) {
   auto finding = JudgeProgram(baseline_, trial, run);
   if (!finding || !finding->library.empty()) return finding;
-  const bool waits = WaitsForLost(*finding, trial);
+  const bool waits = MayWaitForLostChange(*finding, trial);
   if (!waits && !RestsOnBaseline(*finding)) return finding;
   const auto& steps = baseline_.plan.steps;
   if (MeaningOf(trial).surprises || std::ranges::none_of(steps, IsChange)) {
     return finding;
   }
   const bool ends = EndsByItself(baseline_);
-  for (Plan& order :
-       ends ? OrdersOfEnding(baseline_, trial, run) : OrdersOfLasting(baseline_, trial, run)) {
+  for (Plan& order : ends ? OrdersForEndingProgram(baseline_, trial, run)
+                          : OrdersForLastingProgram(baseline_, trial, run)) {
     if (order.steps == steps) continue;
     NumberSteps(order);
     const auto control = ControlRunOf(order, runner);

@@ -38,8 +38,8 @@ class ProgramJudge {
  private:
   [[nodiscard]] MaybeFinding FindAny(const Trial& trial, const ProgramOutcome& run,
                                      ProgramRunner& runner);
-  [[nodiscard]] MaybeFinding FindUsual(const Trial& trial, const ProgramOutcome& run,
-                                       ProgramRunner& runner);
+  [[nodiscard]] MaybeFinding JudgeWithControlRuns(const Trial& trial, const ProgramOutcome& run,
+                                                  ProgramRunner& runner);
   // Returns the baseline of a control run. Null: the program could not be run.
   [[nodiscard]] std::shared_ptr<const Baseline> ControlRunOf(const Plan& order,
                                                              ProgramRunner& runner);

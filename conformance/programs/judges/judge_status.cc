@@ -27,7 +27,7 @@ int RoundsOf(const ProgramOutcome& run) {
 }
 
 // Tells whether a line is an error message for people, and not an answer that a program reads.
-bool IsMessage(const Vocabulary& words, const std::string& line) {
+bool IsErrorMessage(const Vocabulary& words, const std::string& line) {
   if (words.Says(Topic::kMessage, line)) return true;
   return words.Says(Topic::kError, line) && line.find_first_of("{}=\"#") == line.npos &&
          line.find(": ") != line.npos;
@@ -51,7 +51,7 @@ std::string MissingAnswer(const Baseline& baseline, const ProgramOutcome& run, b
       lacking.push_back(line);
     }
   }
-  return lacking.empty() ? std::string() : NotDone(baseline, lacking);
+  return lacking.empty() ? std::string() : TextOfOmission(baseline, lacking);
 }
 
 // Tells whether the program's work is to change the map, and it has not.
@@ -66,7 +66,8 @@ bool ChangesNothing(const Baseline& baseline, const ProgramOutcome& run) {
 }  // namespace
 
 MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
-  if (run.ending.status != 0 || baseline.run.ending.status != 0 || !EndsAlone(baseline)) return {};
+  if (run.ending.status != 0 || baseline.run.ending.status != 0 || !EndsWithoutSignal(baseline))
+    return {};
   const DisturbanceMeaning meaning = MeaningOf(trial);
   if (meaning.surprises || meaning.signals) return {};
   const int rounds = RoundsOf(baseline.run);
@@ -74,8 +75,10 @@ MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial, const Pro
   if (rounds > 2 && !gives_up) return {};
 
   // Any other new line is an answer that tells of the disturbance, such as "corosync_up 0".
-  const auto added = Lacking(baseline.OutputLines(run), baseline.OutputLines(baseline.run));
-  const auto is_message = [&](const std::string& line) { return IsMessage(baseline.words, line); };
+  const auto added = MissingLines(baseline.OutputLines(run), baseline.OutputLines(baseline.run));
+  const auto is_message = [&](const std::string& line) {
+    return IsErrorMessage(baseline.words, line);
+  };
   if (!added.empty() && (rounds > 1 || !std::ranges::all_of(added, is_message))) return {};
   const bool hears = gives_up || (!meaning.service_goes && !meaning.takes_time);
   std::string missing = MissingAnswer(baseline, run, hears);
@@ -83,13 +86,13 @@ MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial, const Pro
       ChangesNothing(baseline, run)) {
     missing = "makes none of its changes of the map";
   }
-  return missing.empty() ? MaybeFinding() : StatusZero(baseline, run, missing);
+  return missing.empty() ? MaybeFinding() : FindingOfStatusZero(baseline, run, missing);
 }
 
-MaybeFinding StatusZero(const Baseline& baseline, const ProgramOutcome& run,
-                        const std::string& missing) {
-  auto said = Lacking(CountLines(SaidBy(run), baseline.ignored), baseline.errors);
-  const auto added = Lacking(baseline.OutputLines(run), baseline.OutputLines(baseline.run));
+MaybeFinding FindingOfStatusZero(const Baseline& baseline, const ProgramOutcome& run,
+                                 const std::string& missing) {
+  auto said = MissingLines(CountLines(OwnErrorOutputOf(run), baseline.ignored), baseline.errors);
+  const auto added = MissingLines(baseline.OutputLines(run), baseline.OutputLines(baseline.run));
   said.insert(said.end(), added.begin(), added.end());
   // The user may expect this message in place of the answer.
   const auto is_expected = [&baseline](const std::string& line) {

@@ -59,7 +59,7 @@ bool InventsValue(const std::string& line, const Baseline& baseline, const Progr
 }
 
 // Tells whether one thread reads the map at its usual times, or leaves some of them out.
-bool KeepsRhythm(const ProgramOutcome& usual, const ProgramOutcome& run) {
+bool ReadsAtUsualTimes(const ProgramOutcome& usual, const ProgramOutcome& run) {
   constexpr Nanos kSame = 100 * kMillisecond;
   std::set<Nanos> times;
   for (const Call& call : usual.history().calls) {
@@ -73,7 +73,7 @@ bool KeepsRhythm(const ProgramOutcome& usual, const ProgramOutcome& run) {
 }
 
 // Counts the callbacks that repeat the one before through another tracker.
-int64_t Duplicates(const History& history) {
+int64_t CountDuplicateCallbacks(const History& history) {
   std::map<std::string_view, const Callback*> last;  // by key
   int64_t count = 0;
   for (const Callback& one : history.callbacks) {
@@ -88,7 +88,7 @@ int64_t Duplicates(const History& history) {
 
 // By the shape of a line and the index of a number in it: the greatest of these numbers.
 using Greatest = std::map<std::pair<std::string, size_t>, std::pair<int64_t, std::string>>;
-Greatest GreatestIn(const LineCounts& lines) {
+Greatest GreatestNumbersIn(const LineCounts& lines) {
   Greatest greatest;
   for (const auto& [line, count] : lines) {
     const LineShape shape = ShapeOf(line);
@@ -111,11 +111,11 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
   }
   const LineCounts shown = baseline.OutputLines(run);
   const LineCounts usual = baseline.OutputLines(baseline.run);
-  const std::vector<std::string> added = Lacking(shown, usual);
+  const std::vector<std::string> added = MissingLines(shown, usual);
   const std::vector<Call>& calls = run.history().calls;
   const auto failed = std::ranges::find_if(calls, &Call::Failed);
   if (added.empty() || (failed == calls.end() && !calls.empty())) return {};
-  const std::vector<std::string> lacking = Lacking(usual, shown);
+  const std::vector<std::string> lacking = MissingLines(usual, shown);
   const auto of_map = [&](const std::string& line) {
     return baseline.statements.DependsOnMap(line);
   };
@@ -146,7 +146,7 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
     }
     if (InventsValue(line, baseline, run)) return found(line, ", a value that no key has");
   }
-  if (meaning.service_gone || calls.empty() || !KeepsRhythm(baseline.run, run)) return {};
+  if (meaning.service_gone || calls.empty() || !ReadsAtUsualTimes(baseline.run, run)) return {};
   for (const std::string& line : added) {
     if (usual.contains(line) && of_map(line) &&
         CountOf(baseline.OutputLines(*unchanged), line) > 1) {
@@ -159,13 +159,14 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
 MaybeFinding JudgeCountedTwice(const Baseline& baseline, const Trial& trial,
                                const ProgramOutcome& run, const ControlRunner& control_runs) {
   if (run.ending != baseline.run.ending || MeaningOf(trial).surprises) return {};
-  const int64_t duplicates = Duplicates(run.history()) - Duplicates(baseline.run.history());
+  const int64_t duplicates =
+      CountDuplicateCallbacks(run.history()) - CountDuplicateCallbacks(baseline.run.history());
   const ProgramOutcome* const quiet =
       duplicates > 0 ? control_runs(WithoutChangesFrom(baseline.plan, 1)) : nullptr;
   if (quiet == nullptr) return {};
 
   const auto numbers = [&baseline](const ProgramOutcome& one) {
-    return GreatestIn(DoneIn(one, baseline.ignored));
+    return GreatestNumbersIn(DoneIn(one, baseline.ignored));
   };
   const Greatest usual = numbers(baseline.run);
   Greatest without = numbers(*quiet);

@@ -39,8 +39,8 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 // --- judge_races.cc
 
 // Finds a program that goes wrong when another client changes a key between two of its calls.
-[[nodiscard]] MaybeFinding JudgeBetween(const Baseline& baseline, const Trial& trial,
-                                        const ProgramOutcome& run, bool told);
+[[nodiscard]] MaybeFinding JudgeChangeBetweenCalls(const Baseline& baseline, const Trial& trial,
+                                                   const ProgramOutcome& run, bool told);
 // Finds a program that follows a key, and never shows the value that the key gets between two
 // calls. It shows it if the change comes before its start, and if it comes a little later.
 [[nodiscard]] MaybeFinding JudgeLostValue(const Baseline& baseline, const Trial& trial,
@@ -56,25 +56,25 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 
 // Finds a program that sets a key when it starts, and not again when corosync has come back with an
 // empty map. Only a program that has connected again knows that the service was away.
-[[nodiscard]] MaybeFinding JudgeForgotten(const Baseline& baseline, const Trial& trial,
-                                          const ProgramOutcome& run);
+[[nodiscard]] MaybeFinding JudgeForgottenKey(const Baseline& baseline, const Trial& trial,
+                                             const ProgramOutcome& run);
 // Finds a program that fails at its work, and leaves in the map what it had set for the time of
 // that work: a lock, or a flag such as alerts.muted. A program that tries to take the key back has
 // done what it could.
-[[nodiscard]] MaybeFinding JudgeUndone(const Baseline& baseline, const Trial& trial,
-                                       const ProgramOutcome& run);
+[[nodiscard]] MaybeFinding JudgeUnrestoredKey(const Baseline& baseline, const Trial& trial,
+                                              const ProgramOutcome& run);
 
 // --- judge_memory.cc
 
 // Finds a program that drops an event because it has no memory for it, and goes on as if nothing
 // were missing. It got the same events as in the baseline run, at the same times, and did not ask
 // again. So it must print the same, or say what is missing. No other order of changes excuses it.
-[[nodiscard]] MaybeFinding JudgeDropped(const Baseline& baseline, const Trial& trial,
-                                        const ProgramOutcome& run);
+[[nodiscard]] MaybeFinding JudgeDroppedEvent(const Baseline& baseline, const Trial& trial,
+                                             const ProgramOutcome& run);
 // Finds a program that keeps more memory each time that a trial of AddRepetitions repeats its
 // event. Memory that is kept only once is no finding, because the kernel frees it at the end.
-[[nodiscard]] MaybeFinding JudgeGrowth(const Baseline& baseline, const Trial& trial,
-                                       const ProgramOutcome& run);
+[[nodiscard]] MaybeFinding JudgeMemoryGrowth(const Baseline& baseline, const Trial& trial,
+                                             const ProgramOutcome& run);
 
 // --- judge_status.cc
 
@@ -85,8 +85,8 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 
 // Returns the finding for a run that has reported an error and exited with 0. `missing`: what it
 // has not done. Returns nothing if the user expects that message.
-[[nodiscard]] MaybeFinding StatusZero(const Baseline& baseline, const ProgramOutcome& run,
-                                      const std::string& missing);
+[[nodiscard]] MaybeFinding FindingOfStatusZero(const Baseline& baseline, const ProgramOutcome& run,
+                                               const std::string& missing);
 // Tells whether the program has exited long before it does without the disturbance.
 [[nodiscard]] bool ExitsEarly(const Baseline& baseline, const Trial& trial,
                               const ProgramOutcome& run);

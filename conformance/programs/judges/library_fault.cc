@@ -44,7 +44,7 @@ constexpr std::array kKindsOfSweeps = {
 };
 
 // Returns "cmap_get" for "cmap_get_uint32".
-std::string Untyped(const std::string& function) {
+std::string WithoutTypeSuffix(const std::string& function) {
   for (const char* const name : {"cmap_get", "cmap_set"}) {
     if (function.starts_with(std::string(name) + "_")) return name;
   }
@@ -97,27 +97,28 @@ class LibraryJudge {
         ended_(SiteOfEnd(run)) {}
 
   [[nodiscard]] std::string Find() const {
-    if (kind_ == FindingKind::kCrash && CrashesItself()) return "it crashes in " + ended_.innermost;
-    if ((kind_ == FindingKind::kNoEnd || kind_ == FindingKind::kWaits) && WaitsItself()) {
+    if (kind_ == FindingKind::kCrash && LibraryCrashesItself())
+      return "it crashes in " + ended_.innermost;
+    if ((kind_ == FindingKind::kNoEnd || kind_ == FindingKind::kWaits) && LibraryWaitsItself()) {
       return (ended_.function.empty() ? ended_.innermost : ended_.function) + " does not come back";
     }
-    if (kind_ == FindingKind::kMisuses || KeepsConnections()) return {};
+    if (kind_ == FindingKind::kMisuses || ProgramLeavesConnectionOpen()) return {};
     if (kind_ == FindingKind::kLeftOpen && LeaksOfLibrary(run_) > LeaksOfLibrary(baseline_.run)) {
-      const std::string known = Known();
+      const std::string known = FindKnownDefect();
       return known.empty() ? "a connection that was finalized, or could not be made, stays open"
                            : known;
     }
-    if (IsDeafOverSockets()) {
+    if (MayMissDeathOverSockets()) {
       return "over sockets the descriptor of a dead connection never becomes ready";
     }
-    return Known();
+    return FindKnownDefect();
   }
 
-  [[nodiscard]] std::string Known() const {
+  [[nodiscard]] std::string FindKnownDefect() const {
     const std::vector<Injection>& injections = run_.injections();
     for (size_t i = 0; i < std::min(injections.size(), run_.injected.size()); ++i) {
       const Fault* const fault = FaultOf(injections[i], baseline_, trial_);
-      std::string reason = fault == nullptr ? "" : KnownAfter(*fault, i);
+      std::string reason = fault == nullptr ? "" : KnownDefectAfter(*fault, i);
       if (!reason.empty()) return reason;
     }
     return {};
@@ -125,7 +126,7 @@ class LibraryJudge {
 
  private:
   // Tells whether the program itself has left a connection open, which the library cannot close.
-  [[nodiscard]] bool KeepsConnections() const {
+  [[nodiscard]] bool ProgramLeavesConnectionOpen() const {
     const auto left = [](const ProgramOutcome& run) {
       return NumberIn(SummaryIn(run.trace, "left"), "connections").value_or(0);
     };
@@ -163,15 +164,15 @@ class LibraryJudge {
   // Tells whether the program may have missed the service's death because the descriptor of a
   // socket never became ready. That is a known departure of libqb (cmap_fd_get.poll in
   // docs/corosync/departures.md).
-  [[nodiscard]] bool IsDeafOverSockets() const {
+  [[nodiscard]] bool MayMissDeathOverSockets() const {
     return baseline_.plan.transport == Transport::kSocket && MeaningOf(trial_).service_goes &&
            !KnowsOfLoss() &&
            (kind_ == FindingKind::kNoRecovery || kind_ == FindingKind::kStopped ||
             kind_ == FindingKind::kWaits);
   }
 
-  [[nodiscard]] bool CrashesItself() const {
-    if (Interrupted() || DamagedMemory(baseline_, run_)) return false;
+  [[nodiscard]] bool LibraryCrashesItself() const {
+    if (HandlerReenteredLibrary() || DamagedMemory(baseline_, run_)) return false;
     // Without a call stack the crash was a call of a null pointer. Pointers of the libraries can be
     // null after an error.
     const bool of_host = std::ranges::any_of(
@@ -185,8 +186,8 @@ class LibraryJudge {
                             injected_.program == ended_.program);
   }
 
-  [[nodiscard]] bool WaitsItself() const {
-    if (!ended_.in_library || Interrupted()) return false;
+  [[nodiscard]] bool LibraryWaitsItself() const {
+    if (!ended_.in_library || HandlerReenteredLibrary()) return false;
     const bool has_failed = injected_.in_library && !trial_.faults.empty() &&
                             trial_.faults.front().kind == FaultKind::kHostErrno;
     // A loop of libqb has not returned since the error, so the program does not know of the error.
@@ -194,7 +195,7 @@ class LibraryJudge {
       return has_failed && injected_.function.empty() && injected_.program == ended_.program;
     // A run may end by chance inside a call of a program that polls, so the call must have hung.
     const std::vector<Call>& calls = run_.history().calls;
-    if (!calls.empty() && ended_.function.starts_with("cmap_") && HangIn(run_).empty())
+    if (!calls.empty() && ended_.function.starts_with("cmap_") && HangingFunctionIn(run_).empty())
       return false;
     // Only a dispatch may wait for ever. What a failed call does to the libraries of the other
     // services is not recorded, so they may have lost the event.
@@ -205,13 +206,13 @@ class LibraryJudge {
 
   // Tells whether a signal handler called the libraries while they were running. No manual page
   // allows that.
-  [[nodiscard]] bool Interrupted() const {
+  [[nodiscard]] bool HandlerReenteredLibrary() const {
     return ended_.from_library && std::ranges::any_of(trial_.faults, [](const Fault& fault) {
              return fault.kind == FaultKind::kHostSignal;
            });
   }
 
-  [[nodiscard]] bool Suffers(Suffering suffering) const {
+  [[nodiscard]] bool CanExplainFinding(Suffering suffering) const {
     const bool lives = baseline_.change_ns >= 0 || baseline_.signal_ns >= 0;
     switch (suffering) {
       case Suffering::kLeak:
@@ -228,12 +229,12 @@ class LibraryJudge {
   }
 
   // Returns what libcmap is known to do after this fault.
-  [[nodiscard]] std::string KnownAfter(const Fault& fault, size_t nth) const {
+  [[nodiscard]] std::string KnownDefectAfter(const Fault& fault, size_t nth) const {
     const std::string& injected = run_.injected[nth];
     // Libqb 2.0.6 allocates its table of handles only once. It does not try again after an error.
     if (fault.kind == FaultKind::kHostErrno &&
         injected.find(":qb_hdb_handle_create") != std::string::npos) {
-      return Suffers(Suffering::kCutOff)
+      return CanExplainFinding(Suffering::kCutOff)
                  ? "after one failed allocation libqb's table of handles is never made"
                  : "";
     }
@@ -253,9 +254,9 @@ class LibraryJudge {
     }
     const std::string where =
         FaultText(fault) + ": " + std::string(TransportName(baseline_.plan.transport));
-    for (const std::string& function : {site.function, site.inner, Untyped(called)}) {
+    for (const std::string& function : {site.function, site.inner, WithoutTypeSuffix(called)}) {
       for (const KindOfSweeps& kind : kKindsOfSweeps) {
-        if (!Suffers(kind.suffering)) continue;
+        if (!CanExplainFinding(kind.suffering)) continue;
         std::string signature = kind.name;
         signature.append(function).append(": ").append(where);
         const KnownFinding* const known = CorosyncKnownFindings().Find(signature);
@@ -282,7 +283,7 @@ std::string LibraryFault(const Baseline& baseline, const Trial& trial, const Pro
 
 std::string KnownLibraryFault(const Baseline& baseline, const Trial& trial,
                               const ProgramOutcome& run, FindingKind kind) {
-  return LibraryJudge(baseline, trial, run, kind).Known();
+  return LibraryJudge(baseline, trial, run, kind).FindKnownDefect();
 }
 
 void BlameTool(const Trial& trial, const ProgramOutcome& run, ProgramFinding& finding) {
@@ -304,7 +305,7 @@ void BlameTool(const Trial& trial, const ProgramOutcome& run, ProgramFinding& fi
 bool DamagedMemory(const Baseline& baseline, const ProgramOutcome& run) {
   if (const std::string report = SanitizerReport(run.errors); !report.empty())
     return !IsReportOfSignal(report);
-  const auto said = Lacking(CountLines(run.errors, baseline.ignored), baseline.errors);
+  const auto said = MissingLines(CountLines(run.errors, baseline.ignored), baseline.errors);
   return std::ranges::any_of(
       said, [&](const std::string& line) { return baseline.words.Says(Topic::kCorruption, line); });
 }

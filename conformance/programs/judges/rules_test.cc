@@ -7,8 +7,9 @@
 //     unless:
 //       it reports the error: says no answer           # no finding with this after `breaks`
 //
-// `breaks` and `keeps` may be lists. Story::Take has the statements, and parts.yaml names groups of
-// them. They are about the judged run at the time 0. Until the end of a line, these words set:
+// `breaks` and `keeps` may be lists. Story::ApplyStatement has the statements, and parts.yaml names
+// groups of them. They are about the judged run at the time 0. Until the end of a line, these words
+// set:
 //
 //   90s             the time
 //   usual, both     the baseline run; that run and the judged one
@@ -155,8 +156,8 @@ class Story : public ProgramRunner {
             }
             break;
           } else {
-            if (run == "both") Take(word, rest, "usual", at_ns);
-            Take(word, rest, run == "both" ? "judged" : run, at_ns);
+            if (run == "both") ApplyStatement(word, rest, "usual", at_ns);
+            ApplyStatement(word, rest, run == "both" ? "judged" : run, at_ns);
             break;
           }
         }
@@ -164,7 +165,8 @@ class Story : public ProgramRunner {
     }
   }
 
-  void Take(const std::string& word, std::string_view rest, const std::string& name, Nanos at_ns) {
+  void ApplyStatement(const std::string& word, std::string_view rest, const std::string& name,
+                      Nanos at_ns) {
     static const NamedTexts parts = TextsOf(YamlIn(kCases / "parts.yaml"));
     WrittenRun& run = runs_[name];
     const std::map<std::string, std::string*> texts = {
@@ -199,12 +201,12 @@ class Story : public ProgramRunner {
     } else if (word == "switch") {
       run.switches += ItemOf(rest);
     } else {
-      TakeOfBaseline(word, rest, at_ns);
+      ApplyBaselineStatement(word, rest, at_ns);
     }
   }
 
   // Takes what MakeBaseline gets from the user, or learns from further runs.
-  void TakeOfBaseline(const std::string& word, std::string_view rest, Nanos at_ns) {
+  void ApplyBaselineStatement(const std::string& word, std::string_view rest, Nanos at_ns) {
     using enum BetweenCalls;
     const std::map<std::string_view, BetweenCalls> moments = {
         {"length", kLength}, {"listed", kListed}, {"again", kAgain}, {"tracked", kTracked},
@@ -249,7 +251,7 @@ class Story : public ProgramRunner {
     b.waits = !EndsItself(b.run);
     b.statements = MapDependentLines(b.lines);
     b.statements.Compare(b.OutputLines(runs_["other"].outcome));
-    if (b.daemon) b.daemon = LifeIn(b.run.trace, b.signal_ns);
+    if (b.daemon) b.daemon = SummariseDaemon(b.run.trace, b.signal_ns);
     for (RacingChange& moment : b.between) {
       moment.faults = trial.faults;
       moment.steps = trial.steps;
@@ -260,7 +262,7 @@ class Story : public ProgramRunner {
       response.key = "app.limit";
       response.at_ns = at_ns;
       response.until_ns = next == responses_.end() ? INT64_MAX : next->first;
-      response.heard = b.run.history().Heard(response.key, at_ns, response.until_ns);
+      response.heard = b.run.history().CountCallbacks(response.key, at_ns, response.until_ns);
       b.responses.push_back(response);
     }
   }

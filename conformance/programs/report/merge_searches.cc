@@ -48,11 +48,11 @@ void AddPart(SummedPart more, SummedParts& parts) {
 
 // Takes back the further trials (further_reaction.h) that the shards have run, but that the whole
 // search would not. Adds the points of those that stay, because `of_whole` counts no further trial.
-void DropSurplus(SummedParts& parts, RecordedSearch& sum) {
+void DropSurplusFurtherRuns(SummedParts& parts, RecordedSearch& sum) {
   std::vector<LateChangeRun>& further = sum.share.further;
   if (further.empty()) return;
   const std::vector<LateChangeRun> surplus =
-      sum.share.needs_further ? TakeSurplus(further) : std::exchange(further, {});
+      sum.share.needs_further ? TakeSurplusRuns(further) : std::exchange(further, {});
   SweepResult change;
   change.singles.points = std::ranges::count(further, true, &LateChangeRun::is_own_point);
   change.singles.faults = change.singles.runs = change.singles.taken = -std::ssize(surplus);
@@ -114,7 +114,7 @@ RecordedSearch SumOfShards(const std::vector<RecordedSearch>& shards) {
   }
   for (const auto& [name, count] : share.of_whole)
     AddCounts({{name, count - CountIn(sum.counts, name)}}, sum.counts);
-  DropSurplus(parts, sum);
+  DropSurplusFurtherRuns(parts, sum);
   for (const auto& [key, part] : parts) {
     share.causes.push_back(part.cause);
     share.examples.push_back(part.example);

@@ -63,7 +63,7 @@ CauseTexts TextsOfCause(const ProgramCause& cause, const ProgramCommand& command
           .debug = cause.path.empty() ? "" : DebugCommandFor(cause, command, cause.path)};
 }
 
-std::string Failure(const ProgramCause& finding) {
+std::string JunitFailureOf(const ProgramCause& finding) {
   std::string evidence;
   for (const auto& [fault, runs] : finding.faults) {
     evidence += "fault: " + fault + ", in " + Count(runs, "run") + "\n";
@@ -190,7 +190,7 @@ std::string SuiteOfSearch(const RecordedSearch& search) {
   }
   for (const ProgramCause& finding : search.findings) {
     if (finding.known.empty())
-      cases[search.concerns_library ? "findings" : finding.kind] += Failure(finding);
+      cases[search.concerns_library ? "findings" : finding.kind] += JunitFailureOf(finding);
   }
   for (const auto& [kind, failures] : cases) suite.AddCase(kind, failures);
   suite.AddCompleteness(WhyNotComplete(search));

@@ -15,7 +15,7 @@ inline namespace programs {
 
 namespace {
 
-ProcessStack PlaceAt(const WorldStop& stop) {
+ProcessStack StackAtStop(const WorldStop& stop) {
   const StoppedThread thread = stop.subject();
   ProcessStack place = {StackOf(stop, thread), stop.moment().at, thread.process};
   if (thread.process == stop.first_process()) return place;
@@ -34,7 +34,7 @@ std::span<const CallFrame> OwnFrames(const CallStack& stack) {
 
 }  // namespace
 
-Locator::Locator(WantedStacks wanted) : wanted_(std::move(wanted)), crash_(&PlaceAt) {}
+Locator::Locator(WantedStacks wanted) : wanted_(std::move(wanted)), crash_(&StackAtStop) {}
 
 StopRequest Locator::Request() {
   using enum StopReason;
@@ -54,12 +54,12 @@ void Locator::OnLine(WorldStop& stop) {
   constexpr int kMostOwnSteps = 12;
   const StoppedThread thread = stop.subject();
   if (!places_.line && thread.of_program && !thread.is_own) {
-    places_.line = PlaceAt(stop);
+    places_.line = StackAtStop(stop);
     if (places_.faults.empty()) thread_ = thread.number;
     if (wanted_.next_from == 0) return;
     stop.request().line = static_cast<uint64_t>(wanted_.next_from);
   } else if (thread.number == thread_) {
-    const ProcessStack place = PlaceAt(stop);
+    const ProcessStack place = StackAtStop(stop);
     const auto now = OwnFrames(place.stack);
     const auto then = OwnFrames((places_.faults.empty() ? *places_.line : places_.faults[0]).stack);
     if (!now.empty() && !std::ranges::equal(now, then, {}, &CallFrame::offset, &CallFrame::offset))
@@ -78,7 +78,7 @@ void Locator::OnStop(WorldStop& stop) {
     case StopReason::kFault:
       if (thread.is_own) return;
       if (places_.faults.empty()) thread_ = thread.number;
-      places_.faults.push_back(PlaceAt(stop));
+      places_.faults.push_back(StackAtStop(stop));
       if (places_.faults.size() == kMostFaults) stop.request().Remove(StopReason::kFault);
       return;
     case StopReason::kLine:
@@ -86,17 +86,17 @@ void Locator::OnStop(WorldStop& stop) {
     case StopReason::kOutput:
       // The same text is still correct output before the run differs from the baseline run.
       if (wanted_.line > 0 && !places_.line && places_.faults.empty()) return;
-      places_.output = PlaceAt(stop);
+      places_.output = StackAtStop(stop);
       return stop.request().Remove(StopReason::kOutput);
     case StopReason::kSpin:
-      places_.spin = PlaceAt(stop);
+      places_.spin = StackAtStop(stop);
       return stop.request().Remove(StopReason::kSpin);
     case StopReason::kEnd:
       has_closed_ = true;
-      places_.end = PlaceAt(stop);
+      places_.end = StackAtStop(stop);
       return;
     case StopReason::kExit:
-      if (!has_closed_ && thread.process == with_fault) places_.end = PlaceAt(stop);
+      if (!has_closed_ && thread.process == with_fault) places_.end = StackAtStop(stop);
       return;
     default:
       return;

@@ -46,7 +46,7 @@ class StringTables {
   Elf* elf_ = nullptr;
 };
 
-bool Has(std::string_view strings, std::string_view word) {
+bool HasSubstring(std::string_view strings, std::string_view word) {
   return strings.find(word) != std::string_view::npos;
 }
 
@@ -62,13 +62,13 @@ std::string LibraryIn(std::string_view strings, std::string_view stem) {
 ProgramKind KindOf(const std::string& path) {
   const StringTables sections(path);
   const auto has = [&](std::string_view symbol) {
-    return Has(sections.strings, symbol) || Has(sections.symbols, symbol);
+    return HasSubstring(sections.strings, symbol) || HasSubstring(sections.symbols, symbol);
   };
   ProgramKind kind;
-  kind.has_tests = Has(sections.names, ".cmapsim.tests");  // testing/client.c
+  kind.has_tests = HasSubstring(sections.names, ".cmapsim.tests");  // testing/client.c
   kind.seeks_leaks = has("__asan_init") || has("__lsan_init");
-  kind.is_uncounted = Has(sections.names, ".go.buildinfo") ||
-                      Has(sections.names, ".note.go.buildid") || has("__tsan_init") ||
+  kind.is_uncounted = HasSubstring(sections.names, ".go.buildinfo") ||
+                      HasSubstring(sections.names, ".note.go.buildid") || has("__tsan_init") ||
                       has("__msan_init");
   // AddressSanitizer's library must be loaded first.
   const std::string library = LibraryIn(sections.strings, "libasan.so.");

@@ -21,7 +21,7 @@ constexpr char kCheckHangs[] = "the check did not end within 60 s";
 constexpr int kMostSnapshots = 3;
 
 // `how`: "status 1"
-std::string FailureOf(const std::string& how, std::string output) {
+std::string TextOfFailedCheck(const std::string& how, std::string output) {
   while (output.ends_with('\n')) output.pop_back();
   output.erase(0, output.rfind('\n') + 1);
   return "the check ended with " + how + (output.empty() ? "" : ": " + output);
@@ -85,7 +85,8 @@ std::string RunCheck::Of(const ProgramOutcome& run, const std::string& directory
   const RunEnding& how = ended->ending;
   if (how.status == 0) return {};
   if (how.limit == RunLimit::kRealTime) return kCheckHangs;
-  return FailureOf(how.status ? "status " + std::to_string(*how.status) : how.text, said_.Read());
+  return TextOfFailedCheck(how.status ? "status " + std::to_string(*how.status) : how.text,
+                           said_.Read());
 }
 
 }  // namespace programs

@@ -26,7 +26,7 @@ inline namespace programs {
 namespace {
 
 // The trackers that the program has not deleted, on connections that it has not closed.
-std::vector<TrackedKey> TrackedIn(std::string_view trace) {
+std::vector<TrackedKey> TrackersLeftIn(std::string_view trace) {
   struct Tracker {
     std::string_view handle;
     std::string_view name;
@@ -96,7 +96,7 @@ std::string RiskOf(const Plan& plan) {
 constexpr int64_t kEarlySample = 32;  // the first run from a snapshot that is compared
 
 // Pins this thread to its world's processor: the two take turns, and wake each other faster there.
-void StayOn(int processor) {
+void PinToProcessor(int processor) {
   thread_local int t_processor = -1;
   if (std::exchange(t_processor, processor) == processor && sched_getcpu() == processor) return;
   cpu_set_t only;
@@ -105,7 +105,7 @@ void StayOn(int processor) {
   sched_setaffinity(0, sizeof only, &only);
 }
 
-std::string TextOf(SnapshotObstacle obstacle, const std::string& function) {
+std::string TextOfObstacle(SnapshotObstacle obstacle, const std::string& function) {
   using enum SnapshotObstacle;
   switch (obstacle) {
     case kNeverThere:
@@ -130,7 +130,7 @@ std::string TextOf(SnapshotObstacle obstacle, const std::string& function) {
   return "its runs do what cannot be undone, such as exec, or closing an older socket";
 }
 
-auto ErrorOf(const std::string& error, const MemoryFile& errors) {
+auto ErrorWithProgramOutput(const std::string& error, const MemoryFile& errors) {
   const std::string said = errors.Read();
   return Error(said.empty() ? error : "\n" + said + error);
 }
@@ -196,7 +196,7 @@ bool WorldProgram::IsSample(const StartPoint& start) {
   return (start.runs == kEarlySample && !has_early.exchange(true)) || start.runs % kEach == 0;
 }
 
-bool WorldProgram::FitsFunction(const Plan& plan) {
+bool WorldProgram::FitsSnapshotAtFunction(const Plan& plan) {
   // A new snapshot costs several runs. So it is taken only for a plan that was asked for this many
   // times more than the plan of the current snapshot.
   constexpr int64_t kWorthwhile = 3;
@@ -247,7 +247,7 @@ ErrorOr<RunResult> WorldProgram::RunNew(const Plan& plan, StartPoint& start) {
   if (!world) return Error(world.error());
   start.world = std::move(*world);
   auto ended = start.world->Run();
-  if (!ended) return ErrorOf(ended.error(), start.errors);
+  if (!ended) return ErrorWithProgramOutput(ended.error(), start.errors);
   return ended;
 }
 
@@ -271,14 +271,15 @@ ErrorOr<void> WorldProgram::TakeSnapshot(const Plan& plan, StartPoint& start) {
 
 ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, StartPoint& start,
                                                         WorldWatcher* watcher) {
-  if (!start.host || start.obstacle != SnapshotObstacle::kNone || start.IsInVain()) {
+  if (!start.host || start.obstacle != SnapshotObstacle::kNone || start.LosesSnapshotTooOften()) {
     return std::nullopt;
   }
   // No run may kill a service that the snapshot contains. The simulated one starts after main.
   const bool has_service = prepared_.spec.corosync || start.place == SnapshotPoint::kFunction;
   if (has_service && KillsService(plan)) return std::nullopt;
   const std::string risk = RiskOf(plan);
-  if (start.risks[risk] > 0 || (start.place == SnapshotPoint::kFunction && !FitsFunction(plan))) {
+  if (start.risks[risk] > 0 ||
+      (start.place == SnapshotPoint::kFunction && !FitsSnapshotAtFunction(plan))) {
     return std::nullopt;
   }
   if (start.snapshot() == nullptr) {
@@ -286,13 +287,13 @@ ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, StartP
   }
   if (start.snapshot() == nullptr || !start.snapshot()->IsEarlyFor(plan)) return std::nullopt;
   if (watcher != nullptr && !start.snapshot()->IsEarlyFor(watcher->Request())) return std::nullopt;
-  StayOn(start.snapshot()->processor());
+  PinToProcessor(start.snapshot()->processor());
   const auto restored = start.world->Restore(plan, {}, watcher);
   if (!restored) return Error(restored.error());
   std::optional<RunResult> ended;
   if (*restored) {
     auto run = start.world->Run();
-    if (!run) return ErrorOf(run.error(), start.errors);
+    if (!run) return ErrorWithProgramOutput(run.error(), start.errors);
     ended = std::move(*run);
   }
   const bool lost = start.snapshot() == nullptr;
@@ -347,13 +348,13 @@ ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
     // the baseline has just shown that these two agree.
     const bool with_main =
         start.place > SnapshotPoint::kMain && start.runs == kEarlySample && jobs_->reaches_main;
-    return Compared(std::move(outcome), plan, with_main);
+    return VerifySample(std::move(outcome), plan, with_main);
   }
   return RunAfresh(plan);
 }
 
-ErrorOr<ProgramOutcome> WorldProgram::Compared(ProgramOutcome sample, const Plan& plan,
-                                               bool with_main) {
+ErrorOr<ProgramOutcome> WorldProgram::VerifySample(ProgramOutcome sample, const Plan& plan,
+                                                   bool with_main) {
   if (SharedLock lock;
       StartPoint* const main = with_main ? StartPointAt(SnapshotPoint::kMain, lock) : nullptr) {
     const auto ended = RunFrom(plan, *main);
@@ -383,7 +384,7 @@ ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const 
   outcome.trace = std::move(ended.trace);
   ReadNotes(ended.notes, EndSignalOf(plan), outcome);
   outcome.crashed = ended.crash;
-  std::ranges::move(TrackedIn(outcome.trace), std::back_inserter(outcome.tracked));
+  std::ranges::move(TrackersLeftIn(outcome.trace), std::back_inserter(outcome.tracked));
   if (ended.encoded_keys != last_keys_) {
     last_keys_ = ended.encoded_keys;
     last_lines_ = LinesOfKeys(last_keys_);
@@ -440,7 +441,7 @@ std::string WorldProgram::WhySlow() const {
   }
   const auto is_unused = [this](SnapshotPoint place) {
     const StartPoint& start = start_points_[static_cast<size_t>(place)];
-    return start.obstacle != SnapshotObstacle::kNone || start.IsInVain();
+    return start.obstacle != SnapshotObstacle::kNone || start.LosesSnapshotTooOften();
   };
   if (is_unused(SnapshotPoint::kMain) &&
       (is_unused(SnapshotPoint::kFunction) || !start_points_.back().host)) {
@@ -449,14 +450,15 @@ std::string WorldProgram::WhySlow() const {
     // PrepareWorld has already told the user that cmapsim cannot interpose in such a program.
     if (obstacle == SnapshotObstacle::kNeverThere) return {};
     return "no run began at main, so it was started for each run, which takes longer: " +
-           TextOf(obstacle, snapshot_);
+           TextOfObstacle(obstacle, snapshot_);
   }
   // A script never calls libcmap itself, which needs no note.
   const SnapshotObstacle obstacle = start_points_.back().obstacle;
   const bool never_calls =
       at_start_ || (obstacle == SnapshotObstacle::kNeverThere && snapshot_ == kFirstCmapCall);
   if (!is_unused(SnapshotPoint::kFunction) || never_calls) return {};
-  return "no run began at " + snapshot_ + ", but all at main: " + TextOf(obstacle, snapshot_);
+  return "no run began at " + snapshot_ +
+         ", but all at main: " + TextOfObstacle(obstacle, snapshot_);
 }
 
 }  // namespace programs

@@ -83,7 +83,7 @@ class WorldProgram : public ProgramRunner {
     [[nodiscard]] const WorldSnapshot* snapshot() const {
       return world ? world->snapshot() : nullptr;
     }
-    [[nodiscard]] bool IsInVain() const { return losses >= 3 && 2 * losses > runs; }
+    [[nodiscard]] bool LosesSnapshotTooOften() const { return losses >= 3 && 2 * losses > runs; }
   };
 
   // What the programs of all jobs share.
@@ -106,10 +106,10 @@ class WorldProgram : public ProgramRunner {
   // Whether the latest run from `start` is to be compared with one that begins earlier.
   [[nodiscard]] bool IsSample(const StartPoint& start);
   // Repeats the sample's plan in a new world, unless `with_main` and a run from main agrees.
-  [[nodiscard]] ErrorOr<ProgramOutcome> Compared(ProgramOutcome sample, const Plan& plan,
-                                                 bool with_main);
+  [[nodiscard]] ErrorOr<ProgramOutcome> VerifySample(ProgramOutcome sample, const Plan& plan,
+                                                     bool with_main);
   [[nodiscard]] bool NeedsNewWorld(const Plan& plan) const;
-  [[nodiscard]] bool FitsFunction(const Plan& plan);
+  [[nodiscard]] bool FitsSnapshotAtFunction(const Plan& plan);
   // Runs a new world, up to its end or its snapshot.
   [[nodiscard]] ErrorOr<RunResult> RunNew(const Plan& plan, StartPoint& start);
   [[nodiscard]] ErrorOr<void> TakeSnapshot(const Plan& plan, StartPoint& start);

@@ -23,7 +23,7 @@ std::optional<std::string> ContentOf(const std::string& path) {
   return ReadWhole(path).value_or("");
 }
 
-std::string NameOf(const std::string& path) {
+std::string NameInWorkingDirectory(const std::string& path) {
   std::error_code error;
   const std::string directory = std::filesystem::current_path(error).string() + "/";
   return path.starts_with(directory) ? path.substr(directory.size()) : path;
@@ -35,7 +35,7 @@ std::string LinesOfFiles(const std::string& directory, const std::set<std::strin
   std::string lines;
   for (const std::string& path : paths) {
     if (const auto content = ContentOf(PathAfterRun(directory, path)))
-      lines += LinesOfFile(NameOf(path), *content);
+      lines += LinesOfFile(NameInWorkingDirectory(path), *content);
   }
   return lines;
 }

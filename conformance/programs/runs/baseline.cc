@@ -38,14 +38,14 @@ constexpr Nanos kHarmlessWait = 1100 * kMillisecond;  // long enough to change p
 // A difference that changes each field of a date.
 constexpr Nanos kOtherTime = (400 * 24 + 11) * kHour + 17 * 60 * kSecond + 23 * kSecond;
 
-void GiveHorizon(Plan& plan) {
+void SetDefaultHorizonAndClock(Plan& plan) {
   if (plan.horizon_ns == 0) plan.horizon_ns = LastStep(plan.steps) + kQuiet;
   if (!plan.clock_reading_ns) plan.clock_reading_ns = kMicrosecond;  // the default of `run`
 }
 
 // Returns another value of the same type. A text keeps its length, and differs from what OtherMaps
 // makes of it.
-Value Changed(const Value& value) {
+Value ChangedValue(const Value& value) {
   if (value.type == ValueType::kString || value.type == ValueType::kBinary) {
     Value changed = OtherValue(OtherValue(value));
     if (changed == value) changed.bytes += 'x';
@@ -60,7 +60,8 @@ std::optional<FirstKey> ChangeFor(const TrackedKey& tracked, const std::vector<F
   const bool prefix = (tracked.mask & kTrackPrefix) != 0;
   for (const FirstKey& one : keys) {
     const bool covers = prefix ? one.key.starts_with(tracked.key) : one.key == tracked.key;
-    if (covers && (tracked.mask & kTrackModify) != 0) return FirstKey{one.key, Changed(one.value)};
+    if (covers && (tracked.mask & kTrackModify) != 0)
+      return FirstKey{one.key, ChangedValue(one.value)};
   }
   if ((tracked.mask & kTrackAdd) == 0) return std::nullopt;
   return FirstKey{prefix ? tracked.key + "cmapsim" : tracked.key,
@@ -100,7 +101,7 @@ void AddChangesAndSignal(const ProgramOutcome& waiting, Plan& plan) {
 }
 
 // Corosync acts on these keys, or refuses to change them.
-bool IsCorosyncs(std::string_view key) {
+bool IsKeyOfCorosync(std::string_view key) {
   constexpr std::array kSections = {"config",  "internal_configuration",
                                     "logging", "nodelist",
                                     "quorum",  "resources",
@@ -110,13 +111,13 @@ bool IsCorosyncs(std::string_view key) {
   return std::ranges::count(kSections, TakeTo(key, ".")) > 0;
 }
 
-void AddDaemonsEnd(const ProgramOutcome& waiting, Plan& plan) {
+void AddLastStepsOfDaemon(const ProgramOutcome& waiting, Plan& plan) {
   const Nanos signal_ns = LastStep(plan.steps) + kDaemonsTime;
   const std::vector<FirstKey> keys = KeysAtEnd(waiting);
   std::set<std::string> changed;
   for (const TrackedKey& tracked : waiting.tracked) {
     const auto change = ChangeFor(tracked, keys);
-    if (!change || IsCorosyncs(change->key) || changed.size() == kChangesMax) continue;
+    if (!change || IsKeyOfCorosync(change->key) || changed.size() == kChangesMax) continue;
     if (!changed.insert(change->key).second) continue;
     plan.steps.push_back(ChangeAt(change->key, change->value, signal_ns - kLastChanges));
     plan.steps.back().by = Actor::kPeer;
@@ -126,8 +127,8 @@ void AddDaemonsEnd(const ProgramOutcome& waiting, Plan& plan) {
   NumberSteps(plan);
 }
 
-std::string Differs(const ProgramOutcome& one, const ProgramOutcome& other,
-                    const IgnoredLines& ignored) {
+std::string DifferenceOfRuns(const ProgramOutcome& one, const ProgramOutcome& other,
+                             const IgnoredLines& ignored) {
   if (one.ending != other.ending)
     return "it ended once as " + one.ending.text + ", once as " + other.ending.text;
   const std::string output =
@@ -139,7 +140,7 @@ std::string Differs(const ProgramOutcome& one, const ProgramOutcome& other,
 }
 
 // Adds this delay to every reply.
-Plan Late(Plan plan, Nanos delay_ns) {
+Plan WithLateReplies(Plan plan, Nanos delay_ns) {
   plan.faults.push_back({.kind = FaultKind::kServiceReplyDelay, .from = 1, .delay_ns = delay_ns});
   return plan;
 }
@@ -183,7 +184,7 @@ bool SeesOtherValues(const Baseline& baseline, const ProgramOutcome& run) {
 
 // The same plan with late replies, another time of day and another seed.
 Plan AtOtherTime(const Plan& plan) {
-  Plan other = Late(plan, kHarmlessWait);
+  Plan other = WithLateReplies(plan, kHarmlessWait);
   other.seed ^= 1;
   other.faults.push_back({.kind = FaultKind::kHostClockJump, .nth = 1, .delay_ns = kOtherTime});
   return other;
@@ -196,9 +197,9 @@ struct StillRuns {
   VaryingNumbers values;  // numbers that the map changes, and time does not
 };
 
-class Maker {
+class BaselineMaker {
  public:
-  Maker(ProgramRunner& runner, const BaselineOptions& options)
+  BaselineMaker(ProgramRunner& runner, const BaselineOptions& options)
       : runner_(runner), options_(options) {}
 
   // The notes on the plan also follow an error, which they may explain.
@@ -219,7 +220,7 @@ class Maker {
   }
 
  private:
-  void KeepNotes(const ProgramOutcome& run) {
+  void CollectPlanNotes(const ProgramOutcome& run) {
     notes_ = options_.plan_notes ? options_.plan_notes(run) : std::vector<std::string>();
     notes_.insert(notes_.end(), run.told.begin(), run.told.end());
     for (std::string& note : notes_) note.insert(0, "note: ");
@@ -233,7 +234,7 @@ class Maker {
     if (!(options_.real_corosync ? RunBesideCorosync(baseline) : RunToEnd(baseline))) {
       return Error(error_);
     }
-    KeepNotes(baseline.run);
+    CollectPlanNotes(baseline.run);
     if (const std::string why = WhyUnfit(baseline.run, exits()); !why.empty()) return Error(why);
     baseline.told = NotesAbout(baseline.run);
     for (const std::string& word : options_.command) baseline.words.AddName(word);
@@ -254,7 +255,7 @@ class Maker {
     for (int i = 0; i < (baseline.daemon ? 1 : 2); ++i) {
       ProgramOutcome again;
       if (!Run(baseline.plan, again)) return Error(error_);
-      const std::string differs = Differs(baseline.run, again, options_.ignored);
+      const std::string differs = DifferenceOfRuns(baseline.run, again, options_.ignored);
       // What earlier runs have left may cause the difference, so start over without snapshots.
       if (!differs.empty() && runner_.StartAfresh()) return Make(plan);
       if (!differs.empty()) {
@@ -265,27 +266,30 @@ class Maker {
     if (const std::string why = WhyUnused(baseline.run); options_.needs_service && !why.empty()) {
       return Error(why);
     }
-    if (baseline.daemon) return Daemon(std::move(baseline));
-    if (!FindSteady(baseline) || !FindStatements(baseline) || !FindReaction(baseline)) {
+    if (baseline.daemon) return CompleteDaemonBaseline(std::move(baseline));
+    if (!FindSteadyOutput(baseline) || !FindMapDependentLines(baseline) ||
+        !FindResponsesToChanges(baseline)) {
       return Error(error_);
     }
     auto between =
-        FindBetween(baseline.run, {&baseline.plan, baseline.change_ns, baseline.signal_ns}, runner_,
-                    baseline.ignored);
+        FindRacingChanges(baseline.run, {&baseline.plan, baseline.change_ns, baseline.signal_ns},
+                          runner_, baseline.ignored);
     if (!between) return Error(between.error());
     baseline.between = std::move(*between);
-    auto survived = FindSurvived(baseline.run, baseline.plan, runner_);
+    auto survived = FindSurvivedSignals(baseline.run, baseline.plan, runner_);
     if (!survived) return Error(survived.error());
     baseline.survived = std::move(*survived);
     return baseline;
   }
 
-  bool Run(const Plan& plan, ProgramOutcome& outcome) { return Take(runner_.Run(plan), outcome); }
+  bool Run(const Plan& plan, ProgramOutcome& outcome) {
+    return StoreResult(runner_.Run(plan), outcome);
+  }
   bool RunAfresh(const Plan& plan, ProgramOutcome& outcome) {
-    return Take(runner_.RunAfresh(plan), outcome);
+    return StoreResult(runner_.RunAfresh(plan), outcome);
   }
   template <typename T>
-  bool Take(ErrorOr<T> result, T& value) {
+  bool StoreResult(ErrorOr<T> result, T& value) {
     if (!result) {
       error_ = result.error();
       return false;
@@ -335,9 +339,9 @@ class Maker {
   }
 
   bool RunToEnd(Baseline& baseline) {
-    GiveHorizon(baseline.plan);
+    SetDefaultHorizonAndClock(baseline.plan);
     if (!RunAfresh(baseline.plan, baseline.run)) return false;
-    if (EndsItself(baseline.run) || !HangIn(baseline.run).empty()) return true;
+    if (EndsItself(baseline.run) || !HangingFunctionIn(baseline.run).empty()) return true;
     const size_t given = baseline.plan.steps.size();
     AddChangesAndSignal(baseline.run, baseline.plan);
     return RunWithAddedSteps(baseline, given);
@@ -349,20 +353,20 @@ class Maker {
     const Nanos given_ns = plan.horizon_ns;
     if (given_ns == 0)
       plan.horizon_ns = LastStep(plan.steps) + (has_signal ? kSettle : kDaemonsTime);
-    GiveHorizon(plan);
+    SetDefaultHorizonAndClock(plan);
     if (!RunAfresh(plan, baseline.run)) return false;
-    if (!HangIn(baseline.run).empty()) return true;
+    if (!HangingFunctionIn(baseline.run).empty()) return true;
     const bool ends = EndsItself(baseline.run);
     // A program that exits with 0 and leaves processes may have gone into the background.
     const bool leaves = baseline.run.ending.status == 0 &&
-                        !LifeIn(baseline.run.trace, 0).CensusAt(INT64_MAX).alive.empty();
+                        !SummariseDaemon(baseline.run.trace, 0).CensusAt(INT64_MAX).alive.empty();
     Baseline daemon = baseline;
     if (!has_signal && (!ends || leaves)) {
-      AddDaemonsEnd(baseline.run, daemon.plan);
+      AddLastStepsOfDaemon(baseline.run, daemon.plan);
       if (!RunWithAddedSteps(daemon, plan.steps.size())) return false;
     }
     daemon.signal_ns = EndSignalOf(daemon.plan);
-    const DaemonSummary life = LifeIn(daemon.run.trace, daemon.signal_ns);
+    const DaemonSummary life = SummariseDaemon(daemon.run.trace, daemon.signal_ns);
     const ProcessSample census = life.CensusAt(daemon.signal_ns);
     const auto stays = [&](const auto& one) { return census.alive.contains(one.first.program); };
     if (daemon.signal_ns > 0 && census.at_ns >= daemon.signal_ns &&
@@ -376,9 +380,9 @@ class Maker {
   }
 
   // Completes a daemon's baseline. Its output serves only to tell whether a run says anything new.
-  ErrorOr<Baseline> Daemon(Baseline baseline) {
+  ErrorOr<Baseline> CompleteDaemonBaseline(Baseline baseline) {
     ProgramOutcome other;
-    if (!LearnNumbers(baseline, other)) return Error(error_);
+    if (!LearnFromRunAtOtherTime(baseline, other)) return Error(error_);
     baseline.errors = CountLines(baseline.run.errors, baseline.ignored);
     baseline.told = NotesAbout(baseline.run);
     baseline.told.push_back("it is a daemon, and gets SIGTERM after " +
@@ -389,11 +393,11 @@ class Maker {
 
   // Learns which numbers change with late replies, another time of day and another seed. Such
   // differences are no defects.
-  bool LearnNumbers(Baseline& baseline, ProgramOutcome& run) {
-    return Run(AtOtherTime(baseline.plan), run) && Learn(baseline, run);
+  bool LearnFromRunAtOtherTime(Baseline& baseline, ProgramOutcome& run) {
+    return Run(AtOtherTime(baseline.plan), run) && LearnVaryingNumbers(baseline, run);
   }
 
-  bool MakeStill(const Baseline& baseline) {
+  bool MakeRunsWithoutChanges(const Baseline& baseline) {
     if (still_) return true;
     StillRuns& still = still_.emplace();
     const Plan plan = WithoutChangesFrom(baseline.plan, 1);
@@ -408,10 +412,10 @@ class Maker {
     return true;
   }
 
-  bool Learn(Baseline& baseline, const ProgramOutcome& run) {
+  bool LearnVaryingNumbers(Baseline& baseline, const ProgramOutcome& run) {
     if (run.ending != baseline.run.ending) return true;
     const bool moved = !baseline.daemon && SeesOtherValues(baseline, run);
-    if (moved && !MakeStill(baseline)) return false;
+    if (moved && !MakeRunsWithoutChanges(baseline)) return false;
     const VaryingNumbers* const values = moved ? &still_->values : nullptr;
     VaryingNumbers& numbers = baseline.ignored.numbers;
     std::vector<std::string> learned =
@@ -429,8 +433,9 @@ class Maker {
   }
 
   // Does not compare lines that a harmless change of the plan changes.
-  void LeaveOut(Baseline& baseline, const ProgramOutcome& run, const std::string& why) const {
-    auto lines = Lacking(baseline.lines, baseline.OutputLines(run));
+  void LeaveOutChangedLines(Baseline& baseline, const ProgramOutcome& run,
+                            const std::string& why) const {
+    auto lines = MissingLines(baseline.lines, baseline.OutputLines(run));
     if (still_ && SeesOtherValues(baseline, run)) {
       const LineCounts usual = baseline.OutputLines(still_->usual);
       const LineCounts late = baseline.OutputLines(still_->late);
@@ -444,14 +449,15 @@ class Maker {
     baseline.told.push_back("not compared, because " + why + ": \"" + lines.front() + "\"");
   }
 
-  bool FindSteady(Baseline& baseline) {
+  bool FindSteadyOutput(Baseline& baseline) {
     ProgramOutcome other;
     ProgramOutcome run;
     baseline.steady_keys = baseline.run.keys;
-    if (!LearnNumbers(baseline, other) || !Run(Late(baseline.plan, kHarmlessDelay), run)) {
+    if (!LearnFromRunAtOtherTime(baseline, other) ||
+        !Run(WithLateReplies(baseline.plan, kHarmlessDelay), run)) {
       return false;
     }
-    if (!Learn(baseline, run)) return false;
+    if (!LearnVaryingNumbers(baseline, run)) return false;
     const auto count = [&](const std::string& text) { return CountLines(text, baseline.ignored); };
     baseline.lines = count(OutputAndFilesOf(baseline.run));
     baseline.errors = count(baseline.run.errors);
@@ -460,14 +466,14 @@ class Maker {
       baseline.told.push_back("with each reply late by 50ms it ends as " + run.ending.text);
       return true;
     }
-    LeaveOut(baseline, run, "late replies change it");
+    LeaveOutChangedLines(baseline, run, "late replies change it");
     if (other.ending == baseline.run.ending) {
-      LeaveOut(baseline, other, "other random numbers or another time change it");
+      LeaveOutChangedLines(baseline, other, "other random numbers or another time change it");
     }
     return true;
   }
 
-  bool FindStatements(Baseline& baseline) {
+  bool FindMapDependentLines(Baseline& baseline) {
     baseline.statements = MapDependentLines(baseline.OutputLines(baseline.run));
     for (const Plan& plan : OtherMaps(baseline.plan, baseline.run)) {
       ProgramOutcome run;
@@ -479,7 +485,7 @@ class Maker {
     return true;
   }
 
-  bool FindReaction(Baseline& baseline) {
+  bool FindResponsesToChanges(Baseline& baseline) {
     baseline.change_ns = LastTime(baseline.plan.steps, IsChange);
     baseline.signal_ns = std::max(baseline.signal_ns, LastSignal(baseline.plan));
     if (baseline.change_ns <= 0 || baseline.change_ns > baseline.run.end_ns) {
@@ -487,9 +493,9 @@ class Maker {
     }
     auto responses =
         FindResponses(baseline.plan, baseline.run, runner_, baseline.ignored_in_responses);
-    if (!Take(std::move(responses), baseline.responses)) return false;
+    if (!StoreResult(std::move(responses), baseline.responses)) return false;
     if (baseline.run.listens && baseline.signal_ns >= 0 && baseline.responses.empty()) {
-      baseline.told.push_back("its answers are not judged: " + HowToAsk());
+      baseline.told.push_back("its answers are not judged: " + AdviceForServers());
     } else if (baseline.change_ns >= 0 && baseline.responses.empty()) {
       baseline.told.emplace_back(
           "it prints and logs nothing, writes no file and sets no key when a key changes, so that "
@@ -508,7 +514,7 @@ class Maker {
 
 }  // namespace
 
-std::string NotDone(const Baseline& baseline, const std::vector<std::string>& lacking) {
+std::string TextOfOmission(const Baseline& baseline, const std::vector<std::string>& lacking) {
   const std::string& line = lacking.front();
   if (line.starts_with("cmap_")) return "does not call " + line;
   if (line.starts_with("syslog: ")) return "does not log " + QuotedLines(lacking);
@@ -522,7 +528,7 @@ std::string NotDone(const Baseline& baseline, const std::vector<std::string>& la
 
 ErrorOr<Baseline> MakeBaseline(const Plan& plan, ProgramRunner& runner,
                                const BaselineOptions& options) {
-  return Maker(runner, options).MakeWithNotes(plan);
+  return BaselineMaker(runner, options).MakeWithNotes(plan);
 }
 
 }  // namespace programs

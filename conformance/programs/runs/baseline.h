@@ -76,10 +76,10 @@ struct Baseline {
   }
   // Tells whether a run has said more on standard error than the baseline run.
   [[nodiscard]] bool SaysMore(const ProgramOutcome& one) const {
-    return !Lacking(CountLines(SaidBy(one), ignored), errors).empty();
+    return !MissingLines(CountLines(OwnErrorOutputOf(one), ignored), errors).empty();
   }
   // Returns what a run did, without what is ignored in responses.
-  [[nodiscard]] LineCounts Done(const ProgramOutcome& one) const {
+  [[nodiscard]] LineCounts LinesDoneIn(const ProgramOutcome& one) const {
     return DoneIn(one, ignored_in_responses);
   }
 };
@@ -90,8 +90,8 @@ struct Baseline {
 
 // Says what a program does not do if these lines are missing: "does not print \"a\"". The lines are
 // those of DoneIn (responses.h).
-[[nodiscard]] std::string NotDone(const Baseline& baseline,
-                                  const std::vector<std::string>& lacking);
+[[nodiscard]] std::string TextOfOmission(const Baseline& baseline,
+                                         const std::vector<std::string>& lacking);
 
 }  // namespace programs
 }  // namespace cmapsim

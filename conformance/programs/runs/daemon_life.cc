@@ -113,9 +113,9 @@ class LifeReader {
       life_.set.clear();
       life_.lost_ns = now_ns_;
       if (life_.is_away && !life_.stops.empty()) life_.stops.back().end_ns = now_ns_;
-      Leave(life_.deaths);
+      BeginOutage(life_.deaths);
     } else if (what == "stops" && !life_.is_away) {
-      Leave(life_.stops);
+      BeginOutage(life_.stops);
     } else if (what == "starts" || what == "continues") {
       std::vector<Outage>& outages = what == "starts" ? life_.deaths : life_.stops;
       if (!outages.empty()) outages.back().end_ns = std::min(outages.back().end_ns, now_ns_);
@@ -132,7 +132,7 @@ class LifeReader {
     if (connection.needs_ring && error == "CS_ERR_TRY_AGAIN") life_.unasked = connection.last;
   }
 
-  void Leave(std::vector<Outage>& outages) {
+  void BeginOutage(std::vector<Outage>& outages) {
     outages.push_back({now_ns_, until_ns_});
     life_.is_away = true;
   }
@@ -152,7 +152,7 @@ ProcessSample DaemonSummary::CensusAt(Nanos at_ns) const {
   return censuses.empty() ? ProcessSample() : censuses.back();
 }
 
-DaemonSummary LifeIn(std::string_view trace, Nanos until_ns) {
+DaemonSummary SummariseDaemon(std::string_view trace, Nanos until_ns) {
   return LifeReader(until_ns).Read(trace);
 }
 

@@ -1,7 +1,7 @@
 // Reads from the trace of a run with the real corosync what a daemon did: its processes, its
 // subscriptions and keys, and when corosync was down. The program's output is not used.
 //
-//   const DaemonSummary life = LifeIn(run.trace, signal_ns);
+//   const DaemonSummary life = SummariseDaemon(run.trace, signal_ns);
 //   life.held.contains({"pacemakerd", "cfg", "cfg_trackstart"});
 #pragma once
 
@@ -46,7 +46,7 @@ struct Outage {
 
 // A summary of a daemon's run: its use of corosync, its processes, and corosync's outages.
 struct DaemonSummary {
-  // These fields cover the trace up to `until_ns` of LifeIn.
+  // These fields cover the trace up to `until_ns` of SummariseDaemon.
   std::map<ServiceUse, Nanos> held;   // subscriptions on open connections, and since when
   std::set<ServiceUse> set;           // keys set since corosync's last start
   std::map<ServiceUse, Nanos> asked;  // the last request to each service; `request` is empty
@@ -74,7 +74,7 @@ struct DaemonSummary {
 };
 
 // Summarises the trace up to the virtual time `until_ns`.
-[[nodiscard]] DaemonSummary LifeIn(std::string_view trace, Nanos until_ns);
+[[nodiscard]] DaemonSummary SummariseDaemon(std::string_view trace, Nanos until_ns);
 
 }  // namespace programs
 }  // namespace cmapsim

@@ -13,7 +13,7 @@ namespace {
 
 // Takes the next line about libcmap, or about a step of others, without its number. At the end the
 // mark is 0.
-TraceLine TakeCourse(std::string_view& trace) {
+TraceLine TakeComparedLine(std::string_view& trace) {
   constexpr std::string_view kMarks = "><!@";
   while (!trace.empty()) {
     TraceLine line = TakeLine(trace);
@@ -29,7 +29,7 @@ std::string_view ObjectIn(const TraceLine& line) {
   return iterator.empty() ? FieldIn(line.rest, "track") : iterator;
 }
 
-void ReadBegin(const TraceLine& line, Call& call) {
+void ReadArguments(const TraceLine& line, Call& call) {
   call.name = FieldIn(line.rest, "key");
   call.key = ParseTraceKey(call.name).value_or(std::string());
   call.mask = ParseNumber<int32_t>(FieldIn(line.rest, "track")).value_or(0);
@@ -39,7 +39,7 @@ void ReadBegin(const TraceLine& line, Call& call) {
   call.thread = FieldIn(line.rest, "task");
 }
 
-void ReadEnd(const TraceLine& line, Call& call) {
+void ReadCallResult(const TraceLine& line, Call& call) {
   call.result = line.Word(1);
   if (call.handle.empty()) call.handle = FieldIn(line.rest, "handle");
   if (call.op == Op::kIterInit || call.op == Op::kTrackAdd) call.object = ObjectIn(line);
@@ -84,7 +84,7 @@ History HistoryIn(std::string_view trace) {
       calls.emplace_back().op = *op;
       calls.back().begin_ns = now_ns;
       calls.back().line = number;
-      ReadBegin(line, calls.back());
+      ReadArguments(line, calls.back());
       if (const auto& own = running[calls.back().thread]; !own.empty())
         calls.back().callback = own.back();
     } else if (line.mark == '<') {
@@ -92,7 +92,7 @@ History HistoryIn(std::string_view trace) {
       if (call == begun.end()) continue;
       calls[call->second].end_ns = now_ns;
       calls[call->second].end_line = number;
-      ReadEnd(line, calls[call->second]);
+      ReadCallResult(line, calls[call->second]);
       begun.erase(call);
     } else if (line.mark == '|' && !calls.empty()) {
       Call& caller = CallerOf(FieldIn(line.rest, "request"), begun, calls);
@@ -128,7 +128,7 @@ std::vector<Injection> InjectionsIn(std::string_view trace) {
   return injections;
 }
 
-int64_t History::Heard(const std::string& key, Nanos begin_ns, Nanos end_ns) const {
+int64_t History::CountCallbacks(const std::string& key, Nanos begin_ns, Nanos end_ns) const {
   const std::string name = KeyText(key);
   return std::ranges::count_if(callbacks, [&](const Callback& one) {
     return one.at_ns >= begin_ns && one.at_ns < end_ns && (key.empty() || one.name == name);
@@ -139,15 +139,15 @@ bool History::Tracks(const std::string& key) const {
   return std::ranges::any_of(calls, [&key](const Call& call) { return call.Tracks(key); });
 }
 
-CallComparison CompareCourse(std::string_view trace, std::string_view usual) {
+CallComparison CompareCalls(std::string_view trace, std::string_view usual) {
   CallComparison course = CallComparison::kSame;
   for (;;) {
-    const TraceLine line = TakeCourse(trace);
-    TraceLine other = TakeCourse(usual);
+    const TraceLine line = TakeComparedLine(trace);
+    TraceLine other = TakeComparedLine(usual);
     while (line.mark != other.mark || line.rest != other.rest) {
       if (other.mark != '>' && other.mark != '<') return CallComparison::kOther;
       course = CallComparison::kLess;
-      other = TakeCourse(usual);
+      other = TakeComparedLine(usual);
     }
     if (line.mark == 0) return course;
   }

@@ -90,7 +90,7 @@ struct History {
   std::vector<Nanos> failed_steps;  // times of others' steps that returned an error
 
   // Counts the callbacks about this key from `begin_ns` until `end_ns`. Empty: about all keys.
-  [[nodiscard]] int64_t Heard(const std::string& key, Nanos begin_ns, Nanos end_ns) const;
+  [[nodiscard]] int64_t CountCallbacks(const std::string& key, Nanos begin_ns, Nanos end_ns) const;
   // Tells whether the program has asked for a tracker that covers this key.
   [[nodiscard]] bool Tracks(const std::string& key) const;
 };
@@ -129,7 +129,7 @@ enum class CallComparison : uint8_t {
   kOther,  // anything else: it asked again, or learned something else
 };
 // Compares the calls and callbacks in `trace` with those in `usual`, the baseline's trace.
-[[nodiscard]] CallComparison CompareCourse(std::string_view trace, std::string_view usual);
+[[nodiscard]] CallComparison CompareCalls(std::string_view trace, std::string_view usual);
 
 }  // namespace programs
 }  // namespace cmapsim

@@ -16,14 +16,14 @@ bool IsIgnored(const std::string& line, const IgnoredLines& ignored) {
   return std::ranges::any_of(ignored.patterns, [&](const Pattern& one) { return one.IsIn(line); });
 }
 
-std::vector<std::string> Counted(std::string_view text, const IgnoredLines& ignored) {
+std::vector<std::string> ComparedLines(std::string_view text, const IgnoredLines& ignored) {
   std::vector<std::string> lines = SplitLines(text);
   std::erase_if(lines, [&](const std::string& line) { return IsIgnored(line, ignored); });
   for (std::string& line : lines) line = ignored.Masked(line);
   return lines;
 }
 
-bool IsWord(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; }
+bool IsLetterOrDigit(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; }
 
 // Returns the size of the number at the beginning of `rest`: digits, 0x and hexadecimal digits, or
 // the name of a day or month. 0: there is no number.
@@ -36,7 +36,8 @@ size_t NumberSize(std::string_view rest, bool after_word) {
   constexpr std::string_view kNames =
       "Sun Mon Tue Wed Thu Fri Sat Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec ";
   constexpr size_t kSize = 3;
-  if (after_word || rest.size() < kSize || (rest.size() > kSize && IsWord(rest[kSize]))) return 0;
+  if (after_word || rest.size() < kSize || (rest.size() > kSize && IsLetterOrDigit(rest[kSize])))
+    return 0;
   return kNames.find(std::string(rest.substr(0, kSize)) + " ") == kNames.npos ? 0 : kSize;
 }
 
@@ -85,7 +86,7 @@ LineShape ShapeOf(std::string_view line) {
     const size_t size = NumberSize(line, after_word);
     if (size > 0) shape.numbers.push_back(line.substr(0, size));
     shape.text += size > 0 ? '#' : line.front();
-    after_word = size == 0 && IsWord(line.front());
+    after_word = size == 0 && IsLetterOrDigit(line.front());
     line.remove_prefix(std::max<size_t>(size, 1));
   }
   return shape;
@@ -136,11 +137,11 @@ std::string VaryingNumbers::Masked(const std::string& line) const {
 
 LineCounts CountLines(std::string_view text, const IgnoredLines& ignored) {
   LineCounts counts;
-  for (std::string& line : Counted(text, ignored)) ++counts[std::move(line)];
+  for (std::string& line : ComparedLines(text, ignored)) ++counts[std::move(line)];
   return counts;
 }
 
-std::vector<std::string> Lacking(const LineCounts& whole, const LineCounts& part) {
+std::vector<std::string> MissingLines(const LineCounts& whole, const LineCounts& part) {
   std::vector<std::string> lacking;
   for (const auto& [line, count] : whole) {
     for (int64_t i = CountOf(part, line); i < count; ++i) lacking.push_back(line);
@@ -158,8 +159,8 @@ std::vector<std::string> LinesNotIn(const LineCounts& lines, const LineCounts& o
 }
 
 std::string FirstDifference(std::string_view a, std::string_view b, const IgnoredLines& ignored) {
-  const auto of_a = Counted(a, ignored);
-  const auto of_b = Counted(b, ignored);
+  const auto of_a = ComparedLines(a, ignored);
+  const auto of_b = ComparedLines(b, ignored);
   for (size_t i = 0; i < std::max(of_a.size(), of_b.size()); ++i) {
     const std::string first = i < of_a.size() ? '"' + of_a[i] + '"' : "nothing";
     const std::string second = i < of_b.size() ? '"' + of_b[i] + '"' : "nothing";

@@ -1,7 +1,7 @@
 // Compares what programs print, line by line.
 //
 //   LineCounts before = CountLines("a\nb\nb\n", ignore);
-//   Lacking(before, CountLines("b\n", ignore))       // {"a", "b"}
+//   MissingLines(before, CountLines("b\n", ignore))       // {"a", "b"}
 //
 // Order does not count: a program may print in another order after a fault.
 #pragma once
@@ -67,7 +67,8 @@ struct IgnoredLines {
 // Counts how often each line occurs, without the ignored lines and with ignored numbers masked.
 [[nodiscard]] LineCounts CountLines(std::string_view text, const IgnoredLines& ignored);
 // Returns the lines that `part` has less often than `whole`, each as often as it is missing.
-[[nodiscard]] std::vector<std::string> Lacking(const LineCounts& whole, const LineCounts& part);
+[[nodiscard]] std::vector<std::string> MissingLines(const LineCounts& whole,
+                                                    const LineCounts& part);
 // Returns the lines that neither of the others has at all, each once.
 [[nodiscard]] std::vector<std::string> LinesNotIn(const LineCounts& lines, const LineCounts& one,
                                                   const LineCounts& other = {});

@@ -70,7 +70,7 @@ std::string AllTextOf(const ProgramOutcome& run) {
   return OutputAndFilesOf(run) + "\n" + run.errors;
 }
 
-std::string SaidBy(const ProgramOutcome& run) {
+std::string OwnErrorOutputOf(const ProgramOutcome& run) {
   std::string said;
   bool ignored = false;  // the lines up to that with the exception's name
   for (std::string_view errors = run.errors; !errors.empty();) {

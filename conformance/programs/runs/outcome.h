@@ -94,7 +94,7 @@ struct ProgramOutcome {
 
 // Returns the program's standard error without exceptions that Python has printed and ignored, as
 // in a callback of ctypes. The program does not know of them.
-[[nodiscard]] std::string SaidBy(const ProgramOutcome& run);
+[[nodiscard]] std::string OwnErrorOutputOf(const ProgramOutcome& run);
 
 // Returns the value of the key `name` in "KEY VALUE" lines (ProgramOutcome::keys), or else "".
 [[nodiscard]] std::string_view ValueIn(std::string_view keys, std::string_view name);

@@ -8,7 +8,7 @@ inline namespace programs {
 namespace {
 
 // Keeps the lines of the API level, and the calls of these processes without their name.
-std::string TraceOf(std::string_view trace, std::string_view name, bool has_first) {
+std::string TraceOfProgram(std::string_view trace, std::string_view name, bool has_first) {
   std::string own;
   while (!trace.empty()) {
     TraceLine line = TakeLine(trace);
@@ -36,7 +36,7 @@ std::vector<Client> ClientsIn(std::string_view trace) {
     line.Word(1).copy(client.name.data(), client.name.size() - 1);
     client.has_first = line.Word(2) == "first";
     ReadOccurrences(line.rest, client.counts);
-    client.trace = TraceOf(trace, line.Word(1), client.has_first);
+    client.trace = TraceOfProgram(trace, line.Word(1), client.has_first);
   }
   return clients;
 }
@@ -46,7 +46,7 @@ bool IsToolOfCorosync(std::string_view program) {
          program == "corosync-cfgtool" || program == "corosync-cpgtool";
 }
 
-bool HitsStart(const Fault& fault) {
+bool HitsStartOfProcess(const Fault& fault) {
   using enum LibcCall;
   return fault.kind != FaultKind::kHostSignal && (fault.call == pipe || fault.call == pipe2 ||
                                                   fault.call == fork || fault.call == posix_spawn);

@@ -31,7 +31,7 @@ struct Client {
 [[nodiscard]] bool IsToolOfCorosync(std::string_view program);
 
 // Whether the fault hits a call that starts a process, or makes a pipe for one.
-[[nodiscard]] bool HitsStart(const Fault& fault);
+[[nodiscard]] bool HitsStartOfProcess(const Fault& fault);
 
 }  // namespace programs
 }  // namespace cmapsim

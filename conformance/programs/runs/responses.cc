@@ -26,7 +26,7 @@ std::string KeyOf(const Step& step) {
   return effect == OpEffect::kOfCluster ? std::string() : step.key.value_or(std::string());
 }
 
-Plan Without(const Plan& plan, const Response& response) {
+Plan WithoutChange(const Plan& plan, const Response& response) {
   Plan rest = plan;
   std::erase_if(rest.steps, [&](const Step& step) {
     return IsChange(step) && TimeOf(step) == response.at_ns && KeyOf(step) == response.key;
@@ -36,7 +36,7 @@ Plan Without(const Plan& plan, const Response& response) {
 }
 
 // Removes earlier changes of the response's key from the plan. Nothing: there are none.
-std::optional<Plan> WithoutEarlier(const Plan& plan, const Response& response) {
+std::optional<Plan> WithoutEarlierChanges(const Plan& plan, const Response& response) {
   Plan rest = plan;
   const size_t erased = std::erase_if(rest.steps, [&](const Step& step) {
     return IsChange(step) && TimeOf(step) < response.at_ns && KeyOf(step) == response.key;
@@ -46,9 +46,9 @@ std::optional<Plan> WithoutEarlier(const Plan& plan, const Response& response) {
   return rest;
 }
 
-LineCounts Without(const LineCounts& whole, const LineCounts& part) {
+LineCounts SubtractLines(const LineCounts& whole, const LineCounts& part) {
   LineCounts rest;
-  for (const std::string& line : Lacking(whole, part)) ++rest[line];
+  for (const std::string& line : MissingLines(whole, part)) ++rest[line];
   return rest;
 }
 
@@ -72,7 +72,7 @@ std::vector<Response> ChangesOf(const Plan& plan, Nanos end_ns) {
 }
 
 // Keeps the last changes of keys first, because the program must know them at the end.
-void KeepFew(std::vector<Response>& changes) {
+void LimitChanges(std::vector<Response>& changes) {
   if (changes.size() <= kResponsesMax) return;
   std::ranges::stable_sort(changes, std::greater(), &Response::last);
   changes.resize(kResponsesMax);
@@ -88,23 +88,23 @@ std::optional<Plan> StartedLate(const Plan& plan, const ProgramOutcome& run, Nan
     const Nanos delay_ns = last_ns + kAfterAll;
     Plan late = plan;
     late.faults.push_back({.kind = FaultKind::kHostDelay, .call = *call, .delay_ns = delay_ns});
-    AllowLate(late, delay_ns);
+    PostponeEndBy(late, delay_ns);
     return late;
   }
   return std::nullopt;
 }
 
 // Learns what the program does if this is the first change of the key.
-ErrorOr<void> FindAlone(const Plan& plan, Response& response, ProgramRunner& runner,
-                        const IgnoredLines& ignored) {
+ErrorOr<void> FindResponseToOnlyChange(const Plan& plan, Response& response, ProgramRunner& runner,
+                                       const IgnoredLines& ignored) {
   if (response.lines.empty() || !response.last()) return {};
-  const std::optional<Plan> alone = WithoutEarlier(plan, response);
+  const std::optional<Plan> alone = WithoutEarlierChanges(plan, response);
   if (!alone) return {};
   const auto run = runner.Run(*alone);
   if (!run) return Error(run.error());
-  const auto quiet = runner.Run(Without(*alone, response));
+  const auto quiet = runner.Run(WithoutChange(*alone, response));
   if (!quiet) return Error(quiet.error());
-  response.alone = Without(DoneIn(*run, ignored), DoneIn(*quiet, ignored));
+  response.alone = SubtractLines(DoneIn(*run, ignored), DoneIn(*quiet, ignored));
   return {};
 }
 
@@ -115,7 +115,7 @@ ErrorOr<std::vector<Response>> FindResponses(const Plan& plan, const ProgramOutc
   std::vector<Response> responses = ChangesOf(plan, run.end_ns);
   if (responses.empty()) return responses;
   const std::optional<Plan> late = StartedLate(plan, run, responses.back().at_ns);
-  KeepFew(responses);
+  LimitChanges(responses);
   const LineCounts done = DoneIn(run, ignored);
   LineCounts done_late;
   IgnoredLines exact = ignored;
@@ -127,18 +127,18 @@ ErrorOr<std::vector<Response>> FindResponses(const Plan& plan, const ProgramOutc
     done_late = DoneIn(*late_run, ignored);
   }
   for (Response& response : responses) {
-    const auto quiet = runner.Run(Without(plan, response));
+    const auto quiet = runner.Run(WithoutChange(plan, response));
     if (!quiet) return Error(quiet.error());
-    response.lines = Without(done, DoneIn(*quiet, ignored));
-    response.instead = Without(CountLines(OutputAndFilesOf(*quiet), exact), shown);
-    response.heard = run.history().Heard(response.key, response.at_ns, response.until_ns);
-    if (auto alone = FindAlone(plan, response, runner, ignored); !alone) {
+    response.lines = SubtractLines(done, DoneIn(*quiet, ignored));
+    response.instead = SubtractLines(CountLines(OutputAndFilesOf(*quiet), exact), shown);
+    response.heard = run.history().CountCallbacks(response.key, response.at_ns, response.until_ns);
+    if (auto alone = FindResponseToOnlyChange(plan, response, runner, ignored); !alone) {
       return Error(alone.error());
     }
     if (response.lines.empty() || !response.last() || !late) continue;
-    const auto quiet_late = runner.Run(Without(*late, response));
+    const auto quiet_late = runner.Run(WithoutChange(*late, response));
     if (!quiet_late) return Error(quiet_late.error());
-    response.late = Without(done_late, DoneIn(*quiet_late, ignored));
+    response.late = SubtractLines(done_late, DoneIn(*quiet_late, ignored));
   }
   std::erase_if(responses, [](const Response& one) { return one.lines.empty(); });
   return responses;
@@ -154,7 +154,7 @@ LineCounts DoneIn(const ProgramOutcome& run, const IgnoredLines& ignored) {
   return done;
 }
 
-void AllowLate(Plan& plan, Nanos delay_ns) {
+void PostponeEndBy(Plan& plan, Nanos delay_ns) {
   plan.horizon_ns += 4 * delay_ns;
   const Nanos end_ns = LastSignal(plan);
   for (Step& step : plan.steps) {

@@ -49,7 +49,7 @@ struct Response {
 // Returns what the program did: lines of both outputs, and changes of the service's map.
 [[nodiscard]] LineCounts DoneIn(const ProgramOutcome& run, const IgnoredLines& ignored);
 // Postpones the steps that end the program by `delay_ns`, so that a delayed program can finish.
-void AllowLate(Plan& plan, Nanos delay_ns);
+void PostponeEndBy(Plan& plan, Nanos delay_ns);
 
 }  // namespace programs
 }  // namespace cmapsim

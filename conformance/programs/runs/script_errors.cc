@@ -195,7 +195,7 @@ std::optional<ScriptError> ErrorOfRuby(std::string_view line) {
 
 std::vector<ScriptError> ScriptErrorsIn(const ProgramOutcome& run) {
   std::vector<ScriptError> errors;
-  for (const std::string& text : {SaidBy(run), run.output}) {
+  for (const std::string& text : {OwnErrorOutputOf(run), run.output}) {
     if (text.find(kPythonTraceback) == text.npos && text.find(":in ") == text.npos) continue;
     const std::vector<std::string> lines = SplitLines(text);
     for (size_t i = 0; i < lines.size(); ++i) {

@@ -21,7 +21,7 @@ namespace {
 constexpr size_t kFrameLeast = 3;  // characters; lines that share fewer are different statements
 
 // Returns the indices of the numbers that differ between two lines of one shape.
-std::set<size_t> Differing(const std::string& a, const std::string& b) {
+std::set<size_t> DifferingNumbers(const std::string& a, const std::string& b) {
   const LineShape one = ShapeOf(a);
   const LineShape other = ShapeOf(b);
   std::set<size_t> differing;
@@ -31,7 +31,8 @@ std::set<size_t> Differing(const std::string& a, const std::string& b) {
   return differing;
 }
 
-std::pair<std::string, std::string> FrameOf(const std::string& a, const std::string& b) {
+std::pair<std::string, std::string> CommonPrefixAndSuffix(const std::string& a,
+                                                          const std::string& b) {
   const size_t most = std::min(a.size(), b.size());
   size_t begin = 0;
   while (begin < most && a[begin] == b[begin]) ++begin;
@@ -132,8 +133,8 @@ MapDependentLines::MapDependentLines(LineCounts usual) : usual_(std::move(usual)
 }
 
 void MapDependentLines::Compare(const LineCounts& other) {
-  std::vector<std::string> gone = Lacking(usual_, other);
-  std::vector<std::string> come = Lacking(other, usual_);
+  std::vector<std::string> gone = MissingLines(usual_, other);
+  std::vector<std::string> come = MissingLines(other, usual_);
   of_map_.insert(gone.begin(), gone.end());
   of_map_.insert(come.begin(), come.end());
   for (const std::string& line : come) shapes_[ShapeOf(line).text].push_back(line);
@@ -147,11 +148,11 @@ void MapDependentLines::Compare(const LineCounts& other) {
       texts.push_back(line);
       continue;
     }
-    numbers_[shape].merge(Differing(line, *similar));
+    numbers_[shape].merge(DifferingNumbers(line, *similar));
     come.erase(similar);
   }
   for (size_t i = 0; i < std::min(texts.size(), come.size()); ++i) {
-    auto frame = FrameOf(texts[i], come[i]);
+    auto frame = CommonPrefixAndSuffix(texts[i], come[i]);
     if (frame.first.size() + frame.second.size() >= kFrameLeast)
       frames_.push_back(std::move(frame));
   }
@@ -165,7 +166,7 @@ bool MapDependentLines::DependsOnMap(const std::string& line) const {
   if (same != shapes_.end()) {
     const auto numbers = numbers_.find(shape);
     return std::ranges::none_of(same->second, [&](const std::string& one) {
-      const std::set<size_t> differing = Differing(line, one);
+      const std::set<size_t> differing = DifferingNumbers(line, one);
       return std::ranges::none_of(differing, [&](size_t i) {
         return numbers != numbers_.end() && numbers->second.count(i) != 0;
       });

@@ -32,7 +32,7 @@ bool AsksService(std::string_view trace) {
   return false;
 }
 
-std::string Refused(const ProgramOutcome& run) {
+std::string NoteOnRefusedService(const ProgramOutcome& run) {
   return "it was refused corosync's " + run.refused +
          ": only cmap is simulated; --corosync gives it all services";
 }
@@ -49,7 +49,7 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
     constexpr size_t kMostShown = 8000;
     return "corosync itself fails without any fault:\n" + WithoutMiddle(run.errors, kMostShown);
   }
-  if (const std::string function = HangIn(run); !function.empty()) {
+  if (const std::string function = HangingFunctionIn(run); !function.empty()) {
     return "it hangs without any fault: " + function +
            " does not return; `cmapsim run --trace=FILE` shows what it waits for";
   }
@@ -59,7 +59,7 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
     fails +=
         "; a world lacks the system call " + run.lacking_call + ", so it has got ENOSYS for that";
   }
-  if (!run.refused.empty() && EndsItself(run)) return fails + "; " + Refused(run);
+  if (!run.refused.empty() && EndsItself(run)) return fails + "; " + NoteOnRefusedService(run);
   if (run.ending.kind == EndingKind::kExit) {
     if (Vocabulary().Says(Topic::kTerminal, run.errors + "\n" + run.output)) {
       return fails +
@@ -78,7 +78,7 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
   return EndsItself(run) ? fails : "";
 }
 
-std::string HangIn(const ProgramOutcome& run) {
+std::string HangingFunctionIn(const ProgramOutcome& run) {
   constexpr Nanos kLong = 30 * kSecond;
   // A program that ends by itself has given the request up.
   if (run.ending.kind == EndingKind::kExit) return {};
@@ -122,7 +122,7 @@ std::string TracebackIn(const ProgramOutcome& run) {
   return {};
 }
 
-std::string HowToAsk() {
+std::string AdviceForServers() {
   return "it waits for requests on a socket, and gets none. Sweep a script that starts it and asks "
          "it, such as sh -c 'PROGRAM & trap \"kill $!\" EXIT; sleep 1; curl -fsS "
          "localhost:PORT/metrics'; docs/guides/programs.md has a recipe under \"Servers\"";
@@ -130,14 +130,14 @@ std::string HowToAsk() {
 
 std::string WhyUnused(const ProgramOutcome& run) {
   if (AsksService(run.trace)) return {};
-  if (!run.refused.empty()) return Refused(run);
-  if (run.listens) return "it never calls libcmap: " + HowToAsk();
+  if (!run.refused.empty()) return NoteOnRefusedService(run);
+  if (run.listens) return "it never calls libcmap: " + AdviceForServers();
   return "it never calls libcmap, so that no fault of CMAP can reach it: give it the arguments and "
          "the --plan with which it does, and keep a daemon in the foreground";
 }
 
 std::vector<std::string> NotesAbout(const ProgramOutcome& run) {
-  if (!run.refused.empty()) return {Refused(run)};
+  if (!run.refused.empty()) return {NoteOnRefusedService(run)};
   if (AsksService(run.trace)) return {};
   return {WhyUnused(run)};
 }

@@ -19,9 +19,9 @@ inline namespace programs {
 // Says why no fault of CMAP can reach the program. Empty: it asks the service.
 [[nodiscard]] std::string WhyUnused(const ProgramOutcome& run);
 // Returns the function whose request got no answer until the end of the run. Empty: there is none.
-[[nodiscard]] std::string HangIn(const ProgramOutcome& run);
+[[nodiscard]] std::string HangingFunctionIn(const ProgramOutcome& run);
 // Says how to sweep a program that only answers requests.
-[[nodiscard]] std::string HowToAsk();
+[[nodiscard]] std::string AdviceForServers();
 // Returns notes for the user if the program needs a service that is not simulated, or uses no CMAP.
 [[nodiscard]] std::vector<std::string> NotesAbout(const ProgramOutcome& run);
 

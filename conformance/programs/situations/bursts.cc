@@ -28,8 +28,9 @@ std::optional<BurstTimes> TimesOfBursts(const Baseline& baseline) {
   if (baseline.change_ns < 0 || baseline.waits) return std::nullopt;
   // The signal of a plan can be put off, but the program's own end cannot.
   const Nanos most_ns = 8 * 60 * kSecond;
-  const Nanos span_ns =
-      EndsAlone(baseline) ? std::min(baseline.run.end_ns - baseline.change_ns, most_ns) : most_ns;
+  const Nanos span_ns = EndsWithoutSignal(baseline)
+                            ? std::min(baseline.run.end_ns - baseline.change_ns, most_ns)
+                            : most_ns;
   if (span_ns < 16 * kSecond) return std::nullopt;
   const Nanos from_ns = baseline.change_ns;
   return BurstTimes{from_ns + span_ns / 8, from_ns + span_ns / 4, from_ns + span_ns * 7 / 8};
@@ -92,7 +93,7 @@ MaybeFinding JudgeBurst(const Baseline& baseline, const Trial& trial,
     plan.steps.insert(plan.steps.end(), steps.begin(), steps.end());
     const ProgramOutcome* const run = control_runs(CutAt(plan, cut_ns));
     all_go_on = all_go_on && run != nullptr && !EndsItself(*run);
-    return run == nullptr ? LineCounts() : baseline.Done(*run);
+    return run == nullptr ? LineCounts() : baseline.LinesDoneIn(*run);
   };
   const Step early = ChangeAt(*first.key, first.value, times->apart_ns);
   const LineCounts burst = done_with(trial.steps, times->cut_ns);
@@ -113,7 +114,7 @@ MaybeFinding JudgeBurst(const Baseline& baseline, const Trial& trial,
   }
   if (lacking.empty()) return {};
   return ProgramFinding{FindingKind::kStopped,
-                        "it " + NotDone(baseline, lacking) + " within " +
+                        "it " + TextOfOmission(baseline, lacking) + " within " +
                             FormatDuration((times->cut_ns - times->second_ns) / kSecond * kSecond) +
                             " if " + *first.key + " changes twice within " +
                             FormatDuration(gap_ns) +

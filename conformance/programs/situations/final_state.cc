@@ -27,20 +27,20 @@ namespace {
 constexpr size_t kMostFinalKeys = 3;
 constexpr size_t kLong = 300;  // longer than usual buffers for a line
 
-std::vector<std::string> Masked(std::string_view text, const IgnoredLines& ignored) {
+std::vector<std::string> MaskedLines(std::string_view text, const IgnoredLines& ignored) {
   std::vector<std::string> lines = SplitLines(text);
   for (std::string& line : lines) line = ignored.Masked(line);
   return lines;
 }
 
 // Returns how many lines at the end of both are the same.
-size_t SameEnd(const std::vector<std::string>& a, const std::vector<std::string>& b) {
+size_t CountOfSameLastLines(const std::vector<std::string>& a, const std::vector<std::string>& b) {
   const auto differ = std::mismatch(a.rbegin(), a.rend(), b.rbegin(), b.rend());
   return static_cast<size_t>(differ.first - a.rbegin());
 }
 
 // Returns the values of the keys that the program itself sets.
-std::vector<std::string> OwnKeys(const Baseline& baseline, const ProgramOutcome& run) {
+std::vector<std::string> ValuesOfOwnKeys(const Baseline& baseline, const ProgramOutcome& run) {
   std::set<std::string, std::less<>> own;
   for (const auto& [line, count] : DoneIn(baseline.run, baseline.ignored)) {
     std::string_view rest = line;
@@ -55,7 +55,7 @@ std::vector<std::string> OwnKeys(const Baseline& baseline, const ProgramOutcome&
 
 // Tells whether the program wants to know of the last change: it tracks all changes of the key, or
 // has heard of this one, or has looked at the key since.
-bool Follows(const ProgramOutcome& run, const Step& change) {
+bool FollowsChange(const ProgramOutcome& run, const Step& change) {
   constexpr int32_t kAll = kTrackAdd | kTrackModify | kTrackDelete;
   const std::string name = KeyText(*change.key);
   const auto follows = [&](const Call& call) {
@@ -65,10 +65,10 @@ bool Follows(const ProgramOutcome& run, const Step& change) {
            (call.name == name && call.begin_ns >= TimeOf(change));
   };
   return std::ranges::any_of(run.history().calls, follows) ||
-         run.history().Heard(*change.key, TimeOf(change), INT64_MAX) > 0;
+         run.history().CountCallbacks(*change.key, TimeOf(change), INT64_MAX) > 0;
 }
 
-std::string Text(const std::vector<std::string>& lines, size_t same) {
+std::string QuotedLineFromEnd(const std::vector<std::string>& lines, size_t same) {
   return same < lines.size() ? QuotedLine(lines[lines.size() - 1 - same]) : "nothing";
 }
 
@@ -79,7 +79,7 @@ Value LongText() {
 }
 
 // Changes the plan's initial keys as this step would. Returns false if it cannot.
-bool MakeFirst(const Step& step, Plan& plan) {
+bool ApplyToInitialKeys(const Step& step, Plan& plan) {
   if ((step.op != Op::kSet && step.op != Op::kDelete) || !step.key) return false;
   const auto is_it = [&step](const FirstKey& first) { return first.key == *step.key; };
   std::vector<FirstKey>& keys = plan.keys ? *plan.keys : plan.added_keys;
@@ -95,7 +95,7 @@ bool MakeFirst(const Step& step, Plan& plan) {
 
 // Returns the plan in which all changes come before the program starts. Nothing: the trial has
 // other disturbances than changes by others.
-std::optional<Plan> FromStart(const Plan& plan, const Trial& trial) {
+std::optional<Plan> WithChangesBeforeStart(const Plan& plan, const Trial& trial) {
   if (!trial.faults.empty() || !trial.switches.empty() || Repetitions(trial) > 0) {
     return std::nullopt;
   }
@@ -105,7 +105,7 @@ std::optional<Plan> FromStart(const Plan& plan, const Trial& trial) {
   for (auto step = before.steps.begin(); step != before.steps.end();) {
     if (!IsChange(*step)) {
       ++step;
-    } else if (MakeFirst(*step, before)) {
+    } else if (ApplyToInitialKeys(*step, before)) {
       step = before.steps.erase(step);
     } else {
       return std::nullopt;
@@ -118,7 +118,7 @@ std::optional<Plan> FromStart(const Plan& plan, const Trial& trial) {
 // For a trial that sets LongText, returns one that deletes the key instead. It does so only if the
 // plan gives the key a text of several words, because a program may rightly reject a name or an
 // address as too long.
-std::optional<Trial> WithoutText(const Baseline& baseline, const Trial& trial) {
+std::optional<Trial> DeletionInPlaceOfLongText(const Baseline& baseline, const Trial& trial) {
   const Step& change = trial.steps.back();
   if (!change.value || *change.value != LongText()) return std::nullopt;
   const auto& steps = baseline.plan.steps;
@@ -161,11 +161,11 @@ void AddChanges(const Baseline& baseline, std::vector<Trial>& trials) {
 
 MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
                              const ProgramOutcome& run, const ControlRunner& control_runs) {
-  const auto last_plan = FromStart(baseline.plan, trial);
-  const auto usual_plan = FromStart(baseline.plan, {});
+  const auto last_plan = WithChangesBeforeStart(baseline.plan, trial);
+  const auto usual_plan = WithChangesBeforeStart(baseline.plan, {});
   if (trial.steps.empty() || !last_plan || !usual_plan || baseline.signal_ns < 0) return {};
-  const auto deleted = WithoutText(baseline, trial);
-  const auto none_plan = deleted ? FromStart(baseline.plan, *deleted) : std::nullopt;
+  const auto deleted = DeletionInPlaceOfLongText(baseline, trial);
+  const auto none_plan = deleted ? WithChangesBeforeStart(baseline.plan, *deleted) : std::nullopt;
   // What the program shows if it starts on the final keys: of the baseline, of the trial, and of
   // the trial without the key that it changes.
   const ProgramOutcome* const fresh_usual = control_runs(*usual_plan);
@@ -180,36 +180,36 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
     const auto replaces = [&step](const Step& other) {
       return other.key == step.key && TimeOf(other) > TimeOf(step);
     };
-    return std::ranges::none_of(trial.steps, replaces) && !Follows(run, step);
+    return std::ranges::none_of(trial.steps, replaces) && !FollowsChange(run, step);
   };
   if (TimeOf(change) < baseline.change_ns ||
       std::ranges::any_of(trial.steps, is_final_and_unfollowed))
     return {};
   const std::string key = *change.key;
   const auto lines_of = [&baseline](const std::string& text) {
-    return Masked(text, baseline.ignored);
+    return MaskedLines(text, baseline.ignored);
   };
   const auto shown = lines_of(run.output);
   const auto right = lines_of(fresh_last->output);
   // The program shows a state if its last lines depend on the map alone, not on earlier changes.
   const auto usual = lines_of(fresh_usual->output);
-  const size_t state = SameEnd(usual, lines_of(baseline.run.output));
+  const size_t state = CountOfSameLastLines(usual, lines_of(baseline.run.output));
   const size_t head = usual.size() - state;
   const auto begin = usual.begin() + static_cast<std::ptrdiff_t>(head);
   const auto of_map = [&baseline](const std::string& line) {
     return baseline.statements.DependsOnMap(line);
   };
   if (std::none_of(usual.begin(), begin, of_map) && std::any_of(begin, usual.end(), of_map)) {
-    const size_t same = SameEnd(right, shown);
+    const size_t same = CountOfSameLastLines(right, shown);
     if (same + head < right.size()) {
-      return WrongAnswer("it shows " + Text(shown, same) + " after changes of " + key + ", but " +
-                             Text(right, same) + " if it starts after them",
+      return WrongAnswer("it shows " + QuotedLineFromEnd(shown, same) + " after changes of " + key +
+                             ", but " + QuotedLineFromEnd(right, same) + " if it starts after them",
                          kOtherState, same < shown.size() ? shown[shown.size() - 1 - same] : "");
     }
     const auto none = lines_of(fresh_none == nullptr ? "" : fresh_none->output);
-    const size_t differs = SameEnd(none, usual);
-    if (differs + head < none.size() && SameEnd(none, shown) + head >= none.size()) {
-      return WrongAnswer("it shows " + Text(none, differs) + " if the text of " + key +
+    const size_t differs = CountOfSameLastLines(none, usual);
+    if (differs + head < none.size() && CountOfSameLastLines(none, shown) + head >= none.size()) {
+      return WrongAnswer("it shows " + QuotedLineFromEnd(none, differs) + " if the text of " + key +
                              " is long, as if there were none",
                          kOtherState, none[none.size() - 1 - differs]);
     }
@@ -230,8 +230,8 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
                            files_of(*fresh_usual))) {
     return found;
   }
-  return compare(OwnKeys(baseline, run), OwnKeys(baseline, *fresh_last),
-                 OwnKeys(baseline, baseline.run), OwnKeys(baseline, *fresh_usual));
+  return compare(ValuesOfOwnKeys(baseline, run), ValuesOfOwnKeys(baseline, *fresh_last),
+                 ValuesOfOwnKeys(baseline, baseline.run), ValuesOfOwnKeys(baseline, *fresh_usual));
 }
 
 }  // namespace programs

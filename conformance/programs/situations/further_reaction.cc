@@ -21,7 +21,7 @@ namespace {
 
 constexpr size_t kChangedKeysMost = 2;
 constexpr size_t kTrialsMost = 64;
-constexpr size_t kResults = 8;  // calls after the disturbance that WayOn describes
+constexpr size_t kResults = 8;  // calls after the disturbance that HowItWentOn describes
 
 // Returns when others set all keys again that a restart has lost. Later they change one key, and
 // change it back.
@@ -61,7 +61,7 @@ Trial DisturbanceOf(const Baseline& baseline, Trial trial) {
 
 // Describes how the program went on: where it had the disturbance, and what its next calls
 // returned.
-std::string WayOn(const Trial& trial, const ProgramOutcome& run) {
+std::string HowItWentOn(const Trial& trial, const ProgramOutcome& run) {
   if (trial.faults.empty())
     return DisturbanceText(trial) + std::to_string(trial.steps.empty()
                                                        ? trial.switches.front().task
@@ -96,14 +96,14 @@ void LateChangeTrials::Add(size_t index, const Trial& trial, const ProgramOutcom
       meaning.surprises || DisturbanceEnd(baseline_, trial, run) == INT64_MAX) {
     return;
   }
-  const LineCounts done = baseline_.Done(baseline_.run);
-  if (CompareCourse(run.trace, baseline_.run.trace) == CallComparison::kSame &&
-      Lacking(done, baseline_.Done(run)).empty()) {
+  const LineCounts done = baseline_.LinesDoneIn(baseline_.run);
+  if (CompareCalls(run.trace, baseline_.run.trace) == CallComparison::kSame &&
+      MissingLines(done, baseline_.LinesDoneIn(run)).empty()) {
     return;
   }
   // If a defect of the libraries has cut the program off, it need not react.
   if (!LibraryFault(baseline_, trial, run, FindingKind::kStopped).empty()) return;
-  const std::string way = WayOn(trial, run);
+  const std::string way = HowItWentOn(trial, run);
   const std::lock_guard<std::mutex> lock(mutex_);
   const auto [at, fresh] = survived_.try_emplace(way, index, trial);
   if (!fresh && index < at->second.first) at->second = {index, trial};
@@ -127,7 +127,7 @@ std::vector<std::pair<LateChangeRun, Trial>> LateChangeTrials::Take() {
   return all;
 }
 
-std::vector<LateChangeRun> TakeSurplus(std::vector<LateChangeRun>& of_all_shards) {
+std::vector<LateChangeRun> TakeSurplusRuns(std::vector<LateChangeRun>& of_all_shards) {
   std::ranges::sort(of_all_shards, {}, &LateChangeRun::order);
   std::set<std::string> ways;
   std::vector<LateChangeRun> surplus;
@@ -138,14 +138,14 @@ std::vector<LateChangeRun> TakeSurplus(std::vector<LateChangeRun>& of_all_shards
   return surplus;
 }
 
-bool IsFurther(const Baseline& baseline, const Trial& trial) {
+bool IsFurtherTrial(const Baseline& baseline, const Trial& trial) {
   return baseline.signal_ns >= 0 && std::ranges::any_of(trial.steps, [&](const Step& step) {
            return IsChange(step) && TimeOf(step) > RestoredAt(baseline);
          });
 }
 
-MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
-                          const ControlRunner& control_runs) {
+MaybeFinding JudgeFurtherReaction(const Baseline& baseline, const Trial& trial,
+                                  const ProgramOutcome& run, const ControlRunner& control_runs) {
   Trial change = {{}, trial.steps};
   std::erase_if(change.steps,
                 [&](const Step& step) { return TimeOf(step) < RestoredAt(baseline); });
@@ -161,16 +161,16 @@ MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial, const Pr
     if (one == nullptr || one->ending != baseline.run.ending) return {};
   }
   const Trial disturbance = DisturbanceOf(baseline, trial);
-  if (auto forgotten = JudgeForgotten(baseline, disturbance, run)) return forgotten;
+  if (auto forgotten = JudgeForgottenKey(baseline, disturbance, run)) return forgotten;
   const std::vector<std::string> owed =
-      Lacking(baseline.Done(*usual), baseline.Done(*usual_unchanged));
-  if (owed.empty() || baseline.Done(run) != baseline.Done(*unchanged)) return {};
+      MissingLines(baseline.LinesDoneIn(*usual), baseline.LinesDoneIn(*usual_unchanged));
+  if (owed.empty() || baseline.LinesDoneIn(run) != baseline.LinesDoneIn(*unchanged)) return {};
   ProgramFinding finding = {
       FindingKind::kStopped,
       std::string(ExitsEarly(baseline, trial, run) ? "it ends as " + run.ending.text + ", and so "
                                                    : "it goes on, but long after the fault it ") +
-          NotDone(baseline, owed) + " when " + trial.steps.back().key.value_or(std::string()) +
-          " changes",
+          TextOfOmission(baseline, owed) + " when " +
+          trial.steps.back().key.value_or(std::string()) + " changes",
       "deaf"};
   finding.library = LibraryFault(baseline, disturbance, run, finding.kind);
   return finding;

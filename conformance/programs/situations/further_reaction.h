@@ -36,7 +36,7 @@ struct LateChangeRun {
 };
 
 // Removes and returns the runs that an unsharded sweep would not make, such as duplicates of `way`.
-[[nodiscard]] std::vector<LateChangeRun> TakeSurplus(std::vector<LateChangeRun>& of_all_shards);
+[[nodiscard]] std::vector<LateChangeRun> TakeSurplusRuns(std::vector<LateChangeRun>& of_all_shards);
 
 // Collects the trials that the program survived, and makes further trials from them.
 class LateChangeTrials {
@@ -56,12 +56,12 @@ class LateChangeTrials {
 };
 
 // Tells whether this is a further trial: one that changes a key long after the baseline's end.
-[[nodiscard]] bool IsFurther(const Baseline& baseline, const Trial& trial);
+[[nodiscard]] bool IsFurtherTrial(const Baseline& baseline, const Trial& trial);
 
 // Finds a program that no longer reacts to the late change of a further trial.
-[[nodiscard]] MaybeFinding JudgeFurther(const Baseline& baseline, const Trial& trial,
-                                        const ProgramOutcome& run,
-                                        const ControlRunner& control_runs);
+[[nodiscard]] MaybeFinding JudgeFurtherReaction(const Baseline& baseline, const Trial& trial,
+                                                const ProgramOutcome& run,
+                                                const ControlRunner& control_runs);
 
 }  // namespace programs
 }  // namespace cmapsim

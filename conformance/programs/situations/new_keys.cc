@@ -48,18 +48,20 @@ bool ShowsState(const Baseline& baseline, const std::string& key,
          {ChangeAt(key, SecondValue(plan, key, *value), baseline.change_ns + kAfterLastChange)}});
     const ProgramOutcome* const changed = control_runs(plan);
     if (changed == nullptr) return false;
-    for (const std::string& line : LinesNotIn(baseline.Done(*changed), baseline.Done(baseline.run)))
+    for (const std::string& line :
+         LinesNotIn(baseline.LinesDoneIn(*changed), baseline.LinesDoneIn(baseline.run)))
       ++lines[line];
   }
   for (Step& step : plan.steps) {
     if (IsChange(step) && step.key == key) step.after_ns = 0;
   }
   const ProgramOutcome* const fresh = lines.empty() ? nullptr : control_runs(plan);
-  return fresh != nullptr && LinesNotIn(lines, baseline.Done(*fresh)).empty();
+  return fresh != nullptr && LinesNotIn(lines, baseline.LinesDoneIn(*fresh)).empty();
 }
 
 // Copies the element that has this key: "node.7.name" and "node.7.id" for "node.0.name".
-Trial CopyOf(const Baseline& baseline, const std::string& prefix, const std::string& key) {
+Trial TrialThatCopiesElement(const Baseline& baseline, const std::string& prefix,
+                             const std::string& key) {
   constexpr char kDigits[] = "0123456789";
   const size_t number = key.find_first_of(kDigits, prefix.size());
   const size_t end =
@@ -110,7 +112,7 @@ std::vector<std::pair<Trial, std::string>> NewKeysOf(const Baseline& baseline) {
         continue;
       const std::string key = SiblingBelow(baseline, call.key);
       if (key.empty() || KnewKeyBefore(call, key, calls) || !siblings.insert(key).second) continue;
-      all.emplace_back(CopyOf(baseline, call.key, key), key);
+      all.emplace_back(TrialThatCopiesElement(baseline, call.key, key), key);
     }
   }
   return all;
@@ -144,15 +146,16 @@ MaybeFinding JudgeNewKeys(const Baseline& baseline, const Trial& trial, const Pr
   for (const ProgramOutcome* const one : {&run, usual, fresh}) {
     if (one == nullptr || one->ending != baseline.run.ending || baseline.SaysMore(*one)) return {};
   }
-  const std::vector<std::string> owed = LinesNotIn(baseline.Done(*fresh), baseline.Done(*usual));
-  if (owed.empty() || baseline.Done(run) != baseline.Done(*usual)) return {};
+  const std::vector<std::string> owed =
+      LinesNotIn(baseline.LinesDoneIn(*fresh), baseline.LinesDoneIn(*usual));
+  if (owed.empty() || baseline.LinesDoneIn(run) != baseline.LinesDoneIn(*usual)) return {};
   const auto hears_of_new = [&first](const Call& call) {
     return call.Tracks(*first.key) && (call.mask & kTrackAdd) != 0;
   };
   const bool lacks_add =
       run.history().Tracks(*first.key) && std::ranges::none_of(run.history().calls, hears_of_new);
   return ProgramFinding{FindingKind::kStopped,
-                        "it " + NotDone(baseline, owed) + " when the key " + *first.key +
+                        "it " + TextOfOmission(baseline, owed) + " when the key " + *first.key +
                             " is new, but does if it starts after that" +
                             (lacks_add ? ": it tracks without CMAP_TRACK_ADD" : ""),
                         "new key"};

@@ -42,7 +42,7 @@ std::optional<Fault> LateRequest(const Baseline& baseline, const std::vector<Cli
 }
 
 // Returns a value of another type than the read expects. It fits into the buffer for a uint32.
-Value OfOtherType(const Baseline& baseline, const Call& read) {
+Value ValueOfOtherType(const Baseline& baseline, const Call& read) {
   auto usual = ParseValue(ValueIn(baseline.run.keys, read.name));
   if (!usual) usual = read.value;
   const bool is_text = read.op == Op::kGetString ||
@@ -109,7 +109,7 @@ Step WithLongestName(const Baseline& baseline, std::string key) {
   return ChangeAt(key, value, 0);
 }
 
-std::string WhenOtherStart(const Trial& trial) {
+std::string TextOfOtherStart(const Trial& trial) {
   if (const std::string_view state = DegradationOf(trial); !state.empty())
     return " in a cluster " + std::string(state);
   const Step& change = trial.steps.front();
@@ -189,7 +189,7 @@ void AddSlowCallbacks(const Baseline& baseline, std::vector<Trial>& trials) {
     vanishes.map = MapOfKey(read.key);
     trials.push_back({{*late}, {vanishes}});
     if (AnyClientMayChange(baseline, read.key))
-      trials.push_back({{*late}, {ChangeAt(read.key, OfOtherType(baseline, read), at_ns)}});
+      trials.push_back({{*late}, {ChangeAt(read.key, ValueOfOtherType(baseline, read), at_ns)}});
   }
 }
 
@@ -251,7 +251,7 @@ void AddOptionalKeys(const Baseline& baseline, std::vector<Trial>& trials) {
 
 MaybeFinding JudgeOtherStart(const Baseline& baseline, const Trial& trial,
                              const ProgramOutcome& run) {
-  const std::string when = WhenOtherStart(trial);
+  const std::string when = TextOfOtherStart(trial);
   auto finding = JudgeProgram(baseline, trial, run);
   // To be ended by the plan's signal is no crash here: a program that waits for the missing key may
   // not have installed its handler yet.

@@ -74,7 +74,7 @@ void AddRemakes(const Baseline& baseline, std::vector<Trial>& trials) {
   }
 }
 
-MaybeFinding JudgePiles(const ProgramOutcome& run) {
+MaybeFinding JudgePiledUpHandles(const ProgramOutcome& run) {
   constexpr size_t kRoundsOfPile = 8;
   std::map<std::tuple<int64_t, Op, std::string_view>, std::set<int>> rounds;
   for (const auto& [line, one] : LeftoversIn(run)) {

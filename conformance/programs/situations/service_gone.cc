@@ -19,8 +19,8 @@ inline namespace programs {
 namespace {
 
 // Returns the trial. It is empty for a program that lives only for a moment.
-Trial ServiceGone(const Baseline& baseline) {
-  const Nanos life_ns = EndsAlone(baseline) ? baseline.run.end_ns : baseline.signal_ns;
+Trial TrialThatKillsService(const Baseline& baseline) {
+  const Nanos life_ns = EndsWithoutSignal(baseline) ? baseline.run.end_ns : baseline.signal_ns;
   const std::vector<Call>& calls = baseline.run.history().calls;
   if (baseline.waits || calls.empty() || life_ns - calls.front().begin_ns < 4 * kSecond) return {};
   // The service dies a third after a whole second, because programs tend to work at whole seconds.
@@ -55,7 +55,7 @@ Value RivalValue(Value value) {
 
 // Tells whether `line` says what `model` does, perhaps with another reason: "stepping down (error
 // 2)" and "node2 leads, stepping down". Phrases in `usual` do not count. All three are shapes.
-bool Echoes(const std::string& line, const std::string& model, const std::string& usual) {
+bool SaysSameAs(const std::string& line, const std::string& model, const std::string& usual) {
   static const auto* const phrase = new Pattern(*Pattern::Parse("[A-Za-z][a-z]+( [a-z]+)+"));
   if ((line + " ").starts_with(model + " ") || line.ends_with(" " + model)) return true;
   for (std::string_view rest = model; !rest.empty();) {
@@ -85,18 +85,18 @@ class GoneJudge {
         gone_ns_(TimeOf(trial.steps.front())),
         noticed_ns_(gone_ns_ + std::min(kSettle, (run.end_ns - gone_ns_) / 4)),
         plan_(WithoutChangesFrom(baseline.plan, gone_ns_)),
-        done_(baseline.Done(run)),
-        usual_(baseline.Done(quiet)) {}
+        done_(baseline.LinesDoneIn(run)),
+        usual_(baseline.LinesDoneIn(quiet)) {}
 
   MaybeFinding Find() const {
-    if (!CouldKnow()) return {};
+    if (!CouldKnowOfLoss()) return {};
     auto finding = JudgeLeader();
     return finding ? finding : JudgeOldValues();
   }
 
  private:
   // Tells whether the program has met the loss twice, or had much time to notice it.
-  [[nodiscard]] bool CouldKnow() const {
+  [[nodiscard]] bool CouldKnowOfLoss() const {
     std::set<Nanos> seconds;
     for (const Call& call : run_.history().calls) {
       if (call.Failed() && call.end_ns >= gone_ns_) seconds.insert(call.end_ns / kSecond);
@@ -123,7 +123,7 @@ class GoneJudge {
 
   [[nodiscard]] LineCounts DoneWith(const Plan& plan) const {
     const ProgramOutcome* const run = control_runs_(plan);
-    return run == nullptr ? LineCounts() : baseline_.Done(*run);
+    return run == nullptr ? LineCounts() : baseline_.LinesDoneIn(*run);
   }
 
   // Returns the plan in which all keys that the program reads have other values from then on.
@@ -165,7 +165,7 @@ class GoneJudge {
                          kValueNotRead, line);
     };
     // A line that a later change would replace is one that the program prints after that time.
-    const LineCounts fresh = baseline_.Done(*changed);
+    const LineCounts fresh = baseline_.LinesDoneIn(*changed);
     const IgnoredLines& ignored = baseline_.ignored_in_responses;
     // A running number makes each line unique. Then the early lines stay, and later ones change.
     std::map<std::string, std::pair<int, int>> stay_and_change;  // by shape
@@ -193,9 +193,9 @@ class GoneJudge {
 
   // Tells whether the program's files get a new time although corosync is gone.
   [[nodiscard]] bool RenewsFile() const {
-    if (EndsAlone(baseline_)) return false;
+    if (EndsWithoutSignal(baseline_)) return false;
     Plan longer = PlanOf(plan_, trial_);
-    AllowLate(longer, kSettle);
+    PostponeEndBy(longer, kSettle);
     const ProgramOutcome* const run = control_runs_(longer);
     if (run == nullptr) return false;
     const std::string now = run_.files + run_.removed;
@@ -205,7 +205,7 @@ class GoneJudge {
   }
 
   // Returns a key that the program reads, and then changes `times` times. Empty: none.
-  [[nodiscard]] std::string Claim(int times) const {
+  [[nodiscard]] std::string KeyClaimed(int times) const {
     std::set<std::string> read;
     std::map<std::string, int> changes;
     for (const Call& call : quiet_.history().calls) {
@@ -271,7 +271,7 @@ class GoneJudge {
     };
     for (const std::string& model : announced) {
       const auto resigns = [&](const auto& line) {
-        return line.starts_with(model + " ") || Echoes(shape(line), shape(model), usual);
+        return line.starts_with(model + " ") || SaysSameAs(shape(line), shape(model), usual);
       };
       if (std::ranges::any_of(said, resigns)) return false;
     }
@@ -286,7 +286,7 @@ class GoneJudge {
     if (follower == nullptr || std::ranges::any_of(follower->history().calls, sets)) return {};
 
     std::set<std::string> shapes;
-    for (auto [line, count] : baseline_.Done(*follower)) {
+    for (auto [line, count] : baseline_.LinesDoneIn(*follower)) {
       shapes.insert(ShapeOf(line).text);
       std::string own = line;
       const size_t at = rival.name.empty() ? own.npos : own.find(rival.name);
@@ -302,8 +302,8 @@ class GoneJudge {
 
   [[nodiscard]] MaybeFinding JudgeLeader() const {
     // A leader renews its key or gives it back. A program that sets it once may only set a default.
-    const std::string renewed = Claim(2);
-    const std::string key = renewed.empty() ? Claim(1) : renewed;
+    const std::string renewed = KeyClaimed(2);
+    const std::string key = renewed.empty() ? KeyClaimed(1) : renewed;
     std::vector<std::string> lines = key.empty() ? std::vector<std::string>() : LinesOfLeader(key);
     // A line with a varying number ('#') may be a lease that runs out, so it does not count.
     const auto tells_lead = [this](const std::string& line) {
@@ -358,13 +358,14 @@ class GoneJudge {
 }  // namespace
 
 void AddServiceGone(const Baseline& baseline, std::vector<Trial>& trials) {
-  if (Trial trial = ServiceGone(baseline); trial.size() > 0) trials.push_back(std::move(trial));
+  if (Trial trial = TrialThatKillsService(baseline); trial.size() > 0)
+    trials.push_back(std::move(trial));
 }
 
 MaybeFinding JudgeServiceGone(const Baseline& baseline, const Trial& trial,
                               const ProgramOutcome& run, const ControlRunner& control_runs) {
   if (trial.size() != 1 || trial.steps.empty() || !EndsItself(run)) return {};
-  if (run.ending != baseline.run.ending && EndsAlone(baseline)) return {};
+  if (run.ending != baseline.run.ending && EndsWithoutSignal(baseline)) return {};
   const Step& step = trial.steps.front();
   if (step.op != Op::kService || step.action != ServiceAction::kKill || TimeOf(step) == 0 ||
       2 * TimeOf(step) > baseline.run.end_ns || run.end_ns + kSecond < baseline.run.end_ns) {

@@ -41,9 +41,10 @@ std::vector<int> SignalsAtEnd(const Plan& plan, Nanos at_ns) {
 }
 
 // Returns lines of `run` that neither of the others has.
-std::vector<std::string> OnlyIn(const ProgramOutcome& run, const ProgramOutcome& one,
-                                const ProgramOutcome& other, const Baseline& baseline) {
-  return LinesNotIn(baseline.Done(run), baseline.Done(one), baseline.Done(other));
+std::vector<std::string> LinesOnlyIn(const ProgramOutcome& run, const ProgramOutcome& one,
+                                     const ProgramOutcome& other, const Baseline& baseline) {
+  return LinesNotIn(baseline.LinesDoneIn(run), baseline.LinesDoneIn(one),
+                    baseline.LinesDoneIn(other));
 }
 
 // Tells whether this wait is one of several equal ones in a row. The program then does periodic
@@ -59,7 +60,7 @@ bool IsPeriodic(const std::vector<Wait>& waits, std::vector<Wait>::const_iterato
 }
 
 // Returns when the program first changed the map in this way, for each change.
-std::map<std::string, Nanos> OwnChanges(const ProgramOutcome& run) {
+std::map<std::string, Nanos> TimesOfOwnChanges(const ProgramOutcome& run) {
   std::map<std::string, Nanos> changes;
   for (const Call& call : run.history().calls) {
     if (!call.Changes()) continue;
@@ -70,17 +71,17 @@ std::map<std::string, Nanos> OwnChanges(const ProgramOutcome& run) {
 }
 
 // Tells whether the program ends, or changes the map, before most of this wait would have passed.
-bool IsEarly(const Baseline& baseline, const Wait& cut, const ProgramOutcome& run) {
+bool ActsTooEarly(const Baseline& baseline, const Wait& cut, const ProgramOutcome& run) {
   const auto is_early = [&cut](Nanos now_ns, Nanos usual_ns) {
     return usual_ns - now_ns >= cut.timeout_ns / 2;
   };
   // A program that waits for others may look sooner whether they are done.
-  if (EndsAlone(baseline) && is_early(run.end_ns, baseline.run.end_ns) &&
+  if (EndsWithoutSignal(baseline) && is_early(run.end_ns, baseline.run.end_ns) &&
       (baseline.change_ns < 0 || run.end_ns < baseline.change_ns)) {
     return true;
   }
-  const std::map<std::string, Nanos> usual = OwnChanges(baseline.run);
-  const std::map<std::string, Nanos> changes = OwnChanges(run);
+  const std::map<std::string, Nanos> usual = TimesOfOwnChanges(baseline.run);
+  const std::map<std::string, Nanos> changes = TimesOfOwnChanges(run);
   return std::ranges::any_of(changes, [&](const auto& change) {
     const auto one = usual.find(change.first);
     return one != usual.end() && one->second >= cut.end_ns && is_early(change.second, one->second);
@@ -103,8 +104,8 @@ void AddLostSignals(const Baseline& baseline, std::vector<Trial>& trials) {
     // Nothing else ends a pause. Other waits end at the next event, so that only a signal that
     // comes while the program works is worth a finding.
     Trial trial = last->call == LibcCall::pause
-                      ? JustBefore(*last, signal, kSoon)
-                      : AtWorkBefore(*last, baseline.run.trace, signal, kSoon);
+                      ? SignalJustBefore(*last, signal, kSoon)
+                      : SignalDuringRequestBefore(*last, baseline.run.trace, signal, kSoon);
     if (trial.size() > 0) trials.push_back(std::move(trial));
   }
 }
@@ -131,11 +132,11 @@ MaybeFinding JudgeLostSignal(const Baseline& baseline, const Trial& trial,
   if (last == nullptr) return {};
   // The same signal during the wait.
   const auto usual =
-      runner.Run(PlanOf(baseline.plan, {{}, JustBefore(*last, signal, kSoon).steps}));
+      runner.Run(PlanOf(baseline.plan, {{}, SignalJustBefore(*last, signal, kSoon).steps}));
   if (!usual || usual->ending != run.ending) return {};
-  const auto lacking = OnlyIn(*usual, baseline.run, run, baseline);
+  const auto lacking = LinesOnlyIn(*usual, baseline.run, run, baseline);
   if (lacking.empty()) return {};
-  return ProgramFinding{FindingKind::kStopped, "it " + NotDone(baseline, lacking) + when,
+  return ProgramFinding{FindingKind::kStopped, "it " + TextOfOmission(baseline, lacking) + when,
                         "lost signal"};
 }
 
@@ -150,10 +151,11 @@ MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial, const Pr
     return wait.call == fault.call && wait.nth == fault.nth;
   });
   if (cut == waits.end() || cut->timeout_ns < kSecond) return {};
-  const Trial before = JustBefore(*cut, fault.number, 2 * kMillisecond);
+  const Trial before = SignalJustBefore(*cut, fault.number, 2 * kMillisecond);
   if (before.size() == 0) return {};
-  const bool early = cut->TimedOut() && !IsPeriodic(waits, cut) && IsEarly(baseline, *cut, run);
-  const bool more = !OnlyIn(run, baseline.run, baseline.run, baseline).empty();
+  const bool early =
+      cut->TimedOut() && !IsPeriodic(waits, cut) && ActsTooEarly(baseline, *cut, run);
+  const bool more = !LinesOnlyIn(run, baseline.run, baseline.run, baseline).empty();
   if (!early && !more) return {};
   const auto whole = runner.Run(PlanOf(baseline.plan, before));
   if (!whole || whole->ending != run.ending) return {};
@@ -161,10 +163,10 @@ MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial, const Pr
   const std::string why =
       fmt::format(" when {} ends {} early, as if {} had passed: wait for the rest", signal,
                   LibcCallName(cut->call), FormatDuration(cut->timeout_ns));
-  if (early && !IsEarly(baseline, *cut, *whole)) {
+  if (early && !ActsTooEarly(baseline, *cut, *whole)) {
     return WrongAnswer("it goes on" + why, "cut wait");
   }
-  const auto odd = OnlyIn(run, baseline.run, *whole, baseline);
+  const auto odd = LinesOnlyIn(run, baseline.run, *whole, baseline);
   if (odd.empty()) return {};
   return WrongAnswer("it does " + QuotedLines(odd) + why, "cut wait", odd.front());
 }

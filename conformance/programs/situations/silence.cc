@@ -26,9 +26,9 @@ std::map<std::string, Value> FirstValues(const Plan& plan) {
 }
 
 // Returns steps that take back each change of the plan. None: a change cannot be taken back.
-std::vector<Step> TakenBack(const Baseline& baseline) {
+std::vector<Step> StepsThatUndoChanges(const Baseline& baseline) {
   constexpr size_t kMost = 16;
-  if (!EndsAlone(baseline) || baseline.change_ns < 0) return {};
+  if (!EndsWithoutSignal(baseline) || baseline.change_ns < 0) return {};
   const std::map<std::string, Value> first = FirstValues(baseline.plan);
   std::vector<Step> steps;
   for (const Step& change : baseline.plan.steps) {
@@ -56,19 +56,21 @@ bool IsLongPause(const Trial& trial) { return trial == Trial{{kLongPause}, {}}; 
 void AddSilence(const Baseline& baseline, std::vector<Trial>& trials) {
   const std::vector<Call>& calls = baseline.run.history().calls;
   const bool asks = std::ranges::any_of(calls, [](const Call& call) { return call.request > 0; });
-  if (asks && EndsAlone(baseline)) trials.push_back({{kLongPause}, {}});
-  if (auto steps = TakenBack(baseline); !steps.empty()) trials.push_back({{}, std::move(steps)});
+  if (asks && EndsWithoutSignal(baseline)) trials.push_back({{kLongPause}, {}});
+  if (auto steps = StepsThatUndoChanges(baseline); !steps.empty())
+    trials.push_back({{}, std::move(steps)});
 }
 
 bool IsSilence(const Baseline& baseline, const Trial& trial) {
   if (IsLongPause(trial)) return true;
-  return trial.faults.empty() && !trial.steps.empty() && trial.steps == TakenBack(baseline);
+  return trial.faults.empty() && !trial.steps.empty() &&
+         trial.steps == StepsThatUndoChanges(baseline);
 }
 
 MaybeFinding JudgeSilence(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
   if (run.ending != baseline.run.ending || run.end_ns < baseline.run.end_ns + kSecond) return {};
-  const LineCounts usual = baseline.Done(baseline.run);
-  if (usual.empty() || baseline.Done(run) != usual) return {};
+  const LineCounts usual = baseline.LinesDoneIn(baseline.run);
+  if (usual.empty() || baseline.LinesDoneIn(run) != usual) return {};
   const std::string until = FormatDuration(run.end_ns / kSecond * kSecond);
   if (IsLongPause(trial)) {
     if (run.end_ns >= trial.faults.front().delay_ns) return {};

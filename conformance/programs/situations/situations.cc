@@ -41,7 +41,7 @@ std::vector<ProgramFinding> FindingsOfBaseline(const Baseline& baseline) {
   }
   if (auto uncaught = JudgeUncaught({}, baseline.run, " without any fault"))
     findings.push_back(std::move(*uncaught));
-  if (auto pile = JudgePiles(baseline.run)) findings.push_back(std::move(*pile));
+  if (auto pile = JudgePiledUpHandles(baseline.run)) findings.push_back(std::move(*pile));
   if (baseline.daemon) return findings;
   if (auto wrong = JudgeShownValues(baseline)) findings.push_back(std::move(*wrong));
   return findings;

@@ -109,7 +109,7 @@ void AddRemakes(const Baseline& baseline, std::vector<Trial>& trials);
 
 // Finds a program that keeps making iterators or trackers for the same keys on one connection, and
 // never ends them.
-[[nodiscard]] MaybeFinding JudgePiles(const ProgramOutcome& run);
+[[nodiscard]] MaybeFinding JudgePiledUpHandles(const ProgramOutcome& run);
 
 // --- service_gone.cc
 // Finds programs that go on as if corosync were there when it has gone for ever.

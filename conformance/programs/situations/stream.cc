@@ -60,7 +60,8 @@ MaybeFinding JudgeStream(const Baseline& baseline, const Trial& trial, const Pro
   const Nanos lasts_ns = LastStep(trial.steps) - baseline.signal_ns;
   if (run.end_ns - baseline.signal_ns < lasts_ns) return {};
   const std::string& key = *trial.steps.front().key;
-  if (EndsItself(run) && run.history().Heard(key, baseline.signal_ns, INT64_MAX) < kLeastOfStream)
+  if (EndsItself(run) &&
+      run.history().CountCallbacks(key, baseline.signal_ns, INT64_MAX) < kLeastOfStream)
     return {};
   const ProgramOutcome* const calm =
       control_runs(WithoutChangesFrom(PlanOf(baseline, trial), baseline.signal_ns));

@@ -18,7 +18,7 @@ namespace {
 constexpr int kTryAgain = 6;  // in cs_error_t
 
 // The numbers of the requests that a synchronisation refuses: the first of a kind on a connection.
-std::set<int64_t> RequestsOfRing(std::string_view trace) {
+std::set<int64_t> RequestsThatNeedRing(std::string_view trace) {
   std::set<std::pair<std::string_view, std::string_view>> met;
   std::set<int64_t> numbers;
   while (!trace.empty()) {
@@ -33,8 +33,8 @@ std::set<int64_t> RequestsOfRing(std::string_view trace) {
 
 // Marks up to `most` trials, about equally many of each fault, evenly spaced over its points.
 // Returns how many it has marked.
-size_t Spread(const std::map<std::string, std::vector<size_t>>& faults, size_t most,
-              std::vector<bool>& kept) {
+size_t MarkEvenly(const std::map<std::string, std::vector<size_t>>& faults, size_t most,
+                  std::vector<bool>& kept) {
   std::vector<const std::vector<size_t>*> all;
   all.reserve(faults.size());
   for (const auto& [text, points] : faults) all.push_back(&points);
@@ -109,9 +109,9 @@ class Shares {
   size_t Mark(size_t most, std::vector<bool>& kept) const {
     size_t of_host = 0;
     for (const auto& [kind, points] : host_) of_host += points.size();
-    size_t left = most - Spread(deaths_, most / 4, kept);
-    left -= Spread(service_, left - std::min(left / 2, of_host), kept);
-    return most - left + Spread(host_, left, kept);
+    size_t left = most - MarkEvenly(deaths_, most / 4, kept);
+    left -= MarkEvenly(service_, left - std::min(left / 2, of_host), kept);
+    return most - left + MarkEvenly(host_, left, kept);
   }
 
  private:
@@ -140,7 +140,7 @@ Sample KeepSample(const Baseline& baseline, std::vector<Trial>& trials) {
   const size_t most = std::max(kAll / (kOfCorosync + lines), kLeast);
   if (trials.size() <= most) return {};
 
-  const std::set<int64_t> of_ring = RequestsOfRing(baseline.run.trace);
+  const std::set<int64_t> of_ring = RequestsThatNeedRing(baseline.run.trace);
   const Sites sites(baseline.places);
   const auto is_first_refusal = [&](const Fault& fault) {
     if (fault.kind == FaultKind::kServiceMulticastRefuse) return sites.Of(fault) != 0;

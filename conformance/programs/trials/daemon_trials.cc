@@ -52,7 +52,7 @@ void AddOtherMembers(const Baseline& baseline, Nanos calm_ns, std::vector<Trial>
   trials.push_back({{}, {leaves, joins}});
 }
 
-Fault DeathOf(std::string_view program, LibcCall call, int64_t nth) {
+Fault FaultThatKills(std::string_view program, LibcCall call, int64_t nth) {
   Fault death = {.kind = FaultKind::kHostSignal, .call = call, .nth = nth, .number = SIGKILL};
   program.copy(death.process.data(), death.process.size() - 1);
   return death;
@@ -60,7 +60,7 @@ Fault DeathOf(std::string_view program, LibcCall call, int64_t nth) {
 
 // Adds trials that kill each other long-lived program: in its last wait before `calm_ns`, and at
 // each of its first messages.
-void AddDeaths(const Baseline& baseline, Nanos calm_ns, std::vector<Trial>& trials) {
+void AddKillsOfOtherPrograms(const Baseline& baseline, Nanos calm_ns, std::vector<Trial>& trials) {
   using enum LibcCall;
   constexpr int64_t kMostMessages = 6;  // for each function in kMessages
   constexpr std::array kMessages = {accept, connect, recv, recvmsg, send, sendmsg};
@@ -85,13 +85,13 @@ void AddDeaths(const Baseline& baseline, Nanos calm_ns, std::vector<Trial>& tria
     if (line.Word(0) == "program" && line.Word(2) == "later" && stays(name)) {
       for (std::string_view fields = line.rest; !fields.empty();) {
         const LibcCall call = ParseLibcCall(TakeField(fields).name).value_or(kCount);
-        if (call != kCount && waits(call)) last.emplace(name, DeathOf(name, call, 1));
+        if (call != kCount && waits(call)) last.emplace(name, FaultThatKills(name, call, 1));
       }
     }
     if (line.Word(0) != "in" || ParseNumber<Nanos>(line.time).value_or(0) >= calm_ns) continue;
     const LibcCall call = ParseLibcCall(line.Word(2)).value_or(kCount);
     if (call == kCount || !stays(name)) continue;
-    const Fault death = DeathOf(name, call, ++counts[{name, call}]);
+    const Fault death = FaultThatKills(name, call, ++counts[{name, call}]);
     if (waits(call)) last[name] = death;
     if (death.nth <= kMostMessages && std::ranges::count(kMessages, call) > 0) {
       early.push_back({{death}, {}});
@@ -112,7 +112,7 @@ Nanos EndSignalOf(const Plan& plan) {
   });
 }
 
-void PutEndOff(Plan& plan, Nanos at_ns) {
+void PostponeDaemonEndTo(Plan& plan, Nanos at_ns) {
   const Nanos signal_ns = EndSignalOf(plan);
   if (signal_ns < 0 || at_ns <= signal_ns) return;
   for (Step& step : plan.steps) {
@@ -145,7 +145,7 @@ std::vector<Trial> OutagesOfDaemon(const Baseline& baseline) {
         SyncAt(calm_ns + kSecond / 2)}},
       {{}, {ServiceAt(kKill, 0), ServiceAt(kStart, kGone)}}};
   AddOtherMembers(baseline, calm_ns, trials);
-  AddDeaths(baseline, calm_ns, trials);
+  AddKillsOfOtherPrograms(baseline, calm_ns, trials);
   return trials;
 }
 

@@ -1,7 +1,7 @@
 // Makes the trials and plans for a *daemon*: a program that uses the real corosync, and runs until
 // it gets a signal.
 //
-//   PutEndOff(plan, 5 * 60 * kSecond);
+//   PostponeDaemonEndTo(plan, 5 * 60 * kSecond);
 //   std::vector<Trial> trials = OutagesOfDaemon(baseline);
 //
 // An hour of the real corosync takes seconds. So the baseline has a minute, and only runs with an
@@ -27,7 +27,7 @@ inline constexpr Nanos kLastChanges = 10 * kSecond;
 // Returns the time of the plan's last signal that asks the daemon to end. -1: there is none.
 [[nodiscard]] Nanos EndSignalOf(const Plan& plan);
 // Postpones the signal that ends the daemon to `at_ns`, together with the changes just before it.
-void PutEndOff(Plan& plan, Nanos at_ns);
+void PostponeDaemonEndTo(Plan& plan, Nanos at_ns);
 
 // Returns trials in which corosync or another process dies, or corosync freezes or synchronises.
 [[nodiscard]] std::vector<Trial> OutagesOfDaemon(const Baseline& baseline);

@@ -17,7 +17,7 @@ inline namespace programs {
 namespace {
 
 // Tells whether a signal only informs, and does not ask the program to end.
-bool OnlyTells(int signal) {
+bool IsInformingSignal(int signal) {
   constexpr std::array kTelling = {SIGCHLD, SIGCONT, SIGURG, SIGWINCH};
   return IsListed(signal, kTelling);
 }
@@ -45,7 +45,7 @@ void AddFault(const Fault& fault, DisturbanceMeaning& meaning) {
   if (RowOf(fault.kind).Takes(FaultField::kFor) && fault.delay_ns > 0) meaning.takes_time = true;
   if (fault.kind != FaultKind::kHostSignal) return;
   meaning.signals = true;
-  if (!OnlyTells(fault.number)) meaning.ends = true;
+  if (!IsInformingSignal(fault.number)) meaning.ends = true;
 }
 
 }  // namespace

@@ -42,7 +42,7 @@ class LoopReader {
   void Read(const TraceLine& line) {
     if (line.mark == '>') BeginCall(line);
     if (calls_.empty()) return;
-    if (line.mark == '<' && line.Word(1) == "CS_OK") Return(line);
+    if (line.mark == '<' && line.Word(1) == "CS_OK") EndCall(line);
     LoopCall& last = calls_.back();
     if (++last.lines > kMostLines) last.listing = {};
     if (!last.listing.empty()) last.shape += ShapeOf(line) + " ";
@@ -64,7 +64,7 @@ class LoopReader {
     calls_.push_back(std::move(call));
   }
 
-  void Return(const TraceLine& line) {
+  void EndCall(const TraceLine& line) {
     const auto open = open_.extract(line.Word(0));
     if (open.empty()) return;
     const LoopCall& call = open.mapped();

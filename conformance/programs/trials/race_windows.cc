@@ -49,7 +49,7 @@ Value TextOfSize(size_t size, const std::optional<Value>& like) {
 }
 
 // Returns another value of the same type.
-Value Other(const std::optional<Value>& value) {
+Value ValueOtherThan(const std::optional<Value>& value) {
   if (!value || value->bytes.empty()) return Value::Integer(ValueType::kUInt32, 7);
   if (IsText(value)) return {value->type, TextOf(value) + "y"};
   Value other = *value;
@@ -61,9 +61,9 @@ Fault LateReply(const Call& call) {
   return {.kind = FaultKind::kServiceReplyDelay, .nth = call.request, .delay_ns = kLate};
 }
 
-class Finder {
+class RaceFinder {
  public:
-  Finder(const ProgramOutcome& run, const PlanWithLastChanges& others)
+  RaceFinder(const ProgramOutcome& run, const PlanWithLastChanges& others)
       : run_(run), others_(others), plan_(*others.plan), calls_(run.history().calls) {
     for (const Call& call : calls_) {
       if (call.Changes()) owned_.insert(call.key);
@@ -76,7 +76,7 @@ class Finder {
       const Call& call = calls_[i];
       const bool there = call.IsOk();
       if (!call.Finds() || call.key.empty() || call.request == 0) continue;
-      if ((!there && call.result != "CS_ERR_NOT_EXIST") || Owns(call.key)) continue;
+      if ((!there && call.result != "CS_ERR_NOT_EXIST") || ChangesKeyItself(call.key)) continue;
       const auto from = calls_.begin() + static_cast<ptrdiff_t>(i) + 1;
       const auto until = from + std::min(kNear, calls_.end() - from);
       const auto next = std::find_if(from, until, [&call](const Call& other) {
@@ -84,14 +84,14 @@ class Finder {
       });
       if (next == until) continue;
       if (next->op == Op::kTrackAdd) {
-        if (!ReadsAgain(next, call.key)) AddTracked(call, *next);
+        if (!ReadsAgain(next, call.key)) AddChangeBeforeTracking(call, *next);
       } else if (there && next->Reads()) {
-        AddReads(call, *next);
+        AddChangesBetweenReads(call, *next);
       }
     }
     FindRaces();
-    FindFollowed();
-    FindChanging();
+    FindTrackedKeys();
+    FindUntrackedChangingKeys();
     return std::move(found_);
   }
 
@@ -99,7 +99,9 @@ class Finder {
   using Position = std::vector<Call>::const_iterator;
 
   // Tells whether the program itself changes the key, so that it knows better than others.
-  [[nodiscard]] bool Owns(const std::string& key) const { return owned_.count(key) != 0; }
+  [[nodiscard]] bool ChangesKeyItself(const std::string& key) const {
+    return owned_.count(key) != 0;
+  }
 
   // Tells whether the program reads the key once more before others change anything.
   [[nodiscard]] bool ReadsAgain(Position from, const std::string& key) const {
@@ -111,7 +113,7 @@ class Finder {
   }
 
   // Returns what others set the key to later. Such a change can as well come earlier.
-  [[nodiscard]] std::optional<Value> Planned(const Call& call) const {
+  [[nodiscard]] std::optional<Value> NextPlannedValue(const Call& call) const {
     for (const Step& step : plan_.steps) {
       if (step.op == Op::kSet && step.key == call.key && TimeOf(step) > call.at_ns) {
         return step.value;
@@ -122,7 +124,7 @@ class Finder {
 
   // Tells whether the program wants to know the value of each key that it tracks with this call. A
   // program that tracks a prefix may read one of its keys for another purpose.
-  [[nodiscard]] bool Follows(const Call& tracked, const std::string& key) const {
+  [[nodiscard]] bool FollowsValueOfKey(const Call& tracked, const std::string& key) const {
     return !tracked.IsPrefix() || listed_.count(key) != 0;
   }
 
@@ -135,11 +137,11 @@ class Finder {
       if (tracked.op != Op::kTrackAdd || !tracked.IsOk() || met.size() == kMostChangedKeys)
         continue;
       const auto read = std::ranges::find_if(calls_, [&](const Call& call) {
-        return call.Reads() && call.request > 0 && tracked.Covers(call.key) && !Owns(call.key) &&
-               (call.value || !call.IsOk());
+        return call.Reads() && call.request > 0 && tracked.Covers(call.key) &&
+               !ChangesKeyItself(call.key) && (call.value || !call.IsOk());
       });
       if (read == calls_.end() || !met.insert(read->key).second) continue;
-      const Value value = Planned(*read).value_or(Other(read->value));
+      const Value value = NextPlannedValue(*read).value_or(ValueOtherThan(read->value));
       Fault late = LateReply(*read);
       AddRace(BetweenCalls::kRaces, late, ChangeAt(read->key, value, read->at_ns + kLate / 2));
       late.kind = FaultKind::kHostDelay;
@@ -167,13 +169,14 @@ class Finder {
 
   // Finds keys that the program tracks. It must hear of changes. If it reads the keys as well, it
   // must learn their last value.
-  void FindFollowed() {
+  void FindTrackedKeys() {
     std::set<std::string> met;
     for (auto at = calls_.begin(); at != calls_.end() && met.size() < kMostChangedKeys; ++at) {
       if (at->op != Op::kTrackAdd || !at->IsOk() || at->key.empty()) continue;
-      if (Ends(at) || !met.insert(at->key).second) continue;
+      if (EndsTrackerEarly(at) || !met.insert(at->key).second) continue;
       const auto read = std::ranges::find_if(calls_, [&](const Call& call) {
-        return call.Reads() && at->Covers(call.key) && !Owns(call.key) && Follows(*at, call.key);
+        return call.Reads() && at->Covers(call.key) && !ChangesKeyItself(call.key) &&
+               FollowsValueOfKey(*at, call.key);
       });
       const bool reads = read != calls_.end();
       const std::string key = reads ? read->key : at->IsPrefix() ? at->key + "cmapsim" : at->key;
@@ -181,26 +184,26 @@ class Finder {
       const Nanos from_ns = std::max({others_.change_ns, at->begin_ns, reads ? read->begin_ns : 0});
       if (until_ns_ - from_ns < 4 * kSecond) continue;
       const Nanos at_ns = from_ns + std::min(kAfterLastChange, (until_ns_ - from_ns) / 4);
-      AddFollowed(key, at_ns, reads);
-      if (!at->IsPrefix()) AddRemade(*at, at_ns);
+      AddChangeOfTrackedKey(key, at_ns, reads);
+      if (!at->IsPrefix()) AddDeleteAndSet(*at, at_ns);
       // The prefix is itself a key, so the program may mistake a longer key for that one.
       if (!reads && at->IsPrefix() && ValueAtEnd(at->key)) {
         found_.back().old_text = at->key;
-        found_.back().steps.back().value = Other(ValueAtEnd(at->key));
+        found_.back().steps.back().value = ValueOtherThan(ValueAtEnd(at->key));
       }
     }
   }
 
   // Finds keys that others change in the plan, and that the program reads but does not track. It
   // must read them again when it has connected again.
-  void FindChanging() {
+  void FindUntrackedChangingKeys() {
     std::set<std::string> met;
     for (const Step& step : plan_.steps) {
       if (step.op != Op::kSet || !step.key || met.size() == kMostChangedKeys) continue;
       const std::string& key = *step.key;
       const auto reads = [&key](const Call& call) { return call.Reads() && call.key == key; };
-      if (std::ranges::none_of(calls_, reads) || Owns(key) || run_.history().Tracks(key) ||
-          !met.insert(key).second) {
+      if (std::ranges::none_of(calls_, reads) || ChangesKeyItself(key) ||
+          run_.history().Tracks(key) || !met.insert(key).second) {
         continue;
       }
       const Nanos time_ns = until_ns_ - others_.change_ns;
@@ -208,36 +211,37 @@ class Finder {
       Step set = step;
       set.by = Actor::kService;
       set.after_ns = others_.change_ns + std::min(kAfterLastChange, time_ns / 4);
-      set.value = Other(ValueAtEnd(key));
-      AddAway(std::move(set));
+      set.value = ValueOtherThan(ValueAtEnd(key));
+      AddChangeDuringRestart(std::move(set));
     }
   }
 
   // Tells whether the program finalizes this connection, or stops this tracker, before its end.
-  [[nodiscard]] bool Ends(Position tracked) const {
+  [[nodiscard]] bool EndsTrackerEarly(Position tracked) const {
     return std::any_of(tracked, calls_.end(), [this](const Call& call) {
       return (call.op == Op::kFinalize || call.op == Op::kTrackDelete) && call.begin_ns < until_ns_;
     });
   }
 
-  void AddFollowed(const std::string& key, Nanos at_ns, bool reads) {
-    Step set = ChangeAt(key, Other(ValueAtEnd(key)), at_ns);
+  void AddChangeOfTrackedKey(const std::string& key, Nanos at_ns, bool reads) {
+    Step set = ChangeAt(key, ValueOtherThan(ValueAtEnd(key)), at_ns);
     found_.push_back({BetweenCalls::kWaits, {}, {set}, {}, {}});
     // A program that only follows events need not know the value.
-    if (reads) AddAway(std::move(set));
+    if (reads) AddChangeDuringRestart(std::move(set));
   }
 
-  void AddAway(Step set) {
+  void AddChangeDuringRestart(Step set) {
     const Step dies = ServiceAt(ServiceAction::kKill, TimeOf(set));
     const Step starts = ServiceAt(ServiceAction::kStart, TimeOf(set));
     found_.push_back({BetweenCalls::kAway, {}, {dies, starts, std::move(set)}, {}, {}});
   }
 
   // A tracker that hears of deletions must also hear when the key is made again.
-  void AddRemade(const Call& tracked, Nanos at_ns) {
+  void AddDeleteAndSet(const Call& tracked, Nanos at_ns) {
     if ((tracked.mask & kTrackAdd) != 0 || (tracked.mask & kTrackDelete) == 0) return;
     const Step goes = ChangeAt(tracked.key, std::nullopt, at_ns);
-    const Step comes = ChangeAt(tracked.key, Other(ValueAtEnd(tracked.key)), at_ns + kMillisecond);
+    const Step comes =
+        ChangeAt(tracked.key, ValueOtherThan(ValueAtEnd(tracked.key)), at_ns + kMillisecond);
     found_.push_back({BetweenCalls::kWaits, {}, {goes, comes}, {}, {}});
   }
 
@@ -245,17 +249,18 @@ class Finder {
     return ParseValue(ValueIn(run_.keys, KeyText(key)));
   }
 
-  void AddTracked(const Call& call, const Call& tracked) {
+  void AddChangeBeforeTracking(const Call& call, const Call& tracked) {
     if (call.Reads()) {
-      if (!Follows(tracked, call.key)) return;
-      Add(BetweenCalls::kTracked, call, Planned(call).value_or(Other(call.value)), call.value);
+      if (!FollowsValueOfKey(tracked, call.key)) return;
+      AddChangeAfterCall(BetweenCalls::kTracked, call,
+                         NextPlannedValue(call).value_or(ValueOtherThan(call.value)), call.value);
     } else if ((tracked.mask & kTrackAdd) != 0 && tracked.IsPrefix()) {
-      AddAfterList(call, tracked);
+      AddKeyAfterListing(call, tracked);
     }
   }
 
   // Others add a key when the program has come to the end of its list.
-  void AddAfterList(const Call& listed, const Call& tracked) {
+  void AddKeyAfterListing(const Call& listed, const Call& tracked) {
     Call end = listed;
     end.key = tracked.key + "cmapsim";
     const auto is_same = [&end](const RacingChange& one) { return one.change().key == end.key; };
@@ -265,31 +270,33 @@ class Finder {
       end.request = call->request;
       end.at_ns = call->at_ns;
     }
-    Add(BetweenCalls::kTracked, end, Other(ValueAtEnd(listed.key)), std::nullopt);
+    AddChangeAfterCall(BetweenCalls::kTracked, end, ValueOtherThan(ValueAtEnd(listed.key)),
+                       std::nullopt);
   }
 
-  void AddReads(const Call& first, const Call& second) {
+  void AddChangesBetweenReads(const Call& first, const Call& second) {
     std::optional<Value> value = first.value ? first.value : second.value;
     if (!value) value = ValueAtEnd(first.key);
     const size_t size = TextOf(value).size();
     if (first.op == Op::kIterNext) {
-      Add(BetweenCalls::kListed, first, std::nullopt, value);
+      AddChangeAfterCall(BetweenCalls::kListed, first, std::nullopt, value);
       // The listing gives the length of each value too, so a shorter value can mislead.
       if (size > 1 && second.op == Op::kGet) {
-        Add(BetweenCalls::kListed, first, TextOfSize(size / 2, value), value);
+        AddChangeAfterCall(BetweenCalls::kListed, first, TextOfSize(size / 2, value), value);
       }
     } else if (first.op == Op::kGet && !first.value) {
-      if (size > 1) Add(BetweenCalls::kLength, first, TextOfSize(size / 2, value), value);
-      Add(BetweenCalls::kLength, first, TextOfSize(size + 16, value), value);
-      Add(BetweenCalls::kLength, first, std::nullopt, value);
+      if (size > 1)
+        AddChangeAfterCall(BetweenCalls::kLength, first, TextOfSize(size / 2, value), value);
+      AddChangeAfterCall(BetweenCalls::kLength, first, TextOfSize(size + 16, value), value);
+      AddChangeAfterCall(BetweenCalls::kLength, first, std::nullopt, value);
     } else if (size > 1) {
-      Add(BetweenCalls::kAgain, first, TextOfSize(size / 2, value), value);
+      AddChangeAfterCall(BetweenCalls::kAgain, first, TextOfSize(size / 2, value), value);
     }
   }
 
   // Without a new value the key is deleted.
-  void Add(BetweenCalls calls, const Call& call, std::optional<Value> now,
-           const std::optional<Value>& before) {
+  void AddChangeAfterCall(BetweenCalls calls, const Call& call, std::optional<Value> now,
+                          const std::optional<Value>& before) {
     const size_t sort = now ? (now->bytes.size() < TextOf(before).size() ? 2 : 1) : 0;
     if (++met_[{calls, call.op, sort}] > kAlikeMoments) return;
     // Skip a key that the plan changes by then: the order of the two changes would be unclear.
@@ -312,7 +319,7 @@ class Finder {
 };
 
 // Returns the place of the last call before the program first waits. Nothing: it never does.
-std::optional<Fault> BeforeWaiting(std::string_view trace) {
+std::optional<Fault> SignalBeforeFirstWait(std::string_view trace) {
   std::array<int64_t, kLibcCallCount> counts{};
   std::optional<Fault> before;
   Nanos last_ns = 0;
@@ -331,10 +338,11 @@ std::optional<Fault> BeforeWaiting(std::string_view trace) {
 
 }  // namespace
 
-ErrorOr<std::vector<RacingChange>> FindBetween(const ProgramOutcome& run,
-                                               const PlanWithLastChanges& others,
-                                               ProgramRunner& runner, const IgnoredLines& ignored) {
-  std::vector<RacingChange> found = Finder(run, others).Find();
+ErrorOr<std::vector<RacingChange>> FindRacingChanges(const ProgramOutcome& run,
+                                                     const PlanWithLastChanges& others,
+                                                     ProgramRunner& runner,
+                                                     const IgnoredLines& ignored) {
+  std::vector<RacingChange> found = RaceFinder(run, others).Find();
   for (RacingChange& one : found) {
     const bool neighbour = one.calls == BetweenCalls::kWaits && !one.old_text.empty();
     if (one.calls > BetweenCalls::kAgain && !neighbour) continue;
@@ -353,12 +361,12 @@ ErrorOr<std::vector<RacingChange>> FindBetween(const ProgramOutcome& run,
   return found;
 }
 
-ErrorOr<std::vector<int>> FindSurvived(const ProgramOutcome& run, const Plan& plan,
-                                       ProgramRunner& runner) {
+ErrorOr<std::vector<int>> FindSurvivedSignals(const ProgramOutcome& run, const Plan& plan,
+                                              ProgramRunner& runner) {
   // These ask a program to end, or are its own timers.
   constexpr std::array kRequestSignals = {SIGTERM, SIGINT, SIGQUIT, SIGALRM, SIGVTALRM, SIGPROF};
   std::vector<int> survived;
-  auto signal = BeforeWaiting(run.trace);
+  auto signal = SignalBeforeFirstWait(run.trace);
   for (const int number : signal ? run.handled : std::vector<int>()) {
     if (IsListed(number, kRequestSignals)) continue;
     Plan told = plan;
@@ -371,7 +379,7 @@ ErrorOr<std::vector<int>> FindSurvived(const ProgramOutcome& run, const Plan& pl
   return survived;
 }
 
-bool IsBetween(const std::vector<Fault>& faults, const std::vector<Step>& steps) {
+bool IsChangeBetweenCalls(const std::vector<Fault>& faults, const std::vector<Step>& steps) {
   return faults.size() == 1 && steps.size() == 1 &&
          (faults.front().kind == FaultKind::kServiceReplyDelay ||
           faults.front().kind == FaultKind::kHostDelay) &&

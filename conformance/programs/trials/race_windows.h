@@ -1,6 +1,6 @@
 // Finds the moments in a program's run at which a change by others can mislead it.
 //
-//   const auto moments = FindBetween(run, {&plan, change_ns, signal_ns}, runner, ignored);
+//   const auto moments = FindRacingChanges(run, {&plan, change_ns, signal_ns}, runner, ignored);
 //   moments->front().calls      // BetweenCalls::kLength: it has asked how long a value is
 //   moments->front().change()   // the value gets shorter before it asks for the value
 //
@@ -52,18 +52,19 @@ struct PlanWithLastChanges {
 };
 
 // Returns these moments for the baseline's `run`. The error says why the program could not be run.
-[[nodiscard]] ErrorOr<std::vector<RacingChange>> FindBetween(const ProgramOutcome& run,
-                                                             const PlanWithLastChanges& others,
-                                                             ProgramRunner& runner,
-                                                             const IgnoredLines& ignored);
+[[nodiscard]] ErrorOr<std::vector<RacingChange>> FindRacingChanges(
+    const ProgramOutcome& run, const PlanWithLastChanges& others, ProgramRunner& runner,
+    const IgnoredLines& ignored);
 
 // Finds the signals after which the program goes on, if they come while it does not wait. Such a
 // signal does not ask it to end.
-[[nodiscard]] ErrorOr<std::vector<int>> FindSurvived(const ProgramOutcome& run, const Plan& plan,
-                                                     ProgramRunner& runner);
+[[nodiscard]] ErrorOr<std::vector<int>> FindSurvivedSignals(const ProgramOutcome& run,
+                                                            const Plan& plan,
+                                                            ProgramRunner& runner);
 
 // Tells whether these faults and steps are those of a change between two calls.
-[[nodiscard]] bool IsBetween(const std::vector<Fault>& faults, const std::vector<Step>& steps);
+[[nodiscard]] bool IsChangeBetweenCalls(const std::vector<Fault>& faults,
+                                        const std::vector<Step>& steps);
 
 // Returns the number of the first `send`, such as send(2) or writev(2), of the call of libcmap with
 // this index. 0: it makes none.

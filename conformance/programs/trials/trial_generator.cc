@@ -18,12 +18,12 @@ constexpr uint64_t kPiecesMost = 3;  // in a fresh trial
 constexpr size_t kMostOfEachKind = 6;
 
 template <typename T>
-T& Any(std::vector<T>& list, Random& random) {
+T& RandomElement(std::vector<T>& list, Random& random) {
   return list[random.Below(list.size())];
 }
 
 template <typename T>
-void DropAny(std::vector<T>& list, Random& random) {
+void DropRandomElement(std::vector<T>& list, Random& random) {
   if (!list.empty()) {
     list.erase(list.begin() + static_cast<std::ptrdiff_t>(random.Below(list.size())));
   }
@@ -36,7 +36,7 @@ bool CanLast(const Fault& fault) {
 }
 
 // Returns a duration between half and twice the given one.
-Nanos Near(Nanos duration_ns, Random& random) {
+Nanos RandomDurationNear(Nanos duration_ns, Random& random) {
   return duration_ns / 2 + duration_ns / 64 * static_cast<Nanos>(random.Below(97));
 }
 
@@ -105,7 +105,7 @@ Trial TrialGenerator::Fresh(Random& random) const {
   return trial;
 }
 
-void TrialGenerator::Move(Fault& fault, Random& random) const {
+void TrialGenerator::MutateFault(Fault& fault, Random& random) const {
   switch (random.Below(4)) {
     case 0:
       fault.nth = 1 + static_cast<int64_t>(random.Below(static_cast<uint64_t>(fault.nth) * 2 + 2));
@@ -117,7 +117,7 @@ void TrialGenerator::Move(Fault& fault, Random& random) const {
       if (CanLast(fault)) fault.from = fault.nth;
       break;
     default:
-      if (fault.delay_ns > 0) fault.delay_ns = Near(fault.delay_ns, random);
+      if (fault.delay_ns > 0) fault.delay_ns = RandomDurationNear(fault.delay_ns, random);
       break;
   }
 }
@@ -126,20 +126,20 @@ Trial TrialGenerator::Mutated(Trial trial, Random& random) const {
   for (uint64_t changes = random.Below(3) + 1; changes > 0; --changes) {
     switch (random.Below(7)) {
       case 0:
-        DropAny(trial.faults, random);
+        DropRandomElement(trial.faults, random);
         break;
       case 1:
-        DropAny(trial.steps, random);
+        DropRandomElement(trial.steps, random);
         break;
       case 2:
-        DropAny(trial.switches, random);
+        DropRandomElement(trial.switches, random);
         break;
       case 3:
-        if (!trial.faults.empty()) Move(Any(trial.faults, random), random);
+        if (!trial.faults.empty()) MutateFault(RandomElement(trial.faults, random), random);
         break;
       case 4:
         if (!trial.steps.empty()) {
-          Any(trial.steps, random).after_ns =
+          RandomElement(trial.steps, random).after_ns =
               static_cast<Nanos>(random.Below(static_cast<uint64_t>(quiet_.end_ns) + 1));
         }
         break;
@@ -180,7 +180,7 @@ Value ChangeGenerator::AnyValue(ValueType type, Random& random) const {
   return values[random.Below(values.size())];
 }
 
-void ChangeGenerator::Vary(Step& change, Random& random) const {
+void ChangeGenerator::MutateChange(Step& change, Random& random) const {
   const auto usual = std::ranges::find(usual_, change.key, &Step::key);
   const uint64_t choice = random.Below(4);
   change.op = choice == 0 ? Op::kDelete : Op::kSet;
@@ -197,7 +197,7 @@ void ChangeGenerator::Append(std::vector<Step>& steps, Random& random) const {
   // After a millisecond the program may still be busy with the change before.
   const Nanos gap_ns = random.Below(2) == 0 ? kMillisecond : kSecond;
   change.after_ns = std::max(begin_ns_, LastTime(steps, ChangesOneKey)) + gap_ns;
-  Vary(change, random);
+  MutateChange(change, random);
   steps.push_back(std::move(change));
 }
 
@@ -209,7 +209,7 @@ void ChangeGenerator::Mutate(std::vector<Step>& steps, Random& random) const {
   if (changes.empty()) return;
   Step& one = *changes[random.Below(changes.size())];
   Step& other = *changes[random.Below(changes.size())];
-  if (&one == &other) return Vary(one, random);
+  if (&one == &other) return MutateChange(one, random);
   std::swap(one, other);
   std::swap(one.after_ns, other.after_ns);
 }

@@ -40,7 +40,7 @@ class ChangeGenerator {
   void Mutate(std::vector<Step>& steps, Random& random) const;
 
  private:
-  void Vary(Step& change, Random& random) const;
+  void MutateChange(Step& change, Random& random) const;
   [[nodiscard]] Value AnyValue(ValueType type, Random& random) const;
 
   std::vector<Step> usual_;    // a set for each key
@@ -67,7 +67,7 @@ class TrialGenerator {
 
  private:
   void AddPiece(Trial& trial, Random& random) const;
-  void Move(Fault& fault, Random& random) const;
+  void MutateFault(Fault& fault, Random& random) const;
 
   std::vector<Trial> pieces_;
   QuietRun quiet_;

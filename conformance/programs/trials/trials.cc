@@ -52,7 +52,7 @@ void AddOutages(const Baseline& baseline, std::vector<Trial>& trials) {
 
 // Adds trials in which another client deletes a key or sets an unexpected value after the last
 // change.
-void AddSurprises(const Baseline& baseline, std::vector<Trial>& trials) {
+void AddUnexpectedChanges(const Baseline& baseline, std::vector<Trial>& trials) {
   constexpr size_t kLong = 4096;
   const Nanos at_ns = baseline.change_ns + kAfterLastChange;
   for (const Step& step : baseline.plan.steps) {
@@ -94,7 +94,7 @@ void AddSignals(const Baseline& baseline, const Occurrences& after, const Occurr
 }
 
 // Moves the signal that ends the program, so that the program has time after the last change.
-void AllowChange(Plan& plan, const Trial& trial) {
+void PostponeEndForTrial(Plan& plan, const Trial& trial) {
   if (Repetitions(trial) > 0) {
     const Nanos last_ns = LastStep(trial.steps);
     if (last_ns >= plan.horizon_ns) plan.horizon_ns = last_ns + kSettle;
@@ -114,11 +114,11 @@ void AllowChange(Plan& plan, const Trial& trial) {
 constexpr int64_t kOutages = 64;
 constexpr int64_t kChanges = 256;
 
-bool HasOther(const Value& value) {
+bool CanAlternate(const Value& value) {
   return value.type <= ValueType::kUInt64 || value.type == ValueType::kString;
 }
 
-Value RepeatedValue(const Value& value) {
+Value AlternateValue(const Value& value) {
   if (value.type == ValueType::kString) return Value::String(value.bytes + "x");
   return Value::Integer(value.type, value == Value::Integer(value.type, 1) ? 0 : 1);
 }
@@ -162,7 +162,7 @@ std::vector<Trial> FaultTrialsIn(const Baseline& baseline, std::string_view trac
   std::vector<Trial> trials = FaultTrialsOf(baseline, {}, counts, alike, unfair);
   if (const auto early = EarlyCallsIn(trace)) {
     std::erase_if(trials, [&early](const Trial& trial) {
-      return early->Has(trial.faults.front()) && !HitsStart(trial.faults.front());
+      return early->Has(trial.faults.front()) && !HitsStartOfProcess(trial.faults.front());
     });
   }
   return trials;
@@ -170,15 +170,15 @@ std::vector<Trial> FaultTrialsIn(const Baseline& baseline, std::string_view trac
 
 // Faults of the host hit each process that is a client. In a first process that only starts
 // such processes, as a shell does, they hit only these starts.
-void AddClients(const Baseline& baseline, const Occurrences& counts, bool unfair,
-                std::vector<Trial>& trials) {
+void AddFaultsOfClientProcesses(const Baseline& baseline, const Occurrences& counts, bool unfair,
+                                std::vector<Trial>& trials) {
   const std::vector<Client> clients = ClientsIn(baseline.run.trace);
   if (clients.empty()) return;
   const bool by_name = std::ranges::any_of(clients, &Client::has_first);
   if (by_name || counts.calls[static_cast<size_t>(LibcCall::connect)] == 0) {
     std::erase_if(trials, [by_name](const Trial& trial) {
       const Fault& fault = trial.faults.front();
-      return RowOf(fault.kind).OfHost() && (by_name || !HitsStart(fault));
+      return RowOf(fault.kind).OfHost() && (by_name || !HitsStartOfProcess(fault));
     });
   }
   for (const Client& client : clients) {
@@ -208,7 +208,7 @@ void AddNewThreadsFirst(const Occurrences& counts, std::vector<Trial>& trials) {
 
 std::vector<Trial> TrialsOf(const Baseline& baseline, const Occurrences& counts, bool unfair) {
   std::vector<Trial> trials = FaultTrialsIn(baseline, baseline.run.trace, counts, unfair);
-  AddClients(baseline, counts, unfair, trials);
+  AddFaultsOfClientProcesses(baseline, counts, unfair, trials);
   if (baseline.daemon) {
     // Outages come first, then faults of the service: they matter most if time runs out.
     std::stable_partition(trials.begin(), trials.end(),
@@ -220,7 +220,7 @@ std::vector<Trial> TrialsOf(const Baseline& baseline, const Occurrences& counts,
   }
   AddLateStart(baseline, trials);
   AddOutages(baseline, trials);
-  AddSurprises(baseline, trials);
+  AddUnexpectedChanges(baseline, trials);
   if (baseline.change_ns < 0) AddOtherTypes(baseline, trials);
   for (const RacingChange& one : baseline.between) trials.push_back({one.faults, one.steps});
   AddNewThreadsFirst(counts, trials);
@@ -239,10 +239,10 @@ ErrorOr<Occurrences> CountOccurrences(const Baseline& baseline, ProgramRunner& r
 
 Plan PlanOf(const Plan& plan, const Trial& trial) {
   Plan broken = plan;
-  AllowChange(broken, trial);
+  PostponeEndForTrial(broken, trial);
   // A delayed call must still come before the end of the run.
   for (const Fault& fault : trial.faults) {
-    if (fault.kind == FaultKind::kHostDelay) AllowLate(broken, fault.delay_ns);
+    if (fault.kind == FaultKind::kHostDelay) PostponeEndBy(broken, fault.delay_ns);
   }
   broken.faults.insert(broken.faults.end(), trial.faults.begin(), trial.faults.end());
   broken.steps.insert(broken.steps.end(), trial.steps.begin(), trial.steps.end());
@@ -255,10 +255,10 @@ Plan PlanOf(const Plan& plan, const Trial& trial) {
 Plan PlanOf(const Baseline& baseline, const Trial& trial) {
   if (!baseline.daemon) return PlanOf(baseline.plan, trial);
   Plan plan = baseline.plan;
-  // A slow callback does not postpone the end, because PutEndOff would also move the change that
-  // causes the callback.
+  // A slow callback does not postpone the end, because PostponeDaemonEndTo would also move the
+  // change that causes the callback.
   if (!IsSlowCallback(trial)) {
-    for (const Step& step : trial.steps) PutEndOff(plan, TimeOf(step) + kDaemonsTime);
+    for (const Step& step : trial.steps) PostponeDaemonEndTo(plan, TimeOf(step) + kDaemonsTime);
   }
   plan = PlanOf(plan, {trial.faults, {}, trial.switches});
   plan.steps.insert(plan.steps.end(), trial.steps.begin(), trial.steps.end());
@@ -342,7 +342,7 @@ std::string DisturbanceText(const Trial& trial) {
   if (IsOptionalKeyStart(trial)) return "unusual start with an optional key";
   if (IsOtherStart(trial))
     return trial.steps[0].value ? "start with the longest name" : "start without a key";
-  if (IsBetween(trial.faults, trial.steps)) {
+  if (IsChangeBetweenCalls(trial.faults, trial.steps)) {
     return DisturbanceText({{}, trial.steps}) + " between two calls";
   }
   if (const int signal = LostSignal(trial); signal != 0) {
@@ -400,13 +400,13 @@ void AddRepetitions(const Baseline& baseline, std::vector<Trial>& trials) {
   trials.push_back(std::move(outages));
   std::set<std::string> keys;
   for (const Step& step : baseline.plan.steps) {
-    if (step.op != Op::kSet || !step.value || !HasOther(*step.value)) continue;
+    if (step.op != Op::kSet || !step.value || !CanAlternate(*step.value)) continue;
     if (!keys.insert(step.key.value_or("")).second) continue;
     Trial changes;
     for (int64_t i = 0; i < kChanges; ++i) {
       Step change = step;
       change.after_ns = begin_ns + i * (time_ns / kChanges);
-      if (i % 2 == 0) change.value = RepeatedValue(*step.value);
+      if (i % 2 == 0) change.value = AlternateValue(*step.value);
       changes.steps.push_back(std::move(change));
     }
     trials.push_back(std::move(changes));

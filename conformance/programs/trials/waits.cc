@@ -42,11 +42,11 @@ std::vector<Wait> WaitsIn(std::string_view trace) {
   return waits;
 }
 
-bool EndsAlone(const Baseline& baseline) {
+bool EndsWithoutSignal(const Baseline& baseline) {
   return !baseline.waits && (baseline.signal_ns < 0 || baseline.run.end_ns < baseline.signal_ns);
 }
 
-Trial JustBefore(const Wait& wait, int signal, Nanos late_ns) {
+Trial SignalJustBefore(const Wait& wait, int signal, Nanos late_ns) {
   Fault late;
   if (!ParseFaultName("host." + std::string(LibcCallName(wait.call)) + ".delay", late)) return {};
   late.nth = wait.nth;
@@ -55,7 +55,8 @@ Trial JustBefore(const Wait& wait, int signal, Nanos late_ns) {
   return {{late}, {SignalAt(signal, at_ns)}};
 }
 
-Trial AtWorkBefore(const Wait& wait, std::string_view trace, int signal, Nanos quiet_ns) {
+Trial SignalDuringRequestBefore(const Wait& wait, std::string_view trace, int signal,
+                                Nanos quiet_ns) {
   std::array<int64_t, kLibcCallCount> counts{};
   std::optional<Fault> told;
   bool requests = false;

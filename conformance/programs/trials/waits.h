@@ -2,7 +2,7 @@
 //
 //   for (const Wait& wait : WaitsIn(run.trace)) ...
 //   wait.call == LibcCall::sleep && wait.timeout_ns == 600 * kSecond
-//   JustBefore(wait, SIGTERM)      // a trial in which the signal comes when the call has not begun
+//   SignalJustBefore(wait, SIGTERM)  // a trial in which the signal comes before the call begins
 #pragma once
 
 #include <cstdint>
@@ -33,16 +33,16 @@ struct Wait {
 [[nodiscard]] std::vector<Wait> WaitsIn(std::string_view trace);
 
 // Tells whether the program ends before anybody asks it to.
-[[nodiscard]] bool EndsAlone(const Baseline& baseline);
+[[nodiscard]] bool EndsWithoutSignal(const Baseline& baseline);
 
 // Returns a trial in which the signal comes when the program has decided to wait, and has not begun
 // to: it loses the processor for `late_ns` just then. Empty: the call cannot be late.
-[[nodiscard]] Trial JustBefore(const Wait& wait, int signal, Nanos late_ns);
+[[nodiscard]] Trial SignalJustBefore(const Wait& wait, int signal, Nanos late_ns);
 
 // Returns a trial in which the signal comes during the last request to the service before the wait.
 // Then nothing happens for `quiet_ns`. Empty: there is no request.
-[[nodiscard]] Trial AtWorkBefore(const Wait& wait, std::string_view trace, int signal,
-                                 Nanos quiet_ns);
+[[nodiscard]] Trial SignalDuringRequestBefore(const Wait& wait, std::string_view trace, int signal,
+                                              Nanos quiet_ns);
 
 // Finds how long a program waits for an answer of the service before it gives up.
 //

@@ -21,18 +21,18 @@ constexpr size_t kMostOfAKind = 10;
 
 using Notes = std::vector<std::string>;
 
-void Append(Notes& notes, const Notes& of_a_kind, std::string_view what) {
+void AppendFewNotes(Notes& notes, const Notes& of_a_kind, std::string_view what) {
   const size_t listed = std::min(of_a_kind.size(), kMostOfAKind);
   notes.insert(notes.end(), of_a_kind.begin(), of_a_kind.begin() + static_cast<ptrdiff_t>(listed));
   if (listed < of_a_kind.size())
     notes.push_back(std::to_string(of_a_kind.size() - listed) + " more " + std::string(what));
 }
 
-std::string NoEffect(const std::string& what, std::string_view why) {
+std::string NoteOfNoEffect(const std::string& what, std::string_view why) {
   return what + " had no effect: " + std::string(why);
 }
 
-std::string Describe(const Step& step) {
+std::string DescribeStep(const Step& step) {
   std::string text = "step " + std::to_string(step.id) + ", " + std::string(OpName(step.op));
   if (step.by == Actor::kPeer) text += " by a peer";
   if (step.by == Actor::kService) text += " by the service";
@@ -54,7 +54,7 @@ std::map<int64_t, std::string_view> ResultsOfOthers(std::string_view trace) {
 }
 
 // Advice for a step of others that was refused; empty if there is none.
-std::string Advice(const Step& step, std::string_view result, const PlanUse& use) {
+std::string AdviceOnRefusedStep(const Step& step, std::string_view result, const PlanUse& use) {
   if (result != "CS_ERR_ACCESS" || !step.key || !ServiceMay(step.op)) return {};
   if (use.service == PlanUse::kRealOfLibrary || use.service == PlanUse::kRealOfProgram)
     return "; a client takes this step for a real corosync, and clients cannot change " + *step.key;
@@ -73,7 +73,7 @@ class ServiceLife {
  public:
   explicit ServiceLife(const PlanUse& use) : is_real_(use.service == PlanUse::kRealOfProgram) {}
 
-  void Take(const TraceLine& line) {
+  void ObserveLine(const TraceLine& line) {
     if (line.mark == '*' && EndsOrStopsService(FindFaultRow(line.Word(1)))) is_known_ = false;
     if (line.mark != '|' || line.Word(0) != "corosync") return;
     const std::string_view word = line.Word(1);
@@ -84,7 +84,7 @@ class ServiceLife {
   }
 
   // Returns why the step has no effect. Empty: it may have one.
-  std::string_view Take(const Step& step) {
+  std::string_view WhyStepIsIdle(const Step& step) {
     // A node that a reload adds does not run before its step.
     for (const FirstKey& one : step.keys) adds_nodes_ = adds_nodes_ || one.key.ends_with(".nodeid");
     if (step.op == Op::kMember && is_real_) {
@@ -95,7 +95,7 @@ class ServiceLife {
     }
     if (step.op != Op::kService) return {};
     has_acted_ = true;
-    const State before = std::exchange(state_, After(step.action));
+    const State before = std::exchange(state_, StateAfter(step.action));
     if (state_ != before || !is_known_) return {};
     if (state_ == kRunning) return "the service was running";
     return state_ == kStopped ? "the service was stopped" : "the service was dead";
@@ -104,7 +104,7 @@ class ServiceLife {
  private:
   enum State : uint8_t { kRunning, kStopped, kDead };
 
-  [[nodiscard]] State After(ServiceAction action) const {
+  [[nodiscard]] State StateAfter(ServiceAction action) const {
     if (action == ServiceAction::kStart) return state_ == kDead ? kRunning : state_;
     if (action == ServiceAction::kKill || state_ == kDead) return kDead;
     return action == ServiceAction::kStop ? kStopped : kRunning;
@@ -118,7 +118,7 @@ class ServiceLife {
   std::set<uint32_t> left_;
 };
 
-Notes IdleSteps(const Plan& plan, std::string_view trace, const PlanUse& use) {
+Notes NotesOnIdleSteps(const Plan& plan, std::string_view trace, const PlanUse& use) {
   const std::vector<const Step*> steps = StepsById(plan);
   std::set<int32_t> outside_reactions;
   for (const Step& step : plan.steps) outside_reactions.insert(step.id);
@@ -126,25 +126,26 @@ Notes IdleSteps(const Plan& plan, std::string_view trace, const PlanUse& use) {
   ServiceLife life(use);
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
-    life.Take(line);
+    life.ObserveLine(line);
     if (line.mark != '@') continue;
     const size_t id = ParseNumber<size_t>(line.Word(0)).value_or(steps.size());
     if (id >= steps.size()) continue;
     const Step& step = *steps[id];
-    const std::string_view why = life.Take(step);
+    const std::string_view why = life.WhyStepIsIdle(step);
     if (!why.empty() && outside_reactions.contains(step.id))
-      notes.push_back(NoEffect(Describe(step) + ",", why));
+      notes.push_back(NoteOfNoEffect(DescribeStep(step) + ",", why));
   }
   return notes;
 }
 
 // A real corosync has the keys of its own configuration, which the plan does not show.
-Notes IdleDeletions(const Plan& plan, const PlanUse& use) {
+Notes NotesOnIdleDeletions(const Plan& plan, const PlanUse& use) {
   const auto deletes = [](const Step& step) { return !step.deleted.empty(); };
   if (use.service == PlanUse::kRealOfProgram) return {};
   Notes notes;
   for (const std::string& name : cmap::IdleRemovals(plan))
-    notes.push_back(NoEffect(name + " in `removed_keys`", "a fresh corosync has no such key"));
+    notes.push_back(
+        NoteOfNoEffect(name + " in `removed_keys`", "a fresh corosync has no such key"));
   if (std::ranges::none_of(plan.steps, deletes)) return notes;
   std::set<std::string> keys;
   cmap::FirstKeysOf(plan).ForEach(
@@ -158,14 +159,14 @@ Notes IdleDeletions(const Plan& plan, const PlanUse& use) {
       const auto next = keys.lower_bound(name);
       if (next != keys.end() && (name.ends_with('.') ? next->starts_with(name) : *next == name))
         continue;
-      notes.push_back(
-          NoEffect(name + " in `deleted` of " + Describe(step) + ",", "there is no such key"));
+      notes.push_back(NoteOfNoEffect(name + " in `deleted` of " + DescribeStep(step) + ",",
+                                     "there is no such key"));
     }
   }
   return notes;
 }
 
-Notes IdleSwitches(const Schedule& schedule, std::string_view trace) {
+Notes NotesOnIdleSwitches(const Schedule& schedule, std::string_view trace) {
   std::multiset<std::pair<int64_t, int64_t>> taken;  // the task, and the call
   bool has_any = false;
   while (!trace.empty()) {
@@ -177,7 +178,8 @@ Notes IdleSwitches(const Schedule& schedule, std::string_view trace) {
   }
   Notes notes;
   if (schedule.one_in > 0 && !has_any)
-    notes.push_back(NoEffect("`one_in` of `schedule`", "it never switched to another thread"));
+    notes.push_back(
+        NoteOfNoEffect("`one_in` of `schedule`", "it never switched to another thread"));
   for (size_t i = 0; i < schedule.switches.size(); ++i) {
     const Switch& wanted = schedule.switches[i];
     // A switch comes later if another one has taken its call.
@@ -186,9 +188,10 @@ Notes IdleSwitches(const Schedule& schedule, std::string_view trace) {
       taken.erase(found);
       continue;
     }
-    notes.push_back(NoEffect("switch " + std::to_string(i) + " of `schedule`",
-                             "task " + std::to_string(wanted.task) +
-                                 " did not wait for its turn there, or the run ended before"));
+    notes.push_back(
+        NoteOfNoEffect("switch " + std::to_string(i) + " of `schedule`",
+                       "task " + std::to_string(wanted.task) +
+                           " did not wait for its turn there, or the run ended before"));
   }
   return notes;
 }
@@ -206,16 +209,17 @@ Notes IgnoredBesideProgram(const Plan& plan) {
     if (first.map != kIcmap) {
       notes.push_back("the statistic " + first.key + " was not set: a real corosync has its own");
     } else if (first.read_only) {
-      notes.push_back(NoEffect("`read_only` of " + first.key,
-                               "a real corosync decides itself which keys are read-only"));
+      notes.push_back(NoteOfNoEffect("`read_only` of " + first.key,
+                                     "a real corosync decides itself which keys are read-only"));
     }
   }
   for (const Step& step : plan.steps) {
     if (step.name.empty()) continue;
     const bool is_member = step.op == Op::kMember;
-    notes.push_back(NoEffect((is_member ? "`address` of " : "`name` of ") + Describe(step) + ",",
-                             is_member ? "a real node has the address of --config"
-                                       : "a real corosync sees the name of the real process"));
+    notes.push_back(
+        NoteOfNoEffect((is_member ? "`address` of " : "`name` of ") + DescribeStep(step) + ",",
+                       is_member ? "a real node has the address of --config"
+                                 : "a real corosync sees the name of the real process"));
   }
   return notes;
 }
@@ -223,29 +227,31 @@ Notes IgnoredBesideProgram(const Plan& plan) {
 Notes IgnoredSettings(const Plan& plan, const PlanUse& use) {
   Notes notes;
   if (plan.clock_jumps && use.service != PlanUse::kRealOfLibrary) {
-    notes.push_back(NoEffect("`jumps` of `clock`", "it is for a library with a real service"));
+    notes.push_back(
+        NoteOfNoEffect("`jumps` of `clock`", "it is for a library with a real service"));
   }
   const bool is_of_library = !std::ranges::all_of(plan.steps, &IsOtherStep);
   if (plan.watch_process && !is_of_library)
-    notes.push_back(NoEffect("`watch_process`", "it is for a library"));
+    notes.push_back(NoteOfNoEffect("`watch_process`", "it is for a library"));
   if (plan.schedule.at_copies && (!is_of_library || use.service != PlanUse::kSimulated))
-    notes.push_back(NoEffect("`at_copies`", "it is for a library with the simulated service"));
+    notes.push_back(
+        NoteOfNoEffect("`at_copies`", "it is for a library with the simulated service"));
   if (use.service == PlanUse::kSimulated) return notes;
   const bool is_served = use.service == PlanUse::kOfServe;
   if (!is_served && plan.corosync != kUsualRelease &&
       FindRelease(CorosyncVersion(use.build.daemon, use.build.libraries).value_or("")) !=
           plan.corosync) {
-    notes.push_back(NoEffect("`corosync: " + std::string(RowOf(plan.corosync).version) + "`",
-                             "only the simulated service imitates a version"));
+    notes.push_back(NoteOfNoEffect("`corosync: " + std::string(RowOf(plan.corosync).version) + "`",
+                                   "only the simulated service imitates a version"));
   }
   if (use.service == PlanUse::kRealOfProgram) {
-    Append(notes, IgnoredBesideProgram(plan), "settings had no effect");
+    AppendFewNotes(notes, IgnoredBesideProgram(plan), "settings had no effect");
     return notes;
   }
   const std::string_view why = is_served ? "`serve` follows the real clock"
                                          : "a library has it only with the simulated service";
-  if (plan.clock_reading_ns.value_or(0) > 0) notes.push_back(NoEffect("`clock`", why));
-  if (plan.horizon_ns > 0) notes.push_back(NoEffect("`horizon`", why));
+  if (plan.clock_reading_ns.value_or(0) > 0) notes.push_back(NoteOfNoEffect("`clock`", why));
+  if (plan.horizon_ns > 0) notes.push_back(NoteOfNoEffect("`horizon`", why));
   return notes;
 }
 
@@ -269,20 +275,20 @@ std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace, con
     if (!IsOtherStep(step)) continue;
     const auto result = results.find(step.id);
     if (result == results.end()) {
-      unreached.push_back(Describe(step) + ", was never reached: the run ended before");
+      unreached.push_back(DescribeStep(step) + ", was never reached: the run ended before");
     } else if (result->second != "CS_OK") {
-      failed.push_back(Describe(step) + ", failed: " + std::string(result->second) +
-                       Advice(step, result->second, use));
+      failed.push_back(DescribeStep(step) + ", failed: " + std::string(result->second) +
+                       AdviceOnRefusedStep(step, result->second, use));
     }
   }
   Notes notes = IgnoredSettings(plan, use);
-  Append(notes, never, "faults never injected");
-  Append(notes, failed, "steps of others failed");
-  Append(notes, IdleSteps(plan, trace, use), "steps of others had no effect");
-  Append(notes, IdleDeletions(plan, use), "deletions had no effect");
-  Append(notes, unreached, "steps of others were never reached");
+  AppendFewNotes(notes, never, "faults never injected");
+  AppendFewNotes(notes, failed, "steps of others failed");
+  AppendFewNotes(notes, NotesOnIdleSteps(plan, trace, use), "steps of others had no effect");
+  AppendFewNotes(notes, NotesOnIdleDeletions(plan, use), "deletions had no effect");
+  AppendFewNotes(notes, unreached, "steps of others were never reached");
   if (use.shows_switches && plan.schedule != Schedule())
-    Append(notes, IdleSwitches(plan.schedule, trace), "switches had no effect");
+    AppendFewNotes(notes, NotesOnIdleSwitches(plan.schedule, trace), "switches had no effect");
   return notes;
 }
 

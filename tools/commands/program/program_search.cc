@@ -53,7 +53,7 @@ ErrorOr<ProgramRunLimits> BoundsOf(const ProgramLine& options) {
   return bounds;
 }
 
-void Say(const ProgramSearch& search, const std::string& sentence) {
+void InformAboutProgram(const ProgramSearch& search, const std::string& sentence) {
   Inform("cmapsim: " + search.command.Name() + ": " + sentence);
 }
 
@@ -185,7 +185,7 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
                                   expectations->check);
   if (!worlds) return Error(worlds.error());
   search.worlds = std::move(*worlds);
-  for (const std::string& sentence : prepared->told) Say(search, sentence);
+  for (const std::string& sentence : prepared->told) InformAboutProgram(search, sentence);
   search.command.run_words += options.corosync.Words();
   search.baseline.command = options.program;
   search.corosync = *corosync;
@@ -197,8 +197,9 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
 
 ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& search,
                           const ProgramFindings& found) {
-  for (const std::string& sentence : found.baseline.told) Say(search, sentence);
-  if (const std::string why = search.worlds.front()->WhySlow(); !why.empty()) Say(search, why);
+  for (const std::string& sentence : found.baseline.told) InformAboutProgram(search, sentence);
+  if (const std::string why = search.worlds.front()->WhySlow(); !why.empty())
+    InformAboutProgram(search, why);
   for (auto* const causes : {&found.sorted.causes, &found.sorted.of_libraries}) {
     for (ProgramCause& cause : *causes) {
       if (!Interrupted()) LocateInSource(cause, *search.worlds.front());

@@ -24,7 +24,7 @@ ErrorOr<Nanos> DurationOf(const std::string& option, const std::string& text, Na
   return Error(option + ": \"" + text + "\" " + DurationProblem(text));
 }
 
-bool Is(const RunResult& run, EndingKind kind) { return run.ending.kind == kind; }
+bool HasEnding(const RunResult& run, EndingKind kind) { return run.ending.kind == kind; }
 
 std::string ExplainUntil(const RunBounds& bounds) {
   const std::string until = FormatDuration(bounds.until_ns);
@@ -58,27 +58,28 @@ std::string ExplainLimit(const RunResult& run, const RunBounds& bounds) {
 }
 
 std::string ExplainKind(const RunResult& run, const RunBounds& bounds, bool has_plan) {
-  if (Is(run, EndingKind::kDeadlock) && ParseSignal(run.ending.waits_in))
+  if (HasEnding(run, EndingKind::kDeadlock) && ParseSignal(run.ending.waits_in))
     return "it was stopped, and nobody sends it SIGCONT";
   if (run.ending.signal == SIGKILL) {
     return "it was killed: by itself, by a process that it has started, by the plan, or from "
            "outside";
   }
-  if (Is(run, EndingKind::kDeadlock)) {
+  if (HasEnding(run, EndingKind::kDeadlock)) {
     return has_plan
                ? "it waits for what never comes: no step of the plan is left (only {op: input} "
                  "steps write to its standard input)"
                : "it waits for what never comes";
   }
-  if (Is(run, EndingKind::kStall)) return "it keeps waking and waiting, up to the plan's horizon";
-  if (Is(run, EndingKind::kLivelock)) {
+  if (HasEnding(run, EndingKind::kStall))
+    return "it keeps waking and waiting, up to the plan's horizon";
+  if (HasEnding(run, EndingKind::kLivelock)) {
     return "it makes calls without end and never waits: more than " +
            std::to_string(bounds.call_limit) +
            "; --call-limit=N changes the limit, and 0 disables it";
   }
-  if (Is(run, EndingKind::kHang)) return "it sleeps where its world does not see it";
-  if (Is(run, EndingKind::kUntil)) return ExplainUntil(bounds);
-  if (Is(run, EndingKind::kLimit)) return ExplainLimit(run, bounds);
+  if (HasEnding(run, EndingKind::kHang)) return "it sleeps where its world does not see it";
+  if (HasEnding(run, EndingKind::kUntil)) return ExplainUntil(bounds);
+  if (HasEnding(run, EndingKind::kLimit)) return ExplainLimit(run, bounds);
   return {};
 }
 
@@ -152,12 +153,13 @@ int OwnStatus(const RunResult& run, const RunBounds& bounds) {
 
 int StatusOfEnding(const RunResult& run, const RunBounds& bounds) {
   if (run.ending.status == 0) return kConforms;
-  if (Is(run, EndingKind::kUntil) && bounds.until_by == TimeBoundSource::kUser) return kConforms;
+  if (HasEnding(run, EndingKind::kUntil) && bounds.until_by == TimeBoundSource::kUser)
+    return kConforms;
   // Other limits may have another cause than the program.
   const bool by_program = run.ending.limit == RunLimit::kOutput ||
                           run.ending.limit == RunLimit::kProcesses ||
                           run.ending.limit == RunLimit::kCpuTime;
-  if (Is(run, EndingKind::kLimit) && !by_program) return kProblem;
+  if (HasEnding(run, EndingKind::kLimit) && !by_program) return kProblem;
   return kFinding;
 }
 

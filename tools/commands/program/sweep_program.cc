@@ -40,7 +40,7 @@ ErrorOr<Plan> ReadBaselinePlan(const std::string& finding) {
   return plan;
 }
 
-bool IsFinding(const std::string& directory) {
+bool IsDirectoryOfFinding(const std::string& directory) {
   std::error_code error;
   return !directory.empty() &&
          std::filesystem::exists(directory + "/" + std::string(kTrialFile), error);
@@ -50,7 +50,8 @@ bool IsFinding(const std::string& directory) {
 ErrorOr<std::vector<Trial>> ReadTrials(const std::string& directory, Transport transport) {
   std::vector<Trial> trials;
   if (directory.empty()) return trials;
-  auto ids = IsFinding(directory) ? std::set<std::string>{"."} : ReadFindingIds(directory);
+  auto ids =
+      IsDirectoryOfFinding(directory) ? std::set<std::string>{"."} : ReadFindingIds(directory);
   if (!ids) return Error("--again=" + ids.error());
   for (const std::string& id : *ids) {
     const auto plan = ReadProgramPlan(std::filesystem::path(directory) / id / kTrialFile);
@@ -68,8 +69,8 @@ ErrorOr<std::vector<Trial>> ReadTrials(const std::string& directory, Transport t
                "one above it, such as cmapsim-findings/PROGRAM");
 }
 
-ErrorOr<void> ChangePlan(const ProgramSweepLine& options, Plan& plan) {
-  if (IsFinding(options.again) && options.program.plan.empty()) {
+ErrorOr<void> ApplyOptionsToPlan(const ProgramSweepLine& options, Plan& plan) {
+  if (IsDirectoryOfFinding(options.again) && options.program.plan.empty()) {
     auto earlier = ReadBaselinePlan(options.again);
     if (!earlier) return Error("--again: " + earlier.error());
     plan = std::move(*earlier);
@@ -82,7 +83,7 @@ ErrorOr<void> ChangePlan(const ProgramSweepLine& options, Plan& plan) {
 
 // With --again, findings stay in their directory, unless it is that of another program or plan.
 void TakeEarlierOwner(const ProgramSweepLine& options, std::string& owner) {
-  const bool is_one = IsFinding(options.again);
+  const bool is_one = IsDirectoryOfFinding(options.again);
   const std::string earlier = PlanDirectory::OwnerOf(options.again + (is_one ? "/.." : ""));
   size_t end = owner.find('\n');
   if (!is_one || !options.program.plan.empty()) end = owner.find('\n', end + 1);
@@ -95,7 +96,7 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   auto faults = Glob::Parse(options.faults);
   if (!faults) return Error("--faults=" + options.faults + ": " + faults.error());
   auto search = PrepareProgramSearch(common, options.program,
-                                     [&](Plan& plan) { return ChangePlan(options, plan); });
+                                     [&](Plan& plan) { return ApplyOptionsToPlan(options, plan); });
   if (!search) return Error(search.error());
   if (!options.again.empty()) TakeEarlierOwner(options, search->owner);
   ProgramSweepOptions sweep;

@@ -33,7 +33,9 @@ struct Surroundings {
   bool world = false;
 };
 
-std::string Here(const std::string& path) { return std::filesystem::current_path() / path; }
+std::string AbsolutePathOf(const std::string& path) {
+  return std::filesystem::current_path() / path;
+}
 
 // In a user namespace that allows no others, without capabilities: no namespaces.
 std::string WithoutNamespaces() {
@@ -41,7 +43,9 @@ std::string WithoutNamespaces() {
          "exec setpriv --bounding-set=-all --inh-caps=-all \"$@\"' sh ";
 }
 
-std::string UnderSupervisor() { return Here("fixtures/isolation/under_supervisor") + " "; }
+std::string UnderSupervisor() {
+  return AbsolutePathOf("fixtures/isolation/under_supervisor") + " ";
+}
 
 std::vector<Surroundings> AllSurroundings() {
   return {{"Both", "", true, true},
@@ -67,8 +71,8 @@ Result Execute(const std::string& command) {
   return {WEXITSTATUS(status), ContentOfFile(out), ContentOfFile(err)};
 }
 
-std::string Simulated(const Surroundings& surroundings, const std::string& command) {
-  return surroundings.prefix + Here("tools/cmapsim") +
+std::string CommandUnderCmapsim(const Surroundings& surroundings, const std::string& command) {
+  return surroundings.prefix + AbsolutePathOf("tools/cmapsim") +
          (surroundings.world ? " run -- " : " run --env=CMAPSIM_TESTS=1 -- ") + command;
 }
 
@@ -78,7 +82,7 @@ struct Way {
 };
 
 // Writes a script that sets the key in its argument, and returns the command that runs it.
-std::string Script(const std::string& name, const std::string& interpreter) {
+std::string WriteSetterScript(const std::string& name, const std::string& interpreter) {
   const std::string path = testing::TempDir() + "/" + name;
   std::ofstream(path) << "#!" << interpreter << "\ncorosync-cmapctl -s $1 u8 1\n";
   chmod(path.c_str(), 0755);
@@ -86,8 +90,8 @@ std::string Script(const std::string& name, const std::string& interpreter) {
 }
 
 std::vector<Way> Ways() {
-  const std::string children = Here("fixtures/isolation/children");
-  const std::string setter = Here("fixtures/isolation/static_setter");
+  const std::string children = AbsolutePathOf("fixtures/isolation/children");
+  const std::string setter = AbsolutePathOf("fixtures/isolation/static_setter");
   std::vector<Way> ways = {
       {"sh", "sh -c 'corosync-cmapctl -s KEY u8 1'"},
       {"sh_list", "sh -c 'corosync-cmapctl -s KEY u8 1; true'"},
@@ -96,8 +100,8 @@ std::vector<Way> Ways() {
       {"bash_background", "bash -c 'corosync-cmapctl -s KEY u8 1 & wait'"},
       {"env", "env X=1 corosync-cmapctl -s KEY u8 1"},
       {"env_i", "env -i " + children + " set KEY"},
-      {"env_script", Script("env_script", "/usr/bin/env bash")},
-      {"sh_script", Script("sh_script", "/bin/sh")},
+      {"env_script", WriteSetterScript("env_script", "/usr/bin/env bash")},
+      {"sh_script", WriteSetterScript("sh_script", "/bin/sh")},
       {"timeout", "timeout 60 corosync-cmapctl -s KEY u8 1"},
       {"nohup", "nohup corosync-cmapctl -s KEY u8 1"},
       {"static", "sh -c '" + setter + " KEY; true'"},
@@ -119,13 +123,13 @@ bool IsSet(const std::string& key) { return Execute("corosync-cmapctl -g " + key
 
 bool IsSetInWorld(const Surroundings& surroundings, const Way& way) {
   const std::string key = "test.own." + way.name;
-  const std::string command = surroundings.prefix + Here("tools/cmapsim") + " run --dump-keys -- " +
-                              WithKey(way.command, key);
+  const std::string command = surroundings.prefix + AbsolutePathOf("tools/cmapsim") +
+                              " run --dump-keys -- " + WithKey(way.command, key);
   return Execute(command).out.find(key) != std::string::npos;
 }
 
 // Runs `body` beside a daemon of its own; the text is what went wrong.
-std::string Beside(Transport transport, const std::function<std::string()>& body) {
+std::string RunBesideDaemon(Transport transport, const std::function<std::string()>& body) {
   const auto text = RunInSandbox([&]() -> std::string {
     Daemon daemon({.transport = transport});
     if (const auto started = daemon.Start(); !started) return started.error();
@@ -148,35 +152,37 @@ class IsolationInTest : public IsolationLiveTest,
                         public testing::WithParamInterface<Surroundings> {};
 
 TEST_F(IsolationLiveTest, WithoutTheCommandEachWaySetsItsKey) {
-  EXPECT_EQ(Beside(Transport::kShm,
-                   [] {
-                     std::string wrong;
-                     for (const Way& way : Ways()) {
-                       Execute(WithKey(way.command, "test." + way.name));
-                       if (!IsSet("test." + way.name)) wrong += way.name + " sets no key\n";
-                     }
-                     return wrong;
-                   }),
+  EXPECT_EQ(RunBesideDaemon(Transport::kShm,
+                            [] {
+                              std::string wrong;
+                              for (const Way& way : Ways()) {
+                                Execute(WithKey(way.command, "test." + way.name));
+                                if (!IsSet("test." + way.name))
+                                  wrong += way.name + " sets no key\n";
+                              }
+                              return wrong;
+                            }),
             "");
 }
 
 TEST_P(IsolationInTest, NoWayReachesADaemon) {
   const Surroundings& surroundings = GetParam();
-  EXPECT_EQ(Beside(Transport::kShm,
-                   [&] {
-                     std::string wrong;
-                     for (const Way& way : Ways()) {
-                       const std::string key = "test." + way.name;
-                       const Result result =
-                           Execute(Simulated(surroundings, WithKey(way.command, key)));
-                       if (IsSet(key)) wrong += way.name + " reaches the daemon\n";
-                       if (surroundings.world && !IsSetInWorld(surroundings, way)) {
-                         wrong += way.name + " does not reach the service of its world\n";
-                       }
-                       if (result.status > 1) wrong += way.name + " cannot run: " + result.err;
-                     }
-                     return wrong;
-                   }),
+  EXPECT_EQ(RunBesideDaemon(Transport::kShm,
+                            [&] {
+                              std::string wrong;
+                              for (const Way& way : Ways()) {
+                                const std::string key = "test." + way.name;
+                                const Result result = Execute(
+                                    CommandUnderCmapsim(surroundings, WithKey(way.command, key)));
+                                if (IsSet(key)) wrong += way.name + " reaches the daemon\n";
+                                if (surroundings.world && !IsSetInWorld(surroundings, way)) {
+                                  wrong += way.name + " does not reach the service of its world\n";
+                                }
+                                if (result.status > 1)
+                                  wrong += way.name + " cannot run: " + result.err;
+                              }
+                              return wrong;
+                            }),
             "");
 }
 
@@ -219,52 +225,56 @@ class Client {
 };
 
 // What the program prints instead of "reached".
-std::string Refusal(const Result& result) {
+std::string WhyNotRefused(const Result& result) {
   return result.out.find("reached") == result.out.npos && !result.out.empty()
              ? std::string()
              : "printed: " + result.out + result.err;
 }
 
 TEST_P(IsolationInTest, SystemCallsOfTheProgramItselfDoNotReachADaemon) {
-  const std::string children = Here("fixtures/isolation/children");
-  EXPECT_EQ(Beside(Transport::kShm,
-                   [&] {
-                     std::string wrong;
-                     for (const char* way : {" raw_connect", " raw_child"}) {
-                       if (Execute(children + way).out != "reached\n") wrong += "control\n";
-                       // With both layers, or in a world, they reach the run's own service.
-                       if (GetParam().world || (GetParam().namespaces && GetParam().calls))
-                         continue;
-                       wrong += Refusal(Execute(Simulated(GetParam(), children + way)));
-                     }
-                     return wrong;
-                   }),
+  const std::string children = AbsolutePathOf("fixtures/isolation/children");
+  EXPECT_EQ(RunBesideDaemon(Transport::kShm,
+                            [&] {
+                              std::string wrong;
+                              for (const char* way : {" raw_connect", " raw_child"}) {
+                                if (Execute(children + way).out != "reached\n")
+                                  wrong += "control\n";
+                                // With both layers, or in a world, they reach the run's own
+                                // service.
+                                if (GetParam().world || (GetParam().namespaces && GetParam().calls))
+                                  continue;
+                                wrong += WhyNotRefused(
+                                    Execute(CommandUnderCmapsim(GetParam(), children + way)));
+                              }
+                              return wrong;
+                            }),
             "");
 }
 
 TEST_P(IsolationInTest, FilesOfLibqbAreNotOpened) {
-  const std::string children = Here("fixtures/isolation/children");
-  EXPECT_EQ(Beside(Transport::kShm,
-                   [&]() -> std::string {
-                     const Client client;
-                     const std::string path = client.File();
-                     const std::string link = testing::TempDir() + "/link";
-                     std::filesystem::remove(link);
-                     if (symlink(path.c_str(), link.c_str()) != 0) return "no link";
-                     std::string wrong;
-                     for (const std::string& name : {path, link}) {
-                       const std::string command = children + " open " + name;
-                       if (Execute(command).out != "reached\nreached\n") wrong += "control\n";
-                       const Result result = Execute(Simulated(GetParam(), command));
-                       wrong += Refusal(result);
-                       const bool told =
-                           result.err.find("refused 2 uses of libqb files") != result.err.npos;
-                       if (told != (GetParam().calls && !GetParam().namespaces))
-                         wrong += result.err;
-                     }
-                     return wrong;
-                   }),
-            "");
+  const std::string children = AbsolutePathOf("fixtures/isolation/children");
+  EXPECT_EQ(
+      RunBesideDaemon(Transport::kShm,
+                      [&]() -> std::string {
+                        const Client client;
+                        const std::string path = client.File();
+                        const std::string link = testing::TempDir() + "/link";
+                        std::filesystem::remove(link);
+                        if (symlink(path.c_str(), link.c_str()) != 0) return "no link";
+                        std::string wrong;
+                        for (const std::string& name : {path, link}) {
+                          const std::string command = children + " open " + name;
+                          if (Execute(command).out != "reached\nreached\n") wrong += "control\n";
+                          const Result result = Execute(CommandUnderCmapsim(GetParam(), command));
+                          wrong += WhyNotRefused(result);
+                          const bool told =
+                              result.err.find("refused 2 uses of libqb files") != result.err.npos;
+                          if (told != (GetParam().calls && !GetParam().namespaces))
+                            wrong += result.err;
+                        }
+                        return wrong;
+                      }),
+      "");
 }
 
 // libqb's transport over sockets. A daemon's sockets accept datagrams only from their client, so
@@ -277,11 +287,11 @@ TEST_P(IsolationInTest, DatagramsToNamesThatLibqbGivesAreRefused) {
     address.sun_family = AF_UNIX;
     std::strcpy(address.sun_path + 1, name.c_str());
     if (bind(fd, reinterpret_cast<sockaddr*>(&address), sizeof address) != 0) return "no socket";
-    const std::string command = Here("fixtures/isolation/children") + " sendto " + name;
+    const std::string command = AbsolutePathOf("fixtures/isolation/children") + " sendto " + name;
     std::string wrong;
     if (Execute(command).out != "reached\nreached\nreached\n") wrong += "control\n";
-    const Result result = Execute(Simulated(GetParam(), command));
-    wrong += Refusal(result);
+    const Result result = Execute(CommandUnderCmapsim(GetParam(), command));
+    wrong += WhyNotRefused(result);
     const char* const told = "refused 3 connections to corosync services: cmap, by ";
     if ((result.err.find(told) != result.err.npos) != GetParam().calls) wrong += result.err;
     return wrong;
@@ -291,7 +301,7 @@ TEST_P(IsolationInTest, DatagramsToNamesThatLibqbGivesAreRefused) {
 
 // libqb's sockets are files where /etc/libqb/force-filesystem-sockets is.
 TEST_P(IsolationInTest, SocketsThatAreFilesAreNotReached) {
-  const std::string children = Here("fixtures/isolation/children");
+  const std::string children = AbsolutePathOf("fixtures/isolation/children");
   const auto text = RunInSandbox([&]() -> std::string {
     const int fd = socket(AF_UNIX, SOCK_STREAM, 0);
     sockaddr_un address = {};
@@ -308,7 +318,7 @@ TEST_P(IsolationInTest, SocketsThatAreFilesAreNotReached) {
           "sh -c 'cd /run && " + children + " connect cmap; true'",
           "sh -c '" + children + " connect /run/link; true'"}) {
       if (Execute(command).out != "reached\n") wrong += "control: " + command + "\n";
-      wrong += Refusal(Execute(Simulated(GetParam(), command)));
+      wrong += WhyNotRefused(Execute(CommandUnderCmapsim(GetParam(), command)));
     }
     return wrong;
   });
@@ -320,7 +330,7 @@ INSTANTIATE_TEST_SUITE_P(Surroundings, IsolationInTest, testing::ValuesIn(AllSur
 
 TEST_F(IsolationLiveTest, WhereNeitherLayerCanBeHadNothingIsRun) {
   const std::string mark = testing::TempDir() + "/mark";
-  const Result result = Execute(Simulated(
+  const Result result = Execute(CommandUnderCmapsim(
       {"Neither", WithoutNamespaces() + UnderSupervisor(), false, false}, "touch " + mark));
   EXPECT_EQ(result.status, 2) << result.err;
   EXPECT_FALSE(std::filesystem::exists(mark));
