@@ -205,7 +205,7 @@ class DaemonJudge {
   // The second string is the finding's `place`.
   [[nodiscard]] std::pair<std::string, std::string> MissingActivity(Nanos over_ns) const {
     const Nanos calm_ns = baseline_.signal_ns / 2;
-    // The plan's changes are lost with corosync, and so is what they have led to.
+    // If corosync dies, it loses the plan's changes, so the daemon need not react to them again.
     const bool forgets = !life_.deaths.empty() && std::ranges::any_of(plan_.steps, [&](auto& step) {
       return IsChange(step) && TimeOf(step) < over_ns;
     });
@@ -305,7 +305,7 @@ class DaemonJudge {
     if (life_.stops.size() != 1 || !trial_.faults.empty() || trial_.steps.size() != 2) return {};
     const Outage stop = life_.stops.front();
     const Nanos stands_ns = stop.end_ns - stop.begin_ns;
-    // The census of a step comes just before what the step does.
+    // Processes are sampled just before each step, so search from a millisecond before its time.
     const auto signs = [&stop](const DaemonSummary& life) {
       return life.CensusAt(stop.end_ns - kMillisecond).signs -
              life.CensusAt(stop.begin_ns - kMillisecond).signs;

@@ -30,7 +30,7 @@ MaybeFinding JudgeDroppedEvent(const Baseline& baseline, const Trial& trial,
   if (!MeaningOf(trial).exhausts || run.ending != baseline.run.ending || run.injected.empty()) {
     return {};
   }
-  // The C library may have had no memory to print.
+  // If the allocation has failed in a library, such as in printf, the program is not to blame.
   const CallSite site = InjectionSite(run);
   if (site.in_library || site.calls_system) return {};
   const LineCounts output = baseline.OutputLines(run);
@@ -40,7 +40,7 @@ MaybeFinding JudgeDroppedEvent(const Baseline& baseline, const Trial& trial,
   if (lacking.empty() || CompareCalls(run.trace, baseline.run.trace) == CallComparison::kOther)
     return {};
   const std::vector<std::string> added = MissingLines(output, baseline.lines);
-  // Any other new line can tell of the disturbance.
+  // A line that the program never prints without a fault may be its report of the error.
   if (!std::ranges::all_of(added, [&](const std::string& line) {
         return baseline.lines.count(line) != 0 || IsAsWithoutChange(baseline, line);
       })) {

@@ -149,7 +149,7 @@ MaybeFinding JudgeShownValues(const Baseline& baseline) {
         continue;
       // The program must have printed this line before, when the old value was new.
       if (CountOf(baseline.lines, old->first) < 2) continue;
-      // The old value can be a word that the line has anyway.
+      // A line that no map changes contains the old value only by chance.
       if (!baseline.statements.DependsOnMap(old->first)) continue;
       return WrongAnswer("it prints " + QuotedLine(old->first) + " again when " + response.key +
                              " changes from " + TextOfValue(*before) + " to " +

@@ -95,7 +95,7 @@ std::map<std::string, SetKey> KeysSetTemporarily(const Baseline& baseline) {
     if (call.Reads() && call.value && key.values.empty()) key.before = AsInPlan(call.value);
     if (!call.Changes()) continue;
     const auto value = AsInPlan(ParseValue(call.given));
-    // A key that had several values may be a count that ends with 0.
+    // A key that had several values may be a counter, so its final 0 does not restore it.
     const bool once = std::ranges::all_of(
         key.values, [&key](const auto& one) { return one == key.values.front(); });
     key.back = EffectOf(call.op) == OpEffect::kDeletes ||

@@ -165,7 +165,7 @@ std::vector<Plan> OrdersForLastingProgram(const Baseline& baseline, const Trial&
   if (MeaningOf(trial).loses_state) orders.assign(2, WithoutChangesUntil(baseline.plan, over_ns));
   const Plan usual = orders.back();
   KeepOnlyLastSteps(orders.back(), begin_ns, over_ns + kSettle, baseline.signal_ns, true);
-  // The program may take signals before it looks at the changes.
+  // In the next order, the program handles the signals before it looks at the changes.
   orders.push_back(orders.back());
   for (Step& step : orders.back().steps) {
     const Nanos at_ns = TimeOf(step);
@@ -175,7 +175,7 @@ std::vector<Plan> OrdersForLastingProgram(const Baseline& baseline, const Trial&
   orders.push_back(usual);
   KeepOnlyLastSteps(orders.back(), begin_ns, over_ns + kSettle, baseline.signal_ns, false);
   if (tracks && !ReadsAfterChanges(baseline.plan, run, begin_ns, over_ns)) return orders;
-  // The program may begin after the changes.
+  // In the last order, the changes come before the program begins the disturbed work.
   orders.push_back(orders.back());
   for (Step& step : orders.back().steps) {
     const Nanos at_ns = TimeOf(step);

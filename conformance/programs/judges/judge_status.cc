@@ -74,7 +74,7 @@ MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial, const Pro
   const bool gives_up = run.end_ns + kSecond < baseline.run.end_ns;
   if (rounds > 2 && !gives_up) return {};
 
-  // Any other new line is an answer that tells of the disturbance, such as "corosync_up 0".
+  // A new line that is no error message reports the failure as data, such as "corosync_up 0".
   const auto added = MissingLines(baseline.OutputLines(run), baseline.OutputLines(baseline.run));
   const auto is_message = [&](const std::string& line) {
     return IsErrorMessage(baseline.words, line);

@@ -18,7 +18,7 @@ bool HasFalseReply(const Call& call, const Baseline& baseline, const Trial& tria
   if (call.result.empty()) return run.ending.kind == EndingKind::kCrash;
   const auto only_delays = [](const Fault& fault) { return fault.delay_ns > 0; };
   if (call.Failed() && !std::ranges::all_of(trial.faults, only_delays)) return false;
-  // Nothing is known of the replies about what the trial changes.
+  // The baseline run does not show the right reply for a key that the trial changes.
   const auto is_changed = [&call](const Step& step) {
     return IsChange(step) &&
            (!step.key || *step.key == call.key || EffectOf(call.op) == OpEffect::kIterates);
@@ -65,7 +65,7 @@ void BlameSharedHandle(const Baseline& baseline, const Trial& trial, const Progr
                        ProgramFinding& finding) {
   const auto overlap = SharedHandleIn(baseline, trial, run);
   if (!overlap) return;
-  // The words of a finding with a place name another cause.
+  // If the finding has a `place`, its detail names another cause, and is therefore replaced.
   const bool is_plain = finding.place.empty() || finding.place == kStatusZero;
   finding.detail =
       (is_plain ? finding.detail + ". Two" : "two") +

@@ -173,7 +173,7 @@ MaybeFinding JudgeCountedTwice(const Baseline& baseline, const Trial& trial,
   const auto seen = IntegersSeen(run.history());
   for (const auto& [place, most] : numbers(run)) {
     const auto right = usual.find(place);
-    // A count grows with the changes.
+    // The number counts changes only if it is greater with the plan's changes than without them.
     if (right == usual.end() || right->second.first <= without[place].first) continue;
     const int64_t more = most.first - right->second.first;
     const bool is_sum = seen.contains(std::to_string(more)) || more == right->second.first;

@@ -274,7 +274,7 @@ ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, StartP
   if (!start.host || start.obstacle != SnapshotObstacle::kNone || start.LosesSnapshotTooOften()) {
     return std::nullopt;
   }
-  // No run may kill a service that the snapshot contains. The simulated one starts after main.
+  // A run must not kill a service in its snapshot. The snapshot at main lacks the simulated one.
   const bool has_service = prepared_.spec.corosync || start.place == SnapshotPoint::kFunction;
   if (has_service && KillsService(plan)) return std::nullopt;
   const std::string risk = RiskOf(plan);

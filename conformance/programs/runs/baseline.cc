@@ -251,12 +251,12 @@ class BaselineMaker {
           "plan after which corosync runs");
     }
     baseline.waits = !EndsItself(baseline.run);
-    // Check that the run repeats. A second repetition can meet what the first has left behind.
+    // The run must repeat. It is repeated twice, to see whether one run leaves state for the next.
     for (int i = 0; i < (baseline.daemon ? 1 : 2); ++i) {
       ProgramOutcome again;
       if (!Run(baseline.plan, again)) return Error(error_);
       const std::string differs = DifferenceOfRuns(baseline.run, again, options_.ignored);
-      // What earlier runs have left may cause the difference, so start over without snapshots.
+      // State that a snapshot did not undo may cause the difference, so retry without snapshots.
       if (!differs.empty() && runner_.StartAfresh()) return Make(plan);
       if (!differs.empty()) {
         return Error("it differs from run to run by itself: " + differs +

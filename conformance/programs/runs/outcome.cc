@@ -137,8 +137,8 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
     } else if (word == "struck") {
       outcome.injected.emplace_back(line);
     } else if (word == "crashed" || word == "ended") {
-      // The place of a crash is kept, because it says more than where the first process waits in
-      // the end.
+      // A later note must not replace the stack of a crash, which says more than the place at
+      // which the first process finally waits.
       if (!std::exchange(has_crashed, has_crashed || word == "crashed")) outcome.where = line;
     } else if (word == "waited") {
       outcome.waited.emplace_back(line);

@@ -80,7 +80,7 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
 
 std::string HangingFunctionIn(const ProgramOutcome& run) {
   constexpr Nanos kLong = 30 * kSecond;
-  // A program that ends by itself has given the request up.
+  // A program that has exited does not hang, even if one of its requests got no answer.
   if (run.ending.kind == EndingKind::kExit) return {};
   const bool is_deadlock = run.ending.kind == EndingKind::kDeadlock;
   for (const Call& call : run.history().calls) {

@@ -100,7 +100,7 @@ MaybeFinding JudgeBurst(const Baseline& baseline, const Trial& trial,
   const LineCounts quiet = done_with({}, times->cut_ns);
   const LineCounts apart = done_with({early, second}, times->cut_ns);
   const LineCounts of_first = done_with({early}, times->cut_ns);
-  // The reaction to one change must come in a third of the time, which leaves space for two.
+  // The reaction to one change must come in a third of the time, so that two reactions would fit.
   const LineCounts of_second =
       done_with({second}, times->second_ns + (times->cut_ns - times->second_ns) / 3);
   if (!all_go_on) return {};

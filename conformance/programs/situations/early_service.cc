@@ -69,7 +69,7 @@ void AddDeathsAfterReplies(const Baseline& baseline, std::vector<Trial>& trials)
     const auto call = ParseLibcCall(line.Word(0));
     if (!call || (EffectsOf(*call) & kReportsReadiness) == 0) continue;
     const int64_t nth = ++counts[static_cast<size_t>(*call)];
-    // Other trials kill the service while the program is idle.
+    // Only a wait that finds an event right after a reply counts; other trials cover idle waits.
     if (--waits_left != 0 || NumberIn(line.rest, "result").value_or(0) <= 0 ||
         at_ns - asked_ns >= kHeldUp / 2) {
       continue;

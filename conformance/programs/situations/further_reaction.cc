@@ -152,7 +152,7 @@ MaybeFinding JudgeFurtherReaction(const Baseline& baseline, const Trial& trial,
   const auto without_change = [&](const Plan& plan) {
     return control_runs(WithoutChangesFrom(plan, RestoredAt(baseline) + 1));
   };
-  // The usual runs have no disturbance.
+  // `usual` and `usual_unchanged` run without the disturbance, and `unchanged` runs with it.
   const Plan usual_plan = PlanOf(baseline.plan, change);
   const ProgramOutcome* const unchanged = without_change(PlanOf(baseline.plan, trial));
   const ProgramOutcome* const usual = control_runs(usual_plan);

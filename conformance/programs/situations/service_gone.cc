@@ -23,7 +23,7 @@ Trial TrialThatKillsService(const Baseline& baseline) {
   const Nanos life_ns = EndsWithoutSignal(baseline) ? baseline.run.end_ns : baseline.signal_ns;
   const std::vector<Call>& calls = baseline.run.history().calls;
   if (baseline.waits || calls.empty() || life_ns - calls.front().begin_ns < 4 * kSecond) return {};
-  // The service dies a third after a whole second, because programs tend to work at whole seconds.
+  // The service dies a third into a second, because programs tend to work at whole seconds.
   const Nanos begin_ns = calls.front().begin_ns;
   const Nanos at_ns = (begin_ns + (life_ns - begin_ns) / 4) / kSecond * kSecond + kSecond / 3;
   return {{}, {ServiceAt(ServiceAction::kKill, at_ns)}};
@@ -164,7 +164,7 @@ class GoneJudge {
                              " as if the value were current",
                          kValueNotRead, line);
     };
-    // A line that a later change would replace is one that the program prints after that time.
+    // If a change at `noticed_ns_` would replace a line, the program prints it after that time.
     const LineCounts fresh = baseline_.LinesDoneIn(*changed);
     const IgnoredLines& ignored = baseline_.ignored_in_responses;
     // A running number makes each line unique. Then the early lines stay, and later ones change.

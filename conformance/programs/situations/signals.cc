@@ -75,7 +75,7 @@ bool ActsTooEarly(const Baseline& baseline, const Wait& cut, const ProgramOutcom
   const auto is_early = [&cut](Nanos now_ns, Nanos usual_ns) {
     return usual_ns - now_ns >= cut.timeout_ns / 2;
   };
-  // A program that waits for others may look sooner whether they are done.
+  // An early end counts only before the last change: after it, the program may rightly be done.
   if (EndsWithoutSignal(baseline) && is_early(run.end_ns, baseline.run.end_ns) &&
       (baseline.change_ns < 0 || run.end_ns < baseline.change_ns)) {
     return true;
@@ -130,7 +130,7 @@ MaybeFinding JudgeLostSignal(const Baseline& baseline, const Trial& trial,
   const std::vector<Wait> waits = WaitsIn(baseline.run.trace);
   const Wait* const last = LastWait(baseline, waits);
   if (last == nullptr) return {};
-  // The same signal during the wait.
+  // For comparison, run the program with the same signal during the wait.
   const auto usual =
       runner.Run(PlanOf(baseline.plan, {{}, SignalJustBefore(*last, signal, kSoon).steps}));
   if (!usual || usual->ending != run.ending) return {};

@@ -98,7 +98,7 @@ void AddKillsOfOtherPrograms(const Baseline& baseline, Nanos calm_ns, std::vecto
     }
   }
   for (const auto& [name, death] : last) trials.push_back({{death}, {}});
-  // Leave out the first process's program, which `last` lacks: a fault by name would hit that too.
+  // `last` lacks the program of the first process, which a fault with its name would also kill.
   std::ranges::copy_if(early, std::back_inserter(trials), [&last](const Trial& trial) {
     return last.contains(trial.faults.front().process.data());
   });

@@ -87,7 +87,7 @@ TrialPriority UrgencyOf(const Trial& trial) {
   const DisturbanceMeaning meaning = MeaningOf(trial);
   if (Repetitions(trial) > 0) return TrialPriority::kSeries;
   if (meaning.service_goes) return TrialPriority::kServiceGoes;
-  // A signal that comes by a step is aimed at one moment. Faults send one at each call.
+  // Trials that send a signal by a step are few, so they run before those with one at each call.
   if (meaning.signals)
     return trial.steps.empty() ? TrialPriority::kSignals : TrialPriority::kSeries;
   if (meaning.surprises) return TrialPriority::kChanges;

@@ -85,7 +85,7 @@ void AlikePoints::Read(std::string_view trace, const std::vector<LoopRole>& role
     const size_t list = call ? static_cast<size_t>(*call) : kRequests;
     latest[at % kBefore] = {list, points_[list].size()};
     points_[list].push_back(point);
-    // Outside of loops over keys, a jump of the clock also matters by its time.
+    // Readings of the clock are skipped only in loops over keys: elsewhere their times differ.
     if (call && std::ranges::count(kOfClocks, *call) != 0)
       points_[kReadings].push_back(point.in_loop != 0 ? point : Point());
   }

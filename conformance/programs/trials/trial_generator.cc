@@ -76,7 +76,7 @@ std::vector<Value> BoundariesOf(ValueType type) {
 }  // namespace
 
 void TrialGenerator::AddPiece(Trial& trial, Random& random) const {
-  // If the program has threads, every other piece says whose turn it is.
+  // If the program has threads, half of the pieces are switches between them.
   if (quiet_.threads > 1 && random.Below(2) == 0) {
     const auto below = [&random](int64_t most) {
       return static_cast<int64_t>(random.Below(static_cast<uint64_t>(most)));

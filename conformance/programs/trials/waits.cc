@@ -64,7 +64,7 @@ Trial SignalDuringRequestBefore(const Wait& wait, std::string_view trace, int si
     const TraceLine line = TakeLine(trace);
     if (ParseNumber<Nanos>(line.time).value_or(0) > wait.begin_ns) break;
     if (line.mark == '>' || line.mark == '<') requests = false;
-    // After an event the program looks at everything again.
+    // Only the last call of libcmap counts: after earlier ones the program may see the signal.
     if (line.mark == '>') told.reset();
     if (line.mark != '|') continue;
     if (line.Word(0) == "service") requests = true;
