@@ -1,6 +1,8 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "conformance/programs/situations/situations.h"
 
 namespace cmapsim {
