@@ -21,7 +21,7 @@ count_runs -- corosync-cmapctl
 says '--every-point takes all'
 count_runs --every-point -- corosync-cmapctl
 ((runs >= 4000)) || fail "$last" "$runs runs"
-[[ $err != *'left out'* ]] || fail "$last" "$err"
+[[ $err != *'leaves out'* ]] || fail "$last" "$err"
 
 test_case 'a defect at one key of the loop is still found'
 for where in last type name place; do

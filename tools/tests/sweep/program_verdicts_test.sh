@@ -87,7 +87,7 @@ done
 
 test_case "the defect of a program is not the libraries' too"
 sweep 1 '1 finding' "$limit" --faults='host.send.errno*' -- $clients/shows_zero_wrong
-[[ $out != *'to any program'* ]] || fail "$last" "$out"
+[[ $out != *'do not count against the program'* ]] || fail "$last" "$out"
 
 test_case 'a runtime that has no memory is not the program'
 if rustc --version >/dev/null 2>&1; then
