@@ -26,7 +26,6 @@
 #include "sim/cluster/init/step_effects.h"
 #include "sim/cluster/plan/cluster_scenario.h"
 #include "sim/cluster/plan/part_faults.h"
-#include "sim/world/corosync/readiness.h"
 #include "sim/world/init/corosync_library.h"
 #include "sim/world/kernel/shared/record.h"
 
@@ -270,11 +269,10 @@ class ClusterSteps {
     started |= StartAtOnce(~plan_.first);
     const auto has_formed = [&](int i) {
       const ProbeState& probe_state = At(i).probe_state();
-      const DaemonStatus status = {At(i).is_ready(), probe_state.quorate,
-                                   std::popcount(probe_state.members & started)};
+      const bool sees_all = (probe_state.members & started) == started;
       const bool lacks_watchdog =
           plan_.watchdog != 0 && probe_state.quorate && DevicesAt(i).watchdog.due == 0;
-      return IsReady(status, std::popcount(started)) && !lacks_watchdog &&
+      return At(i).is_ready() && probe_state.quorate && sees_all && !lacks_watchdog &&
              (plan_.talk == ProbeTraffic::kNone || probe_state.group == started);
     };
     const bool ended = Await([&] { return Running() != started || ForAllRunning(has_formed); },

@@ -27,7 +27,6 @@
 #include "sim/world/corosync/handshake.h"
 #include "sim/world/corosync/local/daemon_places.h"
 #include "sim/world/corosync/local/service_command.h"
-#include "sim/world/corosync/readiness.h"
 #include "sim/world/sandbox/processes.h"
 
 namespace cmapsim {
@@ -295,7 +294,7 @@ ErrorOr<void> Daemon::WaitUntilReady() {
                            " ms: " + kWhy[static_cast<size_t>(last)]));
     }
     last = Handshake("cmap", static_cast<int>(left.count()));
-    if (IsReady({.accepts_clients = last == HandshakeResult::kAccepted}, kAlone)) return {};
+    if (last == HandshakeResult::kAccepted) return {};
     // In a world a sleep takes no real time but each handshake does, so try less often there.
     std::this_thread::sleep_for(std::chrono::milliseconds(options_.in_world ? 100 : 2));
   }

@@ -15,7 +15,6 @@
 #include <vector>
 
 #include "sim/world/corosync/nodelist.h"
-#include "sim/world/corosync/readiness.h"
 #include "sim/world/init/corosync_client.h"
 #include "sim/world/init/program/program_steps.h"
 #include "sim/world/init/program/service_plan.h"
@@ -66,13 +65,13 @@ bool HasDevice(CorosyncClient& client) {
   return client.CarryOut(Op::kGet, "quorum.device.model") == "CS_OK";
 }
 
-DaemonStatus StatusOf(const Node& node, CorosyncClient& client) {
+// Whether the node's daemon is quorate, with at least `started` members.
+bool HasFormed(const Node& node, int started, CorosyncClient& client) {
   const OnNode there(node.index());
-  DaemonStatus status;
-  status.accepts_clients = status.quorate = client.IsQuorate() || HasDevice(client);
-  if (status.quorate) status.members = static_cast<int>(client.Members().size());
+  const bool has_formed =
+      (client.IsQuorate() || HasDevice(client)) && std::ssize(client.Members()) >= started;
   client.Disconnect();
-  return status;
+  return has_formed;
 }
 
 // The timeout is a signal, because a daemon may take a request and never answer.
@@ -87,7 +86,7 @@ bool AwaitReady(std::deque<Node>& nodes, int started, CorosyncClient& client) {
   signal(SIGALRM, &OnAlarm);
   alarm(kPatience / kSecond);
   const auto is_ready = [&](const Node& node) {
-    return node.index() >= started || IsReady(StatusOf(node, client), started);
+    return node.index() >= started || HasFormed(node, started, client);
   };
   for (; !std::ranges::all_of(nodes, is_ready); Sleep(kPause)) {
     if (OneHasEnded(nodes)) return false;
