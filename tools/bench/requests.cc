@@ -13,7 +13,7 @@
 #include "sim/core/process/proc.h"
 #include "sim/core/real_machine.h"
 #include "sim/plan/trace/trace.h"
-#include "sim/world/corosync/local/service_command.h"
+#include "sim/world/corosync/handshake.h"
 #include "tools/bench/figures.h"
 #include "tools/bench/sides.h"
 

@@ -45,8 +45,8 @@ HandshakeResult Ask(int fd, int timeout_ms, Transport* transport) {
   return HandshakeResult::kAccepted;
 }
 
-}  // namespace
-
+// Returns a stream socket that is connected to the service; the caller closes it. -1: nobody
+// listens.
 int ConnectTo(std::string_view service) {
   const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
   if (fd < 0) return -1;
@@ -56,12 +56,24 @@ int ConnectTo(std::string_view service) {
   return -1;
 }
 
+}  // namespace
+
 HandshakeResult Handshake(std::string_view service, int timeout_ms, Transport* transport) {
   const int fd = ConnectTo(service);
   if (fd < 0) return HandshakeResult::kNobody;
   const HandshakeResult result = Ask(fd, timeout_ms, transport);
   close(fd);
   return result;
+}
+
+pid_t ListenerPid() {
+  const int fd = ConnectTo("cmap");
+  if (fd < 0) return -1;
+  ucred listener = {};
+  socklen_t size = sizeof listener;
+  const int known = getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &listener, &size);
+  close(fd);
+  return known == 0 ? listener.pid : -1;
 }
 
 }  // namespace corosync

@@ -4,6 +4,8 @@
 //   Handshake("cmap")   // kAccepted: cmap_initialize would succeed now
 #pragma once
 
+#include <sys/types.h>
+
 #include <cstdint>
 #include <string_view>
 
@@ -24,9 +26,8 @@ enum class HandshakeResult : uint8_t {
 [[nodiscard]] HandshakeResult Handshake(std::string_view service, int timeout_ms = 100'000,
                                         Transport* transport = nullptr);
 
-// Returns a stream socket that is connected to the service; the caller closes it. -1: nobody
-// listens.
-[[nodiscard]] int ConnectTo(std::string_view service);
+// Returns the process that listens as `cmap`. -1: there is none.
+[[nodiscard]] pid_t ListenerPid();
 
 }  // namespace corosync
 }  // namespace cmapsim

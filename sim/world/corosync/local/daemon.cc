@@ -11,7 +11,9 @@
 #include <array>
 #include <cctype>
 #include <cerrno>
+#include <chrono>
 #include <cstdio>
+#include <cstdlib>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
@@ -21,12 +23,12 @@
 #include <utility>
 #include <vector>
 
+#include "sim/core/process/proc.h"
 #include "sim/world/corosync/build.h"
 #include "sim/world/corosync/build_environment.h"
 #include "sim/world/corosync/configuration.h"
 #include "sim/world/corosync/handshake.h"
 #include "sim/world/corosync/local/daemon_places.h"
-#include "sim/world/corosync/local/service_command.h"
 #include "sim/world/sandbox/processes.h"
 
 namespace cmapsim {
@@ -53,12 +55,31 @@ size_t& LearnedCrypto(const std::string& binary) {
   return learned[binary];
 }
 
+void WaitABit() { std::this_thread::sleep_for(std::chrono::milliseconds(1)); }
+
+// Replaces this process with a shell that runs `command`. Returns only on failure, with errno.
+void ExecuteServiceCommand(const std::string& command, Transport transport) {
+  setpgid(0, 0);
+  setenv("CMAPSIM_TRANSPORT", std::string(TransportName(transport)).c_str(), 1);
+  const int nothing = open("/dev/null", O_RDONLY);
+  dup2(nothing, STDIN_FILENO);
+  execl("/bin/sh", "sh", "-c", command.c_str(), nullptr);
+}
+
+// Waits until a process that was sent SIGSTOP has stopped or ended.
+void AwaitStopped(pid_t proc_id) {
+  for (;;) {
+    const std::string state = FieldOf(ProcOf(proc_id) + "/status", "State:");
+    if (state.empty() || state.find_first_of("TZX") != std::string::npos) return;
+    WaitABit();
+  }
+}
+
 // Ends a service whose command has ended. It may have left the command's group.
 void EndService(pid_t leader, pid_t listener) {
-  EndGroupOf(leader);
-  while (listener != leader && kill(listener, SIGKILL) == 0) {
-    std::this_thread::sleep_for(std::chrono::milliseconds(1));
-  }
+  // The sandbox's first process reaps the group's processes, so kill fails once all are gone.
+  while (kill(-leader, SIGKILL) == 0) WaitABit();
+  while (listener != leader && kill(listener, SIGKILL) == 0) WaitABit();
 }
 
 // Whether knet gets the buffers that it demands. The shim lets it do without them.

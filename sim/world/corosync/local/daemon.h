@@ -12,7 +12,10 @@
 // process finds this out. The lock file is in a private directory, whatever the daemon's prefix
 // (daemon_places.h).
 //
-// With `command`, it runs any other service that listens as `cmap` (service_command.h).
+// With `command`, it runs any other service that listens as `cmap`. The shell runs the command in a
+// process group of its own, so that its children are stopped and killed with it. CMAPSIM_TRANSPORT
+// tells the command which transport of libqb to use: "shm" or "socket". A service that has only one
+// transport can ignore the variable.
 //
 // Start returns when the daemon accepts clients. The destructor kills the daemon. If this process
 // is killed, the kernel kills the daemon.
