@@ -1,22 +1,104 @@
 #include "sim/world/read_result.h"
 
+#include <sys/syscall.h>
 #include <sys/wait.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <cstdio>
+#include <cstring>
 
 #include "sim/core/text.h"
 #include "sim/plan/client/worker_protocol.h"
+#include "sim/plan/ending/run_ending.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/trace/ending.h"
-#include "sim/world/ending.h"
 #include "sim/world/init/service/corosync_state.h"
 #include "sim/world/kernel/shared/record.h"
 
 namespace cmapsim {
 inline namespace world {
 namespace {
+
+// The name of a system call that the kernel knows, or else its number.
+std::string NameOfKnownCall(int number) {
+  switch (number) {
+#define CMAPSIM_MISSING(name) \
+  case SYS_##name:            \
+    return #name;
+#define CMAPSIM_CALL(name, paths, undo, Function) CMAPSIM_MISSING(name)
+#define CMAPSIM_PASS(name, paths, undo) CMAPSIM_MISSING(name)
+#include "sim/world/kernel/calls/calls.inc"
+#undef CMAPSIM_CALL
+#undef CMAPSIM_PASS
+#undef CMAPSIM_MISSING
+    default:
+      return std::to_string(number);
+  }
+}
+
+const Thread& At(const WorldMemory& world, int index) {
+  return world.scheduler.threads[static_cast<size_t>(std::clamp(index, 0, kMostThreads - 1))];
+}
+
+// What the program waits in.
+std::string WaitingCall(const WorldMemory& world) {
+  const Thread& thread = At(world, world.end.detail);
+  if (world.end.stopping_signal != 0) return SignalName(world.end.stopping_signal);
+  if (thread.libc_call == 0) {
+    return NameOfKnownCall(world.end.closing == WorldEnd::kNone ? thread.call
+                                                                : world.end.waiting_call);
+  }
+  return std::string(LibcCallName(static_cast<LibcCall>(thread.libc_call - 1)));
+}
+
+std::string UnknownCall(const WorldMemory& world, CallNamer name) {
+  const std::string program = At(world, world.scheduler.running).program.data();
+  if (world.end.detail < 0) {
+    return program +
+           ": makes a system call by the kernel's 32-bit entry, which a world does not "
+           "know; expected a 64-bit program";
+  }
+  return program + ": makes the system call " +
+         (name == nullptr ? &NameOfKnownCall : name)(world.end.detail) +
+         ", which a world does not know";
+}
+
+// The text of the run's ending, such as "deadlock poll". `status` is the program's, as from wait.
+// `stalls`: it is a stall if virtual time has come to its bound. Fails if the world could not do
+// its part, such as a system call that it does not know: `name` names that one.
+ErrorOr<std::string> EndingOf(const WorldMemory& world, int status, bool stalls, CallNamer name) {
+  if (world.end.reason[0] != '\0') return Error(world.end.reason.data());
+  const WorldEnd end = world.end.how.load();
+  switch (end == WorldEnd::kNone ? world.end.closing : end) {
+    case WorldEnd::kDeadlock:
+      return "deadlock " + WaitingCall(world);
+    case WorldEnd::kUntil:
+      return stalls ? "stall " + WaitingCall(world) : "until";
+    case WorldEnd::kCalls:
+      return "livelock calls";
+    case WorldEnd::kProcessor:
+      return "limit cpu-time";
+    case WorldEnd::kProcesses:
+      return "limit processes";
+    case WorldEnd::kOutput:
+      return "limit output";
+    case WorldEnd::kTrace:
+      return "limit trace";
+    case WorldEnd::kUnknownCall:
+      return Error(UnknownCall(world, name));
+    case WorldEnd::kRefused:
+      return Error(std::string("the kernel refuses to catch system calls: ") +
+                   std::strerror(world.end.detail) +
+                   "; expected prctl's syscall user dispatch (Linux 5.11) or seccomp");
+    case WorldEnd::kGivenUp:
+    case WorldEnd::kCheckpoint:
+    case WorldEnd::kNone:
+      break;
+  }
+  return EndingOfStatus(status);
+}
 
 // Whether a thread waits for what others could do: an event, a signal, a request. One that waits
 // for a lock, or for another's end, does not.
@@ -210,6 +292,30 @@ ErrorOr<RunResult> ReadResult(const WorldMemory& world, const WorldSpec& spec, i
   if (spec.recording.traces) run.trace += SummaryOf(world, run);
   run.trace += EndingLine(run.end_ns, run.ending.text);
   return run;
+}
+
+std::string WhyEnded(const WorldMemory& world) {
+  switch (world.end.how.load()) {
+    case WorldEnd::kUnknownCall:
+      return UnknownCall(world, nullptr);
+    case WorldEnd::kRefused:
+      return std::string("the kernel refuses what a world needs: ") + strerror(world.end.detail);
+    case WorldEnd::kProcesses:
+      return "there are more threads or timers than a world has space for";
+    default:
+      return "nothing in the world can go on";
+  }
+}
+
+std::string WhyNotExecuted(int error) {
+  if (error == ENOEXEC) {
+    return "it is not a program: expected an ELF file, or a script that begins with #!";
+  }
+  if (error == ENOENT) {
+    return "the dynamic linker that it names is not there (readelf -l shows it); build it for this "
+           "machine";
+  }
+  return std::strerror(error);
 }
 
 }  // namespace world

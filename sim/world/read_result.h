@@ -6,12 +6,15 @@
 #include <vector>
 
 #include "sim/core/error_or.h"
-#include "sim/world/ending.h"
+#include "sim/world/kernel/shared/memory.h"
 #include "sim/world/run_result.h"
 #include "sim/world/world_spec.h"
 
 namespace cmapsim {
 inline namespace world {
+
+// Returns the name of the system call with this number.
+using CallNamer = std::string (*)(int number);
 
 // Builds the result of the run. `status`: the program's, as from wait. `stopped`: the ending of a
 // world that the outside has ended, or empty.
@@ -19,6 +22,12 @@ inline namespace world {
                                             int status, const std::string& stopped, CallNamer name);
 // Formats the log, a line for each system call. `bytes`: earlier LogRecords, from the log's file.
 [[nodiscard]] std::string LogOf(const WorldMemory& world, std::string bytes, CallNamer name);
+
+// A message that says why a world without a program has ended before its first process did.
+[[nodiscard]] std::string WhyEnded(const WorldMemory& world);
+
+// Explains why execve(2) failed for a file that exists and may be executed.
+[[nodiscard]] std::string WhyNotExecuted(int error);
 
 }  // namespace world
 }  // namespace cmapsim

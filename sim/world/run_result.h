@@ -41,8 +41,5 @@ struct RunResult {
   std::string checkpoint_obstacle;  // why either has failed
 };
 
-// Explains why execve(2) failed for a file that exists and may be executed.
-[[nodiscard]] std::string WhyNotExecuted(int error);
-
 }  // namespace world
 }  // namespace cmapsim

@@ -11,7 +11,7 @@
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
-#include "sim/world/run_result.h"
+#include "sim/world/read_result.h"
 
 namespace cmapsim {
 inline namespace programs {
