@@ -10,6 +10,7 @@
 #include "sim/cluster/init/links.h"
 #include "sim/cluster/plan/cluster_scenario.h"
 #include "sim/cluster/plan/services.h"
+#include "sim/cluster/plan/stand_in_rows.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/world/corosync/nodelist.h"
@@ -74,6 +75,30 @@ int RunPing(std::span<char* const> words) {
               100 - 100 * answers);
   std::fflush(stdout);
   return answers > 0 ? 0 : 1;
+}
+
+// Whether the resource's next monitor on the node may fail, by the same conditions as the agents.
+bool MayFailOn(const ClusterPlan& plan, const PlannedResource& resource, int node) {
+  const size_t steps = TheCluster().steps_taken;
+  const NodeSet dead = plan.Where([](int i) {
+    return TheNetwork().nodes[static_cast<size_t>(i)].off || StatusOfNode(i).is_killed;
+  });
+  // Only the real agent knows what it looks at.
+  if (resource.is_real) return steps > 0;
+  if (resource.host >= 0 && !Has(ReachOf(node) & ~dead, resource.host)) return true;
+  if (resource.is_fence_device()) {
+    return resource.agent.ends_with("sbd") && std::ranges::any_of(plan.disks, [&](auto& disk) {
+             return FaultAfter(plan, steps, disk, {}, node) != PartFault();
+           });
+  }
+  const StandInRow* const row = FindStandIn(resource.agent);
+  if (row != nullptr && row->kind == StandInRow::kPing) return dead != 0;
+  if (row != nullptr && row->kind == StandInRow::kHana) {
+    return std::ranges::any_of(TheCluster().replications, [&](const Replication& one) {
+      return Has(one.running & one.outdated, node);
+    });
+  }
+  return UsesStorage(resource) && StatusOfNode(node).lacks_storage;
 }
 
 }  // namespace
@@ -161,6 +186,15 @@ int CountAnswering(std::string_view hosts) {
 int RunTool(const std::vector<std::string>& words) {
   const auto child = Spawn({.words = words});
   return child ? ShellStatus(AwaitEnd(*child)) : kNotFound;
+}
+
+Nanos TimeOfDueMonitors(const ClusterPlan& plan, NodeSet running) {
+  Nanos longest = 0;
+  for (const PlannedResource& resource : plan.resources) {
+    if ((running & plan.Where([&](int node) { return MayFailOn(plan, resource, node); })) != 0)
+      longest = std::max(longest, resource.monitor);
+  }
+  return longest;
 }
 
 }  // namespace init

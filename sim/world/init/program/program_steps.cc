@@ -8,12 +8,16 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cstdint>
+#include <string>
 #include <thread>
 #include <utility>
 
+#include "sim/core/process/files.h"
 #include "sim/plan/corosync/configuration_file.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/operations.h"
+#include "sim/plan/plan_codec.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/world/corosync/setup.h"
 #include "sim/world/init/program/corosync_service.h"
@@ -39,6 +43,16 @@ cs_error_t ReloadAll(const std::deque<Node>& nodes, const Step& reload) {
   const FirstKey own_device = {kDeviceHostKey, Value::String(kOwnDeviceHost)};
   const bool has_device = std::ranges::count(reload.keys, own_device) > 0;
   return result == CS_OK && has_device ? CorosyncClient::RegisterDevice() : result;
+}
+
+bool Receive(int fd, void* bytes, size_t size) {
+  return recv(fd, bytes, size, MSG_WAITALL) == static_cast<ssize_t>(size);
+}
+
+bool IsStopped(pid_t process) {
+  return std::ranges::any_of(UsedThreads(), [process](const Thread& thread) {
+    return thread.state != State::kFree && thread.process == process && thread.stopped;
+  });
 }
 
 }  // namespace
@@ -255,6 +269,58 @@ void ProgramSteps::TakeAsPeer(int64_t index) {
   for (const FirstKey& first : FirstKeys(plan_)) change(Op::kSet, first.key, first.value);
   client.Disconnect();
   state_.prepares = false;
+}
+
+void ProgramSteps::ListenForRequests() {
+  const sockaddr_un address = AbstractAddress(kRequestSocket + 1);
+  requests_ = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  // If that fails, the program says that it cannot reach the service.
+  if (bind(requests_, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 ||
+      listen(requests_, SOMAXCONN) != 0) {
+    close(requests_);
+    requests_ = -1;
+  }
+}
+
+void ProgramSteps::ReadRequest() {
+  const int asker = accept4(requests_, nullptr, nullptr, SOCK_CLOEXEC);
+  char zero = 0;
+  uint32_t size = 0;
+  int64_t number = 0;
+  if (Receive(asker, &zero, 1) && Receive(asker, &size, sizeof size) && size > sizeof number &&
+      Receive(asker, &number, sizeof number)) {
+    std::string bytes(size - sizeof number, '\0');
+    auto plan = Receive(asker, bytes.data(), bytes.size()) ? DecodePlan(bytes) : std::nullopt;
+    std::string answer = "error: the request has no step";
+    if (plan && !plan->steps.empty()) {
+      plan->steps.front().id = static_cast<int32_t>(number);
+      answer = Handle(plan->steps.front());
+    }
+    answer += '\n';
+    send(asker, answer.data(), answer.size(), MSG_NOSIGNAL);
+  }
+  close(asker);
+}
+
+std::string ProgramSteps::Handle(const Step& step) {
+  if (step.op == Op::kService) {
+    trace_.OnStep(step, "CS_OK");
+    const bool was_dead = !first_.corosync().running();
+    Act(step.action, first_);
+    if (was_dead &&
+        first_.corosync().running()) {  // the program may connect when it has the answer
+      of_adopted_.Disconnect();
+      of_adopted_.AwaitDaemon();
+      AwaitPeers(1000);
+    }
+    return "CS_OK";
+  }
+  if (!first_.corosync().running()) return "dead";
+  if (IsStopped(first_.corosync().pid())) return "stopped";
+  if (step.op == Op::kGet) return of_adopted_.Get(*step.key);
+  std::string result = of_adopted_.CarryOut(step);
+  trace_.OnStep(step, result);
+  return result;
 }
 
 }  // namespace init

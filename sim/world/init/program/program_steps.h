@@ -44,7 +44,7 @@ class ProgramSteps {
   static void NoteEnd(const Node& node);
   void StoreKeysOfDaemon();
 
-  // For an adopted process (adopted_requests.cc).
+  // The requests of an adopted process (sim/service/server/planned_service.h).
   void ListenForRequests();
   void ReadRequest();
   [[nodiscard]] std::string Handle(const Step& step);
