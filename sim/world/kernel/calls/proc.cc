@@ -14,7 +14,6 @@
 #include "sim/world/kernel/calls/calls.h"
 #include "sim/world/kernel/calls/descriptors.h"
 #include "sim/world/kernel/files/file_times.h"
-#include "sim/world/kernel/files/files.h"
 #include "sim/world/kernel/files/listing.h"
 #include "sim/world/kernel/proc/proc_names.h"
 #include "sim/world/kernel/proc/process_table.h"

@@ -13,8 +13,8 @@
 #include "sim/world/kernel/descriptors/outside.h"
 #include "sim/world/kernel/files/copies.h"
 #include "sim/world/kernel/files/file_times.h"
-#include "sim/world/kernel/files/files.h"
 #include "sim/world/kernel/files/layer.h"
+#include "sim/world/kernel/files/reactions.h"
 #include "sim/world/kernel/files/syncs.h"
 #include "sim/world/kernel/shared/mounts.h"
 

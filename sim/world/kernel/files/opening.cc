@@ -8,8 +8,8 @@
 
 #include "sim/world/kernel/files/changes.h"
 #include "sim/world/kernel/files/file_times.h"
-#include "sim/world/kernel/files/files.h"
 #include "sim/world/kernel/files/layer.h"
+#include "sim/world/kernel/files/reactions.h"
 #include "sim/world/kernel/files/syncs.h"
 #include "sim/world/kernel/nodes/command_events.h"
 #include "sim/world/kernel/scheduler.h"

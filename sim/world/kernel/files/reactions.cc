@@ -13,9 +13,10 @@
 #include <span>
 #include <string_view>
 
+#include "sim/core/fnv.h"
 #include "sim/world/kernel/calls/network_calls.h"
-#include "sim/world/kernel/files/files.h"
 #include "sim/world/kernel/scheduler.h"
+#include "sim/world/kernel/shared/memory.h"
 #include "sim/world/kernel/syscall.h"
 
 namespace cmapsim {
@@ -30,6 +31,15 @@ constexpr int kMarkOfLog = 514;
 bool TakesReactions() {
   const ProgramState& state = TheProgram();
   return state.takes_notes && state.notes_size < state.notes.size() / 2;
+}
+
+// Appends bytes to ProgramState::notes as \xNN, so that a blank among them does not end the field.
+void NoteEscaped(std::string_view bytes) {
+  for (const char byte : bytes) {
+    const auto value = static_cast<unsigned char>(byte);
+    const std::array<char, 4> escaped = {'\\', 'x', kHexDigits[value >> 4], kHexDigits[value & 15]};
+    TheProgram().Note({escaped.data(), escaped.size()});
+  }
 }
 
 void NoteRemoval(const char* name) {
@@ -92,6 +102,18 @@ long NoteMessage(std::span<const iovec> parts) {
   return static_cast<long>(size);
 }
 
+constexpr long kLargestCompared = 64 << 10;
+
+bool IsFirstWriteTo(std::string_view name) {
+  ProgramState& state = TheProgram();
+  const uint64_t hash = Fnv(name, 1);
+  const auto end = state.written.begin() + state.written_files;
+  if (end == state.written.end() || std::find(state.written.begin(), end, hash) != end)
+    return false;
+  state.written[state.written_files++] = hash;
+  return true;
+}
+
 }  // namespace
 
 void NoteReaction(const Call& call) {
@@ -112,6 +134,22 @@ long AnswerForSystemLog(const Call& call, long result) {
   if (!IsSend(call.number) || !(SendsToLog(call) || IsForLog(fd))) return result;
   iovec single = {};
   return NoteMessage(PartsOfMessage(call, single));
+}
+
+void NoteWriting(const FileEntry& entry, bool replaces) {
+  ProgramState& state = TheProgram();
+  if (!state.takes_notes || !Me().of_program || entry.mount == nullptr) return;
+  const std::string_view path = entry.path.view();
+  const bool is_compared = entry.is_layered() || entry.mount->kind == Mount::kMachine;
+  if (!is_compared || path.starts_with("/dev/") || !IsFirstWriteTo(path)) return;
+  struct stat status = {};
+  const Text<64> root = RootOf(*entry.mount, Me().node);
+  Path name(entry.place == FileEntry::kWorld ? root.view() : "");
+  const bool there = entry.exists() && Syscall(SYS_stat, (name << path).c_str(), &status) == 0;
+  if (there && (!replaces || !S_ISREG(status.st_mode) || status.st_size > kLargestCompared)) return;
+  state.Note("wrote ");
+  NoteEscaped(path);
+  state.Note("\n");
 }
 
 }  // namespace kernel

@@ -1,4 +1,4 @@
-// What a program does that leaves no output and no file behind: it writes to the system's log,
+// What a program does beside its output: it writes a file of the machine or to the system's log,
 // listens for requests, or removes a file below /run. A search finds it in the notes
 // (sim/world/kernel/shared/program_state.h):
 //
@@ -8,12 +8,17 @@
 #pragma once
 
 #include "sim/world/kernel/calls/calls.h"
+#include "sim/world/kernel/files/resolve.h"
 
 namespace cmapsim {
 inline namespace kernel {
 
 // Before each system call, once its paths are Linux's: notes it if it listens or removes a file.
 void NoteReaction(const Call& call);
+
+// Notes a file that the program is about to create or replace, so that a search can compare it.
+// `replaces`: the old content will be lost.
+void NoteWriting(const FileEntry& entry, bool replaces);
 
 // After a call: with WorldConfig::answers_system_log the program reaches /dev/log, though nobody
 // listens there. Returns the result that the program gets.
