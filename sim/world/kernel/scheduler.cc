@@ -138,7 +138,7 @@ int Close(WorldEnd end, int from) {
 }
 
 bool AwaitsOutside(const Thread& thread, WaitReason way) {
-  return thread.state == State::kWaits && (thread.awaits & way) != 0 && !IsHeld(thread);
+  return thread.state == State::kWaits && (thread.awaits & way) != 0 && !Queue().IsHeld(thread);
 }
 
 // Returns the next thread after `from` that waits for the outside, or -1. It gets the turn in order
@@ -358,8 +358,6 @@ bool IsOver(int pid, int tid) {
 }
 
 Nanos NextDue() { return std::min({NextTimer(), NextNetworkEventTime(), Queue().FirstDue().at}); }
-
-bool IsHeld(const Thread& thread) { return Queue().IsHeld(thread); }
 
 OwnThread& OwnOf(int index) { return own_threads[static_cast<size_t>(index)]; }
 

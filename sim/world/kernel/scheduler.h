@@ -116,9 +116,6 @@ void KeepToProcessor();
 // Ends the run without a verdict if the thread cannot make this transition (shared/thread.h).
 void ChangeState(Thread& thread, State next);
 
-// Whether its process is stopped, or its node frozen.
-[[nodiscard]] bool IsHeld(const Thread& thread);
-
 // Gives the turn away. Returns after a Wake for what it awaits, or at the deadline.
 void Wait(uint32_t awaits, Nanos deadline);
 // Gives the turn to the thread with this index. This one can go on whenever it gets it back.

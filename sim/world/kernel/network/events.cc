@@ -28,18 +28,18 @@ void AttendToNetwork() {
     NodeOnNetwork& state = TheNetwork().nodes[static_cast<size_t>(node)];
     if (std::exchange(state.lost_power, false)) {
       ForgetSocketsOf(node);
-      LoseDatagramsTo(node);
+      DatagramsInFlight().RemoveTo(node, [](Datagram& datagram) { Clear(datagram.bytes); });
     }
     if (std::exchange(state.has_closed, false) && !CloseUnusedOf(node)) NoteClosedDescriptors(node);
   }
   for (NetworkSocket& socket : UsedSockets()) Advance(socket);
 }
 
-Nanos NextNetworkEventTime() { return std::min(NextArrival(), NextTcpTimer()); }
+Nanos NextNetworkEventTime() { return std::min(DatagramsInFlight().next_due(), NextTcpTimer()); }
 
 void DeliverDueNetworkEvents() {
-  while (NextArrival() <= TheClock().now) {
-    Datagram datagram = TakeArrival();
+  while (DatagramsInFlight().next_due() <= TheClock().now) {
+    Datagram datagram = DatagramsInFlight().Take();
     Arrive(datagram.node, datagram.head, datagram.bytes);
     Clear(datagram.bytes);
   }

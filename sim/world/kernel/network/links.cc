@@ -7,7 +7,6 @@
 #include "sim/core/random.h"
 #include "sim/world/kernel/clock.h"
 #include "sim/world/kernel/network.h"
-#include "sim/world/kernel/network/arrivals.h"
 #include "sim/world/kernel/network/bytes.h"
 #include "sim/world/kernel/network/options.h"
 #include "sim/world/kernel/shared/link_faults.h"
@@ -34,10 +33,6 @@ auto RandomNumbersOf(uint64_t& state) {
   return [&state] { return NextRandom(state); };
 }
 
-DatagramQueue DatagramsInFlight() {
-  return {TheNetwork().datagrams, TheNetwork().under_way, TheNetwork().order};
-}
-
 void Carry(Link& link, Nanos sent, uint64_t& random, Datagram datagram, ByteQueue& bytes) {
   datagram.due = Arrival(link, sent, RandomNumbersOf(random));
   if (DatagramsInFlight().is_full()) return;  // lost, as on a network that is full
@@ -46,6 +41,10 @@ void Carry(Link& link, Nanos sent, uint64_t& random, Datagram datagram, ByteQueu
 }
 
 }  // namespace
+
+DatagramQueue DatagramsInFlight() {
+  return {TheNetwork().datagrams, TheNetwork().under_way, TheNetwork().order};
+}
 
 bool HasAddress(int node, const Ip& ip) {
   return IsLoopback(ip) || (!MachineAt(node).down && NodeOf(ip, node) == node);
@@ -113,14 +112,6 @@ void ReturnOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
   uint64_t random = ~TheNetwork().random + TheNetwork().order;
   if (IsLost(link, 1, RandomNumbersOf(random))) return;
   Carry(link, now, random, {0, 0, NodeOf(head.from.ip, node), head, {}}, bytes);
-}
-
-Nanos NextArrival() { return DatagramsInFlight().next_due(); }
-
-Datagram TakeArrival() { return DatagramsInFlight().Take(); }
-
-void LoseDatagramsTo(int node) {
-  DatagramsInFlight().RemoveTo(node, [](Datagram& datagram) { Clear(datagram.bytes); });
 }
 
 }  // namespace kernel

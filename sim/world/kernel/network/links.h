@@ -3,6 +3,7 @@
 
 #include <cstddef>
 
+#include "sim/world/kernel/network/arrivals.h"
 #include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
@@ -26,12 +27,8 @@ void SendOverLink(int node, const DatagramHead& head, ByteQueue& bytes);
 // Sends a datagram back to its sender as an ICMP error, if the link and the rate limit allow.
 void ReturnOverLink(int node, const DatagramHead& head, ByteQueue& bytes);
 
-// When the next datagram in flight arrives, or kNever.
-[[nodiscard]] Nanos NextArrival();
-// Removes the datagram that arrives next. The caller owns its bytes.
-[[nodiscard]] Datagram TakeArrival();
-// Discards all datagrams that are in flight to the node.
-void LoseDatagramsTo(int node);
+// The datagrams that links are carrying. Whoever takes one out owns its bytes.
+[[nodiscard]] DatagramQueue DatagramsInFlight();
 
 }  // namespace kernel
 }  // namespace cmapsim

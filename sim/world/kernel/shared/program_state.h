@@ -157,15 +157,11 @@ struct ProgramState {
     points_at_injection = points;
     return injections++ < kInjectionsNoted;
   }
-  // Space for a note that the caller writes. Null: there is none.
-  [[nodiscard]] char* ReserveNote(size_t size) {
-    if (size > notes.size() - notes_size) return nullptr;
-    notes_size += size;
-    return notes.data() + notes_size - size;
-  }
+  // Appends to the notes, unless there is no space for all of `lines`.
   void Note(std::string_view lines) {
-    if (char* const scratch = ReserveNote(lines.size()))
-      std::copy(lines.begin(), lines.end(), scratch);
+    if (lines.size() > notes.size() - notes_size) return;
+    std::copy(lines.begin(), lines.end(), notes.data() + notes_size);
+    notes_size += lines.size();
   }
 };
 

@@ -40,7 +40,6 @@ int saved_pid = 0;  // a pid and not a flag, because children inherit the variab
 bool forks_in_part = false;
 
 Saved& OwnSaved() { return *reinterpret_cast<Saved*>(kSavedAddress); }
-SnapshotState& Snapshot() { return TheSnapshot(); }
 bool IsSavedProcess() { return saved_pid != 0 && saved_pid == Me().pid; }
 
 bool IsAlive(const Thread& thread) { return thread.state != State::kFree || thread.is_parked(); }
@@ -50,8 +49,8 @@ bool HasSavedThread(int pid) {
 }
 
 void Tell(SnapshotStage news) {
-  Snapshot().news = news;
-  Syscall(SYS_futex, &Snapshot().news, FUTEX_WAKE, 1);
+  TheSnapshot().news = news;
+  Syscall(SYS_futex, &TheSnapshot().news, FUTEX_WAKE, 1);
 }
 
 SnapshotObstacle SaveProcess() {
@@ -115,7 +114,7 @@ void SendRequest(Thread& thread, SnapshotRequest request) {
     Syscall(SYS_sched_yield);
   }
   if (!AskAndAwait(thread, request)) {
-    Snapshot().lost = true;
+    TheSnapshot().lost = true;
     return;
   }
   while (request == kEndThread && Syscall(SYS_tgkill, thread.pid, thread.tid, 0) == 0) {
@@ -124,7 +123,7 @@ void SendRequest(Thread& thread, SnapshotRequest request) {
 }
 
 SnapshotObstacle ObstacleOfWorld() {
-  if (Snapshot().place == SnapshotPoint::kMain && TheScheduler().gate != Gate::kShut) {
+  if (TheSnapshot().place == SnapshotPoint::kMain && TheScheduler().gate != Gate::kShut) {
     return SnapshotObstacle::kBegun;
   }
   if (TheProgram().written_files > 0 || TheFiles().changed_layer) return SnapshotObstacle::kFiles;
@@ -142,7 +141,7 @@ SnapshotObstacle ObstacleOfWorld() {
 
 // Saves all processes. After an obstacle, the run goes on at once without a snapshot.
 void TakeSnapshot() {
-  SnapshotState& snapshot = Snapshot();
+  SnapshotState& snapshot = TheSnapshot();
   snapshot.obstacle = ObstacleOfWorld();
   // A process forks when all its threads sleep, so its first one comes last.
   for (const bool first : {false, true}) {
@@ -206,12 +205,12 @@ void GoBack() {
                 std::ranges::any_of(threads, is_killed);
   }
   if (is_broken) {
-    Snapshot().lost = true;
+    TheSnapshot().lost = true;
   } else {
     HandleRequest(kGoBack);
   }
-  Tell(Snapshot().lost ? SnapshotStage::kLost : SnapshotStage::kBack);
-  if (Snapshot().lost) Syscall(SYS_exit_group, 0);
+  Tell(TheSnapshot().lost ? SnapshotStage::kLost : SnapshotStage::kBack);
+  if (TheSnapshot().lost) Syscall(SYS_exit_group, 0);
 }
 
 bool OnlyAsks(int option) {
@@ -223,7 +222,8 @@ bool OnlyAsks(int option) {
 }  // namespace
 
 void ReachSnapshotPoint(SnapshotPoint place) {
-  if (Snapshot().place != place || Snapshot().obstacle != SnapshotObstacle::kNeverThere) return;
+  if (TheSnapshot().place != place || TheSnapshot().obstacle != SnapshotObstacle::kNeverThere)
+    return;
   AwaitTurn(&TakeSnapshot);
 }
 
@@ -231,9 +231,9 @@ void HandleRequest(uint32_t request) {
   Thread& me = Me();
   if (request == kSave) {
     if (PendingSignals() != 0) {
-      Snapshot().obstacle = SnapshotObstacle::kUnread;
+      TheSnapshot().obstacle = SnapshotObstacle::kUnread;
     } else if (me.tid == me.pid) {
-      Snapshot().obstacle = SaveProcess();
+      TheSnapshot().obstacle = SaveProcess();
     }
   }
   if (request == kGoBack) {
@@ -241,7 +241,7 @@ void HandleRequest(uint32_t request) {
     for (SignalMask pending = 0; (pending = PendingSignals()) != 0;) {
       Syscall(SYS_rt_sigtimedwait, &pending, nullptr, &at_once, kMaskSize);
     }
-    if (me.tid == me.pid && !PutProcessBack()) Snapshot().lost = true;
+    if (me.tid == me.pid && !PutProcessBack()) TheSnapshot().lost = true;
     me.go = 0;
     return PassOnGoingBack(&me);
   }
@@ -295,19 +295,19 @@ void NoteAction(int signal) {
 }
 
 void NoteLoss() {
-  if (IsSavedProcess()) Snapshot().lost = true;
+  if (IsSavedProcess()) TheSnapshot().lost = true;
 }
 
 bool Park(int status) {
   Thread& me = Me();
-  if (!IsSavedProcess() || Snapshot().obstacle != SnapshotObstacle::kNone) {
+  if (!IsSavedProcess() || TheSnapshot().obstacle != SnapshotObstacle::kNone) {
     if (me.process == kFirstNumber) Tell(SnapshotStage::kLost);
     return false;
   }
   const auto is_gone = [](const Thread& thread) { return thread.saved && !IsAlive(thread); };
-  if (std::ranges::any_of(UsedThreads(), is_gone)) Snapshot().lost = true;
+  if (std::ranges::any_of(UsedThreads(), is_gone)) TheSnapshot().lost = true;
   if (me.process == kFirstNumber) {
-    if (!Snapshot().lost && status == 0) AwaitTurn(&GoBack);
+    if (!TheSnapshot().lost && status == 0) AwaitTurn(&GoBack);
     Tell(SnapshotStage::kLost);
     return false;
   }
@@ -318,7 +318,7 @@ bool Park(int status) {
   if (me.of_program && TheConfig().outlives_program && std::ranges::any_of(UsedThreads(), stays)) {
     return false;
   }
-  if (Snapshot().lost || Syscall(SYS_getppid) != UsedThreads().front().pid) return false;
+  if (TheSnapshot().lost || Syscall(SYS_getppid) != UsedThreads().front().pid) return false;
   OwnSaved().descriptors.CloseNew();
   for (Thread& thread : UsedThreads()) {
     if (IsAlive(thread) && thread.pid == me.pid) thread.parking = ParkingState::kParked;
@@ -329,7 +329,7 @@ bool Park(int status) {
 }
 
 bool ParkThread() {
-  if (!IsSavedProcess() || Snapshot().obstacle != SnapshotObstacle::kNone) return false;
+  if (!IsSavedProcess() || TheSnapshot().obstacle != SnapshotObstacle::kNone) return false;
   Thread& me = Me();
   const auto is_first = [&](const Thread& thread) {
     return thread.state != State::kFree && thread.tid == me.pid;
