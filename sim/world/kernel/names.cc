@@ -86,8 +86,8 @@ long OpenHosts() {
         text << (part != 0 && part % 2 == 0 ? ":" : "") << kHexDigits.substr(ip[part] / 16, 1)
              << kHexDigits.substr(ip[part] % 16, 1);
       }
-      for (size_t part = 12; part < ip.size() && IsIpv4(ip); ++part) {
-        text << (part == 12 ? "" : ".") << uint64_t{ip[part]};
+      for (size_t part = kIpv4At; part < ip.size() && IsIpv4(ip); ++part) {
+        text << (part == kIpv4At ? "" : ".") << uint64_t{ip[part]};
       }
       text << " " << (name.empty() ? node.name.data() : name) << "\n";
     }

@@ -25,13 +25,11 @@ Ip Ipv4(uint8_t a, uint8_t b, uint8_t c, uint8_t d) {
   return {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff, a, b, c, d};
 }
 
-bool IsIpv4(const Ip& ip) { return std::equal(kAnyIpv4.begin(), kAnyIpv4.end() - 4, ip.begin()); }
-
 bool IsAny(const Ip& ip) { return ip == kAnyIpv4 || ip == kAnyIpv6; }
 
 bool IsLoopback(const Ip& ip) {
   constexpr uint8_t kNet = 127;
-  return ip == kLoopbackIpv6 || (IsIpv4(ip) && ip[12] == kNet);
+  return ip == kLoopbackIpv6 || (IsIpv4(ip) && ip[kIpv4At] == kNet);
 }
 
 int NodeOf(const Ip& ip, int node) {
@@ -77,7 +75,8 @@ int FlagsOf(int interface) {
 
 Ip BroadcastOf(const InterfaceAddress& address) {
   Ip ip = address.ip;
-  for (size_t i = 12 + static_cast<size_t>(address.prefix) / 8; i < ip.size(); ++i) ip[i] = 0xff;
+  for (size_t i = kIpv4At + static_cast<size_t>(address.prefix) / 8; i < ip.size(); ++i)
+    ip[i] = 0xff;
   return ip;
 }
 

@@ -21,10 +21,8 @@ inline namespace kernel {
 
 inline constexpr Ip kAnyIpv6 = {};
 inline constexpr Ip kLoopbackIpv6 = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1};
-inline constexpr Ip kAnyIpv4 = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
 
 [[nodiscard]] Ip Ipv4(uint8_t a, uint8_t b, uint8_t c, uint8_t d);
-[[nodiscard]] bool IsIpv4(const Ip& ip);
 [[nodiscard]] bool IsAny(const Ip& ip);
 [[nodiscard]] bool IsLoopback(const Ip& ip);
 // The node that has this address, seen from `node`. -1: it is outside of the world.

@@ -55,9 +55,6 @@ void NoteStatus(int caller, int peer, cs_error_t result, const CfgNodeStatus& st
   Note(caller, event);
 }
 
-constexpr Ip kIpv4Prefix = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
-constexpr size_t kIpv4PrefixSize = sizeof(Ip) - sizeof(in_addr);
-
 // The peer's rings whose addresses have the first `size` bytes of `ip`, as a set of bits.
 uint32_t RingsWith(int peer, const Ip& ip, size_t size) {
   uint32_t rings = 0;
@@ -89,7 +86,7 @@ std::string AddressesOfNode(Connection& cfg, int caller, uint32_t node) {
       cfg.Call("corosync_cfg_get_node_addrs", node, all.size(), &count, all.data());
   std::vector<std::string> texts;
   ev::PeerAddresses event = {NodeOfId(node), count, 0,
-                             RingsWith(NodeOfId(node), kIpv4Prefix, kIpv4PrefixSize)};
+                             RingsWith(NodeOfId(node), kAnyIpv4, kIpv4At)};
   for (size_t i = 0; i < std::min(static_cast<size_t>(count), all.size()); ++i) {
     const sockaddr_in6& six = all[i].address;
     sockaddr_in four = {};
@@ -99,8 +96,8 @@ std::string AddressesOfNode(Connection& cfg, int caller, uint32_t node) {
         six.sin6_family == AF_INET ? static_cast<void*>(&four.sin_addr) : &all[i].address.sin6_addr;
     inet_ntop(six.sin6_family, ip, text.data(), text.size());
     texts.emplace_back(text.data());
-    Ip whole = kIpv4Prefix;
-    const size_t kept = six.sin6_family == AF_INET ? kIpv4PrefixSize : 0;
+    Ip whole = kAnyIpv4;
+    const size_t kept = six.sin6_family == AF_INET ? kIpv4At : 0;
     std::memcpy(whole.data() + kept, ip, whole.size() - kept);
     event.rings |= RingsWith(event.peer, whole, whole.size());
   }

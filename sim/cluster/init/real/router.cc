@@ -29,10 +29,6 @@ constexpr int kFirstPort = 100;
 // A frame begins with a virtio_net_hdr, which carries a checksum that is not computed yet.
 constexpr size_t kEthernetAt = 10;
 constexpr size_t kIpAt = kEthernetAt + ETH_HLEN;
-constexpr Ip kAnyIpv4 = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
-constexpr size_t kIpv4At = 12;
-
-bool IsIpv4(const Ip& ip) { return std::equal(ip.begin(), ip.begin() + kIpv4At, kAnyIpv4.begin()); }
 
 std::string TextOf(const Ip& ip) {
   std::array<char, INET6_ADDRSTRLEN> text = {};

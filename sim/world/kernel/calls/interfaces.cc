@@ -23,14 +23,14 @@ constexpr uint64_t kLastRequest = 0x89ff;
 void PutIpv4(sockaddr& address, const Ip& ip) {
   sockaddr_in ipv4 = {};
   ipv4.sin_family = AF_INET;
-  std::memcpy(&ipv4.sin_addr, ip.data() + 12, sizeof ipv4.sin_addr);
+  std::memcpy(&ipv4.sin_addr, ip.data() + kIpv4At, sizeof ipv4.sin_addr);
   std::memcpy(&address, &ipv4, sizeof address);
 }
 
 Ip NetmaskOf(int prefix) {
   const uint32_t mask = htonl(~uint32_t{0} << (32 - prefix));
   Ip ip = kAnyIpv4;
-  std::memcpy(ip.data() + 12, &mask, sizeof mask);
+  std::memcpy(ip.data() + kIpv4At, &mask, sizeof mask);
   return ip;
 }
 

@@ -105,7 +105,7 @@ void PutAddresses(Reply& reply, int node, int family) {
   ForEachAddress(node, [&](const InterfaceAddress& own) {
     const bool ipv4 = IsIpv4(own.ip);
     if (family != AF_UNSPEC && family != (ipv4 ? AF_INET : AF_INET6)) return;
-    const size_t begin = ipv4 ? 12 : 0;
+    const size_t begin = ipv4 ? kIpv4At : 0;
     const size_t size = own.ip.size() - begin;
     ifaddrmsg body = {};
     body.ifa_family = ipv4 ? AF_INET : AF_INET6;

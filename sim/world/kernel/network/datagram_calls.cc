@@ -84,7 +84,7 @@ void AddHeaders(const NetworkSocket& socket, const DatagramHead& head, Controls&
   }
   if (IsOn<kV4, IP_PKTINFO>(socket)) {
     in_addr address = {};
-    std::memcpy(&address, to.data() + 12, sizeof address);
+    std::memcpy(&address, to.data() + kIpv4At, sizeof address);
     controls.Add(kV4, IP_PKTINFO, in_pktinfo{interface, address, address});
   }
   if (IsOn<kV4, IP_RECVTTL>(socket)) controls.Add(kV4, IP_TTL, int{head.hops});
@@ -155,7 +155,7 @@ Ip WantedSource(const msghdr& message) {
     if (head.cmsg_level == IPPROTO_IP && head.cmsg_type == IP_PKTINFO &&
         head.cmsg_len == CMSG_LEN(sizeof(in_pktinfo))) {
       ip = kAnyIpv4;
-      std::memcpy(ip.data() + 12, data + offsetof(in_pktinfo, ipi_spec_dst), sizeof(in_addr));
+      std::memcpy(ip.data() + kIpv4At, data + offsetof(in_pktinfo, ipi_spec_dst), sizeof(in_addr));
     } else if (head.cmsg_level == IPPROTO_IPV6 && head.cmsg_type == IPV6_PKTINFO &&
                head.cmsg_len >= CMSG_LEN(sizeof(in6_pktinfo))) {
       std::memcpy(ip.data(), data, ip.size());

@@ -32,7 +32,7 @@ long ParseSockaddr(const NetworkSocket& socket, const void* address, uint64_t si
     const auto& ipv4 = reinterpret_cast<const sockaddr_in&>(given);
     if (size < sizeof ipv4) return -EINVAL;
     place.ip = kAnyIpv4;
-    std::memcpy(place.ip.data() + 12, &ipv4.sin_addr, sizeof ipv4.sin_addr);
+    std::memcpy(place.ip.data() + kIpv4At, &ipv4.sin_addr, sizeof ipv4.sin_addr);
     place.port = Swapped(ipv4.sin_port);
     return 0;
   }
@@ -54,7 +54,7 @@ void WriteSockaddr(int family, const SocketAddress& place, void* address, sockle
     length = sizeof(sockaddr_nl);
   } else if (family == AF_INET) {
     auto& ipv4 = reinterpret_cast<sockaddr_in&>(whole);
-    std::memcpy(&ipv4.sin_addr, place.ip.data() + 12, sizeof ipv4.sin_addr);
+    std::memcpy(&ipv4.sin_addr, place.ip.data() + kIpv4At, sizeof ipv4.sin_addr);
     ipv4.sin_port = Swapped(place.port);
   } else {
     auto& ipv6 = reinterpret_cast<sockaddr_in6&>(whole);

@@ -1,6 +1,7 @@
 // The nodes of a world, and their network (sim/world/kernel/network.h).
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -22,6 +23,12 @@ inline constexpr uint32_t kMtu = 1500;  // of eth0
 
 // An address of the network (network.h). IPv4 is mapped into IPv6: ::ffff:127.0.0.1.
 using Ip = std::array<uint8_t, 16>;
+inline constexpr Ip kAnyIpv4 = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
+inline constexpr size_t kIpv4At = 12;  // where the four bytes of such an address are
+
+[[nodiscard]] inline bool IsIpv4(const Ip& ip) {
+  return std::equal(ip.begin(), ip.begin() + kIpv4At, kAnyIpv4.begin());
+}
 struct SocketAddress {
   Ip ip;
   uint16_t port;
