@@ -8,6 +8,7 @@
 #include <cstdio>
 #include <cstring>
 
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/ending/run_ending.h"
@@ -195,10 +196,7 @@ std::string FrameLines(const RunResult& run) {
 }
 
 std::vector<std::string> FramesIn(const SharedState& shared) {
-  std::string_view text(shared.crash, std::min<size_t>(shared.crash_size.load(), kCrashCapacity));
-  std::vector<std::string> lines;
-  while (!text.empty()) lines.emplace_back(TakeTo(text, "\n"));
-  return lines;
+  return SplitLines({shared.crash, std::min<size_t>(shared.crash_size.load(), kCrashCapacity)});
 }
 
 // The last lines of the host level (docs/reference/traces.md).
@@ -219,15 +217,12 @@ std::string SummaryOf(const WorldMemory& world, const RunResult& run) {
 void TakeNotes(const WorldMemory& world, RunResult& run) {
   const ProgramState& state = world.program;
   std::string_view notes(state.notes.data(), std::min(state.notes_size, state.notes.size()));
-  const auto add = [](std::vector<std::string>& to, const std::string& text) {
-    if (std::find(to.begin(), to.end(), text) == to.end()) to.push_back(text);
-  };
   while (!notes.empty()) {
     const std::string_view line = TakeTo(notes, "\n");
     std::string_view rest = line;
     const std::string_view word = TakeTo(rest, " ");
-    if (word == "told") add(run.told, std::string(rest));
-    if (word == "refused") add(run.refused, std::string(rest));
+    if (word == "told") AddIfNew(rest, run.told);
+    if (word == "refused") AddIfNew(rest, run.refused);
     if (word == "corosync-failed") run.corosync_failed = true;
     run.notes.append(line).append("\n");
   }

@@ -174,8 +174,7 @@ class ClusterSteps {
       logs.push_back({node.log(), POLLIN, 0});
       if (node.paused_until() != 0) deadline = std::min(deadline, node.paused_until());
     }
-    const Nanos left = std::max<Nanos>(deadline - WorldTime(), 1);
-    const timespec timeout = {left / kSecond, left % kSecond};
+    const timespec timeout = ToTimespec(std::max<Nanos>(deadline - WorldTime(), 1));
     ppoll(logs.data(), logs.size(), &timeout, nullptr);
     for (int i = 0; i < plan_.size(); ++i) {
       At(i).Advance();

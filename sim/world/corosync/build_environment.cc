@@ -8,6 +8,7 @@
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/match/ubsan.h"
 #include "sim/core/process/files.h"
+#include "sim/core/process/process.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {
@@ -27,8 +28,7 @@ std::string SuppressionsOption() {
 
 // The options in this process's variable override the usual ones.
 std::string WithGiven(const std::string& name, const std::string& usual) {
-  const char* const given = std::getenv(name.c_str());
-  return name + "=" + usual + ":" + (given != nullptr ? given : "") + ":log_path=stderr";
+  return name + "=" + usual + ":" + OwnVariable(name.c_str()) + ":log_path=stderr";
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 #include <span>
 #include <string_view>
 
+#include "sim/core/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
 
@@ -43,14 +44,12 @@ std::string Absolute(const std::string& path) {
 }
 
 void AddDirectory(const std::string& directory, std::string& directories) {
-  if (IsDirectory(directory)) directories += (directories.empty() ? "" : ":") + directory;
+  if (IsDirectory(directory)) AddListed(directories, directory, ":");
 }
 
 std::string Listed(std::span<const std::string_view> places, std::string_view behind) {
   std::string text;
-  for (const std::string_view place : places) {
-    text += (text.empty() ? "" : ", ") + std::string(place) + std::string(behind);
-  }
+  for (const std::string_view place : places) AddListed(text, std::string(place).append(behind));
   return text;
 }
 

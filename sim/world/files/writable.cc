@@ -4,6 +4,8 @@
 #include <filesystem>
 #include <string_view>
 
+#include "sim/core/lists.h"
+#include "sim/core/process/process.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
 
@@ -21,13 +23,7 @@ std::string AbsolutePath(const std::string& path) {
 }  // namespace
 
 std::vector<std::string>& WritableDirectories() {
-  static std::vector<std::string> directories = [] {
-    const char* const given = std::getenv(kWritableVariable);
-    std::vector<std::string> all;
-    for (std::string_view rest = given == nullptr ? "" : given; !rest.empty();)
-      all.emplace_back(TakeTo(rest, "\n"));
-    return all;
-  }();
+  static std::vector<std::string> directories = SplitLines(OwnVariable(kWritableVariable));
   return directories;
 }
 

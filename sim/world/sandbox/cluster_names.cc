@@ -14,8 +14,6 @@ namespace {
 constexpr std::array<std::string_view, 6> kServices = {"cmap",   "cfg",   "cpg",
                                                        "quorum", "pload", "votequorum"};
 
-std::string_view LastComponent(std::string_view path) { return path.substr(path.rfind('/') + 1); }
-
 bool IsService(std::string_view word) { return std::ranges::count(kServices, word) != 0; }
 
 // libqb puts the service and the direction into a name. Their order depends on its version.
@@ -50,11 +48,11 @@ std::optional<std::string> ServiceOfAbstractName(std::string_view name) {
   // The names in the world of a test begin with a mark of their own, such as "a-AbCdEf".
   if (name.size() > 1 && name[1] == '-') return std::nullopt;
   // libqb's strings end at the first NUL. What follows is padding that was not cleared.
-  return ServiceOf(LastComponent(name.substr(0, name.find('\0'))));
+  return ServiceOf(BaseNameOf(name.substr(0, name.find('\0'))));
 }
 
 std::optional<std::string> ServiceOfSocketPath(std::string_view path) {
-  return ServiceOf(LastComponent(path));
+  return ServiceOf(BaseNameOf(path));
 }
 
 bool IsLibqbFile(std::string_view path, std::string_view shm) {

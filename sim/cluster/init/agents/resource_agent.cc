@@ -16,6 +16,7 @@
 #include "sim/cluster/init/recorder.h"
 #include "sim/cluster/plan/stand_in_rows.h"
 #include "sim/core/process/files.h"
+#include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/world/init/virtual_time.h"
 
@@ -38,15 +39,12 @@ enum OcfStatus : uint8_t {
   kOcfPromoted = 8,
 };
 
-std::string Variable(const std::string& name, const std::string& otherwise = {}) {
-  const char* const value = std::getenv(name.c_str());
-  return value != nullptr ? value : otherwise;
+std::string Parameter(const std::string& name) {
+  return OwnVariable(("OCF_RESKEY_" + name).c_str());
 }
 
-std::string Parameter(const std::string& name) { return Variable("OCF_RESKEY_" + name); }
-
-int NumberInVariable(const std::string& name, int otherwise) {
-  return ParseNumber<int>(Variable(name)).value_or(otherwise);
+int NumberInVariable(const char* name, int otherwise) {
+  return ParseNumber<int>(OwnVariable(name)).value_or(otherwise);
 }
 
 // The number of an instance: 0 for "db", 1 for "db:1" of a clone with `globally-unique`.
@@ -107,7 +105,7 @@ class ResourceAgent {
 
   void Succeed(const std::string& action) {
     if (action == "migrate_from") {
-      const int source = MachineNamed(Variable("OCF_RESKEY_CRM_meta_migrate_source"));
+      const int source = MachineNamed(OwnVariable("OCF_RESKEY_CRM_meta_migrate_source"));
       if (source >= 0) Tell(ResourceChange::kStopped, source);
     }
     if (action == "start" || action == "migrate_from") Become(kRunning, ResourceChange::kStarted);
@@ -249,7 +247,7 @@ class ResourceAgent {
   const PlannedResource& resource_;
   const StandInRow& row_ = FindStandIn(resource_.agent) != nullptr ? *FindStandIn(resource_.agent)
                                                                    : kStandInRows.front();
-  const std::string instance_ = Variable("OCF_RESOURCE_INSTANCE");
+  const std::string instance_ = OwnVariable("OCF_RESOURCE_INSTANCE");
   const std::string file_ = kStateDirectory + instance_;
   std::string state_ = FirstLineOf(file_);  // empty: it is stopped
 };
@@ -257,7 +255,7 @@ class ResourceAgent {
 }  // namespace
 
 int RunResourceAgent(const ClusterPlan& plan, const std::string& action) {
-  const std::string instance = Variable("OCF_RESOURCE_INSTANCE");
+  const std::string instance = OwnVariable("OCF_RESOURCE_INSTANCE");
   const PlannedResource added = {ResourceOfInstance(instance)};  // added by a command
   const PlannedResource* const known = plan.FindResource(added.id);
   return ResourceAgent(plan, known != nullptr ? *known : added).Run(action);

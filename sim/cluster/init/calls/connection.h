@@ -65,8 +65,7 @@ class Connection {
     pollfd polled = {-1, POLLIN, 0};
     cs_error_t result = Call(fd_get, &polled.fd);
     for (LastCallback().clear(); result == CS_OK && LastCallback().empty();) {
-      const Nanos left = std::max<Nanos>(end - Now(), 0);
-      const timespec timeout = {left / kSecond, left % kSecond};
+      const timespec timeout = ToTimespec(std::max<Nanos>(end - Now(), 0));
       if (ppoll(&polled, 1, &timeout, nullptr) == 0) return "nothing";
       result = library_.Call(dispatch, handle_, CS_DISPATCH_ONE_NONBLOCKING);
       if (result == CS_ERR_TRY_AGAIN && (polled.revents & POLLHUP) == 0) result = CS_OK;

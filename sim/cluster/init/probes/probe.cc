@@ -298,8 +298,7 @@ class Probe {
     if (has_read && TheNodes().count > kMostNodesWithoutPause && instant > WorldTime()) {
       Sleep(std::min(kBetweenReads, instant - WorldTime()));
     }
-    const Nanos left = std::max<Nanos>(instant - WorldTime(), 0);
-    const timespec timeout = {left / kSecond, left % kSecond};
+    const timespec timeout = ToTimespec(std::max<Nanos>(instant - WorldTime(), 0));
     sigset_t none;
     sigemptyset(&none);
     ppoll(polled_.data(), polled_.size(), &timeout, &none);

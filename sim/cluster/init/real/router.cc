@@ -52,9 +52,8 @@ class Router {
     for (;;) {
       Receive();
       Deliver();
-      const Nanos left =
-          queue_.empty() ? kSecond : std::max<Nanos>(queue_.begin()->first - WorldTime(), 0);
-      const timespec timeout = {left / kSecond, left % kSecond};
+      const timespec timeout = ToTimespec(
+          queue_.empty() ? kSecond : std::max<Nanos>(queue_.begin()->first - WorldTime(), 0));
       pollfd readable = {socket_, POLLIN, 0};
       ppoll(&readable, 1, &timeout, nullptr);
     }

@@ -7,9 +7,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <array>
-#include <cctype>
 #include <cerrno>
 #include <chrono>
 #include <cstdio>
@@ -24,6 +22,7 @@
 #include <vector>
 
 #include "sim/core/process/proc.h"
+#include "sim/core/text.h"
 #include "sim/world/corosync/build.h"
 #include "sim/world/corosync/build_environment.h"
 #include "sim/world/corosync/configuration.h"
@@ -192,9 +191,7 @@ ErrorOr<void> Daemon::StartOnce() {
 // Without encryption, corosync logs "Invalid cipher type. Should be ..." or "corosync is compiled
 // to require enabled encryption". With encryption, it logs that a crypto model has no plugin.
 bool Daemon::RefusesCrypto() const {
-  std::string said = LastLogLines(40);
-  std::transform(said.begin(), said.end(), said.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  const std::string said = LowerCase(LastLogLines(40));
   const auto says = [&said](const char* words) { return said.find(words) != said.npos; };
   if (crypto_ > 0) return says("crypto");
   return says("invalid cipher") || says("invalid hash") || says("require enabled encryption");

@@ -10,6 +10,7 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "sim/core/lists.h"
 #include "sim/core/machine/memory_file.h"
 #include "sim/core/process/proc.h"
 #include "sim/world/sandbox/isolation/call_filter.h"
@@ -142,10 +143,7 @@ bool Isolation::Ended(IsolatedEnd& end, int timeout_ms) {
   end.status = reply.value;
   end.execution_error = reply.error;
   end.refused = reply.refused;
-  std::string text = message.TextAfter<LauncherReply>();
-  for (size_t begin = 0, line = 0; (line = text.find('\n', begin)) != text.npos; begin = line + 1) {
-    end.told.push_back(text.substr(begin, line - begin));
-  }
+  end.told = SplitLines(message.TextAfter<LauncherReply>());
   return true;
 }
 
