@@ -40,9 +40,7 @@ bool IsRemembered(uint64_t file) {
 uint64_t SocketFileOf(const SocketName& name) {
   struct stat status = {};
   const auto& address = reinterpret_cast<const sockaddr_un&>(name.address);
-  return Syscall(SYS_stat, address.sun_path, &status) == 0
-             ? IdentityOf(status.st_dev, status.st_ino)
-             : 0;
+  return Syscall(SYS_stat, address.sun_path, &status) == 0 ? IdentityOf(status) : 0;
 }
 
 // The resolved socket file of the current call, kept from LinuxSocketName to FinishBinding.

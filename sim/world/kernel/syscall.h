@@ -109,6 +109,17 @@ using Path = Text<4096>;
   return value;
 }
 
+// Calls `visit(header)` for each control message (cmsg(3)), up to the first that is malformed.
+void ForEachControlMessage(const msghdr& message, const auto& visit) {
+  auto* const begin = static_cast<char*>(message.msg_control);
+  for (size_t at = 0; begin != nullptr && at + sizeof(cmsghdr) <= message.msg_controllen;) {
+    auto& header = *reinterpret_cast<cmsghdr*>(begin + at);
+    if (header.cmsg_len < sizeof header || header.cmsg_len > message.msg_controllen - at) return;
+    visit(header);
+    at += CMSG_ALIGN(header.cmsg_len);
+  }
+}
+
 // Reads the beginning of a file, with one read(2). Returns the number of bytes, or -errno.
 [[nodiscard]] long ReadBeginning(const char* name, std::span<char> to);
 

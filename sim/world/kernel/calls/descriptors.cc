@@ -37,6 +37,7 @@
 #include "sim/world/kernel/files/changes.h"
 #include "sim/world/kernel/files/copies.h"
 #include "sim/world/kernel/files/file_times.h"
+#include "sim/world/kernel/files/resolve.h"
 #include "sim/world/kernel/network.h"
 #include "sim/world/kernel/nodes/command_events.h"
 #include "sim/world/kernel/scheduler.h"
@@ -49,10 +50,6 @@ inline namespace kernel {
 namespace {
 
 constexpr uint64_t kAtomic = 4096;  // PIPE_BUF: a pipe that has space takes so much at once
-
-uint64_t IdentityOf(const struct stat& status) {
-  return kernel::IdentityOf(status.st_dev, status.st_ino);
-}
 
 // fstat(2), but for a socket or pipe only the cached type, which is all that reads and writes need.
 struct stat StatusForTransfer(int fd) {
@@ -278,10 +275,9 @@ Nanos SocketDeadline(int fd, int option) {
 }
 
 bool IsSignalDescriptor(int fd) {
-  std::array<char, 64> name;
-  const long length = Syscall(SYS_readlink, LinkOfDescriptor(fd).c_str(), name.data(), name.size());
-  return length > 0 &&
-         std::string_view(name.data(), static_cast<size_t>(length)) == "anon_inode:[signalfd]";
+  Path name;
+  NameOfDescriptor(fd, name);
+  return name.view() == "anon_inode:[signalfd]";
 }
 
 bool IsOutside(int fd) {

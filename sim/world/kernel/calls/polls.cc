@@ -275,10 +275,8 @@ long Pause(Call& call) {
 long Suspend(Call& call) {
   if (call.arguments[1] != kMaskSize) return -EINVAL;
   if (call.arguments[0] == 0) return -EFAULT;
-  const Call masked = WithMask(call, call.Pointer<SignalMask>(0));
-  while (!WaitInterrupted(masked, kSignal, kNever, false)) {
-  }
-  return -EINTR;
+  Call masked = WithMask(call, call.Pointer<SignalMask>(0));
+  return Pause(masked);
 }
 
 long AwaitSignal(Call& call) {

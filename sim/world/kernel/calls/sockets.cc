@@ -39,15 +39,11 @@ void ForProgram(ucred& credentials) {
 
 // Applies `translate` to each SCM_CREDENTIALS: Linux checks real ids, and programs see the world's.
 void TranslateCredentials(const msghdr& message, void (*translate)(ucred&)) {
-  auto* const begin = static_cast<char*>(message.msg_control);
-  for (size_t at = 0; at + sizeof(cmsghdr) <= message.msg_controllen;) {
-    auto& header = *reinterpret_cast<cmsghdr*>(begin + at);
-    if (header.cmsg_len < sizeof header) return;
+  ForEachControlMessage(message, [translate](cmsghdr& header) {
     if (header.cmsg_level == SOL_SOCKET && header.cmsg_type == SCM_CREDENTIALS) {
       translate(*reinterpret_cast<ucred*>(CMSG_DATA(&header)));
     }
-    at += CMSG_ALIGN(header.cmsg_len);
-  }
+  });
 }
 
 // Whether a call that has exchanged only some of its bytes waits for the rest.

@@ -51,8 +51,7 @@ void MergeWithMachines(const Call& call, struct stat& status) {
 // As MergeWithMachines, and a file that a checkpoint has restored keeps its inode.
 void KeepIdentity(const Call& call, struct stat& status) {
   const uint64_t inode = status.st_ino;
-  const uint64_t first =
-      TheCheckpoint().FirstInodeOf(kernel::IdentityOf(status.st_dev, inode), inode);
+  const uint64_t first = TheCheckpoint().FirstInodeOf(IdentityOf(status), inode);
   MergeWithMachines(call, status);
   if ((status.st_ino & ~kInodeOfLayer) == inode) status.st_ino ^= inode ^ first;
 }

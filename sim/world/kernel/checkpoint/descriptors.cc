@@ -42,9 +42,7 @@ class DescriptorSaver {
  public:
   DescriptorSaver(int fd, std::string_view number) : fd_(fd) {
     Syscall(SYS_fstat, fd, &status_);
-    const long size = Syscall(SYS_readlink, (Text<64>("/proc/self/fd/") << number).c_str(),
-                              name_.data(), kPage - 1);
-    name_.Cut(static_cast<size_t>(Must(size, "readlink")));
+    NameOfDescriptor(fd, name_);
     facts_ = ReadIntoScratch((Text<64>("/proc/self/fdinfo/") << number).c_str());
   }
 
@@ -114,7 +112,7 @@ class DescriptorSaver {
 
   OpenFile& WhatItLeadsTo() const {
     const std::string_view name = name_.view();
-    const uint64_t identity = IdentityOf(status_.st_dev, status_.st_ino);
+    const uint64_t identity = IdentityOf(status_);
     if (SavedFile* const given = FindGivenFile(identity)) return OfFile(*given);
     if (name.starts_with('/') && !S_ISFIFO(status_.st_mode)) return OfFile(SaveOpenFile(fd_, name));
     if (name == "anon_inode:[eventfd]") return OfCounter();

@@ -99,7 +99,7 @@ SavedFile* FindGivenFile(uint64_t identity) {
 
 SavedFile& SaveOpenFile(int fd, std::string_view name) {
   const struct stat status = StatusOfDescriptor(fd);
-  const uint64_t identity = IdentityOf(status.st_dev, status.st_ino);
+  const uint64_t identity = IdentityOf(status);
   if (SavedFile* const known = FindFile(identity)) return *known;
   // Another terminal may have the name of this one by the time of a restore. Only null, zero, full
   // and random have this major number.

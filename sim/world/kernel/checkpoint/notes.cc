@@ -28,7 +28,7 @@ void NoteInheritedDescriptors() {
     if ((status.st_mode & S_IFMT) == 0 || state.inherited_count == state.inherited.size()) {
       return NoteLastingObstacle("cmapsim has inherited unusual descriptors, or too many");
     }
-    state.inherited[state.inherited_count++] = {fd, IdentityOf(status.st_dev, status.st_ino)};
+    state.inherited[state.inherited_count++] = {fd, IdentityOf(status)};
   });
 }
 

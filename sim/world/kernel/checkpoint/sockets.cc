@@ -115,8 +115,7 @@ void BindAgain(int fd, SocketName& name) {
   Syscall(SYS_chmod, path, before.st_mode);
   struct stat now = {};
   Syscall(SYS_lstat, path, &now);
-  std::ranges::replace(TheFiles().socket_files, IdentityOf(before.st_dev, before.st_ino),
-                       IdentityOf(now.st_dev, now.st_ino));
+  std::ranges::replace(TheFiles().socket_files, IdentityOf(before), IdentityOf(now));
 }
 
 // The world's tables know sockets by their inodes.

@@ -23,7 +23,7 @@ namespace {
 // The identity of the pipe behind the descriptor. 0: it is no pipe.
 uint64_t PipeOf(int fd) {
   const struct stat status = StatusOfDescriptor(fd);
-  return S_ISFIFO(status.st_mode) ? IdentityOf(status.st_dev, status.st_ino) : 0;
+  return S_ISFIFO(status.st_mode) ? IdentityOf(status) : 0;
 }
 
 // Whether this is an anonymous pipe, opened by a name such as /dev/stdin or a shell's <(...).

@@ -92,17 +92,15 @@ void NoteMadePipe(const FileEntry& entry) {
       Syscall(SYS_lstat, entry.path.c_str(), &status) != 0 || !S_ISFIFO(status.st_mode)) {
     return;
   }
-  files.own_pipes[files.own_pipe_count++ % files.own_pipes.size()] =
-      IdentityOf(status.st_dev, status.st_ino);
+  files.own_pipes[files.own_pipe_count++ % files.own_pipes.size()] = IdentityOf(status);
   // The file may have got the inode of a pipe of the machine that was removed.
   if (SharedChannel* const removed = FindChannel(status)) *removed = {};
 }
 
 void NoteOpeningOfPipe(const FileEntry& entry, const struct stat& status, int flags) {
   if (!TheConfig().shares_pipes) return;
-  const bool is_machines =
-      entry.mount != nullptr && entry.mount->kind == Mount::kMachine &&
-      std::ranges::count(TheFiles().own_pipes, IdentityOf(status.st_dev, status.st_ino)) == 0;
+  const bool is_machines = entry.mount != nullptr && entry.mount->kind == Mount::kMachine &&
+                           std::ranges::count(TheFiles().own_pipes, IdentityOf(status)) == 0;
   if (is_machines || FindChannel(status) != nullptr) AddChannel(status, flags);
 }
 

@@ -133,17 +133,14 @@ void CloseTimerDescriptors(uint32_t first, uint32_t last) {
 
 void ReceiveTimerDescriptors(const msghdr& message) {
   if (TheClock().timer_files == 0) return;
-  const auto* const begin = static_cast<const char*>(message.msg_control);
-  for (size_t at = 0; at + sizeof(cmsghdr) <= message.msg_controllen;) {
-    const auto& header = *reinterpret_cast<const cmsghdr*>(begin + at);
-    if (header.cmsg_len < sizeof header) return;
+  ForEachControlMessage(message, [](const cmsghdr& header) {
+    const auto* const bytes = reinterpret_cast<const char*>(&header);
     const bool has_rights = header.cmsg_level == SOL_SOCKET && header.cmsg_type == SCM_RIGHTS;
     for (size_t i = sizeof header; has_rights && i < header.cmsg_len; i += sizeof(int)) {
       Timer* timer = nullptr;
-      FindDescriptor(*reinterpret_cast<const int*>(begin + at + i), timer);
+      FindDescriptor(*reinterpret_cast<const int*>(bytes + i), timer);
     }
-    at += CMSG_ALIGN(header.cmsg_len);
-  }
+  });
 }
 
 void CloseTimerDescriptorsAtExec() {

@@ -8,6 +8,7 @@
 #include <span>
 
 #include "sim/world/kernel/calls/calls.h"
+#include "sim/world/kernel/clock.h"
 #include "sim/world/kernel/devices/devices.h"
 #include "sim/world/kernel/devices/disks.h"
 #include "sim/world/kernel/scheduler.h"
@@ -94,9 +95,7 @@ long SubmitIo(Call& call) {
 long GetIoEvents(Call& call) {
   IoContext* const context = ContextOfCall(call);
   if (context == nullptr || call.Int(1) < 0 || call.Int(2) < call.Int(1)) return -EINVAL;
-  const auto* const timeout = call.Pointer<const timespec>(4);
-  const Nanos deadline =
-      timeout == nullptr ? kNever : TheClock().now + timeout->tv_sec * kSecond + timeout->tv_nsec;
+  const Nanos deadline = After(call.Pointer<const timespec>(4));
   for (int count = 0;;) {
     Nanos next = deadline;
     for (IoRequest& request : context->requests) {

@@ -27,7 +27,7 @@ RecentFiles& RecentLike(const struct stat& status) {
 }
 
 FileTimes* TimesIn(RecentFiles& recent, const struct stat& status) {
-  const uint64_t file = IdentityOf(status.st_dev, status.st_ino);
+  const uint64_t file = IdentityOf(status);
   for (uint64_t i = recent.count; i-- > 0 && i + recent.times.size() >= recent.count;) {
     FileTimes& times = recent.times[i % recent.times.size()];
     if (times.file == file) return &times;
@@ -39,7 +39,7 @@ FileTimes& FindOrAddTimes(RecentFiles& recent, const struct stat& status) {
   if (FileTimes* const times = TimesIn(recent, status)) return *times;
   const FileTimes* const earlier = TimesIn(TheProgram().only_read, status);
   FileTimes times = earlier == nullptr ? FileTimes() : *earlier;
-  times.file = IdentityOf(status.st_dev, status.st_ino);
+  times.file = IdentityOf(status);
   return recent.times[recent.count++ % recent.times.size()] = times;
 }
 

@@ -48,8 +48,7 @@ long PrepareOpening(FileEntry& entry, int flags, const struct stat& status) {
   if (S_ISCHR(status.st_mode) || S_ISBLK(status.st_mode)) {
     if (status.st_rdev == makedev(kTerminal, 2)) TheScheduler().linux_sends_signals = true;
     const auto& outside = TheFiles().outside;
-    const bool is_given =
-        std::ranges::count(outside, IdentityOf(status.st_dev, status.st_ino)) != 0;
+    const bool is_given = std::ranges::count(outside, IdentityOf(status)) != 0;
     return IsHarmless(status) || is_given ? 0 : RefuseDevice(entry);
   }
   // A named pipe is copied up even for reading, or its two ends would open different files.

@@ -53,10 +53,8 @@ void NoteRemoval(const char* name) {
       !S_ISREG(status.st_mode) || status.st_size > std::ssize(bytes)) {
     return;
   }
-  const long fd = Syscall(SYS_open, name, O_RDONLY | O_CLOEXEC);
-  if (fd < 0) return;
-  const long size = std::max(Syscall(SYS_read, fd, bytes.data(), bytes.size()), 0L);
-  Syscall(SYS_close, fd);
+  const long size = ReadBeginning(name, bytes);
+  if (size < 0) return;
   Text<64> head("removed ");
   TheProgram().Note(
       (head << static_cast<uint64_t>(TheClock().now - TheInit().program_start) << " ").view());

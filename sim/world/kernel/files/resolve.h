@@ -8,7 +8,7 @@
 
 #include <string_view>
 
-#include "sim/world/kernel/shared/config.h"
+#include "sim/world/kernel/shared/memory.h"
 #include "sim/world/kernel/syscall.h"
 
 namespace cmapsim {
@@ -58,6 +58,11 @@ void ResolveOpened(int fd, FileEntry& entry);
 [[nodiscard]] long ProgramsFileName(char* name, long size);
 // What Linux calls the file behind a descriptor, or the working directory for AT_FDCWD.
 void NameOfDescriptor(long fd, Path& name);
+
+// The identity (shared/memory.h) of the file with this status.
+[[nodiscard]] inline uint64_t IdentityOf(const struct stat& status) {
+  return IdentityOf(status.st_dev, status.st_ino);
+}
 
 }  // namespace kernel
 }  // namespace cmapsim

@@ -146,12 +146,8 @@ long ReceiveError(NetworkSocket& socket, msghdr& message, int flags) {
 // The source address that IP_PKTINFO or IPV6_PKTINFO asks for, or any address.
 Ip WantedSource(const msghdr& message) {
   Ip ip = kAnyIpv6;
-  const auto* const begin = static_cast<const char*>(message.msg_control);
-  for (size_t at = 0; begin != nullptr && at + sizeof(cmsghdr) <= message.msg_controllen;) {
-    cmsghdr head;
-    std::memcpy(&head, begin + at, sizeof head);
-    if (head.cmsg_len < sizeof head || head.cmsg_len > message.msg_controllen - at) break;
-    const char* const data = begin + at + sizeof head;
+  ForEachControlMessage(message, [&ip](cmsghdr& head) {
+    const unsigned char* const data = CMSG_DATA(&head);
     if (head.cmsg_level == IPPROTO_IP && head.cmsg_type == IP_PKTINFO &&
         head.cmsg_len == CMSG_LEN(sizeof(in_pktinfo))) {
       ip = kAnyIpv4;
@@ -160,8 +156,7 @@ Ip WantedSource(const msghdr& message) {
                head.cmsg_len >= CMSG_LEN(sizeof(in6_pktinfo))) {
       std::memcpy(ip.data(), data, ip.size());
     }
-    at += CMSG_ALIGN(head.cmsg_len);
-  }
+  });
   return ip;
 }
 
