@@ -29,6 +29,13 @@ TEST(MountsOf, EachKindOfWorldHasItsOwnStateAndNotTheMachinesWatchdog) {
   }
 }
 
+TEST(MountsOf, ADirectoryFitsAtTheBeginningAndUpToASlash) {
+  const WorldSpec spec = {ExecEntry()};
+  EXPECT_EQ(KindOf(spec, "/run"), Mount::kVolatile);
+  EXPECT_EQ(KindOf(spec, "/running"), Mount::kMachine);
+  EXPECT_EQ(KindOf(spec, "/ru"), Mount::kMachine);
+}
+
 TEST(MountsOf, NodesShareOnlyTheUsersDirectories) {
   const WorldSpec single = Cluster(FileSpec::kNodes);
   EXPECT_EQ(KindOf(single, "/home/me/log"), Mount::kMachine);
