@@ -433,6 +433,7 @@ long Resize(Call& call) {
 }
 
 long GetRandom(Call& call) {
+  if (call.arguments[0] == 0 && call.arguments[1] != 0) return -EFAULT;
   FillWithRandom(call.Pointer<void>(0), call.arguments[1]);
   return static_cast<long>(call.arguments[1]);
 }

@@ -125,6 +125,7 @@ void Refusals() {
   Print("no bits", syscall(SYS_futex, words.data(), FUTEX_WAIT_BITSET, 0, nullptr, nullptr, 0));
   Print("half a mask", syscall(SYS_rt_sigsuspend, words.data(), 4));
   Print("poll nothing", syscall(SYS_poll, nullptr, 1, -1));
+  Print("random bytes for nowhere", syscall(SYS_getrandom, nullptr, 1, 0));
 }
 
 void NamedPipes(const std::string& directory) {
