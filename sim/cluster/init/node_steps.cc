@@ -27,7 +27,6 @@
 #include "sim/world/corosync/nodelist.h"
 #include "sim/world/init/corosync_client.h"
 #include "sim/world/init/simulated_nodes.h"
-#include "sim/world/init/virtual_time.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -1,13 +1,10 @@
 #include "sim/world/files/writable.h"
 
-#include <cstdlib>
 #include <filesystem>
-#include <string_view>
 
 #include "sim/core/lists.h"
 #include "sim/core/process/process.h"
 #include "sim/core/shell.h"
-#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace world {

@@ -34,7 +34,6 @@
 #include "sim/world/kernel/files/layer.h"
 #include "sim/world/kernel/log.h"
 #include "sim/world/kernel/network.h"
-#include "sim/world/kernel/proc/memory_sizes.h"
 #include "sim/world/kernel/program.h"
 #include "sim/world/kernel/scheduler.h"
 #include "sim/world/kernel/shortage.h"

@@ -11,7 +11,6 @@
 #include <utility>
 
 #include "sim/core/match/ubsan.h"
-#include "sim/world/kernel/clock.h"
 #include "sim/world/kernel/scheduler.h"
 #include "sim/world/kernel/signals.h"
 #include "sim/world/kernel/syscall.h"

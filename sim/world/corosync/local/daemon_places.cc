@@ -6,7 +6,6 @@
 
 #include <cctype>
 #include <cerrno>
-#include <climits>
 #include <filesystem>
 #include <fstream>
 #include <string_view>

@@ -15,7 +15,6 @@
 #include <utility>
 
 #include "sim/world/kernel/calls/calls.h"
-#include "sim/world/kernel/calls/descriptors.h"
 #include "sim/world/kernel/clock.h"
 #include "sim/world/kernel/descriptors/outside.h"
 #include "sim/world/kernel/descriptors/wakeups.h"

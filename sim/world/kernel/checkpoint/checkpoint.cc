@@ -18,7 +18,6 @@
 #include "sim/world/kernel/checkpoint/processes.h"
 #include "sim/world/kernel/checkpoint/sockets.h"
 #include "sim/world/kernel/checkpoint/threads.h"
-#include "sim/world/kernel/clock.h"
 #include "sim/world/kernel/descriptors/known.h"
 #include "sim/world/kernel/descriptors/wakeups.h"
 #include "sim/world/kernel/files/copies.h"

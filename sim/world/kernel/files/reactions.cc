@@ -1,6 +1,5 @@
 #include "sim/world/kernel/files/reactions.h"
 
-#include <fcntl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/uio.h>

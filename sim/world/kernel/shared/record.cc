@@ -1,7 +1,6 @@
 #include "sim/world/kernel/shared/record.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "sim/plan/plan_codec.h"
 

@@ -11,7 +11,6 @@
 #include <cerrno>
 #include <utility>
 
-#include "sim/world/kernel/clock.h"
 #include "sim/world/kernel/scheduler.h"
 #include "sim/world/kernel/signals.h"
 #include "sim/world/kernel/snapshot/descriptors.h"
