@@ -49,7 +49,7 @@ constexpr Nanos kLongStart = 120 * kSecond;
 // The longest wait for rest: pacemaker tries to fence ten times, each for a minute by default.
 constexpr Nanos kLongestUnrest = 15 * 60 * kSecond;
 
-void Close() {
+void RecordEndOfRun() {
   Backend().Tick();
   TheEnd().closed_at = WorldTime();
 }
@@ -64,14 +64,14 @@ class ClusterSteps {
   void Run() {
     for (Node& node : machines_) node.machine().clock_ahead = plan_.clock_offset;
     PutFiles();
-    Prepare();
-    if (!Form()) {
+    MakeCertificatesAndDisks();
+    if (!FormCluster()) {
       Note(kNoNode, ev::Unformed());
       return SwitchOff();
     }
     if (!plan_.cib.empty()) AwaitRest(kQuietAtStart);
-    if (std::getenv(kFailCountsVariable) != nullptr && Running() != 0) {
-      At(std::countr_zero(Running())).RunService(Service::kFailCounts, /*awaited=*/true);
+    if (std::getenv(kFailCountsVariable) != nullptr && RunningNodes() != 0) {
+      At(std::countr_zero(RunningNodes())).RunService(Service::kFailCounts, /*awaited=*/true);
       AwaitCommands();
       noticed_by_ = WorldTime();
       AwaitRest(kQuietAtStart);
@@ -80,20 +80,20 @@ class ClusterSteps {
     Note(kNoNode, ev::Formed());
     TheScheduler().preemptions = static_cast<uint32_t>(plan_.turns);
     if (plan_.rest_after_forming() >= kClusterTick) {
-      Pass(next_tick_);
+      PassTimeUntil(next_tick_);
       ReachCheckpoint(0);
     }
     if (TheScenario().seed >= kFormingSeeds) SeedWorld(TheScenario().seed, TheMemory());
     for (int i = 0; i < std::ssize(plan_.steps); ++i) {
       AwaitMoment(StepAt(i), i);
       ReachCheckpoint(i + 1);
-      Take(StepAt(i), i);
+      TakeStep(StepAt(i), i);
     }
-    Pass(formed_ + plan_.until);
+    PassTimeUntil(formed_ + plan_.until);
     for (const NodeSteps& node : nodes_) {
       Await([&] { return node.held_until() <= WorldTime(); }, node.held_until());
     }
-    End();
+    LookAtEndState();
     effects_.Finish();
     for (size_t i = 0; i < plan_.once.size(); ++i) {
       if (!has_existed_[i])
@@ -136,14 +136,14 @@ class ClusterSteps {
     }
   }
 
-  void Prepare() {
+  void MakeCertificatesAndDisks() {
     if (scenario_.needs_certificates) At(0).RunService(Service::kCertificates, /*awaited=*/true);
     const bool has_disks = !plan_.OfSbd("SBD_DEVICE").empty();
     if (has_disks) At(0).RunService(Service::kSbdDisks, /*awaited=*/true);
     AwaitCommands();
   }
 
-  NodeSet Running() {
+  NodeSet RunningNodes() {
     return plan_.Where([&](int i) { return At(i).runs(); });
   }
   bool ForAllRunning(const std::function<bool(int)>& holds) {
@@ -154,12 +154,12 @@ class ClusterSteps {
   bool Await(const std::function<bool()>& comes_true, Nanos deadline) {
     while (!comes_true()) {
       if (WorldTime() >= deadline) return false;
-      Attend(deadline);
+      AttendToEvents(deadline);
     }
     return true;
   }
-  void Pass(Nanos deadline) {
-    while (WorldTime() < deadline) Attend(deadline);
+  void PassTimeUntil(Nanos deadline) {
+    while (WorldTime() < deadline) AttendToEvents(deadline);
   }
   void AwaitCommands() {
     Await([&] { return std::ranges::none_of(nodes_, &NodeSteps::has_awaited); },
@@ -167,7 +167,7 @@ class ClusterSteps {
   }
 
   // One turn of the event loop: waits for a daemon's log or a deadline, and does what is due.
-  void Attend(Nanos deadline) {
+  void AttendToEvents(Nanos deadline) {
     std::vector<pollfd> logs;
     deadline = std::min({deadline, next_tick_, power_.next_due(), Backend().next_due()});
     for (const NodeSteps& node : nodes_) {
@@ -185,12 +185,12 @@ class ClusterSteps {
         if (awaited_->at == 0 || Has(awaited_->at, i)) ++seen_;
       });
     }
-    if (Backend().TakeNewsOfChildren()) Reap();
+    if (Backend().TakeNewsOfChildren()) ReapChildren();
     power_.Advance();
     if (WorldTime() >= next_tick_) Tick();
   }
 
-  void Reap() {
+  void ReapChildren() {
     int status = 0;
     for (pid_t pid = 0; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
       for (NodeSteps& node : nodes_) node.NoteChild(pid, status);
@@ -244,7 +244,7 @@ class ClusterSteps {
     const uint64_t carried = TheNetwork().carried - carried_;
     if (carried <= (kStorm + turns + asked_) * nodes_.size()) return;
     Note(kNoNode, ev::Storm{carried});
-    Close();
+    RecordEndOfRun();
     _exit(0);
   }
 
@@ -256,15 +256,15 @@ class ClusterSteps {
       At(i).Unlist(unlisted_);
       if (!node.later && node.listed) At(i).Take({.verb = Verb::kStart}, 0);
     }
-    return Running();
+    return RunningNodes();
   }
 
-  bool Form() {
+  bool FormCluster() {
     ChangeLinks(plan_, {.verb = Verb::kHeal});
     for (Node& node : machines_)
       node.machine().head_start = Has(plan_.first, node.index()) ? kHeadStart : 0;
     NodeSet started = StartAtOnce(plan_.first);
-    if (started != 0) Pass(WorldTime() + kHeadStart);
+    if (started != 0) PassTimeUntil(WorldTime() + kHeadStart);
     started |= StartAtOnce(~plan_.first);
     const auto has_formed = [&](int i) {
       const ProbeState& probe_state = At(i).probe_state();
@@ -274,9 +274,9 @@ class ClusterSteps {
       return At(i).is_ready() && probe_state.quorate && sees_all && !lacks_watchdog &&
              (plan_.talk == ProbeTraffic::kNone || probe_state.group == started);
     };
-    const bool ended = Await([&] { return Running() != started || ForAllRunning(has_formed); },
+    const bool ended = Await([&] { return RunningNodes() != started || ForAllRunning(has_formed); },
                              WorldTime() + timing_.patience);
-    if (!ended || Running() != started) return false;
+    if (!ended || RunningNodes() != started) return false;
     for (NodeSteps& node : nodes_) {
       if (node.runs()) node.SetKeys();
     }
@@ -285,7 +285,7 @@ class ClusterSteps {
   }
 
   void AwaitMoment(const ClusterStep& step, int number) {
-    Pass(formed_ + step.after);
+    PassTimeUntil(formed_ + step.after);
     if (step.when != Phase::kNone) {
       awaited_ = &step;
       seen_ = 0;
@@ -297,10 +297,10 @@ class ClusterSteps {
     if (step.settled) AwaitRest(kQuietAtStart, /*outlasts_watchdogs=*/true);
     const bool follows_forming =
         number == 0 && step.after == 0 && step.when == Phase::kNone && !step.settled;
-    Pass((follows_forming ? formed_ : WorldTime()) + step.wait);
+    PassTimeUntil((follows_forming ? formed_ : WorldTime()) + step.wait);
   }
 
-  void Take(const ClusterStep& step, int number) {
+  void TakeStep(const ClusterStep& step, int number) {
     Note(kNoNode, ev::Step{static_cast<size_t>(number)});
     effects_.Examine(step, number);
     TheCluster().steps_taken = static_cast<size_t>(number) + 1;
@@ -317,9 +317,9 @@ class ClusterSteps {
       asked_ += static_cast<uint64_t>(step.messages * (step.message_bytes / kInDatagram + 8) *
                                       plan_.size());
     }
-    TakeOn(nodes, step, number);
-    if (step.verb == Verb::kReload && (nodes & Running()) != 0) {
-      At(std::countr_zero(nodes & Running())).Reload(number);
+    TakeStepOn(nodes, step, number);
+    if (step.verb == Verb::kReload && (nodes & RunningNodes()) != 0) {
+      At(std::countr_zero(nodes & RunningNodes())).Reload(number);
     }
   }
 
@@ -332,8 +332,8 @@ class ClusterSteps {
 
   // In a calm cluster, no daemon reads the bad file for its start or for an earlier reload.
   void ReloadBadFile(const ClusterStep& step) {
-    if (!AwaitRecovery() || Running() == 0) return;
-    NodeSteps& asked = At(std::countr_zero(Running()));
+    if (!AwaitRecovery() || RunningNodes() == 0) return;
+    NodeSteps& asked = At(std::countr_zero(RunningNodes()));
     const NodeSet members = asked.probe_state().members;
     Note(kNoNode, ev::BadFile{true});
     for (int i = 0; i < plan_.size(); ++i) {
@@ -343,7 +343,7 @@ class ClusterSteps {
     AwaitCommands();
     const auto has_read = [&](int i) { return !Has(members, i) || At(i).has_read_bad_file(); };
     Await([&] { return ForAllRunning(has_read); }, WorldTime() + timing_.detect);
-    Pass(WorldTime() + kClusterTick);  // the refusal is a later line of the log
+    PassTimeUntil(WorldTime() + kClusterTick);  // the refusal is a later line of the log
     for (NodeSteps& node : nodes_) node.RestoreFile();
     Note(kNoNode, ev::BadFile{false});
   }
@@ -352,7 +352,7 @@ class ClusterSteps {
   void Measure(NodeSet nodes) {
     if (!AwaitRecovery()) return;
     for (Node& node : machines_) {
-      if (!Has(nodes & Running(), node.index())) continue;
+      if (!Has(nodes & RunningNodes(), node.index())) continue;
       if (const auto size = SizeOfDaemon(node.corosync().pid())) Note(node.index(), *size);
     }
   }
@@ -371,21 +371,21 @@ class ClusterSteps {
     return longest;
   }
 
-  void TakeOn(NodeSet nodes, const ClusterStep& step, int number) {
+  void TakeStepOn(NodeSet nodes, const ClusterStep& step, int number) {
     for (const int node : NodesIn(nodes)) At(node).Take(step, number);
   }
 
   // Stops, edits, reloads and starts in the same order as `pcs cluster node add` and `remove`.
   void ChangeNodelist(const ClusterStep& step, int number) {
     if (step.verb == Verb::kRemove) {
-      TakeOn(step.nodes, {.verb = Verb::kStop}, number);
-      Await([&] { return (Running() & step.nodes) == 0; }, WorldTime() + timing_.patience);
+      TakeStepOn(step.nodes, {.verb = Verb::kStop}, number);
+      Await([&] { return (RunningNodes() & step.nodes) == 0; }, WorldTime() + timing_.patience);
     }
     unlisted_ = step.Unlisted(unlisted_);
     for (NodeSteps& node : nodes_) node.Unlist(unlisted_);
     relisting_step_ = number;
     AskForReload();
-    if (step.verb == Verb::kAdd) TakeOn(step.nodes, {.verb = Verb::kStart}, number);
+    if (step.verb == Verb::kAdd) TakeStepOn(step.nodes, {.verb = Verb::kStart}, number);
   }
 
   // A reload reaches only the members of the node that is asked. So each tick asks one more node,
@@ -398,7 +398,7 @@ class ClusterSteps {
   bool IsCalm(Nanos since) {
     // A lost token shows only after the token timeout, so wait a little longer than that.
     if (WorldTime() < std::max(since, last_phase_) + timing_.token * 6 / 5) return false;
-    const NodeSet running = Running();
+    const NodeSet running = RunningNodes();
     return ForAllRunning([&](int i) {
       return !At(i).stops() && At(i).is_ready() &&
              At(i).probe_state().members == (ListedReachOf(i) & running);
@@ -425,11 +425,11 @@ class ClusterSteps {
 
   // Waits until the cluster is calm, and asks each probe what it sees. Returns false if no look is
   // undisturbed in time. `since`: the latest moment at which a token can have been lost.
-  bool ComesBack(Nanos since) {
+  bool LookAtCalmCluster(Nanos since) {
     const Nanos begin = WorldTime();
     while (Await([&] { return IsCalm(since); }, begin + timing_.patience)) {
-      const std::pair before(last_phase_, Running());
-      const auto has_changed = [&] { return std::pair(last_phase_, Running()) != before; };
+      const std::pair before(last_phase_, RunningNodes());
+      const auto has_changed = [&] { return std::pair(last_phase_, RunningNodes()) != before; };
       // A probe that is still joining the group would miss the others' last messages.
       const auto has_joined = [&](int i) { return Has(At(i).probe_state().group, i); };
       Await(
@@ -497,7 +497,8 @@ class ClusterSteps {
     for (const NodeSteps& node : nodes_) noticed_by_ = std::max(noticed_by_, node.held_until());
     const Nanos begin = WorldTime();
     Rest rest = AwaitRest(kQuietAtEnd, /*outlasts_watchdogs=*/true);
-    if (const Nanos due = TimeOfDueMonitors(plan_, Running()); due != 0 && rest == Rest::kAtRest) {
+    if (const Nanos due = TimeOfDueMonitors(plan_, RunningNodes());
+        due != 0 && rest == Rest::kAtRest) {
       noticed_by_ = std::max(noticed_by_, std::max(begin, TheCluster().changed_at) + due);
       rest = AwaitRest(kQuietAtEnd, /*outlasts_watchdogs=*/true);
     }
@@ -510,34 +511,35 @@ class ClusterSteps {
     return rest;
   }
 
-  void End() {
+  void LookAtEndState() {
     AwaitCommands();
     const bool awaits_rest = !plan_.cib.empty() || power_.is_in_use();
     if (awaits_rest && LookAtResources() == Rest::kResetLoop) {
       return Note(kNoNode, ev::Unjudged{"a node is reset again and again"});
     }
-    const char* problem = ProblemOfLinks(Running());
+    const char* problem = ProblemOfLinks(RunningNodes());
     if (std::ranges::any_of(nodes_, &NodeSteps::HasForeignDaemon)) {
       problem = "a command has started a corosync";
     }
     if (problem != nullptr) {
-      if (!awaits_rest) Pass(WorldTime() + 2 * timing_.detect);
+      if (!awaits_rest) PassTimeUntil(WorldTime() + 2 * timing_.detect);
       return Note(kNoNode, ev::Unjudged{problem});
     }
-    const bool comes_back =
-        ComesBack(awaits_rest ? std::max(noticed_by_, TheCluster().changed_at) : WorldTime());
-    if (!awaits_rest && power_.is_in_use()) return End();  // a command has just used the power
+    const bool comes_back = LookAtCalmCluster(
+        awaits_rest ? std::max(noticed_by_, TheCluster().changed_at) : WorldTime());
+    if (!awaits_rest && power_.is_in_use())
+      return LookAtEndState();  // a command has just used the power
     for (const NodeSteps& node : nodes_) node.ShowIfHanging();
     constexpr char kReordered[] =
         "the cluster has not come back, but jitter without `ordered: true` reorders";
-    if (!comes_back && Reorders(Running())) return Note(kNoNode, ev::Unjudged{kReordered});
+    if (!comes_back && Reorders(RunningNodes())) return Note(kNoNode, ev::Unjudged{kReordered});
     if (!comes_back) return Note(kNoNode, ev::Restless());
     for (int i = 0; i < plan_.size(); ++i) {
       const Nanos spinning = At(i).Spinning();
       if (spinning >= timing_.token) At(i).NoteSpin(spinning, Spin::kAtEnd);
     }
     Note(kNoNode, ev::Calm());
-    if (plan_.tools && Running() != 0) RunTools();
+    if (plan_.tools && RunningNodes() != 0) RunTools();
     for (size_t i = 0; i < plan_.oracles.size(); ++i) {
       for (NodeSteps& node : nodes_) {
         if (node.runs())
@@ -614,7 +616,7 @@ int RunClusterSteps() {
   }
   ClusterSteps(DecodeScenario(ScenarioOf(TheMemory())), static_cast<ProbeState*>(probe_states))
       .Run();
-  Close();
+  RecordEndOfRun();
   return 0;
 }
 

@@ -23,7 +23,7 @@ Link& LinkAt(int from, int to, int ring) {
       .links[static_cast<size_t>(from)][static_cast<size_t>(to)][static_cast<size_t>(ring)];
 }
 
-void Change(const ClusterPlan& plan, const ClusterStep& step, bool concerned, Link& link) {
+void ApplyToLink(const ClusterPlan& plan, const ClusterStep& step, bool concerned, Link& link) {
   if (step.is_partition()) link.cut = false;
   if (!concerned) return;
   if (step.verb == Verb::kCut) link.cut = true;
@@ -110,7 +110,7 @@ const char* WhyLinksStay(const ClusterPlan& plan, const ClusterStep& step) {
   ForEachLink(plan, step, [&](int from, int to, const Link& link) {
     if (from == to) return;
     Link changed = link;
-    Change(plan, step, step.Concerns(from, to), changed);
+    ApplyToLink(plan, step, step.Concerns(from, to), changed);
     has_links = has_links || step.Concerns(from, to);
     changes = changes || BehaviourOf(changed) != BehaviourOf(link);
   });
@@ -125,7 +125,7 @@ const char* WhyLinksStay(const ClusterPlan& plan, const ClusterStep& step) {
 void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
   for (int node = 0; node < plan.size(); ++node) MachineAt(node).down = IsDownAfter(step, node);
   ForEachLink(plan, step, [&](int from, int to, Link& link) {
-    Change(plan, step, step.Concerns(from, to), link);
+    ApplyToLink(plan, step, step.Concerns(from, to), link);
   });
   TheNetwork().changed = true;
   for (int node = 0; node < plan.size(); ++node) {

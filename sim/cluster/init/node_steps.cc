@@ -103,7 +103,7 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
       Run(step.command, Source::kStep, number, step.status >= 0 || !step.prints.empty());
       return;
     case Verb::kCall:
-      return Call(step, number);
+      return StartCaller(step, number);
     default:
       return;
   }
@@ -225,21 +225,22 @@ void NodeSteps::AttendToServices() {
   Start({.verb = Verb::kStart});
 }
 
-void NodeSteps::Call(const ClusterStep& step, int number) {
+void NodeSteps::StartCaller(const ClusterStep& step, int number) {
   has_commands_ = true;
   const pid_t pid = node_.Fork();
   if (pid == 0) BecomeCaller(index_, step.calls, number);
   if (ExpectsAnswers(step.calls)) awaited_.push_back(pid);
 }
 
-std::string NodeSteps::Edited(const std::string& file, const std::string& sections) const {
+std::string NodeSteps::EditedConfiguration(const std::string& file,
+                                           const std::string& sections) const {
   // `sections` refers to nodes by their position in the full nodelist, so restore that first.
   return WithUnlisted(WithSections(WithUnlisted(file, 0), sections), unlisted_);
 }
 
 void NodeSteps::Configure(const std::string& sections) {
   NoteEdits(sections);
-  const std::string text = Edited(node_.Configuration(), sections);
+  const std::string text = EditedConfiguration(node_.Configuration(), sections);
   node_.Configure(text);
   if (settings_) settings_ = ConfigurationFile(text).Keys();
 }
@@ -414,7 +415,7 @@ void NodeSteps::Reload(int number) {
 void NodeSteps::PutBadFile(const std::string& sections) {
   good_file_ = node_.Configuration();
   has_read_bad_file_ = false;
-  node_.Configure(Edited(*good_file_, sections));
+  node_.Configure(EditedConfiguration(*good_file_, sections));
 }
 
 void NodeSteps::RestoreFile() {
@@ -460,7 +461,7 @@ void NodeSteps::Look(int look) {
   if (has_probe()) kill(probe_, kWake);
 }
 
-void NodeSteps::TakeLine(const ev::Says& says) {
+void NodeSteps::ReactToLogLine(const ev::Says& says) {
   if (says.meaning == LogMeaning::kNodeShutsDown && says.name == std::to_string(node_.machine().id))
     Note(index_, ev::Effect{CommandEffect::kEndsDaemon});
   has_read_bad_file_ |= says.meaning == LogMeaning::kReloads;
@@ -485,7 +486,7 @@ void NodeSteps::ReadLog(const std::function<void(Phase)>& on_phase) {
     const std::string line = unread_.substr(0, end);
     Note(index_, ev::Log{line});
     const std::optional<ev::Says> says = MeaningOfLog(line);
-    if (says) TakeLine(*says);
+    if (says) ReactToLogLine(*says);
     if (!says || says->phase == Phase::kNone || !runs()) continue;
     phase_ = says->phase;
     Note(index_, ev::Phase{phase_});

@@ -115,16 +115,17 @@ class NodeSteps {
   // Any process of the program with this index, or nothing if it does not run.
   [[nodiscard]] std::optional<NodeProcess> ProcessOfProgram(int index) const;
   void KillProgram(int index);
-  void Call(const ClusterStep& step, int number);
+  void StartCaller(const ClusterStep& step, int number);
   void Kill(bool loses_unsynced);
   // The text of a corosync.conf with the present nodelist, and these sections at its end.
-  [[nodiscard]] std::string Edited(const std::string& file, const std::string& sections) const;
+  [[nodiscard]] std::string EditedConfiguration(const std::string& file,
+                                                const std::string& sections) const;
   // Writes the node's corosync.conf again, edited in that way.
   void Configure(const std::string& sections);
   // Records the settings that commands have changed in corosync.conf, to which a step is about to
   // add `sections`.
   void NoteEdits(const std::string& sections = {});
-  void TakeLine(const ev::Says& says);
+  void ReactToLogLine(const ev::Says& says);
   // Call this when the daemon reads corosync.conf.
   void FollowLinksOfFile();
 

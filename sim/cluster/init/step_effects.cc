@@ -14,7 +14,7 @@ namespace cmapsim {
 inline namespace init {
 namespace {
 
-void Tell(int step, const std::string& why, bool is_partial = false) {
+void RecordNoEffect(int step, const std::string& why, bool is_partial = false) {
   Note(kNoNode, ev::NoEffect{step, is_partial, why});
 }
 
@@ -35,12 +35,13 @@ void StepEffects::Examine(const ClusterStep& step, int number) {
   Advance();
   const NodeSet nodes = step.nodes != 0 ? step.nodes : plan_.members();
   if (step.row().changes_network()) {
-    if (const char* const why = WhyLinksStay(plan_, step)) Tell(number, why);
+    if (const char* const why = WhyLinksStay(plan_, step)) RecordNoEffect(number, why);
     return;
   }
   if (step.is_about_part()) return ExaminePart(step, number, nodes);
-  if (step.has(StepRow::kSuspends) && step.duration == 0) return Tell(number, "its `for` is 0");
-  if (step.verb == Verb::kClock && step.jump == 0) return Tell(number, "its `by` is 0");
+  if (step.has(StepRow::kSuspends) && step.duration == 0)
+    return RecordNoEffect(number, "its `for` is 0");
+  if (step.verb == Verb::kClock && step.jump == 0) return RecordNoEffect(number, "its `by` is 0");
   if (step.verb == Verb::kFreeze || step.verb == Verb::kClock || step.verb == Verb::kReload) {
     const bool reloads = step.verb == Verb::kReload;
     const std::string why = reloads ? "corosync does not run on " : "the power is off on ";
@@ -48,7 +49,7 @@ void StepEffects::Examine(const ClusterStep& step, int number) {
                              nodes,
                              step.verb == Verb::kFreeze ? WorldTime() + step.duration : kNever,
                              reloads};
-    if (!Wakes(dormant)) return dormant_.push_back(dormant);
+    if (!HasWoken(dormant)) return dormant_.push_back(dormant);
   }
   ExamineNodes(step, number, nodes);
 }
@@ -70,7 +71,7 @@ void StepEffects::ExamineNodes(const ClusterStep& step, int number, NodeSet node
   std::string why;
   for (const auto& [reason, some] : by_reason)
     why.append(why.empty() ? "" : ", and ").append(reason).append(" on ").append(NamesOf(some));
-  Tell(number, why, /*is_partial=*/idle != nodes);
+  RecordNoEffect(number, why, /*is_partial=*/idle != nodes);
 }
 
 // For a `start` with `corosync` or `build`.
@@ -80,12 +81,13 @@ void StepEffects::ExamineSettings(int number, NodeSet nodes) const {
     const auto starts_something = [&](int i) {
       return Has(nodes, i) && At(i).WhyNoEffect({.verb = Verb::kStart}).empty();
     };
-    Tell(number,
-         "corosync is running already on " + NamesOf(running) +
-             ", and keeps its settings and its build; expected a `stop` before it, or `reload`",
-         /*is_partial=*/plan_.Where(starts_something) != 0);
+    RecordNoEffect(
+        number,
+        "corosync is running already on " + NamesOf(running) +
+            ", and keeps its settings and its build; expected a `stop` before it, or `reload`",
+        /*is_partial=*/plan_.Where(starts_something) != 0);
   } else if ((nodes & plan_.members()) == 0) {
-    Tell(number, "a host has no corosync to configure", /*is_partial=*/true);
+    RecordNoEffect(number, "a host has no corosync to configure", /*is_partial=*/true);
   }
 }
 
@@ -111,7 +113,7 @@ bool StepEffects::EndsFault(const ClusterStep& step, int number, NodeSet nodes) 
 void StepEffects::ExaminePart(const ClusterStep& step, int number, NodeSet nodes) {
   if (step.verb == Verb::kRepair || (step.verb == Verb::kSlow && step.duration == 0)) {
     if (!EndsFault(step, number, nodes))
-      Tell(number, step.part + " has no such fault on " + NamesOf(nodes));
+      RecordNoEffect(number, step.part + " has no such fault on " + NamesOf(nodes));
     return;
   }
   bool crashes = false;
@@ -120,11 +122,11 @@ void StepEffects::ExaminePart(const ClusterStep& step, int number, NodeSet nodes
     crashes = true;
     if (plan_.Where([&](int i) { return Has(nodes, i) && At(i).Runs(resource); }) != 0) return;
   }
-  if (crashes) return Tell(number, step.part + " does not run on " + NamesOf(nodes));
+  if (crashes) return RecordNoEffect(number, step.part + " does not run on " + NamesOf(nodes));
   faults_.push_back(number);
 }
 
-bool StepEffects::Wakes(const Dormant& dormant) const {
+bool StepEffects::HasWoken(const Dormant& dormant) const {
   const auto is_awake = [&](int i) {
     return dormant.needs_daemon ? At(i).runs() : !At(i).is_off();
   };
@@ -132,7 +134,7 @@ bool StepEffects::Wakes(const Dormant& dormant) const {
 }
 
 void StepEffects::Advance() {
-  std::erase_if(dormant_, [this](const Dormant& dormant) { return Wakes(dormant); });
+  std::erase_if(dormant_, [this](const Dormant& dormant) { return HasWoken(dormant); });
 }
 
 void StepEffects::Finish() {
@@ -144,12 +146,13 @@ void StepEffects::Finish() {
     if (NamesDisk(plan_, step)) {
       // The kernel injects the faults of disks, and does not count them.
       if (plan_.sbd.empty() && !plan_.has_commands())
-        Tell(number, "neither sbd nor a command uses " + step.part);
+        RecordNoEffect(number, "neither sbd nor a command uses " + step.part);
     } else if (index < TheCluster().was_injected.size() && !TheCluster().was_injected[index]) {
-      Tell(number, "no " + (step.operation.empty() ? "operation" : "`" + step.operation + "`") +
-                       " of " + step.part + " has run" +
-                       (step.nodes == 0 ? "" : " on " + NamesOf(step.nodes)) +
-                       " while the fault lasted");
+      RecordNoEffect(number,
+                     "no " + (step.operation.empty() ? "operation" : "`" + step.operation + "`") +
+                         " of " + step.part + " has run" +
+                         (step.nodes == 0 ? "" : " on " + NamesOf(step.nodes)) +
+                         " while the fault lasted");
     }
   }
 }

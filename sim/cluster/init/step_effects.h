@@ -34,7 +34,7 @@ class StepEffects {
 
   [[nodiscard]] const NodeSteps& At(int node) const { return nodes_[static_cast<size_t>(node)]; }
   [[nodiscard]] std::string NamesOf(NodeSet nodes) const;
-  [[nodiscard]] bool Wakes(const Dormant& dormant) const;
+  [[nodiscard]] bool HasWoken(const Dormant& dormant) const;
   void ExamineNodes(const ClusterStep& step, int number, NodeSet nodes);
   void ExamineSettings(int number, NodeSet nodes) const;
   void ExaminePart(const ClusterStep& step, int number, NodeSet nodes);

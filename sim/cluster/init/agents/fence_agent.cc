@@ -50,11 +50,11 @@ class FenceAgent {
       std::string word = words[i];
       if (word == "-o" || word == "-n") word = word == "-o" ? "--action" : "--port";
       if (word.find('=') == word.npos && i + 1 < words.size()) word.append("=").append(words[++i]);
-      if (word.starts_with("--")) Set(word.substr(2));
+      if (word.starts_with("--")) SetParameter(word.substr(2));
       has_action = has_action || !word.starts_with("--method");
     }
     const std::string input = has_action ? "" : ReadAll(STDIN_FILENO).value_or("");
-    for (std::string_view lines = input; !lines.empty();) Set(TakeTo(lines, "\n"));
+    for (std::string_view lines = input; !lines.empty();) SetParameter(TakeTo(lines, "\n"));
   }
 
   int Run() {
@@ -66,9 +66,10 @@ class FenceAgent {
       return Fail("the action is unknown");
     const bool has_target = acts || action == "status";
     if (has_target && FindTarget() < 0) return Fail("the node is unknown");
-    if (acts && action != "on") Sleep(Seconds("delay"));
-    if (const std::string why = Connect(); !why.empty()) return acts ? FailToFence(why) : Fail(why);
-    if (acts) return Act();
+    if (acts && action != "on") Sleep(DurationParameter("delay"));
+    if (const std::string why = ReachDevice(); !why.empty())
+      return acts ? FailToFence(why) : Fail(why);
+    if (acts) return FenceTarget();
     for (int node = 0; action == "list" && node < plan_.size(); ++node) {
       if (Has(plan_.members(), node)) Print(MachineAt(node).name.data());
     }
@@ -80,11 +81,11 @@ class FenceAgent {
   }
 
  private:
-  void Set(std::string_view assignment) {
+  void SetParameter(std::string_view assignment) {
     const std::string name(TakeTo(assignment, "="));
     given_[name] = assignment;
   }
-  Nanos Seconds(const std::string& name) {
+  Nanos DurationParameter(const std::string& name) {
     const std::string& text = given_[name];
     return ParseDuration(text).value_or(ParseDuration(text + "s").value_or(0));
   }
@@ -100,7 +101,7 @@ class FenceAgent {
     std::fprintf(stderr, "fence_cmapsim: %s\n", why.c_str());
     return 1;
   }
-  void Tell(FenceEffect effect, const std::string& text) const {
+  void RecordFencing(FenceEffect effect, const std::string& text) const {
     bool& is_asked = DevicesAt(target_).is_reset_asked;
     const bool is_step = Backend().OwnCommand().is_step();
     Note(Backend().OwnNode(), ev::Fence{target_, effect, is_asked || is_step, text});
@@ -108,7 +109,7 @@ class FenceAgent {
   }
   int FailToFence(const std::string& why) {
     const std::string& id = given_["resource"];
-    Tell(FenceEffect::kFails, id.empty() ? why : id + ": " + why);
+    RecordFencing(FenceEffect::kFails, id.empty() ? why : id + ": " + why);
     return Fail(why);
   }
 
@@ -120,7 +121,7 @@ class FenceAgent {
   }
 
   // Returns why the device cannot be used. Empty: it can.
-  std::string Connect() {
+  std::string ReachDevice() {
     const std::string& action = given_["action"];
     const PlannedResource* const planned = plan_.FindResource(given_["resource"]);
     const PartFault fault =
@@ -143,7 +144,7 @@ class FenceAgent {
     return looks_at_disks && RunSbd({"list"}) != 0 ? "a disk of sbd cannot be read" : "";
   }
 
-  int Act() {
+  int FenceTarget() {
     const std::string& action = given_["action"];
     const std::string& method = given_["method"];
     const FenceEffect effect = action == "on"    ? FenceEffect::kOn
@@ -155,7 +156,8 @@ class FenceAgent {
       if (!switches_on && StatusOfNode(Backend().OwnNode()).lacks_storage)
         return FailToFence("its own key is gone");
       StatusOfNode(target_).lacks_storage = !switches_on;
-      Tell(switches_on ? FenceEffect::kStorageOn : FenceEffect::kStorageOff, given_["resource"]);
+      RecordFencing(switches_on ? FenceEffect::kStorageOn : FenceEffect::kStorageOff,
+                    given_["resource"]);
       return 0;
     }
     if (method == "power") return SwitchPower(effect);
@@ -168,7 +170,7 @@ class FenceAgent {
       return FailToFence("a host does not answer its ping");
     }
     if (method != "sbd") return Fail("the method is unknown");
-    Tell(effect, given_["resource"]);
+    RecordFencing(effect, given_["resource"]);
     const char* const message = effect == FenceEffect::kOff ? "off" : "reset";
     if (RunSbd({"message", MachineAt(target_).name.data(), message}) == 0) return 0;
     return FailToFence("sbd cannot write the message");
@@ -182,20 +184,20 @@ class FenceAgent {
       return one.due.compare_exchange_strong(free, kNever);
     });
     if (request == requests.end()) return FailToFence("the device is busy");
-    const Nanos due = WorldTime() + std::max(Seconds("duration"), Nanos{1});
+    const Nanos due = WorldTime() + std::max(DurationParameter("duration"), Nanos{1});
     request->by = Backend().OwnNode();
     request->target = target_;
     request->effect = effect;
     request->due = due;
     ++TheCluster().open_requests;
-    Tell(effect, given_["resource"]);
+    RecordFencing(effect, given_["resource"]);
     Sleep(due - WorldTime());
     while (request->due == due) Sleep(kMillisecond);
     return 0;
   }
 
   int AwaitDump() {
-    const Nanos end = WorldTime() + Seconds("timeout");
+    const Nanos end = WorldTime() + DurationParameter("timeout");
     const auto dumps = [&] {
       return StatusOfNode(target_).has_crashed &&
              TheNetwork().nodes[static_cast<size_t>(target_)].off;
@@ -203,7 +205,7 @@ class FenceAgent {
     for (; !dumps(); Sleep(kSecond)) {
       if (WorldTime() >= end) return FailToFence("the node writes no dump");
     }
-    Tell(FenceEffect::kNothing, given_["resource"]);
+    RecordFencing(FenceEffect::kNothing, given_["resource"]);
     return 0;
   }
 

@@ -74,13 +74,13 @@ class ResourceAgent {
     if (action == "monitor" && state_.empty() && !resource_.is_real) return kOcfNotRunning;
     const PartFault fault = AwaitFault(plan_, resource_.id, action);
     if (fault.fails || LacksStorageFor(action)) return kOcfError;
-    if (action == "stop") Tell(ResourceChange::kStopping);
-    if (action == "demote") Tell(ResourceChange::kDemoting);
+    if (action == "stop") RecordChange(ResourceChange::kStopping);
+    if (action == "demote") RecordChange(ResourceChange::kDemoting);
     Sleep(fault.delay);
     state_ = FirstLineOf(file_);
     if (action == "monitor") return Monitor();
     const int status = resource_.is_real ? RunReal(action) : RunStandIn(action);
-    if (status == kOcfSuccess) Succeed(action);
+    if (status == kOcfSuccess) RecordSuccess(action);
     return status;
   }
 
@@ -90,38 +90,40 @@ class ResourceAgent {
            (action == "start" || action == "monitor") && UsesStorage(resource_);
   }
 
-  void Tell(ResourceChange change, int node = Backend().OwnNode()) const {
+  void RecordChange(ResourceChange change, int node = Backend().OwnNode()) const {
     const int promoted = NumberInVariable("OCF_RESKEY_CRM_meta_promoted_max", 0);
     Note(node, ev::Resource{change, InstanceIn(instance_),
                             NumberInVariable("OCF_RESKEY_CRM_meta_clone_max", 1), promoted,
                             resource_.id});
   }
 
-  void Become(std::string_view state, ResourceChange change) {
+  void EnterState(std::string_view state, ResourceChange change) {
     mkdir(kStateDirectory, ACCESSPERMS);
     std::ofstream(file_) << (state_ = state) << "\n";
-    Tell(change);
+    RecordChange(change);
   }
 
-  void Succeed(const std::string& action) {
+  void RecordSuccess(const std::string& action) {
     if (action == "migrate_from") {
       const int source = MachineNamed(OwnVariable("OCF_RESKEY_CRM_meta_migrate_source"));
-      if (source >= 0) Tell(ResourceChange::kStopped, source);
+      if (source >= 0) RecordChange(ResourceChange::kStopped, source);
     }
-    if (action == "start" || action == "migrate_from") Become(kRunning, ResourceChange::kStarted);
-    if (action == "promote") Become(kPromotedState, ResourceChange::kPromoted);
-    if (action == "demote" && state_ == kPromotedState) Become(kRunning, ResourceChange::kDemoted);
+    if (action == "start" || action == "migrate_from")
+      EnterState(kRunning, ResourceChange::kStarted);
+    if (action == "promote") EnterState(kPromotedState, ResourceChange::kPromoted);
+    if (action == "demote" && state_ == kPromotedState)
+      EnterState(kRunning, ResourceChange::kDemoted);
     if (action != "stop") return;
     unlink(file_.c_str());
-    Tell(ResourceChange::kStopped);
+    RecordChange(ResourceChange::kStopped);
   }
 
   int Monitor() {
-    auto hana = Hana();
+    auto hana = HanaReplication();
     if (hana && hana->Register()) SetScore(std::to_string(row_.unpromoted_score));
     if (hana && (state_ == kFailed ? hana->GiveUp() : !hana->can_run())) {
       SetScore(std::to_string(HanaInstance::kAsksForTakeover));
-      if (state_ != kFailed) Become(kFailed, ResourceChange::kCrashed);
+      if (state_ != kFailed) EnterState(kFailed, ResourceChange::kCrashed);
     }
     if (state_ == kFailed) return kOcfNotRunning;
     if (!resource_.is_real) {
@@ -130,10 +132,10 @@ class ResourceAgent {
     }
     const int status = RunReal("monitor");
     const bool runs = status == kOcfSuccess || status == kOcfPromoted;
-    if (runs && state_.empty()) Become(kRunning, ResourceChange::kStarted);
+    if (runs && state_.empty()) EnterState(kRunning, ResourceChange::kStarted);
     if (status == kOcfPromoted && state_ == kRunning)
-      Become(kPromotedState, ResourceChange::kPromoted);
-    if (status == kOcfNotRunning && !state_.empty()) Become(kFailed, ResourceChange::kCrashed);
+      EnterState(kPromotedState, ResourceChange::kPromoted);
+    if (status == kOcfNotRunning && !state_.empty()) EnterState(kFailed, ResourceChange::kCrashed);
     return status;
   }
 
@@ -174,7 +176,7 @@ class ResourceAgent {
     if ((starts || action == "stop") && !SetAttribute(starts)) return kOcfError;
     if (NumberInVariable("OCF_RESKEY_CRM_meta_promoted_max", 0) == 0) return kOcfSuccess;
     bool leads = action == "promote";
-    if (auto hana = Hana()) {
+    if (auto hana = HanaReplication()) {
       if (starts && !hana->can_run()) return kOcfNotRunning;
       if (starts) hana->Start();
       if (action == "stop") hana->Stop();
@@ -197,7 +199,7 @@ class ResourceAgent {
                                score.empty() ? "--delete" : "--update=" + score}));
   }
 
-  [[nodiscard]] std::optional<HanaInstance> Hana() const {
+  [[nodiscard]] std::optional<HanaInstance> HanaReplication() const {
     if (row_.kind != StandInRow::kHana || resource_.is_real) return std::nullopt;
     const auto is_hana = [](const PlannedResource& one) {
       const StandInRow* const row = FindStandIn(one.agent);

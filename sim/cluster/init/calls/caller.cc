@@ -28,7 +28,7 @@ std::string CallCmap(const ClientCall& call) {
   return client.CarryOut(op, call.arguments.at(0), ParseValue(call.arguments.back()));
 }
 
-std::string Carry(const ClientCall& call) {
+std::string MakeClientCall(const ClientCall& call) {
   if (call.function.starts_with("cmap_")) return CallCmap(call);
   if (call.function.starts_with("cpg_")) return CallCpg(call);
   if (call.function.starts_with("quorum_")) return CallQuorum(call);
@@ -76,7 +76,7 @@ void BecomeCaller(int node, const std::string& calls, int step) {
         call.function.starts_with("votequorum_qdevice_"))
       Note(node, ev::Effect{CommandEffect::kSetsVotes});
     const std::string answer =
-        call.function.starts_with("corosync_cfg_") ? CallCfg(node, call) : Carry(call);
+        call.function.starts_with("corosync_cfg_") ? CallCfg(node, call) : MakeClientCall(call);
     Note(node, ev::Output{Source::kStep, step, call.text() + ": " + answer});
   }
   _exit(0);
@@ -86,7 +86,7 @@ void BecomeDevice(Nanos interval, bool& is_calling) {
   BecomeClient();
   const auto ask = [&](const ClientCall& call) {
     is_calling = true;
-    const bool is_done = Carry(call) == "CS_OK";
+    const bool is_done = MakeClientCall(call) == "CS_OK";
     is_calling = false;
     return is_done;
   };
@@ -95,7 +95,7 @@ void BecomeDevice(Nanos interval, bool& is_calling) {
   const ClientCall wait = {"votequorum_dispatch", {FormatDuration(interval)}};
   ClientCall poll = {"votequorum_qdevice_poll", {"cmapsim", "0"}};
   if (!ask(track) || !ask(begin)) _exit(0);
-  for (std::string words; !(words = Carry(wait)).starts_with("CS_");) {
+  for (std::string words; !(words = MakeClientCall(wait)).starts_with("CS_");) {
     if (words.starts_with("nodelist")) poll.arguments[1] = HasFirstNode(words) ? "1" : "0";
     if (words.starts_with("nodelist") || words == "nothing") ask(poll);
   }
@@ -108,13 +108,14 @@ void BecomeWatchdogFeeder(int node, Nanos timeout) {
   const ClientCall send = {"cpg_mcast_joined", {"1"}};
   const ClientCall wait = {"cpg_dispatch", {"1h"}};
   const ClientCall ask = {"quorum_getquorate"};
-  if (Carry(join) != "CS_OK") _exit(0);
+  if (MakeClientCall(join) != "CS_OK") _exit(0);
   Nanos& fed_at = StatusOfNode(node).fed_at;
-  for (; Carry(send) == "CS_OK"; Sleep(std::min(timeout / 6, fed_at == 0 ? kSecond : kNever))) {
+  for (; MakeClientCall(send) == "CS_OK";
+       Sleep(std::min(timeout / 6, fed_at == 0 ? kSecond : kNever))) {
     for (std::string words; !words.starts_with("message");) {
-      if ((words = Carry(wait)).starts_with("CS_")) _exit(0);
+      if ((words = MakeClientCall(wait)).starts_with("CS_")) _exit(0);
     }
-    if (Carry(ask) != "CS_OK quorate=1") continue;
+    if (MakeClientCall(ask) != "CS_OK quorate=1") continue;
     if (std::exchange(fed_at, WorldTime()) == 0 && fork() == 0) BecomeMultiplexer(fed_at, timeout);
   }
   _exit(0);

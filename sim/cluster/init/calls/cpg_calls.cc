@@ -68,7 +68,7 @@ cs_error_t GetMembers(Connection& cpg, const GroupName& group, std::vector<Addre
 }
 
 // Lists each process as "group/node", except the probes of `talk`, which come and go.
-std::string Iterate(Connection& cpg, uint32_t type, const GroupName& group) {
+std::string IterateGroups(Connection& cpg, uint32_t type, const GroupName& group) {
   constexpr uint32_t kOneGroup = 2;
   uint64_t iterator = 0;
   cs_error_t result =
@@ -117,7 +117,7 @@ std::string CallCpg(const ClientCall& call) {
                                                         : SendWithoutCopy(cpg, message));
   }
   const GroupName group = GroupName::Of(call.arguments.back());
-  if (call.function == "cpg_iteration_initialize") return Iterate(cpg, call.number(0), group);
+  if (call.function == "cpg_iteration_initialize") return IterateGroups(cpg, call.number(0), group);
   std::vector<Address> members;
   if (call.function == "cpg_membership_get") {
     const cs_error_t result = GetMembers(cpg, group, members);

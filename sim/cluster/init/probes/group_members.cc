@@ -48,7 +48,7 @@ class MemberProcess {
         waiting_.push_back(request);
       for (; !waiting_.empty() && !groups_[waiting_.front().group.text()].is_changing;
            waiting_.pop_front())
-        Carry(waiting_.front());
+        JoinOrLeave(waiting_.front());
       std::vector<pollfd> polled = {{requests, POLLIN, 0}};
       bool owes = false;
       for (auto& [name, group] : groups_) {
@@ -75,7 +75,7 @@ class MemberProcess {
   }
 
  private:
-  void Carry(const Request& request) {
+  void JoinOrLeave(const Request& request) {
     const std::string name = request.group.text();
     GroupConnection& group = groups_[name];
     if (request.joins == group.is_in) return;

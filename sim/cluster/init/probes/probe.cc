@@ -145,7 +145,7 @@ void OnMessage(uint64_t /*handle*/, const GroupName* /*group*/, uint32_t node, u
     own.probe_state->heard |= Only(NodeOfId(node));
 }
 
-[[noreturn]] void End() {
+[[noreturn]] void EndAsBlind() {
   own.probe_state->members = 0;
   Note(own.node, ev::Blind());
   _exit(0);
@@ -153,7 +153,7 @@ void OnMessage(uint64_t /*handle*/, const GroupName* /*group*/, uint32_t node, u
 
 template <typename... Arguments>
 void Insist(const CorosyncLibrary& library, const char* name, Arguments... arguments) {
-  if (library.Insist(name, arguments...) != CS_OK) End();
+  if (library.Insist(name, arguments...) != CS_OK) EndAsBlind();
 }
 
 class Probe {
@@ -172,10 +172,10 @@ class Probe {
       if (polled_[1].fd >= 0) Insist(cpg_, "cpg_dispatch", cpg_handle_, CS_DISPATCH_ALL);
       if (state_.leaves && Has(state_.group, own.node)) {
         Insist(cpg_, "cpg_leave", cpg_handle_, &kGroup);
-        End();
+        EndAsBlind();
       }
-      if (state_.answered != state_.look) Answer();
-      Await(Speak());
+      if (state_.answered != state_.look) AnswerLook();
+      AwaitEventOrTime(SendDueMessages());
     }
   }
 
@@ -208,18 +208,18 @@ class Probe {
 
   static std::vector<uint32_t> MembersInCmap() {
     CorosyncClient client;
-    if (!client.Load()) End();
+    if (!client.Load()) EndAsBlind();
     std::vector<uint32_t> ids = client.Members();
     client.Disconnect();
     return ids;
   }
 
-  void Answer() {
+  void AnswerLook() {
     const int look = state_.look;
     const NodeSet members = NodesOfIds(MembersInCmap());
     const std::optional<ev::Answers> answers = AskForQuorum();
     const std::vector<ev::Link> links = WatchLinks(own.node, [this] {
-      if (Has(state_.group, own.node)) Say(0, 0);
+      if (Has(state_.group, own.node)) SendOneMessage(0, 0);
     });
     if (look == state_.look) {
       Note(own.node, ev::Cmap{members});
@@ -252,7 +252,7 @@ class Probe {
   }
 
   // Returns false if the daemon takes no message at present.
-  bool Say(int64_t size, int look) {
+  bool SendOneMessage(int64_t size, int look) {
     const size_t wanted = size != 0 ? static_cast<size_t>(size) : size_t{number_} * 977 % kLongest;
     const Head head = {number_, static_cast<uint32_t>(std::max(wanted, sizeof(Head))), look};
     std::string message = MessageOf(head, own.pid);
@@ -269,7 +269,7 @@ class Probe {
   }
 
   // Sends the messages that are due, and returns the time at which to call it again.
-  Nanos Speak() {
+  Nanos SendDueMessages() {
     const Nanos now = WorldTime();
     if (!Has(state_.group, own.node)) return now + kHour;
     if (std::exchange(own.has_news, false) || now >= next_) {
@@ -278,13 +278,13 @@ class Probe {
     }
     for (int i = 0; i < kBetweenDispatches; ++i) {
       if (state_.says > 0) {
-        if (!Say(state_.size, 0)) return now + kReconnect;
+        if (!SendOneMessage(state_.size, 0)) return now + kReconnect;
         --std::atomic_ref(state_.says);
       } else if (owed_ > 0) {
-        if (!Say(0, 0)) return now + kReconnect;
+        if (!SendOneMessage(0, 0)) return now + kReconnect;
         --owed_;
       } else if (const int look = state_.look; said_look_ != look) {
-        if (!Say(0, look)) return now + kReconnect;
+        if (!SendOneMessage(0, look)) return now + kReconnect;
         said_look_ = look;
       } else {
         return next_;
@@ -293,7 +293,7 @@ class Probe {
     return now;
   }
 
-  void Await(Nanos instant) {
+  void AwaitEventOrTime(Nanos instant) {
     const bool has_read = std::exchange(got_, state_.got) != state_.got;
     if (has_read && TheNodes().count > kMostNodesWithoutPause && instant > WorldTime()) {
       Sleep(std::min(kBetweenReads, instant - WorldTime()));
@@ -302,7 +302,7 @@ class Probe {
     sigset_t none;
     sigemptyset(&none);
     ppoll(polled_.data(), polled_.size(), &timeout, &none);
-    if (((polled_[0].revents | polled_[1].revents) & POLLHUP) != 0) End();
+    if (((polled_[0].revents | polled_[1].revents) & POLLHUP) != 0) EndAsBlind();
   }
 
   const CorosyncLibrary quorum_{"libquorum.so.5"};

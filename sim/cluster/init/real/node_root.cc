@@ -31,7 +31,7 @@ constexpr uint64_t kNoSetuid = 2;
 constexpr uint64_t kNoDevices = 4;
 
 // Sets the attributes on the mount at `path` and on all mounts below it.
-bool Restrict(const std::string& path, uint64_t attributes) {
+bool RestrictMounts(const std::string& path, uint64_t attributes) {
   std::array<uint64_t, 4> change = {attributes};
   return syscall(SYS_mount_setattr, AT_FDCWD, path.c_str(), AT_RECURSIVE, change.data(),
                  sizeof change) == 0;
@@ -48,7 +48,7 @@ bool MountEmpty(const std::string& path) {
 
 // Fills a directory of the node with what the machine has in it, but for sockets and devices.
 // `copies`: the user's small files become the node's, so that commands can change them.
-void Mirror(const fs::path& directory, bool copies = false) {
+void MirrorMachineDirectory(const fs::path& directory, bool copies = false) {
   constexpr off_t kLargestCopy = 256 << 10;
   std::error_code error;
   for (fs::directory_iterator at(kMachineRoot + directory.native(), error), end; at != end;
@@ -94,7 +94,7 @@ bool MakeDevices() {
   return true;
 }
 
-bool Follow(const Mount& row) {
+bool MakeMount(const Mount& row) {
   if (!row.is_own() && row.kind != Mount::kAlias && row.kind != Mount::kSharedLayer) return true;
   const fs::path path = row.path.view();
   MakeOwnDirectories(path.parent_path());
@@ -107,14 +107,14 @@ bool Follow(const Mount& row) {
   const std::string shared = kSharedRoot + ("/" + std::to_string(&row - TheConfig().mounts.data()));
   mkdir(shared.c_str(), 0755);
   if (!Bind(shared, path)) return false;
-  Mirror(path, /*copies=*/true);
+  MirrorMachineDirectory(path, /*copies=*/true);
   return true;
 }
 
 }  // namespace
 
 ErrorOr<void> SealMachine() {
-  if (!Restrict("/", kReadOnly | kNoSetuid))
+  if (!RestrictMounts("/", kReadOnly | kNoSetuid))
     return SystemError("making the machine's files read-only, which needs Linux 5.12");
   if (!MountEmpty("/run") || mkdir(kNewRoot, 0755) != 0 || mkdir(kSharedInSandbox, 0755) != 0)
     return SystemError("mounting a tmpfs on /run");
@@ -134,13 +134,13 @@ ErrorOr<void> EnterNodeRoot() {
   if (!MakeDevices()) return SystemError("making /dev");
   if (mkdir(kSharedRoot, 0755) != 0 || !Bind(machine + kSharedInSandbox, kSharedRoot) ||
       !MountEmpty(machine + "/dev") || !MountEmpty(machine + "/proc") ||
-      !MountEmpty(machine + "/run") || !Restrict(machine, kReadOnly | kNoDevices))
+      !MountEmpty(machine + "/run") || !RestrictMounts(machine, kReadOnly | kNoDevices))
     return SystemError("hiding the machine's devices");
-  Mirror("/");
+  MirrorMachineDirectory("/");
   // Backwards, because the table lists each directory before its parent.
   for (size_t left = kMostMounts; left > 0; --left) {
     const Mount& row = TheConfig().mounts[left - 1];
-    if (!Follow(row)) return SystemError("making " + std::string(row.path.view()));
+    if (!MakeMount(row)) return SystemError("making " + std::string(row.path.view()));
   }
   for (const char* const directory : {"/srv", "/var/cache", "/var/tmp"})
     MakeOwnDirectories(directory);
@@ -153,7 +153,7 @@ void MakeOwnDirectories(const fs::path& directory) {
   for (const fs::path& name : fs::weakly_canonical(directory, error).relative_path()) {
     path /= name;
     if (mkdir(path.c_str(), 0755) == 0 || IsOnOwnTmpfs(path)) continue;
-    if (umount2(path.c_str(), MNT_DETACH) == 0) Mirror(path);
+    if (umount2(path.c_str(), MNT_DETACH) == 0) MirrorMachineDirectory(path);
   }
 }
 
