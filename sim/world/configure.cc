@@ -27,7 +27,7 @@ bool Enters(const WorldSpec& spec) {
 bool HasDaemons(const WorldSpec& spec) { return spec.corosync || Enters<OwnInitEntry>(spec); }
 
 template <size_t kSize>
-void Put(std::string_view text, std::array<char, kSize>& to) {
+void CopyTruncated(std::string_view text, std::array<char, kSize>& to) {
   text.copy(to.data(), to.size() - 1);
 }
 
@@ -50,12 +50,12 @@ ErrorOr<void> PutCorosync(const CorosyncSetup& setup, const std::string& directo
   for (const ListedNode& node : setup.nodes) {
     const auto index = static_cast<size_t>(memory.nodes.count++);
     Machine& machine = memory.nodes.all.at(index);
-    Put(node.name, machine.name);
+    CopyTruncated(node.name, machine.name);
     machine.id = node.id;
     machine.addresses = std::min(static_cast<int>(node.addresses.size()), kMostAddresses);
     for (size_t i = 0; i < static_cast<size_t>(machine.addresses); ++i) {
       machine.ips[i] = node.addresses[i].ip;
-      Put(node.addresses[i].name, machine.names[i]);
+      CopyTruncated(node.addresses[i].name, machine.names[i]);
     }
     std::filesystem::path file = directory + "/" + std::to_string(index) + kConfigurationPath;
     if (auto written = WriteFile(file, setup.FileOf(index)); !written) return written;
@@ -143,7 +143,7 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   memory.adopted.is_plan_client = adopt != nullptr && adopt->is_plan_client;
   memory.snapshot.place = spec.snapshot.place;
   memory.snapshot.obstacle = SnapshotObstacle::kNeverThere;
-  Put(spec.snapshot.function, memory.snapshot.function);
+  CopyTruncated(spec.snapshot.function, memory.snapshot.function);
   return spec.corosync ? PutCorosync(*spec.corosync, host.directory, memory) : ErrorOr<void>();
 }
 

@@ -69,7 +69,7 @@ void ForEachUsed(std::span<char> part, Visit visit) {
 }
 
 // The number of what a fault's `nth` counts.
-int64_t Occurred(const Fault& fault, const CallCounts& counts) {
+int64_t CallsCountedBy(const Fault& fault, const CallCounts& counts) {
   using enum LibcCall;
   const auto of = [&](LibcCall call) { return counts[static_cast<size_t>(call)]; };
   if (fault.kind == FaultKind::kHostClockJump)
@@ -146,7 +146,7 @@ bool WorldSnapshot::IsEarlyFor(const Plan& plan) const {
     const int64_t first = fault.one_in > 0 ? 1 : std::max<int64_t>({fault.from, fault.nth, 1});
     if (!RowOf(fault.kind).OfHost()) return first > points_[static_cast<size_t>(fault.kind)];
     return std::ranges::all_of(counts_, [&](const auto& named) {
-      return named.first != fault.process || first > Occurred(fault, named.second);
+      return named.first != fault.process || first > CallsCountedBy(fault, named.second);
     });
   });
 }

@@ -86,7 +86,7 @@ ErrorOr<std::unique_ptr<World>> World::Start(std::shared_ptr<WorldHost> host, co
           .and_then([&] { return adopts ? MapKernel(facts.files.kernel) : ErrorOr<void>(); })
           .and_then([&] { return world->host_->Prepare(); })
           .and_then([&] { return world->MakeMemory(); })
-          .and_then([&] { return world->Fill(); })
+          .and_then([&] { return world->FillMemory(); })
           .and_then([&] { return std::visit(load, scenario); })
           .and_then([&] { return world->host_->Start(world->FirstProcess()); });
   if (!started) return Error(started.error());
@@ -113,7 +113,7 @@ ErrorOr<void> World::MakeMemory() {
   return {};
 }
 
-ErrorOr<void> World::Fill() {
+ErrorOr<void> World::FillMemory() {
   const CheckpointSpec& checkpoint = spec_.checkpoint;
   auto filled = checkpoint.from >= 0 ? LoadCheckpoint(checkpoint.from, host_->facts(), *memory_)
                                      : Configure(spec_, host_->facts(), *memory_);
@@ -278,7 +278,7 @@ std::string World::WhyNotBegun() const {
                         : "the service did not start, and so the program did not";
 }
 
-RunResult World::AtCheckpoint() {
+RunResult World::ResultAtCheckpoint() {
   const CheckpointState& state = memory_->checkpoint;
   const auto saved = state.saved ? FinishCheckpoint(host_->facts().directory, *memory_, memory_fd_)
                      : state.obstacle.empty() ? Error("a process has ended")
@@ -301,7 +301,8 @@ ErrorOr<RunResult> World::Conclude(const IsolatedEnd& end, bool late) {
   if (end.execution_error != 0) {
     return Error("cannot start " + host.files.kernel + ": " + std::strerror(end.execution_error));
   }
-  if (memory.end.how == WorldEnd::kCheckpoint || memory.checkpoint.restores) return AtCheckpoint();
+  if (memory.end.how == WorldEnd::kCheckpoint || memory.checkpoint.restores)
+    return ResultAtCheckpoint();
   if (memory.end.reason[0] != '\0') return Error(memory.end.reason.data());
   const bool by_itself = memory.end.how == WorldEnd::kNone;
   if (std::holds_alternative<OwnInitEntry>(spec_.entry)) {

@@ -26,7 +26,7 @@ std::string SuppressionsOption() {
 }
 
 // The options in this process's variable override the usual ones.
-std::string WithGiven(const std::string& name, const std::string& usual) {
+std::string SanitizerVariable(const std::string& name, const std::string& usual) {
   return name + "=" + usual + ":" + OwnVariable(name.c_str()) + ":log_path=stderr";
 }
 
@@ -34,9 +34,10 @@ std::string WithGiven(const std::string& name, const std::string& usual) {
 
 std::vector<std::string> VariablesOfBuild(const std::string& libraries, BuildUser user) {
   // ASan would refuse to come behind a preloaded library or by dlopen, and every corosync leaks.
-  std::string address = WithGiven("ASAN_OPTIONS", "verify_asan_link_order=0:detect_leaks=0");
+  std::string address =
+      SanitizerVariable("ASAN_OPTIONS", "verify_asan_link_order=0:detect_leaks=0");
   std::string undefined =
-      WithGiven("UBSAN_OPTIONS", user == BuildUser::kDaemon ? "" : SuppressionsOption());
+      SanitizerVariable("UBSAN_OPTIONS", user == BuildUser::kDaemon ? "" : SuppressionsOption());
   if (user == BuildUser::kWorker) {
     // Signals and stacks stay the worker's, and an allocation may fail as it does without ASan.
     const std::string common =

@@ -47,7 +47,7 @@ void AddDirectory(const std::string& directory, std::string& directories) {
   if (IsDirectory(directory)) AddListed(directories, directory, ":");
 }
 
-std::string Listed(std::span<const std::string_view> places, std::string_view behind) {
+std::string ListOfPlaces(std::span<const std::string_view> places, std::string_view behind) {
   std::string text;
   for (const std::string_view place : places) AddListed(text, std::string(place).append(behind));
   return text;
@@ -119,8 +119,8 @@ bool IsOfSystem(const std::string& library) {
                              [&](const char* begin) { return library.starts_with(begin); });
 }
 
-std::string PlacesOfDaemon() { return Listed(kDaemons, ""); }
-std::string PlacesOfLibrary() { return Listed(kLibraries, "/" + std::string(kLibrary)); }
+std::string PlacesOfDaemon() { return ListOfPlaces(kDaemons, ""); }
+std::string PlacesOfLibrary() { return ListOfPlaces(kLibraries, "/" + std::string(kLibrary)); }
 
 }  // namespace corosync
 }  // namespace cmapsim

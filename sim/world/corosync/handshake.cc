@@ -29,7 +29,7 @@ struct ResponseStart {
 static_assert(sizeof(Request) == 24 && sizeof(ResponseStart) == 32);
 constexpr int32_t kSharedMemory = 1;
 
-HandshakeResult Ask(int fd, int timeout_ms, Transport* transport) {
+HandshakeResult AskForConnection(int fd, int timeout_ms, Transport* transport) {
   const Request request;
   if (send(fd, &request, sizeof request, MSG_NOSIGNAL) != sizeof request) {
     return HandshakeResult::kRefused;
@@ -61,7 +61,7 @@ int ConnectTo(std::string_view service) {
 HandshakeResult Handshake(std::string_view service, int timeout_ms, Transport* transport) {
   const int fd = ConnectTo(service);
   if (fd < 0) return HandshakeResult::kNobody;
-  const HandshakeResult result = Ask(fd, timeout_ms, transport);
+  const HandshakeResult result = AskForConnection(fd, timeout_ms, transport);
   close(fd);
   return result;
 }

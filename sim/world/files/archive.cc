@@ -43,7 +43,7 @@ bool HasAttributes(const std::string& path) {
   return text.find("user.") != text.npos || text.find("system.") != text.npos;
 }
 
-ErrorOr<std::string> Archived(const std::string& path, std::string_view name) {
+ErrorOr<std::string> ArchiveEntryOf(const std::string& path, std::string_view name) {
   ArchivedFile file = {.status = {}, .name_size = name.size(), .pieces = 0};
   if (lstat(path.c_str(), &file.status) != 0) return SystemError(path);
   if (HasAttributes(path)) return Error(path + ": has extended attributes");
@@ -85,7 +85,7 @@ class ArchiveReader {
     return text;
   }
 
-  // Creates the file. GiveStatus sets its owner, mode and times later.
+  // Creates the file. RestoreStatus sets its owner, mode and times later.
   bool Make(const std::string& path, const ArchivedFile& file) {
     const mode_t kind = file.status.st_mode & S_IFMT;
     ArchivedPiece piece = {};
@@ -120,7 +120,7 @@ class ArchiveReader {
 };
 
 // Returns the inode that the file has now.
-std::optional<uint64_t> GiveStatus(const std::string& path, const struct stat& wanted) {
+std::optional<uint64_t> RestoreStatus(const std::string& path, const struct stat& wanted) {
   struct stat now = {};
   const std::array<timespec, 2> times = {wanted.st_atim, wanted.st_mtim};
   const bool is_given = lstat(path.c_str(), &now) == 0 &&
@@ -139,7 +139,7 @@ ErrorOr<void> WriteArchive(const std::string& directory, int archive) {
   for (std::filesystem::recursive_directory_iterator at(directory, error), end; !error && at != end;
        at.increment(error)) {
     const std::string& path = at->path();
-    const auto bytes = Archived(path, std::string_view(path).substr(directory.size()));
+    const auto bytes = ArchiveEntryOf(path, std::string_view(path).substr(directory.size()));
     if (!bytes) return Error(bytes.error());
     if ((size += bytes->size()) > kLargestCheckpoint) return Error(directory + ": is too large");
     if (!WriteAll(archive, *bytes)) return SystemError("writing an archive");
@@ -165,7 +165,7 @@ ErrorOr<NewInodes> ReadArchive(int archive, off_t at, const std::string& directo
   NewInodes inodes;
   // Go backwards, so that a directory gets its mode, which may forbid changes, after its files.
   for (auto file = made.rbegin(); file != made.rend(); ++file) {
-    const std::optional<uint64_t> inode = GiveStatus(file->first, file->second);
+    const std::optional<uint64_t> inode = RestoreStatus(file->first, file->second);
     if (!inode) return SystemError("restoring " + file->first);
     inodes[file->second.st_ino] = *inode;
   }

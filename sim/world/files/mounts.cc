@@ -71,7 +71,7 @@ void AddDevices(const ClusterEntry& cluster, Table& table) {
     table.Add(Mount::kDisk, cluster.disks[i], std::to_string(i));
 }
 
-void AddOwn(const WorldSpec& spec, Table& table) {
+void AddWorldsOwnMounts(const WorldSpec& spec, Table& table) {
   if (const auto* const cluster = std::get_if<ClusterEntry>(&spec.entry))
     AddDevices(*cluster, table);
   // Hide the files through which a program could restart the real machine or see its network.
@@ -115,7 +115,7 @@ ErrorOr<std::vector<Mount>> MountsOf(const WorldSpec& spec, const std::string& d
   const FileSpec& files = spec.files;
   const Mount::Kind usual = files.changes == FileSpec::kMachine ? Mount::kMachine : Mount::kLayer;
   Table table;
-  AddOwn(spec, table);
+  AddWorldsOwnMounts(spec, table);
   if (!files.coverage.empty()) table.AddOfUser(Mount::kMachine, files.coverage);
   if (usual == Mount::kLayer) {
     if (auto checked = CheckWritable(); !checked) return Error(checked.error());

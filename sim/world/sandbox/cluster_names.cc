@@ -29,7 +29,7 @@ std::optional<std::string> ServiceOf(std::string_view name) {
 }
 
 // The first component of `path` below `directory`; empty if `path` is not below it.
-std::string_view Below(std::string_view path, std::string_view directory) {
+std::string_view FirstComponentBelow(std::string_view path, std::string_view directory) {
   if (!path.starts_with(directory)) return {};
   path.remove_prefix(directory.size());
   if (!path.starts_with('/')) return {};
@@ -58,7 +58,7 @@ std::optional<std::string> ServiceOfSocketPath(std::string_view path) {
 bool IsLibqbFile(std::string_view path, std::string_view shm) {
   for (const std::string_view directory :
        {shm, std::string_view("/run"), std::string_view("/var/run")}) {
-    if (Below(path, directory).starts_with("qb-")) return true;
+    if (FirstComponentBelow(path, directory).starts_with("qb-")) return true;
   }
   return false;
 }

@@ -26,12 +26,12 @@ namespace {
 constexpr char kDone[] = ".";
 
 // Returns false if the other one is gone.
-bool Say(int link, const std::string& text) {
+bool SendText(int link, const std::string& text) {
   return TEMP_FAILURE_RETRY(send(link, text.data(), text.size(), MSG_NOSIGNAL)) >= 0;
 }
 
 // Empty: the other one is gone.
-std::string Hear(int link) {
+std::string ReceiveText(int link) {
   std::array<char, 1024> text;
   const ssize_t size = TEMP_FAILURE_RETRY(recv(link, text.data(), text.size(), 0));
   return size > 0 ? std::string(text.data(), static_cast<size_t>(size)) : std::string();
@@ -48,7 +48,7 @@ void KeepUntilEnd(pid_t child, pid_t caller, int link) {
       const pid_t ended = waitpid(-1, &status, WNOHANG);
       if (ended <= 0) break;
       if (ended != child) continue;
-      Say(link, std::to_string(status));
+      SendText(link, std::to_string(status));
       return;
     }
   }
@@ -64,7 +64,7 @@ void BecomeKeeper(SandboxPurpose purpose, NamespaceKind kind, int link) {
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   const pid_t caller = getppid();
   // This also notices a caller that died before the kernel was told to watch it.
-  if (!Say(link, std::to_string(OwnProcId())) || Hear(link) != kDone) _exit(1);
+  if (!SendText(link, std::to_string(OwnProcId())) || ReceiveText(link) != kDone) _exit(1);
   ErrorOr<void> ready = SetUpNamespaces(purpose, kind);
   // Signals of a terminal reach all processes in its foreground. The keeper must stay.
   sigset_t all;
@@ -86,18 +86,18 @@ void BecomeKeeper(SandboxPurpose purpose, NamespaceKind kind, int link) {
   prctl(PR_SET_NAME, "sandbox-keeper");
   setsid();
   link = KeepOnly(link);
-  Say(link, ready ? kDone : ready.error());
+  SendText(link, ready ? kDone : ready.error());
   if (ready) KeepUntilEnd(inside, caller, link);
   if (!HasOwnProcesses(kind)) EndOwnChildren();
   _exit(0);
 }
 
 ErrorOr<void> AwaitReady(SandboxPurpose purpose, const Sandbox& sandbox) {
-  const std::string proc_id = Hear(sandbox.link);
+  const std::string proc_id = ReceiveText(sandbox.link);
   if (!proc_id.empty() && HasOwnUsers(sandbox.namespaces)) {
     if (auto mapped = MapUsers(purpose, std::atoi(proc_id.c_str())); !mapped) return mapped;
   }
-  const std::string answer = Say(sandbox.link, kDone) ? Hear(sandbox.link) : "";
+  const std::string answer = SendText(sandbox.link, kDone) ? ReceiveText(sandbox.link) : "";
   if (answer == kDone) return {};
   return Error(answer.empty() ? "the process in them ended" : answer);
 }
@@ -149,7 +149,7 @@ ErrorOr<Sandbox> ForkUnderKeeper() {
 }
 
 int AwaitSandbox(const Sandbox& sandbox) {
-  const std::string status = Hear(sandbox.link);
+  const std::string status = ReceiveText(sandbox.link);
   close(sandbox.link);
   const int of_keeper = AwaitEnd(sandbox.keeper);
   return status.empty() ? of_keeper : std::atoi(status.c_str());  // empty: somebody killed it

@@ -54,7 +54,7 @@ ErrorOr<void> BringUpLoopback() {
 }
 
 // Returns this process's own map, with each id mapped to itself.
-std::string Identity(const char* own_map) {
+std::string IdentityMapOf(const char* own_map) {
   std::ifstream file(own_map);
   std::string text;
   for (std::string inside, outside, count; file >> inside >> outside >> count;) {
@@ -69,7 +69,7 @@ struct Kept {
 };
 
 // Keeps directories and programs, which a caller may name. Drops the shared memory of processes.
-std::vector<Kept> KeptIn(int shm) {
+std::vector<Kept> EntriesToKeepIn(int shm) {
   std::vector<Kept> kept;
   const int fd = openat(shm, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   const std::unique_ptr<DIR, int (*)(DIR*)> stream(fdopendir(fd), &closedir);
@@ -86,7 +86,7 @@ std::vector<Kept> KeptIn(int shm) {
 }
 
 // A file that cannot be kept is missing. A program that needs it gets an error of its own.
-void Keep(int shm, const Kept& kept) {
+void BindKeptEntry(int shm, const Kept& kept) {
   const std::string from = "/proc/self/fd/" + std::to_string(shm) + "/" + kept.name;
   const std::string to = std::string(kShm) + "/" + kept.name;
   if (kept.directory) {
@@ -103,10 +103,10 @@ void Keep(int shm, const Kept& kept) {
 ErrorOr<void> OwnSharedMemory() {
   const int shm = open(kShm, O_PATH | O_DIRECTORY | O_CLOEXEC);
   if (shm < 0) return {};  // then there is nothing to hide
-  const std::vector<Kept> kept = KeptIn(shm);
+  const std::vector<Kept> kept = EntriesToKeepIn(shm);
   ErrorOr<void> outcome = MountTmpfs(kShm, "mode=1777");
   if (outcome) {
-    for (const Kept& entry : kept) Keep(shm, entry);
+    for (const Kept& entry : kept) BindKeptEntry(shm, entry);
   }
   close(shm);
   return outcome;
@@ -182,8 +182,8 @@ ErrorOr<void> MapUsers(SandboxPurpose purpose, pid_t proc_id) {
   const auto own = [of_program](unsigned id) {
     return std::to_string(of_program ? id : 0) + " " + std::to_string(id) + " 1";
   };
-  if (of_program && WriteOfProcess(proc_id, "uid_map", Identity("/proc/self/uid_map"))) {
-    if (WriteOfProcess(proc_id, "gid_map", Identity("/proc/self/gid_map"))) return {};
+  if (of_program && WriteOfProcess(proc_id, "uid_map", IdentityMapOf("/proc/self/uid_map"))) {
+    if (WriteOfProcess(proc_id, "gid_map", IdentityMapOf("/proc/self/gid_map"))) return {};
   } else if (auto done = WriteOfProcess(proc_id, "uid_map", own(geteuid())); !done) {
     return done;
   }

@@ -55,7 +55,7 @@ bool OneHasEnded(std::deque<Node>& nodes) {
     if (pid <= 0) return false;
     const Node* const node = NodeOfCorosync(nodes, pid, status);
     if (node == nullptr) continue;
-    TellEnd(*node, /*with_log=*/true);
+    PrintEndOfDaemon(*node, /*with_log=*/true);
     return true;
   }
 }
@@ -111,7 +111,7 @@ void StartDaemon(Node& node) {
   close(log);
 }
 
-void TellEnd(const Node& node, bool with_log) {
+void PrintEndOfDaemon(const Node& node, bool with_log) {
   Say(std::string("corosync on ") + node.machine().name.data() + " ended with " +
       EndOf(node.corosync().status()));
   if (with_log) ShowLog(node.index());

@@ -14,7 +14,7 @@ inline namespace init {
 // Starts the node's corosync with the shim preloaded, logging to a file of the node.
 void StartDaemon(Node& node);
 // Prints how the daemon of a node has ended, and with `with_log` the last lines of its log.
-void TellEnd(const Node& node, bool with_log);
+void PrintEndOfDaemon(const Node& node, bool with_log);
 
 // Starts the daemons and runs the plan. `ready` is as for AwaitPlan, `input` as for ServiceTrace.
 // Returns an exit status only if the daemons do not get ready, after printing why.

@@ -30,7 +30,7 @@ namespace {
 
 using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the writing one
 
-[[noreturn]] void Serve(int ready, int input) {
+[[noreturn]] void ServeSimulated(int ready, int input) {
   prctl(PR_SET_NAME, "cmapsim-leader");
   setsid();
   RunningThread().of_init = false;  // from here on this process is the service
@@ -83,7 +83,7 @@ pid_t StartService(const Pipe& input) {
   if (service == 0) {
     if (HasCorosync()) ExecuteCorosync(ready[1], input[1]);
     close(input[0]);
-    Serve(ready[1], input[1]);
+    ServeSimulated(ready[1], input[1]);
   }
   close(ready[1]);
   char word = 0;
@@ -92,7 +92,7 @@ pid_t StartService(const Pipe& input) {
   return is_ready ? service : -1;
 }
 
-[[noreturn]] void Become(char** words, const Pipe& input) {
+[[noreturn]] void BecomeProgram(char** words, const Pipe& input) {
   // A group of its own: signals to the program's group do not reach the service.
   setpgid(0, 0);
   RunningThread().of_program = true;
@@ -132,7 +132,7 @@ int RunWithProgram(char** words) {
   TheInit().program_start = TheClock().now;
   if (TheAdopted().expected) CallKernel(kOpenGate);
   const pid_t program = TheAdopted().expected ? AdoptProcess() : fork();
-  if (program == 0) Become(words, input);
+  if (program == 0) BecomeProgram(words, input);
   close(input[0]);
   TheInit().program = program;
   for (pid_t ended = 0;

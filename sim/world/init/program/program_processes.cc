@@ -18,7 +18,7 @@ inline namespace init {
 namespace {
 
 // The names of the program's living processes, by pid.
-std::map<int, std::string> Alive() {
+std::map<int, std::string> LivingProcesses() {
   std::map<int, std::string> alive;
   for (const Thread& thread : UsedThreads()) {
     if (thread.state == State::kFree || !thread.of_program) continue;
@@ -37,7 +37,7 @@ void TraceProcesses() {
   line.Follow();
   const Nanos now = TheEnd().closing != WorldEnd::kNone ? TheEnd().closed_at : TheClock().now;
   line.Begin(now - TheInit().program_start, '|').Word("processes");
-  const std::map<int, std::string> alive = Alive();
+  const std::map<int, std::string> alive = LivingProcesses();
   std::string names;
   for (const auto& [number, name] : alive) names += (names.empty() ? "" : ",") + name;
   line.Field("first", alive.contains(TheInit().program) ? 1 : 0).Field("signs", TheProgram().signs);
@@ -47,8 +47,8 @@ void TraceProcesses() {
   line.End();
 }
 
-pid_t Receiver() {
-  const std::map<int, std::string> alive = Alive();
+pid_t SignalReceiver() {
+  const std::map<int, std::string> alive = LivingProcesses();
   return alive.empty() ? 0 : alive.begin()->first;
 }
 
@@ -60,7 +60,7 @@ void AwaitOthers() {
   const Nanos until = std::min(std::max(signal_ns, TheClock().now) + kGrace,
                                TheInit().program_start + TheScheduler().until - kPause);
   while (signal_ns != 0 && TheEnd().closing == WorldEnd::kNone && TheClock().now < until &&
-         Receiver() != 0) {
+         SignalReceiver() != 0) {
     Sleep(kPause);
     while (waitpid(-1, nullptr, WNOHANG) > 0) {
     }

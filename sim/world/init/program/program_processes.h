@@ -2,7 +2,7 @@
 // daemon that has children, or whose first process exits.
 //
 //   TraceProcesses();                  // "| processes first=1 signs=0 worked=5000 alive=sbd,sbd"
-//   kill(Receiver(), SIGTERM);
+//   kill(SignalReceiver(), SIGTERM);
 #pragma once
 
 #include <sys/types.h>
@@ -15,7 +15,7 @@ void TraceProcesses();
 
 // The process that gets the plan's signals: the program's first process, or after its end the
 // oldest one. 0: none is left.
-[[nodiscard]] pid_t Receiver();
+[[nodiscard]] pid_t SignalReceiver();
 
 // Called when the program's first process has ended. If the plan sends a signal, waits for the
 // other processes until some seconds after it. Then traces those that are left.

@@ -45,7 +45,7 @@ cs_error_t ReloadAll(const std::deque<Node>& nodes, const Step& reload) {
   return result == CS_OK && has_device ? CorosyncClient::RegisterDevice() : result;
 }
 
-bool Receive(int fd, void* bytes, size_t size) {
+bool ReceiveExactly(int fd, void* bytes, size_t size) {
   return recv(fd, bytes, size, MSG_WAITALL) == static_cast<ssize_t>(size);
 }
 
@@ -81,7 +81,7 @@ void ProgramSteps::Begin() {
       later.push_back(i);
       continue;
     }
-    Take(static_cast<int64_t>(i));
+    TakeStep(static_cast<int64_t>(i));
     AwaitEffect(step);
   }
   TheInit().program_start = TheClock().now;
@@ -97,9 +97,9 @@ void ProgramSteps::Run() {
   for (;;) {
     while (const auto due = scheduler_.PopDue(TheClock().now)) {
       if (TheEnd().closing != WorldEnd::kNone) continue;
-      if (due->kind == kStep) Take(due->a);
-      if (due->kind == kStart) Act(ServiceAction::kStart, first_);
-      if (due->kind == kContinue) Act(ServiceAction::kContinue, first_);
+      if (due->kind == kStep) TakeStep(due->a);
+      if (due->kind == kStart) ApplyToDaemon(ServiceAction::kStart, first_);
+      if (due->kind == kContinue) ApplyToDaemon(ServiceAction::kContinue, first_);
     }
     const auto next_ns = scheduler_.NextTime();
     const Nanos wait_ns = next_ns ? std::max<Nanos>(*next_ns - TheClock().now, 0) : 0;
@@ -118,15 +118,15 @@ void ProgramSteps::Run() {
   }
 }
 
-void ProgramSteps::Take(int64_t index) {
+void ProgramSteps::TakeStep(int64_t index) {
   const Step& step = plan_.steps[static_cast<size_t>(index)];
   if (IsPeerStep(step)) return AskPeers(index);
   AwaitPeers(1);  // steps keep their order, but a daemon that is stopped does not answer
   trace_.OnStep(step, "CS_OK");
   if (step.op == Op::kService || step.op == Op::kSignal) TraceProcesses();
-  if (step.op == Op::kService) return Act(step.action, first_);
+  if (step.op == Op::kService) return ApplyToDaemon(step.action, first_);
   if (step.op == Op::kSignal) {
-    if (const pid_t receiver = Receiver(); receiver != 0) kill(receiver, step.signal);
+    if (const pid_t receiver = SignalReceiver(); receiver != 0) kill(receiver, step.signal);
     return;
   }
   if (step.op == Op::kSync) {
@@ -137,7 +137,7 @@ void ProgramSteps::Take(int64_t index) {
   if (step.op != Op::kMember) return trace_.Reach(step);
   for (Node& node : nodes_) {
     if (node.machine().id == step.node)
-      Act(step.joined ? ServiceAction::kStart : ServiceAction::kKill, node);
+      ApplyToDaemon(step.joined ? ServiceAction::kStart : ServiceAction::kKill, node);
   }
 }
 
@@ -164,21 +164,21 @@ void ProgramSteps::AwaitEffect(const Step& step) {
   Sleep(kSecond);
 }
 
-void ProgramSteps::Act(ServiceAction action, Node& node) {
+void ProgramSteps::ApplyToDaemon(ServiceAction action, Node& node) {
   const bool starts = action == ServiceAction::kStart;
   if (node.corosync().running() == starts) return;
   starts ? StartDaemon(node) : node.corosync().Apply(action);
   if (&node != &first_) return;
   // A stop is traced by LookAtDaemons, when waitpid reports it.
-  if (action == ServiceAction::kKill) Tell("dies");
-  if (action == ServiceAction::kContinue) Tell("continues");
+  if (action == ServiceAction::kKill) TraceDaemonChange("dies");
+  if (action == ServiceAction::kContinue) TraceDaemonChange("continues");
   if (!starts) return;
-  Tell("starts");
+  TraceDaemonChange("starts");
   state_.prepares = !FirstKeys(plan_).empty() || !plan_.removed_keys.empty();
   if (state_.prepares) AskPeers(kFirstKeys);
 }
 
-void ProgramSteps::Tell(std::string_view word) {
+void ProgramSteps::TraceDaemonChange(std::string_view word) {
   if (TraceWriter* const line = trace_.OfCorosync(word)) line->End();
 }
 
@@ -191,7 +191,7 @@ void ProgramSteps::LookAtDaemons() {
     if (node == nullptr) continue;
     const bool by_fault = node == &first_ && std::exchange(state_.raised, false);
     const bool stops = WIFSTOPPED(status);
-    if (node == &first_) Tell(stops ? "stops" : "dies");
+    if (node == &first_) TraceDaemonChange(stops ? "stops" : "dies");
     if (by_fault) {
       server::PersistentCounters& lasting = state_.lasting;
       const Nanos after_ns = stops ? lasting.continue_after_ns : lasting.restart_after_ns;
@@ -206,7 +206,7 @@ void ProgramSteps::LookAtDaemons() {
 void ProgramSteps::NoteEnd(const Node& node) {
   const int status = node.corosync().status();
   const bool crashed = WIFSIGNALED(status) ? WTERMSIG(status) != SIGKILL : WEXITSTATUS(status) != 0;
-  TellEnd(node, crashed);
+  PrintEndOfDaemon(node, crashed);
   if (!crashed) return;
   const std::string how = WIFSIGNALED(status) ? SignalName(WTERMSIG(status))
                                               : "status " + std::to_string(WEXITSTATUS(status));
@@ -287,14 +287,15 @@ void ProgramSteps::ReadRequest() {
   char zero = 0;
   uint32_t size = 0;
   int64_t number = 0;
-  if (Receive(asker, &zero, 1) && Receive(asker, &size, sizeof size) && size > sizeof number &&
-      Receive(asker, &number, sizeof number)) {
+  if (ReceiveExactly(asker, &zero, 1) && ReceiveExactly(asker, &size, sizeof size) &&
+      size > sizeof number && ReceiveExactly(asker, &number, sizeof number)) {
     std::string bytes(size - sizeof number, '\0');
-    auto plan = Receive(asker, bytes.data(), bytes.size()) ? DecodePlan(bytes) : std::nullopt;
+    auto plan =
+        ReceiveExactly(asker, bytes.data(), bytes.size()) ? DecodePlan(bytes) : std::nullopt;
     std::string answer = "error: the request has no step";
     if (plan && !plan->steps.empty()) {
       plan->steps.front().id = static_cast<int32_t>(number);
-      answer = Handle(plan->steps.front());
+      answer = AnswerRequest(plan->steps.front());
     }
     answer += '\n';
     send(asker, answer.data(), answer.size(), MSG_NOSIGNAL);
@@ -302,11 +303,11 @@ void ProgramSteps::ReadRequest() {
   close(asker);
 }
 
-std::string ProgramSteps::Handle(const Step& step) {
+std::string ProgramSteps::AnswerRequest(const Step& step) {
   if (step.op == Op::kService) {
     trace_.OnStep(step, "CS_OK");
     const bool was_dead = !first_.corosync().running();
-    Act(step.action, first_);
+    ApplyToDaemon(step.action, first_);
     if (was_dead &&
         first_.corosync().running()) {  // the program may connect when it has the answer
       of_adopted_.Disconnect();

@@ -36,10 +36,10 @@ class ProgramSteps {
   enum Due : uint32_t { kStep, kStart, kContinue };
   static constexpr int64_t kFirstKeys = -1;  // for the peers, in place of a step's index
 
-  void Take(int64_t step);
+  void TakeStep(int64_t step);
   void AwaitEffect(const Step& step);
-  void Act(ServiceAction action, Node& node);
-  void Tell(std::string_view word);
+  void ApplyToDaemon(ServiceAction action, Node& node);
+  void TraceDaemonChange(std::string_view word);
   void LookAtDaemons();
   static void NoteEnd(const Node& node);
   void StoreKeysOfDaemon();
@@ -47,7 +47,7 @@ class ProgramSteps {
   // The requests of an adopted process (sim/service/server/planned_service.h).
   void ListenForRequests();
   void ReadRequest();
-  [[nodiscard]] std::string Handle(const Step& step);
+  [[nodiscard]] std::string AnswerRequest(const Step& step);
 
   // The peers run in a thread of their own, because their requests block on a stopped daemon.
   void AskPeers(int64_t step);

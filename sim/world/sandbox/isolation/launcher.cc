@@ -129,14 +129,14 @@ class Launcher {
                                        {starting_, POLLIN, 0},
                                        {supervisor_.listener(), POLLIN, 0}}};
       if (poll(polled.data(), polled.size(), -1) < 0) continue;
-      if (polled[2].revents != 0) HearStarting();
+      if (polled[2].revents != 0) ReadStartingReports();
       if ((polled[3].revents & POLLIN) != 0) {
         if (!supervisor_.Serve()) supervisor_.Release();
       } else if (polled[3].revents != 0) {
         supervisor_.Release();  // no process is left that could call; the record stays
       }
       if (polled[1].revents != 0) Reap();
-      if (polled[0].revents != 0 && !Obey()) return;
+      if (polled[0].revents != 0 && !HandleRequest()) return;
     }
   }
 
@@ -168,7 +168,7 @@ class Launcher {
   }
 
   // Returns false if the command is gone.
-  bool Obey() {
+  bool HandleRequest() {
     Message message;
     if (!ReceiveMessage(control_, message)) return false;
     const auto request = message.As<LauncherRequest>();
@@ -183,7 +183,8 @@ class Launcher {
     lseek(descriptors[0], 0, SEEK_SET);
     const std::string words = ReadAll(descriptors[0]).value_or("");
     close(descriptors[0]);
-    for (uint32_t i = 0; i < request.count; ++i) Lend(descriptors[i + 1], request.numbers[i]);
+    for (uint32_t i = 0; i < request.count; ++i)
+      LendDescriptor(descriptors[i + 1], request.numbers[i]);
     execution_error_ = 0;
     std::string_view rest = words;
     const std::vector<std::string> path = TakeWords(rest, 1);
@@ -196,7 +197,7 @@ class Launcher {
     if (program_ == 0) {
       Execute(path[0].c_str(), Pointers(arguments).data(), Pointers(variables).data());
     }
-    if (program_ < 0) SayEnded(127 << 8, errno);
+    if (program_ < 0) ReportEnd(127 << 8, errno);
   }
 
   [[noreturn]] void Execute(const char* path, char* const* arguments, char* const* variables) {
@@ -210,19 +211,19 @@ class Launcher {
       starting.listener = InstallCallFilter(options_.call_filter);
       if (starting.listener < 0) starting.error = errno;
     }
-    Say(starting);
+    ReportStarting(starting);
     if (starting.error != 0 && options_.filter_needed) _exit(127);
     execve(path, arguments, variables);
     starting = {.executes = false, .listener = -1, .error = errno};
-    Say(starting);
+    ReportStarting(starting);
     _exit(127);
   }
 
-  void Say(const Starting& starting) const {
+  void ReportStarting(const Starting& starting) const {
     if (write(starting_write_, &starting, sizeof starting) < 0) _exit(126);
   }
 
-  void HearStarting() {
+  void ReadStartingReports() {
     Starting starting = {};
     while (read(starting_, &starting, sizeof starting) == sizeof starting) {
       if (!starting.executes) {
@@ -240,11 +241,11 @@ class Launcher {
     int status = 0;
     for (pid_t ended = 0; (ended = waitpid(-1, &status, WNOHANG)) > 0;) {
       if (ended != program_) continue;  // an orphan
-      HearStarting();
+      ReadStartingReports();
       EndCompanion();
       EndAll();
       program_ = -1;
-      SayEnded(status, execution_error_);
+      ReportEnd(status, execution_error_);
       return;
     }
   }
@@ -263,9 +264,9 @@ class Launcher {
     close(pidfd);
   }
 
-  void SayEnded(int status, int error) {
+  void ReportEnd(int status, int error) {
     supervisor_.Release();
-    Return();
+    RestoreDescriptors();
     const IsolationRecord& record = supervisor_.record();
     std::string text;
     for (const std::string& sentence : record.Sentences()) text += sentence + "\n";
@@ -274,14 +275,14 @@ class Launcher {
   }
 
   // Until the end of the run, the descriptor has the number under which the program expects it.
-  void Lend(int fd, int number) {
+  void LendDescriptor(int fd, int number) {
     const int kept = fcntl(number, F_DUPFD_CLOEXEC, kHigh);
     lent_.emplace_back(number, kept);
     dup2(fd, number);
     close(fd);
   }
 
-  void Return() {
+  void RestoreDescriptors() {
     for (const auto& [number, kept] : lent_) {
       if (kept >= 0) {
         dup2(kept, number);
