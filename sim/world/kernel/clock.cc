@@ -52,7 +52,7 @@ bool IsPending(const Timer& timer) {
   return ((digit <= '9' ? digit - '0' : digit - 'a' + 10) >> (signal - 1) % 4 & 1) != 0;
 }
 
-void Send(const Timer& timer) {
+void SendTimerSignal(const Timer& timer) {
   BlockSignalsNow();
   siginfo_t information = {};
   information.si_code = SI_TIMER;
@@ -97,7 +97,7 @@ int GetCpu(unsigned* cpu, unsigned* node, void* /*unused*/) {
   return 0;
 }
 
-uint64_t OwnFunction(std::string_view name) {
+uint64_t ReplacementInVdso(std::string_view name) {
   if (name == "__vdso_clock_gettime") return reinterpret_cast<uint64_t>(&ClockGettime);
   if (name == "__vdso_gettimeofday") return reinterpret_cast<uint64_t>(&Gettimeofday);
   if (name == "__vdso_time") return reinterpret_cast<uint64_t>(&Time);
@@ -206,7 +206,7 @@ void FireTimers() {
     }
     const bool pending = timer.rang && timer.signal > 0 && IsPending(timer);
     timer.rang = true;
-    if (!pending && timer.signal > 0) Send(timer);
+    if (!pending && timer.signal > 0) SendTimerSignal(timer);
     timer.interval == 0 ? FreeTimer(timer) : BeginNextPeriod(timer, TheClock().now, pending);
   }
 }
@@ -328,7 +328,7 @@ uint64_t CopyVdso(const char* vdso, uint64_t copy) {
   // The string table follows the symbol table, and so marks its end.
   for (; symbol != nullptr && reinterpret_cast<char*>(symbol + 1) <= names; ++symbol) {
     char* const name = names + symbol->st_name;
-    const uint64_t own = OwnFunction(name);
+    const uint64_t own = ReplacementInVdso(name);
     // Hide clock_getres and getrandom, so that the C library makes system calls for them.
     if (std::string_view(name).find("getr") != std::string_view::npos) *name = '-';
     if (own == 0 || symbol->st_value == 0) continue;

@@ -10,7 +10,7 @@ inline namespace kernel {
 namespace {
 
 // The thread whose wait explains the end: the program's first, unless it waits for a child.
-int Explains(int noticed) {
+int ThreadThatExplainsEnd(int noticed) {
   int found = -1;
   for (const Thread& thread : UsedThreads()) {
     if (!thread.of_program || thread.state == State::kFree) continue;
@@ -26,7 +26,7 @@ int Explains(int noticed) {
 }  // namespace
 
 void BeginClosing(WorldEnd end, int thread) {
-  const int subject = end == WorldEnd::kCalls ? thread : Explains(thread);
+  const int subject = end == WorldEnd::kCalls ? thread : ThreadThatExplainsEnd(thread);
   StopAtEnd(subject);
   const Nanos grace = TheScheduler().policy.grace_ns;
   if (TheEnd().closing != WorldEnd::kNone || grace == 0) EndWorld(end, thread);

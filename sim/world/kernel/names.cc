@@ -25,14 +25,14 @@ std::string_view OwnDirectory() { return TheConfig().directory.c_str(); }
 
 // The prefix of abstract socket names. It differs by world and node, which keeps them apart.
 constexpr size_t kMarkSize = 8;
-Text<kMarkSize + 1> Mark() {
+Text<kMarkSize + 1> AbstractNamePrefix() {
   constexpr int kFirst = 'a';
   const auto node = static_cast<char>(kFirst + Me().node);
   Text<kMarkSize + 1> mark({&node, 1});
   return mark << OwnDirectory().substr(OwnDirectory().size() - kMarkSize + 1);
 }
 
-bool IsRemembered(uint64_t file) {
+bool WasBoundInWorld(uint64_t file) {
   const auto& files = TheFiles().socket_files;
   return std::find(files.begin(), files.end(), file) != files.end();
 }
@@ -120,7 +120,7 @@ long LinuxSocketName(const void* address, socklen_t size, SocketName& name) {
     local.sun_path[path.size()] = '\0';
     name.size = static_cast<socklen_t>(kBegin + path.size() + 1);
     const uint64_t file = SocketFileOf(name);
-    return file == 0 || IsRemembered(file) ? 0 : -ECONNREFUSED;
+    return file == 0 || WasBoundInWorld(file) ? 0 : -ECONNREFUSED;
   }
   // libqb pads abstract names with zeros to the full length, so the mark takes space from those.
   const size_t length = size - kBegin;
@@ -128,7 +128,7 @@ long LinuxSocketName(const void* address, socklen_t size, SocketName& name) {
   const size_t used = std::max<size_t>(given.find_last_not_of('\0') + 1, 1);
   if (used + kMarkSize > sizeof local.sun_path) return -ENAMETOOLONG;
   std::memmove(local.sun_path + 1 + kMarkSize, local.sun_path + 1, used - 1);
-  std::memcpy(local.sun_path + 1, Mark().c_str(), kMarkSize);
+  std::memcpy(local.sun_path + 1, AbstractNamePrefix().c_str(), kMarkSize);
   name.size = static_cast<socklen_t>(std::min(size + kMarkSize, sizeof local));
   return 0;
 }
@@ -146,7 +146,8 @@ void ProgramsSocketName(void* address, socklen_t* size, socklen_t capacity) {
     *size = static_cast<socklen_t>(kBegin + static_cast<size_t>(now) + 1);
     return;
   }
-  if (!std::string_view(local.sun_path + 1, length - 1).starts_with(Mark().view())) return;
+  if (!std::string_view(local.sun_path + 1, length - 1).starts_with(AbstractNamePrefix().view()))
+    return;
   std::memmove(local.sun_path + 1, local.sun_path + 1 + kMarkSize, length - 1 - kMarkSize);
   std::memset(local.sun_path + length - kMarkSize, 0, kMarkSize);
   if (length < sizeof local.sun_path) *size -= kMarkSize;

@@ -55,7 +55,7 @@ void AwaitExitingThread() {
   if (leaving == PendingExit::kProcessEnds) return AwaitEndOf(pid);
   if (leaving == PendingExit::kProcessStops) return AwaitSuspensionOf(pid);
   // The first thread of a process stays as a zombie until the others have ended.
-  while (tid == pid ? !IsOver(pid, tid) : Syscall(SYS_tgkill, pid, tid, 0) == 0) {
+  while (tid == pid ? !HasThreadEnded(pid, tid) : Syscall(SYS_tgkill, pid, tid, 0) == 0) {
     Syscall(SYS_sched_yield);
   }
 }
@@ -132,7 +132,7 @@ void WakeForIoSignal(Thread& thread) {
   if (thread.state == State::kWaits && thread.awaits != kNothing) MarkForPoll(thread);
 }
 
-int Close(WorldEnd end, int from) {
+int CloseWorld(WorldEnd end, int from) {
   BeginClosing(end, from);
   return NextToClose();
 }
@@ -161,7 +161,7 @@ int NextWaitingForOutside(int from, bool brief) {
 int NextBefore(Nanos instant, int from) {
   if (instant == kNever) {
     const int next = NextWaitingForOutside(from, /*brief=*/false);
-    return next >= 0 ? next : Close(WorldEnd::kDeadlock, from);
+    return next >= 0 ? next : CloseWorld(WorldEnd::kDeadlock, from);
   }
   const auto holds = [](const Thread& thread) { return AwaitsOutside(thread, kHoldsTime); };
   const bool is_held = TheFiles().channel_count > 0 && instant > TheClock().now &&
@@ -169,7 +169,7 @@ int NextBefore(Nanos instant, int from) {
   return is_held ? NextWaitingForOutside(from, /*brief=*/true) : -1;
 }
 
-void MoveTo(Nanos instant) {
+void AdvanceTimeTo(Nanos instant) {
   if (instant <= TheClock().now) return;
   if (StopsAtCalls()) StopBeforeTime(instant);
   const timespec difference = ToTimespec(instant - TheClock().now);
@@ -180,7 +180,7 @@ void MoveTo(Nanos instant) {
 }
 
 // Advances time after many calls at one instant (SchedulingPolicy::charges_busy_threads).
-void MoveForCalls() {
+void AdvanceTimeForCalls() {
   constexpr uint64_t kMostCalls = 10'000;  // 10 ms at the default cost; traces depend on it
   if (!TheScheduler().policy.charges_busy_threads || TheInit().program == 0 ||
       TheScheduler().calls - TheScheduler().calls_at_move < kMostCalls) {
@@ -216,7 +216,7 @@ int NextOfService() {
 // The next thread that can run after `from`, in the order of their indices. Moves time if it must.
 int Next(int from) {
   if (IsClosing()) return NextToClose();
-  MoveForCalls();
+  AdvanceTimeForCalls();
   if (TheScheduler().policy.service_runs_first) {
     int& ran_last = TheAdopted().ran_last;
     if (Me().of_program) ran_last = from;
@@ -235,10 +235,10 @@ int Next(int from) {
         TheInit().program == 0 ? kNever : since + std::min(TheScheduler().until, kNever - since);
     if (const int next = NextBefore(std::min(timer, due), from); next >= 0) return next;
     if (std::min(timer, due) > until) {
-      MoveTo(until);
-      return Close(WorldEnd::kUntil, from);
+      AdvanceTimeTo(until);
+      return CloseWorld(WorldEnd::kUntil, from);
     }
-    MoveTo(std::min(timer, due));
+    AdvanceTimeTo(std::min(timer, due));
     if (timer <= due || NextTimer() <= due) {
       FireTimers();
       DeliverDueNetworkEvents();
@@ -269,7 +269,7 @@ void GiveTurn(int to) {
 // Prefers a pidfd: /proc may be that of another pid namespace, where all our processes seem gone.
 bool HasEnded(int pid) {
   const long fd = Syscall(SYS_pidfd_open, pid, 0);
-  if (fd < 0) return fd == -ESRCH || (fd != -EMFILE && IsOver(pid, pid));
+  if (fd < 0) return fd == -ESRCH || (fd != -EMFILE && HasThreadEnded(pid, pid));
   pollfd end = {static_cast<int>(fd), POLLIN, 0};
   const bool has_ended = Syscall(SYS_poll, &end, 1, 0) == 1;
   Syscall(SYS_close, fd);
@@ -277,14 +277,14 @@ bool HasEnded(int pid) {
 }
 
 // Takes the turn if the process that has it was killed from outside. Returns whether it did.
-bool TakeFromTheDead() {
+bool TakeTurnFromKilled() {
   int turn = std::atomic_ref<int>(TheScheduler().running).load();
   const int pid = ThreadAt(turn).pid;
   if (turn == Own().index || pid == 0 || !HasEnded(pid)) return false;
   if (!std::atomic_ref<int>(TheScheduler().running).compare_exchange_strong(turn, Own().index))
     return false;
   TheScheduler().lost_process = true;
-  Forget(pid);
+  FreeThreadsAndTimers(pid);
   ++TheScheduler().signals;
   Wake(kAnything);
   return true;
@@ -326,7 +326,7 @@ void Sleep(void (*before)()) {
     } else if (go != 0) {
       HandleRequest(go);
     } else if (SleepOnGo(timeout) == -ETIMEDOUT && me.go == 0) {
-      if (TakeFromTheDead()) break;
+      if (TakeTurnFromKilled()) break;
       if (watches) WatchProcessor(calls, since);
     }
   }
@@ -352,7 +352,7 @@ uint64_t StackForSleep() {
 
 }  // namespace
 
-bool IsOver(int pid, int tid) {
+bool HasThreadEnded(int pid, int tid) {
   const char state = StateOf(pid, tid);
   return state == 'Z' || state == 'X';
 }
@@ -407,7 +407,7 @@ bool AskAndAwait(Thread& thread, uint32_t request) {
   const timespec patience = ToTimespec(100 * kMillisecond);
   while (thread.go != 0) {
     if (Syscall(SYS_futex, &thread.go, FUTEX_WAIT, request, &patience) == -ETIMEDOUT &&
-        IsOver(thread.pid, thread.tid)) {
+        HasThreadEnded(thread.pid, thread.tid)) {
       return false;
     }
   }
@@ -502,7 +502,7 @@ void ResumeVforkParent(Thread& borrower) {
   if (lender.state == State::kLends) ChangeState(lender, State::kReady);
 }
 
-void Forget(int pid) {
+void FreeThreadsAndTimers(int pid) {
   // The first process gets no SIGCHLD for an adopted one, which is not its child. So end its wait.
   if (pid == TheAdopted().pid) TheAdopted().ended = TheScheduler().threads[0].closes = true;
   for (int i = 0; i < TheScheduler().top; ++i) {
@@ -517,10 +517,10 @@ void Forget(int pid) {
   }
 }
 
-void Leave(bool process, int status) {
+void PassTurnForExit(bool process, int status) {
   Thread& me = Me();
   if (process) StopBeforeExit(status);
-  if (me.process != TheInit().program) KeepPeaks();  // for its parent
+  if (me.process != TheInit().program) MeasurePeaksIfGrown();  // for its parent
   const bool parked = process ? Park(status) : ParkThread();
   ChangeState(me, State::kFree);
   ResumeVforkParent(me);
@@ -534,7 +534,7 @@ void Leave(bool process, int status) {
   TheScheduler().leaving_pid = me.pid;
   TheScheduler().leaving_tid = me.tid;
   if (process) {
-    Forget(me.pid);
+    FreeThreadsAndTimers(me.pid);
     NoteClosedDescriptors(me.node);
     Wake(kAnything);
   } else {
@@ -560,7 +560,7 @@ void AwaitEndOf(int pid) {
     }
     Syscall(SYS_close, fd);
   } else {
-    while (!IsOver(pid, pid)) Syscall(SYS_sched_yield);
+    while (!HasThreadEnded(pid, pid)) Syscall(SYS_sched_yield);
   }
   // Linux notifies the parent and reparents orphans under a lock. waitid returns only after that.
   siginfo_t information;

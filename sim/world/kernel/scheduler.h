@@ -139,13 +139,13 @@ void Wake(uint32_t awaited);
 void WakeOn(int node, uint32_t awaited);
 // Passes the turn for good: this thread, or its whole process, makes no more call but the one that
 // ends it. The next thread waits until it is gone. `status`: the process's, as from wait.
-void Leave(bool process, int status);
+void PassTurnForExit(bool process, int status);
 // If `borrower` is a child of vfork(2), lets its parent run again.
 void ResumeVforkParent(Thread& borrower);
 // Marks the threads of a process as free, and its timers.
-void Forget(int pid);
+void FreeThreadsAndTimers(int pid);
 // Whether Linux has ended this thread.
-[[nodiscard]] bool IsOver(int pid, int tid);
+[[nodiscard]] bool HasThreadEnded(int pid, int tid);
 // Returns when Linux has ended the process, and its parent knows it.
 void AwaitEndOf(int pid);
 // Marks the threads of a process as stopped by this signal. 0 lets them run again, for SIGCONT.

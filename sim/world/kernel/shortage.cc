@@ -31,12 +31,12 @@ uint64_t SoftLimit(int resource) {
 
 uint64_t MachineLimit(int resource) { return TheProcesses().limits[static_cast<size_t>(resource)]; }
 bool IsLowered(int resource) { return SoftLimit(resource) < MachineLimit(resource); }
-bool BindsByMachine(int resource) {
+bool IsLimitedByMachine(int resource) {
   return MachineLimit(resource) != RLIM_INFINITY && !IsLowered(resource);
 }
 
 // "this machine is too small: app got no "
-Message Lacks() {
+Message ShortageMessage() {
   Message message("this machine is too small: ");
   return message << Me().program.data() << " got no ";
 }
@@ -46,7 +46,7 @@ bool IsUsualMapping(const Call& call) {
   constexpr uint64_t kLastAddress = (uint64_t{1} << 47) - kPage;
   // The stack of a thread is mapped first, and then made writable.
   if (call.number == SYS_mprotect)
-    return BindsByMachine(RLIMIT_DATA) && (call.Int(2) & PROT_WRITE) != 0;
+    return IsLimitedByMachine(RLIMIT_DATA) && (call.Int(2) & PROT_WRITE) != 0;
   if (call.number == SYS_mremap) return (call.arguments[3] & MREMAP_MAYMOVE) != 0;
   return call.number == SYS_mmap && (call.arguments[3] & MAP_HUGETLB) == 0 &&
          call.arguments[0] < kLastAddress && call.arguments[1] < kLastAddress - call.arguments[0];
@@ -60,7 +60,7 @@ void GiveUpIfShmLacks(uint64_t bytes) {
   if (system.f_blocks == 0 || (system.f_bavail * block >= bytes && has_inodes)) return;
   const uint64_t size = system.f_blocks * block / kMebi;
   const uint64_t wanted = size < 256 ? 512 : 2 * size;
-  Message message = Lacks();
+  Message message = ShortageMessage();
   message << "space in /dev/shm, which has " << size << " MiB; make space there, or give it "
           << wanted << " MiB: docker run --shm-size=" << wanted
           << "m, or mount -o remount,size=" << wanted << "m /dev/shm";
@@ -86,20 +86,21 @@ void GiveUpIfShort(const Call& call, long error) {
   } else if (error == EMFILE) {
     GiveUpIfShortOfDescriptors();
   } else if (error == ENFILE && !makes_socket) {
-    GiveUp(
-        (Lacks() << "descriptor, since its table of open files is full; raise fs.file-max").view());
+    GiveUp((ShortageMessage()
+            << "descriptor, since its table of open files is full; raise fs.file-max")
+               .view());
   }
 }
 
 void GiveUpIfShortOfMemory(uint64_t bytes) {
-  const bool by_addresses = BindsByMachine(RLIMIT_AS);
+  const bool by_addresses = IsLimitedByMachine(RLIMIT_AS);
   if (!by_addresses &&
       (bytes > kLargestUsualRequest || IsLowered(RLIMIT_AS) || IsLowered(RLIMIT_DATA))) {
     return;
   }
-  Message message = Lacks();
+  Message message = ShortageMessage();
   message << "memory; ";
-  if (by_addresses || BindsByMachine(RLIMIT_DATA)) {
+  if (by_addresses || IsLimitedByMachine(RLIMIT_DATA)) {
     message << "the limit on its " << (by_addresses ? "address space" : "data segment") << " is "
             << SoftLimit(by_addresses ? RLIMIT_AS : RLIMIT_DATA) / 1024
             << " KiB: raise it with ulimit " << (by_addresses ? "-v" : "-d");
@@ -111,7 +112,7 @@ void GiveUpIfShortOfMemory(uint64_t bytes) {
 
 void GiveUpIfShortOfDescriptors() {
   if (IsLowered(RLIMIT_NOFILE) || SoftLimit(RLIMIT_NOFILE) >= kUsualDescriptors) return;
-  Message message = Lacks();
+  Message message = ShortageMessage();
   message << "descriptor, since the limit on open files is " << SoftLimit(RLIMIT_NOFILE)
           << "; raise it with ulimit -n " << kUsualDescriptors;
   GiveUp(message.view());
@@ -119,7 +120,7 @@ void GiveUpIfShortOfDescriptors() {
 
 void GiveUpIfShortOfProcesses() {
   if (IsLowered(RLIMIT_NPROC)) return;
-  Message message = Lacks();
+  Message message = ShortageMessage();
   message << "new process or thread; allow "
           << static_cast<uint64_t>(2 * MostThreadsFor(TheNodes().count))
           << " of them, with ulimit -u and for the control group (docker run --pids-limit)";

@@ -36,7 +36,7 @@ constexpr int kCancelSignal = 32;  // the C library's signal for pthread_cancel
 std::array<LinuxAction, kFaults.size()> fault_actions;
 // The program's actions for other signals. Linux has CmapsimOnSignal in place of each handler.
 std::array<LinuxAction, kMostSignals + 1> handled_actions;
-bool reads_code = false;  // AnswerClockOf is reading the program's code, which may itself fault
+bool reads_code = false;  // EmulateRdtsc is reading the program's code, which may itself fault
 
 struct HandlerCall;
 extern "C" void CmapsimCallOn(const HandlerCall* call, uint64_t stack);  // entry.cc
@@ -91,7 +91,7 @@ bool IsCrash(int signal) {
     StopAtSignal(signal, /*was_sent=*/true);  // does nothing if this crash has had its stop
     RecordCrash(signal);
   }
-  Leave(true, signal);
+  PassTurnForExit(true, signal);
   if (FaultAction(signal) != nullptr) {
     Syscall(SYS_rt_sigaction, signal, &standard, nullptr, kMaskSize);
   }
@@ -120,7 +120,7 @@ SignalMask Pending(const Call& call) {
 }
 
 // Emulates rdtsc and rdtscp, which fault because of PR_SET_TSC. False for any other instruction.
-bool AnswerClockOf(ucontext_t& context) {
+bool EmulateRdtsc(ucontext_t& context) {
   greg_t* const registers = context.uc_mcontext.gregs;
   const auto* const code = reinterpret_cast<const volatile unsigned char*>(registers[REG_RIP]);
   if (std::exchange(reads_code, true)) return false;
@@ -152,7 +152,7 @@ SignalMask MaskIn(const ucontext_t& context) {
 
 void OnFault(int signal, siginfo_t* information, void* given) {
   auto& context = *static_cast<ucontext_t*>(given);
-  if (signal == SIGSEGV && information->si_code == SI_KERNEL && AnswerClockOf(context)) return;
+  if (signal == SIGSEGV && information->si_code == SI_KERNEL && EmulateRdtsc(context)) return;
   if (signal == SIGBUS && information->si_code == BUS_ADRERR) GiveUpIfShmIsFull();
   LinuxAction& action = *FaultAction(signal);
   if (IsIgnored(action) && information->si_code <= 0) return;  // it was sent, and is no fault
@@ -426,7 +426,7 @@ long SendSignal(int pid, int signal) {
     SuspendOwnProcess(signal);
     return 0;
   }
-  if (signal == SIGKILL && own) Leave(true, signal);
+  if (signal == SIGKILL && own) PassTurnForExit(true, signal);
   if (signal == SIGKILL && !IsOwn(Me())) SizesOfMappings(pid);  // for its parent
   if (signal == SIGCONT) SetStopSignal(pid, 0);
   const long sent = Syscall(SYS_kill, pid, signal);
@@ -435,7 +435,7 @@ long SendSignal(int pid, int signal) {
     if (own) {
       for (;;) Syscall(SYS_pause);
     }
-    Forget(pid);
+    FreeThreadsAndTimers(pid);
     AwaitEndOf(pid);
   }
   if (signal == SIGSTOP) {

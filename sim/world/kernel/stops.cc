@@ -99,7 +99,7 @@ void StopFor(StopReason reason, int subject) {
   while (me.go != kEndStop) {
     const bool is_late = SleepOnGo(&patience) == -ETIMEDOUT;
     const int holder = std::atomic_ref(stops.holder_pid);
-    if (is_late && holder != 0 && IsOver(holder, holder)) break;
+    if (is_late && holder != 0 && HasThreadEnded(holder, holder)) break;
   }
   me.go = 0;
   stops.reason = StopReason::kNone;

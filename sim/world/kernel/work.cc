@@ -37,7 +37,7 @@ Nanos SpinStep(const Work& work) {
 }
 
 // Lets `duration` pass as this thread's work. Others may run meanwhile, and a signal cuts it short.
-void Pass(Nanos duration) {
+void SpendTime(Nanos duration) {
   const Nanos before = TheClock().now;
   Wait(kNothing, before + duration);
   TheProgram().worked += std::min(duration, TheClock().now - before);
@@ -129,12 +129,12 @@ void EndTurn(uint64_t request) {
     BeginClosing(WorldEnd::kCalls, Own().index);
     return Wait(kNothing, kNever);
   }
-  if (request == kSpins) return Pass(std::exchange(work.owed, 0) + SpinStep(work));
+  if (request == kSpins) return SpendTime(std::exchange(work.owed, 0) + SpinStep(work));
   const Nanos due = NextDue();
   if (work.busy > kMostIdleCalls && due != kNever)
     work.owed = std::max(work.owed, due - TheClock().now);
   if (work.owed >= kMostOwed || due <= TheClock().now + work.owed)
-    Pass(std::exchange(work.owed, 0));
+    SpendTime(std::exchange(work.owed, 0));
 }
 
 }  // namespace kernel

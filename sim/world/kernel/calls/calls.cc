@@ -46,7 +46,7 @@ struct Row {
 };
 
 long PassOn(Call& call) { return call.Pass(); }
-long Missing(Call& call) {
+long FailAsMissing(Call& call) {
   // clone3 is not noted as lacking: the C library tries it for each thread, and falls back to
   // clone.
   if (int& first = TheProgram().lacking_call;
@@ -62,7 +62,7 @@ constexpr std::array<Row, kCalls> kTable = [] {
 #define CMAPSIM_CALL(name, paths, undo, Function) \
   table[SYS_##name] = {&Function, paths, Undo::undo};
 #define CMAPSIM_PASS(name, paths, undo) table[SYS_##name] = {&PassOn, paths, Undo::undo};
-#define CMAPSIM_MISSING(name) table[SYS_##name] = {&Missing, 0, Undo::kAlways};
+#define CMAPSIM_MISSING(name) table[SYS_##name] = {&FailAsMissing, 0, Undo::kAlways};
 #include "sim/world/kernel/calls/calls.inc"
 #undef CMAPSIM_CALL
 #undef CMAPSIM_PASS
@@ -71,7 +71,7 @@ constexpr std::array<Row, kCalls> kTable = [] {
 }();
 
 // Whether the call cannot make a descriptor ready. Network sockets call NoteEventOn themselves.
-bool OnlyLooks(long number, bool on_network) {
+bool MakesNothingReady(long number, bool on_network) {
   switch (number) {
     case SYS_epoll_wait:
     case SYS_poll:
@@ -233,7 +233,7 @@ long OwnCall(Call& call) {
   }
   if (request == kReachSnapshotPoint) {
     const auto place = static_cast<SnapshotPoint>(call.arguments[1]);
-    if (place == SnapshotPoint::kService) Settle();
+    if (place == SnapshotPoint::kService) LetOthersRunNow();
     ReachSnapshotPoint(place);
     return 0;
   }
@@ -274,7 +274,7 @@ long Execute(Call& call) {
     EndWorld(WorldEnd::kUnknownCall, static_cast<int>(call.number));
   }
   Me().call = static_cast<int>(call.number);
-  const Row row = number < kCalls ? kTable[number] : Row{&Missing, 0, Undo::kAlways};
+  const Row row = number < kCalls ? kTable[number] : Row{&FailAsMissing, 0, Undo::kAlways};
   std::array<uint64_t, 6> given;
   std::copy(std::begin(call.arguments), std::end(call.arguments), given.begin());
   std::array<FileEntry, 2> files;
@@ -286,7 +286,7 @@ long Execute(Call& call) {
     NoteReaction(call);
     CopyBorrowedFor(call);
     NetworkSocket* const socket = NetworkSocketOf(call);
-    const bool makes_events = !OnlyLooks(call.number, socket != nullptr);
+    const bool makes_events = !MakesNothingReady(call.number, socket != nullptr);
     Own().makes_events = makes_events;
     result = socket == nullptr ? row.function(call) : CallOnNetwork(call, *socket, row.function);
     if (socket == nullptr) result = GoBeyondRealBuffer(call, row.function, result);

@@ -358,7 +358,7 @@ long Write(Call& call) {
 
 // pread64, preadv, and preadv2 with an offset
 long ReadAt(Call& call) {
-  const long result = call.number == SYS_pread64 ? UseOffset(call) : TransferAt(call);
+  const long result = call.number == SYS_pread64 ? PassAtFileOffset(call) : TransferAt(call);
   if (result <= 0) return result;
   const struct stat status = StatusOfDescriptor(call.Int(0));
   NoteFileEvent(status, FileEvent::kRead);
@@ -377,7 +377,7 @@ long WriteAt(Call& call) {
 
 long CopyRange(Call& call) {
   LimitCopy(call.arguments[4]);
-  const long result = UseOffset(call);
+  const long result = PassAtFileOffset(call);
   if (result <= 0) return result;
   DateCopy(call.Int(0), call.Int(2));
   CountOutput(static_cast<uint64_t>(result));

@@ -37,7 +37,7 @@ long WaitAt(const Call& call, uint64_t address, bool shared, Nanos deadline, uin
 // Processes may map one page at different addresses. So a shared wake reaches every waiter whose
 // word has the same offset in its page, whatever count the waker gave. Waiters on another word see
 // a spurious wakeup, which futex(2) allows.
-bool Concerns(const Thread& thread, uint64_t address, bool shared) {
+bool IsWokenBy(const Thread& thread, uint64_t address, bool shared) {
   if (thread.state != State::kWaits || (thread.awaits & kFutex) == 0 || thread.woken) return false;
   if (shared && thread.shares_futex) return (thread.futex & kInPage) == (address & kInPage);
   return thread.futex == address && thread.pid == Me().pid;
@@ -49,7 +49,7 @@ long WakeAt(uint64_t address, bool shared, int most) {
     Thread* first = nullptr;
     TheScheduler().waits.ForEachAtFutex(TheScheduler().top, [&](int index) {
       Thread& thread = ThreadAt(index);
-      if (!Concerns(thread, address, shared)) return;
+      if (!IsWokenBy(thread, address, shared)) return;
       if (first == nullptr || thread.futex_order < first->futex_order) first = &thread;
     });
     if (first == nullptr) break;

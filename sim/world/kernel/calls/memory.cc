@@ -25,7 +25,7 @@ constexpr uint64_t kOwn = MAP_PRIVATE | MAP_ANONYMOUS;
 uint64_t next_mapping = kFirstMapping;
 uint64_t heap = kHeap;  // the program break; 0: Linux manages the heap
 
-uint64_t Pages(uint64_t size) { return (size + kPage - 1) & ~(kPage - 1); }
+uint64_t RoundUpToPage(uint64_t size) { return (size + kPage - 1) & ~(kPage - 1); }
 
 // A daemon may write 100 MB when it starts. With pages of 4 KiB, page faults take most of that
 // start, and most of the time to restore a snapshot.
@@ -34,14 +34,14 @@ bool HasLargeHeap(uint64_t end) { return end - kHeap >= kLargePage && WantsLarge
 
 // The end of the memory that a heap with this end has.
 uint64_t MappedEnd(uint64_t end) {
-  return HasLargeHeap(end) ? (end + kLargePage - 1) & ~(kLargePage - 1) : Pages(end);
+  return HasLargeHeap(end) ? (end + kLargePage - 1) & ~(kLargePage - 1) : RoundUpToPage(end);
 }
 
 }  // namespace
 
 uint64_t TakeAddresses(uint64_t size) {
   const uint64_t address = next_mapping;
-  next_mapping += Pages(size) + kPage;
+  next_mapping += RoundUpToPage(size) + kPage;
   return address;
 }
 
@@ -52,7 +52,7 @@ bool IsInHeap(uint64_t address) { return address >= kHeap && address < heap; }
 
 long Map(Call& call) {
   auto& [address, size, protection, flags, fd, offset] = call.arguments;
-  if ((flags & MAP_FIXED) != 0 && protection == PROT_NONE) KeepPeaks();
+  if ((flags & MAP_FIXED) != 0 && protection == PROT_NONE) MeasurePeaksIfGrown();
   NoteGrowth(size);
   if ((flags & (MAP_FIXED | MAP_FIXED_NOREPLACE)) != 0 || size == 0) return call.Pass();
   // Leaves a gap below a stack, so that a frame that overflows it crashes, as it mostly does on
@@ -81,19 +81,19 @@ long Map(Call& call) {
 }
 
 long Unmap(Call& call) {
-  KeepPeaks();
+  MeasurePeaksIfGrown();
   return call.Pass();
 }
 
 long Protect(Call& call) {
-  call.Int(2) == PROT_NONE ? KeepPeaks() : NoteGrowth(call.arguments[1]);
+  call.Int(2) == PROT_NONE ? MeasurePeaksIfGrown() : NoteGrowth(call.arguments[1]);
   if (call.Int(2) == PROT_READ) ReplaceImports(call.arguments[0]);
   return call.Pass();
 }
 
 long Remap(Call& call) {
   const auto& [address, old_size, size, flags, target, unused] = call.arguments;
-  size < old_size ? KeepPeaks() : NoteGrowth(size - old_size);
+  size < old_size ? MeasurePeaksIfGrown() : NoteGrowth(size - old_size);
   if (size <= old_size || flags != MREMAP_MAYMOVE) return call.Pass();
   const long result =
       Syscall(call.number, address, old_size, size, MREMAP_MAYMOVE | MREMAP_FIXED, next_mapping);
@@ -131,16 +131,16 @@ long SetHeapEnd(Call& call) {
     const int advice = TheConfig().lazy_zeros ? MADV_NOHUGEPAGE : MADV_HUGEPAGE;
     if (HasLargeHeap(wanted)) Syscall(SYS_madvise, old_end, end - old_end, advice);
   } else if (end < old_end) {
-    KeepPeaks();
+    MeasurePeaksIfGrown();
     CopyBorrowed(end, old_end - end, /*keeps_bytes=*/false);
     Syscall(SYS_munmap, end, old_end - end);
   }
   // Released pages that stay mapped must read as zeros when the heap grows again.
-  const uint64_t kept = std::min(end, Pages(heap));
-  if (Pages(wanted) < kept && TheConfig().lazy_zeros) {
-    Syscall(SYS_madvise, Pages(wanted), kept - Pages(wanted), MADV_DONTNEED);
-  } else if (Pages(wanted) < kept) {
-    std::memset(reinterpret_cast<void*>(Pages(wanted)), 0, kept - Pages(wanted));
+  const uint64_t kept = std::min(end, RoundUpToPage(heap));
+  if (RoundUpToPage(wanted) < kept && TheConfig().lazy_zeros) {
+    Syscall(SYS_madvise, RoundUpToPage(wanted), kept - RoundUpToPage(wanted), MADV_DONTNEED);
+  } else if (RoundUpToPage(wanted) < kept) {
+    std::memset(reinterpret_cast<void*>(RoundUpToPage(wanted)), 0, kept - RoundUpToPage(wanted));
   }
   heap = wanted;
   return static_cast<long>(heap);

@@ -79,7 +79,7 @@ long Shutdown(const Call& call, NetworkSocket& socket) {
   return socket.type == SOCK_STREAM || socket.connected ? 0 : -ENOTCONN;
 }
 
-long NameOf(const Call& call, const NetworkSocket& socket) {
+long GetSocketName(const Call& call, const NetworkSocket& socket) {
   const bool own = call.number == SYS_getsockname;
   if (!own && !socket.connected && socket.tcp.state != TcpState::kOpen) return -ENOTCONN;
   WriteSockaddr(socket.family, own ? socket.local : socket.peer, call.Pointer<void>(1),
@@ -171,7 +171,7 @@ long SendFile(const Call& call, NetworkSocket& socket) {
   return done;
 }
 
-long Choose(Call& call, NetworkSocket& socket, CallFunction plain) {
+long DispatchSocketCall(Call& call, NetworkSocket& socket, CallFunction plain) {
   const bool is_stream = socket.type == SOCK_STREAM;
   switch (call.number) {
     case SYS_ioctl:
@@ -187,7 +187,7 @@ long Choose(Call& call, NetworkSocket& socket, CallFunction plain) {
       return is_stream ? ListenOnStream(call, socket) : -EOPNOTSUPP;
     case SYS_getsockname:
     case SYS_getpeername:
-      return NameOf(call, socket);
+      return GetSocketName(call, socket);
     case SYS_getsockopt:
       return GetNetworkOption(call, socket);
     case SYS_setsockopt:
@@ -286,7 +286,7 @@ long CallOnNetwork(Call& call, NetworkSocket& socket, CallFunction plain) {
     return result;
   }
   const uint64_t calls = TheScheduler().calls;
-  const long result = Choose(call, socket, plain);
+  const long result = DispatchSocketCall(call, socket, plain);
   // While this call waited, another thread may have closed its descriptor.
   if (calls == TheScheduler().calls || FindSocket(call.Int(0)) == &socket) {
     SettleTokens(call.Int(0), socket);

@@ -203,7 +203,7 @@ struct Interpreter {
 };
 
 // Prepends an interpreter, and its argument if it has one, to the words found so far.
-void PutBefore(Interpreter& found, std::string_view file, std::string_view argument) {
+void PrependInterpreter(Interpreter& found, std::string_view file, std::string_view argument) {
   const size_t more = argument.empty() ? 1 : 2;
   for (size_t i = found.count; i-- > 0;) found.words[i + more] = found.words[i];
   found.words[0] = Path(file);
@@ -217,7 +217,7 @@ const char* ProgramFile(const char* name, Path& scratch) {
   return Syscall(SYS_access, file, 0) == -ENOENT ? name : file;
 }
 
-void TellOfRights(const char* name, const struct stat& status) {
+void NoteIgnoredSetId(const char* name, const struct stat& status) {
   const bool other_user = (status.st_mode & S_ISUID) != 0 && status.st_uid != Syscall(SYS_geteuid);
   const bool other_group = (status.st_mode & S_ISGID) != 0 && status.st_gid != Syscall(SYS_getegid);
   if (!other_user && !other_group) return;
@@ -242,7 +242,7 @@ long FindInterpreter(const char* name, Interpreter& found) {
     const std::string_view text(begin.data(), static_cast<size_t>(size));
     if (text.starts_with(ELFMAG)) {
       const bool is_64_bit = text.size() > EI_CLASS && text[EI_CLASS] == ELFCLASS64;
-      TellOfRights(found.file.c_str(), status);
+      NoteIgnoredSetId(found.file.c_str(), status);
       return is_64_bit ? 0 : -ENOEXEC;
     }
     const size_t end = text.find('\n');
@@ -251,8 +251,8 @@ long FindInterpreter(const char* name, Interpreter& found) {
     const size_t blank = std::min(line.find_first_of(" \t"), line.size());
     if (blank == 0) return -ENOEXEC;
     // The script itself is an argument of its interpreter.
-    if (found.count == 0) PutBefore(found, name, {});
-    PutBefore(found, line.substr(0, blank), Trimmed(line.substr(blank), " \t"));
+    if (found.count == 0) PrependInterpreter(found, name, {});
+    PrependInterpreter(found, line.substr(0, blank), Trimmed(line.substr(blank), " \t"));
     found.file = Path(line.substr(0, blank));
   }
   return -ELOOP;
@@ -260,7 +260,7 @@ long FindInterpreter(const char* name, Interpreter& found) {
 
 // A parent may hear of a process that was killed from outside before the scheduler does.
 void NoteIfLost(int pid) {
-  if (pid > 0 && LivingThread(pid) != nullptr && IsOver(pid, pid))
+  if (pid > 0 && LivingThread(pid) != nullptr && HasThreadEnded(pid, pid))
     TheScheduler().lost_process = true;
 }
 
@@ -340,7 +340,7 @@ long ExecuteProgram(Call& call) {
   for (size_t i = found.count > 0 ? 1 : 0; i < count; ++i) words[at++] = given[i];
   words[at] = nullptr;
 
-  NoteLoss();
+  MarkSnapshotLost();
   // Linux ends the process's other threads.
   Thread& me = Me();
   std::array<State, kMostThreads> states;
@@ -365,7 +365,7 @@ long ExecuteProgram(Call& call) {
 long Exit(Call& call) {
   GiveUpRobustLocks();
   Record(call.number, {}, 0);
-  Leave(/*process=*/call.number == SYS_exit_group, (call.Int(0) & 0xff) << 8);
+  PassTurnForExit(/*process=*/call.number == SYS_exit_group, (call.Int(0) & 0xff) << 8);
   return call.Pass();
 }
 

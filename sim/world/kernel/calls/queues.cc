@@ -51,7 +51,7 @@ long WithWorldsNumbers(const Call& call, long result) {
 long OnSharedObject(Call& call) {
   NeedNamespace();
   NoteLastingObstacle("a program has used objects of System V, or queues");
-  if (call.number == SYS_shmdt) KeepPeaks();
+  if (call.number == SYS_shmdt) MeasurePeaksIfGrown();
   const long result = WithWorldsNumbers(call, call.Pass());
   Wake(kData | kSpace);
   return result;

@@ -26,12 +26,12 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-void ForLinux(ucred& credentials) {
+void ToLinuxCredentials(ucred& credentials) {
   credentials.pid = PidOf(credentials.pid);
   RestoreCredentials(credentials);
 }
 
-void ForProgram(ucred& credentials) {
+void ToProgramCredentials(ucred& credentials) {
   credentials.pid = NumberOf(credentials.pid);
   SimulateCredentials(credentials);
 }
@@ -46,7 +46,7 @@ void TranslateCredentials(const msghdr& message, void (*translate)(ucred&)) {
 }
 
 // Whether a call that has exchanged only some of its bytes waits for the rest.
-bool GoesOn(int fd, int flags, bool sends) {
+bool WaitsForRest(int fd, int flags, bool sends) {
   return (sends || (flags & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL) &&
          (flags & MSG_DONTWAIT) == 0 && LinuxOptionOf(fd, SO_TYPE) == SOCK_STREAM &&
          !IsNonblocking(fd);
@@ -69,7 +69,7 @@ long ExchangeBytes(const Call& call, bool sends, const void* address, socklen_t*
     if (result <= 0) return done > 0 ? static_cast<long>(done) : result;
     done += static_cast<uint64_t>(result);
     Wake(sends ? kData : kSpace);
-    if (done >= wanted || !GoesOn(fd, flags, sends)) return static_cast<long>(done);
+    if (done >= wanted || !WaitsForRest(fd, flags, sends)) return static_cast<long>(done);
   }
 }
 
@@ -78,7 +78,7 @@ long ExchangeRest(const Call& call, bool sends, const msghdr& message, int flags
   if (done <= 0) return done;
   auto skipped = static_cast<uint64_t>(done);
   if (skipped >= SizeOfParts(message.msg_iov, message.msg_iovlen) ||
-      !GoesOn(call.Int(0), flags, sends)) {
+      !WaitsForRest(call.Int(0), flags, sends)) {
     return done;
   }
   for (const iovec& part : std::span(message.msg_iov, message.msg_iovlen)) {
@@ -107,11 +107,11 @@ long SendHeader(const Call& call, const msghdr& given, int flags) {
     message.msg_name = &name.address;
     message.msg_namelen = name.size;
   }
-  TranslateCredentials(message, &ForLinux);
+  TranslateCredentials(message, &ToLinuxCredentials);
   const long result = Exchange(call, flags, true, [&] {
     return Syscall(SYS_sendmsg, call.Int(0), &message, flags | MSG_DONTWAIT);
   });
-  TranslateCredentials(message, &ForProgram);
+  TranslateCredentials(message, &ToProgramCredentials);
   if (result == -EPIPE) ++TheScheduler().signals;
   Wake(kData);
   return ExchangeRest(call, true, message, flags, result);
@@ -126,7 +126,7 @@ long ReceiveHeader(const Call& call, msghdr& message, int flags) {
     return Syscall(SYS_recvmsg, call.Int(0), &message, flags | MSG_DONTWAIT);
   });
   if (result < 0) return result;
-  TranslateCredentials(message, &ForProgram);
+  TranslateCredentials(message, &ToProgramCredentials);
   ProgramsSocketName(message.msg_name, &message.msg_namelen, capacity);
   Wake(kSpace);
   return ExchangeRest(call, false, message, flags, result);
@@ -198,7 +198,7 @@ long GetSocketOption(Call& call) {
     const size_t size = std::min<size_t>(*call.Pointer<socklen_t>(4), sizeof credentials);
     std::memcpy(&credentials, call.Pointer<void>(3), size);
     CorrectPeer(call.Int(0), credentials);
-    ForProgram(credentials);
+    ToProgramCredentials(credentials);
     std::memcpy(call.Pointer<void>(3), &credentials, size);
   }
   return result;

@@ -234,9 +234,9 @@ long Succeed(Call& /*call*/) { return 0; }
 
 long NotAllowed(Call& /*call*/) { return -EPERM; }
 // vmsplice and io_cancel, which a world does not support.
-long NotForThese(Call& /*call*/) { return -EINVAL; }
+long Unsupported(Call& /*call*/) { return -EINVAL; }
 
-long GetNames(Call& call) {
+long GetUname(Call& call) {
   const long result = call.Pass();
   const std::string_view node = MachineAt(Me().node).name.data();
   auto& names = *call.Pointer<utsname>(0);
@@ -244,7 +244,7 @@ long GetNames(Call& call) {
   return result;
 }
 
-long GetMachine(Call& call) {
+long GetSystemInfo(Call& call) {
   struct sysinfo machine = {};
   machine.uptime = (UptimeOf(Me().node) + kSecond - 1) / kSecond;  // Linux rounds up
   machine.totalram = kMemoryOfNode;

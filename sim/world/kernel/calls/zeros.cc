@@ -48,7 +48,7 @@ bool IsClearedOften(uint64_t address) {
 }
 
 // Returns whether the pages are zeros now.
-bool GiveBack(uint64_t begin, uint64_t size) {
+bool ReleasePages(uint64_t begin, uint64_t size) {
   const auto advise = [&](int advice) { return Syscall(SYS_madvise, begin, size, advice) == 0; };
   CopyBorrowed(begin, size, /*keeps_bytes=*/true);
   if (IsInHeap(begin)) return advise(MADV_DONTNEED);
@@ -63,7 +63,7 @@ bool GiveBack(uint64_t begin, uint64_t size) {
   const uint64_t page = size >= kLeastInLargePages ? kLargePage : kPage;
   const uint64_t begin = (at + page - 1) & ~(page - 1);
   const uint64_t end = (at + size) & ~(page - 1);
-  if (end <= begin || IsOnOwnStack(at) || IsClearedOften(at) || !GiveBack(begin, end - begin)) {
+  if (end <= begin || IsOnOwnStack(at) || IsClearedOften(at) || !ReleasePages(begin, end - begin)) {
     return c_library.memset(to, 0, size);
   }
   c_library.memset(reinterpret_cast<void*>(end), 0, at + size - end);

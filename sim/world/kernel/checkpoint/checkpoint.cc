@@ -61,13 +61,13 @@ void CarryOut(uint32_t request) {
 }
 
 // Returns when the thread has carried the request out.
-void Ask(Thread& thread, uint32_t request) {
+void RunRequestIn(Thread& thread, uint32_t request) {
   if (&thread == &Me()) return CarryOut(request);
   if (!AskAndAwait(thread, request)) Refuse("a process has ended");
 }
 
 // Only the listed calls can resume in a restored world: others keep Linux's old names or numbers.
-bool CanGoOnElsewhere(const Thread& thread) {
+bool CanResumeAfterRestore(const Thread& thread) {
   constexpr auto kCalls = std::to_array<long>(
       {SYS_read,     SYS_readv,      SYS_recvfrom,      SYS_recvmsg,         SYS_recvmmsg,
        SYS_accept,   SYS_accept4,    SYS_poll,          SYS_ppoll,           SYS_select,
@@ -83,7 +83,8 @@ void ListProcesses() {
   for (int i = 0; i < TheScheduler().top; ++i) {
     const Thread& thread = ThreadAt(i);
     if (thread.state == State::kFree) continue;
-    if (!CanGoOnElsewhere(thread)) Refuse("a thread is stopped, or in a call that cannot be saved");
+    if (!CanResumeAfterRestore(thread))
+      Refuse("a thread is stopped, or in a call that cannot be saved");
     if (LivingThread(thread.pid)->tid != thread.pid) Refuse("a process has lost its first thread");
     if (thread.tid != thread.pid) continue;
     SavedProcess& process = TheImage().processes.Add();
@@ -94,11 +95,11 @@ void ListProcesses() {
 
 [[noreturn]] void SaveWorld() {
   for (Thread& thread : UsedThreads()) {
-    if (thread.state != State::kFree && &thread != &Me()) Ask(thread, kSaveThread);
+    if (thread.state != State::kFree && &thread != &Me()) RunRequestIn(thread, kSaveThread);
   }
   for (uint32_t request = kSaveDescriptors; request <= kSaveMemory; ++request) {
     for (const SavedProcess& process : TheImage().processes.All()) {
-      Ask(ThreadAt(process.thread), request);
+      RunRequestIn(ThreadAt(process.thread), request);
     }
     CheckProcessTree();
   }

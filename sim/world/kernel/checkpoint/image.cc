@@ -21,7 +21,7 @@ void MapTables(int sharing, int fd) {
 }
 
 // Whether two full extents are equal, and so are saved once. knet fills 32 MB with one pattern.
-bool Repeats(const Extent& one, const Extent& other, uint64_t shift) {
+bool AreEqualExtents(const Extent& one, const Extent& other, uint64_t shift) {
   if (one.size != kLargestExtent || other.size != kLargestExtent) return false;
   const auto* const words = reinterpret_cast<const uint64_t*>(one.place + shift);
   const auto* const others = reinterpret_cast<const uint64_t*>(other.place + shift);
@@ -99,7 +99,7 @@ std::span<Extent> FinishExtents(size_t first, uint64_t shift) {
   const Extent* before = nullptr;
   for (Extent& extent : image.extents.From(first)) {
     if (const Extent* const last = std::exchange(before, &extent);
-        last != nullptr && Repeats(*last, extent, shift)) {
+        last != nullptr && AreEqualExtents(*last, extent, shift)) {
       extent.at = last->at;
       continue;
     }

@@ -47,7 +47,7 @@ const SavedProcess& BeginChildren(const SavedProcess& process) {
   if (process.group == process.pid) Syscall(SYS_setpgid, 0, 0);
   for (const SavedProcess& child : TheImage().processes.All().subspan(1)) {
     if (child.parent == process.pid && Must(Syscall(SYS_fork), "fork") == 0) {
-      // Until TellLinux restores its own death signal, a child dies with its parent.
+      // Until RestoreThreadFacts restores its own death signal, a child dies with its parent.
       Syscall(SYS_prctl, PR_SET_PDEATHSIG, SIGKILL);
       return BeginChildren(child);
     }

@@ -100,7 +100,7 @@ struct ThreadFacts {
   Credentials credentials;
 };
 
-void AskLinux(ThreadFacts& facts) {
+void ReadThreadFacts(ThreadFacts& facts) {
   facts.own = &Own();
   Syscall(SYS_arch_prctl, ARCH_GET_FS, &facts.local_storage);
   Syscall(SYS_rt_sigprocmask, SIG_BLOCK, nullptr, &facts.blocked, kMaskSize);
@@ -113,7 +113,7 @@ void AskLinux(ThreadFacts& facts) {
   facts.credentials = OwnCredentials();
 }
 
-void TellLinux(const ThreadFacts& facts) {
+void RestoreThreadFacts(const ThreadFacts& facts) {
   Syscall(SYS_arch_prctl, ARCH_SET_GS, facts.own);
   Syscall(SYS_arch_prctl, ARCH_SET_FS, facts.local_storage);
   Must(Syscall(SYS_sigaltstack, &facts.handler_stack, nullptr), "sigaltstack");
@@ -133,11 +133,11 @@ void TellLinux(const ThreadFacts& facts) {
 void SaveThread(SavedThread& saved, void (*save)()) {
   if (PendingSignals() != 0) Refuse("a signal is pending");
   ThreadFacts facts = {};
-  AskLinux(facts);
+  ReadThreadFacts(facts);
   saved.pid = Me().pid;
   saved.tid = Me().tid;
   CmapsimLeaveStack(&saved.stack, save);
-  TellLinux(facts);
+  RestoreThreadFacts(facts);
 }
 
 void BeginSavedThread(const SavedThread& saved) {

@@ -54,14 +54,14 @@ KnownDescriptor* Known(int fd) {
   return known.facts.is_open ? &known : nullptr;
 }
 
-void LoseWaiter(const KnownDescriptor& known) {
+void MakeWaiterPoll(const KnownDescriptor& known) {
   if (known.waiter != 0) ThreadAt(known.waiter - 1).wakeup = Wakeup::kNotAsked;
 }
 
 void ForgetDescriptors(uint32_t first, uint32_t last) {
   if (!ClaimTable()) return;
   for (uint32_t fd = first; fd <= last && fd < known_descriptors.top; ++fd) {
-    LoseWaiter(known_descriptors.all[fd]);
+    MakeWaiterPoll(known_descriptors.all[fd]);
     known_descriptors.all[fd] = {};
   }
 }

@@ -36,7 +36,7 @@ struct KnownDescriptor {
 // The cache entry of `fd`, filled at its first use. nullptr: it is not open, or cannot be cached.
 [[nodiscard]] KnownDescriptor* Known(int fd);
 // Makes the entry's waiting thread poll for itself, because kWakeupsFd will no longer wake it.
-void LoseWaiter(const KnownDescriptor& known);
+void MakeWaiterPoll(const KnownDescriptor& known);
 // Drops the cache entries from `first` to `last`. Call it before those descriptors are closed.
 void ForgetDescriptors(uint32_t first, uint32_t last);
 // For a process that a checkpoint has restored: its descriptors lead to new files.

@@ -34,7 +34,7 @@ long SetRealTimer(const Timer& timer, long after_ns) {
 }
 
 // Copies the timer's state to the entries of all other descriptors of the same open file.
-void Share(const Timer& changed) {
+void CopyToOtherDescriptors(const Timer& changed) {
   for (Timer& timer : UsedTimers()) {
     if (!IsDescriptor(timer) || timer.value != changed.value) continue;
     timer.due = changed.due;
@@ -97,7 +97,7 @@ void FireDescriptorTimers() {
     if (timer.due <= TheClock().now) Expire(timer);
     if (timer.expired == kNever || timer.rang) continue;
     timer.rang = true;
-    Share(timer);
+    CopyToOtherDescriptors(timer);
     pollfd polled = {timer.id, POLLIN, 0};
     if (SetRealTimer(timer, 1) == 0) Syscall(SYS_poll, &polled, 1, 1000);
     Wake(kData);
@@ -111,7 +111,7 @@ void CountExpirations(int fd, uint64_t* count) {
   if (count != nullptr) std::memcpy(count, &expirations, sizeof expirations);
   timer->due = NextExpiration(*timer);
   timer->expired = kNever;
-  Share(*timer);
+  CopyToOtherDescriptors(*timer);
 }
 
 void InheritTimerDescriptors(int parent_pid, int child_pid) {
@@ -170,7 +170,7 @@ long SetDescriptorTimer(Call& call) {
   timer->due = setting.left == 0 ? kNever : TheClock().now + setting.left;
   timer->interval = setting.interval;
   timer->expired = kNever;
-  Share(*timer);
+  CopyToOtherDescriptors(*timer);
   return 0;
 }
 

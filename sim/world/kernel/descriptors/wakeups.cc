@@ -41,7 +41,7 @@ bool Register(const pollfd& polled) {
   const int operation = known->waiter == 0 ? EPOLL_CTL_ADD : EPOLL_CTL_MOD;
   known->is_refused = Syscall(SYS_epoll_ctl, kWakeupsFd, operation, polled.fd, &event) != 0;
   if (known->is_refused) return false;
-  LoseWaiter(*known);
+  MakeWaiterPoll(*known);
   known->waiter = waiter;
   known->events = events;
   return true;

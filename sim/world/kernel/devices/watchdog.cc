@@ -20,9 +20,9 @@ constexpr int kMostSeconds = 65535;
 WatchdogState& OwnWatchdog() { return DevicesAt(Me().node).watchdog; }
 
 // A watchdog has one user at a time. flock(2) holds until the last descriptor is closed in any way.
-bool TakeAlone(long fd) { return Syscall(SYS_flock, fd, LOCK_EX | LOCK_NB) == 0; }
+bool LockExclusively(long fd) { return Syscall(SYS_flock, fd, LOCK_EX | LOCK_NB) == 0; }
 
-void Rewind() {
+void RestartTimeout() {
   WatchdogState& watchdog = OwnWatchdog();
   if (watchdog.due != 0) watchdog.due = TheClock().now + watchdog.timeout;
 }
@@ -30,7 +30,7 @@ void Rewind() {
 }  // namespace
 
 long StartWatchdog(int fd) {
-  if (!TakeAlone(fd)) {
+  if (!LockExclusively(fd)) {
     Syscall(SYS_close, fd);
     return -EBUSY;
   }
@@ -42,7 +42,7 @@ long StartWatchdog(int fd) {
 
 void FeedWatchdog(std::string_view written) {
   OwnWatchdog().may_stop = written.find('V') != written.npos;
-  Rewind();
+  RestartTimeout();
 }
 
 long ControlWatchdog(const Call& call) {
@@ -67,7 +67,7 @@ long ControlWatchdog(const Call& call) {
       watchdog.timeout = *value * kSecond;
       [[fallthrough]];
     case WDIOC_KEEPALIVE:
-      Rewind();
+      RestartTimeout();
       return 0;
     case WDIOC_GETTIMEOUT:
       *value = static_cast<int>(watchdog.timeout / kSecond);
@@ -84,7 +84,7 @@ void StopClosedWatchdog() {
   if (!OwnWatchdog().may_stop) return;
   const long fd =
       Syscall(SYS_open, FileOfDevice({Mount::kWatchdog, {}, {}}).c_str(), O_RDONLY | O_CLOEXEC);
-  if (TakeAlone(fd)) OwnWatchdog().due = 0;
+  if (LockExclusively(fd)) OwnWatchdog().due = 0;
   Syscall(SYS_close, fd);
 }
 

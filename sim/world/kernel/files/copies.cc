@@ -118,7 +118,7 @@ std::optional<long> PassToCopy(const Call& call, int argument) {
 }
 
 // lseek, pread and copy_file_range
-long UseOffset(Call& call) {
+long PassAtFileOffset(Call& call) {
   std::optional<long> result = call.number == SYS_lseek ? std::nullopt : AwaitDisk(call);
   if (!result) result = PassToCopy(call);
   return result ? *result : call.Pass();

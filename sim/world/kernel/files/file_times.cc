@@ -22,7 +22,7 @@ bool IsBeforeWorld(const timespec& real) {
 }
 
 // Linux's time of change tells whether the world can have changed the file.
-RecentFiles& RecentLike(const struct stat& status) {
+RecentFiles& RecentFilesFor(const struct stat& status) {
   return IsBeforeWorld(status.st_ctim) ? TheProgram().only_read : TheProgram().changed;
 }
 
@@ -106,7 +106,7 @@ void NoteEntryChange(const FileEntry& entry, FileEvent event) {
 timespec VirtualTime(const struct stat& status, FileTimes::Kind kind, timespec real) {
   const bool is_untouched = IsBeforeWorld(status.st_ctim) && IsBeforeWorld(real);
   const FileTimes* const times =
-      IsDated(status) && !is_untouched ? TimesIn(RecentLike(status), status) : nullptr;
+      IsDated(status) && !is_untouched ? TimesIn(RecentFilesFor(status), status) : nullptr;
   if (times != nullptr && (times->known >> kind & 1) != 0) return times->at[kind];
   return IsBeforeWorld(real) ? real : ToTimespec(kEpoch);
 }

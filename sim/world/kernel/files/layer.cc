@@ -73,7 +73,7 @@ long Access(const char* name, int mode) {
 
 // Lets `make` create a file in a directory that its owner may not write to.
 template <typename Make>
-long WithRights(Pair& pair, Make make) {
+long RetryWithParentWritable(Pair& pair, Make make) {
   const long result = make();
   if (result != -EACCES || pair.is_root()) return result;
   struct stat status = {};
@@ -88,7 +88,8 @@ long WithRights(Pair& pair, Make make) {
 }
 
 long MakeWhiteout(Pair& pair) {
-  return WithRights(pair, [&] { return Syscall(SYS_symlink, kWhiteout, pair.upper()); });
+  return RetryWithParentWritable(pair,
+                                 [&] { return Syscall(SYS_symlink, kWhiteout, pair.upper()); });
 }
 
 // Copies the owner and the mode. Returns whether the copy has the original's owner.
@@ -108,10 +109,10 @@ bool CopyAttributes(const struct stat& status, const char* to) {
 long MakeDirectory(Pair& pair, bool is_own = false) {
   constexpr mode_t kUsual = 0755;
   const auto make = [&] { return Syscall(SYS_mkdir, pair.upper(), kUsual); };
-  long error = WithRights(pair, make);
+  long error = RetryWithParentWritable(pair, make);
   if (error == -ENOENT && !pair.is_root()) {
     error = pair.InParent([&] { return MakeDirectory(pair); });
-    if (error == 0) error = WithRights(pair, make);
+    if (error == 0) error = RetryWithParentWritable(pair, make);
   }
   if (error != 0) return error == -EEXIST ? 0 : error;
   struct stat status = {};
@@ -126,7 +127,7 @@ long CopyRegular(Pair& pair, bool with_data) {
   long from = with_data ? OpenMadeUp(pair.lower()) : 0;
   if (with_data && from == 0) from = Syscall(SYS_open, pair.lower(), O_RDONLY | O_CLOEXEC);
   if (from < 0) return from;
-  const long to = WithRights(pair, [&] {
+  const long to = RetryWithParentWritable(pair, [&] {
     return Syscall(SYS_open, pair.upper(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
   });
   const long error = to < 0 ? to : with_data ? CopyData(from, to) : 0;
@@ -142,7 +143,8 @@ long CopyLink(Pair& pair) {
   const long size = Syscall(SYS_readlink, pair.lower(), target.data(), sizeof target / 2);
   if (size < 0) return size;
   target.Cut(static_cast<size_t>(size));
-  return WithRights(pair, [&] { return Syscall(SYS_symlink, target.c_str(), pair.upper()); });
+  return RetryWithParentWritable(
+      pair, [&] { return Syscall(SYS_symlink, target.c_str(), pair.upper()); });
 }
 
 long CopyOne(Pair& pair, const struct stat& status, Copy copy) {
@@ -151,7 +153,7 @@ long CopyOne(Pair& pair, const struct stat& status, Copy copy) {
   const auto make_special = [&] { return Syscall(SYS_mknod, pair.upper(), status.st_mode, 0); };
   const long error = S_ISREG(status.st_mode)   ? CopyRegular(pair, copy != Copy::kWithoutData)
                      : S_ISLNK(status.st_mode) ? CopyLink(pair)
-                                               : WithRights(pair, make_special);
+                                               : RetryWithParentWritable(pair, make_special);
   if (error != 0) return error;
   CopyAttributes(status, pair.upper());
   NoteCopy(pair.upper(), status);
@@ -201,7 +203,7 @@ long NoteIfFailed(const FileEntry& entry, long error) {
   return error;
 }
 
-void NoteUse(FileEntry& entry, bool changes) {
+void RedirectToLayer(FileEntry& entry, bool changes) {
   TheSnapshot().used_directories |= kUsedOtherDirectories;
   TheFiles().changed_layer |= changes;
   if (struct stat status; changes && TheFiles().device == 0 &&
@@ -245,7 +247,7 @@ void MakeOpaque(FileEntry& entry) {
     has_all &=
         pair.InChild(one.d_name, [&] { return CopyWhatIsMissing(pair, Copy::kWithData); }) == 0;
   });
-  NoteUse(entry, /*changes=*/true);
+  RedirectToLayer(entry, /*changes=*/true);
   if (!has_all) return;
   TheFiles().has_opaque = true;
   pair.InChild(kOpaque.substr(1), [&] { return MakeWhiteout(pair); });
@@ -321,7 +323,7 @@ long CopyUp(FileEntry& entry, Copy copy) {
   if (error != 0) return NoteIfFailed(entry, error);
   struct stat status = {};
   Syscall(SYS_lstat, pair.upper(), &status);
-  NoteUse(entry, !S_ISDIR(status.st_mode) || copy != Copy::kWithoutData);
+  RedirectToLayer(entry, !S_ISDIR(status.st_mode) || copy != Copy::kWithoutData);
   entry.place = FileEntry::kWorld;
   return 0;
 }
@@ -339,7 +341,7 @@ long BeginChange(FileEntry& entry) {
       return refused;
     return is_there ? 0 : NoteIfFailed(entry, MakeDirectory(pair));
   });
-  if (error == 0) NoteUse(entry, /*changes=*/true);
+  if (error == 0) RedirectToLayer(entry, /*changes=*/true);
   return error;
 }
 
@@ -378,7 +380,7 @@ long EmptyDirectory(const FileEntry& entry) {
   if (!is_empty) return -ENOTEMPTY;
   ForEachEntry(pair.upper(), [&](const dirent64& one) {
     pair.InChild(one.d_name, [&] {
-      return WithRights(pair, [&] { return Syscall(SYS_unlink, pair.upper()); });
+      return RetryWithParentWritable(pair, [&] { return Syscall(SYS_unlink, pair.upper()); });
     });
   });
   return 0;

@@ -125,7 +125,7 @@ long ListWithLayer(const Call& call) {
   if (other < 0) return call.Pass();
   const bool begins = Syscall(SYS_lseek, fd, 0, SEEK_CUR) == 0;
   if (begins) {
-    NoteLoss();
+    MarkSnapshotLost();
     Syscall(SYS_dup3, other, fd, Syscall(SYS_fcntl, fd, F_GETFD) == FD_CLOEXEC ? O_CLOEXEC : 0);
   }
   Syscall(SYS_close, other);

@@ -77,7 +77,7 @@ class Walk {
       if (const long error = Step(part); error != 0) return error;
     }
     // The name ends with the directory in which it began, or with "..".
-    if (mount_ == nullptr) static_cast<void>(Look());
+    if (mount_ == nullptr) static_cast<void>(LookUpPath());
     if (missing_ != 0 && !mount_->is_own()) return missing_;
     Finish();
     return 0;
@@ -135,11 +135,11 @@ class Walk {
       return 0;
     }
     path_ << "/" << part;
-    const long found = Look();
+    const long found = LookUpPath();
     // What the machine has below a removed directory is gone with it.
     if (missing_ != 0 && mount_->is_layer()) return 0;
     const bool is_last = IsLast();
-    if (found == 0 && (!is_last || follows_ || mount_->kind == Mount::kAlias)) return Follow();
+    if (found == 0 && (!is_last || follows_ || mount_->kind == Mount::kAlias)) return FollowLink();
     if (found == -ENOENT && !is_last) missing_ = found;  // an own directory may still come
     if (mount_->is_own() || mount_->is_device()) missing_ = 0;
     // Linux may still allow a relative name below a directory that cannot be searched.
@@ -147,7 +147,7 @@ class Walk {
     return fails && mount_->is_layer() && (found != -EACCES || is_last) ? found : 0;
   }
 
-  long Follow() {
+  long FollowLink() {
     const std::string_view rest = left_.view().substr(at_);
     if (++links_ > kMostLinks) return -ELOOP;
     if (path_.size() + target_.size() + rest.size() > kLongestPath) return -ENAMETOOLONG;
@@ -159,13 +159,13 @@ class Walk {
     return 0;
   }
 
-  const char* InWorld() {
+  const char* PathInWorld() {
     entry_.scratch.Cut(0);
     return (entry_.scratch << RootOf(*mount_, Me().node).view() << path_.view()).c_str();
   }
 
   // Finds the mount and the place of the path so far. Returns what ReadTarget does.
-  long Look() {
+  long LookUpPath() {
     const Mount* const before = mount_;
     mount_ = &MountOf(TheConfig().mounts, path_.view());
     in_layer_ = in_layer_ || mount_ != before;
@@ -183,7 +183,7 @@ class Walk {
       return 0;
     }
     if (mount_->is_own() || (mount_->is_layer() && in_layer_)) {
-      const long found = ReadTarget(InWorld(), target_);
+      const long found = ReadTarget(PathInWorld(), target_);
       in_layer_ = found != -ENOENT;
       if (in_layer_ || mount_->is_own()) {
         differs_ = true;
@@ -205,7 +205,7 @@ class Walk {
 
   // Linux's name, in the world's tree, of the directory that holds the last component.
   const char* DirectoryInWorld() {
-    InWorld();
+    PathInWorld();
     entry_.scratch.Cut(entry_.scratch.view().rfind('/'));
     return entry_.scratch.c_str();
   }
@@ -217,13 +217,13 @@ class Walk {
   }
 
   // Linux's name of the path in /proc, or null if that is the same.
-  const char* InProc() { return ProcFileName(path_.view(), entry_.scratch); }
+  const char* PathInProc() { return ProcFileName(path_.view(), entry_.scratch); }
 
   long LookInProc() {
     entry_.place = FileEntry::kMachine;
     const bool is_program = follows_ && path_.view().ends_with("/exe");
     if (!is_program && !LeadsOutOfProc(path_.view())) return -EINVAL;
-    const char* const name = InProc();
+    const char* const name = PathInProc();
     if (is_program) {
       // Linux knows only that the process has executed the kernel.
       const int pid = ProcessFileOf(name != nullptr ? name : path_.view()).pid;
@@ -265,7 +265,7 @@ class Walk {
       entry_.name = kNowhere;
     } else if (mount_->is_device()) {
       entry_.name = (entry_.scratch = Path(FileOfDevice(*mount_).view())).c_str();
-    } else if (const char* const name = mount_->kind == Mount::kProc ? InProc() : nullptr) {
+    } else if (const char* const name = mount_->kind == Mount::kProc ? PathInProc() : nullptr) {
       entry_.name = name;
     } else if (is_in_world || differs_) {
       entry_.scratch.Cut(0);

@@ -33,7 +33,7 @@ auto RandomNumbersOf(uint64_t& state) {
   return [&state] { return NextRandom(state); };
 }
 
-void Carry(Link& link, Nanos sent, uint64_t& random, Datagram datagram, ByteQueue& bytes) {
+void PutInFlight(Link& link, Nanos sent, uint64_t& random, Datagram datagram, ByteQueue& bytes) {
   datagram.due = Arrival(link, sent, RandomNumbersOf(random));
   if (DatagramsInFlight().is_full()) return;  // lost, as on a network that is full
   datagram.bytes = std::exchange(bytes, {});
@@ -96,7 +96,7 @@ void SendOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
       Departure(link, size, fragments, TheClock().now, RandomNumbersOf(TheNetwork().random));
   if (!sent) return;
   ++TheNetwork().carried;
-  Carry(link, *sent, TheNetwork().random, {0, 0, NodeOf(head.to.ip, node), head, {}}, bytes);
+  PutInFlight(link, *sent, TheNetwork().random, {0, 0, NodeOf(head.to.ip, node), head, {}}, bytes);
 }
 
 void ReturnOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
@@ -111,7 +111,7 @@ void ReturnOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
   // A separate generator keeps ICMP errors from changing the losses and delays of datagrams.
   uint64_t random = ~TheNetwork().random + TheNetwork().order;
   if (IsLost(link, 1, RandomNumbersOf(random))) return;
-  Carry(link, now, random, {0, 0, NodeOf(head.from.ip, node), head, {}}, bytes);
+  PutInFlight(link, now, random, {0, 0, NodeOf(head.from.ip, node), head, {}}, bytes);
 }
 
 }  // namespace kernel

@@ -68,7 +68,7 @@ NetworkSocket* SocketOf(const SocketWatch& watch) {
   return watch.socket_id != 0 && socket.id == watch.socket_id ? &socket : nullptr;
 }
 
-long TellLinux(int operation, const SocketWatch& watch, size_t index) {
+long ChangeLinuxWatch(int operation, const SocketWatch& watch, size_t index) {
   const bool writes = (watch.events & (EPOLLOUT | EPOLLWRNORM)) != 0;
   epoll_event event = {(watch.events & kEpollFlags) | EPOLLIN | (writes ? EPOLLOUT : 0U),
                        {.u64 = kWatchMark + index}};
@@ -92,7 +92,7 @@ bool CorrectEvent(int epoll, epoll_event& event) {
   }
   if (event.events == 0 && (watch.events & EPOLLONESHOT) != 0) {
     watch.epoll = epoll;
-    TellLinux(EPOLL_CTL_MOD, watch, index);
+    ChangeLinuxWatch(EPOLL_CTL_MOD, watch, index);
   }
   return event.events != 0;
 }
@@ -197,7 +197,7 @@ long ChangeWatch(const Call& call) {
   if (index == TheNetwork().watches.size()) return -ENOSPC;
   watch.events = event->events;
   watch.data = event->data.u64;
-  if (const long error = TellLinux(operation, watch, index); error != 0) return error;
+  if (const long error = ChangeLinuxWatch(operation, watch, index); error != 0) return error;
   TheNetwork().watches[index] = watch;
   TheNetwork().watch_top = std::max(TheNetwork().watch_top, static_cast<int>(index) + 1);
   if ((watch.events & EPOLLET) != 0) socket->has_edges = true;

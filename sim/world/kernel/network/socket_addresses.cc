@@ -13,7 +13,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-uint16_t Swapped(uint16_t port) { return static_cast<uint16_t>(port << 8 | port >> 8); }
+uint16_t SwapBytes(uint16_t port) { return static_cast<uint16_t>(port << 8 | port >> 8); }
 
 }  // namespace
 
@@ -33,14 +33,14 @@ long ParseSockaddr(const NetworkSocket& socket, const void* address, uint64_t si
     if (size < sizeof ipv4) return -EINVAL;
     place.ip = kAnyIpv4;
     std::memcpy(place.ip.data() + kIpv4At, &ipv4.sin_addr, sizeof ipv4.sin_addr);
-    place.port = Swapped(ipv4.sin_port);
+    place.port = SwapBytes(ipv4.sin_port);
     return 0;
   }
   if (given.ss_family != AF_INET6 || socket.family != AF_INET6) return -EAFNOSUPPORT;
   const auto& ipv6 = reinterpret_cast<const sockaddr_in6&>(given);
   if (size < offsetof(sockaddr_in6, sin6_scope_id)) return -EINVAL;
   std::memcpy(place.ip.data(), &ipv6.sin6_addr, sizeof ipv6.sin6_addr);
-  place.port = Swapped(ipv6.sin6_port);
+  place.port = SwapBytes(ipv6.sin6_port);
   return 0;
 }
 
@@ -55,11 +55,11 @@ void WriteSockaddr(int family, const SocketAddress& place, void* address, sockle
   } else if (family == AF_INET) {
     auto& ipv4 = reinterpret_cast<sockaddr_in&>(whole);
     std::memcpy(&ipv4.sin_addr, place.ip.data() + kIpv4At, sizeof ipv4.sin_addr);
-    ipv4.sin_port = Swapped(place.port);
+    ipv4.sin_port = SwapBytes(place.port);
   } else {
     auto& ipv6 = reinterpret_cast<sockaddr_in6&>(whole);
     std::memcpy(&ipv6.sin6_addr, place.ip.data(), sizeof ipv6.sin6_addr);
-    ipv6.sin6_port = Swapped(place.port);
+    ipv6.sin6_port = SwapBytes(place.port);
     length = sizeof ipv6;
   }
   std::memcpy(address, &whole, std::min(*size, length));

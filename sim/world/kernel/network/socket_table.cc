@@ -38,7 +38,7 @@ int LookForSocket(const DescriptorFacts& facts) {
 
 long NewLinuxSocket(int flags) { return Syscall(SYS_socket, AF_UNIX, SOCK_DGRAM | flags, 0); }
 
-long TakeName(long fd, const NetworkSocket& socket) {
+long BindToLinuxName(long fd, const NetworkSocket& socket) {
   const SocketName name = LinuxNameOf(socket);
   return Syscall(SYS_bind, fd, &name.address, name.size);
 }
@@ -138,7 +138,7 @@ void FreeSocket(NetworkSocket& socket) {
 long OpenDescriptor(NetworkSocket& socket, int flags) {
   const long fd = NewLinuxSocket(flags);
   if (fd < 0) return fd;
-  if (const long error = TakeName(fd, socket); error != 0) {
+  if (const long error = BindToLinuxName(fd, socket); error != 0) {
     Syscall(SYS_close, fd);
     return error;
   }
@@ -175,7 +175,7 @@ bool CloseIfUnused(NetworkSocket& socket) {
   if (!HasDescriptor(socket)) return false;
   const long fd = NewLinuxSocket(SOCK_CLOEXEC);
   if (fd < 0) return false;
-  const bool unused = TakeName(fd, socket) == 0;
+  const bool unused = BindToLinuxName(fd, socket) == 0;
   Syscall(SYS_close, fd);
   if (unused) CloseSocket(socket);
   return unused;
@@ -187,7 +187,7 @@ bool CloseUnusedOf(int node) {
     if (!HasDescriptor(socket) || socket.node != node) continue;
     if (fd < 0) fd = NewLinuxSocket(SOCK_CLOEXEC);
     if (fd < 0) return false;
-    if (TakeName(fd, socket) != 0) continue;
+    if (BindToLinuxName(fd, socket) != 0) continue;
     Syscall(SYS_close, fd);
     fd = -1;
     CloseSocket(socket);

@@ -66,7 +66,7 @@ void SetDue(NetworkSocket& socket, Nanos due) {
   if (std::exchange(socket.tcp.due, due) != due) FindNextTimer();
 }
 
-Nanos Doubled(Nanos first, int times) {
+Nanos BackedOff(Nanos first, int times) {
   constexpr int kEnough = 10;
   return std::min(first << std::min(times, kEnough), kLongestRto);
 }
@@ -114,7 +114,7 @@ void Abort(NetworkSocket& socket) {
   if (heard) TakeReset(*other);
 }
 
-Nanos EndOfPatience(const NetworkSocket& socket) {
+Nanos RetransmissionDeadline(const NetworkSocket& socket) {
   const Nanos timeout = UserTimeout(socket);
   return socket.tcp.stalled_since + kFirstRetransmission +
          (timeout != 0 ? timeout : kUsualPatience);
@@ -126,12 +126,12 @@ void Stall(NetworkSocket& socket) {
     tcp.stalled_since = TheClock().now;
     tcp.tries = 0;
   }
-  const Nanos next = TheClock().now + Doubled(kShortestRto, std::max(tcp.tries++ - 1, 0));
-  SetDue(socket, std::min(next, EndOfPatience(socket)));
+  const Nanos next = TheClock().now + BackedOff(kShortestRto, std::max(tcp.tries++ - 1, 0));
+  SetDue(socket, std::min(next, RetransmissionDeadline(socket)));
 }
 
 // Records that a segment from the other end has arrived, which restarts keepalive.
-void Hear(NetworkSocket& socket) {
+void NoteSegmentFromPeer(NetworkSocket& socket) {
   socket.tcp.heard = TheClock().now;
   if (!socket.tcp.stalled) socket.tcp.tries = 0;
 }
@@ -143,7 +143,7 @@ void EndIfDone(NetworkSocket& socket) {
   done ? EndConnection(socket, 0) : PlanKeepalive(socket);
 }
 
-void HandOver(NetworkSocket& socket, NetworkSocket& other) {
+void MoveBytesToPeer(NetworkSocket& socket, NetworkSocket& other) {
   const bool was_writable = IsWritable(socket);
   const size_t buffer = std::max(BufferOf<SO_RCVBUF>(other),
                                  static_cast<size_t>(ValueOf<SOL_SOCKET, SO_RCVLOWAT>(other)));
@@ -156,7 +156,7 @@ void HandOver(NetworkSocket& socket, NetworkSocket& other) {
     socket.tcp.sent_end = other.tcp.got_end = true;
     socket.tcp.ended_first = !socket.tcp.got_end;
   }
-  Hear(other);
+  NoteSegmentFromPeer(other);
   if (size != 0 || ends) Notify(other);
   if (!was_writable && IsWritable(socket)) Notify(socket);
 }
@@ -168,7 +168,7 @@ bool SendSegment(NetworkSocket& socket) {
   if (other != nullptr && socket.unsent.size != 0 && other->read_shut && other->write_shut) {
     EndConnection(*std::exchange(other, nullptr), ECONNRESET);  // its reader has closed
   }
-  if (other != nullptr) HandOver(socket, *other);
+  if (other != nullptr) MoveBytesToPeer(socket, *other);
   const bool answered = GetsAnswers(socket);
   if (answered && other == nullptr) {
     const bool only_ends = socket.tcp.got_end && socket.write_shut && socket.unsent.size == 0;
@@ -177,7 +177,7 @@ bool SendSegment(NetworkSocket& socket) {
     only_ends ? EndConnection(socket, 0) : TakeReset(socket);
   } else if (answered) {
     socket.tcp.stalled = false;
-    Hear(socket);
+    NoteSegmentFromPeer(socket);
     SetDue(socket, 0);
     EndIfDone(socket);
   }
@@ -202,7 +202,7 @@ void OpenTo(NetworkSocket& socket, const NetworkSocket& other) {
   socket.tcp.state = kOpen;
   socket.tcp.other = IndexOf(other);
   socket.tcp.other_id = other.id;
-  Hear(socket);
+  NoteSegmentFromPeer(socket);
   SetDue(socket, 0);
 }
 
@@ -241,15 +241,15 @@ void TryToConnect(NetworkSocket& socket) {
     return EndConnection(socket, ETIMEDOUT);
   }
   if (!SendSyn(socket))
-    SetDue(socket, std::min(TheClock().now + Doubled(kSecond, tcp.tries++), end));
+    SetDue(socket, std::min(TheClock().now + BackedOff(kSecond, tcp.tries++), end));
 }
 
 void Retransmit(NetworkSocket& socket) {
-  if (TheClock().now >= EndOfPatience(socket)) return EndConnection(socket, ETIMEDOUT);
+  if (TheClock().now >= RetransmissionDeadline(socket)) return EndConnection(socket, ETIMEDOUT);
   if (!SendSegment(socket)) Stall(socket);
 }
 
-void ProbeForLife(NetworkSocket& socket) {
+void SendKeepalive(NetworkSocket& socket) {
   TcpEnd& tcp = socket.tcp;
   const Nanos timeout = UserTimeout(socket);
   if (timeout != 0 ? tcp.tries > 0 && TheClock().now - tcp.heard >= timeout
@@ -326,7 +326,8 @@ void CloseStream(NetworkSocket& socket) {
 
 void WriteStream(NetworkSocket& socket, Parts& bytes) {
   while (socket.tcp.state == kOpen) {
-    // Leaves half of the free memory, because HandOver copies the bytes before it drops them.
+    // Leaves half of the free memory, because MoveBytesToPeer copies the bytes before it drops
+    // them.
     const size_t size = std::min({bytes.left(), WritableBytes(socket), FreeBytes() / 2});
     if (size == 0) return;
     Append(socket.unsent, bytes, size);
@@ -372,7 +373,7 @@ void FireTcpTimers() {
     if (socket.tcp.state == kConnects) {
       TryToConnect(socket);
     } else {
-      socket.tcp.stalled ? Retransmit(socket) : ProbeForLife(socket);
+      socket.tcp.stalled ? Retransmit(socket) : SendKeepalive(socket);
     }
   }
   FindNextTimer();

@@ -79,7 +79,7 @@ NetworkSocket* FindSender(int node, const DatagramHead& head) {
                                                                                        : nullptr;
 }
 
-void TellSender(int node, const DatagramHead& head, const ByteQueue& bytes) {
+void ReportErrorToSender(int node, const DatagramHead& head, const ByteQueue& bytes) {
   NetworkSocket* const socket = FindSender(node, head);
   if (socket == nullptr) return;
   if (QueuesErrors(*socket, head.to.ip)) Enqueue(*socket, socket->errors, head, bytes);
@@ -88,12 +88,12 @@ void TellSender(int node, const DatagramHead& head, const ByteQueue& bytes) {
 }
 
 // ICMP's "port unreachable", which has the beginning of the datagram.
-void Refuse(int node, DatagramHead head, ByteQueue& bytes) {
+void SendPortUnreachable(int node, DatagramHead head, ByteQueue& bytes) {
   const int sender = NodeOf(head.from.ip, node);
   if (FindSender(sender, head) == nullptr) return;
   head.error = ECONNREFUSED;
   head.size = std::min(head.size, IsIpv4(head.to.ip) ? 520U : 1184U);
-  sender == node ? TellSender(node, head, bytes) : ReturnOverLink(node, head, bytes);
+  sender == node ? ReportErrorToSender(node, head, bytes) : ReturnOverLink(node, head, bytes);
 }
 
 bool MayFragment(const NetworkSocket& socket, const Ip& to) {
@@ -159,9 +159,9 @@ long SendDatagram(NetworkSocket& socket, const SocketAddress& from, const Socket
 }
 
 void Arrive(int node, DatagramHead head, ByteQueue& bytes) {
-  if (head.error != 0) return TellSender(node, head, bytes);
+  if (head.error != 0) return ReportErrorToSender(node, head, bytes);
   NetworkSocket* const socket = FindReceiver(node, head.from, head.to);
-  if (socket == nullptr) return Refuse(node, head, bytes);
+  if (socket == nullptr) return SendPortUnreachable(node, head, bytes);
   if (Enqueue(*socket, socket->unread, head, bytes)) Notify(*socket);
 }
 

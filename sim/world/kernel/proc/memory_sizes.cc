@@ -71,7 +71,7 @@ MappedSizes SizesOfMappings(int pid) {
 
 void NoteGrowth(uint64_t bytes) { unmeasured_growth += bytes; }
 
-void KeepPeaks() { MeasureAfterGrowthOf(uint64_t{256} << 10); }
+void MeasurePeaksIfGrown() { MeasureAfterGrowthOf(uint64_t{256} << 10); }
 
 long LargestResidentKib(int who) {
   if (who != RUSAGE_CHILDREN) MeasureAfterGrowthOf(1);

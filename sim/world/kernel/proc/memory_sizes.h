@@ -37,7 +37,7 @@ MappedSizes SizesOfMappings(int pid);
 // Counts bytes by which this process may have grown since it was last measured.
 void NoteGrowth(uint64_t bytes);
 // Measures this process's peaks if it has grown enough. Call it before releasing memory or exiting.
-void KeepPeaks();
+void MeasurePeaksIfGrown();
 
 // ru_maxrss for RUSAGE_SELF, RUSAGE_THREAD or RUSAGE_CHILDREN.
 [[nodiscard]] long LargestResidentKib(int who);

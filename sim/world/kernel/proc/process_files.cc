@@ -136,7 +136,7 @@ long OpenStatus(int pid, std::string_view text) {
 
 // /proc/PID/cmdline. Drops the kernel's three arguments (entry.cc), which Linux shows first unless
 // it was told where the program's own are (program.cc).
-long OpenWords(std::string_view text) {
+long OpenCommandLine(std::string_view text) {
   constexpr std::string_view kNul("\0", 1);
   if (TakeTo(text, kNul) != "cmapsim-world") return 0;
   for (int i = 0; i < 2; ++i) TakeTo(text, kNul);
@@ -218,7 +218,7 @@ long OpenProcFile(std::string_view name) {
   if (text.empty()) return 0;
   if (file == "stat") return OpenStat(pid, text);
   if (file == "status") return OpenStatus(pid, text);
-  return file == "cmdline" ? OpenWords(text) : OpenChildren(text);
+  return file == "cmdline" ? OpenCommandLine(text) : OpenChildren(text);
 }
 
 }  // namespace kernel

@@ -32,11 +32,11 @@ long CheckTarget(int kind, int number) {
 
 }  // namespace
 
-long GetRelated(Call& call) { return NumberOrError(call.Pass()); }
+long GetGroupOrSession(Call& call) { return NumberOrError(call.Pass()); }
 
 long GetParent(Call& call) { return ParentOf(Me().pid, static_cast<int>(call.Pass())); }
 
-long GetRelatedOf(Call& call) {
+long GetGroupOrSessionOf(Call& call) {
   if (call.Int(0) == 1 && !IsOwn(Me())) return 1;
   return TranslateProcess(call, 0) ? NumberOrError(call.Pass()) : -ESRCH;
 }
@@ -97,7 +97,7 @@ long SetLimit(Call& call) {
   return call.Pass();
 }
 
-long OfProcess(Call& call) {
+long PassWithLinuxPid(Call& call) {
   if (!TranslateProcess(call, 0)) return -ESRCH;
   if (call.number != SYS_prlimit64 || call.arguments[2] == 0) return call.Pass();
   return IsProtected(call.Int(0)) ? -EPERM : SetLimit(call);
@@ -105,7 +105,7 @@ long OfProcess(Call& call) {
 
 // SCHED_BATCH is the world's own choice (entry.cc), and programs do not see it.
 long GetPolicy(Call& call) {
-  const long result = OfProcess(call);
+  const long result = PassWithLinuxPid(call);
   if (call.number == SYS_sched_getscheduler) return result == SCHED_BATCH ? SCHED_OTHER : result;
   struct Attributes {
     uint32_t size;

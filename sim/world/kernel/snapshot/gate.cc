@@ -5,7 +5,7 @@
 namespace cmapsim {
 inline namespace kernel {
 
-void Settle() { Wait(kNothing, TheClock().now); }
+void LetOthersRunNow() { Wait(kNothing, TheClock().now); }
 
 void AwaitGate() {
   while (TheScheduler().gate == Gate::kShut) Wait(kGate, kNever);
@@ -29,7 +29,7 @@ void OpenGate() {
   if (TheScheduler().gate == Gate::kOpen) return;
   UnlockGate();
   while (TheScheduler().gate != Gate::kOpen) Wait(kGate, kNever);
-  Settle();  // steps of others without a delay come first
+  LetOthersRunNow();  // steps of others without a delay come first
   TheScheduler().calls_at_move = TheScheduler().calls;
 }
 

@@ -11,7 +11,7 @@ namespace cmapsim {
 inline namespace kernel {
 
 // Returns when no other thread can run before time moves.
-void Settle();
+void LetOthersRunNow();
 
 // Makes the service wait until it may read the plan.
 void AwaitGate();

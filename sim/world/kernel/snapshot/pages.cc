@@ -96,7 +96,7 @@ bool SavedPages::ForEachPageWithBytes(const Region& shared, Visit visit) {
 }
 
 // A line of /proc/self/maps. `last_source`: the line before, without its addresses.
-SnapshotObstacle SavedPages::Add(std::string_view line, std::string_view& last_source) {
+SnapshotObstacle SavedPages::AddRegion(std::string_view line, std::string_view& last_source) {
   Region region = {};
   region.begin = TakeNumber(line, 16);
   region.end = TakeNumber(line, 16);
@@ -151,7 +151,7 @@ SnapshotObstacle SavedPages::Save() {
   std::string_view last_source;
   for (std::string_view rest(text, size); !rest.empty();) {
     const size_t end = rest.find('\n');
-    if (const auto obstacle = Add(rest.substr(0, end), last_source);
+    if (const auto obstacle = AddRegion(rest.substr(0, end), last_source);
         obstacle != SnapshotObstacle::kNone) {
       return obstacle;
     }
@@ -175,7 +175,7 @@ bool SavedPages::CanRead(int saved_copy) {
   return can;
 }
 
-bool SavedPages::Note(uint64_t begin, uint64_t size, bool replaces) {
+bool SavedPages::NoteChange(uint64_t begin, uint64_t size, bool replaces) {
   const uint64_t end = (begin + size + kPage - 1) & ~(kPage - 1);
   if (begin == end || (begin >= first_new_ && end <= NextAddress())) return true;
   for (Change& change : std::span(changes_.data(), change_count_)) {
@@ -193,19 +193,19 @@ bool SavedPages::CanUndo(long number, const std::array<uint64_t, 6>& arguments, 
   const auto got = static_cast<uint64_t>(result);
   switch (number) {
     case SYS_mmap:
-      return Note(got, size, true);
+      return NoteChange(got, size, true);
     case SYS_munmap:
-      return Note(address, size, true);
+      return NoteChange(address, size, true);
     case SYS_mremap:
-      return Note(address, size, true) && Note(got, third, true);
+      return NoteChange(address, size, true) && NoteChange(got, third, true);
     case SYS_madvise:
-      return (third != MADV_DONTNEED && third != MADV_FREE) || Note(address, size, true);
+      return (third != MADV_DONTNEED && third != MADV_FREE) || NoteChange(address, size, true);
     case SYS_mprotect:
-      return Note(address, size, false);
+      return NoteChange(address, size, false);
     case SYS_brk: {
       const uint64_t before = std::exchange(heap_now_, HeapEnd());
       const uint64_t least = std::min(before, heap_now_);
-      return Note(least, std::max(before, heap_now_) - least, true);
+      return NoteChange(least, std::max(before, heap_now_) - least, true);
     }
     default:
       return false;

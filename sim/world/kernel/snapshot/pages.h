@@ -58,8 +58,8 @@ class SavedPages {
     uint32_t page;     // an index of `pages_`; 0 stands for each page of zeros
   };
 
-  [[nodiscard]] SnapshotObstacle Add(std::string_view line, std::string_view& last_source);
-  [[nodiscard]] bool Note(uint64_t begin, uint64_t size, bool replaces);
+  [[nodiscard]] SnapshotObstacle AddRegion(std::string_view line, std::string_view& last_source);
+  [[nodiscard]] bool NoteChange(uint64_t begin, uint64_t size, bool replaces);
   // Finds or adds the slot that leads to a page's saved bytes. Null if the table is full.
   [[nodiscard]] Slot* SlotOf(uint64_t address, bool& is_new);
   [[nodiscard]] const Page* PageOf(uint64_t address, bool shared);

@@ -47,7 +47,7 @@ bool HasSavedThread(int pid) {
                              [&](const Thread& each) { return each.saved && each.pid == pid; });
 }
 
-void Tell(SnapshotStage news) {
+void ReportStage(SnapshotStage news) {
   TheSnapshot().news = news;
   Syscall(SYS_futex, &TheSnapshot().news, FUTEX_WAKE, 1);
 }
@@ -109,7 +109,7 @@ void SendRequest(Thread& thread, SnapshotRequest request) {
   if (&thread == &Me()) return HandleRequest(request);
   constexpr int kYieldsOfALook = 1024;
   for (int i = 1; !std::atomic_ref(thread.sleeps); ++i) {
-    if (i % kYieldsOfALook == 0 && IsOver(thread.pid, thread.tid)) break;
+    if (i % kYieldsOfALook == 0 && HasThreadEnded(thread.pid, thread.tid)) break;
     Syscall(SYS_sched_yield);
   }
   if (!AskAndAwait(thread, request)) {
@@ -151,7 +151,7 @@ void TakeSnapshot() {
       thread.listened = thread.only_listens;
     }
   }
-  if (snapshot.obstacle == SnapshotObstacle::kNone) return Tell(SnapshotStage::kTaken);
+  if (snapshot.obstacle == SnapshotObstacle::kNone) return ReportStage(SnapshotStage::kTaken);
   snapshot.lost = true;
   Me().go = kHasTurn;
 }
@@ -196,7 +196,7 @@ void GoBack() {
   PassOnGoingBack(nullptr);
   const timespec patience = ToTimespec(100 * kMillisecond);
   const auto is_killed = [](const Thread& each) {
-    return each.saved && IsOver(each.pid, each.tid);
+    return each.saved && HasThreadEnded(each.pid, each.tid);
   };
   bool is_broken = false;
   while (Me().go != kGoBack && !is_broken) {
@@ -208,11 +208,11 @@ void GoBack() {
   } else {
     HandleRequest(kGoBack);
   }
-  Tell(TheSnapshot().lost ? SnapshotStage::kLost : SnapshotStage::kBack);
+  ReportStage(TheSnapshot().lost ? SnapshotStage::kLost : SnapshotStage::kBack);
   if (TheSnapshot().lost) Syscall(SYS_exit_group, 0);
 }
 
-bool OnlyAsks(int option) {
+bool IsHarmlessPrctl(int option) {
   constexpr int kNamesMemory = 0x53564d41;  // PR_SET_VMA
   return option == PR_GET_NAME || option == PR_GET_DUMPABLE || option == PR_CAPBSET_READ ||
          option == PR_GET_SECUREBITS || option == kNamesMemory;
@@ -268,7 +268,7 @@ bool CanUndoInProcess(long number, const std::array<uint64_t, 6>& arguments) {
     case SYS_setpgid:
       return first != 0 && first != Me().process;
     case SYS_prctl:
-      return OnlyAsks(first);
+      return IsHarmlessPrctl(first);
     default:
       return false;
   }
@@ -286,28 +286,28 @@ void NoteCall(long number, Undo undo, const std::array<uint64_t, 6>& arguments, 
       (undo == Undo::kProcess && CanUndoInProcess(number, arguments)) ||
       (undo == Undo::kDescriptors && OwnSaved().descriptors.CanUndo(number, arguments)) ||
       (undo == Undo::kPages && OwnSaved().pages.CanUndo(number, arguments, result));
-  if (!can_undo) NoteLoss();
+  if (!can_undo) MarkSnapshotLost();
 }
 
 void NoteAction(int signal) {
   if (IsSavedProcess()) OwnSaved().changed |= MaskOf(signal);
 }
 
-void NoteLoss() {
+void MarkSnapshotLost() {
   if (IsSavedProcess()) TheSnapshot().lost = true;
 }
 
 bool Park(int status) {
   Thread& me = Me();
   if (!IsSavedProcess() || TheSnapshot().obstacle != SnapshotObstacle::kNone) {
-    if (me.process == kFirstNumber) Tell(SnapshotStage::kLost);
+    if (me.process == kFirstNumber) ReportStage(SnapshotStage::kLost);
     return false;
   }
   const auto is_gone = [](const Thread& thread) { return thread.saved && !IsAlive(thread); };
   if (std::ranges::any_of(UsedThreads(), is_gone)) TheSnapshot().lost = true;
   if (me.process == kFirstNumber) {
     if (!TheSnapshot().lost && status == 0) AwaitTurn(&GoBack);
-    Tell(SnapshotStage::kLost);
+    ReportStage(SnapshotStage::kLost);
     return false;
   }
   // Really end if orphans go on: they would notice that their parent is still there.

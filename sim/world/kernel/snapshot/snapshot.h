@@ -41,7 +41,8 @@ void HandleRequest(uint32_t request);
 
 // Whether the effects of a system call can be undone, and who decides that by its arguments.
 enum class Undo : uint8_t {
-  // It changes at most what every snapshot restores or checks, or its function calls NoteLoss.
+  // It changes at most what every snapshot restores or checks, or its function calls
+  // MarkSnapshotLost.
   kAlways,
   kProcess,      // NoteCall decides: it changes an attribute of the process
   kDescriptors,  // SavedDescriptors::CanUndo decides
@@ -54,7 +55,7 @@ void NoteCall(long number, Undo undo, const std::array<uint64_t, 6>& arguments, 
 // Records that the action of this signal has changed, so that it is restored after the run.
 void NoteAction(int signal);
 // Gives the snapshot up if this process is a saved one, because it does what cannot be undone.
-void NoteLoss();
+void MarkSnapshotLost();
 
 // Called when this process exits with `status`, as from wait. Returns true if it is parked instead.
 // Does not return if the exit ends a run, and the world can go back to the snapshot.
