@@ -129,7 +129,7 @@ ErrorOr<std::string> EndingOfProgram(const WorldMemory& world, const RunBounds& 
   return EndingOf(world, status, stalls, name);
 }
 
-// It has the endings of a plan on the virtual host.
+// An adopted process gets the same endings as a plan on the virtual host.
 ErrorOr<std::string> EndingOfAdopted(const WorldMemory& world, int status) {
   const WorldEnd how = world.end.how == WorldEnd::kNone ? world.end.closing : world.end.how.load();
   if (how == WorldEnd::kProcessor) return "hang";

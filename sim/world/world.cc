@@ -129,7 +129,7 @@ void World::Watch(WorldWatcher* watcher) {
   stops_seen_ = memory_->stops.count;
 }
 
-// All in which runs from one snapshot can differ.
+// Writes the plan and its bounds, which is all that differs between the runs from one snapshot.
 ErrorOr<void> World::Load(const Plan& plan) {
   WorldMemory& memory = *memory_;
   memory.scheduler.until = spec_.bounds.until_ns;
@@ -155,7 +155,7 @@ ErrorOr<void> World::Load(const EncodedScenario& scenario) {
   return PutScenario(scenario.bytes, scenario.seed, *memory_);
 }
 
-// Another descriptor keeps the number of one that is missing.
+// Without a log, the preloaded library's descriptor takes kLogFd, so that no program gets it.
 std::vector<std::pair<int, int>> World::Descriptors() const {
   return {{memory_fd_, kMemoryFd},
           {log_ ? log_->fd() : preload_fd_, kLogFd},
@@ -236,7 +236,7 @@ ErrorOr<RunResult> World::Run(const Follower& follows) {
   return Conclude(end, late);
 }
 
-// Returns whether it has waited for one.
+// Passes a stop of the world to the watcher. Returns whether it has handled or awaited a stop.
 bool World::AttendToStop() {
   StopState& stops = memory_->stops;
   // Stops are frequent with kExit or in runs from a snapshot, so wait for them here. Other stops

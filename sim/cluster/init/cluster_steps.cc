@@ -239,7 +239,7 @@ class ClusterSteps {
       second_ = WorldTime() / kSecond;
       carried_ = TheNetwork().carried;
     }
-    // The token is no storm, though it may make one hop per latency of a link.
+    // The limit allows for corosync's token, which may make one hop per latency of a link.
     const auto turns = static_cast<uint64_t>(kSecond / std::max(plan_.latency, kMicrosecond));
     const uint64_t carried = TheNetwork().carried - carried_;
     if (carried <= (kStorm + turns + asked_) * nodes_.size()) return;
@@ -549,7 +549,7 @@ class ClusterSteps {
     AwaitCommands();
   }
 
-  // One node is asked, because all would make a short run much dearer. The seed chooses it.
+  // The tools run on one node, which the seed chooses. On all they would slow a short run down.
   void RunTools() {
     auto node = static_cast<int>(TheScenario().seed % nodes_.size());
     while (!At(node).runs()) node = (node + 1) % plan_.size();

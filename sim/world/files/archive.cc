@@ -35,7 +35,7 @@ void AppendHead(const Head& head, std::string& to) {
   to.append(reinterpret_cast<const char*>(&head), sizeof head);
 }
 
-// Those of security modules come back by themselves.
+// Ignores the attributes of security modules, because Linux gives them to a restored file too.
 bool HasAttributes(const std::string& path) {
   std::array<char, 1024> names = {};
   const ssize_t size = llistxattr(path.c_str(), names.data(), names.size());

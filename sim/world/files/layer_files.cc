@@ -16,7 +16,7 @@ namespace fs = std::filesystem;
 
 constexpr char kFirstNode[] = "/0";
 
-// `path` is the name in both.
+// Hard-links the tree `from` to `to`. `path` is the name that programs have for both.
 ErrorOr<void> LinkTree(const std::string& from, const std::string& to, const std::string& path) {
   struct stat status = {};
   if (path == "/dev/shm" || path == kSpareDirectory || lstat(from.c_str(), &status) != 0) return {};

@@ -24,7 +24,8 @@ int InnerNumber(const std::string& directory) {
   return numbers.empty() ? 0 : static_cast<int>(numbers.back());
 }
 
-// Other worlds have the same numbers, but other memory. 0: it is not this process.
+// Returns the outer pid if `process` is the world's process `pid`, or else 0. Processes of other
+// worlds have the same inner pids, so the file of the shared memory is compared too.
 pid_t OuterPidIn(pid_t process, int pid, int tid, int memory_fd) {
   if (InnerNumber(ProcOf(process)) != pid) return 0;
   struct stat own = {};

@@ -100,7 +100,7 @@ void BindObject(const LoadedObject& object) {
       slot = reinterpret_cast<uint64_t>(&PausingRequest);
     }
     if (*name != 'p' || !is_libqb) continue;
-    // libqb imports both.
+    // libqb also imports pthread_spin_trylock, which YieldingSpinLock needs.
     const std::string_view function = name;
     if (function == "pthread_spin_trylock") try_spin_lock = reinterpret_cast<int (*)(void*)>(slot);
     if (function == "pthread_spin_lock") slot = reinterpret_cast<uint64_t>(&YieldingSpinLock);

@@ -17,7 +17,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-// For more, as a sanitizer maps, reading the page map takes longer than starting a new world.
+// A sanitizer maps larger regions. Reading their page map takes longer than starting a new world.
 constexpr uint64_t kLargestRegion = uint64_t{4} << 30;
 
 bool IsKernelRegion(const SavedRegion& region) {

@@ -114,7 +114,7 @@ timespec VirtualTime(const struct stat& status, FileTimes::Kind kind, timespec r
 void MakeTimesVirtual(struct stat& status) {
   status.st_atim = VirtualTime(status, FileTimes::kAccess, status.st_atim);
   status.st_mtim = VirtualTime(status, FileTimes::kModification, status.st_mtim);
-  // This one comes last, because VirtualTime needs Linux's.
+  // The time of change is replaced last, because VirtualTime reads Linux's value of it.
   status.st_ctim = VirtualTime(status, FileTimes::kChange, status.st_ctim);
 }
 

@@ -161,7 +161,7 @@ void SavedDescriptors::CloseNew() const {
 
 bool SavedDescriptors::PutBack(int saved_copy) {
   CloseNew();
-  // Always for a program: CanUndo has not seen a vfork that never returned.
+  // A program's flags are always restored, because CanUndo misses a vfork that never returned.
   const bool sets_flags = std::exchange(may_have_other_flags_, false) || Me().of_program;
   for (Descriptor& one : All()) {
     if (IsOwnDescriptor(one.number)) continue;

@@ -257,7 +257,7 @@ class Launcher {
     if (companion <= 0) return;
     constexpr int kPatienceMs = 2000;
     const auto pidfd = static_cast<int>(syscall(SYS_pidfd_open, companion, 0));
-    if (pidfd < 0) return;  // ended before
+    if (pidfd < 0) return;  // the companion has ended already
     kill(companion, SIGTERM);
     pollfd end = {pidfd, POLLIN, 0};
     poll(&end, 1, kPatienceMs);
