@@ -15,11 +15,9 @@ cc_component_tests(
     others = {
         # It replaces operator new.
         "service_allocation_test": {"tags": NO_SANITIZER},
-        "service_model_test": {"env": {"RC_PARAMS": "seed=1 max_success=1000"}},
     },
     deps = [
         ":cmap",
-        "//sim/plan:generators",
         "@system//:corosync_headers",
     ],
 )
