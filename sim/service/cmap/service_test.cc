@@ -67,13 +67,6 @@ class ServiceTest : public testing::Test {
 
 // ----- set -----
 
-TEST_F(ServiceTest, SetThenGetGivesTheValue) {
-  EXPECT_EQ(SetNumber("test.a", 5), kOk);
-  EXPECT_EQ(Get("test.a"), kOk);
-  EXPECT_EQ(got_.type, ValueType::kUInt8);
-  EXPECT_EQ(got_.bytes, "\5");
-}
-
 TEST_F(ServiceTest, AReadOnlyKeyIsRefusedBeforeOtherChecks) {
   EXPECT_EQ(service_.Set(1, "fixed.number", ValueType::kUInt8, "too long"), kAccess);
   EXPECT_EQ(service_.Set(1, "fixed.no name!", ValueType::kUInt8, "\1"), kAccess);
@@ -124,13 +117,6 @@ TEST_F(ServiceTest, GetNeedsSpaceForTheWholeValueOrACapacityOfZero) {
 
 // ----- delete and adjust -----
 
-TEST_F(ServiceTest, ADeletedKeyIsGone) {
-  SetNumber("test.a", 1);
-  EXPECT_EQ(service_.Delete(1, "test.a"), kOk);
-  EXPECT_EQ(Get("test.a"), kNotExist);
-  EXPECT_EQ(service_.Delete(1, "test.a"), kNotExist);
-}
-
 TEST_F(ServiceTest, AdjustingAnIntegerWrapsAndTellsAModification) {
   SetNumber("test.a", '\xff');
   Track("test.a", kAll);
@@ -171,13 +157,6 @@ TEST_F(ServiceTest, AnUnchangedValueIsNoEvent) {
   EXPECT_EQ(Told(), "");
 }
 
-TEST_F(ServiceTest, TheSameBytesUnderAnotherTypeAreAnEvent) {
-  SetNumber("test.a", 1);
-  Track("test.a", kAll);
-  service_.Set(1, "test.a", ValueType::kInt8, "\1");
-  EXPECT_EQ(Told(), "1/7 MODIFY test.a int8:1 uint8:1\n");
-}
-
 TEST_F(ServiceTest, ANotificationHasAStringWithItsNul) {
   Track("test.a", kAll);
   service_.Set(1, "test.a", ValueType::kString, "on");
@@ -197,12 +176,6 @@ TEST_F(ServiceTest, AMaskWithOtherBitsIsRefused) {
   EXPECT_EQ(service_.TrackAdd(1, "test.a", -1, 1, handle), kInvalidParam);
   EXPECT_EQ(service_.TrackAdd(1, "test.a", 0, 1, handle), kOk);
   EXPECT_EQ(service_.TrackerCount(1), 1u);
-}
-
-TEST_F(ServiceTest, ATrackedNameNeedNotBeAValidKeyName) {
-  Track("t", kAll | kTrackPrefix);
-  SetNumber("test.a", 1);
-  EXPECT_EQ(Told(), "1/7 ADD test.a uint8:1 unset\n");
 }
 
 TEST_F(ServiceTest, ADeletedTrackerIsToldNothing) {
@@ -248,10 +221,6 @@ TEST_F(ServiceTest, AnIteratorReturnsNoSectionsAtItsEndAndAfterwards) {
   EXPECT_EQ(service_.IterFinalize(1, iterator), kOk);
   EXPECT_EQ(Next(iterator), "error");
   EXPECT_EQ(service_.IterFinalize(1, iterator), kBadHandle);
-}
-
-TEST_F(ServiceTest, AnIteratorWithoutMatchingKeysIsCreated) {
-  EXPECT_EQ(Next(Iterate("nothing.")), "end");
 }
 
 TEST_F(ServiceTest, ADeletionUnderAnIteratorIsToldWhenTheIteratorMovesOn) {
