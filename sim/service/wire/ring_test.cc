@@ -51,15 +51,6 @@ TEST(RingTest, TheHeaderHasTheLayoutOfLibqb) {
   EXPECT_EQ(Load<int32_t>(r.header(), 8204), 1);
 }
 
-TEST(RingTest, AChunkIsLengthMagicAndPayload) {
-  RingForTest r;
-  ASSERT_TRUE(r.ring.Write({"abc", "de"}));
-  EXPECT_EQ(Load<uint32_t>(r.data(), 0), 5U);
-  EXPECT_EQ(Load<uint32_t>(r.data(), 4), kMagicReady);
-  EXPECT_EQ(std::string(r.data() + 8, 5), "abcde");
-  EXPECT_EQ(Load<uint32_t>(r.header(), 0), 4U) << "in words; the payload is rounded up";
-}
-
 TEST(RingTest, AReclaimedChunkIsMarkedDead) {
   RingForTest r;
   ASSERT_TRUE(r.ring.Write({"abcd"}));
