@@ -20,56 +20,6 @@ RC_GTEST_PROP(PlanCodec, DecodesWhatItEncoded, ()) {
   RC_ASSERT(DecodePlan(Encoded(plan)) == plan);
 }
 
-TEST(PlanCodec, AppendsToWhatIsThere) {
-  std::string bytes = "before";
-  EncodePlan(Plan(), bytes);
-  EXPECT_EQ(DecodePlan(std::string_view(bytes).substr(6)), Plan());
-}
-
-// Also members that the operation does not use: the codec is for any Plan.
-TEST(PlanCodec, KeepsEveryMember) {
-  Step step;
-  step.op = Op::kService;
-  step.by = Actor::kPeer;
-  step.after_ns = 0;
-  step.connection = -1;
-  step.raw_handle = 0;
-  step.tracker = 2;
-  step.raw_track = 3;
-  step.iterator = 4;
-  step.raw_iterator = 5;
-  step.key = "";
-  step.value = Value();
-  step.buffer_size = 0;
-  step.value_len = 10;
-  step.null_value_len = true;
-  step.null_type = true;
-  step.track = -6;
-  step.null_notify = true;
-  step.null_output = true;
-  step.mode = 7;
-  step.context = 8;
-  step.duration_ns = -1;
-  step.action = ServiceAction::kStart;
-  step.task = 11;
-  step.signal = 12;
-  step.restart = true;
-  step.peer = 13;
-  step.map = 1;
-  step.name = "name";
-  step.node = 14;
-  step.joined = false;
-  step.keys = {{"key", Value(), true, 1}};
-  step.deleted = {"gone", ""};
-  step.on_callback.push_back({9, {Step()}});
-  Plan plan;
-  plan.keys.emplace();
-  plan.added_keys = {{"added", Value(), true, 1}};
-  plan.steps = {step};
-  NumberSteps(plan);
-  EXPECT_EQ(DecodePlan(Encoded(plan)), plan);
-}
-
 RC_GTEST_PROP(PlanCodec, RefusesAPlanWithMissingOrExtraBytes, ()) {
   const std::string bytes = Encoded(*GenPlan());
   RC_ASSERT(

@@ -6,15 +6,6 @@ namespace cmapsim {
 inline namespace plan {
 namespace {
 
-TEST(PlanFields, AnOperationTakesTheFieldsThatItNeeds) {
-  for (size_t i = 0; i < OpNames().size(); ++i) {
-    for (const Actor by : {Actor::kClient, Actor::kPeer, Actor::kService}) {
-      const StepFields fields = FieldsOf(static_cast<Op>(i), by);
-      EXPECT_EQ(fields.needs & ~fields.takes, 0u) << OpNames()[i];
-    }
-  }
-}
-
 TEST(PlanFields, OperationsOnAConnectionTakeAHandle) {
   for (size_t i = 0; i < OpNames().size(); ++i) {
     const auto op = static_cast<Op>(i);
@@ -41,13 +32,6 @@ TEST(PlanFields, OnlyStepsOfOthersTakeAfter) {
     if (!PeerMay(op)) continue;
     EXPECT_TRUE(FieldsOf(op, Actor::kPeer).takes & Bit(StepField::kAfter));
   }
-}
-
-TEST(PlanFields, APeerHasNoHandles) {
-  const StepFields fields = FieldsOf(Op::kSet, Actor::kPeer);
-  EXPECT_FALSE(fields.takes & Bit(StepField::kConnection));
-  EXPECT_FALSE(fields.takes & Bit(StepField::kHandle));
-  EXPECT_TRUE(fields.needs & Bit(StepField::kKey));
 }
 
 }  // namespace

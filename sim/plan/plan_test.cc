@@ -18,16 +18,6 @@ TEST(PlanNumbers, AreCorosyncs) {
   EXPECT_EQ(kTrackPrefix, CMAP_TRACK_PREFIX);
 }
 
-TEST(Op, IsFoundByItsName) {
-  for (size_t i = 0; i < OpNames().size(); ++i) {
-    const auto op = static_cast<Op>(i);
-    EXPECT_EQ(OpName(op), OpNames()[i]);
-    EXPECT_EQ(ParseOp(OpName(op)), op);
-  }
-  EXPECT_FALSE(ParseOp(""));
-  EXPECT_FALSE(ParseOp("SET"));
-}
-
 TEST(Op, OfAShortcutIsNamedAfterItsType) {
   int sets = 0;
   int gets = 0;

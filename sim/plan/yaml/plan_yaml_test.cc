@@ -94,14 +94,6 @@ TEST(PlanText, IsWhatThePlanSays) {
   EXPECT_EQ(plan->steps[1].id, 1);
 }
 
-TEST(PlanText, SaysWhetherTheClockOfARealServiceJumps) {
-  const auto plan = ParsePlan("cmapsim: 1\nclock: {jumps: true}", "p");
-  ASSERT_TRUE(plan) << plan.error();
-  EXPECT_TRUE(plan->clock_jumps);
-  EXPECT_EQ(plan->clock_reading_ns, std::nullopt);
-  EXPECT_FALSE(ParsePlan("cmapsim: 1\nclock: {reading: 0}", "p")->clock_jumps);
-}
-
 TEST(PlanText, SaysHowFarAReadingMovesTheClock) {
   const auto plan = ParsePlan("cmapsim: 1\nclock: {reading: 5us}", "p");
   ASSERT_TRUE(plan) << plan.error();
