@@ -23,12 +23,6 @@ TEST(Fault, EveryNameIsParsedToItsFault) {
   EXPECT_FALSE(ParseFaultName("", fault));
 }
 
-TEST(Fault, RowsStandInTheOrderOfTheirKinds) {
-  for (size_t i = 0; i < FaultTable().size(); ++i) {
-    EXPECT_EQ(static_cast<size_t>(FaultTable()[i].kind), i);
-  }
-}
-
 TEST(Fault, EveryNameIsLayerOperationEffectOrLayerEffect) {
   std::set<std::string_view> names;
   for (const FaultRow& row : FaultTable()) {

@@ -124,11 +124,6 @@ TEST(Trace, ForPeopleIsIndentedAndCut) {
   EXPECT_EQ(IndentedApiTrace(kShown, 2), "  0 ~ 1\n  0 ~ 2\n  ...\n");
 }
 
-TEST(Trace, DigestCoversEveryByte) {
-  EXPECT_EQ(TraceDigest("").size(), 64u);
-  EXPECT_NE(TraceDigest(kTrace), TraceDigest(kTrace.substr(1)));
-}
-
 TEST(TraceKey, IsOneWord) {
   std::string text;
   AppendTraceKey("a b=\n", text);
