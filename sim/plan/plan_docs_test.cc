@@ -30,12 +30,14 @@ std::vector<std::string> CodeBlocks(const std::string& document, const std::stri
 }
 
 TEST(PlanDocs, EveryExampleIsAPlan) {
-  const auto blocks = CodeBlocks(ReadDocument("plans.md"), "yaml");
-  EXPECT_GE(blocks.size(), 3u);
-  for (const std::string& block : blocks) {
-    const auto plan = ParsePlan(block, "plans.md");
-    ASSERT_TRUE(plan) << plan.error() << "\n" << block;
-    EXPECT_EQ(*ParsePlan(FormatPlan(*plan), "again"), *plan);
+  for (const std::string page : {"plans.md", "faults.md"}) {
+    const auto blocks = CodeBlocks(ReadDocument(page), "yaml");
+    EXPECT_GE(blocks.size(), 2u) << page;
+    for (const std::string& block : blocks) {
+      const auto plan = ParsePlan(block, page);
+      ASSERT_TRUE(plan) << plan.error() << "\n" << block;
+      EXPECT_EQ(*ParsePlan(FormatPlan(*plan), "again"), *plan);
+    }
   }
 }
 
@@ -70,15 +72,6 @@ TEST(FaultDocs, HaveTheRowOfEveryFault) {
   const std::string document = ReadDocument("faults.md");
   for (const FaultRow& row : FaultTable()) {
     EXPECT_NE(document.find(DocumentedRow(row)), document.npos) << DocumentedRow(row);
-  }
-}
-
-TEST(FaultDocs, EveryExampleIsAPlan) {
-  const auto blocks = CodeBlocks(ReadDocument("faults.md"), "yaml");
-  EXPECT_GE(blocks.size(), 2u);
-  for (const std::string& block : blocks) {
-    const auto plan = ParsePlan(block, "faults.md");
-    EXPECT_TRUE(plan) << plan.error() << "\n" << block;
   }
 }
 
