@@ -8,8 +8,8 @@
 //   if (failed && len.Touched()) ...                  // the library wrote something else there
 //
 // A place is overwritten when it ends, which exposes a library that has kept a pointer to it.
-// Each place has guarded memory of its own (guarded_bytes.h). So calls of several tasks, and calls
-// within callbacks, do not share any. Outputs::Reset frees the places of calls that never returned.
+// Each place has guarded memory of its own. So calls of several tasks, and calls within callbacks,
+// do not share any. Outputs::Reset frees the places of calls that never returned.
 #pragma once
 
 #include <algorithm>
@@ -19,13 +19,38 @@
 #include <optional>
 #include <string>
 
-#include "sim/plan/client/guarded_bytes.h"
-
 namespace cmapsim {
 inline namespace client {
 
+// The value of bytes that nobody has written. A library is unlikely to write it, and memory from
+// the target's own malloc begins with another value (arena.h).
+inline constexpr unsigned char kUntouched = 0xd7;
 // The bytes of a buffer that the client has taken back.
 inline constexpr unsigned char kOverwritten = 0xa5;
+
+// Memory for outputs of client code, followed by an inaccessible page. A library that trusts the
+// length in a broken reply writes more than the buffer holds. It then crashes at once, and cannot
+// damage the harness.
+class GuardedBytes {
+ public:
+  GuardedBytes() = default;
+  ~GuardedBytes();
+  GuardedBytes(const GuardedBytes&) = delete;
+  GuardedBytes& operator=(const GuardedBytes&) = delete;
+
+  // Returns `size` bytes, each kUntouched, or a page for a size of 0. Makes the memory of the last
+  // Take invalid.
+  char* Take(size_t size);
+  // The size of the last Take.
+  [[nodiscard]] size_t size() const { return size_; }
+
+ private:
+  void Map(size_t size);
+
+  char* begin_ = nullptr;
+  size_t size_ = 0;
+  size_t capacity_ = 0;  // in whole pages; the inaccessible page follows
+};
 
 // A pool of guarded memory for the buffers of calls. Later calls use it again.
 class Outputs {

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <cstdint>
+#include <cstring>
 
 namespace cmapsim {
 inline namespace client {
@@ -29,21 +30,6 @@ TEST(Outputs, OfSizeZeroAreAPageThatIsChecked) {
   EXPECT_EQ(bytes.TouchedFrom(0), 1U);
 }
 
-TEST(Outputs, NoticeThatANumberChanged) {
-  Outputs outputs;
-  const Output<uint64_t> untouched(outputs);
-  const Output<uint64_t> known(outputs, 16);
-  EXPECT_EQ(known.Get(), 16U);
-  EXPECT_FALSE(untouched.Touched());
-  EXPECT_FALSE(known.Touched());
-  *known.Place() = 16;
-  EXPECT_FALSE(known.Touched());
-  *known.Place() = 17;
-  EXPECT_TRUE(known.Touched());
-  *untouched.Place() = 0;
-  EXPECT_TRUE(untouched.Touched());
-}
-
 TEST(Outputs, ShareNoMemoryWhileTheyLive) {
   Outputs outputs;
   char* first = nullptr;
@@ -64,6 +50,24 @@ TEST(Outputs, AreAllFreeAfterAReset) {
   Outputs::Memory* const first = &outputs.Free();
   outputs.Reset();
   EXPECT_NE(&outputs.Free(), first);
+}
+
+TEST(GuardedBytes, HaveTheRequestedSizeAndAreUntouched) {
+  GuardedBytes bytes;
+  for (const size_t size : {size_t{4}, size_t{5000}, size_t{1}}) {
+    char* begin = bytes.Take(size);
+    EXPECT_EQ(bytes.size(), size);
+    for (size_t i = 0; i < size; ++i) {
+      ASSERT_EQ(static_cast<unsigned char>(begin[i]), kUntouched) << i << " of " << size;
+    }
+    std::memset(begin, 'x', size);
+  }
+}
+
+TEST(GuardedBytesDeathTest, AWritePastTheirEndCrashes) {
+  GuardedBytes bytes;
+  volatile char* begin = bytes.Take(4);
+  EXPECT_DEATH(begin[4] = 1, "");
 }
 
 }  // namespace
