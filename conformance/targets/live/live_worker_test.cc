@@ -134,16 +134,12 @@ constexpr char kCallbacksTrace[] = R"(- > 0 initialize connection=0
 
 TEST_P(LiveWorkerTest, WritesCallsCallbacksAndOthersInTheirOrder) {
   EXPECT_EQ(Run(kCallbacks), kCallbacksTrace);
+  EXPECT_EQ(Run(kCallbacks), kCallbacksTrace) << "a case sees nothing of earlier cases";
 }
 
 TEST_P(LiveWorkerTest, WritesTheSameOverSockets) {
   Start({.library = {}, .transport = "socket"});
   EXPECT_EQ(Run(kCallbacks), kCallbacksTrace);
-}
-
-TEST_P(LiveWorkerTest, ACaseSeesNothingOfEarlierCases) {
-  const std::string first = Run(kCallbacks);
-  EXPECT_EQ(Run(kCallbacks), first);
 }
 
 TEST_P(LiveWorkerTest, ChangedKeysOfTheDaemonAreRestored) {

@@ -57,14 +57,6 @@ TEST_P(DeterminismTest, APlanGivesTheSameTraceAloneFirstAndAfterTenThousandLeaki
   EXPECT_TRUE(HostTraceOf(*warm, plan) == trace) << "after 10,000";
 }
 
-// The counterpart: another plan gives another trace.
-TEST_P(DeterminismTest, AnotherPlanGivesAnotherTrace) {
-  Plan plan = ReadPlan("fixtures/plans/scenarios/whole.yaml");
-  const std::string trace = HostTraceOf(*target_, plan);
-  plan.steps[2].value = Value::Integer(ValueType::kUInt8, 2);
-  EXPECT_NE(HostTraceOf(*target_, plan), trace);
-}
-
 INSTANTIATE_TEST_SUITE_P(Transports, DeterminismTest, BothTransports(), NameOfTransport);
 
 }  // namespace

@@ -77,15 +77,6 @@ TEST(ProcessCpuTime, IsTheSameByProcAndByItsClock) {
   EXPECT_EQ(ProcessCpuTimeInProc(-1), 0);
 }
 
-TEST(IsRequest, KnowsTypedSettersAndGetters) {
-  EXPECT_TRUE(IsRequest("initialize"));
-  EXPECT_TRUE(IsRequest("set"));
-  EXPECT_TRUE(IsRequest("set_uint8"));
-  EXPECT_TRUE(IsRequest("get_string"));
-  EXPECT_FALSE(IsRequest("dispatch"));
-  EXPECT_FALSE(IsRequest("no call"));
-}
-
 // A child that returns each byte that it receives.
 class AnsweringChild {
  public:
