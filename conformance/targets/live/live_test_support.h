@@ -29,10 +29,7 @@ inline ErrorOr<std::unique_ptr<LiveTarget>> OpenLiveForTest(
   }
   auto live = LiveTarget::Open({.worker = kLiveWorkerForTest,
                                 .library = library,
-                                .library_sha256 = {},
-                                .version = {},
                                 .corosync = "/usr/sbin/corosync",
-                                .corosync_library_dir = {},
                                 .transport = transport,
                                 .real_time = real_time});
   if (!live) return Error("live: " + live.error());

@@ -43,12 +43,8 @@ class LostDaemon : public testing::TestWithParam<const char*> {
 };
 
 TEST_P(LostDaemon, IsToldByTheTargetAndNotByTheTrace) {
-  auto target = LiveTarget::Open({.worker = kLiveWorkerForTest,
-                                  .library = kLibraryForTest,
-                                  .library_sha256 = {},
-                                  .version = {},
-                                  .corosync = WrongCorosync(),
-                                  .corosync_library_dir = {}});
+  auto target = LiveTarget::Open(
+      {.worker = kLiveWorkerForTest, .library = kLibraryForTest, .corosync = WrongCorosync()});
   ASSERT_TRUE(target) << target.error();
   const Plan plan = PlanOf(kOneKey);
   const bool ends = std::string_view(GetParam()) == "exit";

@@ -13,7 +13,17 @@ namespace cmapsim {
 inline namespace targets {
 namespace {
 
-class WorldTargetTest : public testing::TestWithParam<Transport> {};
+class WorldTargetTest : public testing::TestWithParam<Transport> {
+ protected:
+  void SetUp() override {
+    CMAPSIM_NEEDS_LIBCMAP();
+    auto world = OpenLiveForTest(GetParam());
+    if (!world) GTEST_SKIP() << world.error();
+    world_ = std::move(*world);
+  }
+
+  std::unique_ptr<LiveTarget> world_;
+};
 
 // One plan of every `each`-th property, by its name.
 std::vector<std::pair<std::string, Plan>> GeneratePlans(const GenerateOptions& options,
@@ -28,15 +38,12 @@ std::vector<std::pair<std::string, Plan>> GeneratePlans(const GenerateOptions& o
 }
 
 TEST_P(WorldTargetTest, TracesDoNotDependOnEarlierCases) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  auto forward = OpenLiveForTest(GetParam());
-  if (!forward) GTEST_SKIP() << forward.error();
   auto backward = OpenLiveForTest(GetParam());
   ASSERT_TRUE(backward) << backward.error();
   const auto plans = GeneratePlans({.transport = GetParam(), .live = true, .in_world = true}, 2);
   std::vector<std::string> traces;
   for (const auto& [name, plan] : plans) {
-    traces.push_back(TraceOf(**forward, plan));
+    traces.push_back(TraceOf(*world_, plan));
     ASSERT_TRUE(EndingOf(traces.back())) << name << ": " << traces.back();
   }
   for (size_t i = plans.size(); i-- > 0;) {
@@ -54,7 +61,6 @@ TEST_P(WorldTargetTest, TracesDoNotDependOnEarlierCases) {
 
 // The tracker splits the node that the iterator points to. Then one deletion leaves the key.
 TEST_P(WorldTargetTest, AKeyThatOutlivesItsDeletionDoesNotReachTheNextCase) {
-  CMAPSIM_NEEDS_LIBCMAP();
   const Plan plan = PlanOf(R"(
 steps:
   - {op: initialize}
@@ -78,9 +84,6 @@ steps:
 
 // Plans in which the kernel decides who is first are left out, and so are statistics.
 TEST_P(WorldTargetTest, TheMachinesClockGivesTheSameTraces) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  auto world = OpenLiveForTest(GetParam());
-  if (!world) GTEST_SKIP() << world.error();
   auto real = OpenLiveForTest(GetParam(), /*real_time=*/true);
   ASSERT_TRUE(real) << real.error();
   int compared = 0;
@@ -89,16 +92,13 @@ TEST_P(WorldTargetTest, TheMachinesClockGivesTheSameTraces) {
       return step->after_ns || step->op == Op::kInitializeMap;
     };
     if (!plan.faults.empty() || std::ranges::any_of(StepsById(plan), is_open)) continue;
-    EXPECT_EQ(Comparable(TraceOf(**world, plan)), Comparable(TraceOf(**real, plan))) << name;
+    EXPECT_EQ(Comparable(TraceOf(*world_, plan)), Comparable(TraceOf(**real, plan))) << name;
     ++compared;
   }
   EXPECT_GT(compared, 5);
 }
 
 TEST_P(WorldTargetTest, DaysPassAtOnceAndEndInTime) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  auto world = OpenLiveForTest(GetParam());
-  if (!world) GTEST_SKIP() << world.error();
   const Plan plan = PlanOf(R"(
 faults:
   - {fault: service.reply.delay, nth: 2, delay: 2d}
@@ -110,7 +110,7 @@ steps:
   - {op: get, key: test.a}
   - {op: sleep, duration: 1d}
 )");
-  const std::string trace = TraceOf(**world, plan);
+  const std::string trace = TraceOf(*world_, plan);
   EXPECT_NE(trace.find(std::to_string(3 * kDay) + " < 3 CS_OK"), trace.npos) << trace;
   const auto ending = EndingOf(trace);
   ASSERT_TRUE(ending) << trace;
@@ -119,10 +119,7 @@ steps:
 }
 
 TEST_P(WorldTargetTest, ASignalReachesAWaitingDispatch) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  auto world = OpenLiveForTest(GetParam());
-  if (!world) GTEST_SKIP() << world.error();
-  const std::string trace = TraceOf(**world, PlanOf(R"(
+  const std::string trace = TraceOf(*world_, PlanOf(R"(
 steps:
   - {op: sigaction, signal: SIGUSR1}
   - {op: initialize}
@@ -139,9 +136,6 @@ steps:
 
 // In a plan with a fault, cmapsim queues the events in place of the daemon.
 TEST_P(WorldTargetTest, EventsThatFindNoSpaceComeLaterInAPlanWithAFault) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  auto world = OpenLiveForTest(GetParam());
-  if (!world) GTEST_SKIP() << world.error();
   std::string text = R"(
 faults: [{fault: service.reply.delay, nth: 1000, delay: 1s}]
 steps:
@@ -154,7 +148,7 @@ steps:
             "*16384}\n";
   }
   for (int i = 0; i < kEvents; ++i) text += "  - {op: dispatch, mode: ONE}\n";
-  const auto ending = EndingOf(TraceOf(**world, PlanOf(text)));
+  const auto ending = EndingOf(TraceOf(*world_, PlanOf(text)));
   ASSERT_TRUE(ending);
   EXPECT_EQ(ending->kind, EndingKind::kFinished);
 }

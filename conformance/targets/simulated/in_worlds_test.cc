@@ -16,8 +16,12 @@ constexpr char kBegin[] =
 
 #define EXPECT_HAS(trace, text) EXPECT_NE((trace).find(text), std::string::npos) << (trace)
 
-TEST(InWorlds, ALibraryHasItsEventLoop) {
-  CMAPSIM_NEEDS_LIBCMAP();
+class InWorlds : public testing::Test {
+ protected:
+  void SetUp() override { CMAPSIM_NEEDS_LIBCMAP(); }
+};
+
+TEST_F(InWorlds, ALibraryHasItsEventLoop) {
   for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
     const auto target = OpenForTest(transport, kEventLoop);
     ASSERT_NE(target, nullptr);
@@ -32,8 +36,7 @@ TEST(InWorlds, ALibraryHasItsEventLoop) {
   }
 }
 
-TEST(InWorlds, TheVirtualHostGivesTheSameResults) {
-  CMAPSIM_NEEDS_LIBCMAP();
+TEST_F(InWorlds, TheVirtualHostGivesTheSameResults) {
   const auto target = OpenForTest(Transport::kShm, kEventLoop);
   ASSERT_NE(target, nullptr);
   const auto after_begin = [&](const std::string& op) {
@@ -44,8 +47,7 @@ TEST(InWorlds, TheVirtualHostGivesTheSameResults) {
   EXPECT_EQ(after_begin("inc"), after_begin("dec"));
 }
 
-TEST(InWorlds, EachPlanDecidesForItself) {
-  CMAPSIM_NEEDS_LIBCMAP();
+TEST_F(InWorlds, EachPlanDecidesForItself) {
   const auto target = OpenForTest(Transport::kShm, kEventLoop);
   ASSERT_NE(target, nullptr);
   const std::string before = HostTraceOf(*target, PlanOf(kBegin));
@@ -54,8 +56,7 @@ TEST(InWorlds, EachPlanDecidesForItself) {
   EXPECT_EQ(HostTraceOf(*target, PlanOf(kBegin)), before);
 }
 
-TEST(InWorlds, TheTargetTellsOnceWhatTheVirtualHostLacks) {
-  CMAPSIM_NEEDS_LIBCMAP();
+TEST_F(InWorlds, TheTargetTellsOnceWhatTheVirtualHostLacks) {
   const auto target = OpenForTest(Transport::kShm, kEventLoop);
   ASSERT_NE(target, nullptr);
   std::string told;
@@ -68,8 +69,7 @@ TEST(InWorlds, TheTargetTellsOnceWhatTheVirtualHostLacks) {
   }
 }
 
-TEST(InWorlds, ARawSystemCallNeedsOneIfItConcernsTheVirtualHost) {
-  CMAPSIM_NEEDS_LIBCMAP();
+TEST_F(InWorlds, ARawSystemCallNeedsOneIfItConcernsTheVirtualHost) {
   const auto target = OpenForTest(Transport::kShm, "conformance/targets/raw_call_library.so");
   ASSERT_NE(target, nullptr);
   std::string told;
@@ -88,8 +88,7 @@ TEST(InWorlds, ARawSystemCallNeedsOneIfItConcernsTheVirtualHost) {
   EXPECT_EQ(told, "close as a raw system call");
 }
 
-TEST(InWorlds, ALibraryWithARuntimeIsNotJudgedIfItCannotConnectThere) {
-  CMAPSIM_NEEDS_LIBCMAP();
+TEST_F(InWorlds, ALibraryWithARuntimeIsNotJudgedIfItCannotConnectThere) {
   const auto target = OpenForTest(Transport::kShm, "conformance/targets/runtime_library.so");
   ASSERT_NE(target, nullptr);
   const auto trace = target->Run(PlanOf(kBegin), TraceLevel::kApi);
@@ -99,8 +98,7 @@ TEST(InWorlds, ALibraryWithARuntimeIsNotJudgedIfItCannotConnectThere) {
   EXPECT_FALSE(OpenForTest(Transport::kShm)->info().starts_threads);
 }
 
-TEST(InWorlds, AReaderThreadComesToRestAsOnTheVirtualHost) {
-  CMAPSIM_NEEDS_LIBCMAP();
+TEST_F(InWorlds, AReaderThreadComesToRestAsOnTheVirtualHost) {
   const auto target = OpenForTest(Transport::kShm, "conformance/targets/reader_library.so");
   ASSERT_NE(target, nullptr);
   for (const std::string key : {"test.host", "test.world"}) {
@@ -121,8 +119,7 @@ TEST(InWorlds, AReaderThreadComesToRestAsOnTheVirtualHost) {
   }
 }
 
-TEST(InWorlds, FaultsAreInjectedAndTasksRun) {
-  CMAPSIM_NEEDS_LIBCMAP();
+TEST_F(InWorlds, FaultsAreInjectedAndTasksRun) {
   const auto target = OpenForTest(Transport::kShm, kEventLoop);
   ASSERT_NE(target, nullptr);
   const Plan plan = PlanOf("faults: [{fault: host.socketpair.errno, errno: EMFILE, nth: 1}]\n" +

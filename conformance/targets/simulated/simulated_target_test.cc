@@ -13,11 +13,8 @@ inline namespace targets {
 namespace {
 
 std::string ErrorOf(const std::string& library) {
-  auto target = SimulatedTarget::Open({.worker = kWorkerForTest,
-                                       .library = library,
-                                       .library_sha256 = {},
-                                       .version = {},
-                                       .transport = Transport::kShm});
+  auto target = SimulatedTarget::Open(
+      {.worker = kWorkerForTest, .library = library, .transport = Transport::kShm});
   return target ? std::string() : target.error();
 }
 
@@ -38,24 +35,29 @@ TEST(SimulatedTargetTest, MissingFunctionsAreNamed) {
   EXPECT_NE(error.find("cmap_dispatch"), std::string::npos) << error;
 }
 
-TEST(SimulatedTargetTest, TheTargetUsesOnlyItsOwnFiles) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  auto target = OpenForTest(Transport::kShm);
-  ASSERT_NE(target, nullptr);
+class InstalledLibraryTest : public testing::Test {
+ protected:
+  void SetUp() override {
+    CMAPSIM_NEEDS_LIBCMAP();
+    target_ = OpenForTest(Transport::kShm);
+    ASSERT_NE(target_, nullptr);
+  }
+
+  std::unique_ptr<SimulatedTarget> target_;
+};
+
+TEST_F(InstalledLibraryTest, TheTargetUsesOnlyItsOwnFiles) {
   // Both stand beside each other in the directory that was given, so both must come from there.
-  EXPECT_NE(target->information().find("../system/lib/x86_64-linux-gnu/libcmap.so.4"),
+  EXPECT_NE(target_->information().find("../system/lib/x86_64-linux-gnu/libcmap.so.4"),
             std::string::npos)
-      << target->information();
-  EXPECT_NE(target->information().find("../system/lib/x86_64-linux-gnu/libqb.so.100"),
+      << target_->information();
+  EXPECT_NE(target_->information().find("../system/lib/x86_64-linux-gnu/libqb.so.100"),
             std::string::npos)
-      << target->information();
+      << target_->information();
 }
 
-TEST(SimulatedTargetTest, TheInstalledLibraryMakesNoCallThatTheTableDoesNotKnow) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  auto target = OpenForTest(Transport::kShm);
-  ASSERT_NE(target, nullptr);
-  EXPECT_EQ(target->info().calls_without_row, std::vector<std::string>());
+TEST_F(InstalledLibraryTest, TheInstalledLibraryMakesNoCallThatTheTableDoesNotKnow) {
+  EXPECT_EQ(target_->info().calls_without_row, std::vector<std::string>());
 }
 
 TEST(SimulatedTargetTest, ACallThatTheTableDoesNotKnowIsSaid) {
@@ -92,51 +94,45 @@ TEST(SimulatedTargetTest, BothTransportsGiveTheSameApiTrace) {
   }
 }
 
-TEST(SimulatedTargetTest, AWorkerThatIsStoppedBeforeAPlanHangs) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  auto target = OpenForTest(Transport::kShm);
+TEST_F(InstalledLibraryTest, AWorkerThatIsStoppedBeforeAPlanHangs) {
   Plan plan = ReadPlan("fixtures/plans/scenarios/whole.yaml");
-  ASSERT_TRUE(target->Run(plan, TraceLevel::kApi).has_value());
-  kill(target->worker_pid(), SIGSTOP);
+  ASSERT_TRUE(target_->Run(plan, TraceLevel::kApi).has_value());
+  kill(target_->worker_pid(), SIGSTOP);
   // More than a socket holds.
   constexpr int kKeys = 100'000;
   for (int i = 0; i < kKeys; ++i) {
     plan.added_keys.push_back(
         {.key = "test.a" + std::to_string(i), .value = Value::Integer(ValueType::kUInt8, 1)});
   }
-  const auto trace = target->Run(plan, TraceLevel::kApi);
+  const auto trace = target_->Run(plan, TraceLevel::kApi);
   ASSERT_TRUE(trace.has_value()) << trace.error();
   EXPECT_EQ(*trace, "0 = hang\n");
 }
 
 // A worker dies with the thread that started it. If another thread used the worker, its death would
 // look like a kill from outside.
-TEST(SimulatedTargetTest, AWorkerOfAnotherThreadIsNotUsed) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  auto target = OpenForTest(Transport::kShm);
+TEST_F(InstalledLibraryTest, AWorkerOfAnotherThreadIsNotUsed) {
   const Plan plan = ReadPlan("fixtures/plans/scenarios/whole.yaml");
   pid_t of_thread = -1;
   std::latch started(1);
   std::latch done(1);
   std::thread thread([&] {
-    kill(target->worker_pid(), SIGKILL);
-    EXPECT_TRUE(target->Run(plan, TraceLevel::kApi).has_value());
-    of_thread = target->worker_pid();
+    kill(target_->worker_pid(), SIGKILL);
+    EXPECT_TRUE(target_->Run(plan, TraceLevel::kApi).has_value());
+    of_thread = target_->worker_pid();
     started.count_down();
     done.wait();
   });
   started.wait();
-  EXPECT_TRUE(target->Run(plan, TraceLevel::kApi).has_value());
-  EXPECT_NE(target->worker_pid(), of_thread);
+  EXPECT_TRUE(target_->Run(plan, TraceLevel::kApi).has_value());
+  EXPECT_NE(target_->worker_pid(), of_thread);
   done.count_down();
   thread.join();
 }
 
-TEST(SimulatedTargetTest, ADayOfWaitingIsExact) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  auto target = OpenForTest(Transport::kShm);
+TEST_F(InstalledLibraryTest, ADayOfWaitingIsExact) {
   const auto trace =
-      target->Run(ReadPlan("fixtures/plans/scenarios/event-after-a-day.yaml"), TraceLevel::kApi);
+      target_->Run(ReadPlan("fixtures/plans/scenarios/event-after-a-day.yaml"), TraceLevel::kApi);
   ASSERT_TRUE(trace.has_value());
   EXPECT_NE(trace->find("\n86400000000000 ! 1 "), std::string_view::npos) << *trace;
 }

@@ -20,14 +20,14 @@ std::string SetOf(int byte) {
 
 Plan PlanWith(const std::string& steps) { return PlanOf(std::string(kHead) + steps); }
 
-class StackBytesTest : public testing::TestWithParam<Transport> {};
+class StackBytesTest : public SimulatedTest {
+ protected:
+  std::string Library() const override { return kCareless; }
+};
 
 TEST_P(StackBytesTest, AreZerosAtTheBeginOfEveryCase) {
-  CMAPSIM_NEEDS_LIBCMAP();
   const Plan get = PlanWith(std::string(kGet));
-  auto alone = OpenForTest(GetParam(), kCareless);
-  ASSERT_NE(alone, nullptr);
-  const std::string trace = HostTraceOf(*alone, get);
+  const std::string trace = HostTraceOf(*target_, get);
   EXPECT_NE(trace.find("value=uint64:0"), std::string::npos) << trace;
   auto warm = OpenForTest(GetParam(), kCareless);
   EXPECT_EQ(HostTraceOf(*warm, get), trace) << "first";
@@ -43,27 +43,21 @@ TEST_P(StackBytesTest, AreZerosAtTheBeginOfEveryCase) {
 
 // The counterpart: bytes that the same case left do come back.
 TEST_P(StackBytesTest, AreWhatTheSameCaseLeft) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  auto target = OpenForTest(GetParam(), kCareless);
-  ASSERT_NE(target, nullptr);
-  const std::string trace = HostTraceOf(*target, PlanWith(SetOf(1) + std::string(kGet)));
+  const std::string trace = HostTraceOf(*target_, PlanWith(SetOf(1) + std::string(kGet)));
   EXPECT_NE(trace.find("value=uint64:72340172838076673"), std::string::npos) << trace;
 }
 
 // Other tasks have stacks of their own, which must be cleared too.
 TEST_P(StackBytesTest, AreZerosForOtherTasksToo) {
-  CMAPSIM_NEEDS_LIBCMAP();
   const std::string tasks =
       "  - {op: start, task: 1}\n  - {op: join, task: 1}\ntasks:\n  - task: 1\n    steps:\n";
   const auto in_task = [](std::string step) { return "    " + step; };
   const Plan get = PlanWith(tasks + in_task(std::string(kGet)));
   const Plan set = PlanWith(tasks + in_task(SetOf(1)));
-  auto target = OpenForTest(GetParam(), kCareless);
-  ASSERT_NE(target, nullptr);
-  const std::string trace = HostTraceOf(*target, get);
+  const std::string trace = HostTraceOf(*target_, get);
   EXPECT_NE(trace.find("value=uint64:0"), std::string::npos) << trace;
-  HostTraceOf(*target, set);
-  EXPECT_EQ(HostTraceOf(*target, get), trace);
+  HostTraceOf(*target_, set);
+  EXPECT_EQ(HostTraceOf(*target_, get), trace);
 }
 
 INSTANTIATE_TEST_SUITE_P(Transports, StackBytesTest, BothTransports(), NameOfTransport);

@@ -31,11 +31,8 @@ inline constexpr char kLibraryForTest[] = "../system/lib/x86_64-linux-gnu/libcma
 // Opens a simulated target. After an error it fails the test and returns null.
 inline std::unique_ptr<SimulatedTarget> OpenForTest(Transport transport,
                                                     const std::string& library = kLibraryForTest) {
-  auto target = SimulatedTarget::Open({.worker = kWorkerForTest,
-                                       .library = library,
-                                       .library_sha256 = {},
-                                       .version = {},
-                                       .transport = transport});
+  auto target =
+      SimulatedTarget::Open({.worker = kWorkerForTest, .library = library, .transport = transport});
   if (!target) {
     ADD_FAILURE() << target.error();
     return nullptr;
@@ -49,14 +46,16 @@ inline std::string NameOfTransport(const testing::TestParamInfo<Transport>& info
   return info.param == Transport::kShm ? "Shm" : "Socket";
 }
 
-// A fixture whose target is the machine's libcmap on the virtual host, once for each transport.
+// A fixture with a target on the virtual host, once for each transport. By default its library is
+// the machine's libcmap.
 class SimulatedTest : public testing::TestWithParam<Transport> {
  protected:
   void SetUp() override {
     CMAPSIM_NEEDS_LIBCMAP();
-    target_ = OpenForTest(GetParam());
+    target_ = OpenForTest(GetParam(), Library());
     ASSERT_NE(target_, nullptr);
   }
+  [[nodiscard]] virtual std::string Library() const { return kLibraryForTest; }
 
   std::unique_ptr<SimulatedTarget> target_;
 };
