@@ -2,18 +2,16 @@
 // next one.
 
 #include <gtest/gtest.h>
-#include <limits.h>
-#include <stdlib.h>
 #include <unistd.h>
 
-#include <array>
-#include <cstdio>
 #include <filesystem>
 #include <memory>
 #include <optional>
 #include <string>
 
+#include "conformance/targets/live/live_test_support.h"
 #include "conformance/targets/worker_process.h"
+#include "sim/core/process/process.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/sandbox/sandbox.h"
@@ -23,44 +21,32 @@ inline namespace targets {
 namespace {
 
 constexpr char kCorosync[] = "/usr/sbin/corosync";
-constexpr char kWorker[] = "conformance/targets/live_worker";
 constexpr char kWrongLibrary[] = "conformance/targets/live_worker_test_library.so";
 
-std::optional<std::string> InstalledLibcmap() {
-  std::error_code error;
-  for (const auto& directory : std::filesystem::directory_iterator("/usr/lib", error)) {
-    const auto path = directory.path() / "libcmap.so.4";
-    if (std::filesystem::exists(path, error)) return path.string();
+// Returns why live runs are impossible here, and what to do about it.
+std::optional<std::string> Missing() {
+  if (access(kCorosync, X_OK) != 0) {
+    return std::string(kCorosync) + " is missing: install the package corosync";
+  }
+  if (access(kLibraryForTest, R_OK) != 0) {
+    return "libcmap.so.4 is missing: install the package libcmap4";
   }
   return std::nullopt;
 }
 
-// Returns why live runs are impossible here, and what to do about it.
-std::optional<std::string> Missing() {
-  static const std::optional<std::string> missing = []() -> std::optional<std::string> {
-    if (access(kCorosync, X_OK) != 0) {
-      return std::string(kCorosync) + " is missing: install the package corosync";
-    }
-    if (!InstalledLibcmap()) return "libcmap.so.4 is missing: install the package libcmap4";
-    return std::nullopt;
-  }();
-  return missing;
-}
-
 struct WorkerUse {
-  std::string library;  // empty: the installed one
+  std::string library = kLibraryForTest;
   std::string transport = "shm";
   std::vector<std::string> arguments = {};
 };
 
 ErrorOr<std::unique_ptr<WorkerProcess>> StartWorker(const WorkerUse& use) {
   WorkerOptions options;
-  options.executable = kWorker;
-  const std::string library = use.library.empty() ? *InstalledLibcmap() : use.library;
-  options.arguments = {"--library=" + std::filesystem::absolute(library).string(),
-                       "--transport=" + use.transport};
+  options.executable = kLiveWorkerForTest;
+  const std::filesystem::path library = std::filesystem::absolute(use.library);
+  options.arguments = {"--library=" + library.string(), "--transport=" + use.transport};
   options.arguments.insert(options.arguments.end(), use.arguments.begin(), use.arguments.end());
-  options.library_directory = std::filesystem::absolute(library).parent_path();
+  options.library_directory = library.parent_path();
   options.is_simulated = false;
   return WorkerProcess::Start(options);
 }
@@ -138,7 +124,7 @@ TEST_P(LiveWorkerTest, WritesCallsCallbacksAndOthersInTheirOrder) {
 }
 
 TEST_P(LiveWorkerTest, WritesTheSameOverSockets) {
-  Start({.library = {}, .transport = "socket"});
+  Start({.transport = "socket"});
   EXPECT_EQ(Run(kCallbacks), kCallbacksTrace);
 }
 
@@ -373,7 +359,7 @@ INSTANTIATE_TEST_SUITE_P(Clocks, WrongLibraryTest, testing::Values("virtual", "r
 
 TEST(LiveWorkerStartTest, AnErrorSaysWhatIsMissingAndWhatToDo) {
   if (const auto missing = Missing()) GTEST_SKIP() << *missing;
-  const auto no_daemon = StartWorker({.library = {}, .arguments = {"--corosync=/nonexistent"}});
+  const auto no_daemon = StartWorker({.arguments = {"--corosync=/nonexistent"}});
   ASSERT_FALSE(no_daemon);
   EXPECT_NE(no_daemon.error().find("/nonexistent"), std::string::npos) << no_daemon.error();
   const auto no_library = StartWorker({.library = "/nonexistent/libcmap.so.4"});
@@ -383,12 +369,8 @@ TEST(LiveWorkerStartTest, AnErrorSaysWhatIsMissingAndWhatToDo) {
 }
 
 TEST(LiveWorkerStartTest, LinksNeitherLibcmapNorLibqb) {
-  FILE* listing = popen((std::string("LD_TRACE_LOADED_OBJECTS=1 ") + kWorker).c_str(), "r");
-  ASSERT_NE(listing, nullptr);
-  std::string libraries;
-  std::array<char, 4096> chunk;
-  while (fgets(chunk.data(), chunk.size(), listing) != nullptr) libraries += chunk.data();
-  pclose(listing);
+  const std::string libraries =
+      OutputOf({kLiveWorkerForTest}, {"LD_TRACE_LOADED_OBJECTS=1"}).value_or("");
   EXPECT_NE(libraries.find("libc.so"), std::string::npos) << libraries;
   EXPECT_EQ(libraries.find("libcmap"), std::string::npos) << libraries;
   EXPECT_EQ(libraries.find("libqb"), std::string::npos) << libraries;

@@ -1,11 +1,10 @@
 // A warmed-up case of one task makes no system call and no page fault, because both are slow.
 #include "conformance/targets/simulated/case_cost.h"
 
-#include <fstream>
-#include <sstream>
 #include <string>
 
 #include "conformance/targets/simulated/test_support.h"
+#include "sim/core/process/files.h"
 
 namespace cmapsim {
 inline namespace targets {
@@ -57,9 +56,7 @@ Plan PlanOfRow(const Row& row) {
 // instructions `sub $0x1000, %rsp` and `orq $0, (%rsp)`.
 bool LibraryProbesItsStack() {
   constexpr std::string_view kProbe("\x48\x81\xec\x00\x10\x00\x00\x48\x83\x0c\x24\x00", 12);
-  std::ostringstream bytes;
-  bytes << std::ifstream(kLibraryForTest).rdbuf();
-  return bytes.str().find(kProbe) != std::string::npos;
+  return ReadWhole(kLibraryForTest).value_or("").find(kProbe) != std::string::npos;
 }
 
 class CaseCostTest : public testing::TestWithParam<Row> {};

@@ -72,20 +72,6 @@ void Compare(const std::string& name, Transport transport, const std::string& tr
       << file << ": if this was meant, record it anew (see the head of fault_plans_test.cc)";
 }
 
-// Checks that every fault was injected, and that the run has a known ending.
-void ExpectInjectedAndEnded(const Plan& plan, const std::string& trace) {
-  const auto events = ParseTrace(trace);
-  ASSERT_TRUE(events.has_value()) << trace;
-  std::set<int32_t> injected;
-  for (const TraceEvent& event : *events) {
-    if (event.mark == '*') injected.insert(event.step);
-  }
-  EXPECT_EQ(injected.size(), plan.faults.size()) << "a fault was not injected:\n" << trace;
-  ASSERT_FALSE(events->empty());
-  EXPECT_EQ(events->back().mark, '=') << trace;
-  EXPECT_TRUE(ParseEnding(events->back().word).has_value()) << trace;
-}
-
 class FaultPlansTest : public SimulatedTest {};
 
 TEST_P(FaultPlansTest, EveryPlanInjectsAndGivesWhatIsRecorded) {
@@ -96,11 +82,10 @@ TEST_P(FaultPlansTest, EveryPlanInjectsAndGivesWhatIsRecorded) {
     if (!RunsOver(name, GetParam())) continue;
     const auto trace = target_->Run(plan, TraceLevel::kApi);
     ASSERT_TRUE(trace.has_value()) << trace.error();
-    ExpectInjectedAndEnded(plan, std::string(*trace));
+    EXPECT_TRUE(ParseTrace(*trace) && EndingOf(*trace)) << *trace;
+    EXPECT_EQ(NeverInjected(*trace, plan.faults.size()), std::vector<size_t>()) << *trace;
     Compare(name, GetParam(), std::string(*trace));
-    const auto after = target_->Run(harmless, TraceLevel::kApi);
-    ASSERT_TRUE(after.has_value()) << after.error();
-    EXPECT_EQ(EndingOf(*after).value().words, "finished") << *after;
+    EXPECT_EQ(EndingOf(TraceOf(*target_, harmless)).value().words, "finished");
   }
 }
 
