@@ -126,7 +126,7 @@ bool ForkForCase(const CaseWorker& worker, const Plan& plan, TraceLevel level) {
     CopyTraceToCommand(end->trace, worker.mapping);
     shared.calls = (*world)->shared().calls.load();
   }
-  // Die of SIGKILL too, so that the command checks whether it came from outside (killed_worker.h).
+  // Die of SIGKILL too, so that the command checks whether it came from outside (RunUnlessKilled).
   if (end && end->ending.signal == SIGKILL) raise(SIGKILL);
   static_cast<void>(worker.command.Send(end ? "D" : "E" + end.error()));
   return false;
