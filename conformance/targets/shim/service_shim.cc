@@ -13,7 +13,6 @@
 #include <cstring>
 #include <string_view>
 
-#include "conformance/targets/shim/libqb_calls.h"
 #include "sim/core/real_machine.h"
 #include "sim/service/wire/ring.h"
 

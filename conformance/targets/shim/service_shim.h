@@ -9,6 +9,7 @@
 // handling of messages fits libqb 2.0.6 and corosync 3.1.7.
 #pragma once
 
+#include <dlfcn.h>
 #include <qb/qbipcs.h>
 #include <qb/qbloop.h>
 #include <qb/qbrb.h>
@@ -31,6 +32,35 @@
 
 namespace cmapsim {
 inline namespace targets {
+
+// A pointer to the original of a function that the shim overrides, found with RTLD_NEXT.
+template <typename Function>
+struct Real {
+  explicit Real(const char* name) : call(reinterpret_cast<Function*>(dlsym(RTLD_NEXT, name))) {}
+  Function* call;
+};
+
+// The originals of the functions that the shim overrides or calls.
+struct Libqb {
+  Real<decltype(qb_loop_create)> loop_create{"qb_loop_create"};
+  Real<decltype(qb_loop_timer_add)> timer_add{"qb_loop_timer_add"};
+  Real<decltype(qb_loop_job_add)> job_add{"qb_loop_job_add"};
+  Real<decltype(qb_ipcs_create)> create{"qb_ipcs_create"};
+  Real<decltype(qb_ipcs_disconnect)> disconnect{"qb_ipcs_disconnect"};
+  Real<decltype(qb_ipcs_connection_stats_get)> stats_get{"qb_ipcs_connection_stats_get"};
+  Real<decltype(qb_ipcs_response_send)> response_send{"qb_ipcs_response_send"};
+  Real<decltype(qb_ipcs_event_send)> event_send{"qb_ipcs_event_send"};
+  Real<decltype(qb_ipcs_event_sendv)> event_sendv{"qb_ipcs_event_sendv"};
+  Real<decltype(qb_rb_chunk_commit)> chunk_commit{"qb_rb_chunk_commit"};
+  Real<decltype(qb_rb_name_get)> ring_name{"qb_rb_name_get"};
+  Real<int(sem_t*)> post{"sem_post"};
+};
+
+// Returns the original functions, which are looked up at the first call.
+inline const Libqb& Qb() {
+  static const Libqb libqb;
+  return libqb;
+}
 
 // Maps the shared memory in which the worker passes the plan's faults (the *orders*) to the shim.
 // The environment names its descriptor. Null: it names none.

@@ -1,7 +1,6 @@
 // Functions that replace those of libqb, for the daemon and for libqb's own calls of them.
 #include <string>
 
-#include "conformance/targets/shim/libqb_calls.h"
 #include "conformance/targets/shim/service_shim.h"
 
 using cmapsim::Qb;

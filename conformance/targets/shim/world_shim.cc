@@ -16,7 +16,6 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/targets/shim/libqb_calls.h"
 #include "conformance/targets/shim/service_shim.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/trace/line.h"
