@@ -128,7 +128,6 @@ ErrorOr<void> Peer::Learn(std::string_view plan_bytes) {
   auto plan = DecodePlan(plan_bytes);
   if (!plan) return Error("the peer does not understand the plan");
   plan_ = std::move(*plan);
-  NumberSteps(plan_);
   steps_ = StepsById(plan_);
   return {};
 }

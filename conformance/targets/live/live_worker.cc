@@ -212,7 +212,6 @@ class Worker {
                        control.Send("U"),
                    Next::kRequest);
     }
-    NumberSteps(*plan);
     const bool in_world = options_.daemon.in_world;
     // A plan that reads statistics gets a new world, where earlier cases have not changed them. But
     // if the daemon has ended by itself, this world must first count that and replace it.
