@@ -43,7 +43,7 @@ class Channel {
   [[nodiscard]] virtual int request_fd() const { return -1; }
   // Whether the client must get a byte on the stream for each event.
   [[nodiscard]] virtual bool wakes_by_stream() const { return false; }
-  // Whether the client truncated the shared memory or wrote invalid data into it.
+  // Whether the client truncated the shared memory.
   [[nodiscard]] virtual bool broken() const = 0;
   // The largest message that the service can send, in bytes.
   [[nodiscard]] virtual size_t largest_message() const = 0;

@@ -67,8 +67,7 @@ class RingChannel final : public Channel {
   Received Receive(std::string& message) override {
     if (sem_trywait(requests_.semaphore()) != 0) return Received::kNothing;
     const auto chunk = requests_.ring().Peek();
-    nonsense_ = !chunk;
-    if (nonsense_) return Received::kNonsense;
+    if (!chunk) return Received::kNonsense;
     if (chunk->empty()) return Received::kNothing;  // libqb never gets past it either
     message.assign(wire::ReadChunk(requests_.ring(), *chunk));
     requests_.ring().Reclaim();
@@ -83,7 +82,7 @@ class RingChannel final : public Channel {
 
   [[nodiscard]] bool wakes_by_stream() const override { return true; }
   [[nodiscard]] bool broken() const override {
-    return nonsense_ || requests_.cut_short() || responses_.cut_short() || events_.cut_short();
+    return requests_.cut_short() || responses_.cut_short() || events_.cut_short();
   }
   [[nodiscard]] size_t largest_message() const override { return responses_.largest_message(); }
   void SetFlowControl(int32_t flow) override { requests_.ring().SetFlowControl(flow); }
@@ -93,7 +92,6 @@ class RingChannel final : public Channel {
   SharedRing responses_;
   SharedRing events_;
   std::function<bool()> corrupts_;
-  bool nonsense_ = false;
 };
 
 std::array<std::string, 3> NamesOfRings(const ChannelOptions& options) {

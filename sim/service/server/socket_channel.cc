@@ -107,8 +107,7 @@ class SocketChannel final : public Channel {
     if (size < 0) return Received::kNothing;
     Count(kRequests, -1);
     const auto request = inbox_.Take({buffer.data(), static_cast<size_t>(size)});
-    nonsense_ = !request;
-    if (nonsense_) return Received::kNonsense;
+    if (!request) return Received::kNonsense;
     message.assign(*request);
     return Received::kMessage;
   }
@@ -130,7 +129,7 @@ class SocketChannel final : public Channel {
   void SetFlowControl(int32_t flow) override {
     wire::Store<int32_t>(control_->data(), wire::kControlFlowOffset, flow);
   }
-  [[nodiscard]] bool broken() const override { return nonsense_ || control_->cut_short(); }
+  [[nodiscard]] bool broken() const override { return control_->cut_short(); }
 
  private:
   void Count(Direction direction, int32_t by) {
@@ -143,7 +142,6 @@ class SocketChannel final : public Channel {
   Datagrams requests_{max_message_};  // and their responses
   Datagrams events_{max_message_};
   wire::Inbox inbox_{max_message_};
-  bool nonsense_ = false;
 };
 
 }  // namespace
