@@ -8,21 +8,11 @@
 #include "sim/core/process/files.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/service/cmap/configuration/configuration.h"
 #include "sim/service/cmap/peer_step.h"
 #include "sim/service/server/server.h"
 
 namespace cmapsim::server {
-namespace {
-
-// Strings end with a zero in the map, and without one in plans.
-FirstKey AsFirstKey(std::string_view key, const cmap::ValueView& view) {
-  FirstKey first = {std::string(key), {view.type, std::string(view.bytes)}};
-  if (view.type == ValueType::kString && first.value.bytes.ends_with('\0'))
-    first.value.bytes.pop_back();
-  return first;
-}
-
-}  // namespace
 
 std::string Framed(std::string_view bytes) {
   const auto size = static_cast<uint32_t>(bytes.size());
@@ -63,7 +53,7 @@ void Server::Tell(const Step& step, cmap::CsError result) {
 std::vector<FirstKey> Server::Keys() const {
   std::vector<FirstKey> keys;
   service_.ForEachKey(kIcmap, [&keys](std::string_view key, const cmap::ValueView& value) {
-    keys.push_back(AsFirstKey(key, value));
+    keys.push_back({std::string(key), cmap::OfMap(value)});
   });
   return keys;
 }
@@ -113,7 +103,7 @@ std::string Server::Obey(std::string_view command) {
       }
       const std::string key = step.key.value_or("");
       service_.ForEachKey(MapOfKey(key), [&](std::string_view held, const cmap::ValueView& value) {
-        if (held == key) told.push_back(AsFirstKey(held, value));
+        if (held == key) told.push_back({key, cmap::OfMap(value)});
       });
       result = told.empty() ? cmap::CsError::kNotExist : cmap::CsError::kOk;
     }
