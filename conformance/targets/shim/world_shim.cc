@@ -187,7 +187,7 @@ class WorldShim : public ServiceShim {
     plan_ = FaultsOf(TheMemory());
     while (armed_.size() < plan_.faults.size()) {
       armed_.push_back({plan_.faults[armed_.size()], 0});
-      faults_->Added();
+      faults_->OnFaultAdded();
     }
   }
 

@@ -22,7 +22,7 @@ constexpr End kEnds[] = {{FaultKind::kServiceProcessKill, SIGKILL, false},
                          {FaultKind::kServiceProcessPause, SIGSTOP, true}};
 
 // For a message that is sent so many times.
-wire::Changes Delays(int copies = 1) {
+wire::Changes ChangesIfItDelays(int copies = 1) {
   return [copies](const Fault& fault) { return copies > 0 && fault.delay_ns > 0; };
 }
 
@@ -57,7 +57,8 @@ int64_t Endpoint::Counts::Of(FaultCounts counted) const {
 
 std::optional<Nanos> Endpoint::Accept(ClientId client) {
   const int64_t connection = ++counts_.connections;
-  const Fault* const delay = inject_(FaultKind::kServiceAcceptDelay, connection, Delays());
+  const Fault* const delay =
+      inject_(FaultKind::kServiceAcceptDelay, connection, ChangesIfItDelays());
   if (delay == nullptr) return std::nullopt;
   begun_[client] = connection;
   return delay->delay_ns;
@@ -83,16 +84,17 @@ bool Endpoint::Admit(ClientId client) {
   }
   const auto begun = begun_.extract(client);
   request_ = begun ? begun.mapped() : ++counts_.requests;
-  if (!begun && !GoesOn(client)) return false;
+  if (!begun && !SurvivesRequest(client)) return false;
   if (inject_(FaultKind::kServiceConnectionClose, request_, {}) == nullptr) return true;
   below_.Close(client);
   return false;
 }
 
-bool Endpoint::GoesOn(ClientId client) {
+bool Endpoint::SurvivesRequest(ClientId client) {
   for (const End& end : kEnds) {
     const bool pauses = end.kind == FaultKind::kServiceProcessPause;
-    const Fault* const fault = inject_(end.kind, request_, pauses ? Delays() : wire::Changes());
+    const Fault* const fault =
+        inject_(end.kind, request_, pauses ? ChangesIfItDelays() : wire::Changes());
     if (fault == nullptr) continue;
     begun_[client] = request_;
     const bool goes_on =
@@ -113,24 +115,25 @@ bool Endpoint::AnswerWithError(ClientId client, int32_t operation) {
 }
 
 // The reply can overtake only an event that comes before it.
-void Endpoint::DecideOrder(bool event_is_first) {
+void Endpoint::DecideWhetherReplyOvertakes(bool event_is_first) {
   if (!std::exchange(may_hold_, false)) return;
   const auto changes = [event_is_first](const Fault&) { return event_is_first; };
   holding_ = inject_(FaultKind::kServiceReplyReorder, request_, changes) != nullptr;
 }
 
-void Endpoint::SendHeld() {
-  DecideOrder(/*event_is_first=*/false);
+void Endpoint::SendHeldEvents() {
+  DecideWhetherReplyOvertakes(/*event_is_first=*/false);
   holding_ = false;
-  for (auto& [client, bytes] : std::exchange(held_, {})) BreakAndSend(client, bytes);
+  for (auto& [client, bytes] : std::exchange(held_, {})) InjectAndSendEvent(client, bytes);
 }
 
 void Endpoint::Reply(ClientId client, std::string& bytes) {
   const auto seed = below_.SeedOfFaults();
   if (!seed) return below_.SendReply(client, bytes);
-  DecideOrder(/*event_is_first=*/false);
+  DecideWhetherReplyOvertakes(/*event_is_first=*/false);
   const int copies = wire::BreakReply(inject_, *seed, request_, bytes);
-  const Fault* const delay = inject_(FaultKind::kServiceReplyDelay, request_, Delays(copies));
+  const Fault* const delay =
+      inject_(FaultKind::kServiceReplyDelay, request_, ChangesIfItDelays(copies));
   const auto found = waiting_.find(client);
   const bool waits =
       delay != nullptr || (found != waiting_.end() && !found->second.replies.empty());
@@ -149,18 +152,19 @@ void Endpoint::Event(ClientId client, Parts parts) {
     return SendOrQueue(client, parts, nullptr);
   }
   std::string bytes = Join(parts);
-  DecideOrder(/*event_is_first=*/true);
+  DecideWhetherReplyOvertakes(/*event_is_first=*/true);
   if (holding_) {
     held_.emplace_back(client, std::move(bytes));
   } else {
-    BreakAndSend(client, bytes);
+    InjectAndSendEvent(client, bytes);
   }
 }
 
-void Endpoint::BreakAndSend(ClientId client, std::string& bytes) {
+void Endpoint::InjectAndSendEvent(ClientId client, std::string& bytes) {
   const int64_t event = ++counts_.events;
   const int copies = wire::BreakEvent(inject_, *below_.SeedOfFaults(), event, bytes);
-  const Fault* const delay = inject_(FaultKind::kServiceEventDelay, event, Delays(copies));
+  const Fault* const delay =
+      inject_(FaultKind::kServiceEventDelay, event, ChangesIfItDelays(copies));
   const auto is_sent = [copies](const Fault&) { return copies > 0; };
   if (inject_(FaultKind::kServiceEventReorder, event, is_sent) != nullptr) {
     for (int i = 0; i < copies; ++i) overtaken_[client].push_back(bytes);

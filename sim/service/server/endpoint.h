@@ -90,7 +90,7 @@ class Endpoint {
     if (AnswerWithError(client, operation)) return;
     may_hold_ = true;
     answer();
-    SendHeld();
+    SendHeldEvents();
   }
   // The number of that request.
   [[nodiscard]] int64_t request() const { return request_; }
@@ -126,11 +126,11 @@ class Endpoint {
   };
 
   // Whether the process goes on with the request, and no fault ends or stops it.
-  [[nodiscard]] bool GoesOn(ClientId client);
+  [[nodiscard]] bool SurvivesRequest(ClientId client);
   [[nodiscard]] bool AnswerWithError(ClientId client, int32_t operation);
-  void DecideOrder(bool event_is_first);
-  void SendHeld();
-  void BreakAndSend(ClientId client, std::string& bytes);
+  void DecideWhetherReplyOvertakes(bool event_is_first);
+  void SendHeldEvents();
+  void InjectAndSendEvent(ClientId client, std::string& bytes);
   void SendOrQueue(ClientId client, Parts parts, const Fault* delay);
   void Queue(ClientId client, std::deque<Message>& queue, std::string bytes, const Fault* delay,
              bool again);

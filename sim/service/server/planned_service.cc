@@ -79,7 +79,7 @@ PlannedService::PlannedService(PlannedServiceOptions options)
                 .tells_last_keys = options_.tells_last_keys,
                 .environment = options_.environment,
                 .spare_directory = options_.spare_directory}),
-      others_([this](const std::string& service) { TellRefused(service); }) {
+      others_([this](const std::string& service) { ReportRefusedService(service); }) {
   for (const Fault& fault : options_.plan.faults) service_.Arm(fault);
 }
 
@@ -97,7 +97,7 @@ void PlannedService::Say(const std::string& line) const {
   if (options_.say) options_.say(line);
 }
 
-void PlannedService::TellRefused(const std::string& service) const {
+void PlannedService::ReportRefusedService(const std::string& service) const {
   if (options_.environment != nullptr) return options_.environment->OnRefused(service);
   Say("a client was refused corosync's " + service +
       ": of corosync's services only cmap is served");
@@ -109,12 +109,12 @@ tl::expected<void, std::string> PlannedService::Begin() {
   for (const int signal : {SIGCHLD, SIGTERM, SIGINT, SIGHUP}) sigaddset(&set, signal);
   sigprocmask(SIG_BLOCK, &set, nullptr);
   signals_ = signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
-  if (auto listens = Listen(); !listens) return listens;
+  if (auto listens = ListenOnControlSocket(); !listens) return listens;
   if (options_.alone) others_.Listen();
   return service_.Start();
 }
 
-tl::expected<void, std::string> PlannedService::Listen() {
+tl::expected<void, std::string> PlannedService::ListenOnControlSocket() {
   if (options_.control.empty()) return {};
   const auto failed = [this](const std::string& why) {
     return tl::unexpected("cannot make the control socket " + options_.control + ": " + why);
@@ -148,8 +148,8 @@ bool PlannedService::Run(std::optional<Nanos> begin) {
     while (const auto due = scheduler_.PopDue(now_ns)) {
       if (due->kind == kStep) CarryOut(steps[static_cast<size_t>(due->a)], -1);
       if (due->kind == kOrdered) CarryOut(ordered_[static_cast<size_t>(due->a)], -1);
-      if (due->kind == kStart) Act(ServiceAction::kStart);
-      if (due->kind == kContinue) Act(ServiceAction::kContinue);
+      if (due->kind == kStart) ActOnService(ServiceAction::kStart);
+      if (due->kind == kContinue) ActOnService(ServiceAction::kContinue);
     }
     std::vector<pollfd> polled = {
         {signals_, POLLIN, 0}, {service_.fd(), POLLIN, 0}, {listener_, POLLIN, 0}};
@@ -166,29 +166,29 @@ bool PlannedService::Run(std::optional<Nanos> begin) {
     signalfd_siginfo signal = {};
     while (read(signals_, &signal, sizeof signal) == sizeof signal) {
       if (signal.ssi_signo == SIGCHLD) continue;
-      Conclude();
+      ReportPlanAndTrace();
       return true;
     }
-    LookAtService();
+    HandleProcessChange();
     if (polled[2].revents != 0) {
       const int user = accept4(listener_, nullptr, nullptr, SOCK_CLOEXEC);
       if (user >= 0) users_[user];
     }
     for (size_t i = 3; i < polled.size(); ++i) {
       if (polled[i].revents == 0) continue;
-      i < first_other ? ReadUser(polled[i].fd) : others_.Refuse(polled[i].fd);
+      i < first_other ? ReceiveFromUser(polled[i].fd) : others_.Refuse(polled[i].fd);
     }
-    ReadLines();
+    ObeyAllUsers();
   }
   return false;
 }
 
 void PlannedService::ReadAnswers() {
-  while (const auto answer = service_.alive() ? service_.Answer() : std::nullopt) {
+  while (const auto answer = service_.alive() ? service_.TakeAnswer() : std::nullopt) {
     if (asked_.empty()) break;
     const Question question = asked_.front();
     asked_.pop_front();
-    Tell(question, *answer);
+    DeliverAnswer(question, *answer);
   }
 }
 
@@ -201,16 +201,16 @@ void PlannedService::AwaitAnswers() {
   }
 }
 
-void PlannedService::LookAtService() {
+void PlannedService::HandleProcessChange() {
   PersistentCounters& state = service_.state();
-  const ServiceProcess::Change change = service_.Look();
+  const ServiceProcess::Change change = service_.PollChange();
   if (change == ServiceProcess::Change::kNone) return;
   if (change == ServiceProcess::Change::kStopped) {
     const Nanos after_ns = std::exchange(state.continue_after_ns, 0);
     if (after_ns > 0) scheduler_.At(RealNow() + after_ns, kContinue);
     return;
   }
-  AnswerForTheDead();
+  FailOpenQuestions();
   const Nanos after_ns = std::exchange(state.restart_after_ns, 0);
   if (after_ns > 0) scheduler_.At(RealNow() + after_ns, kStart);
   if (change != ServiceProcess::Change::kFailed) return;
@@ -218,20 +218,20 @@ void PlannedService::LookAtService() {
   failed_ = true;
 }
 
-void PlannedService::AnswerForTheDead() {
-  for (const Question& question : std::exchange(asked_, {})) Tell(question, {});
+void PlannedService::FailOpenQuestions() {
+  for (const Question& question : std::exchange(asked_, {})) DeliverAnswer(question, {});
 }
 
-void PlannedService::Act(ServiceAction action) {
+void PlannedService::ActOnService(ServiceAction action) {
   const bool ends = action == ServiceAction::kKill || action == ServiceAction::kStop;
   if (ends && options_.tells_last_keys && service_.alive() && !service_.stopped()) {
-    Ask("L", {});
+    AskService("L", {});
     AwaitAnswers();
   }
   switch (action) {
     case ServiceAction::kKill:
       service_.Kill();
-      return AnswerForTheDead();
+      return FailOpenQuestions();
     case ServiceAction::kStop:
       return service_.Stop();
     case ServiceAction::kContinue:
@@ -243,7 +243,7 @@ void PlannedService::Act(ServiceAction action) {
 
 void PlannedService::CarryOut(const Step& step, int user) {
   ServerEnvironment* const environment = options_.environment;
-  if (user < 0 || step.op == Op::kService) Trace(step, "CS_OK");
+  if (user < 0 || step.op == Op::kService) TraceStep(step, "CS_OK");
   if (step.op == Op::kService || step.op == Op::kSignal || step.op == Op::kInput) {
     if (user < 0) AwaitAnswers();
     if (environment != nullptr) environment->OnStep(step, "CS_OK");
@@ -253,36 +253,36 @@ void PlannedService::CarryOut(const Step& step, int user) {
     return;
   }
   if (step.op == Op::kService) {
-    Act(step.action);
-    if (user >= 0) TellUser(user, "CS_OK");
+    ActOnService(step.action);
+    if (user >= 0) SendToUser(user, "CS_OK");
     return;
   }
-  if (step.op == Op::kReload && service_.alive()) service_.Remember(step);
+  if (step.op == Op::kReload && service_.alive()) service_.RememberReload(step);
   Plan plan;
   plan.steps.push_back(step);
-  Ask(PlanCommand(plan, step.id), {.user = user, .step = user < 0 ? &step : nullptr});
+  AskService(PlanCommand(plan, step.id), {.user = user, .step = user < 0 ? &step : nullptr});
 }
 
-void PlannedService::Order(const Step& step, int user) {
+void PlannedService::ScheduleOrCarryOut(const Step& step, int user) {
   if (step.after_ns) {
     scheduler_.At(RealNow() + *step.after_ns, kOrdered, std::ssize(ordered_) - 1);
-    return TellUser(user, "CS_OK");
+    return SendToUser(user, "CS_OK");
   }
   const bool asks = step.op != Op::kService && step.op != Op::kSignal && step.op != Op::kInput;
   if (asks && service_.alive() && !service_.stopped()) return CarryOut(step, user);
   if (step.op != Op::kGet || step.by != Actor::kClient) CarryOut(step, -1);
-  TellUser(user, !asks ? "CS_OK" : service_.alive() ? "stopped" : "dead");
+  SendToUser(user, !asks ? "CS_OK" : service_.alive() ? "stopped" : "dead");
 }
 
-void PlannedService::Ask(const std::string& command, const Question& question) {
-  if (!service_.alive()) return Tell(question, {});
+void PlannedService::AskService(const std::string& command, const Question& question) {
+  if (!service_.alive()) return DeliverAnswer(question, {});
   if (question.user >= 0) users_[question.user].waits = true;
   asked_.push_back(question);
   service_.Ask(command);
 }
 
 // An empty answer means that the service has ended.
-void PlannedService::Tell(const Question& question, std::string_view answer) {
+void PlannedService::DeliverAnswer(const Question& question, std::string_view answer) {
   auto result = static_cast<int32_t>(cmap::CsError::kLibrary);
   Plan told;
   if (answer.size() >= sizeof result) {
@@ -297,17 +297,17 @@ void PlannedService::Tell(const Question& question, std::string_view answer) {
       if (answer.empty()) options_.environment->OnStep(*question.step, name);
     } else if (result != static_cast<int32_t>(cmap::CsError::kOk)) {
       Say(NameOf(*question.step) + ": " + name);
-      Trace(*question.step, name);
+      TraceStep(*question.step, name);
     }
     return;
   }
   const bool has_keys = told.keys && !told.keys->empty();
-  if (question.dump && has_keys) return TellUser(question.user, FormatPlan(told) + name);
+  if (question.dump && has_keys) return SendToUser(question.user, FormatPlan(told) + name);
   const std::string value = has_keys ? " " + FormatValue(told.keys->front().value) : "";
-  TellUser(question.user, name + value);
+  SendToUser(question.user, name + value);
 }
 
-void PlannedService::TellUser(int user, const std::string& text) {
+void PlannedService::SendToUser(int user, const std::string& text) {
   const auto found = users_.find(user);
   if (found == users_.end()) return;
   const std::string line = text + "\n";
@@ -327,7 +327,7 @@ void PlannedService::TellUser(int user, const std::string& text) {
   found->second.waits = false;
 }
 
-void PlannedService::ReadUser(int fd) {
+void PlannedService::ReceiveFromUser(int fd) {
   std::array<char, 65536> bytes;
   const ssize_t size = recv(fd, bytes.data(), bytes.size(), MSG_DONTWAIT);
   if (size < 0 && (errno == EAGAIN || errno == EINTR)) return;
@@ -342,13 +342,13 @@ void PlannedService::ReadUser(int fd) {
   close(fd);
 }
 
-void PlannedService::ReadLines() {
+void PlannedService::ObeyAllUsers() {
   std::vector<int> all;
   for (const auto& [fd, user] : users_) all.push_back(fd);
-  for (const int fd : all) ReadLinesOf(fd);
+  for (const int fd : all) ObeyLinesOf(fd);
 }
 
-void PlannedService::ReadLinesOf(int fd) {
+void PlannedService::ObeyLinesOf(int fd) {
   while (true) {
     const auto user = users_.find(fd);
     if (user == users_.end() || user->second.waits) return;
@@ -364,59 +364,60 @@ void PlannedService::ReadLinesOf(int fd) {
     if (end == lines.npos) return;
     const std::string line(Trimmed(lines.substr(0, end)));
     lines.erase(0, end + 1);
-    if (!line.empty() && line[0] != '#') Obey(fd, line);
+    if (!line.empty() && line[0] != '#') ObeyLine(fd, line);
   }
 }
 
-void PlannedService::Obey(int user, const std::string& line) {
-  if (line == "dump") return Ask("D", {.user = user, .dump = true});
+void PlannedService::ObeyLine(int user, const std::string& line) {
+  if (line == "dump") return AskService("D", {.user = user, .dump = true});
   const auto plan = ParseLine(line);
-  if (!plan) return TellUser(user, "error: " + plan.error());
-  if (plan->steps.empty()) return Arm(user, *plan);
+  if (!plan) return SendToUser(user, "error: " + plan.error());
+  if (plan->steps.empty()) return ArmFaults(user, *plan);
   const Step& given = plan->steps.front();
   const bool is_later = given.after_ns.value_or(0) > 0;
   if (!is_later && given.op != Op::kService) return CarryOut(given, user);
   Step& step = ordered_.emplace_back(given);
   step.id = static_cast<int32_t>(options_.plan.steps.size() + ordered_.size() - 1);
-  is_later ? Order(step, user) : CarryOut(step, user);
+  is_later ? ScheduleOrCarryOut(step, user) : CarryOut(step, user);
 }
 
 void PlannedService::ObeyOrder(int user, std::string_view order) {
   int64_t number = 0;
   auto plan = order.size() < sizeof number ? std::nullopt : DecodePlan(order.substr(sizeof number));
-  if (!plan) return TellUser(user, "error: the order cannot be decoded");
+  if (!plan) return SendToUser(user, "error: the order cannot be decoded");
   std::memcpy(&number, order.data(), sizeof number);
-  if (!plan->faults.empty()) return Arm(user, *plan, number == kAtOnce);
+  if (!plan->faults.empty()) return ArmFaults(user, *plan, number == kAtOnce);
   if (plan->steps.empty()) {
     const PersistentCounters& state = service_.state();
-    return TellUser(user,
-                    "CS_OK " + std::to_string(state.clients) + " " + std::to_string(state.damaged));
+    return SendToUser(
+        user, "CS_OK " + std::to_string(state.clients) + " " + std::to_string(state.damaged));
   }
   Step& step = ordered_.emplace_back(std::move(plan->steps.front()));
   step.id = static_cast<int32_t>(number);
-  Order(step, user);
+  ScheduleOrCarryOut(step, user);
 }
 
-void PlannedService::Arm(int user, const Plan& plan, bool at_once) {
+void PlannedService::ArmFaults(int user, const Plan& plan, bool at_once) {
   if (service_.faults().size() + plan.faults.size() > kMostFaults) {
-    return TellUser(user,
-                    "error: too many faults; expected at most " + std::to_string(kMostFaults));
+    return SendToUser(user,
+                      "error: too many faults; expected at most " + std::to_string(kMostFaults));
   }
   for (const Fault& fault : plan.faults) service_.Arm(fault);
   added_faults_.insert(added_faults_.end(), plan.faults.begin(), plan.faults.end());
   const bool waits = !options_.has_guest || !service_.stopped();
-  if (service_.alive()) Ask(PlanCommand(plan, at_once ? kAtOnce : 0), {.user = waits ? user : -1});
-  if (!service_.alive() || !waits) TellUser(user, "CS_OK");
+  if (service_.alive())
+    AskService(PlanCommand(plan, at_once ? kAtOnce : 0), {.user = waits ? user : -1});
+  if (!service_.alive() || !waits) SendToUser(user, "CS_OK");
 }
 
 void PlannedService::TellLastKeys() {
-  static_cast<void>(service_.Look());
+  static_cast<void>(service_.PollChange());
   if (!service_.alive()) return;
   if (service_.stopped()) service_.Continue();
   service_.Ask("L");
   // The service answers in order, so first skip its answers to the questions that are still open.
   for (size_t left = asked_.size() + 1; left > 0; --left) {
-    for (bool has_ended = false; !service_.Answer();) {
+    for (bool has_ended = false; !service_.TakeAnswer();) {
       if (has_ended) return;
       pollfd polled = {service_.fd(), POLLIN, 0};
       poll(&polled, 1, -1);
@@ -425,14 +426,14 @@ void PlannedService::TellLastKeys() {
   }
 }
 
-void PlannedService::Trace(const Step& step, std::string_view result) {
+void PlannedService::TraceStep(const Step& step, std::string_view result) {
   if (!options_.conclude) return;
   traced_steps_.append("0 @ " + std::to_string(step.id) + " ").append(OpName(step.op));
   traced_steps_.append(" ").append(result).append("\n");
 }
 
 // Only the service knows when a fault was injected, so the faults come first.
-void PlannedService::Conclude() {
+void PlannedService::ReportPlanAndTrace() {
   if (!options_.conclude) return;
   AwaitAnswers();
   Plan plan = options_.plan;

@@ -122,9 +122,9 @@ tl::expected<void, std::string> Server::Bind() {
   for (const int signal : {SIGTERM, SIGINT, SIGHUP}) sigaddset(&ends, signal);
   sigprocmask(SIG_BLOCK, &ends, nullptr);
   signals_ = signalfd(-1, &ends, SFD_CLOEXEC | SFD_NONBLOCK);
-  Watch(listener_, kListener, 0);
-  Watch(signals_, kSignals, 0);
-  if (options_.control >= 0) Watch(options_.control, kControl, 0);
+  AddToEpoll(listener_, kListener, 0);
+  AddToEpoll(signals_, kSignals, 0);
+  if (options_.control >= 0) AddToEpoll(options_.control, kControl, 0);
   if (ServerEnvironment* const environment = options_.environment) {
     faults_.OnInjection(
         [environment](size_t fault, int64_t nth) { environment->OnInjection(fault, nth); });
@@ -134,7 +134,7 @@ tl::expected<void, std::string> Server::Bind() {
   return {};
 }
 
-void Server::Watch(int fd, Source source, cmap::ConnectionId id) const {
+void Server::AddToEpoll(int fd, Source source, cmap::ConnectionId id) const {
   epoll_event event = {};
   event.events = EPOLLIN;
   event.data.u64 = static_cast<uint64_t>(id) << 32 | source;
@@ -154,7 +154,7 @@ void Server::Run() {
   if (tells_keys) EncodedKeys();
   ReserveHeap();
   while (!ending_) {
-    const int count = Wait(events);
+    const int count = WaitForEvents(events);
     const bool had_clients = !clients_.empty();
     if (tells_keys) options_.environment->OnKeysHold(false);
     now_ns_ = RealNow();
@@ -169,7 +169,7 @@ void Server::Run() {
     }
     for (int i = 0; i < count; ++i) {
       const epoll_event& event = events[static_cast<size_t>(i)];
-      Handle(event.data.u64, event.events);
+      HandleEvent(event.data.u64, event.events);
     }
     if (now_ns_ >= sync_until_ns_ && sync_until_ns_ != 0) EndSync();
     SendWaiting();
@@ -177,7 +177,7 @@ void Server::Run() {
       stats_ns_ = now_ns_;
       if (service_.StatsUpdateDue()) service_.UpdateStats();
     }
-    DisconnectDoomed();
+    DisconnectSlowClients();
     if (tells_keys && had_clients && clients_.empty() && last_id_ == 1) {
       options_.environment->OnLastKeys(EncodedKeys());
       options_.environment->OnKeysHold(true);
@@ -190,12 +190,12 @@ void Server::TakeNewFaults() {
   if (faults == nullptr) return;
   options_.faults.clear();
   for (const Fault& fault : *faults) options_.faults.push_back({fault});
-  faults_.Replaced();
+  faults_.OnFaultsReplaced();
 }
 
 // Beside a guest the service keeps the virtual host's times: to the nanosecond, and it looks for
 // space whenever the client has made a call.
-int Server::Wait(std::span<epoll_event> events) const {
+int Server::WaitForEvents(std::span<epoll_event> events) const {
   if (options_.has_guest) options_.environment->OnBacklog(!full_.empty());
   Nanos next_ns =
       full_.empty() || options_.has_guest ? INT64_MAX : now_ns_ + retry_ms_ * kMillisecond;
@@ -215,7 +215,7 @@ int Server::Wait(std::span<epoll_event> events) const {
       syscall(SYS_epoll_pwait2, epoll_, events.data(), most, &wait, nullptr, 0));
 }
 
-void Server::Handle(uint64_t tag, uint32_t events) {
+void Server::HandleEvent(uint64_t tag, uint32_t events) {
   const auto source = static_cast<Source>(tag & 0xffffffff);
   if (source == kListener) return Accept();
   if (source == kControl) return ReadCommands();
@@ -272,7 +272,7 @@ void Server::EndSync() {
     const auto found = clients_.find(id);
     if (found == clients_.end()) continue;
     const int requests = found->second->channel->request_fd();
-    if (requests >= 0) Watch(requests, kRequestSocket, id);
+    if (requests >= 0) AddToEpoll(requests, kRequestSocket, id);
     ReadRequests(*found->second);
   }
 }

@@ -105,20 +105,20 @@ class Server : private Endpoint::Below {
 
   explicit Server(ServerOptions options);
   [[nodiscard]] tl::expected<void, std::string> Bind();
-  void Watch(int fd, Source source, cmap::ConnectionId id) const;
-  void Handle(uint64_t tag, uint32_t events);
+  void AddToEpoll(int fd, Source source, cmap::ConnectionId id) const;
+  void HandleEvent(uint64_t tag, uint32_t events);
   void TakeNewFaults();
-  [[nodiscard]] int Wait(std::span<epoll_event> events) const;
+  [[nodiscard]] int WaitForEvents(std::span<epoll_event> events) const;
 
   // How clients come and go (server_connect.cc).
   void Accept();
   void ReadSetup(Client& client);
-  void Admit(Client& client);
+  void AnswerSetup(Client& client);
   [[nodiscard]] int WhyRefused(const Client& client);  // 0 or an errno
   [[nodiscard]] bool MayConnect(const Owner& owner) const;
   [[nodiscard]] int Connect(Client& client, std::string& response);  // 0 or an errno
   void Disconnect(Client& client);
-  void DisconnectDoomed();
+  void DisconnectSlowClients();
   [[nodiscard]] size_t DescriptorsLeft() const;
 
   // Requests.
@@ -138,17 +138,17 @@ class Server : private Endpoint::Below {
   void SendReply(Endpoint::ClientId id, std::string_view bytes) override;
   bool SendEvent(Endpoint::ClientId id, Parts parts, bool again) override;
   void WakeAt(Endpoint::ClientId id, Nanos due_ns) override;
-  void Close(Endpoint::ClientId id) override { Disconnect(Find(id)); }
+  void Close(Endpoint::ClientId id) override { Disconnect(ClientOf(id)); }
   // The process really ends or stops. The leader restarts or continues it as `state_` says.
   bool Raise(int signal, std::optional<Nanos> undone_after_ns) override;
-  [[nodiscard]] Client& Find(Endpoint::ClientId id) {
+  [[nodiscard]] Client& ClientOf(Endpoint::ClientId id) {
     return *clients_.at(static_cast<cmap::ConnectionId>(id));
   }
 
   // Commands of the leader (server_commands.cc).
   void ReadCommands();
-  [[nodiscard]] std::string Obey(std::string_view command);
-  void Tell(const Step& step, cmap::CsError result);
+  [[nodiscard]] std::string CarryOutCommand(std::string_view command);
+  void ReportStepResult(const Step& step, cmap::CsError result);
   [[nodiscard]] std::vector<FirstKey> Keys() const;
   const std::string& EncodedKeys();
 
@@ -178,7 +178,7 @@ class Server : private Endpoint::Below {
   Nanos sync_until_ns_ = 0;                // until then no request is carried out; 0: now
   std::set<cmap::ConnectionId> unsynced_;  // with requests from that time
   int retry_ms_ = 1;
-  std::vector<cmap::ConnectionId> doomed_;  // disconnected when the request is done
+  std::vector<cmap::ConnectionId> slow_clients_;  // disconnected when the request is done
 
   std::string encoded_keys_;  // a cache for EncodedKeys; each change of a key empties it
   std::string request_;

@@ -41,11 +41,11 @@ void Server::ReadCommands() {
   commands_.append(bytes.data(), static_cast<size_t>(size));
   while (const auto command = TakeFrame(commands_)) {
     // The leader always reads, so this does not block for long.
-    if (!SendAll(options_.control, Framed(Obey(*command)))) return;
+    if (!SendAll(options_.control, Framed(CarryOutCommand(*command)))) return;
   }
 }
 
-void Server::Tell(const Step& step, cmap::CsError result) {
+void Server::ReportStepResult(const Step& step, cmap::CsError result) {
   if (options_.environment == nullptr) return;
   options_.environment->OnStep(step, CsErrorName(static_cast<int32_t>(result)));
 }
@@ -63,7 +63,7 @@ const std::string& Server::EncodedKeys() {
   return encoded_keys_;
 }
 
-std::string Server::Obey(std::string_view command) {
+std::string Server::CarryOutCommand(std::string_view command) {
   cmap::CsError result = cmap::CsError::kOk;
   std::vector<FirstKey> told;
   if (command.starts_with('D')) told = Keys();
@@ -78,7 +78,7 @@ std::string Server::Obey(std::string_view command) {
     for (Step& step : plan->steps) step.id += first;
     for (const Fault& fault : plan->faults) {
       options_.faults.push_back({fault, state_.counts.Of(RowOf(fault.kind).counts)});
-      faults_.Added();
+      faults_.OnFaultAdded();
     }
     const auto is_connected = [](const auto& one) { return one.second->channel != nullptr; };
     // Over sockets, libqb never wakes a client that polls the descriptor of a dead connection.
@@ -89,7 +89,7 @@ std::string Server::Obey(std::string_view command) {
     for (const Step& step : plan->steps) {
       if (step.op == Op::kSync) {
         BeginSync(step.duration_ns);
-        Tell(step, result);
+        ReportStepResult(step, result);
         continue;
       }
       if (step.op != Op::kGet || step.by != Actor::kClient) {
@@ -98,7 +98,7 @@ std::string Server::Obey(std::string_view command) {
           service_.Connect(kLeader, options_.transport, cmap::kVirtualPeer);
         }
         result = cmap::CarryOut(service_, kLeader, step);
-        Tell(step, result);
+        ReportStepResult(step, result);
         continue;
       }
       const std::string key = step.key.value_or("");

@@ -118,7 +118,7 @@ void Server::Accept() {
     getsockopt(stream, SOL_SOCKET, SO_PEERCRED, &peer, &size);
     client->pid = peer.pid;
     client->owner = {peer.uid, peer.gid};
-    Watch(stream, kStream, client->id);
+    AddToEpoll(stream, kStream, client->id);
     while (!setting_up_.empty() && !clients_.contains(setting_up_.front())) setting_up_.pop_front();
     setting_up_.push_back(client->id);
     clients_.emplace(client->id, std::move(client));
@@ -137,10 +137,10 @@ void Server::ReadSetup(Client& client) {
     return Disconnect(client);
   const auto delay_ns = endpoint_.Accept(client.id);
   if (delay_ns) return WakeAt(client.id, now_ns_ + *delay_ns);
-  Admit(client);
+  AnswerSetup(client);
 }
 
-void Server::Admit(Client& client) {
+void Server::AnswerSetup(Client& client) {
   std::string response(wire::kSetupResponseSize, '\0');
   int error = WhyRefused(client);
   if (error == 0) error = Connect(client, response);
@@ -198,7 +198,7 @@ int Server::Connect(Client& client, std::string& response) {
   if (sync_until_ns_ != 0) client.channel->SetFlowControl(wire::kReadsNoRequests);
   client.received = {};
   const int requests = client.channel->request_fd();
-  if (requests >= 0) Watch(requests, kRequestSocket, client.id);
+  if (requests >= 0) AddToEpoll(requests, kRequestSocket, client.id);
   if (options_.has_plan_client) {
     service_.Connect(client.id, options_.transport);
   } else {
@@ -228,8 +228,8 @@ void Server::Disconnect(Client& client) {
   if (!spare_.TakeBack(gone->directory)) RemoveDirectory(gone->directory);
 }
 
-void Server::DisconnectDoomed() {
-  for (const cmap::ConnectionId id : std::exchange(doomed_, {})) {
+void Server::DisconnectSlowClients() {
+  for (const cmap::ConnectionId id : std::exchange(slow_clients_, {})) {
     const auto found = clients_.find(id);
     if (found != clients_.end()) Disconnect(*found->second);
   }

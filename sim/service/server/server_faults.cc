@@ -5,17 +5,17 @@ namespace cmapsim::server {
 ServerFaults::ServerFaults(const std::vector<ArmedFault>& faults, uint64_t seed,
                            PersistentCounters& state)
     : faults_(faults), seed_(seed), state_(state) {
-  Replaced();
+  OnFaultsReplaced();
 }
 
-void ServerFaults::Replaced() {
+void ServerFaults::OnFaultsReplaced() {
   chances_.clear();
-  while (chances_.size() < faults_.size()) Added();
+  while (chances_.size() < faults_.size()) OnFaultAdded();
 }
 
 // Like the virtual host (sim/injection/injector.cc), gives each fault a random sequence of its
 // own.
-void ServerFaults::Added() {
+void ServerFaults::OnFaultAdded() {
   const size_t index = chances_.size();
   Random& chance = chances_.emplace_back(seed_ ^ Random(index + 1).Next());
   const auto one_in = static_cast<uint64_t>(faults_[index].fault.one_in);

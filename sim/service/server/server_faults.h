@@ -57,9 +57,9 @@ class ServerFaults {
     told_ = std::move(told);
   }
   // Call this after a fault was added to the end of the list.
-  void Added();
+  void OnFaultAdded();
   // And this after the list has got other faults.
-  void Replaced();
+  void OnFaultsReplaced();
 
  private:
   [[nodiscard]] bool IsDue(size_t index, int64_t occurrence);

@@ -32,7 +32,7 @@ TEST(ServerFaults, AFaultCountsFromWhenItWasArmed) {
   ServerFaults faults(armed, 1, state);
   EXPECT_EQ(InjectedFaults(faults, 1, 10), "2 ");
   armed.push_back({OfReplies(2, 0), 10});
-  faults.Added();
+  faults.OnFaultAdded();
   EXPECT_EQ(InjectedFaults(faults, 11, 20), "12 ");
   EXPECT_EQ(state.injections[0], 1);
   EXPECT_EQ(state.injections[1], 1);

@@ -37,7 +37,7 @@ bool Server::Raise(int signal, std::optional<Nanos> undone_after_ns) {
 }
 
 void Server::SendReply(Endpoint::ClientId id, std::string_view bytes) {
-  Find(id).channel->Reply(bytes);
+  ClientOf(id).channel->Reply(bytes);
 }
 
 void Server::Notify(Client& client, const cmap::Notification& notification) {
@@ -46,12 +46,12 @@ void Server::Notify(Client& client, const cmap::Notification& notification) {
   wire::EncodeNotification(notification, head_);
   endpoint_.Event(client.id, {head_, notification.new_value.bytes, notification.old_value.bytes});
   if (endpoint_.queued_bytes() <= kMostQueuedBytes) return;
-  doomed_.push_back(static_cast<cmap::ConnectionId>(endpoint_.Slowest()));
-  endpoint_.Forget(doomed_.back());
+  slow_clients_.push_back(static_cast<cmap::ConnectionId>(endpoint_.Slowest()));
+  endpoint_.Forget(slow_clients_.back());
 }
 
 bool Server::SendEvent(Endpoint::ClientId id, Parts parts, bool again) {
-  Client& client = Find(id);
+  Client& client = ClientOf(id);
   size_t size = 0;
   for (const std::string_view part : parts) size += part.size();
   if (again && size > client.max_message) return false;
@@ -83,11 +83,11 @@ void Server::SendWaiting() {
     const cmap::ConnectionId id = due_.extract(due_.begin()).value().second;
     const auto found = clients_.find(id);
     if (found == clients_.end()) continue;
-    found->second->channel == nullptr ? Admit(*found->second) : void(endpoint_.Wake(id));
+    found->second->channel == nullptr ? AnswerSetup(*found->second) : void(endpoint_.Wake(id));
   }
   bool moved = full_.empty();
   for (const cmap::ConnectionId id : std::exchange(full_, {})) {
-    Client& client = Find(id);
+    Client& client = ClientOf(id);
     const size_t before = client.unsent_wakeups;
     SendWakeups(client);
     moved = endpoint_.Wake(id) || client.unsent_wakeups < before || moved;

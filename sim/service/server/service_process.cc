@@ -83,21 +83,21 @@ tl::expected<void, std::string> ServiceProcess::Start() {
   close(ends[1]);
   link_ = ends[0];
   if (pid_ < 0) {
-    Forget();
+    ClearProcessState();
     return tl::unexpected(std::string("cannot start the service: fork: ") + std::strerror(error));
   }
   std::optional<std::string> word;
-  while (!(word = Answer())) {
+  while (!(word = TakeAnswer())) {
     std::array<char, 1> byte;
     if (recv(link_, byte.data(), 1, MSG_PEEK) <= 0) break;
   }
   if (word == std::string(1, kReady)) return {};
   waitpid(pid_, nullptr, 0);
-  Forget();
+  ClearProcessState();
   return tl::unexpected(word.value_or("the service ended before it began"));
 }
 
-void ServiceProcess::Forget() {
+void ServiceProcess::ClearProcessState() {
   close(link_);
   link_ = -1;
   pid_ = -1;
@@ -111,7 +111,7 @@ void ServiceProcess::Kill() {
   kill(pid_, SIGKILL);
   waitpid(pid_, nullptr, 0);
   killed_.push_back(pid_);
-  Forget();
+  ClearProcessState();
 }
 
 void ServiceProcess::Stop() {
@@ -129,7 +129,7 @@ void ServiceProcess::End() {
     kill(pid_, SIGTERM);
     kill(pid_, SIGCONT);
     waitpid(pid_, nullptr, 0);
-    Forget();
+    ClearProcessState();
   }
   for (const pid_t pid : std::exchange(killed_, {})) RemoveFilesOf(pid);
 }
@@ -142,7 +142,7 @@ void ServiceProcess::Ask(std::string_view command) {
   if (alive()) SendAll(link_, Framed(command));
 }
 
-std::optional<std::string> ServiceProcess::Answer() {
+std::optional<std::string> ServiceProcess::TakeAnswer() {
   std::array<char, 65536> bytes;
   ssize_t size = 0;
   while ((size = recv(link_, bytes.data(), bytes.size(), MSG_DONTWAIT)) > 0) {
@@ -151,13 +151,13 @@ std::optional<std::string> ServiceProcess::Answer() {
   return TakeFrame(received_);
 }
 
-ServiceProcess::Change ServiceProcess::Look() {
+ServiceProcess::Change ServiceProcess::PollChange() {
   int status = 0;
   if (!alive() || waitpid(pid_, &status, WNOHANG | WUNTRACED) != pid_) return Change::kNone;
   stopped_ = WIFSTOPPED(status);
   if (stopped_) return Change::kStopped;
   killed_.push_back(pid_);
-  Forget();
+  ClearProcessState();
   return WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL ? Change::kKilled : Change::kFailed;
 }
 

@@ -44,19 +44,19 @@ class ServiceProcess {
   [[nodiscard]] const std::vector<ArmedFault>& faults() const { return options_.faults; }
 
   // Processes that start later find the corosync.conf that this reload has left.
-  void Remember(const Step& reload) { options_.reloads.push_back(reload); }
+  void RememberReload(const Step& reload) { options_.reloads.push_back(reload); }
 
   void Ask(std::string_view command);
   [[nodiscard]] int fd() const { return link_; }  // -1: there is no process
   // The answer to the oldest question, or nothing if it is not complete yet.
-  [[nodiscard]] std::optional<std::string> Answer();
+  [[nodiscard]] std::optional<std::string> TakeAnswer();
 
   // Call this after a SIGCHLD.
   enum class Change { kNone, kStopped, kKilled, kFailed };
-  [[nodiscard]] Change Look();
+  [[nodiscard]] Change PollChange();
 
  private:
-  void Forget();
+  void ClearProcessState();
 
   ServerOptions options_;
   PersistentCounters* state_;

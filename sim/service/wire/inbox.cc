@@ -8,7 +8,7 @@
 namespace cmapsim::wire {
 
 std::string_view ReadChunk(const Ring& ring, std::string_view chunk) {
-  return ring.Beyond(chunk, BytesRead(ring.Beyond(chunk, BytesRead({}))));
+  return ring.ExtendChunk(chunk, BytesRead(ring.ExtendChunk(chunk, BytesRead({}))));
 }
 
 std::optional<std::string_view> Inbox::Take(std::string_view datagram) {

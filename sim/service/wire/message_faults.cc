@@ -67,30 +67,30 @@ class BrokenMessage {
   int Break(std::string& bytes) {
     if (length_offset_ && *length_offset_ + sizeof(uint64_t) > bytes.size()) length_offset_.reset();
     sent_.bytes.swap(bytes);
-    LookUpTheRest();
+    InjectRemainingStages();
     sent_.bytes.swap(bytes);
     return sent_.copies;
   }
 
  private:
-  void LookUpTheRest() {
+  void InjectRemainingStages() {
     while (next_ < kStages && sent_.copies > 0) {
       const int stage = next_++;
       if (stage == kLength && !length_offset_) continue;
       injected_[stage] = inject_(kinds_[stage], occurrence_, [this, stage](const Fault& fault) {
-        return Changes(stage, fault);
+        return ChangesWhatIsSent(stage, fault);
       });
     }
   }
 
   // Whether the client gets something else because of this fault. That depends on the later stages,
   // so they are decided first.
-  bool Changes(int stage, const Fault& fault) {
+  bool ChangesWhatIsSent(int stage, const Fault& fault) {
     if (next_ != stage + 1) return false;  // they were decided with another fault of this kind
     Sent without = sent_;
     Apply(stage, fault, sent_);
     if (sent_ == without) return false;
-    LookUpTheRest();
+    InjectRemainingStages();
     for (int later = stage + 1; later < kStages; ++later) {
       if (injected_[later] != nullptr) Apply(later, *injected_[later], without);
     }

@@ -86,7 +86,7 @@ class Ring {
       to += part.size();
     }
     data_[at] = static_cast<uint32_t>(size);
-    Store<uint32_t>(header_, 0, Step(at, size));
+    Store<uint32_t>(header_, 0, IndexAfterChunk(at, size));
     data_[(at + 1) % words_] = kMagicReady;
     return true;
   }
@@ -106,7 +106,7 @@ class Ring {
   }
 
   // The oldest chunk. If it has fewer bytes than `size`, what lies behind it in memory follows.
-  [[nodiscard]] std::string_view Beyond(std::string_view chunk, size_t size) const {
+  [[nodiscard]] std::string_view ExtendChunk(std::string_view chunk, size_t size) const {
     return {chunk.data(), std::max(chunk.size(), std::min(size, size_t{words_} * 4 - 8))};
   }
   void SetFlowControl(int32_t flow) { Store<int32_t>(header_, kRingFlowOffset, flow); }
@@ -116,7 +116,7 @@ class Ring {
     data_[at] = 0;
     data_[(at + 1) % words_] = kMagicDead;
     std::atomic_thread_fence(std::memory_order_release);  // the other side may write there now
-    Store<uint32_t>(header_, 4, Step(at, size));
+    Store<uint32_t>(header_, 4, IndexAfterChunk(at, size));
   }
 
   // How far, in bytes from the start, the data may have been written: what a pool has to clear.
@@ -126,7 +126,7 @@ class Ring {
   [[nodiscard]] uint32_t Index(size_t offset) const {
     return Load<uint32_t>(header_, offset) % words_;
   }
-  [[nodiscard]] uint32_t Step(uint32_t at, size_t size) const {
+  [[nodiscard]] uint32_t IndexAfterChunk(uint32_t at, size_t size) const {
     return static_cast<uint32_t>((at + 2 + (size + 3) / 4) % words_);
   }
 
