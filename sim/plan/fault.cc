@@ -28,7 +28,7 @@ constexpr std::string_view kFieldNames[] = {
 };
 
 // Whether a call can be broken in this way at all.
-bool Applies(const FaultRow& row, LibcCall call) {
+bool CanBreakCall(const FaultRow& row, LibcCall call) {
   switch (row.kind) {
     case FaultKind::kHostErrno:
       return !DocumentedErrnos(call).empty();
@@ -74,7 +74,7 @@ const Names& AllNames() {
       }
       for (size_t i = 0; i < kLibcCallCount; ++i) {
         const auto call = static_cast<LibcCall>(i);
-        if (Applies(row, call)) all->Add(NameOf(row, call), row.kind, call);
+        if (CanBreakCall(row, call)) all->Add(NameOf(row, call), row.kind, call);
       }
     }
     return all;

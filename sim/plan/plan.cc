@@ -21,10 +21,10 @@ void NumberFrom(std::vector<Step>& steps, int32_t& next) {
   }
 }
 
-void Collect(const std::vector<Step>& steps, std::vector<const Step*>& out) {
+void CollectSteps(const std::vector<Step>& steps, std::vector<const Step*>& out) {
   for (const Step& step : steps) {
     out.push_back(&step);
-    for (const Reaction& reaction : step.on_callback) Collect(reaction.steps, out);
+    for (const Reaction& reaction : step.on_callback) CollectSteps(reaction.steps, out);
   }
 }
 
@@ -118,8 +118,8 @@ void NumberSteps(Plan& plan) {
 std::vector<const Step*> StepsById(const Plan& plan) {
   std::vector<const Step*> steps;
   steps.reserve(plan.steps.size());
-  Collect(plan.steps, steps);
-  for (const Task& task : plan.tasks) Collect(task.steps, steps);
+  CollectSteps(plan.steps, steps);
+  for (const Task& task : plan.tasks) CollectSteps(task.steps, steps);
   return steps;
 }
 

@@ -36,7 +36,7 @@ inline constinit int g_errno_before_calls = 0;
 // Fills the 4 KiB below the current frame, where the library's frame will be. After a broken reply
 // a library may return uninitialized stack memory. Then the trace must not depend on what the
 // harness left there.
-__attribute__((always_inline)) inline void ForgetBelowHere() {
+__attribute__((always_inline)) inline void FillStackBelowFrame() {
   asm volatile(
       "leaq -4096(%%rsp), %%rdi\n\t"
       "movl $512, %%ecx\n\t"
@@ -52,7 +52,7 @@ int64_t Call(ClientEnvironment& world, Fn fn, Args... args) {
   if (fn == nullptr) return kNotOffered;
   const InLibrary in_library(world);
   errno = g_errno_before_calls;
-  ForgetBelowHere();
+  FillStackBelowFrame();
   const auto result = static_cast<int64_t>(fn(args...));
   return result == kCallNotOffered ? kNotOffered : result;
 }

@@ -61,12 +61,12 @@ void ClientTask::Sleep(const Step& step) {
 }
 
 // Nothing is compared while a handler runs, because the mask of signals is then the handler's.
-void ClientTask::NoteProcess(const Step& step) {
+void ClientTask::SaveProcessState(const Step& step) {
   if (!IsLibraryCall(step.op)) return process_.reset();
   if (looks_left_ > 0 && running_handlers_ == 0 && !process_) process_ = world_.LookAtProcess();
 }
 
-TraceWriter& ClientTask::AddChanges(TraceWriter& line) {
+TraceWriter& ClientTask::AppendProcessChanges(TraceWriter& line) {
   if (looks_left_ == 0 || running_handlers_ > 0 || !process_) return line;
   --looks_left_;
   const ProcessState now = world_.LookAtProcess();

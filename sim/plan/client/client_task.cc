@@ -158,7 +158,7 @@ void ClientTask::RunStep(const Step& step) {
     case Page::kFinalize:
     case Page::kDispatch:
     case Page::kContextSet:
-      return OnConnection(step);
+      return CallOnConnection(step);
     case Page::kFdGet:
       return FdGet(step);
     case Page::kContextGet:
@@ -227,13 +227,13 @@ cmap_handle_t ClientTask::Handle(const Step& step) {
   return step.raw_handle ? *step.raw_handle : Slot(handles_, step.connection);
 }
 
-TraceWriter& ClientTask::Line(char mark) {
+TraceWriter& ClientTask::BeginLine(char mark) {
   return trace_.Begin(world_.Now(), mark).By(world_.RunningTask());
 }
 
 TraceWriter& ClientTask::BeginCall(const Step& step) {
-  NoteProcess(step);
-  return Line('>').Int(step.id).Word(OpName(step.op));
+  SaveProcessState(step);
+  return BeginLine('>').Int(step.id).Word(OpName(step.op));
 }
 
 TraceWriter& ClientTask::BeginCallOnConnection(const Step& step) {
@@ -265,10 +265,10 @@ void ClientTask::MarkIfIssuedIterator(TraceWriter& call, const Step& step) {
 }
 
 TraceWriter& ClientTask::BeginReturn(const Step& step, int64_t result) {
-  TraceWriter& line = Line('<').Int(step.id);
+  TraceWriter& line = BeginLine('<').Int(step.id);
   if (result == kNotOffered) return line.Word("NOT_OFFERED");
   if (!IsLibraryCall(step.op)) process_.reset();
-  return AddChanges(line.Word(CsErrorName(result)));
+  return AppendProcessChanges(line.Word(CsErrorName(result)));
 }
 
 std::string_view ClientTask::ListOf(std::initializer_list<Listed> names) {
@@ -307,7 +307,7 @@ void ClientTask::Initialize(const Step& step) {
   EndReturn(line, result, {{"handle", handle.Touched()}});
 }
 
-void ClientTask::OnConnection(const Step& step) {
+void ClientTask::CallOnConnection(const Step& step) {
   const Nanos rest_ns = step.op == Op::kDispatch ? AwaitRest() : 0;
   has_rested_ = false;
   const cmap_handle_t handle = Handle(step);
@@ -391,15 +391,15 @@ void ClientTask::OnSignal(int signal) {
   world_.LeaveClient();
   Handler& handler = handlers_[static_cast<size_t>(signal)];
   const Step& step = *handler.step;
-  Line('!').Int(step.id).Field("signal", SignalName(signal)).End();
+  BeginLine('!').Int(step.id).Field("signal", SignalName(signal)).End();
   ++running_handlers_;
-  React(step.on_callback, ++handler.runs);
+  RunReaction(step.on_callback, ++handler.runs);
   --running_handlers_;
-  Line('~').Int(step.id).End();
+  BeginLine('~').Int(step.id).End();
   world_.EnterClient();
 }
 
-void ClientTask::React(const std::vector<Reaction>& reactions, int64_t nth) {
+void ClientTask::RunReaction(const std::vector<Reaction>& reactions, int64_t nth) {
   for (const Reaction& reaction : reactions) {
     if (reaction.nth == 0 || reaction.nth == nth) return RunSteps(reaction.steps);
   }
@@ -442,11 +442,11 @@ void ClientTask::IterNext(const Step& step) {
   const bool has_key = result == CS_OK && !step.null_output;
   const std::string_view name(key.Place(),
                               has_key ? strnlen(key.Place(), CMAP_KEYNAME_MAXLEN + 1) : 0);
-  const ListedValue read =
-      has_key && step.buffer_size ? GetListed(step, std::string(name)) : ListedValue{kNotOffered};
+  const ListedValue read = has_key && step.buffer_size ? GetIteratedKey(step, std::string(name))
+                                                       : ListedValue{kNotOffered};
   TraceWriter& line = BeginReturn(step, result);
   if (result == CS_OK) {
-    if (has_key) line.Field("key", GivenKey(name));
+    if (has_key) line.Field("key", TraceTextOfKey(name));
     if (!step.null_type) line.Field("type", ValueTypeName(static_cast<ValueType>(type.Get())));
     if (!step.null_value_len) line.Field("len", static_cast<int64_t>(len.Get()));
   }
@@ -548,28 +548,28 @@ void ClientTask::OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32
   const size_t slot = known ? static_cast<size_t>(cookie - g_cookies.data()) : 0;
   const Step* step = known ? trackers_[slot].step : nullptr;
 
-  TraceWriter& line = Line('!');
+  TraceWriter& line = BeginLine('!');
   step != nullptr ? line.Int(step->id) : line.Word("?");
   line.Named("handle", "h", handle_names_.Of(handle)).Named("track", "k", track_names_.Of(track));
   const std::string_view event_name = EventName(event);
   event_name.empty() ? line.Field("event", event) : line.Field("event", event_name);
-  line.Field("key", key != nullptr ? GivenKey(KeyOfCallback(key)) : kTraceNull);
+  line.Field("key", key != nullptr ? TraceTextOfKey(KeyOfCallback(key)) : kTraceNull);
   scratch_.clear();
   AppendNotifyValue(new_value, kLongestNotified, scratch_);
   line.Field("new", scratch_);
   scratch_.clear();
   AppendNotifyValue(old_value, LongestOldValue(new_value), scratch_);
-  AddChanges(line.Field("old", scratch_)).End();
+  AppendProcessChanges(line.Field("old", scratch_)).End();
 
   // Only while a callback takes steps can other code of the library run, and change its arguments.
   std::array<size_t, 3> before = {};
   std::array<size_t, 3> after = {};
   if (step != nullptr && !step->on_callback.empty()) {
     before = HashPointedTo(key, new_value, old_value);
-    React(step->on_callback, ++trackers_[slot].callbacks);
+    RunReaction(step->on_callback, ++trackers_[slot].callbacks);
     after = HashPointedTo(key, new_value, old_value);
   }
-  TraceWriter& end = Line('~');
+  TraceWriter& end = BeginLine('~');
   step != nullptr ? end.Int(step->id) : end.Word("?");
   const std::string_view changed = ListOf({{"key", before[0] != after[0]},
                                            {"new", before[1] != after[1]},

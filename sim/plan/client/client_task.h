@@ -136,14 +136,14 @@ class ClientTask {
 
   void RunSteps(const std::vector<Step>& steps);
   void RunStep(const Step& step);
-  void React(const std::vector<Reaction>& reactions, int64_t nth);
+  void RunReaction(const std::vector<Reaction>& reactions, int64_t nth);
   // Returns the duration of the rest, or 0.
   Nanos AwaitRest();
   void StartTask(const Step& step);
   void Sigaction(const Step& step);
   [[nodiscard]] cmap_handle_t Handle(const Step& step);
   // Begins a line of the running task.
-  TraceWriter& Line(char mark);
+  TraceWriter& BeginLine(char mark);
   TraceWriter& BeginCall(const Step& step);
   TraceWriter& BeginCallOnConnection(const Step& step);
   // Adds `issued` to the call's line if the step passes an open handle that it has not got by its
@@ -151,7 +151,7 @@ class ClientTask {
   void MarkIfIssued(TraceWriter& call, const OpenHandle& handle, int32_t slot);
   void MarkIfIssuedIterator(TraceWriter& call, const Step& step);
   // The text of a key that the library returned, for the trace. Valid until scratch_ is used again.
-  std::string_view GivenKey(std::string_view key);
+  std::string_view TraceTextOfKey(std::string_view key);
   // The text of a value, which is valid as long.
   std::string_view TextOf(ValueType type, std::string_view bytes);
   // The listed names with commas between them. Valid until scratch_ is used again.
@@ -161,15 +161,15 @@ class ClientTask {
   TraceWriter& BeginReturn(const Step& step, int64_t result);
   // Ends the line of a return. After an error, the line names the outputs that the call wrote to.
   void EndReturn(TraceWriter& line, int64_t result, std::initializer_list<Listed> outputs);
-  // For Plan::watch_process. NoteProcess looks at the process before a step, and AddChanges adds to
-  // a line what the library has changed since.
-  void NoteProcess(const Step& step);
-  TraceWriter& AddChanges(TraceWriter& line);
+  // For Plan::watch_process. SaveProcessState looks at the process before a step, and
+  // AppendProcessChanges adds to a line what the library has changed since.
+  void SaveProcessState(const Step& step);
+  TraceWriter& AppendProcessChanges(TraceWriter& line);
   void Sleep(const Step& step);
   void Initialize(const Step& step);
   void FdGet(const Step& step);
   void ContextGet(const Step& step);
-  void OnConnection(const Step& step);  // finalize, dispatch, context_set
+  void CallOnConnection(const Step& step);  // finalize, dispatch, context_set
   void ChangeKey(const Step& step);
   void Get(const Step& step);
   // The functions for one type, such as set_uint8 and get_string.
@@ -186,7 +186,7 @@ class ClientTask {
     int64_t size = 0;
   };
   // Gets the key that cmap_iter_next has returned.
-  ListedValue GetListed(const Step& step, const std::string& name);
+  ListedValue GetIteratedKey(const Step& step, const std::string& name);
   void IterFinalize(const Step& step);
   [[nodiscard]] cmap_iter_handle_t IterHandle(const Step& step);
   void TrackAdd(const Step& step);

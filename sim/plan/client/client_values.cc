@@ -26,7 +26,7 @@ T NumberOf(const Step& step) {
 
 // A key such as stats.ipcs.service0.1234.0x55ee50758480.requests has a process id and an address.
 // Neither may reach a trace, so both are replaced.
-std::string_view ClientTask::GivenKey(std::string_view key) {
+std::string_view ClientTask::TraceTextOfKey(std::string_view key) {
   constexpr std::string_view kConnections = "stats.ipcs.service";
   scratch_.clear();
   if (key.starts_with(kConnections)) {
@@ -159,7 +159,7 @@ void ClientTask::FreeAsClient(void* memory) {
 }
 
 // The trace has no value, because those of a daemon's own keys depend on its life so far.
-ClientTask::ListedValue ClientTask::GetListed(const Step& step, const std::string& name) {
+ClientTask::ListedValue ClientTask::GetIteratedKey(const Step& step, const std::string& name) {
   const OutputBytes value(outputs_, *step.buffer_size);
   const Output<size_t> len(outputs_, *step.buffer_size);
   const Output<uint32_t> type(outputs_);

@@ -43,7 +43,7 @@ void GuardedBytes::Map(size_t size) {
   mprotect(begin_ + capacity_, kPage, PROT_NONE);
 }
 
-Outputs::Memory& Outputs::Free() {
+Outputs::Memory& Outputs::FindUnused() {
   const auto free = std::ranges::find(memory_, false, &Memory::used);
   return free != memory_.end() ? *free : memory_.emplace_back();
 }

@@ -60,7 +60,7 @@ class Outputs {
     bool used = false;
   };
 
-  Memory& Free();
+  Memory& FindUnused();
   void Reset();
 
  private:
@@ -71,7 +71,7 @@ class Outputs {
 class OutputBytes {
  public:
   OutputBytes(Outputs& outputs, size_t size)
-      : memory_(outputs.Free()), begin_(memory_.bytes.Take(size)), overwritten_(size) {
+      : memory_(outputs.FindUnused()), begin_(memory_.bytes.Take(size)), overwritten_(size) {
     memory_.used = true;
   }
   ~OutputBytes();
@@ -109,10 +109,10 @@ class InputText {
 template <typename T>
 class Output {
  public:
-  explicit Output(Outputs& outputs) : bytes_(outputs, sizeof(T)) { Keep(); }
+  explicit Output(Outputs& outputs) : bytes_(outputs, sizeof(T)) { SaveInitialBytes(); }
   Output(Outputs& outputs, T initial) : bytes_(outputs, sizeof(T)) {
     std::memcpy(bytes_.Place(), &initial, sizeof(T));
-    Keep();
+    SaveInitialBytes();
   }
 
   // U is a type of the library that has the size of T.
@@ -131,7 +131,7 @@ class Output {
   }
 
  private:
-  void Keep() { std::memcpy(initial_, bytes_.Place(), sizeof initial_); }
+  void SaveInitialBytes() { std::memcpy(initial_, bytes_.Place(), sizeof initial_); }
 
   OutputBytes bytes_;
   char initial_[sizeof(T)];

@@ -46,10 +46,10 @@ TEST(Outputs, ShareNoMemoryWhileTheyLive) {
 // A call that never returned has not freed its place.
 TEST(Outputs, AreAllFreeAfterAReset) {
   Outputs outputs;
-  outputs.Free().used = true;
-  Outputs::Memory* const first = &outputs.Free();
+  outputs.FindUnused().used = true;
+  Outputs::Memory* const first = &outputs.FindUnused();
   outputs.Reset();
-  EXPECT_NE(&outputs.Free(), first);
+  EXPECT_NE(&outputs.FindUnused(), first);
 }
 
 TEST(GuardedBytes, HaveTheRequestedSizeAndAreUntouched) {

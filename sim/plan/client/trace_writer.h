@@ -82,17 +82,17 @@ class TraceWriter {
     return *this;
   }
   TraceWriter& Field(std::string_view name, std::string_view value) {  // " <name>=<value>"
-    if (Fits(name.size() + value.size() + 2)) cursor_ = Copy(Name(name), value);
+    if (Fits(name.size() + value.size() + 2)) cursor_ = Copy(AppendFieldName(name), value);
     return *this;
   }
   TraceWriter& Field(std::string_view name, int64_t number) {
-    if (Fits(name.size() + 26)) cursor_ = Decimal(Name(name), number);
+    if (Fits(name.size() + 26)) cursor_ = Decimal(AppendFieldName(name), number);
     return *this;
   }
   // " <name>=<prefix><number>", as in handle=h1.
   TraceWriter& Named(std::string_view name, std::string_view prefix, int64_t number) {
     if (Fits(name.size() + prefix.size() + 26)) {
-      cursor_ = Decimal(Copy(Name(name), prefix), number);
+      cursor_ = Decimal(Copy(AppendFieldName(name), prefix), number);
     }
     return *this;
   }
@@ -138,14 +138,14 @@ class TraceWriter {
   // overwrite it.
 
   void AppendBegin(Nanos now_ns, char mark) {
-    char* at = Now(cursor_, now_ns);
+    char* at = AppendTime(cursor_, now_ns);
     *at++ = ' ';
     *at++ = mark;
     cursor_ = at;
   }
   // Most lines have the same time as the line before, so its text is kept. There is always space
   // for a whole line, so a fixed number of bytes is copied, without a call of memcpy.
-  [[nodiscard]] char* Now(char* at, Nanos now_ns) {
+  [[nodiscard]] char* AppendTime(char* at, Nanos now_ns) {
     if (now_ns != now_ns_) {
       now_ns_ = now_ns;
       now_size_ = std::to_chars(now_text_, now_text_ + sizeof now_text_, now_ns).ptr - now_text_;
@@ -158,7 +158,7 @@ class TraceWriter {
     if (line_ > limit_) full_ = true;
     cursor_ = line_;
     if (full_) return nullptr;
-    char* const at = Now(line_, now_ns);
+    char* const at = AppendTime(line_, now_ns);
     std::memcpy(at, call.text, sizeof call.text);
     return at + call.size;
   }
@@ -175,7 +175,7 @@ class TraceWriter {
     shared_->trace_size.store(size, std::memory_order_release);
     if (size == shared_->trap_size.load(std::memory_order_relaxed)) asm volatile("int3");
   }
-  [[nodiscard]] char* Name(std::string_view name) const {  // " <name>="
+  [[nodiscard]] char* AppendFieldName(std::string_view name) const {  // " <name>="
     char* at = cursor_;
     *at++ = ' ';
     at = Copy(at, name);

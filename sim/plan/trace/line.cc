@@ -12,7 +12,7 @@ namespace {
 constexpr int kLastLines = 5;
 
 // Takes the first `end` bytes, and the one after them.
-std::string_view Take(size_t end, std::string_view& text) {
+std::string_view TakePrefix(size_t end, std::string_view& text) {
   const std::string_view taken = text.substr(0, end);
   text.remove_prefix(std::min(end + 1, text.size()));
   return taken;
@@ -36,7 +36,7 @@ std::string_view TraceLine::Word(size_t index) const {
 }
 
 TraceLine TakeLine(std::string_view& trace) {
-  return LineOf(Take(std::min(trace.find('\n'), trace.size()), trace));
+  return LineOf(TakePrefix(std::min(trace.find('\n'), trace.size()), trace));
 }
 
 TraceLine TakeLastLine(std::string_view& trace) {
@@ -51,7 +51,7 @@ TraceLine TakeLastLine(std::string_view& trace) {
 std::string_view TakeWord(std::string_view& rest) {
   size_t end = 0;
   while (end < rest.size() && rest[end] != ' ') ++end;
-  return Take(end, rest);
+  return TakePrefix(end, rest);
 }
 
 TraceField TakeField(std::string_view& rest) {

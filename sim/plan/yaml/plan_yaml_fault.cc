@@ -22,7 +22,7 @@ std::span<const std::string_view> FieldNames() {
   return names;
 }
 
-std::string TakenNames(const FaultRow& row) {
+std::string FieldNamesTakenBy(const FaultRow& row) {
   std::vector<std::string_view> names(std::begin(kOfAllFaults), std::end(kOfAllFaults));
   for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
     if (row.Takes(static_cast<FaultField>(i))) names.push_back(FaultFieldNames()[i]);
@@ -31,7 +31,7 @@ std::string TakenNames(const FaultRow& row) {
   return JoinWords(names);
 }
 
-void ReadWhen(const FieldMap& fields, Fault& fault) {
+void ReadOccurrenceFields(const FieldMap& fields, Fault& fault) {
   const YamlNode* said = nullptr;
   for (const std::string_view name : {"nth", "from", "one_in"}) {
     const YamlNode* node = fields[name];
@@ -72,15 +72,15 @@ Fault ReadFault(const YamlNode& node) {
     FailUnknown(name, "fault", name.text, FaultNames());
   }
   const FaultRow& row = RowOf(fault.kind);
-  ReadWhen(fields, fault);
+  ReadOccurrenceFields(fields, fault);
   ReadProcess(fields, fault);
   for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
     const auto field = static_cast<FaultField>(i);
     const std::string_view word = FaultFieldNames()[i];
     if (!row.Takes(field)) {
       if (fields[word] == nullptr) continue;
-      Fail(fields.Name(word),
-           name.text + " takes no field " + Quoted(word) + "; expected one of " + TakenNames(row));
+      Fail(fields.Name(word), name.text + " takes no field " + Quoted(word) + "; expected one of " +
+                                  FieldNamesTakenBy(row));
     }
     if (IsOptional(field) && fields[word] == nullptr) continue;
     VisitField(field, fault, [&]<typename T>(T& member, const auto& form) {

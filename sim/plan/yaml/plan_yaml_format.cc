@@ -11,7 +11,7 @@ inline namespace plan {
 namespace {
 
 // Of keys with one name the last one counts, and a text may name a key only once.
-std::vector<FirstKey> EachOnce(const std::vector<FirstKey>& keys) {
+std::vector<FirstKey> WithoutRepeatedKeys(const std::vector<FirstKey>& keys) {
   std::set<std::pair<int32_t, std::string_view>> later;
   std::vector<FirstKey> once;
   for (auto key = keys.rbegin(); key != keys.rend(); ++key) {
@@ -62,7 +62,7 @@ void AppendMember(form::Own, const std::vector<Reaction>& reactions, std::string
   AppendFlow(reactions, AppendReaction, out);
 }
 void AppendMember(form::Own, const std::vector<FirstKey>& reloaded, std::string& out) {
-  AppendFlow(EachOnce(reloaded), AppendReloadedKey, out);
+  AppendFlow(WithoutRepeatedKeys(reloaded), AppendReloadedKey, out);
 }
 void AppendMember(form::Own, const std::vector<std::string>& keys, std::string& out) {
   AppendFlow(keys, AppendKey, out);
@@ -155,9 +155,9 @@ std::string FormatPlan(const Plan& plan) {
   if (plan.clock_jumps) clock += clock.empty() ? "jumps: true" : ", jumps: true";
   if (!clock.empty()) out += "clock: {" + clock + "}\n";
   if (plan.watch_process) out += "watch_process: true\n";
-  if (plan.keys) AppendList("keys", EachOnce(*plan.keys), AppendFirstKey, out);
+  if (plan.keys) AppendList("keys", WithoutRepeatedKeys(*plan.keys), AppendFirstKey, out);
   if (!plan.added_keys.empty())
-    AppendList("added_keys", EachOnce(plan.added_keys), AppendFirstKey, out);
+    AppendList("added_keys", WithoutRepeatedKeys(plan.added_keys), AppendFirstKey, out);
   if (!plan.removed_keys.empty()) AppendList("removed_keys", plan.removed_keys, AppendKey, out);
   if (!plan.faults.empty()) AppendList("faults", plan.faults, AppendFault, out);
   AppendList("steps", plan.steps, AppendStep, out);

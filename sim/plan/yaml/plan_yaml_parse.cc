@@ -161,7 +161,7 @@ std::span<const std::string_view> StepNames() {
   return names;
 }
 
-std::string TakenNames(StepFieldSet takes) {
+std::string NamesOfFields(StepFieldSet takes) {
   std::vector<std::string_view> names;
   for (size_t i = 0; i < StepFieldNames().size(); ++i) {
     if (takes >> i & 1) names.push_back(StepFieldNames()[i]);
@@ -211,7 +211,7 @@ Step PlanReader::ReadStep(const YamlNode& node) {
     if (value == nullptr) continue;
     if (!(of_op.takes >> i & 1)) {
       Fail(fields.Name(name), std::string(WhoseStep(step.by)) + op_node.text + " takes no field " +
-                                  Quoted(name) + "; expected one of " + TakenNames(of_op.takes));
+                                  Quoted(name) + "; expected one of " + NamesOfFields(of_op.takes));
     }
     if (value != by) ReadStepField(static_cast<StepField>(i), *value, step);
   }
