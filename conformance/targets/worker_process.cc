@@ -37,7 +37,7 @@ constexpr unsigned long kAskPersonality = 0xffffffff;  // changes nothing: perso
 SharedState& Shared(char* mapping) { return *reinterpret_cast<SharedState*>(mapping); }
 
 // Makes an error of the worker's refusal. Its first byte is the kind of the message.
-tl::unexpected<std::string> Refusal(const std::string& message) {
+tl::unexpected<std::string> ErrorOfRefusal(const std::string& message) {
   return Error(message.empty() ? "the worker said nothing" : message.substr(1));
 }
 
@@ -96,7 +96,7 @@ ErrorOr<void> WorkerProcess::Launch() {
   }
   if (!message->starts_with('R')) {
     KillAndReap();
-    return Refusal(*message);
+    return ErrorOfRefusal(*message);
   }
   information_ = message->substr(1);
   return {};
@@ -150,7 +150,7 @@ void WorkerProcess::KillAndReap() {
   if (pid_ > 0) {
     // A live worker cleans up when the socket closes. A simulated one has nothing to clean up.
     if (options_.is_simulated || !EndsByItself()) kill(pid_, SIGKILL);
-    Collect();
+    ReapProcessGroup();
   }
 }
 
@@ -177,7 +177,7 @@ bool WorkerProcess::EndsByItself() const {
 }
 
 // Kills the worker's process group before its pid can be reused.
-int WorkerProcess::Collect() {
+int WorkerProcess::ReapProcessGroup() {
   siginfo_t info = {};
   waitid(P_PID, static_cast<id_t>(pid_), &info, WEXITED | WNOWAIT);
   if (options_.is_simulated) kill(-pid_, SIGKILL);
@@ -191,10 +191,10 @@ void WorkerProcess::Kill() {
 
 uint64_t WorkerProcess::calls() const { return Shared(mapping_).calls.load(); }
 
-std::string WorkerProcess::Reap() {
+std::string WorkerProcess::ReapAndNameEnding() {
   const bool hangs = !EndsByItself();
   if (hangs) Kill();
-  const int status = Collect();
+  const int status = ReapProcessGroup();
   close(control_fd_);
   control_fd_ = -1;
   signal_ = WIFSIGNALED(status) && !ended_ ? WTERMSIG(status) : 0;
@@ -226,7 +226,7 @@ ErrorOr<void> WorkerProcess::WaitFor(short event) {
                            : silent_ms >= options_.silence_ms;
     if (!hangs && debugged != kEndsRun && !WasInterrupted()) continue;
     Kill();
-    Reap();
+    ReapAndNameEnding();
     return Error(std::string(hangs ? "hang" : kInterrupted));
   }
 }
@@ -235,7 +235,7 @@ ErrorOr<void> WorkerProcess::ReadFully(void* out, size_t size) {
   for (char* at = static_cast<char*>(out); size > 0;) {
     if (auto readable = WaitFor(POLLIN); !readable) return readable;
     const ssize_t n = recv(control_fd_, at, size, 0);
-    if (n <= 0) return Error(Reap());
+    if (n <= 0) return Error(ReapAndNameEnding());
     at += n;
     size -= static_cast<size_t>(n);
   }
@@ -247,7 +247,7 @@ ErrorOr<std::string> WorkerProcess::Receive() {
   if (auto read = ReadFully(&size, sizeof size); !read) return Error(read.error());
   if (size > (1U << 20)) {  // the target wrote into our descriptor
     Kill();
-    Reap();
+    ReapAndNameEnding();
     return Error("crash protocol");
   }
   std::string message(size, '\0');
@@ -326,7 +326,7 @@ ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level,
     return TraceText();
   }
   if (message->starts_with('P')) unprepared_ = message->substr(1);
-  return Refusal(*message);
+  return ErrorOfRefusal(*message);
 }
 
 std::optional<std::string> WorkerProcess::AwaitCleanUp() {

@@ -109,14 +109,14 @@ class WorkerProcess {
   void KillAndReap();
   [[nodiscard]] bool WasStartedByAnotherThread() const;
   bool EndsByItself() const;
-  int Collect();
+  int ReapProcessGroup();
   // Returns the worker's next message. If it ended or was killed first, the error is its ending.
   [[nodiscard]] ErrorOr<std::string> Receive();
   [[nodiscard]] ErrorOr<void> ReadFully(void* out, size_t size);
   [[nodiscard]] ErrorOr<void> SendRequest();
   // Waits until poll(2) reports the event. A worker that hangs is killed, and the error says so.
   [[nodiscard]] ErrorOr<void> WaitFor(short event);
-  std::string Reap();
+  std::string ReapAndNameEnding();
   void Kill();
   // Returns the log from this position on, or its end if that is too much.
   std::string LogFrom(off_t begin) const;

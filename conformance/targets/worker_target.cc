@@ -23,15 +23,16 @@ constexpr int kDeathsOfTheTargets = 3;
 constexpr int kDeathsOfOthers = 2;
 
 // Tells whether others use this signal to end a process. Crashes have other signals.
-bool EndsFromOutside(int signal) {
+bool IsTerminationSignal(int signal) {
   constexpr std::array kSignals = {SIGKILL, SIGTERM, SIGINT, SIGHUP, SIGQUIT};
   return std::find(kSignals.begin(), kSignals.end(), signal) != kSignals.end();
 }
 
 // Names the process that was killed, or the error of a live worker. Empty: neither happened.
-std::string Victim(const WorkerProcess& worker, const ErrorOr<std::string_view>& trace, bool live) {
+std::string NameOfKilledProcess(const WorkerProcess& worker, const ErrorOr<std::string_view>& trace,
+                                bool live) {
   const int signal = worker.died_of();
-  if (signal != 0 && (live || EndsFromOutside(signal))) {
+  if (signal != 0 && (live || IsTerminationSignal(signal))) {
     return "its worker process (" + SignalName(signal) + ")";
   }
   if (!live) return {};
@@ -46,7 +47,8 @@ std::string Victim(const WorkerProcess& worker, const ErrorOr<std::string_view>&
 }
 
 // Returns the place in the trace where the process died. Empty: client code was not running.
-std::string Place(const WorkerProcess& worker, const ErrorOr<std::string_view>& trace, bool live) {
+std::string PlaceOfDeath(const WorkerProcess& worker, const ErrorOr<std::string_view>& trace,
+                         bool live) {
   if (!trace || (live && worker.died())) return {};
   if (live) return ApiTraceWithoutTime(*trace);
   return worker.calls() == 0 ? "" : std::to_string(worker.calls()) + " " + std::string(*trace);
@@ -69,7 +71,7 @@ ErrorOr<std::string_view> RunUnlessKilled(WorkerProcess& worker, const TargetInf
     // The signal of a terminal also reaches the processes of the case.
     if (WasInterrupted()) return Error(std::string(kInterrupted));
     if (!trace && !worker.unprepared().empty()) return Error(kUnprepared + worker.unprepared());
-    const std::string victim = Victim(worker, trace, live);
+    const std::string victim = NameOfKilledProcess(worker, trace, live);
     if (victim.empty()) {
       if (trace && deaths == 1) {
         std::fprintf(stderr,
@@ -79,7 +81,7 @@ ErrorOr<std::string_view> RunUnlessKilled(WorkerProcess& worker, const TargetInf
       }
       return trace;
     }
-    const std::string place = Place(worker, trace, live);
+    const std::string place = PlaceOfDeath(worker, trace, live);
     if (++deaths == 1) first_place = place;
     same_place = same_place && !place.empty() && place == first_place;
     if (same_place && OutOfMemoryKills() == 0) {

@@ -122,7 +122,7 @@ void SendLateEvents(void* /*data*/) {
   if (!g_late_events.empty()) SendLater();
 }
 
-void PutOff(qb_ipcs_connection_t* to, const std::string& event) {
+void QueueLateEvent(qb_ipcs_connection_t* to, const std::string& event) {
   if (g_late_events.empty()) SendLater();
   g_late_events[to].push_back(event);
 }
@@ -190,7 +190,7 @@ extern "C" ssize_t qb_ipcs_event_sendv(qb_ipcs_connection_t* c, const iovec* iov
     return std::ssize(event);
   }
   if (Defect() == "event_after_reply") {
-    PutOff(c, event);
+    QueueLateEvent(c, event);
     return std::ssize(event);
   }
   if (Defect() == "event_for_slot") {

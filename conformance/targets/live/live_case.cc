@@ -84,7 +84,7 @@ LiveCase::LiveCase(LiveCaseOptions options, const CmapApi& api, RunningCase& run
       clock_(clock),
       peer_(peer) {
   if (!options_.in_world) return;
-  // Only Listen unblocks SIGCHLD, so a child that ends or stops interrupts no other wait.
+  // Only AwaitMessages unblocks SIGCHLD, so a child that ends or stops interrupts no other wait.
   sigset_t of_children;
   sigemptyset(&of_children);
   sigaddset(&of_children, SIGCHLD);
@@ -106,10 +106,10 @@ ErrorOr<void> LiveCase::Run(const Plan& plan, uint32_t repeat) {
     daemon_.UseKnet(true);
     return is_unprepared_ ? Error("without knet, " + started.error()) : started;
   }
-  if (auto prepared = Prepare(plan); !prepared) return prepared;
-  if (auto given = GiveOrders(plan); !given) return given;
-  if (auto launched = Launch(plan); !launched) return launched;
-  ErrorOr<void> watched = Watch();
+  if (auto prepared = PrepareKeys(plan); !prepared) return prepared;
+  if (auto given = PassFaultsToShim(plan); !given) return given;
+  if (auto launched = StartClient(plan); !launched) return launched;
+  ErrorOr<void> watched = WatchClient();
   KillClient();
   if (case_.orders != nullptr) case_.orders->Withdraw();
   return watched;
@@ -123,7 +123,7 @@ bool LiveCase::HasLostDaemon() {
 // If the daemon refuses or does not answer, an earlier case may have broken it, and a new one
 // replaces it. If that does no better, a case without first keys runs all the same, and the client
 // finds out.
-ErrorOr<void> LiveCase::Prepare(const Plan& plan) {
+ErrorOr<void> LiveCase::PrepareKeys(const Plan& plan) {
   if (peer_.Prepare(plan)) return {};
   if (auto replaced = ReplaceDaemon(); !replaced) return replaced;
   const ErrorOr<void> prepared = peer_.Prepare(plan);
@@ -131,7 +131,7 @@ ErrorOr<void> LiveCase::Prepare(const Plan& plan) {
   is_unprepared_ = plan.keys && !plan.keys->empty();
   if (is_unprepared_) return Error(prepared.error());
   if (auto replaced = ReplaceDaemon(); !replaced) return replaced;
-  return peer_.Learn(plan);
+  return peer_.SendPlanOnly(plan);
 }
 
 // A daemon that starts waits busily for its own timers, so its work must take time.
@@ -166,7 +166,7 @@ void LiveCase::CountEndedDaemon() {
   daemon_.ended_by().copy(lost_daemons_.ended_by.data(), lost_daemons_.ended_by.size() - 1);
 }
 
-ErrorOr<void> LiveCase::GiveOrders(const Plan& plan) {
+ErrorOr<void> LiveCase::PassFaultsToShim(const Plan& plan) {
   case_.orders = nullptr;
   if (!HasServiceFaults(plan)) return {};
   if (daemon_.orders() == nullptr || !daemon_.orders()->attached) {
@@ -195,7 +195,7 @@ ErrorOr<void> LiveCase::CleanUp() {
 
 // --- The client ----------------------------------------------------------------------------------
 
-ErrorOr<void> LiveCase::Launch(const Plan& plan) {
+ErrorOr<void> LiveCase::StartClient(const Plan& plan) {
   std::array<int, 2> ends;
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
     return SystemError("cannot start a client: socketpair");
@@ -309,37 +309,37 @@ bool LiveCase::ClientEnded() {
   if (waitpid(case_.client, &client_status_, 0) != case_.client) return false;
   case_.client = -1;
   // Read the client's last requests.
-  while (client_ && client_->WaitReadable(0)) Listen(0);
+  while (client_ && client_->WaitReadable(0)) AwaitMessages(0);
   client_.reset();
   return true;
 }
 
 // --- Watching ------------------------------------------------------------------------------------
 
-ErrorOr<void> LiveCase::Watch() {
+ErrorOr<void> LiveCase::WatchClient() {
   for (;;) {
-    if (auto followed = FollowFaults(); !followed) return followed;
-    if (auto advanced = Advance(); !advanced) return advanced;
+    if (auto followed = RestoreDaemonAfterFault(); !followed) return followed;
+    if (auto advanced = RunDueSteps(); !advanced) return advanced;
     NoteDaemonEnd();
     // If the client finished its plan, the remaining steps of others are still carried out. If it
     // ended early, they are dropped.
     const bool ended = ClientEnded();
     if (ended && !(state_.activity == LiveActivity::kDone && case_.OthersPending())) {
-      Finish(EndingOfProcess());
+      FinishTrace(EndingOfProcess());
       return {};
     }
     const auto ending = clock_.Ending();
     if (!ending) return Error(ending.error());
     if (!ending->empty()) {
       KillClient();
-      Finish(*ending);
+      FinishTrace(*ending);
       return {};
     }
     if (state_.carried_out == LiveState::kOtherStepsMax) {
       return Error("more than " + std::to_string(LiveState::kOtherStepsMax) +
                    " steps of others in one case");
     }
-    Listen(std::min(clock_.TimeUntilNextLook(), case_.TimeUntilOthers()));
+    AwaitMessages(std::min(clock_.TimeUntilNextLook(), case_.TimeUntilOthers()));
   }
 }
 
@@ -360,7 +360,7 @@ void LiveCase::NoteDaemonEnd() {
 }
 
 // Brings the daemon back after a fault killed or stopped it. The daemon's shim injects the fault.
-ErrorOr<void> LiveCase::FollowFaults() {
+ErrorOr<void> LiveCase::RestoreDaemonAfterFault() {
   if (case_.orders == nullptr) return {};
   if (const int signal = case_.orders->signal.exchange(0); signal != 0) {
     const Nanos after_ns = case_.orders->undone_after_ns;
@@ -381,7 +381,7 @@ ErrorOr<void> LiveCase::FollowFaults() {
   return {};
 }
 
-void LiveCase::Listen(Nanos timeout_ns) {
+void LiveCase::AwaitMessages(Nanos timeout_ns) {
   std::array<pollfd, 2> sources = {{{-1, POLLIN, 0}, {-1, POLLIN, 0}}};
   if (client_) sources[0].fd = client_->fd();
   if (case_.at_peer) sources[1].fd = peer_.fd();
@@ -394,13 +394,13 @@ void LiveCase::Listen(Nanos timeout_ns) {
   if (sources[0].revents == 0) return;
   std::string message;
   if (client_->Receive(message)) {
-    Hear(message);
+    QueueRequestedStep(message);
   } else {
     client_.reset();
   }
 }
 
-void LiveCase::Hear(const std::string& message) {
+void LiveCase::QueueRequestedStep(const std::string& message) {
   int32_t id = -1;
   if (message.size() >= 1 + sizeof id) memcpy(&id, message.data() + 1, sizeof id);
   if (id < 0 || static_cast<size_t>(id) >= steps_.size()) return;
@@ -418,7 +418,7 @@ void LiveCase::Hear(const std::string& message) {
 
 // Carries out the steps that are due, one after the other. While the service is stopped, the peer's
 // steps wait, but the service can still be continued or killed.
-ErrorOr<void> LiveCase::Advance() {
+ErrorOr<void> LiveCase::RunDueSteps() {
   if (case_.at_peer) {
     pollfd answer = {peer_.fd(), POLLIN, 0};
     if (poll(&answer, 1, 0) > 0) {
@@ -433,7 +433,7 @@ ErrorOr<void> LiveCase::Advance() {
       // No mask holds SIGSTOP back until the next call, so the client raises this one itself.
       const bool is_left_to_client = other.awaited && other.step->signal == SIGSTOP;
       if (case_.client > 0 && !is_left_to_client) kill(case_.client, other.step->signal);
-      Publish(other, 0);
+      RecordFinishedStep(other, 0);
       next = case_.others.begin();
       continue;
     }
@@ -465,7 +465,7 @@ ErrorOr<void> LiveCase::FinishPeerStep() {
   const Other other = *case_.at_peer;
   case_.at_peer.reset();
   if (!done) return Error("the peer process ended while it carried out a step");
-  if (done->step == other.step->id) Publish(other, done->result);
+  if (done->step == other.step->id) RecordFinishedStep(other, done->result);
   return {};
 }
 
@@ -494,11 +494,11 @@ ErrorOr<void> LiveCase::ActOnService(const Other& other) {
       break;
   }
   if (!acted) return acted;
-  Publish(other, 0);
+  RecordFinishedStep(other, 0);
   return {};
 }
 
-void LiveCase::Publish(const Other& other, int32_t result) {
+void LiveCase::RecordFinishedStep(const Other& other, int32_t result) {
   const uint32_t count = state_.carried_out;
   if (count < LiveState::kOtherStepsMax) {
     state_.others[count] = {other.step->id, result,
@@ -517,7 +517,7 @@ std::string LiveCase::EndingOfProcess() const {
   return is_done ? "finished" : EndingOfStatus(client_status_);
 }
 
-void LiveCase::Finish(const std::string& ending) {
+void LiveCase::FinishTrace(const std::string& ending) {
   for (uint32_t i = state_.written; i < state_.carried_out; ++i) {
     const LiveOtherStep& other = state_.others[i];
     AppendInjections(other.injections);

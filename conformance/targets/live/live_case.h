@@ -55,35 +55,35 @@ class LiveCase {
  private:
   using Other = RunningCase::Other;
 
-  [[nodiscard]] ErrorOr<void> Prepare(const Plan& plan);
+  [[nodiscard]] ErrorOr<void> PrepareKeys(const Plan& plan);
   [[nodiscard]] ErrorOr<void> StartDaemon();
   void StopDaemon(bool by_itself = false);
   [[nodiscard]] ErrorOr<void> ReplaceDaemon();
   void CountEndedDaemon();
   [[noreturn]] void RunClient(int channel, const Plan& plan);
-  [[nodiscard]] ErrorOr<void> Launch(const Plan& plan);
-  [[nodiscard]] ErrorOr<void> Watch();
+  [[nodiscard]] ErrorOr<void> StartClient(const Plan& plan);
+  [[nodiscard]] ErrorOr<void> WatchClient();
   void KillClient();
   void EndClientGroup() const;
 
   // The client's messages and its end.
-  void Listen(Nanos timeout_ns);
-  void Hear(const std::string& message);
+  void AwaitMessages(Nanos timeout_ns);
+  void QueueRequestedStep(const std::string& message);
   [[nodiscard]] bool ClientEnded();
 
   // Steps of others.
-  [[nodiscard]] ErrorOr<void> Advance();
+  [[nodiscard]] ErrorOr<void> RunDueSteps();
   [[nodiscard]] ErrorOr<void> FinishPeerStep();
   [[nodiscard]] ErrorOr<void> ActOnService(const Other& other);
-  void Publish(const Other& other, int32_t result);
+  void RecordFinishedStep(const Other& other, int32_t result);
   // Faults of the service.
-  [[nodiscard]] ErrorOr<void> GiveOrders(const Plan& plan);
-  [[nodiscard]] ErrorOr<void> FollowFaults();
+  [[nodiscard]] ErrorOr<void> PassFaultsToShim(const Plan& plan);
+  [[nodiscard]] ErrorOr<void> RestoreDaemonAfterFault();
   void NoteDaemonEnd();
 
   // The ending.
   [[nodiscard]] std::string EndingOfProcess() const;
-  void Finish(const std::string& ending);
+  void FinishTrace(const std::string& ending);
   void AppendInjections(uint64_t until);
   void AppendLine(const std::string& rest);
 

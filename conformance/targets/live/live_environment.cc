@@ -19,12 +19,14 @@ inline namespace targets {
 namespace {
 
 // Sets the client's activity as long as the object lives.
-class Doing {
+class ScopedActivity {
  public:
-  Doing(LiveState& state, LiveActivity activity) : state_(state) { state_.activity = activity; }
-  ~Doing() { state_.activity = LiveActivity::kBetweenCalls; }
-  Doing(const Doing&) = delete;
-  Doing& operator=(const Doing&) = delete;
+  ScopedActivity(LiveState& state, LiveActivity activity) : state_(state) {
+    state_.activity = activity;
+  }
+  ~ScopedActivity() { state_.activity = LiveActivity::kBetweenCalls; }
+  ScopedActivity(const ScopedActivity&) = delete;
+  ScopedActivity& operator=(const ScopedActivity&) = delete;
 
  private:
   LiveState& state_;
@@ -37,17 +39,19 @@ class LiveEnvironment::Waiting {
  public:
   Waiting(LiveEnvironment& of, Nanos duration_ns) : of_(of) {
     if (duration_ns >= 0) wake_ = of_.wakes_ns_.insert(MonotonicNow() + duration_ns);
-    Tell();
+    PublishNextWakeup();
   }
   ~Waiting() {
     if (wake_) of_.wakes_ns_.erase(*wake_);
-    Tell();
+    PublishNextWakeup();
   }
   Waiting(const Waiting&) = delete;
   Waiting& operator=(const Waiting&) = delete;
 
  private:
-  void Tell() { of_.state_.wakes_ns = of_.wakes_ns_.empty() ? 0 : *of_.wakes_ns_.begin(); }
+  void PublishNextWakeup() {
+    of_.state_.wakes_ns = of_.wakes_ns_.empty() ? 0 : *of_.wakes_ns_.begin();
+  }
 
   LiveEnvironment& of_;
   std::optional<std::multiset<Nanos>::iterator> wake_;
@@ -125,7 +129,7 @@ void LiveEnvironment::LeaveClient() {
 
 void LiveEnvironment::OtherStep(const Step& step) {
   WriteOtherSteps();
-  const Doing doing(state_, LiveActivity::kAwaitingWorker);
+  const ScopedActivity doing(state_, LiveActivity::kAwaitingWorker);
   const SeparateWakeups aside;
   const OtherThreadsPaused alone;
   std::string message(1, step.after_ns ? 'L' : 'N');
@@ -158,7 +162,7 @@ RestPeriod LiveEnvironment::RestNeeded() {
 void LiveEnvironment::Sleep(Nanos duration_ns) {
   const bool gets_signals = sigisemptyset(&signals_) == 0;
   {
-    const Doing doing(state_, LiveActivity::kWaiting);
+    const ScopedActivity doing(state_, LiveActivity::kWaiting);
     const Waiting waiting(*this, duration_ns);
     const Nanos until_ns = MonotonicNow() + duration_ns;
     if (!gets_signals) SleepReally(duration_ns);
@@ -175,7 +179,8 @@ void LiveEnvironment::Sleep(Nanos duration_ns) {
 int LiveEnvironment::Poll(struct pollfd* fds, int count, Nanos timeout_ns) {
   int ready = 0;
   {
-    const Doing doing(state_, timeout_ns < 0 ? LiveActivity::kPolling : LiveActivity::kWaiting);
+    const ScopedActivity doing(state_,
+                               timeout_ns < 0 ? LiveActivity::kPolling : LiveActivity::kWaiting);
     const Waiting waiting(*this, timeout_ns);
     ready = PollWithSignals(fds, count, timeout_ns);
   }

@@ -80,7 +80,7 @@ ErrorOr<void> LivePeer::Prepare(const Plan& plan) {
   return Ask(message);
 }
 
-ErrorOr<void> LivePeer::Learn(const Plan& plan) {
+ErrorOr<void> LivePeer::SendPlanOnly(const Plan& plan) {
   std::string message = "L";
   EncodePlan(plan, message);
   return Ask(message);

@@ -43,7 +43,7 @@ class LivePeer {
   [[nodiscard]] ErrorOr<void> Prepare(const Plan& plan);
   // Like Prepare, but makes no request to the daemon. The plan must have no first keys, and its
   // changes cannot be undone.
-  [[nodiscard]] ErrorOr<void> Learn(const Plan& plan);
+  [[nodiscard]] ErrorOr<void> SendPlanOnly(const Plan& plan);
   [[nodiscard]] ErrorOr<void> CleanUp();
 
   void Begin(int32_t step);

@@ -32,7 +32,7 @@ class Peer {
  public:
   explicit Peer(const CmapApi& api) : api_(api) {}
 
-  ErrorOr<void> Learn(std::string_view plan_bytes);
+  ErrorOr<void> LoadPlan(std::string_view plan_bytes);
   ErrorOr<void> Prepare(std::string_view plan_bytes);
   ErrorOr<void> CleanUp();
   int32_t CarryOut(int32_t step);
@@ -124,7 +124,7 @@ ErrorOr<void> Peer::SetFirstKey(const FirstKey& first) {
                " cannot be set in a real corosync: " + CsErrorName(result));
 }
 
-ErrorOr<void> Peer::Learn(std::string_view plan_bytes) {
+ErrorOr<void> Peer::LoadPlan(std::string_view plan_bytes) {
   auto plan = DecodePlan(plan_bytes);
   if (!plan) return Error("the peer does not understand the plan");
   plan_ = std::move(*plan);
@@ -134,7 +134,7 @@ ErrorOr<void> Peer::Learn(std::string_view plan_bytes) {
 
 ErrorOr<void> Peer::Prepare(std::string_view plan_bytes) {
   const SeparateWakeups as_client(false);
-  if (auto learnt = Learn(plan_bytes); !learnt) return learnt;
+  if (auto learnt = LoadPlan(plan_bytes); !learnt) return learnt;
   // Connect now, since the statistics show this connection. The requests below report a failure.
   static_cast<void>(Connect());
   // The keys that any step may change, also in tasks, callbacks, handlers and other processes.
@@ -256,7 +256,7 @@ int RunLivePeer(int fd) {
     if (message[0] == 'P') {
       going = answer('P', peer.Prepare(std::string_view(message).substr(1)));
     } else if (message[0] == 'L') {
-      going = answer('L', peer.Learn(std::string_view(message).substr(1)));
+      going = answer('L', peer.LoadPlan(std::string_view(message).substr(1)));
     } else if (message[0] == 'C') {
       going = answer('C', peer.CleanUp());
     } else {

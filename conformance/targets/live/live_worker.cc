@@ -189,7 +189,7 @@ class Worker {
   }
 
   // Returns the rest of the greeting, after Start's lines: what the target does not offer.
-  std::string Lacks() {
+  std::string RestOfGreeting() {
     const SeparateWakeups aside;
     is_new_ = false;
     std::string information = LineOfLacks(NotOffered(api_));
@@ -290,7 +290,7 @@ int Serve(const Options& options, const MessageChannel& control, int log_fd) {
   if (!ready) return Refuse(control, ready.error());
   const WorldSequence worlds(options.succession_fd);
   const std::optional<std::string> left = options.daemon.in_world ? worlds.Arrive() : std::nullopt;
-  if (!left && !control.Send("R" + *ready + worker.Lacks())) return 1;
+  if (!left && !control.Send("R" + *ready + worker.RestOfGreeting())) return 1;
   for (std::string request = left.value_or(""); !request.empty() || control.Receive(request);
        request.clear()) {
     const Worker::Next next = worker.Answer(control, request);

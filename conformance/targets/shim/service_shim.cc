@@ -61,7 +61,7 @@ qb_ipcs_service_handlers* ServiceShim::Wrap(const qb_ipcs_service_handlers& hand
   return &wrapped_;
 }
 
-bool ServiceShim::Judged(qb_ipcs_connection_t* c) {
+bool ServiceShim::IsClientUnderTest(qb_ipcs_connection_t* c) {
   const uint32_t round =
       orders_ != nullptr ? orders_->round.load(std::memory_order_acquire) : uint32_t{0};
   if (round == 0) return false;
@@ -116,7 +116,7 @@ void ServiceShim::PublishLines() {
 // --- Connections and requests
 
 int32_t ServiceShim::Accept(qb_ipcs_connection_t* c, uid_t uid, gid_t gid) {
-  if (Judged(c)) {
+  if (IsClientUnderTest(c)) {
     // Libqb accepts one connection at a time, so this delay holds up all clients.
     if (const auto delay_ns = endpoint_.Accept(IdOf(c))) {
       if (orders_ != nullptr) orders_->next_due_ns = Now() + *delay_ns;
@@ -129,7 +129,7 @@ int32_t ServiceShim::Accept(qb_ipcs_connection_t* c, uid_t uid, gid_t gid) {
 }
 
 int32_t ServiceShim::Process(qb_ipcs_connection_t* c, void* data, size_t size) {
-  if (!Judged(c)) return own_.msg_process(c, data, size);
+  if (!IsClientUnderTest(c)) return own_.msg_process(c, data, size);
   if (closing_.contains(c) || !endpoint_.Admit(IdOf(c))) return -ESHUTDOWN;
   int32_t result = 0;
   endpoint_.CarryOut(IdOf(c), wire::Load<int32_t>(static_cast<const char*>(data), 0),

@@ -84,7 +84,7 @@ class ServiceShim : protected server::Endpoint::Below {
   // Returns handlers that call ours first and then the service's.
   qb_ipcs_service_handlers* Wrap(const qb_ipcs_service_handlers& handlers);
   void SetLoop(qb_loop_t* loop) { loop_ = loop; }
-  [[nodiscard]] virtual bool Judged(qb_ipcs_connection_t* c);
+  [[nodiscard]] virtual bool IsClientUnderTest(qb_ipcs_connection_t* c);
 
   virtual int32_t Accept(qb_ipcs_connection_t* c, uid_t uid, gid_t gid);
   virtual int32_t Process(qb_ipcs_connection_t* c, void* data, size_t size);

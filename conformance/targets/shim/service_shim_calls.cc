@@ -21,17 +21,17 @@ qb_ipcs_service_t* qb_ipcs_create(const char* name, int32_t service_id, enum qb_
 }
 
 ssize_t qb_ipcs_response_send(qb_ipcs_connection_t* c, const void* data, size_t size) {
-  if (!TheShim().Judged(c)) return Qb().response_send.call(c, data, size);
+  if (!TheShim().IsClientUnderTest(c)) return Qb().response_send.call(c, data, size);
   return TheShim().Reply(c, std::string(static_cast<const char*>(data), size));
 }
 
 ssize_t qb_ipcs_event_send(qb_ipcs_connection_t* c, const void* data, size_t size) {
-  if (!TheShim().Judged(c)) return Qb().event_send.call(c, data, size);
+  if (!TheShim().IsClientUnderTest(c)) return Qb().event_send.call(c, data, size);
   return TheShim().Event(c, {static_cast<const char*>(data), size}, /*again=*/true);
 }
 
 ssize_t qb_ipcs_event_sendv(qb_ipcs_connection_t* c, const struct iovec* parts, size_t count) {
-  if (!TheShim().Judged(c)) return Qb().event_sendv.call(c, parts, count);
+  if (!TheShim().IsClientUnderTest(c)) return Qb().event_sendv.call(c, parts, count);
   std::string bytes;
   for (size_t i = 0; i < count; ++i) {
     bytes.append(static_cast<const char*>(parts[i].iov_base), parts[i].iov_len);

@@ -30,7 +30,7 @@ constexpr size_t kLargeBuffer = size_t{16} << 20;
 
 // The kernel takes MADV_REMOVE only for a shared mapping of a file in memory, and MADV_FREE only
 // for private memory without a file. Only there does MADV_DONTNEED give zeros.
-bool GiveBack(char* begin, size_t size) {
+bool ZeroByDiscardingPages(char* begin, size_t size) {
   if (madvise(begin, size, MADV_REMOVE) == 0) return true;
   return kRunsInCheck && size >= kLargeBuffer && madvise(begin, size, MADV_FREE) == 0 &&
          madvise(begin, size, MADV_DONTNEED) == 0;
@@ -46,7 +46,7 @@ extern "C" void* memset(void* memory, int byte, size_t size) noexcept {
   char* const begin = static_cast<char*>(memory);
   const size_t before = -reinterpret_cast<uintptr_t>(begin) % cmapsim::kPage;
   const size_t whole = (size - before) / cmapsim::kPage * cmapsim::kPage;
-  if (!cmapsim::GiveBack(begin + before, whole)) return real(memory, byte, size);
+  if (!cmapsim::ZeroByDiscardingPages(begin + before, whole)) return real(memory, byte, size);
   real(begin, 0, before);
   real(begin + before + whole, 0, size - before - whole);
   return memory;

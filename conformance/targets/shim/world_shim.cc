@@ -70,7 +70,7 @@ class WorldShim : public ServiceShim {
     return true;
   }
 
-  bool Judged(qb_ipcs_connection_t* c) override {
+  bool IsClientUnderTest(qb_ipcs_connection_t* c) override {
     return Shared().wants_keys ? c == asked_ : clients_.contains(c);
   }
 
@@ -99,7 +99,7 @@ class WorldShim : public ServiceShim {
 
   int32_t Process(qb_ipcs_connection_t* c, void* data, size_t size) override {
     if (Shared().wants_keys && !clients_.contains(c)) StoreAllKeys(c);
-    if (!Judged(c)) return own_.msg_process(c, data, size);
+    if (!IsClientUnderTest(c)) return own_.msg_process(c, data, size);
     const Client& client = clients_.at(c);
     const std::string_view bytes(static_cast<const char*>(data), size);
     auto id = wire::Load<int32_t>(bytes.data(), 0);

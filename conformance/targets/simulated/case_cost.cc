@@ -27,7 +27,7 @@ class SystemCallCount {
 
   // `request` makes the worker run something. Returns -1 and sets errno if the machine does not
   // allow tracing.
-  int64_t During(const std::function<void()>& request) {
+  int64_t CountDuring(const std::function<void()>& request) {
     if (!Attach()) return -1;
     std::thread requester(request);
     int64_t calls = 0;
@@ -36,7 +36,7 @@ class SystemCallCount {
       const pid_t thread = waitpid(-1, &status, __WALL | __WNOTHREAD);
       if (thread < 0) break;  // the worker is gone
       if (!WIFSTOPPED(status)) continue;
-      calls += Look(thread, WSTOPSIG(status), status >> 16);
+      calls += HandleStop(thread, WSTOPSIG(status), status >> 16);
     }
     Detach();
     requester.join();
@@ -45,7 +45,7 @@ class SystemCallCount {
 
  private:
   // Handles a stop of a thread, and continues it. Returns 1 if a system call had begun.
-  int Look(pid_t thread, int signal, int event) {
+  int HandleStop(pid_t thread, int signal, int event) {
     if (signal != (SIGTRAP | 0x80)) {
       const bool own = event == 0 && signal != SIGTRAP;  // not one that ptrace made
       ptrace(PTRACE_SYSCALL, thread, nullptr, own ? signal : 0);
@@ -120,7 +120,7 @@ ErrorOr<CaseCost> MeasureCase(SimulatedTarget& target, const Plan& plan, TraceLe
   const int64_t more_faults = faults_of(few + cases);
   const auto calls_of = [&](uint32_t count) {
     SystemCallCount counter(pid);
-    const int64_t calls = counter.During([&] { run(count); });
+    const int64_t calls = counter.CountDuring([&] { run(count); });
     if (calls < 0 && problem.empty()) {
       problem = SystemError("system calls cannot be counted: ptrace").value();
     }

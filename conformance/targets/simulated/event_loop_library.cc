@@ -26,7 +26,7 @@ void* Answer(void* given) {
   return nullptr;
 }
 
-bool Turn(bool with_sockets) {
+bool RunLoopOnce(bool with_sockets) {
   Loop loop;
   int* const ends = loop.pipe.data();
   if ((with_sockets ? socketpair(AF_UNIX, SOCK_STREAM, 0, ends) : pipe(ends)) != 0) return false;
@@ -46,11 +46,11 @@ bool Turn(bool with_sockets) {
 }  // namespace
 
 extern "C" cs_error_t cmap_inc(cmap_handle_t handle, const char* key) {
-  if (!Turn(/*with_sockets=*/false)) return CS_ERR_NO_RESOURCES;
+  if (!RunLoopOnce(/*with_sockets=*/false)) return CS_ERR_NO_RESOURCES;
   return reinterpret_cast<decltype(&cmap_inc)>(dlsym(RTLD_NEXT, "cmap_inc"))(handle, key);
 }
 
 extern "C" cs_error_t cmap_dec(cmap_handle_t handle, const char* key) {
-  if (!Turn(/*with_sockets=*/true)) return CS_ERR_NO_RESOURCES;
+  if (!RunLoopOnce(/*with_sockets=*/true)) return CS_ERR_NO_RESOURCES;
   return reinterpret_cast<decltype(&cmap_dec)>(dlsym(RTLD_NEXT, "cmap_dec"))(handle, key);
 }

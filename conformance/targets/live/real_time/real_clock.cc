@@ -100,7 +100,7 @@ class RealClock final : public CaseClock {
     case_.state.begin_ns = MonotonicNow();
     seen_trace_size_ = 0;
     seen_wakeups_ = 0;
-    NoteLine(0);
+    RestartCountsAtLine(0);
   }
 
   // With faults each call waits for the service, as on the virtual host. Otherwise the number of
@@ -131,7 +131,7 @@ class RealClock final : public CaseClock {
   bool DaemonHoldsUpPeer() override { return stuck_.IsStuck(case_.daemon.proc_id()); }
 
   ErrorOr<std::string> Ending() override {
-    const std::string ending = case_.client < 0 ? "" : EndingOfQuiet();
+    const std::string ending = case_.client < 0 ? "" : EndingOfStuckClient();
     const Nanos taken_ns = MonotonicNow() - case_.state.begin_ns;
     if (!ending.empty() || taken_ns <= ToNanos(patience_.given_up) * case_.repeat) return ending;
     // The client neither sleeps nor has it computed much, so the machine gives it no processor.
@@ -146,7 +146,7 @@ class RealClock final : public CaseClock {
   }
 
  private:
-  void NoteLine(Nanos cpu_ns) {
+  void RestartCountsAtLine(Nanos cpu_ns) {
     cpu_at_last_line_ns_ = cpu_ns;
     daemon_cpu_at_last_line_ns_ = DaemonCpuTime();
     daemon_at_last_line_ = case_.daemon.proc_id();
@@ -155,7 +155,7 @@ class RealClock final : public CaseClock {
 
   // Returns the ending of a client that still runs but makes no progress. Empty: it may still go
   // on.
-  std::string EndingOfQuiet() {
+  std::string EndingOfStuckClient() {
     const Nanos cpu_ns = ProcessCpuTime(case_.client);
     const LiveActivity activity = case_.state.activity;
     // This counts the whole case, because a livelock may call back, and so write a line now and
@@ -165,7 +165,7 @@ class RealClock final : public CaseClock {
     }
     if (const uint64_t size = case_.shared.trace_size; size != seen_trace_size_) {
       seen_trace_size_ = size;
-      NoteLine(cpu_ns);
+      RestartCountsAtLine(cpu_ns);
       return {};
     }
     if (cpu_ns - cpu_at_last_line_ns_ > ToNanos(patience_.cpu_limit)) return "hang";
@@ -180,7 +180,8 @@ class RealClock final : public CaseClock {
       met_stuck_daemon_ = true;
       return "stall";
     }
-    if (!in_call || EndVainWait() || case_.OthersPending() || !BothSleep()) {
+    if (!in_call || InterruptWaitForDeadService() || case_.OthersPending() ||
+        !ClientAndDaemonSleep()) {
       looks_quiet_ = 0;
       return {};
     }
@@ -213,7 +214,7 @@ class RealClock final : public CaseClock {
 
   // A client that waits for a reply of a dead service notices the death only after its slice of two
   // seconds. This ends that wait at once.
-  bool EndVainWait() {
+  bool InterruptWaitForDeadService() {
     const bool gone = !case_.daemon.running() || case_.daemon.proc_id() != daemon_at_last_line_ ||
                       (case_.orders != nullptr && case_.orders->closed);
     if (!gone || !IsRequest(OperationUnderWay(case_.Trace()))) return false;
@@ -229,7 +230,7 @@ class RealClock final : public CaseClock {
   // Tells whether the client sleeps and nothing runs that could wake it, and counts such looks. One
   // look can be wrong: the daemon may answer and fall asleep after the look at the client. The next
   // look then finds the client awake, or with another wake-up.
-  bool BothSleep() {
+  bool ClientAndDaemonSleep() {
     const ProcessState client = ReadProcess(case_.state.proc_id);
     const bool served = case_.daemon.running() && !case_.daemon.stopped();
     const bool slept = client.wakeups == seen_wakeups_;
