@@ -84,8 +84,8 @@ class CoreWriter {
 
   ErrorOr<std::string> Write(int signal) {
     if (memory_ < 0 || mappings_.empty()) return Error("Linux does not show the process's memory");
-    segments_.push_back({{PT_NOTE, 0, 0, 0, 0, 0, 0, 4}, Notes(signal)});
-    for (const Mapping& mapping : mappings_) Add(mapping);
+    segments_.push_back({{PT_NOTE, 0, 0, 0, 0, 0, 0, 4}, MakeAllNotes(signal)});
+    for (const Mapping& mapping : mappings_) AddMapping(mapping);
     NamePreload();
     if (segments_.size() >= PN_XNUM) return Error("the process has too many mappings");
     Elf64_Ehdr header = {
@@ -125,13 +125,13 @@ class CoreWriter {
     return bytes;
   }
 
-  static std::string Note(uint32_t type, std::string_view content) {
+  static std::string MakeElfNote(uint32_t type, std::string_view content) {
     std::string note(BytesOf(Elf64_Nhdr{5, static_cast<Elf64_Word>(content.size()), type}));
     note.append("CORE\0\0\0", 8).append(content);
     return note.append((4 - note.size() % 4) % 4, '\0');
   }
 
-  static std::string NoteOf(const ProcessView::Registers& thread, int signal) {
+  static std::string MakeThreadNote(const ProcessView::Registers& thread, int signal) {
     using Saved = user_regs_struct;
     constexpr unsigned long long Saved::*kInOrderOfContext[] = {
         &Saved::r8,  &Saved::r9,  &Saved::r10, &Saved::r11, &Saved::r12, &Saved::r13,
@@ -147,18 +147,19 @@ class CoreWriter {
     status.pr_cursig = static_cast<short>(signal);
     status.pr_pid = thread.number;
     std::memcpy(&status.pr_reg, &registers, sizeof registers);
-    return Note(NT_PRSTATUS, BytesOf(status));
+    return MakeElfNote(NT_PRSTATUS, BytesOf(status));
   }
 
-  [[nodiscard]] std::string Notes(int signal) const {
+  [[nodiscard]] std::string MakeAllNotes(int signal) const {
     elf_prpsinfo process = {};
     process.pr_pid = std::ranges::min(view_.threads, {}, &ProcessView::Registers::number).number;
     view_.program.copy(process.pr_fname, sizeof process.pr_fname - 1, view_.program.rfind('/') + 1);
     std::string words = ReadWhole(ProcOf(view_.pid) + "/cmdline").value_or("");
     std::ranges::replace(words, '\0', ' ');
     words.copy(process.pr_psargs, sizeof process.pr_psargs - 1);
-    std::string notes = Note(NT_PRPSINFO, BytesOf(process));
-    for (const ProcessView::Registers& thread : view_.threads) notes += NoteOf(thread, signal);
+    std::string notes = MakeElfNote(NT_PRPSINFO, BytesOf(process));
+    for (const ProcessView::Registers& thread : view_.threads)
+      notes += MakeThreadNote(thread, signal);
     std::string ranges;
     std::string paths;
     for (const Mapping& mapping : mappings_) {
@@ -167,8 +168,8 @@ class CoreWriter {
       paths += mapping.path + '\0';
     }
     const std::array<uint64_t, 2> head = {ranges.size() / (3 * sizeof(uint64_t)), kPageSize};
-    return notes + Note(NT_AUXV, ReadWhole(ProcOf(view_.pid) + "/auxv").value_or("")) +
-           Note(NT_FILE, std::string(BytesOf(head)) + ranges + paths);
+    return notes + MakeElfNote(NT_AUXV, ReadWhole(ProcOf(view_.pid) + "/auxv").value_or("")) +
+           MakeElfNote(NT_FILE, std::string(BytesOf(head)) + ranges + paths);
   }
 
   // Reading a page that was never used takes as long as any other, and programs reserve gigabytes.
@@ -193,7 +194,7 @@ class CoreWriter {
     segments_.push_back({{PT_LOAD, flags, 0, begin, 0, 0, end - begin, 1}});
   }
 
-  void Add(const Mapping& mapping) {
+  void AddMapping(const Mapping& mapping) {
     constexpr uint64_t kLongestGap = 16 * kPageSize;
     const bool maps_file = !mapping.path.empty() && !mapping.is_shared;
     if (maps_file) {

@@ -195,7 +195,7 @@ std::string AdviceOnLines(const std::string& path) {
 }
 
 // For the frame that a reader wants first.
-void Advise(CallStack& stack) {
+void AddAdvice(CallStack& stack) {
   const CallFrame* const own = stack.OwnFrame();
   if (own != nullptr && own->source.empty()) stack.advice = AdviceOnLines(own->module);
 }
@@ -252,12 +252,13 @@ class Unwinder {
     dwfl_getthread_frames(
         session_.get(), 1,
         [](Dwfl_Frame* frame, void* self) -> int {
-          return static_cast<Unwinder*>(self)->Take(frame) ? DWARF_CB_OK : DWARF_CB_ABORT;
+          return static_cast<Unwinder*>(self)->AddUnwoundFrame(frame) ? DWARF_CB_OK
+                                                                      : DWARF_CB_ABORT;
         },
         this);
     close(memory_);
     if (stack_.has_left_main) AddMain();
-    Advise(stack_);
+    AddAdvice(stack_);
     return stack_;
   }
 
@@ -316,7 +317,7 @@ class Unwinder {
                                        words.data());
   }
 
-  bool Take(Dwfl_Frame* frame) {
+  bool AddUnwoundFrame(Dwfl_Frame* frame) {
     constexpr int kMostFrames = 100;
     Dwarf_Addr address = 0;
     bool is_exact = false;  // otherwise it is a return address, which is after the call
@@ -401,7 +402,7 @@ CallStack StackOf(const std::vector<std::string>& frames) {
     dwfl_module_info(modules[path], nullptr, &start, nullptr, nullptr, nullptr, nullptr, nullptr);
     AddFrames(modules[path], start + *offset, 0, stack);
   }
-  Advise(stack);
+  AddAdvice(stack);
   return stack;
 }
 
