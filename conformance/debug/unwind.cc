@@ -64,7 +64,8 @@ bool HasDebugFile(const std::filesystem::path& file, const char* link) {
   return false;
 }
 
-// That of the C library takes longer to unpack than a sweep takes, and explains no finding.
+// Skips the debugging information of the C library, which takes longer to unpack than a sweep
+// takes, and explains no finding.
 int FindDebugInformation(Dwfl_Module* module, void** data, const char* name, Dwarf_Addr base,
                          const char* file, const char* link, GElf_Word sum, char** found) {
   if (IsSystemLibrary(BaseNameOf(name))) return -1;
@@ -158,7 +159,8 @@ void AddFrames(Dwfl_Module* module, Dwarf_Addr instruction, uint64_t address, Ca
   stack.frames.push_back(std::move(frame));
 }
 
-// dpkg-query takes ten times as long. Empty: no package has the file.
+// Returns the Debian package that has the file, or an empty text. It reads dpkg's lists itself,
+// because dpkg-query takes ten times as long.
 std::string PackageOf(const std::string& path) {
   const std::filesystem::path lists = "/var/lib/dpkg/info";
   std::error_code error;
@@ -194,7 +196,7 @@ std::string AdviceOnLines(const std::string& path) {
                           : "install the package " + package + "-dbgsym");
 }
 
-// For the frame that a reader wants first.
+// Says how to get source lines, if the frame that a reader wants first has none.
 void AddAdvice(CallStack& stack) {
   const CallFrame* const own = stack.OwnFrame();
   if (own != nullptr && own->source.empty()) stack.advice = AdviceOnLines(own->module);

@@ -134,7 +134,8 @@ ErrorOr<void> LiveCase::PrepareKeys(const Plan& plan) {
   return peer_.SendPlanOnly(plan);
 }
 
-// A daemon that starts waits busily for its own timers, so its work must take time.
+// A starting daemon polls for its own timers in a loop. If its calls took no virtual time, those
+// timers would never expire.
 ErrorOr<void> LiveCase::StartDaemon() {
   const ZeroCostCalls costs(false);
   const SeparateWakeups as_client(false);

@@ -97,7 +97,7 @@ int LiveEnvironment::PollWithSignals(struct pollfd* fds, int count, Nanos timeou
   MaskSignals(SIG_UNBLOCK);
   const int ready =
       ppoll(fds, static_cast<nfds_t>(count), timeout_ns < 0 ? nullptr : &timeout, nullptr);
-  // A handler returns as if to client code.
+  // After a signal handler the calls count as the client's, so mark them as the harness's again.
   SetClient(Caller::kHarness);
   MaskSignals(SIG_BLOCK);
   state_.activity = activity;
@@ -138,7 +138,7 @@ void LiveEnvironment::OtherStep(const Step& step) {
     const int64_t due_ns = MonotonicNow() + *step.after_ns;
     message.append(reinterpret_cast<const char*>(&due_ns), sizeof due_ns);
   }
-  // The worker is gone.
+  // If the channel fails, the worker is gone, and nobody waits for this client.
   if (!worker_.Send(message)) _exit(1);
   if (step.after_ns) return;
   if (!worker_.Receive(message)) _exit(1);
@@ -148,7 +148,7 @@ void LiveEnvironment::OtherStep(const Step& step) {
   WriteOtherSteps();
 }
 
-// In real time each rest is paid for, so it is shorter.
+// In real time each pause makes the check longer, so it is shorter than in a world.
 RestPeriod LiveEnvironment::RestNeeded() {
   constexpr Nanos kRealRest = 5 * kMillisecond;
   const Injector* const injector = g_real_client.injector;
@@ -172,7 +172,7 @@ void LiveEnvironment::Sleep(Nanos duration_ns) {
     }
   }
   AwaitDue();
-  if (gets_signals) PollWithSignals(nullptr, 0, 0);  // those that were due at the very end
+  if (gets_signals) PollWithSignals(nullptr, 0, 0);  // for signals due at the end of the sleep
   WriteOtherSteps();
 }
 

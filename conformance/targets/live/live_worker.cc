@@ -216,7 +216,8 @@ class Worker {
     // A plan that reads statistics gets a new world, where earlier cases have not changed them. But
     // if the daemon has ended by itself, this world must first count that and replace it.
     // A plan whose clock jumps has a world to itself, because the daemon then forms a new cluster.
-    // So has a plan for another daemon, and one whose changes the daemon reacts to.
+    // A plan that needs a daemon without knet also has a world to itself, and so has a plan that
+    // changes a key to which the daemon reacts.
     const bool is_alone = plan->clock_jumps || !UsesKnet(*plan) || ChangesKeyOfDaemon(*plan);
     const bool needs_new = ReadsStatistics(*plan) || is_alone;
     if (!std::exchange(is_new_, false) && in_world && needs_new && !case_.HasLostDaemon()) {

@@ -208,7 +208,7 @@ void ClientTask::RunStep(const Step& step) {
 }
 
 Nanos ClientTask::AwaitRest() {
-  constexpr int kMostPauses = 8;  // a fault may come again and again
+  constexpr int kMostPauses = 8;  // a repeating fault could prolong the rest for ever
   RestPeriod rest = world_.RestNeeded();
   if (rest.duration_ns == 0) return 0;
   Nanos since_ns = world_.Now() - (has_rested_ ? rest.duration_ns : 0);
@@ -329,7 +329,7 @@ void ClientTask::CallOnConnection(const Step& step) {
     result =
         Call(world_, api_.cmap_context_set, handle, reinterpret_cast<const void*>(step.context));
   }
-  has_rested_ = false;  // a callback or another task may have rested
+  has_rested_ = false;  // a callback or another task may have set it during the call
   BeginReturn(step, result).End();
 }
 

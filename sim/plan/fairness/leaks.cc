@@ -19,7 +19,8 @@ void DescriptorReader::OnHostCall(const TraceLine& line) {
   // Libqb needs the descriptor of a file only until it has mapped it.
   open_[fd] = {.call = std::string(call), .concerns_library = IsFileOfLibqb(line.Word(1))};
   if (call != "socket") return;
-  // A line does not name its thread, so it may be of any connection that is being made.
+  // The trace does not say which thread has opened the socket, so it may belong to any connection
+  // that is being made.
   for (const auto& [number, begun] : calls_) {
     if (MakesConnection(begun.op)) connections_[number].sockets.insert(fd);
   }

@@ -21,7 +21,8 @@ constexpr End kEnds[] = {{FaultKind::kServiceProcessKill, SIGKILL, false},
                          {FaultKind::kServiceProcessStop, SIGSTOP, false},
                          {FaultKind::kServiceProcessPause, SIGSTOP, true}};
 
-// For a message that is sent so many times.
+// A delay changes something only if it is longer than 0, and the message is not dropped. `copies`
+// says how often the message is sent.
 wire::Changes ChangesIfItDelays(int copies = 1) {
   return [copies](const Fault& fault) { return copies > 0 && fault.delay_ns > 0; };
 }

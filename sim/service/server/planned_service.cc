@@ -192,7 +192,8 @@ void PlannedService::ReadAnswers() {
   }
 }
 
-// Steps keep their order. But a service that is stopped does not answer.
+// Waits for the answers to earlier steps, so that steps keep their order. It does not wait for a
+// stopped service, which cannot answer.
 void PlannedService::AwaitAnswers() {
   pollfd polled = {service_.fd(), POLLIN, 0};
   while (!asked_.empty() && !service_.stopped() && poll(&polled, 1, 1) > 0 &&

@@ -159,7 +159,8 @@ void Server::Run() {
     if (tells_keys) options_.environment->OnKeysHold(false);
     now_ns_ = RealNow();
     TakeNewFaults();
-    // Statistics that count with time would keep a plan without a clock from ending.
+    // A plan's client gets the statistics that grow with the uptime only if the plan sets
+    // `clock.reading`. Otherwise their changes would keep the plan from ending.
     if (!options_.has_plan_client || options_.plan->clock_reading_ns.value_or(0) > 0) {
       service_.SetUptime(now_ns_ - begun_ns_);
     }
@@ -193,8 +194,8 @@ void Server::TakeNewFaults() {
   faults_.OnFaultsReplaced();
 }
 
-// Beside a guest the service keeps the virtual host's times: to the nanosecond, and it looks for
-// space whenever the client has made a call.
+// Beside a guest the service has the timing of the virtual host. So it waits to the nanosecond,
+// and retries queued events after each call of the client, not after a timeout.
 int Server::WaitForEvents(std::span<epoll_event> events) const {
   if (options_.has_guest) options_.environment->OnBacklog(!full_.empty());
   Nanos next_ns =

@@ -42,7 +42,7 @@ class RealEnvironment final : public LiveEnvironment {
   }
 
  private:
-  // The bound is for a service that computes without end.
+  // Waits until the service is idle. The wait is bounded, because a service may compute for ever.
   void BeforeCall() override {
     constexpr Nanos kLook = 10 * kMicrosecond;
     if (service_proc_id_ == 0) return;
@@ -59,7 +59,7 @@ class RealEnvironment final : public LiveEnvironment {
     for (int look = 0; state_.in_flight && look < kLooksMax; ++look) SleepReally(kLook);
   }
 
-  // The bound is for a step that a stopped service holds up.
+  // The wait is bounded, because a stopped service may hold up a step for ever.
   void AwaitStepsDue(Nanos now_ns) override {
     constexpr Nanos kLook = 50 * kMicrosecond;
     const auto due = std::count_if(due_ns_.begin(), due_ns_.end(),
@@ -158,8 +158,8 @@ class RealClock final : public CaseClock {
   std::string EndingOfStuckClient() {
     const Nanos cpu_ns = ProcessCpuTime(case_.client);
     const LiveActivity activity = case_.state.activity;
-    // This counts the whole case, because a livelock may call back, and so write a line now and
-    // then.
+    // This limit is for the CPU time of the whole case, because a livelocked library may still run
+    // callbacks, each of which writes a line.
     if (4 * cpu_ns > ToNanos(patience_.case_timeout) * case_.repeat) {
       return "livelock " + std::string(OperationUnderWay(case_.Trace()));
     }
