@@ -1,6 +1,7 @@
 // Carries out the commands of the leader.
 #include <sys/socket.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstring>
