@@ -87,14 +87,14 @@ void free(void* block) noexcept {
 
 void* realloc(void* block, size_t size) noexcept {
   if (InjectsAllocationFault(LibcCall::realloc)) return OrNoMemory(nullptr);
-  if (IsArenaBlock(block)) return BlockOrOutOfMemory(TargetArena()->Reallocate(block, size), size);
+  if (IsArenaBlock(block)) return OrNoMemory(TargetArena()->Reallocate(block, size));
   if (!UsesArena()) return __libc_realloc(block, size);
   void* fresh = TargetArena()->Allocate(size);
   if (fresh != nullptr && block != nullptr) {
     const size_t old = malloc_usable_size(block);
     std::memcpy(fresh, block, old < size ? old : size);
   }
-  return BlockOrOutOfMemory(fresh, size);
+  return OrNoMemory(fresh);
 }
 
 void* memalign(size_t alignment, size_t size) noexcept {

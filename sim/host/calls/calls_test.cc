@@ -13,7 +13,6 @@
 
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/machine/test_host.h"
-#include "sim/host/memory/target_memory.h"
 #include "sim/host/process/imports.h"
 
 namespace cmapsim {
@@ -176,19 +175,6 @@ TEST(CallsTest, AHandlersWritevDoesNotChangeTheMessageOfAWaitingOne) {
   };
   TestHost::Get().RunAsClient(client, plan);
   EXPECT_STREQ(bytes.data(), "hw");
-}
-
-TEST(CallsTest, EndlessGrowthByReallocEndsAsOutOfMemory) {
-  TargetMemory memory;
-  TestHost& host = TestHost::Get();
-  host.RunAsClient([] {
-    void* volatile block = nullptr;
-    do {
-      block = malloc(1);
-      block = realloc(block, 1 << 20);
-    } while (block != nullptr);
-  });
-  EXPECT_EQ(host.ending(), "crash out-of-memory");
 }
 
 TEST(CallsTest, AFunctionWithoutARowComesFromTheCLibrary) {
