@@ -105,8 +105,14 @@ refuses check --service=sim --findings="$plans/scenarios/event-after-a-day.yaml"
 says 'is a file; expected a directory'
 
 test_case 'options that would have no effect'
-# tools/commands/option_rules_test.cc walks through all pairs.
+# option_rules_test.cc walks through all declared pairs. These cases show that some are declared.
 plan=$plans/scenarios/whole.yaml
+refuses sweep --scenario='ONE/*' "$plan"
+says '--scenario cannot be used with PLAN: '
+refuses sweep --transport=both -- true
+says '--transport=both cannot be used with -- PROGRAM: '
+refuses check --service=sim --real-time
+refuses replay --real-time "$plan" -- true
 refuses replay --real-time "$plan"
 says '--real-time needs --corosync or '
 refuses shrink --corosync-library-dir=/usr "$plan"

@@ -17,6 +17,8 @@ prints 'no-such-program: not found'
 check 2 --service-command='echo the last words'
 prints 'the service ended with exit status 0'
 prints 'the last words'
+check 2 --service-command="$server" --service=sim
+prints '--service-command cannot be used with --service=sim'
 check 2 --service-command="$server" --transport=shm
 prints 'speaks no shm'
 

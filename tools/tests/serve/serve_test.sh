@@ -102,6 +102,8 @@ expect 2 'has not answered' env -C "$work" perl -MIO::Socket::UNIX -e '
   my $control = IO::Socket::UNIX->new(Local => $ARGV[0], Listen => 1) or die;
   exec $ARGV[1], "serve", "--tell=dump", "--control=$ARGV[0]" if fork;
   $control->accept' mute "$cmapsim"
+call 2 serve --tell=dump --control="$work/control" -- true
+says 'cannot be used with --tell'
 call 2 serve --tell=' ' --control="$work/control"
 says 'the line is empty'
 
