@@ -61,18 +61,27 @@ int GetIds(IdKind kind, id_t* real, id_t* effective, id_t* saved) {
   return 0;
 }
 
+// As in setreuid(2), the saved id follows the effective one, unless the call only changes the
+// effective id back to the real one.
+template <IdKind kKind>
+int SetRealAndEffectiveIds(id_t real, id_t effective) {
+  const Ids ids = CurrentIds()[kKind];
+  const bool keeps_saved = real == kSameId && (effective == kSameId || effective == ids[0]);
+  if (keeps_saved) return SetIds<kKind>(real, effective, kSameId);
+  return SetIds<kKind>(real, effective, effective == kSameId ? ids[1] : effective);
+}
+
 template <IdKind kKind>
 Functions FunctionsFor(const std::array<std::string_view, 6>& names) {
   constexpr auto kSet = SetIds<kKind>;
-  return {
-      {names[0], Address(+[] { return CurrentIds()[kKind][0]; })},
-      {names[1], Address(+[] { return CurrentIds()[kKind][1]; })},
-      {names[2],
-       Address(+[](id_t id) { return IsRoot() ? kSet(id, id, id) : kSet(kSameId, id, kSameId); })},
-      {names[3], Address(+[](id_t id) { return kSet(kSameId, id, kSameId); })},
-      {names[4],
-       Address(+[](id_t real, id_t id) { return kSet(real, id, real == kSameId ? real : id); })},
-      {names[5], Address(kSet)}};
+  return {{names[0], Address(+[] { return CurrentIds()[kKind][0]; })},
+          {names[1], Address(+[] { return CurrentIds()[kKind][1]; })},
+          {names[2], Address(+[](id_t id) {
+             return IsRoot() ? kSet(id, id, id) : kSet(kSameId, id, kSameId);
+           })},
+          {names[3], Address(+[](id_t id) { return kSet(kSameId, id, kSameId); })},
+          {names[4], Address(&SetRealAndEffectiveIds<kKind>)},
+          {names[5], Address(kSet)}};
 }
 
 }  // namespace
