@@ -89,8 +89,8 @@ std::string ReadFirstKeyName(const YamlNode& node, size_t shortest) {
   std::string key = ReadKey(node);
   if (key.size() < shortest || key.size() > kLongest ||
       key.find_first_not_of(kKeyNameCharacters) != key.npos) {
-    Fail(node, "corosync cannot hold a key with the name " + Quoted(key) +
-                   "; expected 3 to 255 of the characters a-z A-Z 0-9 . _ - / :");
+    Fail(node, "corosync cannot hold a key with the name " + Quoted(key) + "; expected " +
+                   std::to_string(shortest) + " to 255 of the characters a-z A-Z 0-9 . _ - / :");
   }
   return key;
 }
