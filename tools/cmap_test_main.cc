@@ -24,7 +24,6 @@
 #include "conformance/spec/clause_pattern.h"
 #include "conformance/targets/replay_command.h"
 #include "conformance/written/written_cases.h"
-#include "sim/core/lists.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "tools/bazel_variables.h"

@@ -1,7 +1,6 @@
 #include "conformance/generate/added_faults.h"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 #include "conformance/generate/faults/fault_points.h"

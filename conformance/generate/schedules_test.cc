@@ -3,7 +3,6 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "conformance/generate/explicit_schedule.h"
 #include "conformance/targets/simulated/test_support.h"

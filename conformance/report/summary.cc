@@ -6,7 +6,6 @@
 #include <map>
 #include <set>
 #include <string_view>
-#include <utility>
 
 #include "conformance/report/dispatch_table.h"
 #include "conformance/report/terminal/paths.h"

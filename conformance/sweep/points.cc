@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "sim/core/lists.h"
-#include "sim/core/text.h"
 #include "sim/core/time.h"
 #include "sim/plan/trace/trace.h"
 

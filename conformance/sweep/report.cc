@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <utility>
-
 #include "conformance/targets/replay_command.h"
 #include "sim/core/lists.h"
 #include "sim/plan/yaml/plan_yaml.h"

@@ -19,7 +19,6 @@
 #include "conformance/spec/expectations.h"
 #include "conformance/targets/simulated/test_support.h"
 #include "conformance/written/error_codes.h"
-#include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
 inline namespace written {

@@ -3,7 +3,6 @@
 #include <array>
 #include <cstdlib>
 
-#include "sim/core/text.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/plan/host_calls.h"
 #include "testing/fuzz/engine.h"

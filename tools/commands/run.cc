@@ -15,7 +15,6 @@
 #include "conformance/programs/runner/program_kind.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/lists.h"
-#include "sim/core/machine/runfiles.h"
 #include "sim/core/text.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/plan_codec.h"

@@ -16,7 +16,6 @@
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/report.h"
 #include "sim/core/files/read_file.h"
-#include "sim/core/lists.h"
 #include "sim/core/match/glob.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/yaml/plan_yaml.h"

@@ -14,7 +14,6 @@
 #include "conformance/cluster/plan/cluster_files.h"
 #include "conformance/cluster/plan/corosync_2.h"
 #include "conformance/cluster/plan/plan_text.h"
-#include "conformance/cluster/plan/settings.h"
 #include "conformance/cluster/plan/units.h"
 #include "sim/cluster/plan/services.h"
 #include "sim/core/lists.h"

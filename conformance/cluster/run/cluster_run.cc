@@ -24,7 +24,6 @@
 #include "conformance/targets/replay_command.h"
 #include "sim/cluster/plan/cluster_scenario.h"
 #include "sim/core/files/read_file.h"
-#include "sim/core/lists.h"
 #include "sim/core/machine/memory_file.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/files.h"

@@ -6,7 +6,6 @@
 #include <set>
 
 #include "conformance/cluster/generate/variations.h"
-#include "conformance/cluster/judge/spec/clauses.h"
 #include "conformance/cluster/judge/spec/finding_ids.h"
 #include "conformance/cluster/plan/plan_text.h"
 #include "conformance/cluster/run/finding_files.h"

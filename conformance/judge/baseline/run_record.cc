@@ -1,7 +1,5 @@
 #include "conformance/judge/baseline/run_record.h"
 
-#include "sim/core/text.h"
-
 namespace cmapsim {
 inline namespace judge {
 

@@ -6,7 +6,6 @@
 // took effect before.
 #include <algorithm>
 
-#include "conformance/judge/function_clauses.h"
 #include "conformance/judge/sequential/rules.h"
 #include "sim/plan/operations.h"
 

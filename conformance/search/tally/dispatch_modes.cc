@@ -8,7 +8,6 @@
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_ids.h"
 #include "conformance/spec/dispatch_errors.h"
-#include "conformance/written/dispatch_errnos.h"
 #include "conformance/written/error_codes.h"
 
 namespace cmapsim {

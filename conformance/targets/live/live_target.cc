@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/targets/daemon/service_offer.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
 

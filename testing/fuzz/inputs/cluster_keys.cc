@@ -2,7 +2,6 @@
 
 #include <corosync/votequorum.h>
 
-#include <algorithm>
 #include <set>
 
 #include "sim/plan/fresh_corosync.h"

@@ -5,7 +5,6 @@
 #include <set>
 
 #include "sim/core/process/files.h"
-#include "sim/core/random.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/service/cmap/configuration/configuration.h"
 #include "sim/service/cmap/peer_step.h"

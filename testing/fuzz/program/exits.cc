@@ -11,7 +11,6 @@
 #include <stdexcept>
 #include <typeinfo>
 
-#include "sim/host/calls/carry_out.h"
 #include "testing/fuzz/program/heap/allocations.h"
 #include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/running_input.h"

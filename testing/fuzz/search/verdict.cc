@@ -5,7 +5,6 @@
 #include <optional>
 #include <string>
 
-#include "sim/core/text.h"
 #include "testing/fuzz/engine.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/search/forks.h"

@@ -18,7 +18,6 @@
 #include "conformance/cluster/run/regressions/expected_defects.h"
 #include "conformance/cluster/run/regressions/repeats.h"
 #include "conformance/compare/compare.h"
-#include "conformance/compare/result_file.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/lists.h"
 #include "sim/core/sha256.h"

@@ -16,7 +16,6 @@
 #include "conformance/cluster/run/finding_files.h"
 #include "conformance/cluster/table/run/table_run.h"
 #include "conformance/cluster/table/table_text.h"
-#include "conformance/cluster/table/user_files.h"
 #include "conformance/compare/result_file.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/replay_command.h"

@@ -11,7 +11,6 @@
 
 #include "conformance/cluster/judge/spec/clauses.h"
 #include "conformance/cluster/judge/spec/finding_ids.h"
-#include "conformance/cluster/pacemaker/cib.h"
 #include "conformance/cluster/pacemaker/stand_ins.h"
 #include "conformance/cluster/plan/cluster_files.h"
 #include "conformance/cluster/plan/corosync_2.h"
@@ -27,8 +26,6 @@
 #include "sim/core/lists.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/sha256.h"
-#include "sim/core/text.h"
-#include "sim/core/words.h"
 #include "sim/world/corosync/build_environment.h"
 #include "sim/world/corosync/nodelist.h"
 #include "tools/commands/core/target/library.h"

@@ -4,7 +4,6 @@
 #include <cstdio>
 #include <memory>
 #include <string>
-#include <vector>
 
 #include "conformance/report/progress.h"
 #include "conformance/report/record/update_expectations.h"
@@ -13,7 +12,6 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/spec/expectations.h"
 #include "sim/core/files/read_file.h"
-#include "sim/core/lists.h"
 #include "sim/host/process/imports.h"
 #include "tools/commands/core/command.h"
 #include "tools/commands/core/exit_status.h"

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <future>
 #include <iterator>
-#include <string_view>
 #include <utility>
 
 #include "conformance/report/junit.h"

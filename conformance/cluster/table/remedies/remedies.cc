@@ -16,7 +16,6 @@
 #include "sim/cluster/plan/services.h"
 #include "sim/core/lists.h"
 #include "sim/core/text.h"
-#include "sim/core/typed_text.h"
 
 namespace cmapsim {
 inline namespace cluster {

@@ -4,7 +4,6 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstddef>
@@ -18,7 +17,6 @@
 #include "sim/world/kernel/proc/proc_names.h"
 #include "sim/world/kernel/proc/process_table.h"
 #include "sim/world/kernel/proc/text.h"
-#include "sim/world/kernel/scheduler.h"
 #include "sim/world/kernel/syscall.h"
 
 namespace cmapsim {

@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "sim/world/kernel/files/resolve.h"
-#include "sim/world/kernel/scheduler.h"
 
 namespace cmapsim {
 inline namespace kernel {

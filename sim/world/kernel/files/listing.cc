@@ -9,7 +9,6 @@
 
 #include "sim/core/fnv.h"
 #include "sim/world/kernel/files/layer.h"
-#include "sim/world/kernel/scheduler.h"
 #include "sim/world/kernel/snapshot/snapshot.h"
 
 namespace cmapsim {

@@ -12,7 +12,6 @@
 #include "sim/world/kernel/files/reactions.h"
 #include "sim/world/kernel/files/syncs.h"
 #include "sim/world/kernel/nodes/command_events.h"
-#include "sim/world/kernel/scheduler.h"
 
 namespace cmapsim {
 inline namespace kernel {

@@ -5,9 +5,7 @@
 #include <utility>
 
 #include "sim/core/random.h"
-#include "sim/world/kernel/clock.h"
 #include "sim/world/kernel/network.h"
-#include "sim/world/kernel/network/bytes.h"
 #include "sim/world/kernel/network/options.h"
 #include "sim/world/kernel/shared/link_faults.h"
 

@@ -12,7 +12,6 @@
 
 #include "sim/world/kernel/calls/descriptors.h"
 #include "sim/world/kernel/files/layer.h"
-#include "sim/world/kernel/names.h"
 #include "sim/world/kernel/proc/text.h"
 #include "sim/world/kernel/scheduler.h"
 #include "sim/world/kernel/syscall.h"

@@ -1,6 +1,5 @@
 #include "tools/commands/core/search/search_report.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <utility>
 

@@ -12,7 +12,6 @@
 #include "conformance/debug/crash_stack.h"
 #include "conformance/report/terminal/paths.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/targets/daemon/service_offer.h"
 #include "conformance/targets/driver/driver_target.h"
 #include "conformance/targets/live/live_target.h"
 #include "conformance/targets/replay_command.h"
