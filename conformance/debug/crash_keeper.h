@@ -1,6 +1,6 @@
 // Keeps something of a run's crash, such as its call stack or its core.
 //
-//   CrashKeeper<CallStack> crash(&StackAt);
+//   CrashKeeper<ProcessStack> crash(&StackAtStop);
 //   spec.watcher = &crash;
 //   RunWorld(spec, plan);
 //   crash.kept();

@@ -1,7 +1,7 @@
 // The true end of a process: after every exit handler and every ELF destructor.
 //
 //   extern "C" int __libc_start_main(..., void (*rtld_fini)(), ...) {
-//     return real(&ProgramMain, ..., WrapFinaliser(rtld_fini), ...);
+//     return real(&CountedMain, ..., WrapFinaliser(rtld_fini), ...);
 //   }
 //   CallAfterDestructors([](int status) { ... });   // before the program's main
 //

@@ -88,7 +88,7 @@ class WorldProgram : public ProgramRunner {
 
   // What the programs of all jobs share.
   struct Jobs {
-    // Runs pin their thread to a processor (StayOn), so the command's affinity is restored here.
+    // Runs call PinToProcessor, so the command's affinity is restored here.
     Jobs() { sched_getaffinity(0, sizeof processors, &processors); }
     ~Jobs() { sched_setaffinity(0, sizeof processors, &processors); }
 
