@@ -20,8 +20,8 @@ inline namespace tools {
 namespace {
 
 // Prints what changed since the old results, and returns the exit status.
-ErrorOr<int> PrintComparisonWithBaseline(const std::vector<RecordedTarget>& old_results,
-                                         const CheckOutcome& outcome, bool to_results) {
+ErrorOr<int> PrintComparisonWithOldResults(const std::vector<RecordedTarget>& old_results,
+                                           const CheckOutcome& outcome, bool to_results) {
   const Comparison comparison = Compare(old_results, RecordsOf(outcome));
   std::string text = "\ncompared with the baseline\n" + FormatComparison(comparison);
   // If the check itself has a problem, its outcome comes last, because it explains the status 2.
@@ -42,7 +42,7 @@ ErrorOr<int> PrintComparisonWithBaseline(const std::vector<RecordedTarget>& old_
 ErrorOr<CompareCheck> ComparisonWithOldResults(const SearchOptions& options) {
   auto old_results = ReadOldResults(options.old_results, options.limits.shard);
   if (!old_results) return Error(old_results.error());
-  return CompareCheck(std::bind_front(&PrintComparisonWithBaseline, std::move(*old_results)));
+  return CompareCheck(std::bind_front(&PrintComparisonWithOldResults, std::move(*old_results)));
 }
 
 }  // namespace

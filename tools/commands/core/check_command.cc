@@ -107,7 +107,7 @@ Command AddCheck(CommandLine& line, const std::string& findings_directory,
       "check", "Check a client library against the promises of the manual pages");
   check.SetForms({.usual = kCheckLibrary,
                   .with_cluster = kCheckClusters,
-                  .of_clusters = "Check a build of corosync with fixed and generated clusters"});
+                  .of_clusters = "Check a build of corosync with shipped and generated clusters"});
   AddCheckOptions(check, options->check);
   extensions.add_cluster_rules(check);
   check.OnlyFor(kCheckLibrary);

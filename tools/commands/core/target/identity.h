@@ -26,8 +26,8 @@ inline namespace tools {
 
 // Describes a file by its role, its absolute path and its SHA-256. The version stays empty.
 [[nodiscard]] FileIdentity HashedFile(const std::string& role, const std::string& path);
-// Adds a daemon to `identity`, with the libraries of the cluster stack that it loads from
-// `directories` or the system.
+// Adds a daemon to `identity`, with the libraries of corosync, pacemaker, libqb and knet that it
+// loads from `directories` or the system.
 void AddDaemon(const std::string& role, const std::string& path, const std::string& directories,
                Identity& identity);
 // The program that a shell command starts, and the files among its arguments, such as a script.
