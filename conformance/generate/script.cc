@@ -196,7 +196,7 @@ void Script::SleepUntilQuiet() {
   if (last_ns_ > 0) Add(Sleep(last_ns_ + kMillisecond));
 }
 
-void Script::Begin() {
+void Script::ConnectForDispatch() {
   Connect();
   if (mode_ == kDispatchBlocking) PrepareEnding();
 }

@@ -1,7 +1,7 @@
 // Writes a plan step by step, and generates what it needs on the way (choices.h).
 //
 //   void ManyPending(Script& s) {
-//     s.Begin();
+//     s.ConnectForDispatch();
 //     s.TrackAll();
 //     s.DispatchSome(s.Changes(2, 40));
 //   }
@@ -163,7 +163,7 @@ class Script : public Choices {
   // --- Dispatches in the script's mode, on connection 0
 
   // Opens the connection. For BLOCKING, also prepares an ending.
-  void Begin();
+  void ConnectForDispatch();
   // Generates what will end a dispatch BLOCKING: nothing, a kill of the service, or the callback of
   // a separate tracker that finalizes the connection.
   void PrepareEnding();

@@ -87,7 +87,7 @@ TEST(Script, EndsByDispatchingAndFinalizingEachConnection) {
 TEST(Script, ABlockingDispatchComesAfterTheStepThatEndsIt) {
   // The first number chooses the ending.
   Script finalizes({}, kDispatchBlocking, Choices(Numbers{7}));
-  finalizes.Begin();
+  finalizes.ConnectForDispatch();
   finalizes.Dispatch(3);
   const Plan one = finalizes.plan();
   ASSERT_EQ(one.steps.size(), 4u);
@@ -96,7 +96,7 @@ TEST(Script, ABlockingDispatchComesAfterTheStepThatEndsIt) {
   EXPECT_EQ(one.steps[2].key, one.steps[1].key);
 
   Script killed({}, kDispatchBlocking, Choices(Numbers{1}));
-  killed.Begin();
+  killed.ConnectForDispatch();
   killed.LaterChanges(1, 1);
   killed.Dispatch(1);
   const Plan two = killed.plan();

@@ -23,7 +23,7 @@ constexpr std::chrono::seconds kBeforeFirst{1};
 
 Progress::Progress(std::FILE* out) : out_(out), terminal_(isatty(fileno(out)) == 1) {}
 
-void Progress::Begin(std::string what) {
+void Progress::BeginPhase(std::string what) {
   End();
   what_ = std::move(what);
   findings_ = 0;

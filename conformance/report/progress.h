@@ -3,7 +3,7 @@
 // minute.
 //
 //   Progress progress(stderr);
-//   progress.Begin("libcmap, simulated, shm");
+//   progress.BeginPhase("libcmap, simulated, shm");
 //   progress.Update(1200, 10'000);        // may be called often: renders 10 times a second
 //   progress.Say("finding: ...");
 //   progress.End();
@@ -36,7 +36,7 @@ class Progress {
   Progress(const Progress&) = delete;
   Progress& operator=(const Progress&) = delete;
 
-  void Begin(std::string what);
+  void BeginPhase(std::string what);
   void Update(int64_t done, int64_t total);
   // Prints a line that stays.
   void Say(const std::string& line);

@@ -31,7 +31,7 @@ TEST(Progress, PrintsNothingAboutShortWorkWithoutATerminal) {
   std::FILE* out = std::tmpfile();
   {
     Progress progress(out);
-    progress.Begin("libcmap, simulated, shm");
+    progress.BeginPhase("libcmap, simulated, shm");
     progress.Update(1, 10);
     progress.Update(2, 10);
     progress.SayFinding("finding: x");

@@ -97,7 +97,7 @@ class SweepWatch {
   // `units`: scenarios times transports.
   SweepWatch(size_t units, const SearchLimits& limits)
       : units_(limits.shard.Count(0, static_cast<int64_t>(units))), limits_(limits) {
-    progress_.Begin("sweep");
+    progress_.BeginPhase("sweep");
   }
 
   bool CountAndAskForMore(int64_t more_runs) {

@@ -118,7 +118,7 @@ class Searcher {
 
   void RunFrom(int64_t first) {
     const SearchLimits& limits = settings_.limits;
-    progress_.Begin("clusters");
+    progress_.BeginPhase("clusters");
     CheckpointStore store;
     const auto run = [&](int64_t number) {
       const ClusterPlan plan = search_.plan_of(number);
@@ -210,7 +210,7 @@ class Searcher {
     std::erase_if(all, [&](const ClusterFinding* found) {
       return !settings_.is_new(*found) || found->is_by_chance || !found->written_plan.empty();
     });
-    progress_.Begin("shrinking");
+    progress_.BeginPhase("shrinking");
     const auto shrink = [&](int64_t i) {
       const ClusterFinding& found = *all[static_cast<size_t>(i)];
       const ClusterPlan& whole = examples_.at(found.id).plan;

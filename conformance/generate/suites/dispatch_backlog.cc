@@ -27,7 +27,7 @@ struct Backlog {
 // Each round has events, and then dispatches of some of them.
 void WriteBacklog(Script& s, const Backlog& backlog) {
   uint32_t extra = !s.live() && s.OneIn(12) ? backlog.rarely / 40 * s.Below(40) : 0;
-  s.Begin();
+  s.ConnectForDispatch();
   s.TrackAll();
   uint32_t pending = 0;
   s.Repeat(1, s.live() ? 2 : backlog.rounds, [&] {

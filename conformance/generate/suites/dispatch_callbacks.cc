@@ -27,7 +27,7 @@ void CallbackFinalizes(Script& s) {
 }
 
 void CallbackDeletesItsTracker(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   const int32_t own = s.TrackAll();
   const int64_t nth = s.Below(4);
   s.React(nth, std::vector<Step>(s.Between(1, 2), TrackDelete(own)));
@@ -38,7 +38,7 @@ void CallbackDeletesItsTracker(Script& s) {
 // A callback deletes another tracker that has events pending. That tracker was added before or
 // after the callback's own.
 void CallbackDeletesAnother(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   const bool before = s.OneIn(2);
   const int32_t other = before ? s.TrackAll() : s.trackers() + 1;
   s.TrackAll();
@@ -49,7 +49,7 @@ void CallbackDeletesAnother(Script& s) {
 
 // A callback adds a tracker. A change in the same callback, and later changes, give it events.
 void CallbackAddsTracker(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   std::vector<Step> steps = {TrackAdd(s.TrackAll() + 1, "test.", kTrackAll | kTrackPrefix)};
   if (const uint32_t by = s.Below(3); by != 0) {
     steps.push_back(ByPeerIf(by == 1, Set("test.a", Value::Integer(ValueType::kUInt16, 1000))));
@@ -64,7 +64,7 @@ void CallbackAddsTracker(Script& s) {
 // The first callbacks change keys that their own tracker watches. Later ones do not, so that the
 // events end.
 void CallbackSets(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   s.TrackAll();
   const size_t events = s.Changes(1, 5);
   int64_t nth = 0;

@@ -8,7 +8,7 @@ namespace suite {
 namespace {
 
 void EventsDelayed(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   s.TrackAll();
   const size_t events = s.Changes(1, 6);
   const Nanos delay = s.AnyDelay();
@@ -22,7 +22,7 @@ void EventsDelayed(Script& s) {
 // Delays a reply by at most an hour, and rarely by a day. A request waits in slices, so longer
 // delays would take real time.
 void RepliesDelayed(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   s.TrackAll();
   const size_t events = s.Changes(1, 6, {.by = Actor::kClient});
   const int64_t nth = 1 + s.Below(std::min<size_t>(events + 1, 6));
@@ -32,7 +32,7 @@ void RepliesDelayed(Script& s) {
 
 void AcceptDelayed(Script& s) {
   s.AddFault(FaultKind::kServiceAcceptDelay, 1, s.AnyDelay(kHour));
-  s.Begin();
+  s.ConnectForDispatch();
   s.TrackAll();
   s.DispatchSome(s.Changes(1, 4));
 }
@@ -40,7 +40,7 @@ void AcceptDelayed(Script& s) {
 // Polls the descriptor before the dispatch. poll tells whether the dispatch would wait. Events come
 // before the poll, later or never.
 void PollFirst(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   s.TrackAll();
   s.Add(FdGet());
   const size_t now = s.Changes(s.waits() ? 1 : 0, 4);

@@ -50,7 +50,7 @@ void ReceiveFails(Script& s) {
 
 void Signalled(Script& s) {
   s.Add(EmptyHandler(s.plan().seed % 2 == 1));
-  s.Begin();
+  s.ConnectForDispatch();
   s.TrackAll();
   // The signal comes while the callback sleeps, or when the library goes on.
   if (s.OneIn(3))
@@ -61,7 +61,7 @@ void Signalled(Script& s) {
 // The callback makes a request, so that faults of the service can be injected within the dispatch.
 void InjectAnyFault(Script& s) {
   using enum DispatchRow;
-  s.Begin();
+  s.ConnectForDispatch();
   s.TrackAll();
   if (!s.OneIn(3)) s.React(0, {Get("test.a", 64)});
   // The first cases have one kind each.

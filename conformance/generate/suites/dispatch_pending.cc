@@ -60,7 +60,7 @@ void NothingPending(Script& s) {
 }
 
 void OnePending(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   s.Changes(0, 4);
   Step change = s.AnyChange({.sizes = kSizeCount});
   const bool prefix = s.OneIn(2);
@@ -70,14 +70,14 @@ void OnePending(Script& s) {
 }
 
 void ManyPending(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   s.TrackAll();
   s.DispatchSome(s.Changes(2, s.live() ? 12 : 40));
 }
 
 // Events come while the dispatch waits. If the mode does not wait, they come after its return.
 void EventsLater(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   s.TrackAll();
   s.DispatchSome(s.LaterChanges(1, 8));
   s.SleepUntilQuiet();
@@ -86,7 +86,7 @@ void EventsLater(Script& s) {
 
 // Some events are pending, and others come later.
 void EventsNowAndLater(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   s.TrackAll();
   const size_t now = s.Changes(1, 5);
   s.DispatchSome(now + s.LaterChanges(1, 5), 7);

@@ -69,7 +69,7 @@ void KilledInCallback(Script& s) {
 // Stops the service, and in most cases continues it later. Events from before the stop can be
 // dispatched. A request waits until the service goes on, or for ever.
 void StoppedAndContinued(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   s.TrackAll();
   const size_t before = s.Changes(1, 5);
   s.Add(OfService(ServiceAction::kStop));
@@ -96,7 +96,7 @@ void KilledAndStarted(Script& s) {
   const uint32_t use = s.Below(3);
   if (use != 0) s.Dispatch(before + 1);
   if (use != 1) s.Add(Finalize());
-  s.Begin();
+  s.ConnectForDispatch();
   s.TrackAll();
   s.DispatchSome(s.Changes(1, 5), 3);
 }

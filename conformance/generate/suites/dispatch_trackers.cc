@@ -28,7 +28,7 @@ void TrackAnything(Script& s, int32_t connection = 0) {
 }
 
 void DeletedTracker(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   const int32_t tracker = s.TrackAll();
   const size_t events = s.Changes(1, s.live() ? 6 : 20);
   s.Add(TrackDelete(tracker));
@@ -38,7 +38,7 @@ void DeletedTracker(Script& s) {
 // Deletes one of two trackers of all events, and some of the further ones. Events come before and
 // after that.
 void DeletedAmongLive(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   const int32_t first = s.TrackAll();
   const int32_t second = s.TrackAll();
   std::vector<int32_t> deleted = {s.Pick({second, first})};
@@ -52,7 +52,7 @@ void DeletedAmongLive(Script& s) {
 }
 
 void SeveralTrackers(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   s.Repeat(1, 6, [&] { TrackAnything(s); });
   s.TrackAll();
   s.DispatchSome(s.Changes(1, s.live() ? 6 : 15));
@@ -60,7 +60,7 @@ void SeveralTrackers(Script& s) {
 
 // All trackers track one key, some of them as a prefix.
 void TrackersOfOneKey(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   s.Track("test.a", kTrackAll);
   s.Repeat(1, 6, [&] { TrackWithAnyMask(s, {"test.a", s.OneIn(2)}); });
   s.DispatchSome(s.Changes(1, s.live() ? 6 : 15, {.keys = 1}));
@@ -68,7 +68,7 @@ void TrackersOfOneKey(Script& s) {
 
 // Dispatches one connection. The events of the other ones stay pending until the end of the plan.
 void SeveralConnections(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   const int32_t connections = s.Between(2, 3);
   for (int32_t i = 1; i < connections; ++i) s.Connect(i);
   s.TrackAll();
@@ -77,7 +77,7 @@ void SeveralConnections(Script& s) {
 }
 
 void CallbackArguments(Script& s) {
-  s.Begin();
+  s.ConnectForDispatch();
   s.TrackAll();
   s.DispatchSome(s.Changes(1, 10, {.sizes = kSizeCount}));
 }

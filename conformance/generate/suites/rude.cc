@@ -40,7 +40,7 @@ void CallsInCallbacks(Script& s) {
 // Each kind of call has to wait.
 void HighDescriptors(Script& s) {
   s.Add(On(Op::kOpenFiles, 0));
-  s.Begin();
+  s.ConnectForDispatch();
   s.TrackAll();
   s.LaterChanges(1, 1);
   s.Add(Poll(-1));

@@ -66,13 +66,13 @@ ErrorOr<Hello> PipedDriver::Introduce() {
   return hello;
 }
 
-void PipedDriver::Begin() {
+void PipedDriver::StartAndReadHello() {
   if (auto started = Start(); !started) Refuse(started.error());
   if (!ReadLine()) EndAsDriver();  // its hello
 }
 
 std::string_view PipedDriver::Ask(std::string_view line) {
-  if (pid_ <= 0) Begin();
+  if (pid_ <= 0) StartAndReadHello();
   if (!WriteAll(to_, std::string(line) + '\n')) EndAsDriver();
   for (;;) {
     if (!ReadLine()) EndAsDriver();

@@ -33,7 +33,7 @@ class PipedDriver : public Exchange {
   [[nodiscard]] ErrorOr<Hello> Introduce();
 
   // Starts the process. Without this, the first call starts it.
-  void Begin();
+  void StartAndReadHello();
 
   // Exchange.
   [[nodiscard]] std::string_view Ask(std::string_view line) override;

@@ -243,7 +243,7 @@ class Worker {
     LiveCaseOptions options = {.in_world = options_.daemon.in_world,
                                .service_may_lag = options_.events == "late",
                                .log_fd = log_fd};
-    if (!options_.driver.empty()) options.prepare = [this] { driver_.Begin(); };
+    if (!options_.driver.empty()) options.prepare = [this] { driver_.StartAndReadHello(); };
     return options;
   }
 

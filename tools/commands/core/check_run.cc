@@ -115,7 +115,7 @@ class Check {
       if (!options_.is_brief) runner.show = runner.say;
       runner.progress = [this](int64_t done, int64_t total) { progress_.Update(done, total); };
       runner.interrupted = [this] { return search_.limits.Stops(); };
-      progress_.Begin(target.name);
+      progress_.BeginPhase(target.name);
       auto report = CheckTarget(AllProperties(), runner);
       const std::string& problem = report ? report->problem : report.error();
       if (!problem.empty() && search_.limits.Stops()) {

@@ -95,7 +95,7 @@ RepeatedRuns Repeater::CountRuns(int64_t runs, const std::function<ClusterPlan(i
     return result;
   };
   Progress progress(stderr);
-  progress.Begin(&builds == &builds_ ? "repeating" : "repeating on the reference");
+  progress.BeginPhase(&builds == &builds_ ? "repeating" : "repeating on the reference");
   done_ = InProcesses(runs, jobs_, run_one, [&](int64_t i, const std::string& result) {
     const bool has_crash = !result.empty() && IsIdOfCrash(result.substr(1));
     const Verdict verdict =

@@ -176,7 +176,7 @@ class TableRun {
     for (const auto& [id, found] : diagnosed_) TryChanges(found);
     for (FailureRow& row : results_.clusters.table.rows) AddFindings(row);
     if (is_sound && is_first_shard && settings_.finds_margins && results_.problem.empty()) {
-      progress_.Begin("margins");
+      progress_.BeginPhase("margins");
       progress_.Update(0, 1);
       auto margins =
           FindMargins(files_, TypicalNodes(plain, first->trace), builds_, settings_.limits);
@@ -279,7 +279,7 @@ class TableRun {
     };
     SearchLimits limits = settings_.limits;
     limits.shard = shard;
-    progress_.Begin(what);
+    progress_.BeginPhase(what);
     StopAtProblem(
         RunShard(limits, std::ssize(runs), /*is_open_ended=*/false, progress_, work, take));
     return again;
@@ -557,7 +557,7 @@ class TableRun {
                           [](auto* row) { return row->all[0].longest_outage_ms > 0; });
     controls.resize(std::min(controls.size(), kMostControls));
     for (const RowRuns* const row : controls) trial.push_back({PlanOf(*row), {}, row->all.data()});
-    progress_.Begin(found.changes.id);
+    progress_.BeginPhase(found.changes.id);
     progress_.Update(0, std::ssize(trial));
     const Remedy& remedy = results_.clusters.table.remedies.emplace_back(
         TryRemedy(found.changes, trial, builds_, settings_.limits));
