@@ -11,6 +11,19 @@ namespace cmapsim {
 inline namespace host {
 namespace {
 
+TEST(StreamBufferTest, HoldsAsManySmallMessagesAsTheKernel) {
+  StreamBuffer buffer;
+  int sent = 0;
+  while (buffer.CanSend()) {
+    buffer.Push("x", 1);
+    ++sent;
+  }
+  EXPECT_EQ(sent, 278) << "observed, Linux 6.18: messages of 1 and of 100 bytes alike";
+  char out[3];
+  EXPECT_EQ(buffer.Pull(out, 3, false), 3U);
+  EXPECT_TRUE(buffer.CanSend()) << "what was read makes space";
+}
+
 TEST(StreamBufferTest, PeekingTakesNothing) {
   StreamBuffer buffer;
   buffer.Push("abc", 3);
