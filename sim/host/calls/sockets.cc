@@ -41,7 +41,7 @@ bool IsBound(VirtualHost& host, std::string_view name) {
   });
 }
 
-bool IsCorosyncService(std::string_view name) {
+bool IsOtherServiceOfCorosync(std::string_view name) {
   return name == "cfg" || name == "cpg" || name == "quorum" || name == "votequorum";
 }
 
@@ -82,7 +82,7 @@ int ConnectSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* addr
     // The virtual host has no other service. If it refused the connection, the fuzzer would only
     // ever test how the client gives up.
     if (!name.empty() && host.code() == ClientCode::kFuzzTarget &&
-        (!host.has_idle_machine() || IsCorosyncService(name)))
+        (!host.has_idle_machine() || IsOtherServiceOfCorosync(name)))
       host.NeedWorld("another service than CMAP, such as CPG or quorum");
   } else if (socket.As<ServiceDatagrams>() && socket.As<ServiceDatagrams>()->Connect(name)) {
     return 0;
