@@ -39,6 +39,14 @@ for kind in runs seen result; do
   grep -q "	$kind	" "$work/first/check.txt" || fail "check: no line of kind $kind"
 done
 
+test_case 'one observation is changed into a departure'
+cp -r "$work/first" "$work/planted"
+sed -i '0,/	seen	.*	conforms	pass	pass/s/	conforms	pass	/	departs	fail	/' "$work/planted/plans.txt"
+compare 1 first planted
+prints 'planted/plans.txt'
+prints '	departs	fail	pass'
+[[ $out != *check.txt* ]] || fail "$last" "$out"
+
 test_case 'another library gives other results'
 write_results wrong "$wrong"
 compare 1 first wrong
