@@ -251,7 +251,8 @@ class BaselineMaker {
           "plan after which corosync runs");
     }
     baseline.waits = !EndsItself(baseline.run);
-    // The run must repeat. It is repeated twice, to see whether one run leaves state for the next.
+    // The run must repeat. Except for a daemon, it is repeated twice, to see whether one run leaves
+    // state for the next.
     for (int i = 0; i < (baseline.daemon ? 1 : 2); ++i) {
       ProgramOutcome again;
       if (!Run(baseline.plan, again)) return Error(error_);
