@@ -34,10 +34,11 @@ static void run_file(const char* path, size_t size) {
 }
 
 /* Like libFuzzer, this program runs hidden files and skips hidden directories, in which AFL++ keeps
- * its own state. */
-static int is_hidden_directory(const char* path) {
+ * its own state. An empty hidden file, such as .gitkeep, is no input either. */
+static int is_skipped_entry(const char* path) {
   struct stat status;
-  return strrchr(path, '/')[1] == '.' && stat(path, &status) == 0 && S_ISDIR(status.st_mode);
+  if (strrchr(path, '/')[1] != '.' || stat(path, &status) != 0) return 0;
+  return S_ISDIR(status.st_mode) || status.st_size == 0;
 }
 
 static int g_has_directory;
@@ -60,7 +61,7 @@ static long run_all(const char* path) {
   for (int i = 0; i < count; ++i) {
     char* inner = NULL;
     if (asprintf(&inner, "%s/%s", path, entries[i]->d_name) < 0) refuse(path);
-    if (!is_hidden_directory(inner)) inputs += run_all(inner);
+    if (!is_skipped_entry(inner)) inputs += run_all(inner);
     free(inner);
     free(entries[i]);
   }

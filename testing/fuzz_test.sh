@@ -103,7 +103,7 @@ cp fixtures/stored/fuzz/command "$work/hidden/.state/command"
 ends $aborts env DEFECT=number "$work/values" "$work/hidden"
 ends 0 env DEFECT=command "$work/values" "$work/hidden"
 test_case 'missing inputs are refused'
-mkdir "$work/empty"
+mkdir "$work/empty" && touch "$work/empty/.gitkeep"
 ends 2 "$work/values" "$work/empty"
 ends 2 "$work/values" fixtures/stored/fuzz "$work/missing"
 says 'missing: No such file or directory'
