@@ -99,7 +99,7 @@ void AppendValue(ValueType type, std::string_view bytes, std::string& out) {
     out += ':';
     return AppendPayload(true, bytes, out);
   }
-  // A text that ends with a colon would be a mapping in YAML: the empty binary is "binary!".
+  // Write the empty binary as "binary!", because YAML would read "binary:" as a mapping.
   out += type == ValueType::kBinary && !bytes.empty() ? ':' : '!';
   AppendPayload(false, bytes, out);
 }
@@ -214,8 +214,8 @@ std::optional<Value> ParseValue(std::string_view text) {
 }
 
 void AppendTraceValue(ValueType type, std::string_view bytes, std::string& out) {
-  // Only a run has a text that is shorter than its bytes. Any other long value ends up as a
-  // fingerprint, so do not format megabytes only to drop them.
+  // Only a run of equal bytes has a text that is shorter than the value. Any other long value ends
+  // up as a fingerprint, so do not format megabytes only to drop them.
   if (bytes.size() > kLongValue && !IsRun(bytes)) return AppendFingerprint(type, bytes, out);
   const size_t start = out.size();
   AppendValue(type, bytes, out);

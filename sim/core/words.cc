@@ -87,7 +87,7 @@ std::string Suggestion(std::string_view word, std::span<const std::string_view> 
   if (const auto nearest = NearestWord(word, known)) {
     return "did you mean \"" + std::string(*nearest) + "\"?";
   }
-  // A list of hundreds of words is not readable.
+  // Shorten a long list, because hundreds of words are not readable.
   constexpr size_t kMostListed = 60;
   constexpr size_t kListedOfMore = 12;
   if (known.size() <= kMostListed) return "expected one of " + JoinWords(known);

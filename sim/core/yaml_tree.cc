@@ -66,7 +66,7 @@ void RefuseMisreading(const YAML::Mark& mark, bool plain, std::string_view text)
   for (const std::string_view quote : {"\u201c", "\u201d", "\u201e", "\u2018", "\u2019"}) {
     if (text.starts_with(quote)) throw Refusal{mark, "a curly quote; expected \" or '"};
   }
-  // Refuse an invisible character (two or three bytes) only at either end: inside it may be meant.
+  // Refuse an invisible character (2 or 3 bytes) only at either end: inside it may be intended.
   for (const size_t at : {size_t{0}, text.size() - 2, text.size() - 3}) {
     if (at >= text.size() || (at > 0 && at + 3 == text.size() && text[at] == '\xc2')) continue;
     const std::string_view name = HiddenCharacter(text.substr(at));
@@ -87,7 +87,7 @@ class TreeBuilder : public YAML::EventHandler {
 
   void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
     YamlNode node = MakeNode(YamlNode::Kind::kNull, mark, "", anchor);
-    // Tell a written null from an omitted value, for which yaml-cpp marks the next token.
+    // Distinguish a written null from an omitted value, for which yaml-cpp marks the next token.
     const std::string_view there =
         source_.substr(std::min(static_cast<size_t>(mark.pos), source_.size()));
     for (const std::string_view word : {"null", "Null", "NULL", "~"}) {
@@ -219,7 +219,7 @@ YamlNode Read(const std::string& text, size_t max_depth) {
     throw Refusal{{}, "nothing in it; expected fields, name: value"};
   }
   YamlNode root = builder.TakeRoot();
-  // A line "---" at the end begins an empty document. More than a few are no accident.
+  // Allow a few empty documents, because a line "---" at the end of the file begins one.
   constexpr int kMostEmpty = 4;
   TreeBuilder next(text, max_depth);
   for (int empty = 0; parser.HandleNextDocument(next); ++empty) {

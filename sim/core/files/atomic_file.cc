@@ -79,7 +79,7 @@ std::string FirstWriteError() {
 
 ErrorOr<void> WriteFileAtomically(const std::string& path, std::string_view text) {
   if (IsNoRegularFile(path)) return WriteInPlace(path, text);
-  // If standard output goes to a file, the link /dev/stdout must not be replaced.
+  // Do not replace a link such as /dev/stdout, even if standard output goes to a file.
   if (const int fd = IsLink(path) ? StandardStreamAt(path) : -1; fd >= 0) {
     if (WriteAll(fd, text)) return {};
     return Error(NoteUnwritable(path, errno));

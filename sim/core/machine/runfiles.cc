@@ -40,7 +40,7 @@ std::vector<std::string> Roots() {
   std::string own = OwnExecutable();
   if (own.empty()) own = RememberedCommand();
   std::vector<std::string> roots = {DirectoryOf(own) + "/..", own + ".runfiles/cmapsim"};
-  // A name without a slash was found in PATH, and does not show where the command is.
+  // Skip a name without a slash: it was found in PATH, and does not give the directory.
   const std::string& called = RememberedCommand();
   if (called.find('/') != std::string::npos) {
     roots.push_back(DirectoryOf(called) + "/..");

@@ -21,7 +21,7 @@ inline namespace core {
     const std::string_view file = without("0123456789:");
     if (file.empty() || place.find(':', file.size()) >= at - 1) continue;
     if (kLetters.find(file.back()) == text.npos) continue;
-    // Digits may end an extension, as in "a.f90:7". In "2027-01-01T12:00" they are the hour.
+    // Accept digits that end an extension, as in "a.f90:7", but not the hour in "2027-01-01T12:00".
     const size_t dot = file.find_last_not_of(kLetters);
     if (place[file.size()] == ':' || (dot != text.npos && file[dot] == '.')) return true;
   }

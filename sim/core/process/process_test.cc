@@ -15,7 +15,7 @@ TEST(OutputOf, IsWhatTheProgramPrinted) {
   EXPECT_EQ(OutputOf({"printf", "one two"}), "one two");
   EXPECT_EQ(OutputOf({"sh", "-c", "echo $GREETING; echo ignored >&2"}, {"GREETING=hello"}),
             "hello\n");
-  // More than a pipe holds.
+  // This output is larger than a pipe's buffer.
   EXPECT_EQ(OutputOf({"head", "-c", "300000", "/dev/zero"})->size(), 300'000u);
 }
 
