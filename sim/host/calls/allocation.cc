@@ -79,8 +79,8 @@ void* calloc(size_t count, size_t size) noexcept {
 void free(void* block) noexcept {
   if (block == nullptr) return;
   if (IsArenaBlock(block)) return TargetArena()->Free(block);
-  // Does not free memory that the target allocated while it was loaded, because every case starts
-  // from that state.
+  // Do not free memory that the target allocated while it was being loaded, because every case
+  // starts from that state.
   if (!UsesArena()) return __libc_free(block);
   if (IsInLoadedFile(block)) AbortOfBrokenHeap();
 }

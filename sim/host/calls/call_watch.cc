@@ -89,7 +89,7 @@ void OnWatchedCall(int signal, siginfo_t* info, void* given) {
 thread_local constinit bool t_is_watched = false;
 
 bool InstallHandler() {
-  // Under Valgrind nothing is watched, because Valgrind's own system calls would be caught too.
+  // Watch nothing under Valgrind, because Valgrind's own system calls would be caught too.
   const char* const preload = std::getenv("LD_PRELOAD");
   if (preload != nullptr && std::strstr(preload, "vgpreload_core") != nullptr) return false;
   struct sigaction action = {};
@@ -108,7 +108,7 @@ bool IsThisThreadWatched() { return t_is_watched; }
 bool WatchThisThread(ClientCode code) {
   if (code == ClientCode::kLibrary && t_is_watched) return true;
   static const bool has_handler = InstallHandler();
-  // The program may have blocked SIGSYS since the last run.
+  // Unblock SIGSYS again, because the program may have blocked it since the last run.
   const uint64_t mask = SignalBit(SIGSYS);
   Real().syscall(SYS_rt_sigprocmask, SIG_UNBLOCK, &mask, nullptr, sizeof mask);
   if (has_handler && !t_is_watched) {

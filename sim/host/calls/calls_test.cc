@@ -157,7 +157,7 @@ TEST(CallsTest, ASignalToAllProcessesSparesItsSender) {
 
 TEST(CallsTest, AHandlersWritevDoesNotChangeTheMessageOfAWaitingOne) {
   static std::array<int, 2> ends;
-  static std::array<char, 65536> bytes;  // they fill a pipe
+  static std::array<char, 65536> bytes;  // enough to fill a pipe
   static constexpr auto kWrite = [](char letter) {
     const iovec part = {&letter, 1};
     return writev(ends[1], &part, 1);

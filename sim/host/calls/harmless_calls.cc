@@ -146,7 +146,7 @@ bool IsHarmless(VirtualHost& host, const RealSystemCall& call) {
   const auto first = static_cast<int>(a[0]);
   const auto second = static_cast<int>(a[1]);
   const bool is_own_file = host.descriptors().IsOwn(first);
-  // Linux does not know a virtual descriptor, and would give a false answer.
+  // Linux does not know virtual descriptors, so a real call on one would give a wrong result.
   const bool is_real_file = !Descriptors::IsVirtual(first);
   switch (call.number) {
     case SYS_open:
@@ -226,7 +226,7 @@ std::string_view HarmOfOpening(int directory, const char* path, int flags) {
   if (!exists) return (flags & O_CREAT) != 0 ? "open for writing" : "";
   if ((flags & O_PATH) != 0 || IsHarmlessDevice(status)) return {};
   if (!S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode)) return "open of a device or a pipe";
-  // pthread_setname_np(3) writes this file.
+  // Allow a thread's comm file, because pthread_setname_np(3) writes it.
   const std::string_view name = path;
   if (name.starts_with("/proc/self/task/") && name.ends_with("/comm")) return {};
   const bool writes = (flags & O_ACCMODE) != O_RDONLY || (flags & (O_CREAT | O_TRUNC)) != 0;

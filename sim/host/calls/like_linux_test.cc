@@ -113,7 +113,7 @@ TEST_F(LikeLinux, APipeIsFullWhenItsPagesAreUsed) {
       std::array<int, 2> ends;
       NOTE(pipe2(ends.data(), O_NONBLOCK));
       ssize_t all = 0;
-      // Two pages of single bytes are enough to see that they share pages.
+      // Stop after 8192 writes: two pages of single bytes show that small writes share a page.
       for (ssize_t taken = 0; taken >= 0 && all < 8192 * static_cast<ssize_t>(size); all += taken)
         taken = write(ends[1], bytes.data(), size);
       NOTE(all);
@@ -190,7 +190,7 @@ TEST_F(LikeLinux, ATimerExpires) {
       NOTE(timerfd_gettime(fd, &left) + left.it_interval.tv_sec);
       NOTE(left.it_value.tv_sec > 1800);
       NOTE(Ready(fd));
-      NOTE(timerfd_settime(fd, TFD_TIMER_ABSTIME, &soon, nullptr));  // long ago
+      NOTE(timerfd_settime(fd, TFD_TIMER_ABSTIME, &soon, nullptr));  // a time in the past
       pollfd one = {fd, POLLIN, 0};
       NOTE(poll(&one, 1, -1));
       NOTE(Ready(fd));

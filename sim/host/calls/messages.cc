@@ -87,7 +87,7 @@ ssize_t Send(HostCall& call, VirtualFile& file, const void* bytes, size_t size, 
   const std::string_view message(static_cast<const char*>(bytes), call.injected.Most(size));
   const bool is_pipe = file.As<PipeEnd>() != nullptr;
   const bool raises = is_pipe || RaisesPipeSignal(file);
-  size_t done = 0;  // a write to a pipe goes on until the pipe has taken all
+  size_t done = 0;  // a write to a pipe continues until all bytes are written
   const auto attempt = [&]() -> ssize_t {
     const ssize_t taken = file.Write(message.substr(done));
     if (taken < 0 || !is_pipe) return taken;
@@ -149,7 +149,7 @@ ssize_t Receive(HostCall& call, VirtualFile& file, void* out, size_t size, int f
 
 // Adds the sender's credentials (unix(7), SCM_CREDENTIALS) where there is space for them.
 ssize_t ReceiveMessage(HostCall& call, ServiceSocket& socket, msghdr& message, int flags) {
-  const ucred sender = socket.Peer();  // another task may close the socket meanwhile
+  const ucred sender = socket.Peer();  // read now, as another task may close the socket meanwhile
   const bool passes = socket.options.pass_credentials;
   const ssize_t result = ReceiveParts(call, socket, {message.msg_iov, message.msg_iovlen}, flags);
   if (result < 0) return result;

@@ -7,7 +7,7 @@ inline namespace host {
 
 int SetAction(VirtualHost& host, int signal, const struct sigaction* action,
               struct sigaction* old) {
-  // The C library keeps the first real-time signals for itself.
+  // The C library reserves the first real-time signals for itself.
   const bool is_reserved = signal > SIGSYS && signal < SIGRTMIN;
   if (signal < 1 || signal > kSignalMax || is_reserved) return -EINVAL;
   const struct sigaction before = host.signals().action(signal);

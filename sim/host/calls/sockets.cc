@@ -79,8 +79,8 @@ int ConnectSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* addr
   if (socket.connected() && socket.As<ServiceDatagrams>() == nullptr) return -EISCONN;
   if (auto* const stream = socket.As<ServiceStream>()) {
     if (name == kServiceName) return stream->Connect();
-    // The virtual host has no other service. If it refused the connection, the fuzzer would only
-    // ever test how the client gives up.
+    // The virtual host has no other service, so ask for a world. If the connection were refused,
+    // the fuzzer would only ever test how the client gives up.
     if (!name.empty() && host.code() == ClientCode::kFuzzTarget &&
         (!host.has_idle_machine() || IsOtherServiceOfCorosync(name)))
       host.NeedWorld("another service than CMAP, such as CPG or quorum");
@@ -167,7 +167,7 @@ int SetOption(ServiceSocket& socket, int level, int option, const void* value, s
   }
   int number = 0;
   std::memcpy(&number, value, sizeof number);
-  // The kernel doubles what is asked for, to have space for its own bookkeeping (socket(7)).
+  // Double the size, as Linux does to have space for its own bookkeeping (socket(7)).
   if (option == SO_SNDBUF) options.send_buffer = 2 * std::min(number, kBufferMax);
   if (option == SO_RCVBUF) options.receive_buffer = 2 * std::min(number, kBufferMax);
   if (option == SO_PASSCRED) options.pass_credentials = number != 0;

@@ -74,7 +74,7 @@ int CancelThread(VirtualHost& host, pthread_t thread) {
 
 void ExitCancelledThread() {
   g_host->tasks().current().exits_at_return = false;
-  // The sanitizer must forget the red zones of the frames that are left.
+  // Make ASan unpoison the stack, because pthread_exit leaves frames without returning from them.
   if (&__asan_handle_no_return != nullptr) __asan_handle_no_return();
   pthread_exit(PTHREAD_CANCELED);
 }

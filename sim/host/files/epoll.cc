@@ -69,7 +69,7 @@ void Epoll::OnCloseOf(const VirtualFile& other) {
 void Epoll::QueueReadyItems() {
   const auto before = std::ssize(queue_);
   for (Item& item : items_) {
-    // Readiness is checked before LastWake, because a signalfd or an epoll notes a wake only then.
+    // Call ReadyEvents before LastWake, because it updates LastWake of a signalfd or an epoll.
     if (item.ReadyEvents() == 0) continue;
     if (item.LastWake() > last_wake_) {
       last_wake_ = item.LastWake();

@@ -58,7 +58,7 @@ ssize_t PipeEnd::Write(std::string_view bytes) {
   if (pipe_->reading == nullptr) return -EPIPE;
   std::deque<Page>& pages = pipe_->pages;
   size_t done = 0;
-  // The bytes beyond whole pages go into the last page, if they all fit there.
+  // Append the remainder (the size modulo a page) to the last page, if all of it fits there.
   const size_t odd = bytes.size() % kPipePage;
   if (!pages.empty() && pages.back().bytes.size() + odd <= kPipePage) {
     pages.back().bytes.append(bytes.substr(0, odd));

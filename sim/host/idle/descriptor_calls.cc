@@ -290,7 +290,7 @@ std::optional<long> ServeDescriptorCall(VirtualHost& host, const RealSystemCall&
       const auto mapped = static_cast<int>(a[4]);
       if ((a[3] & MAP_ANONYMOUS) != 0 || all.Find(mapped) == nullptr) return std::nullopt;
       PlainFile* const file = all.FindAs<PlainFile>(mapped);
-      // Nothing would undo this mapping after the input.
+      // Ask for a world, because nothing would unmap the file at the end of the fuzzer's input.
       if (file == nullptr || file->inode() != nullptr)
         host.NeedWorld("mmap of a file in memory inside the C library");
       return file->Map(PointerIn(a[0]), a[1], static_cast<int>(a[2]), static_cast<int>(a[3]), a[5]);

@@ -197,7 +197,7 @@ PathEntry FileTree::Find(int directory, const char* path, Links links) {
   PathEntry from = whole[0] == '/' ? Root() : working_directory();
   PathEntry entry = Walk(std::move(from), std::move(whole), links);
   if (entry.error != 0 || entry.inode != nullptr) return entry;
-  // The root and the working directory, where a walk begins, have no status yet.
+  // A walk begins at the root or the working directory without reading its status, so read it now.
   if (entry.real_status.st_nlink == 0 && entry.Is(S_IFDIR)) {
     Real().fstatat(AT_FDCWD, entry.real_path.c_str(), &entry.real_status, 0);
   } else if (entry.is_given && seen_given_.insert(entry.path).second) {
@@ -254,7 +254,7 @@ int FileTree::Check(const PathEntry& entry, int access) const {
   if (entry.error != 0) return entry.error;
   if (entry.inode) return CheckInode(entry.inode.get(), access);
   if (!entry.Is(S_IFREG) || entry.descriptor >= 0 || (access & ~W_OK) == 0) return 0;
-  // Writing needs no right to the real file, because it goes to a copy in memory. If the user
+  // Writing needs no permission on the real file, because it changes a copy in memory. If the user
   // cannot read the real file, that copy begins empty.
   if ((access & W_OK) != 0) access &= ~(R_OK | W_OK);
   return Real().faccessat(AT_FDCWD, entry.real_path.c_str(), access, 0) == 0 ? 0 : -errno;
@@ -290,8 +290,8 @@ void FileTree::SetName(const PathEntry& entry, std::shared_ptr<Inode> inode) {
   count(entry.inode.get(), -1);
   count(inode.get(), +1);
   if (entry.directory) entry.directory->status.st_mtim = Now();
-  // A removed name normally stays in changed_, to hide the machine's file. A directory that the
-  // program has made has no such files.
+  // A removed name normally stays in changed_, to hide the real file of that name. Erase the name
+  // if the program has made its directory, which then has no real files to hide.
   if (!inode && entry.directory && entry.directory->is_new) return void(changed_.erase(entry.path));
   changed_[entry.path] = std::move(inode);
 }
@@ -314,7 +314,7 @@ Inode& FileTree::CopyToMemory(PathEntry& entry) {
   inode->reboots = entry.path == kSysrqTrigger;
   if (entry.Is(S_IFLNK)) inode->link_target = TargetOf(entry);
   if (entry.Is(S_IFREG) && !inode->reboots && Check(entry, R_OK) == 0) {
-    // stat(2) does not give the true size of a file in /proc or /sys, so it is read at once.
+    // Read a file in /proc or /sys at once, because stat(2) does not give its true size.
     const bool is_of_kernel = !entry.is_given && (entry.IsBelow("/proc") || entry.IsBelow("/sys"));
     if (is_of_kernel) {
       inode->Write(ReadFirstPage(entry.real_path), 0);

@@ -45,8 +45,8 @@ std::optional<long> ServeMachineCall(VirtualHost& host, const RealSystemCall& ca
       EndByReboot(host);
     case SYS_memfd_create: {
       const int fd = AdoptReal(host, call.Make(), (a[1] & MFD_CLOEXEC) != 0 ? O_CLOEXEC : 0);
-      // The C library never keeps a memfd for itself, so this one is the program's, and is closed
-      // at the end of the run.
+      // Record the memfd as the program's, so that it is closed at the end of the run. The C
+      // library never keeps a memfd for itself.
       return fd < 0 || host.descriptors().NoteReal(fd) ? fd : -EMFILE;
     }
     default:

@@ -253,8 +253,8 @@ std::optional<long> ServeSocketCall(VirtualHost& host, const RealSystemCall& cal
       return on_socket(LibcCall::getpeername, [&](HostCall&, ServiceSocket& socket) {
         return GetPeerName(socket, PointerIn<sockaddr>(a[1]), PointerIn<socklen_t>(a[2]));
       });
-    // This is a socket that the C library opens for itself. Only a unix socket is allowed, which it
-    // needs to ask for the names of interfaces. On another kind it would wait for ever for an
+    // The C library opens this socket for itself. Allow only a unix socket, which the library needs
+    // to ask for the names of interfaces. On another kind of socket it would wait for ever for an
     // answer, as in getifaddrs(3).
     case SYS_socket:
       return first == AF_UNIX ? AdoptReal(host, call.Make(), second) : -EAFNOSUPPORT;

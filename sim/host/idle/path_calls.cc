@@ -72,7 +72,7 @@ int OpenEntry(VirtualHost& host, PathEntry& entry, int flags) {
   }
   if ((flags & O_DIRECTORY) != 0) return -ENOTDIR;
   if (entry.Is(S_IFLNK)) return -ELOOP;
-  // The program has no terminal.
+  // Opening /dev/tty fails, because the program has no terminal.
   if (entry.Is(S_IFSOCK) || entry.path == "/dev/tty") return -ENXIO;
   if (!entry.Is(S_IFREG)) return add(OpenDevice(host, flags, entry.status()));
   if (!entry.inode && !changes) {
@@ -160,7 +160,7 @@ int ChangeStatus(VirtualHost& host, int directory, const char* path, long flags,
   }
   PathEntry entry =
       host.files().Find(directory, NamesDescriptor(path, flags) ? "." : path, LinksOf(flags));
-  // The C library's lchmod(3) names its file as /proc/self/fd/N.
+  // The path may name a descriptor, because the C library's lchmod(3) uses /proc/self/fd/N.
   if (entry.descriptor >= 0) return ChangeStatus(host, entry.descriptor, "", AT_EMPTY_PATH, change);
   if (entry.error == 0) apply(host.files().CopyToMemory(entry));
   return entry.error;
@@ -182,7 +182,8 @@ std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& given
   const auto& a = call.arguments;
   const auto directory = static_cast<int>(a[0]);
   const char* const path = PointerIn(a[1]);
-  // The path at this index, from the directory before it or else from the working directory.
+  // Resolves the path in argument `index`. It is relative to the directory in the previous
+  // argument, or to the working directory if `index` is 0.
   const auto find = [&](size_t index, Links links) {
     return tree.Find(index == 0 ? AT_FDCWD : static_cast<int>(a[index - 1]), PointerIn(a[index]),
                      links);
@@ -244,7 +245,7 @@ std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& given
     }
     case SYS_linkat: {
       PathEntry from = find(1, (a[4] & AT_SYMLINK_FOLLOW) != 0 ? kFollow : kKeepLast);
-      if (from.descriptor >= 0) {  // as after O_TMPFILE
+      if (from.descriptor >= 0) {  // for example a file opened with O_TMPFILE
         PlainFile* const file = host.descriptors().FindAs<PlainFile>(from.descriptor);
         if (file == nullptr || file->inode() == nullptr) host.NeedWorld("a link to an open file");
         from.inode = file->inode()->shared_from_this();
@@ -283,7 +284,7 @@ std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& given
       return tree.ChangeDirectory(find(0, kFollow));
     case SYS_fchdir:
       return tree.ChangeDirectory(tree.Find(directory, ".", kFollow));
-    case SYS_chroot: {  // only the root itself, which changes nothing
+    case SYS_chroot: {  // only chroot("/") is simulated, which changes nothing
       const PathEntry entry = find(0, kFollow);
       return entry.error != 0 || entry.path.empty() ? entry.error : host.NeedWorld("chroot");
     }

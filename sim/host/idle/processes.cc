@@ -76,7 +76,7 @@ void Processes::BecomeChild() {
   children_.clear();
   host_.SetAlarm({});
   host_.delivery().Discard(~uint64_t{0});
-  // A child has only the thread that has forked. The others never get a turn again.
+  // Mark the other threads as finished, because a child has only the thread that has forked.
   for (const auto& task : host_.tasks().all()) {
     if (task.get() != &host_.tasks().current() && !task->finished)
       host_.tasks().NoteFinished(*task);

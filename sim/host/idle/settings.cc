@@ -53,7 +53,7 @@ std::optional<long> ServeLimit(VirtualHost& host, const RealSystemCall& call) {
   const auto& a = call.arguments;
   const auto resource = static_cast<unsigned>(a[1]);
   if (static_cast<pid_t>(a[0]) != 0 || resource >= RLIM_NLIMITS) return std::nullopt;
-  // A program that is told that it is root expects to raise any limit.
+  // If the simulated user is root, the program expects that it can raise any limit.
   const bool is_root = host.surroundings().user() == 0;
   if (resource == RLIMIT_NOFILE) {
     const long result = call.Make();
@@ -85,8 +85,8 @@ std::optional<long> ServeSettingCall(VirtualHost& host, const RealSystemCall& ca
       return ServeLimit(host, {SYS_prlimit64, {0, a[0], 0, a[1]}});
     case SYS_setrlimit:
       return ServeLimit(host, {SYS_prlimit64, {0, a[0], a[1], 0}});
-    // Changes of capabilities succeed without effect. A real one would last for all later inputs,
-    // and an ordinary user has no capabilities anyway.
+    // Changes of capabilities succeed without effect. A real change would last for all later
+    // inputs, and an ordinary user has no capabilities anyway.
     case SYS_capset:
       return 0;
     case SYS_prctl:

@@ -39,7 +39,7 @@ VirtualHost::~VirtualHost() { g_host = nullptr; }
 void VirtualHost::EnterClient() {
   if (code_ == ClientCode::kLibrary) WatchThisThread(code_);
   // A library that gets a broken reply, or another task's reply, may output old bytes of its stack.
-  // They must not be bytes that the harness left there.
+  // Clear the stack, so that these are not bytes that the harness left there.
   if (!plan_->faults.empty() || !plan_->tasks.empty()) ForgetNearStack();
   service_.rings().ProtectUnmapped();
   time_.Progress();

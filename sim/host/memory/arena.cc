@@ -139,8 +139,8 @@ void* Arena::AllocateBlock(size_t size, bool& zero) {
 
 void* Arena::Allocate(size_t size, size_t alignment) {
   if (alignment > 16) {
-    // Takes a larger block from the large part, where blocks begin 16 bytes into a page. This is
-    // rare. Only Reset gives such a block back.
+    // Allocate a larger block in the large part, where blocks begin 16 bytes into a page. Such an
+    // alignment is rare, so only Reset reclaims the block.
     if (size > kLargeCapacity || alignment > kLargeCapacity) return nullptr;
     bool zero = false;
     char* block =
@@ -190,8 +190,8 @@ void Arena::Free(void* block) {
     zeroed_blocks_[static_cast<size_t>(entry - zeroed_blocks_.data())].live = false;
     --live_blocks_;
     live_bytes_ -= entry->size;
-    // Zeroed blocks are never reused, so they need no quarantine. One that is still write-protected
-    // holds no stale data, and is not poisoned.
+    // Zeroed blocks are never reused, so they need no quarantine. A block that is still
+    // write-protected holds no stale data, and is not poisoned.
     if (written_[static_cast<size_t>(entry->begin - zeroed_begin()) / kPiece])
       std::memset(block, kFreedByte, kPage);
     return;
@@ -254,7 +254,7 @@ void Arena::ClearZeroed() {
 }
 
 void Arena::Reset() {
-  // A read beyond a block must not find what an earlier case has left.
+  // Zero the used memory, so that a read beyond a block does not find an earlier case's data.
   std::memset(begin_, 0, static_cast<size_t>(small_ - begin_));
   small_ = begin_;
   ClearLarge();

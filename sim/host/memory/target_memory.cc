@@ -52,8 +52,7 @@ void CollectRanges(const struct dl_phdr_info& info, std::vector<Range>& out) {
     const ElfW(Phdr)& p = info.dlpi_phdr[i];
     if (p.p_type != PT_LOAD || (p.p_flags & PF_W) == 0) continue;
     Range range = {PageOf(base + p.p_vaddr), PageOf(base + p.p_vaddr + p.p_memsz + kPage - 1)};
-    // The part that is read-only after relocation is at the segment's start. The dynamic linker
-    // protects it.
+    // Skip the start of the segment, which the dynamic linker makes read-only after relocation.
     if (relro.begin != nullptr && PageOf(relro.begin) <= range.begin) {
       range.begin = std::max(range.begin, PageOf(relro.end));
     }

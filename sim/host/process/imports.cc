@@ -140,7 +140,7 @@ std::map<uint16_t, std::string> VersionsIn(const ElfTable& definitions) {
 
 tl::expected<DynamicSymbols, std::string> ParseDynamicSymbols(std::string_view bytes) {
   const auto wrong = [](const char* why) { return tl::unexpected(std::string(why)); };
-  std::string image(bytes);  // libelf may write to it
+  std::string image(bytes);  // a copy, because libelf may write to it
   elf_version(EV_CURRENT);
   const std::unique_ptr<Elf, int (*)(Elf*)> elf(elf_memory(image.data(), image.size()), &elf_end);
   GElf_Ehdr head;

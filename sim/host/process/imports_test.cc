@@ -34,7 +34,7 @@ TEST(ImportsTest, TheInstalledLibrariesHaveAllTheirRows) {
 TEST(ImportsTest, OnlyACallWithoutARowIsReported) {
   auto missing = UnknownImports({kCallsWithoutRow});
   ASSERT_TRUE(missing.has_value()) << missing.error();
-  // clang links a part of its sanitizer into each library.
+  // Ignore ASan's imports, because clang links a part of its sanitizer into each library.
   std::erase_if(*missing, [](const auto& one) { return one.symbol.starts_with("__asan_"); });
   ASSERT_EQ(missing->size(), 1U);
   EXPECT_EQ((*missing)[0].symbol, "process_vm_readv");
@@ -74,10 +74,10 @@ TEST(ImportsTest, DamagedFilesDoNoHarm) {
   ASSERT_TRUE(ParseDynamicSymbols(whole).has_value());
   for (size_t size = 0; size < whole.size(); size += 97) {
     const auto parsed = ParseDynamicSymbols(std::string_view(whole).substr(0, size));
-    // The headers that lead to the symbols stand at the end.
+    // A short prefix must be refused, because the section headers are at the end of the file.
     EXPECT_FALSE(size < whole.size() / 4 && parsed.has_value()) << size;
   }
-  // Changes each byte of the head and of the section headers, one at a time.
+  // Changes each byte of the ELF header and of the section headers, one at a time.
   const size_t tail = whole.size() - 2000;
   for (size_t at = 0; at < whole.size(); at = at == 63 ? tail : at + 1) {
     for (const int change : {0xff, 0x80, 0x01}) {

@@ -56,7 +56,7 @@ std::string Join(const std::vector<std::string>& words) {
 
 // A case may end inside the library, whose frames then stay poisoned for ASan.
 void ForgetShadowOfStacks() {
-  constexpr uintptr_t kShadow = 0x7fff8000;  // on x86-64; it has one byte for eight
+  constexpr uintptr_t kShadow = 0x7fff8000;  // ASan's shadow on x86-64: one byte for every eight
   // NOLINTNEXTLINE(performance-no-int-to-ptr)
   madvise(reinterpret_cast<void*>(kShadow + kStacks / 8), (kMaxTask + 1) * kStackStep / 8,
           MADV_DONTNEED);
@@ -157,7 +157,8 @@ int Main(int argc, char** argv, StackMemory& stack) {
     return 2;
   }
   prctl(PR_SET_PDEATHSIG, SIGKILL);
-  prctl(PR_SET_PTRACER, getppid());  // for the command's gdb, where Yama allows only ancestors
+  // Let the command's gdb attach even where Yama allows only ancestors to trace a process.
+  prctl(PR_SET_PTRACER, getppid());
   const MessageChannel command(kWorkerControlFd);
   const struct rlimit no_core = {0, 0};
   setrlimit(RLIMIT_CORE, &no_core);

@@ -31,7 +31,7 @@ inline constexpr size_t kDatagramBlock = 16064;
   const size_t over = size > kDatagramBlock ? size - kDatagramBlock : 0;
   const size_t in_pages = up(over < kMostPages * kPage ? over : kMostPages * kPage, kPage);
   const size_t linear = up(size - (in_pages < size ? in_pages : size), 64) + kShared;
-  size_t block = 512;  // allocations have powers of two
+  size_t block = 512;  // the kernel rounds the size up to a power of two
   while (block < linear) block *= 2;
   return block + kOwn + in_pages;
 }

@@ -116,7 +116,7 @@ void VirtualService::Accept(int index) {
 }
 
 void VirtualService::Establish(VirtualConnection& c, int index) {
-  constexpr uint32_t kMaxMessage = 64U << 20;  // what the virtual host has memory for
+  constexpr uint32_t kMaxMessage = 64U << 20;  // the virtual host has no memory for more
   c.shm = plan_->transport == Transport::kShm;
   NameFiles(c, index);
   if (c.max_message > kMaxMessage) return Refuse(c, ENOMEM);

@@ -142,7 +142,7 @@ TEST_P(EventsOverSockets, SmallEventsFillTheSendersBufferByTheMemoryThatTheyTake
 }
 
 TEST_P(EventsOverSharedMemory, EachEventSendsAByteThatWaitsForSpace) {
-  // As many messages of one byte as a stream socket holds (stream_buffer.h).
+  // A stream socket holds this many messages of one byte (stream_buffer.h).
   constexpr int kFit = 278;
   RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.Call(TrackMessage("test.", 1)), kOk);

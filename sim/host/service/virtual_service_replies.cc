@@ -39,7 +39,7 @@ bool VirtualService::WriteChunk(VirtualConnection& c, RingIndex index, server::P
   wire::Ring& ring = c.rings[index];
   const size_t before = ring.Written();
   if (!ring.Write(parts)) return false;
-  // If the index went back, it has wrapped, and everything may have been written.
+  // If the write index has wrapped around, treat the whole ring as written.
   c.block->NoteWritten(index, ring.Written() < before ? c.block->data_size() : ring.Written());
   if (endpoint_.CorruptsChunk()) ring.CorruptMark(before);
   return true;
@@ -68,7 +68,7 @@ bool VirtualService::SendEvent(server::Endpoint::ClientId index, server::Parts p
 bool VirtualService::SendDatagram(VirtualConnection& c, server::Parts parts, size_t size) {
   if (c.events == nullptr || !c.sent_events.HasSpace(c.SendBuffer(), c.events->waiting()))
     return false;
-  if (size > c.LargestReply()) return true;  // EMSGSIZE: corosync logs it, and it is lost
+  if (size > c.LargestReply()) return true;  // corosync logs EMSGSIZE and drops the message
   c.sent_events.Add(size);
   std::string& datagram = c.events->Give();
   for (const std::string_view part : parts) datagram += part;

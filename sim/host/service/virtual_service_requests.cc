@@ -15,7 +15,7 @@ inline namespace host {
 bool VirtualService::IsFull(int index, size_t buffer) {
   VirtualConnection& c = connection(index);
   if (c.stage != VirtualConnection::Stage::kEstablished) return false;
-  // The service connects its socket to the client's when it sends the first reply.
+  // Until the first reply the service's socket is unconnected, so kUnconnectedQueue limits it too.
   if (!c.answered && c.requests.size() >= kUnconnectedQueue) return true;
   return !c.sent_requests.HasSpace(buffer, c.requests.size());
 }
@@ -51,7 +51,7 @@ bool VirtualService::Raise(int signal, std::optional<Nanos> undone_after_ns) {
 
 void VirtualService::ReadRequests(int index) {
   VirtualConnection& c = connection(index);
-  if (IsSynchronising()) return;  // until EndSync
+  if (IsSynchronising()) return;  // EndSync schedules the reading again
   UpdateUptime();
   // The client has truncated a file of the connection, so the real daemon would die of SIGBUS when
   // it reads the request.
@@ -70,13 +70,13 @@ void VirtualService::ReadRequests(int index) {
   }
   while (c.wakeups > 0) {
     wire::Ring& ring = c.rings[kRequestRing];
-    if (ring.Semaphore() <= 0) {  // a byte without a request: taken and ignored
+    if (ring.Semaphore() <= 0) {  // discard a wakeup byte that has no request
       --c.wakeups;
       continue;
     }
     const auto message = ring.Peek();
     if (!message) return Disconnect(index);
-    // libqb takes an empty chunk for no request and never reclaims it, so it blocks all later ones.
+    // Like libqb, ignore an empty chunk and never reclaim it, so that it blocks all later chunks.
     if (message->empty()) {
       ring.Take();
       --c.wakeups;

@@ -179,7 +179,7 @@ TEST_P(VirtualServiceTest, AShortRequestHasWhatLiesBehindIt) {
     get.resize(24);
     EXPECT_EQ(client.Call(get), kNotExist);
     EXPECT_EQ(client.Call(GetMessage("test.a", 4)), kOk);
-    // Over sockets the name of the request before is still there.
+    // Over sockets, the service's buffer still holds the key of the previous request.
     EXPECT_EQ(client.Call(get), GetParam() == Transport::kShm ? kNotExist : kOk);
   });
 }

@@ -45,7 +45,7 @@ bool TaskThread::Start() {
   PrefaultNearStack();
   lives_ =
       (stack_ ? stack_->Start(id_, Main, this) : pthread_create(&id_, nullptr, Main, this)) == 0;
-  // Wait until the thread has started, so that what it allocates at its start is the harness's.
+  // Wait until the thread has started, so that its first allocations count as the harness's.
   if (lives_) AwaitPost(ended_);
   return lives_;
 }

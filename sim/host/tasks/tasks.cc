@@ -182,7 +182,7 @@ void Tasks::EndOthers() {
   current_ = &first();
   while (tasks_.size() > 1) {
     ClientThread& task = *tasks_.back();
-    // A finished task may wait too, if the run ended while it looked for the next task
+    // Wake a finished task too: it still waits if the run ended while it was choosing the next task
     // (Waits::Finish).
     if (!task.ended) {
       task.leave = true;

@@ -85,8 +85,8 @@ void Waits::AwaitRest(const char* what) {
 
 // Lets time pass until a task can run.
 ClientThread& Waits::NextTask() {
-  // Updates of tracked statistics never stop. If an hour of them has woken no task, later ones will
-  // not either, and the run is a deadlock.
+  // Updates of tracked statistics never stop. If an hour of updates has woken no task, later
+  // updates will not either, so end the run as a deadlock.
   constexpr int kMostUpdates = 2400;
   for (int updates = 0;;) {
     time_.RunDueEvents();
