@@ -61,8 +61,7 @@ void Injector::BeginAddedFaults() {
   for (size_t i = names_.size(); i < plan_->faults.size(); ++i) {
     const Fault& fault = plan_->faults[i];
     names_.push_back(FaultName(fault));
-    // Each fault has a random sequence of its own. So other faults do not change its random
-    // numbers.
+    // Give each fault its own random sequence, so that other faults do not change its numbers.
     chances_.emplace_back(plan_->seed ^ Random(i + 1).Next());
     if (!RowOf(fault.kind).OfHost() || fault.process != process_) continue;
     for (size_t call = 0; call < kLibcCallCount; ++call) {
@@ -78,7 +77,7 @@ void Injector::SetCounts(std::span<const int64_t> counts) {
 
 int64_t Injector::Occurred(const Fault& fault) const {
   if (!RowOf(fault.kind).OfHost()) return reached(fault.kind);
-  // Clocks are counted together; a signal without a call counts every call.
+  // A clock jump counts all three clock functions. A fault that names no call counts every call.
   if (fault.kind == FaultKind::kHostClockJump) {
     return count(LibcCall::clock_gettime) + count(LibcCall::gettimeofday) + count(LibcCall::time);
   }

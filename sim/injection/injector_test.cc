@@ -87,7 +87,7 @@ TEST_F(InjectorTest, TakesChancesFromTheSeedAndFromNothingElse) {
   EXPECT_NE(first.find('.'), std::string::npos);
   injector_.Begin(plan_);
   EXPECT_EQ(Failures(LibcCall::poll, 60), first);
-  // A second fault has a random sequence of its own.
+  // A second fault must not change which calls the first one hits.
   Add("host.recv.errno").number = EINTR;
   plan_.faults[1].one_in = 2;
   injector_.Begin(plan_);
@@ -135,7 +135,7 @@ TEST_F(InjectorTest, OfSeveralFaultsOfOneCallOnlyThoseWithAnEffectAreInjected) {
   const InjectedFaults injected = Call(LibcCall::recv);
   EXPECT_EQ(injected.delay_ns, kSecond);
   EXPECT_EQ(injected.most, -1);
-  EXPECT_EQ(injected.error, EINTR);  // the first in the plan
+  EXPECT_EQ(injected.error, EINTR);  // the plan's first errno fault wins
   EXPECT_EQ(trace_.text(), "7 * 0 host.recv.delay nth=1\n7 * 2 host.recv.errno nth=1\n");
 }
 

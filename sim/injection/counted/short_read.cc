@@ -46,7 +46,7 @@ bool WouldReadMore(int fd, int flags, size_t got) {
   int bytes = 0;
   bool has_left = false;
   if (Real().ioctl(fd, FIONREAD, &bytes) != 0 || bytes < 0) {
-    has_left = got == 0 || IsReadable(fd);  // such as an eventfd, which does not tell a number
+    has_left = got == 0 || IsReadable(fd);  // an eventfd, for example, has no FIONREAD
   } else if (static_cast<size_t>(bytes) > ((flags & MSG_PEEK) != 0 ? got : 0)) {
     has_left = true;
   } else if (got == 0 || WaitsForAll(fd, flags)) {

@@ -248,11 +248,11 @@ InjectedFaults CountInWorld(LibcCall call) {
   const auto index = static_cast<size_t>(call);
   const bool first = IsMainProcessOfProgram();
   const int before = errno;
-  // End the previous call, in case it wrote no line and so has not been ended yet.
+  // End the previous call now, because a call that wrote no trace line has not been ended yet.
   if (!Allocates(call)) EndCall();
   SetClient(Caller::kHarness);
   ++client.calls;
-  // Allocations take no time and switch no thread, because they are too many and never wait.
+  // Allocations take no time and switch no thread, because they are very frequent and never wait.
   if (!Allocates(call)) CountWork(call);
   ++client.program.counts[index];
   if (first) ++state.counts[index];
@@ -300,7 +300,7 @@ void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result) {
     return;
   }
   if (result >= 0 && ReturnsNewDescriptor(call)) SetCounted(static_cast<int>(result), true);
-  // The result of mmap is an address, which no line may contain, so descriptors.cc writes its line.
+  // Leave the line of mmap to descriptors.cc, because its result, an address, must not be traced.
   TraceWriter* const line = call == LibcCall::mmap ? nullptr : WorldLine(call);
   if (line == nullptr) return;
   if (argument != nullptr) line->Int(*argument);
