@@ -80,7 +80,7 @@ CallErrnos SplitErrnos(std::string_view text) {
   while (!text.empty()) {
     if (const auto number = ParseErrno(TakeTo(text, " "))) errnos.documented.push_back(*number);
   }
-  // A call without documented errnos cannot fail, so it gets no others either.
+  // A call without documented errnos cannot fail, so it gets no robustness errnos either.
   if (errnos.documented.empty()) return errnos;
   for (const int error : kTranslated) {
     if (std::ranges::count(errnos.documented, error) == 0) errnos.robustness.push_back(error);

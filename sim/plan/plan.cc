@@ -68,8 +68,8 @@ bool UsesKnet(const Plan& plan) {
 }
 
 int ErrnoBeforeCalls(const Plan& plan) {
-  // Libraries branch on these errnos. Their number is prime, so that their cycle does not coincide
-  // with that of a list of cases.
+  // Libraries branch on these errnos. The list has a prime length, so that cycling through it does
+  // not stay in step with a list of cases.
   constexpr int kErrnos[] = {0, EINTR, EAGAIN, ETIMEDOUT, ENOMEM, ENOTCONN, EINVAL};
   return kErrnos[plan.seed % std::size(kErrnos)];
 }

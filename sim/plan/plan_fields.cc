@@ -33,7 +33,8 @@ std::span<const std::string_view> StepFieldNames() { return kNames; }
 
 StepFields FieldsOf(Op op, Actor by) {
   StepFields fields = kFields[static_cast<size_t>(op)];
-  // A plan cannot name the handles of peers and of the service. Nothing records their results.
+  // Remove the fields for handles and outputs: a plan cannot name the handles of a peer or of the
+  // service, and their outputs are not recorded.
   if (by != Actor::kClient) {
     fields.takes |= Bit(kAfter);
     fields.takes &=

@@ -124,7 +124,7 @@ Gen<Fault> GenFault() {
 Gen<FirstKey> GenFirstKey() {
   return gen::exec([] {
     FirstKey first;
-    // Only what corosync can hold is a first key.
+    // Generate only names and values that corosync can store.
     first.key = *gen::container<std::string>(*gen::inRange<size_t>(3, 9),
                                              gen::elementOf(std::string("aZ09._-/:")));
     first.value =

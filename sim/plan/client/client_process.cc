@@ -45,8 +45,8 @@ void ClientTask::Fork(const Step& step) {
 void ClientTask::OpenFiles(const Step& step) {
   BeginCall(step).End();
   const bool opened = world_.OpenFiles();
-  // With such high descriptors, select(2) reads beyond an fd_set on the stack. The stack is filled
-  // with ones, because zeros there would hide that mistake.
+  // With such high descriptors, select(2) reads beyond an fd_set on the stack. Fill the stack with
+  // one bits, because zeros there would hide that mistake.
   if (opened) g_stack_filling = UINT64_MAX;
   BeginReturn(step, opened ? CS_OK : CS_ERR_NO_RESOURCES).End();
 }

@@ -129,10 +129,11 @@ void ClientTask::Run(const Plan& plan) {
   g_running = this;
   plan_ = &plan;
   g_errno_before_calls = ErrnoBeforeCalls(plan);
-  constexpr int kMostLooks = 200;  // a long plan only repeats its calls
+  // Limit the checks of the process's state, because a long plan only repeats its calls.
+  constexpr int kMostLooks = 200;
   looks_left_ = plan.watch_process && !api_.is_driver ? kMostLooks : 0;
   RunSteps(plan.steps);
-  AwaitRest();  // a thread may still have to free what its connection had
+  AwaitRest();  // a thread of the library may still have to free a connection's resources
   g_running = nullptr;
 }
 
@@ -142,8 +143,8 @@ void ClientTask::RunSteps(const std::vector<Step>& steps) {
 
 void ClientTask::RunStep(const Step& step) {
   if (IsOtherStep(step)) {
-    // The client takes its pause (RestPeriod) before it schedules the step, so that the step falls
-    // into the call for which it was timed.
+    // Pause (RestPeriod) before scheduling the step, so that the step happens during the call for
+    // which it was timed.
     if (step.after_ns) AwaitRest();
     has_rested_ = has_rested_ && step.after_ns;
     world_.OtherStep(step);
@@ -474,8 +475,8 @@ void ClientTask::TrackAdd(const Step& step) {
   BeginCallWithKey(step).Field("track", step.track).End();
   const int32_t slot = step.tracker % kTrackerSlots;
   Slot(trackers_, slot) = Tracker{&step, 0, 0};
-  // The slot no longer owns an old tracker with the handle 0. If the call fails, the slot holds 0
-  // as well, and MarkIfIssued must not take that for the slot's own handle.
+  // Detach the slot from any old tracker whose handle is 0. If the call fails, the slot holds 0 as
+  // well, and MarkIfIssued must not mistake that for the slot's own handle.
   for (auto [at, end] = open_.equal_range({handle, OpenHandle::kTracker}); at != end; ++at) {
     if (at->second == slot) at->second = kNoSlot;
   }
@@ -561,7 +562,8 @@ void ClientTask::OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32
   AppendNotifyValue(old_value, LongestOldValue(new_value), scratch_);
   AppendProcessChanges(line.Field("old", scratch_)).End();
 
-  // Only while a callback takes steps can other code of the library run, and change its arguments.
+  // Hash the arguments before and after the callback's steps, because only these steps let other
+  // code of the library run and overwrite the arguments.
   std::array<size_t, 3> before = {};
   std::array<size_t, 3> after = {};
   if (step != nullptr && !step->on_callback.empty()) {

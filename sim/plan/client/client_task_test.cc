@@ -257,7 +257,7 @@ TEST(ClientTaskTest, TheTraceNamesOutputsThatAFailingCallWroteTo) {
             "CS_ERR_NOT_EXIST\nCS_ERR_NOT_EXIST touched=value\n"
             "CS_ERR_NOT_EXIST touched=value_len,type\n"
             "CS_ERR_NOT_EXIST touched=value,value_len,type\n"
-            // It was 0 before the call.
+            // The last get writes 0 to value_len, which was already 0, so the write is not seen.
             "CS_ERR_NOT_EXIST\n");
 }
 

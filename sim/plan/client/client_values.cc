@@ -74,7 +74,7 @@ void ClientTask::ChangeKey(const Step& step) {
   int64_t result = kNotOffered;
   if (step.op == Op::kSet) {
     BeginCallWithValue(step).End();
-    // If the value is NULL, size and type are still valid.
+    // Pass a valid size and type even if the value is NULL.
     const size_t size = step.value ? step.value->bytes.size() : sizeof(uint8_t);
     const OutputBytes copy(outputs_, size);
     if (step.value && size > 0) std::memcpy(copy.Place(), step.value->bytes.data(), size);

@@ -20,8 +20,8 @@ GuardedBytes::~GuardedBytes() {
 
 char* GuardedBytes::Take(size_t size) {
   // If the buffer size is 0, corosync's own library writes as many bytes as the value has. On a
-  // real machine some memory follows the buffer, so the write succeeds. A page makes it succeed
-  // here too.
+  // real machine some memory follows the buffer, so the write succeeds. Provide a page, so that the
+  // write succeeds here too.
   if (size == 0) size = kPage;
   if (size > capacity_ || begin_ == nullptr) Map(size);
   size_ = size;

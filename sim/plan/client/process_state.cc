@@ -87,7 +87,7 @@ bool UsesSignal(const Plan& plan, int signal) {
 }  // namespace
 
 uint64_t DigestOfAction(int signal, const struct sigaction& action) {
-  // The C library adds a flag of its own to each action that it sets.
+  // Hash only these flags, because the C library adds SA_RESTORER to each action that it sets.
   constexpr int kFlags = SA_SIGINFO | SA_RESTART | SA_NODEFER | SA_RESETHAND | SA_ONSTACK;
   if (action.sa_handler == SIG_DFL) return 0;
   if (action.sa_handler == SIG_IGN) return Digest(signal);
@@ -137,7 +137,7 @@ void RestoreSettings() {
   }
   prctl(PR_SET_NAME, first.name);
   pthread_setcancelstate(first.cancellation, nullptr);
-  // These two fail where only root may undo the change.
+  // Restoring the priority and the policy may fail, because only root can undo some changes.
   setpriority(PRIO_PROCESS, 0, first.priority);
   const sched_param no_priority = {};
   sched_setscheduler(0, first.policy, &no_priority);
@@ -162,7 +162,7 @@ OwnSignals::OwnSignals(const Plan& plan) {
 }
 
 ProcessState ClientEnvironment::LookAtProcess() {
-  constexpr int kDescriptors = 48;  // each costs a system call
+  constexpr int kDescriptors = 48;  // check no more, because each one costs system calls
   ProcessState state = {.mask = RealMask(), .settings = DigestOfSettings()};
   for (int signal = 1; signal <= SIGSYS; ++signal) state.handlers += DigestOfRealAction(signal);
   itimerval timer = {};

@@ -36,7 +36,7 @@ void AddLinesOf(const Section& outer, const std::string& key, int last, std::set
       lines.insert(outer.lines[i]);
   }
   for (const Section& section : outer.sections) {
-    // A node stays, because the later ones are known by their positions.
+    // Skip `node` sections: their keys contain their positions, so removing one renumbers the rest.
     if (section.prefix.starts_with(key + ".") && section.last_line <= last &&
         section.name != "node") {
       for (int line = section.first_line; line <= section.last_line; ++line) lines.insert(line);
@@ -65,7 +65,8 @@ void GivePrefixes(Section& outer) {
       for (const auto& [name, value] : section.settings) {
         if (name == *selector || name == "ringnumber") part = value;
       }
-      if (const auto number = ParseNumber<uint8_t>(part)) part = std::to_string(*number);  // "01"
+      // Drop leading zeros, so that "01" becomes "1".
+      if (const auto number = ParseNumber<uint8_t>(part)) part = std::to_string(*number);
       section.prefix += part.substr(0, kLongestSectionPath) + ".";
     }
     GivePrefixes(section);

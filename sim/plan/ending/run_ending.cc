@@ -12,7 +12,7 @@ inline namespace plan {
 
 RunEnding RunEnding::Parse(std::string_view text) {
   using enum EndingKind;
-  // In the order of RunLimit.
+  // These names are in the order of RunLimit.
   constexpr std::string_view kLimits[] = {"trace", "output", "processes", "cpu-time", "real-time"};
   RunEnding end;
   end.text = text;

@@ -27,7 +27,7 @@ const std::vector<FairRow>& FairRows() {
   static const auto* const rows = new std::vector<FairRow>{
       {{C::kCount}, {kTryAgain, kNoMemory}, Use::kAnywhere, FaultKind::kServiceReplyError},
       {{C::kCount}, {EAGAIN, ENOMEM}, Use::kAnywhere, FaultKind::kServiceAcceptRefuse},
-      // Libqb crashes without memory, and so does the test's own code.
+      // Only for sweeps, because libqb and the test's own code crash without memory.
       {{C::malloc, C::calloc, C::realloc, C::posix_memalign}, {ENOMEM}, Use::kOnlySweeps},
       {{C::mmap}, {ENOMEM}},
       {{C::socket, C::socketpair, C::open}, {EMFILE, ENFILE, ENOMEM}},
@@ -38,13 +38,13 @@ const std::vector<FairRow>& FairRows() {
       {{C::posix_fallocate}, {ENOSPC}},
       // EAGAIN: the queue of the listening socket is full. ECONNREFUSED: nobody listens.
       {{C::connect}, {EAGAIN, ECONNREFUSED}},
-      // Libqb may then take each reply for that of the next request.
+      // Only for sweeps, because after a failed send libqb may match replies to the wrong requests.
       {{C::send, C::sendto, C::sendmsg, C::writev}, {EAGAIN, ENOBUFS}, Use::kOnlySweeps},
-      // A test starts threads of its own.
+      // Only for sweeps, because the fault would also hit the threads that a test starts itself.
       {{C::pthread_create}, {EAGAIN}, Use::kOnlySweeps},
-      // These fail after SIGCONT even without a handler.
+      // These calls fail with EINTR after SIGCONT, even without a handler.
       {{C::epoll_wait, C::epoll_pwait, C::epoll_pwait2, C::sigtimedwait}, {EINTR}},
-      // Any call may be late, or get a signal. These are the ones in which a client talks or waits.
+      // Any call may be late or get a signal, but list only those in which a client talks or waits.
       {{C::poll, C::send, C::recv, C::writev, C::connect, C::pthread_mutex_lock},
        {0},
        Use::kAnywhere,

@@ -16,7 +16,7 @@ void DescriptorReader::OnHostCall(const TraceLine& line) {
   if (std::ranges::count(kOpening, call) == 0) return;
   const int64_t fd = NumberIn(line.rest, "result").value_or(-1);
   if (fd < 0) return;
-  // Libqb needs the descriptor of a file only until it has mapped it.
+  // Blame the library for an open file of libqb, which needs the descriptor only to map the file.
   open_[fd] = {.call = std::string(call), .concerns_library = IsFileOfLibqb(line.Word(1))};
   if (call != "socket") return;
   // The trace does not say which thread has opened the socket, so it may belong to any connection

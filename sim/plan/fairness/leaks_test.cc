@@ -29,7 +29,7 @@ TEST(Leaks, AreTheClientsUntilItHasFinalizedTheConnection) {
   EXPECT_EQ(OwnersAfter(failed), "3:h1 ");
   EXPECT_EQ(OwnersAfter(failed + finalizes + "CS_OK\n"), "3:library ");
   EXPECT_EQ(OwnersAfter(connected + finalizes + "CS_ERR_BAD_HANDLE\n"), "3:library ");
-  // Another thread has opened it meanwhile.
+  // The connection was finalized cleanly, so another thread must have opened the socket.
   EXPECT_EQ(OwnersAfter(connected + finalizes + "CS_OK\n"), "3:socket ");
 }
 

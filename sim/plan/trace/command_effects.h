@@ -47,7 +47,7 @@ enum class CommandEffect : uint8_t {
 [[nodiscard]] constexpr std::optional<CommandEffect> EffectOfFile(Source source,
                                                                   std::string_view path) {
   if (path.ends_with("/run/corosync.pid")) return CommandEffect::kStartsDaemon;
-  // The daemons that cmapsim starts set no keys and no votes.
+  // Ignore the daemons that cmapsim starts, because they set no keys and no votes.
   if (source != Source::kService && path.starts_with("/dev/shm/qb-") &&
       (path.ends_with("control-cmap") || path.ends_with("control-votequorum")))
     return CommandEffect::kUsesSockets;

@@ -41,7 +41,7 @@ TraceLine TakeLine(std::string_view& trace) {
 
 TraceLine TakeLastLine(std::string_view& trace) {
   if (trace.ends_with('\n')) trace.remove_suffix(1);
-  const size_t begin = trace.rfind('\n') + 1;  // 0 if there is none
+  const size_t begin = trace.rfind('\n') + 1;  // npos + 1 is 0
   const TraceLine line = LineOf(trace.substr(begin));
   trace = trace.substr(0, begin);
   return line;

@@ -140,7 +140,7 @@ std::string ApiTraceWithoutTime(std::string_view trace) {
     if (line.mark == '|') continue;
     api += '-';
     const std::string_view text = line.text.substr(line.time.size());
-    // The rest before a call is a time too.
+    // Drop the field `rest` too, because the pause before a call is also a time.
     const size_t rest = line.mark == '>' ? text.find(" rest=") : text.npos;
     api.append(text.substr(0, rest));
     if (rest != text.npos) api.append(text.substr(std::min(text.find(' ', rest + 1), text.size())));

@@ -174,7 +174,7 @@ void CheckActor(const YamlNode& node, Step& step) {
   const Actor by = step.by;
   if (EffectOf(step.op) == OpEffect::kOfCluster) {  // always a step of the service
     if (by != Actor::kService) FailExpected(node, "service");
-    step.by = Actor::kClient;  // as if the field were left out
+    step.by = Actor::kClient;  // the default of `by`, as if the field were left out
     return;
   }
   const auto may = by == Actor::kPeer ? &PeerMay : &ServiceMay;
@@ -198,7 +198,7 @@ Step PlanReader::ReadStep(const YamlNode& node) {
   if (!op) FailUnknown(op_node, "operation", op_node.text, OpNames());
   Step step;
   step.op = *op;
-  // The actor comes first, because it decides which other fields the step takes.
+  // Read `by` first, because the actor decides which other fields the step accepts.
   const YamlNode* by = fields["by"];
   if (by != nullptr && (FieldsOf(step.op, step.by).takes & Bit(StepField::kBy)) != 0) {
     ReadStepField(StepField::kBy, *by, step);
