@@ -94,7 +94,7 @@ const char* KeyIn(cmap_handle_t /*handle*/, const char* key, auto... /*others*/)
 
 // CS_ERR_NOT_EXIST counts as a failure only if the thread's last call got it for the same key.
 bool HasFailed(cs_error_t result, const char* key) {
-  thread_local size_t t_absent = 0;  // a hash
+  thread_local size_t t_absent = 0;  // the key's hash if the last call got CS_ERR_NOT_EXIST
   const bool is_absent = result == CS_ERR_NOT_EXIST && key != nullptr;
   const size_t absent = is_absent ? std::hash<std::string_view>()(key) : 0;
   if (std::exchange(t_absent, absent) == absent && is_absent) return true;
@@ -111,8 +111,8 @@ cs_error_t CountCall(std::string_view name, const char* key, Real real) {
   if (!HasFailed(result, key) || work.idle <= before.idle) return result;
   const uint64_t busy = before.busy + (work.idle - before.idle);
   const bool was_work = std::exchange(work.busy, busy) != busy;
-  // The kernel checks `busy` only at the end of a turn. If turns always end inside a call, it never
-  // sees this count, so end one here.
+  // The kernel checks `busy` only at the end of a turn. If turns always end inside a call, the
+  // kernel never sees this count, so end a turn here.
   const bool is_due = busy > kMostIdleCalls && busy / kCallsOfATurn != before.busy / kCallsOfATurn;
   if (was_work && is_due) CallKernel(kEndTurn);
   return result;

@@ -124,7 +124,7 @@ void HookFunction() {
 bool IsCountedInWorld() { return getauxval(kIsCounted) == 1; }
 
 void CountCalls() {
-  // If the command begins with env, the program that matters is the one that env starts.
+  // If the command begins with env, skip env itself and wait for the program that it starts.
   if (IsMainProcessOfProgram() && !TheAdopted().expected &&
       program_invocation_short_name != std::string_view("env")) {
     if (TheProgram().takes_notes) FindEdges();
@@ -144,7 +144,7 @@ void CountCalls() {
   g_world_client = &client;
   client.note_injections = &NoteInjectionsOfService;
   if (TheConfig().lists_calls && TheProgram().takes_notes) client.note_place = &NotePlace;
-  // Each further process gets another seed, so that faults with a chance hit it at other calls.
+  // Give each further process another seed, so that random faults hit it at other calls.
   if (!IsMainProcessOfProgram())
     client.plan.seed += static_cast<uint64_t>(client.program.processes);
   ++client.program.processes;
@@ -173,7 +173,8 @@ void CountCalls() {
   if (TheStops().request.Has(StopReason::kOutput)) std::setvbuf(stdout, nullptr, _IOLBF, 0);
   Thread& me = RunningThread();
   me.exit_handler = reinterpret_cast<uint64_t>(&FlushAtExit);
-  me.work = {};  // the dynamic linker takes no time
+  // Discard the work counted so far, so that the dynamic linker costs no virtual time.
+  me.work = {};
   SetClient(Caller::kClient);
   if (TheSnapshot().function.data() == kAtStart) ReachFunction();
 }

@@ -136,7 +136,7 @@ class DriverProcess {
     if (!hello) RefuseDriver(hello.error());
     hello_ = std::move(*hello);
     said_hello_ = true;
-    // Processes that the driver starts are not drivers.
+    // Unset the variables, so that processes that the driver starts do not become drivers.
     unsetenv("LD_PRELOAD");
     unsetenv("CMAPSIM_DRIVER");
   }

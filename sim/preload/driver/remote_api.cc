@@ -143,7 +143,7 @@ class RemoteCall {
     const auto event = static_cast<int32_t>(Number(said, "event"));
     // NOLINTNEXTLINE(performance-no-int-to-ptr): it is the pointer that track_add got
     void* const data = reinterpret_cast<void*>(static_cast<uintptr_t>(Number(said, "user_data")));
-    SetClient(before_);  // notify functions are called by client code
+    SetClient(before_);  // a notify function must run as client code
     g_notify(handle, track, event, key.c_str(), new_value, old_value, data);
     SetClient(Caller::kHarness);
   }
@@ -222,7 +222,8 @@ cs_error_t cmap_context_get(cmap_handle_t handle, const void** context) {
   const cs_error_t result = call.Out("context", context).Make();
   uintptr_t pointer = 0;
   if (context != nullptr) {
-    std::memcpy(&pointer, context, sizeof pointer);  // unchanged if the driver does not name it
+    // Start from the old value, which must stay if the driver's answer has no "context".
+    std::memcpy(&pointer, context, sizeof pointer);
     call.CopyNumberOut("context", &pointer);
     std::memcpy(context, &pointer, sizeof pointer);
   }

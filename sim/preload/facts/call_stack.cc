@@ -39,7 +39,7 @@ struct Writer {
 void WriteFrame(Writer& out, uintptr_t address) {
   Dl_info info = {};
   void* extra = nullptr;
-  // The call stands before its return address, which may already be in the next function.
+  // Look up the byte before the return address, which may itself be in the next function.
   const auto* const place = reinterpret_cast<const char*>(address - 1);
   const bool is_own = place >= +__ehdr_start && place < +_etext;
   if (is_own || dladdr1(place, &info, &extra, RTLD_DL_SYMENT) == 0) return;
@@ -48,7 +48,7 @@ void WriteFrame(Writer& out, uintptr_t address) {
   const auto begin = reinterpret_cast<uintptr_t>(info.dli_saddr);
   char offset[24];
   std::string_view where;
-  // dladdr gives the nearest symbol before the place, whether or not the place is in it.
+  // Check the size, because dladdr gives the nearest symbol even if it ends before `place`.
   if (info.dli_sname != nullptr && symbol != nullptr && address - 1 - begin < symbol->st_size) {
     where = info.dli_sname;
     offset[0] = ':';

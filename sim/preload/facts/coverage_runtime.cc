@@ -40,7 +40,7 @@ std::map<uint64_t, CoverageRuntime>& CoverageRuntimes() {
 }
 
 bool IsOfCoverageRuntime(std::string_view function) {
-  // The compiler puts this one in the place of the program's own call of fork.
+  // Exclude __gcov_fork, because the compiler substitutes it for the program's own call of fork.
   if (function == "__gcov_fork") return false;
   constexpr std::string_view kPrefixes[] = {"__gcov_", "__llvm_gcov_", "llvm_gcda_", "llvm_gcov_",
                                             "__llvm_profile_"};
@@ -73,7 +73,7 @@ void LookForRuntime(const link_map* loaded, bool surely_has_one) {
 
 // The runtime in a file that dlopen(3) loads may allocate before it reads its variable.
 void LookAtPlugins() {
-  static size_t seen = 0;  // the number of files at the last look
+  static size_t seen = 0;  // the number of loaded files at the previous call
   size_t count = 0;
   for (const link_map* file = _r_debug.r_map; file != nullptr; file = file->l_next) {
     ++count;
@@ -87,7 +87,7 @@ bool CoverageRuntimeCalls() {
   LookAtPlugins();
   if (!g_has_coverage) return false;
   struct Search {
-    int frames_left = 24;  // of this library, the C library and the runtime
+    int frames_left = 24;  // enough for this library, the C library and the runtime
     bool found = false;
   } search;
   const HarnessScope harness;

@@ -56,8 +56,8 @@ void RecordFrames(SharedState& shared, const void* context) {
   _Unwind_Backtrace([](_Unwind_Context* frame,
                        void* given) { return (*static_cast<decltype(&visit)>(given))(frame); },
                     const_cast<void*>(static_cast<const void*>(&visit)));
-  // Leaves out this handler, the callers of main or of the thread's function, and this library
-  // between them.
+  // Leave out the frames of this handler, those of the callers of main or of the thread's function,
+  // and any frame of this library in between.
   void* const own = ModuleOf(reinterpret_cast<const void*>(&RecordFrames));
   const auto is_own = [own](const void* frame) { return ModuleOf(frame) == own; };
   auto end = frames.begin() + count;

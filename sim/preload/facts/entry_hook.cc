@@ -47,7 +47,7 @@ bool HookEntry(const char* function, void (*hook)()) {
   g_hook = hook;
   struct sigaction action = {};
   action.sa_sigaction = &OnTrap;
-  // The handler runs on the stack of signals, so that the client's own stack does not change.
+  // Run the handler on the alternate signal stack, so that the client's own stack does not change.
   action.sa_flags = SA_SIGINFO | SA_ONSTACK;
   Real().sigaction(SIGTRAP, &action, &g_action_before);
   WriteCode(g_entry, kBreakpoint);

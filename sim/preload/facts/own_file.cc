@@ -22,7 +22,7 @@ std::string PathOf(const link_map& loaded) {
   const std::string name = loaded.l_name;
   if (name.empty()) return "/proc/self/exe";
   if (name[0] == '/') return name;
-  // The program may have changed its directory since.
+  // Find the path in /proc/self/maps, because the program may have changed its working directory.
   const std::string maps = ReadWhole("/proc/self/maps").value_or("");
   const auto inside = reinterpret_cast<uintptr_t>(loaded.l_ld);
   for (const std::string_view line : SplitAt(maps, '\n')) {

@@ -46,7 +46,8 @@ struct CaseWorker {
 
 ErrorOr<std::unique_ptr<World>> BeginWorld(const CaseWorker& worker, const Plan& plan,
                                            TraceLevel level) {
-  Plan of_service = plan;  // the client orders the steps of others when it comes to them
+  // Give the service no steps, because the client requests each step when it reaches it.
+  Plan of_service = plan;
   of_service.steps.clear();
   of_service.tasks.clear();
   const WorldSpec spec = {
@@ -95,7 +96,7 @@ class Waiting {
 
 void SetUpWatchedProcess(const OwnSignals& own) {
   RestoreSettings();
-  // A library that sets the locale "C", or that of the environment, would otherwise change nothing.
+  // Start with another locale, so that it shows if a library sets "C" or the environment's locale.
   if (own.has_alarm) std::setlocale(LC_ALL, "C.UTF-8");
   for (const int signal : own.handled) sigaction(signal, &own.action, nullptr);
   pthread_sigmask(SIG_BLOCK, &own.blocked, nullptr);
@@ -126,7 +127,8 @@ bool ForkForCase(const CaseWorker& worker, const Plan& plan, TraceLevel level) {
     CopyTraceToCommand(end->trace, worker.mapping);
     shared.calls = (*world)->shared().calls.load();
   }
-  // Die of SIGKILL too, so that the command checks whether it came from outside (RunUnlessKilled).
+  // If the case died of SIGKILL, die of it too, so that the command checks whether the signal came
+  // from outside (RunUnlessKilled).
   if (end && end->ending.signal == SIGKILL) raise(SIGKILL);
   static_cast<void>(worker.command.Send(end ? "D" : "E" + end.error()));
   return false;
@@ -198,9 +200,9 @@ void GuestCase::EnterClient() {
 
 void GuestCase::LeaveClient() {
   SetClient(Caller::kHarness);
-  if (!IsMainProcessOfProgram()) _exit(0);  // a copy that client code has forked
+  if (!IsMainProcessOfProgram()) _exit(0);  // this process is a child that client code has forked
   ExpectWait(0);
-  RunningThread().keeps_turn = true;  // while it writes lines
+  RunningThread().keeps_turn = true;  // no other thread may run while this one writes trace lines
 }
 
 void GuestCase::OtherStep(const Step& step) {
@@ -251,7 +253,7 @@ bool GuestCase::StartTask(int32_t number, std::function<void()> body) {
 bool GuestCase::JoinTask(int32_t number) {
   const auto found = tasks_.find(number);
   if (found == tasks_.end()) return false;
-  // Several tasks may join the same task, so each waits for its flag `ended`.
+  // Wait for the flag `ended`, not in pthread_join, because several tasks may join the same task.
   const Waiting waiting(LibcCall::pthread_join);
   Real().pthread_mutex_lock(&mutex_);
   while (!found->second.ended) Real().pthread_cond_wait(&task_ended_, &mutex_);

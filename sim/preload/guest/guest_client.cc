@@ -18,7 +18,7 @@ void SleepInWorld(Nanos duration_ns) {
   const Nanos until_ns =
       TheClock().now + std::clamp<Nanos>(duration_ns, 0, kNever - 1 - TheClock().now);
   ExpectWait(until_ns - TheClock().now);
-  // Sleep at least once, even for no time: only a system call lets others do what is due.
+  // Sleep even if the duration is 0, because other threads and processes run only at a system call.
   do {
     const Nanos left_ns = until_ns - TheClock().now;
     const timespec left = ToTimespec(left_ns);
@@ -40,7 +40,7 @@ int64_t OccurredInWorld(const Fault& fault) {
 
 void NoteLeft(std::optional<int64_t> heap_blocks) {
   const ServiceLeftovers left = LeftInService();
-  // A raw close(2) or munmap(2) is not counted when it is made.
+  // Check what is really still open, because a raw close(2) or munmap(2) bypasses the counting.
   const auto& counted = g_world_client->counted_fds;
   for (int fd = 0; TheProgram().open_fds > 0 && fd < std::ssize(counted); ++fd) {
     if (counted[static_cast<size_t>(fd)] && Real().fcntl(fd, F_GETFD) < 0) SetCounted(fd, false);

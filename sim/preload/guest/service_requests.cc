@@ -63,7 +63,7 @@ ErrorOr<void> AddFault(const Fault& fault, bool at_once) {
           "faults of the service cannot be injected into this corosync; expected one that loads "
           "libqb.so");
     }
-    // The shim in the daemon reads the faults itself, and counts from the start.
+    // Add the occurrences so far to `nth`, because the shim in the daemon counts from its start.
     const FaultCounts counts = RowOf(fault.kind).counts;
     const int64_t before = counts == FaultCounts::kMulticasts
                                ? TheProgram().points[static_cast<size_t>(fault.kind)]
