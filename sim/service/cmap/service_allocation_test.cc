@@ -61,7 +61,7 @@ TEST(Service, AllocatesNothingOnceWarm) {
   service.SetNotify([&told](ConnectionId, const Notification&) { ++told; });
   Scenario(service);
   const int64_t told_once = told;
-  Scenario(service);  // connections change places
+  Scenario(service);  // warm up twice, because the connections change places
   const int64_t before = allocations;
   for (int i = 0; i < 8; ++i) Scenario(service);
   EXPECT_EQ(allocations, before);

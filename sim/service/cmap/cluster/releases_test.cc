@@ -117,7 +117,7 @@ TEST(Versions, PingTimesFollowTheTokenOfTheSameReload) {
   std::vector<std::string> changed = ServiceOfPlan("3.1.10.24", reload).changed;
   std::erase_if(changed, [](const auto& key) { return !key.starts_with("runtime.config."); });
   EXPECT_EQ(changed.at(3), kPingTimeout) << "among the other keys, in their order";
-  // A refused reload changes none.
+  // A refused reload leaves the key unchanged.
   EXPECT_EQ(ServiceOfPlan("3.1.10.24", ReloadWith("totem.token", "uint32:20")).Held(kPingTimeout),
             "uint32:1500");
 }

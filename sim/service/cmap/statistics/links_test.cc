@@ -43,7 +43,7 @@ TEST(LinkStatistics, AReloadAnnouncesEachKeyOfANewOrRemovedLink) {
   ASSERT_EQ(told.size(), 2U * 39);
   EXPECT_EQ(told.front(), "+stats.knet.node2.link0.enabled");
   EXPECT_EQ(told.back(), "+stats.knet.node2.link1.up_count");
-  // The recording of a daemon has the names and types.
+  // The new link must have the same keys and types as the link that was recorded from a daemon.
   std::map<std::string, std::set<std::pair<std::string, ValueType>>> fields;
   service.ForEachKey(kStatsMap, [&fields](std::string_view key, const ValueView& value) {
     if (key.starts_with("stats.knet.node"))
