@@ -31,7 +31,7 @@ std::string NameOf(const Step& step) {
 
 // Parses one line of a user as a plan. The error says what is wrong with the line.
 tl::expected<Plan, std::string> ParseLine(std::string line) {
-  // A line may be copied from a plan's list, or lack its braces.
+  // Accept a line that was copied from a plan's list with its dash, or that lacks its braces.
   if (line.starts_with("- ")) line.erase(0, line.find_first_not_of("- "));
   if (line.starts_with("op: ") || line.starts_with("fault: ")) line = "{" + line + "}";
   auto plan = ParsePlan("cmapsim: 1\nfaults:\n- " + line + "\n", "line");
@@ -293,8 +293,8 @@ void PlannedService::DeliverAnswer(const Question& question, std::string_view an
   const std::string name = CsErrorName(result);
   if (question.step != nullptr) {
     if (options_.environment != nullptr) {
-      // Report the result only if the service died. A living one has reported it itself, before its
-      // clients could act on it.
+      // Report the result only if the service died. Otherwise the service has reported the result
+      // itself, before its clients could act on the step.
       if (answer.empty()) options_.environment->OnStep(*question.step, name);
     } else if (result != static_cast<int32_t>(cmap::CsError::kOk)) {
       Say(NameOf(*question.step) + ": " + name);
@@ -313,7 +313,7 @@ void PlannedService::SendToUser(int user, const std::string& text) {
   if (found == users_.end()) return;
   const std::string line = text + "\n";
   for (size_t sent = 0; sent < line.size();) {
-    // Waits no longer than this for a user who does not read.
+    // Wait at most kPatienceMs for a user who does not read.
     pollfd writable = {user, POLLOUT, 0};
     constexpr int kPatienceMs = 1000;
     const bool can = poll(&writable, 1, kPatienceMs) > 0;
@@ -335,7 +335,7 @@ void PlannedService::ReceiveFromUser(int fd) {
   User& user = users_[fd];
   if (size > 0) user.lines.append(bytes.data(), static_cast<size_t>(size));
   if (size > 0 && (user.lines.size() <= kMaxPlanTextSize || options_.has_guest)) return;
-  // The last line may lack its end.
+  // At the end of the input, complete a last line that lacks its newline.
   if (size == 0 && !user.lines.empty() && !user.lines.ends_with('\n')) {
     return user.lines.push_back('\n');
   }

@@ -68,7 +68,7 @@ class RingChannel final : public Channel {
     if (sem_trywait(requests_.semaphore()) != 0) return Received::kNothing;
     const auto chunk = requests_.ring().Peek();
     if (!chunk) return Received::kNonsense;
-    if (chunk->empty()) return Received::kNothing;  // libqb never gets past it either
+    if (chunk->empty()) return Received::kNothing;  // as in libqb, it blocks all later chunks
     message.assign(wire::ReadChunk(requests_.ring(), *chunk));
     requests_.ring().Reclaim();
     return Received::kMessage;

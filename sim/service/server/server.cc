@@ -42,7 +42,8 @@ void RunInRealTime() {
 // pay for new pages, which took a twentieth of a sweep in a profile.
 void ReserveHeap() {
   constexpr size_t kCapacity =
-      96 << 10;  // less than what malloc maps apart, or gives back to Linux
+      // Stay below the sizes at which malloc uses mmap, or returns memory to Linux.
+      96 << 10;
   void* volatile scratch = std::malloc(kCapacity);
   std::free(scratch);
 }
@@ -146,8 +147,8 @@ void Server::Run() {
   std::array<epoll_event, 64> events;
   begun_ns_ = stats_ns_ = RealNow();
   if (options_.has_guest) stats_ns_ -= stats_ns_ % cmap::kStatsPeriod;
-  // Without steps only clients change keys. So report the keys when the first client leaves, which
-  // mostly is the only one. Asking for them later would cost a world five process switches.
+  // Without steps, only clients change keys. So report the keys when the first (usually the only)
+  // client disconnects. Asking for them later would cost a world five process switches.
   const bool tells_keys =
       options_.tells_last_keys && !options_.has_guest && options_.plan->steps.empty();
   // Fills the cache before a snapshot is taken, for all runs that change no key.
@@ -160,7 +161,7 @@ void Server::Run() {
     now_ns_ = RealNow();
     TakeNewFaults();
     // A plan's client gets the statistics that grow with the uptime only if the plan sets
-    // `clock.reading`. Otherwise their changes would keep the plan from ending.
+    // `clock.reading`. Otherwise their endless changes would prevent the run from ending.
     if (!options_.has_plan_client || options_.plan->clock_reading_ns.value_or(0) > 0) {
       service_.SetUptime(now_ns_ - begun_ns_);
     }
@@ -238,8 +239,8 @@ void Server::ReadSignals() {
 // Over shared memory a client sends a byte here for each request. The bytes only wake the server;
 // their number is not used.
 void Server::ReadStream(Client& client) {
-  // Like corosync, answer first and read the byte while the client wakes up. Do not if a fault may
-  // be injected: a service that dies with an unread byte gives its client another error.
+  // Like corosync, answer first and read the byte while the client wakes up. Skip this if a fault
+  // may be injected: if the service dies with an unread byte, its client gets a different error.
   if (client.channel->wakes_by_stream() && faults_.empty() && options_.environment == nullptr) {
     const cmap::ConnectionId id = client.id;
     ReadRequests(client);

@@ -82,7 +82,8 @@ std::string Server::CarryOutCommand(std::string_view command) {
       faults_.OnFaultAdded();
     }
     const auto is_connected = [](const auto& one) { return one.second->channel != nullptr; };
-    // Over sockets, libqb never wakes a client that polls the descriptor of a dead connection.
+    // Inject an immediate fault only over shared memory. Over sockets, libqb would never wake a
+    // client that polls the descriptor of a dead connection.
     if (const auto client = std::ranges::find_if(clients_, is_connected);
         first == kAtOnce && client != clients_.end() && options_.transport == Transport::kShm) {
       static_cast<void>(endpoint_.Admit(client->first));

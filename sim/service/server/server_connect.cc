@@ -187,13 +187,13 @@ int Server::Connect(Client& client, std::string& response) {
   ChannelNames names;
   auto channel = shm ? OpenRings(options, spare_, names) : OpenSocketChannel(options, names);
   if (!channel) return channel.error();
-  // The client gets the directory only now. This process may be root, so it must not create files
-  // by name in a directory that the client can change.
+  // Give the directory to the client only now. This process may be root, so it must not create
+  // files by name in a directory that the client can change.
   if (chmod(client.directory.c_str(), 0770) != 0) return errno;
   GiveTo(client.owner, AT_FDCWD, client.directory.c_str());
   client.channel = std::move(*channel);
-  // Disconnect checks whether the files have shrunk. Not so over sockets, where a correct client
-  // removes the only file when it finalizes.
+  // Record the size, so that Disconnect can check whether the files have shrunk. Do not record it
+  // over sockets, where a correct client removes the only file when it finalizes.
   if (options_.has_guest && shm) client.directory_size = SizeOfDirectory(client.directory);
   if (sync_until_ns_ != 0) client.channel->SetFlowControl(wire::kReadsNoRequests);
   client.received = {};

@@ -100,7 +100,7 @@ class SocketChannel final : public Channel {
   }
 
   Received Receive(std::string& message) override {
-    // All connections share this buffer: most messages are small, but the largest ones are not.
+    // All connections share this buffer, because it must fit the largest message, which is rare.
     static std::vector<char> buffer(4096);
     if (buffer.size() <= max_message_) buffer.resize(size_t{max_message_} + 1);
     const ssize_t size = recv(requests_.fd(), buffer.data(), buffer.size(), MSG_DONTWAIT);
@@ -148,8 +148,8 @@ class SocketChannel final : public Channel {
 
 OpenedChannel OpenSocketChannel(const ChannelOptions& options, ChannelNames& names) {
   const std::string usual = options.directory + "/qb-" + options.service;
-  // While a virtual clock stands still, a directory can get the name of a closed connection, whose
-  // sockets the client still has.
+  // Append a number if the name is in use. While a virtual clock stands still, a directory can get
+  // the name of a closed connection whose sockets the client still has open.
   std::string base = usual;
   for (int n = 2; Datagrams(0).Bind(base + "-response", {}) == EADDRINUSE; ++n)
     base = usual + std::to_string(n);
