@@ -13,11 +13,11 @@ std::string_view ReadChunk(const Ring& ring, std::string_view chunk) {
 
 std::optional<std::string_view> Inbox::Take(std::string_view datagram) {
   if (datagram.size() < kRequestHead) return std::nullopt;
-  // A negative size becomes a huge one.
+  // The cast turns a negative size into a huge one, so the whole datagram is used.
   const auto said = static_cast<size_t>(Load<int32_t>(datagram.data(), 8));
   const size_t size = std::min(datagram.size(), said);
   if (size == 0 || size > max_message_) return std::nullopt;
-  // libqb has looked at the whole header before.
+  // Copy at least the whole header, because libqb has already read it to learn the size.
   const std::string_view taken = datagram.substr(0, std::max(size, kRequestHead));
   memory_.resize(std::max(memory_.size(), taken.size()));
   CopyBytes(memory_.data(), taken);

@@ -86,7 +86,8 @@ class BrokenMessage {
   // Whether the client gets something else because of this fault. That depends on the later stages,
   // so they are decided first.
   bool ChangesWhatIsSent(int stage, const Fault& fault) {
-    if (next_ != stage + 1) return false;  // they were decided with another fault of this kind
+    // Another fault of this kind has already caused the later stages to be decided.
+    if (next_ != stage + 1) return false;
     Sent without = sent_;
     Apply(stage, fault, sent_);
     if (sent_ == without) return false;

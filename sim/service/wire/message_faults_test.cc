@@ -55,7 +55,7 @@ TEST(MessageFaults, ChangesThatReachTheClientAreAllInjected) {
   EXPECT_EQ(cut.injected, (std::set<size_t>{0, 1, 2, 3}));
   EXPECT_EQ(cut.bytes, std::string("\7\0\0\0\0\0", 6));
   EXPECT_EQ(cut.copies, 2);
-  // Garbage keeps the size.
+  // Garbage does not change the size, so the truncation still counts as injected.
   EXPECT_EQ(BreakWith({Of(kServiceEventTruncate, 20), Of(kServiceEventGarbage)}).injected,
             (std::set<size_t>{0, 1}));
 }

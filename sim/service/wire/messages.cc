@@ -73,14 +73,14 @@ Request ParseRequest(std::string_view message) {
 size_t BytesRead(std::string_view message) {
   constexpr size_t kFixedPart = 296;
   if (LoadOrZero<int32_t>(message, 0) != static_cast<int32_t>(Operation::kSet)) return kFixedPart;
-  // Longer values are refused before they are read.
+  // Limit the length, because the daemon refuses a longer value before it reads it.
   constexpr uint64_t kLongest = cmap::kMaxValueLength + 1;
   return kFixedPart + std::min(LoadOrZero<uint64_t>(message, 280), kLongest);
 }
 
 bool IsSizeRefused(int32_t size) {
-  // The daemon adds the name of its group, of one byte, and asks whether the ring could carry that
-  // (observed, 3.1.7).
+  // The daemon adds one byte for the name of its group, and checks whether the ring could carry a
+  // message of that size (observed, 3.1.7).
   constexpr uint32_t kRingCarries = 3'990'741;
   return static_cast<uint32_t>(size) + 1 > kRingCarries;
 }

@@ -100,7 +100,7 @@ class Ring {
     const uint32_t at = Index(4);
     if (data_[(at + 1) % words_] != kMagicReady) return std::nullopt;
     const uint32_t size = data_[at];
-    // No writer can make a larger chunk, and reading it would leave the ring's memory.
+    // Refuse a chunk that is larger than the ring, because reading it would overrun the memory.
     if (size_t{size} + 12 > size_t{words_} * 4) return std::nullopt;
     return std::string_view(reinterpret_cast<const char*>(&data_[at]) + 8, size);
   }
