@@ -78,8 +78,8 @@ class Aftermath {
     const Operation* const call = CallOf(history_, seen);
     if (call == nullptr || call == failed.in) return true;
     if (call->returned < failed.hit.line) return false;
-    // A failed cmap_finalize is seldom an effect of the failed call. One that has succeeded is not
-    // excluded here, because as the plan's last call it may be blamed for the service's end.
+    // Rule out a failed cmap_finalize, which is seldom an effect of the failed call. Do not rule
+    // out a successful one, because as the plan's last call it may be blamed for the service's end.
     const bool fails_to_finalize = call->step->op == Op::kFinalize && !call->Ok();
     if (fails_to_finalize && !MayBreakFinalize(failed, *call) && !GaveDeadHandle(failed))
       return false;
@@ -157,13 +157,13 @@ class Aftermath {
     const auto is_in_time = [&](const Operation& other) {
       return !other.ByOther() && (call == nullptr || other.called <= call->returned);
     };
-    // With a second fault, `in` and `after` are not checked, because no entry can list what a
-    // defect does together with each other fault.
+    // If there is a second fault, do not check `entry.in` and `entry.after`, because no entry can
+    // list what a defect does together with each other fault.
     const auto has_second_fault = [&](const Operation& other) {
       return is_in_time(other) && other.hits.faults.size() > (&other == failed.in ? 1U : 0U);
     };
     if (std::ranges::any_of(history_.operations, has_second_fault)) return true;
-    // A trace does not say which task has crashed, so `in` may name any call that is still open.
+    // A trace does not say which task has crashed, so `entry.in` may name any unfinished call.
     const auto shows = [&](const Operation& other) {
       return (&other == call ||
               (call->returned == kNotReturned && other.returned == kNotReturned)) &&
@@ -367,14 +367,14 @@ DispatchRows RowsOf(const History& history, const Operation& dispatch, const Obs
     }
     return Bit(DispatchRow::kError) | death | RowOfCode(dispatch.result) | cause.Codes();
   }
-  // If the service dies beside several tasks, the departure counts only for the death. A delay
-  // merely decides which of the threads takes an event.
+  // If the service dies while several tasks run, the departure counts only in the row "death". A
+  // delay merely decides which of the threads receives an event.
   if (departs && death != 0 && seen.situation.id() == SituationId::kSeveralTasks) {
     return death | RowOfCode("CS_ERR_LIBRARY");
   }
   if (dispatch.hits.kinds != 0) return dispatch.hits.kinds | codes;
-  // If a dispatch without a fault of its own departs, that counts for the faults before it. If it
-  // conforms, that is no evidence for them, and it counts as a usual dispatch.
+  // If a dispatch without a fault of its own departs, count it for the earlier faults. If it
+  // conforms, that is no evidence about those faults, so count it as a usual dispatch.
   const DispatchRows before = departs ? InjectedBefore(history, dispatch) : 0;
   return (before != 0 ? before : Bit(DispatchRow::kUsual)) | codes;
 }
@@ -394,8 +394,8 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
     return known.Accepts(clause, met, outcome) ||
            (known.compatible && CorosyncExpectations().Accepts(clause, met, outcome));
   };
-  // Tells whether the departure is known even without a failed call. An entry that some version has
-  // fixed does not count, because the tested build may have the fix.
+  // Tells whether the departure is known even without a failed call. An entry for a defect that
+  // some version has fixed does not count, because the tested build may have the fix.
   const auto is_known_anyway = [&](const Observation& seen) {
     const Expectation* const own = known.Find(seen.clause, seen.situation, seen.outcome);
     const bool has_fix = own != nullptr && !(own->mended.empty() && own->mended_libqb.empty());
@@ -431,9 +431,9 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
       if (aftermath.MayHaveCaused(failed, seen)) causes.push_back(&failed);
     }
     if (!causes.empty() && seen.conformity != Conformity::kDeparts) {
-      // Some observations after a failed call are dropped. Where the pages are silent, nobody has
-      // recorded what corosync does after such a call. And where the call has done harm, or a
-      // departure is known, the clause is kept only by chance.
+      // Drop an observation after a failed call if it is undocumented, because nobody has recorded
+      // what corosync does there. Drop it too if the call has done harm or a departure is known,
+      // because the clause then holds only by chance.
       if (seen.conformity == Conformity::kUndocumented || std::ranges::any_of(causes, did_harm) ||
           known.Find(seen.clause, seen.situation) != nullptr) {
         continue;
@@ -486,8 +486,8 @@ void MarkDispatchRows(const History& history, std::vector<Observation>& observat
     if (call->step->op != Op::kDispatch || !IsDispatchType(call->step->mode)) continue;
     seen.mode = call->step->mode;
     seen.rows = RowsOf(history, *call, seen);
-    // A dispatch that counts for CS_ERR_INTERRUPT may have failed to return that code. Then that
-    // code, and not its result, decides whether the errno was forged.
+    // A dispatch in the row of CS_ERR_INTERRUPT may have returned another code. So decide by
+    // CS_ERR_INTERRUPT, and not by the result, whether the errno was forged.
     constexpr std::string_view kInterrupted = "CS_ERR_INTERRUPT";
     const bool of_eintr = (seen.rows & RowOfCode(kInterrupted)) != 0;
     seen.is_forged = call->hits.IsForged(of_eintr ? kInterrupted : call->result);

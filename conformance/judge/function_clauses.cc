@@ -106,14 +106,14 @@ Nanos MostEventDelay(const Plan& plan, int64_t events_before, bool live, Nanos r
   constexpr Nanos kTick = 10 * kMillisecond;
   constexpr Nanos kMost = std::numeric_limits<Nanos>::max() / 4;
   Nanos delay_ns = 0;
-  Nanos away_ns = 0;  // in which the service may not send what is due
+  Nanos away_ns = 0;  // how long the service may be unable to send due events
   for (const Fault& fault : plan.faults) {
     if (fault.kind == FaultKind::kServiceProcessPause ||
         (live && fault.kind == FaultKind::kServiceAcceptDelay)) {
       away_ns = std::min(away_ns + std::min(fault.delay_ns, kMost), kMost);
     }
     if (MeaningOf(fault.kind) != FaultMeaning::kDelaysEvents) continue;
-    // Each notification is delayed, and also waits for the delayed ones before it.
+    // If the fault repeats, sum the delays, because each event also waits for the earlier ones.
     const bool each = fault.nth == 0 || fault.from > 0 || fault.one_in > 0;
     for (int64_t i = 0; i <= (each ? events_before : 0); ++i) {
       delay_ns = std::min(delay_ns + std::min(fault.delay_ns, kMost), kMost);

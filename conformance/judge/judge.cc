@@ -150,7 +150,7 @@ std::vector<Observation> JudgeOnce(RunState& state, History& history, std::strin
           fmt::format("line {} of the API level: {} {} {} does not follow from the lines before it",
                       lines, event.mark, event.step, event.word));
     }
-    // The judge lost track of the run, so later lines mean nothing.
+    // Stop here: the judge has lost track of the run, so it cannot judge later lines.
     if (state.derailed) return state.observations.Take();
   }
   if (!history.ending) return BlameHarnessForTrace(-1, "the trace has no ending");

@@ -156,7 +156,7 @@ void ExpectJudged(const JudgeCase& c) {
   for (const Observation& o : SeenIn(c)) {
     const std::string situation = o.situation.IsUsual() ? "" : o.situation.Id();
     seen[o.conformity].insert(std::string(o.clause) + " [" + situation + "] " + o.outcome);
-    // The detail of a failed call's harm is whole, and may be about another clause.
+    // The detail of a failed call's effect is complete by itself, and may be about another clause.
     const bool is_whole = o.situation.row().parameter == SituationParameter::kFailedCall ||
                           o.detail.find("expected") != std::string::npos ||
                           o.detail.find(o.outcome) != std::string::npos;

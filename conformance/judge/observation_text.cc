@@ -14,7 +14,7 @@ std::string DepartureText(const Observation& seen) {
 
 std::string Describe(const Observation& seen) {
   std::string text = DepartureText(seen);
-  // The detail of a written case has its situation.
+  // Do not prepend the situation for a written case, because its detail names it already.
   const bool is_written = seen.situation.id() == SituationId::kPlan ||
                           seen.situation.id() == SituationId::kDispatchCell;
   if (!seen.situation.IsUsual() && !is_written) text.insert(0, seen.situation.Sentence() + ": ");

@@ -25,7 +25,8 @@ void StepObserver::LeavesOpen(std::string_view clause, std::string_view outcome,
 
 void StepObserver::Conforms(std::string_view clause, std::string_view outcome,
                             const Situation& situation) const {
-  // A long run would otherwise need hundreds of megabytes to say the same again and again.
+  // Past this limit, record each clause only once. A long run would otherwise need hundreds of
+  // megabytes for equal observations.
   constexpr size_t kEnoughEvidence = 5'000;
   if (all_->seen_.size() >= kEnoughEvidence && !AddIfNew(clause, all_->shown_)) return;
   Add(clause, outcome, Conformity::kConforms, {}, situation);

@@ -70,7 +70,7 @@ class CallTimer {
     if (moment.fault != nullptr) return OnFault(*moment.fault);
     if (moment.kind == Kind::kOther && moment.step->op == Op::kService)
       return OnService(moment.step->action);
-    // A library may wait for the callbacks of other threads before it frees their data.
+    // For a call that frees data, count the callbacks of other threads too: it may wait for them.
     const bool frees = call_.step->op == Op::kTrackDelete || call_.step->op == Op::kFinalize;
     if (moment.operation != call_.index && !frees) return;
     if (moment.kind == Kind::kCallback || moment.kind == Kind::kHandler) ++in_callbacks_;
@@ -88,7 +88,7 @@ class CallTimer {
 
   void OnFault(const Fault& fault) {
     const FaultMeaning meaning = MeaningOf(fault.kind);
-    // The delayed thread may hold any lock.
+    // A host delay excuses any call, because the delayed thread may hold any lock.
     if (fault.kind == FaultKind::kHostDelay)
       host_until_ns_ = ExtendDeadline(host_until_ns_, fault.delay_ns);
     if (meaning == FaultMeaning::kKills) OnService(ServiceAction::kKill);
@@ -101,12 +101,12 @@ class CallTimer {
   }
 
   [[nodiscard]] bool HoldsUpService(const Fault& fault) const {
-    // A real daemon does nothing else while it delays a connection.
+    // A real daemon does nothing else while it delays a connection, so any live call is held up.
     if (fault.kind == FaultKind::kServiceAcceptDelay)
       return live_ || MakesConnection(call_.step->op);
     if (fault.kind != FaultKind::kServiceReplyDelay)
       return MeaningOf(fault.kind) == FaultMeaning::kPauses;
-    // The reply may be that of any earlier request of the connection, even of one that timed out.
+    // The delayed reply may belong to any earlier request of the connection, even a timed-out one.
     const auto is_late = [&](const Operation& other) {
       return SharesConnection(other, call_) && AsksService(other.step->op) &&
              other.called < call_.called && (other.returned > call_.called || !other.Ok());
@@ -141,7 +141,7 @@ bool MayLackReply(const History& history, const Operation& request, bool live) {
   bool tracks = false;
   for (const Operation& other : history.operations) {
     if (other.called > request.returned) break;
-    // Two requests at once over one handle can take each other's reply.
+    // Two concurrent requests over one handle can receive each other's reply.
     if (SharesConnection(other, request) && AsksService(other.step->op) &&
         other.returned > request.called) {
       return true;

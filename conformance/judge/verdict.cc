@@ -81,7 +81,8 @@ std::string_view VerdictName(Verdict verdict) {
 
 bool Excuses(const Expectation& entry, const Observation& seen) {
   if (!entry.NamesFault() || seen.situation.IsFault()) return entry.Accepts(seen.outcome);
-  // Later calls, `in` and `after` need the history, and so aftermath.h has restated those.
+  // Match only effects within the failed call. Effects on later calls, and entries with `in` or
+  // `after`, need the history, so AttributeToFailedCalls has handled them.
   return std::ranges::any_of(seen.suspects, [&entry](const FaultEffect& effect) {
     return effect.is_in_call && entry.in.empty() && entry.after.empty() &&
            entry.Accepts(effect.outcome) && entry.Covers(effect.clause, effect.fault);

@@ -74,8 +74,8 @@ class Comparison {
       in_baseline_ = EventsOf(baseline_, *step);
       in_run_ = EventsOf(run_, *step);
       CompareTracker(*step);
-      // CompareTracker skips keys whose history differs between the two runs. Their changes can
-      // still be compared one by one.
+      // CompareTracker skips keys whose history differs between the two runs. So if it has found
+      // nothing, compare the changes one by one.
       if (wrong_.size() == before) CompareChanges(*step);
     }
     return std::move(wrong_);
@@ -302,8 +302,8 @@ class Comparison {
       wrong_.push_back(
           {"event lost", NameOf(tracker) + " was never notified of " + TextOf(one, key)});
     }
-    // The baseline's history was cut short, so it may lack callbacks that this run got sooner.
-    // Additional callbacks then prove nothing.
+    // Do not report additional callbacks if the baseline's history was cut short, because the
+    // baseline may lack callbacks that this run got sooner.
     if (baseline.cut) return;
     for (const Told& one : more) {
       wrong_.push_back({"event doubled",

@@ -312,8 +312,9 @@ class RunJudging {
     CheckLeftover("mappings", "maps", 2 * CountFaultsOfCalls(faults_, {LibcCall::munmap}));
     CheckLeftover("memory", "heap_blocks", 0);
     CheckDamage();
-    // The service removes files, directories and connections, and a stopped service has not done so
-    // yet. If the service died, the client removes the files once it learns of the death.
+    // Skip the remaining checks if the service may be stopped, because it has then not yet removed
+    // files, directories and connections. If the service died, the client removes the files once it
+    // learns of the death.
     if (service_.PerhapsStopped()) return;
     const int64_t unremoved = closing + CountUnnoticedDeadConnections();
     CheckLeftover("files", "files", kFilesOfConnection * unremoved + CountUnremovableFiles());

@@ -93,7 +93,7 @@ TEST_F(CmapSearchTest, ChangesOfDifferentKeysAreNotTriedInEveryOrder) {
 }
 
 TEST_F(CmapSearchTest, EqualWorldsAreMerged) {
-  // 8 equal sets have 8! orders, and 2^8 worlds as to which of them are done.
+  // 8 equal calls of cmap_set have 8! orders, but only 2^8 subsets that can be done.
   for (int i = 0; i < 8; ++i) Add(SetOf("test.a", 1), "CS_OK");
   const Index<Operation> get = AddGet("uint8:1");
   Worlds worlds = WithAllBegun();

@@ -87,8 +87,8 @@ class HistoryJudge {
                       const Operation& operation, std::string detail,
                       const Situation& situation = {}) {
     if (line_ < from_ || clause_id.empty() || operation.ByOther()) return;
-    // The detail of a missing order or of a breakdown names the outcome already. Other details need
-    // the outcome before them.
+    // The outcome is printed before the detail, unless the detail names it already, as it does for
+    // kNoOrder and for a breakdown.
     const bool adds =
         conformity == Conformity::kDeparts && outcome != kNoOrder && !has_broken_down_;
     Observation seen = {clause_id,  situation,          std::move(outcome),
@@ -427,8 +427,8 @@ class HistoryJudge {
       if (!RequireNothingPending(dispatch)) {
         return ReportMissedEvents(id, "callbacks left waiting", dispatch, "it left some pending");
       }
-      // The dispatch has taken all events of deleted trackers, unless a fault delays or hides
-      // events.
+      // The dispatch has consumed all events of deleted trackers, so drop them, unless a fault
+      // delays or hides events.
       if (event_delay_ns_ == 0 && !dispatch.hits.HasErrno()) {
         worlds_.ForEach([&](Linearization& world) { world.DropStaleEvents(dispatch.connection); });
       }
@@ -504,7 +504,8 @@ class HistoryJudge {
     }
     if (KilledBefore(history_, dispatch, line_)) {
       history_.operations[dispatch.index].hits.Add(DispatchRow::kDeath);
-      // Beside another task's dispatch it does not matter whether a step or a fault was the cause.
+      // If another task dispatches too, the situation is kSeveralTasks, whatever killed the
+      // service.
       const bool has_rival =
           !dispatch.MayBeConfused() &&
           std::ranges::any_of(history_.operations, [&](const Operation& other) {
@@ -520,7 +521,7 @@ class HistoryJudge {
     if (!MayWait(dispatch.step->mode, dispatch.callbacks)) {
       return Departs(id, "blocked", dispatch, "this dispatch type may not block");
     }
-    // A daemon that is stopped does not send the events that it holds back, so the wait is right.
+    // A stopped daemon does not send its queued events, so the dispatch is right to wait.
     if (history_.stops && (flooded_ || event_delay_ns_ > 0)) return;
     if (dispatch.hits.HidesEvents()) return;
     const bool right = worlds_.KeepStatesIf([&](const Linearization& world) {

@@ -56,7 +56,7 @@ std::optional<bool> Linearization::JudgeByConnectionState(const Operation& opera
     c.finalized_by = operation.index;
     return operation.Ok();
   }
-  // An error about the arguments needs no service.
+  // On a dead connection no request may succeed, but the library may still reject its arguments.
   if (c.dead && AsksService(operation.step->op) && operation.Ok()) return false;
   if (!c.dead || operation.Ok()) return std::nullopt;
   constexpr std::string_view kErrors[] = {"CS_ERR_LIBRARY", "CS_ERR_BAD_HANDLE",
@@ -204,7 +204,7 @@ bool Linearization::ApplyWithUnknownResult(const Operation& operation) {
     case OpEffect::kUntracks: {
       const auto tracker = trackers_.find(operation.tracker);
       if (tracker == trackers_.end() || tracker->second.deleted_by) return false;
-      // It is unknown whether the library or the service still has the tracker.
+      // Mark the tracker as uncertain, because the library or the service may still have it.
       return !std::exchange(tracker->second.perhaps, true);
     }
     default:
@@ -240,8 +240,8 @@ bool Linearization::ChangeKeyAndNotify(const Operation& cause) {
 bool Linearization::TakeNotification(const Moment& callback, const Table<Operation>& operations) {
   const auto at = trackers_.find(callback.tracker);
   if (at == trackers_.end()) return false;
-  // Tells whether the call that ended the tracker or its connection had returned before the event
-  // could be taken.
+  // Tells whether the call that ended the tracker or its connection had returned before the
+  // dispatch could receive the event.
   const auto over = [&](Index<Operation> by) {
     return by && operations[by].returned < callback.since;
   };

@@ -50,7 +50,7 @@ class RelationFinder {
       for (const Operation* operation : open_)
         first_failed_call_.emplace(ConnectionOf(*operation), line_);
     }
-    // The fault may have hit a thread of the library, which may work for any connection.
+    // Mark all connections, because the fault may have hit a library thread that serves them.
     if (!IsErrno(fault) || history_.rest_ns == 0) return;
     for (const auto& [number, slot] : connections_) first_failed_call_.emplace(slot.holds, line_);
   }

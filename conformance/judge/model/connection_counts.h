@@ -39,7 +39,7 @@ class ConnectionCounts {
     const auto [last, is_first] = last_.try_emplace(key, now);
     const Reading before = std::exchange(last->second, now);
     if (is_first) return {};
-    // A count that was cleared while connections were open wraps around.
+    // Use a signed difference, because a count that is cleared with open connections wraps around.
     return Change{now.own - before.own, static_cast<int64_t>(now.number - before.number)};
   }
   void Forget() { last_.clear(); }

@@ -90,7 +90,7 @@ void OwnKeys::Set(const std::string& key, const std::optional<HeldValue>& value,
                   std::string_view clause, MapModel& map) {
   if (!is_calm_ || !value || !map.Find(key).value) return map.Doubt(key);
   KeyChange change = map.ApplyStep(ChangeStep(key, Value{value->type, value->bytes}, std::nullopt));
-  // corosync counts in place, so its trackers get no old value.
+  // corosync updates these counters in place, so their trackers get no old value.
   if (clause == id::cmap_keys_runtime_services) change.old_text.clear();
   clauses_[key] = clause;
   changes_.emplace_back(key, std::move(change));
@@ -100,10 +100,10 @@ std::optional<HeldValue> OwnKeys::SettingInUse(const std::string& name, const Ma
   const std::string key = std::string(kTotem) + name;
   const MapModel::Entry& given = map.Find(key);
   const std::optional<HeldValue>& before = map.Find(kInUse + name).value;
-  // The daemons of cmapsim begin with no such setting, so what was read first is the default.
+  // cmapsim's daemons start without this setting, so the first value that was read is the default.
   const std::optional<HeldValue>& normal = defaults_.try_emplace(name, before).first->second;
   if (!before || map.IsDoubtful(key)) return std::nullopt;
-  const bool is_zero = NumberOf(map, key, ValueType::kUInt32) == 0U;  // it means the default
+  const bool is_zero = NumberOf(map, key, ValueType::kUInt32) == 0U;  // 0 selects the default
   if (given.presence == MapModel::Presence::kPresent && (!is_zero || name == "token_warning")) {
     if (name != "block_unlisted_ips" && name != "cancel_token_hold_on_retransmit")
       return given.value && given.value->type == before->type ? given.value : std::nullopt;
@@ -135,7 +135,7 @@ void OwnKeys::ReactToVersion(const Step& step, const KeyChange& change, MapModel
 OwnKeys::Changes OwnKeys::React(const Step& step, const KeyChange& change, MapModel& map) {
   if (!CausesReaction(step)) return {};
   if (step.key == kForceGather) {
-    map.Doubt(*step.key);  // the daemon resets it
+    map.Doubt(*step.key);  // the daemon resets this key
     is_forced_ = is_forced_ ||
                  (step.value && StoredValueOf(*step.value) == StoredValueOf(Value::String("yes")));
   } else if (step.key == "totem.config_version") {

@@ -84,7 +84,7 @@ Candidate BestPendingEvent(const Delivery& delivery, const Connection& c, const 
   if (const auto usual = NextEventInOrder(delivery, c, cb))
     return {usual, kFitsWholly, kFullEvidence};
   Candidate best;
-  // The change for which `fit` was computed. Its events are neighbours in the queue, and share it.
+  // Cache `fit` for the change `fitted`, because the events of a change are adjacent in the queue.
   Index<MapChange> fitted;
   int fit = 0;
   for (const Index<Event> index : delivery.QueueOf(c)) {
@@ -217,8 +217,8 @@ Match MatchCallback(RunState& state, const Connection& c, const Callback& cb, Na
       IsSwapped(cb, delivery.ChangeOf(delivery.events()[best.event]))) {
     return by_event(false);
   }
-  // The search below goes through all changes. A callback that triggers itself can run 100,000
-  // times, and the first observations already show what is wrong.
+  // Stop judging after many observations, because the search below goes through all changes, and a
+  // callback that triggers itself can run 100,000 times. The first ones show what is wrong.
   constexpr size_t kEnoughSeen = 1000;
   if (state.observations.seen().size() > kEnoughSeen) state.derailed = true;
   const Match explained = ExplainedByChange(state, c, cb, claimed, nearly_fits);

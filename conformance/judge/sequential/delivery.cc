@@ -52,8 +52,8 @@ Index<MapChange> Delivery::AddChangeAndEvents(MapChange change, bool doubtful, N
     e.caused_in = caused_in;
     connection.queue_.push_back(events_.Add(e));
   }
-  // No page says in which order the trackers are told. So if a connection may be full, any of its
-  // events for this change may be held back.
+  // No page says in which order the trackers are notified. So if a connection may be full, any of
+  // its events for this change may be held back.
   for (Index<Event> i = first; i < events_.next(); i = i.Next()) {
     events_[i].held_back = TrackerOf(events_[i]).connection->flooded_;
   }
@@ -136,7 +136,8 @@ void Delivery::DropStaleEventsBefore(Connection& c, Index<MapChange> change, Nan
     Event& e = events_[index];
     if (e.state != Event::State::kStale) return false;
     if (e.change >= change || e.held_back || e.due_ns > now_ns) {
-      // An older stale event that may not have arrived stays, but the dispatch may have taken it.
+      // An older stale event that may not have arrived stays queued, but becomes optional, because
+      // the dispatch may have consumed it.
       e.optional = e.optional || e.change < change;
       c.may_have_stale_events_ = true;
       return false;

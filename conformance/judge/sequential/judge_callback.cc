@@ -193,7 +193,7 @@ void JudgeEvent(RunState& state, const Call& call, const Callback& cb, const Mat
   CreditTracking(state, call, t, change);
   JudgeArgument(call, id::cmap_track_add_callback_cmap_handle, "another handle",
                 call.connection->name, cb.handle);
-  // A call that failed has returned no handle.
+  // Skip the track handle if cmap_track_add failed, because it then returned none.
   if (!t.name.empty()) {
     JudgeArgument(call, id::cmap_track_add_callback_cmap_track_handle, "another handle", t.name,
                   cb.track);
@@ -242,7 +242,7 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
     return;
   }
   if (call.connection != nullptr && RepeatsLastCallback(state, *call.connection, cb)) {
-    // Each repetition costs a look at all pending events, which is too much in a long run.
+    // Stop judging a long run here, because each repeated callback scans all pending events.
     constexpr size_t kLongRun = 5'000;
     if (state.observations.seen().size() > kLongRun) state.derailed = true;
     // The repeated callback is not counted. Otherwise the call would also be blamed for the number

@@ -48,12 +48,13 @@ void JudgeInvalidHandle(RunState& state, const Call& call) {
   const Situation told = call.handle_of_finalized ? InFunction(call.step->op) : situation;
   if (!call.Ok()) {
     call.Conforms(id, "an error", told);
-    // Corosync takes this handle for that of a connection, which a fault may have broken.
+    // Record nothing after a fault: corosync treats this handle as that of a real connection, which
+    // the fault may have broken.
     if (situation == SituationId::kUncheckedHandle && state.injected) return;
     return call.Records(id::undocumented_invalid_handle, call.result, {situation, row.function});
   }
   call.Departs(id, "CS_OK", "expected an error for " + Situation(situation).Sentence(), told);
-  // It is unknown which connection the call acted on.
+  // Stop judging, because it is unknown which connection the call acted on.
   state.derailed = true;
 }
 
@@ -70,10 +71,10 @@ bool JudgedWithoutService(RunState& state, const Call& call) {
     call.Conforms(row.returns, "an error", SituationId::kServiceGone);
     return true;
   }
-  // A library needs no service to refuse a name.
+  // A library can refuse a long name without the service, so judge that result as usual.
   const std::optional<std::string>& key = call.step->key;
   if (call.result == "CS_ERR_NAME_TOO_LONG" && key && !KeyLengthFits(*key)) return false;
-  // The service died during the call, and may have sent its reply before.
+  // The service may have replied before it died during the call, so judge such a result as usual.
   if (!call.surely_dead && (call.Ok() || IsServiceReply(call.result))) return false;
   call.Departs(
       row.dead, call.result,

@@ -158,8 +158,8 @@ void JudgePoll(RunState& state, const Call& call) {
     return call.DepartsWith(id::cmap_fd_get_poll, "no descriptor", "poll says POLLNVAL");
   }
   const bool ready = IsReady(call.Output("ready"));
-  // Nothing is judged if a signal has ended the poll. Nor does the descriptor promise anything once
-  // a system call of its connection has failed.
+  // Judge nothing if a signal has ended the poll. The descriptor also promises nothing once a
+  // system call of its connection has failed.
   if (call.Output("ready") == "failed" || (c.had_failed_call && (ready || c.epoch == kNone)))
     return;
   if (call.surely_dead && !ready) return ReportPollMissedDeath(state, call);

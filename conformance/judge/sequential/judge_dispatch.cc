@@ -169,13 +169,13 @@ void JudgeInvalidMode(const Call& call) {
 
 void JudgeByMode(RunState& state, const Call& call) {
   const int32_t mode = call.step->mode;
-  // The dispatch counts in the row "deleted trackers" of the table if such events were pending,
+  // Count the dispatch in the row "deleted trackers" if events of deleted trackers were pending,
   // even if the situation of its observation does not mention them.
   if (call.at_begin.sure_stale_events > 0) call.hits().Add(DispatchRow::kDeletedTrackers);
-  // A library may sleep before it repeats a call that has failed.
+  // Allow a second after an error, because a library may sleep before it repeats the failed call.
   const Nanos excused_ns =
       call.hits().HostDelay() + (call.hits().Has(DispatchRow::kError) ? kSecond : 0);
-  // It may also wait for a lock of another thread that a fault holds up.
+  // The library may also wait for a lock held by another thread that a fault delays.
   if (call.waited_ns > excused_ns && !MayWait(mode, /*callbacks=*/0) &&
       !state.delivery.IsHeldUpAfter(call.begun_ns)) {
     return call.DepartsWith(

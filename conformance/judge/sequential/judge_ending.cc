@@ -17,7 +17,7 @@ bool GetsIntoEmptyBuffer(const Step& step) { return step.op == Op::kGet && step.
 // libcmap copies the whole value into an empty buffer. Our own buffer ends at a guard page, but a
 // driver's lies in its heap, whose layout then decides how the driver ends.
 bool MayDamageDriversHeap(RunState& state, const Step& step) {
-  constexpr size_t kSmallestBlock = 16;  // that an allocator gives out
+  constexpr size_t kSmallestBlock = 16;  // the smallest block that an allocator returns
   if (!state.options.is_driver || !GetsIntoEmptyBuffer(step) || !step.key) return false;
   if (state.map.IsDoubtful(*step.key)) return true;
   const MapModel::Entry& entry = state.map.Find(*step.key);

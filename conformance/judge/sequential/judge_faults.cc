@@ -13,7 +13,7 @@ void FollowLoss(RunState& state, Call& call, Excuse excuse) {
   if (!closed && !call.hits().Has(FaultMeaning::kRestarts)) return;
   if (!AsksService(call.step->op)) return;
   const bool recovered = call.result != kLibraryError && excuse == Excuse::kNone;
-  // After a failed system call, the answer may be a stale reply.
+  // After a failed system call the reply may be stale, so it does not prove that the service is up.
   const bool had_failed_call = call.connection != nullptr && call.connection->had_failed_call;
   if (recovered && !closed && !had_failed_call) state.service.NoteAnswer();
   call.surely_dead = !recovered || state.service.SurelyDead();
@@ -34,7 +34,7 @@ void AssumeEffect(RunState& state, const Call& call) {
   if (!ChangesKey(step.op) || LacksArgument(step) || !call.connection->modelled) return;
   if (state.service.SurelyDead() || HasToFail(state.map.RefusalOf(step))) return;
   if (state.assumed.Choose(2) == 0) return;
-  // A stopped service makes the change when it goes on.
+  // A stopped service makes the change only when it continues, so mark the key as doubtful.
   if (state.service.PerhapsStopped()) state.map.Doubt(*step.key);
   state.Change(step, call.outputs->at_ns);
 }
@@ -60,7 +60,7 @@ bool JudgedByFault(RunState& state, Call& call) {
     call.surely_dead = true;
   }
   if (excuse == Excuse::kNone) return false;
-  // No fault excuses a second callback.
+  // No fault excuses a second callback in a dispatch ONE_NONBLOCKING.
   if (op == Op::kDispatch && call.step->mode == kDispatchOneNonblocking && call.callbacks > 1) {
     return false;
   }

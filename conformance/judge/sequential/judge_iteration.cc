@@ -105,7 +105,7 @@ void JudgeKey(const RunState& state, const Call& call, Iterator& iterator) {
 
 // Judges the cmap_get that the step has made of its key. The model need not know that key.
 void JudgeListedKey(RunState& state, const Call& call) {
-  // An iterator may return a key that has gone since it began.
+  // Judge only if nothing has changed, because an iterator may return a key that is gone by now.
   const Iterator* const iterator = state.iterators.FindByStep(*call.step, call.connection);
   if (iterator == nullptr || iterator->tree_changed ||
       iterator->connections != state.ConnectionsSoFar())
@@ -122,7 +122,7 @@ void JudgeListedKey(RunState& state, const Call& call) {
         fmt::format("expected CS_OK for {}, which the iteration has returned", key));
   }
   const std::string_view type = call.Output("get_type");
-  // corosync lists the texts of its statistics without their lengths.
+  // Do not compare the length of a string statistic, because corosync's iterator omits it.
   const bool is_text_statistic =
       !call.connection->modelled && type == ValueTypeName(ValueType::kString);
   if ((call.step->null_type || call.Output("type") == type) &&
@@ -228,7 +228,7 @@ void DoubtIteration(RunState& state, const Call& call) {
   Iterator* const iterator = state.iterators.FindByStep(*call.step, call.connection);
   if (iterator == nullptr || call.step->op == Op::kIterInit) return;
   ++iterator->lost_steps;
-  // The service may hold any key for an iterator whose place is unknown.
+  // The iterator's position is unknown now, so the service may hold any key not yet returned.
   for (const std::string& key : KeysNotYetReturned(state.map, *iterator))
     state.iterators.NoteHeldKey(key);
   if (call.step->op == Op::kIterFinalize) iterator->uncertain = true;

@@ -109,7 +109,7 @@ void NoteMemory(RunState& state, const History& history, const Call& sleep) {
     held += c.finalized ? 0 : 1 + std::ssize(state.delivery.QueueOf(c));
   for (const Operation& call : history.operations) {
     if (call.called > sleep.serial) break;
-    // corosync's library keeps a refused tracker until cmap_finalize.
+    // Count a refused tracker as held, because corosync's library frees it only in cmap_finalize.
     const Op op = call.step->op;
     if (call.Ok() ? op == Op::kIterInit : op == Op::kTrackAdd) ++held;
     if (call.Ok() && op == Op::kIterFinalize) --held;

@@ -212,8 +212,7 @@ void JudgeTypedGet(const Call& call, const MapModel::Entry& entry) {
     const ScopedPart about(call, part);
     return call.Expects(id::cmap_get_shortcuts_other_type, "CS_ERR_INVALID_PARAM", call.result);
   }
-  // The trace does not show whether the shortcut that set the value or the one that got it was
-  // wrong.
+  // Blame both the setter and the getter, because the trace does not show which one was wrong.
   const auto blame = [&](std::string_view outcome, const std::string& detail) {
     call.Departs(own, outcome, detail);
     if (!setter.empty()) call.Departs(setter, outcome, detail);
@@ -239,7 +238,8 @@ void JudgeTypedGet(const Call& call, const MapModel::Entry& entry) {
 void LearnKey(RunState& state, const Call& call) {
   const std::string& key = *call.step->key;
   if (!state.own_keys.IsSteady(key)) return;
-  // corosync may create a key below runtime. later, but only clients create those of the blackbox.
+  // Do not record a key below "runtime." as absent, because corosync may create it later. The keys
+  // of the blackbox are an exception: only clients create them.
   const bool may_appear = key.starts_with("runtime.") && !key.starts_with("runtime.blackbox.");
   if (call.result == "CS_ERR_NOT_EXIST" && state.map.IsServiceKey(key) && !state.injected &&
       !may_appear) {
@@ -325,8 +325,8 @@ void JudgeGet(RunState& state, const Call& call) {
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
   JudgeStrayWrites(call);
   const bool lacks_output = step.null_output || (step.buffer_size && step.null_value_len);
-  // A NULL output shows nothing if the library has nothing to write. That is so if the service is
-  // dead, and may be so after a fault, when the key can be missing.
+  // Do not judge a NULL output if the library may have nothing to write to it: if the service is
+  // dead, or after a fault, when the key can be missing.
   if (lacks_output && (call.surely_dead || state.injected)) return;
   if (step.null_output) {
     return call.Records(id::undocumented_null_output, call.result, SituationId::kTypedGetters);

@@ -45,7 +45,7 @@ void RecordChanges(const History& history, std::vector<Observation>& observation
   int32_t last_call = -1;
   for (const Moment& moment : history.moments) {
     if (moment.fault != nullptr && KeepsFromRestoring(*moment.fault)) break;
-    // Descriptors that libqb loses after a failed call are judged as leftovers.
+    // Ignore descriptors after a failed call: those that libqb leaks are judged as leftovers.
     if (moment.fault != nullptr && IsErrno(*moment.fault))
       recorded.insert(id::undocumented_process_descriptors);
     if (moment.kind != Moment::Kind::kReturn && moment.kind != Moment::Kind::kCallback) continue;
@@ -72,7 +72,7 @@ void RecordSignalInWait(const History& history, std::vector<Observation>& observ
     const Step* call;
   };
   std::set<int32_t> handled;
-  std::map<int32_t, Sent> pending;  // by signal
+  std::map<int32_t, Sent> pending;  // by signal number
   std::vector<const Step*> calls;   // that are open
   const Step* in_time = nullptr;
   for (const Moment& moment : history.moments) {
@@ -96,7 +96,7 @@ void RecordSignalInWait(const History& history, std::vector<Observation>& observ
     }
     if (moment.kind != Kind::kOther || step.op != Op::kSignal) continue;
     if (step.signal == SIGSTOP) break;
-    // A library may block SIGPIPE to protect the program from its own writes.
+    // Ignore SIGPIPE, because a library may block it so that its own writes do no harm.
     if (handled.contains(step.signal) && step.signal != SIGPIPE && !calls.empty() &&
         IsLibraryCall(calls.back()->op)) {
       pending.try_emplace(step.signal, Sent{moment.event->at_ns, calls.back()});

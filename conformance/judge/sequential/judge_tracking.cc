@@ -92,8 +92,8 @@ std::string_view UndocumentedClauseOf(const Call& call) {
   if (step.null_output) return id::undocumented_null_output;
   if (step.key && step.key->size() > kLongestKey) return id::undocumented_track_add_long_key;
   if (AsksForPartOfPrefix(call)) {
-    // The page says that modifications under a prefix cannot be tracked. It leaves other masks
-    // open.
+    // The page says that modifications under a prefix cannot be tracked, but says nothing about the
+    // other masks, so those are undocumented.
     return step.track == (kTrackModify | kTrackPrefix) ? ""
                                                        : id::undocumented_track_add_stats_prefix;
   }

@@ -143,8 +143,8 @@ void LostEvents::Judge() {
   for (const auto& [event, passings] : passed_by_) {
     const Event& e = delivery_.events()[event];
     Passing& first = passings_[passings.front()];
-    // Skip an event that is optional, or that a dispatch which returned early explains. After a
-    // failed system call the second excuse does not hold, because an expectation may accept late
+    // Skip an event that is optional, or that an early return of a dispatch explains. After a
+    // failed system call an early return is no excuse, because an expectation may accept late
     // events there, but no lost ones.
     if (e.optional || (!first.connection->had_failed_call && IsExplainedByEarlyReturn(passings)))
       continue;

@@ -63,8 +63,8 @@ Index<MapChange> RunState::Change(const Step& step, Nanos now_ns) {
   MapChange change{map.ApplyStep(step), key, step.id};
   map.NoteCause(step);
   if (!change.unchanged && !(change.certain && change.event == kTrackModify)) {
-    // The service keeps a deleted key while an iterator stands on it, and for ever if the iterator
-    // lost its place. So it is unknown whether the key exists.
+    // The service retains a deleted key while an iterator is positioned on it, and for ever if the
+    // iterator lost its position. So it is unknown whether the key exists.
     if (change.event == kTrackDelete ? iterators.MayOutliveDeletion(key)
                                      : iterators.MayDropNewKey(key)) {
       map.Doubt(key);

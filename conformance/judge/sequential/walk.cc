@@ -214,8 +214,8 @@ void SequentialJudge::NoteDelays(const Call& call, Nanos now_ns) const {
 
 void SequentialJudge::JudgeReturn(Call& call) {
   if (call.handle_unknown) {
-    // A failed cmap_initialize left an unknown handle in the slot. If the call succeeded with it,
-    // it may have acted on another connection.
+    // A failed cmap_initialize left an unknown handle in the slot. If this call succeeded with that
+    // handle, stop judging, because it may have acted on another connection.
     if (call.Ok()) state_.derailed = true;
     return;
   }
@@ -273,7 +273,7 @@ void SequentialJudge::OnFault(const Moment& moment) {
   const FaultMeaning meaning = MeaningOf(fault.kind);
   const Nanos now_ns = moment.event->at_ns;
   if (meaning == FaultMeaning::kKills || meaning == FaultMeaning::kRestarts) {
-    // The service has carried out the steps of others before it died.
+    // Apply the other clients' steps first, because the service carried them out before it died.
     if (Call* const call = state_.Running()) {
       for (const Operation* other : std::exchange(call->others, {})) ApplyOtherStep(*other);
     }
@@ -325,7 +325,7 @@ void SequentialJudge::OnReturn() {
   for (const Operation* other : call.others) {
     const Step& step = *other->step;
     if (step.op == Op::kService && step.action == ServiceAction::kKill) call.died = true;
-    // After a stop, the service may answer pending requests in any order.
+    // Mark the key as doubtful: after a stop, the service may answer pending requests in any order.
     if (call.perhaps_stopped && step.key && step.key == call.step->key) state_.map.Doubt(*step.key);
   }
   NoteDelays(call, call.outputs->at_ns);
@@ -344,8 +344,8 @@ void SequentialJudge::OnReturn() {
   } else if (call.step->op == Op::kInitialize || call.step->op == Op::kInitializeMap) {
     state_.unknown_handles.insert(call.step->connection);
   }
-  // In a live run the order is unknown: a tracker that this call added may have been told of the
-  // changes that others made meanwhile, or not.
+  // In a live run the order is unknown, so a tracker that this call added is uncertain while the
+  // concurrent changes of other clients are applied.
   const bool unsure = state_.options.live && next < state_.trackers.next() &&
                       state_.trackers[next].state == Tracker::State::kLive;
   if (unsure) state_.trackers[next].state = Tracker::State::kUncertain;
@@ -393,7 +393,7 @@ void SequentialJudge::OnOther(const Operation& operation) {
   if (operation.step->op == Op::kSignal) return;
   Call* const call = state_.Running();
   if (call == nullptr || !AsksService(call->step->op)) return ApplyOtherStep(operation);
-  // The service carried out the client's request first, so the call is judged first.
+  // Defer the step until the call is judged, because the service handled the call's request first.
   call->others.push_back(&operation);
 }
 
