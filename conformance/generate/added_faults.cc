@@ -80,7 +80,7 @@ std::vector<Step> WithRetry(const Step& step, bool iterates) {
     spare.on_callback.clear();
     return {spare, TrackDelete(spare.tracker, step.connection), step};
   }
-  // A second deletion under an iterator crashes corosync 3.1.7.
+  // Do not repeat a deletion under an iterator, because that crashes corosync 3.1.7.
   const bool repeats = SendsRequest(step.op) && !(step.op == Op::kDelete && iterates);
   std::vector<Step> steps = {step};
   if (ChangesKey(step.op) && step.key) {
@@ -169,7 +169,7 @@ void AddFaults(suite::Script& script, Plan& plan, bool anywhere) {
   const size_t first_fault = plan.faults.size();
   std::optional<Rehearsal> before;
   for (const AimedFault& aim : aims) {
-    // Each fault changes the calls after it, so each needs a rehearsal of its own.
+    // Rehearse again for each step that gets a fault, because a fault changes the later calls.
     if (&aim == aims.data() || (&aim - 1)->step != aim.step) {
       before = RehearseSteps(plan, aim.step, script.options());
     }

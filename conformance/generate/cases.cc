@@ -89,9 +89,9 @@ std::vector<int64_t> SpreadCases(int64_t total, size_t properties) {
 std::vector<int64_t> SpreadCases(int64_t total, const std::vector<const Property*>& properties) {
   std::vector<int64_t> counts = SpreadCases(total, properties.size());
   const auto n = std::ssize(properties);
-  // Most properties with a fixed table come last, and would never get a case of the remainder. So
-  // their share is rounded to the nearest number, unless the check has fewer than two cases for
-  // each property.
+  // Round the share of a property with a fixed table to the nearest number, because most of them
+  // come last and would never get a case of the remainder. Do not round if the check has fewer than
+  // two cases for each property.
   const int64_t rounded = n == 0 || total < 2 * n ? 0 : (2 * total + n) / (2 * n);
   std::vector<size_t> generated;
   for (size_t i = 0; i < properties.size(); ++i) {

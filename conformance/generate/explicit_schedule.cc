@@ -10,7 +10,7 @@ Plan ExplicitSchedule(Plan plan, std::string_view trace) {
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
     if (line.mark != '|' || line.Word(0) != "switch") continue;
-    // Skip the change of turn after a wait: it happens again without the schedule.
+    // Skip a task switch that follows a wait, because it happens without the schedule too.
     const int64_t at = NumberIn(line.rest, "at").value_or(-1);
     if (at < 1) continue;
     const auto to = static_cast<int32_t>(NumberIn(line.rest, "to").value_or(-1));

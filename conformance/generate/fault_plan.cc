@@ -27,7 +27,8 @@ const std::vector<Topic>& Topics() {
   static const std::vector<Topic> topics = [] {
     std::map<std::string_view, Topic> by_word;
     for (const Property& property : AllProperties()) {
-      if (property.table > 0) continue;  // its plans are long, and seldom come to their end
+      // Skip properties with a fixed table, because their plans are long and seldom finish.
+      if (property.table > 0) continue;
       by_word[std::string_view(property.name).substr(0, property.name.find('/'))].push_back(
           &property);
     }

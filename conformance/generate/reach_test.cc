@@ -84,7 +84,7 @@ TEST_P(Reach, EveryExercisedClauseIsNamedByAProperty) {
   std::map<std::string_view, std::string> unnamed;
   for (size_t i = 0; i < reached_->size(); ++i) {
     for (const std::string_view clause : (*reached_)[i].clauses) {
-      // Any fault may give its error code. Those clauses have plans of their own.
+      // Skip the clauses of error codes: any fault may reach them, and they have their own plans.
       if (clause.find(".errors.") != clause.npos) continue;
       if (!named.contains(clause)) unnamed.emplace(clause, AllProperties()[i].name);
     }

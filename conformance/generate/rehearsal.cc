@@ -42,7 +42,7 @@ Nanos LongestWait(const RehearseFn& rehearse, const std::function<Plan(Nanos)>& 
     return ran ? std::optional(ran->Calls()) : std::nullopt;
   };
   const auto without = calls_of(1);
-  // The short wait comes first, because the long one is too much for a library that wakes often.
+  // Try the short wait first, because the long one costs too much if the library wakes often.
   for (const Nanos wait_ns : {kSecond, 600 * kSecond}) {
     const auto with = without ? calls_of(wait_ns) : std::nullopt;
     if (!with) break;
@@ -73,7 +73,7 @@ bool MemoryGrew(std::string_view trace) {
 
 void ShortenSteps(std::vector<Step>& steps, const WaitLimits& limits) {
   for (Step& step : steps) {
-    // A request may wait for a step of the service.
+    // A request may be waiting for the service to continue, so its limit applies to that step too.
     const Nanos most_ns = step.op == Op::kService && step.action == ServiceAction::kContinue
                               ? std::min(limits.request_ns, limits.dispatch_ns)
                               : limits.dispatch_ns;

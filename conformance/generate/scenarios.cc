@@ -58,7 +58,8 @@ void ShowEffects(Script& s, int32_t connections) {
 
 void NothingPending(Script& s) {
   s.TrackAll();
-  if (s.mode() == kDispatchOne) PeerSets(s, "test.late", kLater);  // or it waits for ever
+  // Send a late event, or else a dispatch ONE waits for ever.
+  if (s.mode() == kDispatchOne) PeerSets(s, "test.late", kLater);
   DispatchIt(s);
 }
 

@@ -68,7 +68,8 @@ Value Script::AnyValue(uint32_t sizes) {
 
 Nanos Script::AnyDelay(Nanos longest) {
   const uint32_t choice = Below(kDelayCount);
-  // In a world, each long delay costs the seconds in which the daemon's timers still run.
+  // Live runs use short delays. In a world only delays of a day or more stay long, because each
+  // long delay costs the seconds in which the daemon's timers still run.
   const bool short_one = live() && !(options_.in_world && kDelays[choice] >= kDay);
   return std::min((short_one ? kLiveDelays : kDelays)[choice], longest);
 }
@@ -165,7 +166,7 @@ Step Script::StepFor(const Change& change, int32_t connection) {
 }
 
 Step Script::AnyChange(const ChangeBounds& bounds) {
-  // Braces fix the order of the random numbers.
+  // Braces fix the order of evaluation, and so the order in which the random numbers are drawn.
   const Change change = {Below(bounds.keys), Below(bounds.kinds), Below(kTypeCount),
                          Below(bounds.sizes)};
   const bool peer = bounds.by ? bounds.by == Actor::kPeer : !OneIn(2);
@@ -202,8 +203,8 @@ void Script::ConnectForDispatch() {
 }
 
 void Script::PrepareEnding() {
-  // In live runs a kill costs a daemon, and an endless wait lasts until its time limit. So one is
-  // left out there, and the other is rare.
+  // Live runs never end the dispatch by a kill, which costs a daemon. An endless wait is rare,
+  // because in a live run it lasts until its time limit.
   const uint32_t choice = Below(8);
   if (choice == 0) return;
   ending_ = choice < 3 && !live() ? Ending::kKill : Ending::kFinalizeInCallback;

@@ -37,7 +37,7 @@ TEST(Suites, PropertiesHaveUniqueNamesClausesAndASentence) {
 TEST(Suites, EveryPlanSurvivesItsText) {
   for (const Property& property : AllProperties()) {
     for (const GenerateOptions& options : {kSimulated, kLive}) {
-      // A long case only repeats the steps of the first one.
+      // Test one case of a long property, because its later cases only repeat the same steps.
       const int count = property.name.starts_with("long/") ? 1 : 10;
       for (const Plan& plan : PlansOf(property, options, count)) {
         const auto again = ParsePlan(FormatPlan(plan), "p.yaml");
@@ -84,7 +84,7 @@ TEST(Suites, LivePlansKeepToWhatARealDaemonCanDoQuickly) {
         if (step->by == Actor::kPeer) ++changes;
         EXPECT_LE(changes, 256u) << property.name;
       }
-      // The longest list of later changes has 29, of up to 3 ms each.
+      // The longest list of delayed changes has 29 changes, each delayed by up to 3 ms.
       EXPECT_LE(waited, 90 * kMillisecond) << property.name;
     }
   }

@@ -138,7 +138,7 @@ class Injections {
     }
     for (const FaultKind late : {FaultKind::kServiceReplyDelay, FaultKind::kServiceAcceptDelay}) {
       AddAtEach({.kind = late, .delay_ns = kLongDelay});
-      // A step waits only for a slow service, so only then does a signal come in its wait.
+      // Combine the signal with a delay, because the step waits only if the service is slow.
       AddSignals([&](Step handler) {
         AddAtEach({.kind = late, .delay_ns = 10 * kMillisecond},
                   {std::move(handler), EmptySignal(5 * kMillisecond)});
@@ -188,8 +188,8 @@ std::vector<Injection> InjectionsOf(const SmallPlan& small, const GenerateOption
   // written, and that case shows what went wrong.
   const auto before = RehearseSteps(small.plan, small.step, options);
   if (!before || !before->finished) return {};
-  // Delays are also injected into other threads, whose calls end only when they are joined. So the
-  // whole plan is rehearsed for them.
+  // For delays, rehearse the whole plan: delays are also injected into other threads, whose calls
+  // end only when the threads are joined.
   const size_t last =
       small.coverage == Coverage::kDelays ? small.plan.steps.size() : small.step + 1;
   const auto after = RehearseSteps(small.plan, last, options);

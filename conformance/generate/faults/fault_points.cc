@@ -57,7 +57,7 @@ class Chooser {
     // The last occurrence is preferred, because the step waits there, or has just waited.
     const int64_t any = s_.OneIn(4) ? count - 1 : s_.Below(static_cast<size_t>(count));
     fault.nth = before + 1 + (aim_.at_first ? 0 : any);
-    // If the plan has this fault at that occurrence already, the new one hits the retry.
+    // If the plan already has this fault at that occurrence, move the new fault to the retry.
     const auto is_there = [&](const Fault& other) {
       return other.kind == fault.kind && other.call == fault.call && other.nth == fault.nth;
     };
@@ -71,8 +71,8 @@ class Chooser {
       return;
     }
     if (fault.kind == FaultKind::kHostErrno && fault.call == C::kCount) {
-      // For EINTR a receive comes first, because libraries repeat an interrupted wait, and so only
-      // a receive passes that errno on to the caller.
+      // For EINTR, prefer a receive, because libraries repeat an interrupted wait, and so only a
+      // receive passes that errno on to the caller.
       std::vector<C> calls = fault.number == EINTR ? CallsMadeAmong({kReceives, kWaits})
                                                    : CallsMadeAmong({kWaits, kReceives});
       if (calls.empty()) return;
@@ -93,7 +93,7 @@ class Chooser {
       chosen_.signal_after_ns = std::max<Nanos>(part_ns / 16 * s_.Between(1, 15), 1);
       return;
     }
-    // A request waits only if the service is slow, so the reply is delayed for the signal.
+    // Delay the reply, so that the request is still waiting when the signal comes.
     if (SendsRequest(step_.op) && MayAdd(FaultKind::kServiceReplyDelay) && s_.OneIn(2)) {
       Add({.kind = FaultKind::kServiceReplyDelay, .delay_ns = 10 * kMillisecond});
       chosen_.signal_after_ns = 5 * kMillisecond;
@@ -132,7 +132,7 @@ class Chooser {
     Fault fault = s_.Pick(faults);
     const bool of_host = fault.kind == FaultKind::kHostDelay;
     // Two delays are kept short in live runs: a late accept, during which a real daemon does
-    // nothing else, and a delay of the client's own call, which looks like a wait for ever.
+    // nothing else, and a delay of the client's own call, which looks like an endless wait.
     const bool is_short = s_.live() && (of_host || fault.kind == FaultKind::kServiceAcceptDelay);
     const bool is_long = !is_short && !of_host && s_.OneIn(16);
     fault.delay_ns = s_.AnyDelay(is_short ? 10 * kMillisecond : is_long ? kHour : 90 * kSecond);
@@ -153,8 +153,8 @@ class Chooser {
   // step makes no request, or if the plan's requests may fill the ring.
   bool ChooseConnectionLoss() {
     if (!MayAdd(FaultKind::kServiceConnectionClose) || MayFillRing()) return false;
-    // A real daemon is seldom killed, because its start takes long. It is never killed if the plan
-    // has first keys, because it would come back without them.
+    // Kill a real daemon only seldom, because it starts slowly. Never kill it if the plan has
+    // initial keys, because it would restart without them.
     const bool may_die = !HasOutage() && (!s_.live() || (!plan_.keys && s_.OneIn(4)));
     const uint32_t way = may_die ? s_.Below(3) : 0;
     if (way == 0) Add({.kind = FaultKind::kServiceConnectionClose});

@@ -49,9 +49,9 @@ std::vector<int> UsualErrnosOf(const InjectedCall& row, const GenerateOptions& o
   if (MayBlockDaemon(row, options)) return {EAGAIN};
   std::vector<int> errnos;
   std::ranges::copy_if(kAnyTime, std::back_inserter(errnos), [&row](int number) {
-    // EAGAIN is how sem_trywait tells its count, and nobody can recover from a wrong count.
+    // Skip EAGAIN for sem_trywait: it means a count of 0, and a wrong count is unrecoverable.
     if (row.call == LibcCall::sem_trywait && number == EAGAIN) return false;
-    // The page of writev has errnos of files too.
+    // Skip ENOSPC for sends: the manual page of writev lists it, but for files.
     return IsDocumentedErrno(row.call, number) &&
            !(row.kind == CallKind::kSends && number == ENOSPC);
   });
@@ -61,7 +61,8 @@ std::vector<int> UsualErrnosOf(const InjectedCall& row, const GenerateOptions& o
 
 std::vector<int> EveryErrnoOf(const InjectedCall& row, const GenerateOptions& options) {
   std::vector<int> errnos = UsualErrnosOf(row, options);
-  // The C library makes no system call for these, or aborts if it is denied.
+  // Add no further errnos for these calls: the C library makes no system call for them, or aborts
+  // if the system call is denied.
   const bool is_own = row.kind == CallKind::kAllocates ||
                       row.kind == CallKind::kWaitsForSemaphore || row.call == LibcCall::sem_trywait;
   if (errnos.empty() || is_own || MayBlockDaemon(row, options)) return errnos;

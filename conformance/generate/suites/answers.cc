@@ -82,7 +82,7 @@ void OnTrackedKey(Script& s) {
     s.Add(step);
     inject();
     if (!ChangesKey(step.op)) {
-      // A stale reply shows only if the value has changed.
+      // Change the value and read it again, because only then does a stale reply show.
       s.Add(ByPeer(Set(kKey, NewNumber(s))));
       s.Add(kRequest(s));
     }
@@ -120,7 +120,7 @@ void InIteration(Script& s) {
       s.Add(step);
       if (!gets_fault || step.op != kOp) return;
       inject();
-      // A first call that has succeeded must be undone.
+      // Finalize the iterator before the retry, because the first call may have succeeded.
       if (kOp == Op::kIterInit) s.Add(IterFinalize(0));
       s.Add(step);
     };

@@ -137,7 +137,7 @@ void AfterAbandonedIterator(Script& s) {
   s.Add(IterInit(kOwnSlot, "test.", kOwnSlot));
   s.AddTimes(s.Between(1, 3), IterNext(kOwnSlot, kOwnSlot));
   s.Add(Finalize(kOwnSlot));
-  // A library's own thread may close the connection, and the service needs a turn to notice it.
+  // Sleep, because a library's thread may close the connection, and the service must run to notice.
   s.Add(Sleep(kMillisecond));
   for (const std::string& key : keys) {
     s.Add(Delete(key));

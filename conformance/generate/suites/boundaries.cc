@@ -343,7 +343,7 @@ class Calls {
       script_.Add(Dispatch(kDispatchAll));
     }
     if (told) {
-      // The statistics of a connection come and go with it.
+      // Open and close a connection, so that its statistics are added and deleted.
       script_.Add(Initialize(kOtherConnection));
       script_.Add(Finalize(kOtherConnection));
       script_.Add(Dispatch(kDispatchAll));

@@ -49,8 +49,8 @@ void LargeBacklog(Script& s) {
 void LargeValues(Script& s) {
   WriteBacklog(s, {.rounds = 5, .events = 20, .rarely = 80, .large = true});
   if (!s.live() || s.mode() == kDispatchBlocking) return;
-  // A daemon holds back what does not fit into a socket, so ALL may leave events. They must come
-  // while the last dispatch waits.
+  // Dispatch twice more: a daemon queues the events that do not fit into a socket, so a dispatch
+  // ALL may miss some. They must arrive while the last dispatch waits.
   s.Add(Dispatch(kDispatchAll));
   s.Add(Dispatch(kDispatchBlocking));
 }

@@ -10,7 +10,7 @@ namespace {
 // A callback finalizes the connection, and may make one more call.
 void CallbackFinalizes(Script& s) {
   s.Connect(0);
-  s.Connect(1);  // the finalization must not affect it
+  s.Connect(1);  // finalizing connection 0 must not affect this one
   s.TrackAll(1);
   s.TrackAll(0);
   const size_t events = s.Repeat(1, 8, [&] {
@@ -76,7 +76,7 @@ void CallbackSets(Script& s) {
 // too few events come, the dispatch waits for ever, unless its ending comes.
 void CallbackDispatches(Script& s) {
   const int32_t nested = s.Pick(kDispatchModes);
-  // What ends a dispatch BLOCKING comes on connection 0.
+  // In live runs a nested dispatch BLOCKING uses connection 0, where its ending event arrives.
   const bool own = !s.OneIn(2) || (s.live() && nested == kDispatchBlocking);
   s.Connect(0);
   if (s.mode() == kDispatchBlocking || nested == kDispatchBlocking) s.PrepareEnding();

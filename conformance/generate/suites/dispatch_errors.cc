@@ -52,7 +52,7 @@ void Signalled(Script& s) {
   s.Add(EmptyHandler(s.plan().seed % 2 == 1));
   s.ConnectForDispatch();
   s.TrackAll();
-  // The signal comes while the callback sleeps, or when the library goes on.
+  // The signal comes while the callback sleeps, or when control returns to the library.
   if (s.OneIn(3))
     s.React(s.AnyCallback(2), {EmptySignal(), s.OneIn(2) ? Sleep(kMillisecond) : FdGet()});
   InjectIntoDispatches(s, [] { return AimedFault{.kind = DispatchRow::kSignal}; });
@@ -64,7 +64,7 @@ void InjectAnyFault(Script& s) {
   s.ConnectForDispatch();
   s.TrackAll();
   if (!s.OneIn(3)) s.React(0, {Get("test.a", 64)});
-  // The first cases have one kind each.
+  // The first three cases each use one fixed kind of fault; later cases pick kinds at random.
   constexpr DispatchRow kKinds[] = {kDelay, kError, kDeath, kSignal};
   const uint64_t number = s.plan().seed;
   InjectIntoDispatches(

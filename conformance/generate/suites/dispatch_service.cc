@@ -75,7 +75,7 @@ void StoppedAndContinued(Script& s) {
   s.Add(OfService(ServiceAction::kStop));
   const bool continued = s.live() || s.Below(6) != 0;
   const uint32_t request = s.Below(4);
-  // A request waits in slices, so a delay of days would take real time.
+  // Limit the delay if a request follows: it wakes periodically, so days would take real time.
   const Nanos longest = request != 0 ? kHour : INT64_MAX;
   if (continued) s.ServiceLater(ServiceAction::kContinue, s.AnyDelay(longest));
   if (request == 1) s.Add(Set("test.z", Small(1)));

@@ -39,7 +39,8 @@ void IterateUnchangedMap(Script& s) {
   s.Connect();
   SetAnyKeys(s);
   s.Add(IterInit(0, AnyPrefix(s)));
-  const uint32_t way = s.Below(3);  // 0: to the end; 1: any number; 2: also with NULL for outputs
+  // 0: iterate to the end; 1: any number of calls; 2: also pass NULL for outputs.
+  const uint32_t way = s.Below(3);
   const uint32_t nexts = way == 0 ? kIteratedKeys + 1 : s.Below(14);
   for (uint32_t i = 0; i < nexts; ++i) {
     Step& next = s.Add(IterNext(0));

@@ -108,7 +108,7 @@ void AddMapProperties(std::vector<Property>& out) {
       {id::cmap_initialize_map_map, id::undocumented_unknown_map}, &UnknownMap);
   add("service-gone", "either map where the service was killed and started",
       {id::cmap_initialize_map_errors_CS_ERR_LIBRARY}, &MapsServiceGone);
-  // Only simulated runs show what a connection leaves.
+  // This property does not run live, because only simulated runs show a connection's leftovers.
   add("cut-off", "either map where the service dies during the call: what that leaves",
       {id::cmap_finalize_closes}, &KilledWhileChoosingMap, /*live=*/false);
 }

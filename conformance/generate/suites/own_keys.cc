@@ -58,7 +58,8 @@ void Settings(Script& s) {
       {"knet_compression_model", Value::String("zlib")},
       {"block_unlisted_ips", Value::String("no")},
       {"cancel_token_hold_on_retransmit", Value::String("yes")}};
-  constexpr size_t kRelated = 5;  // some of the first ones are computed from the others
+  // Some of the first five settings are computed from the others.
+  constexpr size_t kRelated = 5;
   s.Connect();
   for (const auto& [name, value] : settings) {
     s.Add(Get("totem." + name, kBuffer));

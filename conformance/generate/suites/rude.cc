@@ -28,7 +28,7 @@ void CallsInCallbacks(Script& s) {
   }
   s.React(++nth, {change("other.b"), Dispatch(kDispatchOne, 1)});
   s.React(++nth, {change("test.b"), Dispatch(kDispatchOne)});
-  ++nth;  // the callback of that dispatch
+  ++nth;  // skip the callback of that nested dispatch
   s.React(++nth, {TrackDelete(own), Finalize(), Initialize(2), Get("other.b", kLongestValue + 1, 2),
                   Finalize(2)});
   for (int64_t i = 1; i < nth; ++i) {

@@ -19,7 +19,8 @@ constexpr uint32_t kStatisticsBuffer = 256;
 std::vector<std::string> ListedKeys() {
   std::vector<std::string> keys;
   for (const Statistic& statistic : Statistics()) {
-    if (statistic.group == StatisticGroup::kConnection) continue;  // names with unknown numbers
+    // Skip the statistics of connections, because their keys contain unknown numbers.
+    if (statistic.group == StatisticGroup::kConnection) continue;
     std::string key(PrefixOf(statistic.group));
     if (statistic.group == StatisticGroup::kLink) key += "1.link0.";
     keys.push_back(key.append(statistic.name));
@@ -30,7 +31,7 @@ std::vector<std::string> ListedKeys() {
 // Opens two connections and closes them singly, and reads their counts after each change.
 void CountConnections(Script& s) {
   const auto read = [&s] {
-    // The first reading lets the daemon notice a closed connection.
+    // Read kClosedConnections twice: the first request lets the daemon notice a closed connection.
     for (const std::string_view key : {kClosedConnections, kActiveConnections, kClosedConnections})
       s.Add(Get(std::string(key), kStatisticsBuffer));
   };
@@ -79,7 +80,7 @@ void ClearStatistics(Script& s) {
   for (size_t i = 0; i < names.size(); ++i) {
     const std::string_view what = names[(i + first) % names.size()];
     const std::string key = "stats.clear." + std::string(what);
-    // In a live run, connections cost more than all other steps.
+    // Close connections only where their count is cleared, because they are slow in live runs.
     const int to_close = what == "ipc" || what == "all" ? 4 : 0;
     for (int closed = 0; closed < to_close; ++closed) {
       s.Add(Initialize(1));
@@ -107,7 +108,8 @@ void TrackConnectionStatistics(Script& s) {
   s.Add(InitializeMap(kStatsMap, 1));
   s.Track(s.Pick(kPrefixes), kTrackAdd | kTrackDelete | kTrackPrefix, 0);
   s.Track(kClosedConnections, kTrackModify, 1);
-  // The wait is long enough for the judge to miss a callback. In real time it ends with the event.
+  // In real time, poll first: long enough for the judge to report a missing callback, but only
+  // until the event comes.
   const auto dispatch = [&s](int32_t connection) {
     if (s.real_time()) s.Add(Poll(kLongEnough, connection));
     s.Add(Dispatch(kDispatchAll, connection));

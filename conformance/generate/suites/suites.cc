@@ -23,19 +23,13 @@ Clauses CallbackClauses(Clauses more) {
 
 std::vector<Step> RequestsOfEachKind(int32_t connection) {
   constexpr char kKey[] = "other.request";
-  constexpr int32_t kSlot = 900;  // which no property uses
-  return {Set(kKey, Small(1), connection),
-          OnKey(Op::kInc, kKey, connection),
-          Get(kKey, 8, connection),  // or else a wrong increment would be blamed on the decrement
-          OnKey(Op::kDec, kKey, connection),
-          Get(kKey, 8, connection),
-          TrackAdd(kSlot, kKey, kTrackAll, connection),
-          TrackDelete(kSlot, connection),
-          IterInit(kSlot, kKey, connection),
-          IterNext(kSlot, connection),
-          IterFinalize(kSlot, connection),
-          Delete(kKey, connection),
-          Get(kKey, 8, connection)};
+  constexpr int32_t kSlot = 900;  // no property uses this slot
+  return {Set(kKey, Small(1), connection), OnKey(Op::kInc, kKey, connection),
+          // Read in between, or else a wrong increment would be blamed on the decrement.
+          Get(kKey, 8, connection), OnKey(Op::kDec, kKey, connection), Get(kKey, 8, connection),
+          TrackAdd(kSlot, kKey, kTrackAll, connection), TrackDelete(kSlot, connection),
+          IterInit(kSlot, kKey, connection), IterNext(kSlot, connection),
+          IterFinalize(kSlot, connection), Delete(kKey, connection), Get(kKey, 8, connection)};
 }
 
 void AddForEachMode(std::vector<Property>& out, std::string_view name, std::string_view sentence,
@@ -70,8 +64,8 @@ void AddForEachMode(std::vector<Property>& out, std::string_view name, std::stri
 const std::vector<Property>& AllProperties() {
   static const std::vector<Property> properties = [] {
     std::vector<Property> all;
-    // These come first. Later properties may cost a daemon, after which the search may leave cases
-    // out.
+    // The first properties below must stay first: later ones may crash a daemon, after which the
+    // search may skip cases.
     suite::AddPartProperties(all);
     suite::AddBoundaryProperties(all);
     suite::AddPendingSituations(all);

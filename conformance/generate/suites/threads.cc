@@ -34,7 +34,7 @@ Step AnyCallOfKinds(Script& s, uint32_t kinds, int32_t connection = 0) {
 
 // Gives the plan the keys of AnyCallOfKinds, and opens connections.
 void SetKeysAndConnect(Script& s, int32_t connections) {
-  // No client can make a key of a real daemon read-only.
+  // In live runs the key stays writable, because no client can make a daemon's key read-only.
   s.plan().keys = {{"test.a", Small(1)}, {"test.read-only", Small(7), !s.live()}};
   for (int32_t i = 0; i < connections; ++i) s.Add(Initialize(i));
 }

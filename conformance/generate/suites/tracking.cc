@@ -24,7 +24,7 @@ void Masks(Script& s) {
 void TrackedValues(Script& s) {
   s.Connect();
   s.TrackAll();
-  // With one key, most events have an old and a new value.
+  // Sometimes use only one key, so that most events have both an old and a new value.
   s.Changes(1, 12, {.keys = s.Pick({1U, kKeyCount}), .sizes = kSizeCount});
 }
 

@@ -52,7 +52,8 @@ void EveryByte(Script& s) {
   s.TrackAll();
   s.Repeat(1, 16, [&] {
     const Value value = AnyPattern(s);
-    const uint32_t plain = s.Below(3);  // 0: shortcuts only; 1: cmap_set; 2: cmap_get
+    // 0: set and get by shortcuts; 1: set by cmap_set; 2: get by cmap_get.
+    const uint32_t plain = s.Below(3);
     s.Add(plain == 1 ? Set("test.a", value) : ByShortcut(Set("test.a", value)));
     s.Add(plain == 2 ? Get("test.a", 300) : GetTyped(value.type, "test.a"));
   });

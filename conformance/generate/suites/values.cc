@@ -36,7 +36,7 @@ void GetIntoAnyBuffer(Script& s, const std::string& key, uint32_t size) {
 
 void RoundTrip(Script& s) {
   s.Connect();
-  std::map<std::string, size_t> sizes;  // in the map, which keeps the NUL of a string
+  std::map<std::string, size_t> sizes;  // the stored sizes, including the NUL of a string
   s.Repeat(1, 16, [&] {
     const std::string& key = s.AnyKey();
     Value value = s.AnyValue();
@@ -87,7 +87,7 @@ void Names(Script& s) {
     const std::string name = AnyName(s);
     const uint32_t keys = s.Below(3);
     if (keys > 0) s.Add(Set(name, Small(2 + s.NextNumber())));
-    // A name without the last character is another key.
+    // Also set the name without its last character, which must be a different key.
     if (keys > 1 && !name.empty()) s.Add(Set(name.substr(0, name.size() - 1), Small(1)));
     const Op op = s.Pick({Op::kGet, Op::kDelete, Op::kInc, Op::kDec});
     s.Add(op == Op::kGet ? Get(name, 8) : OnKey(op, name));
@@ -99,7 +99,8 @@ void Names(Script& s) {
 // NUL inside, or a value of an unknown type.
 Value ValueOfAnyLength(Script& s) {
   const uint32_t choice = s.Below(kTypeCount + 2);
-  const uint32_t zero = s.Below(4);  // 0: none; 1: at the end; others: in the middle
+  // Where the value has a NUL. 0: nowhere; 1: at the end; others: in the middle.
+  const uint32_t zero = s.Below(4);
   ValueType type = TypeOf(choice);
   if (choice >= kTypeCount) type = static_cast<ValueType>(choice == kTypeCount ? 0 : 13 + zero);
   const size_t size = type == ValueType::kString || type == ValueType::kBinary
@@ -123,7 +124,7 @@ void Lengths(Script& s) {
 // Sets values that are too long for the map, and some that are too long for the transport.
 void SetOversizedValue(Script& s) {
   const ValueType type = s.Pick({ValueType::kBinary, ValueType::kString});
-  // No size lies between Linux's default limit for a message on a socket and about a mebibyte.
+  // The sizes avoid the range between Linux's default limit for a socket message and about 1 MiB.
   const size_t size = s.Pick({100'000U, 400'000U, kMebibyte - 700, kMebibyte, kMebibyte + 1,
                               2 * kMebibyte, 5 * kMebibyte});
   s.Connect();
@@ -168,7 +169,7 @@ void Counting(Script& s) {
     const Op op = s.Pick({Op::kInc, Op::kDec});
     const uint32_t times = s.Between(1, 3);
     const uint64_t all = width == 0 ? 0 : ~uint64_t{0} >> (64 - 8 * width);
-    // From here, the last count wraps an unsigned type.
+    // With this initial value, the last increment or decrement wraps an unsigned type.
     const uint64_t wraps = op == Op::kInc ? all - (times - 1) : times - 1;
     const auto from = s.Pick<uint64_t>(
         {7, 0, all, all >> 1, (all >> 1) + 1, 1, all - 1, 255, 256, 65535, wraps, wraps, wraps});
@@ -200,7 +201,8 @@ void ReadOnly(Script& s) {
                               Op::kDec, Op::kGet}),
                       key);
     Value value = s.AnyValue(4);
-    const uint32_t way = s.Below(12);  // 0: NULL as the value; 1 to 3: as the key; from 6: shortcut
+    // 0: the value is NULL; 1 to 3: the key is NULL; from 6 on: call the shortcut.
+    const uint32_t way = s.Below(12);
     if (step.op == Op::kSet && way != 0) step.value = std::move(value);
     if (step.op == Op::kGet && way != 0) step.buffer_size = 64;
     if (way >= 1 && way <= 3) step.key.reset();

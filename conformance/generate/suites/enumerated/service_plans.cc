@@ -55,7 +55,7 @@ std::vector<Steps> ChangesBesideIterator() {
   changes.push_back(std::move(delete_all));
   changes.push_back({Initialize(kOther), TrackAdd(0, "test.d", kTrackAll | kTrackPrefix, kOther),
                      TrackDelete(0, kOther), Finalize(kOther)});
-  // A client leaves with a tracker, and with an iterator that stands on a key.
+  // A client disconnects while it has a tracker, and an iterator that is positioned on a key.
   changes.push_back({Initialize(kOther), TrackAdd(0, "test.d", kTrackAll, kOther),
                      IterInit(kOther, "test.", kOther), IterNext(kOther, kOther),
                      IterNext(kOther, kOther), Finalize(kOther)});
@@ -85,7 +85,8 @@ Plans ChangedConfiguration(const GenerateOptions& options) {
 // The service decides the order of the connections' statistics, so the iterator stands on those of
 // each client in turn. One plan has all positions, because each such plan needs a new daemon.
 Plans ChangedStatistics(const GenerateOptions& options) {
-  constexpr size_t kKeys = 3 * 13 + 2;  // of the peer, two connections, and all together
+  // 13 keys each for the peer and two connections, and 2 global keys.
+  constexpr size_t kKeys = 3 * 13 + 2;
   const std::string prefix = "stats.ipcs.";
   const Step leaves = Finalize(kOther);
   const Step comes = InitializeMap(kIcmap, kOther);
@@ -105,7 +106,7 @@ Plans ChangedStatistics(const GenerateOptions& options) {
       steps.push_back(IterInit(0, prefix));
       Append(steps, Nexts(position));
       Append(steps, row.change);
-      // A second iterator passes the key that the first one holds.
+      // A second iterator moves past the key on which the first one is positioned.
       steps.push_back(IterInit(kOther, prefix));
       Append(steps, Nexts(kKeys + 1, kOther));
       steps.push_back(IterFinalize(kOther));
@@ -140,7 +141,7 @@ Steps WithEachFunction(const std::string& name) {
 Steps WithEachFunction(const Value& value) {
   const std::string key = "test.v";
   const auto size = static_cast<uint32_t>(value.bytes.size());
-  // The second call changes nothing, so no tracker may hear of it.
+  // The second call changes nothing, so no tracker may be notified of it.
   return {Set(key, value),
           ByShortcut(Set(key, value)),
           Get(key, size + 1),
@@ -189,7 +190,7 @@ Plans Values(const GenerateOptions& options) {
         values.push_back({type, bytes});
       }
     }
-    // Each byte stands first, in the middle and last.
+    // Repeat each byte three times, so that it occurs first, in the middle and last.
     for (int byte = 1; byte <= UINT8_MAX; ++byte)
       values.push_back({type, std::string(3, static_cast<char>(byte))});
   }

@@ -58,7 +58,7 @@ class Writer {
   void Test(const Step& step) {
     small_.step = small_.plan.steps.size();
     Add({step, Dispatch(kDispatchAll)});
-    // A real daemon sends what it has held back a little later.
+    // Dispatch again after a sleep, because a real daemon sends its queued events a little later.
     if (state_ == State::kBacklog && options_.live) Add({Sleep(kSecond), Dispatch(kDispatchAll)});
     const Step request = Set(kSecondKey, NewNumber());
     if (options_.tasks) {
@@ -67,8 +67,8 @@ class Writer {
     } else {
       Add({request, Dispatch(kDispatchAll)});
     }
-    // After a failed system call corosync's library is one request behind. Only a further request
-    // tells a change that is late from one that is never made.
+    // Add a further request, because after a failed system call corosync's library is one request
+    // behind. Only that request distinguishes a late change from one that is never made.
     Add({Set(kSecondKey, NewNumber()), Dispatch(kDispatchAll)});
   }
 
@@ -258,7 +258,7 @@ std::vector<Request> Requests() {
        }},
       {"set-large", "cmap_set", 1,
        [](Writer& w) { Changing(w, Set(kThirdKey, LongestValue('a'))); }},
-      // A library may make its descriptor when it is first wanted.
+      // Test cmap_fd_get too, because a library may create its descriptor on first use.
       {"fd-get", "cmap_fd_get", 2,
        [](Writer& w) {
          w.Test(FdGet());

@@ -102,7 +102,7 @@ bool InWaitForEvent(int32_t mode, Plan& plan, const SecondCall& call, bool /*sam
 bool InWaitForService(FaultKind delay, const Steps& steps, Plan& plan, const SecondCall& call,
                       bool same_connection, const GenerateOptions& options) {
   const Step& held = steps.back();
-  // corosync's library lets two requests over one handle take each other's reply.
+  // Skip two requests over one handle, because corosync's library can swap their replies.
   if (!options.service_faults || (same_connection && call.asks && UsesConnection(held.op)))
     return false;
   plan.steps.insert(plan.steps.end(), steps.begin(), steps.end() - 1);

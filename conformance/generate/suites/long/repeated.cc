@@ -161,8 +161,8 @@ void Iterators(Script& s) {
 // A key comes and goes, and requests fail.
 void Keys(Script& s) {
   constexpr char kKey[] = "test.passing";
-  // corosync's library keeps a refused tracker until cmap_finalize, and its grown table for ever.
-  // One connection stays open, so that the memory which is left is not judged.
+  // Leave one connection open, so that leftover memory is not judged: corosync's library frees a
+  // refused tracker only in cmap_finalize, and never shrinks its table.
   s.Add(Initialize(kNew));
   const auto steps_of = [&](uint32_t round) {
     return Round{Set(kKey, Value::Integer(ValueType::kUInt16, round)),
@@ -289,7 +289,7 @@ void Backlog(Script& s) {
     const std::string bytes(large ? kLongestValue : 1, static_cast<char>(i));
     s.Add(ByPeer(Set(kOldKey, {ValueType::kBinary, bytes})));
   }
-  // The second case first takes events, so that the service has begun to send its backlog.
+  // The second case first dispatches some events, so that the service begins to send its backlog.
   if (s.plan().seed == 1) s.AddTimes(std::min(changes, 5U) * kTrackers, Dispatch(kDispatchOne));
   for (Step& request : RequestsOfEachKind(0)) s.Add(std::move(request));
   s.Add(Initialize(kNew));
