@@ -212,7 +212,7 @@ std::string_view LackingFunction(const std::vector<std::string>& missing, std::s
 bool ShowsCallOf(std::string_view function, std::string_view clause) {
   const std::string_view page = clause.substr(0, clause.find('.'));
   if (page == function) return true;
-  // "cmap_set_int8": its clause is "cmap_set.shortcuts.int8", and what may stand below that.
+  // The clause of a shortcut such as cmap_set_int8 is "cmap_set.shortcuts.int8", or one below it.
   if (!function.starts_with(page) || !clause.substr(page.size()).starts_with(kShortcuts)) {
     return false;
   }

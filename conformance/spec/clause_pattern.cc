@@ -12,7 +12,7 @@ ErrorOr<ClausePattern> ClausePattern::Parse(std::string_view text) {
   for (size_t begin = 0, end = 0; end <= text.size(); ++end) {
     const char next = end < text.size() ? text[end] : ':';
     if (next != ':' && next != '-') continue;
-    // The text before a separator is no glob if it ends in an open set or with a backslash.
+    // Do not split inside an unclosed [...] or after a backslash, where the text fails to parse.
     const auto glob = Glob::Parse(text.substr(begin, end - begin));
     if (!glob) continue;
     if (end > begin) globs->push_back(*glob);

@@ -36,11 +36,11 @@ std::string UnknownClause(const std::string& id) {
 
 std::vector<std::string> ReadVersions(FieldReader& fields, std::string_view name) {
   const std::vector<std::string> texts = fields.TextsOrNone(name);
-  // "3.1.7, 3.1.8" or a list.
+  // The field is one text, such as "3.1.7, 3.1.8", or a list.
   std::vector<std::string> versions =
       SplitWords(JoinWords(std::vector<std::string_view>(texts.begin(), texts.end())), ", ");
   for (const std::string& one : versions) {
-    // "3,1,7" is not three versions.
+    // Refuse "3,1,7", which would otherwise be read as three versions.
     const bool split = versions.size() > texts.size() && one.find('.') == one.npos;
     if (AreVersions(one) && !split) continue;
     fields.Refuse(name, Quoted(texts.size() == 1 ? texts[0] : one) +
@@ -286,7 +286,7 @@ void Expectations::InheritFromService() {
       accept.insert(accept.end(), known.accept.begin(), known.accept.end());
       continue;
     }
-    // The inherited entry names no versions. A library may hide the departure, so it is not
+    // Clear the versions of the inherited entry: a library may hide the departure, so it is not
     // required, and the library's version says nothing about the service.
     known.versions = known.libqb = {};
     known.mended = known.mended_libqb = {};
@@ -297,8 +297,8 @@ void Expectations::InheritFromService() {
 
 void Expectations::InheritLaterEntries() {
   const auto has_calls = [](const Expectation& e) { return !e.calls.empty(); };
-  // --update-expectations adds entries without a situation, which leave an old copy as old as it
-  // is.
+  // Ignore entries without a situation: --update-expectations adds them to old copies too, so they
+  // do not show that the file is recent.
   const bool knows_failed_calls = std::ranges::any_of(
       list_, [&](const Expectation& e) { return has_calls(e) && !e.situation.IsUsual(); });
   bool concerns_failed_calls = false;

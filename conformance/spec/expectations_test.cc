@@ -138,7 +138,7 @@ TEST(ExpectationsTest, ASentenceStillNamesItsSituation) {
   ASSERT_TRUE(stored.has_value()) << stored.error();
   EXPECT_EQ(stored->list().size(), 159U);
   for (const Expectation& e : stored->list()) {
-    // Entries with `calls` stand for these.
+    // Skip this situation, because entries with `calls` have replaced it.
     if (e.situation.Id() == "fault.request_cut_off") continue;
     const Expectation* today = CorosyncExpectations().Find(e.clause, e.situation);
     ASSERT_NE(today, nullptr) << e.clause << " " << e.situation.Id();

@@ -56,7 +56,7 @@ bool IsVersion(std::string_view text) {
       text.ends_with(".x") || text.ends_with(".X")) {
     return false;
   }
-  // A package's revision, as in 3.1.7-1.1, has fewer numbers than its version.
+  // After a dash, accept only a package revision (3.1.7-1.1), which has fewer numbers.
   const size_t dash = text.find('-');
   return dash == text.npos ||
          NumbersOf(text.substr(dash + 1)).size() < std::max<size_t>(NumbersOf(text).size(), 2);

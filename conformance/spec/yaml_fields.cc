@@ -36,7 +36,7 @@ std::string FieldReader::TextOr(std::string_view name, std::string_view otherwis
   const YamlNode* node = Find(name);
   if (node == nullptr) return std::string(otherwise);
   if (node->kind != YamlNode::Kind::kScalar || node->text.empty()) {
-    // The place of an empty value is that of what follows it, so take the name's.
+    // Report the position of the field's name, because an empty value has that of the next token.
     RefuseAt(*(node - 1), "the field " + Quoted(name) +
                               " has no text; expected one, in quotes if it begins with [, { or #");
     return {};
