@@ -77,7 +77,8 @@ WrittenCase CheckFunctions(const std::vector<std::string>& missing,
   std::erase_if(lost, [&](const std::string& name) { return std::ranges::count(known, name) > 0; });
   const std::vector<std::string>& named = lost.empty() ? missing : lost;
   WrittenCase seen = one.Saw(
-      // An entry of the expectations that accepts "1 missing" would excuse any function.
+      // Use a distinct outcome for unlisted functions. Otherwise an expectation that accepts "1
+      // missing" would excuse any function.
       std::to_string(named.size()) + (lost.empty() ? " missing" : " missing and not listed"),
       fmt::format("expected every function of corosync/cmap.h, {} {} missing: a program that "
                   "calls one does not start, or ends at the call",

@@ -98,7 +98,7 @@ TEST_P(ErrorPlan, MakesTheFunctionReturnItsCode) {
   ASSERT_TRUE(trace.has_value()) << trace.error();
   const WrittenCase shown = JudgeErrorWitness(*pair, *witness, *trace);
   if (witness->path.ends_with("/cmap_dispatch.CS_ERR_INTERRUPT.yaml")) {
-    // Corosync's library waits on after a real signal.
+    // corosync's library continues to wait after a real signal, so the code is not seen.
     EXPECT_FALSE(shown.seen.has_value()) << *trace;
     EXPECT_NE(trace->find(" ! 0 signal="), trace->npos) << *trace;
     return;

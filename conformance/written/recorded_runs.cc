@@ -70,8 +70,8 @@ std::string Quoted(std::string_view line) {
 
 std::string RecordingOf(std::string_view trace) {
   std::string text = ApiTraceWithoutTime(trace);
-  // Leave out the data of unset values. The clause cmap_track_add.callback.unset_fields judges
-  // them, and a library can keep it without doing the same as corosync.
+  // Leave out the data of unset values. The clause cmap_track_add.callback.unset_fields judges that
+  // data, and a library can conform to it without doing the same as corosync.
   constexpr std::string_view kData = "unset!data";
   for (size_t at = text.find(kData); at != text.npos; at = text.find(kData, at)) {
     text.erase(at + kData.find('!'), kData.size() - kData.find('!'));
@@ -88,7 +88,7 @@ WrittenCase CompareWithRecording(const WrittenPlan& plan, std::string_view recor
   const std::string means(FirstComment(plan.text));
   const Situation situation(SituationId::kPlan, plan.stem());
   const std::string seen = RecordingOf(trace);
-  // The service's statistics go on while the client pauses for a library's threads.
+  // The service's statistics keep changing while the client pauses for a library's threads.
   const bool is_shifted =
       trace.find(" rest=") != trace.npos && trace.find(" sleep duration=") != trace.npos;
   int32_t step = -1;

@@ -83,7 +83,8 @@ void WrittenCaseOptions::AddFindings(const std::string& path, Plan plan, Transpo
   const std::string property = PropertyOfPlan(path);
   std::set<std::tuple<std::string_view, std::string, std::string, std::string>> broken;
   for (Observation& seen : findings(plan, trace, lost)) {
-    // A fault's effect on a later call needs another expectation than that on the call that it hit.
+    // Deduplicate by effect too, because a fault's effect on a later call needs a different
+    // expectation than its effect on the call that it hit.
     const std::string effect = seen.suspects.empty() ? "" : seen.suspects[0].outcome;
     if (!broken.emplace(seen.clause, seen.situation.Id(), seen.outcome, effect).second) continue;
     WrittenCase& one = cases.emplace_back(

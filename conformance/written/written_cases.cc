@@ -56,7 +56,7 @@ ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target, const WrittenCaseO
   for (const auto& [file, written] : plans) {
     if (!options.SelectsProperty(PropertyOfPlan(file.path)) || !asked.CanFailIn(written)) continue;
     Plan plan = written;
-    // Each hang takes seconds, and nobody compares the traces of a library that hangs everywhere.
+    // Stop after a few hangs: each takes seconds, and the traces of such a library are of no use.
     if (hangs == kMostHangs) break;
     if (!plan.tasks.empty() && !target.info().schedules_client()) continue;
     if (!options.AdmitIfInShare(file.path)) continue;
