@@ -88,8 +88,8 @@ class Budget {
   void Spend(size_t job, const Cost& cost) {
     spent_ms_ += cost.ms;
     costly_[job] += cost.costly;
-    // Between cases a second client only restores the keys. No genuine daemon ends or hangs then,
-    // so a lost daemon counts as a finding.
+    // A lost daemon counts as a finding, even between cases: a second client only restores the keys
+    // there, and no genuine daemon ends or hangs from that.
     if (cost.lost_daemons > 0) NoteFinding();
   }
   // Notes that something failed. Until then a live target may only be slow, as on a loaded machine,

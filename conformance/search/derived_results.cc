@@ -102,7 +102,7 @@ void CompleteResults(const TargetInfo& target, const ClauseFilter& asked, bool f
   }
   std::vector<Result> derived;
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
-    // Clauses about the harness say nothing about the target.
+    // Skip the clauses about the harness, because they say nothing about the target.
     const bool own = clause.id.starts_with("harness.");
     if (own || known.contains(clause.id) || !asked.Fits(clause.id)) continue;
     const std::string lacking = WhyNotOffered(target, clause.id);

@@ -50,7 +50,7 @@ TEST_F(DerivedResults, AreTheWorstOfTheirBases) {
   results_[1].plan = "evidence.yaml";
   const Result derived = Derive("cmap.h.cmap_get.value");
   EXPECT_EQ(derived.verdict, Verdict::kExpectedFail);
-  EXPECT_EQ(derived.compatible, kPass);  // a base that decides nothing does not count
+  EXPECT_EQ(derived.compatible, kPass);  // a base clause that decides nothing is ignored
   EXPECT_EQ(derived.cases, 30);
   EXPECT_EQ(derived.judged_as, "cmap_get.value");
   EXPECT_EQ(derived.detail, "as cmap_get.value: another value");

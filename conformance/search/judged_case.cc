@@ -55,8 +55,8 @@ std::optional<int64_t> BlocksWithoutFaults(Target& target, const Plan& plan) {
     if (!ending || ending->kind != EndingKind::kFinished) return {};
     return NumberIn(SummaryIn(*trace, "left"), "heap_blocks");
   };
-  // The plan's other faults may make the library keep more blocks, or fewer. So the plan runs with
-  // and without those faults, and the larger number counts.
+  // The plan's other faults may change how many heap blocks the library leaves allocated. So run
+  // the plan with and without those faults, and return the larger number.
   std::erase_if(without.faults, allocates);
   const auto with_others = blocks();
   if (!with_others || without.faults.empty()) return with_others;

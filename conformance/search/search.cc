@@ -125,7 +125,7 @@ class Searcher {
                                      std::string_view trace) const {
     const auto ending = EndingOf(trace);
     return ending && std::any_of(observations.begin(), observations.end(), [&](const auto& seen) {
-             // Its effect is "crash in the call", or "crash" for a later call.
+             // The fault's effect is "crash in the call", or "crash" for a later call.
              if (!seen.suspects.empty() && seen.suspects[0].outcome.starts_with("crash"))
                return true;
              return ExpectedForm(seen.outcome) == ExpectedForm(ending->words) &&

@@ -87,8 +87,8 @@ class JobChooser {
       job.cases = std::ssize(job.chosen);
       of_others += job.cases;
     }
-    // With steering, the cases of the other properties are taken out of the total. Without it,
-    // nothing would make up for lacking evidence, so the selected properties get the whole total.
+    // With steering, subtract the cases of the other properties from the total. Without steering,
+    // nothing would make up for missing evidence, so the selected properties get the whole total.
     const std::vector<int64_t> counts =
         SpreadCases(options_.cases - (options_.steered_cases > 0 ? of_others : 0), asked);
     auto count = counts.begin();
@@ -144,8 +144,8 @@ class JobChooser {
     const auto generate = [&](int64_t i, int64_t count) {
       return GenerateCase(property, options_.generate, options_.seed, i, count);
     };
-    // If the target cannot inject faults of the service, look for one in some cases. Properties
-    // that need a world choose their faults at random, so look at more of their cases.
+    // If the target cannot inject faults of the service, search some cases for such a fault.
+    // Properties that need a world choose their faults at random, so search more of their cases.
     const int64_t looks = info_.no_service_faults.empty() ? 0 : property.live ? 1 : 16 * kLooks;
     for (int64_t i = 0; i < looks; ++i) {
       if (HasServiceFaults(generate(i, std::max(looks, kLooks)))) return info_.no_service_faults;

@@ -168,8 +168,8 @@ std::vector<FindingToShrink> CheckFindings::ChooseFindings(const std::vector<Sea
   const std::span causes(report.causes);
   std::vector<FindingToShrink> findings;
   for (const CheckCause& cause : causes.first(std::min(causes.size(), kCausesShown))) {
-    // The cause's clause may be a derived one, if the user has not selected the clauses that it
-    // is judged as. Its finding then belongs to one of those.
+    // The cause's clause may be a derived one, if the user has not selected the clauses in its
+    // `judged_as`. So also accept a finding of one of those clauses.
     const Clause* const clause = ClauseRegister::Get().Find(cause.clause);
     const auto its = std::ranges::find_if(first_findings_, [&](const FindingToShrink& one) {
       const std::string_view broken = one.failing->seen.clause;
@@ -197,7 +197,8 @@ void CheckFindings::Reproduce(const ShrunkFinding& shrunk) {
   const bool late = check_.live() && ++reproduced_ > kFindingsRunAlone &&
                     std::chrono::steady_clock::now() > shrunk.deadline;
   auto seen = late ? failing.seen : FailsInNewProcess(shown.plan, failing.seen);
-  // Shrinking may have left out steps whose effect the process still had from an earlier plan.
+  // If the shrunk plan passes in a new process, try the whole plan. Shrinking may have removed
+  // steps whose effect the old process still had from an earlier plan.
   if (!seen && shown.accepted > 0) {
     ShrunkPlan whole = {check_.CaseOf(job, failing.case_index), shown.tried, 0, shown.complete};
     seen = FailsInNewProcess(whole.plan, failing.seen);

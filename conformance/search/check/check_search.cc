@@ -62,8 +62,8 @@ ErrorOr<void> CheckSearch::RunJobs(const std::vector<Property>& properties) {
 ErrorOr<void> CheckSearch::GenerateMore() {
   if (check_.options.steered_cases == 0 || !check_.IsFirstShard() || MoreCasesAreUseless())
     return {};
-  // A daemon that has failed may never give the lacking evidence, and more cases would not change
-  // the result.
+  // Add no cases after a daemon has failed: it may never give the missing evidence, and more cases
+  // would not change the result.
   if (check_.options.generate.in_world && AnythingFails()) return {};
   // Live cases mostly wait, and each thread has its own daemon. Small batches give each thread
   // some work.
@@ -73,8 +73,8 @@ ErrorOr<void> CheckSearch::GenerateMore() {
   search.progress = {};
   const auto lacking = [this] {
     auto owed = FindLacking(jobs(), check_.asked, check_.info, check_.live());
-    // When no other evidence is owed, clauses that seem to need a function which the target lacks
-    // get cases too, because they may only have been rare.
+    // When no other evidence is missing, also generate cases for clauses that seem to need a
+    // function which the target lacks, because those clauses may only have been rare.
     return owed.empty() ? FindLacking(jobs(), check_.asked, check_.info, check_.live(), {},
                                       /*includes_not_offered=*/true)
                         : owed;
@@ -113,8 +113,8 @@ bool CheckSearch::AnythingFails() const {
 
 ErrorOr<void> CheckSearch::RepeatFailures() {
   if (!check_.real_time() || !AnythingFails()) return {};
-  // No other target may load the machine while cases are repeated. So all are closed, and one
-  // that waits longer replaces them.
+  // No other target may load the machine while cases are repeated. So close all targets, and open
+  // one with longer time limits.
   check_.targets.resize(1);
   check_.target().Renew();
   auto opened = check_.options.open_patient ? check_.options.open_patient() : check_.options.open();
@@ -144,7 +144,7 @@ WrittenCaseOptions CheckSearch::OptionsOfWritten() const {
                                 .live = check_.live(),
                                 .lacks = check_.options.expectations->lacks};
   written.waits = check_.options.generate.waits;
-  // Each plan costs a driver a new world.
+  // A driver runs only a share of the plans, because each plan needs a new world.
   if (check_.info.is_driver) written.share = check_.options.enumerated_share;
   written.findings = [this](const Plan& plan, std::string_view trace, const LostDaemons& lost) {
     std::vector<Observation> seen = check_.options.judge(

@@ -101,7 +101,7 @@ void ResultBuilder::ExplainCauses(TargetReport& report) const {
       cause = causes.erase(cause);
     }
   }
-  // A case may have been counted for each clause and situation of its cause.
+  // Cap the total, because a case may have been counted for each clause and situation of its cause.
   const int64_t all = report.cases + report.cases_enumerated + report.cases_written;
   for (CheckCause& cause : causes) cause.of = std::max(cause.cases, std::min(cause.of, all));
 }
@@ -184,7 +184,7 @@ void ResultBuilder::Explain(CheckCause& cause) const {
   cause.failure = FailureOf(*plan, *trace, seen, check_.target().Output());
   if (example != nullptr && !example->note.empty())
     cause.failure.headline.append("; ").append(example->note);
-  // A hang has no stack, and each run of it takes seconds.
+  // Get no stack for a hang: it has none, and each run of it takes seconds.
   if (check_.options.crash_stack && !hangs)
     cause.failure.stack = check_.options.crash_stack(check_.target(), *plan);
 }

@@ -416,7 +416,7 @@ class Program {
       text +=
           reaction.nth == 0 ? "  {\n" : fmt::format("  if (callbacks == {}) {{\n", reaction.nth);
       text += Body(reaction.steps, "    ") + "    return;\n  }\n";
-      // A reaction with nth 0 takes every callback, so later ones never run.
+      // A reaction with nth 0 matches every callback, so omit the later reactions.
       if (reaction.nth == 0) break;
     }
     return text;

@@ -31,7 +31,7 @@ bool IsRuntimeFrame(const CallFrame& frame) {
       "__rust",   "__libc",     "std::",   "core::",           "runtime.",
       "syscall.", "rust_panic", "alloc::", "rust_begin_unwind"};
   constexpr std::string_view kWhole[] = {"abort", "raise", "gsignal", "pthread_kill", "exit"};
-  // A reserved name counts only if the frame has no source file: users write such names too.
+  // A reserved name marks a runtime frame only without a source file: users write such names too.
   constexpr std::string_view kReserved[] = {"__", "_start"};
   if (frame.source.empty() && BeginsWithOneOf(frame.function, kReserved)) return true;
   return IsSystemLibrary(BaseNameOf(frame.module)) || IsOfRustsLibrary(frame.function) ||
@@ -90,8 +90,8 @@ const CallFrame* CallStack::OwnFrame() const {
   for (const CallFrame& frame : frames) {
     const std::string file(BaseNameOf(frame.module));
     if (IsRuntimeFrame(frame) || BeginsWithOneOf(file, kClientLibraries)) continue;
-    // A shared library with line numbers is probably the user's own. One without them is chosen
-    // only if there is no better frame.
+    // A shared library with line numbers is probably the user's own. A library without line numbers
+    // is chosen only if there is no better frame.
     if (!frame.source.empty() || file.find(".so") == file.npos) return &frame;
     if (of_library == nullptr) of_library = &frame;
   }

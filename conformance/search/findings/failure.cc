@@ -82,12 +82,13 @@ std::string HeadlineOf(const History& history, const Operation* call, const Obse
   if (!outputs.empty()) text += " with" + outputs;
   if (seen.adds_to_outcome && !seen.outcome.starts_with(call->result))
     return text + ": " + seen.outcome;
-  // The result of the call says nothing about a wrong or missing callback.
+  // Append the departure if it is about something other than the result, such as a callback.
   return seen.aspect == ObservationTopic::kResult ? text : text + ": " + DepartureText(seen);
 }
 
 std::string ExpectedText(Observation seen) {
-  seen.suspects.clear();  // the headline has the fault
+  // The headline already names the injected fault, so do not repeat it.
+  seen.suspects.clear();
   const Expectation* const recorded = CorosyncExpectations().Find(seen.clause, seen.situation);
   if (seen.conformity == Conformity::kUndocumented && recorded != nullptr) {
     seen.detail = fmt::format("expected \"{}\" as with corosync, got \"{}\"{}{}",
@@ -211,7 +212,8 @@ std::vector<std::string> LastLines(std::string_view output) {
 }  // namespace
 
 bool Failure::CrashesWhere(const Failure& other) const {
-  constexpr size_t kFrames = 3;  // one may be abort, and one a helper with many callers
+  // Compare three frames, because one may be abort, and one a helper with many callers.
+  constexpr size_t kFrames = 3;
   return output == other.output && stack.size() >= kFrames && other.stack.size() >= kFrames &&
          std::equal(stack.begin(), stack.begin() + kFrames, other.stack.begin());
 }
@@ -239,7 +241,7 @@ Failure FailureOf(const Plan& plan, std::string_view trace, const Observation& s
   if (!seen.suspects.empty()) failure.headline += ", after " + seen.suspects[0].fault.Sentence();
   const Clause* const clause = ClauseRegister::Get().Find(seen.clause);
   const bool returns = call == nullptr || call->returned != kNotReturned;
-  // That a function succeeds, or does not crash, need not be said.
+  // Do not quote the clause if it only promises that the function succeeds, or if the run crashed.
   if (clause != nullptr && !seen.clause.ends_with(".returns") &&
       history.ending != EndingKind::kCrash)
     failure.promise = clause->text;

@@ -181,7 +181,7 @@ class PlanShrinker : public Shrinker<Plan> {
     }
     SetFirst([&](Plan& plan) { return &at(plan)->duration_ns; }, SmallerTimes(step.duration_ns));
     if (step.op == Op::kGet) {
-      // corosync writes behind an empty buffer, which would distract from the finding.
+      // Avoid size 0: corosync overruns an empty buffer, which would distract from the finding.
       SetFirst([&](Plan& plan) { return &*at(plan)->buffer_size; },
                SmallerNumbers<uint32_t>(step.buffer_size.value_or(0), {1, 8}));
     } else if (step.buffer_size) {
@@ -227,7 +227,7 @@ class PlanShrinker : public Shrinker<Plan> {
       if (step->key) keys.insert(*step->key);
     }
     for (const std::string& key : keys) {
-      // With a real corosync, a client sets the first keys, so their names must stay valid.
+      // With a real corosync, a client sets the initial keys, so their names must stay valid.
       const bool is_first = best_.keys && std::ranges::count(*best_.keys, key, &FirstKey::key) > 0;
       for (const size_t size : SmallerNumbers<size_t>(key.size(), {0, 1, 3, 4})) {
         if (is_first && !KeyLengthFits(key.substr(0, size))) continue;

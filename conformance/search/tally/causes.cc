@@ -240,7 +240,8 @@ std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
                                  const std::vector<SituationSummary>& situations) {
   const Met met(situations);
   const FaultBlame blame(situations);
-  std::vector<CauseTally> tallies;  // each with the group of its fault in place of its outcome
+  // In these tallies, `outcome` holds the group of the blamed fault.
+  std::vector<CauseTally> tallies;
   std::map<std::string, std::vector<std::string>> failed_calls;  // by group
   for (const SearchJob& job : jobs) {
     for (CauseTally cause : job.tally.causes()) {
@@ -273,7 +274,7 @@ std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
   for (const Result* result : failing) {
     if (!told.insert(result->clause).second) continue;
     if (asked.contains(result->judged_as)) continue;
-    // A generated case describes the same defect better, because its plan is shrunk.
+    // Prefer the cause of a generated case with the same defect, because its plan is shrunk.
     const std::string fault = FaultOf(*result, blame);
     const auto same = std::ranges::find_if(causes, [&](const CheckCause& cause) {
       return fault.empty() ? Explains(cause, result->clause, failing, met) : cause.fault == fault;
@@ -288,7 +289,7 @@ std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
                       .of = result->cases,
                       .fault = fault});
   }
-  // One defect may show first in several situations of a clause, and in several functions.
+  // Merge causes, because one defect may show in several situations and in several functions.
   std::vector<CheckCause> merged = MergeCausesByKey(
       MergeCausesByKey(std::move(causes), [](const CheckCause& cause) { return cause.Key(); }),
       [&met](const CheckCause& cause) { return KeyWithoutFunction(cause, met); });
@@ -296,7 +297,8 @@ std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
     ChooseExample(failing, met, blame, cause);
     cause.failed_calls = failed_calls[cause.fault];
   }
-  // A wrong result under a fault and its effects on later calls may shrink to the same plan.
+  // Merge causes with the same plan: a wrong result under a fault and its effects on later calls
+  // may shrink to one plan.
   merged = MergeCausesByKey(std::move(merged), [](const CheckCause& cause) {
     return cause.plan.empty() ? cause.Key() : cause.clause + " " + cause.plan;
   });

@@ -38,13 +38,14 @@ const FaultEffect* FaultBlame::Of(std::string_view clause, std::string_view situ
                                   const std::string& outcome, const Suspects& suspects) const {
   if (suspects.empty()) return nullptr;
   const std::string_view page = clause.substr(0, clause.find('.') + 1);
-  // Beside threads, and after some faults, the judge has other words for a wrong result.
+  // With several threads, and after some faults, the judge words a wrong result differently, so the
+  // outcomes need not be equal then.
   const Situation parsed = ParseSituation(situation).value_or(Situation());
   const bool is_vague = parsed.row().of_departures && !parsed.IsFault() && !ParseEnding(outcome);
   const auto needs_none = [&](const auto& failure) {
     const auto& [met, its_outcome] = failure;
     const bool is_same = met->clause == clause && met->situation == situation;
-    // What a function does in the usual situation also breaks its other clauses.
+    // A function's failure in the usual situation also explains the failures of its other clauses.
     const bool is_usual = met->clause.starts_with(page) && met->situation == kUsualSituation;
     return its_outcome == outcome ? is_same || is_usual : is_vague && is_usual;
   };
@@ -58,7 +59,8 @@ const FaultEffect* FaultBlame::Of(std::string_view clause, std::string_view situ
     return most;
   };
   const FaultEffect& likeliest = *std::ranges::max_element(suspects, {}, likeness);
-  // What goes wrong only beside another thread is a race, which a signal or a delay merely decides.
+  // Blame no fault for a failure that needs a second thread: that is a race, which a signal or a
+  // delay merely decides.
   const bool is_race = parsed.id() == SituationId::kSeveralTasks &&
                        FailedCallOf(likeliest).empty() && likeliest.outcome != kCrashInCall;
   return is_race ? nullptr : &likeliest;

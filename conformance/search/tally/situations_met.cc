@@ -26,8 +26,8 @@ bool ShowsOnTarget(const Expectation& known, const TargetInfo& target) {
 bool IsMended(const SituationTally& tally, const Expectation& known, const TestedVersions& build) {
   const int64_t wanted = known.IsRequiredOf(build) ? 1 : kKeptWanted;
   if (tally.worst.documented != Verdict::kPass || tally.kept < wanted) return false;
-  // A departure that shows only sometimes also has outcomes that keep the promise. They do not
-  // prove that it was mended.
+  // An intermittent departure also has conforming outcomes. So it counts as fixed only if none of
+  // its known outcomes was seen.
   return std::ranges::none_of(
       tally.outcomes, [&known](const OutcomeTally& one) { return known.Accepts(one.outcome); });
 }
