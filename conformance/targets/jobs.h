@@ -46,8 +46,9 @@ inline void InThreads(size_t count, size_t jobs,
 template <typename Work, typename Take>
 [[nodiscard]] ErrorOr<void> RunInOrder(size_t count, size_t jobs, const Work& work,
                                        const Take& take) {
-  constexpr size_t kMostWaiting = 256;  // values that wait for an earlier one; then jobs wait too
-  std::mutex mutex;                     // guards all below
+  // Jobs pause once this many results are waiting for an earlier result.
+  constexpr size_t kMostWaiting = 256;
+  std::mutex mutex;  // guards all below
   std::condition_variable changed;
   std::map<size_t, typename std::invoke_result_t<Work, size_t, size_t>::value_type> waiting;
   size_t begun = 0;
@@ -57,7 +58,7 @@ template <typename Work, typename Take>
   const auto has_ended = [&] { return !all || !goes_on || begun == count; };
   const auto run = [&](size_t job) -> ErrorOr<void> {
     for (std::unique_lock lock(mutex);; changed.notify_all()) {
-      // wait() would need the libstdc++ of GCC 12, and the archive runs with that of GCC 11.
+      // Use wait_until: wait() needs the libstdc++ of GCC 12, and the archive runs with GCC 11's.
       changed.wait_until(lock, std::chrono::steady_clock::time_point::max(),
                          [&] { return has_ended() || waiting.size() < kMostWaiting; });
       if (has_ended()) return {};

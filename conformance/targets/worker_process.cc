@@ -116,7 +116,7 @@ ErrorOr<pid_t> WorkerProcess::SpawnWorker(int control) const {
     descriptors.emplace_back(link, kWorkerWatcherFd);
     words.push_back("--watcher-fd=" + std::to_string(descriptors.back().second));
   }
-  // The worker gets nothing of the caller's environment, because that could reach a trace.
+  // Pass none of the caller's environment to the worker, because it could influence a trace.
   std::vector<std::string> variables = {"LC_ALL=C", "TZ=UTC", "PATH=" + options_.path,
                                         "LD_BIND_NOW=1"};
   std::ranges::move(VariablesOfBuild(options_.library_directory, BuildUser::kWorker),
@@ -124,8 +124,8 @@ ErrorOr<pid_t> WorkerProcess::SpawnWorker(int control) const {
   if (!WritableDirectories().empty()) variables.push_back(WritableVariable());
   variables.insert(variables.end(), options_.variables.begin(), options_.variables.end());
 
-  // After a broken reply a library may return addresses from its stack. Without randomization they
-  // are the same in each process. If the kernel does not allow that, they can make traces differ.
+  // Turn off address randomization, because after a broken reply a library may return addresses
+  // from its stack. If the kernel does not allow that, such addresses can make traces differ.
   const int before = personality(kAskPersonality);
   if (options_.is_simulated && before != -1) {
     personality(static_cast<unsigned long>(before) | ADDR_NO_RANDOMIZE);
@@ -148,7 +148,8 @@ void WorkerProcess::KillAndReap() {
   if (control_fd_ >= 0) close(control_fd_);
   control_fd_ = -1;
   if (pid_ > 0) {
-    // A live worker cleans up when the socket closes. A simulated one has nothing to clean up.
+    // Kill a simulated worker at once. A live worker first gets time to clean up, which it does
+    // when the socket closes.
     if (options_.is_simulated || !EndsByItself()) kill(pid_, SIGKILL);
     ReapProcessGroup();
   }
@@ -203,7 +204,7 @@ std::string WorkerProcess::ReapAndNameEnding() {
 }
 
 ErrorOr<void> WorkerProcess::WaitFor(short event) {
-  // The worker reads the plan first. That takes a second for a million keys, and is not a hang.
+  // Allow extra CPU time for reading the plan, which takes a second for a million keys.
   constexpr size_t kReadInAMillisecond = 8192;
   const auto reading_ms = static_cast<int64_t>(request_.size() / kReadInAMillisecond);
   const HangBounds bounds = {options_.hang_cpu_ms + reading_ms,
@@ -263,7 +264,7 @@ std::string_view WorkerProcess::TraceText() const {
 void WorkerProcess::AppendEnding(std::string_view ending) {
   SharedState& shared = Shared(mapping_);
   const std::string line = EndingLine(shared.now_ns.load(), ending);
-  // The case may have ended normally before its worker crashed. The worse ending counts.
+  // Replace an existing ending, because the case may have ended normally before its worker crashed.
   const std::string_view text = WithoutEnding(TraceText());
   const size_t size = std::min(text.size(), kTraceTextCapacity - line.size());
   std::memcpy(mapping_ + kTraceTextOffset + size, line.data(), line.size());
@@ -305,7 +306,7 @@ ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level,
   Shared(mapping_).trace_size.store(0, std::memory_order_relaxed);
   if (debugger_ != nullptr)
     Shared(mapping_).trap_size = debugger_->Attach(pid_, options_.executable);
-  // The log is only used for its last lines after a failure, so old output can go.
+  // Truncate a large log, because only its last lines are used, after a failure.
   constexpr off_t kMostLog = off_t{16} << 20;
   log_before_run_ = lseek(log_.fd(), 0, SEEK_END);
   if (log_before_run_ > kMostLog && ftruncate(log_.fd(), 0) == 0) log_before_run_ = 0;
@@ -313,7 +314,7 @@ ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level,
   const ErrorOr<std::string> message = sent ? Receive() : Error(sent.error());
   if (!message) {
     if (WasInterrupted()) return Error(std::string(kInterrupted));
-    // The virtual host says so and aborts if it gets no memory for itself.
+    // Recognise lack of memory: the virtual host prints a message and aborts if it gets none.
     const bool no_memory = died_of() == SIGABRT && !Output().empty() &&
                            (LogTail(1).starts_with("cmapsim: cannot ") ||
                             (plan.faults.empty() && LogTail(1).ends_with("std::bad_alloc\n")));

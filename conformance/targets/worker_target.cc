@@ -68,7 +68,7 @@ ErrorOr<std::string_view> RunUnlessKilled(WorkerProcess& worker, const TargetInf
   bool same_place = true;
   for (int deaths = 0;;) {
     auto trace = worker.Run(plan, level, repeat);
-    // The signal of a terminal also reaches the processes of the case.
+    // Discard the run after an interruption: a terminal's signal also reaches the case's processes.
     if (WasInterrupted()) return Error(std::string(kInterrupted));
     if (!trace && !worker.unprepared().empty()) return Error(kUnprepared + worker.unprepared());
     const std::string victim = NameOfKilledProcess(worker, trace, live);

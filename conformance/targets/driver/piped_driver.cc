@@ -68,7 +68,7 @@ ErrorOr<Hello> PipedDriver::Introduce() {
 
 void PipedDriver::StartAndReadHello() {
   if (auto started = Start(); !started) Refuse(started.error());
-  if (!ReadLine()) EndAsDriver();  // its hello
+  if (!ReadLine()) EndAsDriver();  // skip the driver's hello line
 }
 
 std::string_view PipedDriver::Ask(std::string_view line) {
@@ -147,10 +147,10 @@ int PipedDriver::Import(int fd) {
   const auto process = static_cast<int>(syscall(SYS_pidfd_open, pid_, 0));
   const auto own = static_cast<int>(syscall(SYS_pidfd_getfd, process, fd, 0));
   close(process);
-  // If the number is no descriptor of the driver, return one that is none here either.
+  // If `fd` is not open in the driver, return a number that is not open here either.
   if (own < 0) return INT32_MAX;
-  // The same number of the driver always gives the same number here. The driver may have reused its
-  // number for another connection, so the new copy replaces the old one.
+  // A descriptor of the driver always maps to the same descriptor here. The driver may have reused
+  // its number for another connection, so the new copy replaces the old one.
   const auto [at, is_new] = imported_.try_emplace(fd, own);
   if (!is_new && dup3(own, at->second, O_CLOEXEC) >= 0) close(own);
   return at->second;

@@ -101,7 +101,8 @@ ErrorOr<void> LiveCase::Run(const Plan& plan, uint32_t repeat) {
   static_cast<void>(HasLostDaemon());
   daemon_.UseKnet(UsesKnet(plan));
   if (auto started = StartDaemon(); !started) {
-    // A build may lack udpu, or demand encryption, which only knet has.
+    // A build may lack udpu, or demand encryption, which only knet has. So a failed start without
+    // knet only marks the case as unprepared.
     is_unprepared_ = !UsesKnet(plan);
     daemon_.UseKnet(true);
     return is_unprepared_ ? Error("without knet, " + started.error()) : started;
@@ -275,8 +276,8 @@ void LiveCase::RunClient(int channel, const Plan& plan) {
     }
     state_.activity = LiveActivity::kDone;
   };
-  // A new thread has a stack and a heap without what earlier cases left there. So a library that
-  // reads uninitialised memory does the same each time.
+  // In a world, run in a new thread, whose stack and heap hold no data of earlier cases. So a
+  // library that reads uninitialised memory does the same each time.
   if (options_.in_world) {
     std::thread(run).join();
   } else {
@@ -386,7 +387,7 @@ void LiveCase::AwaitMessages(Nanos timeout_ns) {
   std::array<pollfd, 2> sources = {{{-1, POLLIN, 0}, {-1, POLLIN, 0}}};
   if (client_) sources[0].fd = client_->fd();
   if (case_.at_peer) sources[1].fd = peer_.fd();
-  // A client that has closed its socket is about to end.
+  // A client that has closed its socket is about to end, so wait only briefly.
   if (client_ == nullptr && case_.client > 0) timeout_ns = std::min(timeout_ns, kMillisecond);
   const timespec timeout = {timeout_ns / kSecond, timeout_ns % kSecond};
   sigset_t none;
@@ -431,7 +432,7 @@ ErrorOr<void> LiveCase::RunDueSteps() {
     const Other other = *next;
     if (other.step->op == Op::kSignal) {
       case_.others.erase(next);
-      // No mask holds SIGSTOP back until the next call, so the client raises this one itself.
+      // SIGSTOP cannot be blocked until the next call, so the client raises it itself.
       const bool is_left_to_client = other.awaited && other.step->signal == SIGSTOP;
       if (case_.client > 0 && !is_left_to_client) kill(case_.client, other.step->signal);
       RecordFinishedStep(other, 0);

@@ -162,7 +162,7 @@ cs_error_t Peer::DeleteScratchKeys() {
   if (result != CS_OK) return result == CS_ERR_NO_SECTIONS ? CS_OK : result;
   std::set<std::string> keys;
   std::array<char, CMAP_KEYNAME_MAXLEN + 1> key{};
-  // Requests take no time in a world, so nothing else would end an endless iteration.
+  // Bound the iteration by counts: requests take no time in a world, so no timeout would end it.
   constexpr size_t kMostRepeated = 100;
   constexpr size_t kMostKeys = 10'000;
   size_t given = 0;
@@ -185,18 +185,18 @@ ErrorOr<void> Peer::CleanUp() {
   const SeparateWakeups as_client(false);
   for (const auto& [key, value] : before_) {
     const cs_error_t result = PutBack(key, value);
-    // If the peer may not write a key, the case may not either: the daemon has changed it.
+    // Accept CS_ERR_ACCESS: the case could not write that key either, so the daemon has changed it.
     if (result != CS_OK && result != CS_ERR_ACCESS) {
       return Error("cannot put back key " + key + ": " + CsErrorName(result));
     }
   }
   const auto before = std::exchange(before_, {});
-  // This also notices a daemon that is gone: reading a key fails then as if the key did not exist.
+  // This call also detects a dead daemon, which a read cannot tell from an absent key.
   const cs_error_t result = DeleteScratchKeys();
   has_cleaned_ = result == CS_OK;
   if (result != CS_OK) return Error("cannot look for keys: " + CsErrorName(result));
-  // After an iteration, corosync may answer CS_OK to a deletion and keep the key
-  // (docs/corosync/observed.md, Iterators). Later cases would find it.
+  // Check that the deleted keys are gone, because later cases would find them: after an iteration,
+  // corosync may answer CS_OK and keep the key (docs/corosync/observed.md, Iterators).
   if (std::ranges::count(steps_, Op::kIterNext, &Step::op) == 0) return {};
   for (const auto& [key, value] : before) {
     if (!value && Read(key)) return Error("key " + key + " is still there after its deletion");

@@ -67,7 +67,7 @@ inline std::string Comparable(std::string_view trace) {
       out.append(line.substr(0, line.size() - kErrorToo.size())).append(" ready=in,hup\n");
       continue;
     }
-    // The recorded first keys are those of a daemon over shared memory.
+    // Cut off this key and its value, because the initial keys were recorded over shared memory.
     constexpr std::string_view kIpcType = " key=system.qb_ipc_type ";
     out.append(line.substr(0, line.find(kIpcType))).append("\n");
   }

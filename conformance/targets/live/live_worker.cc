@@ -226,8 +226,8 @@ class Worker {
     const ZeroCostCalls free_work(true);
     const SeparateWakeups aside;
     const auto done = case_.Run(*plan, std::max(1U, head.repeat));
-    // The command judges the trace while this process restores the daemon. The next case notices if
-    // that failed.
+    // Answer first, so that the command judges the trace while this process restores the daemon. If
+    // the restoring fails, the next case notices.
     const char failure = case_.is_unprepared() ? 'P' : 'E';
     if (!control.Send(done ? "D" : failure + done.error())) return Next::kEnd;
     const bool leaves = in_world && (case_.HasLostDaemon() || IsWorn() || is_alone);
@@ -318,11 +318,11 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
   const MessageChannel control(options.control_fd);
   const std::filesystem::path self = OwnExecutable();
   words.front() = self;
-  setenv("LSAN_OPTIONS", "detect_leaks=0", 1);  // it needs ptrace
+  setenv("LSAN_OPTIONS", "detect_leaks=0", 1);  // LeakSanitizer needs ptrace
   WorldFiles files = WorldFiles().Below(RootOfFile(self, kLiveWorker));
   const bool is_watched = fcntl(options.watcher_fd, F_SETFD, FD_CLOEXEC) == 0;
-  // A live world counts no calls, so it needs no preloaded library. With a watcher the shim takes
-  // that place, to have a name under which a debugger finds it (NameOfPreload).
+  // A live world counts no calls, so it needs no preloaded library. With a watcher, preload the
+  // shim anyway, so that it has a name under which a debugger finds it (NameOfPreload).
   files.preload = is_watched ? ShimPath() : "/dev/null";
   const auto host = ChildHost::InNewSandbox(files, options.control_fd, options.job);
   if (!host) return Refuse(control, host.error());
@@ -333,10 +333,10 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
       .files = {.changes = FileSpec::kPrivate, .daemons = {options.daemon.binary}},
       .bounds = {.cpu_limit_ns = options.patience.cpu_limit.count() * kMillisecond},
       .watcher = is_watched ? &link : nullptr,
-      // corosync admits root, and plans connect as other users too.
+      // Simulate users, because corosync admits root, and plans connect as other users too.
       .simulates_users = true};
-  // A checkpoint would not repeat what a start does to the machine's files. And a debugger needs
-  // the files that a process has mapped.
+  // Use no checkpoint with writable directories, because it would not repeat what a start writes
+  // there, nor with a debugger, which needs the files that a process has mapped.
   const auto status = RunLiveWorlds(*host, spec,
                                     /*can_copy=*/WritableDirectories().empty() && !is_watched);
   if (!status) return Refuse(control, status.error());
@@ -375,8 +375,8 @@ int Main(int argc, char** argv) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     MoveLinkFromInput(*options);
   }
-  // A fixed threshold keeps glibc from raising it. Otherwise libqb's buffer of a megabyte would
-  // come from the heap, and each of its pages would be written.
+  // Set the mmap threshold, so that glibc does not raise it. Otherwise libqb's buffer of a megabyte
+  // would come from the heap, and each of its pages would be written.
   constexpr int kUsualThreshold = 128 << 10;
   mallopt(M_MMAP_THRESHOLD, kUsualThreshold);
   // This limit is generous: a start takes at most a second on an idle machine.

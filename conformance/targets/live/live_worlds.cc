@@ -53,7 +53,8 @@ ErrorOr<int> RunLiveWorlds(const std::shared_ptr<ChildHost>& host, WorldSpec spe
     } else if (ended->status != W_EXITCODE(kWantsNewWorld, 0)) {
       return ended->status;
     } else if (std::exchange(can_copy, false)) {
-      spec.checkpoint = {.into = checkpoint.fd()};  // most workers need only their first world
+      // Make the checkpoint only in the second world, because most workers need only one world.
+      spec.checkpoint = {.into = checkpoint.fd()};
     }
   }
 }

@@ -66,7 +66,7 @@ TEST_P(SimMatchesLiveTest, OnEveryPropertyOfTheSuites) {
   const uint64_t seed = SeedOfTest();
   int compared = 0;
   for (const Property& property : AllProperties()) {
-    // Its trackers hear of connections that end, and a daemon notices that only after some time.
+    // Skip boundaries/statistics: it tracks closed connections, which a daemon notices only later.
     if (!property.live || property.name == "boundaries/statistics") continue;
     const auto comparable = [&property](std::string_view trace) {
       std::string all = Comparable(trace);
@@ -74,7 +74,7 @@ TEST_P(SimMatchesLiveTest, OnEveryPropertyOfTheSuites) {
       return WithoutCounts(WithoutProcessName(all));
     };
     for (int i = 0; i < kPlansPerProperty; ++i) {
-      // Early cases of a round have short lists.
+      // Use every tenth case, because the early cases of a round have short lists.
       Plan plan = GenerateCase(property, {.transport = GetParam(), .live = true}, seed,
                                int64_t{10} * (i + 1), rc::kNominalSize + 1);
       if (!HasOneOrder(plan)) continue;

@@ -193,7 +193,7 @@ class WorldClock final : public CaseClock {
 
   Nanos TimeUntilNextLook() const override {
     const Nanos tick_ns = std::max<Nanos>(TimeUntilRoundEnds(), 1);
-    // The shim sends a due message within a millisecond but does not report it, so look again then.
+    // The shim sends a due message within a millisecond but does not report it, so poll again then.
     const Nanos due_ns = NextMessageDue();
     return due_ns != 0 && due_ns <= MonotonicNow() ? std::min(tick_ns, kMillisecond) : tick_ns;
   }

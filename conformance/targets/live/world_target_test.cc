@@ -49,7 +49,7 @@ TEST_P(WorldTargetTest, TracesDoNotDependOnEarlierCases) {
   for (size_t i = plans.size(); i-- > 0;) {
     const auto& [name, plan] = plans[i];
     const std::string again = TraceOf(**backward, plan);
-    // corosync sends queued events when one of its timers wakes it next.
+    // Compare these traces without times: corosync sends queued events at its next timer wakeup.
     if (name.starts_with("full-ring/") || name.ends_with("/large-values") ||
         name.ends_with("/backlog") || name.ends_with("/after-backlog")) {
       EXPECT_EQ(Comparable(again), Comparable(traces[i])) << name;

@@ -79,8 +79,8 @@ void ServiceShim::Begin(uint32_t round) {
   plan_.seed = orders_->seed;
   plan_.faults.assign(orders_->faults.begin(), orders_->faults.begin() + orders_->fault_count);
   injector_.Begin(plan_);
-  // After a restart, faults with a probability must go on with their random numbers where they
-  // were.
+  // After a restart, replay the earlier occurrences, so that faults with a probability continue
+  // their sequence of random numbers.
   for (const Fault& fault : plan_.faults) {
     const int64_t reached = fault.one_in > 0 ? orders_->counts.Of(RowOf(fault.kind).counts) : 0;
     for (int64_t i = 1; i <= reached; ++i) {
@@ -224,8 +224,8 @@ void ServiceShim::Wake(uintptr_t timer) {
     endpoint_.Wake(wakes_.extract(wakes_.begin()).mapped());
   }
   NoteNextDue();
-  // No timer is needed once nothing is delayed or queued. Events that wait for space have no due
-  // time, but need another attempt.
+  // Drop the wakeups once nothing is delayed or queued. Check the queue too, because events that
+  // wait for space have no due time, but need another attempt.
   if (!endpoint_.NextDue() && endpoint_.queued_bytes() == 0) wakes_.clear();
   if (!wakes_.empty()) SetTimer();
 }

@@ -79,7 +79,7 @@ class WorldShim : public ServiceShim {
     clients_.erase(c);
     const Thread* const thread = ThreadOf(c);
     if (thread == nullptr || !thread->of_program) return own_.connection_accept(c, uid, gid);
-    if (Shared().prepares) return -EAGAIN;  // as corosync itself while it starts
+    if (Shared().prepares) return -EAGAIN;  // corosync also refuses so while it starts
     if (!faults_) TakeFaults();
     clients_[c] = {Shared().lasting.counts.connections + 1, services_[service_of.call(c)],
                    TheClock().now};
@@ -115,7 +115,7 @@ class WorldShim : public ServiceShim {
     } else {
       trace_.OnRequest(client.number, std::string(client.service).append("_").append(name),
                        needs_ring, endpoint_.request());
-      id = 0;  // corosync's own refusals are a header with this number
+      id = 0;  // corosync's own refusals are a bare header with id 0
     }
     int32_t result = 0;
     endpoint_.CarryOut(endpoints, id, [&] {
@@ -242,7 +242,8 @@ class WorldShim : public ServiceShim {
   // Reads all keys inside the daemon. A client would need two process switches for each of hundreds
   // of requests, which is more than a short program's whole run.
   void StoreAllKeys(qb_ipcs_connection_t* c) {
-    constexpr size_t kName = 264;  // its length, and from 8 on its characters
+    // A key name on the wire: 8 bytes of length, then the characters.
+    constexpr size_t kName = 264;
     constexpr size_t kBody = 24;
     asked_ = c;
     std::vector<FirstKey> keys;

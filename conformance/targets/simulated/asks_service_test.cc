@@ -48,7 +48,8 @@ TEST_P(AsksServiceTest, IsTrueOfWhatAStoppedServiceHoldsUp) {
     ASSERT_TRUE(trace.has_value()) << trace.error();
     const auto ending = EndingOf(*trace);
     ASSERT_TRUE(ending) << *trace;
-    // A client waits without a limit while it connects, and in slices afterwards.
+    // Accept both endings: a client waits without a timeout while it connects, and wakes
+    // periodically in later waits.
     const bool held_up =
         ending->kind == EndingKind::kStall || ending->kind == EndingKind::kDeadlock;
     EXPECT_NE(held_up, ending->kind == EndingKind::kFinished) << name << "\n" << *trace;

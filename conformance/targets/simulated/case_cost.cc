@@ -47,7 +47,7 @@ class SystemCallCount {
   // Handles a stop of a thread, and continues it. Returns 1 if a system call had begun.
   int HandleStop(pid_t thread, int signal, int event) {
     if (signal != (SIGTRAP | 0x80)) {
-      const bool own = event == 0 && signal != SIGTRAP;  // not one that ptrace made
+      const bool own = event == 0 && signal != SIGTRAP;  // ptrace did not cause this signal
       ptrace(PTRACE_SYSCALL, thread, nullptr, own ? signal : 0);
       return 0;
     }

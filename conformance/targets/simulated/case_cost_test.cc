@@ -68,7 +68,7 @@ TEST_P(CaseCostTest, NoSystemCallAndNoPageFault) {
   const auto cost = MeasureCase(*target, PlanOfRow(GetParam()), TraceLevel::kHost, kCases);
   if (!cost && cost.error().find("ptrace") != std::string::npos) GTEST_SKIP() << cost.error();
   ASSERT_TRUE(cost.has_value()) << cost.error();
-  // The last test explains the cost of such a library.
+  // A library that probes its stack costs more; the last test of this file explains why.
   const bool probes = LibraryProbesItsStack();
   EXPECT_NEAR(cost->system_calls, 0, probes ? 0.2 : 0);
   // The kernel may take a page from any process for a moment, so one fault in 500 cases is allowed.
@@ -93,7 +93,8 @@ TEST(CaseCost, ATaskCostsItsTurns) {
   if (!cost && cost.error().find("ptrace") != std::string::npos) GTEST_SKIP() << cost.error();
   ASSERT_TRUE(cost.has_value()) << cost.error();
   EXPECT_GE(cost->system_calls, kTurns);
-  EXPECT_LE(cost->system_calls, 2 * kTurns + 2);  // and the wait for the thread to be ready again
+  // Two more calls are allowed for the wait until the thread is ready again.
+  EXPECT_LE(cost->system_calls, 2 * kTurns + 2);
   EXPECT_NEAR(cost->page_faults, 0, 0.005);
 }
 

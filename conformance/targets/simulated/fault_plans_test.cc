@@ -211,7 +211,7 @@ TEST(FaultPlans, ThereIsOneForEveryRowOfTheTable) {
     shown.insert(plan.faults[0].kind);
   }
   for (const FaultRow& row : FaultTable()) {
-    if (row.counts == FaultCounts::kMulticasts) continue;  // no step of a plan makes one
+    if (row.counts == FaultCounts::kMulticasts) continue;  // no step of a plan multicasts
     EXPECT_TRUE(shown.contains(row.kind))
         << row.name << " has no plan; write " << kDirectory << "/" << row.name << ".yaml";
   }

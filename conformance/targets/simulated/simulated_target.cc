@@ -82,7 +82,8 @@ ErrorOr<std::string_view> SimulatedTarget::Run(const Plan& plan, TraceLevel leve
   }
   const auto ending = trace ? EndingOf(*trace) : std::nullopt;
   if (ending && ending->kind == EndingKind::kHang && plan.schedule.at_copies) {
-    // A task that has lost its turn at a copy may hold a lock on which another one spins.
+    // Run again without task switches at copies: a task that was preempted at a copy may hold a
+    // lock on which another task spins.
     Plan without = plan;
     without.schedule.at_copies = false;
     return Run(without, level);

@@ -47,7 +47,7 @@ class InstalledLibraryTest : public testing::Test {
 };
 
 TEST_F(InstalledLibraryTest, TheTargetUsesOnlyItsOwnFiles) {
-  // Both stand beside each other in the directory that was given, so both must come from there.
+  // libcmap and libqb are both in the given directory, so both must be loaded from there.
   EXPECT_NE(target_->information().find("../system/lib/x86_64-linux-gnu/libcmap.so.4"),
             std::string::npos)
       << target_->information();
@@ -84,8 +84,8 @@ TEST(SimulatedTargetTest, BothTransportsGiveTheSameApiTrace) {
   auto shm = OpenForTest(Transport::kShm);
   auto socket = OpenForTest(Transport::kSocket);
   for (const auto& file : PlanFiles()) {
-    // Skip the other plans: they end at a number of calls, which differs between the transports, or
-    // they show a difference on purpose.
+    // Compare only the scenarios. The other plans end at a number of calls, which differs between
+    // the transports, or they show a difference on purpose.
     if (file.find("/scenarios/") == std::string::npos) continue;
     const Plan plan = ReadPlan(file);
     const std::string a = ApiTraceWithoutTime(*shm->Run(plan, TraceLevel::kApi));
@@ -98,7 +98,7 @@ TEST_F(InstalledLibraryTest, AWorkerThatIsStoppedBeforeAPlanHangs) {
   Plan plan = ReadPlan("fixtures/plans/scenarios/whole.yaml");
   ASSERT_TRUE(target_->Run(plan, TraceLevel::kApi).has_value());
   kill(target_->worker_pid(), SIGSTOP);
-  // More than a socket holds.
+  // Make the plan larger than a socket's buffer.
   constexpr int kKeys = 100'000;
   for (int i = 0; i < kKeys; ++i) {
     plan.added_keys.push_back(

@@ -35,7 +35,7 @@ TEST_P(StackBytesTest, AreZerosAtTheBeginOfEveryCase) {
     ASSERT_TRUE(warm->RunRepeated(PlanWith(SetOf(byte)), TraceLevel::kHost, 3).has_value());
     EXPECT_EQ(HostTraceOf(*warm, get), trace) << "after cases that left " << byte;
   }
-  // Runs enough cases that the worker gives pages back and notes them again.
+  // Run enough cases that the worker releases its stack pages to the kernel and uses them again.
   ASSERT_TRUE(warm->RunRepeated(get, TraceLevel::kHost, 200).has_value());
   ASSERT_TRUE(warm->RunRepeated(PlanWith(SetOf(7)), TraceLevel::kHost, 200).has_value());
   EXPECT_EQ(HostTraceOf(*warm, get), trace) << "after many that left bytes";

@@ -40,7 +40,7 @@ ProcessState ReadProcess(pid_t proc_id) {
 }
 
 std::optional<SleepingCall> ReadSleepingCall(pid_t proc_id) {
-  // "<number> <argument>... <stack> <counter>"; or "running".
+  // The file reads "<number> <argument>... <stack pointer> <program counter>", or "running".
   std::ifstream file(ProcOf(proc_id) + "/syscall");
   long number = -1;
   if (!(file >> number)) return std::nullopt;
@@ -82,7 +82,7 @@ Nanos ProcessCpuTimeInProc(pid_t proc_id) {
 }
 
 bool StuckDaemonWatch::IsStuck(pid_t proc_id, bool known_to_get_stuck) {
-  // An idle daemon wakes several times a second for its token, so one that sleeps on is stuck.
+  // An idle daemon wakes several times a second for its token, so one that stays asleep is stuck.
   constexpr int kLooks = 200;
   constexpr Nanos kMostComputing = 2 * kSecond;
   const ProcessState daemon = ReadProcess(proc_id);

@@ -134,7 +134,7 @@ class RealClock final : public CaseClock {
     const std::string ending = case_.client < 0 ? "" : EndingOfStuckClient();
     const Nanos taken_ns = MonotonicNow() - case_.state.begin_ns;
     if (!ending.empty() || taken_ns <= ToNanos(patience_.given_up) * case_.repeat) return ending;
-    // The client neither sleeps nor has it computed much, so the machine gives it no processor.
+    // The client is not asleep, but has used little CPU time, so the machine is starving it.
     return Error("this machine is too slow: after " + FormatDuration(taken_ns) +
                  " a case is still in " + std::string(OperationUnderWay(case_.Trace())) +
                  ", its client having computed for no more than " +
@@ -205,9 +205,9 @@ class RealClock final : public CaseClock {
     if (!case_.daemon.running() || case_.daemon.stopped()) return true;
     const auto daemon = ReadSleepingCall(case_.daemon.proc_id());
     if (!daemon || !daemon->polls) return false;
-    // corosync tries every 50 ms to send the events for which it had no space.
+    // A short timeout may be corosync's retry, every 50 ms, of events for which it had no space.
     if (daemon->timeout_ms >= 0 && daemon->timeout_ms <= patience_.grace.count()) return false;
-    // The daemon may have sent such events since the last look at the client, so look again.
+    // The daemon may have sent such events since the client's state was read, so read it again.
     const ProcessState now = ReadProcess(case_.state.proc_id);
     return now.state == 'S' && now.wakeups == seen_wakeups_;
   }
