@@ -84,7 +84,7 @@ std::vector<std::string> ListClausesWith(const std::vector<ResultFile>& files, V
   for (const ResultFile& file : files) {
     for (const RecordedTarget& target : file.targets) {
       for (const auto& [sum, all] : ClausesOf(target)) {
-        // Skip clauses that are judged as others, because those are listed already.
+        // Skip a clause that takes its verdict from another clause, which is listed already.
         if (sum.detail.starts_with("as ")) continue;
         if (sum.verdict != verdict && sum.compatible != verdict) continue;
         lines[ClauseWithPromise(sum.clause)].push_back(NameOfTarget(file, target));

@@ -34,7 +34,7 @@ class Process {
     const auto events = ParseTrace(text);
     if (!events) return;
     for (const TraceEvent& event : *events) Add(event);
-    // Closes slices that a crash or the end of a cut trace left open.
+    // Close the slices that are still open because the run crashed or the trace was truncated.
     for (auto& [thread, depth] : open_) {
       for (; depth > 0; --depth) {
         ++now_;

@@ -138,9 +138,10 @@ class Pair {
     const bool fails = IsBad(after_, now);
     const bool failed = before != nullptr && IsBad(before_, *before);
     if (fails && !failed) {
-      // The failure is known if the old cases missed this situation, and the clause failed in another.
+      // The failure is not new if the old check never reached this situation, but the clause
+      // already failed there in another situation.
       const bool known = before == nullptr && FailsIn(before_, now.clause);
-      // After an unfinished old check, DoubtNewFailures decides.
+      // If the old check is unfinished, count the failure here and let DoubtNewFailures decide.
       const bool counts = !before_.identity.shard.unfinished.empty() ||
                           (!known && IsSignificant(old_fails_, now, before));
       AddVerdicts(counts ? Kind::kNewlyFailing : Kind::kByChance, now);
@@ -334,7 +335,8 @@ bool HaveOneCause(const ProgramCause& one, const ProgramCause& other) {
 // Only a complete sweep shows that a finding is gone.
 void CompareFindings(const std::string& name, const RecordedSearch& before,
                      const RecordedSearch& after, std::vector<Change>& out) {
-  // An id names the first of a finding's faults, which an incomplete search may lack.
+  // If a search is incomplete, match findings by cause too. An id names the finding's first fault,
+  // so it differs if a search has not injected that fault.
   const bool by_cause =
       !after.concerns_library && !(before.problem.empty() && after.problem.empty());
   const auto is_only_in = [&](const ProgramCause& one, const RecordedSearch& other) {

@@ -96,7 +96,7 @@ TEST(CompareIds, CallsNothingFixedThatChanceExplains) {
   EXPECT_EQ(KindOf(Search(9), Search(0, With({8, 0}))), kByChance);
   EXPECT_EQ(KindOf(Search(9), Search(0, With({96, 0}, {96, 4}))), kByChance);
   EXPECT_EQ(KindOf(Search(9), Search(0, With({24, 0}, {24, 9}))), kFixed);
-  // The finding of a written plan is not repeated, unless it is a known defect.
+  // One clean run of a written plan proves a fix, unless the finding is known or intermittent.
   EXPECT_EQ(KindOf(Search(1, With({}, {}, /*is_written=*/true)), Search(0)), kFixed);
   EXPECT_EQ(KindOf(Search(1, With({}, {}, true, /*is_expected=*/true)), Search(0)), kByChance);
   EXPECT_EQ(KindOf(Search(1, With({8, 5}, {}, /*is_written=*/true)), Search(0)), kByChance);

@@ -117,7 +117,7 @@ TEST(Compare, ShowsClausesThatAreNoLongerReached) {
   const auto before = [](int64_t cases) {
     return Target({Met("a", kPass, 100), Met("b", kPass, cases)});
   };
-  // The new check was not asked for clause b.
+  // Clause b has no result, so the new check did not select it. That is no change.
   EXPECT_EQ(Changes(before(100), after), List{});
   after.results.push_back({.clause = "b"});
   EXPECT_EQ(Changes(before(100), after), List{Kind::kNotReached});
@@ -179,7 +179,7 @@ TEST(Compare, DoubtsNewFailuresOnlyOfATargetWhoseOldSearchIsUnfinished) {
   const Comparison comparison = Compare(before, after);
   EXPECT_EQ(Kinds(comparison), (List{Kind::kByChance, Kind::kNewlyFailing}));
   EXPECT_EQ(comparison.problem, "the old search is not complete");
-  // The old cases would have shown so frequent a failure.
+  // This failure is so frequent that the old cases would have shown it, so it is new.
   EXPECT_EQ(Changes(before[0], Target({Met("a", kFail, 100, 90)})), List{Kind::kNewlyFailing});
 }
 
@@ -188,7 +188,7 @@ TEST(Compare, AnOldFailureExcusesNoNewOneAfterAnUnfinishedCheck) {
   before.problem = before.identity.shard.unfinished = "interrupted";
   EXPECT_EQ(Compare({before}, {Target({Met("a", kFail, 9, 9), Met("b", kFail, 3, 2)})}).problem,
             "the old search is not complete");
-  // The case that passed is among those that fail.
+  // With the same seed, the case that passed before must be among those that fail now.
   RecordedTarget after = Target({Met("a", kFail, 9, 9), Met("b", kFail, 3, 3)});
   EXPECT_EQ(Changes(before, after), List{Kind::kNewlyFailing});
   after.identity.shard.search = "--seed=2";

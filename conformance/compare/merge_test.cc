@@ -72,7 +72,7 @@ RecordedSearch AnySweep(Random& random, int64_t shard) {
     cause.key = "key " + std::to_string(i);
     cause.finding.kind = i == 0 ? FindingKind::kCrash : FindingKind::kWrongAnswer;
     cause.kind = FindingKindName(cause.finding.kind);
-    cause.detail = AnyOf(random, {"it lies", "it errs"});  // equal ones are one defect
+    cause.detail = AnyOf(random, {"it lies", "it errs"});  // equal details mean one defect
     const int64_t order = (Below(random, 9) * 4 + i) * kShards + shard;
     const std::string fault = AnyOf(random, {"f", "g"});
     cause.AddRuns(1, static_cast<size_t>(order));

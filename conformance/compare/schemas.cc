@@ -37,7 +37,7 @@ Json Words(std::span<const std::string_view> words) { return {{"enum", words}}; 
 Json Ref(std::string_view name) { return {{"$ref", "#/definitions/" + std::string(name)}}; }
 
 Json Described(Json schema, std::string_view description) {
-  // Draft 7 ignores keys beside a reference.
+  // Wrap a reference in allOf, because JSON Schema draft 7 ignores the keys beside "$ref".
   if (schema.contains("$ref")) schema = {{"allOf", {std::move(schema)}}};
   schema["description"] = description;
   return schema;
@@ -74,7 +74,7 @@ Json Definitions() {
   return {
       {"duration",
        Described(Duration(), "A number and ns, us, ms, s, m, h or d, as in 1.5s or 1h30m; or 0.")},
-      // YAML reads a key such as 12 or true as a number or a boolean.
+      // Allow numbers and booleans too, because YAML reads a key such as 12 or true as one.
       {"key",
        Described({{"type", {"string", "number", "boolean"}}}, "A key's name. \\xNN is a byte.")},
       {"value", Described({{"type", "string"}, {"pattern", "^(unset|[a-z0-9]+[:!])"}},
@@ -373,7 +373,7 @@ std::string ExpectationsSchema() {
   Json schema = Head("expectations", "Where a target departs from the manual pages, and why.");
   schema.update(Object(
       {{"target", kText},
-       // YAML 1.1 reads yes and no as booleans.
+       // Allow true and false too, because YAML 1.1 reads yes and no as booleans.
        {"compatible", {{"enum", {"yes", "no", true, false}}}},
        {"version", {{"type", {"string", "number"}}}},
        {"libqb", {{"type", {"string", "number"}}}},
