@@ -183,7 +183,7 @@ class CoreWriter {
                                  static_cast<off_t>(at / kPageSize * sizeof facts[0])));
       }
       for (const uint64_t page : facts) {
-        if (page >> 62 != 0) addresses.push_back(at);  // it is present, or swapped
+        if (page >> 62 != 0) addresses.push_back(at);  // the page is present or swapped
         at += kPageSize;
       }
     }
@@ -198,7 +198,8 @@ class CoreWriter {
     constexpr uint64_t kLongestGap = 16 * kPageSize;
     const bool maps_file = !mapping.path.empty() && !mapping.is_shared;
     if (maps_file) {
-      // gdb reads unchanged pages from the mapped file. It needs the first page to identify it.
+      // Omit unchanged pages, because gdb reads them from the mapped file. Only the first page is
+      // written, since gdb identifies the file by it.
       if (!mapping.is_changed && mapping.offset != 0) return;
       const uint64_t size = mapping.is_changed ? mapping.end - mapping.begin : kPageSize;
       BeginSegment(mapping.begin, mapping.begin + size, mapping.flags);

@@ -49,7 +49,8 @@ const CrashSignal* CrashLog::Find(const Filter& fits) const {
   const CrashSignal* found = nullptr;
   for (const CrashSignal& one : signals_) {
     if (fits && !fits(one.thread)) continue;
-    // Prefer the program's own crash, unless it may only repeat the signal that killed its child.
+    // On a tie, prefer the crash of the first process, unless that process may only have re-raised
+    // the signal that killed its child.
     if (found == nullptr || one.effect < found->effect ||
         (one.effect == found->effect && ProcessOf(one) == first_process_ &&
          (one.is_fault || one.signal != found->signal))) {

@@ -115,7 +115,7 @@ std::string CallThatNeedsWorld(WorkerTarget& target, const Plan& plan) {
   const CallStack stack = watch.OwnStack();
   const auto caller = std::ranges::find_if_not(stack.frames, &IsRuntimeFrame);
   if (caller == stack.frames.end()) return {};
-  // A raw system call comes through a signal handler of the worker.
+  // Name no "cmapsim..." function: that is the worker's signal handler for raw system calls.
   const bool is_function =
       !watch.interposed().empty() && !watch.interposed().starts_with("cmapsim");
   return (is_function ? watch.interposed() + ", " : "") + "called by " + PlaceOf(*caller);

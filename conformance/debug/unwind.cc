@@ -69,8 +69,8 @@ bool HasDebugFile(const std::filesystem::path& file, const char* link) {
 int FindDebugInformation(Dwfl_Module* module, void** data, const char* name, Dwarf_Addr base,
                          const char* file, const char* link, GElf_Word sum, char** found) {
   if (IsSystemLibrary(BaseNameOf(name))) return -1;
-  // Where it finds no file, the standard search loads the client of debuginfod and the 30 libraries
-  // of curl, also if no server is set.
+  // Avoid the standard search if it cannot succeed. When it finds no file, it loads the client of
+  // debuginfod and the 30 libraries of curl, even if no server is set.
   const bool searches =
       !OwnVariable("DEBUGINFOD_URLS").empty() || file == nullptr || HasDebugFile(file, link);
   const auto find = searches ? dwfl_standard_find_debuginfo : dwfl_build_id_find_debuginfo;
@@ -88,7 +88,7 @@ std::string PathOfSource(Dwarf_Die* unit, const char* file) {
   Dwarf_Attribute attribute;
   const char* const directory = dwarf_formstring(dwarf_attr(unit, DW_AT_comp_dir, &attribute));
   if (file == nullptr) return {};
-  // clang names its headers as /usr/bin/../lib/gcc/...
+  // Normalise the path, because clang names its headers as /usr/bin/../lib/gcc/...
   return (std::filesystem::path(directory == nullptr ? "" : directory) / file).lexically_normal();
 }
 
@@ -112,7 +112,7 @@ void AddInlined(Dwarf_Die& unit, Dwarf_Addr instruction, CallFrame& frame, CallS
   dwarf_getsrcfiles(&unit, &files, nullptr);
   for (Dwarf_Die& scope : scopes) {
     const char* const name = dwarf_diename(&scope);
-    // The C++ library cannot demangle Rust's symbols.
+    // Use the DWARF name for a Rust symbol, because the C++ library cannot demangle it.
     const bool is_mangled =
         frame.function.starts_with("_R") || frame.function.find('$') != std::string::npos;
     if (dwarf_tag(&scope) == DW_TAG_subprogram && is_mangled && name != nullptr)
@@ -173,7 +173,7 @@ std::string PackageOf(const std::string& path) {
     const std::string files = ReadWhole(list).value_or("");
     return files.find("\n" + line) != files.npos || files.find("\n/usr" + line) != files.npos;
   };
-  // Try the likely package first: many programs are named after theirs, as corosync-cmapctl is.
+  // Try the likely package first: a program such as corosync-cmapctl begins with its name.
   std::string_view file = BaseNameOf(real);
   if (std::string name(TakeTo(file, "-")); has_it(lists / (name + ".list"))) return name;
   for (const auto& entry : std::filesystem::directory_iterator(lists, error)) {
@@ -322,7 +322,7 @@ class Unwinder {
   bool AddUnwoundFrame(Dwfl_Frame* frame) {
     constexpr int kMostFrames = 100;
     Dwarf_Addr address = 0;
-    bool is_exact = false;  // otherwise it is a return address, which is after the call
+    bool is_exact = false;  // false: `address` is a return address, which is after the call
     if (!dwfl_frame_pc(frame, &address, &is_exact)) return false;
     const Dwarf_Addr instruction =
         address - (is_exact && !std::exchange(has_returned_, false) ? 0 : 1);
