@@ -213,7 +213,7 @@ std::string FormatDispatchVerdicts(std::span<const TargetReport> reports, bool f
   const std::vector<ServiceCells> services = CellsByService(reports);
   if (services.empty()) return {};
   const std::vector<size_t> rows = ShownRows(services, fails);
-  // A check that fails has begun with its causes.
+  // The report of a failing check has begun with the causes, so omit headline and departures.
   return (fails ? "" : FormatHeadline(services)) +
          FormatGrid(services, rows, /*counted=*/false, options) +
          FormatLegend(services, rows, /*counted=*/false) +
@@ -235,7 +235,7 @@ std::string FormatDispatchCauses(std::span<const TargetReport> reports) {
   for (const FunctionErrorCode& pair : ErrorPairs()) {
     if (!pair.clause->id.starts_with(kDispatchErrorClauses)) continue;
     const std::string code = pair.code.substr(kCodePrefix.size());
-    // The usual injection is shown first. The others follow only until one has given the code.
+    // Show the usual injection first, and the other ways only until one has produced the code.
     std::vector<const ErrorWitness*> ways;
     for (const ErrorWitness& one : pair.witnesses)
       ways.insert(one.way.empty() ? ways.begin() : ways.end(), &one);

@@ -133,7 +133,7 @@ class ErrorCodes {
   }
 
   void WriteReasons() {
-    InOrder<std::string, std::string> reasons;  // each with its pairs
+    InOrder<std::string, std::string> reasons;  // for each reason, its functions and codes
     for (const Pair& pair : pairs_) {
       for (const Result* result : pair.results) {
         if (!result->plan.empty()) continue;

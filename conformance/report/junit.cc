@@ -151,7 +151,7 @@ std::string ElementsOf(const TargetReport& report, const ClauseResults& clause) 
     const std::string known = KnownDepartures(clause);
     return known.empty() ? "" : JunitElement("system-out", {}, known);
   }
-  // Names each reason once, even if several properties give it.
+  // Name each reason once, even if several properties give it.
   std::vector<std::string> reasons;
   for (const Result& result : clause.all) {
     AddIfNew(fmt::format("{}: {}", VerdictName(result.verdict), result.detail), reasons);

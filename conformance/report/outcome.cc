@@ -152,7 +152,7 @@ Outcome ResultOf(Reports reports, const CheckScope& scope) {
   const size_t judged = ClausesWith(reports, IsJudged).size();
   const std::string few = LimitingOptions(scope);
   if (judged == 0 && scope.shard.index == 0 && !few.empty()) {
-    // For example, a clause needs a real daemon, or promises nothing.
+    // This happens if each selected clause needs a real daemon, say, or promises nothing.
     return {2, "nothing was judged (" + few + ")" + ListOtherClauses(": ", reports, {})};
   }
   if (const size_t lacking = CountLacking(reports, /*owed=*/true); lacking > 0) {

@@ -54,8 +54,8 @@ class Summary {
     WriteUnmetSituations();
     WriteFixedDepartures();
     WriteCauses();
-    // Lacking evidence is not shown for a check that fails, because a target that fails gets no
-    // further cases.
+    // Do not list missing evidence if the check fails, because a failing target gets no further
+    // cases.
     if (!fails_) WriteLacking();
     for (const std::string& line : check_.skipped) out_ += line + "\n";
     for (const TargetReport& report : reports_) {
@@ -141,9 +141,9 @@ class Summary {
       AddListed(lines[worst], page);
       if (worst != Verdict::kPass) lines[worst] += fmt::format(" ({})", clauses.at(worst).size());
     }
-    // Pages with known departures are not listed here: those of cmap_dispatch follow its table, and
-    // -v has the others. Then the pages that pass are not listed either, because that would suggest
-    // that the rest fail.
+    // Omit the manual pages with known departures: those of cmap_dispatch follow its table, and -v
+    // shows the others. If there are any, omit the passing pages too, because listing only those
+    // would suggest that the rest fail.
     if (lines.erase(Verdict::kExpectedFail) > 0) lines.erase(Verdict::kPass);
     if (!lines.empty()) out_ += "\n";
     for (const Verdict verdict : kAllVerdicts) {
@@ -229,7 +229,7 @@ class Summary {
       out_ += failure.Text("   ", /*is_brief=*/number > 1);
       if (!cause->plan.empty()) out_ += fmt::format("   plan: {}\n", cause->plan);
       if (!debug.empty() && number == 1) out_ += fmt::format("   debug: {}\n", debug);
-      // Each of these calls may have a defect of its own.
+      // List the failed calls, because each of them may reveal a separate defect.
       if (cause->failed_calls.size() > 1)
         out_ += "   calls whose failure does this: " + Few(cause->failed_calls, kAlsoNamed) + "\n";
       if (!cause->also.empty()) out_ += "   also fails: " + Few(cause->also, kAlsoNamed) + "\n";

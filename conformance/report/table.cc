@@ -290,8 +290,8 @@ class Table {
       out_ += options_.verbose ? ListLacking(report_, "    ", SIZE_MAX, 0)
                                : ListLacking(report_, "    ", kLackingNamed, kPartsNamed);
     }
-    // This line does not name the clauses that fail, because the text above and the report's last
-    // line do.
+    // Do not name the failing clauses here, because the text above and the report's last line
+    // already name them.
     const std::string line =
         IsBad(report_) ? "does not conform" : OutcomeOf({&report_, 1}, scope_).line;
     out_ += fmt::format("  {}: {}\n", report_.target.name, line);

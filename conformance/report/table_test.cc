@@ -21,7 +21,7 @@ TEST(Table, DoesNotBlameTheTargetForFlakyClauses) {
                   "libcmap, simulated, shm: flaky: 1 clause did not fail again: a defect "
                   "of cmapsim or of this machine's load, not of the target\n"));
   EXPECT_FALSE(Has(text, "conforms"));
-  // A real failure comes before a flaky clause.
+  // A real failure takes precedence over a flaky clause.
   EXPECT_TRUE(Has(TableOf({Of("c.one", "p/a", kFlaky, kPass), Of("c.two", "p/a", kFail, kPass)}),
                   ": does not conform\n"));
 }

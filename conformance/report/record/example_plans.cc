@@ -78,7 +78,7 @@ class ExampleChooser {
     ExamplePlan plan;
     plan.plan = path;
     const bool is_written = FindWrittenPlan(path) != nullptr;
-    // The paths of the written plans are relative to the root of cmapsim's sources.
+    // Do not make a written plan's path absolute: it is relative to the root of the sources.
     plan.replay = is_written ? OwnCommand() + " replay " + OptionOf(report_.target) + " " + path
                              : ReplayCommand(report_.target, path);
     const std::string& text = TextOf(path);

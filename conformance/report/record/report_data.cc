@@ -127,7 +127,7 @@ class Data {
             {"version", target.version},
             {"service", target.service},
             {"transport", TransportName(target.transport)},
-            // As text, because numbers in JavaScript are exact only up to 2^53.
+            // The seed is a string, because numbers in JavaScript are exact only up to 2^53.
             {"seed", std::to_string(report.seed)},
             {"cases", report.cases},
             {"outcome", report.outcome.line},
@@ -237,8 +237,8 @@ class Data {
     cell["text"] = texts_.Add(plan.text);
     if (priority == Priority::kPasses) return;
     cell["program"] = texts_.Add(plan.c_program);
-    // Live checks keep no traces of the written plans. The trace of a simulated target with the
-    // same library shows the same behaviour.
+    // Live checks save no traces of the written plans. So fall back on the trace of a simulated
+    // target with the same library, which shows the same behaviour.
     size_t from = column;
     const std::vector<std::string>* trace = columns_[column].report->TraceOf(plan);
     const std::string& library = columns_[column].report->target.library_sha256;
@@ -270,7 +270,7 @@ std::string ReportData(const std::vector<ShownTarget>& targets,
                        const nlohmann::ordered_json& programs) {
   const std::string text =
       Data(targets, programs).Make().dump(-1, ' ', false, Json::error_handler_t::replace);
-  // In JSON, "<" can only occur in strings, where an escape can replace it.
+  // Escape each "<", so that the data cannot end its script element. JSON has "<" only in strings.
   std::string safe;
   safe.reserve(text.size() + text.size() / 64);
   for (const std::string_view part : SplitAt(text, '<')) {

@@ -85,8 +85,8 @@ void AddSeenOutcomes(const TargetReport& report, const SituationSummary& met,
     if (result.clause != met.clause || result.situation != met.situation) continue;
     if (!IsBad(report, result)) continue;
     if (shown.detail.empty()) shown.detail = result.detail;
-    // Several results of a clause may name the same plan. It shows the situation of the first of
-    // them, so it is evidence only for that situation.
+    // Several results of a clause may name the same plan. That plan shows only the situation of the
+    // first such result, so use it as evidence for that situation alone.
     const auto first = std::ranges::find_if(report.results, [&result](const Result& other) {
       return other.clause == result.clause && other.plan == result.plan;
     });
@@ -273,8 +273,8 @@ class Updating {
                                            [&e](const std::string& one) { return e.Accepts(one); });
     const std::string place = PlaceWords(at->first);
     if (!holds && (at->second.mended || !at->second.passes.empty())) {
-      // The entry is removed. Its situation stays in `shown_`, so that other failures in it get a
-      // new entry.
+      // Remove the entry, but leave its situation in `shown_`, so that other failures in that
+      // situation get a new entry.
       for (size_t i = line; i < next && IsNeitherBlankNorComment(lines_[i]); ++i) lines_[i].clear();
       --left_;
       update_.changes.push_back("dropped: " + place + ListOf(e.accept) + " no longer shows");
@@ -321,7 +321,7 @@ class Updating {
     const size_t line = LineOf(kList);
     if (line == lines_.size() && left_ == 0) return;
     if (line == lines_.size()) lines_.emplace_back();
-    // An empty list in brackets cannot have entries below it.
+    // Write "[]" only if no entry is left, because YAML allows no entries below "[]".
     if (old_.list().empty() || left_ == 0)
       lines_[line] = std::string(kList) + (left_ == 0 ? " []\n" : "\n");
     lines_[EndOfField(line) - 1] += added_;
@@ -354,7 +354,7 @@ std::string ShownDeparturesOfCorosync(const std::vector<TargetReport>& reports) 
   std::set<const Expectation*> shown;  // in the order of the file
   for (const TargetReport& report : reports) {
     for (const SituationSummary& met : report.situations) {
-      // A situation that fails may have known outcomes too, although `known` is empty then.
+      // Examine failing situations too: `known` is empty there, but some outcomes may be known.
       if (met.known.empty() && met.verdict != Verdict::kFail) continue;
       const auto situation = ParseSituation(met.situation);
       for (size_t i = 0; situation && i < met.outcomes.size(); ++i) {

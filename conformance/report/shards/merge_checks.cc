@@ -60,7 +60,7 @@ void AddShard(const RecordedCheck& shard, RecordedCheck& sum) {
       AddSituation(met, *same);
   }
   for (const CheckCause& cause : shard.causes) {
-    // Each shard may have named the cause of one fault after another function.
+    // Match causes by key, because shards may name one fault's cause after different functions.
     const auto same = std::ranges::find(sum.causes, cause.Key(), &CheckCause::Key);
     same != sum.causes.end() ? MergeCause(cause, *same) : sum.causes.push_back(cause);
   }

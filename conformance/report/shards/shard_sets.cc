@@ -64,7 +64,7 @@ std::string WhyIncomplete(const Gathered& set, const std::vector<Gathered>& all,
                           results[member].path, unfinished),
               "; ");
   }
-  // A lone shard of another search was probably meant to fill a gap of this one.
+  // Name the stray shards of other searches, which were probably meant to complete this set.
   for (const Gathered& other : all) {
     if (set.has_all() || &other == &set || other.has_all() ||
         other.first->target != set.first->target || other.by_index.size() > set.by_index.size()) {

@@ -13,7 +13,7 @@ std::string WithPathsFrom(const std::string& directory, std::string_view text) {
   for (bool begins_word = true; !text.empty(); text.remove_prefix(1)) {
     if (begins_word && text.starts_with(prefix) && text.size() > prefix.size()) {
       text.remove_prefix(prefix.size());
-      // A shell would look for a bare name in PATH.
+      // Put "./" before a bare name, which a shell would look up in PATH, and before a "-".
       if (text.find('/') >= text.find_first_of(" :'\n") || text[0] == '-') out += "./";
     }
     const char next = text[0];

@@ -57,7 +57,7 @@ size_t BeginLine(std::string_view word, size_t indent, size_t capacity, std::str
     if (slash == word.npos || slash == 0) break;
     out.append(word.substr(0, slash + 1)).append("\\\n");
     word.remove_prefix(slash + 1);
-    indent = 0;  // a shell joins the parts
+    indent = 0;  // a shell joins the lines, and indentation would split the word
   }
   indent = std::min(indent, capacity - std::min(capacity, ColumnsOf(word)));
   out.append(indent, ' ').append(word);
