@@ -66,7 +66,7 @@ void Sweeper::CountPairs() {
 void Sweeper::InjectPairs() {
   const auto groups = GroupsOf(singles_);
   InThreads(groups.size(), jobs_, [&](size_t job, size_t group) {
-    std::map<std::string, int64_t> hangs;  // by the second fault
+    std::map<std::string, int64_t> hangs;  // the number of hangs for each second fault
     for (const size_t order : groups[group]) {
       const auto first = firsts_.find(order);
       if (first == firsts_.end()) continue;

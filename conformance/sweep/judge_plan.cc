@@ -15,7 +15,7 @@ ErrorOr<void> PlanBaseline::RunWithoutFaults(Plan given, Target& target) {
   plan.faults = {NoFault()};
   const auto without = target.Run(plan, TraceLevel::kHost);
   if (!without) return Error(without.error());
-  trace = *without;  // the next run takes its place
+  trace = *without;  // copy it, because the next run overwrites the target's trace
   run = ReadRun(trace);
   if (run && run->has_summary) judge.emplace(plan, *run);
   departures = cmapsim::Judge(plan, trace, {});
@@ -48,7 +48,7 @@ std::vector<RunFinding> PlanBaseline::Judge(const RunRecord& last) const {
     const Expectation* known =
         CorosyncExpectations().Find(seen.clause, seen.situation, seen.outcome);
     if (known != nullptr && !known->Accepts(seen.outcome)) known = nullptr;
-    // Other departures of corosync need no fault, which has only led the run to them.
+    // Skip known departures that name no failed call: the fault has only led the run to them.
     if (known != nullptr && known->calls.empty()) continue;
     findings = {
         {"departs", std::string(seen.clause) + " (" + seen.outcome + ")", seen.detail, known}};

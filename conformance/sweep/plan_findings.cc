@@ -77,7 +77,8 @@ void PlanJudge::JudgeClauses(const Plan& plan, std::vector<PlanFinding>& unknown
 ErrorOr<void> PlanJudge::JudgeFaults(const Plan& plan, std::vector<PlanFinding>& unknown,
                                      std::vector<PlanFinding>& known) {
   const auto run = ReadRun(trace_);
-  // Two runs with several tasks also differ in their turns. Live runs do not count fault points.
+  // Skip plans with several tasks, whose two runs would also differ in their scheduling, and live
+  // runs, which do not count fault points.
   if (plan.faults.empty() || live_ || !plan.tasks.empty() || !run) return {};
   PlanBaseline baseline;
   if (auto taken = baseline.RunWithoutFaults(plan, target_); !taken || !baseline.judge)

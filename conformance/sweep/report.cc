@@ -119,7 +119,7 @@ ErrorOr<void> WriteFindings(LibrarySweepReport& report, const std::string& direc
 }
 
 std::string FormatSweep(const LibrarySweepReport& report) {
-  std::map<std::string, int64_t> known;  // runs, by entry
+  std::map<std::string, int64_t> known;  // the number of runs for each known finding
   std::map<std::string, std::vector<const SweptFinding*>> groups;
   for (const auto& [id, found] : report.found) {
     if (found.known.empty()) {

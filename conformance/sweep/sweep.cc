@@ -94,7 +94,7 @@ class PlanSubject : public SweepSubject {
   }
 
   void SweepPairs() {
-    // Listing the faults of the whole run counts the first points that are left out as repetitions.
+    // The list is unused: making it counts the points that are skipped as repetitions.
     static_cast<void>(SecondFaultsBetween({}, baseline_.run->counts));
     sweeper_.InjectPairs();
     report_.pairs.Add(sweeper_.swept().pairs);
