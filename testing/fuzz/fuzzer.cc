@@ -30,7 +30,7 @@ constexpr size_t kTraceSize = 2 * kLongTraceSize;
 void RefuseEarlierThreads(size_t own) {
   // If the inputs do not run on the main thread, the main thread exists too and is allowed.
   const size_t expected = own + TheEngine().threads + (gettid() == getpid() ? 1 : 2);
-  // Linux lists a thread for a moment after it was joined.
+  // Retry for a second, because Linux still lists a thread for a moment after it was joined.
   for (int tries = 0; tries < 100; ++tries, usleep(10'000)) {
     if (CountOwnThreads() <= expected) return;
   }
@@ -121,7 +121,7 @@ void Fuzzer::Run(std::span<const uint8_t> bytes) {
     RefuseEarlierThreads(client_->CountThreads());
   answers_.clear();
   WatchSystemCallsOrWarn();
-  // After this flush, whatever the streams hold has been written by the client.
+  // Flush now, so that whatever the streams hold later has been written by the client.
   std::fflush(nullptr);
   input_.Begin(bytes);
   BeginLibraryCalls(std::ssize(input_.plan().steps) + 1);

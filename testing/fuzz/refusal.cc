@@ -61,7 +61,7 @@ void RefuseHere(const std::string& problem) {
   ShowOutput();
   std::fflush(stdout);
   std::fputs("The client's stack:\n", stderr);
-  // A sanitizer's stack has the lines of the sources.
+  // Prefer the sanitizer's stack trace, because it has file names and line numbers.
   if (void* const print = dlsym(RTLD_DEFAULT, "__sanitizer_print_stack_trace")) {
     reinterpret_cast<void (*)()>(print)();
   } else {

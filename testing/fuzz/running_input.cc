@@ -116,7 +116,7 @@ Plan RunningInput::PlanSoFar() const {
 void RunningInput::Report(std::string_view finding) {
   if ((target().is_main && !is_running_) || std::exchange(has_reported_, true)) return;
   if (on_finding_ != nullptr) on_finding_(*this);
-  RestoreDirectory();  // the fuzzer writes its files there
+  RestoreDirectory();  // the fuzzer saves its files in the original working directory
   ShowOutput();
   std::fflush(stdout);
   std::fputs(FindingText(finding, trace_.text(), PlanSoFar(), beyond_plan_).c_str(), stderr);

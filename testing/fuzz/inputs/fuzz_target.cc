@@ -66,7 +66,7 @@ Plan FirstPlanOf(const FuzzTarget& target) {
 }
 
 ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given, InputFormat format) {
-  // A request to a dead service fails only after libqb has waited for two seconds.
+  // Allow time to notice a dead service: a request fails only after libqb has waited two seconds.
   constexpr Nanos kToNotice = 5 * kSecond;
   constexpr Nanos kUsualReconnect = 10 * kSecond;
   FuzzTarget target = {

@@ -86,7 +86,7 @@ class Decoding {
     const Nanos begin_ns = target_.begin_ns + (begins_early_ ? 0 : kUsualBegin);
     for (Step& step : plan_.steps)
       step.after_ns = step.after_ns == kBeforeStart ? 0 : *step.after_ns + begin_ns;
-    // Over sockets, libqb gives the client a descriptor that does not show the service's death.
+    // Use shm if the service dies, because over sockets the client's descriptor does not show it.
     if (has_death_) plan_.transport = Transport::kShm;
     return std::move(extras_);
   }
@@ -252,8 +252,8 @@ class Decoding {
 
   void AddKey() {
     FirstKey key = {.key = TakeNewName(), .value = TakeValueOfAnyType()};
-    // A new key must not replace one of corosync's, because a client may rely on those that it has
-    // not listed in `keys`.
+    // Do not replace an existing key of corosync, because a client may rely on that key even if
+    // `keys` does not list it.
     const bool exists = MapOfKey(key.key) != kIcmap || first_values_.contains(key.key);
     if (exists || new_keys_.size() == kMostNewKeys) return;
     AddChange(key.key, key.value);
@@ -268,8 +268,8 @@ class Decoding {
 
   void RepeatLastAction(Added what, Nanos gap_ns) {
     const unsigned byte = TakeByte();
-    // A copy may add a node. It is usually repeated only a few times, because most real clusters
-    // are small and large ones slow the search down.
+    // Repeat a kCopy action only a few times in most inputs. Each copy may add a node, most real
+    // clusters are small, and large ones slow the search down.
     const bool are_few =
         what == Added::kKeyAction && key_actions_.back().verb == KeyVerb::kCopy && byte < 0xe0;
     const unsigned times = are_few ? 2 + byte % 4 : 2U << (byte % 7);

@@ -129,7 +129,7 @@ TEST(Input, ItsFaultsAreTheFairOnes) {
       if (std::ranges::count(all, fault) == 0) missing.insert(FaultName(fault));
     }
   }
-  // The virtual host lacks these calls, and CPG. An input's service always comes back.
+  // The virtual host lacks these calls and CPG, and a fuzzer never kills the service for good.
   const std::set<std::string> left_out = {"host.dup.errno",          "host.dup3.errno",
                                           "host.epoll_pwait2.errno", "host.sigtimedwait.errno",
                                           "host.socketpair.errno",   "service.multicast.refuse",

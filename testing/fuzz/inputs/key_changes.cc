@@ -212,7 +212,7 @@ void KeyChanges::SetNodeKey(const std::string& key, const Value& value) {
   if (!node || node->field.empty() || key != KeyOfListedNode(node->place, node->field)) return;
   if (node->place >= CountNodes()) AddNode(0);
   if (node->place >= CountNodes()) return;
-  // A running corosync keeps its id, and refuses another address for a link.
+  // A running corosync does not change its node id, and refuses a new address for an existing link.
   const bool runs = now_ns_ != kBeforeStart;
   if (IsAddressField(node->field)) {
     if (!runs || Find(key) == nullptr) SetLink(node->field, value);
@@ -300,7 +300,7 @@ void KeyChanges::EditConfiguration(const std::string& key, const std::optional<V
     return its == nullptr ? std::nullopt : std::optional(cmap::ValueView{its->type, its->bytes});
   };
   if (key.size() == cmap::kMaxKeyName) return;  // corosync's parser would cut the name
-  // Only a reload derives the totem settings, so their keys need one even before the start.
+  // Only a reload derives the totem settings, so their keys need a reload even before the start.
   const bool is_setting = cmap::ChangesTotemSettings(key);
   if (!cmap::IsKeyName(key) || (is_setting && !cmap::AreAccepted(cmap::TotemSettings(find, 1))))
     return;

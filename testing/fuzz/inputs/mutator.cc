@@ -81,8 +81,8 @@ class Mutation {
   }
 
   void ChangeActions() {
-    // Half of the mutations drop the actions that repeat another one. Those take most of the run
-    // time, and a corpus collects them because they raise the coverage counters.
+    // In half of the mutations, drop the actions that repeat another action. They use most of the
+    // run time, and a corpus accumulates them because they raise the coverage counters.
     if (random_.Below(2) == 0)
       std::erase_if(pieces_, [](const Piece& each) { return each.repeats; });
     if (pieces_.empty()) return InsertActions();

@@ -40,7 +40,7 @@ FuzzerCommand ReadFuzzerCommand(std::span<char*> words, bool has_main) {
   if (TheEngine().is_libfuzzer) {
     command.of_engine.push_back(NeverFreedCopyOf("-len_control=0"));
     command.of_engine.push_back(NeverFreedCopyOf("-detect_leaks=0"));
-    // libFuzzer cuts longer inputs, also the stored ones.
+    // Raise -max_len to the longest stored input, because libFuzzer truncates longer inputs.
     const size_t longest = TheStoredInputs().longest();
     if (!TheEngine().has_files)
       command.of_engine.push_back(

@@ -151,7 +151,7 @@ bool GivesUpAtTrap(int signal, const siginfo_t& info, ucontext_t& context) {
       signal == SIGTRAP || (signal == SIGILL && info.si_code == ILL_ILLOPN &&
                             std::string_view(static_cast<char*>(info.si_addr), 2) == "\x0f\x0b");
   if (!is_trap || !MayGiveUp()) return false;
-  // The handler returns into a call of GiveUp, so that Linux unblocks the signal.
+  // Let the handler return into GiveUp instead of calling it, so that Linux unblocks the signal.
   greg_t* const registers = context.uc_mcontext.gregs;
   registers[REG_RSP] = (registers[REG_RSP] - kRedZone) / 16 * 16 - greg_t{sizeof(void*)};
   registers[REG_RIP] = reinterpret_cast<greg_t>(&GiveUp);

@@ -91,7 +91,7 @@ void FreshProcess::Save() {
   AddStringArray(arguments_, restored_);
   for (pthread_key_t each = 0; each < specifics_.size(); ++each)
     specifics_[each] = pthread_getspecific(each);
-  // The C library has further pointers in the thread's descriptor.
+  // glibc's struct pthread holds pointers to the heap too, so scan it, but do not restore it.
   unrestored_.push_back(DescriptorOf(pthread_self()));
 
   roots.insert(roots.end(), restored_.begin(), restored_.end());

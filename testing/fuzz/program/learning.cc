@@ -57,8 +57,8 @@ bool IsOfLaterLink(std::string_view name) {
 
 // Returns null if no input can change the key.
 Lessons::Key* AddLearntKey(std::string_view name, ValueType type) {
-  // The statistics of one connection vanish with it, so they are not learnt. The global count takes
-  // their place, because an input's actions on that key make peers connect and leave.
+  // Do not learn the statistics of one connection, because they vanish with it. Learn the global
+  // count instead: an input's actions on that key make peers connect and disconnect.
   if (name.starts_with("stats.ipcs.service"))
     return AddLearntKey("stats.ipcs.global.active", ValueType::kUInt64);
   if (!cmap::IsKeyName(name) || IsOfLaterLink(name)) return nullptr;
@@ -102,8 +102,8 @@ std::string InputOfLearningRun(const FuzzTarget& target, Teaching how) {
   std::string changes;
   for (const auto& [name, type, word] : std::span(g_lessons->keys).first(target.keys.size())) {
     const std::string_view key = name.data();
-    // Change only the first node. A change of another one may add a node, with yet more keys to
-    // learn.
+    // Change only the first node's keys, because changing another node's key may add a node, with
+    // yet more keys to learn.
     if (key.starts_with("nodelist.node.") && !key.starts_with("nodelist.node.0.")) continue;
     const bool is_text = type == ValueType::kString;
     if (how == Teaching::kDeleteFirst && IsFirstKey(key)) {
@@ -195,7 +195,7 @@ void Learn(FuzzTarget& target, const LearningRun& explore, const LearningRun& ru
     CopyLearntKeysTo(target);
     if (runs > 2 && target.keys.size() == before) break;
   }
-  // The statistics of links come and go only with nodes, and inputs add nodes by copying this key.
+  // Learn a nodeid too: link statistics change with the nodes, and copying that key adds a node.
   const auto is_of_knet = [](const FirstKey& each) { return each.key.starts_with("stats.knet."); };
   if (std::ranges::any_of(target.keys, is_of_knet)) {
     AddLearntKey("nodelist.node.0.nodeid", ValueType::kUInt32);
@@ -241,8 +241,8 @@ void LearnPrefix(std::string_view prefix) {
     if (usual.key.starts_with(prefix)) AddLearntKey(usual.key, usual.value.type);
   }
   LearnNamesInCode(prefix);
-  // Inputs derive the names of new keys from known ones, so a prefix without keys needs a first
-  // name.
+  // Inputs derive new key names from known ones, so invent a first name for a prefix that has no
+  // keys.
   if (count == 0) AddLearntKey(std::string(prefix) + "0", ValueType::kUnset);
 }
 

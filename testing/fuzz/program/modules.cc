@@ -44,7 +44,7 @@ bool LoadModules(const std::vector<std::string>& paths) {
   };
   for (auto path = paths.begin(); path != paths.end(); ++path) {
     if (load(*path, RTLD_LOCAL)) continue;
-    // The module may need a symbol of an earlier one, which the program loads with RTLD_GLOBAL.
+    // Retry with the earlier modules as RTLD_GLOBAL, because this module may need their symbols.
     std::for_each(paths.begin(), path, [load](const auto& earlier) { load(earlier, RTLD_GLOBAL); });
     if (!load(*path, RTLD_LOCAL)) return false;
   }
@@ -97,8 +97,8 @@ Trial TryWithModules(const std::function<void()>& run, void (*adopt)(const Loade
       run();
     });
     // If loading the modules early changes the ending, a constructor depends on what `main` has
-    // done, so they are left alone. A refusal or a finding is not compared: it may have come only
-    // because the module's calls of its libraries were not yet redirected to cmapsim.
+    // done, so do not load them early. A refusal or a finding is not compared, because its only
+    // cause may be that the module's library calls were not yet redirected to cmapsim.
     const bool has_ended = trial.ending.kind == RunEnding::Kind::kExit ||
                            trial.ending.kind == RunEnding::Kind::kSignal;
     if (has_ended && !trial.ending.HasSameCause(early.ending)) break;

@@ -57,8 +57,8 @@ void RequireExports(bool is_fuzzer) {
   };
   const char* const hooks = "__sanitizer_install_malloc_and_free_hooks";
   require(hooks, dlsym(RTLD_DEFAULT, hooks));
-  // Take the address of malloc as this library is bound to it. dlsym would also find a malloc with
-  // another symbol version, which no library calls.
+  // Use the malloc that this library is bound to, and not dlsym, which would also find a malloc
+  // with another symbol version that no library calls.
   if (is_fuzzer) require("the sanitizer's malloc", Address(&std::malloc));
 }
 
@@ -131,7 +131,7 @@ int RunDriver(std::vector<char*>& words) {
   int count = static_cast<int>(words.size()) - 1;
   char** first = words.data();
   const int status = g_program->run_driver(&count, &first, &RunInput);
-  // The driver of AFL++ passes over an empty file.
+  // The driver of AFL++ skips empty files, so run the empty input here.
   if (!TheEngine().is_libfuzzer && TheStoredInputs().Contains(""))
     RunInput(std::array<uint8_t, 1>().data(), 0);
   return status;

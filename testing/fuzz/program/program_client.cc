@@ -118,9 +118,9 @@ void Terminate(RunningInput& input, int ended_children = 0) {
       return host.CallAt(host.Now() + kSecond,
                          [=, &input] { Terminate(input, ended_children + 1); });
   }
-  LearnSignals();  // a daemon may give up its handlers when it ends
+  LearnSignals();  // do it now: a daemon may reset its handlers while it exits
   input.tested().was_stopped = true;
-  // Without a handler, SIGTERM would end the process and hide a deadlock, so look for one first.
+  // Without a handler, SIGTERM would end the process and hide a deadlock, so check for that first.
   const bool is_fatal = host.signals().action(SIGTERM).sa_handler == SIG_DFL;
   is_fatal ? SendHandledSignals(input, &AskToEnd) : AskToEnd(input);
 }
@@ -134,7 +134,7 @@ void BeginStreams() {
   if (stdout->_IO_buf_base != buffer.data() || __flbf(stdout) != 0)
     setvbuf(stdout, buffer.data(), _IOFBF, buffer.size());
   for (FILE* const stream : {stdin, stdout, stderr}) {
-    __fsetlocking(stream, FSETLOCKING_BYCALLER);  // an input may end while a thread reads
+    __fsetlocking(stream, FSETLOCKING_BYCALLER);  // an input may end with the stream locked
     clearerr(stream);
   }
   __fpurge(stdin);
@@ -191,7 +191,7 @@ class ProgramClient : public Client {
         std::ranges::any_of(input.target().signals, is_named) ||
         std::ranges::any_of(input.later_steps(), is_named, &Step::signal))
       return true;
-    // A program that gives up may raise any signal on purpose, but SIGPIPE comes by mistake.
+    // Accept any signal as a deliberate exit after a failure, except SIGPIPE, which is a mistake.
     if (!HasReasonToGiveUp() || !name.starts_with("SIG") || is_named(SIGPIPE)) return false;
     NoteGivingUp();
     return true;

@@ -52,7 +52,7 @@ void NoteFinding(RunningInput& input) {
 
 void EndInputs(int status, void* /*unused*/) {
   if (status == 0 && !TheEngine().is_under_afl) RunEmptyInputAgain();
-  // The atexit(3) handlers that run after this one must not see what the last input has left.
+  // Restore the process, so that later atexit(3) handlers do not see the last input's state.
   FreshProcess::Current()->Restore();
 }
 

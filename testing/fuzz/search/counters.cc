@@ -33,7 +33,7 @@ const char* CallerOf(const LoadedFile& file, const char* return_address) {
   const char* const call = return_address - 5;
   const char* const callee = RelativeTarget(call + 1);
   if (*call != '\xe8' || !file.Contains(callee)) return call;
-  // An entry of the PLT is an indirect jump, behind at most endbr64 and a prefix.
+  // Recognise a PLT entry by its indirect jump, which follows at most endbr64 and a prefix.
   const bool is_import = std::string_view(callee, 7).find("\xff\x25") != std::string_view::npos;
   return is_import ? call : callee;
 }
@@ -96,14 +96,14 @@ void NoteCaller(const void* return_address) {
   static auto& known = *new std::set<const void*>;
   Evidence& all = TheEvidence();
   if (!SharesEvidence() || !InClient()) return;
-  // Stop looking once there is nothing left to learn. Under AFL++ a call without counters gets no
-  // note, and each forked process would examine the same calls again.
+  // Stop examining callers once the evidence cannot change. Under AFL++ no note is printed for a
+  // call without counters, and each forked process would examine the same calls again.
   if (all.has_counters && (all.has_blind_call || TheEngine().is_under_afl)) return;
   const HarnessScope harness;
   if (!known.insert(return_address).second) return;
   for (const LoadedFile& file : LoadedFile::All()) {
-    // If the file does not import libcmap, another file has made a tail call, which cannot be
-    // traced.
+    // Skip a file that does not import libcmap: the real caller has then made a tail call from
+    // another file, and cannot be identified.
     if (!file.Contains(return_address) || !file.HasImportWithPrefix("cmap_") || !HasCounters(file))
       continue;
     const char* const caller = CallerOf(file, static_cast<const char*>(return_address));

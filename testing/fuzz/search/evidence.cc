@@ -64,7 +64,7 @@ void ShareEvidence() {
   g_evidence = inherited >= 0 ? static_cast<Evidence*>(memory) : new (memory) Evidence;
   OnRefusal([](std::string_view problem) {
     g_evidence->NoteRefusal(problem);
-    // This is libFuzzer's status for an interrupt. After any other, -fork starts the next process.
+    // Exit with libFuzzer's status for an interrupt, because -fork goes on after any other status.
     constexpr int kInterrupted = 72;
     if (g_is_started_by_engine && TheEngine().ignores_crashes) _exit(kInterrupted);
   });

@@ -126,8 +126,8 @@ void SearchSides(const std::function<RunEnding()>& run, std::initializer_list<Fo
       if (calls_as_child.try_emplace(tried.met.places[i], is_child).first->second != is_child)
         g_has_dropped_calls = true;
     }
-    // Vary only the forks of the run without changes. A fork that happens only after a change of a
-    // key starts a helper, such as a hook, so the parent continues there.
+    // Vary only the forks of the run in which no key changes. A fork that happens only after a key
+    // has changed starts a helper, such as a hook, so the parent continues there.
     for (size_t i = tried.sides.settled; i < tried.met.CountWithoutChanges(); ++i) {
       for (const ForkSide side : others) {
         Sides& next = untried.emplace_back(Sides{tried.sides.at, {}, i + 1});
@@ -141,7 +141,7 @@ void SearchSides(const std::function<RunEnding()>& run, std::initializer_list<Fo
 // whether it gets further if the child calls exec, or exits, at once.
 void SearchChildActions(const std::function<RunEnding()>& run, Tried& best) {
   constexpr int kMostRuns = 32;
-  std::deque<std::pair<Sides, bool>> untried;  // with whether only a change causes the fork
+  std::deque<std::pair<Sides, bool>> untried;  // true: only a key change causes the fork
   const auto vary = [&untried](const Tried& from) {
     std::map<const void*, ChildAction> varied = from.sides.of_children;
     for (size_t i = 0; i < from.met.count; ++i) {
@@ -160,8 +160,8 @@ void SearchChildActions(const std::function<RunEnding()>& run, Tried& best) {
     const auto& [sides, follows_change] = untried.front();
     const Tried tried = RunWithSides(run, sides);
     const TestedByInput& now = tried.ending.tested;
-    // More calls alone are no progress, because a program that only restarts its helper repeats the
-    // calls that it has made. So a new call is required, unless a change has caused the fork.
+    // More calls alone are no progress, because a program that only restarts its helper repeats its
+    // earlier calls. So require a new kind of call, unless a key change has caused the fork.
     const bool is_further = follows_change || (now.calls & ~best.ending.tested.calls).any();
     if (is_further && now.call_count > best.ending.tested.call_count) best = tried;
     vary(tried);
@@ -200,7 +200,7 @@ RunEnding ChooseSides(const std::function<RunEnding()>& run) {
   std::optional<Tried> best;
   g_has_dropped_calls = false;
   SearchSides(run, {kChild}, best);
-  // One side may wait for the end of the other before it connects.
+  // If no side has connected, try each side alone: it may wait for the other to exit first.
   if (best->met.count > 0 && !best->ending.tested.has_connected)
     SearchSides(run, {kParentAlone, kChild, kChildAlone}, best);
   if (best->ending.tested.has_connected) SearchChildActions(run, *best);

@@ -8,7 +8,7 @@ namespace cmapsim {
 inline namespace fuzz {
 
 bool RunEnding::HasSameCause(const RunEnding& other) const {
-  // A daemon often has one status for a failed start, and for giving up much later.
+  // Compare the times too: a daemon often uses one status for a failed start and a later failure.
   constexpr Nanos kMuchLater = 5 * kSecond;
   return kind == other.kind && detail.view() == other.detail.view() &&
          tested.was_stopped == other.tested.was_stopped &&

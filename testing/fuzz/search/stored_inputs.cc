@@ -25,7 +25,7 @@ void StoredInputs::Add(const std::string& path) {
   if (is_directory(status)) {
     std::set<std::string> inner;
     for (const auto& entry : std::filesystem::directory_iterator(path, error)) {
-      // Like libFuzzer, it skips hidden directories, in which AFL++ keeps its state.
+      // Skip hidden directories, as libFuzzer does, because AFL++ stores its state in them.
       std::error_code unknown;
       if (!entry.is_directory(unknown) || !entry.path().filename().string().starts_with('.'))
         inner.insert(entry.path());

@@ -110,8 +110,8 @@ void RequireEvidence(Moment moment) {
 Moment MomentOfExit() {
   const Engine& engine = TheEngine();
   const uint64_t inputs = SearchSummary::Get().counts().inputs;
-  // The target may have passed few inputs to cmapsim_fuzz, or none, so the engine's limits count
-  // too.
+  // Use the engine's limits too, because the target may have passed few or no inputs to
+  // cmapsim_fuzz.
   const bool is_long = inputs >= kInputsOfSearch || engine.runs >= int64_t{kInputsOfSearch} ||
                        (engine.runs < 0 && engine.has_end && inputs == 0);
   return engine.searches && is_long ? Moment::kEndOfLongSearch : Moment::kEnd;
@@ -145,12 +145,12 @@ void JudgeAtExit(int status) {
   if (status != 0) {
     const bool ends_by_refusal = engine.ignores_crashes && !all.refusal().empty();
     if (!SharesEvidence() || (all.findings > 0 && !ends_by_refusal)) return;
-    // libFuzzer has the same status for a missing file and for a finding.
+    // Check for unreadable inputs, because libFuzzer exits with the same status as for a finding.
     if (!TheStoredInputs().problem().empty()) Refuse(TheStoredInputs().problem());
     if (all.counts.inputs == 0 && all.refusal().empty()) return;
   }
-  // A process that libFuzzer has started for other work than a search leaves its refusal to the
-  // parent. libFuzzer would take the status 2 for a crash, and start the same work again.
+  // If libFuzzer has started this process for other work than a search, only record the refusal for
+  // the parent. libFuzzer would treat status 2 as a crash, and start the same work again.
   if (IsStartedByEngine() && !engine.searches) {
     const bool has_run = SearchSummary::Get().counts().inputs > 0;
     if (const std::string lacking = MissingEvidence(Moment::kEnd); has_run && !lacking.empty())
@@ -177,7 +177,7 @@ void JudgeAtExit(int status) {
   }
   if (status == 0 && (engine.searches || (engine.starts_searches && SharesEvidence())))
     PrintSummary();
-  // The search has gone on after such aborts, because it could still make a finding.
+  // Refuse these aborts only now, because the rest of the search could still have made a finding.
   if (status == 0 && all.aborts_after_helper > 0 && !IsStartedByEngine()) {
     Refuse(
         "an abort after `system`, `popen` or `fork` may or may not be a defect; expected a build "

@@ -43,8 +43,8 @@ cs_error_t GetAddresses(uint32_t id, std::span<corosync_cfg_node_address_t> out,
 }
 
 void DescribeKnetLinks(const ListedNode& node, corosync_cfg_node_status_v1& status) {
-  // The MTU of a link to another node is what knet's headers leave of Ethernet's. A node reaches
-  // itself only through a loopback, which is link 0.
+  // The MTU of a link to another node is Ethernet's MTU minus knet's headers. A node reaches itself
+  // only through a loopback, which is link 0.
   const bool is_plain =
       TheKeys().Text("totem.crypto_hash").empty() || TheKeys().Text("totem.crypto_hash") == "none";
   const bool is_local = node.id == TheCluster().local_id;
@@ -124,7 +124,7 @@ Functions CfgFunctions() {
       CMAPSIM_ASKED(corosync_cfg_ring_status_get,
                     (auto handle, auto names, auto states, auto count),
                     GetRingStatus(*names, *states, *count)),
-      // Nobody asks a healthy cluster to shut down.
+      // Tracking does nothing, because the simulated cluster never gets a request to shut down.
       CMAPSIM_ASKED(corosync_cfg_trackstart, (auto handle, auto), CS_OK),
       CMAPSIM_ASKED(corosync_cfg_trackstop, (auto handle), CS_OK),
   };

@@ -121,7 +121,7 @@ cs_error_t Multicast(ServiceConnection& of, std::span<const iovec> parts) {
     };
     of.Send(std::move(deliver), sending_ns + kRotation);
   } else if (size > kLongestAtomicMessage) {
-    return CS_ERR_NOT_EXIST;  // libcpg waits for an answer only if the message has parts
+    return CS_ERR_NOT_EXIST;  // libcpg awaits an answer only for a fragmented message
   }
   g_host->waits().Sleep(g_host->Now() + sending_ns, "cpg_mcast_joined");
   return CS_OK;
@@ -140,7 +140,7 @@ cs_error_t BeginIteration(ServiceConnection& of, cpg_iteration_type_t type, cons
       (type == CPG_ITERATION_ONE_GROUP) != (group != nullptr))
     return CS_ERR_INVALID_PARAM;
   CpgState& state = StateOf(of);
-  *out = of.handle + (++state.iterations_begun << 32);  // connections differ in the lower half
+  *out = of.handle + (++state.iterations_begun << 32);  // the low 32 bits are the connection
   auto& rest = state.iterations[*out];
   const cpg_address member =
       type == CPG_ITERATION_NAME_ONLY ? cpg_address() : OwnAddress(CPG_REASON_UNDEFINED);

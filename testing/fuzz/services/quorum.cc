@@ -103,11 +103,11 @@ cs_error_t GetVotes(uint32_t id, votequorum_info& info) {
   info.qdevice_votes = votes.of_device;
   TheDevice().name().copy(info.qdevice_name, sizeof info.qdevice_name);
   info.highest_expected = votes.expected;
-  // The other nodes have no registered device.
+  // The other nodes have no registered quorum device, so its votes are not added for them.
   info.node_expected_votes = is_local ? votes.expected : std::max(votes.configured, votes.of_nodes);
   info.flags = VOTEQUORUM_INFO_QUORATE | votes.flags | device_flags;
   const bool is_pair = (info.flags & VOTEQUORUM_INFO_TWONODE) != 0 && cluster.ids.size() <= 2;
-  // The cluster stays quorate, whatever an input does to the keys.
+  // Cap the quorum at the total, so that the cluster stays quorate whatever the keys say.
   info.quorum = is_pair ? 1 : std::min(votes.expected / 2 + 1, info.total_votes);
   return CS_OK;
 }

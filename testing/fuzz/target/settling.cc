@@ -36,8 +36,8 @@ void Settling::KillService(RunningInput& input) const {
   step.action = ServiceAction::kKill;
   input.host().CarryOut(step);
   if (hooks_.after != nullptr) hooks_.after(input);
-  // Over sockets, libqb gives the client a datagram socket to wait for, and Linux would never
-  // report its end. That is not the client's defect, and `run` must return.
+  // Hang up the event sockets, so that `run` can return. Over sockets the client waits on a
+  // datagram socket, for which Linux never reports a hang-up, and that is not the client's defect.
   VirtualService& service = input.host().service();
   for (int i = 0; i < service.connection_count(); ++i) {
     if (ServiceDatagrams* const events = service.connection(i).events) events->HangUp();
@@ -55,14 +55,14 @@ void Settling::Settle(RunningInput& input) const {
   input.target().settled();
   SetClient(Caller::kHarness);
   ClientThread& me = host.tasks().current();
-  // Many a `settled` stops the client with raise(3). That signal is pending only for this task and
-  // would be lost at its end, so it is sent to the whole process.
+  // `settled` often stops the client with raise(3). That signal is pending only for this task and
+  // would be lost when the task ends, so resend it to the whole process.
   for (int signal = 1; signal <= kSignalMax; ++signal) {
     if ((me.pending_signals & SignalBit(signal)) != 0) host.delivery().Raise(signal);
   }
   me.pending_signals = 0;
   if (hooks_.after != nullptr) hooks_.after(input);
-  me.destructors.clear();  // the thread goes on, and so do its thread_local objects
+  me.destructors.clear();  // the thread is reused, so its thread_local objects must survive
 }
 
 std::string_view Settling::Advice(RunningInput& input, EndingKind ending) {

@@ -34,7 +34,7 @@ class TargetClient final : public Client {
     SetClient(Caller::kClient);
     std::fflush(nullptr);
     SetClient(Caller::kHarness);
-    input.host().client_mappings().clear();  // the client may keep them, like its heap
+    input.host().client_mappings().clear();  // mappings may outlive `run`, like heap blocks
   }
   [[nodiscard]] bool IsExpectedEnding(RunningInput& /*input*/, EndingKind ending) const override {
     return ending == EndingKind::kFinished;

@@ -73,8 +73,8 @@ void GuardRealService(bool is_fuzzer) {
   g_guards_fuzzer = is_fuzzer;
   g_linked_files = LoadedFile::All().size();
   if (cmapsim_is_in_world()) return;
-  // The connect(2) of every file, also of one that is loaded later, is this library's and ends in
-  // the table of real calls. So the guard goes into that table.
+  // Put the guard into the table of real calls. Every connect(2), even in a module that is loaded
+  // later, resolves to this library and goes through that table.
   auto* const calls = new RealLibcCalls(Real());
   g_connect = std::exchange(calls->connect, &ConnectUnlessToCmap);
   g_real_calls<RealLibcCalls> = calls;

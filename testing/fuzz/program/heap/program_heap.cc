@@ -75,8 +75,8 @@ void ProgramHeap::Watch() {
       Get().weight_ -= old.mapped().size + kWeightOfBlock;
   };
   __sanitizer_install_malloc_and_free_hooks(allocated, freed);
-  // Since glibc 2.32 the dynamic linker does not import malloc, but looks it up and keeps a
-  // pointer. So that pointer is replaced.
+  // Replace the dynamic linker's pointers to malloc, calloc and realloc, because since glibc 2.32
+  // it looks these functions up and does not import them.
   for (const LoadedFile& file : LoadedFile::All()) {
     if (!file.IsNamed("ld-linux")) continue;
     file.Replace(Address(&malloc), Address<void*(size_t)>(&AllocateForLinker<malloc>));
@@ -90,7 +90,7 @@ bool ProgramHeap::IsClientCalling() const {
 }
 
 void ProgramHeap::MarkReachableBlocks(std::vector<Memory> roots) {
-  // Forget the blocks that were freed by a thread whose calls are not recorded.
+  // Erase the blocks that were freed by a thread whose calls are not recorded.
   std::erase_if(blocks_,
                 [](const auto& each) { return __sanitizer_get_ownership(each.first) == 0; });
   std::vector<std::pair<char*, Block*>> sorted;
