@@ -131,7 +131,7 @@ void Body::Run(void (*body)(void* context), void* context) {
     for (const std::string& leak : LeaksOfBody(later_, forked()))
       reports_.Add(CMAPSIM_FAILED, "", 0, leak);
   }
-  // A property counts its faults over all cases.
+  // Skip this in a case of a property, because a property counts its faults over all cases.
   if (!reports_.HasNote(CMAPSIM_NOTE_PROPERTY)) NoteUnreachedFaults();
   NoteLeft(0);
   NoteEnding("finished");
@@ -226,7 +226,7 @@ void Body::ChangeKey(const char* function_name, const char* name, const Value* v
   std::string answer = SendStep(step);
   while (StateInAnswer(answer) == CMAPSIM_STOPPED) {
     AwaitService(function_name);
-    // The simulated service has kept the step, and carries it out as soon as it goes on.
+    // Resend only to a real corosync: the simulated service runs the queued step when it resumes.
     answer = HasCorosync() ? SendStep(step) : "CS_OK";
   }
   const bool is_dead = StateInAnswer(answer) == CMAPSIM_DEAD;
@@ -296,7 +296,7 @@ void Body::Inject(const char* fault, int64_t nth, bool at_once) {
     FailForMisuse("cmapsim_inject", "nth is " + std::to_string(nth) + "; expected 1 or more, or 0");
   const auto parsed = ParsePlan(
       "cmapsim: 1\nfaults:\n- {nth: " + std::to_string(nth) + ", fault: " + fault + "}\n", "fault");
-  // Drop the position: the user has not written this plan.
+  // Strip the file and line from the error, because the user has not written this plan.
   if (!parsed)
     FailForMisuse("cmapsim_inject", parsed.error().substr(parsed.error().find(": ") + 2));
   if (FaultsOf(TheMemory()).faults.size() >= kMostFaults)
@@ -307,8 +307,8 @@ void Body::Inject(const char* fault, int64_t nth, bool at_once) {
                                             " needs a call; expected service.process.kill, "
                                             "service.process.restart or service.connection.close");
   }
-  // `nth` counts from now on, not from the start of the body. For its own faults the service takes
-  // care of that.
+  // `nth` counts from now on, so add the calls that the body has already made. The service does the
+  // same for its own faults.
   if (added.nth > 0 && RowOf(added.kind).OfHost()) added.nth += OccurredInWorld(added);
   if (const auto done = AddFault(added, at_once); !done)
     FailForMisuse("cmapsim_inject", done.error());
@@ -316,7 +316,7 @@ void Body::Inject(const char* fault, int64_t nth, bool at_once) {
 
 void Body::UsePlan(const char* function_name, std::string_view text, std::string_view name) {
   const HarnessScope harness;
-  if (plan_.text == text && !text.empty() && !used_) return;  // it has begun again, with this plan
+  if (plan_.text == text && !text.empty() && !used_) return;  // restarted with this plan
   if (used_ || !plan_.text.empty() || g_world_client->program.is_client ||
       !IsMainProcessOfProgram()) {
     FailForMisuse(function_name, "call it before everything else in the body, and once");

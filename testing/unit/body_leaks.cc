@@ -29,7 +29,7 @@ bool LeavesProcess(bool is_forked) {
     return thread.state != State::kFree && thread.of_program &&
            thread.process != RunningThread().process;
   });
-  // Without a fork the test program has other children too, so only one that has ended counts.
+  // Without a fork the test program has other children too, so count only a child that has exited.
   siginfo_t child = {};
   return runs || (waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT | __WALL) == 0 &&
                   (is_forked || child.si_pid != 0));
@@ -63,7 +63,7 @@ std::string ListWhatIsOpen() {
   const auto traced = OpenDescriptorsIn(trace);
   std::set<std::string> connections;
   std::vector<std::string> descriptors;
-  bool has_rings = false;  // a connection is open, and so are its mappings
+  bool has_rings = false;  // an open connection explains the mappings of its rings
   for (int fd = 0; fd < std::ssize(g_world_client->counted_fds); ++fd) {
     if (!IsCounted(fd)) continue;
     const OpenDescriptor open =

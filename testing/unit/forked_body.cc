@@ -45,7 +45,7 @@ std::unique_ptr<World> BeginWorld(const Plan& plan, bool forks) {
     corosync->AdmitCaller();
     corosync->UseTransport(plan.transport);
   }
-  // The real corosync is never idle, so its virtual time costs real time: give it a nearer horizon.
+  // Use a shorter horizon for a real corosync: it is never idle, so virtual time costs real time.
   const Nanos horizon_ns = corosync ? 2 * kHour : 30 * kDay;
   // Unlike a plan's steps, test code reads clocks while it works, so by default a call takes 1 ns.
   const WorldSpec spec = {.entry = AdoptEntry{.call_ns = plan.clock_reading_ns.value_or(1)},

@@ -62,7 +62,7 @@ const cmapsim_result* Run(const char* name, void (*body)(void* context), void* c
   }
   BodyEnd end = RunBody(body, context);
   WriteTraceIfAsked(name, end.trace);
-  // After any other ending, the failure's message contains the body's standard error.
+  // Print the body's stderr only if it finished: otherwise the failure's message contains it.
   if (end.ending.kind == EndingKind::kFinished)
     std::fwrite(end.errors.data(), 1, end.errors.size(), stderr);
   Result().Fill(std::move(end));

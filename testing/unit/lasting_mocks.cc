@@ -72,7 +72,7 @@ void FindMocks(bool (*verify)(void* mock)) {
 void CallWithMocks(void (*body)(void* context), void* context) {
   if (g_mocks == nullptr || !Body::Current()->forked()) return body(context);
   SetClient(Caller::kHarness);
-  // The process ends after the body. Nothing is freed, because that would run code of the test.
+  // Never free these, because destructors would run test code. The process ends after the body.
   static auto& inherited = *new std::set<std::weak_ptr<void>, std::owner_less<>>;
   static auto& kept = *new std::vector<Expectation>;
   static auto& expecting = *new std::vector<void*>;

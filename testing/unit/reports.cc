@@ -24,8 +24,7 @@ void Reports::Add(cmapsim_kind kind, std::string_view file, int line, std::strin
 std::vector<Report> Reports::Read() const {
   std::vector<Report> reports;
   const char* at = begin();
-  // A faulty body may have overwritten this shared memory, so check every size that is read from
-  // it.
+  // Check every size that is read from this shared memory, because a faulty body may overwrite it.
   const char* const end =
       at + std::min<size_t>(head_->size.load(std::memory_order_acquire), kCapacity);
   while (static_cast<size_t>(end - at) >= sizeof(Record)) {
