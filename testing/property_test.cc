@@ -60,7 +60,7 @@ TEST(Property, GivesRapidCheckWhatItsMacrosSay) {
     EXPECT_EQ(passed.tags, (std::vector<std::string>{"1", "2", "3"}));
     const auto failed = CaseWith(later, [] {
       RC_LOG("begun");
-      RC_LOG() << std::string(3 << 20, '.');  // more than there is space for
+      RC_LOG() << std::string(3 << 20, '.');  // more than the report can hold
       RC_FAIL("wrong");
     });
     EXPECT_EQ(failed.result.type, Type::Failure);
