@@ -68,7 +68,7 @@ ErrorOr<ComparedRates> OpenHourComparison() {
   for (Step& step : plan.steps) {
     if (step.after_ns > 0) step.after_ns = 3600 * kSecond;
   }
-  // An hour takes a second. If time were much faster, the program's own start would take minutes.
+  // Speed time up only 3600 times, or the program's own start-up would take minutes of fake time.
   return CompareWithPlan(plan,
                          [] { return RateOfCommand("faketime -f '+0 x3600' sleep 3600", 1); });
 }

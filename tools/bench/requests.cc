@@ -52,7 +52,7 @@ Rate PinnedLoop(const std::string& service, Transport transport) {
   cpu_set_t one;
   CPU_ZERO(&one);
   CPU_SET(CpuForJob(0), &one);
-  // The sandbox and the service inherit the processor.
+  // The sandbox and the service inherit this CPU affinity.
   if (sched_setaffinity(0, sizeof one, &one) != 0) return Error("sched_setaffinity failed");
   const Rate rate = RateBesideDaemon(service, transport, []() -> double {
     const pid_t listener = ListenerPid();

@@ -151,13 +151,14 @@ ErrorOr<ComparedRates> OpenBatchComparison(Timed timed, Transport transport) {
   const std::shared_ptr<SimulatedTarget> target = std::move(*opened);
   const auto simulate = [target, timed]() -> Rate {
     const Plan whole = TrackedSets(kBatch, timed == Timed::kEvents);
-    // On a busy machine the difference can be negative, which must not fail CI.
+    // With --brief, do not subtract the time of the sets: on a busy machine the difference can be
+    // negative, which must not fail CI.
     if (timed == Timed::kSets || brief_benchmark) {
       return SecondsOfRepeats(*target, whole, kSimulatedBatches).and_then([](double seconds) {
         return PerSecond(kBatch * kSimulatedBatches, seconds);
       });
     }
-    // The plans alternate, and the median counts, because the machine's speed drifts.
+    // Alternate the two plans and use the median difference, because the machine's speed drifts.
     constexpr uint32_t kAtOnce = 20;
     const Plan sets = TrackedSets(kBatch, false);
     std::vector<double> differences;

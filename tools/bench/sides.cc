@@ -97,7 +97,7 @@ Rate RateBesideDaemon(const std::string& binary, Transport transport,
 Rate RateOfCommandBesideCorosync(const std::string& command, int times, bool any_status) {
   return RateBesideDaemon(
       kCorosync, Transport::kShm, [&] { return CommandRate(command, times, any_status); },
-      // corosync-quorumtool fails without it.
+      // corosync-quorumtool fails without a quorum provider.
       "quorum {\n  provider: corosync_votequorum\n}\n");
 }
 

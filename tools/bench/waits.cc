@@ -197,8 +197,8 @@ void RegisterNodes() {
 }  // namespace
 
 Rate RunsOfSweep(const std::string& words) {
-  // A first sweep writes JSON, for the number of runs. A second one without JSON is timed, because
-  // looking up versions for the JSON takes time of its own.
+  // Sweep twice: with JSON to count the runs, and without JSON to measure the time, because looking
+  // up the versions for the JSON takes extra time.
   const auto counted = WaitFor(kSweep + words, kRuns);
   if (!counted) return Error(counted.error());
   constexpr Unit kCommands = {"commands", [](std::string_view) -> ErrorOr<double> { return 1; }};
