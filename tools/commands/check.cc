@@ -24,7 +24,7 @@ ErrorOr<int> PrintComparisonWithOldResults(const std::vector<RecordedTarget>& ol
                                            const CheckOutcome& outcome, bool to_results) {
   const Comparison comparison = Compare(old_results, RecordsOf(outcome));
   std::string text = "\ncompared with the baseline\n" + FormatComparison(comparison);
-  // If the check itself has a problem, its outcome comes last, because it explains the status 2.
+  // If the check is incomplete, print its outcome last, because that explains exit status 2.
   if (comparison.status() == kConforms && outcome.status() == kProblem) {
     if (!outcome.reports.empty()) text += OutcomeOf(outcome.reports, outcome.scope).line + "\n";
   }
@@ -34,7 +34,7 @@ ErrorOr<int> PrintComparisonWithOldResults(const std::vector<RecordedTarget>& ol
     return Error(written.error());
   }
   if (comparison.status() != kConforms) return comparison.status();
-  // Failures that the old results have too do not count. A problem still counts.
+  // Failures that the old results have too do not count, but an incomplete check gets status 2.
   if (!outcome.scope.undone.empty()) return kProblem;
   return outcome.status() == kFinding ? kConforms : outcome.status();
 }

@@ -40,7 +40,7 @@ namespace {
 Fault ExampleFault(std::string_view name) {
   Fault fault;
   const FaultRow& row = *FindFaultRow(name);
-  if (!ParseFaultName(name, fault)) {  // a pattern such as "host.*.errno": takes one of its calls
+  if (!ParseFaultName(name, fault)) {  // for a pattern such as "host.*.errno", pick a call
     fault.kind = row.kind;
     fault.call = row.kind == FaultKind::kHostReady ? LibcCall::poll : LibcCall::recv;
   }

@@ -65,7 +65,7 @@ class CorpusDirectory {
     std::vector<std::string> files;
     for (const auto& entry : std::filesystem::directory_iterator(path_, error)) {
       const std::string extension = entry.path().extension();
-      // Archives of macOS have a file "._NAME" beside each file.
+      // Skip hidden files, because archives from macOS have a file "._NAME" beside each file.
       const bool hidden = entry.path().filename().string().starts_with('.');
       if (!hidden && (strcasecmp(extension.c_str(), ".yaml") == 0 || extension == ".yml")) {
         files.push_back(entry.path());
@@ -94,7 +94,7 @@ class CorpusDirectory {
     if (path_.empty() || !problem_.empty()) return;
     const std::string text = TextOf(one);
     const std::string name = Sha256Hex(text).substr(0, kNameSize) + ".yaml";
-    // An existing file is kept, because the user may have added a comment or changed its line ends.
+    // Do not overwrite a file, because the user may have added a comment or changed its line ends.
     if (std::error_code error; std::filesystem::exists(path_ + "/" + name, error)) return;
     if (auto written = WriteFileAtomically(path_ + "/" + name, text); !written) {
       problem_ = written.error();
@@ -159,7 +159,7 @@ ErrorOr<int> Fuzz(FuzzCommandOptions& options) {
   fuzz.baseline = search->baseline;
   fuzz.baseline.needs_service = options.corpus.empty();
   fuzz.unfair = options.program.unfair;
-  // Each run guides the next ones, so shards cannot share them: each has a seed of its own.
+  // Give each shard its own seed. Shards cannot split one sequence, as each run guides the next.
   const auto shards = static_cast<uint64_t>(limits.shard.total);
   fuzz.seed = (*common.seed - 1) * shards + static_cast<uint64_t>(limits.shard.index) + 1;
   fuzz.runs = common.runs == 0 ? 0 : std::max<int64_t>(limits.shard.Count(0, common.runs), 1);

@@ -120,7 +120,7 @@ class RuleWalk {
       }
       uses = longer;
     };
-    // Each comes before the earlier ones, since --tell would take an argument as one of its values.
+    // Put arguments before options, because --tell would consume an argument as one of its values.
     for (const bool is_option : {true, false}) {
       for (const std::string_view term : terms) {
         if (term.starts_with('-') == is_option) extend(WaysOf(term));
@@ -182,7 +182,7 @@ TEST_F(OptionRulesTest, EachDeclaredPairIsRefusedOrGetsItsNote) {
     for (size_t i = 0; i < command.line->rules().size(); ++i) {
       const OptionRule& rule = command.line->rules()[i];
       SCOPED_TRACE(command.line->name() + ": " + std::string(rule.reason));
-      // A rule may be for a form that only a program behind a rule of Bazel has.
+      // Skip the rules for forms that only the test programs of the Bazel rules have.
       if ((rule.forms & forms.all()) == 0) continue;
       int pairs = 0;
       for (const unsigned form : {forms.usual, forms.with_program, forms.with_cluster}) {

@@ -143,7 +143,8 @@ std::string NoteOnFailure(const ReplayOptions& options, Target& target, const Pl
   const TargetInfo& info = target.info();
   const std::string clause = ClauseInHead(options.run.plan);
   const ObservationJudge judge(CorosyncExpectations(), {info.version, info.libqb});
-  // The check that saved the plan may not have had corosync's entries for failed calls.
+  // Prepare empty expectations too: the check that saved the plan may have lacked corosync's
+  // entries for failed calls.
   Expectations none;
   none.compatible = false;
   const JudgeOptions judging = {.live = info.live(),
@@ -161,7 +162,7 @@ std::string NoteOnFailure(const ReplayOptions& options, Target& target, const Pl
     const bool fails = judge.Fails(judge.Of(seen));
     const bool is_named =
         seen.clause == clause && (fails || seen.conformity == Conformity::kDeparts);
-    // If corosync's library breaks down in the same way, the last departure says how.
+    // After a crash or hang that corosync's library has too, show the last departure.
     const bool is_end = breaks_down && seen.conformity == Conformity::kDeparts;
     if (is_named || (!has_failure && (fails || is_end))) shown = std::move(seen);
     has_failure = has_failure || fails;

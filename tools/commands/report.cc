@@ -126,7 +126,7 @@ Command AddReport(CommandLine& line, const std::string& findings_directory) {
   CommandLine& report =
       line.AddSubcommand("report", "Show results of checks, sweeps and fuzzing as one page");
   report.AddOption("results", takes::kResults, options->results, "Files of results").Required();
-  report.SetFailure(FailWith);  // a missing file is no wrong use
+  report.SetFailure(FailWith);  // a missing file is not a usage error
   report.AddChoice("--format", {"html", "markdown", "perfetto", "json"}, options->format,
                    "Format of the report (default: html)");
   report.AddOption("--output", takes::kPath, options->output,

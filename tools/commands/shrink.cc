@@ -87,7 +87,8 @@ class ShrinkRun {
     if (!findings) return Error(findings.error());
     SayPlanNotes(options_.run.plan, plan, judge_.trace(),
                  UseByLibrary(setup, target_, TraceLevel::kHost));
-    // The last try may begin just before the deadline, and the report runs the plan once more.
+    // Reserve the time of one run: the last try may begin just before the deadline, and the report
+    // runs the plan once more.
     const Clock::time_point deadline =
         begin + std::chrono::milliseconds(static_cast<int64_t>(options_.seconds * 1000)) -
         (Clock::now() - begin);
@@ -119,7 +120,7 @@ class ShrinkRun {
   [[nodiscard]] bool StillShowsFinding(const Plan& plan) {
     if (!error_.empty()) return false;
     const auto findings = judge_.Judge(plan);
-    // A real daemon refuses some smaller plans, such as those with a too short first key.
+    // It is no error if a real daemon refuses a smaller plan, as for too short an initial key.
     if (!findings && target_.unprepared().empty()) error_ = findings.error();
     return findings && PlanFindingWithId(*findings, name_) != nullptr;
   }

@@ -104,7 +104,7 @@ class SweepWatch {
     const std::lock_guard lock(mutex_);
     known_ += more_runs;
     ++done_;
-    // The units that have not begun are taken to be like the others.
+    // Estimate the total by assuming that the remaining units have as many runs as the others.
     progress_.Update(done_, known_ * units_ / std::min(units_, units_done_ + limits_.jobs));
     return !limits_.Stops();
   }

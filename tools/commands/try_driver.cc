@@ -174,7 +174,7 @@ ErrorOr<LessonResult> RunLesson(const DriverLesson& lesson, Target& target) {
 
 // The lines of the last plan. Each plan begins with a connection.
 std::string LastSession(const std::string& talk) {
-  constexpr size_t kMark = 2;  // who says the line
+  constexpr size_t kMark = 2;  // the length of the prefix that marks a line's sender
   const size_t begin = talk.rfind(R"({"call":"cmap_initialize",)");
   return begin == talk.npos ? talk : talk.substr(begin - kMark);
 }

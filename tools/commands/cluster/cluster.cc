@@ -107,7 +107,7 @@ void SayRemedies(const ClusterOptions& options, const ClusterPlan& plan, const C
   const auto files = UserFilesOf(plan, builds);
   if (!files || options.search.clause != "*") return;
   const std::vector<Changes> found = Diagnose(*files, plan, trace);
-  // A command of the plan that fails anyway says nothing about a remedy.
+  // Allow the plan's commands that already fail, so that they do not count against a remedy.
   ClusterPlan tried = plan;
   for (const ev::Finding& finding : trace.findings("command.expected"))
     tried.allow.push_back(ReadClusterGlob(finding.id));
@@ -287,7 +287,7 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
     run = RunCluster(file.plan, builds,
                      {.source = file.source,
                       .logs = !options.log.empty(),
-                      .is_single = !has_gdb,  // each run must find the same files
+                      .is_single = !has_gdb,  // gdb's reruns must find the same files
                       .follows =
                           [&](const ClusterTrace& trace) {
                             if (!(*debugger)->is_rewinding()) print(story.Continue(trace));
@@ -320,7 +320,7 @@ ErrorOr<int> ShowStoppedRun(const ClusterOptions& options, const ClusterPlan& pl
     Inform("replay: " + OwnCommand() + " cluster" + builds.words + " " + AbsoluteWord(path));
   auto status = Conclude(options, plan, run, builds, {builds.words, saved ? path : "-"});
   if (!saved) Inform("cmapsim: the results are not complete: " + saved.error());
-  // The search had a finding in this run, so a repetition without one is an error.
+  // The search had a finding in this run, so it is an error if the rerun has no finding.
   if (status == kConforms) return Error("run " + std::to_string(number) + " did not repeat itself");
   return status;
 }

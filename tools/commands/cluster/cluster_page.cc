@@ -89,7 +89,7 @@ std::string HtmlOfIdentity(const Identity& identity) {
                      "<th>version<th>SHA-256<tbody>\n";
   for (const auto* const files : {&identity.shard.inputs, &identity.files}) {
     for (const FileIdentity& file : *files) {
-      // The command line names the same files as the plan.
+      // List each file once, because the command line and the plan name the same files.
       const auto is_same = [&](const FileIdentity& other) { return other.sha256 == file.sha256; };
       if (&*std::ranges::find_if(*files, is_same) != &file) continue;
       html +=

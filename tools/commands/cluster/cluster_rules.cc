@@ -37,7 +37,7 @@ void AddClusterRules(CommandLine& line) {
     return (forms & line.forms().all()) != 0;
   };
   if (is_for(kRunCluster)) AddRulesOfCluster(line);
-  // The command that replays a finding keeps these options, though its shrunk plan may need none.
+  // Only print a note: a replay command repeats these options, even if its shrunk plan needs none.
   if (is_for(kRunCluster | kSweepCluster | kFuzzClusters | kShrinkCluster)) {
     line.Needs({"--other", "--other-library-dir"}, {kOtherBuildInPlan},
                "all nodes run the first build")

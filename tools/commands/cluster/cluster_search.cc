@@ -94,7 +94,7 @@ std::string LibrariesInUse(const BuildOptions& options, const Builds& builds) {
 ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& old_results, const RecordedTarget& now,
                          const ExpectedDefects& expected, bool verbose) {
   Comparison comparison = Compare(old_results, {now});
-  // Rare known defects come and go with each change, and would push what is new off the screen.
+  // Hide known defects that appear or vanish by chance: they would push new findings off screen.
   std::erase_if(comparison.changes, [&](const Change& change) {
     return !verbose && change.kind == Change::Kind::kByChance && expected.IsKnown(change.clause);
   });
@@ -152,7 +152,7 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
       .shrink_runs = options.shrink_runs,
       .directory = fmt::format("{}/cluster-{}-{}", options.findings, builds.sha256.substr(0, 8),
                                search.seed)};
-  // The search of another plan must not replace these findings.
+  // Add the plan's hash to the directory, so that a search of another plan does not overwrite it.
   if (const std::string given = FormatClusterPlan(plan); given != FormatClusterPlan({}))
     settings.directory += "-" + Sha256Hex(given).substr(0, 8);
   const PlanDirectory directory(settings.directory, OwnerOfSearch(options));
@@ -203,8 +203,8 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
   auto status = ReportClusters(options, results, text);
   if (status && !options.old_results.empty() && !Interrupted())
     status = CompareWith(*old_results, Concluded(results), expected, options.verbose);
-  // If the search has stopped at a finding that then does not count, it is incomplete: the
-  // remaining plans have not run.
+  // If the search has stopped at a finding that turns out not to count, it is incomplete, because
+  // the remaining plans have not run.
   const bool has_stopped =
       settings.stops_at_finding && has_runs_left &&
       std::ranges::any_of(results.clusters.findings, [&](const ClusterFinding& one) {

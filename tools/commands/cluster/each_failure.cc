@@ -124,7 +124,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   own.Claim();
   const std::string& directory = own.path();
   const std::string json = directory + "/table" + options.ShardSuffix() + ".json";
-  std::remove(json.c_str());  // if this table fails, no older result may pass for its own
+  std::remove(json.c_str());  // if this run fails, an old file must not pass for its result
   const std::string guess = files->guesses_watchdog ? NoteOnProxmox(plan) : "";
   // This note is not wrapped, so that the user can paste the command in it.
   if (!guess.empty()) fmt::print(stderr, "cmapsim: note: {}\n", guess);
@@ -161,7 +161,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   print(Fitted(ExplanationsOf(results.clusters, builds.version())) + "\n");
   Inform("cmapsim: " + FormatRepeats(table));
   if (!plan.cib.empty()) Inform("cmapsim: " + table.notes.emplace_back(AssumedTimes(plan)));
-  // A table takes minutes, so its results are kept even if no option asks for them.
+  // A table takes minutes, so save its results as JSON even if no option asks for that.
   SearchOptions recorded = options;
   recorded.json = json;
   results.identity = IdentityOfTable(recorded, builds, file);
@@ -171,7 +171,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
     fmt::print(stderr, "cmapsim: for a page with each run:\n  {} report --output=table.html {}\n",
                OwnCommand(), ShellWord(recorded.json));
   }
-  // What to do, and the verdict, come last, so that they stay on the screen.
+  // Print the advice and the verdict last, so that they stay on the screen.
   if (!table.spares.empty() || !table.margins.empty()) print("\n");
   for (const std::string& line : table.spares) print(Fitted(line + "\n"));
   for (const Margin& margin : table.margins) print(Fitted(FormatMargin(margin) + "\n"));

@@ -41,12 +41,12 @@ constexpr char kExpectedFiles[] =
 ErrorOr<ClusterFiles> FilesIn(const std::string& path) {
   if (IsPacked(path)) {
     auto files = ReadPacked(path);
-    // An archive with several files is not named as sbd's dump, because the plan's reader looks for
-    // a dump in each archive anyway.
+    // Do not list an archive with several files as sbd's dump, because the plan's parser searches
+    // each archive for a dump anyway.
     if (files && files->size() > 1) files->erase(ClusterFileKind::kSbdDump);
     if (files && files->empty()) return Error(path + ": has no corosync.conf and no CIB");
-    // Nor is it named as sbd's settings, which any machine with sbd has. The plan's reader takes
-    // them from the archive if the CIB needs sbd.
+    // Do not list the archive as sbd's settings either, because any machine with sbd has that file.
+    // The plan's parser reads the settings from the archive if the CIB needs sbd.
     if (files && files->size() > 1) files->erase(ClusterFileKind::kSbd);
     return files;
   }
@@ -62,7 +62,7 @@ ErrorOr<ClusterFiles> FilesIn(const std::string& path) {
 // has no field for the output of `sbd dump`, so its path goes into `source`.
 ErrorOr<std::string> PlanForFiles(const std::vector<std::string>& paths, PlanSource& source) {
   std::map<ClusterFileKind, std::string> given;
-  std::map<ClusterFileKind, std::string> members;  // a file of its own takes their place
+  std::map<ClusterFileKind, std::string> members;  // in archives; `given` overrides them
   for (const std::string& path : paths) {
     const auto files = FilesIn(path);
     if (!files) return Error(files.error());
@@ -177,8 +177,8 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
         });
   };
   auto plan = ParseClusterPlan(*text, lacks_plan ? "" : path, names_in, &source);
-  // A command may name the device's daemons without starting them, as `grep` does. If the plan
-  // does not work on the assumption that it starts them, cmapsim does so.
+  // A command may name the quorum device's daemons without starting them, as `grep` does. If the
+  // plan is invalid or registers no device, parse it again with cmapsim starting the daemons.
   if (source.device_starter == PlanSource::kCommands &&
       (!plan || (builds && !MayRegisterDevice(*plan, *builds)))) {
     source = {.device_starter = PlanSource::kCmapsim};
@@ -231,7 +231,7 @@ bool SayNotes(const std::vector<std::string>& notes) {
 
 bool SayNotes(const ClusterPlanFile& file, const Builds& builds, ClusterPlanUse use) {
   const ClusterPlan& plan = file.plan;
-  // A daemon has the name of each key that it reads among its strings.
+  // Search the daemon's binary, which contains the name of each key that it reads as a string.
   const auto build_knows = [&](const std::string& key) {
     return std::ranges::any_of(std::array{&builds.first, &builds.other}, [&](const auto* build) {
       return ReadFile(build->daemon).value_or("").find('\0' + key + '\0') != std::string::npos;

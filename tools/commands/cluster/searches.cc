@@ -187,7 +187,7 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
     source = file->source;
     if (auto selected = SelectFaults(faults, generation); !selected)
       return Error("--faults=" + faults + ": " + selected.error());
-    // The runs that share a checkpoint stay together, if each shard still gets some.
+    // Put the runs that share a checkpoint into one shard, unless a shard would then get no runs.
     Shard& shard = options.limits.shard;
     if (shard.total > 1 && runs >= kRunsOfOneStart * shard.total) shard.block = kRunsOfOneStart;
   }

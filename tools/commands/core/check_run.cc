@@ -40,12 +40,12 @@ class Check {
     std::erase_if(planned, [](const PlannedTarget& one) { return !one.why_not.empty(); });
     const bool live = std::ranges::any_of(
         planned, [](const PlannedTarget& one) { return one.runner.generate.live; });
-    // Runs in the background, because the package manager takes most of a second.
+    // Compute the identity in the background, because the package manager needs most of a second.
     std::future<Identity> identity =
         std::async(std::launch::async, [&] { return IdentityOf(targets_.setup(), live); });
     PutFoundPathsIntoOptions();
-    // A check removes the earlier findings in its directory. With --for it may find fewer, so the
-    // time limit is a part of what identifies the directory's owner.
+    // Include the time limit in the directory's owner. A check removes the owner's earlier
+    // findings, and with --for it may find fewer than before.
     const PlanDirectory directory(
         FindingDirectoryOf(search_.findings, targets_.setup().library.sha256, *search_.seed) +
             search_.ShardSuffix(),
@@ -57,7 +57,7 @@ class Check {
     if (!outcome.reports.empty()) ReportRegainedFunctions(outcome.reports.front().target);
     NameSearch(search_, outcome.identity);
     WriteIndex(outcome);
-    // Otherwise the progress line would be in front of the message.
+    // End the progress line first, or an error message would be appended to it.
     progress_.End();
     if (outcome.reports.empty() && !outcome.problem.empty()) return Error(outcome.problem);
     std::ranges::copy(targets_.skipped(), std::back_inserter(outcome.skipped));
@@ -91,7 +91,7 @@ class Check {
     CheckOutcome outcome;
     const auto shrink_ms = static_cast<int64_t>(options_.shrink_seconds * 1000);
     for (const PlannedTarget& target : planned) {
-      // After a problem with one target, the others are skipped, because it would stop them too.
+      // Once one target could not be checked, skip the others, because they would fail alike.
       if (!outcome.problem.empty()) {
         outcome.skipped.push_back(
             target.name + (Interrupted() ? ": skipped: the check was interrupted"

@@ -194,7 +194,7 @@ void CommandLine::AddRepeatable(const std::string& name, OptionType type,
 
 CommandOption& CommandLine::AddChoice(const std::string& name, std::vector<std::string> words,
                                       Variable value, const std::string& help) {
-  // The help does not show validators. So the type's name lists the words.
+  // List the allowed words as the type's name, because the help does not show validators.
   CommandOption& option =
       AddOption(name, fmt::to_string(fmt::join(words, "|")).c_str(), value, help);
   option.option_->check(CLI::Validator(
@@ -357,7 +357,7 @@ std::vector<std::string> CommandLine::DescribeBreaches(
     return TermHolds(term, facts, /*by_default=*/true);
   });
   if (rule.needs == (other != rule.others.end())) return {};
-  // A message calls a positional argument as the help does, such as PLAN.
+  // Name a positional argument as the help does, for example PLAN.
   const auto name_of = [this](std::string_view term) {
     return term.starts_with('-') || IsFact(term) ? std::string(term) : TypeOf(term);
   };
@@ -501,7 +501,7 @@ std::optional<int> CommandLine::Parse(
     named->HideOtherForms(named->has_cluster_);
     return refuse(DescribeUnexpected(*named->app_));
   } catch (const CLI::ParseError& e) {
-    // An option stands where the subcommand should be.
+    // If an unknown option stands in place of the subcommand, name that option in the message.
     const bool unknown = argc > 1 && argv[1][0] == '-' && !app_->remaining().empty();
     return refuse(unknown ? DescribeUnexpected(*app_) : e.what());
   }

@@ -60,7 +60,7 @@ constexpr bool kIsSanitized = false;
 ErrorOr<void> CheckOwnFile(std::string_view place, const std::string& path) {
   if (InterceptedBy(place).empty()) return {};
   if (auto outside = CheckOutsideWorld(); !outside) return outside;
-  // The file that a worker later finds by itself is checked here too.
+  // Also check the library that this worker will later find and load by itself.
   const std::string_view further = place == kSimulatedWorker ? kGuestWorker
                                    : place == kLiveWorker    ? kServiceShim
                                                              : "";
@@ -71,7 +71,7 @@ ErrorOr<void> CheckOwnFile(std::string_view place, const std::string& path) {
   if (!symbols) return Error(symbols.error() + "; install cmapsim again");
   std::unordered_set<std::string_view> exports;
   for (size_t i = 0; i < symbols->exports.size(); ++i) {
-    // With a version, a function does not replace that of the C library.
+    // Count only unversioned symbols, because a versioned one does not interpose libc's function.
     if (symbols->versions_of_exports[i].empty()) exports.insert(symbols->exports[i]);
   }
   return CheckInterposer(place, std::filesystem::path(path).lexically_normal(),

@@ -10,7 +10,7 @@ namespace cmapsim {
 inline namespace tools {
 
 int FailWith(const std::string& message) {
-  // The limit on processes can stop cmapsim wherever it starts one of its own.
+  // Detect the process limit here, because it can make any fork or clone of cmapsim fail.
   const std::string refusal = std::string(": ") + std::strerror(EAGAIN);
   const bool lacks_processes =
       message.ends_with("fork" + refusal) || message.ends_with("clone" + refusal);

@@ -89,7 +89,7 @@ ErrorOr<std::unique_ptr<Debugger>> Debugger::Make(const DebugOptions& options) {
 ErrorOr<void> Debugger::UseProgram(WorldSpec& spec, const Plan& plan) {
   if (options_.any()) spec.watcher = this;
   if (options_.place.empty()) return {};
-  // Each run must find the same files, and the terminal's input is gdb's.
+  // Make file changes private, so that reruns find the same files, and leave stdin to gdb.
   spec.files.changes = FileSpec::kPrivate;
   spec.descriptors.emplace_back(no_input_.fd(), STDIN_FILENO);
   find_crashes_ = [this, quiet = spec, &plan]() mutable {
@@ -181,8 +181,8 @@ ErrorOr<StoppedThread> Debugger::ChooseThread(const WorldStop& stop) const {
   std::vector<StoppedThread> threads = stop.Threads();
   std::erase_if(threads, [](const StoppedThread& thread) { return thread.is_own; });
   const auto& last = session_.last();
-  // The thread with the lowest rank is chosen. After `rewind`, the thread that gdb showed last is
-  // preferred, unless the place names one.
+  // Choose the thread with the lowest rank. After `rewind`, prefer the thread that gdb showed last,
+  // unless `place` names a thread.
   const auto rank = [&](const StoppedThread& thread) {
     const bool is_other = last && !has_named && thread.number != last->number;
     return std::array{!MatchesPlace(thread),

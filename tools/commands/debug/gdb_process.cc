@@ -140,7 +140,7 @@ std::string ScriptToShowOwnFrame(const GdbTarget& target) {
   const CallFrame* const own = target.stack.OwnFrame();
   if (own == nullptr || target.stack.has_left_main) return {};
   std::string script = fmt::format("while $pc != {:#x}\n  up-silently\nend\n", own->address);
-  // The frames of inlined functions have their caller's address.
+  // Go up once more for each inlined function, because its frame has its caller's address.
   for (const CallFrame* inner = own;
        inner != target.stack.frames.data() && (--inner)->address == own->address;) {
     script += "up-silently\n";
@@ -237,7 +237,7 @@ ErrorOr<void> GdbProcess::Start(const GdbTarget& target) {
                       {attach_.fd(), kAttachFd},
                       {answer_.fd(), kAnswerFd},
                       {ends[1], kSocketFd}}};
-  // The process has loaded the preloaded library by a descriptor, so gdb needs the same number.
+  // Give gdb the same descriptor, because the process has loaded the library as /proc/self/fd/N.
   const int preload = open(target.preload.c_str(), O_RDONLY | O_CLOEXEC);
   if (preload >= 0) start.descriptors.emplace_back(preload, target.preload_fd);
   const auto pid = Spawn(start);
@@ -246,7 +246,7 @@ ErrorOr<void> GdbProcess::Start(const GdbTarget& target) {
   socket_ = ends[0];
   if (!pid) return Error("cannot start gdb: " + pid.error());
   pid_ = *pid;
-  // Ctrl-C is meant for gdb. An empty handler ignores it here, because the programs of later runs
+  // Ignore Ctrl-C, which is meant for gdb. Use an empty handler, because the programs of later runs
   // would inherit SIG_IGN.
   struct sigaction nothing = {};
   nothing.sa_handler = [](int /*signal*/) {};

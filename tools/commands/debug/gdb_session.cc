@@ -28,7 +28,7 @@ ErrorOr<void> CheckPtrace(pid_t pid) {
   if (child == 0) _exit(ptrace(PTRACE_SEIZE, pid, nullptr, nullptr) == 0 ? 0 : errno);
   const int status = child < 0 ? errno : ShellStatus(AwaitEnd(child));
   if (status == 0) return {};
-  constexpr int kBySignal = 128;  // a filter may kill in place of an error
+  constexpr int kBySignal = 128;  // a seccomp filter may kill the child instead of refusing
   return Error(std::string("this machine refuses ptrace (") +
                std::strerror(status < kBySignal ? status : EPERM) +
                "); expected kernel.yama.ptrace_scope of 0 or 1, no other debugger, and in a "
@@ -134,7 +134,7 @@ bool GdbSession::Interrupt(const StoppedThread& thread) const {
 }
 
 void GdbSession::UpdatePosition(const WorldMoment& moment) {
-  // At a stop for a time, the world's clock is still before that time, and `now_` must not go back.
+  // Never move `now_` back: at a stop for a given time, the world's clock is still before it.
   const Nanos at = moment.at - formed_.value_or(0);
   now_ = is_reached_ ? std::max(now_, at) : at;
   const std::string_view more = moment.trace.substr(std::min(counted_, moment.trace.size()));
@@ -153,7 +153,7 @@ void GdbSession::HandleRewind(int timeout_ms) {
   if (!words) return;
   auto place = ParseDebugPlace(!words->empty() ? *words : formed_ ? "-1s" : "line=-1");
   if (place && place->at < 0) place->at = std::max(place->at + now_, -formed_.value_or(0));
-  // The run may have stopped just before its line was written. Then count back from that line.
+  // If the run has stopped just before the requested trace line, count back from that line.
   const bool is_there = place_.kind == DebugStop::kLine && lines_ <= place_.line;
   if (place && place->line < 0 && !formed_)
     place->line = std::max<int64_t>(place->line + (is_there ? place_.line : lines_ + 1), 1);

@@ -168,7 +168,7 @@ class PlanDebugger : public WorkerDebugger {
                    .library = target_.library},
                   "gdb stops " + DescribeWantedLine());
     if (session_.is_rewinding() || ShowsCrash(line)) return 0;
-    // After a hang or an exit, the command writes the last line, so the worker must stop before it.
+    // After a hang or an exit the worker does not write the last line, so stop it before that line.
     const bool is_missing = line.mark == '=' && (line.Word(0) == "hang" || line.Word(0) == "exit");
     return static_cast<uint64_t>(line.text.data() - trace_.data()) +
            (is_missing ? 0 : line.text.size() + 1);
@@ -265,7 +265,7 @@ ErrorOr<std::string> RunPlanInGdb(Target& target, const Plan& plan, TraceLevel l
             });
           });
   if (!debugged) return Error(debugged.error());
-  // If gdb has ended before the line, the SIGTRAP there has killed the worker: run the plan again.
+  // Rerun the plan if gdb has quit before the trace line, so that SIGTRAP has killed the worker.
   const auto ending = trace ? EndingOf(*trace) : std::nullopt;
   return ending && RunEnding::Parse(ending->words).signal == SIGTRAP ? run() : trace;
 }

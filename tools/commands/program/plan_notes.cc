@@ -47,7 +47,7 @@ std::map<int64_t, std::string_view> ResultsOfOthers(std::string_view trace) {
     if (line.mark != '@') continue;
     std::string_view rest = line.rest;
     const auto step = ParseNumber<int64_t>(TakeWord(rest));
-    TakeWord(rest);  // the operation
+    TakeWord(rest);  // skip the operation's name
     if (step) results[*step] = TakeWord(rest);
   }
   return results;
@@ -85,7 +85,7 @@ class ServiceLife {
 
   // Returns why the step has no effect. Empty: it may have one.
   std::string_view WhyStepIsIdle(const Step& step) {
-    // A node that a reload adds does not run before its step.
+    // Record whether a reload adds a node, because that node does not run until a step starts it.
     for (const FirstKey& one : step.keys) adds_nodes_ = adds_nodes_ || one.key.ends_with(".nodeid");
     if (step.op == Op::kMember && is_real_) {
       const bool changes =
@@ -182,7 +182,7 @@ Notes NotesOnIdleSwitches(const Schedule& schedule, std::string_view trace) {
         NoteOfNoEffect("`one_in` of `schedule`", "it never switched to another thread"));
   for (size_t i = 0; i < schedule.switches.size(); ++i) {
     const Switch& wanted = schedule.switches[i];
-    // A switch comes later if another one has taken its call.
+    // Accept a later call too, because a switch is postponed if another happens at the same call.
     const auto found = taken.lower_bound({wanted.task, wanted.at});
     if (found != taken.end() && found->first == wanted.task) {
       taken.erase(found);

@@ -172,8 +172,8 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
     auto variable = ReadVariable(text);
     if (!variable) return Error(variable.error());
     variables.push_back(std::move(*variable));
-    // The command repeats the option as it was given, because the value of a bare NAME may be a
-    // secret.
+    // Print --env as it was given, and not the variable's value, because the value of a bare NAME
+    // may be a secret.
     search.command.run_words += " --env=" + ShellWord(text);
   }
   const auto corosync = SetupOf(options.corosync);

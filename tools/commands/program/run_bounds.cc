@@ -155,7 +155,7 @@ int StatusOfEnding(const RunResult& run, const RunBounds& bounds) {
   if (run.ending.status == 0) return kConforms;
   if (HasEnding(run, EndingKind::kUntil) && bounds.until_by == TimeBoundSource::kUser)
     return kConforms;
-  // Other limits may have another cause than the program.
+  // Only these limits are findings, because the program need not be the cause of the others.
   const bool by_program = run.ending.limit == RunLimit::kOutput ||
                           run.ending.limit == RunLimit::kProcesses ||
                           run.ending.limit == RunLimit::kCpuTime;

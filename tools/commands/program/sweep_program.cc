@@ -105,8 +105,8 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   sweep.pairs = options.pairs;
   sweep.every_point = options.every_point;
   sweep.bounded = common.limits.duration == 0 && !options.every_point;
-  // A user who names the faults may want only those of the machine, so the program then need not
-  // use the service.
+  // Do not require the program to use the service if the user selects the faults, because they may
+  // all be faults of the machine.
   sweep.baseline.needs_service = options.faults == "*" && options.again.empty();
   if (options.faults != "*") sweep.faults = std::move(*faults);
   sweep.shard = common.limits.shard;
@@ -127,7 +127,7 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   screen.End();
   if (!report) return Error(search->command.Text() + ": " + report.error());
   if (!report->degraded.empty()) {
-    // A directory of findings belongs to one search, so these files stay out of it.
+    // Use a separate directory, because a directory of findings belongs to one search.
     const std::string directory =
         common.findings + "/" + search->command.Name(report->baseline.run.trace) + ".clusters";
     const auto written = WriteDegradedRuns(directory, report->degraded);

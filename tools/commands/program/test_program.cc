@@ -54,7 +54,7 @@ ErrorOr<int> RunInSandbox(const TestProgram& tests, Isolation& isolation) {
   IsolatedEnd end;
   static_cast<void>(isolation.Ended(end, -1));
   if (auto ran = CheckStarted(tests.program, end); !ran) return Error(ran.error());
-  // Prints these only if a call was refused, because tests may start programs.
+  // Print the sandbox's notes only if it has refused a call, because tests may start programs.
   for (const std::string& sentence : end.refused > 0 ? end.told : std::vector<std::string>()) {
     Inform("cmapsim: " + sentence);
   }

@@ -24,7 +24,7 @@ template <typename Record>
 void MergeKind(const std::vector<ResultFile>& files, std::vector<Record> ResultFile::*kind,
                Relocation* relocation, std::vector<ResultFile>& merged) {
   std::vector<GivenResult> given;
-  std::vector<std::pair<size_t, const Record*>> records;  // each with its file
+  std::vector<std::pair<size_t, const Record*>> records;  // each record with the index of its file
   for (size_t i = 0; i < files.size(); ++i) {
     for (const Record& record : files[i].*kind) {
       given.push_back(AsGivenResult(files[i].path, record));
@@ -79,7 +79,7 @@ std::vector<ResultFile> MergeShards(const std::vector<ResultFile>& files, Reloca
   const auto is_empty = [](const ResultFile& one) {
     return one.targets.empty() && one.searches.empty();
   };
-  // A file that was empty stays, so that it is noticed.
+  // Drop the files that merging has emptied, but not those that were empty from the start.
   for (size_t i = files.size(); i-- > 0;) {
     if (is_empty(merged[i]) && !is_empty(files[i]))
       merged.erase(merged.begin() + static_cast<ptrdiff_t>(i));

@@ -79,7 +79,7 @@ std::string Relocation::FindLocalCopy(const FileIdentity& file, const std::strin
     places.push_back(base / path.lexically_relative(directory));
     places.push_back(base / path.filename());
   }
-  // The original path comes last if it is in the worker's directory, which may be removed soon.
+  // Try the original path last if it is in the worker's directory, which may be removed soon.
   places.insert(file.path.starts_with(directory + "/") ? places.end() : places.begin(), path);
   for (const Path& place : places) {
     std::error_code error;
@@ -100,7 +100,7 @@ void Relocation::RewritePaths(const std::string& result_path, Record& shard) {
     for (const FileIdentity& file : *files) {
       const std::string found = FindLocalCopy(file, own.directory, result_path);
       if (found.empty()) lost.push_back(file.path);
-      // The file's directories move too, because a command may name the directory of a build.
+      // Map the parent directories too, because a command may name the directory of a build.
       for (Path from = file.path, to = found; from != to && to.has_filename();
            from = from.parent_path(), to = to.parent_path()) {
         moves.emplace(from, to);

@@ -88,7 +88,7 @@ void StatusScreen::Update(const SearchStatus& status) {
     return;
   }
   End();
-  // A line that is wrapped would count as two.
+  // Truncate each line, because a wrapped line would occupy two rows of the screen.
   const size_t width = WidthOf(out_) - 1;
   std::string screen = title_.substr(0, width) + "\n";
   for (const auto& [name, text] : rows) {

@@ -48,7 +48,7 @@ std::filesystem::path DirectoryToResolveFrom(const std::string& path) {
 std::string NearestPathHint(const std::string& path) {
   const std::filesystem::path root = DirectoryToResolveFrom(path);
   std::filesystem::path found;
-  std::filesystem::path unchanged;  // the beginning of `path` that exists
+  std::filesystem::path unchanged;  // the longest prefix of `path` that exists
   for (const std::filesystem::path& name : std::filesystem::path(path)) {
     if (std::error_code error; std::filesystem::exists(root / found / name, error)) {
       if (found == unchanged) unchanged /= name;
@@ -64,8 +64,8 @@ std::string NearestPathHint(const std::string& path) {
 
 std::string NearestIdHint(std::string_view glob, std::span<const std::string_view> ids) {
   std::set<std::string> forms(ids.begin(), ids.end());
-  // For a glob, each beginning of an id is a candidate too: "a.*" for a glob that ends so, else
-  // "a*".
+  // For a glob, add each prefix of an id as a candidate: as "a.*" if the glob ends in ".*" or "/*",
+  // and otherwise as "a*".
   constexpr std::string_view kSeparators = "./";
   const size_t kept = glob.ends_with(".*") || glob.ends_with("/*") ? 1 : 0;
   for (const std::string_view id : glob.ends_with('*') ? ids : ids.first(0)) {

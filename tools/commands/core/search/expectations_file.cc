@@ -27,8 +27,8 @@ ErrorOr<Expectations> ReadExpectations(const std::string& path, bool concerns_se
   if (!expectations) return expectations;
   WarnOfExcusedCrashes(*expectations, path);
   if (!concerns_service) expectations->InheritFromService();
-  // A service's file does not describe the library, so it inherits corosync's later entries, as a
-  // copy of corosync's file does.
+  // Add corosync's newer entries to a copy of corosync's file, and also to the file of a service,
+  // because that file does not describe the library.
   if (concerns_service || expectations->target == CorosyncExpectations().target) {
     expectations->InheritLaterEntries();
   }

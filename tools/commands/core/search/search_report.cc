@@ -51,7 +51,7 @@ void NameSearch(const SearchOptions& options, Identity& identity,
     const bool is_file = is_first || AddInput("argument", word, shard);
     shard.search +=
         " " + ShellWord(is_file ? std::filesystem::path(word).filename().string() : word);
-    // A name without a slash is found in PATH.
+    // Make the program's path absolute, unless it has no slash and so is looked up in PATH.
     words += " " + ShellWord(is_first && word.find('/') != word.npos
                                  ? std::filesystem::absolute(word).lexically_normal().string()
                                  : word);

@@ -62,7 +62,7 @@ ErrorOr<void> CheckTargets::Find(const CheckTargetOptions& options, int64_t case
     return Error("--service-command=" + setup_.service_command + ": speaks no " +
                  options.transport + "; expected no --transport beside it");
   }
-  // Another service may differ from corosync where the manual pages say nothing.
+  // Do not require compatibility of another service: it may differ where the pages say nothing.
   if (is_other && options.expectations.empty()) expectations_.compatible = false;
   ApplyStatedVersions(expectations_, setup_.library);
   if (options.service != "corosync" && !target.served && !is_other) {
@@ -128,7 +128,7 @@ RunnerOptions CheckTargets::OptionsFor(Transport transport, bool live, int64_t c
       return setup_.OpenLive(transport, /*patient=*/true);
     };
   }
-  // Ignores cases that need a feature that the service does not offer.
+  // Do not judge cases that need a feature that the service does not offer.
   runner.judge = [this](const Plan& plan, std::string_view trace, const JudgeOptions& options) {
     const bool beyond = !WhyServiceCannotRun(plan, setup_.service.not_offered).empty();
     return beyond ? std::vector<Observation>() : Judge(plan, trace, options);

@@ -64,7 +64,7 @@ std::vector<FileIdentity> FilesOfCommand(const std::string& command) {
   std::vector<FileIdentity> files;
   for (std::string& word : SplitWords(command)) {
     const bool program = files.empty();
-    if (program && word.find('=') != std::string::npos) continue;  // a variable
+    if (program && word.find('=') != std::string::npos) continue;  // skip NAME=VALUE
     if (program && word.find('/') == std::string::npos) word = FindInPath(word, "").value_or(word);
     std::error_code error;
     if (!std::filesystem::is_regular_file(word, error)) continue;

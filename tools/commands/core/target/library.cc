@@ -147,7 +147,7 @@ Versions VersionsInUsualPackages() {
 Versions VersionsByOwner(const std::vector<std::string>& paths) {
   std::vector<std::string> search = {"dpkg-query", "-S"};
   search.insert(search.end(), paths.begin(), paths.end());
-  // "libcmap4:amd64: /usr/lib/x86_64-linux-gnu/libcmap.so.4.1.0"
+  // dpkg-query prints lines such as "libcmap4:amd64: /usr/lib/x86_64-linux-gnu/libcmap.so.4.1.0".
   std::vector<std::pair<std::string, std::string>> owners;
   std::vector<std::string> names;
   for (const std::string& line : SplitLines(OutputEvenOnFailure(std::move(search)))) {
@@ -160,7 +160,7 @@ Versions VersionsByOwner(const std::vector<std::string>& paths) {
   const auto packages = PackagesMatching(names);
   Versions versions;
   for (const auto& [package, path] : owners) {
-    // dpkg prints the architecture only for packages that can be installed for several.
+    // Match the name with or without ":ARCH", which dpkg prints only for multi-arch packages.
     const auto at =
         std::find_if(packages.begin(), packages.end(), [&package = package](const auto& one) {
           return one.first == package || one.first.starts_with(package + ":");

@@ -28,7 +28,7 @@ std::string ShellWordForCommand(const std::string& argv0, std::string_view path)
   while (!path.empty()) {
     const std::filesystem::path found = std::filesystem::path(TakeTo(path, ":")) / kOwnName;
     if (!std::filesystem::exists(found, error)) continue;
-    // A shell runs the first one in PATH.
+    // Only the first match in PATH counts, because a shell would run that one.
     if (std::filesystem::equivalent(found, argv0, error)) return std::string(kOwnName);
     break;
   }

@@ -266,7 +266,7 @@ ErrorOr<TestSetup> PrepareTestSetup(const TargetOptions& given) {
   if (setup.corosync.empty()) {
     setup.no_live = kInstallCorosync;
   } else if (setup.real_time) {
-    // Without a world, only namespaces keep the daemon from the machine's sockets and files.
+    // Without a world, require namespaces, which isolate the daemon from the machine.
     setup.no_live = SandboxUnavailable().value_or("");
   }
   return setup;
