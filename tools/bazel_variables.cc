@@ -43,7 +43,7 @@ ErrorOr<BazelTest> ReadBazelTest(const Variable& variable) {
   };
   BazelTest bazel;
   bazel.seed = number_of("TEST_RANDOM_SEED", uint64_t());
-  // A test without shards has no such variables, or 0 in both.
+  // A test without shards lacks the next two variables, or has 0 in both.
   bazel.shard_total = number_of("TEST_TOTAL_SHARDS", int32_t()).value_or(0);
   bazel.shard_index = number_of("TEST_SHARD_INDEX", int32_t()).value_or(0);
   bazel.shard_status_file = TextOf(variable, "TEST_SHARD_STATUS_FILE");

@@ -206,8 +206,8 @@ class TargetTests {
       if (asked.group.empty()) asked.group = group.name;
       return RunWrittenCases(target, asked);
     };
-    // A written plan gets a result only if it breaks a clause. So this notes whether any was
-    // judged, to tell a test that passes from one that is skipped.
+    // A written plan gets a result only if it breaks a clause. So record whether any plan was
+    // judged, to distinguish a passing test from a skipped one.
     options.judge = [this](auto&&... run) {
       std::vector<Observation> seen = planned_.runner.judge(run...);
       has_judged_plan_ = has_judged_plan_ || !seen.empty();
@@ -329,10 +329,10 @@ std::optional<std::string> WhyFilterJudgesNothing(const Session& session) {
   std::optional<std::string> why_skipped;
   if (session.reasons.contains(TestEnd::kSkipped))
     why_skipped = session.reasons.at(TestEnd::kSkipped);
-  // CTest asks for each test by its name, and counts the skipped ones itself.
+  // A filter with a skipped test's exact name is no error: CTest runs tests so, and counts skips.
   if (why_skipped && std::ranges::count(session.tests, filter, &KnownTest::name) > 0) return {};
-  // Only a run shows that a test has nothing to judge. So this shard runs the tests of the other
-  // shards, up to the first one that is not skipped.
+  // Only running a test shows whether it judges anything. So run the selected tests of the other
+  // shards here, until one of them is not skipped.
   const ClausePattern selected = PatternOfFilter(filter);
   for (const KnownTest& test : session.tests) {
     if (!test.info->is_in_another_shard() || !selected.Matches(test.name())) continue;

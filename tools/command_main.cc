@@ -124,9 +124,9 @@ int Main(int argc, char** argv, AddCommandsFn add_commands) {
   const bool named = FindCommand(commands, word) != nullptr;
   std::string overview;
   if (!named) commands.push_back(AddHelp(line, commands, overview));
-  line.SetFooter(kFooter);  // only now: subcommands inherit it
+  line.SetFooter(kFooter);  // set it last, or the subcommands would inherit it
   if (!named) overview = line.help();
-  // CLI11's own message for an unknown command says only that one is required.
+  // Refuse an unknown command here, because CLI11 would say only that a command is required.
   if (!word.starts_with("-") && FindCommand(commands, word) == nullptr)
     return RefuseCommand(commands, word);
   const auto refuse = [&](const std::string& problem) {

@@ -29,7 +29,7 @@ namespace {
 ErrorOr<void> WriteReports(const BazelTest& bazel, const SearchOptions& options,
                            const CheckOutcome& outcome) {
   auto told = WriteSearchReport(options, ReportOfCheck(outcome, {}));
-  // Every target may have been skipped.
+  // There are no reports to write if every target was skipped.
   if (!told || bazel.outputs_dir.empty() || outcome.reports.empty()) return told;
   const std::vector<RecordedCheck> records = RecordsWithPlans(outcome);
   std::vector<ShownTarget> shown;

@@ -61,7 +61,7 @@ ErrorOr<void> GtestOutput::Write() const {
   if (format_ != "xml" && format_ != "json")
     return Error(fmt::format("{}{}: expected xml:PATH or json:PATH", kOutputOption, format_));
   const std::string text = memory_.Read();
-  if (text.empty()) return {};  // as after --help
+  if (text.empty()) return {};  // GoogleTest has written nothing, as after --help
   const std::filesystem::path file = FileOfResults(format_, place_);
   std::error_code error;
   std::filesystem::create_directories(file.parent_path(), error);

@@ -71,8 +71,8 @@ Written AddLinesOfPlan(const Plan& plan, Target& target, const std::string& begi
   const auto host = target.Run(plan, TraceLevel::kHost);
   if (!host) return Error(host.error());
   lines.push_back(begin + "host\t" + Sha256Hex(*host));
-  // A repeated step gives the same observation again, in a livelock a million times. So they are
-  // counted.
+  // Count equal observations instead of listing them, because a livelock repeats the same one a
+  // million times.
   std::map<std::string, int64_t> counts;
   for (const Observation& seen : Judge(plan, *host, {})) {
     ++counts[ObservationText(seen, JudgementOf(seen, CorosyncExpectations(),
@@ -81,7 +81,7 @@ Written AddLinesOfPlan(const Plan& plan, Target& target, const std::string& begi
   for (const auto& [text, count] : counts) {
     lines.push_back(begin + "seen\t" + text + "\t" + std::to_string(count));
   }
-  // Sweeps compare the run with faults to the run without them.
+  // Also record what a sweep would find, by comparing this run with the run without faults.
   if (plan.faults.empty() || !plan.tasks.empty()) return {};
   const auto signatures = SignaturesOf(plan, target);
   if (!signatures) {
@@ -144,8 +144,8 @@ class Seen {
     ++runs_;
     traces_ = Sha256Hex(traces_ + Sha256Hex(trace));
     for (Observation seen : observations) {
-      // Drops the step, because in generated plans it says nothing and would give each observation
-      // its own line.
+      // Drop the step's number, because in generated plans it means nothing and would give each
+      // observation its own line.
       seen.step = -1;
       ++counts_[ObservationText(seen, JudgementOf(seen, expectations_, build_))];
     }

@@ -61,7 +61,7 @@ class RunLiveTest : public testing::TestWithParam<Transport> {
 };
 
 TEST_P(RunLiveTest, ProgramsPrintTheSame) {
-  // Each program has a text that shows that it has done its work.
+  // Each row has a program, and a part of its output that shows that it has done its work.
   const std::pair<std::string, std::string> rows[] = {
       {"epoll_watcher", "9 events\nstatus 0\n"},
       {"cmap_descriptor", "SO_PEERCRED: 0, "},
