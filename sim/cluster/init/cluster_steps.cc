@@ -209,7 +209,7 @@ class ClusterSteps {
     NodeSet with = look();
     if (with != 0) has_existed_[index] = true;
     if (with != with_file_[index] && std::popcount(with) > 1) {
-      // Real nodes may hand the file over between two looks, so look again with all of them halted.
+      // Real nodes may hand the file over during the check, so halt them all and check again.
       for (int node = 0; node < plan_.size(); ++node) Backend().Halt(node);
       with = look();
       for (NodeSteps& node : nodes_) node.Advance();
@@ -343,7 +343,7 @@ class ClusterSteps {
     AwaitCommands();
     const auto has_read = [&](int i) { return !Has(members, i) || At(i).has_read_bad_file(); };
     Await([&] { return ForAllRunning(has_read); }, WorldTime() + timing_.detect);
-    PassTimeUntil(WorldTime() + kClusterTick);  // the refusal is a later line of the log
+    PassTimeUntil(WorldTime() + kClusterTick);  // corosync logs its refusal a little later
     for (NodeSteps& node : nodes_) node.RestoreFile();
     Note(kNoNode, ev::BadFile{false});
   }

@@ -74,13 +74,13 @@ class ProgramProcesses {
         if (status != 0) orphan_ = {status, WorldTime()};
         continue;
       }
-      // A daemon can fail before the shell that has started it ends.
+      // If a daemon has failed just before the shell that started it ends, use the daemon's status.
       constexpr Nanos kMoment = 10 * kMillisecond;
       if (status == 0 && WorldTime() - orphan_.at < kMoment) status = orphan_.status;
       if (status == 0) own_ = Children();
       if (status != 0 || own_.empty()) end_ = status;
     }
-    // Other orphans must not stay zombies.
+    // Reap the remaining orphans, so that they do not stay zombies.
     while (end_ && waitpid(-1, nullptr, WNOHANG) > 0) {
     }
     return end_;
@@ -112,7 +112,7 @@ class ProgramProcesses {
 void BecomeCommand(int node, const std::string& command, Source source, int index) {
   Backend().BeginCommand({.exists = true, .source = static_cast<int>(source), .index = index});
   RunningCommand running(node, source, index);
-  setsid();  // `kill 0` reaches no other command
+  setsid();  // so that `kill 0` reaches no other command
   dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
   const bool is_program = source == Source::kProgram || source == Source::kService;
   if (is_program) prctl(PR_SET_CHILD_SUBREAPER, 1);
@@ -131,11 +131,12 @@ void BecomeCommand(int node, const std::string& command, Source source, int inde
   sigaddset(&child, SIGCHLD);
   sigprocmask(SIG_BLOCK, &child, &before);
   signal(SIGCHLD, [](int) {});
-  signal(SIGIO, SIG_IGN);  // the command may make its group the owner of a descriptor
+  signal(SIGIO, SIG_IGN);  // the command may direct SIGIO to its whole process group
   std::optional<ProgramProcesses> program;
   if (is_program) program.emplace(before_shell);
   for (;;) {
-    // Only a program ends before its output: a child of another command's shell may still print.
+    // A program can end while its output is open. Any other command lasts until its output closes,
+    // because a child of its shell may still print.
     const std::optional<int> status = program ? program->Reap() : std::nullopt;
     if (output.fd >= 0 && !running.Read(output.fd)) output.fd = -1;
     if (status) running.End(*status);

@@ -148,7 +148,7 @@ uint32_t RingsMissingIn(const ClusterPlan& plan, std::string_view configuration)
   for (size_t ring = 0; ring < numbers.size(); ++ring) {
     if (listed.erase("ring" + std::to_string(numbers[ring]) + "_addr") == 0) missing |= 1U << ring;
   }
-  // A link with a new number may have the address of any ring.
+  // Report no ring as missing if the file has a new link number: that link may use any ring.
   return listed.empty() ? missing : 0;
 }
 

@@ -113,7 +113,8 @@ std::string_view NodeSteps::WhyNoEffect(const ClusterStep& step) const {
   const ClusterPlan& plan = scenario_.plan;
   switch (step.verb) {
     case Verb::kKill:
-      // It also cancels a boot, and with a CIB it silences a `later` node for pings and fencing.
+      // A kill affects even a node that is off: it cancels a pending boot, and with a CIB it stops
+      // a `later` node from answering pings and fencing.
       return is_off() && StatusOfNode(index_).boots_at == 0 && (!has_power() || plan.cib.empty())
                  ? kIsOff
                  : "";
@@ -382,7 +383,7 @@ void NodeSteps::KillProgram(int index) {
 }
 
 void NodeSteps::Kill(bool loses_unsynced) {
-  Backend().Halt(index_);  // so none of its processes records an event after this one
+  Backend().Halt(index_);  // so that the node records no event after ev::Kill
   Note(index_, ev::Kill());
   StatusOfNode(index_).is_killed = planned_.member;
   StatusOfNode(index_).fed_at = 0;

@@ -65,7 +65,8 @@ void StepEffects::ExamineNodes(const ClusterStep& step, int number, NodeSet node
   }
   if (step.has(StepRow::kStartsDaemon) && (!step.sections.empty() || step.build >= 0))
     return ExamineSettings(number, nodes);
-  // `all` means those to which the step applies, and so does any list of nodes to start.
+  // Do not report a partial effect for `all` or for a list of nodes to start: both mean only the
+  // nodes to which the step applies.
   const bool selects = (plan_.members() & ~nodes) == 0 || step.has(StepRow::kStartsDaemon);
   if (idle == 0 || (idle != nodes && selects)) return;
   std::string why;
@@ -144,7 +145,7 @@ void StepEffects::Finish() {
     const auto index = static_cast<size_t>(number);
     const ClusterStep& step = plan_.steps[index];
     if (NamesDisk(plan_, step)) {
-      // The kernel injects the faults of disks, and does not count them.
+      // The kernel does not count injected disk faults, so check only that the disk may be used.
       if (plan_.sbd.empty() && !plan_.has_commands())
         RecordNoEffect(number, "neither sbd nor a command uses " + step.part);
     } else if (index < TheCluster().was_injected.size() && !TheCluster().was_injected[index]) {

@@ -53,7 +53,7 @@ std::string ResourceScript() {
 bool KeepsFenceAgent(const ClusterPlan& plan, const std::string& file) {
   return file == "fence_watchdog" ||
          std::ranges::any_of(plan.resources, [&](const PlannedResource& resource) {
-           // fence_legacy runs the agents of Linux-HA.
+           // Pacemaker runs the fence agents of Linux-HA through fence_legacy.
            const bool is_legacy = !resource.agent.starts_with("stonith:fence_");
            return resource.is_real && resource.is_fence_device() &&
                   (is_legacy ? file == "fence_legacy" : resource.agent == "stonith:" + file);
@@ -83,7 +83,7 @@ bool MayFailOn(const ClusterPlan& plan, const PlannedResource& resource, int nod
   const NodeSet dead = plan.Where([](int i) {
     return TheNetwork().nodes[static_cast<size_t>(i)].off || StatusOfNode(i).is_killed;
   });
-  // Only the real agent knows what it looks at.
+  // We cannot know what a real agent checks, so assume that any step can make it fail.
   if (resource.is_real) return steps > 0;
   if (resource.host >= 0 && !Has(ReachOf(node) & ~dead, resource.host)) return true;
   if (resource.is_fence_device()) {
@@ -113,7 +113,7 @@ void InstallAgents(const ClusterPlan& plan, const Node& node) {
   Backend().MakeDirectories(std::filesystem::path(agent).parent_path());
   std::filesystem::create_symlink(TheConfig().init.view(), agent, error);
   put("/usr/sbin/fence_cmapsim", FenceScript(/*of_storage=*/false));
-  // crm and the heuristics of a quorum device run ping.
+  // Install a stand-in for ping, because crm and the heuristics of a quorum device run it.
   constexpr char kPing[] = "/usr/bin/ping";
   const auto has_own = [&](const std::vector<PlannedFile>& files) {
     return std::ranges::any_of(files,

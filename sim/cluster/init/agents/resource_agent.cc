@@ -161,8 +161,8 @@ class ResourceAgent {
 
   [[nodiscard]] int RunStandIn(const std::string& action) const {
     if (action == "notify" || action == "validate-all") return kOcfSuccess;
-    // The score of a new role must be in the CIB before the result is. Otherwise the scheduler
-    // judges each role by the score of the last one, and may change it for ever.
+    // Set the score of a new role before the delay, so that it reaches the CIB before the result.
+    // Otherwise the scheduler judges each role by the previous role's score, and may flip for ever.
     const bool changes_role = action == "promote" || action == "demote";
     if (!changes_role) Sleep(kStandInTime);
     const int status = ChangeAttributes(action);
@@ -181,7 +181,7 @@ class ResourceAgent {
       if (starts) hana->Start();
       if (action == "stop") hana->Stop();
       if (leads) hana->Promote();
-      // A primary stays one while it is restarted, and a former one keeps its low score.
+      // Leave the score alone for a primary that stops, as in a restart, and for a former primary.
       if (hana->is_outdated() || (hana->is_primary() && action == "stop")) return kOcfSuccess;
       leads = hana->is_primary();
     }
@@ -258,7 +258,7 @@ class ResourceAgent {
 
 int RunResourceAgent(const ClusterPlan& plan, const std::string& action) {
   const std::string instance = OwnVariable("OCF_RESOURCE_INSTANCE");
-  const PlannedResource added = {ResourceOfInstance(instance)};  // added by a command
+  const PlannedResource added = {ResourceOfInstance(instance)};  // for ids not in the plan
   const PlannedResource* const known = plan.FindResource(added.id);
   return ResourceAgent(plan, known != nullptr ? *known : added).Run(action);
 }

@@ -39,7 +39,7 @@ std::string MakeClientCall(const ClientCall& call) {
 
 void BecomeClient() {
   signal(SIGPIPE, SIG_IGN);
-  // libcpg prints a line whenever it waits between the parts of a long message.
+  // Discard stderr: libcpg prints a line whenever it waits between the parts of a long message.
   dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
 }
 
@@ -68,7 +68,7 @@ bool HasFirstNode(std::string_view words) {
 
 void BecomeCaller(int node, const std::string& calls, int step) {
   BecomeClient();
-  const std::vector<ClientCall> all = CallsIn(calls);  // CorosyncLibrary points into these
+  const std::vector<ClientCall> all = CallsIn(calls);  // CorosyncLibrary keeps pointers into it
   for (const ClientCall& call : all) {
     if (const std::string_view key = call.changed_key(); IsKeyOfDaemon(key))
       Note(node, ev::Effect{CommandEffect::kSetsKey, 0, std::string(key)});

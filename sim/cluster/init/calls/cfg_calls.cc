@@ -134,7 +134,7 @@ std::string CallCfg(int caller, const ClientCall& call) {
   if (call.function == "corosync_cfg_kill_node") {
     return AnswerOf(cfg.Call(name, call.number(0), "a step of the plan"));
   }
-  // The others take a number or nothing.
+  // The remaining functions take one number or no argument.
   return AnswerOf(cfg.Call(name, call.arguments.empty() ? 0 : call.number(0)));
 }
 

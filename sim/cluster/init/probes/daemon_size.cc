@@ -27,7 +27,7 @@ int64_t HeapInUse(int memory, int64_t begin, int64_t end) {
   int64_t words_end = 0;
   int64_t used = 0;
   int64_t size = 0;
-  // The second word of a chunk has its size. The last chunk is free, and only zeros follow it.
+  // Walk malloc's chunks; the second word of each is its size. Only zeros follow the last chunk.
   for (int64_t at = begin + kWord; at < end; at += size) {
     if (at >= words_end) {
       words_begin = at;
@@ -71,7 +71,7 @@ std::optional<ev::Size> SizeOfDaemon(pid_t pid) {
     }
   }
   const int memory = open((directory + "/mem").c_str(), O_RDONLY | O_CLOEXEC);
-  // The daemon goes on meanwhile, and may merge the chunks that are being read.
+  // Retry, because the daemon keeps running and may merge the chunks that are being read.
   constexpr int kAttempts = 3;
   int64_t used = 0;
   for (int i = 0; i < kAttempts && used == 0; ++i) used = HeapInUse(memory, heap_begin, heap_end);

@@ -80,7 +80,7 @@ class MemberProcess {
     GroupConnection& group = groups_[name];
     if (request.joins == group.is_in) return;
     Note(node_, ev::Asks{self_, name, request.joins});
-    // After cpg_leave, corosync never lets the same connection join again
+    // Join on a new connection, because after cpg_leave corosync never lets the same one join again
     // (docs/corosync/findings-corosync.md).
     if (request.joins && group.descriptor >= 0) cpg_.Insist("cpg_finalize", group.handle);
     cs_error_t result = request.joins ? Open(group) : CS_OK;

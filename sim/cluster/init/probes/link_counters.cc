@@ -95,8 +95,8 @@ std::vector<ev::Link> WatchLinks(int node, const std::function<void()>& send) {
     links.push_back(
         {.number = number, .uses = std::vector<int64_t>(static_cast<size_t>(TheNodes().count))});
   AddRingStatus(links);
-  // One message may be many packets on one link, so this counts the intervals with packets. The
-  // first one does not count: knet chooses the links a moment after one has gone up or down.
+  // Count the intervals with packets, because one message may be many packets on one link. Skip the
+  // first interval: knet chooses the links only a moment after a link has gone up or down.
   for (size_t interval = 0; interval <= 3 * links.size(); ++interval) {
     if (interval > 0) send();
     Sleep(kBetweenMessages);

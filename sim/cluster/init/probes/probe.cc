@@ -52,8 +52,8 @@ struct Head {
 
 // Each byte depends on sender, number and offset, so a mix of two messages is seen as damaged.
 std::string MessageOf(const Head& head, uint32_t pid) {
-  // Each byte is the top of a state of a linear congruential generator. For speed, a row of states
-  // advances at once, since those of a row do not depend on each other.
+  // Each byte is the top byte of a state of a linear congruential generator. For speed, advance
+  // `kRow` states at once; they do not depend on each other.
   constexpr uint32_t kFactor = 1664525;
   constexpr uint32_t kAddend = 1013904223;
   constexpr size_t kRow = 32;
@@ -233,7 +233,7 @@ class Probe {
   [[nodiscard]] std::optional<ev::Answers> AskForQuorum() const {
     const CorosyncLibrary votes("libvotequorum.so.8");
     uint64_t handle = 0;
-    std::array<void*, 3> callbacks = {};  // later libraries crash if this pointer is null
+    std::array<void*, 3> callbacks = {};  // newer libraries crash without a callback table
     if (votes.Insist("votequorum_initialize", &handle, callbacks.data()) != CS_OK) return {};
     int quorate = 0;
     Insist(quorum_, "quorum_getquorate", quorum_handle_, &quorate);
@@ -329,7 +329,7 @@ void RunProbe(int node, ProbeTraffic talk, ProbeState& probe_state) {
   signal(kWake, [](int) {});
   signal(SIGPIPE, SIG_IGN);
   Probe watcher(talk, probe_state);
-  // libcpg prints a line whenever it waits between the parts of a long message.
+  // Discard stderr: libcpg prints a line whenever it waits between the parts of a long message.
   dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
   Note(node, ev::Watch{ProcessId(node, getpid())});
   watcher.Run();

@@ -100,7 +100,7 @@ void ReloadedKeys::RecordBadReload() {
   const auto votes = ReadOwnVotes(node);
   const cs_error_t result = CorosyncClient::Reload();
   if (result != CS_OK && result != CS_ERR_INVALID_PARAM) _exit(0);
-  Sleep(100 * kMillisecond);  // new votes would go around the ring first
+  Sleep(100 * kMillisecond);  // gives changed votes time to go around the ring
   auto after = ReadConfiguredKeys(client);
   Note(node, ev::BadReload{result == CS_OK, ReadOwnVotes(node) != votes});
   for (const auto& [key, value] : after) before.try_emplace(key);

@@ -24,7 +24,7 @@ std::pair<Nanos, Nanos> TimesOf(const std::string& thread) {
 Nanos LoadWatch::Delay(const std::vector<pid_t>& processes, Nanos now) {
   const Nanos elapsed = last_tick_ == 0 ? 0 : now - last_tick_;
   last_tick_ = now;
-  // A late tick is a delay too, and reveals a pause of the whole machine.
+  // Count a late tick as a delay too, because it reveals a pause of the whole machine.
   Nanos longest = elapsed - kClusterTick;
   std::map<std::string, Waits> waits;
   for (const pid_t process : processes) {
@@ -32,8 +32,8 @@ Nanos LoadWatch::Delay(const std::vector<pid_t>& processes, Nanos now) {
       const Waits before = waits_[thread];
       const Nanos total = TimesOf(thread).second;
       const Nanos waited = total - before.total;
-      // Short waits add up, unless they take less than half of the time. They lose no token, so
-      // their sum stops at the shortest delay that counts.
+      // Add up short waits if they take more than half of the elapsed time. Cap the sum at
+      // `kNotableDelay`, because short waits lose no token.
       const Nanos sum = std::clamp<Nanos>(before.sum + waited - elapsed / 2, 0, kNotableDelay);
       waits[thread] = {total, sum};
       longest = std::max({longest, waited, sum});

@@ -120,7 +120,7 @@ class RealNodes final : public NodeBackend {
     Demand(SealMachine());
     for (int node = 0; node < TheNodes().count; ++node) Add(node);
     router_ = Demand(StartRouter());
-    // The end of a child interrupts the wait of the first process.
+    // Install an empty handler, so that the end of a child interrupts the first process's wait.
     signal(SIGCHLD, [](int) {});
   }
 
@@ -325,7 +325,7 @@ int RunRealCluster() {
   for (size_t node = 0; node < files.size(); ++node)
     files[node] = FilesOfNode(static_cast<int>(node));
   Demand(EnterSandbox(SandboxPurpose::kCluster));
-  // No descriptor of the caller leads out of the sandbox.
+  // Close the caller's descriptors, so that none of them leads out of the sandbox.
   close_range(0, kInboxFd, 0);
   close_range(kMemoryFd + 1, ~0U, 0);
   for (int fd = 0; fd <= STDERR_FILENO; ++fd) Demand(open("/dev/null", O_RDWR) == fd, "/dev/null");

@@ -139,7 +139,7 @@ std::string CommandsOfInterface(int node, bool is_down) {
   for (const Ip& ip : own)
     commands +=
         "address replace " + TextOf(ip) + (IsIpv4(ip) ? "/24" : "/64 nodad") + " dev eth0\n";
-  // Each address gets a route, because a peer may be in another subnet, or two rings in the same.
+  // Add a route per address: a peer may be in another subnet, and two rings may share a subnet.
   for (int other = 0; other < TheNodes().count; ++other) {
     for (size_t ring = 0; other != node && ring < AddressesOf(other).size(); ++ring) {
       const Ip& ip = AddressesOf(other)[ring];
@@ -189,7 +189,7 @@ ErrorOr<pid_t> StartRouter() {
   const pid_t pid = fork();
   if (pid < 0) return SystemError("fork");
   if (pid == 0) {
-    prctl(PR_SET_TIMERSLACK, kMicrosecond);  // the usual 50 µs are a quarter of a link's latency
+    prctl(PR_SET_TIMERSLACK, kMicrosecond);  // the default 50 µs is 1/4 of a link's latency
     Router(socket).Run();
   }
   close(socket);

@@ -85,7 +85,7 @@ std::vector<pid_t> NodeServices::ProcessesOf(std::optional<Service> service,
 }
 
 bool NodeServices::HasController() const {
-  // Linux keeps 15 letters of a program's name.
+  // Linux truncates the name of a process to 15 characters.
   return !ProcessesOf(Service::kPacemaker, "pacemaker-contr").empty();
 }
 
@@ -106,7 +106,7 @@ void NodeServices::EnterNextStage() {
   stage_ends_ = WorldTime() + (service ? UnitOf(*service).stop_timeout : kUsualUnitTimeout);
   for (const pid_t process : ProcessesOfStage()) {
     kill(process, SIGTERM);
-    if (service) return;  // a daemon ends its children itself
+    if (service) return;  // the daemon stops its own children
   }
 }
 
