@@ -61,8 +61,8 @@ ErrorOr<std::shared_ptr<ChildHost>> ChildHost::InNewSandbox(const WorldFiles& fi
                                                             int job) {
   auto host = std::make_shared<ChildHost>();
   const bool has_namespaces = EnterSandbox(SandboxPurpose::kDaemonInWorld).has_value();
-  // With namespaces, /dev/shm is the sandbox's own, and ends with it. Without them the remover
-  // starts outside of the sandbox, whose keeper would kill it.
+  // With namespaces, /dev/shm is private and vanishes with the sandbox. Without them, start
+  // `remover_` before entering the sandbox, whose keeper would kill it.
   const auto directory = has_namespaces ? MakeWorldDirectory() : host->remover_.Start();
   if (!directory) return Error(directory.error());
   if (!has_namespaces) {
@@ -96,7 +96,7 @@ ErrorOr<void> ChildHost::Start(const IsolatedStart& first) {
   if (has_keeper() && socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
     return SystemError("cannot make a socket pair");
   }
-  if (end_ >= 0) close(end_);  // of the world before
+  if (end_ >= 0) close(end_);  // left over from the previous world
   end_ = AboveWorld(ends[0]);
   const auto child = SpawnFirst(first, ends[1], has_keeper());
   if (has_keeper()) close(ends[1]);
@@ -113,10 +113,10 @@ ErrorOr<void> ChildHost::Start(const IsolatedStart& first) {
 bool ChildHost::Ended(IsolatedEnd& end, int timeout_ms) {
   pollfd polled = {end_, POLLIN, 0};
   const bool waits = timeout_ms < 0 || poll(&polled, 1, timeout_ms) > 0;
-  // An error counts as an end too: a user's program that waits for any child may have reaped ours.
+  // Treat an error as an end too: a user's program that waits for any child may have reaped ours.
   if (TEMP_FAILURE_RETRY(waitpid(child_, &end.status, waits ? 0 : WNOHANG)) == 0) return false;
-  // The next world has the same directory, and so the same names of sockets. A process that
-  // outlived this world could keep the name `cmap` there.
+  // Kill leftover processes. The next world reuses the directory, and so the socket names, and a
+  // leftover process could still hold the name `cmap`.
   if (!has_keeper()) EndOwnChildren();
   return true;
 }

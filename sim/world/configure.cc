@@ -86,9 +86,9 @@ SchedulingPolicy PolicyOf(const WorldSpec& spec) {
   // After the program is stopped, the service may need some time to report its last keys.
   if (Enters<ExecEntry>(spec) || Enters<AdoptEntry>(spec)) policy.grace_ns = 10 * kSecond;
   policy.charges_busy_threads = Enters<ExecEntry>(spec);
-  // corosync polls a ready socket for as long as it synchronises, which can be many seconds.
+  // Back off further: corosync polls a ready socket while it synchronises, often for many seconds.
   if (Enters<ClusterEntry>(spec)) policy.spin_backoff_max_ns = 20 * kMillisecond;
-  // Beside an adopted process the service is as quick as that of the virtual host.
+  // For an adopted process, make the service answer as promptly as it does on the virtual host.
   if (const auto* const adopt = std::get_if<AdoptEntry>(&spec.entry)) {
     policy.service_runs_first = policy.bound_follows_events = true;
     if (adopt->call_ns == 0) policy.empty_polls = EmptyPolls::kFree;
@@ -105,7 +105,7 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   config.kernel = adopt != nullptr ? host.files.kernel : "/proc/self/exe";
   if (!Enters<OwnInitEntry>(spec)) config.init = host.files.init;
   if (auto put = PutFiles(spec, host.directory, config); !put) return put;
-  config.real_start = RealNow(CLOCK_REALTIME_COARSE);  // as Linux stamps files
+  config.real_start = RealNow(CLOCK_REALTIME_COARSE);  // the clock of Linux's file timestamps
   config.has_namespaces = host.has_namespaces;
   config.needs_keeper = memory.adopted.expected = adopt != nullptr;
   config.simulates_users = spec.simulates_users;
@@ -114,14 +114,14 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   config.shares_pipes = exec != nullptr && spec.files.changes == FileSpec::kMachine;
   config.real_time = spec.real_time;
   config.large_pages = config.outlives_program = HasDaemons(spec);
-  // Only clusters need the kernel's lazy zeros (calls/zeros.h), for knet's large buffers. For the
-  // short connections of a live check, those of the shim are cheaper (service_shim_memory.cc).
+  // Only clusters need the kernel's lazy zeroing (calls/zeros.h), for knet's large buffers. For a
+  // live check's short connections, the shim's version is cheaper (service_shim_memory.cc).
   config.lazy_zeros = cluster != nullptr;
-  // Exact wakeups need an epoll instance of the whole world. A snapshot could not restore it, and
-  // an adopted process has not inherited it.
+  // Exact wakeups need one epoll instance that the whole world shares. A snapshot could not restore
+  // that instance, and an adopted process has not inherited it.
   config.exact_wakeups =
       HasDaemons(spec) && adopt == nullptr && spec.snapshot.place == SnapshotPoint::kNone;
-  config.ignores_full_shm = adopt != nullptr;  // its plans and tests have hundreds of connections
+  config.ignores_full_shm = adopt != nullptr;  // it may open hundreds of connections
   config.answers_system_log = !HasDaemons(spec);
   config.logs = spec.recording.logs;
   config.traces = spec.recording.traces;
@@ -130,8 +130,8 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   config.plans_input = exec != nullptr && exec->own_input;
   config.call_limit = spec.bounds.call_limit;
   config.idle_limit = spec.bounds.idle_limit;
-  // With OwnInitEntry, SpinGuard enforces the limit from outside. kNever, unlike 0, still makes the
-  // first process watch the running one, and so notice a crash after 50 ms, not after a second.
+  // With OwnInitEntry, SpinGuard enforces the limit from outside. Use kNever and not 0, so that the
+  // first process still polls the running process, and notices a crash after 50 ms, not 1 s.
   config.processor_limit = Enters<OwnInitEntry>(spec) ? kNever : spec.bounds.cpu_limit_ns;
   config.memory_limit = spec.bounds.memory_limit;
   config.output_limit = spec.bounds.output_limit;

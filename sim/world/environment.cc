@@ -24,7 +24,7 @@ ErrorOr<std::string> ReadVariable(const std::string& text) {
 std::vector<std::string> ProgramEnvironment(const std::vector<std::string>& added) {
   std::map<std::string, std::string> variables = {
       {"LC_ALL", "C"}, {"TZ", "UTC"}, {"LD_BIND_NOW", "1"}};
-  // Python's caches would make a second run differ from the first, and they have virtual times.
+  // Disable .pyc files: they would get virtual times, and make a second run differ from the first.
   variables["PYTHONDONTWRITEBYTECODE"] = "1";
   // A program needs these to find other programs and the user's files. The sanitizers' variables
   // change only their reports, not the program's behaviour.

@@ -229,7 +229,7 @@ void TakeNotes(const WorldMemory& world, RunResult& run) {
   run.missed_events = state.tracks && state.has_events && !state.dispatches;
   run.notes += "blocks " + std::to_string(state.blocks) + "\n";
   if (state.lacking_call != 0) run.notes += "lacks " + NameOfKnownCall(state.lacking_call) + "\n";
-  constexpr int kLastPlainSignal = 31;  // the next two are the C library's
+  constexpr int kLastPlainSignal = 31;  // signals 32 and 33 belong to the C library
   for (int signal = 1; signal <= kLastPlainSignal; ++signal) {
     if ((state.handled >> (signal - 1) & 1) != 0)
       run.notes += "handler " + SignalName(signal) + "\n";

@@ -59,7 +59,7 @@ void ForEachUsed(std::span<char> part, Visit visit) {
   char* const first = part.data() - reinterpret_cast<uintptr_t>(part.data()) % kPage;
   char* const end = part.data() + part.size();
   std::vector<unsigned char> used((static_cast<size_t>(end - first) + kPage - 1) / kPage, 1);
-  constexpr size_t kFewPages = 2;  // to visit them is cheaper than to ask
+  constexpr size_t kFewPages = 2;  // visiting so few pages is cheaper than calling mincore
   if (used.size() > kFewPages) mincore(first, static_cast<size_t>(end - first), used.data());
   for (size_t i = 0; i < used.size(); ++i) {
     char* const page = first + i * kPage;
@@ -187,8 +187,8 @@ bool WorldSnapshot::PutFilesBack(bool all) const {
     struct stat status = {};
     const auto is_there = [&] { return lstat(named.first.c_str(), &status) == 0; };
     if (!is_there() && !(PutSpareFileBack(path) && is_there())) return false;
-    // A file that has shrunk has lost data. Spare files are exempt: a client of libqb always cuts
-    // the word for flow control off two of the rings' headers.
+    // Fail if a file has shrunk, because its data is lost. Spare files are exempt: a libqb client
+    // always cuts the flow control word off two of the rings' headers.
     if (status.st_size < entry.size && !spare_files_.contains(path)) return false;
     if ((status.st_mode & S_IFMT) != (entry.mode & S_IFMT)) return false;
     if (entry.size < 0) return true;

@@ -31,8 +31,8 @@ bool SpinGuard::Check() {
   const Nanos used_ns = ProcessCpuTime(thread.pid);
   const bool same = std::exchange(turn_, turn) == turn;
   if (std::exchange(calls_, calls) != calls || !same) since_ns_ = used_ns;
-  // A service that has looped once is likely to do so again, and so gets less time. Clients are
-  // forks of the first process, so a thread of another program belongs to the service.
+  // Give less time to a service that has looped once, because it is likely to loop again. Clients
+  // are forks of the first process, so a thread of another program belongs to the service.
   const bool of_service = thread.program != scheduler_.threads[0].program;
   if (used_ns - since_ns_ <= limit_ns_ / (of_service && service_looped_ ? 8 : 1)) return true;
   if (turn_ == 0) return false;
@@ -43,7 +43,7 @@ bool SpinGuard::Check() {
 bool SpinGuard::TakeTurnFrom(Thread& busy) {
   kill(busy.pid, SIGSTOP);
   while (!IsHalted(busy)) sched_yield();
-  if (scheduler_.calls != calls_ || scheduler_.running != turn_) {  // it went on at the last moment
+  if (scheduler_.calls != calls_ || scheduler_.running != turn_) {  // it has just made progress
     kill(busy.pid, SIGCONT);
     return true;
   }

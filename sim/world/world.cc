@@ -240,7 +240,7 @@ ErrorOr<RunResult> World::Run(const Follower& follows) {
 bool World::AttendToStop() {
   StopState& stops = memory_->stops;
   // Stops are frequent with kExit or in runs from a snapshot, so wait for them here. Other stops
-  // are rare and can wait for the next look, but one may begin a burst (`quick_looks_`).
+  // can wait for the next poll, but more often follow, so then wait for `quick_looks_` polls.
   const bool waits = stops.request.Has(StopReason::kExit) || snapshot_ || quick_looks_ > 0;
   quick_looks_ = std::max(quick_looks_ - 1, 0);
   const timespec patience = {.tv_sec = 0, .tv_nsec = kMillisecond};
@@ -361,7 +361,7 @@ ErrorOr<pid_t> World::Fork(const std::function<void()>& prepare) {
   if (child > 0) return child_ = child;
   prepare();
   host_->Release();
-  lives_ = false;  // the parent ends them
+  lives_ = false;  // the parent, not this child, ends the world's processes
   setpgid(0, 0);   // signals to its group reach nobody outside
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (!Enter()) _exit(1);
@@ -369,7 +369,7 @@ ErrorOr<pid_t> World::Fork(const std::function<void()>& prepare) {
 }
 
 ErrorOr<void> World::Join() {
-  constexpr int kDispatch = 59;  // PR_SET_SYSCALL_USER_DISPATCH: a filter could not be taken back
+  constexpr int kDispatch = 59;  // PR_SET_SYSCALL_USER_DISPATCH; unlike seccomp, it can be undone
   if (prctl(kDispatch, 0, 0, 0, 0) != 0) {
     return Error("the kernel has no syscall user dispatch; expected Linux 5.11");
   }

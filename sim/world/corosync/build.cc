@@ -22,7 +22,7 @@ std::string EncryptionFor(const std::string& daemon, const std::string& librarie
   // Only a daemon that enforces encryption contains this word, which `corosync -v` prints.
   if (ReadWhole(daemon).value_or("").find(" enforce_encryption") == std::string::npos) return {};
   std::string lines(kWithEncryption);
-  // corosync's default crypto model is nss. If its knet lacks that, name the first one it has.
+  // corosync's default crypto model is nss. If knet lacks nss, choose the first available model.
   const std::string said =
       OutputOf({daemon, "-v"}, VariablesOfBuild(libraries, BuildUser::kDaemon)).value_or("");
   constexpr std::string_view kModels = "Available crypto models: ";
@@ -88,7 +88,7 @@ ErrorOr<std::string> CorosyncVersion(const std::string& binary, const std::strin
     for (std::string& variable : variables) putenv(variable.data());
     dup2(output[1], STDOUT_FILENO);
     dup2(output[1], STDERR_FILENO);
-    // A script around the daemon may ignore the option, and never end.
+    // Set a time limit, because a wrapper script may ignore -v and never end.
     constexpr unsigned kMostSeconds = 20;
     alarm(kMostSeconds);
     execl(binary.c_str(), "corosync", "-v", nullptr);
@@ -98,7 +98,7 @@ ErrorOr<std::string> CorosyncVersion(const std::string& binary, const std::strin
   const std::string text = ReadAll(output[0]).value_or("");
   close(output[0]);
   if (pid > 0) AwaitEnd(pid);
-  // Corosync Cluster Engine, version '3.1.7'
+  // The output looks like: Corosync Cluster Engine, version '3.1.7'
   constexpr std::string_view kBefore = "version '";
   const size_t begin = text.find(kBefore);
   const size_t end = begin == std::string::npos ? begin : text.find('\'', begin + kBefore.size());

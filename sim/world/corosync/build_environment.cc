@@ -33,13 +33,13 @@ std::string SanitizerVariable(const std::string& name, const std::string& usual)
 }  // namespace
 
 std::vector<std::string> VariablesOfBuild(const std::string& libraries, BuildUser user) {
-  // ASan would refuse to come behind a preloaded library or by dlopen, and every corosync leaks.
+  // Let ASan load after a preloaded library or by dlopen. Ignore leaks, which every corosync has.
   std::string address =
       SanitizerVariable("ASAN_OPTIONS", "verify_asan_link_order=0:detect_leaks=0");
   std::string undefined =
       SanitizerVariable("UBSAN_OPTIONS", user == BuildUser::kDaemon ? "" : SuppressionsOption());
   if (user == BuildUser::kWorker) {
-    // Signals and stacks stay the worker's, and an allocation may fail as it does without ASan.
+    // Leave signal handling and stacks to the worker, and let allocations fail as without ASan.
     const std::string common =
         ":halt_on_error=1:abort_on_error=1:handle_segv=0:handle_sigbus=0:handle_sigfpe=0:use_"
         "sigaltstack=0";

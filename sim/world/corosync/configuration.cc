@@ -48,7 +48,7 @@ std::string TransportLine(Transport transport) {
 }
 
 std::string AuthKey() {
-  constexpr size_t kSize = 256;  // as one of corosync-keygen
+  constexpr size_t kSize = 256;  // the size of a key from corosync-keygen
   std::string key;
   while (key.size() < kSize) key += "cmapsim!";
   return key;

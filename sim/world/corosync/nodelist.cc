@@ -46,7 +46,7 @@ std::vector<ListedNode> NodesOf(std::string_view configuration) {
   const bool is_ipv6 = UsesIpv6(configuration);
   for (const auto& section : ConfigurationFile(configuration).Nodes()) {
     ListedNode& node = nodes.emplace_back();
-    // Sorted, so that the addresses are in the order of their links. The last value of a key wins.
+    // Sort the keys, so that the addresses come in link order. The last value of a key wins.
     for (const auto& [key, value] : std::map(section.settings.rbegin(), section.settings.rend())) {
       if (key == "name") node.name = value;
       if (key == "nodeid") node.id = ParseNumber<uint32_t>(value).value_or(0);
@@ -60,7 +60,7 @@ std::vector<ListedNode> NodesOf(std::string_view configuration) {
   for (size_t i = 0; i < nodes.size(); ++i) {
     ListedNode& node = nodes[i];
     const NodeAddress first = node.addresses.empty() ? NodeAddress() : node.addresses.front();
-    // Without an id, corosync takes the IPv4 address.
+    // If a node has no id, use its IPv4 address as the id, as corosync does.
     for (size_t part = 12, given = node.id; part < first.ip.size() && given == 0; ++part) {
       node.id = node.id << 8 | first.ip[part];
     }

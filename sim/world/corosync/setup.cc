@@ -30,7 +30,7 @@ CorosyncSetup WithNodes(const CorosyncBuild& build, const std::string& shim,
 }  // namespace
 
 void CorosyncSetup::AddHost(const std::string& name, const std::string& address) {
-  constexpr size_t kFirstHost = 201;  // of its address
+  constexpr size_t kFirstHost = 201;  // where the host numbers in default addresses begin
   nodes.push_back({.name = name,
                    .addresses = {AddressOf(address.empty() ? name : address, 0,
                                            kFirstHost + nodes.size(), UsesIpv6(configuration))}});

@@ -151,7 +151,7 @@ ErrorOr<void> WriteArchive(const std::string& directory, int archive) {
 ErrorOr<NewInodes> ReadArchive(int archive, off_t at, const std::string& directory) {
   ArchiveReader reader(archive, at);
   std::vector<std::pair<std::string, struct stat>> made;
-  std::map<uint64_t, std::string> paths;  // by the inode that they had
+  std::map<uint64_t, std::string> paths;  // by original inode, to restore hard links
   for (ArchivedFile file = {}; reader.Take(file);) {
     const std::string path = directory + reader.TakeText(file.name_size);
     if (const auto [first, is_new] = paths.emplace(file.status.st_ino, path); !is_new) {

@@ -128,7 +128,7 @@ ErrorOr<std::vector<Mount>> MountsOf(const WorldSpec& spec, const std::string& d
     if (!IsSystemDirectory(directory)) table.AddOfUser(of_user, directory);
     for (const std::string& path : files.shared) table.AddOfUser(Mount::kSharedLayer, path);
   } else if (directory.starts_with("/run/") || directory.starts_with("/dev/shm/")) {
-    table.AddOfUser(usual, directory);  // it has the user's files
+    table.AddOfUser(usual, directory);  // the working directory has the user's files
   }
   table.Add(usual, "/");
   return table.Rows();

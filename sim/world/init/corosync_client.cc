@@ -118,7 +118,7 @@ cs_error_t CorosyncClient::Reload() {
 }
 
 cs_error_t CorosyncClient::RegisterDevice() {
-  // A vote counts only with the id of the current ring, which only a callback tells.
+  // A vote must carry the id of the current ring, so save that id from the callback.
   static struct Ring {
     uint32_t node;
     uint64_t sequence;

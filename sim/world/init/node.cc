@@ -131,7 +131,7 @@ void Node::WriteBack() const {
 bool Node::Put(const PlannedFile& file) const {
   const OnNode here(index_);
   Backend().MakeDirectories(std::filesystem::path(file.path).parent_path());
-  unlink(file.path.c_str());  // the machine's may be a link, or one that the caller cannot read
+  unlink(file.path.c_str());  // the machine's file may be a link, or unreadable to the caller
   const int fd = open(file.path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, file.mode);
   if (fd < 0) return false;
   const bool written = WriteAll(fd, file.content) && fchmod(fd, file.mode) == 0;
@@ -152,7 +152,7 @@ std::string Node::Configuration() const {
 void Node::Configure(const std::string& text) const {
   const OnNode here(index_);
   std::ofstream(kConfigurationPath) << text;
-  // The judges assume that a node keeps this file, so it must survive `unsynced: lost`.
+  // Sync the file, because the judges assume that it survives `unsynced: lost`.
   const int fd = open(kConfigurationPath, O_RDONLY | O_CLOEXEC);
   fsync(fd);
   close(fd);

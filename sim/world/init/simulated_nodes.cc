@@ -28,7 +28,7 @@ class SimulatedNodes final : public NodeBackend {
 
   void Enter(int node) override { RunningThread().node = node; }
   [[nodiscard]] pid_t Fork(int node) override {
-    const int before = std::exchange(RunningThread().node, node);  // the child inherits it
+    const int before = std::exchange(RunningThread().node, node);  // the child inherits the node
     const pid_t pid = fork();
     if (pid != 0) RunningThread().node = before;
     return pid;

@@ -154,7 +154,7 @@ void KeepWorld() {
   Syscall(SYS_prctl, PR_SET_NAME, "world-keeper");
   if (first > 0) AwaitEnd(first);
   KillAll();
-  // KillAll misses a child that was forked too late for the table, so the wait has a limit.
+  // Limit the wait, because KillAll misses a child that is not yet in the process table.
   const timespec slice = ToTimespec(20 * kMillisecond);
   const SignalMask child = MaskOf(SIGCHLD);
   constexpr int kMostSlices = 100;

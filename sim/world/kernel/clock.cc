@@ -126,7 +126,7 @@ Nanos& WorkedBefore() {
 
 bool IsClock(int clock) {
   constexpr int kRemoved = 10;
-  constexpr int kKindBits = 3;  // the other bits have the process
+  constexpr int kKindBits = 3;  // the other bits of a negative clock id encode the pid
   if (clock >= 0) return clock <= CLOCK_TAI && clock != kRemoved;
   const int process = ~(clock >> kKindBits);
   return (clock & kKindBits) != kKindBits && (process <= 1 || PidFor(process) != 0);
@@ -138,7 +138,7 @@ bool IsCpuTimeClock(int clock) {
 }
 
 std::string_view NameOfCpuTimeClock(int clock) {
-  constexpr int kOfThread = 4;  // a bit of the clocks below 0
+  constexpr int kOfThread = 4;  // in a negative clock id, this bit marks a thread's CPU clock
   const bool of_thread = clock < 0 ? (clock & kOfThread) != 0 : clock == CLOCK_THREAD_CPUTIME_ID;
   return of_thread ? "CLOCK_THREAD_CPUTIME_ID" : "CLOCK_PROCESS_CPUTIME_ID";
 }
@@ -313,7 +313,7 @@ uint64_t CopyVdso(const char* vdso, uint64_t copy) {
   Syscall(SYS_mmap, copy, size + kAsk.size(), PROT_READ | PROT_WRITE | PROT_EXEC,
           MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
   std::memcpy(reinterpret_cast<void*>(copy), vdso, size);
-  // The copy lacks the sections, and a debugger would complain of that.
+  // Clear the section header fields: the copy has no sections, and a debugger would complain.
   auto& copied = *reinterpret_cast<Elf64_Ehdr*>(copy);
   copied.e_shoff = copied.e_shnum = copied.e_shstrndx = 0;
   std::memcpy(reinterpret_cast<void*>(copy + size), kAsk.data(), kAsk.size());

@@ -34,7 +34,7 @@ bool IsLoopback(const Ip& ip) {
 
 int NodeOf(const Ip& ip, int node) {
   if (IsLoopback(ip)) return node;
-  // A cache, since each datagram asks several times. Most addresses differ in their last byte.
+  // Cache the answer by the address's last byte, because each datagram needs several lookups.
   static std::array<uint8_t, 256> last_answers;
   uint8_t& last = last_answers[ip.back()];
   if (last < TheNodes().count && HasIp(MachineAt(last), ip)) return last;

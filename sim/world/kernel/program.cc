@@ -69,7 +69,7 @@ void MapSegment(const Elf64_Phdr& segment, uint64_t base, int fd, const char* fi
     if (result == -ENOMEM) GiveUpIfShortOfMemory(segment.p_filesz);
     if (result < 0) Fail("cannot be mapped", file);
     mapped = PagesTo(file_end);
-    // The .bss begins in the file's last page, which has other bytes there.
+    // Clear the start of .bss, which shares a page with other bytes of the file.
     if (end > file_end && (protection & PROT_WRITE) != 0) {
       std::memset(reinterpret_cast<void*>(file_end), 0, mapped - file_end);
     }
@@ -171,7 +171,7 @@ class Stack {
     return top_;
   }
   uint64_t Put(std::string_view text) {
-    top_ -= text.size() + 1;  // new memory is zero
+    top_ -= text.size() + 1;  // fresh memory is zero, so the NUL is already there
     std::memcpy(reinterpret_cast<void*>(top_), text.data(), text.size());
     return top_;
   }

@@ -42,7 +42,7 @@ char StateOf(int pid, int tid) {
   std::array<char, 256> text;
   const long size = ReadBeginning(path.c_str(), text);
   if (size <= 0) return 'X';
-  // The name of the program stands in brackets, and may have any character.
+  // Find the last ')', because the program's name in the parentheses may contain any character.
   const size_t end = std::string_view(text.data(), static_cast<size_t>(size)).rfind(')');
   return end == std::string_view::npos ? 'X' : text[end + 2];
 }
@@ -115,7 +115,7 @@ int NextThatMayFind(int& from) {
     if (thread.epoll != 0 && thread.pid == ThreadAt(from).pid) {
       if (!HasEmptyEpoll(thread)) return next;
     } else {
-      // After a change of the network the turn must be real, since AttendToNetwork runs in it.
+      // Really switch to the thread after a change of the network, so that it applies the change.
       if (TheNetwork().changed || !IsStillIdle(thread)) return next;
       PretendTurn(thread);
       from = next;
@@ -201,8 +201,8 @@ void AdvanceTimeForCalls() {
 int NextOfService() {
   if (const int backlog = TheAdopted().backlog; backlog != 0 && Me().of_program) {
     Thread& server = ThreadAt(backlog);
-    // The service has a backlog, and the program's call may have made space for it. So its wait
-    // ends, as it would by a signal.
+    // Interrupt the wait of a service that has a backlog, as a signal would, because the program's
+    // call may have made space for the backlog.
     if (!server.of_program && server.epoll != 0) {
       server.closes = true;
       MarkForPoll(server);
@@ -294,7 +294,7 @@ bool TakeTurnFromKilled() {
 void WatchProcessor(uint64_t& calls, Nanos& since) {
   const int turn = TheScheduler().running;
   const int pid = ThreadAt(turn).pid;
-  constexpr int kOfProcess = 2;  // as clock_getcpuclockid(3) makes it
+  constexpr int kOfProcess = 2;  // selects a process's CPU clock, as in clock_getcpuclockid(3)
   timespec used = {};
   if (pid <= 0 || Syscall(SYS_clock_gettime, ~pid * 8 + kOfProcess, &used) != 0) return;
   const Nanos now = used.tv_sec * kSecond + used.tv_nsec;
@@ -312,8 +312,8 @@ void Sleep(void (*before)()) {
   // The first process sleeps nearly all the time, so it is the one to enforce `processor_limit`.
   const bool watches = me.number == kFirstNumber && TheConfig().processor_limit != 0;
   const timespec patience = ToTimespec(watches ? 50 * kMillisecond : kSecond);
-  // A timeout makes each sleep slower, so only the first process checks for killed ones. With an
-  // adopted process all do, because the world can then outlast its first process.
+  // A timeout makes each sleep slower, so only the first process checks for killed processes. With
+  // an adopted process all processes check, because the world can outlast its first one.
   const bool looks_around = me.process == kFirstNumber || TheAdopted().expected;
   const timespec* const timeout = looks_around ? &patience : nullptr;
   uint64_t calls = 0;
@@ -497,13 +497,13 @@ void AwaitService() {
 
 void ResumeVforkParent(Thread& borrower) {
   if (!std::exchange(borrower.borrows, false)) return;
-  // The lender may have been killed meanwhile.
+  // Check the parent's state, because it may have been killed meanwhile.
   Thread& lender = ThreadAt(borrower.lender);
   if (lender.state == State::kLends) ChangeState(lender, State::kReady);
 }
 
 void FreeThreadsAndTimers(int pid) {
-  // The first process gets no SIGCHLD for an adopted one, which is not its child. So end its wait.
+  // Interrupt the first process's wait: it gets no SIGCHLD for an adopted process, not its child.
   if (pid == TheAdopted().pid) TheAdopted().ended = TheScheduler().threads[0].closes = true;
   for (int i = 0; i < TheScheduler().top; ++i) {
     Thread& thread = ThreadAt(i);
@@ -520,7 +520,7 @@ void FreeThreadsAndTimers(int pid) {
 void PassTurnForExit(bool process, int status) {
   Thread& me = Me();
   if (process) StopBeforeExit(status);
-  if (me.process != TheInit().program) MeasurePeaksIfGrown();  // for its parent
+  if (me.process != TheInit().program) MeasurePeaksIfGrown();  // the parent may ask for the peaks
   const bool parked = process ? Park(status) : ParkThread();
   ChangeState(me, State::kFree);
   ResumeVforkParent(me);
@@ -548,7 +548,7 @@ void PassTurnForExit(bool process, int status) {
   ++TheScheduler().signals;
   if (parked) ++TheScheduler().parkings;
   GiveTurn(Next(Own().index));
-  if (parked) AwaitTurn();  // the next run goes on where this thread was at the snapshot
+  if (parked) AwaitTurn();  // the next run resumes this thread from the snapshot
 }
 
 void AwaitEndOf(int pid) {
@@ -562,7 +562,7 @@ void AwaitEndOf(int pid) {
   } else {
     while (!HasThreadEnded(pid, pid)) Syscall(SYS_sched_yield);
   }
-  // Linux notifies the parent and reparents orphans under a lock. waitid returns only after that.
+  // Linux notifies the parent and reparents orphans under a lock. Wait for the lock by waitid.
   siginfo_t information;
   Syscall(SYS_waitid, P_ALL, 0, &information, WEXITED | WNOHANG | WNOWAIT, 0);
 }
@@ -592,8 +592,8 @@ void AwaitSuspensionOf(int pid) {
   for (int i = 0; i < TheScheduler().top; ++i) {
     const Thread& thread = ThreadAt(i);
     if (thread.state == State::kFree || thread.pid != pid) continue;
-    // A traced thread is in state 't' when it is stopped, but also for a moment at each call. So
-    // it counts as stopped only if it stays there for this many looks in a row.
+    // A traced thread is in state 't' when it is stopped, but also for a moment at each call. So it
+    // counts as stopped only if it stays in that state for this many polls in a row.
     constexpr int kLooksAtTraced = 1000;
     int traced = 0;
     for (char state = 0; state != 'T' && state != 'X' && state != 'Z' && traced < kLooksAtTraced;) {

@@ -44,7 +44,7 @@ Message ShortageMessage() {
 // Whether a normal machine grants this mapping: no huge pages, no address beyond user space.
 bool IsUsualMapping(const Call& call) {
   constexpr uint64_t kLastAddress = (uint64_t{1} << 47) - kPage;
-  // The stack of a thread is mapped first, and then made writable.
+  // mprotect can run out of memory too: a thread's stack is mapped first, and then made writable.
   if (call.number == SYS_mprotect)
     return IsLimitedByMachine(RLIMIT_DATA) && (call.Int(2) & PROT_WRITE) != 0;
   if (call.number == SYS_mremap) return (call.arguments[3] & MREMAP_MAYMOVE) != 0;
@@ -75,7 +75,7 @@ void RememberMachineLimits() {
 }
 
 void GiveUpIfShort(const Call& call, long error) {
-  // The world itself says ENFILE when it has too many sockets.
+  // Do not blame the machine for ENFILE from these calls: the world has its own limit on sockets.
   const bool makes_socket =
       call.number == SYS_socket || call.number == SYS_accept || call.number == SYS_accept4;
   if (error == ENOSPC) {

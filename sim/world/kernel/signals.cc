@@ -111,7 +111,7 @@ bool HasSeenAllSignals() { return Own().signals_seen == TheScheduler().signals +
 
 // The pending signals that the call lets through.
 SignalMask Pending(const Call& call) {
-  // Most calls have no signal to look for.
+  // Skip the check if no signal was sent since the last check, as is true for most calls.
   if (HasSeenAllSignals()) return 0;
   BlockSignalsNow();
   const SignalMask pending = PendingSignals();
@@ -128,7 +128,8 @@ bool EmulateRdtsc(ucontext_t& context) {
   const bool with_processor = code[0] == 0x0f && code[1] == 0x01 && code[2] == 0xf9;
   reads_code = false;
   if (!plain && !with_processor) return false;
-  // Reads by the program or init, as in the dynamic linker, are free. The counter still advances.
+  // Charge no time for rdtsc in the program or init, where the dynamic linker uses it. Advance the
+  // counter anyway.
   static Nanos readings = 0;
   const Nanos cost =
       Me().of_program || Me().of_init ? 0 : TheScheduler().policy.counter_read_cost_ns;
@@ -155,7 +156,7 @@ void OnFault(int signal, siginfo_t* information, void* given) {
   if (signal == SIGSEGV && information->si_code == SI_KERNEL && EmulateRdtsc(context)) return;
   if (signal == SIGBUS && information->si_code == BUS_ADRERR) GiveUpIfShmIsFull();
   LinuxAction& action = *FaultAction(signal);
-  if (IsIgnored(action) && information->si_code <= 0) return;  // it was sent, and is no fault
+  if (IsIgnored(action) && information->si_code <= 0) return;  // sent, and not a real fault
   if (information->si_code > 0 && StopAtFault(signal, context)) return;
   if (IsDefault(action) || IsIgnored(action)) {
     // The default action needs the signal to be pending, so it is sent again.
@@ -427,7 +428,7 @@ long SendSignal(int pid, int signal) {
     return 0;
   }
   if (signal == SIGKILL && own) PassTurnForExit(true, signal);
-  if (signal == SIGKILL && !IsOwn(Me())) SizesOfMappings(pid);  // for its parent
+  if (signal == SIGKILL && !IsOwn(Me())) SizesOfMappings(pid);  // records the peaks for its parent
   if (signal == SIGCONT) SetStopSignal(pid, 0);
   const long sent = Syscall(SYS_kill, pid, signal);
   if (sent != 0 || signal == 0) return sent;

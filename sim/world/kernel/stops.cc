@@ -94,7 +94,7 @@ void StopFor(StopReason reason, int subject) {
   stops.reason = reason;
   ++stops.count;
   Syscall(SYS_futex, &stops.count, FUTEX_WAKE, 1);
-  // Only the outside, or the holder, sets `go` now.
+  // Sleep until the watcher, or the process `holder_pid` that a debugger holds, sets `go`.
   const timespec patience = ToTimespec(100 * kMillisecond);
   while (me.go != kEndStop) {
     const bool is_late = SleepOnGo(&patience) == -ETIMEDOUT;
@@ -109,7 +109,7 @@ void StopBeforeCall(long number) {
   const Thread& me = Me();
   if (me.runs_init) return;
   StopState& stops = TheStops();
-  // Each request of libqb sends at least a byte.
+  // Remember the program's last thread that sent or connected: each libqb request sends a byte.
   const bool asks = number == SYS_sendto || number == SYS_sendmsg || number == SYS_writev ||
                     number == SYS_connect;
   if (me.of_program && (asks || stops.last_of_program == 0)) stops.last_of_program = Own().index;
@@ -187,7 +187,7 @@ bool StopAtFault(int signal, const ucontext_t& context) {
   if (std::exchange(faulting_instruction, instruction) != instruction) crash_lasts_until = -1;
   if (!BeginsCrash(signal, /*is_fault=*/true, /*was_sent=*/false)) return false;
   StopWith(context, StopReason::kCrash);
-  // A breakpoint's signal comes after its instruction.
+  // Return false for SIGTRAP: it comes after its instruction, so it would not be raised again.
   return TheStops().debugged_pid == Me().pid && signal != SIGTRAP;
 }
 
@@ -211,7 +211,7 @@ bool StopIfInterrupted(const ucontext_t& context) {
   if (!TheStops().interrupts) return false;
   StopWith(context, StopReason::kEnd);
   TheStops().interrupts = false;
-  // The thread goes on only if the outside has asked for another kEnd stop.
+  // End the world, unless the watcher has requested another kEnd stop.
   if (!TheStops().request.Has(StopReason::kEnd)) EndWorld(WorldEnd::kProcessor, Own().index);
   return true;
 }

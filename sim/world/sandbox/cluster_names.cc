@@ -45,7 +45,7 @@ std::optional<std::string> ServiceOfAbstractName(std::string_view name) {
   const size_t last = name.find_last_not_of('\0');
   if (last == name.npos) return std::nullopt;
   name = name.substr(0, last + 1);
-  // The names in the world of a test begin with a mark of their own, such as "a-AbCdEf".
+  // Ignore the names of a test's world, which begin with a prefix such as "a-AbCdEf".
   if (name.size() > 1 && name[1] == '-') return std::nullopt;
   // libqb's strings end at the first NUL. What follows is padding that was not cleared.
   return ServiceOf(BaseNameOf(name.substr(0, name.find('\0'))));

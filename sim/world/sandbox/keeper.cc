@@ -58,15 +58,15 @@ void KeepUntilEnd(pid_t child, pid_t caller, int link) {
 // Returns only in its child. So the parent of a program is never process 1, which some daemons take
 // for a sign.
 void BecomeKeeper(SandboxPurpose purpose, NamespaceKind kind, int link) {
-  // If the caller dies, SIGKILL ends a pid namespace with all in it, whatever the keeper is doing.
-  // Without one the keeper must survive to end the processes itself.
+  // If the caller dies, SIGKILL to the keeper ends a pid namespace and all processes in it. Without
+  // a pid namespace, the keeper must survive to kill the processes.
   prctl(PR_SET_PDEATHSIG, HasOwnProcesses(kind) ? SIGKILL : SIGCHLD);
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   const pid_t caller = getppid();
-  // This also notices a caller that died before the kernel was told to watch it.
+  // This handshake also detects a caller that died before PR_SET_PDEATHSIG was set.
   if (!SendText(link, std::to_string(OwnProcId())) || ReceiveText(link) != kDone) _exit(1);
   ErrorOr<void> ready = SetUpNamespaces(purpose, kind);
-  // Signals of a terminal reach all processes in its foreground. The keeper must stay.
+  // Block all signals, because the keeper must survive those that a terminal sends.
   sigset_t all;
   sigset_t blocked;
   sigfillset(&all);
@@ -152,7 +152,7 @@ int AwaitSandbox(const Sandbox& sandbox) {
   const std::string status = ReceiveText(sandbox.link);
   close(sandbox.link);
   const int of_keeper = AwaitEnd(sandbox.keeper);
-  return status.empty() ? of_keeper : std::atoi(status.c_str());  // empty: somebody killed it
+  return status.empty() ? of_keeper : std::atoi(status.c_str());  // empty: the keeper was killed
 }
 
 }  // namespace sandbox

@@ -127,7 +127,7 @@ ErrorOr<void> HideSockets() {
 }
 
 ErrorOr<void> MountFor(SandboxPurpose purpose) {
-  // Mounts that are made here must not appear outside. A program sees later mounts from outside.
+  // Do not propagate mounts outwards. With MS_SLAVE, a program still sees later outside mounts.
   const unsigned long spread = purpose == SandboxPurpose::kProgram ? MS_SLAVE : MS_PRIVATE;
   if (mount("none", "/", nullptr, MS_REC | spread, nullptr) != 0) {
     return SystemError("making the mounts private");
@@ -136,10 +136,10 @@ ErrorOr<void> MountFor(SandboxPurpose purpose) {
     if (auto done = OwnSharedMemory(); !done) return done;
     return HideSockets();
   }
-  // corosync takes its lock file in /run, and libqb its rings in /dev/shm.
+  // Use a private /run for corosync's lock file, and a private /dev/shm for libqb's rings.
   if (auto done = MountTmpfs("/run", "mode=755"); !done) return done;
-  // Each connection over shared memory makes rings of 3 MB there. With large folios, if the kernel
-  // has them, that takes a sixth of the time.
+  // Try large folios first. Each shared-memory connection creates 3 MB of rings in /dev/shm, which
+  // then takes a sixth of the time.
   if (purpose == SandboxPurpose::kDaemon && MountTmpfs(kShm, "mode=1777,huge=within_size"))
     return {};
   return MountTmpfs(kShm, "mode=1777");
@@ -149,13 +149,13 @@ ErrorOr<void> MountFor(SandboxPurpose purpose) {
 
 std::vector<NamespaceKind> KindsFor(SandboxPurpose purpose) {
   using enum NamespaceKind;
-  // A privileged process needs no user namespace, and in one root would lose access to other users'
-  // files.
+  // Try without a user namespace first: a privileged process needs none, and inside one root would
+  // lose access to other users' files.
   if (purpose == SandboxPurpose::kProgram)
     return {kAll, kAllButProcesses, kOfUser, kOfUserButProcesses};
   if (purpose == SandboxPurpose::kCluster) return {kOfUser};
-  // A daemon is better without root's real rights. But a privileged container may refuse user
-  // namespaces, and allow root the others.
+  // Prefer a user namespace, which denies a daemon root's real rights. Root falls back to the other
+  // kinds, because a privileged container may refuse only user namespaces.
   std::vector kinds = {kOfUser, kOfUserButProcesses};
   if (geteuid() == 0) kinds.insert(kinds.end(), {kAll, kAllButProcesses});
   if (purpose == SandboxPurpose::kDaemon) std::erase_if(kinds, std::not_fn(&HasOwnProcesses));
@@ -187,7 +187,7 @@ ErrorOr<void> MapUsers(SandboxPurpose purpose, pid_t proc_id) {
   } else if (auto done = WriteOfProcess(proc_id, "uid_map", own(geteuid())); !done) {
     return done;
   }
-  // Without this an unprivileged process may not map its group.
+  // An unprivileged process must deny setgroups before it may write gid_map.
   auto denied = WriteOfProcess(proc_id, "setgroups", "deny");
   if (!denied && errno != ENOENT) return denied;
   return WriteOfProcess(proc_id, "gid_map", own(getegid()));

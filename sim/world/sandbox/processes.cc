@@ -35,7 +35,7 @@ std::vector<pid_t> StatusNumbers(const std::string& directory, const std::string
 size_t NamespacesFurtherIn() {
   static pid_t asked = 0;
   static size_t further_in = 0;
-  if (asked == getpid()) return further_in;  // a fork can be in a namespace of its own
+  if (asked == getpid()) return further_in;  // cached per pid: a fork may be in a new namespace
   asked = getpid();
   const size_t numbers = StatusNumbers("/proc/self", "NStgid").size();
   further_in = numbers == 0 ? 0 : numbers - 1;
@@ -168,7 +168,7 @@ bool IsDescendant(pid_t process, pid_t ancestor) {
   if (process <= 0) return false;
   const pid_t sought = ProcIdOf(ancestor);
   pid_t number = ProcIdOf(process);
-  // Bounded, since the processes of a chain can be replaced while it is walked.
+  // Bound the loop, because pids can be reused while it follows the chain of parents.
   for (int i = 0; i < 1024 && number > 1; ++i) {
     const std::vector<pid_t> parent = StatusNumbers(ProcOf(number), "PPid");
     number = parent.empty() ? 0 : parent[0];

@@ -31,8 +31,8 @@ pid_t OuterPidIn(pid_t process, int pid, int tid, int memory_fd) {
   struct stat own = {};
   fstat(memory_fd, &own);
   const std::string tasks = ProcOf(process) + "/task/";
-  // If its main thread has exited, Linux shows the process only by the number of another.
-  // gdb then gets only that thread.
+  // Search all threads: after the main thread has exited, /proc shows the process only under
+  // another thread's id. gdb then gets only that thread.
   for (const pid_t outer : NumberedEntriesOf(tasks)) {
     const std::string task = tasks + std::to_string(outer);
     if (const int inner = InnerNumber(task); inner != pid && inner != tid) continue;
@@ -47,11 +47,11 @@ pid_t OuterPidIn(pid_t process, int pid, int tid, int memory_fd) {
 
 // 0: it is not found.
 pid_t OuterPid(int pid, int tid, int memory_fd) {
-  // Most stops are of the same process as the one before.
+  // Try the process of the previous stop first, because most stops are in the same process.
   thread_local pid_t t_last = 0;
   if (const pid_t outer = OuterPidIn(t_last, pid, tid, memory_fd)) return outer;
   std::vector<int> all = NumberedEntriesOf("/proc");
-  // /proc lists processes by their numbers, and those of a world are among the newest.
+  // Search backwards, because /proc is sorted by pid, and a world's processes are among the newest.
   std::ranges::reverse(all);
   for (const pid_t process : all) {
     if (const pid_t outer = OuterPidIn(t_last = process, pid, tid, memory_fd)) return outer;
@@ -140,7 +140,7 @@ void WorldStop::GiveToDebugger(const StoppedThread& thread) {
   const Thread& held = memory_.scheduler.threads.at(static_cast<size_t>(thread.index));
   memory_.stops.debugged_pid = held.pid;
   memory_.stops.request.Add(StopReason::kRelease);
-  if (held.stopped) return;  // by SIGSTOP, so it cannot answer
+  if (held.stopped) return;  // a thread stopped by SIGSTOP cannot answer
   holder_ = thread.index;
   std::atomic_ref(memory_.stops.holder_pid) = held.pid;
 }

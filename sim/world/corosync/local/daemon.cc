@@ -330,7 +330,7 @@ void Daemon::NoteEnd() {
 void Daemon::Kill() {
   if (!running()) return;
   process_.Apply(ServiceAction::kKill);
-  NoteEnd();  // it may have ended by itself
+  NoteEnd();  // the daemon may have exited before the kill
 }
 
 void Daemon::Stop() {

@@ -69,7 +69,7 @@ ErrorOr<void> BindInto(const fs::path& entry, const fs::path& directory) {
     std::ofstream(place).close();
   }
   if (mount(entry.c_str(), place.c_str(), nullptr, MS_BIND | MS_REC, nullptr) == 0) return {};
-  // The entry was deleted meanwhile: other processes use the directory too.
+  // Ignore an entry that another process has deleted meanwhile.
   if (errno == ENOENT) return {};
   return SystemError("binding " + entry.string());
 }

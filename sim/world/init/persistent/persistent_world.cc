@@ -149,7 +149,7 @@ void OfferStopAtCall() { OfferStop(StopReason::kCall); }
 std::string NameOfPreload() { return "/proc/self/fd/" + std::to_string(kPreloadFd); }
 
 void OfferCheckpoint() {
-  // A checkpoint needs a world at rest, so let the others finish and take a pending SIGCHLD.
+  // A checkpoint needs an idle world: let the other threads finish, and consume a pending SIGCHLD.
   LetOthersFinish();
   sigset_t of_children;
   sigemptyset(&of_children);
@@ -162,7 +162,7 @@ void OfferCheckpoint() {
 
 bool IsWorn() {
   constexpr Nanos kTenYears = 3650 * kDay;
-  constexpr uint32_t kMostProcesses = 5'000;  // all are searched to find the daemon
+  constexpr uint32_t kMostProcesses = 5'000;  // finding the daemon scans all processes
   return TheClock().now > kTenYears || TheProcesses().named > kMostProcesses;
 }
 

@@ -125,12 +125,11 @@ int ServeCorosync(int ready, int input) {
     return 1;
   }
   std::deque<Node> nodes = AllNodes();
-  // A node that only the plan puts into the nodelist waits for its step.
+  // Start only the nodes in the initial nodelist. A node that the plan adds starts at its step.
   const size_t listed = NodesOf(nodes.front().Configuration()).size();
   for (size_t i = 0; i < listed; ++i) StartDaemon(nodes.at(i));
   if (!AwaitReady(nodes, static_cast<int>(listed), client)) return 1;
-  // The plan is read only now, because until here no fault and no step has mattered, and no client
-  // is connected.
+  // Read the plan only now: until here no fault or step matters, and no client is connected.
   const Plan plan = AwaitPlan(ready);
   if (NeedsShim(plan) && !CorosyncStateOf(TheMemory()).attached) {
     GiveUp(std::string(CorosyncStateOf(TheMemory()).daemon.c_str()) +

@@ -141,7 +141,7 @@ int RunWithProgram(char** words) {
     if (ended < 0 && errno != EINTR) return 1;
   }
   if (TheInit().no_service) return 1;
-  if (TheConfig().wants_keys) CallKernel(kOpenGate);  // if the program has not come to main
+  if (TheConfig().wants_keys) CallKernel(kOpenGate);  // in case the program never reached main
   AwaitOthers();
   if (TheEnd().closing == WorldEnd::kNone) TheEnd().closed_at = TheClock().now;
   if (!TheConfig().wants_keys || TheInit().keys_hold) return 0;  // all other processes are killed
@@ -158,7 +158,7 @@ int RunFirstProcess(int argc, char** argv) {
   if (argv[0] == std::string_view(kCorosyncRole) && argc == 3) {
     return ServeCorosync(std::atoi(argv[1]), std::atoi(argv[2]));
   }
-  // Skips the exit handlers: each run from a snapshot would repeat them, and restore their pages.
+  // Skip the exit handlers: each run from a snapshot would repeat them, and dirty more pages.
   std::_Exit(RunWithProgram(argv + 1));
 }
 

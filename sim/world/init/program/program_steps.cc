@@ -73,7 +73,7 @@ void ProgramSteps::Begin() {
   signals_ = signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
   if (TheAdopted().expected) ListenForRequests();
   TakeAsPeer(kFirstKeys);
-  // A step without a delay is over when the program starts, unless it needs the program.
+  // Finish the steps without a delay before the program starts, except signals to the program.
   std::vector<size_t> later;
   for (size_t i = 0; i < plan_.steps.size(); ++i) {
     const Step& step = plan_.steps[i];
@@ -121,7 +121,7 @@ void ProgramSteps::Run() {
 void ProgramSteps::TakeStep(int64_t index) {
   const Step& step = plan_.steps[static_cast<size_t>(index)];
   if (IsPeerStep(step)) return AskPeers(index);
-  AwaitPeers(1);  // steps keep their order, but a daemon that is stopped does not answer
+  AwaitPeers(1);  // keeps the steps in order; the wait is short, as a stopped daemon never answers
   trace_.OnStep(step, "CS_OK");
   if (step.op == Op::kService || step.op == Op::kSignal) TraceProcesses();
   if (step.op == Op::kService) return ApplyToDaemon(step.action, first_);
@@ -148,7 +148,7 @@ void ProgramSteps::AwaitEffect(const Step& step) {
   const auto acts_on_daemon = [](const Step& one) {
     return one.op == Op::kService && one.after_ns.value_or(0) == 0;
   };
-  // A daemon that is stopped or dead would never answer.
+  // Wait only briefly if a step may stop or kill the daemon, which would then never answer.
   if ((step.op != Op::kReload && !joins) || std::ranges::any_of(plan_.steps, acts_on_daemon))
     return AwaitPeers(1);
   AwaitPeers(kPatienceSeconds * 1000);
@@ -169,7 +169,7 @@ void ProgramSteps::ApplyToDaemon(ServiceAction action, Node& node) {
   if (node.corosync().running() == starts) return;
   starts ? StartDaemon(node) : node.corosync().Apply(action);
   if (&node != &first_) return;
-  // A stop is traced by LookAtDaemons, when waitpid reports it.
+  // ReapDaemons traces a stop later, when waitpid reports it.
   if (action == ServiceAction::kKill) TraceDaemonChange("dies");
   if (action == ServiceAction::kContinue) TraceDaemonChange("continues");
   if (!starts) return;
@@ -216,7 +216,7 @@ void ProgramSteps::NoteEnd(const Node& node) {
 void ProgramSteps::StoreKeysOfDaemon() {
   if (!first_.corosync().running()) return;
   constexpr unsigned kPatienceSeconds = 5;
-  alarm(kPatienceSeconds);  // ends this process
+  alarm(kPatienceSeconds);  // SIGALRM ends this process if the daemon hangs
   state_.wants_keys = true;
   first_.corosync().Apply(ServiceAction::kContinue);
   static_cast<void>(CorosyncClient(unconnected_).CarryOut(Op::kGet, "totem.version"));
@@ -274,7 +274,7 @@ void ProgramSteps::TakeAsPeer(int64_t index) {
 void ProgramSteps::ListenForRequests() {
   const sockaddr_un address = AbstractAddress(kRequestSocket + 1);
   requests_ = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  // If that fails, the program says that it cannot reach the service.
+  // Ignore a failure here, because the program then reports that it cannot reach the service.
   if (bind(requests_, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 ||
       listen(requests_, SOMAXCONN) != 0) {
     close(requests_);
@@ -309,7 +309,7 @@ std::string ProgramSteps::AnswerRequest(const Step& step) {
     const bool was_dead = !first_.corosync().running();
     ApplyToDaemon(step.action, first_);
     if (was_dead &&
-        first_.corosync().running()) {  // the program may connect when it has the answer
+        first_.corosync().running()) {  // the program may connect right after our answer
       of_adopted_.Disconnect();
       of_adopted_.AwaitDaemon();
       AwaitPeers(1000);

@@ -66,7 +66,7 @@ void ServiceTrace::OnRequest(int64_t connection, const wire::Request& request, i
   std::string key;
   std::string value;
   if (!request.key.empty()) AppendTraceKey(request.key, key);
-  // The trace has no calls of a program into which nothing can be preloaded.
+  // Record trackers here too: the trace lacks the calls of a program that allows no preloading.
   constexpr int kMostNotedTrackers = 64;
   if (request.id == static_cast<int32_t>(wire::Operation::kTrackAdd) && !TheProgram().tracks &&
       noted_trackers_++ < kMostNotedTrackers) {
@@ -92,7 +92,7 @@ void ServiceTrace::OnRequest(int64_t connection, std::string_view request, bool 
 }
 
 TraceWriter* ServiceTrace::OfCorosync(std::string_view word) {
-  // The notes on a program's plan need these lines.
+  // Write these lines even without `traces`, because the notes on a program's plan need them.
   if ((!TheConfig().traces && TheAdopted().expected) || TheEnd().closed_at != 0) return nullptr;
   return &Line('|').Word("corosync").Word(word);
 }

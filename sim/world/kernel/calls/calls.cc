@@ -47,8 +47,7 @@ struct Row {
 
 long PassOn(Call& call) { return call.Pass(); }
 long FailAsMissing(Call& call) {
-  // clone3 is not noted as lacking: the C library tries it for each thread, and falls back to
-  // clone.
+  // Do not record clone3 as missing: glibc tries it for each thread, and falls back to clone.
   if (int& first = TheProgram().lacking_call;
       first == 0 && Me().of_program && call.number != SYS_clone3)
     first = static_cast<int>(call.number);
@@ -191,7 +190,7 @@ long Call::Pass() const {
 bool WaitInterrupted(const Call& call, uint32_t awaits, Nanos deadline, bool restarts) {
   const int signal = std::exchange(Me().raises, 0);
   if (signal == SIGSTOP) {
-    SuspendOwnProcess(signal);  // Linux would stop the thread while it has the turn
+    SuspendOwnProcess(signal);  // a real SIGSTOP would stop the thread while it has the turn
     return Me().closes;
   }
   if (signal != 0) {
@@ -261,7 +260,7 @@ long Execute(Call& call) {
   }
   if (StopsAtCalls()) StopBeforeCall(call.number);
   const auto number = static_cast<size_t>(call.number);
-  // A program's brk costs no time: cmapsim shares its heap, so the plan's faults affect its growth.
+  // Do not charge a program for brk: cmapsim shares its heap, so the plan's faults affect growth.
   const bool is_work = call.number != kOwnCall && (call.number != SYS_brk || !Me().of_program) &&
                        !ForcesBuffer(call);
   if (call.number != SYS_brk) ++TheScheduler().calls;
@@ -269,7 +268,7 @@ long Execute(Call& call) {
       (call.number == SYS_socket || !StopsAtMain())) {
     OpenGate();
   }
-  constexpr size_t kOtherEntry = size_t{1} << 30;  // x32
+  constexpr size_t kOtherEntry = size_t{1} << 30;  // marks the calls of the x32 ABI
   if (number >= kOtherEntry || (number < kCalls && kTable[number].function == nullptr)) {
     EndWorld(WorldEnd::kUnknownCall, static_cast<int>(call.number));
   }

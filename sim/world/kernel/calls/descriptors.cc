@@ -134,7 +134,7 @@ long WriteInParts(const Call& call, std::span<const iovec> parts, uint64_t size)
       written += static_cast<uint64_t>(result);
       Wake(kData);
       if (written == size) return static_cast<long>(size);
-      if (parts.size() > 1) continue;  // a part may have ended before the space
+      if (parts.size() > 1) continue;  // one iovec is done, but there may be space for the next
     }
     const auto so_far_or = [&](long error) {
       return written > 0 ? static_cast<long>(written) : error;
@@ -213,7 +213,7 @@ void ForEachFilled(const Call& call, uint64_t size, Visit visit) {
 // After a read from a signalfd: puts in the world's process numbers, overruns and CPU times.
 void TranslateSignals(const Call& call, uint64_t size) {
   if (!IsSignalDescriptor(call.Int(0))) return;
-  // Newer versions of Linux split a record between buffers, so each byte is tracked by itself.
+  // Track each byte's address, because newer versions of Linux split a record between buffers.
   signalfd_siginfo signal = {};
   auto* const record = reinterpret_cast<char*>(&signal);
   std::array<char*, sizeof signal> origins = {};
@@ -396,7 +396,7 @@ long Transfer(Call& call) {
   const TransferArguments at = ArgumentsOfTransfer(call.number);
   const int from = call.Int(at.from);
   const int to = call.Int(at.to);
-  // Not supported for these descriptors. On EINVAL, programs fall back to read and write.
+  // Refuse outside descriptors and network sockets. On EINVAL, programs use read and write instead.
   if (IsOutside(from) || IsOutside(to) || FindSocket(from) != nullptr ||
       FindSocket(to) != nullptr) {
     return -EINVAL;

@@ -44,10 +44,10 @@ long (*send_and_receive)(void* connection, const iovec* request, uint32_t parts,
 // only answer each other, so time would never move, and the token never come.
 long PausingRequest(void* connection, const iovec* request, uint32_t parts, void* response,
                     size_t size, int32_t timeout) {
-  constexpr int32_t kLeave = 1;  // a join is 0
+  constexpr int32_t kLeave = 1;  // the id of a leave request; that of a join is 0
   constexpr size_t kPlaceOfError = 4;
   constexpr int32_t kErrBusy = 10;
-  // A tail call leaves the call stacks of all other requests as they are.
+  // Forward other requests by a tail call, so that this function stays out of their call stacks.
   if (*static_cast<const int32_t*>(request->iov_base) > kLeave)
     return send_and_receive(connection, request, parts, response, size, timeout);
   const long result = send_and_receive(connection, request, parts, response, size, timeout);
@@ -79,7 +79,7 @@ void BindObject(const LoadedObject& object) {
   if (!object.Has(values[DT_STRTAB])) return;
   const auto* const names = reinterpret_cast<const char*>(values[DT_STRTAB]);
   const std::string_view library = names + values[DT_SONAME];
-  // The C library is relocated before its users, so its range is known in time.
+  // The C library is relocated before its users, so `libc_object` is set before they need it.
   if (library == "libc.so.6") {
     libc_object = object;
     return;

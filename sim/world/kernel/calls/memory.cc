@@ -60,8 +60,8 @@ long Map(Call& call) {
   constexpr uint64_t kBelowStack = uint64_t{4} << 20;
   if ((flags & MAP_STACK) != 0) static_cast<void>(TakeAddresses(kBelowStack));
   const bool has_large_pages = flags == kOwn && size >= kLeastInLargePages && WantsLargePages();
-  // Aligns the mapping, because each small page before the first large one costs a page fault. Only
-  // lazy zeros keep that first large page whole.
+  // Align the mapping, because each small page before the first large page costs a page fault. That
+  // pays only with `lazy_zeros`, which keeps the first large page whole.
   if (has_large_pages && TheConfig().lazy_zeros) {
     next_mapping = (next_mapping + kLargePage - 1) & ~(kLargePage - 1);
   }
@@ -135,7 +135,7 @@ long SetHeapEnd(Call& call) {
     CopyBorrowed(end, old_end - end, /*keeps_bytes=*/false);
     Syscall(SYS_munmap, end, old_end - end);
   }
-  // Released pages that stay mapped must read as zeros when the heap grows again.
+  // Clear the released pages that stay mapped: they must read as zeros when the heap grows again.
   const uint64_t kept = std::min(end, RoundUpToPage(heap));
   if (RoundUpToPage(wanted) < kept && TheConfig().lazy_zeros) {
     Syscall(SYS_madvise, RoundUpToPage(wanted), kept - RoundUpToPage(wanted), MADV_DONTNEED);

@@ -176,7 +176,7 @@ long AskNetlink(NetworkSocket& socket, const char* request, size_t size) {
   while (size >= sizeof(nlmsghdr)) {
     const auto& header = *reinterpret_cast<const nlmsghdr*>(request);
     const size_t length = NLMSG_ALIGN(header.nlmsg_len);
-    // Linux ignores the rest, and iproute2 pads its requests with zeros.
+    // Stop at an invalid header, as Linux does: iproute2 pads its requests with zeros.
     if (header.nlmsg_len < sizeof header || header.nlmsg_len > size) break;
     AnswerOne(socket, header);
     if (length >= size) break;

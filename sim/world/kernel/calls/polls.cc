@@ -64,8 +64,8 @@ long LookUntil(const Call& call, uint32_t awaits, Nanos deadline, Look look,
     if (result != 0 || waits) Own().empty_looks = 0;
     if (result != 0) return result;
     if (TheClock().now >= deadline) break;
-    // If the program's wait has a timeout, it does not wait in real time for data from outside the
-    // world. It sees only the data that is already there.
+    // A program's wait with a timeout does not block in real time for data from outside the world.
+    // The program sees only the data that has already arrived.
     const bool outside = (deadline == kNever || !Me().of_program) && leads_outside();
     if (idle && !outside) ExpectWakeup(*idle);
     if (WaitInterrupted(call, outside ? awaits | kOutside : awaits, deadline, false)) return -EINTR;
@@ -253,7 +253,7 @@ long Nanosleep(Call& call) {
 long ClockNanosleep(Call& call) {
   const auto* const time = call.Pointer<timespec>(2);
   const int clock = call.Int(0);
-  constexpr int kOfThread = 4;  // a bit of the clocks below 0
+  constexpr int kOfThread = 4;  // in a negative clock id, this bit marks a thread's CPU clock
   if (!IsClock(clock) || (clock < 0 && (clock & kOfThread) != 0)) return -EINVAL;
   if (clock >= CLOCK_THREAD_CPUTIME_ID && clock <= CLOCK_MONOTONIC_COARSE) return -EOPNOTSUPP;
   if (time == nullptr) return -EFAULT;
@@ -282,7 +282,7 @@ long AwaitSignal(Call& call) {
   if (call.arguments[0] == 0) return -EFAULT;
   if (!IsTimeout(call.Pointer<timespec>(2))) return -EINVAL;
   const Nanos deadline = After(call.Pointer<timespec>(2));
-  // Blocks the awaited signals, so that this call takes them and no handler does.
+  // Block the awaited signals, so that this call receives them instead of a handler.
   const SignalMask blocked = call.blocked | *call.Pointer<SignalMask>(0);
   const Call masked = WithMask(call, &blocked);
   const timespec at_once = {};

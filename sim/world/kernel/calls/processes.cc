@@ -157,9 +157,9 @@ long CreateChild(const Call& call, CloneArguments arguments) {
   ChangeState(child, State::kReady);
   if ((arguments.flags & CLONE_CHILD_CLEARTID) != 0) child.clear_tid = arguments.child_tid;
   const uint64_t flags = arguments.flags;
-  // Linux would store its own thread id, so the world's number is stored below.
+  // Clear these flags, or Linux would store its own thread id. The world's id is stored below.
   arguments.flags &= ~uint64_t{CLONE_PARENT_SETTID | CLONE_CHILD_SETTID};
-  if (borrows) {  // Linux holds this thread until the child has a program of its own
+  if (borrows) {  // vfork: Linux suspends this thread until the child executes or exits
     child.borrows = true;
     child.lender = Own().index;
     ChangeState(child, State::kRuns);
@@ -321,7 +321,7 @@ long Clone(Call& call) {
 long ForkProcess(Call& call) { return CreateChild(call, {.flags = SIGCHLD}); }
 
 long ExecuteProgram(Call& call) {
-  static Interpreter found;  // large, and only one thread runs
+  static Interpreter found;  // too large for the stack; safe, as only one thread runs at a time
   found.count = 0;
   const char* const name = call.Pointer<const char>(0);
   if (const long error = FindInterpreter(name, found); error != 0) return error;
@@ -336,12 +336,12 @@ long ExecuteProgram(Call& call) {
   words[at++] = ProgramFile(found.file.c_str(), scratch);
   words[at++] = name;
   for (size_t i = 0; i < found.count; ++i) words[at++] = found.words[i].c_str();
-  // A script's name takes the place of the first word.
+  // For a script, skip argv[0], because the script's name has replaced it.
   for (size_t i = found.count > 0 ? 1 : 0; i < count; ++i) words[at++] = given[i];
   words[at] = nullptr;
 
   MarkSnapshotLost();
-  // Linux ends the process's other threads.
+  // Free the process's other threads, because execve ends them.
   Thread& me = Me();
   std::array<State, kMostThreads> states;
   for (size_t i = 0; i < UsedThreads().size(); ++i) {

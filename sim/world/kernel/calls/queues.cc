@@ -76,7 +76,7 @@ long UseQueue(Call& call) {
   for (;;) {
     const long result = call.Pass();
     if (result >= 0) {
-      ++TheScheduler().signals;  // mq_notify
+      ++TheScheduler().signals;  // mq_notify may have sent a signal
       Wake(kAnything);
     }
     if (result != -ETIMEDOUT || TheClock().now >= deadline) return result;

@@ -87,7 +87,7 @@ struct Unfinished {
 std::optional<Unfinished> unfinished;
 
 bool NeedsFrame(long number) {
-  // A helper's handlers do next to nothing, so they can run on the stack for shortcuts.
+  // A helper's signal handlers do almost nothing, so they can run on the shortcuts' stack.
   if (number == SYS_ppoll && IsHelper(Me())) return false;
   constexpr std::array kCalls = {SYS_clone,        SYS_fork,          SYS_vfork,
                                  SYS_ppoll,        SYS_pselect6,      SYS_epoll_pwait,
@@ -124,7 +124,8 @@ std::string_view FromNumberOn(std::string_view code, const Call& call) {
   std::array<char, 5> scratch;
   const std::string_view mov =
       (Assembler(scratch.data(), 0) << "\xb8").Add(static_cast<uint32_t>(call.number)).bytes();
-  // glibc puts `xor $NUMBER, %sil` between for futexes, and two instructions in posix_fallocate.
+  // Between the mov and the syscall, glibc may put `xor $NUMBER, %sil` (for futexes) or two
+  // instructions (in posix_fallocate).
   constexpr size_t kXor = 4;
   constexpr std::string_view kOfAllocate = "\x48\x89\xf2\x31\xf6";  // mov %rsi,%rdx; xor %esi,%esi
   size_t between = code.ends_with(kOfAllocate) ? kOfAllocate.size() : 0;
@@ -201,7 +202,7 @@ void CountPlace(const Call& call) {
   }
   // The counter wraps around, so other call sites that share it are patched later.
   const uint8_t calls = ++shortcuts->calls[place % Shortcuts::kCounters];
-  // The threads of a snapshot repeat their calls in each run.
+  // Patch early for a thread that a snapshot has saved, because it repeats its calls in each run.
   const bool is_due = calls == kOften || (Me().saved && calls == 2);
   if (is_due && shortcuts->made < shortcuts->code.size()) MakeShortcut(call, place);
 }

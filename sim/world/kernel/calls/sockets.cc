@@ -155,7 +155,7 @@ long Connect(Call& call) {
   }
   const int fd = call.Int(0);
   const long flags = Syscall(SYS_fcntl, fd, F_GETFL);
-  // EAGAIN: the listener's queue is full.
+  // Connect without blocking. EAGAIN then means that the listener's queue is full.
   return Exchange(call, 0, true, [&] {
     const bool blocks = (flags & O_NONBLOCK) == 0;
     if (blocks) Syscall(SYS_fcntl, fd, F_SETFL, flags | O_NONBLOCK);
@@ -175,7 +175,7 @@ long Accept(Call& call) {
     return IsReady(fd, POLLIN) || LinuxOptionOf(fd, SO_ACCEPTCONN) == 0 ? 0 : -EAGAIN;
   });
   if (waited != 0) return waited;
-  const long result = SocketNameOf(call);  // accept gives a name in the same arguments
+  const long result = SocketNameOf(call);  // accept has the same arguments as getsockname
   Wake(kSpace);
   return result;
 }

@@ -43,7 +43,7 @@ void MergeWithMachines(const Call& call, struct stat& status) {
   if (!S_ISDIR(status.st_mode) && status.st_dev != TheFiles().device) return;
   FileEntry& entry = call.files[0];
   if (entry.name == nullptr || entry.name[0] == '\0') ResolveOpened(call.Int(0), entry);
-  // A descriptor from before the copy-up still says kMachine, but PassStat gave the copy's status.
+  // A descriptor opened before the copy-up still resolves to kMachine, but `status` is the copy's.
   if (entry.is_layered() && (entry.place == FileEntry::kWorld || !S_ISDIR(status.st_mode)))
     MergeStatus(entry, status);
 }

@@ -52,8 +52,8 @@ bool ReleasePages(uint64_t begin, uint64_t size) {
   const auto advise = [&](int advice) { return Syscall(SYS_madvise, begin, size, advice) == 0; };
   CopyBorrowed(begin, size, /*keeps_bytes=*/true);
   if (IsInHeap(begin)) return advise(MADV_DONTNEED);
-  // Linux takes MADV_REMOVE only for a shared file, and MADV_FREE only for private memory without a
-  // file. Only there does MADV_DONTNEED give zeros.
+  // MADV_REMOVE works only on a shared file. MADV_DONTNEED gives zeros only in private anonymous
+  // memory, so test for such memory with MADV_FREE, which fails elsewhere.
   return advise(MADV_REMOVE) || (advise(MADV_FREE) && advise(MADV_DONTNEED));
 }
 

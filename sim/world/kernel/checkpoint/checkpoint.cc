@@ -40,7 +40,7 @@ enum Request : uint32_t {
 void CarryOut(uint32_t request) {
   SavedProcess& process = *SavedProcessOf(Me().pid);
   if (request == kSaveDescriptors) {
-    // After a change of its user, a process can read its own files of /proc only with this.
+    // A process that has changed its user must be dumpable to read its own files in /proc.
     Syscall(SYS_prctl, PR_SET_DUMPABLE, 1);
     SaveProcessFacts(process);
     SaveDescriptors(process);
@@ -160,14 +160,14 @@ void JoinCheckpoint() {
 
 void RestoreCheckpoint() {
   Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &kAllSignals, nullptr, kMaskSize);
-  // The outside, and other threads of this process, watch the one that has the turn.
+  // Set the ids first: the world's owner and this process's threads watch the running thread.
   ThreadAt(0).pid = ThreadAt(0).tid = static_cast<int>(Syscall(SYS_getpid));
   // Raise the limit, because this process briefly holds the descriptors of all processes.
   rlimit descriptors = {};
   Syscall(SYS_getrlimit, RLIMIT_NOFILE, &descriptors);
   descriptors.rlim_cur = descriptors.rlim_max;
   Syscall(SYS_setrlimit, RLIMIT_NOFILE, &descriptors);
-  // Children inherit the trap of rdtsc, and the catching of calls if that is a seccomp filter.
+  // Children inherit the rdtsc trap, and also the interception of calls if seccomp does it.
   Syscall(SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV);
   TheProcesses().filtered = false;
   Must(CatchCalls(), "catching calls");

@@ -130,7 +130,8 @@ class DescriptorSaver {
       if (open.socket == nullptr) SaveSocket(fd_, open);
       return open;
     }
-    // The world keeps a timerfd's times itself. Linux's interval is its id (timer_descriptors.cc).
+    // The world stores a timerfd's times itself, and uses the real timer's interval as the timer's
+    // id (timer_descriptors.cc).
     if (itimerspec timer = {}; Syscall(SYS_timerfd_gettime, fd_, &timer) == 0) {
       const auto interval = static_cast<uint64_t>(timer.it_interval.tv_sec);
       return FindOrAdd(OpenFile::kTimer, interval, interval);

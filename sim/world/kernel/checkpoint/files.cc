@@ -101,8 +101,8 @@ SavedFile& SaveOpenFile(int fd, std::string_view name) {
   const struct stat status = StatusOfDescriptor(fd);
   const uint64_t identity = IdentityOf(status);
   if (SavedFile* const known = FindFile(identity)) return *known;
-  // Another terminal may have the name of this one by the time of a restore. Only null, zero, full
-  // and random have this major number.
+  // Refuse terminals, because the name may mean another terminal by the time of a restore. The
+  // major number 1 belongs to memory devices, such as null, zero, full and random.
   constexpr uint64_t kOfMemory = 1;
   if (S_ISCHR(status.st_mode) && status.st_rdev >> 8 != kOfMemory) Refuse("a terminal is open");
   if (!name.ends_with(kDeleted)) return AddNamedFile(identity, name);
@@ -144,7 +144,7 @@ void RestoreFiles() {
 }
 
 int OpenSavedFile(const SavedFile& file, int flags) {
-  // A socket cannot be opened by its name in /proc.
+  // Duplicate an inherited descriptor if possible, because a socket cannot be reopened via /proc.
   if (file.kind == SavedFile::kGiven && Syscall(SYS_fcntl, file.fd, F_GETFL) == flags) {
     return static_cast<int>(Must(Syscall(SYS_dup, file.fd), "dup"));
   }

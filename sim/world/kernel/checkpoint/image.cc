@@ -72,7 +72,7 @@ char* AddName(std::string_view name) {
 }
 
 void RenameWorld(std::span<char> names) {
-  // Abstract names have only this end of "/cmapsim-AbCdEf".
+  // Match only the random suffix of "/cmapsim-AbCdEf": abstract socket names have only that part.
   const auto random_part = [](std::string_view directory) {
     return directory.substr(directory.rfind('-'));
   };

@@ -55,8 +55,8 @@ void SavePages(SavedRegion& region, long page_map) {
       }
       if (has_file || !IsZeroPage(at)) AddPage(before, at);
     }
-    // knet has hundreds of large buffers, of which only the heads are written. To borrow them with
-    // the zeros between is quicker than to read each.
+    // Merge many small extents into one, because mapping them with the zeros between is quicker
+    // than reading each. knet has hundreds of large buffers, of which only the heads are written.
     constexpr size_t kManyExtents = 12;
     if (count == entries.size() && !has_file && CanBorrowFrom(region) &&
         TheImage().extents.size - before >= kManyExtents) {
@@ -141,7 +141,7 @@ void SaveMemory(SavedProcess& process) {
 }
 
 void RestoreMemory(const SavedProcess& process) {
-  // The kernel's variables come first, since they say what is borrowed.
+  // Restore the kernel's variables first, because they list the extents mapped from the checkpoint.
   for (const SavedRegion& region : process.regions) {
     if (!IsKernelRegion(region)) continue;
     Syscall(SYS_madvise, region.begin, region.end - region.begin,

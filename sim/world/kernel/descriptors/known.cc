@@ -72,7 +72,7 @@ void StopKnowingDescriptors() {
 }
 
 void NoteSharing(uint64_t flags) {
-  // A child that borrows the memory (vfork) does not use the table, and closes only its own copies.
+  // A vfork child is harmless: it does not use the table, and closes only its own descriptors.
   const uint64_t memory = flags & (CLONE_VM | CLONE_SIGHAND);
   if (memory != CLONE_VM && (memory != 0) != ((flags & CLONE_FILES) != 0)) StopKnowingDescriptors();
 }

@@ -36,7 +36,7 @@ bool HasOtherEnd(int fd, bool writes) {
   // Without a reader, poll gives POLLERR. Without a writer, a read of an empty pipe gives 0.
   if (writes) return !IsReady(fd, 0);
   if (IsReady(fd, POLLIN)) return true;
-  // A writer outside may write at any moment. tee(2) answers like a read, but takes nothing away.
+  // Probe with tee(2), which consumes no data, because an outside writer may write at any moment.
   std::array<int, 2> copy = {};
   if (LeadsOutside(fd) && Syscall(SYS_pipe2, copy.data(), O_CLOEXEC) == 0) {
     const long result = Syscall(SYS_tee, fd, copy[1], 1, SPLICE_F_NONBLOCK);

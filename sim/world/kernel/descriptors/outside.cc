@@ -93,7 +93,7 @@ void NoteMadePipe(const FileEntry& entry) {
     return;
   }
   files.own_pipes[files.own_pipe_count++ % files.own_pipes.size()] = IdentityOf(status);
-  // The file may have got the inode of a pipe of the machine that was removed.
+  // Drop a stale entry: the new pipe may have reused the inode of a removed pipe of the machine.
   if (SharedChannel* const removed = FindChannel(status)) *removed = {};
 }
 

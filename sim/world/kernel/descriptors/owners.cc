@@ -27,7 +27,7 @@ void ExpectSignals(f_owner_ex owner) {
 
 long SetOwner(int fd, f_owner_ex owner) {
   if (owner.pid != 0 && (owner.pid = PidFor(owner.pid)) == 0) return -ESRCH;
-  // The world's own processes must get no signal, so the descriptor gets no owner instead.
+  // cmapsim's own processes must get no signal, so leave the descriptor without an owner instead.
   const bool is_first = owner.pid == ThreadAt(0).pid;
   if (IsProtected(owner.pid) && (owner.type != F_OWNER_PGRP || is_first)) owner.pid = 0;
   const long result = Syscall(SYS_fcntl, fd, F_SETOWN_EX, &owner);
@@ -83,7 +83,7 @@ long OnOwner(Call& call) {
   if (number == nullptr) return call.Pass();
   if (command == FIOSETOWN || command == SIOCSPGRP) {
     int before = 0;
-    const long error = Syscall(SYS_ioctl, fd, FIOGETOWN, &before);  // only sockets take it
+    const long error = Syscall(SYS_ioctl, fd, FIOGETOWN, &before);  // fails unless `fd` is a socket
     return error != 0 ? error : SetOwnerOrGroup(fd, *number);
   }
   if (command == TIOCSPGRP) {

@@ -108,7 +108,7 @@ void NoteConnection(int fd) {
 bool IsStillIdle(Thread& thread) {
   if (thread.only_listens) return thread.wakeup == Wakeup::kNoneYet;
   if (thread.wakeup != Wakeup::kNoneYet || !HasWakeups()) return false;
-  // ExpectWakeup refuses a helper's network sockets, so events of the network do not concern it.
+  // Ignore network events for a helper, because ExpectWakeup refuses a helper's network sockets.
   const uint64_t last = IsHelper(thread) ? TheWakeups().anywhere_at : LastEventOn(thread.node);
   if (last > TheWakeups().asked_at) TakeWakeups();
   return thread.wakeup == Wakeup::kNoneYet && HasWakeups();

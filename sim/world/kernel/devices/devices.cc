@@ -64,7 +64,7 @@ Device DeviceOf(int fd) { return DeviceOf(fd, StatusOfDescriptor(fd).st_mode); }
 
 long OpenDevice(const FileEntry& entry, int flags) {
   if ((flags & (O_CREAT | O_EXCL)) == (O_CREAT | O_EXCL)) return -EEXIST;
-  // The file system of the world has no direct I/O.
+  // Drop O_DIRECT, because the file system of the world has no direct I/O.
   const long fd = Syscall(SYS_open, entry.name, flags & ~(O_CREAT | O_EXCL | O_TRUNC | O_DIRECT));
   if (fd < 0 || entry.mount->kind != Mount::kWatchdog || (flags & O_PATH) != 0) return fd;
   return StartWatchdog(static_cast<int>(fd));
@@ -108,7 +108,7 @@ void ShowAsDevice(const Call& call, struct stat& status) {
   const Device device = name != nullptr && name[0] != '\0' ? DeviceNamed(name)
                                                            : DeviceOf(call.Int(0), status.st_mode);
   if (device.kind == Mount::kNone) return;
-  // The numbers are those of Linux's devices.txt.
+  // The device numbers below are from Linux's devices.txt.
   status.st_size = status.st_blocks = 0;
   if (device.kind == Mount::kSysrq) status.st_mode = S_IFREG | S_IWUSR;
   if (device.kind == Mount::kWatchdog) {

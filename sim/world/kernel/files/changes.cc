@@ -120,7 +120,7 @@ long PassAndDate(const Call& call, const char* name = nullptr) {
     NoteFileEvent(status, call.number == SYS_truncate ? FileEvent::kWritten : FileEvent::kChanged);
     return 0;
   }
-  // The older calls know neither UTIME_NOW nor UTIME_OMIT.
+  // Only utimensat knows UTIME_NOW and UTIME_OMIT; the older calls always set both times.
   constexpr std::array<timespec, 2> kBothGiven = {};
   const timespec* const times = call.Pointer<timespec>(first + 1);
   NoteSetTimes(status,
@@ -147,7 +147,8 @@ long BeginChangeOfFile(const Call& call, FileEntry& entry) {
                                           : -EPERM;
       refused != 0 && !(for_writers && call.number != SYS_truncate && Owns(status)))
     return refused;
-  if (S_ISCHR(status.st_mode) || S_ISBLK(status.st_mode)) return 1;  // as grantpt(3) expects
+  // Pretend to change a device, because grantpt(3) expects success.
+  if (S_ISCHR(status.st_mode) || S_ISBLK(status.st_mode)) return 1;
   const bool empties = call.number == SYS_truncate && call.arguments[1] == 0;
   return CopyUp(entry, empties ? Copy::kWithoutData : Copy::kWithData);
 }
@@ -227,7 +228,7 @@ long LinkInWorld(Call& call) {
   FileEntry& target = call.files[1];
   if (const long refused = RefuseIfReadOnly(target); refused != 0) return refused;
   if (!source.is_layered() && !target.is_layered()) return call.Pass();
-  // A file without a name is reached through /proc, or by its descriptor.
+  // A source without a name is given as a path in /proc, or as a descriptor.
   const bool has_name = source.mount != nullptr && source.mount->kind != Mount::kProc;
   if (IsMachines(target) || (has_name && IsMachines(source))) return -EXDEV;
   if (has_name && !source.exists()) return -ENOENT;
@@ -284,7 +285,7 @@ long MakeEntry(Call& call) {
 // unlink and rmdir
 long RemoveEntry(Call& call) {
   const FileEntry& entry = call.files[0];
-  // A file with further names stays, and loses a link.
+  // Get the link count first, because removing one of several hard links changes the file's ctime.
   struct stat status = {};
   if (entry.mount != nullptr && !entry.is_ring)
     Syscall(SYS_newfstatat, call.DirectoryOf(FirstName(call.number)), entry.name, &status,
@@ -304,7 +305,7 @@ long MakeLink(Call& call) {
 
 long Rename(Call& call) {
   const long result = RenameInWorld(call);
-  // After RENAME_EXCHANGE both names have a file.
+  // Record a change of both names, because after RENAME_EXCHANGE both have a file.
   for (int i = 0; result == 0 && i < 2; ++i) NoteEntryChange(call.files[i], FileEvent::kChanged);
   return result;
 }

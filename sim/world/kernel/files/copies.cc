@@ -75,7 +75,7 @@ void MergeIdentity(const FileEntry& entry, struct stat& status) {
     status.st_ino = origin->inode;
     return;
   }
-  // A new file shows the device of the nearest directory of the machine, and a marked inode.
+  // Give a new file the device of its nearest directory on the machine, and mark its inode number.
   struct stat above = {};
   Path name(entry.path.view());
   do {
@@ -107,7 +107,7 @@ std::optional<long> PassToCopy(const Call& call, int argument) {
   ResolveOpened(fd, entry);
   const long copy = entry.is_layered() ? OpenOtherSide(fd, entry) : -1;
   if (copy < 0) return std::nullopt;
-  // The offset stays with the program's descriptor, which other processes may share.
+  // Copy the offset there and back, because other processes may share the program's descriptor.
   Syscall(SYS_lseek, copy, Syscall(SYS_lseek, fd, 0, SEEK_CUR), SEEK_SET);
   Call on_copy = call;
   on_copy.arguments[argument] = static_cast<uint64_t>(copy);

@@ -51,8 +51,8 @@ void SetTime(FileTimes& times, int kind, timespec time) {
 // Follows the mount option relatime, which is the default of Linux.
 void NoteRead(const struct stat& status) {
   const bool is_older = IsBeforeWorld(status.st_ctim);
-  if (is_older && IsBeforeWorld(status.st_atim)) return;  // Linux has not dated this read either
-  // A new file without an entry, such as one in /proc, gets none: those would crowd out the others.
+  if (is_older && IsBeforeWorld(status.st_atim)) return;  // Linux has not updated atime either
+  // Add no entry for a new file, such as one in /proc: such files would evict the useful entries.
   FileTimes* const times = is_older ? &FindOrAddTimes(TheProgram().only_read, status)
                                     : TimesIn(TheProgram().changed, status);
   if (times == nullptr) return;
@@ -88,7 +88,7 @@ void NoteSetTimes(const struct stat& status, const timespec* times) {
 }
 
 void NoteEntryChange(const FileEntry& entry, FileEvent event) {
-  // Nobody reads the times of the rings, and each connection would note several.
+  // Skip libqb's ring files: nobody reads their times, and each connection would add several.
   const std::string_view path = entry.path.view();
   if (entry.mount == nullptr || path.starts_with(kRingPrefix) || path.starts_with(kSpareDirectory))
     return;
@@ -114,7 +114,7 @@ timespec VirtualTime(const struct stat& status, FileTimes::Kind kind, timespec r
 void MakeTimesVirtual(struct stat& status) {
   status.st_atim = VirtualTime(status, FileTimes::kAccess, status.st_atim);
   status.st_mtim = VirtualTime(status, FileTimes::kModification, status.st_mtim);
-  // The time of change is replaced last, because VirtualTime reads Linux's value of it.
+  // Replace st_ctim last, because VirtualTime reads Linux's value of it.
   status.st_ctim = VirtualTime(status, FileTimes::kChange, status.st_ctim);
 }
 

@@ -68,7 +68,7 @@ bool Exists(const char* name) {
 long Access(const char* name, int mode) {
   long error = Syscall(SYS_faccessat2, AT_FDCWD, name, mode, AT_EACCESS);
   if (error == -ENOSYS) error = Syscall(SYS_access, name, mode);
-  return error == -EROFS ? 0 : error;  // the layer can be written
+  return error == -EROFS ? 0 : error;  // the layer is writable even if the machine's file is not
 }
 
 // Lets `make` create a file in a directory that its owner may not write to.
@@ -393,7 +393,7 @@ void MergeStatus(const FileEntry& entry, struct stat& status) {
     return MergeIdentity(entry, status);
   status.st_dev = machines.st_dev;
   status.st_ino = machines.st_ino;
-  status.st_nlink = 1;  // as overlayfs: the number of its directories is not known
+  status.st_nlink = 1;  // as in overlayfs: the number of subdirectories is unknown
   if (!IsForeign(status)) return;
   status.st_mode = machines.st_mode;
   status.st_uid = machines.st_uid;

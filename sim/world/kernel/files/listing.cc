@@ -18,7 +18,7 @@ namespace {
 // Entries are listed in the order of this hash, and the descriptor's offset is the last one given.
 // So a listing continues correctly whatever is added or removed meanwhile.
 long PositionOf(std::string_view name) {
-  constexpr int kBits = 42;  // each file system allows such an offset
+  constexpr int kBits = 42;  // every file system accepts offsets of this size
   if (name == "." || name == "..") return static_cast<long>(name.size());
   return 3 + static_cast<long>(Fnv(name, 1) * 0x9e3779b97f4a7c15 >> (64 - kBits));
 }
@@ -129,7 +129,7 @@ long ListWithLayer(const Call& call) {
   }
   Syscall(SYS_close, other);
   if (begins) return ListBoth(call, directory, upper);
-  // A listing that began before the layer had the directory goes on, without what is removed.
+  // Continue a listing that began before the layer had the directory, but omit removed entries.
   return ListWithout(call, [&](const char* name) { return IsRemoved(upper, name); });
 }
 

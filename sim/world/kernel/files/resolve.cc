@@ -76,7 +76,7 @@ class Walk {
     for (std::string_view part; !(part = TakePart()).empty();) {
       if (const long error = Step(part); error != 0) return error;
     }
-    // The name ends with the directory in which it began, or with "..".
+    // Nothing is looked up yet if the name is just the starting directory, or ends with "..".
     if (mount_ == nullptr) static_cast<void>(LookUpPath());
     if (missing_ != 0 && !mount_->is_own()) return missing_;
     Finish();
@@ -98,7 +98,7 @@ class Walk {
                           given_.find("//") == given_.npos &&
                           &MountOf(TheConfig().mounts, parent) == &mount;
     path_ << (is_plain ? parent : directory);
-    // These calls need not know whether an own file exists, so they skip its last component too.
+    // These calls need not know whether a ring file exists, so skip its last component too.
     constexpr std::array kCalls = {SYS_openat, SYS_mkdir, SYS_chmod, SYS_fchownat};
     entry_.is_ring = is_plain && given_.starts_with(kRingPrefix) &&
                      std::ranges::count(kCalls, Me().call) != 0 &&
@@ -136,13 +136,13 @@ class Walk {
     }
     path_ << "/" << part;
     const long found = LookUpPath();
-    // What the machine has below a removed directory is gone with it.
+    // Ignore the machine's files below a directory that the layer has removed.
     if (missing_ != 0 && mount_->is_layer()) return 0;
     const bool is_last = IsLast();
     if (found == 0 && (!is_last || follows_ || mount_->kind == Mount::kAlias)) return FollowLink();
-    if (found == -ENOENT && !is_last) missing_ = found;  // an own directory may still come
+    if (found == -ENOENT && !is_last) missing_ = found;  // a deeper mount may still exist
     if (mount_->is_own() || mount_->is_device()) missing_ = 0;
-    // Linux may still allow a relative name below a directory that cannot be searched.
+    // Ignore EACCES before the last component: Linux may still allow a relative name there.
     const bool fails = found != 0 && found != -EINVAL && found != -ENOENT;
     return fails && mount_->is_layer() && (found != -EACCES || is_last) ? found : 0;
   }
@@ -225,7 +225,7 @@ class Walk {
     if (!is_program && !LeadsOutOfProc(path_.view())) return -EINVAL;
     const char* const name = PathInProc();
     if (is_program) {
-      // Linux knows only that the process has executed the kernel.
+      // Use the world's record, because to Linux every process runs cmapsim's kernel.
       const int pid = ProcessFileOf(name != nullptr ? name : path_.view()).pid;
       const std::string_view program = pid == 0 ? "" : ProgramOf(pid);
       differs_ = true;
@@ -346,7 +346,7 @@ long ProgramsFileName(char* name, long size) {
   const Text<64> directory = DirectoryOfWorld();
   if (!IsBelow(given, directory.view()) || given.size() == directory.size()) return size;
   const size_t root = given.find('/', directory.size() + 1);
-  if (root == given.npos) return 1;  // the first slash
+  if (root == given.npos) return 1;  // keeps only the leading "/"
   std::memmove(name, name + root, given.size() - root);
   return size - static_cast<long>(root);
 }

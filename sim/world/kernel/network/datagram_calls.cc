@@ -216,7 +216,7 @@ long ReceiveDatagram(const Call& call, NetworkSocket& socket, msghdr& message, i
     message.msg_controllen = 0;
     return 0;
   });
-  // Delivers what is due: work moves the clock too, and a reader that never waits would miss it.
+  // Deliver due events: work moves the clock too, and a reader that never waits would miss them.
   if (result >= 0 && (flags & MSG_PEEK) == 0) DeliverDueNetworkEvents();
   return result;
 }

@@ -19,7 +19,7 @@ void NoteClosedDescriptors(int node) {
 }
 
 void AttendToNetwork() {
-  // The first call after an exec, which resets this variable and may have closed descriptors.
+  // An exec resets this variable and may close descriptors, so check for that at the first call.
   static bool has_begun = false;
   if (!std::exchange(has_begun, true)) NoteClosedDescriptors(Me().node);
   if (!TheNetwork().changed) return;

@@ -33,7 +33,7 @@ auto RandomNumbersOf(uint64_t& state) {
 
 void PutInFlight(Link& link, Nanos sent, uint64_t& random, Datagram datagram, ByteQueue& bytes) {
   datagram.due = Arrival(link, sent, RandomNumbersOf(random));
-  if (DatagramsInFlight().is_full()) return;  // lost, as on a network that is full
+  if (DatagramsInFlight().is_full()) return;  // the datagram is lost, as on a congested network
   datagram.bytes = std::exchange(bytes, {});
   DatagramsInFlight().Add(datagram);
 }
@@ -98,7 +98,7 @@ void SendOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
 }
 
 void ReturnOverLink(int node, const DatagramHead& head, ByteQueue& bytes) {
-  // net.ipv4.icmp_ratelimit, and that of IPv6 for a prefix of 64 bits.
+  // Limit ICMP errors as Linux does: by net.ipv4.icmp_ratelimit, or IPv6's limit for a /64 prefix.
   const Nanos interval = IsIpv4(head.from.ip) ? kSecond : kSecond / 4;
   constexpr int kBurst = 6;
   const Nanos now = TheClock().now;

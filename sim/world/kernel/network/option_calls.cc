@@ -88,7 +88,7 @@ tcp_info InformationOf(const NetworkSocket& socket) {
     information.tcpi_sacked = static_cast<uint32_t>(tcp.backlog);
   }
   if (tcp.state != TcpState::kOpen) return information;
-  constexpr uint32_t kTcpHeader = 24;  // with timestamps, beyond the size of UDP's
+  constexpr uint32_t kTcpHeader = 24;  // how much larger TCP's header with timestamps is than UDP's
   (tcp.stalled ? information.tcpi_retransmits : information.tcpi_probes) =
       static_cast<uint8_t>(tcp.tries - (tcp.stalled ? 1 : 0));
   information.tcpi_pmtu = static_cast<uint32_t>(MtuTo(socket.node, socket.peer.ip));

@@ -51,7 +51,7 @@ void SendToken(NetworkSocket& socket) {
     Syscall(SYS_close, fd);
     return;
   }
-  // The program has no descriptor free, so one of its own network sockets sends the token.
+  // The program has no free descriptor, so send the token from one of its network sockets.
   constexpr int kMostLookedAt = 1024;
   for (int own = 0; own < kMostLookedAt; ++own) {
     if (FindSocket(own) != nullptr) return void(SendToken(own, socket));
@@ -205,7 +205,7 @@ long ChangeWatch(const Call& call) {
 }
 
 TakenEvents TakeEvents(int epoll, epoll_event* events, int capacity, int really_ms) {
-  // Asks again if a full answer was all dropped: epoll rotates its ready list, so more may follow.
+  // Poll again if a full batch was all filtered out: epoll rotates its list, so more may be ready.
   for (long dropped = 0;;) {
     const long found = Syscall(SYS_epoll_wait, epoll, events, capacity, really_ms);
     if (found == 0 && dropped == 0) return {0, true, ReadyWatches()};

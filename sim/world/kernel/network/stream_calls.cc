@@ -95,7 +95,7 @@ long ListenOnStream(const Call& call, NetworkSocket& socket) {
   constexpr unsigned kLongestQueue = 4096;  // net.core.somaxconn
   TcpEnd& tcp = socket.tcp;
   if (tcp.state != TcpState::kNew && tcp.state != TcpState::kListens) return -EINVAL;
-  // Sockets with SO_REUSEADDR share a port only until one of them listens.
+  // Check the port again: sockets with SO_REUSEADDR share a port only until one of them listens.
   const bool asks_again = tcp.state == TcpState::kNew && socket.bound;
   const long error =
       asks_again ? BindTo(socket, SocketAddress(socket.local)) : BindIfUnbound(socket);

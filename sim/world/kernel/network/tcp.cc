@@ -166,7 +166,7 @@ bool SendSegment(NetworkSocket& socket) {
   if (!GetsThrough(socket)) return false;
   NetworkSocket* other = OtherEnd(socket);
   if (other != nullptr && socket.unsent.size != 0 && other->read_shut && other->write_shut) {
-    EndConnection(*std::exchange(other, nullptr), ECONNRESET);  // its reader has closed
+    EndConnection(*std::exchange(other, nullptr), ECONNRESET);  // the receiver has closed
   }
   if (other != nullptr) MoveBytesToPeer(socket, *other);
   const bool answered = GetsAnswers(socket);
@@ -326,8 +326,7 @@ void CloseStream(NetworkSocket& socket) {
 
 void WriteStream(NetworkSocket& socket, Parts& bytes) {
   while (socket.tcp.state == kOpen) {
-    // Leaves half of the free memory, because MoveBytesToPeer copies the bytes before it drops
-    // them.
+    // Use at most half of the free memory: MoveBytesToPeer copies the bytes before it frees them.
     const size_t size = std::min({bytes.left(), WritableBytes(socket), FreeBytes() / 2});
     if (size == 0) return;
     Append(socket.unsent, bytes, size);

@@ -22,7 +22,8 @@ namespace {
 uint32_t TrueSize(uint32_t size) {
   constexpr uint32_t kAround = 379;
   constexpr uint32_t kSmallest = 576;
-  constexpr uint32_t kLargest = 16384;  // more goes into pages
+  // From this size on, Linux stores the data in pages, and does not round up to a power of two.
+  constexpr uint32_t kLargest = 16384;
   constexpr uint32_t kOfStruct = 256;
   if (size + kAround >= kLargest) return size + kSmallest + kOfStruct;
   return (size + kAround <= kSmallest ? kSmallest : std::bit_ceil(size + kAround)) + kOfStruct;

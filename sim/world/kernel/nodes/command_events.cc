@@ -60,7 +60,7 @@ bool RecordRequestIn(std::string_view ring) {
     uint64_t chunk_head;
     alignas(8) uint32_t id;
     alignas(8) uint32_t size;
-    alignas(8) uint16_t key_size;  // of a request of CMAP
+    alignas(8) uint16_t key_size;  // only in CMAP requests
     alignas(8) char key[256];
   } request = {};
   if (words.written == words.read || !ReadRing(ring, "data", words.read, &request, sizeof request))
@@ -97,7 +97,7 @@ void RecordSignal(int pid, int signal) {
 }
 
 void RecordEffect(CommandEffect effect, std::string_view key) {
-  // One event is enough, however many blocks the process writes.
+  // Record only the first disk write of a process, however many blocks it writes.
   static bool has_written_disk;
   if (effect == CommandEffect::kWritesDisk && std::exchange(has_written_disk, true)) return;
   if (Me().command.exists) RecordEvent(Me().node, "effect", {static_cast<int>(effect)}, key);

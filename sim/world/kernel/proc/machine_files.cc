@@ -54,7 +54,7 @@ long OpenMemory() {
                                                               {"CommitLimit", kMemoryOfNode},
                                                               {"Committed_AS", kUsed},
                                                               {"Hugepagesize", 2 << 20}};
-  constexpr size_t kWidth = 24;  // of a name and its number
+  constexpr size_t kWidth = 24;  // columns for a name and its number together
   Path text;
   for (const auto& [name, bytes] : kLines) {
     const Text<24> number = Text<24>() << bytes / 1024;

@@ -19,7 +19,7 @@ constexpr uint64_t kKibOfPage = kPage / 1024;
 uint64_t unmeasured_growth = 0;  // bytes
 
 void AddMapping(std::string_view line, MappedSizes& sizes) {
-  // Linux chooses the sizes of [stack] and [vvar].
+  // Skip the world's own mappings, and those such as [stack] and [vvar] whose size Linux chooses.
   if (IsMappingOfWorld(line) || line.ends_with(']')) return;
   const uint64_t begin = TakeNumber(line, 16);
   const uint64_t pages = (TakeNumber(line, 16) - begin) / kPage;
@@ -55,7 +55,7 @@ MappedSizes SizesOfMappings(int pid) {
   MappedSizes sizes;
   const Thread* const thread = LivingThread(pid);
   if (thread == nullptr || thread->runs_init) return sizes;
-  // /proc may be that of another pid namespace, where only this name leads to the own process.
+  // Use thread-self for this process, because /proc may belong to another pid namespace.
   const bool is_own = thread->pid == Me().pid;
   ReadLines(Path(is_own ? "/proc/thread-self/maps" : FileOfProcess(pid, "maps").view()),
             [&](std::string_view lines) {

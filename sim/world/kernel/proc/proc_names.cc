@@ -39,7 +39,7 @@ const char* Renumbered(std::string_view path, Path& scratch, int (*change)(int))
 }  // namespace
 
 const char* ProcFileName(std::string_view path, Path& scratch) {
-  // Linux may have given the number of a process that has ended to one outside the world.
+  // Hide an ended process, because Linux may have reused its pid outside the world.
   return Renumbered(path, scratch, [](int number) {
     const int pid = PidFor(number);
     return IsOwn(Me()) || ProcessExists(pid) ? pid : 0;

@@ -56,7 +56,7 @@ long OpenStat(int pid, std::string_view text) {
     kStart = 22,
     kMappedBytes,
     kResidentPages,
-    kCodeBegin = 26,  // without code, pidof takes a process for a part of Linux
+    kCodeBegin = 26,  // without a code range, pidof takes a process for a kernel thread
     kCodeEnd,
   };
   const size_t name_end = text.rfind(')') + 1;

@@ -118,7 +118,7 @@ int PidFor(int number) {
   if (number == 1) return ThreadAt(0).pid;
   const auto* const name =
       TheProcesses().Find([=](const ProcessName& one) { return one.number == number; });
-  // An own process may be the client of a daemon on any node.
+  // cmapsim's own processes are visible on all nodes, as they may be clients of any daemon.
   return name != nullptr && (name->is_own || name->node == Me().node) ? name->pid : 0;
 }
 

@@ -16,7 +16,7 @@ namespace {
 
 // Puts Linux's number into this argument. Returns false if there is no such process.
 bool TranslateProcess(Call& call, int argument) {
-  if (call.Int(argument) <= 0) return true;  // the caller, or what Linux refuses
+  if (call.Int(argument) <= 0) return true;  // 0 means the caller; Linux rejects a negative pid
   const int pid = PidFor(call.Int(argument));
   call.arguments[argument] = static_cast<uint64_t>(pid);
   return pid != 0 && (IsOwn(Me()) || ProcessExists(pid));
@@ -44,7 +44,7 @@ long GetGroupOrSessionOf(Call& call) {
 long SetGroup(Call& call) {
   if (call.Int(1) < 0) return -EINVAL;
   if (!TranslateProcess(call, 0)) return -ESRCH;
-  // Not TranslateProcess, which demands a living process: the group's leader may have ended.
+  // Do not use TranslateProcess, which demands a living process: the group's leader may have ended.
   if (call.Int(1) != 0 && (call.arguments[1] = static_cast<uint64_t>(PidFor(call.Int(1)))) == 0) {
     return -EPERM;
   }

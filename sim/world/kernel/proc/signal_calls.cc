@@ -56,7 +56,7 @@ long KillProcess(int number, int signal) {
   if (IsProtected(pid)) return SignalProtected(number, signal);
   CountSign(pid, signal);
   if (const Thread* const thread = LivingThread(pid)) return SendSignal(thread->pid, signal);
-  // The process has ended. Linux may have reused its pid, so only this process's zombie counts.
+  // The process has ended, and Linux may have reused its pid. Succeed only for the caller's zombie.
   siginfo_t information = {};
   Syscall(SYS_waitid, P_PID, pid, &information, WEXITED | WNOHANG | WNOWAIT, nullptr);
   return pid != 0 && information.si_pid == pid ? 0 : -ESRCH;
@@ -64,7 +64,7 @@ long KillProcess(int number, int signal) {
 
 // `tid`: 0 for the whole process. `given`: what the signal brings, or null.
 long SendDirectly(int pid, int tid, int signal, const siginfo_t* given) {
-  // SendSignal tells the scheduler that the threads have stopped or ended.
+  // Use SendSignal for these two, because it marks the threads as stopped or ended.
   if (signal == SIGSTOP || signal == SIGKILL) return SendSignal(pid, signal);
   RecordSignal(pid, signal);
   if (signal == SIGCONT) SetStopSignal(pid, 0);

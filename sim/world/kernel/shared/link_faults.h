@@ -26,7 +26,7 @@ inline constexpr uint32_t kTotalLoss = 1'000'000;
 // When a packet's last byte is on the link; nothing if it is dropped. `size` includes IP headers.
 [[nodiscard]] std::optional<Nanos> Departure(Link& link, size_t size, size_t fragments, Nanos now,
                                              const auto& random) {
-  constexpr Nanos kLongestQueue = 200 * kMillisecond;  // of a link with a rate
+  constexpr Nanos kLongestQueue = 200 * kMillisecond;  // a rate-limited link drops the rest
   if (link.mtu != 0 && std::min<size_t>(size, kMtu) > link.mtu) return std::nullopt;
   if (IsLost(link, fragments, random)) return std::nullopt;
   if (link.rate == 0) return now;

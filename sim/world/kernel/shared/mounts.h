@@ -22,7 +22,7 @@ inline namespace kernel {
   static constexpr Mount kOfMachine = {Mount::kMachine, {}, {}};
   for (const Mount& mount : mounts) {
     if (mount.kind == Mount::kNone) break;
-    // Most rows differ from the path within a few bytes, so compare before looking for their end.
+    // Compare bytes without measuring the row's length first, because most rows differ early.
     size_t same = 0;
     while (same < path.size() && mount.path.bytes[same] == path[same]) ++same;
     if (mount.path.bytes[same] != '\0') continue;

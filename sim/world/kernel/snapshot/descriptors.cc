@@ -160,7 +160,7 @@ void SavedDescriptors::CloseNew() const {
 
 bool SavedDescriptors::PutBack(int saved_copy) {
   CloseNew();
-  // A program's flags are always restored, because CanUndo misses a vfork that never returned.
+  // Always restore a program's descriptor flags: CanUndo misses a vfork that never returned.
   const bool sets_flags = std::exchange(may_have_other_flags_, false) || Me().of_program;
   for (Descriptor& one : All()) {
     if (IsOwnDescriptor(one.number)) continue;

@@ -29,7 +29,7 @@ void OpenGate() {
   if (TheScheduler().gate == Gate::kOpen) return;
   UnlockGate();
   while (TheScheduler().gate != Gate::kOpen) Wait(kGate, kNever);
-  LetOthersRunNow();  // steps of others without a delay come first
+  LetOthersRunNow();  // steps without a delay must run before the program
   TheScheduler().calls_at_move = TheScheduler().calls;
 }
 

@@ -105,8 +105,8 @@ SnapshotObstacle SavedPages::AddRegion(std::string_view line, std::string_view& 
   region.shared = line[3] == 's';
   const bool is_ours = region.begin >= kWorldAddress && region.begin < kFirstMapping;
   if (is_ours || line.ends_with("[stack]")) return SnapshotObstacle::kNone;
-  // This thread's stack in the kernel has no live frames below the one in which it sleeps, unless a
-  // shortcut has some. That part needs no restoring. TakeAddresses keeps other mappings apart.
+  // Skip the part of this thread's kernel stack below the frame in which it sleeps: unless a
+  // shortcut uses it, it has no live frames. ReserveAddresses keeps other mappings separate.
   const uint64_t lowest = Own().left_stack;
   const bool is_on_top = Own().shortcut_stack > region.begin && Own().shortcut_stack < lowest;
   if (is_on_top && lowest < region.end) region.begin = lowest & ~(kPage - 1);
@@ -230,7 +230,7 @@ bool SavedPages::ForEachWritten(std::span<Region> regions, Visit visit) {
   constexpr uint64_t kOfFile = uint64_t{1} << 61;
   constexpr uint64_t kOwn = uint64_t{1} << 56;
   if (page_map_ < 0) page_map_ = OpenToRead("/proc/self/pagemap");
-  uint64_t first = 0;  // `entries_` has the pages between these addresses
+  uint64_t first = 0;  // `entries_` caches the pagemap for the addresses from `first` to `last`
   uint64_t last = 0;
   for (; !regions.empty(); regions = regions.subspan(1)) {
     Region& region = regions.front();
@@ -308,7 +308,7 @@ bool SavedPages::PutBack(int saved_copy) {
   if (NextAddress() > first_new_) Syscall(SYS_munmap, first_new_, NextAddress() - first_new_);
   heap_now_ = heap_end_;
   bool whole = true;
-  // Mappings come before rights, because mprotect fails on an unmapped range.
+  // Undo replaced mappings before changed protections, because mprotect fails on unmapped ranges.
   for (const bool replaces : {true, false}) {
     for (const Change& change : std::span(changes_.data(), change_count_)) {
       if (change.replaces == replaces) whole = whole && Undo(change);

@@ -142,7 +142,7 @@ SnapshotObstacle ObstacleOfWorld() {
 void TakeSnapshot() {
   SnapshotState& snapshot = TheSnapshot();
   snapshot.obstacle = ObstacleOfWorld();
-  // A process forks when all its threads sleep, so its first one comes last.
+  // Save each main thread last, because it forks the copy while the other threads sleep.
   for (const bool first : {false, true}) {
     for (Thread& thread : UsedThreads()) {
       if (thread.state == State::kFree || (thread.tid == thread.pid) != first) continue;
@@ -310,7 +310,7 @@ bool Park(int status) {
     ReportStage(SnapshotStage::kLost);
     return false;
   }
-  // Really end if orphans go on: they would notice that their parent is still there.
+  // Exit instead of parking if orphans keep running: they would notice a parked parent.
   const auto stays = [&](const Thread& thread) {
     return thread.state != State::kFree && thread.of_program && thread.pid != me.pid;
   };
@@ -334,7 +334,7 @@ bool ParkThread() {
     return thread.state != State::kFree && thread.tid == me.pid;
   };
   if (is_first(me)) {
-    // The process must end with its last thread.
+    // End the parked threads too, so that the process can end with its last running thread.
     for (Thread& thread : UsedThreads()) {
       if (thread.pid == me.pid &&
           std::exchange(thread.parking, ParkingState::kNone) != ParkingState::kNone)

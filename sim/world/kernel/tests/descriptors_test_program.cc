@@ -165,7 +165,7 @@ int Lock(int fd, int command, short type, off_t byte) {
 void Locks() {
   const int fd = memfd_create("locks", 0);
   const Ends ends = Pipe();
-  // Of two that wait for each other, the later one is refused.
+  // If two processes wait for each other's lock, the later one gets EDEADLK.
   const auto is_refused = [&](off_t own, off_t other) {
     const bool refused = Lock(fd, F_SETLKW, F_WRLCK, other) < 0 && errno == EDEADLK;
     Lock(fd, F_SETLKW, F_UNLCK, own);

@@ -39,7 +39,7 @@ int AddRules(scmp_filter_ctx context, const CallFilterOptions& options) {
   if (const int error = seccomp_attr_set(context, SCMP_FLTATR_ACT_BADARCH, SCMP_ACT_NOTIFY)) {
     return error;
   }
-  // Makes a tree, not a list, because frequent calls match no rule and would pass the whole list.
+  // Build a binary tree of rules, because frequent calls match no rule and would scan a whole list.
   if (const int error = seccomp_attr_set(context, SCMP_FLTATR_CTL_OPTIMIZE, 2)) return error;
   for (const int call : kAlways) {
     if (const int error = seccomp_rule_add(context, SCMP_ACT_NOTIFY, call, 0)) return error;

@@ -133,7 +133,7 @@ class Launcher {
       if ((polled[3].revents & POLLIN) != 0) {
         if (!supervisor_.Serve()) supervisor_.Release();
       } else if (polled[3].revents != 0) {
-        supervisor_.Release();  // no process is left that could call; the record stays
+        supervisor_.Release();  // no filtered process is left; the record is kept
       }
       if (polled[1].revents != 0) Reap();
       if (polled[0].revents != 0 && !HandleRequest()) return;
@@ -190,9 +190,9 @@ class Launcher {
     const std::vector<std::string> path = TakeWords(rest, 1);
     const std::vector<std::string> arguments = TakeWords(rest, request.arguments);
     const std::vector<std::string> variables = TakeWords(rest, request.variables);
-    // The new process shares the launcher's descriptors until its exec. So the launcher has the
-    // listener that the process makes. The process cannot send the listener in a message, because
-    // the filter would hold up that call until somebody answers on the listener.
+    // Share the descriptor table with the child until its exec, so that the launcher gets the
+    // seccomp listener that the child creates. The child cannot send the listener in a message,
+    // because the filter would block that call until somebody answers on the listener.
     program_ = static_cast<pid_t>(syscall(SYS_clone, CLONE_FILES | SIGCHLD, 0, 0, 0, 0));
     if (program_ == 0) {
       Execute(path[0].c_str(), Pointers(arguments).data(), Pointers(variables).data());
@@ -318,7 +318,7 @@ void FailLauncher(int control, const std::string& why) {
 }
 
 void LaunchPrograms(int control, const LauncherOptions& options) {
-  // `pkill cmapsim` must not end this process, because it ends what the others left.
+  // Rename this process so that `pkill cmapsim` misses it: it must kill the leftover processes.
   prctl(PR_SET_NAME, "sandbox-launch");
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   control = MoveUp(control);

@@ -190,7 +190,7 @@ Supervisor::Answer Supervisor::DecideFile(pid_t process, int directory, uint64_t
   std::string resolved = ResolveFor(process, directory, path, follow);
   if (resolved.empty()) resolved = path;  // the name as given, if nothing better is known
   if (!IsLibqbFile(resolved, shm_)) return {};
-  // Processes that the run itself started may serve each other.
+  // Allow the file if its server is a process that this run has started.
   if (IsDescendant(ServerOfLibqbFile(resolved), getpid())) return {};
   return {EACCES, RefusedAction::kFile, std::move(resolved)};
 }
@@ -204,7 +204,7 @@ Supervisor::Answer Supervisor::DecideExec(pid_t process, int directory, uint64_t
   const std::string resolved =
       ResolveFor(process, by_descriptor ? AT_FDCWD : directory, path, true);
   if (!by_descriptor) path = resolved;
-  // An exec that fails starts nothing. Shells try each directory of PATH.
+  // Refuse only a file that could really be executed, because shells try each directory of PATH.
   if (IsFile(path, X_OK) && Is32Bit(path)) return {ENOEXEC, RefusedAction::kProgram32, resolved};
   return {};
 }
@@ -213,8 +213,8 @@ Supervisor::Answer Supervisor::DecideExec(pid_t process, int directory, uint64_t
 Supervisor::Answer Supervisor::DecideSignal(pid_t process, pid_t target, int signal) {
   if (signal == 0) return {};
   const pid_t asks = ProcessOf(process);
-  // In a further pid namespace, such as that of another cmapsim, the number means other processes,
-  // and Linux keeps the signal among them.
+  // Allow a sender in a nested pid namespace, such as that of another cmapsim: its pids mean other
+  // processes, and Linux confines the signal to that namespace.
   const size_t own_depth = DepthOf(getpid());
   if (own_depth > 0 && DepthOf(asks) > own_depth) return {};
   if (target != -1) return {EPERM, RefusedAction::kSignal, SignalText(signal)};
