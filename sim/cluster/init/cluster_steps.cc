@@ -85,7 +85,7 @@ class ClusterSteps {
     }
     if (TheScenario().seed >= kFormingSeeds) SeedWorld(TheScenario().seed, TheMemory());
     for (int i = 0; i < std::ssize(plan_.steps); ++i) {
-      AwaitMoment(StepAt(i), i);
+      AwaitStepTrigger(StepAt(i), i);
       ReachCheckpoint(i + 1);
       TakeStep(StepAt(i), i);
     }
@@ -93,7 +93,7 @@ class ClusterSteps {
     for (const NodeSteps& node : nodes_) {
       Await([&] { return node.held_until() <= WorldTime(); }, node.held_until());
     }
-    LookAtEndState();
+    RecordEndState();
     effects_.Finish();
     for (size_t i = 0; i < plan_.once.size(); ++i) {
       if (!has_existed_[i])
@@ -154,12 +154,12 @@ class ClusterSteps {
   bool Await(const std::function<bool()>& comes_true, Nanos deadline) {
     while (!comes_true()) {
       if (WorldTime() >= deadline) return false;
-      AttendToEvents(deadline);
+      RunEventLoopOnce(deadline);
     }
     return true;
   }
   void PassTimeUntil(Nanos deadline) {
-    while (WorldTime() < deadline) AttendToEvents(deadline);
+    while (WorldTime() < deadline) RunEventLoopOnce(deadline);
   }
   void AwaitCommands() {
     Await([&] { return std::ranges::none_of(nodes_, &NodeSteps::has_awaited); },
@@ -167,7 +167,7 @@ class ClusterSteps {
   }
 
   // One turn of the event loop: waits for a daemon's log or a deadline, and does what is due.
-  void AttendToEvents(Nanos deadline) {
+  void RunEventLoopOnce(Nanos deadline) {
     std::vector<pollfd> logs;
     deadline = std::min({deadline, next_tick_, power_.next_due(), Backend().next_due()});
     for (const NodeSteps& node : nodes_) {
@@ -200,7 +200,7 @@ class ClusterSteps {
   }
 
   // Records when the file `plan_.once[index]` exists on several nodes at the same time.
-  void LookForFile(size_t index) {
+  void RecordIfFileIsOnSeveralNodes(size_t index) {
     const auto look = [&] {
       return plan_.Where([&](int node) {
         return machines_[static_cast<size_t>(node)].HasFile(plan_.once[index]);
@@ -231,10 +231,10 @@ class ClusterSteps {
     AskForReload();
     effects_.Advance();
     for (NodeSteps& node : nodes_) {
-      node.AttendToServices();
-      node.LookForSpinning();
+      node.AdvanceServices();
+      node.RecordIfDaemonSpins();
     }
-    for (size_t i = 0; i < plan_.once.size(); ++i) LookForFile(i);
+    for (size_t i = 0; i < plan_.once.size(); ++i) RecordIfFileIsOnSeveralNodes(i);
     if (WorldTime() / kSecond != second_) {
       second_ = WorldTime() / kSecond;
       carried_ = TheNetwork().carried;
@@ -284,7 +284,7 @@ class ClusterSteps {
     return true;
   }
 
-  void AwaitMoment(const ClusterStep& step, int number) {
+  void AwaitStepTrigger(const ClusterStep& step, int number) {
     PassTimeUntil(formed_ + step.after);
     if (step.when != Phase::kNone) {
       awaited_ = &step;
@@ -425,7 +425,7 @@ class ClusterSteps {
 
   // Waits until the cluster is calm, and asks each probe what it sees. Returns false if no look is
   // undisturbed in time. `since`: the latest moment at which a token can have been lost.
-  bool LookAtCalmCluster(Nanos since) {
+  bool QueryProbesWhenCalm(Nanos since) {
     const Nanos begin = WorldTime();
     while (Await([&] { return IsCalm(since); }, begin + timing_.patience)) {
       const std::pair before(last_phase_, RunningNodes());
@@ -491,7 +491,7 @@ class ClusterSteps {
       noticed_by_ = WorldTime();
   }
 
-  Rest LookAtResources() {
+  Rest AwaitFinalResourceState() {
     AwaitMonitor();
     // A frozen or paused node notices nothing before it resumes, so the quiet time starts then.
     for (const NodeSteps& node : nodes_) noticed_by_ = std::max(noticed_by_, node.held_until());
@@ -511,13 +511,13 @@ class ClusterSteps {
     return rest;
   }
 
-  void LookAtEndState() {
+  void RecordEndState() {
     AwaitCommands();
     const bool awaits_rest = !plan_.cib.empty() || power_.is_in_use();
-    if (awaits_rest && LookAtResources() == Rest::kResetLoop) {
+    if (awaits_rest && AwaitFinalResourceState() == Rest::kResetLoop) {
       return Note(kNoNode, ev::Unjudged{"a node is reset again and again"});
     }
-    const char* problem = ProblemOfLinks(RunningNodes());
+    const char* problem = WhyLinksExcuseInstability(RunningNodes());
     if (std::ranges::any_of(nodes_, &NodeSteps::HasForeignDaemon)) {
       problem = "a command has started a corosync";
     }
@@ -525,14 +525,15 @@ class ClusterSteps {
       if (!awaits_rest) PassTimeUntil(WorldTime() + 2 * timing_.detect);
       return Note(kNoNode, ev::Unjudged{problem});
     }
-    const bool comes_back = LookAtCalmCluster(
+    const bool comes_back = QueryProbesWhenCalm(
         awaits_rest ? std::max(noticed_by_, TheCluster().changed_at) : WorldTime());
     if (!awaits_rest && power_.is_in_use())
-      return LookAtEndState();  // a command has just used the power
-    for (const NodeSteps& node : nodes_) node.ShowIfHanging();
+      return RecordEndState();  // a command has just used the power
+    for (const NodeSteps& node : nodes_) node.OfferStopIfDaemonHangs();
     constexpr char kReordered[] =
         "the cluster has not come back, but jitter without `ordered: true` reorders";
-    if (!comes_back && Reorders(RunningNodes())) return Note(kNoNode, ev::Unjudged{kReordered});
+    if (!comes_back && AnyLinkReorders(RunningNodes()))
+      return Note(kNoNode, ev::Unjudged{kReordered});
     if (!comes_back) return Note(kNoNode, ev::Restless());
     for (int i = 0; i < plan_.size(); ++i) {
       const Nanos spinning = At(i).Spinning();

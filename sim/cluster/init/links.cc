@@ -66,7 +66,7 @@ int RingsOf(int one, int other) {
   return std::min(MachineAt(one).addresses, MachineAt(other).addresses);
 }
 
-NodeSet ReachBy(int node, bool (*works)(int from, int to, int ring)) {
+NodeSet NodesReachableBy(int node, bool (*works)(int from, int to, int ring)) {
   NodeSet reach = Only(node);
   for (int other = 0; other < TheNodes().count; ++other) {
     for (int ring = 0; ring < RingsOf(node, other); ++ring) {
@@ -101,7 +101,7 @@ auto BehaviourOf(const Link& link) {
 
 }  // namespace
 
-const char* WhyLinksStay(const ClusterPlan& plan, const ClusterStep& step) {
+const char* WhyLinksWouldNotChange(const ClusterPlan& plan, const ClusterStep& step) {
   if (plan.Where([&](int node) { return IsDownAfter(step, node) != MachineAt(node).down; }) != 0)
     return nullptr;
   if (step.verb == Verb::kDown) return "the interface is down already";
@@ -134,8 +134,8 @@ void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
   }
 }
 
-NodeSet ReachOf(int node) { return ReachBy(node, &IsOpen); }
-NodeSet ListedReachOf(int node) { return ReachBy(node, &IsUsable); }
+NodeSet ReachOf(int node) { return NodesReachableBy(node, &IsOpen); }
+NodeSet ListedReachOf(int node) { return NodesReachableBy(node, &IsUsable); }
 
 uint32_t RingsMissingIn(const ClusterPlan& plan, std::string_view configuration) {
   std::set<std::string> listed;
@@ -174,7 +174,7 @@ RingStates RingsBetween(int one, int other) {
   return states;
 }
 
-const char* ProblemOfLinks(NodeSet nodes) {
+const char* WhyLinksExcuseInstability(NodeSet nodes) {
   for (int from = 0; from < TheNodes().count; ++from) {
     for (int to = 0; to < TheNodes().count; ++to) {
       if (from == to || !Has(nodes, from) || !Has(nodes, to)) continue;
@@ -193,7 +193,7 @@ const char* ProblemOfLinks(NodeSet nodes) {
   return nullptr;
 }
 
-bool Reorders(NodeSet nodes) {
+bool AnyLinkReorders(NodeSet nodes) {
   for (int from = 0; from < TheNodes().count; ++from) {
     for (int to = 0; to < TheNodes().count; ++to) {
       if (from == to || !Has(nodes, from) || !Has(nodes, to)) continue;

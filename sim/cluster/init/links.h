@@ -12,7 +12,7 @@ inline namespace init {
 // Applies a step that changes the network, and records which nodes each node then reaches.
 void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step);
 // Why ChangeLinks would change nothing for this step. nullptr: it changes a link or an interface.
-[[nodiscard]] const char* WhyLinksStay(const ClusterPlan& plan, const ClusterStep& step);
+[[nodiscard]] const char* WhyLinksWouldNotChange(const ClusterPlan& plan, const ClusterStep& step);
 
 // The nodes with which this one can talk in both directions, and itself.
 [[nodiscard]] NodeSet ReachOf(int node);
@@ -31,9 +31,9 @@ struct RingStates {
 };
 [[nodiscard]] RingStates RingsBetween(int one, int other);
 // Why the links excuse corosync from forming stable memberships of `nodes`. nullptr: they do not.
-[[nodiscard]] const char* ProblemOfLinks(NodeSet nodes);
+[[nodiscard]] const char* WhyLinksExcuseInstability(NodeSet nodes);
 // Whether a link between `nodes` reorders datagrams, in which case a cluster need not recover.
-[[nodiscard]] bool Reorders(NodeSet nodes);
+[[nodiscard]] bool AnyLinkReorders(NodeSet nodes);
 
 }  // namespace init
 }  // namespace cmapsim

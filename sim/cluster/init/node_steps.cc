@@ -206,7 +206,7 @@ void NodeSteps::StopCorosync() {
   node_.corosync().Terminate();
 }
 
-void NodeSteps::AttendToServices() {
+void NodeSteps::AdvanceServices() {
   if (node_.machine().frozen_until > WorldTime()) return;
   services_.Advance();
   const bool is_coordinator = StatusOfNode(index_).is_coordinator;
@@ -221,7 +221,8 @@ void NodeSteps::AttendToServices() {
   const SystemdUnit* const unit = services_.TakeRestart();
   if (unit == nullptr) return;
   if (unit->corosync == SystemdUnit::kIndependent) return services_.Start();
-  if (unit->corosync == SystemdUnit::kRequiresIt) return StartWanted({.verb = Verb::kStart});
+  if (unit->corosync == SystemdUnit::kRequiresIt)
+    return StartWithWantedServices({.verb = Verb::kStart});
   Stop();
   Start({.verb = Verb::kStart});
 }
@@ -274,11 +275,11 @@ bool NodeSteps::NeedsReload() const {
 }
 
 void NodeSteps::Start(const ClusterStep& step) {
-  services_.WantAll();
-  StartWanted(step);
+  services_.MarkAllWanted();
+  StartWithWantedServices(step);
 }
 
-void NodeSteps::StartWanted(const ClusterStep& step) {
+void NodeSteps::StartWithWantedServices(const ClusterStep& step) {
   node_.PowerOn();
   has_started_ = true;
   is_reset_ = StatusOfNode(index_).is_killed = false;
@@ -301,14 +302,14 @@ void NodeSteps::StartWanted(const ClusterStep& step) {
   if (log_ >= 0) close(log_);
   log_ = ends[0];
   fcntl(log_, F_SETFL, O_NONBLOCK);
-  FollowLinksOfFile();
+  UpdateUnlistedRings();
   Note(index_, ev::Start());
   if (step.build >= 0) build_ = step.build;
   node_.StartCorosync(StartOfCorosync(ends[1]));
   close(ends[1]);
 }
 
-void NodeSteps::FollowLinksOfFile() {
+void NodeSteps::UpdateUnlistedRings() {
   if (node_.machine().addresses < 2) return;
   unlisted_rings_before_ = UnlistedRingsOf(index_);
   SetUnlistedRings(scenario_.plan, index_, RingsMissingIn(scenario_.plan, node_.Configuration()));
@@ -470,7 +471,7 @@ void NodeSteps::ReactToLogLine(const ev::Says& says) {
   if (says.meaning == LogMeaning::kRefusesReload)
     SetUnlistedRings(scenario_.plan, index_, unlisted_rings_before_);
   if (says.meaning != LogMeaning::kReloads) return;
-  FollowLinksOfFile();
+  UpdateUnlistedRings();
   has_old_nodelist_ = false;
   NoteEdits();
   if (runs()) reloaded_keys_.RecordReloaded(StartOfCorosync(-1));
@@ -537,7 +538,7 @@ void NodeSteps::Advance() {
   if (held_until() > WorldTime()) Backend().Halt(index_);
 }
 
-void NodeSteps::LookForSpinning() {
+void NodeSteps::RecordIfDaemonSpins() {
   // A busy daemon does not wait either, but unlike a spinning one it moves data every few calls.
   constexpr uint64_t kIdleCalls = 50;
   if (held_until() > WorldTime() || Spinning() < kClusterTick) spinning_ = 0;
@@ -547,7 +548,7 @@ void NodeSteps::LookForSpinning() {
     return;
   spinning_ += kClusterTick;
   if (spinning_ != kSecond) return;
-  const Spin spin = MayOweClient() ? Spin::kClientWaits : Spin::kNoClient;
+  const Spin spin = MayHaveWaitingClient() ? Spin::kClientWaits : Spin::kNoClient;
   NoteSpin(spinning_, spin);
 }
 
@@ -557,7 +558,7 @@ void NodeSteps::NoteSpin(Nanos duration, Spin spin) const {
   Note(index_, ev::Spins{duration, spin});
 }
 
-void NodeSteps::ShowIfHanging() const {
+void NodeSteps::OfferStopIfDaemonHangs() const {
   if (!runs() || held_until() > WorldTime()) return;
   for (const Thread* const thread : ThreadsOn(index_)) {
     const bool is_idle = thread->call == SYS_epoll_wait || thread->call == SYS_epoll_pwait;
@@ -568,7 +569,7 @@ void NodeSteps::ShowIfHanging() const {
   }
 }
 
-bool NodeSteps::MayOweClient() const {
+bool NodeSteps::MayHaveWaitingClient() const {
   const bool is_joining = scenario_.plan.talk != ProbeTraffic::kNone && !Has(state_.group, index_);
   return has_commands_ || reloader_ > 0 || state_.is_owed || state_.members == 0 || is_joining ||
          state_.answered != state_.look || state_.leaves || reloaded_keys_.is_reading() ||

@@ -61,12 +61,12 @@ class NodeSteps {
   // Ends a pause or a freeze that is over.
   void Advance();
   // At each tick: advances the start, shutdown and restarts of the node's services.
-  void AttendToServices();
+  void AdvanceServices();
   // At each tick: records a daemon that has not waited for a second.
-  void LookForSpinning();
+  void RecordIfDaemonSpins();
   void NoteSpin(Nanos duration, Spin spin) const;
   // After the last look: if the daemon is blocked, offers the outside a stop to see where.
-  void ShowIfHanging() const;
+  void OfferStopIfDaemonHangs() const;
 
   [[nodiscard]] int log() const { return log_; }
   [[nodiscard]] const ProbeState& probe_state() const { return state_; }
@@ -101,13 +101,13 @@ class NodeSteps {
   [[nodiscard]] std::string_view WhyNoEffectOnDaemon(const ClusterStep& step) const;
   void Start(const ClusterStep& step);
   // Starts corosync and the programs, but unlike Start only the services that are already wanted.
-  void StartWanted(const ClusterStep& step);
+  void StartWithWantedServices(const ClusterStep& step);
   void Stop();
   void StopCorosync();
   void InjectIntoParts(const ClusterStep& step);
   [[nodiscard]] CorosyncStart StartOfCorosync(int log) const;
   // Whether a client may be waiting for the daemon to take a request.
-  [[nodiscard]] bool MayOweClient() const;
+  [[nodiscard]] bool MayHaveWaitingClient() const;
   void StartProbe();
   void EndProbe();
   void StartPrograms();
@@ -127,7 +127,7 @@ class NodeSteps {
   void NoteEdits(const std::string& sections = {});
   void ReactToLogLine(const ev::Says& says);
   // Call this when the daemon reads corosync.conf.
-  void FollowLinksOfFile();
+  void UpdateUnlistedRings();
 
   const ClusterScenario& scenario_;
   const PlannedNode& planned_;

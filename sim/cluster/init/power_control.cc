@@ -9,7 +9,7 @@
 namespace cmapsim {
 inline namespace init {
 
-void PowerControl::LetBoot(int node) {
+void PowerControl::ScheduleBoot(int node) {
   if (Has(dead_, node) || plan_.boot == kNeverBoots) return;
   StatusOfNode(node).boots_at = WorldTime() + plan_.boot;
 }
@@ -28,7 +28,7 @@ void PowerControl::Reset(int node, PowerCause cause, bool boots, int by, const s
     StatusOfNode(node).has_crashed = cause == PowerCause::kCrash;
     At(node).Reset();
   }
-  if (boots) LetBoot(node);
+  if (boots) ScheduleBoot(node);
 }
 
 void PowerControl::Take(const ClusterStep& step) {
@@ -47,7 +47,7 @@ void PowerControl::CarryOut(const PowerRequest& request) {
   if (request.effect != FenceEffect::kOn) {
     return Reset(node, PowerCause::kFenced, request.effect == FenceEffect::kReboot, request.by);
   }
-  if (!At(node).has_power() && StatusOfNode(node).boots_at == 0) LetBoot(node);
+  if (!At(node).has_power() && StatusOfNode(node).boots_at == 0) ScheduleBoot(node);
 }
 
 void PowerControl::Advance() {

@@ -35,7 +35,7 @@ class PowerControl {
  private:
   NodeSteps& At(int node) { return nodes_[static_cast<size_t>(node)]; }
   void Reset(int node, PowerCause cause, bool boots, int by = kNoNode, const std::string& who = {});
-  void LetBoot(int node);
+  void ScheduleBoot(int node);
   void CarryOut(const PowerRequest& request);
 
   const ClusterPlan& plan_;

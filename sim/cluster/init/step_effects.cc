@@ -35,7 +35,7 @@ void StepEffects::Examine(const ClusterStep& step, int number) {
   Advance();
   const NodeSet nodes = step.nodes != 0 ? step.nodes : plan_.members();
   if (step.row().changes_network()) {
-    if (const char* const why = WhyLinksStay(plan_, step)) RecordNoEffect(number, why);
+    if (const char* const why = WhyLinksWouldNotChange(plan_, step)) RecordNoEffect(number, why);
     return;
   }
   if (step.is_about_part()) return ExaminePart(step, number, nodes);

@@ -55,7 +55,7 @@ constexpr std::string_view kCallForms[] = {"cmap_get KEY",
 constexpr std::string_view kArrow = "->";
 
 // What the argument should have been. Empty: it is right.
-std::string_view MistakeOfArgument(std::string_view kind, const std::string& word) {
+std::string_view UnmetExpectationOfArgument(std::string_view kind, const std::string& word) {
   if (kind == "KEY") return word.size() < 256 ? "" : "at most 255 bytes";
   if (kind == "GROUP") return ExpectedOfGroupName(word);
   if (kind == "NAME") return word.size() < 128 ? "" : "at most 127 bytes";
@@ -86,7 +86,7 @@ ErrorOr<ClientCall> ParseCall(std::vector<std::string> words) {
       return Error(Quoted(call.text()) + " has other arguments; expected " + std::string(form));
     }
     for (size_t i = 0; i < kinds.size(); ++i) {
-      const std::string_view mistake = MistakeOfArgument(kinds[i], call.arguments[i]);
+      const std::string_view mistake = UnmetExpectationOfArgument(kinds[i], call.arguments[i]);
       if (mistake.empty()) continue;
       return Error(call.function + ": " + Quoted(call.arguments[i]) + " is no " + kinds[i] +
                    "; expected " + std::string(mistake));

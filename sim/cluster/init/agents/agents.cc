@@ -50,7 +50,7 @@ std::string ResourceScript() {
          " resource \"$1\"\necho '" + std::string(kResourceMetadata) + "'\n";
 }
 
-bool KeepsFenceAgent(const ClusterPlan& plan, const std::string& file) {
+bool NeedsRealFenceAgent(const ClusterPlan& plan, const std::string& file) {
   return file == "fence_watchdog" ||
          std::ranges::any_of(plan.resources, [&](const PlannedResource& resource) {
            // Pacemaker runs the fence agents of Linux-HA through fence_legacy.
@@ -69,7 +69,7 @@ int RunPing(std::span<char* const> words) {
     if (word.starts_with('-') && std::string_view("ciIlMpQsStwW").find(word.back()) != word.npos)
       ++i;
   }
-  const int answers = CountAnswering(host);
+  const int answers = CountHostsAnsweringPing(host);
   if (answers == 0) Sleep(kSecond);
   std::printf("1 packets transmitted, %d received, %d%% packet loss\n", answers,
               100 - 100 * answers);
@@ -78,7 +78,7 @@ int RunPing(std::span<char* const> words) {
 }
 
 // Whether the resource's next monitor on the node may fail, by the same conditions as the agents.
-bool MayFailOn(const ClusterPlan& plan, const PlannedResource& resource, int node) {
+bool MayMonitorFailOn(const ClusterPlan& plan, const PlannedResource& resource, int node) {
   const size_t steps = TheCluster().steps_taken;
   const NodeSet dead = plan.Where([](int i) {
     return TheNetwork().nodes[static_cast<size_t>(i)].off || StatusOfNode(i).is_killed;
@@ -127,7 +127,7 @@ void InstallAgents(const ClusterPlan& plan, const Node& node) {
   for (const std::filesystem::path& path : std::vector<std::filesystem::path>(
            std::filesystem::directory_iterator("/usr/sbin", error), {})) {
     const std::string file = path.filename();
-    if (file.starts_with("fence_") && !KeepsFenceAgent(plan, file))
+    if (file.starts_with("fence_") && !NeedsRealFenceAgent(plan, file))
       put(path, FenceScript(/*of_storage=*/false));
   }
   put("/usr/sbin/fence_cmapsim_storage", FenceScript(/*of_storage=*/true));
@@ -173,7 +173,7 @@ bool Reaches(int machine) {
          !StatusOfNode(machine).is_killed && Has(ReachOf(Backend().OwnNode()), machine);
 }
 
-int CountAnswering(std::string_view hosts) {
+int CountHostsAnsweringPing(std::string_view hosts) {
   int count = 0;
   for (const std::string& host : SplitWords(hosts, " ,")) {
     if (MachineAt(Backend().OwnNode()).down) continue;
@@ -191,7 +191,8 @@ int RunTool(const std::vector<std::string>& words) {
 Nanos TimeOfDueMonitors(const ClusterPlan& plan, NodeSet running) {
   Nanos longest = 0;
   for (const PlannedResource& resource : plan.resources) {
-    if ((running & plan.Where([&](int node) { return MayFailOn(plan, resource, node); })) != 0)
+    if ((running & plan.Where([&](int node) { return MayMonitorFailOn(plan, resource, node); })) !=
+        0)
       longest = std::max(longest, resource.monitor);
   }
   return longest;

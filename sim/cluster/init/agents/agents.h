@@ -46,7 +46,7 @@ void CrashResource(const Node& node, const std::string& id);
 // Whether the machine with this index has power, and the caller's node can talk to it.
 [[nodiscard]] bool Reaches(int machine);
 // How many of these names and addresses, with spaces or commas between them, would answer a ping.
-[[nodiscard]] int CountAnswering(std::string_view hosts);
+[[nodiscard]] int CountHostsAnsweringPing(std::string_view hosts);
 // Runs a program on the agent's standard input and output, and returns its exit status.
 [[nodiscard]] int RunTool(const std::vector<std::string>& words);
 

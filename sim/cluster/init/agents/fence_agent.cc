@@ -67,7 +67,7 @@ class FenceAgent {
     const bool has_target = acts || action == "status";
     if (has_target && FindTarget() < 0) return Fail("the node is unknown");
     if (acts && action != "on") Sleep(DurationParameter("delay"));
-    if (const std::string why = ReachDevice(); !why.empty())
+    if (const std::string why = WhyDeviceIsUnusable(); !why.empty())
       return acts ? FailToFence(why) : Fail(why);
     if (acts) return FenceTarget();
     for (int node = 0; action == "list" && node < plan_.size(); ++node) {
@@ -121,7 +121,7 @@ class FenceAgent {
   }
 
   // Returns why the device cannot be used. Empty: it can.
-  std::string ReachDevice() {
+  std::string WhyDeviceIsUnusable() {
     const std::string& action = given_["action"];
     const PlannedResource* const planned = plan_.FindResource(given_["resource"]);
     const PartFault fault =
@@ -165,7 +165,7 @@ class FenceAgent {
     if (method == "kdump") return AwaitDump();
     if (method == "ping") {
       const std::string& targets = given_["ping_targets"];
-      const auto silent = std::ssize(SplitAt(targets, ',')) - CountAnswering(targets);
+      const auto silent = std::ssize(SplitAt(targets, ',')) - CountHostsAnsweringPing(targets);
       if (silent <= ParseNumber<int>(given_["ping_maxfail"]).value_or(0)) return 0;
       return FailToFence("a host does not answer its ping");
     }

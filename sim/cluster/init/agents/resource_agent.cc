@@ -229,7 +229,7 @@ class ResourceAgent {
     if (name.empty()) return true;
     const bool is_ping = row_.kind == StandInRow::kPing;
     int number = runs ? NumberInVariable("OCF_RESKEY_multiplier", 1) : 0;
-    if (is_ping && runs) number *= CountAnswering(Parameter("host_list"));
+    if (is_ping && runs) number *= CountHostsAnsweringPing(Parameter("host_list"));
     if (row_.kind == StandInRow::kInterface && runs && !AwaitInterface()) number = 0;
     const bool deletes = !runs && (is_ping || row_.kind == StandInRow::kInterface);
     const std::string value = deletes ? ""

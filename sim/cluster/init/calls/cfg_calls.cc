@@ -44,7 +44,7 @@ bool IsAboutNode(cs_error_t result) {
          result == CS_ERR_EXIST;
 }
 
-void NoteStatus(int caller, int peer, cs_error_t result, const CfgNodeStatus& status) {
+void RecordPeerStatus(int caller, int peer, cs_error_t result, const CfgNodeStatus& status) {
   if (peer == kStranger || !IsAboutNode(result)) return;
   const auto [whole, cut] = RingsBetween(caller, peer);
   ev::PeerStatus event = {peer, result != CS_OK, status.reachable != 0, 0, 0, whole, cut};
@@ -56,7 +56,7 @@ void NoteStatus(int caller, int peer, cs_error_t result, const CfgNodeStatus& st
 }
 
 // The peer's rings whose addresses have the first `size` bytes of `ip`, as a set of bits.
-uint32_t RingsWith(int peer, const Ip& ip, size_t size) {
+uint32_t RingsWithAddressPrefix(int peer, const Ip& ip, size_t size) {
   uint32_t rings = 0;
   for (int ring = 0; peer != kStranger && ring < MachineAt(peer).addresses; ++ring) {
     if (std::memcmp(MachineAt(peer).ips[static_cast<size_t>(ring)].data(), ip.data(), size) == 0)
@@ -68,7 +68,7 @@ uint32_t RingsWith(int peer, const Ip& ip, size_t size) {
 std::string CfgStatusOfNode(Connection& cfg, int caller, uint32_t node) {
   CfgNodeStatus status = {};
   const cs_error_t result = cfg.Call("corosync_cfg_node_status_get", node, 1, &status);
-  NoteStatus(caller, NodeOfId(node), result, status);
+  RecordPeerStatus(caller, NodeOfId(node), result, status);
   std::vector<std::string> enabled;
   std::vector<std::string> connected;
   for (size_t i = 0; i < status.links.size(); ++i) {
@@ -86,7 +86,7 @@ std::string AddressesOfNode(Connection& cfg, int caller, uint32_t node) {
       cfg.Call("corosync_cfg_get_node_addrs", node, all.size(), &count, all.data());
   std::vector<std::string> texts;
   ev::PeerAddresses event = {NodeOfId(node), count, 0,
-                             RingsWith(NodeOfId(node), kAnyIpv4, kIpv4At)};
+                             RingsWithAddressPrefix(NodeOfId(node), kAnyIpv4, kIpv4At)};
   for (size_t i = 0; i < std::min(static_cast<size_t>(count), all.size()); ++i) {
     const sockaddr_in6& six = all[i].address;
     sockaddr_in four = {};
@@ -99,7 +99,7 @@ std::string AddressesOfNode(Connection& cfg, int caller, uint32_t node) {
     Ip whole = kAnyIpv4;
     const size_t kept = six.sin6_family == AF_INET ? kIpv4At : 0;
     std::memcpy(whole.data() + kept, ip, whole.size() - kept);
-    event.rings |= RingsWith(event.peer, whole, whole.size());
+    event.rings |= RingsWithAddressPrefix(event.peer, whole, whole.size());
   }
   if (IsAboutNode(result) && event.peer != kStranger) Note(caller, event);
   return AnswerOf(result, Field("addresses", texts));

@@ -86,7 +86,7 @@ void AddRingStatus(std::vector<ev::Link>& links) {
 
 }  // namespace
 
-std::vector<ev::Link> WatchLinks(int node, const std::function<void()>& send) {
+std::vector<ev::Link> MeasureLinkTraffic(int node, const std::function<void()>& send) {
   if (MachineAt(node).addresses < 2 || TheNodes().count > kMostNodesWithLinkCounters) return {};
   const Statistics statistics(node);
   AllCounters first = statistics.Read();

@@ -14,7 +14,7 @@ inline constexpr int kMostNodesWithLinkCounters = 8;
 
 // Watches the packets on each link while it calls `send` a few times. Empty: the node has fewer
 // than two links, the cluster is too large, or the daemon has no such statistics.
-[[nodiscard]] std::vector<ev::Link> WatchLinks(int node, const std::function<void()>& send);
+[[nodiscard]] std::vector<ev::Link> MeasureLinkTraffic(int node, const std::function<void()>& send);
 
 }  // namespace init
 }  // namespace cmapsim

@@ -174,7 +174,7 @@ class Probe {
         Insist(cpg_, "cpg_leave", cpg_handle_, &kGroup);
         EndAsBlind();
       }
-      if (state_.answered != state_.look) AnswerLook();
+      if (state_.answered != state_.look) ReportViewOfCluster();
       AwaitEventOrTime(SendDueMessages());
     }
   }
@@ -214,11 +214,11 @@ class Probe {
     return ids;
   }
 
-  void AnswerLook() {
+  void ReportViewOfCluster() {
     const int look = state_.look;
     const NodeSet members = NodesOfIds(MembersInCmap());
     const std::optional<ev::Answers> answers = AskForQuorum();
-    const std::vector<ev::Link> links = WatchLinks(own.node, [this] {
+    const std::vector<ev::Link> links = MeasureLinkTraffic(own.node, [this] {
       if (Has(state_.group, own.node)) SendOneMessage(0, 0);
     });
     if (look == state_.look) {

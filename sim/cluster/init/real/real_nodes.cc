@@ -59,15 +59,15 @@ std::vector<PlannedFile> FilesOfSystem() {
   _exit(0);
 }
 template <typename Value>
-Value Demand(ErrorOr<Value> result) {
+Value RequireSuccess(ErrorOr<Value> result) {
   if (!result) GiveUp(result.error());
   return result.value();
 }
 template <>
-void Demand(ErrorOr<void> result) {
+void RequireSuccess(ErrorOr<void> result) {
   if (!result) GiveUp(result.error());
 }
-void Demand(bool has_worked, const char* what) {
+void RequireSuccess(bool has_worked, const char* what) {
   if (!has_worked) GiveUp(SystemError(what).value());
 }
 
@@ -96,11 +96,11 @@ bool DropCapabilities() {
 // the inbox open, so that agents can open them through /proc/1/fd.
 [[noreturn]] void BecomeProcessOne(int node, int ready) {
   const char* const name = MachineAt(node).name.data();
-  Demand(sethostname(name, std::strlen(name)) == 0, "sethostname");
-  Demand(EnterNodeRoot());
-  Demand(DropCapabilities(), "dropping capabilities");
+  RequireSuccess(sethostname(name, std::strlen(name)) == 0, "sethostname");
+  RequireSuccess(EnterNodeRoot());
+  RequireSuccess(DropCapabilities(), "dropping capabilities");
   signal(SIGCHLD, SIG_IGN);  // Linux then reaps the orphans
-  Demand(WriteAll(ready, "."), "write");
+  RequireSuccess(WriteAll(ready, "."), "write");
   close_range(3, kInboxFd - 1, 0);
   for (;;) pause();
 }
@@ -117,9 +117,9 @@ class RealNodes final : public NodeBackend {
   explicit RealNodes(int own_node) : own_node_(own_node) {}
 
   void Start() {
-    Demand(SealMachine());
+    RequireSuccess(SealMachine());
     for (int node = 0; node < TheNodes().count; ++node) Add(node);
-    router_ = Demand(StartRouter());
+    router_ = RequireSuccess(StartRouter());
     // Install an empty handler, so that the end of a child interrupts the first process's wait.
     signal(SIGCHLD, [](int) {});
   }
@@ -151,7 +151,8 @@ class RealNodes final : public NodeBackend {
 
   void Enter(int node) override {
     own_node_ = node;
-    Demand(setns(node == kInitNode ? own_mounts_ : At(node).handle, CLONE_NEWNS) == 0, "setns");
+    RequireSuccess(setns(node == kInitNode ? own_mounts_ : At(node).handle, CLONE_NEWNS) == 0,
+                   "setns");
   }
   [[nodiscard]] pid_t Fork(int node) override {
     FollowMachine(node);
@@ -214,7 +215,7 @@ class RealNodes final : public NodeBackend {
 
   // The judge learns of a delay before it gets the events that the delay may have caused.
   void Tick() override {
-    Demand(kill(router_, 0) == 0, "the router of the cluster has ended");
+    RequireSuccess(kill(router_, 0) == 0, "the router of the cluster has ended");
     const std::string events = ReadAll(inbox_).value_or("");
     std::vector<pid_t> watched = {router_, getpid()};
     for (const RealNode& node : nodes_) watched.push_back(node.daemon);
@@ -248,36 +249,37 @@ class RealNodes final : public NodeBackend {
 
   void Add(int node) {
     std::array<int, 2> ready = {};
-    Demand(pipe2(ready.data(), O_CLOEXEC) == 0, "pipe");
+    RequireSuccess(pipe2(ready.data(), O_CLOEXEC) == 0, "pipe");
     const auto pid = static_cast<pid_t>(
         syscall(SYS_clone, kNodeNamespaces | CLONE_NEWPID | SIGCHLD, 0, 0, 0, 0));
-    Demand(pid >= 0, "making the namespaces of a node");
+    RequireSuccess(pid >= 0, "making the namespaces of a node");
     if (pid == 0) BecomeProcessOne(node, ready[1]);
     close(ready[1]);
     if (ReadAll(ready[0]).value_or("").empty()) GiveUp("the first process of a node has ended");
     close(ready[0]);
     nodes_.push_back(
         {static_cast<int>(syscall(SYS_pidfd_open, pid, 0)), ReadLink(ProcOf(pid) + "/ns/net")});
-    Demand(RunIp(CommandsToConnect(node, pid)));
+    RequireSuccess(RunIp(CommandsToConnect(node, pid)));
     SetInterface(node);
   }
 
   void SetInterface(int node) {
-    Demand(setns(At(node).handle, CLONE_NEWNET) == 0, "setns");
-    Demand(RunIp(CommandsOfInterface(node, At(node).is_down)));
-    Demand(setns(own_network_, CLONE_NEWNET) == 0, "setns");
+    RequireSuccess(setns(At(node).handle, CLONE_NEWNET) == 0, "setns");
+    RequireSuccess(RunIp(CommandsOfInterface(node, At(node).is_down)));
+    RequireSuccess(setns(own_network_, CLONE_NEWNET) == 0, "setns");
   }
 
   pid_t ForkInto(int node) {
-    Demand(setns(At(node).handle, CLONE_NEWPID) == 0, "setns");
+    RequireSuccess(setns(At(node).handle, CLONE_NEWPID) == 0, "setns");
     const pid_t pid = fork();
-    Demand(pid >= 0, "fork");
+    RequireSuccess(pid >= 0, "fork");
     if (pid > 0) {
-      Demand(setns(own_processes_, CLONE_NEWPID) == 0, "setns");
+      RequireSuccess(setns(own_processes_, CLONE_NEWPID) == 0, "setns");
       return pid;
     }
-    Demand(setns(At(node).handle, kNodeNamespaces) == 0 && DropCapabilities(), "entering a node");
-    if (chdir(directory_.c_str()) != 0) Demand(chdir("/") == 0, "chdir");
+    RequireSuccess(setns(At(node).handle, kNodeNamespaces) == 0 && DropCapabilities(),
+                   "entering a node");
+    if (chdir(directory_.c_str()) != 0) RequireSuccess(chdir("/") == 0, "chdir");
     signal(SIGCHLD, SIG_DFL);
     own_node_ = node;
     return 0;
@@ -290,16 +292,16 @@ class RealNodes final : public NodeBackend {
     AwaitEnd(sender);
   }
 
-  static int OpenOwn(const std::string& name) {
+  static int OpenInProcSelf(const std::string& name) {
     return open(("/proc/self/" + name).c_str(), O_RDONLY | O_CLOEXEC);
   }
 
   int own_node_;
   const fs::path directory_ = ReadLink("/proc/self/cwd");
-  const int own_mounts_ = OpenOwn("ns/mnt");
-  const int own_network_ = OpenOwn("ns/net");
-  const int own_processes_ = OpenOwn("ns/pid");
-  const int inbox_ = OpenOwn("fd/" + std::to_string(kInboxFd));
+  const int own_mounts_ = OpenInProcSelf("ns/mnt");
+  const int own_network_ = OpenInProcSelf("ns/net");
+  const int own_processes_ = OpenInProcSelf("ns/pid");
+  const int inbox_ = OpenInProcSelf("fd/" + std::to_string(kInboxFd));
   std::vector<RealNode> nodes_;
   pid_t router_ = 0;
   LoadWatch load_;
@@ -313,7 +315,7 @@ std::vector<PlannedFile> FilesOfNode(int node) {
   const std::string root =
       "/dev/shm" + std::string(TheConfig().directory.view()) + "/" + std::to_string(node);
   for (const std::string path : {kConfigurationPath, "/etc/corosync/authkey"})
-    files.push_back({path, Demand(ReadWhole(root + path))});
+    files.push_back({path, RequireSuccess(ReadWhole(root + path))});
   return files;
 }
 
@@ -324,21 +326,23 @@ int RunRealCluster() {
   std::vector<std::vector<PlannedFile>> files(static_cast<size_t>(TheNodes().count));
   for (size_t node = 0; node < files.size(); ++node)
     files[node] = FilesOfNode(static_cast<int>(node));
-  Demand(EnterSandbox(SandboxPurpose::kCluster));
+  RequireSuccess(EnterSandbox(SandboxPurpose::kCluster));
   // Close the caller's descriptors, so that none of them leads out of the sandbox.
   close_range(0, kInboxFd, 0);
   close_range(kMemoryFd + 1, ~0U, 0);
-  for (int fd = 0; fd <= STDERR_FILENO; ++fd) Demand(open("/dev/null", O_RDWR) == fd, "/dev/null");
+  for (int fd = 0; fd <= STDERR_FILENO; ++fd)
+    RequireSuccess(open("/dev/null", O_RDWR) == fd, "/dev/null");
   const int inbox = memfd_create("cmapsim-inbox", MFD_CLOEXEC);
-  Demand(fcntl(inbox, F_SETFL, O_APPEND) == 0 && dup3(inbox, kInboxFd, O_CLOEXEC) == kInboxFd &&
-             fcntl(kMemoryFd, F_SETFD, FD_CLOEXEC) == 0,
-         "making a file in memory");
+  RequireSuccess(fcntl(inbox, F_SETFL, O_APPEND) == 0 &&
+                     dup3(inbox, kInboxFd, O_CLOEXEC) == kInboxFd &&
+                     fcntl(kMemoryFd, F_SETFD, FD_CLOEXEC) == 0,
+                 "making a file in memory");
   RealNodes nodes(kInitNode);
   UseBackend(nodes);
   nodes.Start();
   for (const Node& node : AllNodes()) {
     for (const PlannedFile& file : files[static_cast<size_t>(node.index())])
-      Demand(node.Put(file), file.path.c_str());
+      RequireSuccess(node.Put(file), file.path.c_str());
   }
   TheCluster().real_start = RealNow();
   Note(kNoNode, ev::RealTime());

@@ -42,7 +42,7 @@ void NodeServices::StartOne(const SystemdUnit& unit) {
   state.process = run_(service);
 }
 
-void NodeServices::WantAll() {
+void NodeServices::MarkAllWanted() {
   is_stopped_ = false;
   for (const SystemdUnit& unit : kUnits) {
     StateOf(unit.service).is_wanted = HasService(plan_, node_.index(), unit.service);

@@ -29,7 +29,7 @@ class NodeServices {
       : plan_(plan), node_(node), run_(std::move(run)) {}
 
   // Marks all services of the node as wanted, like `systemctl start`. Start then starts them.
-  void WantAll();
+  void MarkAllWanted();
   // Starts the services that are wanted and do not run.
   void Start();
   // Like `systemctl stop`, keeps each service from restarting by itself.
@@ -48,7 +48,7 @@ class NodeServices {
   [[nodiscard]] const SystemdUnit* TakeRestart();
 
   [[nodiscard]] bool shuts_down() const { return stage_ != Stage::kUp; }
-  // Whether WantAll and Start would find nothing to start.
+  // Whether MarkAllWanted and Start would find nothing to start.
   [[nodiscard]] bool has_all() const;
   // Whether a shutdown would find something to stop: a service, its restart, or a program.
   [[nodiscard]] bool has_any() const;

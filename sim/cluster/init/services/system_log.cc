@@ -60,7 +60,7 @@ void FollowFencing(int node, const ClusterEvent& event, std::set<int>& terminate
 }
 
 // "<29>Jan 15 08:00:22 sbd[7]: text" as "sbd[7]: text".
-std::string_view WithoutHead(std::string_view message) {
+std::string_view WithoutSyslogHeader(std::string_view message) {
   constexpr size_t kDate = 16;
   message = message.substr(0, message.find_last_not_of(std::string_view("\n\0", 2)) + 1);
   if (message.starts_with('<')) static_cast<void>(TakeTo(message, ">"));
@@ -76,7 +76,7 @@ std::string_view WithoutHead(std::string_view message) {
   int empty_transitions = 0;
   std::array<char, 2048> bytes;
   for (ssize_t size = 0; (size = recv(socket, bytes.data(), bytes.size(), 0)) >= 0;) {
-    const std::string_view line = WithoutHead({bytes.data(), static_cast<size_t>(size)});
+    const std::string_view line = WithoutSyslogHeader({bytes.data(), static_cast<size_t>(size)});
     Note(node, ev::SystemLog{std::string(line)});
     if (const auto event = EventInLog(line, names)) {
       Note(node, *event);
