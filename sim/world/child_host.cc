@@ -66,7 +66,7 @@ ErrorOr<std::shared_ptr<ChildHost>> ChildHost::InNewSandbox(const WorldFiles& fi
   const auto directory = has_namespaces ? MakeWorldDirectory() : host->remover_.Start();
   if (!directory) return Error(directory.error());
   if (!has_namespaces) {
-    if (const auto entered = GoOnUnderKeeper(); !entered) return Error(entered.error());
+    if (const auto entered = ContinueUnderKeeper(); !entered) return Error(entered.error());
   }
   prctl(PR_SET_CHILD_SUBREAPER, 1);  // so that Ended finds the orphans of a world
   host->facts_ = {.files = files,
@@ -97,7 +97,7 @@ ErrorOr<void> ChildHost::Start(const IsolatedStart& first) {
     return SystemError("cannot make a socket pair");
   }
   if (end_ >= 0) close(end_);  // left over from the previous world
-  end_ = AboveWorld(ends[0]);
+  end_ = MoveAboveWorldDescriptors(ends[0]);
   const auto child = SpawnFirst(first, ends[1], has_keeper());
   if (has_keeper()) close(ends[1]);
   if (!child) return Error(child.error());

@@ -214,7 +214,7 @@ std::string SummaryOf(const WorldMemory& world, const RunResult& run) {
 }
 
 // Takes out of the notes what is for the user.
-void TakeNotes(const WorldMemory& world, RunResult& run) {
+void ParseProgramNotes(const WorldMemory& world, RunResult& run) {
   const ProgramState& state = world.program;
   std::string_view notes(state.notes.data(), std::min(state.notes_size, state.notes.size()));
   while (!notes.empty()) {
@@ -282,7 +282,7 @@ ErrorOr<RunResult> ReadResult(const WorldMemory& world, const WorldSpec& spec, i
   run.in_exit = shared.phase == ProgramPhase::kExits;
   if (run.ending.kind == EndingKind::kExit) run.connections_left = shared.connections_left;
   run.frames = FramesIn(shared);
-  TakeNotes(world, run);
+  ParseProgramNotes(world, run);
   run.trace = TraceOf(world);
   if (spec.recording.traces) run.trace += SummaryOf(world, run);
   run.trace += EndingLine(run.end_ns, run.ending.text);

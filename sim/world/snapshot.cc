@@ -98,7 +98,7 @@ WorldSnapshot::WorldSnapshot(WorldMemory& world, std::string directory,
     });
   }
   world.snapshot.used_before = world.snapshot.used_directories;
-  KeepSpareFiles();
+  HardLinkSpareFiles();
   std::error_code error;
   for (const auto& file : std::filesystem::recursive_directory_iterator(directory_, error)) {
     Entry& entry = entries_[file.path()];
@@ -119,7 +119,7 @@ WorldSnapshot::WorldSnapshot(WorldMemory& world, std::string directory,
 
 // They stay mapped, so they must be the same files in each run. But a client may remove them, and a
 // run may end while they are lent.
-void WorldSnapshot::KeepSpareFiles() {
+void WorldSnapshot::HardLinkSpareFiles() {
   std::error_code error;
   for (const auto& file : std::filesystem::recursive_directory_iterator(SpareDirectory(), error)) {
     const std::string kept = directory_ + "/spare-" + std::to_string(spare_files_.size());

@@ -42,7 +42,7 @@ class WorldSnapshot {
   };
 
   [[nodiscard]] std::string SpareDirectory() const;
-  void KeepSpareFiles();
+  void HardLinkSpareFiles();
   [[nodiscard]] bool PutSpareFileBack(const std::string& path) const;
   [[nodiscard]] bool PutFilesBack(bool all) const;
   void RemoveNew(const std::string& directory) const;

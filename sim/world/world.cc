@@ -47,14 +47,14 @@ ErrorOr<void> CheckLimitsForWorld() {
   return {};
 }
 
-SnapshotStage AwaitNews(SnapshotState& snapshot, int most_ms) {
+SnapshotStage AwaitSnapshotStage(SnapshotState& snapshot, int most_ms) {
   const timespec patience = {.tv_sec = 0, .tv_nsec = most_ms * kMillisecond};
   syscall(SYS_futex, &snapshot.news, FUTEX_WAIT, SnapshotStage::kNone, &patience);
   return snapshot.news.exchange(SnapshotStage::kNone);
 }
 
 // Until a step or a delay of the plan is over, something is still to come.
-Nanos LastPlanned(const Plan& plan) {
+Nanos LastPlannedTime(const Plan& plan) {
   Nanos planned_ns = 0;
   for (const Step& step : plan.steps) planned_ns = std::max(planned_ns, step.after_ns.value_or(0));
   for (const Fault& fault : plan.faults) {
@@ -96,11 +96,11 @@ ErrorOr<std::unique_ptr<World>> World::Start(std::shared_ptr<WorldHost> host, co
 
 ErrorOr<void> World::MakeMemory() {
   const std::string& preload = host_->facts().files.preload;
-  preload_fd_ = AboveWorld(open(preload.c_str(), O_RDONLY | O_CLOEXEC));
+  preload_fd_ = MoveAboveWorldDescriptors(open(preload.c_str(), O_RDONLY | O_CLOEXEC));
   if (preload_fd_ < 0) return SystemError("opening " + preload);
   const int into = spec_.checkpoint.into;
-  memory_fd_ = AboveWorld(into >= 0 ? fcntl(into, F_DUPFD_CLOEXEC, 0)
-                                    : memfd_create("cmapsim-world", MFD_CLOEXEC));
+  memory_fd_ = MoveAboveWorldDescriptors(into >= 0 ? fcntl(into, F_DUPFD_CLOEXEC, 0)
+                                                   : memfd_create("cmapsim-world", MFD_CLOEXEC));
   void* const memory =
       memory_fd_ < 0 || ftruncate(memory_fd_, 0) != 0 || ftruncate(memory_fd_, kWorldSize) != 0
           ? MAP_FAILED
@@ -135,7 +135,7 @@ ErrorOr<void> World::Load(const Plan& plan) {
   memory.scheduler.until = spec_.bounds.until_ns;
   memory.program.call_cost = plan.clock_reading_ns.value_or(kMicrosecond);
   if (const auto* const adopt = std::get_if<AdoptEntry>(&spec_.entry)) {
-    const Nanos planned_ns = LastPlanned(plan);
+    const Nanos planned_ns = LastPlannedTime(plan);
     memory.scheduler.until = std::min(spec_.bounds.until_ns, kNever - planned_ns) + planned_ns;
     memory.scheduler.random = plan.seed;
     memory.program.call_cost = adopt->call_ns;
@@ -215,7 +215,7 @@ ErrorOr<RunResult> World::Run(const Follower& follows) {
   bool late = false;
   for (auto news = SnapshotStage::kNone; lives_;) {
     const bool tells = spec_.snapshot.place != SnapshotPoint::kNone && news == SnapshotStage::kNone;
-    if (tells) news = AwaitNews(memory.snapshot, spec_.watcher == nullptr ? kLookMs : 0);
+    if (tells) news = AwaitSnapshotStage(memory.snapshot, spec_.watcher == nullptr ? kLookMs : 0);
     if (news == SnapshotStage::kBack) break;
     if (news == SnapshotStage::kTaken) {
       snapshot_ = std::make_unique<WorldSnapshot>(memory, host_->facts().directory,
@@ -224,7 +224,7 @@ ErrorOr<RunResult> World::Run(const Follower& follows) {
       result.paused = true;
       return result;
     }
-    const bool has_waited = spec_.watcher != nullptr && AttendToStop();
+    const bool has_waited = spec_.watcher != nullptr && HandleWorldStop();
     lives_ = !host_->Ended(end, tells || has_waited ? 0 : kLookMs);
     late = late || (lives_ && spec_.watcher != nullptr && !spec_.watcher->GoesOn(MomentOf(memory)));
     late = late || (limit_ns != 0 && RealNow() - begin_ns > limit_ns) ||
@@ -237,7 +237,7 @@ ErrorOr<RunResult> World::Run(const Follower& follows) {
 }
 
 // Passes a stop of the world to the watcher. Returns whether it has handled or awaited a stop.
-bool World::AttendToStop() {
+bool World::HandleWorldStop() {
   StopState& stops = memory_->stops;
   // Stops are frequent with kExit or in runs from a snapshot, so wait for them here. Other stops
   // can wait for the next poll, but more often follow, so then wait for `quick_looks_` polls.

@@ -106,7 +106,7 @@ void EmptyDirectory(const std::string& path) {
     RemoveTree(at->path());
 }
 
-int AboveWorld(int fd) {
+int MoveAboveWorldDescriptors(int fd) {
   const int above = fd < 0 ? -1 : fcntl(fd, F_DUPFD_CLOEXEC, kMemoryFd + 1);
   if (above < 0) return fd;
   close(fd);

@@ -86,7 +86,7 @@ bool RemoveTree(const std::string& path);
 // Removes all that a directory contains, in the same way.
 void EmptyDirectory(const std::string& path);
 // Moves a descriptor above those of a world, so that no dup2 overwrites it.
-[[nodiscard]] int AboveWorld(int fd);
+[[nodiscard]] int MoveAboveWorldDescriptors(int fd);
 
 }  // namespace world
 }  // namespace cmapsim

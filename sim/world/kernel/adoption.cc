@@ -116,7 +116,7 @@ void Renumber(int from, int to) {
 }
 
 // Routes the signal handlers that the process already has through the kernel.
-void TakeHandlers() {
+void InterposeExistingSignalHandlers() {
   for (int signal = 1; signal <= kMostSignals; ++signal) {
     LinuxAction action = {};
     Syscall(SYS_rt_sigaction, signal, nullptr, &action, kMaskSize);
@@ -139,7 +139,7 @@ void EndOtherThreads() {
 
 }  // namespace
 
-void KeepWorld() {
+void ForkWorldAndBecomeKeeper() {
   Syscall(SYS_setsid);
   Syscall(SYS_close_range, STDERR_FILENO + 1, kFirstOwnFd - 1, 0);
   Syscall(SYS_close_range, kMemoryFd + 1, ~0U, 0);
@@ -185,13 +185,13 @@ long EnterAsAdopted(const char* vdso) {
   Renumber(pid, me.number);
   me.clear_tid = reinterpret_cast<uint64_t>(NumberInLibrary());
   Syscall(SYS_prctl, PR_GET_NAME, me.program.data());
-  RememberOutside();
+  RecordOutsideDescriptors();
   LeaveHeapToLinux();
-  TakeHandlers();
+  InterposeExistingSignalHandlers();
   TheProcesses().filtered = false;  // an adopted process has not inherited the seccomp filter
   if (vdso == nullptr) return 0;
   std::memcpy(own_vdso.data(), vdso, CodeSizeOf(vdso));
-  const uint64_t copy = CopyVdso(vdso, TakeAddresses(2 * own_vdso.size()));
+  const uint64_t copy = CopyVdso(vdso, ReserveAddresses(2 * own_vdso.size()));
   return WriteVdso(vdso, reinterpret_cast<const char*>(copy));
 }
 

@@ -10,7 +10,7 @@ inline namespace kernel {
 // the socket on standard input is closed.
 // An adopted process is there before its world, and is a child of the world's owner. So it can have
 // no sandbox, and needs this keeper.
-void KeepWorld();
+void ForkWorldAndBecomeKeeper();
 
 // Makes this thread the program of the world, and returns when it has the turn: 0 or -errno. Its
 // calls are not caught yet.

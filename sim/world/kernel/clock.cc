@@ -29,7 +29,7 @@ void (*call_kernel)(uint64_t argument, int number) = nullptr;
 
 // What a clock shows at the instant 0.
 Nanos StartOf(int clock) {
-  if (IsCpuTimeClock(clock)) return TheProgram().worked - WorkedBefore() - TheClock().now;
+  if (IsCpuTimeClock(clock)) return TheProgram().worked - CpuTimeBeforeFork() - TheClock().now;
   if (IsRealtime(clock)) return kEpoch + TheClock().jumped + MachineAt(Me().node).clock_ahead;
   // A world's `init` and its forks rely on this clock being equal to TheClock().now.
   if (IsOwn(Me()) && !TheConfig().init.empty()) return 0;
@@ -119,7 +119,7 @@ Nanos UptimeOf(int node) {
   return TheClock().now - boot.at + (boot.restarts == 0 ? kFirstUptime : kUptimeAfterBoot);
 }
 
-Nanos& WorkedBefore() {
+Nanos& CpuTimeBeforeFork() {
   static Nanos worked = 0;
   return worked;
 }

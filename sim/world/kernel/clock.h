@@ -26,7 +26,7 @@ inline constexpr Nanos kClockTick = 10 * kMillisecond;
 // What CLOCK_BOOTTIME shows to the programs of a node, at no cost.
 [[nodiscard]] Nanos UptimeOf(int node);
 // The virtual CPU time used before this process was forked, which its CPU clocks leave out.
-[[nodiscard]] Nanos& WorkedBefore();
+[[nodiscard]] Nanos& CpuTimeBeforeFork();
 // Whether Linux would accept this clock id or time value.
 [[nodiscard]] bool IsClock(int clock);
 [[nodiscard]] bool IsTime(const timespec& time);

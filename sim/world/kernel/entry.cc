@@ -206,8 +206,8 @@ void OnCall(int signal, siginfo_t* information, void* given) {
   call.context = &context;
   std::memcpy(&call.blocked, &context.uc_sigmask, sizeof call.blocked);
   long result = 0;
-  if (!TakeUnfinished(call, result)) {
-    CountPlace(call);
+  if (!ResumeUnfinishedCall(call, result)) {
+    CountAndPatchCallSite(call);
     result = Execute(call);
   }
   Finish(call, result);
@@ -236,7 +236,7 @@ void EnterMachine() {
     Syscall(SYS_sched_setscheduler, 0, SCHED_BATCH, &none);
   }
   Syscall(SYS_setsid);
-  RememberOutside();
+  RecordOutsideDescriptors();
   OpenWakeups();
 }
 
@@ -277,7 +277,7 @@ int IndexOfRunning(int pid) {
   return static_cast<int>(std::find_if(threads.begin(), threads.end(), is_it) - threads.begin());
 }
 
-void CatchAll() {
+void InterceptCallsAndFaults() {
   Own().shortcut_stack = reinterpret_cast<uint64_t>(UseHandlerStack().ss_sp);
   const LinuxAction on_call = {reinterpret_cast<void*>(&OnCall),
                                SA_SIGINFO | SA_ONSTACK | 0x04000000,
@@ -298,7 +298,7 @@ extern "C" [[gnu::used]] long CmapsimVisit(Visit visit, const char* vdso) {
   MapWorld();
   if (const long error = EnterAsAdopted(vdso); error != 0) return error;
   RememberProgram("/proc/self/exe");
-  CatchAll();
+  InterceptCallsAndFaults();
   return 0;
 }
 
@@ -309,7 +309,7 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
     ConfineChanges();
     RestoreCheckpoint();
   }
-  if (TheScheduler().top == 0 && TheConfig().needs_keeper) KeepWorld();
+  if (TheScheduler().top == 0 && TheConfig().needs_keeper) ForkWorldAndBecomeKeeper();
   const auto pid = static_cast<int>(Syscall(SYS_getpid));
   if (TheScheduler().top == 0) BeginWorld(pid);
   BecomeThread(IndexOfRunning(pid));
@@ -359,7 +359,7 @@ extern "C" [[noreturn, gnu::used]] void CmapsimStart(uint64_t* stack) {
   } else {
     MapShortcuts();  // not under a debugger: shortcuts patch code, and would overwrite breakpoints
   }
-  CatchAll();
+  InterceptCallsAndFaults();
   CmapsimEnter(program.entry, program.stack);
 }
 

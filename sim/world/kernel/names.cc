@@ -95,7 +95,7 @@ long OpenHosts() {
 
 }  // namespace
 
-long OpenMadeUp(std::string_view name) {
+long OpenGeneratedFile(std::string_view name) {
   if (name == kPreloadList) return FileOf(Preloaded().view());
   if (name == "/etc/hosts") return OpenHosts();
   if (name == "/proc/sys/kernel/sysrq" && TheConfig().can_halt) return FileOf("1\n");

@@ -14,11 +14,11 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Stands for /etc/ld.so.preload: a file that exists, spelled as no program would. See OpenMadeUp.
+// Stands for /etc/ld.so.preload in OpenGeneratedFile: a real file, spelled as no program would.
 inline constexpr std::string_view kPreloadList = "/proc/self/./comm";
 
 // Opens a file whose text the world generates, such as /etc/hosts. Returns 0 for any other name.
-[[nodiscard]] long OpenMadeUp(std::string_view name);
+[[nodiscard]] long OpenGeneratedFile(std::string_view name);
 
 // A program's socket address, translated for Linux.
 struct SocketName {

@@ -210,7 +210,7 @@ struct {
   uint32_t auxiliary_size = 0;
 } shown;
 
-bool IsSameForAll(uint64_t type) {
+bool IsInheritedAuxvType(uint64_t type) {
   constexpr uint64_t kMinimalSignalStack = 51;
   return type == AT_HWCAP || type == AT_HWCAP2 || type == AT_PAGESZ || type == AT_CLKTCK ||
          type == AT_UID || type == AT_EUID || type == AT_GID || type == AT_EGID ||
@@ -256,7 +256,7 @@ LoadedProgram LoadProgram(const ProgramStart& start) {
   const uint64_t program_entry = entry;
   if (program.loader.size() > 0) {
     if (program.base != 0) NoteLoadedObject(program.base, program.end - program.base);
-    MapFile(program.loader.c_str(), TakeAddresses(SizeOf(program.loader.c_str())), loader);
+    MapFile(program.loader.c_str(), ReserveAddresses(SizeOf(program.loader.c_str())), loader);
     entry = loader.base + loader.header.e_entry;
   }
 
@@ -288,7 +288,7 @@ LoadedProgram LoadProgram(const ProgramStart& start) {
     *word++ = value;
   };
   for (const uint64_t* given = start.auxiliary; given[0] != AT_NULL; given += 2) {
-    if (IsSameForAll(given[0])) put(given[0], given[1]);
+    if (IsInheritedAuxvType(given[0])) put(given[0], given[1]);
     if (given[0] == AT_SYSINFO_EHDR) {
       put(AT_SYSINFO_EHDR, CopyVdso(reinterpret_cast<const char*>(given[1]), kVdso));
     }

@@ -106,7 +106,7 @@ void PretendTurn(Thread& thread) {
 
 // The next thread after `from` that can run and may find something, or -1. `from` becomes the last
 // one whose turn was pretended.
-int NextThatMayFind(int& from) {
+int NextThreadWorthSwitchingTo(int& from) {
   for (;;) {
     const int next = Queue().NextAfter(from);
     if (next < 0) return -1;
@@ -224,7 +224,7 @@ int Next(int from) {
     if (CanRun(ThreadAt(ran_last))) return ran_last;
   }
   for (;;) {
-    if (const int next = NextThatMayFind(from); next >= 0) return next;
+    if (const int next = NextThreadWorthSwitchingTo(from); next >= 0) return next;
     if (TheInit().program != 0 && UnlockGate()) continue;
     const auto [first, due] = Queue().FirstDue();
     const Nanos timer = std::min(NextTimerWithEffect(), NextNetworkEventTime());
@@ -256,7 +256,8 @@ void GiveTurn(int to) {
   BlockSignalsNow();
   ShowRegisters();  // the next thread may stop the world before this one sleeps
   const Nanos last_switch = std::exchange(TheScheduler().switched_at, TheClock().now);
-  if (const std::string_view broken = Queue().BrokenBySwitch(to, last_switch); !broken.empty())
+  if (const std::string_view broken = Queue().InvariantBrokenBySwitch(to, last_switch);
+      !broken.empty())
     GiveUpOnDefect(broken);
   TheScheduler().running = to;
   SendGo(ThreadAt(to), kHasTurn);
@@ -291,7 +292,7 @@ bool TakeTurnFromKilled() {
 }
 
 // Ends the world if the process that has the turn computes for too long without a call.
-void WatchProcessor(uint64_t& calls, Nanos& since) {
+void EnforceCpuTimeLimit(uint64_t& calls, Nanos& since) {
   const int turn = TheScheduler().running;
   const int pid = ThreadAt(turn).pid;
   constexpr int kOfProcess = 2;  // selects a process's CPU clock, as in clock_getcpuclockid(3)
@@ -327,7 +328,7 @@ void Sleep(void (*before)()) {
       HandleRequest(go);
     } else if (SleepOnGo(timeout) == -ETIMEDOUT && me.go == 0) {
       if (TakeTurnFromKilled()) break;
-      if (watches) WatchProcessor(calls, since);
+      if (watches) EnforceCpuTimeLimit(calls, since);
     }
   }
   me.sleeps = false;
@@ -402,7 +403,7 @@ void SendGo(Thread& thread, uint32_t go) {
   Syscall(SYS_futex, &thread.go, FUTEX_WAKE, 1);
 }
 
-bool AskAndAwait(Thread& thread, uint32_t request) {
+bool SendRequestAndWait(Thread& thread, uint32_t request) {
   SendGo(thread, request);
   const timespec patience = ToTimespec(100 * kMillisecond);
   while (thread.go != 0) {

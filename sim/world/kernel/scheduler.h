@@ -130,7 +130,7 @@ void AwaitTurn(void (*before)() = nullptr);
 // Sets `go` of a thread that sleeps in AwaitTurn, and wakes it.
 void SendGo(Thread& thread, uint32_t go);
 // Sends a request, and waits until the thread has carried it out. False: the thread has ended.
-[[nodiscard]] bool AskAndAwait(Thread& thread, uint32_t request);
+[[nodiscard]] bool SendRequestAndWait(Thread& thread, uint32_t request);
 // Makes a waiting thread runnable, so that it tries its call again.
 void MarkForPoll(Thread& thread);
 // All threads that wait for one of these poll again. Data and space concern only the own node.

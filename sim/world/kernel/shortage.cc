@@ -74,7 +74,7 @@ void RememberMachineLimits() {
   for (size_t i = 0; i < limits.size(); ++i) limits[i] = SoftLimit(static_cast<int>(i));
 }
 
-void GiveUpIfShort(const Call& call, long error) {
+void GiveUpIfShortOfResources(const Call& call, long error) {
   // Do not blame the machine for ENFILE from these calls: the world has its own limit on sockets.
   const bool makes_socket =
       call.number == SYS_socket || call.number == SYS_accept || call.number == SYS_accept4;

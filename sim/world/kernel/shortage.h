@@ -17,7 +17,7 @@ void RememberMachineLimits();
 
 // Ends the world if the call has failed with the errno `error` because the machine lacks a
 // resource. Like the functions below, it returns if the machine is not the cause.
-void GiveUpIfShort(const Call& call, long error);
+void GiveUpIfShortOfResources(const Call& call, long error);
 void GiveUpIfShortOfMemory(uint64_t bytes);
 void GiveUpIfShortOfDescriptors();
 void GiveUpIfShortOfProcesses();

@@ -43,7 +43,7 @@ void SpendTime(Nanos duration) {
   TheProgram().worked += std::min(duration, TheClock().now - before);
 }
 
-void CountInSlice(long result) {
+void CountCallInTimeSlice(long result) {
   if (TheConfig().call_limit != 0 && ++TheScheduler().no_wait > TheConfig().call_limit) {
     StopFor(StopReason::kEnd, Own().index);
     EndWorld(WorldEnd::kCalls, Own().index);
@@ -84,7 +84,7 @@ void CountSystemCall(long result) {
   const bool has_data = result > 0 && CarriesBytes(me.call);
   if (!me.of_program) {
     me.work.idle = has_data ? 0 : me.work.idle + 1;
-    return CountInSlice(result);
+    return CountCallInTimeSlice(result);
   }
   if (has_data) NoteWork();
   // After EINTR keep the turn, or another thread would take the signal that has ended the call.

@@ -38,7 +38,7 @@ std::string ReceiveText(int link) {
 }
 
 // Reaps orphans until `child` or the caller has ended. SIGCHLD tells of both.
-void KeepUntilEnd(pid_t child, pid_t caller, int link) {
+void ReapOrphansUntilEnd(pid_t child, pid_t caller, int link) {
   sigset_t ends;
   sigemptyset(&ends);
   sigaddset(&ends, SIGCHLD);
@@ -87,7 +87,7 @@ void BecomeKeeper(SandboxPurpose purpose, NamespaceKind kind, int link) {
   setsid();
   link = KeepOnly(link);
   SendText(link, ready ? kDone : ready.error());
-  if (ready) KeepUntilEnd(inside, caller, link);
+  if (ready) ReapOrphansUntilEnd(inside, caller, link);
   if (!HasOwnProcesses(kind)) EndOwnChildren();
   _exit(0);
 }

@@ -100,7 +100,7 @@ void BindKeptEntry(int shm, const Kept& kept) {
   kept.directory ? rmdir(to.c_str()) : unlink(to.c_str());
 }
 
-ErrorOr<void> OwnSharedMemory() {
+ErrorOr<void> MountPrivateShm() {
   const int shm = open(kShm, O_PATH | O_DIRECTORY | O_CLOEXEC);
   if (shm < 0) return {};  // then there is nothing to hide
   const std::vector<Kept> kept = EntriesToKeepIn(shm);
@@ -133,7 +133,7 @@ ErrorOr<void> MountFor(SandboxPurpose purpose) {
     return SystemError("making the mounts private");
   }
   if (purpose == SandboxPurpose::kProgram) {
-    if (auto done = OwnSharedMemory(); !done) return done;
+    if (auto done = MountPrivateShm(); !done) return done;
     return HideSockets();
   }
   // Use a private /run for corosync's lock file, and a private /dev/shm for libqb's rings.

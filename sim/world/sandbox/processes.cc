@@ -32,7 +32,7 @@ std::vector<pid_t> StatusNumbers(const std::string& directory, const std::string
 
 // /proc may belong to an outer namespace, in containers that have no /proc of their own. Returns
 // how many levels this process's namespace is below that of /proc.
-size_t NamespacesFurtherIn() {
+size_t PidNamespaceDepthBelowProc() {
   static pid_t asked = 0;
   static size_t further_in = 0;
   if (asked == getpid()) return further_in;  // cached per pid: a fork may be in a new namespace
@@ -44,7 +44,7 @@ size_t NamespacesFurtherIn() {
 
 // Picks, from all numbers of a process, the one in this process's namespace; 0 if there is none.
 pid_t OwnNumber(const std::vector<pid_t>& numbers) {
-  const size_t further_in = NamespacesFurtherIn();
+  const size_t further_in = PidNamespaceDepthBelowProc();
   return further_in < numbers.size() ? numbers[further_in] : 0;
 }
 
@@ -61,7 +61,7 @@ std::string ReadLink(const std::string& path) {
 }
 
 // Where containers refuse process_vm_readv, /proc may still allow it.
-MemoryRead ReadByProc(pid_t process, uint64_t address, void* to, size_t size) {
+MemoryRead ReadMemoryThroughProc(pid_t process, uint64_t address, void* to, size_t size) {
   const int fd = open(ProcPath(process, "mem").c_str(), O_RDONLY | O_CLOEXEC);
   if (fd < 0) return MemoryRead::kNotAllowed;
   const ssize_t read = pread(fd, to, size, static_cast<off_t>(address));
@@ -95,7 +95,7 @@ pid_t OwnProcId() {
 }
 
 pid_t ProcIdOf(pid_t process) {
-  if (NamespacesFurtherIn() == 0) return process;
+  if (PidNamespaceDepthBelowProc() == 0) return process;
   const auto pidfd = static_cast<int>(syscall(SYS_pidfd_open, process, 0));
   if (pidfd < 0) return 0;
   const auto number = NumbersIn(FieldOf("/proc/self/fdinfo/" + std::to_string(pidfd), "Pid:"));
@@ -109,7 +109,7 @@ MemoryRead ReadMemory(pid_t process, uint64_t address, void* to, size_t size) {
   const ssize_t read = process_vm_readv(process, &local, 1, &remote, 1, 0);
   if (read == static_cast<ssize_t>(size)) return MemoryRead::kOk;
   if (read >= 0 || errno == EFAULT) return MemoryRead::kNotMapped;
-  return ReadByProc(process, address, to, size);
+  return ReadMemoryThroughProc(process, address, to, size);
 }
 
 MemoryRead ReadString(pid_t process, uint64_t address, std::string& to) {

@@ -56,7 +56,7 @@ tl::unexpected<std::string> Refused(const std::string& refusal) {
 }
 
 // Returns only in the process inside.
-void GoOnInside(Sandbox sandbox, bool awaits_children) {
+void ContinueInsideSandbox(Sandbox sandbox, bool awaits_children) {
   if (sandbox.inside()) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     return;
@@ -82,14 +82,14 @@ void GoOnInside(Sandbox sandbox, bool awaits_children) {
 ErrorOr<void> EnterSandbox(SandboxPurpose purpose) {
   const auto sandbox = ForkIntoSandbox(purpose);
   if (!sandbox) return Refused(sandbox.error());
-  GoOnInside(*sandbox, /*awaits_children=*/false);
+  ContinueInsideSandbox(*sandbox, /*awaits_children=*/false);
   return {};
 }
 
-ErrorOr<void> GoOnUnderKeeper() {
+ErrorOr<void> ContinueUnderKeeper() {
   const auto sandbox = ForkUnderKeeper();
   if (!sandbox) return Error(sandbox.error());
-  GoOnInside(*sandbox, /*awaits_children=*/true);
+  ContinueInsideSandbox(*sandbox, /*awaits_children=*/true);
   return {};
 }
 

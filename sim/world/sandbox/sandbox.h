@@ -28,7 +28,7 @@ inline namespace sandbox {
 // Like EnterSandbox, but without namespaces: only the keeper ends the processes that are left.
 // Nothing hides the machine's corosync there, so only a world may run a daemon. The calling
 // process also waits for its earlier children, which clean up after the sandbox.
-[[nodiscard]] ErrorOr<void> GoOnUnderKeeper();
+[[nodiscard]] ErrorOr<void> ContinueUnderKeeper();
 
 // Tries a sandbox in a separate process. Returns why it cannot be entered and what to do about it.
 // Nothing: it can.

@@ -86,14 +86,14 @@ ErrorOr<void> MakeShadow(const fs::path& original, const fs::path& shadow) {
 }
 
 // Returns the nearest existing directory above `path`, as a canonical path.
-fs::path ExistingAbove(fs::path path) {
+fs::path NearestExistingAncestor(fs::path path) {
   std::error_code error;
   while (path.has_relative_path() && !fs::is_directory(path, error)) path = path.parent_path();
   return path;
 }
 
-ErrorOr<void> AddMissing(const fs::path& directory, const fs::path& above,
-                         const std::string& scratch) {
+ErrorOr<void> CreateInShadowDirectory(const fs::path& directory, const fs::path& above,
+                                      const std::string& scratch) {
   std::error_code error;
   const fs::path real = fs::canonical(above, error);
   const fs::path rest = directory.lexically_relative(above);
@@ -119,7 +119,7 @@ std::string LockDirectory(const std::string& program) {
 ErrorOr<void> MakeOwnDirectory(const std::string& directory, const std::string& scratch) {
   std::error_code error;
   const fs::path wanted = fs::path(directory).lexically_normal();
-  const fs::path above = ExistingAbove(wanted);
+  const fs::path above = NearestExistingAncestor(wanted);
   const fs::path real = fs::canonical(above, error);
   if (error) return Error("looking for " + above.string() + ": " + error.message());
   if (IsIn(real, "/run")) {
@@ -130,7 +130,7 @@ ErrorOr<void> MakeOwnDirectory(const std::string& directory, const std::string& 
   if (mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) {
     return SystemError("making the mounts private");
   }
-  if (above != wanted) return AddMissing(wanted, above, scratch);
+  if (above != wanted) return CreateInShadowDirectory(wanted, above, scratch);
   return MountTmpfs(real.c_str(), "mode=755");
 }
 

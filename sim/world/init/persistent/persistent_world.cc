@@ -15,7 +15,7 @@ inline namespace init {
 namespace {
 
 // Returns whether work was free before.
-bool SetFreeWork(bool free) {
+bool SetWorkCostsNoTime(bool free) {
   const auto before = std::exchange(TheScheduler().policy, free ? kFreeWorkPolicy : kDaemonPolicy);
   return before.free_clock_reads != 0;
 }
@@ -26,7 +26,7 @@ bool CanRun(const Thread& thread) {
          (thread.state == State::kReady || (thread.state == State::kWaits && woken));
 }
 
-void HoldSiblings(bool hold) {
+void SetSiblingThreadsStopped(bool hold) {
   const Thread& me = RunningThread();
   for (Thread& thread : UsedThreads()) {
     if (&thread != &me && thread.pid == me.pid) thread.stopped = hold;
@@ -41,11 +41,11 @@ bool IsInWorld() {
 }
 
 ZeroCostCalls::ZeroCostCalls(bool free) {
-  if (IsInWorld()) before_ = SetFreeWork(free);
+  if (IsInWorld()) before_ = SetWorkCostsNoTime(free);
 }
 
 ZeroCostCalls::~ZeroCostCalls() {
-  if (IsInWorld()) SetFreeWork(before_);
+  if (IsInWorld()) SetWorkCostsNoTime(before_);
 }
 
 SeparateWakeups::SeparateWakeups(bool aside) {
@@ -57,11 +57,11 @@ SeparateWakeups::~SeparateWakeups() {
 }
 
 OtherThreadsPaused::OtherThreadsPaused() {
-  if (IsInWorld()) HoldSiblings(true);
+  if (IsInWorld()) SetSiblingThreadsStopped(true);
 }
 
 OtherThreadsPaused::~OtherThreadsPaused() {
-  if (IsInWorld()) HoldSiblings(false);
+  if (IsInWorld()) SetSiblingThreadsStopped(false);
 }
 
 void LetOthersFinish() {

@@ -48,7 +48,7 @@ void ShowLog(int node) {
 }
 
 // Reaps children, and reports the first daemon that has ended.
-bool OneHasEnded(std::deque<Node>& nodes) {
+bool ReportIfDaemonEnded(std::deque<Node>& nodes) {
   int status = 0;
   for (;;) {
     const pid_t pid = waitpid(-1, &status, WNOHANG);
@@ -89,7 +89,7 @@ bool AwaitReady(std::deque<Node>& nodes, int started, CorosyncClient& client) {
     return node.index() >= started || HasFormed(node, started, client);
   };
   for (; !std::ranges::all_of(nodes, is_ready); Sleep(kPause)) {
-    if (OneHasEnded(nodes)) return false;
+    if (ReportIfDaemonEnded(nodes)) return false;
   }
   alarm(0);
   signal(SIGALRM, SIG_DFL);

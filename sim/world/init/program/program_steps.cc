@@ -72,7 +72,7 @@ void ProgramSteps::Begin() {
   sigprocmask(SIG_BLOCK, &set, nullptr);
   signals_ = signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
   if (TheAdopted().expected) ListenForRequests();
-  TakeAsPeer(kFirstKeys);
+  RunStepAsPeer(kFirstKeys);
   // Finish the steps without a delay before the program starts, except signals to the program.
   std::vector<size_t> later;
   for (size_t i = 0; i < plan_.steps.size(); ++i) {
@@ -112,7 +112,7 @@ void ProgramSteps::Run() {
     for (signalfd_siginfo signal = {}; read(signals_, &signal, sizeof signal) == sizeof signal;) {
       ends = ends || signal.ssi_signo == SIGTERM;
     }
-    LookAtDaemons();
+    ReapDaemons();
     if (ends) return StoreKeysOfDaemon();
     if (polled[2].revents != 0) ReadRequest();
   }
@@ -182,7 +182,7 @@ void ProgramSteps::TraceDaemonChange(std::string_view word) {
   if (TraceWriter* const line = trace_.OfCorosync(word)) line->End();
 }
 
-void ProgramSteps::LookAtDaemons() {
+void ProgramSteps::ReapDaemons() {
   int status = 0;
   for (;;) {
     const pid_t pid = waitpid(-1, &status, WNOHANG | WUNTRACED);
@@ -245,12 +245,12 @@ void ProgramSteps::AwaitPeers(int timeout_ms) {
 
 void ProgramSteps::ServePeers() {
   for (int64_t step = 0; read(link_[1], &step, sizeof step) == sizeof step;) {
-    TakeAsPeer(step);
+    RunStepAsPeer(step);
     if (write(link_[1], "!", 1) != 1) return;
   }
 }
 
-void ProgramSteps::TakeAsPeer(int64_t index) {
+void ProgramSteps::RunStepAsPeer(int64_t index) {
   if (index != kFirstKeys) {
     const Step& step = plan_.steps[static_cast<size_t>(index)];
     if (step.op == Op::kReload) return trace_.OnStep(step, CsErrorName(ReloadAll(nodes_, step)));

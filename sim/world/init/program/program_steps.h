@@ -40,7 +40,7 @@ class ProgramSteps {
   void AwaitEffect(const Step& step);
   void ApplyToDaemon(ServiceAction action, Node& node);
   void TraceDaemonChange(std::string_view word);
-  void LookAtDaemons();
+  void ReapDaemons();
   static void NoteEnd(const Node& node);
   void StoreKeysOfDaemon();
 
@@ -53,7 +53,7 @@ class ProgramSteps {
   void AskPeers(int64_t step);
   void AwaitPeers(int timeout_ms);
   void ServePeers();
-  void TakeAsPeer(int64_t step);
+  void RunStepAsPeer(int64_t step);
 
   CorosyncState& state_;
   const Plan& plan_;

@@ -290,7 +290,7 @@ long Execute(Call& call) {
     result = socket == nullptr ? row.function(call) : CallOnNetwork(call, *socket, row.function);
     if (socket == nullptr) result = GoBeyondRealBuffer(call, row.function, result);
     if (socket == nullptr && result >= 0) NoteForCheckpoint(call);
-    if (result < 0) GiveUpIfShort(call, -result);
+    if (result < 0) GiveUpIfShortOfResources(call, -result);
     result = AnswerForSystemLog(call, result);
     if (makes_events) NoteEvent();
     Own().makes_events = false;

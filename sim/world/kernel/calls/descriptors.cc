@@ -98,7 +98,7 @@ long AwaitReady(const Call& call, int fd, short events) {
 
 // Waits until a read or write can be passed on. Returns its result instead if the wait fails, or if
 // Linux does not wait though poll(2) finds nothing: for no bytes, or at the wrong end of a pipe.
-std::optional<long> AwaitOrFinish(const Call& call, short events) {
+std::optional<long> AwaitReadyOrResult(const Call& call, short events) {
   const int fd = call.Int(0);
   if (IsReady(fd, events)) return std::nullopt;
   const long flags = Syscall(SYS_fcntl, fd, F_GETFL);
@@ -179,7 +179,7 @@ uint64_t ClonedBytes(const Call& call) {
   return static_cast<uint64_t>(StatusOfDescriptor(range.src_fd).st_size) - range.src_offset;
 }
 
-void DateCopy(int from, int to) {
+void UpdateTimesAfterCopy(int from, int to) {
   NoteFileEvent(StatusOfDescriptor(from), FileEvent::kRead);
   NoteFileEvent(StatusOfDescriptor(to), FileEvent::kWritten);
 }
@@ -286,7 +286,7 @@ bool IsOutside(int fd) {
          outside.end();
 }
 
-void RememberOutside() {
+void RecordOutsideDescriptors() {
   for (int fd = 0; fd < 3; ++fd) {
     TheFiles().outside[static_cast<size_t>(fd)] = IdentityOf(StatusOfDescriptor(fd));
   }
@@ -297,7 +297,7 @@ bool IsOwnDescriptor(int fd) { return fd >= FirstOwnDescriptor() && fd <= kMemor
 long Read(Call& call) {
   std::optional<long> finished = AwaitDisk(call);
   if (!finished) finished = PassToCopy(call);
-  if (!finished) finished = AwaitOrFinish(call, POLLIN);
+  if (!finished) finished = AwaitReadyOrResult(call, POLLIN);
   if (finished && *finished < 0) return *finished;
   const long result = finished ? *finished : call.Pass();
   struct stat status = {};
@@ -336,7 +336,7 @@ long Write(Call& call) {
       !IsOutside(fd)) {
     result = WriteInParts(call, parts, size);
   } else {
-    const std::optional<long> finished = AwaitOrFinish(call, POLLOUT);
+    const std::optional<long> finished = AwaitReadyOrResult(call, POLLOUT);
     result = finished ? *finished : call.Pass();
   }
   if (result == -EPIPE) ++TheScheduler().signals;
@@ -379,7 +379,7 @@ long CopyRange(Call& call) {
   LimitCopy(call.arguments[4]);
   const long result = PassAtFileOffset(call);
   if (result <= 0) return result;
-  DateCopy(call.Int(0), call.Int(2));
+  UpdateTimesAfterCopy(call.Int(0), call.Int(2));
   CountOutput(static_cast<uint64_t>(result));
   return result;
 }
@@ -419,7 +419,7 @@ long Transfer(Call& call) {
     result = attempt();
   }
   if (result == -EPIPE) ++TheScheduler().signals;
-  if (result > 0) DateCopy(from, to);
+  if (result > 0) UpdateTimesAfterCopy(from, to);
   if (result > 0 && is_output) CountOutput(static_cast<uint64_t>(result));
   Wake(kData | kSpace);
   return result;
@@ -441,7 +441,7 @@ long GetRandom(Call& call) {
 long Close(Call& call) {
   if (IsOwnDescriptor(call.Int(0))) return -EBADF;
   const auto fd = static_cast<uint32_t>(call.Int(0));
-  if (call.number == SYS_close) ForgetDescriptors(fd, fd);
+  if (call.number == SYS_close) InvalidateDescriptors(fd, fd);
   const long result = call.Pass();
   Wake(kData | kSpace);
   return result;
@@ -451,8 +451,8 @@ long CloseRange(Call& call) {
   const uint64_t last = std::min<uint64_t>(call.arguments[1] & 0xffffffff, INT32_MAX);
   uint64_t first = call.arguments[0] & 0xffffffff;
   if (first > last) return -EINVAL;
-  ForgetDescriptors(static_cast<uint32_t>(first), static_cast<uint32_t>(last));
-  if ((call.arguments[2] & CLOSE_RANGE_UNSHARE) != 0) StopKnowingDescriptors();
+  InvalidateDescriptors(static_cast<uint32_t>(first), static_cast<uint32_t>(last));
+  if ((call.arguments[2] & CLOSE_RANGE_UNSHARE) != 0) DisableDescriptorCache();
   const auto own = static_cast<uint64_t>(FirstOwnDescriptor());
   if (first < own && last >= own) {
     const long result = Syscall(call.number, first, own - 1, call.arguments[2]);
@@ -467,7 +467,7 @@ long CloseRange(Call& call) {
 long Duplicate(Call& call) {
   if (IsOwnDescriptor(call.Int(1))) return -EBADF;
   const auto fd = static_cast<uint32_t>(call.Int(1));
-  ForgetDescriptors(fd, fd);
+  InvalidateDescriptors(fd, fd);
   const long result = call.Pass();
   Wake(kData | kSpace);
   return result;

@@ -18,7 +18,7 @@ inline namespace kernel {
 // Whether the descriptor refers to a standard stream that the world inherited when it began.
 [[nodiscard]] bool IsOutside(int fd);
 // Records the files behind descriptors 0 to 2 for IsOutside.
-void RememberOutside();
+void RecordOutsideDescriptors();
 // Whether the descriptor is the kernel's (shared/capacity.h), which programs must not close.
 [[nodiscard]] bool IsOwnDescriptor(int fd);
 

@@ -42,8 +42,8 @@ long (*send_and_receive)(void* connection, const iovec* request, uint32_t parts,
 
 // libcpg repeats a join or a leave at once while the last one is under way. It and the daemon would
 // only answer each other, so time would never move, and the token never come.
-long PausingRequest(void* connection, const iovec* request, uint32_t parts, void* response,
-                    size_t size, int32_t timeout) {
+long SendRequestAndPauseIfBusy(void* connection, const iovec* request, uint32_t parts,
+                               void* response, size_t size, int32_t timeout) {
   constexpr int32_t kLeave = 1;  // the id of a leave request; that of a join is 0
   constexpr size_t kPlaceOfError = 4;
   constexpr int32_t kErrBusy = 10;
@@ -97,7 +97,7 @@ void BindObject(const LoadedObject& object) {
     if (*name == 'q' && library.starts_with("libcpg.so") &&
         name == std::string_view("qb_ipcc_sendv_recv")) {
       send_and_receive = reinterpret_cast<decltype(send_and_receive)>(slot);
-      slot = reinterpret_cast<uint64_t>(&PausingRequest);
+      slot = reinterpret_cast<uint64_t>(&SendRequestAndPauseIfBusy);
     }
     if (*name != 'p' || !is_libqb) continue;
     // libqb also imports pthread_spin_trylock, which YieldingSpinLock needs.

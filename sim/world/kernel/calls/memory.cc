@@ -39,7 +39,7 @@ uint64_t MappedEnd(uint64_t end) {
 
 }  // namespace
 
-uint64_t TakeAddresses(uint64_t size) {
+uint64_t ReserveAddresses(uint64_t size) {
   const uint64_t address = next_mapping;
   next_mapping += RoundUpToPage(size) + kPage;
   return address;
@@ -58,7 +58,7 @@ long Map(Call& call) {
   // Leaves a gap below a stack, so that a frame that overflows it crashes, as it mostly does on
   // Linux. The frame of cmap_dispatch has 1 MiB.
   constexpr uint64_t kBelowStack = uint64_t{4} << 20;
-  if ((flags & MAP_STACK) != 0) static_cast<void>(TakeAddresses(kBelowStack));
+  if ((flags & MAP_STACK) != 0) static_cast<void>(ReserveAddresses(kBelowStack));
   const bool has_large_pages = flags == kOwn && size >= kLeastInLargePages && WantsLargePages();
   // Align the mapping, because each small page before the first large page costs a page fault. That
   // pays only with `lazy_zeros`, which keeps the first large page whole.
@@ -68,7 +68,7 @@ long Map(Call& call) {
   address = next_mapping;
   flags = (flags & ~uint64_t{MAP_32BIT}) | MAP_FIXED;
   const long result = call.Pass();
-  if (result > 0) static_cast<void>(TakeAddresses(size));
+  if (result > 0) static_cast<void>(ReserveAddresses(size));
   if (result > 0 && (flags & MAP_ANONYMOUS) == 0)
     NoteFileEvent(StatusOfDescriptor(call.Int(4)), FileEvent::kRead);
   // Only the dynamic linker passes MAP_DENYWRITE, and it does so for the first mapping of a
@@ -97,7 +97,7 @@ long Remap(Call& call) {
   if (size <= old_size || flags != MREMAP_MAYMOVE) return call.Pass();
   const long result =
       Syscall(call.number, address, old_size, size, MREMAP_MAYMOVE | MREMAP_FIXED, next_mapping);
-  if (result > 0) static_cast<void>(TakeAddresses(size));
+  if (result > 0) static_cast<void>(ReserveAddresses(size));
   return result;
 }
 

@@ -15,10 +15,10 @@ inline constexpr uint64_t kLargePage = uint64_t{2} << 20;
 inline constexpr uint64_t kLeastInLargePages = 8 * kLargePage;
 
 // Reserves `size` bytes of address space and a gap of one page. Returns their start.
-[[nodiscard]] uint64_t TakeAddresses(uint64_t size);
+[[nodiscard]] uint64_t ReserveAddresses(uint64_t size);
 // Passes brk(2) to Linux from now on: an adopted process has a heap already.
 void LeaveHeapToLinux();
-// What TakeAddresses returns next, and the end of the heap's last page. A snapshot saves both.
+// What ReserveAddresses returns next, and the end of the heap's last page. A snapshot saves both.
 [[nodiscard]] uint64_t NextAddress();
 [[nodiscard]] uint64_t HeapEnd();
 [[nodiscard]] bool IsInHeap(uint64_t address);

@@ -128,7 +128,7 @@ void PutAddresses(Reply& reply, int node, int family) {
 }
 
 // The interface that a request names: by its index, or by an attribute.
-int WantedLink(const nlmsghdr& request) {
+int RequestedInterface(const nlmsghdr& request) {
   const auto* const body = reinterpret_cast<const ifinfomsg*>(&request + 1);
   if (request.nlmsg_len < sizeof request + sizeof *body) return 0;
   if (body->ifi_index != 0) return body->ifi_index;
@@ -147,7 +147,7 @@ int WantedLink(const nlmsghdr& request) {
 void AnswerOne(NetworkSocket& socket, const nlmsghdr& request) {
   Reply reply(socket, request);
   const bool all = (request.nlmsg_flags & NLM_F_DUMP) == NLM_F_DUMP;
-  const int wanted = request.nlmsg_type == RTM_GETLINK && !all ? WantedLink(request) : 0;
+  const int wanted = request.nlmsg_type == RTM_GETLINK && !all ? RequestedInterface(request) : 0;
   const bool is_question = request.nlmsg_type >= RTM_BASE && (request.nlmsg_type & 3) == 2;
   if (wanted != 0 && !NameOfInterface(wanted).empty()) {
     PutLinks(reply, socket.node, wanted, 0);

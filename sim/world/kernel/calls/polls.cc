@@ -33,7 +33,7 @@ bool epoll_has_led_outside = false;
 
 // Charges time for repeated polls with timeout 0 that find nothing. libqb polls like that through
 // the last millisecond of a timer, which would otherwise hardly pass.
-void CountEmptyLook() {
+void ChargeEmptyPoll() {
   constexpr int kFree = 2;
   constexpr int kMostDoublings = 9;
   if (Me().of_init) return;
@@ -55,8 +55,8 @@ using IdleDescriptors = std::optional<std::span<const pollfd>>;
 // It may set `idle` to descriptors that Linux found not ready, if only they can end the wait.
 // `leads_outside` is asked before each wait, since another thread may change an epoll instance.
 template <typename Look, typename LeadsOut>
-long LookUntil(const Call& call, uint32_t awaits, Nanos deadline, Look look,
-               LeadsOut leads_outside) {
+long RepeatPollingUntil(const Call& call, uint32_t awaits, Nanos deadline, Look look,
+                        LeadsOut leads_outside) {
   const bool waits = deadline > TheClock().now;
   for (;;) {
     IdleDescriptors idle;
@@ -70,7 +70,7 @@ long LookUntil(const Call& call, uint32_t awaits, Nanos deadline, Look look,
     if (idle && !outside) ExpectWakeup(*idle);
     if (WaitInterrupted(call, outside ? awaits | kOutside : awaits, deadline, false)) return -EINTR;
   }
-  if (!waits) CountEmptyLook();
+  if (!waits) ChargeEmptyPoll();
   return 0;
 }
 
@@ -101,7 +101,7 @@ long PollUntil(const Call& call, Nanos deadline) {
     if (ready == 0 && all_read) idle = {polled, count};
     return CorrectPoll({polled, count}, ready);
   };
-  return LookUntil(call, awaits, deadline, look, [&] {
+  return RepeatPollingUntil(call, awaits, deadline, look, [&] {
     return std::ranges::any_of(std::span(polled, count), &LeadsOutside, &pollfd::fd);
   });
 }
@@ -132,8 +132,9 @@ long SelectUntil(const Call& call, Nanos deadline) {
         count, wanted, found,
         Syscall(SYS_select, count, set(0), set(1), set(2), really_ms < 0 ? nullptr : &timeout));
   };
-  const long result = LookUntil(call, sets[1] != nullptr ? kData | kSpace : kData, deadline, look,
-                                [&] { return AnyLeadsOutside(count, wanted); });
+  const long result =
+      RepeatPollingUntil(call, sets[1] != nullptr ? kData | kSpace : kData, deadline, look,
+                         [&] { return AnyLeadsOutside(count, wanted); });
   // After an error the sets are as before: Python uses them again after EINTR.
   for (size_t i = 0; i < sets.size() && result >= 0; ++i) {
     if (sets[i] != nullptr) std::memcpy(sets[i], &found[i], size);
@@ -143,7 +144,7 @@ long SelectUntil(const Call& call, Nanos deadline) {
 
 // Repeats the last answer without asking Linux if no event has happened since. libqb polls all
 // through the last millisecond of a timer, and before each priority of its jobs.
-TakenEvents TakeEventsIfAny(const Call& call, int really_ms) {
+TakenEvents TakeEventsOrRepeatAnswer(const Call& call, int really_ms) {
   OwnThread& own = Own();
   const int epoll = call.Int(0);
   const uint64_t stamp = epoll_has_led_outside || call.Int(2) <= 0 ? 0 : StampOfEvents();
@@ -233,11 +234,11 @@ long EpollWait(Call& call) {
   const auto look = [&](int really_ms, IdleDescriptors& idle) {
     Me().epoll = call.Int(0) + 1;
     Me().signals = TheScheduler().signals;
-    const TakenEvents taken = TakeEventsIfAny(call, really_ms);
+    const TakenEvents taken = TakeEventsOrRepeatAnswer(call, really_ms);
     if (taken.is_idle) idle = {&instance, 1};
     return taken.count;
   };
-  const long result = LookUntil(WithMask(call, mask), epoll_awaits, deadline, look, [&] {
+  const long result = RepeatPollingUntil(WithMask(call, mask), epoll_awaits, deadline, look, [&] {
     return epoll_has_led_outside && (!TheConfig().shares_pipes || LeadsOutside(call.Int(0)));
   });
   Me().epoll = 0;

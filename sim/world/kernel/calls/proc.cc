@@ -32,7 +32,7 @@ bool IsDirectoryOfDescriptors(int fd) {
          std::string_view(name.data(), static_cast<size_t>(size)).starts_with("/memfd:cmapsim");
 }
 
-// As NextListed, for the threads of a process.
+// As NextListedProcess, for the threads of a process.
 int NextThread(int pid, int number) {
   if (IsProcessOne(pid)) return number < 1 ? 1 : 0;
   int next = 0;
@@ -59,7 +59,7 @@ long ListNumbers(const Call& call, int pid) {
   }
   const auto next = [&] {
     const auto last = static_cast<int>(position - kNumbersAt);
-    return pid == 0 ? NextListed(last) : NextThread(pid, last);
+    return pid == 0 ? NextListedProcess(last) : NextThread(pid, last);
   };
   constexpr size_t kLength = 32;
   int number = next();

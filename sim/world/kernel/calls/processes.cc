@@ -70,7 +70,7 @@ uint64_t HandlerStackOf(int index) {
   uint64_t& stack = handler_stacks[static_cast<size_t>(index)];
   if (stack != 0) return stack;
   constexpr uint64_t kBoth = kShortcutStack + kHandlerStack;
-  const long mapped = Syscall(SYS_mmap, TakeAddresses(kBoth), kBoth, PROT_READ | PROT_WRITE,
+  const long mapped = Syscall(SYS_mmap, ReserveAddresses(kBoth), kBoth, PROT_READ | PROT_WRITE,
                               MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_FIXED, -1, 0);
   if (mapped == -ENOMEM) GiveUpIfShortOfMemory(kBoth);
   NoteGrowth(kBoth);
@@ -121,7 +121,7 @@ long Fork(const CloneArguments& arguments, int index) {
   static_cast<void>(CatchCalls());
   AdmitDebugger();
   AwaitTurn();
-  WorkedBefore() = TheProgram().worked;
+  CpuTimeBeforeFork() = TheProgram().worked;
   return 0;
 }
 
@@ -259,7 +259,7 @@ long FindInterpreter(const char* name, Interpreter& found) {
 }
 
 // A parent may hear of a process that was killed from outside before the scheduler does.
-void NoteIfLost(int pid) {
+void FlagIfKilledFromOutside(int pid) {
   if (pid > 0 && LivingThread(pid) != nullptr && HasThreadEnded(pid, pid))
     TheScheduler().lost_process = true;
 }
@@ -313,7 +313,7 @@ long CatchCalls() {
 }
 
 long Clone(Call& call) {
-  NoteSharing(call.arguments[0]);
+  DisableCacheIfCloneSharesPartly(call.arguments[0]);
   return CreateChild(call, {call.arguments[0], call.arguments[1], call.arguments[2],
                             call.arguments[3], call.arguments[4]});
 }
@@ -413,7 +413,7 @@ long WaitForChild(Call& call) {
         Syscall(call.number, pid, call.arguments[1], options | WNOHANG, call.arguments[3]);
     if (result != 0 || (options & WNOHANG) != 0) {
       CopyUsageOfChild(static_cast<int>(result), /*reaps=*/true, call.Pointer<rusage>(3));
-      NoteIfLost(static_cast<int>(result));
+      FlagIfKilledFromOutside(static_cast<int>(result));
       return NumberOrError(result);
     }
     if (WaitInterrupted(call, kChild, kNever, true)) return -EINTR;
@@ -434,7 +434,7 @@ long WaitForId(Call& call) {
     const long result =
         Syscall(call.number, call.Int(0), pid, &information, options | WNOHANG, call.arguments[4]);
     if (result != 0 || information.si_pid != 0 || (options & WNOHANG) != 0) {
-      NoteIfLost(information.si_pid);
+      FlagIfKilledFromOutside(information.si_pid);
       CopyUsageOfChild(information.si_pid, (options & WNOWAIT) == 0, call.Pointer<rusage>(4));
       if (information.si_pid != 0) information.si_pid = NumberOf(information.si_pid);
       return result;

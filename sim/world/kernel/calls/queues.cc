@@ -22,7 +22,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-void NeedNamespace() {
+void RequireIpcNamespace() {
   if (TheConfig().has_namespaces) return;
   Text<256> message(Me().program.data());
   message << " uses System V IPC or a message queue, and this world has no Linux namespaces for "
@@ -31,7 +31,7 @@ void NeedNamespace() {
 }
 
 // Translates the pids of an object's creator and last users into the world's numbers.
-long WithWorldsNumbers(const Call& call, long result) {
+long TranslateIpcPids(const Call& call, long result) {
   if (result < 0) return result;
   if (call.number == SYS_semctl && call.Int(2) == GETPID) return NumberOf(static_cast<int>(result));
   const int command = call.Int(1);
@@ -49,10 +49,10 @@ long WithWorldsNumbers(const Call& call, long result) {
 }  // namespace
 
 long OnSharedObject(Call& call) {
-  NeedNamespace();
+  RequireIpcNamespace();
   NoteLastingObstacle("a program has used objects of System V, or queues");
   if (call.number == SYS_shmdt) MeasurePeaksIfGrown();
-  const long result = WithWorldsNumbers(call, call.Pass());
+  const long result = TranslateIpcPids(call, call.Pass());
   Wake(kData | kSpace);
   return result;
 }
@@ -60,7 +60,7 @@ long OnSharedObject(Call& call) {
 long AttachMemory(Call& call) {
   shmid_ds status = {};
   if (call.arguments[1] == 0 && Syscall(SYS_shmctl, call.Int(0), IPC_STAT, &status) == 0) {
-    call.arguments[1] = TakeAddresses(status.shm_segsz);
+    call.arguments[1] = ReserveAddresses(status.shm_segsz);
     NoteGrowth(status.shm_segsz);
   }
   return OnSharedObject(call);
@@ -86,7 +86,7 @@ long UseQueue(Call& call) {
 
 // msgsnd and msgrcv
 long UseMessages(Call& call) {
-  NeedNamespace();
+  RequireIpcNamespace();
   const int flags_at = call.number == SYS_msgsnd ? 3 : 4;
   const bool waits = (call.Int(flags_at) & IPC_NOWAIT) == 0;
   call.arguments[flags_at] |= IPC_NOWAIT;
@@ -100,7 +100,7 @@ long UseMessages(Call& call) {
 
 // semop and semtimedop
 long UseSemaphores(Call& call) {
-  NeedNamespace();
+  RequireIpcNamespace();
   const auto* const timeout = call.number == SYS_semop ? nullptr : call.Pointer<timespec>(3);
   if (timeout != nullptr && !IsTime(*timeout)) return -EINVAL;
   const Nanos deadline = After(timeout);

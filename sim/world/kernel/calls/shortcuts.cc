@@ -120,7 +120,7 @@ class Assembler {
 };
 
 // The tail of `code` that begins with `mov $NUMBER, %eax`. Empty if that instruction is not there.
-std::string_view FromNumberOn(std::string_view code, const Call& call) {
+std::string_view CodeFromCallNumberLoad(std::string_view code, const Call& call) {
   std::array<char, 5> scratch;
   const std::string_view mov =
       (Assembler(scratch.data(), 0) << "\xb8").Add(static_cast<uint32_t>(call.number)).bytes();
@@ -141,7 +141,7 @@ void MakeShortcut(const Call& call, uint64_t place) {
   const long memory = Syscall(SYS_open, "/proc/self/mem", O_RDWR | O_CLOEXEC);
   std::array<char, 11> before = {};
   Syscall(SYS_pread64, memory, before.data(), before.size(), place - before.size());
-  const std::string_view moved = FromNumberOn({before.data(), before.size()}, call);
+  const std::string_view moved = CodeFromCallNumberLoad({before.data(), before.size()}, call);
   if (!moved.empty()) {
     char* const code = shortcuts->code[shortcuts->made++].data();
     Assembler shortcut(code, reinterpret_cast<uint64_t>(code));
@@ -195,7 +195,7 @@ void MapShortcuts() {
   }
 }
 
-void CountPlace(const Call& call) {
+void CountAndPatchCallSite(const Call& call) {
   const auto place = static_cast<uint64_t>(call.context->uc_mcontext.gregs[REG_RIP] - kCallSize);
   if (shortcuts == nullptr || place - kShortcutsAddress > INT32_MAX || NeedsFrame(call.number)) {
     return;
@@ -207,7 +207,7 @@ void CountPlace(const Call& call) {
   if (is_due && shortcuts->made < shortcuts->code.size()) MakeShortcut(call, place);
 }
 
-bool TakeUnfinished(Call& call, long& result) {
+bool ResumeUnfinishedCall(Call& call, long& result) {
   if (call.number != kFinishCall || !unfinished) return false;
   unfinished->call.context = call.context;
   call = unfinished->call;

@@ -26,11 +26,11 @@ inline constexpr uint64_t kShortcutsAddress = kFirstMapping - kShortcutsSize;
 // Maps the memory for the shortcuts' code, after each exec. Without it no call site is patched.
 void MapShortcuts();
 // Counts a call that came by a signal, and patches its call site if that is used often.
-void CountPlace(const Call& call);
+void CountAndPatchCallSite(const Call& call);
 // A shortcut that has carried out a call, but needs a signal frame to return from it, makes a
 // second call to get one. If `call` is that one, this function replaces it with the first call,
 // sets `result`, and returns true.
-[[nodiscard]] bool TakeUnfinished(Call& call, long& result);
+[[nodiscard]] bool ResumeUnfinishedCall(Call& call, long& result);
 
 }  // namespace kernel
 }  // namespace cmapsim

@@ -39,7 +39,7 @@ void MakeVirtual(const struct stat& status, FileTimes::Kind kind, statx_timestam
 }
 
 // A file of a layer keeps its identity, or tools such as rm would think that it was moved.
-void MergeWithMachines(const Call& call, struct stat& status) {
+void MergeWithMachineFileStatus(const Call& call, struct stat& status) {
   if (!S_ISDIR(status.st_mode) && status.st_dev != TheFiles().device) return;
   FileEntry& entry = call.files[0];
   if (entry.name == nullptr || entry.name[0] == '\0') ResolveOpened(call.Int(0), entry);
@@ -48,11 +48,11 @@ void MergeWithMachines(const Call& call, struct stat& status) {
     MergeStatus(entry, status);
 }
 
-// As MergeWithMachines, and a file that a checkpoint has restored keeps its inode.
-void KeepIdentity(const Call& call, struct stat& status) {
+// As MergeWithMachineFileStatus, and a file that a checkpoint has restored keeps its inode.
+void RestoreOriginalInode(const Call& call, struct stat& status) {
   const uint64_t inode = status.st_ino;
   const uint64_t first = TheCheckpoint().FirstInodeOf(IdentityOf(status), inode);
-  MergeWithMachines(call, status);
+  MergeWithMachineFileStatus(call, status);
   if ((status.st_ino & ~kInodeOfLayer) == inode) status.st_ino ^= inode ^ first;
 }
 
@@ -80,7 +80,7 @@ long Open(Call& call) {
   const bool may_wait = (flags & (O_NONBLOCK | O_PATH)) == 0 && (flags & O_ACCMODE) != O_RDWR;
   if (may_wait && S_ISFIFO(status.st_mode)) return OpenPipe(call, flags_at, status);
   const std::string_view text = entry.name == nullptr ? "" : entry.name;
-  if (const long made_up = OpenMadeUp(text); made_up != 0) return made_up;
+  if (const long made_up = OpenGeneratedFile(text); made_up != 0) return made_up;
   if (const long translated = OpenProcFile(text); translated != 0) return translated;
   const long fd = call.Pass();
   FinishOpening(entry, flags, fd);
@@ -101,7 +101,7 @@ long Stat(Call& call) {
   auto& status = *call.Pointer<struct stat>(call.number == SYS_newfstatat ? 2 : 1);
   MakeTimesVirtual(status);
   ShowAsDevice(call, status);
-  KeepIdentity(call, status);
+  RestoreOriginalInode(call, status);
   SimulateOwner(status.st_uid, status.st_gid);
   return 0;
 }
@@ -128,7 +128,7 @@ long StatExtended(Call& call) {
   status.stx_rdev_major = major(merged.st_rdev);
   status.stx_rdev_minor = minor(merged.st_rdev);
   status.stx_size = static_cast<uint64_t>(merged.st_size);
-  KeepIdentity(call, merged);
+  RestoreOriginalInode(call, merged);
   status.stx_dev_major = major(merged.st_dev);
   status.stx_dev_minor = minor(merged.st_dev);
   status.stx_ino = merged.st_ino;

@@ -42,7 +42,7 @@ bool CanBorrowFrom(const SavedRegion& region) {
   return region.file == nullptr && region.rights == (PROT_READ | PROT_WRITE);
 }
 
-bool Borrow(const Extent& extent) {
+bool BorrowExtentFromCheckpoint(const Extent& extent) {
   if (extent.size != kLargestExtent || borrowed_count == borrowed.size()) return false;
   Must(Syscall(SYS_mmap, extent.place, extent.size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_FIXED,
                TheImage().fd, extent.at),

@@ -14,7 +14,7 @@ inline namespace kernel {
 // Whether the region may be mapped from the checkpoint: it is anonymous, readable and writable.
 [[nodiscard]] bool CanBorrowFrom(const SavedRegion& region);
 // Maps an extent of such a region from the checkpoint. False: the caller must read it instead.
-[[nodiscard]] bool Borrow(const Extent& extent);
+[[nodiscard]] bool BorrowExtentFromCheckpoint(const Extent& extent);
 // Call before each system call of a program: copies the borrowed memory that it would change.
 void CopyBorrowedFor(const Call& call);
 // Copies the borrowed memory in this range, before the kernel itself changes its mappings.

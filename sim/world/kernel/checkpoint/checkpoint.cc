@@ -45,7 +45,7 @@ void CarryOut(uint32_t request) {
     SaveProcessFacts(process);
     SaveDescriptors(process);
   }
-  if (request == kIntroduceSockets) IntroduceSockets(process);
+  if (request == kIntroduceSockets) SendIdentityToPeers(process);
   if (request == kPairSockets) PairSockets(process);
   if (request == kSaveMemory) SaveMemory(process);
 }
@@ -63,7 +63,7 @@ void CarryOut(uint32_t request) {
 // Returns when the thread has carried the request out.
 void RunRequestIn(Thread& thread, uint32_t request) {
   if (&thread == &Me()) return CarryOut(request);
-  if (!AskAndAwait(thread, request)) Refuse("a process has ended");
+  if (!SendRequestAndWait(thread, request)) Refuse("a process has ended");
 }
 
 // Only the listed calls can resume in a restored world: others keep Linux's old names or numbers.
@@ -115,7 +115,7 @@ void SaveOwnThread(void (*save)()) {
   me.pid = static_cast<int>(Syscall(SYS_getpid));
   me.tid = static_cast<int>(Syscall(SYS_gettid));
   if (me.tid != me.pid) return;
-  ForgetAllDescriptors();
+  InvalidateAllDescriptors();
   ListenAgain(*SavedProcessOf(TheImage().threads[index].pid));
 }
 
@@ -144,7 +144,7 @@ void TakeCheckpoint() {
   SaveOwnThread(&SaveWorld);
   AwaitRestoredThreads();
   RenumberProcesses();
-  ForgetWakeups();
+  ResetWakeups();
   IndexCopiesAgain();
   UnmapImage();
   TheCheckpoint().restores = false;

@@ -49,7 +49,7 @@ class DescriptorSaver {
   void Save() {
     Image& image = TheImage();
     image.first_spare = std::max(image.first_spare, fd_ + 1);
-    image.descriptors.Add() = {fd_, Syscall(SYS_fcntl, fd_, F_GETFD) != 0, &WhatItLeadsTo()};
+    image.descriptors.Add() = {fd_, Syscall(SYS_fcntl, fd_, F_GETFD) != 0, &FindOrSaveOpenFile()};
     for (std::string_view lines = facts_; !lines.empty();) {
       const std::string_view line = TakeTo(lines, "\n");
       if (line.starts_with("tfd:")) SaveWatch(line);
@@ -96,7 +96,7 @@ class DescriptorSaver {
     return open;
   }
 
-  OpenFile& OfCounter() const {
+  OpenFile& FindOrSaveEventfd() const {
     const uint64_t id = FieldOf(facts_, "eventfd-id:", 10);
     for (const OpenFile::Kind kind : {OpenFile::kCounter, OpenFile::kSemaphore}) {
       if (OpenFile* const known = Find(kind, id)) return *known;
@@ -110,12 +110,12 @@ class DescriptorSaver {
     return Add(taken == 1 ? OpenFile::kSemaphore : OpenFile::kCounter, id, count);
   }
 
-  OpenFile& WhatItLeadsTo() const {
+  OpenFile& FindOrSaveOpenFile() const {
     const std::string_view name = name_.view();
     const uint64_t identity = IdentityOf(status_);
     if (SavedFile* const given = FindGivenFile(identity)) return OfFile(*given);
     if (name.starts_with('/') && !S_ISFIFO(status_.st_mode)) return OfFile(SaveOpenFile(fd_, name));
-    if (name == "anon_inode:[eventfd]") return OfCounter();
+    if (name == "anon_inode:[eventfd]") return FindOrSaveEventfd();
     pollfd polled = {fd_, POLLIN, 0};
     Syscall(SYS_poll, &polled, 1, 0);
     if ((polled.revents & POLLIN) != 0) {
@@ -186,12 +186,12 @@ void MakePipe(const OpenFile& like) {
     if (open.kind != OpenFile::kPipe || open.identity != like.identity) continue;
     int& end = ends[(open.flags & O_ACCMODE) == O_RDONLY ? 0 : 1];
     if (end < 0 || (open.flags & O_ACCMODE) == O_RDWR) Refuse("a pipe has been opened again");
-    open.fd = MoveToSpare(std::exchange(end, -1));
+    open.fd = MoveToSpareDescriptor(std::exchange(end, -1));
   }
   for (const int end : ends) Syscall(SYS_close, end);
 }
 
-long MakeOther(const OpenFile& open) {
+long MakeAnonymousInodeFile(const OpenFile& open) {
   if (open.kind == OpenFile::kEpoll) return Syscall(SYS_epoll_create1, 0);
   if (open.kind == OpenFile::kSignals) return Syscall(SYS_signalfd4, -1, &open.value, kMaskSize, 0);
   if (open.kind == OpenFile::kCounter) return Syscall(SYS_eventfd2, open.value, 0);
@@ -232,12 +232,13 @@ void RestoreOpenFiles() {
   RestoreSockets();
   for (OpenFile& open : TheImage().opened.All()) {
     if (open.kind == OpenFile::kFile) {
-      open.fd = MoveToSpare(OpenSavedFile(*open.file, open.flags));
+      open.fd = MoveToSpareDescriptor(OpenSavedFile(*open.file, open.flags));
       if (open.value != 0) Must(Syscall(SYS_lseek, open.fd, open.value, SEEK_SET), "lseek");
       continue;
     }
     if (open.fd == 0 && open.kind == OpenFile::kPipe) MakePipe(open);
-    if (open.fd == 0) open.fd = MoveToSpare(Must(MakeOther(open), "making a descriptor"));
+    if (open.fd == 0)
+      open.fd = MoveToSpareDescriptor(Must(MakeAnonymousInodeFile(open), "making a descriptor"));
     Must(Syscall(SYS_fcntl, open.fd, F_SETFL, open.flags), "fcntl");
   }
 }

@@ -62,7 +62,7 @@ uint64_t MapWhole(int fd, int64_t size, int rights) {
 }
 
 void RestoreNamelessFile(SavedFile& file) {
-  file.fd = MoveToSpare(Must(Syscall(SYS_memfd_create, "cmapsim", 0), "memfd_create"));
+  file.fd = MoveToSpareDescriptor(Must(Syscall(SYS_memfd_create, "cmapsim", 0), "memfd_create"));
   Must(Syscall(SYS_ftruncate, file.fd, file.size), "ftruncate");
   const uint64_t address = MapWhole(file.fd, file.size, PROT_READ | PROT_WRITE);
   for (const Extent& extent : file.extents) ReadExtent(extent, address + extent.place);
@@ -154,7 +154,7 @@ int OpenSavedFile(const SavedFile& file, int flags) {
   return static_cast<int>(Must(fd, "open"));
 }
 
-int MoveToSpare(long fd) {
+int MoveToSpareDescriptor(long fd) {
   const long spare = Must(Syscall(SYS_fcntl, fd, F_DUPFD, TheImage().first_spare), "fcntl");
   Syscall(SYS_close, fd);
   return static_cast<int>(spare);

@@ -26,7 +26,7 @@ void RestoreFiles();
 // Opens a saved file in the restored world, and returns the new descriptor.
 [[nodiscard]] int OpenSavedFile(const SavedFile& file, int flags);
 // Moves `fd` to a number from Image::first_spare on, where it collides with no saved descriptor.
-[[nodiscard]] int MoveToSpare(long fd);
+[[nodiscard]] int MoveToSpareDescriptor(long fd);
 
 }  // namespace kernel
 }  // namespace cmapsim

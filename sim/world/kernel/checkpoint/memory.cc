@@ -119,7 +119,8 @@ void RestoreRegion(const SavedRegion& region, int fd) {
                     (region.file == nullptr ? MAP_ANONYMOUS | MAP_NORESERVE : 0) | MAP_FIXED;
   Must(Syscall(SYS_mmap, region.begin, size, rights, flags, fd, region.offset), "mmap");
   for (const Extent& extent : region.extents) {
-    if (!CanBorrowFrom(region) || !Borrow(extent)) ReadExtent(extent, extent.place);
+    if (!CanBorrowFrom(region) || !BorrowExtentFromCheckpoint(extent))
+      ReadExtent(extent, extent.place);
   }
   if (rights != region.rights) {
     Must(Syscall(SYS_mprotect, region.begin, size, region.rights), "mprotect");

@@ -42,14 +42,14 @@ void RestoreProcessFacts(const SavedProcess& process) {
 }
 
 // Returns the process that the caller is to become: `process`, or one that descends from it.
-const SavedProcess& BeginChildren(const SavedProcess& process) {
+const SavedProcess& ForkSavedDescendants(const SavedProcess& process) {
   if (process.session == process.pid) Syscall(SYS_setsid);
   if (process.group == process.pid) Syscall(SYS_setpgid, 0, 0);
   for (const SavedProcess& child : TheImage().processes.All().subspan(1)) {
     if (child.parent == process.pid && Must(Syscall(SYS_fork), "fork") == 0) {
       // Until RestoreThreadFacts restores its own death signal, a child dies with its parent.
       Syscall(SYS_prctl, PR_SET_PDEATHSIG, SIGKILL);
-      return BeginChildren(child);
+      return ForkSavedDescendants(child);
     }
   }
   return process;
@@ -88,7 +88,7 @@ void CheckProcessTree() {
 }
 
 void RestoreProcesses() {
-  const SavedProcess& process = BeginChildren(TheImage().processes.rows.front());
+  const SavedProcess& process = ForkSavedDescendants(TheImage().processes.rows.front());
   RestoreMemory(process);
   RestoreDescriptors(process);
   RestoreProcessFacts(process);

@@ -30,7 +30,7 @@ Value OptionOfSocket(int fd, int option) {
 }
 
 // `call` is getsockname or getpeername. Returns whether it succeeds.
-bool AskName(long call, int fd, SocketName& name) {
+bool ReadSocketName(long call, int fd, SocketName& name) {
   name.size = sizeof name.address;
   const bool has_one = Syscall(call, fd, &name.address, &name.size) == 0;
   if (!has_one || name.size <= kNoName) name.size = 0;
@@ -50,7 +50,7 @@ bool HoldsName(const SavedSocket& socket) {
 }
 
 int NewSocketLike(const SavedSocket& socket) {
-  return MoveToSpare(Must(Syscall(SYS_socket, AF_UNIX, socket.type, 0), "socket"));
+  return MoveToSpareDescriptor(Must(Syscall(SYS_socket, AF_UNIX, socket.type, 0), "socket"));
 }
 
 // An accepted socket gets its name only from a listener, so this connects through a temporary one.
@@ -65,7 +65,8 @@ void AcceptAgain(OpenFile& accepted, OpenFile& client) {
   Must(Syscall(SYS_bind, listener, &name.address, name.size), "bind");
   Syscall(SYS_listen, listener, 1);
   Must(Syscall(SYS_connect, client.fd, &name.address, name.size), "connect");
-  accepted.fd = MoveToSpare(Must(Syscall(SYS_accept, listener, nullptr, nullptr), "accept"));
+  accepted.fd =
+      MoveToSpareDescriptor(Must(Syscall(SYS_accept, listener, nullptr, nullptr), "accept"));
   Syscall(SYS_close, listener);
   if (*path != '\0')
     Syscall(has_file ? SYS_rename : SYS_unlink, has_file ? aside.c_str() : path, path);
@@ -85,8 +86,8 @@ void MakeSocket(OpenFile& open) {
   }
   std::array<int, 2> ends = {};
   Must(Syscall(SYS_socketpair, AF_UNIX, socket.type, 0, ends.data()), "socketpair");
-  open.fd = MoveToSpare(ends[0]);
-  other.fd = MoveToSpare(ends[1]);
+  open.fd = MoveToSpareDescriptor(ends[0]);
+  other.fd = MoveToSpareDescriptor(ends[1]);
 }
 
 void SetOptions(const OpenFile& open) {
@@ -157,8 +158,8 @@ void SaveSocket(int fd, OpenFile& open) {
     option.size = sizeof option.value;
     Syscall(SYS_getsockopt, fd, SOL_SOCKET, kOptions[i], &option.value, &option.size);
   }
-  AskName(SYS_getsockname, fd, socket.name);
-  socket.is_connected = AskName(SYS_getpeername, fd, socket.peer_name);
+  ReadSocketName(SYS_getsockname, fd, socket.name);
+  socket.is_connected = ReadSocketName(SYS_getpeername, fd, socket.peer_name);
   if (socket.type != SOCK_DGRAM) socket.peer_name.size = 0;
   // Linux generates five digits as the name of a client that sends credentials.
   constexpr socklen_t kRandomName = kNoName + 6;
@@ -175,7 +176,7 @@ void SaveSocket(int fd, OpenFile& open) {
   }
 }
 
-void IntroduceSockets(const SavedProcess& process) {
+void SendIdentityToPeers(const SavedProcess& process) {
   for (const SavedDescriptor& one : process.descriptors) {
     if (!IsPaired(one)) continue;
     Must(Syscall(SYS_sendto, one.number, &one.open, sizeof(void*), MSG_DONTWAIT | MSG_NOSIGNAL,

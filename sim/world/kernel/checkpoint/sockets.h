@@ -15,8 +15,8 @@ inline namespace kernel {
 void SaveSocket(int fd, OpenFile& open);
 // Sends the address of its OpenFile through each connected socket of the process, because Linux
 // does not report the other end of a connection. Call once all descriptors are saved.
-void IntroduceSockets(const SavedProcess& process);
-// Reads what IntroduceSockets has sent, and so sets SavedSocket::other_end for the process.
+void SendIdentityToPeers(const SavedProcess& process);
+// Reads what SendIdentityToPeers has sent, and so sets SavedSocket::other_end for the process.
 void PairSockets(const SavedProcess& process);
 
 // Recreates, binds and connects all saved sockets in the first process, before it forks the others.

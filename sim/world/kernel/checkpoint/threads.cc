@@ -73,7 +73,7 @@ Credentials OwnCredentials() {
   return own;
 }
 
-void TakeCredentials(const Credentials& wanted) {
+void ApplyCredentials(const Credentials& wanted) {
   const Credentials now = OwnCredentials();
   if (std::memcmp(&now, &wanted, sizeof now) == 0) return;
   if (now.more_count != wanted.more_count || now.more_groups != wanted.more_groups) {
@@ -120,7 +120,7 @@ void RestoreThreadFacts(const ThreadFacts& facts) {
   Syscall(SYS_set_robust_list, facts.robust_list, facts.robust_size);
   Syscall(SYS_set_tid_address, Me().clear_tid);
   Syscall(SYS_prctl, PR_SET_NAME, facts.name.data());
-  TakeCredentials(facts.credentials);
+  ApplyCredentials(facts.credentials);
   // These two come after the credentials, because a change of those resets them.
   Syscall(SYS_prctl, PR_SET_PDEATHSIG, facts.death_signal);
   Syscall(SYS_prctl, PR_SET_DUMPABLE, facts.is_dumpable);

@@ -20,7 +20,7 @@ struct {
   std::array<KnownDescriptor, 512> all;
 } known_descriptors;
 
-DescriptorFacts AskForFacts(int fd) {
+DescriptorFacts StatDescriptorFacts(int fd) {
   struct stat status = {};
   if (Syscall(SYS_fstat, fd, &status) != 0) return {};
   return {true, status.st_mode & S_IFMT, status.st_ino};
@@ -41,7 +41,7 @@ bool ClaimTable() {
 
 DescriptorFacts FactsOf(int fd) {
   const KnownDescriptor* const known = Known(fd);
-  return known != nullptr ? known->facts : AskForFacts(fd);
+  return known != nullptr ? known->facts : StatDescriptorFacts(fd);
 }
 
 KnownDescriptor* Known(int fd) {
@@ -49,7 +49,7 @@ KnownDescriptor* Known(int fd) {
   if (index >= known_descriptors.all.size() || !ClaimTable()) return nullptr;
   KnownDescriptor& known = known_descriptors.all[index];
   if (known.facts.is_open) return &known;
-  known.facts = AskForFacts(fd);
+  known.facts = StatDescriptorFacts(fd);
   known_descriptors.top = std::max(known_descriptors.top, index + 1);
   return known.facts.is_open ? &known : nullptr;
 }
@@ -58,7 +58,7 @@ void MakeWaiterPoll(const KnownDescriptor& known) {
   if (known.waiter != 0) ThreadAt(known.waiter - 1).wakeup = Wakeup::kNotAsked;
 }
 
-void ForgetDescriptors(uint32_t first, uint32_t last) {
+void InvalidateDescriptors(uint32_t first, uint32_t last) {
   if (!ClaimTable()) return;
   for (uint32_t fd = first; fd <= last && fd < known_descriptors.top; ++fd) {
     MakeWaiterPoll(known_descriptors.all[fd]);
@@ -66,15 +66,15 @@ void ForgetDescriptors(uint32_t first, uint32_t last) {
   }
 }
 
-void StopKnowingDescriptors() {
-  ForgetAllDescriptors();
+void DisableDescriptorCache() {
+  InvalidateAllDescriptors();
   known_descriptors.is_unsure = true;
 }
 
-void NoteSharing(uint64_t flags) {
+void DisableCacheIfCloneSharesPartly(uint64_t flags) {
   // A vfork child is harmless: it does not use the table, and closes only its own descriptors.
   const uint64_t memory = flags & (CLONE_VM | CLONE_SIGHAND);
-  if (memory != CLONE_VM && (memory != 0) != ((flags & CLONE_FILES) != 0)) StopKnowingDescriptors();
+  if (memory != CLONE_VM && (memory != 0) != ((flags & CLONE_FILES) != 0)) DisableDescriptorCache();
 }
 
 }  // namespace kernel

@@ -38,13 +38,13 @@ struct KnownDescriptor {
 // Makes the entry's waiting thread poll for itself, because kWakeupsFd will no longer wake it.
 void MakeWaiterPoll(const KnownDescriptor& known);
 // Drops the cache entries from `first` to `last`. Call it before those descriptors are closed.
-void ForgetDescriptors(uint32_t first, uint32_t last);
+void InvalidateDescriptors(uint32_t first, uint32_t last);
 // For a process that a checkpoint has restored: its descriptors lead to new files.
-inline void ForgetAllDescriptors() { ForgetDescriptors(0, UINT32_MAX); }
+inline void InvalidateAllDescriptors() { InvalidateDescriptors(0, UINT32_MAX); }
 // Turns the table off for good, because this process's descriptors may now change unnoticed.
-void StopKnowingDescriptors();
+void DisableDescriptorCache();
 // Before clone(2): turns the table off if only one of memory and descriptors will be shared.
-void NoteSharing(uint64_t flags);
+void DisableCacheIfCloneSharesPartly(uint64_t flags);
 
 }  // namespace kernel
 }  // namespace cmapsim

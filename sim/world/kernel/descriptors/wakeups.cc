@@ -52,7 +52,7 @@ bool MayBeOfNetwork(const pollfd& polled) {
   return polled.fd >= 0 && (FactsOf(polled.fd).type == 0 || FindSocket(polled.fd) != nullptr);
 }
 
-void TakeWakeups() {
+void CollectWakeups() {
   TheWakeups().asked_at = TheWakeups().events;
   std::array<epoll_event, 64> events;
   for (long count = std::ssize(events); count == std::ssize(events);) {
@@ -73,7 +73,7 @@ void OpenWakeups() {
   NoteEvent();
 }
 
-void ForgetWakeups() {
+void ResetWakeups() {
   for (Thread& thread : UsedThreads()) thread.wakeup = Wakeup::kNotAsked;
   NoteEvent();
 }
@@ -110,7 +110,7 @@ bool IsStillIdle(Thread& thread) {
   if (thread.wakeup != Wakeup::kNoneYet || !HasWakeups()) return false;
   // Ignore network events for a helper, because ExpectWakeup refuses a helper's network sockets.
   const uint64_t last = IsHelper(thread) ? TheWakeups().anywhere_at : LastEventOn(thread.node);
-  if (last > TheWakeups().asked_at) TakeWakeups();
+  if (last > TheWakeups().asked_at) CollectWakeups();
   return thread.wakeup == Wakeup::kNoneYet && HasWakeups();
 }
 

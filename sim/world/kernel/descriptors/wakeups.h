@@ -26,8 +26,8 @@ inline namespace kernel {
 // The first process makes kWakeupsFd and kSenderFd, and all others inherit them.
 void OpenWakeups();
 // Makes each waiting thread poll for itself once, because kWakeupsFd is a new, empty instance after
-// a checkpoint is restored. Each process must call ForgetAllDescriptors, too.
-void ForgetWakeups();
+// a checkpoint is restored. Each process must call InvalidateAllDescriptors, too.
+void ResetWakeups();
 
 // Registers the descriptors for which alone this thread waits next, so that IsStillIdle can answer.
 // Linux must just have said that none of them is ready.

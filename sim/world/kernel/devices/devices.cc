@@ -26,7 +26,7 @@ constexpr std::string_view kWatchdogFile = "/watchdog";
 constexpr std::string_view kSysrqFile = "/sysrq";
 constexpr std::string_view kDiskFile = "/disk";
 
-bool IsMarked(mode_t mode) { return S_ISREG(mode) && (mode & S_ISVTX) != 0; }
+bool HasDeviceMark(mode_t mode) { return S_ISREG(mode) && (mode & S_ISVTX) != 0; }
 
 Device DeviceNamed(std::string_view name) {
   const Text<64> directory = DirectoryOfWorld();
@@ -54,7 +54,7 @@ Text<64> FileOfDevice(const Mount& mount) {
 }
 
 Device DeviceOf(int fd, mode_t mode) {
-  if (!IsMarked(mode)) return {};
+  if (!HasDeviceMark(mode)) return {};
   Path name;
   NameOfDescriptor(fd, name);
   return DeviceNamed(name.view());
@@ -103,7 +103,7 @@ std::optional<long> ControlDevice(const Call& call) {
 }
 
 void ShowAsDevice(const Call& call, struct stat& status) {
-  if (!IsMarked(status.st_mode)) return;
+  if (!HasDeviceMark(status.st_mode)) return;
   const char* const name = call.number == SYS_fstat ? nullptr : call.files[0].name;
   const Device device = name != nullptr && name[0] != '\0' ? DeviceNamed(name)
                                                            : DeviceOf(call.Int(0), status.st_mode);

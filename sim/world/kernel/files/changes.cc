@@ -52,7 +52,7 @@ bool Owns(const struct stat& status) {
   return TheConfig().simulates_users || user == 0 || status.st_uid == user;
 }
 
-bool IsMachines(const FileEntry& entry) {
+bool IsMachineFile(const FileEntry& entry) {
   return entry.mount == nullptr || (!entry.is_layered() && !entry.mount->is_own());
 }
 
@@ -95,10 +95,10 @@ long RenameInLayer(Call& call, int flags) {
   result = PassWithNames(call, 2);
   if (target.is_layered()) {
     EndCreation(target, result);
-    HideMachinesBelow(target);
+    HideMachineFilesBelow(target);
   }
   if (result == 0 && source.is_layered())
-    exchanges ? HideMachinesBelow(source) : AddWhiteout(source);
+    exchanges ? HideMachineFilesBelow(source) : AddWhiteout(source);
   return result;
 }
 
@@ -108,7 +108,7 @@ bool SetsTimes(const Call& call) {
 }
 
 // Passes a call of ChangeFile to Linux, and dates the change. `name`: null for a descriptor.
-long PassAndDate(const Call& call, const char* name = nullptr) {
+long PassAndUpdateTimes(const Call& call, const char* name = nullptr) {
   const long result = call.Pass();
   if (result != 0 || call.files[0].is_ring) return result;
   const int first = FirstName(call.number);
@@ -129,7 +129,7 @@ long PassAndDate(const Call& call, const char* name = nullptr) {
 }
 
 // Whether write permission is enough for this change. Other changes are for the file's owner.
-bool IsForWriters(const Call& call) {
+bool IsWritePermissionEnough(const Call& call) {
   if (SetsTimes(call)) return call.arguments[FirstName(call.number) + 1] == 0;
   constexpr auto kOfData =
       std::to_array<long>({SYS_truncate, SYS_setxattr, SYS_lsetxattr, SYS_fsetxattr,
@@ -141,7 +141,7 @@ bool IsForWriters(const Call& call) {
 long BeginChangeOfFile(const Call& call, FileEntry& entry) {
   if (!entry.exists()) return -ENOENT;
   const struct stat status = StatusOf(entry);
-  const bool for_writers = IsForWriters(call);
+  const bool for_writers = IsWritePermissionEnough(call);
   if (const long refused = for_writers    ? CheckAccess(entry, W_OK)
                            : Owns(status) ? 0
                                           : -EPERM;
@@ -166,17 +166,17 @@ long ChangeOpened(Call& call) {
   FileEntry& entry = call.files[0];
   ResolveOpened(call.Int(0), entry);
   if (const long refused = RefuseIfReadOnly(entry); refused != 0) return refused;
-  if (!entry.is_layered()) return PassAndDate(call);
+  if (!entry.is_layered()) return PassAndUpdateTimes(call);
   const bool is_the_copy = entry.place == FileEntry::kWorld;
-  if (!is_the_copy && IsOutside(call.Int(0))) return PassAndDate(call);
+  if (!is_the_copy && IsOutside(call.Int(0))) return PassAndUpdateTimes(call);
   if (!is_the_copy && IsReplaced(call.Int(0), entry)) return 0;
   if (const long begun = BeginChangeOfFile(call, entry); begun != 0) return std::min(begun, 0L);
-  if (is_the_copy) return PassAndDate(call);
+  if (is_the_copy) return PassAndUpdateTimes(call);
   const long copy = Syscall(SYS_open, entry.name, O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC);
   if (copy < 0) return copy;
   Call on_copy = call;
   on_copy.arguments[0] = static_cast<uint64_t>(copy);
-  const long result = PassAndDate(on_copy);
+  const long result = PassAndUpdateTimes(on_copy);
   Syscall(SYS_close, copy);
   return result;
 }
@@ -202,7 +202,7 @@ long MakeInWorld(Call& call) {
   if (const long error = BeginCreation(entry); error != 0) return error;
   const long result = PassWithNames(call);
   EndCreation(entry, result);
-  if (result == 0 && entry.place == FileEntry::kRemoved) HideMachinesBelow(entry);
+  if (result == 0 && entry.place == FileEntry::kRemoved) HideMachineFilesBelow(entry);
   return result;
 }
 
@@ -230,7 +230,7 @@ long LinkInWorld(Call& call) {
   if (!source.is_layered() && !target.is_layered()) return call.Pass();
   // A source without a name is given as a path in /proc, or as a descriptor.
   const bool has_name = source.mount != nullptr && source.mount->kind != Mount::kProc;
-  if (IsMachines(target) || (has_name && IsMachines(source))) return -EXDEV;
+  if (IsMachineFile(target) || (has_name && IsMachineFile(source))) return -EXDEV;
   if (has_name && !source.exists()) return -ENOENT;
   long result = source.is_layered() ? CopyUp(source, Copy::kWithData) : 0;
   if (result == 0 && target.is_layered()) result = BeginCreation(target);
@@ -247,7 +247,7 @@ long RenameInWorld(Call& call) {
   NoteWriting(call.files[1], /*replaces=*/true);
   if (!call.files[0].is_layered() && !call.files[1].is_layered()) return call.Pass();
   if (call.files[0].mount == nullptr || call.files[1].mount == nullptr) return -ENOENT;
-  if (IsMachines(call.files[0]) || IsMachines(call.files[1])) return -EXDEV;
+  if (IsMachineFile(call.files[0]) || IsMachineFile(call.files[1])) return -EXDEV;
   return RenameInLayer(call, call.number == SYS_renameat2 ? call.Int(4) : 0);
 }
 
@@ -318,7 +318,7 @@ long ChangeFile(Call& call) {
   const long begun = entry.is_layered() ? BeginChangeOfFile(call, entry) : 0;
   if (begun != 0) return std::min(begun, 0L);
   call.arguments[FirstName(call.number)] = reinterpret_cast<uint64_t>(entry.name);
-  return PassAndDate(call, entry.name);
+  return PassAndUpdateTimes(call, entry.name);
 }
 
 long Access(Call& call) {

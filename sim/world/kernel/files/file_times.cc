@@ -12,7 +12,7 @@ namespace cmapsim {
 inline namespace kernel {
 namespace {
 
-bool IsDated(const struct stat& status) {
+bool HasVirtualTimes(const struct stat& status) {
   return S_ISREG(status.st_mode) || S_ISDIR(status.st_mode) || S_ISLNK(status.st_mode);
 }
 
@@ -66,7 +66,7 @@ void NoteRead(const struct stat& status) {
 }  // namespace
 
 void NoteFileEvent(const struct stat& status, FileEvent event) {
-  if (!IsDated(status)) return;
+  if (!HasVirtualTimes(status)) return;
   if (event == FileEvent::kRead) return NoteRead(status);
   FileTimes& times = FindOrAddTimes(TheProgram().changed, status);
   for (int kind = 0; kind < FileTimes::kKinds; ++kind) {
@@ -76,7 +76,7 @@ void NoteFileEvent(const struct stat& status, FileEvent event) {
 }
 
 void NoteSetTimes(const struct stat& status, const timespec* times) {
-  if (!IsDated(status)) return;
+  if (!HasVirtualTimes(status)) return;
   for (const int kind : {FileTimes::kAccess, FileTimes::kModification}) {
     const long way = times == nullptr ? UTIME_NOW : times[kind].tv_nsec;
     if (way == UTIME_OMIT) continue;
@@ -106,7 +106,7 @@ void NoteEntryChange(const FileEntry& entry, FileEvent event) {
 timespec VirtualTime(const struct stat& status, FileTimes::Kind kind, timespec real) {
   const bool is_untouched = IsBeforeWorld(status.st_ctim) && IsBeforeWorld(real);
   const FileTimes* const times =
-      IsDated(status) && !is_untouched ? TimesIn(RecentFilesFor(status), status) : nullptr;
+      HasVirtualTimes(status) && !is_untouched ? TimesIn(RecentFilesFor(status), status) : nullptr;
   if (times != nullptr && (times->known >> kind & 1) != 0) return times->at[kind];
   return IsBeforeWorld(real) ? real : ToTimespec(kEpoch);
 }

@@ -124,7 +124,7 @@ long MakeDirectory(Pair& pair, bool is_own = false) {
 
 long CopyRegular(Pair& pair, bool with_data) {
   // A file whose text the world generates, such as /etc/hosts, is copied with that text.
-  long from = with_data ? OpenMadeUp(pair.lower()) : 0;
+  long from = with_data ? OpenGeneratedFile(pair.lower()) : 0;
   if (with_data && from == 0) from = Syscall(SYS_open, pair.lower(), O_RDONLY | O_CLOEXEC);
   if (from < 0) return from;
   const long to = RetryWithParentWritable(pair, [&] {
@@ -163,7 +163,7 @@ long CopyOne(Pair& pair, const struct stat& status, Copy copy) {
 }
 
 // The parent directory must already be in the layer.
-long CopyWhatIsMissing(Pair& pair, Copy copy) {
+long CopyUpIfMissing(Pair& pair, Copy copy) {
   struct stat status = {};
   if (Syscall(SYS_lstat, pair.upper(), &status) != 0) {
     long error = Syscall(SYS_lstat, pair.lower(), &status);
@@ -173,25 +173,24 @@ long CopyWhatIsMissing(Pair& pair, Copy copy) {
   if (copy != Copy::kWithTree || !S_ISDIR(status.st_mode) || IsOpaque(pair.upper())) return 0;
   long error = 0;
   ForEachEntry(pair.lower(), [&](const dirent64& entry) {
-    if (error == 0)
-      error = pair.InChild(entry.d_name, [&] { return CopyWhatIsMissing(pair, copy); });
+    if (error == 0) error = pair.InChild(entry.d_name, [&] { return CopyUpIfMissing(pair, copy); });
   });
   return error;
 }
 
-bool HideBelow(Pair& pair) {
+bool AddWhiteoutsBelow(Pair& pair) {
   ForEachEntry(pair.lower(), [&](const dirent64& entry) {
     pair.InChild(entry.d_name, [&] {
       struct stat status = {};
       if (Syscall(SYS_lstat, pair.upper(), &status) != 0) return MakeWhiteout(pair) == 0;
-      return S_ISDIR(status.st_mode) && HideBelow(pair);
+      return S_ISDIR(status.st_mode) && AddWhiteoutsBelow(pair);
     });
   });
   return true;
 }
 
 // Tells the user of a failed copy-up, or gives up if /dev/shm is full. Returns `error`.
-long NoteIfFailed(const FileEntry& entry, long error) {
+long ReportIfCopyUpFailed(const FileEntry& entry, long error) {
   if (error == 0 || error == -EMFILE) return error;
   Path note(error == -ENOSPC ? "this machine is too small: /dev/shm has no space for a copy of "
                              : "told a change of ");
@@ -245,7 +244,7 @@ void MakeOpaque(FileEntry& entry) {
   bool has_all = true;
   ForEachEntry(pair.lower(), [&](const dirent64& one) {
     has_all &=
-        pair.InChild(one.d_name, [&] { return CopyWhatIsMissing(pair, Copy::kWithData); }) == 0;
+        pair.InChild(one.d_name, [&] { return CopyUpIfMissing(pair, Copy::kWithData); }) == 0;
   });
   RedirectToLayer(entry, /*changes=*/true);
   if (!has_all) return;
@@ -319,8 +318,8 @@ long CopyUp(FileEntry& entry, Copy copy) {
   long error = pair.is_root() || entry.place == FileEntry::kWorld
                    ? 0
                    : pair.InParent([&] { return MakeDirectory(pair); });
-  if (error == 0) error = CopyWhatIsMissing(pair, copy);
-  if (error != 0) return NoteIfFailed(entry, error);
+  if (error == 0) error = CopyUpIfMissing(pair, copy);
+  if (error != 0) return ReportIfCopyUpFailed(entry, error);
   struct stat status = {};
   Syscall(SYS_lstat, pair.upper(), &status);
   RedirectToLayer(entry, !S_ISDIR(status.st_mode) || copy != Copy::kWithoutData);
@@ -339,7 +338,7 @@ long BeginChange(FileEntry& entry) {
     const int mode = TheConfig().simulates_users ? X_OK : W_OK | X_OK;
     if (const long refused = Access(asks_machine ? pair.lower() : pair.upper(), mode))
       return refused;
-    return is_there ? 0 : NoteIfFailed(entry, MakeDirectory(pair));
+    return is_there ? 0 : ReportIfCopyUpFailed(entry, MakeDirectory(pair));
   });
   if (error == 0) RedirectToLayer(entry, /*changes=*/true);
   return error;
@@ -362,10 +361,11 @@ void AddWhiteout(const FileEntry& entry) {
     MakeWhiteout(pair);
 }
 
-void HideMachinesBelow(const FileEntry& entry) {
+void HideMachineFilesBelow(const FileEntry& entry) {
   Pair pair(entry);
   struct stat status = {};
-  if (Syscall(SYS_lstat, pair.upper(), &status) == 0 && S_ISDIR(status.st_mode)) HideBelow(pair);
+  if (Syscall(SYS_lstat, pair.upper(), &status) == 0 && S_ISDIR(status.st_mode))
+    AddWhiteoutsBelow(pair);
 }
 
 long EmptyDirectory(const FileEntry& entry) {

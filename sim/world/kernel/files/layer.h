@@ -46,7 +46,7 @@ void EndCreation(FileEntry& entry, long result);
 // After the entry was removed: hides the machine's file of that name with a whiteout.
 void AddWhiteout(const FileEntry& entry);
 // After a directory was created or moved here: hides the machine's files below that name.
-void HideMachinesBelow(const FileEntry& entry);
+void HideMachineFilesBelow(const FileEntry& entry);
 // Removes the whiteouts of a directory. -ENOTEMPTY: it has other entries.
 [[nodiscard]] long EmptyDirectory(const FileEntry& entry);
 

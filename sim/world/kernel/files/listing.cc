@@ -73,7 +73,7 @@ bool IsRemoved(const Path& upper, const char* name) {
   return IsWhiteout((Path(upper.view()) << "/" << name).c_str());
 }
 
-long ListBoth(const Call& call, const FileEntry& directory, const Path& upper) {
+long ListMergedDirectory(const Call& call, const FileEntry& directory, const Path& upper) {
   const int fd = call.Int(0);
   const struct stat status = StatusOfDescriptor(fd);
   Batch& batch = TheBatch();
@@ -118,7 +118,7 @@ long ListWithLayer(const Call& call) {
   ResolveOpened(fd, directory);
   if (!directory.is_layered() || call.number != SYS_getdents64) return call.Pass();
   const Path upper = NameInLayer(directory);
-  if (directory.place == FileEntry::kWorld) return ListBoth(call, directory, upper);
+  if (directory.place == FileEntry::kWorld) return ListMergedDirectory(call, directory, upper);
   const long other =
       Syscall(SYS_open, upper.c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
   if (other < 0) return call.Pass();
@@ -128,7 +128,7 @@ long ListWithLayer(const Call& call) {
     Syscall(SYS_dup3, other, fd, Syscall(SYS_fcntl, fd, F_GETFD) == FD_CLOEXEC ? O_CLOEXEC : 0);
   }
   Syscall(SYS_close, other);
-  if (begins) return ListBoth(call, directory, upper);
+  if (begins) return ListMergedDirectory(call, directory, upper);
   // Continue a listing that began before the layer had the directory, but omit removed entries.
   return ListWithout(call, [&](const char* name) { return IsRemoved(upper, name); });
 }

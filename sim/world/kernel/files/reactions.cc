@@ -27,13 +27,13 @@ namespace {
 constexpr int kMarkOfLog = 514;
 
 // Reactions may fill only half of the notes, to leave space for the call stacks at the end.
-bool TakesReactions() {
+bool CanRecordReaction() {
   const ProgramState& state = TheProgram();
   return state.takes_notes && state.notes_size < state.notes.size() / 2;
 }
 
 // Appends bytes to ProgramState::notes as \xNN, so that a blank among them does not end the field.
-void NoteEscaped(std::string_view bytes) {
+void AppendEscapedToNotes(std::string_view bytes) {
   for (const char byte : bytes) {
     const auto value = static_cast<unsigned char>(byte);
     const std::array<char, 4> escaped = {'\\', 'x', kHexDigits[value >> 4], kHexDigits[value & 15]};
@@ -57,9 +57,9 @@ void NoteRemoval(const char* name) {
   Text<64> head("removed ");
   TheProgram().Note(
       (head << static_cast<uint64_t>(TheClock().now - TheInit().program_start) << " ").view());
-  NoteEscaped(path);
+  AppendEscapedToNotes(path);
   TheProgram().Note(" ");
-  NoteEscaped({bytes.data(), static_cast<size_t>(size)});
+  AppendEscapedToNotes({bytes.data(), static_cast<size_t>(size)});
   TheProgram().Note("\n");
 }
 
@@ -92,7 +92,7 @@ long NoteMessage(std::span<const iovec> parts) {
       if (c != '\0') message << (c == '\n' ? " " : std::string_view(&c, 1));
     }
   }
-  if (TakesReactions()) {
+  if (CanRecordReaction()) {
     TheProgram().Note(message.view().substr(0, message.view().find_last_not_of(' ') + 1));
     TheProgram().Note("\n");
   }
@@ -114,7 +114,7 @@ bool IsFirstWriteTo(std::string_view name) {
 }  // namespace
 
 void NoteReaction(const Call& call) {
-  if (!Me().of_program || !TakesReactions()) return;
+  if (!Me().of_program || !CanRecordReaction()) return;
   if (call.number == SYS_listen) TheProgram().Note("listens\n");
   if (call.number == SYS_unlink) NoteRemoval(call.Pointer<const char>(0));
   if (call.number == SYS_unlinkat) NoteRemoval(call.Pointer<const char>(1));
@@ -145,7 +145,7 @@ void NoteWriting(const FileEntry& entry, bool replaces) {
   const bool there = entry.exists() && Syscall(SYS_stat, (name << path).c_str(), &status) == 0;
   if (there && (!replaces || !S_ISREG(status.st_mode) || status.st_size > kLargestCompared)) return;
   state.Note("wrote ");
-  NoteEscaped(path);
+  AppendEscapedToNotes(path);
   state.Note("\n");
 }
 

@@ -171,7 +171,7 @@ class Walk {
     in_layer_ = in_layer_ || mount_ != before;
     entry_.place = FileEntry::kAbsent;
     if (mount_->kind == Mount::kHidden) return -ENOENT;
-    if (mount_->kind == Mount::kProc) return LookInProc();
+    if (mount_->kind == Mount::kProc) return LookUpInProc();
     if (mount_->is_device()) {
       entry_.place = FileEntry::kWorld;
       return -EINVAL;
@@ -219,7 +219,7 @@ class Walk {
   // Linux's name of the path in /proc, or null if that is the same.
   const char* PathInProc() { return ProcFileName(path_.view(), entry_.scratch); }
 
-  long LookInProc() {
+  long LookUpInProc() {
     entry_.place = FileEntry::kMachine;
     const bool is_program = follows_ && path_.view().ends_with("/exe");
     if (!is_program && !LeadsOutOfProc(path_.view())) return -EINVAL;

@@ -27,7 +27,7 @@ void AttendToNetwork() {
   for (int node = 0; node < TheNodes().count; ++node) {
     NodeOnNetwork& state = TheNetwork().nodes[static_cast<size_t>(node)];
     if (std::exchange(state.lost_power, false)) {
-      ForgetSocketsOf(node);
+      FreeSocketsOfNode(node);
       DatagramsInFlight().RemoveTo(node, [](Datagram& datagram) { Clear(datagram.bytes); });
     }
     if (std::exchange(state.has_closed, false) && !CloseUnusedOf(node)) NoteClosedDescriptors(node);

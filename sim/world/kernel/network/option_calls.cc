@@ -50,7 +50,8 @@ int BufferFor(const Call& call, int name, int wanted) {
 }
 
 // The value that NetworkSocket::options stores for this setsockopt. nullopt: it is invalid.
-std::optional<int> ValueToKeep(const Call& call, const OptionName& option, const KeptOption& kept) {
+std::optional<int> OptionValueToStore(const Call& call, const OptionName& option,
+                                      const KeptOption& kept) {
   const bool may_be_byte = call.Int(1) == IPPROTO_IP;
   if (call.Int(4) < (may_be_byte ? 1 : static_cast<int>(sizeof(int)))) return {};
   int value = 0;
@@ -101,7 +102,7 @@ tcp_info InformationOf(const NetworkSocket& socket) {
 }
 
 template <typename Value>
-long GiveValue(const Call& call, const Value& value) {
+long CopyOutOptionValue(const Call& call, const Value& value) {
   auto* const size = call.Pointer<socklen_t>(4);
   if (static_cast<int>(*size) < 0) return -EINVAL;
   *size = std::min<socklen_t>(*size, sizeof value);
@@ -141,7 +142,7 @@ long SetNetworkOption(Call& call, NetworkSocket& socket) {
   const size_t row = RowOfOption(option.level, option.name);
   if (row == kKeptOptions.size()) return option.level == SOL_SOCKET ? call.Pass() : -ENOPROTOOPT;
   if (call.Pointer<void>(3) == nullptr && call.Int(4) > 0) return -EFAULT;
-  const std::optional<int> value = ValueToKeep(call, option, kKeptOptions[row]);
+  const std::optional<int> value = OptionValueToStore(call, option, kKeptOptions[row]);
   if (!value || (option.Is(IPPROTO_IPV6, IPV6_V6ONLY) && socket.bound)) return -EINVAL;
   socket.options[row] = *value;
   if (*value == 0 && (option.Is(IPPROTO_IP, IP_RECVERR) || option.Is(IPPROTO_IPV6, IPV6_RECVERR))) {
@@ -159,20 +160,21 @@ long GetNetworkOption(Call& call, NetworkSocket& socket) {
   if (call.Pointer<socklen_t>(4) == nullptr) return -EFAULT;
   if (!HasLevel(socket, call.Int(1))) return socket.family == AF_INET ? -EOPNOTSUPP : -ENOPROTOOPT;
   if (option.level == SOL_SOCKET) {
-    if (const auto value = StateOfSocket(socket, option.name)) return GiveValue(call, *value);
+    if (const auto value = StateOfSocket(socket, option.name))
+      return CopyOutOptionValue(call, *value);
   }
-  if (option.Is(IPPROTO_TCP, TCP_INFO)) return GiveValue(call, InformationOf(socket));
+  if (option.Is(IPPROTO_TCP, TCP_INFO)) return CopyOutOptionValue(call, InformationOf(socket));
   if (option.Is(IPPROTO_TCP, TCP_MAXSEG) && socket.tcp.state == TcpState::kOpen) {
-    return GiveValue(call, InformationOf(socket).tcpi_snd_mss);
+    return CopyOutOptionValue(call, InformationOf(socket).tcpi_snd_mss);
   }
-  if (option.Is(IPPROTO_TCP, TCP_CONGESTION)) return GiveValue(call, kCongestionControl);
+  if (option.Is(IPPROTO_TCP, TCP_CONGESTION)) return CopyOutOptionValue(call, kCongestionControl);
   if (option.Is(IPPROTO_IP, IP_MTU) || option.Is(IPPROTO_IPV6, IPV6_MTU)) {
     if (!socket.connected && socket.tcp.state != TcpState::kOpen) return -ENOTCONN;
-    return GiveValue(call, static_cast<int>(MtuTo(socket.node, socket.peer.ip)));
+    return CopyOutOptionValue(call, static_cast<int>(MtuTo(socket.node, socket.peer.ip)));
   }
   const size_t row = RowOfOption(option.level, option.name);
   if (row != kKeptOptions.size() && !option.Is(SOL_SOCKET, SO_LINGER)) {
-    return GiveValue(call, socket.options[row]);
+    return CopyOutOptionValue(call, socket.options[row]);
   }
   return option.level == SOL_SOCKET ? call.Pass() : -ENOPROTOOPT;
 }

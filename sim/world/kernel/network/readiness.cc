@@ -106,7 +106,7 @@ bool StaysReady(uint64_t index) {
          socket->tokens == 1 && EventOf(watch, *socket).events != 0;
 }
 
-std::optional<ReadyWatches> LastingOf(std::span<const epoll_event> events) {
+std::optional<ReadyWatches> WatchesThatStayReady(std::span<const epoll_event> events) {
   ReadyWatches ready = {};
   static_assert(kMostNetworkSockets <= UINT16_MAX);
   if (events.size() > ready.indices.size()) return std::nullopt;
@@ -211,7 +211,7 @@ TakenEvents TakeEvents(int epoll, epoll_event* events, int capacity, int really_
     if (found == 0 && dropped == 0) return {0, true, ReadyWatches()};
     if (found <= 0) return {found, false};
     const auto lasting = found < capacity && dropped == 0
-                             ? LastingOf({events, static_cast<size_t>(found)})
+                             ? WatchesThatStayReady({events, static_cast<size_t>(found)})
                              : std::nullopt;
     long kept = 0;
     for (long i = 0; i < found; ++i) {

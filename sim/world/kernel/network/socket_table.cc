@@ -29,7 +29,7 @@ uint64_t& InodeOf(const NetworkSocket& socket) {
 }
 
 // Returns 1 + the index of the network socket with this inode, or -1 if there is none.
-int LookForSocket(const DescriptorFacts& facts) {
+int SearchSocketByInode(const DescriptorFacts& facts) {
   if (!S_ISSOCK(facts.type)) return -1;
   const auto inodes = std::span(TheNetwork().socket_files).first(UsedSockets().size());
   const auto found = std::ranges::find(inodes, facts.inode);
@@ -95,7 +95,7 @@ bool IsPortFree(const NetworkSocket& socket) {
          });
 }
 
-bool TakePortIfFree(NetworkSocket& socket) {
+bool ClaimPortIfFree(NetworkSocket& socket) {
   if (!IsPortFree(socket)) return false;
   if (socket.protocol == IPPROTO_UDP) {
     socket.next_at_port =
@@ -151,8 +151,8 @@ bool HasDescriptor(const NetworkSocket& socket) { return InodeOf(socket) != 0; }
 NetworkSocket* FindSocket(int fd) {
   if (TheNetwork().socket_top == 0) return nullptr;
   KnownDescriptor* const known = Known(fd);
-  if (known == nullptr) return SocketOfLink(std::max(LookForSocket(FactsOf(fd)), 0));
-  if (known->socket == 0) known->socket = LookForSocket(known->facts);
+  if (known == nullptr) return SocketOfLink(std::max(SearchSocketByInode(FactsOf(fd)), 0));
+  if (known->socket == 0) known->socket = SearchSocketByInode(known->facts);
   NetworkSocket* const socket = SocketOfLink(std::max(known->socket, 0));
   // The cached index is stale if the node has lost its power since, which frees its sockets.
   return socket != nullptr && InodeOf(*socket) == known->facts.inode ? socket : nullptr;
@@ -196,7 +196,7 @@ bool CloseUnusedOf(int node) {
   return true;
 }
 
-void ForgetSocketsOf(int node) {
+void FreeSocketsOfNode(int node) {
   for (NetworkSocket& socket : UsedSockets()) {
     if (socket.id != 0 && socket.node == node) FreeSocket(socket);
   }
@@ -219,12 +219,12 @@ long BindTo(NetworkSocket& socket, const SocketAddress& place) {
   const SocketAddress before = socket.local;
   socket.local = place;
   socket.bound = true;
-  if (place.port != 0 && TakePortIfFree(socket)) return 0;
+  if (place.port != 0 && ClaimPortIfFree(socket)) return 0;
   for (int i = kFirstPort; place.port == 0 && i <= kLastPort; ++i) {
     const bool more = TheNetwork().last_port >= kFirstPort && TheNetwork().last_port < kLastPort;
     TheNetwork().last_port = more ? static_cast<uint16_t>(TheNetwork().last_port + 1) : kFirstPort;
     socket.local.port = TheNetwork().last_port;
-    if (TakePortIfFree(socket)) return 0;
+    if (ClaimPortIfFree(socket)) return 0;
   }
   socket.local = before;
   socket.bound = false;
@@ -247,7 +247,7 @@ void Unbind(NetworkSocket& socket) {
   socket.bound = false;
 }
 
-void KeepPortClosed(const NetworkSocket& socket) {
+void PutPortInTimeWait(const NetworkSocket& socket) {
   constexpr Nanos kTimeWait = 60 * kSecond;
   TheNetwork().closed[TheNetwork().closings++ % TheNetwork().closed.size()] = {
       TheClock().now + kTimeWait, socket.node, socket.local, IsOn<SOL_SOCKET, SO_REUSEADDR>(socket),

@@ -31,7 +31,7 @@ bool CloseIfUnused(NetworkSocket& socket);
 // CloseIfUnused for each socket of a node. Returns false if no descriptor is free for the test.
 [[nodiscard]] bool CloseUnusedOf(int node);
 // For a power failure: frees the node's sockets and ports, and tells no peer.
-void ForgetSocketsOf(int node);
+void FreeSocketsOfNode(int node);
 
 // Whether the socket's local address, which may be a wildcard, matches this destination.
 [[nodiscard]] bool Accepts(const NetworkSocket& socket, const Ip& ip);
@@ -49,7 +49,7 @@ void ForgetSocketsOf(int node);
 // Releases the socket's local address and port, each unless the program has chosen it by bind(2).
 void Unbind(NetworkSocket& socket);
 // The address of this connection is in TIME_WAIT from now on.
-void KeepPortClosed(const NetworkSocket& socket);
+void PutPortInTimeWait(const NetworkSocket& socket);
 // The last connection that had this address has been reset, which ends its TIME_WAIT.
 void ReopenPort(int node, const SocketAddress& place);
 

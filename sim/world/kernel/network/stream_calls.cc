@@ -112,7 +112,7 @@ long AcceptStream(const Call& call, NetworkSocket& listener) {
   return ExchangeOn(call, listener, 0, false, [&]() -> long {
     if (listener.tcp.state != TcpState::kListens) return -EINVAL;
     if (listener.tcp.waiting == 0) return -EAGAIN;
-    NetworkSocket& socket = *FirstWaiting(listener);
+    NetworkSocket& socket = *FirstQueuedConnection(listener);
     const long fd = OpenDescriptor(socket, flags);
     if (fd < 0) return fd;
     socket.tcp.listener = 0;

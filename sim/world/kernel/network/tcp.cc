@@ -66,7 +66,7 @@ void SetDue(NetworkSocket& socket, Nanos due) {
   if (std::exchange(socket.tcp.due, due) != due) FindNextTimer();
 }
 
-Nanos BackedOff(Nanos first, int times) {
+Nanos TimeoutAfterBackoff(Nanos first, int times) {
   constexpr int kEnough = 10;
   return std::min(first << std::min(times, kEnough), kLongestRto);
 }
@@ -88,7 +88,7 @@ void PlanKeepalive(NetworkSocket& socket) {
 
 void EndConnection(NetworkSocket& socket, int error) {
   NetworkSocket* const other = OtherEnd(socket);
-  if (error == 0 && socket.tcp.ended_first) KeepPortClosed(socket);
+  if (error == 0 && socket.tcp.ended_first) PutPortInTimeWait(socket);
   socket.tcp.state = kEnded;
   socket.error = error;
   socket.read_shut = socket.write_shut = true;
@@ -99,7 +99,7 @@ void EndConnection(NetworkSocket& socket, int error) {
   if (other != nullptr && other != &socket) PlanKeepalive(*other);
 }
 
-void TakeReset(NetworkSocket& socket) {
+void HandleTcpReset(NetworkSocket& socket) {
   EndConnection(socket, socket.tcp.got_end ? EPIPE : ECONNRESET);
 }
 
@@ -111,7 +111,7 @@ void Abort(NetworkSocket& socket) {
     ReopenPort(NodeOf(socket.peer.ip, socket.node), socket.peer);
   }
   EndConnection(socket, ECONNRESET);
-  if (heard) TakeReset(*other);
+  if (heard) HandleTcpReset(*other);
 }
 
 Nanos RetransmissionDeadline(const NetworkSocket& socket) {
@@ -126,7 +126,8 @@ void Stall(NetworkSocket& socket) {
     tcp.stalled_since = TheClock().now;
     tcp.tries = 0;
   }
-  const Nanos next = TheClock().now + BackedOff(kShortestRto, std::max(tcp.tries++ - 1, 0));
+  const Nanos next =
+      TheClock().now + TimeoutAfterBackoff(kShortestRto, std::max(tcp.tries++ - 1, 0));
   SetDue(socket, std::min(next, RetransmissionDeadline(socket)));
 }
 
@@ -174,7 +175,7 @@ bool SendSegment(NetworkSocket& socket) {
     const bool only_ends = socket.tcp.got_end && socket.write_shut && socket.unsent.size == 0;
     if (socket.tcp.got_end && !only_ends)
       ReopenPort(NodeOf(socket.peer.ip, socket.node), socket.peer);
-    only_ends ? EndConnection(socket, 0) : TakeReset(socket);
+    only_ends ? EndConnection(socket, 0) : HandleTcpReset(socket);
   } else if (answered) {
     socket.tcp.stalled = false;
     NoteSegmentFromPeer(socket);
@@ -198,7 +199,7 @@ NetworkSocket* FindListener(int node, const SocketAddress& to) {
   return with_any;
 }
 
-void OpenTo(NetworkSocket& socket, const NetworkSocket& other) {
+void EstablishConnectionTo(NetworkSocket& socket, const NetworkSocket& other) {
   socket.tcp.state = kOpen;
   socket.tcp.other = IndexOf(other);
   socket.tcp.other_id = other.id;
@@ -226,8 +227,8 @@ bool SendSyn(NetworkSocket& socket) {
   other->peer = socket.local;
   other->tcp.listener = listener->id;
   ++listener->tcp.waiting;
-  OpenTo(*other, socket);
-  OpenTo(socket, *other);
+  EstablishConnectionTo(*other, socket);
+  EstablishConnectionTo(socket, *other);
   Notify(*listener);
   Notify(socket);
   return true;
@@ -241,7 +242,7 @@ void TryToConnect(NetworkSocket& socket) {
     return EndConnection(socket, ETIMEDOUT);
   }
   if (!SendSyn(socket))
-    SetDue(socket, std::min(TheClock().now + BackedOff(kSecond, tcp.tries++), end));
+    SetDue(socket, std::min(TheClock().now + TimeoutAfterBackoff(kSecond, tcp.tries++), end));
 }
 
 void Retransmit(NetworkSocket& socket) {
@@ -261,8 +262,8 @@ void SendKeepalive(NetworkSocket& socket) {
   SetDue(socket, TheClock().now + ValueOf<IPPROTO_TCP, TCP_KEEPINTVL>(socket) * kSecond);
 }
 
-void ResetWaiting(const NetworkSocket& listener) {
-  while (NetworkSocket* const waiting = FirstWaiting(listener)) {
+void ResetQueuedConnections(const NetworkSocket& listener) {
+  while (NetworkSocket* const waiting = FirstQueuedConnection(listener)) {
     waiting->tcp.listener = 0;
     Abort(*waiting);
   }
@@ -296,7 +297,7 @@ void BeginConnecting(NetworkSocket& socket) {
   TryToConnect(socket);
 }
 
-NetworkSocket* FirstWaiting(const NetworkSocket& listener) {
+NetworkSocket* FirstQueuedConnection(const NetworkSocket& listener) {
   NetworkSocket* first = nullptr;
   for (NetworkSocket& socket : UsedSockets()) {
     if (socket.tcp.listener != listener.id) continue;
@@ -306,7 +307,7 @@ NetworkSocket* FirstWaiting(const NetworkSocket& listener) {
 }
 
 void Disconnect(NetworkSocket& socket) {
-  if (socket.tcp.state == kListens) ResetWaiting(socket);
+  if (socket.tcp.state == kListens) ResetQueuedConnections(socket);
   if (socket.tcp.state == kOpen || socket.tcp.state == kConnects) Abort(socket);
   Clear(socket.unread);
   socket.tcp = {};
@@ -316,7 +317,7 @@ void Disconnect(NetworkSocket& socket) {
 }
 
 void CloseStream(NetworkSocket& socket) {
-  if (socket.tcp.state == kListens) ResetWaiting(socket);
+  if (socket.tcp.state == kListens) ResetQueuedConnections(socket);
   if (socket.tcp.state != kOpen || socket.unread.size != 0 || IsOn<SOL_SOCKET, SO_LINGER>(socket)) {
     return Abort(socket);
   }

@@ -22,7 +22,7 @@ inline namespace kernel {
 // Sends the first SYN of a socket that has its address and peer. `tcp.state` shows the outcome.
 void BeginConnecting(NetworkSocket& socket);
 // The oldest connection in the listener's queue, or nullptr.
-[[nodiscard]] NetworkSocket* FirstWaiting(const NetworkSocket& listener);
+[[nodiscard]] NetworkSocket* FirstQueuedConnection(const NetworkSocket& listener);
 // Returns the socket to TcpState::kNew, and resets its connection or those in its accept queue.
 void Disconnect(NetworkSocket& socket);
 // After the last close: sends a FIN, or a reset if data is unread or SO_LINGER has the time 0.

@@ -144,7 +144,7 @@ bool ProcessExists(int pid) {
   return name != nullptr && Exists(*name);
 }
 
-int NextListed(int number) {
+int NextListedProcess(int number) {
   if (number < 1 && !IsOwn(Me())) return 1;
   ProcessTable& table = TheProcesses();
   int next = 0;

@@ -58,7 +58,7 @@ void NoteProgram();
 // Whether the process is alive, or is a zombie that a program has yet to reap.
 [[nodiscard]] bool ProcessExists(int pid);
 // The lowest number above `number` of a process that this thread finds in /proc, or 0.
-[[nodiscard]] int NextListed(int number);
+[[nodiscard]] int NextListedProcess(int number);
 // The number of a process's parent, as getppid(2) gives it. `parent` is Linux's.
 [[nodiscard]] int ParentOf(int pid, int parent);
 

@@ -47,14 +47,14 @@ long SendToAll(int signal, Reaches reaches) {
   return to_own ? SendSignal(own, signal) : result;
 }
 
-void CountSign(int pid, int signal) {
+void CountSignalToOtherProcess(int pid, int signal) {
   if (Me().of_program && pid != Me().pid && signal != 0) ++TheProgram().signs;
 }
 
 long KillProcess(int number, int signal) {
   const int pid = PidFor(number);
   if (IsProtected(pid)) return SignalProtected(number, signal);
-  CountSign(pid, signal);
+  CountSignalToOtherProcess(pid, signal);
   if (const Thread* const thread = LivingThread(pid)) return SendSignal(thread->pid, signal);
   // The process has ended, and Linux may have reused its pid. Succeed only for the caller's zombie.
   siginfo_t information = {};
@@ -86,7 +86,7 @@ long SendToThread(int process, int number, int signal, const siginfo_t* given) {
   if (thread == nullptr || thread->tid != tid) return -ESRCH;
   if (process != 0 && thread->pid != PidFor(process)) return -ESRCH;
   if (IsProtected(tid)) return SignalProtected(number, signal);
-  if (given != nullptr) CountSign(thread->pid, signal);
+  if (given != nullptr) CountSignalToOtherProcess(thread->pid, signal);
   return SendDirectly(thread->pid, tid, signal, given);
 }
 
@@ -94,7 +94,7 @@ long QueueForProcess(int number, int signal, const siginfo_t* given) {
   const Thread* const thread = LivingThread(PidFor(number));
   if (thread == nullptr) return -ESRCH;
   if (IsProtected(thread->pid)) return SignalProtected(number, signal);
-  CountSign(thread->pid, signal);
+  CountSignalToOtherProcess(thread->pid, signal);
   return SendDirectly(thread->pid, 0, signal, given);
 }
 

@@ -55,7 +55,7 @@ class RunQueue {
 
   // Returns which invariant a switch to this thread would break, or nothing. `last_switch` is the
   // instant of the switch before.
-  [[nodiscard]] std::string_view BrokenBySwitch(int to, Nanos last_switch) const {
+  [[nodiscard]] std::string_view InvariantBrokenBySwitch(int to, Nanos last_switch) const {
     if (now_ < last_switch) return "time has gone back";
     const State state = At(to).state;
     if (state != State::kReady && state != State::kWaits) return "the next thread cannot run";

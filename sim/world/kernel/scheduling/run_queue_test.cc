@@ -93,11 +93,11 @@ TEST_F(RunQueueTest, TheIndexLeavesOutThreadsThatWaitLonger) {
 
 TEST_F(RunQueueTest, EachInvariantIsNamed) {
   Waiting(0, 5);
-  EXPECT_EQ(At(7).BrokenBySwitch(0, 7), "");
-  EXPECT_EQ(At(6).BrokenBySwitch(0, 7), "time has gone back");
-  EXPECT_EQ(At(7).BrokenBySwitch(1, 7), "the next thread cannot run");
+  EXPECT_EQ(At(7).InvariantBrokenBySwitch(0, 7), "");
+  EXPECT_EQ(At(6).InvariantBrokenBySwitch(0, 7), "time has gone back");
+  EXPECT_EQ(At(7).InvariantBrokenBySwitch(1, 7), "the next thread cannot run");
   Put(3, State::kRuns);
-  EXPECT_EQ(At(7).BrokenBySwitch(0, 7), "two threads would run");
+  EXPECT_EQ(At(7).InvariantBrokenBySwitch(0, 7), "two threads would run");
 }
 
 }  // namespace

@@ -89,7 +89,7 @@ bool SavedDescriptors::HasUnread() {
                      [](const pollfd& one) { return (one.revents & POLLIN) != 0; });
 }
 
-void SavedDescriptors::HoldOnlyNames() const {
+void SavedDescriptors::CloseAllButFilesAndPipePaths() const {
   for (const Descriptor& one : std::span(all_.data(), count_)) {
     const bool named =
         one.kind == Kind::kPipe && OpenAs(LinkOf(OwnPid(), one.number).c_str(), O_PATH, one.number);

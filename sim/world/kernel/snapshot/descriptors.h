@@ -24,7 +24,7 @@ class SavedDescriptors {
  public:
   [[nodiscard]] SnapshotObstacle Save();
   // For the forked copy: keeps its files, turns pipes into O_PATH descriptors, and closes the rest.
-  void HoldOnlyNames() const;
+  void CloseAllButFilesAndPipePaths() const;
   // Records what a call has done to descriptors. False if that cannot be undone.
   [[nodiscard]] bool CanUndo(long number, const std::array<uint64_t, 6>& arguments);
   void CloseNew() const;

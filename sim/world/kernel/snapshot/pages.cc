@@ -45,7 +45,7 @@ long OpenToRead(const char* path) { return Syscall(SYS_open, path, O_RDONLY | O_
 
 // Whether a page becomes this process's own only by a fault that Linux counts for it. That is not
 // so with the child of a vfork, nor where Linux joins small pages to a large one.
-bool FaultsTellOfWrites() { return !Me().of_program && !TheConfig().large_pages; }
+bool DoPageFaultsRevealWrites() { return !Me().of_program && !TheConfig().large_pages; }
 
 }  // namespace
 
@@ -116,7 +116,7 @@ SnapshotObstacle SavedPages::AddRegion(std::string_view line, std::string_view& 
     region.repeats = last.end - last.begin == region.end - region.begin;
   }
   regions_[region_count_++] = region;
-  if (region.IsPrivateData() && FaultsTellOfWrites()) {
+  if (region.IsPrivateData() && DoPageFaultsRevealWrites()) {
     Syscall(SYS_madvise, region.begin, region.end - region.begin, MADV_NOHUGEPAGE);
   }
   if (!region.shared || region.repeats || (region.rights & PROT_WRITE) == 0)
@@ -262,7 +262,7 @@ bool SavedPages::ForEachWritten(std::span<Region> regions, Visit visit) {
 }
 
 bool SavedPages::FindWritten() {
-  if (FaultsTellOfWrites()) {
+  if (DoPageFaultsRevealWrites()) {
     rusage usage = {};
     Syscall(SYS_getrusage, RUSAGE_SELF, &usage);
     const long faults = usage.ru_minflt + usage.ru_majflt;

@@ -73,7 +73,7 @@ SnapshotObstacle SaveProcess() {
   // The forked copy has no exit signal, which hides it from the program's wait(2).
   const long saved_copy = Syscall(SYS_clone, 0, 0, 0, 0, 0);
   if (saved_copy == 0) {
-    saved.descriptors.HoldOnlyNames();
+    saved.descriptors.CloseAllButFilesAndPipePaths();
     std::atomic_ref(saved.saved_copy) = static_cast<int>(Syscall(SYS_getpid));
     for (;;) Syscall(SYS_pause);
   }
@@ -82,7 +82,7 @@ SnapshotObstacle SaveProcess() {
                                                                  : SnapshotObstacle::kRefused;
 }
 
-bool PutProcessBack() {
+bool RestoreProcessFromSnapshot() {
   Saved& saved = OwnSaved();
   while (Syscall(SYS_wait4, -1, nullptr, WNOHANG, nullptr) > 0) {
   }
@@ -112,7 +112,7 @@ void SendRequest(Thread& thread, SnapshotRequest request) {
     if (i % kYieldsOfALook == 0 && HasThreadEnded(thread.pid, thread.tid)) break;
     Syscall(SYS_sched_yield);
   }
-  if (!AskAndAwait(thread, request)) {
+  if (!SendRequestAndWait(thread, request)) {
     TheSnapshot().lost = true;
     return;
   }
@@ -165,7 +165,7 @@ bool IsUntouched(const Thread& thread) {
 
 // Each thread wakes the next. Children come before their parents, to which they send signals, so
 // the first process is the last one. `last`: the thread that is back, if any is.
-void PassOnGoingBack(const Thread* last) {
+void WakeNextThreadToRestore(const Thread* last) {
   const auto threads = UsedThreads();
   for (const bool first : {false, true}) {
     for (size_t i = threads.size(); i-- > 0;) {
@@ -177,7 +177,7 @@ void PassOnGoingBack(const Thread* last) {
   }
 }
 
-void GoBack() {
+void ReturnToSnapshot() {
   const auto threads = UsedThreads();
   const auto is_new_process = [](const Thread& thread) {
     return IsAlive(thread) && !HasSavedThread(thread.pid);
@@ -193,7 +193,7 @@ void GoBack() {
       SendRequest(thread, kEndThread);
     }
   }
-  PassOnGoingBack(nullptr);
+  WakeNextThreadToRestore(nullptr);
   const timespec patience = ToTimespec(100 * kMillisecond);
   const auto is_killed = [](const Thread& each) {
     return each.saved && HasThreadEnded(each.pid, each.tid);
@@ -240,9 +240,9 @@ void HandleRequest(uint32_t request) {
     for (SignalMask pending = 0; (pending = PendingSignals()) != 0;) {
       Syscall(SYS_rt_sigtimedwait, &pending, nullptr, &at_once, kMaskSize);
     }
-    if (me.tid == me.pid && !PutProcessBack()) TheSnapshot().lost = true;
+    if (me.tid == me.pid && !RestoreProcessFromSnapshot()) TheSnapshot().lost = true;
     me.go = 0;
-    return PassOnGoingBack(&me);
+    return WakeNextThreadToRestore(&me);
   }
   if (me.go.exchange(0) != 0) Syscall(SYS_futex, &me.go, FUTEX_WAKE, 1);
   if (request == kEndThread) Syscall(SYS_exit, 0);
@@ -306,7 +306,7 @@ bool Park(int status) {
   const auto is_gone = [](const Thread& thread) { return thread.saved && !IsAlive(thread); };
   if (std::ranges::any_of(UsedThreads(), is_gone)) TheSnapshot().lost = true;
   if (me.process == kFirstNumber) {
-    if (!TheSnapshot().lost && status == 0) AwaitTurn(&GoBack);
+    if (!TheSnapshot().lost && status == 0) AwaitTurn(&ReturnToSnapshot);
     ReportStage(SnapshotStage::kLost);
     return false;
   }

@@ -33,7 +33,7 @@ namespace {
 constexpr int kHigh = 200;
 constexpr int kLessHigh = 20;  // if the limit of descriptors is low
 
-int MoveUp(int fd) {
+int MoveToHighDescriptor(int fd) {
   if (fd < 0) return fd;
   for (const int from : {kHigh, kLessHigh}) {
     const int moved = fcntl(fd, F_DUPFD_CLOEXEC, from);
@@ -68,7 +68,7 @@ class Signals {
     sigemptyset(&children);
     sigaddset(&children, SIGCHLD);
     sigprocmask(SIG_BLOCK, &children, &mask_before_);
-    fd_ = MoveUp(signalfd(-1, &children, SFD_CLOEXEC | SFD_NONBLOCK));
+    fd_ = MoveToHighDescriptor(signalfd(-1, &children, SFD_CLOEXEC | SFD_NONBLOCK));
   }
 
   // For the program's process: restores what the command was started with.
@@ -104,8 +104,8 @@ class Launcher {
   Launcher(int control, const LauncherOptions& options) : options_(options), control_(control) {
     std::array<int, 2> pipe = {-1, -1};
     if (pipe2(pipe.data(), O_CLOEXEC | O_NONBLOCK) != 0) _exit(1);
-    starting_ = MoveUp(pipe[0]);
-    starting_write_ = MoveUp(pipe[1]);
+    starting_ = MoveToHighDescriptor(pipe[0]);
+    starting_write_ = MoveToHighDescriptor(pipe[1]);
   }
 
   // Waits until the companion is ready. Returns an empty string, or what is wrong.
@@ -113,7 +113,7 @@ class Launcher {
     std::array<int, 2> pipe = {-1, -1};
     if (pipe2(pipe.data(), O_CLOEXEC) != 0) return std::strerror(errno);
     companion_ = fork();
-    if (companion_ == 0) RunCompanion(MoveUp(pipe[1]));
+    if (companion_ == 0) RunCompanion(MoveToHighDescriptor(pipe[1]));
     close(pipe[1]);
     const std::string said = ReadAll(pipe[0]).value_or("");
     close(pipe[0]);
@@ -178,7 +178,7 @@ class Launcher {
   }
 
   void Start(const LauncherRequest& request, std::vector<int>& descriptors) {
-    for (int& fd : descriptors) fd = MoveUp(fd);
+    for (int& fd : descriptors) fd = MoveToHighDescriptor(fd);
     if (descriptors.size() != request.count + 1) _exit(1);
     lseek(descriptors[0], 0, SEEK_SET);
     const std::string words = ReadAll(descriptors[0]).value_or("");
@@ -230,7 +230,7 @@ class Launcher {
         execution_error_ = starting.error;
         continue;
       }
-      supervisor_.Adopt(MoveUp(starting.listener));
+      supervisor_.Adopt(MoveToHighDescriptor(starting.listener));
       const LauncherReply reply = {LauncherReply::kStarted, 0, starting.error, 0};
       SendMessage(control_, &reply, sizeof reply);
     }
@@ -321,7 +321,7 @@ void LaunchPrograms(int control, const LauncherOptions& options) {
   // Rename this process so that `pkill cmapsim` misses it: it must kill the leftover processes.
   prctl(PR_SET_NAME, "sandbox-launch");
   prctl(PR_SET_CHILD_SUBREAPER, 1);
-  control = MoveUp(control);
+  control = MoveToHighDescriptor(control);
   Launcher launcher(control, options);
   if (options.companion_first) {
     const std::string problem = launcher.StartCompanion();
