@@ -26,7 +26,7 @@ constexpr uint64_t kEndOfTime = uint64_t{1} << 62;
 
 constexpr std::string_view kDigits = "0123456789";
 
-std::string_view TakeFirst(std::string_view& text, size_t size) {
+std::string_view ConsumePrefix(std::string_view& text, size_t size) {
   const std::string_view taken = text.substr(0, size);
   text.remove_prefix(taken.size());
   return taken;
@@ -45,16 +45,16 @@ Nanos UnitOf(std::string_view name) {
 
 // Takes a number with its unit from the front of `text`. The unit must be below `unit_ns`, which it
 // then replaces.
-std::optional<Nanos> TakePart(std::string_view& text, Nanos& unit_ns) {
-  const auto count = ParseNumber<uint64_t>(TakeFirst(text, text.find_first_not_of(kDigits)));
+std::optional<Nanos> ConsumeNumberWithUnit(std::string_view& text, Nanos& unit_ns) {
+  const auto count = ParseNumber<uint64_t>(ConsumePrefix(text, text.find_first_not_of(kDigits)));
   std::string_view fraction;
   if (text.starts_with('.')) {
     text.remove_prefix(1);
-    fraction = TakeFirst(text, text.find_first_not_of(kDigits));
+    fraction = ConsumePrefix(text, text.find_first_not_of(kDigits));
     if (fraction.empty()) return std::nullopt;
   }
   if (text.starts_with(' ')) text.remove_prefix(1);
-  const Nanos unit = UnitOf(TakeFirst(text, text.find_first_of(" 0123456789")));
+  const Nanos unit = UnitOf(ConsumePrefix(text, text.find_first_of(" 0123456789")));
   if (!count || unit == 0 || unit >= unit_ns || *count >= (kEndOfTime + unit - 1) / unit) {
     return std::nullopt;
   }
@@ -76,7 +76,7 @@ std::optional<Nanos> ParseDuration(std::string_view text) {
   uint64_t sum = 0;
   Nanos unit_ns = kDay + 1;
   for (;;) {
-    const auto part = TakePart(text, unit_ns);
+    const auto part = ConsumeNumberWithUnit(text, unit_ns);
     if (!part) return std::nullopt;
     sum += static_cast<uint64_t>(*part);
     if (sum >= kEndOfTime) return std::nullopt;

@@ -43,7 +43,7 @@ std::optional<Value> ReadFraction(ValueType type, std::string_view text) {
 }
 
 // The value that a person most likely means by this payload.
-std::optional<Value> MeantValue(ValueType type, std::string_view payload) {
+std::optional<Value> GuessIntendedValue(ValueType type, std::string_view payload) {
   payload = Trimmed(payload);
   const std::string prefix = std::string(ValueTypeName(type)) + ":";
   if (auto value = ParseValue(prefix + std::string(payload))) return value;
@@ -66,7 +66,7 @@ std::optional<Value> MeantValue(ValueType type, std::string_view payload) {
 
 // The text of that value. Empty: there is none, or it is too long for a message.
 std::string SuggestedText(ValueType type, std::string_view payload) {
-  const auto value = MeantValue(type, payload);
+  const auto value = GuessIntendedValue(type, payload);
   const std::string text = value ? FormatValue(*value) : "";
   return text.size() <= kLongestAdvice ? text : "";
 }
@@ -166,7 +166,7 @@ std::optional<TypingMistake> UnquotedValueMistake(std::string_view line) {
           (advice.empty() ? "" : ", or " + advice)};
 }
 
-std::optional<TypingMistake> MistakeIn(std::string_view line) {
+std::optional<TypingMistake> TypingMistakeInLine(std::string_view line) {
   const size_t begin = line.find_first_not_of(kBlanks);
   const auto at = [](size_t index, std::string message) {
     return TypingMistake{0, static_cast<int>(index) + 1, std::move(message)};
@@ -235,7 +235,7 @@ std::string ValueProblem(std::string_view text) {
          (advice.empty() ? "a value " + std::string(kValues) : advice);
 }
 
-std::optional<TypingMistake> MistypedLine(std::string_view text, int line) {
+std::optional<TypingMistake> FindTypingMistakeNear(std::string_view text, int line) {
   constexpr size_t kLinesLookedAt = 3;
   std::vector<std::pair<int, std::string_view>> near;
   for (int number = 1; number <= line && !text.empty(); ++number) {
@@ -245,7 +245,7 @@ std::optional<TypingMistake> MistypedLine(std::string_view text, int line) {
     near.emplace_back(number, one);
   }
   for (const auto& [number, one] : near) {
-    auto mistake = MistakeIn(one);
+    auto mistake = TypingMistakeInLine(one);
     if (!mistake) continue;
     mistake->line = number;
     return mistake;

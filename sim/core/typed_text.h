@@ -2,7 +2,7 @@
 //
 //   ParseTruth("Yes") == true
 //   ValueProblem("uint8:256")   // "does not fit its type; expected a whole number from 0 to 255"
-//   MistypedLine("a:\n\tb: 1\n", 2)->message   // "a tab before the text; expected blanks..."
+//   FindTypingMistakeNear("a:\n\tb: 1\n", 2)->message   // "a tab before the text; ..."
 #pragma once
 
 #include <optional>
@@ -36,7 +36,7 @@ struct TypingMistake {
 // Looks for the cause of an error that the YAML parser reported in `line`: a tab, a value that
 // lacks quotes, text of corosync-cmapctl or corosync.conf. A parser notices these late, so the
 // lines just before are looked at too. Returns nothing if there is no such cause.
-[[nodiscard]] std::optional<TypingMistake> MistypedLine(std::string_view text, int line);
+[[nodiscard]] std::optional<TypingMistake> FindTypingMistakeNear(std::string_view text, int line);
 
 // Names the first character of `text` if it looks blank or is invisible, but YAML takes it for a
 // letter; otherwise returns "". Web pages and chats put such characters into text.

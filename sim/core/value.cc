@@ -56,7 +56,7 @@ void AppendBitPattern(std::string_view bytes, std::string& out) {
   for (size_t i = bytes.size(); i-- > 0;) AppendHex(bytes.substr(i, 1), out);
 }
 
-bool IsRun(std::string_view bytes) {
+bool IsLongRunOfOneByte(std::string_view bytes) {
   return bytes.size() > kLongestSpeltRun &&
          std::memcmp(bytes.data(), bytes.data() + 1, bytes.size() - 1) == 0;
 }
@@ -72,7 +72,7 @@ void AppendTypeName(ValueType type, std::string& out) {
 
 // The quoted or hexadecimal part of a value, with its repetition.
 void AppendPayload(bool quoted, std::string_view bytes, std::string& out) {
-  const bool run = IsRun(bytes);
+  const bool run = IsLongRunOfOneByte(bytes);
   const std::string_view spelt = run ? bytes.substr(0, 1) : bytes;
   if (quoted) {
     out += '"';
@@ -216,7 +216,8 @@ std::optional<Value> ParseValue(std::string_view text) {
 void AppendTraceValue(ValueType type, std::string_view bytes, std::string& out) {
   // Only a run of equal bytes has a text that is shorter than the value. Any other long value ends
   // up as a fingerprint, so do not format megabytes only to drop them.
-  if (bytes.size() > kLongValue && !IsRun(bytes)) return AppendFingerprint(type, bytes, out);
+  if (bytes.size() > kLongValue && !IsLongRunOfOneByte(bytes))
+    return AppendFingerprint(type, bytes, out);
   const size_t start = out.size();
   AppendValue(type, bytes, out);
   if (out.size() - start <= kLongValue) return;

@@ -39,7 +39,7 @@ size_t Distance(std::string_view left, std::string_view right) {
 
 // Whether `candidate` has all parts of `word`, in the same order: service.process.kill has those of
 // service.kill, and CS_ERR_TRY_AGAIN has those of TRY_AGAIN.
-bool HasParts(std::string_view candidate, std::string_view word) {
+bool HasAllPartsOf(std::string_view candidate, std::string_view word) {
   constexpr std::string_view kSeparators = "._-";
   while (!word.empty()) {
     const std::string_view part = TakeTo(word, kSeparators);
@@ -51,14 +51,14 @@ bool HasParts(std::string_view candidate, std::string_view word) {
 }
 
 // The shortest known word that has all parts of `word`.
-std::optional<std::string_view> WordWithParts(std::string_view word,
-                                              std::span<const std::string_view> known) {
+std::optional<std::string_view> ShortestWordWithAllPartsOf(
+    std::string_view word, std::span<const std::string_view> known) {
   constexpr size_t kShortestPart = 3;
   std::optional<std::string_view> found;
   if (word.size() < kShortestPart) return found;
   for (const std::string_view candidate : known) {
     const bool shorter = !found || candidate.size() < found->size();
-    if (shorter && HasParts(candidate, word)) found = candidate;
+    if (shorter && HasAllPartsOf(candidate, word)) found = candidate;
   }
   return found;
 }
@@ -80,7 +80,7 @@ std::optional<std::string_view> NearestWord(std::string_view word,
     nearest = candidate;
     nearest_distance = distance;
   }
-  return nearest ? nearest : WordWithParts(word, known);
+  return nearest ? nearest : ShortestWordWithAllPartsOf(word, known);
 }
 
 std::string Suggestion(std::string_view word, std::span<const std::string_view> known) {

@@ -40,7 +40,7 @@ bool HasHighByteEscape(std::string_view source, size_t at) {
 }
 
 // The place of the first byte that is not UTF-8, or npos.
-size_t FirstForeignByte(std::string_view text) {
+size_t FindInvalidUtf8Byte(std::string_view text) {
   for (size_t i = 0; i < text.size();) {
     const auto first = static_cast<uint8_t>(text[i]);
     if (first >= 0x80 && (first < 0xc2 || first > 0xf4)) return i;
@@ -54,8 +54,8 @@ size_t FirstForeignByte(std::string_view text) {
 }
 
 // Refuses a scalar that would be read, but as another text than its author sees.
-void RefuseMisreading(const YAML::Mark& mark, bool plain, std::string_view text) {
-  if (const size_t at = FirstForeignByte(text); at != text.npos) {
+void RefuseMisleadingScalar(const YAML::Mark& mark, bool plain, std::string_view text) {
+  if (const size_t at = FindInvalidUtf8Byte(text); at != text.npos) {
     std::string byte;
     AppendEscaped(text.substr(at, 1), byte);
     throw Refusal{mark, "this text has the byte " + byte +
@@ -107,7 +107,7 @@ class TreeBuilder : public YAML::EventHandler {
                     "an escape from \\x80 up in double quotes is a character of two bytes; "
                     "write the byte in single quotes"};
     }
-    RefuseMisreading(mark, tag == "?", value);
+    RefuseMisleadingScalar(mark, tag == "?", value);
     YamlNode node = MakeNode(YamlNode::Kind::kScalar, mark, tag, anchor);
     node.text = value;
     Append(std::move(node));
@@ -234,7 +234,7 @@ YamlNode Read(const std::string& text, size_t max_depth) {
 }
 
 // yaml-cpp's message in the words of those who write the file.
-std::string InPlainWords(const std::string& message) {
+std::string RewordParserError(const std::string& message) {
   constexpr std::string_view kIndented =
       "this line does not fit those before it; expected fields of one map, and dashes of one list, "
       "in one column";
@@ -273,7 +273,7 @@ tl::expected<YamlNode, std::string> ReadYaml(std::string_view text, std::string_
   } catch (const YAML::Exception& exception) {
     const YAML::Mark mark = exception.mark.is_null() ? YAML::Mark() : exception.mark;
     return tl::unexpected(AtCause(text, file_name, mark.line + 1, mark.column + 1,
-                                  "not YAML: " + InPlainWords(exception.msg)));
+                                  "not YAML: " + RewordParserError(exception.msg)));
   } catch (const std::exception& exception) {
     return tl::unexpected(
         AtPlace(file_name, 1, 1, std::string("cannot be read: ") + exception.what()));
@@ -282,7 +282,7 @@ tl::expected<YamlNode, std::string> ReadYaml(std::string_view text, std::string_
 
 std::string AtCause(std::string_view text, std::string_view file_name, int line, int column,
                     std::string_view message) {
-  const auto cause = MistypedLine(NormalisedText(text), line);
+  const auto cause = FindTypingMistakeNear(NormalisedText(text), line);
   return cause ? AtPlace(file_name, cause->line, cause->column, cause->message)
                : AtPlace(file_name, line, column, message);
 }

@@ -33,8 +33,8 @@ struct YamlNode {
                                                            std::string_view file_name,
                                                            size_t max_depth = 4);
 
-// "file:line:column: message" for a mistake in `text`. If MistypedLine finds a cause there, the
-// result has this cause instead.
+// "file:line:column: message" for a mistake in `text`. If FindTypingMistakeNear finds a cause
+// there, the result has this cause instead.
 [[nodiscard]] std::string AtCause(std::string_view text, std::string_view file_name, int line,
                                   int column, std::string_view message);
 

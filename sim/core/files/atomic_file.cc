@@ -21,7 +21,7 @@ std::string& StoredWriteError() {
   return *first;
 }
 
-std::string NoteUnwritable(const std::string& path, int error) {
+std::string RecordUnwritableFile(const std::string& path, int error) {
   return NoteWriteError(path + ": cannot be written: " + std::strerror(error));
 }
 
@@ -33,7 +33,7 @@ mode_t NewFileMode() {
 }
 
 // Tells whether the path is something that cannot be replaced, such as /dev/stdout or a pipe.
-bool IsNoRegularFile(const std::string& path) {
+bool IsSpecialFile(const std::string& path) {
   struct stat status = {};
   return stat(path.c_str(), &status) == 0 && !S_ISREG(status.st_mode);
 }
@@ -45,11 +45,11 @@ bool IsLink(const std::string& path) {
 
 ErrorOr<void> WriteInPlace(const std::string& path, std::string_view text) {
   const int fd = open(path.c_str(), O_WRONLY | O_CLOEXEC);
-  if (fd < 0) return Error(NoteUnwritable(path, errno));
+  if (fd < 0) return Error(RecordUnwritableFile(path, errno));
   const bool written = WriteAll(fd, text);
   const int error = errno;
   close(fd);
-  if (!written) return Error(NoteUnwritable(path, error));
+  if (!written) return Error(RecordUnwritableFile(path, error));
   return {};
 }
 
@@ -78,22 +78,22 @@ std::string FirstWriteError() {
 }
 
 ErrorOr<void> WriteFileAtomically(const std::string& path, std::string_view text) {
-  if (IsNoRegularFile(path)) return WriteInPlace(path, text);
+  if (IsSpecialFile(path)) return WriteInPlace(path, text);
   // Do not replace a link such as /dev/stdout, even if standard output goes to a file.
   if (const int fd = IsLink(path) ? StandardStreamAt(path) : -1; fd >= 0) {
     if (WriteAll(fd, text)) return {};
-    return Error(NoteUnwritable(path, errno));
+    return Error(RecordUnwritableFile(path, errno));
   }
   std::string temporary = path + ".XXXXXX";
   const int fd = mkostemp(temporary.data(), O_CLOEXEC);
-  if (fd < 0) return Error(NoteUnwritable(path, errno));
+  if (fd < 0) return Error(RecordUnwritableFile(path, errno));
   const bool written = WriteAll(fd, text) && fchmod(fd, NewFileMode()) == 0;
   int error = written ? 0 : errno;
   if (close(fd) != 0 && error == 0) error = errno;
   if (error == 0 && std::rename(temporary.c_str(), path.c_str()) != 0) error = errno;
   if (error == 0) return {};
   unlink(temporary.c_str());
-  return Error(NoteUnwritable(path, error));
+  return Error(RecordUnwritableFile(path, error));
 }
 
 }  // namespace core

@@ -9,15 +9,15 @@ namespace cmapsim {
 inline namespace core {
 namespace {
 
-int64_t KillsIn(const std::string& path) {
+int64_t OutOfMemoryKillsIn(const std::string& path) {
   return std::strtoll(FieldOf(path, "oom_kill ").c_str(), nullptr, 10);
 }
 
 // Counts the kills on this machine and in this process's control group, since both began.
 int64_t AllOutOfMemoryKills() {
   const std::string group = FieldOf("/proc/self/cgroup", "0::");
-  return KillsIn("/proc/vmstat") +
-         (group.empty() ? 0 : KillsIn("/sys/fs/cgroup" + group + "/memory.events"));
+  return OutOfMemoryKillsIn("/proc/vmstat") +
+         (group.empty() ? 0 : OutOfMemoryKillsIn("/sys/fs/cgroup" + group + "/memory.events"));
 }
 
 int64_t KillsAtStart() {

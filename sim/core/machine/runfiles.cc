@@ -22,7 +22,7 @@ namespace {
 FileCheck g_file_check = nullptr;
 
 // An installation keeps the library for test programs at the place where it was released.
-std::string_view InstalledPlace(std::string_view place) {
+std::string_view InstalledPathOf(std::string_view place) {
   return place == kTestHost ? "sim/api/testing/libcmapsim_tests.so" : place;
 }
 
@@ -57,8 +57,8 @@ std::optional<std::string> FindBelowRoots(std::string_view place, int mode) {
   return std::nullopt;
 }
 
-ErrorOr<std::string> FindChecked(std::string_view place, int mode) {
-  const std::string_view installed = InstalledPlace(place);
+ErrorOr<std::string> FindFileWithAccess(std::string_view place, int mode) {
+  const std::string_view installed = InstalledPathOf(place);
   auto found = FindBelowRoots(place, mode);
   if (!found && installed != place) found = FindBelowRoots(installed, mode);
   if (!found) {
@@ -115,12 +115,12 @@ std::string OwnExecutable() {
   return n > 0 ? std::string(path.data(), static_cast<size_t>(n)) : std::string();
 }
 
-ErrorOr<std::string> FindWorker(std::string_view place) { return FindChecked(place, X_OK); }
+ErrorOr<std::string> FindWorker(std::string_view place) { return FindFileWithAccess(place, X_OK); }
 
 std::string RootOfFile(const std::string& path, std::string_view place) {
   std::string root = DirectoryOf(path);
   std::error_code error;
-  const std::string_view installed = InstalledPlace(place);
+  const std::string_view installed = InstalledPathOf(place);
   if (installed != place && std::filesystem::canonical(path, error).string().ends_with(installed))
     place = installed;
   for (const char each : place) root += each == '/' ? "/.." : "";
@@ -132,7 +132,7 @@ std::optional<std::string> FindShippedFile(std::string_view place) {
 }
 
 ErrorOr<std::string> FindPreload(std::string_view place) {
-  auto found = FindChecked(place, R_OK);
+  auto found = FindFileWithAccess(place, R_OK);
   if (!found) return found;
   const std::unique_ptr<char, decltype(&std::free)> absolute(realpath(found->c_str(), nullptr),
                                                              &std::free);
