@@ -17,19 +17,19 @@ namespace cmapsim {
 inline namespace host {
 namespace {
 
-void* OrNoMemory(void* block) {
+void* SetErrnoIfNull(void* block) {
   if (block == nullptr) errno = ENOMEM;
   return block;
 }
 
 // Passes on the result of an allocation from the arena. If even a block of ordinary size did not
 // fit, the client must be allocating without end, so the run ends as out of memory.
-void* BlockOrOutOfMemory(void* block, size_t size) {
+void* EndRunIfArenaIsExhausted(void* block, size_t size) {
   constexpr size_t kOrdinary = size_t{16} << 20;
   if (block == nullptr && size <= kOrdinary) {
     g_host->End(EndingKind::kCrash, "out-of-memory");
   }
-  return OrNoMemory(block);
+  return SetErrnoIfNull(block);
 }
 
 // Counts an allocation of client code, and injects its faults. Returns whether it fails. The
@@ -63,17 +63,17 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
 extern "C" {
 
 void* malloc(size_t size) noexcept {
-  if (InjectsAllocationFault(LibcCall::malloc)) return OrNoMemory(nullptr);
+  if (InjectsAllocationFault(LibcCall::malloc)) return SetErrnoIfNull(nullptr);
   if (!UsesArena()) return __libc_malloc(size);
-  return BlockOrOutOfMemory(TargetArena()->Allocate(size), size);
+  return EndRunIfArenaIsExhausted(TargetArena()->Allocate(size), size);
 }
 
 void* calloc(size_t count, size_t size) noexcept {
-  if (InjectsAllocationFault(LibcCall::calloc)) return OrNoMemory(nullptr);
+  if (InjectsAllocationFault(LibcCall::calloc)) return SetErrnoIfNull(nullptr);
   if (!UsesArena()) return __libc_calloc(count, size);
   size_t bytes = 0;
-  if (__builtin_mul_overflow(count, size, &bytes)) return OrNoMemory(nullptr);
-  return BlockOrOutOfMemory(TargetArena()->AllocateZeroed(bytes), bytes);
+  if (__builtin_mul_overflow(count, size, &bytes)) return SetErrnoIfNull(nullptr);
+  return EndRunIfArenaIsExhausted(TargetArena()->AllocateZeroed(bytes), bytes);
 }
 
 void free(void* block) noexcept {
@@ -82,25 +82,25 @@ void free(void* block) noexcept {
   // Do not free memory that the target allocated while it was being loaded, because every case
   // starts from that state.
   if (!UsesArena()) return __libc_free(block);
-  if (IsInLoadedFile(block)) AbortOfBrokenHeap();
+  if (IsInLoadedFile(block)) AbortOnInvalidFree();
 }
 
 void* realloc(void* block, size_t size) noexcept {
-  if (InjectsAllocationFault(LibcCall::realloc)) return OrNoMemory(nullptr);
-  if (IsArenaBlock(block)) return OrNoMemory(TargetArena()->Reallocate(block, size));
+  if (InjectsAllocationFault(LibcCall::realloc)) return SetErrnoIfNull(nullptr);
+  if (IsArenaBlock(block)) return SetErrnoIfNull(TargetArena()->Reallocate(block, size));
   if (!UsesArena()) return __libc_realloc(block, size);
   void* fresh = TargetArena()->Allocate(size);
   if (fresh != nullptr && block != nullptr) {
     const size_t old = malloc_usable_size(block);
     std::memcpy(fresh, block, old < size ? old : size);
   }
-  return OrNoMemory(fresh);
+  return SetErrnoIfNull(fresh);
 }
 
 void* memalign(size_t alignment, size_t size) noexcept {
-  if (InjectsAllocationFault(LibcCall::posix_memalign)) return OrNoMemory(nullptr);
+  if (InjectsAllocationFault(LibcCall::posix_memalign)) return SetErrnoIfNull(nullptr);
   if (!UsesArena()) return __libc_memalign(alignment, size);
-  return BlockOrOutOfMemory(TargetArena()->Allocate(size, alignment), size);
+  return EndRunIfArenaIsExhausted(TargetArena()->Allocate(size, alignment), size);
 }
 
 size_t malloc_usable_size(void* block) noexcept {

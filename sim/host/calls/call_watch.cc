@@ -32,7 +32,7 @@ constexpr size_t kRestorerSize = 10;
 
 // Whether a sanitizer makes this system call for itself, for example to start its symbolizer. It
 // exports no symbol for that code, but the linker places the code between the two functions above.
-bool IsOfSanitizer(const RealSystemCall& call, const void* address) {
+bool IsSanitizersOwnCall(const RealSystemCall& call, const void* address) {
   const void* const begin = reinterpret_cast<const void*>(&__sanitizer_set_report_path);
   const void* const end = reinterpret_cast<const void*>(&__sanitizer_set_death_callback);
   // A clone with a new stack is excluded, because its thread could not return from this handler.
@@ -41,7 +41,7 @@ bool IsOfSanitizer(const RealSystemCall& call, const void* address) {
 }
 
 // The dynamic linker and the vDSO belong to the C library.
-bool IsOfLinker(const void* address) {
+bool IsInDynamicLinkerOrVdso(const void* address) {
   Dl_info file = {};
   if (dladdr(address, &file) == 0) return false;
   const auto base = reinterpret_cast<uintptr_t>(file.dli_fbase);
@@ -53,10 +53,10 @@ std::span<const char> CodeOfCLibrary() {
   return LoadedSegmentAt(reinterpret_cast<const void*>(g_restorer));
 }
 
-long CarryOutWatched(const RealSystemCall& call, const void* address) {
-  if (IsOfSanitizer(call, address)) return call.Make();
-  if (g_host->code() == ClientCode::kFuzzTarget) return MakeIfHarmless(*g_host, call);
-  return IsOfLinker(address) ? call.Make() : CarryOutSystemCall(*g_host, call);
+long CarryOutWatchedCall(const RealSystemCall& call, const void* address) {
+  if (IsSanitizersOwnCall(call, address)) return call.Make();
+  if (g_host->code() == ClientCode::kFuzzTarget) return MakeSystemCallIfHarmless(*g_host, call);
+  return IsInDynamicLinkerOrVdso(address) ? call.Make() : CarryOutSystemCall(*g_host, call);
 }
 
 void OnWatchedCall(int signal, siginfo_t* info, void* given) {
@@ -74,7 +74,7 @@ void OnWatchedCall(int signal, siginfo_t* info, void* given) {
   }
   const RealSystemCall call = {
       info->si_syscall, {r[REG_RDI], r[REG_RSI], r[REG_RDX], r[REG_R10], r[REG_R8], r[REG_R9]}};
-  r[REG_RAX] = CarryOutWatched(call, info->si_call_addr);
+  r[REG_RAX] = CarryOutWatchedCall(call, info->si_call_addr);
   // When this handler returns, Linux restores the signal stack and the signal mask from the
   // context, so the client's change of either must be copied there. SIGSYS stays unblocked, because
   // Linux would otherwise kill the process at the next watched call.

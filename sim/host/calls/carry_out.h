@@ -81,7 +81,7 @@ FILE* OpenStream(VirtualHost& host, const char* path, const char* mode);
 FILE* ReopenStream(VirtualHost& host, const char* path, const char* mode, FILE* stream);
 [[nodiscard]] bool IsHarmlessRedirect(VirtualHost& host, int fd, int at);
 // Notes the descriptor of a real directory that a whole process has opened, and returns it.
-DIR* NoteDirectory(VirtualHost& host, DIR* stream);
+DIR* RecordRealDirectoryStream(VirtualHost& host, DIR* stream);
 // fclose(3).
 int CloseStream(VirtualHost& host, FILE* stream);
 // close_range(2), which fails with -1 and errno. Only a program with a main may call it.
@@ -92,9 +92,9 @@ int ControlDevice(VirtualHost& host, int fd, unsigned long request, int* argumen
 // fstat(2).
 int Stat(VirtualHost& host, VirtualFile& file, struct stat* out);
 [[nodiscard]] struct statx StatxOf(const struct stat& status);
-off_t SeekIn(VirtualHost& host, VirtualFile& file, off_t by, int whence);
+off_t SeekInVirtualFile(VirtualHost& host, VirtualFile& file, off_t by, int whence);
 // lseek(2) in a regular file of this size that has no holes.
-off_t SeekInFile(off_t size, off_t& position, off_t by, int whence);
+off_t SeekWithinSize(off_t size, off_t& position, off_t by, int whence);
 // ftruncate(2), or posix_fallocate(3) if `only_grows`.
 int Resize(VirtualFile& file, off_t size, bool only_grows);
 int Unmap(VirtualHost& host, void* address, size_t size);
@@ -150,7 +150,8 @@ int SetBlocked(VirtualHost& host, int how, const sigset_t* set, sigset_t* old);
 // pthread_kill(3), but it fails with -errno.
 int SignalThread(VirtualHost& host, pthread_t thread, int signal);
 // sigtimedwait(2). It counts the call itself, as a ppoll(2), and fails with -1 and errno.
-int TakeSignal(const sigset_t& set, siginfo_t* info, Nanos timeout_ns, OnSignal on_signal);
+int AwaitAndDequeueSignal(const sigset_t& set, siginfo_t* info, Nanos timeout_ns,
+                          OnSignal on_signal);
 // alarm(2), and setitimer(2) with ITIMER_REAL. These calls are not counted.
 unsigned SetAlarm(VirtualHost& host, unsigned seconds);
 int SetAlarm(VirtualHost& host, const itimerval& value, itimerval* old);

@@ -15,7 +15,7 @@ const void* g_interceptor = nullptr;  // where a sanitizer passes on the client'
 Nanos ClockNow(VirtualHost& host, clockid_t clock) {
   // Numbers below 0 are clocks of a process or thread (clock_getcpuclockid(3)).
   if (clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID || clock < 0)
-    return host.time().Worked();
+    return host.time().ProcessorTime();
   return host.Now() + (IsRealtime(clock) ? host.time().RealtimeStart() : kMonotonicStart);
 }
 
@@ -39,7 +39,7 @@ void FindClockInterceptor() {
 
 int GetTime(clockid_t clock, timespec* out) {
   HostCall call(LibcCall::clock_gettime);
-  const int64_t result = call.UnlessInjected([&] {
+  const int64_t result = call.RunUnlessFaultInjected([&] {
     if (!IsClock(clock)) return -EINVAL;
     *out = ToTimespec(ReadClock(call.host, clock));
     return 0;
@@ -108,7 +108,7 @@ unsigned sleep(unsigned duration_s) {
   HostCall call(LibcCall::sleep);
   timespec left = {duration_s, 0};
   const int64_t result =
-      call.UnlessInjected([&] { return Sleep(call, duration_s * kSecond, &left); });
+      call.RunUnlessFaultInjected([&] { return Sleep(call, duration_s * kSecond, &left); });
   return call.Return(duration_s * kSecond, result) == 0 ? 0 : static_cast<unsigned>(left.tv_sec);
 }
 

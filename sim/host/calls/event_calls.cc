@@ -57,7 +57,8 @@ int OpenTimer(VirtualHost& host, clockid_t clock, int flags) {
 int GetTimer(VirtualFile& file, itimerspec* out) {
   const auto* const timer = file.As<TimerFile>();
   if (timer == nullptr) return -EINVAL;
-  if (out != nullptr) *out = {ToTimespec(timer->interval_ns()), ToTimespec(timer->Left())};
+  if (out != nullptr)
+    *out = {ToTimespec(timer->interval_ns()), ToTimespec(timer->TimeUntilExpiration())};
   return 0;
 }
 

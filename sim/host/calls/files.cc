@@ -32,7 +32,9 @@ int Open(VirtualHost& host, const VirtualPath& at, const ShmEntry& entry, int fl
 // Whether a real call must be checked here, because the idle machine will not see it.
 bool NeedsHarmCheck() { return InFuzzedClient() && !g_host->has_idle_machine(); }
 
-bool IsStandard(FILE* stream) { return stream == stdin || stream == stdout || stream == stderr; }
+bool IsStandardStream(FILE* stream) {
+  return stream == stdin || stream == stdout || stream == stderr;
+}
 
 // Whether the simulated service handles this virtual path. With an idle machine, it handles below
 // /dev/shm only the directories of its connections, and the idle machine handles the rest.
@@ -120,7 +122,7 @@ FILE* OpenStream(VirtualHost& host, const char* path, const char* mode) {
     host.NeedWorld(writes ? "fopen for writing" : "fopen of a device or a pipe");
   FILE* const stream = Real().fopen(path, mode);
   if (stream != nullptr && host.code() == ClientCode::kFuzzTarget &&
-      !host.descriptors().NoteReal(fileno(stream))) {
+      !host.descriptors().RecordRealOpen(fileno(stream))) {
     host.NeedWorld("fopen of more than 64 real files");
   }
   return stream;
@@ -133,7 +135,7 @@ FILE* ReopenStream(VirtualHost& host, const char* path, const char* mode, FILE* 
       host.NeedWorld("freopen");
     return stream;
   }
-  if (!IsStandard(stream)) return Real().freopen(path, mode, stream);
+  if (!IsStandardStream(stream)) return Real().freopen(path, mode, stream);
   fflush(stream);
   clearerr(stream);
   if (path == nullptr) return stream;
@@ -157,8 +159,8 @@ bool IsHarmlessRedirect(VirtualHost& host, int fd, int at) {
                                    status.st_rdev == makedev(1, 3)));
 }
 
-DIR* NoteDirectory(VirtualHost& host, DIR* stream) {
-  if (stream != nullptr && !host.descriptors().NoteReal(Real().dirfd(stream)))
+DIR* RecordRealDirectoryStream(VirtualHost& host, DIR* stream) {
+  if (stream != nullptr && !host.descriptors().RecordRealOpen(Real().dirfd(stream)))
     host.NeedWorld("opendir of more than 64 real files");
   return stream;
 }
@@ -166,10 +168,10 @@ DIR* NoteDirectory(VirtualHost& host, DIR* stream) {
 int CloseStream(VirtualHost& host, FILE* stream) {
   const int fd = fileno(stream);
   if (host.IsOwnStream(fd)) return fflush(stream);
-  if (host.has_idle_machine() && IsStandard(stream)) return fflush(stream) | close(fd);
+  if (host.has_idle_machine() && IsStandardStream(stream)) return fflush(stream) | close(fd);
   if (NeedsHarmCheck()) RequireHarmless(host, {SYS_close, {fd}});
   const int result = Real().fclose(stream);
-  host.descriptors().ForgetReal(fd);
+  host.descriptors().RecordRealClose(fd);
   return result;
 }
 
@@ -220,7 +222,7 @@ struct statx StatxOf(const struct stat& status) {
   return out;
 }
 
-off_t SeekInFile(off_t size, off_t& position, off_t by, int whence) {
+off_t SeekWithinSize(off_t size, off_t& position, off_t by, int whence) {
   if (whence == SEEK_DATA || whence == SEEK_HOLE) {
     if (by < 0 || by >= size) return -ENXIO;
     position = whence == SEEK_DATA ? by : size;
@@ -234,10 +236,10 @@ off_t SeekInFile(off_t size, off_t& position, off_t by, int whence) {
   return position;
 }
 
-off_t SeekIn(VirtualHost& host, VirtualFile& file, off_t by, int whence) {
+off_t SeekInVirtualFile(VirtualHost& host, VirtualFile& file, off_t by, int whence) {
   if (auto* const of_service = file.As<ServiceFile>())
-    return SeekInFile(static_cast<off_t>(of_service->entry().Size()), of_service->position, by,
-                      whence);
+    return SeekWithinSize(static_cast<off_t>(of_service->entry().Size()), of_service->position, by,
+                          whence);
   return file.HasPath() ? host.NeedWorld("lseek of a directory in /dev/shm") : -ESPIPE;
 }
 
@@ -270,7 +272,7 @@ int openat(int directory, const char* path, int flags, ...) {
       g_host->NeedWorld(harm);
   }
   const int fd = Real().openat(directory, path, flags, mode);
-  if (InClient() && fd >= 0 && !g_host->descriptors().NoteReal(fd))
+  if (InClient() && fd >= 0 && !g_host->descriptors().RecordRealOpen(fd))
     g_host->NeedWorld("open of more than 64 real files");
   return fd;
 }
@@ -300,7 +302,7 @@ DIR* opendir(const char* path) {
   VirtualPath at;
   if (!IsVirtual(AT_FDCWD, path, at)) {
     if (!g_host->runs_process()) g_host->NeedWorld("opendir");
-    return NoteDirectory(*g_host, Real().opendir(path));
+    return RecordRealDirectoryStream(*g_host, Real().opendir(path));
   }
   const int fd = OnPath(LibcCall::opendir, at, [&](HostCall& call, const ShmEntry& entry) {
     return Open(call.host, at, entry, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -315,7 +317,7 @@ dirent* readdir(DIR* stream) {
   if (directory == nullptr) g_host->NeedWorld("readdir");
   HostCall call(LibcCall::readdir);
   dirent* entry = nullptr;
-  const int64_t result = call.UnlessInjected([&] {
+  const int64_t result = call.RunUnlessFaultInjected([&] {
     entry = directory->Next();
     return entry != nullptr;
   });
@@ -331,7 +333,7 @@ int closedir(DIR* stream) {
   if (IsRealDirectory(stream)) {
     const int real = Real().dirfd(stream);
     const int result = Real().closedir(stream);
-    g_host->descriptors().ForgetReal(real);
+    g_host->descriptors().RecordRealClose(real);
     return result;
   }
   const int fd = DescriptorOfDirectory(stream);
@@ -346,12 +348,13 @@ int close(int fd) {
   if (InClient() && g_host->IsOwnStream(fd)) return 0;
   // A daemon closes thousands of descriptors that it never opened when it starts. These calls are
   // not counted, so they do not look like a livelock, and no fault hits them.
-  if (const auto result = InClient() ? g_host->descriptors().CloseForeign(fd) : std::nullopt)
+  if (const auto result =
+          InClient() ? g_host->descriptors().CloseIfNotOpenedByClient(fd) : std::nullopt)
     return *result < 0 ? FailWithErrno(-*result) : 0;
   if (!IsVirtualFd(fd) || (fd <= STDERR_FILENO && g_host->has_idle_machine())) {
     if (NeedsHarmCheck()) RequireHarmless(*g_host, {SYS_close, {fd}});
     const int result = Real().close(fd);
-    if (InClient()) g_host->descriptors().ForgetReal(fd);
+    if (InClient()) g_host->descriptors().RecordRealClose(fd);
     return result;
   }
   HostCall call(LibcCall::close);

@@ -84,7 +84,7 @@ bool MayWrite(VirtualHost& host, int fd) {
 }
 
 // If a file is open with O_RDWR, mprotect(2) can make even a read-only shared mapping writable.
-bool IsReadAndWritten(int fd) { return (Real().fcntl(fd, F_GETFL) & O_ACCMODE) == O_RDWR; }
+bool IsOpenForReadAndWrite(int fd) { return (Real().fcntl(fd, F_GETFL) & O_ACCMODE) == O_RDWR; }
 
 bool IsSocket(int fd) {
   struct stat status = {};
@@ -170,7 +170,7 @@ bool IsHarmless(VirtualHost& host, const RealSystemCall& call) {
     case SYS_mmap:
       return (a[3] & MAP_SHARED) == 0 || (a[3] & MAP_ANONYMOUS) != 0 ||
              host.descriptors().IsOwn(static_cast<int>(a[4])) ||
-             ((a[2] & PROT_WRITE) == 0 && !IsReadAndWritten(static_cast<int>(a[4])));
+             ((a[2] & PROT_WRITE) == 0 && !IsOpenForReadAndWrite(static_cast<int>(a[4])));
     case SYS_socket:
       return first == AF_UNIX;
     case SYS_tgkill:  // by abort(3)
@@ -255,7 +255,7 @@ void RequireHarmlessOn(VirtualHost& host, LibcCall call, int fd) {
   errno = before;
 }
 
-long MakeIfHarmless(VirtualHost& host, RealSystemCall call) {
+long MakeSystemCallIfHarmless(VirtualHost& host, RealSystemCall call) {
   const HarnessScope harness;
   auto& a = call.arguments;
   if (ConnectsToNameCache(call)) return -ENOENT;

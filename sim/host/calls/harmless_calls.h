@@ -2,7 +2,7 @@
 // change only its own process. It guards against mistakes, and is no sandbox.
 //
 //   RequireHarmless(host, {SYS_ioctl, {fd, request}});    // ends the run unless it is on the list
-//   const long result = MakeIfHarmless(host, call);       // the result, or -errno
+//   const long result = MakeSystemCallIfHarmless(host, call);       // the result, or -errno
 #pragma once
 
 #include <array>
@@ -28,7 +28,7 @@ struct RealSystemCall {
 }
 
 void RequireHarmless(VirtualHost& host, const RealSystemCall& call);
-[[nodiscard]] long MakeIfHarmless(VirtualHost& host, RealSystemCall call);
+[[nodiscard]] long MakeSystemCallIfHarmless(VirtualHost& host, RealSystemCall call);
 
 // Returns why opening this real file could change the machine, such as "open for writing", or an
 // empty text if it is harmless. This check also applies to libraries, not only to fuzz targets.

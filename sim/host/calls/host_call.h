@@ -3,7 +3,8 @@
 // do not use these wrappers directly.
 //
 //   HostCall call(LibcCall::close);                 // counts it; from here on the harness runs
-//   return call.Return(fd, call.UnlessInjected([&] { return call.host.descriptors().Close(fd); }));
+//   const auto body = [&] { return call.host.descriptors().Close(fd); };
+//   return call.Return(fd, call.RunUnlessFaultInjected(body));
 //
 // Results are as the kernel's: below 0 they are -errno. HostCall has no destructor on purpose: a
 // run may end inside the call, and longjmp skips destructors.
@@ -47,7 +48,7 @@ struct HostCall {
 
   // The result of a fault that replaces the call, or else that of `body`.
   template <typename Body>
-  [[nodiscard]] int64_t UnlessInjected(Body body) const {
+  [[nodiscard]] int64_t RunUnlessFaultInjected(Body body) const {
     return injected.error != 0 || injected.end ? -injected.error : static_cast<int64_t>(body());
   }
   // Returns to client code, with result and errno as the C library has them.
@@ -92,7 +93,7 @@ struct HostCall {
 template <typename Body>
 int64_t OnFile(LibcCall id, int fd, Body body) {
   HostCall call(id);
-  return call.Return(fd, call.UnlessInjected([&]() -> int64_t {
+  return call.Return(fd, call.RunUnlessFaultInjected([&]() -> int64_t {
     VirtualFile* const file = call.host.descriptors().Find(fd);
     return file == nullptr ? -EBADF : body(call, *file);
   }));
@@ -122,7 +123,7 @@ int64_t OnSocket(LibcCall id, int fd, Body body) {
 template <typename Body>
 int OnPath(LibcCall id, const VirtualPath& at, Body body) {
   HostCall call(id);
-  const int64_t result = call.UnlessInjected([&] {
+  const int64_t result = call.RunUnlessFaultInjected([&] {
     const ShmEntry entry(call.host.service(), at);
     return entry.error() != 0 ? entry.error() : body(call, entry);
   });

@@ -47,7 +47,7 @@ int Watch(int epoll, int fd, uint32_t events, uint32_t name = 1) {
   return epoll_ctl(epoll, EPOLL_CTL_ADD, fd, &event);
 }
 // The names of the ready files as decimal digits, in the order of the report.
-int Reported(int epoll, int timeout_ms = 0) {
+int ReadyFileDigits(int epoll, int timeout_ms = 0) {
   std::array<epoll_event, 8> events;
   const int count = epoll_wait(epoll, events.data(), events.size(), timeout_ms);
   int names = 0;
@@ -252,21 +252,21 @@ TEST_F(LikeLinux, EpollReportsTheEdgesOfEachKindOfFile) {
     for (const int fd : {ends[0], event, timer, signals})
       NOTE(Watch(epoll, fd, EPOLLIN | EPOLLET, ++name));
     for (int round = 0; round < 2; ++round) {
-      NOTE(Reported(epoll));
+      NOTE(ReadyFileDigits(epoll));
       NOTE(eventfd_write(event, 1));
       NOTE(write(ends[1], "x", 1));
-      NOTE(Reported(epoll));
+      NOTE(ReadyFileDigits(epoll));
       const itimerspec soon = {{}, {0, 1000}};
       NOTE(timerfd_settime(timer, 0, &soon, nullptr));
-      NOTE(Reported(epoll, -1));
+      NOTE(ReadyFileDigits(epoll, -1));
       NOTE(raise(SIGUSR1));
-      NOTE(Reported(epoll));
-      NOTE(Reported(epoll));
+      NOTE(ReadyFileDigits(epoll));
+      NOTE(ReadyFileDigits(epoll));
       signalfd_siginfo info;
       NOTE(read(signals, &info, sizeof info));
     }
     close(ends[1]);
-    NOTE(Reported(epoll));
+    NOTE(ReadyFileDigits(epoll));
     CloseAll({epoll, ends[0], event, timer, signals});
   });
 }
@@ -281,16 +281,16 @@ TEST_F(LikeLinux, EpollWatchesOtherSets) {
       NOTE(Watch(outer, inner, EPOLLIN | mode, 1));
       NOTE(Watch(inner, outer, EPOLLIN));
       NOTE(Watch(inner, event, EPOLLIN, 2));
-      NOTE(Reported(outer));
+      NOTE(ReadyFileDigits(outer));
       for (int round = 0; round < 2; ++round) {
         NOTE(eventfd_write(event, 1));
         NOTE(Ready(inner));
-        NOTE(Reported(outer));
-        NOTE(Reported(outer));
+        NOTE(ReadyFileDigits(outer));
+        NOTE(ReadyFileDigits(outer));
       }
-      NOTE(Reported(inner));
+      NOTE(ReadyFileDigits(inner));
       NOTE(Count(event));
-      NOTE(Reported(outer));
+      NOTE(ReadyFileDigits(outer));
       NOTE(Count(inner));
       CloseAll({inner, outer, event});
     }

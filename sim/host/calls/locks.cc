@@ -29,7 +29,8 @@ Nanos Deadline::ToVirtualTime(VirtualHost& host) const {
 int TakeSemaphore(HostCall& call, sem_t* semaphore, Deadline until) {
   const auto ready = [semaphore] { return ValueOf(semaphore) > 0; };
   int result = call.injected.error != 0 ? -call.injected.error : until.IsValid() ? 0 : -EINVAL;
-  if (call.id != LibcCall::sem_trywait && call.host.waits().TakesCancellation()) result = -EINTR;
+  if (call.id != LibcCall::sem_trywait && call.host.waits().AcceptPendingCancellation())
+    result = -EINTR;
   if (result == 0 && !ready() && call.id == LibcCall::sem_trywait) result = -EAGAIN;
   if (result == 0 && !ready()) {
     ClientThread& me = call.host.tasks().current();

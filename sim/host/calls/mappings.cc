@@ -28,8 +28,8 @@ ssize_t MapReal(VirtualHost& host, void* address, size_t size, int protection, i
 }
 
 // Maps shared memory a second time, for a mapping that does not follow libqb's pattern.
-ssize_t MapAgain(VirtualHost& host, char* memory, char* address, size_t size, int protection,
-                 int flags) {
+ssize_t DuplicateSharedMapping(VirtualHost& host, char* memory, char* address, size_t size,
+                               int protection, int flags) {
   const bool fixed = (flags & MAP_FIXED) != 0;
   // With an old size of 0, mremap(2) maps the same pages again and keeps the old mapping.
   void* const made = fixed ? mremap(memory, 0, size, MREMAP_MAYMOVE | MREMAP_FIXED, address)
@@ -78,7 +78,7 @@ ssize_t MapFile(VirtualHost& host, VirtualConnection& c, int kind, char* address
   }
   const auto& service = c.block->server;
   char* const theirs = header ? service.header(ring) : service.data(ring);
-  return MapAgain(host, theirs + offset, address, size, protection, flags);
+  return DuplicateSharedMapping(host, theirs + offset, address, size, protection, flags);
 }
 
 ssize_t MapMemory(VirtualHost& host, void* address, size_t size, int protection, int flags, int fd,
@@ -124,7 +124,7 @@ int Unmap(VirtualHost& host, void* address, size_t size) {
       if (p == c.block->client.data(ring) && size >= c.block->data_size())
         c.mapped &= ~Bit(3 + ring);
     }
-    if ((c.mapped & kRingFiles) == 0) service.rings().NoteUnmapped(c.block);
+    if ((c.mapped & kRingFiles) == 0) service.rings().MarkUnmapped(c.block);
     return 0;
   }
   auto& mappings = host.client_mappings();
@@ -143,7 +143,7 @@ extern "C" {
 void* mmap(void* address, size_t size, int protection, int flags, int fd, off_t offset) noexcept {
   if (!InClient()) return Real().mmap(address, size, protection, flags, fd, offset);
   HostCall call(LibcCall::mmap);
-  const int64_t result = call.UnlessInjected(
+  const int64_t result = call.RunUnlessFaultInjected(
       [&] { return MapMemory(call.host, address, size, protection, flags, fd, offset); });
   TraceMapping(call.host.lines().Line("mmap"), fd, size, result < 0);
   return reinterpret_cast<void*>(call.Leave(result));  // MAP_FAILED is -1

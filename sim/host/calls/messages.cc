@@ -28,7 +28,7 @@ template <typename Attempt, typename Ready>
 ssize_t RetryUntilReady(VirtualHost& host, VirtualFile& file, int flags, Nanos timeout_ns,
                         const char* what, Attempt attempt, Ready ready) {
   if (file.HasPath()) host.NeedWorld("reading or writing in /dev/shm");
-  if (host.waits().TakesCancellation()) return -EINTR;
+  if (host.waits().AcceptPendingCancellation()) return -EINTR;
   ssize_t result = attempt();
   if (result != -EAGAIN || file.nonblocking || (flags & MSG_DONTWAIT) != 0) return result;
   file.Hold();
@@ -41,14 +41,14 @@ ssize_t RetryUntilReady(VirtualHost& host, VirtualFile& file, int flags, Nanos t
   return woken == WakeReason::kInterrupted ? -EINTR : result;
 }
 
-void NoteIfCutShort(HostCall& call, size_t size, ssize_t result) {
-  if (call.injected.HasCut(size, result))
-    call.host.injector().NoteCut(call.injected, call.host.Now());
+void RecordInjectionIfCutShort(HostCall& call, size_t size, ssize_t result) {
+  if (call.injected.WasCutShort(size, result))
+    call.host.injector().RecordShortTransfer(call.injected, call.host.Now());
 }
 
 // Whether limiting a read to `most` bytes makes a difference now: more bytes are there, or the
 // unlimited read would have to wait.
-bool HasMoreThan(VirtualFile& file, size_t most) {
+bool WouldReadMoreThan(VirtualFile& file, size_t most) {
   if ((file.Readiness() & (POLLIN | POLLHUP | POLLERR)) == 0) return true;
   return static_cast<size_t>(file.BytesToRead()) > most;
 }
@@ -84,7 +84,7 @@ ssize_t ReadReal(int fd, void* out, size_t size) {
 
 ssize_t Send(HostCall& call, VirtualFile& file, const void* bytes, size_t size, int flags) {
   if (bytes == nullptr && size > 0) return -EFAULT;
-  const std::string_view message(static_cast<const char*>(bytes), call.injected.Most(size));
+  const std::string_view message(static_cast<const char*>(bytes), call.injected.AllowedSize(size));
   const bool is_pipe = file.As<PipeEnd>() != nullptr;
   const bool raises = is_pipe || RaisesPipeSignal(file);
   size_t done = 0;  // a write to a pipe continues until all bytes are written
@@ -100,7 +100,7 @@ ssize_t Send(HostCall& call, VirtualFile& file, const void* bytes, size_t size, 
     call.host.delivery().RaiseHere(SIGPIPE);
   }
   const ssize_t moved = done > 0 ? static_cast<ssize_t>(done) : result;
-  NoteIfCutShort(call, size, moved);
+  RecordInjectionIfCutShort(call, size, moved);
   return moved;
 }
 
@@ -133,16 +133,16 @@ ssize_t SendMessage(HostCall& call, ServiceSocket& socket, const msghdr& message
 ssize_t Receive(HostCall& call, VirtualFile& file, void* out, size_t size, int flags) {
   if (out == nullptr && size > 0) return -EFAULT;
   const bool peek = (flags & MSG_PEEK) != 0;
-  const size_t most = call.injected.Most(size);
+  const size_t most = call.injected.AllowedSize(size);
   bool has_more = false;
   const auto attempt = [&] {
-    has_more = most < size && HasMoreThan(file, most);
+    has_more = most < size && WouldReadMoreThan(file, most);
     return file.Read(static_cast<char*>(out), most, peek);
   };
   const ssize_t result = RetryUntilReady(
       call.host, file, flags, OptionsOf(file).receive_timeout_ns, file.IsSocket() ? "recv" : "read",
       attempt, [&] { return (file.Readiness() & (POLLIN | POLLHUP | POLLERR)) != 0; });
-  if (has_more) NoteIfCutShort(call, size, result);
+  if (has_more) RecordInjectionIfCutShort(call, size, result);
   if (result > 0 && !peek) call.host.time().Progress();
   return result;
 }
@@ -178,8 +178,9 @@ ssize_t read(int fd, void* out, size_t size) {
   if (IsPlainFd(fd)) return Real().read(fd, out, size);
   if (!IsVirtualFd(fd)) return InClient() ? ReadReal(fd, out, size) : Real().read(fd, out, size);
   return OnFile(LibcCall::read, fd, [&](HostCall& call, VirtualFile& file) {
-    if (call.injected.Most(size) != 0 || !file.IsSocket()) return Receive(call, file, out, size, 0);
-    if (HasMoreThan(file, 0)) NoteIfCutShort(call, size, 0);
+    if (call.injected.AllowedSize(size) != 0 || !file.IsSocket())
+      return Receive(call, file, out, size, 0);
+    if (WouldReadMoreThan(file, 0)) RecordInjectionIfCutShort(call, size, 0);
     return ssize_t{0};
   });
 }

@@ -14,7 +14,7 @@ namespace {
 
 int AwaitAny(HostCall& call, std::span<pollfd> fds, Nanos timeout_ns, const sigset_t* mask) {
   if (timeout_ns == -EINVAL) return -EINVAL;
-  if (call.injected.ready) return call.injected.Pretend(fds);
+  if (call.injected.ready) return call.injected.ReportAllAsReady(fds);
   return call.host.waits().WithMask(mask,
                                     [&] { return call.host.AwaitDescriptors(fds, timeout_ns); });
 }
@@ -27,15 +27,15 @@ VirtualFile* FileForEpoll(VirtualHost& host, int fd) {
   return host.descriptors().Find(fd);
 }
 
-int TakeFromEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos timeout_ns,
-                  const sigset_t* mask) {
+int AwaitEpollEvents(HostCall& call, int fd, epoll_event* events, int most, Nanos timeout_ns,
+                     const sigset_t* mask) {
   VirtualHost& host = call.host;
   VirtualFile* const file = FileForEpoll(host, fd);
   if (file == nullptr) return -EBADF;
   auto* const epoll = file->As<Epoll>();
   if (epoll == nullptr || most <= 0) return -EINVAL;
   if (call.injected.ready)
-    return epoll->Pretend(events, most, static_cast<uint16_t>(call.injected.revents));
+    return epoll->ReportAllAsReady(events, most, static_cast<uint16_t>(call.injected.revents));
   epoll->Hold();
   const auto ready = [&] { return epoll->Readiness() != 0; };
   const WakeReason woken = host.waits().WithMask(mask, [&] {
@@ -57,7 +57,7 @@ int Poll(HostCall& call, std::span<pollfd> fds, Nanos timeout_ns, const sigset_t
 }
 
 int Select(HostCall& call, int count, SelectSets sets, Nanos timeout_ns, const sigset_t* mask) {
-  if (count > FD_SETSIZE && call.host.descriptors().has_filled()) {
+  if (count > FD_SETSIZE && call.host.descriptors().has_reserved_numbers()) {
     call.host.NeedWorld("select with descriptors above 1023");
   }
   if (count < 0) return -EINVAL;
@@ -135,7 +135,8 @@ int ControlEpoll(VirtualHost& host, int set, int operation, int fd, epoll_event*
 int WaitInEpoll(HostCall& call, int fd, epoll_event* events, int most, Nanos timeout_ns,
                 const sigset_t* mask) {
   const int failed = call.injected.error;
-  const int count = failed != 0 ? -failed : TakeFromEpoll(call, fd, events, most, timeout_ns, mask);
+  const int count =
+      failed != 0 ? -failed : AwaitEpollEvents(call, fd, events, most, timeout_ns, mask);
   TraceEpoll(call.host.lines().Line(LibcCallName(call.id)), fd, events, timeout_ns, count);
   return count;
 }

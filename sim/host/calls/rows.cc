@@ -24,10 +24,10 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
     __VA_ARGS__;                     \
   }()
 // `traced` is evaluated before HostCall is constructed, which may let other tasks run.
-#define CMAPSIM_TRACED(name, traced, ...)                                             \
-  [&](int64_t argument) {                                                             \
-    HostCall call(counted_as::name);                                                  \
-    return call.Return(argument, call.UnlessInjected([&] { return (__VA_ARGS__); })); \
+#define CMAPSIM_TRACED(name, traced, ...)                                                     \
+  [&](int64_t argument) {                                                                     \
+    HostCall call(counted_as::name);                                                          \
+    return call.Return(argument, call.RunUnlessFaultInjected([&] { return (__VA_ARGS__); })); \
   }(static_cast<int64_t>(traced))
 
 #define CMAPSIM_AsClient(name, parameters, ...) \

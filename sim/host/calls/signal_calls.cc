@@ -39,7 +39,8 @@ int SignalThread(VirtualHost& host, pthread_t thread, int signal) {
   return 0;
 }
 
-int TakeSignal(const sigset_t& set, siginfo_t* info, Nanos timeout_ns, OnSignal on_signal) {
+int AwaitAndDequeueSignal(const sigset_t& set, siginfo_t* info, Nanos timeout_ns,
+                          OnSignal on_signal) {
   HostCall call(LibcCall::ppoll);
   VirtualHost& host = call.host;
   if (timeout_ns == -EINVAL) return static_cast<int>(call.Leave(-EINVAL));

@@ -34,7 +34,8 @@ std::string_view AbstractName(const sockaddr* address, socklen_t size) {
 
 // Whether a datagram socket of the client has this abstract name.
 bool IsBound(VirtualHost& host, std::string_view name) {
-  if (ServiceDatagrams* const* const held = host.service().FindBound(name)) return *held != nullptr;
+  if (ServiceDatagrams* const* const held = host.service().FindClientSocketSlot(name))
+    return *held != nullptr;
   return std::ranges::any_of(host.descriptors().all(), [name](const auto& file) {
     const auto* const other = file == nullptr ? nullptr : file->template As<ServiceDatagrams>();
     return other != nullptr && other->bound() == name;

@@ -62,7 +62,7 @@ bool NeedsNoSimulation(const RealSystemCall& call) {
   return std::ranges::count(kAlways, call.number) > 0;
 }
 
-long MakeForLibrary(VirtualHost& host, const RealSystemCall& call) {
+long MakeRawCallForLibrary(VirtualHost& host, const RealSystemCall& call) {
   if (NeedsNoSimulation(call)) return call.Make();
   // SIGKILL and SIGSTOP cannot be handled or blocked, so nothing of the simulation affects them,
   // and they can be sent to the real process.
@@ -83,12 +83,12 @@ long CarryOutSystemCall(VirtualHost& host, const RealSystemCall& call) {
   }
   if (call.number == SYS_getpid) return host.processes().own();
   if (call.number == SYS_gettid) return ThreadId(host);
-  if (host.code() != ClientCode::kFuzzTarget) return MakeForLibrary(host, call);
+  if (host.code() != ClientCode::kFuzzTarget) return MakeRawCallForLibrary(host, call);
   if (call.number == SYS_getrandom && a[0] != 0)
     return RandomBytes(host, reinterpret_cast<void*>(a[0]), static_cast<size_t>(a[1]));
   const auto clock = static_cast<clockid_t>(a[0]);
   if (call.number != SYS_clock_gettime || !IsClock(clock) || a[1] == 0)
-    return MakeIfHarmless(host, call);
+    return MakeSystemCallIfHarmless(host, call);
   *reinterpret_cast<timespec*>(a[1]) = ToTimespec(ReadClock(host, clock));
   return 0;
 }

@@ -27,7 +27,7 @@ void Descriptors::OpenInput() {
 }
 
 VirtualFile*& Descriptors::Slot(int fd) {
-  if (IsLow(fd)) return low_[fd];
+  if (IsInRealRange(fd)) return low_[fd];
   const auto index = static_cast<size_t>(fd - kFirst);
   if (index >= files_.size()) files_.resize(index + 1);
   return files_[index];
@@ -35,7 +35,7 @@ VirtualFile*& Descriptors::Slot(int fd) {
 
 bool Descriptors::IsOpen(int fd) {
   if (Find(fd) != nullptr || IsOwn(fd)) return true;
-  return IsLow(fd) && !IsHidden(fd) && Real().fcntl(fd, F_GETFD) >= 0;
+  return IsInRealRange(fd) && !IsHidden(fd) && Real().fcntl(fd, F_GETFD) >= 0;
 }
 
 std::vector<int> Descriptors::Numbers() {
@@ -60,10 +60,10 @@ void Descriptors::Put(VirtualFile& file, int fd, int flags) {
   Close(fd);
   if (IsOwn(fd)) {
     Real().close(fd);
-    ForgetReal(fd);
+    RecordRealClose(fd);
     NoteSystemCall(fd, false);
   }
-  if (inherited_ && IsLow(fd)) inherited_->reset(static_cast<size_t>(fd));
+  if (inherited_ && IsInRealRange(fd)) inherited_->reset(static_cast<size_t>(fd));
   ClosesOnExec(fd) = (flags & O_CLOEXEC) != 0;
   Slot(fd) = &file;
   if (IsVirtual(fd)) ++open_count_;
@@ -79,7 +79,7 @@ int Descriptors::Close(int fd) {
   return 0;
 }
 
-std::optional<int> Descriptors::CloseForeign(int fd) {
+std::optional<int> Descriptors::CloseIfNotOpenedByClient(int fd) {
   if (!inherited_ || fd <= STDERR_FILENO || IsOwn(fd) || Find(fd) != nullptr) return std::nullopt;
   if (IsHidden(fd) || fd >= kFirst + std::ssize(files_)) return -EBADF;
   if (IsVirtual(fd)) return std::nullopt;
@@ -112,13 +112,13 @@ void Descriptors::CloseAll() {
   open_count_ = 0;
 }
 
-void Descriptors::FillBelow(int fd) {
+void Descriptors::ReserveNumbersBelow(int fd) {
   filled_ = static_cast<size_t>(fd - kFirst);
   lowest_free_ = std::max(lowest_free_, filled_);
   files_.resize(std::max(files_.size(), filled_));
 }
 
-bool Descriptors::NoteReal(int fd) {
+bool Descriptors::RecordRealOpen(int fd) {
   if (has_streams_ && Find(fd) != nullptr) return true;  // the idle machine has opened it
   const HarnessScope harness;
   if (IsVirtual(fd)) {

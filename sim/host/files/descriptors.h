@@ -39,7 +39,7 @@ class Descriptors {
   // Null if the number is no open virtual descriptor.
   [[nodiscard]] VirtualFile* Find(int fd) {
     const auto index = static_cast<size_t>(fd) - kFirst;
-    return index < files_.size() ? files_[index] : IsLow(fd) ? low_[fd] : nullptr;
+    return index < files_.size() ? files_[index] : IsInRealRange(fd) ? low_[fd] : nullptr;
   }
   template <typename File>
   [[nodiscard]] File* FindAs(int fd) {
@@ -78,13 +78,13 @@ class Descriptors {
   void Release(VirtualFile& file);
   void CloseAll();
   // No number below `fd` is given out any more, as if the client had opened files of its own.
-  void FillBelow(int fd);
-  [[nodiscard]] bool has_filled() const { return filled_ > 0; }
+  void ReserveNumbersBelow(int fd);
+  [[nodiscard]] bool has_reserved_numbers() const { return filled_ > 0; }
 
-  // Client code has opened or closed a real file. NoteReal closes it and returns false if there are
-  // too many.
-  [[nodiscard]] bool NoteReal(int fd);
-  void ForgetReal(int fd) {
+  // Client code has opened or closed a real file. RecordRealOpen closes it and returns false if
+  // there are too many.
+  [[nodiscard]] bool RecordRealOpen(int fd);
+  void RecordRealClose(int fd) {
     if (fd >= 0 && !IsVirtual(fd)) real_.reset(static_cast<size_t>(fd));
   }
 
@@ -105,14 +105,14 @@ class Descriptors {
   void Inherit(RealSet inherited) { inherited_ = inherited; }
   [[nodiscard]] bool has_inherited() const { return inherited_.has_value(); }
   [[nodiscard]] bool IsHidden(int fd) const {
-    if (!IsLow(fd) || low_[fd] != nullptr) return false;
+    if (!IsInRealRange(fd) || low_[fd] != nullptr) return false;
     if (fd <= STDERR_FILENO) return has_streams_;
     return inherited_ && !IsOwn(fd) && !(*inherited_)[static_cast<size_t>(fd)];
   }
   // close(2) of a descriptor that client code has not opened in this run: returns 0 or -EBADF. An
   // inherited file only seems closed, and stays open for the next run. Returns nothing if the
   // caller must do an ordinary close, which is always so unless Inherit was called.
-  [[nodiscard]] std::optional<int> CloseForeign(int fd);
+  [[nodiscard]] std::optional<int> CloseIfNotOpenedByClient(int fd);
 
   // The real files that client code has opened, and not closed.
   [[nodiscard]] std::vector<int> OpenReal() const;
@@ -124,7 +124,7 @@ class Descriptors {
   [[nodiscard]] int open_count() const { return open_count_; }
 
  private:
-  [[nodiscard]] static bool IsLow(int fd) { return fd >= 0 && fd < kFirst; }
+  [[nodiscard]] static bool IsInRealRange(int fd) { return fd >= 0 && fd < kFirst; }
   [[nodiscard]] VirtualFile*& Slot(int fd);
 
   std::vector<VirtualFile*> files_;

@@ -39,7 +39,7 @@ TEST(StreamBufferTest, PeekingTakesNothing) {
 TEST(StreamBufferTest, LentBytesAreReadLikePushedOnes) {
   for (const bool more : {false, true}) {
     StreamBuffer buffer;
-    buffer.Lend("abcd");
+    buffer.PushWithoutCopy("abcd");
     char out[8] = {};
     EXPECT_EQ(buffer.Pull(out, 3, false), 3U);
     EXPECT_EQ(std::string(out, 3), "abc");
@@ -51,44 +51,44 @@ TEST(StreamBufferTest, LentBytesAreReadLikePushedOnes) {
   }
 }
 
-std::unique_ptr<VirtualFile> AFile() {
+std::unique_ptr<VirtualFile> MakeAnyFile() {
   return std::make_unique<VirtualFile>(VirtualFile::Kind::kDirectory);
 }
 
 TEST(DescriptorsTest, TheLowestFreeNumberIsGivenOut) {
   Descriptors descriptors;
-  const int a = descriptors.Open(AFile());
-  const int b = descriptors.Open(AFile());
+  const int a = descriptors.Open(MakeAnyFile());
+  const int b = descriptors.Open(MakeAnyFile());
   EXPECT_EQ(a, Descriptors::kFirst);
   EXPECT_EQ(b, Descriptors::kFirst + 1);
   descriptors.Close(a);
   EXPECT_EQ(descriptors.Find(a), nullptr);
-  EXPECT_EQ(descriptors.Open(AFile()), a);
+  EXPECT_EQ(descriptors.Open(MakeAnyFile()), a);
   EXPECT_EQ(descriptors.open_count(), 2);
 }
 
 TEST(DescriptorsTest, AreHighAfterTheLowOnesWereFilled) {
   Descriptors descriptors;
-  const int low = descriptors.Open(AFile());
-  descriptors.FillBelow(1500);
-  EXPECT_EQ(descriptors.Open(AFile()), 1500);
+  const int low = descriptors.Open(MakeAnyFile());
+  descriptors.ReserveNumbersBelow(1500);
+  EXPECT_EQ(descriptors.Open(MakeAnyFile()), 1500);
   EXPECT_EQ(descriptors.Close(low), 0);
-  EXPECT_EQ(descriptors.Open(AFile()), 1501);
+  EXPECT_EQ(descriptors.Open(MakeAnyFile()), 1501);
   descriptors.CloseAll();
-  EXPECT_EQ(descriptors.Open(AFile()), low);
+  EXPECT_EQ(descriptors.Open(MakeAnyFile()), low);
 }
 
 TEST(DescriptorsTest, RunOut) {
   Descriptors descriptors;
   for (int i = 0; i < Descriptors::kMost; ++i)
-    ASSERT_EQ(descriptors.Open(AFile()), Descriptors::kFirst + i);
-  EXPECT_EQ(descriptors.Open(AFile()), -EMFILE);
+    ASSERT_EQ(descriptors.Open(MakeAnyFile()), Descriptors::kFirst + i);
+  EXPECT_EQ(descriptors.Open(MakeAnyFile()), -EMFILE);
 }
 
 TEST(DescriptorsTest, ARealFileThatClientCodeLeftOpenIsClosedAfterTheRun) {
   Descriptors descriptors;
   const int fd = open("/dev/null", O_RDONLY);
-  ASSERT_TRUE(descriptors.NoteReal(fd));
+  ASSERT_TRUE(descriptors.RecordRealOpen(fd));
   descriptors.CloseAll();
   EXPECT_EQ(fcntl(fd, F_GETFD), -1);
 }

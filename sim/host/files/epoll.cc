@@ -108,7 +108,7 @@ int Epoll::Take(epoll_event* out, int most) {
   return count;
 }
 
-int Epoll::Pretend(epoll_event* out, int most, uint32_t events) const {
+int Epoll::ReportAllAsReady(epoll_event* out, int most, uint32_t events) const {
   int count = 0;
   for (const Item& item : items_) {
     if (count < most && (events & kConditions) != 0)

@@ -30,7 +30,7 @@ class Epoll final : public VirtualFile {
   // Reports up to `most` events. Returns their number.
   int Take(epoll_event* out, int most);
   // For a fault: reports all watched files as ready for `events`.
-  int Pretend(epoll_event* out, int most, uint32_t events) const;
+  int ReportAllAsReady(epoll_event* out, int most, uint32_t events) const;
 
   short Readiness() override;
   void OnCloseOf(const VirtualFile& other) override;

@@ -216,10 +216,11 @@ TEST_F(EpollTest, AFaultReportsEverythingThatIsWatched) {
   EXPECT_EQ(Add(a, EPOLLIN), 0);
   EXPECT_EQ(Add(b, EPOLLOUT), 0);
   struct epoll_event events[8];
-  EXPECT_EQ(Text(events, epoll_->Pretend(events, 8, EPOLLERR)),
+  EXPECT_EQ(Text(events, epoll_->ReportAllAsReady(events, 8, EPOLLERR)),
             std::to_string(a) + ":err " + std::to_string(b) + ":err");
-  EXPECT_EQ(Text(events, epoll_->Pretend(events, 1, EPOLLERR)), std::to_string(a) + ":err");
-  EXPECT_EQ(epoll_->Pretend(events, 8, EPOLLET), 0);
+  EXPECT_EQ(Text(events, epoll_->ReportAllAsReady(events, 1, EPOLLERR)),
+            std::to_string(a) + ":err");
+  EXPECT_EQ(epoll_->ReportAllAsReady(events, 8, EPOLLET), 0);
 }
 
 }  // namespace

@@ -59,7 +59,7 @@ Nanos TimerFile::NextExpiration() const {
   return due_ns_ + Expirations() * interval_ns_;
 }
 
-Nanos TimerFile::Left() const {
+Nanos TimerFile::TimeUntilExpiration() const {
   return NextExpiration() == kForever ? 0 : NextExpiration() - time_.Now();
 }
 

@@ -42,7 +42,7 @@ class TimerFile final : public VirtualFile {
   // `due_ns` is in virtual time, and kForever stops the timer. An interval of 0 is none.
   void Set(Nanos due_ns, Nanos interval_ns);
   // The time until it expires next, or 0 if it does not.
-  [[nodiscard]] Nanos Left() const;
+  [[nodiscard]] Nanos TimeUntilExpiration() const;
   [[nodiscard]] Nanos interval_ns() const { return interval_ns_; }
 
   short Readiness() override { return Expirations() > 0 ? POLLIN : short{0}; }

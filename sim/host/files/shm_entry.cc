@@ -63,7 +63,7 @@ int ShmEntry::Access(int mode) const {
   return is_directory() || (mode & X_OK) == 0 ? 0 : -EACCES;
 }
 
-void ShmEntry::NoteDamage() const {
+void ShmEntry::CountDamageIfInUse() const {
   if (service_.alive() && connection().stage == VirtualConnection::Stage::kEstablished)
     ++connection().damaged;
 }
@@ -76,7 +76,7 @@ int ShmEntry::Truncate(off_t size) const {
   if (pages(static_cast<size_t>(size)) >= pages(Size())) return 0;
   VirtualConnection& c = connection();
   c.truncated |= 1U << kind_;
-  NoteDamage();
+  CountDamageIfInUse();
   if (c.block != nullptr) c.block->RevokeClientAccess(kind_ < kRingCount, kind_ % kRingCount);
   return 0;
 }
@@ -86,7 +86,7 @@ int ShmEntry::Truncate(off_t size) const {
 int ShmEntry::Unlink() const {
   if (is_directory()) return -EISDIR;
   connection().files &= ~(1U << kind_);
-  if (connection().shm) NoteDamage();
+  if (connection().shm) CountDamageIfInUse();
   return 0;
 }
 
@@ -96,7 +96,7 @@ int ShmEntry::RemoveDirectory() const {
   if (connection_ < 0) return -EBUSY;
   if (connection().files != 0) return -ENOTEMPTY;
   connection().directory = false;
-  if (connection().shm) NoteDamage();
+  if (connection().shm) CountDamageIfInUse();
   return 0;
 }
 

@@ -49,7 +49,7 @@ class ShmEntry {
 
  private:
   // Counts what the client does to files that the living service still uses.
-  void NoteDamage() const;
+  void CountDamageIfInUse() const;
 
   VirtualService& service_;
   int connection_;  // -1: /dev/shm itself

@@ -29,7 +29,7 @@ int DuplicateTo(VirtualHost& host, int fd, int to, int flags) {
 
 // A read or write that may wait is counted and subject to faults, like the interposed function.
 template <typename Body>
-long AsCountedCall(LibcCall id, int fd, Body body) {
+long RunAsCountedCall(LibcCall id, int fd, Body body) {
   const HarnessScope harness;
   const int64_t result = OnFile(id, fd, body);
   return result < 0 ? -errno : result;
@@ -43,7 +43,7 @@ long ReadPart(VirtualFile& file, int fd, iovec part, std::optional<off_t> at) {
   if (at) return plain != nullptr ? plain->ReadAt(out, part.iov_len, *at) : -ESPIPE;
   const long result = plain != nullptr ? file.Read(out, part.iov_len, false) : -EAGAIN;
   if (result != -EAGAIN) return result;
-  return AsCountedCall(LibcCall::read, fd, [&](HostCall& call, VirtualFile& same) {
+  return RunAsCountedCall(LibcCall::read, fd, [&](HostCall& call, VirtualFile& same) {
     return Receive(call, same, out, part.iov_len, 0);
   });
 }
@@ -53,14 +53,14 @@ long WritePart(VirtualFile& file, int fd, iovec part, std::optional<off_t> at) {
   if (auto* const plain = file.As<PlainFile>())
     return !plain->MayWrite() ? -EBADF : at ? plain->WriteAt(bytes, *at) : file.Write(bytes);
   if (at) return -ESPIPE;
-  return AsCountedCall(LibcCall::write, fd, [&](HostCall& call, VirtualFile& same) {
+  return RunAsCountedCall(LibcCall::write, fd, [&](HostCall& call, VirtualFile& same) {
     return Send(call, same, bytes.data(), bytes.size(), 0);
   });
 }
 
 template <typename Move>
-long MoveParts(VirtualHost& host, int fd, std::span<const iovec> parts, std::optional<off_t> at,
-               Move move) {
+long TransferIovecs(VirtualHost& host, int fd, std::span<const iovec> parts,
+                    std::optional<off_t> at, Move move) {
   if (at && *at < 0) return -EINVAL;
   long done = 0;
   for (const iovec& part : parts) {
@@ -81,7 +81,7 @@ long CopyBytes(VirtualHost& host, int from, off_t* from_at, int to, off_t* to_at
   std::string& bytes = host.tasks().current().ScratchBuffer();
   bytes.resize(std::min<size_t>(size, 1 << 20));
   const auto serve = [&](long number, int fd, long second, long third, long fourth = 0) {
-    return MakeIfHarmless(host, {number, {fd, second, third, fourth}});
+    return MakeSystemCallIfHarmless(host, {number, {fd, second, third, fourth}});
   };
   const auto buffer = reinterpret_cast<long>(bytes.data());
   const off_t begin = from_at != nullptr ? *from_at : serve(SYS_lseek, from, 0, SEEK_CUR);
@@ -113,7 +113,7 @@ int TakeFileLock(VirtualHost& host, PlainFile& file, const FileLock& wanted, boo
 }
 
 // The machine's files are only read, so their locks are always free.
-int LockWhole(VirtualHost& host, PlainFile* file, int operation) {
+int LockWholeFile(VirtualHost& host, PlainFile* file, int operation) {
   const int how = operation & ~LOCK_NB;
   if (how != LOCK_SH && how != LOCK_EX && how != LOCK_UN) return -EINVAL;
   if (file == nullptr || file->inode() == nullptr) return 0;
@@ -189,21 +189,21 @@ std::optional<long> ServeOnFile(VirtualHost& host, VirtualFile* file, const Real
   const auto unless_plain = [&](int error) { return file == nullptr ? -EBADF : -error; };
   switch (call.number) {
     case SYS_read:
-      return MoveParts(host, fd, {&one, 1}, {}, ReadPart);
+      return TransferIovecs(host, fd, {&one, 1}, {}, ReadPart);
     case SYS_readv:
-      return MoveParts(host, fd, parts(), {}, ReadPart);
+      return TransferIovecs(host, fd, parts(), {}, ReadPart);
     case SYS_pread64:
-      return MoveParts(host, fd, {&one, 1}, a[3], ReadPart);
+      return TransferIovecs(host, fd, {&one, 1}, a[3], ReadPart);
     case SYS_preadv:
-      return MoveParts(host, fd, parts(), a[3], ReadPart);
+      return TransferIovecs(host, fd, parts(), a[3], ReadPart);
     case SYS_write:
-      return MoveParts(host, fd, {&one, 1}, {}, WritePart);
+      return TransferIovecs(host, fd, {&one, 1}, {}, WritePart);
     case SYS_writev:
-      return MoveParts(host, fd, parts(), {}, WritePart);
+      return TransferIovecs(host, fd, parts(), {}, WritePart);
     case SYS_pwrite64:
-      return MoveParts(host, fd, {&one, 1}, a[3], WritePart);
+      return TransferIovecs(host, fd, {&one, 1}, a[3], WritePart);
     case SYS_pwritev:
-      return MoveParts(host, fd, parts(), a[3], WritePart);
+      return TransferIovecs(host, fd, parts(), a[3], WritePart);
     case SYS_close:
       return host.descriptors().Close(fd);
     case SYS_lseek:
@@ -247,7 +247,7 @@ int Duplicate(VirtualHost& host, int fd, int least, int flags) {
 
 // The file keeps a real descriptor if possible. Virtual ones are closed after each input, but the C
 // library keeps some files open from one input to the next, such as that of getpwent(3).
-int AdoptReal(VirtualHost& host, long real, int flags) {
+int AdoptRealDescriptor(VirtualHost& host, long real, int flags) {
   Descriptors& all = host.descriptors();
   auto fd = static_cast<int>(real);
   if (fd < 0) return fd;
@@ -280,7 +280,7 @@ std::optional<long> ServeDescriptorCall(VirtualHost& host, const RealSystemCall&
     case SYS_fcntl:
       return ServeFcntl(host, fd, second, a[2]);
     case SYS_flock:
-      return all.IsOpen(fd) ? LockWhole(host, all.FindAs<PlainFile>(fd), second) : -EBADF;
+      return all.IsOpen(fd) ? LockWholeFile(host, all.FindAs<PlainFile>(fd), second) : -EBADF;
     case SYS_sendfile:
       return CopyBytes(host, second, PointerIn<off_t>(a[2]), fd, nullptr, a[3]);
     case SYS_copy_file_range:

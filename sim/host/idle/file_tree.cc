@@ -50,7 +50,7 @@ void MakeGivenDevice(PathEntry& entry) {
   entry.real_status.st_size = 0;
 }
 
-PathEntry Failed(int error) {
+PathEntry EntryWithError(int error) {
   PathEntry entry;
   entry.error = error;
   return entry;
@@ -61,7 +61,7 @@ PathEntry Failed(int error) {
 void FileTree::Reset() {
   changed_.clear();
   seen_given_.clear();
-  working_directory_ = Failed(-ENOENT);
+  working_directory_ = EntryWithError(-ENOENT);
   real_directory_.clear();
   next_number_ = 0;
   static const mode_t first_umask = [] {
@@ -129,7 +129,7 @@ bool FileTree::FindReal(PathEntry& entry, bool may_be_given) {
 }
 
 PathEntry FileTree::Child(const PathEntry& directory, std::string_view name) {
-  if (name.size() > NAME_MAX) return Failed(-ENAMETOOLONG);
+  if (name.size() > NAME_MAX) return EntryWithError(-ENAMETOOLONG);
   if (directory.path == "/proc" && IsNumeral(name)) {
     const int process = std::stoi(std::string(name));
     if (process == kClientPid || process == Real().getpid()) name = "self";
@@ -143,7 +143,8 @@ PathEntry FileTree::Child(const PathEntry& directory, std::string_view name) {
     entry.is_given = directory.is_given;
   } else if (directory.path == kOwnDescriptors) {
     entry.descriptor = IsNumeral(name) ? std::stoi(std::string(name)) : -1;
-    if (StatDescriptor(host_, entry.descriptor, &entry.real_status) != 0) return Failed(-ENOENT);
+    if (StatDescriptor(host_, entry.descriptor, &entry.real_status) != 0)
+      return EntryWithError(-ENOENT);
   } else {
     entry.is_free =
         (directory.inode && directory.inode->is_new) || !FindReal(entry, directory.is_given);
@@ -156,8 +157,8 @@ PathEntry FileTree::Walk(PathEntry from, std::string rest, Links links) {
   constexpr int kMostLinks = 40;
   int followed = 0;
   for (size_t at = 0; at < rest.size();) {
-    if (from.error != 0) return Failed(from.error);
-    if (!from.Is(S_IFDIR)) return Failed(-ENOTDIR);
+    if (from.error != 0) return EntryWithError(from.error);
+    if (!from.Is(S_IFDIR)) return EntryWithError(-ENOTDIR);
     const size_t end = std::min(rest.find('/', at), rest.size());
     const std::string_view name = std::string_view(rest).substr(at, end - at);
     at = std::max(end, at + 1);
@@ -174,7 +175,7 @@ PathEntry FileTree::Walk(PathEntry from, std::string rest, Links links) {
       from = std::move(next);
       continue;
     }
-    if (++followed > kMostLinks) return Failed(-ELOOP);
+    if (++followed > kMostLinks) return EntryWithError(-ELOOP);
     rest.replace(0, end, TargetOf(next));
     if (rest.starts_with('/')) from = Root();
     at = 0;
@@ -183,14 +184,15 @@ PathEntry FileTree::Walk(PathEntry from, std::string rest, Links links) {
 }
 
 PathEntry FileTree::Find(int directory, const char* path, Links links) {
-  if (IsEmptyPath(path)) return Failed(IsNullPath(path) ? -EFAULT : -ENOENT);
+  if (IsEmptyPath(path)) return EntryWithError(IsNullPath(path) ? -EFAULT : -ENOENT);
   std::string whole = path;
-  if (whole.size() >= PATH_MAX) return Failed(-ENAMETOOLONG);
+  if (whole.size() >= PATH_MAX) return EntryWithError(-ENAMETOOLONG);
   if (path[0] != '/' && directory != AT_FDCWD) {
     const std::string* const base = DirectoryPathOf(host_, directory);
     struct stat status = {};
-    if (base == nullptr && StatDescriptor(host_, directory, &status) != 0) return Failed(-EBADF);
-    if (base == nullptr && !S_ISDIR(status.st_mode)) return Failed(-ENOTDIR);
+    if (base == nullptr && StatDescriptor(host_, directory, &status) != 0)
+      return EntryWithError(-EBADF);
+    if (base == nullptr && !S_ISDIR(status.st_mode)) return EntryWithError(-ENOTDIR);
     if (base == nullptr) host_.NeedWorld("a path from a directory that was open before the run");
     whole.insert(0, *base + "/");
   }

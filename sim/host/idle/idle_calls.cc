@@ -44,10 +44,11 @@ std::optional<long> ServeMachineCall(VirtualHost& host, const RealSystemCall& ca
         return 0;
       EndByReboot(host);
     case SYS_memfd_create: {
-      const int fd = AdoptReal(host, call.Make(), (a[1] & MFD_CLOEXEC) != 0 ? O_CLOEXEC : 0);
+      const int fd =
+          AdoptRealDescriptor(host, call.Make(), (a[1] & MFD_CLOEXEC) != 0 ? O_CLOEXEC : 0);
       // Record the memfd as the program's, so that it is closed at the end of the run. The C
       // library never keeps a memfd for itself.
-      return fd < 0 || host.descriptors().NoteReal(fd) ? fd : -EMFILE;
+      return fd < 0 || host.descriptors().RecordRealOpen(fd) ? fd : -EMFILE;
     }
     default:
       return std::nullopt;
@@ -62,7 +63,7 @@ bool ForgoesIdleMachine() { return g_forgoes_idle_machine; }
 void BeginIdleMachine(VirtualHost& host) {
   host.files().Reset();
   host.file_locks().Reset();
-  ForgetSettings();
+  ResetSimulatedSettings();
   Descriptors& descriptors = host.descriptors();
   descriptors.VirtualiseStreams();
   VirtualFile& output = descriptors.Keep(std::make_unique<OutputPipe>(host));

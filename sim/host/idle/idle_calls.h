@@ -37,7 +37,7 @@ void BeginIdleMachine(VirtualHost& host);
                                                       const RealSystemCall& call);
 // It also returns nothing for a setting that Linux must supply.
 [[nodiscard]] std::optional<long> ServeSettingCall(VirtualHost& host, const RealSystemCall& call);
-void ForgetSettings();
+void ResetSimulatedSettings();
 
 // An argument of a system call that is a pointer.
 template <typename T = char>
@@ -50,7 +50,7 @@ int StatDescriptor(VirtualHost& host, int fd, struct stat* out);
 // fcntl(2) with F_DUPFD. `flags` may have O_CLOEXEC.
 int Duplicate(VirtualHost& host, int fd, int least, int flags);
 // Gives the program a descriptor that the harness has just opened, or passes on its -errno.
-int AdoptReal(VirtualHost& host, long real, int flags);
+int AdoptRealDescriptor(VirtualHost& host, long real, int flags);
 [[noreturn]] void EndByReboot(VirtualHost& host);
 
 // temporary_files.cc. These replace the C library's functions, which derive names from the real

@@ -105,7 +105,7 @@ bool HasSocketAt(VirtualHost& host, const ServiceSocket& like, const std::string
 }
 
 // Whether a connection or a datagram to this address would reach the program itself.
-bool LeadsToItself(VirtualHost& host, const ServiceSocket& socket, std::string address) {
+bool WouldReachOwnSocket(VirtualHost& host, const ServiceSocket& socket, std::string address) {
   const auto receives = [](const ServiceSocket& it) { return it.listens || !NeedsConnection(it); };
   if (socket.domain == AF_NETLINK) return false;
   if (HasSocketAt(host, socket, address, receives)) return true;
@@ -121,7 +121,7 @@ int ResultOfSendingTo(VirtualHost& host, ServiceSocket& socket, const sockaddr* 
                       socklen_t size) {
   if (const int error = CheckAddress(socket, address, size)) return error;
   const std::string bytes = BytesOf(address, size);
-  if (LeadsToItself(host, socket, bytes)) host.NeedWorld("connect to its own socket");
+  if (WouldReachOwnSocket(host, socket, bytes)) host.NeedWorld("connect to its own socket");
   if (socket.domain != AF_UNIX && !NeedsConnection(socket)) return 0;
   host.pretended().Note(Pretence::kRefusedConnection);
   const std::string path = PathIn(bytes, socket.domain);
@@ -257,7 +257,7 @@ std::optional<long> ServeSocketCall(VirtualHost& host, const RealSystemCall& cal
     // to ask for the names of interfaces. On another kind of socket it would wait for ever for an
     // answer, as in getifaddrs(3).
     case SYS_socket:
-      return first == AF_UNIX ? AdoptReal(host, call.Make(), second) : -EAFNOSUPPORT;
+      return first == AF_UNIX ? AdoptRealDescriptor(host, call.Make(), second) : -EAFNOSUPPORT;
     case SYS_connect:
     case SYS_bind:
     case SYS_shutdown:

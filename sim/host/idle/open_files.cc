@@ -9,7 +9,7 @@ namespace cmapsim {
 inline namespace host {
 namespace {
 
-ssize_t OrErrno(ssize_t result) { return result == -1 ? -errno : result; }
+ssize_t ResultOrNegativeErrno(ssize_t result) { return result == -1 ? -errno : result; }
 
 }  // namespace
 
@@ -34,7 +34,7 @@ ssize_t MemoryFile::WriteAt(std::string_view bytes, off_t at) {
 }
 
 off_t MemoryFile::Seek(off_t by, int whence) {
-  return SeekInFile(inode_->status.st_size, position_, by, whence);
+  return SeekWithinSize(inode_->status.st_size, position_, by, whence);
 }
 
 int MemoryFile::Resize(off_t size) { return host_.files().Truncate(*inode_, size); }
@@ -87,22 +87,24 @@ int MachineFile::WritableFd() const {
 int MachineFile::Stat(struct stat* out) { return Real().fstat(real_, out) == 0 ? 0 : -errno; }
 
 ssize_t MachineFile::Read(char* out, size_t size, bool /*peek*/) {
-  return OrErrno(Real().read(real_, out, size));
+  return ResultOrNegativeErrno(Real().read(real_, out, size));
 }
 
 ssize_t MachineFile::Write(std::string_view bytes) {
-  return OrErrno(Real().write(WritableFd(), bytes.data(), bytes.size()));
+  return ResultOrNegativeErrno(Real().write(WritableFd(), bytes.data(), bytes.size()));
 }
 
 ssize_t MachineFile::ReadAt(char* out, size_t size, off_t at) {
-  return OrErrno(pread(real_, out, size, at));
+  return ResultOrNegativeErrno(pread(real_, out, size, at));
 }
 
 ssize_t MachineFile::WriteAt(std::string_view bytes, off_t at) {
-  return OrErrno(Real().pwrite(WritableFd(), bytes.data(), bytes.size(), at));
+  return ResultOrNegativeErrno(Real().pwrite(WritableFd(), bytes.data(), bytes.size(), at));
 }
 
-off_t MachineFile::Seek(off_t by, int whence) { return OrErrno(Real().lseek(real_, by, whence)); }
+off_t MachineFile::Seek(off_t by, int whence) {
+  return ResultOrNegativeErrno(Real().lseek(real_, by, whence));
+}
 
 int MachineFile::Resize(off_t size) {
   return Real().ftruncate(WritableFd(), size) == 0 ? 0 : -errno;
@@ -110,7 +112,8 @@ int MachineFile::Resize(off_t size) {
 
 ssize_t MachineFile::Map(void* address, size_t size, int protection, int how, off_t at) {
   const int fd = (how & MAP_SHARED) != 0 && MayWrite() ? WritableFd() : real_;
-  return OrErrno(reinterpret_cast<ssize_t>(Real().mmap(address, size, protection, how, fd, at)));
+  return ResultOrNegativeErrno(
+      reinterpret_cast<ssize_t>(Real().mmap(address, size, protection, how, fd, at)));
 }
 
 int OutputPipe::Stat(struct stat* out) {

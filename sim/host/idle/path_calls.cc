@@ -78,7 +78,7 @@ int OpenEntry(VirtualHost& host, PathEntry& entry, int flags) {
   if (!entry.inode && !changes) {
     const int reading = flags & (O_CLOEXEC | O_NONBLOCK | O_PATH);
     const int real = Real().openat(AT_FDCWD, entry.real_path.c_str(), reading | O_NOFOLLOW);
-    return AdoptReal(host, real < 0 ? -errno : real, flags);
+    return AdoptRealDescriptor(host, real < 0 ? -errno : real, flags);
   }
   Inode& inode = host.files().CopyToMemory(entry);
   if ((flags & O_TRUNC) != 0) host.files().Truncate(inode, 0);
@@ -147,7 +147,8 @@ int DescribeFileSystem(FileTree& tree, const PathEntry& entry, struct statfs* ou
 
 // Calls `change` with the status of the file. Through a descriptor, only a file in memory changes.
 template <typename Change>
-int ChangeStatus(VirtualHost& host, int directory, const char* path, long flags, Change change) {
+int ChangeInodeStatus(VirtualHost& host, int directory, const char* path, long flags,
+                      Change change) {
   const auto apply = [&](Inode& inode) {
     change(inode.status);
     inode.status.st_ctim = host.files().Now();
@@ -161,7 +162,8 @@ int ChangeStatus(VirtualHost& host, int directory, const char* path, long flags,
   PathEntry entry =
       host.files().Find(directory, NamesDescriptor(path, flags) ? "." : path, LinksOf(flags));
   // The path may name a descriptor, because the C library's lchmod(3) uses /proc/self/fd/N.
-  if (entry.descriptor >= 0) return ChangeStatus(host, entry.descriptor, "", AT_EMPTY_PATH, change);
+  if (entry.descriptor >= 0)
+    return ChangeInodeStatus(host, entry.descriptor, "", AT_EMPTY_PATH, change);
   if (entry.error == 0) apply(host.files().CopyToMemory(entry));
   return entry.error;
 }
@@ -268,16 +270,16 @@ std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& given
       return tree.Truncate(tree.CopyToMemory(entry), a[1]);
     }
     case SYS_fchmodat:
-      return ChangeStatus(host, directory, path, a[3], [&](struct stat& status) {
+      return ChangeInodeStatus(host, directory, path, a[3], [&](struct stat& status) {
         status.st_mode = (status.st_mode & S_IFMT) | (a[2] & ALLPERMS);
       });
     case SYS_fchownat:
-      return ChangeStatus(host, directory, path, a[4], [&](struct stat& status) {
+      return ChangeInodeStatus(host, directory, path, a[4], [&](struct stat& status) {
         if (static_cast<int>(a[2]) != -1) status.st_uid = static_cast<uid_t>(a[2]);
         if (static_cast<int>(a[3]) != -1) status.st_gid = static_cast<gid_t>(a[3]);
       });
     case SYS_utimensat:
-      return ChangeStatus(host, directory, path, a[3], [&](struct stat& status) {
+      return ChangeInodeStatus(host, directory, path, a[3], [&](struct stat& status) {
         SetTimes(status, PointerIn<timespec>(a[2]), tree.Now());
       });
     case SYS_chdir:

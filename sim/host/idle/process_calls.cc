@@ -61,7 +61,7 @@ pid_t ContinueOn(ForkSide side) {
     g_latest_child = call.host.processes().Fork(side);
     return g_latest_child;
   };
-  return static_cast<pid_t>(call.Return(0, call.UnlessInjected(fork)));
+  return static_cast<pid_t>(call.Return(0, call.RunUnlessFaultInjected(fork)));
 }
 
 void PretendExec(VirtualHost& host, pid_t child) {

@@ -73,7 +73,7 @@ std::optional<long> ServeLimit(VirtualHost& host, const RealSystemCall& call) {
 
 }  // namespace
 
-void ForgetSettings() { TheSettings() = {}; }
+void ResetSimulatedSettings() { TheSettings() = {}; }
 
 std::optional<long> ServeSettingCall(VirtualHost& host, const RealSystemCall& call) {
   const auto& a = call.arguments;

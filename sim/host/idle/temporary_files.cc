@@ -11,7 +11,7 @@ namespace {
 
 // Calls `make` with further names until it finds a free one.
 template <typename Make>
-int TryNames(VirtualHost& host, char* path, int suffix, Make make) {
+int CreateWithUniqueName(VirtualHost& host, char* path, int suffix, Make make) {
   constexpr std::string_view kPattern = "XXXXXX";
   constexpr std::string_view kLetters =
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
@@ -29,12 +29,13 @@ int TryNames(VirtualHost& host, char* path, int suffix, Make make) {
 
 int MakeTemporaryFile(VirtualHost& host, char* path, int suffix, int flags) {
   flags = (flags & ~O_ACCMODE) | O_RDWR | O_CREAT | O_EXCL;
-  return TryNames(host, path, suffix, [&] { return Real().openat(AT_FDCWD, path, flags, 0600); });
+  return CreateWithUniqueName(host, path, suffix,
+                              [&] { return Real().openat(AT_FDCWD, path, flags, 0600); });
 }
 
 char* MakeTemporaryDirectory(VirtualHost& host, char* path) {
   const auto make = [&] { return Real().mkdirat(AT_FDCWD, path, 0700); };
-  return TryNames(host, path, 0, make) == 0 ? path : nullptr;
+  return CreateWithUniqueName(host, path, 0, make) == 0 ? path : nullptr;
 }
 
 }  // namespace host

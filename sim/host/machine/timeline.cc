@@ -37,7 +37,7 @@ void Timeline::AdvanceTo(Nanos until_ns) {
   calls_ = {};
 }
 
-void Timeline::WorkTo(Nanos until_ns) {
+void Timeline::AdvanceByWorkTo(Nanos until_ns) {
   worked_ns_ += until_ns - now_ns_;
   MoveTo(until_ns);
 }

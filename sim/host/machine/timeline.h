@@ -67,7 +67,7 @@ class Timeline {
   // Faults set the real-time clock. Virtual time does not jump.
   void JumpRealtime(Nanos by_ns) { realtime_start_ns_ += by_ns; }
   // The time that passed by work, and not by waiting. It stands for processor time.
-  [[nodiscard]] Nanos Worked() const { return worked_ns_; }
+  [[nodiscard]] Nanos ProcessorTime() const { return worked_ns_; }
   // The instant at which a wait of this length ends. Below 0: it has no end.
   [[nodiscard]] Nanos After(Nanos timeout_ns) const {
     return timeout_ns < 0 ? kForever : now_ns_ + timeout_ns;
@@ -76,13 +76,13 @@ class Timeline {
   // Moves time forward because all tasks wait.
   void AdvanceTo(Nanos until_ns);
   // Moves time forward because a task works. This also counts as processor time.
-  void WorkTo(Nanos until_ns);
+  void AdvanceByWorkTo(Nanos until_ns);
   // The plan's `clock: {reading}`, and how far the next reading moves time.
   [[nodiscard]] Nanos reading_ns() const { return reading_ns_; }
   [[nodiscard]] Nanos ReadingStep() const;
   // Stops ReadingStep from growing. A busy wait on the clock of more than a moment is then a
   // livelock.
-  void KeepReadingStep() { keeps_step_ = true; }
+  void FreezeReadingStep() { keeps_step_ = true; }
 
   // Timers -------------------------------------------------------------------------------------
 

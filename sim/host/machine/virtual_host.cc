@@ -30,7 +30,7 @@ VirtualHost::VirtualHost(TraceWriter& trace, SharedState* shared, ClientCode cod
       delivery_(*this, time_, tasks_, signals_),
       waits_(*this, time_, tasks_, delivery_, lines_),
       service_(time_, lines_, injector_) {
-  if (code == ClientCode::kFuzzTarget) time_.KeepReadingStep();
+  if (code == ClientCode::kFuzzTarget) time_.FreezeReadingStep();
   g_host = this;
 }
 
@@ -40,7 +40,7 @@ void VirtualHost::EnterClient() {
   if (code_ == ClientCode::kLibrary) WatchThisThread(code_);
   // A library that gets a broken reply, or another task's reply, may output old bytes of its stack.
   // Clear the stack, so that these are not bytes that the harness left there.
-  if (!plan_->faults.empty() || !plan_->tasks.empty()) ForgetNearStack();
+  if (!plan_->faults.empty() || !plan_->tasks.empty()) ClearNearStack();
   service_.rings().ProtectUnmapped();
   time_.Progress();
   time_.Expect(Now());
@@ -79,18 +79,18 @@ void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLe
   service_.Begin(plan, keys);
   if (runs_process()) descriptors_.OpenInput();
   if (has_idle_machine_) BeginIdleMachine(*this);
-  if (plan.watch_process && code_ == ClientCode::kLibrary) PrepareToWatch(OwnSignals(plan));
+  if (plan.watch_process && code_ == ClientCode::kLibrary) SetUpWatchedSignals(OwnSignals(plan));
 }
 
 // Gives the process the signal handlers and the mask that the library must leave unchanged. The
 // alarm of `own` is not set, because a library that uses alarms runs in a world.
-void VirtualHost::PrepareToWatch(const OwnSignals& own) {
+void VirtualHost::SetUpWatchedSignals(const OwnSignals& own) {
   RestoreSettings();
   for (const int signal : own.handled) signals_.SetAction(signal, own.action);
   tasks_.current().blocked_signals = MaskOf(own.blocked);
 }
 
-ProcessState VirtualHost::LookAtProcess() {
+ProcessState VirtualHost::CaptureProcessState() {
   ProcessState state = {.mask = tasks_.current().blocked_signals,
                         .settings = DigestOfSettings(),
                         .random = seeded_random_.has_value()};
@@ -177,7 +177,7 @@ bool VirtualHost::IsSkippedLock(LibcCall call) {
 // Called when the run has made too many calls or filled the trace. For a short plan, or without
 // progress, that is a livelock. A long plan may really have so much work, so it is allowed more
 // calls, and then ends as a limit.
-void VirtualHost::EndEndlessCalls() {
+void VirtualHost::HandleCallOrTraceLimit() {
   constexpr size_t kStepsOfLongPlan = 500;
   if (time_.calls().idle > kIdleCallsMax || plan_->steps.size() < kStepsOfLongPlan) {
     End(EndingKind::kLivelock, trace_.full() ? "trace-full" : "calls");
@@ -215,7 +215,7 @@ bool VirtualHost::RunEvent(const Scheduler::Entry& event) {
   // a kill come from another process, and so happen anyway.
   const Step& step = *other_steps_[static_cast<size_t>(event.a)];
   const bool passes = HappensOutsideClient(step.op) && EffectOf(step.op) != OpEffect::kOfCluster;
-  if (!passes && service_.KeepWhileStopped(event)) return false;
+  if (!passes && service_.PostponeIfStopped(event)) return false;
   CarryOut(step);
   return true;
 }

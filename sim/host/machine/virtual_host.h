@@ -148,11 +148,11 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   void BeforeFork() override { NeedWorld({}); }
   void AfterFailedConnect() override {}  // no virtual descriptor has the number 0
   bool OpenFiles() override {
-    descriptors_.FillBelow(kFirstFreeDescriptor);
+    descriptors_.ReserveNumbersBelow(kFirstFreeDescriptor);
     return true;
   }
   RestPeriod RestNeeded() override;
-  ProcessState LookAtProcess() override;
+  ProcessState CaptureProcessState() override;
   std::optional<MemoryInUse> LiveMemory() override;
 
   // For the interposed calls -------------------------------------------------------------------
@@ -168,7 +168,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
       ++idle;
       ++still;
     }
-    if (idle > kIdleCallsMax || still > kStillCallsMax || trace_.full()) EndEndlessCalls();
+    if (idle > kIdleCallsMax || still > kStillCallsMax || trace_.full()) HandleCallOrTraceLimit();
     if (trace_.text().size() > long_trace_size_) fuzz_hooks_.has_long_trace();
     if (service_.has_queued()) service_.FlushQueues();
     time_.RunDueEvents();
@@ -182,7 +182,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   int AwaitDescriptors(std::span<pollfd> fds, Nanos timeout_ns);
   // A thread of the library. Null if the machine has no more.
   [[nodiscard]] ClientThread* StartThread(std::function<void()> body, size_t stack_size = 0) {
-    return tasks_.CreateOwn(next_task_++, std::move(body), stack_size);
+    return tasks_.CreateOnNewThread(next_task_++, std::move(body), stack_size);
   }
   ClientThread& StartThreadOn(TaskThread& thread, std::function<void()> body) {
     return *tasks_.CreateOn(thread, next_task_++, std::move(body));
@@ -232,10 +232,10 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
 
  private:
   void BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLevel level);
-  void PrepareToWatch(const OwnSignals& own);
+  void SetUpWatchedSignals(const OwnSignals& own);
   void EndRun();
   void WriteEnding(EndingKind kind, std::string_view detail);
-  void EndEndlessCalls();
+  void HandleCallOrTraceLimit();
   [[nodiscard]] bool IsSkippedLock(LibcCall call);
   bool RunEvent(const Scheduler::Entry& event) override;
 

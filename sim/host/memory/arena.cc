@@ -22,7 +22,7 @@ constexpr size_t kPage = 4096;
 }  // namespace
 
 // After a broken free, no later result of the target can be trusted.
-void AbortOfBrokenHeap() {
+void AbortOnInvalidFree() {
   std::fputs("free(): double free or invalid pointer\n", stderr);
   std::abort();
 }
@@ -59,7 +59,7 @@ void* Arena::AllocateLargeZeroed(size_t size) {
 }
 
 // The blocks are in the order of their addresses.
-const Arena::ZeroedBlock* Arena::FindZeroed(const void* block) const {
+const Arena::ZeroedBlock* Arena::FindZeroedBlock(const void* block) const {
   const ZeroedBlock* const end = zeroed_blocks_.data() + zeroed_count_;
   const ZeroedBlock* const at = std::partition_point(
       zeroed_blocks_.data(), end, [block](const ZeroedBlock& one) { return one.begin < block; });
@@ -171,7 +171,7 @@ void* Arena::AllocateZeroed(size_t size) {
 
 size_t Arena::SizeOf(const void* block) const {
   if (!IsZeroed(block)) return static_cast<const Header*>(block)[-1].size;
-  const ZeroedBlock* entry = FindZeroed(block);
+  const ZeroedBlock* entry = FindZeroedBlock(block);
   return entry != nullptr ? entry->size : 0;
 }
 
@@ -185,8 +185,8 @@ void* Arena::Reallocate(void* block, size_t size) {
 
 void Arena::Free(void* block) {
   if (IsZeroed(block)) {
-    const ZeroedBlock* entry = FindZeroed(block);
-    if (entry == nullptr || !entry->live) AbortOfBrokenHeap();
+    const ZeroedBlock* entry = FindZeroedBlock(block);
+    if (entry == nullptr || !entry->live) AbortOnInvalidFree();
     zeroed_blocks_[static_cast<size_t>(entry - zeroed_blocks_.data())].live = false;
     --live_blocks_;
     live_bytes_ -= entry->size;
@@ -197,7 +197,7 @@ void Arena::Free(void* block) {
     return;
   }
   auto& header = static_cast<Header*>(block)[-1];
-  if (header.state != kLive) AbortOfBrokenHeap();
+  if (header.state != kLive) AbortOnInvalidFree();
   header.state = kFree;
   --live_blocks_;
   live_bytes_ -= header.size;

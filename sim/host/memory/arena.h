@@ -28,7 +28,7 @@ namespace cmapsim {
 inline namespace host {
 
 // Reports that the target's heap is broken and aborts, as the C library does.
-[[noreturn]] void AbortOfBrokenHeap();
+[[noreturn]] void AbortOnInvalidFree();
 
 class Arena {
  public:
@@ -96,7 +96,7 @@ class Arena {
   static size_t ClassSize(size_t klass);
   [[nodiscard]] char* zeroed_begin() const { return begin_ + kSmallCapacity + kLargeCapacity; }
   [[nodiscard]] bool IsZeroed(const void* p) const { return p >= zeroed_begin(); }
-  [[nodiscard]] const ZeroedBlock* FindZeroed(const void* block) const;
+  [[nodiscard]] const ZeroedBlock* FindZeroedBlock(const void* block) const;
   [[nodiscard]] void* AllocateLargeZeroed(size_t size);
   void* AllocateLarge(size_t size, bool& zero);
   void* AllocateBlock(size_t size, bool& zero);

@@ -36,7 +36,7 @@ constexpr bool kCanWatch = true;
 #endif
 
 // Clears as much of the stack as the harness uses between two calls of client code.
-__attribute__((noinline)) void ForgetShallow() {
+__attribute__((noinline)) void ClearShallowStack() {
   char bytes[kShallow + 2 * kPageSize];
   std::memset(bytes, 0, sizeof bytes);
   asm volatile("" : : "r"(bytes) : "memory");
@@ -68,10 +68,10 @@ StackMemory* StackOf(const void* address) {
   return number < g_stacks.size() ? g_stacks[number] : nullptr;
 }
 
-void ForgetNearStack() { ForgetShallow(); }
+void ClearNearStack() { ClearShallowStack(); }
 
 void PrefaultNearStack() {
-  if (g_stacks[0] != nullptr) ForgetShallow();
+  if (g_stacks[0] != nullptr) ClearShallowStack();
 }
 
 StackMemory::StackMemory(int number) : number_(number) {
@@ -120,7 +120,7 @@ void StackMemory::Watch() {
 
 // Clearing ----------------------------------------------------------------------------------------
 
-__attribute__((noinline)) void StackMemory::ForgetBelow() {
+__attribute__((noinline)) void StackMemory::ClearBelowCaller() {
   const uintptr_t end =
       (reinterpret_cast<uintptr_t>(__builtin_frame_address(0)) - kShallow) / kPageSize * kPageSize;
   if (watches_) {
@@ -131,7 +131,7 @@ __attribute__((noinline)) void StackMemory::ForgetBelow() {
     // The stack may be smaller than kDepth, so an error is ignored: the unmapped part holds no
     // data.
     (void)madvise(Pointer(end - kDepth), kDepth, MADV_DONTNEED);
-    ForgetShallow();
+    ClearShallowStack();
   }
 }
 

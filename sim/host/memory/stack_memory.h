@@ -5,7 +5,7 @@
 //   const int error = stack.Run([&] {   // in a thread of its own; 0, or an errno
 //     stack.Watch();                    // needs a handler of SIGSEGV that calls OnWrite
 //     for (...) {
-//       stack.ForgetBelow();
+//       stack.ClearBelowCaller();
 //       host.Run(...);
 //     }
 //   });
@@ -15,9 +15,9 @@
 // trace of a later one.
 //
 // Pages are write-protected until the first write (OnWrite, from the fault handler, on an
-// alternative stack). From then on ForgetBelow clears them. So a warmed-up case costs no system
-// call and no page fault. Pages that few cases use are given back to the kernel when clearing them
-// has cost more than that. Not thread-safe: one task runs at a time.
+// alternative stack). From then on ClearBelowCaller clears them. So a warmed-up case costs no
+// system call and no page fault. Pages that few cases use are given back to the kernel when
+// clearing them has cost more than that. Not thread-safe: one task runs at a time.
 //
 // Each task of a plan has a stack of its own (task_thread.h).
 #pragma once
@@ -53,17 +53,17 @@ class StackMemory {
   // Starts a thread on this stack. The caller must join it. Returns 0 or an errno.
   [[nodiscard]] int Start(pthread_t& thread, void* (*body)(void*), void* argument);
   // From now on, notes which pages are written. Call this on this stack: the pages below the caller
-  // are given back to the kernel. Without Watch, and under a sanitizer, ForgetBelow gives back all
-  // pages each time.
+  // are given back to the kernel. Without Watch, and under a sanitizer, ClearBelowCaller gives back
+  // all pages each time.
   void Watch();
   // Sets everything below the caller to zero.
-  void ForgetBelow();
+  void ClearBelowCaller();
   // For the fault handler. Returns true if the address was write-protected and now can be written.
   bool OnWrite(const void* address);
 
   // How often pages were given back since Watch.
   [[nodiscard]] int64_t given_back() const { return given_back_; }
-  // The number of pages that ForgetBelow clears.
+  // The number of pages that ClearBelowCaller clears.
   [[nodiscard]] size_t noted() const { return noted_count_; }
 
  private:
@@ -82,7 +82,7 @@ class StackMemory {
   bool watches_ = false;
   std::bitset<kPages> noted_;
   size_t noted_count_ = 0;  // kept because counting takes longer than clearing a short case
-  int faults_ = 0;          // since the last ForgetBelow
+  int faults_ = 0;          // since the last ClearBelowCaller
   // Since pages were last given back.
   int64_t cases_ = 0;
   int64_t deep_cases_ = 0;
@@ -95,8 +95,8 @@ class StackMemory {
 [[nodiscard]] StackMemory* StackOf(const void* address);
 
 // Clears the nearest 24 KiB below the caller.
-void ForgetNearStack();
-// Calls ForgetNearStack if the first task has a StackMemory, which makes those pages writable. Call
+void ClearNearStack();
+// Calls ClearNearStack if the first task has a StackMemory, which makes those pages writable. Call
 // this before a C library call that blocks all signals, because SIGSEGV cannot be handled in it.
 void PrefaultNearStack();
 

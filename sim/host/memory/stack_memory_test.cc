@@ -68,7 +68,8 @@ __attribute__((noinline)) void TouchBelow(size_t depth) {
   *const_cast<volatile char*>(bytes + kSize - depth) = 'x';
 }
 
-// ForgetBelow cannot clear its own frame, nor the 128 bytes below it that the compiler may use.
+// ClearBelowCaller cannot clear its own frame, nor the 128 bytes below it that the compiler may
+// use.
 constexpr size_t kOwnFrame = 192;
 
 TEST(StackMemory, ForgetsWhatEarlierCallsLeftWithAndWithoutWatch) {
@@ -76,7 +77,7 @@ TEST(StackMemory, ForgetsWhatEarlierCallsLeftWithAndWithoutWatch) {
     Fill();
     EXPECT_GT(CountLeft(), kSize / 2) << "there was nothing to forget";
     Fill();
-    stack.ForgetBelow();
+    stack.ClearBelowCaller();
     EXPECT_LT(CountLeft(), kOwnFrame);
   };
   OnWatchedStack(check);
@@ -86,14 +87,14 @@ TEST(StackMemory, ForgetsWhatEarlierCallsLeftWithAndWithoutWatch) {
 
 TEST(StackMemory, FaultsOnceForAPageAndNotInEveryCase) {
   OnWatchedStack([](StackMemory& stack) {
-    stack.ForgetBelow();
+    stack.ClearBelowCaller();
     const int before = g_faults;
     TouchBelow(500'000);
     EXPECT_GT(g_faults, before);
     const int first = g_faults;
     const size_t noted = stack.noted();
     for (int i = 0; i < 1000; ++i) {
-      stack.ForgetBelow();
+      stack.ClearBelowCaller();
       TouchBelow(500'000);
     }
     EXPECT_EQ(g_faults, first);
@@ -105,7 +106,7 @@ TEST(StackMemory, FaultsOnceForAPageAndNotInEveryCase) {
 // One fault for each page is needed only if each page is touched alone.
 TEST(StackMemory, UnprotectsMorePagesAtATimeTheMoreAreWritten) {
   OnWatchedStack([](StackMemory& stack) {
-    stack.ForgetBelow();
+    stack.ClearBelowCaller();
     const int before = g_faults;
     Fill();
     EXPECT_LT(g_faults - before, 20);
@@ -114,15 +115,15 @@ TEST(StackMemory, UnprotectsMorePagesAtATimeTheMoreAreWritten) {
 
 TEST(StackMemory, GivesBackWhatOneDeepCaseLeft) {
   OnWatchedStack([](StackMemory& stack) {
-    stack.ForgetBelow();
+    stack.ClearBelowCaller();
     Fill();
-    stack.ForgetBelow();
+    stack.ClearBelowCaller();
     EXPECT_GT(stack.noted(), kSize / kPage);
-    for (int i = 0; i < 1000 && stack.given_back() == 0; ++i) stack.ForgetBelow();
+    for (int i = 0; i < 1000 && stack.given_back() == 0; ++i) stack.ClearBelowCaller();
     EXPECT_EQ(stack.given_back(), 1);
     EXPECT_LT(stack.noted(), 64U);
     EXPECT_LT(CountLeft(), kOwnFrame);
-    for (int i = 0; i < 10'000; ++i) stack.ForgetBelow();
+    for (int i = 0; i < 10'000; ++i) stack.ClearBelowCaller();
     EXPECT_EQ(stack.given_back(), 1) << "there was no deep case any more";
   });
 }
@@ -130,7 +131,7 @@ TEST(StackMemory, GivesBackWhatOneDeepCaseLeft) {
 TEST(StackMemory, GivesBackLessAndLessOftenIfEachCaseIsDeep) {
   OnWatchedStack([](StackMemory& stack) {
     for (int i = 0; i < 3000; ++i) {
-      stack.ForgetBelow();
+      stack.ClearBelowCaller();
       TouchEveryPage();
     }
     EXPECT_GT(stack.given_back(), 2);

@@ -45,7 +45,7 @@ void WriteCounts(VirtualHost& host) {
   injected.End();
 }
 
-void WriteLeft(VirtualHost& host) {
+void WriteLeftovers(VirtualHost& host) {
   int64_t maps = static_cast<int64_t>(host.client_mappings().size());
   int64_t files = 0;
   int64_t empty = 0;
@@ -77,7 +77,7 @@ void WriteLeft(VirtualHost& host) {
 void WriteRunSummary(VirtualHost& host) {
   if (!host.lines().wanted()) return;
   WriteCounts(host);
-  WriteLeft(host);
+  WriteLeftovers(host);
 }
 
 }  // namespace host

@@ -55,7 +55,7 @@ std::string Join(const std::vector<std::string>& words) {
 }
 
 // A case may end inside the library, whose frames then stay poisoned for ASan.
-void ForgetShadowOfStacks() {
+void ClearAsanShadowOfStacks() {
   constexpr uintptr_t kShadow = 0x7fff8000;  // ASan's shadow on x86-64: one byte for every eight
   // NOLINTNEXTLINE(performance-no-int-to-ptr)
   madvise(reinterpret_cast<void*>(kShadow + kStacks / 8), (kMaxTask + 1) * kStackStep / 8,
@@ -113,8 +113,8 @@ class Worker {
     const std::function<void()> client = [&] { task_.Run(plan); };
     for (uint32_t i = 0; i < std::max(1U, request.repeat); ++i) {
       task_.Reset();
-      if (HasAddressSanitizer()) ForgetShadowOfStacks();
-      stack_.ForgetBelow();
+      if (HasAddressSanitizer()) ClearAsanShadowOfStacks();
+      stack_.ClearBelowCaller();
       host_.Run(plan, table, static_cast<TraceLevel>(request.level), client);
       memory_.Restore();
     }
@@ -143,7 +143,7 @@ void RedirectOutput() {
 
 // Keeps memory that the harness frees. By default the C library returns it to the kernel after each
 // case, and the next case pays for the page faults.
-void KeepFreedMemory() {
+void MakeMallocRetainFreedMemory() {
   mallopt(M_ARENA_MAX, 1);
   mallopt(M_MMAP_THRESHOLD, 32 << 20);
   mallopt(M_TRIM_THRESHOLD, 64 << 20);
@@ -151,7 +151,7 @@ void KeepFreedMemory() {
 }
 
 int Main(int argc, char** argv, StackMemory& stack) {
-  const std::string library = LibraryAmong(argc, argv);
+  const std::string library = LibraryPathInArguments(argc, argv);
   if (library.empty()) {
     std::fputs("cmapsim's worker is started by cmapsim, not by hand\n", stderr);
     return 2;
@@ -193,7 +193,7 @@ int Main(int argc, char** argv, StackMemory& stack) {
 }  // namespace cmapsim
 
 int main(int argc, char** argv) {
-  cmapsim::KeepFreedMemory();
+  cmapsim::MakeMallocRetainFreedMemory();
   // Never freed, because a target may end the process while it runs on this stack.
   auto& stack = *new cmapsim::StackMemory;
   int status = 2;

@@ -39,8 +39,8 @@ void ServiceStream::Give(std::string_view bytes) {
   Wake(POLLIN);
 }
 
-void ServiceStream::Lend(std::string_view bytes) {
-  incoming_.Lend(bytes);
+void ServiceStream::PushWithoutCopy(std::string_view bytes) {
+  incoming_.PushWithoutCopy(bytes);
   Wake(POLLIN);
 }
 
@@ -88,12 +88,12 @@ void ServiceStream::OnClose() {
 
 void ServiceDatagrams::Bind(std::string_view name) {
   name_ = name;
-  held_at_ = service_.FindBound(name);
+  held_at_ = service_.FindClientSocketSlot(name);
   if (held_at_ != nullptr) *held_at_ = this;
 }
 
 bool ServiceDatagrams::Connect(std::string_view name) {
-  const int connection = service_.FindRemote(name);
+  const int connection = service_.FindConnectionOfServiceSocket(name);
   if (connection < 0) return false;
   connection_ = connection;
   connected_ = true;

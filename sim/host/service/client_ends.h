@@ -93,10 +93,10 @@ class ServiceStream final : public ServiceSocket, public Recycled<ServiceStream>
   // Returns 0 or -errno.
   int Connect();
 
-  // The service calls these to send to the client. Lend makes no copy: see StreamBuffer.
+  // The service calls these to send to the client. For PushWithoutCopy, see StreamBuffer.
   [[nodiscard]] bool HasSpace() const { return incoming_.CanSend(); }
   void Give(std::string_view bytes);
-  void Lend(std::string_view bytes);
+  void PushWithoutCopy(std::string_view bytes);
   // The service closes its end. `unread`: it has not read all that the client sent.
   void End(bool unread);
   [[nodiscard]] bool ended() const { return ended_; }

@@ -68,7 +68,7 @@ class RingBlock {
   // Clean zeroes what a run may have written: the bytes up to the write index, or up to `bytes` as
   // noted here. `bytes` counts from the start of the data. It is data_size() if the index has
   // wrapped.
-  void NoteWritten(int ring, size_t bytes) { written_[ring] = std::max(written_[ring], bytes); }
+  void MarkWritten(int ring, size_t bytes) { written_[ring] = std::max(written_[ring], bytes); }
   void Clean();
   // The most bytes of data that any run has written. The block holds this much memory, plus its
   // headers.
@@ -96,7 +96,7 @@ class RingPool {
 
   // The client has unmapped all of the block. It is not protected at once, because that costs two
   // system calls and most runs end here. Call ProtectUnmapped before the client runs again.
-  void NoteUnmapped(RingBlock* block) { unmapped_.push_back(block); }
+  void MarkUnmapped(RingBlock* block) { unmapped_.push_back(block); }
   void ProtectUnmapped() {
     for (RingBlock* const block : unmapped_) block->Protect();
     unmapped_.clear();

@@ -15,7 +15,7 @@ void StreamBuffer::Push(const void* data, size_t size) {
   ChargeMessage(size);
 }
 
-void StreamBuffer::Lend(std::string_view bytes) {
+void StreamBuffer::PushWithoutCopy(std::string_view bytes) {
   lent_ = bytes;
   ChargeMessage(bytes.size());
 }

@@ -22,7 +22,7 @@ class StreamBuffer {
   void Push(const void* data, size_t size);
   // Like Push, but makes no copy. The queue must be empty. The bytes must not change until they are
   // taken, or until Clear.
-  void Lend(std::string_view bytes);
+  void PushWithoutCopy(std::string_view bytes);
   // Copies up to `size` bytes; takes them out unless `peek`.
   size_t Pull(void* out, size_t size, bool peek);
   void Clear();

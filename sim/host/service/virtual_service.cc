@@ -115,7 +115,7 @@ bool VirtualService::RunEvent(const Scheduler::Entry& event) {
   // stopped.
   const bool passes =
       due == TimelineEventKind::kServiceContinue || due == TimelineEventKind::kServiceStart;
-  if (!passes && KeepWhileStopped(event)) return false;
+  if (!passes && PostponeIfStopped(event)) return false;
 
   const auto which = static_cast<int>(event.a);  // a connection or a pid
   if (due == TimelineEventKind::kServiceReadable) ReadFromClient(which);
@@ -150,7 +150,7 @@ void VirtualService::UpdateStats() {
   ScheduleStats();
 }
 
-bool VirtualService::KeepWhileStopped(const Scheduler::Entry& entry) {
+bool VirtualService::PostponeIfStopped(const Scheduler::Entry& entry) {
   if (stopped_) kept_.push_back(entry);
   return stopped_;
 }

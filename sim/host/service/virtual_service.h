@@ -145,9 +145,9 @@ class VirtualService : private server::Endpoint::Below {
   [[nodiscard]] int FindConnection(std::string_view path) const;
   // Returns the field in which a connection points to the client's socket of this name. Null if the
   // service never sends to that name.
-  [[nodiscard]] ServiceDatagrams** FindBound(std::string_view name);
+  [[nodiscard]] ServiceDatagrams** FindClientSocketSlot(std::string_view name);
   // The connection for which the service has a datagram socket of this name, or -1.
-  [[nodiscard]] int FindRemote(std::string_view name) const;
+  [[nodiscard]] int FindConnectionOfServiceSocket(std::string_view name) const;
   [[nodiscard]] VirtualConnection& connection(int index) {
     return *connections_[static_cast<size_t>(index)];
   }
@@ -163,7 +163,7 @@ class VirtualService : private server::Endpoint::Below {
   [[nodiscard]] bool has_queued() const { return full_; }
   [[nodiscard]] const server::Endpoint& endpoint() const { return endpoint_; }
   // If the service is stopped, keeps the entry until Continue and returns true.
-  bool KeepWhileStopped(const Scheduler::Entry& entry);
+  bool PostponeIfStopped(const Scheduler::Entry& entry);
 
   // Carries out a step of a peer, of the service itself or of its cluster, at once.
   cmap::CsError CarryOut(const Step& step);
@@ -182,7 +182,7 @@ class VirtualService : private server::Endpoint::Below {
   // A number for a new connection, or -1.
   [[nodiscard]] int AllocateConnection();
   void Establish(VirtualConnection& c, int index);
-  void NameFiles(VirtualConnection& c, int index) const;
+  void AssignFileNames(VirtualConnection& c, int index) const;
   void Refuse(VirtualConnection& c, int error);
   void SetUpShm(VirtualConnection& c);
   void SetUpSocket(VirtualConnection& c, int index);

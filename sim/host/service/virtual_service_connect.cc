@@ -118,7 +118,7 @@ void VirtualService::Accept(int index) {
 void VirtualService::Establish(VirtualConnection& c, int index) {
   constexpr uint32_t kMaxMessage = 64U << 20;  // the virtual host has no memory for more
   c.shm = plan_->transport == Transport::kShm;
-  NameFiles(c, index);
+  AssignFileNames(c, index);
   if (c.max_message > kMaxMessage) return Refuse(c, ENOMEM);
   if (c.shm) {
     SetUpShm(c);
@@ -130,10 +130,10 @@ void VirtualService::Establish(VirtualConnection& c, int index) {
   c.directory = true;
   c.stage = VirtualConnection::Stage::kEstablished;
   service_.Connect(index, plan_->transport);
-  c.stream->Lend(c.response);
+  c.stream->PushWithoutCopy(c.response);
 }
 
-void VirtualService::NameFiles(VirtualConnection& c, int index) const {
+void VirtualService::AssignFileNames(VirtualConnection& c, int index) const {
   const VirtualConnection::NamedFor named_for = {pid_, c.shm, c.max_message};
   if (c.named_for == named_for) return;
   c.named_for = named_for;
@@ -190,7 +190,7 @@ void VirtualService::SetUpSocket(VirtualConnection& c, int index) {
   c.files = Bit(FileKind::kControl, 0);
 }
 
-// The directory's name ends with the connection's number: see NameFiles.
+// The directory's name ends with the connection's number: see AssignFileNames.
 int VirtualService::FindConnection(std::string_view path) const {
   const auto has = [&](int index) {
     if (index < 0 || index >= connection_count_) return false;
@@ -209,7 +209,7 @@ int VirtualService::FindConnection(std::string_view path) const {
   return has(index) ? index : -1;
 }
 
-ServiceDatagrams** VirtualService::FindBound(std::string_view name) {
+ServiceDatagrams** VirtualService::FindClientSocketSlot(std::string_view name) {
   const int index = FindConnection(name);
   if (index < 0) return nullptr;
   VirtualConnection& c = connection(index);
@@ -217,7 +217,7 @@ ServiceDatagrams** VirtualService::FindBound(std::string_view name) {
   return socket == "-cmap-response" ? &c.replies : socket == "-cmap-event" ? &c.events : nullptr;
 }
 
-int VirtualService::FindRemote(std::string_view name) const {
+int VirtualService::FindConnectionOfServiceSocket(std::string_view name) const {
   const int index = FindConnection(name);
   if (index < 0) return -1;
   const VirtualConnection& c = *connections_[static_cast<size_t>(index)];

@@ -40,7 +40,7 @@ bool VirtualService::WriteChunk(VirtualConnection& c, RingIndex index, server::P
   const size_t before = ring.Written();
   if (!ring.Write(parts)) return false;
   // If the write index has wrapped around, treat the whole ring as written.
-  c.block->NoteWritten(index, ring.Written() < before ? c.block->data_size() : ring.Written());
+  c.block->MarkWritten(index, ring.Written() < before ? c.block->data_size() : ring.Written());
   if (endpoint_.CorruptsChunk()) ring.CorruptMark(before);
   return true;
 }

@@ -83,7 +83,7 @@ void VirtualService::ReadRequests(int index) {
       continue;
     }
     if (!Admit(index)) return;
-    c.block->NoteWritten(
+    c.block->MarkWritten(
         kRequestRing, message->data() - c.block->server.data(kRequestRing) + message->size() + 16);
     ring.Take();
     AnswerRequest(index, wire::ReadChunk(ring, *message));

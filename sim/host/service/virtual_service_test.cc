@@ -451,11 +451,11 @@ TEST_P(ServiceOverSockets, ElevenRequestsFitBeforeTheFirstReplyAndManyAfterIt) {
 
 TEST_P(ServiceOverSockets, AClosedConnectionRefusesDatagrams) {
   RunConnected([&](TestClient& client) {
-    EXPECT_EQ(service().FindRemote(client.c().base + "-cmap-request"), 0);
-    EXPECT_EQ(service().FindRemote(client.c().base + "-cmap-event-tx"), 0);
-    EXPECT_EQ(service().FindRemote(client.c().base + "-cmap-response"), -1);
+    EXPECT_EQ(service().FindConnectionOfServiceSocket(client.c().base + "-cmap-request"), 0);
+    EXPECT_EQ(service().FindConnectionOfServiceSocket(client.c().base + "-cmap-event-tx"), 0);
+    EXPECT_EQ(service().FindConnectionOfServiceSocket(client.c().base + "-cmap-response"), -1);
     service().Kill();
-    EXPECT_EQ(service().FindRemote(client.c().base + "-cmap-request"), -1);
+    EXPECT_EQ(service().FindConnectionOfServiceSocket(client.c().base + "-cmap-request"), -1);
     EXPECT_EQ(client.Send(GetMessage("test.a", 8)), ECONNREFUSED);
   });
 }

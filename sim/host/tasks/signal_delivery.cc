@@ -44,15 +44,15 @@ void SignalDelivery::Discard(uint64_t mask) {
 // steps go on.
 void SignalDelivery::Stop(int signal) {
   for (stopped_ = true; stopped_; time_.RunDueEvents()) {
-    if (time_.has_only_statistics()) EndBy(EndingKind::kDeadlock, signal);
+    if (time_.has_only_statistics()) EndRunBySignal(EndingKind::kDeadlock, signal);
     time_.AdvanceTo(time_.NextEvent());
   }
   if ((signals_.PendingFor(tasks_.current()) & SignalBit(SIGKILL)) != 0) {
-    EndBy(EndingKind::kCrash, SIGKILL);
+    EndRunBySignal(EndingKind::kCrash, SIGKILL);
   }
 }
 
-void SignalDelivery::EndBy(EndingKind kind, int signal) {
+void SignalDelivery::EndRunBySignal(EndingKind kind, int signal) {
   char name[32];  // no std::string, because End runs no destructors
   const size_t size = SignalName(signal).copy(name, sizeof name);
   run_.End(kind, {name, size});
@@ -64,7 +64,8 @@ bool SignalDelivery::Deliver(OnSignal on_signal) {
     const struct sigaction action = signals_.action(signal);
     if (signals_.Ignored(signal)) continue;
     if (action.sa_handler == SIG_DFL) {
-      (SignalBit(signal) & kStopSignals) != 0 ? Stop(signal) : EndBy(EndingKind::kCrash, signal);
+      (SignalBit(signal) & kStopSignals) != 0 ? Stop(signal)
+                                              : EndRunBySignal(EndingKind::kCrash, signal);
       continue;
     }
     const bool restarts = on_signal == OnSignal::kRestart && (action.sa_flags & SA_RESTART) != 0;

@@ -36,7 +36,7 @@ class SignalDelivery {
  private:
   void ApplySendingEffects(int signal);
   void Stop(int signal);
-  void EndBy(EndingKind kind, int signal);
+  void EndRunBySignal(EndingKind kind, int signal);
   void RunHandler(int signal, const struct sigaction& action);
 
   HostRun& run_;

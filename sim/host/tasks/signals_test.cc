@@ -122,10 +122,10 @@ TEST_F(SignalsTest, AMaskNeverHasKillOrStop) {
 
 std::string g_told;  // what handlers did, in order
 
-void Tell(int signal) { g_told += std::to_string(signal) + " "; }
+void LogSignal(int signal) { g_told += std::to_string(signal) + " "; }
 
 // Notes its run. The first run raises the same signal again from within.
-void TellAgain(int signal) {
+void LogAndRaiseAgain(int signal) {
   g_told += "(";
   if (g_told.size() == 1) {
     TestHost::Get()->delivery().RaiseHere(signal);
@@ -170,8 +170,8 @@ class DeliveredSignals : public testing::Test {
 
 TEST_F(DeliveredSignals, AHandlerRunsWhenACallIsDone) {
   host_.Run([&] {
-    Set(SIGUSR1, Tell);
-    Set(SIGUSR2, Tell);
+    Set(SIGUSR1, LogSignal);
+    Set(SIGUSR2, LogSignal);
     host_->delivery().RaiseHere(SIGUSR2);
     host_->delivery().RaiseHere(SIGUSR1);
     EXPECT_EQ(g_told, "");
@@ -182,7 +182,7 @@ TEST_F(DeliveredSignals, AHandlerRunsWhenACallIsDone) {
 
 TEST_F(DeliveredSignals, AHandlersOwnSignalWaitsForItsEnd) {
   host_.Run([&] {
-    Set(SIGUSR1, TellAgain);
+    Set(SIGUSR1, LogAndRaiseAgain);
     Deliver(SIGUSR1);
     EXPECT_EQ(me().blocked_signals, 0U);
   });
@@ -191,7 +191,7 @@ TEST_F(DeliveredSignals, AHandlersOwnSignalWaitsForItsEnd) {
 
 TEST_F(DeliveredSignals, WithNodeferItInterruptsTheHandler) {
   host_.Run([&] {
-    Set(SIGUSR1, TellAgain, SA_NODEFER);
+    Set(SIGUSR1, LogAndRaiseAgain, SA_NODEFER);
     Deliver(SIGUSR1);
   });
   EXPECT_EQ(g_told, "(())");
@@ -206,7 +206,7 @@ TEST_F(DeliveredSignals, AHandlersMaskHoldsWhileItRuns) {
     });
     SetMask(SignalBit(SIGUSR2), action.sa_mask);
     host_->signals().SetAction(SIGUSR1, action);
-    Set(SIGUSR2, Tell);
+    Set(SIGUSR2, LogSignal);
     Deliver(SIGUSR1);
   });
   EXPECT_EQ(g_told, "end 12 ");
@@ -214,7 +214,7 @@ TEST_F(DeliveredSignals, AHandlersMaskHoldsWhileItRuns) {
 
 TEST_F(DeliveredSignals, WithResethandTheNextOneHasTheDefaultAction) {
   const EndingKind ending = host_.Run([&] {
-    Set(SIGUSR1, Tell, static_cast<int>(SA_RESETHAND));
+    Set(SIGUSR1, LogSignal, static_cast<int>(SA_RESETHAND));
     Deliver(SIGUSR1);
     EXPECT_EQ(host_->signals().action(SIGUSR1).sa_handler, SIG_DFL);
     Deliver(SIGUSR1);
@@ -250,7 +250,7 @@ TEST_F(DeliveredSignals, TheKindOfWaitAndSaRestartDecideWhetherAHandlerEndsIt) {
                         Case{OnSignal::kInterrupt, SA_RESTART, "interrupted 1"},
                         Case{OnSignal::kResume, 0, "timeout 3"}}) {
     host_.Run([&] {
-      Set(SIGALRM, Tell, c.flags);
+      Set(SIGALRM, LogSignal, c.flags);
       EXPECT_EQ(WaitWithAlarm(c.on_signal), c.end);
     });
   }
@@ -259,8 +259,8 @@ TEST_F(DeliveredSignals, TheKindOfWaitAndSaRestartDecideWhetherAHandlerEndsIt) {
 
 TEST_F(DeliveredSignals, OneHandlerWithoutRestartIsEnough) {
   host_.Run([&] {
-    Set(SIGALRM, Tell, SA_RESTART);
-    Set(SIGUSR1, Tell);
+    Set(SIGALRM, LogSignal, SA_RESTART);
+    Set(SIGUSR1, LogSignal);
     host_->delivery().RaiseHere(SIGALRM);
     host_->delivery().RaiseHere(SIGUSR1);
     EXPECT_EQ(WaitWithAlarm(OnSignal::kRestart), "interrupted 0");
@@ -270,7 +270,7 @@ TEST_F(DeliveredSignals, OneHandlerWithoutRestartIsEnough) {
 
 TEST_F(DeliveredSignals, ABlockedOneEndsNoWait) {
   host_.Run([&] {
-    Set(SIGALRM, Tell);
+    Set(SIGALRM, LogSignal);
     me().blocked_signals = SignalBit(SIGALRM);
     EXPECT_EQ(WaitWithAlarm(OnSignal::kInterrupt), "timeout 3");
     EXPECT_EQ(g_told, "");
@@ -282,7 +282,7 @@ TEST_F(DeliveredSignals, ABlockedOneEndsNoWait) {
 
 TEST_F(DeliveredSignals, AMaskForOneWaitHoldsForThatWait) {
   host_.Run([&] {
-    Set(SIGALRM, Tell);
+    Set(SIGALRM, LogSignal);
     me().blocked_signals = SignalBit(SIGALRM);
     sigset_t none;
     sigemptyset(&none);

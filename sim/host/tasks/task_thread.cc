@@ -71,7 +71,7 @@ void TaskThread::Serve() {
     if (!body_) return;
     locals.Restore();
     errno = 0;
-    if (stack_) stack_->ForgetBelow();
+    if (stack_) stack_->ClearBelowCaller();
     try {
       body_();
     } catch (abi::__forced_unwind&) {  // pthread_exit

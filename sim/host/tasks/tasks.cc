@@ -84,7 +84,7 @@ ClientThread* Tasks::CreateOn(TaskThread& thread, int number, std::function<void
   return Add(std::move(task));
 }
 
-ClientThread* Tasks::CreateOwn(int number, std::function<void()> body, size_t stack_size) {
+ClientThread* Tasks::CreateOnNewThread(int number, std::function<void()> body, size_t stack_size) {
   ReleaseJoined();
   auto task = MakeThread(number, std::move(body));
   pthread_attr_t attributes;

@@ -136,7 +136,7 @@ class Tasks {
   // A task on this thread, which the caller keeps.
   ClientThread* CreateOn(TaskThread& thread, int number, std::function<void()> body);
   // A task on a new thread, which a library starts. Its stack has at least the usual size.
-  ClientThread* CreateOwn(int number, std::function<void()> body, size_t stack_size = 0);
+  ClientThread* CreateOnNewThread(int number, std::function<void()> body, size_t stack_size = 0);
   void SwitchTo(ClientThread& next);  // which is not the current task
   // Leaves the run from any task. Task 0 goes to its base.
   [[noreturn]] void Leave();

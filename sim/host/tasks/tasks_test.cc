@@ -119,10 +119,10 @@ class HostTasks : public testing::Test {
   void StartSleeper(int number, int seconds) {
     host_->StartTask(number, [this, number, seconds] {
       host_->Sleep(seconds * kSecond);
-      Tell(number);
+      LogTaskAndTime(number);
     });
   }
-  void Tell(int number) {
+  void LogTaskAndTime(int number) {
     g_told += std::to_string(number) + "@" + std::to_string(host_->Now() / kSecond) + " ";
   }
   void WaitForEver(const char* what) {
@@ -139,7 +139,7 @@ TEST_F(HostTasks, SleepersGoOnInTheOrderOfTime) {
     StartSleeper(2, 1);
     StartSleeper(3, 2);
     host_->Sleep(4 * kSecond);
-    Tell(0);
+    LogTaskAndTime(0);
   });
   EXPECT_EQ(g_told, "2@1 3@2 1@3 0@4 ");
 }
@@ -148,7 +148,7 @@ TEST_F(HostTasks, AtTheSameInstantTheLowestNumberIsFirst) {
   host_.Run([&] {
     for (const int number : {3, 1, 2}) StartSleeper(number, 1);
     host_->Sleep(kSecond);
-    Tell(0);
+    LogTaskAndTime(0);
     host_->Sleep(kSecond);
   });
   EXPECT_EQ(g_told, "0@1 1@1 2@1 3@1 ");
@@ -158,7 +158,7 @@ TEST_F(HostTasks, AJoinWaitsForTheEnd) {
   host_.Run([&] {
     StartSleeper(1, 2);
     EXPECT_TRUE(host_->JoinTask(1));
-    Tell(0);
+    LogTaskAndTime(0);
     EXPECT_TRUE(host_->JoinTask(1)) << "one that has ended";
     EXPECT_FALSE(host_->JoinTask(2)) << "one that never was";
   });
@@ -214,7 +214,7 @@ TEST_F(HostTasks, TheRunEndsWithTheFirstTask) {
     StartSleeper(1, 9);
     host_->StartTask(2, [&] { WaitForEver("lock"); });
     host_->Sleep(kSecond);
-    Tell(0);
+    LogTaskAndTime(0);
   });
   EXPECT_EQ(ending, EndingKind::kFinished);
   EXPECT_EQ(g_told, "0@1 ");
@@ -296,7 +296,7 @@ TEST_F(HostTasks, ASignalForOneTaskInterruptsThatOne) {
     host_->Sleep(kSecond);
     host_->delivery().RaiseFor(*host_->tasks().Find(1), SIGUSR1);
     host_->JoinTask(1);
-    Tell(0);
+    LogTaskAndTime(0);
   });
   EXPECT_EQ(g_told, "handler interrupted 0@1 ");
 }
@@ -312,7 +312,7 @@ TEST_F(HostTasks, AKeysDestructorRunsAtTheEndOfItsTask) {
       g_told += "body ";
     });
     host_->JoinTask(1);
-    Tell(0);
+    LogTaskAndTime(0);
   });
   EXPECT_EQ(g_told, "body value 0@0 ");
 }

@@ -45,7 +45,7 @@ WakeReason Waits::Wait(TaskWait waiting) {
     // pthread_cond_signal that another waiter needs.
     const bool holds = waiting.holds(waiting.condition);
     const bool was_woken = holds && waiting.on_signal == OnSignal::kCancelOnly;
-    if (waiting.may_be_cancelled && !was_woken && TakesCancellation())
+    if (waiting.may_be_cancelled && !was_woken && AcceptPendingCancellation())
       return WakeReason::kInterrupted;
     if (holds) return WakeReason::kReady;
     if (signals_.IsDue(me)) {
@@ -56,7 +56,7 @@ WakeReason Waits::Wait(TaskWait waiting) {
   }
 }
 
-bool Waits::TakesCancellation() {
+bool Waits::AcceptPendingCancellation() {
   ClientThread& me = tasks_.current();
   if (!me.is_cancelled || !AllowsCancellation()) return false;
   me.is_cancelled = false;
@@ -209,7 +209,7 @@ void Waits::Work(Nanos to_ns) {
   const Nanos deadline_ns = tasks_.several() ? NextDeadline() : kForever;
   const Nanos event_ns = std::max(time_.NextEvent(), time_.Now());
   to_ns = std::min({to_ns, deadline_ns, event_ns});
-  time_.WorkTo(to_ns);
+  time_.AdvanceByWorkTo(to_ns);
   if (to_ns == event_ns) {
     time_.RunDueEvents();
     time_.calls().still = 0;

@@ -71,7 +71,7 @@ class Waits {
     return false;
   }
   // Call this at a cancellation point. If it returns true, the thread exits at the end of its call.
-  [[nodiscard]] bool TakesCancellation();
+  [[nodiscard]] bool AcceptPendingCancellation();
   // Waits until no other task can run.
   void AwaitRest(const char* what);
 
