@@ -19,7 +19,7 @@ std::array<SharedMemory, 4> g_memory = {};
 int g_channel_fd = -1;
 bool g_disowned = false;
 
-void InChild() {
+void DetachChildAfterFork() {
   g_disowned = true;
   // From here on the child's calls reach the real C library.
   SetClient(Caller::kHarness);
@@ -42,7 +42,7 @@ void DetachForkedChildren(std::initializer_list<SharedMemory> memory, int channe
     if (i < g_memory.size()) g_memory[i++] = piece;
   }
   g_channel_fd = channel_fd;
-  pthread_atfork(nullptr, nullptr, InChild);
+  pthread_atfork(nullptr, nullptr, DetachChildAfterFork);
 }
 
 void EndForkedChild() {

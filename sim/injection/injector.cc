@@ -29,7 +29,7 @@ bool CanHit(const Fault& fault, LibcCall call) {
 
 }  // namespace
 
-int InjectedFaults::Pretend(std::span<pollfd> fds) const {
+int InjectedFaults::ReportAllAsReady(std::span<pollfd> fds) const {
   for (pollfd& each : fds) each.revents = each.fd < 0 ? short{0} : revents;
   return static_cast<int>(std::ranges::count_if(fds, std::identity(), &pollfd::revents));
 }

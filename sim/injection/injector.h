@@ -44,22 +44,23 @@ struct InjectedFaults {
   int signal = 0;      // is raised while it waits, or at its end
   Nanos jump_ns = 0;   // the real-time clock first jumps by this
 
-  // A short call counts as injected only when it has moved less than was asked for (NoteCut).
+  // A short call counts as injected only when it has moved less than was asked for
+  // (RecordShortTransfer).
   Injector* short_of = nullptr;
   size_t short_index = 0;
   int64_t short_occurrence = 0;
 
   // How many of `size` bytes the call may move.
-  [[nodiscard]] size_t Most(size_t size) const {
+  [[nodiscard]] size_t AllowedSize(size_t size) const {
     return most < 0 ? size : std::min(size, static_cast<size_t>(most));
   }
   // After a call that was asked for `size` bytes, and has this result. A read must also have found
   // more than it got.
-  [[nodiscard]] bool HasCut(size_t size, int64_t result) const {
-    return Most(size) < size && result == most;
+  [[nodiscard]] bool WasCutShort(size_t size, int64_t result) const {
+    return AllowedSize(size) < size && result == most;
   }
   // Replaces poll(2) if `ready` is set: reports `revents` for all descriptors, and counts them.
-  [[nodiscard]] int Pretend(std::span<pollfd> fds) const;
+  [[nodiscard]] int ReportAllAsReady(std::span<pollfd> fds) const;
 };
 
 // Counts calls and requests, and decides into which of them a plan's faults are injected.
@@ -92,8 +93,8 @@ class Injector {
   // calling thread would be discarded; empty: none is.
   [[nodiscard]] InjectedFaults Take(LibcCall call, Nanos now_ns,
                                     const std::function<bool(int signal)>& ignores = {});
-  // Call this if the call HasCut.
-  void NoteCut(const InjectedFaults& injected, Nanos now_ns) {
+  // Call this if WasCutShort returns true.
+  void RecordShortTransfer(const InjectedFaults& injected, Nanos now_ns) {
     RecordInjection(injected.short_index, injected.short_occurrence, now_ns);
   }
   // Which fault of the service, if any, is injected at this occurrence, from 1, of its operation.

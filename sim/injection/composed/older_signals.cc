@@ -21,14 +21,14 @@ int ChangeMaskOf(int how, int signal) {
 }
 
 // A mask of BSD has the first 32 signals, as the first bytes of a set have.
-sigset_t SetOfBsd(int mask) {
+sigset_t SignalSetOfBsdMask(int mask) {
   sigset_t set = {};
   std::memcpy(&set, &mask, sizeof mask);
   return set;
 }
 
 int ChangeBsdMask(int how, int mask) {
-  const sigset_t set = SetOfBsd(mask);
+  const sigset_t set = SignalSetOfBsdMask(mask);
   sigset_t old;
   if (sigprocmask(how, &set, &old) != 0) return -1;
   std::memcpy(&mask, &old, sizeof mask);
@@ -36,7 +36,7 @@ int ChangeBsdMask(int how, int mask) {
 }
 
 int SuspendWithMask(int signal_or_mask, bool is_signal) {
-  sigset_t set = SetOfBsd(signal_or_mask);
+  sigset_t set = SignalSetOfBsdMask(signal_or_mask);
   if (is_signal) {
     sigprocmask(SIG_BLOCK, nullptr, &set);
     if (sigdelset(&set, signal_or_mask) != 0) return -1;
@@ -85,8 +85,8 @@ int __sigpause(int signal_or_mask, int is_signal) {
 int __xpg_sigpause(int signal) { return SuspendWithMask(signal, true); }
 // <signal.h> redirects `sigpause` to the function above. The symbol `sigpause` itself is the BSD
 // function, which old programs call.
-int PauseOfBsd(int mask) __asm__("sigpause");
-int PauseOfBsd(int mask) { return SuspendWithMask(mask, false); }
+int PauseWithBsdMask(int mask) __asm__("sigpause");
+int PauseWithBsdMask(int mask) { return SuspendWithMask(mask, false); }
 
 useconds_t ualarm(useconds_t first_us, useconds_t interval_us) noexcept {
   const struct itimerval value = {{0, static_cast<suseconds_t>(interval_us)},

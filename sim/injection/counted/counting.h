@@ -60,8 +60,8 @@ auto OnDescriptor(LibcCall id, int fd, RealCall real) {
 // write. For reads, see short_read.h.
 template <typename RealCall>
 ssize_t WriteAtMost(Faults injected, size_t size, RealCall real) {
-  const ssize_t result = real(injected.Most(size));
-  if (injected.HasCut(size, result)) NoteShortTransfer(injected);
+  const ssize_t result = real(injected.AllowedSize(size));
+  if (injected.WasCutShort(size, result)) NoteShortTransfer(injected);
   return result;
 }
 

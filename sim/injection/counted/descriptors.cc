@@ -36,7 +36,7 @@ struct Source {
 
 // Without a fault the parts are passed on unread, so that a bad pointer gives EFAULT and no crash.
 template <typename RealCall>
-ssize_t MoveParts(Faults injected, std::optional<Source> source, Parts parts, RealCall real) {
+ssize_t TransferIovecs(Faults injected, std::optional<Source> source, Parts parts, RealCall real) {
   if (injected.most < 0 || parts.size() > IOV_MAX) return real(parts);
   size_t size = 0;
   for (const iovec& part : parts) size += part.iov_len;
@@ -47,18 +47,20 @@ ssize_t MoveParts(Faults injected, std::optional<Source> source, Parts parts, Re
 
 // sendmsg or recvmsg, which `real` makes with the header that it gets.
 template <typename RealCall>
-ssize_t MoveMessage(Faults injected, std::optional<Source> source, msghdr& message, RealCall real) {
+ssize_t TransferMessage(Faults injected, std::optional<Source> source, msghdr& message,
+                        RealCall real) {
   iovec* const given = message.msg_iov;
-  const ssize_t result = MoveParts(injected, source, {given, message.msg_iovlen}, [&](Parts parts) {
-    message.msg_iov = const_cast<iovec*>(parts.data());
-    return real(&message);
-  });
+  const ssize_t result =
+      TransferIovecs(injected, source, {given, message.msg_iovlen}, [&](Parts parts) {
+        message.msg_iov = const_cast<iovec*>(parts.data());
+        return real(&message);
+      });
   message.msg_iov = given;
   return result;
 }
 
 template <typename RealCall>
-int DuplicateAt(LibcCall id, int fd, int at, RealCall real) {
+int DuplicateOntoNumber(LibcCall id, int fd, int at, RealCall real) {
   if (InWorld() && !IsCounted(fd) && !IsCounted(at)) return real({});
   const int result = Always(id, fd, real);
   if (result >= 0 && InWorld()) SetCounted(at, IsCounted(fd));
@@ -99,11 +101,12 @@ int close(int fd) {
 }
 
 int dup2(int fd, int at) noexcept {
-  return DuplicateAt(LibcCall::dup2, fd, at, [&](Faults) { return Real().dup2(fd, at); });
+  return DuplicateOntoNumber(LibcCall::dup2, fd, at, [&](Faults) { return Real().dup2(fd, at); });
 }
 
 int dup3(int fd, int at, int flags) noexcept {
-  return DuplicateAt(LibcCall::dup3, fd, at, [&](Faults) { return Real().dup3(fd, at, flags); });
+  return DuplicateOntoNumber(LibcCall::dup3, fd, at,
+                             [&](Faults) { return Real().dup3(fd, at, flags); });
 }
 
 int fcntl(int fd, int command, ...) {
@@ -127,15 +130,15 @@ ssize_t sendmsg(int fd, const msghdr* message, int flags) {
     const auto real = [&](const msghdr* header) { return Real().sendmsg(fd, header, flags); };
     if (injected.most < 0) return real(message);
     msghdr copy = *message;
-    return MoveMessage(injected, std::nullopt, copy, real);
+    return TransferMessage(injected, std::nullopt, copy, real);
   });
 }
 
 ssize_t writev(int fd, const iovec* parts, int count) {
   return OnDescriptor(LibcCall::writev, fd, [&](Faults injected) {
     if (InClient()) NoteRealRequest();
-    return MoveParts(injected, std::nullopt, {parts, static_cast<unsigned>(count)},
-                     [&](Parts first) { return Real().writev(fd, first.data(), count); });
+    return TransferIovecs(injected, std::nullopt, {parts, static_cast<unsigned>(count)},
+                          [&](Parts first) { return Real().writev(fd, first.data(), count); });
   });
 }
 
@@ -152,14 +155,14 @@ ssize_t recvmsg(int fd, msghdr* message, int flags) {
     if (InClient()) AwaitReplyToSetup(fd);
     const auto real = [&](msghdr* header) { return Real().recvmsg(fd, header, flags); };
     return injected.most < 0 ? real(message)
-                             : MoveMessage(injected, Source{fd, flags}, *message, real);
+                             : TransferMessage(injected, Source{fd, flags}, *message, real);
   });
 }
 
 ssize_t readv(int fd, const iovec* parts, int count) {
   return OnDescriptor(LibcCall::readv, fd, [&](Faults injected) {
-    return MoveParts(injected, Source{fd, 0}, {parts, static_cast<unsigned>(count)},
-                     [&](Parts first) { return Real().readv(fd, first.data(), count); });
+    return TransferIovecs(injected, Source{fd, 0}, {parts, static_cast<unsigned>(count)},
+                          [&](Parts first) { return Real().readv(fd, first.data(), count); });
   });
 }
 

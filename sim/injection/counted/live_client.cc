@@ -72,8 +72,8 @@ InjectedFaults CountRealCall(LibcCall call, bool waits) {
 void NoteShortTransfer(const InjectedFaults& injected) {
   const HarnessScope harness;
   const int before = errno;
-  injected.short_of->NoteCut(injected,
-                             g_world_client != nullptr ? FollowWorld() : g_real_client.now());
+  injected.short_of->RecordShortTransfer(
+      injected, g_world_client != nullptr ? SyncTraceAndGetTime() : g_real_client.now());
   errno = before;
 }
 

@@ -44,7 +44,8 @@ void EnterRealClient();
 // Delays, jumps of the clock and signals have already happened when this returns. With `waits`, the
 // caller raises the signal itself during its wait.
 [[nodiscard]] InjectedFaults CountRealCall(LibcCall call, bool waits = false);
-// Records that a fault has cut a read or write short (InjectedFaults::HasCut). Leaves errno alone.
+// Records that a fault has cut a read or write short (InjectedFaults::WasCutShort). Leaves errno
+// alone.
 void NoteShortTransfer(const InjectedFaults& injected);
 // Records that the client has sent a request, so that the next AwaitReplyToRequest waits.
 void NoteRealRequest();

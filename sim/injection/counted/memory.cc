@@ -15,7 +15,7 @@ namespace {
 
 // The dynamic linker allocates a library's thread-local variables at their first use, and ends the
 // process if it gets no memory. No library can handle that.
-bool IsOfDynamicLinker(void* code) {
+bool IsCodeOfDynamicLinker(void* code) {
   // NOLINTNEXTLINE(performance-no-int-to-ptr)
   const auto* const linker = reinterpret_cast<const char*>(getauxval(AT_BASE));
   if (linker == nullptr) return false;
@@ -33,7 +33,7 @@ bool IsOfDynamicLinker(void* code) {
 template <typename RealCall>
 [[gnu::always_inline]] inline void* Allocate(LibcCall id, RealCall real, bool is_new = true) {
   if (!InClient()) return real();
-  if (!IsOfDynamicLinker(__builtin_return_address(0)) && CountRealCall(id).error != 0) {
+  if (!IsCodeOfDynamicLinker(__builtin_return_address(0)) && CountRealCall(id).error != 0) {
     errno = ENOMEM;
     return nullptr;
   }

@@ -22,7 +22,8 @@ Result RecordEffectOf([[maybe_unused]] LibcCall call, Result result,
     if (opens && result == 0 && InWorld()) SetPairCounted(std::get<int*>(std::tuple(given...)));
   }
   if constexpr ((std::is_same_v<Given, struct epoll_event*> || ...)) {
-    if (result == 0 && (InWorld() || (InClient() && g_real_client.faults))) NoteWatched(given...);
+    if (result == 0 && (InWorld() || (InClient() && g_real_client.faults)))
+      RecordEpollInterest(given...);
   }
   if constexpr (std::is_same_v<std::tuple<Given...>, std::tuple<void*, size_t>>) {
     if (call == LibcCall::munmap && result == 0 && InWorld()) NoteMapping(given..., false);
@@ -31,7 +32,7 @@ Result RecordEffectOf([[maybe_unused]] LibcCall call, Result result,
 }
 
 template <typename RealCall>
-auto OnlyInWorld(LibcCall id, std::invoke_result_t<RealCall> failed, RealCall real) {
+auto CountedOnlyInWorld(LibcCall id, std::invoke_result_t<RealCall> failed, RealCall real) {
   if (!InWorld()) return real();
   if (const int error = CountRealCall(id).error; error != 0) {
     NoteRealCall(id, kNoArgument, -error);
@@ -91,7 +92,7 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the C library
   CMAPSIM_RETURNS(name, parameters, OnThreads(counted_as::name, CMAPSIM_REAL(name, parameters)))
 #define CMAPSIM_InWorld(name, parameters, failed) \
   CMAPSIM_RETURNS(name, parameters,               \
-                  OnlyInWorld(counted_as::name, failed, CMAPSIM_REAL(name, parameters)))
+                  CountedOnlyInWorld(counted_as::name, failed, CMAPSIM_REAL(name, parameters)))
 #define CMAPSIM_ErrorInWorld(name, parameters)                                            \
   CMAPSIM_RETURNS(name, parameters,                                                       \
                   InWorld() ? OnThreads(counted_as::name, CMAPSIM_REAL(name, parameters)) \

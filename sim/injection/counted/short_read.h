@@ -26,13 +26,13 @@ inline namespace injection {
 // it has cut the read short. `flags` are those of recv(2).
 template <typename RealCall>
 ssize_t ReadAtMost(const InjectedFaults& injected, int fd, size_t size, int flags, RealCall real) {
-  const size_t most = injected.Most(size);
+  const size_t most = injected.AllowedSize(size);
   if (most == size) return real(size);
   const bool is_message = most > 0 && IsMessageSocket(fd);  // read(2) of no bytes does not wait
   const ssize_t found = is_message ? SizeOfNextMessage(fd, flags) : 0;
   if (found < 0) return found;
   const ssize_t result = real(most);
-  if (injected.HasCut(size, result) &&
+  if (injected.WasCutShort(size, result) &&
       (is_message ? found > result : WouldReadMore(fd, flags, most)))
     NoteShortTransfer(injected);
   return result;

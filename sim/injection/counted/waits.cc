@@ -14,7 +14,7 @@ namespace {
 
 // Returns `time_is_up` if EndOfWaitSignal has ended the wait.
 template <typename Wait>
-int WaitUnlessEnded(int time_is_up, Wait wait) {
+int WaitInterruptibly(int time_is_up, Wait wait) {
   if (!InClient() || !g_real_client.ends_waits) return wait();
   UnblockEndOfWaitSignal(true);
   const int result = wait();
@@ -53,14 +53,14 @@ int CountedPoll(LibcCall id, std::span<pollfd> fds, const timespec* timeout, con
       errno = injected.error;
       return -1;
     }
-    if (injected.ready) return injected.Pretend(fds);
+    if (injected.ready) return injected.ReportAllAsReady(fds);
     if (InWorld() && id == LibcCall::poll && meanwhile == nullptr) {
       const int timeout_ms =
           timeout == nullptr ? -1 : static_cast<int>(ToNanos(*timeout) / kMillisecond);
       return Real().poll(fds.data(), fds.size(), timeout_ms);
     }
     const auto poll = [&] { return Real().ppoll(fds.data(), fds.size(), timeout, meanwhile); };
-    return timeout == nullptr ? poll() : WaitUnlessEnded(0, poll);
+    return timeout == nullptr ? poll() : WaitInterruptibly(0, poll);
   };
   const int ready = injected.signal == 0 ? wait(mask) : WaitForSignal(injected.signal, wait);
   if (InWorld()) TracePoll(WorldLine(id), fds, TimeoutOf(timeout), ready < 0 ? -errno : ready);
@@ -74,7 +74,7 @@ int CountedEpoll(LibcCall id, int fd, epoll_event* events, int most, Nanos timeo
   const InjectedFaults injected = CountRealCall(id);
   if (injected.error != 0) errno = injected.error;
   const int result = injected.error != 0 ? -1
-                     : injected.ready    ? PretendWatched(fd, events, most, injected.revents)
+                     : injected.ready    ? ReportAllReadyInEpoll(fd, events, most, injected.revents)
                                          : real({});
   const int told = result < 0 ? -errno : result;
   if (InWorld()) TraceEpoll(WorldLine(id), fd, events, timeout_ns, told);
@@ -82,7 +82,7 @@ int CountedEpoll(LibcCall id, int fd, epoll_event* events, int most, Nanos timeo
 }
 
 // What a fault makes of a select: all descriptors are ready for `revents`, as Linux maps them.
-int PretendSelected(int count, const std::array<fd_set*, 3>& sets, short revents) {
+int ReportAllReadyInSelect(int count, const std::array<fd_set*, 3>& sets, short revents) {
   constexpr std::array<int, 3> kOfSet = {POLLIN | POLLHUP | POLLERR, POLLOUT | POLLERR, POLLPRI};
   if ((revents & POLLNVAL) != 0) {
     errno = EBADF;
@@ -122,7 +122,7 @@ int ppoll(pollfd* fds, nfds_t count, const timespec* timeout, const sigset_t* ma
 
 int select(int count, fd_set* read, fd_set* write, fd_set* except, timeval* timeout) {
   return Counted(LibcCall::select, [&](Faults injected) {
-    return injected.ready ? PretendSelected(count, {read, write, except}, injected.revents)
+    return injected.ready ? ReportAllReadyInSelect(count, {read, write, except}, injected.revents)
                           : Real().select(count, read, write, except, timeout);
   });
 }
@@ -130,7 +130,7 @@ int select(int count, fd_set* read, fd_set* write, fd_set* except, timeval* time
 int pselect(int count, fd_set* read, fd_set* write, fd_set* except, const timespec* timeout,
             const sigset_t* mask) {
   return Counted(LibcCall::pselect, [&](Faults injected) {
-    return injected.ready ? PretendSelected(count, {read, write, except}, injected.revents)
+    return injected.ready ? ReportAllReadyInSelect(count, {read, write, except}, injected.revents)
                           : Real().pselect(count, read, write, except, timeout, mask);
   });
 }
@@ -154,13 +154,13 @@ int epoll_pwait2(int fd, epoll_event* events, int most, const timespec* timeout,
 
 int sem_timedwait(sem_t* semaphore, const timespec* until) {
   return Counted(LibcCall::sem_timedwait, [&](Faults) {
-    return WaitUnlessEnded(-1, [&] { return Real().sem_timedwait(semaphore, until); });
+    return WaitInterruptibly(-1, [&] { return Real().sem_timedwait(semaphore, until); });
   });
 }
 
 int sem_clockwait(sem_t* semaphore, clockid_t clock, const timespec* until) {
   return Counted(LibcCall::sem_timedwait, [&](Faults) {
-    return WaitUnlessEnded(-1, [&] { return Real().sem_clockwait(semaphore, clock, until); });
+    return WaitInterruptibly(-1, [&] { return Real().sem_clockwait(semaphore, clock, until); });
   });
 }
 
@@ -227,7 +227,7 @@ int pthread_spin_lock(pthread_spinlock_t* lock) noexcept {
 
 int pthread_spin_unlock(pthread_spinlock_t* lock) noexcept {
   const int error = Real().pthread_spin_unlock(lock);
-  if (g_world_client != nullptr) NoteUnlock(lock);
+  if (g_world_client != nullptr) WakeSpinLockWaiters(lock);
   return error;
 }
 

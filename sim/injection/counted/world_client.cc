@@ -101,7 +101,7 @@ void EndCall() {
   errno = before;
 }
 
-bool IsCallOfCoverage() {
+bool IsCalledByCoverageRuntime() {
   return g_coverage_runtime_calls != nullptr && g_coverage_runtime_calls();
 }
 
@@ -109,7 +109,7 @@ bool IsCallOfCoverage() {
 TraceWriter* HostLine() {
   const Thread& me = RunningThread();
   if (!g_world_client->traces || !me.of_program || me.work.idle > kMostIdleCalls) return nullptr;
-  if (IsCallOfCoverage()) return nullptr;
+  if (IsCalledByCoverageRuntime()) return nullptr;
   TraceWriter& line = WorldLine('|');
   return IsMainProcessOfProgram() ? &line
                                   : &line.Word("in").Word(g_world_client->program.name.data());
@@ -139,7 +139,7 @@ void CountWork(LibcCall call) {
 void Inject(Injector& injector, const CallCounts& counts, LibcCall call, InjectedFaults& all) {
   if (!injector.armed(call)) return;
   injector.SetCounts(counts);
-  const InjectedFaults injected = injector.Take(call, FollowWorld(), &IsIgnoredByLinux);
+  const InjectedFaults injected = injector.Take(call, SyncTraceAndGetTime(), &IsIgnoredByLinux);
   if (all.error == 0) all.error = injected.error;
   if (injected.most >= 0) {
     all.most = injected.most;
@@ -233,7 +233,7 @@ void AwaitUnlock(pthread_spinlock_t* lock) {
   --spinners;
 }
 
-void NoteUnlock(pthread_spinlock_t* lock) {
+void WakeSpinLockWaiters(pthread_spinlock_t* lock) {
   if (TheProgram().spinners > 0) CallFutex(lock, FUTEX_WAKE, INT_MAX);
 }
 
@@ -242,7 +242,7 @@ void ChargeUncountedCall() {
 }
 
 InjectedFaults CountInWorld(LibcCall call) {
-  if (IsCallOfCoverage()) return {};
+  if (IsCalledByCoverageRuntime()) return {};
   WorldClient& client = *g_world_client;
   ProgramState& state = TheProgram();
   const auto index = static_cast<size_t>(call);
@@ -276,7 +276,7 @@ InjectedFaults CountInWorld(LibcCall call) {
   return injected;
 }
 
-Nanos FollowWorld() {
+Nanos SyncTraceAndGetTime() {
   g_world_client->trace.Follow();
   return TheClock().now - TheInit().program_start;
 }
@@ -286,7 +286,7 @@ bool InjectsInClient(FaultKind kind) {
   WorldClient& client = *g_world_client;
   if (client.faults_size != TheScenario().faults_size) LoadAddedFaults(client);
   const int64_t nth = ++TheProgram().points[static_cast<size_t>(kind)];
-  return client.of_program.Inject(kind, nth, FollowWorld()) != nullptr;
+  return client.of_program.Inject(kind, nth, SyncTraceAndGetTime()) != nullptr;
 }
 
 void NoteRealCall(LibcCall call, const char* path, int64_t result) {
@@ -331,7 +331,7 @@ void NoteMapping(const void* address, size_t size, bool is_there, bool has_file)
   SetClient(Caller::kClient);
 }
 
-void NoteWatched(int epoll, int operation, int fd, const struct epoll_event* event) {
+void RecordEpollInterest(int epoll, int operation, int fd, const struct epoll_event* event) {
   SetClient(Caller::kHarness);
   if (operation == EPOLL_CTL_DEL) {
     EpollInterests().erase({epoll, fd});
@@ -341,7 +341,7 @@ void NoteWatched(int epoll, int operation, int fd, const struct epoll_event* eve
   SetClient(Caller::kClient);
 }
 
-int PretendWatched(int epoll, struct epoll_event* events, int most, short revents) {
+int ReportAllReadyInEpoll(int epoll, struct epoll_event* events, int most, short revents) {
   int count = 0;
   for (const auto& [fds, event] : EpollInterests()) {
     if (fds.first != epoll || count == most || !IsStillWatched(epoll, fds.second)) continue;

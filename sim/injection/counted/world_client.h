@@ -116,7 +116,7 @@ void SetCounted(int fd, bool counted);
 // on the virtual host.
 void AwaitUnlock(pthread_spinlock_t* lock);
 // Wakes the threads that wait for this spin lock in AwaitUnlock.
-void NoteUnlock(pthread_spinlock_t* lock);
+void WakeSpinLockWaiters(pthread_spinlock_t* lock);
 
 // Charges virtual time for a call that is not counted. This may end the turn
 // (sim/world/kernel/work.h).
@@ -125,7 +125,7 @@ void ChargeUncountedCall();
 // apply delays, jumps of the clock or signals.
 [[nodiscard]] InjectedFaults CountInWorld(LibcCall call);
 // Moves this process's trace writer past the lines of others, and returns the time for a new line.
-[[nodiscard]] Nanos FollowWorld();
+[[nodiscard]] Nanos SyncTraceAndGetTime();
 // Counts a fault point of the service that is simulated in the client's process, such as a refused
 // multicast. Returns whether the plan injects the fault here.
 [[nodiscard]] bool InjectsInClient(FaultKind kind);
@@ -140,10 +140,10 @@ void NoteRealCall(LibcCall call, const char* path, int64_t result);
 void SetPairCounted(const int* fds);
 // Records a mapping after mmap(2) (`is_there`), or forgets it after munmap(2), to detect leaks.
 void NoteMapping(const void* address, size_t size, bool is_there, bool has_file = false);
-// Records after epoll_ctl(2) which descriptors an epoll watches, for PretendWatched.
-void NoteWatched(int epoll, int operation, int fd, const struct epoll_event* event);
+// Records after epoll_ctl(2) which descriptors an epoll watches, for ReportAllReadyInEpoll.
+void RecordEpollInterest(int epoll, int operation, int fd, const struct epoll_event* event);
 // For a fault: reports `revents` for up to `most` descriptors of the epoll. Returns their number.
-int PretendWatched(int epoll, struct epoll_event* events, int most, short revents);
+int ReportAllReadyInEpoll(int epoll, struct epoll_event* events, int most, short revents);
 // From now on the plan decides before which calls another thread gets the turn.
 void ScheduleTurns(const Plan& plan);
 
