@@ -14,10 +14,10 @@ constexpr std::string_view kServiceActions[] = {"kill", "stop", "continue", "sta
 
 constexpr std::string_view kDispatchModes[] = {"ONE", "ALL", "BLOCKING", "ONE_NONBLOCKING"};
 
-void NumberFrom(std::vector<Step>& steps, int32_t& next) {
+void AssignStepIds(std::vector<Step>& steps, int32_t& next) {
   for (Step& step : steps) {
     step.id = next++;
-    for (Reaction& reaction : step.on_callback) NumberFrom(reaction.steps, next);
+    for (Reaction& reaction : step.on_callback) AssignStepIds(reaction.steps, next);
   }
 }
 
@@ -111,8 +111,8 @@ Step ChangeStep(const std::string& key, std::optional<Value> value, std::optiona
 
 void NumberSteps(Plan& plan) {
   int32_t next = 0;
-  NumberFrom(plan.steps, next);
-  for (Task& task : plan.tasks) NumberFrom(task.steps, next);
+  AssignStepIds(plan.steps, next);
+  for (Task& task : plan.tasks) AssignStepIds(task.steps, next);
 }
 
 std::vector<const Step*> StepsById(const Plan& plan) {

@@ -63,13 +63,14 @@ void ClientTask::Sleep(const Step& step) {
 // Nothing is compared while a handler runs, because the mask of signals is then the handler's.
 void ClientTask::SaveProcessState(const Step& step) {
   if (!IsLibraryCall(step.op)) return process_.reset();
-  if (looks_left_ > 0 && running_handlers_ == 0 && !process_) process_ = world_.LookAtProcess();
+  if (looks_left_ > 0 && running_handlers_ == 0 && !process_)
+    process_ = world_.CaptureProcessState();
 }
 
 TraceWriter& ClientTask::AppendProcessChanges(TraceWriter& line) {
   if (looks_left_ == 0 || running_handlers_ > 0 || !process_) return line;
   --looks_left_;
-  const ProcessState now = world_.LookAtProcess();
+  const ProcessState now = world_.CaptureProcessState();
   const ProcessState before = *std::exchange(process_, now);
   const std::string_view changed = ListOf({{"loading", api_.changed_signals},
                                            {"handlers", now.handlers != before.handlers},

@@ -63,8 +63,8 @@ size_t LongestOldValue(const cmap_notify_value& new_value) {
 std::string_view KeyOfCallback(const char* key) { return {key, strnlen(key, 512)}; }
 
 // The hashes of what a callback's pointers point to: the key, the new value and the old one.
-std::array<size_t, 3> HashPointedTo(const char* key, const cmap_notify_value& new_value,
-                                    const cmap_notify_value& old_value) {
+std::array<size_t, 3> HashCallbackArguments(const char* key, const cmap_notify_value& new_value,
+                                            const cmap_notify_value& old_value) {
   const std::hash<std::string_view> hash;
   const auto of_value = [&hash](const cmap_notify_value& v, size_t most) {
     return IsReadable(v, most) ? hash({static_cast<const char*>(v.data), v.len}) : 0;
@@ -260,7 +260,7 @@ void ClientTask::MarkIfIssued(TraceWriter& call, const OpenHandle& handle, int32
   }
 }
 
-void ClientTask::MarkIfIssuedIterator(TraceWriter& call, const Step& step) {
+void ClientTask::MarkIfIteratorIsIssued(TraceWriter& call, const Step& step) {
   MarkIfIssued(call, {Handle(step), OpenHandle::kIterator, IterHandle(step)},
                step.raw_iterator ? kNoSlot : step.iterator);
 }
@@ -429,7 +429,7 @@ void ClientTask::IterInit(const Step& step) {
 void ClientTask::IterNext(const Step& step) {
   const cmap_handle_t handle = Handle(step);
   TraceWriter& call = BeginCallOnConnection(step);
-  MarkIfIssuedIterator(call, step);
+  MarkIfIteratorIsIssued(call, step);
   if (step.null_value_len) call.Field("value_len", kTraceNull);
   if (step.null_type) call.Field("type", kTraceNull);
   call.End();
@@ -463,7 +463,7 @@ void ClientTask::IterFinalize(const Step& step) {
   const cmap_handle_t handle = Handle(step);
   const cmap_iter_handle_t iter = IterHandle(step);
   TraceWriter& call = BeginCallOnConnection(step);
-  MarkIfIssuedIterator(call, step);
+  MarkIfIteratorIsIssued(call, step);
   call.End();
   const int64_t result = Call(world_, api_.cmap_iter_finalize, handle, iter);
   if (result == CS_OK) open_.erase({handle, OpenHandle::kIterator, iter});
@@ -567,9 +567,9 @@ void ClientTask::OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32
   std::array<size_t, 3> before = {};
   std::array<size_t, 3> after = {};
   if (step != nullptr && !step->on_callback.empty()) {
-    before = HashPointedTo(key, new_value, old_value);
+    before = HashCallbackArguments(key, new_value, old_value);
     RunReaction(step->on_callback, ++trackers_[slot].callbacks);
-    after = HashPointedTo(key, new_value, old_value);
+    after = HashCallbackArguments(key, new_value, old_value);
   }
   TraceWriter& end = BeginLine('~');
   step != nullptr ? end.Int(step->id) : end.Word("?");

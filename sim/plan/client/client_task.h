@@ -75,7 +75,7 @@ class ClientEnvironment {
   [[nodiscard]] virtual bool OpenFiles();
   [[nodiscard]] virtual RestPeriod RestNeeded() { return {}; }
   // Returns the state of the process. The default implementation asks Linux.
-  [[nodiscard]] virtual ProcessState LookAtProcess();
+  [[nodiscard]] virtual ProcessState CaptureProcessState();
   // Returns how much memory the library has now, if that is known.
   [[nodiscard]] virtual std::optional<MemoryInUse> LiveMemory() { return std::nullopt; }
   // Sets the effective ids of the process. Returns false if it cannot be another user.
@@ -149,7 +149,7 @@ class ClientTask {
   // Adds `issued` to the call's line if the step passes an open handle that it has not got by its
   // slot: as a number, from an empty slot, or as an old handle that was issued again.
   void MarkIfIssued(TraceWriter& call, const OpenHandle& handle, int32_t slot);
-  void MarkIfIssuedIterator(TraceWriter& call, const Step& step);
+  void MarkIfIteratorIsIssued(TraceWriter& call, const Step& step);
   // The text of a key that the library returned, for the trace. Valid until scratch_ is used again.
   std::string_view TraceTextOfKey(std::string_view key);
   // The text of a value, which is valid as long.
@@ -176,7 +176,7 @@ class ClientTask {
   void SetTyped(const Step& step);
   void GetTyped(const Step& step);
   void GetString(const Step& step);
-  int64_t CallShortcut(const Step& step, void* output);
+  int64_t CallTypedAccessor(const Step& step, void* output);
   void FreeAsClient(void* memory);
   void IterInit(const Step& step);
   void IterNext(const Step& step);

@@ -155,14 +155,14 @@ std::string g_key;
 std::string g_bytes;
 
 template <typename T>
-cs_error_t Keep(cmap_handle_t /*handle*/, const char* key, T value) {
+cs_error_t SaveNumber(cmap_handle_t /*handle*/, const char* key, T value) {
   g_key = key;
   g_bytes.assign(reinterpret_cast<const char*>(&value), sizeof value);
   return CS_OK;
 }
 
 template <typename T>
-cs_error_t Give(cmap_handle_t /*handle*/, const char* /*key*/, T* value) {
+cs_error_t OutputSavedNumber(cmap_handle_t /*handle*/, const char* /*key*/, T* value) {
   if (value == nullptr) return CS_OK;
   std::memcpy(value, g_bytes.data(), sizeof *value);
   return CS_OK;
@@ -171,14 +171,14 @@ cs_error_t Give(cmap_handle_t /*handle*/, const char* /*key*/, T* value) {
 // Every conversion would change these bits: a signalling NaN, and the smallest integer.
 TEST(ClientTaskTest, ShortcutsPassNumbersUnchanged) {
   CmapApi api;
-  api.cmap_set_float = &Keep<float>;
-  api.cmap_get_float = &Give<float>;
-  api.cmap_set_double = &Keep<double>;
-  api.cmap_get_double = &Give<double>;
-  api.cmap_set_int64 = &Keep<int64_t>;
-  api.cmap_get_int64 = &Give<int64_t>;
-  api.cmap_set_int8 = &Keep<int8_t>;
-  api.cmap_get_int8 = &Give<int8_t>;
+  api.cmap_set_float = &SaveNumber<float>;
+  api.cmap_get_float = &OutputSavedNumber<float>;
+  api.cmap_set_double = &SaveNumber<double>;
+  api.cmap_get_double = &OutputSavedNumber<double>;
+  api.cmap_set_int64 = &SaveNumber<int64_t>;
+  api.cmap_get_int64 = &OutputSavedNumber<int64_t>;
+  api.cmap_set_int8 = &SaveNumber<int8_t>;
+  api.cmap_get_int8 = &OutputSavedNumber<int8_t>;
   for (const std::string value : {"float:0x7fa00001", "double:0x7ff4000000000001",
                                   "int64:-9223372036854775808", "int8:-128"}) {
     const std::string type = value.substr(0, value.find(':'));
@@ -192,7 +192,7 @@ TEST(ClientTaskTest, ShortcutsPassNumbersUnchanged) {
   }
 }
 
-cs_error_t GiveText(cmap_handle_t /*handle*/, const char* key, char** string) {
+cs_error_t OutputText(cmap_handle_t /*handle*/, const char* key, char** string) {
   if (std::strcmp(key, "text") == 0) *string = strdup("a b");
   if (std::strcmp(key, "null") == 0) *string = nullptr;
   return CS_OK;
@@ -200,7 +200,7 @@ cs_error_t GiveText(cmap_handle_t /*handle*/, const char* key, char** string) {
 
 TEST(ClientTaskTest, AReturnedStringIsShownAndFreed) {
   CmapApi api;
-  api.cmap_get_string = &GiveText;
+  api.cmap_get_string = &OutputText;
   EXPECT_EQ(TraceOf("{op: get_string, key: text}, {op: get_string, key: 'null'}, "
                     "{op: get_string, key: lie}",
                     api),
@@ -209,14 +209,14 @@ TEST(ClientTaskTest, AReturnedStringIsShownAndFreed) {
             "0 > 2 get_string connection=0 key=lie\n0 < 2 CS_OK value=untouched\n");
 }
 
-cs_error_t KeepText(cmap_handle_t /*handle*/, const char* /*key*/, const char* value) {
+cs_error_t SaveText(cmap_handle_t /*handle*/, const char* /*key*/, const char* value) {
   g_bytes = value == nullptr ? "a null pointer" : value;
   return CS_OK;
 }
 
 TEST(ClientTaskTest, AStringIsPassedOrNull) {
   CmapApi api;
-  api.cmap_set_string = &KeepText;
+  api.cmap_set_string = &SaveText;
   EXPECT_EQ(TraceOf("{op: set_string, key: a, value: 'string:\"x y\"'}", api),
             "0 > 0 set_string connection=0 key=a value=string:\"x\\x20y\"\n0 < 0 CS_OK\n");
   EXPECT_EQ(g_bytes, "x y");
@@ -337,8 +337,8 @@ TEST(ClientTaskTest, ASlotKeepsItsHandleIfInitializeFails) {
 // The null pointers that a call was given.
 std::string g_nulls;
 
-cs_error_t NoteNulls(cmap_handle_t /*handle*/, const char* /*key*/, void* value, size_t* value_len,
-                     cmap_value_types_t* type) {
+cs_error_t RecordNullArguments(cmap_handle_t /*handle*/, const char* /*key*/, void* value,
+                               size_t* value_len, cmap_value_types_t* type) {
   g_nulls = std::string(value == nullptr ? "value " : "") +
             (value_len == nullptr ? "value_len " : std::to_string(*value_len) + " ") +
             (type == nullptr ? "type" : "");
@@ -347,7 +347,7 @@ cs_error_t NoteNulls(cmap_handle_t /*handle*/, const char* /*key*/, void* value,
 
 TEST(ClientTaskTest, OutputsOfAGetMayBeNull) {
   CmapApi api;
-  api.cmap_get = &NoteNulls;
+  api.cmap_get = &RecordNullArguments;
   EXPECT_EQ(TraceOf("{op: get, key: a, buffer: 4, value_len: null, type: null}", api),
             "0 > 0 get connection=0 key=a buffer=4 value_len=NULL type=NULL\n0 < 0 CS_OK\n");
   EXPECT_EQ(g_nulls, "value_len type");
@@ -362,8 +362,8 @@ TEST(ClientTaskTest, OutputsOfAGetMayBeNull) {
 
 std::string g_given;
 
-cs_error_t GiveKey(cmap_handle_t /*handle*/, cmap_iter_handle_t /*iter*/, char key_name[],
-                   size_t* value_len, cmap_value_types_t* type) {
+cs_error_t OutputKey(cmap_handle_t /*handle*/, cmap_iter_handle_t /*iter*/, char key_name[],
+                     size_t* value_len, cmap_value_types_t* type) {
   std::strcpy(key_name, g_given.c_str());
   *value_len = 0;
   *type = CMAP_VALUETYPE_BINARY;
@@ -416,7 +416,7 @@ TEST(ClientTaskTest, ReadsTheArgumentsOfACallbackAgainAtItsEnd) {
 
 TEST(ClientTaskTest, ProcessIdsAndAddressesInKeysAreReplaced) {
   CmapApi api;
-  api.cmap_iter_next = &GiveKey;
+  api.cmap_iter_next = &OutputKey;
   const auto shown = [&api](const std::string& key) {
     g_given = key;
     const std::string returned = ReturnsOf("{op: iter_next}", api);

@@ -92,7 +92,7 @@ void ClientTask::ChangeKey(const Step& step) {
   BeginReturn(step, result).End();
 }
 
-int64_t ClientTask::CallShortcut(const Step& step, void* output) {
+int64_t ClientTask::CallTypedAccessor(const Step& step, void* output) {
   const cmap_handle_t handle = Handle(step);
   const InputText name(outputs_, step.key);
   const char* const key = name.Place();
@@ -118,7 +118,7 @@ int64_t ClientTask::CallShortcut(const Step& step, void* output) {
 
 void ClientTask::SetTyped(const Step& step) {
   BeginCallWithValue(step).End();
-  BeginReturn(step, CallShortcut(step, nullptr)).End();
+  BeginReturn(step, CallTypedAccessor(step, nullptr)).End();
 }
 
 void ClientTask::GetTyped(const Step& step) {
@@ -127,7 +127,7 @@ void ClientTask::GetTyped(const Step& step) {
   BeginCallWithKey(step).End();
   const size_t size = FixedValueSize(type);
   const OutputBytes value(outputs_, size);
-  const int64_t result = CallShortcut(step, step.null_output ? nullptr : value.Place());
+  const int64_t result = CallTypedAccessor(step, step.null_output ? nullptr : value.Place());
   TraceWriter& line = BeginReturn(step, result);
   if (result == CS_OK && !step.null_output)
     line.Field("value", TextOf(type, {value.Place(), size}));
@@ -137,7 +137,7 @@ void ClientTask::GetTyped(const Step& step) {
 void ClientTask::GetString(const Step& step) {
   BeginCallWithKey(step).End();
   const Output<char*> string(outputs_);
-  const int64_t result = CallShortcut(step, step.null_output ? nullptr : string.Place());
+  const int64_t result = CallTypedAccessor(step, step.null_output ? nullptr : string.Place());
   TraceWriter& line = BeginReturn(step, result);
   char* const text = result == CS_OK && string.Touched() ? string.Get() : nullptr;
   if (result == CS_OK && !step.null_output) {
@@ -196,7 +196,7 @@ void ClientTask::Get(const Step& step) {
     if (step.buffer_size && !step.null_value_len && size <= capacity) {
       line.Field("value", TextOf(shown, {value.Place(), size}));
     }
-    const size_t beyond = value.TouchedFrom(std::min(size, capacity));
+    const size_t beyond = value.CountTouchedBytesFrom(std::min(size, capacity));
     if (step.buffer_size && beyond > 0) line.Field("beyond", static_cast<int64_t>(beyond));
   }
   EndReturn(line, result,

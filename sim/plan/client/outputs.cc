@@ -65,7 +65,7 @@ InputText::InputText(Outputs& outputs, const std::string* text) {
   bytes_->overwritten_ = text->size();
 }
 
-size_t OutputBytes::TouchedFrom(size_t offset) const {
+size_t OutputBytes::CountTouchedBytesFrom(size_t offset) const {
   const size_t size = memory_.bytes.size();
   if (offset >= size) return 0;
   const auto* from = reinterpret_cast<const unsigned char*>(begin_) + offset;

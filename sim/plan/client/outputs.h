@@ -79,9 +79,9 @@ class OutputBytes {
   OutputBytes& operator=(const OutputBytes&) = delete;
 
   [[nodiscard]] char* Place() const { return begin_; }
-  [[nodiscard]] bool Touched() const { return TouchedFrom(0) > 0; }
+  [[nodiscard]] bool Touched() const { return CountTouchedBytesFrom(0) > 0; }
   // The number of written bytes from `offset` to the end of the memory.
-  [[nodiscard]] size_t TouchedFrom(size_t offset) const;
+  [[nodiscard]] size_t CountTouchedBytesFrom(size_t offset) const;
 
  private:
   friend class InputText;

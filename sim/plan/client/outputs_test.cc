@@ -16,10 +16,10 @@ TEST(Outputs, CountTheWrittenBytes) {
   bytes.Place()[99] = 0;
   bytes.Place()[40] = 1;
   EXPECT_TRUE(bytes.Touched());
-  EXPECT_EQ(bytes.TouchedFrom(0), 2U);
-  EXPECT_EQ(bytes.TouchedFrom(41), 1U);
-  EXPECT_EQ(bytes.TouchedFrom(100), 0U);
-  EXPECT_EQ(bytes.TouchedFrom(1000), 0U);
+  EXPECT_EQ(bytes.CountTouchedBytesFrom(0), 2U);
+  EXPECT_EQ(bytes.CountTouchedBytesFrom(41), 1U);
+  EXPECT_EQ(bytes.CountTouchedBytesFrom(100), 0U);
+  EXPECT_EQ(bytes.CountTouchedBytesFrom(1000), 0U);
 }
 
 TEST(Outputs, OfSizeZeroAreAPageThatIsChecked) {
@@ -27,7 +27,7 @@ TEST(Outputs, OfSizeZeroAreAPageThatIsChecked) {
   OutputBytes bytes(outputs, 0);
   EXPECT_FALSE(bytes.Touched());
   bytes.Place()[3] = 'x';
-  EXPECT_EQ(bytes.TouchedFrom(0), 1U);
+  EXPECT_EQ(bytes.CountTouchedBytesFrom(0), 1U);
 }
 
 TEST(Outputs, ShareNoMemoryWhileTheyLive) {

@@ -161,7 +161,7 @@ OwnSignals::OwnSignals(const Plan& plan) {
   }
 }
 
-ProcessState ClientEnvironment::LookAtProcess() {
+ProcessState ClientEnvironment::CaptureProcessState() {
   constexpr int kDescriptors = 48;  // check no more, because each one costs system calls
   ProcessState state = {.mask = RealMask(), .settings = DigestOfSettings()};
   for (int signal = 1; signal <= SIGSYS; ++signal) state.handlers += DigestOfRealAction(signal);

@@ -1,8 +1,8 @@
 // What a program would notice if a library changed it: the state of its process, as digests.
 //
-//   const ProcessState before = world.LookAtProcess();
+//   const ProcessState before = world.CaptureProcessState();
 //   ... a call of the library ...
-//   world.LookAtProcess().handlers == before.handlers;
+//   world.CaptureProcessState().handlers == before.handlers;
 //
 // Digests depend on addresses, so a trace only says which of them differ.
 #pragma once

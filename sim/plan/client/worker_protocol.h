@@ -70,7 +70,7 @@ static_assert(sizeof(SharedState) <= kTraceTextOffset);
 inline constexpr char kStartsThreads[] = "\nthreads: yes";
 
 // The path in a worker's argument --library=PATH. Empty if it has none.
-[[nodiscard]] inline const char* LibraryAmong(int argc, char** argv) {
+[[nodiscard]] inline const char* LibraryPathInArguments(int argc, char** argv) {
   constexpr std::string_view kLibrary = "--library=";
   for (int i = 1; i < argc; ++i) {
     if (std::string_view(argv[i]).starts_with(kLibrary)) return argv[i] + kLibrary.size();

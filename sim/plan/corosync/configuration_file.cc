@@ -55,7 +55,7 @@ void AddRemovedLines(const Section& top, const Section& outer, int first, std::s
   for (const Section& section : outer.sections) AddRemovedLines(top, section, first, lines);
 }
 
-void GivePrefixes(Section& outer) {
+void AssignKeyPrefixes(Section& outer) {
   int nodes = 0;
   for (Section& section : outer.sections) {
     section.prefix = outer.prefix + section.name + ".";
@@ -69,7 +69,7 @@ void GivePrefixes(Section& outer) {
       if (const auto number = ParseNumber<uint8_t>(part)) part = std::to_string(*number);
       section.prefix += part.substr(0, kLongestSectionPath) + ".";
     }
-    GivePrefixes(section);
+    AssignKeyPrefixes(section);
   }
 }
 
@@ -82,9 +82,9 @@ void DeleteIn(Section& outer, std::string_view key) {
   for (Section& section : outer.sections) DeleteIn(section, key);
 }
 
-void SetIn(Section& outer, std::string_view key, const std::string& value) {
+void SetKeyInSection(Section& outer, std::string_view key, const std::string& value) {
   for (Section& section : outer.sections) {
-    if (key.starts_with(section.prefix)) return SetIn(section, key, value);
+    if (key.starts_with(section.prefix)) return SetKeyInSection(section, key, value);
   }
   std::string_view rest = key.substr(outer.prefix.size());
   const bool is_last = rest.find('.') == rest.npos;
@@ -97,7 +97,7 @@ void SetIn(Section& outer, std::string_view key, const std::string& value) {
     if (!selector->empty() && rest != *selector) section.settings.emplace_back(*selector, part);
   }
   section.prefix = key.substr(0, key.size() - rest.size());
-  SetIn(section, key, value);
+  SetKeyInSection(section, key, value);
 }
 
 std::string TextOf(const Section& outer, const std::string& indent) {
@@ -126,7 +126,7 @@ ConfigurationLine::ConfigurationLine(std::string_view line) {
 
 ConfigurationFile::ConfigurationFile(std::string_view text) {
   Read(text, top_, "", 0);
-  GivePrefixes(top_);
+  AssignKeyPrefixes(top_);
 }
 
 void ConfigurationFile::Read(std::string_view& text, Section& section, const std::string& path,
@@ -184,7 +184,7 @@ void ConfigurationFile::Delete(std::string_view key) { DeleteIn(top_, key); }
 
 void ConfigurationFile::Set(std::string_view key, const std::string& value) {
   Delete(key);
-  SetIn(top_, key, value);
+  SetKeyInSection(top_, key, value);
 }
 
 std::string ConfigurationFile::Text() const { return TextOf(top_, ""); }

@@ -187,7 +187,7 @@ void CheckActor(const YamlNode& node, Step& step) {
                  std::string(OpName(step.op)) + "; expected one of " + JoinWords(names));
 }
 
-std::string_view WhoseStep(Actor by) {
+std::string_view PossessiveOfActor(Actor by) {
   return by == Actor::kPeer ? "a peer's " : by == Actor::kService ? "the service's " : "";
 }
 
@@ -210,8 +210,9 @@ Step PlanReader::ReadStep(const YamlNode& node) {
     const YamlNode* value = of_op.needs >> i & 1 ? &fields.Needed(name) : fields[name];
     if (value == nullptr) continue;
     if (!(of_op.takes >> i & 1)) {
-      Fail(fields.Name(name), std::string(WhoseStep(step.by)) + op_node.text + " takes no field " +
-                                  Quoted(name) + "; expected one of " + NamesOfFields(of_op.takes));
+      Fail(fields.Name(name), std::string(PossessiveOfActor(step.by)) + op_node.text +
+                                  " takes no field " + Quoted(name) + "; expected one of " +
+                                  NamesOfFields(of_op.takes));
     }
     if (value != by) ReadStepField(static_cast<StepField>(i), *value, step);
   }
