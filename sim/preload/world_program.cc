@@ -31,7 +31,7 @@ bool g_has_noted_injection = false;
 void Note(std::string_view text) { TheProgram().Note(text); }
 
 void NoteStack(std::string_view word) {
-  if (TheProgram().takes_notes) NoteCallStack(word, &Note);
+  if (TheProgram().takes_notes) WriteCallStack(word, &Note);
 }
 
 void NoteInjection() {
@@ -49,7 +49,7 @@ void OnInjection() {
   OfferStop(StopReason::kFault);
 }
 
-void NoteEnd() {
+void RecordBlocksAndEdges() {
   if (!IsMainProcessOfProgram()) return;
   ProgramState& state = TheProgram();
   state.blocks = g_program_blocks;
@@ -66,7 +66,7 @@ void FlushAtExit(int signal, siginfo_t* /*information*/, void* context) {
     } else if (g_world_client->program.is_client) {
       NoteStack("waited ");
     }
-    NoteEnd();
+    RecordBlocksAndEdges();
     std::fflush(nullptr);
     CallKernel(kFlushed);
   }
@@ -74,7 +74,7 @@ void FlushAtExit(int signal, siginfo_t* /*information*/, void* context) {
     TheProgram().crash = signal;
     NoteStack("crashed ");
   }
-  NoteEnd();
+  RecordBlocksAndEdges();
   if (IsMainProcessOfProgram()) RecordFrames(g_world_client->shared, context);
   Real().raise(signal);
 }
@@ -96,7 +96,7 @@ NamedProgram& OwnProgram() {
 
 // Offers the snapshot point kFunction. If the call returns in a run that begins at this snapshot,
 // that run has another plan, so the faults are read again.
-void ReachFunction() {
+void ReachFunctionSnapshotPoint() {
   if (!IsMainProcessOfProgram()) return;
   const UntimedCalls unnoticed;
   const uint64_t plans = TheScenario().plans;
@@ -114,7 +114,8 @@ void ReachFunction() {
 void HookFunction() {
   SnapshotState& snapshot = TheSnapshot();
   const std::string_view name = snapshot.function.data();
-  if (name.empty() || name == kAtStart || HookEntry(snapshot.function.data(), &ReachFunction))
+  if (name.empty() || name == kAtStart ||
+      HookEntry(snapshot.function.data(), &ReachFunctionSnapshotPoint))
     return;
   snapshot.obstacle = SnapshotObstacle::kNoFunction;
 }
@@ -143,7 +144,7 @@ void CountCalls() {
                        .faults_size = TheScenario().faults_size};
   g_world_client = &client;
   client.note_injections = &NoteInjectionsOfService;
-  if (TheConfig().lists_calls && TheProgram().takes_notes) client.note_place = &NotePlace;
+  if (TheConfig().lists_calls && TheProgram().takes_notes) client.note_place = &RecordCallSite;
   // Give each further process another seed, so that random faults hit it at other calls.
   if (!IsMainProcessOfProgram())
     client.plan.seed += static_cast<uint64_t>(client.program.processes);
@@ -161,13 +162,13 @@ void CountCalls() {
     client.shared.phase = ProgramPhase::kRuns;
     ScheduleTurns(client.plan);
     if (TheSnapshot().place == SnapshotPoint::kFunction && TheSnapshot().function[0] == '\0') {
-      client.before_connecting = &ReachFunction;
+      client.before_connecting = &ReachFunctionSnapshotPoint;
     }
   }
   CallAfterDestructors([](int status) {
     if (g_world_client == nullptr) return;  // a guest that has left its world
     if (status == 0 && g_has_noted_injection) Note("succeeded\n");
-    NoteEnd();
+    RecordBlocksAndEdges();
     if (IsMainProcessOfProgram()) g_world_client->shared.phase = ProgramPhase::kEnded;
   });
   if (TheStops().request.Has(StopReason::kOutput)) std::setvbuf(stdout, nullptr, _IOLBF, 0);
@@ -176,7 +177,7 @@ void CountCalls() {
   // Discard the work counted so far, so that the dynamic linker costs no virtual time.
   me.work = {};
   SetClient(Caller::kClient);
-  if (TheSnapshot().function.data() == kAtStart) ReachFunction();
+  if (TheSnapshot().function.data() == kAtStart) ReachFunctionSnapshotPoint();
 }
 
 }  // namespace preload

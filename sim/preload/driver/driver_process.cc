@@ -113,7 +113,7 @@ class DriverProcess {
   }
 
   // Only client code may connect: then the service of the world answers.
-  void NoteConnect(const sockaddr* address) {
+  void CheckDriversConnect(const sockaddr* address) {
     const auto* const local = reinterpret_cast<const sockaddr_un*>(address);
     if (address->sa_family != AF_UNIX || local->sun_path[0] != '\0') return;
     if (std::strcmp(local->sun_path + 1, kRequestSocket + 1) == 0) return;
@@ -191,7 +191,8 @@ ssize_t DriverWriteParts(int fd, const struct iovec* parts, int count) {
 }
 
 int DriverConnect(int fd, const sockaddr* address, socklen_t size) {
-  if (t_client == Caller::kHarness && size > sizeof(sa_family_t)) g_process->NoteConnect(address);
+  if (t_client == Caller::kHarness && size > sizeof(sa_family_t))
+    g_process->CheckDriversConnect(address);
   return g_before->connect(fd, address, size);
 }
 

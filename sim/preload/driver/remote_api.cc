@@ -85,7 +85,7 @@ class RemoteCall {
 
   cs_error_t Make() {
     if (g_exchange->Busy()) return static_cast<cs_error_t>(kCallNotOffered);
-    Converse();
+    ExchangeLinesUntilReturn();
     if (answer_.contains("not_offered")) return static_cast<cs_error_t>(kCallNotOffered);
     return static_cast<cs_error_t>(Number(answer_, "return"));
   }
@@ -115,7 +115,7 @@ class RemoteCall {
   }
 
   // Talks to the driver until the call returns. Before that, the driver may report notifications.
-  void Converse() {
+  void ExchangeLinesUntilReturn() {
     std::string line = request_.dump();
     for (;;) {
       const std::string_view said = g_exchange->Ask(line);

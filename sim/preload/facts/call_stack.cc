@@ -84,7 +84,7 @@ _Unwind_Reason_Code VisitFrame(_Unwind_Context* context, void* data) {
 
 void OmitCallersOf(const void* frame) { g_frame_of_main = reinterpret_cast<uintptr_t>(frame); }
 
-void NoteCallStack(std::string_view word, void (*write)(std::string_view line)) {
+void WriteCallStack(std::string_view word, void (*write)(std::string_view line)) {
   constexpr size_t kMost = 1024;
   char line[kMost + 16];
   char* const frames = line + word.copy(line, 15);

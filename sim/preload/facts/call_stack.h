@@ -1,10 +1,10 @@
 // Formats client code's call stack as one line, from the innermost frame, without cmapsim's own.
 //
-//   NoteCallStack("struck ", write);
+//   WriteCallStack("struck ", write);
 //   // "struck libqb.so.0+0xd7c2 libcmap.so.4:cmap_get corosync-cmapctl+0x31f0\n"
 //
 // A place in an exported function is shown by the function's name, any other place by its offset in
-// the file. Offsets are those of return addresses. NoteCallStack allocates nothing, so a signal
+// the file. Offsets are those of return addresses. WriteCallStack allocates nothing, so a signal
 // handler may call it.
 #pragma once
 
@@ -18,7 +18,7 @@ inline namespace preload {
 void OmitCallersOf(const void* frame);
 
 // Calls `write` once, with a line of `word` and the current call stack.
-void NoteCallStack(std::string_view word, void (*write)(std::string_view line));
+void WriteCallStack(std::string_view word, void (*write)(std::string_view line));
 
 }  // namespace preload
 }  // namespace cmapsim

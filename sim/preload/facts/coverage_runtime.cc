@@ -57,7 +57,7 @@ bool IsInCoverageRuntime(const char* address) {
   });
 }
 
-void LookForRuntime(const link_map* loaded, bool surely_has_one) {
+void RecordRuntimeInFile(const link_map* loaded, bool surely_has_one) {
   const HarnessScope harness;
   const UntimedCalls unnoticed;
   const int error = errno;
@@ -72,19 +72,19 @@ void LookForRuntime(const link_map* loaded, bool surely_has_one) {
 }
 
 // The runtime in a file that dlopen(3) loads may allocate before it reads its variable.
-void LookAtPlugins() {
+void ScanNewlyLoadedFiles() {
   static size_t seen = 0;  // the number of loaded files at the previous call
   size_t count = 0;
   for (const link_map* file = _r_debug.r_map; file != nullptr; file = file->l_next) {
     ++count;
     if (seen == 0 || count <= seen) continue;
-    LookForRuntime(file, /*surely_has_one=*/false);
+    RecordRuntimeInFile(file, /*surely_has_one=*/false);
   }
   seen = count;
 }
 
-bool CoverageRuntimeCalls() {
-  LookAtPlugins();
+bool IsCoverageRuntimeOnStack() {
+  ScanNewlyLoadedFiles();
   if (!g_has_coverage) return false;
   struct Search {
     int frames_left = 24;  // enough for this library, the C library and the runtime
@@ -101,18 +101,19 @@ bool CoverageRuntimeCalls() {
   return search.found;
 }
 
-void NoteCoverageRuntime(const void* caller) {
+void RecordCoverageRuntime(const void* caller) {
   const HarnessScope harness;
   Dl_info info = {};
   void* extra = nullptr;
   if (dladdr1(caller, &info, &extra, RTLD_DL_LINKMAP) == 0) return;
   const auto* const loaded = static_cast<const link_map*>(extra);
-  if (!CoverageRuntimes().contains(loaded->l_addr)) LookForRuntime(loaded, /*surely_has_one=*/true);
+  if (!CoverageRuntimes().contains(loaded->l_addr))
+    RecordRuntimeInFile(loaded, /*surely_has_one=*/true);
 }
 
 [[gnu::constructor]] void OfferToWorldClient() {
-  LookAtPlugins();  // counts the first files, since a plugin may make the first counted call
-  g_coverage_runtime_calls = &CoverageRuntimeCalls;
+  ScanNewlyLoadedFiles();  // counts the first files, since a plugin may make the first counted call
+  g_coverage_runtime_calls = &IsCoverageRuntimeOnStack;
 }
 
 }  // namespace
@@ -124,6 +125,6 @@ void NoteCoverageRuntime(const void* caller) {
 extern "C" char* getenv(const char* name) noexcept {
   const std::string_view variable = name;
   if (variable == "GCOV_PREFIX" || variable == "LLVM_PROFILE_FILE")
-    cmapsim::NoteCoverageRuntime(__builtin_return_address(0));
+    cmapsim::RecordCoverageRuntime(__builtin_return_address(0));
   return secure_getenv(name);
 }

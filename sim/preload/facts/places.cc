@@ -34,7 +34,7 @@ int64_t SiteAt(uintptr_t address) {
       "libcfg.so", "libcpg.so", "libquorum", "libffi.so", "libvotequorum", "libcorosync_common"};
   Dl_info info = {};
   Dl_info own = {};
-  dladdr(reinterpret_cast<const void*>(&NotePlace), &own);
+  dladdr(reinterpret_cast<const void*>(&RecordCallSite), &own);
   if (dladdr(reinterpret_cast<const void*>(address - 1), &info) == 0 ||
       info.dli_fbase == own.dli_fbase || info.dli_fname == nullptr) {
     return 0;
@@ -66,7 +66,7 @@ _Unwind_Reason_Code FindOwnFrame(_Unwind_Context* context, void* found) {
 
 }  // namespace
 
-void NotePlace(LibcCall call) {
+void RecordCallSite(LibcCall call) {
   const UntimedCalls unnoticed;
   KnownAddress* known = nullptr;
   _Unwind_Backtrace(&FindOwnFrame, static_cast<void*>(&known));

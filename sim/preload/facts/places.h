@@ -12,7 +12,7 @@ namespace cmapsim {
 inline namespace preload {
 
 // Records the call site of the call that was just counted, unless `call` has come from it before.
-void NotePlace(LibcCall call);
+void RecordCallSite(LibcCall call);
 
 }  // namespace preload
 }  // namespace cmapsim

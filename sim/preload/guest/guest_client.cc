@@ -39,7 +39,7 @@ int64_t OccurredInWorld(const Fault& fault) {
 }
 
 void NoteLeft(std::optional<int64_t> heap_blocks) {
-  const ServiceLeftovers left = LeftInService();
+  const ServiceLeftovers left = CountServiceLeftovers();
   // Check what is really still open, because a raw close(2) or munmap(2) bypasses the counting.
   const auto& counted = g_world_client->counted_fds;
   for (int fd = 0; TheProgram().open_fds > 0 && fd < std::ssize(counted); ++fd) {

@@ -25,7 +25,7 @@ int main(int argc, char** argv) {
   // Use the virtual host's stack, so that addresses which a library leaks are the same as there.
   return (new StackMemory)->Run([&] {
     CmapApi api;
-    if (!LoadCmapApi(LibraryAmong(argc, argv), api)) _exit(2);
+    if (!LoadCmapApi(LibraryPathInArguments(argc, argv), api)) _exit(2);
     std::error_code error;
     const auto self = std::filesystem::read_symlink("/proc/self/exe", error);
     const Plan plan = ServeCases(RootOfFile(self, kGuestWorker), kProgramHost, {});

@@ -84,7 +84,7 @@ std::vector<FirstKey> LastKeys() {
   return DecodeKeys(KeysOf(TheMemory())).value_or(std::vector<FirstKey>());
 }
 
-ServiceLeftovers LeftInService() {
+ServiceLeftovers CountServiceLeftovers() {
   ServiceLeftovers left;
   // With a real corosync, count no files: some belong to the daemon or to its other clients.
   if (HasCorosync()) return {.connections = SharedOf(TheMemory()).connections_left};

@@ -29,7 +29,7 @@ struct ServiceLeftovers {
   int64_t empty_directories = 0;
 };
 // Counts the connections and the files in /dev/shm that clients have left behind so far.
-[[nodiscard]] ServiceLeftovers LeftInService();
+[[nodiscard]] ServiceLeftovers CountServiceLeftovers();
 // Announces a deliberate wait, so that the time limit for a stall counts from its end.
 void ExpectWait(Nanos duration_ns);
 // Sets the ending that the trace gets if the guest ends now.
