@@ -65,20 +65,20 @@ Keys Churn(KeyTree& tree, const std::vector<std::pair<bool, std::string>>& turns
   return keys;
 }
 
-rc::Gen<std::vector<std::pair<bool, std::string>>> Turns() {
+rc::Gen<std::vector<std::pair<bool, std::string>>> GenPutsAndRemovals() {
   return rc::gen::container<std::vector<std::pair<bool, std::string>>>(
       rc::gen::pair(rc::gen::weightedElement<bool>({{2, true}, {1, false}}), kKeys));
 }
 
 RC_GTEST_PROP(KeyTreeProperty, IsAsItWasAfterReset, ()) {
   KeyTree first;
-  const Keys keys = Churn(first, *Turns());
+  const Keys keys = Churn(first, *GenPutsAndRemovals());
   const KeyTree::Image image = std::move(first).ToImage();
   KeyTree tree;
   tree.Reset(image);
   for (int round = 0; round < 3; ++round) {
     const size_t nodes = NodesBelow(tree, kRootNode);
-    Churn(tree, *Turns(), keys);
+    Churn(tree, *GenPutsAndRemovals(), keys);
     tree.Reset(image);
     RC_ASSERT(ItemsOf(tree) == ItemsOf(keys));
     RC_ASSERT(NodesBelow(tree, kRootNode) == nodes);

@@ -24,7 +24,7 @@ namespace cmapsim::cmap {
 namespace {
 
 // Makes each kind of request, on first keys and on others.
-void Scenario(Service& service) {
+void MakeEachKindOfRequest(Service& service) {
   constexpr std::string_view kKey = "test.a.key.that.is.not.short";
   service.Reset(FreshCorosyncKeys());
   for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
@@ -59,11 +59,11 @@ TEST(Service, AllocatesNothingOnceWarm) {
   Service service(FreshCorosyncKeys());
   int64_t told = 0;
   service.SetNotify([&told](ConnectionId, const Notification&) { ++told; });
-  Scenario(service);
+  MakeEachKindOfRequest(service);
   const int64_t told_once = told;
-  Scenario(service);  // warm up twice, because the connections change places
+  MakeEachKindOfRequest(service);  // warm up twice, because the connections change places
   const int64_t before = allocations;
-  for (int i = 0; i < 8; ++i) Scenario(service);
+  for (int i = 0; i < 8; ++i) MakeEachKindOfRequest(service);
   EXPECT_EQ(allocations, before);
   EXPECT_EQ(told, 10 * told_once);
 }

@@ -58,7 +58,7 @@ class ServiceTest : public testing::Test {
     const CsError error = service_.IterNext(by, iterator, key, got_);
     return error == kOk ? std::string(key) : error == kNoSections ? "end" : "error";
   }
-  std::string Told() { return std::exchange(told_, ""); }
+  std::string DrainNotifications() { return std::exchange(told_, ""); }
 
   Service service_{FirstKeys()};
   ValueView got_;
@@ -121,9 +121,9 @@ TEST_F(ServiceTest, AdjustingAnIntegerWrapsAndTellsAModification) {
   SetNumber("test.a", '\xff');
   Track("test.a", kAll);
   EXPECT_EQ(service_.AdjustInt(2, "test.a", 1), kOk);
-  EXPECT_EQ(Told(), "1/7 MODIFY test.a uint8:0 uint8:255\n");
+  EXPECT_EQ(DrainNotifications(), "1/7 MODIFY test.a uint8:0 uint8:255\n");
   EXPECT_EQ(service_.AdjustInt(2, "test.a", 256), kOk);
-  EXPECT_EQ(Told(), "") << "nothing changed";
+  EXPECT_EQ(DrainNotifications(), "") << "nothing changed";
 }
 
 TEST_F(ServiceTest, OnlyIntegersAreAdjusted) {
@@ -143,7 +143,7 @@ TEST_F(ServiceTest, TrackersAreToldOfAdditionsModificationsAndDeletions) {
   SetNumber("test.a", 1);
   SetNumber("test.a", 2, /*by=*/2);
   service_.Delete(1, "test.a");
-  EXPECT_EQ(Told(),
+  EXPECT_EQ(DrainNotifications(),
             "1/7 ADD test.a uint8:1 unset\n"
             "1/7 MODIFY test.a uint8:2 uint8:1\n"
             "1/7 DELETE test.a unset uint8:2\n");
@@ -154,20 +154,20 @@ TEST_F(ServiceTest, AnUnchangedValueIsNoEvent) {
   Track("test.a", kAll);
   service_.Set(1, "test.a", ValueType::kString, "on");
   service_.Set(1, "test.a", ValueType::kString, "on\0"s);
-  EXPECT_EQ(Told(), "");
+  EXPECT_EQ(DrainNotifications(), "");
 }
 
 TEST_F(ServiceTest, ANotificationHasAStringWithItsNul) {
   Track("test.a", kAll);
   service_.Set(1, "test.a", ValueType::kString, "on");
-  EXPECT_EQ(Told(), "1/7 ADD test.a string:\"on\\x00\" unset\n");
+  EXPECT_EQ(DrainNotifications(), "1/7 ADD test.a string:\"on\\x00\" unset\n");
 }
 
 TEST_F(ServiceTest, EveryConnectionIsToldOfEveryChange) {
   Track("test.a", kAll, 11, 1);
   Track("test.a", kAll, 22, 2);
   SetNumber("test.a", 1);
-  EXPECT_EQ(Told(), "2/22 ADD test.a uint8:1 unset\n1/11 ADD test.a uint8:1 unset\n");
+  EXPECT_EQ(DrainNotifications(), "2/22 ADD test.a uint8:1 unset\n1/11 ADD test.a uint8:1 unset\n");
 }
 
 TEST_F(ServiceTest, AMaskWithOtherBitsIsRefused) {
@@ -185,7 +185,7 @@ TEST_F(ServiceTest, ADeletedTrackerIsToldNothing) {
   EXPECT_EQ(instance, 7u);
   EXPECT_EQ(service_.TrackDelete(1, handle, instance), kBadHandle);
   SetNumber("test.a", 1);
-  EXPECT_EQ(Told(), "");
+  EXPECT_EQ(DrainNotifications(), "");
 }
 
 TEST_F(ServiceTest, HandlesBelongToTheirConnection) {
@@ -229,12 +229,12 @@ TEST_F(ServiceTest, ADeletionUnderAnIteratorIsToldWhenTheIteratorMovesOn) {
   const uint64_t iterator = Iterate("test.", /*by=*/2);
   EXPECT_EQ(Next(iterator, 2), "test.a");
   EXPECT_EQ(service_.Delete(1, "test.a"), kOk);
-  EXPECT_EQ(Told(), "");
+  EXPECT_EQ(DrainNotifications(), "");
   EXPECT_EQ(Get("test.a"), kOk);
   EXPECT_EQ(SetNumber("test.a", 9), kOk);
-  EXPECT_EQ(Told(), "1/7 MODIFY test.a uint8:9 uint8:1\n");
+  EXPECT_EQ(DrainNotifications(), "1/7 MODIFY test.a uint8:9 uint8:1\n");
   EXPECT_EQ(Next(iterator, 2), "end");
-  EXPECT_EQ(Told(), "1/7 DELETE test.a unset uint8:9\n");
+  EXPECT_EQ(DrainNotifications(), "1/7 DELETE test.a unset uint8:9\n");
   EXPECT_EQ(Get("test.a"), kNotExist);
 }
 
@@ -280,9 +280,9 @@ TEST_F(ServiceTest, DisconnectingRemovesTrackersAndIterators) {
   EXPECT_EQ(Next(Iterate("test.", 2), 2), "test.a");
   service_.Delete(1, "test.a");
   service_.Disconnect(2);
-  EXPECT_EQ(Told(), "1/11 DELETE test.a unset uint8:1\n");
+  EXPECT_EQ(DrainNotifications(), "1/11 DELETE test.a unset uint8:1\n");
   SetNumber("test.a", 1);
-  EXPECT_EQ(Told(), "1/11 ADD test.a uint8:1 unset\n");
+  EXPECT_EQ(DrainNotifications(), "1/11 ADD test.a uint8:1 unset\n");
   service_.Connect(2);
   EXPECT_EQ(service_.TrackerCount(2), 0u);
 }
@@ -312,7 +312,7 @@ TEST_F(ServiceTest, TheStatisticsMapIsReadOnly) {
   EXPECT_EQ(service_.TrackAdd(1, "", kTrackModify | kTrackPrefix, 1, handle), kNotSupported);
   EXPECT_EQ(service_.TrackAdd(1, "", kAll | kTrackPrefix, 1, handle), kOk);
   SetNumber("test.a", 1, /*by=*/2);
-  EXPECT_EQ(Told(), "") << "changes of the other map";
+  EXPECT_EQ(DrainNotifications(), "") << "changes of the other map";
 }
 
 TEST_F(ServiceTest, ResetClearsEverythingExceptTheFirstKeys) {
@@ -320,11 +320,11 @@ TEST_F(ServiceTest, ResetClearsEverythingExceptTheFirstKeys) {
     std::string handles =
         std::to_string(Track("test.", kAll | kTrackPrefix)) + " " + std::to_string(Iterate(""));
     SetNumber("test.a", 1);
-    return handles + Told();
+    return handles + DrainNotifications();
   };
   const std::string first = run();
   service_.Reset(FirstKeys());
-  EXPECT_TRUE(Told().empty());
+  EXPECT_TRUE(DrainNotifications().empty());
   service_.Connect(1);
   service_.Connect(2);
   EXPECT_EQ(Get("test.a"), kNotExist);

@@ -15,7 +15,7 @@ namespace cmapsim::cmap {
 namespace {
 
 // "string:"joined"", "uint32:1", or "unset".
-std::string Seen(const ValueView& value) {
+std::string DescribeValue(const ValueView& value) {
   if (value.bytes.empty()) return "unset";
   if (value.type != ValueType::kString) return FormatValue({value.type, std::string(value.bytes)});
   return "string:\"" + std::string(value.bytes.substr(0, value.bytes.size() - 1)) + "\"";
@@ -42,7 +42,8 @@ std::vector<Recorded> ReadRecording(const std::string& path) {
   return all;
 }
 
-// A fresh service with a tracker of all keys. Told() returns the events since the last call.
+// A fresh service with a tracker of all keys. DrainNotifications() returns the events since the
+// last call.
 class ClusterTest : public testing::Test {
  protected:
   ClusterTest() {
@@ -50,8 +51,8 @@ class ClusterTest : public testing::Test {
       const std::string event = n.event == kTrackAdd      ? "ADD "
                                 : n.event == kTrackDelete ? "DELETE "
                                                           : "MODIFY ";
-      told_.push_back(event + std::string(n.key) + " " + Seen(n.new_value) + " " +
-                      Seen(n.old_value));
+      told_.push_back(event + std::string(n.key) + " " + DescribeValue(n.new_value) + " " +
+                      DescribeValue(n.old_value));
     });
     service_.Connect(kPeer);
     uint64_t track = 0;
@@ -61,12 +62,12 @@ class ClusterTest : public testing::Test {
   void SetFirst(const std::string& key, const Value& value) {
     service_.SetByService(kIcmap, key, value.type, value.bytes);
   }
-  void Do(const std::string& step) {
+  void ApplyPeerStep(const std::string& step) {
     const auto plan = ParsePlan("cmapsim: 1\nsteps:\n  - " + step + "\n", step);
     ASSERT_TRUE(plan) << plan.error();
     EXPECT_EQ(CarryOut(service_, kPeer, plan->steps.front()), CsError::kOk);
   }
-  std::vector<std::string> Told() { return std::exchange(told_, {}); }
+  std::vector<std::string> DrainNotifications() { return std::exchange(told_, {}); }
 
   static constexpr ConnectionId kPeer = -1;
   Service service_{FreshCorosyncKeys()};
@@ -77,8 +78,8 @@ TEST_F(ClusterTest, ReloadsAndWhatClientsSetMatchTheRecordingOfADaemon) {
   const auto recording = ReadRecording("sim/service/cmap/cluster/reloads_seen_live.txt");
   EXPECT_EQ(recording.size(), 31U);
   for (const auto& [change, events] : recording) {
-    Do(change);
-    EXPECT_EQ(Told(), events) << change;
+    ApplyPeerStep(change);
+    EXPECT_EQ(DrainNotifications(), events) << change;
   }
 }
 
@@ -93,7 +94,7 @@ TEST_F(ClusterTest, ADaemonThatStartsAgainReadsTheEditedFile) {
   StartAfter(service_, plan->steps);
   const auto held = [this](std::string_view key) {
     const auto value = service_.Peek(key);
-    return value ? Seen(*value) : "nothing";
+    return value ? DescribeValue(*value) : "nothing";
   };
   EXPECT_EQ(held("runtime.config.totem.token"), "uint32:5000");
   EXPECT_EQ(held("runtime.config.totem.interface.0.knet_ping_timeout"), "uint32:2500");
@@ -115,12 +116,12 @@ TEST_F(ClusterTest, TrackersHearOfAReactionBeforeOrAfterItsCause) {
     service_.TrackAdd(2, key, mask, 0, track);
     service_.AdjustByService(kIcmap, "totem.token", 1);
     service_.Disconnect(2);
-    std::vector<std::string> told = Told();
+    std::vector<std::string> told = DrainNotifications();
     std::erase_if(told, [](const std::string& line) { return line == "-1 totem.token"; });
     return std::pair(told.front(), told.back());
   };
   SetFirst("totem.token", Number(5000));
-  Told();
+  DrainNotifications();
   const std::string cause = "2 totem.token";
   constexpr int32_t kAll = kTrackModify | kTrackPrefix;
   EXPECT_EQ(last_told("totem.token", kTrackModify).first, cause);
@@ -136,12 +137,12 @@ TEST_F(ClusterTest, MembershipChangesMatchTheRecordingOfADaemon) {
     SetFirst(name, Value::Integer(ValueType::kUInt64, name.ends_with("tx") ? 2 : 3));
   }
   SetFirst("runtime.votequorum.highest_node_id", Number(1));
-  Told();
+  DrainNotifications();
   const auto recording = ReadRecording("sim/service/cmap/cluster/members_seen_live.txt");
   EXPECT_EQ(recording.size(), 5U);
   for (const auto& [change, events] : recording) {
     ChangeMember(service_, 2, change.starts_with("join"), "10.0.0.2");
-    EXPECT_EQ(Told(), events) << change;
+    EXPECT_EQ(DrainNotifications(), events) << change;
   }
 }
 
@@ -153,9 +154,9 @@ TEST_F(ClusterTest, TheStatisticsShowThatMembersChange) {
   ChangeMember(service_, 2, true, "");
   ValueView value;
   EXPECT_EQ(service_.Get(2, link, 0, value), CsError::kOk);
-  EXPECT_EQ(Seen(value), "uint8:1");
+  EXPECT_EQ(DescribeValue(value), "uint8:1");
   EXPECT_EQ(service_.Get(2, "stats.srp.operational_entered", 0, value), CsError::kOk);
-  EXPECT_EQ(Seen(value), "uint64:2");
+  EXPECT_EQ(DescribeValue(value), "uint64:2");
 }
 
 }  // namespace

@@ -29,7 +29,7 @@ class ServiceOfPlan {
     for (const Step& step : plan.steps) static_cast<void>(CarryOut(service, 1, step));
   }
 
-  std::string Held(std::string_view key) {
+  std::string FormattedValueOf(std::string_view key) {
     service.UseMap(1, MapOfKey(key));
     ValueView value;
     return service.Get(1, key, 0, value) == CsError::kOk ? FormatValue(OfMap(value)) : "-";
@@ -42,8 +42,8 @@ class ServiceOfPlan {
 };
 
 // What 3.1.7, 3.1.8, 3.1.9, 3.1.10 and 3.1.10.24 answer.
-std::string OfEach(const std::string& fields,
-                   const std::function<std::string(ServiceOfPlan&)>& ask) {
+std::string AskEachRelease(const std::string& fields,
+                           const std::function<std::string(ServiceOfPlan&)>& ask) {
   std::string answers;
   for (const ReleaseRow& row : ReleaseTable()) {
     ServiceOfPlan run(row.version, fields);
@@ -52,8 +52,8 @@ std::string OfEach(const std::string& fields,
   return answers;
 }
 
-std::string HeldByEach(const std::string& fields, const std::string& key) {
-  return OfEach(fields, [&key](ServiceOfPlan& run) { return run.Held(key); });
+std::string ValueInEachRelease(const std::string& fields, const std::string& key) {
+  return AskEachRelease(fields, [&key](ServiceOfPlan& run) { return run.FormattedValueOf(key); });
 }
 
 std::string ReloadWith(const std::string& key, const std::string& value) {
@@ -61,25 +61,26 @@ std::string ReloadWith(const std::string& key, const std::string& value) {
 }
 
 TEST(Versions, ThePortOfALinkIsAFirstKey) {
-  EXPECT_EQ(HeldByEach("", kPort), "- - - uint16:5405 uint16:5405");
-  EXPECT_EQ(HeldByEach("added_keys: [{key: a.b, value: uint8:1}]", kPort), HeldByEach("", kPort));
-  EXPECT_EQ(HeldByEach("keys: []", kPort), "- - - - -");
+  EXPECT_EQ(ValueInEachRelease("", kPort), "- - - uint16:5405 uint16:5405");
+  EXPECT_EQ(ValueInEachRelease("added_keys: [{key: a.b, value: uint8:1}]", kPort),
+            ValueInEachRelease("", kPort));
+  EXPECT_EQ(ValueInEachRelease("keys: []", kPort), "- - - - -");
 }
 
 TEST(Versions, OnlyAStartStoresANewPort) {
   const std::string reload = ReloadWith("totem.interface.0.mcastport", "uint16:6000");
-  EXPECT_EQ(HeldByEach(reload, kPort), HeldByEach("", kPort));
+  EXPECT_EQ(ValueInEachRelease(reload, kPort), ValueInEachRelease("", kPort));
   const auto after_start = [](const char* key) {
     return [key](ServiceOfPlan& run) {
       run.service.Restart(run.keys);
       StartAfter(run.service, run.plan.steps);
       run.service.Connect(1);
-      return run.Held(key);
+      return run.FormattedValueOf(key);
     };
   };
-  EXPECT_EQ(OfEach(reload, after_start(kPort)), "- - - uint16:6000 uint16:6000");
-  EXPECT_EQ(OfEach(ReloadWith("nodelist.node.0.ring1_addr", "string:\"127.0.0.2\""),
-                   after_start("runtime.config.totem.interface.1.mcastport")),
+  EXPECT_EQ(AskEachRelease(reload, after_start(kPort)), "- - - uint16:6000 uint16:6000");
+  EXPECT_EQ(AskEachRelease(ReloadWith("nodelist.node.0.ring1_addr", "string:\"127.0.0.2\""),
+                           after_start("runtime.config.totem.interface.1.mcastport")),
             "- - - uint16:5406 uint16:5406");
 }
 
@@ -87,38 +88,40 @@ TEST(Versions, NeitherClientsNorReloadsChangeTheFixedKey) {
   for (const auto& [key, held] : {std::pair("totem.rrp_mode", "- - - uint8:1 uint8:1"),
                                   std::pair("totem.ip_dscp", "uint8:1 uint8:1 uint8:1 - -")}) {
     const std::string name = key;
-    EXPECT_EQ(HeldByEach("steps: [{op: set, by: peer, key: " + name + ", value: uint8:1}]", key),
-              held);
-    EXPECT_EQ(HeldByEach(ReloadWith(key, "uint8:1"), key), held);
+    EXPECT_EQ(
+        ValueInEachRelease("steps: [{op: set, by: peer, key: " + name + ", value: uint8:1}]", key),
+        held);
+    EXPECT_EQ(ValueInEachRelease(ReloadWith(key, "uint8:1"), key), held);
   }
 }
 
 TEST(Versions, AReloadDeletesTheLastErrorFirst) {
   const std::string plan =
       "keys: [{key: config.reload_error_message, value: uint8:1}]\nsteps: [{op: reload}]";
-  EXPECT_EQ(HeldByEach(plan, "config.reload_error_message"), "uint8:1 uint8:1 - - -");
+  EXPECT_EQ(ValueInEachRelease(plan, "config.reload_error_message"), "uint8:1 uint8:1 - - -");
   EXPECT_EQ(ServiceOfPlan("3.1.9", plan).changed.front(), "config.reload_error_message");
 }
 
 TEST(Versions, EachSentTokenIsCounted) {
   const std::string sent = "stats.srp.orf_token_tx";
-  EXPECT_EQ(HeldByEach("", sent), "uint64:1 uint64:1 uint64:40 uint64:40 uint64:40");
+  EXPECT_EQ(ValueInEachRelease("", sent), "uint64:1 uint64:1 uint64:40 uint64:40 uint64:40");
   const auto later = [&sent](ServiceOfPlan& run) {
     run.service.SetUptime(3 * kSecond);
-    return run.Held(sent);
+    return run.FormattedValueOf(sent);
   };
-  EXPECT_EQ(OfEach("", later), "uint64:1 uint64:1 uint64:45 uint64:45 uint64:45");
+  EXPECT_EQ(AskEachRelease("", later), "uint64:1 uint64:1 uint64:45 uint64:45 uint64:45");
 }
 
 TEST(Versions, PingTimesFollowTheTokenOfTheSameReload) {
   const std::string reload = ReloadWith("totem.token", "uint32:5000");
-  EXPECT_EQ(HeldByEach(reload, kPingTimeout),
+  EXPECT_EQ(ValueInEachRelease(reload, kPingTimeout),
             "uint32:1500 uint32:1500 uint32:1500 uint32:1500 uint32:2500");
   std::vector<std::string> changed = ServiceOfPlan("3.1.10.24", reload).changed;
   std::erase_if(changed, [](const auto& key) { return !key.starts_with("runtime.config."); });
   EXPECT_EQ(changed.at(3), kPingTimeout) << "among the other keys, in their order";
   // A refused reload leaves the key unchanged.
-  EXPECT_EQ(ServiceOfPlan("3.1.10.24", ReloadWith("totem.token", "uint32:20")).Held(kPingTimeout),
+  EXPECT_EQ(ServiceOfPlan("3.1.10.24", ReloadWith("totem.token", "uint32:20"))
+                .FormattedValueOf(kPingTimeout),
             "uint32:1500");
 }
 
@@ -127,8 +130,8 @@ TEST(Versions, AServiceThatIsUsedAgainForgetsTheVersion) {
   run.service.Reset(FreshCorosyncKeys());
   run.service.Connect(1);
   run.service.SetUptime(3 * kSecond);
-  EXPECT_EQ(run.Held(kPort), "-");
-  EXPECT_EQ(run.Held("stats.srp.orf_token_tx"), "uint64:1");
+  EXPECT_EQ(run.FormattedValueOf(kPort), "-");
+  EXPECT_EQ(run.FormattedValueOf("stats.srp.orf_token_tx"), "uint64:1");
 }
 
 }  // namespace

@@ -50,7 +50,7 @@ class StatsMapTest : public testing::Test {
     EXPECT_EQ(service_.IterFinalize(1, handle), kOk);
     return keys;
   }
-  std::string Told() { return std::exchange(told_, ""); }
+  std::string DrainNotifications() { return std::exchange(told_, ""); }
 
   Service service_{FreshCorosyncKeys()};
   ValueView last_;
@@ -103,14 +103,14 @@ TEST_F(StatsMapTest, TellsOfConnectionsThatOpenAndClose) {
   Track("stats.ipcs.", kTrackAdd | kTrackDelete | kTrackPrefix, 7);
   Track("", kTrackAdd | kTrackDelete, 8);
   service_.Connect(2);
-  const std::string came = Told();
+  const std::string came = DrainNotifications();
   EXPECT_EQ(came.substr(0, came.find('\n', came.find('\n') + 1) + 1),
             "1/7 4 stats.ipcs.service0.4242.0x3.queueing int32:0 int32:0\n"
             "1/7 4 stats.ipcs.service0.4242.0x3.queued uint32:0 uint32:0\n");
   EXPECT_EQ(std::count(came.begin(), came.end(), '\n'), 13);
   EXPECT_NE(came.find("procname string:\"client\\x00\" string:\"client\\x00\""), came.npos);
   service_.Disconnect(2);
-  const std::string went = Told();
+  const std::string went = DrainNotifications();
   EXPECT_EQ(std::count(went.begin(), went.end(), '\n'), 13);
   EXPECT_EQ(went.substr(0, 6), "1/7 1 ");
 }
@@ -122,11 +122,11 @@ TEST_F(StatsMapTest, TellsOfNewValuesAtTheNextUpdate) {
   Track("stats.ipcs.global.", kTrackAdd | kTrackDelete | kTrackModify | kTrackPrefix, 9);
   EXPECT_FALSE(service_.StatsUpdateDue());
   service_.Connect(2);
-  EXPECT_EQ(Told(), "");
+  EXPECT_EQ(DrainNotifications(), "");
   EXPECT_TRUE(service_.StatsUpdateDue());
   service_.UpdateStats();
-  EXPECT_EQ(Told(), "1/8 2 " + std::string(kActive) + " uint64:3 uint64:3\n1/7 2 " +
-                        std::string(kActive) + " uint64:3 uint64:3\n");
+  EXPECT_EQ(DrainNotifications(), "1/8 2 " + std::string(kActive) + " uint64:3 uint64:3\n1/7 2 " +
+                                      std::string(kActive) + " uint64:3 uint64:3\n");
   EXPECT_FALSE(service_.StatsUpdateDue());
 }
 
@@ -175,7 +175,7 @@ TEST_F(StatsMapTest, AnIdleRingCountsWhileTheServiceRuns) {
   EXPECT_TRUE(service_.StatsUpdateDue()) << "it will have changed by then";
   service_.SetUptime(6 * kSecond);
   service_.UpdateStats();
-  EXPECT_EQ(Told(), "1/7 2 " + counter + " uint64:10 uint64:10\n");
+  EXPECT_EQ(DrainNotifications(), "1/7 2 " + counter + " uint64:10 uint64:10\n");
 }
 
 // Otherwise a client that waits for ever would end as a stall, and not as a deadlock.
