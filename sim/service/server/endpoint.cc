@@ -255,7 +255,7 @@ std::optional<Nanos> Endpoint::NextDue() const {
   return next_ns;
 }
 
-Endpoint::ClientId Endpoint::Slowest() const {
+Endpoint::ClientId Endpoint::ClientWithLargestQueue() const {
   return std::max_element(
              waiting_.begin(), waiting_.end(),
              [](const auto& a, const auto& b) { return a.second.bytes < b.second.bytes; })

@@ -111,7 +111,7 @@ class Endpoint {
   [[nodiscard]] std::optional<Nanos> NextDue() const;
   // The bytes of all events that wait, and the client for which most of them wait.
   [[nodiscard]] size_t queued_bytes() const { return queued_bytes_; }
-  [[nodiscard]] ClientId Slowest() const;
+  [[nodiscard]] ClientId ClientWithLargestQueue() const;
 
  private:
   struct Message {

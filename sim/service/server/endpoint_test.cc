@@ -34,8 +34,8 @@ class EndpointTest : public testing::Test, public Endpoint::Below {
   void Events(Endpoint::ClientId client, const std::string& events) {
     for (const char event : events) endpoint_.Event(client, {std::string(1, event)});
   }
-  std::string Done() { return std::exchange(done_, ""); }
-  void Pass(int64_t seconds) {
+  std::string DrainLog() { return std::exchange(done_, ""); }
+  void AdvanceSeconds(int64_t seconds) {
     for (int64_t i = 0; i < seconds; ++i) {
       now_s_ += 1;
       for (const auto& [client, due_ns] : std::vector(wakes_)) {
@@ -90,9 +90,9 @@ class EndpointTest : public testing::Test, public Endpoint::Below {
 TEST_F(EndpointTest, EventsWithoutSpaceWaitInOrder) {
   capacity_ = 1;
   Events(1, "abc");
-  EXPECT_EQ(Done(), "0a ");
+  EXPECT_EQ(DrainLog(), "0a ");
   EXPECT_EQ(endpoint_.queued_bytes(), 2U);
-  EXPECT_EQ(endpoint_.Slowest(), 1);
+  EXPECT_EQ(endpoint_.ClientWithLargestQueue(), 1);
   EXPECT_FALSE(endpoint_.Wake(1));
   capacity_ = 1;
   EXPECT_TRUE(endpoint_.Wake(1));
@@ -100,7 +100,7 @@ TEST_F(EndpointTest, EventsWithoutSpaceWaitInOrder) {
   capacity_ = 100;
   endpoint_.Wake(1);
   Events(1, "e");
-  EXPECT_EQ(Done(), "0b! 0c! 0d! 0e ");
+  EXPECT_EQ(DrainLog(), "0b! 0c! 0d! 0e ");
   EXPECT_EQ(endpoint_.queued_bytes(), 0U);
   EXPECT_EQ(endpoint_.NextDue(), std::nullopt);
 }
@@ -112,17 +112,17 @@ TEST_F(EndpointTest, DelaysKeepTheOrderOfMessages) {
   Request(1, "abc");
   Request(1);
   Request(2, "d");
-  EXPECT_EQ(Done(), "0d 0R3 ");
+  EXPECT_EQ(DrainLog(), "0d 0R3 ");
   EXPECT_EQ(endpoint_.NextDue(), 3 * kSecond);
-  Pass(10);
-  EXPECT_EQ(Done(), "3R1 3R2 9a 9b 9c ");
+  AdvanceSeconds(10);
+  EXPECT_EQ(DrainLog(), "3R1 3R2 9a 9b 9c ");
 }
 
 TEST_F(EndpointTest, TheNewestOvertakenEventComesFirst) {
   Arm("{fault: service.event.reorder, nth: 1}, {fault: service.event.reorder, nth: 2}, "
       "{fault: service.event.duplicate, nth: 3}, {fault: service.event.drop, nth: 4}");
   Events(1, "abcde");
-  EXPECT_EQ(Done(), "0c 0c 0b 0a 0e ");
+  EXPECT_EQ(DrainLog(), "0c 0c 0b 0a 0e ");
 }
 
 // Servers give the number of a client that is gone to another one.
@@ -131,14 +131,14 @@ TEST_F(EndpointTest, AnOvertakenEventGoesWithItsClient) {
   Events(1, "a");
   endpoint_.Forget(1);
   Events(1, "b");
-  EXPECT_EQ(Done(), "0b ");
+  EXPECT_EQ(DrainLog(), "0b ");
 }
 
 TEST_F(EndpointTest, AReplyOvertakesTheEventsOfItsRequest) {
   Arm("{fault: service.reply.reorder, nth: 1}");
   Request(1, "ab");
   Request(1, "c");
-  EXPECT_EQ(Done(), "0R1 0a 0b 0c 0R2 ");
+  EXPECT_EQ(DrainLog(), "0R1 0a 0b 0c 0R2 ");
 }
 
 TEST_F(EndpointTest, OneRequestEndsTheProcessOnce) {
@@ -148,7 +148,7 @@ TEST_F(EndpointTest, OneRequestEndsTheProcessOnce) {
   Request(1);
   Request(1);
   Request(1);
-  EXPECT_EQ(Done(), "0stop 0R1 0kill5 0R2 0close ");
+  EXPECT_EQ(DrainLog(), "0stop 0R1 0kill5 0R2 0close ");
 }
 
 // On the virtual host a stopped process reads the request again.
@@ -158,7 +158,7 @@ TEST_F(EndpointTest, ARequestThatIsReadAgainIsTheSame) {
   Request(1);
   Request(2);
   Request(1);
-  EXPECT_EQ(Done(), "0stop2 0R2 0R1 ");
+  EXPECT_EQ(DrainLog(), "0stop2 0R2 0R1 ");
   EXPECT_EQ(counts_.requests, 2);
 }
 

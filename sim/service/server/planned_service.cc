@@ -178,7 +178,7 @@ bool PlannedService::Run(std::optional<Nanos> begin) {
       if (polled[i].revents == 0) continue;
       i < first_other ? ReceiveFromUser(polled[i].fd) : others_.Refuse(polled[i].fd);
     }
-    ObeyAllUsers();
+    ExecuteInputOfAllUsers();
   }
   return false;
 }
@@ -343,13 +343,13 @@ void PlannedService::ReceiveFromUser(int fd) {
   close(fd);
 }
 
-void PlannedService::ObeyAllUsers() {
+void PlannedService::ExecuteInputOfAllUsers() {
   std::vector<int> all;
   for (const auto& [fd, user] : users_) all.push_back(fd);
-  for (const int fd : all) ObeyLinesOf(fd);
+  for (const int fd : all) ExecuteInputOf(fd);
 }
 
-void PlannedService::ObeyLinesOf(int fd) {
+void PlannedService::ExecuteInputOf(int fd) {
   while (true) {
     const auto user = users_.find(fd);
     if (user == users_.end() || user->second.waits) return;
@@ -358,18 +358,18 @@ void PlannedService::ObeyLinesOf(int fd) {
       lines.erase(0, 1);
       const auto order = TakeFrame(lines);
       if (!order) return void(lines.insert(0, 1, '\0'));
-      ObeyOrder(fd, *order);
+      ExecuteEncodedOrder(fd, *order);
       continue;
     }
     const size_t end = lines.find('\n');
     if (end == lines.npos) return;
     const std::string line(Trimmed(lines.substr(0, end)));
     lines.erase(0, end + 1);
-    if (!line.empty() && line[0] != '#') ObeyLine(fd, line);
+    if (!line.empty() && line[0] != '#') ExecuteLine(fd, line);
   }
 }
 
-void PlannedService::ObeyLine(int user, const std::string& line) {
+void PlannedService::ExecuteLine(int user, const std::string& line) {
   if (line == "dump") return AskService("D", {.user = user, .dump = true});
   const auto plan = ParseLine(line);
   if (!plan) return SendToUser(user, "error: " + plan.error());
@@ -382,7 +382,7 @@ void PlannedService::ObeyLine(int user, const std::string& line) {
   is_later ? ScheduleOrCarryOut(step, user) : CarryOut(step, user);
 }
 
-void PlannedService::ObeyOrder(int user, std::string_view order) {
+void PlannedService::ExecuteEncodedOrder(int user, std::string_view order) {
   int64_t number = 0;
   auto plan = order.size() < sizeof number ? std::nullopt : DecodePlan(order.substr(sizeof number));
   if (!plan) return SendToUser(user, "error: the order cannot be decoded");

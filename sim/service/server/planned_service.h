@@ -113,10 +113,10 @@ class PlannedService {
   void HandleProcessChange();
   void FailOpenQuestions();
   void ReceiveFromUser(int fd);
-  void ObeyAllUsers();
-  void ObeyLinesOf(int fd);
-  void ObeyLine(int user, const std::string& line);
-  void ObeyOrder(int user, std::string_view order);
+  void ExecuteInputOfAllUsers();
+  void ExecuteInputOf(int fd);
+  void ExecuteLine(int user, const std::string& line);
+  void ExecuteEncodedOrder(int user, std::string_view order);
   void ArmFaults(int user, const Plan& plan, bool at_once = false);
   void TraceStep(const Step& step, std::string_view result);
   void ReportPlanAndTrace();

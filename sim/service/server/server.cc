@@ -159,7 +159,7 @@ void Server::Run() {
     const bool had_clients = !clients_.empty();
     if (tells_keys) options_.environment->OnKeysHold(false);
     now_ns_ = RealNow();
-    TakeNewFaults();
+    ReplaceFaultsIfChanged();
     // A plan's client gets the statistics that grow with the uptime only if the plan sets
     // `clock.reading`. Otherwise their endless changes would prevent the run from ending.
     if (!options_.has_plan_client || options_.plan->clock_reading_ns.value_or(0) > 0) {
@@ -174,7 +174,7 @@ void Server::Run() {
       HandleEvent(event.data.u64, event.events);
     }
     if (now_ns_ >= sync_until_ns_ && sync_until_ns_ != 0) EndSync();
-    SendWaiting();
+    SendPendingMessages();
     if (now_ns_ - stats_ns_ >= cmap::kStatsPeriod) {
       stats_ns_ = now_ns_;
       if (service_.StatsUpdateDue()) service_.UpdateStats();
@@ -187,7 +187,7 @@ void Server::Run() {
   }
 }
 
-void Server::TakeNewFaults() {
+void Server::ReplaceFaultsIfChanged() {
   const auto* const faults = options_.environment ? options_.environment->NewFaults() : nullptr;
   if (faults == nullptr) return;
   options_.faults.clear();

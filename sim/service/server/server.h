@@ -107,7 +107,7 @@ class Server : private Endpoint::Below {
   [[nodiscard]] tl::expected<void, std::string> Bind();
   void AddToEpoll(int fd, Source source, cmap::ConnectionId id) const;
   void HandleEvent(uint64_t tag, uint32_t events);
-  void TakeNewFaults();
+  void ReplaceFaultsIfChanged();
   [[nodiscard]] int WaitForEvents(std::span<epoll_event> events) const;
 
   // How clients come and go (server_connect.cc).
@@ -132,7 +132,7 @@ class Server : private Endpoint::Below {
   // Replies and events (server_sending.cc).
   void Notify(Client& client, const cmap::Notification& notification);
   void SendWakeups(Client& client);
-  void SendWaiting();
+  void SendPendingMessages();
   Nanos Now() override { return now_ns_; }
   std::optional<uint64_t> SeedOfFaults() override;
   void SendReply(Endpoint::ClientId id, std::string_view bytes) override;

@@ -190,7 +190,7 @@ int Server::Connect(Client& client, std::string& response) {
   // Give the directory to the client only now. This process may be root, so it must not create
   // files by name in a directory that the client can change.
   if (chmod(client.directory.c_str(), 0770) != 0) return errno;
-  GiveTo(client.owner, AT_FDCWD, client.directory.c_str());
+  ChangeOwnerIfPermitted(client.owner, AT_FDCWD, client.directory.c_str());
   client.channel = std::move(*channel);
   // Record the size, so that Disconnect can check whether the files have shrunk. Do not record it
   // over sockets, where a correct client removes the only file when it finalizes.

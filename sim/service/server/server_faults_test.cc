@@ -8,7 +8,7 @@
 namespace cmapsim::server {
 namespace {
 
-Fault OfReplies(int64_t nth, int64_t one_in) {
+Fault ReplyDropFault(int64_t nth, int64_t one_in) {
   Fault fault;
   fault.kind = FaultKind::kServiceReplyDrop;
   fault.nth = nth;
@@ -28,10 +28,10 @@ std::string InjectedFaults(ServerFaults& faults, int64_t first, int64_t last) {
 
 TEST(ServerFaults, AFaultCountsFromWhenItWasArmed) {
   PersistentCounters state;
-  std::vector<ArmedFault> armed = {{OfReplies(2, 0), 0}};
+  std::vector<ArmedFault> armed = {{ReplyDropFault(2, 0), 0}};
   ServerFaults faults(armed, 1, state);
   EXPECT_EQ(InjectedFaults(faults, 1, 10), "2 ");
-  armed.push_back({OfReplies(2, 0), 10});
+  armed.push_back({ReplyDropFault(2, 0), 10});
   faults.OnFaultAdded();
   EXPECT_EQ(InjectedFaults(faults, 11, 20), "12 ");
   EXPECT_EQ(state.injections[0], 1);
@@ -39,7 +39,7 @@ TEST(ServerFaults, AFaultCountsFromWhenItWasArmed) {
 }
 
 TEST(ServerFaults, ChancesGoOnInTheNextProcess) {
-  const std::vector<ArmedFault> armed = {{OfReplies(0, 3), 0}};
+  const std::vector<ArmedFault> armed = {{ReplyDropFault(0, 3), 0}};
   PersistentCounters whole_state;
   ServerFaults whole(armed, 7, whole_state);
   const std::string expected = InjectedFaults(whole, 1, 60);

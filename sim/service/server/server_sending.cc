@@ -46,7 +46,7 @@ void Server::Notify(Client& client, const cmap::Notification& notification) {
   wire::EncodeNotification(notification, head_);
   endpoint_.Event(client.id, {head_, notification.new_value.bytes, notification.old_value.bytes});
   if (endpoint_.queued_bytes() <= kMostQueuedBytes) return;
-  slow_clients_.push_back(static_cast<cmap::ConnectionId>(endpoint_.Slowest()));
+  slow_clients_.push_back(static_cast<cmap::ConnectionId>(endpoint_.ClientWithLargestQueue()));
   endpoint_.Forget(slow_clients_.back());
 }
 
@@ -78,7 +78,7 @@ void Server::SendWakeups(Client& client) {
   if (client.unsent_wakeups > 0) full_.insert(client.id);
 }
 
-void Server::SendWaiting() {
+void Server::SendPendingMessages() {
   while (!due_.empty() && due_.begin()->first <= now_ns_) {
     const cmap::ConnectionId id = due_.extract(due_.begin()).value().second;
     const auto found = clients_.find(id);

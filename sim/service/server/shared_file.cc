@@ -18,7 +18,7 @@ struct SharedFiles {
     return files;
   }
 
-  static void OnMissingMemory(int, siginfo_t* information, void*) {
+  static void OnBusError(int, siginfo_t* information, void*) {
     const char* const address = static_cast<const char*>(information->si_addr);
     for (SharedFile* const file : All()) {
       if (address < file->data_ || address >= file->data_ + file->mapped_) continue;
@@ -32,7 +32,7 @@ struct SharedFiles {
 
   static void InstallHandler() {
     struct sigaction action = {};
-    action.sa_sigaction = &OnMissingMemory;
+    action.sa_sigaction = &OnBusError;
     action.sa_flags = SA_SIGINFO;
     sigaction(SIGBUS, &action, nullptr);
   }
@@ -60,7 +60,7 @@ char* MapCopies(int fd, size_t size, int copies) {
 
 }  // namespace
 
-void GiveTo(const Owner& owner, int directory, const char* path) {
+void ChangeOwnerIfPermitted(const Owner& owner, int directory, const char* path) {
   // Ignore a failure: only root may give a file away, and a client that is root can use it anyway.
   static_cast<void>(fchownat(directory, path, owner.uid, owner.gid, AT_EMPTY_PATH) == 0);
 }
@@ -84,7 +84,7 @@ tl::expected<std::unique_ptr<SharedFile>, int> SharedFile::Create(const std::str
   // Allocate the memory now. Otherwise using the file could raise SIGBUS, as if the client had
   // truncated it.
   int error = posix_fallocate(fd, 0, static_cast<off_t>(size));
-  if (error == 0) GiveTo(owner, fd, "");
+  if (error == 0) ChangeOwnerIfPermitted(owner, fd, "");
   char* const data = error == 0 ? MapCopies(fd, size, copies) : nullptr;
   if (error == 0 && data == nullptr) error = errno;
   close(fd);

@@ -27,7 +27,7 @@ struct Owner {
 
 // Changes a file's owner to the client, if this process may do that. `path` is relative to
 // `directory`; if it is empty, the file is `directory` itself.
-void GiveTo(const Owner& owner, int directory, const char* path);
+void ChangeOwnerIfPermitted(const Owner& owner, int directory, const char* path);
 
 class SharedFile {
  public:
