@@ -8,7 +8,8 @@
 namespace cmapsim::wire {
 
 std::string_view ReadChunk(const Ring& ring, std::string_view chunk) {
-  return ring.ExtendChunk(chunk, BytesRead(ring.ExtendChunk(chunk, BytesRead({}))));
+  return ring.ExtendChunk(chunk,
+                          BytesThatDaemonReads(ring.ExtendChunk(chunk, BytesThatDaemonReads({}))));
 }
 
 std::optional<std::string_view> Inbox::Take(std::string_view datagram) {
@@ -21,7 +22,7 @@ std::optional<std::string_view> Inbox::Take(std::string_view datagram) {
   const std::string_view taken = datagram.substr(0, std::max(size, kRequestHead));
   memory_.resize(std::max(memory_.size(), taken.size()));
   CopyBytes(memory_.data(), taken);
-  const size_t needed = BytesRead(memory_);
+  const size_t needed = BytesThatDaemonReads(memory_);
   memory_.resize(std::max(memory_.size(), needed));
   return std::string_view(memory_).substr(0, needed);
 }

@@ -70,7 +70,7 @@ Request ParseRequest(std::string_view message) {
   return r;
 }
 
-size_t BytesRead(std::string_view message) {
+size_t BytesThatDaemonReads(std::string_view message) {
   constexpr size_t kFixedPart = 296;
   if (LoadOrZero<int32_t>(message, 0) != static_cast<int32_t>(Operation::kSet)) return kFixedPart;
   // Limit the length, because the daemon refuses a longer value before it reads it.

@@ -51,7 +51,7 @@ struct Request {
 inline constexpr size_t kRequestHead = 16;
 // How many bytes of this request the daemon reads, whatever its size. Behind the end of a short
 // request it reads what lies there in memory.
-[[nodiscard]] size_t BytesRead(std::string_view message);
+[[nodiscard]] size_t BytesThatDaemonReads(std::string_view message);
 // Whether the daemon refuses the request for the size in its header alone.
 [[nodiscard]] bool IsSizeRefused(int32_t size);
 
