@@ -255,10 +255,10 @@ class Searcher {
     }
     finding.replay = OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(finding.path);
     finding.real_time = RealTimeCommandOf(example.plan, builds_, finding.path);
-    const std::string head =
-        Commented(finding.id + ": " + finding.detail +
-                  (finding.written_plan.empty() ? "" : "\n" + PromiseOf(finding)) + "\nreplay: " +
-                  finding.replay + (finding.debug.empty() ? "" : "\ndebug: " + finding.debug));
+    const std::string head = AsYamlComment(
+        finding.id + ": " + finding.detail +
+        (finding.written_plan.empty() ? "" : "\n" + PromiseOf(finding)) +
+        "\nreplay: " + finding.replay + (finding.debug.empty() ? "" : "\ndebug: " + finding.debug));
     if (auto written = WriteRunFiles(name, example.result, finding.id, finding.replay); !written)
       return written;
     return WriteFindingFile(finding.path, head + finding.plan);

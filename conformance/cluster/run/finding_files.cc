@@ -95,7 +95,7 @@ std::string SaveUnjudgedRun(const std::string& path, const ClusterPlan& plan, co
   const std::string replay =
       OwnCommand() + " cluster" + builds.words + " " + AbsoluteWord(path + ".yaml");
   auto written = WriteFindingFile(
-      path + ".yaml", Commented(title + "\nreplay: " + replay) + FormatClusterPlan(plan));
+      path + ".yaml", AsYamlComment(title + "\nreplay: " + replay) + FormatClusterPlan(plan));
   if (written && !both.empty()) written = WriteRunFiles(path, both, title, replay);
   return written ? "  replay: " + replay + "\n" : "  it is not saved: " + written.error() + "\n";
 }

@@ -151,7 +151,7 @@ ErrorOr<void> WriteDirectoryOfFinding(const ProgramCause& cause, const ProgramCo
                                       const std::string& directory) {
   const auto kept = [](const ProgramOutcome& run) { return run.files + run.removed + run.log; };
   const std::pair<std::string, std::string> files[] = {
-      {"plan.yaml", Commented("finding: " + Headline(cause) + "\nprogram: " + command.Text()) +
+      {"plan.yaml", AsYamlComment("finding: " + Headline(cause) + "\nprogram: " + command.Text()) +
                         FormatPlan(cause.plan)},
       // The trial alone. `sweep --again` adds it to the plan of a new baseline run.
       {std::string(kTrialFile), FormatPlan(TrialPlan(cause.trial, cause.plan.transport))},

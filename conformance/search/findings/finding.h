@@ -67,7 +67,7 @@ class FileNames {
 };
 
 // Turns each line into a "#" comment, for the head of a plan's file.
-[[nodiscard]] std::string Commented(std::string_view text);
+[[nodiscard]] std::string AsYamlComment(std::string_view text);
 // Pairs of a label and a text that describe a finding.
 using FindingFacts = std::vector<std::pair<std::string_view, std::string>>;
 // Returns a comment line "# label: text" for each fact that has a text. Line breaks become spaces.

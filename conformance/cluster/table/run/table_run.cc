@@ -402,7 +402,7 @@ class TableRun {
   [[nodiscard]] ErrorOr<void> WritePlan(const std::string& path, const RowRun& run) const {
     const std::string head =
         run.row.failure() + ": " + run.row.course + "\nreplay: " + ReplayOf(path);
-    return WriteFindingFile(path + ".yaml", Commented(head) + FormatClusterPlan(run.plan));
+    return WriteFindingFile(path + ".yaml", AsYamlComment(head) + FormatClusterPlan(run.plan));
   }
 
   void ConcludeRow(RowRuns& runs) {
