@@ -58,9 +58,9 @@ void Settling::Settle(RunningInput& input) const {
   // `settled` often stops the client with raise(3). That signal is pending only for this task and
   // would be lost when the task ends, so resend it to the whole process.
   for (int signal = 1; signal <= kSignalMax; ++signal) {
-    if ((me.pending_signals & SignalBit(signal)) != 0) host.delivery().Raise(signal);
+    if ((me.pending_signals.mask & SignalBit(signal)) != 0) host.delivery().Raise(signal);
   }
-  me.pending_signals = 0;
+  me.pending_signals.mask = 0;
   if (hooks_.after != nullptr) hooks_.after(input);
   me.destructors.clear();  // the thread is reused, so its thread_local objects must survive
 }
