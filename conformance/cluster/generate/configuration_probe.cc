@@ -50,7 +50,7 @@ class ProbeMaker {
     plan_.ordered = true;
     plan_.tools = options_.has_tools;
     timing_ = RulesOf(plan_, plan_.corosync).timing;
-    // The good reload comes second, and so shows that the daemons can still take one.
+    // The good reload follows the bad one, to show that the daemons still accept a reload.
     if (random_.Below(3) == 0) ReloadBadFile();
     Reload();
     CutAndRepair();
@@ -65,7 +65,7 @@ class ProbeMaker {
   }
 
   [[nodiscard]] std::string IdOf(int node) const {
-    // Without an id, corosync takes the address 10.0.0.N for it.
+    // Without a `nodeid`, corosync uses the node's address, 10.0.0.N, as its id.
     if (row_["ids"].empty()) return std::to_string((10 << 24) + node + 1);
     return std::string(SplitAt(row_["ids"], ' ').at(static_cast<size_t>(node)));
   }
@@ -91,14 +91,14 @@ class ProbeMaker {
   [[nodiscard]] KeysOfFile KeysOfRow() const {
     constexpr std::string_view kOfLink = "link.";
     const std::string interface = fmt::format("totem.interface.{}.", last_link_);
-    // Idle daemons hold the token sooner, which makes a run much cheaper.
+    // A low value makes idle daemons hold the token sooner, so that a run is much cheaper.
     KeysOfFile keys = {{"totem.seqno_unchanged_const", "5"}};
     for (const auto& [key, values] : VariedSettings()) {
       if (key.find('.') == key.npos) continue;
       keys[key.starts_with(kOfLink) ? std::string(interface).append(key.substr(kOfLink.size()))
                                     : std::string(key)] = ValueOfKey(key);
     }
-    // corosync.conf(5) calls these two a pair.
+    // Set the ping timeout together with the ping interval, as corosync.conf(5) demands.
     keys[interface + "knet_ping_timeout"] = row_["link.knet_ping_interval"].empty() ? "" : "300";
     for (int node = 0; node < plan_.size(); ++node) {
       const std::string section = fmt::format("nodelist.node.{}.", node);
@@ -176,7 +176,7 @@ class ProbeMaker {
     AddStep({.verb = Verb::kReload, .sections = SectionsOfChange(KeysOfRow(), before)});
     timing_ = RulesOf(plan_, plan_.corosync).timing;
     AskForStatus(AnyNode());
-    // The time rules need a cluster that has been stable since the reload.
+    // Wait, because the time rules need a cluster that has been stable since the reload.
     wait_ = timing_.token / 2;
   }
 

@@ -122,7 +122,7 @@ const std::vector<VariedSetting>& VariedSettings() {
       {"totem.knet_compression_model", {"", "zlib"}},
       {"totem.knet_mtu", {"", "1300"}},
       {"totem.block_unlisted_ips", {"", "no"}},
-      // The default token would make a run three times as long.
+      // Always set `token`, because its default would make a run three times as long.
       {"totem.token", {"1000", "1200"}},
       {"totem.token_coefficient", {"", "0", "100"}},
       {"totem.consensus", {"", "2400"}},
@@ -155,13 +155,13 @@ int ConfigurationRow::Conflicts(const GeneratorOptions& options) const {
       has_udpu() && !options.has_udpu,
       is_on("totem.crypto_cipher") ? !is_on("totem.crypto_hash") : options.needs_cipher,
       addresses != "names" && version == (addresses == "IPv6" ? "ipv4" : "ipv6"),
-      // corosync makes an id only with udpu, and only from an IPv4 address.
+      // corosync derives a missing node id only with udpu, and only from an IPv4 address.
       row["ids"].empty() && !has_udpu(),
       row["ids"].empty() && (addresses == "IPv6" || version == "ipv6"),
       row["names"].empty() && row["links"] != "0",
       has_odd_votes && !row["quorum.auto_tie_breaker"].empty() &&
           !row["quorum.last_man_standing"].empty() && !waits,
-      // It would wait for a vote that never comes.
+      // The cluster would wait for a vote that never comes.
       waits && row["quorum.expected_votes"] == "one more"};
   return static_cast<int>(std::ranges::count(conflicts, true)) +
          (has_udpu() ? ConflictsWithUdpu(row) : 0);
@@ -189,7 +189,7 @@ ConfigurationTable::ConfigurationTable(uint64_t seed, const GeneratorOptions& op
 ConfigurationRow ConfigurationTable::Nth(size_t nth) const {
   if (nth < rows_.size()) return rows_[nth];
   for (Random random = NthRandom(seed_, nth);;) {
-    // Two nodes are cheaper than three.
+    // Prefer two nodes, because their runs are cheaper than those of three.
     const ChosenValue nodes = {1, random.Below(4) == 0 ? 1U : 0U};
     const size_t transport = random.Below(VariedSettings()[0].values.size());
     if (auto row = RowWith({nodes, nodes}, transport, {}, options_, random)) return *row;

@@ -40,7 +40,7 @@ class Generator {
     plan_.seed = 1 + random_.Below(1'000'000);
     all_ = plan_.members();
     const bool has_own_jitter = plan_.jitter != 0;
-    // Without jitter, daemons can get into cycles that no real network would keep up.
+    // Add jitter, or daemons can get into cycles that would not last on any real network.
     if (plan_.jitter == 0) plan_.jitter = plan_.latency * Pick({1, 5, 5, 10, 20}) / 10;
     if (options_.base) {
       GenerateOrder(has_own_jitter);
@@ -55,8 +55,8 @@ class Generator {
       for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !HasManySteps(); --left) PlayWithFault();
       if (Chance(85)) Add({.verb = Verb::kHeal});
     }
-    // With oracles, dead nodes more often stay dead, because an oracle sees what a program does
-    // without its corosync only if that stays away.
+    // With oracles, restart dead nodes less often, because an oracle can check a program without
+    // its corosync only if corosync stays down.
     if (dead_ != 0 && Chance(plan_.oracles.empty() ? 50 : 20)) StartNodes(dead_);
     if (options_.base) return std::move(plan_);
     GenerateOrder(has_own_jitter);
@@ -280,7 +280,7 @@ class Generator {
   void MaybeSay() {
     if (!joins_.empty()) ChangeGroups(Pick({0, 1, 2}));
     if (!Chance(35)) return;
-    if (Chance(4)) {  // more than the daemon's queue holds
+    if (Chance(4)) {  // more messages than the daemon's queue holds
       Add({.verb = Verb::kSay, .nodes = RandomNode(), .messages = 250, .message_bytes = 20'000});
       return WaitBriefly();
     }
@@ -441,7 +441,7 @@ class Generator {
     const NodeSet nodes = RandomPart();
     EndNodes(Pick({Verb::kKill, Verb::kKill, Verb::kStop}), nodes);
     if (!MaybeInjectFault(all_, 20)) Wait(Chance(40) ? RandomTime(0, kSecond) : FaultDuration());
-    // A node that starts while it is cut off has a process in the group before it meets the others.
+    // Sometimes start the nodes cut off, so that they join the CPG group before the merge.
     const bool alone = Chance(35);
     if (alone) Add({.verb = Verb::kCut, .nodes = nodes});
     StartNodes(nodes);
@@ -572,7 +572,7 @@ class Generator {
 
   // libcpg sends a message of more than a megabyte in parts, and those of several senders mingle.
   void SayLongMessages() {
-    // On a slow network libcpg gives up between the parts, which is a known defect.
+    // Make the network fast, to avoid a known defect: on a slow one, libcpg gives up between parts.
     plan_.latency = std::min(plan_.latency, kMillisecond);
     plan_.jitter = std::min(plan_.jitter, kMillisecond);
     const NodeSet nodes = RandomNodes(all_, Pick({2, 2, 3}));

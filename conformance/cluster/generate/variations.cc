@@ -52,7 +52,7 @@ ClusterPlan VariedPlan(ClusterPlan plan, const Timing& timing, int64_t run) {
            kMillisecond;
   };
   Nanos period = timing.token;
-  // Monitors of fence devices are rare and change no outcome, and the wait costs real time.
+  // Skip fence devices: their monitors are rare and change no outcome, and waiting costs real time.
   for (const PlannedResource& resource : plan.resources) {
     if (!resource.is_fence_device()) period = std::max(period, resource.monitor);
   }

@@ -84,7 +84,7 @@ until: 9s)");
   EXPECT_EQ(Parsed(FormatClusterPlan(odd)), odd);
   for (const EmbeddedText& text : kCheckedClusters) {
     ClusterPlan plan = Parsed(std::string(text.text));
-    std::ranges::sort(plan.files, {}, &PlannedFile::path);  // as they are written
+    std::ranges::sort(plan.files, {}, &PlannedFile::path);  // the formatter's order
     EXPECT_EQ(Parsed(FormatClusterPlan(plan)), plan) << text.name;
   }
 }
@@ -137,7 +137,7 @@ TEST(ClusterPlans, KeepEachFieldOfEachKindOfStep) {
     const std::string text = FormatClusterPlan(plan);
     ASSERT_EQ(Parsed(text), plan) << step;
     ASSERT_EQ(DecodeScenario(EncodeScenario({plan, {}, {}, {}})).plan.steps, plan.steps) << step;
-    // A command gets the first node by default.
+    // The text may differ for a command without nodes, which gets the first node by default.
     ASSERT_TRUE(text.ends_with(step) ||
                 (plan.steps.at(0).has(StepRow::kIsCommand) && !given.contains(ClusterField::nodes)))
         << step << text;

@@ -73,7 +73,7 @@ class MadeUpCluster {
     judge.Finish(RunEnding::Parse("exit 0"));
     ClusterTrace trace = judge.trace();
     std::ranges::stable_sort(trace.events, {}, &ClusterEvent::at);
-    // Users must be able to name each id that a judge makes.
+    // Check that users can name each id that a judge makes.
     for (const ev::Finding& finding : trace.findings())
       EXPECT_TRUE(CheckIdGlob(finding.id, &*plan)) << finding.id << " is not in finding_ids.cc";
     return trace;
@@ -89,7 +89,7 @@ class MadeUpCluster {
   // The result as `cluster --clause=CLAUSE` prints it, without the clause's id.
   std::string ResultOf(const std::string& clause) const {
     ClusterTrace trace = Judged(1000);
-    // Judged ends each run without a last look.
+    // Drop the omission that is recorded because Judged ends each run with ev::Unjudged.
     std::erase_if(trace.events, [](const ClusterEvent& event) {
       return event.kind == EventKind::kLeftOut && event.As<ev::LeftOut>().why.empty();
     });

@@ -44,7 +44,7 @@ void ClusterJudge::Read(std::string_view lines) {
       continue;
     }
     now_ = event->at;
-    // Most events are messages, which only JudgeGroup reads.
+    // Only store CPG messages: they are most of the events, and only JudgeGroup reads them.
     if (event->kind == EventKind::kGot) {
       trace_.events.push_back(std::move(*event));
       continue;
@@ -54,7 +54,7 @@ void ClusterJudge::Read(std::string_view lines) {
     const auto* const log = event->If<ev::Log>();
     const auto says = log ? MeaningOfLog(log->line) : std::nullopt;
     if (const auto* const bad = event->If<ev::BadFile>()) has_bad_file_ = bad->is_in_place;
-    // The judges do not hear that a daemon reads a bad file, and so hold it to its old settings.
+    // Hide the reload of a bad file from the judges, so that they still expect the old settings.
     constexpr std::array kOfReload = {LogMeaning::kReloads, LogMeaning::kRefusesReload,
                                       LogMeaning::kIgnoresSetting};
     if (says && !(has_bad_file_ && IsListed(says->meaning, kOfReload))) TakeEvent({*event, *says});

@@ -101,7 +101,7 @@ TEST(ClusterJudge, TellsTwoQuoratePartsUnlessOneCannotKnow) {
   EXPECT_EQ(Found(cut + both), Ids{"quorum.split"});
   EXPECT_EQ(Found(cut + "9 0 quorum 0 1;9 1 quorum 1 6"), Ids{});
   EXPECT_EQ(Found(cut + "8 0 held 20000000000;" + both + "19 0 quorum 0 1"), Ids{});
-  // The links work again: that is only wrong if it lasts.
+  // While the links work, two quorate partitions are a finding only if they last.
   EXPECT_EQ(Found(both + "12 0 quorum 1 7"), Ids{});
   EXPECT_EQ(Found(both + "40 0 quorum 1 7"), Ids{"quorum.split"});
 }
@@ -288,7 +288,7 @@ TEST(ClusterJudge, JudgesTheGroupInItsFirstAMiddleAndItsLastMembership) {
   };
   std::string end = kLook + kAnswer + kCalm;
   for (size_t at = 0; (at = end.find(" 1;", at)) != end.npos;) end.replace(at, 3, " 9;");
-  // A process that another one has not heard of yet can lose its first messages without a gap.
+  // Process 7 is unknown to the others, so the loss of its first messages shows no gap.
   const std::string all = "1 0 got 7 1;1 0 got 7 2;1 2 got 7 1;1 2 got 7 2;";
   const std::pair<std::string, Ids> cases[] = {
       {all + "1 1 got 7 1;1 1 got 7 2;", {}},
@@ -299,7 +299,7 @@ TEST(ClusterJudge, JudgesTheGroupInItsFirstAMiddleAndItsLastMembership) {
       {"1 0 got 7 1;1 0 got 8 1;1 1 got 8 1;1 1 got 7 1;1 2 got 7 1;1 2 got 8 1;", {"group.order"}},
       {"1 1 joins 7;1 1 view 1 7 1000002 2000003;1 1 got 7 2;1 1 left 7;",
        {"group.gap/nobody-got-it"}}};
-  // All hear messages up to the last one of each, so that no gap is left.
+  // Each node gets the messages of each sender up to the last one, so that no gap is left.
   std::string rest;
   for (const std::string node : {"0", "1", "2"}) {
     for (const std::string sender : {"1", "1000002", "2000003"}) {

@@ -227,7 +227,7 @@ class CommandJudge : public EventJudge {
     const std::optional<MissingProgram> missing = MissingProgramIn(line);
     if (!missing || ExpectsMissing(key)) return;
     const FailureHandling handling = HandlingOf(*missing, TextOf(key), case_.read_script);
-    // Programs such as resource agents try tools that they can do without, and hide the message.
+    // Ignore a hidden or uncertain message, because programs such as agents try optional tools.
     if (handling == FailureHandling::kUnrelated &&
         (event.kind != EventKind::kOutput || !missing->surely)) {
       return;
@@ -340,7 +340,7 @@ class CommandJudge : public EventJudge {
     const std::string text = TextOf(KeyOf<ev::Status>(event));
     std::string fatal;
     for (const std::string& line : errors_logged_[event.node]) {
-      // pacemakerd ends because a child has, so the child's line names the cause.
+      // Prefer the line of a child of pacemakerd, because pacemakerd ends only as a consequence.
       const bool is_own =
           line.starts_with(ProgramIn(text)) || (IsLineOfPacemaker(text) && IsLineOfPacemaker(line));
       const bool is_echo = !fatal.empty() && line.starts_with("pacemakerd");

@@ -66,7 +66,7 @@ std::string PlaceOfComplaint(const ClusterCase& judged, std::string_view file,
     best = likeness;
     place = judged.source.Place(planned.line);
   }
-  // The daemon's file begins with the lines of the user's own file.
+  // The daemon's file begins with the user's own file, so the line numbers of that part agree.
   if (place.empty() && line != 0 && line <= judged.own_lines) {
     return NameOfClusterFile(judged.plan.configuration, ClusterFileKind::kConfiguration) + ":" +
            std::to_string(line) + ": ";
@@ -196,7 +196,7 @@ class DaemonJudge : public EventJudge {
     if (done.effect == kWritesFile) home.has_edited_files = true;
     if (done.effect == kStartsDaemon) home.has_other_daemon = true;
     if (done.effect == kSignalsDaemon) home.daemon.signals.insert(done.signal);
-    // If a command changes the logging, a request to end could go unnoticed, so one is assumed.
+    // If a command changes the logging, assume a request to end, because the log may not show it.
     if (AsksDaemonToEnd(done) || AffectsLog(done)) home.daemon.was_told_to_end = true;
   }
 
@@ -215,7 +215,7 @@ class DaemonJudge : public EventJudge {
     if (says.meaning == kLacksLink && !home.daemon.was_down) OnMissingLink(at, message, home);
     if (reloading_step_ && says.meaning == kIgnoresSetting)
       verdicts_.AddOnce({at, ev::NoEffect{*reloading_step_, true, message}});
-    // The log shows a refusal on any node, while only the daemon that was asked answers the step.
+    // Report a refusal from the log, because the step gets an answer from only one daemon.
     if (reloading_step_ && says.meaning == kRefusesReload) {
       verdicts_.Find(at, "command.expected/reload",
                      PlaceOfComplaint(case_, cluster_.FileOf(at.node), says.line) +
@@ -265,7 +265,7 @@ class DaemonJudge : public EventJudge {
         continue;
       const auto& refused = event.As<ev::Refused>();
       if (refused.source == Source::kStep) {
-        if (!daemon.was_asked) continue;  // the request was for the daemon before this one
+        if (!daemon.was_asked) continue;  // the request was for an earlier daemon on this node
         verdicts_.Find(event, "command.expected/reload",
                        "corosync refuses the reload with " + refused.error);
         continue;
@@ -296,7 +296,7 @@ class DaemonJudge : public EventJudge {
     } else if (daemon.joined || formed_) {
       const std::string how = WIFSIGNALED(status) ? SignalName(WTERMSIG(status))
                                                   : fmt::format("status {}", WEXITSTATUS(status));
-      // corosync logs the cause of a fatal error just before it exits.
+      // Quote the last message, because corosync logs the cause of a fatal error before it exits.
       const std::string last = WIFEXITED(status) && status != 0 ? LastMessageOf(daemon) : "";
       verdicts_.FindIn(
           kDaemonProgram, event, "daemon.exit/" + WordForId(how) + (daemon.stops ? "-at-stop" : ""),

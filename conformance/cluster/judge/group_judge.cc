@@ -189,7 +189,7 @@ class GroupJudge {
 
   void OnRing(GroupMember& member, const ClusterEvent& event) {
     member.synchronised_at = event.at;
-    // A process hears of rings before it has joined.
+    // Ignore the rings of which a process is notified before it has joined.
     if (!member.view.contains(member.self)) return;
     const auto& ring = event.As<ev::Ring>();
     member.stretches.push_back({Ring(ring.leader, ring.sequence), &event});
@@ -252,11 +252,11 @@ class GroupJudge {
   // The end of the id for a message that `node` has missed, though `with` has sent or got it. Each
   // known defect that loses messages has its own signs (findings.md, "What an id needs").
   std::string CauseOfLoss(Message message, int node, int with, Nanos from, Nanos to) {
-    // A sender that lives gets its own messages, whoever else drops them.
+    // A living sender gets its own messages, so some process must have got each of them.
     const bool is_unheard = !delivered_.contains(message);
     const auto end = ended_.find(message.first);
     const int sender = NodeOfProcess(message.first);
-    // This sign is certain, so it goes before each id that stands for an unknown cause.
+    // A recovery that ended early is a certain sign, so "old-count" replaces ids of unknown causes.
     const bool has_ended_early = recoveries_.HasEndedEarly(Only(node) | Only(with) | Only(sender),
                                                            from - kLogDelay, to + kLogDelay);
     if (is_unheard && (end == ended_.end() || end->second > to))
@@ -265,7 +265,8 @@ class GroupJudge {
       if (WasInterrupted(to)) return "were-apart";
       return has_ended_early ? "old-count" : "not-told";
     }
-    // A daemon logs only the first fragment that it drops, and the rest can outlast a membership.
+    // Search from the start of the run, because a daemon logs only the first fragment that it
+    // drops, and can go on dropping in later memberships.
     bool drops_fragments = false;
     bool drops_unknown = false;
     for (const ClusterEvent& event : trace_.events) {
@@ -282,7 +283,7 @@ class GroupJudge {
       drops_unknown |= says->meaning == LogMeaning::kDropsUnknownSender && event.at >= from;
     }
     if (drops_fragments) return "fragments";
-    // This defect needs a sender that has left, because one that stays retransmits its messages.
+    // "released-early" needs a sender that has left, because a member retransmits its messages.
     if (!is_unheard && WereApart(node, sender, from, to + kLogDelay) &&
         recoveries_.HasMissed(node, from, to + kLogDelay)) {
       return "released-early";
@@ -312,7 +313,8 @@ class GroupJudge {
     const auto last = member.last.find(sender);
     if (last != member.last.end() && number != last->second.first + 1) {
       const int64_t missing = last->second.first + 1;
-      // A process can get the last message of a ring after the daemon has logged the next ring.
+      // Search from a little earlier, because a process can get the last message of a ring after
+      // the daemon has logged the next ring.
       const Nanos from = last->second.second - kLogDelay;
       Find(
           event,
@@ -398,11 +400,11 @@ class GroupJudge {
         for (const Message& message : odd) {
           const GroupMember& with = my_messages.contains(message) ? one : other;
           const GroupMember& without = my_messages.contains(message) ? other : one;
-          // The newest messages of a sender may be under way at the end. group.flow judges those.
+          // Skip a sender's newest messages, which may be in transit. group.flow judges those.
           const auto newest = without.highest.find(message.first);
           const bool overtaken = newest != without.highest.end() && newest->second > message.second;
           if (end == one.calm && !overtaken) continue;
-          // Only the first message of a sender can have begun before the two were together.
+          // Only a sender's first message can have begun before the two processes were together.
           const auto shown = my_messages.contains(message) ? my_part : their_part;
           const bool is_first =
               *std::ranges::find(shown, message.first, &Message::first) == message;
@@ -434,7 +436,7 @@ class GroupJudge {
         const int home = NodeOfProcess(process);
         if (Has(member->nodes, home) &&
             (!living_.contains(home) || living_[home]->self != process)) {
-          // The known defect adds a process after its end. One added before is a new defect.
+          // The known defect adds a process after its end. One added earlier gets another id.
           const bool stayed = ended_.contains(process) && member->added[process] < ended_[process];
           Find(at, stayed ? "group.ghost/never-left" : "group.ghost/ended",
                "has a process of " + NameOf(process) + " in the CPG group that has ended", process);

@@ -39,7 +39,7 @@ class JoinJudge : public EventJudge {
     using enum EventKind;
     if (event.kind == kAsks || event.kind == kSees || event.kind == kSends) busy_at_ = event.at;
     if (event.kind == kStart) closed_ &= ~Only(event.node);
-    // A daemon that stops closes its connections before it ends.
+    // Treat a stop as the end, because a daemon closes its connections before it exits.
     if (event.kind == kStop || event.kind == kEnd || event.kind == kKill ||
         (event.kind == kSays && ClosesConnections(event.As<ev::Says>())))
       OnEnd(event);
@@ -122,7 +122,7 @@ class JoinJudge : public EventJudge {
 
   void OnMessage(const ClusterEvent& event, const ev::Hears& hears) {
     JoinedGroup& group = groups_[hears.group];
-    // A `call` or a program may have joined the group, too.
+    // Ignore a message of another sender, because a `call` or a program may have joined too.
     if (hears.message == 0 && !HasJoined(hears.sender)) return;
     Joiner& joiner = group[hears.process];
     const auto find = [&](const std::string& id, std::string_view text) {
@@ -166,7 +166,7 @@ class JoinJudge : public EventJudge {
             if (HasJoined(member))
               find("group.ghost/never-joined", "has {}, which joined only other groups", member);
           } else if (!known->second.is_in && !known->second.is_calling) {
-            // The known defect adds a process after its leave. One added before is a new defect.
+            // The known defect adds a process after it has left. One added earlier gets another id.
             find(since < known->second.left_at ? "group.ghost/never-left" : "group.ghost/ended",
                  "has {}, which has left it", member);
           }

@@ -275,8 +275,8 @@ class MembersJudge : public EventJudge {
     node.since = at.at;
     node.has_old_vote = rules_.device_poll != 0 && now.is_quorate &&
                         now.members == before.members && !Has(now.members, 0);
-    // A client does not hear of a membership whose synchronisation is interrupted. So after such an
-    // interruption, new nodes may have come even if the client sees none.
+    // Clients are not notified of a membership whose synchronisation is interrupted. So after an
+    // interruption, assume that new nodes have joined even if the client sees none.
     node.is_moved_out =
         before.is_quorate && !now.is_quorate &&
         ((now.members & ~before.members) != 0 || recoveries_.interrupted_at() <= at.at);
@@ -359,8 +359,8 @@ class MembersJudge : public EventJudge {
     if (plan_.Where([&](int i) { return At(i).has_old_nodelist && !cluster_[i].stops; }) != 0) {
       return LeaveOutEnd(event, "a node has missed the reload of the nodelist");
     }
-    // A daemon's request to end can wait behind other messages until the run is nearly over. The
-    // other nodes have then had no time to recover.
+    // Skip the final state if the other nodes have had no time to recover. That happens when a
+    // daemon's request to end waits behind other messages until the run is nearly over.
     if (ended_at_ && event.at < *ended_at_ + 2 * rules_.timing.detect) {
       return LeaveOutEnd(event, "a daemon has only just ended");
     }
@@ -417,7 +417,8 @@ class MembersJudge : public EventJudge {
     const int first = std::countr_zero(quorum.members);
     const bool most = 2 * std::popcount(quorum.members) > std::popcount(plan_.members());
     if (first < plan_.size() && cluster_[first].quorum().is_quorate != quorum.is_quorate) {
-      // The known defect of wait_for_all: a node loses its quorum while its majority moves.
+      // The known defect of wait_for_all: a node loses its quorum when its majority gets new
+      // members.
       const NodeSet losers = plan_.Where([this](size_t i) { return nodes_[i].is_moved_out; });
       const bool waits_again =
           rules_.waits_for_all && rules_.options.empty() && most && (losers & quorum.members) != 0;

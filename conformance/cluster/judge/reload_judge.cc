@@ -116,7 +116,7 @@ class ReloadJudge : public EventJudge {
       return verdicts_.Suspend(event.at, "quorum.*,members.*,links.*",
                                "the daemons use the file of a `bad_reload`", "the rest");
     }
-    // A quorum device and the window of last_man_standing change the votes in their own time.
+    // Excuse changed votes if a quorum device or last_man_standing may have changed them.
     const Settings& settings = cluster_.SettingsOf(event.node);
     const bool may_change =
         settings.contains("quorum.device.model") ||
@@ -140,8 +140,8 @@ class ReloadJudge : public EventJudge {
     const ConfigurationFile file(WithSections(cluster_.FileOf(at.node), bad_sections_));
     if (!after.empty() || key.starts_with("runtime.") || file.Keys().contains(key))
       return verdicts_.Find(at, "reload.keys/refused", text);
-    // Every corosync up to now does this (docs/corosync/findings-corosync.md). Each refusal would
-    // show it for the keys that a daemon derives, such as nodelist.local_node_pos.
+    // Every corosync so far deletes keys here (docs/corosync/findings-corosync.md). Make no remark
+    // for derived keys, such as nodelist.local_node_pos, or each refusal would get one.
     if (!cluster_.SettingsOf(at.node).contains(key)) return;
     verdicts_.Remark(at, text + "; corosync deletes what a file lacks before it checks the file");
   }

@@ -48,7 +48,8 @@ std::optional<SanitizerFinding> SanitizerLines::TakeLine(TimeAndNode where,
     open_->summary = text.substr(kSummaryHead.size());
     return Finish();
   }
-  // UBSan reports in one line: "exec/cpg.c:7:3: runtime error: ...". Builds differ in the numbers.
+  // UBSan reports in one line: "exec/cpg.c:7:3: runtime error: ...". The id has only the file's
+  // name, because the numbers differ between builds.
   if (HasUbsanReport(text)) {
     const std::string file = text.substr(0, std::min(text.find(':'), text.find("+0x")));
     return SanitizerFinding{where,

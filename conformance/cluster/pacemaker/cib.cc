@@ -178,7 +178,7 @@ ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file) {
     return Error(file + ": " + advice);
   if (!root) return Error(root.error() + std::string(kRightForm));
   Cib cib = {.root = std::move(*root), .file = file};
-  // `pcs cluster cib --config` writes only this section.
+  // Wrap a bare <configuration>, which is all that `pcs cluster cib --config` writes.
   if (cib.root.name == "configuration") cib.root = {"cib", {}, {cib.root}};
   if (cib.root.name != "cib" || cib.root.Child("configuration") == nullptr) {
     return Error(fmt::format("{}:{}: has no <cib> with a <configuration>{}", file, cib.root.line,
@@ -194,7 +194,7 @@ ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file) {
   if (!ResolveReferences(cib.root.children[0]))
     return Error(file +
                  ": its references and templates expand to more than 16 MiB, which is the limit");
-  // Each <rsc_expression> is written out for the stand-in of each agent that it selects.
+  // Limit the size, because each <rsc_expression> is expanded for each agent that it selects.
   if (cib.root.All("rsc_expression").size() * cib.root.All("primitive").size() > 100'000)
     return Error(
         file +
@@ -279,7 +279,7 @@ Nanos ParseInterval(std::string_view text) {
     if (!number) return 0;
     std::string unit = lower.substr(digits, end - digits);
     std::erase(unit, ' ');
-    // The units before the T of ISO 8601 are a day or longer.
+    // Count each unit before the T of ISO 8601 as a day, because none of them is shorter.
     const Nanos size = is_iso && at < lower.find('t') ? kDay
                        : unit.starts_with("ms")       ? kMillisecond
                        : unit.starts_with('u')        ? kMicrosecond

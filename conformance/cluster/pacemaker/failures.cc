@@ -19,7 +19,7 @@ constexpr Nanos kLongHang = 180 * kSecond;
 
 void AddLinks(const ClusterPlan& plan, std::vector<ClusterFailure>& failures) {
   const int members = std::popcount(plan.members());
-  // The loss of the only link is the row "is cut off".
+  // Add no failure for a single link, because the row "is cut off" already covers its loss.
   const std::vector<int> links = plan.links().size() > 1 ? plan.links() : std::vector<int>();
   for (int node = 0; node < members && members > 1; ++node) {
     for (const int ring : links) {
@@ -27,7 +27,7 @@ void AddLinks(const ClusterPlan& plan, std::vector<ClusterFailure>& failures) {
                           {.verb = Verb::kCut, .nodes = Only(node), .ring = ring},
                           node});
     }
-    // With only two machines, cutting their link is the same as cutting one of them off.
+    // Skip this with only two machines, where cutting their link is the same as cutting one off.
     for (int other = node + 1; other < plan.size() && plan.size() > 2; ++other) {
       failures.push_back({fmt::format("{} loses {}", plan.NameOf(node), plan.NameOf(other)),
                           {.verb = Verb::kCut, .nodes = Only(node), .others = Only(other)}});

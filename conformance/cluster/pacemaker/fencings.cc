@@ -9,7 +9,7 @@ inline namespace cluster {
 Fencings FencingsIn(const ClusterTrace& trace) {
   Fencings fencings;
   std::set<std::pair<int, int>> all;      // who has fenced whom
-  std::set<std::pair<int, int>> lasting;  // those whose target has not come back
+  std::set<std::pair<int, int>> lasting;  // the fencings whose target has not come back
   const auto come_back = [&](int node) {
     std::erase_if(lasting, [&](const auto& one) { return one.second == node; });
   };

@@ -91,13 +91,13 @@ std::vector<FailCount> FailCountsIn(const ClusterPlan& plan, const Cib& cib) {
         continue;
       name.erase(0, kFailCount.size());
       if (plan.FindResource(name.substr(0, name.find_first_of(":#"))) == nullptr) continue;
-      // Before 1.1.17, pacemaker had one count for all operations.
+      // Before 1.1.17, pacemaker had one count for all operations. Assign it to the probe.
       counts.push_back({node, name.find('#') == name.npos ? name + "#monitor_0" : name, count});
     }
-    // The history cannot be restored, but a failed start has the same effect on this node.
+    // The history cannot be restored, so record a failed start, which has the same effect here.
     for (const XmlElement* const failed : state->All("lrm_resource")) {
       if (failed->children.empty() || plan.FindResource(failed->Get("id")) == nullptr) continue;
-      // "Not configured" bans the resource from all nodes.
+      // Status 6, "not configured", bans the resource from all nodes.
       const bool is_fatal = !failed->All("lrm_rsc_op", "rc-code", "6").empty();
       for (const std::string& name : is_fatal ? plan.NamesOf(plan.members()) : std::vector{node})
         counts.push_back({name, failed->Get("id") + "#start_0", "INFINITY"});

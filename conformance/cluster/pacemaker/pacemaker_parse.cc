@@ -149,7 +149,7 @@ class PacemakerReader {
   }
 
   void ReadLinks() {
-    // `rings` is needed here, before the reader of the plan's other fields comes to it.
+    // Read `rings` now, because it is needed before the plan's other fields are read.
     if (const YamlNode* node = map_["rings"])
       plan_.rings = ReadNumber<int>(*node, 1, kMostPlannedRings);
     std::vector<int> numbers;
@@ -328,7 +328,7 @@ class PacemakerReader {
     } else if (node == nullptr) {
       FindSbdFile(variables);
     }
-    // sbd refuses to wait for a pacemaker that it does not watch.
+    // Do not synchronise the start if SBD_PACEMAKER is off, because sbd refuses that combination.
     const std::string watches = variables["SBD_PACEMAKER"];
     const bool is_alone = !watches.empty() && !IsTrueInCib(watches);
     variables.emplace("SBD_SYNC_RESOURCE_STARTUP", is_alone ? "no" : "yes");

@@ -205,7 +205,7 @@ std::string SchedulerAnswer::WhyUnmanaged(const std::string& id) const {
   FindPrimitive(configuration_, id, path);
   for (bool is_own = true; !path.empty(); path.erase(path.begin()), is_own = false) {
     for (const XmlElement* const pair : MetaAttributesOf(is_own ? path : Path{path[0]})) {
-      // The defaults of resources hold for a group only through its members.
+      // Ignore `rsc_defaults` for a group, because they apply only to its members.
       const bool applies = is_own || !path[0]->All("nvpair", "id", pair->Get("id")).empty();
       if (!applies || pair->Get("name") == "target-role" || !PreventsStart(*pair, false)) continue;
       return WithId(

@@ -145,7 +145,7 @@ class CibRewriter {
   // The resource to which the element's parameters belong. In a group, a member that keeps its real
   // agent is preferred.
   const PlannedResource* OwnerOf(const XmlElement& element, const PlannedResource* outer) const {
-    static const PlannedResource nobody;  // a template that no primitive has
+    static const PlannedResource nobody;  // the owner for a template, which is no resource
     if (element.name == "template") return &nobody;
     const bool is_resource = element.name == "primitive" || element.name == "group" ||
                              element.name == "clone" || element.name == "master";
@@ -217,7 +217,7 @@ class CibRewriter {
     };
     const std::string method(MethodOfFenceAgent(resource.agent));
     primitive.Set("type", method == "storage" ? "fence_cmapsim_storage" : "fence_cmapsim");
-    // The user's agent may have parameters with the names of ours.
+    // Set all parameters of the stand-in, because the user's agent may use the same names.
     added.insert(added.end(), {{"method", method},
                                {"host", ""},
                                {"duration", std::to_string(kPowerSwitchTime / kSecond)},
@@ -225,7 +225,7 @@ class CibRewriter {
     const bool has_hosts = !(given("pcmk_host_list") + given("pcmk_host_map")).empty();
     if (has_hosts && given("pcmk_host_check") != "none")
       added.emplace_back("pcmk_host_check", "static-list");
-    // The agents of Linux-HA know their nodes by these parameters.
+    // The agents of Linux-HA name their nodes in these parameters, so use them as the host list.
     const std::string hosts = given("hostname") + given("hostlist");
     if (!has_hosts && !hosts.empty() && !resource.agent.starts_with("stonith:fence_"))
       added.emplace_back("pcmk_host_list", hosts);
@@ -244,7 +244,7 @@ class CibRewriter {
 
 SimulatedCib WithStandIns(Cib cib, const ClusterPlan& plan, const std::string& schema,
                           const std::map<std::string, uint32_t>& ids) {
-  // pacemaker writes the other attributes itself, and would not start with a newer feature set.
+  // Set only these attributes: pacemaker writes the others, and refuses a newer feature set.
   cib.root.attributes = {
       {"validate-with", schema}, {"admin_epoch", "0"}, {"epoch", "1"}, {"num_updates", "0"}};
   cib.root.children.push_back({"status"});

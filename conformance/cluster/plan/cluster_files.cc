@@ -71,7 +71,8 @@ auto RankOfMember(const ClusterFile& file) {
   const bool is_usual = is_live || path.find("/sos_commands/") != path.npos ||
                         std::ranges::any_of(kUsual, [&](auto end) { return path.ends_with(end); });
   const bool has_status = file.text && file.text->find("<node_state") != path.npos;
-  // pacemaker compares CIBs by these numbers, in this order. Only a status raises the last one.
+  // Rank by the numbers by which pacemaker compares CIBs, in its order. `num_updates` comes late,
+  // because only a CIB with a status raises it.
   return std::tuple(!is_usual, !file.text, -NumberOfCib(file, "admin_epoch"),
                     -NumberOfCib(file, "epoch"), !is_live, !has_status,
                     -NumberOfCib(file, "num_updates"), std::ranges::count(path, '/'), path);
@@ -213,7 +214,7 @@ ErrorOr<ClusterFiles> ReadArchive(const std::string& path) {
 }  // namespace
 
 std::string QuotedMember(std::string_view member) {
-  constexpr size_t kLongest = 57;  // with the dots, as much as Quoted keeps
+  constexpr size_t kLongest = 57;  // with the dots, the most that Quoted does not shorten
   return member.size() <= kLongest
              ? Quoted(member)
              : Quoted("..." + std::string(member.substr(member.size() - kLongest)));
@@ -226,7 +227,7 @@ std::optional<ClusterFileKind> KindOfText(std::string_view text) {
   bool is_plan = false;
   bool has_totem = false;
   bool has_dump = false;
-  bool has_settings = false;  // of sbd, apart from the device, which the command of a dump may set
+  bool has_settings = false;  // sbd's settings, except the device, which a dump's command may set
   for (std::string_view rest = text; !rest.empty();) {
     const std::string_view whole = TakeTo(rest, "\n");
     const std::string_view line = Trimmed(whole);
@@ -313,7 +314,7 @@ ErrorOr<std::string> ReadClusterFile(const std::string& path, ClusterFileKind ki
 std::string NameOfClusterFile(const std::string& path, ClusterFileKind kind) {
   std::string member = IsPacked(path) ? ReadPacked(path).value_or(ClusterFiles())[kind].member : "";
   if (member.empty()) return path;
-  // The name comes from a stranger's archive, and goes to a terminal.
+  // Replace control characters, because the name is from an untrusted archive and is printed.
   std::ranges::replace_if(
       member, [](unsigned char c) { return std::iscntrl(c) != 0; }, '?');
   std::error_code error;

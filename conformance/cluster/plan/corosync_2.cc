@@ -21,7 +21,7 @@ std::string KeyOfNode(size_t node, std::string_view name) {
 // udpu had its nodes as the members of each `interface`. Returns their number.
 size_t AddMembers(const std::vector<Setting>& settings, ConfigurationFile& file) {
   std::vector<std::vector<std::string>> rings;
-  std::string last;  // the last key: an interface has its own settings, and its members together
+  std::string last;  // the previous key; any other key between two members begins a new interface
   for (const Setting& setting : settings) {
     const bool is_member = setting.key == "totem.interface.member.memberaddr";
     if (is_member && last != setting.key) rings.emplace_back();
@@ -97,7 +97,7 @@ std::optional<std::string> AsCorosync3(const std::string& text,
     return value.empty() ? keys["totem.secauth"] == "on" : value != "none";
   };
   const bool has_crypto = is_on(cipher) || is_on(hash);
-  // corosync 2 had 3des, and a hash by default.
+  // Unlike corosync 3, corosync 2 supported 3des, and had a hash by default.
   const bool lacks_hash = is_on(cipher) && hash.empty() && !is_on(hash);
   const std::string& mode = keys["totem.rrp_mode"];
   const bool is_refused = listed == 0 || cipher == "3des" || lacks_hash ||
@@ -112,7 +112,7 @@ std::optional<std::string> AsCorosync3(const std::string& text,
   if (keys["totem.cluster_name"].empty()) file.Set("totem.cluster_name", "cmapsim");
   if (!cipher.empty() && is_on(cipher) && hash.empty()) file.Set("totem.crypto_hash", "sha1");
   if (cipher == "3des") file.Set("totem.crypto_cipher", "aes256");
-  // Before corosync 2, pacemaker counted the votes itself.
+  // Add the provider if it is missing: before corosync 2, pacemaker counted the votes itself.
   if (keys["quorum.provider"].empty()) file.Set("quorum.provider", "corosync_votequorum");
   for (size_t node = 0; node < std::min(nodes, names.size()); ++node)
     file.Set(KeyOfNode(node, "name"), names[node]);

@@ -106,7 +106,7 @@ class CutFollower {
 
 // The fields that matter only if a step starts or resets a node.
 void AddFieldsWithoutStep(const ClusterPlan& plan, std::vector<std::string>& notes) {
-  // Commands and fencing can start or reset a node without such a step.
+  // Make no note if commands or fencing can start or reset a node without a step for it.
   if (plan.HasStep(Verb::kRun) || !plan.cib.empty()) return;
   NodeSet started = 0;
   for (const ClusterStep& step : plan.steps) {

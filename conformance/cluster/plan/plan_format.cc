@@ -51,7 +51,7 @@ std::string NodesText(const ClusterPlan& plan, bool members) {
     if (!node.listed) more += ", listed: false";
     if (node.later) more += ", later: true";
     if (node.build != 0) more += ", build: other";
-    // `nodes: [3]` would be refused.
+    // Write a numeric name as a map, because the parser refuses `nodes: [3]`.
     const bool plain = more.empty() && !ParseNumber<uint32_t>(node.name);
     nodes.push_back(plain ? FormatScalar(node.name)
                           : "{name: " + FormatScalar(node.name) + more + "}");

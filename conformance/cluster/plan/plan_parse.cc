@@ -284,7 +284,7 @@ class ClusterReader {
       Fail(place,
            fmt::format("`{}` {} `{:.60}`; expected {}", row.name(), what, name, FormatUsage(row)));
     };
-    // Of equally near words, the first is suggested: `wait` before `at`.
+    // Reverse the fields, so that of two equally similar names `wait` is suggested, and not `at`.
     std::vector<std::string_view> own;
     for (const NamedField& field : kMomentFields) own.insert(own.begin(), field.name);
     for (const NamedField& field : row.fields) own.insert(own.begin(), field.name);
@@ -369,7 +369,7 @@ ErrorOr<ClusterPlan> ParseClusterPlan(std::string_view text, const std::string& 
     if (!root) return Error(root.error());
     return ClusterReader(text, names_in, *source).Read(*root);
   } catch (const Mistake& mistake) {
-    if (file.empty()) return Error(mistake.message);  // the plan has no file to point into
+    if (file.empty()) return Error(mistake.message);  // there is no file name for the message
     return Error(AtPlace(file, mistake.line, mistake.column, mistake.message));
   }
 }

@@ -37,7 +37,7 @@ std::string InSections(std::span<const std::string> path, const std::string& lin
   } else if (name == "logger_subsys" && !next.empty()) {
     text += "subsys: " + next + "\n";
   } else if (name == "node" && number) {
-    // corosync counts the nodes of each nodelist from 0.
+    // Put empty nodes first, because corosync counts the nodes of each nodelist from 0.
     for (int i = 0; i < *number; ++i) text += "}\nnode {\n";
   } else {
     return text + InSections(path.subspan(1), lines) + "}\n";
@@ -129,7 +129,7 @@ class SectionsReader {
   }
 
   void AddMap(const YamlNode& map, const SectionPath& path) {
-    std::string own;  // one section has them all, as `interface` needs it
+    std::string own;  // the map's plain values, which `interface` needs in one section
     for (size_t i = 0; i < map.children.size(); i += 2) {
       const YamlNode& value = map.children[i + 1];
       SectionPath inner = Extended(path, ReadScalar(map.children[i], "the name of a setting"));

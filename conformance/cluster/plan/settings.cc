@@ -64,7 +64,7 @@ bool MayDiffer(const std::string& key) {
 }  // namespace
 
 PingTimes PingTimesOf(const std::map<std::string, std::string>& keys, Nanos token) {
-  // corosync derives what the file leaves out from the token, for two pongs by default.
+  // corosync derives missing ping times from the token, and needs two pongs by default.
   Nanos timeout = token / 2;
   Nanos interval = 0;
   int64_t pongs = 2;
@@ -78,7 +78,7 @@ PingTimes PingTimesOf(const std::map<std::string, std::string>& keys, Nanos toke
     timeout = std::max(timeout, token / number);
   }
   const Nanos up = token * 3 / 2 + interval * (pongs + 1);
-  // On a link that has just come up, knet waits for ten timeouts, and for one less each second.
+  // A link that has just come up has a tenfold timeout in knet. The factor falls by one a second.
   const Nanos longest = 11 * timeout / (kSecond + timeout) * kSecond + kSecond;
   return {up, std::max({up, longest, timeout}) + kSecond / 2 + interval};
 }
@@ -104,7 +104,7 @@ bool HasOnlyOwnAddresses(const ClusterPlan& plan, std::string_view sections) {
 }
 
 bool IsReloadable(std::string_view key) {
-  // A reload of the cipher, the hash or the key needs corosync 3.1, and has its own written plans.
+  // The cipher, hash and key are left out: their reload needs corosync 3.1, and has written plans.
   constexpr std::string_view kNames[] = {"token",
                                          "token_coefficient",
                                          "consensus",

@@ -135,7 +135,7 @@ std::string WhyNotComplete(const RecordedTarget& results) {
   if (results.problem.empty() && results.cases == 0 && !tally.skipped_plans.empty())
     return "each plan was skipped";
   if (!results.problem.empty() || tally.skipped == 0) return results.problem;
-  // A skipped run in real time may have had a finding, and no other run repeats it.
+  // In real time, one skipped run makes the search incomplete, because no other run repeats it.
   if (tally.is_real) return "in " + Count(tally.skipped, "run") + ", " + tally.omitted;
   return tally.skipped < results.cases || !tally.table.rows.empty()
              ? ""

@@ -43,7 +43,7 @@ ClusterFinding& ClusterTally::Add(const ClusterFinding& more) {
   };
   if (order(other) < order(sum)) {
     std::swap(other, sum);
-    std::swap(other.written_plans, sum.written_plans);  // they stay in the order in which they came
+    std::swap(other.written_plans, sum.written_plans);  // keep these in their original order
   }
   sum.runs += other.runs;
   sum.numbers.insert(sum.numbers.end(), other.numbers.begin(), other.numbers.end());

@@ -123,7 +123,7 @@ RepeatedRuns RunsWithId(const RecordedTarget& results, const std::string& id) {
 }  // namespace
 
 const ClusterFinding* FindingWithId(const RecordedTarget& report, const std::string& id) {
-  // Only a build with symbols has the function of a crash, after a second slash.
+  // Match an id with or without the function of a crash, which only a build with symbols adds.
   const auto has_function = [](const std::string& whole, const std::string& plain) {
     return plain.find('/') != plain.npos && whole.starts_with(plain + "/");
   };

@@ -18,7 +18,7 @@ void AddTable(const FailureTable& more, FailureTable& sum) {
   sum.spares = more.spares;
   sum.is_strict = more.is_strict;
   sum.lacks_cib |= more.lacks_cib;
-  // Each shard has tried a remedy with its own rows. The one that helped least stands for all.
+  // Each shard has tried a remedy on its own rows. Keep the trial in which it helped least.
   const auto rank = [](const Remedy& one) { return std::pair(one.failing_runs, one.runs); };
   for (const Remedy& remedy : more.remedies) {
     const auto known = std::ranges::find_if(sum.remedies, [&](const Remedy& one) {

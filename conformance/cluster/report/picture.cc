@@ -275,7 +275,7 @@ class Picture {
         R"(<path class="fence{}" d="M{:.1f} {}Q{:.1f} {} {:.1f} {}"><title>{}</title></path>)",
         fails ? " failed" : "", x + 3 * side, from, x + 24 * side, (from + to) / 2, x + 3 * side,
         to, Html(text));
-    // A label that has no space on the left stands on the right, one line higher.
+    // If a label has no space on the left, put it on the right, one line higher.
     const double length = 7.5 * static_cast<double>(text.size());
     const bool is_left = side < 0 && x - 24 - length > 0;
     const double left = is_left ? x - 24 - length : std::min(x + 24, width() - length);
@@ -338,7 +338,7 @@ class Picture {
       if (is_idle || !Has(step.nodes, node)) continue;
       above_ += fmt::format(R"(<circle class="step" cx="{:.1f}" cy="{}" r="3"/>)", x, Y(node));
     }
-    // Labels of steps that come close together stand side by side, and name only their numbers.
+    // If steps come close together, put their labels side by side and show only their numbers.
     const std::string label = fmt::format("{} {}", ++count_, step.verb);
     const size_t row = free_[0] <= x || free_[0] <= free_[1] ? 0 : 1;
     const double left = std::max(x - 3, free_[row]);

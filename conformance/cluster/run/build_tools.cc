@@ -40,7 +40,7 @@ void UseToolsOf(const CorosyncBuild& build, std::vector<PlannedFile>& files,
 }
 
 ErrorOr<void> CheckMemoryFootprint(const CorosyncBuild& build) {
-  // The daemon's file contains this word if it has the feature, because `corosync -v` prints it.
+  // Search the daemon's file for the feature's name, which it contains for `corosync -v`.
   if (build.daemon == FindCorosync() || HasOwnLibrary(build, "libcpg.so.4") ||
       ReadFile(build.daemon).value_or("").find(" small-memory-footprint") == std::string::npos)
     return {};

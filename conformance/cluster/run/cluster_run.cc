@@ -133,7 +133,7 @@ ErrorOr<std::multimap<size_t, ClusterEvent>> SimulatedEffects(const ClusterPlan&
 }  // namespace
 
 std::string NameOfDaemon(const Builds& builds) {
-  // A wrapper script, such as that of libtool, does not have the name of the daemon's process.
+  // For a wrapper script, such as that of libtool, assume the usual name of the daemon's process.
   if (FirstBytesOf(builds.first.daemon, 2) == "#!") return kDaemonProgram;
   return std::filesystem::path(builds.first.daemon).filename().string().substr(0, 15);
 }
@@ -157,7 +157,7 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options, const std::string& optio
   for (const CorosyncBuild* const build : {&builds.other, &builds.first}) {
     const auto bytes = ReadFile(build->daemon);
     if (!bytes) return Error(build->daemon + ": " + bytes.error());
-    // The daemon's file contains the names of its features, because `corosync -v` prints them.
+    // Search the daemon's file for the names of its features, which it contains for `corosync -v`.
     if (bytes->find(" without_udpu") != std::string::npos) builds.has_udpu = false;
     if (bytes->find(std::string_view(".gcda\0", 6)) != std::string::npos)
       builds.has_coverage = true;

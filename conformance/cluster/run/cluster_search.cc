@@ -88,10 +88,10 @@ class Searcher {
   [[nodiscard]] std::string ResultOfRun(const ClusterPlan& plan,
                                         const CommonStart& start = {}) const {
     const auto run = RunCluster(plan, builds_, {.source = search_.source, .start = start});
-    // Users replay a run without a checkpoint, so a new finding must show without one too.
+    // Repeat a new finding without the checkpoint, because users replay it without one.
     if (run && run->start.place && MayBecomeExample(plan, *run)) return ResultOfRun(plan);
     if (!run) return run.error() + "\n";
-    // A check expects this defect, even if it selects other clauses.
+    // A check expects the defect kIdOfHashOnly, even if it selects other clauses.
     const bool is_expected = search_.expects_known && !run->trace.findings(kIdOfHashOnly).empty();
     if (run->problem && run->trace.findings(settings_.clause).empty() && !is_expected) {
       return run->problem->line + "\n" + run->problem->details + '\0' +
@@ -108,7 +108,7 @@ class Searcher {
     constexpr int kMostSaved = 50;
     const std::string run = std::to_string(number + 1);
     const std::string why = lines.substr(0, lines.find('\n'));
-    // The caller of a search that stops there shows that run itself.
+    // With `stops_at_problem`, do not save the run, because the caller shows it itself.
     if (!settings_.stops_at_problem && !WasInterrupted() && ++saved_[why] <= kMostSaved) {
       lines += SaveUnjudgedRun(settings_.directory + "/not-judged-" + run, search_.plan_of(number),
                                builds_, why, both);
@@ -161,7 +161,7 @@ class Searcher {
       ReportUnjudgedRun(number, lines, result.substr(std::min(lines.size() + 1, result.size())));
       results_.problem = std::to_string(++unjudged_) +
                          " more could not be judged: " + result.substr(0, result.find('\n'));
-      // If none of the first runs can be judged, the build or the plan probably never works.
+      // Stop if none of the first runs can be judged: the build or the plan probably never works.
       constexpr int64_t kEnough = 3;
       return !settings_.stops_at_problem && (results_.cases > 0 || unjudged_ < kEnough);
     }
@@ -183,7 +183,7 @@ class Searcher {
         once.is_expected = defect != nullptr && defect->in_evidence == event.id &&
                            IsListed(event.text, defect->texts);
         if (once.is_expected) once.known = defect->reason;
-        // The best example is a plan that a right build is known to pass.
+        // Prefer as the example a plan that a correct build is known to pass.
         once.rank = written->is_evidence || once.is_expected ? 1 : 0;
         once.written_plans = {written->name};
         once.written_plan = written->name;
@@ -237,7 +237,7 @@ class Searcher {
     const ExampleRun& example = examples_.at(finding.id);
     finding.trace = SplitLines(TraceIn(example.result));
     const ClusterTrace trace = ParseClusterTrace(TraceIn(example.result)).value_or(ClusterTrace());
-    bool is_its = false;  // the event is the finding, or of its report
+    bool is_its = false;  // whether the event is this finding, or a line of its report
     for (const ClusterEvent& event : trace.events) {
       if (event.kind == EventKind::kReport) {
         if (is_its) finding.report.push_back(event.As<ev::Report>().line);

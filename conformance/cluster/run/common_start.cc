@@ -22,7 +22,7 @@ namespace {
 // Returns the plan without all that has no effect on a run before it reaches `place`.
 ClusterPlan PlanUpTo(int place, ClusterPlan plan) {
   plan.steps.resize(static_cast<size_t>(place));
-  // At the place, the last step has waited but not yet acted, so only its timing matters.
+  // At `place`, the last step has waited but not yet acted, so keep only its timing.
   if (place > 0) plan.steps.back() = plan.steps.back().Moment();
   plan.oracles.clear();
   plan.allow.clear();

@@ -61,7 +61,7 @@ std::optional<CounterFile> ParseCounters(std::string_view bytes) {
     bytes.remove_prefix(8);
     if (tag == 0) break;
     if (size > (length < 0 ? kMostZeros : bytes.size())) return std::nullopt;
-    // A negative length stands for so many zeros.
+    // A negative length means that the record has `size` zero bytes, which are not stored.
     file.records.push_back(
         {tag, length < 0 ? std::string(size, '\0') : std::string(bytes.substr(0, size))});
     if (length > 0) bytes.remove_prefix(size);
@@ -81,7 +81,7 @@ std::string MergeCounters(std::string_view old, std::string_view added) {
     auto& [tag, data] = sum->records[i];
     const CounterRecord& other = first->records[i];
     if (tag != other.tag || data.size() != other.data.size()) return std::string(added);
-    if (tag == kSummaryTag && data.size() >= 4) AddAt<uint32_t>(data, other.data, 0);  // the runs
+    if (tag == kSummaryTag && data.size() >= 4) AddAt<uint32_t>(data, other.data, 0);  // run count
     for (size_t at = 0; tag == kArcsTag && at + 8 <= data.size(); at += 8) {
       AddAt<uint64_t>(data, other.data, at);
     }

@@ -132,7 +132,7 @@ ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const Builds& builds,
   for (size_t i = 0; i < plan.nodes.size(); ++i) {
     const PlannedNode& node = plan.nodes[i];
     if (!node.member) setup->AddHost(node.name, node.address);
-    if (!plan.cib.empty()) setup->nodes[i].name = node.name;  // the nodelist may have none
+    if (!plan.cib.empty()) setup->nodes[i].name = node.name;  // the nodelist may lack names
   }
   setup->own.clear();
   for (const PlannedNode& node : plan.nodes) setup->own.push_back(node.corosync);
@@ -142,7 +142,7 @@ ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const Builds& builds,
 std::vector<PlannedFile> LogFilesOf(const std::string& configuration) {
   std::vector<PlannedFile> files;
   for (const auto& [key, path] : ConfigurationFile(configuration).Keys()) {
-    // Paths below these directories are no regular files, or would be gone after a reboot.
+    // Skip paths below these directories: they are no regular files, or vanish at a reboot.
     constexpr std::string_view kSpecial[] = {"/dev/", "/proc/", "/run/", "/var/run/"};
     const bool is_special = BeginsWithOneOf(path, kSpecial);
     if (NameOfSetting(key) == "logfile" && path.starts_with('/') && !is_special)

@@ -220,7 +220,8 @@ std::vector<std::string> NotesOnProperties(const Cib& cib) {
     if (parameters.empty()) parameters = known.All("parameter", "name", NewerNameOf(name));
     const std::string place = fmt::format("{}:{}: this pacemaker ignores ", cib.file, pair->line);
     if (parameters.empty()) {
-      // Agents keep values of their own among the properties, with underscores in their names.
+      // Make no note on a name with underscores, because agents store their own values under such
+      // names, unless it is a misspelling of a known property.
       std::string dashed = name;
       std::ranges::replace(dashed, '_', '-');
       if (dashed == name || !known.All("parameter", "name", dashed).empty())

@@ -37,7 +37,7 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
   };
   for (const FailureRow& now : after.clusters.table.rows) {
     const FailureRow* old = find(before, now);
-    // Most rows are for two of the nodes, and a change of the CIB may choose others.
+    // Fall back to a row of the same kind, because a changed CIB may select other nodes for it.
     for (const FailureRow& other : before.clusters.table.rows) {
       if (old == nullptr && other.kind == now.kind && find(after, other) == nullptr) old = &other;
     }
@@ -62,7 +62,7 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
       add(now.is_allowed || now.is_advisory || is_excused ? kOutcomeChanged : kNewlyFailing,
           "the row became worse");
     } else if (now.severity < was) {
-      // Fewer runs may only have missed a race.
+      // The row is not called fixed if it had fewer runs now, which may only have missed a race.
       add(old->worst_runs < old->runs && now.runs < old->runs ? kByChance : kFixed, "");
     } else if (old != nullptr && now.worst_runs == now.runs && now.runs > 1 &&
                was != Severity::kOk && 2 * old->worst_runs <= old->runs) {

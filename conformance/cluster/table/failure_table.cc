@@ -109,7 +109,7 @@ Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, N
   const bool is_promotable = state.most_promoted > 0;
   const NodeSet first = places.front();
   const NodeSet last = places.back();
-  // A clone loses an instance with each node, but not on a node that is still there.
+  // A clone loses the instance of a lost node, so count only instances stopped on quorate nodes.
   const NodeSet stopped = served & ~state.now().serving & quorate;
   if (std::ranges::all_of(places, [&](NodeSet nodes) {
         return places.size() == 1 || (nodes != 0 && (nodes & ~first) == 0);
@@ -239,14 +239,14 @@ bool AllResetThemselves(const ClusterTrace& trace) {
 
 // Whether the run leaves something that lasts until somebody steps in.
 bool IsDegraded(const ClusterTrace& trace, const ResourceStates& states, const RowRules& rules) {
-  // pacemaker recovers nothing else while it waits for a fencing.
+  // A failed fencing counts, because pacemaker recovers nothing else while it waits for it.
   if (HasAllowed(trace, "fencing.fails")) return true;
   const auto lasts = [&](const ClusterEvent& event) {
     const auto* const end = event.If<ev::Rest>();
     return end ? end->rest == Rest::kResetLoop && rules.kind != RowRules::kUsual
                : CleanupIn(event, rules) != nullptr;
   };
-  // No monitor has noticed such an instance, so the scheduler cannot tell of it.
+  // Search for crashed instances here: no monitor has noticed them, so the scheduler does not know.
   const auto has_dead_instance = [](const auto& resource) {
     return std::ranges::any_of(resource.second.instances,
                                [](auto& one) { return one.second.has_crashed; });
@@ -280,7 +280,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   for (const auto& [id, state] : states.all()) {
     Course course = CourseOfResource(trace, state, quorate);
     if (course[0].empty()) continue;
-    // Which instance is promoted, if any, follows from scores that the real agent may not have.
+    // Mark the result, because promotion follows from assumed scores that the real agent may lack.
     if (std::ranges::count(assumed, id, &ev::Assumed::id) != 0 &&
         state.ReachableOn(state.now()) != 0)
       course[2] += " (assumed)";
@@ -294,7 +294,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     if (stopped.is_fence_device) {
       sentences.push_back("the fence device " + stopped.id + " is stopped");
     } else if (!has_steps || failure.empty()) {
-      // A table tells what never starts once, in the row without a failure.
+      // Mention a resource that never starts only once, in the row without a failure.
       AddIfNew(stopped.id, by_course[CourseNowhere(states.Of(stopped.id).now().serving != 0)]);
       worst.lasts = true;
     }
@@ -327,7 +327,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   std::vector<std::string> clauses;
   const std::vector<ev::Finding> findings = trace.findings(glob);
   for (const ev::Finding& finding : findings) AddIfNew(ClauseOfId(finding.id), clauses);
-  // Such a row may inject and undo its failure by commands, so one that fails spoils the row.
+  // A `must_serve` row may inject and undo its failure by commands. If one fails, it is not judged.
   const bool lacks_failure = rules.must_serve && clauses.empty() && HasFailedCommand(trace);
   if (lacks_failure) sentences.emplace_back("the command of the row fails");
   const bool is_judged =
@@ -341,7 +341,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   if (is_disturbed && !is_unstable && !has_fencing)
     sentences.emplace_back("the membership does not hold meanwhile");
   if (sentences.empty()) sentences = MinorEventsOf(trace);
-  // Resources may run without quorum, as with no-quorum-policy=ignore.
+  // Lost quorum counts only without resources, which may run on, as with no-quorum-policy=ignore.
   const bool stays_down = worst.lasts || (!has_quorum && states.all().empty());
   const bool is_harsh = rules.kind != RowRules::kUsual;
   const Fencings fencings = FencingsIn(trace);

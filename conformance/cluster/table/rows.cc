@@ -127,7 +127,7 @@ void ReturnWithSmallerMtu(const Subject& one, PlannedRow& row) {
   if (!HasPeers(one)) return;
   ClusterStep mtu = one.Step(Verb::kMtu);
   mtu.mtu_bytes = kOfTunnel;
-  // Under a watchdog the node returns before its absence alone resets the others.
+  // With a watchdog, restart the node early, or its mere absence would reset the other nodes.
   mtu.settled = one.plan().watchdog == 0;
   mtu.wait = one.plan().watchdog / 6;
   row.duration = 120 * kSecond;
@@ -198,7 +198,7 @@ void FailStart(const Subject& one, PlannedRow& row) {
 void HangMonitor(const Subject& one, PlannedRow& row) {
   row.steps = {OnOperation(one, Verb::kHang, "monitor")};
   row.rules.own_ban = one.resource->id;
-  // By then a monitor has timed out, whenever it began.
+  // Delay the repair until a monitor has timed out, whenever in its interval the hang began.
   RepairAfter(one.resource->monitor + kSecond, row);
 }
 
@@ -323,12 +323,12 @@ bool PlannedRow::Excuses(const std::string& id) const {
 
 ClusterPlan PlannedRow::PlanOf(ClusterPlan plan) const {
   plan.steps = steps;
-  // The run without a failure rests for as long as the others do, and so saves their checkpoint.
+  // The run without a failure waits as long as the other runs, so that it saves their checkpoint.
   plan.until = steps.empty() ? kSecond : 0;
   if (!steps.empty()) {
     plan.steps[0].after = kSecond;
     if (steps[0].verb == Verb::kStop) plan.watchdog = 0;
-    // Without a CIB, time 0 does not wait for the start of sbd.
+    // Without a CIB, time 0 can come before sbd has started, so wait until the cluster has settled.
     plan.steps[0].settled = plan.cib.empty() && !plan.sbd.empty();
   }
   std::erase_if(plan.allow, [](const ClusterGlob& glob) { return glob.selects_rows; });
@@ -456,7 +456,7 @@ bool AlwaysCounts(const std::string& id) {
 NeedsWatchdog DependsOnWatchdog(const std::string& id, const ClusterTrace& trace) {
   if (MatchesId("fencing.*", id) || id == "quorum.split/unfenced") return NeedsWatchdog::kYes;
   if (AlwaysCounts(id)) return NeedsWatchdog::kNo;
-  // Some findings stand at the end of the trace, with the time of their cause.
+  // Compare times and not positions: some findings are at the end, with the time of their cause.
   std::optional<Nanos> reset;
   for (const ClusterEvent& event : trace.events) {
     const auto* const power = event.If<ev::Power>();
@@ -469,7 +469,7 @@ NeedsWatchdog DependsOnWatchdog(const std::string& id, const ClusterTrace& trace
 }
 
 bool MayRace(const PlannedRow& row, const ClusterTrace& first) {
-  // A node that resumes this soon after its fencing may outrun the fencing at another moment.
+  // If a node resumes this soon after its fencing, it may resume before the fencing in another run.
   constexpr Nanos kSoon = 30 * kSecond;
   ObservedCluster cluster;
   for (const ClusterEvent& event : first.events) {

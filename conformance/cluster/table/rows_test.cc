@@ -106,7 +106,7 @@ TEST(TableRows, AreOnceForEachGroupOrClone) {
   EXPECT_TRUE(has("m fails where unpromoted", "fail: db, on: c"));
   EXPECT_EQ(shop.PlanOfRow("the stop of fs fails"), "");
   EXPECT_EQ(shop.PlanOfRow("k is moved and cleared"), "");
-  EXPECT_EQ(shop.PlanOfRow("the stop of k fails"), "");  // no monitor would ask for it
+  EXPECT_EQ(shop.PlanOfRow("the stop of k fails"), "");  // k has no monitor to cause a stop
 }
 
 TEST(TableRows, RepeatAtMostAHundredRunsUnlessAsked) {

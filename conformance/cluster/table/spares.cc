@@ -70,7 +70,7 @@ std::string SpareVotes(const UserFiles& files, const Voting& voting) {
   const int spare = NodesToSpare(voting, files.plan.members(), present);
   const std::string missing = NamesOfNodes(files.plan, files.missing.voters);
   if (spare < 0) return "to spare: no node; there is no quorum without " + missing;
-  // A node in standby or without pacemaker votes, but cannot be the one that is left.
+  // A node in standby or without pacemaker votes, but cannot be the last node that runs resources.
   const NodeSet idle = (files.missing.nodes | files.missing.in_standby) & present;
   const int working = all - std::popcount(idle);
   std::string text =

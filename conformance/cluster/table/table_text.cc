@@ -229,7 +229,7 @@ std::string FormatBriefTable(std::vector<FailureRow> rows) {
   std::erase_if(rows, [](const FailureRow& row) { return row.severity == Severity::kOk; });
   for (FailureRow& row : rows) {
     row.outage = FormatOutage(row.longest_outage_ms, row.outage_lasts);
-    // A finding, and the cause of a remedy, are explained below the rows.
+    // Omit the details of a finding and of a row with a remedy, which are explained below the rows.
     if (row.severity == Severity::kFinding || (row.warns() && !row.remedies.empty())) {
       row.course.clear();
       row.remarks.clear();

@@ -20,7 +20,7 @@ FenceDevice DeviceOf(const XmlElement& primitive, const PlannedResource& resourc
       AddIfNew(TakeTo(entry, ":="), device.hosts);
     if (!device.hosts.empty() && name == "pcmk_host_map") break;
   }
-  // pacemaker ignores the case of these names.
+  // Compare the names of hosts without regard to case, as pacemaker does.
   device.targets = plan.members() & plan.Where([&](int node) {
     const auto is_it = [&](auto& host) { return LowerCase(host) == LowerCase(plan.NameOf(node)); };
     return device.hosts.empty() || std::ranges::any_of(device.hosts, is_it);
@@ -74,7 +74,7 @@ ErrorOr<UserFiles> ReadUserFiles(const ClusterPlan& plan, const std::string& con
   files.stale_nodes = StaleNodesOf(plan, *cib);
   files.cib = std::move(cib->root);
   files.written_cib = ParseXml(*text, plan.cib).value_or(XmlElement());
-  DropHistory(files.written_cib);  // each diagnosis copies it
+  DropHistory(files.written_cib);  // to save time, since each diagnosis copies this CIB
   for (const XmlElement* const primitive : files.cib.All("primitive")) {
     const PlannedResource* const resource = plan.FindResource(primitive->Get("id"));
     const std::string_view method = resource ? MethodOfFenceAgent(resource->agent) : "";

@@ -41,7 +41,7 @@ std::optional<std::string> KeyIn(const Settings& settings, const ClusterPlan& pl
     if (file != files->end())
       return file->from.empty() ? std::optional(file->content) : std::nullopt;
   }
-  // This stands for the key that cmapsim gives each node.
+  // The path serves as a placeholder for the key that cmapsim gives each node.
   return path == kUsualFile ? std::optional(path) : std::nullopt;
 }
 

@@ -69,7 +69,7 @@ class StatusJudge : public EventJudge {
     if (step.verb == Verb::kDown) down_ |= named;
     ever_down_ |= down_;
     if (step.has(StepRow::kRestoresLinks)) {
-      // A daemon takes its time to use an interface that has come back.
+      // Allow extra time, because a daemon is slow to use an interface that is up again.
       if ((down_ & named) != 0) change(event.at + case_.rules.timing.patience);
       down_ &= ~named;
     }
@@ -150,7 +150,7 @@ class StatusJudge : public EventJudge {
     if (!IsAtRest(event, answer.peer) ||
         (named == configured && answer.count == std::popcount(named)))
       return;
-    // The first two are known defects.
+    // "mixed-families" and "listed-twice" are known defects.
     const uint32_t with_ipv4 = configured & LinksOfRings(answer.ipv4_rings);
     const char* const how =
         with_ipv4 != 0 && with_ipv4 != configured && answer.count == std::popcount(configured)
@@ -184,7 +184,8 @@ class StatusJudge : public EventJudge {
       if (words[0] == "nodeid:")
         links[number].states[std::string(words[1])] = words[2];  // "nodeid: 7: connected"
     }
-    // The tool takes the links from a peer. With udpu it shows none if the interface is down.
+    // corosync-cfgtool takes the links from a peer, and with udpu shows none if the interface is
+    // down. So do not judge these cases.
     if (!is_known_ || plan_.unlisted() != 0 || cfgtool_.peers().size() < 2 ||
         Has(ever_down_, event.node))
       return cfgtool_.LeaveOut("the plan does not tell which links it must show");
@@ -198,7 +199,8 @@ class StatusJudge : public EventJudge {
     const bool has_knet = SettingIn(settings, "totem.transport", "knet") == "knet";
     const std::string address =
         SettingIn(settings, fmt::format("nodelist.node.{}.ring{}_addr", at.node, number), "");
-    // Only IPv4 has one spelling. With udpu, every release shows the address of another node.
+    // Compare only IPv4 addresses, which have one spelling, and only with knet: with udpu, every
+    // release shows the address of another node.
     if (has_knet && address.find_first_not_of("0123456789.") == address.npos)
       cfgtool_.Expect(fmt::format("the address of link {}", number), link.address, address);
     for (const auto& [id, peer] : cfgtool_.peers()) {

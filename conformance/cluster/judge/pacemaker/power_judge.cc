@@ -151,7 +151,7 @@ class PowerJudge : public EventJudge {
 
   void OnPowerOff(const ClusterEvent& event, const ev::Power& power) {
     has_new_command_ = false;
-    // A reset that the plan asks for counts as a step.
+    // A reset that the plan asks for restarts the count of resets, as a step does.
     if (power.is_asked) return resets_.clear();
     if (power.cause == PowerCause::kStep || !Has(plan_.members(), event.node)) return;
     const std::string how = CauseOfPowerOff(trace_, power);

@@ -191,7 +191,7 @@ class ResourceJudge : public EventJudge {
         verdicts_.LeaveOut(at, NotJudgedReason::kPartial, "fencing.fails", "the failed fencing",
                            "pacemaker's scheduler does not answer");
       if (failures.count == 0 || !node.answer.Fences(target)) continue;
-      if (cluster_[ends.first].lacks_storage) continue;  // this node was fenced first
+      if (cluster_[ends.first].lacks_storage) continue;  // the fencing node was itself fenced first
       fails = true;
       verdicts_.Find({at.at, ends.first}, "fencing.fails",
                      fmt::format("still has to fence {}, after {}: {}", target,
@@ -316,7 +316,7 @@ class ResourceJudge : public EventJudge {
     const std::string& device = resource.id;
     if (!resource.is_enabled) return RemarkOnDisabled(at, device);
     const auto runs = [&](const NodeView& node) { return !node.answer.NodesOf(device).empty(); };
-    // Without quorum everything stops, which the summary says anyway.
+    // Without quorum, make no remark: the summary already says that everything stops.
     if (Answer().exists() && quorate_ != 0 && std::ranges::none_of(nodes_, runs)) {
       verdicts_.AddOnce(
           {at, ev::Stopped{true, Answer().HasFailed(device).value_or(false), device}});
@@ -369,7 +369,7 @@ class ResourceJudge : public EventJudge {
       if (Has(quorate_, i) && !expired_stop.empty()) break;
       if (Has(quorate_, i))
         return {"blocked", though + ": pacemaker does not execute its transition"};
-      // Losing quorum is intended if several nodes are missing, but hardly if only one is.
+      // Report a lack of quorum only if at most one node is missing. Otherwise it is intended.
       if (std::popcount(plan_.members() & ~members) <= 1 && IsQnetdUntouched(members))
         return {"no-quorum", though + ": there is no quorum"};
     }

@@ -166,7 +166,7 @@ std::string IdOfOracle(const ClusterPlan& plan, size_t index) {
 }
 
 ClusterGlob ReadClusterGlob(const std::string& text) {
-  // No id has a space.
+  // A text with a space names rows of the table, because no id has a space.
   return {.text = text, .selects_rows = text == "none" || text.find(' ') != text.npos};
 }
 

@@ -160,7 +160,7 @@ ErrorOr<void> CheckIdGlob(const std::string& glob, const ClusterPlan* plan) {
   if (auto checked = CheckClauseGlob(glob); !checked) return checked;
   const std::set<std::string> known = KnownIds(glob, plan != nullptr ? *plan : ClusterPlan());
   if (MatchesAny(glob, known)) return {};
-  // In their clause, only the ids of oracles have three parts.
+  // In the clause of oracles, an id with three parts can only be that of an oracle.
   const bool has_name =
       ClauseOfId(glob) == ClauseOfId(kOracleId) && std::ranges::count(glob, '/') > 1;
   const bool selects_oracles = has_name || glob.find("/oracle") != glob.npos;

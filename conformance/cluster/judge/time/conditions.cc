@@ -69,7 +69,7 @@ void Conditions::ReadSettings(std::string_view text) {
   const ConfigurationFile file(text);
   udpu_ = HasUdpu(file.Keys());
   settings_ = {};
-  int listed = 0;  // nodes, of which some may have no machine
+  int listed = 0;  // the nodes of the nodelist, some of which may have no machine
   for (const Setting& setting : file.settings()) {
     const int64_t number = ParseNumber<int32_t>(setting.value).value_or(0);
     if (setting.key == "totem.token") settings_.token_ms = number;
@@ -164,7 +164,7 @@ void Conditions::ChangeNetwork(const ClusterStep& step, Nanos now) {
       }
     }
   }
-  // In a clean partition, the nodes that reach each other all reach the same ones.
+  // In a clean partition, nodes that reach each other all reach the same set of nodes.
   const auto is_odd = [&](size_t node) {
     return (plan_.Where([&](size_t other) { return reach[other] == reach[node]; }) != reach[node]);
   };
@@ -182,9 +182,9 @@ bool Conditions::TakeStep(const ClusterStep& step, Nanos now, const ObservedClus
     const bool was_udpu = udpu_;
     const Nanos old_token = TimeoutsOfFile().token;
     ReadSettings(cluster.FileOf(step.nodes == 0 ? 0 : std::countr_zero(step.nodes)));
-    // Running daemons keep their transport, and those that start take the new one.
+    // The timing becomes unknown, because only daemons that start later use the new transport.
     if (udpu_ != was_udpu) is_known_ = false;
-    // Releases differ in which ping times a reload changes.
+    // The timing also becomes unknown because releases differ in which ping times a reload changes.
     if (sets_pings_) is_known_ = false;
     const auto [token, consensus] = TimeoutsOfFile();
     if (!udpu_ && old_token > token_of_pings_) late_pings_since_ = now;

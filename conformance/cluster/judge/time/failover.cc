@@ -35,7 +35,8 @@ Pings PingsOf(const Settings& settings, int link, Nanos token) {
                        number("ping_timeout") * kMillisecond,
                        number("pong_count") != 0 ? number("pong_count") : 2};
   if (given.interval != 0 && given.timeout != 0) return given;
-  // corosync derives the times from the token. Releases differ in whether one of them counts alone.
+  // corosync derives missing times from the token. Releases differ in whether they use one time
+  // that is given without the other, so take the greater of the given and the derived value.
   return {std::max(given.interval, token / given.pongs / 2),
           std::max(given.timeout, token / given.pongs), given.pongs};
 }
@@ -49,7 +50,7 @@ std::optional<Nanos> TimeoutOfCut(const LinkCut& cut, int node, int peer, const 
   for (const int link : plan.links()) {
     if (!Has(LinksOfNode(settings, node) & LinksOfNode(settings, peer), link)) continue;
     const Pings pings = PingsOf(settings, link, cut.longest_token);
-    // With so rare pings, knet gives up a good link now and then.
+    // Promise nothing if pings are so rare that knet sometimes marks a good link as down.
     if (pings.interval + kHeartbeat + conditions.turn() >= pings.timeout) return std::nullopt;
     const auto& out = conditions.TimesOf(node, peer, link);
     const auto& back = conditions.TimesOf(peer, node, link);
@@ -82,7 +83,7 @@ Failover FailoverAfter(const LinkCut& cut, const ClusterPlan& plan, const Condit
   Nanos timeout = 0;
   for (const int node : NodesIn(cluster.running())) {
     for (const int peer : NodesIn(cluster.running() & ~Only(node))) {
-      // The step may also have ended a partition, which is a reason for a new membership.
+      // Promise nothing if the step has also ended a partition, which justifies a new membership.
       if (!Has(cluster[node].quorum().members, peer)) {
         const auto is_cut = [&](int link) {
           return conditions.TimesOf(node, peer, link).silent_since.has_value();
@@ -95,13 +96,13 @@ Failover FailoverAfter(const LinkCut& cut, const ClusterPlan& plan, const Condit
       timeout = std::max(timeout, *own);
     }
   }
-  // knet adds twice a link's average latency to its timeout. That average remembers old delays for
-  // thousands of pings, but takes in none above the timeout.
+  // knet adds twice a link's average latency to its timeout. Old delays stay in that average for
+  // thousands of pings, but a delay above the timeout never enters it.
   const Nanos of_latency = cut.had_delays ? 2 * timeout : 4 * conditions.turn();
   const Nanos given_up = timeout + of_latency + kHeartbeat;
   if (timeout == 0 || timeout >= conditions.token() || given_up >= conditions.earliest_notice())
     return Failover::kNotPromised;
-  // The last token that is sent again in time leaves at over two thirds of the token's timeout.
+  // The last timely retransmission of the token is sent after over two thirds of its timeout.
   return given_up <= conditions.token() * 2 / 3 ? Failover::kKeepsMembership
                                                 : Failover::kKeepsMembers;
 }

@@ -97,7 +97,7 @@ class TimeJudge : public EventJudge {
   // Whether the cluster is stable: all earlier faults have had their effect, and each running node
   // has just the members that it reaches.
   bool IsStable() {
-    // After a fault, a token that was lost shows only when its timeout is over.
+    // After a fault, wait longer than the token timeout, because only then does a lost token show.
     const Nanos quiet = reason_at_ ? timing_.token * 6 / 5 : conditions_.token() / 10;
     if (!cluster_.formed() || stopping_ != 0 || now_ < last_phase_ + quiet ||
         (reason_at_ && undisturbed() < timing_.detect)) {
@@ -158,7 +158,7 @@ class TimeJudge : public EventJudge {
   void OnStep(const ClusterStep& step) {
     const bool was_calm = IsCalm();
     const bool was_good = conditions_.are_good();
-    // Steps without a wait between them make one cut.
+    // Steps without a wait between them count as one cut.
     const bool continues_cut = failover_ != Failover::kNotPromised && now_ < cut_.at + kClusterTick;
     const bool was_stable = IsStable();
     const bool had_loss = conditions_.loses();
@@ -240,7 +240,7 @@ class TimeJudge : public EventJudge {
         return OnEnd(event, node);
       case EventKind::kQuorum: {
         const ObservedNode& before = cluster_.previous();
-        // The probe may tell the new membership before the log does.
+        // End the stall here too, because the probe may report a membership before the log does.
         if (before.phase >= Phase::kMembership) EndStall(event.node, before);
         const NodeSet lost = before.quorum().members & ~MembersOf(event.node);
         if (cluster_.formed() && !first_loss_ && lost != 0) first_loss_ = reason_at_.value_or(now_);
@@ -251,7 +251,7 @@ class TimeJudge : public EventJudge {
       case EventKind::kPhase:
         return OnPhase(event, node);
       case EventKind::kSays:
-        // The token can go round `fail_recv_const` times before knet gives a link up.
+        // Do not judge: the token can circle `fail_recv_const` times before knet drops a link.
         if (event.As<ev::Says>().meaning == LogMeaning::kFailsToReceive &&
             failover_ != Failover::kNotPromised)
           verdicts_.Suspend(now_, "links.failover", "a node has exceeded `fail_recv_const`");
@@ -345,7 +345,7 @@ class TimeJudge : public EventJudge {
     const NodeSet staying = cluster_.running() & ~stopping_;
     for (const int i : NodesIn(staying)) {
       const NodeSet now = cluster_[i].reach & staying;
-      // If the node also meets new nodes, its `consensus` timeout starts again, and no bound holds.
+      // Expect nothing if the node also meets new nodes, because that restarts `consensus`.
       if ((now & ~MembersOf(i)) != 0) return notice_.reset();
       if (now == MembersOf(i)) continue;
       notice_->owing |= Only(i);
@@ -377,7 +377,7 @@ class TimeJudge : public EventJudge {
     if (notice.owing == 0) return;
     const bool is_leave = notice.kind == Notice::kLeave;
     const int node = std::countr_zero(notice.owing);
-    // A known defect: such nodes count twice for `token_coefficient`.
+    // A known defect: nodes that have only an address count twice for `token_coefficient`.
     const char* const death = HasOnlyAddress(cluster_.SettingsOf(node), node)
                                   ? "members.prompt/listed-twice"
                                   : "members.prompt/death";

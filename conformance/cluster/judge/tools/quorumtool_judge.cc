@@ -34,7 +34,7 @@ class QuorumtoolJudge : public EventJudge {
                             : VotingIn(cluster_.FileOf(event.node), nodes);
     for (const auto& [id, peer] : output_.peers()) {
       if (peer.peer == event.node) ExpectField("Node ID", id);
-      // "2 1 node2 (local)"
+      // A member's row looks like "2 1 node2 (local)".
       std::string_view row = output_.After(fmt::format("{} ", id));
       const std::string& name = plan_.NameOf(peer.peer);
       output_.Expect("the state of " + name, StateOf(!row.empty(), row.ends_with("(local)")),

@@ -37,7 +37,7 @@ bool ToolOutput::TakeEvent(const ClusterEvent& event) {
   at_ = {event.at, event.node};
   runs_ = event.kind == kRuns;
   has_begun_ = true;
-  // There is a problem if the tool is missing.
+  // Do not judge the output after a problem of the run, such as that the tool is missing.
   if (runs_ || verdicts_.problem()) return false;
   if (!is_calm_) LeaveOut(kNotCalm);
   if (!lost_key_.empty())

@@ -35,7 +35,7 @@ std::optional<RequiredQuorum> DemandOnTie(const Voting& voting, const Membership
   const bool decides = is_list || breaker == voting.TieBreakerOf(~NodeSet{0});
   const bool is_half =
       standing.least == standing.most && 2 * voting.VotesOf(standing.members) == standing.most;
-  // With an odd number of nodes the tie breaker needs wait_for_all, as only corosync's log says.
+  // With an odd number of nodes the tie breaker needs wait_for_all. Only corosync's log says so.
   const bool works = voting.listed() % 2 == 0 || voting.waits_for_all();
   if (!decides || !is_half || !works || !standing.was_quorate) return std::nullopt;
   return RequiredQuorum{true, "tie_breaker", "it has half of the votes, and the tie breaker"};
@@ -51,7 +51,7 @@ std::optional<RequiredQuorum> DemandOn(const Voting& voting, const MembershipFac
     return RequiredQuorum{false, "wait_for_all",
                           "none of these nodes has seen all since its start"};
   }
-  // votequorum(5) defines wait_for_all for the first quorum only, not for one after a loss.
+  // After a loss of quorum, demand nothing: votequorum(5) defines wait_for_all only for the first.
   const bool may_wait = voting.waits_for_all() && votes < standing.most && !standing.was_quorate;
   if (2 * votes > standing.most) {
     return may_wait ? std::nullopt

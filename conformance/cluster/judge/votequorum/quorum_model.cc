@@ -18,7 +18,7 @@ QuorumModel::QuorumModel(Voting voting, Nanos grace)
 void QuorumModel::AdvanceTo(Nanos now) {
   if (std::exchange(now_, now) == now) return;
   LowerLeastExpected();
-  // Each daemon applies two_node by itself, but must tell the others of new votes.
+  // A change of only two_node takes effect sooner, because new votes must be sent to the others.
   const bool is_local = next_ && next_->two_node != voting_.two_node &&
                         next_->votes == voting_.votes && next_->expected() == most_expected_ &&
                         least_expected_ == most_expected_ && next_->unlisted == voting_.unlisted;
@@ -146,7 +146,7 @@ void QuorumModel::LowerLeastExpected() {
     const Voter& voter = At(node);
     if (voter.quorate)
       least_expected_ = std::min<int64_t>(least_expected_, std::popcount(voter.members));
-    // A whole window may have passed in a membership of which no client has heard.
+    // Assume the minimum if a membership that no client has seen may have lasted a whole window.
     if (voter.unreported_since && now_ >= *voter.unreported_since + window) least_expected_ = 1;
   }
 }
@@ -242,7 +242,8 @@ std::shared_ptr<QuorumModel::Settled> QuorumModel::Successor(NodeSet members, Na
 
 void QuorumModel::JudgeQuorum(Nanos at, int node, const std::optional<RequiredQuorum>& demand) {
   if (is_silent() || !demand || demand->quorate == At(node).quorate) return;
-  // A daemon that ends unloads votequorum first, and may never send its votes to a new membership.
+  // Demand quorum only if it holds without the daemons that are ending. Those unload votequorum
+  // first, and may never send their votes to a new membership.
   const NodeSet ending = leaving_ | stopped_;
   if (demand->quorate && (At(node).members & ending) != 0) {
     const auto without = DemandOn(voting_, LooseFactsOf(At(node).members & ~ending));

@@ -24,7 +24,7 @@ class VotesJudge : public EventJudge {
     if (unlisted_ != 0 && (voting_->features.tie_breaker || voting_->features.device)) {
       return Suspend(event, "the nodelist changes with a tie breaker or a device");
     }
-    // Nodes with different settings take each other's expected votes into a new membership.
+    // Stop judging, because nodes with different settings now adopt each other's expected votes.
     if (differs_since_ && event.kind == EventKind::kPhase)
       return Suspend({*differs_since_}, kDiffer);
     if (event.kind == EventKind::kLook) DemandCommonSettings();
@@ -105,8 +105,8 @@ class VotesJudge : public EventJudge {
       case EventKind::kBlind:
       case EventKind::kQuorum:
         model_->ReportQuorum(node, observed.quorum().members, observed.quorum().is_quorate);
-        // A client can hear of a new quorum before the log shows the reload, and what a command
-        // has edited. The membership is judged again when it has settled.
+        // Discard the breaches, because a client can see a new quorum before the log shows the
+        // reload and a command's edits. The membership is judged again when it has settled.
         if (Has(unread_, node) && observed.may_have_edits)
           static_cast<void>(model_->TakeBreaches());
         return;
@@ -123,7 +123,7 @@ class VotesJudge : public EventJudge {
     if (done.effect == CommandEffect::kReloads) unread_ = cluster_.running();
     if (done.effect == CommandEffect::kReloads || EditsQuorumOption(done))
       return FollowFiles(event);
-    // At any change of the nodelist, votequorum computes its expected votes again.
+    // A change of the nodelist counts too, because votequorum then recomputes its expected votes.
     if (AffectsVotes(done) || AffectsLog(done) || done.key.starts_with("nodelist.") ||
         done.effect == CommandEffect::kStartsDaemon)
       Suspend(event, SentenceOfEffect(done));

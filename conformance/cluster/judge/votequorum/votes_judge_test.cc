@@ -97,7 +97,7 @@ TEST(VotesJudge, BreaksTies) {
   EXPECT_EQ(Demanded({4, by + "3 1"}, 5, "ab"), "-tie_loser");
   EXPECT_EQ(Demanded(MadeUpCluster(4, by + "3 1").Ring(5, "abd", true), 9, "ab"), "+tie_breaker");
   EXPECT_EQ(Demanded(MadeUpCluster(4, on).Ring(5, "bcd", true), 9, "bc"), "");
-  // The nodes have had a membership of which their clients have not heard.
+  // The nodes have had a membership of which their clients were not notified.
   EXPECT_EQ(Demanded(MadeUpCluster(4, on).Enter(4, "bc", Phase::kMembership), 5, "bc"), "");
 }
 

@@ -188,7 +188,7 @@ void Repeater::Compare(ClusterFinding& finding) {
 void Repeater::RepeatPresent(ClusterFinding& finding) {
   const bool is_written = !finding.written_plans.empty();
   if (finding.is_expected) {
-    // Only a written plan can show that a known defect is back.
+    // Repeat a known defect only for a written plan, because no other can show that it is back.
     if (!is_written || old_builds() == nullptr) return;
     finding.repeats = CountOnBoth(Variations(SavedPlanOf(finding), finding, builds_),
                                   Variations(SavedPlanOf(finding), finding, *old_builds()));
@@ -238,7 +238,7 @@ void Repeater::AddCrashes(ClusterSearchSettings settings, RecordedTarget& result
     if (again.clusters.findings.empty()) results.problem = crash.first + " is flaky";
     if (!again.problem.empty()) results.problem = again.problem;
     for (ClusterFinding& finding : again.clusters.findings) {
-      finding.numbers.clear();  // the variation is none of the search's runs
+      finding.numbers.clear();  // the variation is not a run of the search
       finding.example = 0;
       results.clusters.Add(finding);
       results.clusters.Add(std::string(ClauseOfId(finding.id)), {.failing = 1});

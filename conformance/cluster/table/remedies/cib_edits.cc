@@ -276,7 +276,7 @@ void CibEdits::RemoveNode(const std::string& name) {
 void CibEdits::AddMonitor(const std::string& resource, std::string role, int seconds) {
   const std::string older = role.empty() ? "" : IsPromotedRole(role) ? "Master" : "Slave";
   if (HasOlderPacemaker(root_)) role = older;
-  // pcs takes the role by its pacemaker's name for it, and writes the name that the schema has.
+  // pcs expects the role's name of the installed pacemaker, and writes that of the CIB's schema.
   const std::string of_pcs = role.empty() ? "" : " role=" + role;
   if (HasOlderSchema(root_)) role = older;
   const std::string interval = std::to_string(seconds) + "s";
@@ -310,7 +310,7 @@ std::string CibEdits::AddDevice(const std::string& name, const std::string& agen
   std::string id = UnusedId(name);
   XmlElement primitive = {"primitive", {{"id", id}, {"class", "stonith"}, {"type", agent}}};
   primitive.children.push_back(NewSet(kParameterSet, id, parameters));
-  // pcs would add this monitor by itself.
+  // Add the monitor that pcs would add by itself.
   primitive.NeededChild("operations")
       .children.push_back(
           {"op", {{"id", UnusedId(id + "-monitor")}, {"name", "monitor"}, {"interval", "60s"}}});

@@ -442,7 +442,7 @@ void SetStartTimeout(const RunEvidence& run, int64_t delay, Changes& changes) {
 
 std::string DiagnoseEarlyBoot(const RunEvidence& run, Changes& changes) {
   if (const ClusterEvent* const late = run.trace.First(EventKind::kSbdTimesOut)) {
-    // By sbd(8), `yes` is msgwait, and without a disk twice the watchdog's timeout.
+    // By sbd(8), `yes` means a delay of msgwait, or without a disk of twice the watchdog's timeout.
     const std::string given = run.plan.OfSbd("SBD_DELAY_START");
     const int64_t delay = !IsTrueInCib(given) ? ParseInterval(given) / kSecond
                           : HasDisklessSbd(run.plan)
@@ -490,13 +490,13 @@ std::string DiagnoseEarlyBoot(const RunEvidence& run, Changes& changes) {
 }
 
 std::string DiagnoseSlowDisk(const RunEvidence& run, Changes& changes) {
-  constexpr Nanos kUsualIoTimeout = 3 * kSecond;  // of `sbd -I`
+  constexpr Nanos kUsualIoTimeout = 3 * kSecond;  // the default of `sbd -I`
   Nanos delay = 0;
   for (const ClusterStep& step : run.plan.steps) {
     if (step.verb == Verb::kSlow && IsListed(step.part, run.plan.disks))
       delay = std::max(delay, step.duration);
   }
-  // A round of sbd reads the disk's header, and then the node's slot.
+  // Each round of sbd makes two reads: the disk's header, and then the node's slot.
   const int64_t now =
       NumberOfSbd(run.plan, run.plan.OfSbd(kSbdDiskWatchdog).empty() ? "SBD_WATCHDOG_TIMEOUT"
                                                                      : kSbdDiskWatchdog);
@@ -505,7 +505,7 @@ std::string DiagnoseSlowDisk(const RunEvidence& run, Changes& changes) {
   const bool is_short = 2 * delay + kSecond >= now * kSecond || delay >= kUsualIoTimeout;
   if (delay == 0 || now == 0 || !is_short || !(is_reset || run.fencings.failed != 0)) return {};
   SetVariable(changes, "SBD_WATCHDOG_TIMEOUT", std::to_string(timeout));
-  // The nodes may differ in their other options, such as -n.
+  // Append to SBD_OPTS, because the nodes may differ in their other options, such as -n.
   const std::string option = fmt::format("-I {}", SecondsAbove(delay) + 1);
   changes.SetSbd("SBD_OPTS", run.plan.OfSbd("SBD_OPTS") + " " + option,
                  "in sbd's settings on each node, at the end of SBD_OPTS: " + option);
@@ -514,11 +514,11 @@ std::string DiagnoseSlowDisk(const RunEvidence& run, Changes& changes) {
   changes.SetSbd(kSbdMsgwait, std::to_string(msgwait),
                  fmt::format("with the cluster stopped, run:\n  sbd{} -1 {} -4 {} create",
                              OptionsForSbdDisks(run.plan), timeout, msgwait));
-  // pacemaker shuts down if this is below the timeout of sbd.
+  // Raise stonith-watchdog-timeout too, because pacemaker shuts down if it is below that of sbd.
   const Nanos waits = ParseInterval(run.files.Property("stonith-watchdog-timeout"));
   if (waits != 0 && waits < 2 * timeout * kSecond)
     changes.cib.SetProperty("stonith-watchdog-timeout", fmt::format("{}s", 2 * timeout));
-  // A message takes about ten reads and writes, and then msgwait.
+  // Fencing through the disk takes about ten reads and writes, and then msgwait.
   const int64_t fencing = msgwait + 12 * SecondsAbove(delay);
   const Nanos given = ParseInterval(run.files.Property("stonith-timeout"));
   if (!run.plan.cib.empty() && fencing * kSecond > (given != 0 ? given : kUsualFenceTimeout))

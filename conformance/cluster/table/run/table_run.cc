@@ -153,7 +153,7 @@ class TableRun {
       return end_;
     }
     SayRefusedCheckpoint(first->start.obstacle);
-    // Each shard needs the run without a failure, but only the first reports it if it is sound.
+    // Each shard makes the run without a failure. If that run is sound, only the first reports it.
     const bool is_first_shard = settings_.limits.shard.index == 0;
     if (auto run = ReadRun(rows_[0], plain, FormatTraceAndLogs(first->trace));
         run && (!is_sound || is_first_shard))
@@ -388,8 +388,8 @@ class TableRun {
     }
     if (runs.all.size() == 1 && !runs.ids.empty()) progress_.SayFinding({});
     if (is_news) runs.kept.push_back(std::move(run));
-    // The plan of a row can be used while the table goes on. SaveRun writes it again, and says if
-    // that fails.
+    // Write the row's plan now, so that it can be used before the table is complete. Ignore an
+    // error, because SaveRun writes the plan again and reports it.
     if (runs.all.size() == 1) static_cast<void>(WritePlan(PathOf(runs), runs.kept[0]));
   }
 
@@ -507,8 +507,8 @@ class TableRun {
       Diagnosed& found = diagnosed_[changes.id];
       const size_t known = subjects_.size();
       subjects_.insert(changes.subjects.begin(), changes.subjects.end());
-      // If these changes are about a new resource or constraint, they replace the earlier ones.
-      // They include those, because the diagnosis was given `subjects_`.
+      // Changes that concern a new resource or constraint replace the earlier changes. They include
+      // the earlier ones, because the diagnosis was given `subjects_`.
       if (found.runs.empty() || subjects_.size() > known) found.changes = std::move(changes);
       found.runs.emplace_back(&runs, &run);
     }
