@@ -147,7 +147,7 @@ class Fuzzer {
   std::vector<FuzzCase> GenerateRound() {
     std::vector<FuzzCase> round;
     const int64_t left = options_.runs == 0 ? kRound : options_.runs - report_.state.runs;
-    // The given corpus comes first. It comes in rounds too, so that --runs and --for bound it.
+    // Run the given corpus first. Split it into rounds too, so that --runs and --for bound it.
     for (auto i = static_cast<size_t>(report_.state.runs);
          i < options_.corpus.size() && std::cmp_less(round.size(), std::min<int64_t>(kRound, left));
          ++i) {
@@ -226,7 +226,7 @@ class Fuzzer {
   }
 
   void RecordFinding(const FuzzCase& one, Result& result) {
-    // This check comes before shrinking, because most findings come again and again.
+    // Drop a known cause before shrinking it, because most findings occur many times.
     if (!met_.insert(CauseKey(*result.finding, result.run, one.trial)).second) return;
     ProgramCause cause;
     cause.SetExample(std::move(*result.finding), std::move(result.run), one.trial);

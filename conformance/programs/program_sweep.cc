@@ -74,8 +74,8 @@ class ProgramSubject : public SweepSubject {
     }
     points_of_whole_ = PointsOf(*chosen);
     sweeper.InjectEach(trials);
-    // A program that went on after a disturbance is asked for one further reaction, unless it is
-    // already known that it gives none.
+    // If the program survived a disturbance, test that it reacts to one further change, unless a
+    // finding already shows that it stops reacting.
     share_.needs_further = !state_.findings.contains(FindingKind::kStopped) &&
                            !state_.findings.contains(FindingKind::kNoRecovery);
     if (!sweeper.swept().ended() && options_.trials.empty() && share_.needs_further) {
@@ -110,9 +110,10 @@ class ProgramSubject : public SweepSubject {
     ProgramRunner& runner = *runners_[turn.job];
     Plan plan = PlanOf(baseline_, trial);
     const size_t faults = plan.faults.size();
-    // The points of service faults are counted only in a run with a fault.
+    // Add a dummy fault, because service fault points are counted only in a run with a fault.
     if (options_.pairs && faults == 0) plan.faults.push_back(NoFault());
-    // A reload would lose the snapshot, and so make the runner distrust it for all other runs.
+    // Run a degraded cluster afresh: its reload would lose the snapshot, and the runner would then
+    // avoid the snapshot for all other runs.
     const std::string degradation(DegradationOf(trial));
     const auto run = degradation.empty() ? runner.Run(plan) : runner.RunAfresh(plan);
     if (!run) return Error(run.error());
@@ -132,7 +133,7 @@ class ProgramSubject : public SweepSubject {
         tried.not_taken = DisturbanceText(trial) + " nth=" + std::to_string(last.nth);
     } else if (!turn.is_pair && !further) {
       if (!finding && !baseline_.daemon) further_.Add(rank, trial, *run);
-      // The judges know these trials by their form, which a second fault would change.
+      // Add no second fault to these trials, because the judges recognise them by their exact form.
       const bool stays_single =
           Repetitions(trial) > 0 || IsOtherStart(trial) || IsSlowCallback(trial);
       if (options_.pairs && !stays_single && options_.shard.Has(static_cast<int64_t>(rank)))
@@ -269,8 +270,8 @@ class ProgramSubject : public SweepSubject {
     std::vector<ProgramCause> confirmed;
     for (CauseTable* const table : {&of_singles_, &of_pairs_}) {
       for (ProgramCause& cause : table->Take()) {
-        // A defect of the libraries is not made smaller, because the report gives it only a line,
-        // and no plan. Pairs always are, to find out whether one of their faults is enough.
+        // Do not shrink a defect of the libraries, because the report gives it only a line and no
+        // plan. Always shrink a pair, to find out whether one of its faults is enough.
         const bool smaller =
             !swept.ended() && (table == &of_pairs_ || cause.finding.library.empty());
         Confirm(cause, baseline_, {*runners_.front(), options_.baseline, plan, smaller});
@@ -336,7 +337,7 @@ ErrorOr<ProgramSweepReport> SweepProgram(const Plan& plan,
     if (const std::string state(DegradationOf(trial)); !state.empty() && !baseline->real_corosync)
       return Error("--again has a finding in a cluster " + state + "; expected --corosync");
     // With --again, the given plan already has its final signal, so MakeBaseline has tried no
-    // changes and knows no harmful ones. A trial that only sets a key is taken for one.
+    // changes. Treat a trial that only sets a key as a harmful change.
     if (trial.size() == 1 && trial.steps.size() == 1 && trial.steps[0].op == Op::kSet &&
         TracebackIn(baseline->run).empty() && !HangsInCallback(baseline->run)) {
       baseline->harmful.push_back(trial.steps[0]);

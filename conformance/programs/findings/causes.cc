@@ -198,14 +198,14 @@ std::string CauseKey(const ProgramFinding& finding, const ProgramOutcome& run, c
     key += "|" + crashed.innermost + "|" + (crashed.in_library ? "" : crashed.program);
     return finding.library.empty() ? key : key + "|" + finding.library;
   }
-  // A signal handler that waits for ever does so wherever the signal comes.
+  // Leave the injection site out of the key: a signal handler that blocks does so at any site.
   const CallSite ended = SiteOf(run.where);
   if (DisturbanceKind(trial) == "signal" && ended.from_library && finding.library.empty()) {
     return key + "|signal|" + ended.program;
   }
   // A defect of the libraries is one cause, wherever the program called them.
   if (!finding.library.empty()) return key + "|" + finding.library;
-  // The fault hit a command of a script, which only sees that the command failed, and not where.
+  // Leave the site out if the fault hit a script's command: the script sees only that it failed.
   if (!trial.faults.empty() && trial.faults.front().process[0] != '\0') {
     return key + "|" + DisturbanceKind(trial) + "||";
   }

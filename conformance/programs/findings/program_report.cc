@@ -36,7 +36,7 @@ std::string TextOfFaultyCall(const ProgramCause& cause) {
   // A place in libffi is left out below: such a call comes from a script, and a call stack does not
   // show the place in the script.
   const std::string known = TextOfPlace(WhereInjected(cause));
-  // A place without a function's name is only an offset, and says no more than site.program.
+  // Prefer site.program to a place without a function's name, which is only an offset.
   const bool says_more = !known.empty() && (site.function.empty() || known.find(' ') != known.npos);
   const std::string place = says_more ? known : site.program;
   if (!place.empty() && place.find("libffi.so") == place.npos)
@@ -118,7 +118,7 @@ std::string DescribeFinding(const ProgramCause& cause, const ProgramCommand& com
   if (const std::string places = FormatPlaces(cause); !places.empty()) {
     text += places;
   } else {
-    // Linux has not shown the processes, so there are only files and offsets.
+    // The processes could not be inspected, so print only files and offsets.
     if (!cause.run.injected.empty()) text += "\nWhere the fault is injected:\n";
     for (const std::string& place : cause.run.injected) text += "  " + place + "\n";
     if (!cause.run.where.empty()) text += "\nWhere the run ends:\n  " + cause.run.where + "\n";
@@ -153,7 +153,7 @@ ErrorOr<void> WriteDirectoryOfFinding(const ProgramCause& cause, const ProgramCo
   const std::pair<std::string, std::string> files[] = {
       {"plan.yaml", AsYamlComment("finding: " + Headline(cause) + "\nprogram: " + command.Text()) +
                         FormatPlan(cause.plan)},
-      // The trial alone. `sweep --again` adds it to the plan of a new baseline run.
+      // This file has only the trial. `sweep --again` adds it to the plan of a new baseline run.
       {std::string(kTrialFile), FormatPlan(TrialPlan(cause.trial, cause.plan.transport))},
       {std::string(kText), DescribeFinding(cause, command, directory)},
       {"output.diff",
@@ -183,7 +183,7 @@ std::string ProgramCommand::Text() const {
 
 std::string ProgramCommand::TextAnywhere() const {
   ProgramCommand whole = *this;
-  // A name without a slash is found in PATH.
+  // Leave a name without a slash as it is, because it is found in PATH.
   if (program.find('/') != std::string::npos) {
     whole.program = fs::absolute(program).lexically_normal();
   }
@@ -202,7 +202,7 @@ std::string ProgramCommand::Name(std::string_view trace) const {
     const std::string& word = arguments[i];
     const bool interprets = is_one_of(name, kInterpreters);
     if (!interprets && !is_one_of(name, kStarters)) break;
-    // With -c or -e the script is in the command line, and has no name.
+    // With -c or -e the script has no file name, so use the name of its last client process.
     if (interprets && word.starts_with('-') && !word.starts_with("--") &&
         (word.ends_with('c') || (word == "-e" && !name.ends_with("sh")))) {
       const std::vector<Client> clients = ClientsIn(trace);

@@ -56,7 +56,7 @@ void MakeSmaller(ProgramCause& cause, const Baseline& baseline, const Reproducti
     return ShowsAgain(cause, usual, trial, key, how.runner);
   };
   const auto with_trial = [&](const Trial& less) {
-    // A part of a slow callback or of another start would be judged by other rules.
+    // Do not shrink a slow callback or a start with other keys: other rules would judge its parts.
     const bool is_whole = IsSlowCallback(cause.trial) || IsOtherStart(cause.trial);
     return less.size() > 0 && !is_whole && shows(baseline, less);
   };
@@ -68,7 +68,7 @@ void MakeSmaller(ProgramCause& cause, const Baseline& baseline, const Reproducti
   key = CauseKey(cause.finding, cause.run, cause.trial);
   QuickRunner quick(how.runner);
   BaselineOptions options = how.options;
-  options.plan_notes = {};  // they are about the whole plan
+  options.plan_notes = {};  // the notes apply only to the unshrunk plan
   const auto with_plan = [&](const Plan& less) {
     const auto usual = MakeBaseline(less, quick, options);
     return usual && !usual->waits && shows(*usual, cause.trial);
@@ -91,8 +91,7 @@ void Confirm(ProgramCause& cause, const Baseline& baseline, const Reproduction& 
   }
   const std::string key = CauseKey(cause.finding, cause.run, cause.trial);
   cause.baseline = baseline.run;
-  // The program is started anew, so that something that earlier runs have left cannot pass for a
-  // defect of the program.
+  // Start the program anew, so that state left by earlier runs is not taken for its defect.
   const bool afresh = cause.finding.library.empty();
   cause.repeated = ShowsAgain(cause, baseline, cause.trial, key, how.runner, afresh);
   if (cause.repeated && how.smaller && cause.finding.kind != FindingKind::kHang &&

@@ -42,7 +42,7 @@ WrongLine WrongPlaceOf(const ProgramCause& cause) {
   const RunStacks& places = cause.places;
   const FindingKind kind = cause.finding.kind;
   const bool exits = cause.run.ending.kind == EndingKind::kExit;
-  // The place is a line of a script, which no call stack shows.
+  // Return no stack if the place is a line of a script, because no call stack shows that.
   if (cause.finding.place.starts_with("traceback from ")) return {nullptr, ""};
   if (kind == kCrash && places.crash) return {&*places.crash, "crashes"};
   if (kind == kSpins && places.spin) return {&*places.spin, "loops"};
@@ -182,14 +182,14 @@ std::string SentenceOnCall(const ProgramCause& cause) {
   };
   if (!is_foreign(injected) && !is_foreign(WhereWrong(cause)) && !is_foreign(PointerTo(next)))
     return {};
-  // The call in which the run leaves the baseline run, or else the next one.
+  // Find the call in which the run diverges from the baseline run, or else the next call.
   const int64_t line =
       cause.finding.line > 0 ? cause.finding.line : FirstOtherLine(cause.baseline, cause.run);
   const std::vector<Call>& calls = cause.run.history().calls;
   const auto call = std::ranges::find_if(calls, [line](const Call& one) {
     return one.end_line >= line && (one.op != Op::kDispatch || one.Failed());
   });
-  // With other keys at the start, the runs differ before any call.
+  // Name no call for a start with other keys, because the runs then differ before any call.
   std::string text =
       call == calls.end() || IsOtherStart(cause.trial) ? "" : "the call is " + TextOfCall(*call);
   for (const ProcessStack* const place : {injected, WhereWrong(cause)}) {

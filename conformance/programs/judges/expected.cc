@@ -91,7 +91,7 @@ std::vector<ExpectedKey> KeysOfProgram(const Baseline& baseline, const Trial& tr
 bool EndsBySignal(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
   const DisturbanceMeaning meaning = MeaningOf(trial);
   if (run.ending.kind == EndingKind::kCrash && run.ending != baseline.run.ending) {
-    // A runtime may abort for lack of memory, and a crash of the libraries is not the program's.
+    // Excuse a runtime that aborts for lack of memory, and a crash that is the libraries' defect.
     return !IsSignalOfDefect(run.ending.signal.value_or(0)) || meaning.signals ||
            std::ranges::any_of(trial.faults, Exhausts) ||
            !LibraryFault(baseline, trial, run, FindingKind::kCrash).empty();
@@ -120,7 +120,7 @@ std::string CheckOfUnfinished(const Baseline& baseline, const Trial& trial,
   const Nanos begin_ns = DisturbanceBegin(trial, run);
   if (run.checked.empty() || begin_ns == INT64_MAX) return {};
   Plan plan = CutAt(baseline.plan, std::max<Nanos>(begin_ns, 1));
-  // A horizon ends only a wait, so the next request must not get its answer.
+  // Stop the service at the next request, because a horizon ends the run only during a wait.
   plan.faults.push_back(
       {.kind = FaultKind::kServiceProcessStop, .nth = RequestsBefore(run.trace, begin_ns) + 1});
   const ProgramOutcome* const cut = control_runs(std::move(plan));

@@ -71,7 +71,7 @@ class DaemonJudge {
   // Uses processor time: a busy loop that reads a clock lets time pass, and hits no call limit.
   [[nodiscard]] MaybeFinding JudgeSpin() const {
     constexpr Nanos kLong = 3 * kSecond;
-    constexpr Nanos kTimesAsLong = 10;  // as the baseline run's processor time
+    constexpr Nanos kTimesAsLong = 10;  // times the baseline run's processor time
     const Nanos worked_ns = life_.CensusAt(INT64_MAX).worked_ns;
     if (worked_ns < kLong + kTimesAsLong * usual_.CensusAt(INT64_MAX).worked_ns) return {};
     return ProgramFinding{FindingKind::kSpins,
@@ -95,7 +95,7 @@ class DaemonJudge {
           forks > kMany + 2 * usual_forks) {
         return found("it starts " + std::to_string(forks) + " processes within a second", "forks");
       }
-      // Growth over three parts is needed, so that a program that only begins late is not blamed.
+      // Require growth over three periods, so that a program that only begins late is not blamed.
       const Nanos part_ns = (outage.end_ns - outage.begin_ns) / 3;
       std::vector<Outage> parts;
       for (Nanos i = 0; i < 3; ++i) {
@@ -211,7 +211,7 @@ class DaemonJudge {
     });
     for (const auto& [use, since_ns] : usual_.held) {
       if (since_ns > calm_ns || life_.held.contains(use) || !IsOwed(use)) continue;
-      // The daemon may poll in place of the subscription.
+      // Accept a daemon that polls in place of its subscription.
       const bool polls = TimeOfLastRequest(life_, use) > (over_ns + signal_ns_) / 2 &&
                          TimeOfLastRequest(usual_, use) < calm_ns;
       if (polls || (forgets && use.service == "cmap")) continue;
@@ -276,7 +276,7 @@ class DaemonJudge {
 
   MaybeFinding JudgeRecovery() {
     const bool lost = life_.lost_ns >= 0;
-    // A daemon may do less after an error if it says so. A silent one may log elsewhere.
+    // Excuse a daemon that reports the error, or that prints nothing and so may log elsewhere.
     if (!lost && (SaysMore() || (run_.output.empty() && run_.errors.empty()))) return {};
     const Nanos over_ns = std::max(DisturbanceEnd(baseline_, trial_, run_), life_.back_ns);
     if (life_.is_away || over_ns >= signal_ns_) return {};

@@ -40,7 +40,7 @@ MaybeFinding JudgeDroppedEvent(const Baseline& baseline, const Trial& trial,
   if (lacking.empty() || CompareCalls(run.trace, baseline.run.trace) == CallComparison::kOther)
     return {};
   const std::vector<std::string> added = MissingLines(output, baseline.lines);
-  // A line that the program never prints without a fault may be its report of the error.
+  // Accept a line that the program never prints without a fault: it may be the report of the error.
   if (!std::ranges::all_of(added, [&](const std::string& line) {
         return baseline.lines.count(line) != 0 || IsAsWithoutChange(baseline, line);
       })) {

@@ -71,7 +71,7 @@ std::string TextOfValue(const Value& value) {
       break;
   }
   const std::string typed = FormatValue(value);
-  const size_t colon = typed.find(':');  // a value of the wrong size has none
+  const size_t colon = typed.find(':');  // missing in a value of the wrong size
   return colon == typed.npos ? "" : typed.substr(colon + 1);
 }
 
@@ -149,7 +149,7 @@ MaybeFinding JudgeShownValues(const Baseline& baseline) {
         continue;
       // The program must have printed this line before, when the old value was new.
       if (CountOf(baseline.lines, old->first) < 2) continue;
-      // A line that no map changes contains the old value only by chance.
+      // Skip a line that does not depend on the map, because it has the old value only by chance.
       if (!baseline.statements.DependsOnMap(old->first)) continue;
       return WrongAnswer("it prints " + QuotedLine(old->first) + " again when " + response.key +
                              " changes from " + TextOfValue(*before) + " to " +
@@ -170,7 +170,7 @@ MaybeFinding JudgeMisread(const Baseline& baseline, const Trial& trial, const Pr
     const Value* const before = LastPlannedValue(baseline, surprise);
     const std::string text = before == nullptr ? std::string() : TextOfValue(*before);
     for (const std::string& line : added) {
-      // The program printed the same line for the old value.
+      // Report only a line that shows the old value, and that the baseline run has printed too.
       if (baseline.lines.count(line) == 0 || !HasAsWord(line, *surprise.key, text)) continue;
       return WrongAnswer(
           "it prints " + QuotedLine(line) + " again when " + *surprise.key + " is deleted", {},

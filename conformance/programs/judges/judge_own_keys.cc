@@ -128,7 +128,7 @@ MaybeFinding JudgeForgottenKey(const Baseline& baseline, const Trial& trial,
   if (again == calls.end() || run.end_ns - again->end_ns < kSettle) return {};
   const Nanos lost_ns = TimeOfLostMap(trial, run);
   for (const std::string& key : keys) {
-    // A set counts even if it fails. A delete does not: the program may try that at its end.
+    // A set counts even if it fails. A delete does not count, because it may be the final cleanup.
     const bool sets = std::ranges::any_of(calls, [&](const Call& call) {
       return EffectOf(call.op) == OpEffect::kSets && call.key == key && call.begin_ns >= lost_ns;
     });

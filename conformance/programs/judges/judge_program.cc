@@ -52,7 +52,7 @@ class OutcomeJudge {
 
   MaybeFinding Find() {
     auto finding = FindAny();
-    // A false reply of libqb may come before the double free, but has not caused it.
+    // Do not blame libqb for a double free: its false reply may come first, but is not the cause.
     const bool frees_twice =
         finding && finding->kind == FindingKind::kCrash && FreesDanglingString();
     if (finding && finding->place != kStatusZero && !frees_twice) {
@@ -66,7 +66,7 @@ class OutcomeJudge {
  private:
   MaybeFinding FindAny() {
     if (baseline_.daemon) return JudgeDaemonEnding();
-    // The trace was full before the run ended, so nobody knows what the program did in the end.
+    // Do not judge a run whose trace became full, because its end is not recorded.
     if (run_.ending.limit == RunLimit::kTrace) return {};
     if (auto finding = JudgeChangeBetweenCalls(baseline_, trial_, run_, PrintedError()))
       return finding;
@@ -82,9 +82,9 @@ class OutcomeJudge {
       if (auto finding = JudgeEmptiedFile()) return finding;
       return JudgeHandles();  // the program reports an error, which is correct
     }
-    // The program still waits, or a signal ended it, so its output so far is not its answer.
+    // Do not judge the output if the program still waits or a signal ended it: it is incomplete.
     if (run_.ending.kind != EndingKind::kExit && run_.ending != baseline_.run.ending) return {};
-    // The trial's signal may have ended the program before it finished its work.
+    // Nor judge it if the trial's signal may have ended the program before it finished its work.
     if (meaning_.ends && (run_.end_ns < baseline_.run.end_ns || meaning_.takes_time)) return {};
     if (!PrintedError()) {
       if (auto finding = JudgeDroppedEvent(baseline_, trial_, run_)) return finding;
@@ -157,7 +157,7 @@ class OutcomeJudge {
     for (const Fault& fault : trial_.faults) {
       if (fault.kind == FaultKind::kHostSignal && run_.ending.signal == fault.number) return {};
     }
-    // A delay can make the program set its handler too late for a signal of the plan.
+    // Excuse an end by the plan's signal: a delay can make the program set its handler too late.
     for (const Step& step : baseline_.plan.steps) {
       if (step.op != Op::kSignal || !(meaning_.takes_time || baseline_.daemon)) continue;
       if (run_.ending.signal == step.signal) return {};
@@ -231,7 +231,7 @@ class OutcomeJudge {
   MaybeFinding JudgeWaiting() {
     if (meaning_.service_waits || baseline_.waits) return {};
     const bool signalled = baseline_.signal_ns >= 0 && run_.end_ns >= baseline_.signal_ns;
-    // While the program is late, another client may replace the value that it waits for.
+    // Excuse a late program, because another client may have replaced the value that it awaits.
     if (!signalled && meaning_.surprises && meaning_.takes_time) return {};
     // If the disturbance never ends, a program may rightly keep trying. Then only a deadlock, or to
     // survive the plan's signal, is a finding.
@@ -303,7 +303,7 @@ class OutcomeJudge {
   }
 
   MaybeFinding JudgeOutput() {
-    // The program may have missed changes that other clients made.
+    // Do not compare the output, because the program may have missed changes by other clients.
     if (meaning_.surprises) return {};
     const bool lives = baseline_.change_ns >= 0;
     if (lives && !StartedBeforeFirstChange()) return {};
@@ -315,7 +315,7 @@ class OutcomeJudge {
       if (!added.empty()) detail += "; instead it prints " + QuotedLines(added);
       return WrongAnswer(std::move(detail), {}, added.empty() ? "" : added.front());
     }
-    if (lives) return {};  // after a new connection it may print everything again
+    if (lives) return {};  // after reconnecting, it may print everything again
     for (const auto& [line, count] : baseline_.lines) {
       const int64_t times = output_[line];
       if (times <= count || !baseline_.statements.DependsOnMap(line)) continue;
@@ -361,7 +361,7 @@ class OutcomeJudge {
   MaybeFinding JudgeMap() {
     if (meaning_.service_goes || meaning_.signals || meaning_.surprises) return {};
     if (run_.keys.empty()) return {};
-    // Under a fault that never ends, the program may still have been trying when it was stopped.
+    // Skip a fault that never ends, because the program may still have been retrying at its end.
     if (baseline_.signal_ns >= 0 && DisturbanceEnd(baseline_, trial_, run_) == INT64_MAX) return {};
     if (const std::string key = FirstUndeletedKey(); !key.empty()) {
       return ProgramFinding{
@@ -465,7 +465,7 @@ class OutcomeJudge {
     if (before.empty() || after.empty() || run_.ending != baseline_.run.ending) return {};
     std::string left;
     for (const std::string_view name : {"connections", "fds"}) {
-      // More descriptors alone are no leak: a program that gets no eventfd may take a pipe.
+      // More descriptors alone are no leak: if eventfd fails, a program may open a pipe instead.
       if (name == "fds" && meaning_.exhausts && left.empty()) continue;
       const int64_t more = NumberIn(after, name).value_or(0) - NumberIn(before, name).value_or(0);
       if (more > 0) AddListed(left, std::to_string(more) + " " + std::string(name));

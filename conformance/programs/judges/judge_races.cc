@@ -69,7 +69,7 @@ MaybeFinding JudgeReadBeforeTracking(const Baseline& baseline, const RacingChang
                                      const ProgramOutcome& run) {
   const std::string& key = *moment.change().key;
   if (CouldLearn(run, moment.change())) return {};
-  // kReadsBeforeTracks joins this finding with that of a delayed cmap_track_add.
+  // The place kReadsBeforeTracks merges this finding with that of a delayed cmap_track_add.
   return ProgramFinding{
       baseline.signal_ns >= 0 ? FindingKind::kStopped : FindingKind::kWrongAnswer,
       "it reads the map before it calls cmap_track_add, so that a change between the two is "
@@ -296,7 +296,7 @@ MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,
   if (run.ending.kind != EndingKind::kExit || run.end_ns + kSecond > baseline.run.end_ns) {
     return {};
   }
-  // A program that ends by itself may wait for less time, unless it watches a key.
+  // Excuse a shorter wait if the program ends by itself, prints all lines, and watches no key.
   const bool watches = std::ranges::any_of(
       baseline.between, [](const RacingChange& one) { return one.calls == BetweenCalls::kWaits; });
   if (baseline.signal_ns < 0 && !watches &&

@@ -37,7 +37,7 @@ bool IsPanicOfGo(const std::string& line) {
 // Empty: the frame belongs to the sanitizer.
 std::string FrameInReport(std::string_view line) {
   TakeWord(line);
-  // Linux maps libraries near the top, and programs far below.
+  // Linux maps libraries near the top of the address space, and programs far below.
   const bool is_in_library = TakeWord(line).starts_with("0x7");
   std::string_view function;
   line = Trimmed(line);  // without a symbolizer, two blanks stand in place of the function
@@ -47,7 +47,7 @@ std::string FrameInReport(std::string_view line) {
   }
   std::string_view file = line.starts_with('(') ? TakeTo(line, "+") : std::string_view();
   file.remove_prefix(file.rfind('/') + 1);
-  // With debugging information the line names a source, and not the library.
+  // With debugging information the line names no library, so infer it from the function's prefix.
   if (file.empty() && is_in_library && function.starts_with("qb_")) file = "libqb.so";
   if (file.empty() && is_in_library && function.starts_with("cmap_")) file = "libcmap.so";
   if (function.starts_with("__") || file.find("san.so") != file.npos) return {};
@@ -139,13 +139,13 @@ std::string StackOfReport(const ProgramOutcome& run) {
     const std::string_view line = Trimmed(text);
     const bool is_frame = text.starts_with(' ') && line.starts_with('#');
     if (!is_frame && !stack.empty()) break;
-    // A call of a null pointer has no stack, as without a sanitizer.
+    // Return no stack for a call of a null pointer, just as in a run without a sanitizer.
     if (is_frame && stack.empty() && line.ends_with("(<unknown module>)")) return {};
     const std::string frame = is_frame ? FrameInReport(line) : "";
     if (!frame.empty()) stack += (stack.empty() ? "" : " ") + frame;
   }
-  // The report has no offsets in a program with debugging information. But if the call that a fault
-  // has hit never returns, the program is where it was then.
+  // With debugging information, the report lacks the program's offsets. If the call that got the
+  // fault never returned, take them from the stack of the injection.
   const CallSite site = SiteOf(stack);
   const std::vector<Call>& calls = run.history().calls;
   if (site.in_library && !site.program.empty() && !calls.empty() &&

@@ -134,7 +134,7 @@ class ResponseJudge {
   [[nodiscard]] bool WasUndoneDuringDisturbance(const Response& response) const {
     if (!response.late.empty() || over_ns_ < response.at_ns) return false;
     return std::ranges::any_of(baseline_.responses, [&](const Response& before) {
-      // Without the earlier change the later one has no response, so `before` has its lines, too.
+      // `before` may also have the lines of `response`, which needs the earlier change.
       const auto is_own = [&](const std::string& line) { return !response.lines.contains(line); };
       const std::vector<std::string> lacking = MissingLines(before.lines, done_);
       return before.key == response.key && before.until_ns == response.at_ns && !lacking.empty() &&
@@ -177,7 +177,7 @@ class ResponseJudge {
 
   // Finds a program that got two callbacks for one change, and took them for two changes.
   MaybeFinding JudgeRepeatedResponse(const Response& response) {
-    // After a delay, callbacks of several changes can come together.
+    // Skip trials with a delay, after which the callbacks of several changes can come together.
     if (meaning_.takes_time || response.key.empty()) return {};
     if (run_.history().CountCallbacks(response.key, response.at_ns, response.until_ns) <=
         response.heard) {

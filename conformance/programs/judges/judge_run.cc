@@ -160,12 +160,12 @@ std::vector<Plan> OrdersForLastingProgram(const Baseline& baseline, const Trial&
   Nanos begin_ns = DisturbanceBegin(trial, run);
   const bool tracks = TracksBefore(run.trace, begin_ns);
   const Busy busy = BusyPeriodAround(run.trace, begin_ns);
-  begin_ns = std::max<Nanos>(busy.begin_ns - kWait, 0);  // with the change that woke the program
+  begin_ns = std::max<Nanos>(busy.begin_ns - kWait, 0);  // include the change that woke the program
   std::vector<Plan> orders = {baseline.plan};
   if (MeaningOf(trial).loses_state) orders.assign(2, WithoutChangesUntil(baseline.plan, over_ns));
   const Plan usual = orders.back();
   KeepOnlyLastSteps(orders.back(), begin_ns, over_ns + kSettle, baseline.signal_ns, true);
-  // In the next order, the program handles the signals before it looks at the changes.
+  // In the next order, the program handles the signals before it reads the changes.
   orders.push_back(orders.back());
   for (Step& step : orders.back().steps) {
     const Nanos at_ns = TimeOf(step);
@@ -283,8 +283,8 @@ MaybeFinding ProgramJudge::FindAny(const Trial& trial, const ProgramOutcome& run
     const auto control = ControlRunOf(plan, runner);  // `control_runs_` keeps the run alive
     return control ? &control->run : nullptr;
   };
-  // A defect of the libraries does not count, so it must not hide a broken expectation, unless it
-  // has kept the program from its end.
+  // A defect of the libraries does not count, so report a broken expectation in its place, unless
+  // the defect has prevented the program from ending.
   const auto or_expected = [&](MaybeFinding found) {
     const bool exits =
         run.ending.kind == EndingKind::kExit && !IsReportOfSignal(SanitizerReport(run.errors));
@@ -300,7 +300,7 @@ MaybeFinding ProgramJudge::FindAny(const Trial& trial, const ProgramOutcome& run
   if (IsSlowCallback(trial)) return or_expected(JudgeSlowCallback(baseline_, trial, run));
   if (IsRemake(trial)) {
     auto finding = JudgeProgram(baseline_, trial, run);
-    // The many events of this trial may fill the trace even if the program does not spin.
+    // Ignore a full trace, because this trial's many events can fill it even without a busy loop.
     const bool is_full = run.ending.limit == RunLimit::kTrace;
     return or_expected(IsCrashHangOrLivelock(finding) && !is_full ? finding
                                                                   : JudgePiledUpHandles(run));

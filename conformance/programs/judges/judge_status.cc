@@ -58,7 +58,7 @@ std::string MissingAnswer(const Baseline& baseline, const ProgramOutcome& run, b
 bool ChangesNothing(const Baseline& baseline, const ProgramOutcome& run) {
   const bool only_sets = std::ranges::none_of(
       baseline.lines, [&](const auto& one) { return baseline.statements.DependsOnMap(one.first); });
-  // A request that has no reply may have been carried out.
+  // Check the keys too, because the service may have executed a request that got no reply.
   const bool is_undone = !run.keys.empty() && run.keys != baseline.run.keys;
   return only_sets && is_undone && ChangesMap(baseline.run) && !ChangesMap(run);
 }
@@ -74,7 +74,7 @@ MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial, const Pro
   const bool gives_up = run.end_ns + kSecond < baseline.run.end_ns;
   if (rounds > 2 && !gives_up) return {};
 
-  // A new line that is no error message reports the failure as data, such as "corosync_up 0".
+  // Accept a new line that is no error message: it reports the failure as data ("corosync_up 0").
   const auto added = MissingLines(baseline.OutputLines(run), baseline.OutputLines(baseline.run));
   const auto is_message = [&](const std::string& line) {
     return IsErrorMessage(baseline.words, line);
@@ -94,7 +94,7 @@ MaybeFinding FindingOfStatusZero(const Baseline& baseline, const ProgramOutcome&
   auto said = MissingLines(CountLines(OwnErrorOutputOf(run), baseline.ignored), baseline.errors);
   const auto added = MissingLines(baseline.OutputLines(run), baseline.OutputLines(baseline.run));
   said.insert(said.end(), added.begin(), added.end());
-  // The user may expect this message in place of the answer.
+  // Accept a message that the user has declared as expected output.
   const auto is_expected = [&baseline](const std::string& line) {
     return std::ranges::any_of(baseline.expected.output,
                                [&line](const ExpectedLine& one) { return one.pattern.IsIn(line); });

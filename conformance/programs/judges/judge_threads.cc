@@ -18,7 +18,7 @@ bool HasFalseReply(const Call& call, const Baseline& baseline, const Trial& tria
   if (call.result.empty()) return run.ending.kind == EndingKind::kCrash;
   const auto only_delays = [](const Fault& fault) { return fault.delay_ns > 0; };
   if (call.Failed() && !std::ranges::all_of(trial.faults, only_delays)) return false;
-  // The baseline run does not show the right reply for a key that the trial changes.
+  // Skip a key that the trial changes, because the baseline run does not show its correct reply.
   const auto is_changed = [&call](const Step& step) {
     return IsChange(step) &&
            (!step.key || *step.key == call.key || EffectOf(call.op) == OpEffect::kIterates);

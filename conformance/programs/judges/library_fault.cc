@@ -190,15 +190,15 @@ class LibraryJudge {
     if (!ended_.in_library || HandlerReenteredLibrary()) return false;
     const bool has_failed = injected_.in_library && !trial_.faults.empty() &&
                             trial_.faults.front().kind == FaultKind::kHostErrno;
-    // A loop of libqb has not returned since the error, so the program does not know of the error.
+    // Blame libqb if its loop has not returned since the error, which the program thus never saw.
     if (ended_.function.empty())
       return has_failed && injected_.function.empty() && injected_.program == ended_.program;
-    // A run may end by chance inside a call of a program that polls, so the call must have hung.
+    // Require that the call hung, because a polling program may be in a call by chance at the end.
     const std::vector<Call>& calls = run_.history().calls;
     if (!calls.empty() && ended_.function.starts_with("cmap_") && HangingFunctionIn(run_).empty())
       return false;
-    // Only a dispatch may wait for ever. What a failed call does to the libraries of the other
-    // services is not recorded, so they may have lost the event.
+    // Only a dispatch may wait for ever. After a failed call, blame the library of a service other
+    // than CMAP: its state is not recorded, and it may have lost the event.
     if (ended_.function.ends_with("_dispatch"))
       return has_failed && ended_.function != "cmap_dispatch";
     return !run_.ending.waits_in.ends_with("nanosleep");

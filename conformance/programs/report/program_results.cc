@@ -182,7 +182,7 @@ std::string SuiteOfSearch(const RecordedSearch& search) {
   JunitSuite suite(name, name);
   suite.AddIdentity(search.identity);
   for (const auto& [what, count] : search.counts) suite.AddProperty(what, std::to_string(count));
-  // The kinds of a library's findings are not known beforehand, so they have one case.
+  // A library's findings share one JUnit case, because their kinds are not known beforehand.
   InOrder<std::string, std::string> cases = {{"findings", ""}};
   if (!search.concerns_library) {
     cases.clear();

@@ -84,7 +84,7 @@ void Locator::OnStop(WorldStop& stop) {
     case StopReason::kLine:
       return OnLine(stop);
     case StopReason::kOutput:
-      // The same text is still correct output before the run differs from the baseline run.
+      // Ignore the text until the run diverges from the baseline run: before that, it is correct.
       if (wanted_.line > 0 && !places_.line && places_.faults.empty()) return;
       places_.output = StackAtStop(stop);
       return stop.request().Remove(StopReason::kOutput);

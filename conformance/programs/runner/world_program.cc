@@ -174,8 +174,8 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
       WorldProgram::StartPoint& start = program.start_points_[i];
       start.place = static_cast<SnapshotPoint>(i);
       if (start.place == SnapshotPoint::kFunction && snapshot == "main") continue;
-      // To make a host costs as much as several runs. So kService uses the host of kNone, since
-      // runs seldom alternate between the two.
+      // kService shares the host of kNone: a new host costs as much as several runs, and runs
+      // seldom alternate between these two start points.
       if (start.place == SnapshotPoint::kService) {
         start.host = program.start_points_.front().host;
         continue;
@@ -202,7 +202,7 @@ bool WorldProgram::FitsSnapshotAtFunction(const Plan& plan) {
   constexpr int64_t kWorthwhile = 3;
   // Bounds asked_, because fuzzing generates many plans that come only once.
   constexpr size_t kMostAsked = 1000;
-  // The real corosync reads its faults only once, so this snapshot cannot give it others.
+  // Do not use this snapshot for service faults: the real corosync reads its faults only once.
   const auto of_service = [](const Fault& fault) { return !RowOf(fault.kind).OfHost(); };
   if (prepared_.spec.corosync && std::ranges::any_of(plan.faults, of_service)) return false;
   Plan without = plan;
@@ -212,7 +212,7 @@ bool WorldProgram::FitsSnapshotAtFunction(const Plan& plan) {
   EncodePlan(without, common);
   if (asked_.size() > kMostAsked) asked_.clear();
   const int64_t asked = ++asked_[common];
-  // A run without faults counts no fault points, unlike the snapshot, which has NoFault().
+  // A run without faults must count no fault points, but the snapshot does, since it has NoFault().
   if (plan.faults.empty()) return false;
   if (common == common_) return true;
   // A job other than the first takes this snapshot at once. It starts after the baseline run, and
@@ -299,7 +299,7 @@ ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, StartP
   const bool lost = start.snapshot() == nullptr;
   ++start.runs;
   start.losses += lost ? 1 : 0;
-  // A lost snapshot weighs double, because a new one costs about as much as two new worlds.
+  // A lost snapshot counts twice, because a new one costs about as much as two new worlds.
   start.risks[risk] += lost ? 2 : -1;
   return ended;
 }
@@ -390,7 +390,7 @@ ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const 
     last_lines_ = LinesOfKeys(last_keys_);
   }
   outcome.keys = last_lines_;
-  // The files of the first run are read in each run, even in one that has not written them.
+  // Always read the files that the first run wrote, even if this run has not written them.
   std::set<std::string> paths(outcome.wrote.begin(), outcome.wrote.end());
   std::call_once(jobs_->has_usual, [&] { jobs_->usual = paths; });
   paths.insert(jobs_->usual.begin(), jobs_->usual.end());
@@ -452,7 +452,7 @@ std::string WorldProgram::WhySlow() const {
     return "no run began at main, so it was started for each run, which takes longer: " +
            TextOfObstacle(obstacle, snapshot_);
   }
-  // A script never calls libcmap itself, which needs no note.
+  // Make no note if the program never calls libcmap itself, as is normal for a script.
   const SnapshotObstacle obstacle = start_points_.back().obstacle;
   const bool never_calls =
       at_start_ || (obstacle == SnapshotObstacle::kNeverThere && snapshot_ == kFirstCmapCall);

@@ -215,7 +215,7 @@ TEST(WorldProgram, LocatesOutputInARunFromMain) {
   const auto program = Make("/usr/sbin/corosync-cmapctl", {"-g", "totem.version"});
   const WantedStacks wanted = {.output = "totem.version (u32) = 2"};
   const auto fresh = program->Locate(PlanOf(""), wanted).output;
-  ExpectAsAfresh(*program, PlanOf(""), 20);  // so many that `write` gets a shortcut
+  ExpectAsAfresh(*program, PlanOf(""), 20);  // enough runs for `write` to get a shortcut
   const auto restored = program->Locate(PlanOf(""), wanted).output;
   EXPECT_EQ(program->RunsFrom(kMain), 21);
   ASSERT_TRUE(fresh && restored);

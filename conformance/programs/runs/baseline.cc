@@ -251,8 +251,8 @@ class BaselineMaker {
           "plan after which corosync runs");
     }
     baseline.waits = !EndsItself(baseline.run);
-    // The run must repeat. Except for a daemon, it is repeated twice, to see whether one run leaves
-    // state for the next.
+    // Check that the run is deterministic. Except for a daemon, repeat it twice, to see whether one
+    // run leaves state for the next.
     for (int i = 0; i < (baseline.daemon ? 1 : 2); ++i) {
       ProgramOutcome again;
       if (!Run(baseline.plan, again)) return Error(error_);
@@ -440,7 +440,7 @@ class BaselineMaker {
     if (still_ && SeesOtherValues(baseline, run)) {
       const LineCounts usual = baseline.OutputLines(still_->usual);
       const LineCounts late = baseline.OutputLines(still_->late);
-      // Keep a line that is missing only because the late program has read another value.
+      // Still compare a line that is missing only because the late program read another value.
       std::erase_if(lines, [&](const std::string& line) {
         return still_->values.Masked(line) != line && CountOf(usual, line) <= CountOf(late, line);
       });

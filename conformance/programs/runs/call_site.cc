@@ -45,7 +45,7 @@ CallSite SiteOf(std::string_view stack) {
       continue;
     }
     site.in_libcmap |= frame.starts_with("libcmap.so");
-    // The outermost function counts, because functions of libcmap call each other.
+    // Record the outermost function, because functions of libcmap call each other.
     const size_t colon = frame.find(':');
     if (BeginsWithOneOf(frame, std::span(kClientLibraries).subspan(kFirstOfService)) &&
         colon != frame.npos) {

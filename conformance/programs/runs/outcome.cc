@@ -72,7 +72,7 @@ std::string AllTextOf(const ProgramOutcome& run) {
 
 std::string OwnErrorOutputOf(const ProgramOutcome& run) {
   std::string said;
-  bool ignored = false;  // the lines up to that with the exception's name
+  bool ignored = false;  // true up to the line with the name of an ignored exception
   for (std::string_view errors = run.errors; !errors.empty();) {
     const std::string_view line = TakeTo(errors, "\n");
     if (line.starts_with("Exception ignored ")) {
@@ -149,7 +149,7 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
     } else if (word == "edges") {
       while (!line.empty()) outcome.edges.emplace_back(TakeWord(line));
     } else if (word == "handler") {
-      // Runtimes handle the signals of defects only to report them.
+      // Ignore handlers of signals such as SIGSEGV, which runtimes install only to report a crash.
       const auto signal = ParseSignal(line);
       if (signal && !IsSignalOfDefect(*signal)) outcome.handled.push_back(*signal);
     }

@@ -76,7 +76,7 @@ struct PythonStatement {
 
 std::vector<PythonStatement> StatementsOf(std::string_view source) {
   std::vector<PythonStatement> statements;
-  std::string_view quote;  // what ends the open string
+  std::string_view quote;  // the delimiter that closes the open string
   int brackets = 0;
   size_t number = 0;
   for (std::string_view line : SplitAt(source, '\n')) {
@@ -155,7 +155,7 @@ std::optional<ScriptError> ErrorOfPython(std::span<const std::string> lines) {
     frames.push_back({file, line, rest == "<module>"});
   }
   if (lines.empty() || frames.empty()) return {};
-  // A chain of exceptions ends with the one that was raised last.
+  // In a chain of exceptions, skip all but the last one.
   for (const std::string& line : lines) {
     if (line.ends_with(kPythonTraceback)) break;
     if (BeginsWithOneOf(line, {"During handling of the above", "The above exception was"}))
@@ -165,7 +165,7 @@ std::optional<ScriptError> ErrorOfPython(std::span<const std::string> lines) {
   name.erase(0, name.rfind('.') + 1);
   const auto known = std::ranges::find(kErrorsOfPython, name, &PythonError::name);
   const bool of_programming = known != kErrorsOfPython.end();
-  // A traceback begins where the error was caught.
+  // A traceback's first frame is the one that caught the error.
   const PythonFrame& outermost = frames.front();
   const bool is_caught = outermost.is_top_level
                              ? IsCaughtAt(outermost, of_programming ? *known : PythonError{name})
@@ -185,7 +185,7 @@ std::optional<ScriptError> ErrorOfRuby(std::string_view line) {
   const size_t open = line.rfind(" (");
   if (open == line.npos || !line.ends_with(')')) return {};
   const std::string_view name = line.substr(open + 2, line.size() - open - 3);
-  // With this method a script prints an error as the interpreter does.
+  // With `full_message`, a script prints a caught error just as the interpreter prints others.
   const std::string source = SourceOfScript(std::string(place.substr(0, place.rfind(':'))));
   return ScriptError{std::string(line), std::string(BaseNameOf(place)),
                      IsListed(name, kErrorsOfRuby), source.find(".full_message") != source.npos};
@@ -203,7 +203,7 @@ std::vector<ScriptError> ScriptErrorsIn(const ProgramOutcome& run) {
       if (lines[i].ends_with(kPythonTraceback)) {
         error = ErrorOfPython(std::span(lines).subspan(i + 1));
       } else if (i == 0 || !lines[i - 1].starts_with("\tfrom ")) {
-        // Ruby prints the cause of an error directly below that error's backtrace.
+        // Skip an error directly below a backtrace: Ruby prints the cause of an error there.
         error = ErrorOfRuby(lines[i]);
       }
       if (error) errors.push_back(std::move(*error));

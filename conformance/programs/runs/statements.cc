@@ -138,7 +138,7 @@ void MapDependentLines::Compare(const LineCounts& other) {
   of_map_.insert(gone.begin(), gone.end());
   of_map_.insert(come.begin(), come.end());
   for (const std::string& line : come) shapes_[ShapeOf(line).text].push_back(line);
-  // Pair each vanished line with a new one of the same shape. In the rest, a text has changed.
+  // Pair each vanished line with a new line of its shape. In unpaired lines, a text has changed.
   std::vector<std::string> texts;
   for (const std::string& line : gone) {
     const std::string shape = ShapeOf(line).text;

@@ -66,7 +66,7 @@ std::string_view ExpressionOf(Topic topic) { return WordsOn(topic).expression; }
 
 void Vocabulary::AddName(std::string_view name) {
   names_.emplace(name);
-  // An argument with spaces may be a script, which contains the program's messages.
+  // Do not split an argument with spaces: it may be a script that contains the program's messages.
   if (name.find(' ') != name.npos) return;
   while (!name.empty()) {
     const std::filesystem::path path = TakeToken(name);
@@ -79,7 +79,7 @@ void Vocabulary::AddUsual(std::string_view text) {
 }
 
 std::string Vocabulary::WithoutPrefix(std::string line) const {
-  // A prefix needs two more words: before a single value, a name is a label ("corosync-up: 0").
+  // A prefix must be followed by two words. Before a single value it is a label ("corosync-up: 0").
   static const auto* const compound =
       new Pattern(*Pattern::Parse("^\\[?[A-Za-z][a-z0-9]*[-_.][-_.A-Za-z0-9]+[]:[][^ ]* [^ ]+ "));
   constexpr std::string_view kLog = "syslog: ";
@@ -99,8 +99,8 @@ bool Vocabulary::Says(Topic topic, const std::string& line) const {
   for (std::string_view rest = message; !rest.empty();) {
     const std::string token = TakeToken(rest);
     const bool is_known = names_.contains(token) || (!words.is_state && usual_.contains(token));
-    // A known token that is nothing but a word of the topic stays that word: a program with the
-    // name "leader" can still say that it is the leader.
+    // Do not mask a known token that is exactly a word of the topic: a program with the name
+    // "leader" can still say that it is the leader.
     const std::string word = is_known ? words.pattern.FirstIn(token) : token;
     const bool is_name =
         word != token && (!word.empty() || token.find_first_of("-_./", 1) != token.npos);

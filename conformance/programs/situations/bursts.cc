@@ -26,7 +26,7 @@ struct BurstTimes {
 
 std::optional<BurstTimes> TimesOfBursts(const Baseline& baseline) {
   if (baseline.change_ns < 0 || baseline.waits) return std::nullopt;
-  // The signal of a plan can be put off, but the program's own end cannot.
+  // The plan's final signal can be postponed, but a program that ends by itself limits the time.
   const Nanos most_ns = 8 * 60 * kSecond;
   const Nanos span_ns = EndsWithoutSignal(baseline)
                             ? std::min(baseline.run.end_ns - baseline.change_ns, most_ns)
@@ -53,7 +53,7 @@ Value ThirdValue(const Value& last, const Value& second) {
 void AddBursts(const Baseline& baseline, std::vector<Trial>& trials) {
   const auto times = TimesOfBursts(baseline);
   if (!times) return;
-  std::map<std::string, Value> last;  // of the keys to which the program responds
+  std::map<std::string, Value> last;  // the last value of each key to which the program responds
   for (const Response& response : baseline.responses) {
     for (const Step& step : baseline.plan.steps) {
       if (step.op != Op::kSet || step.key != response.key || !step.value || step.map != kIcmap ||

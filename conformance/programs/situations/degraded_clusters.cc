@@ -31,7 +31,7 @@ struct ClusterShape {
       return ParseNumber<uint32_t>(value.substr(value.find(':') + 1)).value_or(usual);
     };
     while (has(AddressKey(0, links))) ++links;
-    // The text has one colon behind its type, so further colons are those of an IPv6 address.
+    // One colon follows the value's type, so further colons are those of an IPv6 address.
     has_ipv6 = std::ranges::count(ValueIn(keys, AddressKey(0, 0)), ':') > 1;
     for (; has(AddressKey(nodes, 0)) || has(KeyOfNode(nodes, "name")); ++nodes) {
       votes += number(KeyOfNode(nodes, "quorum_votes"), 1);
@@ -118,8 +118,8 @@ void AddDegradedClusters(const Baseline& baseline, std::vector<Trial>& trials) {
   const ClusterShape shape(baseline.run.keys);
   if (!baseline.real_corosync || shape.nodes == 0) return;
   const bool has_quorum = !ValueIn(baseline.run.keys, "quorum.provider").empty();
-  // A finding's id has the first text in the alphabet, and its plan the first trial. So the trials
-  // are in the alphabetical order of their texts.
+  // Add the trials in the alphabetical order of their texts, because a finding takes its id from
+  // the alphabetically first text, and its plan from the first trial.
   trials.push_back(WithDeadLink(shape));
   if (has_quorum) trials.push_back(WithQuorumDevice());
   trials.push_back(WithoutNodeNames(shape));

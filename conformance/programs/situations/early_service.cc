@@ -53,7 +53,7 @@ void AddDeathsAfterReplies(const Baseline& baseline, std::vector<Trial>& trials)
   constexpr Nanos kHeldUp = 20 * kMillisecond;
   const size_t before = trials.size();
   std::array<int64_t, kLibcCallCount> counts{};
-  // Over sockets the first wait after a request is that for its reply.
+  // Over sockets, the first wait after a request is for the reply, so the event needs a second.
   const int waits_to_event = baseline.plan.transport == Transport::kSocket ? 2 : 1;
   int waits_left = 0;
   Nanos asked_ns = 0;

@@ -166,8 +166,8 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
   if (trial.steps.empty() || !last_plan || !usual_plan || baseline.signal_ns < 0) return {};
   const auto deleted = DeletionInPlaceOfLongText(baseline, trial);
   const auto none_plan = deleted ? WithChangesBeforeStart(baseline.plan, *deleted) : std::nullopt;
-  // What the program shows if it starts on the final keys: of the baseline, of the trial, and of
-  // the trial without the key that it changes.
+  // These runs start the program on the final keys: of the baseline, of the trial, and of the trial
+  // without the key that it changes.
   const ProgramOutcome* const fresh_usual = control_runs(*usual_plan);
   const ProgramOutcome* const fresh_last = control_runs(*last_plan);
   const ProgramOutcome* const fresh_none = none_plan ? control_runs(*none_plan) : nullptr;

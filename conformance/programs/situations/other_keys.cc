@@ -211,7 +211,7 @@ void AddOtherStarts(const Baseline& baseline, std::vector<Trial>& trials) {
   constexpr size_t kMostStarts = 30;
   const std::vector<std::string> keys = KeysFoundIn(baseline.run.history());
   std::set<std::string_view> prefixes;
-  std::vector<std::pair<size_t, Step>> changes;  // each with its place among those of its prefix
+  std::vector<std::pair<size_t, Step>> changes;  // each with its index within its prefix
   for (const Call& listing : baseline.run.history().calls) {
     if (listing.op != Op::kIterInit || !listing.IsOk() || !prefixes.insert(listing.key).second)
       continue;
@@ -253,8 +253,8 @@ MaybeFinding JudgeOtherStart(const Baseline& baseline, const Trial& trial,
                              const ProgramOutcome& run) {
   const std::string when = TextOfOtherStart(trial);
   auto finding = JudgeProgram(baseline, trial, run);
-  // To be ended by the plan's signal is no crash here: a program that waits for the missing key may
-  // not have installed its handler yet.
+  // An end by the plan's signal is no crash here, because a program that waits for the missing key
+  // may not have installed its handler yet.
   const bool is_ended = run.ending.signal && !IsSignalOfDefect(*run.ending.signal);
   if (!finding || finding->kind != FindingKind::kCrash || (is_ended && finding->place.empty()))
     return OnlyLogsFailures(trial, run) ? std::nullopt : JudgeTraceback(baseline, run, when);

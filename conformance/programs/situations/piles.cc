@@ -32,7 +32,7 @@ std::map<int64_t, Leftover> LeftoversIn(const ProgramOutcome& run) {
   Nanos before_ns = 0;
   for (const Call& call : run.history().calls) {
     if (call.begin_ns - before_ns >= kBetweenRounds) ++round;
-    // A wait for an event is a pause, and one for a late reply is none.
+    // Time in a dispatch counts as a pause between rounds, but a wait for a late reply does not.
     before_ns = call.op == Op::kDispatch ? call.begin_ns : call.end_ns;
     if (call.Connected()) connections[call.handle] = call.line;
     if (call.object.empty()) continue;

@@ -23,7 +23,7 @@ Trial TrialThatKillsService(const Baseline& baseline) {
   const Nanos life_ns = EndsWithoutSignal(baseline) ? baseline.run.end_ns : baseline.signal_ns;
   const std::vector<Call>& calls = baseline.run.history().calls;
   if (baseline.waits || calls.empty() || life_ns - calls.front().begin_ns < 4 * kSecond) return {};
-  // The service dies a third into a second, because programs tend to work at whole seconds.
+  // Kill the service at a third past a whole second, because programs tend to act at whole seconds.
   const Nanos begin_ns = calls.front().begin_ns;
   const Nanos at_ns = (begin_ns + (life_ns - begin_ns) / 4) / kSecond * kSecond + kSecond / 3;
   return {{}, {ServiceAt(ServiceAction::kKill, at_ns)}};
@@ -143,7 +143,7 @@ class GoneJudge {
   }
 
   [[nodiscard]] MaybeFinding JudgeOldValues() const {
-    // An error or log line does not make up for output that calls its values current.
+    // Compare only output and files: an error or log line does not excuse a claim of health.
     const auto served = [](const ProgramOutcome& run) {
       return run.output + "\n" + run.files + run.removed;
     };
@@ -164,10 +164,10 @@ class GoneJudge {
                              " as if the value were current",
                          kValueNotRead, line);
     };
-    // If a change at `noticed_ns_` would replace a line, the program prints it after that time.
+    // A line that a change at `noticed_ns_` would replace was printed after that time.
     const LineCounts fresh = baseline_.LinesDoneIn(*changed);
     const IgnoredLines& ignored = baseline_.ignored_in_responses;
-    // A running number makes each line unique. Then the early lines stay, and later ones change.
+    // If a counter makes each line unique, that change leaves early lines and replaces later ones.
     std::map<std::string, std::pair<int, int>> stay_and_change;  // by shape
     for (const auto& [line, count] : CountLines(run_.output + "\n" + run_.log, ignored)) {
       const int64_t earlier = CountOf(fresh, line);
@@ -256,7 +256,7 @@ class GoneJudge {
     const auto shown = NewLines(OutputAndFilesOf(run_), OutputAndFilesOf(quiet_));
     auto said = NewLines(run_.errors, quiet_.errors);
     said.insert(said.end(), shown.begin(), shown.end());
-    // A change of the role is announced once, and a failed call each time.
+    // A resignation is printed only once, while a failed call is reported each time.
     const LineCounts counts = CountLines(OutputAndFilesOf(run_), baseline_.ignored);
     const auto may_resign = [&](const auto& line) {
       return CountOfShape(counts, line) == 1 && !baseline_.words.Says(Topic::kError, line);
@@ -301,7 +301,7 @@ class GoneJudge {
   }
 
   [[nodiscard]] MaybeFinding JudgeLeader() const {
-    // A leader renews its key or gives it back. A program that sets it once may only set a default.
+    // A leader renews or releases its key. A program that sets it once may only set a default.
     const std::string renewed = KeyClaimed(2);
     const std::string key = renewed.empty() ? KeyClaimed(1) : renewed;
     std::vector<std::string> lines = key.empty() ? std::vector<std::string>() : LinesOfLeader(key);
@@ -327,7 +327,7 @@ class GoneJudge {
       if (usual > CountOfShape(before, line) + 1 && 10 * CountOfShape(done_, line) >= 9 * usual) {
         return found("goes on with ", line);
       }
-      // A file tells others that it leads if it says so, or if it is gone at the program's end.
+      // A file marks a leader if its text says so, or if it is gone at the program's end.
       const bool is_mark = line.starts_with('/') || !usual_.contains(line);
       has_file = has_file || is_mark;
       if (kept.contains(line) &&

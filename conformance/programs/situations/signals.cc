@@ -101,8 +101,8 @@ void AddLostSignals(const Baseline& baseline, std::vector<Trial>& trials) {
   signals.insert(signals.end(), baseline.survived.begin(), baseline.survived.end());
   for (const int signal : signals) {
     if (!IsListed(signal, baseline.run.handled)) continue;
-    // Nothing else ends a pause. Other waits end at the next event, so that only a signal that
-    // comes while the program works is worth a finding.
+    // Only a signal ends pause(2), so send it just before that call. Other waits end at the next
+    // event, so for them only a signal during a request is worth a finding.
     Trial trial = last->call == LibcCall::pause
                       ? SignalJustBefore(*last, signal, kSoon)
                       : SignalDuringRequestBefore(*last, baseline.run.trace, signal, kSoon);

@@ -135,7 +135,7 @@ Sample KeepSample(const Baseline& baseline, std::vector<Trial>& trials) {
   constexpr size_t kAll = 4'000'000;
   constexpr size_t kOfCorosync = 8'000;
   constexpr size_t kLeast = 30;
-  constexpr size_t kForPlaces = 3;  // the budget may grow this much to meet all places
+  constexpr size_t kForPlaces = 3;  // the budget may grow by this factor to cover all call sites
   const auto lines = static_cast<size_t>(std::ranges::count(baseline.run.trace, '\n'));
   const size_t most = std::max(kAll / (kOfCorosync + lines), kLeast);
   if (trials.size() <= most) return {};
@@ -160,7 +160,7 @@ Sample KeepSample(const Baseline& baseline, std::vector<Trial>& trials) {
     (site != 0 && places.emplace(kind, site).second ? firsts : others).Add(*fault, kind, i);
   }
   Sample sample = {trials.size(), places.size(), firsts.Mark(kForPlaces * most, kept)};
-  // Keep a quarter for the other trials: events, clocks and deaths of processes have no place.
+  // Reserve a quarter for other trials: events, clocks and deaths of processes have no call site.
   others.Mark(std::max(most - std::min(most, sample.met), most / 4), kept);
   size_t index = 0;
   if (std::erase_if(trials, [&](const Trial& /*trial*/) { return !kept[index++]; }) == 0) return {};

@@ -71,7 +71,7 @@ void AddKillsOfOtherPrograms(const Baseline& baseline, Nanos calm_ns, std::vecto
   };
   const ProcessSample census = baseline.daemon->CensusAt(baseline.signal_ns);
   const auto stays = [&census](std::string_view name) {
-    constexpr size_t kNameOfProcess = 15;  // Linux cuts a process's name to this
+    constexpr size_t kNameOfProcess = 15;  // Linux truncates a process's name to this length
     return census.alive.contains(std::string(name.substr(0, kNameOfProcess)));
   };
   std::map<std::pair<std::string_view, LibcCall>, int64_t> counts;
@@ -98,7 +98,7 @@ void AddKillsOfOtherPrograms(const Baseline& baseline, Nanos calm_ns, std::vecto
     }
   }
   for (const auto& [name, death] : last) trials.push_back({{death}, {}});
-  // `last` lacks the program of the first process, which a fault with its name would also kill.
+  // Skip the first process's program, which `last` lacks: a fault with its name kills that process.
   std::ranges::copy_if(early, std::back_inserter(trials), [&last](const Trial& trial) {
     return last.contains(trial.faults.front().process.data());
   });

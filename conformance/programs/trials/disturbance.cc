@@ -60,7 +60,7 @@ DisturbanceMeaning MeaningOf(const Trial& trial) {
   meaning.exhausts =
       !trial.faults.empty() && trial.steps.empty() && std::ranges::all_of(trial.faults, Exhausts);
   for (const Fault& fault : trial.faults) AddFault(fault, meaning);
-  // A mutation can change the time of a step without moving it in the list.
+  // Sort the steps, because a mutation can change a step's time without moving it in the list.
   std::vector<Step> steps = trial.steps;
   std::ranges::stable_sort(steps, {}, TimeOf);
   for (const Step& step : steps) {
@@ -76,7 +76,7 @@ DisturbanceMeaning MeaningOf(const Trial& trial) {
     if (step.action == ServiceAction::kKill) meaning.service_gone = meaning.loses_state = true;
     if (step.action == ServiceAction::kStart) meaning.service_gone = false;
   }
-  // A fault that kills the service may be injected after a step has started it again.
+  // A fault that kills the service overrides a restart by a step, because it may come later.
   meaning.service_gone |= std::ranges::any_of(trial.faults, [](const Fault& fault) {
     return MeaningOf(fault.kind) == FaultMeaning::kKills;
   });

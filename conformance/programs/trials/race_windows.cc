@@ -226,7 +226,7 @@ class RaceFinder {
   void AddChangeOfTrackedKey(const std::string& key, Nanos at_ns, bool reads) {
     Step set = ChangeAt(key, ValueOtherThan(ValueAtEnd(key)), at_ns);
     found_.push_back({BetweenCalls::kWaits, {}, {set}, {}, {}});
-    // A program that only follows events need not know the value.
+    // Add a restart only if the program reads the key, and does not just follow its events.
     if (reads) AddChangeDuringRestart(std::move(set));
   }
 
@@ -280,7 +280,7 @@ class RaceFinder {
     const size_t size = TextOf(value).size();
     if (first.op == Op::kIterNext) {
       AddChangeAfterCall(BetweenCalls::kListed, first, std::nullopt, value);
-      // The listing gives the length of each value too, so a shorter value can mislead.
+      // Try a shorter value too, because the listing has already given the old length.
       if (size > 1 && second.op == Op::kGet) {
         AddChangeAfterCall(BetweenCalls::kListed, first, TextOfSize(size / 2, value), value);
       }
@@ -363,7 +363,7 @@ ErrorOr<std::vector<RacingChange>> FindRacingChanges(const ProgramOutcome& run,
 
 ErrorOr<std::vector<int>> FindSurvivedSignals(const ProgramOutcome& run, const Plan& plan,
                                               ProgramRunner& runner) {
-  // These ask a program to end, or are its own timers.
+  // Skip signals that ask a program to end, and those of its own timers.
   constexpr std::array kRequestSignals = {SIGTERM, SIGINT, SIGQUIT, SIGALRM, SIGVTALRM, SIGPROF};
   std::vector<int> survived;
   auto signal = SignalBeforeFirstWait(run.trace);

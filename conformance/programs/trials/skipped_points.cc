@@ -56,7 +56,7 @@ void AlikePoints::Read(std::string_view trace, const std::vector<LoopRole>& role
   latest.fill({kLists, 0});
   std::map<uint64_t, int> met;
   size_t calls = 0;
-  bool has_error = false;  // a request of this libcmap call already gets the one error
+  bool has_error = false;  // whether this libcmap call already has its kOneError point
   for (size_t at = 0; !trace.empty(); ++at) {
     const TraceLine line = TakeLine(trace);
     before[at % kBefore] = HashWithoutDigits(line.rest);

@@ -194,7 +194,7 @@ void ChangeGenerator::MutateChange(Step& change, Random& random) const {
 
 void ChangeGenerator::Append(std::vector<Step>& steps, Random& random) const {
   Step change = usual_[random.Below(usual_.size())];
-  // After a millisecond the program may still be busy with the change before.
+  // Use a short gap half of the time, so that the program may still be busy with the last change.
   const Nanos gap_ns = random.Below(2) == 0 ? kMillisecond : kSecond;
   change.after_ns = std::max(begin_ns_, LastTime(steps, ChangesOneKey)) + gap_ns;
   MutateChange(change, random);

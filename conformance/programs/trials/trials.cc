@@ -240,7 +240,7 @@ ErrorOr<Occurrences> CountOccurrences(const Baseline& baseline, ProgramRunner& r
 Plan PlanOf(const Plan& plan, const Trial& trial) {
   Plan broken = plan;
   PostponeEndForTrial(broken, trial);
-  // A delayed call must still come before the end of the run.
+  // Postpone the end, so that a delayed call still comes before it.
   for (const Fault& fault : trial.faults) {
     if (fault.kind == FaultKind::kHostDelay) PostponeEndBy(broken, fault.delay_ns);
   }

@@ -27,7 +27,7 @@ std::vector<Wait> WaitsIn(std::string_view trace) {
   Nanos before_ns = 0;
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
-    // Steps of others and injections come during a wait, so they must not end it.
+    // Skip the lines of steps and injections, which come during a wait and do not end it.
     if (line.mark == '@' || line.mark == '*') continue;
     const Nanos now_ns = ParseNumber<Nanos>(line.time).value_or(0);
     const Nanos begin_ns = std::exchange(before_ns, now_ns);
