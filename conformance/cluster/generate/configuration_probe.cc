@@ -132,7 +132,7 @@ class ProbeMaker {
   int AnyNode() { return static_cast<int>(random_.Below(plan_.nodes.size())); }
 
   // Waits until the links are at rest, and asks a node about each other one.
-  void AskForStatus(int node, bool has_cut = false) {
+  void AddLinkStatusQueries(int node, bool has_cut = false) {
     const auto [up, down] = PingTimesOf(KeysOfRow(), timing_.token);
     wait_ = std::max(wait_, (has_cut && !row_.has_udpu() ? down : up) + 100 * kMillisecond);
     std::string calls;
@@ -175,7 +175,7 @@ class ProbeMaker {
     }
     AddStep({.verb = Verb::kReload, .sections = SectionsOfChange(KeysOfRow(), before)});
     timing_ = RulesOf(plan_, plan_.corosync).timing;
-    AskForStatus(AnyNode());
+    AddLinkStatusQueries(AnyNode());
     // Wait, because the time rules need a cluster that has been stable since the reload.
     wait_ = timing_.token / 2;
   }
@@ -211,7 +211,7 @@ class ProbeMaker {
       AddStep({.verb = Verb::kCut, .nodes = Only(node)});
       wait_ = timing_.detect + timing_.token / 2;
     }
-    AskForStatus(AnyNode(), /*has_cut=*/true);
+    AddLinkStatusQueries(AnyNode(), /*has_cut=*/true);
     AddStep({.verb = Verb::kHeal});
     wait_ = timing_.detect + timing_.token / 2;
   }
@@ -234,7 +234,7 @@ class ProbeMaker {
     AddStep({.verb = Verb::kStop, .nodes = Only(node)});
     wait_ = timing_.token / 2;
     start_with(ValueOfKey(key));
-    AskForStatus(node);
+    AddLinkStatusQueries(node);
   }
 
   ConfigurationRow row_;

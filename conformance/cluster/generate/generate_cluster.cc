@@ -43,7 +43,7 @@ class Generator {
     // Add jitter, or daemons can get into cycles that would not last on any real network.
     if (plan_.jitter == 0) plan_.jitter = plan_.latency * Pick({1, 5, 5, 10, 20}) / 10;
     if (options_.base) {
-      GenerateOrder(has_own_jitter);
+      ChooseDatagramOrdering(has_own_jitter);
       if (!plan_.cib.empty())
         return WithGeneratedFailures(std::move(plan_), seed_, options_.left_out);
       random_ = Random(seed_);
@@ -52,14 +52,15 @@ class Generator {
     // Most openings get no further faults, because some clauses are judged only by the final state,
     // which those faults would change.
     if (opening_ == nullptr || Chance(35)) {
-      for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !HasManySteps(); --left) PlayWithFault();
+      for (int64_t left = Pick({1, 2, 2, 3}); left > 0 && !HasManySteps(); --left)
+        PlayEpisodeWithFault();
       if (Chance(85)) Add({.verb = Verb::kHeal});
     }
     // With oracles, restart dead nodes less often, because an oracle can check a program without
     // its corosync only if corosync stays down.
     if (dead_ != 0 && Chance(plan_.oracles.empty() ? 50 : 20)) StartNodes(dead_);
     if (options_.base) return std::move(plan_);
-    GenerateOrder(has_own_jitter);
+    ChooseDatagramOrdering(has_own_jitter);
     if (!udpu_ && opening_ != &Generator::StartWithOtherCrypto && Chance(35)) GenerateEncryption();
     const bool has_weighted_votes = !has_options_ && Chance(20);
     const bool relists = !has_options_ && plan_.size() > 2 && !HasManySteps() && Chance(15);
@@ -74,7 +75,7 @@ class Generator {
 
   // Most plans keep datagrams in order: few real links reorder them, and on those a cluster need
   // not recover.
-  void GenerateOrder(bool has_own_jitter) {
+  void ChooseDatagramOrdering(bool has_own_jitter) {
     if (!has_own_jitter && Chance(85)) plan_.ordered = true;
   }
   // Many short runs find more than few long ones.
@@ -102,7 +103,7 @@ class Generator {
   }
   NodeSet RandomNode() { return RandomNodes(all_, 1); }
   // Chooses at least one node, and never all of them unless there is only one.
-  NodeSet RandomPart() {
+  NodeSet RandomPartition() {
     const auto most = static_cast<uint64_t>(std::max(std::popcount(all_) - 1, 1));
     return RandomNodes(all_, Chance(40) ? 1 : 1 + static_cast<int>(random_.Below(most)));
   }
@@ -141,9 +142,9 @@ class Generator {
     } else if (percent < 35) {
       opening_ = &Generator::StartWithOtherCrypto;
     } else if (percent < 39) {
-      opening_ = &Generator::MergeParts;
+      opening_ = &Generator::PartitionAndMerge;
     } else if (percent < 43) {
-      opening_ = &Generator::SayLongMessages;
+      opening_ = &Generator::SendLongMessages;
     }
   }
 
@@ -237,14 +238,14 @@ class Generator {
                  &Generator::DegradeLinks,
                  &Generator::LoseMessagesAndNode,
                  &Generator::LoseMessagesAndNode,
-                 &Generator::StandStill,
-                 &Generator::StandStill,
-                 &Generator::StandStill,
+                 &Generator::AddFreezesOrPauses,
+                 &Generator::AddFreezesOrPauses,
+                 &Generator::AddFreezesOrPauses,
                  &Generator::Restart,
                  &Generator::Restart,
                  &Generator::Restart,
-                 &Generator::StartOutdated,
-                 &Generator::StartOutdated,
+                 &Generator::RestartWithOldConfigVersion,
+                 &Generator::RestartWithOldConfigVersion,
                  &Generator::TakeInterfaceDown,
                  &Generator::Reload,
                  &Generator::SetClockAndRejoin});
@@ -266,8 +267,8 @@ class Generator {
   }
   void Wait(Nanos duration) { wait_ += duration; }
   // The time that the token needs for a turn.
-  Nanos TimeOfTurn() { return (plan_.latency + plan_.jitter) * std::popcount(all_); }
-  void WaitBriefly() { Wait(RandomTime(0, 2 * TimeOfTurn(), 10 * kMicrosecond)); }
+  Nanos TokenRotationTime() { return (plan_.latency + plan_.jitter) * std::popcount(all_); }
+  void WaitBriefly() { Wait(RandomTime(0, 2 * TokenRotationTime(), 10 * kMicrosecond)); }
   // Waits until all nodes have noticed the last fault.
   void WaitLong() { Wait(RandomTime(timing_.detect * 5 / 4, timing_.detect * 3 / 2)); }
   // The duration of a fault. It is mostly close to a timeout, so that the two race.
@@ -277,7 +278,7 @@ class Generator {
     return RandomTime(near - timing_.token / 8, near + timing_.token / 4);
   }
 
-  void MaybeSay() {
+  void MaybeSendMessages() {
     if (!joins_.empty()) ChangeGroups(Pick({0, 1, 2}));
     if (!Chance(35)) return;
     if (Chance(4)) {  // more messages than the daemon's queue holds
@@ -316,7 +317,7 @@ class Generator {
     if (!Chance(percent)) return false;
     when_ = Pick({kGather, kCommit, kRecovery, kRecovery, kMembership, kMembership, kSync, kCmap,
                   kCmap, kCmap, kCpg, kCpg, kQuorum, kVotequorum});
-    const NodeSet victim = Chance(60) ? RandomNodes(near, 1) : RandomPart();
+    const NodeSet victim = Chance(60) ? RandomNodes(near, 1) : RandomPartition();
     if (Chance(50)) at_ = victim;
     wait_ = 0;
     if (Chance(70)) WaitBriefly();
@@ -340,7 +341,7 @@ class Generator {
   }
 
   void Partition() {
-    const NodeSet part = RandomPart();
+    const NodeSet part = RandomPartition();
     Add({.verb = Verb::kCut, .nodes = part});
     if (!MaybeInjectFault(all_, 25)) Wait(FaultDuration());
     if (Chance(20)) Add({.verb = Verb::kRejoin, .nodes = RandomNode()});
@@ -350,7 +351,7 @@ class Generator {
   void MovePartition() {
     for (int64_t left = Pick({2, 3, 3, 4}); left > 0; --left) {
       const NodeSet part =
-          Chance(50) ? RandomNodes(all_, std::max(std::popcount(all_) / 2, 1)) : RandomPart();
+          Chance(50) ? RandomNodes(all_, std::max(std::popcount(all_) / 2, 1)) : RandomPartition();
       Add({.verb = Verb::kCut, .nodes = part});
       if (std::popcount(all_ & ~part) > 1 && Chance(25)) {
         const NodeSet third = RandomNodes(all_ & ~part, 1);
@@ -389,9 +390,9 @@ class Generator {
     if (step.verb == Verb::kLatency || step.verb == Verb::kJitter)
       step.duration = Pick({60, 200, 700, 2000}) * kMillisecond;
     Add(std::move(step));
-    MaybeSay();
+    MaybeSendMessages();
     Wait(RandomTime(0, timing_.token));
-    if (Chance(60)) PlayEpisode(Pick({&Generator::Restart, &Generator::StandStill}));
+    if (Chance(60)) PlayEpisode(Pick({&Generator::Restart, &Generator::AddFreezesOrPauses}));
     Wait(FaultDuration());
     Heal(all_);
   }
@@ -404,9 +405,9 @@ class Generator {
          .nodes = all_,
          .messages = 8,
          .message_bytes = Pick({0, 20'000, 20'000})});
-    Wait(RandomTime(0, TimeOfTurn(), 10 * kMicrosecond));
+    Wait(RandomTime(0, TokenRotationTime(), 10 * kMicrosecond));
     Add({.verb = Verb::kLoss, .nodes = victim, .share_ppm = Pick({25, 25, 50}) * 10'000});
-    Wait(RandomTime(TimeOfTurn(), 4 * TimeOfTurn(), 10 * kMicrosecond));
+    Wait(RandomTime(TokenRotationTime(), 4 * TokenRotationTime(), 10 * kMicrosecond));
     if (Chance(50)) {
       EndNodes(Verb::kKill, victim);
     } else {
@@ -416,12 +417,12 @@ class Generator {
     Heal(victim);
   }
 
-  void StandStill() {
-    const NodeSet nodes = Chance(10) ? all_ : RandomPart();
+  void AddFreezesOrPauses() {
+    const NodeSet nodes = Chance(10) ? all_ : RandomPartition();
     const Nanos duration = FaultDuration();
     FreezeOrPause(nodes, duration);
     if (Chance(30)) {
-      const NodeSet more = RandomPart();
+      const NodeSet more = RandomPartition();
       const Nanos later = RandomTime(0, duration);
       Wait(later);
       FreezeOrPause(more, FaultDuration());
@@ -438,7 +439,7 @@ class Generator {
   void AddHarmlessStep(NodeSet nodes) { Add({.verb = Verb::kSay, .nodes = nodes, .messages = 3}); }
 
   void Restart() {
-    const NodeSet nodes = RandomPart();
+    const NodeSet nodes = RandomPartition();
     EndNodes(Pick({Verb::kKill, Verb::kKill, Verb::kStop}), nodes);
     if (!MaybeInjectFault(all_, 20)) Wait(Chance(40) ? RandomTime(0, kSecond) : FaultDuration());
     // Sometimes start the nodes cut off, so that they join the CPG group before the merge.
@@ -473,7 +474,7 @@ class Generator {
     MaybeRestart(node);
   }
 
-  void StartOutdated() {
+  void RestartWithOldConfigVersion() {
     if (options_.base) return Restart();
     const NodeSet node = RandomNode();
     EndNodes(Pick({Verb::kKill, Verb::kStop}), node);
@@ -491,7 +492,7 @@ class Generator {
   }
 
   // Returns the values before and after a change, and puts the former into the first file.
-  std::pair<std::string, std::string> GenerateChange(const ReloadedSetting& setting) {
+  std::pair<std::string, std::string> GenerateSettingChange(const ReloadedSetting& setting) {
     std::array<std::string, 3> values = {"", "", kRemovedValue};
     for (size_t i = 0; i < 2; ++i)
       values[i] =
@@ -507,7 +508,7 @@ class Generator {
     if (!key.empty()) sections.Set(key, value);
     for (; others > 0; --others) {
       const ReloadedSetting& other = kOtherSettings[random_.Below(std::size(kOtherSettings))];
-      sections.Set(other.key, GenerateChange(other).second);
+      sections.Set(other.key, GenerateSettingChange(other).second);
     }
     Add({.verb = Verb::kReload, .sections = sections.Text()});
     timing_ = RulesOf(plan_, plan_.corosync).timing;
@@ -516,7 +517,7 @@ class Generator {
   // Reloads a setting, and then injects the fault that shows its effect. It waits in between,
   // because the judges know which value is in force only when all nodes have had it for a while.
   void Reconfigure() {
-    const auto [before, after] = GenerateChange(reloaded_);
+    const auto [before, after] = GenerateSettingChange(reloaded_);
     AddReload(reloaded_.key, after, Pick({0, 0, 1, 3}));
     WaitLong();
     if (Chance(25)) {
@@ -525,9 +526,9 @@ class Generator {
     }
     using enum RevealingFault;
     const RevealingFault fault = reloaded_.fault;
-    if (fault == kRestart) MaybeSay();
+    if (fault == kRestart) MaybeSendMessages();
     if (fault == kDeath || fault == kRestart) EndNodes(Verb::kKill, RandomNode());
-    if (fault == kPartition) Add({.verb = Verb::kCut, .nodes = RandomPart()});
+    if (fault == kPartition) Add({.verb = Verb::kCut, .nodes = RandomPartition()});
     if (fault == kLoss) return LoseMessagesAndNode();
     if (fault == kOneWayCut) return CutUnevenly();
     if (fault == kLinkCut) return Chance(50) ? CutLink() : void();
@@ -556,8 +557,8 @@ class Generator {
 
   // Parts that have been stable for a while meet again. Idle and busy parts have different ways to
   // find each other.
-  void MergeParts() {
-    Add({.verb = Verb::kCut, .nodes = RandomPart()});
+  void PartitionAndMerge() {
+    Add({.verb = Verb::kCut, .nodes = RandomPartition()});
     WaitLong();
     Wait(timing_.detect);
     const int64_t messages = Pick({0, 15});
@@ -571,7 +572,7 @@ class Generator {
   }
 
   // libcpg sends a message of more than a megabyte in parts, and those of several senders mingle.
-  void SayLongMessages() {
+  void SendLongMessages() {
     // Make the network fast, to avoid a known defect: on a slow one, libcpg gives up between parts.
     plan_.latency = std::min(plan_.latency, kMillisecond);
     plan_.jitter = std::min(plan_.jitter, kMillisecond);
@@ -605,7 +606,7 @@ class Generator {
         step.nodes = Chance(70) ? RandomNodes(step.nodes, 1) : step.nodes;
         step.by_cpg_finalize = Chance(40);
       } else {
-        step.nodes = Chance(60) ? all_ : RandomPart();
+        step.nodes = Chance(60) ? all_ : RandomPartition();
         step.group = Pick({"app", "app", "apple", "db"});
         step.process = Pick({1, 1, 2});
         joins_.push_back(step);
@@ -625,9 +626,9 @@ class Generator {
       } else if (is_apart && Chance(70)) {
         Add({.verb = Verb::kHeal});
       } else if (Chance(65)) {
-        Add({.verb = Verb::kCut, .nodes = RandomPart()});
+        Add({.verb = Verb::kCut, .nodes = RandomPartition()});
       } else {
-        const NodeSet nodes = RandomPart();
+        const NodeSet nodes = RandomPartition();
         EndNodes(Pick({Verb::kKill, Verb::kStop}), nodes);
       }
       WaitLong();
@@ -670,20 +671,20 @@ class Generator {
 
   void SetClockAndRejoin() {
     Add({.verb = Verb::kClock,
-         .nodes = RandomPart(),
+         .nodes = RandomPartition(),
          .jump = Pick({-3600, -10, 10, 86400}) * kSecond});
-    Add({.verb = Verb::kRejoin, .nodes = RandomPart()});
+    Add({.verb = Verb::kRejoin, .nodes = RandomPartition()});
     WaitBriefly();
   }
 
   void PlayEpisode(Episode episode) {
-    MaybeSay();
+    MaybeSendMessages();
     (this->*episode)();
   }
 
   // Plays one episode. If the user has left out all kinds of faults that it would inject, it is
   // undone and another one is tried.
-  void PlayWithFault() {
+  void PlayEpisodeWithFault() {
     constexpr int kMostTries = 2000;
     const auto before = std::tuple(plan_.steps, wait_, dead_);
     for (int tries = 0; tries < kMostTries; ++tries) {

@@ -33,8 +33,8 @@ TEST(CallJudge, WantsAnExpectedAnswerToCome) {
             "not judged from 1.0 s on: its node is killed before it returns");
 }
 
-MadeUpCluster Reloaded(const std::string& after_reload, const std::string& after_start,
-                       const std::string& log = "") {
+MadeUpCluster ClusterAfterReload(const std::string& after_reload, const std::string& after_start,
+                                 const std::string& log = "") {
   return MadeUpCluster(2, "")
       .Step(1, "reload: {totem.join: 60}")
       .Event(1, "a", ev::Log{log})
@@ -44,19 +44,22 @@ MadeUpCluster Reloaded(const std::string& after_reload, const std::string& after
 
 TEST(ReloadJudge, WantsTheKeysOfANewDaemon) {
   const std::string keys = "quorum.two_node uint8:1\ttotem.join uint32:60\t";
-  EXPECT_EQ(Reloaded(keys, keys).Ids("reload."), "");
-  EXPECT_EQ(Reloaded(keys, "totem.join uint32:60\t").Ids("reload."), "reload.keys/quorum");
-  EXPECT_EQ(Reloaded("quorum.two_node uint8:1\t", keys).Ids("reload."), "reload.keys/totem");
-  EXPECT_EQ(Reloaded("totem.join uint32:50\t", "totem.join uint32:60\t").Ids("reload."),
+  EXPECT_EQ(ClusterAfterReload(keys, keys).Ids("reload."), "");
+  EXPECT_EQ(ClusterAfterReload(keys, "totem.join uint32:60\t").Ids("reload."),
+            "reload.keys/quorum");
+  EXPECT_EQ(ClusterAfterReload("quorum.two_node uint8:1\t", keys).Ids("reload."),
             "reload.keys/totem");
-  EXPECT_EQ(Reloaded("", keys, "entry 'x' cannot be changed at run-time").Ids("reload."), "");
+  EXPECT_EQ(ClusterAfterReload("totem.join uint32:50\t", "totem.join uint32:60\t").Ids("reload."),
+            "reload.keys/totem");
+  EXPECT_EQ(ClusterAfterReload("", keys, "entry 'x' cannot be changed at run-time").Ids("reload."),
+            "");
 }
 
 TEST(ReloadJudge, WantsTheNumbersOfTheFileInUse) {
   const auto ids = [](const std::string& key, int written, int used) {
     const std::string keys = key + " uint32:" + std::to_string(written) + "\truntime.config." +
                              key + " uint32:" + std::to_string(used) + "\t";
-    return Reloaded(keys, keys).Ids("reload.");
+    return ClusterAfterReload(keys, keys).Ids("reload.");
   };
   EXPECT_EQ(ids("totem.join", 60, 60), "");
   EXPECT_EQ(ids("totem.join", 60, 50), "reload.keys/ignored");
@@ -67,11 +70,11 @@ TEST(ReloadJudge, WantsTheNumbersOfTheFileInUse) {
 
 TEST(ReloadJudge, RemarksOnPingsThatFollowTheOldToken) {
   const std::string key = "runtime.config.totem.interface.0.knet_ping_timeout uint32:";
-  const MadeUpCluster stale = Reloaded(key + "500\t", key + "900\t");
+  const MadeUpCluster stale = ClusterAfterReload(key + "500\t", key + "900\t");
   EXPECT_EQ(stale.Ids("reload."), "");
   EXPECT_NE(FormatClusterTrace(stale.Judged(10)).find("from the old `token`"), std::string::npos);
   const std::string set = "totem.interface.0.knet_ping_timeout uint32:900\t";
-  EXPECT_EQ(Reloaded(key + "500\t" + set, key + "900\t" + set).Ids("reload."),
+  EXPECT_EQ(ClusterAfterReload(key + "500\t" + set, key + "900\t" + set).Ids("reload."),
             "reload.keys/runtime");
 }
 

@@ -53,7 +53,7 @@ Judged JudgeEvents(const std::string& events, const std::string& more_plan = "",
 
 // The nodes have formed a cluster, and the processes 1, 1000002 and 2000003 are in its group. With
 // `ring`, they have seen a membership since they joined.
-std::string Formed(bool ring = true) {
+std::string EventsOfFormedCluster(bool ring = true) {
   std::string all;
   for (int i = 0; i < 3; ++i) {
     Ids events = {"start",
@@ -74,13 +74,13 @@ std::string Formed(bool ring = true) {
 
 Ids Found(const std::string& events, const std::string& more_plan = "",
           const std::string& ending = "exit 0") {
-  const Judged judged = JudgeEvents(Formed() + events, more_plan, ending);
+  const Judged judged = JudgeEvents(EventsOfFormedCluster() + events, more_plan, ending);
   EXPECT_EQ(judged.problem, "") << events;
   return judged.ids;
 }
 
 std::string ProblemOf(const std::string& events, const std::string& more_plan = "") {
-  const Judged judged = JudgeEvents(Formed() + events, more_plan);
+  const Judged judged = JudgeEvents(EventsOfFormedCluster() + events, more_plan);
   EXPECT_EQ(judged.ids, Ids{}) << events;
   return judged.problem;
 }
@@ -313,7 +313,7 @@ TEST(ClusterJudge, JudgesTheGroupInItsFirstAMiddleAndItsLastMembership) {
     const std::string in_ring = ring(8) + events;
     for (std::string whole : {events, events + ring(8), in_ring + ring(12), in_ring}) {
       whole += rest;
-      EXPECT_EQ(JudgeEvents(Formed(/*ring=*/false) + whole).ids, ids) << whole;
+      EXPECT_EQ(JudgeEvents(EventsOfFormedCluster(/*ring=*/false) + whole).ids, ids) << whole;
     }
   }
 }
@@ -427,7 +427,7 @@ TEST(ClusterJudge, HoldsCommandsToWhatTheyMustPrint) {
             Ids{"command.expected/step"});
   EXPECT_EQ(Found("1 -1 step 0", plan), Ids{"command.expected/ends"});
   EXPECT_EQ(Found("1 -1 step 0;2 0 kill", plan), Ids{});
-  EXPECT_EQ(JudgeEvents(Formed() + "1 -1 step 0;2 0 kill", plan).remarks.at(0),
+  EXPECT_EQ(JudgeEvents(EventsOfFormedCluster() + "1 -1 step 0;2 0 kill", plan).remarks.at(0),
             "\"x\" is not judged: its node is killed before it ends");
   EXPECT_EQ(Found("1 0 runs 2 0", "oracles: x"), Ids{"command.expected/ends"});
   EXPECT_EQ(Found("1 0 runs 2 0;1 0 status 2 0 1", "oracles: x"), Ids{"command.expected/oracle"});

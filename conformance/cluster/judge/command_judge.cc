@@ -25,7 +25,7 @@ inline namespace cluster {
 namespace {
 
 // Quotes only the first line of a command, because the run's last line repeats the remark.
-std::string PartOf(std::string_view command) {
+std::string TextForPartOfCommand(std::string_view command) {
   const std::string_view first = TakeTo(command, "\n");
   return "a part of " + Quoted(std::string(first) + (command.empty() ? "" : " ..."));
 }
@@ -63,7 +63,7 @@ class CommandJudge : public EventJudge {
       case EventKind::kStep:
         return OnStep(event.As<ev::Step>().index);
       case EventKind::kRuns:
-        return NoteStartOfCommand(KeyOf<ev::Runs>(event));
+        return RecordStartOfCommand(KeyOf<ev::Runs>(event));
       case EventKind::kOutput:
         return OnOutput(event, KeyOf<ev::Output>(event), event.As<ev::Output>().line);
       case EventKind::kComplaint:
@@ -78,7 +78,7 @@ class CommandJudge : public EventJudge {
       case EventKind::kKill:
         return OnKill(event);
       case EventKind::kSystemLog:
-        return KeepError(event.As<ev::SystemLog>().line, errors_logged_[event.node]);
+        return AppendIfErrorLine(event.As<ev::SystemLog>().line, errors_logged_[event.node]);
       case EventKind::kSbdStaysOut:
         return LeaveOutSbd(event, "with SBD_STARTMODE=clean, sbd does not start after fencing");
       case EventKind::kSbdTimesOut:
@@ -115,7 +115,7 @@ class CommandJudge : public EventJudge {
         verdicts_.Find({now, key.node}, "command.expected/ends",
                        Quoted(TextOf(key)) + " does not end", 0, command.last_lines);
       } else {
-        verdicts_.LeaveOut({now}, NotJudgedReason::kPartial, {}, PartOf(TextOf(key)),
+        verdicts_.LeaveOut({now}, NotJudgedReason::kPartial, {}, TextForPartOfCommand(TextOf(key)),
                            "it has not ended");
       }
     }
@@ -171,11 +171,11 @@ class CommandJudge : public EventJudge {
   void OnStep(size_t index) {
     const ClusterStep& step = plan_.steps.at(index);
     for (int i = 0; i < plan_.size() && !step.command.empty(); ++i) {
-      if (step.is_on(i)) NoteStartOfCommand({i, Source::kStep, index});
+      if (step.is_on(i)) RecordStartOfCommand({i, Source::kStep, index});
     }
   }
 
-  void NoteStartOfCommand(const Key& key) {
+  void RecordStartOfCommand(const Key& key) {
     Command& command = commands_[key];
     command = {.running = command.running + 1, .excused = command.running > 0};
     has_oracles_ = has_oracles_ || key.source == Source::kOracle;
@@ -193,7 +193,7 @@ class CommandJudge : public EventJudge {
     if (unnoticed) std::erase_if(errors_, [&](const auto& error) { return error.node == node; });
   }
 
-  static void KeepError(const std::string& line, std::vector<std::string>& errors) {
+  static void AppendIfErrorLine(const std::string& line, std::vector<std::string>& errors) {
     if (IsErrorLine(line) && (errors.empty() || errors.back() != line)) errors.push_back(line);
   }
 
@@ -225,7 +225,7 @@ class CommandJudge : public EventJudge {
   // the program is in a pipe, in a list or in the background.
   void OnMessage(const ClusterEvent& event, const Key& key, const std::string& line) {
     const std::optional<MissingProgram> missing = MissingProgramIn(line);
-    if (!missing || ExpectsMissing(key)) return;
+    if (!missing || ExpectsMissingProgram(key)) return;
     const FailureHandling handling = HandlingOf(*missing, TextOf(key), case_.read_script);
     // Ignore a hidden or uncertain message, because programs such as agents try optional tools.
     if (handling == FailureHandling::kUnrelated &&
@@ -235,21 +235,21 @@ class CommandJudge : public EventJudge {
     commands_[key].missing = missing;
     if (handling == FailureHandling::kNone) return GiveUp(key, *missing);
     if (handling == FailureHandling::kTested) return;
-    verdicts_.LeaveOut({event.at}, NotJudgedReason::kPartial, {}, PartOf(TextOf(key)),
-                       WhatIsWrong(*missing));
+    verdicts_.LeaveOut({event.at}, NotJudgedReason::kPartial, {}, TextForPartOfCommand(TextOf(key)),
+                       DescribeMissingProgram(*missing));
   }
 
-  [[nodiscard]] bool ExpectsMissing(const Key& key) const {
+  [[nodiscard]] bool ExpectsMissingProgram(const Key& key) const {
     const int status = ExpectationOf(key).status;
     return status == kCannotStart || status == kNotFound;
   }
 
-  static std::string WhatIsWrong(const MissingProgram& missing) {
+  static std::string DescribeMissingProgram(const MissingProgram& missing) {
     return Quoted(missing.name) + (missing.exists ? " cannot start" : " is not found");
   }
 
   void GiveUp(const Key& key, const MissingProgram& missing) {
-    std::string text = WhatIsWrong(missing) + " on " + plan_.NameOf(key.node);
+    std::string text = DescribeMissingProgram(missing) + " on " + plan_.NameOf(key.node);
     if (!missing.script.empty()) {
       text += fmt::format(", in line {} of {}", missing.line, missing.script);
     }
@@ -283,10 +283,10 @@ class CommandJudge : public EventJudge {
     ReportSanitizer(key, command.sanitizer.Finish(), command);
     if (command.running == 0) return;
     --command.running;
-    if ((status == kCannotStart || status == kNotFound) && !ExpectsMissing(key)) {
+    if ((status == kCannotStart || status == kNotFound) && !ExpectsMissingProgram(key)) {
       return GiveUp(key, command.missing.value_or(MissingProgram{TextOf(key), /*exists=*/true}));
     }
-    if (!IsProgram(key)) return JudgeExpected(event, key, status);
+    if (!IsProgram(key)) return JudgeCommandResult(event, key, status);
     // This service is cmapsim's own query of the scheduler. Its failure is no finding, because a DC
     // that has just failed cannot answer.
     if (IsOfService(&key, Service::kSimulation)) return;
@@ -309,7 +309,7 @@ class CommandJudge : public EventJudge {
     if (status != 0 && !command.excused && !command.blamed && !told) errors_.push_back(event);
   }
 
-  void JudgeExpected(const ClusterEvent& event, const Key& key, int status) {
+  void JudgeCommandResult(const ClusterEvent& event, const Key& key, int status) {
     const ClusterStep wanted = ExpectationOf(key);
     const std::string text = Quoted(TextOf(key));
     const std::string id =

@@ -49,8 +49,8 @@ size_t SimilarityToLog(const Setting& setting, const std::set<std::string>& said
 
 // Finds the line that a complaint of corosync about its configuration is about: "a.yaml:7: ", or
 // empty if no line is known. `file`: the corosync.conf that the daemon has read.
-std::string PlaceOfComplaint(const ClusterCase& judged, std::string_view file,
-                             std::string_view complaint) {
+std::string PlaceOfConfigurationError(const ClusterCase& judged, std::string_view file,
+                                      std::string_view complaint) {
   const int line = LineInParserError(complaint);
   const std::vector<Setting> read = ConfigurationFile(file).settings();
   const std::set<std::string> said = LowerWordsIn(complaint);
@@ -129,7 +129,7 @@ class DaemonJudge : public EventJudge {
       case EventKind::kLog:
         return OnLog(event, event.As<ev::Log>().line, home.daemon);
       case EventKind::kSays:
-        return OnMeaning(event, event.As<ev::Says>(), home);
+        return OnRecognisedLogLine(event, event.As<ev::Says>(), home);
       case EventKind::kEffect:
         return OnEffect(event.As<ev::Effect>(), home);
       case EventKind::kRefused:
@@ -207,7 +207,7 @@ class DaemonJudge : public EventJudge {
     ReportSanitizer(daemon.sanitizer.TakeLine(at, line), daemon, at.at);
   }
 
-  void OnMeaning(TimeAndNode at, const ev::Says& says, DaemonHome& home) {
+  void OnRecognisedLogLine(TimeAndNode at, const ev::Says& says, DaemonHome& home) {
     using enum LogMeaning;
     const std::string message = MessageInLog(says.line);
     if (says.meaning == kAssertionFails) home.daemon.assertion = says;
@@ -218,7 +218,7 @@ class DaemonJudge : public EventJudge {
     // Report a refusal from the log, because the step gets an answer from only one daemon.
     if (reloading_step_ && says.meaning == kRefusesReload) {
       verdicts_.Find(at, "command.expected/reload",
-                     PlaceOfComplaint(case_, cluster_.FileOf(at.node), says.line) +
+                     PlaceOfConfigurationError(case_, cluster_.FileOf(at.node), says.line) +
                          "corosync refuses the reload with CS_ERR_INVALID_PARAM: " + message);
     }
   }
@@ -349,7 +349,7 @@ class DaemonJudge : public EventJudge {
     const std::string complaint = LastMessageOf(home.daemon);
     const bool refuses = IsRefusal(event.As<ev::End>().status);
     const std::string place =
-        refuses ? PlaceOfComplaint(case_, cluster_.FileOf(event.node), complaint) : "";
+        refuses ? PlaceOfConfigurationError(case_, cluster_.FileOf(event.node), complaint) : "";
     verdicts_.GiveUp({place + DaemonOn(event.node) +
                           (formed_ ? " did not start" : " ended before the cluster formed") +
                           (refuses && !complaint.empty() ? ": " + complaint : ""),

@@ -193,10 +193,10 @@ class GroupJudge {
     if (!member.view.contains(member.self)) return;
     const auto& ring = event.As<ev::Ring>();
     member.stretches.push_back({Ring(ring.leader, ring.sequence), &event});
-    LookForProcessesOfAbsentNodes(event, member, ring.members);
+    ReportProcessesOfAbsentNodes(event, member, ring.members);
   }
 
-  void LookForProcessesOfAbsentNodes(TimeAndNode at, const GroupMember& member, NodeSet members) {
+  void ReportProcessesOfAbsentNodes(TimeAndNode at, const GroupMember& member, NodeSet members) {
     const Ring ring =
         member.stretches.empty() ? Ring() : member.stretches.back().ring.value_or(Ring());
     // Two known defects leave the process of a departed node in the group, both after an
@@ -348,8 +348,10 @@ class GroupJudge {
 
   // How many messages of each stretch came before the two processes were together in it. Nothing:
   // they did not begin it together.
-  static std::optional<std::pair<size_t, size_t>> CommonBegin(const Stretch& mine, Process me,
-                                                              const Stretch& theirs, Process they) {
+  static std::optional<std::pair<size_t, size_t>> OffsetsOfCommonStart(const Stretch& mine,
+                                                                       Process me,
+                                                                       const Stretch& theirs,
+                                                                       Process they) {
     if (mine.ring && theirs.ring) {
       return mine.ring == theirs.ring ? std::optional(std::pair<size_t, size_t>()) : std::nullopt;
     }
@@ -363,8 +365,8 @@ class GroupJudge {
 
   // The event with which two stretches end in the same way: the same next ring, or the end of the
   // run. Null: they do not.
-  static const ClusterEvent* CommonEnd(const GroupMember& one, size_t i, const GroupMember& other,
-                                       size_t j) {
+  static const ClusterEvent* CommonEndEvent(const GroupMember& one, size_t i,
+                                            const GroupMember& other, size_t j) {
     const bool is_last = i + 1 == one.stretches.size();
     if (is_last != (j + 1 == other.stretches.size())) return nullptr;
     if (is_last) return one.nodes == other.nodes && other.calm != nullptr ? one.calm : nullptr;
@@ -374,7 +376,7 @@ class GroupJudge {
 
   // Whether the process certainly came into the member's group after its end, which is a known
   // defect. The opposite is not certain if the end is unknown, or came at the same instant.
-  [[nodiscard]] bool HasAddedEndedProcess(const GroupMember& member, Process process) const {
+  [[nodiscard]] bool WasAddedAfterItsEnd(const GroupMember& member, Process process) const {
     return ended_.contains(process) && member.added.contains(process) &&
            member.added.at(process) > ended_.at(process);
   }
@@ -384,8 +386,8 @@ class GroupJudge {
       for (size_t j = 0; j < other.stretches.size(); ++j) {
         const Stretch& mine = one.stretches[i];
         const Stretch& theirs = other.stretches[j];
-        const auto begin = CommonBegin(mine, one.self, theirs, other.self);
-        const ClusterEvent* const end = CommonEnd(one, i, other, j);
+        const auto begin = OffsetsOfCommonStart(mine, one.self, theirs, other.self);
+        const ClusterEvent* const end = CommonEndEvent(one, i, other, j);
         if (!begin || end == nullptr || mine.left.contains(other.self) ||
             theirs.left.contains(one.self)) {
           continue;
@@ -410,7 +412,7 @@ class GroupJudge {
               *std::ranges::find(shown, message.first, &Message::first) == message;
           const std::string how =
               is_first && delivered_.at(message).is_in_parts ? "in-parts"
-              : HasAddedEndedProcess(with, message.first)
+              : WasAddedAfterItsEnd(with, message.first)
                   ? "ended"
                   : CauseOfLoss(message, NodeOfProcess(without.self), NodeOfProcess(with.self),
                                 std::min(mine.begin->at, theirs.begin->at), end->at);
@@ -431,7 +433,7 @@ class GroupJudge {
       const TimeAndNode at = {calm.at, node};
       member->calm = &calm;
       member->nodes = cluster_[node].quorum().members;
-      LookForProcessesOfAbsentNodes(at, *member, member->nodes);
+      ReportProcessesOfAbsentNodes(at, *member, member->nodes);
       for (const Process process : member->view) {
         const int home = NodeOfProcess(process);
         if (Has(member->nodes, home) &&

@@ -43,7 +43,7 @@ class MembersJudge : public EventJudge {
     if (!rules_.whole_quorate) verdicts_.Suspend(0, "quorum.majority", kOtherVotes);
   }
 
-  void BeforeEvent(const ClusterEvent& event) override { LookForSplit(event.at); }
+  void BeforeEvent(const ClusterEvent& event) override { JudgeSplitBrain(event.at); }
 
   void TakeEvent(const ClusterEvent& event) override {
     if (event.node == kNoNode) {
@@ -51,9 +51,9 @@ class MembersJudge : public EventJudge {
     } else {
       OnNodeEvent(event, At(event.node));
     }
-    if (event.kind == EventKind::kQuorum) LookForSplit(event.at);
+    if (event.kind == EventKind::kQuorum) JudgeSplitBrain(event.at);
   }
-  void Finish(Nanos now, bool /*whole*/) override { LookForSplit(now + 1); }
+  void Finish(Nanos now, bool /*whole*/) override { JudgeSplitBrain(now + 1); }
 
  private:
   MemberNotes& At(int node) { return nodes_.at(static_cast<size_t>(node)); }
@@ -64,7 +64,7 @@ class MembersJudge : public EventJudge {
   // A node that was cut off or stood still needs time to notice it. So two quorate partitions are a
   // split brain at once only if each has just the nodes that it reaches. Otherwise they must last
   // longer than noticing takes.
-  void LookForSplit(Nanos now) {
+  void JudgeSplitBrain(Nanos now) {
     const NodeSet running = cluster_.running();
     for (int i = 0; i < plan_.size(); ++i) {
       for (int j = i + 1; j < plan_.size(); ++j) {
@@ -90,7 +90,7 @@ class MembersJudge : public EventJudge {
           if (cluster_.With(&ObservedNode::may_have_edits) != 0 && now < begin + kLogDelay)
             continue;
           std::string id = is_first ? "quorum.split" : IdWithOptions("quorum.split");
-          if (BreaksTiesOfWeights(i, one.members, other.members)) id = "quorum.split/tie-votes";
+          if (MayBeWeightedTieDefect(i, one.members, other.members)) id = "quorum.split/tie-votes";
           if (At(i).has_old_vote || At(j).has_old_vote) id = "quorum.split/old-vote";
           if (HasStaleTwoNode(i) && id != "quorum.split/old-vote") id = "quorum.split/two-node";
           verdicts_.Find({now}, id, text, one.members | other.members);
@@ -137,7 +137,7 @@ class MembersJudge : public EventJudge {
   }
 
   // The known defect makes a minority quorate, so it does not explain two equal halves.
-  bool BreaksTiesOfWeights(int node, NodeSet one, NodeSet other) {
+  bool MayBeWeightedTieDefect(int node, NodeSet one, NodeSet other) {
     const std::optional<Voting>& voting = At(node).voting;
     if (voting && voting->VotesOf(one) == voting->VotesOf(other)) return false;
     const Settings& settings = cluster_.SettingsOf(node);
@@ -205,11 +205,11 @@ class MembersJudge : public EventJudge {
             fmt::format("{} datagrams in one second", event.As<ev::Storm>().datagrams));
       }
       case EventKind::kUnjudged:
-        return LeaveOutEnd(event, event.As<ev::Unjudged>().why);
+        return LeaveOutFinalState(event, event.As<ev::Unjudged>().why);
       case EventKind::kRestless:
-        return JudgeUnrest(event);
+        return JudgeFailureToRecover(event);
       case EventKind::kCalm:
-        for (const int i : NodesIn(cluster_.running())) JudgeCalm({event.at, i}, At(i));
+        for (const int i : NodesIn(cluster_.running())) JudgeFinalStateOfNode({event.at, i}, At(i));
         return;
       default:
         return;
@@ -298,7 +298,7 @@ class MembersJudge : public EventJudge {
 
   // Records that the clauses about the final state are not judged. `knows_return`: it is certain
   // that the cluster has failed to recover, so `members.return` keeps its verdict.
-  void LeaveOutEnd(TimeAndNode at, const std::string& why, bool knows_return = false) {
+  void LeaveOutFinalState(TimeAndNode at, const std::string& why, bool knows_return = false) {
     std::string clauses;
     for (const auto& [id, when, promise] : ClusterClauses()) {
       if (knows_return ? when == JudgedWhen::kAtEnd && id != "members.return"
@@ -352,19 +352,19 @@ class MembersJudge : public EventJudge {
     });
   }
 
-  void JudgeUnrest(const ClusterEvent& event) {
+  void JudgeFailureToRecover(const ClusterEvent& event) {
     if (!HaveSameSettings()) {
-      return LeaveOutEnd(event, "the nodes have different settings");
+      return LeaveOutFinalState(event, "the nodes have different settings");
     }
     if (plan_.Where([&](int i) { return At(i).has_old_nodelist && !cluster_[i].stops; }) != 0) {
-      return LeaveOutEnd(event, "a node has missed the reload of the nodelist");
+      return LeaveOutFinalState(event, "a node has missed the reload of the nodelist");
     }
     // Skip the final state if the other nodes have had no time to recover. That happens when a
     // daemon's request to end waits behind other messages until the run is nearly over.
     if (ended_at_ && event.at < *ended_at_ + 2 * rules_.timing.detect) {
-      return LeaveOutEnd(event, "a daemon has only just ended");
+      return LeaveOutFinalState(event, "a daemon has only just ended");
     }
-    LeaveOutEnd(event, "the cluster has not recovered", /*knows_return=*/true);
+    LeaveOutFinalState(event, "the cluster has not recovered", /*knows_return=*/true);
     const NodeSet running = cluster_.running();
     const std::string late =
         FormatDuration(rules_.timing.patience / kSecond * kSecond) + " after the last failure it ";
@@ -402,7 +402,7 @@ class MembersJudge : public EventJudge {
     }
   }
 
-  void JudgeCalm(TimeAndNode at, const MemberNotes& node) {
+  void JudgeFinalStateOfNode(TimeAndNode at, const MemberNotes& node) {
     const ev::Quorum quorum = cluster_[at.node].quorum();
     const std::string members = trace_.NamesOf(quorum.members);
     if (!node.cmap) {

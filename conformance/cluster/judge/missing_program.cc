@@ -27,7 +27,7 @@ bool IsShell(std::string_view path) { return IsOneOf(BaseNameOf(path), {"sh", "d
 
 // --- messages
 
-std::vector<std::string_view> PartsOf(std::string_view message) {
+std::vector<std::string_view> SplitMessageAtColons(std::string_view message) {
   std::vector<std::string_view> parts;
   for (size_t end = 0; (end = message.find(": ")) != message.npos; message.remove_prefix(end + 2)) {
     parts.push_back(message.substr(0, end));
@@ -37,7 +37,8 @@ std::vector<std::string_view> PartsOf(std::string_view message) {
 }
 
 // "nohup: failed to run command 'NAME'", "setsid: failed to execute NAME", "env: 'NAME'"
-std::optional<std::string_view> StartedByTool(std::string_view tool, std::string_view text) {
+std::optional<std::string_view> ProgramInWrapperError(std::string_view tool,
+                                                      std::string_view text) {
   if (!TakePrefix(text, "failed to run command ") && !TakePrefix(text, "failed to execute ") &&
       !IsOneOf(BaseNameOf(tool), {"env", "nice"})) {
     return std::nullopt;
@@ -341,7 +342,7 @@ FailureHandling HandlingOfScript(const Code& code, std::string_view script,
 }  // namespace
 
 std::optional<MissingProgram> MissingProgramIn(std::string_view message) {
-  std::vector<std::string_view> parts = PartsOf(message);
+  std::vector<std::string_view> parts = SplitMessageAtColons(message);
   const std::string_view reason = parts.back();
   const bool exists = IsOneOf(reason, {"Permission denied", "Exec format error", "Is a directory",
                                        "required file not found"});
@@ -353,7 +354,7 @@ std::optional<MissingProgram> MissingProgramIn(std::string_view message) {
   parts.pop_back();
   std::erase_if(parts, [](auto part) { return IsOneOf(part, {"exec", "eval", "cannot execute"}); });
   if (parts.size() == 2) {
-    const auto name = IsShell(parts[0]) ? parts[1] : StartedByTool(parts[0], parts[1]);
+    const auto name = IsShell(parts[0]) ? parts[1] : ProgramInWrapperError(parts[0], parts[1]);
     if (name) return MissingProgram{.name = std::string(*name), .exists = exists, .surely = surely};
   }
   if (parts.size() != 3) return std::nullopt;

@@ -21,7 +21,8 @@ FailureHandling Of(std::string_view command, std::string_view message = "sh: 1: 
   });
 }
 
-FailureHandling InLine2(const std::string& script, std::string_view command = "bin/w.sh") {
+FailureHandling HandlingOfErrorInLine2(const std::string& script,
+                                       std::string_view command = "bin/w.sh") {
   return Of(command, "bin/w.sh: 2: x: not found", script);
 }
 
@@ -65,15 +66,15 @@ TEST(MissingProgram, IsProvidedFor) {
 }
 
 TEST(MissingProgram, IsLookedUpInTheScriptsOfTheCommand) {
-  EXPECT_EQ(InLine2("x || y\nx\n"), kNone);
-  EXPECT_EQ(InLine2("x\nx || y\n"), kTested);
-  EXPECT_EQ(InLine2("\n\"$@\" &\n"), kNone);
-  EXPECT_EQ(InLine2("\nx 2>/dev/null\n"), kTested);
-  EXPECT_EQ(InLine2("\nx 2>/dev/null &\n"), kNone);
-  EXPECT_EQ(InLine2("\nx\n", "sh bin/w.sh || y"), kTested);
-  EXPECT_EQ(InLine2("\nx\n", "./outer.sh"), kNone);
-  EXPECT_EQ(InLine2("\nx\n", "./outer.sh || y"), kTested);
-  EXPECT_EQ(InLine2("\nx\n", "pacemakerd"), kUnrelated);
+  EXPECT_EQ(HandlingOfErrorInLine2("x || y\nx\n"), kNone);
+  EXPECT_EQ(HandlingOfErrorInLine2("x\nx || y\n"), kTested);
+  EXPECT_EQ(HandlingOfErrorInLine2("\n\"$@\" &\n"), kNone);
+  EXPECT_EQ(HandlingOfErrorInLine2("\nx 2>/dev/null\n"), kTested);
+  EXPECT_EQ(HandlingOfErrorInLine2("\nx 2>/dev/null &\n"), kNone);
+  EXPECT_EQ(HandlingOfErrorInLine2("\nx\n", "sh bin/w.sh || y"), kTested);
+  EXPECT_EQ(HandlingOfErrorInLine2("\nx\n", "./outer.sh"), kNone);
+  EXPECT_EQ(HandlingOfErrorInLine2("\nx\n", "./outer.sh || y"), kTested);
+  EXPECT_EQ(HandlingOfErrorInLine2("\nx\n", "pacemakerd"), kUnrelated);
   EXPECT_EQ(Of("cd bin; sh w.sh", "w.sh: 1: x: not found", "x"), kNone);
   EXPECT_EQ(Of("/run/w.sh", "/run/w.sh: 1: x: not found"), kUnclear);
 }

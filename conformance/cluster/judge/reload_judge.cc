@@ -33,8 +33,8 @@ bool IsUsedAsWritten(const std::string& key, const std::string& value, const std
 // Each reload would show it, so it is no finding.
 enum class Habit : uint8_t { kNone, kUnused, kStalePing };
 
-Habit UsualDifferenceOf(const std::string& key, const Settings& reloaded,
-                        const Settings& restarted) {
+Habit KnownReloadDifference(const std::string& key, const Settings& reloaded,
+                            const Settings& restarted) {
   // After 3.1.7, corosync stores the port of a link, but only at its start.
   if (key.starts_with(kRuntime) && NameOfSetting(key) == "mcastport" &&
       reloaded.contains(key) != restarted.contains(key))
@@ -157,7 +157,7 @@ class ReloadJudge : public EventJudge {
         const std::string text =
             fmt::format("{} is {} after the reload, but {} after a start with that file", key,
                         after_reload, after_start);
-        const Habit habit = UsualDifferenceOf(key, keys, restarted);
+        const Habit habit = KnownReloadDifference(key, keys, restarted);
         if (habit == Habit::kNone) {
           verdicts_.Find(reloaded, "reload.keys/" + key.substr(0, key.find('.')), text);
         } else if (habit == Habit::kStalePing && key.ends_with("timeout")) {

@@ -17,7 +17,7 @@ namespace {
 // Longer than fencing takes with any usual delay.
 constexpr Nanos kLongHang = 180 * kSecond;
 
-void AddLinks(const ClusterPlan& plan, std::vector<ClusterFailure>& failures) {
+void AddLinkFailures(const ClusterPlan& plan, std::vector<ClusterFailure>& failures) {
   const int members = std::popcount(plan.members());
   // Add no failure for a single link, because the row "is cut off" already covers its loss.
   const std::vector<int> links = plan.links().size() > 1 ? plan.links() : std::vector<int>();
@@ -56,7 +56,7 @@ std::vector<ClusterFailure> SingleFailures(const ClusterPlan& plan, const Resour
     if (plan.size() > 1)
       failures.push_back({"{} is cut off", {.verb = Verb::kCut, .nodes = Only(node)}, node});
   }
-  AddLinks(plan, failures);
+  AddLinkFailures(plan, failures);
   for (size_t i = 0; i < plan.disks.size(); ++i) {
     const std::string name = plan.disks.size() == 1 ? "the disk" : fmt::format("disk {}", i + 1);
     failures.push_back({name + " fails", {.verb = Verb::kFail, .part = plan.disks[i]}});

@@ -29,7 +29,7 @@ constexpr size_t kMostPlannedDisks = 8;
 constexpr size_t kLargestSbdEnvironment = 32 << 10;
 
 // The settings of Debian's /etc/default/sbd.
-std::map<std::string, std::string> UsualSbd() {
+std::map<std::string, std::string> DefaultSbdSettings() {
   return {{"SBD_PACEMAKER", "yes"},
           {"SBD_STARTMODE", "always"},
           {"SBD_WATCHDOG_TIMEOUT", "5"},
@@ -89,7 +89,7 @@ std::string WithoutOptionsOfNode(std::string_view options) {
   return kept;
 }
 
-std::vector<std::string_view> NamesOfParts(const ClusterPlan& plan, bool with_disks) {
+std::vector<std::string_view> NamesOfResourcesAndDisks(const ClusterPlan& plan, bool with_disks) {
   std::vector<std::string_view> names;
   for (const PlannedResource& resource : plan.resources) {
     names.emplace_back(resource.id);
@@ -320,7 +320,7 @@ class PacemakerReader {
         (node == nullptr && (!cib_ || !cib_->needs_sbd || IsStartedByPrograms("sbd"))))
       return;
     const YamlNode& place = node != nullptr ? *node : map_.Needed("cib");
-    std::map<std::string, std::string> variables = UsualSbd();
+    std::map<std::string, std::string> variables = DefaultSbdSettings();
     if (node != nullptr && node->kind == YamlNode::Kind::kMap) {
       ReadSbdMap(*node, variables);
     } else if (node != nullptr && !ParseTruth(node->text)) {
@@ -488,7 +488,8 @@ class PacemakerReader {
     if (node.kind != YamlNode::Kind::kMap)
       FailExpected(node, "a map from ids of the CIB to fields, such as {vip: {runs_on: beta}}");
     for (size_t i = 0; i + 1 < node.children.size(); i += 2) {
-      const std::vector<std::string_view> ids = NamesOfParts(plan_, /*with_disks=*/false);
+      const std::vector<std::string_view> ids =
+          NamesOfResourcesAndDisks(plan_, /*with_disks=*/false);
       const std::string_view id =
           ids[static_cast<size_t>(ReadChoice(node.children[i], "resource", ids))];
       for (PlannedResource& resource : plan_.resources) {
@@ -511,7 +512,7 @@ void ReadPacemaker(const FieldMap& map, PlanSource& source, ClusterPlan& plan) {
 }
 
 std::string ReadPart(const YamlNode& node, const ClusterPlan& plan) {
-  const std::vector<std::string_view> names = NamesOfParts(plan, /*with_disks=*/true);
+  const std::vector<std::string_view> names = NamesOfResourcesAndDisks(plan, /*with_disks=*/true);
   if (names.empty()) Fail(node, "the plan has no resource and no disk; expected `cib` or `disks`");
   std::string part(names[static_cast<size_t>(ReadChoice(node, "resource or disk", names))]);
   if (const PlannedResource* resource = plan.FindResource(part);

@@ -243,8 +243,8 @@ SchedulerAnswer::StopReason SchedulerAnswer::ReasonInAttributes(const Path& path
   return {};
 }
 
-SchedulerAnswer::StopReason SchedulerAnswer::ReasonEverywhere(const Path& path,
-                                                              bool promoted) const {
+SchedulerAnswer::StopReason SchedulerAnswer::ClusterWideStopReason(const Path& path,
+                                                                   bool promoted) const {
   if (StopReason reason = ReasonInAttributes(path, promoted); !reason.first.empty()) return reason;
   for (const std::string response : {"stop", "block", "ignore"}) {
     for (const XmlElement* const operation : path[0]->All("op", "on-fail", response)) {
@@ -296,7 +296,7 @@ SchedulerAnswer::StopReason SchedulerAnswer::ReasonOnNode(const Path& path, cons
     return reason;
   if (const std::string setting = ReachedThreshold(path, node); !setting.empty())
     return {"it has failed", setting};
-  return ReasonInOthers(path, node, promoted);
+  return ReasonInOtherResources(path, node, promoted);
 }
 
 std::string SchedulerAnswer::ReachedThreshold(const Path& path, const std::string& node) const {
@@ -316,8 +316,8 @@ std::string SchedulerAnswer::ReachedThreshold(const Path& path, const std::strin
   return {};
 }
 
-std::string SchedulerAnswer::OnFail(const Path& path, const std::string& operation,
-                                    Nanos interval) const {
+std::string SchedulerAnswer::OnFailPolicyOf(const Path& path, const std::string& operation,
+                                            Nanos interval) const {
   Path places = path[0]->All("op", "name", operation);
   std::erase_if(places, [&](const XmlElement* one) {
     return interval != 0 && ParseInterval(one->Get("interval")) != interval;
@@ -332,8 +332,8 @@ std::string SchedulerAnswer::OnFail(const Path& path, const std::string& operati
   return {};
 }
 
-SchedulerAnswer::Lasting SchedulerAnswer::WhyCleanup(const std::string& id,
-                                                     const std::string& node) const {
+SchedulerAnswer::Lasting SchedulerAnswer::WhyCleanupIsNeeded(const std::string& id,
+                                                             const std::string& node) const {
   Path path;
   if (!online_.contains(node) || !FindPrimitive(configuration_, id, path)) return {};
   if (!(WhyAllStopped() + WhyUnmanaged(id)).empty()) return {};  // a cleanup would not start it
@@ -350,7 +350,7 @@ SchedulerAnswer::Lasting SchedulerAnswer::WhyCleanup(const std::string& id,
     const std::string operation = FailedOperationOf(*failure, id);
     if (operation.empty() || !is_missing) continue;
     const std::string response =
-        OnFail(path, operation, ParseInterval(failure->Get("interval") + "ms"));
+        OnFailPolicyOf(path, operation, ParseInterval(failure->Get("interval") + "ms"));
     if (response == "stop" ||
         (response == "standby" && online_.at(node).Get("standby_onfail") == "true"))
       return {"it has failed with on-fail=" + response};
@@ -362,9 +362,9 @@ SchedulerAnswer::Lasting SchedulerAnswer::WhyCleanup(const std::string& id,
   return {WithId("its fail count bans it", setting), true};
 }
 
-SchedulerAnswer::StopReason SchedulerAnswer::ReasonInOthers(const Path& path,
-                                                            const std::string& node,
-                                                            bool promoted) const {
+SchedulerAnswer::StopReason SchedulerAnswer::ReasonInOtherResources(const Path& path,
+                                                                    const std::string& node,
+                                                                    bool promoted) const {
   for (const XmlElement* const member : path.back()->All("primitive")) {
     if (member == path[0]) break;
     if (NodesOf(member->Get("id")).contains(node)) continue;
@@ -409,7 +409,7 @@ std::string SchedulerAnswer::WhyStopped(const std::string& id, bool promoted) co
   Path path;
   if (!FindPrimitive(configuration_, id, path))
     return configuration_.children.empty() ? "the cause is unknown" : "it was deleted from the CIB";
-  if (const auto [sentence, of] = ReasonEverywhere(path, promoted); !sentence.empty())
+  if (const auto [sentence, of] = ClusterWideStopReason(path, promoted); !sentence.empty())
     return WithId(sentence, of);
   InOrder<StopReason, std::string> nodes;
   for (const auto& [node, state] : online_)

@@ -65,7 +65,7 @@ class SchedulerAnswer {
     bool is_ban = false;   // the only effect is a ban from the node
     bool operator==(const Lasting&) const = default;
   };
-  [[nodiscard]] Lasting WhyCleanup(const std::string& id, const std::string& node) const;
+  [[nodiscard]] Lasting WhyCleanupIsNeeded(const std::string& id, const std::string& node) const;
 
  private:
   using Path = std::vector<const XmlElement*>;  // from a primitive to its outermost clone or group
@@ -78,16 +78,16 @@ class SchedulerAnswer {
   [[nodiscard]] Path MetaAttributesOf(Path path) const;  // the nvpairs that apply
   // The setting by which failures ban the primitive from the node. Empty: they do not.
   [[nodiscard]] std::string ReachedThreshold(const Path& path, const std::string& node) const;
-  [[nodiscard]] std::string OnFail(const Path& path, const std::string& operation,
-                                   Nanos interval) const;
+  [[nodiscard]] std::string OnFailPolicyOf(const Path& path, const std::string& operation,
+                                           Nanos interval) const;
   [[nodiscard]] StopReason ReasonInAttributes(const Path& path, bool promoted) const;
-  [[nodiscard]] StopReason ReasonEverywhere(const Path& path, bool promoted) const;
+  [[nodiscard]] StopReason ClusterWideStopReason(const Path& path, bool promoted) const;
   [[nodiscard]] StopReason ReasonInSettings(const Path& path, const std::string& node,
                                             bool promoted) const;
   [[nodiscard]] StopReason ReasonOnNode(const Path& path, const std::string& node,
                                         bool promoted) const;
-  [[nodiscard]] StopReason ReasonInOthers(const Path& path, const std::string& node,
-                                          bool promoted) const;
+  [[nodiscard]] StopReason ReasonInOtherResources(const Path& path, const std::string& node,
+                                                  bool promoted) const;
 
   XmlElement status_;
   XmlElement configuration_;

@@ -70,7 +70,7 @@ std::string EscapedForXml(std::string_view text, bool with_apostrophe) {
   return escaped;
 }
 
-bool StandInNeeds(const PlannedResource& resource, std::string_view name) {
+bool StandInNeedsParameter(const PlannedResource& resource, std::string_view name) {
   constexpr std::string_view kOfFencing[] = {"delay",           "action",   "provides",
                                              "stonith-timeout", "devices",  "ping_targets",
                                              "timeout",         "priority", "ping_maxfail"};
@@ -98,7 +98,7 @@ class CibRewriter {
     });
     const std::vector<Agent> before = Agents();
     RewriteElement(root_, nullptr);
-    KeepSelections(before, Agents());
+    RewriteAgentExpressions(before, Agents());
     std::ranges::stable_sort(secrets_, std::greater(), &std::string::size);
     return std::move(secrets_);
   }
@@ -123,7 +123,7 @@ class CibRewriter {
   }
 
   // An expression that selects agents becomes a rule that selects their stand-ins.
-  void KeepSelections(const std::vector<Agent>& before, const std::vector<Agent>& after) {
+  void RewriteAgentExpressions(const std::vector<Agent>& before, const std::vector<Agent>& after) {
     std::vector<XmlElement*> expressions;
     root_.ForEach([&](XmlElement& one) {
       if (one.name == "rsc_expression") expressions.push_back(&one);
@@ -184,7 +184,7 @@ class CibRewriter {
     const bool is_secret = LooksSecret(name, value);
     const bool is_needed =
         owner != nullptr
-            ? owner->is_real || KeepsItsFenceAgent(*owner) || StandInNeeds(*owner, name) ||
+            ? owner->is_real || KeepsItsFenceAgent(*owner) || StandInNeedsParameter(*owner, name) ||
                   (!is_secret && in_rules_.contains(name))
             : !is_secret || in_constraints_.contains(name) || name.starts_with("master-");
     if (!is_needed) return pair.Set("value", std::string(kHidden));

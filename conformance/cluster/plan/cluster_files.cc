@@ -82,12 +82,12 @@ auto RankOfMember(const ClusterFile& file) {
 class MemberChoice {
  public:
   // Calls `read` only for a member that may be needed.
-  ErrorOr<void> Consider(const std::string& member,
-                         const std::function<ErrorOr<std::string>()>& read) {
+  ErrorOr<void> ReadMemberIfNeeded(const std::string& member,
+                                   const std::function<ErrorOr<std::string>()>& read) {
     const std::filesystem::path path = member;
     if (path.stem() == "cib.xml" &&
         IsListed(path.extension(), std::array{".gz", ".bz2", ".xz", ".zst"}))
-      KeepIfBetter(ClusterFileKind::kCib, {member, Error("is compressed")});
+      SaveIfBestOfItsKind(ClusterFileKind::kCib, {member, Error("is compressed")});
     const auto* const row =
         std::ranges::find(kMemberRows, path.filename().native(), &MemberRow::name);
     if (row == std::end(kMemberRows)) return {};
@@ -103,10 +103,10 @@ class MemberChoice {
     // An unreadable CIB or corosync.conf is kept, so that its error is reported. An unreadable file
     // of sbd is dropped, because the output then says which settings are assumed.
     if (text || row->kind == ClusterFileKind::kCib || row->kind == ClusterFileKind::kConfiguration)
-      KeepIfBetter(row->kind, {member, std::move(text)});
+      SaveIfBestOfItsKind(row->kind, {member, std::move(text)});
     return {};
   }
-  void KeepIfBetter(ClusterFileKind kind, ClusterFile file) {
+  void SaveIfBestOfItsKind(ClusterFileKind kind, ClusterFile file) {
     const Rank rank = RankOfMember(file);
     if (ranks_.contains(kind) && ranks_[kind] <= rank) return;
     ranks_[kind] = rank;
@@ -138,7 +138,7 @@ ErrorOr<ClusterFiles> ReadDirectory(const std::string& path) {
       if (access(entry->path().c_str(), R_OK | X_OK) != 0) closed = std::max(closed, member);
       continue;
     }
-    const auto taken = choice.Consider(member, [&]() -> ErrorOr<std::string> {
+    const auto taken = choice.ReadMemberIfNeeded(member, [&]() -> ErrorOr<std::string> {
       // Links are not followed, because one in a report may lead to a file of this machine.
       if (!fs::is_regular_file(status)) return Error(kIsLink);
       return entry->file_size(error) > kLargestFile ? Error(kTooLarge) : ReadWhole(entry->path());
@@ -147,12 +147,12 @@ ErrorOr<ClusterFiles> ReadDirectory(const std::string& path) {
   }
   if (error) return Error(error.message());
   if (!closed.empty() && !choice.files().contains(ClusterFileKind::kCib))
-    choice.KeepIfBetter(ClusterFileKind::kCib,
-                        {closed, Error("cannot be read, and may have the CIB")});
+    choice.SaveIfBestOfItsKind(ClusterFileKind::kCib,
+                               {closed, Error("cannot be read, and may have the CIB")});
   return choice.files();
 }
 
-std::string ProblemOf(archive* reader) {
+std::string TextOfArchiveError(archive* reader) {
   const char* const why = archive_error_string(reader);
   return std::string("cannot be unpacked: ") + (why != nullptr ? why : "it is damaged");
 }
@@ -163,7 +163,7 @@ ErrorOr<std::string> ReadMember(archive* reader) {
   for (;;) {
     const la_ssize_t size = archive_read_data(reader, bytes.data(), bytes.size());
     if (size == 0) break;
-    if (size < 0) return Error(ProblemOf(reader));
+    if (size < 0) return Error(TextOfArchiveError(reader));
     if (text.append(bytes.data(), static_cast<size_t>(size)).size() > kLargestFile)
       return Error(kTooLarge);
   }
@@ -180,14 +180,14 @@ ErrorOr<ClusterFiles> ReadArchive(const std::string& path) {
                              archive_read_support_format_raw})
     support(reader);
   if (archive_read_open_filename(reader, path.c_str(), 1 << 16) != ARCHIVE_OK)
-    return Error(ProblemOf(reader));
+    return Error(TextOfArchiveError(reader));
   MemberChoice choice;
   archive_entry* entry = nullptr;
   int64_t left = kLargestArchive;
   for (int64_t count = 1;; ++count) {
     const int status = archive_read_next_header(reader, &entry);
     if (status == ARCHIVE_EOF) return choice.files();
-    if (status != ARCHIVE_OK && status != ARCHIVE_WARN) return Error(ProblemOf(reader));
+    if (status != ARCHIVE_OK && status != ARCHIVE_WARN) return Error(TextOfArchiveError(reader));
     if (count > kMostMembers || archive_entry_size(entry) > left ||
         archive_filter_bytes(reader, 0) > kLargestArchive)
       return Error(std::string("expands to more than 1 GiB or 200000 files") + kUnpackIt);
@@ -196,10 +196,10 @@ ErrorOr<ClusterFiles> ReadArchive(const std::string& path) {
     if (archive_format(reader) == ARCHIVE_FORMAT_RAW) {
       const auto text = ReadMember(reader);
       if (!text) return Error(text.error());
-      if (const auto kind = KindOfText(*text)) choice.KeepIfBetter(*kind, {"", text});
+      if (const auto kind = KindOfText(*text)) choice.SaveIfBestOfItsKind(*kind, {"", text});
     } else if (name != nullptr && archive_entry_filetype(entry) != AE_IFDIR) {
       std::string damage;
-      const auto taken = choice.Consider(name, [&]() -> ErrorOr<std::string> {
+      const auto taken = choice.ReadMemberIfNeeded(name, [&]() -> ErrorOr<std::string> {
         if (archive_entry_filetype(entry) != AE_IFREG) return Error(kIsLink);
         ErrorOr<std::string> text = ReadMember(reader);
         if (!text) damage = text.error();

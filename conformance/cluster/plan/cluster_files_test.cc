@@ -23,7 +23,7 @@ std::string ReportWith(const Members& members) {
   return root;
 }
 
-std::string Chosen(const Members& members, ClusterFileKind kind = ClusterFileKind::kCib) {
+std::string ChosenText(const Members& members, ClusterFileKind kind = ClusterFileKind::kCib) {
   const auto text = ReadClusterFile(ReportWith(members), kind);
   if (text) return *text;
   const size_t begin = text.error().find(' ') + 1;
@@ -39,9 +39,9 @@ TEST(ClusterFiles, AreNamedWithTheirMember) {
 TEST(ClusterFiles, PreferTheLiveCibAndTheUsualPath) {
   const std::string disk = "var/lib/pacemaker/cib/cib.xml";
   const std::string live = "sos_commands/pacemaker/crm_report/a/cib.xml.live";
-  EXPECT_EQ(Chosen({{disk, "disk"}, {live, "live"}}), "live");
-  EXPECT_EQ(Chosen({{disk, "disk"}, {live, ""}, {"root/cib.xml", "<node_state"}}), "disk");
-  EXPECT_EQ(Chosen({{"a/cib.xml", ""}, {"b/cib.xml", "b"}, {"b/backup/cib.xml", "old"}}), "b");
+  EXPECT_EQ(ChosenText({{disk, "disk"}, {live, "live"}}), "live");
+  EXPECT_EQ(ChosenText({{disk, "disk"}, {live, ""}, {"root/cib.xml", "<node_state"}}), "disk");
+  EXPECT_EQ(ChosenText({{"a/cib.xml", ""}, {"b/cib.xml", "b"}, {"b/backup/cib.xml", "old"}}), "b");
 }
 
 TEST(ClusterFiles, RankCibsAsPacemakerDoes) {
@@ -49,16 +49,16 @@ TEST(ClusterFiles, RankCibsAsPacemakerDoes) {
       "<cib epoch='9' num_updates='7'><node_state>", "<cib admin_epoch='0'\n\tepoch = '10'>",
       "<cib epoch='10' num_updates='1'>", "<!-- epoch='0' --><cib epoch=\"5\" admin_epoch=\"1\">"};
   for (size_t i = 1; i < std::size(cibs); ++i)
-    EXPECT_EQ(Chosen({{"a/cib.xml", cibs[i - 1]}, {"b/cib.xml", cibs[i]}}), cibs[i]);
-  EXPECT_EQ(Chosen({{"corosync.conf", "totem 1"}, {"etc/corosync/corosync.conf", "totem 2"}},
-                   ClusterFileKind::kConfiguration),
+    EXPECT_EQ(ChosenText({{"a/cib.xml", cibs[i - 1]}, {"b/cib.xml", cibs[i]}}), cibs[i]);
+  EXPECT_EQ(ChosenText({{"corosync.conf", "totem 1"}, {"etc/corosync/corosync.conf", "totem 2"}},
+                       ClusterFileKind::kConfiguration),
             "totem 2");
 }
 
 TEST(ClusterFiles, TakeNoUnreadableCibForAMissingOne) {
-  EXPECT_EQ(Chosen({{"a/cib.xml", "\n"}}), "\"a/cib.xml\" is empty");
-  EXPECT_EQ(Chosen({{"a/cib.xml.gz", "x"}}), "\"a/cib.xml.gz\" is compressed");
-  EXPECT_EQ(Chosen({{"a/other.xml", "x"}}), "has no CIB");
+  EXPECT_EQ(ChosenText({{"a/cib.xml", "\n"}}), "\"a/cib.xml\" is empty");
+  EXPECT_EQ(ChosenText({{"a/cib.xml.gz", "x"}}), "\"a/cib.xml.gz\" is compressed");
+  EXPECT_EQ(ChosenText({{"a/other.xml", "x"}}), "has no CIB");
 }
 
 TEST(ClusterFiles, AreKnownWhateverTheirCommentsSay) {

@@ -50,7 +50,7 @@ bool HasSettingOfCorosync3(const ConfigurationFile& file) {
 }
 
 // knet takes ids of 16 bits. They keep their order, by which tie breakers choose.
-void Renumber(size_t nodes, ConfigurationFile& file) {
+void RenumberNodeIds(size_t nodes, ConfigurationFile& file) {
   auto keys = ConfigurationFile(file.Text()).Keys();
   std::vector<std::pair<uint32_t, size_t>> order;
   for (size_t node = 0; node < nodes; ++node) {
@@ -116,7 +116,7 @@ std::optional<std::string> AsCorosync3(const std::string& text,
   if (keys["quorum.provider"].empty()) file.Set("quorum.provider", "corosync_votequorum");
   for (size_t node = 0; node < std::min(nodes, names.size()); ++node)
     file.Set(KeyOfNode(node, "name"), names[node]);
-  if (!names.empty() && !has_knet_ids) Renumber(nodes, file);
+  if (!names.empty() && !has_knet_ids) RenumberNodeIds(nodes, file);
   return file.Text();
 }
 

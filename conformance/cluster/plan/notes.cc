@@ -105,7 +105,7 @@ class CutFollower {
 };
 
 // The fields that matter only if a step starts or resets a node.
-void AddFieldsWithoutStep(const ClusterPlan& plan, std::vector<std::string>& notes) {
+void AddNotesOnUnusedStartFields(const ClusterPlan& plan, std::vector<std::string>& notes) {
   // Make no note if commands or fencing can start or reset a node without a step for it.
   if (plan.HasStep(Verb::kRun) || !plan.cib.empty()) return;
   NodeSet started = 0;
@@ -125,7 +125,7 @@ void AddFieldsWithoutStep(const ClusterPlan& plan, std::vector<std::string>& not
         "`boot` has no effect: nothing resets a node, and after `kill` it stays off");
 }
 
-void AddFieldsOfCib(const ClusterPlan& plan, std::vector<std::string>& notes) {
+void AddNotesOnUnusedCibFields(const ClusterPlan& plan, std::vector<std::string>& notes) {
   for (const PlannedResource& resource : plan.resources) {
     if (resource.host >= 0 && KeepsItsFenceAgent(resource))
       notes.push_back("the `host` of " + resource.id + " has no effect: it keeps its agent");
@@ -139,8 +139,8 @@ void AddFieldsOfCib(const ClusterPlan& plan, std::vector<std::string>& notes) {
 }
 
 // Whether the step is repeated by `rounds`, and has an effect in another round.
-bool ActsInOtherRound(const ClusterPlan& plan, const PlanSource& source, size_t step,
-                      const std::set<size_t>& idle) {
+bool HasEffectInOtherRound(const ClusterPlan& plan, const PlanSource& source, size_t step,
+                           const std::set<size_t>& idle) {
   if (std::ranges::count(plan.steps, Verb::kMeasure, &ClusterStep::verb) < 2) return false;
   for (size_t other = 0; other < source.steps.size(); ++other) {
     if (source.steps[other] == source.steps[step] && plan.steps[other] == plan.steps[step] &&
@@ -237,8 +237,8 @@ std::vector<std::string> NotesOnFields(const ClusterPlan& plan, const PlanSource
   }
   if (plan.size() == 1 && (plan.latency != kUsualLatency || plan.jitter != 0 || plan.loss != 0))
     notes.emplace_back("`latency`, `jitter` and `loss` have no effect: one node has no link");
-  if (!gets_steps) AddFieldsWithoutStep(plan, notes);
-  AddFieldsOfCib(plan, notes);
+  if (!gets_steps) AddNotesOnUnusedStartFields(plan, notes);
+  AddNotesOnUnusedCibFields(plan, notes);
   for (std::string& note : notes) note.insert(0, source.file + ": ");
   notes.insert(notes.end(), source.unused.begin(), source.unused.end());
   return notes;
@@ -267,7 +267,7 @@ std::vector<std::string> NotesOnRun(const ClusterPlan& plan, const PlanSource& s
       AddIfNew(fmt::format("{}the phase of `when` has not come, so this {} has run after a timeout",
                            place, name),
                notes);
-    } else if (!ActsInOtherRound(plan, source, step, idle)) {
+    } else if (!HasEffectInOtherRound(plan, source, step, idle)) {
       AddIfNew(fmt::format("{}{}this {} has no effect: {}", place,
                            none->is_partial ? "a part of " : "", name, none->why),
                notes);

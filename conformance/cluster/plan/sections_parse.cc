@@ -20,7 +20,7 @@ constexpr std::string_view kSectionsForm =
 // Names of sections. As in CMAP, a number or a subsystem may follow one that a file has many of.
 using SectionPath = std::vector<std::string>;
 
-SectionPath Extended(SectionPath path, std::string_view dotted) {
+SectionPath WithDottedNameAppended(SectionPath path, std::string_view dotted) {
   while (!dotted.empty()) path.emplace_back(TakeTo(dotted, "."));
   return path;
 }
@@ -99,7 +99,7 @@ class SectionsReader {
     if (node.kind != YamlNode::Kind::kList) return AddText(node, path);
     const bool counts = !path.empty() && path.back() == "node";
     for (size_t i = 0; i < node.children.size(); ++i) {
-      Add(node.children[i], counts ? Extended(path, std::to_string(i)) : path);
+      Add(node.children[i], counts ? WithDottedNameAppended(path, std::to_string(i)) : path);
     }
   }
 
@@ -132,7 +132,8 @@ class SectionsReader {
     std::string own;  // the map's plain values, which `interface` needs in one section
     for (size_t i = 0; i < map.children.size(); i += 2) {
       const YamlNode& value = map.children[i + 1];
-      SectionPath inner = Extended(path, ReadScalar(map.children[i], "the name of a setting"));
+      SectionPath inner =
+          WithDottedNameAppended(path, ReadScalar(map.children[i], "the name of a setting"));
       if (inner.size() == path.size()) FailExpected(map.children[i], "the name of a setting");
       if (!IsValue(value)) {
         Add(value, inner);
@@ -167,7 +168,7 @@ class SectionsReader {
         FailAt(node, line, "has the line " + Quoted(line) + std::string(kExpectedLine));
       } else if (IsDotted(path, name)) {
         dotted += InSections(
-            Extended(path, SectionOfSetting(name)),
+            WithDottedNameAppended(path, SectionOfSetting(name)),
             std::string(NameOfSetting(name)).append(line.substr(line.find(':'))).append("\n"));
         continue;
       } else if (path.empty()) {

@@ -30,7 +30,7 @@ void AddTimeouts(std::string_view calls, AllValues& values) {
   }
 }
 
-int64_t Greatest(const AllValues& values, const std::string& key, int64_t least) {
+int64_t GreatestValueOfKey(const AllValues& values, const std::string& key, int64_t least) {
   for (auto [at, end] = values.equal_range(key); at != end; ++at) {
     least = std::max<int64_t>(least, ParseNumber<int32_t>(at->second).value_or(0));
   }
@@ -41,22 +41,23 @@ int64_t Greatest(const AllValues& values, const std::string& key, int64_t least)
 Timing TimingOf(const AllValues& first, const AllValues& values, int nodes) {
   const auto longest = [&](const std::string& key, int64_t usual) {
     // A `token` of 0 means the default.
-    const bool is_set = key == "totem.token" ? Greatest(first, key, 0) > 0 : first.contains(key);
+    const bool is_set =
+        key == "totem.token" ? GreatestValueOfKey(first, key, 0) > 0 : first.contains(key);
     const bool is_removed =
         std::ranges::count(values, AllValues::value_type(key, kRemovedValue)) != 0;
-    return Greatest(values, key, is_set && !is_removed ? 0 : usual);
+    return GreatestValueOfKey(values, key, is_set && !is_removed ? 0 : usual);
   };
   TokenSettings settings;
   settings.token_ms = longest("totem.token", settings.token_ms);
   settings.coefficient_ms = longest("totem.token_coefficient", settings.coefficient_ms);
   const auto [token, consensus] = settings.TimeoutsFor(nodes);
   const Nanos detect =
-      token + std::max(consensus, Greatest(values, "totem.consensus", 0) * kMillisecond);
+      token + std::max(consensus, GreatestValueOfKey(values, "totem.consensus", 0) * kMillisecond);
   return {token, detect, std::max(8 * detect, 60 * kSecond)};
 }
 
 // Whether nodes with different values of it must still form one membership.
-bool MayDiffer(const std::string& key) {
+bool MayDifferBetweenNodes(const std::string& key) {
   return key == "totem.config_version" || key.starts_with("logging.") ||
          key.starts_with("system.") || key.starts_with("quorum.");
 }
@@ -131,7 +132,7 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   const AllValues first = values;
   for (const PlannedNode& node : plan.nodes) AddValues(node.corosync, uneven);
   const auto are_even = [&uneven] {
-    return std::ranges::all_of(uneven, MayDiffer, &AllValues::value_type::first);
+    return std::ranges::all_of(uneven, MayDifferBetweenNodes, &AllValues::value_type::first);
   };
   int64_t even_steps = are_even() ? 0 : -1;
   for (const ClusterStep& step : plan.steps) {
@@ -145,7 +146,7 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   const int nodes = std::popcount(plan.members());
   ClusterRules rules = {.timing = TimingOf(first, values, nodes)};
   const auto has = [&](std::string_view option) {
-    return Greatest(values, "quorum." + std::string(option), 0) > 0;
+    return GreatestValueOfKey(values, "quorum." + std::string(option), 0) > 0;
   };
   const auto breaker = values.find("quorum.auto_tie_breaker_node");
   const bool by_list = breaker != values.end() && !breaker->second.ends_with("est");
@@ -154,13 +155,13 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   rules.waits_for_all = has("wait_for_all");
   for (const auto& [key, value] : uneven) {
     by_hand = by_hand || key.starts_with("quorum.") || key.starts_with("nodelist.");
-    if (!MayDiffer(key)) rules.uneven_keys.insert(key);
+    if (!MayDifferBetweenNodes(key)) rules.uneven_keys.insert(key);
   }
   if (!are_even()) rules.even_steps = even_steps;
   const bool has_weighted_votes = values.contains("nodelist.node.quorum_votes") || has("votes");
   const bool expects =
       has("expected_votes") && (has_weighted_votes || values.count("quorum.expected_votes") > 1 ||
-                                Greatest(values, "quorum.expected_votes", 0) != nodes);
+                                GreatestValueOfKey(values, "quorum.expected_votes", 0) != nodes);
   const bool device = values.contains("quorum.device.model");
   const auto model = first.find("quorum.device.model");
   if (model != first.end() && model->second == "cmapsim") {

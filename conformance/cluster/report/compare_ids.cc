@@ -45,7 +45,8 @@ std::string ShareOf(const RecordedTarget& report, const std::string& id, const R
          fmt::format("; its plan shows it in {} of {}", more.showing, Count(more.runs, "run"));
 }
 
-Change::Kind KindOfNew(const ClusterFinding& finding, const RepeatedRuns& on_old, bool was_clean) {
+Change::Kind ChangeKindOfNewFinding(const ClusterFinding& finding, const RepeatedRuns& on_old,
+                                    bool was_clean) {
   using enum Change::Kind;
   if (was_clean && !finding.is_expected) return kNewlyFailing;
   const RepeatedRuns& repeats = finding.repeats.on_build;
@@ -55,8 +56,8 @@ Change::Kind KindOfNew(const ClusterFinding& finding, const RepeatedRuns& on_old
   return finding.is_rare() && repeats.are_clean() && on_old.runs == 0 ? kByChance : kNewlyFailing;
 }
 
-void ComparePresent(const RecordedTarget& before, const RecordedTarget& after,
-                    const ClusterFinding& finding, std::vector<Change>& changes) {
+void ComparePresentFinding(const RecordedTarget& before, const RecordedTarget& after,
+                           const ClusterFinding& finding, std::vector<Change>& changes) {
   const std::string& id = finding.id;
   const bool has_old_build = after.clusters.old_build_sha256 == before.target.library_sha256;
   const RepeatedRuns on_old = has_old_build ? finding.repeats.on_reference : RepeatedRuns();
@@ -81,7 +82,7 @@ void ComparePresent(const RecordedTarget& before, const RecordedTarget& after,
     if (!finding.counts()) change.kind = Change::Kind::kByChance;
   } else if (!has_risen) {
     if (old != nullptr && (finding.is_expected || !was_clean)) return;
-    if (old == nullptr) change.kind = KindOfNew(finding, on_old, was_clean);
+    if (old == nullptr) change.kind = ChangeKindOfNewFinding(finding, on_old, was_clean);
   }
   if (finding.counts_only_if_strict()) change.kind = Change::Kind::kOutcomeChanged;
   if (change.kind == Change::Kind::kNewlyFailing) {
@@ -91,8 +92,8 @@ void ComparePresent(const RecordedTarget& before, const RecordedTarget& after,
   changes.push_back(std::move(change));
 }
 
-void CompareAbsent(const RecordedTarget& before, const RecordedTarget& after,
-                   const ClusterFinding& old, std::vector<Change>& changes) {
+void CompareAbsentFinding(const RecordedTarget& before, const RecordedTarget& after,
+                          const ClusterFinding& old, std::vector<Change>& changes) {
   const std::string& id = old.id;
   if (std::ranges::count(after.results, ClauseOfId(id), &Result::clause) == 0) return;
   const auto& absent = after.clusters.absent;
@@ -140,9 +141,9 @@ const ClusterFinding* FindingWithId(const RecordedTarget& report, const std::str
 std::vector<Change> CompareIds(const RecordedTarget& before, const RecordedTarget& after) {
   std::vector<Change> changes;
   for (const ClusterFinding& now : after.clusters.findings)
-    ComparePresent(before, after, now, changes);
+    ComparePresentFinding(before, after, now, changes);
   for (const ClusterFinding& old : before.clusters.findings) {
-    if (FindingWithId(after, old.id) == nullptr) CompareAbsent(before, after, old, changes);
+    if (FindingWithId(after, old.id) == nullptr) CompareAbsentFinding(before, after, old, changes);
   }
   return changes;
 }

@@ -105,8 +105,8 @@ class Picture {
     for (int node = 0; node < std::ssize(lanes_); ++node) {
       EndBand(node, end_);
       EndForming(node, end_);
-      EndOff(node, end_);
-      EndHeld(node, end_);
+      EndPowerOffBand(node, end_);
+      EndFrozenBand(node, end_);
       EndCoordinator(node, end_);
     }
     EndLinks(end_);
@@ -204,12 +204,12 @@ class Picture {
     below_ += Label(X(from), y, std::max(X(to) - X(from) - 3, 0.0), text);
   }
 
-  void EndOff(int node, Nanos at) {
+  void EndPowerOffBand(int node, Nanos at) {
     const Nanos since = std::exchange(At(node).off_since, -1);
     if (since >= 0) RenderBand("off", since, at, Y(node), "off" + std::exchange(At(node).off, {}));
   }
 
-  void EndHeld(int node, Nanos at) {
+  void EndFrozenBand(int node, Nanos at) {
     Lane& lane = At(node);
     lane.held_until = std::min(lane.held_until, at);
     const Nanos since = std::exchange(lane.held_since, -1);
@@ -293,9 +293,9 @@ class Picture {
     if (event.kind == EventKind::kPower)
       lane.off = ": " + CauseOfPowerOff(trace_, event.As<ev::Power>());
     if (event.kind == EventKind::kKill && lane.off_since < 0) lane.off_since = event.at;
-    if (event.kind == EventKind::kKill) EndHeld(event.node, event.at);
+    if (event.kind == EventKind::kKill) EndFrozenBand(event.node, event.at);
     if (event.kind == EventKind::kStart || event.kind == EventKind::kRuns)
-      EndOff(event.node, event.at);
+      EndPowerOffBand(event.node, event.at);
     if (event.kind != EventKind::kCoordinator) return;
     EndCoordinator(event.node, event.at);
     if (event.As<ev::Coordinator>().is_it) lane.coordinator_since = event.at;
@@ -374,7 +374,7 @@ class Picture {
                             Y(event.node) + kBand + 6);
     }
     if (event.kind == EventKind::kHeld) {
-      EndHeld(event.node, event.at);
+      EndFrozenBand(event.node, event.at);
       lane.held_since = event.at;
       lane.held_until = event.As<ev::Held>().until;
     }

@@ -35,7 +35,7 @@ struct CheckpointStore::Table {
   std::array<char, 256> why_rejected;
 
   // The indices of the rows, the least recently used first.
-  [[nodiscard]] std::array<size_t, kFiles> ByAge() const {
+  [[nodiscard]] std::array<size_t, kFiles> RowsOldestFirst() const {
     std::array<size_t, kFiles> order = {};
     std::iota(order.begin(), order.end(), 0);
     std::ranges::stable_sort(order, {}, [this](size_t index) { return rows[index].used; });
@@ -80,7 +80,7 @@ bool CheckpointStore::EmptyIfUnused(size_t index) const {
 
 void CheckpointStore::EvictOldest() {
   constexpr int64_t kBlock = 512;
-  const std::array<size_t, kFiles> order = table_->ByAge();
+  const std::array<size_t, kFiles> order = table_->RowsOldestFirst();
   int64_t bytes = 0;
   for (auto index = order.rbegin(); index != order.rend(); ++index) {
     struct stat status = {};
@@ -109,7 +109,7 @@ std::unique_ptr<CheckpointStore::Lease> CheckpointStore::Reserve(std::string_vie
       std::ranges::count(table_->rejected, hash) != 0) {
     return nullptr;
   }
-  for (const size_t index : table_->ByAge()) {
+  for (const size_t index : table_->RowsOldestFirst()) {
     if (!EmptyIfUnused(index)) continue;
     table_->rows[index] = {hash, false, ++table_->uses};
     leased_[index] = true;

@@ -135,7 +135,7 @@ class Searcher {
     if (!left.empty()) results_.problem = left;
   }
 
-  void SayNotes(int64_t number, const ClusterTrace& trace) {
+  void PrintNewNotes(int64_t number, const ClusterTrace& trace) {
     if (!search_.notes_on) return;
     for (const std::string& note : search_.notes_on(trace)) {
       if (notes_.insert(note).second)
@@ -167,7 +167,7 @@ class Searcher {
     }
     last_judged_ = {number, result};
     AddIdsOfRun(*trace, ids_);
-    SayNotes(number, *trace);
+    PrintNewNotes(number, *trace);
     if (written != nullptr) results_.clusters.written_plans.push_back(written->name);
     AddClusterRun(*trace, results_);
     if (written != nullptr && !written->is_evidence &&

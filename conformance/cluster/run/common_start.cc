@@ -59,7 +59,7 @@ void WithholdUntypedDescriptors() {
 
 // The source tree has a separate first process for clusters. An installation has only one for all
 // worlds, which can run clusters too and is found as WorldFiles().init.
-EncodedScenario Encoded(const ClusterScenario& scenario) {
+EncodedScenario ScenarioForFirstProcess(const ClusterScenario& scenario) {
   constexpr char kOfClusters[] = "sim/cluster/first_process";
   return {EncodeScenario(scenario), scenario.plan.seed, scenario.plan.forming_seed(),
           FindShippedFile(kOfClusters) ? kOfClusters : WorldFiles().init};
@@ -81,7 +81,7 @@ ErrorOr<RunResult> RunFromCommonStart(const CommonStart& start, const ClusterPla
                                       WorldSpec spec, const ClusterScenario& scenario,
                                       const World::Follower& follows, CheckpointUse& taken) {
   WithholdUntypedDescriptors();
-  const EncodedScenario encoded = Encoded(scenario);
+  const EncodedScenario encoded = ScenarioForFirstProcess(scenario);
   if (start.store == nullptr || !CanHaveCheckpoints(spec)) {
     if (start.store != nullptr)
       taken.obstacle = "it cannot hold --writable files, coverage or unsynced data";

@@ -24,7 +24,7 @@ namespace {
 // For a finding of an oracle or of `once`, returns the value of --gdb that stops one of the user's
 // programs at the moment of that check, if possible on a node that the finding names. Empty: the
 // finding is of another kind, or no such program runs then.
-std::string PlaceOfInvariant(const ClusterTrace& trace, const ClusterEvent& finding) {
+std::string DebugPlaceOfInvariant(const ClusterTrace& trace, const ClusterEvent& finding) {
   const auto& found = finding.As<ev::Finding>();
   const bool is_oracle = MatchesId(kOracleId, found.id);
   std::optional<Nanos> checked;
@@ -54,7 +54,8 @@ bool IsCausedByConfiguration(const ClusterTrace& trace, const ClusterEvent& find
   const std::string& id = finding.As<ev::Finding>().id;
   if (NamesClause("fencing.*", ClauseOfId(id))) return true;
   if (trace.First(EventKind::kCoordinator) == nullptr) return false;
-  if (NamesClause("resource.*", ClauseOfId(id))) return PlaceOfInvariant(trace, finding).empty();
+  if (NamesClause("resource.*", ClauseOfId(id)))
+    return DebugPlaceOfInvariant(trace, finding).empty();
   return MatchesId("program.exit/pacemakerd", id) &&
          std::ranges::any_of(trace.events, [&](const ClusterEvent& event) {
            return event.at == finding.at && PacemakerStaysDown(event);
@@ -101,7 +102,7 @@ std::string SaveUnjudgedRun(const std::string& path, const ClusterPlan& plan, co
 }
 
 std::string DebugPlaceOf(const ClusterTrace& trace, const ClusterEvent& finding) {
-  if (std::string place = PlaceOfInvariant(trace, finding); !place.empty()) return place;
+  if (std::string place = DebugPlaceOfInvariant(trace, finding); !place.empty()) return place;
   const std::string_view clause = ClauseOfId(finding.As<ev::Finding>().id);
   const std::string node = finding.node == kNoNode ? "" : ",node=" + trace.NameOf(finding.node);
   std::string process;

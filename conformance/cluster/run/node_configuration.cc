@@ -29,7 +29,7 @@ constexpr std::string_view kWithoutPrivileges =
 
 // Returns the user's own settings for the log file and the black box. cmapsim turns both off only
 // for speed, so these settings are appended after its own, and override them.
-std::string UsersLogging(const std::string& configuration) {
+std::string LoggingSettingsOfUser(const std::string& configuration) {
   const auto given = ConfigurationFile(configuration).Keys();
   ConfigurationFile again("");
   for (const char* const key : {"logging.to_logfile", "logging.blackbox"}) {
@@ -122,7 +122,7 @@ ErrorOr<CorosyncSetup> SetupFor(const ClusterPlan& plan, const Builds& builds,
                                                .append(kLogging)
                                                .append(builds.real_time ? kWithoutPrivileges : ""));
   if (!setup) return setup;
-  setup->configuration += UsersLogging(configuration);
+  setup->configuration += LoggingSettingsOfUser(configuration);
   if (!builds.real_time) setup->configuration += WithoutMulticast(configuration);
   // A second nodelist in the file only changes the nodes of the first, so its entries are dropped.
   const auto members =

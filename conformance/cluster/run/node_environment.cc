@@ -35,7 +35,8 @@ bool HasOwnCommands(const ClusterPlan& plan) {
 }
 
 // Whether the first program of this name in the directories is the file `wanted`.
-bool FindsFirst(std::string_view directories, std::string_view name, const std::string& wanted) {
+bool IsFirstMatchInPath(std::string_view directories, std::string_view name,
+                        const std::string& wanted) {
   const auto first = FindInDirectories(name, directories);
   std::error_code error;
   return first && std::filesystem::equivalent(*first, wanted, error);
@@ -49,7 +50,7 @@ std::string PathForPacemaker() {
     const auto supplies = [&](std::string_view name) {
       const std::string program = (directory + "/").append(name);
       return FindInPath(std::string(name), "") == program &&
-             !FindsFirst(path + std::string(kPathOfSystemd), name, program);
+             !IsFirstMatchInPath(path + std::string(kPathOfSystemd), name, program);
     };
     if (std::ranges::any_of(kPacemakerPrograms, supplies)) path += directory + ":";
   }

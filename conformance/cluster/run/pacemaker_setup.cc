@@ -52,7 +52,7 @@ struct Need {
   const char* field;
 };
 
-std::vector<Need> NeedsOf(const ClusterPlan& plan) {
+std::vector<Need> ProgramsNeededBy(const ClusterPlan& plan) {
   std::vector<Need> needs = {
       {!plan.cib.empty(), "pacemakerd", "pacemaker", "a CIB"},
       {!plan.cib.empty(), "crm_simulate", "pacemaker-cli-utils", "a CIB"},
@@ -325,14 +325,14 @@ ErrorOr<PacemakerSetup> SetUpPacemaker(const ClusterPlan& plan,
 
 std::vector<std::string> PacemakerPrograms(const ClusterPlan& plan) {
   std::vector<std::string> paths;
-  for (const Need& need : NeedsOf(plan)) {
+  for (const Need& need : ProgramsNeededBy(plan)) {
     if (const auto path = FindInPath(need.program, kSystemPath)) paths.push_back(*path);
   }
   return paths;
 }
 
 ErrorOr<void> CheckPackages(const ClusterPlan& plan) {
-  for (const Need& need : NeedsOf(plan)) {
+  for (const Need& need : ProgramsNeededBy(plan)) {
     if (FindInPath(need.program, kSystemPath)) continue;
     return Error(fmt::format("{} needs {}, which is not found; install the package {}", need.field,
                              need.program, need.package));

@@ -15,7 +15,7 @@ inline namespace cluster {
 
 namespace {
 
-std::string WhetherToAct(const FailureRow& row, const PlannedRow& planned) {
+std::string AdviceWhetherToAct(const FailureRow& row, const PlannedRow& planned) {
   const std::string own(planned.advice);
   if (!row.warns()) return row.severity == Severity::kFinding && row.remedies.empty() ? own : "";
   if (row.is_allowed) return "no need to act: the plan allows this";
@@ -50,7 +50,8 @@ std::string AdviceOn(const FailureRow& row, const PlannedRow& planned,
       AddIfNew(WhoseDefect(id, row) + ", so it counts only with --strict", owners);
   }
   std::string lines = fmt::format("{}", fmt::join(owners, "\n"));
-  if (const std::string act = WhetherToAct(row, planned); !act.empty()) AddListed(lines, act, "\n");
+  if (const std::string act = AdviceWhetherToAct(row, planned); !act.empty())
+    AddListed(lines, act, "\n");
   if (row.severity == Severity::kNotJudged) return lines;
   for (const std::string& node : row.unfenced) {
     AddListed(

@@ -10,7 +10,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-std::string Described(const FailureRow* row) {
+std::string DescribeRow(const FailureRow* row) {
   if (row == nullptr) return "no such row";
   return fmt::format("{}; outage: {}; {}", row->CountedVerdict(), row->outage, row->course);
 }
@@ -46,8 +46,8 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
     // the worst verdict. That is certain if it had more runs than now have a better verdict.
     const bool passed_before = was_judged && old->runs > now.runs - now.worst_runs;
     const auto add = [&](Change::Kind kind, const std::string& detail) {
-      out.changes.push_back({kind, after.target.name, now.id(), "", Described(old), Described(&now),
-                             detail, now.path, passed_before});
+      out.changes.push_back({kind, after.target.name, now.id(), "", DescribeRow(old),
+                             DescribeRow(&now), detail, now.path, passed_before});
     };
     const Severity was = was_judged ? old->severity : Severity::kOk;
     if (now.severity == Severity::kNotJudged) {

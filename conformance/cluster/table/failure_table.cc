@@ -19,7 +19,7 @@ inline namespace cluster {
 namespace {
 
 // Whether another attempt succeeds: a later one, or one since the scheduler has last asked.
-bool SucceedsAnyway(const ClusterTrace& trace, const ClusterEvent& failure) {
+bool OtherFencingAttemptSucceeds(const ClusterTrace& trace, const ClusterEvent& failure) {
   const int target = failure.As<ev::FenceResult>().target;
   bool succeeds = false;
   for (const ClusterEvent& event : trace.events) {
@@ -51,9 +51,10 @@ std::vector<std::string> PowerEventsOf(const ClusterTrace& trace) {
         sentence = node + " fences " + trace.NameOf(fence->target);
     } else if (result != nullptr && !result->succeeds) {
       // Each node reports a failed fencing, so the sentence appears once and without a count.
-      AddIfNew("fencing of " + trace.NameOf(result->target) +
-                   (SucceedsAnyway(trace, event) ? " takes several attempts" : " fails"),
-               sentences);
+      AddIfNew(
+          "fencing of " + trace.NameOf(result->target) +
+              (OtherFencingAttemptSucceeds(trace, event) ? " takes several attempts" : " fails"),
+          sentences);
     } else if (event.kind == EventKind::kFenceDeclined || event.kind == EventKind::kRest ||
                event.kind == EventKind::kUnresponsive) {
       sentence = told;
@@ -91,7 +92,7 @@ std::vector<std::string> MinorEventsOf(const ClusterTrace& trace) {
 // The verb for one resource, that for several, and what follows. Empty: nothing has happened.
 using Course = std::array<std::string, 3>;
 
-Course CourseNowhere(bool runs) {
+Course CourseOfUnplacedResource(bool runs) {
   return runs ? Course{"is promoted", "are promoted", "nowhere"} : Course{"runs", "run", "nowhere"};
 }
 
@@ -119,7 +120,7 @@ Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, N
   }
   if (last == 0 && state.now().unreached != 0)
     return {"is", "are", "out of reach on " + trace.NamesOf(state.now().unreached)};
-  if (last == 0) return CourseNowhere(state.now().serving != 0);
+  if (last == 0) return CourseOfUnplacedResource(state.now().serving != 0);
   NodeSet others = 0;
   for (const NodeSet nodes : places) others |= nodes & ~first;
   const std::string to = trace.NamesOf(others) + (last == first ? " and back" : "");
@@ -152,7 +153,7 @@ bool HasLostQuorum(const ClusterTrace& trace) {
 }
 
 // Whether none of the nodes has a working membership.
-bool AreForming(const ObservedCluster& cluster, NodeSet nodes) {
+bool AreAllFormingMembership(const ObservedCluster& cluster, NodeSet nodes) {
   for (const int node : NodesIn(nodes)) {
     const Phase phase = cluster[node].phase;
     if (phase == Phase::kReady || phase == Phase::kNone) return false;
@@ -165,7 +166,8 @@ bool AreForming(const ObservedCluster& cluster, NodeSet nodes) {
 std::optional<Nanos> WorkingSince(const ObservedCluster& cluster, int node) {
   const ObservedNode& own = cluster[node];
   const NodeSet members = own.last_quorum.members;
-  if (AreForming(cluster, Only(node)) || (members & ~(own.reach & cluster.running())) != 0)
+  if (AreAllFormingMembership(cluster, Only(node)) ||
+      (members & ~(own.reach & cluster.running())) != 0)
     return std::nullopt;
   Nanos from = 0;
   for (const int member : NodesIn(members)) from = std::max(from, cluster[member].held_until);
@@ -201,7 +203,7 @@ bool HasUnsettledRing(const ClusterTrace& trace) {
 }
 
 // Null: the event tells of no cleanup that counts.
-const ev::NeedsCleanup* CleanupIn(const ClusterEvent& event, const RowRules& rules) {
+const ev::NeedsCleanup* NeededCleanupIn(const ClusterEvent& event, const RowRules& rules) {
   const auto* const left = event.If<ev::NeedsCleanup>();
   return left != nullptr && left->is_ban && left->id == rules.own_ban ? nullptr : left;
 }
@@ -217,11 +219,11 @@ bool LosesMember(const ObservedCluster& cluster, const ClusterEvent& event) {
 }
 
 // The nodes that run, but that a fence device has cut off from the storage.
-NodeSet WithoutStorage(const ObservedCluster& cluster) {
+NodeSet NodesWithoutStorage(const ObservedCluster& cluster) {
   return cluster.With(&ObservedNode::lacks_storage) & cluster.With(&ObservedNode::has_power);
 }
 
-bool HasAllowed(const ClusterTrace& trace, std::string_view clause) {
+bool HasAllowedFinding(const ClusterTrace& trace, std::string_view clause) {
   return std::ranges::any_of(trace.All<ev::Allowed>(),
                              [&](const ev::Allowed& one) { return ClauseOfId(one.id) == clause; });
 }
@@ -240,11 +242,11 @@ bool AllResetThemselves(const ClusterTrace& trace) {
 // Whether the run leaves something that lasts until somebody steps in.
 bool IsDegraded(const ClusterTrace& trace, const ResourceStates& states, const RowRules& rules) {
   // A failed fencing counts, because pacemaker recovers nothing else while it waits for it.
-  if (HasAllowed(trace, "fencing.fails")) return true;
+  if (HasAllowedFinding(trace, "fencing.fails")) return true;
   const auto lasts = [&](const ClusterEvent& event) {
     const auto* const end = event.If<ev::Rest>();
     return end ? end->rest == Rest::kResetLoop && rules.kind != RowRules::kUsual
-               : CleanupIn(event, rules) != nullptr;
+               : NeededCleanupIn(event, rules) != nullptr;
   };
   // Search for crashed instances here: no monitor has noticed them, so the scheduler does not know.
   const auto has_dead_instance = [](const auto& resource) {
@@ -253,7 +255,7 @@ bool IsDegraded(const ClusterTrace& trace, const ResourceStates& states, const R
   };
   const ObservedCluster& cluster = states.cluster();
   return (cluster.InSplitBrain() | cluster.With(&ObservedNode::stays_out) |
-          WithoutStorage(cluster)) != 0 ||
+          NodesWithoutStorage(cluster)) != 0 ||
          std::ranges::any_of(trace.events, lasts) ||
          std::ranges::any_of(states.all(), has_dead_instance);
 }
@@ -269,7 +271,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     sentences.push_back(trace.NamesOf(out) + (std::has_single_bit(out) ? " stays" : " stay") +
                         " out of the cluster");
   }
-  if (const NodeSet nodes = WithoutStorage(cluster); nodes != 0) {
+  if (const NodeSet nodes = NodesWithoutStorage(cluster); nodes != 0) {
     sentences.push_back(trace.NamesOf(nodes) + (std::has_single_bit(nodes) ? " stays" : " stay") +
                         " fenced from the storage");
   }
@@ -295,7 +297,8 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
       sentences.push_back("the fence device " + stopped.id + " is stopped");
     } else if (!has_steps || failure.empty()) {
       // Mention a resource that never starts only once, in the row without a failure.
-      AddIfNew(stopped.id, by_course[CourseNowhere(states.Of(stopped.id).now().serving != 0)]);
+      AddIfNew(stopped.id,
+               by_course[CourseOfUnplacedResource(states.Of(stopped.id).now().serving != 0)]);
       worst.lasts = true;
     }
   }
@@ -307,7 +310,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
     sentences.push_back("split brain, quorate in different partitions: " + trace.NamesOf(quorate));
   std::vector<std::string> cleanups;
   for (const ClusterEvent& event : trace.events) {
-    const auto* const left = CleanupIn(event, rules);
+    const auto* const left = NeededCleanupIn(event, rules);
     if (left == nullptr) continue;
     sentences.push_back(left->id + " needs a cleanup on " + trace.NamesOf(left->nodes));
     AddIfNew(left->id, cleanups);
@@ -315,7 +318,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   const bool has_quorum = quorate != 0;
   if (!has_quorum) sentences.emplace_back("no quorum");
   if (trace.First(EventKind::kCoordinator) == nullptr) {
-    const bool is_stalled = has_quorum && AreForming(cluster, quorate);
+    const bool is_stalled = has_quorum && AreAllFormingMembership(cluster, quorate);
     worst = {.longest = LongestWithoutService(trace), .lasts = !has_quorum || is_stalled};
     if (is_stalled) {
       sentences.push_back("quorate, but without a working membership: " + trace.NamesOf(quorate));
@@ -345,8 +348,8 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   const bool stays_down = worst.lasts || (!has_quorum && states.all().empty());
   const bool is_harsh = rules.kind != RowRules::kUsual;
   const Fencings fencings = FencingsIn(trace);
-  const bool is_down = stays_down || fencings.racing != 0 || HasAllowed(trace, "fencing.all-off") ||
-                       AllResetThemselves(trace);
+  const bool is_down = stays_down || fencings.racing != 0 ||
+                       HasAllowedFinding(trace, "fencing.all-off") || AllResetThemselves(trace);
   const Severity severity = !is_judged                         ? Severity::kNotJudged
                             : !clauses.empty()                 ? Severity::kFinding
                             : is_down                          ? Severity::kDown
@@ -365,7 +368,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
       .has_fencing = has_fencing,
       .cleanups = std::move(cleanups)};
   const bool needs_fencing =
-      HasAllowed(trace, "fencing.fails") || !trace.findings("fencing.fails").empty();
+      HasAllowedFinding(trace, "fencing.fails") || !trace.findings("fencing.fails").empty();
   for (int node = 0; node < std::ssize(trace.names); ++node) {
     if (needs_fencing && Has(fencings.failed, node)) row.unfenced.push_back(trace.NameOf(node));
   }
@@ -401,7 +404,8 @@ bool IsDisturbed(const ClusterTrace& trace) {
       return true;
   }
   for (const int node : NodesIn(cluster.running())) {
-    if (AreForming(cluster, Only(node)) || cluster[node].quorum().members != cluster.running())
+    if (AreAllFormingMembership(cluster, Only(node)) ||
+        cluster[node].quorum().members != cluster.running())
       return true;
   }
   return false;

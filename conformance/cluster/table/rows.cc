@@ -63,14 +63,14 @@ bool CanShutDown(const Subject& one) {
   return one.plan().watchdog == 0 || one.files.guesses_watchdog;
 }
 
-void AddBoards(const Subject& one, PlannedRow& row) {
+void KillNodeWithItsBoards(const Subject& one, PlannedRow& row) {
   for (const FenceDevice& device : one.files.devices) {
     if (device.is_board && device.targets == Only(one.node)) row.boards.push_back(device.id());
   }
   if (!row.boards.empty() && HasPeers(one)) row.steps = {one.Step(Verb::kKill)};
 }
 
-ClusterStep CutOfAll(const ClusterPlan& plan) {
+ClusterStep StepThatIsolatesAllNodes(const ClusterPlan& plan) {
   ClusterStep cut = {.verb = Verb::kCut, .nodes = plan.all()};
   for (int node = 0; node < plan.size(); ++node) cut.parts.push_back(Only(node));
   return cut;
@@ -81,7 +81,7 @@ void FailSwitch(const Subject& one, PlannedRow& row) {
   if (!HasPeers(one)) return;
   if (plan.links().size() > 1) row.other_id = std::exchange(row.kind, "all links fail and return");
   row.duration = std::max(30 * kSecond, 2 * one.files.timing.detect);
-  row.steps = {CutOfAll(plan), HealAfter(row.duration)};
+  row.steps = {StepThatIsolatesAllNodes(plan), HealAfter(row.duration)};
   // Without two_node, every node loses its quorum here. Watchdogs and the policy `suicide` are
   // meant to reset such nodes, so it is then allowed that all are off.
   if (one.files.Setting("quorum.two_node") == "1") return;
@@ -99,14 +99,14 @@ void Move(const Subject& one, PlannedRow& row) {
                Settled(one.Run("crm_resource --clear" + words))};
 }
 
-ClusterStep OnOperation(const Subject& one, Verb verb, const std::string& operation) {
+ClusterStep StepOnOperation(const Subject& one, Verb verb, const std::string& operation) {
   return {.verb = verb, .nodes = Only(one.node), .part = one.resource->id, .operation = operation};
 }
 
 void FailStop(const Subject& one, PlannedRow& row) {
   // Without a monitor, pacemaker never notices the crash, and so never tries the stop.
   if (one.resource->monitor == 0) return;
-  row.steps = {OnOperation(one, Verb::kFail, "stop"), OnOperation(one, Verb::kFail, "")};
+  row.steps = {StepOnOperation(one, Verb::kFail, "stop"), StepOnOperation(one, Verb::kFail, "")};
 }
 
 // A transfer fills the queues of the link, so datagrams wait in them, and some are dropped.
@@ -146,7 +146,7 @@ void FailSwitchForLong(const Subject& one, PlannedRow& row) {
   const ClusterPlan& plan = one.plan();
   const Nanos timeout = WatchdogTimeout(plan);
   if (timeout == 0 || !HasPeers(one)) return;
-  ClusterStep cut = CutOfAll(plan);
+  ClusterStep cut = StepThatIsolatesAllNodes(plan);
   cut.ring = plan.links().front();
   if (plan.links().size() > 1)
     row.kind = fmt::format("the switch of link {} fails beyond the watchdog's timeout", cut.ring);
@@ -155,7 +155,7 @@ void FailSwitchForLong(const Subject& one, PlannedRow& row) {
 }
 
 // The last primitive of the group or clone that has a monitor and a stand-in. Null: there is none.
-const PlannedResource* LastMonitored(const Subject& one) {
+const PlannedResource* LastMonitoredPrimitive(const Subject& one) {
   const PlannedResource* last = nullptr;
   for (const PlannedResource& resource : one.plan().resources) {
     if (resource.IsNamedBy(one.name) && resource.monitor != 0 && !resource.is_real &&
@@ -184,7 +184,7 @@ void RepairAfter(Nanos duration, PlannedRow& row) {
 // Crashes the resource, and makes its next start on the same node fail. If pacemaker starts it on
 // another node, AimedAtActualStart moves the fault there.
 void FailStart(const Subject& one, PlannedRow& row) {
-  row.steps = {OnOperation(one, Verb::kFail, "start"), OnOperation(one, Verb::kFail, "")};
+  row.steps = {StepOnOperation(one, Verb::kFail, "start"), StepOnOperation(one, Verb::kFail, "")};
   row.rules.own_ban = one.resource->id;
   if (!RetriesStart(one)) return;
   Nanos interval = 0;
@@ -196,9 +196,9 @@ void FailStart(const Subject& one, PlannedRow& row) {
 }
 
 void HangMonitor(const Subject& one, PlannedRow& row) {
-  row.steps = {OnOperation(one, Verb::kHang, "monitor")};
+  row.steps = {StepOnOperation(one, Verb::kHang, "monitor")};
   row.rules.own_ban = one.resource->id;
-  // Delay the repair until a monitor has timed out, whenever in its interval the hang began.
+  // Wait longer than the interval before the repair, so that a monitor begins during the fault.
   RepairAfter(one.resource->monitor + kSecond, row);
 }
 
@@ -247,7 +247,7 @@ constexpr RowKind kRowKinds[] = {
      },
      "resource.outage"},
     {RowKind::kResources, "{} is moved and cleared", Move},
-    {RowKind::kTypicalNodes, "{} loses power and IPMI", AddBoards,
+    {RowKind::kTypicalNodes, "{} loses power and IPMI", KillNodeWithItsBoards,
      "fencing.fails resource.nowhere/fencing resource.outage"},
     {RowKind::kTypicalNodes, "{} pauses for 2 s",
      [](const Subject& one, PlannedRow& row) {
@@ -370,7 +370,7 @@ std::vector<PlannedRow> RowsOfTable(const UserFiles& files, const ClusterTrace& 
     subjects[RowKind::kTypicalNodes].push_back({files, plan.NameOf(node), node});
   subjects.emplace(RowKind::kResources, ResourceSubjects(files, placed));
   for (Subject one : subjects[RowKind::kResources]) {
-    one.resource = LastMonitored(one);
+    one.resource = LastMonitoredPrimitive(one);
     if (one.resource != nullptr) subjects[RowKind::kMonitored].push_back(one);
   }
   const int busiest = BusiestNode(at_rest, plan.members());
@@ -493,7 +493,7 @@ bool ReturnsAfterRace(const ClusterTrace& first) {
          });
 }
 
-std::optional<ClusterPlan> AfterMonitor(ClusterPlan plan, const ClusterTrace& first) {
+std::optional<ClusterPlan> WithCrashJustAfterMonitor(ClusterPlan plan, const ClusterTrace& first) {
   if (plan.steps.size() != 1 || !CrashesResource(plan, plan.steps[0], plan.steps[0].part))
     return std::nullopt;
   // Without the crash, the monitor that has detected it runs at the same time. So a crash just

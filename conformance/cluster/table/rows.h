@@ -75,7 +75,8 @@ enum class NeedsWatchdog : uint8_t { kNo, kPerhaps, kYes };
 // a row is decided before the node returns.
 [[nodiscard]] bool ReturnsAfterRace(const ClusterTrace& first);
 // If the plan's only step crashes a resource: the plan with that step just after a monitor.
-[[nodiscard]] std::optional<ClusterPlan> AfterMonitor(ClusterPlan plan, const ClusterTrace& first);
+[[nodiscard]] std::optional<ClusterPlan> WithCrashJustAfterMonitor(ClusterPlan plan,
+                                                                   const ClusterTrace& first);
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -89,7 +89,8 @@ std::string SpareVotes(const UserFiles& files, const Voting& voting) {
                             spare == 0 ? "a" : "another", FateWithoutQuorum(files));
 }
 
-void AddSingleNodes(const UserFiles& files, const SchedulerAnswer& answer, std::string& text) {
+void AppendResourcesWithOneNode(const UserFiles& files, const SchedulerAnswer& answer,
+                                std::string& text) {
   const ClusterPlan& plan = files.plan;
   InOrder<std::string, std::vector<std::string>> by_place;
   for (const PlannedResource& resource : plan.resources) {
@@ -110,7 +111,7 @@ void AddSingleNodes(const UserFiles& files, const SchedulerAnswer& answer, std::
 }
 
 // A watchdog is a second way to fence. A device that cuts off the storage counts for each node.
-void AddSingleDevices(const UserFiles& files, std::string& text) {
+void AppendSingleFenceDevices(const UserFiles& files, std::string& text) {
   const ClusterPlan& plan = files.plan;
   const auto cuts_storage = [](const PlannedResource& one) {
     return MethodOfFenceAgent(one.agent) == "storage";
@@ -140,8 +141,8 @@ std::vector<std::string> SparesOf(const UserFiles& files, const SchedulerAnswer&
   if (files.voting) lines.push_back(SpareVotes(files, *files.voting));
   if (std::has_single_bit(plan.members())) return lines;
   std::string single = plan.links().size() == 1 ? "corosync has only one link" : "";
-  AddSingleDevices(files, single);
-  AddSingleNodes(files, answer, single);
+  AppendSingleFenceDevices(files, single);
+  AppendResourcesWithOneNode(files, answer, single);
   if (const auto& dlms = files.missing.unfenced_dlms; !dlms.empty())
     AddListed(single, Few(dlms, kMostSpareNames) + " cannot work without fencing", "; ");
   if (!single.empty()) lines.push_back("no spare: " + single);

@@ -91,7 +91,7 @@ std::string OkRowsInBrief(const std::vector<FailureRow>& rows) {
 }
 
 // The row's remarks that are not in `told`, which gets them, and its advice, as indented lines.
-std::string LinesBelow(const FailureRow& row, std::vector<std::string>& told) {
+std::string RemarksAndAdviceLines(const FailureRow& row, std::vector<std::string>& told) {
   std::string text;
   for (const std::string& remark : row.remarks) {
     if (AddIfNew(remark, told)) text += "  " + remark + "\n";
@@ -161,7 +161,7 @@ std::string FormatProblem(const FailureRow& row, bool has_helping_remedy) {
       ", " + (words.empty() ? std::string(warning) : words) + (row.needs_guess ? ", with HA" : "") +
       "\n  what happened: " + row.course + "\n";
   std::vector<std::string> told;
-  return has_helping_remedy ? text : text + LinesBelow(row, told);
+  return has_helping_remedy ? text : text + RemarksAndAdviceLines(row, told);
 }
 
 }  // namespace
@@ -218,7 +218,7 @@ std::string FormatFailureTable(const std::vector<FailureRow>& rows, size_t width
     }
     std::string below;
     if (const auto index = static_cast<size_t>(&row - cells.data()); index > 0)
-      below = LinesBelow(merged[index - 1], told);
+      below = RemarksAndAdviceLines(merged[index - 1], told);
     text += below + (below.empty() || &row == &cells.back() ? "" : "\n");
   }
   return text;
@@ -239,7 +239,7 @@ std::string FormatBriefTable(std::vector<FailureRow> rows) {
   for (const FailureRow& row : MergedRows(rows)) {
     text += fmt::format("\n{}: {}; outage: {}\n", row.title(), row.CountedVerdict(), row.outage);
     if (!row.course.empty()) text += "  " + row.course + "\n";
-    text += LinesBelow(row, told);
+    text += RemarksAndAdviceLines(row, told);
   }
   return text;
 }

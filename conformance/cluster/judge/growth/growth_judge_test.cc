@@ -12,8 +12,9 @@ namespace {
 class Growth : public testing::Test {
  protected:
   // A round for each value, which is added to the usual size.
-  void Rounds(const std::vector<int64_t>& values, int64_t ev::Size::*field = &ev::Size::descriptors,
-              int64_t unit = 1, const std::string& step = "cut: b") {
+  void AddRounds(const std::vector<int64_t>& values,
+                 int64_t ev::Size::*field = &ev::Size::descriptors, int64_t unit = 1,
+                 const std::string& step = "cut: b") {
     for (const int64_t value : values) {
       ev::Size size = {20, 1 << 20, 1 << 20};
       size.*field += value * unit;
@@ -29,31 +30,31 @@ class Growth : public testing::Test {
 };
 
 TEST_F(Growth, NamesWhatGrowsInEachSeries) {
-  Rounds({0, 0, 1, 1, 2, 2, 3, 3});
-  Rounds(rising_, &ev::Size::shared, 4096, "down: b");
-  Rounds({0, 90, 2, 3, 4, 5, 6, 7}, &ev::Size::memory, 64 << 10, "heal: b");
+  AddRounds({0, 0, 1, 1, 2, 2, 3, 3});
+  AddRounds(rising_, &ev::Size::shared, 4096, "down: b");
+  AddRounds({0, 90, 2, 3, 4, 5, 6, 7}, &ev::Size::memory, 64 << 10, "heal: b");
   EXPECT_EQ(cluster_.Ids("daemon.growth"),
             "daemon.growth/descriptors/cut daemon.growth/mappings/down daemon.growth/memory/heal");
 }
 
 TEST_F(Growth, IsNeitherAPoolThatFillsNorAPeakNorNoise) {
-  Rounds({0, 1, 2, 3, 4, 4, 4, 4});
-  Rounds({0, 1, 0, 2, 0, 3, 0, 4}, &ev::Size::shared, 4096, "down: b");
-  Rounds(rising_, &ev::Size::memory, 100, "heal: b");
+  AddRounds({0, 1, 2, 3, 4, 4, 4, 4});
+  AddRounds({0, 1, 0, 2, 0, 3, 0, 4}, &ev::Size::shared, 4096, "down: b");
+  AddRounds(rising_, &ev::Size::memory, 100, "heal: b");
   EXPECT_EQ(Result(), "held");
 }
 
 TEST_F(Growth, NeedsEightRoundsOfOneDaemon) {
   EXPECT_EQ(Result(), "not judged: no step has measured a daemon");
-  Rounds({0, 1, 2, 3});
+  AddRounds({0, 1, 2, 3});
   EXPECT_TRUE(Result().ends_with("it needs eight rounds of the same steps")) << Result();
   cluster_.Event(now_, "a", ev::Start());
-  Rounds({4, 5, 6, 7});
+  AddRounds({4, 5, 6, 7});
   EXPECT_TRUE(Result().ends_with("eight times in a recovered cluster")) << Result();
 }
 
 TEST_F(Growth, OfAHeapThatCannotBeReadIsNotJudged) {
-  Rounds(std::vector<int64_t>(8, -1), &ev::Size::memory, 1 << 20);
+  AddRounds(std::vector<int64_t>(8, -1), &ev::Size::memory, 1 << 20);
   EXPECT_TRUE(Result().ends_with("or cannot be read")) << Result();
 }
 

@@ -37,7 +37,7 @@ class StatusJudge : public EventJudge {
   using EventJudge::EventJudge;
 
   void TakeEvent(const ClusterEvent& event) override {
-    FollowChanges(event);
+    RecordLinkChanges(event);
     if (const auto* const status = event.If<ev::PeerStatus>()) JudgeStatus(event, *status);
     if (const auto* const answer = event.If<ev::PeerAddresses>()) JudgeAddresses(event, *answer);
     if (const auto* const link = event.If<ev::Link>()) JudgeStatistics(event, *link);
@@ -49,7 +49,7 @@ class StatusJudge : public EventJudge {
   }
 
  private:
-  void FollowChanges(const ClusterEvent& event) {
+  void RecordLinkChanges(const ClusterEvent& event) {
     using enum EventKind;
     const auto change = [this](Nanos until) { changed_at_ = std::max(changed_at_, until); };
     if (IsListed(event.kind, std::array{kReach, kStart, kStop, kEnd, kKill})) change(event.at);

@@ -135,7 +135,7 @@ class PowerJudge : public EventJudge {
     return IfRejoined(follows_rejoin_ && IsOwnReset(event), clause);
   }
 
-  void JudgeHealth(const ClusterEvent& event, int node, const std::string& how) {
+  void ReportIfNodeWasHealthy(const ClusterEvent& event, int node, const std::string& how) {
     if (Has(suspects_ | ~working(), node)) return;
     if (!doubt_.empty())
       verdicts_.Suspend(event.at, "fencing.healthy", doubt_, "a part of fencing.healthy");
@@ -146,7 +146,7 @@ class PowerJudge : public EventJudge {
 
   void OnFence(const ClusterEvent& event, const ev::Fence& fence) {
     if (fence.effect != FenceEffect::kStorageOff || fence.is_asked) return;
-    JudgeHealth(event, fence.target, "fenced by " + trace_.NameOf(event.node));
+    ReportIfNodeWasHealthy(event, fence.target, "fenced by " + trace_.NameOf(event.node));
   }
 
   void OnPowerOff(const ClusterEvent& event, const ev::Power& power) {
@@ -155,7 +155,7 @@ class PowerJudge : public EventJudge {
     if (power.is_asked) return resets_.clear();
     if (power.cause == PowerCause::kStep || !Has(plan_.members(), event.node)) return;
     const std::string how = CauseOfPowerOff(trace_, power);
-    JudgeHealth(event, event.node, how);
+    ReportIfNodeWasHealthy(event, event.node, how);
     if (++resets_[event.node] == kResetsOfLoop) {
       verdicts_.Find(event, "fencing.loop",
                      fmt::format("is off for the third time since the last step, now {}", how));

@@ -118,7 +118,7 @@ class ResourceJudge : public EventJudge {
         has_had_coordinator_ = true;
         return;
       case EventKind::kSystemLog:
-        return KeepError(event.As<ev::SystemLog>().line);
+        return SaveIfErrorLine(event.As<ev::SystemLog>().line);
       case EventKind::kResource:
         if (event.As<ev::Resource>().change != ResourceChange::kStarted) return;
         node.noticed.erase(event.As<ev::Resource>().id);
@@ -146,7 +146,7 @@ class ResourceJudge : public EventJudge {
     }
   }
 
-  void KeepError(const std::string& line) {
+  void SaveIfErrorLine(const std::string& line) {
     constexpr size_t kMostLines = 6;
     if (!IsErrorLine(line) || errors_.size() == kMostLines) return;
     const std::string text =
@@ -201,8 +201,8 @@ class ResourceJudge : public EventJudge {
     return fails;
   }
 
-  void LeaveOutPlaces(TimeAndNode at, const std::string& why,
-                      NotJudgedReason omission = NotJudgedReason::kAsked) {
+  void LeaveOutPlacement(TimeAndNode at, const std::string& why,
+                         NotJudgedReason omission = NotJudgedReason::kAsked) {
     verdicts_.LeaveOut(at, omission, "resource.*,fencing.*", "where the resources are", why);
   }
 
@@ -223,17 +223,17 @@ class ResourceJudge : public EventJudge {
       const auto has_place = [](const PlannedResource& one) {
         return one.runs_on || one.promoted_on;
       };
-      return LeaveOutPlaces(at, "a node is reset again and again",
-                            std::ranges::any_of(plan_.resources, has_place)
-                                ? NotJudgedReason::kAsked
-                                : NotJudgedReason::kPartial);
+      return LeaveOutPlacement(at, "a node is reset again and again",
+                               std::ranges::any_of(plan_.resources, has_place)
+                                   ? NotJudgedReason::kAsked
+                                   : NotJudgedReason::kPartial);
     }
     quorate_ = cluster_.quorate();
     if (Answer().IgnoresQuorum())
       quorate_ = plan_.Where([&](int i) { return cluster_[i].last_quorum.members != 0; });
     const bool fencing_fails = JudgeFencing(at);
     if (rest == Rest::kBusy) {
-      return LeaveOutPlaces(at, "the cluster does not settle");
+      return LeaveOutPlacement(at, "the cluster does not settle");
     }
     is_at_rest_ = true;
     is_unstable_ = rest == Rest::kUnstable;
@@ -246,7 +246,7 @@ class ResourceJudge : public EventJudge {
     // Even a run without a failed operation needs the list of failures, because the status in the
     // user's CIB may already ban a resource.
     if (lacks_failures_ && !is_unstable_)
-      LeaveOutPlaces(at, "crm_simulate, crm_mon or cibadmin fails, so a ban would go unnoticed");
+      LeaveOutPlacement(at, "crm_simulate, crm_mon or cibadmin fails, so a ban would go unnoticed");
     // The missing resources, by the id and the sentence of their finding. An empty id is a remark.
     std::map<std::pair<std::string, std::string>, std::vector<std::string>> missing;
     for (const PlannedResource& resource : PresentResources()) {
@@ -256,9 +256,10 @@ class ResourceJudge : public EventJudge {
         continue;
       }
       const ResourceState& state = states_.Of(resource.id);
-      JudgePlace(at, resource.id, "runs", resource.runs_on, state.now().serving, state.most);
-      JudgePlace(at, resource.id, "is promoted", resource.promoted_on, state.now().promoted,
-                 state.most_promoted);
+      JudgeFinalPlacement(at, resource.id, "runs", resource.runs_on, state.now().serving,
+                          state.most);
+      JudgeFinalPlacement(at, resource.id, "is promoted", resource.promoted_on,
+                          state.now().promoted, state.most_promoted);
       if (resource.runs_on == NodeSet{0} || resource.promoted_on == NodeSet{0}) continue;
       const bool runs = state.now().serving != 0;
       if (const NodeSet stuck = NodesWithFailedStop(resource.id, state); runs && stuck != 0) {
@@ -280,8 +281,8 @@ class ResourceJudge : public EventJudge {
       if (!reason.first.empty()) {
         verdicts_.Find(at, "resource.nowhere/" + reason.first, text);
       } else if (lacks_answer_) {
-        LeaveOutPlaces(at, fmt::format("pacemaker's scheduler does not say where {} could run",
-                                       fmt::join(ids, ", ")));
+        LeaveOutPlacement(at, fmt::format("pacemaker's scheduler does not say where {} could run",
+                                          fmt::join(ids, ", ")));
       } else {
         verdicts_.Remark(at, text);
       }
@@ -296,7 +297,7 @@ class ResourceJudge : public EventJudge {
   void RemarkOnCleanup(TimeAndNode at, const std::string& id) {
     InOrder<SchedulerAnswer::Lasting, NodeSet> causes;
     for (int node = 0; node < plan_.size(); ++node)
-      causes[Answer().WhyCleanup(id, trace_.NameOf(node))] |= Only(node);
+      causes[Answer().WhyCleanupIsNeeded(id, trace_.NameOf(node))] |= Only(node);
     for (const auto& [cause, nodes] : causes) {
       const auto& [why, is_ban] = cause;
       if (why.empty()) continue;
@@ -329,8 +330,8 @@ class ResourceJudge : public EventJudge {
         at, "the fence device " + device + " failed to start earlier, on " + trace_.NamesOf(nodes));
   }
 
-  void JudgePlace(TimeAndNode at, const std::string& id, std::string_view verb,
-                  const std::optional<NodeSet>& wanted, NodeSet nodes, int64_t most) {
+  void JudgeFinalPlacement(TimeAndNode at, const std::string& id, std::string_view verb,
+                           const std::optional<NodeSet>& wanted, NodeSet nodes, int64_t most) {
     if (!wanted) return;
     const int64_t count = std::min<int64_t>(std::max<int64_t>(most, 1), std::popcount(*wanted));
     if ((nodes & ~*wanted) == 0 && std::popcount(nodes) == count) return;

@@ -67,7 +67,7 @@ constexpr std::string_view kOpenClauses =
     "daemon.crash,daemon.sanitizer,program.crash,program.sanitizer";
 constexpr std::string_view kOfResources = "resource.place,resource.outage";
 
-std::vector<std::string> WaysToEnd(bool with_statuses) {
+std::vector<std::string> ProcessEndingNames(bool with_statuses) {
   constexpr int kStatuses = 256;
   std::vector<std::string> ways;
   for (const std::string when : {"", "-at-stop"}) {
@@ -90,7 +90,7 @@ std::vector<std::string> ProgramsIn(const ClusterPlan& plan) {
 // The circumstances that follow from the plan, or from other tables.
 std::vector<std::string> DerivedCircumstances(std::string_view clause, const ClusterPlan& plan) {
   if (clause == "daemon.crash" || clause == "daemon.exit")
-    return WaysToEnd(clause == "daemon.exit");
+    return ProcessEndingNames(clause == "daemon.exit");
   if (clause == "program.crash" || clause == "program.exit") return ProgramsIn(plan);
   std::vector<std::string> words;
   if (NamesClause(kOfResources, clause)) {

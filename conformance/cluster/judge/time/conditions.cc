@@ -17,7 +17,7 @@ constexpr int kMostTimedNodes = 8;
 constexpr Nanos kPathDiscovery = 30 * kSecond;
 
 // Whether the setting leaves the times as `token` and `consensus` make them.
-bool KeepsTimes(const Setting& setting) {
+bool LeavesTimingUnchanged(const Setting& setting) {
   constexpr std::string_view kHarmless[] = {"version",
                                             "cluster_name",
                                             "transport",
@@ -79,7 +79,7 @@ void Conditions::ReadSettings(std::string_view text) {
     const bool is_of_pings = setting.key.starts_with("totem.interface.knet_ping_") ||
                              setting.key == "totem.interface.knet_pong_count";
     sets_pings_ = sets_pings_ || is_of_pings;
-    is_known_ = is_known_ && (is_of_pings || KeepsTimes(setting));
+    is_known_ = is_known_ && (is_of_pings || LeavesTimingUnchanged(setting));
   }
   is_known_ = is_known_ && listed <= std::popcount(plan_.members()) &&
               TimeoutsOfFile().token >= std::max(kSecond, 20 * turn());

@@ -43,9 +43,9 @@ struct Notice {
 class TimeJudge : public EventJudge {
  public:
   explicit TimeJudge(ClusterJudgeState& all) : EventJudge(all) {
-    FollowSettings(0);
+    SuspendIfSettingsDiffer(0);
     if (plan_.qnetd >= 0) OnEffect(0, {CommandEffect::kRegistersDevice});
-    FollowConditions();
+    ApplyChangedConditions();
   }
 
   void BeforeEvent(const ClusterEvent& event) override {
@@ -57,7 +57,7 @@ class TimeJudge : public EventJudge {
       for (TimedNode& node : nodes_) node.rings = 0;
     }
     if (event.kind == EventKind::kStep) {
-      FollowSettings(cluster_.steps_taken());
+      SuspendIfSettingsDiffer(cluster_.steps_taken());
       OnStep(StepOf(event));
     }
     if (event.node != kNoNode) OnNodeEvent(event, At(event.node));
@@ -120,7 +120,7 @@ class TimeJudge : public EventJudge {
     for (TimedNode& node : nodes_) node.rings = 0;
   }
 
-  void FollowSettings(size_t steps_taken) {
+  void SuspendIfSettingsDiffer(size_t steps_taken) {
     if (std::cmp_greater(steps_taken, case_.rules.even_steps))
       SuspendTimeClauses("the nodes have different settings");
   }
@@ -131,7 +131,7 @@ class TimeJudge : public EventJudge {
     verdicts_.Suspend(now_, kTimeClauses, why, what);
   }
 
-  void FollowConditions() {
+  void ApplyChangedConditions() {
     if (!conditions_.are_known())
       verdicts_.Suspend(
           now_, kTimeClauses,
@@ -165,7 +165,7 @@ class TimeJudge : public EventJudge {
     if (step.has(StepRow::kReloadsSections)) unread_ = cluster_.running();
     if (conditions_.TakeStep(step, now_, cluster_))
       JustifyChangesUntil(now_ + (was_good ? 0 : conditions_.longest_delay()));
-    FollowConditions();
+    ApplyChangedConditions();
     if (step.changes_links() && knows_settings_ && (was_stable || continues_cut)) {
       if (!continues_cut) cut_.at = now_;
       failover_ = FailoverAfter(cut_, plan_, conditions_, cluster_);
@@ -193,19 +193,19 @@ class TimeJudge : public EventJudge {
         step.has(StepRow::kLeavesCleanly) && std::has_single_bit(step.nodes & cluster_.running());
     const bool parts =
         step.is_partition() || step.has(StepRow::kEndsSilently) || (leaves && plan_.cib.empty());
-    if (was_calm && parts) ExpectNotice(leaves ? Notice::kLeave : Notice::kDeath);
+    if (was_calm && parts) ExpectMembershipChange(leaves ? Notice::kLeave : Notice::kDeath);
   }
 
   void MarkUnsteadyUntil(Nanos until) { cut_.steady_since = std::max(cut_.steady_since, until); }
 
-  void FindInFailover(TimeAndNode at, const std::string& what) {
+  void ReportFailoverFinding(TimeAndNode at, const std::string& what) {
     verdicts_.Find(
         at, "links.failover",
         fmt::format("{} {} after a link is cut, though another one to each member is whole", what,
                     FormatTenths(now_ - cut_.at)));
   }
 
-  void ExpectNotice(Notice::Kind kind) {
+  void ExpectMembershipChange(Notice::Kind kind) {
     if (now_ < held_until_ || conditions_.loses()) return;
     notice_ = {.kind = kind,
                .earliest = is_past_hold() ? now_ + conditions_.earliest_notice() : 0,
@@ -228,7 +228,7 @@ class TimeJudge : public EventJudge {
         // With a CIB, corosync stops long after its step, so the leave is expected only now.
         if (!plan_.cib.empty()) {
           if (IsCalm()) {
-            ExpectNotice(Notice::kLeave);
+            ExpectMembershipChange(Notice::kLeave);
           } else {
             notice_.reset();
           }
@@ -245,7 +245,7 @@ class TimeJudge : public EventJudge {
         const NodeSet lost = before.quorum().members & ~MembersOf(event.node);
         if (cluster_.formed() && !first_loss_ && lost != 0) first_loss_ = reason_at_.value_or(now_);
         if (lost != 0 && failover_ != Failover::kNotPromised)
-          FindInFailover(event, "loses " + trace_.NamesOf(lost));
+          ReportFailoverFinding(event, "loses " + trace_.NamesOf(lost));
         return;
       }
       case EventKind::kPhase:
@@ -286,7 +286,7 @@ class TimeJudge : public EventJudge {
       if (is_known) JustifyChangesUntil(now_);
     }
     if (phase == Phase::kGather && failover_ == Failover::kKeepsMembership)
-      FindInFailover(event, "abandons its membership");
+      ReportFailoverFinding(event, "abandons its membership");
     last_phase_ = now_;
     // Only the first consensus is timed: a node that is just too late for it may cost a timeout.
     if (phase > Phase::kGather && Awaits(Notice::kMerge)) notice_.reset();
@@ -320,8 +320,8 @@ class TimeJudge : public EventJudge {
       reread_at_.reset();
     }
     has_judged_failover_ |= failover_ != Failover::kNotPromised && now_ >= cut_.at + timing_.detect;
-    if (notice_ && std::exchange(notice_->is_new, false)) BeginNotice();
-    if (notice_ && notice_->since) JudgeNotice();
+    if (notice_ && std::exchange(notice_->is_new, false)) FindNodesThatMustNotice();
+    if (notice_ && notice_->since) JudgeExpectedMembershipChange();
     if (!IsOverdue()) return;
     for (int i = 0; i < plan_.size(); ++i) {
       const ObservedNode& node = cluster_[i];
@@ -341,7 +341,7 @@ class TimeJudge : public EventJudge {
     return is_good() && !conditions_.loses() && undisturbed() > allowed;
   }
 
-  void BeginNotice() {
+  void FindNodesThatMustNotice() {
     const NodeSet staying = cluster_.running() & ~stopping_;
     for (const int i : NodesIn(staying)) {
       const NodeSet now = cluster_[i].reach & staying;
@@ -368,7 +368,7 @@ class TimeJudge : public EventJudge {
                    apart);
   }
 
-  void JudgeNotice() {
+  void JudgeExpectedMembershipChange() {
     const Nanos bound = notice_->longest + forming();
     if (now_ <= *notice_->since + bound) return;
     const Notice notice = *std::exchange(notice_, std::nullopt);

@@ -13,7 +13,7 @@ namespace {
 // With these settings a death is noticed within 2.2 s, and the cluster has a minute to recover.
 const std::string kQuick = "totem.transport: udpu, totem.token: 1000, totem.token_coefficient: 1";
 
-MadeUpCluster Three(const std::string& more = "") { return {3, kQuick, more}; }
+MadeUpCluster ThreeNodes(const std::string& more = "") { return {3, kQuick, more}; }
 
 std::string Remarks(const MadeUpCluster& cluster, double end) {
   std::string remarks;
@@ -24,19 +24,21 @@ std::string Remarks(const MadeUpCluster& cluster, double end) {
 }
 
 TEST(TimeJudge, WantsADeathNoticedWithinTheTimeouts) {
-  EXPECT_EQ(Three().Kill(1, "c").Ring(3.2, "ab", true).Ids("members."), "");
-  EXPECT_EQ(Three().Kill(1, "c").Ring(3.8, "ab", true).Ids("members."), "members.prompt/death");
-  const MadeUpCluster cut = Three().Step(1, "cut: c").Reach(1, "ab").Reach(1, "c");
+  EXPECT_EQ(ThreeNodes().Kill(1, "c").Ring(3.2, "ab", true).Ids("members."), "");
+  EXPECT_EQ(ThreeNodes().Kill(1, "c").Ring(3.8, "ab", true).Ids("members."),
+            "members.prompt/death");
+  const MadeUpCluster cut = ThreeNodes().Step(1, "cut: c").Reach(1, "ab").Reach(1, "c");
   EXPECT_EQ(MadeUpCluster(cut).Ring(3, "ab", true).Ring(3, "c", false).Ids("members."), "");
   EXPECT_EQ(MadeUpCluster(cut).Ring(3, "ab", true).Ids("members."), "members.prompt/death");
-  EXPECT_EQ(Three().Kill(1, "c").Step(2, "freeze: a, for: 3s").Ring(7, "ab", true).Ids("members."),
-            "");
-  EXPECT_EQ(Three("jitter: 1ms").Kill(1, "c").Ring(9, "ab", true).Ids("members."), "");
+  EXPECT_EQ(
+      ThreeNodes().Kill(1, "c").Step(2, "freeze: a, for: 3s").Ring(7, "ab", true).Ids("members."),
+      "");
+  EXPECT_EQ(ThreeNodes("jitter: 1ms").Kill(1, "c").Ring(9, "ab", true).Ids("members."), "");
 }
 
 TEST(TimeJudge, JudgesAgainOnceTheLinksAreGood) {
   const auto judged = [](const std::string& fault, const std::string& repair) {
-    return Three("rings: 2")
+    return ThreeNodes("rings: 2")
         .Step(1, fault)
         .Step(2, repair)
         .Kill(50, "c")
@@ -53,7 +55,7 @@ TEST(TimeJudge, JudgesAgainOnceTheLinksAreGood) {
 }
 
 TEST(TimeJudge, JudgesUntilTheSettingsDiffer) {
-  EXPECT_EQ(Three()
+  EXPECT_EQ(ThreeNodes()
                 .Kill(1, "c")
                 .Ring(3.8, "ab", true)
                 .Step(9, "start: c, corosync: {totem.key: x}")
@@ -66,13 +68,14 @@ TEST(TimeJudge, WantsPartsToMergeWithoutATimeout) {
     cluster.Step(1, "cut: c").Reach(1, "ab").Reach(1, "c").Ring(3, "ab", true).Ring(3, "c", false);
     return cluster.Step(9, "heal: all").Reach(9, "abc");
   };
-  EXPECT_EQ(healed(Three()).Ring(9.8, "abc", true).Ids("members."), "");
-  EXPECT_EQ(healed(Three()).Ring(10.4, "abc", true).Ids("members."), "members.prompt/merge");
-  EXPECT_EQ(healed(Three()).Step(9, "freeze: a, for: 1s").Ring(10.4, "abc", true).Ids("members."),
-            "");
-  EXPECT_EQ(healed(Three()).Step(9, "run: date").Ring(10.4, "abc", true).Ids("members."),
+  EXPECT_EQ(healed(ThreeNodes()).Ring(9.8, "abc", true).Ids("members."), "");
+  EXPECT_EQ(healed(ThreeNodes()).Ring(10.4, "abc", true).Ids("members."), "members.prompt/merge");
+  EXPECT_EQ(
+      healed(ThreeNodes()).Step(9, "freeze: a, for: 1s").Ring(10.4, "abc", true).Ids("members."),
+      "");
+  EXPECT_EQ(healed(ThreeNodes()).Step(9, "run: date").Ring(10.4, "abc", true).Ids("members."),
             "members.prompt/merge");
-  EXPECT_EQ(Three().Step(9, "heal: all").Ids("members."), "");
+  EXPECT_EQ(ThreeNodes().Step(9, "heal: all").Ids("members."), "");
 }
 
 TEST(TimeJudge, LetsAMergeWaitForAHeldTokenAndForKnet) {
@@ -89,12 +92,13 @@ TEST(TimeJudge, LetsAMergeWaitForAHeldTokenAndForKnet) {
 }
 
 TEST(TimeJudge, WantsTheTimeoutsToBeAwaited) {
-  EXPECT_EQ(Three().Kill(1, "c").Ring(2.5, "ab", true).Ids("members."), "members.stable/hasty");
+  EXPECT_EQ(ThreeNodes().Kill(1, "c").Ring(2.5, "ab", true).Ids("members."),
+            "members.stable/hasty");
 }
 
 TEST(TimeJudge, WantsADeathNoticedSoonerAfterAReload) {
   const auto noticed = [](double at) {
-    return Three()
+    return ThreeNodes()
         .Step(1, "reload: {totem.token: 4000}")
         .Event(1, "abc", ev::Log{"Config reload requested"})
         .Step(9, "reload: {totem.token: 1000}")
@@ -109,19 +113,19 @@ TEST(TimeJudge, WantsADeathNoticedSoonerAfterAReload) {
 
 TEST(TimeJudge, WantsALeaveNoticedAtOnce) {
   const MadeUpCluster left =
-      Three().Step(1, "stop: c").Event(1, "c", ev::Stop()).Event(2, "c", ev::End());
+      ThreeNodes().Step(1, "stop: c").Event(1, "c", ev::Stop()).Event(2, "c", ev::End());
   EXPECT_EQ(MadeUpCluster(left).Ring(2.1, "ab", true).Ids("members."), "");
   EXPECT_EQ(MadeUpCluster(left).Ring(3, "ab", true).Ids("members."), "members.prompt/leave");
 }
 
 TEST(TimeJudge, LetsTwoLeavesAtOnceNeedATimeout) {
-  MadeUpCluster left = Three().Step(1, "stop: [b, c]").Event(1, "bc", ev::Stop());
+  MadeUpCluster left = ThreeNodes().Step(1, "stop: [b, c]").Event(1, "bc", ev::Stop());
   EXPECT_EQ(left.Event(2, "bc", ev::End()).Ring(4, "a", false).Ids("members."), "");
 }
 
 TEST(TimeJudge, WantsAReasonForANewMembership) {
   const auto after = [](const std::string& step) {
-    return Three().Step(1, step).Ring(2, "abc", true).Ids("members.");
+    return ThreeNodes().Step(1, step).Ring(2, "abc", true).Ids("members.");
   };
   for (const std::string step :
        {"loss: 1%", "clock: a, by: 1h", "freeze: a, for: 500ms", "reload: {totem.token: 2000}"}) {
@@ -137,7 +141,7 @@ TEST(TimeJudge, WantsAReasonForANewMembership) {
 
 TEST(TimeJudge, TakesTheTokenOfAReload) {
   const auto frozen = [](const std::string& readers) {
-    return Three()
+    return ThreeNodes()
         .Step(1, "reload: {totem.token: 8000}")
         .Event(1, readers, ev::Log{"Config reload requested by node 1"})
         .Step(3, "freeze: b, for: 4s")
@@ -150,7 +154,7 @@ TEST(TimeJudge, TakesTheTokenOfAReload) {
 
 TEST(TimeJudge, TellsMembershipsWithoutEnd) {
   const auto restless = [](const std::string& step) {
-    MadeUpCluster cluster = Three().Step(1, step);
+    MadeUpCluster cluster = ThreeNodes().Step(1, step);
     for (int second = 2; second <= 41; ++second) cluster.Ring(second, "abc", true);
     return cluster;
   };
@@ -162,7 +166,7 @@ TEST(TimeJudge, TellsMembershipsWithoutEnd) {
 
 TEST(TimeJudge, TellsAQuorumWithoutAWorkingMembership) {
   const auto stalled = [](const std::string& step) {
-    return Three().Step(1, step).Enter(2, "a", Phase::kGather);
+    return ThreeNodes().Step(1, step).Enter(2, "a", Phase::kGather);
   };
   EXPECT_EQ(stalled("heal: all").Ids("quorum.", 20), "");
   EXPECT_EQ(stalled("heal: all").Ids("quorum.", 40), "quorum.stale");
@@ -198,9 +202,9 @@ TEST(TimeJudge, KnowsLatePingsOnlySoonAfterTheReloadThatFollowsALongerToken) {
 }
 
 TEST(Outages, AreTheLongestOfEachNode) {
-  EXPECT_EQ(FormatOutages(Three().Judged(9)), "");
+  EXPECT_EQ(FormatOutages(ThreeNodes().Judged(9)), "");
   const MadeUpCluster cluster =
-      Three().Enter(1, "abc", Phase::kGather).Ring(2.5, "ab", true).Ring(4, "ab", true);
+      ThreeNodes().Enter(1, "abc", Phase::kGather).Ring(2.5, "ab", true).Ring(4, "ab", true);
   EXPECT_EQ(FormatOutages(cluster.Judged(9)),
             "longest time without a working membership: c 8.0 s, a b 1.5 s");
 }

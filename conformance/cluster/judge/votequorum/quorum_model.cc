@@ -23,15 +23,15 @@ void QuorumModel::AdvanceTo(Nanos now) {
                         next_->votes == voting_.votes && next_->expected() == most_expected_ &&
                         least_expected_ == most_expected_ && next_->unlisted == voting_.unlisted;
   AdoptReload(is_local ? 5 * kLogDelay : grace_);
-  SettleTouched();
+  SettleChangedMemberships();
 }
 
 void QuorumModel::MarkRecovered() {
   AdoptReload(0);
-  SettleTouched();
+  SettleChangedMemberships();
 }
 
-void QuorumModel::SettleTouched() {
+void QuorumModel::SettleChangedMemberships() {
   for (const int node : NodesIn(touched_)) {
     if (Has(touched_, node) && At(node).is_ready) Settle(At(node).members);
   }
@@ -90,24 +90,24 @@ void QuorumModel::ReportQuorum(int node, NodeSet members, bool quorate) {
   // A member that the model has not seen start, such as the daemon of a command, is not judged.
   if (members == 0 || (members & ~counted_) != 0) return;
   if ((members & ~fresh_) != 0) fresh_ &= ~members;
-  JudgeQuorum(now_, node, DemandOn(voting_, LooseFactsOf(members)));
+  JudgeQuorum(now_, node, DemandOn(voting_, FactsWithoutHistory(members)));
 }
 
 void QuorumModel::Reload(const Voting& voting) {
-  ForgetSettled();
+  ResetSettledMemberships();
   if (!next_ && voting == voting_) return;
   next_ = voting;
   unread_ = running_;
 }
 
 void QuorumModel::MarkReloaded(int node) {
-  ForgetSettled();
+  ResetSettledMemberships();
   unread_ &= ~Only(node);
 }
 
 void QuorumModel::JudgeDevice(int favourite) {
   for (const int node : NodesIn(running_)) {
-    MembershipFacts standing = LooseFactsOf(At(node).members);
+    MembershipFacts standing = FactsWithoutHistory(At(node).members);
     standing.has_device = Has(standing.members, favourite);
     JudgeQuorum(now_, node, DemandOn(voting_, standing));
   }
@@ -119,7 +119,7 @@ void QuorumModel::MarkChanged(int node) {
 }
 
 // A reload resets the expected votes to those of the file, so the settled bounds no longer hold.
-void QuorumModel::ForgetSettled() {
+void QuorumModel::ResetSettledMemberships() {
   for (const int node : NodesIn(running_)) {
     At(node).settled.reset();
     MarkChanged(node);
@@ -180,7 +180,7 @@ void QuorumModel::AdoptReload(Nanos grace) {
   LowerLeastExpected();
 }
 
-MembershipFacts QuorumModel::LooseFactsOf(NodeSet members) const {
+MembershipFacts QuorumModel::FactsWithoutHistory(NodeSet members) const {
   return {.members = members,
           .least = std::max(least_expected_, voting_.VotesOf(members)),
           .most = most_expected_ + voting_.features.device_votes,
@@ -205,7 +205,8 @@ void QuorumModel::Settle(NodeSet members) {
     // window may still end during a tie, and must be remembered.
     if (!voting_.features.tie_breaker) window_begin_.reset();
   }
-  if (!settled || settled->standing.members != members) settled = Successor(members, since);
+  if (!settled || settled->standing.members != members)
+    settled = NextSettledMembership(members, since);
   settled->is_quorate = std::ranges::all_of(nodes, [&](int node) { return At(node).quorate; });
   touched_ &= ~members;
   for (const int node : nodes) {
@@ -215,8 +216,9 @@ void QuorumModel::Settle(NodeSet members) {
   }
 }
 
-std::shared_ptr<QuorumModel::Settled> QuorumModel::Successor(NodeSet members, Nanos since) {
-  MembershipFacts standing = LooseFactsOf(members);
+std::shared_ptr<QuorumModel::Settled> QuorumModel::NextSettledMembership(NodeSet members,
+                                                                         Nanos since) {
+  MembershipFacts standing = FactsWithoutHistory(members);
   const std::shared_ptr<Settled> last = At(std::countr_zero(members)).settled;
   const auto comes_from_last = [&](int node) {
     return At(node).settled == last && At(node).rings == 1;
@@ -236,7 +238,8 @@ std::shared_ptr<QuorumModel::Settled> QuorumModel::Successor(NodeSet members, Na
       standing.most = votes;
     }
   }
-  if (is_silent()) return std::make_shared<Settled>(Settled{LooseFactsOf(members), {}, since});
+  if (is_silent())
+    return std::make_shared<Settled>(Settled{FactsWithoutHistory(members), {}, since});
   return std::make_shared<Settled>(Settled{standing, DemandOn(voting_, standing), since});
 }
 
@@ -246,7 +249,7 @@ void QuorumModel::JudgeQuorum(Nanos at, int node, const std::optional<RequiredQu
   // first, and may never send their votes to a new membership.
   const NodeSet ending = leaving_ | stopped_;
   if (demand->quorate && (At(node).members & ending) != 0) {
-    const auto without = DemandOn(voting_, LooseFactsOf(At(node).members & ~ending));
+    const auto without = DemandOn(voting_, FactsWithoutHistory(At(node).members & ~ending));
     if (!without || !without->quorate) return;
   }
   breaches_.push_back({at, node, At(node).members, *demand});

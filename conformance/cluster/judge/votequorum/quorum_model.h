@@ -78,15 +78,15 @@ class QuorumModel {
 
   Voter& At(int node) { return voters_.at(static_cast<size_t>(node)); }
   [[nodiscard]] bool is_silent() const { return next_ || downscales_; }
-  [[nodiscard]] MembershipFacts LooseFactsOf(NodeSet members) const;
+  [[nodiscard]] MembershipFacts FactsWithoutHistory(NodeSet members) const;
   void MarkChanged(int node);
-  void ForgetSettled();
+  void ResetSettledMemberships();
   void UpdateFreshNodes();
   void LowerLeastExpected();
   void AdoptReload(Nanos grace);
-  void SettleTouched();
+  void SettleChangedMemberships();
   void Settle(NodeSet members);
-  [[nodiscard]] std::shared_ptr<Settled> Successor(NodeSet members, Nanos since);
+  [[nodiscard]] std::shared_ptr<Settled> NextSettledMembership(NodeSet members, Nanos since);
   void JudgeQuorum(Nanos at, int node, const std::optional<RequiredQuorum>& demand);
 
   Voting voting_;

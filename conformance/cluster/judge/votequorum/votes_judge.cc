@@ -27,7 +27,7 @@ class VotesJudge : public EventJudge {
     // Stop judging, because nodes with different settings now adopt each other's expected votes.
     if (differs_since_ && event.kind == EventKind::kPhase)
       return Suspend({*differs_since_}, kDiffer);
-    if (event.kind == EventKind::kLook) DemandCommonSettings();
+    if (event.kind == EventKind::kLook) SuspendIfVotingDiffers();
     model_->AdvanceTo(event.at);
     ReportBreaches();
     if (event.kind == EventKind::kCalm) model_->MarkRecovered();
@@ -38,10 +38,10 @@ class VotesJudge : public EventJudge {
     ReportBreaches();
   }
 
-  void Finish(Nanos /*now*/, bool /*whole*/) override { DemandCommonSettings(); }
+  void Finish(Nanos /*now*/, bool /*whole*/) override { SuspendIfVotingDiffers(); }
 
  private:
-  void DemandCommonSettings() {
+  void SuspendIfVotingDiffers() {
     if (differs_since_) Suspend({*differs_since_}, kDiffer);
     if (model_ && model_->awaits_reload())
       Suspend({changed_at_}, "a daemon has missed the last reload");
@@ -62,11 +62,11 @@ class VotesJudge : public EventJudge {
     unlisted_ = step.Unlisted(unlisted_);
     if (!step.reloads()) return;
     unread_ = cluster_.running();
-    FollowFiles(event);
+    UpdateVotingFromFiles(event);
   }
 
   // A node without a daemon is compared when it starts one.
-  void FollowFiles(const ClusterEvent& event) {
+  void UpdateVotingFromFiles(const ClusterEvent& event) {
     const NodeSet nodes = cluster_.running() != 0 ? cluster_.running() : plan_.members();
     const auto voting = VotingOf(std::countr_zero(nodes));
     if (!voting) return Suspend(event, kUncovered);
@@ -122,7 +122,7 @@ class VotesJudge : public EventJudge {
   void OnEffect(const ClusterEvent& event, const ev::Effect& done) {
     if (done.effect == CommandEffect::kReloads) unread_ = cluster_.running();
     if (done.effect == CommandEffect::kReloads || EditsQuorumOption(done))
-      return FollowFiles(event);
+      return UpdateVotingFromFiles(event);
     // A change of the nodelist counts too, because votequorum then recomputes its expected votes.
     if (AffectsVotes(done) || AffectsLog(done) || done.key.starts_with("nodelist.") ||
         done.effect == CommandEffect::kStartsDaemon)

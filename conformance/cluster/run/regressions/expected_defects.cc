@@ -37,7 +37,7 @@ bool ExpectedDefects::IsSure(const ClusterFinding& finding) const {
   return AlwaysCounts(finding) || !finding.is_rare() || ClauseOfId(finding.id) == "quorum.split";
 }
 
-void ExpectedDefects::MarkChance(ClusterFinding& finding) const {
+void ExpectedDefects::MarkIfByChance(ClusterFinding& finding) const {
   const auto& [own, reference] = finding.repeats;
   finding.is_by_chance = Counts(finding) && !AlwaysCounts(finding) &&
                          (finding.repeats.are_compared() ? !own.Exceed(reference)

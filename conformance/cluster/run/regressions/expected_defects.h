@@ -30,7 +30,7 @@ class ExpectedDefects {
   // this build may have met a rare defect that every build has.
   [[nodiscard]] bool IsSure(const ClusterFinding& finding) const;
   // Sets `is_by_chance` by the finding's repeats.
-  void MarkChance(ClusterFinding& finding) const;
+  void MarkIfByChance(ClusterFinding& finding) const;
 
  private:
   const ClusterSearch& search_;

@@ -18,7 +18,7 @@ TEST(ExpectedDefects, ExcuseOnlyARareFindingThatDoesNotComeAgain) {
     finding.runs = std::ssize(numbers);
     if (numbers.front() == 0) finding.written_plans = {"a.yaml"};
     finding.repeats.on_build = repeats;
-    ExpectedDefects(search, "3.1.7").MarkChance(finding);
+    ExpectedDefects(search, "3.1.7").MarkIfByChance(finding);
     return finding.counts();
   };
   EXPECT_FALSE(counts("group.order", {7, 9}, {8, 0}));
@@ -35,7 +35,7 @@ TEST(ExpectedDefects, BlameABuildOnlyIfItFailsMoreOftenThanItsReference) {
     const ClusterSearch search = {.plan_of = {}, .expects_known = true};
     ClusterFinding finding = {{.id = id, .runs = 9}};
     finding.repeats = repeats;
-    ExpectedDefects(search, "3.1.7").MarkChance(finding);
+    ExpectedDefects(search, "3.1.7").MarkIfByChance(finding);
     return finding.counts();
   };
   EXPECT_TRUE(counts("group.order", {{24, 9}, {24, 0}}));

@@ -40,7 +40,7 @@ std::vector<ClusterPlan> SavedPlanOf(const ClusterFinding& finding) {
 }
 
 // Whether a run without the finding could have shown it.
-bool IsEvidenceOn(const ClusterFinding& finding, const ClusterRun& run) {
+bool CouldHaveShownFinding(const ClusterFinding& finding, const ClusterRun& run) {
   const auto was_judged = [](const ClauseResult& result) {
     return result.is_judged() || (result.verdict != Verdict::kSkipped && result.judged_until > 0);
   };
@@ -69,7 +69,7 @@ RunsOnBoth CountOnBoth(const VariationCounter& build, const VariationCounter& re
 // Returns which ids count as this finding in a repetition. The part of an id after its clause
 // varies with the timing, so any id of the clause does. A known defect matches only itself, because
 // both builds have it, and it would hide a new one.
-Repeater::IdFilter Repeater::FilterFor(const ClusterFinding& finding) const {
+Repeater::IdFilter Repeater::IdFilterFor(const ClusterFinding& finding) const {
   return [this, own = finding.id](const std::string& id) {
     return id == own ||
            (ClauseOfId(id) == ClauseOfId(own) && !expected_.IsKnown(id) && !expected_.IsKnown(own));
@@ -84,9 +84,9 @@ RepeatedRuns Repeater::CountRuns(int64_t runs, const std::function<ClusterPlan(i
   const auto run_one = [&](int64_t i) {
     const auto run = RunCluster(plan_of(i), builds);
     const bool shows = run && std::ranges::any_of(run->trace.findings(), counts, &ev::Finding::id);
-    const Verdict verdict = shows                                ? Verdict::kFail
-                            : run && IsEvidenceOn(finding, *run) ? Verdict::kPass
-                                                                 : Verdict::kSkipped;
+    const Verdict verdict = shows                                         ? Verdict::kFail
+                            : run && CouldHaveShownFinding(finding, *run) ? Verdict::kPass
+                                                                          : Verdict::kSkipped;
     // The verdict is one byte. The id of a new crash may follow it.
     std::string result(1, static_cast<char>(verdict));
     for (const ev::Finding& one : run ? run->trace.findings() : std::vector<ev::Finding>()) {
@@ -120,7 +120,7 @@ VariationCounter Repeater::Variations(std::vector<ClusterPlan> plans, const Clus
       const Timing timing = RulesOf(plan, ConfigurationFor(plan, builds_).value_or("")).timing;
       return VariedPlan(WithOtherDelays(plan, variation), timing, variation);
     };
-    return CountRuns(all.empty() ? 0 : end - first, plan_of, finding, FilterFor(finding), builds);
+    return CountRuns(all.empty() ? 0 : end - first, plan_of, finding, IdFilterFor(finding), builds);
   };
 }
 
@@ -182,10 +182,10 @@ void Repeater::Compare(ClusterFinding& finding) {
   lacks_reference_ |= !both.on_reference.are_enough();
   if (!both.are_compared()) return;
   finding.repeats = both;
-  expected_.MarkChance(finding);
+  expected_.MarkIfByChance(finding);
 }
 
-void Repeater::RepeatPresent(ClusterFinding& finding) {
+void Repeater::RepeatPresentFinding(ClusterFinding& finding) {
   const bool is_written = !finding.written_plans.empty();
   if (finding.is_expected) {
     // Repeat a known defect only for a written plan, because no other can show that it is back.
@@ -197,10 +197,10 @@ void Repeater::RepeatPresent(ClusterFinding& finding) {
   if (finding.is_rare()) finding.repeats.on_build = CountWithDelays(finding, 1, builds_);
   if (old_builds() != nullptr)
     finding.repeats.on_reference = CountWithDelays(finding, 0, *old_builds());
-  expected_.MarkChance(finding);
+  expected_.MarkIfByChance(finding);
 }
 
-RunsOnBoth Repeater::RepeatAbsent(const ClusterFinding& old) {
+RunsOnBoth Repeater::RepeatAbsentFinding(const ClusterFinding& old) {
   const VariationCounter on_build = Variations(SavedPlanOf(old), old, builds_);
   if (old_builds() == nullptr) return {on_build(0, kVariations)};
   const RunsOnBoth swapped =
@@ -215,13 +215,13 @@ void Repeater::Finish(RecordedTarget& results, const RecordedTarget* old) {
   if (old_builds() != nullptr) tally.old_build_sha256 = old_builds()->sha256;
   for (ClusterFinding& finding : tally.findings) {
     const bool is_old = old != nullptr && FindingWithId(*old, finding.id) != nullptr;
-    if (!is_old && !finding.repeats.are_compared()) RepeatPresent(finding);
+    if (!is_old && !finding.repeats.are_compared()) RepeatPresentFinding(finding);
   }
   for (size_t i = 0; old != nullptr && i < old->clusters.findings.size(); ++i) {
     const ClusterFinding& earlier = old->clusters.findings[i];
     const bool is_judged = tally.clauses.contains(std::string(ClauseOfId(earlier.id)));
     if (is_judged && FindingWithId(results, earlier.id) == nullptr)
-      tally.absent[earlier.id] = RepeatAbsent(earlier);
+      tally.absent[earlier.id] = RepeatAbsentFinding(earlier);
   }
   if (!done_) results.problem = done_.error();
 }

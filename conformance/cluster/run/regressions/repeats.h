@@ -43,7 +43,7 @@ class Repeater {
  private:
   using IdFilter = std::function<bool(const std::string&)>;
 
-  [[nodiscard]] IdFilter FilterFor(const ClusterFinding& finding) const;
+  [[nodiscard]] IdFilter IdFilterFor(const ClusterFinding& finding) const;
   RepeatedRuns CountRuns(int64_t runs, const std::function<ClusterPlan(int64_t)>& plan_of,
                          const ClusterFinding& finding, const IdFilter& counts,
                          const Builds& builds);
@@ -54,8 +54,8 @@ class Repeater {
   RepeatedRuns CountWithDelays(const ClusterFinding& finding, int64_t first, const Builds& builds);
   // Tells whether the named reference fails each written plan of the finding in the same words.
   [[nodiscard]] bool IsInReferenceToo(const ClusterFinding& finding);
-  void RepeatPresent(ClusterFinding& finding);
-  RunsOnBoth RepeatAbsent(const ClusterFinding& old);
+  void RepeatPresentFinding(ClusterFinding& finding);
+  RunsOnBoth RepeatAbsentFinding(const ClusterFinding& old);
   // Null: the reference is not the daemon of the old results.
   [[nodiscard]] const Builds* old_builds() const {
     return reference_ && reference_->comes_from_old_results ? &reference_->builds : nullptr;

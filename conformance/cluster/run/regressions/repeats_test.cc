@@ -6,19 +6,20 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-VariationCounter FailingEach(int64_t nth) {
+VariationCounter CounterWithEachNthFailing(int64_t nth) {
   return [nth](int64_t first, int64_t end) {
     return RepeatedRuns{end - first, end / nth - first / nth};
   };
 }
 
 TEST(CountOnBoth, GoesOnOnlyIfTheBuildAloneHasFailedButTooSeldom) {
-  const VariationCounter clean = FailingEach(1000);
-  EXPECT_EQ(CountOnBoth(FailingEach(2), clean).on_build.runs, 24);
-  EXPECT_EQ(CountOnBoth(FailingEach(8), FailingEach(20)).on_build.runs, 24);
+  const VariationCounter clean = CounterWithEachNthFailing(1000);
+  EXPECT_EQ(CountOnBoth(CounterWithEachNthFailing(2), clean).on_build.runs, 24);
+  EXPECT_EQ(CountOnBoth(CounterWithEachNthFailing(8), CounterWithEachNthFailing(20)).on_build.runs,
+            24);
   EXPECT_EQ(CountOnBoth(clean, clean).on_build.runs, 24);
   EXPECT_EQ(CountOnBoth(clean, clean, /*is_common=*/true).on_build.runs, 96);
-  const auto [build, reference] = CountOnBoth(FailingEach(8), clean);
+  const auto [build, reference] = CountOnBoth(CounterWithEachNthFailing(8), clean);
   EXPECT_EQ(build.showing, 12);
   EXPECT_EQ(reference.runs, 96);
   EXPECT_TRUE(build.Exceed(reference));

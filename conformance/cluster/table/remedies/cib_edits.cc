@@ -24,17 +24,17 @@ std::string WordsOf(const Parameters& parameters) {
   return words;
 }
 
-bool IsSetWith(const XmlElement& set, const std::string& name) {
+bool IsSetWithPair(const XmlElement& set, const std::string& name) {
   return (set.name == kParameterSet || set.name == kPropertySet) &&
          !set.All("nvpair", "name", name).empty();
 }
 
 bool HasPair(const XmlElement& owner, const std::string& name) {
-  return std::ranges::any_of(owner.children, [&](auto& set) { return IsSetWith(set, name); });
+  return std::ranges::any_of(owner.children, [&](auto& set) { return IsSetWithPair(set, name); });
 }
 
 // The element with only its name and id, by which cibadmin finds it.
-XmlElement ByItsId(const XmlElement& element) {
+XmlElement WithOnlyNameAndId(const XmlElement& element) {
   XmlElement bare = {element.name};
   if (!element.Get("id").empty()) bare.Set("id", element.Get("id"));
   return bare;
@@ -105,7 +105,7 @@ void CibEdits::AddCommands(const std::string& of_pcs, const std::string& of_crm)
 }
 
 void CibEdits::AddModification(const XmlElement& owner, XmlElement child) {
-  XmlElement change = ByItsId(owner);
+  XmlElement change = WithOnlyNameAndId(owner);
   change.children.push_back(std::move(child));
   const std::string text = FormatXml(change);
   const std::string command =
@@ -119,12 +119,12 @@ bool CibEdits::IsIndirect(const XmlElement& owner, const std::string& name) cons
   const auto leads_to_it = [&](const XmlElement& one) {
     return !one.Get("id-ref").empty() &&
            std::ranges::any_of(root_.All(one.name, "id", one.Get("id-ref")), [&](auto* target) {
-             return target->Get("name") == name || IsSetWith(*target, name);
+             return target->Get("name") == name || IsSetWithPair(*target, name);
            });
   };
   return std::ranges::any_of(owner.children, [&](const XmlElement& set) {
     if (leads_to_it(set) || std::ranges::any_of(set.children, leads_to_it)) return true;
-    return IsSetWith(set, name) &&
+    return IsSetWithPair(set, name) &&
            (set.Child("rule") != nullptr || is_shared(&set) ||
             std::ranges::any_of(set.All("nvpair", "name", name), is_shared));
   });
@@ -133,7 +133,7 @@ bool CibEdits::IsIndirect(const XmlElement& owner, const std::string& name) cons
 void CibEdits::ChangePairs(XmlElement& owner, const std::string& name, const std::string& value,
                            bool by_cibadmin) {
   for (XmlElement& set : owner.children) {
-    if (!IsSetWith(set, name)) continue;
+    if (!IsSetWithPair(set, name)) continue;
     for (XmlElement& pair : set.children) {
       if (pair.Get("name") != name) continue;
       pair.Set("value", value);
@@ -144,7 +144,7 @@ void CibEdits::ChangePairs(XmlElement& owner, const std::string& name, const std
                                   owner.Get("id"), set.Get("id"), name));
         AddCommands(command, command);
       } else if (by_cibadmin) {
-        XmlElement change = ByItsId(set);
+        XmlElement change = WithOnlyNameAndId(set);
         change.children.push_back({pair.name, pair.attributes});
         AddModification(owner, std::move(change));
       }
@@ -236,7 +236,7 @@ void CibEdits::SetProperty(const std::string& name, const std::string& value) {
     const bool is_plain = std::ranges::all_of(section.children, [&](const XmlElement& set) {
       return &set == section.children.data()
                  ? set.Get("id") == kUsualSet && set.Child("rule") == nullptr
-                 : !IsSetWith(set, own);
+                 : !IsSetWithPair(set, own);
     });
     ChangePairs(section, own, value, !is_plain);
     if (!is_set) {
@@ -296,7 +296,7 @@ void CibEdits::AddMonitor(const std::string& resource, std::string role, int sec
   });
   operations.children.push_back(operation);
   if (has_one || !primitive.Get("template").empty()) {
-    XmlElement change = ByItsId(operations);
+    XmlElement change = WithOnlyNameAndId(operations);
     change.children.push_back(operation);
     return AddModification(primitive, std::move(change));
   }

@@ -291,7 +291,7 @@ NodeSet FenceableNodes(const UserFiles& files) {
   return nodes;
 }
 
-std::vector<std::string> StrangersOf(const FenceDevice& device, const ClusterPlan& plan) {
+std::vector<std::string> UnknownHostsOf(const FenceDevice& device, const ClusterPlan& plan) {
   std::vector<std::string> names = device.hosts;
   for (const PlannedNode& node : plan.nodes)
     std::erase_if(names, [&](auto& name) { return LowerCase(name) == LowerCase(node.name); });
@@ -321,7 +321,7 @@ std::string DiagnoseNoFencing(const RunEvidence& run, Changes& changes) {
           std::ssize(run.files.devices);
   const NodeSet lacking = has_other_means ? 0 : run.plan.members() & ~FenceableNodes(run.files);
   const bool has_strangers = std::ranges::any_of(
-      run.files.devices, [&](auto& device) { return !StrangersOf(device, run.plan).empty(); });
+      run.files.devices, [&](auto& device) { return !UnknownHostsOf(device, run.plan).empty(); });
   const bool has_failed_stop = std::ranges::count(run.trace.All<ev::OperationFails>(), "stop",
                                                   &ev::OperationFails::operation) != 0;
   // Without any device, pacemaker starts nothing.
@@ -352,7 +352,7 @@ std::string DiagnoseHostList(const RunEvidence& run, Changes& changes) {
   std::string cause;
   for (const FenceDevice& device : run.files.devices) {
     const auto is_given = [&](std::string_view name) { return !device.Parameter(name).empty(); };
-    const std::vector<std::string> strangers = StrangersOf(device, run.plan);
+    const std::vector<std::string> strangers = UnknownHostsOf(device, run.plan);
     if (strangers.empty() || lacking == 0) continue;
     const std::string parameter(*std::ranges::find_if(kHostListParameters, is_given));
     std::string list = device.Parameter(parameter);

@@ -11,7 +11,7 @@ namespace {
 
 constexpr char kPairOfNodes[] = "nodes: [a, b]";
 
-ClusterEvent Found(const std::string& id) { return At(99, kNoNode, ev::Finding{0, id, ""}); }
+ClusterEvent FindingEvent(const std::string& id) { return At(99, kNoNode, ev::Finding{0, id, ""}); }
 ClusterEvent Fences(int node) { return At(9, node, ev::Fence{1 - node, FenceEffect::kReboot}); }
 
 std::string CibWithProperties(const std::string& pairs, const std::string& devices) {
@@ -40,14 +40,14 @@ std::string Advice(const UserFiles& files, const std::vector<ClusterEvent>& even
 TEST(Remedies, LetTheNodeWithTheResourcesWinARace) {
   std::vector<ClusterEvent> race;
   for (const int node : {0, 1}) race.push_back(Fences(node));
-  race.push_back(Found("fencing.all-off/race"));
+  race.push_back(FindingEvent("fencing.all-off/race"));
   const UserFiles files = FilesWith(kPairOfNodes, CibWith(Boards() + Monitored("vip")));
   EXPECT_EQ(Advice(files, race),
             "remedy.fence-race\npcs stonith update ipmi-b pcmk_delay_base=10s\npcs stonith update "
             "ipmi-b pcmk_delay_max=");
   EXPECT_EQ(Advice(FilesWith(kPairOfNodes, CibWith(Board("all", "") + Monitored("vip"))), race),
             "remedy.fence-race\npcs stonith update all pcmk_delay_base=b:10s");
-  EXPECT_EQ(Advice(files, {Fences(0), Found("fencing.all-off")}), "");
+  EXPECT_EQ(Advice(files, {Fences(0), FindingEvent("fencing.all-off")}), "");
 }
 
 TEST(Remedies, RemoveStaleNodesBeforeFencingBegins) {
@@ -55,7 +55,7 @@ TEST(Remedies, RemoveStaleNodesBeforeFencingBegins) {
     std::string cib = CibWithProperties(Pair("stonith-enabled", "false") + pairs, Boards());
     cib.insert(cib.find("<resources>"),
                "<nodes><node uname='node1'/><node uname='a'/><node uname='B'/></nodes>");
-    return Advice(FilesWith(kPairOfNodes, cib), {Found("resource.once/running")});
+    return Advice(FilesWith(kPairOfNodes, cib), {FindingEvent("resource.once/running")});
   };
   EXPECT_EQ(
       advice(""),
@@ -66,7 +66,8 @@ TEST(Remedies, RemoveStaleNodesBeforeFencingBegins) {
 
 TEST(Remedies, BlameNoRaceForNodesThatFenceEachOtherInTurn) {
   const UserFiles files = FilesWith(kPairOfNodes, CibWith(Boards() + Monitored("vip")));
-  EXPECT_EQ(Advice(files, {Fences(0), At(70, 1, ev::Start()), Fences(1), Found("fencing.all-off")}),
+  EXPECT_EQ(Advice(files,
+                   {Fences(0), At(70, 1, ev::Start()), Fences(1), FindingEvent("fencing.all-off")}),
             "");
 }
 
@@ -186,10 +187,11 @@ TEST(Remedies, ReadTheDelayOfSbdAsSbdDoes) {
 TEST(Remedies, DelaySbdBeyondTheFencingAndSystemdBeyondThat) {
   const UserFiles files =
       FilesWith("nodes: [a, b]\nsbd: true", CibWith(Boards() + Monitored("vip")));
-  EXPECT_EQ(Advice(files, {At(1, 1, ev::Kill()), At(61, 1, ev::Start()), Runs("vip", 0),
-                           At(90, 0, ev::FenceResult{1, true}), Found("program.exit/pacemakerd")}),
-            "remedy.early-boot\nin sbd's settings on each node: SBD_DELAY_START=\"100\"\n"
-            "in [Service] of /etc/systemd/system/sbd.service.d/timeout.conf: TimeoutStartSec=125");
+  EXPECT_EQ(
+      Advice(files, {At(1, 1, ev::Kill()), At(61, 1, ev::Start()), Runs("vip", 0),
+                     At(90, 0, ev::FenceResult{1, true}), FindingEvent("program.exit/pacemakerd")}),
+      "remedy.early-boot\nin sbd's settings on each node: SBD_DELAY_START=\"100\"\n"
+      "in [Service] of /etc/systemd/system/sbd.service.d/timeout.conf: TimeoutStartSec=125");
 }
 
 TEST(Remedies, AdviseTwoNodeOnlyWithFencing) {
@@ -222,7 +224,7 @@ TEST(Remedies, NameAnEditThatAReferenceWouldCarryElsewhere) {
   const UserFiles files = FilesWith(
       kPairOfNodes,
       CibWith(Boards() + Primitive("vip", SetOf("instance", "<nvpair id-ref='pcmk_delay_max'/>"))));
-  EXPECT_TRUE(Advice(files, {Fences(0), Fences(1), Found("fencing.all-off")})
+  EXPECT_TRUE(Advice(files, {Fences(0), Fences(1), FindingEvent("fencing.all-off")})
                   .ends_with("=10s\nin the CIB: give ipmi-b no pcmk_delay_max"));
 }
 

@@ -87,7 +87,7 @@ class CibGenerator {
 
 // One line for each element with a meaning, without what the tools choose themselves: most ids,
 // empty sets, and the spelling of roles.
-void AddMeaning(XmlElement element, std::string path, std::multiset<std::string>& lines) {
+void AddNormalisedLines(XmlElement element, std::string path, std::multiset<std::string>& lines) {
   if (element.name != "primitive" && element.name != "template") element.Remove("id");
   if (const std::string role = element.Get("role"); !role.empty())
     element.Set("role", IsPromotedRole(role) ? "Promoted" : "Unpromoted");
@@ -95,12 +95,12 @@ void AddMeaning(XmlElement element, std::string path, std::multiset<std::string>
   path += "/" + element.name;
   for (const auto& [name, value] : element.attributes) path += fmt::format(" {}={}", name, value);
   if (!element.attributes.empty()) lines.insert(path);
-  for (const XmlElement& child : element.children) AddMeaning(child, path, lines);
+  for (const XmlElement& child : element.children) AddNormalisedLines(child, path, lines);
 }
 
 std::string MeaningOf(const XmlElement& cib) {
   std::multiset<std::string> lines;
-  AddMeaning(*cib.Child("configuration"), "", lines);
+  AddNormalisedLines(*cib.Child("configuration"), "", lines);
   return fmt::format("{}", fmt::join(lines, "\n"));
 }
 

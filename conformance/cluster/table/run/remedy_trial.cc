@@ -19,7 +19,7 @@ inline namespace cluster {
 namespace {
 
 // What the remedy costs in this row: a worse verdict or a longer outage. Empty: nothing.
-std::string CostIn(const FailureRow& now, const FailureRow& before) {
+std::string CostOfRemedyIn(const FailureRow& now, const FailureRow& before) {
   if (now.severity > before.severity) return before.failure() + ": now " + now.verdict();
   const Nanos more = (now.longest_outage_ms - before.longest_outage_ms) * kMillisecond;
   if (now.outage_lasts || before.outage_lasts || more < kSecond) return {};
@@ -49,7 +49,8 @@ struct RemedyTrial {
     const FailureRow row = RowOfFailure(applied.front(), trace, "*", run.rules);
     const bool fails = run.Fails(row.severity, trace);
     if (run.control != nullptr && !fails && row.severity != Severity::kNotJudged) {
-      if (std::string cost = CostIn(row, *run.control); !cost.empty()) costs.push_back(cost);
+      if (std::string cost = CostOfRemedyIn(row, *run.control); !cost.empty())
+        costs.push_back(cost);
       return;
     }
     ++runs;

@@ -61,7 +61,7 @@ std::vector<std::string> RemarksOn(const FailureRow& row, const ClusterTrace& tr
   return remarks;
 }
 
-bool HasClauseWith(Verdict verdict, const ClusterTrace& trace, const std::string& glob) {
+bool HasClauseWithVerdict(Verdict verdict, const ClusterTrace& trace, const std::string& glob) {
   return std::ranges::count(ResultsOfClauses(trace, glob), verdict, &ClauseResult::verdict) != 0;
 }
 
@@ -152,7 +152,7 @@ class TableRun {
             TryRemedy(changes, {{plain}}, builds_, settings_.limits));
       return end_;
     }
-    SayRefusedCheckpoint(first->start.obstacle);
+    PrintRefusedCheckpoint(first->start.obstacle);
     // Each shard makes the run without a failure. If that run is sound, only the first reports it.
     const bool is_first_shard = settings_.limits.shard.index == 0;
     if (auto run = ReadRun(rows_[0], plain, FormatTraceAndLogs(first->trace));
@@ -165,11 +165,11 @@ class TableRun {
       for (const PlannedRow& row : planned) AddRow(row);
       if (auto known = CheckAllowedRows(); !known) return Error(known.error());
       RunFirstPass();
-      FollowStarts();
+      RerunRowsThatMissedStart();
       DropMissedRows();
       RepeatRows(RepeatsOfRows(planned, settings_.runs));
     }
-    if (first->start.obstacle.empty()) SayRefusedCheckpoint(store_.WhyRejected());
+    if (first->start.obstacle.empty()) PrintRefusedCheckpoint(store_.WhyRejected());
     for (RowRuns& row : rows_) {
       if (!row.kept.empty()) ConcludeRow(row);
     }
@@ -206,7 +206,7 @@ class TableRun {
   // Returns the variation that decides how the cluster forms. There is only one for each node that
   // may become the DC, so that runs share checkpoints. But pacemaker's random fencing delays depend
   // on how the cluster has formed, so with pcmk_delay_max each variation forms its own.
-  [[nodiscard]] int64_t FormingOf(int64_t variation) const {
+  [[nodiscard]] int64_t FormingVariationOf(int64_t variation) const {
     const bool has_random_delay = !files_.cib.All("nvpair", "name", "pcmk_delay_max").empty();
     return has_random_delay || variation == 0
                ? variation
@@ -217,7 +217,7 @@ class TableRun {
   // Otherwise rows that cut the same link would all try the same timing of a race.
   [[nodiscard]] ClusterPlan VariedPlanOf(const RowRuns& row, int64_t variation) const {
     const int64_t own = variation * std::ssize(rows_) + (&row - rows_.data());
-    ClusterPlan plan = VariedPlan(PlanOf(row), files_.timing, FormingOf(variation));
+    ClusterPlan plan = VariedPlan(PlanOf(row), files_.timing, FormingVariationOf(variation));
     plan.seed += static_cast<uint64_t>(variation) * kFormingSeeds;
     plan.steps = VariedPlan(PlanOf(row), files_.timing, own).steps;
     return plan;
@@ -227,7 +227,7 @@ class TableRun {
     const RowRuns& row = *run.row;
     if (!run.variation) return PlanOf(row);
     if (*run.variation == 0)
-      return AfterMonitor(PlanOf(row), row.kept[0].trace).value_or(PlanOf(row));
+      return WithCrashJustAfterMonitor(PlanOf(row), row.kept[0].trace).value_or(PlanOf(row));
     ClusterPlan plan = VariedPlanOf(row, *run.variation);
     if (run.is_short) plan.boot = kNeverBoots;
     return plan;
@@ -294,7 +294,7 @@ class TableRun {
 
   // If a row's fault has missed the start of its resource, the row runs again with the fault on the
   // node where pacemaker has started that resource.
-  void FollowStarts() {
+  void RerunRowsThatMissedStart() {
     std::vector<PendingRun> moved;
     for (RowRuns& row : rows_) {
       const auto next =
@@ -328,10 +328,10 @@ class TableRun {
       RowRuns& row = rows_[i + 1];
       if (row.kept.empty() || most[i] == 0) continue;
       const ClusterTrace& first = row.kept[0].trace;
-      const bool has_monitor = AfterMonitor(PlanOf(row), first).has_value();
+      const bool has_monitor = WithCrashJustAfterMonitor(PlanOf(row), first).has_value();
       if (has_monitor) repeats.push_back({&row, 0});
-      // A row has two runs already if FollowStarts has moved its fault. Its first run then missed
-      // the failure, and cannot rule out a race.
+      // A row has two runs already if RerunRowsThatMissedStart has moved its fault. Its first run
+      // then missed the failure, and cannot rule out a race.
       row.may_race = row.all.size() > 1 || MayRace(row.planned, first);
       // Runs with a congested link take long. Unless --runs asks for it, such a row is not repeated
       // if its first run is already not `ok`.
@@ -343,12 +343,12 @@ class TableRun {
            ++variation)
         repeats.push_back({&row, variation, is_short});
     }
-    std::ranges::stable_sort(repeats, {},
-                             [&](auto& one) { return FormingOf(one.variation.value_or(0)); });
+    std::ranges::stable_sort(
+        repeats, {}, [&](auto& one) { return FormingVariationOf(one.variation.value_or(0)); });
     while (!repeats.empty()) repeats = MakeRuns("other moments", repeats);
   }
 
-  void SayRefusedCheckpoint(const std::string& why) {
+  void PrintRefusedCheckpoint(const std::string& why) {
     if (why.empty() || WasInterrupted()) return;
     progress_.Say(
         "cmapsim: note: a checkpoint is refused, so runs form their cluster anew, which takes "
@@ -379,7 +379,7 @@ class TableRun {
     runs.all.push_back(run.row);
     AddIdsOfRun(run.trace, end_.ids);
     runs.lacks_verdict |= run.row.severity == Severity::kNotJudged ||
-                          HasClauseWith(Verdict::kSkipped, run.trace, settings_.clause);
+                          HasClauseWithVerdict(Verdict::kSkipped, run.trace, settings_.clause);
     bool is_news = runs.kept.empty() || RankOf(run.row) > RankOf(runs.worst().row);
     for (const ev::Finding& finding : run.trace.findings(settings_.clause)) {
       is_news = AddIfNew(finding.id, runs.ids) || is_news;
@@ -446,16 +446,17 @@ class TableRun {
   }
 
   // The ids of the run's findings that need the guessed watchdog.
-  [[nodiscard]] std::set<std::string> GuessedIds(const RowRuns& runs, const RowRun& run) {
+  [[nodiscard]] std::set<std::string> IdsThatNeedGuessedWatchdog(const RowRuns& runs,
+                                                                 const RowRun& run) {
     ClusterPlan plan = run.plan;
     if (!files_.guesses_watchdog || std::exchange(plan.watchdog, 0) == 0) return {};
     std::set<std::string> guessed;
     std::optional<ClusterTrace> without;
     const auto holds_without = [&](const std::string& id) {
       if (!without) without = ParseClusterTrace(TraceIn(ResultOf(plan)));
-      if (without && !HasClauseWith(Verdict::kSkipped, *without, id))
+      if (without && !HasClauseWithVerdict(Verdict::kSkipped, *without, id))
         return without->findings(id).empty() &&
-               !HasClauseWith(Verdict::kInconclusive, *without, id);
+               !HasClauseWithVerdict(Verdict::kInconclusive, *without, id);
       StopAtProblem(runs.name + ": the run without the guessed watchdog is not judged");
       return false;
     };
@@ -485,7 +486,7 @@ class TableRun {
     }
     if (row.severity != Severity::kOk)
       end_.saved.push_back({row.failure(), trace, written ? path : "", replay});
-    const std::set<std::string> guessed = GuessedIds(runs, run);
+    const std::set<std::string> guessed = IdsThatNeedGuessedWatchdog(runs, run);
     // The first row that shows an id is its example.
     for (ClusterFinding& found : FindingsOfRun(trace, settings_.clause, plan, replay)) {
       if (!AddIfNew(found.id, told)) continue;
