@@ -26,8 +26,8 @@ class QuickRunner : public ProgramRunner {
 
 // Tells whether the trial shows the cause with this key or, without a key, a finding of the same
 // kind. If it does, `cause` gets this run.
-bool ShowsAgain(ProgramCause& cause, const Baseline& baseline, const Trial& trial,
-                const std::string& key, ProgramRunner& runner, bool afresh = false) {
+bool ReproducesCause(ProgramCause& cause, const Baseline& baseline, const Trial& trial,
+                     const std::string& key, ProgramRunner& runner, bool afresh = false) {
   Plan plan = PlanOf(baseline, trial);
   auto run = afresh ? runner.RunAfresh(plan) : runner.Run(plan);
   if (!run) return false;
@@ -45,7 +45,7 @@ bool ShowsAgain(ProgramCause& cause, const Baseline& baseline, const Trial& tria
   return true;
 }
 
-void MakeSmaller(ProgramCause& cause, const Baseline& baseline, const Reproduction& how) {
+void ShrinkCause(ProgramCause& cause, const Baseline& baseline, const Reproduction& how) {
   int tries = 0;
   const auto is_spent = [&tries] { return tries >= kTries; };
   // While the trial shrinks, the key is empty and only the kind of finding must stay the same,
@@ -53,7 +53,7 @@ void MakeSmaller(ProgramCause& cause, const Baseline& baseline, const Reproducti
   std::string key;
   const auto shows = [&](const Baseline& usual, const Trial& trial) {
     ++tries;
-    return ShowsAgain(cause, usual, trial, key, how.runner);
+    return ReproducesCause(cause, usual, trial, key, how.runner);
   };
   const auto with_trial = [&](const Trial& less) {
     // Do not shrink a slow callback or a start with other keys: other rules would judge its parts.
@@ -93,10 +93,10 @@ void Confirm(ProgramCause& cause, const Baseline& baseline, const Reproduction& 
   cause.baseline = baseline.run;
   // Start the program anew, so that state left by earlier runs is not taken for its defect.
   const bool afresh = cause.finding.library.empty();
-  cause.repeated = ShowsAgain(cause, baseline, cause.trial, key, how.runner, afresh);
+  cause.repeated = ReproducesCause(cause, baseline, cause.trial, key, how.runner, afresh);
   if (cause.repeated && how.smaller && cause.finding.kind != FindingKind::kHang &&
       Repetitions(cause.trial) == 0) {
-    MakeSmaller(cause, baseline, how);
+    ShrinkCause(cause, baseline, how);
   }
 }
 

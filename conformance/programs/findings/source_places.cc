@@ -21,7 +21,7 @@ const ProcessStack* PointerTo(const std::optional<ProcessStack>& place) {
 }
 
 // Whether the run ends at the place that is wrong, and not some time after it.
-bool EndsWhereWrong(FindingKind kind) {
+bool EndsAtPlaceOfDefect(FindingKind kind) {
   using enum FindingKind;
   return kind == kCrash || (kind >= kNoEnd && kind <= kWaits);
 }
@@ -37,7 +37,7 @@ struct WrongLine {
   std::string verb;
 };
 
-WrongLine WrongPlaceOf(const ProgramCause& cause) {
+WrongLine PlaceOfDefect(const ProgramCause& cause) {
   using enum FindingKind;
   const RunStacks& places = cause.places;
   const FindingKind kind = cause.finding.kind;
@@ -47,7 +47,7 @@ WrongLine WrongPlaceOf(const ProgramCause& cause) {
   if (kind == kCrash && places.crash) return {&*places.crash, "crashes"};
   if (kind == kSpins && places.spin) return {&*places.spin, "loops"};
   if (kind == kCrash && IsInOwnCode(places.end)) return {&*places.end, "ends"};
-  if (EndsWhereWrong(kind) && kind != kCrash && !exits && places.end)
+  if (EndsAtPlaceOfDefect(kind) && kind != kCrash && !exits && places.end)
     return {&*places.end, kind == kNoEnd || kind == kWaits ? "waits" : "loops"};
   if (IsInOwnCode(places.call))
     return {&*places.call, kind == kNoEnd ? "waits" : "makes the wrong call"};
@@ -128,7 +128,7 @@ void LocateInSource(ProgramCause& cause, ProgramRunner& runner) {
   // The judge wrote only a file and an offset into the detail. Replace them by the source place.
   const std::string raw = SiteOf(cause.run.where).program;
   const ProcessStack* const wrong =
-      EndsWhereWrong(cause.finding.kind) ? WhereWrong(cause) : PointerTo(cause.places.end);
+      EndsAtPlaceOfDefect(cause.finding.kind) ? WhereWrong(cause) : PointerTo(cause.places.end);
   const CallFrame* const own = wrong == nullptr ? nullptr : wrong->stack.OwnFrame();
   const size_t at = cause.detail.find(raw);
   if (raw.empty() || at == std::string::npos || own == nullptr || own->function.empty()) return;
@@ -140,7 +140,7 @@ const ProcessStack* WhereInjected(const ProgramCause& cause) {
   return places.faults.empty() ? PointerTo(places.line) : &places.faults.front();
 }
 
-const ProcessStack* WhereWrong(const ProgramCause& cause) { return WrongPlaceOf(cause).place; }
+const ProcessStack* WhereWrong(const ProgramCause& cause) { return PlaceOfDefect(cause).place; }
 
 std::string TextOfPlace(const ProcessStack* place) {
   return place == nullptr ? "" : PlaceOf(place->stack);
@@ -167,7 +167,7 @@ std::string SentenceOnInjection(const ProgramCause& cause) {
 }
 
 std::string SentenceOnWrongPlace(const ProgramCause& cause) {
-  const auto [wrong, verb] = WrongPlaceOf(cause);
+  const auto [wrong, verb] = PlaceOfDefect(cause);
   const std::string place = TextOfPlace(wrong);
   return place.empty() ? "" : wrong->stack.program + " " + verb + " in " + place;
 }
@@ -208,7 +208,7 @@ std::string FormatPlaces(const ProgramCause& cause) {
                                *cause.places.line);
   const ProcessStack* const wrong = WhereWrong(cause);
   if (TextOfPlace(wrong).empty() || wrong == WhereInjected(cause)) return text;
-  return text + FormatStackSection("Where it " + WrongPlaceOf(cause).verb, *wrong);
+  return text + FormatStackSection("Where it " + PlaceOfDefect(cause).verb, *wrong);
 }
 
 std::string BoundOptionsFor(const ProgramCause& cause) {
@@ -225,7 +225,8 @@ std::string DebugOptionsFor(const ProgramCause& cause) {
   if (kind == FindingKind::kSpins && cause.places.spin)
     return " --gdb=" + FormatDuration(wrong->at) + process;
   if (kind == FindingKind::kHang || kind == FindingKind::kFloods) return " --gdb=end";
-  if (EndsWhereWrong(kind) && wrong == PointerTo(cause.places.end)) return " --gdb=end" + process;
+  if (EndsAtPlaceOfDefect(kind) && wrong == PointerTo(cause.places.end))
+    return " --gdb=end" + process;
   if (cause.finding.line > 0) return " --gdb=line=" + std::to_string(cause.finding.line);
   if (!cause.places.faults.empty()) return " --gdb=fault";
   if (!cause.places.line) return " --gdb=end";

@@ -115,8 +115,9 @@ int64_t RequestsBefore(std::string_view trace, Nanos at_ns) {
 
 // A program that still waits when its run is cut off may lack any result. So the check counts only
 // if it passes when the program is cut off at the disturbance.
-std::string CheckOfUnfinished(const Baseline& baseline, const Trial& trial,
-                              const ProgramOutcome& run, const ControlRunner& control_runs) {
+std::string FailedCheckOfUnfinishedRun(const Baseline& baseline, const Trial& trial,
+                                       const ProgramOutcome& run,
+                                       const ControlRunner& control_runs) {
   const Nanos begin_ns = DisturbanceBegin(trial, run);
   if (run.checked.empty() || begin_ns == INT64_MAX) return {};
   Plan plan = CutAt(baseline.plan, std::max<Nanos>(begin_ns, 1));
@@ -152,7 +153,7 @@ MaybeFinding JudgeExpected(const Baseline& baseline, const Trial& trial, const P
   if (EndsBySignal(baseline, trial, run)) return {};
   const bool same = run.ending == baseline.run.ending;
   if (!same && (!EndsItself(run) || run.ending.limit == RunLimit::kTrace)) {
-    std::string text = CheckOfUnfinished(baseline, trial, run, control_runs);
+    std::string text = FailedCheckOfUnfinishedRun(baseline, trial, run, control_runs);
     if (text.empty()) return {};
     return ProgramFinding{FindingKind::kUnexpected, std::move(text)};
   }

@@ -63,7 +63,7 @@ class DaemonJudge {
     if (stays_ ? !census_.has_first : census_.alive.empty()) return JudgeEarlyEnd();
     if (auto finding = JudgeRecovery()) return finding;
     if (auto finding = JudgeMulticast()) return finding;
-    if (auto finding = JudgeStandstill()) return finding;
+    if (auto finding = JudgeHeartbeatsDuringStop()) return finding;
     return JudgeDescriptors();
   }
 
@@ -192,7 +192,7 @@ class DaemonJudge {
   }
 
   // Whether the loss of this use is the daemon's doing. A script need not start its child again.
-  [[nodiscard]] bool IsOwed(const ServiceUse& use) const {
+  [[nodiscard]] bool MustRestoreUse(const ServiceUse& use) const {
     return census_.alive.contains(use.program) || (stays_ && usual_.first_is_client);
   }
 
@@ -210,7 +210,7 @@ class DaemonJudge {
       return IsChange(step) && TimeOf(step) < over_ns;
     });
     for (const auto& [use, since_ns] : usual_.held) {
-      if (since_ns > calm_ns || life_.held.contains(use) || !IsOwed(use)) continue;
+      if (since_ns > calm_ns || life_.held.contains(use) || !MustRestoreUse(use)) continue;
       // Accept a daemon that polls in place of its subscription.
       const bool polls = TimeOfLastRequest(life_, use) > (over_ns + signal_ns_) / 2 &&
                          TimeOfLastRequest(usual_, use) < calm_ns;
@@ -220,12 +220,14 @@ class DaemonJudge {
     const DaemonSummary before_changes =
         SummariseDaemon(baseline_.run.trace, baseline_.signal_ns - kLastChanges);
     for (const ServiceUse& use : before_changes.set) {
-      if (life_.deaths.empty() || forgets || life_.set.contains(use) || !IsOwed(use)) continue;
+      if (life_.deaths.empty() || forgets || life_.set.contains(use) || !MustRestoreUse(use))
+        continue;
       return {use.program + " does not " + use.request + " again", use.program + " " + use.request};
     }
     for (const auto& [use, last_ns] : before_changes.asked) {
-      if (last_ns < calm_ns || TimeOfLastRequest(life_, use) >= over_ns || !IsOwed(use)) continue;
-      if (!AsksAgainAndAgain(use, last_ns)) continue;
+      if (last_ns < calm_ns || TimeOfLastRequest(life_, use) >= over_ns || !MustRestoreUse(use))
+        continue;
+      if (!RepeatsRequestInBaseline(use, last_ns)) continue;
       return {use.program + " does not ask " + use.service + " any more",
               use.program + " " + use.service};
     }
@@ -241,7 +243,7 @@ class DaemonJudge {
   }
 
   // One late request may be the end of a slow start, or the answer to a step of the plan.
-  [[nodiscard]] bool AsksAgainAndAgain(const ServiceUse& use, Nanos last_ns) const {
+  [[nodiscard]] bool RepeatsRequestInBaseline(const ServiceUse& use, Nanos last_ns) const {
     const auto early = [&](const Step& step) { return TimeOf(step) < last_ns; };
     return std::ranges::none_of(baseline_.plan.steps, early) &&
            TimeOfLastRequest(SummariseDaemon(baseline_.run.trace, last_ns - kSecond / 2), use) >
@@ -299,7 +301,7 @@ class DaemonJudge {
 
   // Signals that come all the time, and that stay away while corosync is dead, tell a watchdog that
   // corosync works.
-  MaybeFinding JudgeStandstill() {
+  MaybeFinding JudgeHeartbeatsDuringStop() {
     constexpr Nanos kLeast = 30 * kSecond;
     constexpr Nanos kSlowest = 10 * kSecond;  // the longest gap between two heartbeats
     if (life_.stops.size() != 1 || !trial_.faults.empty() || trial_.steps.size() != 2) return {};

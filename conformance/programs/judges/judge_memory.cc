@@ -18,7 +18,7 @@ namespace {
 constexpr int64_t kOften = 2;  // at most this many repetitions of a line are owed
 
 // Tells whether the program prints this line if a change does not come.
-bool IsAsWithoutChange(const Baseline& baseline, const std::string& line) {
+bool IsPrintedWithoutChange(const Baseline& baseline, const std::string& line) {
   return std::ranges::any_of(baseline.responses,
                              [&line](const Response& one) { return one.instead.count(line) != 0; });
 }
@@ -42,7 +42,7 @@ MaybeFinding JudgeDroppedEvent(const Baseline& baseline, const Trial& trial,
   const std::vector<std::string> added = MissingLines(output, baseline.lines);
   // Accept a line that the program never prints without a fault: it may be the report of the error.
   if (!std::ranges::all_of(added, [&](const std::string& line) {
-        return baseline.lines.count(line) != 0 || IsAsWithoutChange(baseline, line);
+        return baseline.lines.count(line) != 0 || IsPrintedWithoutChange(baseline, line);
       })) {
     return {};
   }

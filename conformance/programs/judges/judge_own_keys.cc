@@ -63,7 +63,7 @@ bool KeepsServiceUsable(const Trial& trial) {
 }
 
 // Returns a value of a trace as a plan has it: without the zero at the end of a string.
-std::optional<Value> AsInPlan(std::optional<Value> value) {
+std::optional<Value> WithoutTrailingZero(std::optional<Value> value) {
   if (value && value->type == ValueType::kString)
     value->bytes.erase(std::min(value->bytes.find('\0'), value->bytes.size()));
   return value;
@@ -92,9 +92,10 @@ std::map<std::string, SetKey> KeysSetTemporarily(const Baseline& baseline) {
     if (!call.IsOk()) continue;
     if (baseline.signal_ns >= 0 && call.begin_ns >= baseline.signal_ns) continue;
     SetKey& key = keys[call.key];
-    if (call.Reads() && call.value && key.values.empty()) key.before = AsInPlan(call.value);
+    if (call.Reads() && call.value && key.values.empty())
+      key.before = WithoutTrailingZero(call.value);
     if (!call.Changes()) continue;
-    const auto value = AsInPlan(ParseValue(call.given));
+    const auto value = WithoutTrailingZero(ParseValue(call.given));
     // A key that had several values may be a counter, so its final 0 does not restore it.
     const bool once = std::ranges::all_of(
         key.values, [&key](const auto& one) { return one == key.values.front(); });

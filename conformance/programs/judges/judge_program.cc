@@ -61,7 +61,7 @@ class OutcomeJudge {
     return finding;
   }
 
-  bool Reports() { return PrintedError() || ReportsFailure(); }
+  bool ReportsErrorOrFailure() { return PrintedError() || ReportsFailure(); }
 
  private:
   MaybeFinding FindAny() {
@@ -307,7 +307,7 @@ class OutcomeJudge {
     if (meaning_.surprises) return {};
     const bool lives = baseline_.change_ns >= 0;
     if (lives && !StartedBeforeFirstChange()) return {};
-    const auto lacking = MissingLines(OwedLines(), output_);
+    const auto lacking = MissingLines(RequiredLines(), output_);
     if (!lacking.empty()) {
       std::string detail = "it ends as " + run_.ending.text + " and reports no error, but " +
                            TextOfOmission(baseline_, lacking);
@@ -334,7 +334,7 @@ class OutcomeJudge {
   }
 
   // Returns the lines that do not depend on changes. JudgeResponses checks the others.
-  [[nodiscard]] LineCounts OwedLines() const {
+  [[nodiscard]] LineCounts RequiredLines() const {
     LineCounts owed = baseline_.lines;
     std::erase_if(owed, [this](const auto& one) {
       return IsResponseToChange(baseline_.ignored_in_responses.counters.Masked(one.first));
@@ -508,8 +508,9 @@ ProgramFinding WrongAnswer(std::string detail, std::string place, std::string sh
   return finding;
 }
 
-bool Reports(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
-  return OutcomeJudge(baseline, trial, run).Reports();
+bool ReportsErrorOrFailure(const Baseline& baseline, const Trial& trial,
+                           const ProgramOutcome& run) {
+  return OutcomeJudge(baseline, trial, run).ReportsErrorOrFailure();
 }
 
 MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {

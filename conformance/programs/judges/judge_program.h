@@ -81,7 +81,8 @@ using MaybeFinding = std::optional<ProgramFinding>;
 
 // Tells whether the program has said anything about a failure: on standard error, by words of an
 // error on standard output, or by a new line that no map causes.
-[[nodiscard]] bool Reports(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run);
+[[nodiscard]] bool ReportsErrorOrFailure(const Baseline& baseline, const Trial& trial,
+                                         const ProgramOutcome& run);
 
 // Judges `run`, which is a run of the baseline's plan with `trial`.
 [[nodiscard]] MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial,

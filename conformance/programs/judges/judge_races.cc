@@ -31,7 +31,7 @@ LineCounts LinesInBoth(const LineCounts& a, const LineCounts& b) {
   return common;
 }
 
-bool HasAny(const LineCounts& output, const std::vector<std::string>& lines) {
+bool HasAnyOfLines(const LineCounts& output, const std::vector<std::string>& lines) {
   return std::ranges::any_of(lines, [&](const auto& line) { return output.contains(line); });
 }
 
@@ -51,7 +51,7 @@ bool LearnsValue(const History& history, const std::string& name, const Value& v
 // Tells whether the program could learn of this change: by an event, or because it looked at the
 // key afterwards, whatever it made of that. Where an event of a later change makes it look, it did
 // not know the value until then.
-bool CouldLearn(const ProgramOutcome& run, const Step& change) {
+bool CouldLearnOfChange(const ProgramOutcome& run, const Step& change) {
   const std::string name = KeyText(*change.key);
   if (LearnsValue(run.history(), name, *change.value)) return true;
   for (std::string_view trace = run.trace; !trace.empty();) {
@@ -68,7 +68,7 @@ bool CouldLearn(const ProgramOutcome& run, const Step& change) {
 MaybeFinding JudgeReadBeforeTracking(const Baseline& baseline, const RacingChange& moment,
                                      const ProgramOutcome& run) {
   const std::string& key = *moment.change().key;
-  if (CouldLearn(run, moment.change())) return {};
+  if (CouldLearnOfChange(run, moment.change())) return {};
   // The place kReadsBeforeTracks merges this finding with that of a delayed cmap_track_add.
   return ProgramFinding{
       baseline.signal_ns >= 0 ? FindingKind::kStopped : FindingKind::kWrongAnswer,
@@ -136,7 +136,9 @@ MaybeFinding JudgeChangeBetweenReads(const Baseline& baseline, const RacingChang
                            when + ": take the length that comes with the value",
                        "between");
   }
-  if (before.empty() || after.empty() || HasAny(output, before) || HasAny(output, after)) return {};
+  if (before.empty() || after.empty() || HasAnyOfLines(output, before) ||
+      HasAnyOfLines(output, after))
+    return {};
   return WrongAnswer(
       (odd.empty() ? "it reports no error, but prints " + *moment.change().key +
                          " neither as it was nor as it is"
@@ -151,7 +153,7 @@ bool HaveSameEffect(const Step& a, const Step& b) {
          a.action == b.action;
 }
 
-const RacingChange* MomentOf(const Baseline& baseline, const Trial& trial) {
+const RacingChange* RacingChangeOf(const Baseline& baseline, const Trial& trial) {
   for (const RacingChange& one : baseline.between) {
     if (one.faults == trial.faults && std::ranges::equal(one.steps, trial.steps, HaveSameEffect))
       return &one;
@@ -190,7 +192,7 @@ MaybeFinding JudgeFollowedKey(const Baseline& baseline, const RacingChange& mome
                               const ProgramOutcome& run) {
   const Step& change = moment.change();
   const std::string& key = *change.key;
-  if (run.ending != baseline.run.ending || CouldLearn(run, change)) return {};
+  if (run.ending != baseline.run.ending || CouldLearnOfChange(run, change)) return {};
   if (run.end_ns - TimeOf(change) < kSecond) return {};
   if (moment.calls == BetweenCalls::kAway) {
     if (!ConnectedAfter(*change.after_ns, run)) return {};
@@ -245,7 +247,7 @@ std::string WhyValueIsLost(const ProgramOutcome& run, const Step& change) {
 
 MaybeFinding JudgeChangeBetweenCalls(const Baseline& baseline, const Trial& trial,
                                      const ProgramOutcome& run, bool told) {
-  const RacingChange* const moment = MomentOf(baseline, trial);
+  const RacingChange* const moment = RacingChangeOf(baseline, trial);
   if (moment == nullptr || moment->calls == BetweenCalls::kRaces) return {};
   if (moment->calls == BetweenCalls::kWaits && !moment->old_text.empty()) {
     if (auto finding = JudgeLongerKeyName(baseline, *moment, run)) return finding;
@@ -260,7 +262,7 @@ MaybeFinding JudgeChangeBetweenCalls(const Baseline& baseline, const Trial& tria
 
 MaybeFinding JudgeLostValue(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
                             const ControlRunner& control_runs) {
-  const RacingChange* const moment = MomentOf(baseline, trial);
+  const RacingChange* const moment = RacingChangeOf(baseline, trial);
   if (moment == nullptr || run.ending != baseline.run.ending || baseline.SaysMore(run)) return {};
   if (moment->calls != BetweenCalls::kRaces && moment->calls != BetweenCalls::kTracked) return {};
   const Step& change = moment->change();

@@ -20,8 +20,8 @@ struct Omission {
   bool connected_again = false;
 };
 
-bool Connects(const Call& call) { return MakesConnection(call.op); }
-bool Succeeds(const Call& call) { return call.IsOk() || call.result == "CS_ERR_NOT_EXIST"; }
+bool IsConnectingCall(const Call& call) { return MakesConnection(call.op); }
+bool IsOkOrNotExist(const Call& call) { return call.IsOk() || call.result == "CS_ERR_NOT_EXIST"; }
 
 class ResponseJudge {
  public:
@@ -73,7 +73,7 @@ class ResponseJudge {
                             "it ends with status " +
                                 std::to_string(run_.ending.status.value_or(0)) +
                                 " and reports no error"};
-    const Omission omission = OmissionFor(response);
+    const Omission omission = OmittedCallFor(response);
     const bool away = meaning_.service_goes || omission.connected_again;
     const auto kind = away ? FindingKind::kNoRecovery : FindingKind::kStopped;
     std::string detail =
@@ -85,23 +85,24 @@ class ResponseJudge {
 
   // Finds the omitted call that explains a missing response. Gives up on a program with several
   // connections, because it may use each for another purpose.
-  [[nodiscard]] Omission OmissionFor(const Response& response) const {
+  [[nodiscard]] Omission OmittedCallFor(const Response& response) const {
     const std::string& key = response.key;
     const std::vector<Call>& quiet = baseline_.run.history().calls;
     const std::vector<Call>& calls = run_.history().calls;
-    if (key.empty() || std::ranges::count_if(quiet, Connects) != 1) return {};
+    if (key.empty() || std::ranges::count_if(quiet, IsConnectingCall) != 1) return {};
     const auto found = std::find_if(calls.rbegin(), calls.rend(), [](const Call& call) {
-      return Connects(call) && Succeeds(call);
+      return IsConnectingCall(call) && IsOkOrNotExist(call);
     });
     const auto last = found == calls.rend() ? calls.end() : found.base() - 1;
-    const auto tracked = std::find_if(
-        last, calls.end(), [&](const Call& call) { return call.Tracks(key) && Succeeds(call); });
+    const auto tracked = std::find_if(last, calls.end(), [&](const Call& call) {
+      return call.Tracks(key) && IsOkOrNotExist(call);
+    });
     const auto read = std::find_if(last, calls.end(), [&](const Call& call) {
       return (call.Reads() || call.op == Op::kIterInit) && call.Covers(key);
     });
     const Nanos disturbed_ns = DisturbanceBegin(trial_, run_);
     if (last != calls.end() && last->begin_ns >= disturbed_ns &&
-        std::any_of(calls.begin(), last, Connects)) {
+        std::any_of(calls.begin(), last, IsConnectingCall)) {
       if (!baseline_.run.history().Tracks(key)) return {};
       if (tracked == calls.end()) {
         return {"never tracks", "it connects again, but then does not call cmap_track_add again",
@@ -114,7 +115,7 @@ class ResponseJudge {
               true};
     }
     const auto tries = [&](const Call& call) {
-      return Connects(call) && call.begin_ns > disturbed_ns;
+      return IsConnectingCall(call) && call.begin_ns > disturbed_ns;
     };
     if (meaning_.service_goes && std::ranges::none_of(calls, tries)) {
       return {"never connects",

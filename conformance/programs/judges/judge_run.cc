@@ -28,7 +28,7 @@ constexpr Nanos kWait = kMillisecond;  // a program that makes no call for so lo
 
 // Tells whether a finding rests on a comparison with the baseline run, so that another order of the
 // changes may excuse it. No order excuses a repeated reaction or a dropped event.
-bool RestsOnBaseline(const ProgramFinding& finding) {
+bool MayBeExcusedByOtherOrder(const ProgramFinding& finding) {
   const FindingKind kind = finding.kind;
   return finding.place != "repeated" && finding.place != "dropped" &&
          (kind == FindingKind::kWrongAnswer || kind == FindingKind::kLostChange ||
@@ -153,8 +153,8 @@ bool ReadsAfterChanges(const Plan& plan, const ProgramOutcome& run, Nanos begin_
 
 // Returns the other orders of the plan's steps that a program which runs until a signal may have
 // seen. During a disturbance it may miss a short-lived value, but not the last change of a key.
-std::vector<Plan> OrdersForLastingProgram(const Baseline& baseline, const Trial& trial,
-                                          const ProgramOutcome& run) {
+std::vector<Plan> StepOrdersForLongRunningProgram(const Baseline& baseline, const Trial& trial,
+                                                  const ProgramOutcome& run) {
   const Nanos over_ns = DisturbanceEnd(baseline, trial, run);
   if (over_ns == INT64_MAX) return {};
   Nanos begin_ns = DisturbanceBegin(trial, run);
@@ -188,8 +188,8 @@ std::vector<Plan> OrdersForLastingProgram(const Baseline& baseline, const Trial&
 
 // Returns the other orders of the plan's steps that a program which ends by itself may have seen,
 // because the disturbance has made it early or late.
-std::vector<Plan> OrdersForEndingProgram(const Baseline& baseline, const Trial& trial,
-                                         const ProgramOutcome& run) {
+std::vector<Plan> StepOrdersForSelfEndingProgram(const Baseline& baseline, const Trial& trial,
+                                                 const ProgramOutcome& run) {
   std::vector<Plan> orders;
   const Nanos over_ns = DisturbanceEnd(baseline, trial, run);
   if (MeaningOf(trial).loses_state && over_ns != INT64_MAX) {
@@ -220,7 +220,7 @@ bool MayWaitForLostChange(const ProgramFinding& finding, const Trial& trial) {
 
 // Tells whether the run did what the control run did. A line that the control run repeats many
 // times need come only twice.
-bool DidSameAs(const Baseline& control, const ProgramOutcome& run) {
+bool MatchesControlRun(const Baseline& control, const ProgramOutcome& run) {
   constexpr int64_t kOften = 2;
   LineCounts owed = control.LinesDoneIn(control.run);
   for (auto& [line, count] : owed) count = std::min(count, kOften);
@@ -339,24 +339,24 @@ MaybeFinding ProgramJudge::JudgeWithControlRuns(const Trial& trial, const Progra
   auto finding = JudgeProgram(baseline_, trial, run);
   if (!finding || !finding->library.empty()) return finding;
   const bool waits = MayWaitForLostChange(*finding, trial);
-  if (!waits && !RestsOnBaseline(*finding)) return finding;
+  if (!waits && !MayBeExcusedByOtherOrder(*finding)) return finding;
   const auto& steps = baseline_.plan.steps;
   if (MeaningOf(trial).surprises || std::ranges::none_of(steps, IsChange)) {
     return finding;
   }
   const bool ends = EndsByItself(baseline_);
-  for (Plan& order : ends ? OrdersForEndingProgram(baseline_, trial, run)
-                          : OrdersForLastingProgram(baseline_, trial, run)) {
+  for (Plan& order : ends ? StepOrdersForSelfEndingProgram(baseline_, trial, run)
+                          : StepOrdersForLongRunningProgram(baseline_, trial, run)) {
     if (order.steps == steps) continue;
     NumberSteps(order);
     const auto control = ControlRunOf(order, runner);
     if (!control) continue;
     if (waits && control->run.ending == run.ending) return {};
     if (waits || control->run.ending != baseline_.run.ending) continue;
-    if (!ends && DidSameAs(*control, run)) return {};
+    if (!ends && MatchesControlRun(*control, run)) return {};
     if (!ends) continue;
     auto other = JudgeProgram(*control, trial, run);
-    if (!other || !RestsOnBaseline(*other)) return other;
+    if (!other || !MayBeExcusedByOtherOrder(*other)) return other;
   }
   return finding;
 }

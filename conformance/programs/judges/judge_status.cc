@@ -13,7 +13,7 @@ inline namespace programs {
 namespace {
 
 // Counts how often the program turns to the map, with a pause before each time.
-int RoundsOf(const ProgramOutcome& run) {
+int CountRoundsOfCalls(const ProgramOutcome& run) {
   // The trace lacks the calls of some programs, so the length of the run decides.
   if (run.history().calls.empty()) return run.end_ns < kSecond ? 1 : INT_MAX;
   int rounds = 0;
@@ -70,7 +70,7 @@ MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial, const Pro
     return {};
   const DisturbanceMeaning meaning = MeaningOf(trial);
   if (meaning.surprises || meaning.signals) return {};
-  const int rounds = RoundsOf(baseline.run);
+  const int rounds = CountRoundsOfCalls(baseline.run);
   const bool gives_up = run.end_ns + kSecond < baseline.run.end_ns;
   if (rounds > 2 && !gives_up) return {};
 

@@ -36,7 +36,7 @@ bool HasFalseReply(const Call& call, const Baseline& baseline, const Trial& tria
 }
 
 // Tells whether `call` got the value of the key of `other`. Works even if the baseline run did too.
-bool HasValueOf(const Call& other, const Call& call, const ProgramOutcome& run) {
+bool GotValueOfOtherCall(const Call& other, const Call& call, const ProgramOutcome& run) {
   if (!call.Reads() || !other.Reads() || !call.value) return false;
   const std::string value = FormatValue(*call.value);
   return value == ValueIn(run.keys, other.name) && value != ValueIn(run.keys, call.name);
@@ -51,7 +51,7 @@ std::optional<std::string> SharedHandleIn(const Baseline& baseline, const Trial&
     if (!SendsRequest(call.op) || call.handle.empty()) continue;
     const Call*& before = longest[call.handle];
     if (before != nullptr && before->end_line > call.line && before->thread != call.thread &&
-        (HasValueOf(call, *before, run) || HasValueOf(*before, call, run) ||
+        (GotValueOfOtherCall(call, *before, run) || GotValueOfOtherCall(*before, call, run) ||
          HasFalseReply(*before, baseline, trial, run) ||
          HasFalseReply(call, baseline, trial, run))) {
       return TextOfCall(call) + " begins during " + TextOfCall(*before);

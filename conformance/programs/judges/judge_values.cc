@@ -121,7 +121,7 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
   };
   const auto admits_gap = [&](const auto& line) { return baseline.words.Says(Topic::kGap, line); };
   if (std::ranges::none_of(lacking, of_map) || std::ranges::any_of(added, admits_gap) ||
-      Reports(baseline, trial, run)) {
+      ReportsErrorOrFailure(baseline, trial, run)) {
     return {};
   }
 

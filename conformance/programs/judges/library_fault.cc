@@ -136,7 +136,7 @@ class LibraryJudge {
   }
 
   // Tells whether the program has got an error on each connection that the disturbance has broken.
-  [[nodiscard]] bool KnowsOfLoss() const {
+  [[nodiscard]] bool GotErrorOnEachBrokenConnection() const {
     const Nanos over_ns = DisturbanceEnd(baseline_, trial_, run_);
     std::set<std::string_view> trusted;
     bool knows = false;
@@ -152,7 +152,7 @@ class LibraryJudge {
 
   // Tells whether the program has used a connection again after a call on it failed by the
   // injection, so that libcmap could give it a false reply.
-  [[nodiscard]] bool AsksAgainAfter(const Injection& injection) const {
+  [[nodiscard]] bool ReusesConnectionAfter(const Injection& injection) const {
     std::set<std::string_view> injected;
     for (const Call& call : run_.history().calls) {
       if (call.op != Op::kFinalize && injected.contains(call.handle)) return true;
@@ -166,7 +166,7 @@ class LibraryJudge {
   // docs/corosync/departures.md).
   [[nodiscard]] bool MayMissDeathOverSockets() const {
     return baseline_.plan.transport == Transport::kSocket && MeaningOf(trial_).service_goes &&
-           !KnowsOfLoss() &&
+           !GotErrorOnEachBrokenConnection() &&
            (kind_ == FindingKind::kNoRecovery || kind_ == FindingKind::kStopped ||
             kind_ == FindingKind::kWaits);
   }
@@ -248,7 +248,7 @@ class LibraryJudge {
     // When the send fails, the request is already in the ring, so the service still answers it.
     if (fault.kind == FaultKind::kHostErrno && fault.call == LibcCall::send &&
         baseline_.plan.transport == Transport::kShm && !called.empty()) {
-      return AsksAgainAfter(run_.injections()[nth])
+      return ReusesConnectionAfter(run_.injections()[nth])
                  ? "after a send that failed libqb takes each reply for that of the next request"
                  : "";
     }

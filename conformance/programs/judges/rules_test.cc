@@ -244,7 +244,7 @@ class Story : public ProgramRunner {
     b.run = runs_["usual"].ToOutcome();
     b.lines = b.OutputLines(b.run);
     b.errors = CountLines(b.run.errors, {});
-    b.words.AddUsual(AllTextOf(b.run));
+    b.words.AddUsualWords(AllTextOf(b.run));
     b.steady_keys = b.run.keys;
     b.change_ns = LastTime(b.plan.steps, IsChange);
     b.signal_ns = LastSignal(b.plan);

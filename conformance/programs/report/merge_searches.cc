@@ -20,7 +20,7 @@ using SummedParts = std::map<PartKey, SummedPart>;
 
 PartKey KeyOfPart(const ProgramCause& cause) { return {cause.key, !cause.shrunk_key.empty()}; }
 
-SummedPart PartIn(const RecordedSearch& shard, size_t index) {
+SummedPart SummedPartOfShard(const RecordedSearch& shard, size_t index) {
   ProgramCause cause = shard.share.causes[index];
   if (!shard.share.examples.empty()) return {cause, shard.share.examples[index]};
   const auto example = std::ranges::find_if(shard.findings, [&](const ProgramCause& one) {
@@ -107,7 +107,8 @@ RecordedSearch SumOfShards(const std::vector<RecordedSearch>& shards) {
     for (const std::string& note : shard.notes) AddIfNew(note, sum.notes);
     sum.search_ms += shard.search_ms;
     sum.lacks_faults = sum.lacks_faults || shard.lacks_faults;
-    for (size_t i = 0; i < shard.share.causes.size(); ++i) AddPart(PartIn(shard, i), parts);
+    for (size_t i = 0; i < shard.share.causes.size(); ++i)
+      AddPart(SummedPartOfShard(shard, i), parts);
     share.further.insert(share.further.end(), shard.share.further.begin(),
                          shard.share.further.end());
     share.needs_further = share.needs_further && shard.share.needs_further;

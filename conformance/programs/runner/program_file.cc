@@ -70,7 +70,7 @@ ErrorOr<bool> CheckElf(std::string_view head, const Elf64_Ehdr& elf) {
 }
 
 // Whether the program is set-user-ID or set-group-ID. Nothing can be preloaded into it (ld.so(8)).
-bool TakesOtherRights(const std::string& path) {
+bool IsSetuidOrSetgid(const std::string& path) {
   struct stat status = {};
   if (stat(path.c_str(), &status) != 0) return false;
   return ((status.st_mode & S_ISUID) != 0 && status.st_uid != getuid()) ||
@@ -87,7 +87,7 @@ ErrorOr<bool> TakesPreload(const std::string& path) {
     const std::string head = FirstBytesOf(file, kHead);
     const std::string whose = scripts == 0 ? "" : "needs " + file + ", which ";
     if (const auto elf = ElfHeaderIn(head)) {
-      if (TakesOtherRights(file)) {
+      if (IsSetuidOrSetgid(file)) {
         return Error(whose +
                      "is set-user-ID or set-group-ID, and cmapsim cannot give it these rights; run "
                      "a copy without that");

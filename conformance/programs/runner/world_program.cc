@@ -83,7 +83,7 @@ bool KillsService(const Plan& plan) {
 }
 
 // Returns the kinds of a plan's faults and steps, which predict whether its run loses a snapshot.
-std::string RiskOf(const Plan& plan) {
+std::string RiskKeyOf(const Plan& plan) {
   std::set<std::string> parts;
   for (const Fault& fault : plan.faults) parts.insert(FaultName(fault));
   for (const Step& step : plan.steps) {
@@ -190,7 +190,7 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
   return programs;
 }
 
-bool WorldProgram::IsSample(const StartPoint& start) {
+bool WorldProgram::ShouldVerifyRun(const StartPoint& start) {
   constexpr int64_t kEach = 512;
   std::atomic<bool>& has_early = jobs_->has_early_sample[static_cast<size_t>(start.place)];
   return (start.runs == kEarlySample && !has_early.exchange(true)) || start.runs % kEach == 0;
@@ -277,7 +277,7 @@ ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, StartP
   // A run must not kill a service in its snapshot. The snapshot at main lacks the simulated one.
   const bool has_service = prepared_.spec.corosync || start.place == SnapshotPoint::kFunction;
   if (has_service && KillsService(plan)) return std::nullopt;
-  const std::string risk = RiskOf(plan);
+  const std::string risk = RiskKeyOf(plan);
   if (start.risks[risk] > 0 ||
       (start.place == SnapshotPoint::kFunction && !FitsSnapshotAtFunction(plan))) {
     return std::nullopt;
@@ -341,7 +341,8 @@ ErrorOr<ProgramOutcome> WorldProgram::Run(const Plan& plan) {
     if (!*ended) continue;
     ProgramOutcome outcome = OutcomeOf(std::move(**ended), plan, start);
     // A run that a limit has ended may stop anywhere, so its trace cannot be compared.
-    if (!IsSample(start) || outcome.ending.kind == EndingKind::kHang || outcome.ending.limit) {
+    if (!ShouldVerifyRun(start) || outcome.ending.kind == EndingKind::kHang ||
+        outcome.ending.limit) {
       return outcome;
     }
     // The early sample may be compared with a run from main instead of one in a new world, because

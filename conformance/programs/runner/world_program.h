@@ -78,7 +78,7 @@ class WorldProgram : public ProgramRunner {
     SnapshotObstacle obstacle = {};
     int64_t runs = 0;
     int64_t losses = 0;
-    std::map<std::string, int64_t> risks;  // by RiskOf; above 0: such plans lose the snapshot
+    std::map<std::string, int64_t> risks;  // by RiskKeyOf; above 0: such plans lose the snapshot
 
     [[nodiscard]] const WorldSnapshot* snapshot() const {
       return world ? world->snapshot() : nullptr;
@@ -104,7 +104,7 @@ class WorldProgram : public ProgramRunner {
   };
 
   // Whether the latest run from `start` is to be compared with one that begins earlier.
-  [[nodiscard]] bool IsSample(const StartPoint& start);
+  [[nodiscard]] bool ShouldVerifyRun(const StartPoint& start);
   // Repeats the sample's plan in a new world, unless `with_main` and a run from main agrees.
   [[nodiscard]] ErrorOr<ProgramOutcome> VerifySample(ProgramOutcome sample, const Plan& plan,
                                                      bool with_main);

@@ -56,7 +56,8 @@ Value ChangedValue(const Value& value) {
 
 // Returns the first key of the map that the tracker covers, with another value. If there is none,
 // returns a new key.
-std::optional<FirstKey> ChangeFor(const TrackedKey& tracked, const std::vector<FirstKey>& keys) {
+std::optional<FirstKey> KeyChangeForTracker(const TrackedKey& tracked,
+                                            const std::vector<FirstKey>& keys) {
   const bool prefix = (tracked.mask & kTrackPrefix) != 0;
   for (const FirstKey& one : keys) {
     const bool covers = prefix ? one.key.starts_with(tracked.key) : one.key == tracked.key;
@@ -90,7 +91,7 @@ void AddChangesAndSignal(const ProgramOutcome& waiting, Plan& plan) {
   const std::vector<FirstKey> keys = KeysAtEnd(waiting);
   std::set<std::string> changed;
   for (const TrackedKey& tracked : WatchedKeys(waiting, LastStep(plan.steps) + quiet_ns / 2)) {
-    const auto change = ChangeFor(tracked, keys);
+    const auto change = KeyChangeForTracker(tracked, keys);
     if (!change || changed.size() == kChangesMax || !changed.insert(change->key).second) continue;
     plan.steps.push_back(
         ChangeAt(change->key, change->value, begin_ns + std::ssize(changed) * kSecond));
@@ -116,7 +117,7 @@ void AddLastStepsOfDaemon(const ProgramOutcome& waiting, Plan& plan) {
   const std::vector<FirstKey> keys = KeysAtEnd(waiting);
   std::set<std::string> changed;
   for (const TrackedKey& tracked : waiting.tracked) {
-    const auto change = ChangeFor(tracked, keys);
+    const auto change = KeyChangeForTracker(tracked, keys);
     if (!change || IsKeyOfCorosync(change->key) || changed.size() == kChangesMax) continue;
     if (!changed.insert(change->key).second) continue;
     plan.steps.push_back(ChangeAt(change->key, change->value, signal_ns - kLastChanges));
@@ -183,7 +184,7 @@ bool SeesOtherValues(const Baseline& baseline, const ProgramOutcome& run) {
 }
 
 // The same plan with late replies, another time of day and another seed.
-Plan AtOtherTime(const Plan& plan) {
+Plan PlanAtOtherTime(const Plan& plan) {
   Plan other = WithLateReplies(plan, kHarmlessWait);
   other.seed ^= 1;
   other.faults.push_back({.kind = FaultKind::kHostClockJump, .nth = 1, .delay_ns = kOtherTime});
@@ -231,7 +232,7 @@ class BaselineMaker {
     baseline.ignored = options_.ignored;
     baseline.real_corosync = options_.real_corosync;
     baseline.plan = plan;
-    if (!(options_.real_corosync ? RunBesideCorosync(baseline) : RunToEnd(baseline))) {
+    if (!(options_.real_corosync ? RunBaselineWithRealCorosync(baseline) : RunToEnd(baseline))) {
       return Error(error_);
     }
     CollectPlanNotes(baseline.run);
@@ -240,7 +241,7 @@ class BaselineMaker {
     for (const std::string& word : options_.command) baseline.words.AddName(word);
     for (const Call& call : baseline.run.history().calls) baseline.words.AddName(call.key);
     for (const Callback& one : baseline.run.history().callbacks) baseline.words.AddName(one.name);
-    baseline.words.AddUsual(AllTextOf(baseline.run));
+    baseline.words.AddUsualWords(AllTextOf(baseline.run));
     baseline.expected = options_.expected;
     if (const std::string why = NotAsExpected(options_.expected, baseline.run); !why.empty()) {
       return Error("without any fault it is not as expected: " + why);
@@ -303,7 +304,7 @@ class BaselineMaker {
     return options_.expected.exits.empty() ? std::vector<int>{0} : options_.expected.exits;
   }
 
-  [[nodiscard]] bool Fails(const ProgramOutcome& run) const {
+  [[nodiscard]] bool IsFailedRun(const ProgramOutcome& run) const {
     return !WhyUnfit(run, exits()).empty() || !EndsItself(run) || HangsInCallback(run) ||
            !TracebackIn(run).empty() || !SanitizerReport(run.errors).empty();
   }
@@ -312,7 +313,7 @@ class BaselineMaker {
   // each change that makes the program fail.
   bool RunWithAddedSteps(Baseline& baseline, size_t given) {
     if (!RunAfresh(baseline.plan, baseline.run)) return false;
-    if (!Fails(baseline.run)) return true;
+    if (!IsFailedRun(baseline.run)) return true;
     Plan plan = baseline.plan;
     const auto first = plan.steps.begin() + static_cast<ptrdiff_t>(given);
     const std::vector<Step> changes(first, plan.steps.end() - 1);
@@ -321,7 +322,7 @@ class BaselineMaker {
     ProgramOutcome run;
     if (changes.empty()) return true;
     if (!RunAfresh(plan, run)) return false;
-    if (Fails(run)) return true;
+    if (IsFailedRun(run)) return true;
     baseline.plan = plan;
     baseline.run = std::move(run);
     for (const Step& change : changes) {
@@ -329,7 +330,7 @@ class BaselineMaker {
       plan.steps.insert(plan.steps.end() - 1, change);
       NumberSteps(plan);
       if (!RunAfresh(plan, run)) return false;
-      if (Fails(run)) {
+      if (IsFailedRun(run)) {
         baseline.harmful.push_back(change);
       } else {
         baseline.plan = plan;
@@ -348,7 +349,7 @@ class BaselineMaker {
     return RunWithAddedSteps(baseline, given);
   }
 
-  bool RunBesideCorosync(Baseline& baseline) {
+  bool RunBaselineWithRealCorosync(Baseline& baseline) {
     Plan& plan = baseline.plan;
     const bool has_signal = EndSignalOf(plan) >= 0;
     const Nanos given_ns = plan.horizon_ns;
@@ -395,7 +396,7 @@ class BaselineMaker {
   // Learns which numbers change with late replies, another time of day and another seed. Such
   // differences are no defects.
   bool LearnFromRunAtOtherTime(Baseline& baseline, ProgramOutcome& run) {
-    return Run(AtOtherTime(baseline.plan), run) && LearnVaryingNumbers(baseline, run);
+    return Run(PlanAtOtherTime(baseline.plan), run) && LearnVaryingNumbers(baseline, run);
   }
 
   bool MakeRunsWithoutChanges(const Baseline& baseline) {
@@ -403,7 +404,7 @@ class BaselineMaker {
     StillRuns& still = still_.emplace();
     const Plan plan = WithoutChangesFrom(baseline.plan, 1);
     ProgramOutcome other;
-    if (!Run(plan, still.usual) || !Run(AtOtherTime(plan), still.late) ||
+    if (!Run(plan, still.usual) || !Run(PlanAtOtherTime(plan), still.late) ||
         !Run(OtherMaps(baseline.plan, baseline.run).front(), other)) {
       return false;
     }

@@ -13,7 +13,7 @@ inline namespace programs {
 
 namespace {
 
-void ReadPlace(std::string_view line, std::vector<FirstCallAtSite>& places) {
+void ParseCallSiteNote(std::string_view line, std::vector<FirstCallAtSite>& places) {
   FirstCallAtSite place;
   place.program = TakeWord(line);
   place.call = ParseLibcCall(TakeWord(line)).value_or(LibcCall::kCount);
@@ -25,7 +25,7 @@ void ReadPlace(std::string_view line, std::vector<FirstCallAtSite>& places) {
 }
 
 // Reads "<30>Nov 14 22:13:20 app[102]: text" without the date and the process, which differ.
-void ReadLogged(std::string_view line, ProgramOutcome& outcome) {
+void ParseSyslogNote(std::string_view line, ProgramOutcome& outcome) {
   constexpr int kInfo = 6;
   constexpr int kWarning = 4;
   constexpr std::string_view kDate = "Nov 14 22:13:20 ";
@@ -118,7 +118,7 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
     } else if (word == "corosync-failed") {
       outcome.corosync_failed = line;
     } else if (word == "logged") {
-      ReadLogged(line, outcome);
+      ParseSyslogNote(line, outcome);
     } else if (word == "told") {
       AddIfNew(std::string(line), outcome.told);
     } else if (word == "lacks") {
@@ -129,7 +129,7 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
     } else if (word == "listens") {
       outcome.listens = true;
     } else if (word == "place") {
-      ReadPlace(line, outcome.places);
+      ParseCallSiteNote(line, outcome.places);
     } else if (word == "removed") {
       const Nanos at_ns = ParseNumber<Nanos>(TakeWord(line)).value_or(0);
       const std::string name = ParseTraceKey(TakeWord(line)).value_or("");

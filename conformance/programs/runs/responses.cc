@@ -79,7 +79,7 @@ void LimitChanges(std::vector<Response>& changes) {
 }
 
 // Delays the program's first call until all changes have happened.
-std::optional<Plan> StartedLate(const Plan& plan, const ProgramOutcome& run, Nanos last_ns) {
+std::optional<Plan> PlanWithLateStart(const Plan& plan, const ProgramOutcome& run, Nanos last_ns) {
   for (std::string_view trace = run.trace; !trace.empty();) {
     const TraceLine line = TakeLine(trace);
     if (line.mark != '|') continue;
@@ -114,7 +114,7 @@ ErrorOr<std::vector<Response>> FindResponses(const Plan& plan, const ProgramOutc
                                              ProgramRunner& runner, const IgnoredLines& ignored) {
   std::vector<Response> responses = ChangesOf(plan, run.end_ns);
   if (responses.empty()) return responses;
-  const std::optional<Plan> late = StartedLate(plan, run, responses.back().at_ns);
+  const std::optional<Plan> late = PlanWithLateStart(plan, run, responses.back().at_ns);
   LimitChanges(responses);
   const LineCounts done = DoneIn(run, ignored);
   LineCounts done_late;

@@ -42,7 +42,7 @@ std::pair<std::string, std::string> CommonPrefixAndSuffix(const std::string& a,
 }
 
 // Tells whether a number stands alone, and not in a name such as "ring0" or "node.1".
-bool StandsAlone(const std::string& line, std::string_view number) {
+bool IsStandaloneNumber(const std::string& line, std::string_view number) {
   const auto at = static_cast<size_t>(number.data() - line.data());
   return at == 0 || (std::isalpha(static_cast<unsigned char>(line[at - 1])) == 0 &&
                      line[at - 1] != '_' && line[at - 1] != '.');
@@ -187,7 +187,7 @@ VaryingNumbers MapDependentLines::Counters() const {
     const std::vector<std::string_view> numbers = ShapeOf(lines.front()).numbers;
     for (size_t i = 0; i < numbers.size(); ++i) {
       if (of_map != numbers_.end() && of_map->second.count(i) != 0) continue;
-      if (!StandsAlone(lines.front(), numbers[i])) continue;
+      if (!IsStandaloneNumber(lines.front(), numbers[i])) continue;
       VaryingNumbers more = counters;
       more.Add(shape, i);
       std::set<std::string> masked;

@@ -24,7 +24,7 @@ std::string LastLine(const ProgramOutcome& run) {
   return {};
 }
 
-bool AsksService(std::string_view trace) {
+bool HasServiceRequest(std::string_view trace) {
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
     if (line.mark == '>' || (line.mark == '|' && line.Word(0) == "service")) return true;
@@ -129,7 +129,7 @@ std::string AdviceForServers() {
 }
 
 std::string WhyUnused(const ProgramOutcome& run) {
-  if (AsksService(run.trace)) return {};
+  if (HasServiceRequest(run.trace)) return {};
   if (!run.refused.empty()) return NoteOnRefusedService(run);
   if (run.listens) return "it never calls libcmap: " + AdviceForServers();
   return "it never calls libcmap, so that no fault of CMAP can reach it: give it the arguments and "
@@ -138,7 +138,7 @@ std::string WhyUnused(const ProgramOutcome& run) {
 
 std::vector<std::string> NotesAbout(const ProgramOutcome& run) {
   if (!run.refused.empty()) return {NoteOnRefusedService(run)};
-  if (AsksService(run.trace)) return {};
+  if (HasServiceRequest(run.trace)) return {};
   return {WhyUnused(run)};
 }
 

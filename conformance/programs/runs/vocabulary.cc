@@ -74,7 +74,7 @@ void Vocabulary::AddName(std::string_view name) {
   }
 }
 
-void Vocabulary::AddUsual(std::string_view text) {
+void Vocabulary::AddUsualWords(std::string_view text) {
   while (!text.empty()) usual_.insert(TakeToken(text));
 }
 

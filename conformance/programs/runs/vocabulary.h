@@ -37,7 +37,7 @@ class Vocabulary {
   // Adds a word of the command line, or a key.
   void AddName(std::string_view name);
   // Adds what the program prints without a fault.
-  void AddUsual(std::string_view text);
+  void AddUsualWords(std::string_view text);
   [[nodiscard]] bool Says(Topic topic, const std::string& line) const;
   [[nodiscard]] std::string WithoutPrefix(std::string line) const;
 

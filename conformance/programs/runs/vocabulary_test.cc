@@ -52,7 +52,7 @@ TEST(Vocabulary, IgnoresPrefixesButNotLabels) {
 
 TEST(Vocabulary, LearnsNamesFromUsualLines) {
   Vocabulary words;
-  words.AddUsual("stale_limit 7\ncorosync_up 1\nmode n/a\n");
+  words.AddUsualWords("stale_limit 7\ncorosync_up 1\nmode n/a\n");
   EXPECT_FALSE(words.Says(Topic::kGap, "stale_limit 0"));
   EXPECT_TRUE(words.Says(Topic::kGap, "stale_limit n/a"));
   EXPECT_TRUE(words.Says(Topic::kBadHealth, "corosync_up 0"));

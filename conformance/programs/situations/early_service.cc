@@ -22,7 +22,7 @@ bool SleepsBetween(std::string_view trace, Nanos begin_ns, Nanos end_ns) {
     const Nanos at_ns = ParseNumber<Nanos>(line.time).value_or(0);
     if (at_ns > end_ns) break;
     const auto call = line.mark == '|' ? ParseLibcCall(line.Word(0)) : std::nullopt;
-    if (at_ns > begin_ns && call && Sleeps(*call)) return true;
+    if (at_ns > begin_ns && call && IsSleepCall(*call)) return true;
   }
   return false;
 }

@@ -21,11 +21,11 @@ namespace {
 
 constexpr size_t kChangedKeysMost = 2;
 constexpr size_t kTrialsMost = 64;
-constexpr size_t kResults = 8;  // calls after the disturbance that HowItWentOn describes
+constexpr size_t kResults = 8;  // calls after the disturbance that DescribeContinuation describes
 
 // Returns when others set all keys again that a restart has lost. Later they change one key, and
 // change it back.
-Nanos RestoredAt(const Baseline& baseline) { return baseline.signal_ns + kSettle; }
+Nanos TimeOfRestoringKeys(const Baseline& baseline) { return baseline.signal_ns + kSettle; }
 
 // Returns the last value that others give each key.
 std::map<std::string, Value> LastValues(const Plan& plan) {
@@ -40,8 +40,8 @@ std::map<std::string, Value> LastValues(const Plan& plan) {
   return values;
 }
 
-std::vector<Step> FurtherSteps(const Baseline& baseline, const std::string& key) {
-  const Nanos begin_ns = RestoredAt(baseline);
+std::vector<Step> StepsOfFurtherChange(const Baseline& baseline, const std::string& key) {
+  const Nanos begin_ns = TimeOfRestoringKeys(baseline);
   const std::map<std::string, Value> values = LastValues(baseline.plan);
   std::vector<Step> steps;
   steps.reserve(values.size() + 2);
@@ -55,13 +55,13 @@ std::vector<Step> FurtherSteps(const Baseline& baseline, const std::string& key)
 // Returns the disturbance alone.
 Trial DisturbanceOf(const Baseline& baseline, Trial trial) {
   std::erase_if(trial.steps,
-                [&](const Step& step) { return TimeOf(step) >= RestoredAt(baseline); });
+                [&](const Step& step) { return TimeOf(step) >= TimeOfRestoringKeys(baseline); });
   return trial;
 }
 
 // Describes how the program went on: where it had the disturbance, and what its next calls
 // returned.
-std::string HowItWentOn(const Trial& trial, const ProgramOutcome& run) {
+std::string DescribeContinuation(const Trial& trial, const ProgramOutcome& run) {
   if (trial.faults.empty())
     return DisturbanceText(trial) + std::to_string(trial.steps.empty()
                                                        ? trial.switches.front().task
@@ -103,7 +103,7 @@ void LateChangeTrials::Add(size_t index, const Trial& trial, const ProgramOutcom
   }
   // If a defect of the libraries has cut the program off, it need not react.
   if (!LibraryFault(baseline_, trial, run, FindingKind::kStopped).empty()) return;
-  const std::string way = HowItWentOn(trial, run);
+  const std::string way = DescribeContinuation(trial, run);
   const std::lock_guard<std::mutex> lock(mutex_);
   const auto [at, fresh] = survived_.try_emplace(way, index, trial);
   if (!fresh && index < at->second.first) at->second = {index, trial};
@@ -114,7 +114,7 @@ std::vector<std::pair<LateChangeRun, Trial>> LateChangeTrials::Take() {
   for (const auto& [way, survived] : std::exchange(survived_, {})) {
     for (size_t i = 0; i < keys_.size(); ++i) {
       Trial trial = survived.second;
-      const std::vector<Step> steps = FurtherSteps(baseline_, keys_[i]);
+      const std::vector<Step> steps = StepsOfFurtherChange(baseline_, keys_[i]);
       trial.steps.insert(trial.steps.end(), steps.begin(), steps.end());
       const auto order = static_cast<int64_t>(survived.first * kChangedKeysMost + i);
       all.emplace_back(
@@ -140,7 +140,7 @@ std::vector<LateChangeRun> TakeSurplusRuns(std::vector<LateChangeRun>& of_all_sh
 
 bool IsFurtherTrial(const Baseline& baseline, const Trial& trial) {
   return baseline.signal_ns >= 0 && std::ranges::any_of(trial.steps, [&](const Step& step) {
-           return IsChange(step) && TimeOf(step) > RestoredAt(baseline);
+           return IsChange(step) && TimeOf(step) > TimeOfRestoringKeys(baseline);
          });
 }
 
@@ -148,9 +148,9 @@ MaybeFinding JudgeFurtherReaction(const Baseline& baseline, const Trial& trial,
                                   const ProgramOutcome& run, const ControlRunner& control_runs) {
   Trial change = {{}, trial.steps};
   std::erase_if(change.steps,
-                [&](const Step& step) { return TimeOf(step) < RestoredAt(baseline); });
+                [&](const Step& step) { return TimeOf(step) < TimeOfRestoringKeys(baseline); });
   const auto without_change = [&](const Plan& plan) {
-    return control_runs(WithoutChangesFrom(plan, RestoredAt(baseline) + 1));
+    return control_runs(WithoutChangesFrom(plan, TimeOfRestoringKeys(baseline) + 1));
   };
   // `usual` and `usual_unchanged` run without the disturbance, and `unchanged` runs with it.
   const Plan usual_plan = PlanOf(baseline.plan, change);

@@ -16,7 +16,7 @@ constexpr size_t kMostKeys = 16;
 
 // Returns a key below the prefix that matters to the program: it responds to its last change, or
 // reads it. Empty: there is none.
-std::string SiblingBelow(const Baseline& baseline, const std::string& prefix) {
+std::string RelevantKeyBelow(const Baseline& baseline, const std::string& prefix) {
   const auto fits = [&](const std::string& key) {
     return key.starts_with(prefix) && key != prefix &&
            !ValueIn(baseline.run.keys, KeyText(key)).empty();
@@ -88,7 +88,8 @@ Trial TrialThatCopiesElement(const Baseline& baseline, const std::string& prefix
 }
 
 // A program that tracks only keys that it knew before the iteration does not follow the prefix.
-bool KnewKeyBefore(const Call& iteration, const std::string& key, const std::vector<Call>& calls) {
+bool TrackedKeyBeforeIteration(const Call& iteration, const std::string& key,
+                               const std::vector<Call>& calls) {
   bool knew = false;
   for (const Call& call : calls) {
     if (!call.Tracks(key)) continue;
@@ -110,8 +111,10 @@ std::vector<std::pair<Trial, std::string>> NewKeysOf(const Baseline& baseline) {
       if (call.op != op || !call.IsPrefix() || all.size() == kMostPrefixes ||
           !prefixes.insert(call.key).second)
         continue;
-      const std::string key = SiblingBelow(baseline, call.key);
-      if (key.empty() || KnewKeyBefore(call, key, calls) || !siblings.insert(key).second) continue;
+      const std::string key = RelevantKeyBelow(baseline, call.key);
+      if (key.empty() || TrackedKeyBeforeIteration(call, key, calls) ||
+          !siblings.insert(key).second)
+        continue;
       all.emplace_back(TrialThatCopiesElement(baseline, call.key, key), key);
     }
   }

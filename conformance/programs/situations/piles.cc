@@ -24,7 +24,7 @@ struct Leftover {
 };
 
 // Returns the leftovers of a run by their lines.
-std::map<int64_t, Leftover> LeftoversIn(const ProgramOutcome& run) {
+std::map<int64_t, Leftover> LeftoverObjectsIn(const ProgramOutcome& run) {
   std::map<int64_t, Leftover> left;
   std::map<std::string_view, int64_t> connections;
   std::map<std::pair<std::string_view, std::string_view>, int64_t> lines;  // by handle and object
@@ -77,7 +77,7 @@ void AddRemakes(const Baseline& baseline, std::vector<Trial>& trials) {
 MaybeFinding JudgePiledUpHandles(const ProgramOutcome& run) {
   constexpr size_t kRoundsOfPile = 8;
   std::map<std::tuple<int64_t, Op, std::string_view>, std::set<int>> rounds;
-  for (const auto& [line, one] : LeftoversIn(run)) {
+  for (const auto& [line, one] : LeftoverObjectsIn(run)) {
     const Call& call = *one.call;
     std::set<int>& own = rounds[{one.connection, call.op, call.name}];
     own.insert(one.round);

@@ -121,7 +121,7 @@ class GoneJudge {
            NewLines(OutputAndFilesOf(run_), OutputAndFilesOf(quiet_)).empty();
   }
 
-  [[nodiscard]] LineCounts DoneWith(const Plan& plan) const {
+  [[nodiscard]] LineCounts LinesDoneWithPlan(const Plan& plan) const {
     const ProgramOutcome* const run = control_runs_(plan);
     return run == nullptr ? LineCounts() : baseline_.LinesDoneIn(*run);
   }
@@ -177,7 +177,7 @@ class GoneJudge {
       if (usual_.contains(line) && baseline_.statements.DependsOnMap(line)) {
         auto& [stay, change] = stay_and_change[ShapeOf(line).text];
         ++(earlier > 0 ? stay : change);
-        if (stay > 0 && change > 1 && IsReplaced(line, fresh)) return found("print ", line);
+        if (stay > 0 && change > 1 && IsLineReplaced(line, fresh)) return found("print ", line);
       }
     }
     for (const auto& [line, count] : CountLines(run_.files + run_.removed, ignored)) {
@@ -187,7 +187,7 @@ class GoneJudge {
   }
 
   // Tells whether a line with other numbers has taken the place of this one.
-  [[nodiscard]] bool IsReplaced(const std::string& line, const LineCounts& fresh) const {
+  [[nodiscard]] bool IsLineReplaced(const std::string& line, const LineCounts& fresh) const {
     return !fresh.contains(line) && CountOfShape(fresh, line) == CountOfShape(usual_, line);
   }
 
@@ -205,7 +205,7 @@ class GoneJudge {
   }
 
   // Returns a key that the program reads, and then changes `times` times. Empty: none.
-  [[nodiscard]] std::string KeyClaimed(int times) const {
+  [[nodiscard]] std::string KeyReadThenChanged(int times) const {
     std::set<std::string> read;
     std::map<std::string, int> changes;
     for (const Call& call : quiet_.history().calls) {
@@ -294,7 +294,7 @@ class GoneJudge {
         shapes.insert(ShapeOf(own.replace(at, rival.name.size(), rival.own)).text);
     }
     std::vector<std::string> lines;
-    for (const auto& [line, count] : DoneWith(CutAt(plan_, rival.plan.horizon_ns))) {
+    for (const auto& [line, count] : LinesDoneWithPlan(CutAt(plan_, rival.plan.horizon_ns))) {
       if (!line.starts_with("cmap_") && !shapes.contains(ShapeOf(line).text)) lines.push_back(line);
     }
     return lines;
@@ -302,8 +302,8 @@ class GoneJudge {
 
   [[nodiscard]] MaybeFinding JudgeLeader() const {
     // A leader renews or releases its key. A program that sets it once may only set a default.
-    const std::string renewed = KeyClaimed(2);
-    const std::string key = renewed.empty() ? KeyClaimed(1) : renewed;
+    const std::string renewed = KeyReadThenChanged(2);
+    const std::string key = renewed.empty() ? KeyReadThenChanged(1) : renewed;
     std::vector<std::string> lines = key.empty() ? std::vector<std::string>() : LinesOfLeader(key);
     // A line with a varying number ('#') may be a lease that runs out, so it does not count.
     const auto tells_lead = [this](const std::string& line) {
@@ -316,7 +316,7 @@ class GoneJudge {
                              QuotedLine(line) + ", which needs the key " + key,
                          "leader", line);
     };
-    const LineCounts before = DoneWith(CutAt(plan_, noticed_ns_));
+    const LineCounts before = LinesDoneWithPlan(CutAt(plan_, noticed_ns_));
     const ProgramOutcome* const last =
         control_runs_(CutAt(PlanOf(plan_, trial_), run_.end_ns - kSecond));
     const IgnoredLines& ignored = baseline_.ignored_in_responses;

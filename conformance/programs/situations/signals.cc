@@ -32,7 +32,7 @@ const Wait* LastWait(const Baseline& baseline, const std::vector<Wait>& waits) {
   return last == waits.end() ? nullptr : &*last;
 }
 
-std::vector<int> SignalsAtEnd(const Plan& plan, Nanos at_ns) {
+std::vector<int> SignalsPlannedAt(const Plan& plan, Nanos at_ns) {
   std::vector<int> signals;
   for (const Step& step : plan.steps) {
     if (step.op == Op::kSignal && step.after_ns == at_ns) signals.push_back(step.signal);
@@ -97,7 +97,7 @@ void AddLostSignals(const Baseline& baseline, std::vector<Trial>& trials) {
   const std::vector<Wait> waits = WaitsIn(baseline.run.trace);
   const Wait* const last = LastWait(baseline, waits);
   if (last == nullptr) return;
-  std::vector<int> signals = SignalsAtEnd(baseline.plan, baseline.signal_ns);
+  std::vector<int> signals = SignalsPlannedAt(baseline.plan, baseline.signal_ns);
   signals.insert(signals.end(), baseline.survived.begin(), baseline.survived.end());
   for (const int signal : signals) {
     if (!IsListed(signal, baseline.run.handled)) continue;

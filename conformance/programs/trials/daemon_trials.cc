@@ -23,7 +23,7 @@ namespace {
 constexpr Nanos kGone = 20 * kSecond;
 constexpr Nanos kSynchronises = 2 * kSecond;
 
-Step SyncAt(Nanos at_ns) {
+Step SyncStepAt(Nanos at_ns) {
   Step step = StepAt(Op::kSync, at_ns);
   step.duration_ns = kSynchronises;
   return step;
@@ -139,10 +139,10 @@ std::vector<Trial> OutagesOfDaemon(const Baseline& baseline) {
       thrice,
       {{}, {ServiceAt(kKill, calm_ns)}},
       {{}, {ServiceAt(kStop, calm_ns), ServiceAt(kContinue, calm_ns + kDaemonsTime)}},
-      {{}, {SyncAt(0)}},
+      {{}, {SyncStepAt(0)}},
       {{},
        {ServiceAt(kKill, calm_ns), ServiceAt(kStart, calm_ns + kMillisecond),
-        SyncAt(calm_ns + kSecond / 2)}},
+        SyncStepAt(calm_ns + kSecond / 2)}},
       {{}, {ServiceAt(kKill, 0), ServiceAt(kStart, kGone)}}};
   AddOtherMembers(baseline, calm_ns, trials);
   AddKillsOfOtherPrograms(baseline, calm_ns, trials);

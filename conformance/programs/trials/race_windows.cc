@@ -84,7 +84,7 @@ class RaceFinder {
       });
       if (next == until) continue;
       if (next->op == Op::kTrackAdd) {
-        if (!ReadsAgain(next, call.key)) AddChangeBeforeTracking(call, *next);
+        if (!ReadsKeyAgain(next, call.key)) AddChangeBeforeTracking(call, *next);
       } else if (there && next->Reads()) {
         AddChangesBetweenReads(call, *next);
       }
@@ -104,7 +104,7 @@ class RaceFinder {
   }
 
   // Tells whether the program reads the key once more before others change anything.
-  [[nodiscard]] bool ReadsAgain(Position from, const std::string& key) const {
+  [[nodiscard]] bool ReadsKeyAgain(Position from, const std::string& key) const {
     for (; from != calls_.end(); ++from) {
       if (from->Finds() && from->key == key) return true;
       if (from->changes) return false;

@@ -20,7 +20,7 @@ constexpr std::array kOfClocks = {LibcCall::clock_gettime, LibcCall::gettimeofda
 // CS_ERR_NO_MEMORY. Most programs try again after the other error that a correct service gives.
 constexpr int kErrorOfEachKey = 8;
 
-bool IsOften(int64_t count) { return count >= static_cast<int64_t>(kFew); }
+bool IsLargeCount(int64_t count) { return count >= static_cast<int64_t>(kFew); }
 
 }  // namespace
 
@@ -30,7 +30,8 @@ AlikePoints::AlikePoints(std::string_view trace, const Occurrences& counts,
   Read(trace,
        likeness == PointSimilarity::kLoopsOverKeys ? LoopRolesIn(trace) : std::vector<LoopRole>());
   for (size_t i = 0; i < kLibcCallCount; ++i) {
-    if (points_[i].empty() && IsOften(counts.calls[i])) points_[i] = Sampled(counts.calls[i]);
+    if (points_[i].empty() && IsLargeCount(counts.calls[i]))
+      points_[i] = SampleOfPoints(counts.calls[i]);
   }
   int64_t readings = 0;
   for (const LibcCall call : kOfClocks) readings += counts.calls[static_cast<size_t>(call)];
@@ -40,7 +41,7 @@ AlikePoints::AlikePoints(std::string_view trace, const Occurrences& counts,
 
 // Samples occurrences of which only the number is known: the first 40, the last 40, and some
 // between them.
-std::vector<AlikePoints::Point> AlikePoints::Sampled(int64_t count) {
+std::vector<AlikePoints::Point> AlikePoints::SampleOfPoints(int64_t count) {
   constexpr int64_t kEnds = 40;
   const int64_t step = count / kEnds;
   std::vector<Point> points(static_cast<size_t>(count));

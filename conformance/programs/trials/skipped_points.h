@@ -50,7 +50,7 @@ class AlikePoints {
   // Indices into points_, after the lists of the C library's functions.
   enum : size_t { kRequests = kLibcCallCount, kReadings, kLists };
 
-  [[nodiscard]] static std::vector<Point> Sampled(int64_t count);
+  [[nodiscard]] static std::vector<Point> SampleOfPoints(int64_t count);
   void Read(std::string_view trace, const std::vector<LoopRole>& roles);
 
   std::array<std::vector<Point>, kLists> points_;  // by the index of the occurrence, from 0

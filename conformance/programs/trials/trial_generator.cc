@@ -31,7 +31,7 @@ void DropRandomElement(std::vector<T>& list, Random& random) {
 
 // Tells whether an error may last. Memory can stay short, but no kernel fails a call with EAGAIN or
 // EINTR for ever.
-bool CanLast(const Fault& fault) {
+bool CanErrorPersist(const Fault& fault) {
   return fault.kind == FaultKind::kHostErrno && fault.number != EAGAIN && fault.number != EINTR;
 }
 
@@ -114,7 +114,7 @@ void TrialGenerator::MutateFault(Fault& fault, Random& random) const {
       ++fault.nth;
       break;
     case 2:
-      if (CanLast(fault)) fault.from = fault.nth;
+      if (CanErrorPersist(fault)) fault.from = fault.nth;
       break;
     default:
       if (fault.delay_ns > 0) fault.delay_ns = RandomDurationNear(fault.delay_ns, random);

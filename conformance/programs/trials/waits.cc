@@ -16,7 +16,7 @@
 namespace cmapsim {
 inline namespace programs {
 
-bool Sleeps(LibcCall call) {
+bool IsSleepCall(LibcCall call) {
   return call == LibcCall::sleep || call == LibcCall::usleep || call == LibcCall::nanosleep ||
          call == LibcCall::clock_nanosleep;
 }
@@ -36,7 +36,7 @@ std::vector<Wait> WaitsIn(std::string_view trace) {
     const int64_t nth = ++counts[static_cast<size_t>(*call)];
     if (now_ns - begin_ns < kSecond) continue;
     const auto timeout_ns =
-        Sleeps(*call) ? ParseNumber<Nanos>(line.Word(1)) : NumberIn(line.rest, "timeout");
+        IsSleepCall(*call) ? ParseNumber<Nanos>(line.Word(1)) : NumberIn(line.rest, "timeout");
     waits.push_back({*call, nth, begin_ns, now_ns, timeout_ns.value_or(-1)});
   }
   return waits;

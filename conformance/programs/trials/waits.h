@@ -29,7 +29,7 @@ struct Wait {
 };
 
 // Tells whether the call is sleep, usleep, nanosleep or clock_nanosleep.
-[[nodiscard]] bool Sleeps(LibcCall call);
+[[nodiscard]] bool IsSleepCall(LibcCall call);
 [[nodiscard]] std::vector<Wait> WaitsIn(std::string_view trace);
 
 // Tells whether the program ends before anybody asks it to.
