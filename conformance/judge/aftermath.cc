@@ -81,7 +81,7 @@ class Aftermath {
     // Rule out a failed cmap_finalize, which is seldom an effect of the failed call. Do not rule
     // out a successful one, because as the plan's last call it may be blamed for the service's end.
     const bool fails_to_finalize = call->step->op == Op::kFinalize && !call->Ok();
-    if (fails_to_finalize && !MayBreakFinalize(failed, *call) && !GaveDeadHandle(failed))
+    if (fails_to_finalize && !MayBreakFinalize(failed, *call) && !ReturnedUnusableHandle(failed))
       return false;
     if (MayShareConnection(*call, *failed.in)) return true;
     // A trace does not say which task has crashed. So a crash may come from any call that is still
@@ -139,10 +139,10 @@ class Aftermath {
     std::vector<std::string> outcomes = {HarmOf(failed, seen)};
     if (call != failed.in && OutcomeInCall(history_, *failed.in, seen) == kCrashInCall)
       outcomes.emplace(outcomes.begin(), kCrashInCall);
-    if (call == failed.in && MayHaveAskedAgain(failed)) outcomes.emplace_back(kWrongResult);
-    if (call != nullptr && call->returned != kNotReturned && GaveDeadHandle(failed))
+    if (call == failed.in && MayHaveRepeatedRequest(failed)) outcomes.emplace_back(kWrongResult);
+    if (call != nullptr && call->returned != kNotReturned && ReturnedUnusableHandle(failed))
       outcomes.emplace_back("dead handle");
-    if (seen.aspect == ObservationTopic::kMissingEvent && !StaysMissing(seen))
+    if (seen.aspect == ObservationTopic::kMissingEvent && !IsEventMissingAfterLaterRequest(seen))
       outcomes.emplace_back("event late");
     if (std::ranges::any_of(history_.operations, is_slow))
       outcomes.emplace_back("wrong after a slow reply");
@@ -150,9 +150,9 @@ class Aftermath {
   }
 
   // Tells whether the entry's `in` and `after` hold. `wrong`: the calls with a wrong result so far.
-  [[nodiscard]] bool HoldsInAndAfter(const Expectation& entry, const FailedCall& failed,
-                                     const Observation& seen,
-                                     const std::set<const Operation*>& wrong) const {
+  [[nodiscard]] bool MeetsConditionsOfEntry(const Expectation& entry, const FailedCall& failed,
+                                            const Observation& seen,
+                                            const std::set<const Operation*>& wrong) const {
     const Operation* const call = CallOf(history_, seen);
     const auto is_in_time = [&](const Operation& other) {
       return !other.ByOther() && (call == nullptr || other.called <= call->returned);
@@ -187,7 +187,7 @@ class Aftermath {
   // A library may repeat a read after CS_ERR_INTERRUPT, or after CS_ERR_INVALID_PARAM, which also
   // means that its buffer was too small. The second request then counts as a later call: libqb
   // gives CS_ERR_TRY_AGAIN if the reply to the first one does not fit its buffer.
-  static bool MayHaveAskedAgain(const FailedCall& failed) {
+  static bool MayHaveRepeatedRequest(const FailedCall& failed) {
     const int number = failed.hit.fault->number;
     return EffectOf(failed.in->step->op) == OpEffect::kReads &&
            failed.in->result == "CS_ERR_TRY_AGAIN" &&
@@ -195,7 +195,7 @@ class Aftermath {
   }
 
   // Tells whether the call has made a connection whose handle is refused, and has never worked.
-  [[nodiscard]] bool GaveDeadHandle(const FailedCall& failed) const {
+  [[nodiscard]] bool ReturnedUnusableHandle(const FailedCall& failed) const {
     bool is_refused = false;
     for (const Operation& call : history_.operations) {
       if (&call == failed.in || connections_[call.index.number()] != failed.in) continue;
@@ -207,7 +207,7 @@ class Aftermath {
   }
 
   // Tells whether the event did not even come after another request of its connection.
-  [[nodiscard]] bool StaysMissing(const Observation& seen) const {
+  [[nodiscard]] bool IsEventMissingAfterLaterRequest(const Observation& seen) const {
     const Operation* const missed_by = CallOf(history_, seen);
     if (seen.outcome != kNotCalled || missed_by == nullptr) return false;
     bool has_asked = false;
@@ -229,7 +229,7 @@ class Aftermath {
                                               const Observation& seen) const {
     const Step& step = *call.step;
     if (step.op != Op::kTrackAdd && step.op != Op::kTrackDelete) return false;
-    if (seen.tracker < 0 || step.raw_track || !StaysMissing(seen)) return false;
+    if (seen.tracker < 0 || step.raw_track || !IsEventMissingAfterLaterRequest(seen)) return false;
     if (step.op == Op::kTrackAdd) return step.id != seen.tracker;
     return std::ranges::none_of(history_.operations, [&](const Operation& add) {
       return add.step->op == Op::kTrackAdd && add.step->tracker == step.tracker &&
@@ -332,7 +332,7 @@ bool IsAboutStaleEvents(const Situation& situation) {
 }
 
 // Returns the kinds of faults that had been injected when the call returned.
-DispatchRows InjectedBefore(const History& history, const Operation& call) {
+DispatchRows FaultKindsInjectedBefore(const History& history, const Operation& call) {
   DispatchRows kinds = 0;
   for (const Operation& other : history.operations) {
     if (other.called > call.returned) break;
@@ -375,7 +375,7 @@ DispatchRows RowsOf(const History& history, const Operation& dispatch, const Obs
   if (dispatch.hits.kinds != 0) return dispatch.hits.kinds | codes;
   // If a dispatch without a fault of its own departs, count it for the earlier faults. If it
   // conforms, that is no evidence about those faults, so count it as a usual dispatch.
-  const DispatchRows before = departs ? InjectedBefore(history, dispatch) : 0;
+  const DispatchRows before = departs ? FaultKindsInjectedBefore(history, dispatch) : 0;
   return (before != 0 ? before : Bit(DispatchRow::kUsual)) | codes;
 }
 
@@ -408,7 +408,7 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
     const Situation met = cause.SituationOfFailure();
     return std::ranges::any_of(file.list(), [&](const Expectation& entry) {
       return entry.Covers(cause.Clause(), met) && entry.Accepts(outcome) &&
-             aftermath.HoldsInAndAfter(entry, cause, seen, wrong);
+             aftermath.MeetsConditionsOfEntry(entry, cause, seen, wrong);
     });
   };
   const auto known_harm = [&](const auto& causes, const Observation& seen) -> std::optional<Harm> {

@@ -63,7 +63,7 @@ class HistoryReader {
   [[nodiscard]] int32_t line() const { return static_cast<int32_t>(history_.moments.size()); }
 
   // Returns the innermost frame of the line's task, or null.
-  Frame* Innermost() {
+  Frame* InnermostFrame() {
     const auto at = std::find_if(open_.rbegin(), open_.rend(),
                                  [this](const Frame& frame) { return frame.task == task_; });
     return at == open_.rend() ? nullptr : &*at;
@@ -117,11 +117,11 @@ class HistoryReader {
     ForEachRunningCall([&](Operation& running) {
       if (running.task == task_ || !moment.operation) running.hits.Add(DispatchRow::kSignal);
     });
-    return Enter(Kind::kHandler, moment);
+    return PushFrame(Kind::kHandler, moment);
   }
 
   Kind OnCall(Moment& moment) {
-    const Frame* const within = Innermost();
+    const Frame* const within = InnermostFrame();
     if (!NamesItsStep(moment) || IsOtherStep(*moment.step)) return Kind::kMisfit;
     if (within != nullptr && within->kind == Kind::kCall) return Kind::kMisfit;
     Add(moment).interrupts = std::any_of(open_.begin(), open_.end(), [this](const Frame& frame) {
@@ -134,21 +134,21 @@ class HistoryReader {
     if (NeedsService(moment.step->op)) {
       history_.operations.back().hits = std::exchange(between_calls_, {});
     }
-    return Enter(Kind::kCall, moment);
+    return PushFrame(Kind::kCall, moment);
   }
 
   Kind OnCallback(Moment& moment) {
-    const Frame* const within = Innermost();
+    const Frame* const within = InnermostFrame();
     if (within != nullptr) moment.operation = within->operation;
     if (!moment.event->Field("signal").empty()) return OnHandler(moment);
     moment.is_stray_callback = within == nullptr && task_ != 0;
     if (within == nullptr || within->kind != Kind::kCall) return Kind::kMisfit;
     ++history_.operations[moment.operation].callbacks;
     moment.since = within->since;
-    return Enter(Kind::kCallback, moment);
+    return PushFrame(Kind::kCallback, moment);
   }
 
-  Kind Enter(Kind kind, const Moment& moment) {
+  Kind PushFrame(Kind kind, const Moment& moment) {
     open_.push_back({kind, task_, moment.operation, moment.event->step, line()});
     return kind;
   }
@@ -156,13 +156,13 @@ class HistoryReader {
   // A call returns ("<"), or a callback or a handler does ("~").
   Kind OnLeave(Moment& moment) {
     const TraceEvent& event = *moment.event;
-    const Frame* const frame = Innermost();
+    const Frame* const frame = InnermostFrame();
     if (frame == nullptr || frame->step != event.step) return Kind::kMisfit;
     const Kind left = frame->kind;
     if ((left == Kind::kCall) != (event.mark == '<')) return Kind::kMisfit;
     moment.operation = frame->operation;
     open_.erase(open_.begin() + (frame - open_.data()));
-    if (left == Kind::kCallback) Innermost()->since = line();
+    if (left == Kind::kCallback) InnermostFrame()->since = line();
     if (left != Kind::kCall) return Kind::kBack;
     Return(history_.operations[moment.operation], event.word, event);
     FollowHandles(history_.operations[moment.operation]);

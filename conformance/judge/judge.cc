@@ -51,7 +51,7 @@ bool OrderCanBeSearched(const RunState& state) {
 // Judges the lines that no model can follow. The call that had the fault gets
 // one observation; without such a call, the next one does. No fault excuses a crash, an exit or a
 // hang.
-void JudgeCrashAlone(RunState& state, const History& history, size_t from) {
+void JudgeOnlyBreakdown(RunState& state, const History& history, size_t from) {
   const Step* injected = state.calls.empty() ? nullptr : state.calls.back().step;
   const Step* last = injected;
   bool told = false;
@@ -78,10 +78,10 @@ void JudgeCrashAlone(RunState& state, const History& history, size_t from) {
 }
 
 // Judges the lines from `from` on, which the walk cannot follow.
-std::vector<Observation> JudgeRest(RunState& state, History& history, size_t from) {
+std::vector<Observation> JudgeRemainingLines(RunState& state, History& history, size_t from) {
   const auto misfits = [](const Moment& moment) { return moment.kind == Moment::Kind::kMisfit; };
   if (!OrderCanBeSearched(state)) {
-    JudgeCrashAlone(state, history, from);
+    JudgeOnlyBreakdown(state, history, from);
   } else if (!history.ending || std::ranges::any_of(history.moments, misfits)) {
     return BlameHarnessForTrace(-1, "its calls and returns do not fit together");
   } else {
@@ -136,13 +136,13 @@ std::optional<Observation> JudgeStrayCallback(const History& history) {
 // Judges the run once, with the assumptions of the state.
 std::vector<Observation> JudgeOnce(RunState& state, History& history, std::string_view trace) {
   state.observations.Reserve(2 * history.moments.size());
-  if (!WalkFollows(state.plan)) return JudgeRest(state, history, 0);
+  if (!WalkFollows(state.plan)) return JudgeRemainingLines(state, history, 0);
   SequentialJudge walk(state, history);
   size_t lines = 0;
   for (const Moment& moment : history.moments) {
     ++lines;
     if (moment.fault != nullptr && !IsInContract(*moment.fault)) {
-      return JudgeRest(state, history, lines);
+      return JudgeRemainingLines(state, history, lines);
     }
     if (const TraceEvent& event = *moment.event; !walk.Next(moment)) {
       return BlameHarnessForTrace(

@@ -72,7 +72,7 @@ void PrintTo(const JudgeCase& c, std::ostream* out) { *out << c.file << ": " << 
 
 // Replaces each line that is not empty, without its indentation, by what `change` returns.
 template <typename Change>
-std::string EachLine(std::string_view text, Change change) {
+std::string TransformEachLine(std::string_view text, Change change) {
   std::string changed;
   while (!text.empty()) {
     const std::string_view line = TakeTo(text, "\n");
@@ -88,7 +88,7 @@ void ReadCases(const std::filesystem::path& path, std::vector<JudgeCase>& cases)
   if (!root) return cases.push_back({.file = file, .mistake = root.error()});
   std::map<std::string, std::string> parts;
   const auto expand = [&parts](const std::string& text) {
-    return EachLine(text, [&](const std::string& line) {
+    return TransformEachLine(text, [&](const std::string& line) {
       return parts.contains(line) ? parts[line] : line + "\n";
     });
   };
@@ -126,11 +126,11 @@ std::vector<JudgeCase> WrittenCases() {
   return cases;
 }
 
-std::vector<Observation> SeenIn(const JudgeCase& c) {
+std::vector<Observation> ObservationsOfCase(const JudgeCase& c) {
   const std::string text =
       "cmapsim: 1\n" + c.plan + "steps:\n" +
-      EachLine(c.steps, [](const std::string& line) { return "  - " + line + "\n"; });
-  const std::string trace = EachLine(c.trace, [](const std::string& line) {
+      TransformEachLine(c.steps, [](const std::string& line) { return "  - " + line + "\n"; });
+  const std::string trace = TransformEachLine(c.trace, [](const std::string& line) {
     return (std::isdigit(line.front()) != 0 ? "" : "0 ") + line + "\n";
   });
   const auto plan = ParsePlan(text, "case.yaml");
@@ -153,7 +153,7 @@ std::vector<Observation> SeenIn(const JudgeCase& c) {
 void ExpectJudged(const JudgeCase& c) {
   using Lines = std::multiset<std::string>;
   std::map<Conformity, Lines> seen;
-  for (const Observation& o : SeenIn(c)) {
+  for (const Observation& o : ObservationsOfCase(c)) {
     const std::string situation = o.situation.IsUsual() ? "" : o.situation.Id();
     seen[o.conformity].insert(std::string(o.clause) + " [" + situation + "] " + o.outcome);
     // The detail of a failed call's effect is complete by itself, and may be about another clause.
@@ -226,7 +226,7 @@ JudgeCase Backlog(int keys, const std::string& value, const std::vector<Numbers>
   return c;
 }
 
-JudgeCase Departing(JudgeCase c, const std::string& departure) {
+JudgeCase WithDeparture(JudgeCase c, const std::string& departure) {
   c.departs = {departure};
   return c;
 }
@@ -237,31 +237,31 @@ constexpr char kLarge[] = "binary:07*16384";
 TEST(JudgeDispatch, ALiveServiceMayHoldBackEventsThatDoNotFit) {
   const auto split_at = [](int n) { return Backlog(300, "uint8:1", {Range(0, n), Range(n, 300)}); };
   ExpectJudged(split_at(200));
-  ExpectJudged(Departing(split_at(199), kLeftWaiting));
+  ExpectJudged(WithDeparture(split_at(199), kLeftWaiting));
   JudgeCase simulated = split_at(299);
   simulated.live = false;
-  ExpectJudged(Departing(simulated, kLeftWaiting));
+  ExpectJudged(WithDeparture(simulated, kLeftWaiting));
 }
 
 // Linux 6 charges a socket 20,736 bytes for each of these events, so a stock buffer takes 21.
 TEST(JudgeDispatch, LargeEventsFillASocketBeforeTheirValuesDo) {
   const auto split_at = [](int n) { return Backlog(24, kLarge, {Range(0, n), Range(n, 24)}); };
   ExpectJudged(split_at(21));
-  ExpectJudged(Departing(split_at(16), kLeftWaiting));
+  ExpectJudged(WithDeparture(split_at(16), kLeftWaiting));
 }
 
 TEST(JudgeDispatch, AnEventThatWasHeldBackIsLostIfALaterOneComes) {
-  ExpectJudged(Departing(Backlog(24, kLarge, {Range(0, 21), {21, 23}, {}}),
-                         "cmap_track_add.notify_fn [] not called"));
+  ExpectJudged(WithDeparture(Backlog(24, kLarge, {Range(0, 21), {21, 23}, {}}),
+                             "cmap_track_add.notify_fn [] not called"));
 }
 
 TEST(JudgeDispatch, AnEventThatWasHeldBackComesOnce) {
-  ExpectJudged(Departing(Backlog(24, kLarge, {Range(0, 21), {21, 22, 21, 23}}),
-                         "cmap_track_add.notify_fn [] called twice for one change"));
+  ExpectJudged(WithDeparture(Backlog(24, kLarge, {Range(0, 21), {21, 22, 21, 23}}),
+                             "cmap_track_add.notify_fn [] called twice for one change"));
 }
 
 // Adds steps to a case. Their lines begin with times, and have the ending.
-JudgeCase Then(JudgeCase c, const std::string& steps, const std::string& lines) {
+JudgeCase WithFurtherSteps(JudgeCase c, const std::string& steps, const std::string& lines) {
   c.steps += steps;
   c.trace = c.trace.substr(0, c.trace.rfind('\n') + 1) + lines;
   return c;
@@ -269,30 +269,31 @@ JudgeCase Then(JudgeCase c, const std::string& steps, const std::string& lines) 
 
 TEST(JudgeDispatch, TheEventOfADeletedTrackerMayStillBeHeldBackAfterADispatch) {
   const JudgeCase c =
-      Then(Backlog(24, kLarge, {}),
-           "{op: track_delete}\n{op: dispatch, mode: ALL}\n{op: dispatch, mode: ONE}",
-           "> 26 track_delete\n< 26 CS_OK\n> 27 dispatch\n< 27 CS_OK\n"
-           "> 28 dispatch\n< 28 CS_ERR_BAD_HANDLE\n= finished");
+      WithFurtherSteps(Backlog(24, kLarge, {}),
+                       "{op: track_delete}\n{op: dispatch, mode: ALL}\n{op: dispatch, mode: ONE}",
+                       "> 26 track_delete\n< 26 CS_OK\n> 27 dispatch\n< 27 CS_OK\n"
+                       "> 28 dispatch\n< 28 CS_ERR_BAD_HANDLE\n= finished");
   ExpectJudged(
-      Departing(c, "cmap_dispatch.one [deleted_tracker.only] CS_ERR_BAD_HANDLE, 0 callbacks"));
+      WithDeparture(c, "cmap_dispatch.one [deleted_tracker.only] CS_ERR_BAD_HANDLE, 0 callbacks"));
 }
 
 TEST(JudgeDispatch, InAWorldAnEventThatWasHeldBackIsDueAfterASecond) {
-  JudgeCase c = Then(Backlog(24, kLarge, {Range(0, 21)}),
-                     "{op: sleep, duration: 1s}\n{op: dispatch, mode: ALL}",
-                     "> 27 sleep\n1000000000 < 27 CS_OK\n1000000000 > 28 dispatch\n"
-                     "1000000000 < 28 CS_OK\n1000000000 = finished");
+  JudgeCase c = WithFurtherSteps(Backlog(24, kLarge, {Range(0, 21)}),
+                                 "{op: sleep, duration: 1s}\n{op: dispatch, mode: ALL}",
+                                 "> 27 sleep\n1000000000 < 27 CS_OK\n1000000000 > 28 dispatch\n"
+                                 "1000000000 < 28 CS_OK\n1000000000 = finished");
   ExpectJudged(c);
   c.in_world = true;
-  ExpectJudged(Departing(c, kLeftWaiting));
+  ExpectJudged(WithDeparture(c, kLeftWaiting));
 }
 
 TEST(JudgeDispatch, OnlyARunningDaemonSendsWhatItHeldBack) {
   const JudgeCase c = Backlog(24, kLarge, {Range(0, 21)});
-  ExpectJudged(Then(c, "{op: service, action: stop}\n{op: dispatch, mode: ONE}",
-                    "@ 27 service CS_OK\n> 28 dispatch\n= deadlock"));
-  ExpectJudged(Departing(Then(c, "{op: dispatch, mode: ONE}", "> 27 dispatch\n= deadlock"),
-                         "cmap_dispatch.one [] blocked with a callback pending"));
+  ExpectJudged(WithFurtherSteps(c, "{op: service, action: stop}\n{op: dispatch, mode: ONE}",
+                                "@ 27 service CS_OK\n> 28 dispatch\n= deadlock"));
+  ExpectJudged(
+      WithDeparture(WithFurtherSteps(c, "{op: dispatch, mode: ONE}", "> 27 dispatch\n= deadlock"),
+                    "cmap_dispatch.one [] blocked with a callback pending"));
 }
 
 // An observation that nearly every call gives is reported once for each run if it conforms, and
@@ -308,7 +309,7 @@ TEST(JudgePartsOfARun, AreReportedOnceIfItConforms) {
       .plan = "keys:\n- {key: test.n, value: int8:5}\n- {key: test.s, value: string:\"on\"}\n"};
   int types = 0;
   int values = 0;
-  for (const Observation& seen : SeenIn(c)) {
+  for (const Observation& seen : ObservationsOfCase(c)) {
     types += seen.clause == "cmap_get.types.int8" ? 1 : 0;
     values += seen.clause == "cmap_get.value" ? 1 : 0;
   }

@@ -41,7 +41,7 @@ Names TypeNames(ValueType first, ValueType last) {
 }
 Names AllTypes() { return TypeNames(ValueType::kInt8, ValueType::kBinary); }
 Names Integers() { return TypeNames(ValueType::kInt8, ValueType::kUInt64); }
-Names NoIntegers() { return TypeNames(ValueType::kFloat, ValueType::kBinary); }
+Names NonIntegerTypes() { return TypeNames(ValueType::kFloat, ValueType::kBinary); }
 
 Names ValueLimits() {
   Names names;
@@ -77,13 +77,13 @@ void RefusedLength(const Observation&, const Step* step, const Sink& show) {
 }
 
 Names NameLengthLimits() { return {"3 characters", "255 characters"}; }
-void LimitOfLength(const Observation& seen, const Step* step, const Sink& show) {
+void ShowNameLengthLimit(const Observation& seen, const Step* step, const Sink& show) {
   if (step == nullptr || !step->key) return;
   if (!IsAtLimitOfLength(*step->key)) return;
   if (seen.conformity == Conformity::kConforms) show(Count(step->key->size(), "character"));
 }
-void LimitOfLengthTaken(const Observation& seen, const Step* step, const Sink& show) {
-  if (seen.outcome == kOk) LimitOfLength(seen, step, show);
+void ShowAcceptedNameLengthLimit(const Observation& seen, const Step* step, const Sink& show) {
+  if (seen.outcome == kOk) ShowNameLengthLimit(seen, step, show);
 }
 
 constexpr std::string_view kPlaces[] = {"first", "middle", "last"};
@@ -113,7 +113,7 @@ std::string_view KindOfRefused(char character) {
   return c < ' ' || c == 0x7f ? "control character" : "other mark";
 }
 
-Names AtEachPlace(std::initializer_list<std::string_view> kinds) {
+Names KindsAtEachPlace(std::initializer_list<std::string_view> kinds) {
   Names names;
   for (const std::string_view place : kPlaces) {
     for (const std::string_view kind : kinds) {
@@ -122,14 +122,16 @@ Names AtEachPlace(std::initializer_list<std::string_view> kinds) {
   }
   return names;
 }
-Names AllowedPlaced() {
-  return AtEachPlace({"lower-case letter", "upper-case letter", "digit", ".", "_", "-", "/", ":"});
+Names AllowedCharacterParts() {
+  return KindsAtEachPlace(
+      {"lower-case letter", "upper-case letter", "digit", ".", "_", "-", "/", ":"});
 }
-Names RefusedPlaced() {
-  return AtEachPlace({"space", "control character", "other mark", "character beyond ASCII"});
+Names RefusedCharacterParts() {
+  return KindsAtEachPlace({"space", "control character", "other mark", "character beyond ASCII"});
 }
 
-void ShowPlaced(const std::string& name, size_t at, std::string_view kind, const Sink& show) {
+void ShowCharacterAndPlace(const std::string& name, size_t at, std::string_view kind,
+                           const Sink& show) {
   show(std::string(PlaceOf(at, name.size())) + ": " + std::string(kind));
 }
 
@@ -140,7 +142,7 @@ void ShowAllowedCharacters(const Observation& seen, const Step* step, const Sink
   if (step->key->size() > 16) return;
   for (size_t i = 0; i < step->key->size(); ++i) {
     const std::string_view kind = KindOfAllowed((*step->key)[i]);
-    if (!kind.empty()) ShowPlaced(*step->key, i, kind, show);
+    if (!kind.empty()) ShowCharacterAndPlace(*step->key, i, kind, show);
   }
 }
 
@@ -151,7 +153,8 @@ void ShowRefusedCharacter(const Observation&, const Step* step, const Sink& show
   const auto other = [](char c) { return KindOfAllowed(c).empty(); };
   const auto wrong = std::find_if(name.begin(), name.end(), other);
   if (wrong == name.end() || std::find_if(wrong + 1, name.end(), other) != name.end()) return;
-  ShowPlaced(name, static_cast<size_t>(wrong - name.begin()), KindOfRefused(*wrong), show);
+  ShowCharacterAndPlace(name, static_cast<size_t>(wrong - name.begin()), KindOfRefused(*wrong),
+                        show);
 }
 
 // --- values and modes
@@ -171,7 +174,7 @@ void ModeOf(const Observation&, const Step* step, const Sink& show) {
   if (step != nullptr && step->op == Op::kDispatch) show(DispatchModeName(step->mode));
 }
 
-Names Buffers() { return {"no bytes", "one byte too few", "fewer"}; }
+Names ShortBufferParts() { return {"no bytes", "one byte too few", "fewer"}; }
 Names KindsOfTracker() { return {"a key", "a prefix"}; }
 Names Maps() { return {"the configuration", "the statistics"}; }
 Names UsesOfMap() { return {"a key", "an iteration"}; }
@@ -189,7 +192,7 @@ Names StatisticsOf() {
   return names;
 }
 Names ClearableSubsystems() { return {ClearableStatistics().begin(), ClearableStatistics().end()}; }
-Names ComingAndGoing() { return {"ADD", "DELETE"}; }
+Names AddAndDeleteEvents() { return {"ADD", "DELETE"}; }
 
 // A set of parts that a clause has. `names` returns all of them, and `shown` those that an
 // observation shows.
@@ -201,29 +204,29 @@ struct Dimension {
 };
 
 constexpr Dimension kDimensions[] = {
-    {id::cmap_set_returns, &AllowedPlaced, &ShowAllowedCharacters},
+    {id::cmap_set_returns, &AllowedCharacterParts, &ShowAllowedCharacters},
     {id::cmap_set_returns, &LengthLimits, &LimitOfValue},
-    {id::cmap_set_key_characters, &RefusedPlaced, &ShowRefusedCharacter},
+    {id::cmap_set_key_characters, &RefusedCharacterParts, &ShowRefusedCharacter},
     {id::cmap_set_key_length, &RefusedLengths, &RefusedLength},
-    {id::cmap_set_key_limits, &NameLengthLimits, &LimitOfLength},
-    {id::cmap_get_returns, &NameLengthLimits, &LimitOfLengthTaken},
+    {id::cmap_set_key_limits, &NameLengthLimits, &ShowNameLengthLimit},
+    {id::cmap_get_returns, &NameLengthLimits, &ShowAcceptedNameLengthLimit},
     {id::cmap_get_value, &ValueLimits},
-    {id::cmap_get_short_buffer, &Buffers},
+    {id::cmap_get_short_buffer, &ShortBufferParts},
     {id::cmap_get_shortcuts_other_type, &PairsOfTypes},
-    {id::cmap_delete_returns, &NameLengthLimits, &LimitOfLengthTaken},
-    {id::cmap_inc_returns, &NameLengthLimits, &LimitOfLengthTaken},
+    {id::cmap_delete_returns, &NameLengthLimits, &ShowAcceptedNameLengthLimit},
+    {id::cmap_inc_returns, &NameLengthLimits, &ShowAcceptedNameLengthLimit},
     {id::cmap_inc_increases, &Integers},
     {id::cmap_inc_overflow, &Integers},
-    {id::cmap_inc_types, &NoIntegers},
-    {id::cmap_dec_returns, &NameLengthLimits, &LimitOfLengthTaken},
+    {id::cmap_inc_types, &NonIntegerTypes},
+    {id::cmap_dec_returns, &NameLengthLimits, &ShowAcceptedNameLengthLimit},
     {id::cmap_dec_decreases, &Integers},
     {id::cmap_dec_overflow, &Integers},
-    {id::cmap_dec_types, &NoIntegers},
-    {id::cmap_iter_init_returns, &NameLengthLimits, &LimitOfLengthTaken},
+    {id::cmap_dec_types, &NonIntegerTypes},
+    {id::cmap_iter_init_returns, &NameLengthLimits, &ShowAcceptedNameLengthLimit},
     {id::cmap_iter_init_prefix, &Maps},
     {id::cmap_iter_next_type, &AllTypes},
     {id::cmap_iter_next_value_len, &AllTypes},
-    {id::cmap_track_add_returns, &NameLengthLimits, &LimitOfLengthTaken},
+    {id::cmap_track_add_returns, &NameLengthLimits, &ShowAcceptedNameLengthLimit},
     {id::cmap_track_add_track_type_add, &KindsOfTracker},
     {id::cmap_track_add_track_type_delete, &KindsOfTracker},
     {id::cmap_track_add_track_type_modify, &KindsOfTracker},
@@ -238,7 +241,7 @@ constexpr Dimension kDimensions[] = {
     {id::cmap_keys_stats_ipcs, &StatisticsOf<StatisticGroup::kConnections>},
     {id::cmap_keys_stats_connection, &StatisticsOf<StatisticGroup::kConnection>},
     {id::cmap_keys_stats_clear, &ClearableSubsystems},
-    {id::cmap_keys_stats_tracked_prefix, &ComingAndGoing},
+    {id::cmap_keys_stats_tracked_prefix, &AddAndDeleteEvents},
 };
 
 struct Entry {

@@ -17,7 +17,7 @@ bool StopsProcess(int32_t signal) { return signal >= SIGSTOP && signal <= SIGTTO
 
 // Tells whether the rule says nothing from this line on. After a failed call of the host, for
 // example, a library may have lost a reply for good.
-bool EndsRuleOfTime(const Moment& moment) {
+bool EndsTimingChecks(const Moment& moment) {
   if (moment.kind == Moment::Kind::kMisfit || moment.has_issued_handle) return true;
   if (const Fault* const fault = moment.fault) {
     if (fault->kind == FaultKind::kHostSignal) return StopsProcess(fault->number);
@@ -43,7 +43,7 @@ class CallTimer {
   [[nodiscard]] bool Measure() {
     for (const Moment& moment :
          std::span(history_.moments).first(static_cast<size_t>(call_.returned) + 1)) {
-      if (EndsRuleOfTime(moment)) return false;
+      if (EndsTimingChecks(moment)) return false;
       Advance(moment.event->at_ns);
       Follow(moment);
     }

@@ -14,41 +14,42 @@ Observation Seen(std::string_view clause, Situation situation, std::string outco
   return {clause, std::move(situation), std::move(outcome), conformity, 0, {}};
 }
 
-Expectations Own(const std::string& expectations) {
+Expectations OwnExpectations(const std::string& expectations) {
   auto own = LoadExpectations("target: mine\nexpectations:" + expectations, "own.yaml");
   EXPECT_TRUE(own.has_value()) << own.error();
   return own.value_or(Expectations());
 }
 
-std::string Both(const Judgement& j) {
+std::string BothVerdictsText(const Judgement& j) {
   return std::string(VerdictName(j.documented)) + " / " + std::string(VerdictName(j.compatible));
 }
 
-std::string OfCorosync(const Observation& seen, std::string_view version) {
-  return Both(JudgementOf(seen, CorosyncExpectations(), {.corosync = std::string(version)}));
+std::string VerdictsForCorosync(const Observation& seen, std::string_view version) {
+  return BothVerdictsText(
+      JudgementOf(seen, CorosyncExpectations(), {.corosync = std::string(version)}));
 }
 
 TEST(VerdictTest, AKeptPromisePasses) {
   const auto seen = Seen("cmap_dispatch.one", {}, "CS_OK, 1 callback", Conformity::kConforms);
-  EXPECT_EQ(OfCorosync(seen, ""), "pass / pass");
-  EXPECT_EQ(OfCorosync(seen, "3.1.7"), "pass / pass");
+  EXPECT_EQ(VerdictsForCorosync(seen, ""), "pass / pass");
+  EXPECT_EQ(VerdictsForCorosync(seen, "3.1.7"), "pass / pass");
 }
 
 TEST(VerdictTest, ADepartureFails) {
   const auto seen = Seen("cmap_dispatch.one", {}, "blocked", Conformity::kDeparts);
-  EXPECT_EQ(OfCorosync(seen, ""), "fail / fail");
+  EXPECT_EQ(VerdictsForCorosync(seen, ""), "fail / fail");
 }
 
 TEST(VerdictTest, AKnownDepartureIsExpectedAndCompatible) {
   const auto seen = Seen("cmap_dispatch.one", kOnlyStale, kAsCorosync, Conformity::kDeparts);
-  EXPECT_EQ(OfCorosync(seen, ""), "expected fail / pass");
-  EXPECT_EQ(OfCorosync(seen, "3.1.7"), "expected fail / pass");
+  EXPECT_EQ(VerdictsForCorosync(seen, ""), "expected fail / pass");
+  EXPECT_EQ(VerdictsForCorosync(seen, "3.1.7"), "expected fail / pass");
 }
 
 TEST(VerdictTest, AnotherDepartureInAKnownSituationFails) {
   const auto seen =
       Seen("cmap_dispatch.one", kOnlyStale, "CS_OK, 0 callbacks", Conformity::kDeparts);
-  EXPECT_EQ(OfCorosync(seen, "3.1.7"), "fail / fail");
+  EXPECT_EQ(VerdictsForCorosync(seen, "3.1.7"), "fail / fail");
 }
 
 Expectations CopyOfShippedFile() {
@@ -58,14 +59,14 @@ Expectations CopyOfShippedFile() {
 TEST(VerdictTest, ABackportedFixPassesUnderTheShippedFile) {
   const auto seen =
       Seen("cmap_dispatch.one", kOnlyStale, "CS_OK, 1 callback", Conformity::kConforms);
-  EXPECT_EQ(OfCorosync(seen, "3.1.7-1+deb12u2"), "pass / pass");
+  EXPECT_EQ(VerdictsForCorosync(seen, "3.1.7-1+deb12u2"), "pass / pass");
 }
 
 TEST(VerdictTest, AVersionWithoutItsKnownDeparturePassesUnexpectedlyUnderAUsersFile) {
   const auto seen =
       Seen("cmap_dispatch.one", kOnlyStale, "CS_OK, 1 callback", Conformity::kConforms);
   const auto of = [&, copy = CopyOfShippedFile()](const std::string& version) {
-    return Both(JudgementOf(seen, copy, {.corosync = version}));
+    return BothVerdictsText(JudgementOf(seen, copy, {.corosync = version}));
   };
   EXPECT_EQ(of("3.1.7"), "unexpected pass / unexpected pass");
   EXPECT_EQ(of("3.1.7-1+deb12u2"), "unexpected pass / unexpected pass");
@@ -79,12 +80,12 @@ TEST(VerdictTest, TheVersionMayStandInTheFile) {
   corosync.version = "3.1.7";
   const auto seen =
       Seen("cmap_dispatch.one", kOnlyStale, "CS_OK, 1 callback", Conformity::kConforms);
-  EXPECT_EQ(Both(JudgementOf(seen, corosync, {})), "unexpected pass / unexpected pass");
-  EXPECT_EQ(Both(JudgementOf(seen, corosync, {.corosync = "3.2.0"})), "pass / pass");
+  EXPECT_EQ(BothVerdictsText(JudgementOf(seen, corosync, {})), "unexpected pass / unexpected pass");
+  EXPECT_EQ(BothVerdictsText(JudgementOf(seen, corosync, {.corosync = "3.2.0"})), "pass / pass");
 }
 
 TEST(VerdictTest, AMendedDepartureFailsIfItShowsAgain) {
-  const Expectations own = Own(
+  const Expectations own = OwnExpectations(
       "\n  - {clause: cmap_dispatch.all, accept: [waited], versions: 1.0.0..1.4.2, mended: 1.5.0,"
       " reason: slow, evidence: a.yaml}\n");
   const auto shown = Seen("cmap_dispatch.all", {}, "waited", Conformity::kDeparts);
@@ -103,44 +104,45 @@ TEST(VerdictTest, AMendedDepartureFailsIfItShowsAgain) {
 TEST(VerdictTest, UndocumentedOutcomesAreOnlyComparedWithCorosync) {
   const auto alike = Seen("undocumented.order.changes", {}, "in the order of the changes",
                           Conformity::kUndocumented);
-  EXPECT_EQ(OfCorosync(alike, ""), "pass / pass");
+  EXPECT_EQ(VerdictsForCorosync(alike, ""), "pass / pass");
   const auto unlike = Seen("undocumented.order.changes", {}, "not in the order of the changes",
                            Conformity::kUndocumented);
-  EXPECT_EQ(OfCorosync(unlike, ""), "pass / fail");
+  EXPECT_EQ(VerdictsForCorosync(unlike, ""), "pass / fail");
   const auto unrecorded = Seen("undocumented.null_output", {SituationId::kFunction, "cmap_get"},
                                "crash", Conformity::kUndocumented);
-  EXPECT_EQ(OfCorosync(unrecorded, ""), "pass / inconclusive");
+  EXPECT_EQ(VerdictsForCorosync(unrecorded, ""), "pass / inconclusive");
 }
 
 TEST(VerdictTest, ATargetsOwnExpectationExcusesItself) {
-  const Expectations own =
-      Own("\n  - {clause: cmap_dispatch.all, accept: [waited], reason: slow, evidence: a.yaml}\n"
-          "  - {clause: undocumented.order.changes, accept: [not in the order of the changes], "
-          "reason: threads, evidence: b.yaml}\n");
-  EXPECT_EQ(
-      Both(JudgementOf(Seen("cmap_dispatch.all", {}, "waited", Conformity::kDeparts), own, {})),
-      "expected fail / expected fail");
-  EXPECT_EQ(Both(JudgementOf(Seen("undocumented.order.changes", {},
-                                  "not in the order of the changes", Conformity::kUndocumented),
-                             own, {})),
+  const Expectations own = OwnExpectations(
+      "\n  - {clause: cmap_dispatch.all, accept: [waited], reason: slow, evidence: a.yaml}\n"
+      "  - {clause: undocumented.order.changes, accept: [not in the order of the changes], "
+      "reason: threads, evidence: b.yaml}\n");
+  EXPECT_EQ(BothVerdictsText(JudgementOf(
+                Seen("cmap_dispatch.all", {}, "waited", Conformity::kDeparts), own, {})),
+            "expected fail / expected fail");
+  EXPECT_EQ(BothVerdictsText(
+                JudgementOf(Seen("undocumented.order.changes", {},
+                                 "not in the order of the changes", Conformity::kUndocumented),
+                            own, {})),
             "pass / expected fail");
 }
 
 TEST(VerdictTest, ATargetMayKeepAPromiseThatCorosyncBreaks) {
   const auto seen =
       Seen("cmap_dispatch.one", kOnlyStale, "CS_OK, 1 callback", Conformity::kConforms);
-  EXPECT_EQ(Both(JudgementOf(seen, Own(" []\n"), {})), "pass / pass");
+  EXPECT_EQ(BothVerdictsText(JudgementOf(seen, OwnExpectations(" []\n"), {})), "pass / pass");
   const auto broken = Seen("cmap_dispatch.one", kOnlyStale, kAsCorosync, Conformity::kDeparts);
-  EXPECT_EQ(Both(JudgementOf(broken, Own(" []\n"), {})), "fail / pass");
+  EXPECT_EQ(BothVerdictsText(JudgementOf(broken, OwnExpectations(" []\n"), {})), "fail / pass");
 }
 
 TEST(VerdictTest, UnknownIsNeverAPass) {
   const auto injected =
       Seen("cmap_set.returns", SituationId::kFaultInCall, "CS_ERR_INTERRUPT", Conformity::kUnknown);
-  EXPECT_EQ(OfCorosync(injected, ""), "inconclusive / inconclusive");
+  EXPECT_EQ(VerdictsForCorosync(injected, ""), "inconclusive / inconclusive");
   const auto open =
       Seen("cmap_set.returns", SituationId::kTooManyOrders, "not judged", Conformity::kUnknown);
-  EXPECT_EQ(OfCorosync(open, ""), "inconclusive / inconclusive");
+  EXPECT_EQ(VerdictsForCorosync(open, ""), "inconclusive / inconclusive");
 }
 
 TEST(VerdictTest, TheWorseOfTwoCounts) {

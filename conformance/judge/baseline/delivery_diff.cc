@@ -220,7 +220,7 @@ class Comparison {
 
   // Returns the changes by a single successful set, each under the key and the value that a
   // callback shows.
-  std::map<std::pair<std::string, std::string>, Span> MadeChanges() const {
+  std::map<std::pair<std::string, std::string>, Span> ChangesBySuccessfulSets() const {
     std::map<std::pair<std::string, std::string>, Span> made;
     std::map<int32_t, size_t> begun;
     for (size_t i = 0; i < run_.events.size(); ++i) {
@@ -238,7 +238,7 @@ class Comparison {
   // Checks the order over all keys of the tracker: a change must not be told after one that began
   // when it was complete.
   void CompareOrder(const Step& tracker) {
-    const auto made = MadeChanges();
+    const auto made = ChangesBySuccessfulSets();
     size_t last_begin = 0;
     for (const TraceEvent& event : run_.events) {
       if (event.mark != '!' || event.step != tracker.id) continue;

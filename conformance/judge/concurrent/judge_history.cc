@@ -70,7 +70,7 @@ class HistoryJudge {
       case Moment::Kind::kCallback:
         return observations_.Of(ObservationTopic::kCallback, [&] { OnCallback(moment); });
       case Moment::Kind::kOther:
-        return OnOther(At(moment.operation));
+        return OnExternalStep(At(moment.operation));
       case Moment::Kind::kFault:
         if (const Nanos held_ns = TimeToRecover(*moment.fault); held_ns > 0)
           held_until_ns_ = std::max(held_until_ns_, moment.event->at_ns + held_ns);
@@ -125,7 +125,7 @@ class HistoryJudge {
   }
 
   // Returns true if nothing more can be judged. Reports once that the search reached its limit.
-  bool GaveUp(const Operation& operation) {
+  bool ReportIfSearchGaveUp(const Operation& operation) {
     if (!worlds_.gave_up() || lost_) return lost_;
     MarkUnknown(
         operation, "not judged",
@@ -163,7 +163,7 @@ class HistoryJudge {
     if (!is_open) lost_ = true;
   }
 
-  void OnOther(const Operation& operation) {
+  void OnExternalStep(const Operation& operation) {
     if (operation.step->op == Op::kSignal) return;
     if (lost_) return;
     if (worlds_.ApplyEvent([&](Linearization& world) { return world.Apply(operation); },
@@ -206,7 +206,7 @@ class HistoryJudge {
     if (step.op == Op::kDispatch) return OnDispatch(operation);
     if (!NeedsLinearization(operation)) return;
     const bool right = operation.unknown || worlds_.Return(operation.index);
-    if (GaveUp(operation)) return;
+    if (ReportIfSearchGaveUp(operation)) return;
     if (right && operation.unknown) return;
     const bool value = step.op == Op::kGet && operation.Ok();
     if (right && value) Conforms(id::cmap_get_value, "CS_OK", operation);
@@ -234,9 +234,11 @@ class HistoryJudge {
                      "a callback with unknown user data");
     }
     const bool right = worlds_.ApplyEvent(
-        [&](Linearization& world) { return world.TakeNotification(moment, history_.operations); },
+        [&](Linearization& world) {
+          return world.ConsumeNotification(moment, history_.operations);
+        },
         [&](Index<Operation> other) { return MayCauseEvents(At(other)); });
-    if (GaveUp(dispatch)) return;
+    if (ReportIfSearchGaveUp(dispatch)) return;
     if (right) return Conforms(id::cmap_track_add_notify_fn, "called", dispatch);
     const std::string why = "its callback of " + std::string(moment.event->Field("event")) + " " +
                             std::string(moment.event->Field("key")) +
@@ -300,7 +302,7 @@ class HistoryJudge {
   // --- dispatches
 
   // Tells whether a thread of the library may not have come to rest since a fault.
-  bool IsHeldUp(const Operation& dispatch) const {
+  bool MayLibraryThreadBeDelayed(const Operation& dispatch) const {
     return history_.rest_ns > 0 && dispatch.begun_ns < held_until_ns_ + history_.rest_ns;
   }
 
@@ -309,7 +311,7 @@ class HistoryJudge {
     int32_t line = dispatch.called;
     const Nanos rested_since_ns = dispatch.begun_ns - history_.rest_ns;
     while (line > At(dispatch.connection).called &&
-           (IsHeldUp(dispatch) ||
+           (MayLibraryThreadBeDelayed(dispatch) ||
             history_.moments[static_cast<size_t>(line - 1)].event->at_ns > rested_since_ns)) {
       --line;
     }
@@ -319,7 +321,7 @@ class HistoryJudge {
   // Counts the notifications that this dispatch must have found: their causes had returned before
   // it began.
   int64_t CountSurelyPending(const Linearization& world, const Operation& dispatch) const {
-    if (dispatch.hits.HidesEvents() || IsHeldUp(dispatch)) return 0;
+    if (dispatch.hits.HidesEvents() || MayLibraryThreadBeDelayed(dispatch)) return 0;
     if (event_delay_ns_ > 0 && history_.stops) return 0;
     return std::ranges::count_if(world.pending(), [&](const Linearization::Notification& n) {
       return !n.perhaps && world.ConnectionOf(n.tracker) == dispatch.connection &&
@@ -504,8 +506,7 @@ class HistoryJudge {
     }
     if (KilledBefore(history_, dispatch, line_)) {
       history_.operations[dispatch.index].hits.Add(DispatchRow::kDeath);
-      // If another task dispatches too, the situation is kSeveralTasks, whatever killed the
-      // service.
+      // If another task dispatches too, use kSeveralTasks, whatever killed the service.
       const bool has_rival =
           !dispatch.MayBeConfused() &&
           std::ranges::any_of(history_.operations, [&](const Operation& other) {

@@ -237,7 +237,8 @@ bool Linearization::ChangeKeyAndNotify(const Operation& cause) {
   return true;
 }
 
-bool Linearization::TakeNotification(const Moment& callback, const Table<Operation>& operations) {
+bool Linearization::ConsumeNotification(const Moment& callback,
+                                        const Table<Operation>& operations) {
   const auto at = trackers_.find(callback.tracker);
   if (at == trackers_.end()) return false;
   // Tells whether the call that ended the tracker or its connection had returned before the

@@ -49,7 +49,8 @@ class Linearization {
   // Removes the pending notification that a callback reports. Returns false if there is none. Also
   // returns false if the tracker was deleted, or its connection finalized, before the event was
   // taken.
-  [[nodiscard]] bool TakeNotification(const Moment& callback, const Table<Operation>& operations);
+  [[nodiscard]] bool ConsumeNotification(const Moment& callback,
+                                         const Table<Operation>& operations);
   [[nodiscard]] const std::vector<Notification>& pending() const { return pending_; }
   [[nodiscard]] bool IsDeleted(Index<Operation> tracker) const;
   // Returns the finalize that ended the connection, if one did.

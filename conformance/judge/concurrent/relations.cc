@@ -41,7 +41,7 @@ class RelationFinder {
     if (moment.has_issued_handle) StopJudgingAt(line_);
     if (moment.kind == Moment::Kind::kCall) OnCall(At(moment.operation));
     if (moment.kind == Moment::Kind::kReturn) OnReturn(At(moment.operation));
-    if (moment.kind == Moment::Kind::kCallback) moment.tracker = TrackerNamed(moment);
+    if (moment.kind == Moment::Kind::kCallback) moment.tracker = TrackerOfCallback(moment);
     if (moment.kind == Moment::Kind::kHandler) history_.signalled = true;
     if (moment.kind != Moment::Kind::kFault) return;
     const Fault& fault = *moment.fault;
@@ -60,10 +60,10 @@ class RelationFinder {
     if (operation.interrupts) operation.confused = SituationId::kHandlerWithinCall;
     if (UsesConnection(step.op)) {
       operation.connection =
-          CallThatFilled(connections_[step.connection], step.raw_handle.has_value());
+          CallThatFilledSlot(connections_[step.connection], step.raw_handle.has_value());
     }
     if (step.op == Op::kTrackDelete) {
-      operation.tracker = CallThatFilled(trackers_[step.tracker], step.raw_track.has_value());
+      operation.tracker = CallThatFilledSlot(trackers_[step.tracker], step.raw_track.has_value());
     }
     if (Slot* slot = SlotFilledBy(step)) ++slot->giving;
     for (const Operation* other : open_) NoteOverlappingCalls(operation, *other);
@@ -87,7 +87,7 @@ class RelationFinder {
   }
 
   // `raw`: the plan gives a number in place of the slot's handle.
-  Index<Operation> CallThatFilled(const Slot& slot, bool raw) {
+  Index<Operation> CallThatFilledSlot(const Slot& slot, bool raw) {
     if (raw || slot.giving > 0) StopJudgingAt(line_);
     return raw ? Index<Operation>() : slot.holds;
   }
@@ -107,7 +107,7 @@ class RelationFinder {
   }
 
   // Finds the track_add by user_data. If the step ran several times, the track handle decides.
-  Index<Operation> TrackerNamed(const Moment& callback) {
+  Index<Operation> TrackerOfCallback(const Moment& callback) {
     Index<Operation> found;
     for (const Operation& add : history_.operations) {
       if (add.called > line_) break;

@@ -39,7 +39,7 @@ void Iterators::NoteRequest(const Connection* connection) {
   }
 }
 
-void Iterators::ForgetPositions(const Connection* connection) {
+void Iterators::MarkPositionsUncertain(const Connection* connection) {
   for (Iterator& i : list_) {
     if (i.connection == connection) i.uncertain = true;
   }

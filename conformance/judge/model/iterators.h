@@ -59,7 +59,7 @@ class Iterators {
   // The connection sent a request that does not step an iterator.
   void NoteRequest(const Connection* connection);
   // From now on the positions of the connection's iterators are unknown.
-  void ForgetPositions(const Connection* connection);
+  void MarkPositionsUncertain(const Connection* connection);
   void Finalize(const Connection* connection);
 
   // Tells whether the key may remain after its deletion. That happens if an iterator stands on the

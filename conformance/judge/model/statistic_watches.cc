@@ -73,9 +73,9 @@ void StatisticWatches::ExpectCallbacks(News news, Nanos now_ns) {
   }
 }
 
-void StatisticWatches::ConnectionCame(Nanos now_ns) { ExpectCallbacks(News::kCame, now_ns); }
+void StatisticWatches::OnConnectionOpened(Nanos now_ns) { ExpectCallbacks(News::kCame, now_ns); }
 
-void StatisticWatches::ConnectionWent(Nanos now_ns) {
+void StatisticWatches::OnConnectionClosed(Nanos now_ns) {
   last_went_ns_ = now_ns;
   ExpectCallbacks(News::kWent, now_ns);
   ExpectCallbacks(News::kChanged, now_ns);

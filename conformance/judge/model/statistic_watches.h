@@ -2,7 +2,7 @@
 // cleared.
 //
 //   watches.Track(connection, tracker, "k1", "stats.ipcs.global.closed", kTrackModify);
-//   watches.ConnectionWent(now_ns);                     // the count of closed connections changes
+//   watches.OnConnectionClosed(now_ns);                     // the count of closed connections changes
 //   watches.TakeOverdueCallbacks(connection, later_ns)  // callbacks that are overdue
 #pragma once
 
@@ -53,8 +53,8 @@ class StatisticWatches {
   void Track(const Connection* connection, Index<Tracker> tracker, std::string_view name,
              std::string_view key, int32_t mask);
   void Untrack(Index<Tracker> tracker);
-  void ConnectionCame(Nanos now_ns);
-  void ConnectionWent(Nanos now_ns);
+  void OnConnectionOpened(Nanos now_ns);
+  void OnConnectionClosed(Nanos now_ns);
   // A callback reported the news. Returns false if the tracker of this name was not owed it.
   bool SettleOwedCallback(const Connection* connection, std::string_view name, News news);
   // A callback reported that the key of a connection came or went.

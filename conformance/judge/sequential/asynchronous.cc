@@ -15,7 +15,7 @@ namespace {
 
 bool ChangesKey(const Step& step) { return step.key && cmapsim::ChangesKey(step.op); }
 
-auto FindUnderWay(RunState& state, const Step& step) {
+auto FindPendingStep(RunState& state, const Step& step) {
   return std::ranges::find_if(state.under_way,
                               [&](const PendingStep& u) { return u.step == &step; });
 }
@@ -28,15 +28,15 @@ void ApplyPendingChange(RunState& state, PendingStep& under_way, Nanos now_ns, N
 
 }  // namespace
 
-void BeginUnderWay(RunState& state, const Step& step) {
-  if (FindUnderWay(state, step) != state.under_way.end()) return;
+void BeginPendingStep(RunState& state, const Step& step) {
+  if (FindPendingStep(state, step) != state.under_way.end()) return;
   if (step.op == Op::kService) state.service.PendingStep(step.action, 1);
   DoubtKeyIfRaced(state, step);
   state.under_way.push_back({.step = &step, .since = state.delivery.changes().next()});
 }
 
-bool EndUnderWay(RunState& state, const Step& step, bool succeeded, Nanos now_ns) {
-  const auto at = FindUnderWay(state, step);
+bool EndPendingStep(RunState& state, const Step& step, bool succeeded, Nanos now_ns) {
+  const auto at = FindPendingStep(state, step);
   if (at == state.under_way.end()) return false;
   if (step.op == Op::kService) state.service.PendingStep(step.action, -1);
   if (succeeded && ChangesKey(step)) {

@@ -15,7 +15,7 @@ constexpr int kFitsNearly = 6;
 constexpr int kFitsEnough = 4;
 
 // Tells whether the callback has the right change, but with old and new value swapped.
-bool IsSwapped(const Callback& cb, const KeyChange& change) {
+bool HasOldAndNewSwapped(const Callback& cb, const KeyChange& change) {
   return cb.key == change.key && change.new_text != change.old_text &&
          WithoutData(cb.new_text) == change.old_text && WithoutData(cb.old_text) == change.new_text;
 }
@@ -26,7 +26,7 @@ int ScoreMatch(const Callback& cb, const KeyChange& change) {
   if (change.new_text.empty() || WithoutData(cb.new_text) == change.new_text) fit += 2;
   if (change.old_text.empty() || WithoutData(cb.old_text) == change.old_text) fit += 1;
   if (change.event == 0 || cb.event == EventWord(change.event)) fit += 1;
-  if (fit == kFitsWholly || !IsSwapped(cb, change)) return fit;
+  if (fit == kFitsWholly || !HasOldAndNewSwapped(cb, change)) return fit;
   return std::max(fit, cb.event == EventWord(change.event) ? kFitsWholly - 1 : kFitsNearly);
 }
 
@@ -124,7 +124,7 @@ Match::Kind ExplainUnexpectedCallback(const Delivery& delivery, const Tracker& t
   return Match::Kind::kNothing;
 }
 
-bool IsSameSet(const Callback& cb, const KeyChange& change) {
+bool ReportsUnchangedValue(const Callback& cb, const KeyChange& change) {
   return change.unchanged && cb.key == change.key && WithoutData(cb.new_text) == change.new_text;
 }
 
@@ -138,7 +138,7 @@ Match ExplainedByChange(const RunState& state, const Connection& connection, con
   }
   Match match{.tracker = claimed};
   match.change = state.delivery.changes().Last([&](const MapChange& c) {
-    if (!ReportsChange(cb, c) && (nearly_fits || !IsSameSet(cb, c))) return false;
+    if (!ReportsChange(cb, c) && (nearly_fits || !ReportsUnchangedValue(cb, c))) return false;
     match.kind =
         ExplainUnexpectedCallback(state.delivery, t, claimed, state.delivery.changes().Of(c));
     return match.kind != Match::Kind::kNothing;
@@ -150,7 +150,7 @@ Match ExplainedByChange(const RunState& state, const Connection& connection, con
 }
 
 // Tells whether a step of the plan uses the key, or the key exists at the beginning.
-bool IsPlanned(const RunState& state, const std::string& key) {
+bool IsKeyOfPlan(const RunState& state, const std::string& key) {
   const auto& first = state.plan.keys;
   return (first && std::ranges::any_of(*first, [&](const FirstKey& k) { return k.key == key; })) ||
          std::ranges::any_of(state.steps, [&](const Step* step) {
@@ -159,12 +159,12 @@ bool IsPlanned(const RunState& state, const std::string& key) {
 }
 
 // Tells whether the callback's key is the daemon's own, or two clients changed it at once.
-bool IsUnknowable(const RunState& state, const Callback& cb, Index<Tracker> tracker) {
+bool IsKeyUnpredictable(const RunState& state, const Callback& cb, Index<Tracker> tracker) {
   if (!tracker) return false;
   const Tracker& t = state.trackers[tracker];
   const auto key = ParseTraceKey(cb.key);
   if (t.state == Tracker::State::kDeleted || !key || !t.Covers(*key)) return false;
-  return state.map.IsDoubtful(*key) || (state.map.IsServiceKey(*key) && !IsPlanned(state, *key));
+  return state.map.IsDoubtful(*key) || (state.map.IsServiceKey(*key) && !IsKeyOfPlan(state, *key));
 }
 
 }  // namespace
@@ -209,12 +209,12 @@ Match MatchCallback(RunState& state, const Connection& c, const Callback& cb, Na
   if (best.fit == kFitsWholly && best.evidence > 0) return by_event(best.ambiguous);
 
   const Index<Tracker> claimed = ClaimedTracker(state.trackers, c, cb);
-  if (IsUnknowable(state, cb, claimed)) {
+  if (IsKeyUnpredictable(state, cb, claimed)) {
     return {.kind = Match::Kind::kUnknowable, .tracker = claimed};
   }
   const bool nearly_fits = best.fit >= kFitsNearly && best.evidence > 0;
   if (nearly_fits && !RepeatsLastCallback(state, c, cb) &&
-      IsSwapped(cb, delivery.ChangeOf(delivery.events()[best.event]))) {
+      HasOldAndNewSwapped(cb, delivery.ChangeOf(delivery.events()[best.event]))) {
     return by_event(false);
   }
   // Stop judging after many observations, because the search below goes through all changes, and a

@@ -47,7 +47,7 @@ Index<MapChange> Delivery::AddChangeAndEvents(MapChange change, bool doubtful, N
     e.tracker = trackers_.Of(t);
     e.optional = !c.certain || doubtful || t.state == Tracker::State::kUncertain || t.TracksAll() ||
                  service_.PerhapsDead(connection.epoch);
-    NoteFlood(connection);
+    UpdateFloodedFlag(connection);
     e.due_ns = ArrivalTimeOf(now_ns, std::ssize(connection.queue_));
     e.caused_in = caused_in;
     connection.queue_.push_back(events_.Add(e));
@@ -60,7 +60,7 @@ Index<MapChange> Delivery::AddChangeAndEvents(MapChange change, bool doubtful, N
   return index;
 }
 
-void Delivery::NoteFlood(Connection& c) const {
+void Delivery::UpdateFloodedFlag(Connection& c) const {
   if (c.queue_.empty()) c.flooded_ = false;
   if (!live_ || c.flooded_) return;
   EventCapacity capacity;

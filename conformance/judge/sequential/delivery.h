@@ -201,7 +201,7 @@ class Delivery {
 
  private:
   // Notes whether the service may hold back an event that is sent now.
-  void NoteFlood(Connection& c) const;
+  void UpdateFloodedFlag(Connection& c) const;
 
   const Plan& plan_;
   bool live_;

@@ -97,8 +97,8 @@ void JudgeUserData(const Call& call, const Callback& cb, const Tracker& t, bool 
 
 // Notes the clauses that this callback keeps: about the kind of change, the prefix or key, and
 // several trackers or connections.
-void CreditTracking(const RunState& state, const Call& call, const Tracker& t,
-                    const MapChange& change) {
+void RecordTrackingConformity(const RunState& state, const Call& call, const Tracker& t,
+                              const MapChange& change) {
   call.Conforms(id::cmap_track_add_notify_fn, kCalled);
   if (change.event != 0) {
     const ScopedPart about(call, t.IsPrefix() ? "a prefix" : "a key");
@@ -157,7 +157,7 @@ struct Unfounded {
   std::string_view outcome;
 };
 
-Unfounded ClauseOfUnfoundedCallback(const RunState& state, const Match& match) {
+Unfounded ClauseOfUnexpectedCallback(const RunState& state, const Match& match) {
   switch (match.kind) {
     case Match::Kind::kTold:
       return {id::cmap_track_add_notify_fn, "called twice for one change"};
@@ -190,7 +190,7 @@ void JudgeEvent(RunState& state, const Call& call, const Callback& cb, const Mat
   const Event& e = state.delivery.events()[match.event];
   const Tracker& t = state.delivery.TrackerOf(e);
   const MapChange& change = state.delivery.ChangeOf(e);
-  CreditTracking(state, call, t, change);
+  RecordTrackingConformity(state, call, t, change);
   JudgeArgument(call, id::cmap_track_add_callback_cmap_handle, "another handle",
                 call.connection->name, cb.handle);
   // Skip the track handle if cmap_track_add failed, because it then returned none.
@@ -262,7 +262,7 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
   const Match match = MatchCallback(state, c, cb, event.at_ns);
   if (match.kind == Match::Kind::kEvent) return JudgeEvent(state, call, cb, match);
   if (match.kind == Match::Kind::kUnknowable) return;
-  const Unfounded wrong = ClauseOfUnfoundedCallback(state, match);
+  const Unfounded wrong = ClauseOfUnexpectedCallback(state, match);
   call.DepartsWith(wrong.clause, wrong.outcome, TextOfCallback(cb));
   if (match.kind == Match::Kind::kDeletedTracker && match.change) {
     state.delivery.DropStaleEventsBefore(c, match.change.Next());

@@ -53,19 +53,19 @@ bool IsReady(std::string_view ready) {
 }
 
 // The situation depends on the transport, because the two poll different descriptors.
-SituationId GoneSituation(const RunState& state) {
+SituationId ServiceGoneSituation(const RunState& state) {
   return state.plan.transport == Transport::kSocket ? SituationId::kServiceGoneOverSockets
                                                     : SituationId::kServiceGone;
 }
 
 void ReportPollMissedDeath(const RunState& state, const Call& call) {
   call.DepartsWith(id::cmap_fd_get_poll, "not ready though the service is gone",
-                   "cmap_dispatch would return at once", GoneSituation(state));
+                   "cmap_dispatch would return at once", ServiceGoneSituation(state));
 }
 
 }  // namespace
 
-void ForgetSlot(RunState& state, int32_t slot) {
+void MarkHandleUnknown(RunState& state, int32_t slot) {
   state.unknown_handles.insert(slot);
   for (Connection& c : state.connections) {
     if (c.slot == slot) c.modelled = c.modelled && c.finalized;
@@ -86,7 +86,7 @@ void JudgeInitialize(RunState& state, const Call& call) {
   } else {
     JudgeConnected(state, call);
   }
-  if (!call.Ok()) return ForgetSlot(state, step.connection);
+  if (!call.Ok()) return MarkHandleUnknown(state, step.connection);
   state.unknown_handles.erase(step.connection);
   JudgeNewHandle(state, call, call.Output("handle"));
   Connection& c = state.connections.emplace_back();
@@ -99,7 +99,7 @@ void JudgeInitialize(RunState& state, const Call& call) {
   c.modelled = map == 0;
   c.epoch = state.service.epoch();
   c.had_failed_call = call.hits().HasErrno();
-  state.statistic_watches.ConnectionCame(call.outputs->at_ns);
+  state.statistic_watches.OnConnectionOpened(call.outputs->at_ns);
 }
 
 void JudgeFinalize(RunState& state, const Call& call) {
@@ -107,7 +107,7 @@ void JudgeFinalize(RunState& state, const Call& call) {
   JudgeOk(call);
   // The connection counts as finalized even if the call failed, because its state is then unknown.
   state.Finalize(*call.connection);
-  if (call.Ok()) state.statistic_watches.ConnectionWent(call.outputs->at_ns);
+  if (call.Ok()) state.statistic_watches.OnConnectionClosed(call.outputs->at_ns);
 }
 
 // Contexts need no service, so a dead service excuses no error.
@@ -164,7 +164,8 @@ void JudgePoll(RunState& state, const Call& call) {
     return;
   if (call.surely_dead && !ready) return ReportPollMissedDeath(state, call);
   if (call.surely_dead || call.died) {
-    return call.Conforms(id::cmap_fd_get_poll, ready ? "ready" : "not ready", GoneSituation(state));
+    return call.Conforms(id::cmap_fd_get_poll, ready ? "ready" : "not ready",
+                         ServiceGoneSituation(state));
   }
   if (state.service.PerhapsDead(c.epoch)) return;
   const Nanos now_ns = call.outputs->at_ns;

@@ -30,15 +30,15 @@ void Conforms(const Call& call, std::string_view clause_id,
 
 // Returns the situation of a dispatch that kept its clause. Only stale events that had surely
 // arrived count.
-SituationId SituationOfKeptClause(const Call& call) {
+SituationId SituationOfConformingDispatch(const Call& call) {
   return call.at_begin.sure_stale_events == 0 ? SituationId::kUsual
                                               : StaleEventSituation(call.at_begin);
 }
 
-// Like SituationOfKeptClause, for a dispatch that ran callbacks. So there were not only stale
+// Like SituationOfConformingDispatch, for a dispatch that ran callbacks. So there were not only stale
 // events.
 SituationId SituationAfterCallbacks(const Call& call) {
-  const SituationId met = SituationOfKeptClause(call);
+  const SituationId met = SituationOfConformingDispatch(call);
   return met == kOnlyStale ? SituationId::kUsual : met;
 }
 
@@ -64,7 +64,7 @@ void JudgeOne(const Call& call) {
 }
 
 // Tells whether events that were due when the call began are still pending.
-bool LeftDueEvents(const Delivery& delivery, const Call& call) {
+bool AreDueEventsStillPending(const Delivery& delivery, const Call& call) {
   const auto& queue = delivery.QueueOf(*call.connection);
   return !call.hits().HidesEvents() &&
          std::any_of(queue.begin(), queue.end(), [&](Index<Event> index) {
@@ -117,11 +117,11 @@ void NoteClausesWithoutCallback(const RunState& state, const Call& call) {
 void JudgeAll(RunState& state, const Call& call) {
   if (!call.Ok()) return Departs(call, id::cmap_dispatch_all, "CS_OK after every pending callback");
   RecordCausedEvents(state.delivery, call);
-  if (LeftDueEvents(state.delivery, call)) {
+  if (AreDueEventsStillPending(state.delivery, call)) {
     state.lost.NoteSkippedEvents(call, id::cmap_dispatch_all, "callbacks left waiting",
                                  call.begun_ns);
   } else {
-    Conforms(call, id::cmap_dispatch_all, SituationOfKeptClause(call));
+    Conforms(call, id::cmap_dispatch_all, SituationOfConformingDispatch(call));
     RecordUndelivered(state.delivery, call);
   }
   NoteClausesWithoutCallback(state, call);
@@ -137,12 +137,13 @@ void JudgeOneNonblocking(RunState& state, const Call& call) {
     return Conforms(call, id::cmap_dispatch_one_nonblocking, SituationAfterCallbacks(call));
   }
   if (try_again && call.callbacks == 0) {
-    if (LeftDueEvents(state.delivery, call)) {
+    if (AreDueEventsStillPending(state.delivery, call)) {
       return state.lost.NoteSkippedEvents(call, id::cmap_dispatch_one_nonblocking_try_again,
                                           "CS_ERR_TRY_AGAIN with a callback pending",
                                           call.begun_ns);
     }
-    Conforms(call, id::cmap_dispatch_one_nonblocking_try_again, SituationOfKeptClause(call));
+    Conforms(call, id::cmap_dispatch_one_nonblocking_try_again,
+             SituationOfConformingDispatch(call));
     return RecordUndelivered(state.delivery, call);
   }
   const SituationId situation = StaleEventSituation(call.at_begin);
@@ -197,7 +198,7 @@ void JudgeByMode(RunState& state, const Call& call) {
 // Tells whether the result would be correct if the service were alive.
 bool WouldBeRightWithService(const Delivery& delivery, const Call& call) {
   if (call.surely_dead && call.callbacks == 0 && !call.hits().HidesEvents()) return false;
-  if (call.step->mode == kDispatchAll && LeftDueEvents(delivery, call)) return false;
+  if (call.step->mode == kDispatchAll && AreDueEventsStillPending(delivery, call)) return false;
   return MayReturn(call.step->mode, call.result, call.callbacks);
 }
 
@@ -284,8 +285,9 @@ void JudgeBlockedDispatch(RunState& state, const Call& call) {
   if (const Nanos end_ns = state.delivery.EndOfWait(); state.delivery.CountDue(c, end_ns) > 0) {
     return state.lost.NoteSkippedEvents(call, id, "blocked with a callback pending", end_ns);
   }
-  call.Conforms(id, "blocked",
-                mode == kDispatchBlocking ? SituationOfKeptClause(call) : SituationId::kUsual);
+  call.Conforms(
+      id, "blocked",
+      mode == kDispatchBlocking ? SituationOfConformingDispatch(call) : SituationId::kUsual);
   NoteClausesWithoutCallback(state, call);
 }
 

@@ -8,7 +8,7 @@ namespace {
 constexpr std::string_view kLibraryError = "CS_ERR_LIBRARY";
 
 // A library may connect again by itself. It has done so if it hides the loss from the call.
-void FollowLoss(RunState& state, Call& call, Excuse excuse) {
+void FollowConnectionLoss(RunState& state, Call& call, Excuse excuse) {
   const bool closed = call.hits().Has(FaultMeaning::kCuts);
   if (!closed && !call.hits().Has(FaultMeaning::kRestarts)) return;
   if (!AsksService(call.step->op)) return;
@@ -20,7 +20,7 @@ void FollowLoss(RunState& state, Call& call, Excuse excuse) {
   call.died = call.died && !recovered;
   if (call.connection == nullptr) return;
   state.Break(*call.connection);
-  state.iterators.ForgetPositions(call.connection);
+  state.iterators.MarkPositionsUncertain(call.connection);
   if (recovered) call.connection->epoch = state.service.epoch();
 }
 
@@ -29,8 +29,8 @@ void AssumeEffect(RunState& state, const Call& call) {
   if (call.connection == nullptr) return;
   const OpEffect effect = EffectOf(step.op);
   if (effect == OpEffect::kTracks || effect == OpEffect::kUntracks)
-    return DoubtTracking(state, call);
-  if (effect == OpEffect::kIterates) return DoubtIteration(state, call);
+    return MarkTrackerUncertain(state, call);
+  if (effect == OpEffect::kIterates) return MarkIteratorUncertain(state, call);
   if (!ChangesKey(step.op) || LacksArgument(step) || !call.connection->modelled) return;
   if (state.service.SurelyDead() || HasToFail(state.map.RefusalOf(step))) return;
   if (state.assumed.Choose(2) == 0) return;
@@ -51,7 +51,7 @@ bool ShowsBrokenConnection(const Call& call) {
 bool JudgedByFault(RunState& state, Call& call) {
   const Op op = call.step->op;
   const Excuse excuse = ExcuseFor(call.hits(), call.result);
-  FollowLoss(state, call, excuse);
+  FollowConnectionLoss(state, call, excuse);
   const bool fails = excuse == Excuse::kNone && ShowsBrokenConnection(call);
   if (call.connection != nullptr && call.hits().HasErrno()) call.connection->had_failed_call = true;
   if (fails) {
@@ -65,7 +65,7 @@ bool JudgedByFault(RunState& state, Call& call) {
     return false;
   }
   JudgeExcused(call, *call.operation, excuse);
-  if (MakesConnection(op) || op == Op::kFinalize) ForgetSlot(state, call.step->connection);
+  if (MakesConnection(op) || op == Op::kFinalize) MarkHandleUnknown(state, call.step->connection);
   if (op == Op::kDispatch && call.connection != nullptr)
     state.delivery.DoubtStaleEvents(*call.connection);
   if (excuse != Excuse::kNoEffect) AssumeEffect(state, call);

@@ -47,7 +47,7 @@ void JudgeInvalidIterator(RunState& state, const Call& call, bool finalized) {
   }
   call.Departs(id, "CS_OK", "expected an error for " + Situation(kind).Sentence(),
                unchecked ? SituationId::kUncheckedHandle : SituationId::kUsual);
-  state.iterators.ForgetPositions(call.connection);
+  state.iterators.MarkPositionsUncertain(call.connection);
 }
 
 void JudgeKeyType(const RunState& state, const Call& call, const std::string& key) {
@@ -206,7 +206,7 @@ void JudgeIterNext(RunState& state, const Call& call) {
   const Step& step = *call.step;
   if (call.connection == nullptr) return JudgeInvalidHandle(state, call);
   if (step.null_output) {
-    if (call.Ok()) state.iterators.ForgetPositions(call.connection);
+    if (call.Ok()) state.iterators.MarkPositionsUncertain(call.connection);
     return RecordNullOutput(call);
   }
   RecordOutputsAfterError(call);
@@ -224,7 +224,7 @@ void JudgeIterNext(RunState& state, const Call& call) {
   JudgeKey(state, call, *iterator);
 }
 
-void DoubtIteration(RunState& state, const Call& call) {
+void MarkIteratorUncertain(RunState& state, const Call& call) {
   Iterator* const iterator = state.iterators.FindByStep(*call.step, call.connection);
   if (iterator == nullptr || call.step->op == Op::kIterInit) return;
   ++iterator->lost_steps;

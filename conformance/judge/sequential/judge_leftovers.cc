@@ -16,7 +16,7 @@ namespace {
 // Libraries may keep this many blocks for their tables of handles.
 constexpr int64_t kBlocksKept = 16;
 
-int64_t NumberLeft(std::string_view line, std::string_view name) {
+int64_t CountOfLeftover(std::string_view line, std::string_view name) {
   return NumberIn(line, name).value_or(0);
 }
 
@@ -37,7 +37,7 @@ bool CleanUpFailed(const History& history) {
 }
 
 // Returns the situation of a run that left something.
-SituationId LeftSituation(const RunState& state) {
+SituationId LeftoverSituation(const RunState& state) {
   if (state.long_name_given) return SituationId::kAfterLongName;
   return state.map_failed ? SituationId::kAfterFailedMap : SituationId::kUsual;
 }
@@ -54,11 +54,11 @@ std::string NamesOfLeftovers(const RunState& state, std::string_view line) {
   std::string left;
   for (const std::string_view name : {"fds", "maps", "files", "connections"}) {
     const bool ours = name == "fds" || name == "maps";
-    if (NumberLeft(line, name) == 0 || (only_ours && !ours)) continue;
+    if (CountOfLeftover(line, name) == 0 || (only_ours && !ours)) continue;
     left += (left.empty() ? "" : ", ") + std::string(name);
   }
   // An empty directory is named only if nothing else is left.
-  if (!only_ours && left.empty() && NumberLeft(line, "empty_folders") != 0)
+  if (!only_ours && left.empty() && CountOfLeftover(line, "empty_folders") != 0)
     left = "an empty folder";
   return left;
 }
@@ -89,17 +89,17 @@ void JudgeSharedFiles(const RunState& state, const StepObserver& last, std::stri
                       bool failed_before) {
   if (!HasNoHostFaults(state.plan)) return;
   last.Records(id::undocumented_shared_files_kept,
-               NumberLeft(line, "damaged") > 0 ? "damaged" : "as they were");
+               CountOfLeftover(line, "damaged") > 0 ? "damaged" : "as they were");
   if (state.service.epoch() == 0 || failed_before || IsEverStopped(state)) return;
-  const char* const outcome = NumberLeft(line, "files") > 0           ? "files"
-                              : NumberLeft(line, "empty_folders") > 0 ? "an empty folder"
-                                                                      : "nothing";
+  const char* const outcome = CountOfLeftover(line, "files") > 0           ? "files"
+                              : CountOfLeftover(line, "empty_folders") > 0 ? "an empty folder"
+                                                                           : "nothing";
   last.Records(id::undocumented_shared_files_left, outcome);
 }
 
 }  // namespace
 
-void NoteMemory(RunState& state, const History& history, const Call& sleep) {
+void RecordMemoryUse(RunState& state, const History& history, const Call& sleep) {
   const std::string_view unit = sleep.Output("bytes").empty() ? "blocks" : "bytes";
   const auto amount = ParseNumber<int64_t>(sleep.Output(unit));
   if (!amount || state.injected) return;
@@ -157,17 +157,17 @@ void JudgeLeftovers(RunState& state, const History& history, std::string_view tr
     return last.Records(id::undocumented_unknown_map, left.empty() ? "nothing" : "left: " + left,
                         SituationId::kLeftByUnknownMap);
   }
-  const int64_t blocks = NumberLeft(line, "heap_blocks");
+  const int64_t blocks = CountOfLeftover(line, "heap_blocks");
   if (left.empty() && blocks > state.options.blocks_without_faults.value_or(blocks)) {
     last.Departs(id::cmap_finalize_closes, "left: memory",
                  fmt::format("it leaves {} of memory, and {} without the faults",
                              Count(blocks, "block"), *state.options.blocks_without_faults),
-                 LeftSituation(state));
+                 LeftoverSituation(state));
   } else if (left.empty()) {
     last.Conforms(id::cmap_finalize_closes, "nothing is left");
   } else {
     last.DepartsWith(id::cmap_finalize_closes, "left: " + left, std::string(line),
-                     LeftSituation(state));
+                     LeftoverSituation(state));
   }
   const bool failed_before = state.long_name_given || state.map_failed;
   JudgeSharedFiles(state, last, line, failed_before);

@@ -23,7 +23,7 @@ void JudgeUnspecifiedError(const Call& call, std::string_view clause_id,
 }
 
 // Returns the situation for a value about which the page says nothing.
-SituationId ValueProblem(const Value& value) {
+SituationId SituationOfUndocumentedValue(const Value& value) {
   constexpr size_t kTransport = 1'000'000;
   if (value.bytes.size() > kTransport) return SituationId::kHugeValue;
   if (value.bytes.size() > kLongestValue) return SituationId::kLongValue;
@@ -60,7 +60,7 @@ bool IsConnectionError(std::string_view result) {
 
 // Judges a change that must succeed. The clauses about lengths of names and about types are judged
 // too.
-void JudgeDueChange(const Call& call, const MapModel::Entry& entry) {
+void JudgeChangeThatMustSucceed(const Call& call, const MapModel::Entry& entry) {
   const Step& step = *call.step;
   const bool failed = !call.Ok() && !IsConnectionError(call.result);
   const OpEffect effect = EffectOf(step.op);
@@ -106,7 +106,7 @@ std::string_view ClauseOfWrongValue(const MapModel::Entry& entry) {
 
 // cmap_get returned the stored value. Notes what this confirms about the call that stored it, about
 // its type and about the connection.
-void CreditValue(const Call& call, const MapModel::Entry& entry) {
+void RecordValueConformity(const Call& call, const MapModel::Entry& entry) {
   constexpr std::string_view kAsStored = "as stored";
   const ValueType type = entry.value->type;
   if (call.step->null_type) return call.ConformsOnce(id::cmap_get_type_null, kAsStored);
@@ -153,7 +153,7 @@ void JudgeGetOutputs(const Call& call, const MapModel::Entry& entry) {
     BlameValue(call, entry, "another value", detail);
     return call.Departs(suspect, "another value", detail);
   }
-  CreditValue(call, entry);
+  RecordValueConformity(call, entry);
   {
     const std::string part = ValuePart(held.type, held.bytes);
     const ScopedPart about(call, part);
@@ -283,7 +283,7 @@ void JudgeChange(RunState& state, const Call& call) {
   const MapModel::Entry& entry = state.map.Find(*step.key);
   switch (refusal) {
     case RefusalReason::kNone:
-      JudgeDueChange(call, entry);
+      JudgeChangeThatMustSucceed(call, entry);
       break;
     case RefusalReason::kReadOnly:
       call.Expects(row.read_only, "CS_ERR_ACCESS", call.result);
@@ -299,7 +299,8 @@ void JudgeChange(RunState& state, const Call& call) {
       JudgeUnspecifiedError(call, id::cmap_set_key_characters, id::undocumented_set_key_characters);
       break;
     case RefusalReason::kValue:
-      JudgeUnspecifiedError(call, {}, id::undocumented_set_value_length, ValueProblem(*step.value));
+      JudgeUnspecifiedError(call, {}, id::undocumented_set_value_length,
+                            SituationOfUndocumentedValue(*step.value));
       break;
     case RefusalReason::kNotInteger: {
       const ScopedPart about(call, ValueTypeName(entry.value->type));

@@ -54,7 +54,7 @@ void RecordType(const Call& call, const Statistic& statistic) {
 // Returns the iterator that the step names, if its results can be judged, or null. Statistics come
 // and go with connections. So nothing is judged if a connection or a tracker came or went
 // meanwhile.
-Iterator* SteadyIterator(RunState& state, const Call& call) {
+Iterator* FindJudgeableIterator(RunState& state, const Call& call) {
   Iterator* i = state.iterators.FindByStep(*call.step, call.connection);
   const bool steady = i != nullptr && !i->finalized && !i->uncertain && !i->tree_changed &&
                       !state.injected && !i->asked_between &&
@@ -65,7 +65,7 @@ Iterator* SteadyIterator(RunState& state, const Call& call) {
 void JudgeStatisticsKey(RunState& state, const Call& call) {
   const std::string key(call.Output("key"));
   if (const Statistic* const known = FindStatistic(key)) RecordType(call, *known);
-  Iterator* const iterator = SteadyIterator(state, call);
+  Iterator* const iterator = FindJudgeableIterator(state, call);
   if (iterator == nullptr) return;
   const ScopedPart about(call, "the statistics");
   const bool again = !iterator->given.insert(key).second;
@@ -86,7 +86,7 @@ void JudgeStatisticsKey(RunState& state, const Call& call) {
 // At the end of an iteration, it must have returned each statistic that the page lists under the
 // prefix, for some link or connection.
 void JudgeStatisticsEnd(RunState& state, const Call& call) {
-  const Iterator* const iterator = SteadyIterator(state, call);
+  const Iterator* const iterator = FindJudgeableIterator(state, call);
   if (iterator == nullptr) return;
   for (const Statistic& statistic : Statistics()) {
     const std::string_view list = PrefixOf(statistic.group);
@@ -122,7 +122,7 @@ void JudgeConnectionCount(RunState& state, const Call& call, uint64_t number) {
       fmt::format("{} has changed by {:+}; expected {:+}", key, change->found, change->expected));
 }
 
-void JudgeGathering(RunState& state, const Call& call, uint64_t count) {
+void JudgeForcedGather(RunState& state, const Call& call, uint64_t count) {
   const auto has_gathered = state.own_keys.HasGathered(count);
   if (!has_gathered || !state.options.live || state.injected) return;
   if (*has_gathered) return call.Conforms(id::cmap_keys_runtime_force_gather, "gathers");
@@ -146,7 +146,7 @@ void JudgeStatisticRead(RunState& state, const Call& call) {
   const auto number = ParseNumber<uint64_t>(value.substr(value.find(':') + 1));
   if (!number) return;
   JudgeConnectionCount(state, call, *number);
-  if (key == "stats.srp.gather_entered") JudgeGathering(state, call, *number);
+  if (key == "stats.srp.gather_entered") JudgeForcedGather(state, call, *number);
   const auto cleared = state.cleared_statistics.Read(key, *number);
   if (!cleared || state.injected) return;
   const ScopedPart about(call, cleared->what);

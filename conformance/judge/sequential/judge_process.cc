@@ -29,13 +29,13 @@ constexpr ProcessPart kProcessParts[] = {
     {"settings", id::undocumented_process_settings, "changes a setting"},
     {"random", id::undocumented_process_settings, "seeds random"}};
 
-Observation Recorded(std::string_view clause, std::string_view outcome, int32_t step,
-                     std::string detail = {}) {
+Observation UndocumentedObservation(std::string_view clause, std::string_view outcome, int32_t step,
+                                    std::string detail = {}) {
   return {clause, {}, std::string(outcome), Conformity::kUndocumented, step, std::move(detail)};
 }
 
 // After such a fault a library may be unable to restore what it has changed.
-bool KeepsFromRestoring(const Fault& fault) {
+bool MayPreventRestoringProcess(const Fault& fault) {
   const bool of_signals = fault.call == LibcCall::sigaction || fault.call == LibcCall::sigprocmask;
   return !IsInContract(fault) || (IsErrno(fault) && of_signals);
 }
@@ -44,7 +44,7 @@ void RecordChanges(const History& history, std::vector<Observation>& observation
   std::set<std::string_view> recorded;
   int32_t last_call = -1;
   for (const Moment& moment : history.moments) {
-    if (moment.fault != nullptr && KeepsFromRestoring(*moment.fault)) break;
+    if (moment.fault != nullptr && MayPreventRestoringProcess(*moment.fault)) break;
     // Ignore descriptors after a failed call: those that libqb leaks are judged as leftovers.
     if (moment.fault != nullptr && IsErrno(*moment.fault))
       recorded.insert(id::undocumented_process_descriptors);
@@ -56,13 +56,13 @@ void RecordChanges(const History& history, std::vector<Observation>& observation
     const std::string_view changed = moment.event->Field("process");
     for (const auto& [word, clause, outcome] : kProcessParts) {
       if (changed.find(word) == changed.npos || !recorded.insert(clause).second) continue;
-      observations.push_back(Recorded(
+      observations.push_back(UndocumentedObservation(
           clause, outcome, call.id, (word == "loading" ? "before " : "in ") + FunctionOf(call.op)));
     }
   }
   for (const ProcessPart& part : kProcessParts) {
     if (last_call >= 0 && recorded.insert(part.clause).second)
-      observations.push_back(Recorded(part.clause, "as before", last_call));
+      observations.push_back(UndocumentedObservation(part.clause, "as before", last_call));
   }
 }
 
@@ -81,7 +81,7 @@ void RecordSignalInWait(const History& history, std::vector<Observation>& observ
     const bool never = moment.kind == Kind::kEnding && history.ending == EndingKind::kDeadlock;
     for (const auto& [signal, sent] : pending) {
       if (!never && moment.event->at_ns - sent.at_ns <= kLongestCall) continue;
-      return observations.push_back(Recorded(
+      return observations.push_back(UndocumentedObservation(
           id::undocumented_process_signal_in_wait, "held back", sent.call->id,
           fmt::format("{} came in {}, and its handler did not run within {}", SignalName(signal),
                       FunctionOf(sent.call->op), FormatDuration(kLongestCall))));
@@ -104,7 +104,7 @@ void RecordSignalInWait(const History& history, std::vector<Observation>& observ
   }
   if (in_time != nullptr)
     observations.push_back(
-        Recorded(id::undocumented_process_signal_in_wait, "handled", in_time->id));
+        UndocumentedObservation(id::undocumented_process_signal_in_wait, "handled", in_time->id));
 }
 
 }  // namespace

@@ -102,7 +102,7 @@ std::string_view UndocumentedClauseOf(const Call& call) {
   return {};
 }
 
-Situation OpenSituation(std::string_view open, const Step& step) {
+Situation SituationOfUndocumentedClause(std::string_view open, const Step& step) {
   if (open == id::undocumented_null_output) return InFunction(step.op);
   if (open != id::undocumented_track_add_null_key) return {};
   return (step.track & kTrackPrefix) != 0 ? SituationId::kAddedWithPrefix
@@ -143,7 +143,7 @@ void JudgeTrackAdd(RunState& state, const Call& call) {
   const bool may_be_gone = call.Ok() || call.result == "CS_ERR_LIBRARY";
   if ((open.empty() || may_be_gone) && JudgedWithoutService(state, call)) return;
   if (!open.empty()) {
-    call.Records(open, call.result, OpenSituation(open, step));
+    call.Records(open, call.result, SituationOfUndocumentedClause(open, step));
     if (call.Ok() && !step.null_output) AddTracker(state, call, Tracker::State::kLive);
     return;
   }
@@ -181,10 +181,10 @@ void JudgeTrackDelete(RunState& state, const Call& call) {
   // deleted it.
   if (call.Ok() || state.trackers[tracker].state == Tracker::State::kLive) JudgeOk(call);
   if (call.Ok()) return state.delivery.DeleteTracker(state.trackers[tracker]);
-  DoubtTracking(state, call);
+  MarkTrackerUncertain(state, call);
 }
 
-void DoubtTracking(RunState& state, const Call& call) {
+void MarkTrackerUncertain(RunState& state, const Call& call) {
   if (call.step->op == Op::kTrackAdd) {
     AddTracker(state, call, Tracker::State::kUncertain);
     state.failed_trackers.insert(call.step->tracker);

@@ -39,11 +39,11 @@ struct LostEvents::Survey {
   bool missing_only_prefixed = true;
   std::map<const Connection*, Index<MapChange>> last_told;
 
-  [[nodiscard]] bool OneKindMissing() const {
+  [[nodiscard]] bool IsOneEventKindMissing() const {
     return anything && std::popcount(static_cast<uint32_t>(missing_kinds)) == 1 &&
            (kinds & missing_kinds) == 0;
   }
-  [[nodiscard]] bool PrefixesMissing() const {
+  [[nodiscard]] bool AreOnlyPrefixEventsMissing() const {
     return anything && missing_only_prefixed && !prefixed;
   }
 };
@@ -96,8 +96,9 @@ std::string_view LostEvents::ClauseOfLost(const Event& lost, const Survey& surve
       })) {
     return id::cmap_track_add_several_times;
   }
-  const bool prefix = survey.anything ? survey.PrefixesMissing() : IsPrefixed(delivery_, lost);
-  if (prefix && !survey.OneKindMissing()) return id::cmap_track_add_track_type_prefix;
+  const bool prefix =
+      survey.anything ? survey.AreOnlyPrefixEventsMissing() : IsPrefixed(delivery_, lost);
+  if (prefix && !survey.IsOneEventKindMissing()) return id::cmap_track_add_track_type_prefix;
   if ((survey.kinds & kind) == 0) return EventClause(kind);
   if (WasDeliveredToAnother(delivery_, lost, [&](const Tracker& other) {
         return other.connection != t.connection;
@@ -134,7 +135,7 @@ bool LostEvents::IsOnlyLeftPending(const Event& e, const std::vector<Index<Passi
   }
   const auto last = survey.last_told.find(delivery_.TrackerOf(e).connection);
   return passings.size() == 1 && (last == survey.last_told.end() || last->second <= e.change) &&
-         !survey.OneKindMissing() && !survey.PrefixesMissing();
+         !survey.IsOneEventKindMissing() && !survey.AreOnlyPrefixEventsMissing();
 }
 
 void LostEvents::Judge() {

@@ -23,7 +23,7 @@ inline namespace judge {
 // judge_connection.cc: connections, their contexts and descriptors.
 void JudgeInitialize(RunState& state, const Call& call);
 // Marks the handle in a connection's slot as unknown, after a failed initialize or finalize.
-void ForgetSlot(RunState& state, int32_t slot);
+void MarkHandleUnknown(RunState& state, int32_t slot);
 void JudgeFinalize(RunState& state, const Call& call);
 void JudgeFdGet(RunState& state, const Call& call);
 // Judges a cmap_context_set or cmap_context_get.
@@ -48,7 +48,7 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event);
 void JudgeTrackAdd(RunState& state, const Call& call);
 void JudgeTrackDelete(RunState& state, const Call& call);
 // Marks the tracker as uncertain: the call failed, but the service may have added or deleted it.
-void DoubtTracking(RunState& state, const Call& call);
+void MarkTrackerUncertain(RunState& state, const Call& call);
 
 // judge_map.cc: cmap_set, cmap_delete, cmap_inc, cmap_dec, cmap_get.
 void JudgeChange(RunState& state, const Call& call);
@@ -61,7 +61,7 @@ void JudgeIterInit(RunState& state, const Call& call);
 void JudgeIterNext(RunState& state, const Call& call);
 void JudgeIterFinalize(RunState& state, const Call& call);
 // Marks the iterator as uncertain: the call failed, but the service may have moved or finalized it.
-void DoubtIteration(RunState& state, const Call& call);
+void MarkIteratorUncertain(RunState& state, const Call& call);
 
 // judge_other_map.cc: calls on the map of statistics.
 void JudgeOtherMap(RunState& state, const Call& call);
@@ -77,7 +77,7 @@ void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call);
 // judge_leftovers.cc. Judges the descriptors, files and memory left after all was finalized.
 void JudgeLeftovers(RunState& state, const History& history, std::string_view trace);
 // Notes the library's memory if the sleep shows it. JudgeGrowth compares such readings.
-void NoteMemory(RunState& state, const History& history, const Call& sleep);
+void RecordMemoryUse(RunState& state, const History& history, const Call& sleep);
 void JudgeGrowth(RunState& state);
 
 // judge_process.cc. Records what a library does to the program's process: what its calls have
@@ -93,10 +93,10 @@ void JudgeProcess(const History& history, const JudgeOptions& options,
 // --- asynchronous.cc: steps of the peer and the service that are in flight, in live runs
 
 // Notes that a step with `after` is in flight, because the client has reached it.
-void BeginUnderWay(RunState& state, const Step& step);
+void BeginPendingStep(RunState& state, const Step& step);
 // Completes a step in flight at its "@" line, and applies its change of a key to the model. Returns
 // false if the caller must apply the step: it was not in flight, or it is one of the service.
-bool EndUnderWay(RunState& state, const Step& step, bool succeeded, Nanos now_ns);
+bool EndPendingStep(RunState& state, const Step& step, bool succeeded, Nanos now_ns);
 // If the callback reports the change of a step in flight, applies it to the model and returns true.
 bool ApplyPendingChangeShownBy(RunState& state, const Callback& cb, Nanos now_ns);
 // Marks the key that `step` changes as doubtful if a step in flight changes it too.

@@ -100,7 +100,7 @@ bool SequentialJudge::Next(const Moment& moment) {
       }
       return true;
     case Moment::Kind::kOther:
-      OnOther(history_.operations[moment.operation]);
+      OnExternalStep(history_.operations[moment.operation]);
       return true;
     case Moment::Kind::kFault:
       OnFault(moment);
@@ -122,7 +122,7 @@ bool SequentialJudge::DaemonHasCaughtUp(Nanos now_ns) const {
 void SequentialJudge::BeginAsynchronousSteps(std::span<const Step> steps) {
   for (const Step& step : steps) {
     if (!state_.options.live || !IsOtherStep(step)) return;
-    if (step.after_ns && step.op != Op::kSignal) BeginUnderWay(state_, step);
+    if (step.after_ns && step.op != Op::kSignal) BeginPendingStep(state_, step);
   }
 }
 
@@ -161,13 +161,13 @@ bool SequentialJudge::OnCall(Operation& operation, Nanos now_ns) {
   Call& call = state_.calls.emplace_back(state_.observations, operation, now_ns);
   call.steps_after = *steps_after;
   if (call.result == kNotOfferedResult) return true;
-  NoteBeginning(call);
+  RecordStateAtCallBegin(call);
   if (call.step->op == Op::kTrackAdd) callbacks_[call.step->tracker] = 0;
   if (call.step->op != Op::kSigaction) last_call_ = &operation;
   return true;
 }
 
-void SequentialJudge::NoteBeginning(Call& call) {
+void SequentialJudge::RecordStateAtCallBegin(Call& call) {
   const Step& step = *call.step;
   const ServiceModel& service = state_.service;
   call.perhaps_stopped = service.PerhapsStopped();
@@ -199,7 +199,7 @@ void SequentialJudge::NoteBeginning(Call& call) {
   }
 }
 
-void SequentialJudge::NoteDelays(const Call& call, Nanos now_ns) const {
+void SequentialJudge::RecordDelaysOfCall(const Call& call, Nanos now_ns) const {
   Hits& hits = call.hits();
   if (call.step->op == Op::kDispatch) {
     const bool waited = now_ns > call.begun_ns && call.callbacks > 0 &&
@@ -262,7 +262,7 @@ void SequentialJudge::JudgeReturn(Call& call) {
     case Page::kIterFinalize:
       return JudgeIterFinalize(state_, call);
     case Page::kSleep:
-      return NoteMemory(state_, history_, call);
+      return RecordMemoryUse(state_, history_, call);
     default:
       return;
   }
@@ -328,7 +328,7 @@ void SequentialJudge::OnReturn() {
     // Mark the key as doubtful: after a stop, the service may answer pending requests in any order.
     if (call.perhaps_stopped && step.key && step.key == call.step->key) state_.map.Doubt(*step.key);
   }
-  NoteDelays(call, call.outputs->at_ns);
+  RecordDelaysOfCall(call, call.outputs->at_ns);
   // After a fault, the call's request may have reached the service at any time during the call. So
   // each walk assumes how many of the other clients' steps came before it.
   std::span<const Operation* const> later = call.others;
@@ -373,7 +373,7 @@ bool SequentialJudge::OnCallback(const Moment& moment) {
 void SequentialJudge::ApplyOtherStep(const Operation& other) {
   const Step& step = *other.step;
   const Nanos now_ns = other.outputs->at_ns;
-  if (EndUnderWay(state_, step, other.Ok(), now_ns) || !other.Ok()) return;
+  if (EndPendingStep(state_, step, other.Ok(), now_ns) || !other.Ok()) return;
   if (step.op != Op::kService) {
     state_.service.NoteAnswer();
     DoubtKeyIfRaced(state_, step);
@@ -389,7 +389,7 @@ void SequentialJudge::ApplyOtherStep(const Operation& other) {
   if (step.action == ServiceAction::kStart) state_.map.Reset();
 }
 
-void SequentialJudge::OnOther(const Operation& operation) {
+void SequentialJudge::OnExternalStep(const Operation& operation) {
   if (operation.step->op == Op::kSignal) return;
   Call* const call = state_.Running();
   if (call == nullptr || !AsksService(call->step->op)) return ApplyOtherStep(operation);
@@ -401,7 +401,7 @@ bool SequentialJudge::OnEnding() {
   if (!state_.calls.empty()) {
     for (const Operation* other : std::exchange(state_.calls.back().others, {}))
       ApplyOtherStep(*other);
-    NoteDelays(state_.calls.back(), last_ns_);
+    RecordDelaysOfCall(state_.calls.back(), last_ns_);
   }
   const bool all_made = std::all_of(steps_left_.begin(), steps_left_.end(), &IsOtherStep);
   if (history_.ending == EndingKind::kFinished && !all_made) return false;

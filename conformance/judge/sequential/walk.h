@@ -40,7 +40,7 @@ class SequentialJudge {
   void OnReturn();
   void OnFault(const Moment& moment);
   bool OnCallback(const Moment& moment);
-  void OnOther(const Operation& operation);
+  void OnExternalStep(const Operation& operation);
   bool OnEnding();
   void DoubtLateEvents(Nanos now_ns);
   void HoldUpThreads(const Fault& fault, Nanos now_ns);
@@ -48,10 +48,10 @@ class SequentialJudge {
   // Returns the steps behind this one of the client. Nothing: the plan does not allow it next.
   [[nodiscard]] std::optional<std::span<const Step>> StepsAfter(const Operation& call);
   // Notes the state of the call's connection, and of the service, when the call is made.
-  void NoteBeginning(Call& call);
+  void RecordStateAtCallBegin(Call& call);
   void JudgeReturn(Call& call);
   // Notes whether the service was slow for the call, which has returned or never will.
-  void NoteDelays(const Call& call, Nanos now_ns) const;
+  void RecordDelaysOfCall(const Call& call, Nanos now_ns) const;
   void ApplyOtherStep(const Operation& other);
   [[nodiscard]] bool DaemonHasCaughtUp(Nanos now_ns) const;
   // In a live run, puts the asynchronous steps before the client's next one in flight.
