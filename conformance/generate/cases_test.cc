@@ -12,17 +12,17 @@ inline namespace generate {
 namespace {
 
 // Writes a sleep of a generated duration, and a list of further steps.
-void Numbered(suite::Script& s) {
+void WriteSleepAndSteps(suite::Script& s) {
   s.Add(suite::Sleep(s.Any32()));
   s.Repeat(0, 100, [&] { s.Add(suite::FdGet()); });
 }
 
-Property Named(const std::string& name) {
-  return {.name = name, .clauses = {}, .sentence = "", .write = &Numbered};
+Property PropertyNamed(const std::string& name) {
+  return {.name = name, .clauses = {}, .sentence = "", .write = &WriteSleepAndSteps};
 }
 
 Plan Case(const std::string& name, uint64_t seed, int64_t index) {
-  return GenerateCase(Named(name), {}, seed, index, 100);
+  return GenerateCase(PropertyNamed(name), {}, seed, index, 100);
 }
 
 TEST(Cases, DifferBySeedPropertyAndNumber) {
@@ -39,8 +39,8 @@ TEST(Cases, AreLargerLive) {
   const auto longest_list = [](bool live) {
     size_t most = 0;
     for (uint64_t seed = 0; seed < 2000; ++seed) {
-      most =
-          std::max(most, GenerateCase(Named("a"), {.live = live}, seed, 50, 101).steps.size() - 1);
+      most = std::max(
+          most, GenerateCase(PropertyNamed("a"), {.live = live}, seed, 50, 101).steps.size() - 1);
     }
     return most;
   };

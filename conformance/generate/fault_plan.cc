@@ -23,7 +23,7 @@ using Topic = std::vector<const Property*>;
 
 // Groups properties by the first word of their names. So topics with few properties are generated
 // as often as others.
-const std::vector<Topic>& Topics() {
+const std::vector<Topic>& PropertiesByTopic() {
   static const std::vector<Topic> topics = [] {
     std::map<std::string_view, Topic> by_word;
     for (const Property& property : AllProperties()) {
@@ -45,7 +45,7 @@ class Generator : private Choices {
   explicit Generator(uint64_t seed) : Choices(rc::Random(seed), 0) {}
 
   Plan Generate(uint64_t seed) {
-    const Property& property = *Pick(Pick(Topics()));
+    const Property& property = *Pick(Pick(PropertiesByTopic()));
     // Generate short lists, because later steps do nothing if a plan ends early.
     const int size = Between(0, 24);
     suite::Script script({.transport = Pick({Transport::kShm, Transport::kSocket})}, property.mode,

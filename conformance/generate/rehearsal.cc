@@ -15,7 +15,7 @@ namespace {
 constexpr int64_t kCallsOfDispatch = 20'000;
 constexpr int64_t kCallsOfRequest = 200'000;
 
-Plan WaitingDispatch(int32_t mode, Nanos wait_ns) {
+Plan PlanWithWaitingDispatch(int32_t mode, Nanos wait_ns) {
   Plan plan;
   Step track = suite::TrackAdd(0, "test.a", kTrackAdd);
   track.on_callback.push_back({.nth = 0, .steps = {suite::Finalize()}});
@@ -26,7 +26,7 @@ Plan WaitingDispatch(int32_t mode, Nanos wait_ns) {
   return plan;
 }
 
-Plan WaitingRequest(Nanos wait_ns) {
+Plan PlanWithWaitingRequest(Nanos wait_ns) {
   Plan plan;
   plan.faults = {{.kind = FaultKind::kServiceReplyDelay, .delay_ns = wait_ns}};
   plan.steps = {suite::Initialize(), suite::Set("test.a", suite::Small(1))};
@@ -120,11 +120,11 @@ void WaitLimits::Shorten(Plan& plan) const {
 WaitLimits MeasureWaits(const RehearseFn& rehearse) {
   WaitLimits limits;
   for (const int32_t mode : {kDispatchOne, kDispatchBlocking}) {
-    const auto waiting = [mode](Nanos wait_ns) { return WaitingDispatch(mode, wait_ns); };
+    const auto waiting = [mode](Nanos wait_ns) { return PlanWithWaitingDispatch(mode, wait_ns); };
     limits.dispatch_ns = std::min(
         limits.dispatch_ns, LongestWait(rehearse, waiting, kCallsOfDispatch, suite::kLongestDelay));
   }
-  limits.request_ns = LongestWait(rehearse, &WaitingRequest, kCallsOfRequest, kDay);
+  limits.request_ns = LongestWait(rehearse, &PlanWithWaitingRequest, kCallsOfRequest, kDay);
   return limits;
 }
 

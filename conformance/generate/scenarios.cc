@@ -22,17 +22,17 @@ constexpr char kThere[] = "runtime.services.cmap.service_id";
 // The connection of the last steps. No situation uses this number.
 constexpr int32_t kLastConnection = 9;
 
-Step SetNext(Script& s, std::string key, int32_t connection = 0) {
+Step SetToNextNumber(Script& s, std::string key, int32_t connection = 0) {
   return Set(std::move(key), Value::Integer(ValueType::kUInt32, 1 + s.NextNumber()), connection);
 }
 
 void PeerSets(Script& s, std::string key, std::optional<Nanos> after_ns = std::nullopt) {
-  s.Add(ByPeer(SetNext(s, std::move(key)), after_ns));
+  s.Add(ByPeer(SetToNextNumber(s, std::move(key)), after_ns));
 }
 
 // Adds the dispatch that the scenario tests. The service's death ends a dispatch that would go on
 // for ever.
-void DispatchIt(Script& s) {
+void AddDispatchUnderTest(Script& s) {
   if (s.mode() == kDispatchBlocking) {
     s.Add(OfService(ServiceAction::kKill, kEnd));
     s.Add(OfService(ServiceAction::kStart, kEnd + kSecond));
@@ -40,7 +40,7 @@ void DispatchIt(Script& s) {
   s.Dispatch(1);
 }
 
-void ShowEffects(Script& s, int32_t connections) {
+void AddStepsThatShowEffects(Script& s, int32_t connections) {
   for (const bool again : {false, true}) {
     if (again) s.Add(Sleep(kQuiet));
     for (int32_t c = 0; c < connections; ++c) {
@@ -60,20 +60,20 @@ void NothingPending(Script& s) {
   s.TrackAll();
   // Send a late event, or else a dispatch ONE waits for ever.
   if (s.mode() == kDispatchOne) PeerSets(s, "test.late", kLater);
-  DispatchIt(s);
+  AddDispatchUnderTest(s);
 }
 
 void OnePending(Script& s) {
   s.TrackAll();
   PeerSets(s, "test.a");
-  DispatchIt(s);
+  AddDispatchUnderTest(s);
 }
 
 void ManyPending(Script& s) {
   s.TrackAll();
   for (int i = 0; i < 6; ++i) PeerSets(s, i % 2 == 0 ? "test.a" : "test.b" + std::to_string(i));
   s.Add(ByPeer(Delete("test.a")));
-  DispatchIt(s);
+  AddDispatchUnderTest(s);
 }
 
 void DeletedTracker(Script& s) {
@@ -82,21 +82,22 @@ void DeletedTracker(Script& s) {
   PeerSets(s, "test.a");
   s.Add(TrackDelete(0));
   PeerSets(s, "test.b");
-  DispatchIt(s);
+  AddDispatchUnderTest(s);
 }
 
 void CallbackSets(Script& s) {
   s.TrackAll();
-  s.React(1, {SetNext(s, "test.b"), SetNext(s, "other.c")});
+  s.React(1, {SetToNextNumber(s, "test.b"), SetToNextNumber(s, "other.c")});
   PeerSets(s, "test.a");
-  DispatchIt(s);
+  AddDispatchUnderTest(s);
 }
 
 void CallbackTracks(Script& s) {
   s.TrackAll();
-  s.React(1, {TrackAdd(1, "other.", kTrackAdd | kTrackPrefix), ByPeer(SetNext(s, "other.c"))});
+  s.React(1,
+          {TrackAdd(1, "other.", kTrackAdd | kTrackPrefix), ByPeer(SetToNextNumber(s, "other.c"))});
   PeerSets(s, "test.a");
-  DispatchIt(s);
+  AddDispatchUnderTest(s);
 }
 
 void CallbackDeletes(Script& s) {
@@ -105,7 +106,7 @@ void CallbackDeletes(Script& s) {
   s.React(1, {TrackDelete(1)});
   PeerSets(s, "test.a");
   PeerSets(s, "test.b");
-  DispatchIt(s);
+  AddDispatchUnderTest(s);
 }
 
 void CallbackFinalizes(Script& s) {
@@ -113,14 +114,14 @@ void CallbackFinalizes(Script& s) {
   s.React(1, {Finalize()});
   PeerSets(s, "test.a");
   PeerSets(s, "test.b");
-  DispatchIt(s);
+  AddDispatchUnderTest(s);
 }
 
 void LateEvent(Script& s) {
   s.TrackAll();
   PeerSets(s, "test.a", kLater);
   PeerSets(s, "test.b", 2 * kLater);
-  DispatchIt(s);
+  AddDispatchUnderTest(s);
 }
 
 void ServiceDead(Script& s) {
@@ -136,16 +137,16 @@ void ServiceStopped(Script& s) {
   PeerSets(s, "test.a");
   s.Add(OfService(ServiceAction::kStop));
   s.Add(OfService(ServiceAction::kContinue, kLater));
-  s.Add(SetNext(s, "test.b"));
-  DispatchIt(s);
+  s.Add(SetToNextNumber(s, "test.b"));
+  AddDispatchUnderTest(s);
 }
 
 void TwoConnections(Script& s) {
   s.TrackAll(0);
   s.TrackAll(1);
-  s.Add(SetNext(s, "test.a", 1));
+  s.Add(SetToNextNumber(s, "test.a", 1));
   s.Add(Dispatch(kDispatchOneNonblocking, 1));
-  DispatchIt(s);
+  AddDispatchUnderTest(s);
 }
 
 void BigValues(Script& s) {
@@ -153,17 +154,17 @@ void BigValues(Script& s) {
   s.Add(Set("test.big", Value{ValueType::kBinary, std::string(50'000, 'a')}));
   s.Add(ByPeer(Set("test.big", Value{ValueType::kBinary, std::string(60'000, 'b')})));
   s.Add(Get("test.big", 65'536));
-  DispatchIt(s);
+  AddDispatchUnderTest(s);
 }
 
 void CallsBetween(Script& s) {
   s.TrackAll();
-  s.Add(SetNext(s, "test.a"));
+  s.Add(SetToNextNumber(s, "test.a"));
   s.Add(OnKey(Op::kInc, "test.a"));
   s.Add(Get("test.a", 64));
   s.Iterate(0, "test.", 2);
   s.Add(FdGet());
-  DispatchIt(s);
+  AddDispatchUnderTest(s);
   s.Add(Delete("test.a"));
 }
 
@@ -177,7 +178,7 @@ void Restart(Script& s) {
   s.Add(Initialize());
   s.Add(track);
   PeerSets(s, "test.a");
-  DispatchIt(s);
+  AddDispatchUnderTest(s);
 }
 
 struct NamedSituation {
@@ -212,7 +213,7 @@ std::vector<Scenario> SweepScenarios() {
       Script s({}, mode);
       for (int32_t c = 0; c < situation.connections; ++c) s.Add(Initialize(c));
       situation.write(s);
-      ShowEffects(s, situation.connections);
+      AddStepsThatShowEffects(s, situation.connections);
       scenarios.push_back({DispatchModeName(mode) + "/" + std::string(situation.name), s.End()});
     }
   }

@@ -76,7 +76,7 @@ TEST_P(SchedulesTest, ADeletedTrackerGetsNothingThoughAnotherTaskDispatches) {
 
 // Returns what every call returned, by its step, without the names of iterators: they depend on
 // which task is first.
-std::set<std::string> Returned(std::string_view trace) {
+std::set<std::string> ResultsOfCalls(std::string_view trace) {
   std::set<std::string> lines;
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
@@ -88,7 +88,7 @@ std::set<std::string> Returned(std::string_view trace) {
 TEST_P(SchedulesTest, OutputsOfTwoTasksAreTheirOwn) {
   Plan plan = ReadPlan("fixtures/plans/tasks/outputs-in-two-tasks.yaml");
   plan.schedule = {};
-  const std::set<std::string> expected = Returned(HostTraceOf(*target_, plan));
+  const std::set<std::string> expected = ResultsOfCalls(HostTraceOf(*target_, plan));
   EXPECT_TRUE(expected.contains("3 CS_OK value=string:\"first\""));
   EXPECT_EQ(expected.size(), StepsById(plan).size());
   size_t switches = 0;
@@ -97,7 +97,7 @@ TEST_P(SchedulesTest, OutputsOfTwoTasksAreTheirOwn) {
     plan.schedule = {1 + i % 3, {}};
     const std::string trace = HostTraceOf(*target_, plan);
     switches += trace.find("| switch from=0 to=1 at=") != trace.npos ? 1 : 0;
-    EXPECT_EQ(Returned(trace), expected) << "seed " << i;
+    EXPECT_EQ(ResultsOfCalls(trace), expected) << "seed " << i;
   }
   EXPECT_GT(switches, 30U);
 }

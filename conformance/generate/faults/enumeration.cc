@@ -121,7 +121,7 @@ class Injections {
   }
 
   // Adds the fault at each of the step's requests or connections.
-  void AddAtEach(const Fault& fault, const std::vector<Step>& steps = {}) {
+  void AddAtEachOccurrence(const Fault& fault, const std::vector<Step>& steps = {}) {
     const auto [before, count] = points_.RangeOf(fault);
     for (int64_t i = 1; options_.service_faults && i <= std::min(count, kEarlyCalls); ++i) {
       Add(fault, before + i, steps);
@@ -131,24 +131,24 @@ class Injections {
   void AddServiceFaults() {
     const std::vector<int32_t> busy = {*ParseCsError("CS_ERR_TRY_AGAIN")};
     for (const int32_t code : all() ? AllAnswers() : busy) {
-      AddAtEach({.kind = FaultKind::kServiceReplyError, .number = code});
+      AddAtEachOccurrence({.kind = FaultKind::kServiceReplyError, .number = code});
     }
     for (const int refusal : {EACCES, EAGAIN, ENOMEM, EMFILE}) {
-      AddAtEach({.kind = FaultKind::kServiceAcceptRefuse, .number = refusal});
+      AddAtEachOccurrence({.kind = FaultKind::kServiceAcceptRefuse, .number = refusal});
     }
     for (const FaultKind late : {FaultKind::kServiceReplyDelay, FaultKind::kServiceAcceptDelay}) {
-      AddAtEach({.kind = late, .delay_ns = kLongDelay});
+      AddAtEachOccurrence({.kind = late, .delay_ns = kLongDelay});
       // Combine the signal with a delay, because the step waits only if the service is slow.
       AddSignals([&](Step handler) {
-        AddAtEach({.kind = late, .delay_ns = 10 * kMillisecond},
-                  {std::move(handler), EmptySignal(5 * kMillisecond)});
+        AddAtEachOccurrence({.kind = late, .delay_ns = 10 * kMillisecond},
+                            {std::move(handler), EmptySignal(5 * kMillisecond)});
       });
     }
-    AddAtEach({.kind = FaultKind::kServiceConnectionClose});
+    AddAtEachOccurrence({.kind = FaultKind::kServiceConnectionClose});
     if (!all()) return;
-    AddAtEach({.kind = FaultKind::kServiceProcessPause, .delay_ns = kLongDelay});
-    AddAtEach({.kind = FaultKind::kServiceProcessKill});
-    AddAtEach({.kind = FaultKind::kServiceProcessRestart, .delay_ns = kSecond});
+    AddAtEachOccurrence({.kind = FaultKind::kServiceProcessPause, .delay_ns = kLongDelay});
+    AddAtEachOccurrence({.kind = FaultKind::kServiceProcessKill});
+    AddAtEachOccurrence({.kind = FaultKind::kServiceProcessRestart, .delay_ns = kSecond});
   }
 
   // The first or the last of the dispatch's events comes late, whether it was sent before the call

@@ -74,7 +74,7 @@ Value NewNumber(Script& s) { return Value::Integer(ValueType::kUInt32, 7 * s.Nex
 
 // The request is made twice, and the key is read after each time.
 template <Step (*kRequest)(Script&)>
-void OnTrackedKey(Script& s) {
+void InjectIntoRequestOnTrackedKey(Script& s) {
   RepeatWithErrorReplies(s, [&](const auto& inject) {
     if (s.trackers() == 0) s.TrackAll();
     s.Add(ByPeer(Set(kKey, NewNumber(s))));
@@ -107,13 +107,13 @@ Step GetString(Script& s) {
   return GetTyped(ValueType::kString, kKey);
 }
 template <Op kOp>
-Step OnTheKey(Script& /*s*/) {
+Step StepOnTestKey(Script& /*s*/) {
   return OnKey(kOp, kKey);
 }
 
 // The request is repeated in a whole iteration over three keys.
 template <Op kOp>
-void InIteration(Script& s) {
+void InjectIntoIteration(Script& s) {
   for (const char* key : {"test.a", "test.b", "test.c"}) s.Add(ByPeer(Set(key, NewNumber(s))));
   RepeatWithErrorReplies(s, [&](const auto& inject) {
     const auto add = [&](const Step& step, bool gets_fault) {
@@ -133,7 +133,7 @@ void InIteration(Script& s) {
 
 // A change after each call shows whether the tracker exists.
 template <Op kOp>
-void InTracking(Script& s) {
+void InjectIntoTracking(Script& s) {
   int32_t slot = 0;
   RepeatWithErrorReplies(s, [&](const auto& inject) {
     for (const Step& step :
@@ -149,7 +149,7 @@ void InTracking(Script& s) {
 }
 
 // The read shows which map the connection has.
-void ChoosingMap(Script& s) {
+void InjectIntoChoiceOfMap(Script& s) {
   int32_t slot = 0;
   RepeatWithErrorReplies(s, [&](const auto& inject) {
     s.Add(InitializeMap(kStatsMap, ++slot));
@@ -160,7 +160,7 @@ void ChoosingMap(Script& s) {
 }
 
 // Each connection is refused, late, or hit by an error of the host. The one after it must work.
-void Connecting(Script& s) {
+void InjectIntoConnecting(Script& s) {
   const bool by_map = s.OneIn(3);
   const bool is_busy = s.OneIn(6);
   for (int32_t slot = 1; slot <= (is_busy ? 5 : s.Between(1, 3)); ++slot) {
@@ -181,7 +181,7 @@ void Connecting(Script& s) {
 }
 
 // Calls that may allocate memory.
-void Allocating(Script& s) {
+void InjectIntoAllocatingCalls(Script& s) {
   s.Connect();
   s.Add(ContextSet(1));
   s.Add(ByPeer(Set(kKey, Value::String("text"))));
@@ -207,26 +207,26 @@ void AddAnswerProperties(std::vector<Property>& out) {
     add(name, "the service answers " + function + " with each error or late, or the host fails",
         {function + ".returns"}, write);
   };
-  add_request("set", "cmap_set", &OnTrackedKey<&SetAny>);
-  add_request("set-typed", "cmap_set", &OnTrackedKey<&SetTyped>);
-  add_request("get", "cmap_get", &OnTrackedKey<&GetAny>);
-  add_request("get-typed", "cmap_get", &OnTrackedKey<&GetNumber>);
-  add_request("get-string", "cmap_get", &OnTrackedKey<&GetString>);
-  add_request("delete", "cmap_delete", &OnTrackedKey<&OnTheKey<Op::kDelete>>);
-  add_request("inc", "cmap_inc", &OnTrackedKey<&OnTheKey<Op::kInc>>);
-  add_request("dec", "cmap_dec", &OnTrackedKey<&OnTheKey<Op::kDec>>);
-  add_request("iter-init", "cmap_iter_init", &InIteration<Op::kIterInit>);
-  add_request("iter-next", "cmap_iter_next", &InIteration<Op::kIterNext>);
-  add_request("iter-finalize", "cmap_iter_finalize", &InIteration<Op::kIterFinalize>);
-  add_request("track-add", "cmap_track_add", &InTracking<Op::kTrackAdd>);
-  add_request("track-delete", "cmap_track_delete", &InTracking<Op::kTrackDelete>);
-  add_request("initialize-map", "cmap_initialize_map", &ChoosingMap);
+  add_request("set", "cmap_set", &InjectIntoRequestOnTrackedKey<&SetAny>);
+  add_request("set-typed", "cmap_set", &InjectIntoRequestOnTrackedKey<&SetTyped>);
+  add_request("get", "cmap_get", &InjectIntoRequestOnTrackedKey<&GetAny>);
+  add_request("get-typed", "cmap_get", &InjectIntoRequestOnTrackedKey<&GetNumber>);
+  add_request("get-string", "cmap_get", &InjectIntoRequestOnTrackedKey<&GetString>);
+  add_request("delete", "cmap_delete", &InjectIntoRequestOnTrackedKey<&StepOnTestKey<Op::kDelete>>);
+  add_request("inc", "cmap_inc", &InjectIntoRequestOnTrackedKey<&StepOnTestKey<Op::kInc>>);
+  add_request("dec", "cmap_dec", &InjectIntoRequestOnTrackedKey<&StepOnTestKey<Op::kDec>>);
+  add_request("iter-init", "cmap_iter_init", &InjectIntoIteration<Op::kIterInit>);
+  add_request("iter-next", "cmap_iter_next", &InjectIntoIteration<Op::kIterNext>);
+  add_request("iter-finalize", "cmap_iter_finalize", &InjectIntoIteration<Op::kIterFinalize>);
+  add_request("track-add", "cmap_track_add", &InjectIntoTracking<Op::kTrackAdd>);
+  add_request("track-delete", "cmap_track_delete", &InjectIntoTracking<Op::kTrackDelete>);
+  add_request("initialize-map", "cmap_initialize_map", &InjectIntoChoiceOfMap);
   const PropertyAdder add_fault(out, "faults", TargetNeeds::kVirtualClock);
   add_fault("connect",
             "a connection that is refused or fails leaves nothing, and the next one works",
-            {id::cmap_initialize_returns}, &Connecting);
+            {id::cmap_initialize_returns}, &InjectIntoConnecting);
   add_fault("allocations", "a call that gets no memory says so, leaks nothing, and can be repeated",
-            {id::cmap_get_returns}, &Allocating);
+            {id::cmap_get_returns}, &InjectIntoAllocatingCalls);
 }
 
 }  // namespace suite

@@ -22,10 +22,10 @@ class AnyCalls {
       const int32_t slot = s_.Pick({0, 0, 0, 0, 1, 1, 2, 3});
       if (!s_.OneIn(16) && slot != 0 && made_.insert(slot).second) s_.Add(Initialize(slot));
       const uint32_t topic = s_.Below(32);
-      if (topic < 16) return OnKeys(slot);
-      if (topic < 21) return OnIterators(slot);
-      if (topic < 28) return OnTrackers(slot);
-      OnConnection(slot);
+      if (topic < 16) return AddKeyCall(slot);
+      if (topic < 21) return AddIteratorCall(slot);
+      if (topic < 28) return AddTrackerCall(slot);
+      AddConnectionCall(slot);
     });
     for (const int32_t slot : made_) {
       s_.Add(Dispatch(kDispatchAll, slot));
@@ -34,7 +34,7 @@ class AnyCalls {
   }
 
  private:
-  void OnKeys(int32_t slot) {
+  void AddKeyCall(int32_t slot) {
     const std::string& key = s_.AnyKey();
     const bool peer = s_.OneIn(8);
     const uint32_t call = s_.Below(16);
@@ -53,7 +53,7 @@ class AnyCalls {
     }
   }
 
-  void OnIterators(int32_t slot) {
+  void AddIteratorCall(int32_t slot) {
     const int32_t iterator = s_.Between(0, 2);
     const char* prefix = s_.Pick({"test.", "test.a", "test.b", "test.a.", "tes"});
     const uint32_t call = s_.Below(10);
@@ -66,7 +66,7 @@ class AnyCalls {
     }
   }
 
-  void OnTrackers(int32_t slot) {
+  void AddTrackerCall(int32_t slot) {
     const uint32_t call = s_.Below(7);
     if (call < 2) {
       const int32_t mask = s_.OneIn(4) ? s_.Between(0, 15) : kTrackAll | kTrackPrefix;
@@ -87,7 +87,7 @@ class AnyCalls {
     }
   }
 
-  void OnConnection(int32_t slot) {
+  void AddConnectionCall(int32_t slot) {
     const uint32_t call = s_.Below(8);
     if (call == 0) s_.Add(FdGet(slot));
     if (call == 1) s_.Add(ContextGet(slot));
@@ -106,7 +106,7 @@ class AnyCalls {
   std::vector<int32_t> slots_of_trackers_;
 };
 
-void Sequence(Script& s) {
+void WriteAnyCalls(Script& s) {
   s.Connect();
   AnyCalls(s).Write(50);
 }
@@ -115,7 +115,7 @@ void Sequence(Script& s) {
 constexpr int32_t kOwnSlot = 800;
 
 // Several trackers multiply the changes.
-void AfterBacklog(Script& s) {
+void WriteCallsAfterBacklog(Script& s) {
   constexpr int32_t kTrackers = 10;
   constexpr char kKey[] = "test.backlog";
   const int32_t changes = s.Between(1, s.OneIn(8) ? 500 : 30);
@@ -128,7 +128,7 @@ void AfterBacklog(Script& s) {
 
 // corosync keeps a deleted key while an iterator points to it. So the key shows whether the
 // iterator has ended with its connection.
-void AfterAbandonedIterator(Script& s) {
+void WriteCallsAfterAbandonedIterator(Script& s) {
   const std::string keys[] = {"test.a", "test.b", "test.c"};
   s.Connect();
   s.Add(Initialize(kOwnSlot));
@@ -148,7 +148,7 @@ void AfterAbandonedIterator(Script& s) {
 }
 
 // Adds faults of the service that the judge's model follows.
-void WithServiceFault(Script& s) {
+void WriteCallsWithServiceFault(Script& s) {
   s.Repeat(1, 2, [&] {
     const uint32_t kind = s.Below(4);
     const int64_t nth = s.Between(1, 20);
@@ -170,17 +170,18 @@ void AddAnythingProperties(std::vector<Property>& out) {
       {id::cmap_set_returns, id::cmap_get_value, id::cmap_get_shortcuts_other_type,
        id::cmap_iter_next_next, id::cmap_dispatch_all, id::cmap_track_add_notify_fn,
        id::cmap_track_delete_removes},
-      &Sequence);
+      &WriteAnyCalls);
   add("faults", "any operations while the service is late or dies",
-      {id::cmap_set_returns, id::cmap_get_value, id::cmap_dispatch_all}, &WithServiceFault, false);
+      {id::cmap_set_returns, id::cmap_get_value, id::cmap_dispatch_all},
+      &WriteCallsWithServiceFault, false);
   const PropertyAdder add_in_world(out, "anything", TargetNeeds::kVirtualClock);
   add_in_world("after-backlog", "any operations while up to 5,000 events are pending",
                {id::cmap_set_returns, id::cmap_dispatch_all, id::cmap_track_add_notify_fn},
-               &AfterBacklog);
+               &WriteCallsAfterBacklog);
   add_in_world("after-abandoned-iterator",
                "any operations after a client has left in the middle of an iteration",
                {id::cmap_delete_deletes, id::cmap_track_add_track_type_delete},
-               &AfterAbandonedIterator)
+               &WriteCallsAfterAbandonedIterator)
       .gets_faults = false;
 }
 

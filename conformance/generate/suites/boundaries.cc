@@ -146,7 +146,7 @@ void SetSimilarValues(Script& s) {
   s.Add(Dispatch(kDispatchAll));
 }
 
-void Values(Script& s) {
+void SetBoundaryValues(Script& s) {
   const uint32_t first = s.Below(kTypeCount);
   s.Connect();
   s.TrackAll();
@@ -363,7 +363,7 @@ class Calls {
 };
 
 template <int32_t kMap>
-void Parameters(Script& s) {
+void PassBoundaryArguments(Script& s) {
   Calls(s, kMap).Write();
   s.Add(Finalize());
 }
@@ -373,15 +373,15 @@ void Parameters(Script& s) {
 void AddBoundaryProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "boundaries");
   add("values", "each boundary of each type, by cmap_set and by the function for the type",
-      {id::cmap_set_returns, id::cmap_get_value}, &Values)
+      {id::cmap_set_returns, id::cmap_get_value}, &SetBoundaryValues)
       .table = 2;
   add("configuration", "each boundary of each parameter of each function", {id::cmap_get_returns},
-      &Parameters<kIcmap>)
+      &PassBoundaryArguments<kIcmap>)
       .table = 2;
   add("statistics", "each boundary of each parameter of each function, on the statistics",
       {id::cmap_get_returns, id::undocumented_track_add_stats_bits,
        id::undocumented_track_add_stats_prefix},
-      &Parameters<kStatsMap>)
+      &PassBoundaryArguments<kStatsMap>)
       .table = 2;
 }
 

@@ -11,7 +11,7 @@ namespace suite {
 namespace {
 
 // Sets a context for each handle, with any pointer, while other connections come and go.
-void Contexts(Script& s) {
+void SetAndGetContexts(Script& s) {
   s.Connect(0);
   s.Connect(1);
   s.Repeat(1, 14, [&] {
@@ -40,7 +40,7 @@ void Contexts(Script& s) {
 }
 
 // Opens and finalizes connections in any order. Each has its own trackers and iterators.
-void ComeAndGo(Script& s) {
+void OpenAndFinalizeInAnyOrder(Script& s) {
   std::set<int32_t> open;
   s.Repeat(1, 40, [&] {
     const int32_t slot = s.Between(0, 5);
@@ -79,7 +79,7 @@ void UseConnection(Script& s, int32_t slot) {
 }
 
 // Restarts the service in the middle. Older connections are broken, and new ones work.
-void Restart(Script& s) {
+void RestartServiceBetweenCalls(Script& s) {
   for (int32_t i = 0; i < 3; ++i) s.Connect(i);
   s.Repeat(1, 6, [&] { UseConnection(s, s.Between(0, 2)); });
   s.Kill();
@@ -90,7 +90,7 @@ void Restart(Script& s) {
 }
 
 // Opens many connections at once.
-void Many(Script& s) {
+void OpenManyConnections(Script& s) {
   const int32_t count = s.Between(2, s.live() ? 9 : 41);
   for (int32_t i = 0; i < count; ++i) s.Connect(i);
   for (int32_t i = 0; i < count; ++i) s.Add(ContextSet(static_cast<uint64_t>(i) + 1, i));
@@ -107,18 +107,18 @@ void AddConnectionProperties(std::vector<Property>& out) {
   add("context", "each handle has the context that it was given last",
       {id::cmap_context_set_returns, id::cmap_context_set_untouched, id::cmap_context_get_returns,
        id::cmap_context_get_returns_context, id::undocumented_context_unset},
-      &Contexts);
+      &SetAndGetContexts);
   add("come-and-go", "connections are made and finalized in any order",
       {id::cmap_initialize_several, id::cmap_finalize_returns, id::cmap_track_delete_bad_handle},
-      &ComeAndGo);
+      &OpenAndFinalizeInAnyOrder);
   add("restart", "a service that is started anew in the middle",
       {id::cmap_initialize_returns, id::cmap_set_errors_CS_ERR_LIBRARY,
        id::cmap_context_get_returns_context},
-      &Restart);
+      &RestartServiceBetweenCalls);
   add("many", "many connections at once",
       {id::cmap_initialize_several, id::cmap_initialize_handle_identifies,
        id::cmap_context_get_returns_context},
-      &Many);
+      &OpenManyConnections);
 }
 
 }  // namespace suite

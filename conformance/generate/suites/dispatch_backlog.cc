@@ -8,7 +8,7 @@ namespace suite {
 namespace {
 
 // Another client changes three keys in turn. Size 0: the values are numbers.
-void Burst(Script& s, uint32_t events, uint32_t size) {
+void AddPeerChanges(Script& s, uint32_t events, uint32_t size) {
   constexpr uint32_t kString = 8;  // the choice for TypeOf; the next one is binary
   const uint32_t text = kString + s.Below(2);
   for (uint32_t i = 0; i < events; ++i) {
@@ -32,7 +32,7 @@ void WriteBacklog(Script& s, const Backlog& backlog) {
   uint32_t pending = 0;
   s.Repeat(1, s.live() ? 2 : backlog.rounds, [&] {
     const uint32_t events = 2 + s.Below(s.live() ? 14 : backlog.events) + std::exchange(extra, 0);
-    Burst(s, events, backlog.large ? s.Pick<uint32_t>({1, 2, 3, 4, 5, 6, 7, 7}) : 0);
+    AddPeerChanges(s, events, backlog.large ? s.Pick<uint32_t>({1, 2, 3, 4, 5, 6, 7, 7}) : 0);
     pending += events;
     if (s.mode() == kDispatchBlocking) return;
     const uint32_t dispatches = 1 + s.Below(12) % (pending - 1);

@@ -39,7 +39,7 @@ void AcceptDelayed(Script& s) {
 
 // Polls the descriptor before the dispatch. poll tells whether the dispatch would wait. Events come
 // before the poll, later or never.
-void PollFirst(Script& s) {
+void PollBeforeDispatch(Script& s) {
   s.ConnectForDispatch();
   s.TrackAll();
   s.Add(FdGet());
@@ -63,7 +63,8 @@ void AddDelaySituations(std::vector<Property>& out) {
   AddForEachMode(out, "accept-delayed", "the connection is answered late",
                  CallbackClauses({id::cmap_initialize_returns}), &AcceptDelayed);
   AddForEachMode(out, "poll-first", "the descriptor is polled before",
-                 CallbackClauses({id::cmap_fd_get_poll, id::cmap_fd_get_returns}), &PollFirst);
+                 CallbackClauses({id::cmap_fd_get_poll, id::cmap_fd_get_returns}),
+                 &PollBeforeDispatch);
 }
 
 }  // namespace suite

@@ -48,7 +48,7 @@ void ReceiveFails(Script& s) {
   }
 }
 
-void Signalled(Script& s) {
+void SignalDuringDispatch(Script& s) {
   s.Add(EmptyHandler(s.plan().seed % 2 == 1));
   s.ConnectForDispatch();
   s.TrackAll();
@@ -79,7 +79,7 @@ void AddErrorSituations(std::vector<Property>& out) {
                  "a call of the C library fails with the errno that causes an error code", {},
                  &ReceiveFails);
   AddForEachMode(out, "signals", "signals come, with or without SA_RESTART", CallbackClauses(),
-                 &Signalled);
+                 &SignalDuringDispatch);
   AddForEachMode(out, "faults",
                  "faults of each kind are injected into the dispatch and its callbacks",
                  CallbackClauses(), &InjectAnyFault);

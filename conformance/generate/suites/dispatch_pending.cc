@@ -9,7 +9,7 @@ namespace {
 
 // Dispatches with nothing pending. A mode that waits then waits for ever, or, in some simulated
 // cases, until the service is killed.
-void DispatchNothing(Script& s) {
+void DispatchWithNothingPending(Script& s) {
   if (s.waits() && !s.live() && s.Below(8) < 3) {
     s.ServiceLater(ServiceAction::kKill, s.Pick<Nanos>({kMillisecond, kMicrosecond, 1}));
   }
@@ -23,7 +23,7 @@ void NothingTracked(Script& s) {
     s.TrackAll(1);
   }
   s.Changes(0, 6);
-  DispatchNothing(s);
+  DispatchWithNothingPending(s);
 }
 
 void NothingPending(Script& s) {
@@ -56,7 +56,7 @@ void NothingPending(Script& s) {
       s.Changes(1, 6);
       s.TrackAll();
   }
-  DispatchNothing(s);
+  DispatchWithNothingPending(s);
 }
 
 void OnePending(Script& s) {
@@ -76,7 +76,7 @@ void ManyPending(Script& s) {
 }
 
 // Events come while the dispatch waits. If the mode does not wait, they come after its return.
-void EventsLater(Script& s) {
+void SendEventsDuringDispatch(Script& s) {
   s.ConnectForDispatch();
   s.TrackAll();
   s.DispatchSome(s.LaterChanges(1, 8));
@@ -108,7 +108,7 @@ void AddPendingSituations(std::vector<Property>& out) {
                                   id::cmap_dec_returns, id::undocumented_order_changes}),
                  &ManyPending, {.in_one = {id::undocumented_dispatch_one_callbacks}});
   AddForEachMode(out, "events-later", "events come only after microseconds to days",
-                 CallbackClauses(), &EventsLater);
+                 CallbackClauses(), &SendEventsDuringDispatch);
   AddForEachMode(out, "events-now-and-later", "some events are pending and more come later",
                  CallbackClauses(), &EventsNowAndLater);
 }

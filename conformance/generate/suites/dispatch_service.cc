@@ -9,7 +9,7 @@ namespace suite {
 namespace {
 
 // Kills the service, and may then use the connection in one of several ways.
-void KillAndUse(Script& s) {
+void KillServiceAndUseConnection(Script& s) {
   s.Kill();
   const uint32_t use = s.Below(5);
   if (use == 1) s.Add(Set("test.a", Small(200)));
@@ -18,24 +18,24 @@ void KillAndUse(Script& s) {
   if (use == 4) s.Add(TrackDelete(0));
 }
 
-void KilledBefore(Script& s) {
+void KillServiceBeforeDispatch(Script& s) {
   s.Connect();
   if (s.OneIn(2)) s.TrackAll();
-  KillAndUse(s);
+  KillServiceAndUseConnection(s);
   s.Dispatch(s.Between(1, 3));
 }
 
-void KilledWithEventsPending(Script& s) {
+void KillServiceWithEventsPending(Script& s) {
   s.Connect();
   s.TrackAll();
   const size_t events = s.Changes(1, s.live() ? 4 : 8);
-  KillAndUse(s);
+  KillServiceAndUseConnection(s);
   s.Dispatch(events + s.Below(3));
 }
 
 // Kills the service while a dispatch waits. Events may come before the kill. If the mode does not
 // wait, there is a dispatch before and after the kill.
-void KilledDuring(Script& s) {
+void KillServiceDuringDispatch(Script& s) {
   s.Connect();
   if (s.Below(4) != 0) s.TrackAll();
   s.LaterChanges(0, 4);
@@ -46,7 +46,7 @@ void KilledDuring(Script& s) {
 }
 
 // The service dies at one of the task's own requests, which may be one of the set-up.
-void KilledAtRequest(Script& s) {
+void KillServiceAtRequest(Script& s) {
   s.AddFault(FaultKind::kServiceProcessKill, s.Between(1, 6));
   s.Connect();
   s.TrackAll();
@@ -54,7 +54,7 @@ void KilledAtRequest(Script& s) {
   s.Dispatch(s.Between(1, 3));
 }
 
-void KilledInCallback(Script& s) {
+void KillServiceInCallback(Script& s) {
   s.Connect();
   s.TrackAll();
   const size_t events = s.Changes(1, s.live() ? 4 : 8);
@@ -68,7 +68,7 @@ void KilledInCallback(Script& s) {
 
 // Stops the service, and in most cases continues it later. Events from before the stop can be
 // dispatched. A request waits until the service goes on, or for ever.
-void StoppedAndContinued(Script& s) {
+void StopAndContinueService(Script& s) {
   s.ConnectForDispatch();
   s.TrackAll();
   const size_t before = s.Changes(1, 5);
@@ -87,7 +87,7 @@ void StoppedAndContinued(Script& s) {
 }
 
 // Restarts the service. The old connection is broken, and a new one works.
-void KilledAndStarted(Script& s) {
+void KillAndRestartService(Script& s) {
   s.Add(Initialize());
   s.TrackAll();
   const size_t before = s.Changes(0, 4);
@@ -106,25 +106,26 @@ void KilledAndStarted(Script& s) {
 void AddServiceSituations(std::vector<Property>& out) {
   const std::string gone = id::cmap_dispatch_errors_CS_ERR_LIBRARY;
   const std::string waiting = id::undocumented_dispatch_waiting_when_service_died;
-  AddForEachMode(out, "killed-before", "the service was killed before", {gone}, &KilledBefore,
-                 {.promise = DispatchPromise::kNone});
+  AddForEachMode(out, "killed-before", "the service was killed before", {gone},
+                 &KillServiceBeforeDispatch, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "killed-with-events-pending",
                  "the service was killed while events were pending", {gone, waiting},
-                 &KilledWithEventsPending, {.promise = DispatchPromise::kNone});
+                 &KillServiceWithEventsPending, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "killed-during",
                  "the service is killed while a dispatch waits, or between two", {gone},
-                 &KilledDuring, {.promise = DispatchPromise::kNone});
+                 &KillServiceDuringDispatch, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "killed-at-request", "the service dies at one of the client's requests",
                  {gone, id::cmap_set_errors_CS_ERR_LIBRARY, id::cmap_delete_errors_CS_ERR_LIBRARY,
                   id::cmap_inc_errors_CS_ERR_LIBRARY, id::cmap_dec_errors_CS_ERR_LIBRARY},
-                 &KilledAtRequest, {.promise = DispatchPromise::kNone});
+                 &KillServiceAtRequest, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "killed-in-callback", "the service is killed inside a callback",
-                 CallbackClauses({gone}), &KilledInCallback, {.promise = DispatchPromise::kNone});
+                 CallbackClauses({gone}), &KillServiceInCallback,
+                 {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "stopped-and-continued", "the service is stopped, and may go on",
-                 CallbackClauses({id::undocumented_stopped_service}), &StoppedAndContinued);
+                 CallbackClauses({id::undocumented_stopped_service}), &StopAndContinueService);
   AddForEachMode(out, "killed-and-started", "the service is killed and started again",
                  CallbackClauses({id::cmap_initialize_returns, id::cmap_finalize_returns}),
-                 &KilledAndStarted);
+                 &KillAndRestartService);
 }
 
 }  // namespace suite

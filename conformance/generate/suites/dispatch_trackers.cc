@@ -37,7 +37,7 @@ void DeletedTracker(Script& s) {
 
 // Deletes one of two trackers of all events, and some of the further ones. Events come before and
 // after that.
-void DeletedAmongLive(Script& s) {
+void DeleteSomeOfSeveralTrackers(Script& s) {
   s.ConnectForDispatch();
   const int32_t first = s.TrackAll();
   const int32_t second = s.TrackAll();
@@ -90,7 +90,7 @@ void AddTrackerSituations(std::vector<Property>& out) {
                  {.promise = DispatchPromise::kNothing});
   AddForEachMode(out, "deleted-among-live",
                  "some of what is pending is for trackers deleted meanwhile",
-                 CallbackClauses({id::cmap_track_delete_removes}), &DeletedAmongLive);
+                 CallbackClauses({id::cmap_track_delete_removes}), &DeleteSomeOfSeveralTrackers);
   AddForEachMode(
       out, "several-trackers", "several trackers are on keys and prefixes, with any mask",
       CallbackClauses({id::cmap_track_add_several_keys, id::cmap_track_add_several_times,

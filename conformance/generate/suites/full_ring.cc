@@ -25,7 +25,7 @@ Step SmallChange(Script& s) {
 
 // Makes events of about 1.5 MiB for one tracker, and returns how many. A small event still fits
 // where a large one does not, and must not overtake it.
-size_t Overfill(Script& s) {
+size_t OverfillRing(Script& s) {
   const size_t large = s.Between(46, 50);
   for (size_t i = 0; i < large; ++i) {
     s.Add(LargeChange(s));
@@ -34,7 +34,7 @@ size_t Overfill(Script& s) {
   return 2 * large;
 }
 
-void Receive(Script& s, size_t events, int32_t connection = 0) {
+void DispatchEventsSingly(Script& s, size_t events, int32_t connection = 0) {
   s.AddTimes(events, Dispatch(kDispatchOne, connection));
 }
 
@@ -42,15 +42,15 @@ void Receive(Script& s, size_t events, int32_t connection = 0) {
 void LargeEvents(Script& s) {
   s.Connect();
   s.TrackAll();
-  const size_t first = Overfill(s);
+  const size_t first = OverfillRing(s);
   const size_t taken = s.Between(4, 12);
-  Receive(s, taken);
+  DispatchEventsSingly(s, taken);
   s.Add(SmallChange(s));
   s.Add(Get("test.b", 16));
-  Receive(s, first + 1 - taken);
+  DispatchEventsSingly(s, first + 1 - taken);
   s.Add(SmallChange(s));
-  Receive(s, 1);
-  Receive(s, Overfill(s));
+  DispatchEventsSingly(s, 1);
+  DispatchEventsSingly(s, OverfillRing(s));
 }
 
 // The ring holds about 3,000 small events. Several trackers multiply the changes.
@@ -60,22 +60,22 @@ void ManyEvents(Script& s) {
   for (size_t i = 0; i < kTrackers; ++i) s.TrackAll();
   const size_t changes = s.Between(106, 110);
   for (size_t i = 0; i < changes; ++i) s.Add(SmallChange(s));
-  Receive(s, kTrackers * changes);
+  DispatchEventsSingly(s, kTrackers * changes);
 }
 
 // One connection ends with a queue. Another one has its own, and a later one begins without.
-void Abandoned(Script& s) {
+void FinalizeWithQueuedEvents(Script& s) {
   s.Connect(0);
   s.Add(Initialize(1));
   s.TrackAll(1);
   s.TrackAll(0);
-  const size_t events = Overfill(s);
+  const size_t events = OverfillRing(s);
   s.Add(Finalize(1));
   s.Connect(2);
   s.TrackAll(2);
   s.Add(SmallChange(s));
-  Receive(s, 1, 2);
-  Receive(s, events + 1);
+  DispatchEventsSingly(s, 1, 2);
+  DispatchEventsSingly(s, events + 1);
 }
 
 }  // namespace
@@ -90,7 +90,7 @@ void AddFullRingProperties(std::vector<Property>& out) {
       &ManyEvents)
       .table = 2;
   add("abandoned", "a connection with more events than its ring holds is finalized beside others",
-      clauses, &Abandoned)
+      clauses, &FinalizeWithQueuedEvents)
       .table = 2;
 }
 

@@ -51,7 +51,7 @@ void IterateUnchangedMap(Script& s) {
 }
 
 // Iterates over the whole map, with NULL or the empty prefix.
-void AllKeys(Script& s) {
+void IterateWholeMap(Script& s) {
   constexpr uint32_t kReadOnly = 3;
   // A real daemon has some 200 keys of its own.
   constexpr uint32_t kKeysOfDaemon = 400;
@@ -85,7 +85,7 @@ void SeveralIterators(Script& s) {
 }
 
 // Adds, deletes and changes keys, and adds trackers, while iterators exist.
-void ChangedMeanwhile(Script& s) {
+void ChangeKeysDuringIteration(Script& s) {
   s.Connect();
   SetAnyKeys(s, 1);
   s.Add(IterInit(0, AnyPrefix(s)));
@@ -187,11 +187,11 @@ void AddIterationProperties(std::vector<Property>& out) {
                 id::cmap_iter_finalize_handle, id::undocumented_iter_order}),
       &IterateUnchangedMap);
   add("all-keys", "NULL or an empty prefix gives every key of the map",
-      and_more({id::cmap_iter_init_all_keys}), &AllKeys);
+      and_more({id::cmap_iter_init_all_keys}), &IterateWholeMap);
   add("several", "several iterators on two connections, each for itself",
       and_more({id::cmap_iter_finalize_returns}), &SeveralIterators);
   add("changes", "keys and trackers come and go meanwhile: what stays comes once",
-      and_more({id::cmap_iter_init_iterates}), &ChangedMeanwhile);
+      and_more({id::cmap_iter_init_iterates}), &ChangeKeysDuringIteration);
   add("modified", "values change meanwhile", each, &IterateWhileValuesChange);
   add("handles", "iterators that are finalized, another connection's, or none",
       {id::cmap_iter_next_iter_handle, id::cmap_iter_finalize_iter_handle,

@@ -24,7 +24,7 @@ void InitializeSeveral(Script& s) {
 }
 
 // The service is killed, restarted or stopped. Returns whether it is stopped.
-bool TakeServiceAway(Script& s) {
+bool KillRestartOrStopService(Script& s) {
   const uint32_t how = s.Below(3);
   s.Add(OfService(how == 2 ? ServiceAction::kStop : ServiceAction::kKill));
   if (how == 1) s.Start();
@@ -33,12 +33,12 @@ bool TakeServiceAway(Script& s) {
 
 void InitializeServiceGone(Script& s) {
   if (s.Below(5) > 2) s.Connect(1);
-  if (TakeServiceAway(s)) s.ServiceLater(ServiceAction::kContinue, s.AnyDelay(kHour));
+  if (KillRestartOrStopService(s)) s.ServiceLater(ServiceAction::kContinue, s.AnyDelay(kHour));
   s.Connect(0);
   s.Add(Set("test.a", Small(1)));
 }
 
-void InitializeLate(Script& s) {
+void InitializeWithDelayedAccept(Script& s) {
   const int64_t nth = s.Below(3);
   s.AddFault(FaultKind::kServiceAcceptDelay, nth, s.AnyDelay(kHour));
   const int32_t connections = s.Between(1, 5);
@@ -79,7 +79,7 @@ void FinalizeServiceGone(Script& s) {
   s.Add(Initialize());
   s.TrackAll();
   s.Changes(0, 3);
-  TakeServiceAway(s);
+  KillRestartOrStopService(s);
   const Step dispatch = DispatchWithoutWaiting(s);
   s.AddTimes(s.Below(5) % 3, dispatch);
   s.AddTimes(2, Finalize());
@@ -129,7 +129,7 @@ void FdGetServiceGone(Script& s) {
   s.Add(Poll(0));
 }
 
-// Lists of steps that use some functions correctly or wrongly. ManyTimes makes the connection and
+// Lists of steps that use some functions correctly or wrongly. RepeatCallsToExposeLeaks makes the connection and
 // the keys that they need.
 std::vector<std::vector<Step>> UsesOfFunctions() {
   const Value value = Small(1);
@@ -160,7 +160,7 @@ std::vector<std::vector<Step>> UsesOfFunctions() {
 
 // Repeats the same calls many times. A library that leaks memory then leaves more blocks than one
 // that only keeps some for reuse.
-void ManyTimes(Script& s) {
+void RepeatCallsToExposeLeaks(Script& s) {
   constexpr int kTimes = 40;
   static const std::vector<std::vector<Step>> uses = UsesOfFunctions();
   const uint32_t use = s.Below(uses.size() + 1);
@@ -204,14 +204,14 @@ void PerhapsConnect(Script& s) {
   s.Add(ByPeer(s.StepFor({})));
 }
 
-void NeverAHandle(Script& s) {
+void CallWithNeverIssuedHandle(Script& s) {
   PerhapsConnect(s);
   const std::optional<uint64_t> handle = s.BadHandle();
   s.Repeat(1, 12, [&] { s.Add(AnyCallWithHandle(s)).raw_handle = handle; });
 }
 
 // A later connection may have taken the handle's place in the library's table.
-void FinalizedHandle(Script& s) {
+void CallWithFinalizedHandle(Script& s) {
   s.Add(Initialize(1));
   s.Add(IterInit(0, std::nullopt, 1));
   s.TrackAll(1);
@@ -233,13 +233,13 @@ void AddLifecycleProperties(std::vector<Property>& out) {
       {id::cmap_initialize_returns, id::cmap_initialize_errors_CS_ERR_LIBRARY},
       &InitializeServiceGone);
   add("initialize/late", "initialize where the service takes its time to answer",
-      {id::cmap_initialize_returns}, &InitializeLate);
+      {id::cmap_initialize_returns}, &InitializeWithDelayedAccept);
   add("initialize/again", "initialize after finalize, several times",
       {id::cmap_initialize_returns, id::cmap_finalize_returns, id::cmap_finalize_closes,
        id::undocumented_memory_left},
       &InitializeAgain);
   add("many-times", "each function many times over, right and wrong: nothing of it is left",
-      {id::undocumented_memory_left, id::cmap_finalize_closes}, &ManyTimes);
+      {id::undocumented_memory_left, id::cmap_finalize_closes}, &RepeatCallsToExposeLeaks);
   add("finalize/events-pending", "finalize while events are pending: none is dispatched after it",
       {id::cmap_finalize_returns, id::cmap_finalize_no_more_callbacks}, &FinalizeWithEventsPending);
   add("finalize/twice", "finalize of a finalized connection", {id::cmap_finalize_bad_handle},
@@ -257,11 +257,11 @@ void AddLifecycleProperties(std::vector<Property>& out) {
       {id::cmap_fd_get_returns}, &FdGetServiceGone);
   add("bad-handle", "every function says so of a handle that never was one",
       {id::cmap_finalize_bad_handle, id::cmap_get_returns, id::undocumented_invalid_handle},
-      &NeverAHandle);
+      &CallWithNeverIssuedHandle);
   add("finalized-handle", "every function says so of a handle that was finalized",
       {id::cmap_finalize_no_more_callbacks, id::cmap_finalize_bad_handle,
        id::undocumented_invalid_handle},
-      &FinalizedHandle);
+      &CallWithFinalizedHandle);
 }
 
 }  // namespace suite

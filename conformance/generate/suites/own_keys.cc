@@ -23,13 +23,13 @@ void ReadPlainAndTyped(Script& s, const std::string& key, ValueType type) {
 // Makes a change, by the client itself or by another one.
 void ChangeByAnyClient(Script& s, Step change) { s.Add(ByPeerIf(s.OneIn(2), std::move(change))); }
 
-void TrackOwn(Script& s, std::string_view prefix, std::string_view key) {
+void TrackPrefixAndKey(Script& s, std::string_view prefix, std::string_view key) {
   s.Track(prefix, kTrackAll | kTrackPrefix);
   s.Track(key, kTrackAll);
 }
 
 // Each setting gets a value that corosync accepts, then 0 or another value, and is deleted.
-void Settings(Script& s) {
+void ChangeTotemSettings(Script& s) {
   const auto number = [&s](uint32_t least) {
     return Value::Integer(ValueType::kUInt32, least + s.Below(least / 4 + 1));
   };
@@ -65,7 +65,7 @@ void Settings(Script& s) {
     s.Add(Get("totem." + name, kBuffer));
     s.Add(Get(kInUse + name, kBuffer));
   }
-  TrackOwn(s, "runtime.config.", kInUse + settings[0].first);
+  TrackPrefixAndKey(s, "runtime.config.", kInUse + settings[0].first);
   for (size_t i = 0; i < std::size(settings); ++i) {
     const auto& [name, value] = settings[i];
     const std::string key = "totem." + name;
@@ -85,7 +85,7 @@ void Settings(Script& s) {
   }
 }
 
-void Version(Script& s) {
+void ChangeConfigVersion(Script& s) {
   constexpr char kKey[] = "totem.config_version";
   const auto read = [&s] {
     s.Add(Sleep(kSecond));
@@ -98,7 +98,7 @@ void Version(Script& s) {
   s.Connect();
   s.Add(Get(kKey, kBuffer));
   read();
-  TrackOwn(s, "runtime.", "runtime.services.cmap.0.rx");
+  TrackPrefixAndKey(s, "runtime.", "runtime.services.cmap.0.rx");
   const Value version = Value::Integer(ValueType::kUInt64, (uint64_t{1} << 32) + s.Below(100));
   for (const Step& change : {Set(kKey, version), OnKey(Op::kInc, kKey), OnKey(Op::kDec, kKey),
                              Set(kKey, Value::Integer(ValueType::kUInt64, 2)), Delete(kKey)}) {
@@ -126,7 +126,7 @@ void SetOrdinaryKey(Script& s, const std::string& key) {
 
 // A key whose name only begins like a read-only one is an ordinary key. In the end, iterations must
 // return the keys that were read.
-void Access(Script& s) {
+void TryChangingReadOnlyKeys(Script& s) {
   s.Connect();
   for (const std::string_view name : kAlwaysReadOnly) {
     const bool is_prefix = name.ends_with('.');
@@ -151,7 +151,7 @@ void Access(Script& s) {
 }
 
 // Only the simulated service changes such keys at will, as a reload or another node would.
-void ChangedByService(Script& s) {
+void LetServiceChangeKeys(Script& s) {
   s.Connect();
   for (const std::string key : {"nodelist.local_node_pos",
                                 "nodelist.node.0.nodeid",
@@ -192,7 +192,7 @@ void ChangedByService(Script& s) {
   }
 }
 
-void Gather(Script& s) {
+void ForceGather(Script& s) {
   const Step read = Get("stats.srp.gather_entered", kBuffer, 1);
   s.Connect();
   s.ConnectTo(kStatsMap, 1);
@@ -205,7 +205,7 @@ void Gather(Script& s) {
 }
 
 // After each change of a key, the user tries to connect, and so do others with similar ids.
-void Users(Script& s) {
+void ConnectAsOtherUsers(Script& s) {
   constexpr uint32_t kIds[] = {500, 66'000, 3'000'000'000};
   const uint32_t user = kIds[s.plan().seed % std::size(kIds)];
   const uint32_t group = user + 1;
@@ -254,18 +254,18 @@ void AddOwnKeyProperties(std::vector<Property>& out) {
     property.gets_faults = false;
   };
   add("settings", "each setting of totem appears below runtime.config",
-      {id::cmap_keys_runtime_config}, &own_keys::Settings, Services::kWithOwnKeys, 3);
+      {id::cmap_keys_runtime_config}, &own_keys::ChangeTotemSettings, Services::kWithOwnKeys, 3);
   add("version", "a new version of the configuration is sent, counted and noted",
-      {id::cmap_keys_runtime_services, id::cmap_keys_runtime_config_version}, &own_keys::Version,
-      Services::kWithOwnKeys, 3);
+      {id::cmap_keys_runtime_services, id::cmap_keys_runtime_config_version},
+      &own_keys::ChangeConfigVersion, Services::kWithOwnKeys, 3);
   add("read-only", "clients cannot change corosync's read-only keys, but those beside them",
-      {id::cmap_set_returns}, &own_keys::Access, Services::kWithOwnKeys, 1);
+      {id::cmap_set_returns}, &own_keys::TryChangingReadOnlyKeys, Services::kWithOwnKeys, 1);
   add("changed", "a client sees each change that the daemon makes to its own keys",
-      {id::cmap_get_value}, &own_keys::ChangedByService, Services::kAll, 1);
+      {id::cmap_get_value}, &own_keys::LetServiceChangeKeys, Services::kAll, 1);
   add("force-gather", "a client makes the daemon gather its cluster",
-      {id::cmap_keys_runtime_force_gather}, &own_keys::Gather, Services::kCorosync, 3);
+      {id::cmap_keys_runtime_force_gather}, &own_keys::ForceGather, Services::kCorosync, 3);
   add("users", "a key admits a user or a group, and its removal shuts them out",
-      {id::cmap_keys_uidgid}, &own_keys::Users, Services::kCorosync, 3);
+      {id::cmap_keys_uidgid}, &own_keys::ConnectAsOtherUsers, Services::kCorosync, 3);
 }
 
 }  // namespace suite

@@ -20,7 +20,7 @@ bool IsAllowed(char c) {
 // Sets keys with each byte except zero at one place of a short name. Reads them back if a name may
 // have this character.
 template <uint32_t kPlace>
-void Characters(Script& s) {
+void UseEachCharacterInNames(Script& s) {
   const uint32_t first = s.Below(256);
   const uint32_t number = s.Below(200);
   s.Connect();
@@ -69,7 +69,7 @@ void NameLengths(Script& s) {
 // --- Values
 
 // Returns the least or the greatest value of a type of integers.
-Value Limit(ValueType type, bool most) {
+Value LimitOfIntegerType(ValueType type, bool most) {
   const bool has_sign = type == ValueType::kInt8 || type == ValueType::kInt16 ||
                         type == ValueType::kInt32 || type == ValueType::kInt64;
   std::string bytes(FixedValueSize(type), most ? '\xff' : '\0');
@@ -106,15 +106,15 @@ void ValueLimits(Script& s) {
     } else if (type == ValueType::kFloat || type == ValueType::kDouble) {
       SetAndGetWithBuffers(s, key, MakeValue(i + first, 0, number));
     } else {
-      SetAndGetWithBuffers(s, key, Limit(type, false));
-      SetAndGetWithBuffers(s, key, Limit(type, true));
+      SetAndGetWithBuffers(s, key, LimitOfIntegerType(type, false));
+      SetAndGetWithBuffers(s, key, LimitOfIntegerType(type, true));
     }
   }
 }
 
 // Counts each type of integers up and down, within its limits and beyond. Other types cannot be
 // counted.
-void CountingEachType(Script& s) {
+void IncrementAndDecrementEachType(Script& s) {
   const uint32_t first = s.Below(256);
   const uint32_t number = s.Below(200);
   s.Connect();
@@ -131,9 +131,9 @@ void CountingEachType(Script& s) {
     if (integer) s.Add(Set(key, MakeValue(i + first, 0, 7 + number % 100)));
     count(Op::kDec, key);
     if (!integer) continue;
-    s.Add(Set(key, Limit(type, true)));
+    s.Add(Set(key, LimitOfIntegerType(type, true)));
     count(Op::kInc, key);
-    s.Add(Set(key, Limit(type, false)));
+    s.Add(Set(key, LimitOfIntegerType(type, false)));
     count(Op::kDec, key);
   }
 }
@@ -174,7 +174,7 @@ void TrackedChanges(Script& s) {
 
 // Dispatches one event in each mode. The dispatch BLOCKING ends when its callback finalizes the
 // connection.
-void Modes(Script& s) {
+void DispatchInEachMode(Script& s) {
   const uint32_t first = s.Below(256);
   const bool peer = !s.OneIn(2);
   const uint32_t number = s.Below(200);
@@ -209,7 +209,7 @@ void IteratedTypes(Script& s) {
 
 // Iterates, reads, changes and tracks each map. Its keys and its rules differ from the other map's,
 // so a mix-up shows.
-void Maps(Script& s) {
+void UseEachMap(Script& s) {
   const uint32_t first = s.Below(256);
   const uint32_t number = s.Below(200);
   s.Add(InitializeMap(kIcmap, 0));
@@ -239,9 +239,11 @@ void AddPartProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "parts");
   const Clauses characters = {id::cmap_set_returns, id::cmap_set_key_characters, id::cmap_get_value,
                               id::undocumented_set_key_characters};
-  add("characters/first", "each character as the first of a name", characters, &Characters<0>);
-  add("characters/middle", "each character within a name", characters, &Characters<1>);
-  add("characters/last", "each character as the last of a name", characters, &Characters<2>);
+  add("characters/first", "each character as the first of a name", characters,
+      &UseEachCharacterInNames<0>);
+  add("characters/middle", "each character within a name", characters, &UseEachCharacterInNames<1>);
+  add("characters/last", "each character as the last of a name", characters,
+      &UseEachCharacterInNames<2>);
   add("name-lengths", "names as short and as long as can be, and beyond",
       {id::cmap_set_returns, id::cmap_set_key_length, id::cmap_set_key_limits, id::cmap_get_returns,
        id::cmap_delete_returns, id::cmap_inc_returns, id::cmap_dec_returns,
@@ -254,7 +256,7 @@ void AddPartProperties(std::vector<Property>& out) {
   add("counting", "each type counted up and down, within its limits and beyond",
       {id::cmap_inc_increases, id::cmap_inc_overflow, id::cmap_inc_types, id::cmap_dec_decreases,
        id::cmap_dec_overflow, id::cmap_dec_types},
-      &CountingEachType);
+      &IncrementAndDecrementEachType);
   add("pairs-of-types", "a key of each type, got by the function for each type",
       {id::cmap_get_shortcuts_other_type}, &PairsOfTypes);
   add("tracked", "each kind of change, of each type, reported by trackers of a key and of a prefix",
@@ -262,7 +264,8 @@ void AddPartProperties(std::vector<Property>& out) {
        id::cmap_track_add_track_type_modify, id::cmap_track_add_callback_new_value,
        id::cmap_track_add_callback_old_value},
       &TrackedChanges);
-  add("modes", "an event dispatched in each mode", {id::cmap_dispatch_dispatches}, &Modes);
+  add("modes", "an event dispatched in each mode", {id::cmap_dispatch_dispatches},
+      &DispatchInEachMode);
   add("iterated", "keys of each type, iterated by several prefixes",
       {id::cmap_iter_init_prefix, id::cmap_iter_next_type, id::cmap_iter_next_value_len},
       &IteratedTypes);
@@ -270,7 +273,7 @@ void AddPartProperties(std::vector<Property>& out) {
       {id::cmap_iter_init_prefix, id::cmap_initialize_map_stats, id::cmap_initialize_map_icmap,
        id::cmap_track_add_notes_stats_keys, id::cmap_track_add_notes_stats_prefixes,
        id::undocumented_stats_map},
-      &Maps);
+      &UseEachMap);
 }
 
 }  // namespace suite

@@ -59,7 +59,7 @@ void HighDescriptors(Script& s) {
 }
 
 // The child shares the sockets and the rings. When it exits, the parent must lose nothing.
-void Forks(Script& s) {
+void ForkWithOpenConnections(Script& s) {
   const Step fork = On(Op::kFork, 0);
   s.Connect(0);
   s.Connect(1);
@@ -90,7 +90,8 @@ void AddUnusualClientProperties(std::vector<Property>& out) {
                  &HighDescriptors, {.promise = DispatchPromise::kNone});
   PropertyAdder(out, "connections")(
       "fork", "a child of the client exits while connections are open",
-      {id::cmap_dispatch_one, id::cmap_set_returns, id::cmap_iter_next_next}, &Forks);
+      {id::cmap_dispatch_one, id::cmap_set_returns, id::cmap_iter_next_next},
+      &ForkWithOpenConnections);
   for (size_t i = first; i < out.size(); ++i) {
     out[i].table = 2;
     out[i].gets_faults = false;

@@ -62,14 +62,14 @@ void CallConcurrently(Script& s, int32_t tasks, size_t most, uint32_t kinds,
 }
 
 // The tasks make requests over one connection.
-void OneHandle(Script& s) {
+void RequestOverSharedHandle(Script& s) {
   SetKeysAndConnect(s, 1);
   CallConcurrently(s, s.Between(2, 3), 12, kRequests, [](int32_t) { return 0; });
   ReadKeysAndFinalize(s, 1);
 }
 
 // The tasks also dispatch, and so take events from one queue.
-void OneHandleDispatched(Script& s) {
+void DispatchOverSharedHandle(Script& s) {
   SetKeysAndConnect(s, 1);
   s.TrackAll();
   CallConcurrently(s, s.Between(2, 3), 12, kRequestsAndDispatches, [](int32_t) { return 0; });
@@ -77,7 +77,7 @@ void OneHandleDispatched(Script& s) {
 }
 
 // Each task has a connection and a tracker of its own.
-void SeveralHandles(Script& s) {
+void CallOverSeparateHandles(Script& s) {
   const int32_t tasks = s.Between(2, 3);
   SetKeysAndConnect(s, tasks);
   for (int32_t i = 0; i < tasks; ++i) s.TrackAll(i);
@@ -114,7 +114,7 @@ void BlockingInOtherTask(Script& s) {
 
 // A connection is finalized while another task dispatches on it.
 template <int32_t kMode>
-void FinalizeBeside(Script& s) {
+void FinalizeDuringOtherTasksCalls(Script& s) {
   SetKeysAndConnect(s, 1);
   s.TrackAll();
   s.Together([&] {
@@ -128,7 +128,7 @@ void FinalizeBeside(Script& s) {
 
 // A signal handler makes requests between the task's calls and during them, over the same handle or
 // another one.
-void HandlerCalls(Script& s) {
+void CallFromSignalHandler(Script& s) {
   Step& handler = s.Add(On(Op::kSigaction, 0));
   handler.signal = SIGUSR1;
   handler.restart = s.OneIn(2);
@@ -188,11 +188,11 @@ void FaultsInSeveralTasks(Script& s) {
 void AddThreadProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "threads", TargetNeeds::kTasks);
   add("one-handle", "several tasks make requests over one handle: some order explains them",
-      {id::cmap_set_returns, id::cmap_get_returns}, &OneHandle);
+      {id::cmap_set_returns, id::cmap_get_returns}, &RequestOverSharedHandle);
   add("one-handle-dispatched", "several tasks make requests and dispatch over one handle",
-      {id::cmap_track_add_notify_fn, id::cmap_dispatch_all}, &OneHandleDispatched);
+      {id::cmap_track_add_notify_fn, id::cmap_dispatch_all}, &DispatchOverSharedHandle);
   add("several-handles", "several tasks, each with a handle of its own",
-      {id::cmap_initialize_returns, id::cmap_track_add_notify_fn}, &SeveralHandles);
+      {id::cmap_initialize_returns, id::cmap_track_add_notify_fn}, &CallOverSeparateHandles);
   add("initialize-at-once", "several tasks make their first connections at once",
       {id::cmap_initialize_returns}, &InitializeAtOnce);
   add("blocking-beside",
@@ -200,19 +200,19 @@ void AddThreadProperties(std::vector<Property>& out) {
       {id::cmap_dispatch_blocking}, &BlockingInOtherTask);
   add("finalize-beside-one", "a connection is finalized while another task dispatches ONE",
       {id::cmap_finalize_returns, id::undocumented_dispatch_finalize_in_another_task},
-      &FinalizeBeside<kDispatchOne>);
+      &FinalizeDuringOtherTasksCalls<kDispatchOne>);
   add("finalize-beside-all", "a connection is finalized while another task dispatches ALL",
-      {id::cmap_finalize_returns}, &FinalizeBeside<kDispatchAll>);
+      {id::cmap_finalize_returns}, &FinalizeDuringOtherTasksCalls<kDispatchAll>);
   add("finalize-beside-blocking",
       "a connection is finalized while another task dispatches BLOCKING",
       {id::cmap_finalize_returns, id::undocumented_dispatch_finalize_in_another_task},
-      &FinalizeBeside<kDispatchBlocking>);
+      &FinalizeDuringOtherTasksCalls<kDispatchBlocking>);
   add("finalize-beside-one-nonblocking",
       "a connection is finalized while another task dispatches ONE_NONBLOCKING",
-      {id::cmap_finalize_returns}, &FinalizeBeside<kDispatchOneNonblocking>);
+      {id::cmap_finalize_returns}, &FinalizeDuringOtherTasksCalls<kDispatchOneNonblocking>);
   const PropertyAdder add_in_one_task(out, "threads", TargetNeeds::kVirtualClock);
   add_in_one_task("handlers", "a signal's handler makes requests while a call is under way",
-                  {id::cmap_set_returns, id::cmap_get_returns}, &HandlerCalls);
+                  {id::cmap_set_returns, id::cmap_get_returns}, &CallFromSignalHandler);
 }
 
 void AddFaultProperties(std::vector<Property>& out) {

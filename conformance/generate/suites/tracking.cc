@@ -11,7 +11,7 @@ namespace {
 constexpr std::string_view kTrackedNames[] = {"test.a", "test.", "test.a.", "test.b"};
 
 // Tracks a key, a prefix, or (with NULL) everything, with each mask, 0 included.
-void Masks(Script& s) {
+void TrackAnyNameWithAnyMask(Script& s) {
   s.Connect();
   s.Changes(0, 5);
   const int32_t mask = s.Between(0, 15);
@@ -90,7 +90,7 @@ void SeveralMasksAndChanges(Script& s) {
 }
 
 // Deletes a tracker. No more events may come from it, not even for earlier changes.
-void Deleted(Script& s) {
+void DeleteOneTracker(Script& s) {
   s.Connect();
   s.TrackAll();
   s.TrackAll();
@@ -100,7 +100,7 @@ void Deleted(Script& s) {
   s.Changes(0, 5);
 }
 
-void DeletedTwice(Script& s) {
+void DeleteTrackerTwice(Script& s) {
   s.Connect();
   s.Track("test.a", kTrackAll);
   if (s.OneIn(2)) s.Track("test.a", kTrackAll);
@@ -109,7 +109,7 @@ void DeletedTwice(Script& s) {
 }
 
 // Deletes a tracker with an invalid handle, or over another connection.
-void DeletedWithInvalidHandle(Script& s) {
+void DeleteTrackerWithInvalidHandle(Script& s) {
   s.Connect(0);
   s.Connect(1);
   Step step = TrackDelete(s.TrackAll());
@@ -142,7 +142,7 @@ void AddTrackingProperties(std::vector<Property>& out) {
                        id::cmap_track_add_track_type_prefix_never_returned,
                        id::cmap_track_add_key_name, id::undocumented_track_add_empty_track_type,
                        id::undocumented_track_add_null_key}),
-      &Masks);
+      &TrackAnyNameWithAnyMask);
   add("values", "old and new value of every type and size",
       CallbackClauses({id::cmap_track_add_callback_unset_fields}), &TrackedValues);
   add("invalid-mask", "a mask with bits that mean nothing", {id::cmap_track_add_invalid_track_type},
@@ -160,11 +160,11 @@ void AddTrackingProperties(std::vector<Property>& out) {
       &SeveralMasksAndChanges);
   add("deleted", "a deleted tracker reports nothing more",
       {id::cmap_track_delete_removes, id::cmap_track_delete_returns, id::cmap_track_delete_handle},
-      &Deleted);
+      &DeleteOneTracker);
   add("deleted-twice", "deleting a deleted tracker", {id::cmap_track_delete_bad_handle},
-      &DeletedTwice);
+      &DeleteTrackerTwice);
   add("deleted-by-invalid-handle", "deleting what is no tracker of this connection",
-      {id::cmap_track_delete_bad_handle}, &DeletedWithInvalidHandle);
+      {id::cmap_track_delete_bad_handle}, &DeleteTrackerWithInvalidHandle);
   add("service-gone", "adding and deleting trackers where the service was killed",
       {id::cmap_track_add_errors_CS_ERR_LIBRARY, id::cmap_track_delete_errors_CS_ERR_LIBRARY},
       &TrackingServiceGone);

@@ -47,7 +47,7 @@ Value AnyPattern(Script& s) {
   return {type, std::string(reinterpret_cast<const char*>(&bits), FixedValueSize(type))};
 }
 
-void EveryByte(Script& s) {
+void RoundTripBytePatterns(Script& s) {
   s.Connect();
   s.TrackAll();
   s.Repeat(1, 16, [&] {
@@ -60,7 +60,7 @@ void EveryByte(Script& s) {
 }
 
 // Reads a key of any type with the shortcuts for all types.
-void EveryPair(Script& s) {
+void GetWithEveryShortcut(Script& s) {
   const uint32_t type = s.Below(kTypeCount);
   const uint32_t size = s.Below(kSizeCount);
   s.Connect();
@@ -104,7 +104,7 @@ void TypedServiceGone(Script& s) {
   });
 }
 
-Clauses EachShortcut(std::string_view page, Clauses more) {
+Clauses ClausesOfEachShortcut(std::string_view page, Clauses more) {
   for (uint32_t i = 0; i < kShortcuts; ++i) {
     more.push_back(std::string(page) + ".shortcuts." + std::string(ValueTypeName(ShortcutType(i))));
   }
@@ -116,17 +116,18 @@ Clauses EachShortcut(std::string_view page, Clauses more) {
 void AddTypedProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "typed");
   add("round-trip", "each function for one type stores and gives that type",
-      EachShortcut("cmap_set", EachShortcut("cmap_get", {id::cmap_get_value, id::cmap_get_not_exist,
+      ClausesOfEachShortcut(
+          "cmap_set", ClausesOfEachShortcut("cmap_get", {id::cmap_get_value, id::cmap_get_not_exist,
                                                          id::cmap_get_shortcuts_other_type})),
       &TypedRoundTrip);
   add("every-byte", "numbers and texts of which every byte counts",
-      EachShortcut("cmap_set",
-                   EachShortcut("cmap_get", {id::cmap_set_returns, id::cmap_get_value})),
-      &EveryByte);
+      ClausesOfEachShortcut("cmap_set", ClausesOfEachShortcut("cmap_get", {id::cmap_set_returns,
+                                                                           id::cmap_get_value})),
+      &RoundTripBytePatterns);
   add("every-pair", "a key of each type, got by the function for each other",
-      EachShortcut("cmap_get",
-                   {id::cmap_get_shortcuts_other_type, id::cmap_get_shortcuts_string_allocated}),
-      &EveryPair);
+      ClausesOfEachShortcut(
+          "cmap_get", {id::cmap_get_shortcuts_other_type, id::cmap_get_shortcuts_string_allocated}),
+      &GetWithEveryShortcut);
   add("arguments", "NULL and names that no key has, in the functions for one type",
       {id::cmap_set_unspecified, id::cmap_get_unspecified, id::cmap_set_key_length,
        id::undocumented_looked_up_name},

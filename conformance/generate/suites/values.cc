@@ -81,7 +81,7 @@ std::string AnyName(Script& s) {
   return name;
 }
 
-void Names(Script& s) {
+void UseAnyKeyNames(Script& s) {
   s.Connect();
   s.Repeat(1, 8, [&] {
     const std::string name = AnyName(s);
@@ -111,7 +111,7 @@ Value ValueOfAnyLength(Script& s) {
   return {type, std::move(bytes)};
 }
 
-void Lengths(Script& s) {
+void SetValuesOfAnyLength(Script& s) {
   s.Connect();
   s.Repeat(1, 8, [&] {
     // Each value gets a new key, because a wrong length may leave a key in an unknown state.
@@ -141,7 +141,7 @@ void HugeBuffer(Script& s) {
 }
 
 // Uses all types in every plan. So few plans are enough to find a defect of one type.
-void EachType(Script& s) {
+void UseEachValueType(Script& s) {
   const uint32_t first = s.Below(kTypeCount);
   const uint32_t size = s.Below(kSizeCount);
   const uint32_t number = s.Below(300);
@@ -160,7 +160,7 @@ void EachType(Script& s) {
 }
 
 // Counts up and down at and around the limits of each type, also of types that cannot be counted.
-void Counting(Script& s) {
+void IncrementAndDecrementAtLimits(Script& s) {
   s.Connect();
   s.TrackAll();
   s.Repeat(1, 6, [&] {
@@ -183,7 +183,7 @@ void Counting(Script& s) {
 // Tries to change read-only keys beside others, and passes NULL for key and value. In a real daemon
 // the keys of its corosync.conf are read-only (cmap_keys(7)). Daemon::Configuration writes that
 // file.
-void ReadOnly(Script& s) {
+void ChangeReadOnlyKeysAndPassNull(Script& s) {
   const FirstKey number =
       s.live() ? FirstKey{"nodelist.node.0.nodeid", Value::Integer(ValueType::kUInt32, 1), true}
                : FirstKey{"test.a", MakeValue(0, 0, 1), true};
@@ -231,7 +231,7 @@ void ValuesServiceGone(Script& s) {
 }
 
 // Adds the clauses of the first `count` types, such as "cmap_set.types.int8", to `more`.
-Clauses OfEachType(std::string_view page, uint32_t count, Clauses more) {
+Clauses ClausesOfEachType(std::string_view page, uint32_t count, Clauses more) {
   for (uint32_t i = 1; i <= count; ++i) {
     more.push_back(std::string(page) + ".types." +
                    std::string(ValueTypeName(static_cast<ValueType>(i))));
@@ -252,11 +252,12 @@ void AddValueProperties(std::vector<Property>& out) {
        id::undocumented_outputs_after_error},
       &RoundTrip);
   add("each-type", "a key of each type comes back, and integers of each type are counted",
-      OfEachType("cmap_set", kTypeCount,
-                 OfEachType("cmap_get", kTypeCount,
-                            OfEachType("cmap_inc", kIntegerTypes,
-                                       OfEachType("cmap_dec", kIntegerTypes, {})))),
-      &EachType);
+      ClausesOfEachType(
+          "cmap_set", kTypeCount,
+          ClausesOfEachType("cmap_get", kTypeCount,
+                            ClausesOfEachType("cmap_inc", kIntegerTypes,
+                                              ClausesOfEachType("cmap_dec", kIntegerTypes, {})))),
+      &UseEachValueType);
   add("again", "a value again, as another type, and with another length",
       {id::cmap_set_returns, id::cmap_get_value}, &SetSameKeyAgain);
   add("names", "names of 0 to 300 characters, and characters that no name has",
@@ -264,9 +265,10 @@ void AddValueProperties(std::vector<Property>& out) {
        id::cmap_get_value, id::cmap_get_not_exist, id::cmap_delete_not_exist,
        id::cmap_inc_not_exist, id::cmap_dec_not_exist, id::undocumented_looked_up_name,
        id::undocumented_set_key_characters},
-      &Names);
+      &UseAnyKeyNames);
   add("lengths", "values whose length fits their type, and others",
-      {id::cmap_set_returns, id::cmap_get_value, id::undocumented_set_value_length}, &Lengths);
+      {id::cmap_set_returns, id::cmap_get_value, id::undocumented_set_value_length},
+      &SetValuesOfAnyLength);
   add("large", "values that are larger than the map and the transport take",
       {id::undocumented_set_value_length}, &SetOversizedValue);
   add("huge-buffer", "a buffer of more than a mebibyte", {id::cmap_get_returns}, &HugeBuffer,
@@ -275,12 +277,12 @@ void AddValueProperties(std::vector<Property>& out) {
       {id::cmap_inc_returns, id::cmap_inc_handle, id::cmap_dec_returns, id::cmap_dec_handle,
        id::cmap_inc_increases, id::cmap_dec_decreases, id::cmap_inc_overflow, id::cmap_dec_overflow,
        id::cmap_inc_types, id::cmap_dec_types, id::undocumented_adjust_not_an_integer},
-      &Counting);
+      &IncrementAndDecrementAtLimits);
   add("read-only", "keys that may not be changed, and NULL for a key or a value",
       {id::cmap_set_read_only, id::cmap_delete_read_only, id::cmap_inc_read_only,
        id::cmap_dec_read_only, id::cmap_set_unspecified, id::cmap_get_unspecified,
        id::cmap_delete_unspecified, id::cmap_inc_unspecified, id::cmap_dec_unspecified},
-      &ReadOnly);
+      &ChangeReadOnlyKeysAndPassNull);
   add("service-gone", "keys where the service was killed, or killed and started",
       {id::cmap_set_errors_CS_ERR_LIBRARY, id::cmap_get_errors_CS_ERR_LIBRARY,
        id::cmap_delete_errors_CS_ERR_LIBRARY, id::cmap_inc_errors_CS_ERR_LIBRARY,

@@ -70,8 +70,9 @@ Plans DoubledTrackers(const GenerateOptions& options) {
 }
 
 // Each call that `moves` selects gets a thread, which ends before the plan goes on.
-Plans InOtherThreads(const GenerateOptions& options,
-                     const std::vector<std::function<bool(const Step&, int)>>& choices) {
+Plans PlansWithCallsInOtherThreads(
+    const GenerateOptions& options,
+    const std::vector<std::function<bool(const Step&, int)>>& choices) {
   Plans plans;
   for (const Plan& plain : options.live ? std::vector<Plan>() : PlainPlans(options)) {
     for (const auto& moves : choices) {
@@ -95,13 +96,15 @@ Plans InOtherThreads(const GenerateOptions& options,
 }
 
 // Each call moves in one of two plans, and its neighbours stay.
-Plans MovedCalls(const GenerateOptions& options) {
-  return InOtherThreads(options, {[](const Step&, int number) { return number % 2 == 0; },
-                                  [](const Step&, int number) { return number % 2 == 1; }});
+Plans PlansWithAlternateCallsInThreads(const GenerateOptions& options) {
+  return PlansWithCallsInOtherThreads(options,
+                                      {[](const Step&, int number) { return number % 2 == 0; },
+                                       [](const Step&, int number) { return number % 2 == 1; }});
 }
 
-Plans EndedThread(const GenerateOptions& options) {
-  return InOtherThreads(options, {[](const Step& step, int) { return MakesConnection(step.op); }});
+Plans PlansConnectingInEndedThread(const GenerateOptions& options) {
+  return PlansWithCallsInOtherThreads(
+      options, {[](const Step& step, int) { return MakesConnection(step.op); }});
 }
 
 }  // namespace
@@ -115,9 +118,9 @@ void AddOtherActors(std::vector<Property>& out) {
   const PropertyAdder add(out, "enumerated/actors", TargetNeeds::kTasks);
   const Clauses clauses = {id::cmap_get_returns, id::cmap_dispatch_all};
   add("moved-calls", "every other call is made by another thread", clauses, nullptr).small_plans =
-      &actors::MovedCalls;
+      &actors::PlansWithAlternateCallsInThreads;
   add("ended-thread", "the thread that has connected ends before the other calls", clauses, nullptr)
-      .small_plans = &actors::EndedThread;
+      .small_plans = &actors::PlansConnectingInEndedThread;
 }
 
 }  // namespace suite

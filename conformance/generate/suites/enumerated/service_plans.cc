@@ -18,15 +18,15 @@ using Plans = std::vector<SmallPlan>;
 constexpr uint32_t kBuffer = 1024;
 constexpr int32_t kOther = 1;  // the slot of another client's connection, and of its iterator
 
-Steps Nexts(size_t count, int32_t iterator = 0, int32_t connection = 0) {
+Steps IterNextSteps(size_t count, int32_t iterator = 0, int32_t connection = 0) {
   return Steps(count, IterNext(iterator, connection));
 }
 
 // A whole iteration, which also gets each key that it returns.
-Steps Listing(const std::string& prefix, size_t most_keys, int32_t connection = 0) {
+Steps WholeIterationSteps(const std::string& prefix, size_t most_keys, int32_t connection = 0) {
   constexpr int32_t kSlot = 2;
   Steps steps = {IterInit(kSlot, prefix, connection)};
-  Append(steps, Nexts(most_keys + 1, kSlot, connection));
+  Append(steps, IterNextSteps(most_keys + 1, kSlot, connection));
   for (Step& next : std::span(steps).subspan(1)) next.buffer_size = kBuffer;
   steps.push_back(IterFinalize(kSlot, connection));
   return steps;
@@ -70,11 +70,11 @@ Plans ChangedConfiguration(const GenerateOptions& options) {
       Steps steps = {Initialize()};
       for (const char* key : kIterated) steps.push_back(Set(key, Small(1)));
       steps.push_back(IterInit(0, "test."));
-      Append(steps, Nexts(position));
+      Append(steps, IterNextSteps(position));
       Append(steps, change);
-      Append(steps, Nexts(kKeys + 2 - position));
+      Append(steps, IterNextSteps(kKeys + 2 - position));
       steps.push_back(IterFinalize(0));
-      Append(steps, Listing("test.", kKeys + 1));
+      Append(steps, WholeIterationSteps("test.", kKeys + 1));
       steps.push_back(Finalize());
       plans.push_back(AsWritten(options, std::move(steps)));
     }
@@ -104,13 +104,13 @@ Plans ChangedStatistics(const GenerateOptions& options) {
     for (size_t position = 0; position <= kKeys; ++position) {
       Append(steps, row.before);
       steps.push_back(IterInit(0, prefix));
-      Append(steps, Nexts(position));
+      Append(steps, IterNextSteps(position));
       Append(steps, row.change);
       // A second iterator moves past the key on which the first one is positioned.
       steps.push_back(IterInit(kOther, prefix));
-      Append(steps, Nexts(kKeys + 1, kOther));
+      Append(steps, IterNextSteps(kKeys + 1, kOther));
       steps.push_back(IterFinalize(kOther));
-      Append(steps, Nexts(kKeys + 1 - position));
+      Append(steps, IterNextSteps(kKeys + 1 - position));
       steps.push_back(IterFinalize(0));
       Append(steps, row.after);
     }
@@ -121,7 +121,7 @@ Plans ChangedStatistics(const GenerateOptions& options) {
 
 // --- Names and values
 
-Steps WithEachFunction(const std::string& name) {
+Steps CallsOfEachFunctionWith(const std::string& name) {
   return {TrackAdd(0, name, kTrackAll),
           Set(name, Small(1)),
           OnKey(Op::kInc, name),
@@ -138,7 +138,7 @@ Steps WithEachFunction(const std::string& name) {
           TrackDelete(0)};
 }
 
-Steps WithEachFunction(const Value& value) {
+Steps CallsOfEachFunctionWith(const Value& value) {
   const std::string key = "test.v";
   const auto size = static_cast<uint32_t>(value.bytes.size());
   // The second call changes nothing, so no tracker may be notified of it.
@@ -157,18 +157,19 @@ Steps WithEachFunction(const Value& value) {
 
 // Each plan tests several elements of `all`, because a connection costs more than their requests.
 template <typename T>
-Plans InGroups(const GenerateOptions& options, const Steps& first, const std::vector<T>& all) {
+Plans PlansForGroupsOf(const GenerateOptions& options, const Steps& first,
+                       const std::vector<T>& all) {
   constexpr size_t kOfPlan = 16;
   Plans plans;
   for (size_t i = 0; i < all.size(); ++i) {
     if (i % kOfPlan == 0) plans.push_back(AsWritten(options, first));
-    Append(plans.back().plan.steps, WithEachFunction(all[i]));
+    Append(plans.back().plan.steps, CallsOfEachFunctionWith(all[i]));
   }
   for (SmallPlan& small : plans) small.plan.steps.push_back(Finalize());
   return plans;
 }
 
-Plans Names(const GenerateOptions& options) {
+Plans KeyNamePlans(const GenerateOptions& options) {
   std::vector<std::string> names = {"test.",  "test..",       "test..a",   "test.a.",
                                     "test.0", "test.other.a", "test.othe", "test.OTHER"};
   for (int byte = 1; byte <= UINT8_MAX; ++byte) {
@@ -176,10 +177,10 @@ Plans Names(const GenerateOptions& options) {
     if (std::isalnum(byte) != 0) continue;
     names.push_back(std::string("test.n") + static_cast<char>(byte) + (byte % 2 == 0 ? "n" : ""));
   }
-  return InGroups(options, {Initialize(), Set("test.other", Small(7))}, names);
+  return PlansForGroupsOf(options, {Initialize(), Set("test.other", Small(7))}, names);
 }
 
-Plans Values(const GenerateOptions& options) {
+Plans ValuePlans(const GenerateOptions& options) {
   std::vector<Value> values;
   const std::string zero(1, '\0');
   const std::string two_zeros(2, '\0');
@@ -196,26 +197,26 @@ Plans Values(const GenerateOptions& options) {
   }
   for (const std::string& bytes : {"a" + zero + "b", "a" + zero + "c"})
     values.push_back({ValueType::kBinary, bytes});
-  return InGroups(options, {Initialize(), TrackAdd(0, "test.v", kTrackAll)}, values);
+  return PlansForGroupsOf(options, {Initialize(), TrackAdd(0, "test.v", kTrackAll)}, values);
 }
 
 // --- The service's own keys
 
-Plans ListedKeys(const GenerateOptions& options) {
+Plans KeyListingPlans(const GenerateOptions& options) {
   constexpr size_t kMostKeys = 400;  // corosync has half as many in each map
   Plans plans;
   for (const int32_t map : {kIcmap, kStatsMap}) {
     Steps steps = {InitializeMap(map)};
-    Append(steps, Listing("", kMostKeys));
+    Append(steps, WholeIterationSteps("", kMostKeys));
     steps.push_back(Finalize());
     plans.push_back(AsWritten(options, std::move(steps)));
   }
   return plans;
 }
 
-Plans WithoutKnet(const GenerateOptions& options) {
+Plans PlansWithoutKnet(const GenerateOptions& options) {
   if (!options.is_corosync) return {};
-  Plans plans = ListedKeys(options);
+  Plans plans = KeyListingPlans(options);
   Steps& statistics = plans.back().plan.steps;
   statistics.pop_back();
   for (const char* key : {"stats.knet.handle.tx_crypt_packets", "stats.knet.node1.link0.mtu"}) {
@@ -224,7 +225,7 @@ Plans WithoutKnet(const GenerateOptions& options) {
   for (const std::string_view what : ClearableStatistics()) {
     statistics.push_back(Set("stats.clear." + std::string(what), Small(1)));
   }
-  Append(statistics, Listing("stats.srp.", 40));
+  Append(statistics, WholeIterationSteps("stats.srp.", 40));
   for (SmallPlan& small : plans) small.plan.keys = {KeyOfUdpu()};
   return plans;
 }
@@ -232,7 +233,7 @@ Plans WithoutKnet(const GenerateOptions& options) {
 // --- Clients that do not go on
 
 // The client is silent at each place of a connection's set-up and of a request.
-Plans Silences(const GenerateOptions& options) {
+Plans SilentClientPlans(const GenerateOptions& options) {
   Plans plans;
   for (const size_t step : {0, 1}) {
     plans.push_back(AsWritten(options, {Initialize(), Set("test.a", Small(1)), Sleep(2 * kSecond),
@@ -245,7 +246,7 @@ Plans Silences(const GenerateOptions& options) {
 
 // A client takes none of 20,000 or 5,000 events, while another one is served. In the end its
 // dispatch waits for ever, and no event may be left.
-Plans Backlogs(const GenerateOptions& options) {
+Plans BacklogPlans(const GenerateOptions& options) {
   constexpr uint32_t kChanges = 250;
   Plans plans;
   for (const bool stands : {false, true}) {
@@ -284,18 +285,18 @@ void AddServicePlans(std::vector<Property>& out) {
   add("iteration-of-statistics", "a client comes, leaves or clears at each position of an iterator",
       {id::cmap_iter_next_returns}, &of_service::ChangedStatistics);
   add("names", "each function gets names with each byte",
-      {id::cmap_set_returns, id::cmap_set_key_characters}, &of_service::Names);
+      {id::cmap_set_returns, id::cmap_set_key_characters}, &of_service::KeyNamePlans);
   add("values", "each function gets texts with each byte, and with their NUL",
-      {id::cmap_set_returns, id::cmap_get_value}, &of_service::Values);
+      {id::cmap_set_returns, id::cmap_get_value}, &of_service::ValuePlans);
   add("listed-keys", "each key that an iteration returns can be read", {id::cmap_get_value},
-      &of_service::ListedKeys);
+      &of_service::KeyListingPlans);
   add("without-knet", "a corosync without knet lists, reads and clears its keys",
-      {id::cmap_get_value}, &of_service::WithoutKnet)
+      {id::cmap_get_value}, &of_service::PlansWithoutKnet)
       .is_optional = true;
   add("silent-client", "another client is served while one is silent at each place",
-      {id::cmap_initialize_returns, id::cmap_set_returns}, &of_service::Silences);
+      {id::cmap_initialize_returns, id::cmap_set_returns}, &of_service::SilentClientPlans);
   add("backlog", "none of 20,000 pending events is lost, and none of 5,000 in a day",
-      CallbackClauses({id::cmap_dispatch_blocking}), &of_service::Backlogs);
+      CallbackClauses({id::cmap_dispatch_blocking}), &of_service::BacklogPlans);
 }
 
 }  // namespace suite

@@ -55,7 +55,7 @@ class Writer {
   }
 
   // Adds the call under test, and what follows it in every plan.
-  void Test(const Step& step) {
+  void AddCallUnderTest(const Step& step) {
     small_.step = small_.plan.steps.size();
     Add({step, Dispatch(kDispatchAll)});
     // Dispatch again after a sleep, because a real daemon sends its queued events a little later.
@@ -181,7 +181,7 @@ std::vector<SmallPlan> DispatchPlans(int32_t mode, const GenerateOptions& option
     if (waits && (row.state == State::kNoEvent || row.state == State::kDeletedOnly)) {
       w.Add({w.Change(kFirstKey, kSecond)});
     }
-    w.Test(Dispatch(mode));
+    w.AddCallUnderTest(Dispatch(mode));
     plans.push_back(w.End(row.For(options)));
   }
   if (options.tasks) {
@@ -206,16 +206,16 @@ std::vector<SmallPlan> PlansOfCode(int32_t mode, std::string_view code,
 
 // The change is made again. Events show what each has done, and only then is the key read, at which
 // corosync's library may crash.
-void Changing(Writer& w, const Step& step) {
-  w.Test(step);
+void WriteChangeTest(Writer& w, const Step& step) {
+  w.AddCallUnderTest(step);
   w.Add({step, Dispatch(kDispatchAll), Set(kSecondKey, w.NewNumber()), Dispatch(kDispatchAll),
          Get(kFirstKey, 8)});
 }
 
 // A stale reply shows only if the value has changed.
-void Reading(Writer& w, const Step& step, const Value& first, const Value& second) {
+void WriteReadTest(Writer& w, const Step& step, const Value& first, const Value& second) {
   w.Add({ByPeer(Set(*step.key, first))});
-  w.Test(step);
+  w.AddCallUnderTest(step);
   w.Add({ByPeer(Set(*step.key, second)), step});
 }
 
@@ -223,8 +223,8 @@ void IterateToEnd(Writer& w) {
   w.Add({IterNext(0), IterNext(0), IterNext(0), IterNext(0), IterFinalize(0)});
 }
 
-void Connecting(Writer& w, const Step& step, const char* key) {
-  w.Test(step);
+void WriteConnectTest(Writer& w, const Step& step, const char* key) {
+  w.AddCallUnderTest(step);
   w.Add({Get(key, 8, step.connection), Finalize(step.connection), step,
          Get(key, 8, step.connection), Finalize(step.connection)});
 }
@@ -241,62 +241,65 @@ std::vector<Request> Requests() {
   constexpr size_t kWithout = kWithBacklog - 1;
   return {
       {"set", "cmap_set", kWithBacklog,
-       [](Writer& w) { Changing(w, Set(kFirstKey, w.NewNumber())); }},
-      {"delete", "cmap_delete", kWithout, [](Writer& w) { Changing(w, Delete(kFirstKey)); }},
-      {"inc", "cmap_inc", kWithout, [](Writer& w) { Changing(w, OnKey(Op::kInc, kFirstKey)); }},
-      {"dec", "cmap_dec", 1, [](Writer& w) { Changing(w, OnKey(Op::kDec, kFirstKey)); }},
+       [](Writer& w) { WriteChangeTest(w, Set(kFirstKey, w.NewNumber())); }},
+      {"delete", "cmap_delete", kWithout, [](Writer& w) { WriteChangeTest(w, Delete(kFirstKey)); }},
+      {"inc", "cmap_inc", kWithout,
+       [](Writer& w) { WriteChangeTest(w, OnKey(Op::kInc, kFirstKey)); }},
+      {"dec", "cmap_dec", 1, [](Writer& w) { WriteChangeTest(w, OnKey(Op::kDec, kFirstKey)); }},
       {"get", "cmap_get", kWithout,
-       [](Writer& w) { Reading(w, Get(kThirdKey, 8), Small(1), Small(2)); }},
+       [](Writer& w) { WriteReadTest(w, Get(kThirdKey, 8), Small(1), Small(2)); }},
       {"get-string", "cmap_get", 1,
        [](Writer& w) {
-         Reading(w, GetTyped(ValueType::kString, kThirdKey), Value::String("first"),
-                 Value::String("second"));
+         WriteReadTest(w, GetTyped(ValueType::kString, kThirdKey), Value::String("first"),
+                       Value::String("second"));
        }},
       {"get-large", "cmap_get", 1,
        [](Writer& w) {
-         Reading(w, Get(kThirdKey, kLongestValue), LongestValue('a'), LongestValue('b'));
+         WriteReadTest(w, Get(kThirdKey, kLongestValue), LongestValue('a'), LongestValue('b'));
        }},
       {"set-large", "cmap_set", 1,
-       [](Writer& w) { Changing(w, Set(kThirdKey, LongestValue('a'))); }},
+       [](Writer& w) { WriteChangeTest(w, Set(kThirdKey, LongestValue('a'))); }},
       // Test cmap_fd_get too, because a library may create its descriptor on first use.
       {"fd-get", "cmap_fd_get", 2,
        [](Writer& w) {
-         w.Test(FdGet());
+         w.AddCallUnderTest(FdGet());
          w.Add({FdGet(), w.Change(kFirstKey), Poll(0)});
        }},
       {"iter-init", "cmap_iter_init", kWithout,
        [](Writer& w) {
-         w.Test(IterInit(0, "test."));
+         w.AddCallUnderTest(IterInit(0, "test."));
          w.Add({IterFinalize(0), IterInit(0, "test.")});
          IterateToEnd(w);
        }},
       {"iter-next", "cmap_iter_next", kWithout,
        [](Writer& w) {
          w.Add({IterInit(0, "test."), IterNext(0)});
-         w.Test(IterNext(0));
+         w.AddCallUnderTest(IterNext(0));
          IterateToEnd(w);
        }},
       {"iter-finalize", "cmap_iter_finalize", kWithout,
        [](Writer& w) {
          w.Add({IterInit(0, "test."), IterNext(0)});
-         w.Test(IterFinalize(0));
+         w.AddCallUnderTest(IterFinalize(0));
          IterateToEnd(w);
        }},
       {"track-add", "cmap_track_add", kWithBacklog,
        [](Writer& w) {
-         w.Test(TrackAdd(kSpareTracker + 1, kFirstKey, kTrackAll));
+         w.AddCallUnderTest(TrackAdd(kSpareTracker + 1, kFirstKey, kTrackAll));
          w.Add({w.Change(kFirstKey), Dispatch(kDispatchAll),
                 TrackAdd(kSpareTracker + 2, kFirstKey, kTrackAll)});
        }},
       {"track-delete", "cmap_track_delete", kWithBacklog,
        [](Writer& w) {
-         w.Test(TrackDelete(kTracker));
+         w.AddCallUnderTest(TrackDelete(kTracker));
          w.Add({w.Change(kFirstKey), Dispatch(kDispatchAll), TrackDelete(kTracker)});
        }},
       {"initialize", "cmap_initialize", 1,
-       [](Writer& w) { Connecting(w, Initialize(1), kFirstKey); }},
+       [](Writer& w) { WriteConnectTest(w, Initialize(1), kFirstKey); }},
       {"initialize-map", "cmap_initialize_map", 1,
-       [](Writer& w) { Connecting(w, InitializeMap(kStatsMap, 1), "stats.ipcs.global.active"); }},
+       [](Writer& w) {
+         WriteConnectTest(w, InitializeMap(kStatsMap, 1), "stats.ipcs.global.active");
+       }},
   };
 }
 

@@ -61,7 +61,7 @@ std::vector<SecondCall> SecondCalls(int32_t c) {
   return calls;
 }
 
-SmallPlan Connected(const GenerateOptions& options) {
+SmallPlan PlanWithConnections(const GenerateOptions& options) {
   SmallPlan small = AsWritten(
       options,
       {Change(0, 1), Change(1, 1), ByPeer(Set("test.text", Value::String("text"))), Initialize(1),
@@ -75,8 +75,8 @@ SmallPlan Connected(const GenerateOptions& options) {
 using Hold = std::function<bool(Plan& plan, const SecondCall& call, bool same_connection,
                                 const GenerateOptions& options)>;
 
-bool InCallback(int32_t mode, Plan& plan, const SecondCall& call, bool same_connection,
-                const GenerateOptions& /*options*/) {
+bool AddCallDuringCallback(int32_t mode, Plan& plan, const SecondCall& call, bool same_connection,
+                           const GenerateOptions& /*options*/) {
   const bool joins = !(same_connection && call.may_await_callback);
   plan.steps.back().on_callback.push_back(
       {1, {StartOrJoin(Op::kStart), joins ? StartOrJoin(Op::kJoin) : Sleep(kSecond)}});
@@ -92,15 +92,16 @@ void HoldTaskDuringCall(const Step& held, Plan& plan, const SecondCall& call) {
   Append(plan.steps, {Change(0, 2), StartOrJoin(Op::kJoin)});
 }
 
-bool InWaitForEvent(int32_t mode, Plan& plan, const SecondCall& call, bool /*same_connection*/,
-                    const GenerateOptions& /*options*/) {
+bool AddCallDuringWaitForEvent(int32_t mode, Plan& plan, const SecondCall& call,
+                               bool /*same_connection*/, const GenerateOptions& /*options*/) {
   HoldTaskDuringCall(Dispatch(mode), plan, call);
   return true;
 }
 
 // The last of `steps` is the call that waits.
-bool InWaitForService(FaultKind delay, const Steps& steps, Plan& plan, const SecondCall& call,
-                      bool same_connection, const GenerateOptions& options) {
+bool AddCallDuringWaitForService(FaultKind delay, const Steps& steps, Plan& plan,
+                                 const SecondCall& call, bool same_connection,
+                                 const GenerateOptions& options) {
   const Step& held = steps.back();
   // Skip two requests over one handle, because corosync's library can swap their replies.
   if (!options.service_faults || (same_connection && call.asks && UsesConnection(held.op)))
@@ -116,8 +117,8 @@ bool InWaitForService(FaultKind delay, const Steps& steps, Plan& plan, const Sec
 }
 
 // The other thread has made connection 0 and its tracker, and has dispatched.
-bool AfterEnd(Plan& plan, const SecondCall& call, bool /*same_connection*/,
-              const GenerateOptions& /*options*/) {
+bool AddCallAfterThreadEnded(Plan& plan, const SecondCall& call, bool /*same_connection*/,
+                             const GenerateOptions& /*options*/) {
   Steps own(plan.steps.end() - 2, plan.steps.end());
   plan.steps.resize(plan.steps.size() - own.size());
   Append(own, {Set(kTracked[0], Small(2)), Dispatch(kDispatchAll), FdGet(), ContextSet(3),
@@ -132,7 +133,7 @@ bool AfterEnd(Plan& plan, const SecondCall& call, bool /*same_connection*/,
 
 // Joins the calls that neither end something nor wait into two sequences, one without requests and
 // one with them, because a case costs far more than its calls.
-std::vector<SecondCall> Joined(const std::vector<SecondCall>& calls) {
+std::vector<SecondCall> JoinCallsIntoSequences(const std::vector<SecondCall>& calls) {
   std::vector<SecondCall> joined = {{}, {{}, true}};
   for (const SecondCall& call : calls) {
     const Step& last = call.steps.back();
@@ -162,21 +163,24 @@ std::vector<Hold> HoldsInRequests() {
                                                {set, iterate, IterNext(kSlot)},
                                                {set, iterate, IterFinalize(kSlot)},
                                                {InitializeMap(kIcmap, kSlot)}}) {
-    holds.emplace_back(std::bind_front(&InWaitForService, FaultKind::kServiceReplyDelay, steps));
+    holds.emplace_back(
+        std::bind_front(&AddCallDuringWaitForService, FaultKind::kServiceReplyDelay, steps));
   }
   return holds;
 }
 
 // The first `single` holds get one case for each call, and the others get the joined calls. A real
 // service gets only the first `single` holds, with the joined calls.
-Plans PairsOf(const std::vector<Hold>& holds, size_t single, const GenerateOptions& options) {
+Plans PlansForHoldsAndCalls(const std::vector<Hold>& holds, size_t single,
+                            const GenerateOptions& options) {
   Plans plans;
   for (size_t i = 0; i < (options.live ? single : holds.size()); ++i) {
     const Hold& hold = holds[i];
     for (const int32_t connection : {0, 1}) {
-      for (const SecondCall& call : options.live || i >= single ? Joined(SecondCalls(connection))
-                                                                : SecondCalls(connection)) {
-        SmallPlan small = Connected(options);
+      for (const SecondCall& call : options.live || i >= single
+                                        ? JoinCallsIntoSequences(SecondCalls(connection))
+                                        : SecondCalls(connection)) {
+        SmallPlan small = PlanWithConnections(options);
         if (!hold(small.plan, call, connection == 0, options)) continue;
         for (const int32_t each : {0, 1}) {
           Append(small.plan.steps, {Change(each, 3), Dispatch(kDispatchAll, each),
@@ -235,7 +239,7 @@ Plans SignalsInWaits(const GenerateOptions& options) {
 }
 
 // Two threads make the same calls with different arguments, each over its own connection.
-Plans InLockstep(const GenerateOptions& options) {
+Plans LockstepPlans(const GenerateOptions& options) {
   const auto calls_of = [](int32_t c) -> std::vector<Steps> {
     const std::string key = kTracked[c];
     const Step text = Set(key, Value::String(c == 0 ? "first" : "the second"), c);
@@ -249,7 +253,7 @@ Plans InLockstep(const GenerateOptions& options) {
   };
   Plans plans;
   for (size_t i = 0; !options.live && i < calls_of(0).size(); ++i) {
-    Plan& plan = plans.emplace_back(Connected(options)).plan;
+    Plan& plan = plans.emplace_back(PlanWithConnections(options)).plan;
     plan.schedule.at_copies = true;
     plan.tasks = {{1, calls_of(1)[i]}};
     plan.steps.push_back(StartOrJoin(Op::kStart));
@@ -270,25 +274,25 @@ void AddThreadPairs(std::vector<Property>& out) {
                             std::vector<pairs::Hold> holds, size_t single) {
     adder(name, "a thread makes each kind of call while another " + state,
           {id::cmap_get_returns, id::cmap_dispatch_all}, nullptr)
-        .small_plans = std::bind_front(&pairs::PairsOf, std::move(holds), single);
+        .small_plans = std::bind_front(&pairs::PlansForHoldsAndCalls, std::move(holds), single);
   };
   std::vector<pairs::Hold> callbacks;
   for (const int32_t mode : kDispatchModes)
-    callbacks.emplace_back(std::bind_front(&pairs::InCallback, mode));
+    callbacks.emplace_back(std::bind_front(&pairs::AddCallDuringCallback, mode));
   add("callback", "is in a callback", std::move(callbacks), std::size(kDispatchModes));
   add("event", "waits for an event",
-      {std::bind_front(&pairs::InWaitForEvent, kDispatchOne),
-       std::bind_front(&pairs::InWaitForEvent, kDispatchBlocking)},
+      {std::bind_front(&pairs::AddCallDuringWaitForEvent, kDispatchOne),
+       std::bind_front(&pairs::AddCallDuringWaitForEvent, kDispatchBlocking)},
       2);
   add("reply", "waits for a reply", pairs::HoldsInRequests(), 1);
   add("connecting", "connects",
-      {std::bind_front(&pairs::InWaitForService, FaultKind::kServiceAcceptDelay,
+      {std::bind_front(&pairs::AddCallDuringWaitForService, FaultKind::kServiceAcceptDelay,
                        pairs::Steps{Initialize(pairs::kNew + 1)})},
       1);
-  add("ended", "has ended", {&pairs::AfterEnd}, 1);
+  add("ended", "has ended", {&pairs::AddCallAfterThreadEnded}, 1);
   adder("lockstep", "two threads take turns at each copy of memory",
         {id::cmap_get_returns, id::cmap_set_returns}, nullptr)
-      .small_plans = &pairs::InLockstep;
+      .small_plans = &pairs::LockstepPlans;
   PropertyAdder(out, "enumerated")("signal-in-wait", "a signal is handled while a call waits",
                                    {id::undocumented_process_signal_in_wait}, nullptr)
       .small_plans = &pairs::SignalsInWaits;

@@ -29,11 +29,11 @@ uint32_t PickCountByCase(Script& s, std::initializer_list<uint32_t> counts) {
 }
 
 constexpr uint32_t kMostRounds = 1100;
-uint32_t Rounds(Script& s) { return PickCountByCase(s, {3, 300, kMostRounds}); }
+uint32_t PickRoundCount(Script& s) { return PickCountByCase(s, {3, 300, kMostRounds}); }
 
 // A connection costs a real daemon a hundred times as much as a request.
-uint32_t RoundsOfConnections(Script& s) {
-  return s.live() ? PickCountByCase(s, {3, 30, 300}) : Rounds(s);
+uint32_t PickConnectionRoundCount(Script& s) {
+  return s.live() ? PickCountByCase(s, {3, 30, 300}) : PickRoundCount(s);
 }
 
 Step Change(Script& s, const char* key) {
@@ -108,8 +108,8 @@ void RepeatBesideOldHandles(Script& s, uint32_t rounds, const std::function<Roun
 }
 
 // Each connection ends with a tracker of its own.
-void Connections(Script& s) {
-  RepeatBesideOldHandles(s, RoundsOfConnections(s), [&](uint32_t round) {
+void RepeatConnections(Script& s) {
+  RepeatBesideOldHandles(s, PickConnectionRoundCount(s), [&](uint32_t round) {
     return Round{
         Initialize(kNew),   ContextSet(round + 8, kNew),  TrackAdd(kNew, kOldKey, kTrackAll, kNew),
         Change(s, kOldKey), Dispatch(kDispatchAll, kNew), Dispatch(kDispatchAll),
@@ -121,7 +121,7 @@ void ConnectionsWithoutService(Script& s) {
   s.Connect(1);
   s.Add(ContextSet(7, 1));
   s.Kill();
-  s.AddTimes(Rounds(s), Initialize(kNew));
+  s.AddTimes(PickRoundCount(s), Initialize(kNew));
   s.Start();
   s.Connect();
   s.TrackAll();
@@ -135,12 +135,12 @@ void RefusedConnections(Script& s) {
   s.plan().faults.push_back({.kind = FaultKind::kServiceAcceptRefuse, .from = 2, .number = error});
   s.Connect();
   s.TrackAll();
-  s.AddTimes(RoundsOfConnections(s), Initialize(kNew));
+  s.AddTimes(PickConnectionRoundCount(s), Initialize(kNew));
   s.Changes(1, 1);
 }
 
-void Trackers(Script& s) {
-  RepeatBesideOldHandles(s, Rounds(s), [&](uint32_t /*round*/) {
+void RepeatTrackers(Script& s) {
+  RepeatBesideOldHandles(s, PickRoundCount(s), [&](uint32_t /*round*/) {
     return Round{TrackAdd(kNew, kNewKey, kTrackAll),
                  TrackDelete(kEnded),
                  Change(s, kOldKey),
@@ -151,15 +151,15 @@ void Trackers(Script& s) {
 }
 
 // Every other iterator is finalized before its end.
-void Iterators(Script& s) {
-  RepeatBesideOldHandles(s, Rounds(s), [&](uint32_t round) {
+void RepeatIterators(Script& s) {
+  RepeatBesideOldHandles(s, PickRoundCount(s), [&](uint32_t round) {
     return Round{IterInit(kNew, kNewKey), IterNext(kNew), IterNext(kEnded),
                  round % 2 == 0 ? IterNext(kNew) : ContextGet(), IterFinalize(kNew)};
   });
 }
 
 // A key comes and goes, and requests fail.
-void Keys(Script& s) {
+void RepeatSetAndDelete(Script& s) {
   constexpr char kKey[] = "test.passing";
   // Leave one connection open, so that leftover memory is not judged: corosync's library frees a
   // refused tracker only in cmap_finalize, and never shrinks its table.
@@ -172,12 +172,12 @@ void Keys(Script& s) {
                  Get(kKey, 8),
                  TrackAdd(kNew, kKey, /*track=*/64)};
   };
-  RepeatBesideOldHandles(s, Rounds(s), steps_of, /*leaves_nothing=*/false);
+  RepeatBesideOldHandles(s, PickRoundCount(s), steps_of, /*leaves_nothing=*/false);
 }
 
 // Each round also has a name that no other round has, and the event of a deleted tracker.
-void Requests(Script& s) {
-  RepeatBesideOldHandles(s, Rounds(s), [&](uint32_t round) {
+void RepeatRequests(Script& s) {
+  RepeatBesideOldHandles(s, PickRoundCount(s), [&](uint32_t round) {
     Round steps = RequestsOfEachKind(0);
     Append(steps, {ByShortcut(Set(kNewKey, Value::String(std::string(round % 4 * 300, 'v')))),
                    GetTyped(ValueType::kString, kNewKey), GetTyped(ValueType::kUInt8, kNewKey),
@@ -191,8 +191,8 @@ void Requests(Script& s) {
 
 // The events of 1,100 rounds go several times around a ring. Each round ends with a dispatch that
 // finds nothing.
-void Changes(Script& s) {
-  RepeatBesideOldHandles(s, Rounds(s), [&](uint32_t round) {
+void RepeatChanges(Script& s) {
+  RepeatBesideOldHandles(s, PickRoundCount(s), [&](uint32_t round) {
     const std::string bytes(round % 8 * 400 + 1, static_cast<char>(round));
     return Round{ByPeerIf(round % 2 == 0, Set(kOldKey, {ValueType::kBinary, bytes})), Poll(0),
                  Dispatch(s.mode()), Dispatch(kDispatchOneNonblocking)};
@@ -201,8 +201,8 @@ void Changes(Script& s) {
 
 // Many signals come in a dispatch, a request and a connection's set-up. A call may return at the
 // first one, so a sleep follows in which the others come.
-void Signals(Script& s) {
-  const uint32_t signals = s.live() ? PickCountByCase(s, {3, 30, 300}) : Rounds(s);
+void RepeatSignals(Script& s) {
+  const uint32_t signals = s.live() ? PickCountByCase(s, {3, 30, 300}) : PickRoundCount(s);
   const WaitLimits& waits = s.options().waits;
   const bool may_last = !s.live() && std::min(waits.dispatch_ns, waits.request_ns) >= kHour;
   const Nanos apart_ns = may_last ? s.Pick({kMillisecond, kSecond}) : kMillisecond;
@@ -253,7 +253,7 @@ std::vector<Step> ChainOfEvents(uint32_t events, bool by_peer) {
 }
 
 // Returns how many events of such a chain fit into a trace, with this library's calls.
-uint32_t EventsThatFit(const Script& s, bool by_peer) {
+uint32_t CountEventsThatFitTrace(const Script& s, bool by_peer) {
   constexpr uint32_t kTried = 100;
   const auto bytes_of = [&](uint32_t events) -> int64_t {
     Plan plan;
@@ -269,17 +269,17 @@ uint32_t EventsThatFit(const Script& s, bool by_peer) {
 
 // The client causes each event with a request of its own. If the trace would be too long for these
 // requests, the peer makes them.
-void Events(Script& s) {
+void DispatchLongEventChain(Script& s) {
   const uint32_t events = PickCountByCase(s, {3, 300, 70'000});
-  const bool by_peer = EventsThatFit(s, /*by_peer=*/false) < events;
+  const bool by_peer = CountEventsThatFitTrace(s, /*by_peer=*/false) < events;
   s.plan().watch_process = true;
-  s.plan().steps =
-      ChainOfEvents(by_peer ? std::min(events, EventsThatFit(s, by_peer)) : events, by_peer);
+  s.plan().steps = ChainOfEvents(
+      by_peer ? std::min(events, CountEventsThatFitTrace(s, by_peer)) : events, by_peer);
 }
 
 // The client does all kinds of things while the service holds events back for it. In the end the
 // dispatch waits for ever, and no event may be left.
-void Backlog(Script& s) {
+void MakeCallsDuringBacklog(Script& s) {
   constexpr uint32_t kTrackers = 10;
   const bool large = s.plan().seed < 2;
   const uint32_t changes = PickCountByCase(s, {10, 10, 500});
@@ -307,36 +307,37 @@ void AddLongProperties(std::vector<Property>& out) {
   const size_t first = out.size();
   const PropertyAdder add(out, "long", TargetNeeds::kVirtualClock);
   add("connections", "hundreds of connections come and go beside an old one",
-      {id::cmap_initialize_returns, id::cmap_finalize_handle_not_reused}, &Connections);
+      {id::cmap_initialize_returns, id::cmap_finalize_handle_not_reused}, &RepeatConnections);
   add("connections-without-service", "a connection works after hundreds that found no service",
       {id::cmap_initialize_returns, id::cmap_initialize_errors_CS_ERR_LIBRARY},
       &ConnectionsWithoutService);
   add("refused-connections", "the service refuses hundreds of connections beside an old one",
       {id::cmap_initialize_returns}, &RefusedConnections);
   add("trackers", "hundreds of trackers come and go beside an old one",
-      CallbackClauses({id::cmap_track_add_returns, id::cmap_track_delete_bad_handle}), &Trackers);
+      CallbackClauses({id::cmap_track_add_returns, id::cmap_track_delete_bad_handle}),
+      &RepeatTrackers);
   add("iterators", "hundreds of iterators come and go beside an old one",
-      {id::cmap_iter_init_returns, id::cmap_iter_next_next}, &Iterators);
+      {id::cmap_iter_init_returns, id::cmap_iter_next_next}, &RepeatIterators);
   add("keys", "a key is set, counted, read and deleted hundreds of times",
-      {id::cmap_set_returns, id::cmap_get_value, id::cmap_delete_returns}, &Keys);
+      {id::cmap_set_returns, id::cmap_get_value, id::cmap_delete_returns}, &RepeatSetAndDelete);
   add("requests", "hundreds of requests of each kind leave the process and its memory as they were",
       {id::undocumented_memory_in_use, id::undocumented_process_signals,
        id::undocumented_process_descriptors, id::undocumented_process_settings},
-      &Requests, /*live=*/false);
+      &RepeatRequests, /*live=*/false);
   add("changes/one", "hundreds of dispatches of ONE get an event each", {id::cmap_dispatch_one},
-      &Changes)
+      &RepeatChanges)
       .mode = kDispatchOne;
   add("changes/one-nonblocking", "hundreds of dispatches of ONE_NONBLOCKING get an event each",
-      {id::cmap_dispatch_one_nonblocking}, &Changes, /*live=*/false)
+      {id::cmap_dispatch_one_nonblocking}, &RepeatChanges, /*live=*/false)
       .mode = kDispatchOneNonblocking;
   add("signals", "hundreds of signals come in one wait",
       {id::cmap_dispatch_one, id::cmap_get_returns, id::cmap_initialize_returns,
        id::undocumented_process_signal_in_wait},
-      &Signals);
+      &RepeatSignals);
   add("events", "one connection gets 70,000 events", CallbackClauses({id::cmap_dispatch_blocking}),
-      &Events, /*live=*/false);
+      &DispatchLongEventChain, /*live=*/false);
   add("backlog", "no request loses any of up to 5,000 pending events",
-      CallbackClauses({id::cmap_dispatch_blocking}), &Backlog);
+      CallbackClauses({id::cmap_dispatch_blocking}), &MakeCallsDuringBacklog);
   for (size_t i = first; i < out.size(); ++i) {
     out[i].table = 3;
     out[i].gets_faults = false;
