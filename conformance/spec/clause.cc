@@ -35,16 +35,16 @@ int CountVerdictSources(const Clause& clause) {
 }
 
 // Replaces `word` in all texts below `node`.
-void FillIn(YamlNode& node, std::string_view word, std::string_view value) {
+void ReplacePlaceholder(YamlNode& node, std::string_view word, std::string_view value) {
   for (size_t at = 0; (at = node.text.find(word, at)) != std::string::npos; at += value.size()) {
     node.text.replace(at, word.size(), value);
   }
-  for (YamlNode& child : node.children) FillIn(child, word, value);
+  for (YamlNode& child : node.children) ReplacePlaceholder(child, word, value);
 }
 
 // Returns the fields of an entry and of one of its rows, with the row's words filled in. If both
 // have a field, the entry's holds.
-YamlNode WithRow(const YamlNode& entry, const YamlNode& row, const std::string& page) {
+YamlNode MergeEntryWithRow(const YamlNode& entry, const YamlNode& row, const std::string& page) {
   YamlNode clause = {YamlNode::Kind::kMap, entry.line, entry.column, {}, {}};
   std::vector<std::pair<std::string, std::string>> words = {{"$page", BareName(page)}};
   for (const YamlNode* map : {&entry, &row}) {
@@ -59,7 +59,7 @@ YamlNode WithRow(const YamlNode& entry, const YamlNode& row, const std::string& 
       }
     }
   }
-  for (const auto& [word, value] : words) FillIn(clause, word, value);
+  for (const auto& [word, value] : words) ReplacePlaceholder(clause, word, value);
   return clause;
 }
 
@@ -72,7 +72,7 @@ std::vector<YamlNode> ClausesOf(const YamlNode& entry, const YamlNode& shared,
   std::vector<YamlNode> clauses;
   for (const YamlNode* row :
        list.empty() ? fields.Maps("each") : FieldReader(shared, kSharedFile).Maps(list)) {
-    clauses.push_back(WithRow(entry, *row, page));
+    clauses.push_back(MergeEntryWithRow(entry, *row, page));
   }
   return clauses;
 }
@@ -140,8 +140,8 @@ ErrorOr<void> CheckJudgedAs(const ClauseRegister& clauses, const Clause& clause)
   return {};
 }
 
-std::vector<const Clause*> Matching(const std::vector<Clause>& clauses,
-                                    const ClausePattern& pattern) {
+std::vector<const Clause*> MatchingClauses(const std::vector<Clause>& clauses,
+                                           const ClausePattern& pattern) {
   std::vector<const Clause*> found;
   for (const Clause& clause : clauses) {
     if (pattern.Matches(clause.id)) found.push_back(&clause);
@@ -195,11 +195,11 @@ const Clause* ClauseRegister::Find(std::string_view id) const {
 }
 
 std::vector<const Clause*> ClauseRegister::Match(std::string_view glob) const {
-  return Matching(clauses_, {{Glob::Checked(glob)}, {}});
+  return MatchingClauses(clauses_, {{Glob::Checked(glob)}, {}});
 }
 
 std::vector<const Clause*> ClauseRegister::Select(std::string_view pattern) const {
-  return Matching(clauses_, ClausePattern::Checked(pattern));
+  return MatchingClauses(clauses_, ClausePattern::Checked(pattern));
 }
 
 std::string_view LackingFunction(const std::vector<std::string>& missing, std::string_view clause) {

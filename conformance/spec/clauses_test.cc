@@ -152,7 +152,7 @@ TEST(ClausesTest, AreRestatedAndNotCopied) {
 }
 
 // Ids of clauses that properties exercise.
-std::set<std::string> Exercised() {
+std::set<std::string> ExercisedClauseIds() {
   std::set<std::string> ids;
   for (const Property& property : AllProperties()) {
     ids.insert(property.clauses.begin(), property.clauses.end());
@@ -161,7 +161,7 @@ std::set<std::string> Exercised() {
 }
 
 TEST(ClausesTest, AreJudgedAsClausesThatPropertiesExercise) {
-  const std::set<std::string> exercised = Exercised();
+  const std::set<std::string> exercised = ExercisedClauseIds();
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
     for (const std::string& base : clause.judged_as) {
       EXPECT_TRUE(exercised.contains(base)) << clause.id << " is judged as " << base;
@@ -170,7 +170,8 @@ TEST(ClausesTest, AreJudgedAsClausesThatPropertiesExercise) {
 }
 
 // Returns the ways in which a clause gets its verdict. Each clause must have exactly one.
-std::vector<std::string> WaysOf(const Clause& clause, const std::set<std::string>& exercised) {
+std::vector<std::string> VerdictSourcesOf(const Clause& clause,
+                                          const std::set<std::string>& exercised) {
   std::vector<std::string> ways;
   const std::vector<FunctionErrorCode>& pairs = ErrorPairs();
   const bool has_code = std::any_of(
@@ -189,11 +190,11 @@ std::vector<std::string> WaysOf(const Clause& clause, const std::set<std::string
 }
 
 TEST(ClausesTest, GetTheirVerdictInOneWayEach) {
-  const std::set<std::string> exercised = Exercised();
+  const std::set<std::string> exercised = ExercisedClauseIds();
   std::map<std::string, int> counts;
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
     if (clause.id.starts_with("harness.")) continue;
-    const std::vector<std::string> ways = WaysOf(clause, exercised);
+    const std::vector<std::string> ways = VerdictSourcesOf(clause, exercised);
     EXPECT_EQ(ways.size(), 1U)
         << clause.id
         << (ways.empty() ? ": a property has to exercise it, or judged_as, offered or "

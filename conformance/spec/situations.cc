@@ -66,19 +66,19 @@ std::string CellSentence(std::string_view cell) {
          std::string(words[4]);
 }
 
-std::optional<std::string> ProblemIfUnknown(std::string_view word,
-                                            std::span<const std::string_view> known) {
+std::optional<std::string> ErrorIfUnknownWord(std::string_view word,
+                                              std::span<const std::string_view> known) {
   if (std::find(known.begin(), known.end(), word) != known.end()) return std::nullopt;
   return Quoted(word) + ": " + Suggestion(word, known);
 }
 
-std::optional<std::string> ProblemIfUnknown(std::string_view word,
-                                            const std::vector<std::string>& known) {
+std::optional<std::string> ErrorIfUnknownWord(std::string_view word,
+                                              const std::vector<std::string>& known) {
   const std::vector<std::string_view> words(known.begin(), known.end());
-  return ProblemIfUnknown(word, words);
+  return ErrorIfUnknownWord(word, words);
 }
 
-std::optional<std::string> ProblemOfPlan(std::string_view stem) {
+std::optional<std::string> ErrorInPlanName(std::string_view stem) {
   std::vector<std::string_view> stems;
   for (const EmbeddedTexts* const plans : {&kErrorPlanTexts, &kRecordedPlanTexts}) {
     for (const EmbeddedText& plan : *plans) stems.push_back(StemOf(plan));
@@ -89,42 +89,43 @@ std::optional<std::string> ProblemOfPlan(std::string_view stem) {
          (near ? "; did you mean " + Quoted(*near) + "?" : "");
 }
 
-std::optional<std::string> ProblemOfCell(std::string_view cell) {
+std::optional<std::string> ErrorInCellName(std::string_view cell) {
   const std::vector<std::string_view> words = SplitAt(cell, '.');
   if (words.size() != kCellWords) {
     return Quoted(cell) + ": expected MODE.pending or MODE.nothing, then .CALL.NUMBER.ERRNO";
   }
-  if (auto problem = ProblemIfUnknown(words[0], DispatchModeNames())) return problem;
-  if (auto problem = ProblemIfUnknown(words[1], kPending)) return problem;
-  if (auto problem = ProblemIfUnknown(words[2], LibcCallNames())) return problem;
+  if (auto problem = ErrorIfUnknownWord(words[0], DispatchModeNames())) return problem;
+  if (auto problem = ErrorIfUnknownWord(words[1], kPending)) return problem;
+  if (auto problem = ErrorIfUnknownWord(words[2], LibcCallNames())) return problem;
   if (ParseNumber<int>(words[3]).value_or(0) < 1) {
     return Quoted(words[3]) + ": expected a number from 1";
   }
-  return ProblemIfUnknown(words[4], ErrnoNames());
+  return ErrorIfUnknownWord(words[4], ErrnoNames());
 }
 
 // Returns what is wrong with a parameter of this kind. Nothing: it is correct.
-std::optional<std::string> ProblemOf(SituationParameter kind, std::string_view parameter) {
+std::optional<std::string> ErrorInParameter(SituationParameter kind, std::string_view parameter) {
   switch (kind) {
     case SituationParameter::kNone:
       return std::nullopt;
     case SituationParameter::kFunction:
     case SituationParameter::kMaybeFunction:
-      return ProblemIfUnknown(parameter, PageFunctions());
+      return ErrorIfUnknownWord(parameter, PageFunctions());
     case SituationParameter::kMode:
-      return ProblemIfUnknown(parameter, DispatchModeNames());
+      return ErrorIfUnknownWord(parameter, DispatchModeNames());
     case SituationParameter::kPlan:
-      return ProblemOfPlan(parameter);
+      return ErrorInPlanName(parameter);
     case SituationParameter::kDispatchCell:
-      return ProblemOfCell(parameter);
+      return ErrorInCellName(parameter);
     case SituationParameter::kFailedCall:
-      if (auto problem = ProblemIfUnknown(TakeTo(parameter, "."), LibcCallNames())) return problem;
-      return ProblemIfUnknown(parameter, ErrnoNames());
+      if (auto problem = ErrorIfUnknownWord(TakeTo(parameter, "."), LibcCallNames()))
+        return problem;
+      return ErrorIfUnknownWord(parameter, ErrnoNames());
   }
   return std::nullopt;
 }
 
-tl::unexpected<std::string> UnknownId(std::string_view text) {
+tl::unexpected<std::string> UnknownIdError(std::string_view text) {
   const std::vector<std::string_view> ids = SituationIds();
   const auto near = NearestWord(text, ids);
   return Error(
@@ -196,7 +197,7 @@ ErrorOr<Situation> ParseSituation(std::string_view text) {
   const size_t open = std::min(text.find('('), text.size());
   const std::string_view id = text.substr(0, open);
   const SituationRow* const row = FindSituationRow(id);
-  if (row == nullptr) return UnknownId(id);
+  if (row == nullptr) return UnknownIdError(id);
   const bool given = open < text.size();
   if (!given && row->MayBeBare()) return Situation(row->situation);
   if (!given) {
@@ -210,7 +211,7 @@ ErrorOr<Situation> ParseSituation(std::string_view text) {
     return Error("situation " + Quoted(text) + ": expected \")\" at its end");
   }
   const std::string_view parameter = text.substr(open + 1, text.size() - open - 2);
-  if (const auto problem = ProblemOf(row->parameter, parameter)) {
+  if (const auto problem = ErrorInParameter(row->parameter, parameter)) {
     return Error("situation " + Quoted(id) + ": unknown parameter " + *problem);
   }
   return Situation(row->situation, std::string(parameter));

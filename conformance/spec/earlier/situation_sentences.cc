@@ -63,7 +63,7 @@ constexpr auto kReworded = std::to_array<Reworded>({
 });
 
 // A function may stand before the words: "cmap_iter_next, no iterator of the connection".
-std::string InWordsOfToday(std::string_view sentence) {
+std::string CurrentWordingOf(std::string_view sentence) {
   for (const Reworded& row : kReworded) {
     if (!sentence.ends_with(row.before)) continue;
     const std::string_view function = sentence.substr(0, sentence.size() - row.before.size());
@@ -134,7 +134,7 @@ std::vector<std::string> ParametersIn(const SituationRow& row, std::string_view 
 }  // namespace
 
 std::vector<Situation> SituationsOf(std::string_view clause, std::string_view sentence) {
-  const std::string text = InWordsOfToday(sentence);
+  const std::string text = CurrentWordingOf(sentence);
   std::vector<Situation> found;
   for (const SituationRow& row : SituationTable()) {
     for (const std::string& parameter : ParametersIn(row, clause, text)) {
