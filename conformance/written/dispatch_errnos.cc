@@ -22,13 +22,13 @@ Situation SituationOf(const DispatchCell& cell) {
 }
 
 bool IsUnrecorded(const DispatchCell& cell) { return cell.of_corosync == nullptr; }
-bool Differs(const DispatchCell& cell) {
+bool DiffersFromCorosync(const DispatchCell& cell) {
   return !IsUnrecorded(cell) && *cell.of_corosync != cell.outcome;
 }
 
 // Describes the first cell that differs, or else the first that the record does not have.
 WrittenCase CompareCall(WrittenCase one, const Cells& cells) {
-  auto cell = std::ranges::find_if(cells, &Differs);
+  auto cell = std::ranges::find_if(cells, &DiffersFromCorosync);
   if (cell == cells.end()) cell = std::ranges::find_if(cells, &IsUnrecorded);
   if (cell == cells.end()) return one.Saw("as corosync 3.1.7");
   const Situation situation = SituationOf(*cell);
@@ -66,7 +66,8 @@ std::string OutcomeLine(const DispatchCell& cell, std::string_view modes) {
   std::string line = fmt::format("      {} pending, {}: {}", cell.pending ? "event" : "nothing",
                                  modes, cell.outcome.Sentence());
   if (IsUnrecorded(cell)) line += "   (not in the record of corosync 3.1.7)";
-  if (Differs(cell)) line += "   (corosync 3.1.7: " + cell.of_corosync->Sentence() + ")";
+  if (DiffersFromCorosync(cell))
+    line += "   (corosync 3.1.7: " + cell.of_corosync->Sentence() + ")";
   return line + "\n";
 }
 

@@ -54,7 +54,7 @@ TEST_P(RecordedRunsTest, TheSystemsLibraryDoesWhatIsRecorded) {
   }
 }
 
-WrittenCase Compared(const std::string& recording, const std::string& trace) {
+WrittenCase CompareTexts(const std::string& recording, const std::string& trace) {
   return CompareWithRecording({"a.yaml", "# One key is read.\n"}, recording, trace);
 }
 
@@ -63,22 +63,23 @@ TEST(RecordedRunTest, ALongRunIsRecordedByDigests) {
   for (int i = 0; i < 10'000; ++i) trace += "0 < 1 CS_OK\n";
   const std::string recording = RecordingOf(trace);
   EXPECT_LT(recording.size(), trace.size() / 20);
-  EXPECT_FALSE(Compared(recording, trace).unlike_corosync);
-  EXPECT_TRUE(Compared(recording, trace + "0 = finished\n").unlike_corosync);
+  EXPECT_FALSE(CompareTexts(recording, trace).unlike_corosync);
+  EXPECT_TRUE(CompareTexts(recording, trace + "0 = finished\n").unlike_corosync);
   trace[trace.size() / 2 + 4] = '2';
-  EXPECT_TRUE(Compared(recording, trace).detail.starts_with("expected \"lines 5001-5100: "));
+  EXPECT_TRUE(CompareTexts(recording, trace).detail.starts_with("expected \"lines 5001-5100: "));
 }
 
 TEST(RecordedRunTest, ShowsTheFirstLineThatDiffers) {
   const std::string recording = "- > 0 get\n- < 0 CS_OK\n- = finished\n";
-  EXPECT_FALSE(Compared(recording, "0 > 0 get\n7 < 0 CS_OK\n7 = finished\n").unlike_corosync);
-  const WrittenCase other = Compared(recording, "0 > 0 get\n0 < 0 CS_ERR_ACCESS\n0 = finished\n");
+  EXPECT_FALSE(CompareTexts(recording, "0 > 0 get\n7 < 0 CS_OK\n7 = finished\n").unlike_corosync);
+  const WrittenCase other =
+      CompareTexts(recording, "0 > 0 get\n0 < 0 CS_ERR_ACCESS\n0 = finished\n");
   EXPECT_TRUE(other.unlike_corosync);
   EXPECT_EQ(other.detail,
             "expected \"- < 0 CS_OK\" as corosync 3.1.7, got \"- < 0 CS_ERR_ACCESS\"; the case: "
             "One key is read.");
-  EXPECT_TRUE(Compared(recording, "0 > 0 get\n").unlike_corosync);
-  EXPECT_FALSE(Compared(recording, "0 < 0 NOT_OFFERED\n").seen) << "a library that lacks it";
+  EXPECT_TRUE(CompareTexts(recording, "0 > 0 get\n").unlike_corosync);
+  EXPECT_FALSE(CompareTexts(recording, "0 < 0 NOT_OFFERED\n").seen) << "a library that lacks it";
 }
 
 INSTANTIATE_TEST_SUITE_P(Transports, RecordedRunsTest, BothTransports(), NameOfTransport);
