@@ -22,7 +22,7 @@ constexpr size_t kBasesNamed = 3;
 using ByClause = std::map<std::string_view, std::vector<const Result*>>;
 
 // Returns the worst result of the clauses in `judged_as`. Nothing if none of them has a result.
-std::optional<Result> ResultOfOthers(const Clause& clause, const ByClause& known) {
+std::optional<Result> WorstResultOfBaseClauses(const Clause& clause, const ByClause& known) {
   Result derived = {
       .clause = clause.id, .verdict = Verdict::kSkipped, .compatible = Verdict::kSkipped};
   const Result* gravest = nullptr;
@@ -61,7 +61,7 @@ std::optional<Result> ResultOfCalls(const Clause& clause, const ByClause& known)
 }
 
 std::optional<Result> DerivedResult(const Clause& clause, const ByClause& known) {
-  if (!clause.judged_as.empty()) return ResultOfOthers(clause, known);
+  if (!clause.judged_as.empty()) return WorstResultOfBaseClauses(clause, known);
   return clause.offered.empty() ? std::nullopt : ResultOfCalls(clause, known);
 }
 

@@ -32,14 +32,14 @@ struct Want {
   Part part = {};
   int64_t met = 0;  // the evidence that all jobs together have for it
 
-  [[nodiscard]] int64_t MetBy(const SearchJob& job) const {
+  [[nodiscard]] int64_t EvidenceFromJob(const SearchJob& job) const {
     const auto at = job.tally.clauses().find(clause);
     return at == job.tally.clauses().end() ? 0 : EvidenceIn(at->second, part);
   }
 };
 
-std::vector<Want> WantsOf(const std::vector<ClauseLackingEvidence>& lacking,
-                          const std::vector<SearchJob>& jobs) {
+std::vector<Want> WantedEvidenceOf(const std::vector<ClauseLackingEvidence>& lacking,
+                                   const std::vector<SearchJob>& jobs) {
   std::vector<Want> wants;
   for (const ClauseLackingEvidence& one : lacking) {
     if (one.parts.empty()) wants.push_back({one.clause});
@@ -49,7 +49,7 @@ std::vector<Want> WantsOf(const std::vector<ClauseLackingEvidence>& lacking,
     }
   }
   for (Want& want : wants) {
-    for (const SearchJob& job : jobs) want.met += want.MetBy(job);
+    for (const SearchJob& job : jobs) want.met += want.EvidenceFromJob(job);
   }
   std::ranges::stable_sort(wants, {}, &Want::met);
   return wants;
@@ -67,7 +67,7 @@ std::optional<size_t> JobFor(const Want& want, const std::vector<SearchJob>& job
     if (job.enumeration || !job.is_asked) continue;
     const int64_t table = job.property->table;
     if (table > 0 && (!takes_tables || job.cases_run + generated[i] >= table)) continue;
-    const int64_t met = want.MetBy(job);
+    const int64_t met = want.EvidenceFromJob(job);
     if (met == 0 && !IsListed(want.clause, job.property->clauses)) continue;
     const auto run = static_cast<double>(std::max<int64_t>(job.cases_run + generated[i], 1));
     const double rate = static_cast<double>(met) / run;
@@ -80,10 +80,9 @@ std::optional<size_t> JobFor(const Want& want, const std::vector<SearchJob>& job
 
 }  // namespace
 
-std::vector<ClauseLackingEvidence> FindLacking(const std::vector<SearchJob>& jobs,
-                                               const ClauseFilter& asked, const TargetInfo& target,
-                                               bool live, const std::vector<WrittenCase>& written,
-                                               bool includes_not_offered) {
+std::vector<ClauseLackingEvidence> FindClausesLackingEvidence(
+    const std::vector<SearchJob>& jobs, const ClauseFilter& asked, const TargetInfo& target,
+    bool live, const std::vector<WrittenCase>& written, bool includes_not_offered) {
   std::set<std::string_view> exercised;
   // The clauses of properties whose cases call only functions that the target has.
   std::set<std::string_view> offered;
@@ -140,7 +139,7 @@ ErrorOr<int64_t> Steer(std::vector<SearchJob>& jobs, int64_t most, int64_t batch
     std::vector<SearchJob> round;
     // For each job of the round, the index of the job in `jobs` that it continues.
     std::vector<size_t> places;
-    for (const Want& want : WantsOf(now, jobs)) {
+    for (const Want& want : WantedEvidenceOf(now, jobs)) {
       std::optional<size_t> place = JobFor(want, jobs, generated, /*takes_tables=*/false);
       if (!place) place = JobFor(want, jobs, generated, /*takes_tables=*/true);
       if (!place || most == 0 || !AddIfNew(*place, places)) continue;

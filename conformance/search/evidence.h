@@ -1,7 +1,7 @@
 // Decides how much evidence a clause needs before a report says "conforms". Finds clauses that have
 // less, and generates more cases for them, so that evidence does not depend on luck.
 //
-//   auto lacking = [&] { return FindLacking(jobs, asked, info, /*live=*/false); };
+//   auto lacking = [&] { return FindClausesLackingEvidence(jobs, asked, info, /*live=*/false); };
 //   auto more = Steer(jobs, /*most=*/2000, /*batch=*/8, lacking, run, found);
 //
 // A clause that a property of the check exercises needs cases that tell something about it. Each
@@ -38,7 +38,7 @@ inline constexpr int64_t kShownWanted = 2;  // observations of each of its parts
 // user asked for, and those that they are judged as. `live`: the target runs beside a real daemon.
 // `includes_not_offered`: also return clauses and parts that no case has shown and whose properties
 // all call a function that the target lacks.
-[[nodiscard]] std::vector<ClauseLackingEvidence> FindLacking(
+[[nodiscard]] std::vector<ClauseLackingEvidence> FindClausesLackingEvidence(
     const std::vector<SearchJob>& jobs, const ClauseFilter& asked, const TargetInfo& target,
     bool live, const std::vector<WrittenCase>& written = {}, bool includes_not_offered = false);
 

@@ -36,7 +36,7 @@ TargetReport RunPhases(const CheckContext& check, const std::vector<Property>& p
   });
   const Clock::time_point begin = Clock::now();
   search.RunProperties(properties);
-  findings.AnnounceRest(search.jobs());
+  findings.AnnounceRemainingFindings(search.jobs());
   report.search_time = std::chrono::duration_cast<milliseconds>(Clock::now() - begin);
   search.CountCases(report);
   search.RunWrittenCases(report);

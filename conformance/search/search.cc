@@ -105,7 +105,7 @@ class Searcher {
         if (done.tally.Add(number, seen, observation_judge_, judged)) findings.push_back(&seen);
       }
       done.tally.NoteCause(findings);
-      if (options_.generate.live) done.tally.NoteTrace(number, ran->trace);
+      if (options_.generate.live) done.tally.SaveTraceOfFailingCase(number, ran->trace);
       if (ran->unprepared.empty()) {
         ++done.cases;
       } else {

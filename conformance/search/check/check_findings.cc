@@ -45,8 +45,8 @@ std::optional<Plan> PlanWithoutFileOf(const WrittenCase& written, Transport tran
 
 // Returns the finding of the cause's fault that fails as its clause mostly does, and at the
 // earliest step.
-FindingToShrink MostTypical(FindingToShrink best, const CheckCause& cause,
-                            const std::vector<SearchJob>& jobs, const TargetReport& report) {
+FindingToShrink MostTypicalFinding(FindingToShrink best, const CheckCause& cause,
+                                   const std::vector<SearchJob>& jobs, const TargetReport& report) {
   const FaultBlame blame(report.situations);
   const auto rank = [&](const Observation& seen) {
     const std::string situation = seen.situation.Id();
@@ -86,7 +86,7 @@ void CheckFindings::Announce(const SearchJob& job, std::string_view clause) {
   check_.options.announce(line);
 }
 
-void CheckFindings::AnnounceRest(const std::vector<SearchJob>& jobs) {
+void CheckFindings::AnnounceRemainingFindings(const std::vector<SearchJob>& jobs) {
   for (const SearchJob& job : jobs) {
     for (const auto& [clause, tally] : job.tally.clauses()) {
       if (!tally.to_repeat.settled || !check_.asked.Needs(clause)) continue;
@@ -176,7 +176,7 @@ std::vector<FindingToShrink> CheckFindings::ChooseFindings(const std::vector<Sea
       return broken == cause.clause || (clause != nullptr && IsListed(broken, clause->judged_as));
     });
     if (its == first_findings_.end()) continue;
-    const FindingToShrink typical = MostTypical(*its, cause, jobs, report);
+    const FindingToShrink typical = MostTypicalFinding(*its, cause, jobs, report);
     if (std::ranges::count(findings, typical.failing, &FindingToShrink::failing) == 0)
       findings.push_back({typical.job, typical.failing, /*is_cause=*/true});
   }

@@ -27,7 +27,7 @@ class CheckFindings {
   // counted.
   void Announce(const SearchJob& job, std::string_view clause);
   // Announces the findings that had to be seen again first, and how many were only counted.
-  void AnnounceRest(const std::vector<SearchJob>& jobs);
+  void AnnounceRemainingFindings(const std::vector<SearchJob>& jobs);
   // Announces a failing written case, and returns the path of its plan.
   [[nodiscard]] std::string Announce(const WrittenCase& written);
 

@@ -13,9 +13,9 @@ inline namespace search {
 
 void CheckSearch::RunProperties(const std::vector<Property>& properties) {
   AttemptPhase([&] { return RunJobs(properties); });
-  AttemptPhase([&] { return GenerateMore(); });
+  AttemptPhase([&] { return GenerateCasesForMissingEvidence(); });
   AttemptPhase([&] { return RepeatFailures(); });
-  if (!problem_.empty()) CallUnrepeatedFlaky(chosen_.jobs);
+  if (!problem_.empty()) MarkUnrepeatedAsFlaky(chosen_.jobs);
 }
 
 void CheckSearch::CountCases(TargetReport& report) const {
@@ -59,7 +59,7 @@ ErrorOr<void> CheckSearch::RunJobs(const std::vector<Property>& properties) {
   return RunSearch(chosen_.jobs, check_.targets, check_.options, check_.judge, on_finding_);
 }
 
-ErrorOr<void> CheckSearch::GenerateMore() {
+ErrorOr<void> CheckSearch::GenerateCasesForMissingEvidence() {
   if (check_.options.steered_cases == 0 || !check_.IsFirstShard() || MoreCasesAreUseless())
     return {};
   // Add no cases after a daemon has failed: it may never give the missing evidence, and more cases
@@ -72,12 +72,13 @@ ErrorOr<void> CheckSearch::GenerateMore() {
   search.shard = {};
   search.progress = {};
   const auto lacking = [this] {
-    auto owed = FindLacking(jobs(), check_.asked, check_.info, check_.live());
+    auto owed = FindClausesLackingEvidence(jobs(), check_.asked, check_.info, check_.live());
     // When no other evidence is missing, also generate cases for clauses that seem to need a
     // function which the target lacks, because those clauses may only have been rare.
-    return owed.empty() ? FindLacking(jobs(), check_.asked, check_.info, check_.live(), {},
-                                      /*includes_not_offered=*/true)
-                        : owed;
+    return owed.empty()
+               ? FindClausesLackingEvidence(jobs(), check_.asked, check_.info, check_.live(), {},
+                                            /*includes_not_offered=*/true)
+               : owed;
   };
   const auto run = [&](std::vector<SearchJob>& round) {
     return RunSearch(round, check_.targets, search, check_.judge, [](const auto&, auto) {});

@@ -41,7 +41,7 @@ class CheckSearch {
   void AttemptPhase(const std::function<ErrorOr<void>()>& phase);
   ErrorOr<void> RunJobs(const std::vector<Property>& properties);
   // Runs more cases in rounds, until each clause has its evidence or the bound is reached.
-  ErrorOr<void> GenerateMore();
+  ErrorOr<void> GenerateCasesForMissingEvidence();
   // Tells whether to stop generating live cases: some were left out because they cost too much, and
   // there is a failure already. More cases would show nothing new.
   [[nodiscard]] bool MoreCasesAreUseless() const;

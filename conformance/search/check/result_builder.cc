@@ -32,7 +32,8 @@ void ResultBuilder::WriteCoverage(TargetReport& report) const {
   const std::vector<SearchJob>& jobs = search_.jobs();
   const WrittenCases& written = search_.written();
   if (check_.IsFirstShard() && search_.problem().empty()) {
-    report.lacking = FindLacking(jobs, check_.asked, check_.info, check_.live(), written.cases);
+    report.lacking =
+        FindClausesLackingEvidence(jobs, check_.asked, check_.info, check_.live(), written.cases);
   }
   report.situations = SituationsMet(jobs, written.cases, check_.judge, check_.info);
   std::erase_if(report.situations,
@@ -92,7 +93,7 @@ void ResultBuilder::ExplainCauses(TargetReport& report) const {
   for (auto cause = causes.begin(); cause != causes.end() && cause - causes.begin() < most;) {
     Explain(*cause);
     const auto same = std::find_if(causes.begin(), cause, [&](const CheckCause& earlier) {
-      return earlier.fault == cause->fault && earlier.failure.CrashesWhere(cause->failure);
+      return earlier.fault == cause->fault && earlier.failure.CrashesAtSamePlaceAs(cause->failure);
     });
     if (same == cause) {
       PrintCause(*cause++);

@@ -256,7 +256,7 @@ std::string Statement(const Step& step) {
 }
 
 // Returns an error if a C program cannot make this step.
-ErrorOr<void> CheckPossible(const Step& step) {
+ErrorOr<void> CheckStepIsPossibleInC(const Step& step) {
   if (step.after_ns) return Error("a step happens while the client waits");
   if (step.user != 0 || step.group != 0) return Error("it connects as another user");
   if (FindStepInC(step) == nullptr)
@@ -269,7 +269,7 @@ ErrorOr<void> CheckPossible(const Step& step) {
   return {};
 }
 
-ErrorOr<void> CheckPossible(const Plan& plan) {
+ErrorOr<void> CheckStepIsPossibleInC(const Plan& plan) {
   if (!plan.faults.empty()) return Error("it needs faults");
   if (!plan.tasks.empty()) return Error("it needs tasks");
   if (plan.watch_process) return Error("it compares the state of its process");
@@ -281,7 +281,7 @@ ErrorOr<void> CheckPossible(const Plan& plan) {
   }
   if (plan.steps.empty()) return Error("it makes no call");
   for (const Step* step : StepsById(plan)) {
-    if (auto possible = CheckPossible(*step); !possible) return possible;
+    if (auto possible = CheckStepIsPossibleInC(*step); !possible) return possible;
   }
   return {};
 }
@@ -353,7 +353,7 @@ class Program {
   }
 
   [[nodiscard]] bool ReadsValues() const {
-    return Uses({Op::kTrackAdd}) || std::ranges::any_of(steps_, [](const Step* step) {
+    return UsesAnyOperation({Op::kTrackAdd}) || std::ranges::any_of(steps_, [](const Step* step) {
              return PageOf(step->op) == Page::kGet;
            });
   }
@@ -365,7 +365,7 @@ class Program {
     return fmt::format("{}[{}];\n", array, most + 1);
   }
 
-  bool Uses(std::initializer_list<Op> ops) const {
+  bool UsesAnyOperation(std::initializer_list<Op> ops) const {
     return std::ranges::any_of(steps_, [&](const Step* step) { return IsListed(step->op, ops); });
   }
 
@@ -373,10 +373,10 @@ class Program {
     std::string text = "\n";
     if (NeedsPeer()) text += "static cmap_handle_t peer;\n";
     text += DeclareSlots("cmap_handle_t connection", &Step::connection);
-    if (Uses({Op::kTrackAdd, Op::kTrackDelete})) {
+    if (UsesAnyOperation({Op::kTrackAdd, Op::kTrackDelete})) {
       text += DeclareSlots("cmap_track_handle_t tracker", &Step::tracker);
     }
-    if (Uses({Op::kIterInit, Op::kIterNext, Op::kIterFinalize})) {
+    if (UsesAnyOperation({Op::kIterInit, Op::kIterNext, Op::kIterFinalize})) {
       text += DeclareSlots("cmap_iter_handle_t iterator", &Step::iterator);
     }
     return text;
@@ -430,7 +430,7 @@ class Program {
 
 ErrorOr<std::string> FormatCProgram(const Plan& plan, std::string_view shows,
                                     const std::string& file, const std::string& library) {
-  if (auto possible = CheckPossible(plan); !possible) return Error(possible.error());
+  if (auto possible = CheckStepIsPossibleInC(plan); !possible) return Error(possible.error());
   return Program(plan).Text(shows, file, library);
 }
 

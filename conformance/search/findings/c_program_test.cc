@@ -40,7 +40,7 @@ std::string CProgramOutput(const Plan& plan, std::string_view trace) {
 
 constexpr char kCorosync[] = "/usr/sbin/corosync";
 
-std::string Why(const std::string& text) {
+std::string WhyNoCProgram(const std::string& text) {
   const auto program = FormatCProgram(PlanOf(text), "");
   return program ? "" : program.error();
 }
@@ -148,17 +148,18 @@ TEST(CProgram, LinksTheCheckedLibraryUnlessItIsTheMachines) {
 }
 
 TEST(CProgram, SaysWhyNoProgramCanShowIt) {
-  EXPECT_EQ(Why("faults: [{fault: host.poll.errno, errno: EINTR}]\nsteps: []"), "it needs faults");
-  EXPECT_EQ(Why("steps: [{op: service, action: kill}]"), "it needs service steps");
-  EXPECT_EQ(Why("steps: [{op: set, by: peer, after: 1s, key: a, value: uint8:1}]"),
+  EXPECT_EQ(WhyNoCProgram("faults: [{fault: host.poll.errno, errno: EINTR}]\nsteps: []"),
+            "it needs faults");
+  EXPECT_EQ(WhyNoCProgram("steps: [{op: service, action: kill}]"), "it needs service steps");
+  EXPECT_EQ(WhyNoCProgram("steps: [{op: set, by: peer, after: 1s, key: a, value: uint8:1}]"),
             "a step happens while the client waits");
-  EXPECT_EQ(Why("keys: [{key: abc, value: uint8:1, read_only: true}]\nsteps: []"),
+  EXPECT_EQ(WhyNoCProgram("keys: [{key: abc, value: uint8:1, read_only: true}]\nsteps: []"),
             "it needs a key that clients cannot write");
-  EXPECT_EQ(Why("keys: [{key: a, value: uint8:1}]\nsteps: []"),
+  EXPECT_EQ(WhyNoCProgram("keys: [{key: a, value: uint8:1}]\nsteps: []"),
             "it needs a key that clients cannot write");
-  EXPECT_EQ(Why("steps: [{op: sleep, duration: 1h}]"), "it takes longer than a minute");
-  EXPECT_EQ(Why("steps: []"), "it makes no call");
-  EXPECT_EQ(Why("steps: [{op: initialize}]"), "");
+  EXPECT_EQ(WhyNoCProgram("steps: [{op: sleep, duration: 1h}]"), "it takes longer than a minute");
+  EXPECT_EQ(WhyNoCProgram("steps: []"), "it makes no call");
+  EXPECT_EQ(WhyNoCProgram("steps: [{op: initialize}]"), "");
 }
 
 // Tries all plans of the repository that can become a program.

@@ -25,7 +25,7 @@ constexpr size_t kFramesShown = 8;
 constexpr size_t kBriefFramesShown = 3;
 
 // A value may have thousands of bytes.
-std::string WithShortWords(std::string_view line) {
+std::string AbbreviateLongWords(std::string_view line) {
   constexpr size_t kEnds = 32;
   std::string text;
   for (const std::string_view word : SplitAt(line, ' ')) {
@@ -179,14 +179,14 @@ void AddSteps(const Plan& plan, const History& history, const Operation* failing
     const std::vector<std::string> results =
         calls[i] ? ResultsOf(history, *calls[i]) : std::vector<std::string>();
     failure.steps.push_back(
-        WithShortWords(lines[i] + (results.empty() ? "" : "  # " + results[0])));
+        AbbreviateLongWords(lines[i] + (results.empty() ? "" : "  # " + results[0])));
     if (i == marked) {
       failure.marked = failure.steps.size() - 1;
       if (failing != nullptr) failure.steps.back()[0] = '>';
-      failure.steps.push_back("  ^ " + WithShortWords(expected));
+      failure.steps.push_back("  ^ " + AbbreviateLongWords(expected));
     }
     for (size_t k = 1; k < results.size(); ++k)
-      failure.steps.push_back("      # " + WithShortWords(results[k]));
+      failure.steps.push_back("      # " + AbbreviateLongWords(results[k]));
   }
 }
 
@@ -211,7 +211,7 @@ std::vector<std::string> LastLines(std::string_view output) {
 
 }  // namespace
 
-bool Failure::CrashesWhere(const Failure& other) const {
+bool Failure::CrashesAtSamePlaceAs(const Failure& other) const {
   // Compare three frames, because one may be abort, and one a helper with many callers.
   constexpr size_t kFrames = 3;
   return output == other.output && stack.size() >= kFrames && other.stack.size() >= kFrames &&
@@ -237,7 +237,7 @@ Failure FailureOf(const Plan& plan, std::string_view trace, const Observation& s
   const auto events = ParseTrace(trace).value_or(std::vector<TraceEvent>());
   const History history = ReadHistory(PlanSteps(plan), plan.faults, events);
   const Operation* const call = FailingCall(history, seen);
-  Failure failure = {WithShortWords(HeadlineOf(history, call, seen))};
+  Failure failure = {AbbreviateLongWords(HeadlineOf(history, call, seen))};
   if (!seen.suspects.empty()) failure.headline += ", after " + seen.suspects[0].fault.Sentence();
   const Clause* const clause = ClauseRegister::Get().Find(seen.clause);
   const bool returns = call == nullptr || call->returned != kNotReturned;

@@ -30,7 +30,7 @@ struct Failure {
   std::vector<std::string> stack = {};   // of a crash
 
   // Tells whether both are crashes with the same innermost frames, and the same output.
-  [[nodiscard]] bool CrashesWhere(const Failure& other) const;
+  [[nodiscard]] bool CrashesAtSamePlaceAs(const Failure& other) const;
   // Returns all but the headline. `is_brief`: with only the failing step, and fewer frames.
   [[nodiscard]] std::string Text(std::string_view indent, bool is_brief = false) const;
 };

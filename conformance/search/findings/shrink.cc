@@ -123,7 +123,7 @@ void RenumberSlots(Plan& plan) {
 
 // Formats the plan and parses it again, because a shrunk plan must be valid as a file. This also
 // drops the fields that a step does not use. Returns false if the text cannot be parsed.
-bool PassThroughText(Plan& plan) {
+bool FormatAndReparse(Plan& plan) {
   NumberSteps(plan);
   auto read = ParsePlan(FormatPlan(plan), "shrunk");
   if (read) plan = std::move(*read);
@@ -242,7 +242,7 @@ class PlanShrinker : public Shrinker<Plan> {
 ShrunkPlan ShrinkStructure(Plan plan, const std::function<bool(const Plan&)>& shows,
                            Clock::time_point deadline) {
   const auto is_late = [deadline] { return Clock::now() >= deadline; };
-  PlanShrinker shrinker(std::move(plan), shows, is_late, &PassThroughText);
+  PlanShrinker shrinker(std::move(plan), shows, is_late, &FormatAndReparse);
   const bool complete = shrinker.Repeat([&shrinker] {
     shrinker.RemoveParts();
     shrinker.SimplifyParts();

@@ -14,7 +14,7 @@ namespace {
 constexpr auto kNever = std::chrono::steady_clock::time_point::max();
 
 // A plan with everything that a plan can have. Each test needs only a small part of it.
-Plan Everything() {
+Plan PlanWithEveryFeature() {
   return PlanOf(R"(seed: 77
 keys:
   - {key: first.of.all, value: uint32:12345}
@@ -52,7 +52,7 @@ schedule: {one_in: 4, switches: [{at: 17, task: 2}, {at: 30, task: 0}]}
 }
 
 std::string Shrunk(const std::function<bool(const Plan&)>& shows) {
-  const Plan plan = Everything();
+  const Plan plan = PlanWithEveryFeature();
   EXPECT_TRUE(shows(plan)) << "the test's own mistake";
   const ShrunkPlan small = ShrinkStructure(plan, shows, kNever);
   EXPECT_TRUE(small.complete);
@@ -146,15 +146,16 @@ TEST(ShrinkStructure, LeavesAFirstKeyANameThatClientsCanSet) {
 TEST(ShrinkStructure, RunsNothingAfterTheDeadline) {
   int runs = 0;
   const ShrunkPlan small = ShrinkStructure(
-      Everything(), [&runs](const Plan&) { return ++runs > 0; }, std::chrono::steady_clock::now());
+      PlanWithEveryFeature(), [&runs](const Plan&) { return ++runs > 0; },
+      std::chrono::steady_clock::now());
   EXPECT_EQ(runs, 0);
   EXPECT_FALSE(small.complete);
-  EXPECT_EQ(small.plan, Everything());
+  EXPECT_EQ(small.plan, PlanWithEveryFeature());
 }
 
 TEST(ShrinkStructure, TriesOnlyPlansThatCanBeRead) {
   const ShrunkPlan small = ShrinkStructure(
-      Everything(),
+      PlanWithEveryFeature(),
       [](const Plan& plan) {
         EXPECT_TRUE(ParsePlan(FormatPlan(plan), "tried"));
         return plan.steps.size() >= 4;

@@ -121,7 +121,7 @@ class Repeating {
         tally.Confirm(clause, sighting.failing,
                       RepetitionsText(again, of) + " by " + shown->job->property->name);
       } else {
-        tally.CallFlaky(clause, sighting.failing,
+        tally.MarkFlaky(clause, sighting.failing,
                         "; seen in " +
                             Count(tally.clauses().at(clause).to_repeat.cases.count, "case") +
                             ", and not again in " + Count(of, "repetition"));
@@ -172,11 +172,11 @@ ErrorOr<void> RepeatFindings(std::vector<SearchJob>& jobs, const RerunFn& rerun,
   return Repeating(jobs, rerun, asked).Run();
 }
 
-void CallUnrepeatedFlaky(std::vector<SearchJob>& jobs) {
+void MarkUnrepeatedAsFlaky(std::vector<SearchJob>& jobs) {
   for (SearchJob& job : jobs) {
     for (const auto& [clause, tally] : job.tally.clauses()) {
       if (tally.to_repeat.first.empty() || tally.to_repeat.settled) continue;
-      job.tally.CallFlaky(clause, tally.to_repeat.first.front(), "; could not be run again");
+      job.tally.MarkFlaky(clause, tally.to_repeat.first.front(), "; could not be run again");
     }
   }
 }

@@ -39,7 +39,7 @@ using RerunFn = std::function<ErrorOr<Rerun>(const SearchJob& job, int64_t case_
 [[nodiscard]] ErrorOr<void> RepeatFindings(std::vector<SearchJob>& jobs, const RerunFn& rerun,
                                            const ClauseFilter& asked);
 // Marks each finding as flaky that still had to be repeated, for a check that can run no more.
-void CallUnrepeatedFlaky(std::vector<SearchJob>& jobs);
+void MarkUnrepeatedAsFlaky(std::vector<SearchJob>& jobs);
 
 // Runs a failing written case by itself, and tells whether it fails again.
 [[nodiscard]] ErrorOr<bool> FailsOnceMore(const WrittenCase& one, Target& target,

@@ -116,7 +116,7 @@ TEST_F(Repeats, HardEvidenceFailsAtFirstSight) {
 
 TEST_F(Repeats, FailuresThatCannotBeRepeatedAreFlaky) {
   See(0, 1, seen_);
-  CallUnrepeatedFlaky(jobs_);
+  MarkUnrepeatedAsFlaky(jobs_);
   EXPECT_EQ(Of(0).result.verdict, Verdict::kFlaky);
 }
 

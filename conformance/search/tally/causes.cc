@@ -61,7 +61,7 @@ class Met {
   }
 
   // Returns the number of cases with the result's clause, situation and outcome.
-  [[nodiscard]] int64_t CasesLike(const Result& result) const {
+  [[nodiscard]] int64_t CountCasesLike(const Result& result) const {
     return CasesWith(situations_, result.clause, result.situation, result.outcome);
   }
 
@@ -91,7 +91,7 @@ class Met {
   }
 
   // Returns the function for which the clause fails, if it holds for all others. Otherwise empty.
-  [[nodiscard]] std::string OnlyFunction(std::string_view clause) const {
+  [[nodiscard]] std::string OnlyFailingFunction(std::string_view clause) const {
     std::string only;
     bool holds = false;
     for (const SituationSummary& met : situations_) {
@@ -139,8 +139,8 @@ void ChooseExample(const std::vector<const Result*>& failing, const Met& met,
                    const FaultBlame& blame, CheckCause& cause) {
   const auto rank = [&](const Result& result) {
     return std::tuple(!result.outcome.empty() && FaultOf(result, blame) == cause.fault,
-                      met.CasesLike(result), result.situation == cause.situation, result.steps > 0,
-                      -static_cast<int64_t>(result.steps));
+                      met.CountCasesLike(result), result.situation == cause.situation,
+                      result.steps > 0, -static_cast<int64_t>(result.steps));
   };
   const Result* best = nullptr;
   for (const Result* result : failing) {
@@ -205,7 +205,7 @@ bool Explains(const CheckCause& cause, std::string_view clause,
 // If only one function accepts a finalized handle, that function is wrong, not cmap_finalize.
 void PutOnlyFailingFunctionFirst(const Met& met, std::vector<CheckCause>& causes) {
   if (causes.empty()) return;
-  const std::string function = met.OnlyFunction(causes.front().clause);
+  const std::string function = met.OnlyFailingFunction(causes.front().clause);
   if (function.empty()) return;
   const auto its = std::ranges::find_if(causes, [&function](const CheckCause& cause) {
     return cause.clause.starts_with(function + ".");

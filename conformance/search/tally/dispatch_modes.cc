@@ -36,7 +36,7 @@ bool AsksForDispatchErrors(std::string_view clause_glob) {
 
 // Counts the results of the written plans that show an error code of cmap_dispatch. Each counts for
 // the mode of its last dispatch, which is the call that is judged.
-void AddWitnessed(const std::vector<WrittenCase>& cases, DispatchErrorTally& tally) {
+void CountErrorPlanResults(const std::vector<WrittenCase>& cases, DispatchErrorTally& tally) {
   for (const FunctionErrorCode& pair : ErrorPairs()) {
     if (!pair.clause->id.starts_with(kDispatchErrorClauses)) continue;
     for (const ErrorWitness& witness : pair.witnesses) {
@@ -79,7 +79,7 @@ std::vector<DispatchModeSummary> DispatchModesMet(const std::vector<SearchJob>& 
     }
   }
   DispatchErrorTally of_written;
-  AddWitnessed(written.cases, of_written);
+  CountErrorPlanResults(written.cases, of_written);
   for (const DispatchCell& cell : written.dispatch_cells) {
     ++of_written[{cell.mode, DispatchErrorIn(cell.outcome.result)}].count;
   }

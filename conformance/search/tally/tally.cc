@@ -267,7 +267,7 @@ void Tally::NoteCause(const std::vector<const Observation*>& findings) {
   AddCause(cause, causes_);
 }
 
-void Tally::NoteTrace(int64_t case_index, std::string_view trace) {
+void Tally::SaveTraceOfFailingCase(int64_t case_index, std::string_view trace) {
   constexpr size_t kLongest = size_t{64} << 10;
   for (auto& [clause, tally] : clauses_) {
     for (FailingCase& failing : tally.to_repeat.first) {
@@ -289,7 +289,7 @@ void Tally::Confirm(std::string_view clause, const FailingCase& shown, const std
   SetShownObservation(shown.seen, note, tally.result);
 }
 
-void Tally::CallFlaky(std::string_view clause, const FailingCase& shown, const std::string& note) {
+void Tally::MarkFlaky(std::string_view clause, const FailingCase& shown, const std::string& note) {
   ClauseTally& tally = clauses_.at(clause);
   tally.to_repeat.settled = true;
   const Judgement flaky = AsFlaky(tally.to_repeat.worst);

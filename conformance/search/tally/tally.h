@@ -57,7 +57,7 @@ class ObservationJudge {
 struct FailingCase {
   int64_t case_index = 0;
   Observation seen;
-  // The run that showed the finding, if that must be seen again and NoteTrace was called.
+  // The run that showed the finding, if that must be seen again and SaveTraceOfFailingCase was called.
   std::string trace = {};
 };
 
@@ -177,12 +177,12 @@ class Tally {
   // `findings` are those of one case in the order of its trace. The first one is the cause.
   void NoteCause(const std::vector<const Observation*>& findings);
   // Keeps the trace with the findings of this case.
-  void NoteTrace(int64_t case_index, std::string_view trace);
+  void SaveTraceOfFailingCase(int64_t case_index, std::string_view trace);
   // Enter the result of repeating a clause's findings (conformance/search/real_time/repeat.h).
-  // Confirm: they were seen again. CallFlaky: they were not. `shown` is the finding for the report,
+  // Confirm: they were seen again. MarkFlaky: they were not. `shown` is the finding for the report,
   // and `note` is added to the detail.
   void Confirm(std::string_view clause, const FailingCase& shown, const std::string& note);
-  void CallFlaky(std::string_view clause, const FailingCase& shown, const std::string& note);
+  void MarkFlaky(std::string_view clause, const FailingCase& shown, const std::string& note);
   void AddNote(std::string_view clause, const std::string& note);
   [[nodiscard]] const std::map<std::string_view, ClauseTally>& clauses() const { return clauses_; }
   [[nodiscard]] const std::vector<CauseTally>& causes() const { return causes_; }
