@@ -10,7 +10,7 @@
 namespace cmapsim {
 inline namespace targets {
 
-ProcessStatus LookAt(pid_t pid) {
+ProcessStatus ReadProcessStatus(pid_t pid) {
   const ProcStat stat = StatOf(ProcOf(pid));
   const std::vector<std::string> threads = ThreadsOf(pid);
   const auto sleeps = [](const std::string& thread) { return StatOf(thread).state == 'S'; };
@@ -25,7 +25,7 @@ ProcessStatus LookAt(pid_t pid) {
 
 bool HangWatch::Hangs(uint64_t calls) {
   constexpr int64_t kKernelCounts = 10;  // a tenth of kernel time counts
-  const ProcessStatus look = LookAt(pid_);
+  const ProcessStatus look = ReadProcessStatus(pid_);
   const int64_t work_ms = look.user_ms + look.system_ms / kKernelCounts;
   if (!began_ || calls != calls_ || !look.there) {
     began_ = true;

@@ -47,7 +47,7 @@ struct ProcessStatus {
   int64_t system_ms = 0;
 };
 // Reads the present status of a process from /proc.
-[[nodiscard]] ProcessStatus LookAt(pid_t pid);
+[[nodiscard]] ProcessStatus ReadProcessStatus(pid_t pid);
 
 }  // namespace targets
 }  // namespace cmapsim

@@ -37,7 +37,7 @@ class Child {
 };
 
 // Returns how many looks the watch needed to notice the hang. 0: it never did.
-int LooksUntilHang(HangWatch& watch, const std::function<uint64_t()>& calls) {
+int CountPollsUntilHang(HangWatch& watch, const std::function<uint64_t()>& calls) {
   for (int i = 1; i < kMoreLooksThanAnybodyNeeds; ++i) {
     if (watch.Hangs(calls())) return i;
     usleep(1000);
@@ -48,22 +48,22 @@ int LooksUntilHang(HangWatch& watch, const std::function<uint64_t()>& calls) {
 TEST(HangWatch, NoticesAProcessThatComputes) {
   const Child child([] {});
   HangWatch watch(child.pid(), kBounds);
-  EXPECT_GT(LooksUntilHang(watch, [] { return 0; }), 0);
-  EXPECT_GE(LookAt(child.pid()).user_ms, kBounds.cpu_ms * MachineSlowness());
+  EXPECT_GT(CountPollsUntilHang(watch, [] { return 0; }), 0);
+  EXPECT_GE(ReadProcessStatus(child.pid()).user_ms, kBounds.cpu_ms * MachineSlowness());
 }
 
 TEST(HangWatch, NoticesAProcessThatSleeps) {
   const Child child([] { pause(); });
-  while (!LookAt(child.pid()).asleep) usleep(100);
+  while (!ReadProcessStatus(child.pid()).asleep) usleep(100);
   HangWatch watch(child.pid(), kBounds);
-  EXPECT_GE(LooksUntilHang(watch, [] { return 0; }), kBounds.asleep_looks);
+  EXPECT_GE(CountPollsUntilHang(watch, [] { return 0; }), kBounds.asleep_looks);
 }
 
 TEST(HangWatch, NoticesAStoppedProcessAtOnce) {
   const Child child([] { raise(SIGSTOP); });
-  while (!LookAt(child.pid()).stopped) usleep(100);
+  while (!ReadProcessStatus(child.pid()).stopped) usleep(100);
   HangWatch watch(child.pid(), kBounds);
-  EXPECT_EQ(LooksUntilHang(watch, [] { return 0; }), 2);
+  EXPECT_EQ(CountPollsUntilHang(watch, [] { return 0; }), 2);
 }
 
 // The counterpart: a process that makes calls does not hang, however long it computes.
@@ -72,7 +72,7 @@ TEST(HangWatch, IgnoresAProcessThatMakesCalls) {
   HangWatch watch(child.pid(), kBounds);
   uint64_t calls = 0;
   const int64_t enough_ms = 4 * kBounds.cpu_ms * MachineSlowness();
-  while (LookAt(child.pid()).user_ms < enough_ms) {
+  while (ReadProcessStatus(child.pid()).user_ms < enough_ms) {
     ASSERT_FALSE(watch.Hangs(++calls));
     usleep(1000);
   }

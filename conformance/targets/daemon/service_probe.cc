@@ -42,7 +42,7 @@ bool HasReadOnlyKeys(const CmapApi& api) {
   return all;
 }
 
-Lacks LacksOfService(const std::string& library) {
+Lacks ProbeMissingFeatures(const std::string& library) {
   CmapApi api;
   if (const auto loaded = LoadCmapApi(library, api); !loaded) return Error(loaded.error());
   std::vector<std::string> lacks;
@@ -53,10 +53,10 @@ Lacks LacksOfService(const std::string& library) {
 
 // A service that does not answer would hold up a client for ever, so a thread asks it. The thread
 // ends with the process.
-Lacks LacksWithin(std::chrono::milliseconds limit, const std::string& library) {
+Lacks ProbeMissingFeaturesWithin(std::chrono::milliseconds limit, const std::string& library) {
   const auto lacks = std::make_shared<std::promise<Lacks>>();
   auto told = lacks->get_future();
-  std::thread([lacks, library] { lacks->set_value(LacksOfService(library)); }).detach();
+  std::thread([lacks, library] { lacks->set_value(ProbeMissingFeatures(library)); }).detach();
   if (told.wait_for(limit) == std::future_status::ready) return told.get();
   return Error("the service takes clients, but did not answer a request in " +
                std::to_string(limit.count()) + " ms");
@@ -88,7 +88,7 @@ ErrorOr<ProbedService> ProbeService(const DaemonOptions& options, const std::str
     }
     if (std::ranges::count(probed.transports, spoken) == 0) probed.transports.push_back(spoken);
     if (wanted != Transport::kSocket) continue;
-    const Lacks lacks = LacksWithin(options.ready_timeout, library);
+    const Lacks lacks = ProbeMissingFeaturesWithin(options.ready_timeout, library);
     if (!lacks) return Error(lacks.error());
     probed.not_offered = *lacks;
   }

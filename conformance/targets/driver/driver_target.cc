@@ -40,7 +40,7 @@ ErrorOr<std::unique_ptr<DriverTarget>> DriverTarget::Open(const TargetSpec& spec
 }
 
 // Prints the driver's last lines of output, for the first few plans that it did not finish.
-void DriverTarget::SayLastLines(std::string_view trace) const {
+void DriverTarget::PrintLastOutputLines(std::string_view trace) const {
   constexpr int kMostSaid = 3;
   static std::atomic<int> said = 0;
   const auto ending = EndingOf(trace);
@@ -62,7 +62,7 @@ std::string DriverTarget::introduction() const {
 
 ErrorOr<std::string_view> DriverTarget::Run(const Plan& plan, TraceLevel level) {
   auto trace = WorkerTarget::Run(plan, level);
-  if (trace) SayLastLines(*trace);
+  if (trace) PrintLastOutputLines(*trace);
   return trace;
 }
 

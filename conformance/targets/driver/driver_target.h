@@ -30,7 +30,7 @@ class DriverTarget : public WorkerTarget {
   DriverTarget(TargetInfo info, std::unique_ptr<WorkerProcess> worker, std::string hello)
       : WorkerTarget(std::move(info), std::move(worker)), hello_(std::move(hello)) {}
 
-  void SayLastLines(std::string_view trace) const;
+  void PrintLastOutputLines(std::string_view trace) const;
 
   const std::string hello_;  // what the driver has said of itself
 };

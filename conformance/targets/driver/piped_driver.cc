@@ -68,14 +68,14 @@ ErrorOr<Hello> PipedDriver::Introduce() {
 
 void PipedDriver::StartAndReadHello() {
   if (auto started = Start(); !started) Refuse(started.error());
-  if (!ReadLine()) EndAsDriver();  // skip the driver's hello line
+  if (!ReadLine()) ExitLikeDriver();  // skip the driver's hello line
 }
 
 std::string_view PipedDriver::Ask(std::string_view line) {
   if (pid_ <= 0) StartAndReadHello();
-  if (!WriteAll(to_, std::string(line) + '\n')) EndAsDriver();
+  if (!WriteAll(to_, std::string(line) + '\n')) ExitLikeDriver();
   for (;;) {
-    if (!ReadLine()) EndAsDriver();
+    if (!ReadLine()) ExitLikeDriver();
     if (line_.starts_with(R"({"enter")")) {
       in_call_ = true;
     } else if (line_.starts_with(R"({"leave")")) {
@@ -128,7 +128,7 @@ void PipedDriver::AwaitLine() {
 }
 
 // Ends this process in the same way as the driver ended.
-void PipedDriver::EndAsDriver() {
+void PipedDriver::ExitLikeDriver() {
   const int status = AwaitEnd(pid_);
   if (WIFSIGNALED(status)) {
     signal(WTERMSIG(status), SIG_DFL);

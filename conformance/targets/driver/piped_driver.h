@@ -46,7 +46,7 @@ class PipedDriver : public Exchange {
   // Reads the next line into line_. Returns false if the driver has ended.
   [[nodiscard]] bool ReadLine();
   void AwaitLine();
-  [[noreturn]] void EndAsDriver();
+  [[noreturn]] void ExitLikeDriver();
   void Stop();
 
   const std::string command_;

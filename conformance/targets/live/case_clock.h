@@ -72,7 +72,7 @@ class CaseClock {
   // The daemon is about to be stopped. `by_itself`: a fault makes it stop itself.
   virtual void DaemonStops(bool by_itself) = 0;
   // The daemon that the case has left stopped is about to go on.
-  virtual void DaemonGoesOn() = 0;
+  virtual void DaemonContinues() = 0;
 
   // False: a look at the daemon would tell nothing new.
   [[nodiscard]] virtual bool DaemonMayBeLost() = 0;
@@ -81,7 +81,7 @@ class CaseClock {
   // The ending of a case that makes no progress. Empty: it may still go on. An error means that it
   // cannot be judged.
   [[nodiscard]] virtual ErrorOr<std::string> Ending() = 0;
-  [[nodiscard]] virtual Nanos TimeUntilNextLook() const = 0;
+  [[nodiscard]] virtual Nanos TimeUntilNextPoll() const = 0;
 };
 
 }  // namespace targets

@@ -34,7 +34,7 @@ std::string CallsOf(std::string_view trace) {
 }
 
 // Adds a tiny delay to every interposed call, so that each call leaves a line in the trace.
-Plan WithEveryCallNoted(Plan plan) {
+Plan WithEveryCallTraced(Plan plan) {
   for (size_t i = 0; i < kLibcCallCount; ++i) {
     Fault fault;
     fault.kind = FaultKind::kHostDelay;
@@ -79,7 +79,7 @@ TEST_P(FaultsMatchLiveTest, TheSameCallsAreCountedInTheSameOrder) {
       " {op: dispatch, mode: ALL}, {op: dispatch, mode: ONE_NONBLOCKING}, {op: finalize}]",
   };
   for (const char* text : plans) {
-    const Plan plan = WithEveryCallNoted(PlanOf(text));
+    const Plan plan = WithEveryCallTraced(PlanOf(text));
     EXPECT_EQ(CallsOf(Live(plan)), CallsOf(Simulated(plan))) << text;
   }
 }
@@ -164,7 +164,7 @@ constexpr std::array kDependOnMemory = {
     std::string_view("service.event.garbage.yaml"),
 };
 
-std::string UntilInjection(const std::string& trace) {
+std::string TraceUpToInjection(const std::string& trace) {
   const size_t injection = trace.find("- * ");
   return trace.substr(0, trace.find('\n', injection));
 }
@@ -202,8 +202,8 @@ TEST_P(FaultsMatchLiveTest, PlansComeToTheSame) {
     std::string live = WithSortedInjections(Comparable(Live(plan)));
     if (std::any_of(kDependOnMemory.begin(), kDependOnMemory.end(),
                     [&path](std::string_view name) { return path.ends_with(name); })) {
-      simulated = UntilInjection(simulated);
-      live = UntilInjection(live);
+      simulated = TraceUpToInjection(simulated);
+      live = TraceUpToInjection(live);
     }
     EXPECT_EQ(live, simulated) << path;
     ++compared;

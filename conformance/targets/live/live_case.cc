@@ -43,7 +43,7 @@ Nanos ClientNow() { return MonotonicNow() - g_state->begin_ns.load(std::memory_o
 
 Turns g_turns;
 
-void TakeTurns(int64_t call) {
+void SwitchTaskIfScheduled(int64_t call) {
   if (const auto turn = g_turns.Before(call)) GiveTurnToTask(turn->task, turn->random_number);
 }
 
@@ -181,7 +181,7 @@ ErrorOr<void> LiveCase::PassFaultsToShim(const Plan& plan) {
 
 ErrorOr<void> LiveCase::CleanUp() {
   if (daemon_.stopped()) {
-    clock_.DaemonGoesOn();
+    clock_.DaemonContinues();
     daemon_.Continue();
     const SeparateWakeups as_client(false);
     if (auto ready = daemon_.WaitUntilReady(); !ready) return ready;
@@ -268,7 +268,7 @@ void LiveCase::RunClient(int channel, const Plan& plan) {
                      .faults = !plan.faults.empty(),
                      .ends_waits = !options_.in_world,
                      .livelock = [] { HaltAsLivelocked(*g_state); },
-                     .take_turns = options_.in_world ? &TakeTurns : nullptr});
+                     .take_turns = options_.in_world ? &SwitchTaskIfScheduled : nullptr});
       g_turns.Begin(plan);
       task.Reset();
       task.Run(plan);
@@ -322,7 +322,7 @@ ErrorOr<void> LiveCase::WatchClient() {
   for (;;) {
     if (auto followed = RestoreDaemonAfterFault(); !followed) return followed;
     if (auto advanced = RunDueSteps(); !advanced) return advanced;
-    NoteDaemonEnd();
+    DetectDaemonEnd();
     // If the client finished its plan, the remaining steps of others are still carried out. If it
     // ended early, they are dropped.
     const bool ended = ClientEnded();
@@ -341,13 +341,13 @@ ErrorOr<void> LiveCase::WatchClient() {
       return Error("more than " + std::to_string(LiveState::kOtherStepsMax) +
                    " steps of others in one case");
     }
-    AwaitMessages(std::min(clock_.TimeUntilNextLook(), case_.TimeUntilOthers()));
+    AwaitMessages(std::min(clock_.TimeUntilNextPoll(), case_.TimeUntilOthers()));
   }
 }
 
 // Notes that the daemon ended by itself. The run goes on: the client notices, and the next case
 // gets a new daemon. A daemon that a fault killed does not count.
-void LiveCase::NoteDaemonEnd() {
+void LiveCase::DetectDaemonEnd() {
   if (!daemon_meant_to_run_ || !daemon_ended_by_.empty()) return;
   if (!clock_.DaemonMayBeLost()) return;
   if (case_.at_peer && !daemon_.stopped() && daemon_.running()) {
@@ -526,7 +526,7 @@ void LiveCase::FinishTrace(const std::string& ending) {
     AppendLine("@ " + OtherStepText(*steps_[static_cast<size_t>(other.step)], other.result));
   }
   AppendInjections(ServiceOrders::kLinesMax);
-  NoteDaemonEnd();
+  DetectDaemonEnd();
   const std::string note =
       daemon_ended_by_.empty() ? "" : std::string(kServiceEnded) + daemon_ended_by_;
   AppendLine("= " + ending + note);

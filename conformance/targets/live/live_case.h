@@ -79,7 +79,7 @@ class LiveCase {
   // Faults of the service.
   [[nodiscard]] ErrorOr<void> PassFaultsToShim(const Plan& plan);
   [[nodiscard]] ErrorOr<void> RestoreDaemonAfterFault();
-  void NoteDaemonEnd();
+  void DetectDaemonEnd();
 
   // The ending.
   [[nodiscard]] std::string EndingOfProcess() const;

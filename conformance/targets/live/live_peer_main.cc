@@ -45,7 +45,7 @@ class Peer {
 
   std::optional<Value> Read(const std::string& key);
   cs_error_t Write(const std::string& key, const Value& value);
-  cs_error_t PutBack(const std::string& key, const std::optional<Value>& value);
+  cs_error_t RestoreKey(const std::string& key, const std::optional<Value>& value);
   ErrorOr<void> SetFirstKey(const FirstKey& first);
   cs_error_t DeleteScratchKeys();
 
@@ -175,7 +175,7 @@ cs_error_t Peer::DeleteScratchKeys() {
   return CS_OK;
 }
 
-cs_error_t Peer::PutBack(const std::string& key, const std::optional<Value>& value) {
+cs_error_t Peer::RestoreKey(const std::string& key, const std::optional<Value>& value) {
   if (value) return Read(key) == value ? CS_OK : Write(key, *value);
   const cs_error_t result = Request([&] { return api_.cmap_delete(handle_, key.c_str()); });
   return result == CS_OK || result == CS_ERR_NOT_EXIST || !Read(key) ? CS_OK : result;
@@ -184,7 +184,7 @@ cs_error_t Peer::PutBack(const std::string& key, const std::optional<Value>& val
 ErrorOr<void> Peer::CleanUp() {
   const SeparateWakeups as_client(false);
   for (const auto& [key, value] : before_) {
-    const cs_error_t result = PutBack(key, value);
+    const cs_error_t result = RestoreKey(key, value);
     // Accept CS_ERR_ACCESS: the case could not write that key either, so the daemon has changed it.
     if (result != CS_OK && result != CS_ERR_ACCESS) {
       return Error("cannot put back key " + key + ": " + CsErrorName(result));
@@ -225,7 +225,7 @@ int32_t Peer::CarryOut(int32_t id) {
   });
 }
 
-ErrorOr<void> LoadInstalled(CmapApi& api) {
+ErrorOr<void> LoadInstalledLibcmap(CmapApi& api) {
   void* library = dlopen("libcmap.so.4", RTLD_NOW | RTLD_LOCAL);
   if (library == nullptr) {
     return Error(std::string("cannot load the installed libcmap: ") + dlerror() +
@@ -242,7 +242,7 @@ int RunLivePeer(int fd) {
   const MessageChannel channel(fd);
   const SeparateWakeups aside;
   CmapApi api;
-  if (const auto loaded = LoadInstalled(api); !loaded) {
+  if (const auto loaded = LoadInstalledLibcmap(api); !loaded) {
     return channel.Send("E" + loaded.error()) ? 0 : 1;
   }
   Peer peer(api);

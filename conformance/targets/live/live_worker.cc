@@ -146,7 +146,7 @@ std::optional<Options> ParseArguments(int argc, char** argv) {
 }
 
 // A further line of the greeting, with the functions or features that a target does not offer.
-std::string LineOfLacks(const std::vector<std::string>& names) {
+std::string NotOfferedLine(const std::vector<std::string>& names) {
   std::string line = "\nlacks: ";
   for (const std::string& name : names) line += (name == names.front() ? "" : ", ") + name;
   return line;
@@ -192,7 +192,7 @@ class Worker {
   std::string RestOfGreeting() {
     const SeparateWakeups aside;
     is_new_ = false;
-    std::string information = LineOfLacks(NotOffered(api_));
+    std::string information = NotOfferedLine(NotOffered(api_));
     if (daemon_.orders() == nullptr || !daemon_.orders()->attached) {
       information += "\nno faults of the service: " + std::string(kNoShim);
     }
@@ -271,7 +271,7 @@ int Probe(const Options& options, const MessageChannel& control) {
   daemon.ready_timeout = std::chrono::seconds(30);
   const auto probed = ProbeService(daemon, options.library);
   if (!probed) return Refuse(control, probed.error());
-  std::string greeting = "Rversion: " + probed->version + LineOfLacks(probed->not_offered);
+  std::string greeting = "Rversion: " + probed->version + NotOfferedLine(probed->not_offered);
   for (const Transport transport : probed->transports)
     greeting += "\n" + std::string(TransportName(transport)) + ": spoken";
   return control.Send(greeting) ? 0 : 1;
@@ -314,7 +314,7 @@ std::string ShimPath() {
 }
 
 // Stays outside of the world, and ends as the worker inside does.
-int GuardWorld(const Options& options, std::vector<std::string> words) {
+int SuperviseWorkerInWorld(const Options& options, std::vector<std::string> words) {
   const MessageChannel control(options.control_fd);
   const std::filesystem::path self = OwnExecutable();
   words.front() = self;
@@ -346,7 +346,7 @@ int GuardWorld(const Options& options, std::vector<std::string> words) {
 
 // Moves the socket to the command away from standard input. It is passed there because a world
 // knows that its standard input leads outside.
-void MoveLinkFromInput(Options& options) {
+void MoveControlSocketFromStdin(Options& options) {
   options.control_fd = dup(STDIN_FILENO);
   const int nothing = open("/dev/null", O_RDONLY);
   dup2(nothing, STDIN_FILENO);
@@ -369,11 +369,12 @@ int Main(int argc, char** argv) {
   if (!options) return kWrongUse;
   if (options->peer_fd >= 0) return RunLivePeer(options->peer_fd);
   const bool in_world = IsInWorld();
-  if (!in_world && options->clock == "virtual") return GuardWorld(*options, {argv, argv + argc});
+  if (!in_world && options->clock == "virtual")
+    return SuperviseWorkerInWorld(*options, {argv, argv + argc});
   options->daemon.in_world = in_world;
   if (in_world) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
-    MoveLinkFromInput(*options);
+    MoveControlSocketFromStdin(*options);
   }
   // Set the mmap threshold, so that glibc does not raise it. Otherwise libqb's buffer of a megabyte
   // would come from the heap, and each of its pages would be written.

@@ -24,7 +24,7 @@ constexpr char kCorosync[] = "/usr/sbin/corosync";
 constexpr char kWrongLibrary[] = "conformance/targets/live_worker_test_library.so";
 
 // Returns why live runs are impossible here, and what to do about it.
-std::optional<std::string> Missing() {
+std::optional<std::string> WhyLiveRunsAreImpossible() {
   if (access(kCorosync, X_OK) != 0) {
     return std::string(kCorosync) + " is missing: install the package corosync";
   }
@@ -56,7 +56,7 @@ class LiveWorkerTest : public testing::TestWithParam<std::string> {
  protected:
   static bool real_time() { return GetParam() == "real"; }
   void SetUp() override {
-    if (const auto missing = Missing()) GTEST_SKIP() << *missing;
+    if (const auto missing = WhyLiveRunsAreImpossible()) GTEST_SKIP() << *missing;
     if (const auto missing = real_time() ? SandboxUnavailable() : std::nullopt)
       GTEST_SKIP() << *missing;
   }
@@ -358,7 +358,7 @@ INSTANTIATE_TEST_SUITE_P(Clocks, WrongLibraryTest, testing::Values("virtual", "r
                          [](const auto& clock) { return clock.param; });
 
 TEST(LiveWorkerStartTest, AnErrorSaysWhatIsMissingAndWhatToDo) {
-  if (const auto missing = Missing()) GTEST_SKIP() << *missing;
+  if (const auto missing = WhyLiveRunsAreImpossible()) GTEST_SKIP() << *missing;
   const auto no_daemon = StartWorker({.arguments = {"--corosync=/nonexistent"}});
   ASSERT_FALSE(no_daemon);
   EXPECT_NE(no_daemon.error().find("/nonexistent"), std::string::npos) << no_daemon.error();

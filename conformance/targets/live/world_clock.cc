@@ -143,7 +143,7 @@ class WorldClock final : public CaseClock {
   }
 
   // Hides the stop from the daemon's clocks, or it would form its cluster anew in the next case.
-  void DaemonGoesOn() override {
+  void DaemonContinues() override {
     HideTime(MonotonicNow() - stopped_at_ns_, case_.daemon.proc_id());
   }
 
@@ -191,7 +191,7 @@ class WorldClock final : public CaseClock {
     return "";
   }
 
-  Nanos TimeUntilNextLook() const override {
+  Nanos TimeUntilNextPoll() const override {
     const Nanos tick_ns = std::max<Nanos>(TimeUntilRoundEnds(), 1);
     // The shim sends a due message within a millisecond but does not report it, so poll again then.
     const Nanos due_ns = NextMessageDue();

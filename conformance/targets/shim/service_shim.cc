@@ -121,7 +121,7 @@ int32_t ServiceShim::Accept(qb_ipcs_connection_t* c, uid_t uid, gid_t gid) {
     if (const auto delay_ns = endpoint_.Accept(IdOf(c))) {
       if (orders_ != nullptr) orders_->next_due_ns = Now() + *delay_ns;
       SleepReally(*delay_ns);
-      NoteNextDue();
+      PublishNextDueTime();
     }
     if (const int error = endpoint_.Refusal(IdOf(c))) return -error;
   }
@@ -140,7 +140,7 @@ int32_t ServiceShim::Process(qb_ipcs_connection_t* c, void* data, size_t size) {
 int32_t ServiceShim::Closed(qb_ipcs_connection_t* c) {
   closing_.erase(c);
   endpoint_.Forget(IdOf(c));
-  NoteNextDue();
+  PublishNextDueTime();
   return own_.connection_closed(c);
 }
 
@@ -203,7 +203,7 @@ bool ServiceShim::SendEvent(server::Endpoint::ClientId client, server::Parts par
 }
 
 void ServiceShim::WakeAt(server::Endpoint::ClientId client, Nanos due_ns) {
-  NoteNextDue();
+  PublishNextDueTime();
   wakes_.emplace(due_ns, client);
   if (wakes_.begin()->first == due_ns) SetTimer();
 }
@@ -223,14 +223,14 @@ void ServiceShim::Wake(uintptr_t timer) {
   for (const Nanos now_ns = Now(); !wakes_.empty() && wakes_.begin()->first <= now_ns;) {
     endpoint_.Wake(wakes_.extract(wakes_.begin()).mapped());
   }
-  NoteNextDue();
+  PublishNextDueTime();
   // Drop the wakeups once nothing is delayed or queued. Check the queue too, because events that
   // wait for space have no due time, but need another attempt.
   if (!endpoint_.NextDue() && endpoint_.queued_bytes() == 0) wakes_.clear();
   if (!wakes_.empty()) SetTimer();
 }
 
-void ServiceShim::NoteNextDue() {
+void ServiceShim::PublishNextDueTime() {
   if (orders_ != nullptr) orders_->next_due_ns = endpoint_.NextDue().value_or(0);
 }
 

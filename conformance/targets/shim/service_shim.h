@@ -104,7 +104,7 @@ class ServiceShim : protected server::Endpoint::Below {
   // Returns libqb's result.
   ssize_t PassEvent(qb_ipcs_connection_t* c, std::string_view bytes, bool again);
   void PublishLines();
-  void NoteNextDue();
+  void PublishNextDueTime();
   void CloseLater(server::Endpoint::ClientId client);
   void SetTimer();
   void Wake(uintptr_t timer);

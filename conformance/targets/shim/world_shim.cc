@@ -80,7 +80,7 @@ class WorldShim : public ServiceShim {
     const Thread* const thread = ThreadOf(c);
     if (thread == nullptr || !thread->of_program) return own_.connection_accept(c, uid, gid);
     if (Shared().prepares) return -EAGAIN;  // corosync also refuses so while it starts
-    if (!faults_) TakeFaults();
+    if (!faults_) LoadFaults();
     clients_[c] = {Shared().lasting.counts.connections + 1, services_[service_of.call(c)],
                    TheClock().now};
     const bool is_first = thread->process == TheInit().program;
@@ -147,7 +147,7 @@ class WorldShim : public ServiceShim {
   // uses its own queue. The endpoint then only counts each event that was sent.
   ssize_t Event(qb_ipcs_connection_t* c, std::string_view bytes, bool again) override {
     if (clients_.at(c).service == "cmap") trace_.OnEvent();
-    if (TheAdopted().expected) TakeAddedFaults();
+    if (TheAdopted().expected) LoadAddedFaults();
     if (std::ranges::any_of(plan_.faults, &ConcernsEvents))
       return ServiceShim::Event(c, bytes, again);
     const ssize_t sent = PassEvent(c, bytes, again);
@@ -175,14 +175,14 @@ class WorldShim : public ServiceShim {
     return nullptr;
   }
 
-  void TakeFaults() {
+  void LoadFaults() {
     plan_ = FaultsOf(TheMemory());
     for (const Fault& fault : plan_.faults) armed_.push_back({fault, 0});
     faults_.emplace(armed_, plan_.seed, Shared().lasting);
     faults_->OnInjection([this](size_t fault, int64_t nth) { trace_.OnInjection(fault, nth); });
   }
 
-  void TakeAddedFaults() {
+  void LoadAddedFaults() {
     if (std::exchange(faults_size_, TheScenario().faults_size) == TheScenario().faults_size) return;
     plan_ = FaultsOf(TheMemory());
     while (armed_.size() < plan_.faults.size()) {
@@ -193,7 +193,7 @@ class WorldShim : public ServiceShim {
 
   const Fault* Inject(FaultKind kind, int64_t occurrence, const wire::Changes& changes) override {
     trace_.OnPoint(kind, occurrence);
-    if (TheAdopted().expected) TakeAddedFaults();
+    if (TheAdopted().expected) LoadAddedFaults();
     return faults_->Inject(kind, occurrence, changes);
   }
 
@@ -228,7 +228,7 @@ class WorldShim : public ServiceShim {
 
   // Lets the daemon answer a request that no client has sent (docs/corosync/wire.md). `body` is
   // what follows the request's head.
-  bool Ask(wire::Operation operation, std::string_view body) {
+  bool RunInternalRequest(wire::Operation operation, std::string_view body) {
     std::string request(wire::kRequestHead, '\0');
     request += body;
     wire::Store(request.data(), 0, static_cast<int32_t>(operation));
@@ -247,13 +247,13 @@ class WorldShim : public ServiceShim {
     constexpr size_t kBody = 24;
     asked_ = c;
     std::vector<FirstKey> keys;
-    const bool begun = Ask(wire::Operation::kIterInit, std::string(kName, '\0'));
+    const bool begun = RunInternalRequest(wire::Operation::kIterInit, std::string(kName, '\0'));
     const std::string iterator = begun ? answer_.substr(kBody, sizeof(uint64_t)) : "";
-    while (begun && Ask(wire::Operation::kIterNext, iterator)) {
+    while (begun && RunInternalRequest(wire::Operation::kIterNext, iterator)) {
       const std::string name_and_size = answer_.substr(kBody, kName + sizeof(uint64_t));
       FirstKey first;
       first.key = name_and_size.c_str() + sizeof(uint64_t);
-      if (!Ask(wire::Operation::kGet, name_and_size)) continue;
+      if (!RunInternalRequest(wire::Operation::kGet, name_and_size)) continue;
       first.value.type = static_cast<ValueType>(answer_[kBody + 8]);
       first.value.bytes = answer_.substr(kBody + 16, wire::Load<uint64_t>(answer_.data(), kBody));
       std::string& bytes = first.value.bytes;

@@ -10,7 +10,7 @@
 
 namespace {
 
-long Raw(long number, long first = 0, long second = 0, long third = 0) {
+long RawSystemCall(long number, long first = 0, long second = 0, long third = 0) {
   asm volatile("syscall"
                : "+a"(number)
                : "D"(first), "S"(second), "d"(third)
@@ -21,14 +21,16 @@ long Raw(long number, long first = 0, long second = 0, long third = 0) {
 }  // namespace
 
 cs_error_t cmap_inc(cmap_handle_t /*handle*/, const char* /*key_name*/) {
-  return Raw(SYS_getpid) == getpid() ? CS_OK : CS_ERR_LIBRARY;
+  return RawSystemCall(SYS_getpid) == getpid() ? CS_OK : CS_ERR_LIBRARY;
 }
 
 cs_error_t cmap_dec(cmap_handle_t handle, const char* /*key_name*/) {
-  Raw(SYS_close, eventfd(0, 0));
-  Raw(SYS_munmap,
+  RawSystemCall(SYS_close, eventfd(0, 0));
+  RawSystemCall(
+      SYS_munmap,
       reinterpret_cast<long>(mmap(nullptr, 1, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0)), 1);
   pollfd entry = {-1, POLLIN, 0};
   cmap_fd_get(handle, &entry.fd);
-  return Raw(SYS_poll, reinterpret_cast<long>(&entry), 1, 1000) == 0 ? CS_OK : CS_ERR_LIBRARY;
+  return RawSystemCall(SYS_poll, reinterpret_cast<long>(&entry), 1, 1000) == 0 ? CS_OK
+                                                                               : CS_ERR_LIBRARY;
 }

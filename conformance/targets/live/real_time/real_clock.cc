@@ -26,7 +26,7 @@ constexpr int64_t kQuickLooks = 2;
 
 Nanos ToNanos(std::chrono::milliseconds duration) { return duration.count() * kMillisecond; }
 
-int64_t LooksIn(std::chrono::milliseconds duration) {
+int64_t TicksIn(std::chrono::milliseconds duration) {
   return std::max<int64_t>(2, duration.count() / kTickMs);
 }
 
@@ -100,7 +100,7 @@ class RealClock final : public CaseClock {
     case_.state.begin_ns = MonotonicNow();
     seen_trace_size_ = 0;
     seen_wakeups_ = 0;
-    RestartCountsAtLine(0);
+    ResetCountsAtNewTraceLine(0);
   }
 
   // With faults each call waits for the service, as on the virtual host. Otherwise the number of
@@ -125,7 +125,7 @@ class RealClock final : public CaseClock {
       poll(nullptr, 0, 1);
     }
   }
-  void DaemonGoesOn() override {}
+  void DaemonContinues() override {}
 
   bool DaemonMayBeLost() override { return true; }
   bool DaemonHoldsUpPeer() override { return stuck_.IsStuck(case_.daemon.proc_id()); }
@@ -141,12 +141,12 @@ class RealClock final : public CaseClock {
                  FormatDuration(ProcessCpuTime(case_.client)) + "; run fewer things beside it");
   }
 
-  Nanos TimeUntilNextLook() const override {
+  Nanos TimeUntilNextPoll() const override {
     return (looks_asleep_ <= kQuickLooks ? kQuickTickMs : kTickMs) * kMillisecond;
   }
 
  private:
-  void RestartCountsAtLine(Nanos cpu_ns) {
+  void ResetCountsAtNewTraceLine(Nanos cpu_ns) {
     cpu_at_last_line_ns_ = cpu_ns;
     daemon_cpu_at_last_line_ns_ = DaemonCpuTime();
     daemon_at_last_line_ = case_.daemon.proc_id();
@@ -165,7 +165,7 @@ class RealClock final : public CaseClock {
     }
     if (const uint64_t size = case_.shared.trace_size; size != seen_trace_size_) {
       seen_trace_size_ = size;
-      RestartCountsAtLine(cpu_ns);
+      ResetCountsAtNewTraceLine(cpu_ns);
       return {};
     }
     if (cpu_ns - cpu_at_last_line_ns_ > ToNanos(patience_.cpu_limit)) return "hang";
@@ -185,9 +185,9 @@ class RealClock final : public CaseClock {
       looks_quiet_ = 0;
       return {};
     }
-    if (looks_asleep_ >= LooksIn(patience_.case_timeout)) return "stall";
-    if (looks_quiet_ >= kQuickLooks && NothingCanWakeIt()) return "deadlock";
-    if (looks_quiet_ < kQuickLooks + LooksIn(patience_.grace)) return {};
+    if (looks_asleep_ >= TicksIn(patience_.case_timeout)) return "stall";
+    if (looks_quiet_ >= kQuickLooks && NothingCanWakeClient()) return "deadlock";
+    if (looks_quiet_ < kQuickLooks + TicksIn(patience_.grace)) return {};
     const auto call = ReadSleepingCall(case_.state.proc_id);
     const bool in_slices = call ? call->ends : case_.daemon.stopped();
     return in_slices && IsRequest(OperationUnderWay(case_.Trace())) ? "stall" : "deadlock";
@@ -196,7 +196,7 @@ class RealClock final : public CaseClock {
   // Tells whether nothing can wake the client: its only thread waits without a timeout, and the
   // daemon waits for its descriptors, none of which is ready. A patient target looks for longer
   // instead.
-  bool NothingCanWakeIt() {
+  bool NothingCanWakeClient() {
     if (patience_.grace > RealTimeLimits().grace || ReadProcess(case_.state.proc_id).threads != 1) {
       return false;
     }
