@@ -129,8 +129,8 @@ void FdGetServiceGone(Script& s) {
   s.Add(Poll(0));
 }
 
-// Lists of steps that use some functions correctly or wrongly. RepeatCallsToExposeLeaks makes the connection and
-// the keys that they need.
+// Lists of steps that use some functions correctly or wrongly. RepeatCallsToExposeLeaks makes the
+// connection and the keys that they need.
 std::vector<std::vector<Step>> UsesOfFunctions() {
   const Value value = Small(1);
   const Value text = Value::String("a text");
