@@ -2,7 +2,7 @@
 // cleared.
 //
 //   watches.Track(connection, tracker, "k1", "stats.ipcs.global.closed", kTrackModify);
-//   watches.OnConnectionClosed(now_ns);                     // the count of closed connections changes
+//   watches.OnConnectionClosed(now_ns);                 // the count of closed connections changes
 //   watches.TakeOverdueCallbacks(connection, later_ns)  // callbacks that are overdue
 #pragma once
 

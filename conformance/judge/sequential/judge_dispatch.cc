@@ -35,8 +35,8 @@ SituationId SituationOfConformingDispatch(const Call& call) {
                                               : StaleEventSituation(call.at_begin);
 }
 
-// Like SituationOfConformingDispatch, for a dispatch that ran callbacks. So there were not only stale
-// events.
+// Like SituationOfConformingDispatch, for a dispatch that ran callbacks. So there were not only
+// stale events.
 SituationId SituationAfterCallbacks(const Call& call) {
   const SituationId met = SituationOfConformingDispatch(call);
   return met == kOnlyStale ? SituationId::kUsual : met;
