@@ -57,7 +57,7 @@ class ObservationJudge {
 struct FailingCase {
   int64_t case_index = 0;
   Observation seen;
-  // The run that showed the finding, if that must be seen again and SaveTraceOfFailingCase was called.
+  // The run that showed the finding, if that must be seen again. SaveTraceOfFailingCase sets it.
   std::string trace = {};
 };
 
