@@ -15,7 +15,7 @@ constexpr size_t kMostText = 160;
 constexpr size_t kFewLines = 4;
 
 // Cuts a long text between two words.
-std::string_view Shortened(std::string_view text) {
+std::string_view TruncateAtWord(std::string_view text) {
   if (text.size() <= kMostText) return text;
   const size_t space = text.rfind(' ', kMostText);
   return text.substr(0, space == std::string_view::npos ? kMostText : space);
@@ -23,7 +23,7 @@ std::string_view Shortened(std::string_view text) {
 
 // Makes one line of a text, and escapes the characters that Markdown or HTML would interpret.
 std::string EscapeMarkdown(std::string_view text) {
-  const std::string_view begin = Shortened(text);
+  const std::string_view begin = TruncateAtWord(text);
   std::string out;
   for (const char c : begin) {
     const auto byte = static_cast<unsigned char>(c);
@@ -51,7 +51,7 @@ struct Part {
 };
 
 // Returns "- [ ] ", or "- [x] " if there is nothing to do.
-std::string Box(bool done) { return done ? "- [x] " : "- [ ] "; }
+std::string CheckboxPrefix(bool done) { return done ? "- [x] " : "- [ ] "; }
 
 // Merges lines that differ only in their target.
 using ByTarget = InOrder<std::string, std::vector<std::string>>;
@@ -59,7 +59,7 @@ using ByTarget = InOrder<std::string, std::vector<std::string>>;
 std::vector<std::string> FormatBoxes(const ByTarget& all, bool done) {
   std::vector<std::string> lines;
   for (const auto& [begin, targets] : all) {
-    lines.push_back(Box(done) + begin + " In " + Few(targets, 1) + ".");
+    lines.push_back(CheckboxPrefix(done) + begin + " In " + Few(targets, 1) + ".");
   }
   return lines;
 }
@@ -100,7 +100,7 @@ std::vector<std::string> LackingClauses(const std::vector<ResultFile>& files) {
     for (const RecordedTarget& target : file.targets) {
       const size_t count = target.lacking.size();
       if (count == 0) continue;
-      lines.push_back(Box(/*done=*/false) + Count(count, "clause") + " in " +
+      lines.push_back(CheckboxPrefix(/*done=*/false) + Count(count, "clause") + " in " +
                       NameOfTarget(file, target) + ".");
     }
   }
@@ -109,7 +109,7 @@ std::vector<std::string> LackingClauses(const std::vector<ResultFile>& files) {
 
 // The lines of a part's head: its title between two empty lines, or one empty line for the first
 // part.
-size_t LinesOfHead(const Part& part) { return part.title.empty() ? 1 : 3; }
+size_t CountHeadingLines(const Part& part) { return part.title.empty() ? 1 : 3; }
 
 // Distributes the lines. Each part gets a few, and the first parts, which matter most, get the
 // rest.
@@ -117,7 +117,8 @@ std::string FitIntoChecklist(const std::string& title, std::vector<Part> parts) 
   std::erase_if(parts, [](const Part& part) { return part.lines.empty(); });
   std::string text = title + "\n";
   size_t left = kMostChecklistLines - 1;
-  for (const Part& part : parts) left -= LinesOfHead(part) + std::min(part.lines.size(), kFewLines);
+  for (const Part& part : parts)
+    left -= CountHeadingLines(part) + std::min(part.lines.size(), kFewLines);
   for (const Part& part : parts) {
     const std::vector<std::string>& lines = part.lines;
     const size_t share = left + std::min(lines.size(), kFewLines);
@@ -139,7 +140,8 @@ std::string FormatChecklist(const std::vector<ResultFile>& files) {
   size_t bad = 0;
   const auto add = [&](const std::string& name, const Outcome& outcome) {
     bad += outcome.status == 0 ? 0 : 1;
-    targets.lines.push_back(Box(outcome.status == 0) + name + ": " + EscapeMarkdown(outcome.line));
+    targets.lines.push_back(CheckboxPrefix(outcome.status == 0) + name + ": " +
+                            EscapeMarkdown(outcome.line));
   };
   for (const ResultFile& file : files) {
     for (const RecordedTarget& target : file.targets)
@@ -149,8 +151,8 @@ std::string FormatChecklist(const std::vector<ResultFile>& files) {
       add(name + " (" + EscapeMarkdown(file.path) + ")", search.outcome);
       for (const ProgramCause& finding : search.findings) {
         if (!finding.known.empty()) continue;
-        to_mend.lines.push_back(Box(/*done=*/false) + EscapeMarkdown(finding.kind) + " in " + name +
-                                ": " + EscapeMarkdown(finding.detail) + ".");
+        to_mend.lines.push_back(CheckboxPrefix(/*done=*/false) + EscapeMarkdown(finding.kind) +
+                                " in " + name + ": " + EscapeMarkdown(finding.detail) + ".");
       }
     }
   }

@@ -32,7 +32,7 @@ constexpr std::pair<Kind, std::string_view> kKinds[] = {
     {Kind::kByChance, "possibly by chance"},
 };
 
-std::string Cases(int64_t cases) { return Count(cases, "case"); }
+std::string FormatCaseCount(int64_t cases) { return Count(cases, "case"); }
 
 // An event occurred in `seen` of `of` cases, and in none of `others` cases of another check. Tells
 // whether this is more than chance, by Fisher's exact test.
@@ -95,9 +95,10 @@ class Pair {
   static std::string DescribeVerdict(const RecordedTarget& target, const SituationSummary* met) {
     if (met == nullptr) return "not met";
     if (!IsBad(target, *met))
-      return fmt::format("{} in {}", VerdictName(met->verdict), Cases(met->cases));
+      return fmt::format("{} in {}", VerdictName(met->verdict), FormatCaseCount(met->cases));
     const Verdict verdict = IsFinding(met->verdict) ? met->verdict : met->compatible;
-    return fmt::format("{} in {} of {}", VerdictName(verdict), met->failing, Cases(met->cases));
+    return fmt::format("{} in {} of {}", VerdictName(verdict), met->failing,
+                       FormatCaseCount(met->cases));
   }
 
   void Add(Kind kind, const std::string& clause, const std::string& situation, std::string before,
@@ -124,8 +125,8 @@ class Pair {
     return unseen != nullptr && IsAbsenceSignificant(seen.failing, seen.cases, unseen->cases);
   }
 
-  [[nodiscard]] bool WouldHaveShown(const SituationSummary& before,
-                                    const SituationSummary& now) const {
+  [[nodiscard]] bool WouldOldCasesShowFailure(const SituationSummary& before,
+                                              const SituationSummary& now) const {
     const ShardIdentity& shard = after_.identity.shard;
     const bool has_old_cases = shard.search == before_.identity.shard.search && shard.count == 1 &&
                                shard.unfinished.empty();
@@ -141,11 +142,12 @@ class Pair {
       // The failure is not new if the old check never reached this situation, but the clause
       // already failed there in another situation.
       const bool known = before == nullptr && FailsIn(before_, now.clause);
-      // If the old check is unfinished, count the failure here and let DoubtNewFailures decide.
+      // If the old check is unfinished, count the failure and let DowngradeUnprovenFailures decide.
       const bool counts = !before_.identity.shard.unfinished.empty() ||
                           (!known && IsSignificant(old_fails_, now, before));
       AddVerdicts(counts ? Kind::kNewlyFailing : Kind::kByChance, now);
-      out_.changes.back().passed_before = before != nullptr && WouldHaveShown(*before, now);
+      out_.changes.back().passed_before =
+          before != nullptr && WouldOldCasesShowFailure(*before, now);
       return;
     }
     if (failed && !fails) {
@@ -172,7 +174,7 @@ class Pair {
       for (const auto& [outcome, cases] : from.CasesByOutcome()) {
         if (others.contains(outcome)) continue;
         if (!same_cases_ && !IsAbsenceSignificant(cases, from.cases, in.cases)) continue;
-        AddListed(words, outcome + " in " + Cases(cases), "; ");
+        AddListed(words, outcome + " in " + FormatCaseCount(cases), "; ");
       }
       return words;
     };
@@ -235,7 +237,8 @@ std::vector<FileIdentity> FilesOf(const RecordedTarget& report) {
   return {{"libcmap", report.target.library, report.target.version, report.target.library_sha256}};
 }
 
-void NoteDifferences(const RecordedTarget& before, const RecordedTarget& after, Comparison& out) {
+void AddNotesOnChangedSetup(const RecordedTarget& before, const RecordedTarget& after,
+                            Comparison& out) {
   const auto note = [&out](const std::string& text) { AddIfNew(text, out.notes); };
   const std::vector<FileIdentity> old_files = FilesOf(before);
   bool differ = false;
@@ -249,7 +252,8 @@ void NoteDifferences(const RecordedTarget& before, const RecordedTarget& after, 
   if (!differ) note(tested + DescribeFile(FilesOf(after).front()) + ", the same in both");
   if (before.seed != after.seed) note(fmt::format("seed: {}, now {}", before.seed, after.seed));
   if (before.cases != after.cases) {
-    note(fmt::format("{}: {}, now {}", after.target.name, Cases(before.cases), after.cases));
+    note(fmt::format("{}: {}, now {}", after.target.name, FormatCaseCount(before.cases),
+                     after.cases));
   }
   const auto incomplete = [&](std::string_view which, const std::string& problem) {
     if (problem.empty()) return;
@@ -269,7 +273,8 @@ std::string LineAt(const PlanTrace& trace, size_t index) {
   return index < trace.lines.size() ? trace.lines[index] : std::string();
 }
 
-TraceChange ChangeOf(const std::string& target, const PlanTrace& before, const PlanTrace& after) {
+TraceChange FirstTraceChange(const std::string& target, const PlanTrace& before,
+                             const PlanTrace& after) {
   const auto differing = std::ranges::mismatch(before.lines, after.lines).in1;
   const auto first = static_cast<size_t>(differing - before.lines.begin());
   TraceChange change = {.target = target, .plan = after.plan, .line = first + 1, .rows = {}};
@@ -291,7 +296,7 @@ void CompareTraces(const RecordedTarget& before, const RecordedTarget& after,
   for (const PlanTrace& trace : after.traces) {
     const auto at = old.find(trace.plan);
     if (at == old.end() || at->second->digest == trace.digest) continue;
-    out.push_back(ChangeOf(after.target.name, *at->second, trace));
+    out.push_back(FirstTraceChange(after.target.name, *at->second, trace));
   }
 }
 
@@ -364,7 +369,7 @@ void CompareFindings(const std::string& name, const RecordedSearch& before,
 }
 
 // The runs that an unfinished old search lacks may have had the same failures.
-void DoubtNewFailures(const std::string& name, const Identity& before, Comparison& out) {
+void DowngradeUnprovenFailures(const std::string& name, const Identity& before, Comparison& out) {
   if (before.shard.unfinished.empty()) return;
   for (Change& change : out.changes) {
     if (change.target != name || change.kind != Kind::kNewlyFailing || change.passed_before)
@@ -376,7 +381,7 @@ void DoubtNewFailures(const std::string& name, const Identity& before, Compariso
 
 void ComparePair(const RecordedTarget& old, const RecordedTarget& now, Comparison& out) {
   if (!now.problem.empty()) out.problem = "the new check is not complete";
-  NoteDifferences(old, now, out);
+  AddNotesOnChangedSetup(old, now, out);
   if (!old.clusters.table.rows.empty() && !now.clusters.table.rows.empty()) {
     CompareRows(old, now, out);
   } else if (IsClusterRecord(now)) {
@@ -412,7 +417,7 @@ int ComparePairs(const std::vector<Record>& before, const std::vector<Record>& a
     }
     ++pairs;
     ComparePair(*old, now, out);
-    DoubtNewFailures(name_of(now), old->identity, out);
+    DowngradeUnprovenFailures(name_of(now), old->identity, out);
   }
   for (const Record& old : before) {
     if (std::ranges::count(after, name_of(old), name_of) == 0)

@@ -22,20 +22,20 @@ RecordedTarget Target(const std::vector<SituationSummary>& situations, uint64_t 
   return target;
 }
 
-SituationSummary Met(std::string clause, Verdict verdict, int64_t cases, int64_t failing = 0,
-                     NamedCounts outcomes = {}) {
+SituationSummary SituationWith(std::string clause, Verdict verdict, int64_t cases,
+                               int64_t failing = 0, NamedCounts outcomes = {}) {
   const Verdict compatible = verdict == kKnown ? kPass : verdict;
   return {std::move(clause), "usual", verdict, compatible, cases, failing, std::move(outcomes)};
 }
 
-std::vector<Kind> Kinds(const Comparison& comparison) {
+std::vector<Kind> KindsOfChanges(const Comparison& comparison) {
   std::vector<Kind> kinds;
   for (const Change& change : comparison.changes) kinds.push_back(change.kind);
   return kinds;
 }
 
 std::vector<Kind> Changes(const RecordedTarget& before, const RecordedTarget& after) {
-  return Kinds(Compare({before}, {after}));
+  return KindsOfChanges(Compare({before}, {after}));
 }
 
 using List = std::vector<Kind>;
@@ -63,9 +63,9 @@ TEST(CompareTraces, ShowsTheFirstDifference) {
 }
 
 TEST(Compare, ShowsNewFailuresWithTheirEvidence) {
-  const Comparison comparison =
-      Compare({Target({Met("a", kPass, 100)}, 1)}, {Target({Met("a", kFail, 100, 1)}, 2)});
-  ASSERT_EQ(Kinds(comparison), List{Kind::kNewlyFailing});
+  const Comparison comparison = Compare({Target({SituationWith("a", kPass, 100)}, 1)},
+                                        {Target({SituationWith("a", kFail, 100, 1)}, 2)});
+  ASSERT_EQ(KindsOfChanges(comparison), List{Kind::kNewlyFailing});
   const Change& change = comparison.changes[0];
   EXPECT_EQ(change.before, "pass in 100 cases");
   EXPECT_EQ(change.after, "fail in 1 of 100 cases");
@@ -75,47 +75,54 @@ TEST(Compare, ShowsNewFailuresWithTheirEvidence) {
 }
 
 TEST(Compare, ShowsFixedClauses) {
-  EXPECT_EQ(Changes(Target({Met("a", kFail, 100, 1)}), Target({Met("a", kPass, 100)}, 2)),
+  EXPECT_EQ(Changes(Target({SituationWith("a", kFail, 100, 1)}),
+                    Target({SituationWith("a", kPass, 100)}, 2)),
             List{Kind::kFixed});
 }
 
 // If a build has a rare defect, another seed may miss it, or show it in another clause.
 TEST(Compare, DoesNotCountDifferencesThatChanceExplains) {
-  const RecordedTarget one = Target({Met("a", kFail, 100, 90), Met("b", kFail, 100, 2)}, 1);
-  const RecordedTarget two = Target({Met("a", kFail, 100, 91), Met("b", kPass, 100)}, 2);
+  const RecordedTarget one =
+      Target({SituationWith("a", kFail, 100, 90), SituationWith("b", kFail, 100, 2)}, 1);
+  const RecordedTarget two =
+      Target({SituationWith("a", kFail, 100, 91), SituationWith("b", kPass, 100)}, 2);
   EXPECT_EQ(Changes(one, two), List{Kind::kByChance});
   EXPECT_EQ(Changes(two, one), List{Kind::kByChance});
 }
 
 TEST(Compare, CountsDifferencesThatChanceDoesNotExplain) {
-  const RecordedTarget one = Target({Met("a", kFail, 100, 90), Met("b", kFail, 100, 60)}, 1);
-  const RecordedTarget two = Target({Met("a", kFail, 100, 91), Met("b", kPass, 100)}, 2);
+  const RecordedTarget one =
+      Target({SituationWith("a", kFail, 100, 90), SituationWith("b", kFail, 100, 60)}, 1);
+  const RecordedTarget two =
+      Target({SituationWith("a", kFail, 100, 91), SituationWith("b", kPass, 100)}, 2);
   EXPECT_EQ(Changes(one, two), List{Kind::kFixed});
   EXPECT_EQ(Changes(two, one), List{Kind::kNewlyFailing});
 }
 
 TEST(Compare, CountsEveryDifferenceInTheSameCases) {
-  const RecordedTarget one = Target({Met("a", kFail, 100, 90), Met("b", kFail, 100, 2)});
-  const RecordedTarget two = Target({Met("a", kFail, 100, 91), Met("b", kPass, 100)});
+  const RecordedTarget one =
+      Target({SituationWith("a", kFail, 100, 90), SituationWith("b", kFail, 100, 2)});
+  const RecordedTarget two =
+      Target({SituationWith("a", kFail, 100, 91), SituationWith("b", kPass, 100)});
   EXPECT_EQ(Changes(one, two), List{Kind::kFixed});
 }
 
 TEST(Compare, ShowsKnownDeparturesThatCameOrWent) {
-  SituationSummary mended = Met("a", kPass, 100);
+  SituationSummary mended = SituationWith("a", kPass, 100);
   mended.mended = true;
-  const RecordedTarget known = Target({Met("a", kKnown, 100)});
+  const RecordedTarget known = Target({SituationWith("a", kKnown, 100)});
   EXPECT_EQ(Changes(known, Target({mended}, 2)), List{Kind::kDepartureGone});
   const std::string text = FormatComparison(Compare({known}, {Target({mended}, 2)}));
   EXPECT_NE(text.find("0 newly failing, 1 fixed, 1 known departures gone"), text.npos) << text;
   EXPECT_EQ(Changes(Target({mended}, 2), known), List{Kind::kNewDeparture});
   // Two cases are too few to say that the departure is gone.
-  EXPECT_EQ(Changes(known, Target({Met("a", kPass, 2)}, 2)), List{});
+  EXPECT_EQ(Changes(known, Target({SituationWith("a", kPass, 2)}, 2)), List{});
 }
 
 TEST(Compare, ShowsClausesThatAreNoLongerReached) {
-  RecordedTarget after = Target({Met("a", kPass, 100)}, 2);
+  RecordedTarget after = Target({SituationWith("a", kPass, 100)}, 2);
   const auto before = [](int64_t cases) {
-    return Target({Met("a", kPass, 100), Met("b", kPass, cases)});
+    return Target({SituationWith("a", kPass, 100), SituationWith("b", kPass, cases)});
   };
   // Clause b has no result, so the new check did not select it. That is no change.
   EXPECT_EQ(Changes(before(100), after), List{});
@@ -126,11 +133,11 @@ TEST(Compare, ShowsClausesThatAreNoLongerReached) {
 
 TEST(Compare, ShowsChangedOutcomes) {
   const auto with = [](NamedCounts outcomes, uint64_t seed) {
-    return Target({Met("undocumented.order", kPass, 100, 0, std::move(outcomes))}, seed);
+    return Target({SituationWith("undocumented.order", kPass, 100, 0, std::move(outcomes))}, seed);
   };
   const Comparison comparison =
       Compare({with({{"in order", 100}}, 1)}, {with({{"by key", 100}}, 2)});
-  ASSERT_EQ(Kinds(comparison), List{Kind::kOutcomeChanged});
+  ASSERT_EQ(KindsOfChanges(comparison), List{Kind::kOutcomeChanged});
   EXPECT_EQ(comparison.changes[0].before, "in order in 100 cases");
   EXPECT_EQ(comparison.changes[0].after, "by key in 100 cases");
   // Chance can explain a difference in one of a hundred cases.
@@ -139,12 +146,12 @@ TEST(Compare, ShowsChangedOutcomes) {
 }
 
 TEST(Compare, MatchesByClauseIfAFileHasNoSituations) {
-  RecordedTarget old = Target({Met("a", kPass, 100), Met("b", kPass, 100)});
+  RecordedTarget old = Target({SituationWith("a", kPass, 100), SituationWith("b", kPass, 100)});
   old.has_situations = false;
   old.situations.clear();
-  const Comparison comparison =
-      Compare({old}, {Target({Met("a", kFail, 100, 4), Met("b", kPass, 100)}, 2)});
-  EXPECT_EQ(Kinds(comparison), List{Kind::kNewlyFailing});
+  const Comparison comparison = Compare(
+      {old}, {Target({SituationWith("a", kFail, 100, 4), SituationWith("b", kPass, 100)}, 2)});
+  EXPECT_EQ(KindsOfChanges(comparison), List{Kind::kNewlyFailing});
   EXPECT_NE(FormatComparison(comparison).find("has no situations; compared by clause"),
             std::string::npos);
 }
@@ -160,36 +167,41 @@ TEST(Compare, SaysThatNoTargetIsInBoth) {
 // An interrupted check generated only the first properties. The clauses that it did not reach prove
 // nothing.
 TEST(Compare, UsesOnlyVerdictsOfAnIncompleteCheck) {
-  const RecordedTarget whole = Target({Met("a", kPass, 100), Met("b", kPass, 100)});
-  RecordedTarget half = Target({Met("a", kFail, 100, 1), Met("b", kNotReached, 0)});
+  const RecordedTarget whole =
+      Target({SituationWith("a", kPass, 100), SituationWith("b", kPass, 100)});
+  RecordedTarget half =
+      Target({SituationWith("a", kFail, 100, 1), SituationWith("b", kNotReached, 0)});
   half.situations.pop_back();
   half.problem = "interrupted";
   const Comparison comparison = Compare({whole}, {half});
-  EXPECT_EQ(Kinds(comparison), List{Kind::kNewlyFailing});
+  EXPECT_EQ(KindsOfChanges(comparison), List{Kind::kNewlyFailing});
   EXPECT_EQ(comparison.problem, "the new check is not complete");
   EXPECT_EQ(Changes(half, whole), List{Kind::kFixed});
   EXPECT_EQ(Compare({half}, {whole}).problem, "");
 }
 
 TEST(Compare, DoubtsNewFailuresOnlyOfATargetWhoseOldSearchIsUnfinished) {
-  std::vector before(2, Target({Met("a", kPass, 100)}));
-  std::vector after(2, Target({Met("a", kFail, 100, 1)}));
+  std::vector before(2, Target({SituationWith("a", kPass, 100)}));
+  std::vector after(2, Target({SituationWith("a", kFail, 100, 1)}));
   before[1].target.name = after[1].target.name = "other";
   before[0].identity.shard.unfinished = "shard 2 of 2 is missing";
   const Comparison comparison = Compare(before, after);
-  EXPECT_EQ(Kinds(comparison), (List{Kind::kByChance, Kind::kNewlyFailing}));
+  EXPECT_EQ(KindsOfChanges(comparison), (List{Kind::kByChance, Kind::kNewlyFailing}));
   EXPECT_EQ(comparison.problem, "the old search is not complete");
   // This failure is so frequent that the old cases would have shown it, so it is new.
-  EXPECT_EQ(Changes(before[0], Target({Met("a", kFail, 100, 90)})), List{Kind::kNewlyFailing});
+  EXPECT_EQ(Changes(before[0], Target({SituationWith("a", kFail, 100, 90)})),
+            List{Kind::kNewlyFailing});
 }
 
 TEST(Compare, AnOldFailureExcusesNoNewOneAfterAnUnfinishedCheck) {
-  RecordedTarget before = Target({Met("a", kFail, 9, 9), Met("b", kPass, 1)});
+  RecordedTarget before = Target({SituationWith("a", kFail, 9, 9), SituationWith("b", kPass, 1)});
   before.problem = before.identity.shard.unfinished = "interrupted";
-  EXPECT_EQ(Compare({before}, {Target({Met("a", kFail, 9, 9), Met("b", kFail, 3, 2)})}).problem,
+  EXPECT_EQ(Compare({before},
+                    {Target({SituationWith("a", kFail, 9, 9), SituationWith("b", kFail, 3, 2)})})
+                .problem,
             "the old search is not complete");
   // With the same seed, the case that passed before must be among those that fail now.
-  RecordedTarget after = Target({Met("a", kFail, 9, 9), Met("b", kFail, 3, 3)});
+  RecordedTarget after = Target({SituationWith("a", kFail, 9, 9), SituationWith("b", kFail, 3, 3)});
   EXPECT_EQ(Changes(before, after), List{Kind::kNewlyFailing});
   after.identity.shard.search = "--seed=2";
   EXPECT_EQ(Changes(before, after), List{Kind::kByChance});
@@ -209,12 +221,12 @@ TEST(Compare, NamesEachFileThatDiffers) {
 }
 
 TEST(Compare, IgnoresCompatibilityThatIsNotClaimed) {
-  SituationSummary met = Met("a", kPass, 100);
+  SituationSummary met = SituationWith("a", kPass, 100);
   met.compatible = kFail;
   RecordedTarget after = Target({met}, 2);
-  EXPECT_EQ(Changes(Target({Met("a", kPass, 100)}), after), List{Kind::kNewlyFailing});
+  EXPECT_EQ(Changes(Target({SituationWith("a", kPass, 100)}), after), List{Kind::kNewlyFailing});
   after.claims_compatibility = false;
-  EXPECT_EQ(Changes(Target({Met("a", kPass, 100)}), after), List{});
+  EXPECT_EQ(Changes(Target({SituationWith("a", kPass, 100)}), after), List{});
 }
 
 TEST(Compare, CallsNothingFixedIfARunOfTheNewSweepWasNotJudged) {
@@ -224,9 +236,9 @@ TEST(Compare, CallsNothingFixedIfARunOfTheNewSweepWasNotJudged) {
   const auto compared = [&] {
     return CompareFiles({"old", {}, {Concluded(before)}}, {"new", {}, {Concluded(after)}});
   };
-  EXPECT_EQ(Kinds(compared()), List{Kind::kFixed});
+  EXPECT_EQ(KindsOfChanges(compared()), List{Kind::kFixed});
   after.counts = {{"not_judged", 1}};
-  EXPECT_EQ(Kinds(compared()), List{Kind::kByChance});
+  EXPECT_EQ(KindsOfChanges(compared()), List{Kind::kByChance});
   EXPECT_EQ(compared().status(), 2);
 }
 

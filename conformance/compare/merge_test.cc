@@ -24,19 +24,19 @@ std::string TextOf(const RecordedTarget& record) { return FormatJson({record}); 
 std::string TextOf(const RecordedSearch& record) { return FormatJson({}, {record}); }
 
 // A shard comes to a merge through its file.
-RecordedTarget Reread(const RecordedTarget& record) {
+RecordedTarget RoundTripThroughJson(const RecordedTarget& record) {
   return ReadResults(TextOf(Concluded(record)), "a.json").value().targets.at(0);
 }
-RecordedSearch Reread(const RecordedSearch& record) {
+RecordedSearch RoundTripThroughJson(const RecordedSearch& record) {
   return ReadResults(TextOf(Concluded(record)), "a.json").value().searches.at(0);
 }
 
 int64_t Below(Random& random, uint64_t bound) { return static_cast<int64_t>(random.Below(bound)); }
-std::string AnyOf(Random& random, const std::vector<std::string>& words) {
+std::string RandomWordOf(Random& random, const std::vector<std::string>& words) {
   return words[random.Below(words.size())];
 }
 
-RecordedTarget AnyCheck(Random& random, int64_t shard) {
+RecordedTarget RandomCheckShard(Random& random, int64_t shard) {
   constexpr Verdict kVerdicts[] = {Verdict::kNotReached, Verdict::kPass, Verdict::kPass,
                                    Verdict::kExpectedFail, Verdict::kFail};
   RecordedTarget record = {{made_up::Report({})}};
@@ -44,24 +44,24 @@ RecordedTarget AnyCheck(Random& random, int64_t shard) {
   for (const std::string clause : {"cmap_dispatch.all", "cmap_dispatch.one", "cmap_get.value"}) {
     const Verdict verdict = kVerdicts[random.Below(std::size(kVerdicts))];
     const std::string plan = clause + std::to_string(shard);
-    record.results.push_back(
-        made_up::Of(clause, AnyOf(random, {"p", "q"}), verdict, verdict, "in " + plan, plan));
+    record.results.push_back(made_up::Of(clause, RandomWordOf(random, {"p", "q"}), verdict, verdict,
+                                         "in " + plan, plan));
     record.situations.push_back({clause,
-                                 AnyOf(random, {"s", "t"}),
+                                 RandomWordOf(random, {"s", "t"}),
                                  verdict,
                                  verdict,
                                  9,
                                  Below(random, 3),
-                                 {{AnyOf(random, {"x", "y"}), 9}}});
+                                 {{RandomWordOf(random, {"x", "y"}), 9}}});
     record.plans.push_back({plan, {clause}, {}, {}, {}, {}});
     if (verdict == Verdict::kFail) record.causes.push_back({clause, "s", 1, 9, "in " + plan});
   }
   return record;
 }
 
-RecordedSearch AnySweep(Random& random, int64_t shard) {
+RecordedSearch RandomSweepShard(Random& random, int64_t shard) {
   RecordedSearch record = {
-      {}, {}, "sweep", {"client"}, CountsOfSweep({}, 0), {AnyOf(random, {"m", "n"})}, {}};
+      {}, {}, "sweep", {"client"}, CountsOfSweep({}, 0), {RandomWordOf(random, {"m", "n"})}, {}};
   record.identity.shard.count = kShards;
   AddCounts({{"faults", 20}, {"runs", 20}, {"struck", 20}}, record.counts);
   record.share.of_whole = {{"points", 30}};
@@ -72,9 +72,9 @@ RecordedSearch AnySweep(Random& random, int64_t shard) {
     cause.key = "key " + std::to_string(i);
     cause.finding.kind = i == 0 ? FindingKind::kCrash : FindingKind::kWrongAnswer;
     cause.kind = FindingKindName(cause.finding.kind);
-    cause.detail = AnyOf(random, {"it lies", "it errs"});  // equal details mean one defect
+    cause.detail = RandomWordOf(random, {"it lies", "it errs"});  // equal details mean one defect
     const int64_t order = (Below(random, 9) * 4 + i) * kShards + shard;
-    const std::string fault = AnyOf(random, {"f", "g"});
+    const std::string fault = RandomWordOf(random, {"f", "g"});
     cause.AddRuns(1, static_cast<size_t>(order));
     cause.faults[fault] = 1;
     cause.repeated = true;
@@ -87,8 +87,8 @@ RecordedSearch AnySweep(Random& random, int64_t shard) {
   return record;
 }
 
-RecordedSearch AnyLibrarySweep(Random& random, int64_t shard) {
-  RecordedSearch record = AnySweep(random, shard);
+RecordedSearch RandomLibrarySweepShard(Random& random, int64_t shard) {
+  RecordedSearch record = RandomSweepShard(random, shard);
   record.concerns_library = true;
   record.share.further.clear();
   record.findings = record.share.causes;
@@ -97,13 +97,14 @@ RecordedSearch AnyLibrarySweep(Random& random, int64_t shard) {
 }
 
 // Counts a run as a search does. The seed alone decides what it shows.
-void AddAnyRun(uint64_t seed, int64_t number, RecordedTarget& record) {
+void AddRandomRun(uint64_t seed, int64_t number, RecordedTarget& record) {
   Random random(seed);
   ClusterTrace trace;
   if (random.Below(2) == 0)
     trace.events.emplace_back(
-        TimeAndNode(), ev::Finding{1, AnyOf(random, {"group.order", "group.gap/a", "group.gap/b"}),
-                                   "in run " + std::to_string(number)});
+        TimeAndNode(),
+        ev::Finding{1, RandomWordOf(random, {"group.order", "group.gap/a", "group.gap/b"}),
+                    "in run " + std::to_string(number)});
   if (random.Below(4) == 0)
     trace.events.emplace_back(TimeAndNode(), ev::LeftOut{NotJudgedReason::kInapplicable, "links.*",
                                                          "", "it has one link"});
@@ -118,15 +119,15 @@ void AddAnyRun(uint64_t seed, int64_t number, RecordedTarget& record) {
   }
 }
 
-RecordedTarget AnyClusters(Random& random, int64_t shard) {
+RecordedTarget RandomClusterShard(Random& random, int64_t shard) {
   RecordedTarget record = NewClusterRecord(1, "*");
   for (int64_t i = Below(random, 4); i > 0; --i)
-    AddAnyRun(random.Next(), i * kShards + shard, record);
+    AddRandomRun(random.Next(), i * kShards + shard, record);
   return record;
 }
 
-RecordedTarget AnyTable(Random& random, int64_t shard) {
-  RecordedTarget record = AnyClusters(random, shard);
+RecordedTarget RandomTableShard(Random& random, int64_t shard) {
+  RecordedTarget record = RandomClusterShard(random, shard);
   FailureTable& table = record.clusters.table;
   for (const int64_t number : {shard - 1, shard - 1 + kShards}) {
     table.rows.push_back({.kind = "{} dies",
@@ -134,7 +135,7 @@ RecordedTarget AnyTable(Random& random, int64_t shard) {
                           .severity = static_cast<Severity>(random.Below(4)),
                           .number = number});
   }
-  table.remedies = {{.id = AnyOf(random, {"r", "s"}),
+  table.remedies = {{.id = RandomWordOf(random, {"r", "s"}),
                      .runs = 4,
                      .failing_runs = Below(random, 3),
                      .outcome = std::to_string(shard)}};
@@ -151,7 +152,7 @@ void ExpectLawsOfMerging(Record (*generate)(Random&, int64_t)) {
     for (int64_t index = 1; index <= kShards; ++index) {
       Record shard = generate(random, index);
       shard.identity.shard = {.index = index, .count = kShards};
-      shards.push_back(Reread(shard));
+      shards.push_back(RoundTripThroughJson(shard));
     }
     const std::string whole = TextOf(merge(shards));
     std::vector<Record> mixed = shards;
@@ -166,11 +167,13 @@ void ExpectLawsOfMerging(Record (*generate)(Random&, int64_t)) {
   }
 }
 
-TEST(MergeIsAssociativeAndCommutative, ForChecks) { ExpectLawsOfMerging(&AnyCheck); }
-TEST(MergeIsAssociativeAndCommutative, ForPrograms) { ExpectLawsOfMerging(&AnySweep); }
-TEST(MergeIsAssociativeAndCommutative, ForLibrarySweeps) { ExpectLawsOfMerging(&AnyLibrarySweep); }
-TEST(MergeIsAssociativeAndCommutative, ForClusters) { ExpectLawsOfMerging(&AnyClusters); }
-TEST(MergeIsAssociativeAndCommutative, ForTables) { ExpectLawsOfMerging(&AnyTable); }
+TEST(MergeIsAssociativeAndCommutative, ForChecks) { ExpectLawsOfMerging(&RandomCheckShard); }
+TEST(MergeIsAssociativeAndCommutative, ForPrograms) { ExpectLawsOfMerging(&RandomSweepShard); }
+TEST(MergeIsAssociativeAndCommutative, ForLibrarySweeps) {
+  ExpectLawsOfMerging(&RandomLibrarySweepShard);
+}
+TEST(MergeIsAssociativeAndCommutative, ForClusters) { ExpectLawsOfMerging(&RandomClusterShard); }
+TEST(MergeIsAssociativeAndCommutative, ForTables) { ExpectLawsOfMerging(&RandomTableShard); }
 
 TEST(MergeOfChecks, HasOneCauseForOneFaultInSeveralFunctions) {
   std::vector<RecordedTarget> shards;
@@ -178,7 +181,7 @@ TEST(MergeOfChecks, HasOneCauseForOneFaultInSeveralFunctions) {
     RecordedTarget shard = {{made_up::Report({})}};
     shard.identity.shard = {.index = std::ssize(shards) + 1, .count = 2};
     shard.causes = {{.clause = clause, .cases = 3, .of = 9, .fault = "a failed allocation: crash"}};
-    shards.push_back(Reread(shard));
+    shards.push_back(RoundTripThroughJson(shard));
   }
   const RecordedTarget merged = Merge(shards, "");
   ASSERT_EQ(merged.causes.size(), 1u);
@@ -193,10 +196,10 @@ TEST(MergeOfClusters, IsTheWholeSearch) {
     std::vector<RecordedTarget> shards(kShards, whole);
     for (int64_t number = 1; number <= 12; ++number) {
       const uint64_t run = random.Next();
-      AddAnyRun(run, number, whole);
-      AddAnyRun(run, number, shards[random.Below(shards.size())]);
+      AddRandomRun(run, number, whole);
+      AddRandomRun(run, number, shards[random.Below(shards.size())]);
     }
-    for (RecordedTarget& shard : shards) shard = Reread(shard);
+    for (RecordedTarget& shard : shards) shard = RoundTripThroughJson(shard);
     ASSERT_EQ(TextOf(Merge(shards, "")), TextOf(Concluded(whole))) << "seed " << seed;
   }
 }
@@ -211,7 +214,7 @@ TEST(MergeOfClusters, DecidesOverAllShardsWhatIsRare) {
     finding.example = numbers.front();
     finding.plan = "of run " + std::to_string(finding.example);
     finding.is_by_chance = true;
-    return Reread(shard);
+    return RoundTripThroughJson(shard);
   };
   const RecordedTarget twice = Merge(std::vector{shard_with({4}, 9), shard_with({7}, 2)}, "");
   EXPECT_EQ(twice.outcome.status, 0) << twice.outcome.line;

@@ -26,17 +26,17 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-Json Head(std::string_view name, std::string_view description) {
+Json SchemaHeader(std::string_view name, std::string_view description) {
   return {{"$schema", "http://json-schema.org/draft-07/schema#"},
           {"title", "cmapsim: " + std::string(name)},
           {"description", description}};
 }
 
-Json Words(std::span<const std::string_view> words) { return {{"enum", words}}; }
+Json EnumSchema(std::span<const std::string_view> words) { return {{"enum", words}}; }
 
 Json Ref(std::string_view name) { return {{"$ref", "#/definitions/" + std::string(name)}}; }
 
-Json Described(Json schema, std::string_view description) {
+Json WithDescription(Json schema, std::string_view description) {
   // Wrap a reference in allOf, because JSON Schema draft 7 ignores the keys beside "$ref".
   if (schema.contains("$ref")) schema = {{"allOf", {std::move(schema)}}};
   schema["description"] = description;
@@ -64,7 +64,7 @@ const Json kNumber = {{"type", "integer"}};
 const Json kText = {{"type", "string"}};
 const Json kCount = {{"type", "integer"}, {"minimum", 0}};
 
-Json Duration() {
+Json DurationSchema() {
   return AnyOf({{{"const", 0}},
                 {{"type", "string"}, {"pattern", std::string("^(0|") + kDurationPattern + ")$"}}});
 }
@@ -73,12 +73,13 @@ Json Duration() {
 Json Definitions() {
   return {
       {"duration",
-       Described(Duration(), "A number and ns, us, ms, s, m, h or d, as in 1.5s or 1h30m; or 0.")},
+       WithDescription(DurationSchema(),
+                       "A number and ns, us, ms, s, m, h or d, as in 1.5s or 1h30m; or 0.")},
       // Allow numbers and booleans too, because YAML reads a key such as 12 or true as one.
-      {"key",
-       Described({{"type", {"string", "number", "boolean"}}}, "A key's name. \\xNN is a byte.")},
-      {"value", Described({{"type", "string"}, {"pattern", "^(unset|[a-z0-9]+[:!])"}},
-                          "A type and a payload: uint32:7, string:\"text\", binary:00ff.")},
+      {"key", WithDescription({{"type", {"string", "number", "boolean"}}},
+                              "A key's name. \\xNN is a byte.")},
+      {"value", WithDescription({{"type", "string"}, {"pattern", "^(unset|[a-z0-9]+[:!])"}},
+                                "A type and a payload: uint32:7, string:\"text\", binary:00ff.")},
       {"handle", Integer(0, std::numeric_limits<uint64_t>::max())}};
 }
 
@@ -93,7 +94,7 @@ Json SchemaOf(const form::Jump&) {
 }
 Json SchemaOf(const form::Key&) { return Ref("key"); }
 Json SchemaOf(const form::Name&) { return kText; }
-Json SchemaOf(const form::Errno&) { return Words(ErrnoNames()); }
+Json SchemaOf(const form::Errno&) { return EnumSchema(ErrnoNames()); }
 Json SchemaOf(const form::Revents&) {
   return ArrayOf({{"enum", {"IN", "OUT", "ERR", "HUP", "NVAL"}}});
 }
@@ -101,11 +102,12 @@ Json SchemaOf(const form::TrackMask&) {
   return AnyOf({ArrayOf({{"enum", {"add", "delete", "modify", "prefix"}}}), kNumber});
 }
 Json SchemaOf(const form::ErrorCode&) {
-  return Described(AnyOf({{{"type", "string"}, {"pattern", "^CS_(OK|ERR_[A-Z_]+)$"}}, kNumber}),
-                   "The name of a CS_ERR_ code, or a number.");
+  return WithDescription(
+      AnyOf({{{"type", "string"}, {"pattern", "^CS_(OK|ERR_[A-Z_]+)$"}}, kNumber}),
+      "The name of a CS_ERR_ code, or a number.");
 }
 Json SchemaOf(const form::Word& word) {
-  return word.or_number ? AnyOf({Words(word.words), kNumber}) : Words(word.words);
+  return word.or_number ? AnyOf({EnumSchema(word.words), kNumber}) : EnumSchema(word.words);
 }
 template <typename T>
 Json SchemaOf(const form::Number<T>& number) {
@@ -138,7 +140,7 @@ Json SchemaOfField(Field field) {
   return schema;
 }
 
-std::vector<std::string_view> Names(StepFieldSet set) {
+std::vector<std::string_view> FieldNamesIn(StepFieldSet set) {
   std::vector<std::string_view> names;
   for (size_t i = 0; i < StepFieldNames().size(); ++i) {
     if ((set >> i & 1) != 0) names.push_back(StepFieldNames()[i]);
@@ -160,22 +162,22 @@ Json StepRules() {
   }
   Json rules = Json::array();
   for (const auto& [fields, ops] : groups) {
-    std::vector<std::string_view> takes = Names(fields.first);
+    std::vector<std::string_view> takes = FieldNamesIn(fields.first);
     takes.emplace_back("op");
-    rules.push_back(
-        {{"if", {{"properties", {{"op", Words(ops)}}}}},
-         {"then",
-          {{"required", Names(fields.second)}, {"propertyNames", {{"enum", std::move(takes)}}}}}});
+    rules.push_back({{"if", {{"properties", {{"op", EnumSchema(ops)}}}}},
+                     {"then",
+                      {{"required", FieldNamesIn(fields.second)},
+                       {"propertyNames", {{"enum", std::move(takes)}}}}}});
   }
   return rules;
 }
 
 Json StepSchema() {
-  Json properties = {{"op", Described(Words(OpNames()), "What is done.")}};
+  Json properties = {{"op", WithDescription(EnumSchema(OpNames()), "What is done.")}};
   const auto add = [&properties](StepField field, const char* name, std::string_view help) {
     Json schema = SchemaOfField<Step>(field);
     if (field == StepField::kValueLen) schema = AnyOf({kNull, schema});
-    properties[name] = help.empty() ? schema : Described(schema, help);
+    properties[name] = help.empty() ? schema : WithDescription(schema, help);
   };
 #define CMAPSIM_FIELD(enumerator, name, member, form, written, help) \
   add(StepField::enumerator, name, help);
@@ -188,7 +190,7 @@ Json StepSchema() {
 
 // Returns a pattern that matches `text` followed by `more`. "*" in `text` stands for the name of a
 // call.
-std::string Exactly(std::string_view text, std::string_view more = "") {
+std::string AnchoredPattern(std::string_view text, std::string_view more = "") {
   std::string pattern = "^";
   for (const char c : text) {
     if (c == '*') {
@@ -204,15 +206,16 @@ std::string Exactly(std::string_view text, std::string_view more = "") {
 
 Json FaultSchema() {
   Json properties = {
-      {"fault",
-       Described(Words(FaultNames()), "layer.operation.effect; docs/reference/faults.md has all.")},
+      {"fault", WithDescription(EnumSchema(FaultNames()),
+                                "layer.operation.effect; docs/reference/faults.md has all.")},
       {"nth",
-       Described(kCount,
-                 "The occurrence at which the fault is injected, from 1; 0 means every one.")},
-      {"from", Described({{"type", "integer"}, {"minimum", 1}}, "This occurrence and all later.")},
-      {"one_in", Described({{"type", "integer"}, {"minimum", 1}}, "Each with this chance.")},
-      {"process", Described({{"type", "string"}, {"pattern", "^[A-Za-z0-9._+-]{1,31}$"}},
-                            "Counts the calls of all processes that run this program.")}};
+       WithDescription(
+           kCount, "The occurrence at which the fault is injected, from 1; 0 means every one.")},
+      {"from",
+       WithDescription({{"type", "integer"}, {"minimum", 1}}, "This occurrence and all later.")},
+      {"one_in", WithDescription({{"type", "integer"}, {"minimum", 1}}, "Each with this chance.")},
+      {"process", WithDescription({{"type", "string"}, {"pattern", "^[A-Za-z0-9._+-]{1,31}$"}},
+                                  "Counts the calls of all processes that run this program.")}};
   for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
     properties[std::string(FaultFieldNames()[i])] =
         SchemaOfField<Fault>(static_cast<FaultField>(i));
@@ -229,7 +232,7 @@ Json FaultSchema() {
       if (!IsOptional(field)) needs.push_back(FaultFieldNames()[i]);
     }
     fault["allOf"].push_back(
-        {{"if", {{"properties", {{"fault", {{"pattern", Exactly(row.name)}}}}}}},
+        {{"if", {{"properties", {{"fault", {{"pattern", AnchoredPattern(row.name)}}}}}}},
          {"then",
           {{"description", row.sentence},
            {"required", std::move(needs)},
@@ -239,13 +242,13 @@ Json FaultSchema() {
 }
 
 // A byte may be written as \xNN.
-Json FirstKeyName() {
+Json InitialKeyNameSchema() {
   return {{"type", {"string", "number"}},
           {"pattern", R"(^([-A-Za-z0-9._/:]|\\x[0-9A-Fa-f]{2}){1,255}$)"}};
 }
 
-Json FirstKeys() {
-  return ArrayOf(Object({{"key", FirstKeyName()},
+Json InitialKeysSchema() {
+  return ArrayOf(Object({{"key", InitialKeyNameSchema()},
                          {"value", Ref("value")},
                          {"read_only", {{"type", "boolean"}}},
                          {"map", {{"enum", {"ICMAP", "STATS"}}}}},
@@ -255,7 +258,8 @@ Json FirstKeys() {
 Json ReleaseSchema() {
   std::vector<std::string_view> words = {"installed"};
   for (const ReleaseRow& row : ReleaseTable()) words.push_back(row.version);
-  return AnyOf({Words(words), {{"type", "string"}, {"pattern", "^(v[0-9.]+|v?[0-9.]+[-+].*)$"}}});
+  return AnyOf(
+      {EnumSchema(words), {{"type", "string"}, {"pattern", "^(v[0-9.]+|v?[0-9.]+[-+].*)$"}}});
 }
 
 // An id, alone or with its parameter: "handle.finalized(cmap_set)".
@@ -265,7 +269,7 @@ Json SituationSchema() {
   for (const SituationRow& row : SituationTable()) {
     if (row.MayBeBare()) alone.push_back(row.id);
     if (row.parameter == SituationParameter::kNone) continue;
-    with_parameter.push_back({{"pattern", Exactly(row.id, "\\(.+\\)")}});
+    with_parameter.push_back({{"pattern", AnchoredPattern(row.id, "\\(.+\\)")}});
   }
   return {{"type", "string"}, {"anyOf", {{{"enum", alone}}, {{"anyOf", with_parameter}}}}};
 }
@@ -294,47 +298,50 @@ Json SchemaOfSearch() {
 }  // namespace
 
 std::string PlanSchema() {
-  Json schema = Head("a plan", "What the client does, what others do meanwhile, and what fails.");
+  Json schema =
+      SchemaHeader("a plan", "What the client does, what others do meanwhile, and what fails.");
   const Json steps = ArrayOf(Ref("step"));
   schema.update(Object(
-      {{"cmapsim", Described({{"const", 1}}, "The format of the text.")},
+      {{"cmapsim", WithDescription({{"const", 1}}, "The format of the text.")},
        {"seed",
-        Described(Ref("handle"), "What the host's random numbers start from; 0 by default.")},
+        WithDescription(Ref("handle"), "What the host's random numbers start from; 0 by default.")},
        {"transport",
-        Described({{"enum", {"shm", "socket"}}}, "libqb's transport; shm by default.")},
-       {"corosync", Described(ReleaseSchema(), "The version that the simulated service is like.")},
-       {"horizon", Described(Ref("duration"), "When a run that only waits ends as a stall.")},
+        WithDescription({{"enum", {"shm", "socket"}}}, "libqb's transport; shm by default.")},
+       {"corosync",
+        WithDescription(ReleaseSchema(), "The version that the simulated service is like.")},
+       {"horizon", WithDescription(Ref("duration"), "When a run that only waits ends as a stall.")},
        {"clock",
-        Object({{"reading",
-                 Described(Ref("duration"), "How far each reading of a clock moves virtual time.")},
-                {"jumps", Described({{"type", "boolean"}},
-                                    "The clock of a real service jumps over long waits.")}},
+        Object({{"reading", WithDescription(Ref("duration"),
+                                            "How far each reading of a clock moves virtual time.")},
+                {"jumps", WithDescription({{"type", "boolean"}},
+                                          "The clock of a real service jumps over long waits.")}},
                {})},
-       {"watch_process",
-        Described({{"type", "boolean"}}, "The trace says what a library changes in its process.")},
-       {"keys", Described(FirstKeys(), "The service's initial keys.")},
-       {"added_keys",
-        Described(FirstKeys(), "Initial keys in addition to those of a fresh corosync.")},
-       {"removed_keys",
-        Described(ArrayOf(FirstKeyName()), "Initial keys of a fresh corosync that it lacks.")},
-       {"faults", Described(ArrayOf(Ref("fault")), "What goes wrong, and when.")},
-       {"tasks", Described(ArrayOf(Object({{"task", Integer(1, kMaxTask)}, {"steps", steps}},
-                                          {"task", "steps"})),
-                           "Threads of the client; a step `start` starts one.")},
+       {"watch_process", WithDescription({{"type", "boolean"}},
+                                         "The trace says what a library changes in its process.")},
+       {"keys", WithDescription(InitialKeysSchema(), "The service's initial keys.")},
+       {"added_keys", WithDescription(InitialKeysSchema(),
+                                      "Initial keys in addition to those of a fresh corosync.")},
+       {"removed_keys", WithDescription(ArrayOf(InitialKeyNameSchema()),
+                                        "Initial keys of a fresh corosync that it lacks.")},
+       {"faults", WithDescription(ArrayOf(Ref("fault")), "What goes wrong, and when.")},
+       {"tasks", WithDescription(ArrayOf(Object({{"task", Integer(1, kMaxTask)}, {"steps", steps}},
+                                                {"task", "steps"})),
+                                 "Threads of the client; a step `start` starts one.")},
        {"schedule",
-        Described(
-            Object({{"one_in", Described(kCount, "The chance of a switch at each call.")},
-                    {"at_copies", Described({{"type", "boolean"}},
-                                            "Tasks also take turns at a library's memcpy.")},
+        WithDescription(
+            Object({{"one_in", WithDescription(kCount, "The chance of a switch at each call.")},
+                    {"at_copies", WithDescription({{"type", "boolean"}},
+                                                  "Tasks also take turns at a library's memcpy.")},
                     {"switches",
                      ArrayOf(Object({{"at", kCount}, {"task", Integer(0, kMaxTask)}}, {"task"}))}},
                    {}),
             "Scheduling: when another task runs.")},
-       {"steps", Described(steps, "What the client and others do, in order.")}},
+       {"steps", WithDescription(steps, "What the client and others do, in order.")}},
       {"cmapsim"}));
   schema["definitions"] = Definitions();
-  schema["definitions"]["reaction"] = Object(
-      {{"nth", Described(kCount, "Which call; 0 is every one.")}, {"steps", steps}}, {"steps"});
+  schema["definitions"]["reaction"] =
+      Object({{"nth", WithDescription(kCount, "Which call; 0 is every one.")}, {"steps", steps}},
+             {"steps"});
   schema["definitions"]["fault"] = FaultSchema();
   schema["definitions"]["step"] = StepSchema();
   return schema.dump(1) + "\n";
@@ -343,58 +350,65 @@ std::string PlanSchema() {
 std::string ExpectationsSchema() {
   const Json texts = AnyOf({kText, {{"type", "array"}, {"items", kText}, {"minItems", 1}}});
   const Json expectation = Object(
-      {{"clause", Described(kText, "The id of a clause: cmapsim explain lists them.")},
-       {"situation", Described(SituationSchema(), "The id of a situation; usual by default.")},
+      {{"clause", WithDescription(kText, "The id of a clause: cmapsim explain lists them.")},
+       {"situation",
+        WithDescription(SituationSchema(), "The id of a situation; usual by default.")},
        {"calls",
-        Described(texts,
-                  "The calls that fail: anywhere, or in a situation such as errno.in_request.")},
-       {"errnos", Described(texts, "The errnos of these calls; all by default.")},
-       {"accept", Described(texts, "The outcomes that are accepted.")},
-       {"in", Described(texts, "With calls: the functions in which the outcomes are accepted.")},
-       {"after", Described(texts,
-                           "With calls: one of these must have happened since the failed call: a "
-                           "function, or wrong result.")},
+        WithDescription(
+            texts, "The calls that fail: anywhere, or in a situation such as errno.in_request.")},
+       {"errnos", WithDescription(texts, "The errnos of these calls; all by default.")},
+       {"accept", WithDescription(texts, "The outcomes that are accepted.")},
+       {"in",
+        WithDescription(texts, "With calls: the functions in which the outcomes are accepted.")},
+       {"after",
+        WithDescription(texts,
+                        "With calls: one of these must have happened since the failed call: a "
+                        "function, or wrong result.")},
        {"versions",
-        Described({{"type", {"string", "number", "array"}}},
-                  "The versions known to show it: 3.1.7, or a range such as 3.0.0..3.1.10.")},
-       {"libqb", Described({{"type", {"string", "number", "array"}}},
-                           "Those of libqb, where the cause is there.")},
-       {"mended", Described({{"type", {"string", "number"}}},
-                            "The first version that no longer shows it: 3.2.0, or libqb 2.1.0.")},
-       {"since", Described(kText, "The first version of libqb that shows it: libqb 2.0.9.")},
-       {"of", Described({{"enum", {"library", "service"}}}, "What causes it.")},
+        WithDescription({{"type", {"string", "number", "array"}}},
+                        "The versions known to show it: 3.1.7, or a range such as 3.0.0..3.1.10.")},
+       {"libqb", WithDescription({{"type", {"string", "number", "array"}}},
+                                 "Those of libqb, where the cause is there.")},
+       {"mended",
+        WithDescription({{"type", {"string", "number"}}},
+                        "The first version that no longer shows it: 3.2.0, or libqb 2.1.0.")},
+       {"since", WithDescription(kText, "The first version of libqb that shows it: libqb 2.0.9.")},
+       {"of", WithDescription({{"enum", {"library", "service"}}}, "What causes it.")},
        {"reason", kText},
-       {"effect", Described(kText, "What a caller gets, for the lines below the table.")},
-       {"added", Described({{"type", "integer"}}, "The revision that brought the entry.")},
-       {"evidence", Described(kText, "The path of a plan that shows it.")},
-       {"shows", Described(ArrayOf({{"enum", {"shm", "socket", "live shm", "live socket"}}}),
-                           "Where the plan shows it.")}},
+       {"effect", WithDescription(kText, "What a caller gets, for the lines below the table.")},
+       {"added", WithDescription({{"type", "integer"}}, "The revision that brought the entry.")},
+       {"evidence", WithDescription(kText, "The path of a plan that shows it.")},
+       {"shows", WithDescription(ArrayOf({{"enum", {"shm", "socket", "live shm", "live socket"}}}),
+                                 "Where the plan shows it.")}},
       {"clause", "accept", "reason", "evidence"});
-  Json schema = Head("expectations", "Where a target departs from the manual pages, and why.");
-  schema.update(Object(
-      {{"target", kText},
-       // Allow true and false too, because YAML 1.1 reads yes and no as booleans.
-       {"compatible", {{"enum", {"yes", "no", true, false}}}},
-       {"version", {{"type", {"string", "number"}}}},
-       {"libqb", {{"type", {"string", "number"}}}},
-       {"revision", Described({{"type", "integer"}}, "That of corosync's file, in a copy of it.")},
-       {"lacks",
-        Described(AnyOf({kText, ArrayOf(kText)}), "The functions that the library does not have.")},
-       {"expectations", ArrayOf(expectation)}},
-      {"target"}));
+  Json schema =
+      SchemaHeader("expectations", "Where a target departs from the manual pages, and why.");
+  schema.update(Object({{"target", kText},
+                        // Allow true and false too, because YAML 1.1 reads yes and no as booleans.
+                        {"compatible", {{"enum", {"yes", "no", true, false}}}},
+                        {"version", {{"type", {"string", "number"}}}},
+                        {"libqb", {{"type", {"string", "number"}}}},
+                        {"revision", WithDescription({{"type", "integer"}},
+                                                     "That of corosync's file, in a copy of it.")},
+                        {"lacks", WithDescription(AnyOf({kText, ArrayOf(kText)}),
+                                                  "The functions that the library does not have.")},
+                        {"expectations", ArrayOf(expectation)}},
+                       {"target"}));
   return schema.dump(1) + "\n";
 }
 
 std::string ProgramsSchema() {
-  Json schema = Head("programs",
-                     "What `cmapsim sweep -- PROGRAM` and `cmapsim fuzz -- PROGRAM` write with "
-                     "--format=json. More keys may come.");
+  Json schema =
+      SchemaHeader("programs",
+                   "What `cmapsim sweep -- PROGRAM` and `cmapsim fuzz -- PROGRAM` write with "
+                   "--format=json. More keys may come.");
   schema.update(ArrayOf(SchemaOfSearch()));
   return schema.dump(1) + "\n";
 }
 
 std::string ResultsSchema() {
-  Json schema = Head("results", "What `cmapsim check --format=json` writes. More keys may come.");
+  Json schema =
+      SchemaHeader("results", "What `cmapsim check --format=json` writes. More keys may come.");
   schema.update(ArrayOf(SchemaOfTarget()));
   return schema.dump(1) + "\n";
 }
