@@ -86,7 +86,7 @@ class CoreWriter {
     if (memory_ < 0 || mappings_.empty()) return Error("Linux does not show the process's memory");
     segments_.push_back({{PT_NOTE, 0, 0, 0, 0, 0, 0, 4}, MakeAllNotes(signal)});
     for (const Mapping& mapping : mappings_) AddMapping(mapping);
-    NamePreload();
+    PatchPreloadPathInLinkMap();
     if (segments_.size() >= PN_XNUM) return Error("the process has too many mappings");
     Elf64_Ehdr header = {
         .e_ident = {ELFMAG0, ELFMAG1, ELFMAG2, ELFMAG3, ELFCLASS64, ELFDATA2LSB, EV_CURRENT},
@@ -225,7 +225,7 @@ class CoreWriter {
   // The dynamic linker names cmapsim's library /proc/self/fd/N, which gdb cannot open to unwind its
   // frames. So this puts the real path into the linker's list, where each entry begins with the
   // library's address and a pointer to its name.
-  void NamePreload() {
+  void PatchPreloadPathInLinkMap() {
     constexpr uint64_t kUnusedAddress = 0x7e7f00000000;
     constexpr std::string_view kByDescriptor = "/proc/self/fd/";
     const auto preload = std::ranges::find_if(mappings_, [&](const Mapping& mapping) {

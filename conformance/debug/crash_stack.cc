@@ -53,21 +53,22 @@ class CrashWatch : public WorkerDebugger {
   [[nodiscard]] CallStack OwnStack() {
     lseek(frames_.fd(), 0, SEEK_SET);
     if (link_[0] < 0) stack_ = StackOf(SplitLines(ReadAll(frames_.fd()).value_or("")));
-    if (const CallFrame* own = stack_.OwnFrame(); own && IsOfWorker(*own)) stack_.advice.clear();
+    if (const CallFrame* own = stack_.OwnFrame(); own && IsFrameOfWorker(*own))
+      stack_.advice.clear();
     const auto is_foreign = [this](const CallFrame& one) {
-      return IsOfWorker(one) || IsRuntimeFrame(one);
+      return IsFrameOfWorker(one) || IsRuntimeFrame(one);
     };
     std::vector<CallFrame>& frames = stack_.frames;
     auto first = std::ranges::find_if_not(frames, is_foreign);
     if (first == frames.end()) {
-      std::erase_if(frames, [this](const CallFrame& one) { return IsOfWorker(one); });
+      std::erase_if(frames, [this](const CallFrame& one) { return IsFrameOfWorker(one); });
       return stack_;
     }
     for (auto frame = frames.begin(); frame != first; ++frame) {
-      if (IsOfWorker(*frame)) interposed_ = frame->function;
+      if (IsFrameOfWorker(*frame)) interposed_ = frame->function;
     }
     frames.erase(std::remove_if(first, frames.end(), is_foreign), frames.end());
-    if (first != frames.begin() && !IsOfWorker(first[-1])) --first;
+    if (first != frames.begin() && !IsFrameOfWorker(first[-1])) --first;
     frames.erase(frames.begin(), first);
     return stack_;
   }
@@ -76,7 +77,7 @@ class CrashWatch : public WorkerDebugger {
   [[nodiscard]] const std::string& interposed() const { return interposed_; }
 
  private:
-  [[nodiscard]] bool IsOfWorker(const CallFrame& frame) const {
+  [[nodiscard]] bool IsFrameOfWorker(const CallFrame& frame) const {
     return BaseNameOf(frame.module) == BaseNameOf(worker_);
   }
 
@@ -87,7 +88,7 @@ class CrashWatch : public WorkerDebugger {
   CallStack stack_;
 };
 
-bool Crashes(Target& target, const Plan& plan) {
+bool DoesPlanCrash(Target& target, const Plan& plan) {
   const auto ending = EndingOf(target.Run(plan, TraceLevel::kApi).value_or(""));
   const bool shows =
       ending && (ending->kind == EndingKind::kCrash || !ending->service_ended.empty());
@@ -98,10 +99,10 @@ bool Crashes(Target& target, const Plan& plan) {
 
 std::vector<std::string> CrashStackOf(Target& target, const Plan& plan) {
   auto* const worker = dynamic_cast<WorkerTarget*>(&target);
-  if (worker == nullptr || !Crashes(target, plan)) return {};
+  if (worker == nullptr || !DoesPlanCrash(target, plan)) return {};
   CrashWatch watch(target.info().in_world());
   worker->UseDebugger(target.info().schedules_client() ? &watch : nullptr);
-  const bool crashes = Crashes(target, plan);
+  const bool crashes = DoesPlanCrash(target, plan);
   const std::vector<std::string> report = SanitizerReportIn(worker->LogTail(SIZE_MAX));
   worker->UseDebugger(nullptr);
   return !crashes || !report.empty() ? report : LinesOf(watch.OwnStack());

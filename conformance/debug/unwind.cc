@@ -41,14 +41,14 @@ std::string Demangled(std::string_view symbol) {
 }
 
 // libdw keeps its files open, and programs that the command starts are not to inherit them.
-int ClosedOnExec(int fd) {
+int SetCloseOnExec(int fd) {
   if (fd >= 0) fcntl(fd, F_SETFD, FD_CLOEXEC);
   return fd;
 }
 
 int FindFileOfProcess(Dwfl_Module* module, void** data, const char* name, Dwarf_Addr base,
                       char** found, Elf** elf) {
-  return ClosedOnExec(dwfl_linux_proc_find_elf(module, data, name, base, found, elf));
+  return SetCloseOnExec(dwfl_linux_proc_find_elf(module, data, name, base, found, elf));
 }
 
 // Whether dwfl_standard_find_debuginfo has a file to try, apart from that of the build id.
@@ -74,10 +74,10 @@ int FindDebugInformation(Dwfl_Module* module, void** data, const char* name, Dwa
   const bool searches =
       !OwnVariable("DEBUGINFOD_URLS").empty() || file == nullptr || HasDebugFile(file, link);
   const auto find = searches ? dwfl_standard_find_debuginfo : dwfl_build_id_find_debuginfo;
-  return ClosedOnExec(find(module, data, name, base, file, link, sum, found));
+  return SetCloseOnExec(find(module, data, name, base, file, link, sum, found));
 }
 
-Dwarf_Word NumberOf(Dwarf_Die& entry, unsigned name) {
+Dwarf_Word UnsignedAttribute(Dwarf_Die& entry, unsigned name) {
   Dwarf_Attribute attribute;
   Dwarf_Word number = 0;
   dwarf_formudata(dwarf_attr(&entry, name, &attribute), &number);
@@ -105,7 +105,7 @@ void FindScopes(Dwarf_Die& parent, Dwarf_Addr instruction, std::vector<Dwarf_Die
 
 // Adds a frame for each inlined function at the instruction, and leaves the place of its call in
 // `frame`.
-void AddInlined(Dwarf_Die& unit, Dwarf_Addr instruction, CallFrame& frame, CallStack& stack) {
+void AddInlinedFrames(Dwarf_Die& unit, Dwarf_Addr instruction, CallFrame& frame, CallStack& stack) {
   std::vector<Dwarf_Die> scopes;
   FindScopes(unit, instruction, scopes);
   Dwarf_Files* files = nullptr;
@@ -121,13 +121,13 @@ void AddInlined(Dwarf_Die& unit, Dwarf_Addr instruction, CallFrame& frame, CallS
     CallFrame& inlined = stack.frames.emplace_back(frame);
     inlined.function = name == nullptr ? "" : ShortNameOf(name);
     frame.source = PathOfSource(
-        &unit, dwarf_filesrc(files, NumberOf(scope, DW_AT_call_file), nullptr, nullptr));
-    frame.line = static_cast<int>(NumberOf(scope, DW_AT_call_line));
+        &unit, dwarf_filesrc(files, UnsignedAttribute(scope, DW_AT_call_file), nullptr, nullptr));
+    frame.line = static_cast<int>(UnsignedAttribute(scope, DW_AT_call_line));
   }
 }
 
 // Programs that clang has built lack the index by which libdw finds a unit.
-Dwarf_Die* UnitOf(Dwfl_Module* module, Dwarf_Addr instruction, Dwarf_Addr& bias) {
+Dwarf_Die* FindCompilationUnit(Dwfl_Module* module, Dwarf_Addr instruction, Dwarf_Addr& bias) {
   Dwarf_Die* unit = dwfl_module_addrdie(module, instruction, &bias);
   if (unit != nullptr && dwarf_haspc(unit, instruction - bias) > 0) return unit;
   for (unit = nullptr; (unit = dwfl_module_nextcu(module, unit, &bias)) != nullptr;) {
@@ -149,12 +149,12 @@ void AddFrames(Dwfl_Module* module, Dwarf_Addr instruction, uint64_t address, Ca
       dwfl_module_addrinfo(module, instruction, &inside, &symbol, nullptr, nullptr, nullptr);
   if (name != nullptr && inside < symbol.st_size) frame.function = ShortNameOf(Demangled(name));
   Dwarf_Addr bias = 0;
-  Dwarf_Die* const unit = UnitOf(module, instruction, bias);
+  Dwarf_Die* const unit = FindCompilationUnit(module, instruction, bias);
   if (Dwarf_Line* const line =
           unit == nullptr ? nullptr : dwarf_getsrc_die(unit, instruction - bias)) {
     frame.source = PathOfSource(unit, dwarf_linesrc(line, nullptr, nullptr));
     dwarf_lineno(line, &frame.line);
-    AddInlined(*unit, instruction - bias, frame, stack);
+    AddInlinedFrames(*unit, instruction - bias, frame, stack);
   }
   stack.frames.push_back(std::move(frame));
 }
@@ -185,7 +185,7 @@ std::string PackageOf(const std::string& path) {
 }
 
 // A sentence that names the -dbgsym package, if the file is of a Debian package.
-std::string AdviceOnLines(const std::string& path) {
+std::string AdviceOnDebugSymbols(const std::string& path) {
   static std::mutex mutex;
   static std::map<std::string, std::string> packages;
   const std::scoped_lock lock(mutex);
@@ -199,11 +199,11 @@ std::string AdviceOnLines(const std::string& path) {
 // Says how to get source lines, if the frame that a reader wants first has none.
 void AddAdvice(CallStack& stack) {
   const CallFrame* const own = stack.OwnFrame();
-  if (own != nullptr && own->source.empty()) stack.advice = AdviceOnLines(own->module);
+  if (own != nullptr && own->source.empty()) stack.advice = AdviceOnDebugSymbols(own->module);
 }
 
 // The lines of /proc/PID/maps that have code. Only the process itself has a deleted file.
-std::string CodeOf(pid_t pid) {
+std::string ExecutableMappingsOf(pid_t pid) {
   std::string code;
   const std::string maps = ReadWhole(ProcOf(pid) + "/maps").value_or("");
   for (std::string_view rest = maps; !rest.empty();) {
@@ -217,7 +217,7 @@ std::string CodeOf(pid_t pid) {
 // program have. libdw takes longer to open their files than to unwind.
 class Unwinder {
  public:
-  explicit Unwinder(pid_t pid) : code_(CodeOf(pid)) {
+  explicit Unwinder(pid_t pid) : code_(ExecutableMappingsOf(pid)) {
     if (dwfl_linux_proc_report(session_.get(), pid) != 0) return;
     dwfl_report_end(session_.get(), nullptr, nullptr);
     static constexpr Dwfl_Thread_Callbacks kThreads = {
@@ -240,7 +240,9 @@ class Unwinder {
   Unwinder(const Unwinder&) = delete;
   Unwinder& operator=(const Unwinder&) = delete;
 
-  [[nodiscard]] bool Fits(pid_t pid) const { return is_attached_ && code_ == CodeOf(pid); }
+  [[nodiscard]] bool Fits(pid_t pid) const {
+    return is_attached_ && code_ == ExecutableMappingsOf(pid);
+  }
 
   CallStack Read(const ProcessView& view) {
     view_ = view;
@@ -259,13 +261,13 @@ class Unwinder {
         },
         this);
     close(memory_);
-    if (stack_.has_left_main) AddMain();
+    if (stack_.has_left_main) AddFrameOfMain();
     AddAdvice(stack_);
     return stack_;
   }
 
  private:
-  void AddMain() {
+  void AddFrameOfMain() {
     const auto add = [](Dwfl_Module* module, void**, const char* file, Dwarf_Addr,
                         void* given) -> int {
       auto& self = *static_cast<Unwinder*>(given);
