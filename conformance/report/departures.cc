@@ -43,7 +43,7 @@ std::string LinkTo(const std::string& plan) {
 
 // Returns a text such as "simulated over shm and socket; live over shm". If the expectation names
 // no places, this is the transport of the plan.
-std::string WhereItShows(const Expectation& e, const std::string& plan) {
+std::string DescribeAffectedTargets(const Expectation& e, const std::string& plan) {
   std::string simulated;
   std::string live;
   for (const std::string& place : e.shows) {
@@ -87,7 +87,7 @@ std::string FormatDepartureGroup(const Expectations& all, const Alike& group,
     out += FormatPromise(*e) + "  " + all.target + " " + VersionWords(e->versions) +
            (e->accept.size() > 1 ? " gives one of " : " gives ") + AcceptedOutcomes(*e) +
            (situations.size() > 1 ? " (" + SituationInWords(*e) + "): " : ": ") +
-           WhereItShows(*e, read(e->evidence)) + "; " + LinkTo(e->evidence) + ".\n";
+           DescribeAffectedTargets(*e, read(e->evidence)) + "; " + LinkTo(e->evidence) + ".\n";
   }
   return out + "\n```yaml\n" + read(EntryWithShortestPlan(group, read)->evidence) + "```\n\n";
 }

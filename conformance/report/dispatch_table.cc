@@ -46,7 +46,7 @@ std::vector<ServiceCells> CellsByService(std::span<const TargetReport> reports) 
   return all;
 }
 
-bool IsOnlyForged(const DispatchCellSummary& cell) {
+bool AreAllCasesForged(const DispatchCellSummary& cell) {
   return cell.cases > 0 && cell.forged == cell.cases;
 }
 
@@ -59,11 +59,11 @@ bool IsImpossible(std::span<const ServiceCells> services, size_t row, size_t mod
          });
 }
 
-std::string CellWord(const DispatchCellSummary& cell) {
+std::string VerdictTextOfCell(const DispatchCellSummary& cell) {
   if (cell.verdict == Verdict::kNotReached) return "not seen";
   const std::string word(cell.verdict == Verdict::kExpectedFail ? "known"
                                                                 : VerdictName(cell.verdict));
-  return word + (IsOnlyForged(cell) ? "*" : "");
+  return word + (AreAllCasesForged(cell) ? "*" : "");
 }
 
 // If a check fails, the screen is needed for its causes. So it shows only the codes that fail.
@@ -106,7 +106,7 @@ std::string FormatGrid(std::span<const ServiceCells> services, std::span<const s
       }
       for (const ServiceCells& service : services) {
         const DispatchCellSummary& cell = service.cells[row][mode];
-        std::string word = CellWord(cell);
+        std::string word = VerdictTextOfCell(cell);
         if (counted && cell.cases > 0) word += fmt::format(" {}", cell.cases);
         if (counted && cell.unknown > 0) word += fmt::format(" ({}?)", cell.unknown);
         AddListed(text.plain, word, " / ");
@@ -168,7 +168,7 @@ std::string FormatLegend(std::span<const ServiceCells> services, std::span<const
   if (any({}, [](const auto& cell) { return cell.verdict == Verdict::kExpectedFail; })) {
     AddListed(words, "known: a known departure", "; ");
   }
-  if (any({}, &IsOnlyForged))
+  if (any({}, &AreAllCasesForged))
     AddListed(words, "*: only for an errno that no real system gives there", "; ");
   if (counted && any({}, [](const auto& cell) { return cell.unknown > 0; })) {
     AddListed(words, "?: unknown, no evidence", "; ");

@@ -22,7 +22,7 @@ constexpr size_t kCellWidth = 15;
 constexpr std::string_view kCommon[] = {"TRY_AGAIN", "INVALID_PARAM", "ACCESS",        "LIBRARY",
                                         "INTERRUPT", "NOT_SUPPORTED", "MESSAGE_ERROR", "NO_MEMORY"};
 
-std::string_view CellOf(Verdict verdict) {
+std::string_view CellTextOfVerdict(Verdict verdict) {
   if (verdict == Verdict::kPass) return "witnessed";
   if (verdict == Verdict::kFlaky) return "flaky";
   if (verdict == Verdict::kNotReached) return "not reached";
@@ -60,7 +60,7 @@ class ErrorCodes {
  private:
   [[nodiscard]] std::string FormatCountsOfCells() const {
     std::map<std::string_view, int> counts;
-    for (const Pair& pair : pairs_) ++counts[CellOf(pair.verdict)];
+    for (const Pair& pair : pairs_) ++counts[CellTextOfVerdict(pair.verdict)];
     std::string text;
     for (const std::string_view cell :
          {"witnessed", "not reached", "departs", "flaky", "skipped"}) {
@@ -96,7 +96,7 @@ class ErrorCodes {
   [[nodiscard]] std::string_view Cell(const std::string& function, const std::string& code) const {
     const auto at = std::ranges::find_if(
         pairs_, [&](const Pair& pair) { return pair.function == function && pair.code == code; });
-    return at == pairs_.end() ? "-" : CellOf(at->verdict);
+    return at == pairs_.end() ? "-" : CellTextOfVerdict(at->verdict);
   }
 
   void WriteMatrix(bool common) {
@@ -126,7 +126,7 @@ class ErrorCodes {
       for (const Result* result : pair.results) {
         if (result->plan.empty()) continue;
         out_ += fmt::format("  {:<{}}{:<{}}{}: {}\n", pair.function, kFunctionWidth, pair.code,
-                            kCellWidth, CellOf(result->verdict), result->detail);
+                            kCellWidth, CellTextOfVerdict(result->verdict), result->detail);
         out_ += fmt::format("  {:<{}}plan: {}\n", "", kFunctionWidth + kCellWidth, result->plan);
       }
     }

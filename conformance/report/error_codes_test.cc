@@ -9,27 +9,27 @@ inline namespace report {
 namespace made_up {
 namespace {
 
-Result Code(const std::string& function, const std::string& code, Verdict verdict,
-            const std::string& detail = {}, const std::string& plan = {}) {
+Result ResultForErrorCode(const std::string& function, const std::string& code, Verdict verdict,
+                          const std::string& detail = {}, const std::string& plan = {}) {
   return Of(function + ".errors." + code, "errors/" + function + "/" + code, verdict, verdict,
             detail, plan);
 }
 
-const std::vector<Result>& Results() {
+const std::vector<Result>& SampleResults() {
   static const std::vector<Result> results = {
-      Code("cmap_get", "CS_ERR_TRY_AGAIN", kPass, "No space.", "a.yaml"),
-      Code("cmap_get", "CS_ERR_LIBRARY", kPass, "Dead.", "b.yaml"),
-      Code("cmap_get", "CS_ERR_LIBRARY/closed", kFail, "expected it", "c.yaml"),
-      Code("cmap_get", "CS_ERR_NOT_EXIST", kKnown, "expected it", "d.yaml"),
-      Code("cmap_finalize", "CS_ERR_TRY_AGAIN", kNotReached, "It asks nobody."),
-      Code("cmap_finalize", "CS_ERR_LIBRARY", kNotReached, "It asks nobody."),
+      ResultForErrorCode("cmap_get", "CS_ERR_TRY_AGAIN", kPass, "No space.", "a.yaml"),
+      ResultForErrorCode("cmap_get", "CS_ERR_LIBRARY", kPass, "Dead.", "b.yaml"),
+      ResultForErrorCode("cmap_get", "CS_ERR_LIBRARY/closed", kFail, "expected it", "c.yaml"),
+      ResultForErrorCode("cmap_get", "CS_ERR_NOT_EXIST", kKnown, "expected it", "d.yaml"),
+      ResultForErrorCode("cmap_finalize", "CS_ERR_TRY_AGAIN", kNotReached, "It asks nobody."),
+      ResultForErrorCode("cmap_finalize", "CS_ERR_LIBRARY", kNotReached, "It asks nobody."),
       {.clause = "cmap_get.returns", .property = "dispatch/one", .verdict = kPass},
   };
   return results;
 }
 
 TEST(ErrorCodesTable, HasOneRowForEachFunctionAndOneColumnForEachCode) {
-  EXPECT_EQ(FormatErrorCodes(Results(), /*details=*/false),
+  EXPECT_EQ(FormatErrorCodes(SampleResults(), /*details=*/false),
             "                      TRY_AGAIN      LIBRARY\n"
             "  cmap_get            witnessed      departs\n"
             "  cmap_finalize       not reached    not reached\n"
@@ -41,12 +41,12 @@ TEST(ErrorCodesTable, HasOneRowForEachFunctionAndOneColumnForEachCode) {
 }
 
 TEST(ErrorCodesTable, CountsAFlakyPair) {
-  EXPECT_TRUE(FormatErrorCodes({Code("cmap_get", "CS_ERR_LIBRARY", kFlaky)}, false)
+  EXPECT_TRUE(FormatErrorCodes({ResultForErrorCode("cmap_get", "CS_ERR_LIBRARY", kFlaky)}, false)
                   .ends_with("pairs of function and error code: 1 flaky of 1\n"));
 }
 
 TEST(ErrorCodesTable, TellsEachPlanAndEachReasonOnce) {
-  const std::string text = FormatErrorCodes(Results(), /*details=*/true);
+  const std::string text = FormatErrorCodes(SampleResults(), /*details=*/true);
   EXPECT_NE(text.find("  cmap_get            TRY_AGAIN      witnessed: No space.\n"
                       "                                     plan: a.yaml\n"),
             std::string::npos)
@@ -57,7 +57,7 @@ TEST(ErrorCodesTable, TellsEachPlanAndEachReasonOnce) {
 }
 
 TEST(ErrorCodesTable, IsEmptyWithoutErrorCodes) {
-  EXPECT_EQ(FormatErrorCodes({Results().back()}, /*details=*/true), "");
+  EXPECT_EQ(FormatErrorCodes({SampleResults().back()}, /*details=*/true), "");
 }
 
 }  // namespace

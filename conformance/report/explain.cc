@@ -22,7 +22,7 @@ namespace {
 constexpr size_t kWidth = 100;
 
 // Wraps the text into lines of at most kWidth characters, and indents each by `indent` spaces.
-std::string Wrapped(std::string_view text, size_t indent = 2) {
+std::string WrapAndIndent(std::string_view text, size_t indent = 2) {
   std::string out;
   for (const std::string& line : FilledLines(text, kWidth - indent))
     out.append(indent, ' ').append(line).append("\n");
@@ -35,7 +35,7 @@ std::string FormatClauseHead(const Clause& clause) {
   out += "place: " + clause.place + "\n";
   if (!clause.sentence.empty()) out += "sentence: " + clause.sentence + "\n";
   out += "level: " + std::string(ClauseLevelName(clause.level)) + "\n\n";
-  return out + Wrapped(clause.text);
+  return out + WrapAndIndent(clause.text);
 }
 
 std::string ListExercisingProperties(const Clause& clause,
@@ -51,13 +51,13 @@ std::string ListExercisingProperties(const Clause& clause,
 // Names the plans that make a function return a code, or says why there is none.
 std::string ListPlansOfErrorCode(const FunctionErrorCode& pair) {
   if (pair.witnesses.empty())
-    return "\nno plan can make the function return it:\n" + Wrapped(pair.reason);
+    return "\nno plan can make the function return it:\n" + WrapAndIndent(pair.reason);
   std::string out = "\nplans that show it:\n";
   for (const ErrorWitness& witness : pair.witnesses) {
     out += "  " + witness.path;
     if (!witness.AppliesTo(Transport::kShm)) out += " (socket only)";
     if (!witness.AppliesTo(Transport::kSocket)) out += " (shm only)";
-    out += "\n" + Wrapped(witness.means, 4);
+    out += "\n" + WrapAndIndent(witness.means, 4);
   }
   return out;
 }
@@ -69,28 +69,28 @@ std::string ExplainEachDispatchMode(std::string_view code) {
     const std::string_view why = WhyImpossible(mode, code);
     out += "  " + DispatchModeName(mode) + ": ";
     out += why.empty() ? "possible; generated cases and the errno matrix inject its cause\n"
-                       : "impossible\n" + Wrapped(why, 4);
+                       : "impossible\n" + WrapAndIndent(why, 4);
   }
   return out;
 }
 
 // Says what tests a clause that no property exercises. Empty: properties exercise it.
 std::string ExplainIndirectJudging(const Clause& clause, const ClauseKnowledge& knowledge) {
-  if (!clause.not_judged.empty()) return "\nnot judged:\n" + Wrapped(clause.not_judged);
+  if (!clause.not_judged.empty()) return "\nnot judged:\n" + WrapAndIndent(clause.not_judged);
   if (!clause.offered.empty()) {
     return "\njudged by whether the library has " + clause.offered + ", and a case called it\n";
   }
   std::string out;
   for (const std::string& id : clause.judged_as) {
     const Clause& base = *ClauseRegister::Get().Find(id);
-    out += "\njudged as: " + id + "\n" + Wrapped(base.text) +
+    out += "\njudged as: " + id + "\n" + WrapAndIndent(base.text) +
            ListExercisingProperties(base, knowledge.properties);
   }
   return out;
 }
 
 // Says what tests the clause.
-std::string ExplainTests(const Clause& clause, const ClauseKnowledge& knowledge) {
+std::string ExplainHowClauseIsTested(const Clause& clause, const ClauseKnowledge& knowledge) {
   std::string out = ExplainIndirectJudging(clause, knowledge) +
                     ListExercisingProperties(clause, knowledge.properties);
   const auto pair = std::ranges::find(knowledge.pairs, &clause, &FunctionErrorCode::clause);
@@ -117,7 +117,7 @@ std::string JoinAcceptedOutcomes(const Expectation& e) {
 }
 
 // "send, recv: EINTR"
-std::string FailedCalls(const Expectation& e) {
+std::string FormatCallsAndErrnos(const Expectation& e) {
   return fmt::format("{}: {}", fmt::join(e.calls, ", "),
                      e.errnos.empty() ? "any errno" : fmt::format("{}", fmt::join(e.errnos, ", ")));
 }
@@ -130,10 +130,10 @@ std::string ListExpectations(const Clause& clause, const Expectations& expectati
     if (!e.versions.empty()) out += " " + VersionWords(e.versions);
     if (!e.libqb.empty()) out += " with libqb " + VersionWords(e.libqb);
     if (!e.situation.IsUsual()) out += ", " + e.situation.Sentence();
-    out += ": " + JoinAcceptedOutcomes(e) + "\n" + Wrapped(e.reason) + "  evidence: " + e.evidence +
-           "\n";
+    out += ": " + JoinAcceptedOutcomes(e) + "\n" + WrapAndIndent(e.reason) +
+           "  evidence: " + e.evidence + "\n";
     if (!e.situation.IsUsual()) out += "  situation: " + e.situation.Id() + "\n";
-    if (!e.calls.empty()) out += "  calls: " + FailedCalls(e) + "\n";
+    if (!e.calls.empty()) out += "  calls: " + FormatCallsAndErrnos(e) + "\n";
     if (!e.in.empty()) out += fmt::format("  in: {}\n", fmt::join(e.in, ", "));
     if (!e.after.empty()) out += fmt::format("  after: {}\n", fmt::join(e.after, ", "));
     if (!e.shows.empty()) out += fmt::format("  shows: {}\n", fmt::join(e.shows, ", "));
@@ -147,7 +147,7 @@ std::string ClausesOf(const SituationRow& row) {
 }
 
 // "handle.finalized(FUNCTION)"
-std::string IdWithForm(const SituationRow& row) {
+std::string IdWithParameterPlaceholder(const SituationRow& row) {
   const std::string_view form = ParameterForm(row.parameter);
   return std::string(row.id) + (form.empty() ? "" : "(" + std::string(form) + ")");
 }
@@ -157,7 +157,7 @@ std::string IdWithForm(const SituationRow& row) {
 ErrorOr<std::string> ExplainClause(std::string_view id, const ClauseKnowledge& knowledge) {
   const Clause* clause = ClauseRegister::Get().Find(id);
   if (clause == nullptr) return Error("there is no clause " + Quoted(id));
-  return FormatClauseHead(*clause) + ExplainTests(*clause, knowledge) +
+  return FormatClauseHead(*clause) + ExplainHowClauseIsTested(*clause, knowledge) +
          ListExpectations(*clause, knowledge.expectations);
 }
 
@@ -167,7 +167,7 @@ std::string ExplainSituation(const Situation& situation, const Expectations& exp
   const std::string sentence = situation.Sentence();
   if (!sentence.empty()) out += "sentence: " + sentence + "\n";
   if (!ParameterForm(row.parameter).empty() && situation.parameter().empty()) {
-    out += "parameter: " + IdWithForm(row) + "\n";
+    out += "parameter: " + IdWithParameterPlaceholder(row) + "\n";
   }
   out += "\nclauses that can be judged in it:\n" + ClausesOf(row);
   std::string known;
@@ -189,7 +189,8 @@ std::string ListProperties(const Glob& glob) {
     return !glob.Matches(one->name) && !glob.Matches(test) && !glob.text().ends_with("." + test);
   });
   std::string out;
-  for (const Property* one : found) out += one->name + ": a property\n" + Wrapped(one->sentence);
+  for (const Property* one : found)
+    out += one->name + ": a property\n" + WrapAndIndent(one->sentence);
   if (found.size() != 1) return out;
   const Property& property = *found[0];
   out += property.small_plans ? "  Its cases are enumerated, and are the same at every seed.\n"
@@ -204,7 +205,7 @@ std::string ListSituations(const Glob& glob) {
   std::string out;
   for (const SituationRow& row : SituationTable()) {
     if (!glob.Matches(row.id)) continue;
-    out += IdWithForm(row);
+    out += IdWithParameterPlaceholder(row);
     if (!row.sentence.empty()) out += ": " + std::string(row.sentence);
     out += "\n";
   }
@@ -217,7 +218,7 @@ std::string ListClauses(std::string_view glob) {
   std::string out;
   for (const Clause* clause : found) {
     out += clause->id + ", " + std::string(ClauseLevelName(clause->level)) + "\n" +
-           Wrapped(clause->text);
+           WrapAndIndent(clause->text);
   }
   return out;
 }

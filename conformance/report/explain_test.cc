@@ -18,23 +18,23 @@ const std::vector<Property>& Properties() {
   return properties;
 }
 
-ClauseKnowledge Knowledge() { return {Properties(), CorosyncExpectations(), ErrorPairs()}; }
+ClauseKnowledge SampleKnowledge() { return {Properties(), CorosyncExpectations(), ErrorPairs()}; }
 
-std::string Explained(const std::string& id) {
-  const auto text = ExplainClause(id, Knowledge());
+std::string ExplanationOfClause(const std::string& id) {
+  const auto text = ExplainClause(id, SampleKnowledge());
   EXPECT_TRUE(text) << text.error();
   return text.value_or("");
 }
 
-void ExpectParts(const std::string& text, std::initializer_list<std::string_view> parts) {
+void ExpectContainsAll(const std::string& text, std::initializer_list<std::string_view> parts) {
   for (const std::string_view part : parts) {
     EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
   }
 }
 
 TEST(ExplainTest, AClauseHasItsPageLevelPropertiesAndExpectations) {
-  ExpectParts(
-      Explained("cmap_dispatch.one"),
+  ExpectContainsAll(
+      ExplanationOfClause("cmap_dispatch.one"),
       {"cmap_dispatch.one\n", "page: cmap_dispatch(3)\n", "place: DESCRIPTION, CS_DISPATCH_ONE\n",
        "level: must\n", "dispatch/one/deleted: ONE after a tracker was deleted\n",
        "corosync 3.0.0 to 3.1.10, only events of deleted trackers pending: CS_ERR_BAD_HANDLE, 0",
@@ -43,46 +43,47 @@ TEST(ExplainTest, AClauseHasItsPageLevelPropertiesAndExpectations) {
 }
 
 TEST(ExplainTest, AnErrorOfDispatchSaysWhyAModeCannotReturnIt) {
-  ExpectParts(
-      Explained("cmap_dispatch.errors.CS_ERR_TRY_AGAIN"),
+  ExpectContainsAll(
+      ExplanationOfClause("cmap_dispatch.errors.CS_ERR_TRY_AGAIN"),
       {"\n  ONE: impossible\n    The call must block until",
        "\n  ALL: impossible\n    The call is done when",
        "\n  BLOCKING: impossible\n    The call must block while", "\n  ONE_NONBLOCKING: possible"});
 }
 
 TEST(ExplainTest, AClauseThatNothingTestsSaysSo) {
-  ExpectParts(Explained("cmap_dispatch.all"), {"no property exercises it yet\n"});
+  ExpectContainsAll(ExplanationOfClause("cmap_dispatch.all"), {"no property exercises it yet\n"});
 }
 
 TEST(ExplainTest, AClauseJudgedAsOthersNamesThemAndTheirProperties) {
-  const std::string text = Explained("cmap_dispatch.values");
-  ExpectParts(text, {"\njudged as: cmap_dispatch.one\n  One or more callbacks run, ",
-                     "dispatch/one/deleted: ONE after a tracker was deleted\n",
-                     "\njudged as: cmap_dispatch.one_nonblocking\n"});
+  const std::string text = ExplanationOfClause("cmap_dispatch.values");
+  ExpectContainsAll(text, {"\njudged as: cmap_dispatch.one\n  One or more callbacks run, ",
+                           "dispatch/one/deleted: ONE after a tracker was deleted\n",
+                           "\njudged as: cmap_dispatch.one_nonblocking\n"});
   EXPECT_EQ(text.find("no property"), std::string::npos) << text;
 }
 
 TEST(ExplainTest, ADeclaredFunctionIsJudgedByItsCalls) {
-  ExpectParts(Explained("cmap.h.cmap_set_int8.declared"),
-              {"judged by whether the library has cmap_set_int8, and a case called it\n"});
+  ExpectContainsAll(ExplanationOfClause("cmap.h.cmap_set_int8.declared"),
+                    {"judged by whether the library has cmap_set_int8, and a case called it\n"});
 }
 
 TEST(ExplainTest, AClauseThatNoRunCanShowSaysWhy) {
-  ExpectParts(Explained("cmap_set.header"),
-              {"\nnot judged:\n  A compiler sees whether a header declares it"});
+  ExpectContainsAll(ExplanationOfClause("cmap_set.header"),
+                    {"\nnot judged:\n  A compiler sees whether a header declares it"});
 }
 
 TEST(ExplainTest, AnErrorCodeNamesThePlansThatShowIt) {
-  ExpectParts(
-      Explained("cmap_dispatch.errors.CS_ERR_INTERRUPT"),
+  ExpectContainsAll(
+      ExplanationOfClause("cmap_dispatch.errors.CS_ERR_INTERRUPT"),
       {"\nplans that show it:\n",
        "  fixtures/plans/errors/cmap_dispatch.CS_ERR_INTERRUPT.shm.yaml (shm only)\n",
        "  fixtures/plans/errors/cmap_dispatch.CS_ERR_INTERRUPT.socket.yaml (socket only)\n    "});
 }
 
 TEST(ExplainTest, AnErrorCodeWithoutAPlanSaysWhy) {
-  ExpectParts(Explained("cmap_context_get.errors.CS_ERR_ACCESS"),
-              {"\nno plan can make the function return it:\n  The function looks its handle up"});
+  ExpectContainsAll(
+      ExplanationOfClause("cmap_context_get.errors.CS_ERR_ACCESS"),
+      {"\nno plan can make the function return it:\n  The function looks its handle up"});
 }
 
 TEST(ExplainTest, AGlobAndAPageListTheirClauses) {
@@ -90,21 +91,21 @@ TEST(ExplainTest, AGlobAndAPageListTheirClauses) {
             "cmap_dispatch.one, must\n"
             "  One or more callbacks run, then the call succeeds. While there is none to run, it "
             "waits.\n");
-  ExpectParts(ListClauses("cmap_fd_get"),
-              {"cmap_fd_get.name, should\n", "cmap_fd_get.errors.CS_ERR_ACCESS, must\n"});
+  ExpectContainsAll(ListClauses("cmap_fd_get"),
+                    {"cmap_fd_get.name, should\n", "cmap_fd_get.errors.CS_ERR_ACCESS, must\n"});
   EXPECT_EQ(ListClauses("cmap_fd_gett"), "");
 }
 
 TEST(ExplainTest, EveryClauseIsExplained) {
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
-    EXPECT_TRUE(ExplainClause(clause.id, Knowledge()).has_value()) << clause.id;
+    EXPECT_TRUE(ExplainClause(clause.id, SampleKnowledge()).has_value()) << clause.id;
   }
 }
 
 TEST(ExplainTest, LinesFitAScreen) {
   for (const char* id : {"cmap_dispatch.possible_types", "undocumented.order.trackers",
                          "cmap_set.errors.CS_ERR_TRY_AGAIN"}) {
-    const std::string text = Explained(id);
+    const std::string text = ExplanationOfClause(id);
     for (const std::string_view line : SplitAt(text, '\n')) EXPECT_LE(line.size(), 120U) << line;
   }
 }
@@ -112,11 +113,11 @@ TEST(ExplainTest, LinesFitAScreen) {
 TEST(ExplainTest, ASituationNamesItsClausesAndWhatIsExpected) {
   const std::string text =
       ExplainSituation(SituationId::kOnlyDeletedTrackers, CorosyncExpectations());
-  ExpectParts(text,
-              {"deleted_tracker.only\n", "sentence: only events of deleted trackers pending\n",
-               "clauses that can be judged in it:\n  cmap_dispatch.*\n  cmap_fd_get.poll\n",
-               "expectations of corosync:\n",
-               "  cmap_dispatch.one [deleted_tracker.only]: CS_ERR_BAD_HANDLE, 0 callbacks\n"});
+  ExpectContainsAll(
+      text, {"deleted_tracker.only\n", "sentence: only events of deleted trackers pending\n",
+             "clauses that can be judged in it:\n  cmap_dispatch.*\n  cmap_fd_get.poll\n",
+             "expectations of corosync:\n",
+             "  cmap_dispatch.one [deleted_tracker.only]: CS_ERR_BAD_HANDLE, 0 callbacks\n"});
 }
 
 // A situation without its parameter stands for all of its parameters.
@@ -130,9 +131,9 @@ TEST(ExplainTest, ASituationWithAParameterHasOnlyItsOwnExpectations) {
 }
 
 TEST(ExplainTest, SituationsAreListed) {
-  ExpectParts(ListSituations(),
-              {"\nhandle.finalized(FUNCTION): a finalized handle\n",
-               "\ndeleted_tracker.only: only events of deleted trackers pending\n"});
+  ExpectContainsAll(ListSituations(),
+                    {"\nhandle.finalized(FUNCTION): a finalized handle\n",
+                     "\ndeleted_tracker.only: only events of deleted trackers pending\n"});
 }
 
 }  // namespace

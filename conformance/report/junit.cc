@@ -49,7 +49,7 @@ bool IsDecided(Verdict verdict) {
 }
 
 // Returns the message for a result. A clause that is judged as another has no property.
-std::string TextOf(const Result& result) {
+std::string MessageOfResult(const Result& result) {
   return result.property.empty() ? result.detail : result.property + ": " + result.detail;
 }
 
@@ -86,7 +86,7 @@ std::string ClauseFailingBefore(const TargetReport& report, const std::string& c
   return found;
 }
 
-std::string FailureOf(const TargetReport& report, const Result& result) {
+std::string FailureElement(const TargetReport& report, const Result& result) {
   const bool documented = IsFinding(result.verdict);
   const std::string type =
       fmt::format("{}: {}", documented ? "documented" : "compatible",
@@ -104,24 +104,25 @@ std::string FailureOf(const TargetReport& report, const Result& result) {
   }
   if (!cause.empty()) evidence += "cause: " + cause + "\n";
   evidence += "seed: " + std::to_string(report.seed) + "\n";
-  return JunitElement("failure", {{"message", follows + TextOf(result)}, {"type", type}}, evidence);
+  return JunitElement("failure", {{"message", follows + MessageOfResult(result)}, {"type", type}},
+                      evidence);
 }
 
 // JUnit has failures and errors. An error does not blame the tested code.
-std::string FlakyError(const Result& result) {
-  const std::string message = fmt::format("{}: {}", TextOf(result), kNotTheTargets);
+std::string ErrorElementForFlaky(const Result& result) {
+  const std::string message = fmt::format("{}: {}", MessageOfResult(result), kNotTheTargets);
   std::string evidence = result.detail + "\n";
   if (!result.plan.empty()) evidence += "plan: " + result.plan + "\n";
   return JunitElement("error", {{"message", message}, {"type", "flaky"}}, evidence);
 }
 
-std::string KnownDepartures(const ClauseResults& clause) {
+std::string DescribeKnownDepartures(const ClauseResults& clause) {
   std::string text;
   for (const Result& result : clause.all) {
     if (result.verdict != Verdict::kExpectedFail && result.compatible != Verdict::kExpectedFail) {
       continue;
     }
-    text += "expected fail: " + TextOf(result);
+    text += "expected fail: " + MessageOfResult(result);
     if (!result.reason.empty()) text += " (known: " + result.reason + ")";
     if (!result.plan.empty()) text += ", " + result.plan;
     text += "\n";
@@ -130,13 +131,13 @@ std::string KnownDepartures(const ClauseResults& clause) {
 }
 
 // Returns the elements of a clause's test case.
-std::string ElementsOf(const TargetReport& report, const ClauseResults& clause) {
+std::string ElementsOfTestCase(const TargetReport& report, const ClauseResults& clause) {
   std::string failures;
   std::string errors;
   bool shown = false;
   for (const Result& result : clause.all) {
-    if (IsBad(report, result)) failures += FailureOf(report, result);
-    if (VerdictFor(report, result) == Verdict::kFlaky) errors += FlakyError(result);
+    if (IsBad(report, result)) failures += FailureElement(report, result);
+    if (VerdictFor(report, result) == Verdict::kFlaky) errors += ErrorElementForFlaky(result);
     shown = shown || IsDecided(result.verdict) || IsDecided(result.compatible);
   }
   if (!failures.empty()) return failures;
@@ -144,11 +145,11 @@ std::string ElementsOf(const TargetReport& report, const ClauseResults& clause) 
   const auto lacking =
       std::ranges::find(report.lacking, clause.sum.clause, &ClauseLackingEvidence::clause);
   if (report.evidence_owed && lacking != report.lacking.end()) {
-    const std::string message = "inconclusive: " + DescribeLacking(*lacking, 0);
+    const std::string message = "inconclusive: " + DescribeMissingEvidence(*lacking, 0);
     return JunitElement("error", {{"message", message}, {"type", "evidence"}});
   }
   if (shown) {
-    const std::string known = KnownDepartures(clause);
+    const std::string known = DescribeKnownDepartures(clause);
     return known.empty() ? "" : JunitElement("system-out", {}, known);
   }
   // Name each reason once, even if several properties give it.
@@ -192,8 +193,8 @@ std::string SuitesOfCheck(const RecordedCheck& report) {
   JunitSuite departures(target.name + ": known departures",
                         ClassName(target.name) + ".known_departures");
   for (const ClauseResults& clause : ClausesOf(report)) {
-    suite.AddCase(clause.sum.clause, ElementsOf(report, clause));
-    const std::string known = KnownDepartures(clause);
+    suite.AddCase(clause.sum.clause, ElementsOfTestCase(report, clause));
+    const std::string known = DescribeKnownDepartures(clause);
     if (known.empty()) continue;
     departures.AddCase(clause.sum.clause,
                        JunitElement("skipped", {{"type", "known departure"}, {"message", known}}));

@@ -57,7 +57,7 @@ bool IsFlaky(const TargetReport& report, const Result& result) {
 }
 
 // Counts the clauses that lack evidence on targets that owe it (`owed`), or on the others.
-size_t CountLacking(Reports reports, bool owed) {
+size_t CountClausesLackingEvidence(Reports reports, bool owed) {
   std::set<std::string_view> lacking;
   for (const TargetReport& report : reports) {
     if (report.evidence_owed != owed) continue;
@@ -133,7 +133,7 @@ Outcome OutcomeOfFewCases(Reports reports, const CheckScope& scope, size_t lacki
                          scope.clause_glob == "*" ? "" : " (" + LimitingOptions(scope) + ")")};
 }
 
-Outcome ResultOf(Reports reports, const CheckScope& scope) {
+Outcome DecideOutcome(Reports reports, const CheckScope& scope) {
   const std::vector<std::string> failing = FailingClauses(reports);
   const std::string undone = WhyCheckIsIncomplete(reports, scope);
   if (!failing.empty()) {
@@ -155,10 +155,10 @@ Outcome ResultOf(Reports reports, const CheckScope& scope) {
     // This happens if each selected clause needs a real daemon, say, or promises nothing.
     return {2, "nothing was judged (" + few + ")" + ListOtherClauses(": ", reports, {})};
   }
-  if (const size_t lacking = CountLacking(reports, /*owed=*/true); lacking > 0) {
+  if (const size_t lacking = CountClausesLackingEvidence(reports, /*owed=*/true); lacking > 0) {
     return {2, fmt::format("inconclusive: {} without evidence", Count(lacking, "clause"))};
   }
-  if (const size_t lacking = CountLacking(reports, /*owed=*/false); lacking > 0) {
+  if (const size_t lacking = CountClausesLackingEvidence(reports, /*owed=*/false); lacking > 0) {
     if (CasesLeftOut(reports).empty()) return OutcomeOfFewCases(reports, scope, lacking);
     return {2, fmt::format("inconclusive: {} without evidence", Count(lacking, "clause"))};
   }
@@ -180,7 +180,7 @@ Outcome ResultOf(Reports reports, const CheckScope& scope) {
 }  // namespace
 
 Outcome OutcomeOf(Reports reports, const CheckScope& scope) {
-  Outcome outcome = ResultOf(reports, scope);
+  Outcome outcome = DecideOutcome(reports, scope);
   outcome.line += CasesLeftOut(reports);
   if (const auto functions = LackingFunctions(reports); !functions.empty()) {
     outcome.line += "; not offered: " + Few(functions, kClausesNamed);
@@ -188,7 +188,7 @@ Outcome OutcomeOf(Reports reports, const CheckScope& scope) {
   return outcome;
 }
 
-std::string ShorterWaits(const TargetReport& report) {
+std::string NoteOnShortenedWaits(const TargetReport& report) {
   std::string waits;
   if (report.longest_wait_ms > 0)
     waits = FormatDuration(report.longest_wait_ms * kMillisecond) + " for an event";
@@ -201,7 +201,7 @@ std::string ShorterWaits(const TargetReport& report) {
              : "The library keeps waking, so it got shorter waits: at most " + waits + ".\n";
 }
 
-std::vector<std::string> LeftOutLines(const TargetReport& report) {
+std::vector<std::string> DescribeOmittedCases(const TargetReport& report) {
   std::vector<std::string> lines;
   if (report.cases_left_out > 0)
     lines.push_back(Count(report.cases_left_out, "more case") + " " + kLeftOut);
@@ -210,7 +210,7 @@ std::vector<std::string> LeftOutLines(const TargetReport& report) {
   return lines;
 }
 
-std::string DescribeLacking(const search::ClauseLackingEvidence& lacking, size_t parts) {
+std::string DescribeMissingEvidence(const search::ClauseLackingEvidence& lacking, size_t parts) {
   if (lacking.parts.empty()) {
     return fmt::format("{}: {} of {}", lacking.clause, Count(lacking.cases, "case"), kCasesWanted);
   }
@@ -218,12 +218,12 @@ std::string DescribeLacking(const search::ClauseLackingEvidence& lacking, size_t
          ": seen too rarely: " + Few(lacking.parts, parts == 0 ? lacking.parts.size() : parts);
 }
 
-std::string ListLacking(const TargetReport& report, std::string_view indent, size_t clauses,
-                        size_t parts) {
+std::string ListMissingEvidence(const TargetReport& report, std::string_view indent, size_t clauses,
+                                size_t parts) {
   const std::vector<search::ClauseLackingEvidence>& all = report.lacking;
   std::string text;
   for (size_t i = 0; i < std::min(all.size(), clauses); ++i) {
-    text += fmt::format("{}{}\n", indent, DescribeLacking(all[i], parts));
+    text += fmt::format("{}{}\n", indent, DescribeMissingEvidence(all[i], parts));
   }
   if (all.size() > clauses)
     text += fmt::format("{}and {} more (-v)\n", indent, all.size() - clauses);

@@ -50,10 +50,10 @@ struct CheckResults {
 };
 
 // Returns a line that says that waits were shortened because the library keeps waking, or else "".
-[[nodiscard]] std::string ShorterWaits(const TargetReport& report);
+[[nodiscard]] std::string NoteOnShortenedWaits(const TargetReport& report);
 
 // Returns a line for each reason why cases were left out, with their number.
-[[nodiscard]] std::vector<std::string> LeftOutLines(const TargetReport& report);
+[[nodiscard]] std::vector<std::string> DescribeOmittedCases(const TargetReport& report);
 
 // The conclusion of a check or a search: its exit status, and the last line of its report.
 struct Outcome {
@@ -72,12 +72,12 @@ struct Outcome {
 
 // Describes a clause that lacks evidence: "cmap_get.value: 1 case of 3", "cmap_set.key_limits: seen
 // too rarely: 3 characters". Names at most `parts` of its parts (0: all), and counts the others.
-[[nodiscard]] std::string DescribeLacking(const search::ClauseLackingEvidence& lacking,
-                                          size_t parts);
+[[nodiscard]] std::string DescribeMissingEvidence(const search::ClauseLackingEvidence& lacking,
+                                                  size_t parts);
 
 // A line for each of the first `clauses` that lack evidence, and one that counts the others.
-[[nodiscard]] std::string ListLacking(const TargetReport& report, std::string_view indent,
-                                      size_t clauses, size_t parts);
+[[nodiscard]] std::string ListMissingEvidence(const TargetReport& report, std::string_view indent,
+                                              size_t clauses, size_t parts);
 
 // Which situations occurred in no case of a check, so that it proves nothing about them. Those that
 // only departures name are left out, because they never occur with a correct library. A situation

@@ -24,7 +24,7 @@ constexpr size_t kPartsInSummary = 3;
 constexpr size_t kMendedNamed = 5;
 
 // The name of a verdict, in the words of the summary.
-std::string_view WordOf(Verdict verdict) {
+std::string_view VerdictNameInSummary(Verdict verdict) {
   return verdict == Verdict::kExpectedFail ? "known departure" : VerdictName(verdict);
 }
 
@@ -46,17 +46,17 @@ class Summary {
   std::string Text() {
     if (!check_.identity.files.empty()) out_ += FormatIdentity(check_.identity);
     WriteTargets();
-    WriteEnumerated();
-    WriteNotReached();
-    WriteWaits();
+    WriteEnumeratedCaseCount();
+    WriteMeaningOfNotReached();
+    WriteShortenedWaits();
     WriteModes();
-    WriteFunctions();
+    WritePagesByVerdict();
     WriteUnmetSituations();
     WriteFixedDepartures();
     WriteCauses();
     // Do not list missing evidence if the check fails, because a failing target gets no further
     // cases.
-    if (!fails_) WriteLacking();
+    if (!fails_) WriteMissingEvidence();
     for (const std::string& line : check_.skipped) out_ += line + "\n";
     for (const TargetReport& report : reports_) {
       if (!report.problem.empty()) {
@@ -79,18 +79,18 @@ class Summary {
       VerdictCounts counts;
       for (const ClauseResults& clause : ClausesOf(report))
         ++counts[VerdictFor(report, clause.sum)];
-      const std::string text = CountsInWords(counts, &WordOf);
+      const std::string text = CountsInWords(counts, &VerdictNameInSummary);
       out_ += fmt::format("{:<{}}  {} in {:.1f} s  clauses: {}\n", report.target.name, width,
                           Count(report.cases + report.cases_enumerated + report.cases_written +
                                     report.cases_steered,
                                 "case"),
                           static_cast<double>(report.search_time.count()) / 1000, text);
-      for (const std::string& line : LeftOutLines(report))
+      for (const std::string& line : DescribeOmittedCases(report))
         out_ += fmt::format("{:<{}}  {}\n", "", width, line);
     }
   }
 
-  void WriteEnumerated() {
+  void WriteEnumeratedCaseCount() {
     int64_t cases = 0;
     for (const TargetReport& report : reports_) cases += report.cases_enumerated;
     if (cases == 0) return;
@@ -99,7 +99,7 @@ class Summary {
   }
 
   // Only a check that has all its evidence can say that nothing is missing.
-  void WriteNotReached() {
+  void WriteMeaningOfNotReached() {
     const auto lacks = [](const TargetReport& report) {
       return !report.lacking.empty() || !report.target.not_offered().empty();
     };
@@ -111,9 +111,9 @@ class Summary {
         "why\n";
   }
 
-  void WriteWaits() {
+  void WriteShortenedWaits() {
     std::vector<std::string> lines;
-    for (const TargetReport& report : reports_) AddIfNew(ShorterWaits(report), lines);
+    for (const TargetReport& report : reports_) AddIfNew(NoteOnShortenedWaits(report), lines);
     for (const std::string& line : lines) out_ += line;
   }
 
@@ -126,7 +126,7 @@ class Summary {
   }
 
   // Groups the pages by their worst verdict over all targets, with one line for each verdict.
-  void WriteFunctions() {
+  void WritePagesByVerdict() {
     std::map<std::string, std::map<Verdict, std::set<std::string>>> pages;  // with their clauses
     for (const TargetReport& report : reports_) {
       for (const ClauseResults& clause : ClausesOf(report)) {
@@ -147,7 +147,8 @@ class Summary {
     if (lines.erase(Verdict::kExpectedFail) > 0) lines.erase(Verdict::kPass);
     if (!lines.empty()) out_ += "\n";
     for (const Verdict verdict : kAllVerdicts) {
-      if (lines.contains(verdict)) out_ += fmt::format("{}: {}\n", WordOf(verdict), lines[verdict]);
+      if (lines.contains(verdict))
+        out_ += fmt::format("{}: {}\n", VerdictNameInSummary(verdict), lines[verdict]);
     }
     std::set<std::string> functions;
     std::set<std::string> of_service;
@@ -251,12 +252,12 @@ class Summary {
             check_.identity.command + " --update-expectations=new-expectations.yaml\n";
   }
 
-  void WriteLacking() {
+  void WriteMissingEvidence() {
     for (const TargetReport& report : reports_) {
       if (report.lacking.empty()) continue;
       out_ += fmt::format("\n{}: without evidence: {}\n", report.target.name,
                           Count(report.lacking.size(), "clause"));
-      out_ += ListLacking(report, "  ", kLackingInSummary, kPartsInSummary);
+      out_ += ListMissingEvidence(report, "  ", kLackingInSummary, kPartsInSummary);
     }
   }
 

@@ -58,10 +58,10 @@ class Table {
     WriteMatrix();
     WriteErrorCodes();
     WriteDetails();
-    WriteSkipped();
-    WriteOffered();
-    WriteUntested();
-    WriteNotOffered();
+    WriteSkippedProperties();
+    WriteOfferedFunctionCount();
+    WriteUntestedClauses();
+    WriteFunctionsNotOffered();
     WriteSituations();
     WriteSummary();
     return std::move(out_);
@@ -122,7 +122,7 @@ class Table {
     return {};
   }
 
-  [[nodiscard]] std::string Coloured(Verdict verdict, size_t width = 0) const {
+  [[nodiscard]] std::string ColouredVerdictName(Verdict verdict, size_t width = 0) const {
     return Painted(fmt::format("{:<{}}", VerdictName(verdict), width), verdict, options_);
   }
 
@@ -150,8 +150,9 @@ class Table {
       out_ += fmt::format("  a signal or an error was injected in {}\n",
                           Count(report_.cases_injected, "case"));
     }
-    if (const std::string waits = ShorterWaits(report_); !waits.empty()) out_ += "  " + waits;
-    for (const std::string& line : LeftOutLines(report_)) out_ += "  " + line + "\n";
+    if (const std::string waits = NoteOnShortenedWaits(report_); !waits.empty())
+      out_ += "  " + waits;
+    for (const std::string& line : DescribeOmittedCases(report_)) out_ += "  " + line + "\n";
     out_ += "\n";
   }
 
@@ -172,8 +173,8 @@ class Table {
                         kVerdictWidth, "compatible", kVerdictWidth, "cases");
     for (const Row& row : rows_) {
       out_ += fmt::format("  {:<{}}  {}{}{:>9}\n", FitNameIntoColumn(width, row.sum.clause), width,
-                          Coloured(row.sum.verdict, kVerdictWidth),
-                          Coloured(row.sum.compatible, kVerdictWidth), row.sum.cases);
+                          ColouredVerdictName(row.sum.verdict, kVerdictWidth),
+                          ColouredVerdictName(row.sum.compatible, kVerdictWidth), row.sum.cases);
     }
     out_ += "\n";
   }
@@ -199,9 +200,9 @@ class Table {
 
   void WriteGroup(const std::string& clause, const std::vector<const Result*>& results) {
     const Result& first = *results.front();
-    out_ += fmt::format("  {}: {}", clause, Coloured(first.verdict));
+    out_ += fmt::format("  {}: {}", clause, ColouredVerdictName(first.verdict));
     if (first.compatible != first.verdict) {
-      out_ += fmt::format(", compatible: {}", Coloured(first.compatible));
+      out_ += fmt::format(", compatible: {}", ColouredVerdictName(first.compatible));
     }
     out_ += "\n";
     std::vector<std::string_view> shown;
@@ -238,33 +239,35 @@ class Table {
   }
 
   // Counts properties, not clauses: other properties reach most of their clauses.
-  void WriteSkipped() {
+  void WriteSkippedProperties() {
     for (const auto& [reason, properties] : skipped_) {
-      out_ += fmt::format("  {}: {}: {}\n", Coloured(Verdict::kSkipped),
+      out_ += fmt::format("  {}: {}: {}\n", ColouredVerdictName(Verdict::kSkipped),
                           Count(properties.size(), "property"), reason);
     }
   }
 
-  void WriteOffered() {
+  void WriteOfferedFunctionCount() {
     if (offered_.empty()) return;
-    out_ += fmt::format("  {}: {} {} that a function is there\n", Coloured(Verdict::kPass),
-                        offered_.size(), offered_.size() == 1 ? "clause says" : "clauses say");
+    out_ +=
+        fmt::format("  {}: {} {} that a function is there\n", ColouredVerdictName(Verdict::kPass),
+                    offered_.size(), offered_.size() == 1 ? "clause says" : "clauses say");
   }
 
   // Writes the clauses that were not tested, by reason.
-  void WriteUntested() {
+  void WriteUntestedClauses() {
     for (const auto& [reason, clauses] : untested_) {
-      out_ += fmt::format("  {}: {}: {}\n", Coloured(Verdict::kNotReached),
+      out_ += fmt::format("  {}: {}: {}\n", ColouredVerdictName(Verdict::kNotReached),
                           Count(clauses.size(), "clause"), reason);
       out_ += "    " + Few(clauses, kUntestedNamed) + "\n";
     }
   }
 
-  void WriteNotOffered() {
+  void WriteFunctionsNotOffered() {
     if (not_offered_.empty()) return;
-    out_ += fmt::format("  {}: {} of functions that are not offered: {}\n",
-                        Coloured(Verdict::kNotReached), Count(not_offered_.size(), "clause"),
-                        fmt::join(report_.target.not_offered(), ", "));
+    out_ +=
+        fmt::format("  {}: {} of functions that are not offered: {}\n",
+                    ColouredVerdictName(Verdict::kNotReached), Count(not_offered_.size(), "clause"),
+                    fmt::join(report_.target.not_offered(), ", "));
   }
 
   void WriteSummary() {
@@ -278,7 +281,8 @@ class Table {
     const auto words = [&](VerdictCounts counts) {
       counts[Verdict::kPass] += offered_.size();
       counts[Verdict::kNotReached] += unlisted;
-      const std::string text = CountsInWords(counts, [this](Verdict one) { return Coloured(one); });
+      const std::string text =
+          CountsInWords(counts, [this](Verdict one) { return ColouredVerdictName(one); });
       return text.empty() ? "none" : text;
     };
     if (!rows_.empty() || unlisted > 0 || !offered_.empty()) out_ += "\n";
@@ -287,8 +291,8 @@ class Table {
                         report_.claims_compatibility ? "" : " (not claimed)");
     if (!report_.lacking.empty()) {
       out_ += "  without evidence: " + Count(report_.lacking.size(), "clause") + "\n";
-      out_ += options_.verbose ? ListLacking(report_, "    ", SIZE_MAX, 0)
-                               : ListLacking(report_, "    ", kLackingNamed, kPartsNamed);
+      out_ += options_.verbose ? ListMissingEvidence(report_, "    ", SIZE_MAX, 0)
+                               : ListMissingEvidence(report_, "    ", kLackingNamed, kPartsNamed);
     }
     // Do not name the failing clauses here, because the text above and the report's last line
     // already name them.

@@ -74,7 +74,7 @@ TEST(Table, NamesSkippedPropertiesOnceAndUntestedClausesTogether) {
   EXPECT_TRUE(Has(text, "clauses, documented: 1 pass, 2 not reached, 1 skipped\n"));
 }
 
-Result As(std::string clause, std::string base, Verdict verdict) {
+Result ResultJudgedAs(std::string clause, std::string base, Verdict verdict) {
   Result result = Of(std::move(clause), "", verdict, verdict, "as " + base + ": why");
   result.judged_as = std::move(base);
   return result;
@@ -82,9 +82,9 @@ Result As(std::string clause, std::string base, Verdict verdict) {
 
 TEST(Table, ListsDerivedClausesBelowTheirBase) {
   const std::string text =
-      TableOf({As("c.before", "c.one", kFail), Of("c.one", "p/a", kFail, kFail, "why"),
-               Of("c.two", "p/a", kPass, kPass), As("c.behind", "c.one", kFail),
-               As("c.fine", "c.two", kPass)});
+      TableOf({ResultJudgedAs("c.before", "c.one", kFail), Of("c.one", "p/a", kFail, kFail, "why"),
+               Of("c.two", "p/a", kPass, kPass), ResultJudgedAs("c.behind", "c.one", kFail),
+               ResultJudgedAs("c.fine", "c.two", kPass)});
   EXPECT_TRUE(Has(text, "c.one: fail\n    p/a\n      why\n    also: c.before, c.behind\n\n"));
   EXPECT_FALSE(Has(text, "  c.before ")) << "no row of its own\n" << text;
   EXPECT_FALSE(Has(text, "c.fine"));
@@ -94,13 +94,13 @@ TEST(Table, ListsDerivedClausesBelowTheirBase) {
 TEST(Table, ListsDerivedClausesOnlyIfTheyDoNotPass) {
   const std::string text = TableOf({Of("c.one", "p/a", kPass, kPass),
                                     Of("c.one", "p/b", kNotReached, kNotReached, "did not arise"),
-                                    As("c.two", "c.one", kPass)});
+                                    ResultJudgedAs("c.two", "c.one", kPass)});
   EXPECT_TRUE(Has(text, "did not arise"));
   EXPECT_FALSE(Has(text, "also:"));
 }
 
 TEST(Table, ShowsADerivedClauseAloneIfItsBaseIsMissing) {
-  const std::string text = TableOf({As("c.one", "d.one", kFail)});
+  const std::string text = TableOf({ResultJudgedAs("c.one", "d.one", kFail)});
   EXPECT_TRUE(Has(text, "  c.one   fail            fail                   10\n"));
   EXPECT_TRUE(Has(text, "  c.one: fail\n      as d.one: why\n"));
   EXPECT_TRUE(Has(text, "clauses, documented: 1 fail\n"));

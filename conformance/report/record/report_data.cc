@@ -76,10 +76,10 @@ class Data {
     Json clauses = Json::array();
     for (const std::string& id : order_) clauses.push_back(std::move(clauses_[id]));
     Json sentences = Json::object();
-    for (const std::string& id : situations_) sentences[id] = SentenceOf(id);
-    return {{"targets", std::move(targets)},    {"clauses", std::move(clauses)},
-            {"programs", std::move(programs_)}, {"situations", std::move(sentences)},
-            {"operations", Operations()},       {"texts", texts_.Take()}};
+    for (const std::string& id : situations_) sentences[id] = SentenceOfSituation(id);
+    return {{"targets", std::move(targets)},      {"clauses", std::move(clauses)},
+            {"programs", std::move(programs_)},   {"situations", std::move(sentences)},
+            {"operations", ActorsOfOperations()}, {"texts", texts_.Take()}};
   }
 
  private:
@@ -90,7 +90,7 @@ class Data {
   };
 
   // Lists the operations that are no calls of libcmap, and who carries them out.
-  static Json Operations() {
+  static Json ActorsOfOperations() {
     Json places = Json::object();
     for (const OperationRow& row : kOperations) {
       if ((row.traits & op_trait::kOfLibrary) != 0) continue;
@@ -101,7 +101,7 @@ class Data {
     return places;
   }
 
-  static std::string SentenceOf(const std::string& id) {
+  static std::string SentenceOfSituation(const std::string& id) {
     if (const auto situation = ParseSituation(id)) return situation->Sentence();
     const SituationRow* row = FindSituationRow(id);
     return row == nullptr ? "" : std::string(row->sentence);

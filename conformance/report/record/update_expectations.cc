@@ -94,7 +94,7 @@ void AddSeenOutcomes(const TargetReport& report, const SituationSummary& met,
   }
 }
 
-Seen SeenInReports(const std::vector<TargetReport>& reports) {
+Seen CollectSeenOutcomes(const std::vector<TargetReport>& reports) {
   std::vector<SituationSummary> situations;
   for (const TargetReport& report : reports)
     situations.insert(situations.end(), report.situations.begin(), report.situations.end());
@@ -124,13 +124,13 @@ std::string InQuotes(const std::string& text) {
   return nlohmann::json(text).dump(-1, ' ', true, nlohmann::json::error_handler_t::replace);
 }
 
-std::string ListOf(const std::vector<std::string>& texts) {
+std::string FormatYamlList(const std::vector<std::string>& texts) {
   std::string list;
   for (const std::string& text : texts) AddListed(list, InQuotes(text));
   return "[" + list + "]";
 }
 
-std::string PlaceWords(const ClauseInSituation& place) {
+std::string ClauseAndSituationPrefix(const ClauseInSituation& place) {
   return place.first + (place.second == kUsualSituation ? "" : " (" + place.second + ")") + ": ";
 }
 
@@ -172,7 +172,7 @@ std::vector<std::vector<std::string>> FaultFields(const std::vector<FaultEffect>
 
 // Returns the position after the last text of `accept` in an entry. npos: `accept` is no list
 // between brackets.
-size_t EndOfAccepted(const std::string& entry) {
+size_t EndOfAcceptList(const std::string& entry) {
   constexpr std::string_view kAccept = "accept: [";
   size_t at = entry.find(kAccept);
   if (at == entry.npos) return at;
@@ -234,7 +234,8 @@ class Updating {
       std::vector<std::string> fields = {"clause: " + place.first};
       if (place.second != kUsualSituation) fields.push_back("situation: " + place.second);
       Add(fields, shown.failures, shown.detail, shown.plan.empty() ? command : shown.plan);
-      update_.changes.push_back("added: " + PlaceWords(place) + ListOf(shown.failures));
+      update_.changes.push_back("added: " + ClauseAndSituationPrefix(place) +
+                                FormatYamlList(shown.failures));
     }
     for (const auto& [group, entry] : faults_) {
       for (const std::vector<std::string>& fields : FaultFields(entry.effects)) {
@@ -244,7 +245,7 @@ class Updating {
       }
     }
     WriteList();
-    if (lacks && !std::ranges::is_permutation(*lacks, old_.lacks)) WriteLacks(*lacks);
+    if (lacks && !std::ranges::is_permutation(*lacks, old_.lacks)) WriteLacksField(*lacks);
     for (const std::string& line : lines_) update_.text += line;
     auto again = LoadExpectations(update_.text, "the new file");
     if (!again) return Error("expected an old file with one field on each line: " + again.error());
@@ -256,7 +257,7 @@ class Updating {
   // A new entry names no `versions`, which would require the departure of each case.
   void Add(std::vector<std::string> fields, const std::vector<std::string>& outcomes,
            const std::string& detail, const std::string& evidence) {
-    fields.insert(fields.end(), {"accept: " + ListOf(outcomes),
+    fields.insert(fields.end(), {"accept: " + FormatYamlList(outcomes),
                                  "reason: " + InQuotes("Not explained yet. " + detail),
                                  "evidence: " + InQuotes(evidence)});
     added_ += fmt::format("{}- {}\n", indent_, fmt::join(fields, "\n  " + indent_));
@@ -271,13 +272,14 @@ class Updating {
     if (at == shown_.end() || !e.calls.empty()) return true;
     const bool holds = std::ranges::any_of(at->second.outcomes,
                                            [&e](const std::string& one) { return e.Accepts(one); });
-    const std::string place = PlaceWords(at->first);
+    const std::string place = ClauseAndSituationPrefix(at->first);
     if (!holds && (at->second.mended || !at->second.passes.empty())) {
       // Remove the entry, but leave its situation in `shown_`, so that other failures in that
       // situation get a new entry.
       for (size_t i = line; i < next && IsNeitherBlankNorComment(lines_[i]); ++i) lines_[i].clear();
       --left_;
-      update_.changes.push_back("dropped: " + place + ListOf(e.accept) + " no longer shows");
+      update_.changes.push_back("dropped: " + place + FormatYamlList(e.accept) +
+                                " no longer shows");
       return true;
     }
     const SeenOutcomes shown = std::move(at->second);
@@ -287,16 +289,16 @@ class Updating {
       if (!e.Accepts(outcome)) {
         more.push_back(outcome);
       } else {
-        update_.changes.push_back("left as it is: " + place + ListOf({outcome}) +
+        update_.changes.push_back("left as it is: " + place + FormatYamlList({outcome}) +
                                   " shows again, and fails: it was marked as fixed");
       }
     }
     if (more.empty()) return true;
     std::string entry;
     for (size_t i = line; i < next; ++i) entry += std::exchange(lines_[i], {});
-    const size_t end = EndOfAccepted(entry);
+    const size_t end = EndOfAcceptList(entry);
     if (end == entry.npos) return false;
-    const std::string list = ListOf(more);
+    const std::string list = FormatYamlList(more);
     entry.insert(end, ", " + list.substr(1, list.size() - 2));
     lines_[line] = std::move(entry);
     update_.changes.push_back("accepted as well: " + place + list);
@@ -327,7 +329,7 @@ class Updating {
     lines_[EndOfField(line) - 1] += added_;
   }
 
-  void WriteLacks(const std::vector<std::string>& lacks) {
+  void WriteLacksField(const std::vector<std::string>& lacks) {
     const size_t line = std::min(LineOf(kLacks), LineOf(kList));
     std::string text = lacks.empty() ? "" : std::string(kLacks) + "\n";
     for (const std::string& function : lacks) text += "  - " + function + "\n";
@@ -335,7 +337,7 @@ class Updating {
       if (IsNeitherBlankNorComment(lines_[old])) lines_[old].clear();
     }
     lines_.insert(lines_.begin() + static_cast<ptrdiff_t>(line), text);
-    update_.changes.push_back("lacks: " + (lacks.empty() ? "nothing" : ListOf(lacks)));
+    update_.changes.push_back("lacks: " + (lacks.empty() ? "nothing" : FormatYamlList(lacks)));
   }
 
   std::vector<std::string> lines_;
@@ -385,7 +387,8 @@ ErrorOr<ExpectationsUpdate> UpdateExpectations(std::string_view text,
                                                const std::string& command) {
   const auto old = LoadExpectations(text, "expectations");
   if (!old) return Error(old.error());
-  return Updating(text, *old, SeenInReports(reports)).Run(command, LackingFunctionsIn(reports));
+  return Updating(text, *old, CollectSeenOutcomes(reports))
+      .Run(command, LackingFunctionsIn(reports));
 }
 
 }  // namespace report

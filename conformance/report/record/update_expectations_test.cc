@@ -17,7 +17,8 @@ constexpr char kAll[] =
 constexpr char kOne[] =
     "  - {clause: cmap_dispatch.one, accept: [\"a, ]b\"], reason: b, evidence: c}\n";
 
-SituationSummary Met(const std::string& clause, const std::string& outcome, Verdict finding) {
+SituationSummary SituationWithOutcome(const std::string& clause, const std::string& outcome,
+                                      Verdict finding) {
   return {.clause = clause,
           .verdict = finding,
           .outcomes = {{outcome, 1}},
@@ -34,8 +35,9 @@ TargetReport ReportOf(const std::vector<SituationSummary>& met) {
   return report;
 }
 
-std::string Updated(const std::string& text, const std::vector<SituationSummary>& met,
-                    std::string* said = nullptr) {
+std::string UpdatedExpectationsText(const std::string& text,
+                                    const std::vector<SituationSummary>& met,
+                                    std::string* said = nullptr) {
   const auto update = UpdateExpectations(text, {ReportOf(met)}, "cmapsim check");
   if (!update) return update.error();
   if (said != nullptr) {
@@ -49,15 +51,17 @@ std::string Updated(const std::string& text, const std::vector<SituationSummary>
 
 TEST(UpdateExpectationsTest, KeepsEntriesThatHoldOrWereNotMet) {
   const std::string text = std::string(kHead) + kAll + kOne;
-  EXPECT_EQ(Updated(text, {}), text);
-  EXPECT_EQ(Updated(text, {Met("cmap_dispatch.all", "waited", kKnown)}), text);
+  EXPECT_EQ(UpdatedExpectationsText(text, {}), text);
+  EXPECT_EQ(
+      UpdatedExpectationsText(text, {SituationWithOutcome("cmap_dispatch.all", "waited", kKnown)}),
+      text);
 }
 
 TEST(UpdateExpectationsTest, WritesACrashWithoutItsSignal) {
-  SituationSummary met = Met("cmap_get.returns", "crash SIGSEGV", Verdict::kFail);
+  SituationSummary met = SituationWithOutcome("cmap_get.returns", "crash SIGSEGV", Verdict::kFail);
   met.outcomes.emplace_back("crash SIGBUS", 1);
   met.findings["crash SIGBUS"] = Verdict::kFail;
-  const std::string text = Updated(kHead + std::string(kAll), {met});
+  const std::string text = UpdatedExpectationsText(kHead + std::string(kAll), {met});
   EXPECT_NE(text.find("accept: [\"crash\"]\n"), text.npos) << text;
 }
 
@@ -72,11 +76,11 @@ TEST(UpdateExpectationsTest, WritesOneEntryWithTheFaultsThatAreToBlame) {
                                    true};
   FaultEffect innocent = in_get;
   innocent.fault = {SituationId::kErrnoInRequest, "recv.EINTR"};
-  SituationSummary get = Met("cmap_get.returns", "crash SIGABRT", kFail);
+  SituationSummary get = SituationWithOutcome("cmap_get.returns", "crash SIGABRT", kFail);
   get.suspects["crash SIGABRT"] = {{in_get}, {innocent, in_get}};
-  SituationSummary dispatch = Met("cmap_dispatch.all", "crash SIGABRT", kFail);
+  SituationSummary dispatch = SituationWithOutcome("cmap_dispatch.all", "crash SIGABRT", kFail);
   dispatch.suspects["crash SIGABRT"] = {{in_dispatch}};
-  EXPECT_EQ(Updated("target: mine\n", {get, dispatch}),
+  EXPECT_EQ(UpdatedExpectationsText("target: mine\n", {get, dispatch}),
             "target: mine\nexpectations:\n  - clause: cmap_dispatch.returns:cmap_get.returns\n"
             "    calls: [malloc, realloc]\n    errnos: [ENOMEM]\n"
             "    accept: [\"crash in the call\"]\n    reason: \"Not explained yet. \"\n"
@@ -87,11 +91,11 @@ TEST(UpdateExpectationsTest, AcceptsNoOtherErrnoOfACallAndNoOtherFunction) {
   const auto after = [](std::string_view clause, const char* fault) {
     return Suspects{{clause, {SituationId::kErrnoInRequest, fault}, "wrong result"}};
   };
-  SituationSummary get = Met("cmap_get.value", "another value", kFail);
+  SituationSummary get = SituationWithOutcome("cmap_get.value", "another value", kFail);
   get.suspects["another value"] = {after("cmap_set.returns", "send.EINTR"),
                                    after("cmap_inc.returns", "send.EINTR"),
                                    after("cmap_set.returns", "recv.ENOMEM")};
-  const auto known = LoadExpectations(Updated("target: mine\n", {get}), "new");
+  const auto known = LoadExpectations(UpdatedExpectationsText("target: mine\n", {get}), "new");
   ASSERT_TRUE(known);
   const auto accepts = [&known](std::string_view clause, const char* fault) {
     return known->Accepts(clause, {SituationId::kErrnoInRequest, fault}, "wrong result");
@@ -103,21 +107,21 @@ TEST(UpdateExpectationsTest, AcceptsNoOtherErrnoOfACallAndNoOtherFunction) {
 }
 
 TEST(UpdateExpectationsTest, WritesARaceWithItsSituationAndNotWithItsFault) {
-  SituationSummary race = Met("cmap_dispatch.blocking", "blocked", kFail);
+  SituationSummary race = SituationWithOutcome("cmap_dispatch.blocking", "blocked", kFail);
   race.situation = Situation(SituationId::kSeveralTasks).Id();
   race.suspects["blocked"] = {
       {{"cmap_dispatch.returns", SituationId::kUnderDeath, "never returns", true}}};
-  const std::string text = Updated("target: mine\n", {race});
+  const std::string text = UpdatedExpectationsText("target: mine\n", {race});
   EXPECT_NE(text.find("situation: " + race.situation), std::string::npos) << text;
 }
 
 TEST(UpdateExpectationsTest, DropsEntriesThatNoLongerShow) {
   std::string said;
-  const auto kept = Met("cmap_dispatch.all", "CS_OK", Verdict::kUnexpectedPass);
-  EXPECT_EQ(Updated(std::string(kHead) + kAll + kOne, {kept}, &said),
+  const auto kept = SituationWithOutcome("cmap_dispatch.all", "CS_OK", Verdict::kUnexpectedPass);
+  EXPECT_EQ(UpdatedExpectationsText(std::string(kHead) + kAll + kOne, {kept}, &said),
             std::string(kHead) + "  # why\n" + kOne);
   EXPECT_EQ(said, "dropped: cmap_dispatch.all: [\"waited\"] no longer shows\n");
-  EXPECT_EQ(Updated(std::string(kHead) + kAll, {kept}),
+  EXPECT_EQ(UpdatedExpectationsText(std::string(kHead) + kAll, {kept}),
             "# mine\ntarget: mine\nexpectations: []\n  # why\n");
 }
 
@@ -127,18 +131,20 @@ TEST(UpdateExpectationsTest, AddsNewDeparturesWithTheirEvidence) {
       "  - clause: cmap_get.value\n    accept: [\"wrong\"]\n"
       "    reason: \"Not explained yet. it \\\"fails\\\"\"\n"
       "    evidence: \"found/cmap_get.value.yaml\"\n";
-  const auto fails = Met("cmap_get.value", "wrong", kFail);
-  EXPECT_EQ(Updated(std::string(kHead) + kAll, {fails}, &said), std::string(kHead) + kAll + entry);
+  const auto fails = SituationWithOutcome("cmap_get.value", "wrong", kFail);
+  EXPECT_EQ(UpdatedExpectationsText(std::string(kHead) + kAll, {fails}, &said),
+            std::string(kHead) + kAll + entry);
   EXPECT_EQ(said, "added: cmap_get.value: [\"wrong\"]\n");
-  EXPECT_EQ(Updated("target: mine\nexpectations: []\n", {fails}),
+  EXPECT_EQ(UpdatedExpectationsText("target: mine\nexpectations: []\n", {fails}),
             "target: mine\nexpectations:\n" + entry);
-  EXPECT_EQ(Updated("target: mine\n", {fails}), "target: mine\nexpectations:\n" + entry);
+  EXPECT_EQ(UpdatedExpectationsText("target: mine\n", {fails}),
+            "target: mine\nexpectations:\n" + entry);
 }
 
 TEST(UpdateExpectationsTest, AcceptsAnotherOutcomeAndSaysSo) {
   std::string said;
-  const auto fails = Met("cmap_dispatch.one", "blocked", kFail);
-  EXPECT_EQ(Updated(std::string(kHead) + kOne, {fails}, &said),
+  const auto fails = SituationWithOutcome("cmap_dispatch.one", "blocked", kFail);
+  EXPECT_EQ(UpdatedExpectationsText(std::string(kHead) + kOne, {fails}, &said),
             std::string(kHead) +
                 "  - {clause: cmap_dispatch.one, accept: [\"a, ]b\", \"blocked\"], "
                 "reason: b, evidence: c}\n");
@@ -148,7 +154,9 @@ TEST(UpdateExpectationsTest, AcceptsAnotherOutcomeAndSaysSo) {
 TEST(UpdateExpectationsTest, AMendedDepartureIsNotExcusedAgain) {
   std::string said;
   const std::string text = std::string(kHead) + kAll + "    mended: 1.4.0\n";
-  EXPECT_EQ(Updated(text, {Met("cmap_dispatch.all", "waited", kFail)}, &said), text);
+  EXPECT_EQ(UpdatedExpectationsText(
+                text, {SituationWithOutcome("cmap_dispatch.all", "waited", kFail)}, &said),
+            text);
   EXPECT_EQ(said,
             "left as it is: cmap_dispatch.all: [\"waited\"] shows again, and fails: it was marked "
             "as fixed\n");

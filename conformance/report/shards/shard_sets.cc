@@ -26,7 +26,7 @@ std::multiset<std::pair<std::string, std::string>> HashesOf(const Identity& iden
 }
 
 // Ranks the results of a repeated shard: by being finished, then by having a finding, then by runs.
-auto WeightOf(const GivenResult& result) {
+auto RankOfRepeatedShard(const GivenResult& result) {
   return std::tuple(result.identity->shard.unfinished.empty(), result.status == 1, result.runs);
 }
 
@@ -72,7 +72,7 @@ std::string WhyIncomplete(const Gathered& set, const std::vector<Gathered>& all,
     }
     AddListed(why,
               fmt::format("{} is a foreign shard: {}", other.first->path,
-                          DifferenceOf(*other.first->identity, *set.first->identity)),
+                          DescribeIdentityDifference(*other.first->identity, *set.first->identity)),
               "; ");
   }
   return why;
@@ -80,7 +80,7 @@ std::string WhyIncomplete(const Gathered& set, const std::vector<Gathered>& all,
 
 }  // namespace
 
-std::string DifferenceOf(const Identity& shard, const Identity& other) {
+std::string DescribeIdentityDifference(const Identity& shard, const Identity& other) {
   if (shard.shard.search != other.shard.search)
     return fmt::format("its search is `{}`, not `{}`", shard.shard.search, other.shard.search);
   if (shard.shard.count != other.shard.count)
@@ -93,14 +93,14 @@ std::string DifferenceOf(const Identity& shard, const Identity& other) {
   return different.empty() ? "" : "its " + different.front().first + " differs";
 }
 
-std::vector<ShardSet> SetsOf(const std::vector<GivenResult>& results) {
+std::vector<ShardSet> GroupIntoShardSets(const std::vector<GivenResult>& results) {
   std::vector<Gathered> all;
   for (size_t i = 0; i < results.size(); ++i) {
     const GivenResult& result = results[i];
     const ShardIdentity& shard = result.identity->shard;
     auto set = std::ranges::find_if(all, [&](const Gathered& one) {
       return shard.count > 1 && one.first->target == result.target &&
-             DifferenceOf(*one.first->identity, *result.identity).empty();
+             DescribeIdentityDifference(*one.first->identity, *result.identity).empty();
     });
     if (set == all.end()) set = all.insert(set, {&result});
     const auto [at, is_new] = set->by_index.try_emplace(shard.index, i);
@@ -108,7 +108,7 @@ std::vector<ShardSet> SetsOf(const std::vector<GivenResult>& results) {
     AddIfNew(fmt::format("shard {} of {} is repeated in {}, and counts once", shard.index,
                          shard.count, result.path),
              set->repeated);
-    if (WeightOf(result) > WeightOf(results[at->second])) at->second = i;
+    if (RankOfRepeatedShard(result) > RankOfRepeatedShard(results[at->second])) at->second = i;
   }
   std::vector<ShardSet> sets;
   for (const Gathered& gathered : all) {

@@ -1,6 +1,6 @@
 // Finds out which results are shards of one search, and what is wrong with each such set.
 //
-//   for (const ShardSet& set : SetsOf(shards)) {
+//   for (const ShardSet& set : GroupIntoShardSets(shards)) {
 //     set.members;      // {1, 0}: the second result is the first shard
 //     set.incomplete;   // "shard 3 of 3 is missing"
 //   }
@@ -16,7 +16,7 @@
 namespace cmapsim {
 inline namespace report {
 
-// A record from a result file that the user has named, reduced to what SetsOf needs.
+// A record from a result file that the user has named, reduced to what GroupIntoShardSets needs.
 struct GivenResult {
   std::string path;
   std::string target;  // a check has several, and each is merged alone
@@ -33,10 +33,10 @@ struct ShardSet {
 };
 
 // Groups results by search, in the order of their first ones. An unsharded search is a set alone.
-[[nodiscard]] std::vector<ShardSet> SetsOf(const std::vector<GivenResult>& results);
+[[nodiscard]] std::vector<ShardSet> GroupIntoShardSets(const std::vector<GivenResult>& results);
 
 // How two identities differ: "its libknet differs". Empty: they are shards of one search.
-[[nodiscard]] std::string DifferenceOf(const Identity& shard, const Identity& other);
+[[nodiscard]] std::string DescribeIdentityDifference(const Identity& shard, const Identity& other);
 
 }  // namespace report
 }  // namespace cmapsim

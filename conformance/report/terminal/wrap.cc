@@ -15,7 +15,7 @@ constexpr std::string_view kBlank = " ";
 
 constexpr size_t kCommandIndent = 4;
 
-bool HasCommand(std::string_view line) {
+bool IsLineWithCommand(std::string_view line) {
   line.remove_prefix(std::min(line.find_first_not_of(kBlank), line.size()));
   return line.starts_with("again: ") || line.starts_with("replay: ") ||
          line.starts_with("debug: ") || line.starts_with("cmapsim: debug: ") ||
@@ -23,7 +23,7 @@ bool HasCommand(std::string_view line) {
 }
 
 // Codes of colours, and the later bytes of a character, take no space.
-size_t ColumnsOf(std::string_view text) {
+size_t DisplayWidthOf(std::string_view text) {
   size_t columns = 0;
   bool in_code = false;
   for (const char c : text) {
@@ -52,16 +52,16 @@ std::string_view TakeWord(std::string_view& line, bool command) {
 // Writes a word at the beginning of a line, and returns the column behind it. It stands further
 // left than `indent` if it then fits. A longer path is cut behind a slash.
 size_t BeginLine(std::string_view word, size_t indent, size_t capacity, std::string& out) {
-  while (ColumnsOf(word) > capacity && capacity > 1 && word.find('\'') == word.npos) {
+  while (DisplayWidthOf(word) > capacity && capacity > 1 && word.find('\'') == word.npos) {
     const size_t slash = word.rfind('/', capacity - 2);
     if (slash == word.npos || slash == 0) break;
     out.append(word.substr(0, slash + 1)).append("\\\n");
     word.remove_prefix(slash + 1);
     indent = 0;  // a shell joins the lines, and indentation would split the word
   }
-  indent = std::min(indent, capacity - std::min(capacity, ColumnsOf(word)));
+  indent = std::min(indent, capacity - std::min(capacity, DisplayWidthOf(word)));
   out.append(indent, ' ').append(word);
-  return indent + ColumnsOf(word);
+  return indent + DisplayWidthOf(word);
 }
 
 // The column where the rest of the line begins.
@@ -73,7 +73,7 @@ size_t IndentOf(std::string_view line, size_t width) {
 }
 
 void WrapLine(std::string_view line, size_t width, std::string& out) {
-  const bool command = HasCommand(line);
+  const bool command = IsLineWithCommand(line);
   const std::string_view line_end = command ? " \\\n" : "\n";
   const size_t capacity = width - std::min(width, line_end.size() - 1);
   const size_t begin = std::min(line.find_first_not_of(kBlank), line.size());
@@ -82,7 +82,7 @@ void WrapLine(std::string_view line, size_t width, std::string& out) {
   size_t column = BeginLine(TakeWord(line, command), begin, capacity, out);
   while (!line.empty()) {
     const std::string_view word = TakeWord(line, command);
-    column += ColumnsOf(word);
+    column += DisplayWidthOf(word);
     if (column <= capacity) {
       out.append(word);
     } else {
@@ -99,7 +99,7 @@ std::string WrapLines(const std::string& text, size_t width) {
   std::string out;
   for (std::string_view rest = text; !rest.empty();) {
     const std::string_view line = TakeTo(rest, "\n");
-    if (ColumnsOf(line) <= width) {
+    if (DisplayWidthOf(line) <= width) {
       out.append(line);
     } else {
       WrapLine(line, width, out);
