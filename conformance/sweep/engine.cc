@@ -56,7 +56,7 @@ void Sweeper::InjectEach(const std::vector<Trial>& trials) {
     }
   });
   swept_.singles.points_taken = PointsOf(taken_);
-  MoveNotTakenTo(swept_.singles);
+  MoveUninjectedFaultsTo(swept_.singles);
 }
 
 void Sweeper::CountPairs() {
@@ -82,7 +82,7 @@ void Sweeper::InjectPairs() {
       swept_.pairs.points_taken += PointsOf(taken);
     }
   });
-  MoveNotTakenTo(swept_.pairs);
+  MoveUninjectedFaultsTo(swept_.pairs);
 }
 
 std::vector<std::vector<size_t>> Sweeper::GroupsOf(std::span<const Trial> trials) const {
@@ -138,7 +138,7 @@ std::vector<Trial> Sweeper::SecondFaultsOf(First& first) {
   return seconds;
 }
 
-void Sweeper::MoveNotTakenTo(SweepCounts& counts) {
+void Sweeper::MoveUninjectedFaultsTo(SweepCounts& counts) {
   SweepCounts more;
   for (auto& [order, text] : std::exchange(not_taken_, {})) more.not_taken.push_back(text);
   counts.Add(more);

@@ -128,7 +128,7 @@ class Sweeper {
   // Returns whether the trial has taken its point.
   bool Inject(const Trial& trial, const RunPosition& turn, int64_t& hangs);
   std::vector<Trial> SecondFaultsOf(First& first);
-  void MoveNotTakenTo(SweepCounts& counts);
+  void MoveUninjectedFaultsTo(SweepCounts& counts);
 
   SweepSubject& subject_;
   const size_t jobs_;

@@ -16,7 +16,7 @@ inline namespace sweep {
 namespace {
 
 // Returns "crash SIGSEGV" for "12 = crash SIGSEGV". Empty: the ending can be correct.
-std::string BadEnding(std::string_view trace) {
+std::string DescribeEndingIfBad(std::string_view trace) {
   const auto ending = EndingOf(trace);
   if (!ending) return "no ending";
   const EndingKind kind = ending->kind;
@@ -99,7 +99,7 @@ ErrorOr<std::vector<PlanFinding>> PlanJudge::Judge(const Plan& plan) {
   trace_ = std::string(*trace);
   std::vector<PlanFinding> findings;
   std::vector<PlanFinding> known;
-  if (const std::string ending = BadEnding(trace_); !ending.empty())
+  if (const std::string ending = DescribeEndingIfBad(trace_); !ending.empty())
     findings.push_back({{"ends as " + ending}});
   JudgeClauses(plan, findings, known);
   if (auto judged = JudgeFaults(plan, findings, known); !judged) {

@@ -12,7 +12,7 @@ namespace {
 
 constexpr auto kNever = std::chrono::steady_clock::time_point::max();
 
-bool Shows(const std::vector<PlanFinding>& findings, std::string_view name) {
+bool HasFindingWithId(const std::vector<PlanFinding>& findings, std::string_view name) {
   return std::any_of(findings.begin(), findings.end(),
                      [&](const PlanFinding& f) { return f.id == name; });
 }
@@ -46,8 +46,8 @@ class PlanFindings : public testing::Test {
   Plan Shrink(const Plan& plan) {
     const std::string name = Judge(plan).front().id;
     const ShrunkPlan small = ShrinkStructure(
-        plan, [&](const Plan& p) { return Shows(Judge(p), name); }, kNever);
-    EXPECT_TRUE(Shows(Judge(small.plan), name));
+        plan, [&](const Plan& p) { return HasFindingWithId(Judge(p), name); }, kNever);
+    EXPECT_TRUE(HasFindingWithId(Judge(small.plan), name));
     return small.plan;
   }
 
@@ -55,7 +55,7 @@ class PlanFindings : public testing::Test {
   std::optional<PlanJudge> judge_;
 };
 
-Plan Busy() {
+Plan PlanWithManySteps() {
   return PlanOf(R"(
 seed: 5
 steps:
@@ -74,22 +74,22 @@ steps:
 }
 
 TEST_F(PlanFindings, OfACorrectPlanAreOnlyKnownOnes) {
-  const auto findings = Judge(Busy());
+  const auto findings = Judge(PlanWithManySteps());
   for (const PlanFinding& finding : findings) EXPECT_NE(finding.known, "") << finding.id;
-  EXPECT_LE(CountSteps(Shrink(Busy())), 5U);
+  EXPECT_LE(CountSteps(Shrink(PlanWithManySteps())), 5U);
 }
 
 TEST_F(PlanFindings, OfAWrongLibraryNameTheClauseAndShrinkToFewSteps) {
   Open("fixtures/wrong/one_ok_without_callback.so");
-  const auto findings = Judge(Busy());
+  const auto findings = Judge(PlanWithManySteps());
   ASSERT_FALSE(findings.empty());
   EXPECT_EQ(findings.front().clause, "cmap_dispatch.one") << Names(findings);
-  EXPECT_LE(CountSteps(Shrink(Busy())), 4U);
+  EXPECT_LE(CountSteps(Shrink(PlanWithManySteps())), 4U);
 }
 
 // The genuine library crashes here, and no fault excuses that.
 TEST_F(PlanFindings, OfACrashShrinkToTheFaultThatCausesIt) {
-  Plan plan = Busy();
+  Plan plan = PlanWithManySteps();
   plan.faults = PlanOf(R"(
 faults:
   - {fault: host.malloc.errno, errno: ENOMEM, nth: 40}
@@ -110,7 +110,7 @@ steps: []
 
 // Effects that a fault does not excuse are found by comparison with the run without it.
 TEST_F(PlanFindings, OfSweepsAreFoundAgain) {
-  Plan plan = Busy();
+  Plan plan = PlanWithManySteps();
   plan.faults =
       PlanOf("faults: [{fault: host.malloc.errno, errno: ENOMEM, from: 12}]\nsteps: []\n").faults;
   bool left = false;

@@ -29,7 +29,7 @@ constexpr Nanos kDelay = 5 * kSecond;
 constexpr Nanos kJump = kHour;
 constexpr int kCsErrorMax = 100;
 
-int64_t ReadingsOfClocks(const Occurrences& of) {
+int64_t CountClockReadings(const Occurrences& of) {
   int64_t readings = 0;
   for (const LibcCall call : {LibcCall::clock_gettime, LibcCall::gettimeofday, LibcCall::time}) {
     readings += of.calls[static_cast<size_t>(call)];
@@ -124,8 +124,8 @@ std::vector<Fault> FaultsAfter(const Occurrences& after, const Occurrences& unti
       lister.AddFaultsOfCall(static_cast<LibcCall>(i), nth);
     }
   }
-  for (int64_t nth = ReadingsOfClocks(after) + 1; choice.timing && nth <= ReadingsOfClocks(until);
-       ++nth) {
+  for (int64_t nth = CountClockReadings(after) + 1;
+       choice.timing && nth <= CountClockReadings(until); ++nth) {
     lister.AddClockJumps(nth);
   }
   for (const FaultRow& row : FaultTable()) {

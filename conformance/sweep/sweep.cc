@@ -17,7 +17,7 @@ inline namespace sweep {
 namespace {
 
 // Tells whether each of the faults was injected. A signal counts if its handler ran.
-bool AllInjected(std::span<const Fault> faults, const RunRecord& run) {
+bool WereAllFaultsInjected(std::span<const Fault> faults, const RunRecord& run) {
   std::vector<bool> injected(faults.size(), false);
   bool handled = false;
   for (const TraceEvent& event : run.events) {
@@ -35,7 +35,7 @@ bool BeginsPair(const Fault& fault) {
          fault.kind != FaultKind::kHostClockJump;
 }
 
-std::vector<Trial> OneTrialForEach(const std::vector<Fault>& faults) {
+std::vector<Trial> OneTrialPerFault(const std::vector<Fault>& faults) {
   std::vector<Trial> trials;
   trials.reserve(faults.size());
   for (const Fault& fault : faults) trials.push_back({{fault}, {}});
@@ -74,7 +74,7 @@ class PlanSubject : public SweepSubject {
       report_.problem = taken.error();
       return;
     }
-    const FaultChoice choice = ChoiceFor(report_.singles);
+    const FaultChoice choice = FaultChoiceCountingRepeats(report_.singles);
     const Occurrences& counts = baseline_.run->counts;
     const std::vector<Fault> faults =
         handler_ == Handler::kNone ? FaultsAfter({}, counts, choice) : SignalsOf(counts, choice);
@@ -88,7 +88,7 @@ class PlanSubject : public SweepSubject {
       report_.classes[name].points += CountPoints(of_class);
       report_.classes[name].faults += std::ssize(of_class);
     }
-    sweeper_.InjectEach(OneTrialForEach(faults));
+    sweeper_.InjectEach(OneTrialPerFault(faults));
     report_.singles.Add(sweeper_.swept().singles);
     report_.problem = sweeper_.swept().problem;
   }
@@ -114,7 +114,7 @@ class PlanSubject : public SweepSubject {
     const auto run = baseline_.RunWith(trial.faults, target_);
     if (!run) return Error(run.error());
     const Fault& last = trial.faults.back();
-    const bool injected = AllInjected(trial.faults, *run);
+    const bool injected = WereAllFaultsInjected(trial.faults, *run);
     TrialResult tried = {.takes_point = injected || MayChangeNothing(last),
                          .costly = run->ending == EndingKind::kHang};
     if (!tried.takes_point) {
@@ -172,7 +172,7 @@ class PlanSubject : public SweepSubject {
   }
 
   // The choice counts the points that it leaves out.
-  FaultChoice ChoiceFor(SweepCounts& counts) const {
+  FaultChoice FaultChoiceCountingRepeats(SweepCounts& counts) const {
     FaultChoice choice = options_.choice;
     if (!repeated_) return choice;
     choice.leaves_out = [this, &counts](const Fault& fault) {
@@ -184,9 +184,9 @@ class PlanSubject : public SweepSubject {
   }
 
   std::vector<Trial> SecondFaultsBetween(const Occurrences& after, const Occurrences& until) {
-    FaultChoice choice = ChoiceFor(report_.pairs);
+    FaultChoice choice = FaultChoiceCountingRepeats(report_.pairs);
     choice.timing = false;
-    return OneTrialForEach(FaultsAfter(after, until, choice));
+    return OneTrialPerFault(FaultsAfter(after, until, choice));
   }
 
   const Scenario& scenario_;
