@@ -46,7 +46,7 @@ std::optional<size_t> ConnectionHeap::SizeOf(const void* block) const {
 
 void ConnectionHeap::Clear() {
   std::memset(small_, 0, std::exchange(small_size_, 0));
-  ClearTouched({small_ + kSmallBytes, std::exchange(large_count_, 0) * kLargeBlock});
+  ZeroTouchedPages({small_ + kSmallBytes, std::exchange(large_count_, 0) * kLargeBlock});
 }
 
 }  // namespace fuzz

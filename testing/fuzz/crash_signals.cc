@@ -16,7 +16,7 @@ inline namespace fuzz {
 namespace {
 
 constinit std::array<struct sigaction, NSIG> g_earlier = {};
-constinit std::pair<uint64_t, uint64_t> g_progress = {};  // at the last tick of OnProcessorTime
+constinit std::pair<uint64_t, uint64_t> g_progress = {};  // at the last tick of FailIfClientSpins
 
 // Whether libFuzzer is about to end the process for a timeout. libFuzzer starts to time an input a
 // moment before cmapsim does, so the comparison has a margin.
@@ -50,7 +50,7 @@ void ReportAndForwardSignal(int signal, siginfo_t* info, void* context) {
   raise(signal);
 }
 
-void OnProcessorTime(int /*signal*/) {
+void FailIfClientSpins(int /*signal*/) {
   if (RunningInput::Current() == nullptr) return;
   if (const auto now = RunningInput::Current()->progress(); std::exchange(g_progress, now) == now)
     RunningInput::Current()->Fail(
@@ -87,7 +87,7 @@ void WatchCrashSignals() {
     if (signal != SIGSYS) WrapSignalHandler(signal, /*without_handler=*/IsSignalOfDefect(signal));
   }
   struct sigaction action = {};
-  action.sa_handler = OnProcessorTime;
+  action.sa_handler = FailIfClientSpins;
   action.sa_flags = SA_RESTART;
   Real().sigaction(SIGVTALRM, &action, nullptr);
   constexpr itimerval kTick = {.it_interval = {10, 0}, .it_value = {10, 0}};

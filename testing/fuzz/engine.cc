@@ -18,7 +18,7 @@ inline namespace fuzz {
 namespace {
 
 // The object is made at its first use, which may come before the constructors of this file.
-Engine& OwnEngine() {
+Engine& MutableEngine() {
   static auto* const engine = new Engine;
   return *engine;
 }
@@ -50,7 +50,7 @@ void DetectEngine(std::span<char*> arguments, bool may_hide_libfuzzer) {
     return word == "-ignore_remaining_args=1" || word == "--";
   });
   arguments = {arguments.begin(), end};
-  Engine& engine = OwnEngine();
+  Engine& engine = MutableEngine();
   engine.threads = HasSanitizerThread() ? 1 : 0;
   const auto option = [arguments](std::string_view name, int64_t value = 0) {
     for (const std::string_view word : arguments) {
@@ -93,7 +93,7 @@ void DetectEngine(std::span<char*> arguments, bool may_hide_libfuzzer) {
   engine.timeout_s = static_cast<size_t>(option("-timeout=", 1200));
 }
 
-const Engine& TheEngine() { return OwnEngine(); }
+const Engine& TheEngine() { return MutableEngine(); }
 
 }  // namespace fuzz
 }  // namespace cmapsim

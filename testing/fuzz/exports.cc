@@ -31,7 +31,7 @@ namespace {
 // Returns the C library's own string functions, for cmapsim's use. A sanitizer's versions would
 // check each call, and would report cmapsim's comparisons to the fuzzer as if they were the
 // client's.
-Functions PlainStringFunctions() {
+Functions UnsanitizedStringFunctions() {
   Functions functions;
   for (const char* const name : {"bcmp", "memchr", "memcmp", "memcpy", "memmove", "memset",
                                  "strchr", "strcmp", "strlen", "strncmp", "strnlen"}) {
@@ -53,7 +53,7 @@ bool ConnectsToOtherService(const LoadedFile& file) {
          file.HasImportWithPrefix("quorum_") || file.HasImportWithPrefix("votequorum_");
 }
 
-void WatchExit() {
+void RegisterVerdictAtExit() {
   static const pid_t searching = getpid();
   on_exit(
       [](int status, void* /*unused*/) {
@@ -65,7 +65,7 @@ void WatchExit() {
 // The C library passes the program's arguments.
 [[gnu::constructor]] void AdoptProcess(int argc, char** argv) {
   const std::vector<LoadedFile> files = LoadedFile::All();
-  if (std::ranges::any_of(files, &ConnectsToOtherService)) NoteOtherServices();
+  if (std::ranges::any_of(files, &ConnectsToOtherService)) MarkOtherServicesUsed();
   if (!AdoptProgram(files)) return;
   if (dlsym(RTLD_NEXT, "poll") == nullptr)
     Refuse("the C library is linked before cmapsim-fuzz; expected -lc after it, or not at all");
@@ -80,12 +80,12 @@ void WatchExit() {
     return file.Imports().contains("cmapsim_fuzz_input_2");
   };
   DetectEngine({argv, static_cast<size_t>(argc)}, std::ranges::none_of(files, has_this_release));
-  WatchExit();
+  RegisterVerdictAtExit();
   WatchAllocations();
   for (const LoadedFile& file : files) {
     if (!file.Contains(Address(&AdoptProcess))) continue;
     CheckExports(file);
-    file.Rebind(PlainStringFunctions());
+    file.Rebind(UnsanitizedStringFunctions());
   }
   LibraryMemory::Get().Adopt(files);
   WrapLibraryCalls(files);

@@ -79,7 +79,7 @@ Fuzzer& Fuzzer::Get(std::unique_ptr<Client> (*make_client)()) {
   // threads and timers, and would share libqb's rings with its parent.
   [[maybe_unused]] static const int once = pthread_atfork(nullptr, nullptr, [] {
     current_ = nullptr;
-    RunningInput::ForgetLatest();
+    RunningInput::ClearLatest();
   });
   if (current_ == nullptr) current_ = new Fuzzer(make_client());
   if (RunningInput::Current() != nullptr)
@@ -102,7 +102,7 @@ void Fuzzer::SetTarget(const cmapsim_fuzz_target& given, InputFormat format) {
     Refuse(
         "cmapsim_fuzz_target: faults has CMAPSIM_ALLOCATIONS; expected a target that is built with "
         "cmapsim-cc");
-  KeepChosenFaults(*target);
+  RestrictToChosenFaults(*target);
   target->has_cluster_keys = NeedsClusterKeys();
   given_ = given;
   given_keys_.assign(given.keys, given.keys + target->keys.size());

@@ -55,17 +55,17 @@ void WriteLine(char mark, int64_t call, Fields fields) {
 }
 
 // The key or prefix among the arguments of a call of libcmap, which is its first string, or null.
-const char* KeyAmong() { return nullptr; }
+const char* KeyAmongArguments() { return nullptr; }
 template <typename First, typename... Rest>
-const char* KeyAmong([[maybe_unused]] First first, [[maybe_unused]] Rest... rest) {
+const char* KeyAmongArguments([[maybe_unused]] First first, [[maybe_unused]] Rest... rest) {
   if constexpr (std::is_convertible_v<First, const char*>) {
     return first;
   } else {
-    return KeyAmong(rest...);
+    return KeyAmongArguments(rest...);
   }
 }
 
-void RecordWhatCallTests(std::string_view function, const char* name, cs_error_t result) {
+void RecordCallAsEvidence(std::string_view function, const char* name, cs_error_t result) {
   TestedByInput& tested = RunningInput::Current()->tested();
   const bool reads = name != nullptr && function.starts_with("get");
   tested.calls.set(Fnv(reads ? name : "", Fnv(function)) % tested.calls.size());
@@ -77,12 +77,12 @@ void RecordWhatCallTests(std::string_view function, const char* name, cs_error_t
   if (function == "iter_init") LearnPrefix(name == nullptr ? "" : name);
   if (name == nullptr) return;
   if (reads) {
-    RunningInput::Current()->NoteRead(name);
+    RunningInput::Current()->RecordKeyRead(name);
     LearnKey(name,
              ParseValueType(function.substr(function.find('_') + 1)).value_or(ValueType::kUnset));
   } else if (result == CS_OK &&
              (function == "iter_next" || function == "inc" || function == "dec")) {
-    SearchSummary::Get().NoteSeen(name);
+    SearchSummary::Get().MarkKeySeen(name);
   }
   if (function == "inc" || function == "dec" || function == "delete")
     LearnKey(name, ValueType::kUnset);
@@ -90,7 +90,7 @@ void RecordWhatCallTests(std::string_view function, const char* name, cs_error_t
 
 // Counts the open iterators and trackers. One counts as released even if the call that releases it
 // fails, because the client can do no more than try.
-void CountHandles(std::string_view function, cmap_handle_t handle, cs_error_t result) {
+void UpdateOpenHandleCounts(std::string_view function, cmap_handle_t handle, cs_error_t result) {
   const auto give_back = [](size_t& count) { count -= count > 0 ? 1 : 0; };
   if (!g_host->runs_process()) return;
   if (function == "finalize") g_open_handles.erase(handle);
@@ -109,7 +109,7 @@ cs_error_t TraceCall(std::string_view name, [[maybe_unused]] Handle handle, cons
   const LibcmapScope inside(true);
   const int64_t call = g_next_call++;
   if (name != "finalize" && name != "track_delete") ++RunningInput::Current()->tested().call_count;
-  RunningInput::Current()->NoteUseOfLibrary();
+  RunningInput::Current()->RecordUseOfLibcmap();
   WriteLine('>', call, [&](TraceWriter& line) { inputs(line.Word(name)); });
   // No other thread may run during cmap_initialize. After a failed set-up libqb closes its socket
   // twice, and another thread could have got that descriptor's number in between.
@@ -118,8 +118,8 @@ cs_error_t TraceCall(std::string_view name, [[maybe_unused]] Handle handle, cons
   const cs_error_t result = real();
   keeps_turn = before;
   WriteLine('<', call, [&](TraceWriter& line) {
-    RecordWhatCallTests(name, its_key, result);
-    if constexpr (!std::is_pointer_v<Handle>) CountHandles(name, handle, result);
+    RecordCallAsEvidence(name, its_key, result);
+    if constexpr (!std::is_pointer_v<Handle>) UpdateOpenHandleCounts(name, handle, result);
     line.Word(CsErrorName(result));
     if (result == CS_OK) outputs(line);
   });
@@ -131,11 +131,11 @@ void TraceCallback(cmap_handle_t handle, cmap_track_handle_t track, int32_t even
   const Tracked& tracker = *static_cast<const Tracked*>(user_data);
   WriteLine('!', tracker.call, [&](TraceWriter& line) {
     line.Named("handle", "h", g_handles.Of(handle)).Named("track", "k", g_trackers.Of(track));
-    SearchSummary::Get().NoteSeen(key);
+    SearchSummary::Get().MarkKeySeen(key);
     AddNotification(line, event, key, new_value, old_value);
   });
   RunningInput::Current()->tested().has_called_back = true;
-  RunningInput::Current()->NoteUseOfLibrary();
+  RunningInput::Current()->RecordUseOfLibcmap();
   const LibcmapScope inside(false);
   tracker.notify(handle, track, event, key, new_value, old_value, tracker.user_data);
   WriteLine('~', tracker.call, [](TraceWriter& /*line*/) {});
@@ -143,9 +143,9 @@ void TraceCallback(cmap_handle_t handle, cmap_track_handle_t track, int32_t even
 
 cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_notify_fn_t notify,
                       void* user_data, cmap_track_handle_t* track) {
-  NoteCaller(__builtin_return_address(0));
+  RecordWhetherCallerHasCounters(__builtin_return_address(0));
   if (InClient() && notify != nullptr) {
-    KeepReachable(user_data);
+    AddLeakCheckRoot(user_data);
     user_data = &g_tracked.emplace_back(Tracked{notify, user_data, g_next_call});
     notify = &TraceCallback;
   }
@@ -160,23 +160,24 @@ cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_
       [&](TraceWriter& line) {
         line.Named("track", "k", g_trackers.Of(*track));
         if (key == nullptr || (mask & CMAP_TRACK_PREFIX) != 0) {
-          SearchSummary::Get().NoteTrackedPrefix(key == nullptr ? "" : key);
+          SearchSummary::Get().MarkKeysSeenByPrefix(key == nullptr ? "" : key);
           LearnPrefix(key == nullptr ? "" : key);
         } else {
-          RunningInput::Current()->NoteRead(key);
+          RunningInput::Current()->RecordKeyRead(key);
           LearnKey(key, ValueType::kUnset);
         }
       });
 }
 
 // NOLINTBEGIN(bugprone-macro-parentheses): types, and lists of names
-#define TRACED(name, parameters, inputs, outputs)                                             \
-  cs_error_t Traced_##name(CMAPSIM_TYPED(cmap_##name, CMAPSIM_LIST parameters)) {             \
-    NoteCaller(__builtin_return_address(0));                                                  \
-    return TraceCall(                                                                         \
-        #name, handle, KeyAmong parameters, [&] { return g_libcmap.cmap_##name parameters; }, \
-        [&]([[maybe_unused]] TraceWriter& line) { inputs; },                                  \
-        [&]([[maybe_unused]] TraceWriter& line) { outputs; });                                \
+#define TRACED(name, parameters, inputs, outputs)                                 \
+  cs_error_t Traced_##name(CMAPSIM_TYPED(cmap_##name, CMAPSIM_LIST parameters)) { \
+    RecordWhetherCallerHasCounters(__builtin_return_address(0));                  \
+    return TraceCall(                                                             \
+        #name, handle, KeyAmongArguments parameters,                              \
+        [&] { return g_libcmap.cmap_##name parameters; },                         \
+        [&]([[maybe_unused]] TraceWriter& line) { inputs; },                      \
+        [&]([[maybe_unused]] TraceWriter& line) { outputs; });                    \
   }
 #include "sim/injection/cmap_calls.inc"
 #undef TRACED
@@ -195,8 +196,8 @@ Functions TracedFunctions() {
 
 // With a buffer of 0 bytes, libcmap copies a value of any size. A client that asks for the length
 // first gets there if an empty value changes in between.
-cs_error_t GetValue(cmap_handle_t handle, const char* key, void* value, size_t* size,
-                    cmap_value_types_t* type) {
+cs_error_t GetValueRefusingEmptyBuffer(cmap_handle_t handle, const char* key, void* value,
+                                       size_t* size, cmap_value_types_t* type) {
   if (value == nullptr || size == nullptr || *size > 0)
     return g_get(handle, key, value, size, type);
   size_t needed = 0;
@@ -231,7 +232,7 @@ namespace {
 // What libqb and GLib do wrong --------------------------------------------------------------------
 
 template <typename Call>
-auto WithoutFaults(Call call) {
+auto CallWithFaultsSuspended(Call call) {
   if (!InClient()) return call();
   RunningInput::Current()->SuspendFaults(+1);
   const auto result = call();
@@ -240,12 +241,12 @@ auto WithoutFaults(Call call) {
 }
 
 // qb_loop_create does not check its calls, and libqb crashes then or later if one of them fails.
-void* CreateLoop() { return WithoutFaults(g_qb_loop_create); }
+void* CreateLoop() { return CallWithFaultsSuspended(g_qb_loop_create); }
 
 // GLib aborts if it gets no descriptor with which to wake a loop.
 int OpenWakeup(unsigned count, int flags) {
   if (!InClient()) return eventfd(count, flags);
-  return g_wakeups.emplace_back(WithoutFaults([=] { return eventfd(count, flags); }));
+  return g_wakeups.emplace_back(CallWithFaultsSuspended([=] { return eventfd(count, flags); }));
 }
 
 // libqb's tables of handles are not safe if threads switch at its spin locks, so these locks do
@@ -261,7 +262,7 @@ int ShutDownForLibqb(int fd, int how) {
 // Outside of `run`, libqb would connect to the machine's own corosync.
 int ConnectForLibqb(int fd, const sockaddr* address, socklen_t size) {
   if (InClient()) return connect(fd, address, size);
-  RefuseHere(
+  RefuseWithStackTrace(
       "the program connects to a service outside of `run`, where it would reach the machine's own; "
       "expected cmap_initialize inside `run` or `main`, and not in a constructor");
 }
@@ -275,7 +276,7 @@ void WrapLibraryCalls(const std::vector<LoadedFile>& files) {
   for (const LoadedFile& file : files) {
     if (file.IsNamed("libcmap.so")) {
       static_cast<void>(ResolveCmapApi(HandleOf(file), g_libcmap));
-      g_get = std::exchange(g_libcmap.cmap_get, &GetValue);
+      g_get = std::exchange(g_libcmap.cmap_get, &GetValueRefusingEmptyBuffer);
       g_libcmap.cmap_get_string = &cmapsim_cmap_get_string;
       wrapped.merge(TracedFunctions());
     } else if (file.IsNamed("libqb.so")) {
@@ -311,9 +312,9 @@ OpenHandles CountOpenHandles() {
   return all;
 }
 
-void KeepReachable(const void* pointer) { g_given_pointers.push_back(pointer); }
+void AddLeakCheckRoot(const void* pointer) { g_given_pointers.push_back(pointer); }
 
-Memory GivenPointers() { return MemoryOf(g_given_pointers.data(), g_given_pointers.size()); }
+Memory LeakCheckRoots() { return MemoryOf(g_given_pointers.data(), g_given_pointers.size()); }
 
 bool HasOpenMainContext() {
   return std::ranges::any_of(g_wakeups, [](int fd) {

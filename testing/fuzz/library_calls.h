@@ -24,8 +24,8 @@ struct OpenHandles {
 };
 [[nodiscard]] OpenHandles CountOpenHandles();
 // Notes a pointer of the client that cmapsim keeps in place of a library, so that it is not lost.
-void KeepReachable(const void* pointer);
-[[nodiscard]] Memory GivenPointers();
+void AddLeakCheckRoot(const void* pointer);
+[[nodiscard]] Memory LeakCheckRoots();
 // Whether GLib has opened the eventfd of a GMainContext in this input, and not closed it.
 [[nodiscard]] bool HasOpenMainContext();
 // Resets the wrappers for a new input: the trace numbers handles from 1, calls from `first_call`.

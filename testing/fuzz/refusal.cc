@@ -56,7 +56,7 @@ void Refuse(const std::string& problem) {
 
 void OnRefusal(void (*note)(std::string_view)) { g_on_refusal = note; }
 
-void RefuseHere(const std::string& problem) {
+void RefuseWithStackTrace(const std::string& problem) {
   SetClient(Caller::kHarness);
   ShowOutput();
   std::fflush(stdout);
@@ -78,11 +78,11 @@ void WatchSystemCallsOrWarn() {
       "valgrind; so a call that it does not intercept in the C library reaches the machine");
 }
 
-void NoteOtherServices() { g_needs_corosync = true; }
+void MarkOtherServicesUsed() { g_needs_corosync = true; }
 
 // A world needs the real corosync for the other services, and for a daemon that has left the
 // foreground.
-std::string CommandForWorld() {
+std::string SuggestedFuzzCommand() {
   const bool is_child =
       g_host != nullptr && g_host->pretended().count(Pretence::kContinuedAsChild) > 0;
   return is_child || g_needs_corosync ? "`cmapsim fuzz --corosync -- PROGRAM`"
@@ -92,15 +92,17 @@ std::string CommandForWorld() {
 void RefuseCall(std::string_view lacking) {
   SetClient(Caller::kHarness);
   if (g_host->runs_process()) {
-    RefuseHere("the program needs " + std::string(lacking) +
-               ", which is not simulated in a fuzzer of cmapsim-cc; give it arguments that avoid "
-               "this, or fuzz a plain build with " +
-               CommandForWorld());
+    RefuseWithStackTrace(
+        "the program needs " + std::string(lacking) +
+        ", which is not simulated in a fuzzer of cmapsim-cc; give it arguments that avoid "
+        "this, or fuzz a plain build with " +
+        SuggestedFuzzCommand());
   }
-  RefuseHere("the client needs " + std::string(lacking) +
-             ", which cmapsim/fuzz.h does not simulate; leave that out of the fuzz target, or fuzz "
-             "the whole program with " +
-             CommandForWorld());
+  RefuseWithStackTrace(
+      "the client needs " + std::string(lacking) +
+      ", which cmapsim/fuzz.h does not simulate; leave that out of the fuzz target, or fuzz "
+      "the whole program with " +
+      SuggestedFuzzCommand());
 }
 
 }  // namespace fuzz

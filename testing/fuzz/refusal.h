@@ -17,13 +17,13 @@ void OnRefusal(void (*note)(std::string_view problem));
 // Watches the system calls of this thread, or says once that it cannot.
 void WatchSystemCallsOrWarn();
 // The program imports a function of cfg, CPG, quorum or votequorum.
-void NoteOtherServices();
+void MarkOtherServicesUsed();
 // The command that fuzzes a plain build of this program, in backquotes.
-[[nodiscard]] std::string CommandForWorld();
+[[nodiscard]] std::string SuggestedFuzzCommand();
 // Refuses what the client needs and may not have, and shows the client's stack.
 [[noreturn]] void RefuseCall(std::string_view lacking);
 // Prints the stack of this thread, and then refuses.
-[[noreturn]] void RefuseHere(const std::string& problem);
+[[noreturn]] void RefuseWithStackTrace(const std::string& problem);
 
 }  // namespace fuzz
 }  // namespace cmapsim

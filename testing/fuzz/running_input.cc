@@ -61,13 +61,13 @@ RunEnding RunningInput::Ending() const {
   return ending;
 }
 
-void RunningInput::NoteRead(std::string_view key) const {
+void RunningInput::RecordKeyRead(std::string_view key) const {
   SearchSummary& summary = SearchSummary::Get();
   const auto changes_it = [key](const Step& step) { return step.key == key; };
   const bool may_be_copy = target().format == InputFormat::kFormat2 && !SubtreeOf(key).empty();
-  if (!summary.NoteSeen(key) && !may_be_copy && cmap::IsKeyName(key) &&
+  if (!summary.MarkKeySeen(key) && !may_be_copy && cmap::IsKeyName(key) &&
       std::ranges::none_of(plan_.steps, changes_it))
-    summary.NoteUnlisted(key);
+    summary.RecordUnlistedKey(key);
 }
 
 void RunningInput::SuspendFaults(int change) {

@@ -39,7 +39,7 @@ class RunningInput {
   // The input that runs, or else the last one. Null before the first.
   [[nodiscard]] static RunningInput* Latest() { return latest_; }
   [[nodiscard]] static uint64_t CountRuns() { return latest_ == nullptr ? 0 : latest_->number_; }
-  static void ForgetLatest() { latest_ = nullptr; }
+  static void ClearLatest() { latest_ = nullptr; }
   // Report calls this function first. It may end the process.
   using FindingHook = void (*)(RunningInput&);
   static void OnFinding(FindingHook note) { on_finding_ = note; }
@@ -72,16 +72,16 @@ class RunningInput {
   [[nodiscard]] std::chrono::steady_clock::time_point begin() const { return begin_; }
 
   // The client asks for the value of this key.
-  void NoteRead(std::string_view key) const;
+  void RecordKeyRead(std::string_view key) const;
   // The client calls libcmap, or gets a callback.
-  void NoteUseOfLibrary() { tested_.earlier_helpers = CountIdleHelpers(); }
-  // Whether the client has started a command or a child since the last NoteUseOfLibrary. Such a
+  void RecordUseOfLibcmap() { tested_.earlier_helpers = CountIdleHelpers(); }
+  // Whether the client has started a command or a child since the last RecordUseOfLibcmap. Such a
   // helper runs no code in a fuzzer.
   [[nodiscard]] bool HasStartedHelper() const {
     return CountIdleHelpers() > tested_.earlier_helpers;
   }
   // Something has happened that a plan cannot say. A report names it.
-  void NoteWhatPlanCannotSay(std::string_view fact) { beyond_plan_.emplace_back(fact); }
+  void RecordFactOutsidePlan(std::string_view fact) { beyond_plan_.emplace_back(fact); }
   // Whether `run` of a fuzz target has returned.
   [[nodiscard]] bool has_returned() const { return has_returned_; }
 

@@ -42,7 +42,7 @@ void ExcludeRange(Memory hole, std::vector<Memory>& parts) {
   std::erase_if(parts, [](Memory part) { return part.empty(); });
 }
 
-void ForEachTouched(Memory memory, const std::function<void(Memory)>& take) {
+void ForEachTouchedPage(Memory memory, const std::function<void(Memory)>& take) {
   std::array<unsigned char, 512> states;
   char* const end = memory.data() + memory.size();
   for (char* page = PageAt(memory.data()); page < end;) {
@@ -55,8 +55,8 @@ void ForEachTouched(Memory memory, const std::function<void(Memory)>& take) {
   }
 }
 
-void ClearTouched(Memory memory) {
-  ForEachTouched(memory, [](Memory page) { std::memset(page.data(), 0, page.size()); });
+void ZeroTouchedPages(Memory memory) {
+  ForEachTouchedPage(memory, [](Memory page) { std::memset(page.data(), 0, page.size()); });
 }
 
 void Snapshot::Add(Memory memory) {
@@ -82,7 +82,7 @@ void Snapshot::Add(Memory memory) {
 
 void Snapshot::Restore() const {
   for (const auto& [at, bytes] : copies_) bytes.copy(at, bytes.size());
-  for (const Memory zeros : zeros_) ClearTouched(zeros);
+  for (const Memory zeros : zeros_) ZeroTouchedPages(zeros);
 }
 
 }  // namespace fuzz

@@ -45,9 +45,9 @@ template <typename T>
 // Cuts `hole` out of the parts.
 void ExcludeRange(Memory hole, std::vector<Memory>& parts);
 // Calls `take` for each page that has been read or written, with the part of it inside `memory`.
-void ForEachTouched(Memory memory, const std::function<void(Memory)>& take);
+void ForEachTouchedPage(Memory memory, const std::function<void(Memory)>& take);
 // Fills an anonymous mapping with zeros again.
-void ClearTouched(Memory memory);
+void ZeroTouchedPages(Memory memory);
 
 class Snapshot {
  public:

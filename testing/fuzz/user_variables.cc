@@ -20,7 +20,7 @@ constexpr std::array<unsigned, kKindNames.size()> kKindBits = {CMAPSIM_DELAYS, C
                                                                CMAPSIM_ERRORS, CMAPSIM_ALLOCATIONS};
 
 // Formats the kinds as a value of CMAPSIM_FUZZ_FAULTS, such as "delays,errors".
-std::string KindsText(unsigned kinds) {
+std::string FormatFaultKinds(unsigned kinds) {
   std::string text;
   for (size_t i = 0; i < kKindBits.size(); ++i) {
     if ((kinds & kKindBits[i]) != 0) text.append(text.empty() ? "" : ",").append(kKindNames[i]);
@@ -28,21 +28,21 @@ std::string KindsText(unsigned kinds) {
   return text.empty() ? "none" : text;
 }
 
-unsigned ReadKinds(std::string_view text) {
+unsigned ParseFaultKinds(std::string_view text) {
   unsigned kinds = 0;
   if (text == "none") return kinds;
   for (const std::string_view word : SplitAt(text, ',')) {
     const auto index = FindWord(Trimmed(word, " "), kKindNames);
     if (!index) {
       Refuse("CMAPSIM_FUZZ_FAULTS: " + Quoted(word) + " is no kind of faults; expected some of " +
-             KindsText(~0U) + ", or only none");
+             FormatFaultKinds(~0U) + ", or only none");
     }
     kinds |= kKindBits[*index];
   }
   return kinds;
 }
 
-std::string ReadGivenFiles() {
+std::string ReadOverlayDirectory() {
   const char* const path = std::getenv("CMAPSIM_FUZZ_FILES");
   if (path == nullptr || *path == '\0') return {};
   std::error_code error;
@@ -56,24 +56,24 @@ std::string ReadGivenFiles() {
 
 }  // namespace
 
-void KeepChosenFaults(FuzzTarget& target) {
+void RestrictToChosenFaults(FuzzTarget& target) {
   const char* const text = std::getenv("CMAPSIM_FUZZ_FAULTS");
   if (text == nullptr || *text == '\0') return;
-  const unsigned chosen = ReadKinds(text);
+  const unsigned chosen = ParseFaultKinds(text);
   if (const unsigned lacking = chosen & ~target.faults; lacking != 0) {
-    Say("note: CMAPSIM_FUZZ_FAULTS cannot add " + KindsText(lacking) +
-        " to the faults of the fuzz target, which are " + KindsText(target.faults));
+    Say("note: CMAPSIM_FUZZ_FAULTS cannot add " + FormatFaultKinds(lacking) +
+        " to the faults of the fuzz target, which are " + FormatFaultKinds(target.faults));
   }
   target.faults &= chosen;
 }
 
 std::string AdviceOnAllocations(const FuzzTarget& target) {
-  return "CMAPSIM_FUZZ_FAULTS=" + KindsText(target.faults & ~unsigned{CMAPSIM_ALLOCATIONS}) +
+  return "CMAPSIM_FUZZ_FAULTS=" + FormatFaultKinds(target.faults & ~unsigned{CMAPSIM_ALLOCATIONS}) +
          " searches without failed allocations";
 }
 
-const std::string& GivenFiles() {
-  static const auto& path = *new std::string(ReadGivenFiles());
+const std::string& OverlayDirectory() {
+  static const auto& path = *new std::string(ReadOverlayDirectory());
   return path;
 }
 

@@ -77,7 +77,7 @@ Plan WithClusterKeys(Plan plan) {
   return plan;
 }
 
-void FollowNodelist(const KeyValues& first, ChangedKeys& changed) {
+void UpdateKeysDerivedFromNodelist(const KeyValues& first, ChangedKeys& changed) {
   // An input may not delete quorum.provider, because the simulated votequorum answers in any case.
   std::erase_if(changed, [](const auto& each) { return each.first == kProvider && !each.second; });
   if (changed.empty()) return;

@@ -2,7 +2,7 @@
 // corosync has no votequorum, and is the only member of its cluster.
 //
 //   const Plan first = WithClusterKeys(given);
-//   FollowNodelist(first_values, changed);    // an input has changed first keys
+//   UpdateKeysDerivedFromNodelist(first_values, changed);    // an input has changed first keys
 #pragma once
 
 #include "sim/plan/plan.h"
@@ -16,7 +16,7 @@ inline namespace fuzz {
 [[nodiscard]] Plan WithClusterKeys(Plan plan);
 // Adds to `changed` the changes of cluster keys that follow from it. A key whose first value
 // already disagrees with the nodelist stays as it is.
-void FollowNodelist(const KeyValues& first, ChangedKeys& changed);
+void UpdateKeysDerivedFromNodelist(const KeyValues& first, ChangedKeys& changed);
 
 }  // namespace fuzz
 }  // namespace cmapsim

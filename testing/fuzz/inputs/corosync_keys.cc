@@ -61,7 +61,7 @@ KeySource SourceOf(std::string_view key) {
   return cmap::FreshCorosyncKeys().IsReadOnly(key) ? KeySource::kDerived : KeySource::kClients;
 }
 
-ValueType TypeInFile(std::string_view key, ValueType known) {
+ValueType TypeAssignedByParser(std::string_view key, ValueType known) {
   if (const KeyOfFile* const row = RowOfKey(key)) return row->type;
   return IsIntegerType(known) && !key.starts_with("nodelist.") ? known : ValueType::kString;
 }
@@ -81,7 +81,7 @@ Value ValueThatParserAccepts(std::string_view key, Value value) {
   return Value::String(text.empty() ? "x" : text);
 }
 
-std::vector<FirstKey> UsualKeys() {
+std::vector<FirstKey> CommonConfigurationKeys() {
   std::vector<FirstKey> keys = {{"config.reload_in_progress", {ValueType::kUInt8, {}}}};
   for (const KeyOfFile& row : kKeysOfFile) keys.push_back({std::string(row.name), {row.type, {}}});
   return keys;

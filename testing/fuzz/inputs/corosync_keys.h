@@ -21,11 +21,11 @@ enum class KeySource : uint8_t {
 
 [[nodiscard]] KeySource SourceOf(std::string_view key);
 // The type that corosync's parser gives to a key of the file. `known` may be unset.
-[[nodiscard]] ValueType TypeInFile(std::string_view key, ValueType known);
+[[nodiscard]] ValueType TypeAssignedByParser(std::string_view key, ValueType known);
 // Makes a value of any bytes into one that the parser accepts for this key.
 [[nodiscard]] Value ValueThatParserAccepts(std::string_view key, Value value);
 // Keys that many clusters have, and a fresh corosync lacks. Only their types are set.
-[[nodiscard]] std::vector<FirstKey> UsualKeys();
+[[nodiscard]] std::vector<FirstKey> CommonConfigurationKeys();
 
 }  // namespace fuzz
 }  // namespace cmapsim

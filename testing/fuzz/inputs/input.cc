@@ -398,7 +398,8 @@ InputExtras InputDecoder::Decode(std::span<const uint8_t> bytes, Plan& plan) con
   plan.schedule = {};
   plan.clock_reading_ns = kReading;
   InputExtras extras = Decoding(target_, first_values_, hashed_, bytes, plan).Run();
-  if (target_.has_cluster_keys && !first_.keys) FollowNodelist(first_values_, extras.first_keys);
+  if (target_.has_cluster_keys && !first_.keys)
+    UpdateKeysDerivedFromNodelist(first_values_, extras.first_keys);
   NumberSteps(plan);
   return extras;
 }

@@ -25,7 +25,7 @@ ErrorOr<FuzzTarget> TargetWith(cmapsim_fuzz_target given) {
   return ReadTarget(given);
 }
 
-Plan Decoded(const FuzzTarget& target, const std::string& bytes) {
+Plan DecodedPlan(const FuzzTarget& target, const std::string& bytes) {
   Plan plan;
   InputDecoder(target).Decode({reinterpret_cast<const uint8_t*>(bytes.data()), bytes.size()}, plan);
   return plan;
@@ -67,7 +67,7 @@ TEST(Input, EachOfTenThousandKeysCanBeChanged) {
   EXPECT_FALSE(TargetWith({.keys = keys.data()}));
   keys[kMostGivenKeys] = nullptr;
   const auto changed = [&keys](const std::string& input) {
-    return Decoded(*TargetWith({.keys = keys.data()}), input).steps.at(0).key;
+    return DecodedPlan(*TargetWith({.keys = keys.data()}), input).steps.at(0).key;
   };
   EXPECT_EQ(changed("\x01\x0f\x27"), "app.9999");
   keys[kMostKeysOfAByte] = nullptr;
@@ -147,7 +147,7 @@ TEST(Input, StoredOnesKeepTheirMeaning) {
     ASSERT_TRUE(stored) << stored.error();
     FuzzTarget target;
     target.keys = target.first.added_keys = std::exchange(stored->added_keys, {});
-    EXPECT_EQ(FormatPlan(Decoded(target, bytes)), FormatPlan(*stored)) << path;
+    EXPECT_EQ(FormatPlan(DecodedPlan(target, bytes)), FormatPlan(*stored)) << path;
     ++inputs;
   }
   EXPECT_GE(inputs, 3);

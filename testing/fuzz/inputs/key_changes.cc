@@ -28,7 +28,7 @@ bool IsAddressField(std::string_view field) {
   return field.starts_with("ring") && field.ends_with("_addr");
 }
 
-Value WithType(ValueType type, Value value) {
+Value ConvertToType(ValueType type, Value value) {
   if (type == ValueType::kString) return Value::String(cmap::BeforeNul(value.bytes));
   if (type != ValueType::kBinary) value.bytes.resize(FixedValueSize(type));
   return {type, std::move(value.bytes)};
@@ -36,7 +36,7 @@ Value WithType(ValueType type, Value value) {
 
 // Returns an IPv4 address, an IPv6 address or a host name, whichever `like` is. The result differs
 // for each node and link.
-Value AddressLike(std::string_view like, std::string_view field, uint32_t place) {
+Value AddressOfSameFamily(std::string_view like, std::string_view field, uint32_t place) {
   constexpr size_t kLongestHost = 253;
   const std::string link(field.substr(4, 1));
   const std::string node = std::to_string(place + 1);
@@ -62,10 +62,11 @@ void KeyChanges::Set(const std::string& key, Value value) {
   if (key.starts_with("runtime.members.") && key.ends_with(".status") && now_ns_ != kBeforeStart)
     return ToggleMember(key);
   const KeySource source = SourceOf(key);
-  const ValueType type = source == KeySource::kFile ? TypeInFile(key, value.type) : value.type;
-  value = WithType(type, std::move(value));
+  const ValueType type =
+      source == KeySource::kFile ? TypeAssignedByParser(key, value.type) : value.type;
+  value = ConvertToType(type, std::move(value));
   if (source == KeySource::kClients) return WriteAsClient(key, std::move(value));
-  if (source == KeySource::kDerived) return SetDerived(key, value);
+  if (source == KeySource::kDerived) return SetDerivedKey(key, value);
   if (source == KeySource::kCounter) {
     if (type == ValueType::kUInt8) value.bytes[0] &= 1;  // statistics of this type are flags
     if (IsIntegerType(type) && !IsOfRemovedLink(key)) WriteAsClient(key, std::move(value));
@@ -79,10 +80,10 @@ void KeyChanges::SetAsClient(const std::string& key, Value value, ValueType usua
   if (MapOfKey(key) != kIcmap || cmap::FreshCorosyncKeys().IsReadOnly(key))
     return Set(key, {usual, std::move(value.bytes)});
   const ValueType type = value.type;
-  WriteAsClient(key, WithType(type, std::move(value)));
+  WriteAsClient(key, ConvertToType(type, std::move(value)));
 }
 
-void KeyChanges::SetDerived(const std::string& key, const Value& value) {
+void KeyChanges::SetDerivedKey(const std::string& key, const Value& value) {
   constexpr std::string_view kSettings = "runtime.config.";
   if (key == kLocalPlace && now_ns_ == kBeforeStart && CountNodes() > 0)
     return SetInitialKey(
@@ -238,7 +239,7 @@ void KeyChanges::SetLink(std::string_view field, const std::optional<Value>& lik
     return;
   for (uint32_t place = 0, count = CountNodes(); place < count; ++place)
     EditConfiguration(KeyOfListedNode(place, field),
-                      like ? AddressLike(like->bytes, field, place) : like);
+                      like ? AddressOfSameFamily(like->bytes, field, place) : like);
 }
 
 std::string KeyChanges::AddNode(uint32_t id) {
@@ -256,7 +257,7 @@ std::string KeyChanges::AddNode(uint32_t id) {
     const std::string field = name.substr(like.size());
     if (field == "nodeid") value = Value::Integer(ValueType::kUInt32, id);
     if (field == "name") value = Value::String("added" + std::to_string(place + 1));
-    if (IsAddressField(field)) value = AddressLike(value.bytes, field, place);
+    if (IsAddressField(field)) value = AddressOfSameFamily(value.bytes, field, place);
     EditConfiguration(KeyOfListedNode(place, field), value);
   }
   joins.after_ns = now_ns_;

@@ -64,7 +64,7 @@ class KeyChanges {
   [[nodiscard]] uint32_t CountNodes() const;
   [[nodiscard]] bool HasNodeWith(std::string_view field, const Value& value) const;
   [[nodiscard]] uint32_t LocalNodePosition() const;
-  void SetDerived(const std::string& key, const Value& value);
+  void SetDerivedKey(const std::string& key, const Value& value);
   void ToggleMember(std::string_view key);
   void SetNodeKey(const std::string& key, const Value& value);
   void SetLink(std::string_view field, const std::optional<Value>& like);

@@ -73,10 +73,10 @@ class Mutation {
     return pieces;
   }
 
-  auto AnyPiece() {
+  auto RandomPiece() {
     return pieces_.begin() + static_cast<ptrdiff_t>(random_.Below(pieces_.size()));
   }
-  auto AnyInsertPosition() {
+  auto RandomInsertPosition() {
     return pieces_.begin() + static_cast<ptrdiff_t>(random_.Below(pieces_.size() + 1));
   }
 
@@ -86,13 +86,13 @@ class Mutation {
     if (random_.Below(2) == 0)
       std::erase_if(pieces_, [](const Piece& each) { return each.repeats; });
     if (pieces_.empty()) return InsertActions();
-    auto piece = AnyPiece();
+    auto piece = RandomPiece();
     const uint64_t choice = random_.Below(16);
-    for (int tries = 0; choice < 6 && tries < 4; ++tries, piece = AnyPiece()) {
+    for (int tries = 0; choice < 6 && tries < 4; ++tries, piece = RandomPiece()) {
       if (piece->value != 0) return ChangeValue(*piece);
     }
     if (choice == 6) return ChangeField(*piece);
-    if (choice == 7) return void(pieces_.insert(AnyInsertPosition(), Piece(*piece)));
+    if (choice == 7) return void(pieces_.insert(RandomInsertPosition(), Piece(*piece)));
     if (choice >= 8 && choice < 11 && pieces_.size() > 1) {
       pieces_.erase(piece,
                     piece + 1 + static_cast<ptrdiff_t>(random_.Below(pieces_.end() - piece)));
@@ -107,8 +107,8 @@ class Mutation {
       Piece piece =
           SplitIntoActions({reinterpret_cast<const uint8_t*>(&bytes), sizeof bytes}, 1).front();
       if (piece.key != nullptr) ChooseKey(piece);
-      if (piece.value != 0) piece.SetValue(FreshValue(piece.key));
-      pieces_.insert(AnyInsertPosition(), std::move(piece));
+      if (piece.value != 0) piece.SetValue(GenerateValue(piece.key));
+      pieces_.insert(RandomInsertPosition(), std::move(piece));
     }
   }
 
@@ -118,7 +118,7 @@ class Mutation {
   }
 
   // The value may be shorter than the key's type, because the missing bytes of a number are zeros.
-  std::string FreshValue(const FirstKey* key) {
+  std::string GenerateValue(const FirstKey* key) {
     if (key != nullptr && !key->value.bytes.empty() && random_.Below(4) == 0)
       return key->value.bytes.substr(0, kLongestOperand);
     if (!words_.empty() && random_.Below(4) == 0)

@@ -17,14 +17,14 @@ namespace {
 constinit std::array<std::string_view, 256> g_words;
 constinit size_t g_word_count = 0;
 
-std::vector<Memory>& OwnConstants() {
+std::vector<Memory>& ConstantSegmentsOfProgram() {
   static auto& parts = *new std::vector<Memory>;
   return parts;
 }
 
-void NoteWord(const char* text) {
+void RecordComparedWord(const char* text) {
   const auto has_it = [text](Memory part) { return LiesIn(text, part); };
-  if (std::ranges::none_of(OwnConstants(), has_it)) return;
+  if (std::ranges::none_of(ConstantSegmentsOfProgram(), has_it)) return;
   const std::string_view word = text;
   LearnWord(word);
   const auto known = ComparedWords();
@@ -42,8 +42,8 @@ void NoteWord(const char* text) {
     static const auto real =                                                    \
         reinterpret_cast<decltype(&__wrap_##name)>(dlsym(RTLD_DEFAULT, #name)); \
     if (InClient()) {                                                           \
-      NoteWord(one);                                                            \
-      NoteWord(other);                                                          \
+      RecordComparedWord(one);                                                  \
+      RecordComparedWord(other);                                                \
     }                                                                           \
     return real(one, other);                                                    \
   }
@@ -52,7 +52,8 @@ CMAPSIM_WRAP_COMPARISON(strcasecmp)
 // NOLINTEND(bugprone-reserved-identifier)
 
 void WatchComparisons(const LoadedFile& file) {
-  if (IsOwnCode(file)) std::ranges::copy(file.Constants(), std::back_inserter(OwnConstants()));
+  if (IsOwnCode(file))
+    std::ranges::copy(file.Constants(), std::back_inserter(ConstantSegmentsOfProgram()));
   if (IsOwnCode(file) || file.IsNamed("libglib-2.0.so"))
     file.Rebind({{"strcmp", Address(&__wrap_strcmp)}, {"strcasecmp", Address(&__wrap_strcasecmp)}});
 }

@@ -35,7 +35,7 @@ std::vector<ExitHandler> g_exit_handlers;
 constinit bool g_is_constructing = false;
 constinit Memory g_fuzzers_code;
 
-bool KeepHandlerForInput(ExitHandler handler) {
+bool RegisterExitHandlerForInput(ExitHandler handler) {
   if (LiesIn(Address(handler.plain), g_fuzzers_code)) return false;
   if (!g_is_constructing && !ProgramHeap::Get().IsClientCalling()) return false;
   (g_is_constructing ? g_constructed_handlers : g_exit_handlers).push_back(handler);
@@ -43,7 +43,8 @@ bool KeepHandlerForInput(ExitHandler handler) {
 }
 
 int OnExit(void (*function)(int, void*), void* argument) {
-  return KeepHandlerForInput({nullptr, function, argument}) ? 0 : on_exit(function, argument);
+  return RegisterExitHandlerForInput({nullptr, function, argument}) ? 0
+                                                                    : on_exit(function, argument);
 }
 
 // The C library's own err(3) and error(3) would call its own exit.
@@ -84,16 +85,16 @@ bool IsHandlingLogicError() {
          (*type == typeid(std::logic_error) || *type == typeid(std::out_of_range));
 }
 
-bool MayGiveUp() { return InClient() && HasReasonToGiveUp() && !IsHandlingLogicError(); }
+bool IsAbortExcused() { return InClient() && HasReasonToGiveUp() && !IsHandlingLogicError(); }
 
 [[noreturn]] void GiveUp() {
-  NoteGivingUp();
+  CountDeliberateAbort();
   _exit(128 + SIGABRT);
 }
 
 template <auto kAbort, typename... Arguments>
-void AbortOnPurpose(Arguments... arguments) {
-  if (MayGiveUp()) GiveUp();
+void GiveUpOrAbort(Arguments... arguments) {
+  if (IsAbortExcused()) GiveUp();
   kAbort(arguments...);
 }
 
@@ -101,7 +102,7 @@ void AbortOnPurpose(Arguments... arguments) {
 
 // NOLINTNEXTLINE(bugprone-reserved-identifier): see allocations.h
 extern "C" int __wrap___cxa_atexit(void (*function)(void*), void* argument, void* file) {
-  return KeepHandlerForInput({function, nullptr, argument})
+  return RegisterExitHandlerForInput({function, nullptr, argument})
              ? 0
              : abi::__cxa_atexit(function, argument, file);
 }
@@ -110,7 +111,7 @@ bool HasReasonToGiveUp() {
   return HasAllocationFailed() || RunningInput::Latest()->HasStartedHelper();
 }
 
-void NoteGivingUp() {
+void CountDeliberateAbort() {
   if (!HasAllocationFailed() && RunningInput::purpose() == RunPurpose::kInput)
     ++TheEvidence().aborts_after_helper;
 }
@@ -118,10 +119,10 @@ void NoteGivingUp() {
 Functions AbortFunctions() {
   using Text = const char*;
   return {
-      {"abort", Address<void()>(&AbortOnPurpose<abort>)},
-      {"__assert_fail", Address<void(Text, Text, unsigned, Text)>(&AbortOnPurpose<__assert_fail>)},
+      {"abort", Address<void()>(&GiveUpOrAbort<abort>)},
+      {"__assert_fail", Address<void(Text, Text, unsigned, Text)>(&GiveUpOrAbort<__assert_fail>)},
       {"__assert_perror_fail",
-       Address<void(int, Text, unsigned, Text)>(&AbortOnPurpose<__assert_perror_fail>)}};
+       Address<void(int, Text, unsigned, Text)>(&GiveUpOrAbort<__assert_perror_fail>)}};
 }
 
 Functions ExitFunctions() {
@@ -150,7 +151,7 @@ bool GivesUpAtTrap(int signal, const siginfo_t& info, ucontext_t& context) {
   const bool is_trap =
       signal == SIGTRAP || (signal == SIGILL && info.si_code == ILL_ILLOPN &&
                             std::string_view(static_cast<char*>(info.si_addr), 2) == "\x0f\x0b");
-  if (!is_trap || !MayGiveUp()) return false;
+  if (!is_trap || !IsAbortExcused()) return false;
   // Let the handler return into GiveUp instead of calling it, so that Linux unblocks the signal.
   greg_t* const registers = context.uc_mcontext.gregs;
   registers[REG_RSP] = (registers[REG_RSP] - kRedZone) / 16 * 16 - greg_t{sizeof(void*)};

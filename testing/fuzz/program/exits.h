@@ -18,7 +18,7 @@ inline namespace fuzz {
 // started a helper that runs no code here.
 [[nodiscard]] bool HasReasonToGiveUp();
 // Call this when such an end is taken as no finding. The summary counts those after a helper.
-void NoteGivingUp();
+void CountDeliberateAbort();
 // Set this while the program's constructors run. The atexit(3) handlers that they register then run
 // at the end of each input, and not when the fuzzer exits. Handlers whose code lies in
 // `fuzzers_code` are the exception: they stay with the fuzzer's process.

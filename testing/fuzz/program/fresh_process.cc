@@ -62,7 +62,7 @@ void FreshProcess::Make(std::vector<Memory> kept, char** arguments) {
   current_ = new FreshProcess;
   current_->kept_ = std::move(kept);
   current_->arguments_ = arguments;
-  current_->NoteInherited();
+  current_->RecordInheritedDescriptors();
   // Lower the limit of open files, because a daemon may close each descriptor up to that limit,
   // which can be a billion.
   rlimit files = {};
@@ -71,7 +71,7 @@ void FreshProcess::Make(std::vector<Memory> kept, char** arguments) {
   setrlimit(RLIMIT_NOFILE, &files);
 }
 
-void FreshProcess::NoteInherited() {
+void FreshProcess::RecordInheritedDescriptors() {
   for (size_t fd = 0; fd < inherited_.size(); ++fd)
     inherited_[fd] = fcntl(static_cast<int>(fd), F_GETFD) >= 0;
 }
@@ -123,15 +123,15 @@ void FreshProcess::RestoreThread() {
   }
 }
 
-std::vector<LoadedFile> FreshProcess::NewFiles() const {
+std::vector<LoadedFile> FreshProcess::NewlyLoadedFiles() const {
   const std::vector<LoadedFile> files = LoadedFile::All();
   return {files.begin() + static_cast<ptrdiff_t>(std::min(files_, files.size())), files.end()};
 }
 
 // A new file that need not be restored is only noted, and not refused, because the C library itself
 // loads modules for name lookups and character sets.
-void FreshProcess::NoteLoadedFiles() {
-  for (const LoadedFile& file : NewFiles()) {
+void FreshProcess::CheckNewlyLoadedFiles() {
+  for (const LoadedFile& file : NewlyLoadedFiles()) {
     ++files_;
     const std::string problem = "an input has loaded " + std::string(file.path()) +
                                 " with dlopen, and cmapsim cannot restore its variables";
@@ -141,7 +141,7 @@ void FreshProcess::NoteLoadedFiles() {
     Say("note: " + problem);
     dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD | RTLD_NODELETE);
     std::ranges::copy(file.Data(), std::back_inserter(unrestored_));
-    ProgramHeap::Get().KeepBlocksOfThisInput();
+    ProgramHeap::Get().ExemptInputBlocksFromFreeing();
   }
 }
 

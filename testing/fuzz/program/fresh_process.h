@@ -43,11 +43,11 @@ class FreshProcess {
   static void RestoreThread();
   // The real descriptors that were open before the first input. Later ones are the fuzzer's own.
   [[nodiscard]] Descriptors::RealSet inherited() const { return inherited_; }
-  void NoteInherited();
+  void RecordInheritedDescriptors();
   // What has been loaded since the last input ended.
-  [[nodiscard]] std::vector<LoadedFile> NewFiles() const;
+  [[nodiscard]] std::vector<LoadedFile> NewlyLoadedFiles() const;
   // Call this after each input.
-  void NoteLoadedFiles();
+  void CheckNewlyLoadedFiles();
   // The variables of all files, with this thread's share.
   [[nodiscard]] std::vector<Memory> AllVariables() const;
   // The variables of the code that cmapsim-cc has built.

@@ -44,7 +44,7 @@ bool IsFirstKey(std::string_view name) {
 
 // Whether the key is a statistic of a link to a node that a learning run has added. It exists only
 // with that node, so it is not learnt.
-bool IsOfLaterLink(std::string_view name) {
+bool IsStatisticOfAddedLink(std::string_view name) {
   const auto has_it = [name](const cmap::Service& service) {
     bool is_found = false;
     service.ForEachKey(kStatsMap,
@@ -61,7 +61,7 @@ Lessons::Key* AddLearntKey(std::string_view name, ValueType type) {
   // count instead: an input's actions on that key make peers connect and disconnect.
   if (name.starts_with("stats.ipcs.service"))
     return AddLearntKey("stats.ipcs.global.active", ValueType::kUInt64);
-  if (!cmap::IsKeyName(name) || IsOfLaterLink(name)) return nullptr;
+  if (!cmap::IsKeyName(name) || IsStatisticOfAddedLink(name)) return nullptr;
   const auto known = std::span(g_lessons->keys).first(g_lessons->count);
   const auto at = std::ranges::find(
       known, name, [](const auto& each) { return std::string_view(each.name.data()); });
@@ -135,7 +135,7 @@ void ChooseSignals(FuzzTarget& target) {
   std::ranges::replace_copy_if(kSent, target.signals.begin(), std::not_fn(is_handled), *first);
 }
 
-void ForgetWhatWasLearnt(FuzzTarget& target) {
+void ResetLessons(FuzzTarget& target) {
   std::ranges::fill(std::span(g_lessons->keys).first(g_lessons->count), Lessons::Key{});
   g_lessons->count = g_lessons->handled_signals = 0;
   g_lessons->connected_ns.reset();
@@ -157,7 +157,7 @@ void CopyLearntKeysTo(FuzzTarget& target) {
 // Starts learning anew with a run without changes, in which the program has a long time to connect.
 RunEnding RestartLearning(FuzzTarget& target, const LearningRun& run) {
   constexpr Nanos kToConnect = 120 * kSecond;
-  ForgetWhatWasLearnt(target);
+  ResetLessons(target);
   const Nanos quiet_ns = std::exchange(target.quiet_ns, kToConnect);
   const RunEnding ending = run("");
   target.quiet_ns = quiet_ns;
@@ -168,7 +168,7 @@ RunEnding RestartLearning(FuzzTarget& target, const LearningRun& run) {
 // Runs the program without and with changes of keys, and adds up the calls. The second run is
 // needed because a program may fork only when a key changes, and a side that has inherited its
 // connection may call libcmap only then.
-RunEnding TrySides(FuzzTarget& target, const LearningRun& run) {
+RunEnding RunWithAndWithoutKeyChanges(FuzzTarget& target, const LearningRun& run) {
   RunEnding ending = RestartLearning(target, run);
   if (!ending.tested.has_connected) return ending;
   const TestedByInput with_changes = run(InputOfLearningRun(target, Teaching::kCreateLater)).tested;
@@ -185,8 +185,8 @@ void Learn(FuzzTarget& target, const LearningRun& explore, const LearningRun& ru
   const cmap::Service first_map(first_keys);
   g_first_map = &first_map;
   g_lessons = new (ReserveZeroPages(sizeof(Lessons), MAP_SHARED)) Lessons;
-  const auto try_sides = [&] { return TrySides(target, explore); };
-  LearnUser([&] { return ChooseSides(try_sides).tested.has_connected; });
+  const auto try_sides = [&] { return RunWithAndWithoutKeyChanges(target, explore); };
+  LearnUser([&] { return ChooseForkSides(try_sides).tested.has_connected; });
   RestartLearning(target, run);
   for (int runs = 1; runs < kMostRuns; ++runs) {
     const size_t before = target.keys.size();
@@ -237,7 +237,7 @@ void LearnPrefix(std::string_view prefix) {
                                         ++count;
                                         if (IsFirstKey(name)) AddLearntKey(name, value.type);
                                       });
-  for (const FirstKey& usual : UsualKeys()) {
+  for (const FirstKey& usual : CommonConfigurationKeys()) {
     if (usual.key.starts_with(prefix)) AddLearntKey(usual.key, usual.value.type);
   }
   LearnNamesInCode(prefix);

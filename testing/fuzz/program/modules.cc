@@ -29,7 +29,7 @@ struct AdoptedModule {
 
 std::map<void*, AdoptedModule>& g_adopted = *new std::map<void*, AdoptedModule>;  // by handle
 
-void SaveModule(const LoadedFile& file) {
+void SnapshotModuleVariables(const LoadedFile& file) {
   AdoptedModule& module = g_adopted[dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD)];
   std::vector<Memory> variables = file.Data();
   variables.push_back(file.ThreadData());
@@ -76,14 +76,14 @@ bool MayLoadBeforeMain(const std::vector<std::string>& paths) {
 }
 
 // Returns whether anything was loaded.
-bool AdoptModules(const std::vector<std::string>& paths, void (*adopt)(const LoadedFile&)) {
+bool LoadAndAdoptModules(const std::vector<std::string>& paths, void (*adopt)(const LoadedFile&)) {
   const size_t earlier = LoadedFile::All().size();
   LoadModules(paths);
   const std::vector<LoadedFile> files = LoadedFile::All();
   for (const LoadedFile& file : std::span(files).subspan(earlier)) adopt(file);
   WrapLibraryCalls(files);
-  for (const LoadedFile& file : std::span(files).subspan(earlier)) SaveModule(file);
-  FreshProcess::Current()->NoteInherited();
+  for (const LoadedFile& file : std::span(files).subspan(earlier)) SnapshotModuleVariables(file);
+  FreshProcess::Current()->RecordInheritedDescriptors();
   return files.size() > earlier;
 }
 
@@ -93,7 +93,7 @@ Trial TryWithModules(const std::function<void()>& run, void (*adopt)(const Loade
   Trial trial = RunTrial(run);
   while (!trial.modules.empty() && MayLoadBeforeMain(trial.modules)) {
     const Trial early = RunTrial([&] {
-      AdoptModules(trial.modules, adopt);
+      LoadAndAdoptModules(trial.modules, adopt);
       run();
     });
     // If loading the modules early changes the ending, a constructor depends on what `main` has
@@ -102,7 +102,7 @@ Trial TryWithModules(const std::function<void()>& run, void (*adopt)(const Loade
     const bool has_ended = trial.ending.kind == RunEnding::Kind::kExit ||
                            trial.ending.kind == RunEnding::Kind::kSignal;
     if (has_ended && !trial.ending.HasSameCause(early.ending)) break;
-    if (!AdoptModules(trial.modules, adopt)) break;
+    if (!LoadAndAdoptModules(trial.modules, adopt)) break;
     trial = RunTrial(run);
   }
   return trial;
@@ -135,12 +135,12 @@ extern "C" int __wrap_dlclose(void* handle) {
   if (InClient()) {
     const HarnessScope harness;
     if (g_adopted.contains(handle)) --g_adopted[handle].opens;
-    if (std::ranges::any_of(FreshProcess::Current()->NewFiles(), &MustBeRestored)) return 0;
+    if (std::ranges::any_of(FreshProcess::Current()->NewlyLoadedFiles(), &MustBeRestored)) return 0;
   }
   return dlclose(handle);
 }
 
-void WrapUnloading(const LoadedFile& file) {
+void WrapDlopenAndDlclose(const LoadedFile& file) {
   file.Rebind({{"dlopen", Address(&__wrap_dlopen)}, {"dlclose", Address(&__wrap_dlclose)}});
 }
 

@@ -16,7 +16,7 @@ inline namespace fuzz {
                                    void (*adopt)(const LoadedFile&));
 // Gives the file a dlclose(3) that unloads nothing whose coverage counters the fuzzer reads, and a
 // dlopen(3) that restores a module which the program has unloaded.
-void WrapUnloading(const LoadedFile& file);
+void WrapDlopenAndDlclose(const LoadedFile& file);
 
 }  // namespace fuzz
 }  // namespace cmapsim

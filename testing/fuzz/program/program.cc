@@ -63,7 +63,7 @@ void RequireExports(bool is_fuzzer) {
 }
 
 // GLib before 2.76 has an allocator of its own, in which no sanitizer sees anything.
-const char* VariableForGlib(const char* name) {
+const char* GetenvForcingGlibMalloc(const char* name) {
   return name == std::string_view("G_SLICE") ? "always-malloc" : std::getenv(name);
 }
 
@@ -100,7 +100,7 @@ void RedirectImports(const LoadedFile& file) {
   WrapAllocations(file);
   ServeOtherServices(file);
   WatchComparisons(file);
-  WrapUnloading(file);
+  WrapDlopenAndDlclose(file);
   WrapForkHandlers(file);
   file.Rebind(UserFunctions());
   file.Rebind(AbortFunctions());
@@ -122,7 +122,7 @@ RunEnding TryInput(std::string_view input) {
   const Trial trial = RunInputInChild(input);
   if (!trial.refusal.empty()) {
     const std::string problem = "in a learning run, " + trial.refusal + "\n" + trial.said;
-    TheEvidence().NoteRefusal(Trimmed(problem, "\n"));
+    TheEvidence().RecordFirstRefusal(Trimmed(problem, "\n"));
   }
   return trial.ending;
 }
@@ -167,7 +167,8 @@ void cmapsim_fuzz_load_1(const cmapsim_program_1* program) {
   GuardDestructors();
   ProgramHeap::Get().Watch();
   for (const LoadedFile& file : files) {
-    if (file.IsNamed("libglib-2.0.so")) file.Rebind({{"getenv", Address(&VariableForGlib)}});
+    if (file.IsNamed("libglib-2.0.so"))
+      file.Rebind({{"getenv", Address(&GetenvForcingGlibMalloc)}});
   }
 }
 
@@ -189,21 +190,21 @@ int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char
   std::vector<Memory> kept;
   for (const auto& [begin, end] : g_program->kept) kept.emplace_back(begin, end);
   FreshProcess::Make(std::move(kept), g_command.of_program.data());
-  SetHandWritten(g_program->target);
+  SetHandWrittenTarget(g_program->target);
   FuzzTarget& target = MainTarget();
   target = *ReadTarget({.run = &RunMain}, InputFormat::kFormat2);
   target.has_cluster_keys = NeedsClusterKeys();
   target.is_main = true;
   target.first = ReadFirstKeys();
   // Check CMAPSIM_FUZZ_FILES now, because a learning run would only record the refusal and go on.
-  static_cast<void>(GivenFiles());
+  static_cast<void>(OverlayDirectory());
   if (g_program->target == nullptr) {
-    KeepChosenFaults(target);
+    RestrictToChosenFaults(target);
     Learn(target, &TryInputIgnoringRefusal, &TryInput);
     SearchSummary::Get().AddTarget(target);
-    NoteEmptyInput(TryInput(""));
+    CompareRunOfEmptyInput(TryInput(""));
   }
-  if (!IsStartedByEngine()) NoteLibrariesWithoutCounters();
+  if (!IsStartedByEngine()) ReportLibrariesWithoutCounters();
   return RunDriver(g_command.of_engine);
 }
 

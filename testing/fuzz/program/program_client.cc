@@ -80,7 +80,7 @@ void SendHandledSignals(RunningInput& input, void (*then)(RunningInput&), uint64
 
 void Kill(RunningInput& input) { input.host().End(EndingKind::kCrash, "SIGKILL"); }
 
-void AskToEnd(RunningInput& input) {
+void SendSigtermThenSigkill(RunningInput& input) {
   constexpr Nanos kUntilKill = 5 * kSecond;
   SendSignal(input, SIGTERM);
   input.host().CallAt(input.host().Now() + kUntilKill,
@@ -110,8 +110,8 @@ bool SeemsToAwaitChild(VirtualHost& host) {
 void Terminate(RunningInput& input, int ended_children = 0) {
   constexpr int kMostChildren = 16;
   VirtualHost& host = input.host();
-  if (ended_children == 0) NoteCallsAfterForks();
-  if (input.tested().has_connected && !IsTryingSides() && SeemsToAwaitChild(host)) {
+  if (ended_children == 0) RecordCallsAfterForks();
+  if (input.tested().has_connected && !IsTryingForkSides() && SeemsToAwaitChild(host)) {
     if (ended_children == 0 && RunningInput::purpose() == RunPurpose::kInput)
       ++TheEvidence().awaiting_child;
     if (ended_children < kMostChildren && EndChildOfReader(host))
@@ -122,14 +122,14 @@ void Terminate(RunningInput& input, int ended_children = 0) {
   input.tested().was_stopped = true;
   // Without a handler, SIGTERM would end the process and hide a deadlock, so check for that first.
   const bool is_fatal = host.signals().action(SIGTERM).sa_handler == SIG_DFL;
-  is_fatal ? SendHandledSignals(input, &AskToEnd) : AskToEnd(input);
+  is_fatal ? SendHandledSignals(input, &SendSigtermThenSigkill) : SendSigtermThenSigkill(input);
 }
 
 void TerminateLater(RunningInput& input) {
   input.host().CallAt(input.host().Now() + input.target().quiet_ns, [&input] { Terminate(input); });
 }
 
-void BeginStreams() {
+void ResetStandardStreams() {
   static std::array<char, 1 << 16> buffer;
   if (stdout->_IO_buf_base != buffer.data() || __flbf(stdout) != 0)
     setvbuf(stdout, buffer.data(), _IOFBF, buffer.size());
@@ -145,7 +145,7 @@ void BeginStreams() {
 // The streams are only unlinked, because fclose(3) would call the functions of fopencookie(3), or
 // write to memory that is gone. A stream whose descriptor is still open belongs to the C library,
 // and stays.
-void EndStreams() {
+void DropStreamsLeftOpen() {
   EndOutput();
   for (FILE* next = _IO_list_all; next != nullptr;) {
     FILE* const stream = std::exchange(next, next->_chain);
@@ -160,15 +160,15 @@ class ProgramClient : public Client {
     hooks.before_alarm = [] { CheckDeadlock(*RunningInput::Current()); };
     hooks.prints = &RecordProgramOutput;
     hooks.forks = &Fork;
-    hooks.surroundings = {GivenFiles(), &EffectiveUser, &EffectiveGroup};
+    hooks.surroundings = {OverlayDirectory(), &EffectiveUser, &EffectiveGroup};
   }
 
   void BeginInput(RunningInput& input) final {
-    input.host().service().OnClusterChange(&FollowCluster);
+    input.host().service().OnClusterChange(&UpdateClusterView);
     leaks_.reset();
-    BeginServices();
+    ResetServices();
     BeginAllocations(input.extras().failing_allocations);
-    BeginStreams();
+    ResetStandardStreams();
   }
   void SetUp(VirtualHost& host) override {
     host.descriptors().Inherit(FreshProcess::Current()->inherited());
@@ -178,7 +178,7 @@ class ProgramClient : public Client {
       leaks_.emplace(input.plan(), input.first_keys(),
                      static_cast<char*>(__builtin_frame_address(0)));
     }
-    BeginForks(input.host());
+    ResetForksForInput(input.host());
     input.CallRun();
     ExitProcess(0);
   }
@@ -193,12 +193,12 @@ class ProgramClient : public Client {
       return true;
     // Accept any signal as a deliberate exit after a failure, except SIGPIPE, which is a mistake.
     if (!HasReasonToGiveUp() || !name.starts_with("SIG") || is_named(SIGPIPE)) return false;
-    NoteGivingUp();
+    CountDeliberateAbort();
     return true;
   }
   void EndInput(RunningInput& input) final {
-    EndStreams();
-    if (!input.tested().was_stopped) NoteCallsAfterForks();
+    DropStreamsLeftOpen();
+    if (!input.tested().was_stopped) RecordCallsAfterForks();
     const TraceEnding ending = *EndingOf(input.trace().text());
     input.tested().has_error = ending.detail != "0" && !input.tested().was_stopped;
   }
@@ -217,10 +217,10 @@ class ProgramClient : public Client {
 
 void ProgramClient::ProbeLeaks(RunningInput& input) {
   VirtualHost& host = input.host();
-  if (!leaks_->WantsRound(host)) {
+  if (!leaks_->NeedsAnotherRound(host)) {
     if (const std::string finding = leaks_->Finding(); !finding.empty()) {
       input.later_steps().clear();
-      input.NoteWhatPlanCannotSay("a leak shows only in the fuzzer, which repeats the steps");
+      input.RecordFactOutsidePlan("a leak shows only in the fuzzer, which repeats the steps");
       input.Fail(finding);
     }
     Kill(input);

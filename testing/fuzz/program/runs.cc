@@ -41,16 +41,16 @@ void RunEmptyInputAgain() {
 
 // If the empty input has a finding only after other inputs, no saved input could reproduce it. So
 // the search ends with a refusal that names the lasting state, and not with a finding.
-void NoteFinding(RunningInput& input) {
+void RecordFindingOfInput(RunningInput& input) {
   if (RunningInput::purpose() == RunPurpose::kAgain &&
       SearchSummary::Get().empty_input().kind != RunEnding::Kind::kUnknown) {
-    NoteEmptyInput(input.Ending());
+    CompareRunOfEmptyInput(input.Ending());
     ConcludeSearch();
   }
   ++TheEvidence().findings;
 }
 
-void EndInputs(int status, void* /*unused*/) {
+void FinishInputsAtExit(int status, void* /*unused*/) {
   if (status == 0 && !TheEngine().is_under_afl) RunEmptyInputAgain();
   // Restore the process, so that later atexit(3) handlers do not see the last input's state.
   FreshProcess::Current()->Restore();
@@ -64,13 +64,13 @@ bool WantsLeakProbe(std::string_view input) {
 }
 
 // A fuzz target can run only once its engine has called LLVMFuzzerInitialize.
-void ChooseSidesOfTarget() {
+void ChooseForkSidesOfTarget() {
   const auto forks = [](const LoadedFile& file) {
     const auto imports = file.Imports();
     return IsOwnCode(file) && (imports.contains("fork") || imports.contains("daemon"));
   };
   if (std::ranges::none_of(LoadedFile::All(), forks)) return;
-  ChooseSides([] { return RunTrial([] { RunFresh(RunPurpose::kTrial, ""); }).ending; });
+  ChooseForkSides([] { return RunTrial([] { RunFresh(RunPurpose::kTrial, ""); }).ending; });
 }
 
 }  // namespace
@@ -86,7 +86,7 @@ void SkipDestructors() {
       nullptr);
 }
 
-void SetHandWritten(TestFunction target) { g_hand_written = target; }
+void SetHandWrittenTarget(TestFunction target) { g_hand_written = target; }
 
 FuzzTarget& MainTarget() {
   static auto* const target = new FuzzTarget;
@@ -111,10 +111,10 @@ int RunFresh(RunPurpose purpose, std::string_view input) {
     fuzzer.Run(bytes);
   }
   if (purpose == RunPurpose::kTrial) return result;
-  FreshProcess::Current()->NoteLoadedFiles();
+  FreshProcess::Current()->CheckNewlyLoadedFiles();
   // A hand-written target may return without calling cmapsim_fuzz, and then there is no ending.
   if (input.empty() && purpose != RunPurpose::kLeaks && RunningInput::CountRuns() > runs_before)
-    NoteEmptyInput(RunningInput::Latest()->Ending());
+    CompareRunOfEmptyInput(RunningInput::Latest()->Ending());
   return result;
 }
 
@@ -124,9 +124,9 @@ int RunInput(const uint8_t* data, size_t size) {
   static uint64_t count = 0;
   const std::string_view input(reinterpret_cast<const char*>(data), size);
   if (++count == 1) {
-    if (g_hand_written != nullptr) ChooseSidesOfTarget();
-    RunningInput::OnFinding(&NoteFinding);
-    on_exit(&EndInputs, nullptr);
+    if (g_hand_written != nullptr) ChooseForkSidesOfTarget();
+    RunningInput::OnFinding(&RecordFindingOfInput);
+    on_exit(&FinishInputsAtExit, nullptr);
   }
   if (count % kInputsBetweenChecks == kFirstCheck) RunEmptyInputAgain();
   if (WantsLeakProbe(input)) RunFresh(RunPurpose::kLeaks, input);

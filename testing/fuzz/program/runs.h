@@ -12,7 +12,7 @@ inline namespace fuzz {
 using TestFunction = int (*)(const uint8_t* data, size_t size);
 
 // The program's LLVMFuzzerTestOneInput. If that is null, MainTarget runs in its place.
-void SetHandWritten(TestFunction target);
+void SetHandWrittenTarget(TestFunction target);
 // The target that calls the program's main. A process may change it until its first run.
 [[nodiscard]] FuzzTarget& MainTarget();
 

@@ -72,7 +72,7 @@ int SetRealAndEffectiveIds(id_t real, id_t effective) {
 }
 
 template <IdKind kKind>
-Functions FunctionsFor(const std::array<std::string_view, 6>& names) {
+Functions IdFunctionsNamed(const std::array<std::string_view, 6>& names) {
   constexpr auto kSet = SetIds<kKind>;
   return {{names[0], Address(+[] { return CurrentIds()[kKind][0]; })},
           {names[1], Address(+[] { return CurrentIds()[kKind][1]; })},
@@ -106,10 +106,10 @@ Functions UserFunctions() {
                    {"getresgid", Address(&__wrap_getresgid)},
                    {"setgroups", Address(&SetGroups)},
                    {"initgroups", Address(&__wrap_initgroups)}};
-  all.merge(
-      FunctionsFor<kOfUser>({"getuid", "geteuid", "setuid", "seteuid", "setreuid", "setresuid"}));
-  all.merge(
-      FunctionsFor<kOfGroup>({"getgid", "getegid", "setgid", "setegid", "setregid", "setresgid"}));
+  all.merge(IdFunctionsNamed<kOfUser>(
+      {"getuid", "geteuid", "setuid", "seteuid", "setreuid", "setresuid"}));
+  all.merge(IdFunctionsNamed<kOfGroup>(
+      {"getgid", "getegid", "setgid", "setegid", "setregid", "setresgid"}));
   return all;
 }
 

@@ -21,7 +21,7 @@ inline namespace fuzz {
 namespace {
 
 // The address that the four bytes at `at` of an instruction of x86-64 give, relative to their end.
-const char* RelativeTarget(const char* at) {
+const char* TargetOfRelativeOffset(const char* at) {
   int32_t offset = 0;
   std::memcpy(&offset, at, sizeof offset);
   return at + sizeof offset + offset;
@@ -31,7 +31,7 @@ const char* RelativeTarget(const char* at) {
 // address belongs to its caller, so the target of the call instruction there is taken instead.
 const char* CallerOf(const LoadedFile& file, const char* return_address) {
   const char* const call = return_address - 5;
-  const char* const callee = RelativeTarget(call + 1);
+  const char* const callee = TargetOfRelativeOffset(call + 1);
   if (*call != '\xe8' || !file.Contains(callee)) return call;
   // Recognise a PLT entry by its indirect jump, which follows at most endbr64 and a prefix.
   const bool is_import = std::string_view(callee, 7).find("\xff\x25") != std::string_view::npos;
@@ -64,7 +64,7 @@ bool UsesCountersOfAfl(const LoadedFile& file, std::span<const char> function) {
   for (size_t i = 0; i + sizeof(uint32_t) <= function.size(); ++i) {
     uint32_t absolute = 0;
     std::memcpy(&absolute, &function[i], sizeof absolute);
-    const char* const target = RelativeTarget(&function[i]);
+    const char* const target = TargetOfRelativeOffset(&function[i]);
     if (target == variable || absolute == reinterpret_cast<uintptr_t>(variable)) return true;
     const auto slot = WordsOf(MemoryOf(target, sizeof(char*)));
     if (!slot.empty() && file.Contains(target) && slot[0] == variable) return true;
@@ -80,7 +80,7 @@ bool HasCounters(const LoadedFile& file) {
 }
 
 // "./program+0x1a2b", as addr2line takes it.
-std::string PlaceOf(const char* code) {
+std::string FileAndOffsetOf(const char* code) {
   Dl_info info = {};
   link_map* file = nullptr;
   dladdr1(code, &info, reinterpret_cast<void**>(&file), RTLD_DL_LINKMAP);
@@ -92,7 +92,7 @@ std::string PlaceOf(const char* code) {
 
 }  // namespace
 
-void NoteCaller(const void* return_address) {
+void RecordWhetherCallerHasCounters(const void* return_address) {
   static auto& known = *new std::set<const void*>;
   Evidence& all = TheEvidence();
   if (!SharesEvidence() || !InClient()) return;
@@ -111,12 +111,12 @@ void NoteCaller(const void* return_address) {
                                             : IsInTableOfLibFuzzer(file, FunctionAt(caller))) {
       all.has_counters = true;
     } else if (!all.has_blind_call.exchange(true)) {
-      all.blind_call.Set(PlaceOf(caller));
+      all.blind_call.Set(FileAndOffsetOf(caller));
     }
   }
 }
 
-void NoteLibrariesWithoutCounters() {
+void ReportLibrariesWithoutCounters() {
   for (const LoadedFile& file : LoadedFile::All()) {
     if (!file.HasImportWithPrefix("cmap_") || HasCounters(file)) continue;
     Say("note: " + std::string(file.path()) +

@@ -8,9 +8,9 @@ namespace cmapsim {
 inline namespace fuzz {
 
 // Call this with the return address of each call of libcmap. It adds to the evidence.
-void NoteCaller(const void* return_address);
+void RecordWhetherCallerHasCounters(const void* return_address);
 // Prints a note for each shared library that calls libcmap, and has no counters.
-void NoteLibrariesWithoutCounters();
+void ReportLibrariesWithoutCounters();
 
 }  // namespace fuzz
 }  // namespace cmapsim

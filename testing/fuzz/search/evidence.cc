@@ -48,7 +48,7 @@ int OpenEvidence() {
 
 }  // namespace
 
-void Evidence::NoteRefusal(std::string_view problem) {
+void Evidence::RecordFirstRefusal(std::string_view problem) {
   if (is_refusal_claimed_.exchange(true)) return;
   refusal_.Set(problem);
   has_refusal_ = true;
@@ -63,7 +63,7 @@ void ShareEvidence() {
     Refuse("cmapsim cannot make a memfd; expected a limit of more than 64 open files");
   g_evidence = inherited >= 0 ? static_cast<Evidence*>(memory) : new (memory) Evidence;
   OnRefusal([](std::string_view problem) {
-    g_evidence->NoteRefusal(problem);
+    g_evidence->RecordFirstRefusal(problem);
     // Exit with libFuzzer's status for an interrupt, because -fork goes on after any other status.
     constexpr int kInterrupted = 72;
     if (g_is_started_by_engine && TheEngine().ignores_crashes) _exit(kInterrupted);

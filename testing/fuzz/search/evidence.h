@@ -41,7 +41,7 @@ struct InputCounts {
 class Evidence {
  public:
   // Only the first one is kept.
-  void NoteRefusal(std::string_view problem);
+  void RecordFirstRefusal(std::string_view problem);
   // Empty if there was none.
   [[nodiscard]] std::string_view refusal() const { return has_refusal_ ? refusal_.view() : ""; }
 

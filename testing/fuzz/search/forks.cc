@@ -28,9 +28,9 @@ struct ForkPlace {
   auto operator<=>(const ForkPlace&) const = default;
 };
 
-// What a run tells ChooseSides, in shared memory.
+// What a run tells ChooseForkSides, in shared memory.
 struct MetForks {
-  [[nodiscard]] size_t CountWithoutChanges() const { return without_changes.value_or(count); }
+  [[nodiscard]] size_t CountBeforeKeyChanges() const { return without_changes.value_or(count); }
 
   size_t count = 0;
   std::array<ForkPlace, 16> places;       // the first ones at which both sides can continue
@@ -81,7 +81,7 @@ bool HasExitedWithoutError(const RunEnding& ending) {
 
 // If no side connects, the user learns most from one that fails or is refused, and least from one
 // that just exits.
-int WorthOfEnding(const RunEnding& ending) {
+int InformativenessOfEnding(const RunEnding& ending) {
   return HasExitedWithoutError(ending) ? 0 : ending.tested.was_stopped ? 1 : 2;
 }
 
@@ -97,11 +97,11 @@ bool IsBetterEnding(const RunEnding& ending, const RunEnding& best) {
     if (best.tested.was_stopped && HasExitedWithoutError(ending)) return false;
   }
   if (calls != best.tested.call_count) return calls > best.tested.call_count;
-  if (calls == 0) return WorthOfEnding(ending) > WorthOfEnding(best);
+  if (calls == 0) return InformativenessOfEnding(ending) > InformativenessOfEnding(best);
   return HasExitedWithoutError(best) && ending.tested.was_stopped;
 }
 
-Tried RunWithSides(const std::function<RunEnding()>& run, const Sides& sides) {
+Tried RunWithForkSides(const std::function<RunEnding()>& run, const Sides& sides) {
   g_sides = sides;
   *g_met = {};
   const RunEnding ending = run();
@@ -110,14 +110,14 @@ Tried RunWithSides(const std::function<RunEnding()>& run, const Sides& sides) {
 }
 
 // Varies the earliest forks first. `others` are the sides to try beside ForkSide::kParent.
-void SearchSides(const std::function<RunEnding()>& run, std::initializer_list<ForkSide> others,
-                 std::optional<Tried>& best) {
+void SearchForkSides(const std::function<RunEnding()>& run, std::initializer_list<ForkSide> others,
+                     std::optional<Tried>& best) {
   constexpr int kMostRuns = 64;
   std::deque<Sides> untried(1);
   // For each fork, whether the first side that was seen to call libcmap was the child.
   std::map<ForkPlace, bool> calls_as_child;
   for (int runs = 0; runs < kMostRuns && !untried.empty(); ++runs, untried.pop_front()) {
-    const Tried tried = RunWithSides(run, untried.front());
+    const Tried tried = RunWithForkSides(run, untried.front());
     if (!best || IsBetterEnding(tried.ending, best->ending)) best = tried;
     for (size_t i = 0; i < tried.met.count; ++i) {
       if (!tried.met.is_followed[i]) continue;
@@ -128,7 +128,7 @@ void SearchSides(const std::function<RunEnding()>& run, std::initializer_list<Fo
     }
     // Vary only the forks of the run in which no key changes. A fork that happens only after a key
     // has changed starts a helper, such as a hook, so the parent continues there.
-    for (size_t i = tried.sides.settled; i < tried.met.CountWithoutChanges(); ++i) {
+    for (size_t i = tried.sides.settled; i < tried.met.CountBeforeKeyChanges(); ++i) {
       for (const ForkSide side : others) {
         Sides& next = untried.emplace_back(Sides{tried.sides.at, {}, i + 1});
         next.at[tried.met.places[i]] = side;
@@ -150,7 +150,7 @@ void SearchChildActions(const std::function<RunEnding()>& run, Tried& best) {
           !varied.try_emplace(place.caller).second)
         continue;
       for (const ChildAction action : {ChildAction::kExec, ChildAction::kExit}) {
-        untried.emplace_back(from.sides, i >= from.met.CountWithoutChanges());
+        untried.emplace_back(from.sides, i >= from.met.CountBeforeKeyChanges());
         untried.back().first.of_children[place.caller] = action;
       }
     }
@@ -158,7 +158,7 @@ void SearchChildActions(const std::function<RunEnding()>& run, Tried& best) {
   vary(best);
   for (int runs = 0; runs < kMostRuns && !untried.empty(); ++runs, untried.pop_front()) {
     const auto& [sides, follows_change] = untried.front();
-    const Tried tried = RunWithSides(run, sides);
+    const Tried tried = RunWithForkSides(run, sides);
     const TestedByInput& now = tried.ending.tested;
     // More calls alone are no progress, because a program that only restarts its helper repeats its
     // earlier calls. So require a new kind of call, unless a key change has caused the fork.
@@ -173,7 +173,7 @@ bool ChildTakesAction(ChildAction action, const void* caller) {
   return found != g_sides.of_children.end() && found->second == action;
 }
 
-ForkSide SideAt(const void* caller) {
+ForkSide RecordForkAndPickSide(const void* caller) {
   const HarnessScope harness;
   const ForkPlace place = {caller, g_earlier_forks[caller]++};
   g_calls_before.emplace_back(place, CountCalls());
@@ -194,15 +194,15 @@ int RegisterHandlers(void (*prepare)(), void (*parent)(), void (*child)(), void*
 
 }  // namespace
 
-RunEnding ChooseSides(const std::function<RunEnding()>& run) {
+RunEnding ChooseForkSides(const std::function<RunEnding()>& run) {
   using enum ForkSide;
   g_met = new (ReserveZeroPages(sizeof(MetForks), MAP_SHARED)) MetForks;
   std::optional<Tried> best;
   g_has_dropped_calls = false;
-  SearchSides(run, {kChild}, best);
+  SearchForkSides(run, {kChild}, best);
   // If no side has connected, try each side alone: it may wait for the other to exit first.
   if (best->met.count > 0 && !best->ending.tested.has_connected)
-    SearchSides(run, {kParentAlone, kChild, kChildAlone}, best);
+    SearchForkSides(run, {kParentAlone, kChild, kChildAlone}, best);
   if (best->ending.tested.has_connected) SearchChildActions(run, *best);
   munmap(std::exchange(g_met, nullptr), sizeof(MetForks));
   g_sides = best->sides;
@@ -211,9 +211,9 @@ RunEnding ChooseSides(const std::function<RunEnding()>& run) {
 
 bool BothSidesCallLibcmap() { return g_has_dropped_calls; }
 
-bool IsTryingSides() { return g_met != nullptr; }
+bool IsTryingForkSides() { return g_met != nullptr; }
 
-void NoteCallsAfterForks() {
+void RecordCallsAfterForks() {
   if (g_met == nullptr) return;
   if (!g_met->without_changes) g_met->without_changes = g_met->count;
   for (const auto& [place, calls] : g_calls_before) {
@@ -231,7 +231,7 @@ void WrapForkHandlers(const LoadedFile& file) {
   file.Rebind({{"__register_atfork", Address(&RegisterHandlers)}});
 }
 
-void BeginForks(VirtualHost& host) {
+void ResetForksForInput(VirtualHost& host) {
   std::erase_if(g_fork_handlers, [](const ForkHandlers& each) { return each.is_of_input; });
   g_earlier_forks.clear();
   g_calls_before.clear();
@@ -240,7 +240,7 @@ void BeginForks(VirtualHost& host) {
 }
 
 pid_t Fork(const void* caller, std::optional<ForkSide> side) {
-  if (!side) side = SideAt(caller);
+  if (!side) side = RecordForkAndPickSide(caller);
   if (g_met != nullptr && IsChild(*side))
     g_met->as_child = std::max(g_met->as_child, ++g_forks_as_child);
   const size_t count = g_fork_handlers.size();

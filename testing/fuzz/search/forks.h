@@ -2,8 +2,8 @@
 // those that make the most calls of libcmap. Inputs have no influence on that choice, so a stored
 // input keeps its meaning.
 //
-//   ChooseSides([] { ...; return ending; });      // runs the program in a child process
-//   BeginForks(host);                             // for each input
+//   ChooseForkSides([] { ...; return ending; });      // runs the program in a child process
+//   ResetForksForInput(host);                         // for each input
 #pragma once
 
 #include <functional>
@@ -17,18 +17,18 @@ namespace cmapsim {
 inline namespace fuzz {
 
 // Returns how `run` ends with the chosen sides. Any other fork continues as the parent.
-RunEnding ChooseSides(const std::function<RunEnding()>& run);
+RunEnding ChooseForkSides(const std::function<RunEnding()>& run);
 // Whether both sides of a fork have called libcmap, so that the search leaves calls out.
 [[nodiscard]] bool BothSidesCallLibcmap();
-// Whether ChooseSides has started this run.
-[[nodiscard]] bool IsTryingSides();
+// Whether ChooseForkSides has started this run.
+[[nodiscard]] bool IsTryingForkSides();
 // Call this once in a run, when the program ends by itself or before cmapsim stops it.
-void NoteCallsAfterForks();
+void RecordCallsAfterForks();
 // Whether the program has forked in this run, and has not called libcmap since.
 [[nodiscard]] bool HasNoCallSinceFork();
 
 void WrapForkHandlers(const LoadedFile& file);
-void BeginForks(VirtualHost& host);
+void ResetForksForInput(VirtualHost& host);
 // See FuzzHooks::forks.
 pid_t Fork(const void* caller, std::optional<ForkSide> side);
 

@@ -15,7 +15,7 @@ bool RunEnding::HasSameCause(const RunEnding& other) const {
          (!tested.has_error || std::abs(at_ns - other.at_ns) < kMuchLater);
 }
 
-bool RunEnding::IsLike(const RunEnding& other) const {
+bool RunEnding::HasSameCauseAndCalls(const RunEnding& other) const {
   return HasSameCause(other) && tested.has_connected == other.tested.has_connected &&
          tested.calls == other.tested.calls;
 }

@@ -30,7 +30,7 @@ struct RunEnding {
   [[nodiscard]] bool HasSameCause(const RunEnding& other) const;
   // Whether the other run has also made the same calls of libcmap. Their order and number may
   // differ, as with timers that depend on drand48(3).
-  [[nodiscard]] bool IsLike(const RunEnding& other) const;
+  [[nodiscard]] bool HasSameCauseAndCalls(const RunEnding& other) const;
   // "with status 3 after 0.002 s"
   [[nodiscard]] std::string Text() const;
 

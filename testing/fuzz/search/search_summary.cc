@@ -47,19 +47,19 @@ void SearchSummary::Add(const TestedByInput& input) {
   }
 }
 
-bool SearchSummary::NoteSeen(std::string_view key) {
+bool SearchSummary::MarkKeySeen(std::string_view key) {
   if (const auto found = unseen_.find(key); found != unseen_.end()) unseen_.erase(found);
   return listed_.contains(key);
 }
 
-void SearchSummary::NoteTrackedPrefix(std::string_view prefix) {
+void SearchSummary::MarkKeysSeenByPrefix(std::string_view prefix) {
   auto key = unseen_.lower_bound(prefix);
   while (key != unseen_.end() && key->starts_with(prefix)) key = unseen_.erase(key);
 }
 
 // A client may build any number of key names from the values that it reads. Only the first names
 // are kept, because the client reads its usual keys first.
-void SearchSummary::NoteUnlisted(std::string_view key) {
+void SearchSummary::RecordUnlistedKey(std::string_view key) {
   if (unlisted_.size() <= kMostNamedKeys && !unlisted_.contains(key)) unlisted_.emplace(key);
 }
 

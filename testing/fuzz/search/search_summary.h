@@ -24,10 +24,10 @@ class SearchSummary {
   void AddTarget(const FuzzTarget& target);
   void Add(const TestedByInput& input);
   // The client has been shown this key, or has asked for it. Returns whether `keys` lists it.
-  bool NoteSeen(std::string_view key);
-  void NoteTrackedPrefix(std::string_view prefix);
+  bool MarkKeySeen(std::string_view key);
+  void MarkKeysSeenByPrefix(std::string_view prefix);
   // The client has read a key that neither `keys` nor the input has.
-  void NoteUnlisted(std::string_view key);
+  void RecordUnlistedKey(std::string_view key);
 
   void SetEmptyInput(const RunEnding& ending);
 

@@ -30,7 +30,7 @@ std::string WhyNotConnected() {
          (SearchSummary::Get().is_main()
               ? "expected arguments behind -- with which the program calls cmap_initialize. If it "
                 "needs another process that answers, fuzz plain builds of both with " +
-                    CommandForWorld() + ", where PROGRAM is a script that starts them"
+                    SuggestedFuzzCommand() + ", where PROGRAM is a script that starts them"
               : "expected that `run` calls cmap_initialize of the real libcmap, and not of a mock");
 }
 
@@ -131,11 +131,12 @@ void JudgeAfterInput(const TestedByInput& input) {
                                     : Moment::kEnd);
 }
 
-void NoteEmptyInput(const RunEnding& ending) {
+void CompareRunOfEmptyInput(const RunEnding& ending) {
   SearchSummary& summary = SearchSummary::Get();
   if (ending.tested.has_connected) TheEvidence().has_connected = g_has_empty_connected = true;
   if (summary.empty_input().kind == RunEnding::Kind::kUnknown) return summary.SetEmptyInput(ending);
-  if (!g_other_ending && !ending.IsLike(summary.empty_input())) g_other_ending = ending;
+  if (!g_other_ending && !ending.HasSameCauseAndCalls(summary.empty_input()))
+    g_other_ending = ending;
 }
 
 void JudgeAtExit(int status) {
@@ -154,7 +155,7 @@ void JudgeAtExit(int status) {
   if (IsStartedByEngine() && !engine.searches) {
     const bool has_run = SearchSummary::Get().counts().inputs > 0;
     if (const std::string lacking = MissingEvidence(Moment::kEnd); has_run && !lacking.empty())
-      all.NoteRefusal(lacking);
+      all.RecordFirstRefusal(lacking);
     return;
   }
   // With -fork, libFuzzer skips the files of the corpus that crash, and may still exit with 0.
@@ -182,7 +183,7 @@ void JudgeAtExit(int status) {
     Refuse(
         "an abort after `system`, `popen` or `fork` may or may not be a defect; expected a build "
         "without that call, or fuzz a plain build with " +
-        CommandForWorld());
+        SuggestedFuzzCommand());
   }
 }
 

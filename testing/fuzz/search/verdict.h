@@ -10,7 +10,7 @@ inline namespace fuzz {
 // Counts an input, and ends a search that can no longer pass.
 void JudgeAfterInput(const TestedByInput& input);
 // Compares each run of the empty input with the first one.
-void NoteEmptyInput(const RunEnding& ending);
+void CompareRunOfEmptyInput(const RunEnding& ending);
 // Call this when the process exits with that status.
 void JudgeAtExit(int status);
 // Prints the summary, and judges the inputs so far like those of a long search.

@@ -33,8 +33,8 @@ std::string_view ServiceOf(std::string_view function) {
 // detected. It counts as getsockname, because no input injects a fault into that call.
 cs_error_t ServeAsHostCall(std::string_view function, const auto& body) {
   if (!InClient())
-    RefuseHere("the program calls " + std::string(function) +
-               " outside of `main` or `run`; expected it inside");
+    RefuseWithStackTrace("the program calls " + std::string(function) +
+                         " outside of `main` or `run`; expected it inside");
   const HostCall call(LibcCall::getsockname);
   const cs_error_t result = body();
   call.host.lines().Line(function)->Word(CsErrorName(result)).End();
@@ -68,7 +68,7 @@ cs_error_t RunCallbacks(std::string_view function, ServiceConnection& connection
     const auto event =
         connection.running.insert(connection.running.end(), connection.socket->TakeEvent());
     RunningInput::Current()->tested().has_called_back = true;
-    RunningInput::Current()->NoteUseOfLibrary();
+    RunningInput::Current()->RecordUseOfLibcmap();
     SetClient(Caller::kClient);
     (*event)();
     SetClient(Caller::kHarness);
@@ -132,14 +132,14 @@ void ServiceConnection::Send(EventSocket::Event event, Nanos delay_ns) const {
   if (IsAlive()) socket->Send(std::move(event), delay_ns);
 }
 
-void BeginServices() {
+void ResetServices() {
   g_connections.clear();
   g_cluster.reset();
   g_ring = 1;
   g_device = {};
 }
 
-void FollowCluster() {
+void UpdateClusterView() {
   const std::optional<ClusterView> before = std::exchange(g_cluster, {});
   const bool is_alive = g_host->service().alive();
   if (before && is_alive && TheCluster().ids == before->ids) {
@@ -147,7 +147,7 @@ void FollowCluster() {
     return;
   }
   if (!is_alive) g_device = {};
-  g_device.AwaitInNewRing(TheKeys());
+  g_device.ExtendDeadlineForNewRing(TheKeys());
   for (ServiceConnection& connection : g_connections) {
     if (!connection.IsAlive()) continue;
     if (!is_alive) {
@@ -164,7 +164,7 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any 
     if (!g_host->service().alive()) return CS_ERR_LIBRARY;
     static_cast<void>(TheCluster());
     if (g_connections.empty()) {
-      RunningInput::Current()->NoteWhatPlanCannotSay(
+      RunningInput::Current()->RecordFactOutsidePlan(
           "the program has used cfg, CPG or quorum, which `cmapsim run` serves only with "
           "--corosync");
     }
@@ -179,7 +179,7 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any 
     *handle = connection.handle = kFirstHandle + g_connections.size() - 1;
     connection.state = std::move(state);
     connection.context = context;
-    KeepReachable(context);
+    AddLeakCheckRoot(context);
     return CS_OK;
   });
 }
@@ -190,7 +190,7 @@ cs_error_t SendRequest(std::string_view function, uint64_t handle, const Answer&
   });
 }
 
-cs_error_t AskLibrary(std::string_view function, uint64_t handle, const Answer& answer) {
+cs_error_t AnswerWithoutService(std::string_view function, uint64_t handle, const Answer& answer) {
   return WithConnection(function, handle, answer);
 }
 
@@ -233,7 +233,7 @@ cs_error_t GetContext(std::string_view function, uint64_t handle, const void** c
 cs_error_t SetContext(std::string_view function, uint64_t handle, const void* context) {
   return WithConnection(function, handle, [=](auto& connection) {
     connection.context = context;
-    KeepReachable(context);
+    AddLeakCheckRoot(context);
     return CS_OK;
   });
 }

@@ -63,7 +63,7 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any 
 // A request. It fails if the service has died since the connection was made.
 cs_error_t SendRequest(std::string_view function, uint64_t handle, const Answer& answer);
 // A call that the library answers itself, and so also after the death of the service.
-cs_error_t AskLibrary(std::string_view function, uint64_t handle, const Answer& answer);
+cs_error_t AnswerWithoutService(std::string_view function, uint64_t handle, const Answer& answer);
 // These are the same for all services.
 cs_error_t DispatchEvents(std::string_view function, uint64_t handle, cs_dispatch_flags_t mode);
 cs_error_t CloseConnection(std::string_view function, uint64_t handle);
@@ -73,9 +73,9 @@ cs_error_t SetContext(std::string_view function, uint64_t handle, const void* co
 
 // The connections of this input, including the closed ones.
 [[nodiscard]] std::deque<ServiceConnection>& ServiceConnections();
-void BeginServices();
+void ResetServices();
 // Call this after a reload, and when the service has died.
-void FollowCluster();
+void UpdateClusterView();
 
 // A row of Functions. The compiler compares its parameters with those of corosync's header, and
 // `function` is its name.

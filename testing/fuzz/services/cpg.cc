@@ -41,7 +41,7 @@ bool IsSameGroup(const cpg_name& one, const cpg_name& other) {
 }
 
 // The connections that have joined this group, or any if it is null, in the order of their joins.
-std::vector<const CpgState*> Joiners(const cpg_name* group) {
+std::vector<const CpgState*> ConnectionsInGroup(const cpg_name* group) {
   std::vector<const CpgState*> found;
   for (const ServiceConnection& each : ServiceConnections()) {
     const auto* const state = std::any_cast<CpgState>(&each.state);
@@ -52,7 +52,7 @@ std::vector<const CpgState*> Joiners(const cpg_name* group) {
   return found;
 }
 
-void SendRing(ServiceConnection& to) {
+void SendTotemConfchg(ServiceConnection& to) {
   const auto notify = StateOf(to).model.cpg_totem_confchg_fn;
   to.Send([notify, &to, view = TheCluster()] {
     if (notify != nullptr)
@@ -66,12 +66,12 @@ cs_error_t OpenCpg(std::string_view function, uint64_t* handle, cpg_model_v1_dat
   const cs_error_t result = OpenConnection(function, handle, CpgState{model}, context);
   if (result == CS_OK)
     ServiceConnections().back().on_members = [&to = ServiceConnections().back()](auto&) {
-      SendRing(to);
+      SendTotemConfchg(to);
     };
   return result;
 }
 
-void SendChange(ServiceConnection& to, const cpg_name& group, cpg_reason_t reason) {
+void SendGroupConfchg(ServiceConnection& to, const cpg_name& group, cpg_reason_t reason) {
   const size_t joins = reason == CPG_REASON_JOIN ? 1 : 0;
   const auto notify = [=, &to, member = OwnAddress(CPG_REASON_UNDEFINED), me = OwnAddress(reason)] {
     if (const cpg_confchg_fn_t callback = StateOf(to).model.cpg_confchg_fn)
@@ -84,13 +84,13 @@ void SendChange(ServiceConnection& to, const cpg_name& group, cpg_reason_t reaso
 // for ever. That is not the program's defect, so it succeeds here.
 cs_error_t Join(ServiceConnection& of, const cpg_name& group) {
   CpgState& state = StateOf(of);
-  if ((state.group && !state.has_left) || !Joiners(&group).empty()) return CS_ERR_EXIST;
+  if ((state.group && !state.has_left) || !ConnectionsInGroup(&group).empty()) return CS_ERR_EXIST;
   state.group = group;
   state.has_left = false;
   state.is_member = true;
   state.joined_at = g_host->injector().calls();
-  SendChange(of, group, CPG_REASON_JOIN);
-  if (std::exchange(state.model.flags, 0) != 0) SendRing(of);
+  SendGroupConfchg(of, group, CPG_REASON_JOIN);
+  if (std::exchange(state.model.flags, 0) != 0) SendTotemConfchg(of);
   return CS_OK;
 }
 
@@ -98,7 +98,7 @@ cs_error_t Leave(ServiceConnection& of, const cpg_name& group) {
   CpgState& state = StateOf(of);
   if (!state.group || std::exchange(state.has_left, true)) return CS_ERR_NOT_EXIST;
   state.is_member = !IsSameGroup(*state.group, group);
-  if (!state.is_member) SendChange(of, group, CPG_REASON_LEAVE);
+  if (!state.is_member) SendGroupConfchg(of, group, CPG_REASON_LEAVE);
   return CS_OK;
 }
 
@@ -129,7 +129,8 @@ cs_error_t Multicast(ServiceConnection& of, std::span<const iovec> parts) {
 
 cs_error_t GetMembers(const cpg_name& group, cpg_address* members, int* count) {
   if (members == nullptr || count == nullptr) return CS_ERR_INVALID_PARAM;
-  *count = static_cast<int>(std::ranges::count(Joiners(&group), true, &CpgState::is_member));
+  *count =
+      static_cast<int>(std::ranges::count(ConnectionsInGroup(&group), true, &CpgState::is_member));
   std::fill_n(members, *count, OwnAddress(CPG_REASON_UNDEFINED));
   return CS_OK;
 }
@@ -144,7 +145,7 @@ cs_error_t BeginIteration(ServiceConnection& of, cpg_iteration_type_t type, cons
   auto& rest = state.iterations[*out];
   const cpg_address member =
       type == CPG_ITERATION_NAME_ONLY ? cpg_address() : OwnAddress(CPG_REASON_UNDEFINED);
-  for (const CpgState* const each : Joiners(group)) {
+  for (const CpgState* const each : ConnectionsInGroup(group)) {
     if (each->is_member) rest.push_back({*each->group, member.nodeid, member.pid});
   }
   return CS_OK;
@@ -159,8 +160,8 @@ cpg_handle_t OwnerOf(cpg_iteration_handle_t iteration) {
   return 0;
 }
 
-cs_error_t TakeNextOfIteration(std::string_view function, cpg_iteration_handle_t iteration,
-                               cpg_iteration_description_t* out) {
+cs_error_t AdvanceIteration(std::string_view function, cpg_iteration_handle_t iteration,
+                            cpg_iteration_description_t* out) {
   if (out == nullptr) return CS_ERR_INVALID_PARAM;
   return SendRequest(function, OwnerOf(iteration), [=](ServiceConnection& owner) {
     auto& rest = StateOf(owner).iterations[iteration];
@@ -219,15 +220,16 @@ Functions CpgFunctions() {
                              (auto handle, auto type, auto group, auto out),
                              BeginIteration(connection, type, group, out)),
       CMAPSIM_SERVED(cpg_iteration_next, (auto iteration, auto out),
-                     TakeNextOfIteration(function, iteration, out)),
+                     AdvanceIteration(function, iteration, out)),
       CMAPSIM_SERVED(cpg_iteration_finalize, (auto iteration), EndIteration(function, iteration)),
+      CMAPSIM_SERVED(cpg_flow_control_state_get, (auto handle, auto state),
+                     AnswerWithoutService(
+                         function, handle,
+                         [=](auto&) { return StoreAnswer(state, CPG_FLOW_CONTROL_DISABLED); })),
       CMAPSIM_SERVED(
-          cpg_flow_control_state_get, (auto handle, auto state),
-          AskLibrary(function, handle,
-                     [=](auto&) { return StoreAnswer(state, CPG_FLOW_CONTROL_DISABLED); })),
-      CMAPSIM_SERVED(cpg_max_atomic_msgsize_get, (auto handle, auto size),
-                     AskLibrary(function, handle,
-                                [=](auto&) { return StoreAnswer(size, kLongestAtomicMessage); })),
+          cpg_max_atomic_msgsize_get, (auto handle, auto size),
+          AnswerWithoutService(function, handle,
+                               [=](auto&) { return StoreAnswer(size, kLongestAtomicMessage); })),
   };
 }
 

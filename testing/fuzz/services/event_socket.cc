@@ -20,12 +20,12 @@ void EventSocket::Send(Event event, Nanos delay_ns) {
   constexpr int64_t kCallsOfBusyWait = 100;
   events_.push_back(
       {std::move(event), g_host->Now() + delay_ns, g_host->injector().calls() + kCallsOfBusyWait});
-  NoteArrivals();
+  MarkDueEventsArrived();
 }
 
 // One timer for the next event is enough, because each wait checks the socket's readiness first,
 // which calls this function again.
-void EventSocket::NoteArrivals() {
+void EventSocket::MarkDueEventsArrived() {
   for (; arrived_ < events_.size(); ++arrived_, ++bytes_) {
     const Sent& next = events_[arrived_];
     if (g_host->Now() < next.due_ns && g_host->injector().calls() < next.due_call)
@@ -35,7 +35,7 @@ void EventSocket::NoteArrivals() {
 }
 
 bool EventSocket::HasEvent() {
-  NoteArrivals();
+  MarkDueEventsArrived();
   return arrived_ > 0;
 }
 
@@ -53,7 +53,7 @@ void EventSocket::End() {
 }
 
 int EventSocket::BytesToRead() {
-  NoteArrivals();
+  MarkDueEventsArrived();
   return static_cast<int>(bytes_);
 }
 

@@ -41,7 +41,7 @@ class EventSocket final : public ServiceSocket {
     Nanos due_ns;
     int64_t due_call;
   };
-  void NoteArrivals();
+  void MarkDueEventsArrived();
 
   EventSocket*& owner_;
   std::deque<Sent> events_;

@@ -12,7 +12,7 @@ namespace {
 
 using NodeIds = std::vector<uint32_t>;
 
-NodeIds Without(NodeIds ids, const NodeIds& others) {
+NodeIds NodeIdsExcept(NodeIds ids, const NodeIds& others) {
   std::erase_if(ids, [&others](uint32_t id) { return std::ranges::count(others, id) > 0; });
   return ids;
 }
@@ -26,7 +26,7 @@ void SendQuorum(ServiceConnection& to, const NodeIds& before) {
     });
   }
   const auto model = std::any_cast<quorum_model_v1_data_t>(to.state);
-  to.Send([=, &to, joined = Without(ids, before), left = Without(before, ids)] {
+  to.Send([=, &to, joined = NodeIdsExcept(ids, before), left = NodeIdsExcept(before, ids)] {
     if (model.nodelist_notify_fn == nullptr) return;
     model.nodelist_notify_fn(to.handle, ring, ids.size(), ids.data(), joined.size(), joined.data(),
                              left.size(), left.data());
@@ -113,8 +113,8 @@ cs_error_t GetVotes(uint32_t id, votequorum_info& info) {
 }
 
 // libvotequorum checks the names before it looks at the handle.
-cs_error_t AskDevice(std::string_view function, uint64_t handle,
-                     std::initializer_list<std::string_view> names, const Answer& answer) {
+cs_error_t SendDeviceRequest(std::string_view function, uint64_t handle,
+                             std::initializer_list<std::string_view> names, const Answer& answer) {
   const auto is_invalid = [](std::string_view name) {
     return name.empty() || name.size() >= VOTEQUORUM_QDEVICE_MAX_NAME_LEN;
   };
@@ -154,25 +154,25 @@ Functions QuorumFunctions() {
                                   })),
       CMAPSIM_ASKED(votequorum_trackstop, (auto handle),
                     std::exchange(connection.on_members, nullptr) ? CS_OK : CS_ERR_NOT_EXIST),
-      CMAPSIM_SERVED(
-          votequorum_qdevice_register, (auto handle, auto name),
-          AskDevice(function, handle, {name}, [=](auto&) { return TheDevice().Register(name); })),
-      CMAPSIM_SERVED(
-          votequorum_qdevice_unregister, (auto handle, auto name),
-          AskDevice(function, handle, {name}, [=](auto&) { return TheDevice().Unregister(name); })),
+      CMAPSIM_SERVED(votequorum_qdevice_register, (auto handle, auto name),
+                     SendDeviceRequest(function, handle, {name},
+                                       [=](auto&) { return TheDevice().Register(name); })),
+      CMAPSIM_SERVED(votequorum_qdevice_unregister, (auto handle, auto name),
+                     SendDeviceRequest(function, handle, {name},
+                                       [=](auto&) { return TheDevice().Unregister(name); })),
       CMAPSIM_SERVED(votequorum_qdevice_update, (auto handle, auto name, auto new_name),
-                     AskDevice(function, handle, {name, new_name},
-                               [=](auto&) { return TheDevice().Rename(name, new_name); })),
+                     SendDeviceRequest(function, handle, {name, new_name},
+                                       [=](auto&) { return TheDevice().Rename(name, new_name); })),
       CMAPSIM_SERVED(
           votequorum_qdevice_master_wins, (auto handle, auto name, auto allows),
-          AskDevice(function, handle, {name},
-                    [=](auto&) { return TheDevice().SetMasterWins(name, allows != 0); })),
+          SendDeviceRequest(function, handle, {name},
+                            [=](auto&) { return TheDevice().SetMasterWins(name, allows != 0); })),
       CMAPSIM_SERVED(votequorum_qdevice_poll, (auto handle, auto name, auto votes, auto ring),
-                     AskDevice(function, handle, {name},
-                               [=](auto&) {
-                                 return TheDevice().Poll(name, votes != 0, IsCurrentRing(ring),
-                                                         TheKeys());
-                               })),
+                     SendDeviceRequest(function, handle, {name},
+                                       [=](auto&) {
+                                         return TheDevice().Poll(name, votes != 0,
+                                                                 IsCurrentRing(ring), TheKeys());
+                                       })),
   };
 }
 

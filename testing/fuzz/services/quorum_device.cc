@@ -8,7 +8,7 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-Nanos AfterTimeout(const KeyReader& keys, std::string_view key, uint32_t usual_ms) {
+Nanos DeadlineFromKey(const KeyReader& keys, std::string_view key, uint32_t usual_ms) {
   return g_host->Now() + (keys.Has(key) ? keys.Number(key) : usual_ms) * kMillisecond;
 }
 
@@ -44,14 +44,15 @@ cs_error_t QuorumDevice::Poll(std::string_view name, bool casts_vote, bool knows
   if (!name_.empty() && !knows_ring) return CS_ERR_MESSAGE_ERROR;
   if (const cs_error_t result = CheckName(name); result != CS_OK) return result;
   casts_vote_ = casts_vote;
-  alive_until_ns_ = AfterTimeout(keys, "quorum.device.timeout", VOTEQUORUM_QDEVICE_DEFAULT_TIMEOUT);
+  alive_until_ns_ =
+      DeadlineFromKey(keys, "quorum.device.timeout", VOTEQUORUM_QDEVICE_DEFAULT_TIMEOUT);
   return CS_OK;
 }
 
-void QuorumDevice::AwaitInNewRing(const KeyReader& keys) {
+void QuorumDevice::ExtendDeadlineForNewRing(const KeyReader& keys) {
   if (!IsAlive()) return;
   alive_until_ns_ =
-      AfterTimeout(keys, "quorum.device.sync_timeout", VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT);
+      DeadlineFromKey(keys, "quorum.device.sync_timeout", VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT);
 }
 
 unsigned QuorumDevice::Flags() const {

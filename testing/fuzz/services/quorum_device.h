@@ -22,7 +22,7 @@ class QuorumDevice {
   cs_error_t SetMasterWins(std::string_view name, bool master_wins);
   cs_error_t Poll(std::string_view name, bool casts_vote, bool knows_ring, const KeyReader& keys);
   // The members have changed, so a living device gets more time for its next poll.
-  void AwaitInNewRing(const KeyReader& keys);
+  void ExtendDeadlineForNewRing(const KeyReader& keys);
 
   // Empty if none has registered.
   [[nodiscard]] const std::string& name() const { return name_; }

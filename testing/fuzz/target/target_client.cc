@@ -28,7 +28,7 @@ class TargetClient final : public Client {
     input.CallRun();
     input.host().LeaveClient();
     CheckConnection(input);
-    CheckWhatIsLeft(input);
+    CheckForLeftoverResources(input);
     // Flush as the client, so that a write to a stream that was opened before `run` is refused in
     // this input, and not only when the stream's buffer is full.
     SetClient(Caller::kClient);
@@ -52,7 +52,7 @@ class TargetClient final : public Client {
 
  private:
   void CheckConnection(RunningInput& input);
-  void CheckWhatIsLeft(RunningInput& input);
+  void CheckForLeftoverResources(RunningInput& input);
 
   Settling settling_{{}};
   DescriptorReader earlier_trace_;
@@ -73,7 +73,7 @@ void TargetClient::CheckConnection(RunningInput& input) {
   }
 }
 
-void TargetClient::CheckWhatIsLeft(RunningInput& input) {
+void TargetClient::CheckForLeftoverResources(RunningInput& input) {
   VirtualHost& host = input.host();
   if (host.tasks().several()) {
     input.SuspendFaults(+1);

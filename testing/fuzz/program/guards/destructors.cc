@@ -20,7 +20,7 @@ struct Destructor {
   void* object;
 };
 
-const void* FileWith(const void* address) {
+const void* BaseOfFileContaining(const void* address) {
   Dl_info info = {};
   return dladdr(address, &info) != 0 ? info.dli_fbase : nullptr;
 }
@@ -29,13 +29,14 @@ const void* FileWith(const void* address) {
 // of the engine, the profiler and cmapsim must run. program/exits.cc takes the program's own.
 bool IsGuarded(const void* owner) {
   if (!g_guards_destructors) return false;
-  const void* const file = FileWith(owner);
+  const void* const file = BaseOfFileContaining(owner);
   // NOLINTNEXTLINE(performance-no-int-to-ptr)
   const auto* const in_program = reinterpret_cast<const void*>(getauxval(AT_PHDR));
-  return file != FileWith(in_program) && file != FileWith(&g_guards_destructors);
+  return file != BaseOfFileContaining(in_program) &&
+         file != BaseOfFileContaining(&g_guards_destructors);
 }
 
-void RunIfWatched(void* kept) {
+void RunDestructorIfInClient(void* kept) {
   const Destructor destructor = *static_cast<Destructor*>(kept);
   delete static_cast<Destructor*>(kept);
   if (InClient()) destructor.run(destructor.object);
@@ -57,7 +58,7 @@ int __cxa_atexit(void (*run)(void*), void* object, void* file) noexcept {
   const HarnessScope harness;
   static const auto real = reinterpret_cast<decltype(&__cxa_atexit)>(FindNext("__cxa_atexit"));
   if (!IsGuarded(file != nullptr ? file : Address(run))) return real(run, object, file);
-  return real(&RunIfWatched, new Destructor{run, object}, file);
+  return real(&RunDestructorIfInClient, new Destructor{run, object}, file);
 }
 
 int on_exit(void (*run)(int, void*), void* argument) noexcept {

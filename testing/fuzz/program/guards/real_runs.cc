@@ -41,7 +41,7 @@ std::string WhyNoFuzzer() {
 
 [[noreturn]] void RefuseNonFuzzer(const std::string& occasion) {
   Refuse(std::string(program_invocation_name) + " " + occasion + ", but it is no fuzzer: " +
-         WhyNoFuzzer() + ". Or fuzz a plain build with " + CommandForWorld());
+         WhyNoFuzzer() + ". Or fuzz a plain build with " + SuggestedFuzzCommand());
 }
 
 // libqb uses an abstract name, or a file in /run if /etc/libqb/force-filesystem-sockets exists.
@@ -57,7 +57,7 @@ bool IsAddressOfCmap(const sockaddr* address, socklen_t size) {
 int ConnectUnlessToCmap(int fd, const sockaddr* address, socklen_t size) {
   if (!IsAddressOfCmap(address, size)) return g_connect(fd, address, size);
   if (!g_guards_fuzzer) RefuseNonFuzzer("would connect to the CMAP service of this machine");
-  RefuseHere(
+  RefuseWithStackTrace(
       "the program would connect to the CMAP service of this machine; expected cmap_initialize "
       "inside `run` or `main`, and not in a constructor");
 }

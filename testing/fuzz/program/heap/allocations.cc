@@ -26,7 +26,7 @@ bool AllocationFails(std::string_view function) {
     return false;
   const HarnessScope harness;
   g_has_failed = true;
-  RunningInput::Current()->NoteWhatPlanCannotSay(
+  RunningInput::Current()->RecordFactOutsidePlan(
       "allocation " + std::to_string(g_allocations) + " of the program's own code has failed; " +
       AdviceOnAllocations(RunningInput::Current()->target()));
   RunningInput::Current()->NoteInjection();

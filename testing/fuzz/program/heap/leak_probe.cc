@@ -40,11 +40,11 @@ ProgramHeap::Lost FindLostBlocks(VirtualHost& host, char* main_end) {
   constexpr size_t kMostlyUntouched = size_t{64} << 10;
   __builtin_unwind_init();  // saves all registers on the stack
   std::vector<Memory> roots = {ConnectionHeap::Get().small_blocks(), ExitHandlers(),
-                               GivenPointers()};
+                               LeakCheckRoots()};
   const auto add = [&roots](Memory part) { roots.push_back(part); };
   for (const Memory part : FreshProcess::Current()->AllVariables())
-    part.size() < kMostlyUntouched ? add(part) : ForEachTouched(part, add);
-  for (const auto& [begin, size] : host.client_mappings()) ForEachTouched({begin, size}, add);
+    part.size() < kMostlyUntouched ? add(part) : ForEachTouchedPage(part, add);
+  for (const auto& [begin, size] : host.client_mappings()) ForEachTouchedPage({begin, size}, add);
   for (const auto& task : host.tasks().all()) {
     add(MemoryOf(&task->result));
     if (task->finished) continue;
@@ -52,7 +52,7 @@ ProgramHeap::Lost FindLostBlocks(VirtualHost& host, char* main_end) {
     add(MemoryOf(task->values.data(), task->values.size()));
     AddStack(host, *task, main_end, roots);
   }
-  return ProgramHeap::Get().FindLost(std::move(roots));
+  return ProgramHeap::Get().FindUnreachableBlocks(std::move(roots));
 }
 
 }  // namespace
@@ -93,7 +93,7 @@ LeakProbe::LeakProbe(const Plan& plan, const cmap::KeyTable& first_keys, char* s
   for (const Step& step : plan.steps) *round_.emplace_back(step).after_ns += kSecond;
 }
 
-bool LeakProbe::WantsRound(VirtualHost& host) {
+bool LeakProbe::NeedsAnotherRound(VirtualHost& host) {
   const unsigned done = rounds_++;
   if (!std::has_single_bit(done)) return true;
   const ProgramHeap::Lost lost =

@@ -2,7 +2,7 @@
 // steps of an input, it undoes and repeats them, for as long as something keeps growing.
 //
 //   LeakProbe probe(plan, first_keys, stack_end);
-//   while (probe.WantsRound(host)) ...     // carry out probe.round(), and wait until all is quiet
+//   while (probe.NeedsAnotherRound(host)) ...   // run probe.round(), and wait until all is quiet
 //   probe.Finding();
 #pragma once
 
@@ -20,7 +20,7 @@ class LeakProbe {
  public:
   // The client's frames on the main thread lie below `stack_end`.
   LeakProbe(const Plan& plan, const cmap::KeyTable& first_keys, char* stack_end);
-  [[nodiscard]] bool WantsRound(VirtualHost& host);
+  [[nodiscard]] bool NeedsAnotherRound(VirtualHost& host);
   [[nodiscard]] const std::vector<Step>& round() const { return round_; }
   // Empty if nothing has kept growing. For lost memory it first prints where that was allocated.
   [[nodiscard]] std::string Finding() const;

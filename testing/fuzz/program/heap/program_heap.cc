@@ -26,12 +26,12 @@ constexpr size_t kMostGarbage = size_t{4} << 20;
 
 // Whether this thread's allocations are recorded. Only one such thread runs at a time, so the
 // records need no lock.
-bool IsFollowedThread() { return t_runs_inputs || InClient(); }
+bool IsThisThreadRecorded() { return t_runs_inputs || InClient(); }
 
 // Frees a block of malloc or of `new`. The sanitizer would report a free(3) of the latter, and has
 // no function that tells them apart. Since LLVM 12 two bits of the block's header say which it is,
 // so they are set to malloc first.
-void FreeAnyBlock(void* block) {
+void FreeBlockOfMallocOrNew(void* block) {
   constexpr uint8_t kFromMalloc = 1;
   const auto kind = [](void* of) -> volatile uint8_t& { return static_cast<uint8_t*>(of)[-15]; };
   static void* volatile sample = std::malloc(1);
@@ -52,7 +52,7 @@ ProgramHeap& ProgramHeap::Get() {
 template <auto kAllocate, typename... Arguments>
 void* ProgramHeap::AllocateForLinker(Arguments... arguments) {
   void* const block = kAllocate(arguments...);
-  if (!IsFollowedThread()) return block;
+  if (!IsThisThreadRecorded()) return block;
   if (const auto at = Get().blocks_.find(block); at != Get().blocks_.end())
     at->second.owner = Owner::kLinker;
   return block;
@@ -61,7 +61,7 @@ void* ProgramHeap::AllocateForLinker(Arguments... arguments) {
 void ProgramHeap::Watch() {
   t_runs_inputs = true;
   const auto allocated = [](void* block, size_t size) {
-    if (!IsFollowedThread()) return;
+    if (!IsThisThreadRecorded()) return;
     ProgramHeap& heap = Get();
     heap.blocks_.insert_or_assign(
         block,
@@ -70,7 +70,7 @@ void ProgramHeap::Watch() {
     if (InClient()) g_host->tasks().current().fake_stack = __asan_get_current_fake_stack();
   };
   const auto freed = [](void* block) {
-    if (!IsFollowedThread()) return;
+    if (!IsThisThreadRecorded()) return;
     if (const auto old = Get().blocks_.extract(block))
       Get().weight_ -= old.mapped().size + kWeightOfBlock;
   };
@@ -123,7 +123,7 @@ std::vector<Memory> ProgramHeap::MakeLasting(std::vector<Memory> roots) {
 }
 
 bool ProgramHeap::RetireIfLasting(void* block) {
-  if (!IsFollowedThread()) return false;
+  if (!IsThisThreadRecorded()) return false;
   const auto at = blocks_.find(block);
   if (at == blocks_.end() || at->second.owner < Owner::kLasting) return false;
   if (std::exchange(at->second.owner, Owner::kRetired) == Owner::kRetired && InClient())
@@ -161,7 +161,7 @@ bool ProgramHeap::IsOfThisInput(void* block) const {
          at->second.number >= first_of_input_;
 }
 
-void ProgramHeap::KeepBlocksOfThisInput() {
+void ProgramHeap::ExemptInputBlocksFromFreeing() {
   for (auto& [begin, block] : blocks_) {
     if (IsOfThisInput(begin)) block.owner = Owner::kOthers;
   }
@@ -175,11 +175,11 @@ void ProgramHeap::FreeUnreachableBlocks(std::vector<Memory> roots) {
   for (const auto& [begin, block] : blocks_) {
     if (block.owner == Owner::kInput && !block.is_reached) garbage.push_back(begin);
   }
-  for (void* const block : garbage) FreeAnyBlock(block);
+  for (void* const block : garbage) FreeBlockOfMallocOrNew(block);
   collected_weight_ = weight_;
 }
 
-ProgramHeap::Lost ProgramHeap::FindLost(std::vector<Memory> roots) {
+ProgramHeap::Lost ProgramHeap::FindUnreachableBlocks(std::vector<Memory> roots) {
   MarkReachableBlocks(std::move(roots));
   Lost lost;
   uint64_t newest = 0;

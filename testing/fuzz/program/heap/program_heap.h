@@ -47,11 +47,11 @@ class ProgramHeap {
   void BeginInput();
   [[nodiscard]] bool IsOfThisInput(void* block) const;
   // The blocks of this input are never freed.
-  void KeepBlocksOfThisInput();
+  void ExemptInputBlocksFromFreeing();
   [[nodiscard]] bool HasMuchGarbage() const;
   void FreeUnreachableBlocks(std::vector<Memory> roots);
   // The blocks of this input that the roots do not reach.
-  [[nodiscard]] Lost FindLost(std::vector<Memory> roots);
+  [[nodiscard]] Lost FindUnreachableBlocks(std::vector<Memory> roots);
 
  private:
   enum class Owner : uint8_t { kOthers, kLinker, kInput, kLasting, kRetired };
