@@ -34,7 +34,7 @@ Body* g_current = nullptr;
 constexpr size_t kMostFaults = 4095;
 
 // A debugger stops here, with the body's frames below.
-void Trap() { __asm__ volatile("int3"); }
+void TrapIntoDebugger() { __asm__ volatile("int3"); }
 
 // The upper end of the calling thread's stack, which has this frame. glibc puts the descriptor of
 // each thread there, except that of the main thread.
@@ -73,10 +73,10 @@ bool HasFault(std::initializer_list<FaultMeaning> meanings) {
   });
 }
 
-bool MayHaveDied() { return HasFault({FaultMeaning::kKills, FaultMeaning::kRestarts}); }
+bool MayServiceHaveDied() { return HasFault({FaultMeaning::kKills, FaultMeaning::kRestarts}); }
 
 // Prints a note for each fault that was never injected, because the test has not tested it.
-void NoteUnreachedFaults() {
+void PrintUninjectedFaults() {
   const UntimedCalls unnoticed;
   const std::vector<Fault> faults = FaultsOf(TheMemory()).faults;
   if (faults.empty()) return;
@@ -111,7 +111,7 @@ void Body::Run(void (*body)(void* context), void* context) {
       nullptr);
   if (!forked()) {
     void (*const trap)(int) = [](int signal) {
-      if (signal == kCloseSignal) Trap();
+      if (signal == kCloseSignal) TrapIntoDebugger();
       Real().raise(signal);
     };
     RunningThread().exit_handler = reinterpret_cast<uint64_t>(trap);
@@ -124,7 +124,7 @@ void Body::Run(void (*body)(void* context), void* context) {
   }
   SetClient(Caller::kHarness);
   if (!IsMainProcessOfProgram()) {
-    reports_.NoteReturnOfChild();
+    reports_.MarkChildReturnedFromBody();
     _exit(0);
   }
   if (!allows_leaks_ && reports_.empty()) {
@@ -132,7 +132,7 @@ void Body::Run(void (*body)(void* context), void* context) {
       reports_.Add(CMAPSIM_FAILED, "", 0, leak);
   }
   // Skip this in a case of a property, because a property counts its faults over all cases.
-  if (!reports_.HasNote(CMAPSIM_NOTE_PROPERTY)) NoteUnreachedFaults();
+  if (!reports_.HasNote(CMAPSIM_NOTE_PROPERTY)) PrintUninjectedFaults();
   NoteLeft(0);
   NoteEnding("finished");
 }
@@ -152,7 +152,7 @@ void Body::End(std::string_view ending) {
 void Body::EndProcess(int status) const {
   SetClient(Caller::kHarness);
   std::fflush(nullptr);
-  if (!forked() && IsMainProcessOfProgram()) Trap();
+  if (!forked() && IsMainProcessOfProgram()) TrapIntoDebugger();
   _exit(status);
   __builtin_unreachable();
 }
@@ -230,7 +230,8 @@ void Body::ChangeKey(const char* function_name, const char* name, const Value* v
     answer = HasCorosync() ? SendStep(step) : "CS_OK";
   }
   const bool is_dead = StateInAnswer(answer) == CMAPSIM_DEAD;
-  if (answer == "CS_OK" || ((is_dead || answer == "CS_ERR_NOT_EXIST") && MayHaveDied())) return;
+  if (answer == "CS_OK" || ((is_dead || answer == "CS_ERR_NOT_EXIST") && MayServiceHaveDied()))
+    return;
   if (is_dead) {
     FailForMisuse(
         function_name,
@@ -263,7 +264,7 @@ const char* Body::Get(const char* key) {
     FailForMisuse("cmapsim_get", name + ": " + answer_);
   if (HasCorosync()) {
     const bool is_dead = StateInAnswer(answer_) == CMAPSIM_DEAD;
-    if (is_dead && MayHaveDied()) return nullptr;
+    if (is_dead && MayServiceHaveDied()) return nullptr;
     FailForMisuse(
         "cmapsim_get",
         is_dead ? "the real corosync is dead, and only it has the keys; call cmapsim_start first"
@@ -336,7 +337,7 @@ void Body::UsePlan(const char* function_name, std::string_view text, std::string
                                        " needs the simulated service; leave --corosync out");
     }
   }
-  reports_.AskForPlan(text);
+  reports_.RequestRestartWithPlan(text);
   if (!forked()) again_();
   End("finished");
 }

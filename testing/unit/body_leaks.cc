@@ -15,7 +15,7 @@ namespace cmapsim {
 inline namespace unit {
 namespace {
 
-int64_t ThreadsLeft(const std::set<int>& own_threads) {
+int64_t CountLeakedThreads(const std::set<int>& own_threads) {
   const Thread& me = RunningThread();
   return std::ranges::count_if(UsedThreads(), [&](const Thread& thread) {
     return thread.state != State::kFree && thread.process == me.process && &thread != &me &&
@@ -23,7 +23,7 @@ int64_t ThreadsLeft(const std::set<int>& own_threads) {
   });
 }
 
-bool LeavesProcess(bool is_forked) {
+bool HasLeakedProcess(bool is_forked) {
   // Ask the world as well as waitid: a script may leave a process that is no child of the body.
   const bool runs = std::ranges::any_of(UsedThreads(), [](const Thread& thread) {
     return thread.state != State::kFree && thread.of_program &&
@@ -35,7 +35,7 @@ bool LeavesProcess(bool is_forked) {
                   (is_forked || child.si_pid != 0));
 }
 
-std::vector<std::string> FilesLeft() {
+std::vector<std::string> LeakedShmFiles() {
   std::vector<std::string> files;
   if (HasCorosync()) return files;  // the real daemon has files in /dev/shm too
   std::error_code error;
@@ -58,7 +58,7 @@ void AppendCountAndNames(std::string& text, const std::string& kind,
   text += names.size() > kMostNamed ? ", ...)" : ")";
 }
 
-std::string ListWhatIsOpen() {
+std::string ListOpenResources() {
   const std::string_view trace = TraceOf(TheMemory());
   const auto traced = OpenDescriptorsIn(trace);
   std::set<std::string> connections;
@@ -85,7 +85,7 @@ std::string ListWhatIsOpen() {
   AppendCountAndNames(text, "connections", {connections.begin(), connections.end()});
   AppendCountAndNames(text, "fds", descriptors);
   AppendCountAndNames(text, "maps", mappings);
-  AppendCountAndNames(text, "files", FilesLeft());
+  AppendCountAndNames(text, "files", LeakedShmFiles());
   return text;
 }
 
@@ -93,15 +93,15 @@ std::string ListWhatIsOpen() {
 
 std::vector<std::string> LeaksOfBody(const std::set<int>& own_threads, bool is_forked) {
   std::vector<std::string> leaks;
-  if (const int64_t threads = ThreadsLeft(own_threads); threads > 0) {
+  if (const int64_t threads = CountLeakedThreads(own_threads); threads > 0) {
     leaks.push_back("the body left " + Count(threads, "thread") + " running; join them");
   }
-  if (LeavesProcess(is_forked)) {
+  if (HasLeakedProcess(is_forked)) {
     leaks.emplace_back(
         "the body started a process and did not wait for its end; end it by _exit(2) and call "
         "waitpid(2)");
   }
-  if (const std::string open = leaks.empty() ? ListWhatIsOpen() : ""; !open.empty()) {
+  if (const std::string open = leaks.empty() ? ListOpenResources() : ""; !open.empty()) {
     leaks.push_back("the body left something open: " + open + "; release it");
   }
   for (std::string& leak : leaks) leak += ", or call cmapsim_allow_leaks";

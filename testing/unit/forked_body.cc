@@ -33,9 +33,9 @@ constexpr off_t kMostErrors = off_t{16} << 20;
   _exit(2);
 }
 
-std::string OwnFile() {
+std::string PathOfThisLibrary() {
   Dl_info own = {};
-  dladdr(reinterpret_cast<const void*>(&OwnFile), &own);
+  dladdr(reinterpret_cast<const void*>(&PathOfThisLibrary), &own);
   return own.dli_fname;
 }
 
@@ -56,9 +56,9 @@ std::unique_ptr<World> BeginWorld(const Plan& plan, bool forks) {
                                      .cpu_limit_ns = forks ? 2 * kSecond : 0,
                                      .idle_limit = kMostIdleCalls},
                           .recording = {.traces = true}};
-  auto world =
-      World::Start(ChildHost::WithKeeper(WorldFiles().Below(RootOfFile(OwnFile(), kTestHost))),
-                   spec, std::cref(plan));
+  auto world = World::Start(
+      ChildHost::WithKeeper(WorldFiles().Below(RootOfFile(PathOfThisLibrary(), kTestHost))), spec,
+      std::cref(plan));
   if (!world) Refuse(world.error());
   return std::move(*world);
 }
@@ -68,9 +68,9 @@ std::unique_ptr<World> BeginWorld(const Plan& plan, bool forks) {
 void PrepareEnvironment() {
   const char* const preload = std::getenv("LD_PRELOAD");
   const std::string libraries = preload == nullptr ? "" : preload;
-  if (const size_t own = libraries.find(OwnFile()); own != libraries.npos) {
+  if (const size_t own = libraries.find(PathOfThisLibrary()); own != libraries.npos) {
     // Drop this library and what is listed before it, which is the test program's sanitizer.
-    setenv("LD_PRELOAD", libraries.substr(own + OwnFile().size()).c_str(), 1);
+    setenv("LD_PRELOAD", libraries.substr(own + PathOfThisLibrary().size()).c_str(), 1);
   }
   const char* const leaks = std::getenv("LSAN_OPTIONS");
   setenv("LSAN_OPTIONS",
@@ -134,7 +134,7 @@ BodyEnd RunForked(Reports& reports, const BodyPlan& plan, void (*body)(void*), v
   return end;
 }
 
-void AdviseDebugger() {
+void PrintGdbAdviceOnce() {
   static bool advised = false;
   if (!IsTraced("/proc/self") || std::exchange(advised, true)) return;
   std::fputs(
@@ -143,7 +143,7 @@ void AdviseDebugger() {
 }
 
 BodyEnd RunWithoutFork(Reports& reports, const BodyPlan& plan, void (*body)(void*), void* context) {
-  AdviseDebugger();
+  PrintGdbAdviceOnce();
   PrepareEnvironment();
   const auto world = BeginWorld(plan.plan, /*forks=*/false);
   if (auto joined = world->Join(); !joined) Refuse("CMAPSIM_NO_FORK: " + joined.error());

@@ -24,7 +24,7 @@ struct BodyEnd {
   std::vector<Report> reports;
   Notes notes;
   std::vector<std::string> places;  // where it crashed, the innermost function first
-  bool has_copy = false;            // Reports::NoteReturnOfChild
+  bool has_copy = false;            // Reports::MarkChildReturnedFromBody
 };
 
 [[nodiscard]] BodyEnd RunBody(void (*body)(void* context), void* context);

@@ -29,7 +29,7 @@ std::string TextOfFault(const Fault& fault) {
 
 // The weight that all variants of a row share. Errors and late replies weigh much, because each
 // request can meet them. The service's death weighs little, because it leaves little to test.
-int ShareOf(const FaultRow& row) {
+int WeightOfFaultRow(const FaultRow& row) {
   switch (row.kind) {
     case FaultKind::kServiceReplyError:
     case FaultKind::kHostSignal:
@@ -68,7 +68,7 @@ struct GeneratedFaults {
       const int signal = row.kind == FaultKind::kHostSignal ? fault.number : 0;
       rows.push_back({.fault = texts.emplace_back(TextOfFault(fault)).c_str(),
                       .kind = static_cast<cmapsim_fault_kind>(GroupOf(row)),
-                      .weight = ShareOf(row) / static_cast<int>(variants.size()),
+                      .weight = WeightOfFaultRow(row) / static_cast<int>(variants.size()),
                       .longest_ns = LongestDelayOf(row),
                       .signal = signal,
                       .signal_flags = signal == kRestartingSignal ? SA_RESTART : 0,

@@ -70,7 +70,7 @@ const cmapsim_result* Run(const char* name, void (*body)(void* context), void* c
 }
 
 // The body from which the caller was called. Aborts if there is none.
-Body& BodyFor(const char* function_name) {
+Body& CurrentBodyOrAbort(const char* function_name) {
   Body* const body = Body::Current();
   if (body != nullptr) return *body;
   std::fprintf(stderr, "cmapsim: %s: this works only in a test's body; call it from there\n",
@@ -79,7 +79,7 @@ Body& BodyFor(const char* function_name) {
 }
 
 void SetValue(const char* key, const char* value) {
-  Body& body = BodyFor("cmapsim_set");
+  Body& body = CurrentBodyOrAbort("cmapsim_set");
   const HarnessScope harness;
   const auto parsed = ParseValue(value);
   if (!parsed) {
@@ -92,14 +92,14 @@ void SetValue(const char* key, const char* value) {
 }
 
 void SetString(const char* key, const char* text) {
-  Body& body = BodyFor("cmapsim_set_string");
+  Body& body = CurrentBodyOrAbort("cmapsim_set_string");
   const HarnessScope harness;
   const Value value = Value::String(text);
   body.ChangeKey("cmapsim_set_string", key, &value);
 }
 
 void LoadPlan(const char* path) {
-  Body& body = BodyFor("cmapsim_load_plan");
+  Body& body = CurrentBodyOrAbort("cmapsim_load_plan");
   const HarnessScope harness;
   std::string text;
   const int fd = Real().openat(AT_FDCWD, path, O_RDONLY | O_CLOEXEC);
@@ -124,7 +124,7 @@ const char* NoteOfLastTest(cmapsim_topic topic, size_t* size) {
 }
 
 [[noreturn]] void Fail(const char* file, int line, const char* message) {
-  BodyFor("cmapsim_fail").Fail(file, line, message);
+  CurrentBodyOrAbort("cmapsim_fail").Fail(file, line, message);
 }
 
 }  // namespace
@@ -139,43 +139,49 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
     .fail = &Fail,
     .report =
         [](cmapsim_kind kind, const char* file, int line, const char* message) {
-          BodyFor("cmapsim_report").Report(kind, file, line, message);
+          CurrentBodyOrAbort("cmapsim_report").Report(kind, file, line, message);
         },
     .set = &SetValue,
     .set_string = &SetString,
     .delete_key =
         [](const char* key) {
-          BodyFor("cmapsim_delete").ChangeKey("cmapsim_delete", key, nullptr);
+          CurrentBodyOrAbort("cmapsim_delete").ChangeKey("cmapsim_delete", key, nullptr);
         },
-    .get = [](const char* key) { return BodyFor("cmapsim_get").Get(key); },
-    .kill = [] { BodyFor("cmapsim_kill").ControlService(ServiceAction::kKill); },
-    .start = [] { BodyFor("cmapsim_start").ControlService(ServiceAction::kStart); },
-    .stop = [] { BodyFor("cmapsim_stop").ControlService(ServiceAction::kStop); },
+    .get = [](const char* key) { return CurrentBodyOrAbort("cmapsim_get").Get(key); },
+    .kill = [] { CurrentBodyOrAbort("cmapsim_kill").ControlService(ServiceAction::kKill); },
+    .start = [] { CurrentBodyOrAbort("cmapsim_start").ControlService(ServiceAction::kStart); },
+    .stop = [] { CurrentBodyOrAbort("cmapsim_stop").ControlService(ServiceAction::kStop); },
     .continue_service =
-        [] { BodyFor("cmapsim_continue").ControlService(ServiceAction::kContinue); },
-    .inject = [](const char* fault, int64_t nth) { BodyFor("cmapsim_inject").Inject(fault, nth); },
-    .now = [] { return BodyFor("cmapsim_now").Now(); },
-    .advance = [](int64_t duration_ns) { BodyFor("cmapsim_advance").Advance(duration_ns); },
-    .after = [](int64_t delay_ns, void (*function)(void* context),
-                void* context) { BodyFor("cmapsim_after").After(delay_ns, function, context); },
+        [] { CurrentBodyOrAbort("cmapsim_continue").ControlService(ServiceAction::kContinue); },
+    .inject = [](const char* fault,
+                 int64_t nth) { CurrentBodyOrAbort("cmapsim_inject").Inject(fault, nth); },
+    .now = [] { return CurrentBodyOrAbort("cmapsim_now").Now(); },
+    .advance =
+        [](int64_t duration_ns) { CurrentBodyOrAbort("cmapsim_advance").Advance(duration_ns); },
+    .after =
+        [](int64_t delay_ns, void (*function)(void* context), void* context) {
+          CurrentBodyOrAbort("cmapsim_after").After(delay_ns, function, context);
+        },
     .load_plan = &LoadPlan,
     .use_plan =
         [](const char* plan) {
-          BodyFor("cmapsim_use_plan").UsePlan("cmapsim_use_plan", plan, "plan");
+          CurrentBodyOrAbort("cmapsim_use_plan").UsePlan("cmapsim_use_plan", plan, "plan");
         },
-    .trace = [] { return BodyFor("cmapsim_trace").TraceText(); },
-    .allow_leaks = [] { BodyFor("cmapsim_allow_leaks").AllowLeaks(); },
+    .trace = [] { return CurrentBodyOrAbort("cmapsim_trace").TraceText(); },
+    .allow_leaks = [] { CurrentBodyOrAbort("cmapsim_allow_leaks").AllowLeaks(); },
     .in_body = [] { return Body::Current() != nullptr ? 1 : 0; },
-    .state = [] { return BodyFor("cmapsim_state").State(); },
+    .state = [] { return CurrentBodyOrAbort("cmapsim_state").State(); },
     .fair_fault = &GeneratedFault,
-    .end = [] { BodyFor("cmapsim_end").Finish(); },
+    .end = [] { CurrentBodyOrAbort("cmapsim_end").Finish(); },
     .note =
         [](cmapsim_topic topic, const char* text, size_t size) {
-          BodyFor("cmapsim_note").Note(topic, {text, size});
+          CurrentBodyOrAbort("cmapsim_note").Note(topic, {text, size});
         },
     .noted = &NoteOfLastTest,
     .inject_now =
-        [](const char* fault) { BodyFor("cmapsim_inject_now").Inject(fault, 1, /*at_once=*/true); },
+        [](const char* fault) {
+          CurrentBodyOrAbort("cmapsim_inject_now").Inject(fault, 1, /*at_once=*/true);
+        },
     .find_mocks = &FindMocks,
     .call_with_mocks = &CallWithMocks,
 };

@@ -52,14 +52,14 @@ class Reports {
     head_->note_sizes = {};
   }
   // The body wants to begin again, with the plan that has this text.
-  void AskForPlan(std::string_view text) {
+  void RequestRestartWithPlan(std::string_view text) {
     head_->plan_size = text.copy(plan_begin(), kMaxPlanTextSize);
   }
   [[nodiscard]] std::string_view plan() const {
     return {plan_begin(), std::min(head_->plan_size, kMaxPlanTextSize)};
   }
   // Notes that a process which the body forked has returned from the body too.
-  void NoteReturnOfChild() { head_->copy.store(true, std::memory_order_relaxed); }
+  void MarkChildReturnedFromBody() { head_->copy.store(true, std::memory_order_relaxed); }
   [[nodiscard]] bool has_copy() const { return head_->copy.load(std::memory_order_relaxed); }
   [[nodiscard]] bool empty() const { return head_->size.load(std::memory_order_relaxed) == 0; }
   void Add(cmapsim_kind kind, std::string_view file, int line, std::string_view message);
