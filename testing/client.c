@@ -13,8 +13,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "testing/unit/host_table.h"
 #include "sim/world/nesting/nesting.h"
+#include "testing/unit/host_table.h"
 
 /* `cmapsim run` knows test programs by this section (conformance/programs/runner/program_kind.cc). */
 __attribute__((section(".cmapsim.tests"), used)) static const char g_mark[] = "1";
@@ -28,7 +28,7 @@ static int is_program(const char* path) { return access(path, X_OK) == 0; }
 
 /* Finds DIRECTORY/cmapsim/tools/cmapsim: there Bazel puts the command among a test's runfiles. As a
  * module cmapsim has another name: one in Bazel 8, two in Bazel 7, and one in its own workspace. */
-static int find_in(const char* directory, const char* behind, char* path, size_t size) {
+static int find_in_runfiles(const char* directory, const char* behind, char* path, size_t size) {
   static const char* const names[] = {"cmapsim", "cmapsim+", "cmapsim~", "cmapsim~override",
                                       "_main"};
   if (directory == NULL || directory[0] == '\0') return 0;
@@ -42,14 +42,15 @@ static int find_in(const char* directory, const char* behind, char* path, size_t
 static const char* find_command(const char* self, char* path, size_t size) {
   const char* named = getenv("CMAPSIM");
   if (named != NULL && named[0] != '\0') return named;
-  if (find_in(getenv("RUNFILES_DIR"), "", path, size) ||
-      find_in(getenv("TEST_SRCDIR"), "", path, size) || find_in(self, ".runfiles", path, size)) {
+  if (find_in_runfiles(getenv("RUNFILES_DIR"), "", path, size) ||
+      find_in_runfiles(getenv("TEST_SRCDIR"), "", path, size) ||
+      find_in_runfiles(self, ".runfiles", path, size)) {
     return path;
   }
   return "cmapsim"; /* in PATH */
 }
 
-static void start_again(int argc, char** argv) {
+static void reexec_under_cmapsim(int argc, char** argv) {
   char self[PATH_MAX];
   char path[PATH_MAX];
   const ssize_t length = readlink("/proc/self/exe", self, sizeof self - 1);
@@ -116,7 +117,7 @@ __attribute__((constructor(101))) static void begin(int argc, char** argv) {
               "expected " CMAPSIM_HOST_SYMBOL "; install both from one package\n");
       _exit(2);
     }
-    start_again(argc, argv);
+    reexec_under_cmapsim(argc, argv);
   }
   /* Keeps the section through --gc-sections. */
   __asm__ volatile("" : : "r"(g_mark));
@@ -131,7 +132,7 @@ bool gtest_is_skipped(void) __asm__("_ZN7testing4Test9IsSkippedEv") __attribute_
 bool gmock_verify(void* mock) __asm__("_ZN7testing4Mock26VerifyAndClearExpectationsEPv")
     __attribute__((weak));
 
-static bool knows_mocks(void) {
+static bool can_verify_mocks(void) {
   return gmock_verify != NULL && gtest_is_skipped != NULL &&
          g_host->size > offsetof(struct cmapsim_host, call_with_mocks);
 }
@@ -143,11 +144,11 @@ struct call {
 
 /* GoogleTest's failures stay in the body's process if no source has its adapter
  * (cmapsim/gtest_adapter.hpp). They must still fail the body. */
-static void call_and_ask_gtest(void* given) {
+static void call_and_collect_gtest_result(void* given) {
   const struct call* call = given;
   const bool was_skipped = gtest_is_skipped != NULL && gtest_is_skipped();
   g_has_failure = g_has_skip = false;
-  if (knows_mocks()) {
+  if (can_verify_mocks()) {
     g_host->call_with_mocks(call->body, call->context);
   } else {
     call->body(call->context);
@@ -168,15 +169,15 @@ const struct cmapsim_result* cmapsim_run(const char* name, void (*body)(void* co
   if (gtest_has_fatal == NULL || gtest_has_fatal() || gtest_has_other()) {
     return g_host->run(name, body, context);
   }
-  if (knows_mocks()) g_host->find_mocks(gmock_verify);
+  if (can_verify_mocks()) g_host->find_mocks(gmock_verify);
   struct call call = {body, context};
-  return g_host->run(name, call_and_ask_gtest, &call);
+  return g_host->run(name, call_and_collect_gtest_result, &call);
 }
 
 void cmapsim_on_wrong_use(void (*handler)(const char* message)) { g_on_wrong_use = handler; }
 
 /* The host, for a function that works only in a body. An older host aborts by itself. */
-static const struct cmapsim_host* for_body(const char* function) {
+static const struct cmapsim_host* host_requiring_body(const char* function) {
   static char message[256];
   if (g_host->size <= offsetof(struct cmapsim_host, in_body) || g_host->in_body()) return g_host;
   snprintf(message, sizeof message,
@@ -190,40 +191,44 @@ static const struct cmapsim_host* for_body(const char* function) {
 }
 
 void cmapsim_fail(const char* file, int line, const char* message) {
-  for_body(__func__)->fail(file, line, message);
+  host_requiring_body(__func__)->fail(file, line, message);
   __builtin_unreachable();
 }
 void cmapsim_report(enum cmapsim_kind kind, const char* file, int line, const char* message) {
-  for_body(__func__)->report(kind, file, line, message);
+  host_requiring_body(__func__)->report(kind, file, line, message);
   if (kind == CMAPSIM_SKIPPED) {
     g_has_skip = true;
   } else {
     g_has_failure = true;
   }
 }
-void cmapsim_set(const char* key, const char* value) { for_body(__func__)->set(key, value); }
+void cmapsim_set(const char* key, const char* value) {
+  host_requiring_body(__func__)->set(key, value);
+}
 void cmapsim_set_string(const char* key, const char* text) {
-  for_body(__func__)->set_string(key, text);
+  host_requiring_body(__func__)->set_string(key, text);
 }
-void cmapsim_delete(const char* key) { for_body(__func__)->delete_key(key); }
-const char* cmapsim_get(const char* key) { return for_body(__func__)->get(key); }
-void cmapsim_kill(void) { for_body(__func__)->kill(); }
-void cmapsim_start(void) { for_body(__func__)->start(); }
-void cmapsim_stop(void) { for_body(__func__)->stop(); }
-void cmapsim_continue(void) { for_body(__func__)->continue_service(); }
-void cmapsim_inject(const char* fault, int64_t nth) { for_body(__func__)->inject(fault, nth); }
-int64_t cmapsim_now(void) { return for_body(__func__)->now(); }
-void cmapsim_advance(int64_t duration_ns) { for_body(__func__)->advance(duration_ns); }
+void cmapsim_delete(const char* key) { host_requiring_body(__func__)->delete_key(key); }
+const char* cmapsim_get(const char* key) { return host_requiring_body(__func__)->get(key); }
+void cmapsim_kill(void) { host_requiring_body(__func__)->kill(); }
+void cmapsim_start(void) { host_requiring_body(__func__)->start(); }
+void cmapsim_stop(void) { host_requiring_body(__func__)->stop(); }
+void cmapsim_continue(void) { host_requiring_body(__func__)->continue_service(); }
+void cmapsim_inject(const char* fault, int64_t nth) {
+  host_requiring_body(__func__)->inject(fault, nth);
+}
+int64_t cmapsim_now(void) { return host_requiring_body(__func__)->now(); }
+void cmapsim_advance(int64_t duration_ns) { host_requiring_body(__func__)->advance(duration_ns); }
 void cmapsim_after(int64_t delay_ns, void (*function)(void* context), void* context) {
-  for_body(__func__)->after(delay_ns, function, context);
+  host_requiring_body(__func__)->after(delay_ns, function, context);
 }
-void cmapsim_load_plan(const char* path) { for_body(__func__)->load_plan(path); }
-void cmapsim_use_plan(const char* plan) { for_body(__func__)->use_plan(plan); }
-const char* cmapsim_trace(void) { return for_body(__func__)->trace(); }
-void cmapsim_allow_leaks(void) { for_body(__func__)->allow_leaks(); }
+void cmapsim_load_plan(const char* path) { host_requiring_body(__func__)->load_plan(path); }
+void cmapsim_use_plan(const char* plan) { host_requiring_body(__func__)->use_plan(plan); }
+const char* cmapsim_trace(void) { return host_requiring_body(__func__)->trace(); }
+void cmapsim_allow_leaks(void) { host_requiring_body(__func__)->allow_leaks(); }
 
 /* Ends the program if the host is too old to have the entry at this offset. */
-static void require(size_t offset, const char* function) {
+static void require_host_entry(size_t offset, const char* function) {
   if (g_host->size > offset) return;
   fprintf(stderr,
           "cmapsim: the command cmapsim is older than libcmapsim_test, and lacks %s; install both "
@@ -233,25 +238,25 @@ static void require(size_t offset, const char* function) {
 }
 
 enum cmapsim_service_state cmapsim_state(void) {
-  require(offsetof(struct cmapsim_host, state), __func__);
-  return for_body(__func__)->state();
+  require_host_entry(offsetof(struct cmapsim_host, state), __func__);
+  return host_requiring_body(__func__)->state();
 }
 const struct cmapsim_fault_row* cmapsim_fair_fault(size_t index) {
-  require(offsetof(struct cmapsim_host, fair_fault), __func__);
+  require_host_entry(offsetof(struct cmapsim_host, fair_fault), __func__);
   return g_host->fair_fault(index);
 }
 void cmapsim_inject_now(const char* fault) {
-  require(offsetof(struct cmapsim_host, inject_now), __func__);
-  for_body(__func__)->inject_now(fault);
+  require_host_entry(offsetof(struct cmapsim_host, inject_now), __func__);
+  host_requiring_body(__func__)->inject_now(fault);
 }
 void cmapsim_end(void) {
-  require(offsetof(struct cmapsim_host, end), __func__);
-  for_body(__func__)->end();
+  require_host_entry(offsetof(struct cmapsim_host, end), __func__);
+  host_requiring_body(__func__)->end();
   __builtin_unreachable();
 }
 void cmapsim_note(enum cmapsim_topic topic, const char* text, size_t size) {
-  require(offsetof(struct cmapsim_host, note), __func__);
-  for_body(__func__)->note(topic, text, size);
+  require_host_entry(offsetof(struct cmapsim_host, note), __func__);
+  host_requiring_body(__func__)->note(topic, text, size);
 }
 const char* cmapsim_noted(enum cmapsim_topic topic, size_t* size) {
   *size = 0; /* an older host has taken no note */
