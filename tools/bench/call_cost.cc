@@ -98,7 +98,7 @@ Objects VirtualObjects(VirtualHost& host) {
   return objects;
 }
 
-std::vector<double> OnVirtualHost(VirtualHost& host, TraceLevel level) {
+std::vector<double> CallCostsOnVirtualHost(VirtualHost& host, TraceLevel level) {
   std::vector<double> costs;
   const Plan plan;
   host.Run(plan, cmap::FreshCorosyncKeys(), level, [&] {
@@ -110,7 +110,7 @@ std::vector<double> OnVirtualHost(VirtualHost& host, TraceLevel level) {
 
 // Outside client code, our definitions pass each call on at once. This takes about a nanosecond and
 // is part of both columns.
-std::vector<double> OnRealHost() {
+std::vector<double> CallCostsOnRealHost() {
   std::vector<double> costs;
   int ends[2] = {-1, -1};
   Objects objects;
@@ -125,15 +125,15 @@ std::vector<double> OnRealHost() {
 }  // namespace
 
 ErrorOr<void> PrintCallCosts() {
-  const std::vector<double> real = OnRealHost();
+  const std::vector<double> real = CallCostsOnRealHost();
   auto text = std::make_unique<char[]>(kTraceSize);
   SharedState shared = {};
   TraceWriter trace(&shared, text.get(), kTraceSize);
   TargetMemory memory;
   memory.Watch({});
   VirtualHost host(trace, &shared);
-  const std::vector<double> quiet = OnVirtualHost(host, TraceLevel::kApi);
-  const std::vector<double> traced = OnVirtualHost(host, TraceLevel::kHost);
+  const std::vector<double> quiet = CallCostsOnVirtualHost(host, TraceLevel::kApi);
+  const std::vector<double> traced = CallCostsOnVirtualHost(host, TraceLevel::kHost);
   for (size_t i = 0; i < std::size(kMeasured); ++i) {
     if (i >= quiet.size() || i >= traced.size()) {
       return Error(std::string("interposed ") + kMeasured[i].name + ": the run ended before it");

@@ -32,7 +32,7 @@ class FuzzedPrograms {
   }
   ~FuzzedPrograms() { std::filesystem::remove_all(directory_); }
 
-  [[nodiscard]] Rate Executions(const std::string& target) const {
+  [[nodiscard]] Rate ExecutionRate(const std::string& target) const {
     const int runs = brief_benchmark ? 500 : 30'000;
     return RateOfRuns(runs, directory_ + "/" + target + " -seed=1 -len_control=0 -max_len=128 " +
                                 "-artifact_prefix=" + directory_ + "/ -runs=");
@@ -55,15 +55,15 @@ class FuzzedPrograms {
 
 ErrorOr<ComparedRates> OpenCommandComparison() {
   return FuzzedPrograms::Build().map([](const auto& programs) {
-    return ComparedRates{.ours = [programs] { return programs->Executions("values"); },
+    return ComparedRates{.ours = [programs] { return programs->ExecutionRate("values"); },
                          .instead = [programs] { return programs->RunsOfCommand(); }};
   });
 }
 
 ErrorOr<ComparedRates> OpenSettlingComparison() {
   return FuzzedPrograms::Build().map([](const auto& programs) {
-    return ComparedRates{.ours = [programs] { return programs->Executions("limit"); },
-                         .instead = [programs] { return programs->Executions("values"); }};
+    return ComparedRates{.ours = [programs] { return programs->ExecutionRate("limit"); },
+                         .instead = [programs] { return programs->ExecutionRate("values"); }};
   });
 }
 

@@ -21,7 +21,7 @@
 namespace {
 
 // Bazel puts the data beside the binary. So the binary can run from any directory.
-void GoToData() {
+void ChangeToRunfilesDirectory() {
   std::error_code error;
   const auto data = cmapsim::OwnExecutable() + ".runfiles/cmapsim";
   if (std::filesystem::is_directory(data, error)) std::filesystem::current_path(data, error);
@@ -36,7 +36,7 @@ int main(int argc, char** argv) {
     --argc;
   }
   if (benchmark::ReportUnrecognizedArguments(argc, argv)) return 2;
-  GoToData();
+  ChangeToRunfilesDirectory();
   cmapsim::RegisterCommandBenchmarks();
   cmapsim::CompareScenarios();
   cmapsim::CompareFaults();

@@ -44,7 +44,7 @@ Rate RateUnderStrace() {
 
 ErrorOr<ComparedRates> OpenSweepComparison() {
   if (auto there = RequireProgram("strace", "strace"); !there) return Error(there.error());
-  return ComparedRates{.ours = [] { return RunsOfSweep(std::string("--jobs=1 -- ") + kGet); },
+  return ComparedRates{.ours = [] { return RunRateOfSweep(std::string("--jobs=1 -- ") + kGet); },
                        .instead = RateUnderStrace};
 }
 

@@ -39,14 +39,14 @@ double LoopRate(const std::function<Nanos()>& clock) {
 }
 
 // Requests to corosync per second of real time.
-Rate BareLoop(Transport transport) {
+Rate RequestRateInRealTime(Transport transport) {
   return RateBesideDaemon(kCorosync, transport, [] { return LoopRate([] { return RealNow(); }); });
 }
 
 // Requests per second of the processor time that the client and the service use together. Both run
 // on the same processor, because waking a process on another one can cost more than the request.
 // Otherwise the rate would show where Linux has placed them.
-Rate PinnedLoop(const std::string& service, Transport transport) {
+Rate RequestRateOnOneCpu(const std::string& service, Transport transport) {
   cpu_set_t allowed;
   if (sched_getaffinity(0, sizeof allowed, &allowed) != 0) return Error("sched_getaffinity failed");
   cpu_set_t one;
@@ -63,7 +63,7 @@ Rate PinnedLoop(const std::string& service, Transport transport) {
   return rate;
 }
 
-Plan Requests(Transport transport) {
+Plan PlanOfRequests(Transport transport) {
   Plan plan;
   plan.transport = transport;
   plan.steps = {suite::Initialize()};
@@ -100,8 +100,9 @@ void CompareRequests() {
     Compare({.figure = "requests to cmapsim serve, " + name,
              .instead = "to corosync",
              .open = [transport] {
-               return ComparedRates{.ours = [=] { return PinnedLoop(kServedService, transport); },
-                                    .instead = [=] { return PinnedLoop(kCorosync, transport); }};
+               return ComparedRates{
+                   .ours = [=] { return RequestRateOnOneCpu(kServedService, transport); },
+                   .instead = [=] { return RequestRateOnOneCpu(kCorosync, transport); }};
              }});
     Compare({.figure = "requests as steps of a live plan, " + name,
              .instead = "in a bare loop",
@@ -109,13 +110,13 @@ void CompareRequests() {
                auto opened = OpenLive(transport);
                if (!opened) return Error(opened.error());
                const std::shared_ptr<LiveTarget> live = std::move(*opened);
-               const auto as_steps = [live, plan = Requests(transport)]() -> Rate {
+               const auto as_steps = [live, plan = PlanOfRequests(transport)]() -> Rate {
                  const auto trace = live->Run(plan, TraceLevel::kApi);
                  if (!trace) return Error(trace.error());
                  return RateOf(*trace);
                };
                return ComparedRates{.ours = as_steps,
-                                    .instead = [=] { return BareLoop(transport); }};
+                                    .instead = [=] { return RequestRateInRealTime(transport); }};
              }});
   }
 }

@@ -51,7 +51,7 @@ inline constexpr char kServedService[] = "sim/service/server/corosync";
 [[nodiscard]] Rate RateOfCommand(const std::string& command, int times);
 
 // How many runs per second `cmapsim sweep WORDS` makes, timed from its start to its last line.
-[[nodiscard]] Rate RunsOfSweep(const std::string& words);
+[[nodiscard]] Rate RunRateOfSweep(const std::string& words);
 
 // Returns an error if a program that a comparison needs is not installed.
 [[nodiscard]] ErrorOr<void> RequireProgram(const std::string& program, const std::string& package);

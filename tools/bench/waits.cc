@@ -51,7 +51,7 @@ constexpr Unit kVirtualSeconds = {"virtual seconds", SecondsInTrace};
 constexpr char kSweep[] = "sweep --format=json --output=$d ";
 
 // Options that a command gets only with --brief.
-std::string IfBrief(const char* options) { return brief_benchmark ? options : ""; }
+std::string OptionsIfBrief(const char* options) { return brief_benchmark ? options : ""; }
 
 struct Wait {
   std::string figure;
@@ -76,7 +76,7 @@ double ProcessorSecondsOfChildren() {
 
 // A search may find something, so status 1 is right too. After another one, the command's last
 // words are the error.
-ErrorOr<Waited> WaitFor(const std::string& words, const Unit& unit) {
+ErrorOr<Waited> RunAndTimeCommand(const std::string& words, const Unit& unit) {
   const std::string command = "d=$(mktemp -d); { " + std::string(kCmapsim) + " " + words + R"(
 } >"$d/output" 2>"$d/said"
 status=$(($? > 1))
@@ -103,7 +103,7 @@ rm -r "$d"; exit $status)";
 }
 
 Rate RateOf(const std::string& words, const Unit& unit) {
-  return WaitFor(words, unit).and_then([](const Waited& waited) {
+  return RunAndTimeCommand(words, unit).and_then([](const Waited& waited) {
     return PerSecond(waited.count, waited.seconds);
   });
 }
@@ -111,7 +111,7 @@ Rate RateOf(const std::string& words, const Unit& unit) {
 // The label has the unit, and what it is compared with.
 void MeasureWait(benchmark::State& state, const Wait& wait) {
   while (state.KeepRunning()) {
-    const auto waited = WaitFor(wait.words, wait.unit);
+    const auto waited = RunAndTimeCommand(wait.words, wait.unit);
     if (!waited) return state.SkipWithError(waited.error().c_str());
     state.SetIterationTime(waited->seconds);
     state.counters["processor"] = waited->processor_seconds;
@@ -136,12 +136,12 @@ void RegisterChecks() {
   const auto cases_of = [check](const std::string& words) {
     return [words = check + words] { return RateOf(words, kCases); };
   };
-  const std::string few = IfBrief(" --cases=20 --clause='cmap_inc.*'");
+  const std::string few = OptionsIfBrief(" --cases=20 --clause='cmap_inc.*'");
   Register({"check --service=sim", check + "--service=sim" + few, kCases});
   Register({"check --service=corosync", check + "--service=corosync" + few, kCases,
             "with --real-time",
             cases_of("--service=corosync --cases=40 --real-time" +
-                     IfBrief(" --clause=cmap_inc.returns"))});
+                     OptionsIfBrief(" --clause=cmap_inc.returns"))});
   Register({"check --service=sim --cases=30 --clause='cmap_inc.*' of a driver in Python",
             check + "--service=sim --cases=30 --clause='cmap_inc.*' --driver='python3 "
                     "fixtures/drivers/driver.py'",
@@ -153,7 +153,7 @@ void RegisterSweeps() {
   const auto add = [](const std::string& figure, const std::string& options,
                       const std::string& command) {
     constexpr int kTimes = 20;
-    Register({figure, kSweep + options + IfBrief(" --shard=1/16") + " -- " + command, kRuns,
+    Register({figure, kSweep + options + OptionsIfBrief(" --shard=1/16") + " -- " + command, kRuns,
               "runs with corosync",
               [command] { return RateOfCommandBesideCorosync(command, kTimes); }});
   };
@@ -166,7 +166,7 @@ void RegisterSweeps() {
   add("sweep --corosync -- corosync-quorumtool -s", "--corosync", "corosync-quorumtool -s");
 }
 
-Wait OfCluster(const std::string& figure, const std::string& plan) {
+Wait BenchmarkOfClusterPlan(const std::string& figure, const std::string& plan) {
   return {figure, "cluster --trace=$d/output >&2 " + plan, kVirtualSeconds, "in real time",
           [] { return Rate(1); }};
 }
@@ -175,7 +175,7 @@ void RegisterClusters() {
   const std::string plans = "fixtures/clusters/";
   const std::string search = " --cluster --format=json --output=$d --shrink-runs=0 ";
   for (const std::string plan : {"partition.yaml", "pacemaker.yaml"})
-    Register(OfCluster("cluster " + plan, plans + plan));
+    Register(BenchmarkOfClusterPlan("cluster " + plan, plans + plan));
   const std::string runs = brief_benchmark ? "--runs=2" : "--runs=20";
   Register({"fuzz --cluster " + runs, "fuzz" + search + runs, kRuns});
   Register({"sweep --cluster --shard=1/8 two-nodes.yaml",
@@ -186,20 +186,20 @@ void RegisterClusters() {
 void RegisterNodes() {
   for (const int nodes : {4, 8, 16}) {
     const std::string heal = std::to_string(6 + 2 * nodes) + "s";
-    Register(OfCluster("by nodes: " + std::to_string(nodes),
-                       "- <<END\ncmapsim: 1\nnodes: " + std::to_string(nodes) +
-                           "\ncorosync: |\n  totem {\n    transport: udpu\n  }\n"
-                           "steps: [{after: 1s, cut: node2}, {after: " +
-                           heal + ", heal: all}]\nEND"));
+    Register(BenchmarkOfClusterPlan("by nodes: " + std::to_string(nodes),
+                                    "- <<END\ncmapsim: 1\nnodes: " + std::to_string(nodes) +
+                                        "\ncorosync: |\n  totem {\n    transport: udpu\n  }\n"
+                                        "steps: [{after: 1s, cut: node2}, {after: " +
+                                        heal + ", heal: all}]\nEND"));
   }
 }
 
 }  // namespace
 
-Rate RunsOfSweep(const std::string& words) {
+Rate RunRateOfSweep(const std::string& words) {
   // Sweep twice: with JSON to count the runs, and without JSON to measure the time, because looking
   // up the versions for the JSON takes extra time.
-  const auto counted = WaitFor(kSweep + words, kRuns);
+  const auto counted = RunAndTimeCommand(kSweep + words, kRuns);
   if (!counted) return Error(counted.error());
   constexpr Unit kCommands = {"commands", [](std::string_view) -> ErrorOr<double> { return 1; }};
   return Times(RateOf("sweep --findings=$d " + words, kCommands), counted->count);
