@@ -36,7 +36,7 @@ const Identity* OnlyShardIn(const ResultFile& file) {
 bool AreShardsOfOneSearch(const ResultFile& file, const ResultFile& other) {
   const Identity* const shard = OnlyShardIn(file);
   const Identity* const its = OnlyShardIn(other);
-  return shard != nullptr && its != nullptr && DifferenceOf(*shard, *its).empty();
+  return shard != nullptr && its != nullptr && DescribeIdentityDifference(*shard, *its).empty();
 }
 
 // Of the files that have one target or program, returns those of the new search. The first file is
@@ -118,7 +118,7 @@ Comparison CompareMerged(const Side& before, const Side& after, const std::strin
     for (const ResultFile& file : *side) {
       if (const Identity* shard = OnlyShardIn(file)) given.push_back({file.path, "", shard});
     }
-    for (const ShardSet& set : SetsOf(given)) {
+    for (const ShardSet& set : GroupIntoShardSets(given)) {
       if (!set.repeated.empty()) comparison.notes.push_back(set.repeated);
     }
   }

@@ -109,7 +109,7 @@ class CorpusDirectory {
   size_t size_ = 0;  // files at first
 };
 
-std::string StateLine(const FuzzState& state, double seconds) {
+std::string FormatFuzzStatistics(const FuzzState& state, double seconds) {
   const auto rate =
       static_cast<int64_t>(static_cast<double>(state.runs) / std::max(seconds, 0.001));
   return Count(state.runs, "run") + ", " + std::to_string(rate) + " a second, " +
@@ -179,20 +179,20 @@ ErrorOr<int> Fuzz(FuzzCommandOptions& options) {
   std::string problem = report->problem.empty() ? "" : "it ended early: " + report->problem;
   if (problem.empty() && !corpus.problem().empty()) problem = "--corpus: " + corpus.problem();
   const auto seed = static_cast<int64_t>(*common.seed);
-  return TellFindings(common, *search,
-                      {.head = StateLine(state, screen.Seconds()) + "\n",
-                       .baseline = report->baseline,
-                       .sorted = *report,
-                       .share = report->share,
-                       .counts = {{"runs", state.runs},
-                                  {"not_judged", state.not_judged},
-                                  {"cases", static_cast<int64_t>(state.corpus)},
-                                  {"features", static_cast<int64_t>(state.features)},
-                                  {"seed", seed}},
-                       .of_whole = {{"seed", seed}},
-                       .problem = problem,
-                       .seconds = screen.Seconds(),
-                       .directory_suffix = common.ShardSuffix()});
+  return ReportProgramFindings(common, *search,
+                               {.head = FormatFuzzStatistics(state, screen.Seconds()) + "\n",
+                                .baseline = report->baseline,
+                                .sorted = *report,
+                                .share = report->share,
+                                .counts = {{"runs", state.runs},
+                                           {"not_judged", state.not_judged},
+                                           {"cases", static_cast<int64_t>(state.corpus)},
+                                           {"features", static_cast<int64_t>(state.features)},
+                                           {"seed", seed}},
+                                .of_whole = {{"seed", seed}},
+                                .problem = problem,
+                                .seconds = screen.Seconds(),
+                                .directory_suffix = common.ShardSuffix()});
 }
 
 }  // namespace

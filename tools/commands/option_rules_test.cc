@@ -95,7 +95,7 @@ class RuleWalk {
   }
 
   // The ways to make a term hold, of which its option accepts some.
-  [[nodiscard]] std::vector<Words> WaysOf(std::string_view term) const {
+  [[nodiscard]] std::vector<Words> ArgumentsThatSatisfy(std::string_view term) const {
     if (line_.IsFact(term) || term == kWithProgram) return {{}};
     const std::string type = line_.TypeOf(term);
     if (type.empty() || term.find('=') != term.npos) return {{std::string(term)}};
@@ -107,7 +107,7 @@ class RuleWalk {
     return ways;
   }
 
-  [[nodiscard]] std::vector<Words> UsesOf(const OptionRule::Terms& terms) const {
+  [[nodiscard]] std::vector<Words> CommandLinesWith(const OptionRule::Terms& terms) const {
     std::vector<Words> uses = {{line_.name()}};
     if (form_ == line_.forms().with_cluster) uses.front().push_back("--cluster");
     const auto extend = [&](const std::vector<Words>& ways) {
@@ -123,7 +123,7 @@ class RuleWalk {
     // Put arguments before options, because --tell would consume an argument as one of its values.
     for (const bool is_option : {true, false}) {
       for (const std::string_view term : terms) {
-        if (term.starts_with('-') == is_option) extend(WaysOf(term));
+        if (term.starts_with('-') == is_option) extend(ArgumentsThatSatisfy(term));
       }
     }
     extend({{}, {"3"}});  // an argument that the command may require
@@ -147,13 +147,14 @@ class RuleWalk {
   bool Expect(const OptionRule::Terms& terms, bool breaks) {
     const std::vector<CommandFact> facts = FactsOf(terms);
     std::string tried;
-    for (const Words& words : UsesOf(terms)) {
+    for (const Words& words : CommandLinesWith(terms)) {
       const ParsedUse use(words, facts);
       if (!use.syntax_error.empty()) continue;
       tried = fmt::to_string(fmt::join(words, " "));
-      const auto breaches = use.command().DescribeBreaches(use.command().rules()[index_], facts);
+      const auto breaches =
+          use.command().DescribeRuleViolations(use.command().rules()[index_], facts);
       if (breaches.empty() == breaks) continue;
-      if (breaks) ExpectSaid(use, breaches.front(), tried);
+      if (breaks) ExpectViolationReported(use, breaches.front(), tried);
       return true;
     }
     EXPECT_EQ(tried, "") << (breaks ? "does not break: " : "breaks: ") << rule_.reason;
@@ -161,7 +162,8 @@ class RuleWalk {
   }
 
   // An earlier rule may refuse the same words.
-  void ExpectSaid(const ParsedUse& use, const std::string& breach, const std::string& words) const {
+  void ExpectViolationReported(const ParsedUse& use, const std::string& breach,
+                               const std::string& words) const {
     EXPECT_TRUE(breach.ends_with(rule_.reason) && !rule_.reason.empty()) << words;
     const bool is_noted = use.notes.find("note: " + breach) != std::string::npos;
     EXPECT_TRUE(!use.refusal.empty() || (rule_.is_note && is_noted)) << words;

@@ -33,7 +33,7 @@ ErrorOr<void> CheckPlanSuitsProgram(const Plan& plan, const std::string& file) {
   return {};
 }
 
-ErrorOr<std::string> VersionOfInstalled() {
+ErrorOr<std::string> InstalledCorosyncVersion() {
   const auto daemon = FindCorosync();
   if (!daemon) return Error("no corosync is installed");
   return CorosyncVersion(*daemon);
@@ -53,7 +53,7 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options) {
 ErrorOr<Plan> ReadPlan(const std::string& path) {
   const auto text = ReadPlanFile(path);
   if (!text) return Error("plan " + path + ": " + text.error());
-  auto plan = ParsePlan(*text, path, VersionOfInstalled);
+  auto plan = ParsePlan(*text, path, InstalledCorosyncVersion);
   if (plan || !IsClusterPlan(*text)) return plan;
   return Error(path + ": is a cluster's plan; expected `cmapsim cluster`, or --cluster");
 }
@@ -81,7 +81,7 @@ ErrorOr<TestSetup> PrepareTestSetup(const PlanOptions& options) {
 OpenedTarget OpenTargetOf(const TestSetup& setup, const PlanOptions& options, const Plan& plan) {
   if (!setup.service_command.empty()) {
     if (IsOnlySimulated(plan)) return Error(options.plan + std::string(kOnlySimulated));
-    if (!setup.Speaks(plan.transport)) {
+    if (!setup.SupportsTransport(plan.transport)) {
       Inform(fmt::format(
           "cmapsim: note: {}: `transport: {}` has no effect: the service speaks only {}",
           options.plan, TransportName(plan.transport),
@@ -106,13 +106,13 @@ OpenedTarget OpenTargetOf(const TestSetup& setup, const PlanOptions& options, co
   return setup.OpenLive(plan.transport);
 }
 
-void SayPlanNotes(const std::string& file, const Plan& plan, std::string_view trace,
-                  const PlanUse& use) {
+void PrintPlanNotes(const std::string& file, const Plan& plan, std::string_view trace,
+                    const PlanUse& use) {
   const std::string begin = "cmapsim: note: " + (file.empty() ? "" : file + ": ");
   for (const std::string& note : PlanNotes(plan, trace, use)) Inform(begin + note);
 }
 
-PlanUse UseByLibrary(const TestSetup& setup, const Target& target, TraceLevel level) {
+PlanUse PlanUseForLibrary(const TestSetup& setup, const Target& target, TraceLevel level) {
   if (target.info().live()) {
     return {.service = PlanUse::kRealOfLibrary,
             .build = {.daemon = setup.corosync, .libraries = setup.corosync_library_dir}};

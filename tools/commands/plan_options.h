@@ -47,10 +47,11 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options);
                                         const Plan& plan);
 
 // Says which parts of the plan in `file` had no effect in the run with this trace.
-void SayPlanNotes(const std::string& file, const Plan& plan, std::string_view trace,
-                  const PlanUse& use);
-// Describes how this target has run a plan, for SayPlanNotes.
-[[nodiscard]] PlanUse UseByLibrary(const TestSetup& setup, const Target& target, TraceLevel level);
+void PrintPlanNotes(const std::string& file, const Plan& plan, std::string_view trace,
+                    const PlanUse& use);
+// Describes how this target has run a plan, for PrintPlanNotes.
+[[nodiscard]] PlanUse PlanUseForLibrary(const TestSetup& setup, const Target& target,
+                                        TraceLevel level);
 
 }  // namespace tools
 }  // namespace cmapsim

@@ -83,7 +83,7 @@ std::string DescribeUnexpectedResult(const ReplayOptions& options, const std::st
 }
 
 // `of_program`: to exit is its usual end.
-bool IsBreakdown(const TraceEnding& ending, bool of_program) {
+bool IsAbnormalEnding(const TraceEnding& ending, bool of_program) {
   using enum EndingKind;
   return ending.kind == kCrash || ending.kind == kHang || ending.kind == kLivelock ||
          (ending.kind == kExit && !of_program) || !ending.service_ended.empty();
@@ -118,7 +118,7 @@ ErrorOr<std::string> ReplayProgram(const ReplayOptions& options) {
       (*debugger)->Repeat([&] { ended = RunWorld(world->spec, std::cref(*plan)); });
   if (!ended) return Error(ended.error());
   if (!debugged) return Error(debugged.error());
-  SayPlanNotes(options.run.plan, *plan, ended->trace, UseByProgram(*corosync));
+  PrintPlanNotes(options.run.plan, *plan, ended->trace, PlanUseForProgram(*corosync));
   for (const std::string& note : ended->told) Inform("cmapsim: note: " + note);
   std::string trace;
   for (std::string_view rest = ended->trace; !rest.empty();) {
@@ -129,7 +129,7 @@ ErrorOr<std::string> ReplayProgram(const ReplayOptions& options) {
 }
 
 // Returns the clause that the head of a finding's plan names, or nothing.
-std::string ClauseInHead(const std::string& path) {
+std::string ClauseInPlanHeader(const std::string& path) {
   constexpr std::string_view kLabel = "# clause: ";
   const std::string text = path == "-" ? "" : TextOfPlan(path);
   return text.starts_with(kLabel) ? SplitLines(text)[0].substr(kLabel.size()) : "";
@@ -141,7 +141,7 @@ std::string NoteOnFailure(const ReplayOptions& options, Target& target, const Pl
                           const std::string& trace) {
   constexpr size_t kLongestTrace = size_t{8} << 20;
   const TargetInfo& info = target.info();
-  const std::string clause = ClauseInHead(options.run.plan);
+  const std::string clause = ClauseInPlanHeader(options.run.plan);
   const ObservationJudge judge(CorosyncExpectations(), {info.version, info.libqb});
   // Prepare empty expectations too: the check that saved the plan may have lacked corosync's
   // entries for failed calls.
@@ -154,7 +154,7 @@ std::string NoteOnFailure(const ReplayOptions& options, Target& target, const Pl
                                 .known = clause.empty() ? nullptr : &none};
   const std::string output = target.Output();
   const auto ending = EndingOf(trace);
-  const bool breaks_down = ending && IsBreakdown(*ending, /*of_program=*/false);
+  const bool breaks_down = ending && IsAbnormalEnding(*ending, /*of_program=*/false);
   std::optional<Observation> shown;
   bool has_failure = false;
   for (Observation& seen :
@@ -188,7 +188,7 @@ ErrorOr<std::string> Replay(const ReplayOptions& options, std::string& after_tra
   const auto trace = options.debug.any() ? RunPlanInGdb(**target, *plan, level, options.debug.place)
                                          : ErrorOr<std::string>((*target)->Run(*plan, level));
   if (!trace) return Error(trace.error());
-  SayPlanNotes(options.run.plan, *plan, *trace, UseByLibrary(*setup, **target, level));
+  PrintPlanNotes(options.run.plan, *plan, *trace, PlanUseForLibrary(*setup, **target, level));
   if (const auto ending = EndingOf(*trace); ending && ending->kind == EndingKind::kLimit) {
     Inform("cmapsim: note: " + options.run.plan + ": " +
            std::string(ExplainReachedLimit(ending->detail)));
@@ -212,7 +212,7 @@ int Run(const ReplayOptions& options) {
     return FailWith(options.run.plan + ": the run is not complete: it ended as " +
                     std::string(ending->words));
   }
-  if (options.expect.empty() && ending && IsBreakdown(*ending, !options.program.empty())) {
+  if (options.expect.empty() && ending && IsAbnormalEnding(*ending, !options.program.empty())) {
     Inform("cmapsim: note: " + options.run.plan + ": the run ended as " +
            std::string(ending->words) + "; replay judges the ending only with --expect");
   }

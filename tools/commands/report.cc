@@ -57,7 +57,7 @@ ErrorOr<std::string> FormatResultsAs(const std::vector<ResultFile>& files, const
 }
 
 // The exit status of all searches together, but 2 if one of them is not complete.
-int StrictStatus(const ResultFile& all, const std::vector<RunOnPage>& traces) {
+int CombinedExitStatus(const ResultFile& all, const std::vector<RunOnPage>& traces) {
   bool is_complete = true;
   std::set<int> statuses;
   const auto add = [&](const auto& result) {
@@ -115,7 +115,7 @@ ErrorOr<int> Run(const CommandLine& line, const ReportOptions& options) {
     for (const RecordedSearch& one : all.searches)
       Inform(one.program.front() + ": " + one.outcome.line);
   }
-  return options.strict ? StrictStatus(all, traces) : kConforms;
+  return options.strict ? CombinedExitStatus(all, traces) : kConforms;
 }
 
 }  // namespace

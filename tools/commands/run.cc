@@ -132,7 +132,7 @@ int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult&
     Inform("cmapsim: " + sentence);
   }
   const std::vector<std::string> notes =
-      NotesOf(options, plan, UseByProgram(world.spec.corosync), run);
+      NotesOf(options, plan, PlanUseForProgram(world.spec.corosync), run);
   for (const std::string& note : notes) {
     Inform("cmapsim: note: " + note);
   }
@@ -140,7 +140,7 @@ int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult&
   if (options.strict && !notes.empty()) {
     return FailWith("--strict: the notes above make the status 2");
   }
-  return options.pass_status ? OwnStatus(run, bounds) : StatusOfEnding(run, bounds);
+  return options.pass_status ? ExitStatusOfProgram(run, bounds) : StatusOfEnding(run, bounds);
 }
 
 // Runs a test program that uses cmapsim/test.h, or its wrapper.
@@ -164,7 +164,8 @@ int RunOwnTests(const RunOptions& options, const std::string& program,
   if (!corosync) return FailWith(corosync.error());
   if (auto used = *corosync ? UseCorosync(**corosync, tests) : ErrorOr<void>(); !used)
     return FailWith(used.error());
-  if (const auto become = BecomeWithoutSandbox(tests); !become) return FailWith(become.error());
+  if (const auto become = ExecWithoutSandboxIfRequested(tests); !become)
+    return FailWith(become.error());
   const auto isolation = Isolation::Enter({.companion = ServiceCompanion({})});
   if (!isolation) return FailWith(isolation.error());
   return StatusOrFail(RunTests(tests, **isolation));

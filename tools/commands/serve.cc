@@ -50,7 +50,7 @@ struct ServeOptions {
   std::vector<std::string> command;
 };
 
-void InformOfService(const std::string& line) { Inform("cmapsim: " + line); }
+void PrintServiceMessage(const std::string& line) { Inform("cmapsim: " + line); }
 
 // Refuses steps of clients and faults of their hosts, because the clients are real.
 ErrorOr<void> CheckServedPlan(const Plan& plan, const std::string& file) {
@@ -88,9 +88,9 @@ ErrorOr<server::PlannedServiceOptions> ServiceOptionsOf(const ServeOptions& opti
   }
   service.name = options.name;
   service.control = options.control;
-  service.say = &InformOfService;
+  service.say = &PrintServiceMessage;
   service.conclude = [](const Plan& plan, std::string_view trace) {
-    SayPlanNotes("", plan, trace, {.service = PlanUse::kOfServe, .shows_switches = true});
+    PrintPlanNotes("", plan, trace, {.service = PlanUse::kOfServe, .shows_switches = true});
   };
   return service;
 }
@@ -98,9 +98,9 @@ ErrorOr<server::PlannedServiceOptions> ServiceOptionsOf(const ServeOptions& opti
 int ServeInThisProcess(const server::PlannedServiceOptions& options) {
   server::PlannedService service(options);
   if (auto begun = service.Begin(); !begun) return FailWith(begun.error());
-  InformOfService("serving " + options.name + " over " +
-                  std::string(TransportName(options.plan.transport)) +
-                  " until this process is ended");
+  PrintServiceMessage("serving " + options.name + " over " +
+                      std::string(TransportName(options.plan.transport)) +
+                      " until this process is ended");
   return service.Run() ? kConforms : kProblem;
 }
 
@@ -113,8 +113,8 @@ int StatusOf(const std::string& program, const IsolatedEnd& end) {
   if (!WIFSIGNALED(end.status)) return WEXITSTATUS(end.status);
   const int signal = WTERMSIG(end.status);
   const char* name = sigabbrev_np(signal);
-  InformOfService(program + " was ended by SIG" +
-                  (name != nullptr ? name : std::to_string(signal)));
+  PrintServiceMessage(program + " was ended by SIG" +
+                      (name != nullptr ? name : std::to_string(signal)));
   return ShellStatus(end.status);
 }
 
@@ -143,7 +143,7 @@ int ServeCommand(server::PlannedServiceOptions options, const std::vector<std::s
 }
 
 // The lines that the service answers: all but empty ones and comments.
-std::vector<std::string> LinesToTell(const std::vector<std::string>& texts) {
+std::vector<std::string> ControlLinesToSend(const std::vector<std::string>& texts) {
   std::vector<std::string> lines;
   for (const std::string& text : texts) {
     for (const std::string_view whole : SplitAt(text, '\n')) {
@@ -156,7 +156,7 @@ std::vector<std::string> LinesToTell(const std::vector<std::string>& texts) {
 
 // Sends the lines to a running `cmapsim serve`, and prints the answers.
 int SendControlLines(const ServeOptions& options) {
-  const std::vector<std::string> lines = LinesToTell(options.tell);
+  const std::vector<std::string> lines = ControlLinesToSend(options.tell);
   if (lines.empty()) return FailWith("--tell: the line is empty; expected a step, a fault or dump");
   const char* variable = std::getenv(kControlVariable);
   const std::string path =

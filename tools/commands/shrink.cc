@@ -85,15 +85,15 @@ class ShrinkRun {
     plan.transport = target_.info().transport;
     const auto findings = judge_.Judge(plan);
     if (!findings) return Error(findings.error());
-    SayPlanNotes(options_.run.plan, plan, judge_.trace(),
-                 UseByLibrary(setup, target_, TraceLevel::kHost));
+    PrintPlanNotes(options_.run.plan, plan, judge_.trace(),
+                   PlanUseForLibrary(setup, target_, TraceLevel::kHost));
     // Reserve the time of one run: the last try may begin just before the deadline, and the report
     // runs the plan once more.
     const Clock::time_point deadline =
         begin + std::chrono::milliseconds(static_cast<int64_t>(options_.seconds * 1000)) -
         (Clock::now() - begin);
     const PlanFinding* chosen = FirstMatchingFinding(*findings, options_.clause);
-    if (chosen == nullptr) return SayNothingFound(*findings);
+    if (chosen == nullptr) return ReportNothingToShrink(*findings);
     name_ = chosen->id;
     Inform("cmapsim: it shows: " + name_);
     plan = WithExplicitSchedule(std::move(plan));
@@ -105,7 +105,7 @@ class ShrinkRun {
   }
 
  private:
-  ErrorOr<int> SayNothingFound(const std::vector<PlanFinding>& findings) {
+  ErrorOr<int> ReportNothingToShrink(const std::vector<PlanFinding>& findings) {
     if (const std::string why = WhyNotJudged(judge_.trace()); !why.empty()) {
       return Error(options_.run.plan + " was not judged on " + target_.info().name + ": " + why);
     }

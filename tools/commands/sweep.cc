@@ -47,7 +47,7 @@ struct SweepCommandOptions {
   ProgramSweepLine of_program;
 };
 
-ErrorOr<KnownFindings> ReadKnown(const std::string& path) {
+ErrorOr<KnownFindings> ReadKnownFindings(const std::string& path) {
   if (path.empty()) return CorosyncKnownFindings();
   auto text = ReadFile(path);
   if (!text) return Error("--expectations=" + path + ": " + text.error());
@@ -78,15 +78,15 @@ ErrorOr<std::vector<Scenario>> ChooseScenarios(const SweepCommandOptions& option
 }
 
 // Runs each plan once more without a fault, as `replay` does.
-ErrorOr<void> SayNotesOnPlans(const std::vector<Scenario>& plans, const TestSetup& setup,
-                              Transport transport) {
+ErrorOr<void> PrintNotesOnPlans(const std::vector<Scenario>& plans, const TestSetup& setup,
+                                Transport transport) {
   const auto target = setup.OpenSimulated(transport);
   if (!target) return Error(target.error());
   for (auto [file, plan] : plans) {
     plan.transport = transport;
     const auto trace = (*target)->Run(plan, TraceLevel::kHost);
     if (!trace) return Error(trace.error());
-    SayPlanNotes(file, plan, *trace, UseByLibrary(setup, **target, TraceLevel::kHost));
+    PrintPlanNotes(file, plan, *trace, PlanUseForLibrary(setup, **target, TraceLevel::kHost));
   }
   return {};
 }
@@ -100,7 +100,7 @@ class SweepWatch {
     progress_.BeginPhase("sweep");
   }
 
-  bool CountAndAskForMore(int64_t more_runs) {
+  bool CountRunAndCheckLimits(int64_t more_runs) {
     const std::lock_guard lock(mutex_);
     known_ += more_runs;
     ++done_;
@@ -147,7 +147,7 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   if (auto ready = CheckSearchOptions(search); !ready) return Error(ready.error());
   const auto scenarios = ChooseScenarios(options);
   if (!scenarios) return Error(scenarios.error());
-  const auto known = ReadKnown(options.of_program.program.expectations.file);
+  const auto known = ReadKnownFindings(options.of_program.program.expectations.file);
   if (!known) return Error(known.error());
   const auto setup = PrepareTestSetup(options.target);
   if (!setup) return Error(setup.error());
@@ -163,7 +163,7 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   const std::vector<Transport> transports = TransportsOf(transport_word);
   InstallInterruptHandlers();
   SweepWatch watch(scenarios->size() * transports.size(), search.limits);
-  sweep.go_on = [&watch](int64_t more_runs) { return watch.CountAndAskForMore(more_runs); };
+  sweep.go_on = [&watch](int64_t more_runs) { return watch.CountRunAndCheckLimits(more_runs); };
   auto report = SweepAll(
       *scenarios, transports, [&](Transport transport) { return setup->OpenSimulated(transport); },
       sweep, search.limits.jobs,
@@ -171,7 +171,7 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   watch.End();
   if (!report) return Error(report.error());
   if (!options.plans.empty() && report->problem.empty() && !Interrupted()) {
-    const auto said = SayNotesOnPlans(*scenarios, *setup, transports.front());
+    const auto said = PrintNotesOnPlans(*scenarios, *setup, transports.front());
     if (!said) report->problem = said.error();
   }
   MarkKnown(*report, *known);
@@ -196,13 +196,14 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
                            .concerns_library = true};
   if (search.wants_records()) {
     record.identity = IdentityOf(*setup, /*live=*/false);
-    NameSearch(search, record.identity);
+    FillSearchIdentity(search, record.identity);
   }
   RecordSweep(*report, info, record);
-  return TellSearch(search, std::move(record),
-                    Count(scenarios->size(), "scenario") + ", " +
-                        (transport_word == "both" ? "shm and socket" : transport_word) + "\n" +
-                        FormatSweep(*report));
+  return ConcludeAndReportSearch(
+      search, std::move(record),
+      Count(scenarios->size(), "scenario") + ", " +
+          (transport_word == "both" ? "shm and socket" : transport_word) + "\n" +
+          FormatSweep(*report));
 }
 
 ErrorOr<int> Run(SweepCommandOptions& options) {

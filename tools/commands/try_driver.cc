@@ -139,7 +139,7 @@ std::vector<std::string_view> AnswersOf(std::string_view trace,
 }
 
 // Removes the number of the step from the beginning of the line.
-std::string_view WithoutNumber(std::string_view line) {
+std::string_view WithoutStepNumber(std::string_view line) {
   return line.substr(std::min(line.find(' ') + 1, line.size()));
 }
 
@@ -166,14 +166,14 @@ ErrorOr<LessonResult> RunLesson(const DriverLesson& lesson, Target& target) {
     return LessonResult{.outcome = answer.ends_with(" NOT_OFFERED") ? LessonResult::kNotOffered
                                                                     : LessonResult::kOtherwise,
                         .step = std::string(CallOf(wanted.empty() ? answer : wanted, calls)),
-                        .expected = std::string(WithoutNumber(wanted)),
-                        .got = std::string(WithoutNumber(answer))};
+                        .expected = std::string(WithoutStepNumber(wanted)),
+                        .got = std::string(WithoutStepNumber(answer))};
   }
   return LessonResult{};
 }
 
 // The lines of the last plan. Each plan begins with a connection.
-std::string LastSession(const std::string& talk) {
+std::string TranscriptOfLastPlan(const std::string& talk) {
   constexpr size_t kMark = 2;  // the length of the prefix that marks a line's sender
   const size_t begin = talk.rfind(R"({"call":"cmap_initialize",)");
   return begin == talk.npos ? talk : talk.substr(begin - kMark);
@@ -213,7 +213,7 @@ int Run(const DriverTestOptions& options) {
     ++outcomes[tried->outcome];
     text += DescribeLessonResult(lesson, *tried);
     if (options.verbose || tried->outcome == LessonResult::kOtherwise) {
-      text += Indented(LastSession((*target)->LogTail(kMostLines))) + "\n";
+      text += Indented(TranscriptOfLastPlan((*target)->LogTail(kMostLines))) + "\n";
     }
   }
   text +=

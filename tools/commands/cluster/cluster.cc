@@ -66,7 +66,7 @@ ErrorOr<void> WriteLog(const ClusterOptions& options, const ClusterRun& run) {
   return options.log.empty() ? ErrorOr<void>() : WriteOutput(options.log, run.log);
 }
 
-void SayKnownDefects(const std::vector<ev::Finding>& findings, const Builds& builds) {
+void PrintKnownDefects(const std::vector<ev::Finding>& findings, const Builds& builds) {
   for (const ev::Finding& finding : findings) {
     if (const KnownDefect* const known =
             FindKnownDefect(CorosyncDefects(), finding.id, builds.version())) {
@@ -85,8 +85,8 @@ struct Replay {
   std::string plan;   // a path
 };
 
-void SayDebugCommands(const ClusterOptions& options, const ClusterTrace& trace,
-                      const Replay& replay) {
+void PrintDebugCommands(const ClusterOptions& options, const ClusterTrace& trace,
+                        const Replay& replay) {
   if (!options.debug.place.empty() || replay.plan == "-") return;
   std::vector<std::string> commands;
   for (const ClusterEvent& event : trace.events) {
@@ -99,8 +99,8 @@ void SayDebugCommands(const ClusterOptions& options, const ClusterTrace& trace,
 }
 
 // Prints the remedies for the run's findings. Each remedy is tried with this run's plan only.
-void SayRemedies(const ClusterOptions& options, const ClusterPlan& plan, const ClusterTrace& trace,
-                 const Builds& builds) {
+void TryAndPrintRemedies(const ClusterOptions& options, const ClusterPlan& plan,
+                         const ClusterTrace& trace, const Builds& builds) {
   if ((plan.cib.empty() && plan.sbd.empty() && plan.watchdog == 0) || options.debug.any() ||
       builds.real_time || Interrupted())
     return;
@@ -139,8 +139,8 @@ RecordedTarget ResultsOfRun(const ClusterOptions& options, const ClusterPlan& pl
 
 // Prints the result of each clause that --clause selects. Without that option, it prints only the
 // clauses that a judge has left out.
-void SayResults(const ClusterOptions& options, const ClusterRun& run,
-                std::vector<ClauseResult> results) {
+void PrintClauseResults(const ClusterOptions& options, const ClusterRun& run,
+                        std::vector<ClauseResult> results) {
   std::erase_if(results, [&](const ClauseResult& result) {
     return options.search.clause == "*" &&
            (run.problem || result.is_judged() || result.verdict == Verdict::kNotReached);
@@ -150,8 +150,9 @@ void SayResults(const ClusterOptions& options, const ClusterRun& run,
 }
 
 // Writes the trace and the last line, and returns the exit status.
-ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterPlan& plan, const ClusterRun& run,
-                      const Builds& builds, const Replay& replay) {
+ErrorOr<int> WriteTraceAndVerdict(const ClusterOptions& options, const ClusterPlan& plan,
+                                  const ClusterRun& run, const Builds& builds,
+                                  const Replay& replay) {
   const ClusterTrace& trace = run.trace;
   if (auto written = WriteLog(options, run); !written) return Error(written.error());
   if (!options.trace.empty()) {
@@ -170,13 +171,13 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterPlan& plan, co
   if (const std::string away = FormatDowntimes(trace); !away.empty()) Inform("cmapsim: " + away);
   if (trace.First(EventKind::kRest) != nullptr && trace.First(EventKind::kStep) != nullptr)
     Inform("cmapsim: what happened: " + RowOfFailure("", trace, "*").course);
-  SayDebugCommands(options, trace, replay);
+  PrintDebugCommands(options, trace, replay);
   if (const std::string command = RealTimeCommandOf(plan, builds, replay.plan);
       found && !command.empty() && replay.plan != "-" && !options.debug.any())
     Inform("cmapsim: in real time: " + command);
-  SayKnownDefects(trace.findings(options.search.clause), builds);
-  SayResults(options, run, results);
-  SayRemedies(options, plan, trace, builds);
+  PrintKnownDefects(trace.findings(options.search.clause), builds);
+  PrintClauseResults(options, run, results);
+  TryAndPrintRemedies(options, plan, trace, builds);
   if (run.problem && !found && !Interrupted()) return Error("not judged: " + run.problem->line);
   const std::string outcome = found ? "with findings" : "with nothing found";
   std::string left_out = FormatOmissions(trace, results);
@@ -193,7 +194,7 @@ ErrorOr<int> Conclude(const ClusterOptions& options, const ClusterPlan& plan, co
 }
 
 // Returns the event in line `number` of the trace, as `cluster --trace` writes it.
-std::optional<ClusterEvent> EventInLine(const ClusterTrace& trace, int64_t number) {
+std::optional<ClusterEvent> EventAtTraceLine(const ClusterTrace& trace, int64_t number) {
   const std::string text = FormatClusterTrace(trace);
   std::string_view lines = text;
   for (int64_t i = 1; i < number && !lines.empty(); ++i) static_cast<void>(TakeTo(lines, "\n"));
@@ -224,7 +225,7 @@ ErrorOr<DebugStop> PlaceInTrace(const ClusterTrace& trace, DebugStop place) {
   }
   if (place.kind != DebugStop::kFault && place.kind != DebugStop::kLine) return place;
   const bool is_line = place.kind == DebugStop::kLine;
-  const auto in_line = is_line ? EventInLine(trace, place.line) : std::nullopt;
+  const auto in_line = is_line ? EventAtTraceLine(trace, place.line) : std::nullopt;
   const ClusterEvent* const event = in_line ? &*in_line : trace.First(EventKind::kStep);
   if (is_line && !in_line) return Error(WhyNotReached(place));
   if (event == nullptr) return Error("the plan has no step");
@@ -244,10 +245,10 @@ DebuggedCluster DebuggedClusterOf(const ClusterTrace& trace, const CrashLog& cra
 ErrorOr<int> ReportRun(const ClusterOptions& options, const ClusterPlanFile& file,
                        const ClusterRun& run, const Builds& builds, bool has_unused) {
   const SearchOptions& search = options.search;
-  has_unused |= SayNotes(NotesOnRun(file.plan, file.source, run.trace));
+  has_unused |= PrintNotes(NotesOnRun(file.plan, file.source, run.trace));
   std::set<std::string> ids;
   AddIdsOfRun(run.trace, ids);
-  SayNotes(NotesOnUnmatched(search.clause, file.plan, ids));
+  PrintNotes(NotesOnUnmatched(search.clause, file.plan, ids));
   const bool fails_strictly = options.table.strict && has_unused;
   const Replay replay = {
       builds.words + (search.seed ? " --seed=" + std::to_string(*search.seed) : ""),
@@ -258,7 +259,7 @@ ErrorOr<int> ReportRun(const ClusterOptions& options, const ClusterPlanFile& fil
     if (fails_strictly && results.problem.empty()) results.problem = kNotesAreStrict;
     told = ReportClusters(search, results, "");
   }
-  const auto status = Conclude(options, file.plan, run, builds, replay);
+  const auto status = WriteTraceAndVerdict(options, file.plan, run, builds, replay);
   if (told && fails_strictly && status == kConforms) return Error(kNotesAreStrict);
   return told ? status : told;
 }
@@ -303,9 +304,9 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
 }
 
 // Saves the plan of the run with this number, which has its variation.
-ErrorOr<int> ShowStoppedRun(const ClusterOptions& options, const ClusterPlan& plan,
-                            const ClusterRun& run, const Builds& builds,
-                            const std::string& directory, int64_t number) {
+ErrorOr<int> SaveAndReportFailedRun(const ClusterOptions& options, const ClusterPlan& plan,
+                                    const ClusterRun& run, const Builds& builds,
+                                    const std::string& directory, int64_t number) {
   const std::string path = directory + "/run-" + std::to_string(number) + ".yaml";
   const auto saved = WriteFindingFile(path, FormatClusterPlan(plan));
   if (options.search.prints_text()) {
@@ -318,7 +319,8 @@ ErrorOr<int> ShowStoppedRun(const ClusterOptions& options, const ClusterPlan& pl
          std::to_string(number) + (saved ? "; this repeats it:" : ""));
   if (saved)
     Inform("replay: " + OwnCommand() + " cluster" + builds.words + " " + AbsoluteWord(path));
-  auto status = Conclude(options, plan, run, builds, {builds.words, saved ? path : "-"});
+  auto status =
+      WriteTraceAndVerdict(options, plan, run, builds, {builds.words, saved ? path : "-"});
   if (!saved) Inform("cmapsim: the results are not complete: " + saved.error());
   // The search had a finding in this run, so it is an error if the rerun has no finding.
   if (status == kConforms) return Error("run " + std::to_string(number) + " did not repeat itself");
@@ -347,8 +349,8 @@ ErrorOr<int> ReportCounts(const SearchOptions& search, const Builds& builds, Rec
 }
 
 // A simulation stops at the first run with a finding or a problem, and shows only that one.
-ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file, const Builds& builds,
-                        bool has_unused) {
+ErrorOr<int> RunPlanRepeatedly(ClusterOptions& options, const ClusterPlanFile& file,
+                               const Builds& builds, bool has_unused) {
   const SearchOptions& search = options.search;
   const auto configuration = ConfigurationFor(file.plan, builds);
   if (!configuration) return Error(configuration.error());
@@ -379,7 +381,7 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file, co
                         .notes_on = std::bind_front(&NotesOnRun, file.plan, file.source)};
   ClusterSearchResult end = RunClusterSearch(settings, builds, runs);
   RecordedTarget& results = end.results;
-  SayNotes(NotesOnUnmatched(search.clause, file.plan, end.ids));
+  PrintNotes(NotesOnUnmatched(search.clause, file.plan, end.ids));
   if (!options.trace.empty() && !end.last_trace.empty()) {
     if (auto written = WriteOutput(options.trace, end.last_trace); !written)
       return Error(written.error());
@@ -388,7 +390,7 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file, co
   if (options.table.strict && (has_unused || end.has_notes) && !has_problem)
     results.problem = kNotesAreStrict;
   if (search.wants_records()) {
-    if (auto kept = KeepIfStream(file.plan, search.findings, options.files); !kept)
+    if (auto kept = SavePlanIfReadFromStream(file.plan, search.findings, options.files); !kept)
       results.problem = kept.error();
   }
   results.identity = IdentityOfClusters(search, builds, file.plan);
@@ -414,7 +416,7 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file, co
         RunCluster(plan, builds, {.source = file.source, .logs = !options.log.empty()});
     if (!run) return Error(run.error());
     if (has_stopped) {
-      const auto shown = ShowStoppedRun(options, plan, *run, builds, directory, end.begun);
+      const auto shown = SaveAndReportFailedRun(options, plan, *run, builds, directory, end.begun);
       return status ? shown : status;
     }
     if (auto written = WriteLog(options, *run); !written) return Error(written.error());
@@ -426,7 +428,7 @@ ErrorOr<int> RunSeveral(ClusterOptions& options, const ClusterPlanFile& file, co
   return status;
 }
 
-ErrorOr<int> Cluster(ClusterOptions& options) {
+ErrorOr<int> RunClusterCommand(ClusterOptions& options) {
   const SearchOptions& search = options.search;
   if (auto right = CheckClusterOptions(search); !right) return Error(right.error());
   const auto builds = FindBuilds(search.builds);
@@ -453,17 +455,17 @@ ErrorOr<int> Cluster(ClusterOptions& options) {
     if (auto able = CheckRealTime(plan, file->source); !able) return Error(able.error());
   }
   if (!builds) return Error(builds.error());
-  SayNotesOn(*builds);
+  PrintNotesOnBuilds(*builds);
   if (auto named = CheckSelectedIds(search.clause, plan); !named) return Error(named.error());
   const ClusterPlanUse of_table =
       IsTableBrief(search) ? ClusterPlanUse::kBriefTable : ClusterPlanUse::kTable;
   const bool has_unused =
-      SayNotes(*file, *builds, is_table ? of_table : ClusterPlanUse::kAsWritten);
+      PrintNotes(*file, *builds, is_table ? of_table : ClusterPlanUse::kAsWritten);
   plan.seed = search.seed.value_or(plan.seed);
   InstallInterruptHandlers();
   if (is_table) return TryEachFailure(*file, *builds, search, options.table, has_unused);
   return is_one_run ? RunOnce(options, *file, *builds, has_unused)
-                    : RunSeveral(options, *file, *builds, has_unused);
+                    : RunPlanRepeatedly(options, *file, *builds, has_unused);
 }
 
 }  // namespace
@@ -495,16 +497,16 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
   cluster
       .AddOption("--trace", takes::kPath, options->trace,
                  "Write the events to PATH, for `cmapsim report`; of several runs, the last one's")
-      .NotRepeated();
+      .OmitFromRerunCommand();
   cluster
       .AddOption("--world-log", takes::kPath, options->log,
                  "Write each system call of all nodes to PATH")
-      .NotRepeated();
+      .OmitFromRerunCommand();
   cluster
       .AddFlag("-v", options->search.verbose,
                "Also show the daemons' logs, and who is in the CPG group; with the table, all rows "
                "in full, and how to replay them")
-      .NotRepeated();
+      .OmitFromRerunCommand();
   AddDebugOptions(cluster, options->debug);
   cluster.SetFooter(
       "With --cluster, the commands fuzz, sweep, shrink and check are about clusters.\n"
@@ -513,7 +515,8 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
       "Examples:\n"
       "  cmapsim cluster fixtures/clusters/partition.yaml\n"
       "  cmapsim fuzz --cluster --help");
-  return {&cluster, [options] { return StatusOfSearch(options->search, Cluster(*options)); }};
+  return {&cluster,
+          [options] { return StatusOfSearch(options->search, RunClusterCommand(*options)); }};
 }
 
 }  // namespace tools

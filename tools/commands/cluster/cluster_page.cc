@@ -39,12 +39,12 @@ label { margin-right: 1em; font-size: .85rem; } summary { font-size: .85rem; cur
 </style>
 )";
 
-std::string Element(std::string_view name, std::string_view text, std::string_view look = {}) {
+std::string HtmlElement(std::string_view name, std::string_view text, std::string_view look = {}) {
   return fmt::format("<{0}{1}>{2}</{0}>\n", name,
                      look.empty() ? "" : fmt::format(R"( class="{}")", look), Html(text));
 }
 
-std::string_view LookOf(const FailureRow& row) {
+std::string_view CssClassOfRow(const FailureRow& row) {
   return row.severity == Severity::kOk || row.is_allowed ? "" : "finding";
 }
 
@@ -61,27 +61,28 @@ std::string HtmlOfRows(const FailureTable& table) {
   for (const FailureRow& row : MergedRows(table.rows)) {
     html += fmt::format(
         "<tr><td><a href=\"#row-{}\">{}</a></td>{}{}{}", row.number, Html(row.title()),
-        "<td>" + Html(row.course) + (row.advice.empty() ? "" : Element("div", row.advice, "muted")),
-        Element("td", row.outage), Element("td", VerdictInWords(row), LookOf(row)));
+        "<td>" + Html(row.course) +
+            (row.advice.empty() ? "" : HtmlElement("div", row.advice, "muted")),
+        HtmlElement("td", row.outage), HtmlElement("td", VerdictInWords(row), CssClassOfRow(row)));
   }
-  return html + "</table></div>\n" + Element("p", FormatRepeats(table), "muted");
+  return html + "</table></div>\n" + HtmlElement("p", FormatRepeats(table), "muted");
 }
 
 std::string HtmlOfRemedies(const FailureTable& table) {
   std::string html;
   for (const Remedy& remedy : table.remedies) {
-    html += "<section>" + Element("h3", remedy.id + ": " + RowsOfRemedy(table, remedy.id)) +
-            Element("p", remedy.cause);
+    html += "<section>" + HtmlElement("h3", remedy.id + ": " + RowsOfRemedy(table, remedy.id)) +
+            HtmlElement("p", remedy.cause);
     for (const auto* const lines : {&remedy.pcs, &remedy.crm, &remedy.lines}) {
       std::string text;
       for (const std::string& line : *lines) text += Html(line) + "\n";
       if (!text.empty()) html += "<pre>" + text + "</pre>\n";
     }
-    html += Element("p", FormatTrial(remedy)) + "</section>\n";
+    html += HtmlElement("p", FormatTrial(remedy)) + "</section>\n";
   }
   if (const std::string others = RowsOfRemedy(table, ""); !others.empty())
-    html += Element("p", "No remedy is known for: " + others);
-  return html.empty() ? html : Element("h2", "Remedies") + html;
+    html += HtmlElement("p", "No remedy is known for: " + others);
+  return html.empty() ? html : HtmlElement("h2", "Remedies") + html;
 }
 
 std::string HtmlOfIdentity(const Identity& identity) {
@@ -92,15 +93,15 @@ std::string HtmlOfIdentity(const Identity& identity) {
       // List each file once, because the command line and the plan name the same files.
       const auto is_same = [&](const FileIdentity& other) { return other.sha256 == file.sha256; };
       if (&*std::ranges::find_if(*files, is_same) != &file) continue;
-      html +=
-          fmt::format("<tr>{}<td>{}{}<td>{}", Element("td", file.role), Element("code", file.path),
-                      Element("td", file.version), Element("code", file.sha256));
+      html += fmt::format("<tr>{}<td>{}{}<td>{}", HtmlElement("td", file.role),
+                          HtmlElement("code", file.path), HtmlElement("td", file.version),
+                          HtmlElement("code", file.sha256));
     }
   }
   return html + "</table></div>\n" +
-         Element("p", fmt::format("cmapsim {} {}, on {}", identity.version, identity.commit,
-                                  identity.kernel)) +
-         "<p>" + Element("code", identity.command) + "</p>\n";
+         HtmlElement("p", fmt::format("cmapsim {} {}, on {}", identity.version, identity.commit,
+                                      identity.kernel)) +
+         "<p>" + HtmlElement("code", identity.command) + "</p>\n";
 }
 
 // From just before the first step until the cluster has been quiet for a while. If there is a
@@ -129,9 +130,10 @@ PictureView ViewOfFailure(const ClusterTrace& trace) {
 }
 
 std::string HtmlOfTimeline(const FailureRow& row) {
-  std::string html = fmt::format("<section id=\"row-{}\">", row.number) +
-                     Element("h3", row.title() + ": " + VerdictInWords(row), LookOf(row)) +
-                     Element("p", row.course + "; outage: " + row.outage);
+  std::string html =
+      fmt::format("<section id=\"row-{}\">", row.number) +
+      HtmlElement("h3", row.title() + ": " + VerdictInWords(row), CssClassOfRow(row)) +
+      HtmlElement("p", row.course + "; outage: " + row.outage);
   if (const auto trace = ParseClusterTrace(fmt::format("{}\n", fmt::join(row.trace, "\n")))) {
     const PictureView failure = ViewOfFailure(*trace);
     const std::pair<std::string_view, PictureView> views[] = {
@@ -151,7 +153,7 @@ std::string HtmlOfTimeline(const FailureRow& row) {
       events = std::move(picture.events);
     }
     html += "</div><details><summary>each event, and the command that repeats the run</summary>" +
-            events + Element("code", row.replay) + "</details>";
+            events + HtmlElement("code", row.replay) + "</details>";
   }
   return html + "</section>\n";
 }
@@ -161,21 +163,23 @@ std::string FormatTablePage(const RecordedTarget& results) {
   const FailureTable& table = results.clusters.table;
   const bool is_good =
       results.outcome.status == 0 &&
-      std::ranges::all_of(table.rows, [](auto& row) { return LookOf(row).empty(); });
+      std::ranges::all_of(table.rows, [](auto& row) { return CssClassOfRow(row).empty(); });
   const std::string of = table.cluster.empty() ? "" : " of " + table.cluster;
-  std::string page = PageHead("cmapsim: failover test" + of) + std::string(kStyle) +
-                     Element("h1", "Failover test" + of) +
-                     Element("p", results.outcome.line, is_good ? "verdict" : "verdict finding");
-  for (const std::string& line : table.spares) page += Element("p", line);
-  page += HtmlOfRemedies(table) + Element("h2", "Failures") + HtmlOfRows(table);
-  if (!table.margins.empty()) page += Element("h2", "Margins");
-  for (const Margin& margin : table.margins) page += Element("p", FormatMargin(margin));
-  page += Element("h2", "What was replaced, and so not tested") +
-          Element("p", "The machines, their network, disks and watchdogs are simulated.");
-  for (const std::string& note : table.notes) page += Element("p", note);
-  page += Element("h2", "The worst run of each row") + std::string(PictureKey());
+  std::string page =
+      PageHead("cmapsim: failover test" + of) + std::string(kStyle) +
+      HtmlElement("h1", "Failover test" + of) +
+      HtmlElement("p", results.outcome.line, is_good ? "verdict" : "verdict finding");
+  for (const std::string& line : table.spares) page += HtmlElement("p", line);
+  page += HtmlOfRemedies(table) + HtmlElement("h2", "Failures") + HtmlOfRows(table);
+  if (!table.margins.empty()) page += HtmlElement("h2", "Margins");
+  for (const Margin& margin : table.margins) page += HtmlElement("p", FormatMargin(margin));
+  page += HtmlElement("h2", "What was replaced, and so not tested") +
+          HtmlElement("p", "The machines, their network, disks and watchdogs are simulated.");
+  for (const std::string& note : table.notes) page += HtmlElement("p", note);
+  page += HtmlElement("h2", "The worst run of each row") + std::string(PictureKey());
   for (const FailureRow& row : table.rows) page += HtmlOfTimeline(row);
-  return page + Element("h2", "What was tested") + HtmlOfIdentity(results.identity) + "</html>\n";
+  return page + HtmlElement("h2", "What was tested") + HtmlOfIdentity(results.identity) +
+         "</html>\n";
 }
 
 }  // namespace

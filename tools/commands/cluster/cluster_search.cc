@@ -56,7 +56,7 @@ std::vector<std::string> ProgramsNamedBy(const ClusterPlan& plan) {
 }
 
 // The file itself, if the path is that of a report's directory.
-std::string FileIn(const std::string& path, ClusterFileKind kind) {
+std::string ResolveFileInReport(const std::string& path, ClusterFileKind kind) {
   std::error_code error;
   if (!std::filesystem::is_directory(path, error)) return path;
   return path + "/" + ReadPacked(path).value_or(ClusterFiles())[kind].member;
@@ -67,8 +67,8 @@ std::vector<FileIdentity> InputsOf(const ClusterPlan& plan) {
   const auto add = [&](const std::string& role, const std::string& path) {
     if (!path.empty()) inputs.push_back(HashedFile(role, path));
   };
-  add("configuration", FileIn(plan.configuration, ClusterFileKind::kConfiguration));
-  add("cib", FileIn(plan.cib, ClusterFileKind::kCib));
+  add("configuration", ResolveFileInReport(plan.configuration, ClusterFileKind::kConfiguration));
+  add("cib", ResolveFileInReport(plan.cib, ClusterFileKind::kCib));
   for (const PlannedFile& file : plan.files) add("file", file.from);
   for (const PlannedNode& node : plan.nodes) {
     for (const PlannedFile& file : node.files) add("file", file.from);
@@ -91,8 +91,9 @@ std::string LibrariesInUse(const BuildOptions& options, const Builds& builds) {
   return text;
 }
 
-ErrorOr<int> CompareWith(const std::vector<RecordedTarget>& old_results, const RecordedTarget& now,
-                         const ExpectedDefects& expected, bool verbose) {
+ErrorOr<int> CompareWithOldResults(const std::vector<RecordedTarget>& old_results,
+                                   const RecordedTarget& now, const ExpectedDefects& expected,
+                                   bool verbose) {
   Comparison comparison = Compare(old_results, {now});
   // Hide known defects that appear or vanish by chance: they would push new findings off screen.
   std::erase_if(comparison.changes, [&](const Change& change) {
@@ -123,7 +124,7 @@ Identity IdentityOfClusters(const SearchOptions& options, const Builds& builds,
   for (const std::string& program : PacemakerPrograms(plan))
     AddDaemon(std::filesystem::path(program).filename(), program, "", identity);
   identity.shard.inputs = InputsOf(plan);
-  NameSearch(options, identity);
+  FillSearchIdentity(options, identity);
   return identity;
 }
 
@@ -136,7 +137,9 @@ ErrorOr<int> ReportClusters(const SearchOptions& options, const RecordedTarget& 
     report.last_line = record.outcome.line;
     report.text = text + report.last_line + "\n";
   }
-  return TellRecords(options, report, {"", {record}}).map([&] { return record.outcome.status; });
+  return WriteReportOfRecords(options, report, {"", {record}}).map([&] {
+    return record.outcome.status;
+  });
 }
 
 ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const ClusterPlan& plan,
@@ -176,7 +179,7 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
   settings.names_old_findings = options.verbose;
   InstallInterruptHandlers();
   ClusterSearchResult end = RunClusterSearch(settings, builds, search);
-  SayNotes(NotesOnUnmatched(options.clause, plan, end.ids));
+  PrintNotes(NotesOnUnmatched(options.clause, plan, end.ids));
   RecordedTarget& results = end.results;
   for (ClusterFinding& finding : results.clusters.findings) expected.Mark(finding);
   if (search.expects_known && !Interrupted()) {
@@ -192,7 +195,7 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
     options.runs = std::min(std::max(end.begun, shard.block * shard.total), search.runs);
     options.limits.duration = 0;
   }
-  results.identity.command = CommandAgain(options);
+  results.identity.command = RerunCommand(options);
   std::string text =
       fmt::format("corosync {}: {}\n{}{}{}{}\nagain: {}\n", expected.version(), builds.first.daemon,
                   options.builds.corosync == kMachinesCorosync ? "" : LineOfTools(builds.first),
@@ -202,7 +205,7 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
   for (const std::string& line : FormatSelectedClauses(results)) text += line + "\n";
   auto status = ReportClusters(options, results, text);
   if (status && !options.old_results.empty() && !Interrupted())
-    status = CompareWith(*old_results, Concluded(results), expected, options.verbose);
+    status = CompareWithOldResults(*old_results, Concluded(results), expected, options.verbose);
   // If the search has stopped at a finding that turns out not to count, it is incomplete, because
   // the remaining plans have not run.
   const bool has_stopped =

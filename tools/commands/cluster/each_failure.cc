@@ -63,7 +63,7 @@ std::string DetailsOf(const SavedRun& run, const Builds& builds) {
          (debug.empty() ? "" : "  debug: " + debug + "\n");
 }
 
-std::string AssumedTimes(const ClusterPlan& plan) {
+std::string NoteOnAssumedTimes(const ClusterPlan& plan) {
   return fmt::format(
       "agents are replaced, and the times assume {} for each start, stop and promotion, {} for "
       "fencing by power, and {}",
@@ -111,8 +111,8 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
                             const SearchOptions& options, const TableOptions& table_options,
                             bool has_unused) {
   const ClusterPlan& plan = file.plan;
-  if (!plan.steps.empty()) SayNotes({"the table leaves the plan's own steps out"});
-  if (plan.until != 0) SayNotes({"the table leaves the plan's `until` out"});
+  if (!plan.steps.empty()) PrintNotes({"the table leaves the plan's own steps out"});
+  if (plan.until != 0) PrintNotes({"the table leaves the plan's `until` out"});
   const auto files = FilesOfTable(plan, file.lacks_plan, builds);
   if (!files) return Error(files.error());
   if (table_options.margins && plan.cib.empty() && plan.sbd.empty() && files->plan.watchdog == 0)
@@ -143,7 +143,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
     print(FormatRemediesAndWorstProblem(table, &Fitted));
     return Error("not judged: " + end->problem->line);
   }
-  SayNotes(NotesOnUnmatched(options.clause, plan, end->ids));
+  PrintNotes(NotesOnUnmatched(options.clause, plan, end->ids));
   if (table_options.strict && has_unused && results.problem.empty())
     results.problem = kNotesAreStrict;
   table.is_strict = table_options.strict;
@@ -160,7 +160,7 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   }
   print(Fitted(ExplanationsOf(results.clusters, builds.version())) + "\n");
   Inform("cmapsim: " + FormatRepeats(table));
-  if (!plan.cib.empty()) Inform("cmapsim: " + table.notes.emplace_back(AssumedTimes(plan)));
+  if (!plan.cib.empty()) Inform("cmapsim: " + table.notes.emplace_back(NoteOnAssumedTimes(plan)));
   // A table takes minutes, so save its results as JSON even if no option asks for that.
   SearchOptions recorded = options;
   recorded.json = json;

@@ -38,7 +38,7 @@ constexpr char kExpectedFiles[] =
     "; expected one plan, or a corosync.conf, what `cibadmin -Q` writes, and optionally sbd's "
     "settings and the output of `sbd dump`, or an archive of them";
 
-ErrorOr<ClusterFiles> FilesIn(const std::string& path) {
+ErrorOr<ClusterFiles> ClusterFilesAt(const std::string& path) {
   if (IsPacked(path)) {
     auto files = ReadPacked(path);
     // Do not list an archive with several files as sbd's dump, because the plan's parser searches
@@ -64,7 +64,7 @@ ErrorOr<std::string> PlanForFiles(const std::vector<std::string>& paths, PlanSou
   std::map<ClusterFileKind, std::string> given;
   std::map<ClusterFileKind, std::string> members;  // in archives; `given` overrides them
   for (const std::string& path : paths) {
-    const auto files = FilesIn(path);
+    const auto files = ClusterFilesAt(path);
     if (!files) return Error(files.error());
     for (const auto& [kind, file] : *files) {
       if (!(file.member.empty() ? given : members).emplace(kind, path).second)
@@ -193,8 +193,8 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
   return ClusterPlanFile{*plan, source, lacks_plan, std::move(*notes)};
 }
 
-ErrorOr<void> KeepIfStream(const ClusterPlan& plan, const std::string& directory,
-                           std::vector<std::string>& paths) {
+ErrorOr<void> SavePlanIfReadFromStream(const ClusterPlan& plan, const std::string& directory,
+                                       std::vector<std::string>& paths) {
   const std::string& first = paths.front();
   std::error_code error;
   if (first != "-" && !first.starts_with("/dev/fd/") && first != "/dev/stdin" &&
@@ -219,17 +219,17 @@ ErrorOr<void> CheckSelectedIds(const std::string& glob, const ClusterPlan& plan)
   return Error("--clause: " + glob + " cannot be judged: the plan " + std::string(why));
 }
 
-void SayNotesOn(const Builds& builds) {
-  NoteIgnoredLibraryPath("the daemon", builds.first.libraries);
+void PrintNotesOnBuilds(const Builds& builds) {
+  WarnIfLibraryPathIsIgnored("the daemon", builds.first.libraries);
   if (builds.is_sanitized) Inform(kNoteOnSanitizers);
 }
 
-bool SayNotes(const std::vector<std::string>& notes) {
+bool PrintNotes(const std::vector<std::string>& notes) {
   for (const std::string& note : notes) Inform("cmapsim: note: " + note);
   return !notes.empty();
 }
 
-bool SayNotes(const ClusterPlanFile& file, const Builds& builds, ClusterPlanUse use) {
+bool PrintNotes(const ClusterPlanFile& file, const Builds& builds, ClusterPlanUse use) {
   const ClusterPlan& plan = file.plan;
   // Search the daemon's binary, which contains the name of each key that it reads as a string.
   const auto build_knows = [&](const std::string& key) {
@@ -242,22 +242,22 @@ bool SayNotes(const ClusterPlanFile& file, const Builds& builds, ClusterPlanUse 
     const auto text = ReadClusterFile(plan.configuration, ClusterFileKind::kConfiguration);
     own.settings = ConfigurationFile(text.value_or("")).settings();
   }
-  bool has_unused = SayNotes(NotesOnSettings(own, build_knows));
-  has_unused |= SayNotes(NotesOnSettings(file.source, build_knows));
+  bool has_unused = PrintNotes(NotesOnSettings(own, build_knows));
+  has_unused |= PrintNotes(NotesOnSettings(file.source, build_knows));
   const std::string configuration = ConfigurationFor(plan, builds).value_or("");
   if (const auto setup = SetupFor(plan, builds, configuration))
-    SayNotes(NotesOnOverridden(configuration, setup->configuration));
-  if (use != ClusterPlanUse::kBriefTable) SayNotes(NotesOnReplacing(plan));
-  SayNotes(file.notes);
-  has_unused |= SayNotes(NotesOnFields(plan, file.source, use != ClusterPlanUse::kAsWritten));
+    PrintNotes(NotesOnOverridden(configuration, setup->configuration));
+  if (use != ClusterPlanUse::kBriefTable) PrintNotes(NotesOnReplacing(plan));
+  PrintNotes(file.notes);
+  has_unused |= PrintNotes(NotesOnFields(plan, file.source, use != ClusterPlanUse::kAsWritten));
   if (use == ClusterPlanUse::kAsWritten || use == ClusterPlanUse::kExtended) {
-    has_unused |= SayNotes(NotesOnCuts(plan, file.source));
-    has_unused |= SayNotes(NotesOnNodelist(plan, file.source, configuration));
+    has_unused |= PrintNotes(NotesOnCuts(plan, file.source));
+    has_unused |= PrintNotes(NotesOnNodelist(plan, file.source, configuration));
   }
   if (NeedsOtherBuild(plan) && !builds.has_other)
-    has_unused |= SayNotes({"without --other=BUILD, the other build is the first one"});
+    has_unused |= PrintNotes({"without --other=BUILD, the other build is the first one"});
   if (builds.real_time && plan.clock_offset != 0)
-    has_unused |= SayNotes({"`clock_offset` has no effect: real nodes have the machine's date"});
+    has_unused |= PrintNotes({"`clock_offset` has no effect: real nodes have the machine's date"});
   return has_unused;
 }
 

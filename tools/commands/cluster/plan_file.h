@@ -1,7 +1,7 @@
 // Reads a cluster's plan from the user's files, and warns about parts that will have no effect.
 //
 //   const auto file = ReadClusterPlan({"a.yaml"}, builds);
-//   SayNotes(*file, builds, ClusterPlanUse::kAsWritten);
+//   PrintNotes(*file, builds, ClusterPlanUse::kAsWritten);
 #pragma once
 
 #include <cstdint>
@@ -31,8 +31,9 @@ struct ClusterPlanFile {
 
 // A plan that came from a pipe is written into `directory`, so that a command can repeat the
 // search. `paths` then names that file.
-[[nodiscard]] ErrorOr<void> KeepIfStream(const ClusterPlan& plan, const std::string& directory,
-                                         std::vector<std::string>& paths);
+[[nodiscard]] ErrorOr<void> SavePlanIfReadFromStream(const ClusterPlan& plan,
+                                                     const std::string& directory,
+                                                     std::vector<std::string>& paths);
 
 // Whether a node or a step has `build: other`, the second build of corosync (--other).
 [[nodiscard]] bool NeedsOtherBuild(const ClusterPlan& plan);
@@ -41,19 +42,19 @@ struct ClusterPlanFile {
 [[nodiscard]] ErrorOr<void> CheckSelectedIds(const std::string& glob, const ClusterPlan& plan);
 
 // Prints each note on standard error, and returns whether there are any.
-bool SayNotes(const std::vector<std::string>& notes);
+bool PrintNotes(const std::vector<std::string>& notes);
 
 // How a command runs the plan: as written, with generated steps added, or as the base of the table
 // of failures (each_failure.h). A brief table has no list of replaced agents.
 enum class ClusterPlanUse : uint8_t { kAsWritten, kExtended, kTable, kBriefTable };
 // Prints a note for each part of the plan that will not have its likely intended effect. Returns
 // whether one has no effect at all, for which --strict gives the status 2.
-bool SayNotes(const ClusterPlanFile& file, const Builds& builds, ClusterPlanUse use);
+bool PrintNotes(const ClusterPlanFile& file, const Builds& builds, ClusterPlanUse use);
 
 inline constexpr char kNotesAreStrict[] =
     "--strict: the notes on what has no effect make the status 2";
 // Says what of the environment does not reach the builds, and what sanitizers cannot see.
-void SayNotesOn(const Builds& builds);
+void PrintNotesOnBuilds(const Builds& builds);
 
 }  // namespace tools
 }  // namespace cmapsim

@@ -54,9 +54,9 @@ GeneratorOptions OptionsOfGeneratedClusters(const SearchOptions& options, const 
     generation.has_tools &= FindInDirectories(name, std::string(kPathOfSystemd)).has_value();
   }
   if (!missing.empty() && (!generation.has_tools || options.builds.corosync != kMachinesCorosync))
-    SayNotes({"the build has no " + missing + ", so generated runs judge " +
-              (generation.has_tools ? "what this machine's tools show" : "no tools") +
-              "; to test its own, give --corosync a directory that has them"});
+    PrintNotes({"the build has no " + missing + ", so generated runs judge " +
+                (generation.has_tools ? "what this machine's tools show" : "no tools") +
+                "; to test its own, give --corosync a directory that has them"});
   return generation;
 }
 
@@ -126,15 +126,15 @@ ErrorOr<Builds> PrepareBuilds(SearchOptions& options, const std::string& corosyn
   }
   auto builds = CheckClusterOptions(options).and_then([&] { return FindBuilds(options.builds); });
   if (!builds) return builds;
-  SayNotesOn(*builds);
+  PrintNotesOnBuilds(*builds);
   auto fits = CheckMemoryFootprint(builds->first);
   if (fits && builds->has_other) fits = CheckMemoryFootprint(builds->other);
   return fits.map([&] { return *builds; });
 }
 
-ErrorOr<ClusterPlanFile> ReadWithNotes(const SearchOptions& options,
-                                       const std::vector<std::string>& paths, const Builds& builds,
-                                       ClusterPlanUse use) {
+ErrorOr<ClusterPlanFile> ReadPlanAndPrintNotes(const SearchOptions& options,
+                                               const std::vector<std::string>& paths,
+                                               const Builds& builds, ClusterPlanUse use) {
   auto file = ReadClusterPlan(paths, builds);
   if (!file) return file;
   if (auto named = CheckSelectedIds(options.clause, file->plan); !named)
@@ -144,16 +144,16 @@ ErrorOr<ClusterPlanFile> ReadWithNotes(const SearchOptions& options,
       NeedsOtherBuild(file->plan) || (use == ClusterPlanUse::kExtended && file->plan.cib.empty());
   if (auto kept = options.line->CheckRules({{kOtherBuildInPlan, uses_other}}); !kept)
     return Error(kept.error());
-  SayNotes(*file, builds, use);
+  PrintNotes(*file, builds, use);
   return file;
 }
 
 // Runs the plan as it is. That is an error if the run has a problem and no finding.
-ErrorOr<ClusterTrace> FirstRun(const SearchOptions& options, const ClusterPlanFile& file,
-                               const Builds& builds) {
+ErrorOr<ClusterTrace> RunUnchangedPlan(const SearchOptions& options, const ClusterPlanFile& file,
+                                       const Builds& builds) {
   auto run = RunCluster(file.plan, builds, {file.source});
   if (!run) return Error(run.error());
-  SayNotes(NotesOnRun(file.plan, file.source, run->trace));
+  PrintNotes(NotesOnRun(file.plan, file.source, run->trace));
   if (!run->problem || !run->trace.findings(options.clause).empty()) return run->trace;
   if (!run->problem->details.empty())
     std::fputs(("cmapsim: " + run->problem->details).c_str(), stderr);
@@ -176,11 +176,11 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
   const int64_t runs = options.runs == 0 ? kMostRuns : options.runs;
   PlanSource source;
   if (!files.empty()) {
-    const auto file = ReadWithNotes(options, files, *builds, ClusterPlanUse::kExtended);
+    const auto file = ReadPlanAndPrintNotes(options, files, *builds, ClusterPlanUse::kExtended);
     if (!file) return Error(file.error());
     const auto configuration = ConfigurationFor(file->plan, *builds);
     if (!configuration) return Error(configuration.error());
-    if (auto kept = KeepIfStream(file->plan, options.findings, files); !kept)
+    if (auto kept = SavePlanIfReadFromStream(file->plan, options.findings, files); !kept)
       return Error(kept.error());
     generation.base = file->plan;
     generation.timing = RulesOf(file->plan, *configuration).timing;
@@ -208,18 +208,19 @@ ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
   if (files.size() != 1) return Error("expected one plan: the cluster and its steps");
   const auto builds = PrepareBuilds(options, corosync);
   if (!builds) return Error(builds.error());
-  const auto file = ReadWithNotes(options, files, *builds, ClusterPlanUse::kAsWritten);
+  const auto file = ReadPlanAndPrintNotes(options, files, *builds, ClusterPlanUse::kAsWritten);
   if (!file) return Error(file.error());
   const ClusterPlan& plan = file->plan;
   InstallInterruptHandlers();
-  const auto first_run = FirstRun(options, *file, *builds);
+  const auto first_run = RunUnchangedPlan(options, *file, *builds);
   if (!first_run) return Error(first_run.error());
   std::vector<ClusterPlan> plans = SweptPlans(plan, *first_run);
   if (plans.empty()) {
     return Error(files[0] + ": the membership never changes; expected a step such as cut or kill");
   }
   plans.insert(plans.begin(), plan);
-  if (auto kept = KeepIfStream(plan, options.findings, files); !kept) return Error(kept.error());
+  if (auto kept = SavePlanIfReadFromStream(plan, options.findings, files); !kept)
+    return Error(kept.error());
   return SearchClusters(options, *builds, plan,
                         {.seed = plan.seed,
                          .runs = std::ssize(plans),
@@ -268,9 +269,9 @@ ErrorOr<int> ShrinkCluster(SearchOptions& options, const std::string& corosync,
                            const std::string& plan) {
   const auto builds = PrepareBuilds(options, corosync);
   if (!builds) return Error(builds.error());
-  const auto file = ReadWithNotes(options, {plan}, *builds, ClusterPlanUse::kAsWritten);
+  const auto file = ReadPlanAndPrintNotes(options, {plan}, *builds, ClusterPlanUse::kAsWritten);
   if (!file) return Error(file.error());
-  const auto trace = FirstRun(options, *file, *builds);
+  const auto trace = RunUnchangedPlan(options, *file, *builds);
   if (!trace) return Error(trace.error());
   const std::vector<ev::Finding> findings = trace->findings(options.clause);
   if (findings.empty()) return Error(plan + ": shows no finding; there is nothing to shrink");

@@ -114,13 +114,13 @@ Command AddCheck(CommandLine& line, const std::string& findings_directory,
   check
       .AddOption("--update-expectations", takes::kFile, options->update_expectations,
                  "Write new expectations to FILE: those that were used, with what this run showed")
-      .NotRepeated();
+      .OmitFromRerunCommand();
   check.OnlyFor(kCheckLibrary | kCheckClusters);
   check
       .AddFlag("-v", options->check.search.verbose,
                "Show every clause, the reason for each one that does not pass, and what evidence "
                "is missing; of clusters, the details of known defects")
-      .NotRepeated();
+      .OmitFromRerunCommand();
   check.SetFooter(
       "Examples:\n"
       "  cmapsim check --service=sim --cases=300\n"

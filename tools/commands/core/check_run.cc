@@ -55,7 +55,7 @@ class Check {
     CheckOutcome outcome = CheckEachTarget(planned);
     outcome.identity = identity.get();
     if (!outcome.reports.empty()) ReportRegainedFunctions(outcome.reports.front().target);
-    NameSearch(search_, outcome.identity);
+    FillSearchIdentity(search_, outcome.identity);
     WriteIndex(outcome);
     // End the progress line first, or an error message would be appended to it.
     progress_.End();
@@ -162,7 +162,7 @@ void AddCheckOptions(CommandLine& command, CheckOptions& options) {
       .AddOption("--shrink-seconds", "N", options.shrink_seconds,
                  "Time for shrinking the plans of findings, in seconds (default: 10)")
       .InRealRange(0, 86400)
-      .NotRepeated();
+      .OmitFromRerunCommand();
   AddSearchOptions(command, options.search);
   DeclareCheckRules(command);
 }

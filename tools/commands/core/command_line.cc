@@ -114,14 +114,14 @@ std::string WhyPathIsMissing(const std::string& path, OptionType::Reads reads) {
 
 }  // namespace
 
-CommandOption& CommandOption::NotRepeated() {
+CommandOption& CommandOption::OmitFromRerunCommand() {
   is_repeated_ = false;
   return *this;
 }
 
 CommandOption& CommandOption::Hidden() {
   option_->group("");
-  return NotRepeated();
+  return OmitFromRerunCommand();
 }
 
 CommandOption& CommandOption::Required() {
@@ -350,7 +350,7 @@ bool CommandLine::TermHolds(std::string_view term, const std::vector<CommandFact
          std::ranges::count(option->parsed_, term.substr(equals + 1)) > 0;
 }
 
-std::vector<std::string> CommandLine::DescribeBreaches(
+std::vector<std::string> CommandLine::DescribeRuleViolations(
     const OptionRule& rule, const std::vector<CommandFact>& facts) const {
   if ((rule.forms & form()) == 0) return {};
   const auto other = std::ranges::find_if(rule.others, [&](std::string_view term) {
@@ -385,7 +385,7 @@ ErrorOr<void> CommandLine::CheckRules(const std::vector<CommandFact>& facts) con
       return std::ranges::count(facts, term, &CommandFact::term) > 0;
     };
     if (named.empty() != facts.empty() || !std::ranges::all_of(named, is_given)) continue;
-    for (std::string& message : DescribeBreaches(rule, facts)) {
+    for (std::string& message : DescribeRuleViolations(rule, facts)) {
       if (!rule.is_note) return Error(std::move(message));
       notes.push_back(std::move(message));
     }

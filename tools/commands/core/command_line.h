@@ -124,7 +124,7 @@ class CommandOption {
   explicit CommandOption(CLI::Option* option) : option_(option) {}
 
   // It does not change what the command finds, so CommandLine::Given leaves it out.
-  CommandOption& NotRepeated();
+  CommandOption& OmitFromRerunCommand();
   // Another name of an option, which the help does not show.
   CommandOption& Hidden();
   CommandOption& Required();
@@ -205,7 +205,7 @@ class CommandLine {
   [[nodiscard]] ErrorOr<void> CheckRules(const std::vector<CommandFact>& facts) const;
   [[nodiscard]] const std::deque<OptionRule>& rules() const { return rules_; }
   // One message for each option that breaks the rule.
-  [[nodiscard]] std::vector<std::string> DescribeBreaches(
+  [[nodiscard]] std::vector<std::string> DescribeRuleViolations(
       const OptionRule& rule, const std::vector<CommandFact>& facts) const;
   [[nodiscard]] bool IsFact(std::string_view term) const;
   // What the help shows for the value of a term's option, such as FILE or shm|socket.

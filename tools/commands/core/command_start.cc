@@ -29,7 +29,7 @@ std::string ShippedPathOrWord(const std::string& word) {
 }
 
 // The same for each word of a shell's command.
-std::string WithShippedWords(std::string_view command) {
+std::string CommandWithShippedPaths(std::string_view command) {
   std::string changed;
   while (!command.empty()) {
     const std::string word(command.substr(0, std::max<size_t>(command.find(' '), 1)));
@@ -57,7 +57,7 @@ constexpr bool kIsSanitized = true;
 constexpr bool kIsSanitized = false;
 #endif
 
-ErrorOr<void> CheckOwnFile(std::string_view place, const std::string& path) {
+ErrorOr<void> CheckInterposedExports(std::string_view place, const std::string& path) {
   if (InterceptedBy(place).empty()) return {};
   if (auto outside = CheckOutsideWorld(); !outside) return outside;
   // Also check the library that this worker will later find and load by itself.
@@ -65,7 +65,7 @@ ErrorOr<void> CheckOwnFile(std::string_view place, const std::string& path) {
                                    : place == kLiveWorker    ? kServiceShim
                                                              : "";
   if (const auto found = further.empty() ? std::nullopt : FindShippedFile(further)) {
-    if (auto checked = CheckOwnFile(further, *found); !checked) return checked;
+    if (auto checked = CheckInterposedExports(further, *found); !checked) return checked;
   }
   const auto symbols = ReadDynamicSymbols(path);
   if (!symbols) return Error(symbols.error() + "; install cmapsim again");
@@ -98,9 +98,9 @@ std::vector<std::string> WithShippedExamples(std::vector<std::string> arguments)
     if (of_program) {
       word = ShippedPathOrWord(word);
     } else if (takes_command(before)) {
-      word = WithShippedWords(word);
+      word = CommandWithShippedPaths(word);
     } else if (equals != word.npos && takes_command(word.substr(0, equals))) {
-      word = word.substr(0, equals + 1) + WithShippedWords(word.substr(equals + 1));
+      word = word.substr(0, equals + 1) + CommandWithShippedPaths(word.substr(equals + 1));
     }
     of_program = of_program || word == "--";
     before = word;
@@ -109,7 +109,7 @@ std::vector<std::string> WithShippedExamples(std::vector<std::string> arguments)
 }
 
 void StartCommand(const char* argv0) {
-  RememberCommand(argv0, kIsSanitized ? nullptr : &CheckOwnFile);
+  RememberCommand(argv0, kIsSanitized ? nullptr : &CheckInterposedExports);
   AddSystemDirectoriesToPath();
 }
 

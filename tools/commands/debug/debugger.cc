@@ -44,13 +44,13 @@ std::string DescribeWorldStop(const WorldStop& stop) {
 }
 
 // Linux shows 15 bytes of a name.
-bool IsNamed(const StoppedThread& thread, const std::string& name) {
+bool MatchesProgramOrPid(const StoppedThread& thread, const std::string& name) {
   return thread.program == name.substr(0, 15) || std::to_string(thread.process) == name;
 }
 
 // A plan without faults may kill the service, change a key, or send a signal. The plans of a sweep
 // end their program by one, so signals come last.
-DebugStop WithStepAsFault(const Plan& plan, DebugStop place) {
+DebugStop UseStepIfPlanHasNoFault(const Plan& plan, DebugStop place) {
   if (place.kind != DebugStop::kFault || !plan.faults.empty() || plan.steps.empty()) return place;
   const auto rank = [](const Step& step) {
     const bool is_outage =
@@ -101,7 +101,7 @@ ErrorOr<void> Debugger::UseProgram(WorldSpec& spec, const Plan& plan) {
   };
   only_counts_lines_ = !std::exchange(spec.recording.traces, true);
   return session_.ResolvePlacesWith(
-      [&plan](const DebugStop& place) { return WithStepAsFault(plan, place); });
+      [&plan](const DebugStop& place) { return UseStepIfPlanHasNoFault(plan, place); });
 }
 
 ErrorOr<void> Debugger::UseCluster(DebuggedCluster cluster) {
@@ -134,7 +134,7 @@ StopRequest Debugger::Request() {
 
 bool Debugger::MatchesPlace(const StoppedThread& thread) const {
   return !thread.is_own && (place().node.empty() || thread.node_name == place().node) &&
-         (place().process.empty() || IsNamed(thread, place().process)) &&
+         (place().process.empty() || MatchesProgramOrPid(thread, place().process)) &&
          (place().program == 0 ||
           thread.command == std::pair(static_cast<int>(Source::kProgram), place().program - 1));
 }
@@ -160,7 +160,7 @@ bool Debugger::IsRequestedStop(const WorldStop& stop) {
     case StopReason::kExit:
       return place().kind == DebugStop::kEnd && MatchesPlace(subject) &&
              (!place().process.empty() || place().program > 0 ||
-              (cluster_ ? IsNamed(subject, cluster_->daemon)
+              (cluster_ ? MatchesProgramOrPid(subject, cluster_->daemon)
                         : subject.process == stop.first_process()));
     case StopReason::kSpin:
     case StopReason::kHang:
@@ -185,12 +185,13 @@ ErrorOr<StoppedThread> Debugger::ChooseThread(const WorldStop& stop) const {
   // unless `place` names a thread.
   const auto rank = [&](const StoppedThread& thread) {
     const bool is_other = last && !has_named && thread.number != last->number;
-    return std::array{!MatchesPlace(thread),
-                      is_other,
-                      is_other && thread.node != last->node,
-                      is_other && thread.program != last->program,
-                      cluster_ ? !IsNamed(thread, cluster_->daemon) : !thread.of_program,
-                      thread.waits_for_child};
+    return std::array{
+        !MatchesPlace(thread),
+        is_other,
+        is_other && thread.node != last->node,
+        is_other && thread.program != last->program,
+        cluster_ ? !MatchesProgramOrPid(thread, cluster_->daemon) : !thread.of_program,
+        thread.waits_for_child};
   };
   const auto best = std::ranges::min_element(threads, {}, rank);
   if (best != threads.end() && MatchesPlace(*best)) return *best;

@@ -150,7 +150,7 @@ std::string ScriptToShowOwnFrame(const GdbTarget& target) {
 }
 
 // Several files may define the function. The breakpoint is temporary, and the plan calls it first.
-std::string ScriptToRunInto(const std::string& function) {
+std::string ScriptToRunUntilFunction(const std::string& function) {
   return ScriptWithoutOutput("tbreak " + function) + "continue\n";
 }
 
@@ -203,7 +203,7 @@ ErrorOr<void> GdbProcess::Attach(const GdbTarget& target) {
     script += std::string(runs() ? "" : kPassTrackedWrites) + "set $cmapsim_address = -1\n" +
               ScriptWithoutOutput("continue");
     script += target.function.empty() ? ScriptToShowLibraryFrame(target)
-                                      : ScriptToRunInto(target.function);
+                                      : ScriptToRunUntilFunction(target.function);
   } else {
     script += fmt::format(
         "set $cmapsim_thread = $_thread\nthread apply all -q cmapsim-select "
@@ -212,7 +212,7 @@ ErrorOr<void> GdbProcess::Attach(const GdbTarget& target) {
     script += ScriptWithoutOutput("thread $cmapsim_thread") + "set $cmapsim_ret = $pc + 1\n";
     if (target.gets_signal) script += "continue\n";
     script += target.function.empty() ? ScriptToShowOwnFrame(target) + "frame\n"
-                                      : ScriptToRunInto(target.function);
+                                      : ScriptToRunUntilFunction(target.function);
   }
   Send(attach_, script);
   if (auto started = runs() ? ErrorOr<void>() : Start(target); !started) return started;

@@ -49,10 +49,10 @@ ErrorOr<void> GdbSession::Begin(const std::string& place) {
 ErrorOr<void> GdbSession::ResolvePlacesWith(Resolver resolve, std::optional<Nanos> formed) {
   resolve_ = std::move(resolve);
   formed_ = formed;
-  return AimAtPlace(place_);
+  return SetStopPlace(place_);
 }
 
-ErrorOr<void> GdbSession::AimAtPlace(const DebugStop& place) {
+ErrorOr<void> GdbSession::SetStopPlace(const DebugStop& place) {
   if (place.line < 0) return Error("--gdb: expected the number of a line, from 1");
   if (const Nanos start = -formed_.value_or(0); place.at < start)
     return Error("--gdb: the run begins after that time; expected " + FormatSeconds(start) +
@@ -157,7 +157,7 @@ void GdbSession::HandleRewind(int timeout_ms) {
   const bool is_there = place_.kind == DebugStop::kLine && lines_ <= place_.line;
   if (place && place->line < 0 && !formed_)
     place->line = std::max<int64_t>(place->line + (is_there ? place_.line : lines_ + 1), 1);
-  const auto aimed = place ? AimAtPlace(*place) : Error("rewind: " + place.error());
+  const auto aimed = place ? SetStopPlace(*place) : Error("rewind: " + place.error());
   if (!aimed) Inform("cmapsim: " + aimed.error());
   rewinds_ = aimed.has_value();
   return rewinds_ ? gdb_.AcceptRewind() : gdb_.RefuseRewind();

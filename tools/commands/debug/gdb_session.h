@@ -50,7 +50,7 @@ class GdbSession {
   [[nodiscard]] const std::optional<StoppedThread>& last() const { return last_; }
 
  private:
-  [[nodiscard]] ErrorOr<void> AimAtPlace(const DebugStop& place);
+  [[nodiscard]] ErrorOr<void> SetStopPlace(const DebugStop& place);
   void HandleRewind(int timeout_ms);
 
   GdbProcess gdb_;

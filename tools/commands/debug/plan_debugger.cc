@@ -203,7 +203,7 @@ class PlanDebugger : public WorkerDebugger {
   }
 
   // The client and the peer run the worker's program.
-  static ErrorOr<StoppedThread> ServiceIn(const WorldStop& stop) {
+  static ErrorOr<StoppedThread> FindServiceThread(const WorldStop& stop) {
     const std::string worker = stop.FileOf(stop.subject());
     for (const StoppedThread& thread : stop.Threads()) {
       if (stop.FileOf(thread) != worker && !thread.waits_for_child) return thread;
@@ -220,7 +220,7 @@ class PlanDebugger : public WorkerDebugger {
     stop.request().Remove(StopReason::kCall);
     if (wants_client_)
       return session_.Open(stop, stop.subject(), DescribeWantedLine(), FunctionCalledIn(wanted()));
-    session_.Open(stop, ServiceIn(stop),
+    session_.Open(stop, FindServiceThread(stop),
                   DescribeWantedLine() +
                       "\ncmapsim: with corosync's symbols, `rbreak ^message_handler_req_lib_cmap` "
                       "and `continue` lead to the request; process=client chooses the library");

@@ -21,7 +21,7 @@ constexpr size_t kMostOfAKind = 10;
 
 using Notes = std::vector<std::string>;
 
-void AppendFewNotes(Notes& notes, const Notes& of_a_kind, std::string_view what) {
+void AppendNotesUpToLimit(Notes& notes, const Notes& of_a_kind, std::string_view what) {
   const size_t listed = std::min(of_a_kind.size(), kMostOfAKind);
   notes.insert(notes.end(), of_a_kind.begin(), of_a_kind.begin() + static_cast<ptrdiff_t>(listed));
   if (listed < of_a_kind.size())
@@ -40,7 +40,7 @@ std::string DescribeStep(const Step& step) {
 }
 
 // The results of others' steps, by step.
-std::map<int64_t, std::string_view> ResultsOfOthers(std::string_view trace) {
+std::map<int64_t, std::string_view> ResultsOfOtherActors(std::string_view trace) {
   std::map<int64_t, std::string_view> results;
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
@@ -84,7 +84,7 @@ class ServiceLife {
   }
 
   // Returns why the step has no effect. Empty: it may have one.
-  std::string_view WhyStepIsIdle(const Step& step) {
+  std::string_view WhyStepHasNoEffect(const Step& step) {
     // Record whether a reload adds a node, because that node does not run until a step starts it.
     for (const FirstKey& one : step.keys) adds_nodes_ = adds_nodes_ || one.key.ends_with(".nodeid");
     if (step.op == Op::kMember && is_real_) {
@@ -118,7 +118,7 @@ class ServiceLife {
   std::set<uint32_t> left_;
 };
 
-Notes NotesOnIdleSteps(const Plan& plan, std::string_view trace, const PlanUse& use) {
+Notes NotesOnIneffectiveSteps(const Plan& plan, std::string_view trace, const PlanUse& use) {
   const std::vector<const Step*> steps = StepsById(plan);
   std::set<int32_t> outside_reactions;
   for (const Step& step : plan.steps) outside_reactions.insert(step.id);
@@ -131,7 +131,7 @@ Notes NotesOnIdleSteps(const Plan& plan, std::string_view trace, const PlanUse& 
     const size_t id = ParseNumber<size_t>(line.Word(0)).value_or(steps.size());
     if (id >= steps.size()) continue;
     const Step& step = *steps[id];
-    const std::string_view why = life.WhyStepIsIdle(step);
+    const std::string_view why = life.WhyStepHasNoEffect(step);
     if (!why.empty() && outside_reactions.contains(step.id))
       notes.push_back(NoteOfNoEffect(DescribeStep(step) + ",", why));
   }
@@ -139,7 +139,7 @@ Notes NotesOnIdleSteps(const Plan& plan, std::string_view trace, const PlanUse& 
 }
 
 // A real corosync has the keys of its own configuration, which the plan does not show.
-Notes NotesOnIdleDeletions(const Plan& plan, const PlanUse& use) {
+Notes NotesOnIneffectiveDeletions(const Plan& plan, const PlanUse& use) {
   const auto deletes = [](const Step& step) { return !step.deleted.empty(); };
   if (use.service == PlanUse::kRealOfProgram) return {};
   Notes notes;
@@ -166,7 +166,7 @@ Notes NotesOnIdleDeletions(const Plan& plan, const PlanUse& use) {
   return notes;
 }
 
-Notes NotesOnIdleSwitches(const Schedule& schedule, std::string_view trace) {
+Notes NotesOnIneffectiveSwitches(const Schedule& schedule, std::string_view trace) {
   std::multiset<std::pair<int64_t, int64_t>> taken;  // the task, and the call
   bool has_any = false;
   while (!trace.empty()) {
@@ -197,7 +197,7 @@ Notes NotesOnIdleSwitches(const Schedule& schedule, std::string_view trace) {
 }
 
 // What a real corosync beside a program cannot do.
-Notes IgnoredBesideProgram(const Plan& plan) {
+Notes NotesOnWhatRealCorosyncIgnores(const Plan& plan) {
   Notes notes;
   const std::vector<FirstKey>& keys = plan.keys ? *plan.keys : plan.added_keys;
   if (plan.keys && (keys.empty() || std::ranges::count(keys, kIcmap, &FirstKey::map) > 0)) {
@@ -245,7 +245,7 @@ Notes IgnoredSettings(const Plan& plan, const PlanUse& use) {
                                    "only the simulated service imitates a version"));
   }
   if (use.service == PlanUse::kRealOfProgram) {
-    AppendFewNotes(notes, IgnoredBesideProgram(plan), "settings had no effect");
+    AppendNotesUpToLimit(notes, NotesOnWhatRealCorosyncIgnores(plan), "settings had no effect");
     return notes;
   }
   const std::string_view why = is_served ? "`serve` follows the real clock"
@@ -257,7 +257,7 @@ Notes IgnoredSettings(const Plan& plan, const PlanUse& use) {
 
 }  // namespace
 
-PlanUse UseByProgram(const std::optional<CorosyncSetup>& corosync) {
+PlanUse PlanUseForProgram(const std::optional<CorosyncSetup>& corosync) {
   if (!corosync) return {.shows_switches = true};
   return {.service = PlanUse::kRealOfProgram, .build = corosync->build, .shows_switches = true};
 }
@@ -268,7 +268,7 @@ std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace, con
     never.push_back("fault " + std::to_string(i) + ", " + FaultName(plan.faults[i]) +
                     ", never injected: the run did not reach it, or it would change nothing");
   }
-  const std::map<int64_t, std::string_view> results = ResultsOfOthers(trace);
+  const std::map<int64_t, std::string_view> results = ResultsOfOtherActors(trace);
   Notes failed;
   Notes unreached;
   for (const Step& step : plan.steps) {
@@ -282,13 +282,15 @@ std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace, con
     }
   }
   Notes notes = IgnoredSettings(plan, use);
-  AppendFewNotes(notes, never, "faults never injected");
-  AppendFewNotes(notes, failed, "steps of others failed");
-  AppendFewNotes(notes, NotesOnIdleSteps(plan, trace, use), "steps of others had no effect");
-  AppendFewNotes(notes, NotesOnIdleDeletions(plan, use), "deletions had no effect");
-  AppendFewNotes(notes, unreached, "steps of others were never reached");
+  AppendNotesUpToLimit(notes, never, "faults never injected");
+  AppendNotesUpToLimit(notes, failed, "steps of others failed");
+  AppendNotesUpToLimit(notes, NotesOnIneffectiveSteps(plan, trace, use),
+                       "steps of others had no effect");
+  AppendNotesUpToLimit(notes, NotesOnIneffectiveDeletions(plan, use), "deletions had no effect");
+  AppendNotesUpToLimit(notes, unreached, "steps of others were never reached");
   if (use.shows_switches && plan.schedule != Schedule())
-    AppendFewNotes(notes, NotesOnIdleSwitches(plan.schedule, trace), "switches had no effect");
+    AppendNotesUpToLimit(notes, NotesOnIneffectiveSwitches(plan.schedule, trace),
+                         "switches had no effect");
   return notes;
 }
 

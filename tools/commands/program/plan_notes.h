@@ -29,7 +29,7 @@ struct PlanUse {
   bool shows_switches = false;  // the trace has the thread switches
 };
 // The PlanUse for a program's run, with this real corosync or else with the simulated service.
-[[nodiscard]] PlanUse UseByProgram(const std::optional<CorosyncSetup>& corosync);
+[[nodiscard]] PlanUse PlanUseForProgram(const std::optional<CorosyncSetup>& corosync);
 
 // Returns a note for each setting, fault or step of others that had no effect in the traced run.
 // Steps in a reaction are left out. At most ten of a kind are listed; the others are counted.

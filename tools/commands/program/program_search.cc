@@ -59,16 +59,16 @@ void InformAboutProgram(const ProgramSearch& search, const std::string& sentence
 
 auto NotesOnPlan(const ProgramSearch& search) {
   const std::string file = search.options.plan.empty() ? "" : search.options.plan + ": ";
-  return
-      [file, plan = search.plan, use = UseByProgram(search.corosync)](const ProgramOutcome& run) {
-        std::vector<std::string> notes = PlanNotes(plan, run.trace, use);
-        for (std::string& note : notes) note.insert(0, file);
-        return notes;
-      };
+  return [file, plan = search.plan,
+          use = PlanUseForProgram(search.corosync)](const ProgramOutcome& run) {
+    std::vector<std::string> notes = PlanNotes(plan, run.trace, use);
+    for (std::string& note : notes) note.insert(0, file);
+    return notes;
+  };
 }
 
 // The known findings of --expectations do not count, because users add them between two searches.
-std::string OwnerOfProgram(const SearchOptions& common, const ProgramSearch& search) {
+std::string OwnerOfProgramSearch(const SearchOptions& common, const ProgramSearch& search) {
   const ProgramCommand& command = search.command;
   return Sha256Hex(command.TextAnywhere() + command.run_words) + "\n" +
          Sha256Hex(FormatPlan(search.plan)) + "\n" +
@@ -81,7 +81,7 @@ Identity IdentityOfSearch(const SearchOptions& common, const ProgramSearch& sear
     AddDaemon("corosync", search.corosync->build.daemon, search.corosync->build.libraries,
               identity);
   }
-  NameSearch(common, identity, search.options.program);
+  FillSearchIdentity(common, identity, search.options.program);
   return identity;
 }
 
@@ -190,13 +190,13 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
   search.baseline.command = options.program;
   search.corosync = *corosync;
   search.baseline.real_corosync = corosync->has_value();
-  search.owner = OwnerOfProgram(common, search);
+  search.owner = OwnerOfProgramSearch(common, search);
   search.baseline.plan_notes = NotesOnPlan(search);
   return search;
 }
 
-ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& search,
-                          const ProgramFindings& found) {
+ErrorOr<int> ReportProgramFindings(const SearchOptions& common, const ProgramSearch& search,
+                                   const ProgramFindings& found) {
   for (const std::string& sentence : found.baseline.told) InformAboutProgram(search, sentence);
   if (const std::string why = search.worlds.front()->WhySlow(); !why.empty())
     InformAboutProgram(search, why);
@@ -231,7 +231,7 @@ ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& sear
   RecordCauses(found.sorted, search.command, record);
   RecordShare(found.share, search.known, record);
   record.share.of_whole = found.of_whole;
-  return TellSearch(common, std::move(record), FormatText(search, found));
+  return ConcludeAndReportSearch(common, std::move(record), FormatText(search, found));
 }
 
 }  // namespace tools

@@ -5,7 +5,7 @@
 //   AddProgramOptions(sweep, line);
 //   auto search = PrepareProgramSearch(common, line);       // while the command has one thread
 //   auto found = SweepProgram(search->plan, search->runners(), ...);
-//   return TellFindings(common, *search, found);
+//   return ReportProgramFindings(common, *search, found);
 #pragma once
 
 #include <functional>
@@ -87,8 +87,9 @@ struct ProgramFindings {
 };
 
 // Writes a directory for each new finding, and the report. Returns the exit status, or an error.
-[[nodiscard]] ErrorOr<int> TellFindings(const SearchOptions& common, const ProgramSearch& search,
-                                        const ProgramFindings& found);
+[[nodiscard]] ErrorOr<int> ReportProgramFindings(const SearchOptions& common,
+                                                 const ProgramSearch& search,
+                                                 const ProgramFindings& found);
 
 }  // namespace tools
 }  // namespace cmapsim

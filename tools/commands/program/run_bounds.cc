@@ -26,7 +26,7 @@ ErrorOr<Nanos> DurationOf(const std::string& option, const std::string& text, Na
 
 bool HasEnding(const RunResult& run, EndingKind kind) { return run.ending.kind == kind; }
 
-std::string ExplainUntil(const RunBounds& bounds) {
+std::string ExplainTimeBound(const RunBounds& bounds) {
   const std::string until = FormatDuration(bounds.until_ns);
   if (bounds.until_by == TimeBoundSource::kUser) return "it was still running: --until=" + until;
   const std::string when = bounds.until_by == TimeBoundSource::kPlan
@@ -57,7 +57,7 @@ std::string ExplainLimit(const RunResult& run, const RunBounds& bounds) {
          "limit, 0 disables it, and --until=DURATION ends the run sooner";
 }
 
-std::string ExplainKind(const RunResult& run, const RunBounds& bounds, bool has_plan) {
+std::string ExplainKindOfEnding(const RunResult& run, const RunBounds& bounds, bool has_plan) {
   if (HasEnding(run, EndingKind::kDeadlock) && ParseSignal(run.ending.waits_in))
     return "it was stopped, and nobody sends it SIGCONT";
   if (run.ending.signal == SIGKILL) {
@@ -78,7 +78,7 @@ std::string ExplainKind(const RunResult& run, const RunBounds& bounds, bool has_
            "; --call-limit=N changes the limit, and 0 disables it";
   }
   if (HasEnding(run, EndingKind::kHang)) return "it sleeps where its world does not see it";
-  if (HasEnding(run, EndingKind::kUntil)) return ExplainUntil(bounds);
+  if (HasEnding(run, EndingKind::kUntil)) return ExplainTimeBound(bounds);
   if (HasEnding(run, EndingKind::kLimit)) return ExplainLimit(run, bounds);
   return {};
 }
@@ -137,7 +137,7 @@ ErrorOr<RunBounds> BoundsOf(const BoundOptions& options, const Plan& plan, bool 
 }
 
 std::string ExplainEnding(const RunResult& run, const RunBounds& bounds, bool has_plan) {
-  std::string why = ExplainKind(run, bounds, has_plan);
+  std::string why = ExplainKindOfEnding(run, bounds, has_plan);
   if (run.in_exit) {
     why.insert(
         0, why.empty() ? "in an exit handler or destructor" : "in an exit handler or destructor; ");
@@ -145,7 +145,7 @@ std::string ExplainEnding(const RunResult& run, const RunBounds& bounds, bool ha
   return why;
 }
 
-int OwnStatus(const RunResult& run, const RunBounds& bounds) {
+int ExitStatusOfProgram(const RunResult& run, const RunBounds& bounds) {
   constexpr int kShellSignal = 128;  // shells add the signal's number to this
   if (run.ending.signal) return kShellSignal + *run.ending.signal;
   return run.ending.status.value_or(StatusOfEnding(run, bounds));

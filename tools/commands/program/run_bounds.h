@@ -42,7 +42,7 @@ void AddBoundOptions(CommandLine& run, BoundOptions& options);
                                         bool has_plan);
 // The exit status with --pass-status: the program's own, or 128 and the signal's number after a
 // crash. If the program did not end by itself, the result of StatusOfEnding.
-[[nodiscard]] int OwnStatus(const RunResult& run, const RunBounds& bounds);
+[[nodiscard]] int ExitStatusOfProgram(const RunResult& run, const RunBounds& bounds);
 // The exit status of `cmapsim run`: 0 if the program succeeded or reached the user's --until, 2
 // after a limit that need not be the program's fault, and otherwise 1.
 [[nodiscard]] int StatusOfEnding(const RunResult& run, const RunBounds& bounds);

@@ -82,7 +82,7 @@ ErrorOr<void> ApplyOptionsToPlan(const ProgramSweepLine& options, Plan& plan) {
 }
 
 // With --again, findings stay in their directory, unless it is that of another program or plan.
-void TakeEarlierOwner(const ProgramSweepLine& options, std::string& owner) {
+void ReuseEarlierDirectoryOwner(const ProgramSweepLine& options, std::string& owner) {
   const bool is_one = IsDirectoryOfFinding(options.again);
   const std::string earlier = PlanDirectory::OwnerOf(options.again + (is_one ? "/.." : ""));
   size_t end = owner.find('\n');
@@ -98,7 +98,7 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   auto search = PrepareProgramSearch(common, options.program,
                                      [&](Plan& plan) { return ApplyOptionsToPlan(options, plan); });
   if (!search) return Error(search.error());
-  if (!options.again.empty()) TakeEarlierOwner(options, search->owner);
+  if (!options.again.empty()) ReuseEarlierDirectoryOwner(options, search->owner);
   ProgramSweepOptions sweep;
   sweep.baseline = search->baseline;
   sweep.unfair = options.program.unfair;
@@ -148,7 +148,7 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   const std::string stopped = fmt::format("{} (after {} of {})", SearchLimits::WhyStopped(),
                                           counts.runs + report->pairs.runs,
                                           Count(counts.faults + report->pairs.faults, "run"));
-  return TellFindings(
+  return ReportProgramFindings(
       common, *search,
       {.head = head,
        .baseline = report->baseline,

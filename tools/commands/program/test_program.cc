@@ -90,7 +90,7 @@ ErrorOr<std::string> FindTestHost() {
                ": cannot be read; expected the file of a `cmapsim run` that has not ended");
 }
 
-ErrorOr<void> BecomeWithoutSandbox(const TestProgram& tests) {
+ErrorOr<void> ExecWithoutSandboxIfRequested(const TestProgram& tests) {
   const char* const file = std::getenv(kWrapperFile);
   if (file == nullptr && std::getenv("CMAPSIM_NO_FORK") == nullptr) return {};
   if (file != nullptr && !tests.is_wrapper)

@@ -2,7 +2,7 @@
 // (cmapsim/test.h).
 //
 //   TestProgram tests{.preload = *FindTestHost(), .program = "./client_test"};
-//   const auto become = BecomeWithoutSandbox(tests);         // may not return
+//   const auto exec = ExecWithoutSandboxIfRequested(tests);  // may not return
 //   const auto status = RunTests(tests, **isolation);        // as in a shell
 //
 // The program itself is not simulated. It gets this process's environment, because test frameworks
@@ -35,7 +35,7 @@ struct TestProgram {
 
 // Replaces this process by the program if CMAPSIM_NO_FORK is set, because a debugger follows only
 // one process, or if it is in the sandbox of a wrapper already. Otherwise it returns.
-[[nodiscard]] ErrorOr<void> BecomeWithoutSandbox(const TestProgram& tests);
+[[nodiscard]] ErrorOr<void> ExecWithoutSandboxIfRequested(const TestProgram& tests);
 
 // Gives the world of each test the real corosync.
 [[nodiscard]] ErrorOr<void> UseCorosync(const CorosyncSetup& corosync, TestProgram& tests);

@@ -9,7 +9,7 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-std::string_view TakeCall(std::string_view& log) {
+std::string_view TakeLogLine(std::string_view& log) {
   std::string_view line = TakeTo(log, "\n");
   if (line.ends_with('\r')) line.remove_suffix(1);
   return line;
@@ -31,8 +31,8 @@ std::string FirstDifference(std::string_view earlier, std::string_view log) {
     return call.empty() ? std::string("no more calls") : std::string(call);
   };
   for (uint64_t number = 1; !earlier.empty() || !log.empty(); ++number) {
-    const std::string_view then = TakeCall(earlier);
-    const std::string_view call = TakeCall(log);
+    const std::string_view then = TakeLogLine(earlier);
+    const std::string_view call = TakeLogLine(log);
     if (then == call) continue;
     return "call " + std::to_string(number) +
            " is the first that differs\n  earlier:  " + shown(then) +

@@ -17,19 +17,19 @@ constexpr size_t kMaxDepth = 4;
 constexpr int kMaxExit = 255;
 
 // Each returns what is wrong with the text. Empty: nothing is.
-std::string PatternProblem(const std::string& text) {
+std::string WhyPatternIsInvalid(const std::string& text) {
   const auto pattern = Pattern::Parse(text);
   if (pattern) return {};
   return pattern.error() + "; expected an extended regular expression, as grep -E takes it";
 }
 
-std::string KeyProblem(const std::string& text) {
+std::string WhyKeyValueIsInvalid(const std::string& text) {
   const size_t equals = text.find('=');
   const bool fits = equals != std::string::npos && equals > 0 && text.find(' ') > equals;
   return fits ? "" : "expected KEY=VALUE without a blank before =, such as totem.version=2";
 }
 
-std::string ExitProblem(const std::string& text) {
+std::string WhyExitStatusIsInvalid(const std::string& text) {
   const auto status = ParseNumber<int>(text);
   return status && *status >= 0 && *status <= kMaxExit ? "" : "expected a number from 0 to 255";
 }
@@ -42,10 +42,10 @@ struct List {
   std::string (*problem)(const std::string& text);
 };
 constexpr List kLists[] = {
-    {"output", "--expect-output", &ExpectationOptions::output, &PatternProblem},
-    {"keys", "--expect-key", &ExpectationOptions::keys, &KeyProblem},
-    {"exit", "--expect-exit", &ExpectationOptions::exits, &ExitProblem},
-    {"ignore", "--ignore", &ExpectationOptions::ignored, &PatternProblem}};
+    {"output", "--expect-output", &ExpectationOptions::output, &WhyPatternIsInvalid},
+    {"keys", "--expect-key", &ExpectationOptions::keys, &WhyKeyValueIsInvalid},
+    {"exit", "--expect-exit", &ExpectationOptions::exits, &WhyExitStatusIsInvalid},
+    {"ignore", "--ignore", &ExpectationOptions::ignored, &WhyPatternIsInvalid}};
 
 void ReadList(FieldReader& fields, const List& list, ExpectationOptions& options) {
   const std::vector<std::string> texts = fields.TextsOrNone(list.field);
@@ -75,7 +75,7 @@ ErrorOr<void> AddExpectationsOfFile(ExpectationOptions& options, GivenExpectatio
   for (const YamlNode* const node : fields.Maps("known")) {
     FieldReader one(*node, options.file);
     const std::string finding = one.Text("finding");
-    if (const std::string problem = ProblemOfFindingId(finding); !problem.empty())
+    if (const std::string problem = WhyFindingIdIsInvalid(finding); !problem.empty())
       one.Refuse("finding", problem);
     given.known.AddId(finding, one.Text("reason"));
     given.known_ids.push_back(finding);

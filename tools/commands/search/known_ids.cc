@@ -10,7 +10,7 @@
 namespace cmapsim {
 inline namespace tools {
 
-std::string ProblemOfFindingId(const std::string& id) {
+std::string WhyFindingIdIsInvalid(const std::string& id) {
   std::vector<std::string> kinds;
   for (const FindingKind kind : AllFindingKinds()) {
     kinds.push_back(FileNameOf(FindingKindName(kind)));

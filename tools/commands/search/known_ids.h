@@ -1,6 +1,6 @@
 // Checks the ids that a user lists as known findings of a program.
 //
-//   ProblemOfFindingId("crsh-cmap_get-host.malloc.errno-ENOMEM")   // "... did you mean \"crash\"?"
+//   WhyFindingIdIsInvalid("crsh-cmap_get-host.malloc.errno-ENOMEM") // "... did you mean \"crash\"?"
 //   for (const std::string& note : UnmatchedIdNotes(ids, causes)) ...
 #pragma once
 
@@ -13,7 +13,7 @@ namespace cmapsim {
 inline namespace tools {
 
 // Returns an error message unless the id begins with a kind of finding. Empty: it does.
-[[nodiscard]] std::string ProblemOfFindingId(const std::string& id);
+[[nodiscard]] std::string WhyFindingIdIsInvalid(const std::string& id);
 
 // Returns a warning for each id that matches none of `causes` and may be misspelt: it ends in a
 // function's name, or is similar to the id of a new finding. Only a run shows such a name, so it

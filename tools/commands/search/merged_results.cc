@@ -21,8 +21,8 @@ GivenResult AsGivenResult(const std::string& path, const RecordedSearch& search)
 }
 
 template <typename Record>
-void MergeKind(const std::vector<ResultFile>& files, std::vector<Record> ResultFile::*kind,
-               Relocation* relocation, std::vector<ResultFile>& merged) {
+void MergeRecordsOfKind(const std::vector<ResultFile>& files, std::vector<Record> ResultFile::*kind,
+                        Relocation* relocation, std::vector<ResultFile>& merged) {
   std::vector<GivenResult> given;
   std::vector<std::pair<size_t, const Record*>> records;  // each record with the index of its file
   for (size_t i = 0; i < files.size(); ++i) {
@@ -31,7 +31,7 @@ void MergeKind(const std::vector<ResultFile>& files, std::vector<Record> ResultF
       records.emplace_back(i, &record);
     }
   }
-  for (const ShardSet& set : SetsOf(given)) {
+  for (const ShardSet& set : GroupIntoShardSets(given)) {
     const auto& [file, first] = records[std::ranges::min(set.members)];
     if (first->identity.shard.count == 1) {
       (merged[file].*kind).push_back(*first);
@@ -74,8 +74,8 @@ std::vector<ResultFile> MergeShards(const std::vector<ResultFile>& files, Reloca
   std::vector<ResultFile> merged;
   merged.reserve(files.size());
   for (const ResultFile& file : files) merged.push_back({file.path});
-  MergeKind(files, &ResultFile::targets, relocation, merged);
-  MergeKind(files, &ResultFile::searches, relocation, merged);
+  MergeRecordsOfKind(files, &ResultFile::targets, relocation, merged);
+  MergeRecordsOfKind(files, &ResultFile::searches, relocation, merged);
   const auto is_empty = [](const ResultFile& one) {
     return one.targets.empty() && one.searches.empty();
   };

@@ -11,19 +11,20 @@
 namespace cmapsim {
 inline namespace tools {
 
-ErrorOr<void> TellRecords(const SearchOptions& options, SearchReport report,
-                          const ResultFile& records) {
+ErrorOr<void> WriteReportOfRecords(const SearchOptions& options, SearchReport report,
+                                   const ResultFile& records) {
   report.json = [&records] { return FormatJson(records.targets, records.searches); };
   report.junit = [&records] { return FormatJunit(records); };
   return WriteSearchReport(options, report);
 }
 
-int TellSearch(const SearchOptions& options, RecordedSearch record, const std::string& text) {
+int ConcludeAndReportSearch(const SearchOptions& options, RecordedSearch record,
+                            const std::string& text) {
   if (Interrupted() && record.problem.empty()) record.problem = kInterrupted;
   record = Concluded(std::move(record));
   if (Interrupted()) record.outcome.status = kInterruptedStatus;
   const std::string line = OutcomeOf(record, /*with_problem=*/false).line;
-  const auto told = TellRecords(options, {text + line + "\n", line}, {"", {}, {record}});
+  const auto told = WriteReportOfRecords(options, {text + line + "\n", line}, {"", {}, {record}});
   if (!record.problem.empty()) {
     const std::string name = record.search == "sweep" ? "sweep" : "search";
     static_cast<void>(FailWith("the " + name + " is not complete: " + record.problem));

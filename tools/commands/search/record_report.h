@@ -10,13 +10,13 @@ namespace cmapsim {
 inline namespace tools {
 
 // Writes `report` like WriteSearchReport, with JSON and JUnit XML from the finished `records`.
-[[nodiscard]] ErrorOr<void> TellRecords(const SearchOptions& options, SearchReport report,
-                                        const ResultFile& records);
+[[nodiscard]] ErrorOr<void> WriteReportOfRecords(const SearchOptions& options, SearchReport report,
+                                                 const ResultFile& records);
 
 // Reports a finished sweep or fuzzing: decides the record's outcome, appends it to `text` as the
 // last line, and writes all formats. Returns the exit status.
-[[nodiscard]] int TellSearch(const SearchOptions& options, RecordedSearch record,
-                             const std::string& text);
+[[nodiscard]] int ConcludeAndReportSearch(const SearchOptions& options, RecordedSearch record,
+                                          const std::string& text);
 
 }  // namespace tools
 }  // namespace cmapsim

@@ -28,7 +28,7 @@ struct KeptPlan {
   std::string file_in_path = {};  // if the path is that of a directory
 };
 
-std::vector<KeptPlan> KeptPlansOf(RecordedTarget& target) {
+std::vector<KeptPlan> PlansStoredIn(RecordedTarget& target) {
   std::vector<KeptPlan> plans;
   if (!IsClusterRecord(target)) {
     for (ExamplePlan& plan : target.plans)
@@ -41,7 +41,7 @@ std::vector<KeptPlan> KeptPlansOf(RecordedTarget& target) {
   return plans;
 }
 
-std::vector<KeptPlan> KeptPlansOf(RecordedSearch& search) {
+std::vector<KeptPlan> PlansStoredIn(RecordedSearch& search) {
   std::vector<KeptPlan> plans;
   for (ProgramCause& one : search.findings) {
     plans.push_back({&one.path,
@@ -122,7 +122,7 @@ void Relocation::RewritePaths(const std::string& result_path, Record& shard) {
       fmt::format("{}/merged-{}/shard-{}-of-{}/", findings_, Sha256Hex(all_hashes).substr(0, 8),
                   own.index, own.count);
   FileNames names;
-  for (const KeptPlan& plan : KeptPlansOf(shard)) {
+  for (const KeptPlan& plan : PlansStoredIn(shard)) {
     Moves paths = moves;
     const std::string old_path = *plan.path;
     // Plans in fixtures/ keep their paths, because each installation has them.
@@ -148,7 +148,7 @@ void Relocation::RewritePaths(const std::string& result_path, Record& shard) {
 
 template <typename Record>
 void Relocation::CollectPlansToWrite(Record& merged) {
-  for (const KeptPlan& plan : KeptPlansOf(merged)) {
+  for (const KeptPlan& plan : PlansStoredIn(merged)) {
     if (moved_.contains(*plan.path)) kept_[*plan.path + plan.file_in_path] = *plan.text;
   }
 }

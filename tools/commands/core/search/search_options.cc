@@ -52,7 +52,7 @@ struct OptionRow {
   void (*add)(CommandLine& line, SearchOptions& o);
 };
 
-// Each option prints itself for CommandAgain, unless it is NotRepeated.
+// Each option prints itself for RerunCommand, unless it is OmitFromRerunCommand.
 constexpr OptionRow kOptionRows[] = {
     {kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
@@ -130,7 +130,7 @@ constexpr OptionRow kOptionRows[] = {
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--jobs", "N", o.limits.jobs, "Runs at a time (default: 2)")
            .InRange(1, 256)
-           .NotRepeated();
+           .OmitFromRerunCommand();
      }},
     {kSearches,
      [](CommandLine& line, SearchOptions& o) {
@@ -153,7 +153,7 @@ constexpr OptionRow kOptionRows[] = {
        line.AddOption("--shrink-runs", "N", o.shrink_runs,
                       "Runs to shrink each finding (default: 40)")
            .InRange(0, 100'000)
-           .NotRepeated();
+           .OmitFromRerunCommand();
      }},
     {kShrinkCluster,
      [](CommandLine& line, SearchOptions& o) {
@@ -164,29 +164,29 @@ constexpr OptionRow kOptionRows[] = {
      [](CommandLine& line, SearchOptions& o) {
        line.AddChoice("--format", {"text", "table", "json", "junit"}, o.format,
                       "Format of the results (default: text; table is the same)")
-           .NotRepeated();
+           .OmitFromRerunCommand();
        line.AddOption("--json", takes::kFile, o.json, "Also write the results there, as JSON")
-           .NotRepeated();
+           .OmitFromRerunCommand();
        line.AddOption("--junit", takes::kFile, o.junit,
                       "Also write the results there, as JUnit XML")
-           .NotRepeated();
+           .OmitFromRerunCommand();
      }},
     {kChecks,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--output", takes::kPath, o.output,
                       "Write the results to PATH (default: standard output)")
-           .NotRepeated();
+           .OmitFromRerunCommand();
      }},
     {kSearches,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--findings", takes::kDirectory, o.findings,
                       "Directory for the findings (default: cmapsim-findings)")
-           .NotRepeated();
+           .OmitFromRerunCommand();
      }},
     {kSweeps | kFuzzers | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--output", takes::kDirectory, o.findings, "Another name of --findings")
-           .NotRepeated();
+           .OmitFromRerunCommand();
      }},
     {kCheckLibrary | kCheckClusters,
      [](CommandLine& line, SearchOptions& o) {
@@ -194,14 +194,14 @@ constexpr OptionRow kOptionRows[] = {
                       o.old_results,
                       "Report what changed since these results (--format=json); only new failures "
                       "then give status 1")
-           .NotRepeated();
+           .OmitFromRerunCommand();
      }},
     {kCheckLibrary | kClusterSearches | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
        line.AddFlag("--bisect", "mended", o.bisect, "broken",
                     "For `git bisect run`: exit with 125 instead of 2, and stop clusters at the "
                     "first finding; --bisect=mended swaps 0 and 1, to find a fix")
-           .NotRepeated();
+           .OmitFromRerunCommand();
      }},
 };
 
@@ -253,7 +253,7 @@ ErrorOr<void> CheckSearchOptions(const SearchOptions& options, std::vector<std::
   return {};
 }
 
-std::string CommandAgain(const SearchOptions& options, bool of_all_shards) {
+std::string RerunCommand(const SearchOptions& options, bool of_all_shards) {
   std::string command = OwnCommand() + " " + options.line->name();
   for (const GivenOption& option : options.line->Given()) {
     if (of_all_shards && option.name == "--shard") continue;

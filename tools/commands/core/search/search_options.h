@@ -4,7 +4,7 @@
 //   line.SetForms({.usual = kFuzzProgram, .with_cluster = kFuzzClusters});
 //   AddSearchOptions(line, options);
 //   ...
-//   CommandAgain(options)      // "cmapsim fuzz --cluster --runs=48 --seed=1"
+//   RerunCommand(options)      // "cmapsim fuzz --cluster --runs=48 --seed=1"
 #pragma once
 
 #include <cstdint>
@@ -72,7 +72,7 @@ void AddSearchOptions(CommandLine& line, SearchOptions& options);
                                                std::vector<std::string> inputs = {});
 
 // The command that repeats the search from any directory, without the program after `--`.
-[[nodiscard]] std::string CommandAgain(const SearchOptions& options, bool of_all_shards = false);
+[[nodiscard]] std::string RerunCommand(const SearchOptions& options, bool of_all_shards = false);
 
 }  // namespace tools
 }  // namespace cmapsim

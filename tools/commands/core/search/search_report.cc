@@ -27,8 +27,8 @@ bool AddInput(const std::string& role, const std::string& path, ShardIdentity& s
 
 }  // namespace
 
-void NameSearch(const SearchOptions& options, Identity& identity,
-                const std::vector<std::string>& program) {
+void FillSearchIdentity(const SearchOptions& options, Identity& identity,
+                        const std::vector<std::string>& program) {
   ShardIdentity& shard = identity.shard;
   shard.search = options.line->name();
   for (const GivenOption& option : options.line->Given()) {
@@ -56,11 +56,11 @@ void NameSearch(const SearchOptions& options, Identity& identity,
                                  ? std::filesystem::absolute(word).lexically_normal().string()
                                  : word);
   }
-  identity.command = CommandAgain(options) + words;
+  identity.command = RerunCommand(options) + words;
   shard.index = options.limits.shard.index + 1;
   shard.count = options.limits.shard.total;
   if (shard.count == 1) return;
-  shard.command = CommandAgain(options, /*of_all_shards=*/true) + words;
+  shard.command = RerunCommand(options, /*of_all_shards=*/true) + words;
   shard.directory = WorkingDirectory();
   shard.program = OwnCommand();
 }

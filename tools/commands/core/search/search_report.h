@@ -1,6 +1,6 @@
 // How every search ends: it writes its report, and returns its exit status.
 //
-//   NameSearch(options, identity);
+//   FillSearchIdentity(options, identity);
 //   auto written = WriteSearchReport(options, {.text = text, .json = json, .junit = junit});
 //   return StatusOfSearch(options, written.map([&] { return record.outcome.status; }));
 #pragma once
@@ -18,8 +18,8 @@ inline namespace tools {
 
 // Records in `identity` the search's command, its shard and the files that it reads. `program`: the
 // words behind `--`.
-void NameSearch(const SearchOptions& options, Identity& identity,
-                const std::vector<std::string>& program = {});
+void FillSearchIdentity(const SearchOptions& options, Identity& identity,
+                        const std::vector<std::string>& program = {});
 
 // The results of a search in each output format.
 struct SearchReport {

@@ -58,7 +58,8 @@ ErrorOr<void> CheckTargets::Find(const CheckTargetOptions& options, int64_t case
       IsSanitized(setup_.library.path, ""))
     Inform(kNoteOnSanitizers);
   const std::vector<Transport> transports = TransportsOf(options.transport);
-  if (std::ranges::none_of(transports, [this](Transport one) { return setup_.Speaks(one); })) {
+  if (std::ranges::none_of(transports,
+                           [this](Transport one) { return setup_.SupportsTransport(one); })) {
     return Error("--service-command=" + setup_.service_command + ": speaks no " +
                  options.transport + "; expected no --transport beside it");
   }
@@ -94,7 +95,7 @@ void CheckTargets::Add(Transport transport, bool live, int64_t cases, int jobs) 
       all_.emplace_back(PlannedTarget{(setup_.driver.empty() ? "libcmap, " : "driver, ") + name,
                                       OptionsFor(transport, live, cases, jobs)});
   if (live) target.why_not = setup_.no_live;
-  if (setup_.Speaks(transport)) return;
+  if (setup_.SupportsTransport(transport)) return;
   target.why_not = "the service does not speak it";
   skipped_.push_back(name + ": skipped: " + target.why_not);
 }

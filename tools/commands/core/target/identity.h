@@ -17,7 +17,7 @@ namespace cmapsim {
 inline namespace tools {
 
 // The identity of a check: its library, and if `live` its daemon. These functions leave out the
-// command and the shard, which NameSearch adds (tools/commands/core/search/search_report.h).
+// command and the shard, which FillSearchIdentity adds (search_report.h).
 [[nodiscard]] Identity IdentityOf(const TestSetup& setup, bool live);
 // The identity of a client program, with those libraries it loads that belong to corosync.
 [[nodiscard]] Identity IdentityOfProgram(const std::string& program);

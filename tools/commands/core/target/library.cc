@@ -79,16 +79,16 @@ std::string WhyNotSharedLibrary(std::string_view bytes) {
 
 // Whether a package may have installed the file. This saves a call of dpkg, which takes longer than
 // most plans.
-bool CanBeOfPackage(std::string_view path) {
+bool MayBelongToPackage(std::string_view path) {
   if (path.starts_with("/usr/local/")) return false;
   return path.starts_with("/usr/") || path.starts_with("/lib") || path.starts_with("/opt/");
 }
 
 // If /usr is merged, a package may list the path without /usr.
-std::vector<std::string> NamesInPackages(const std::string& path) {
+std::vector<std::string> PathsAsPackagesListThem(const std::string& path) {
   constexpr std::string_view kUsr = "/usr";
   std::vector<std::string> names = {RealPath(path)};
-  if (!CanBeOfPackage(names[0])) return {};
+  if (!MayBelongToPackage(names[0])) return {};
   if (names[0].starts_with(kUsr)) names.push_back(names[0].substr(kUsr.size()));
   return names;
 }
@@ -144,7 +144,7 @@ Versions VersionsInUsualPackages() {
 }
 
 // Searches for the packages of these files. Works for any package.
-Versions VersionsByOwner(const std::vector<std::string>& paths) {
+Versions VersionsOfOwningPackages(const std::vector<std::string>& paths) {
   std::vector<std::string> search = {"dpkg-query", "-S"};
   search.insert(search.end(), paths.begin(), paths.end());
   // dpkg-query prints lines such as "libcmap4:amd64: /usr/lib/x86_64-linux-gnu/libcmap.so.4.1.0".
@@ -190,7 +190,7 @@ std::string DirectoryInEnvironment(std::string_view file) {
 }
 
 // "\tlibqb.so.100 => /lib/x86_64-linux-gnu/libqb.so.100 (0x00007f6e67826000)"
-std::string PathOfLine(std::string_view line, std::string_view name) {
+std::string PathInLddLine(std::string_view line, std::string_view name) {
   constexpr std::string_view kArrow = " => ";
   const size_t begin = line.find_first_not_of('\t');
   const size_t arrow = line.find(kArrow);
@@ -210,7 +210,7 @@ std::vector<LinkedLibrary> LinkedLibraries(const std::string& file, const std::s
   if (!listed) return found;
   for (const std::string_view name : names) {
     for (const std::string& line : SplitLines(*listed)) {
-      std::string path = PathOfLine(line, name);
+      std::string path = PathInLddLine(line, name);
       if (!path.empty()) found.push_back({.name = std::string(name), .path = std::move(path)});
     }
   }
@@ -227,13 +227,13 @@ std::vector<std::string> PackageVersions(const std::vector<std::string>& paths) 
   std::vector<std::string> versions(paths.size());
   std::vector<std::string> others;
   for (size_t i = 0; i < paths.size(); ++i) {
-    const std::vector<std::string> names = NamesInPackages(paths[i]);
+    const std::vector<std::string> names = PathsAsPackagesListThem(paths[i]);
     versions[i] = VersionOf(names, usual);
     if (versions[i].empty()) others.insert(others.end(), names.begin(), names.end());
   }
-  const Versions known = others.empty() ? Versions() : VersionsByOwner(others);
+  const Versions known = others.empty() ? Versions() : VersionsOfOwningPackages(others);
   for (size_t i = 0; i < paths.size(); ++i) {
-    if (versions[i].empty()) versions[i] = VersionOf(NamesInPackages(paths[i]), known);
+    if (versions[i].empty()) versions[i] = VersionOf(PathsAsPackagesListThem(paths[i]), known);
     if (versions[i].empty()) versions[i] = VersionForPkgConfig(paths[i]);
   }
   return versions;
@@ -244,8 +244,8 @@ std::string FileSha256(const std::string& path) {
   return bytes ? Sha256Hex(*bytes) : std::string();
 }
 
-void NoteIgnoredLibraryPath(std::string_view who, const std::string& directories,
-                            std::span<const std::string_view> files) {
+void WarnIfLibraryPathIsIgnored(std::string_view who, const std::string& directories,
+                                std::span<const std::string_view> files) {
   for (const std::string_view file : files) {
     const std::string wanted = DirectoryInEnvironment(file);
     const std::string used = DirectoryWith(file, directories);

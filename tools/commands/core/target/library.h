@@ -44,8 +44,8 @@ struct LinkedLibrary {
 
 // Prints a note if LD_LIBRARY_PATH has a library of corosync, libqb or knet that is not loaded from
 // there with these directories. `who` would load it.
-void NoteIgnoredLibraryPath(std::string_view who, const std::string& directories,
-                            std::span<const std::string_view> files = kFilesOfDaemon);
+void WarnIfLibraryPathIsIgnored(std::string_view who, const std::string& directories,
+                                std::span<const std::string_view> files = kFilesOfDaemon);
 
 // Where the dynamic linker would find libcmap.so.4. The error says what to install.
 [[nodiscard]] ErrorOr<std::string> FindLibcmap();

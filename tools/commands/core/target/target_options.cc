@@ -58,8 +58,8 @@ ErrorOr<bool> DaemonMayLag(const TargetSpec& spec) {
 }
 
 // Opens a second target to find the call that needs a world, because gdb may hold the first one.
-void SayOnceThatWorldsAreNeeded(const TargetSpec& spec, std::string_view lacking,
-                                const Plan& plan) {
+void WarnOnceThatWorldsAreNeeded(const TargetSpec& spec, std::string_view lacking,
+                                 const Plan& plan) {
   static std::once_flag said;
   std::call_once(said, [&] {
     const auto target = SimulatedTarget::Open(spec);
@@ -116,7 +116,7 @@ namespace {
 
 // Replaces directories in the options by the daemon or library in them. The error lists the places
 // that were searched.
-ErrorOr<void> ResolveTrees(TargetOptions& options) {
+ErrorOr<void> ResolveBuildDirectories(TargetOptions& options) {
   if (IsDirectory(options.corosync)) {
     const BuildTree tree = LookIntoTree(options.corosync);
     if (tree.daemon.empty()) {
@@ -164,8 +164,8 @@ ErrorOr<void> FindClient(const TargetOptions& options, TestSetup& setup) {
                                 DirectoryWith(kLibqbFile, options.corosync_library_dir));
   if (!library) return Error(std::move(library.error()));
   setup.library = std::move(*library);
-  NoteIgnoredLibraryPath("the client", DirectoriesOfLibrary(path, setup.library.libqb_directory),
-                         kFilesOfClient);
+  WarnIfLibraryPathIsIgnored(
+      "the client", DirectoriesOfLibrary(path, setup.library.libqb_directory), kFilesOfClient);
   return {};
 }
 
@@ -187,7 +187,7 @@ ErrorOr<ProbedService> ProbeCommand(const TestSetup& setup) {
 }
 
 // A script that starts the daemon does not show its libraries, and so gets no note.
-void SayIfLibraryDirectoryIsUnused(const TestSetup& setup, const std::string& directories) {
+void WarnIfLibraryDirectoryIsUnused(const TestSetup& setup, const std::string& directories) {
   constexpr std::string_view kOwn[] = {"libqb", "libknet", "libcorosync_common"};
   const std::vector<LinkedLibrary> loaded =
       LinkedLibraries(setup.corosync, setup.corosync_library_dir, kOwn);
@@ -230,7 +230,7 @@ ErrorOr<TestSetup> PrepareTestSetup(const TargetOptions& given) {
     if (!service) return Error(std::move(service.error()));
     options.corosync = std::move(*service);
   }
-  if (auto resolved = ResolveTrees(options); !resolved) {
+  if (auto resolved = ResolveBuildDirectories(options); !resolved) {
     return Error(std::move(resolved.error()));
   }
   TestSetup setup;
@@ -261,8 +261,8 @@ ErrorOr<TestSetup> PrepareTestSetup(const TargetOptions& given) {
   }
   OptionsOfDaemon() += PathOptionWord("--corosync-library-dir", setup.corosync_library_dir);
   if (!given.corosync_library_dir.empty())
-    SayIfLibraryDirectoryIsUnused(setup, given.corosync_library_dir);
-  if (!setup.served) NoteIgnoredLibraryPath("the daemon", setup.corosync_library_dir);
+    WarnIfLibraryDirectoryIsUnused(setup, given.corosync_library_dir);
+  if (!setup.served) WarnIfLibraryPathIsIgnored("the daemon", setup.corosync_library_dir);
   if (setup.corosync.empty()) {
     setup.no_live = kInstallCorosync;
   } else if (setup.real_time) {
@@ -278,7 +278,7 @@ std::vector<Transport> TransportsOf(const std::string& name) {
   return {Transport::kShm, Transport::kSocket};
 }
 
-bool TestSetup::Speaks(Transport transport) const {
+bool TestSetup::SupportsTransport(Transport transport) const {
   const auto& known = service.transports;
   return service_command.empty() || std::find(known.begin(), known.end(), transport) != known.end();
 }
@@ -295,7 +295,7 @@ OpenedTarget TestSetup::OpenSimulated(Transport transport) const {
   auto target = SimulatedTarget::Open(spec);
   if (target) {
     (*target)->OnCallWithoutRow(&WarnOnceOfUnknownCall);
-    (*target)->OnNeedOfWorld(std::bind_front(&SayOnceThatWorldsAreNeeded, spec));
+    (*target)->OnNeedOfWorld(std::bind_front(&WarnOnceThatWorldsAreNeeded, spec));
   }
   return target;
 }
@@ -303,7 +303,7 @@ OpenedTarget TestSetup::OpenSimulated(Transport transport) const {
 OpenedTarget TestSetup::OpenLive(Transport transport, bool patient) const {
   auto worker = FindWorker(kLiveWorker);
   if (!worker) return Error(std::move(worker.error()));
-  if (!Speaks(transport)) transport = service.transports.front();
+  if (!SupportsTransport(transport)) transport = service.transports.front();
   TargetSpec spec = SpecOf(*this, *worker, transport);
   spec.patient = patient;
   if (!service_command.empty()) {

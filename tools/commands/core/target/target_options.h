@@ -55,7 +55,7 @@ struct TestSetup {
 
   // Whether the service supports the transport. corosync supports all. If another service lacks it,
   // OpenLive uses its first one.
-  [[nodiscard]] bool Speaks(Transport transport) const;
+  [[nodiscard]] bool SupportsTransport(Transport transport) const;
   [[nodiscard]] OpenedTarget OpenSimulated(Transport transport) const;
   [[nodiscard]] OpenedTarget OpenLive(Transport transport, bool patient = false) const;
 };
