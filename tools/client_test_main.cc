@@ -49,8 +49,8 @@ std::string SearchTimeOf(const BazelTest& bazel) {
   return std::to_string(bazel.timeout.count() * 3 / 4) + "s";
 }
 
-std::vector<std::string> OptionsOf(const BazelTest& bazel, bool fuzz,
-                                   const std::vector<std::string>& given) {
+std::vector<std::string> OptionsFromBazel(const BazelTest& bazel, bool fuzz,
+                                          const std::vector<std::string>& given) {
   std::vector<std::string> options;
   if (!bazel.xml_output_file.empty()) options.push_back("--junit=" + bazel.xml_output_file);
   if (!bazel.outputs_dir.empty()) options.push_back("--json=" + bazel.outputs_dir + "/result.json");
@@ -70,11 +70,12 @@ std::vector<std::string> OptionsOf(const BazelTest& bazel, bool fuzz,
 }
 
 // The command line with the options from Bazel. Fails if the corpus cannot be copied.
-ErrorOr<std::vector<std::string>> WordsOf(const BazelTest& bazel, int argc, char** argv) {
+ErrorOr<std::vector<std::string>> CommandLineFromBazel(const BazelTest& bazel, int argc,
+                                                       char** argv) {
   std::vector<std::string> given(argv + std::min(argc, 2), argv + argc);
   const auto end = std::find(given.begin(), given.end(), "--");  // the program's words follow
   const bool fuzz = argc > 1 && std::string_view(argv[1]) == "fuzz";
-  const std::vector<std::string> options = OptionsOf(bazel, fuzz, {given.begin(), end});
+  const std::vector<std::string> options = OptionsFromBazel(bazel, fuzz, {given.begin(), end});
   if (fuzz && !bazel.outputs_dir.empty()) {
     const std::string corpus = bazel.outputs_dir + "/corpus";
     const auto option = std::find_if(
@@ -107,7 +108,7 @@ int Main(int argc, char** argv) {
   const auto bazel = BeginBazelTest();
   if (!bazel) return FailWith(bazel.error());
   NoteUnusedFilter(*bazel);
-  auto words = WordsOf(*bazel, argc, argv);
+  auto words = CommandLineFromBazel(*bazel, argc, argv);
   if (!words) return FailWith(words.error());
   std::vector<char*> pointers = Pointers(*words);
   CommandLine line("the program behind cmap_client_test", "client_test");

@@ -24,8 +24,9 @@ namespace {
 namespace fs = std::filesystem;
 
 // `mode`: cluster, table, sweep or fuzz.
-std::vector<std::string> WordsOf(const BazelTest& bazel, const std::string& command,
-                                 const std::string& mode, const std::vector<std::string>& given) {
+std::vector<std::string> CommandLineForMode(const BazelTest& bazel, const std::string& command,
+                                            const std::string& mode,
+                                            const std::vector<std::string>& given) {
   std::vector<std::string> words = {command, mode == "table" ? "cluster" : mode};
   if (mode == "cluster") {
     words.push_back("--trace=" +
@@ -49,7 +50,7 @@ int Main(int argc, char** argv) {
   NoteUnusedFilter(*bazel);
   const std::string mode = argv[2];
   const std::vector<std::string> given(argv + 3, argv + argc);
-  const auto child = Spawn({.words = WordsOf(*bazel, argv[1], mode, given)});
+  const auto child = Spawn({.words = CommandLineForMode(*bazel, argv[1], mode, given)});
   if (!child) return FailWith(argv[1] + (": " + child.error()));
   const int status = ShellStatus(AwaitEnd(*child));
   if (mode != "cluster" || status == kConforms) return status;

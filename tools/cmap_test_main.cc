@@ -110,7 +110,7 @@ std::string SuiteOf(const PlannedTarget& target) {
 
 // CMake lists the tests without the user's options, and then asks for each by its name. So a suite
 // that the options leave out is skipped if the filter begins with it.
-std::vector<PlannedTarget> WithFilteredSuite(std::vector<PlannedTarget> targets) {
+std::vector<PlannedTarget> WithSuiteNamedByFilter(std::vector<PlannedTarget> targets) {
   for (const bool live : {false, true}) {
     for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
       PlannedTarget other = {"", {}, "the options leave this target out"};
@@ -229,13 +229,14 @@ class TargetTests {
     cells.target = report->target;
     cells.claims_compatibility = report->claims_compatibility;
     cells.dispatch_modes = report->dispatch_modes;
-    TestEnd end = EndOf(*report, property);
+    TestEnd end = TestEndOfReport(*report, property);
     end.cases = report->cases + report->cases_enumerated + report->cases_written;
     return end;
   }
 
   // A test that has judged nothing is skipped.
-  [[nodiscard]] TestEnd EndOf(const TargetReport& report, const Property* property) const {
+  [[nodiscard]] TestEnd TestEndOfReport(const TargetReport& report,
+                                        const Property* property) const {
     if (IsBad(report)) return {TestEnd::kFailed, FailureText(report)};
     if (!report.problem.empty()) return {TestEnd::kNotJudged, "not complete: " + report.problem};
     if (!report.unprepared.empty())
@@ -385,7 +386,7 @@ int RunTests(const std::vector<std::string>& arguments) {
   session.outputs = bazel->outputs_dir;
   session.findings = FindingDirectoryOf(bazel->FindingsDirectory() + "/cmap_test",
                                         targets.setup().library.sha256, session.seed);
-  const std::vector<PlannedTarget> all = WithFilteredSuite(targets.all());
+  const std::vector<PlannedTarget> all = WithSuiteNamedByFilter(targets.all());
   std::deque<TargetTests> tests;
   for (const PlannedTarget& planned : all) tests.emplace_back(planned, session).Register();
   auto* const ending = new Ending(session, all);  // GoogleTest owns it

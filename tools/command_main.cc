@@ -51,7 +51,7 @@ constexpr const char* kFooter =
     "  cmapsim help check";
 
 // An installation has the command in PREFIX/lib/cmapsim/tools.
-std::string PlaceOfManual() {
+std::string LocationOfManual() {
   const std::string place = "share/doc/cmapsim/docs/README.md";
   const auto found = FindShippedFile("../../" + place);
   if (!found) return place + " below the prefix of an installation,\nor docs/README.md in a clone";
@@ -115,7 +115,7 @@ int Main(int argc, char** argv, AddCommandsFn add_commands) {
   const std::vector<std::string> arguments = WithShippedExamples({argv, argv + argc});
   std::vector<char*> pointers = Pointers(arguments);
   argv = pointers.data();
-  CommandLine line(kUses + PlaceOfManual() + "\n", "cmapsim");
+  CommandLine line(kUses + LocationOfManual() + "\n", "cmapsim");
   line.SetVersion("cmapsim " + std::string(kVersion));
   const std::string findings =
       FindingsDirectory([](const char* name) { return std::getenv(name); });

@@ -43,7 +43,7 @@ bool IsFlaky(const Result& result) {
 }
 
 // Why the machine caused the failure, and not the library. Empty if it did not.
-std::string MachineFailure(const CheckOutcome& outcome) {
+std::string DescribeMachineFailure(const CheckOutcome& outcome) {
   if (!outcome.problem.empty()) return outcome.problem;
   if (outcome.status() != kProblem) return {};
   for (const TargetReport& report : outcome.reports) {
@@ -71,7 +71,7 @@ int Run(CheckOptions& options) {
     ReportMachineFailure(*bazel, written.error());
     return FailWith(written.error());
   }
-  if (const std::string failure = MachineFailure(*outcome); !failure.empty()) {
+  if (const std::string failure = DescribeMachineFailure(*outcome); !failure.empty()) {
     ReportMachineFailure(*bazel, failure);
   }
   if (!outcome->problem.empty()) return FailWith(outcome->problem);

@@ -16,8 +16,8 @@ auto ErrorOfMissingPart(const std::string& option) {
   return Error(option + ": this program is only a part of cmapsim; use tools/check, or cmapsim");
 }
 
-std::vector<Command> AddOnlyCheck(CommandLine& line, const std::string& findings_directory,
-                                  std::string_view /*word*/) {
+std::vector<Command> AddOnlyCheckCommand(CommandLine& line, const std::string& findings_directory,
+                                         std::string_view /*word*/) {
   const CheckExtensions none = {
       .add_cluster_rules = [](CommandLine&) {},
       .check_clusters = [](SearchOptions&, const std::string&) -> ErrorOr<int> {
@@ -34,5 +34,5 @@ std::vector<Command> AddOnlyCheck(CommandLine& line, const std::string& findings
 }  // namespace cmapsim
 
 int main(int argc, char** argv) {
-  return cmapsim::RunCommandLine(argc, argv, &cmapsim::AddOnlyCheck);
+  return cmapsim::RunCommandLine(argc, argv, &cmapsim::AddOnlyCheckCommand);
 }

@@ -89,7 +89,7 @@ std::string WriteSetterScript(const std::string& name, const std::string& interp
   return path + " KEY";
 }
 
-std::vector<Way> Ways() {
+std::vector<Way> WaysToSetKey() {
   const std::string children = AbsolutePathOf("fixtures/isolation/children");
   const std::string setter = AbsolutePathOf("fixtures/isolation/static_setter");
   std::vector<Way> ways = {
@@ -114,7 +114,7 @@ std::vector<Way> Ways() {
   return ways;
 }
 
-std::string WithKey(std::string command, const std::string& key) {
+std::string SubstituteKey(std::string command, const std::string& key) {
   for (size_t at = 0; (at = command.find("KEY", at)) != command.npos;) command.replace(at, 3, key);
   return command;
 }
@@ -124,7 +124,7 @@ bool IsSet(const std::string& key) { return Execute("corosync-cmapctl -g " + key
 bool IsSetInWorld(const Surroundings& surroundings, const Way& way) {
   const std::string key = "test.own." + way.name;
   const std::string command = surroundings.prefix + AbsolutePathOf("tools/cmapsim") +
-                              " run --dump-keys -- " + WithKey(way.command, key);
+                              " run --dump-keys -- " + SubstituteKey(way.command, key);
   return Execute(command).out.find(key) != std::string::npos;
 }
 
@@ -155,8 +155,8 @@ TEST_F(IsolationLiveTest, WithoutTheCommandEachWaySetsItsKey) {
   EXPECT_EQ(RunBesideDaemon(Transport::kShm,
                             [] {
                               std::string wrong;
-                              for (const Way& way : Ways()) {
-                                Execute(WithKey(way.command, "test." + way.name));
+                              for (const Way& way : WaysToSetKey()) {
+                                Execute(SubstituteKey(way.command, "test." + way.name));
                                 if (!IsSet("test." + way.name))
                                   wrong += way.name + " sets no key\n";
                               }
@@ -170,10 +170,10 @@ TEST_P(IsolationInTest, NoWayReachesADaemon) {
   EXPECT_EQ(RunBesideDaemon(Transport::kShm,
                             [&] {
                               std::string wrong;
-                              for (const Way& way : Ways()) {
+                              for (const Way& way : WaysToSetKey()) {
                                 const std::string key = "test." + way.name;
-                                const Result result = Execute(
-                                    CommandUnderCmapsim(surroundings, WithKey(way.command, key)));
+                                const Result result = Execute(CommandUnderCmapsim(
+                                    surroundings, SubstituteKey(way.command, key)));
                                 if (IsSet(key)) wrong += way.name + " reaches the daemon\n";
                                 if (surroundings.world && !IsSetInWorld(surroundings, way)) {
                                   wrong += way.name + " does not reach the service of its world\n";

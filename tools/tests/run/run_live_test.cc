@@ -44,7 +44,7 @@ class RunLiveTest : public testing::TestWithParam<Transport> {
     if (const auto missing = SandboxUnavailable()) GTEST_SKIP() << *missing;
   }
 
-  static std::string Live(const std::string& program) {
+  static std::string OutputWithRealDaemon(const std::string& program) {
     const auto output = RunInSandbox([&]() -> std::string {
       Daemon daemon({.transport = GetParam()});
       if (const auto started = daemon.Start(); !started) return started.error();
@@ -53,7 +53,7 @@ class RunLiveTest : public testing::TestWithParam<Transport> {
     return output ? *output : output.error();
   }
 
-  static std::string Simulated(const std::string& program) {
+  static std::string OutputWithSimulatedService(const std::string& program) {
     const std::string plan = testing::TempDir() + "/transport.yaml";
     std::ofstream(plan) << "cmapsim: 1\ntransport: " << TransportName(GetParam()) << "\n";
     return OutputOf("tools/cmapsim run --plan=" + plan + " -- " + program);
@@ -70,9 +70,9 @@ TEST_P(RunLiveTest, ProgramsPrintTheSame) {
   for (const auto& [name, text] : rows) {
     SCOPED_TRACE(name);
     const std::string program = "fixtures/programs/" + name;
-    const std::string live = Live(program);
+    const std::string live = OutputWithRealDaemon(program);
     EXPECT_NE(live.find(text), live.npos) << live;
-    EXPECT_EQ(Simulated(program), live);
+    EXPECT_EQ(OutputWithSimulatedService(program), live);
   }
 }
 
@@ -102,7 +102,7 @@ std::string FirstDifference(const std::string& left, const std::string& right) {
 
 TEST_P(RunLiveTest, CorosyncCmapctlPrintsTheSameWhenServed) {
   const std::string program = "bash fixtures/cmapctl/run_lines.sh fixtures/cmapctl/lines.txt";
-  const std::string live = Live(program);
+  const std::string live = OutputWithRealDaemon(program);
   const std::string transport(TransportName(GetParam()));
   const std::string served =
       OutputOf("tools/cmapsim serve --transport=" + transport + " -- " + program);
