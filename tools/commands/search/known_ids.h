@@ -1,6 +1,6 @@
 // Checks the ids that a user lists as known findings of a program.
 //
-//   WhyFindingIdIsInvalid("crsh-cmap_get-host.malloc.errno-ENOMEM") // "... did you mean \"crash\"?"
+//   WhyFindingIdIsInvalid("crsh-cmap_get-host.malloc.errno-ENOMEM")   // suggests "crash"
 //   for (const std::string& note : UnmatchedIdNotes(ids, causes)) ...
 #pragma once
 
