@@ -32,6 +32,7 @@ build libfresh.so cc -shared -fPIC -Wl,-z,relro,--no-undefined "$from/fresh_libr
 build tool c++ -std=c++17 "$from/fresh_tool.cc" "$work/libfresh.so"
 ASAN_OPTIONS=quarantine_size_mb=1 fuzz 0 tool 2000 -print_final_stats=1 -- -ab 'two words'
 (($(sed -n 's/^stat::peak_rss_mb: *//p' <<<"$err") < 200)) || fail "$last" 'expected freed memory' "$err"
+ASKS_FOR_TOO_MUCH=1 ASAN_OPTIONS=allocator_may_return_null=1 fuzz 0 tool 10 -- -ab 'two words'
 FAILS_AT_EXIT=1 fuzz 77 tool 10 -- -ab 'two words'
 says "  the tool's own output"
 ends 0 env -C "$work" ./tool -jobs=1 -workers=1 -runs=10 -- -ab 'two words'

@@ -122,14 +122,19 @@ std::vector<Memory> ProgramHeap::MakeLasting(std::vector<Memory> roots) {
   return lasting;
 }
 
-bool ProgramHeap::RetireIfLasting(void* block) {
+bool ProgramHeap::IsLasting(void* block) const {
   if (!IsThisThreadRecorded()) return false;
   const auto at = blocks_.find(block);
-  if (at == blocks_.end() || at->second.owner < Owner::kLasting) return false;
-  if (std::exchange(at->second.owner, Owner::kRetired) == Owner::kRetired && InClient())
+  return at != blocks_.end() && at->second.owner >= Owner::kLasting;
+}
+
+bool ProgramHeap::RetireIfLasting(void* block) {
+  if (!IsLasting(block)) return false;
+  Block& lasting = blocks_.at(block);
+  if (std::exchange(lasting.owner, Owner::kRetired) == Owner::kRetired && InClient())
     RunningInput::Current()->Fail(
         "double-free: the client frees a block from before `main` a second time");
-  __asan_poison_memory_region(block, at->second.size);
+  __asan_poison_memory_region(block, lasting.size);
   retired_.push_back(block);
   return true;
 }
@@ -139,10 +144,11 @@ void ProgramHeap::Free(void* block) {
 }
 
 void* ProgramHeap::Reallocate(void* block, size_t size) {
-  if (!Get().RetireIfLasting(block)) return std::realloc(block, size);
+  if (!Get().IsLasting(block)) return std::realloc(block, size);
   void* const fresh = std::malloc(size);
-  return fresh == nullptr ? nullptr
-                          : std::memcpy(fresh, block, std::min(size, Get().blocks_.at(block).size));
+  if (fresh == nullptr) return nullptr;  // the old block stays valid
+  Get().RetireIfLasting(block);
+  return std::memcpy(fresh, block, std::min(size, Get().blocks_.at(block).size));
 }
 
 void ProgramHeap::BeginInput() {

@@ -65,6 +65,8 @@ class ProgramHeap {
   template <auto kAllocate, typename... Arguments>
   static void* AllocateForLinker(Arguments... arguments);
   void MarkReachableBlocks(std::vector<Memory> roots);
+  // Also true of a lasting block that this input has freed.
+  [[nodiscard]] bool IsLasting(void* block) const;
 
   std::unordered_map<void*, Block> blocks_;
   std::vector<void*> retired_;
