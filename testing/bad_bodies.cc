@@ -204,6 +204,7 @@ CMAPSIM_TEST(Bad, MayLeaveAConnection) {
   Connect();
 }
 CMAPSIM_TEST(Bad, MisspellsAFault) { cmapsim::Inject("service.proces.kill"); }
+CMAPSIM_TEST(Bad, MisspellsAFaultForNow) { cmapsim::InjectNow("service.proces.kill"); }
 CMAPSIM_TEST(Bad, SetsKeysOfADeadService) {
   cmapsim::Kill();
   cmapsim::Set("test.a", uint32_t{1});

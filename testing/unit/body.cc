@@ -293,26 +293,25 @@ void Body::ControlService(ServiceAction action) {
 void Body::Inject(const char* fault, int64_t nth, bool at_once) {
   const HarnessScope harness;
   used_ = true;
+  const char* const function = at_once ? "cmapsim_inject_now" : "cmapsim_inject";
   if (nth < 0)
-    FailForMisuse("cmapsim_inject", "nth is " + std::to_string(nth) + "; expected 1 or more, or 0");
+    FailForMisuse(function, "nth is " + std::to_string(nth) + "; expected 1 or more, or 0");
   const auto parsed = ParsePlan(
       "cmapsim: 1\nfaults:\n- {nth: " + std::to_string(nth) + ", fault: " + fault + "}\n", "fault");
   // Strip the file and line from the error, because the user has not written this plan.
-  if (!parsed)
-    FailForMisuse("cmapsim_inject", parsed.error().substr(parsed.error().find(": ") + 2));
+  if (!parsed) FailForMisuse(function, parsed.error().substr(parsed.error().find(": ") + 2));
   if (FaultsOf(TheMemory()).faults.size() >= kMostFaults)
-    FailForMisuse("cmapsim_inject", "a test has at most 4,095 faults");
+    FailForMisuse(function, "a test has at most 4,095 faults");
   Fault added = parsed->faults.front();
   if (at_once && !NeedsNoRequest(RowOf(added.kind))) {
-    FailForMisuse("cmapsim_inject_now", FaultName(added) +
-                                            " needs a call; expected service.process.kill, "
-                                            "service.process.restart or service.connection.close");
+    FailForMisuse(function, FaultName(added) +
+                                " needs a call; expected service.process.kill, "
+                                "service.process.restart or service.connection.close");
   }
   // `nth` counts from now on, so add the calls that the body has already made. The service does the
   // same for its own faults.
   if (added.nth > 0 && RowOf(added.kind).OfHost()) added.nth += OccurredInWorld(added);
-  if (const auto done = AddFault(added, at_once); !done)
-    FailForMisuse("cmapsim_inject", done.error());
+  if (const auto done = AddFault(added, at_once); !done) FailForMisuse(function, done.error());
 }
 
 void Body::UsePlan(const char* function_name, std::string_view text, std::string_view name) {
