@@ -144,8 +144,9 @@ std::string ExpectedValues(const XmlElement& parameter, const std::string& value
       content != nullptr && IsListed(content->Get("type"), std::array{"time", "integer"});
   if (is_number && lower.find_first_of("0123456789") == lower.npos && !lower.ends_with("infinity"))
     return "a number or a time";
-  // Each version of pacemaker accepts "suicide", though the newer ones do not list it.
-  const bool is_known = values.empty() || IsListed(lower, values) || lower == "suicide";
+  // Each version of pacemaker accepts this policy, though the newer ones do not list it.
+  const bool is_old_policy = parameter.Get("name") == "no-quorum-policy" && lower == "suicide";
+  const bool is_known = values.empty() || IsListed(lower, values) || is_old_policy;
   return is_known ? "" : fmt::format("one of {}", fmt::join(values, ", "));
 }
 

@@ -31,7 +31,7 @@ prefers() {
   echo "<rsc_location id='$1-$2' rsc='$1'><rule id='$1-$2-r' score='2000'>
     <expression id='$1-$2-e' attribute='$2' operation='eq' value='1'/></rule></rsc_location>"
 }
-unfenced=$(pairs cluster_property_set fencing-enabled=false no-quorum-policy=fenced colour=red)
+unfenced=$(pairs cluster_property_set fencing-enabled=false no-quorum-policy=fenced colour=red placement-strategy=suicide)
 
 test_case 'a report of corosync 2 and pacemaker 3, with a ticket, attributes and a rule on a class'
 
@@ -58,6 +58,7 @@ for words in 'took "report/beta/corosync.conf"' 'took "alpha/cib.xml"' 'is a fil
   says "$words"
 done
 says 'kept, which keeps its value'
+says 'ignores the value "suicide" of placement-strategy'
 [[ $err != *'attribute planned,'* && $err != *otherwise* ]] || fail "$last" 'has a wrong note' "$err"
 
 bzip2 -c report/alpha/cib.xml >pe-input-1.bz2
