@@ -73,7 +73,8 @@ bool MemoryGrew(std::string_view trace) {
 
 void ShortenSteps(std::vector<Step>& steps, const WaitLimits& limits) {
   for (Step& step : steps) {
-    // A request may be waiting for the service to continue, so its limit applies to that step too.
+    // A request may be waiting while the service is stopped, so the step that continues the
+    // service must also keep within `request_ns`.
     const Nanos most_ns = step.op == Op::kService && step.action == ServiceAction::kContinue
                               ? std::min(limits.request_ns, limits.dispatch_ns)
                               : limits.dispatch_ns;

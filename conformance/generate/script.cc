@@ -234,7 +234,7 @@ void Script::DispatchSome(size_t events, uint32_t most) {
   Dispatch(std::min<size_t>(1 + Below(most), events));
 }
 
-void Script::Together(const std::function<void()>& body) {
+void Script::AddConcurrently(const std::function<void()>& body) {
   auto start_at = static_cast<ptrdiff_t>(plan_.steps.size());
   plan_.schedule.one_in = Pick({0, 2, 3, 5, 9, 20});
   body();

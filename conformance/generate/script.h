@@ -176,9 +176,9 @@ class Script : public Choices {
 
   // --- Tasks
 
-  // The first task starts the tasks that get steps from `body`, takes the steps that it gets
-  // itself, and joins the others. How often they take turns is generated.
-  void Together(const std::function<void()>& body);
+  // Calls `body`, which adds steps to tasks, and makes these tasks run concurrently: the first one
+  // starts the others, takes its own steps, and joins them. How often they take turns is generated.
+  void AddConcurrently(const std::function<void()>& body);
   void AddTo(int32_t task, Step step);
 
   // Ends the plan: dispatches pending events, and finalizes the connections.

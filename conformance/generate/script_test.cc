@@ -107,7 +107,7 @@ TEST(Script, ABlockingDispatchComesAfterTheStepThatEndsIt) {
 TEST(Script, StartsTasksBeforeItsOwnStepsAndJoinsThemAfter) {
   Script script({});
   script.Add(Initialize());
-  script.Together([&] {
+  script.AddConcurrently([&] {
     for (const int32_t task : {2, 0, 1}) script.AddTo(task, FdGet(task));
   });
   const Plan plan = script.End();

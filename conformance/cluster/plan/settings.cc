@@ -79,7 +79,8 @@ PingTimes PingTimesOf(const std::map<std::string, std::string>& keys, Nanos toke
     timeout = std::max(timeout, token / number);
   }
   const Nanos up = token * 3 / 2 + interval * (pongs + 1);
-  // A link that has just come up has a tenfold timeout in knet. The factor falls by one a second.
+  // In knet, a link that has just come up has 10 times the timeout, and the factor falls by 1 each
+  // second. It times out after about t seconds, where t = (11 - t) * timeout. Round t up.
   const Nanos longest = 11 * timeout / (kSecond + timeout) * kSecond + kSecond;
   return {up, std::max({up, longest, timeout}) + kSecond / 2 + interval};
 }

@@ -53,7 +53,7 @@ void ReadKeysAndFinalize(Script& s, int32_t connections) {
 // Two or three tasks make calls. `connection_of` says on which connection a task makes the next.
 void CallConcurrently(Script& s, int32_t tasks, size_t most, uint32_t kinds,
                       const std::function<int32_t(int32_t task)>& connection_of) {
-  s.Together([&] {
+  s.AddConcurrently([&] {
     s.Repeat(1, most, [&] {
       const int32_t task = s.Between(0, 2) % tasks;
       s.AddTo(task, AnyCallOfKinds(s, kinds, connection_of(task)));
@@ -89,7 +89,7 @@ void CallOverSeparateHandles(Script& s) {
 void InitializeAtOnce(Script& s) {
   const int32_t tasks = s.Between(2, 3);
   SetKeysAndConnect(s, 0);
-  s.Together([&] {
+  s.AddConcurrently([&] {
     for (int32_t i = 0; i < tasks; ++i) s.AddTo(i, Initialize(i));
     s.Repeat(0, 6, [&] {
       const int32_t task = s.Between(0, 2) % tasks;
@@ -104,7 +104,7 @@ void InitializeAtOnce(Script& s) {
 void BlockingInOtherTask(Script& s) {
   SetKeysAndConnect(s, 1);
   s.TrackAll();
-  s.Together([&] {
+  s.AddConcurrently([&] {
     s.AddTo(1, Dispatch(kDispatchBlocking));
     s.Repeat(0, 8, [&] { s.Add(AnyCallOfKinds(s, kRequestsAndDispatches)); });
     if (s.OneIn(2)) s.Add(TrackDelete(0));
@@ -117,7 +117,7 @@ template <int32_t kMode>
 void FinalizeDuringOtherTasksCalls(Script& s) {
   SetKeysAndConnect(s, 1);
   s.TrackAll();
-  s.Together([&] {
+  s.AddConcurrently([&] {
     s.AddTo(1, Dispatch(kMode));
     s.AddTo(1, Dispatch(kDispatchOneNonblocking));
     s.Repeat(0, 4, [&] { s.Add(AnyCallOfKinds(s, kSets)); });

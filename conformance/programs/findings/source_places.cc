@@ -76,8 +76,8 @@ int64_t EndOfCallAt(std::string_view trace, int64_t number) {
 // The line of the trace in which the program makes its mistake. 0: there is no single one.
 int64_t LineOfWrongCall(const ProgramCause& cause) {
   if (cause.finding.kind != FindingKind::kNoEnd) return cause.finding.line;
-  // The program has slept through the signal that should end it. The first line that comes over a
-  // second after the injection belongs to that wait.
+  // The program kept waiting after the signal that should end it. Find that wait: it is the first
+  // line of the trace that is more than a second later than the injection.
   std::string_view trace = cause.run.trace;
   for (int64_t number = 1; !trace.empty(); ++number) {
     if (ParseNumber<Nanos>(TakeLine(trace).time).value_or(0) - kSecond >

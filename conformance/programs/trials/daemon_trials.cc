@@ -98,7 +98,8 @@ void AddKillsOfOtherPrograms(const Baseline& baseline, Nanos calm_ns, std::vecto
     }
   }
   for (const auto& [name, death] : last) trials.push_back({{death}, {}});
-  // Skip the first process's program, which `last` lacks: a fault with its name kills that process.
+  // Keep only the programs in `last`. That leaves out the program of the first process: a fault
+  // selects processes by their program, so it would kill the first process itself.
   std::ranges::copy_if(early, std::back_inserter(trials), [&last](const Trial& trial) {
     return last.contains(trial.faults.front().process.data());
   });

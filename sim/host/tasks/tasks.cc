@@ -110,13 +110,13 @@ void Tasks::RunBody(ClientThread& me) {
   try {
     me.body();
   } catch (abi::__forced_unwind&) {  // pthread_exit
-    Finish(me);
+    PassTurnForGood(me);
     throw;
   }
-  Finish(me);
+  PassTurnForGood(me);
 }
 
-void Tasks::Finish(ClientThread& me) {
+void Tasks::PassTurnForGood(ClientThread& me) {
   ClientThread& next = choose_(me);
   current_ = &next;
   me.ended = true;

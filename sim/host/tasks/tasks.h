@@ -174,7 +174,7 @@ class Tasks {
   void RunBody(ClientThread& me);
   [[nodiscard]] std::unique_ptr<ClientThread> MakeThread(int number, std::function<void()> body);
   ClientThread* Add(std::unique_ptr<ClientThread> task);
-  void Finish(ClientThread& me);
+  void PassTurnForGood(ClientThread& me);
   void Release(ClientThread& task);
   void ReleaseJoined();
 

@@ -79,8 +79,8 @@ cs_error_t OpenQuorum(std::string_view function, uint64_t* handle, quorum_model_
   return result;
 }
 
-cs_error_t OpenOldQuorum(std::string_view function, uint64_t* handle, quorum_callbacks_t* given,
-                         uint32_t* type) {
+cs_error_t OpenQuorumWithModelV0(std::string_view function, uint64_t* handle,
+                                 quorum_callbacks_t* given, uint32_t* type) {
   const quorum_model_v0_data_t data = {QUORUM_MODEL_V0,
                                        given == nullptr ? nullptr : given->quorum_notify_fn};
   return OpenQuorum(function, handle, data.model, &data, type, nullptr);
@@ -132,7 +132,8 @@ Functions QuorumFunctions() {
   return {
       CMAPSIM_COMMON_CALLS(quorum),
       CMAPSIM_CONTEXT_CALLS(quorum),
-      CMAPSIM_SERVED(quorum_initialize, (auto... arguments), OpenOldQuorum(function, arguments...)),
+      CMAPSIM_SERVED(quorum_initialize, (auto... arguments),
+                     OpenQuorumWithModelV0(function, arguments...)),
       CMAPSIM_SERVED(quorum_model_initialize, (auto... arguments),
                      OpenQuorum(function, arguments...)),
       CMAPSIM_ASKED(quorum_getquorate, (auto handle, auto is_quorate), StoreAnswer(is_quorate, 1)),

@@ -32,8 +32,8 @@ Nanos LoadWatch::Delay(const std::vector<pid_t>& processes, Nanos now) {
       const Waits before = waits_[thread];
       const Nanos total = TimesOf(thread).second;
       const Nanos waited = total - before.total;
-      // Add up short waits if they take more than half of the elapsed time. Cap the sum at
-      // `kNotableDelay`, because short waits lose no token.
+      // Many short waits count as a delay too: add up by how much they exceed half of the elapsed
+      // time. Cap the sum at `kNotableDelay`, because they do not make corosync lose its token.
       const Nanos sum = std::clamp<Nanos>(before.sum + waited - elapsed / 2, 0, kNotableDelay);
       waits[thread] = {total, sum};
       longest = std::max({longest, waited, sum});

@@ -119,7 +119,8 @@ SavedFile& SaveOpenFile(int fd, std::string_view name) {
 SavedFile& SaveMappedFile(const SavedRegion& region, uint64_t identity, std::string_view name) {
   const uint64_t size = region.end - region.begin;
   SavedFile* const known = FindFile(identity);
-  // Compare names too: some file systems show other inode or device numbers in maps than in stat.
+  // `identity` may match the wrong file, because some file systems show other inode or device
+  // numbers in /proc/PID/maps than in stat. So the name must match too.
   if (known != nullptr && (known->kind != SavedFile::kNamed || known->name == name)) {
     const bool is_saved = known->kind != SavedFile::kNameless ||
                           region.offset + size < static_cast<uint64_t>(known->size) + kPage;

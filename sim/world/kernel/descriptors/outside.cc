@@ -55,9 +55,10 @@ void AddChannel(const struct stat& status, long flags) {
   channel->is_written = channel->is_written || (flags & O_ACCMODE) != O_RDONLY;
 }
 
-// Linux lists each watched descriptor of an epoll instance as "tfd:        5 events: ...". It
-// allows five levels of instances, but a listed number may lead to another file by now.
-bool WatchesOutside(int fd, int levels) {
+// Whether `fd` is an epoll instance that watches a channel to the outside, directly or through
+// nested instances. Linux lists each watched descriptor as "tfd:        5 events: ...". `levels`
+// bounds the recursion, because a listed number may belong to another file by now.
+bool EpollWatchesOutside(int fd, int levels) {
   if (levels == 0 || FactsOf(fd).type != 0) return false;
   bool found = false;
   ReadLines(Path("/proc/self/fdinfo/") << static_cast<uint64_t>(fd), [&](std::string_view lines) {
@@ -65,7 +66,7 @@ bool WatchesOutside(int fd, int levels) {
       std::string_view line = TakeTo(lines, "\n");
       if (TakeTo(line, ":") != "tfd") continue;
       const auto watched = static_cast<int>(TakeNumber(line, 10));
-      found = ChannelOf(watched) != nullptr || WatchesOutside(watched, levels - 1);
+      found = ChannelOf(watched) != nullptr || EpollWatchesOutside(watched, levels - 1);
     }
   });
   return found;
@@ -108,7 +109,8 @@ bool LeadsOutside(int fd) {
   constexpr int kMostLevels = 5;
   if (fd < 0) return false;
   if (!TheConfig().shares_pipes) return fd <= STDERR_FILENO && IsOutside(fd);
-  return ChannelOf(fd) != nullptr || (!UsedChannels().empty() && WatchesOutside(fd, kMostLevels));
+  return ChannelOf(fd) != nullptr ||
+         (!UsedChannels().empty() && EpollWatchesOutside(fd, kMostLevels));
 }
 
 bool DescriptorWait::IsInterrupted(const Call& call, Nanos deadline) {

@@ -43,8 +43,9 @@ long OpenSizes(int pid) {
   return FileOf(text.view());
 }
 
-// Rewrites "103 (sh) S 100 103 100 0 -1 ..." (proc(5)). Counters of work become 0.
-long OpenStat(int pid, std::string_view text) {
+// Opens a copy of /proc/PID/stat as the world shows it, with the counters of work set to 0. `text`
+// is the real file: "103 (sh) S 100 103 100 0 -1 ..." (proc(5)).
+long OpenRewrittenStat(int pid, std::string_view text) {
   enum Field : uint8_t {
     kState = 3,
     kParent,
@@ -216,7 +217,7 @@ long OpenProcFile(std::string_view name) {
   const Contents contents = ContentsOf(Path(name).c_str());
   const std::string_view text = contents.view();
   if (text.empty()) return 0;
-  if (file == "stat") return OpenStat(pid, text);
+  if (file == "stat") return OpenRewrittenStat(pid, text);
   if (file == "status") return OpenStatus(pid, text);
   return file == "cmdline" ? OpenCommandLine(text) : OpenChildren(text);
 }

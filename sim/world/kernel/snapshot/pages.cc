@@ -43,8 +43,8 @@ bool Differ(const uint64_t* one, const uint64_t* other, size_t words) {
 
 long OpenToRead(const char* path) { return Syscall(SYS_open, path, O_RDONLY | O_CLOEXEC); }
 
-// Whether a page becomes this process's own only by a fault that Linux counts for it. That is not
-// so with the child of a vfork, nor where Linux joins small pages to a large one.
+// Whether the first write to a page always raises this process's count of page faults. It need not
+// in the program under test, where the child of a vfork may write, nor with large pages.
 bool DoPageFaultsRevealWrites() { return !Me().of_program && !TheConfig().large_pages; }
 
 }  // namespace

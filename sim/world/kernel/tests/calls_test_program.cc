@@ -403,7 +403,8 @@ bool CallOften() {
   }
   caught = 0;
   Print("frequent calls that kept all registers", kept);
-  // The shortcut of posix_fallocate has two more of its instructions.
+  // In glibc's posix_fallocate, two instructions stand between the load of the call's number and
+  // `syscall`. The shortcut must run them too.
   const int file = memfd_create("often", 0);
   for (int i = 0; i < 100; ++i) kept += posix_fallocate(file, i, 7) + lseek(file, 0, SEEK_END);
   Print("sizes after posix_fallocate", kept + close(file));
