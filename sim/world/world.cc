@@ -240,7 +240,8 @@ ErrorOr<RunResult> World::Run(const Follower& follows) {
 bool World::HandleWorldStop() {
   StopState& stops = memory_->stops;
   // Stops are frequent with kExit or in runs from a snapshot, so wait for them here. Other stops
-  // can wait for the next poll, but more often follow, so then wait for `quick_looks_` polls.
+  // are rare and can wait for the next poll. But one may begin a burst, so after any stop also wait
+  // here in the next `quick_looks_` calls.
   const bool waits = stops.request.Has(StopReason::kExit) || snapshot_ || quick_looks_ > 0;
   quick_looks_ = std::max(quick_looks_ - 1, 0);
   const timespec patience = {.tv_sec = 0, .tv_nsec = kMillisecond};

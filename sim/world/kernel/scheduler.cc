@@ -504,7 +504,7 @@ void ResumeVforkParent(Thread& borrower) {
 }
 
 void FreeThreadsAndTimers(int pid) {
-  // Interrupt the first process's wait: it gets no SIGCHLD for an adopted process, not its child.
+  // Interrupt the first process's wait. An adopted process is not its child, so no SIGCHLD comes.
   if (pid == TheAdopted().pid) TheAdopted().ended = TheScheduler().threads[0].closes = true;
   for (int i = 0; i < TheScheduler().top; ++i) {
     Thread& thread = ThreadAt(i);

@@ -149,8 +149,8 @@ ErrorOr<void> MountFor(SandboxPurpose purpose) {
 
 std::vector<NamespaceKind> KindsFor(SandboxPurpose purpose) {
   using enum NamespaceKind;
-  // Try without a user namespace first: a privileged process needs none, and inside one root would
-  // lose access to other users' files.
+  // Try without a user namespace first: a privileged process needs none, and it would deny root
+  // access to other users' files.
   if (purpose == SandboxPurpose::kProgram)
     return {kAll, kAllButProcesses, kOfUser, kOfUserButProcesses};
   if (purpose == SandboxPurpose::kCluster) return {kOfUser};

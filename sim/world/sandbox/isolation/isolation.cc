@@ -28,7 +28,8 @@ constexpr char kRemedy[] =
 // Closes the command's own descriptors in the launcher. Otherwise a pipe that the command closes
 // would stay open here, and its reader would not see the end.
 void CloseOthers(int kept) {
-  // The list includes the descriptor that read the directory. It is closed already, and so skipped.
+  // The list includes the descriptor that read the directory. It is closed already, so close(2)
+  // fails harmlessly on it.
   for (const int fd : NumberedEntriesOf("/proc/self/fd")) {
     if (fd > 2 && fd != kept && (fcntl(fd, F_GETFD) & FD_CLOEXEC) != 0) close(fd);
   }
