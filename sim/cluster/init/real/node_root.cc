@@ -127,7 +127,8 @@ ErrorOr<void> EnterNodeRoot() {
   if (!MountEmpty(kNewRoot) || mkdir(old_root.c_str(), 0755) != 0 ||
       syscall(SYS_pivot_root, kNewRoot, old_root.c_str()) != 0 || chdir("/") != 0)
     return SystemError("changing the root directory");
-  // Mount /proc read-only: a node's root may be the machine's root, who could change /proc/sys.
+  // Mount /proc read-only: a node's root may be the machine's root, who could write to
+  // /proc/sys and /proc/sysrq-trigger.
   if (mkdir("/proc", 0755) != 0 ||
       mount("proc", "/proc", "proc", MS_RDONLY | MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr) != 0)
     return SystemError("mounting /proc");
