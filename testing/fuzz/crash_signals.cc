@@ -44,7 +44,7 @@ void ReportAndForwardSignal(int signal, siginfo_t* info, void* context) {
   if ((signal == SIGINT || signal == SIGTERM) && TheEngine().searches) SearchSummary::Get().Print();
   const struct sigaction& earlier = g_earlier[static_cast<size_t>(signal)];
   if (IsHandler(earlier)) return earlier.sa_sigaction(signal, info, context);
-  // libFuzzer has no handler for SIGTRAP, so abort to make it save the input.
+  // No handler was installed for this SIGTRAP, so abort to make libFuzzer save the input.
   if (signal == SIGTRAP) std::abort();
   sigaction(signal, &earlier, nullptr);
   raise(signal);
