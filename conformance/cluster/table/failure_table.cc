@@ -330,7 +330,8 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   std::vector<std::string> clauses;
   const std::vector<ev::Finding> findings = trace.findings(glob);
   for (const ev::Finding& finding : findings) AddIfNew(ClauseOfId(finding.id), clauses);
-  // A `must_serve` row may inject and undo its failure by commands. If one fails, it is not judged.
+  // A `must_serve` row may inject and undo its failure by commands. If a command fails and there
+  // is no finding, the row is not judged.
   const bool lacks_failure = rules.must_serve && clauses.empty() && HasFailedCommand(trace);
   if (lacks_failure) sentences.emplace_back("the command of the row fails");
   const bool is_judged =

@@ -198,7 +198,7 @@ class LibraryJudge {
     if (!calls.empty() && ended_.function.starts_with("cmap_") && HangingFunctionIn(run_).empty())
       return false;
     // Only a dispatch may wait for ever. After a failed call, blame the library of a service other
-    // than CMAP: its state is not recorded, and it may have lost the event.
+    // than CMAP: the effects of failed calls on it are not recorded, so it may have lost the event.
     if (ended_.function.ends_with("_dispatch"))
       return has_failed && ended_.function != "cmap_dispatch";
     return !run_.ending.waits_in.ends_with("nanosleep");
