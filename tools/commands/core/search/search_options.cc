@@ -52,7 +52,7 @@ struct OptionRow {
   void (*add)(CommandLine& line, SearchOptions& o);
 };
 
-// Each option prints itself for RerunCommand, unless it is OmitFromRerunCommand.
+// Each option prints itself for RerunCommand, unless its row calls OmitFromRerunCommand.
 constexpr OptionRow kOptionRows[] = {
     {kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
