@@ -26,18 +26,17 @@ int WaitInterruptibly(int time_is_up, Wait wait) {
   return time_is_up;
 }
 
-// Raises `signal` while `wait` waits. `wait` gets the signals to block meanwhile.
+// Raises `signal` while `wait` waits. `wait` gets the signals to block meanwhile: `mask`, or
+// without one those that the client has blocked. If `signal` is among them, it stays pending.
 template <typename Wait>
-int WaitForSignal(int signal, Wait wait) {
+int WaitForSignal(int signal, const sigset_t* mask, Wait wait) {
   sigset_t with_it;
   sigset_t before;
   sigemptyset(&with_it);
   sigaddset(&with_it, signal);
   Real().pthread_sigmask(SIG_BLOCK, &with_it, &before);
   RaiseReally(signal);
-  sigset_t meanwhile = before;
-  sigdelset(&meanwhile, signal);
-  const int result = wait(&meanwhile);
+  const int result = wait(mask != nullptr ? mask : &before);
   const int error = errno;
   const HarnessScope harness;
   Real().pthread_sigmask(SIG_SETMASK, &before, nullptr);
@@ -62,7 +61,7 @@ int CountedPoll(LibcCall id, std::span<pollfd> fds, const timespec* timeout, con
     const auto poll = [&] { return Real().ppoll(fds.data(), fds.size(), timeout, meanwhile); };
     return timeout == nullptr ? poll() : WaitInterruptibly(0, poll);
   };
-  const int ready = injected.signal == 0 ? wait(mask) : WaitForSignal(injected.signal, wait);
+  const int ready = injected.signal == 0 ? wait(mask) : WaitForSignal(injected.signal, mask, wait);
   if (InWorld()) TracePoll(WorldLine(id), fds, TimeoutOf(timeout), ready < 0 ? -errno : ready);
   return ready;
 }
