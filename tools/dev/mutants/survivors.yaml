@@ -11,11 +11,8 @@ equivalent:
   messages.PutName.operator.a17a17c2: It copies no bytes.
   ring.CopyIn.operator.bc6a8e31: It copies no bytes.
   ring.constants.constant.31836119: A buffer for a path has a byte more.
-  socket_transport.WaitForEvent.operator.90565e30: It wakes each millisecond, finds no event, and waits again.
   # The program never reaches the change, or overwrites its effect.
   dispatch.NextOfTracker.constant.e1f57a08: The size is written before it is read.
-  stats_map.Set.constant.a887d852: The number is written before it is read.
-  stats_map.OwnerOf.constant.4fee30fc: The number stays only for a key without one, which begins with no connection's prefix.
   descriptor.Unmap.deletion.aef6ef19: Only the destructor unmaps.
   setup.ReceiveAll.constant.2126e974: The end of the stream was handled above.
   ring_transport.WaitForEvent.constant.7c9c422a: Whoever waits was told before that no event and no byte is left.
@@ -23,7 +20,6 @@ equivalent:
   handles.Add.operator.825a604f: Checks need only differ, and they do.
   socket_transport.Send.operator.bd2c15b4: Both errnos become CS_ERR_LIBRARY.
   socket_transport.Receive.constant.baf4df48: The service writes nothing into the stream, so that only its end makes it ready.
-  ring_transport.~RingTransport.constant.95678c0e: All names are in one directory.
   # The change has an effect only if the service sends an invalid message.
   socket_transport.NextEvent.operator.8c2b827d: Every event is longer than its head, and states its size.
   socket_transport.Receive.operator.21289dbc: Every reply is longer than its head.
@@ -33,25 +29,14 @@ equivalent:
   messages.Understand.operator.4f4760ef: Every event states its size.
   messages.Answers.operator.d01db36f: Every reply states its size, and has a code.
   messages.Answers.deletion.73232c7a: Every reply states its size, and has a code.
-  transport.IsInConnectionDirectory.operator.cbaeda72: Every name that the service gives is of a connection.
-  transport.RemoveDirectoryOf.deletion.115f4e8a: Every name that the service gives is of a connection.
   setup.constants.constant.1c4ab7c3: The service refuses what is sent now, with the same error.
   setup.MakeAddress.deletion.96433623: The service gives names that fit.
   messages.PutValueLength.constant.ccbac7ab: corosync looks at no byte behind the last field of a request.
   # corosync's own library does the same, and no page promises more.
   cmap.cmap_context_get.deletion.63a04a77: A place for the context that is NULL crashes libcmap 3.1.7, too.
   # Mutants of the service that only cost memory or time.
-  stats_map.Connected.deletion.4c210056: The names of a connection's keys are made anew, and are the same.
-  key_tree.Reserve.constant.0f3fc7e0: There is space for one more node.
-  key_tree.Edit.deletion.0449adf1: A node is put back more than once.
-  key_tree.Release.operator.fb0cfc34: The place of one node is not used again.
-  tracker.Remove.deletion.8ccec6ff: The places of trackers are not used again.
   # No request of a client reaches the change, or the service does not send its effect.
-  key_tree.Release.deletion.a3e06edd: Only tests ask for this count.
-  map.Track.deletion.a3360cb2: No library sends a name that begins with NUL; service_test does.
   # corosync would already have used freed memory, and may then do anything.
-  iterator.LeaveNode.deletion.22b49a9c: A node that had to go stays behind when the iterator leaves it.
-  key_tree.Stand.condition.960482b8: A node goes under the iterator that stands on it.
   # Mutants of error handling whose effect is the same, or needs an invalid message.
   socket_transport.Receive.constant.1be98263.pages: Without a limit poll never returns 0.
   socket_transport.Receive.operator.47cc9e69.pages: Without a limit poll never returns 0.
@@ -83,12 +68,9 @@ open:
   ring_transport.NextEvent.operator.92fbf9ac.pages: After a failed recv, the descriptor is readable once without an event.
   handles.Remove.operator.db05250a: Two threads that finalize one handle at one instant both get CS_OK.
   messages.Understand.operator.2a59ce56: A value without bytes has another pointer.
-  descriptor.Map.deletion.dad3f39c: A failed open gives CS_ERR_LIBRARY instead of its errno's code, which the contract allows.
   socket_transport.Send.condition.62fe0a22: A failed writev gives CS_ERR_LIBRARY instead of its errno's code, which the contract allows.
   socket_transport.Send.operator.732e689a: A failed writev gives CS_ERR_LIBRARY instead of its errno's code, which the contract allows.
   ring.~Ring.constant.2c341d34: The ring says that fewer sides hold it than do.
   ring_transport.TakeReply.constant.52446b8f: A reply just before the end of the service is dropped.
   socket_transport.NextEvent.constant.d36e0459: The control file says that fewer events wait than do.
   socket_transport.Receive.condition.308b9869: A signal ends the wait for a reply.
-  socket_transport.~SocketTransport.deletion.370d3ca9: An empty directory stays in /dev/shm.
-  stats_map.UpdateDue.operator.700fd21a: A wait for a statistic that never changes ends as a stall, not as a deadlock; only stats_map_test detects it.
