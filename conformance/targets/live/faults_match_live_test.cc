@@ -90,15 +90,15 @@ TEST_P(FaultsMatchLiveTest, AnIgnoredSignalIsNotInjected) {
   EXPECT_EQ(NeverInjected(Live(plan), 1).size(), 1);
 }
 
-// The second poll is that of the dispatch in the handler, where the signal is blocked.
+// The second poll runs the handler. The third is the handler's own, where its signal is blocked.
 TEST_P(FaultsMatchLiveTest, ABlockedSignalComesOnlyAfterThePoll) {
   const Plan plan = PlanOf(
-      "faults: [{fault: host.signal, signal: SIGUSR1, call: poll, nth: 2}]\n"
+      "faults: [{fault: host.signal, signal: SIGUSR1, call: poll, nth: 2},"
+      " {fault: host.signal, signal: SIGUSR1, call: poll, nth: 3}]\n"
       "steps: [{op: initialize}, {op: sigaction, signal: SIGUSR1,"
-      " on_signal: [{nth: 1, steps: [{op: dispatch, mode: ALL}]}]},"
-      " {op: signal, signal: SIGUSR1, after: 1s}, {op: sleep, duration: 10s}]");
+      " on_signal: [{nth: 1, steps: [{op: dispatch, mode: ALL}]}]}, {op: dispatch, mode: ALL}]");
   const std::string live = Live(plan);
-  EXPECT_TRUE(NeverInjected(live, 1).empty()) << live;
+  EXPECT_TRUE(NeverInjected(live, 2).empty()) << live;
   EXPECT_EQ(Comparable(live), Comparable(Simulated(plan)));
 }
 
