@@ -45,7 +45,8 @@ class Process {
 
  private:
   void Add(const TraceEvent& event) {
-    // Events with the same virtual time are put a microsecond apart, so that viewers keep their order.
+    // Events with the same virtual time are put a microsecond apart, so that viewers keep their
+    // order.
     const double at = static_cast<double>(event.at_ns) / kNanosAMicrosecond;
     now_ = std::max(at, now_ + 1);
     Json args = {{"virtual_ns", event.at_ns}, {"step", event.step}};
