@@ -4,6 +4,8 @@
 # No client can see the change, as long as the service keeps docs/corosync/wire.md.
 equivalent:
   # The changed call does the same.
+  typed.cmap_get_string.constant.13f0bed8: The buffer is larger than any value.
+  socket_transport.NextEvent.condition.85498c6c: The buffer is larger than the event.
   ring_transport.WaitForEvent.constant.2229cf15: poll waits without a limit for every negative number.
   socket_transport.WaitForEvent.constant.0ea3f567: poll waits without a limit for every negative number.
   ring_transport.WaitForEvent.constant.6a6f59b3: Without a limit poll never returns 0.
@@ -12,6 +14,7 @@ equivalent:
   ring.CopyIn.operator.bc6a8e31: It copies no bytes.
   ring.constants.constant.31836119: A buffer for a path has a byte more.
   # The program never reaches the change, or overwrites its effect.
+  typed.GetNumber.constant.c8d74168: The number is written before it is read.
   dispatch.NextOfTracker.constant.e1f57a08: The size is written before it is read.
   descriptor.Unmap.deletion.aef6ef19: Only the destructor unmaps.
   setup.ReceiveAll.constant.2126e974: The end of the stream was handled above.
@@ -21,6 +24,11 @@ equivalent:
   socket_transport.Send.operator.bd2c15b4: Both errnos become CS_ERR_LIBRARY.
   socket_transport.Receive.constant.baf4df48: The service writes nothing into the stream, so that only its end makes it ready.
   # The change has an effect only if the service sends an invalid message.
+  connection.Ask.operator.db28fd46: Every reply fits, and answers its request.
+  messages.Understand.constant.599780a3: Every name of a key fits.
+  messages.TakeItem.deletion.5367b371: Every name of a key fits.
+  transport.RemoveDirectoryOf.operator.b95bda20: Every name that the service gives is of a connection.
+  socket_transport.~SocketTransport.constant.a64f7a3d: All names are in one directory.
   socket_transport.NextEvent.operator.8c2b827d: Every event is longer than its head, and states its size.
   socket_transport.Receive.operator.21289dbc: Every reply is longer than its head.
   socket_transport.NextEvent.constant.132c89c1: No event is empty.
@@ -35,8 +43,11 @@ equivalent:
   # corosync's own library does the same, and no page promises more.
   cmap.cmap_context_get.deletion.63a04a77: A place for the context that is NULL crashes libcmap 3.1.7, too.
   # Mutants of the service that only cost memory or time.
-  # No request of a client reaches the change, or the service does not send its effect.
-  # corosync would already have used freed memory, and may then do anything.
+  key_tree.Reserve.operator.d881ee5c: The list of nodes grows later.
+  iterator.Remove.deletion.d5c54ef6: The places of iterators are not used again.
+  fresh_keys.FreshCorosyncKeys.deletion.93b4600d: The keys of all releases are made, also for the usual one.
+  # The service does not send the effect of the change.
+  service.Announce.condition.b0247eac: The watcher of `serve` does not look at the value.
   # Mutants of error handling whose effect is the same, or needs an invalid message.
   socket_transport.Receive.constant.1be98263.pages: Without a limit poll never returns 0.
   socket_transport.Receive.operator.47cc9e69.pages: Without a limit poll never returns 0.
@@ -74,3 +85,23 @@ open:
   ring_transport.TakeReply.constant.52446b8f: A reply just before the end of the service is dropped.
   socket_transport.NextEvent.constant.d36e0459: The control file says that fewer events wait than do.
   socket_transport.Receive.condition.308b9869: A signal ends the wait for a reply.
+  socket_transport.~SocketTransport.operator.df192d62: The control file is removed while the service still has it.
+  transport.RemoveDirectoryOf.condition.31e5ba77: An empty directory stays in /dev/shm.
+  ring_transport.TakeEvent.operator.2d95fbef: A byte that comes before its event is counted wrongly.
+  cmap.cmap_initialize_map.deletion.08a20368: It gives CS_OK when no handle is left.
+  # Mutants of the service. Checks compare no measured times, and remove no first keys.
+  idle_ring.Measured.deletion.308db457: Other statistics get the mean time of the token.
+  idle_ring.Measured.operator.537c366c: The mean time of the token is wrong after the statistics were cleared.
+  idle_ring.constants.constant.a0527577: The mean time of the token is taken over one token more.
+  store.ForEach.deletion.1425d9b6: A list of the first keys lacks those that were changed.
+  store.ForEach.condition.d29d96c7: A list of the first keys lacks those that were changed.
+  store.Reset.deletion.8fb0b418: A change to the first keys is lost.
+  store.Reset.deletion.3e074dc2: A first key that the plan removes stays.
+  store.Reset.operator.09fe589c: A first key that the plan removes stays.
+  peer_step.SetFirstStatistics.deletion.f5fb4e69: A statistic that the plan removes stays.
+  service.MapOf.operator.accf94f0: The statistics of links to other nodes are missing.
+  service.Announce.deletion.2421ad4c: The daemon's own trackers react after those of all clients.
+  key_tree.Split.deletion.523bebfc: A new key at a split node counts as one that the daemon never releases.
+  map.Reset.deletion.f1f73281: The places of iterators stay in use after a restart.
+  stats_map.Restart.deletion.eade9c1f: The trackers of statistics leave entries behind at a restart.
+  stats_map.Restart.constant.460b3567: The statistics of connections are made before a client asks for them.
