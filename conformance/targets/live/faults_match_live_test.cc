@@ -97,9 +97,12 @@ TEST_P(FaultsMatchLiveTest, ABlockedSignalComesOnlyAfterThePoll) {
       " {fault: host.signal, signal: SIGUSR1, call: poll, nth: 3}]\n"
       "steps: [{op: initialize}, {op: sigaction, signal: SIGUSR1,"
       " on_signal: [{nth: 1, steps: [{op: dispatch, mode: ALL}]}]}, {op: dispatch, mode: ALL}]");
-  const std::string live = Live(plan);
-  EXPECT_TRUE(NeverInjected(live, 2).empty()) << live;
-  EXPECT_EQ(Comparable(live), Comparable(Simulated(plan)));
+  const std::string expected = Simulated(plan);
+  EXPECT_TRUE(NeverInjected(expected, 2).empty()) << expected;
+  EXPECT_EQ(Comparable(Live(plan)), Comparable(expected));
+  const auto real = OpenLiveForTest(GetParam(), /*real_time=*/true);
+  if (!real) GTEST_SKIP() << real.error();
+  EXPECT_EQ(Comparable(Trace(**real, plan)), Comparable(expected));
 }
 
 // An allocation of pthread_create itself would fail it with EAGAIN, and so give another result.
