@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <vector>
 
 #include "conformance/spec/clause.h"
@@ -58,12 +57,6 @@ std::string DescribeAffectedTargets(const Expectation& e, const std::string& pla
   return out;
 }
 
-// Returns the expectation with the shortest plan, the first one if several are equal.
-const Expectation* EntryWithShortestPlan(const Alike& group, const ReadTextFn& read) {
-  return *std::ranges::min_element(group, {},
-                                   [&](const auto* a) { return read(a->evidence).size(); });
-}
-
 std::string FormatPromise(const Expectation& e) {
   const Clause& clause = *ClauseRegister::Get().Find(e.clause);
   return "- **`" + clause.id + "`** (" + clause.page + ", " + clause.place +
@@ -89,7 +82,7 @@ std::string FormatDepartureGroup(const Expectations& all, const Alike& group,
            (situations.size() > 1 ? " (" + SituationInWords(*e) + "): " : ": ") +
            DescribeAffectedTargets(*e, read(e->evidence)) + "; " + LinkTo(e->evidence) + ".\n";
   }
-  return out + "\n```yaml\n" + read(EntryWithShortestPlan(group, read)->evidence) + "```\n\n";
+  return out + "\n";
 }
 
 // Escapes a text for a cell of a table.

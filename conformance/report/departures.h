@@ -4,7 +4,7 @@
 //   std::string text =
 //       FormatDepartures(CorosyncExpectations(), [](const std::string& path) { return ... });
 //
-// Departures with the same reason are grouped, with the shortest of their plans.
+// Departures with the same reason are grouped, and each links to its plan.
 #pragma once
 
 #include <string>
