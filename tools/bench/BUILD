@@ -19,7 +19,6 @@ cc_binary(
     visibility = ["//tools:__pkg__"],
     deps = [
         "//conformance/compare",
-        "//sim/host:virtual_host",
         "@system//:benchmark",
         "@system//:cmap",
     ],

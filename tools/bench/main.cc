@@ -43,20 +43,11 @@ int main(int argc, char** argv) {
   cmapsim::ComparePrograms();
   cmapsim::CompareFuzzing();
   cmapsim::CompareRequests();
-  cmapsim::RegisterRates();
   cmapsim::RegisterScaling();
   cmapsim::ComparisonReporter reporter;
   if (benchmark::RunSpecifiedBenchmarks(&reporter) == 0) return 2;
-  int errors = reporter.errors();
-  for (const auto print :
-       {cmapsim::PrintCaseCosts, cmapsim::PrintMemory, cmapsim::PrintCallCosts}) {
-    const auto printed = print();
-    if (printed) continue;
-    std::printf("ERROR OCCURRED: %s\n", printed.error().c_str());
-    ++errors;
-  }
-  if (errors == 0) return 0;
+  if (reporter.errors() == 0) return 0;
   std::fflush(stdout);
-  std::fprintf(stderr, "bench: %d of the rows could not be measured\n", errors);
+  std::fprintf(stderr, "bench: %d of the rows could not be measured\n", reporter.errors());
   return 1;
 }

@@ -1,13 +1,11 @@
 // How cost grows with the size of a case. The benchmark library fits the growth: linear is O(N).
 #include <cstdint>
-#include <cstdio>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "conformance/generate/steps.h"
 #include "conformance/judge/judge.h"
-#include "sim/core/process/proc.h"
 #include "sim/core/value.h"
 #include "sim/plan/trace/ending.h"
 #include "tools/bench/figures.h"
@@ -104,29 +102,7 @@ void JudgeOnly(benchmark::State& state, MakePlan make) {
   state.SetComplexityN(state.range(0));
 }
 
-// The resident memory in KiB, or 0 if the kernel does not report it. A page that client and service
-// both map counts once.
-int64_t ResidentKib(pid_t process) {
-  const auto numbers = NumbersIn(FieldOf(ProcOf(process) + "/smaps_rollup", "Pss:"));
-  return numbers.empty() ? 0 : numbers.front();
-}
-
 }  // namespace
-
-ErrorOr<void> PrintMemory() {
-  constexpr int kMany = 512;
-  const auto target = OpenSimulated(Transport::kShm);
-  if (!target) return Error(target.error());
-  const auto after = [&target](int connections) {
-    static_cast<void>((*target)->Run(Connections(connections), TraceLevel::kApi));
-    return ResidentKib((*target)->worker_pid());
-  };
-  const int64_t one = after(1);
-  const int64_t many = after(kMany);
-  std::printf("memory of a worker: %.1f MiB\nmemory of a simulated connection: %.1f KiB\n",
-              static_cast<double>(one) / 1024, static_cast<double>(many - one) / (kMany - 1));
-  return {};
-}
 
 void RegisterScaling() {
   struct Row {
