@@ -4,8 +4,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cmath>
-#include <cstdio>
 #include <cstdlib>
 
 namespace cmapsim {
@@ -13,13 +11,6 @@ inline namespace tools {
 namespace {
 
 constexpr int kPairs = 9;
-
-// The names of the figures in the library's counters.
-constexpr char kOurs[] = "cmapsim";
-constexpr char kInstead[] = "instead";
-constexpr char kTimes[] = "times";
-constexpr char kLeast[] = "least";
-constexpr char kMost[] = "most";
 
 void MeasurePairs(benchmark::State& state, const Comparison& comparison) {
   const auto sides = comparison.open();
@@ -36,18 +27,12 @@ void MeasurePairs(benchmark::State& state, const Comparison& comparison) {
     ratios.push_back(*here / *there);
   }
   const auto [least, most] = std::minmax_element(ratios.begin(), ratios.end());
-  state.counters[kOurs] = Median(ours);
-  state.counters[kInstead] = Median(instead);
-  state.counters[kTimes] = Median(ratios);
-  state.counters[kLeast] = *least;
-  state.counters[kMost] = *most;
+  state.counters["cmapsim"] = Median(ours);
+  state.counters["instead"] = Median(instead);
+  state.counters["times"] = Median(ratios);
+  state.counters["least"] = *least;
+  state.counters["most"] = *most;
   state.SetLabel(comparison.instead);
-}
-
-// "58,300" or "0.93": three digits are enough.
-std::string FormatFigure(double value) {
-  if (value < 1000) return fmt::format("{:.3g}", value);
-  return fmt::format("{}", fmt::group_digits(std::llround(value)));
 }
 
 }  // namespace
@@ -69,13 +54,13 @@ Rate PerSecond(double count, double seconds) {
   return count / seconds;
 }
 
-ComparisonReporter::ComparisonReporter()
+CountingReporter::CountingReporter()
     : ConsoleReporter(isatty(STDOUT_FILENO) != 0 && std::getenv("NO_COLOR") == nullptr ? OO_Color
                                                                                        : OO_None) {}
 
 // Replaces the library's own context, which warns that Debian's build of the library has
 // assertions. They do not matter here: one iteration takes a millisecond or more.
-bool ComparisonReporter::ReportContext(const Context& context) {
+bool CountingReporter::ReportContext(const Context& context) {
   name_field_width_ = context.name_field_width;
   const auto& load = context.cpu_info.load_avg;
   fmt::print("{} processors of {:.0f} MHz, load {:.1f}\n", context.cpu_info.num_cpus,
@@ -83,22 +68,9 @@ bool ComparisonReporter::ReportContext(const Context& context) {
   return true;
 }
 
-void ComparisonReporter::ReportRuns(const std::vector<Run>& runs) {
-  std::vector<Run> others;
-  for (const Run& run : runs) {
-    const auto& counters = run.counters;
-    errors_ += run.error_occurred ? 1 : 0;
-    if (run.error_occurred || !counters.contains(kTimes)) {
-      others.push_back(run);
-      continue;
-    }
-    const auto figure = [&](const char* name) { return FormatFigure(counters.at(name).value); };
-    fmt::print("{}: {} a second, {} {}: {} times ({} to {})\n", run.run_name.function_name,
-               figure(kOurs), run.report_label, figure(kInstead), figure(kTimes), figure(kLeast),
-               figure(kMost));
-    std::fflush(stdout);
-  }
-  if (!others.empty()) ConsoleReporter::ReportRuns(others);
+void CountingReporter::ReportRuns(const std::vector<Run>& runs) {
+  for (const Run& run : runs) errors_ += run.error_occurred ? 1 : 0;
+  ConsoleReporter::ReportRuns(runs);
 }
 
 }  // namespace tools

@@ -5,12 +5,9 @@
 //   Compare({.figure = "whole scenario, shm",
 //            .instead = "with corosync",
 //            .open = [] { return ComparedRates{.ours = ..., .instead = ...}; }});
-//   ...
-//   benchmark::RunSpecifiedBenchmarks(&reporter);    // a ComparisonReporter
 //
-//   whole scenario, shm: 58,300 a second, with corosync 156: 374 times (344 to 427)
-//
-// With --benchmark_out=FILE the library writes the same figures as JSON.
+// The row's counters `cmapsim` and `instead` are the medians of the two rates. `times` is that of
+// the ratios, which range from `least` to `most`. tools/dev/performance makes a table of them.
 #pragma once
 
 #include <benchmark/benchmark.h>
@@ -58,10 +55,10 @@ void Compare(const Comparison& comparison);
   return rate ? Rate(*rate * count) : rate;
 }
 
-// Prints a line for each comparison, and other benchmarks as the library does.
-class ComparisonReporter : public benchmark::ConsoleReporter {
+// Prints the rows as the library does, and counts their errors.
+class CountingReporter : public benchmark::ConsoleReporter {
  public:
-  ComparisonReporter();
+  CountingReporter();
   bool ReportContext(const Context& context) override;
   void ReportRuns(const std::vector<Run>& runs) override;
   // The rows so far that have an error instead of a figure.

@@ -44,7 +44,7 @@ int main(int argc, char** argv) {
   cmapsim::CompareFuzzing();
   cmapsim::CompareRequests();
   cmapsim::RegisterScaling();
-  cmapsim::ComparisonReporter reporter;
+  cmapsim::CountingReporter reporter;
   if (benchmark::RunSpecifiedBenchmarks(&reporter) == 0) return 2;
   if (reporter.errors() == 0) return 0;
   std::fflush(stdout);
