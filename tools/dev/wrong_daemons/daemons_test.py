@@ -116,7 +116,8 @@ class ResultsTest(unittest.TestCase):
                 results.append(path, results.result_of(daemon, None, status, target))
             daemons = [WRONG, HARMLESS]
             latest = results.latest(path, daemons)
-            return '\n'.join(results.section(daemons, latest) + results.each_daemon(daemons, latest))
+            lines = [latest[one.name].words(one) for one in daemons if one.name in latest]
+            return '\n'.join(results.section(daemons, latest) + lines)
 
     def test_the_latest_result_counts(self) -> None:
         page = self.page((WRONG, 0), (HARMLESS, 0), (WRONG, 1))

@@ -91,13 +91,6 @@ def section(daemons: list[Daemon], results: dict[str, Result]) -> list[str]:
             recorded(daemons, results), '', *ON_UNKNOWN_DEFECTS]
 
 
-def each_daemon(daemons: list[Daemon], results: dict[str, Result]) -> list[str]:
-    """A line for each daemon, with its defect and the result of its check."""
-    return [f'{one.name}: {one.effect} '
-            f'({results[one.name].words(one) if one.name in results else "not run"})'
-            for one in daemons]
-
-
 def sample_line(mutants: list[Mutant], results: dict[str, Result]) -> str:
     """The figure of a sample."""
     checked = [one for one in mutants if one.name in results]
@@ -118,10 +111,3 @@ def sample_section(mutants: list[Mutant], results: dict[str, Result]) -> list[st
     return [f'## Random mutants of the daemon, sample {mutants[0].sample}', '',
             *sample_line(mutants, results).replace('. ', '.\n').splitlines(),
             recorded(mutants, results)]
-
-
-def missed_mutants(mutants: list[Mutant], results: dict[str, Result]) -> list[str]:
-    """A line for each harmful mutant that its check has not detected."""
-    return [f'{one.name}: {one.effect or "It is not studied."}' for one in mutants
-            if one.name in results and not one.harmless
-            and results[one.name].status in (MISSED, NOT_JUDGED)]
