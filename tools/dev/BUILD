@@ -20,13 +20,11 @@ exports_files([
     srcs = [script + "_test.sh"],
     data = [
         script,
+        "compile_commands",
         "dependencies.txt",
-        "//sim/core:text.cc",
-        "//sim/core:text.h",
         "//tools/tests:run_testing.sh",
     ],
 ) for script in [
-    "compile_commands",
     "dependencies",
     "prose",
     "tidy",

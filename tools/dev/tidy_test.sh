@@ -1,24 +1,25 @@
 #!/usr/bin/env bash
 # Tests which files tools/dev/tidy checks, in a repository of its own. A fake clang-tidy prints the
-# name of each file, and reports a problem in files that contain "bad".
+# name of each file that has an entry in compile_commands.json, and reports a problem in files that
+# contain "bad".
 set -uo pipefail
 
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
-tidy=$PWD/tools/dev/tidy
 export HOME=$work GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
 export GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a@b GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a@b
 
 mkdir -p "$work/bin" "$work/tree/"{tools/dev,conformance/spec}
 cat >"$work/bin/clang-tidy" <<'END'
 #!/bin/bash
-echo "looks at $2"
-! grep -q bad "$2"
+file=${!#}
+grep -qF "\"file\": \"${file#"$PWD"/}\"" compile_commands.json && echo "looks at $file"
+! grep -q bad "$file"
 END
 printf '#!/bin/bash\n' >"$work/tree/tools/setup"
 ln -s /bin/true "$work/tree/conformance/spec/clause_ids.sh"
-cp "$tidy" "$work/tree/tools/dev/"
-chmod +x "$work/bin/clang-tidy" "$work/tree/tools/"{setup,dev/tidy}
+cp tools/dev/{compile_commands,tidy} "$work/tree/tools/dev/"
+chmod +x "$work/bin/clang-tidy" "$work/tree/tools/"{setup,dev/*}
 export PATH=$work/bin:$PATH
 cd "$work/tree" || exit 2
 git init -q -b main .
