@@ -45,12 +45,11 @@ compiled() {
   return 1
 }
 
-test_case 'threads, children, sockets, files, signals and times, in every way that the fixtures know'
+test_case 'threads, sockets, files, signals and times, in every way that the fixtures know'
 for program in thread_kinds sockets file_times signal_names times working; do
   same $program $programs/$program
   twice 0 -- $programs/$program
 done
-same children $programs/children
 
 test_case 'other languages and their libraries'
 compiled jthread g++ -std=c++20 $others/jthread.cc -pthread && same 'C++20: std::jthread' "$work/jthread"

@@ -1,15 +1,17 @@
-// Prints what Linux tells of processes, by their numbers. run_processes_test runs it with and
-// without a world: both must print the same.
+// Prints what Linux tells of processes, by their numbers, and of children that end.
+// run_processes_test runs it with and without a world: both must print the same.
 #include <dirent.h>
 #include <sched.h>
 #include <signal.h>
 #include <sys/resource.h>
+#include <sys/signalfd.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/sysinfo.h>
 
 #include <array>
 #include <cmath>
+#include <cstdlib>
 #include <fstream>
 #include <string>
 #include <thread>
@@ -106,6 +108,68 @@ void Numbers() {
   Print("its end", StatusOf(queued));
 }
 
+// Its parent is already waiting when it exits.
+pid_t StartLateChild(int status) {
+  return Child([status] {
+    usleep(30'000);
+    return status;
+  });
+}
+
+void Waits() {
+  pid_t child = StartLateChild(5);
+  siginfo_t end = {};
+  Print("waitid", waitid(P_PID, static_cast<id_t>(child), &end, WEXITED | WNOWAIT));
+  Print("its status", end.si_pid == child ? end.si_status : 0);
+  Print("waitid for any child", waitid(P_ALL, 0, &end, WEXITED) == 0 && end.si_pid == child);
+  Print("none is left", waitpid(-1, nullptr, WNOHANG));
+  child = StartLateChild(6);
+  int status = 0;
+  while (waitpid(child, &status, WNOHANG) == 0) usleep(10'000);
+  Print("polled", status);
+  child = StartSleep();
+  kill(child, SIGSTOP);
+  Print("stopped", waitpid(child, &status, WUNTRACED) == child && WIFSTOPPED(status));
+  kill(child, SIGCONT);
+  Print("continued", waitpid(child, &status, WCONTINUED) == child && WIFCONTINUED(status));
+  kill(child, SIGTERM);
+  Print("terminated", wait(&status) == child ? status : 0);
+}
+
+volatile sig_atomic_t handled_status = 0;
+
+void SignalsOfChildren() {
+  struct sigaction action = {};
+  action.sa_sigaction = [](int, siginfo_t* end, void*) { handled_status = end->si_status; };
+  action.sa_flags = SA_SIGINFO;
+  sigaction(SIGCHLD, &action, nullptr);
+  pid_t child = StartLateChild(7);
+  while (handled_status == 0) sleep(1);
+  Print("a handler gets the status", handled_status);
+  StatusOf(child);
+  sigset_t ends;
+  sigemptyset(&ends);
+  sigaddset(&ends, SIGCHLD);
+  sigprocmask(SIG_BLOCK, &ends, nullptr);
+  child = StartLateChild(8);
+  siginfo_t end = {};
+  Print("sigwaitinfo", sigwaitinfo(&ends, &end));
+  Print("its status", end.si_pid == child ? end.si_status : 0);
+  StatusOf(child);
+  child = StartLateChild(9);
+  signalfd_siginfo record = {};
+  Print("signalfd", read(signalfd(-1, &ends, 0), &record, sizeof record));
+  Print("its status", record.ssi_pid == static_cast<uint32_t>(child) ? record.ssi_status : 0);
+  StatusOf(child);
+}
+
+void InheritedActions() {
+  signal(SIGHUP, SIG_IGN);
+  Print("ignored after exec", std::system("kill -HUP $$; exit 1"));
+  signal(SIGUSR2, [](int) { _exit(12); });
+  Print("handled after fork", StatusOf(Child([] { return raise(SIGUSR2); })));
+}
+
 void Uptime() {
   const double uptime = std::stod(WordOf("/proc/uptime", 1));
   timespec boot = {};
@@ -123,6 +187,9 @@ void Uptime() {
 int main(int /*argc*/, char** argv) {
   Links();
   Numbers();
+  Waits();
+  SignalsOfChildren();
+  InheritedActions();
   Uptime();
   argv[0][0] = '!';
   Print("a changed title", WordOf("/proc/self/cmdline", 1)[0] == '!');
