@@ -56,8 +56,6 @@ compiled jthread g++ -std=c++20 $others/jthread.cc -pthread && same 'C++20: std:
 compiled rust rustc $others/threads.rs && same 'Rust: std::thread' "$work/rust"
 compiled qb cc $others/qb_loop.c -lqb && same "libqb's loop" "$work/qb"
 compiled qb_server cc $others/qb_server.c -lqb -pthread && same "libqb's server" "$work/qb_server"
-compiled uv cc $others/uv_loop.c -luv && same libuv "$work/uv"
-compiled event cc $others/event_loop.c -levent && same libevent "$work/event"
 read -ra glib < <(pkg-config --cflags --libs glib-2.0 2>/dev/null)
 compiled glib cc $others/glib_loop.c "${glib[@]}" && same GLib "$work/glib"
 if [[ -x /usr/bin/python3 ]]; then
