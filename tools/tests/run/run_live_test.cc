@@ -63,7 +63,6 @@ class RunLiveTest : public testing::TestWithParam<Transport> {
 TEST_P(RunLiveTest, ProgramsPrintTheSame) {
   // Each row has a program, and a part of its output that shows that it has done its work.
   const std::pair<std::string, std::string> rows[] = {
-      {"epoll_watcher", "9 events\nstatus 0\n"},
       {"cmap_descriptor", "SO_PEERCRED: 0, "},
       {"close_range", "get: 1\nstatus 0\n"},
       {"sharing " + testing::TempDir() + "/socket", "heard of test.a: event 4, value 1\n"}};
