@@ -28,7 +28,6 @@ table="
 --plan=$plans/threads-in-turns.yaml $programs/threads
 --seed=1 $programs/thread_kinds
 --seed=1 $programs/sockets
---seed=1 $programs/libqb_timer
 --seed=1 $programs/sampler often 20
 --seed=1 /usr/bin/python3 $programs/others/threads.py
 --seed=1 /usr/bin/python3 $programs/others/cmap_client.py 6

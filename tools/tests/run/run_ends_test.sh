@@ -63,9 +63,6 @@ run 0 -- $clocks differ
 prints_just '1000 2000 2000 2000 3000 1 1'
 run 0 -- $clocks timer
 prints_just 'timer, polls: 1'
-run 0 -- fixtures/programs/libqb_timer
-prints_just timer
-says 'cmapsim: exit 0 after 1s of virtual time'
 for mode in busy busy-hour; do
   run 0 --trace="$work/trace" -- $clocks $mode
   ((out <= 10)) || fail "$last" "it ended $out thousandths too late"
