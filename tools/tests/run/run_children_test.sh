@@ -136,7 +136,7 @@ pthread_sigmask(SIG_UNBLOCK, [SIGWINCH]), signal(SIGWINCH, lambda *_: print("han
 prints_just handled
 injected host.signal '3 4'
 
-test_case 'standard input, and many connections'
+test_case 'standard input'
 
 write_plan 'steps:
   - {op: input, value: "string:\"a line\\x0a\""}
@@ -154,7 +154,5 @@ says 'cmapsim: exit 0 after 2m'
 # The service outlives an input that nobody can read.
 run 0 --plan="$work/plan.yaml" -- sh -c 'exec <&-; sleep 300; corosync-cmapctl -g totem.version'
 prints_just 'totem.version (u32) = 2'
-run 0 -- $programs/many_connections 700
-prints_just '700 of 700'
 
 finish

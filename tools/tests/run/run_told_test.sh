@@ -101,9 +101,9 @@ fi
 test_case 'connections: any number one after the other; a note names those that stay open'
 run 0 --strict --until=10d -- $sampler often 1000
 prints_just '1000 samples'
-run 0 -- $sampler open 300
-prints_just '300 connections'
-says 'note: 300 connections were open when the program ended'
+run 0 -- $sampler open 700
+prints_just '700 connections'
+says 'note: 700 connections were open when the program ended'
 
 test_case "the trace: requests, and the program's calls"
 run 0 --trace="$work/trace" -- corosync-cmapctl -s test.a u8 7
