@@ -142,14 +142,8 @@ write_plan 'steps:
   - {op: input, value: "string:\"a line\\x0a\""}
   - {op: input, value: "string:\"5 \"", after: 1m}
   - {op: input, value: "string:\"word\\x0alast\\x0a\"", after: 2m}'
-run 0 --plan="$work/plan.yaml" -- $programs/input
-prints_just 'fgets: a line
-alarm
-scanf: 1 5
-cin: word
-getchar: 10, fileno 0
-getline: last
-end: 1'
+run 0 --plan="$work/plan.yaml" -- sh -c 'while read -r line; do echo "$(date +%M) $line"; done'
+prints_just $'00 a line\n02 5 word\n02 last'
 says 'cmapsim: exit 0 after 2m'
 # The service outlives an input that nobody can read.
 run 0 --plan="$work/plan.yaml" -- sh -c 'exec <&-; sleep 300; corosync-cmapctl -g totem.version'

@@ -111,10 +111,16 @@ test_case 'pipes to other programs, which are real'
 run 0 -- bash -c 'x=$(echo hi); echo "$x" | tr a-z A-Z'
 prints_just HI
 
-run 0 -- fixtures/programs/spawning
+spawning='import errno, os
+for spawn, program in ((os.posix_spawn, "/bin/true"), (os.posix_spawn, "/bin/nothing-here"),
+                       (os.posix_spawnp, "false"), (os.posix_spawnp, "nothing-here")):
+    try: end = "exit %d" % (os.waitpid(spawn(program, [program], os.environ), 0)[1] >> 8)
+    except OSError as error: end = errno.errorcode[error.errno]
+    print(spawn.__name__ + ":", end)'
+run 0 -- /usr/bin/python3 -c "$spawning"
 prints_just $'posix_spawn: exit 0\nposix_spawn: ENOENT\nposix_spawnp: exit 1\nposix_spawnp: ENOENT'
 printf 'cmapsim: 1\nfaults: [{fault: host.posix_spawn.errno, errno: EAGAIN, nth: 3}]\n' >"$work/spawn.yaml"
-run 0 --plan="$work/spawn.yaml" -- fixtures/programs/spawning
+run 0 --plan="$work/spawn.yaml" -- /usr/bin/python3 -c "$spawning"
 prints_just $'posix_spawn: exit 0\nposix_spawn: ENOENT\nposix_spawnp: EAGAIN\nposix_spawnp: ENOENT'
 
 # Arguments and environment may be long.
