@@ -5,12 +5,9 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <cctype>
 #include <chrono>
 #include <condition_variable>
-#include <memory>
 #include <mutex>
-#include <ostream>
 #include <string>
 #include <vector>
 
@@ -50,66 +47,27 @@ TEST(ErrorCodes, HaveAPlanForBothTransportsOrNone) {
   }
 }
 
-// One plan over one transport.
-struct Run {
-  const FunctionErrorCode* pair;
-  const ErrorWitness* witness;
-  Transport transport;
-};
+class ErrorPlans : public SimulatedTest {};
 
-void PrintTo(const Run& run, std::ostream* out) { *out << run.witness->path; }
-
-std::vector<Run> Runs() {
-  std::vector<Run> runs;
-  for (const FunctionErrorCode& pair : ErrorPairs()) {
-    for (const ErrorWitness& witness : pair.witnesses) {
-      for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
-        if (witness.AppliesTo(transport)) runs.push_back({&pair, &witness, transport});
-      }
+TEST_P(ErrorPlans, MakeTheirFunctionsReturnTheirCodes) {
+  const auto cases = RunErrorCodes(*target_, {});
+  ASSERT_TRUE(cases.has_value()) << cases.error();
+  for (const WrittenCase& one : *cases) {
+    if (one.plan.empty()) continue;  // the code has a reason instead
+    SCOPED_TRACE(one.plan + ": " + one.detail);
+    if (one.plan.ends_with("/cmap_dispatch.CS_ERR_INTERRUPT.yaml")) {
+      // corosync's library continues to wait after a real signal, so the code is not seen.
+      EXPECT_TRUE(one.detail.ends_with("The library returns CS_OK, which is right too."));
+      continue;
     }
+    ASSERT_TRUE(one.seen.has_value());
+    const std::string code = one.clause.substr(one.clause.rfind('.') + 1);
+    const Expectation* known = CorosyncExpectations().Find(one.clause, one.seen->situation);
+    EXPECT_EQ(one.seen->outcome, known != nullptr ? known->accept.front() : code);
   }
-  return runs;
 }
 
-std::string RunName(const testing::TestParamInfo<Run>& run) {
-  std::string name = run.param.pair->function + "_" + run.param.pair->code + "_" +
-                     run.param.witness->way + "_over_" +
-                     std::string(TransportName(run.param.transport));
-  std::replace_if(
-      name.begin(), name.end(), [](unsigned char c) { return std::isalnum(c) == 0; }, '_');
-  return name;
-}
-
-// All plans of one transport share a worker, as in a check.
-Target* TargetOf(Transport transport) {
-  static const std::unique_ptr<SimulatedTarget> shm = OpenForTest(Transport::kShm);
-  static const std::unique_ptr<SimulatedTarget> socket = OpenForTest(Transport::kSocket);
-  return transport == Transport::kShm ? shm.get() : socket.get();
-}
-
-class ErrorPlan : public testing::TestWithParam<Run> {};
-
-TEST_P(ErrorPlan, MakesTheFunctionReturnItsCode) {
-  CMAPSIM_NEEDS_LIBCMAP();
-  const auto& [pair, witness, transport] = GetParam();
-  Target* target = TargetOf(transport);
-  ASSERT_NE(target, nullptr);
-  const auto trace = target->Run(witness->plan, TraceLevel::kApi);
-  ASSERT_TRUE(trace.has_value()) << trace.error();
-  const WrittenCase shown = JudgeErrorWitness(*pair, *witness, *trace);
-  if (witness->path.ends_with("/cmap_dispatch.CS_ERR_INTERRUPT.yaml")) {
-    // corosync's library continues to wait after a real signal, so the code is not seen.
-    EXPECT_FALSE(shown.seen.has_value()) << *trace;
-    EXPECT_NE(trace->find(" ! 0 signal="), trace->npos) << *trace;
-    return;
-  }
-  ASSERT_TRUE(shown.seen.has_value()) << shown.detail << "\n" << *trace;
-  const Expectation* known = CorosyncExpectations().Find(shown.seen->clause, shown.seen->situation);
-  const std::string expected = known != nullptr ? known->accept.front() : pair->code;
-  EXPECT_EQ(shown.seen->outcome, expected) << *trace;
-}
-
-INSTANTIATE_TEST_SUITE_P(Each, ErrorPlan, testing::ValuesIn(Runs()), RunName);
+INSTANTIATE_TEST_SUITE_P(Transports, ErrorPlans, BothTransports(), NameOfTransport);
 
 // --- What a trace shows
 
