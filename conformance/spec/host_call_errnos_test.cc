@@ -3,17 +3,17 @@
 // a reason.
 #include <gtest/gtest.h>
 
-#include <algorithm>
-#include <cctype>
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <regex>
 #include <set>
 #include <sstream>
 #include <string>
 #include <string_view>
 
 #include "conformance/spec/output_for_test.h"
+#include "sim/core/text.h"
 #include "sim/plan/host_calls.h"
 
 namespace cmapsim {
@@ -40,23 +40,9 @@ struct Page {
 };
 
 // Adds the words in capitals that begin with E: EINTR, but not O_EXCL or SO_ERROR.
-void AddNames(std::string_view text, std::set<std::string>& names) {
-  const auto of_word = [](char c) {
-    return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_';
-  };
-  const auto of_name = [](char c) {
-    return std::isupper(static_cast<unsigned char>(c)) != 0 ||
-           std::isdigit(static_cast<unsigned char>(c)) != 0;
-  };
-  for (size_t at = 0; at < text.size();) {
-    size_t end = at;
-    while (end < text.size() && of_word(text[end])) ++end;
-    const std::string_view word = text.substr(at, end - at);
-    if (word.size() > 2 && word[0] == 'E' && std::all_of(word.begin(), word.end(), of_name)) {
-      names.insert(std::string(word));
-    }
-    at = end + 1;
-  }
+void AddNames(const std::string& text, std::set<std::string>& names) {
+  static const std::regex kName(R"(\bE[A-Z0-9]{2,}\b)");
+  names.insert(std::sregex_token_iterator(text.begin(), text.end(), kName), {});
 }
 
 // An entry of ERRORS begins with a line in bold, which has its errnos.
@@ -87,27 +73,14 @@ std::optional<Page> FindPage(std::string_view call) {
   return std::nullopt;
 }
 
-std::set<int> Unlisted(std::string_view call, const std::set<std::string>& names,
-                       std::set<std::string>& reasons_used) {
-  std::set<int> left;
-  for (const std::string& name : names) {
-    bool has_reason = false;
-#define CMAPSIM_UNLISTED(row_call, errnos, reason)                                         \
-  if (call == #row_call &&                                                                 \
-      std::string_view(" " errnos " ").find(" " + name + " ") != std::string_view::npos) { \
-    has_reason = true;                                                                     \
-    reasons_used.insert(std::string(#row_call " ") + name);                                \
-  }
+// Returns "CALL ERRNO" for each errno that unlisted_errnos.inc gives a reason for.
+std::set<std::string> Unlisted() {
+  std::set<std::string> all;
+#define CMAPSIM_UNLISTED(call, errnos, reason) \
+  for (const std::string& name : SplitWords(errnos)) all.insert(#call " " + name);
 #include "conformance/spec/unlisted_errnos.inc"
 #undef CMAPSIM_UNLISTED
-    if (has_reason) continue;
-    const auto number = ParseErrno(name);
-    EXPECT_TRUE(number.has_value()) << call << ": the page names " << name
-                                    << ", which is in no table: add it to host_calls.cc, or say in "
-                                       "unlisted_errnos.inc why not";
-    if (number) left.insert(*number);
-  }
-  return left;
+  return all;
 }
 
 class HostCallErrnosTest : public testing::Test {
@@ -120,6 +93,7 @@ class HostCallErrnosTest : public testing::Test {
 };
 
 TEST_F(HostCallErrnosTest, RowsAndPagesNameTheSameErrnos) {
+  const std::set<std::string> unlisted = Unlisted();
   std::set<std::string> reasons_used;
   int compared = 0;
   for (const std::string_view call : LibcCallNames()) {
@@ -147,25 +121,22 @@ TEST_F(HostCallErrnosTest, RowsAndPagesNameTheSameErrnos) {
       EXPECT_TRUE(named.contains(error))
           << call << ": " << ErrnoName(error) << " is listed, and its page does not name it";
     }
-    for (const int error : Unlisted(call, page->tagged, reasons_used)) {
-      EXPECT_TRUE(listed.contains(error)) << call << ": its page names " << ErrnoName(error)
-                                          << ", which is not listed: list it, or say in "
-                                             "unlisted_errnos.inc why not";
+    for (const std::string& name : page->tagged) {
+      if (const std::string entry = std::string(call) + " " + name; unlisted.contains(entry)) {
+        reasons_used.insert(entry);
+        continue;
+      }
+      EXPECT_TRUE(listed.contains(ParseErrno(name).value_or(0)))
+          << call << ": its page names " << name << ", which is not listed: list it (a new errno "
+          << "also in host_calls.cc), or say in unlisted_errnos.inc why not";
     }
   }
   EXPECT_GT(compared, 80);
   // Debian 13's pages name these, and Debian 12's do not.
   reasons_used.insert({"clock_gettime EOVERFLOW", "time EOVERFLOW"});
-#define CMAPSIM_UNLISTED(call, errnos, reason)               \
-  {                                                          \
-    std::istringstream words(errnos);                        \
-    for (std::string word; words >> word;) {                 \
-      EXPECT_TRUE(reasons_used.contains(#call " " + word))   \
-          << #call << ": " << word << " is not on its page"; \
-    }                                                        \
+  for (const std::string& entry : unlisted) {
+    EXPECT_TRUE(reasons_used.contains(entry)) << entry << " is not on its page";
   }
-#include "conformance/spec/unlisted_errnos.inc"
-#undef CMAPSIM_UNLISTED
 }
 
 }  // namespace
