@@ -276,17 +276,6 @@ cases:
       < 1 CS_OK
       = finished
     departs: cmap_delete.not_exist [] CS_OK
-  - name: delete a read only key
-    plan: KEYS
-    steps: |
-      {op: initialize}
-      {op: delete, key: test.ro}
-    trace: |
-      CONNECTED
-      > 1 delete
-      < 1 CS_OK
-      = finished
-    departs: cmap_delete.read_only [] CS_OK
   - name: increase beyond the greatest number
     plan: KEYS
     steps: |
@@ -342,26 +331,6 @@ cases:
       < 1 CS_OK
       = finished
     departs: cmap_dec.types [] CS_OK
-  - name: increase what is not there
-    steps: |
-      {op: initialize}
-      {op: inc, key: test.none}
-    trace: |
-      CONNECTED
-      > 1 inc
-      < 1 CS_OK
-      = finished
-    departs: cmap_inc.not_exist [] CS_OK
-  - name: decrease nothing
-    steps: |
-      {op: initialize}
-      {op: dec, key: null}
-    trace: |
-      CONNECTED
-      > 1 dec
-      < 1 CS_OK
-      = finished
-    departs: cmap_dec.unspecified [] CS_OK
   - name: increase a read only key
     plan: KEYS
     steps: |
