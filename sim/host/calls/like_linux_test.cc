@@ -9,6 +9,7 @@
 #include <string>
 #include <thread>
 
+#include "sim/host/files/epoll.h"
 #include "sim/host/machine/test_host.h"
 #include "sim/injection/c_library.h"
 
@@ -33,6 +34,18 @@ class LikeLinux : public testing::Test {
     log_ += '\n';
   }
 
+  // Notes whether the epoll is readable, and then up to `most` of its reports.
+  void NoteReports(int epoll, int most = 8) {
+    pollfd one = {epoll, POLLIN, 0};
+    Note("readable", poll(&one, 1, 0));
+    std::array<epoll_event, 8> reports;
+    const int count = epoll_wait(epoll, reports.data(), most, 0);
+    for (int i = 0; i < count; ++i) {
+      Note("name", static_cast<int64_t>(reports[i].data.u64));
+      Note("events", reports[i].events);
+    }
+  }
+
  private:
   std::string log_;
 };
@@ -42,9 +55,9 @@ int Ready(int fd) {
   pollfd one = {fd, POLLIN | POLLOUT | POLLRDNORM | POLLWRNORM, 0};
   return poll(&one, 1, 0) < 0 ? -1 : one.revents;
 }
-int Watch(int epoll, int fd, uint32_t events, uint32_t name = 1) {
-  epoll_event event = {events, {.u32 = name}};
-  return epoll_ctl(epoll, EPOLL_CTL_ADD, fd, &event);
+int Watch(int epoll, int fd, uint32_t events, uint64_t name = 1, int operation = EPOLL_CTL_ADD) {
+  epoll_event event = {events, {.u64 = name}};
+  return epoll_ctl(epoll, operation, fd, &event);
 }
 // The names of the ready files as decimal digits, in the order of the report.
 int ReadyFileDigits(int epoll, int timeout_ms = 0) {
@@ -271,6 +284,76 @@ TEST_F(LikeLinux, EpollReportsTheEdgesOfEachKindOfFile) {
   });
 }
 
+TEST_F(LikeLinux, EpollFollowsAFileInEachMode) {
+  Compare([&] {
+    constexpr uint64_t kName = 0x1122334455667788;
+    for (const uint32_t events : std::initializer_list<uint32_t>{
+             EPOLLIN, EPOLLOUT, EPOLLIN | EPOLLET, EPOLLIN | EPOLLONESHOT}) {
+      const int epoll = epoll_create1(0);
+      const int second = epoll_create1(0);  // reports the level, whatever the first one does
+      const int fd = eventfd(1, 0);
+      const std::function<int64_t()> changes[] = {
+          [&] { return Watch(epoll, fd, events, kName) + Watch(second, fd, EPOLLIN); },
+          [&] { return eventfd_write(fd, 1); },
+          [&] { return Watch(epoll, fd, events, kName, EPOLL_CTL_MOD); },
+          // The file is read between its edge and the report.
+          [&] { return eventfd_write(fd, 1) == 0 && Ready(epoll) >= 0 ? Count(fd) : -1; },
+          [&] { return eventfd_write(fd, 1); },
+          [&] { return Watch(epoll, fd, 0, kName, EPOLL_CTL_MOD); },
+          [&] { return Watch(epoll, fd, events, kName, EPOLL_CTL_MOD); },
+          [&] { return epoll_ctl(epoll, EPOLL_CTL_DEL, fd, nullptr); },
+          // A closed file is forgotten, even if another one gets its number.
+          [&] { return Watch(epoll, fd, events) == 0 ? close(fd) : -1; },
+          [&] { return eventfd(1, 0) == fd; }, [&] { return Watch(epoll, fd, events); }};
+      for (const auto& change : changes) {
+        NOTE(change());
+        for (const int each : {epoll, epoll, second}) NoteReports(each);
+      }
+      CloseAll({epoll, second, fd});
+    }
+  });
+}
+
+TEST_F(LikeLinux, EpollReportsAHangUpThatNobodyAskedFor) {
+  Compare([&] {
+    std::array<int, 2> ends;
+    NOTE(pipe(ends.data()));
+    const int epoll = epoll_create1(0);
+    NOTE(Watch(epoll, ends[0], 0));
+    NoteReports(epoll);
+    close(ends[1]);
+    NoteReports(epoll);
+    CloseAll({epoll, ends[0]});
+  });
+}
+
+TEST_F(LikeLinux, EpollKeepsReportsThatFindNoSpace) {
+  Compare([&] {
+    for (const uint32_t mode : {0U, static_cast<uint32_t>(EPOLLET)}) {
+      const int epoll = epoll_create1(0);
+      const std::array fds = {eventfd(0, 0), eventfd(0, 0), eventfd(0, 0)};
+      uint64_t name = 0;
+      for (const int fd : fds) NOTE(Watch(epoll, fd, EPOLLIN | mode, ++name));
+      for (const int fd : fds) NOTE(eventfd_write(fd, 1));
+      for (const int most : {1, 1, 2, 8}) NoteReports(epoll, most);
+      CloseAll({epoll, fds[0], fds[1], fds[2]});
+    }
+  });
+}
+
+TEST_F(LikeLinux, EpollRefusesMistakes) {
+  Compare([&] {
+    const int epoll = epoll_create1(0);
+    const int fd = eventfd(0, 0);
+    NOTE(epoll_ctl(epoll, EPOLL_CTL_ADD, fd, nullptr));
+    for (const int operation : {EPOLL_CTL_MOD, EPOLL_CTL_DEL, EPOLL_CTL_ADD, EPOLL_CTL_ADD, 77,
+                                EPOLL_CTL_DEL, EPOLL_CTL_DEL}) {
+      NOTE(Watch(epoll, fd, EPOLLIN, 1, operation));
+    }
+    CloseAll({epoll, fd});
+  });
+}
+
 TEST_F(LikeLinux, EpollWatchesOtherSets) {
   Compare([&] {
     for (const uint32_t mode : {0U, static_cast<uint32_t>(EPOLLET)}) {
@@ -321,6 +404,22 @@ TEST_F(LikeLinux, AFutexWaitsUntilItIsWoken) {
     while (word == 0) futex(FUTEX_WAIT_PRIVATE, 0, nullptr);
     waker.join();
   });
+}
+
+TEST(EventFiles, AFaultReportsEverythingThatAnEpollWatches) {
+  Epoll epoll;
+  std::array<epoll_event, 8> reports = {{{EPOLLIN, {.u32 = 1}}, {EPOLLOUT, {.u32 = 2}}}};
+  VirtualFile first(VirtualFile::Kind::kOfService);
+  VirtualFile second(VirtualFile::Kind::kOfService);
+  ASSERT_EQ(epoll.Control(EPOLL_CTL_ADD, first, &reports[0]), 0);
+  ASSERT_EQ(epoll.Control(EPOLL_CTL_ADD, second, &reports[1]), 0);
+  reports = {};
+  EXPECT_EQ(epoll.ReportAllAsReady(reports.data(), 8, EPOLLERR), 2);
+  for (const uint32_t i : {0, 1}) {
+    EXPECT_TRUE(reports[i].events == EPOLLERR && reports[i].data.u32 == i + 1) << i;
+  }
+  EXPECT_EQ(epoll.ReportAllAsReady(reports.data(), 1, EPOLLERR), 1);
+  EXPECT_EQ(epoll.ReportAllAsReady(reports.data(), 8, EPOLLET), 0);
 }
 
 TEST(EventFiles, APeriodicTimerDoesNotHideAStall) {
