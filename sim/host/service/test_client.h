@@ -183,14 +183,6 @@ class ServiceTest : public testing::TestWithParam<Transport> {
       body(client);
     });
   }
-  void Break(FaultKind kind, int64_t nth, Nanos delay_ns = 0, int32_t number = 0) {
-    Fault fault;
-    fault.kind = kind;
-    fault.nth = nth;
-    fault.delay_ns = delay_ns;
-    fault.number = number;
-    plan_.faults.push_back(fault);
-  }
   VirtualService& service() { return host_->service(); }
   ShmEntry Entry(std::string_view name) {
     VirtualPath path;

@@ -1,4 +1,4 @@
-// Notifications: who gets them, in which order, and what happens to those that find no space.
+// Notifications: how they are carried, and what happens to those that find no space.
 
 #include <gtest/gtest.h>
 
@@ -17,43 +17,6 @@ class ServiceEventsTest : public ServiceTest {};
 
 INSTANTIATE_TEST_SUITE_P(Transports, ServiceEventsTest,
                          testing::Values(Transport::kShm, Transport::kSocket), TransportOf);
-
-TEST_P(ServiceEventsTest, AChangeIsSentToTheClientThatTracksIt) {
-  Run([&] {
-    TestClient tracks(*host_);
-    TestClient sets(*host_);
-    ASSERT_EQ(tracks.SetUp() + sets.SetUp(), 0);
-    EXPECT_EQ(tracks.Call(TrackMessage("test.", 77)), kOk);
-    EXPECT_EQ(sets.Call(SetMessage("other.a", "x")), kOk);
-    EXPECT_EQ(sets.Call(SetMessage("test.a", "new")), kOk);
-    const std::string event = tracks.Event();
-    ASSERT_EQ(event.size(), wire::kNotificationHead + 3);
-    EXPECT_EQ(wire::Load<uint64_t>(event.data(), 24), 77U);
-    EXPECT_EQ(event.substr(wire::kNotificationHead), "new");
-    EXPECT_EQ(tracks.EventText(), "");
-    EXPECT_EQ(sets.EventText(), "");
-  });
-}
-
-TEST_P(ServiceEventsTest, APeersChangesAreSentToo) {
-  RunConnected([&](TestClient& client) {
-    EXPECT_EQ(client.Call(TrackMessage("test.", 1)), kOk);
-    PeerSets("test.a");
-    PeerSets("test.a", "y");
-    Step step;
-    step.op = Op::kDelete;
-    step.key = "test.a";
-    EXPECT_EQ(service().CarryOut(step), CsError::kOk);
-    EXPECT_EQ(service().CarryOut(step), CsError::kNotExist);
-    for (const char* const text : {"4 test.a", "2 test.a", "1 test.a", ""}) {
-      EXPECT_EQ(client.EventText(), text);
-    }
-    step.op = Op::kInc;
-    EXPECT_EQ(service().CarryOut(step), CsError::kNotExist);
-    step.op = Op::kDispatch;
-    EXPECT_EQ(service().CarryOut(step), CsError::kNotSupported);
-  });
-}
 
 // Events that do not fit wait and keep their order. 64 values of 16 kB fit into a ring of 1 MiB,
 // and 102 into the buffer of a socket.

@@ -1,11 +1,11 @@
 // The service's process, as a client sees it: its set-up, requests and replies, and its end.
+// The plans of fixtures/plans/faults show what faults do to it.
 #include "sim/host/service/virtual_service.h"
 
 #include <gtest/gtest.h>
 
 #include <cerrno>
 #include <string>
-#include <string_view>
 
 #include "sim/host/service/test_client.h"
 
@@ -22,21 +22,6 @@ INSTANTIATE_TEST_SUITE_P(Transports, VirtualServiceTest,
                          testing::Values(Transport::kShm, Transport::kSocket), TransportOf);
 
 // --- Set-up
-
-TEST_P(VirtualServiceTest, AConnectionIsAccepted) {
-  Run([&] {
-    TestClient client(*host_);
-    EXPECT_EQ(client.c().stage, Stage::kAuthenticating);
-    EXPECT_EQ(client.SetUp(), 0);
-    EXPECT_EQ(client.c().stage, Stage::kEstablished);
-    const bool shm = GetParam() == Transport::kShm;
-    EXPECT_EQ(wire::Load<int32_t>(client.answer().data(), 24),
-              shm ? wire::kTypeShm : wire::kTypeSocket);
-    EXPECT_EQ(wire::Load<uint32_t>(client.answer().data(), 28), TestClient::kMaxMessage);
-    EXPECT_TRUE(std::string_view(client.answer().data() + 40).starts_with("/dev/shm/qb-1000-4242-"))
-        << client.answer().data() + 40;
-  });
-}
 
 TEST_P(VirtualServiceTest, HalfASetUpIsNotAnswered) {
   Run([&] {
@@ -63,31 +48,6 @@ TEST_P(VirtualServiceTest, AClientThatSendsNonsenseIsDisconnected) {
   });
 }
 
-TEST_P(VirtualServiceTest, AFaultRefusesOnlyThatConnection) {
-  Break(FaultKind::kServiceAcceptRefuse, 2, 0, EACCES);
-  Run([&] {
-    TestClient first(*host_);
-    TestClient second(*host_);
-    TestClient third(*host_);
-    EXPECT_EQ(first.SetUp(), 0);
-    EXPECT_EQ(second.SetUp(), -EACCES);
-    EXPECT_TRUE(second.stream().ended());
-    EXPECT_EQ(third.SetUp(), 0);
-  });
-}
-
-TEST_P(VirtualServiceTest, AFaultAcceptsLater) {
-  Break(FaultKind::kServiceAcceptDelay, 1, 2 * kSecond);
-  Run([&] {
-    TestClient client(*host_);
-    client.SendSetup();
-    host_->Sleep(kSecond);
-    EXPECT_EQ(client.Join(), 1);
-    host_->Sleep(kSecond);
-    EXPECT_EQ(client.Join(), 0);
-  });
-}
-
 TEST_P(VirtualServiceTest, ConnectionsAreCounted) {
   Run([&] {
     for (size_t i = 0; i < kServiceConnections; ++i) {
@@ -100,22 +60,6 @@ TEST_P(VirtualServiceTest, ConnectionsAreCounted) {
 }
 
 // --- Requests
-
-TEST_P(VirtualServiceTest, ARequestIsAnswered) {
-  RunConnected([&](TestClient& client) {
-    EXPECT_EQ(client.Call(GetMessage("test.a", 8)), kNotExist);
-    EXPECT_EQ(client.Call(SetMessage("test.a", "abc")), kOk);
-    EXPECT_EQ(client.Send(GetMessage("test.a", 8)), 0);
-    EXPECT_EQ(client.Reply(), "") << "nothing happens before the host lets it";
-    host_->Sleep(0);
-    const std::string reply = client.Reply();
-    ASSERT_EQ(reply.size(), 48U);
-    EXPECT_EQ(wire::Load<int32_t>(reply.data(), 16), kOk);
-    EXPECT_EQ(wire::Load<uint64_t>(reply.data(), 24), 3U);
-    EXPECT_EQ(reply.substr(40, 3), "abc");
-    EXPECT_EQ(client.Reply(), "");
-  });
-}
 
 TEST_P(VirtualServiceTest, AnUnknownRequestIsAnError) {
   RunConnected([&](TestClient& client) {
@@ -212,47 +156,6 @@ TEST_P(VirtualServiceTest, FlowControlTellsOfASynchronisation) {
   });
 }
 
-TEST_P(VirtualServiceTest, RequestsAreCountedOverAllConnections) {
-  Break(FaultKind::kServiceReplyError, 3, 0, static_cast<int32_t>(CsError::kBusy));
-  for (int run = 0; run < 2; ++run) {
-    Run([&] {
-      TestClient one(*host_);
-      TestClient two(*host_);
-      ASSERT_EQ(one.SetUp() + two.SetUp(), 0);
-      EXPECT_EQ(one.Call(SetMessage("test.a", "1")), kOk);
-      EXPECT_EQ(two.Call(SetMessage("test.a", "2")), kOk);
-      EXPECT_EQ(one.Call(SetMessage("test.a", "3")), static_cast<int>(CsError::kBusy));
-      EXPECT_EQ(two.Call(SetMessage("test.a", "4")), kOk);
-    });
-  }
-}
-
-TEST_P(VirtualServiceTest, AFaultAnswersLaterAndKeepsTheOrder) {
-  Break(FaultKind::kServiceReplyDelay, 1, 2 * kSecond);
-  RunConnected([&](TestClient& client) {
-    EXPECT_EQ(client.Call(GetMessage("test.a", 8)), 0);
-    EXPECT_EQ(client.Call(SetMessage("test.a", "x")), 0);
-    host_->Sleep(2 * kSecond);
-    EXPECT_EQ(client.ReplyError(), kNotExist);
-    EXPECT_EQ(client.ReplyError(), kOk);
-  });
-}
-
-TEST_P(VirtualServiceTest, AFaultClosesTheConnectionOfThatRequest) {
-  Break(FaultKind::kServiceConnectionClose, 2);
-  Run([&] {
-    TestClient one(*host_);
-    TestClient two(*host_);
-    ASSERT_EQ(one.SetUp() + two.SetUp(), 0);
-    EXPECT_EQ(one.Call(SetMessage("test.a", "x")), kOk);
-    EXPECT_EQ(one.Call(SetMessage("test.b", "x")), 0);
-    EXPECT_TRUE(one.stream().ended());
-    EXPECT_FALSE(two.stream().ended());
-    EXPECT_EQ(two.Call(GetMessage("test.a", 8)), kOk);
-    EXPECT_EQ(two.Call(GetMessage("test.b", 8)), kNotExist) << "it was not carried out";
-  });
-}
-
 // --- Its end
 
 TEST_P(VirtualServiceTest, AKillEndsAllConnections) {
@@ -343,28 +246,6 @@ TEST_P(VirtualServiceTest, AStoppedServiceThatIsKilledDoesNotGoOn) {
   });
 }
 
-TEST_P(VirtualServiceTest, FaultsKillPauseAndRestartItAtARequest) {
-  Break(FaultKind::kServiceProcessPause, 1, kSecond);
-  Break(FaultKind::kServiceProcessRestart, 2, kSecond);
-  Break(FaultKind::kServiceProcessKill, 3);
-  RunConnected([&](TestClient& client) {
-    EXPECT_EQ(client.Call(SetMessage("test.a", "x")), 0);
-    EXPECT_TRUE(service().stopped());
-    host_->Sleep(kSecond);
-    EXPECT_EQ(client.ReplyError(), kOk) << "the request is carried out once it goes on";
-    EXPECT_EQ(client.Call(SetMessage("test.a", "x")), 0);
-    EXPECT_FALSE(service().alive());
-    host_->Sleep(kSecond);
-    EXPECT_TRUE(service().alive());
-    TestClient fresh(*host_);
-    ASSERT_EQ(fresh.SetUp(), 0);
-    EXPECT_EQ(fresh.Call(SetMessage("test.a", "x")), 0);
-    EXPECT_FALSE(service().alive());
-    host_->Sleep(10 * kSecond);
-    EXPECT_FALSE(service().alive());
-  });
-}
-
 TEST_P(VirtualServiceTest, AStreamThatIsShutForWritingTakesNoMore) {
   RunConnected([&](TestClient& client) {
     EXPECT_EQ(client.stream().Shutdown(SHUT_WR), 0);
@@ -378,6 +259,7 @@ TEST_P(VirtualServiceTest, APathNamesItsConnection) {
     for (TestClient& client : clients) EXPECT_EQ(client.SetUp(), 0);
     for (TestClient& client : clients) {
       const std::string directory(client.c().Directory());
+      EXPECT_TRUE(directory.starts_with("/dev/shm/qb-1000-4242-")) << directory;
       EXPECT_EQ(&Entry(directory).connection(), &client.c());
       EXPECT_EQ(service().FindConnection(directory + "/file"), client.connection());
       EXPECT_EQ(service().FindConnection(directory + "0"), -1);

@@ -143,12 +143,10 @@ TEST_F(EndpointTest, AReplyOvertakesTheEventsOfItsRequest) {
 
 TEST_F(EndpointTest, OneRequestEndsTheProcessOnce) {
   Arm("{fault: service.process.stop, nth: 1}, {fault: service.process.pause, nth: 1, delay: 2s}, "
-      "{fault: service.process.restart, nth: 2, delay: 5s}, {fault: service.connection.close, nth: "
-      "3}");
-  Request(1);
-  Request(1);
-  Request(1);
-  EXPECT_EQ(DrainLog(), "0stop 0R1 0kill5 0R2 0close ");
+      "{fault: service.process.restart, nth: 2, delay: 5s}, "
+      "{fault: service.connection.close, nth: 3}, {fault: service.process.kill, nth: 4}");
+  for (int i = 0; i < 4; ++i) Request(1);
+  EXPECT_EQ(DrainLog(), "0stop 0R1 0kill5 0R2 0close 0kill 0R4 ");
 }
 
 // On the virtual host a stopped process reads the request again.
