@@ -1,4 +1,5 @@
-// Tests the service through its interface: replies and notifications.
+// Tests the service through its interface: replies and notifications. conformance/differential
+// compares the ordinary requests with a real corosync.
 
 #include "sim/service/cmap/service.h"
 
@@ -98,23 +99,6 @@ TEST_F(ServiceTest, UnknownTypesAreKeptWithLengthZero) {
   EXPECT_EQ(service_.AdjustInt(1, "test.a", 1), kOk) << "the value stays unchanged";
 }
 
-// ----- get -----
-
-TEST_F(ServiceTest, GetGivesAStringWithItsNul) {
-  service_.Set(1, "test.a", ValueType::kString, "on");
-  EXPECT_EQ(service_.Get(1, "test.a", 100, got_), kOk);
-  EXPECT_EQ(got_.bytes, "on\0"s);
-}
-
-TEST_F(ServiceTest, GetNeedsSpaceForTheWholeValueOrACapacityOfZero) {
-  service_.Set(1, "test.a", ValueType::kString, "on");
-  EXPECT_EQ(service_.Get(1, "test.a", 2, got_), kInvalidParam);
-  EXPECT_EQ(service_.Get(1, "test.a", 3, got_), kOk);
-  EXPECT_EQ(service_.Get(1, "test.a", 0, got_), kOk);
-  EXPECT_EQ(got_.bytes.size(), 3u);
-  EXPECT_EQ(service_.Get(1, "test.b", 0, got_), kNotExist);
-}
-
 // ----- delete and adjust -----
 
 TEST_F(ServiceTest, AdjustingAnIntegerWrapsAndTellsAModification) {
@@ -126,28 +110,7 @@ TEST_F(ServiceTest, AdjustingAnIntegerWrapsAndTellsAModification) {
   EXPECT_EQ(DrainNotifications(), "") << "nothing changed";
 }
 
-TEST_F(ServiceTest, OnlyIntegersAreAdjusted) {
-  EXPECT_EQ(service_.AdjustInt(1, "test.a", 1), kNotExist);
-  for (const ValueType type : {ValueType::kString, ValueType::kBinary}) {
-    service_.Set(1, "test.a", type, "1");
-    EXPECT_EQ(service_.AdjustInt(1, "test.a", 1), kInvalidParam);
-  }
-  service_.Set(1, "test.a", ValueType::kFloat, "1234");
-  EXPECT_EQ(service_.AdjustInt(1, "test.a", 1), kInvalidParam);
-}
-
 // ----- trackers -----
-
-TEST_F(ServiceTest, TrackersAreToldOfAdditionsModificationsAndDeletions) {
-  Track("test.", kAll | kTrackPrefix);
-  SetNumber("test.a", 1);
-  SetNumber("test.a", 2, /*by=*/2);
-  service_.Delete(1, "test.a");
-  EXPECT_EQ(DrainNotifications(),
-            "1/7 ADD test.a uint8:1 unset\n"
-            "1/7 MODIFY test.a uint8:2 uint8:1\n"
-            "1/7 DELETE test.a unset uint8:2\n");
-}
 
 TEST_F(ServiceTest, AnUnchangedValueIsNoEvent) {
   service_.Set(1, "test.a", ValueType::kString, "on");
@@ -155,12 +118,6 @@ TEST_F(ServiceTest, AnUnchangedValueIsNoEvent) {
   service_.Set(1, "test.a", ValueType::kString, "on");
   service_.Set(1, "test.a", ValueType::kString, "on\0"s);
   EXPECT_EQ(DrainNotifications(), "");
-}
-
-TEST_F(ServiceTest, ANotificationHasAStringWithItsNul) {
-  Track("test.a", kAll);
-  service_.Set(1, "test.a", ValueType::kString, "on");
-  EXPECT_EQ(DrainNotifications(), "1/7 ADD test.a string:\"on\\x00\" unset\n");
 }
 
 TEST_F(ServiceTest, EveryConnectionIsToldOfEveryChange) {
@@ -176,16 +133,6 @@ TEST_F(ServiceTest, AMaskWithOtherBitsIsRefused) {
   EXPECT_EQ(service_.TrackAdd(1, "test.a", -1, 1, handle), kInvalidParam);
   EXPECT_EQ(service_.TrackAdd(1, "test.a", 0, 1, handle), kOk);
   EXPECT_EQ(service_.TrackerCount(1), 1u);
-}
-
-TEST_F(ServiceTest, ADeletedTrackerIsToldNothing) {
-  const uint64_t handle = Track("test.a", kAll, 7);
-  uint64_t instance = 0;
-  EXPECT_EQ(service_.TrackDelete(1, handle, instance), kOk);
-  EXPECT_EQ(instance, 7u);
-  EXPECT_EQ(service_.TrackDelete(1, handle, instance), kBadHandle);
-  SetNumber("test.a", 1);
-  EXPECT_EQ(DrainNotifications(), "");
 }
 
 TEST_F(ServiceTest, HandlesBelongToTheirConnection) {
@@ -210,18 +157,6 @@ TEST_F(ServiceTest, TheLowestEmptySlotIsUsedAgainUnlessABusyMapLeakedIt) {
 }
 
 // ----- iterators -----
-
-TEST_F(ServiceTest, AnIteratorReturnsNoSectionsAtItsEndAndAfterwards) {
-  SetNumber("test.a", 1);
-  const uint64_t iterator = Iterate("test.");
-  EXPECT_EQ(Next(iterator), "test.a");
-  EXPECT_EQ(got_.bytes.size(), 1u);
-  EXPECT_EQ(Next(iterator), "end");
-  EXPECT_EQ(Next(iterator), "end");
-  EXPECT_EQ(service_.IterFinalize(1, iterator), kOk);
-  EXPECT_EQ(Next(iterator), "error");
-  EXPECT_EQ(service_.IterFinalize(1, iterator), kBadHandle);
-}
 
 TEST_F(ServiceTest, ADeletionUnderAnIteratorIsToldWhenTheIteratorMovesOn) {
   Track("test.", kTrackModify | kTrackDelete | kTrackPrefix);

@@ -1,5 +1,6 @@
 // Tests the statistics map through the service's interface, against what was observed of corosync
-// 3.1.7.
+// 3.1.7. The plans statistics-* and idle-ring in fixtures/plans/recorded show what it counts,
+// clears and tells.
 #include <gtest/gtest.h>
 
 #include <cstring>
@@ -69,24 +70,6 @@ TEST_F(StatsMapTest, HasTheKeysOfAFreshDaemonAndOfConnections) {
   EXPECT_EQ(Keys("stats.ipcs.service0.4242.0x3.").size(), 0U);
 }
 
-TEST_F(StatsMapTest, CountsConnectionsAndTheirRequests) {
-  EXPECT_EQ(Number(kActive), 2U);
-  service_.Connect(2);
-  EXPECT_EQ(Number(kActive), 3U);
-  service_.Disconnect(2);
-  EXPECT_EQ(Number(kActive), 2U);
-  EXPECT_EQ(Number("stats.ipcs.global.closed"), 1U);
-  // The request that reads the statistic is counted, but its response is not sent yet.
-  EXPECT_EQ(Number("stats.ipcs.service0.4242.0x2.requests"), 6U);
-  EXPECT_EQ(Number("stats.ipcs.service0.4242.0x2.responses"), 6U);
-  // Another connection has already received all its replies.
-  service_.Connect(3);
-  ValueView value;
-  EXPECT_EQ(service_.Get(3, "totem.none", 0, value), kNotExist);
-  EXPECT_EQ(Number("stats.ipcs.service0.4242.0x4.requests"), 1U);
-  EXPECT_EQ(Number("stats.ipcs.service0.4242.0x4.responses"), 1U);
-}
-
 // Observed: the response to the clearing request is the first one that is counted again.
 TEST_F(StatsMapTest, ClearingResetsTheCountsOfOpenConnections) {
   EXPECT_EQ(service_.Set(1, "stats.clear.ipc", ValueType::kUInt8, "\1"), kOk);
@@ -97,22 +80,6 @@ TEST_F(StatsMapTest, ClearingResetsTheCountsOfOpenConnections) {
   service_.Disconnect(2);
   EXPECT_EQ(Number(kActive), 0U);
   EXPECT_EQ(Number("stats.ipcs.global.closed"), 1U);
-}
-
-TEST_F(StatsMapTest, TellsOfConnectionsThatOpenAndClose) {
-  Track("stats.ipcs.", kTrackAdd | kTrackDelete | kTrackPrefix, 7);
-  Track("", kTrackAdd | kTrackDelete, 8);
-  service_.Connect(2);
-  const std::string came = DrainNotifications();
-  EXPECT_EQ(came.substr(0, came.find('\n', came.find('\n') + 1) + 1),
-            "1/7 4 stats.ipcs.service0.4242.0x3.queueing int32:0 int32:0\n"
-            "1/7 4 stats.ipcs.service0.4242.0x3.queued uint32:0 uint32:0\n");
-  EXPECT_EQ(std::count(came.begin(), came.end(), '\n'), 13);
-  EXPECT_NE(came.find("procname string:\"client\\x00\" string:\"client\\x00\""), came.npos);
-  service_.Disconnect(2);
-  const std::string went = DrainNotifications();
-  EXPECT_EQ(std::count(went.begin(), went.end(), '\n'), 13);
-  EXPECT_EQ(went.substr(0, 6), "1/7 1 ");
 }
 
 // The mask is ignored. The newest tracker is told first, and the new value is sent twice.
@@ -166,63 +133,11 @@ TEST_F(StatsMapTest, RestartsWithTheService) {
   EXPECT_FALSE(service_.StatsUpdateDue());
 }
 
-// corosync's own tests of cmap wait for these changes.
-TEST_F(StatsMapTest, AnIdleRingCountsWhileTheServiceRuns) {
-  const std::string counter = "stats.srp.memb_merge_detect_tx";
-  service_.SetUptime(3 * kSecond);
-  EXPECT_EQ(Number(counter), 5U);
-  Track(counter, kTrackModify, 7);
-  EXPECT_TRUE(service_.StatsUpdateDue()) << "it will have changed by then";
-  service_.SetUptime(6 * kSecond);
-  service_.UpdateStats();
-  EXPECT_EQ(DrainNotifications(), "1/7 2 " + counter + " uint64:10 uint64:10\n");
-}
-
 // Otherwise a client that waits for ever would end as a stall, and not as a deadlock.
 TEST_F(StatsMapTest, NoUpdateIsDueForAStatisticThatTheRingLeavesAlone) {
   service_.SetUptime(3 * kSecond);
   Track("stats.srp.mcast_tx", kTrackModify, 7);
   EXPECT_FALSE(service_.StatsUpdateDue());
-}
-
-// Observed of a daemon: clearing the links' numbers clears totem's numbers too.
-TEST_F(StatsMapTest, ClearsWhatADaemonClears) {
-  const std::string counter = "stats.srp.memb_merge_detect_tx";
-  const std::string link = "stats.knet.node1.link0.";
-  service_.SetUptime(3 * kSecond);
-  EXPECT_EQ(service_.Set(1, "stats.clear.totem", ValueType::kUInt8, "\1"), kOk);
-  EXPECT_EQ(Number(counter), 0U);
-  EXPECT_EQ(Number("stats.srp.mcast_tx"), 0U);
-  EXPECT_GT(Number(link + "tx_data_bytes"), 0U);
-  service_.SetUptime(6 * kSecond);
-  EXPECT_EQ(Number(counter), 5U);
-  EXPECT_EQ(service_.Set(1, "stats.clear.knet", ValueType::kUInt8, "\1"), kOk);
-  EXPECT_EQ(Number(counter), 0U);
-  EXPECT_EQ(Number(link + "tx_data_bytes"), 0U);
-  ValueView value;
-  EXPECT_EQ(service_.Get(1, link + "connected", 0, value), kOk);
-  EXPECT_EQ(value.bytes, std::string_view("\1"));
-  EXPECT_EQ(service_.Set(1, "stats.clear.nothing", ValueType::kUInt8, "\1"),
-            CsError::kNotSupported);
-}
-
-// A number that a plan sets stays. If the statistic is counted, it goes on from that number.
-TEST_F(StatsMapTest, GoesOnCountingFromTheNumberThatAPlanSets) {
-  const std::string counter = "stats.srp.orf_token_rx";
-  const std::string measured = "stats.srp.time_since_token_last_received";
-  const auto set = [this](const std::string& key, uint64_t number) {
-    service_.SetByService(kStatsMap, key, ValueType::kUInt64,
-                          Value::Integer(ValueType::kUInt64, static_cast<int64_t>(number)).bytes);
-  };
-  service_.SetUptime(3 * kSecond);
-  set(counter, 1000);
-  set(measured, 12884904113);
-  EXPECT_EQ(Number(counter), 1000U);
-  service_.SetUptime(6 * kSecond);
-  EXPECT_EQ(Number(counter), 1005U);
-  EXPECT_EQ(Number(measured), 12884904113U);
-  EXPECT_EQ(service_.AdjustByService(kStatsMap, counter, 1), kOk);
-  EXPECT_EQ(Number(counter), 1006U);
 }
 
 }  // namespace
