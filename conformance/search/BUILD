@@ -26,13 +26,9 @@ cc_component_tests(
             "data": SIMULATED,
             "tags": NO_SANITIZER,
         },
-        "evidence_live_test": {
+        "evidence_test": {
             "data": LIVE,
             "shard_count": 2,
-            "tags": NO_SANITIZER,
-        },
-        "evidence_test": {
-            "data": SIMULATED,
             "tags": NO_SANITIZER,
         },
     },
