@@ -12,4 +12,7 @@ cc_component(
     ],
 )
 
-cc_component_tests(deps = [":report"])
+cc_component_tests(deps = [
+    ":report",
+    "@system//:expat",
+])

@@ -1,12 +1,17 @@
 #include "conformance/report/junit.h"
 
-#include <dlfcn.h>
+#include <expat.h>
 #include <gtest/gtest.h>
 
+#include <cstring>
 #include <map>
 
 #include "conformance/report/made_up_reports.h"
 #include "sim/core/random.h"
+
+// expat salts its hash tables with this (tools/bazel/system.BUILD).
+// NOLINTNEXTLINE: the linker chooses the name
+extern "C" void __wrap_arc4random_buf(void* bytes, size_t size) { std::memset(bytes, 1, size); }
 
 namespace cmapsim {
 inline namespace report {
@@ -16,17 +21,6 @@ namespace {
 std::string JunitOf(const CheckResults& check) {
   return JunitOfChecks(RecordChecks(check), check.skipped);
 }
-
-// An independent parser: expat, which is installed with git. Its headers are not, so its functions
-// are found by name.
-struct Expat {
-  void* library = dlopen("libexpat.so.1", RTLD_NOW);
-
-  template <typename Fn>
-  Fn* Get(const char* name) const {
-    return reinterpret_cast<Fn*>(dlsym(library, name));
-  }
-};
 
 using Attributes = std::map<std::string, std::string>;
 
@@ -63,23 +57,16 @@ void Text(void* data, const char* text, int size) {
   parsed.elements[parsed.open.back()].text.append(text, static_cast<size_t>(size));
 }
 
+// Reads the text with an independent parser.
 Parsed Parse(const std::string& xml) {
-  static const Expat expat;
   Parsed parsed;
-  void* const parser = expat.Get<void*(const char*)>("XML_ParserCreate")(nullptr);
-  expat.Get<void(void*, void*)>("XML_SetUserData")(parser, &parsed);
-  expat.Get<void(void*, decltype(&Start), decltype(&End))>("XML_SetElementHandler")(parser, &Start,
-                                                                                    &End);
-  expat.Get<void(void*, decltype(&Text))>("XML_SetCharacterDataHandler")(parser, &Text);
-  if (expat.Get<int(void*, const char*, int, int)>("XML_Parse")(
-          parser, xml.data(), static_cast<int>(xml.size()), 1) == 0) {
-    const int code = expat.Get<int(void*)>("XML_GetErrorCode")(parser);
-    parsed.error = expat.Get<const char*(int)>("XML_ErrorString")(code);
-    parsed.error +=
-        ", line " +
-        std::to_string(expat.Get<unsigned long(void*)>("XML_GetCurrentLineNumber")(parser));
-  }
-  expat.Get<void(void*)>("XML_ParserFree")(parser);
+  XML_ParserStruct* const parser = XML_ParserCreate(nullptr);
+  XML_SetUserData(parser, &parsed);
+  XML_SetElementHandler(parser, &Start, &End);
+  XML_SetCharacterDataHandler(parser, &Text);
+  if (XML_Parse(parser, xml.data(), static_cast<int>(xml.size()), 1) == XML_STATUS_ERROR)
+    parsed.error = XML_ErrorString(XML_GetErrorCode(parser));
+  XML_ParserFree(parser);
   return parsed;
 }
 
@@ -103,14 +90,7 @@ TargetReport SomeReport() {
   return report;
 }
 
-class JunitTest : public testing::Test {
- protected:
-  void SetUp() override {
-    if (Expat().library == nullptr) GTEST_SKIP() << "no libexpat.so.1: install libexpat1";
-  }
-};
-
-TEST_F(JunitTest, HasASuiteForEachTargetAndOneCaseForEachClause) {
+TEST(JunitTest, HasASuiteForEachTargetAndOneCaseForEachClause) {
   const Parsed xml = Parse(JunitOf({{SomeReport(), SomeReport()}}));
   ASSERT_EQ(xml.error, "");
   ASSERT_EQ(xml.Named("testsuite").size(), 4U) << "and one for the known departures of each";
@@ -125,7 +105,7 @@ TEST_F(JunitTest, HasASuiteForEachTargetAndOneCaseForEachClause) {
   EXPECT_EQ(first.at("classname"), "libcmap.simulated.shm");
 }
 
-TEST_F(JunitTest, AFlakyResultIsAnError) {
+TEST(JunitTest, AFlakyResultIsAnError) {
   const TargetReport report =
       Report({Of("cmap_dispatch.all", "dispatch/all", kFlaky, kFlaky, "blocked")});
   const std::string xml = JunitOf({{report}});
@@ -137,7 +117,7 @@ TEST_F(JunitTest, AFlakyResultIsAnError) {
       "dispatch/all: blocked: a defect of cmapsim or of this machine's load, not of the target");
 }
 
-TEST_F(JunitTest, AFailureHasItsEvidence) {
+TEST(JunitTest, AFailureHasItsEvidence) {
   const Parsed xml = Parse(JunitOf({{SomeReport()}}));
   const auto failures = xml.Named("failure");
   ASSERT_EQ(failures.size(), 2U);
@@ -151,7 +131,7 @@ TEST_F(JunitTest, AFailureHasItsEvidence) {
   }
 }
 
-TEST_F(JunitTest, AClauseThatIsJudgedAsAnotherIsACaseOfItsOwn) {
+TEST(JunitTest, AClauseThatIsJudgedAsAnotherIsACaseOfItsOwn) {
   TargetReport report = SomeReport();
   report.results = {Of("a.as", "", kFail, kFail, "as a.fails: it fails"),
                     Of("a.known_as", "", kKnown, kPass, "as a.known: so"),
@@ -165,13 +145,13 @@ TEST_F(JunitTest, AClauseThatIsJudgedAsAnotherIsACaseOfItsOwn) {
   EXPECT_EQ(xml.Named("skipped")[0]->attributes.at("message"), "not reached: advice");
 }
 
-TEST_F(JunitTest, CompatibilityThatIsNotClaimedDoesNotFail) {
+TEST(JunitTest, CompatibilityThatIsNotClaimedDoesNotFail) {
   TargetReport report = SomeReport();
   report.claims_compatibility = false;
   EXPECT_EQ(Parse(JunitOf({{report}})).Named("failure").size(), 1U);
 }
 
-TEST_F(JunitTest, AClauseThatNoCaseJudgedIsSkippedWithTheReason) {
+TEST(JunitTest, AClauseThatNoCaseJudgedIsSkippedWithTheReason) {
   const Parsed xml = Parse(JunitOf({{SomeReport()}}));
   const auto skipped = xml.Named("skipped");
   ASSERT_EQ(skipped.size(), 3U) << "a.both passed by one of its properties";
@@ -181,7 +161,7 @@ TEST_F(JunitTest, AClauseThatNoCaseJudgedIsSkippedWithTheReason) {
 }
 
 // Tools that show results hide the output of passing cases.
-TEST_F(JunitTest, AKnownDepartureIsAlsoASkippedCase) {
+TEST(JunitTest, AKnownDepartureIsAlsoASkippedCase) {
   const Parsed xml = Parse(JunitOf({{SomeReport()}}));
   const Element& suite = *xml.Named("testsuite").back();
   EXPECT_EQ(suite.attributes.at("name"), "libcmap, simulated, shm: known departures");
@@ -193,7 +173,7 @@ TEST_F(JunitTest, AKnownDepartureIsAlsoASkippedCase) {
   EXPECT_EQ(skipped.at("message"), "expected fail: one: departs (known: it is so)\n");
 }
 
-TEST_F(JunitTest, AFailureNamesItsCause) {
+TEST(JunitTest, AFailureNamesItsCause) {
   TargetReport report = SomeReport();
   report.causes = {{.clause = "a.unlike", .cases = 3, .of = 4, .also = {"a.fails"}}};
   const Parsed xml = Parse(JunitOf({{report}}));
@@ -207,7 +187,7 @@ TEST_F(JunitTest, AFailureNamesItsCause) {
             "a.unlike: first to go wrong in 3 of 4 cases; 1 more failed by it: a.fails");
 }
 
-TEST_F(JunitTest, ATargetThatWasNotTestedIsSkipped) {
+TEST(JunitTest, ATargetThatWasNotTestedIsSkipped) {
   const Parsed xml = Parse(JunitOf({.skipped = {"live: skipped: no corosync found"}}));
   ASSERT_EQ(xml.error, "");
   ASSERT_EQ(xml.Named("skipped").size(), 1U);
@@ -215,7 +195,7 @@ TEST_F(JunitTest, ATargetThatWasNotTestedIsSkipped) {
   EXPECT_EQ(xml.Named("skipped")[0]->attributes.at("message"), "live: skipped: no corosync found");
 }
 
-TEST_F(JunitTest, OfNothingIsWellFormed) { EXPECT_EQ(Parse(JunitOf({})).error, ""); }
+TEST(JunitTest, OfNothingIsWellFormed) { EXPECT_EQ(Parse(JunitOf({})).error, ""); }
 
 TargetReport ReportWith(const std::string& bytes) {
   TargetReport report = SomeReport();
@@ -227,7 +207,7 @@ TargetReport ReportWith(const std::string& bytes) {
   return report;
 }
 
-TEST_F(JunitTest, IsWellFormedWhateverBytesItHolds) {
+TEST(JunitTest, IsWellFormedWhateverBytesItHolds) {
   std::string all;
   for (int byte = 0; byte < 256; ++byte) {
     const std::string one(1, static_cast<char>(byte));
@@ -248,7 +228,7 @@ TEST_F(JunitTest, IsWellFormedWhateverBytesItHolds) {
   }
 }
 
-TEST_F(JunitTest, AParserReadsTheSameTextBack) {
+TEST(JunitTest, AParserReadsTheSameTextBack) {
   const std::string text = "a\tb\nc\rd <e> & 'f' \"g\" ]]> \xc3\xa9 \xe2\x82\xac \xf0\x9f\x98\x80";
   const Parsed xml = Parse("<a b=\"" + XmlText(text) + "\">" + XmlText(text) + "</a>");
   ASSERT_EQ(xml.error, "");
@@ -256,7 +236,7 @@ TEST_F(JunitTest, AParserReadsTheSameTextBack) {
   EXPECT_EQ(xml.elements[0].text, text);
 }
 
-TEST_F(JunitTest, BytesThatXmlForbidsAreEscaped) {
+TEST(JunitTest, BytesThatXmlForbidsAreEscaped) {
   EXPECT_EQ(XmlText(std::string_view("\0\x1b", 2)), "\\x00\\x1b");
   EXPECT_EQ(XmlText("\xff\xed\xa0\x80"), "\\xff\\xed\\xa0\\x80") << "a surrogate";
   EXPECT_EQ(XmlText("\xef\xbf\xbe"), "\\xef\\xbf\\xbe") << "U+FFFE";
