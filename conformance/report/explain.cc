@@ -10,6 +10,7 @@
 #include "conformance/spec/clause_pattern.h"
 #include "conformance/spec/dispatch_errors.h"
 #include "conformance/spec/versions.h"
+#include "conformance/written/error_codes.h"
 #include "sim/core/lists.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/text.h"
@@ -75,7 +76,7 @@ std::string ExplainEachDispatchMode(std::string_view code) {
 }
 
 // Says what tests a clause that no property exercises. Empty: properties exercise it.
-std::string ExplainIndirectJudging(const Clause& clause, const ClauseKnowledge& knowledge) {
+std::string ExplainIndirectJudging(const Clause& clause, const std::vector<Property>& properties) {
   if (!clause.not_judged.empty()) return "\nnot judged:\n" + WrapAndIndent(clause.not_judged);
   if (!clause.offered.empty()) {
     return "\njudged by whether the library has " + clause.offered + ", and a case called it\n";
@@ -84,17 +85,18 @@ std::string ExplainIndirectJudging(const Clause& clause, const ClauseKnowledge& 
   for (const std::string& id : clause.judged_as) {
     const Clause& base = *ClauseRegister::Get().Find(id);
     out += "\njudged as: " + id + "\n" + WrapAndIndent(base.text) +
-           ListExercisingProperties(base, knowledge.properties);
+           ListExercisingProperties(base, properties);
   }
   return out;
 }
 
 // Says what tests the clause.
-std::string ExplainHowClauseIsTested(const Clause& clause, const ClauseKnowledge& knowledge) {
-  std::string out = ExplainIndirectJudging(clause, knowledge) +
-                    ListExercisingProperties(clause, knowledge.properties);
-  const auto pair = std::ranges::find(knowledge.pairs, &clause, &FunctionErrorCode::clause);
-  if (pair != knowledge.pairs.end()) out += ListPlansOfErrorCode(*pair);
+std::string ExplainHowClauseIsTested(const Clause& clause,
+                                     const std::vector<Property>& properties) {
+  std::string out =
+      ExplainIndirectJudging(clause, properties) + ListExercisingProperties(clause, properties);
+  const auto pair = std::ranges::find(ErrorPairs(), &clause, &FunctionErrorCode::clause);
+  if (pair != ErrorPairs().end()) out += ListPlansOfErrorCode(*pair);
   if (clause.id.starts_with(kDispatchErrorClauses)) {
     out +=
         ExplainEachDispatchMode(std::string_view(clause.id).substr(kDispatchErrorClauses.size()));
@@ -122,7 +124,8 @@ std::string FormatCallsAndErrnos(const Expectation& e) {
                      e.errnos.empty() ? "any errno" : fmt::format("{}", fmt::join(e.errnos, ", ")));
 }
 
-std::string ListExpectations(const Clause& clause, const Expectations& expectations) {
+std::string ListExpectations(const Clause& clause) {
+  const Expectations& expectations = CorosyncExpectations();
   std::string out;
   for (const Expectation& e : expectations.list()) {
     if (!ClausePattern::Checked(e.clause).Matches(clause.id)) continue;
@@ -154,14 +157,13 @@ std::string IdWithParameterPlaceholder(const SituationRow& row) {
 
 }  // namespace
 
-ErrorOr<std::string> ExplainClause(std::string_view id, const ClauseKnowledge& knowledge) {
-  const Clause* clause = ClauseRegister::Get().Find(id);
-  if (clause == nullptr) return Error("there is no clause " + Quoted(id));
-  return FormatClauseHead(*clause) + ExplainHowClauseIsTested(*clause, knowledge) +
-         ListExpectations(*clause, knowledge.expectations);
+std::string ExplainClause(const Clause& clause, const std::vector<Property>& properties) {
+  return FormatClauseHead(clause) + ExplainHowClauseIsTested(clause, properties) +
+         ListExpectations(clause);
 }
 
-std::string ExplainSituation(const Situation& situation, const Expectations& expectations) {
+std::string ExplainSituation(const Situation& situation) {
+  const Expectations& expectations = CorosyncExpectations();
   const SituationRow& row = situation.row();
   std::string out = situation.Id() + "\n";
   const std::string sentence = situation.Sentence();

@@ -1,9 +1,8 @@
 // Writes the text of `cmapsim explain CLAUSE|SITUATION`. For a clause: its text and its place, its
 // tests, the plans that show it, and known departures.
 //
-//   const auto& known = CorosyncExpectations();
-//   auto text = ExplainClause("cmap_dispatch.one", {AllProperties(), known, ErrorPairs()});
-//   std::string situation = ExplainSituation(SituationId::kOnlyDeletedTrackers, known);
+//   std::string text = ExplainClause(clause, AllProperties());
+//   std::string situation = ExplainSituation(SituationId::kOnlyDeletedTrackers);
 //   std::string list = ListClauses("cmap_get.shortcuts.*");   // "cmap_get": all of that page
 #pragma once
 
@@ -12,29 +11,20 @@
 #include <vector>
 
 #include "conformance/generate/suite.h"
+#include "conformance/spec/clause.h"
 #include "conformance/spec/expectations.h"
-#include "conformance/written/error_codes.h"
-#include "sim/core/error_or.h"
 #include "sim/core/match/glob.h"
 
 namespace cmapsim {
 inline namespace report {
 
-// The tables from which ExplainClause takes its facts. The caller owns them.
-struct ClauseKnowledge {
-  const std::vector<Property>& properties;
-  const Expectations& expectations;
-  const std::vector<FunctionErrorCode>& pairs;
-};
-
-// Returns the explanation of a clause. An unknown id is an error.
-[[nodiscard]] ErrorOr<std::string> ExplainClause(std::string_view id,
-                                                 const ClauseKnowledge& knowledge);
+// Explains a clause, with those of `properties` that exercise it.
+[[nodiscard]] std::string ExplainClause(const Clause& clause,
+                                        const std::vector<Property>& properties);
 
 // Explains a situation: its sentence, globs of the clauses that can be judged in it, and the
 // expectations for it. Without a parameter, the text has the expectations for every parameter.
-[[nodiscard]] std::string ExplainSituation(const Situation& situation,
-                                           const Expectations& expectations);
+[[nodiscard]] std::string ExplainSituation(const Situation& situation);
 
 // Lists every situation on its own line: its id, the form of its parameter, and its sentence.
 [[nodiscard]] std::string ListSituations(const Glob& glob = Glob::Checked("*"));

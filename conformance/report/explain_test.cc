@@ -9,21 +9,13 @@ namespace cmapsim {
 inline namespace report {
 namespace {
 
-const std::vector<Property>& Properties() {
+std::string ExplanationOfClause(const std::string& id) {
   Property property;
   property.name = "dispatch/one/deleted";
   property.clauses = {"cmap_dispatch.one"};
   property.sentence = "ONE after a tracker was deleted";
-  static const std::vector<Property> properties = {property};
-  return properties;
-}
-
-ClauseKnowledge SampleKnowledge() { return {Properties(), CorosyncExpectations(), ErrorPairs()}; }
-
-std::string ExplanationOfClause(const std::string& id) {
-  const auto text = ExplainClause(id, SampleKnowledge());
-  EXPECT_TRUE(text) << text.error();
-  return text.value_or("");
+  const Clause* const clause = ClauseRegister::Get().Find(id);
+  return clause == nullptr ? "there is no clause " + id : ExplainClause(*clause, {property});
 }
 
 void ExpectContainsAll(const std::string& text, std::initializer_list<std::string_view> parts) {
@@ -98,7 +90,7 @@ TEST(ExplainTest, AGlobAndAPageListTheirClauses) {
 
 TEST(ExplainTest, EveryClauseIsExplained) {
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
-    EXPECT_TRUE(ExplainClause(clause.id, SampleKnowledge()).has_value()) << clause.id;
+    EXPECT_TRUE(ExplanationOfClause(clause.id).starts_with(clause.id + "\n")) << clause.id;
   }
 }
 
@@ -111,8 +103,7 @@ TEST(ExplainTest, LinesFitAScreen) {
 }
 
 TEST(ExplainTest, ASituationNamesItsClausesAndWhatIsExpected) {
-  const std::string text =
-      ExplainSituation(SituationId::kOnlyDeletedTrackers, CorosyncExpectations());
+  const std::string text = ExplainSituation(SituationId::kOnlyDeletedTrackers);
   ExpectContainsAll(
       text, {"deleted_tracker.only\n", "sentence: only events of deleted trackers pending\n",
              "clauses that can be judged in it:\n  cmap_dispatch.*\n  cmap_fd_get.poll\n",
@@ -122,10 +113,10 @@ TEST(ExplainTest, ASituationNamesItsClausesAndWhatIsExpected) {
 
 // A situation without its parameter stands for all of its parameters.
 TEST(ExplainTest, ASituationWithAParameterHasOnlyItsOwnExpectations) {
-  const auto all = ExplainSituation(SituationId::kMode, CorosyncExpectations());
+  const auto all = ExplainSituation(SituationId::kMode);
   EXPECT_NE(all.find("parameter: mode(MODE)\n"), std::string::npos) << all;
   EXPECT_NE(all.find("[mode(ALL)]"), std::string::npos) << all;
-  const auto one = ExplainSituation({SituationId::kMode, "ONE"}, CorosyncExpectations());
+  const auto one = ExplainSituation({SituationId::kMode, "ONE"});
   EXPECT_NE(one.find("[mode(ONE)]"), std::string::npos) << one;
   EXPECT_EQ(one.find("[mode(ALL)]"), std::string::npos) << one;
 }

@@ -194,12 +194,10 @@ int Run(const std::string& word) {
   std::string text;
   if (FindFaultRow(word) != nullptr) {
     text = ExplainFault(word);
-  } else if (ClauseRegister::Get().Find(word) != nullptr) {
+  } else if (const Clause* const clause = ClauseRegister::Get().Find(word)) {
     std::vector<Property> properties = AllProperties();
     std::ranges::copy(EnumeratedProperties(), std::back_inserter(properties));
-    const auto explained = ExplainClause(word, {properties, CorosyncExpectations(), ErrorPairs()});
-    if (!explained) return FailWith(explained.error());
-    text = *explained;
+    text = ExplainClause(*clause, properties);
   } else if (word == kAllSituations) {
     text = ListSituations();
   } else if (FindSituationRow(word.substr(0, word.find('('))) != nullptr) {
@@ -207,7 +205,7 @@ int Run(const std::string& word) {
     const SituationRow* const row = FindSituationRow(word);
     const auto situation = row != nullptr ? Situation(row->situation) : ParseSituation(word);
     if (!situation) return FailWith(situation.error());
-    text = ExplainSituation(*situation, CorosyncExpectations());
+    text = ExplainSituation(*situation);
   } else if (const auto glob = Glob::Parse(word); !glob) {
     return FailWith("explain " + word + ": " + glob.error());
   } else if (const auto id = CheckIdGlob(word, nullptr);
