@@ -28,8 +28,5 @@ cc_component(
 cc_component_tests(
     # It replaces operator new.
     others = {"scheduler_test": {}},
-    deps = [
-        "//sim/plan:generators",
-        "@system//:corosync_headers",
-    ],
+    deps = ["//sim/plan:generators"],
 )

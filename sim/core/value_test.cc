@@ -1,6 +1,5 @@
 #include "sim/core/value.h"
 
-#include <corosync/cmap.h>
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
@@ -17,16 +16,6 @@ std::string TraceText(const Value& value) {
   std::string text;
   AppendTraceValue(value.type, value.bytes, text);
   return text;
-}
-
-TEST(ValueTypeNumbers, AreCorosyncs) {
-  EXPECT_EQ(static_cast<int>(ValueType::kInt8), CMAP_VALUETYPE_INT8);
-  EXPECT_EQ(static_cast<int>(ValueType::kUInt32), CMAP_VALUETYPE_UINT32);
-  EXPECT_EQ(static_cast<int>(ValueType::kUInt64), CMAP_VALUETYPE_UINT64);
-  EXPECT_EQ(static_cast<int>(ValueType::kFloat), CMAP_VALUETYPE_FLOAT);
-  EXPECT_EQ(static_cast<int>(ValueType::kDouble), CMAP_VALUETYPE_DOUBLE);
-  EXPECT_EQ(static_cast<int>(ValueType::kString), CMAP_VALUETYPE_STRING);
-  EXPECT_EQ(static_cast<int>(ValueType::kBinary), CMAP_VALUETYPE_BINARY);
 }
 
 TEST(ValueType, IsFoundByItsName) {

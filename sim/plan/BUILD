@@ -35,8 +35,5 @@ cc_component_tests(
         "//docs:reference/plans.md",
         "//docs:reference/traces.md",
     ],
-    deps = [
-        ":generators",
-        "@system//:corosync_headers",
-    ],
+    deps = [":generators"],
 )

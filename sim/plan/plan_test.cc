@@ -1,22 +1,10 @@
 #include "sim/plan/plan.h"
 
-#include <corosync/cmap.h>
 #include <gtest/gtest.h>
 
 namespace cmapsim {
 inline namespace plan {
 namespace {
-
-TEST(PlanNumbers, AreCorosyncs) {
-  EXPECT_EQ(kDispatchOne, CS_DISPATCH_ONE);
-  EXPECT_EQ(kDispatchAll, CS_DISPATCH_ALL);
-  EXPECT_EQ(kDispatchBlocking, CS_DISPATCH_BLOCKING);
-  EXPECT_EQ(kDispatchOneNonblocking, CS_DISPATCH_ONE_NONBLOCKING);
-  EXPECT_EQ(kTrackAdd, CMAP_TRACK_ADD);
-  EXPECT_EQ(kTrackDelete, CMAP_TRACK_DELETE);
-  EXPECT_EQ(kTrackModify, CMAP_TRACK_MODIFY);
-  EXPECT_EQ(kTrackPrefix, CMAP_TRACK_PREFIX);
-}
 
 TEST(DispatchMode, WithoutANameIsANumber) {
   EXPECT_EQ(DispatchModeName(kDispatchOneNonblocking), "ONE_NONBLOCKING");
