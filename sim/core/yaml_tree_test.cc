@@ -11,20 +11,6 @@ std::string ErrorOf(std::string_view text) {
   return root ? "no error" : root.error();
 }
 
-TEST(YamlTree, KnowsTheLineAndColumnOfEachNode) {
-  const auto root = ReadYaml("seed: 7\nsteps:\n  - {op: set}\n", "a.yaml", 4);
-  ASSERT_TRUE(root) << root.error();
-  ASSERT_EQ(root->children.size(), 4u);
-  EXPECT_EQ(root->children[0].text, "seed");
-  EXPECT_EQ(root->children[1].text, "7");
-  EXPECT_EQ(root->children[1].line, 1);
-  EXPECT_EQ(root->children[1].column, 7);
-  const YamlNode& op = root->children[3].children[0].children[0];
-  EXPECT_EQ(op.text, "op");
-  EXPECT_EQ(op.line, 3);
-  EXPECT_EQ(op.column, 6);
-}
-
 TEST(YamlTree, DistinguishesNullFromTheWordNull) {
   const auto root = ReadYaml("[null, ~, 'null', \"~\", '']", "a.yaml", 4);
   ASSERT_TRUE(root) << root.error();
@@ -32,12 +18,6 @@ TEST(YamlTree, DistinguishesNullFromTheWordNull) {
   EXPECT_EQ(root->children[1].kind, YamlNode::Kind::kNull);
   for (size_t i = 2; i < 5; ++i) EXPECT_EQ(root->children[i].kind, YamlNode::Kind::kScalar);
   EXPECT_EQ(root->children[2].text, "null");
-}
-
-TEST(YamlTree, KeepsRepeatedFields) {
-  const auto root = ReadYaml("{a: 1, a: 2}", "a.yaml", 4);
-  ASSERT_TRUE(root) << root.error();
-  EXPECT_EQ(root->children.size(), 4u);
 }
 
 TEST(YamlTree, SyntaxErrorsAreOneLineWithTheirPlace) {

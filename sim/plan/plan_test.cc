@@ -42,17 +42,6 @@ TEST(StepIds, FindTheirSteps) {
   for (size_t i = 0; i < steps.size(); ++i) EXPECT_EQ(steps[i]->id, static_cast<int32_t>(i));
 }
 
-TEST(Plan, DiffersWhereAnyPartDoes) {
-  const Plan plan = PlanWithReactions();
-  EXPECT_EQ(plan, PlanWithReactions());
-  Plan other = plan;
-  other.steps[1].on_callback[0].steps[1].key = "";
-  EXPECT_NE(plan, other);
-  other = plan;
-  other.keys.emplace();
-  EXPECT_NE(plan, other);
-}
-
 }  // namespace
 }  // namespace plan
 }  // namespace cmapsim

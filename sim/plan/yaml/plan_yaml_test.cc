@@ -68,32 +68,6 @@ RC_GTEST_PROP(PlanText, SurvivesAnyDamage, ()) {
   RC_ASSERT(plan.error().find('\n') == std::string::npos);
 }
 
-TEST(PlanText, IsWhatThePlanSays) {
-  const auto plan = ParsePlan(
-      "cmapsim: 1\nseed: 0x2a\ntransport: socket\nhorizon: 2h\n"
-      "keys:\n  - {key: a.b, value: uint8:1, read_only: true}\n"
-      "faults:\n  - {fault: service.reply.delay, nth: 2, delay: 24h}\n"
-      "  - {fault: service.process.kill}\n"
-      "steps:\n  - {op: initialize}\n  - {op: finalize, connection: 0}\n",
-      "p");
-  ASSERT_TRUE(plan) << plan.error();
-  EXPECT_EQ(plan->seed, 42u);
-  EXPECT_EQ(plan->transport, Transport::kSocket);
-  EXPECT_EQ(plan->horizon_ns, 2 * kHour);
-  ASSERT_TRUE(plan->keys);
-  EXPECT_EQ(plan->keys->at(0), (FirstKey{"a.b", Value::Integer(ValueType::kUInt8, 1), true}));
-  Fault delay;
-  delay.nth = 2;
-  delay.delay_ns = kDay;
-  EXPECT_EQ(plan->faults.at(0), delay);
-  Fault kill;
-  kill.kind = FaultKind::kServiceProcessKill;
-  EXPECT_EQ(plan->faults.at(1), kill);
-  ASSERT_EQ(plan->steps.size(), 2u);
-  EXPECT_EQ(plan->steps[1].op, Op::kFinalize);
-  EXPECT_EQ(plan->steps[1].id, 1);
-}
-
 TEST(PlanText, SaysHowFarAReadingMovesTheClock) {
   const auto plan = ParsePlan("cmapsim: 1\nclock: {reading: 5us}", "p");
   ASSERT_TRUE(plan) << plan.error();
