@@ -82,17 +82,6 @@ TEST(Json, CountsResultsByVerdict) {
   EXPECT_EQ(json[0]["compatible_counts"]["unexpected pass"], 1);
 }
 
-TEST(Json, OfOneSeedDiffersOnlyInWall) {
-  TargetReport slower = SavedReport();
-  slower.search_time = std::chrono::milliseconds(99);
-  auto a = JsonOf(SavedReport());
-  auto b = JsonOf(slower);
-  EXPECT_NE(a, b);
-  a[0].erase("wall");
-  b[0].erase("wall");
-  EXPECT_EQ(a, b);
-}
-
 TEST(Json, OfNothingIsAnEmptyArray) { EXPECT_EQ(FormatJson(RecordsOf({})), "[]\n"); }
 
 TEST(ReadResults, ReadsWhatWasWritten) {

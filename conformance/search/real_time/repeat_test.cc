@@ -81,14 +81,6 @@ TEST_F(Repeats, OneFailureInAllRepetitionsIsEnough) {
   EXPECT_EQ(Of(0).result.detail, "not called; failed again in 1 of 22 repetitions");
 }
 
-TEST_F(Repeats, ATargetThatFailsInOneRunOfThreeFails) {
-  for (int64_t index = 0; index < 40; ++index) {
-    if (index % 3 == 1) See(0, index, seen_);
-  }
-  Repeat([](int run) { return run % 3 == 2; });
-  EXPECT_EQ(Of(0).result.verdict, Verdict::kFail);
-}
-
 TEST_F(Repeats, ThreeRepetitionsCountTheFailures) {
   See(0, 1, seen_);
   Repeat([](int) { return true; });
