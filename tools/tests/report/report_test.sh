@@ -71,14 +71,10 @@ done
 
 test_case 'wrong input: a message of one line, status 2, and no file'
 refuses() {
-  local expected=$1 status
-  shift
-  rm -f refused.html
-  "$cmapsim" report --output=refused.html "$@" >out 2>err </dev/null
-  status=$?
-  [[ $status == 2 && ! -s out && ! -e refused.html && $(wc -l <err) == 1 ]] ||
-    fail "report $*: status $status, expected 2 and one line" "$(<err)"
-  must_have 'on standard error' "$(<err)" "$expected"
+  call 2 report --output=refused.html "${@:2}"
+  says "$1"
+  prints_just ''
+  [[ ! -e refused.html && $err != *$'\n'* ]] || fail "$last" 'expected one line and no file' "$err"
 }
 echo 'no json' >text.json
 echo '[]' >empty.json
@@ -104,9 +100,9 @@ test_case 'an output that cannot be written, or is an input'
 cp good.json kept.json
 ln -s kept.json link.json
 for output in kept.json ./link.json /none/report.html .; do
-  "$cmapsim" report kept.json --output="$output" >out 2>err
-  status=$?
-  [[ $status == 2 && $(wc -l <err) == 1 && $(<err) == *"--output=$output: "* ]] || fail "--output=$output: status $status" "$(<err)"
+  call 2 report kept.json --output="$output"
+  says "--output=$output: "
+  [[ $err != *$'\n'* ]] || fail "$last" 'expected one line' "$err"
 done
 cmp -s good.json kept.json || fail 'an input was written over'
 
