@@ -10,7 +10,7 @@ wrong=$PWD/fixtures/wrong/same_handle.so
 corosync=$TEST_SRCDIR/system/sbin/corosync
 # The inner test must not see this test's own environment.
 mapfile -t own < <(env | sed -n 's/^\(TEST[A-Z_]*\|XML_OUTPUT_FILE\|GTEST[A-Z_]*\)=.*/\1/p')
-unset "${own[@]}"
+export -n "${own[@]}"
 
 # in_bazel STATUS [NAME=VALUE...] [OPTION...]: in a directory of its own, $dir.
 in_bazel() {
