@@ -4,7 +4,6 @@ set -uo pipefail
 
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
 source tools/tests/cluster/cluster_testing.sh
-examples=$PWD/fixtures/clusters/pacemaker
 
 # has_row PATTERN
 has_row() { grep -qE "^$1\$" "$work/out" || fail "$last" "expected the row: $1" "$out"; }

@@ -4,7 +4,6 @@ set -uo pipefail
 
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
 source tools/tests/cluster/cluster_testing.sh
-examples=$PWD/fixtures/clusters/pacemaker
 
 # helps CHANGE
 helps() {
@@ -47,11 +46,7 @@ in_order 'alpha fences beta' 'beta is off: reset by its own sbd'
 test_case 'a node that is back before msgwait is over hears that it was fenced, unless sbd starts later'
 
 for delay in no yes; do
-  cluster "$([[ $delay == no ]] && echo 1 || echo 0)" "nodes: [alpha, beta]
-corosync: {quorum.two_node: 1, totem.transport: udpu, totem.token: 1000}
-cib: $examples/sbd-disk.xml
-sbd: {SBD_DELAY_START: $delay, msgwait: 40}
-boot: 5s
+  boot=5s with_cib "$([[ $delay == no ]] && echo 1 || echo 0)" "$examples/sbd-disk.xml" "sbd: {SBD_DELAY_START: $delay, msgwait: 40}
 steps: [{after: 1s, reset: beta}]"
   [[ $delay == no ]] || continue
   in_order 'beta ! program.exit/pacemakerd' 'allegedly just fenced'

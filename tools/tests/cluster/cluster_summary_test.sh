@@ -4,7 +4,6 @@ set -uo pipefail
 
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
 source tools/tests/cluster/cluster_testing.sh
-examples=$PWD/fixtures/clusters/pacemaker
 tells() { must_have 'in the output' "$(tr -s '\n ' ' ' <<<"$out")" "$1"; }
 
 test_case 'each resource has another reason'
@@ -76,11 +75,7 @@ prints '! fencing.fails'
 test_case 'a harmless command does not explain a monitor that the plan makes fail'
 
 sed 's/name="monitor" interval="10s"/name="monitor" interval="2s" on-fail="fence"/' "$examples/fence-race.xml" >"$work/fences.xml"
-cluster 1 "nodes: [alpha, beta]
-corosync: {quorum.two_node: 1, totem.transport: udpu, totem.token: 1000}
-cib: fences.xml
-boot: 5s
-steps:
+boot=5s with_cib 1 fences.xml "steps:
   - {run: crm_resource --ban -r vip -N alpha}
   - {after: 5s, fail: vip, operation: monitor}$(printf '\n  - {after: %ss, run: date}' {10..50..5})
   - {repair: vip}"

@@ -6,6 +6,8 @@ source tools/tests/run_testing.sh
 
 # shellcheck disable=SC2034 # for who sources it
 quick='corosync: "totem {\ntransport: udpu\ntoken: 1000\ntoken_coefficient: 0\n}"'
+# shellcheck disable=SC2034 # for who sources it
+examples=$PWD/fixtures/clusters/pacemaker
 
 # cluster STATUS PLAN OPTION...: with the plan's text behind its first line.
 cluster() {
@@ -15,12 +17,12 @@ cluster() {
 # pair STATUS PLAN OPTION...: the same for two nodes a and b. The text begins in line 5.
 pair() { cluster "$1" "nodes: [a, b]"$'\n'"$quick"$'\ntalk: none\n'"$2" "${@:3}"; }
 
-# with_cib STATUS CIB PLAN OPTION...: for alpha and beta.
+# with_cib STATUS CIB PLAN OPTION...: for alpha and beta. They boot again only if `boot` is set.
 with_cib() {
   cluster "$1" "nodes: [alpha, beta]
 corosync: {quorum.two_node: 1, totem.transport: udpu, totem.token: 1000}
 cib: $2
-boot: never
+boot: ${boot:-never}
 $3" "${@:4}"
 }
 

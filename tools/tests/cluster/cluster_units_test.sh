@@ -4,7 +4,6 @@ set -uo pipefail
 
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
 source tools/tests/cluster/cluster_testing.sh
-examples=$PWD/fixtures/clusters/pacemaker
 
 # with_device STEPS
 with_device() {
@@ -44,11 +43,7 @@ steps:
   - {run: pgrep -x corosync, status: 1}"
 
 test_case 'a start of sbd that outlasts its timeout keeps the node out'
-cluster 0 "nodes: [alpha, beta]
-corosync: {quorum.two_node: 1, totem.transport: udpu, totem.token: 1000}
-cib: $examples/sbd-disk.xml
-sbd: {SBD_DELAY_START: 20, TimeoutStartSec: 15s}
-boot: 5s
+boot=5s with_cib 0 "$examples/sbd-disk.xml" "sbd: {SBD_DELAY_START: 20, TimeoutStartSec: 15s}
 steps: [{after: 1s, reset: beta}]"
 prints 'beta stays out: systemd ends the start of sbd after 15s'
 says 'timeout.conf: TimeoutStartSec=29'

@@ -5,7 +5,6 @@ set -uo pipefail
 
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
 source tools/tests/cluster/cluster_testing.sh
-examples=$PWD/fixtures/clusters/pacemaker
 cd "$work" || exit 2
 
 # pairs KIND NAME=VALUE...: a set of attributes, whose ids follow from its pairs.
