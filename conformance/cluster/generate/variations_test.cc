@@ -200,6 +200,7 @@ TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
       {"loss: 0.5", "a share from 0% to 100%"},
       {"corosync: 'totem { token: 1 }'", "each on a line of its own"},
       {"allow: quorum.spilt", R"(did you mean "quorum.split"?)"},
+      {"allow: quorum.split/unfencd", "3:8: unknown id"},
       {"once: /tmp/a", "expected a file below /run"},
       {"hosts: [h]\nsteps: [{stop: h}]", R"(4:16: "h" has no corosync)"},
       {"corosync: |\n  # x\n  token: 9", "5:1: the setting \"token\" is outside any section"},

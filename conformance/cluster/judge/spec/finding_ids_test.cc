@@ -6,7 +6,6 @@
 
 #include "conformance/cluster/judge/spec/clauses.h"
 #include "conformance/cluster/judge/spec/known_defects.h"
-#include "conformance/cluster/plan/plan_text.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -55,12 +54,6 @@ TEST(FindingIds, RefuseOthersWithTheNearestOne) {
   }
   EXPECT_TRUE(CheckIdGlob("resource.place/vipp", nullptr));
   EXPECT_FALSE(CheckIdGlob("group.gap/were-aprt", nullptr));
-}
-
-TEST(FindingIds, AreCheckedInAllow) {
-  const auto plan = ParseClusterPlan("cmapsim: 1\nnodes: 2\nallow: quorum.split/unfencd", "p", {});
-  ASSERT_FALSE(plan);
-  EXPECT_TRUE(plan.error().starts_with("p:3:8: unknown id")) << plan.error();
 }
 
 TEST(FindingIds, GetANoteIfTheirFunctionHasMatchedNothing) {
