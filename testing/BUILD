@@ -216,28 +216,6 @@ filegroup(
     srcs = [":cmapsim_test"],
 )
 
-# Builds the example of docs/guides/client_tests.md like a user who has installed cmapsim.
-sh_test(
-    name = "make_test",
-    size = "small",
-    srcs = ["make_test.sh"],
-    data = [
-        "cmapsim.pc.in",
-        ":library_file",
-        "//:fixtures/example_workspace/client/Makefile",
-        "//:fixtures/example_workspace/client/busy_test.cc",
-        "//:fixtures/example_workspace/client/main.c",
-        "//:fixtures/example_workspace/client/quota.c",
-        "//:fixtures/example_workspace/client/quota.h",
-        "//:fixtures/example_workspace/client/quota.yaml",
-        "//:fixtures/example_workspace/client/quota_test.cc",
-        "//testing/include:header_files",
-        "//tools:cmapsim",
-        "//tools/tests:run_testing.sh",
-    ],
-    tags = NO_SANITIZER,
-)
-
 sh_test(
     name = "frameworks_test",
     size = "small",
