@@ -109,37 +109,21 @@ filegroup(
         "//sim/world/kernel/tests:without_dispatch",
         "//tools:cmapsim",
         "//tools/tests:run_testing.sh",
+        "@system//:corosync_daemon",
     ],
     tags = NO_SANITIZER,
 ) for name, size in [
     ("cc_arguments_test", "large"),
     ("cc_forks_test", "medium"),
     ("cc_idle_test", "medium"),
+    ("cc_node_test", "large"),
     ("cc_real_run_test", "large"),
+    ("cc_services_test", "large"),
     ("cc_status_test", "large"),
     ("cc_test", "large"),
     ("fuzz_machine_test", "small"),
     ("fuzz_test", "medium"),
     ("libfuzzer_test", "large"),
-]]
-
-[sh_test(
-    name = name,
-    size = "large",
-    srcs = [name + ".sh"],
-    data = [
-        "cc_testing.sh",
-        "fuzz_testing.sh",
-        ":fuzz_files",
-        "//fixtures/fuzz",
-        "//tools:cmapsim",
-        "//tools/tests:run_testing.sh",
-        "@system//:corosync_daemon",
-    ],
-    tags = NO_SANITIZER,
-) for name in [
-    "cc_node_test",
-    "cc_services_test",
 ]]
 
 # Sanitizers have a malloc of their own, which must come before cmapsim's.
