@@ -121,8 +121,6 @@ void LearnUser(const std::function<bool()>& connects) {
   g_is_root_pretended = connects();
 }
 
-bool IsRootPretended() { return g_is_root_pretended; }
-
 uid_t EffectiveUser() { return CurrentIds()[kOfUser][1]; }
 
 gid_t EffectiveGroup() { return CurrentIds()[kOfGroup][1]; }

@@ -18,7 +18,6 @@ void ResetUser();
 // Calls `connects`, which runs the program. If the program does not connect, it is run again as
 // root. It stays root in all inputs if it connects only then.
 void LearnUser(const std::function<bool()>& connects);
-[[nodiscard]] bool IsRootPretended();
 [[nodiscard]] uid_t EffectiveUser();
 [[nodiscard]] gid_t EffectiveGroup();
 
