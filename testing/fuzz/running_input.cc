@@ -92,9 +92,7 @@ Nanos RunningInput::EndOfPlan() const {
 }
 
 Step& RunningInput::AddLaterStep(Op op) {
-  Step& step = later_steps_.emplace_back();
-  step.op = op;
-  step.after_ns = host_.Now();
+  Step& step = AppendStep(op, host_.Now(), later_steps_);
   step.id = static_cast<int32_t>(plan_.steps.size() + later_steps_.size() - 1);
   return step;
 }

@@ -299,21 +299,14 @@ class Decoding {
 
   // Faults ---------------------------------------------------------------------------------------
 
-  Step& AddStep(Op op, Nanos at_ns) {
-    Step& step = plan_.steps.emplace_back();
-    step.op = op;
-    step.after_ns = at_ns;
-    return step;
-  }
-
   void InterruptService(ServiceAction begin, ServiceAction end, cmapsim_fault_kind kind) {
     // Usually the time of the next action counts from the end of the interruption. For a quarter of
     // the byte's values it counts from the beginning, so that the two can overlap.
     const bool overlaps = !bytes_.empty() && bytes_.front() >= 0xc0;
     const Nanos length_ns = DurationOfByte(TakeByte());
     if ((target_.faults & kind) == 0 || plan_.steps.size() + 2 > kMostSteps) return;
-    AddStep(Op::kService, now_ns_).action = begin;
-    AddStep(Op::kService, now_ns_ + length_ns).action = end;
+    AppendStep(Op::kService, now_ns_, plan_.steps).action = begin;
+    AppendStep(Op::kService, now_ns_ + length_ns, plan_.steps).action = end;
     has_death_ = has_death_ || begin == ServiceAction::kKill;
     if (!overlaps) now_ns_ += length_ns;
   }
@@ -321,7 +314,7 @@ class Decoding {
   void SendSignal() {
     const int signal = SignalOfByte(TakeByte());
     if ((target_.faults & CMAPSIM_SIGNALS) != 0 && plan_.steps.size() < kMostSteps)
-      AddStep(Op::kSignal, now_ns_).signal = signal;
+      AppendStep(Op::kSignal, now_ns_, plan_.steps).signal = signal;
   }
 
   void AddFault(std::span<const Fault> list) {

@@ -50,6 +50,13 @@ Value AddressOfSameFamily(std::string_view like, std::string_view field, uint32_
 
 }  // namespace
 
+Step& AppendStep(Op op, Nanos after_ns, std::vector<Step>& steps) {
+  Step& step = steps.emplace_back();
+  step.op = op;
+  step.after_ns = after_ns;
+  return step;
+}
+
 std::string_view SubtreeOf(std::string_view key) {
   size_t size = 0;
   for (const std::string_view part : SplitAt(key, '.')) {
@@ -103,13 +110,10 @@ void KeyChanges::ToggleMember(std::string_view key) {
   }
   if (id == nullptr) return void(AddNode(0));
   if (plan_.steps.size() >= kMostSteps) return;
-  Step step;
-  step.op = Op::kMember;
+  Step& step = AppendStep(Op::kMember, now_ns_, plan_.steps);
   step.node = cmap::NumberOf(id->bytes);
   step.joined = !left_.insert(step.node).second;
   if (step.joined) left_.erase(step.node);
-  step.after_ns = now_ns_;
-  plan_.steps.push_back(std::move(step));
 }
 
 void KeyChanges::Delete(const std::string& key) {
@@ -142,11 +146,9 @@ std::string KeyChanges::Copy(const std::string& key, uint32_t number) {
 // Statistics -------------------------------------------------------------------------------------
 
 Step& KeyChanges::AddPeerStep(Op op, int32_t peer) {
-  Step& step = plan_.steps.emplace_back();
-  step.op = op;
+  Step& step = AppendStep(op, now_ns_, plan_.steps);
   step.by = Actor::kPeer;
   step.peer = peer;
-  step.after_ns = now_ns_;
   return step;
 }
 
@@ -249,9 +251,6 @@ std::string KeyChanges::AddNode(uint32_t id) {
   for (uint32_t next = place + 1;
        id == 0 || HasNodeWith("nodeid", Value::Integer(ValueType::kUInt32, id));)
     id = next++;
-  Step joins;
-  joins.op = Op::kMember;
-  joins.node = id;
   left_.erase(id);
   for (auto [name, value] : KeysBelow(like)) {
     const std::string field = name.substr(like.size());
@@ -260,8 +259,7 @@ std::string KeyChanges::AddNode(uint32_t id) {
     if (IsAddressField(field)) value = AddressOfSameFamily(value.bytes, field, place);
     EditConfiguration(KeyOfListedNode(place, field), value);
   }
-  joins.after_ns = now_ns_;
-  if (plan_.steps.size() < kMostSteps) plan_.steps.push_back(std::move(joins));
+  if (plan_.steps.size() < kMostSteps) AppendStep(Op::kMember, now_ns_, plan_.steps).node = id;
   return KeyOfListedNode(place);
 }
 

@@ -28,6 +28,8 @@ using ChangedKeys = cmap::KeyTable::Changes;
 [[nodiscard]] const Value* FindValue(const KeyValues& first, const ChangedKeys& changed,
                                      std::string_view key);
 
+Step& AppendStep(Op op, Nanos after_ns, std::vector<Step>& steps);
+
 // The begin of a name up to its last number: "a.1." for "a.1.b". Empty if it has no number.
 [[nodiscard]] std::string_view SubtreeOf(std::string_view key);
 

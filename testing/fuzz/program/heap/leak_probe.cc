@@ -74,17 +74,13 @@ LeakProbe::LeakProbe(const Plan& plan, const cmap::KeyTable& first_keys, char* s
     edited.insert(step.deleted.begin(), step.deleted.end());
   }
   for (const int32_t peer : peers) {
-    Step& leaves = round_.emplace_back();
-    leaves.op = Op::kFinalize;
+    Step& leaves = AppendStep(Op::kFinalize, 0, round_);
     leaves.by = Actor::kPeer;
     leaves.peer = peer;
-    leaves.after_ns = 0;
   }
   for (const std::string& name : written) round_.push_back(ChangeStep(name, first_value(name), 0));
   if (!edited.empty()) {
-    Step& reload = round_.emplace_back();
-    reload.op = Op::kReload;
-    reload.after_ns = 0;
+    Step& reload = AppendStep(Op::kReload, 0, round_);
     for (const std::string& name : edited) {
       const auto value = first_value(name);
       value ? reload.keys.push_back({name, *value}) : reload.deleted.push_back(name);
