@@ -28,14 +28,20 @@ export -f blames judge
 export cmapsim work programs
 
 test_case 'right programs'
+# The first part, which CI runs, has these programs. The other parts share the rest.
+first='@(deadman|inventory|minutely|settle|tokencache)'
+fuzzed='@(check_members|hosts|inventory|keeps_lead|keywatch|settings|tally|vipagent)'
 names=0
+# shellcheck disable=SC2053 # the two are patterns
 for program in "$programs"/*; do
   name=${program##*/}
   [[ $name != *.* && -x $program ]] || continue
-  ((names++ % 6 == 0)) && echo "$name fuzz" || echo "$name"
+  part=$((1 + names++ % (GTEST_TOTAL_SHARDS - 1)))
+  [[ $name != $first ]] || part=0
+  ((part == GTEST_SHARD_INDEX)) || continue
+  [[ $name == $fuzzed ]] && echo "$name fuzz" || echo "$name"
 done >"$work/names"
-awk "NR % $GTEST_TOTAL_SHARDS == $GTEST_SHARD_INDEX" "$work/names" |
-  xargs -L1 -P "$(nproc)" bash -c 'judge "$@"' judge >"$work/blamed"
+xargs -L1 -P "$(nproc)" bash -c 'judge "$@"' judge <"$work/names" >"$work/blamed"
 [[ ! -s $work/blamed ]] || fail 'correct programs are blamed' "$(<"$work/blamed")"
 ((names >= 40)) || fail 'correct programs' "there are only $names"
 
