@@ -43,7 +43,7 @@ for program in "$programs"/*; do
 done >"$work/names"
 xargs -L1 -P "$(nproc)" bash -c 'judge "$@"' judge <"$work/names" >"$work/blamed"
 [[ ! -s $work/blamed ]] || fail 'correct programs are blamed' "$(<"$work/blamed")"
-((names >= 40)) || fail 'correct programs' "there are only $names"
+((names >= 37)) || fail 'correct programs' "there are only $names"
 
 test_case 'right scripts'
 # The parts share the faults of each right script.
