@@ -153,14 +153,11 @@ TESTS = {
     "run_children_test": [
         "//fixtures/programs:ends",
         "//fixtures/programs:family",
-        "//fixtures/programs:input",
-        "//fixtures/programs:many_connections",
         "//fixtures/programs:sharing",
     ],
     "run_ends_test": [
         "//fixtures/programs:clocks",
         "//fixtures/programs:ends",
-        "//fixtures/programs:libqb_timer",
         "//fixtures/programs:reconnecting",
         "//fixtures/programs:uses_cmap_last",
     ],
@@ -171,7 +168,6 @@ TESTS = {
         "//sim/world/kernel/tests:processes_test_program",
     ],
     "run_programs_test": [
-        "//fixtures/programs:children",
         "//fixtures/programs:file_times",
         "//fixtures/programs:others",
         "//fixtures/programs:signal_names",
@@ -181,7 +177,6 @@ TESTS = {
         "//fixtures/programs:working",
     ],
     "run_test": [
-        "//fixtures/programs:spawning",
         "//fixtures/programs:threads",
         "//fixtures/programs:waiting",
     ],
@@ -362,7 +357,6 @@ sh_test(
 REPEATED = COMMAND + [
     "//fixtures/plans:run/quorum-device.conf",
     "//fixtures/programs:directories",
-    "//fixtures/programs:libqb_timer",
     "//fixtures/programs:others",
     "//fixtures/programs:reconnecting",
     "//fixtures/programs:sampler",
@@ -398,7 +392,6 @@ cc_test(
         "//fixtures/isolation:under_supervisor",
         "//fixtures/programs:close_range",
         "//fixtures/programs:cmap_descriptor",
-        "//fixtures/programs:epoll_watcher",
         "//fixtures/programs:sharing",
     ],
     tags = NO_SANITIZER,
