@@ -3,12 +3,6 @@
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
-# For compile_commands_test.
-exports_files([
-    "text.cc",
-    "text.h",
-])
-
 cc_component(
     name = "core",
     # What is loaded into programs must not need these two libraries.
