@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <array>
+#include <mutex>
 #include <set>
 #include <string>
 
@@ -175,6 +176,22 @@ TEST(CallsTest, AHandlersWritevDoesNotChangeTheMessageOfAWaitingOne) {
   };
   TestHost::Get().RunAsClient(client, plan);
   EXPECT_STREQ(bytes.data(), "hw");
+}
+
+TEST(CallsTest, AOnceFunctionThatThrewRunsAgain) {
+  int runs = 0;
+  TestHost& host = TestHost::Get();
+  host.RunAsClient([&] {
+    std::once_flag flag;
+    const auto throws_at_first = [&] {
+      if (++runs == 1) throw 0;
+    };
+    EXPECT_THROW(std::call_once(flag, throws_at_first), int);
+    std::call_once(flag, throws_at_first);
+    std::call_once(flag, throws_at_first);
+  });
+  EXPECT_EQ(host.ending(), "finished");
+  EXPECT_EQ(runs, 2);
 }
 
 TEST(CallsTest, AFunctionWithoutARowComesFromTheCLibrary) {
