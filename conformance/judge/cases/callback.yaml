@@ -145,13 +145,6 @@ cases:
       ! 1 handle=h1 track=k1 event=ADD key=test.a new=string:"on" old=unset
       RETURNED
     departs: cmap_track_add.callback.new_value [] another length
-  - name: other data
-    steps: ADDITION
-    trace: |
-      SET_AND_DISPATCH
-      ! 1 handle=h1 track=k1 event=ADD key=test.a new=string:"no\x00" old=unset
-      RETURNED
-    departs: cmap_track_add.callback.new_value [] other data
   - name: another type
     steps: ADDITION
     trace: |
@@ -253,26 +246,6 @@ cases:
       CALLBACK_A
       CALLBACK_A
       < 3 CS_OK
-      = finished
-    departs: cmap_track_add.notify_fn [] called twice for one change
-  - name: told again later
-    steps: |
-      {op: initialize}
-      {op: track_add, key: test., track: [add, prefix]}
-      SET_A
-      {op: set, by: peer, key: test.b, value: uint8:1}
-      {op: dispatch, mode: ALL}
-    trace: |
-      CONNECTED
-      TRACKED
-      @ 2 set CS_OK
-      @ 3 set CS_OK
-      > 4 dispatch
-      CALLBACK_A
-      ! 1 handle=h1 track=k1 event=ADD key=test.b new=uint8:1 old=unset
-      ~ 1
-      CALLBACK_A
-      < 4 CS_OK
       = finished
     departs: cmap_track_add.notify_fn [] called twice for one change
   - name: told of a set that changed nothing

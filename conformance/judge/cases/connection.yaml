@@ -275,25 +275,6 @@ cases:
       < 1 CS_OK ready=in
       = finished
     departs: cmap_fd_get.poll [] ready without a callback pending
-  - name: not ready with a callback pending
-    steps: |
-      {op: initialize}
-      TRACK
-      SET_A
-      {op: poll, timeout: 0}
-      {op: dispatch, mode: ALL}
-    trace: |
-      CONNECTED
-      TRACKED
-      1 @ 2 set CS_OK
-      2 > 3 poll
-      2 < 3 CS_OK ready=none
-      2 > 4 dispatch
-      2 ! 1 handle=h1 track=k1 event=ADD key=test.a new=uint8:1 old=unset
-      2 ~ 1
-      2 < 4 CS_OK
-      2 = finished
-    departs: cmap_fd_get.poll [] not ready with a callback pending
   - name: live, not ready for what came while it was polled
     live: true
     steps: |

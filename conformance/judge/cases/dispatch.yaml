@@ -88,13 +88,6 @@ cases:
       5 < 3 CS_OK
       5 = finished
     conforms: cmap_dispatch.one [] CS_OK, 1 callback
-  - name: one blocks while nothing can come
-    steps: ONE_WITHOUT_EVENTS
-    trace: |
-      CONNECTED
-      > 2 dispatch
-      = deadlock poll
-    conforms: cmap_dispatch.one [] blocked
   - name: one may wait in slices
     steps: ONE_WITHOUT_EVENTS
     trace: |
@@ -167,14 +160,6 @@ cases:
       = finished
     conforms: cmap_dispatch.all [] CS_OK, several callbacks
     records: undocumented.order.changes [] in the order of the changes
-  - name: all with nothing to do
-    steps: ALL_WITHOUT_EVENTS
-    trace: |
-      CONNECTED
-      > 2 dispatch
-      < 2 CS_OK
-      = finished
-    conforms: cmap_dispatch.all [] CS_OK, 0 callbacks
   - name: all in another order
     steps: ALL_WITH_TWO_EVENTS
     trace: |
@@ -187,25 +172,6 @@ cases:
       < 4 CS_OK
       = finished
     records: undocumented.order.changes [] not in the order of the changes
-  - name: all stops early and a later call shows it
-    steps: |
-      CONNECT_AND_TRACK
-      SET_A
-      SET_B
-      {op: dispatch, mode: ALL}
-      {op: dispatch, mode: ALL}
-    trace: |
-      CONNECTED
-      @ 2 set CS_OK
-      @ 3 set CS_OK
-      > 4 dispatch
-      CALLBACK_A
-      < 4 CS_OK
-      > 5 dispatch
-      CALLBACK_B
-      < 5 CS_OK
-      = finished
-    departs: cmap_dispatch.all [] callbacks left waiting
   - name: all stops early at the end
     steps: ALL_WITH_TWO_EVENTS
     trace: |

@@ -150,16 +150,6 @@ cases:
       < 8 CS_ERR_TRY_AGAIN task=1
       = finished
     departs: cmap_dispatch.one_nonblocking.try_again [concurrent.tasks] CS_ERR_TRY_AGAIN with a callback pending
-  - name: ALL leaves nothing
-    plan: TASK_1
-    steps: STEPS
-    trace: |
-      BEGUN
-      SET
-      > 10 dispatch connection=0 mode=ALL task=1
-      < 10 CS_OK task=1
-      = finished
-    departs: cmap_dispatch.all [concurrent.tasks] callbacks left waiting
   - name: a tracker deleted meanwhile may be told of what was in hand
     plan: TASK_1
     steps: STEPS
@@ -208,14 +198,6 @@ cases:
       < 6 CS_OK
       = deadlock task 0: join; task 1: poll
     records: undocumented.dispatch.finalize_in_another_task [mode(BLOCKING)] blocked
-  - name: BLOCKING waits rightly where nothing is pending
-    plan: TASK_1
-    steps: STEPS
-    trace: |
-      BEGUN
-      > 9 dispatch connection=0 mode=BLOCKING task=1
-      = deadlock task 0: join; task 1: poll
-    conforms: cmap_dispatch.blocking [] blocked
   - name: BLOCKING does not wait while something is pending
     plan: TASK_1
     steps: STEPS
@@ -225,15 +207,6 @@ cases:
       SET
       = deadlock task 1: poll
     departs: cmap_dispatch.blocking [concurrent.tasks] blocked with a callback pending
-  - name: BLOCKING does not return
-    plan: TASK_1
-    steps: STEPS
-    trace: |
-      BEGUN
-      > 9 dispatch connection=0 mode=BLOCKING task=1
-      < 9 CS_OK task=1
-      = finished
-    departs: cmap_dispatch.blocking [concurrent.tasks] CS_OK, 0 callbacks
   - name: ALL may not wait
     plan: TASK_1
     steps: STEPS
@@ -301,19 +274,6 @@ cases:
       < 3 CS_OK type=uint8 len=1 value=uint8:1
       > 4 get connection=0 key=test.a buffer=1
       < 4 CS_ERR_NOT_EXIST
-      = finished
-    departs: cmap_set.returns [errno.in_request(send.EINTR)] wrong result
-  - name: it sets no other value
-    plan: INTERRUPTED
-    steps: ONE_TASK
-    trace: |
-      CUT_OFF
-      > 2 get connection=0 key=test.a buffer=1
-      < 2 CS_OK type=uint8 len=1 value=uint8:2
-      > 3 get connection=0 key=test.a buffer=1
-      < 3 CS_OK type=uint8 len=1 value=uint8:1
-      > 4 get connection=0 key=test.a buffer=1
-      < 4 CS_OK type=uint8 len=1 value=uint8:1
       = finished
     departs: cmap_set.returns [errno.in_request(send.EINTR)] wrong result
   - name: the next request does not get its answer

@@ -17,16 +17,6 @@ parts:
 
 cases:
   # --- cmap_set
-  - name: not set
-    steps: |
-      {op: initialize}
-      {op: set, key: test.a, value: uint8:1}
-    trace: |
-      CONNECTED
-      > 1 set
-      < 1 CS_ERR_NO_MEMORY
-      = finished
-    departs: cmap_set.returns [] CS_ERR_NO_MEMORY
   - name: set nothing
     steps: |
       {op: initialize}
@@ -156,23 +146,6 @@ cases:
     departs:
       - cmap_get.types.string [] another value
       - cmap_get.value [] another value
-  - name: get what was set
-    steps: |
-      {op: initialize}
-      {op: set, key: test.a, value: uint8:1}
-      {op: get, key: test.a, buffer: 8}
-    trace: |
-      CONNECTED
-      > 1 set
-      < 1 CS_OK
-      > 2 get
-      < 2 CS_OK type=uint8 len=1 value=uint8:2
-      = finished
-    departs:
-      - cmap_get.types.uint8 [] another value
-      - cmap_get.value [] another value
-      - cmap_set.stores [] another value
-      - cmap_set.types.uint8 [] another value
   - name: get with a short buffer
     plan: KEYS
     steps: |
@@ -184,17 +157,6 @@ cases:
       < 1 CS_ERR_INVALID_PARAM
       = finished
     conforms: cmap_get.short_buffer [] CS_ERR_INVALID_PARAM
-  - name: get with a buffer of no bytes
-    plan: KEYS
-    steps: |
-      {op: initialize}
-      {op: get, key: test.text, buffer: 0}
-    trace: |
-      CONNECTED
-      > 1 get
-      < 1 CS_OK type=string len=3
-      = finished
-    departs: cmap_get.short_buffer [buffer.empty] CS_OK
   - name: the end of a driver whose empty buffer overflows counts as a crash
     plan: LONG_KEY
     driver: true

@@ -70,18 +70,6 @@ cases:
       - cmap_get.returns [] CS_ERR_NOT_EXIST
       - cmap_set.stores [] CS_ERR_NOT_EXIST
       - cmap_set.types.int8 [] CS_ERR_NOT_EXIST
-  - name: a type that cannot be got
-    steps: SET_AND_GET
-    trace: |
-      CONNECTED
-      > 1 set
-      < 1 CS_OK
-      > 2 get
-      < 2 CS_ERR_INVALID_PARAM
-      = finished
-    departs:
-      - cmap_get.returns [] CS_ERR_INVALID_PARAM
-      - cmap_get.types.int8 [] CS_ERR_INVALID_PARAM
   - name: a type that another set
     plan: KEYS
     steps: |

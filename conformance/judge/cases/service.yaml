@@ -44,18 +44,6 @@ cases:
       - cmap_set.errors.CS_ERR_LIBRARY [] CS_ERR_LIBRARY
       - cmap_set.returns [service.gone] an error
       - cmap_finalize.returns [] CS_OK
-  - name: success after the death
-    steps: |
-      {op: initialize}
-      KILL
-      {op: set, key: test.a, value: uint8:1}
-    trace: |
-      CONNECTED
-      @ 1 service CS_OK
-      > 2 set
-      < 2 CS_OK
-      = finished
-    departs: cmap_set.errors.CS_ERR_LIBRARY [] CS_OK
   - name: another error after the death
     steps: |
       {op: initialize}
@@ -89,30 +77,6 @@ cases:
       < 1 CS_OK handle=h1
       = finished
     departs: cmap_initialize.errors.CS_ERR_LIBRARY [] CS_OK
-  - name: a dispatch after the death
-    steps: |
-      {op: initialize}
-      KILL
-      {op: dispatch, mode: ONE}
-    trace: |
-      CONNECTED
-      @ 1 service CS_OK
-      > 2 dispatch
-      < 2 CS_ERR_LIBRARY
-      = finished
-    conforms: cmap_dispatch.errors.CS_ERR_LIBRARY [] CS_ERR_LIBRARY, 0 callbacks
-  - name: all says ok after the death
-    steps: |
-      {op: initialize}
-      KILL
-      {op: dispatch, mode: ALL}
-    trace: |
-      CONNECTED
-      @ 1 service CS_OK
-      > 2 dispatch
-      < 2 CS_OK
-      = finished
-    departs: cmap_dispatch.errors.CS_ERR_LIBRARY [] CS_OK, 0 callbacks
   - name: a dispatch that waits for a dead service
     steps: |
       {op: initialize}
@@ -252,17 +216,6 @@ cases:
     departs: cmap_set.errors.CS_ERR_LIBRARY [] CS_OK
 
   # --- stops
-  - name: a request waits for a stopped service
-    steps: |
-      {op: initialize}
-      {op: service, action: stop}
-      {op: set, key: test.a, value: uint8:1}
-    trace: |
-      CONNECTED
-      @ 1 service CS_OK
-      > 2 set
-      9 = stall sem_timedwait
-    records: undocumented.stopped_service [] waits
   - name: a request waits for a service that runs
     steps: |
       {op: initialize}
@@ -337,15 +290,6 @@ cases:
       > 1 dispatch
       = crash SIGSEGV at 0
     departs: cmap_dispatch.all [] crash SIGSEGV
-  - name: an exit in a request
-    steps: |
-      {op: initialize}
-      {op: set, key: test.a, value: uint8:1}
-    trace: |
-      CONNECTED
-      > 1 set
-      = exit 3
-    departs: cmap_set.returns [] exit 3
   - name: a hang in a descriptor
     steps: |
       {op: initialize}

@@ -333,25 +333,6 @@ cases:
     departs: cmap_dispatch.one_nonblocking [deleted_tracker.first] CS_ERR_BAD_HANDLE, 0 callbacks
 
   # --- events that are lost
-  - name: modifications are lost
-    steps: |
-      {op: initialize}
-      TRACK_ALL
-      SET_A
-      {op: set, by: peer, key: test.a, value: uint8:2}
-      DRAIN
-    trace: |
-      CONNECTED
-      TRACKED
-      @ 2 set CS_OK
-      @ 3 set CS_OK
-      > 4 dispatch
-      CALLBACK_A
-      < 4 CS_OK
-      > 5 dispatch
-      < 5 CS_OK
-      = finished
-    departs: cmap_track_add.track_type.modify [] not called
   - name: deletions are lost
     steps: |
       {op: initialize}

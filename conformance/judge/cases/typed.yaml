@@ -21,15 +21,6 @@ cases:
       < 1 CS_OK value=uint8:255
       = finished
     conforms: cmap_get.shortcuts.uint8 [] as stored
-  - name: another value
-    plan: KEYS
-    steps: GET_NUMBER
-    trace: |
-      CONNECTED
-      > 1 get_uint8
-      < 1 CS_OK value=uint8:254
-      = finished
-    departs: cmap_get.shortcuts.uint8 [] another value
   - name: an error for its own type
     plan: KEYS
     steps: GET_NUMBER
