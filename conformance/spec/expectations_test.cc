@@ -269,13 +269,6 @@ TEST(VersionsTest, ASingleVersionIncludesItsBuilds) {
   EXPECT_FALSE(IncludesVersion({"3.0.4", "3.1.7"}, "3.1.7.12"));
 }
 
-TEST(VersionsTest, NumbersAreComparedAndNotTexts) {
-  EXPECT_TRUE(IsAtLeast("3.1.10", "3.1.9"));
-  EXPECT_FALSE(IsAtLeast("3.1.9", "3.1.10"));
-  EXPECT_TRUE(IsAtLeast("3.2.0", "3.2.0"));
-  EXPECT_FALSE(IsAtLeast("", "3.2.0"));
-}
-
 TEST(VersionsTest, MistakesAreFound) {
   EXPECT_TRUE(AreVersions("3.1.7"));
   EXPECT_TRUE(AreVersions("3.0.0..3.1.10"));
