@@ -207,6 +207,16 @@ TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
       {"corosync: {two_node: 1}", "expected something like `quorum.two_node: 1`"},
       {"keys: [{key: größe, value: 'uint8:1'}]", "3:14: corosync cannot hold a key"},
       {"keys: [{key: ab, value: 'uint8:1'}]", "3:14: corosync cannot hold a key"},
+      {"files: {app.conf: x}", R"(3:9: "app.conf" is not a valid path on a node)"},
+      {"files: {/proc/version: x}", R"(3:9: "/proc/version" belongs to the kernel)"},
+      {"files: {/etc/corosync/corosync.conf: x}", "3:9: cmapsim writes this file"},
+      {"files: {/etc/app: {from: /missing}}", "3:26: /missing: is not a file"},
+      {"files: {/a: {text: x, mode: 999}}",
+       R"(3:29: "999" is out of place; expected an octal mode)"},
+      {"files: {/etc/app: {mode: 600}}", "3:19: expected either `text` or `from`"},
+      {"files: [/etc/app]", "3:8: a list is out of place; expected a map from paths"},
+      {"oracles: [{name: a, run: x}, {name: a, run: y}]", "3:37: another oracle has this name"},
+      {"programs: [x, y]\nsteps: [{kill_program: 3}]", "4:24: there is no such program"},
       {"hosts: [beta]", R"(3:9: there is already a node "beta")"}};
   for (const auto& [text, message] : mistakes) {
     const auto plan = ParseClusterPlan("cmapsim: 1\nnodes: [beta, gamma]\n" + text, "a.yaml", {});

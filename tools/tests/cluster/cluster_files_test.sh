@@ -41,19 +41,6 @@ steps:
   - {wait: 1s, run: 'stat -c \"%a %s\" $own/deep/key; getent hosts storage', on: b}"
 prints 'a | for all'
 in_order 'b | of b' 'b | 400 7' 'b | 10.9.8.7'
-while IFS='|' read -r text message; do
-  pair 2 "$text"
-  says 'plan.yaml:5:'
-  says "$message"
-done <<'END'
-files: {app.conf: x}|is not a valid path on a node
-files: {/proc/version: x}|belongs to the kernel
-files: {/etc/corosync/corosync.conf: x}|cmapsim writes this file
-files: {/etc/app: {from: missing}}|is not a file
-files: {/etc/app: {text: x, mode: 999}}|an octal mode
-files: {/etc/app: {mode: 600}}|either `text` or `from`
-files: [/etc/app]|a map from paths
-END
 
 test_case 'what was not synced is lost only if the step says so'
 for fate in kept lost; do

@@ -17,8 +17,6 @@ for glob in command.expected/oracle command.expected/oracel/agree '*/oracle/agre
   says 'the plan has no such oracle'
 done
 call 2 fuzz --cluster --clause=command.expected/oracle
-pair 2 'oracles: [{name: a, run: x}, {name: a, run: y}]'
-says 'plan.yaml:5:37: another oracle has this name'
 
 test_case 'only corosync, or only one program, is killed, and start brings it back'
 programs='programs: ["echo one >>/run/starts; sleep 1000", "echo two >>/run/starts; sleep 1001 & wait"]'
@@ -41,8 +39,6 @@ steps:
   - {after: 7s, run: 'echo has \$(wc -l </run/starts)', prints: has 1}
   - {after: 30s, run: 'echo has \$(wc -l </run/starts)', prints: has 2}"
 done
-pair 2 "$programs"$'\nsteps: [{kill_program: 3}]'
-says 'there is no such program'
 
 test_case "a search keeps the plan, injects what is asked for, and opens the user's program"
 printf '%s\n' 'cmapsim: 1' 'nodes: [a, b, c]' "$quick" 'talk: none' 'until: 100s' 'once: /run/leader' \
