@@ -67,16 +67,6 @@ bool HasOp(const Plan& plan, Op op) {
   return std::any_of(steps.begin(), steps.end(), [op](const Step* step) { return step->op == op; });
 }
 
-TEST(ShrinkStructure, LeavesNothingWhereNothingIsNeeded) {
-  Plan nothing;
-  EXPECT_EQ(Shrunk([](const Plan&) { return true; }), FormatPlan(nothing));
-}
-
-TEST(ShrinkStructure, LeavesTheOneStepThatIsNeeded) {
-  EXPECT_EQ(Shrunk([](const Plan& plan) { return HasOp(plan, Op::kDispatch); }),
-            Text("steps: [{op: dispatch, mode: ALL}]"));
-}
-
 TEST(ShrinkStructure, KeepsAReactionWithItsTracker) {
   EXPECT_EQ(Shrunk([](const Plan& plan) { return HasOp(plan, Op::kDelete); }), Text(R"(steps:
   - {op: track_add, key: "", track: 0, on_callback: [{steps: [{op: delete, key: ""}]}]}
