@@ -438,20 +438,14 @@ TEST_F(Runs, BlameNoLibraryWhoseOwnThreadsCannotRun) {
   EXPECT_EQ(Check().problem, "");
 }
 
-TEST_F(Runs, WriteNothingWithoutAFinding) {
-  options_.judge = &JudgeLeniently;
-  Check();
-  EXPECT_TRUE(said_.empty());
-  EXPECT_FALSE(fs::exists(options_.findings_directory));
-}
-
-TEST_F(Runs, NameTheEvidenceOfKnownDepartures) {
+TEST_F(Runs, NameTheEvidenceOfKnownDeparturesAndWriteNothing) {
   known_.Add(Accepting(kSleeps, {"too long", "too many"}));
   const TargetReport report = Check();
   const Result& result = Find(report, kSleeps, "sleeps/a");
   EXPECT_EQ(result.verdict, Verdict::kExpectedFail);
   EXPECT_EQ(result.plan, "evidence.yaml");
   EXPECT_FALSE(IsBad(report));
+  EXPECT_TRUE(said_.empty());
   EXPECT_FALSE(fs::exists(options_.findings_directory));
 }
 
