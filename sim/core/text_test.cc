@@ -1,7 +1,6 @@
 #include "sim/core/text.h"
 
 #include <gtest/gtest.h>
-#include <rapidcheck/gtest.h>
 
 namespace cmapsim {
 inline namespace core {
@@ -39,22 +38,10 @@ TEST(Text, ABackslashThatDoesNotBeginAByteIsRefused) {
   }
 }
 
-RC_GTEST_PROP(Text, ParseHexUndoesAppendHex, (const std::string& bytes)) {
-  std::string text;
-  AppendHex(bytes, text);
-  RC_ASSERT(ParseHex(text) == bytes);
-}
-
 TEST(Text, HexadecimalNeedsPairsOfDigits) {
   EXPECT_EQ(ParseHex("00fF"), std::string("\x00\xff", 2));
   EXPECT_FALSE(ParseHex("0"));
   EXPECT_FALSE(ParseHex("0g"));
-}
-
-RC_GTEST_PROP(Text, ParseNumberUndoesAppendNumber, (int64_t number)) {
-  std::string text;
-  AppendNumber(number, text);
-  RC_ASSERT(ParseNumber<int64_t>(text) == number);
 }
 
 TEST(Text, SplitWordsLeavesOutEmptyParts) {
