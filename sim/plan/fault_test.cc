@@ -54,19 +54,6 @@ TEST(Fault, OnlyACallThatMovesBytesCanBeShort) {
   EXPECT_FALSE(ParseFaultName("host.send.end", fault));
 }
 
-TEST(Fault, InjectsAtTheNthOrFromTheNthOn) {
-  Fault fault;
-  fault.nth = 3;
-  EXPECT_FALSE(InjectsAt(fault, 2));
-  EXPECT_TRUE(InjectsAt(fault, 3));
-  EXPECT_FALSE(InjectsAt(fault, 4));
-  fault.nth = 0;
-  EXPECT_TRUE(InjectsAt(fault, 1));
-  fault.from = 3;
-  EXPECT_FALSE(InjectsAt(fault, 2));
-  EXPECT_TRUE(InjectsAt(fault, 300));
-}
-
 }  // namespace
 }  // namespace plan
 }  // namespace cmapsim

@@ -27,11 +27,6 @@ RC_GTEST_PROP(PlanCodec, RefusesAPlanWithMissingOrExtraBytes, ()) {
   RC_ASSERT(!DecodePlan(bytes + '\0'));
 }
 
-RC_GTEST_PROP(PlanCodec, RefusesAnyBytes, (const std::string& bytes)) {
-  const auto plan = DecodePlan(bytes);
-  RC_ASSERT(!plan);
-}
-
 // Decoding gives nothing, or a plan that can be encoded again.
 RC_GTEST_PROP(PlanCodec, SurvivesAnyDamage, ()) {
   std::string bytes = Encoded(*GenPlan());

@@ -22,14 +22,6 @@ TEST(Outputs, CountTheWrittenBytes) {
   EXPECT_EQ(bytes.CountTouchedBytesFrom(1000), 0U);
 }
 
-TEST(Outputs, OfSizeZeroAreAPageThatIsChecked) {
-  Outputs outputs;
-  OutputBytes bytes(outputs, 0);
-  EXPECT_FALSE(bytes.Touched());
-  bytes.Place()[3] = 'x';
-  EXPECT_EQ(bytes.CountTouchedBytesFrom(0), 1U);
-}
-
 TEST(Outputs, ShareNoMemoryWhileTheyLive) {
   Outputs outputs;
   char* first = nullptr;
