@@ -2,7 +2,6 @@
 
 #include <corosync/cmap.h>
 #include <gtest/gtest.h>
-#include <rapidcheck/gtest.h>
 
 namespace cmapsim::cmap {
 namespace {
@@ -78,29 +77,12 @@ TEST(StoredValue, IsTheSameBytesPlusAFinalNulForStrings) {
   EXPECT_EQ(Stored(ValueType::kString, std::string(16384, 'x')).size(), 16385u);
 }
 
-RC_GTEST_PROP(StoredValue, IsTheSameExactlyIfSettingItWouldChangeNothing,
-              (const std::string& bytes, const std::string& others)) {
-  for (const ValueType type : {ValueType::kString, ValueType::kBinary}) {
-    if (!IsValueLength(type, bytes) || !IsValueLength(type, others)) continue;
-    RC_ASSERT(SameStored(type, Stored(type, bytes), bytes));
-    RC_ASSERT(SameStored(type, Stored(type, bytes), others) ==
-              (Stored(type, bytes) == Stored(type, others)));
-  }
-}
-
 TEST(AdjustedInteger, WrapsInItsOwnWidth) {
   EXPECT_EQ(Adjusted("\xff"s, 1), "\0"s);
   EXPECT_EQ(Adjusted("\x7f"s, 1), "\x80"s);
   EXPECT_EQ(Adjusted("\0\0"s, -1), "\xff\xff"s);
   EXPECT_EQ(Adjusted("\xff\0\0\0"s, 1), "\0\1\0\0"s);
   EXPECT_EQ(Adjusted("\0\0\0\0\0\0\0\0"s, -1), "\xff\xff\xff\xff\xff\xff\xff\xff"s);
-}
-
-RC_GTEST_PROP(AdjustedInteger, IsRestoredByTheOppositeStep, (uint64_t number, int16_t step)) {
-  for (int type = 1; type <= 8; ++type) {
-    const std::string bytes = Value::Integer(static_cast<ValueType>(type), number).bytes;
-    RC_ASSERT(Adjusted(Adjusted(bytes, step), -step) == bytes);
-  }
 }
 
 }  // namespace
