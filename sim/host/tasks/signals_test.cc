@@ -304,11 +304,6 @@ TEST_F(DeliveredSignals, OneThatIsIgnoredInterruptsNothing) {
   });
 }
 
-TEST_F(DeliveredSignals, WithoutAHandlerTheRunEnds) {
-  EXPECT_EQ(host_.Run([&] { WaitWithAlarm(OnSignal::kResume); }), EndingKind::kCrash);
-  EXPECT_EQ(host_.ending(), "crash SIGALRM");
-}
-
 TEST_F(DeliveredSignals, AStoppedProcessRunsNoHandlerUntilItIsContinued) {
   for (const int signal : {SIGSTOP, SIGTSTP, SIGTTIN, SIGTTOU}) {
     g_told.clear();

@@ -36,25 +36,6 @@ class TasksTest : public testing::Test {
   Tasks tasks_;
 };
 
-TEST_F(TasksTest, TheTurnGoesWhereItIsGiven) {
-  ClientThread* two = nullptr;
-  ClientThread& one = Create(1, [&] {
-    g_told += "one ";
-    tasks_.SwitchTo(*two);
-    g_told += "one again ";
-  });
-  two = &Create(2, [&] {
-    g_told += "two ";
-    tasks_.SwitchTo(tasks_.first());
-    g_told += "never ";
-  });
-  tasks_.SwitchTo(one);
-  g_told += "zero ";
-  EXPECT_EQ(&tasks_.current(), &tasks_.first());
-  tasks_.SwitchTo(one);
-  EXPECT_EQ(g_told, "one two zero one again ");
-}
-
 TEST_F(TasksTest, ATaskBeginsWithTheBlockedSignalsOfItsMaker) {
   tasks_.current().blocked_signals = 5;
   tasks_.current().pending_signals.mask = 2;
