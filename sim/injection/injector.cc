@@ -34,7 +34,7 @@ int InjectedFaults::ReportAllAsReady(std::span<pollfd> fds) const {
   return static_cast<int>(std::ranges::count_if(fds, std::identity(), &pollfd::revents));
 }
 
-void Injector::Begin(const Plan& plan, const ProgramName& process) {
+void Injector::BeginRun(const Plan& plan, const ProgramName& process) {
   plan_ = &plan;
   process_ = process;
   calls_ = 0;
@@ -98,7 +98,7 @@ void Injector::RecordInjection(size_t index, int64_t occurrence, Nanos now_ns) {
     recovered_ns_ = std::max(recovered_ns_, now_ns + held_ns);
   counts_at_injection_ = counts_;
   reached_at_injection_ = reached_;
-  trace_.Begin(now_ns, '*')
+  trace_.BeginLine(now_ns, '*')
       .Int(static_cast<int64_t>(index))
       .Word(names_[index])
       .Field("nth", occurrence)

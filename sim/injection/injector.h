@@ -1,6 +1,6 @@
 // The faults of one plan while it runs: counts occurrences and says which of them get a fault.
 //
-//   injector.Begin(plan);
+//   injector.BeginRun(plan);
 //   if (injector.Count(LibcCall::poll)) {  // one of the plan's faults may hit polls
 //     const InjectedFaults injected = injector.Take(LibcCall::poll, now_ns);
 //     if (injected.error != 0) ...                          // this one fails
@@ -11,7 +11,7 @@
 // that a trace shows what was broken, and when. A fault that would change nothing is not injected:
 // a delay of 0, a second errno for one call, or a signal that is ignored. The same object serves
 // the virtual host and a client beside a real service. Counting is one increment and one load: it
-// happens in every interposed call. Nothing here allocates between Begin and the end of the run.
+// happens in every interposed call. Nothing here allocates between BeginRun and the end of the run.
 #pragma once
 
 #include <poll.h>
@@ -69,7 +69,7 @@ class Injector {
   explicit Injector(TraceWriter& trace) : trace_(trace) {}
 
   // Of the host's faults only those apply that name this process.
-  void Begin(const Plan& plan, const ProgramName& process = {});
+  void BeginRun(const Plan& plan, const ProgramName& process = {});
   // Call this when the plan got more faults, after those that it had. They are injected from now
   // on.
   void BeginAddedFaults();

@@ -46,21 +46,21 @@ TEST_F(InjectorTest, InjectsAtTheNthTheRestOrEveryOne) {
   Fault& fault = Add("host.poll.errno");
   fault.number = EINTR;
   fault.nth = 3;
-  injector_.Begin(plan_);
+  injector_.BeginRun(plan_);
   EXPECT_EQ(Failures(LibcCall::poll, 5), "..x..");
   plan_.faults[0].from = 3;
-  injector_.Begin(plan_);
+  injector_.BeginRun(plan_);
   EXPECT_EQ(Failures(LibcCall::poll, 5), "..xxx");
   plan_.faults[0].from = 0;
   plan_.faults[0].nth = 0;
-  injector_.Begin(plan_);
+  injector_.BeginRun(plan_);
   EXPECT_EQ(Failures(LibcCall::poll, 3), "xxx");
 }
 
 TEST_F(InjectorTest, CountsEachCallSeparately) {
   Add("host.recv.errno").number = EAGAIN;
   plan_.faults[0].nth = 2;
-  injector_.Begin(plan_);
+  injector_.BeginRun(plan_);
   EXPECT_EQ(Failures(LibcCall::poll, 3), "...");
   EXPECT_EQ(Failures(LibcCall::recv, 3), ".x.");
   EXPECT_EQ(injector_.count(LibcCall::poll), 3);
@@ -72,7 +72,7 @@ TEST_F(InjectorTest, SaysInTheTraceWhichFaultWasInjectedAndWhen) {
   Add("service.reply.drop");
   Add("host.poll.errno").number = EINTR;
   plan_.faults[1].nth = 2;
-  injector_.Begin(plan_);
+  injector_.BeginRun(plan_);
   (void)Failures(LibcCall::poll, 3);
   EXPECT_EQ(trace_.text(), "7 * 1 host.poll.errno nth=2\n");
 }
@@ -81,16 +81,16 @@ TEST_F(InjectorTest, TakesChancesFromTheSeedAndFromNothingElse) {
   Add("host.poll.errno").number = EINTR;
   plan_.faults[0].one_in = 3;
   plan_.seed = 5;
-  injector_.Begin(plan_);
+  injector_.BeginRun(plan_);
   const std::string first = Failures(LibcCall::poll, 60);
   EXPECT_NE(first.find('x'), std::string::npos);
   EXPECT_NE(first.find('.'), std::string::npos);
-  injector_.Begin(plan_);
+  injector_.BeginRun(plan_);
   EXPECT_EQ(Failures(LibcCall::poll, 60), first);
   // A second fault must not change which calls the first one hits.
   Add("host.recv.errno").number = EINTR;
   plan_.faults[1].one_in = 2;
-  injector_.Begin(plan_);
+  injector_.BeginRun(plan_);
   std::string again;
   for (int i = 0; i < 60; ++i) {
     again += Call(LibcCall::poll).error != 0 ? 'x' : '.';
@@ -98,20 +98,20 @@ TEST_F(InjectorTest, TakesChancesFromTheSeedAndFromNothingElse) {
   }
   EXPECT_EQ(again, first);
   plan_.seed = 6;
-  injector_.Begin(plan_);
+  injector_.BeginRun(plan_);
   EXPECT_NE(Failures(LibcCall::poll, 60), first);
 }
 
 TEST_F(InjectorTest, ASignalWithoutACallCountsAllCalls) {
   Add("host.signal").number = SIGUSR1;
   plan_.faults[0].nth = 3;
-  injector_.Begin(plan_);
+  injector_.BeginRun(plan_);
   EXPECT_EQ(Call(LibcCall::poll).signal, 0);
   EXPECT_EQ(Call(LibcCall::recv).signal, 0);
   EXPECT_EQ(Call(LibcCall::poll).signal, SIGUSR1);
   plan_.faults[0].call = LibcCall::recv;
   plan_.faults[0].nth = 1;
-  injector_.Begin(plan_);
+  injector_.BeginRun(plan_);
   EXPECT_EQ(Call(LibcCall::poll).signal, 0);
   EXPECT_EQ(Call(LibcCall::recv).signal, SIGUSR1);
 }
@@ -119,7 +119,7 @@ TEST_F(InjectorTest, ASignalWithoutACallCountsAllCalls) {
 TEST_F(InjectorTest, ClocksAreCountedTogether) {
   Add("host.clock.jump").delay_ns = -kHour;
   plan_.faults[0].nth = 3;
-  injector_.Begin(plan_);
+  injector_.BeginRun(plan_);
   EXPECT_EQ(Call(LibcCall::clock_gettime).jump_ns, 0);
   EXPECT_EQ(Call(LibcCall::time).jump_ns, 0);
   EXPECT_EQ(Call(LibcCall::poll).jump_ns, 0);
@@ -131,7 +131,7 @@ TEST_F(InjectorTest, OfSeveralFaultsOfOneCallOnlyThoseWithAnEffectAreInjected) {
   Add("host.recv.short").size = 3;
   Add("host.recv.errno").number = EINTR;
   Add("host.recv.errno").number = EAGAIN;
-  injector_.Begin(plan_);
+  injector_.BeginRun(plan_);
   const InjectedFaults injected = Call(LibcCall::recv);
   EXPECT_EQ(injected.delay_ns, kSecond);
   EXPECT_EQ(injected.most, -1);
@@ -141,7 +141,7 @@ TEST_F(InjectorTest, OfSeveralFaultsOfOneCallOnlyThoseWithAnEffectAreInjected) {
 
 TEST_F(InjectorTest, TheServicesFaultsHitTheirOwnOccurrences) {
   Add("service.reply.drop").nth = 2;
-  injector_.Begin(plan_);
+  injector_.BeginRun(plan_);
   EXPECT_EQ(injector_.Inject(FaultKind::kServiceReplyDrop, 1, 0), nullptr);
   EXPECT_EQ(injector_.Inject(FaultKind::kServiceReplyDuplicate, 2, 0), nullptr);
   EXPECT_EQ(injector_.Inject(FaultKind::kServiceReplyDrop, 2, 0), &plan_.faults[0]);
@@ -150,7 +150,7 @@ TEST_F(InjectorTest, TheServicesFaultsHitTheirOwnOccurrences) {
 TEST_F(InjectorTest, AddingFaultsLaterKeepsTheCounts) {
   Add("host.poll.errno").number = EINTR;
   plan_.faults[0].nth = 4;
-  injector_.Begin(plan_);
+  injector_.BeginRun(plan_);
   EXPECT_EQ(Failures(LibcCall::poll, 2), "..");
   Fault& added = Add("host.recv.errno");
   added.number = EINTR;

@@ -1,7 +1,7 @@
 // Decides before which interposed calls a plan's schedule switches threads, and to which task.
 //
 //   Turns turns;
-//   turns.Begin(plan);
+//   turns.BeginRun(plan);
 //   if (const auto turn = turns.Before(call)) ...    // before interposed call number `call`
 //
 // A switch in the plan names its task. A switch that is generated from the seed chooses one of the
@@ -21,7 +21,7 @@ inline namespace injection {
 
 class Turns {
  public:
-  void Begin(const Plan& plan) {
+  void BeginRun(const Plan& plan) {
     switches_ = plan.schedule.switches;
     std::ranges::stable_sort(switches_, {}, &Switch::at);
     next_ = static_cast<size_t>(std::ranges::count(switches_, Switch::kAtCreation, &Switch::at));

@@ -149,8 +149,8 @@ void CountCalls() {
   if (!IsMainProcessOfProgram())
     client.plan.seed += static_cast<uint64_t>(client.program.processes);
   ++client.program.processes;
-  client.of_first.Begin(client.plan);
-  client.of_program.Begin(client.plan, client.program.name);
+  client.of_first.BeginRun(client.plan);
+  client.of_program.BeginRun(client.plan, client.program.name);
   for (Injector* const injector : {&client.of_first, &client.of_program}) {
     injector->OnInjection(&OnInjection);
   }

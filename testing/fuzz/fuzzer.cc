@@ -123,7 +123,7 @@ void Fuzzer::Run(std::span<const uint8_t> bytes) {
   WatchSystemCallsOrWarn();
   // Flush now, so that whatever the streams hold later has been written by the client.
   std::fflush(nullptr);
-  input_.Begin(bytes);
+  input_.BeginRun(bytes);
   BeginLibraryCalls(std::ssize(input_.plan().steps) + 1);
   client_->BeginInput(input_);
   const EndingKind ending =

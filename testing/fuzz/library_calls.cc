@@ -49,7 +49,7 @@ std::vector<int> g_wakeups;  // the eventfds that GLib has opened in this input
 template <typename Fields>
 void WriteLine(char mark, int64_t call, Fields fields) {
   const HarnessScope harness;
-  TraceWriter& line = RunningInput::Current()->trace().Begin(g_host->Now(), mark);
+  TraceWriter& line = RunningInput::Current()->trace().BeginLine(g_host->Now(), mark);
   fields(line.By(g_host->RunningTask()).Int(call));
   line.End();
 }

@@ -17,7 +17,7 @@ void RunningInput::SetDecoder(const InputDecoder& decoder) {
   plan_ = target().first;
 }
 
-void RunningInput::Begin(std::span<const uint8_t> bytes) {
+void RunningInput::BeginRun(std::span<const uint8_t> bytes) {
   extras_ = decoder_->Decode(bytes, plan_);
   first_keys_ = decoder_->FirstKeysWith(extras_.first_keys);
   faults_ = plan_.faults;

@@ -49,7 +49,7 @@ class RunningInput {
 
   // The caller keeps the decoder.
   void SetDecoder(const InputDecoder& decoder);
-  void Begin(std::span<const uint8_t> bytes);
+  void BeginRun(std::span<const uint8_t> bytes);
   // Calls the target's `run`, and returns as the client.
   void CallRun();
   void End();

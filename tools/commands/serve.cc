@@ -97,7 +97,7 @@ ErrorOr<server::PlannedServiceOptions> ServiceOptionsOf(const ServeOptions& opti
 
 int ServeInThisProcess(const server::PlannedServiceOptions& options) {
   server::PlannedService service(options);
-  if (auto begun = service.Begin(); !begun) return FailWith(begun.error());
+  if (auto begun = service.Start(); !begun) return FailWith(begun.error());
   PrintServiceMessage("serving " + options.name + " over " +
                       std::string(TransportName(options.plan.transport)) +
                       " until this process is ended");

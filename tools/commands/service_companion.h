@@ -16,7 +16,7 @@ inline namespace tools {
 [[nodiscard]] inline auto ServiceCompanion(const server::PlannedServiceOptions& options) {
   return [options](const std::function<void(const std::string& problem)>& ready) {
     server::PlannedService service(options);
-    const auto begun = service.Begin();
+    const auto begun = service.Start();
     ready(begun ? "" : begun.error());
     if (begun) static_cast<void>(service.Run());
   };

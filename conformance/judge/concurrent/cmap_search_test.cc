@@ -61,7 +61,7 @@ class CmapSearchTest : public testing::Test {
     Worlds worlds(CmapModel{&history_});
     EXPECT_TRUE(worlds.Return(kInitialize));
     for (const Operation& operation : history_.operations) {
-      if (operation.index != kInitialize) worlds.Begin(operation.index);
+      if (operation.index != kInitialize) worlds.BeginOperation(operation.index);
     }
     return worlds;
   }
@@ -77,7 +77,7 @@ TEST_F(CmapSearchTest, CallsOfOneTaskCostOneWorldEach) {
   for (int i = 0; i < 100; ++i) Add(SetOf("test.a", 1), "CS_OK");
   Worlds worlds(CmapModel{&history_});
   for (const Operation& operation : history_.operations) {
-    worlds.Begin(operation.index);
+    worlds.BeginOperation(operation.index);
     ASSERT_TRUE(worlds.Return(operation.index));
   }
   EXPECT_EQ(worlds.work(), 101);

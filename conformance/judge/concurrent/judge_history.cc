@@ -63,7 +63,7 @@ class HistoryJudge {
     switch (moment.kind) {
       case Moment::Kind::kCall:
         last_ = moment.operation;
-        if (NeedsLinearization(At(moment.operation))) worlds_.Begin(moment.operation);
+        if (NeedsLinearization(At(moment.operation))) worlds_.BeginOperation(moment.operation);
         return;
       case Moment::Kind::kReturn:
         return OnReturn(At(moment.operation));

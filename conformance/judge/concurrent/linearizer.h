@@ -8,7 +8,7 @@
 //     bool OrderMatters(Operation a, Operation b) const;    // false: no result shows it
 //   };
 //   Linearizer search(Register{...});
-//   search.Begin(write);                    // at its call: from now on it may take effect
+//   search.BeginOperation(write);           // at its call: from now on it may take effect
 //   if (!search.Return(write)) ...          // at its return: no order explains its result
 //   search.work()                           // how many states were looked at
 //
@@ -41,7 +41,7 @@ class Linearizer {
 
   explicit Linearizer(Model model) : model_(std::move(model)), candidates_{{{}, model_.Init()}} {}
 
-  void Begin(Operation operation) { open_.push_back(operation); }
+  void BeginOperation(Operation operation) { open_.push_back(operation); }
 
   // Return, ApplyEvent and KeepStatesIf return false if no state is left. The states before are
   // then kept, so that the caller can tell what was expected.

@@ -48,7 +48,7 @@ bool Explains(const std::vector<Access>& accesses, const std::string& history) {
   for (size_t i = 0; i < history.size(); i += 3) {
     const Index<Access> access(static_cast<size_t>(history[i + 1] - '0'));
     if (history[i] == '(') {
-      search.Begin(access);
+      search.BeginOperation(access);
     } else if (!search.Return(access)) {
       return false;
     }
@@ -90,9 +90,9 @@ TEST(Linearizer, KeepsTheLastStatesIfNoOrderExplainsAResult) {
   const Index<Access> write = accesses.Add({kWrite, 1});
   const Index<Access> read = accesses.Add({kRead, 2});
   Linearizer search(Register{&accesses});
-  search.Begin(write);
+  search.BeginOperation(write);
   ASSERT_TRUE(search.Return(write));
-  search.Begin(read);
+  search.BeginOperation(read);
   EXPECT_FALSE(search.Return(read));
   EXPECT_TRUE(search.Any([](int state) { return state == 1; }));
   EXPECT_FALSE(search.Any([](int state) { return state != 1; }));
@@ -103,8 +103,8 @@ TEST(Linearizer, KeepsOnlyStatesThatFit) {
   const Index<Access> one = accesses.Add({kWrite, 1});
   const Index<Access> two = accesses.Add({kWrite, 2});
   Linearizer search(Register{&accesses});
-  search.Begin(one);
-  search.Begin(two);
+  search.BeginOperation(one);
+  search.BeginOperation(two);
   ASSERT_TRUE(search.Return(one));
   ASSERT_TRUE(search.Return(two));
   EXPECT_EQ(search.size(), 2U);

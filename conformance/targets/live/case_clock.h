@@ -62,7 +62,7 @@ class CaseClock {
   [[nodiscard]] virtual bool AwaitAnswer(const MessageChannel& peer) = 0;
 
   // Directly before the client's process is made.
-  virtual void Begin(const Plan& plan) = 0;
+  virtual void BeginCase(const Plan& plan) = 0;
   // In the client's process.
   [[nodiscard]] virtual std::unique_ptr<LiveEnvironment> EnvironmentFor(
       const Plan& plan, const LiveEnvironment::Parts& parts) = 0;

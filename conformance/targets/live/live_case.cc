@@ -211,7 +211,7 @@ ErrorOr<void> LiveCase::StartClient(const Plan& plan) {
   daemon_meant_to_run_ = true;
   daemon_ended_by_.clear();
   case_.shared.now_ns = 0;
-  clock_.Begin(plan);
+  clock_.BeginCase(plan);
   case_.client = fork();
   if (case_.client == 0) {
     close(ends[0]);
@@ -262,14 +262,14 @@ void LiveCase::RunClient(int channel, const Plan& plan) {
   const auto run = [&] {
     for (uint32_t i = 0; i < case_.repeat; ++i) {
       trace.Reset();
-      injector.Begin(plan);
+      injector.BeginRun(plan);
       SetRealClient({.injector = &injector,
                      .now = &ClientNow,
                      .faults = !plan.faults.empty(),
                      .ends_waits = !options_.in_world,
                      .livelock = [] { HaltAsLivelocked(*g_state); },
                      .take_turns = options_.in_world ? &SwitchTaskIfScheduled : nullptr});
-      g_turns.Begin(plan);
+      g_turns.BeginRun(plan);
       task.Reset();
       task.Run(plan);
       world->JoinAllTasks();
@@ -451,7 +451,7 @@ ErrorOr<void> LiveCase::RunDueSteps() {
     case_.others.erase(next);
     if (by_peer) {
       state_.in_flight = true;
-      peer_.Begin(other.step->id);
+      peer_.BeginStep(other.step->id);
       clock_.PeerBegins();
       case_.at_peer = other;
       return {};

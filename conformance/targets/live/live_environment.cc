@@ -209,7 +209,7 @@ void LiveEnvironment::AwaitDue() {
 void LiveEnvironment::WriteInjections(uint64_t until) {
   if (orders_ == nullptr) return;
   orders_->TakeLines(state_.written_injections, until, [this](std::string_view line) {
-    trace_.Begin(Now(), '*').Word(line.substr(2)).End();
+    trace_.BeginLine(Now(), '*').Word(line.substr(2)).End();
   });
 }
 
@@ -219,7 +219,7 @@ void LiveEnvironment::WriteOtherSteps() {
     const LiveOtherStep& other = state_.others[written];
     WriteInjections(other.injections);
     const std::string text = OtherStepText(*steps_[static_cast<size_t>(other.step)], other.result);
-    trace_.Begin(Now(), '@').Word(text).End();
+    trace_.BeginLine(Now(), '@').Word(text).End();
     state_.written = ++written;
   }
   WriteInjections(ServiceOrders::kLinesMax);

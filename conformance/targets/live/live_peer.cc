@@ -88,7 +88,7 @@ ErrorOr<void> LivePeer::SendPlanOnly(const Plan& plan) {
 
 ErrorOr<void> LivePeer::CleanUp() { return Ask("C"); }
 
-void LivePeer::Begin(int32_t step) {
+void LivePeer::BeginStep(int32_t step) {
   std::string message = "S";
   message.append(reinterpret_cast<const char*>(&step), sizeof step);
   // If the peer has ended, Finish reports it.

@@ -4,11 +4,11 @@
 //   LivePeer peer(daemon_library_dir, clock);
 //   if (auto started = peer.Start(); !started) ...
 //   peer.Prepare(plan);         // sets the plan's first keys, and remembers the old ones
-//   peer.Begin(step_id);        // begins a step of the plan; the answer arrives on fd()
+//   peer.BeginStep(step_id);    // begins a step of the plan; the answer arrives on fd()
 //   auto done = peer.Finish();  // {step, result}
 //   peer.CleanUp();             // restores the keys from before Prepare
 //
-// Begin and Finish are separate functions, because a stopped service does not answer.
+// BeginStep and Finish are separate functions, because a stopped service does not answer.
 #pragma once
 
 #include <sys/types.h>
@@ -46,7 +46,7 @@ class LivePeer {
   [[nodiscard]] ErrorOr<void> SendPlanOnly(const Plan& plan);
   [[nodiscard]] ErrorOr<void> CleanUp();
 
-  void Begin(int32_t step);
+  void BeginStep(int32_t step);
   // Call this when fd() is readable. Nothing: the peer has ended.
   [[nodiscard]] std::optional<LiveOtherStep> Finish();
   [[nodiscard]] int fd() const { return channel_ ? channel_->fd() : -1; }

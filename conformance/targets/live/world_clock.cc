@@ -117,7 +117,7 @@ class WorldClock final : public CaseClock {
     return peer.WaitReadable(kSilentMs);
   }
 
-  void Begin(const Plan& plan) override {
+  void BeginCase(const Plan& plan) override {
     BeginAnew(plan.seed);
     jumps_ = plan.clock_jumps;
     case_.state.begin_ns = quiet_since_ns_ = pending_at_ns_ = MonotonicNow();

@@ -68,17 +68,17 @@ bool ServiceShim::IsClientUnderTest(qb_ipcs_connection_t* c) {
   qb_ipcs_connection_stats stats{};
   if (Qb().stats_get.call(c, &stats, 0) != 0) return false;
   if (stats.client_pid != orders_->client_pid) return false;
-  if (round != round_) Begin(round);
+  if (round != round_) BeginRound(round);
   return true;
 }
 
-void ServiceShim::Begin(uint32_t round) {
+void ServiceShim::BeginRound(uint32_t round) {
   round_ = round;
   closing_.clear();
   endpoint_.ForgetAll();
   plan_.seed = orders_->seed;
   plan_.faults.assign(orders_->faults.begin(), orders_->faults.begin() + orders_->fault_count);
-  injector_.Begin(plan_);
+  injector_.BeginRun(plan_);
   // After a restart, replay the earlier occurrences, so that faults with a probability continue
   // their sequence of random numbers.
   for (const Fault& fault : plan_.faults) {

@@ -99,7 +99,7 @@ class ServiceShim : protected server::Endpoint::Below {
  protected:
   static constexpr size_t kLinesSize = size_t{64} << 10;
 
-  void Begin(uint32_t round);
+  void BeginRound(uint32_t round);
   virtual const Fault* Inject(FaultKind kind, int64_t occurrence, const wire::Changes& changes);
   // Returns libqb's result.
   ssize_t PassEvent(qb_ipcs_connection_t* c, std::string_view bytes, bool again);

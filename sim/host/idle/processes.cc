@@ -28,7 +28,7 @@ bool IsTerminationSignal(int signal) {
 
 }  // namespace
 
-void Processes::Begin() {
+void Processes::BeginRun() {
   ancestors_.clear();
   children_.clear();
   session_ = last_pid_ = kShellPid;

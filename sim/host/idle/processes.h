@@ -42,7 +42,7 @@ class Processes {
   };
 
   explicit Processes(VirtualHost& host) : host_(host) {}
-  void Begin();
+  void BeginRun();
   // Call this before the program runs, with the number of forks that will continue as the child.
   // The last child gets kClientPid, by which the service knows its client.
   void ExpectChildren(int count);

@@ -26,7 +26,7 @@ class HostLines {
 
   // Begins a line, which the caller ends. Null where it is not wanted.
   [[nodiscard]] TraceWriter* Line(std::string_view word) {
-    return wanted_ ? &trace_.Begin(time_.Now(), '|').Word(word) : nullptr;
+    return wanted_ ? &trace_.BeginLine(time_.Now(), '|').Word(word) : nullptr;
   }
   // Writes the line of a call with its result, and with its argument if that is deterministic.
   void Result(LibcCall call, int64_t argument, int64_t result) {

@@ -5,7 +5,7 @@
 namespace cmapsim {
 inline namespace host {
 
-void Timeline::Begin(const Plan& plan) {
+void Timeline::BeginRun(const Plan& plan) {
   now_ns_ = last_event_ns_ = worked_ns_ = 0;
   realtime_start_ns_ = kRealtimeStart;
   reading_ns_ = plan.clock_reading_ns.value_or(0);

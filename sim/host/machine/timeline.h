@@ -57,7 +57,7 @@ class Timeline {
  public:
   Timeline(HostRun& run, SharedState& shared) : run_(run), shared_(shared) {}
 
-  void Begin(const Plan& plan);
+  void BeginRun(const Plan& plan);
 
   // Clocks -------------------------------------------------------------------------------------
 

@@ -70,13 +70,13 @@ void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLe
 
   trace_.Reset();
   lines_.SetWanted(level == TraceLevel::kHost);
-  injector_.Begin(plan);
-  time_.Begin(plan);
-  tasks_.Begin();
-  signals_.Begin();
-  waits_.Begin(plan);
-  processes_.Begin();
-  service_.Begin(plan, keys);
+  injector_.BeginRun(plan);
+  time_.BeginRun(plan);
+  tasks_.BeginRun();
+  signals_.BeginRun();
+  waits_.BeginRun(plan);
+  processes_.BeginRun();
+  service_.BeginRun(plan, keys);
   if (runs_process()) descriptors_.OpenInput();
   if (has_idle_machine_) BeginIdleMachine(*this);
   if (plan.watch_process && code_ == ClientCode::kLibrary) SetUpWatchedSignals(OwnSignals(plan));
@@ -149,8 +149,8 @@ void VirtualHost::WriteEnding(EndingKind kind, std::string_view detail) {
   ending_ = kind;
   WriteRunSummary(*this);
   if (code_ == ClientCode::kLibrary && !lacking_.empty())
-    trace_.Begin(Now(), '|').Word("lacks").Word(lacking_).End();
-  if (is_bypassed_) trace_.Begin(Now(), '|').Word("bypassed").Word("yes").End();
+    trace_.BeginLine(Now(), '|').Word("lacks").Word(lacking_).End();
+  if (is_bypassed_) trace_.BeginLine(Now(), '|').Word("bypassed").Word("yes").End();
   trace_.BeginLast(Now(), '=').Word(EndingName(kind));
   if (!detail.empty()) trace_.Word(detail);
   trace_.EndLast();
@@ -232,7 +232,7 @@ void VirtualHost::CarryOut(const Step& step) {
   shared_->calls.fetch_add(1, std::memory_order_relaxed);
   const bool of_map = step.op != Op::kInput && step.op != Op::kSignal && step.op != Op::kService;
   const cmap::CsError result = of_map ? service_.CarryOut(step) : cmap::CsError::kOk;
-  TraceWriter& line = trace_.Begin(Now(), '@').Int(step.id).Word(OpName(step.op));
+  TraceWriter& line = trace_.BeginLine(Now(), '@').Int(step.id).Word(OpName(step.op));
   line.Word(CsErrorName(static_cast<int64_t>(result))).End();
 
   if (step.op == Op::kSignal) delivery_.Raise(step.signal);

@@ -43,7 +43,7 @@ VirtualService::~VirtualService() {
   Real().munmap(control_pages_, kServiceConnections * kControlPage);
 }
 
-void VirtualService::Begin(const Plan& plan, const cmap::KeyTable& keys) {
+void VirtualService::BeginRun(const Plan& plan, const cmap::KeyTable& keys) {
   plan_ = &plan;
   keys_ = &keys;
   pid_ = kFirstPid;

@@ -8,7 +8,7 @@
 // disconnects a client that writes nonsense. Faults of the service in the plan change what it does
 // (sim/service/server/endpoint.h).
 //
-//   service.Begin(plan, keys);
+//   service.BeginRun(plan, keys);
 //   const int connection = service.Connect(stream);   // the client has called connect(2)
 //   service.OnStreamBytes(connection, bytes);     // carried out with other pending events
 #pragma once
@@ -116,7 +116,7 @@ class VirtualService : private server::Endpoint::Below {
   VirtualService(Timeline& time, HostLines& lines, Injector& injector);
   ~VirtualService() override;
 
-  void Begin(const Plan& plan, const cmap::KeyTable& keys);
+  void BeginRun(const Plan& plan, const cmap::KeyTable& keys);
   void EndRun();
 
   [[nodiscard]] bool alive() const { return alive_; }

@@ -35,7 +35,7 @@ void SetMask(uint64_t mask, sigset_t& set);
 
 class Signals {
  public:
-  void Begin() {
+  void BeginRun() {
     if (touched_) *this = {};
   }
 

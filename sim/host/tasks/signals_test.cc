@@ -101,7 +101,7 @@ TEST_F(SignalsTest, ARunBeginsWithoutHandlersAndWithNothingPending) {
   EXPECT_EQ(signals_.action(SIGUSR1).sa_handler, static_cast<void (*)(int)>(handler));
   EXPECT_EQ(signals_.action(SIGUSR1).sa_flags, SA_RESTART);
   signals_.Raise(SIGUSR1);
-  signals_.Begin();
+  signals_.BeginRun();
   EXPECT_EQ(signals_.action(SIGUSR1).sa_handler, SIG_DFL);
   EXPECT_FALSE(signals_.HasUnblockedPending(task_));
 }

@@ -28,7 +28,7 @@ Tasks::Tasks() {
 
 Tasks::~Tasks() { Real().sem_destroy(&first().own_turn); }
 
-void Tasks::Begin() {
+void Tasks::BeginRun() {
   ClientThread& me = first();
   me.thread = pthread_self();
   me.waiting = nullptr;

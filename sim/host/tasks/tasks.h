@@ -1,7 +1,7 @@
 // Tasks: threads of client code, of which one runs at a time.
 //
 //   Tasks tasks;
-//   tasks.Begin();                                  // whoever calls it is task 0
+//   tasks.BeginRun();                               // whoever calls it is task 0
 //   auto& other = *tasks.Create(1, [] { ... });     // waits for its first turn
 //   tasks.SwitchTo(other);                          // returns when this task has the turn again
 //   tasks.EndOthers();  // by task 0: the others end, and run no code of theirs
@@ -130,7 +130,7 @@ class Tasks {
   // returns the next task. It is called by the thread that has the turn.
   void OnFinish(std::function<ClientThread&(ClientThread&)> choose) { choose_ = std::move(choose); }
 
-  void Begin();
+  void BeginRun();
   // A task of a plan, number 1 to kMaxTask. Null if the machine cannot start another thread.
   ClientThread* Create(int number, std::function<void()> body);
   // A task on this thread, which the caller keeps.

@@ -25,7 +25,7 @@ class TasksTest : public testing::Test {
       tasks_.NoteFinished(me);
       return tasks_.first();
     });
-    tasks_.Begin();
+    tasks_.BeginRun();
   }
   void TearDown() override { tasks_.EndOthers(); }
 
@@ -42,7 +42,7 @@ TEST_F(TasksTest, ATaskBeginsWithTheBlockedSignalsOfItsMaker) {
   const ClientThread& one = Create(1, [] {});
   EXPECT_EQ(one.blocked_signals, 5U);
   EXPECT_EQ(one.pending_signals.mask, 0U);
-  tasks_.Begin();
+  tasks_.BeginRun();
   EXPECT_EQ(tasks_.current().blocked_signals, 0U);
 }
 

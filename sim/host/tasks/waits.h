@@ -25,8 +25,8 @@ class Waits {
  public:
   Waits(HostRun& run, Timeline& time, Tasks& tasks, SignalDelivery& signals, HostLines& lines);
 
-  void Begin(const Plan& plan) {
-    turns_.Begin(plan);
+  void BeginRun(const Plan& plan) {
+    turns_.BeginRun(plan);
     parked_ = nullptr;
   }
 

@@ -212,8 +212,8 @@ TraceWriter& WorldLine(char mark) {
   const Nanos now = TheClock().now - TheInit().program_start;
   trace.Follow();
   const auto untraced = static_cast<int64_t>(std::exchange(TheProgram().untraced, 0));
-  if (untraced > 0) trace.Begin(now, '|').Word("untraced").Field("calls", untraced).End();
-  return trace.Begin(now, mark);
+  if (untraced > 0) trace.BeginLine(now, '|').Word("untraced").Field("calls", untraced).End();
+  return trace.BeginLine(now, mark);
 }
 
 TraceWriter* WorldLine(LibcCall call) {
@@ -350,7 +350,7 @@ int ReportAllReadyInEpoll(int epoll, struct epoll_event* events, int most, short
   return count;
 }
 
-void ScheduleTurns(const Plan& plan) { OwnTurns().Begin(plan); }
+void ScheduleTurns(const Plan& plan) { OwnTurns().BeginRun(plan); }
 
 void SetPairCounted(const int* fds) {
   SetCounted(fds[0], true);

@@ -229,7 +229,7 @@ cmap_handle_t ClientTask::Handle(const Step& step) {
 }
 
 TraceWriter& ClientTask::BeginLine(char mark) {
-  return trace_.Begin(world_.Now(), mark).By(world_.RunningTask());
+  return trace_.BeginLine(world_.Now(), mark).By(world_.RunningTask());
 }
 
 TraceWriter& ClientTask::BeginCall(const Step& step) {

@@ -1,7 +1,7 @@
 // Writes the lines of a trace into memory that survives the process.
 //
 //   TraceWriter w(shared, text, capacity);
-//   w.Begin(now_ns, '>').Int(step).Word("dispatch").Field("mode", "ONE").End();
+//   w.BeginLine(now_ns, '>').Int(step).Word("dispatch").Field("mode", "ONE").End();
 //
 // End publishes a whole line (shared->trace_size). The writer runs inside interposed calls, so it
 // neither allocates nor uses a locale nor changes errno. When the space is used up, lines are
@@ -39,7 +39,7 @@ class TraceWriter {
   void Follow() { cursor_ = line_ = begin_ + shared_->trace_size.load(std::memory_order_relaxed); }
 
   // Starts a line: "<now> <mark>".
-  TraceWriter& Begin(Nanos now_ns, char mark) {
+  TraceWriter& BeginLine(Nanos now_ns, char mark) {
     if (line_ > limit_) full_ = true;
     cursor_ = line_;
     task_ = 0;

@@ -25,7 +25,7 @@ TEST_F(TraceWriterTest, WordsOfEachLengthAreWhole) {
     std::string word;
     while (word.size() < size) word += letters;
     word.resize(size);
-    trace_.Begin(0, '|').Word(word).Field(word, word).End();
+    trace_.BeginLine(0, '|').Word(word).Field(word, word).End();
     expected.append("0 | ").append(word).append(" ").append(word);
     expected.append("=").append(word).append("\n");
   }
@@ -36,7 +36,7 @@ TEST_F(TraceWriterTest, NumbersAreDecimal) {
   std::string expected;
   for (const int64_t number : {int64_t{0}, int64_t{9}, int64_t{10}, int64_t{99}, int64_t{100},
                                int64_t{-1}, INT64_MIN, INT64_MAX}) {
-    trace_.Begin(number, '>').Int(number).Named("a", "h", number).End();
+    trace_.BeginLine(number, '>').Int(number).Named("a", "h", number).End();
     const std::string text = std::to_string(number);
     expected.append(text).append(" > ").append(text).append(" a=h").append(text).append("\n");
   }
@@ -48,8 +48,12 @@ TEST_F(TraceWriterTest, ResultWritesTheSameLineAsItsParts) {
   const TraceWriter::CallStart call("pthread_mutex_timedlock");
   for (const Nanos now_ns : {Nanos{0}, Nanos{0}, Nanos{86'400'000'000'000}, Nanos{7}}) {
     trace_.Reset();
-    trace_.Begin(now_ns, '|').Word("pthread_mutex_timedlock").Int(64).Field("result", -11).End();
-    trace_.Begin(now_ns, '|').Word("pthread_mutex_timedlock").Field("result", 110).End();
+    trace_.BeginLine(now_ns, '|')
+        .Word("pthread_mutex_timedlock")
+        .Int(64)
+        .Field("result", -11)
+        .End();
+    trace_.BeginLine(now_ns, '|').Word("pthread_mutex_timedlock").Field("result", 110).End();
     const std::string expected(trace_.text());
     trace_.Reset();
     trace_.Result(now_ns, call, 64, -11);
@@ -64,7 +68,7 @@ TEST_F(TraceWriterTest, AFullTraceStillTakesItsEnding) {
   for (; !trace_.full(); ++lines) trace_.Result(0, call, 1, 1);
   const std::string full(trace_.text());
   trace_.Result(0, call, 1);
-  trace_.Begin(0, '|').Word("more").End();
+  trace_.BeginLine(0, '|').Word("more").End();
   EXPECT_EQ(trace_.text(), full);
   EXPECT_EQ(full.size(),
             static_cast<size_t>(lines - 1) * std::string("0 | poll 1 result=1\n").size());

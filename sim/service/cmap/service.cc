@@ -99,7 +99,7 @@ void Service::Restart(const KeyTable& first_keys) {
   impl_->release = &first_keys.release();
   impl_->icmap.Reset(first_keys);
   impl_->icmap.own_trackers.Clear();
-  impl_->configuration.Begin(first_keys);
+  impl_->configuration.StartWith(first_keys);
   impl_->stats.Restart(release());
   impl_->links.Restart(first_keys);
   impl_->connections.Clear();

@@ -103,7 +103,7 @@ void PlannedService::ReportRefusedService(const std::string& service) const {
       ": of corosync's services only cmap is served");
 }
 
-tl::expected<void, std::string> PlannedService::Begin() {
+tl::expected<void, std::string> PlannedService::Start() {
   sigset_t set;
   sigemptyset(&set);
   for (const int signal : {SIGCHLD, SIGTERM, SIGINT, SIGHUP}) sigaddset(&set, signal);

@@ -3,7 +3,7 @@
 // and faults over a socket.
 //
 //   PlannedService service({.plan = plan, .name = "cmap", .control = "/tmp/control"});
-//   if (auto begun = service.Begin(); !begun) return FailWith(begun.error());
+//   if (auto begun = service.Start(); !begun) return FailWith(begun.error());
 //   service.Run();     // clients can connect, until SIGTERM, SIGINT or SIGHUP
 //
 // The socket takes lines and answers each one with one or more lines. The last of these begins with
@@ -79,7 +79,7 @@ class PlannedService {
   // Builds the tables that are the same for all plans. A world calls it before its snapshot.
   static void Prepare();
 
-  [[nodiscard]] tl::expected<void, std::string> Begin();
+  [[nodiscard]] tl::expected<void, std::string> Start();
   // The steps' `after` counts from `begin` of CLOCK_MONOTONIC, or from now. Returns false if the
   // service ended by itself. `say` has then got a line about it.
   [[nodiscard]] bool Run(std::optional<Nanos> begin = {});

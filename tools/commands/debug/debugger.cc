@@ -80,7 +80,8 @@ ErrorOr<std::unique_ptr<Debugger>> Debugger::Make(const DebugOptions& options) {
   auto debugger = std::make_unique<Debugger>(options);
   if (auto ready = CheckOutput("--core", options.core); !ready) return Error(ready.error());
   if (options.place.empty()) return debugger;
-  if (auto begun = debugger->session_.Begin(options.place); !begun) return Error(begun.error());
+  if (auto begun = debugger->session_.RequestStopAt(options.place); !begun)
+    return Error(begun.error());
   if (!debugger->place().clause.empty())
     return Error("--gdb: clause= is for a library's plan; expected another place");
   return debugger;

@@ -37,7 +37,7 @@ ErrorOr<void> CheckPtrace(pid_t pid) {
 
 }  // namespace
 
-ErrorOr<void> GdbSession::Begin(const std::string& place) {
+ErrorOr<void> GdbSession::RequestStopAt(const std::string& place) {
   const auto parsed = ParseDebugPlace(place);
   if (!parsed) return Error("--gdb=" + place + ": " + parsed.error());
   if (auto found = GdbProcess::CheckInstalled(); !found) return Error("--gdb: " + found.error());

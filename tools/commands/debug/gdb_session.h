@@ -22,7 +22,7 @@ class GdbSession {
   using Resolver = std::function<ErrorOr<DebugStop>(DebugStop)>;
 
   // `place`: the value of --gdb. Until then the session has no gdb.
-  [[nodiscard]] ErrorOr<void> Begin(const std::string& place);
+  [[nodiscard]] ErrorOr<void> RequestStopAt(const std::string& place);
   // `formed`: only of a cluster, whose times count from there.
   [[nodiscard]] ErrorOr<void> ResolvePlacesWith(Resolver resolve, std::optional<Nanos> formed = {});
   // Calls `run` once, and again after each `rewind`, until gdb has ended. Fails if gdb could not

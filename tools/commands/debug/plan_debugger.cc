@@ -240,7 +240,7 @@ class PlanDebugger : public WorkerDebugger {
 ErrorOr<std::string> RunPlanInGdb(Target& target, const Plan& plan, TraceLevel level,
                                   const std::string& place) {
   GdbSession session;
-  if (auto begun = session.Begin(place); !begun) return Error(begun.error());
+  if (auto begun = session.RequestStopAt(place); !begun) return Error(begun.error());
   const auto run = [&] { return ErrorOr<std::string>(target.Run(plan, level)); };
   auto trace = run();
   if (!trace) return trace;

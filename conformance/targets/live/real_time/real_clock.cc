@@ -96,7 +96,7 @@ class RealClock final : public CaseClock {
     return false;
   }
 
-  void Begin(const Plan& /*plan*/) override {
+  void BeginCase(const Plan& /*plan*/) override {
     case_.state.begin_ns = MonotonicNow();
     seen_trace_size_ = 0;
     seen_wakeups_ = 0;

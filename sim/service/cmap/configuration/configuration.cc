@@ -45,7 +45,7 @@ std::optional<NodeKey> ParseNodeKey(std::string_view key) {
   return parsed;
 }
 
-void Configuration::Begin(const KeyTable& first_keys) {
+void Configuration::StartWith(const KeyTable& first_keys) {
   first_keys_ = &first_keys;
   keys_.reset();
 }

@@ -1,7 +1,7 @@
 // corosync.conf, as the keys that a daemon reads from it.
 //
 //   Configuration file;
-//   file.Begin(FreshCorosyncKeys());                    // what it was when the daemon started
+//   file.StartWith(FreshCorosyncKeys());                // what it was when the daemon started
 //   file.Edit({{"totem.token", Value::Integer(ValueType::kUInt32, 5000)}}, /*deleted=*/{});
 //   for (const auto& [key, value] : file.keys()) ...    // what a reload brings back
 //
@@ -31,7 +31,7 @@ class Configuration {
   using Keys = std::map<std::string, Value, InOrder>;
 
   // `first_keys` must stay valid until the next call.
-  void Begin(const KeyTable& first_keys);
+  void StartWith(const KeyTable& first_keys);
   // `keys` are new or have a new value. In `deleted` a name that ends with a dot means all keys
   // below it.
   void Edit(const std::vector<FirstKey>& keys, const std::vector<std::string>& deleted);

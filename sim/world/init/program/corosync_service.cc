@@ -137,7 +137,7 @@ int ServeCorosync(int ready, int input) {
            "libqb.so");
   }
   ProgramSteps steps(plan, nodes, client, input);
-  steps.Begin();
+  steps.BeginRun();
   CallKernel(kPassGate);
   steps.Run();
   _exit(0);  // the peers' thread may still be blocked in a request

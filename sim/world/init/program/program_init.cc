@@ -50,7 +50,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
        .tells_last_keys = adopts || TheConfig().wants_keys,
        .environment = &trace,
        .spare_directory = adopts ? "" : std::string(kSpareDirectory) + "/rings"});
-  const auto begun = service.Begin();
+  const auto begun = service.Start();
   if (!begun) GiveUp(begun.error());
   CallKernel(kPassGate);
   // The service writes to the leader only in answer to a step or a request.

@@ -36,7 +36,7 @@ void TraceProcesses() {
   TraceWriter line(&TheTrace(), TheTraceText(), kTraceTextCapacity);
   line.Follow();
   const Nanos now = TheEnd().closing != WorldEnd::kNone ? TheEnd().closed_at : TheClock().now;
-  line.Begin(now - TheInit().program_start, '|').Word("processes");
+  line.BeginLine(now - TheInit().program_start, '|').Word("processes");
   const std::map<int, std::string> alive = LivingProcesses();
   std::string names;
   for (const auto& [number, name] : alive) names += (names.empty() ? "" : ",") + name;

@@ -65,7 +65,7 @@ ProgramSteps::ProgramSteps(const Plan& plan, std::deque<Node>& nodes, const Coro
       unconnected_(client),
       trace_(plan, input) {}
 
-void ProgramSteps::Begin() {
+void ProgramSteps::BeginRun() {
   sigset_t set;
   sigemptyset(&set);
   for (const int signal : {SIGCHLD, SIGTERM}) sigaddset(&set, signal);

@@ -2,7 +2,7 @@
 // It also brings back a daemon that a fault has killed or stopped.
 //
 //   ProgramSteps steps(plan, nodes, client, input);
-//   steps.Begin();      // what comes before the program
+//   steps.BeginRun();   // what comes before the program
 //   steps.Run();        // until SIGTERM
 #pragma once
 
@@ -29,7 +29,7 @@ class ProgramSteps {
   // `client` is loaded. `input` is as for ServiceTrace.
   ProgramSteps(const Plan& plan, std::deque<Node>& nodes, const CorosyncClient& client, int input);
 
-  void Begin();
+  void BeginRun();
   void Run();
 
  private:

@@ -33,7 +33,8 @@ ServiceTrace::ServiceTrace(const Plan& plan, int input)
 
 TraceWriter& ServiceTrace::Line(char mark) {
   trace_.Follow();
-  return trace_.Begin(TheInit().program == 0 ? 0 : TheClock().now - TheInit().program_start, mark);
+  return trace_.BeginLine(TheInit().program == 0 ? 0 : TheClock().now - TheInit().program_start,
+                          mark);
 }
 
 void ServiceTrace::OnInjection(size_t fault, int64_t nth) {

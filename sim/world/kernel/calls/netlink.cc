@@ -24,7 +24,7 @@ class Reply {
   Reply(NetworkSocket& socket, const nlmsghdr& request) : socket_(socket), request_(request) {}
 
   template <typename Body>
-  void Begin(int type, int flags, const Body& body) {
+  void BeginMessage(int type, int flags, const Body& body) {
     begin_ = size_;
     const nlmsghdr header = {.nlmsg_len = 0,
                              .nlmsg_type = static_cast<uint16_t>(type),
@@ -84,7 +84,7 @@ void PutLinks(Reply& reply, int node, int wanted, int flags) {
     body.ifi_type = interface == kLoopback ? ARPHRD_LOOPBACK : ARPHRD_ETHER;
     body.ifi_index = interface;
     body.ifi_flags = static_cast<unsigned>(FlagsOf(interface));
-    reply.Begin(RTM_NEWLINK, flags, body);
+    reply.BeginMessage(RTM_NEWLINK, flags, body);
     reply.Attribute(IFLA_IFNAME, NameOfInterface(interface));
     reply.Attribute(IFLA_TXQLEN, kQueueLength);
     constexpr uint8_t kOperstateUnknown = 0;
@@ -113,7 +113,7 @@ void PutAddresses(Reply& reply, int node, int family) {
     body.ifa_flags = IFA_F_PERMANENT;
     body.ifa_scope = own.interface == kLoopback ? RT_SCOPE_HOST : RT_SCOPE_UNIVERSE;
     body.ifa_index = static_cast<uint32_t>(own.interface);
-    reply.Begin(RTM_NEWADDR, NLM_F_MULTI, body);
+    reply.BeginMessage(RTM_NEWADDR, NLM_F_MULTI, body);
     reply.Attribute(IFA_ADDRESS, own.ip.data() + begin, size);
     if (ipv4) {
       reply.Attribute(IFA_LOCAL, own.ip.data() + begin, size);
@@ -157,14 +157,14 @@ void AnswerOne(NetworkSocket& socket, const nlmsghdr& request) {
       PutAddresses(reply, socket.node, *reinterpret_cast<const uint8_t*>(&request + 1));
     }
     reply.Send();
-    reply.Begin(NLMSG_DONE, NLM_F_MULTI, 0);
+    reply.BeginMessage(NLMSG_DONE, NLM_F_MULTI, 0);
     reply.End();
   } else {
     const nlmsgerr error = {.error = request.nlmsg_type == RTM_GETLINK ? -ENODEV
                                      : is_question                     ? -ENETUNREACH
                                                                        : -EPERM,
                             .msg = request};
-    reply.Begin(NLMSG_ERROR, 0, error);
+    reply.BeginMessage(NLMSG_ERROR, 0, error);
     reply.End();
   }
   reply.Send();

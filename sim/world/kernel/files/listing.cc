@@ -34,7 +34,7 @@ struct Listed {
 // The next kSize entries after a position, sorted. Only one thread runs, so one Batch is enough.
 class Batch {
  public:
-  void Begin(long after) {
+  void StartAfter(long after) {
     after_ = after;
     size_ = 0;
   }
@@ -80,7 +80,7 @@ long ListMergedDirectory(const Call& call, const FileEntry& directory, const Pat
   size_t size = 0;
   long position = Syscall(SYS_lseek, fd, 0, SEEK_CUR);
   do {
-    batch.Begin(position);
+    batch.StartAfter(position);
     for (const char* const name : {".", ".."}) batch.Add(name, status.st_ino, DT_DIR);
     ForEachEntry(upper.c_str(), [&](const dirent64& entry) {
       Listed* const listed = batch.Add(entry.d_name, entry.d_ino, entry.d_type);
