@@ -1,9 +1,17 @@
 # Reads JUnit XML from GoogleTest or Bazel, and prints a line for each test case: passed, failed,
 # skipped or inapplicable, its name, and the reason for the last two, separated by tabs.
 # -v label=LABEL names the target. -v status=STATUS is Bazel's verdict: a test may fail although
-# none of its cases does.
+# none of its cases does. -v output=FILE is the test's log: a test without cases of its own, such as
+# a script, prints a line that begins with SKIPPED for each part that it leaves out.
 
-BEGIN { RS = "<" }
+BEGIN {
+  while ((getline line <output) > 0) {
+    if (!sub(/^SKIPPED:? /, "", line)) continue
+    print "skipped\t" label "\t" line
+    has_skipped_part = 1
+  }
+  RS = "<"
+}
 
 # Leaves out the test's own output, which may look like XML.
 index($0, "![CDATA[") == 1 { quoted = 1 }
@@ -18,8 +26,8 @@ quoted { if (index($0, "]]>")) quoted = 0; next }
   flush()
   name = attribute("classname")
   # If the test wrote no XML, Bazel writes a file without a class name.
+  outcome = name == "" && has_skipped_part ? "" : "passed"
   name = name == "" ? label : label " " name "." attribute("name")
-  outcome = "passed"
   if (attribute("result") == "suppressed") {
     outcome = "skipped"
     message = "disabled in the source"

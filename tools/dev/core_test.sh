@@ -70,11 +70,19 @@ cat >"$work/bin/bazel" <<END
 #!/bin/bash
 [[ \$* =~ json_file=([^ ]*) ]]
 echo '{"id": {"testResult": {"label": "//t"}}, "testResult": {"status": "PASSED",
-  "testActionOutput": [{"name": "test.xml", "uri": "file://$work/test.xml"}]}}' >"\${BASH_REMATCH[1]}"
+  "testActionOutput": [{"name": "test.xml", "uri": "file://$work/test.xml"},
+    {"name": "test.log", "uri": "file://$work/test.log"}]}}' >"\${BASH_REMATCH[1]}"
 END
 ends 0 "$tree/tools/test"
 prints 'Counted apart: 1 clause '
 prints 'SKIPPED 1 case: inconclusive: saw nothing'
 prints $'\nSKIPPED 1 case: no corosync found\n1 passed, 0 failed, 2 skipped'
+
+test_case 'a script that has skipped a part has not passed'
+echo '<testsuite name="t"><testcase name="t"></testcase></testsuite>' >"$work/test.xml"
+echo '3 commands, 0 failures' >"$work/test.log"
+expect 0 '1 passed, 0 failed, 0 skipped' "$tree/tools/test"
+echo 'SKIPPED the rest: install the package corosync' >>"$work/test.log"
+expect 0 $'SKIPPED 1 case: the rest: install the package corosync\n0 passed, 0 failed, 1 skipped' "$tree/tools/test"
 
 finish
