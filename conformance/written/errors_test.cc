@@ -52,12 +52,20 @@ class ErrorPlans : public SimulatedTest {};
 TEST_P(ErrorPlans, MakeTheirFunctionsReturnTheirCodes) {
   const auto cases = RunErrorCodes(*target_, {});
   ASSERT_TRUE(cases.has_value()) << cases.error();
+  for (const FunctionErrorCode& pair : ErrorPairs()) {
+    for (const ErrorWitness& witness : pair.witnesses) {
+      if (!witness.AppliesTo(GetParam())) continue;
+      EXPECT_NE(std::ranges::find(*cases, witness.path, &WrittenCase::plan), cases->end())
+          << witness.path << " did not run";
+    }
+  }
   for (const WrittenCase& one : *cases) {
     if (one.plan.empty()) continue;  // the code has a reason instead
     SCOPED_TRACE(one.plan + ": " + one.detail);
     if (one.plan.ends_with("/cmap_dispatch.CS_ERR_INTERRUPT.yaml")) {
       // corosync's library continues to wait after a real signal, so the code is not seen.
       EXPECT_TRUE(one.detail.ends_with("The library returns CS_OK, which is right too."));
+      EXPECT_NE(TraceOf(*target_, ReadPlan(one.plan)).find(" ! 0 signal="), std::string::npos);
       continue;
     }
     ASSERT_TRUE(one.seen.has_value());
