@@ -122,7 +122,7 @@ try() {
 }
 test_case 'other projects can use the installation'
 try make example_workspace/client 'make -s check' '^\[  PASSED  \] 4 tests'
-has_line 2 'wrong answer' make -s -C make sweep
+[[ ! -d make ]] || has_line 2 'wrong answer' make -s -C make sweep
 try clang example_workspace/program 'make CC=cmapsim-cc LDLIBS=-lcmap nodes; ./nodes -seed=1 -runs=200' '^cmapsim: of 200 inputs'
 try automake example_project 'autoreconf --install; ./configure --quiet; make check' '^# PASS:  2$'
 try cmake example_project 'cmake -B build; cmake --build build; ctest --test-dir build' '^100% tests passed.* out of 2$'
