@@ -214,6 +214,8 @@ Json FaultSchema() {
       {"from",
        WithDescription({{"type", "integer"}, {"minimum", 1}}, "This occurrence and all later.")},
       {"one_in", WithDescription({{"type", "integer"}, {"minimum", 1}}, "Each with this chance.")},
+      {"optional", WithDescription({{"type", "boolean"}},
+                                   "The run does not fail if the fault is never injected.")},
       {"process", WithDescription({{"type", "string"}, {"pattern", "^[A-Za-z0-9._+-]{1,31}$"}},
                                   "Counts the calls of all processes that run this program.")}};
   for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
@@ -223,7 +225,7 @@ Json FaultSchema() {
   Json fault = Object(std::move(properties), {"fault"});
   for (const FaultRow& row : FaultTable()) {
     std::vector<std::string_view> needs;
-    std::vector<std::string_view> takes = {"fault", "nth", "from", "one_in"};
+    std::vector<std::string_view> takes = {"fault", "nth", "from", "one_in", "optional"};
     if (row.OfHost()) takes.emplace_back("process");
     for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
       const auto field = static_cast<FaultField>(i);
@@ -318,6 +320,8 @@ std::string PlanSchema() {
                {})},
        {"watch_process", WithDescription({{"type", "boolean"}},
                                          "The trace says what a library changes in its process.")},
+       {"generated", WithDescription({{"type", "boolean"}},
+                                     "A search made the plan, so programs write to an overlay.")},
        {"keys", WithDescription(InitialKeysSchema(), "The service's initial keys.")},
        {"added_keys", WithDescription(InitialKeysSchema(),
                                       "Initial keys in addition to those of a fresh corosync.")},

@@ -163,6 +163,8 @@ struct Fault {
   // counts those of the client, or of the process that the command starts.
   ProgramName process = {};
 
+  bool optional = false;  // a run or a test does not fail if the fault is never injected
+
   bool operator==(const Fault&) const = default;
 };
 

@@ -184,6 +184,8 @@ struct Step {
   // reload: keys that are deleted. "nodelist.node.1." deletes all keys that begin with it.
   std::vector<std::string> deleted;
 
+  bool optional = false;  // `run` does not fail if the step is never taken
+
   // Position in the plan, in the order of reading, from 0; set by NumberSteps. Traces name steps by
   // it.
   int32_t id = 0;
@@ -247,6 +249,9 @@ struct Plan {
   bool clock_jumps = false;
   // The trace says what the library's calls change in the process (client/process_state.h).
   bool watch_process = false;
+  // A search or a fuzzer made the plan. A program that runs with it writes to an overlay, and need
+  // not reach its faults and steps. It does not affect the trace.
+  bool generated = false;
 
   bool operator==(const Plan&) const;
 };

@@ -37,8 +37,8 @@ auto MembersOf(Is<FirstKey> auto& first) {
   return std::tie(key, value, read_only, map);
 }
 auto MembersOf(Is<Fault> auto& fault) {
-  auto& [kind, call, nth, from, one_in, number, size, delay_ns, process] = fault;
-  return std::tie(kind, call, nth, from, one_in, number, size, delay_ns, process);
+  auto& [kind, call, nth, from, one_in, number, size, delay_ns, process, optional] = fault;
+  return std::tie(kind, call, nth, from, one_in, number, size, delay_ns, process, optional);
 }
 auto MembersOf(Is<Reaction> auto& reaction) {
   auto& [nth, steps] = reaction;
@@ -49,11 +49,12 @@ auto MembersOf(Is<Step> auto& step) {
   auto& [op, by, after_ns, connection, raw_handle, tracker, raw_track, iterator, raw_iterator, key,
          value, buffer_size, value_len, null_value_len, null_type, track, null_notify, null_output,
          mode, context, duration_ns, action, on_callback, task, signal, restart, user, group, peer,
-         map, name, node, joined, keys, deleted, id] = step;
+         map, name, node, joined, keys, deleted, optional, id] = step;
   return std::tie(op, by, after_ns, connection, raw_handle, tracker, raw_track, iterator,
                   raw_iterator, key, value, buffer_size, value_len, null_value_len, null_type,
                   track, null_notify, null_output, mode, context, duration_ns, action, on_callback,
-                  task, signal, restart, peer, map, name, node, joined, keys, deleted, user, group);
+                  task, signal, restart, peer, map, name, node, joined, keys, deleted, user, group,
+                  optional);
 }
 auto MembersOf(Is<Task> auto& task) {
   auto& [number, steps] = task;
@@ -69,9 +70,9 @@ auto MembersOf(Is<Schedule> auto& schedule) {
 }
 auto MembersOf(Is<Plan> auto& plan) {
   auto& [seed, transport, corosync, keys, added_keys, removed_keys, faults, steps, tasks, schedule,
-         horizon_ns, clock_reading_ns, clock_jumps, watch_process] = plan;
+         horizon_ns, clock_reading_ns, clock_jumps, watch_process, generated] = plan;
   return std::tie(seed, transport, keys, added_keys, faults, steps, tasks, schedule, horizon_ns,
-                  clock_reading_ns, corosync, clock_jumps, removed_keys, watch_process);
+                  clock_reading_ns, corosync, clock_jumps, removed_keys, watch_process, generated);
 }
 
 // Calls `use(bit, member, default)` for each member.

@@ -33,6 +33,7 @@ std::span<const std::string_view> StepFieldNames() { return kNames; }
 
 StepFields FieldsOf(Op op, Actor by) {
   StepFields fields = kFields[static_cast<size_t>(op)];
+  fields.takes |= Bit(kOptional);
   // Remove the fields for handles and outputs: a plan cannot name the handles of a peer or of the
   // service, and their outputs are not recorded.
   if (by != Actor::kClient) {

@@ -111,6 +111,7 @@ Gen<Fault> GenFault() {
     const auto name = FaultNames()[*gen::inRange<size_t>(0, FaultNames().size())];
     RC_ASSERT(ParseFaultName(name, fault));
     GenWhen(fault);
+    fault.optional = *gen::arbitrary<bool>();
     if (RowOf(fault.kind).OfHost() && *gen::arbitrary<bool>()) fault.process = {'a', '.', 'o'};
     for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
       const auto field = static_cast<FaultField>(i);
@@ -216,6 +217,7 @@ Gen<Plan> GenPlan() {
     }
     plan.clock_jumps = *gen::arbitrary<bool>();
     plan.watch_process = *gen::arbitrary<bool>();
+    plan.generated = *gen::arbitrary<bool>();
     const auto first_keys = gen::uniqueBy<std::vector<FirstKey>>(
         GenFirstKey(), [](const FirstKey& first) { return first.key; });
     if (*gen::arbitrary<bool>()) plan.keys = *first_keys;

@@ -71,4 +71,6 @@ CMAPSIM_FIELD(kKeys, "keys", step.keys, Own(), !step.keys.empty(),
     "What is new or changed in corosync.conf.")
 CMAPSIM_FIELD(kDeleted, "deleted", step.deleted, Own(), !step.deleted.empty(),
     "Keys that corosync.conf no longer has.")
+CMAPSIM_FIELD(kOptional, "optional", step.optional, Truth(), step.optional,
+    "The run does not fail if the step is never taken.")
 // NOLINTEND(bugprone-branch-clone)

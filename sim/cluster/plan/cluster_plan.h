@@ -123,6 +123,7 @@ struct ClusterPlan {
   std::vector<std::string> needs;  // versions of corosync
   std::vector<ClusterStep> steps;
   Nanos until = 0;
+  bool generated = false;  // by a search, so its steps need not all happen
 
   Nanos boot = kUsualBoot;  // from a reset until the node's corosync starts
   Nanos watchdog = 0;       // a node resets itself after so long without a working quorum; 0: never

@@ -32,11 +32,14 @@ struct NamedField {
   ClusterField field;
   bool is_needed = false;
 };
-// Each step can have these, and waits for them in this order.
-inline constexpr NamedField kMomentFields[] = {
-    {"after", ClusterField::after},     {"when", ClusterField::when},
-    {"at", ClusterField::at},           {"nth", ClusterField::nth},
-    {"settled", ClusterField::settled}, {"wait", ClusterField::wait}};
+// Each step can have these. It waits for all but the last, in this order.
+inline constexpr NamedField kMomentFields[] = {{"after", ClusterField::after},
+                                               {"when", ClusterField::when},
+                                               {"at", ClusterField::at},
+                                               {"nth", ClusterField::nth},
+                                               {"settled", ClusterField::settled},
+                                               {"wait", ClusterField::wait},
+                                               {"optional", ClusterField::optional}};
 
 // Describes one kind of step: what it acts on, its properties, its fields and its help text.
 struct StepRow {

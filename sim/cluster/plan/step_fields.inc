@@ -7,6 +7,7 @@ FIELD(NodeSet, at, 0, Nodes(Among::kMembers))  // whose phase; 0: anybody's
 FIELD(int, nth, 1, Number("N", 1, INT32_MAX))
 FIELD(bool, settled, false, Truth())
 FIELD(Nanos, wait, 0, Duration())
+FIELD(bool, optional, false, Truth())  // the run does not fail if the step never happens
 
 FIELD(NodeSet, nodes, 0, Nodes(Among::kTargets))  // 0: all
 FIELD(NodeSet, others, 0, Nodes(Among::kAll))     // at the other end of the links; 0: all others

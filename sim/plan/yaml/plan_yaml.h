@@ -26,6 +26,10 @@ using InstalledVersion = ErrorOr<std::string> (*)();
 [[nodiscard]] ErrorOr<Plan> ParsePlan(std::string_view text, std::string_view file_name,
                                       InstalledVersion installed = nullptr);
 
+// Whether a text begins with the comment "# finding:". Stored findings without the field
+// `generated` begin so, and count as generated.
+[[nodiscard]] bool BeginsAsFinding(std::string_view text);
+
 // Writes one step per line, with only the fields that differ from their defaults or that the
 // operation needs.
 [[nodiscard]] std::string FormatPlan(const Plan& plan);

@@ -10,7 +10,7 @@ namespace cmapsim {
 inline namespace plan {
 namespace {
 
-constexpr std::string_view kOfAllFaults[] = {"fault", "nth", "from", "one_in"};
+constexpr std::string_view kOfAllFaults[] = {"fault", "nth", "from", "one_in", "optional"};
 
 std::span<const std::string_view> FieldNames() {
   static const std::vector<std::string_view> names = [] {
@@ -74,6 +74,7 @@ Fault ReadFault(const YamlNode& node) {
   const FaultRow& row = RowOf(fault.kind);
   ReadOccurrenceFields(fields, fault);
   ReadProcess(fields, fault);
+  if (const YamlNode* optional = fields["optional"]) fault.optional = ReadBool(*optional);
   for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
     const auto field = static_cast<FaultField>(i);
     const std::string_view word = FaultFieldNames()[i];
@@ -110,6 +111,7 @@ void AppendFault(const Fault& fault, std::string& out) {
     VisitField(field, fault, [&out](auto member, const auto& form) { out += form.Text(member); });
   }
   if (fault.process[0] != '\0') out.append(", process: \"").append(fault.process.data()) += '"';
+  if (fault.optional) out += ", optional: true";
   out += '}';
 }
 

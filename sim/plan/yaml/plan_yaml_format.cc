@@ -146,6 +146,7 @@ void AppendList(std::string_view name, const std::vector<T>& list, Append append
 std::string FormatPlan(const Plan& plan) {
   std::string out = "cmapsim: 1\nseed: " + std::to_string(plan.seed);
   out.append("\ntransport: ").append(TransportName(plan.transport)) += '\n';
+  if (plan.generated) out += "generated: true\n";
   if (plan.corosync != kUsualRelease) {
     out.append("corosync: ").append(RowOf(plan.corosync).version) += '\n';
   }

@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <array>
 #include <exception>
 #include <map>
@@ -23,7 +24,7 @@ constexpr size_t kMaxYamlDepth = 5 + 4 * (kMaxReactionDepth + 1) + 1;
 
 class PlanReader {
  public:
-  Plan Read(const YamlNode& root, InstalledVersion installed);
+  Plan Read(const YamlNode& root, InstalledVersion installed, bool is_finding);
 
  private:
   Value ReadValue(const YamlNode& node);
@@ -370,17 +371,18 @@ std::vector<std::string> ReadRemovedKeys(const YamlNode& node, const std::vector
   return names;
 }
 
-Plan PlanReader::Read(const YamlNode& root, InstalledVersion installed) {
+Plan PlanReader::Read(const YamlNode& root, InstalledVersion installed, bool is_finding) {
   static constexpr std::string_view kNames[] = {
-      "cmapsim",    "seed",     "transport",    "horizon",      "keys",
-      "faults",     "steps",    "tasks",        "schedule",     "clock",
-      "added_keys", "corosync", "removed_keys", "watch_process"};
+      "cmapsim",    "seed",     "transport",    "horizon",       "keys",
+      "faults",     "steps",    "tasks",        "schedule",      "clock",
+      "added_keys", "corosync", "removed_keys", "watch_process", "generated"};
   const FieldMap fields(root, kNames, "a plan");
   const YamlNode& format = fields.Needed("cmapsim");
   if (ReadScalar(format, "1, the format of plans") != "1") {
     FailExpected(format, "1, the only format of plans there is");
   }
   Plan plan;
+  plan.generated = is_finding;
   if (const YamlNode* node = fields["seed"]) plan.seed = ReadNumber<uint64_t>(*node);
   if (const YamlNode* node = fields["transport"]) {
     const std::array names = {TransportName(Transport::kShm), TransportName(Transport::kSocket)};
@@ -423,12 +425,20 @@ Plan PlanReader::Read(const YamlNode& root, InstalledVersion installed) {
     plan.schedule = ReadSchedule(*node, !plan.tasks.empty());
   if (const YamlNode* node = fields["clock"]) ReadClock(*node, plan);
   if (const YamlNode* node = fields["watch_process"]) plan.watch_process = ReadBool(*node);
+  if (const YamlNode* node = fields["generated"]) plan.generated = ReadBool(*node);
   CheckTasks(plan);
   NumberSteps(plan);
   return plan;
 }
 
 }  // namespace
+
+bool BeginsAsFinding(std::string_view text) {
+  // An editor may have put a byte order mark or empty lines before it.
+  const size_t comment = text.find('#');
+  return comment != text.npos && text.substr(comment).starts_with("# finding:") &&
+         std::ranges::none_of(text.substr(0, comment), [](char c) { return c > ' '; });
+}
 
 ErrorOr<Plan> ParsePlan(std::string_view text, std::string_view file_name,
                         InstalledVersion installed) {
@@ -438,7 +448,7 @@ ErrorOr<Plan> ParsePlan(std::string_view text, std::string_view file_name,
   try {
     const auto root = ReadYaml(text, file_name, kMaxYamlDepth);
     if (!root) return Error(root.error());
-    return PlanReader().Read(*root, installed);
+    return PlanReader().Read(*root, installed, BeginsAsFinding(text));
   } catch (const Mistake& mistake) {
     return Error(AtCause(text, file_name, mistake.line, mistake.column, mistake.message));
   } catch (const std::exception& exception) {
