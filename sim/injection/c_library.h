@@ -36,6 +36,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
+#include <new>
 
 // No header declares these. The first five work before any symbol can be looked up.
 extern "C" {
@@ -84,9 +85,12 @@ template <typename Calls>
 // The slow path of RealOf: looks the functions up once, and stores them in g_real_calls.
 template <typename Calls>
 [[nodiscard, gnu::noinline, gnu::visibility("hidden")]] const Calls& LookUpRealCalls() {
-  static const Calls real;
-  g_real_calls<Calls>.store(&real, std::memory_order_release);
-  return real;
+  // A static with a guard would crash: ThreadSanitizer calls sigaction while it starts, before its
+  // own __cxa_guard_acquire works. Threads that come here together store the same pointers.
+  alignas(Calls) static constinit char storage[sizeof(Calls)] = {};
+  const Calls* const real = new (storage) Calls;
+  g_real_calls<Calls>.store(real, std::memory_order_release);
+  return *real;
 }
 
 // Returns the struct `Calls` of pointers to the C library's functions, looked up at the first use.
