@@ -198,6 +198,11 @@ CMAPSIM_TEST(Bad, DoesNotReachAFault) {
   EXPECT_NE(cmap_initialize(&handle), CS_OK);
 }
 
+CMAPSIM_TEST(Bad, SkipsBeforeAFault) {
+  cmapsim::Inject("service.process.kill");
+  GTEST_SKIP();
+}
+
 CMAPSIM_TEST(Bad, LeavesAConnection) { Connect(); }
 CMAPSIM_TEST(Bad, MayLeaveAConnection) {
   cmapsim::AllowLeaks();

@@ -74,8 +74,9 @@ says SurvivesADeathTest 'FAILED ' 'failed to die'
 says DiesInADeathTest '     OK'
 says MissesACallOfALastingMock 'FAILED ' 'never called'
 for right in CallsALastingMock ExpectsOutsideOfTheBody DiscardsWithALastingMock; do says $right '     OK'; done
-says DoesNotReachAFault '     OK' 'the fault service.reply.error was never injected'
-(($(said_of DoesNotReachAFault | grep -c 'never injected') == 1)) || fail 'a note about a fault that was injected'
+says DoesNotReachAFault 'FAILED ' 'fault service.reply.error was never injected' 'AllowUnreachedFaults()'
+(($(said_of DoesNotReachAFault | grep -c 'never injected') == 1)) || fail 'a fault that was injected is reported'
+says SkipsBeforeAFault 'SKIPPED' 'note: the fault service.process.kill was never injected'
 says ComesAfterAllOthers '     OK'
 grep -q '= deadlock poll' "$CMAPSIM_TRACE/Bad.WaitsForEver.trace" || fail 'no trace in CMAPSIM_TRACE'
 

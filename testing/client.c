@@ -249,6 +249,10 @@ void cmapsim_inject_now(const char* fault) {
   require_host_entry(offsetof(struct cmapsim_host, inject_now), __func__);
   host_requiring_body(__func__)->inject_now(fault);
 }
+void cmapsim_allow_unreached_faults(void) {
+  require_host_entry(offsetof(struct cmapsim_host, allow_unreached_faults), __func__);
+  host_requiring_body(__func__)->allow_unreached_faults();
+}
 void cmapsim_end(void) {
   require_host_entry(offsetof(struct cmapsim_host, end), __func__);
   host_requiring_body(__func__)->end();

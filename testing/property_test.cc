@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmapsim/rapidcheck.hpp>
+#include <functional>
 #include <map>
 #include <sstream>
 #include <string>
@@ -109,9 +110,39 @@ TEST(Faults, ShrinkToFewerEarlierAndShorterOnes) {
   EXPECT_GT(shrunk, 3);
 }
 
+TEST(Faults, ArePrintedAsStatementsOfAUnitTest) {
+  const cmapsim::Fault kill = {.fault = "service.process.kill", .nth = 2};
+  const std::string statement = "\nInject(\"service.process.kill\", 2);";
+  EXPECT_EQ(rc::toString(kill), "AllowUnreachedFaults();" + statement);
+  EXPECT_EQ(rc::toString(std::vector{kill, kill}),
+            "AllowUnreachedFaults();" + statement + statement);
+  EXPECT_NE(rc::toString(cmapsim::Schedule{}).find("\ngenerated: true\n"), std::string::npos);
+}
+
+TEST(Faults, FailAUnitTestThatNeverReachesThem) {
+  const std::string kill = "service.process.kill";
+  const std::string plan = "cmapsim: 1\nfaults: [{fault: " + kill + "}]\n";
+  const std::string generated = plan + "generated: true\n";
+  const auto passes = [](const std::function<void()>& body) {
+    const cmapsim::Result result = cmapsim::Run("unreached", body);
+    EXPECT_NE(result.passed, result.message.find("never injected") != std::string::npos);
+    return result.passed;
+  };
+  EXPECT_FALSE(passes([&] { cmapsim::Inject(kill); }));
+  EXPECT_FALSE(passes([&] { cmapsim::InjectNow("service.connection.close"); }));
+  EXPECT_FALSE(passes([&] { cmapsim::UsePlan(plan); }));
+  EXPECT_FALSE(passes([&] { cmapsim::UsePlan(generated), cmapsim::Inject(kill); }));
+  EXPECT_TRUE(passes([&] { cmapsim::UsePlan(generated); }));
+  EXPECT_TRUE(passes([&] { cmapsim::AllowUnreachedFaults(), cmapsim::UsePlan(plan); }));
+  EXPECT_TRUE(passes([&] { cmapsim::Inject(kill, 0); }));
+  EXPECT_TRUE(passes([&] { cmapsim::Inject(kill + ", optional: true"); }));
+  EXPECT_NO_THROW(cmapsim::Property([&] { cmapsim::Inject(kill); }));
+}
+
 TEST(Faults, CanAllBeInjected) {
   EXPECT_EQ(std::ranges::count(cmapsim::FairFaults(), "service.process.pause, delay: 1m"), 1);
   const cmapsim::Result result = cmapsim::Run("all", [] {
+    cmapsim::AllowUnreachedFaults();
     for (const std::string& fault : cmapsim::FairFaults()) cmapsim::Inject(fault);
   });
   EXPECT_TRUE(result.passed) << result.message;
@@ -143,6 +174,7 @@ TEST(Faults, HitAClientThatIsIdle) {
   }
   EXPECT_TRUE(
       cmapsim::Run("over sockets", [] {
+        cmapsim::AllowUnreachedFaults();
         cmapsim::Schedule{.seed = 1, .one_in = 0, .socket = true}.Begin();
         cmapsim::After(std::chrono::seconds(5), [] { cmapsim::InjectNow("service.process.kill"); });
         CMAPSIM_CHECK(DispatchWhileIdle() == CS_OK && cmapsim::ServiceState() == CMAPSIM_RUNNING);

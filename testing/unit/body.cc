@@ -75,19 +75,6 @@ bool HasFault(std::initializer_list<FaultMeaning> meanings) {
 
 bool MayServiceHaveDied() { return HasFault({FaultMeaning::kKills, FaultMeaning::kRestarts}); }
 
-// Prints a note for each fault that was never injected, because the test has not tested it.
-void PrintUninjectedFaults() {
-  const UntimedCalls unnoticed;
-  const std::vector<Fault> faults = FaultsOf(TheMemory()).faults;
-  if (faults.empty()) return;
-  for (const size_t i : NeverInjected(TraceOf(TheMemory()), faults.size())) {
-    std::fprintf(stderr,
-                 "cmapsim: note: the fault %s was never injected: the test did not reach it, or it "
-                 "would change nothing\n",
-                 FaultName(faults[i]).c_str());
-  }
-}
-
 }  // namespace
 
 Body* Body::Current() { return g_current; }
@@ -131,8 +118,9 @@ void Body::Run(void (*body)(void* context), void* context) {
     for (const std::string& leak : LeaksOfBody(later_, forked()))
       reports_.Add(CMAPSIM_FAILED, "", 0, leak);
   }
-  // Skip this in a case of a property, because a property counts its faults over all cases.
-  if (!reports_.HasNote(CMAPSIM_NOTE_PROPERTY)) PrintUninjectedFaults();
+  // A property counts its faults over all cases.
+  if (!allows_unreached_faults_ && !reports_.HasNote(CMAPSIM_NOTE_PROPERTY))
+    ReportUnreachedFaults();
   NoteLeft(0);
   NoteEnding("finished");
 }
@@ -312,6 +300,29 @@ void Body::Inject(const char* fault, int64_t nth, bool at_once) {
   // same for its own faults.
   if (added.nth > 0 && RowOf(added.kind).OfHost()) added.nth += OccurredInWorld(added);
   if (const auto done = AddFault(added, at_once); !done) FailForMisuse(function, done.error());
+}
+
+void Body::ReportUnreachedFaults() {
+  const UntimedCalls unnoticed;
+  const std::vector<Fault> faults = FaultsOf(TheMemory()).faults;  // the plan's come first
+  if (faults.empty()) return;
+  const size_t generated = plan_.plan.generated ? plan_.plan.faults.size() : 0;
+  // A test that has failed or was skipped may have returned early.
+  const bool is_complete = reports_.empty();
+  for (const size_t i : NeverInjected(TraceOf(TheMemory()), faults.size())) {
+    if (i < generated || faults[i].optional) continue;
+    const std::string text = "fault " + FaultName(faults[i]) +
+                             " was never injected: the test did not reach it, or it would change "
+                             "nothing";
+    if (is_complete && faults[i].nth != 0) {
+      reports_.Add(CMAPSIM_FAILED, "", 0,
+                   "The " + text +
+                       ". If that is intended, call AllowUnreachedFaults(), or "
+                       "cmapsim_allow_unreached_faults() in C.");
+    } else {
+      std::fprintf(stderr, "cmapsim: note: the %s\n", text.c_str());
+    }
+  }
 }
 
 void Body::UsePlan(const char* function_name, std::string_view text, std::string_view name) {

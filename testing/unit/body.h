@@ -62,6 +62,7 @@ class Body {
   [[nodiscard]] const char* TraceText();
   [[nodiscard]] int64_t Now() const;
   void AllowLeaks() { allows_leaks_ = true; }
+  void AllowUnreachedFaults() { allows_unreached_faults_ = true; }
   [[nodiscard]] bool has_reports() const { return !reports_.empty(); }
   [[nodiscard]] bool forked() const { return again_ == nullptr; }
 
@@ -77,6 +78,7 @@ class Body {
   [[nodiscard]] std::string Read(const std::string& key);
   // Returns when the service is not stopped.
   void AwaitService(const char* function_name);
+  void ReportUnreachedFaults();
   [[noreturn]] void End(std::string_view ending);
   [[noreturn]] void EndProcess(int status) const;
 
@@ -90,6 +92,7 @@ class Body {
   uintptr_t body_frame_ = 0;
   uintptr_t stack_end_ = 0;  // the test program's frames lie between these two
   bool allows_leaks_ = false;
+  bool allows_unreached_faults_ = false;
   bool used_ = false;  // the body has called one of these functions
 };
 

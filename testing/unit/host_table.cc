@@ -184,4 +184,6 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
         },
     .find_mocks = &FindMocks,
     .call_with_mocks = &CallWithMocks,
+    .allow_unreached_faults =
+        [] { CurrentBodyOrAbort("cmapsim_allow_unreached_faults").AllowUnreachedFaults(); },
 };

@@ -46,6 +46,7 @@ struct cmapsim_host {
   /* These two are in lasting_mocks.h. */
   void (*find_mocks)(bool (*verify)(void* mock));
   void (*call_with_mocks)(void (*body)(void* context), void* context);
+  void (*allow_unreached_faults)(void);
 };
 /* NOLINTEND(modernize-redundant-void-arg) */
 

@@ -82,6 +82,16 @@ inline std::ostream& operator<<(std::ostream& out, const Fault& fault) {
   return out << "Inject(\"" << fault.fault << "\", " << fault.nth << ")";
 }
 
+// RapidCheck prints a counterexample with these two. A unit test that repeats it needs the first
+// call, because the fixed client may no longer reach the faults.
+inline void showValue(const std::vector<Fault>& faults, std::ostream& out) {
+  out << "AllowUnreachedFaults();";
+  for (const Fault& fault : faults) out << "\n" << fault << ";";
+}
+inline void showValue(const Fault& fault, std::ostream& out) {
+  showValue(std::vector<Fault>{fault}, out);
+}
+
 // The schedule of the threads, and the transport that the client uses.
 struct Schedule {
   uint64_t seed;
@@ -89,7 +99,7 @@ struct Schedule {
   bool socket;     // instead of shared memory
 
   std::string Plan() const {
-    std::string plan = "cmapsim: 1\nseed: " + std::to_string(seed) + "\n";
+    std::string plan = "cmapsim: 1\ngenerated: true\nseed: " + std::to_string(seed) + "\n";
     if (socket) plan += "transport: socket\n";
     if (one_in > 0) plan += "schedule: {one_in: " + std::to_string(one_in) + "}\n";
     return plan;
@@ -211,7 +221,10 @@ void AwaitQuiet(const Faults& faults, std::chrono::nanoseconds reconnect = std::
 // RapidCheck and GoogleTest work in it, and so does CMAPSIM_CHECK. After the last case of a
 // property that passes, a line on standard error says in how many cases each fault was injected.
 inline void Property(const std::function<void()>& body) {
-  const internal::Outcome outcome = internal::RunBody("property", body);
+  const internal::Outcome outcome = internal::RunBody("property", [&body] {
+    AllowUnreachedFaults();
+    body();
+  });
   // A failed RC_ASSERT fails only the case, because a test may expect that rc::check fails. No test
   // expects any other failure, such as a crash, so that also fails the running GoogleTest test.
   if (outcome.by_googletest || (!outcome.result.passed && !outcome.by_rapidcheck)) {

@@ -166,13 +166,17 @@ enum cmapsim_service_state cmapsim_state(void);
  * Host faults are injected into the body's process, or with `process` into all that run a program:
  *
  *   cmapsim_inject("host.connect.errno, errno: EACCES, process: corosync-cmapctl", 1);
- */
+ *
+ * The test fails if the body returns and one of its faults was never injected. That does not apply
+ * in a property, to a fault with `nth` 0 or `optional: true`, or to those of a generated plan. */
 void cmapsim_inject(const char* fault, int64_t nth);
 /* Injects service.process.kill, service.process.restart or service.connection.close at once, while
  * the clients may be idle. It closes the oldest connection, and counts as a request. The fault waits
  * for the next request if there is no connection, beside the real corosync, and over sockets, where
  * libqb would never wake a client that polls. */
 void cmapsim_inject_now(const char* fault);
+/* Lets this test pass even if a fault is never injected. It may come before cmapsim_load_plan. */
+void cmapsim_allow_unreached_faults(void);
 
 /* For generators, such as those of cmapsim/rapidcheck.hpp: the faults that a correct kernel and a
  * correct service can cause, from index 0 until it returns NULL. It also works outside a body. */

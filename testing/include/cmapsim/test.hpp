@@ -96,6 +96,7 @@ inline void Inject(const std::string& fault, int64_t nth = 1) {
 }
 
 inline void InjectNow(const std::string& fault) { cmapsim_inject_now(fault.c_str()); }
+inline void AllowUnreachedFaults() { cmapsim_allow_unreached_faults(); }
 
 inline std::chrono::nanoseconds Now() { return std::chrono::nanoseconds(cmapsim_now()); }
 inline void Advance(std::chrono::nanoseconds duration) { cmapsim_advance(duration.count()); }
