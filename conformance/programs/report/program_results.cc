@@ -164,10 +164,7 @@ Outcome OutcomeOf(const RecordedSearch& search, bool with_problem) {
   } else if (fresh == 0 && !why_not.empty()) {
     line += "; not complete: " + why_not;
   }
-  // A program's search that has ended early has status 2 even with findings, because released
-  // versions behave so.
-  const bool counts = fresh > 0 && (search.concerns_library || search.problem.empty());
-  return {ExitStatusOf(counts, why_not.empty()), line};
+  return {ExitStatusOf(fresh > 0, why_not.empty()), line};
 }
 
 RecordedSearch Concluded(RecordedSearch record) {
