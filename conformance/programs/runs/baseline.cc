@@ -57,7 +57,8 @@ Value ChangedValue(const Value& value) {
 // Returns the first key of the map that the tracker covers, with another value. If there is none,
 // returns a new key.
 std::optional<FirstKey> KeyChangeForTracker(const TrackedKey& tracked,
-                                            const std::vector<FirstKey>& keys) {
+                                            const std::vector<FirstKey>& keys,
+                                            const PossibleChanges& possible) {
   const bool prefix = (tracked.mask & kTrackPrefix) != 0;
   for (const FirstKey& one : keys) {
     const bool covers = prefix ? one.key.starts_with(tracked.key) : one.key == tracked.key;
@@ -65,8 +66,7 @@ std::optional<FirstKey> KeyChangeForTracker(const TrackedKey& tracked,
       return FirstKey{one.key, ChangedValue(one.value)};
   }
   if ((tracked.mask & kTrackAdd) == 0) return std::nullopt;
-  return FirstKey{prefix ? tracked.key + "cmapsim" : tracked.key,
-                  Value::Integer(ValueType::kUInt32, 7)};
+  return possible.NewKey(tracked.key, prefix);
 }
 
 // Returns the program's trackers, and the keys that it reads or lists again and again, as if it
@@ -89,9 +89,10 @@ void AddChangesAndSignal(const ProgramOutcome& waiting, Plan& plan) {
       std::clamp(kQuiet / std::max<int64_t>(lines / kLinesEnough, 1), kQuietLeast, kQuiet);
   const Nanos begin_ns = LastStep(plan.steps) + quiet_ns;
   const std::vector<FirstKey> keys = KeysAtEnd(waiting);
+  const PossibleChanges possible(plan, waiting, /*real_corosync=*/false);
   std::set<std::string> changed;
   for (const TrackedKey& tracked : WatchedKeys(waiting, LastStep(plan.steps) + quiet_ns / 2)) {
-    const auto change = KeyChangeForTracker(tracked, keys);
+    const auto change = KeyChangeForTracker(tracked, keys, possible);
     if (!change || changed.size() == kChangesMax || !changed.insert(change->key).second) continue;
     plan.steps.push_back(
         ChangeAt(change->key, change->value, begin_ns + std::ssize(changed) * kSecond));
@@ -115,9 +116,10 @@ bool IsKeyOfCorosync(std::string_view key) {
 void AddLastStepsOfDaemon(const ProgramOutcome& waiting, Plan& plan) {
   const Nanos signal_ns = LastStep(plan.steps) + kDaemonsTime;
   const std::vector<FirstKey> keys = KeysAtEnd(waiting);
+  const PossibleChanges possible(plan, waiting, /*real_corosync=*/true);
   std::set<std::string> changed;
   for (const TrackedKey& tracked : waiting.tracked) {
-    const auto change = KeyChangeForTracker(tracked, keys);
+    const auto change = KeyChangeForTracker(tracked, keys, possible);
     if (!change || IsKeyOfCorosync(change->key) || changed.size() == kChangesMax) continue;
     if (!changed.insert(change->key).second) continue;
     plan.steps.push_back(ChangeAt(change->key, change->value, signal_ns - kLastChanges));
@@ -275,7 +277,7 @@ class BaselineMaker {
     }
     auto between =
         FindRacingChanges(baseline.run, {&baseline.plan, baseline.change_ns, baseline.signal_ns},
-                          runner_, baseline.ignored);
+                          baseline.possible_changes(), runner_, baseline.ignored);
     if (!between) return Error(between.error());
     baseline.between = std::move(*between);
     auto survived = FindSurvivedSignals(baseline.run, baseline.plan, runner_);

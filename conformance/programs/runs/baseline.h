@@ -26,6 +26,7 @@
 #include "conformance/programs/runs/responses.h"
 #include "conformance/programs/runs/statements.h"
 #include "conformance/programs/runs/vocabulary.h"
+#include "conformance/programs/trials/possible_changes.h"
 #include "conformance/programs/trials/race_windows.h"
 #include "conformance/programs/trials/skipped_points.h"
 #include "sim/core/error_or.h"
@@ -70,6 +71,7 @@ struct Baseline {
   PointSimilarity likeness = PointSimilarity::kLoopsOverKeys;  // which points are skipped as alike
   std::vector<std::string> told;                               // notes for the user
 
+  [[nodiscard]] PossibleChanges possible_changes() const { return {plan, run, real_corosync}; }
   // Returns the lines of a run's standard output and files, without what is ignored.
   [[nodiscard]] LineCounts OutputLines(const ProgramOutcome& one) const {
     return CountLines(OutputAndFilesOf(one), ignored);

@@ -17,16 +17,10 @@
 #include "conformance/programs/trials/steps.h"
 #include "sim/core/lists.h"
 #include "sim/core/text.h"
-#include "sim/plan/fresh_corosync.h"
 
 namespace cmapsim {
 inline namespace programs {
 namespace {
-
-bool AnyClientMayChange(const Baseline& baseline, const std::string& key) {
-  return MapOfKey(key) == kIcmap && !BeginsWithOneOf(key, FreshReadOnlyPrefixes()) &&
-         !IsListed(key, FreshReadOnlyKeys(baseline.plan.corosync));
-}
 
 // Returns the fault that delays the request of the call with this index, in whichever process.
 std::optional<Fault> LateRequest(const Baseline& baseline, const std::vector<Client>& clients,
@@ -72,13 +66,6 @@ std::vector<size_t> ReadsInCallbacks(const History& history) {
   return reads;
 }
 
-// Tells whether a corosync can start without this key, and a step can delete it.
-bool IsOptionalKey(const Baseline& baseline, const std::string& key) {
-  const bool is_setting = key != "totem.version" &&
-                          BeginsWithOneOf(key, {"nodelist.node.", "system.", "totem.", "uidgid."});
-  return AnyClientMayChange(baseline, key) || (is_setting && !baseline.real_corosync);
-}
-
 // Returns the keys that the program lists or reads. Those of numbered elements, such as nodes, come
 // first, because programs expect each element to have the same keys.
 std::vector<std::string> KeysFoundIn(const History& history) {
@@ -101,10 +88,10 @@ std::string KindOfKey(std::string key) {
 }
 
 // Returns a step that adds a key like this one, but with the longest name.
-Step WithLongestName(const Baseline& baseline, std::string key) {
+Step WithLongestName(const Baseline& baseline, const PossibleChanges& possible, std::string key) {
   auto value = ParseValue(ValueIn(baseline.run.keys, KeyText(key)));
   // corosync stores a setting that it does not know as a string.
-  if (!value || !AnyClientMayChange(baseline, key)) value = Value::String("1");
+  if (!value || !possible.IsWritable(key)) value = Value::String("1");
   key.resize(kLongestKey, 'x');
   return ChangeAt(key, value, 0);
 }
@@ -163,16 +150,9 @@ bool SpinsInCallback(const ProgramOutcome& run, Nanos at_ns) {
 
 }  // namespace
 
-bool MayVanish(const Baseline& baseline, const std::string& key) {
-  // corosync deletes the keys with these prefixes when a node or a connection goes. A step can do
-  // that only with the simulated service.
-  return AnyClientMayChange(baseline, key) ||
-         (!baseline.real_corosync &&
-          BeginsWithOneOf(key, {"nodelist.node.", "stats.knet.node", "stats.ipcs.service"}));
-}
-
 void AddSlowCallbacks(const Baseline& baseline, std::vector<Trial>& trials) {
   constexpr int kMostReads = 64;
+  const PossibleChanges possible = baseline.possible_changes();
   const std::vector<Client> clients = ClientsIn(baseline.run.trace);
   int reads = 0;
   for (const size_t index : ReadsInCallbacks(baseline.run.history())) {
@@ -180,7 +160,7 @@ void AddSlowCallbacks(const Baseline& baseline, std::vector<Trial>& trials) {
     // Reads after the plan's signal are left out, because PlanOf would move the signal behind the
     // change, and so give the run another course.
     if (baseline.signal_ns >= 0 && read.begin_ns >= baseline.signal_ns) break;
-    if (!MayVanish(baseline, read.key)) continue;
+    if (!possible.MayVanish(read.key)) continue;
     if (++reads > kMostReads) break;
     const auto late = LateRequest(baseline, clients, index);
     if (!late) continue;
@@ -188,7 +168,7 @@ void AddSlowCallbacks(const Baseline& baseline, std::vector<Trial>& trials) {
     Step vanishes = ChangeAt(read.key, std::nullopt, at_ns);
     vanishes.map = MapOfKey(read.key);
     trials.push_back({{*late}, {vanishes}});
-    if (AnyClientMayChange(baseline, read.key))
+    if (possible.IsWritable(read.key))
       trials.push_back({{*late}, {ChangeAt(read.key, ValueOfOtherType(baseline, read), at_ns)}});
   }
 }
@@ -209,6 +189,7 @@ MaybeFinding JudgeSlowCallback(const Baseline& baseline, const Trial& trial,
 
 void AddOtherStarts(const Baseline& baseline, std::vector<Trial>& trials) {
   constexpr size_t kMostStarts = 30;
+  const PossibleChanges possible = baseline.possible_changes();
   const std::vector<std::string> keys = KeysFoundIn(baseline.run.history());
   std::set<std::string_view> prefixes;
   std::vector<std::pair<size_t, Step>> changes;  // each with its index within its prefix
@@ -217,14 +198,13 @@ void AddOtherStarts(const Baseline& baseline, std::vector<Trial>& trials) {
       continue;
     std::set<std::string> kinds;
     for (const std::string& key : keys) {
-      if (!listing.Covers(key) || !IsOptionalKey(baseline, key) ||
-          !kinds.insert(KindOfKey(key)).second)
+      if (!listing.Covers(key) || !possible.IsOptional(key) || !kinds.insert(KindOfKey(key)).second)
         continue;
-      if (kinds.size() == 1) changes.emplace_back(0, WithLongestName(baseline, key));
+      if (kinds.size() == 1) changes.emplace_back(0, WithLongestName(baseline, possible, key));
       changes.emplace_back(kinds.size(), ChangeAt(key, std::nullopt, 0));
     }
-    if (kinds.empty() && IsOptionalKey(baseline, listing.key))
-      changes.emplace_back(0, WithLongestName(baseline, listing.key));
+    if (kinds.empty() && possible.IsOptional(listing.key))
+      changes.emplace_back(0, WithLongestName(baseline, possible, listing.key));
   }
   // The prefixes take turns, so that a large one does not use up the trials.
   std::ranges::stable_sort(changes, {}, [](const auto& one) { return one.first; });
@@ -236,10 +216,11 @@ void AddOtherStarts(const Baseline& baseline, std::vector<Trial>& trials) {
 
 void AddOptionalKeys(const Baseline& baseline, std::vector<Trial>& trials) {
   constexpr size_t kMostOptional = 26;
+  const PossibleChanges possible = baseline.possible_changes();
   std::set<uint64_t> kinds;  // keys that differ only in digits are of one kind
   for (const Call& read : baseline.run.history().calls) {
     if (!read.Reads() || read.result != "CS_ERR_NOT_EXIST" || read.key.size() < 3 ||
-        read.key.size() > kLongestKey || !IsOptionalKey(baseline, read.key))
+        read.key.size() > kLongestKey || !possible.IsOptional(read.key))
       continue;
     if (kinds.size() == kMostOptional || !kinds.insert(HashWithoutDigits(read.key)).second)
       continue;

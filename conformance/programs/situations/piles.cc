@@ -52,11 +52,12 @@ std::map<int64_t, Leftover> LeftoverObjectsIn(const ProgramOutcome& run) {
 void AddRemakes(const Baseline& baseline, std::vector<Trial>& trials) {
   constexpr size_t kMostRemade = 3;
   if (baseline.signal_ns < 0) return;
+  const PossibleChanges possible = baseline.possible_changes();
   std::set<std::string> keys;
   for (const Step& step : baseline.plan.steps) {
     if (step.op != Op::kSet || !step.key || !step.value || TimeOf(step) == 0) continue;
     if (keys.size() == kMostRemade || !baseline.run.history().Tracks(*step.key) ||
-        !MayVanish(baseline, *step.key) || !keys.insert(*step.key).second)
+        !possible.MayVanish(*step.key) || !keys.insert(*step.key).second)
       continue;
     std::vector<Step>& steps = trials.emplace_back().steps;
     const auto add = [&](const std::optional<Value>& value) {

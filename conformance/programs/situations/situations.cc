@@ -30,6 +30,7 @@ std::vector<Trial> TrialsOfSituations(const Baseline& baseline) {
   AddRemakes(baseline, trials);
   AddOptionalKeys(baseline, trials);
   AddDegradedClusters(baseline, trials);
+  baseline.possible_changes().RemoveImpossible(trials);
   return trials;
 }
 

@@ -80,9 +80,6 @@ void AddNewKeys(const Baseline& baseline, std::vector<Trial>& trials);
 // Finds programs that take the keys of the baseline run for granted. The trials leave alone what
 // is the same in every real corosync, such as the keys below runtime.config.
 
-// Tells whether a running corosync can lose this key, and a step can delete it.
-[[nodiscard]] bool MayVanish(const Baseline& baseline, const std::string& key);
-
 // Adds trials in which a key is deleted, or gets another type, just before a callback reads it.
 void AddSlowCallbacks(const Baseline& baseline, std::vector<Trial>& trials);
 // Judges a trial of AddSlowCallbacks. The program may skip the key, or end with an error.

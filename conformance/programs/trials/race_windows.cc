@@ -63,8 +63,13 @@ Fault LateReply(const Call& call) {
 
 class RaceFinder {
  public:
-  RaceFinder(const ProgramOutcome& run, const PlanWithLastChanges& others)
-      : run_(run), others_(others), plan_(*others.plan), calls_(run.history().calls) {
+  RaceFinder(const ProgramOutcome& run, const PlanWithLastChanges& others,
+             const PossibleChanges& possible)
+      : run_(run),
+        others_(others),
+        possible_(possible),
+        plan_(*others.plan),
+        calls_(run.history().calls) {
     for (const Call& call : calls_) {
       if (call.Changes()) owned_.insert(call.key);
       if (call.op == Op::kIterNext) listed_.insert(call.key);
@@ -179,7 +184,9 @@ class RaceFinder {
                FollowsValueOfKey(*at, call.key);
       });
       const bool reads = read != calls_.end();
-      const std::string key = reads ? read->key : at->IsPrefix() ? at->key + "cmapsim" : at->key;
+      const auto added = possible_.NewKey(at->key, at->IsPrefix());
+      if (!reads && !added) continue;
+      const std::string key = reads ? read->key : added->key;
       if ((at->mask & (ValueAtEnd(key) ? kTrackModify : kTrackAdd)) == 0) continue;
       const Nanos from_ns = std::max({others_.change_ns, at->begin_ns, reads ? read->begin_ns : 0});
       if (until_ns_ - from_ns < 4 * kSecond) continue;
@@ -224,7 +231,7 @@ class RaceFinder {
   }
 
   void AddChangeOfTrackedKey(const std::string& key, Nanos at_ns, bool reads) {
-    Step set = ChangeAt(key, ValueOtherThan(ValueAtEnd(key)), at_ns);
+    Step set = ChangeAt(key, NextValueOf(key, ValueAtEnd(key)), at_ns);
     found_.push_back({BetweenCalls::kWaits, {}, {set}, {}, {}});
     // Add a restart only if the program reads the key, and does not just follow its events.
     if (reads) AddChangeDuringRestart(std::move(set));
@@ -249,11 +256,18 @@ class RaceFinder {
     return ParseValue(ValueIn(run_.keys, KeyText(key)));
   }
 
+  // Returns another value than `now`. A missing read-only key gets the type that corosync gives it.
+  [[nodiscard]] Value NextValueOf(const std::string& key, const std::optional<Value>& now) const {
+    const auto added = now ? std::nullopt : possible_.NewKey(key, /*is_prefix=*/false);
+    return added ? added->value : ValueOtherThan(now);
+  }
+
   void AddChangeBeforeTracking(const Call& call, const Call& tracked) {
     if (call.Reads()) {
       if (!FollowsValueOfKey(tracked, call.key)) return;
       AddChangeAfterCall(BetweenCalls::kTracked, call,
-                         NextPlannedValue(call).value_or(ValueOtherThan(call.value)), call.value);
+                         NextPlannedValue(call).value_or(NextValueOf(call.key, call.value)),
+                         call.value);
     } else if ((tracked.mask & kTrackAdd) != 0 && tracked.IsPrefix()) {
       AddKeyAfterListing(call, tracked);
     }
@@ -261,8 +275,10 @@ class RaceFinder {
 
   // Others add a key when the program has come to the end of its list.
   void AddKeyAfterListing(const Call& listed, const Call& tracked) {
+    const auto added = possible_.NewKey(tracked.key, /*is_prefix=*/true);
+    if (!added) return;
     Call end = listed;
-    end.key = tracked.key + "cmapsim";
+    end.key = added->key;
     const auto is_same = [&end](const RacingChange& one) { return one.change().key == end.key; };
     if (std::ranges::any_of(found_, is_same)) return;
     for (const Call* call = &listed; call != &tracked; ++call) {
@@ -270,7 +286,9 @@ class RaceFinder {
       end.request = call->request;
       end.at_ns = call->at_ns;
     }
-    AddChangeAfterCall(BetweenCalls::kTracked, end, ValueOtherThan(ValueAtEnd(listed.key)),
+    const bool is_free = possible_.IsWritable(end.key);
+    AddChangeAfterCall(BetweenCalls::kTracked, end,
+                       ValueOtherThan(is_free ? ValueAtEnd(listed.key) : added->value),
                        std::nullopt);
   }
 
@@ -298,17 +316,19 @@ class RaceFinder {
   void AddChangeAfterCall(BetweenCalls calls, const Call& call, std::optional<Value> now,
                           const std::optional<Value>& before) {
     const size_t sort = now ? (now->bytes.size() < TextOf(before).size() ? 2 : 1) : 0;
-    if (++met_[{calls, call.op, sort}] > kAlikeMoments) return;
+    Step change = ChangeAt(call.key, std::move(now), call.at_ns + kLate / 2);
+    // An impossible change must not use up the moments of its sort.
+    if (!possible_.Allows(change) || ++met_[{calls, call.op, sort}] > kAlikeMoments) return;
     // Skip a key that the plan changes by then: the order of the two changes would be unclear.
     for (const Step& step : plan_.steps) {
       if (step.key == call.key && TimeOf(step) <= call.at_ns + kLate) return;
     }
-    Step change = ChangeAt(call.key, std::move(now), call.at_ns + kLate / 2);
     found_.push_back({calls, {LateReply(call)}, {std::move(change)}, TextOf(before), {}});
   }
 
   const ProgramOutcome& run_;
   const PlanWithLastChanges& others_;
+  const PossibleChanges& possible_;
   const Plan& plan_;
   const std::vector<Call>& calls_;
   const Nanos until_ns_ = others_.signal_ns >= 0 ? others_.signal_ns : run_.end_ns;
@@ -340,9 +360,10 @@ std::optional<Fault> SignalBeforeFirstWait(std::string_view trace) {
 
 ErrorOr<std::vector<RacingChange>> FindRacingChanges(const ProgramOutcome& run,
                                                      const PlanWithLastChanges& others,
+                                                     const PossibleChanges& possible,
                                                      ProgramRunner& runner,
                                                      const IgnoredLines& ignored) {
-  std::vector<RacingChange> found = RaceFinder(run, others).Find();
+  std::vector<RacingChange> found = RaceFinder(run, others, possible).Find();
   for (RacingChange& one : found) {
     const bool neighbour = one.calls == BetweenCalls::kWaits && !one.old_text.empty();
     if (one.calls > BetweenCalls::kAgain && !neighbour) continue;

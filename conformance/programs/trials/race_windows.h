@@ -1,6 +1,7 @@
 // Finds the moments in a program's run at which a change by others can mislead it.
 //
-//   const auto moments = FindRacingChanges(run, {&plan, change_ns, signal_ns}, runner, ignored);
+//   const auto moments = FindRacingChanges(run, {&plan, change_ns, signal_ns}, possible, runner,
+//                                          ignored);
 //   moments->front().calls      // BetweenCalls::kLength: it has asked how long a value is
 //   moments->front().change()   // the value gets shorter before it asks for the value
 //
@@ -15,6 +16,7 @@
 
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/runs/outcome.h"
+#include "conformance/programs/trials/possible_changes.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
@@ -53,8 +55,8 @@ struct PlanWithLastChanges {
 
 // Returns these moments for the baseline's `run`. The error says why the program could not be run.
 [[nodiscard]] ErrorOr<std::vector<RacingChange>> FindRacingChanges(
-    const ProgramOutcome& run, const PlanWithLastChanges& others, ProgramRunner& runner,
-    const IgnoredLines& ignored);
+    const ProgramOutcome& run, const PlanWithLastChanges& others, const PossibleChanges& possible,
+    ProgramRunner& runner, const IgnoredLines& ignored);
 
 // Finds the signals after which the program goes on, if they come while it does not wait. Such a
 // signal does not ask it to end.

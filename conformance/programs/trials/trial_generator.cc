@@ -5,9 +5,11 @@
 #include <cerrno>
 #include <cstddef>
 #include <limits>
+#include <optional>
 #include <string>
 #include <utility>
 
+#include "conformance/programs/runs/statements.h"
 #include "conformance/programs/trials/steps.h"
 
 namespace cmapsim {
@@ -158,7 +160,8 @@ Trial TrialGenerator::Mutated(Trial trial, Random& random) const {
   return trial;
 }
 
-ChangeGenerator::ChangeGenerator(const Baseline& baseline) {
+ChangeGenerator::ChangeGenerator(const Baseline& baseline)
+    : possible_(baseline.possible_changes()) {
   // A program that ends by itself may be gone soon after its last change.
   if (baseline.signal_ns < 0) return;
   for (const FirstKey& first : baseline.plan.added_keys) values_.push_back(first.value);
@@ -183,13 +186,19 @@ Value ChangeGenerator::AnyValue(ValueType type, Random& random) const {
 void ChangeGenerator::MutateChange(Step& change, Random& random) const {
   const auto usual = std::ranges::find(usual_, change.key, &Step::key);
   const uint64_t choice = random.Below(4);
-  change.op = choice == 0 ? Op::kDelete : Op::kSet;
-  change.value.reset();
-  if (change.op == Op::kDelete) return;
-  const auto any_type =
-      static_cast<ValueType>(1 + random.Below(static_cast<uint64_t>(ValueType::kBinary)));
-  change.value =
-      AnyValue(choice == 1 || usual == usual_.end() ? any_type : usual->value->type, random);
+  std::optional<Value> value;
+  if (choice != 0) {
+    const auto any_type =
+        static_cast<ValueType>(1 + random.Below(static_cast<uint64_t>(ValueType::kBinary)));
+    value = AnyValue(choice == 1 || usual == usual_.end() ? any_type : usual->value->type, random);
+  }
+  // The time may change later, so the change must be possible in a running corosync.
+  if (!possible_.Allows(ChangedTo(change, value, kSecond))) {
+    if (!change.value) return;
+    value = OtherValue(*change.value);
+  }
+  change.op = value ? Op::kSet : Op::kDelete;
+  change.value = std::move(value);
 }
 
 void ChangeGenerator::Append(std::vector<Step>& steps, Random& random) const {

@@ -43,6 +43,7 @@ class ChangeGenerator {
   void MutateChange(Step& change, Random& random) const;
   [[nodiscard]] Value AnyValue(ValueType type, Random& random) const;
 
+  PossibleChanges possible_;
   std::vector<Step> usual_;    // a set for each key
   std::vector<Value> values_;  // of the plan
   Nanos begin_ns_ = 0;

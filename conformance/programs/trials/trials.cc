@@ -9,6 +9,7 @@
 #include "conformance/judge/model/map_model.h"
 #include "conformance/programs/runs/processes.h"
 #include "conformance/programs/runs/responses.h"
+#include "conformance/programs/runs/statements.h"
 #include "conformance/programs/trials/daemon_trials.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/race_windows.h"
@@ -71,9 +72,11 @@ void AddUnexpectedChanges(const Baseline& baseline, std::vector<Trial>& trials) 
 // such a key has a string that is as short as a number.
 void AddOtherTypes(const Baseline& baseline, std::vector<Trial>& trials) {
   constexpr size_t kMost = 8;
+  const PossibleChanges possible = baseline.possible_changes();
   std::set<std::string> keys;
   for (const Call& call : baseline.run.history().calls) {
-    if (call.op != Op::kGet || call.key.empty() || !call.IsOk()) continue;
+    if (call.op != Op::kGet || call.key.empty() || !call.IsOk() || !possible.IsWritable(call.key))
+      continue;
     const auto& value = call.value;
     const bool number = value && value->type != ValueType::kString && !value->bytes.empty();
     if (!number || keys.size() == kMost || !keys.insert(call.key).second) continue;
@@ -224,6 +227,7 @@ std::vector<Trial> TrialsOf(const Baseline& baseline, const Occurrences& counts,
   if (baseline.change_ns < 0) AddOtherTypes(baseline, trials);
   for (const RacingChange& one : baseline.between) trials.push_back({one.faults, one.steps});
   AddNewThreadsFirst(counts, trials);
+  baseline.possible_changes().RemoveImpossible(trials);
   return trials;
 }
 
@@ -398,15 +402,18 @@ void AddRepetitions(const Baseline& baseline, std::vector<Trial>& trials) {
     outages.steps.push_back(ServiceAt(ServiceAction::kStart, at_ns + kMillisecond));
   }
   trials.push_back(std::move(outages));
+  const PossibleChanges possible = baseline.possible_changes();
   std::set<std::string> keys;
   for (const Step& step : baseline.plan.steps) {
     if (step.op != Op::kSet || !step.value || !CanAlternate(*step.value)) continue;
     if (!keys.insert(step.key.value_or("")).second) continue;
+    Value other = AlternateValue(*step.value);
+    if (!possible.Allows(ChangedTo(step, other, begin_ns))) other = OtherValue(*step.value);
     Trial changes;
     for (int64_t i = 0; i < kChanges; ++i) {
       Step change = step;
       change.after_ns = begin_ns + i * (time_ns / kChanges);
-      if (i % 2 == 0) change.value = AlternateValue(*step.value);
+      if (i % 2 == 0) change.value = other;
       changes.steps.push_back(std::move(change));
     }
     trials.push_back(std::move(changes));
