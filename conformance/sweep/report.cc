@@ -4,7 +4,7 @@
 
 #include "conformance/targets/replay_command.h"
 #include "sim/core/lists.h"
-#include "sim/plan/yaml/plan_yaml.h"
+#include "sim/plan/yaml/generated_plan.h"
 
 namespace cmapsim {
 inline namespace sweep {
@@ -33,7 +33,7 @@ std::string FormatGroup(const std::string& name, const std::vector<const SweptFi
   if (errors.size() > group.size()) text += "  with" + errors + "\n";
   text += "  " + first.scenario + ": " + first.detail + "\n";
   if (first.path.empty())
-    return text + "  its plan, which could not be written:\n" + FormatPlan(first.plan);
+    return text + "  its plan, which could not be written:\n" + FormatGeneratedPlan(first.plan);
   return text + "  " + first.path + "\n  debug: " + first.debug + "\n";
 }
 
@@ -110,7 +110,7 @@ ErrorOr<void> WriteFindings(LibrarySweepReport& report, const std::string& direc
                                           {"library sha256", target.library_sha256},
                                           {"debug", found.debug},
                                           {"replay", ReplayCommand(target, path)}});
-    if (auto written = WriteFindingFile(path, head + FormatPlan(found.plan)); !written) {
+    if (auto written = WriteFindingFile(path, head + FormatGeneratedPlan(found.plan)); !written) {
       return written;
     }
     found.path = path;

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "sim/plan/trace/line.h"
-#include "sim/plan/yaml/plan_yaml.h"
+#include "sim/plan/yaml/generated_plan.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -57,7 +57,7 @@ std::string FindingText(std::string_view finding, std::string_view trace, const 
                         plan.steps.back().op == Op::kService &&
                         plan.steps.back().action == ServiceAction::kKill;
   return "\ncmapsim: " + std::string(finding) + "\nThe end of the trace:\n" + EndOfTrace(trace) +
-         "The plan, for `cmapsim run --plan=FILE -- PROGRAM`:\n---\n" + FormatPlan(plan) +
+         "The plan, for `cmapsim run --plan=FILE -- PROGRAM`:\n---\n" + FormatGeneratedPlan(plan) +
          comments +
          (hangs_up ? "# A program notices the last death only with `transport: shm`.\n" : "") +
          "...\n\n";

@@ -19,6 +19,7 @@
 #include "sim/core/text.h"
 #include "sim/core/time.h"
 #include "sim/core/words.h"
+#include "sim/plan/yaml/generated_plan.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/cluster/searches.h"
@@ -45,12 +46,7 @@ struct FuzzCommandOptions {
   std::vector<std::string> cluster;  // its plan, or its files
 };
 
-std::string TextOf(const FuzzCase& one) {
-  return std::string(kFormats).append(kFormat) + "\n" +
-         FormatPlan(TrialPlan(one.trial, one.transport));
-}
-
-// A directory of cases. Each file is named by a hash of its content, so users can merge corpora of
+// A directory of cases. Each file is named by a hash of its case, so users can merge corpora of
 // several machines by copying the files.
 class CorpusDirectory {
  public:
@@ -92,8 +88,11 @@ class CorpusDirectory {
 
   void Write(const FuzzCase& one) {
     if (path_.empty() || !problem_.empty()) return;
-    const std::string text = TextOf(one);
-    const std::string name = Sha256Hex(text).substr(0, kNameSize) + ".yaml";
+    const std::string head = std::string(kFormats).append(kFormat) + "\n";
+    const Plan plan = TrialPlan(one.trial, one.transport);
+    // The hash leaves out the field `generated`, so that a case has one name with and without it.
+    const std::string name = Sha256Hex(head + FormatPlan(plan)).substr(0, kNameSize) + ".yaml";
+    const std::string text = head + FormatGeneratedPlan(plan);
     // Do not overwrite a file, because the user may have added a comment or changed its line ends.
     if (std::error_code error; std::filesystem::exists(path_ + "/" + name, error)) return;
     if (auto written = WriteFileAtomically(path_ + "/" + name, text); !written) {

@@ -14,9 +14,11 @@
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/sweep/points.h"
+#include "sim/core/files/read_file.h"
 #include "sim/core/lists.h"
 #include "sim/core/shell.h"
-#include "sim/plan/yaml/plan_yaml.h"
+#include "sim/core/text.h"
+#include "sim/plan/yaml/generated_plan.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -29,6 +31,9 @@ constexpr size_t kFaultsNamed = 6;
 constexpr size_t kMostTrace = 3'000'000;
 constexpr size_t kMostOutput = 500'000;
 constexpr std::string_view kText = "finding.txt";
+constexpr std::string_view kPlanFile = "plan.yaml";
+constexpr std::string_view kDiffFile = "output.diff";
+constexpr std::string_view kTraceFile = "trace.txt";
 
 std::string TextOfFaultyCall(const ProgramCause& cause) {
   const CallSite& site = cause.site;
@@ -134,8 +139,19 @@ std::string DescribeFinding(const ProgramCause& cause, const ProgramCommand& com
          " --again=" + ShellWord(place) + " -- " + command.TextAnywhere() + "\n";
 }
 
-// Removes old directories of findings, and nothing else. A directory of a known finding stays,
-// because the user's expectations may refer to it.
+// Removes the files that WriteDirectoryOfFinding wrote, and the directory if that leaves it empty.
+// A link or a copy under another name is the user's.
+void RemoveFinding(const fs::path& directory) {
+  std::error_code error;
+  const std::string text = ReadFile(directory / kText).value_or("");
+  const std::string id = "\nid: " + directory.filename().string() + "\n";
+  if (fs::is_symlink(directory, error) || text.find(id) == text.npos) return;
+  for (const std::string_view name : {kPlanFile, kTrialFile, kDiffFile, kTraceFile, kText})
+    fs::remove(directory / name, error);
+  fs::remove(directory, error);
+}
+
+// Removes the old findings. A known finding stays, because the user's expectations may refer to it.
 void RemoveOldFindings(const std::string& directory, const std::vector<ProgramCause>& causes) {
   std::set<std::string> old = ReadFindingIds(directory).value_or(std::set<std::string>());
   for (const ProgramCause& one : causes) {
@@ -143,20 +159,19 @@ void RemoveOldFindings(const std::string& directory, const std::vector<ProgramCa
     old.erase(one.id);
     old.erase(one.id.substr(0, one.id.size() - one.function_in_id.size()));
   }
-  std::error_code error;
-  for (const std::string& id : old) fs::remove_all(fs::path(directory) / id, error);
+  for (const std::string& id : old) RemoveFinding(fs::path(directory) / id);
 }
 
 ErrorOr<void> WriteDirectoryOfFinding(const ProgramCause& cause, const ProgramCommand& command,
                                       const std::string& directory) {
   const auto kept = [](const ProgramOutcome& run) { return run.files + run.removed + run.log; };
-  const std::pair<std::string, std::string> files[] = {
-      {"plan.yaml", AsYamlComment("finding: " + Headline(cause) + "\nprogram: " + command.Text()) +
-                        FormatPlan(cause.plan)},
+  const std::pair<std::string_view, std::string> files[] = {
+      {kPlanFile, AsYamlComment("finding: " + Headline(cause) + "\nprogram: " + command.Text()) +
+                      FormatGeneratedPlan(cause.plan)},
       // This file has only the trial. `sweep --again` adds it to the plan of a new baseline run.
-      {std::string(kTrialFile), FormatPlan(TrialPlan(cause.trial, cause.plan.transport))},
-      {std::string(kText), DescribeFinding(cause, command, directory)},
-      {"output.diff",
+      {kTrialFile, FormatGeneratedPlan(TrialPlan(cause.trial, cause.plan.transport))},
+      {kText, DescribeFinding(cause, command, directory)},
+      {kDiffFile,
        WithoutMiddle("--- without the fault, standard output\n+++ with it\n" +
                          DiffOf(cause.baseline.output, cause.run.output) +
                          "--- without the fault, standard error\n+++ with it\n" +
@@ -166,7 +181,7 @@ ErrorOr<void> WriteDirectoryOfFinding(const ProgramCause& cause, const ProgramCo
                               : "--- without the fault, its files and its log\n+++ with it\n" +
                                     DiffOf(kept(cause.baseline), kept(cause.run))),
                      kMostOutput)},
-      {"trace.txt", WithoutMiddle(cause.run.trace, kMostTrace)}};
+      {kTraceFile, WithoutMiddle(cause.run.trace, kMostTrace)}};
   for (const auto& [name, text] : files) {
     if (auto written = WriteFindingFile(fs::path(directory) / name, text); !written) return written;
   }
@@ -268,6 +283,16 @@ ErrorOr<std::set<std::string>> ReadFindingIds(const std::string& directory) {
   return ids;
 }
 
+std::optional<std::string> ReadFaultyFunction(const std::string& directory) {
+  // The plan begins with the Headline: "# finding: crash: cmap_get, called from main".
+  const std::string plan = ReadFile(fs::path(directory) / kPlanFile).value_or("");
+  std::string_view line = std::string_view(plan).substr(0, plan.find_first_of("\r\n"));
+  if (TakeTo(line, ":") != "# finding") return std::nullopt;
+  TakeTo(line, ":");
+  line = Trimmed(line);
+  return std::string(line.starts_with("from ") ? "" : TakeTo(line, ","));
+}
+
 std::string FormatCauses(const std::vector<ProgramCause>& causes, const ProgramCommand& command) {
   std::string text;
   for (const ProgramCause& cause : causes) {
@@ -287,7 +312,7 @@ std::string FormatCauses(const std::vector<ProgramCause>& causes, const ProgramC
       if (text.find(advice) == text.npos) text += "  " + advice + "\n";
     }
     text += cause.path.empty()
-                ? "  its plan, which could not be written:\n" + FormatPlan(cause.plan)
+                ? "  its plan, which could not be written:\n" + FormatGeneratedPlan(cause.plan)
                 : "  " + cause.path + "\n  debug: " + DebugCommandFor(cause, command, cause.path) +
                       "\n";
   }
@@ -318,7 +343,7 @@ ErrorOr<void> WriteDegradedRuns(const std::string& directory, const DegradedRuns
                              ".\n--- standard output, files and log\n" + OutputAndFilesOf(one.run) +
                              "--- standard error\n" + one.run.errors;
     auto written = WriteFindingFile(path + ".txt", WithoutMiddle(text, kMostOutput));
-    if (written) written = WriteFindingFile(path + ".yaml", FormatPlan(one.plan));
+    if (written) written = WriteFindingFile(path + ".yaml", FormatGeneratedPlan(one.plan));
     if (!written) return written;
   }
   return {};

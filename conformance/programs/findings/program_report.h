@@ -15,6 +15,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -53,7 +54,7 @@ void NameCauses(std::vector<ProgramCause>& causes, const KnownFindings& known);
                                           const std::string& directory);
 
 // Writes a directory for each cause not marked as known. `whole`: the search was complete, so the
-// directories of findings that it did not find are removed. After an error, such as a full disk,
+// files of findings that it did not find are removed. After an error, such as a full disk,
 // the written files stay.
 [[nodiscard]] ErrorOr<void> WriteProgramFindings(const ProgramCommand& command,
                                                  const std::string& directory,
@@ -61,6 +62,8 @@ void NameCauses(std::vector<ProgramCause>& causes, const KnownFindings& known);
 inline constexpr std::string_view kTrialFile = "trial.yaml";
 // Returns the ids of the findings in a directory that WriteProgramFindings wrote.
 [[nodiscard]] ErrorOr<std::set<std::string>> ReadFindingIds(const std::string& directory);
+// Returns EarlierFinding::function for the directory of one finding.
+[[nodiscard]] std::optional<std::string> ReadFaultyFunction(const std::string& directory);
 
 // Formats the causes that are not marked as known. One without a directory is shown with its plan.
 [[nodiscard]] std::string FormatCauses(const std::vector<ProgramCause>& causes,

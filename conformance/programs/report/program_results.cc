@@ -13,7 +13,7 @@
 #include "conformance/targets/replay_command.h"
 #include "sim/core/lists.h"
 #include "sim/plan/trace/line.h"
-#include "sim/plan/yaml/plan_yaml.h"
+#include "sim/plan/yaml/generated_plan.h"
 
 namespace cmapsim {
 inline namespace report {
@@ -53,7 +53,7 @@ CauseTexts TextsOfCause(const ProgramCause& cause, const ProgramCommand& command
   const std::string plan =
       cause.path.empty() ? "plan.yaml" : AbsoluteWord(cause.path + "/plan.yaml");
   return {.sentence = std::string(FindingKindSentence(cause.finding.kind)),
-          .plan = FormatPlan(cause.plan),
+          .plan = FormatGeneratedPlan(cause.plan),
           .again = command.cmapsim + " run --plan=" + plan + BoundOptionsFor(cause) +
                    command.run_words + " -- " + command.TextAnywhere(),
           .output = OutputToShow(cause),
@@ -106,7 +106,7 @@ void RecordSweep(const LibrarySweepReport& report, const TargetInfo& target,
     static_cast<Finding&>(cause) = found;
     cause.kind = WithoutErrors(found);
     cause.faults = {{FaultsText(found.plan.faults), found.runs}};
-    cause.texts = {.plan = FormatPlan(found.plan),
+    cause.texts = {.plan = FormatGeneratedPlan(found.plan),
                    .again = ReplayCommand(target, found.path.empty() ? "plan.yaml" : found.path),
                    .debug = found.debug};
     ProgramCause& part = search.share.causes.emplace_back();

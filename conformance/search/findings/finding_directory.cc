@@ -1,13 +1,12 @@
 #include "conformance/search/findings/finding_directory.h"
 
-#include <array>
 #include <filesystem>
 #include <system_error>
 
 #include "conformance/targets/replay_command.h"
 #include "sim/core/files/atomic_file.h"
-#include "sim/core/lists.h"
-#include "sim/plan/yaml/plan_yaml.h"
+#include "sim/core/process/files.h"
+#include "sim/plan/yaml/generated_plan.h"
 
 namespace cmapsim {
 inline namespace search {
@@ -17,10 +16,13 @@ namespace fs = std::filesystem;
 
 constexpr std::string_view kIndex = "index.txt";
 constexpr size_t kDigits = 12;
-constexpr std::array<std::string_view, 3> kOurs = {".yaml", ".trace", ".c"};
 
-bool IsFileOfACheck(const fs::path& path) {
-  return IsListed(path.extension().string(), kOurs) || path.filename() == kIndex;
+// Whether FindingDirectory wrote this plan. A copy under another name is the user's.
+bool IsPlanOfACheck(const fs::path& path) {
+  constexpr std::string_view kHead = "# clause: ";
+  if (path.extension() != ".yaml") return false;
+  const std::string line = FirstLineOf(path);
+  return line.starts_with(kHead) && path.stem().string().ends_with("." + line.substr(kHead.size()));
 }
 
 }  // namespace
@@ -48,7 +50,7 @@ ErrorOr<void> FindingDirectory::Write(CaseFinding& finding, const std::string& t
 }
 
 ErrorOr<void> FindingDirectory::WriteGenerated(CaseFinding& finding, const Plan& plan) const {
-  return Write(finding, FormatPlan(plan));
+  return Write(finding, FormatGeneratedPlan(plan));
 }
 
 ErrorOr<void> FindingDirectory::WriteShrunk(CaseFinding& finding, const ShrunkPlan& shrunk) const {
@@ -56,7 +58,7 @@ ErrorOr<void> FindingDirectory::WriteShrunk(CaseFinding& finding, const ShrunkPl
                                        Count(shrunk.tried, "plan") +
                                        (shrunk.complete ? "" : ", then the time was up")}};
   facts.emplace_back("note", finding.note);
-  return Write(finding, FindingHead(facts) + FormatPlan(shrunk.plan));
+  return Write(finding, FindingHead(facts) + FormatGeneratedPlan(shrunk.plan));
 }
 
 ErrorOr<void> WriteBeside(const Finding& finding, std::string_view extension,
@@ -72,9 +74,11 @@ std::string FindingDirectoryOf(const std::string& directory, const std::string& 
 ErrorOr<void> ClearFindings(const std::string& directory) {
   std::error_code error;
   if (!fs::exists(fs::path(directory) / kIndex, error)) return {};
-  std::vector<fs::path> old;
+  std::vector<fs::path> old = {fs::path(directory) / kIndex};
   for (const fs::directory_entry& entry : fs::recursive_directory_iterator(directory, error)) {
-    if (entry.is_regular_file(error) && IsFileOfACheck(entry.path())) old.push_back(entry.path());
+    if (!entry.is_regular_file(error) || !IsPlanOfACheck(entry.path())) continue;
+    for (const char* const extension : {".yaml", ".trace", ".c"})
+      old.push_back(fs::path(entry.path()).replace_extension(extension));
   }
   for (const fs::path& path : old) {
     if (!fs::remove(path, error) && error) {

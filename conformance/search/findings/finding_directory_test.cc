@@ -29,17 +29,19 @@ TEST_F(FindingIndex, NamesADirectoryByLibraryAndSeed) {
 }
 
 TEST_F(FindingIndex, ClearsWhatAnEarlierCheckFound) {
-  Touch("target/a.yaml");
-  Touch("target/a.trace");
-  Touch("target/a.c");
-  Touch("target/mine.txt");
-  ASSERT_TRUE(WriteFindingIndex(directory_, "head", {"cmap_dec: target/a.yaml"}));
+  const std::string ours = "target/counter.cmap_dec.decreases";
+  std::ofstream(directory_ / (ours + ".yaml")) << FindingHead({{"clause", "cmap_dec.decreases"}});
+  Touch(ours + ".trace");
+  Touch(ours + ".c");
+  fs::copy_file(directory_ / (ours + ".yaml"), directory_ / "target/copy.yaml");
+  for (const char* const name : {"target/mine.txt", "target/mine.c", "mine.yaml"}) Touch(name);
+  ASSERT_TRUE(WriteFindingIndex(directory_, "head", {"cmap_dec: " + ours + ".yaml"}));
   ASSERT_TRUE(ClearFindings(directory_));
-  EXPECT_FALSE(Has("target/a.yaml"));
-  EXPECT_FALSE(Has("target/a.trace"));
-  EXPECT_FALSE(Has("target/a.c"));
+  for (const char* const extension : {".yaml", ".trace", ".c"}) EXPECT_FALSE(Has(ours + extension));
   EXPECT_FALSE(Has("index.txt"));
-  EXPECT_TRUE(Has("target/mine.txt"));
+  for (const char* const name :
+       {"target/mine.txt", "target/mine.c", "mine.yaml", "target/copy.yaml"})
+    EXPECT_TRUE(Has(name)) << name;
 }
 
 TEST_F(FindingIndex, TouchesNothingWithoutAnIndex) {
