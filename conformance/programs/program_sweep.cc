@@ -8,6 +8,7 @@
 
 #include "conformance/programs/findings/reproduce.h"
 #include "conformance/programs/judges/judge_run.h"
+#include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/processes.h"
 #include "conformance/programs/runs/subject.h"
 #include "conformance/programs/situations/further_reaction.h"
@@ -37,6 +38,13 @@ ProgramOutcome WithOnlyInjection(const ProgramOutcome& run, size_t nth) {
   one.where = run.where;
   if (nth < run.injected.size()) one.injected.push_back(run.injected[nth]);
   return one;
+}
+
+// Returns the function of libcmap into which the first fault was injected, as a finding names it.
+std::string FaultyFunctionIn(const ProgramOutcome& run) {
+  const CallSite site = InjectionSite(run);
+  if (!site.function.empty() || run.injections().empty()) return site.function;
+  return MissingFunction(site, run, run.injections().front().line);
 }
 
 class ProgramSubject : public SweepSubject {
@@ -74,11 +82,12 @@ class ProgramSubject : public SweepSubject {
     }
     points_of_whole_ = PointsOf(*chosen);
     sweeper.InjectEach(trials);
+    if (!sweeper.swept().ended() && !unseen_.empty()) sweeper.InjectEach(TakeMovedTrials(rank));
     // If the program survived a disturbance, test that it reacts to one further change, unless a
     // finding already shows that it stops reacting.
     share_.needs_further = !state_.findings.contains(FindingKind::kStopped) &&
                            !state_.findings.contains(FindingKind::kNoRecovery);
-    if (!sweeper.swept().ended() && options_.trials.empty() && share_.needs_further) {
+    if (!sweeper.swept().ended() && options_.again.empty() && share_.needs_further) {
       trials.clear();
       for (auto& [run, trial] : further_.Take()) {
         trials.push_back(std::move(trial));
@@ -117,7 +126,13 @@ class ProgramSubject : public SweepSubject {
     const std::string degradation(DegradationOf(trial));
     const auto run = degradation.empty() ? runner.Run(plan) : runner.RunAfresh(plan);
     if (!run) return Error(run.error());
+    const auto moved =
+        turn.is_pair ? function_of_moved_.end() : function_of_moved_.find(turn.order);
+    const bool is_moved = moved != function_of_moved_.end();
+    // A fault in another function can show only other defects than the one that --again names.
+    if (is_moved && moved->second && moved->second != FaultyFunctionIn(*run)) return TrialResult();
     const auto finding = judge_.Find(trial, *run, runner);
+    const bool moves_on = moved_ && !turn.is_pair && !is_moved && !finding && MoveOn(trial, turn);
     const bool further = !turn.is_pair && !baseline_.daemon && IsFurtherTrial(baseline_, trial);
     const auto ending = run->ending.kind;
     const bool spins = baseline_.daemon && !turn.is_pair && ending == EndingKind::kLivelock;
@@ -129,7 +144,7 @@ class ProgramSubject : public SweepSubject {
       const Fault& last = plan.faults.back();
       // A signal that was never injected is not reported, because a program may ignore the signal
       // for some time.
-      if (!MayChangeNothing(last) && last.kind != FaultKind::kHostSignal)
+      if (!MayChangeNothing(last) && last.kind != FaultKind::kHostSignal && !is_moved && !moves_on)
         tried.not_taken = DisturbanceText(trial) + " nth=" + std::to_string(last.nth);
     } else if (!turn.is_pair && !further) {
       if (!finding && !baseline_.daemon) further_.Add(rank, trial, *run);
@@ -164,6 +179,30 @@ class ProgramSubject : public SweepSubject {
 
  private:
   [[nodiscard]] bool is_first_shard() const { return options_.shard.index == 0; }
+
+  // Notes that an earlier finding's trial has shown nothing. Returns whether it has other points.
+  bool MoveOn(const Trial& trial, const RunPosition& turn) {
+    std::vector<Trial> others = moved_->Of(trial);
+    if (others.empty()) return false;
+    const std::lock_guard lock(mutex_);
+    unseen_[turn.order] = {trial, std::move(others)};
+    return true;
+  }
+
+  // Returns the trials that MoveOn has made, and gives them the ranks from `rank` on.
+  std::vector<Trial> TakeMovedTrials(size_t rank) {
+    std::vector<Trial> trials;
+    for (auto& [order, unseen] : std::exchange(unseen_, {})) {
+      const auto earlier = std::ranges::find(options_.again, unseen.first, &EarlierFinding::trial);
+      const auto function = FunctionToSearch(*earlier, baseline_);
+      for (Trial& trial : unseen.second) {
+        function_of_moved_[ranks_.size()] = function;
+        ranks_.push_back(rank++);
+        trials.push_back(std::move(trial));
+      }
+    }
+    return trials;
+  }
 
   // Returns all trials of the program, and tells which points it leaves out.
   std::vector<Trial> AllTrials(const Occurrences& counts) {
@@ -205,12 +244,14 @@ class ProgramSubject : public SweepSubject {
   ErrorOr<std::vector<Trial>> ChooseTrials() {
     const auto counts = CountOccurrences(baseline_, *runners_.front());
     if (!counts) return Error(counts.error());
-    if (options_.trials.empty() && MayLeavePointsOut(*counts)) {
+    if (MayLeavePointsOut(*counts)) {
       auto places = runners_.front()->FindPlaces(PlanOf(baseline_.plan, {{NoFault()}, {}}));
       if (!places) return Error(places.error());
       baseline_.places = std::move(*places);
     }
-    const std::vector<Trial> all = options_.trials.empty() ? AllTrials(*counts) : options_.trials;
+    std::vector<Trial> all = options_.again.empty() ? AllTrials(*counts) : std::vector<Trial>();
+    for (const EarlierFinding& earlier : options_.again) all.push_back(earlier.trial);
+    if (!options_.again.empty()) moved_.emplace(baseline_, *counts);
     std::vector<Trial> trials = TrialsMatchingGlob(all);
     if (trials.empty() && options_.faults) {
       std::set<std::string> texts;
@@ -221,7 +262,7 @@ class ProgramSubject : public SweepSubject {
                    (near ? "did you mean " + Quoted(*near) + "? " : "") + "expected one of " +
                    JoinWords(known));
     }
-    if (!baseline_.daemon || !options_.bounded || !options_.trials.empty()) return trials;
+    if (!baseline_.daemon || !options_.bounded || !options_.again.empty()) return trials;
     const Sample sample = KeepSample(baseline_, trials);
     if (sample.of > 0) {
       not_in_sample_ = static_cast<int64_t>(sample.of - trials.size());
@@ -315,7 +356,10 @@ class ProgramSubject : public SweepSubject {
   std::vector<size_t> ranks_;  // the rank of each single trial among those of all shards
   ProgramJudge judge_{baseline_};
   LateChangeTrials further_{baseline_};
-  std::mutex mutex_;  // guards all below
+  std::optional<MovedTrials> moved_;                                // only with --again
+  std::map<size_t, std::optional<std::string>> function_of_moved_;  // FunctionToSearch, by order
+  std::mutex mutex_;                                                // guards all below
+  std::map<size_t, std::pair<Trial, std::vector<Trial>>> unseen_;   // of MoveOn, by order
   CauseTable of_singles_;
   CauseTable of_pairs_;
   std::set<std::string> alone_;  // keys of causes that one fault shows alone
@@ -333,7 +377,8 @@ ErrorOr<ProgramSweepReport> SweepProgram(const Plan& plan,
                                          const SweepProgress& progress) {
   auto baseline = MakeBaseline(plan, *runners.front(), options.baseline);
   if (!baseline) return Error(baseline.error());
-  for (const Trial& trial : options.trials) {
+  for (const EarlierFinding& earlier : options.again) {
+    const Trial& trial = earlier.trial;
     if (const std::string state(DegradationOf(trial)); !state.empty() && !baseline->real_corosync)
       return Error("--again has a finding in a cluster " + state + "; expected --corosync");
     // With --again, the given plan already has its final signal, so MakeBaseline has tried no
@@ -343,7 +388,7 @@ ErrorOr<ProgramSweepReport> SweepProgram(const Plan& plan,
       baseline->harmful.push_back(trial.steps[0]);
     }
   }
-  if (options.every_point) baseline->likeness = PointSimilarity::kNone;
+  if (options.every_point || !options.again.empty()) baseline->likeness = PointSimilarity::kNone;
   // A daemon always gets kSameKeys, even with every_point, because its main loop is too long for
   // all points. Its loops over different keys stay, and KeepSample thins them out.
   if (baseline->daemon) baseline->likeness = PointSimilarity::kSameKeys;

@@ -21,6 +21,7 @@
 #include "conformance/programs/findings/causes.h"
 #include "conformance/programs/findings/program_report.h"
 #include "conformance/programs/runs/baseline.h"
+#include "conformance/programs/trials/moved_trials.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/search/limits.h"
 #include "conformance/sweep/engine.h"
@@ -41,8 +42,9 @@ struct ProgramSweepOptions {
   bool bounded = true;
   // Also tries the points that are like others (trials/skipped_points.h).
   bool every_point = false;
-  // If not empty, the sweep runs these trials and no others.
-  std::vector<Trial> trials = {};
+  // If not empty, the sweep runs only the trials of these findings. It moves each trial that shows
+  // no finding to the other calls of the same function.
+  std::vector<EarlierFinding> again = {};
   // Injects only the faults whose text matches, such as "host.malloc.errno ENOMEM".
   std::optional<Glob> faults;
   // Each shard takes its share of the faults. With pairs, each one needs all single faults, and

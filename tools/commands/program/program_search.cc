@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <filesystem>
 #include <limits>
 #include <utility>
 
@@ -91,6 +92,18 @@ std::string FormatText(const ProgramSearch& search, const ProgramFindings& found
   return found.head + FormatLibraryCauses(found.sorted.of_libraries) +
          (known == 0 ? "" : "known: " + Count(known, "finding") + "\n") +
          FormatCauses(causes, search.command);
+}
+
+// Returns the usual name of the search's directory, or another if the search could then write into
+// its --baseline. A new finding would be known there when the job is retried.
+std::string BesideBaseline(const std::string& usual, const ProgramSearch& search) {
+  const auto is_baseline = [&search](const std::string& path) {
+    std::error_code error;
+    return std::filesystem::equivalent(path, search.options.known, error);
+  };
+  const bool collides =
+      is_baseline(usual) || is_baseline(PlanDirectory::WithSuffix(usual, search.owner));
+  return collides ? usual + "-new" : usual;
 }
 
 }  // namespace
@@ -208,10 +221,11 @@ ErrorOr<int> ReportProgramFindings(const SearchOptions& common, const ProgramSea
   NameCauses(found.sorted.causes, search.known);
   for (const std::string& note : UnmatchedIdNotes(search.expected_ids, found.sorted.causes))
     Inform("cmapsim: note: " + search.options.expectations.file + ": " + note);
-  const PlanDirectory directory(common.findings + "/" +
-                                    search.command.Name(found.baseline.run.trace) +
-                                    found.directory_suffix,
-                                search.owner);
+  const PlanDirectory directory(
+      BesideBaseline(common.findings + "/" + search.command.Name(found.baseline.run.trace) +
+                         found.directory_suffix,
+                     search),
+      search.owner);
   if (std::ranges::count(found.sorted.causes, "", &ProgramCause::known) > 0) directory.Claim();
   const auto written = WriteProgramFindings(search.command, directory.path(), found.sorted.causes,
                                             found.whole && found.problem.empty());

@@ -46,24 +46,31 @@ bool IsDirectoryOfFinding(const std::string& directory) {
          std::filesystem::exists(directory + "/" + std::string(kTrialFile), error);
 }
 
-// Reads the trials of an earlier search's findings.
-ErrorOr<std::vector<Trial>> ReadTrials(const std::string& directory, Transport transport) {
-  std::vector<Trial> trials;
-  if (directory.empty()) return trials;
+// The findings that --again names.
+struct FindingsToRepeat {
+  std::vector<EarlierFinding> findings;
+  int64_t of_other_transport = 0;
+};
+
+ErrorOr<FindingsToRepeat> ReadFindingsToRepeat(const std::string& directory, Transport transport) {
+  FindingsToRepeat read;
+  if (directory.empty()) return read;
   auto ids =
       IsDirectoryOfFinding(directory) ? std::set<std::string>{"."} : ReadFindingIds(directory);
   if (!ids) return Error("--again=" + ids.error());
   for (const std::string& id : *ids) {
-    const auto plan = ReadProgramPlan(std::filesystem::path(directory) / id / kTrialFile);
+    const std::filesystem::path own = std::filesystem::path(directory) / id;
+    const auto plan = ReadProgramPlan(own / kTrialFile);
     if (!plan) return Error("--again: " + plan.error());
     if (plan->transport == transport) {
-      trials.push_back(TrialIn(*plan));
+      read.findings.push_back({TrialIn(*plan), ReadFaultyFunction(own)});
       continue;
     }
+    ++read.of_other_transport;
     Inform("cmapsim: --again: " + id +
            " is left out: expected --transport=" + std::string(TransportName(plan->transport)));
   }
-  if (!trials.empty()) return trials;
+  if (!read.findings.empty()) return read;
   return Error("--again=" + directory +
                ": there is no finding to run again; expected the directory of a finding, or the "
                "one above it, such as cmapsim-findings/PROGRAM");
@@ -110,9 +117,9 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   sweep.baseline.needs_service = options.faults == "*" && options.again.empty();
   if (options.faults != "*") sweep.faults = std::move(*faults);
   sweep.shard = common.limits.shard;
-  auto trials = ReadTrials(options.again, search->plan.transport);
-  if (!trials) return Error(trials.error());
-  sweep.trials = std::move(*trials);
+  auto again = ReadFindingsToRepeat(options.again, search->plan.transport);
+  if (!again) return Error(again.error());
+  sweep.again = std::move(again->findings);
   InstallInterruptHandlers();
   StatusScreen screen(stderr, "sweep " + search->command.Name());
   const auto go_on = [&](const SweepState& state) {
@@ -148,6 +155,12 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   const std::string stopped = fmt::format("{} (after {} of {})", SearchLimits::WhyStopped(),
                                           counts.runs + report->pairs.runs,
                                           Count(counts.faults + report->pairs.faults, "run"));
+  std::string problem = report->stopped() ? stopped : report->problem;
+  // With --transport, the user has selected the findings.
+  if (problem.empty() && again->of_other_transport > 0 && options.transport == "both") {
+    problem = "--again left out " + Count(again->of_other_transport, "finding") +
+              " of the other transport; check each transport with --transport";
+  }
   return ReportProgramFindings(
       common, *search,
       {.head = head,
@@ -156,7 +169,7 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
        .share = report->share,
        .counts = CountsOfSweep(*report, report->not_in_sample),
        .of_whole = {{"points", report->points_of_whole}, {"not_in_sample", report->not_in_sample}},
-       .problem = report->stopped() ? stopped : report->problem,
+       .problem = problem,
        .complete = counts.Complete() && report->pairs.Complete(),
        .whole = !is_sample && !sweep.faults && sweep.shard.total == 1 && options.again.empty(),
        .is_sample = is_sample,

@@ -85,6 +85,14 @@ for _ in 1 2; do
   sweep 0 'known: 1 finding' --baseline="$work/findings/set_unchecked_wrong" -- $wrong
 done
 
+test_case 'a new finding does not get into the baseline'
+mkdir -p "$work/retried/set_unchecked_wrong"
+for _ in 1 2; do
+  expect 1 'set_unchecked_wrong-new/lost-change-...' "$cmapsim" sweep --faults="$faults" \
+    --findings="$work/retried" --baseline="$work/retried/set_unchecked_wrong/" -- $wrong
+done
+rmdir "$work/retried/set_unchecked_wrong" || fail "$last" 'it wrote into its baseline'
+
 test_case '--again injects only the fault of a finding'
 cp -r "$work/findings/set_unchecked_wrong" "$work/again"
 faults='*' sweep 1 '1 fault, 1 run,' --again="$work/again" -- $wrong
@@ -95,6 +103,35 @@ faults='*' sweep 1 'finding: lost change' --again="$one" --unfair -- $wrong
 prints 'note: --unfair has no effect'
 faults='*' sweep 2 'is left out: expected --transport=shm' --again="$one" --transport=socket -- $wrong
 faults='*' sweep 0 'no finding' --again="$one" -- ${wrong/_wrong/_right}
+for file in plan trial; do
+  grep -qx 'generated: true' "$one/$file.yaml" || fail "$file.yaml" 'it is not marked as generated'
+done
+
+test_case '--again finds a defect whose fault has shifted, but not one in another function'
+sed -Ei 's/nth: [0-9]+/nth: 9/' "$one/trial.yaml"
+faults='*' sweep 1 'finding: lost change' --again="$one" -- $wrong
+faults='*' sweep 0 'no finding' --again="$one" -- ${wrong/_wrong/_right}
+sed -Ei '1s/cmap_set_uint32/cmap_finalize/' "$one/plan.yaml"
+faults='*' sweep 0 'no finding' --again="$one" -- $wrong
+sed -Ei '1s/cmap_finalize/cmap_inc/' "$one/plan.yaml"
+faults='*' sweep 1 'finding: lost change' --again="$one" -- $wrong
+
+test_case '--again does not pass while it leaves out a finding'
+cp -r "$one" "$work/again/other"
+sed -i '/^transport:/d; /^cmapsim:/a transport: socket' "$work/again/other/trial.yaml"
+faults='*' sweep 2 'left out 1 finding of the other transport' --again="$work/again" -- ${wrong/_wrong/_right}
+
+test_case 'a sweep removes only the files that it wrote'
+own=(sweep --findings="$work/own" -- "$work/client")
+cp $wrong "$work/client"
+call 1 "${own[@]}"
+fixed=$(compgen -G "$work/own/client/lost-change-*" | head -n 1)
+cp -r "$fixed" "$work/own/client/saved"
+echo mine >"$fixed/notes.txt"
+cp -f ${wrong/_wrong/_right} "$work/client"
+call 0 "${own[@]}"
+[[ $(ls "$fixed") == notes.txt && -s $work/own/client/saved/plan.yaml ]] ||
+  fail "$last" "expected only the user's files" "$(ls -R "$work/own")"
 
 test_case 'JSON and JUnit reports; two shards together have the faults of the whole sweep'
 for part in 1 2; do

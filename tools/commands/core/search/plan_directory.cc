@@ -45,7 +45,7 @@ std::string OwnerOfSearch(const SearchOptions& options, const std::string& more,
 }
 
 PlanDirectory::PlanDirectory(const std::string& usual, const std::string& owner)
-    : owner_(owner), path_(usual + "-" + Sha256Hex(owner).substr(0, 8)) {
+    : owner_(owner), path_(WithSuffix(usual, owner)) {
   if (HasFindings(usual) ? OwnerOf(usual) == owner : !HasFindings(path_)) path_ = usual;
   had_findings_ = HasFindings(path_);
 }
@@ -56,6 +56,10 @@ PlanDirectory::~PlanDirectory() {
   } else if (had_findings_) {  // or else another shard may have claimed it just now
     fs::remove(path_ + "/" + kOwnerFile, error);
   }
+}
+
+std::string PlanDirectory::WithSuffix(const std::string& usual, const std::string& owner) {
+  return usual + "-" + Sha256Hex(owner).substr(0, 8);
 }
 
 std::string PlanDirectory::OwnerOf(const std::string& directory) {

@@ -31,6 +31,8 @@ class PlanDirectory {
   PlanDirectory(const PlanDirectory&) = delete;
   PlanDirectory& operator=(const PlanDirectory&) = delete;
 
+  // The directory that this owner gets if another search has `usual`.
+  [[nodiscard]] static std::string WithSuffix(const std::string& usual, const std::string& owner);
   [[nodiscard]] static std::string OwnerOf(const std::string& directory);
   [[nodiscard]] const std::string& path() const { return path_; }
   // Notes the owner at once, for a search that writes files while its other shards begin.
