@@ -129,6 +129,7 @@ A `corosync.conf` has at most 1 MiB, and at most 16 levels of sections.
 ## Steps
 
 Each step can also have `after`, `when`, `at`, `nth`, `settled` and `wait`, which say [when it runs](clusters.md#when-a-step-runs).
+With `optional: true`, it is no error if the step [has no effect](clusters.md#what-has-no-effect).
 
 | step | meaning |
 |---|---|

@@ -76,7 +76,8 @@ PLAIN(allow, Globs(),
       "Globs of ids that are remarks instead of findings, and of rows of the table of failures, such "
       "as `alpha dies`, that may be `down`, `degraded` or `unstable`.")
 PLAIN(generated, Truth(),
-      "`true` in the plans that a search saves. A step of such a plan that never happens is no error.")
+      "`true` in the plans that a search saves. Such a plan does not change your files, and its steps "
+      "need not all have an effect.")
 OWN(steps, GIVEN(ReadSteps), StepsText(plan),
     R"({"type": ["array", "null"], "items": {"$ref": "#/definitions/step"}})", "The list of steps.")
 OWN(until, GIVEN(ReadUntil), UntilText(plan), Instant().schema, "The minimum duration of the run.")

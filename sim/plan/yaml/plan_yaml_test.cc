@@ -42,6 +42,16 @@ RC_GTEST_PROP(PlanText, IsReadBackForEveryPlan, ()) {
   RC_ASSERT(*again == plan);
 }
 
+TEST(PlanText, IsGeneratedByItsFieldOrByTheCommentOfAFinding) {
+  const auto is_generated = [](std::string_view text) { return ParsePlan(text, "p")->generated; };
+  EXPECT_TRUE(is_generated("cmapsim: 1\ngenerated: true\n"));
+  EXPECT_TRUE(is_generated("# finding: crash\ncmapsim: 1\n"));
+  EXPECT_TRUE(is_generated("\xef\xbb\xbf\n# finding: crash\ncmapsim: 1\n"));
+  EXPECT_FALSE(is_generated("cmapsim: 1\n"));
+  EXPECT_FALSE(is_generated("cmapsim: 1\n# finding: crash\n"));
+  EXPECT_FALSE(is_generated("# finding: crash\ncmapsim: 1\ngenerated: false\n"));
+}
+
 RC_GTEST_PROP(PlanText, IsOneStepALine, ()) {
   const Plan plan = *GenPlan();
   const std::string text = FormatPlan(plan);
@@ -185,10 +195,10 @@ TEST(StepMistake, IsNamedWithItsPlaceAndTheNearestWord) {
 
 TEST(StepMistake, IsAFieldThatTheOperationDoesNotTake) {
   EXPECT_EQ(ErrorOfStep("{op: sleep, duration: 1s, key: a}"),
-            "27: sleep takes no field \"key\"; expected one of by, duration");
+            "27: sleep takes no field \"key\"; expected one of by, duration, optional");
   EXPECT_EQ(ErrorOfStep("{op: set, by: peer, key: a, value: unset, connection: 1}"),
             "43: a peer's set takes no field \"connection\"; expected one of by, "
-            "peer, after, key, value");
+            "peer, after, key, value, optional");
   EXPECT_NE(ErrorOfStep("{op: set, after: 1s, key: a, value: unset}"), "no error");
   EXPECT_NE(ErrorOfStep("{op: service, by: peer, action: kill}"), "no error");
   EXPECT_EQ(ErrorOfStep("{op: track_add, by: peer, key: a}"),
@@ -257,7 +267,7 @@ TEST(StepMistake, IsAShortcutsValueOfAnotherType) {
   EXPECT_NE(ErrorOfStep("{op: set_uint16, by: peer, key: a, value: uint16:1}"), "no error");
   EXPECT_EQ(ErrorOfStep("{op: get_int8, key: a, buffer: 1}"),
             "24: get_int8 takes no field \"buffer\"; expected one of by, connection, handle, key, "
-            "output");
+            "output, optional");
   EXPECT_EQ(StepOf("{op: set_string, key: a, value: null}").value, std::nullopt);
   EXPECT_EQ(StepOf("{op: set_uint8, key: null, value: uint8:7}").value,
             Value::Integer(ValueType::kUInt8, 7));
@@ -289,7 +299,7 @@ TEST(FaultMistake, IsNamedWithItsPlace) {
   EXPECT_EQ(
       ErrorOfFault("{fault: service.process.kill, delay: 1s}"),
       "p:2:40: service.process.kill takes no field \"delay\"; expected one of fault, nth, from, "
-      "one_in");
+      "one_in, optional");
   EXPECT_NE(ErrorOfFault("{fault: service.process.kill, nth: -1}"), "no error");
 }
 

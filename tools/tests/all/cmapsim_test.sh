@@ -261,6 +261,10 @@ grep -q 'cmap_dispatch(connection\[0\], CS_DISPATCH_ALL)' "$work/small.c" || fai
 call 1 shrink --library="$wrong/crashes.so" --output="$work/again.yaml" "$work/small.yaml"
 prints_just ''
 cmp -s "$work/small.yaml" "$work/again.yaml" || fail "$last" 'a small plan was made smaller still'
+! grep -q generated "$work/small.yaml" || fail "$last" 'has marked a hand-written plan'
+sed '1i# finding: crash' "$work/small.yaml" >"$work/found.yaml"
+call 1 shrink --library="$wrong/crashes.so" "$work/found.yaml"
+prints 'generated: true'
 
 test_case 'check'
 small=(--service=sim --transport=shm --cases=200 --shrink-seconds=0)
