@@ -128,7 +128,11 @@ long Fork(const CloneArguments& arguments, int index) {
 long CloneWithStack(const Call& call, const CloneArguments& arguments, int index) {
   const uint64_t top = HandlerStackOf(index) + kHandlerStack;
   auto* const beginning = reinterpret_cast<Beginning*>((top - sizeof(Beginning)) & ~uint64_t{63});
-  beginning->context = *call.context;
+  // Linux's ucontext ends after a mask of 64 signals. glibc's type is longer, and without XSAVE the
+  // signal frame is so short that a copy of all of it would read beyond the handler stack.
+  constexpr size_t kLinuxContextSize = offsetof(ucontext_t, uc_sigmask) + kMaskSize;
+  static_assert(kLinuxContextSize == 304);
+  std::memcpy(&beginning->context, call.context, kLinuxContextSize);
   beginning->context.uc_mcontext.gregs[REG_RAX] = 0;
   beginning->context.uc_mcontext.gregs[REG_RSP] = static_cast<greg_t>(arguments.stack);
   beginning->context.uc_mcontext.fpregs = nullptr;
