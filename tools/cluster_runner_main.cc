@@ -6,6 +6,7 @@
 //
 // Options that follow from Bazel's environment variables are put before the given ones.
 
+#include <csignal>
 #include <filesystem>
 #include <string>
 #include <vector>
@@ -50,6 +51,7 @@ int Main(int argc, char** argv) {
   NoteUnusedFilter(*bazel);
   const std::string mode = argv[2];
   const std::vector<std::string> given(argv + 3, argv + argc);
+  std::signal(SIGCHLD, SIG_DFL);  // if it is ignored, the status of the child is lost
   const auto child = Spawn({.words = CommandLineForMode(*bazel, argv[1], mode, given)});
   if (!child) return FailWith(argv[1] + (": " + child.error()));
   const int status = ShellStatus(AwaitEnd(*child));

@@ -7,6 +7,7 @@
 #include <fstream>
 #include <string_view>
 
+#include "sim/core/files/atomic_file.h"
 #include "sim/core/real_machine.h"
 #include "sim/world/corosync/configuration.h"
 #include "sim/world/files/layer_files.h"
@@ -32,12 +33,11 @@ void CopyTruncated(std::string_view text, std::array<char, kSize>& to) {
 }
 
 ErrorOr<void> WriteFile(const std::filesystem::path& path, std::string_view text) {
-  std::error_code error;
-  std::filesystem::create_directories(path.parent_path(), error);
+  MakeDirectories(path.parent_path(), 0755, /*always=*/0755);
   std::ofstream file(path, std::ios::binary);
   file << text;
   file.close();
-  if (file) return {};
+  if (file && chmod(path.c_str(), 0644) == 0) return {};
   return SystemError("writing " + path.string());
 }
 

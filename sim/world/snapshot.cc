@@ -12,6 +12,7 @@
 #include <numeric>
 #include <string_view>
 
+#include "sim/core/files/atomic_file.h"
 #include "sim/core/process/files.h"
 #include "sim/world/files/layer_files.h"
 #include "sim/world/kernel/shared/record.h"
@@ -135,8 +136,7 @@ std::string WorldSnapshot::SpareDirectory() const {
 bool WorldSnapshot::PutSpareFileBack(const std::string& path) const {
   const auto kept = spare_files_.find(path);
   if (kept == spare_files_.end()) return false;
-  std::error_code error;
-  std::filesystem::create_directories(std::filesystem::path(path).parent_path(), error);
+  MakeDirectories(std::filesystem::path(path).parent_path(), 0755, /*always=*/0755);
   return link(kept->second.c_str(), path.c_str()) == 0;
 }
 

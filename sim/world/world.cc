@@ -6,6 +6,7 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -20,6 +21,7 @@
 #include "sim/world/kernel/shared/record.h"
 #include "sim/world/kernel_image.h"
 #include "sim/world/read_result.h"
+#include "sim/world/sandbox/processes.h"
 #include "sim/world/snapshot.h"
 #include "sim/world/spin_guard.h"
 #include "sim/world/stops/watcher.h"
@@ -360,6 +362,7 @@ ErrorOr<pid_t> World::Fork(const std::function<void()>& prepare) {
   const pid_t child = fork();
   if (child < 0) return SystemError("fork");
   if (child > 0) return child_ = child;
+  if (spec_.files.changes != FileSpec::kMachine) umask(kWorldUmask);
   prepare();
   host_->Release();
   lives_ = false;  // the parent, not this child, ends the world's processes

@@ -85,7 +85,7 @@ ErrorOr<std::string> MakeWorldDirectory() {
   if (mkdtemp(path.data()) == nullptr) return SystemError("making a directory in /dev/shm");
   // Root's programs may become other users, who must be able to enter. For any other caller the
   // directory stays private, because its layers hold copies of the caller's files.
-  if (geteuid() == 0) chmod(path.c_str(), 0755);
+  chmod(path.c_str(), geteuid() == 0 ? 0755 : 0700);
   return path;
 }
 

@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cstdint>
@@ -125,6 +126,7 @@ std::filesystem::path PlaceOfCounters(std::string_view named) {
 
 CoverageOfRun::CoverageOfRun() : directory_("/tmp/cmapsim-coverage-XXXXXX") {
   if (mkdtemp(directory_.data()) == nullptr) directory_.clear();
+  chmod(directory_.c_str(), S_IRWXU);  // whatever the umask is
 }
 
 CoverageOfRun::~CoverageOfRun() {

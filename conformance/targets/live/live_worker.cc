@@ -18,6 +18,7 @@
 #include <signal.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -54,6 +55,7 @@
 #include "sim/world/corosync/local/daemon.h"
 #include "sim/world/files/writable.h"
 #include "sim/world/init/persistent/persistent_world.h"
+#include "sim/world/sandbox/processes.h"
 #include "sim/world/sandbox/sandbox.h"
 #include "sim/world/stops/watcher_link.h"
 
@@ -369,6 +371,11 @@ int Main(int argc, char** argv) {
   if (!options) return kWrongUse;
   if (options->peer_fd >= 0) return RunLivePeer(options->peer_fd);
   const bool in_world = IsInWorld();
+  if (!in_world) {
+    LeaveTerminalIfProtected();
+    ResetSignals();
+    umask(kWorldUmask);
+  }
   if (!in_world && options->clock == "virtual")
     return SuperviseWorkerInWorld(*options, {argv, argv + argc});
   options->daemon.in_world = in_world;

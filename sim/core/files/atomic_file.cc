@@ -55,6 +55,23 @@ ErrorOr<void> WriteInPlace(const std::string& path, std::string_view text) {
 
 }  // namespace
 
+bool MakeDirectories(const std::string& path, mode_t mode, mode_t always) {
+  struct stat status = {};
+  for (size_t end = 0; end != path.npos;) {
+    end = path.find('/', end + 1);
+    const std::string part = path.substr(0, end);
+    const bool is_new = mkdir(part.c_str(), mode) == 0;
+    const int error = errno;
+    if (stat(part.c_str(), &status) != 0) {
+      errno = error;
+      return false;
+    }
+    if (is_new && (status.st_mode & always) != always) chmod(part.c_str(), status.st_mode | always);
+  }
+  errno = ENOTDIR;
+  return S_ISDIR(status.st_mode);
+}
+
 int StandardStreamAt(const std::string& path) {
   struct stat file = {};
   if (stat(path.c_str(), &file) != 0) return -1;

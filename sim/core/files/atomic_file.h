@@ -6,6 +6,8 @@
 // fsync(2), because a check can write hundreds of findings. After a power cut, run the check again.
 #pragma once
 
+#include <sys/types.h>
+
 #include <string>
 #include <string_view>
 
@@ -15,6 +17,10 @@ namespace cmapsim {
 inline namespace core {
 
 [[nodiscard]] ErrorOr<void> WriteFileAtomically(const std::string& path, std::string_view text);
+
+// Creates a directory and its missing parents with `mode`. The umask does not remove the bits of
+// `always`. Returns false on an error, which is in errno.
+bool MakeDirectories(const std::string& path, mode_t mode, mode_t always);
 
 // Returns the descriptor, 0 to 2, that has this file open, as for /dev/stdout. -1: none has.
 [[nodiscard]] int StandardStreamAt(const std::string& path);

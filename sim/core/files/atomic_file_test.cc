@@ -1,6 +1,7 @@
 #include "sim/core/files/atomic_file.h"
 
 #include <gtest/gtest.h>
+#include <sys/stat.h>
 
 #include <filesystem>
 #include <fstream>
@@ -64,6 +65,19 @@ TEST_F(AtomicFile, ThatIsALinkToStandardOutputStays) {
   EXPECT_EQ(testing::internal::GetCapturedStdout(), "text");
   EXPECT_TRUE(is_written);
   EXPECT_TRUE(fs::is_symlink(Path("stdout")));
+}
+
+TEST_F(AtomicFile, NewDirectoriesKeepTheBitsThatTheUmaskMustNotRemove) {
+  const fs::perms of_old = fs::status(Path("")).permissions();
+  const mode_t before = umask(0272);
+  EXPECT_TRUE(MakeDirectories(Path("a/b/"), 0777, /*always=*/0700));
+  umask(before);
+  for (const char* const name : {"a", "a/b"})
+    EXPECT_EQ(fs::status(Path(name)).permissions() & fs::perms::all, fs::perms(0705)) << name;
+  EXPECT_EQ(fs::status(Path("")).permissions(), of_old);
+  std::ofstream(Path("file")).close();
+  EXPECT_FALSE(MakeDirectories(Path("file"), 0777, 0));
+  EXPECT_FALSE(MakeDirectories(Path("file/below"), 0777, 0));
 }
 
 }  // namespace

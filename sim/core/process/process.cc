@@ -1,6 +1,7 @@
 #include "sim/core/process/process.h"
 
 #include <fcntl.h>
+#include <signal.h>
 #include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -57,7 +58,16 @@ ErrorOr<pid_t> Spawn(const ProcessStart& start) {
   }
   posix_spawnattr_t attributes;
   posix_spawnattr_init(&attributes);
-  if (start.own_group) posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP);
+  // A process outside the terminal's group needs no protection from its signals, as by nohup.
+  if (start.own_group) {
+    sigset_t signals;
+    sigemptyset(&signals);
+    posix_spawnattr_setsigmask(&attributes, &signals);
+    sigfillset(&signals);
+    posix_spawnattr_setsigdefault(&attributes, &signals);
+    posix_spawnattr_setflags(
+        &attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
+  }
   pid_t pid = -1;
   if (error == 0) {
     error = posix_spawnp(&pid, start.words[0].c_str(), &actions, &attributes,

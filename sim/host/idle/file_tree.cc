@@ -64,12 +64,7 @@ void FileTree::Reset() {
   working_directory_ = EntryWithError(-ENOENT);
   real_directory_.clear();
   next_number_ = 0;
-  static const mode_t first_umask = [] {
-    const mode_t mask = ::umask(0);
-    ::umask(mask);
-    return mask;
-  }();
-  umask = first_umask;
+  umask = S_IWGRP | S_IWOTH;  // as in the overlay in which `run` repeats a finding
 }
 
 timespec FileTree::Now() const { return ToTimespec(host_.time().RealtimeStart() + host_.Now()); }

@@ -128,7 +128,7 @@ void RestoreSettings() {
   if (fcntl(STDIN_FILENO, F_GETFD) < 0) open("/dev/null", O_RDONLY);
   static const Settings first;
   static const int flags[] = {fcntl(0, F_GETFL), fcntl(1, F_GETFL), fcntl(2, F_GETFL)};
-  umask(first.mask | S_IXOTH);
+  umask(S_IWGRP | S_IWOTH | S_IXOTH);
   [[maybe_unused]] const int may_be_gone = chdir(first.directory);
   for (size_t i = 0; i < kLimits.size(); ++i) {
     rlimit limit = first.limits[i];

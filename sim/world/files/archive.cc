@@ -89,7 +89,7 @@ class ArchiveReader {
   bool Make(const std::string& path, const ArchivedFile& file) {
     const mode_t kind = file.status.st_mode & S_IFMT;
     ArchivedPiece piece = {};
-    if (kind == S_IFDIR) return mkdir(path.c_str(), S_IRWXU) == 0;
+    if (kind == S_IFDIR) return mkdir(path.c_str(), 0) == 0 && chmod(path.c_str(), S_IRWXU) == 0;
     if (kind == S_IFLNK) {
       return Take(piece) && symlink(TakeText(piece.size).c_str(), path.c_str()) == 0;
     }

@@ -3,6 +3,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <cerrno>
 #include <filesystem>
 
 #include "sim/world/kernel/shared/config.h"
@@ -23,7 +24,7 @@ ErrorOr<void> LinkTree(const std::string& from, const std::string& to, const std
   if (!S_ISDIR(status.st_mode)) {
     return link(from.c_str(), to.c_str()) == 0 ? ErrorOr<void>() : SystemError("linking " + from);
   }
-  if (mkdir(to.c_str(), S_IRWXU) != 0 && chmod(to.c_str(), S_IRWXU) != 0)
+  if ((mkdir(to.c_str(), 0) != 0 && errno != EEXIST) || chmod(to.c_str(), S_IRWXU) != 0)
     return SystemError("making " + to);
   std::error_code error;
   for (fs::directory_iterator at(from, error), end; at != end; at.increment(error)) {

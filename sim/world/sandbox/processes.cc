@@ -194,5 +194,25 @@ void EndOwnChildren() {
   }
 }
 
+void ResetSignals() {
+  // Bypass glibc: its sigaction refuses its own two signals, which its posix_spawn leaves ignored.
+  constexpr std::array<uint64_t, 4> kDefaultAction = {};
+  for (int signal = 1; signal < NSIG; ++signal)
+    syscall(SYS_rt_sigaction, signal, kDefaultAction.data(), nullptr, sizeof(uint64_t));
+  sigset_t none;
+  sigemptyset(&none);
+  sigprocmask(SIG_SETMASK, &none, nullptr);
+}
+
+void LeaveTerminalIfProtected() {
+  sigset_t blocked;
+  sigprocmask(SIG_BLOCK, nullptr, &blocked);
+  for (const int signal : {SIGHUP, SIGINT, SIGQUIT}) {
+    struct sigaction action = {};
+    sigaction(signal, nullptr, &action);
+    if (action.sa_handler == SIG_IGN || sigismember(&blocked, signal) == 1) setsid();
+  }
+}
+
 }  // namespace sandbox
 }  // namespace cmapsim

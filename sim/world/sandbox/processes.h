@@ -57,5 +57,14 @@ enum class MemoryRead { kOk, kNotMapped, kNotAllowed };
 // subreaper adopts meanwhile.
 void EndOwnChildren();
 
+// The umask of cmapsim's own processes in a sandbox, and of programs that write to an overlay.
+inline constexpr mode_t kWorldUmask = 022;
+
+// Gives this process default signal actions and an empty signal mask, whatever it has inherited.
+void ResetSignals();
+// Starts a new session if this process ignores or blocks a signal of terminals, as under nohup.
+// That signal then still misses it after ResetSignals.
+void LeaveTerminalIfProtected();
+
 }  // namespace sandbox
 }  // namespace cmapsim

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <csignal>
 #include <cstdlib>
 #include <filesystem>
 #include <string_view>
@@ -111,6 +112,8 @@ std::vector<std::string> WithShippedExamples(std::vector<std::string> arguments)
 void StartCommand(const char* argv0) {
   RememberCommand(argv0, kIsSanitized ? nullptr : &CheckInterposedExports);
   AddSystemDirectoriesToPath();
+  // If the caller ignores SIGCHLD, Linux discards the exit statuses of this process's children.
+  std::signal(SIGCHLD, SIG_DFL);
 }
 
 }  // namespace tools

@@ -1,5 +1,6 @@
 #include "tools/commands/program/test_program.h"
 
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cstdlib>
@@ -12,6 +13,7 @@
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
+#include "sim/world/sandbox/processes.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -66,6 +68,7 @@ ErrorOr<int> RunWrapper(TestProgram wrapper, Isolation& isolation) {
   std::string path = "/tmp/cmapsim-wrapper-XXXXXX";
   const int fd = mkstemp(path.data());
   if (fd < 0) return SystemError("cannot make a file in /tmp");
+  fchmod(fd, S_IRUSR | S_IWUSR);  // whatever the umask is
   close(fd);
   const std::string first_line = wrapper.preload + "\n";
   std::ofstream(path) << first_line;
@@ -95,6 +98,7 @@ ErrorOr<void> ExecWithoutSandboxIfRequested(const TestProgram& tests) {
   if (file == nullptr && std::getenv("CMAPSIM_NO_FORK") == nullptr) return {};
   if (file != nullptr && !tests.is_wrapper)
     std::ofstream(file, std::ios::app) << tests.program << '\n';
+  ResetSignals();
   execve(tests.program.c_str(), Pointers(tests.arguments).data(),
          Pointers(EnvironmentOf(tests)).data());
   return SystemError("cannot start " + tests.program);

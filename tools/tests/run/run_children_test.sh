@@ -149,4 +149,19 @@ says 'cmapsim: exit 0 after 2m'
 run 0 --plan="$work/plan.yaml" -- sh -c 'exec <&-; sleep 300; corosync-cmapctl -g totem.version'
 prints_just 'totem.version (u32) = 2'
 
+test_case "a world does not inherit the signals that the command's caller ignores or blocks"
+write_plan 'steps: [{op: signal, signal: SIGHUP, after: 1s}]'
+for state in --ignore-signal=HUP,CHLD --block-signal; do
+  expect 1 'cmapsim: crash SIGHUP' env $state "$cmapsim" run --plan="$work/plan.yaml" -- sleep 2
+done
+expect 0 'no finding' env --ignore-signal=CHLD "$cmapsim" sweep --output="$work/findings" --jobs=1 \
+  --faults=service.process.kill -- sh -ec 'corosync-cmapctl -g totem.version; sleep 1 & wait $!'
+# A worker on the virtual host needs SIGSEGV to find the pages that a library writes.
+ends 0 env --block-signal "$cmapsim" replay --expect=finished fixtures/plans/scenarios/whole.yaml
+# The terminal's SIGHUP must still miss a run under nohup, here while it waits for its input.
+mkfifo "$work/input" "$work/output"
+setsid env --ignore-signal=HUP "$cmapsim" run -- sh -c 'echo ready; read -r _' <"$work/input" >"$work/output" 2>"$work/err" &
+{ read -r _ <"$work/output" && kill -HUP -- -$! && echo; } >"$work/input"
+wait $! || fail 'SIGHUP has ended a run under nohup' "$(<"$work/err")"
+
 finish

@@ -4,9 +4,11 @@
 #include <signal.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstdio>
@@ -23,6 +25,7 @@
 #include "sim/world/init/service/corosync_state.h"
 #include "sim/world/init/service/service_trace.h"
 #include "sim/world/kernel/shared/memory.h"
+#include "sim/world/sandbox/processes.h"
 
 namespace cmapsim {
 inline namespace init {
@@ -92,7 +95,7 @@ pid_t StartService(const Pipe& input) {
   return is_ready ? service : -1;
 }
 
-[[noreturn]] void BecomeProgram(char** words, const Pipe& input) {
+[[noreturn]] void BecomeProgram(char** words, const Pipe& input, mode_t callers_umask) {
   // A group of its own: signals to the program's group do not reach the service.
   setpgid(0, 0);
   RunningThread().of_program = true;
@@ -100,6 +103,8 @@ pid_t StartService(const Pipe& input) {
     const rlimit limit = {most, most};
     setrlimit(RLIMIT_DATA, &limit);
   }
+  const bool has_overlay = std::ranges::count(TheConfig().mounts, Mount::kLayer, &Mount::kind) > 0;
+  if (!has_overlay) umask(callers_umask);
   if (input[0] >= 0) dup2(input[0], STDIN_FILENO);
   execve(words[0], words + 1, environ);
   TheInit().exec_error = errno;
@@ -120,6 +125,7 @@ pid_t AdoptProcess() {
 
 int RunWithProgram(char** words) {
   TheScheduler().gate = Gate::kShut;
+  const mode_t callers_umask = umask(kWorldUmask);
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   Pipe input = {-1, -1};
   if (TheConfig().plans_input && pipe2(input.data(), O_CLOEXEC) != 0) return 1;
@@ -132,7 +138,7 @@ int RunWithProgram(char** words) {
   TheInit().program_start = TheClock().now;
   if (TheAdopted().expected) CallKernel(kOpenGate);
   const pid_t program = TheAdopted().expected ? AdoptProcess() : fork();
-  if (program == 0) BecomeProgram(words, input);
+  if (program == 0) BecomeProgram(words, input, callers_umask);
   close(input[0]);
   TheInit().program = program;
   for (pid_t ended = 0;

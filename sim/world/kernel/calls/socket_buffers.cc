@@ -105,6 +105,7 @@ long SendLarge(const Call& call) {
   if (sent < 0) return sent;
   const long file = Syscall(SYS_open, FileOfDatagram(number).c_str(),
                             O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0644);
+  Syscall(SYS_fchmod, file, 0644);  // whatever the sender's umask is
   if (Syscall(SYS_writev, file, parts.data(), parts.size()) != static_cast<long>(size)) {
     GiveUpIfShmIsFull();
     GiveUp("a datagram of more than 416 KiB could not be kept in /dev/shm");

@@ -9,6 +9,7 @@
 #include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/signalfd.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -150,6 +151,9 @@ class Launcher {
  private:
   [[noreturn]] void RunCompanion(int ready) const {
     signals_.Restore();
+    LeaveTerminalIfProtected();
+    ResetSignals();
+    umask(kWorldUmask);
     prctl(PR_SET_PDEATHSIG, SIGTERM);
     options_.companion([fd = KeepOnly(ready)](const std::string& problem) {
       if (!WriteAll(fd, problem.empty() ? kReady : problem)) _exit(1);
@@ -202,6 +206,11 @@ class Launcher {
 
   [[noreturn]] void Execute(const char* path, char* const* arguments, char* const* variables) {
     signals_.Restore();
+    // Only the command of `serve` runs as on the machine. Worlds and tests inherit no signal state.
+    if (!options_.companion_first) {
+      LeaveTerminalIfProtected();
+      ResetSignals();
+    }
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     // Addresses must not differ from run to run: a program may order things by them.
     personality(static_cast<unsigned long>(personality(0xffffffff)) | ADDR_NO_RANDOMIZE);
