@@ -1,6 +1,7 @@
 #include "conformance/cluster/plan/notes.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <bit>
@@ -184,7 +185,7 @@ std::vector<std::string> NotesOnOverridden(std::string_view given, std::string_v
 std::vector<std::string> NotesOnCuts(const ClusterPlan& plan, const PlanSource& source) {
   std::vector<std::string> notes;
   for (const auto& [step, note] : CutFollower(plan).Notes()) {
-    notes.push_back(source.Place(source.steps.at(step)) + note);
+    if (!plan.steps[step].optional) notes.push_back(source.Place(source.steps.at(step)) + note);
   }
   return notes;
 }
@@ -260,7 +261,7 @@ std::vector<std::string> NotesOnRun(const ClusterPlan& plan, const PlanSource& s
       continue;
     }
     const auto step = static_cast<size_t>(none != nullptr ? none->step : missed->step);
-    if (step >= source.steps.size()) continue;
+    if (step >= source.steps.size() || plan.steps[step].optional) continue;
     const std::string place = source.Place(source.steps[step]);
     const std::string_view name = plan.steps[step].row().name();
     if (missed != nullptr) {
@@ -274,6 +275,31 @@ std::vector<std::string> NotesOnRun(const ClusterPlan& plan, const PlanSource& s
     }
   }
   return notes;
+}
+
+std::set<int> LinesOfMissedSteps(const ClusterPlan& plan, const PlanSource& source,
+                                 const ClusterTrace& trace) {
+  std::set<size_t> missed;
+  for (const auto& [step, note] : CutFollower(plan).Notes()) missed.insert(step);
+  for (const ev::Missed& late : trace.All<ev::Missed>())
+    missed.insert(static_cast<size_t>(late.step));
+  for (const ev::NoEffect& none : trace.All<ev::NoEffect>()) {
+    if (none.step >= 0 && !none.is_partial) missed.insert(static_cast<size_t>(none.step));
+  }
+  std::set<int> lines;
+  for (const size_t step : missed) {
+    if (step < source.steps.size() && !plan.generated && !plan.steps[step].optional &&
+        !HasEffectInOtherRound(plan, source, step, missed))
+      lines.insert(source.steps[step]);
+  }
+  return lines;
+}
+
+std::string ErrorOfMissedSteps(const std::set<int>& lines, const PlanSource& source) {
+  if (lines.empty()) return {};
+  return fmt::format(
+      "{}: a step never happened as planned, in line{} {}; correct it, or give it `optional: true`",
+      source.file, lines.size() == 1 ? "" : "s", fmt::join(lines, ", "));
 }
 
 }  // namespace cluster

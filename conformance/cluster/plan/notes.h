@@ -5,6 +5,7 @@
 #pragma once
 
 #include <functional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -37,6 +38,13 @@ inline namespace cluster {
 // Notes on what had no effect in a run of the plan, or of one that begins with its steps.
 [[nodiscard]] std::vector<std::string> NotesOnRun(const ClusterPlan& plan, const PlanSource& source,
                                                   const ClusterTrace& trace);
+
+// The lines of the steps that had to happen in this run, but had no effect at all or missed their
+// phase. Optional steps and those of a generated plan do not have to.
+[[nodiscard]] std::set<int> LinesOfMissedSteps(const ClusterPlan& plan, const PlanSource& source,
+                                               const ClusterTrace& trace);
+// The error for the steps in these lines. Empty if there are none.
+[[nodiscard]] std::string ErrorOfMissedSteps(const std::set<int>& lines, const PlanSource& source);
 
 }  // namespace cluster
 }  // namespace cmapsim

@@ -170,6 +170,27 @@ TEST(ClusterNotes, NameTheUsersStepsThatARunShowsToBeIdle) {
   EXPECT_EQ(notes({6}), Lines()) << "a search has added it";
 }
 
+TEST(ClusterNotes, NameTheLinesOfStepsThatHadToHappen) {
+  const auto lines = [](const std::string& text, const std::vector<ClusterEvent>& events) {
+    PlanSource source;
+    const ClusterPlan plan = PlanOf(text, &source);
+    ClusterTrace trace;
+    trace.events = events;
+    return LinesOfMissedSteps(plan, source, trace);
+  };
+  const ClusterEvent idle = {{}, ev::NoEffect{0, false, "why"}};
+  const std::set<int> first = {4};
+  const std::set<int> none;
+  EXPECT_EQ(lines("steps:\n- kill: a", {}), none);
+  EXPECT_EQ(lines("steps:\n- kill: a", {idle}), first);
+  EXPECT_EQ(lines("steps:\n- {when: commit, kill: a}", {{{}, ev::Missed{0}}}), first);
+  EXPECT_EQ(lines("steps:\n- cut: a\n- heal: all", {}), first);
+  EXPECT_EQ(lines("steps:\n- kill: a", {{{}, ev::NoEffect{0, true, "why"}}}), none);
+  EXPECT_EQ(lines("steps:\n- {kill: a, optional: true}", {idle}), none);
+  EXPECT_EQ(lines("generated: true\nsteps:\n- kill: a", {idle}), none);
+  EXPECT_EQ(lines("steps:\n- kill: a\n- {measure: b, rounds: 2}", {idle}), none);
+}
+
 }  // namespace
 }  // namespace cluster
 }  // namespace cmapsim

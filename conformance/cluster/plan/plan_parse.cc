@@ -15,6 +15,7 @@
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
 #include "sim/plan/yaml/plan_nodes.h"
+#include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
 inline namespace cluster {
@@ -367,7 +368,9 @@ ErrorOr<ClusterPlan> ParseClusterPlan(std::string_view text, const std::string& 
   try {
     const auto root = ReadYaml(text, file, kDeepest);
     if (!root) return Error(root.error());
-    return ClusterReader(text, names_in, *source).Read(*root);
+    ClusterPlan plan = ClusterReader(text, names_in, *source).Read(*root);
+    plan.generated |= BeginsAsFinding(text);
+    return plan;
   } catch (const Mistake& mistake) {
     if (file.empty()) return Error(mistake.message);  // there is no file name for the message
     return Error(AtPlace(file, mistake.line, mistake.column, mistake.message));

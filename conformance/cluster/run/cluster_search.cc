@@ -191,7 +191,7 @@ class Searcher {
       }
       ClusterFinding& sum = results_.clusters.Add(once);
       if (sum.example == once.example) {
-        sum.plan = FormatClusterPlan(plan);
+        sum.plan = FormatGeneratedPlan(plan);
         examples_[sum.id] = {plan, result};
       }
       if (sum.runs > 1 || (!settings_.names_old_findings && !settings_.is_new(sum))) continue;
@@ -217,7 +217,7 @@ class Searcher {
       ClusterPlan plan = ShrinkFor(found.id, whole, builds_, settings_.shrink_runs, search_.given);
       if (settings_.reference && ShowsId(RunCluster(plan, *settings_.reference), found.id))
         plan = whole;
-      return FormatClusterPlan(plan) + '\0' + ResultOfRun(plan);
+      return FormatGeneratedPlan(plan) + '\0' + ResultOfRun(plan);
     };
     auto done = InProcesses(
         std::ssize(all), settings_.limits.jobs, shrink, [&](int64_t i, const std::string& both) {

@@ -15,6 +15,7 @@
 #include "conformance/cluster/run/real_time/refusals.h"
 #include "conformance/search/findings/finding.h"
 #include "conformance/targets/replay_command.h"
+#include "sim/core/process/files.h"
 #include "sim/world/files/writable.h"
 
 namespace cmapsim {
@@ -62,12 +63,30 @@ bool IsCausedByConfiguration(const ClusterTrace& trace, const ClusterEvent& find
          });
 }
 
+// Whether a run is saved with its log and its page.
+bool NeedsLogs(const ClusterTrace& trace) {
+  return VerdictOfRun(ResultsOfClauses(trace, "*")) != Verdict::kPass;
+}
+
+// Removes the log and the page of an earlier run, which would show a finding that is gone. If that
+// run had none, files with these names are the user's.
+void RemoveEarlierLogs(const std::string& path) {
+  if (!IsFile(path + ".log") && !IsFile(path + ".html")) return;
+  const auto earlier = ParseClusterTrace(ReadWhole(path + ".trace").value_or(""));
+  if (!earlier || !NeedsLogs(*earlier)) return;
+  for (const char* const ending : {".log", ".html"}) std::remove((path + ending).c_str());
+}
+
 }  // namespace
+
+std::string FormatGeneratedPlan(ClusterPlan plan) {
+  plan.generated = true;
+  return FormatClusterPlan(plan);
+}
 
 std::string FormatTraceAndLogs(const ClusterTrace& trace) {
   constexpr size_t kMostLog = 2'000'000;
-  if (VerdictOfRun(ResultsOfClauses(trace, "*")) == Verdict::kPass)
-    return FormatClusterTrace(trace);
+  if (!NeedsLogs(trace)) return FormatClusterTrace(trace);
   ClusterStory story(/*verbose=*/true, [](const std::string& line) { return line; });
   return FormatClusterTrace(trace) + '\0' + WithoutMiddle(story.Finish(trace), kMostLog);
 }
@@ -77,13 +96,9 @@ std::string_view TraceIn(std::string_view both) { return both.substr(0, both.fin
 ErrorOr<void> WriteRunFiles(const std::string& path, std::string_view both,
                             const std::string& title, const std::string& replay) {
   const std::string_view text = TraceIn(both);
-  auto written = WriteFindingFile(path + ".trace", text);
-  if (!written) return written;
-  if (text.size() == both.size()) {
-    // Remove the log and the page of an earlier run, which would show a finding that is gone.
-    for (const char* const ending : {".log", ".html"}) std::remove((path + ending).c_str());
-    return {};
-  }
+  const bool has_logs = text.size() < both.size();
+  if (!has_logs) RemoveEarlierLogs(path);
+  if (auto written = WriteFindingFile(path + ".trace", text); !written || !has_logs) return written;
   const RunOnPage run = {title, replay, ParseClusterTrace(text).value_or(ClusterTrace())};
   return WriteFindingFile(path + ".log", both.substr(text.size() + 1)).and_then([&] {
     return WriteFindingFile(path + ".html", FormatClusterPage({}, {run}));
@@ -96,7 +111,7 @@ std::string SaveUnjudgedRun(const std::string& path, const ClusterPlan& plan, co
   const std::string replay =
       OwnCommand() + " cluster" + builds.words + " " + AbsoluteWord(path + ".yaml");
   auto written = WriteFindingFile(
-      path + ".yaml", AsYamlComment(title + "\nreplay: " + replay) + FormatClusterPlan(plan));
+      path + ".yaml", AsYamlComment(title + "\nreplay: " + replay) + FormatGeneratedPlan(plan));
   if (written && !both.empty()) written = WriteRunFiles(path, both, title, replay);
   return written ? "  replay: " + replay + "\n" : "  it is not saved: " + written.error() + "\n";
 }

@@ -9,6 +9,9 @@
 namespace cmapsim {
 inline namespace cluster {
 
+// The text of a plan that a search saves or prints. It has `generated: true`.
+[[nodiscard]] std::string FormatGeneratedPlan(ClusterPlan plan);
+
 // Serialises a run for the parent process: FormatClusterTrace, which lacks the logs, and if the run
 // has a finding or is not judged, a zero byte and all logs in the order of time.
 [[nodiscard]] std::string FormatTraceAndLogs(const ClusterTrace& trace);

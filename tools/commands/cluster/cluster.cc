@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cstdint>
 #include <cstdio>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <set>
@@ -249,18 +248,20 @@ ErrorOr<int> ReportRun(const ClusterOptions& options, const ClusterPlanFile& fil
   std::set<std::string> ids;
   AddIdsOfRun(run.trace, ids);
   PrintNotes(NotesOnUnmatched(search.clause, file.plan, ids));
-  const bool fails_strictly = options.table.strict && has_unused;
+  std::string untested =
+      ErrorOfMissedSteps(LinesOfMissedSteps(file.plan, file.source, run.trace), file.source);
+  if (untested.empty() && options.table.strict && has_unused) untested = kNotesAreStrict;
   const Replay replay = {
       builds.words + (search.seed ? " --seed=" + std::to_string(*search.seed) : ""),
       options.files[0]};
   ErrorOr<int> told = kConforms;
   if (search.wants_records()) {
     RecordedTarget results = ResultsOfRun(options, file.plan, run, builds, replay);
-    if (fails_strictly && results.problem.empty()) results.problem = kNotesAreStrict;
+    if (results.problem.empty()) results.problem = untested;
     told = ReportClusters(search, results, "");
   }
   const auto status = WriteTraceAndVerdict(options, file.plan, run, builds, replay);
-  if (told && fails_strictly && status == kConforms) return Error(kNotesAreStrict);
+  if (told && !untested.empty() && status == kConforms) return Error(untested);
   return told ? status : told;
 }
 
@@ -269,6 +270,7 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
   const auto debugger = Debugger::Make(options.debug);
   if (!debugger) return Error(debugger.error());
   const bool has_gdb = !options.debug.place.empty();
+  if (file.plan.generated && !builds.real_time) Inform(kNoteOnOverlay);
   if (has_gdb) {
     CrashLog crashes;
     const auto aimed =
@@ -288,7 +290,8 @@ ErrorOr<int> RunOnce(const ClusterOptions& options, const ClusterPlanFile& file,
     run = RunCluster(file.plan, builds,
                      {.source = file.source,
                       .logs = !options.log.empty(),
-                      .is_single = !has_gdb,  // gdb's reruns must find the same files
+                      // gdb's reruns must find the same files.
+                      .is_single = !has_gdb && !file.plan.generated,
                       .follows =
                           [&](const ClusterTrace& trace) {
                             if (!(*debugger)->is_rewinding()) print(story.Continue(trace));
@@ -308,10 +311,10 @@ ErrorOr<int> SaveAndReportFailedRun(const ClusterOptions& options, const Cluster
                                     const ClusterRun& run, const Builds& builds,
                                     const std::string& directory, int64_t number) {
   const std::string path = directory + "/run-" + std::to_string(number) + ".yaml";
-  const auto saved = WriteFindingFile(path, FormatClusterPlan(plan));
+  const auto saved = WriteFindingFile(path, FormatGeneratedPlan(plan));
   if (options.search.prints_text()) {
     const std::string story = ClusterStory(options.search.verbose, &Fitted).Finish(run.trace);
-    const auto written = WriteOutput({}, story + (saved ? "" : FormatClusterPlan(plan)));
+    const auto written = WriteOutput({}, story + (saved ? "" : FormatGeneratedPlan(plan)));
     if (!written) return Error(written.error());
   }
   const bool is_found = !run.trace.findings(options.search.clause).empty();
@@ -373,12 +376,19 @@ ErrorOr<int> RunPlanRepeatedly(ClusterOptions& options, const ClusterPlanFile& f
                                     .stops_at_problem = !makes_all,
                                     .limits = search.limits,
                                     .directory = directory};
+  std::optional<std::set<int>> missed;  // the lines of the steps that have happened in no run
+  const auto notes_on = [&](const ClusterTrace& trace) {
+    const std::set<int> lines = LinesOfMissedSteps(file.plan, file.source, trace);
+    if (!missed) missed = lines;
+    std::erase_if(*missed, [&lines](int line) { return !lines.contains(line); });
+    return NotesOnRun(file.plan, file.source, trace);
+  };
   ClusterSearch runs = {.seed = file.plan.seed,
                         .runs = search.runs == 0 ? usual : search.runs,
                         .is_open_ended = true,
                         .source = file.source,
                         .plan_of = plan_of,
-                        .notes_on = std::bind_front(&NotesOnRun, file.plan, file.source)};
+                        .notes_on = notes_on};
   ClusterSearchResult end = RunClusterSearch(settings, builds, runs);
   RecordedTarget& results = end.results;
   PrintNotes(NotesOnUnmatched(search.clause, file.plan, end.ids));
@@ -387,7 +397,9 @@ ErrorOr<int> RunPlanRepeatedly(ClusterOptions& options, const ClusterPlanFile& f
       return Error(written.error());
   }
   const bool has_problem = !results.problem.empty();
-  if (options.table.strict && (has_unused || end.has_notes) && !has_problem)
+  if (missed && !has_problem && results.clusters.findings.empty())
+    results.problem = ErrorOfMissedSteps(*missed, file.source);
+  if (options.table.strict && (has_unused || end.has_notes) && results.problem.empty())
     results.problem = kNotesAreStrict;
   if (search.wants_records()) {
     if (auto kept = SavePlanIfReadFromStream(file.plan, search.findings, options.files); !kept)
@@ -488,7 +500,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
                   "Make the table of failures for the plan's cluster, in place of its steps");
   cluster.AddFlag("--strict", options->table.strict,
                   "Exit with 1 if a row of the table is down, degraded or unstable, unless the "
-                  "plan allows it; and with 2 if a step or a setting has no effect");
+                  "plan allows it; and with 2 if a setting or a part of a step has no effect");
   cluster.AddFlag(
       "--margins", options->table.margins,
       "With the table, find the longest pause and cut, and the slowest sbd disk, that end "

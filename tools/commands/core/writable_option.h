@@ -7,6 +7,10 @@
 namespace cmapsim {
 inline namespace tools {
 
+inline constexpr char kNoteOnOverlay[] =
+    "cmapsim: the plan is generated, so writes go to a temporary overlay, except in --writable "
+    "directories";
+
 inline void AddWritableOption(CommandLine& line) {
   line.AddRepeatable(
       "--writable", takes::kInputDirectory, WritableDirectories(),

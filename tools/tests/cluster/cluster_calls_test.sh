@@ -37,7 +37,7 @@ in_order 'leave: app' 'b group app, for '
 test_case 'a node without corosync joins no group'
 cluster 0 "nodes: [a, b]
 $quick
-steps: [{kill: b}, {join: app, on: b}, {start: b}, {join: db, on: b}]" -v
+steps: [{kill: b}, {join: app, on: b, optional: true}, {start: b}, {join: db, on: b}]" -v
 in_order 'b has no corosync, so' 'b group db, for '
 
 test_case 'a reload removes a priority, and the data goes back to the first link'

@@ -64,6 +64,14 @@ is_not_on_machine file
 call 0 cluster ../shares.yaml
 [[ $(cat file) == 'of a' ]] || fail "$last" 'has not written the file'
 
+test_case 'nor does the plan that a search has saved, even after shrinking'
+pair 1 "steps: [{run: 'umask | tee file', on: a, status: 1}]" --runs=2 --findings="$work/found"
+call 0 shrink --cluster --runs=1 --output=../small.yaml "$work"/found/*/run-1.yaml
+ends 1 sh -c 'umask 277; exec "$0" cluster ../small.yaml' "$cmapsim"
+says 'writes go to a temporary overlay'
+prints 'a | 0022'
+[[ $(cat file) == 'of a' ]] || fail "$last" 'has changed the file'
+
 test_case 'the log file gets its directory, and a note names the setting that is not in force'
 cluster 0 'nodes: 2
 corosync: {totem.transport: udpu, logging.to_logfile: true, logging.to_syslog: true,

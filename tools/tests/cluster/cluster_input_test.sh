@@ -8,7 +8,7 @@ source tools/tests/cluster/cluster_testing.sh
 
 test_case 'what people type'
 
-cluster 0 'nodes: [a, b, c]
+cluster 2 'nodes: [a, b, c]
 talk: none
 corosync:
   totem: {transport: udpu, token_coefficient: 0, tokn: 1}

@@ -87,7 +87,7 @@ for family in 'ipv4 10.0.0. 1446' 'ipv6 fd00:: 1426'; do
   } >"$work/corosync.conf"
   cluster 0 'configuration: corosync.conf
 talk: none
-steps: [{after: 2s, kill: n2}, {down: n2}, {start: n2}, {after: 5s, heal: all}, {mtu: 1500}]' -v
+steps: [{after: 2s, kill: n2}, {down: n2}, {start: n2}, {after: 5s, heal: all}, {mtu: 1500, optional: true}]' -v
   in_order "Global data MTU changed to: $mtu" 'heal: all' 'n2 quorate: n1 n2'
   [[ $err != *'not judged'* ]] || fail "$last" "$err"
 done

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# A step of a cluster's plan that has no effect gets a note, and one that has an effect gets none.
+# A step of a cluster's plan that has no effect gets a note and makes the status 2. One that has an
+# effect gets no note.
 set -uo pipefail
 
 # shellcheck source=tools/tests/cluster/cluster_testing.sh
@@ -20,7 +21,7 @@ has_its_notes() {
 }
 
 test_case 'steps of nodes and links'
-cluster 0 "nodes: [a, b, {name: c, later: true}]
+cluster 2 "nodes: [a, b, {name: c, later: true}]
 $quick
 programs: sleep 1000
 once: /run/mistyped
@@ -68,7 +69,7 @@ call 0 report "$work/trace"
 prints 'heal: all (no effect)'
 
 test_case 'steps of resources and disks'
-with_cib 0 "$PWD/fixtures/clusters/pacemaker/fence-delay.xml" 'attributes: {alpha: {sight: east, standby: "off"}}
+with_cib 2 "$PWD/fixtures/clusters/pacemaker/fence-delay.xml" 'attributes: {alpha: {sight: east, standby: "off"}}
 disks: /dev/sdb
 steps:
   - {fail: vip, on: beta} # vip does not run on beta
@@ -82,17 +83,20 @@ has_its_notes
 says 'the attribute sight has no effect'
 [[ $err != *'attribute standby'* ]] || fail "$last" 'has a wrong note' "$err"
 
-test_case '--strict, and searches'
+test_case 'the status, and searches'
 idle='steps:
   - {start: a} # running already
   - {stop: b}'
-pair 0 'steps: [{stop: b}]' --strict
-pair 2 "$idle" --strict --junit="$work/junit.xml"
+pair 0 'steps: [{start: a, optional: true}, {stop: b}]' --strict
+pair 0 $'generated: true\n'"$idle"
+pair 2 $'generated: true\n'"$idle" --strict
 says_last '--strict: '
-grep -q -- '--strict: ' "$work/junit.xml" || fail "$last" 'has a green JUnit file'
+pair 2 "$idle" --junit="$work/junit.xml"
+says_last 'a step never happened as planned, in line 6'
+grep -q 'never happened' "$work/junit.xml" || fail "$last" 'has a green JUnit file'
 pair 1 "$idle"$'\n  - {run: "false", status: 0}' --strict
 search=(--jobs=1 --findings="$work/findings")
-pair 2 "$idle" --strict --runs=2 "${search[@]}"
+pair 2 "$idle" --runs=2 "${search[@]}"
 has_its_notes
 call 0 fuzz --cluster --runs=1 --clause=daemon.exit "${search[@]}" "$work/plan.yaml"
 has_its_notes

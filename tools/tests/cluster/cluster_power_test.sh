@@ -10,7 +10,7 @@ test_case 'each way to lose the power'
 pair 0 'boot: 3s
 steps:
   - {after: 1s, reset: b}
-  - {after: 2s, run: echo runs, on: b}
+  - {after: 2s, run: echo runs, on: b, optional: true}
   - {after: 10s, run: echo b >/proc/sysrq-trigger; echo lives, on: b}
   - {after: 20s, run: "perl -e \"syscall 169, 0xfee1dead, 672274793, 0x4321fedc\"", on: b}
   - {after: 30s, start: b}

@@ -45,7 +45,7 @@ for fault in 'cut: a, from: b' 'loss: 100%' 'latency: 5s, on: a' 'mtu: 68' 'rate
   cluster 0 "nodes: [a, b]
 $quick
 talk: none
-steps: [{$fault}, {after: 4s, heal: all}]"
+steps: [{$fault}, {after: 4s, heal: all, optional: true}]"
   in_order 'a not quorate: a' 'heal: all' 'a quorate: a b'
 done
 

@@ -402,7 +402,7 @@ class TableRun {
   [[nodiscard]] ErrorOr<void> WritePlan(const std::string& path, const RowRun& run) const {
     const std::string head =
         run.row.failure() + ": " + run.row.course + "\nreplay: " + ReplayOf(path);
-    return WriteFindingFile(path + ".yaml", AsYamlComment(head) + FormatClusterPlan(run.plan));
+    return WriteFindingFile(path + ".yaml", AsYamlComment(head) + FormatGeneratedPlan(run.plan));
   }
 
   void ConcludeRow(RowRuns& runs) {
@@ -473,7 +473,7 @@ class TableRun {
     const ClusterTrace& trace = run.trace;
     const bool is_worst = &run == &runs.worst();
     const std::string path = PathOf(runs) + (is_worst ? "" : fmt::format("-run-{}", run.number));
-    const std::string plan = FormatClusterPlan(run.plan);
+    const std::string plan = FormatGeneratedPlan(run.plan);
     const std::string replay = ReplayOf(path);
     const auto written = WriteRunFiles(path, run.result, row.failure(), replay).and_then([&] {
       return WritePlan(path, run);
