@@ -9,6 +9,7 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/corosync/build.h"
 #include "sim/world/corosync/build_tree.h"
+#include "tools/commands/core/writable_option.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -63,6 +64,12 @@ ErrorOr<Plan> ReadProgramPlan(const std::string& path) {
   if (!plan) return plan;
   if (auto fits = CheckPlanSuitsProgram(*plan, path); !fits) return Error(fits.error());
   return plan;
+}
+
+void UseOverlayIfGenerated(const Plan& plan, WorldSpec& spec) {
+  if (!plan.generated) return;
+  spec.files.changes = FileSpec::kPrivate;
+  Inform(kNoteOnOverlay);
 }
 
 ErrorOr<TestSetup> PrepareTestSetup(const PlanOptions& options) {

@@ -14,6 +14,7 @@
 
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
+#include "sim/world/world_spec.h"
 #include "tools/commands/core/target/target_options.h"
 #include "tools/commands/program/plan_notes.h"
 
@@ -38,6 +39,9 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options);
 
 // Reads a plan for a program. It may only have steps of others, because the program is the client.
 [[nodiscard]] ErrorOr<Plan> ReadProgramPlan(const std::string& path);
+
+// If a search has made the plan, gives its program the overlay that the search had, and says so.
+void UseOverlayIfGenerated(const Plan& plan, WorldSpec& spec);
 
 // Finds and checks the library, and the service that --service names.
 [[nodiscard]] ErrorOr<TestSetup> PrepareTestSetup(const PlanOptions& options);

@@ -109,6 +109,7 @@ ErrorOr<std::string> ReplayProgram(const ReplayOptions& options) {
   if (!corosync) return Error(corosync.error());
   auto world = PrepareWorld({options.run.plan, {}, options.program, *corosync}, *plan);
   if (!world) return Error(world.error());
+  UseOverlayIfGenerated(*plan, world->spec);
   world->spec.bounds = *bounds;
   world->spec.recording.traces = true;
   world->spec.output = STDERR_FILENO;
@@ -184,6 +185,8 @@ ErrorOr<std::string> Replay(const ReplayOptions& options, std::string& after_tra
   if (!setup) return Error(setup.error());
   const auto target = OpenTargetOf(*setup, options.run, *plan);
   if (!target) return Error(target.error());
+  if (plan->generated && (*target)->info().real_time)
+    Inform("cmapsim: note: there is no overlay in real time, so this run can change real files");
   const TraceLevel level = options.level == "api" ? TraceLevel::kApi : TraceLevel::kHost;
   const auto trace = options.debug.any() ? RunPlanInGdb(**target, *plan, level, options.debug.place)
                                          : ErrorOr<std::string>((*target)->Run(*plan, level));

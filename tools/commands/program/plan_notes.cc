@@ -132,7 +132,7 @@ Notes NotesOnIneffectiveSteps(const Plan& plan, std::string_view trace, const Pl
     if (id >= steps.size()) continue;
     const Step& step = *steps[id];
     const std::string_view why = life.WhyStepHasNoEffect(step);
-    if (!why.empty() && outside_reactions.contains(step.id))
+    if (!why.empty() && !step.optional && outside_reactions.contains(step.id))
       notes.push_back(NoteOfNoEffect(DescribeStep(step) + ",", why));
   }
   return notes;
@@ -262,35 +262,51 @@ PlanUse PlanUseForProgram(const std::optional<CorosyncSetup>& corosync) {
   return {.service = PlanUse::kRealOfProgram, .build = corosync->build, .shows_switches = true};
 }
 
-std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace, const PlanUse& use) {
+PlanReview ReviewPlan(const Plan& plan, std::string_view trace, const PlanUse& use,
+                      std::optional<Nanos> until_ns) {
   Notes never;
   for (const size_t i : NeverInjected(trace, plan.faults.size())) {
+    if (plan.faults[i].optional) continue;
     never.push_back("fault " + std::to_string(i) + ", " + FaultName(plan.faults[i]) +
                     ", never injected: the run did not reach it, or it would change nothing");
   }
   const std::map<int64_t, std::string_view> results = ResultsOfOtherActors(trace);
   Notes failed;
+  Notes failed_reads;  // they have happened, because a read is not meant to change anything
   Notes unreached;
+  Notes too_late;
   for (const Step& step : plan.steps) {
-    if (!IsOtherStep(step)) continue;
+    if (!IsOtherStep(step) || step.optional) continue;
     const auto result = results.find(step.id);
     if (result == results.end()) {
-      unreached.push_back(DescribeStep(step) + ", was never reached: the run ended before");
+      Notes& list = until_ns && step.after_ns >= until_ns ? too_late : unreached;
+      list.push_back(DescribeStep(step) + ", was never reached: the run ended before");
     } else if (result->second != "CS_OK") {
-      failed.push_back(DescribeStep(step) + ", failed: " + std::string(result->second) +
-                       AdviceOnRefusedStep(step, result->second, use));
+      Notes& list = EffectOf(step.op) == OpEffect::kReads ? failed_reads : failed;
+      list.push_back(DescribeStep(step) + ", failed: " + std::string(result->second) +
+                     AdviceOnRefusedStep(step, result->second, use));
     }
   }
-  Notes notes = IgnoredSettings(plan, use);
-  AppendNotesUpToLimit(notes, never, "faults never injected");
-  AppendNotesUpToLimit(notes, failed, "steps of others failed");
-  AppendNotesUpToLimit(notes, NotesOnIneffectiveSteps(plan, trace, use),
+  Notes missed;
+  AppendNotesUpToLimit(missed, never, "faults never injected");
+  AppendNotesUpToLimit(missed, failed, "steps of others failed");
+  AppendNotesUpToLimit(missed, NotesOnIneffectiveSteps(plan, trace, use),
                        "steps of others had no effect");
+  AppendNotesUpToLimit(missed, unreached, "steps of others were never reached");
+  Notes notes = IgnoredSettings(plan, use);
+  AppendNotesUpToLimit(notes, failed_reads, "reads of others failed");
   AppendNotesUpToLimit(notes, NotesOnIneffectiveDeletions(plan, use), "deletions had no effect");
-  AppendNotesUpToLimit(notes, unreached, "steps of others were never reached");
+  AppendNotesUpToLimit(notes, too_late, "steps of others come after --until");
   if (use.shows_switches && plan.schedule != Schedule())
     AppendNotesUpToLimit(notes, NotesOnIneffectiveSwitches(plan.schedule, trace),
                          "switches had no effect");
+  return {std::move(missed), std::move(notes)};
+}
+
+std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace, const PlanUse& use) {
+  const PlanReview review = ReviewPlan(plan, trace, use);
+  Notes notes = review.notes;
+  notes.insert(notes.end(), review.missed.begin(), review.missed.end());
   return notes;
 }
 

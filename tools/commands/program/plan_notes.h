@@ -14,6 +14,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/core/time.h"
 #include "sim/plan/plan.h"
 #include "sim/world/corosync/setup.h"
 
@@ -31,8 +32,16 @@ struct PlanUse {
 // The PlanUse for a program's run, with this real corosync or else with the simulated service.
 [[nodiscard]] PlanUse PlanUseForProgram(const std::optional<CorosyncSetup>& corosync);
 
-// Returns a note for each setting, fault or step of others that had no effect in the traced run.
-// Steps in a reaction are left out. At most ten of a kind are listed; the others are counted.
+// What had no effect in a run. Optional faults and steps, and steps in a reaction, are left out.
+// At most ten of a kind are listed; the others are counted.
+struct PlanReview {
+  std::vector<std::string> missed;  // the faults and the steps of others that never happened
+  std::vector<std::string> notes;   // all else, such as settings
+};
+// A step from `until_ns` on, where the user has ended the run, gets only a note.
+[[nodiscard]] PlanReview ReviewPlan(const Plan& plan, std::string_view trace, const PlanUse& use,
+                                    std::optional<Nanos> until_ns = {});
+// Both lists of ReviewPlan in one.
 [[nodiscard]] std::vector<std::string> PlanNotes(const Plan& plan, std::string_view trace,
                                                  const PlanUse& use = {});
 
