@@ -57,4 +57,11 @@ follow README.md "$usual" "$home/cmapsim" || exit 1
 for name in test-with-bazel check-a-build fuzz-a-program; do
   follow ".local/share/doc/cmapsim/docs/tutorials/$name.md" "$home/.local/bin:$usual" || failed=1
 done
+
+echo '--- coverage, sanitizers and gdb'
+in_root sh -ec '"$0"/cmapsim/tools/setup fuzz; apt-get -qq install --no-install-recommends gdb' "$home" || exit 2
+for part in 0 1; do
+  in_root setpriv --reuid=new --regid=new --init-groups env -C "$home/cmapsim" HOME="$home" USER=new \
+    GTEST_SHARD_INDEX="$part" sh -ec 'export TEST_TMPDIR=$(mktemp -d); exec testing/tools/tools_test.sh' || failed=1
+done
 exit "$failed"

@@ -6,11 +6,16 @@
 #include <dlfcn.h>
 #include <errno.h>
 #include <limits.h>
+#include <signal.h>
+#include <spawn.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "sim/world/nesting/nesting.h"
@@ -50,6 +55,56 @@ static const char* find_command(const char* self, char* path, size_t size) {
   return "cmapsim"; /* in PATH */
 }
 
+/* A debugger loses its breakpoints when the process executes another program. So with
+ * CMAPSIM_NO_FORK only a child goes through `cmapsim run`. It writes the environment that it gets
+ * there into the descriptor that this variable names, and the parent executes itself with that. */
+static const char g_environment_fd[] = "CMAPSIM_ENVIRONMENT_FD";
+
+static void pass_environment_to_parent(void) {
+  const char* const named = getenv(g_environment_fd);
+  if (named == NULL) return;
+  const int fd = atoi(named);
+  unsetenv(g_environment_fd);
+  for (char** each = environ; *each != NULL; ++each) {
+    if (write(fd, *each, strlen(*each) + 1) < 0) _exit(2);
+  }
+  _exit(0);
+}
+
+/* As `cmapsim run` does for a test program. */
+static void reset_signals(void) {
+  for (int number = 1; number < NSIG; ++number) signal(number, SIG_DFL);
+  sigset_t none;
+  sigemptyset(&none);
+  sigprocmask(SIG_SETMASK, &none, NULL);
+}
+
+/* `arguments` are those of `cmapsim run`. Returns only after an error, with errno set. */
+static void exec_with_environment_of(char** arguments, char** program) {
+  const int fd = memfd_create("cmapsim-environment", 0);
+  if (fd < 0) return;
+  char number[16];
+  snprintf(number, sizeof number, "%d", fd);
+  setenv(g_environment_fd, number, 1);
+  pid_t child = 0;
+  errno = posix_spawnp(&child, arguments[0], NULL, NULL, arguments, environ);
+  if (errno != 0) return;
+  TEMP_FAILURE_RETRY(waitpid(child, NULL, 0));
+  struct stat status;
+  if (fstat(fd, &status) != 0) return;
+  const size_t size = (size_t)status.st_size;
+  if (size == 0) _exit(2); /* the child has said why */
+  char* const text = mmap(NULL, size, PROT_READ, MAP_PRIVATE, fd, 0);
+  char** const variables = calloc(size + 1, sizeof *variables);
+  close(fd);
+  if (text != MAP_FAILED && variables != NULL) {
+    for (size_t at = 0, n = 0; at < size; at += strlen(text + at) + 1) variables[n++] = text + at;
+    reset_signals();
+    execve(program[0], program, variables);
+  }
+  free(variables);
+}
+
 static void reexec_under_cmapsim(int argc, char** argv) {
   char self[PATH_MAX];
   char path[PATH_MAX];
@@ -67,9 +122,14 @@ static void reexec_under_cmapsim(int argc, char** argv) {
   arguments[n++] = (char*)"run";
   arguments[n++] = (char*)"--env=CMAPSIM_TESTS=1"; /* this library may be in another file */
   arguments[n++] = (char*)"--";
+  char** const own_arguments = arguments + n;
   arguments[n++] = (char*)program;
   for (int i = 1; i < argc; ++i) arguments[n++] = argv[i];
-  execvp(command, arguments);
+  if (getenv("CMAPSIM_NO_FORK") != NULL) {
+    exec_with_environment_of(arguments, own_arguments);
+  } else {
+    execvp(command, arguments);
+  }
   fprintf(
       stderr,
       "cmapsim: these tests run under the command cmapsim, and %s cannot be started: %s; install "
@@ -104,8 +164,39 @@ static void leave_world(void) {
   _exit(2);
 }
 
+/* NOLINTBEGIN(bugprone-reserved-identifier): the sanitizers choose the names. Name none of their
+ * init functions here, because cmapsim recognises a sanitized program by those. */
+__attribute__((weak)) int __sanitizer_install_malloc_and_free_hooks(
+    void (*on_allocation)(const volatile void*, size_t), void (*on_free)(const volatile void*));
+__attribute__((weak)) int __lsan_do_recoverable_leak_check(void);
+__attribute__((weak)) void __lsan_ignore_object(const void* block);
+__attribute__((weak)) void __tsan_acquire(void* address);
+__attribute__((weak)) void __tsan_release(void* address);
+__attribute__((weak)) const char* __tsan_default_options(void);
+__attribute__((weak)) void __msan_unpoison(const volatile void* address, size_t size);
+/* NOLINTEND(bugprone-reserved-identifier) */
+
+static void exit_process(int status) { _exit(status); }
+
+static struct cmapsim_program g_program = {
+    .exit = exit_process,
+    .install_hooks = __sanitizer_install_malloc_and_free_hooks,
+    .lsan_check = __lsan_do_recoverable_leak_check,
+    .lsan_ignore = __lsan_ignore_object,
+    .tsan_acquire = __tsan_acquire,
+    .tsan_release = __tsan_release,
+    .tsan_default_options = __tsan_default_options,
+};
+
 /* Before main, and before constructors of C++: those without a priority come later. */
 __attribute__((constructor(101))) static void begin(int argc, char** argv) {
+  if (__msan_unpoison != NULL) {
+    fputs(
+        "cmapsim: MemorySanitizer is not supported in tests, because it would need instrumented "
+        "builds of cmapsim, libcmap and libqb\n",
+        stderr);
+    _exit(2);
+  }
   g_host = (const struct cmapsim_host*)dlsym(RTLD_DEFAULT, CMAPSIM_HOST_SYMBOL);
   if (g_host == NULL) {
     const bool is_under_command = getenv("CMAPSIM_TESTS") != NULL;
@@ -119,6 +210,10 @@ __attribute__((constructor(101))) static void begin(int argc, char** argv) {
     }
     reexec_under_cmapsim(argc, argv);
   }
+  pass_environment_to_parent();
+  g_program.argv = argv;
+  if (g_host->size > offsetof(struct cmapsim_host, prepare_sanitizers))
+    g_host->prepare_sanitizers(&g_program);
   /* Keeps the section through --gc-sections. */
   __asm__ volatile("" : : "r"(g_mark));
 }

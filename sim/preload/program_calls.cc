@@ -33,6 +33,12 @@ inline namespace preload {
 namespace {
 
 thread_local bool t_in_library = false;
+thread_local bool t_in_get_string = false;
+
+std::deque<Tracked>& AllTracked() {
+  static auto* const all = new std::deque<Tracked>;
+  return *all;
+}
 
 // Names by first appearance: h1, h2. All processes of a world count together.
 class Names {
@@ -133,8 +139,9 @@ cs_error_t Traced(std::string_view name, const char* key, Real real, Inputs inpu
     inputs(line.text().Word(name));
   }
   t_in_library = true;
+  t_in_get_string = name == "get_string";
   const cs_error_t result = CountCall(name, key, real);
-  t_in_library = false;
+  t_in_library = t_in_get_string = false;
   CallLine line('<', call);
   line.text().Word(CsErrorName(result));
   if (result == CS_OK) outputs(line.text());
@@ -187,6 +194,12 @@ void* FindFunction(const char* name, void* caller) {
   return FindInModuleOf(caller, name);
 }
 
+bool IsAllocatingForLibcmap() { return t_in_library && !t_in_get_string; }
+
+void ForgetUserDataOfTrackers() {
+  for (Tracked& tracked : AllTracked()) tracked.user_data = nullptr;
+}
+
 void RememberFunction(const char* name, void* function) {
   FunctionsFromDlsym().try_emplace(name, function);
 }
@@ -227,8 +240,8 @@ extern "C" cs_error_t cmap_track_add(cmap_handle_t handle, const char* key, int3
       [&](TraceWriter& line) {
         HANDLE.Field("key", KeyText(key)).Field("track", int64_t{track_type});
         if (notify == nullptr) return;
-        static auto& all = *new std::deque<Tracked>;
-        tracked = &all.emplace_back(Tracked{notify, user_data, TheProgram().next_call - 1});
+        tracked =
+            &AllTracked().emplace_back(Tracked{notify, user_data, TheProgram().next_call - 1});
       },
       [&](TraceWriter& line) { line.Named("track", "k", g_trackers.Of(*track)); });
 }

@@ -10,5 +10,11 @@ void RememberFunction(const char* name, void* function);
 // Finds the function of libcmap or libqb that a definition of this library hides. Null: none.
 [[nodiscard]] void* FindFunction(const char* name, void* caller);
 
+// Whether this thread is in a traced call of libcmap whose allocations the caller does not own.
+[[nodiscard]] bool IsAllocatingForLibcmap();
+// Drops the wrappers' pointers to the trackers' user data, which would hide its leak. Call it only
+// when no tracker is left.
+void ForgetUserDataOfTrackers();
+
 }  // namespace preload
 }  // namespace cmapsim

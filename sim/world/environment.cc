@@ -28,8 +28,10 @@ std::vector<std::string> ProgramEnvironment(const std::vector<std::string>& adde
   variables["PYTHONDONTWRITEBYTECODE"] = "1";
   // A program needs these to find other programs and the user's files. The sanitizers' variables
   // change only their reports, not the program's behaviour.
-  for (const char* name : {"PATH", "HOME", "LD_LIBRARY_PATH", "ASAN_OPTIONS", "LSAN_OPTIONS",
-                           "UBSAN_OPTIONS", "ASAN_SYMBOLIZER_PATH"}) {
+  for (const char* name :
+       {"PATH", "HOME", "LD_LIBRARY_PATH", "ASAN_OPTIONS", "LSAN_OPTIONS", "MSAN_OPTIONS",
+        "TSAN_OPTIONS", "UBSAN_OPTIONS", "ASAN_SYMBOLIZER_PATH", "LSAN_SYMBOLIZER_PATH",
+        "MSAN_SYMBOLIZER_PATH", "TSAN_SYMBOLIZER_PATH", "UBSAN_SYMBOLIZER_PATH"}) {
     if (const char* value = std::getenv(name)) variables[name] = value;
   }
   for (const std::string& variable : added) {

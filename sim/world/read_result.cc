@@ -267,6 +267,7 @@ ErrorOr<RunResult> ReadResult(const WorldMemory& world, const WorldSpec& spec, i
   const SharedState& shared = SharedOf(world);
   RunResult run;
   run.crash = world.program.crash;
+  run.status = status;
   run.obstacle = world.snapshot.obstacle;
   run.may_have_files =
       ((world.snapshot.used_directories | world.snapshot.used_before) & kUsedOtherDirectories) != 0;

@@ -21,7 +21,9 @@
 #include "sim/world/init/service/corosync_state.h"
 #include "sim/world/kernel/shared/record.h"
 #include "testing/unit/body_leaks.h"
+#include "testing/unit/coverage.h"
 #include "testing/unit/generated_faults.h"
+#include "testing/unit/sanitizers.h"
 
 extern "C" void* __libc_stack_end;
 
@@ -43,6 +45,18 @@ uintptr_t StackEnd(uintptr_t frame) {
   return descriptor > frame ? descriptor : reinterpret_cast<uintptr_t>(__libc_stack_end);
 }
 
+// The duration of a function of cmapsim/test.h, during which other threads may get the turn.
+class TestCall {
+ public:
+  TestCall() { SynchronizeTestThread(); }
+  ~TestCall() { SynchronizeTestThread(); }
+  TestCall(const TestCall&) = delete;
+  TestCall& operator=(const TestCall&) = delete;
+
+ private:
+  const HarnessScope harness_;
+};
+
 struct Later {
   Nanos due_ns;
   void (*function)(void* context);
@@ -53,9 +67,11 @@ void* RunLater(void* given) {
   SetClient(Caller::kHarness);
   const Later later = *std::unique_ptr<Later>(static_cast<Later*>(given));
   SleepInWorld(later.due_ns - TheClock().now);
+  MarkTestThread();
   SetClient(Caller::kClient);
   later.function(later.context);
   SetClient(Caller::kHarness);
+  SynchronizeTestThread();
   return nullptr;
 }
 
@@ -103,6 +119,7 @@ void Body::Run(void (*body)(void* context), void* context) {
     };
     RunningThread().exit_handler = reinterpret_cast<uint64_t>(trap);
   }
+  MarkTestThread();
   SetClient(Caller::kClient);
   try {
     body(context);
@@ -114,15 +131,16 @@ void Body::Run(void (*body)(void* context), void* context) {
     reports_.MarkChildReturnedFromBody();
     _exit(0);
   }
-  if (!allows_leaks_ && reports_.empty()) {
-    for (const std::string& leak : LeaksOfBody(later_, forked()))
-      reports_.Add(CMAPSIM_FAILED, "", 0, leak);
+  const bool checks_leaks = !allows_leaks_ && reports_.empty();
+  if (checks_leaks) {
+    for (const std::string& leak : LeaksOfBody(later_)) reports_.Add(CMAPSIM_FAILED, "", 0, leak);
   }
   // A property counts its faults over all cases.
   if (!allows_unreached_faults_ && !reports_.HasNote(CMAPSIM_NOTE_PROPERTY))
     ReportUnreachedFaults();
   NoteLeft(0);
   NoteEnding("finished");
+  if (checks_leaks && reports_.empty() && HasLeakedMemory()) EndProcess(kLeakStatus);
 }
 
 // Ends of a body other than a return -------------------------------------------------------------
@@ -141,8 +159,8 @@ void Body::EndProcess(int status) const {
   SetClient(Caller::kHarness);
   std::fflush(nullptr);
   if (!forked() && IsMainProcessOfProgram()) TrapIntoDebugger();
-  _exit(status);
-  __builtin_unreachable();
+  if (forked()) WriteCoverageOfNewLibraries();
+  ExitThroughSanitizers(status);
 }
 
 void Body::Fail(std::string_view file, int line, std::string_view message) {
@@ -165,7 +183,7 @@ void Body::FailForMisuse(const char* function_name, const std::string& problem) 
 }
 
 void Body::Report(cmapsim_kind kind, std::string_view file, int line, std::string_view message) {
-  const HarnessScope harness;
+  const TestCall call;
   reports_.Add(kind, file, line, message);
 }
 
@@ -186,7 +204,7 @@ std::string Body::Read(const std::string& key) {
 }
 
 cmapsim_service_state Body::State() {
-  const HarnessScope harness;
+  const TestCall call;
   return StateInAnswer(Read("totem.version"));
 }
 
@@ -205,7 +223,7 @@ void Body::AwaitService(const char* function_name) {
 }
 
 void Body::ChangeKey(const char* function_name, const char* name, const Value* value) {
-  const HarnessScope harness;
+  const TestCall call;
   const std::string key = name;
   const Step step = ChangeStep(key, value != nullptr ? std::optional(*value) : std::nullopt, {});
   if (HasCorosync() && step.map != kIcmap) {
@@ -234,7 +252,7 @@ void Body::ChangeKey(const char* function_name, const char* name, const Value* v
 }
 
 const char* Body::Get(const char* key) {
-  const HarnessScope harness;
+  const TestCall call;
   const std::string name = key;
   if (HasCorosync() && MapOfKey(name) != kIcmap) {
     FailForMisuse("cmapsim_get", name + ": beside the real corosync, read statistics with libcmap");
@@ -268,7 +286,7 @@ const char* Body::Get(const char* key) {
 }
 
 void Body::ControlService(ServiceAction action) {
-  const HarnessScope harness;
+  const TestCall call;
   Step step;
   step.op = Op::kService;
   step.action = action;
@@ -279,7 +297,7 @@ void Body::ControlService(ServiceAction action) {
 // Faults and plans -------------------------------------------------------------------------------
 
 void Body::Inject(const char* fault, int64_t nth, bool at_once) {
-  const HarnessScope harness;
+  const TestCall call;
   used_ = true;
   const char* const function = at_once ? "cmapsim_inject_now" : "cmapsim_inject";
   if (nth < 0)
@@ -326,7 +344,7 @@ void Body::ReportUnreachedFaults() {
 }
 
 void Body::UsePlan(const char* function_name, std::string_view text, std::string_view name) {
-  const HarnessScope harness;
+  const TestCall call;
   if (plan_.text == text && !text.empty() && !used_) return;  // restarted with this plan
   if (used_ || !plan_.text.empty() || g_world_client->program.is_client ||
       !IsMainProcessOfProgram()) {
@@ -353,7 +371,7 @@ void Body::UsePlan(const char* function_name, std::string_view text, std::string
 }
 
 const char* Body::TraceText() {
-  const HarnessScope harness;
+  const TestCall call;
   trace_answer_ = TraceOf(TheMemory());
   return trace_answer_.c_str();
 }
@@ -363,20 +381,21 @@ const char* Body::TraceText() {
 int64_t Body::Now() const { return TheClock().now - TheInit().program_start; }
 
 void Body::Advance(int64_t duration_ns) {
-  const HarnessScope harness;
+  const TestCall call;
   used_ = true;
   if (duration_ns < 0) FailForMisuse("cmapsim_advance", "time does not go back");
   SleepInWorld(duration_ns);
 }
 
 void Body::After(int64_t delay_ns, void (*function)(void* context), void* context) {
-  const HarnessScope harness;
+  const TestCall call;
   used_ = true;
   if (delay_ns < 0) FailForMisuse("cmapsim_after", "time does not go back");
   ExpectWait(delay_ns);
   pthread_t thread = {};
   auto* const later = new Later{TheClock().now + delay_ns, function, context};
-  const int error = StartInWorld(&thread, nullptr, &RunLater, later);
+  // A sanitizer must know the thread, so the call goes through its pthread_create.
+  const int error = StartInWorld(&thread, nullptr, &RunLater, later, &pthread_create);
   SetClient(Caller::kHarness);
   if (error != 0) FailForMisuse("cmapsim_after", "the machine has no more threads");
   later_.insert(TheProcesses().last_number);

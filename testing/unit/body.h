@@ -41,6 +41,7 @@ class Body {
   Body& operator=(const Body&) = delete;
 
   void Run(void (*body)(void* context), void* context);
+  [[noreturn]] void EndProcess(int status) const;
 
   // Null outside of a body.
   [[nodiscard]] static Body* Current();
@@ -80,7 +81,6 @@ class Body {
   void AwaitService(const char* function_name);
   void ReportUnreachedFaults();
   [[noreturn]] void End(std::string_view ending);
-  [[noreturn]] void EndProcess(int status) const;
 
   const std::function<void()> again_;
   Reports reports_;

@@ -1,11 +1,14 @@
 #include "testing/unit/body_leaks.h"
 
+#include <fcntl.h>
 #include <sys/wait.h>
 
 #include <algorithm>
 #include <filesystem>
+#include <string_view>
 
 #include "sim/core/text.h"
+#include "sim/injection/counted/real_calls.h"
 #include "sim/injection/counted/world_client.h"
 #include "sim/plan/fairness/leaks.h"
 #include "sim/world/init/service/corosync_state.h"
@@ -23,16 +26,20 @@ int64_t CountLeakedThreads(const std::set<int>& own_threads) {
   });
 }
 
-bool HasLeakedProcess(bool is_forked) {
-  // Ask the world as well as waitid: a script may leave a process that is no child of the body.
+// A sanitizer starts such a process for its first report, even a suppressed one, and keeps it.
+bool IsSymbolizer(const Thread& thread) {
+  const std::string_view name = thread.program.data();
+  return name == "llvm-symbolizer" || name == "addr2line";
+}
+
+bool HasLeakedProcess() {
   const bool runs = std::ranges::any_of(UsedThreads(), [](const Thread& thread) {
     return thread.state != State::kFree && thread.of_program &&
-           thread.process != RunningThread().process;
+           thread.process != RunningThread().process && !IsSymbolizer(thread);
   });
-  // Without a fork the test program has other children too, so count only a child that has exited.
-  siginfo_t child = {};
-  return runs || (waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT | __WALL) == 0 &&
-                  (is_forked || child.si_pid != 0));
+  siginfo_t exited = {};
+  return runs || (waitid(P_ALL, 0, &exited, WEXITED | WNOHANG | WNOWAIT | __WALL) == 0 &&
+                  exited.si_pid != 0);
 }
 
 std::vector<std::string> LeakedShmFiles() {
@@ -65,7 +72,8 @@ std::string ListOpenResources() {
   std::vector<std::string> descriptors;
   bool has_rings = false;  // an open connection explains the mappings of its rings
   for (int fd = 0; fd < std::ssize(g_world_client->counted_fds); ++fd) {
-    if (!IsCounted(fd)) continue;
+    // A raw close(2) bypasses the counting.
+    if (!IsCounted(fd) || Real().fcntl(fd, F_GETFD) < 0) continue;
     const OpenDescriptor open =
         traced.contains(fd) ? traced.at(fd) : OpenDescriptor{"pipe or another call"};
     has_rings = has_rings || open.has_rings;
@@ -91,12 +99,12 @@ std::string ListOpenResources() {
 
 }  // namespace
 
-std::vector<std::string> LeaksOfBody(const std::set<int>& own_threads, bool is_forked) {
+std::vector<std::string> LeaksOfBody(const std::set<int>& own_threads) {
   std::vector<std::string> leaks;
   if (const int64_t threads = CountLeakedThreads(own_threads); threads > 0) {
     leaks.push_back("the body left " + Count(threads, "thread") + " running; join them");
   }
-  if (HasLeakedProcess(is_forked)) {
+  if (HasLeakedProcess()) {
     leaks.emplace_back(
         "the body started a process and did not wait for its end; end it by _exit(2) and call "
         "waitpid(2)");

@@ -9,10 +9,8 @@ namespace cmapsim {
 inline namespace unit {
 
 // Returns a message for each kind of leak. What libcmap or libqb leaks does not count
-// (sim/plan/fairness/leaks.h). `own_threads`: the numbers of cmapsim's threads. `is_forked`: the
-// process runs only this body.
-[[nodiscard]] std::vector<std::string> LeaksOfBody(const std::set<int>& own_threads,
-                                                   bool is_forked);
+// (sim/plan/fairness/leaks.h). `own_threads`: the numbers of cmapsim's threads.
+[[nodiscard]] std::vector<std::string> LeaksOfBody(const std::set<int>& own_threads);
 
 }  // namespace unit
 }  // namespace cmapsim

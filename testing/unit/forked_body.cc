@@ -20,18 +20,16 @@
 #include "sim/world/child_host.h"
 #include "sim/world/world.h"
 #include "testing/unit/body.h"
+#include "testing/unit/coverage.h"
 #include "testing/unit/crash_places.h"
+#include "testing/unit/refusal.h"
+#include "testing/unit/sanitizers.h"
 
 namespace cmapsim {
 inline namespace unit {
 namespace {
 
 constexpr off_t kMostErrors = off_t{16} << 20;
-
-[[noreturn]] void Refuse(const std::string& why) {
-  std::fprintf(stderr, "cmapsim: a test cannot begin: %s\n", why.c_str());
-  _exit(2);
-}
 
 std::string PathOfThisLibrary() {
   Dl_info own = {};
@@ -59,12 +57,11 @@ std::unique_ptr<World> BeginWorld(const Plan& plan, bool forks) {
   auto world = World::Start(
       ChildHost::WithKeeper(WorldFiles().Below(RootOfFile(PathOfThisLibrary(), kTestHost))), spec,
       std::cref(plan));
-  if (!world) Refuse(world.error());
+  if (!world) RefuseTests(world.error());
   return std::move(*world);
 }
 
-// The programs that a body starts get their library from the world. LeakSanitizer would stop their
-// threads by ptrace, which a world refuses.
+// The programs that a body starts get their library from the world.
 void PrepareEnvironment() {
   const char* const preload = std::getenv("LD_PRELOAD");
   const std::string libraries = preload == nullptr ? "" : preload;
@@ -72,9 +69,6 @@ void PrepareEnvironment() {
     // Drop this library and what is listed before it, which is the test program's sanitizer.
     setenv("LD_PRELOAD", libraries.substr(own + PathOfThisLibrary().size()).c_str(), 1);
   }
-  const char* const leaks = std::getenv("LSAN_OPTIONS");
-  setenv("LSAN_OPTIONS",
-         ((leaks == nullptr ? "" : leaks + std::string(":")) + "detect_leaks=0").c_str(), 1);
 }
 
 off_t SizeOf(int fd) {
@@ -99,12 +93,14 @@ void StoreRunResult(ErrorOr<RunResult> ended, Reports& reports, BodyEnd& end) {
   }
   end.ending = std::move(ended->ending);
   end.trace = std::move(ended->trace);
+  end.status = ended->status;
 }
 
 BodyEnd RunForked(Reports& reports, const BodyPlan& plan, void (*body)(void*), void* context) {
   const int errors = memfd_create("cmapsim-errors", MFD_CLOEXEC);
-  if (errors < 0) Refuse(SystemError("no memory for its standard error").value());
+  if (errors < 0) RefuseTests(SystemError("no memory for its standard error").value());
   const auto world = BeginWorld(plan.plan, /*forks=*/true);
+  PrepareCoverage();
   std::fflush(nullptr);  // otherwise both processes would write the buffered text
   const auto child = world->Fork([errors] {
     dup2(errors, STDERR_FILENO);
@@ -115,12 +111,13 @@ BodyEnd RunForked(Reports& reports, const BodyPlan& plan, void (*body)(void*), v
     }
     PrepareEnvironment();
   });
-  if (!child) Refuse(child.error());
+  if (!child) RefuseTests(child.error());
   if (*child == 0) {
+    BeginCoverage();
+    WatchAllocations();
     Body own(reports, plan, nullptr);
     own.Run(body, context);
-    std::fflush(nullptr);
-    _exit(0);
+    own.EndProcess(0);
   }
   BodyEnd end;
   const auto look = [&](std::string_view /*trace*/) {
@@ -146,7 +143,7 @@ BodyEnd RunWithoutFork(Reports& reports, const BodyPlan& plan, void (*body)(void
   PrintGdbAdviceOnce();
   PrepareEnvironment();
   const auto world = BeginWorld(plan.plan, /*forks=*/false);
-  if (auto joined = world->Join(); !joined) Refuse("CMAPSIM_NO_FORK: " + joined.error());
+  if (auto joined = world->Join(); !joined) RefuseTests("CMAPSIM_NO_FORK: " + joined.error());
   std::jmp_buf again;
   {
     // A body that loads a plan jumps back here. That skips its destructors, so its memory may leak.
@@ -163,7 +160,7 @@ BodyEnd RunWithoutFork(Reports& reports, const BodyPlan& plan, void (*body)(void
 BodyEnd RunBody(void (*body)(void* context), void* context) {
   void* const memory = mmap(nullptr, kReportsSize, PROT_READ | PROT_WRITE,
                             MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-  if (memory == MAP_FAILED) Refuse(SystemError("no memory for its reports").value());
+  if (memory == MAP_FAILED) RefuseTests(SystemError("no memory for its reports").value());
   Reports reports(memory);
   const auto run = std::getenv("CMAPSIM_NO_FORK") == nullptr ? &RunForked : &RunWithoutFork;
   BodyPlan plan;
@@ -173,6 +170,7 @@ BodyEnd RunBody(void (*body)(void* context), void* context) {
     reports.Clear();
     end = run(reports, plan, body, context);
   }
+  CollectCoverage();
   end.reports = reports.Read();
   end.notes = reports.ReadNotes();
   end.has_copy = reports.has_copy();

@@ -21,6 +21,7 @@ struct BodyEnd {
   RunEnding ending;
   std::string trace;  // with its ending
   std::string errors;
+  int status = 0;  // of its process, as from wait(2)
   std::vector<Report> reports;
   Notes notes;
   std::vector<std::string> places;  // where it crashed, the innermost function first

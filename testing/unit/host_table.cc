@@ -20,6 +20,7 @@
 #include "testing/unit/forked_body.h"
 #include "testing/unit/generated_faults.h"
 #include "testing/unit/lasting_mocks.h"
+#include "testing/unit/sanitizers.h"
 #include "testing/unit/test_result.h"
 
 namespace cmapsim {
@@ -62,10 +63,9 @@ const cmapsim_result* Run(const char* name, void (*body)(void* context), void* c
   }
   BodyEnd end = RunBody(body, context);
   WriteTraceIfAsked(name, end.trace);
-  // Print the body's stderr only if it finished: otherwise the failure's message contains it.
-  if (end.ending.kind == EndingKind::kFinished)
-    std::fwrite(end.errors.data(), 1, end.errors.size(), stderr);
   Result().Fill(std::move(end));
+  const std::string& errors = Result().other_errors();
+  std::fwrite(errors.data(), 1, errors.size(), stderr);
   return &Result().view();
 }
 
@@ -186,4 +186,5 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
     .call_with_mocks = &CallWithMocks,
     .allow_unreached_faults =
         [] { CurrentBodyOrAbort("cmapsim_allow_unreached_faults").AllowUnreachedFaults(); },
+    .prepare_sanitizers = &PrepareSanitizers,
 };

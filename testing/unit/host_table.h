@@ -15,6 +15,19 @@
 #define CMAPSIM_HOST_SYMBOL "cmapsim_host_1"
 
 /* NOLINTBEGIN(modernize-redundant-void-arg): (void) has a meaning in C */
+/* What only code in the test program can reach. A sanitizer's function is null without it. */
+struct cmapsim_program {
+  char** argv;
+  void (*exit)(int status); /* _exit; ThreadSanitizer ignores the calls of the host */
+  int (*install_hooks)(void (*on_allocation)(const volatile void* block, size_t size),
+                       void (*on_free)(const volatile void* block));
+  int (*lsan_check)(void);
+  void (*lsan_ignore)(const void* block);
+  void (*tsan_acquire)(void* address);
+  void (*tsan_release)(void* address);
+  const char* (*tsan_default_options)(void);
+};
+
 struct cmapsim_host {
   size_t size; /* of this struct, as the host has it */
   const struct cmapsim_result* (*run)(const char* name, void (*body)(void* context), void* context);
@@ -47,6 +60,7 @@ struct cmapsim_host {
   void (*find_mocks)(bool (*verify)(void* mock));
   void (*call_with_mocks)(void (*body)(void* context), void* context);
   void (*allow_unreached_faults)(void);
+  void (*prepare_sanitizers)(const struct cmapsim_program* program); /* sanitizers.h */
 };
 /* NOLINTEND(modernize-redundant-void-arg) */
 

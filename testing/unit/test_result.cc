@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "sim/core/lists.h"
+#include "sim/core/match/ubsan.h"
+#include "sim/core/text.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
@@ -14,6 +16,7 @@ namespace {
 
 constexpr size_t kLines = 40;
 constexpr size_t kMostShownErrors = 4096;
+constexpr size_t kMostShownOfSanitizer = 64 << 10;
 constexpr std::string_view kLongjmp = "longjmp";  // body.h
 
 // What an ending means for a body, which should return.
@@ -44,9 +47,24 @@ std::string MeaningOfEnding(const TraceEnding& ending) {
   return {};
 }
 
-// The end of the body's output, where an assertion or a sanitizer explains what is wrong.
-std::string_view EndOfErrors(std::string_view errors) {
-  if (errors.size() > kMostShownErrors) errors.remove_prefix(errors.size() - kMostShownErrors);
+// The body's output from the first report of a sanitizer on. Empty: there is none.
+std::string_view SanitizerReportsIn(std::string_view errors) {
+  for (std::string_view rest = errors; !rest.empty(); errors = rest) {
+    const std::string_view line = TakeTo(rest, "\n");
+    const bool is_headline = line.starts_with("WARNING: ") || line.find("==ERROR: ") != line.npos;
+    if ((is_headline && line.find("Sanitizer: ") != line.npos) || HasUbsanReport(line))
+      return errors;
+  }
+  return {};
+}
+
+// The part of the body's output in which a sanitizer or an assertion explains what is wrong.
+std::string_view ExplanationIn(std::string_view errors) {
+  if (const std::string_view reports = SanitizerReportsIn(errors); !reports.empty()) {
+    errors = reports.substr(0, kMostShownOfSanitizer);
+  } else if (errors.size() > kMostShownErrors) {
+    errors.remove_prefix(errors.size() - kMostShownErrors);
+  }
   while (errors.ends_with('\n')) errors.remove_suffix(1);
   return errors;
 }
@@ -69,12 +87,19 @@ std::string EndOfTrace(std::string_view trace) {
 
 void TestResult::AddEnding() {
   const auto ending = EndingOf(end_.trace);
-  if (!ending || ending->kind == EndingKind::kFinished) return;
+  if (!ending) return;
+  const bool has_finished = ending->kind == EndingKind::kFinished;
+  // UBSan lets the process go on, and does not change its exit status.
+  if (has_finished && end_.status == 0 && !HasUbsanReport(end_.errors)) return;
   const bool skipped = !end_.reports.empty() && end_.reports.back().kind == CMAPSIM_SKIPPED;
   if (skipped && ending->detail == kLongjmp) return;
-  std::string message(EndOfErrors(end_.errors));
+  const std::string errors = std::exchange(end_.errors, {});
+  std::string message(ExplanationIn(errors));
   if (!message.empty()) message += '\n';
-  message += MeaningOfEnding(*ending) + ": " + std::string(ending->words);
+  const bool is_by_sanitizer =
+      has_finished || (ending->kind == EndingKind::kExit && !SanitizerReportsIn(errors).empty());
+  message += is_by_sanitizer ? "A sanitizer has reported an error."
+                             : MeaningOfEnding(*ending) + ": " + std::string(ending->words);
   for (const std::string& place : end_.places) message += "\n  in " + place;
   end_.reports.push_back({CMAPSIM_FAILED, "", 0, std::move(message)});
 }

@@ -24,6 +24,8 @@ class TestResult {
   // Valid until Fill is called again.
   [[nodiscard]] const cmapsim_result& view() const { return view_; }
   [[nodiscard]] const Notes& notes() const { return end_.notes; }
+  // What the body wrote on standard error, unless a failure's message has it.
+  [[nodiscard]] const std::string& other_errors() const { return end_.errors; }
 
  private:
   void AddEnding();

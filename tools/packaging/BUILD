@@ -55,6 +55,7 @@ filegroup(
         "//tools/bazel:repositories.bzl",
         "//tools/bazel:system.BUILD",
     ],
+    visibility = ["//testing/tools:__pkg__"],
 )
 
 sh_test(

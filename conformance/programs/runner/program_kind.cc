@@ -70,9 +70,12 @@ ProgramKind KindOf(const std::string& path) {
   kind.is_uncounted = HasSubstring(sections.names, ".go.buildinfo") ||
                       HasSubstring(sections.names, ".note.go.buildid") || has("__tsan_init") ||
                       has("__msan_init");
-  // AddressSanitizer's library must be loaded first.
-  const std::string library = LibraryIn(sections.strings, "libasan.so.");
-  if (!library.empty()) kind.preload_first = library + " ";
+  // A sanitizer's library must be loaded first, so that its malloc replaces ours.
+  for (const char* stem :
+       {"libasan.so.", "liblsan.so.", "libtsan.so.", "libclang_rt.asan", "libclang_rt.tsan"}) {
+    const std::string library = LibraryIn(sections.strings, stem);
+    if (!library.empty()) kind.preload_first += library + " ";
+  }
   return kind;
 }
 

@@ -45,7 +45,7 @@ COUNTED(ByHand, recvmsg)
 COUNTED(ByHand, readv)
 
 // Other descriptors.
-COUNTED(Always, pipe, (fds), 0)
+COUNTED(ByHand, pipe)
 COUNTED(Always, pipe2, (fds, flags), flags)
 COUNTED(Always, eventfd, (count, flags), flags)
 COUNTED(Always, signalfd, (fd, mask, flags), fd)

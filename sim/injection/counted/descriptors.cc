@@ -15,6 +15,10 @@ namespace {
 
 using Parts = std::span<const iovec>;
 
+bool IsCalledBySanitizer() {
+  return g_sanitizer_calls != nullptr && InWorld() && g_sanitizer_calls();
+}
+
 // Calls `real` with the parts that hold the first `most` bytes. It is not inlined, so that calls
 // without a fault do not get its large stack frame.
 template <typename RealCall>
@@ -175,7 +179,17 @@ int posix_fallocate(int fd, off_t offset, off_t size) {
   });
 }
 
+int pipe(int fds[2]) noexcept {
+  if (IsCalledBySanitizer()) return Real().pipe(fds);
+  return Always(LibcCall::pipe, 0, [&](Faults) {
+    const int result = Real().pipe(fds);
+    if (result == 0 && InWorld()) SetPairCounted(fds);
+    return result;
+  });
+}
+
 void* mmap(void* address, size_t size, int protection, int flags, int fd, off_t offset) noexcept {
+  if (IsCalledBySanitizer()) return Real().mmap(address, size, protection, flags, fd, offset);
   auto* const mapped = reinterpret_cast<void*>(Counted(LibcCall::mmap, [&](Faults) {
     return reinterpret_cast<intptr_t>(Real().mmap(address, size, protection, flags, fd, offset));
   }));

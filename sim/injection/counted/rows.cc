@@ -17,8 +17,7 @@ template <typename Result, typename... Given>
 Result RecordEffectOf([[maybe_unused]] LibcCall call, Result result,
                       [[maybe_unused]] Given... given) {
   if constexpr ((std::is_same_v<Given, int*> || ...)) {
-    const bool opens =
-        call == LibcCall::pipe || call == LibcCall::pipe2 || call == LibcCall::socketpair;
+    const bool opens = call == LibcCall::pipe2 || call == LibcCall::socketpair;
     if (opens && result == 0 && InWorld()) SetPairCounted(std::get<int*>(std::tuple(given...)));
   }
   if constexpr ((std::is_same_v<Given, struct epoll_event*> || ...)) {

@@ -9,7 +9,6 @@
 #include <climits>
 #include <map>
 #include <utility>
-#include <vector>
 
 #include "sim/injection/call_lines.h"
 #include "sim/injection/counted/live_client.h"
@@ -69,16 +68,18 @@ void TakeTurns() {
   const auto turn = OwnTurns().Before(g_world_client->calls);
   if (!turn) return;
   const Thread& me = RunningThread();
-  std::vector<const Thread*> others;
-  for (const Thread& thread : UsedThreads()) {
+  const auto is_candidate = [&](const Thread& thread) {
     const bool woken = thread.needs_poll || thread.deadline <= TheClock().now;
     const bool can_run = thread.state == State::kReady || (thread.state == State::kWaits && woken);
-    if (can_run && thread.pid == me.pid && (turn->task < 0 || thread.task == turn->task)) {
-      others.push_back(&thread);
-    }
+    return can_run && thread.pid == me.pid && (turn->task < 0 || thread.task == turn->task);
+  };
+  // This must not allocate, because signal handlers make counted calls too.
+  const auto count = static_cast<uint64_t>(std::ranges::count_if(UsedThreads(), is_candidate));
+  if (count == 0) return;
+  uint64_t skipped = turn->random_number % count;
+  for (const Thread& thread : UsedThreads()) {
+    if (is_candidate(thread) && skipped-- == 0) return SwitchTo(thread, g_world_client->calls);
   }
-  if (others.empty()) return;
-  SwitchTo(*others[turn->random_number % others.size()], g_world_client->calls);
 }
 
 // Ends the current interposed call. It notes the faults that the service has injected meanwhile,
@@ -87,6 +88,7 @@ void EndCall() {
   Thread& me = RunningThread();
   me.libc_call = 0;
   const WorldClient& client = *g_world_client;
+  if (client.around_call != nullptr) client.around_call();
   if (TheProgram().unnoted_injections > 0 && client.note_injections != nullptr &&
       client.program.is_client && me.of_program) {
     const HarnessScope harness;
@@ -358,12 +360,13 @@ void SetPairCounted(const int* fds) {
 }
 
 int StartInWorld(pthread_t* thread, const pthread_attr_t* attributes, void* (*start)(void*),
-                 void* argument) {
+                 void* argument, decltype(&pthread_create) create) {
   SetClient(Caller::kHarness);
+  if (create == nullptr) create = Real().pthread_create;
   auto* const given = new ThreadStart{start, argument};
   Thread& me = RunningThread();
   me.keeps_turn = true;  // until the new thread has its number
-  const int error = Real().pthread_create(thread, attributes, &RunThread, given);
+  const int error = create(thread, attributes, &RunThread, given);
   me.keeps_turn = false;
   if (error != 0) delete given;
   for (Thread& each : UsedThreads()) {

@@ -53,6 +53,7 @@ struct WorldClient {
   uint64_t outputs = 0;                    // cmapsim_outputs at the last call
   void (*note_injections)() = nullptr;     // ProgramState::unnoted_injections
   void (*note_place)(LibcCall) = nullptr;  // is called for each call that is counted
+  void (*around_call)() = nullptr;         // is called before and after each such call
   void (*before_connecting)() = nullptr;   // is called once
 };
 
@@ -69,6 +70,9 @@ inline int64_t g_program_blocks = 0;
 // Whether the present call comes from a runtime that writes coverage, and so is not counted. Null:
 // the process cannot tell (sim/preload/facts/coverage_runtime.cc).
 [[gnu::visibility("hidden")]] inline bool (*g_coverage_runtime_calls)() = nullptr;
+// Whether a sanitizer makes the present call for itself. Null: the process has no sanitizer
+// (sim/preload/facts/sanitizer_runtime.cc).
+[[gnu::visibility("hidden")]] inline bool (*g_sanitizer_calls)() = nullptr;
 // Whether this process runs its exit handlers and destructors.
 [[gnu::visibility("hidden")]] inline constinit bool g_process_exits = false;
 
@@ -147,9 +151,9 @@ int ReportAllReadyInEpoll(int epoll, struct epoll_event* events, int most, short
 // From now on the plan decides before which calls another thread gets the turn.
 void ScheduleTurns(const Plan& plan);
 
-// Starts a thread whose calls are counted, too.
+// Starts a thread whose calls are counted, too. `create` replaces the C library's pthread_create.
 int StartInWorld(pthread_t* thread, const pthread_attr_t* attributes, void* (*start)(void*),
-                 void* argument);
+                 void* argument, decltype(&pthread_create) create = nullptr);
 
 }  // namespace injection
 }  // namespace cmapsim

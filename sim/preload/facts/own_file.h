@@ -33,6 +33,9 @@ class OwnFile {
   [[nodiscard]] std::vector<std::span<char>> Functions(const Filter& is_wanted) const {
     return Symbols(STT_FUNC, is_wanted);
   }
+  [[nodiscard]] std::vector<std::span<char>> Variables(const Filter& is_wanted) const {
+    return Symbols(STT_OBJECT, is_wanted);
+  }
   // The first variable whose name begins like this. An optimiser may have added to the name.
   [[nodiscard]] std::span<char> Variable(std::string_view begin) const;
   [[nodiscard]] std::span<char> Section(std::string_view name) const;

@@ -34,6 +34,8 @@ std::array<char, 4 * kPage> own_vdso;
 std::array<uint64_t, 16> own_processors;
 stack_t own_handler_stack;
 
+bool has_adopted_code = false;  // a fork inherits it, and an exec clears it
+
 void RemoveTree(long directory, const char* name) {
   if (Syscall(SYS_unlinkat, directory, name, 0) != -EISDIR) return;
   if (Syscall(SYS_unlinkat, directory, name, AT_REMOVEDIR) == 0) return;
@@ -185,6 +187,7 @@ long EnterAsAdopted(const char* vdso) {
   Renumber(pid, me.number);
   me.clear_tid = reinterpret_cast<uint64_t>(NumberInLibrary());
   Syscall(SYS_prctl, PR_GET_NAME, me.program.data());
+  has_adopted_code = true;
   RecordOutsideDescriptors();
   LeaveHeapToLinux();
   InterposeExistingSignalHandlers();
@@ -193,6 +196,10 @@ long EnterAsAdopted(const char* vdso) {
   std::memcpy(own_vdso.data(), vdso, CodeSizeOf(vdso));
   const uint64_t copy = CopyVdso(vdso, ReserveAddresses(2 * own_vdso.size()));
   return WriteVdso(vdso, reinterpret_cast<const char*>(copy));
+}
+
+void NotifyAdoptedOfEnd() {
+  if (has_adopted_code && TheAdopted().before_end != nullptr) TheAdopted().before_end();
 }
 
 void LeaveWorld(const char* vdso) {

@@ -15,6 +15,8 @@ void ForkWorldAndBecomeKeeper();
 // Makes this thread the program of the world, and returns when it has the turn: 0 or -errno. Its
 // calls are not caught yet.
 [[nodiscard]] long EnterAsAdopted(const char* vdso);
+// Calls AdoptedProcess::before_end, if that is a function of this process.
+void NotifyAdoptedOfEnd();
 // Returns this thread to the real machine. The other threads of this process end.
 void LeaveWorld(const char* vdso);
 

@@ -14,6 +14,7 @@
 #include <memory>
 #include <utility>
 
+#include "sim/world/kernel/adoption.h"
 #include "sim/world/kernel/checkpoint/checkpoint.h"
 #include "sim/world/kernel/clock.h"
 #include "sim/world/kernel/closing.h"
@@ -521,6 +522,7 @@ void FreeThreadsAndTimers(int pid) {
 void PassTurnForExit(bool process, int status) {
   Thread& me = Me();
   if (process) StopBeforeExit(status);
+  if (process) NotifyAdoptedOfEnd();
   if (me.process != TheInit().program) MeasurePeaksIfGrown();  // the parent may ask for the peaks
   const bool parked = process ? Park(status) : ParkThread();
   ChangeState(me, State::kFree);

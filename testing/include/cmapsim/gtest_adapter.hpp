@@ -61,8 +61,8 @@ class GoogleTestAdapter : public Listener {
   static void Silence() {
     if (std::getenv("CMAPSIM_NO_FORK") != nullptr) return;  // this is the test program
     auto& all = UnitTest::GetInstance()->listeners();
-    all.Release(all.default_result_printer());
-    all.Release(all.default_xml_generator());
+    delete all.Release(all.default_result_printer());
+    delete all.Release(all.default_xml_generator());
   }
 
   static void Add(const std::vector<Failure>& failures) {

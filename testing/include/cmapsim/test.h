@@ -214,8 +214,8 @@ void cmapsim_use_plan(const char* plan);
 /* The trace so far. */
 const char* cmapsim_trace(void);
 /* At the end of a body nothing may be left open: connections, descriptors, mappings, files,
- * threads and child processes. What libcmap or libqb itself leaks does not count. This turns the
- * check off for this test. */
+ * threads, child processes and, with LeakSanitizer, memory. What libcmap or libqb itself leaks does
+ * not count. This turns the check off for this test. */
 void cmapsim_allow_leaks(void);
 
 /* NOLINTEND(modernize-redundant-void-arg) */

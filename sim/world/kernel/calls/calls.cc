@@ -11,6 +11,7 @@
 #include <cstring>
 #include <utility>
 
+#include "sim/world/kernel/adoption.h"
 #include "sim/world/kernel/calls/network_calls.h"
 #include "sim/world/kernel/calls/socket_buffers.h"
 #include "sim/world/kernel/checkpoint/borrowed.h"
@@ -211,6 +212,7 @@ bool WaitInterrupted(const Call& call, uint32_t awaits, Nanos deadline, bool res
 long OwnCall(Call& call) {
   const uint64_t request = call.arguments[0];
   if (request == kFlushed) {
+    NotifyAdoptedOfEnd();
     for (;;) Wait(kNothing, kNever);
   }
   if (request == kTraceIsFull) EndWorld(WorldEnd::kTrace, Own().index);

@@ -23,6 +23,10 @@ struct AdoptedProcess {
   int ran_last;  // the program's thread that had the turn last: an index
   int backlog;   // the service's thread, if it must poll for space after each program call; or 0
 
+  // The kernel calls it when the adopted process, or a fork of it, exits, crashes or is closed. It
+  // must make no system call. Null: there is none.
+  void (*before_end)();
+
   // Written by the adopted process when it ends.
   std::array<char, 64> ending;  // as in a trace; empty: its wait status gives the ending
   std::array<char, 192> left;   // the fields of the trace's line `left`

@@ -1,0 +1,68 @@
+// Recognises the calls that a sanitizer makes for itself: UBSan tests a pointer by writing it into
+// a pipe, and a symbolizer maps files or starts a process. A fault in such a call would cause a
+// false report, and what it leaves open is no leak of the program.
+#include <dlfcn.h>
+#include <unwind.h>
+
+#include <algorithm>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "sim/core/text.h"
+#include "sim/injection/counted/world_client.h"
+#include "sim/preload/facts/own_file.h"
+
+// All sanitizers have this function.
+extern "C" [[gnu::weak]] void __sanitizer_set_report_path(const char* path);
+
+namespace cmapsim {
+inline namespace preload {
+namespace {
+
+// clang links a sanitizer into the program, where only names tell its functions apart.
+bool IsInternalToLinkedSanitizer(const char* address) {
+  static const auto* const functions = new std::vector(OwnFile().Functions(
+      [](std::string_view name) { return name.starts_with("_ZN11__sanitizer"); }));
+  return std::ranges::any_of(*functions, [address](std::span<char> code) {
+    return address > code.data() && address <= code.data() + code.size();
+  });
+}
+
+bool IsInSanitizerLibrary(const char* address) {
+  constexpr std::string_view kNames[] = {"libasan.", "liblsan.", "libtsan.", "libubsan.",
+                                         "libclang_rt."};
+  Dl_info file = {};
+  return dladdr(address, &file) != 0 && BeginsWithOneOf(BaseNameOf(file.dli_fname), kNames);
+}
+
+bool IsSanitizerOnStack() {
+  // The program's own call passes through an interceptor, which has up to this many frames.
+  constexpr int kFramesOfInterceptor = 2;
+  struct Search {
+    int frames_left = 7;
+    int in_library = 0;  // consecutive frames
+    bool found = false;
+  } search;
+  const HarnessScope harness;
+  const UntimedCalls unnoticed;
+  _Unwind_Backtrace(
+      [](_Unwind_Context* context, void* given) {
+        Search& state = *static_cast<Search*>(given);
+        const auto* const address = reinterpret_cast<const char*>(_Unwind_GetIP(context));
+        state.in_library = IsInSanitizerLibrary(address) ? state.in_library + 1 : 0;
+        state.found =
+            state.in_library > kFramesOfInterceptor || IsInternalToLinkedSanitizer(address);
+        return state.found || --state.frames_left == 0 ? _URC_END_OF_STACK : _URC_NO_REASON;
+      },
+      &search);
+  return search.found;
+}
+
+[[gnu::constructor]] void OfferSanitizerCheck() {
+  if (&__sanitizer_set_report_path != nullptr) g_sanitizer_calls = &IsSanitizerOnStack;
+}
+
+}  // namespace
+}  // namespace preload
+}  // namespace cmapsim

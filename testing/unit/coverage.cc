@@ -1,0 +1,171 @@
+#include "testing/unit/coverage.h"
+
+#include <dlfcn.h>
+#include <link.h>
+#include <pthread.h>
+#include <sys/auxv.h>
+#include <sys/mman.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdint>
+#include <cstdio>
+#include <cstring>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "sim/injection/counted/world_client.h"
+#include "sim/preload/facts/own_file.h"
+#include "sim/world/kernel/shared/memory.h"
+#include "testing/unit/refusal.h"
+
+namespace cmapsim {
+inline namespace unit {
+namespace {
+
+struct CounterArray {
+  std::span<char> own;
+  bool has_bits;  // of condition coverage; otherwise it has counts of 64 bits
+};
+
+struct ProgramCoverage {
+  uint64_t loads = 0;  // how often the dynamic linker had loaded or unloaded a file
+  std::vector<const link_map*> files;
+  std::vector<CounterArray> arrays;
+  std::span<char> shared;  // has a copy of each array, in their order
+};
+
+ProgramCoverage& TheCoverage() {
+  static auto* const coverage = new ProgramCoverage;
+  return *coverage;
+}
+
+uint64_t CountLoads() {
+  uint64_t loads = 0;
+  dl_iterate_phdr(
+      [](dl_phdr_info* info, size_t /*size*/, void* out) {
+        *static_cast<uint64_t*>(out) = info->dlpi_adds + info->dlpi_subs;
+        return 1;
+      },
+      &loads);
+  return loads;
+}
+
+void NoteIfGcovIsStripped(const link_map& loaded, const preload::OwnFile& file) {
+  const std::string_view path = loaded.l_name;
+  // The system's libraries are stripped too, and searching them would slow down every program.
+  if (path.starts_with("/lib") || path.starts_with("/usr/lib")) return;
+  if (!file.Section(".symtab").empty()) return;
+  const std::span<char> texts = file.Section(".rodata");
+  constexpr std::string_view kOfRuntime = "GCOV_PREFIX_STRIP";
+  if (std::ranges::search(texts, kOfRuntime).empty()) return;
+  std::fprintf(stderr,
+               "cmapsim: note: %s is stripped, so gcov will not count the lines that tests run in "
+               "it; link it without -s\n",
+               path.empty() ? program_invocation_name : loaded.l_name);
+}
+
+// Each instrumented file has a private copy of its runtime, and the functions that reset and write
+// the counters are not always linked. So the counters are found by the names that compilers use.
+void AddCountersOf(const link_map& loaded, std::vector<CounterArray>& arrays) {
+  const preload::OwnFile file(&loaded);
+  const auto add = [&](bool has_bits, const char* section, const preload::OwnFile::Filter& filter) {
+    for (const std::span<char> array : file.Variables(filter)) arrays.push_back({array, has_bits});
+    if (const auto array = file.Section(section); !array.empty())
+      arrays.push_back({array, has_bits});
+  };
+  add(false, "__llvm_prf_cnts", [](std::string_view name) {
+    return name.starts_with("__gcov0.") || name.starts_with("__llvm_gcov_ctr");
+  });
+  if (arrays.empty()) return NoteIfGcovIsStripped(loaded, file);
+  add(true, "__llvm_prf_bits", [](std::string_view name) { return name.starts_with("__gcov8."); });
+}
+
+size_t SharedSizeOf(const CounterArray& array) {
+  return (array.own.size() + sizeof(uint64_t) - 1) / sizeof(uint64_t) * sizeof(uint64_t);
+}
+
+void FindCounters(ProgramCoverage& coverage) {
+  if (!coverage.shared.empty()) munmap(coverage.shared.data(), coverage.shared.size());
+  coverage = {.loads = CountLoads(), .files = {}, .arrays = {}, .shared = {}};
+  Dl_info own = {};
+  dladdr(reinterpret_cast<const void*>(&FindCounters), &own);
+  size_t size = 0;
+  for (const link_map* file = _r_debug.r_map; file != nullptr; file = file->l_next) {
+    coverage.files.push_back(file);
+    if (file->l_name == own.dli_fname || file->l_addr == getauxval(AT_SYSINFO_EHDR)) continue;
+    std::vector<CounterArray> arrays;
+    AddCountersOf(*file, arrays);
+    for (const CounterArray& array : arrays) size += SharedSizeOf(array);
+    coverage.arrays.insert(coverage.arrays.end(), arrays.begin(), arrays.end());
+  }
+  if (size == 0) return;
+  void* const memory =
+      mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  if (memory == MAP_FAILED) RefuseTests("no memory for its coverage");
+  coverage.shared = {static_cast<char*>(memory), size};
+}
+
+// The kernel calls this, so it must not call the C library; volatile keeps out calls of memset.
+void MoveCounts(const CounterArray& array, volatile char* from, volatile char* to) {
+  if (array.has_bits) {
+    for (size_t i = 0; i < array.own.size(); ++i) to[i] = static_cast<char>(to[i] | from[i]);
+    return;
+  }
+  auto* const counts = reinterpret_cast<volatile uint64_t*>(from);
+  auto* const sums = reinterpret_cast<volatile uint64_t*>(to);
+  for (size_t i = 0; i < array.own.size() / sizeof(uint64_t); ++i) {
+    if (counts[i] == 0) continue;
+    sums[i] = sums[i] + counts[i];
+    counts[i] = 0;
+  }
+}
+
+void ForEachArray(const auto& visit) {
+  char* shared = TheCoverage().shared.data();
+  for (const CounterArray& array : TheCoverage().arrays) {
+    visit(array, shared);
+    shared += SharedSizeOf(array);
+  }
+}
+
+void ShareCounts() {
+  ForEachArray(
+      [](const auto& array, char* shared) { MoveCounts(array, array.own.data(), shared); });
+}
+
+}  // namespace
+
+void PrepareCoverage() {
+  ProgramCoverage& coverage = TheCoverage();
+  if (coverage.loads != CountLoads()) FindCounters(coverage);
+  std::ranges::fill(coverage.shared, 0);
+}
+
+void BeginCoverage() {
+  if (TheCoverage().arrays.empty()) return;
+  for (const CounterArray& array : TheCoverage().arrays) std::ranges::fill(array.own, 0);
+  TheAdopted().before_end = &ShareCounts;
+  pthread_atfork(&ShareCounts, nullptr, nullptr);  // a child must not inherit counts
+}
+
+void CollectCoverage() {
+  ForEachArray(
+      [](const auto& array, char* shared) { MoveCounts(array, shared, array.own.data()); });
+}
+
+void WriteCoverageOfNewLibraries() {
+  const UntimedCalls unnoticed;
+  for (const link_map* file = _r_debug.r_map; file != nullptr; file = file->l_next) {
+    if (std::ranges::count(TheCoverage().files, file) > 0) continue;
+    const auto writers = preload::OwnFile(file).Functions([](std::string_view name) {
+      return name == "__gcov_exit" || name == "llvm_writeout_files" ||
+             name == "__llvm_profile_write_file";
+    });
+    for (const std::span<char> writer : writers) reinterpret_cast<void (*)()>(writer.data())();
+  }
+}
+
+}  // namespace unit
+}  // namespace cmapsim

@@ -1,0 +1,183 @@
+#include "testing/unit/sanitizers.h"
+
+#include <dlfcn.h>
+#include <pthread.h>
+#include <sys/auxv.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <cstdlib>
+#include <cstring>
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <unordered_set>
+
+#include "sim/core/error_or.h"
+#include "sim/core/process/files.h"
+#include "sim/injection/counted/world_client.h"
+#include "sim/preload/program_calls.h"
+#include "testing/unit/refusal.h"
+
+// ThreadSanitizer's fstat calls our __fxstat, so that must call our own fstat.
+__asm__(".protected fstat");
+
+namespace cmapsim {
+inline namespace unit {
+namespace {
+
+constexpr cmapsim_program kPlainProgram = {};
+const cmapsim_program* g_program = &kPlainProgram;
+
+Dl_info FileWith(const void* address) {
+  Dl_info file = {};
+  dladdr(address, &file);
+  return file;
+}
+
+// ThreadSanitizer ---------------------------------------------------------------------------------
+
+// Has the descriptor of the suppressions while the program executes itself again.
+constexpr const char* kSuppressionsFd = "CMAPSIM_TSAN_SUPPRESSIONS";
+// A sleep at the exit of a body's process would let its other threads go on. An allocator that
+// releases memory reads the clock while it holds a lock, and that call would be counted.
+constexpr const char* kOwnOptions =
+    ":atexit_sleep_ms=0:allocator_release_to_os_interval_ms=-1:suppressions=/proc/self/fd/";
+
+thread_local bool t_is_test_thread = false;
+
+// The content of the file that the last option `suppressions` names, or nothing.
+std::string UsersSuppressions(const std::string& options) {
+  constexpr std::string_view kSeparators = " ,:\n\t\r";
+  constexpr std::string_view kName = "suppressions=";
+  size_t at = options.rfind(kName);
+  while (at != options.npos && at > 0 && kSeparators.find(options[at - 1]) == kSeparators.npos)
+    at = options.rfind(kName, at - 1);
+  if (at == options.npos) return {};
+  const std::string value = options.substr(at + kName.size());
+  const std::filesystem::path path = value.starts_with('"') || value.starts_with('\'')
+                                         ? value.substr(1, value.find(value[0], 1) - 1)
+                                         : value.substr(0, value.find_first_of(kSeparators));
+  if (const auto text = ReadWhole(path)) return *text;
+  std::error_code error;  // the sanitizer also looks beside the program
+  const auto program = std::filesystem::read_symlink("/proc/self/exe", error);
+  return ReadWhole(program.parent_path() / path).value_or("");
+}
+
+// The sanitizer must ignore the calls of this library. Otherwise it reports races on our data,
+// which the scheduler protects, and takes our requests to the service for synchronisation. That
+// needs a suppression, and the sanitizer reads only one such file, when it starts.
+[[noreturn]] void ExecuteWithSuppression(const std::string& options) {
+  const auto defaults = g_program->tsan_default_options;
+  const std::filesystem::path library = FileWith(&kPlainProgram).dli_fname;
+  const std::string text =
+      "called_from_lib:" + library.filename().string() + "\n" +
+      UsersSuppressions((defaults == nullptr ? "" : defaults()) + (":" + options)) + "\n";
+  const int fd = memfd_create("cmapsim-suppressions", 0);
+  if (fd >= 0 && write(fd, text.data(), text.size()) == std::ssize(text)) {
+    const std::string number = std::to_string(fd);
+    setenv(kSuppressionsFd, number.c_str(), 1);
+    setenv("TSAN_OPTIONS", (options + kOwnOptions + number).c_str(), 1);
+    execv(reinterpret_cast<const char*>(getauxval(AT_EXECFN)), g_program->argv);
+  }
+  RefuseTests(SystemError("cannot give ThreadSanitizer its suppressions").value());
+}
+
+void PrepareThreadSanitizer() {
+  const char* const given = std::getenv("TSAN_OPTIONS");
+  const std::string options = given == nullptr ? "" : given;
+  const char* const fd = std::getenv(kSuppressionsFd);
+  if (fd == nullptr) ExecuteWithSuppression(options);
+  // The programs that tests start get the user's options.
+  close(std::atoi(fd));
+  unsetenv(kSuppressionsFd);
+  setenv("TSAN_OPTIONS", options.substr(0, options.rfind(kOwnOptions)).c_str(), 1);
+  // The first pthread_create also starts a periodic thread of the sanitizer. Keep it out of worlds.
+  pthread_t thread = {};
+  void* (*const nothing)(void*) = [](void* none) { return none; };
+  if (pthread_create(&thread, nullptr, nothing, nullptr) == 0) pthread_join(thread, nullptr);
+}
+
+// LeakSanitizer -----------------------------------------------------------------------------------
+
+// The blocks that the body has allocated and not freed. Their addresses are inverted, so that the
+// sanitizer does not take them for references. Null: allocations are not watched.
+std::unordered_set<uintptr_t>* g_body_blocks = nullptr;
+
+void OnAllocation(const volatile void* block, size_t /*size*/) {
+  if (!InClient()) return;
+  const HarnessScope harness;
+  const UntimedCalls unnoticed;
+  if (IsAllocatingForLibcmap()) {
+    g_program->lsan_ignore(const_cast<const void*>(block));  // its leaks are not the client's
+  } else {
+    g_body_blocks->insert(~reinterpret_cast<uintptr_t>(block));
+  }
+}
+
+void OnFree(const volatile void* block) {
+  if (!InClient()) return;
+  const HarnessScope harness;
+  const UntimedCalls unnoticed;
+  g_body_blocks->erase(~reinterpret_cast<uintptr_t>(block));
+}
+
+// A pointer that the body's dead frames have left there would hide its leak.
+[[gnu::noinline]] void ClearStackBelow() {
+  std::array<char, 32 << 10> stack;
+  explicit_bzero(stack.data(), stack.size());
+}
+
+}  // namespace
+
+void PrepareSanitizers(const cmapsim_program* program) {
+  g_program = program;
+  if (program->lsan_check == nullptr && program->tsan_acquire == nullptr) return;
+  if (FileWith(dlsym(RTLD_DEFAULT, "malloc")).dli_fbase == FileWith(&kPlainProgram).dli_fbase) {
+    RefuseTests(
+        "the sanitizer's library is loaded after cmapsim's, so it would miss defects; link the "
+        "program itself with -fsanitize, and start it without --env=CMAPSIM_TESTS=1");
+  }
+  if (program->tsan_acquire != nullptr) PrepareThreadSanitizer();
+}
+
+void WatchAllocations() {
+  if (g_program->lsan_check == nullptr) return;
+  g_body_blocks = new std::unordered_set<uintptr_t>;
+  if (g_program->install_hooks(&OnAllocation, &OnFree) == 0)
+    RefuseTests("LeakSanitizer has no room for more allocation hooks");
+}
+
+bool HasLeakedMemory() {
+  // The check takes longer than most tests.
+  if (g_body_blocks == nullptr || g_body_blocks->empty()) return false;
+  const UntimedCalls unnoticed;
+  ForgetUserDataOfTrackers();
+  ClearStackBelow();
+  return g_program->lsan_check() != 0;
+}
+
+void ExitThroughSanitizers(int status) {
+  if (g_program->exit != nullptr) g_program->exit(status);
+  _exit(status);
+}
+
+void MarkTestThread() {
+  if (g_program->tsan_acquire == nullptr) return;
+  t_is_test_thread = true;
+  g_world_client->around_call = &SynchronizeTestThread;
+  SynchronizeTestThread();
+}
+
+void SynchronizeTestThread() {
+  static char turn = 0;
+  if (!t_is_test_thread) return;
+  g_program->tsan_acquire(&turn);
+  g_program->tsan_release(&turn);
+}
+
+}  // namespace unit
+}  // namespace cmapsim

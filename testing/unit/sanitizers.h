@@ -1,0 +1,33 @@
+// Makes the sanitizers of a test program work in the processes of its bodies.
+//
+//   PrepareSanitizers(program);     // once, before main
+//   WatchAllocations();             // in the body's process, before the body
+//   ExitThroughSanitizers(HasLeakedMemory() ? kLeakStatus : 0);
+//
+// A body that has returned, and whose process exits with an error, has a sanitizer's report.
+#pragma once
+
+#include "testing/unit/host_table.h"
+
+namespace cmapsim {
+inline namespace unit {
+
+inline constexpr int kLeakStatus = 23;  // as LeakSanitizer's own
+
+// Refuses a sanitizer that would miss defects. With ThreadSanitizer, it executes the program again.
+void PrepareSanitizers(const cmapsim_program* program);
+
+void WatchAllocations();
+// Whether LeakSanitizer has found a leak. It has then printed its report.
+[[nodiscard]] bool HasLeakedMemory();
+
+// As _exit(2), but ThreadSanitizer replaces the status 0 if it has reported something.
+[[noreturn]] void ExitThroughSanitizers(int status);
+
+// The body and the functions of cmapsim_after need no locks between them (cmapsim/test.h). So their
+// threads are marked, and tell ThreadSanitizer so wherever they may lose or regain the turn.
+void MarkTestThread();
+void SynchronizeTestThread();
+
+}  // namespace unit
+}  // namespace cmapsim
