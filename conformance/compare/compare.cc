@@ -11,6 +11,7 @@
 
 #include "conformance/cluster/report/compare_ids.h"
 #include "conformance/cluster/table/compare_rows.h"
+#include "conformance/compare/omissions.h"
 #include "sim/core/lists.h"
 
 namespace cmapsim {
@@ -29,7 +30,7 @@ constexpr std::pair<Kind, std::string_view> kKinds[] = {
     {Kind::kNewlyFailing, "newly failing"},          {Kind::kFixed, "fixed"},
     {Kind::kDepartureGone, "known departures gone"}, {Kind::kNewDeparture, "known departures new"},
     {Kind::kNotReached, "newly not reached"},        {Kind::kOutcomeChanged, "changed outcomes"},
-    {Kind::kByChance, "possibly by chance"},
+    {Kind::kByChance, "possibly by chance"},         {Kind::kNotRetested, "not tested as before"},
 };
 
 std::string FormatCaseCount(int64_t cases) { return Count(cases, "case"); }
@@ -44,6 +45,20 @@ bool IsAbsenceSignificant(int64_t seen, int64_t of, int64_t others) {
   return chance < kByChance;
 }
 
+// Tells whether the new check had the seed, the shard and at least the number of the old cases. If
+// it selects other clauses, only the number of cases in a situation can be compared.
+bool RepeatsOldCases(const RecordedTarget& before, const RecordedTarget& after, int64_t old_cases,
+                     int64_t new_cases) {
+  const ShardIdentity& old = before.identity.shard;
+  const ShardIdentity& now = after.identity.shard;
+  if (!after.problem.empty() || before.seed != after.seed) return false;
+  if (now.count != 1 && (now.count != old.count || now.index != old.index)) return false;
+  if (before.scope.clause_glob != after.scope.clause_glob)
+    return before.scope.clause_glob == "*" && new_cases >= old_cases;
+  const auto asked = [](const RecordedTarget& one) { return one.cases + one.cases_left_out; };
+  return asked(after) >= asked(before);
+}
+
 // Compares one target's two records.
 class Pair {
  public:
@@ -54,7 +69,6 @@ class Pair {
         whole_(before.problem.empty() && after.problem.empty()),
         same_cases_(whole_ && before.seed == after.seed && before.cases == after.cases),
         old_fails_(IsBad(before)),
-        new_fails_(IsBad(after)),
         clauses_(ClausesOf(after)) {}
 
   void Run() {
@@ -92,6 +106,12 @@ class Pair {
     });
   }
 
+  // `judged` is a Result or a SituationSummary of the new check.
+  [[nodiscard]] bool IsJudgedRight(const auto& judged) const {
+    const Verdict verdict = VerdictFor(after_, judged);
+    return verdict == Verdict::kPass || verdict == Verdict::kExpectedFail;
+  }
+
   static std::string DescribeVerdict(const RecordedTarget& target, const SituationSummary* met) {
     if (met == nullptr) return "not met";
     if (!IsBad(target, *met))
@@ -117,12 +137,19 @@ class Pair {
         DescribeVerdict(after_, Find(new_, met)));
   }
 
-  // Tells whether a failure counts that one check shows (`seen`) and the other does not (`unseen`;
-  // null if it did not meet the situation). `other_fails`: the other check has some failure.
-  [[nodiscard]] bool IsSignificant(bool other_fails, const SituationSummary& seen,
-                                   const SituationSummary* unseen) const {
-    if (same_cases_ || !other_fails) return true;
-    return unseen != nullptr && IsAbsenceSignificant(seen.failing, seen.cases, unseen->cases);
+  // Tells whether a failure counts that only the new check shows. `before` is null if the old check
+  // did not meet the situation.
+  [[nodiscard]] bool IsSignificant(const SituationSummary& now,
+                                   const SituationSummary* before) const {
+    if (same_cases_ || !old_fails_) return true;
+    return before != nullptr && IsAbsenceSignificant(now.failing, now.cases, before->cases);
+  }
+
+  // Tells whether the new check would have shown what `seen` of the old cases showed.
+  [[nodiscard]] bool WouldNewCasesShow(int64_t seen, const SituationSummary& before,
+                                       const SituationSummary& now) const {
+    return RepeatsOldCases(before_, after_, before.cases, now.cases) ||
+           IsAbsenceSignificant(seen, before.cases, now.cases);
   }
 
   [[nodiscard]] bool WouldOldCasesShowFailure(const SituationSummary& before,
@@ -143,16 +170,16 @@ class Pair {
       // already failed there in another situation.
       const bool known = before == nullptr && FailsIn(before_, now.clause);
       // If the old check is unfinished, count the failure and let DowngradeUnprovenFailures decide.
-      const bool counts = !before_.identity.shard.unfinished.empty() ||
-                          (!known && IsSignificant(old_fails_, now, before));
+      const bool counts =
+          !before_.identity.shard.unfinished.empty() || (!known && IsSignificant(now, before));
       AddVerdicts(counts ? Kind::kNewlyFailing : Kind::kByChance, now);
       out_.changes.back().passed_before =
           before != nullptr && WouldOldCasesShowFailure(*before, now);
       return;
     }
     if (failed && !fails) {
-      return AddVerdicts(IsSignificant(new_fails_, *before, &now) ? Kind::kFixed : Kind::kByChance,
-                         now);
+      const bool is_fixed = IsJudgedRight(now) && WouldNewCasesShow(before->failing, *before, now);
+      return AddVerdicts(is_fixed ? Kind::kFixed : Kind::kByChance, now);
     }
     if (fails || before == nullptr) return;
     CompareDepartures(*before, now);
@@ -161,7 +188,14 @@ class Pair {
 
   void CompareDepartures(const SituationSummary& before, const SituationSummary& now) {
     const Verdict known = Verdict::kExpectedFail;
-    if (before.verdict == known && now.mended) AddVerdicts(Kind::kDepartureGone, now);
+    if (before.verdict == known && now.mended) {
+      // The old cases that showed the departure are those whose outcome no longer occurs.
+      int64_t departing = before.cases;
+      for (const auto& [outcome, cases] : before.outcomes)
+        departing -= now.CasesByOutcome().contains(outcome) ? cases : 0;
+      const bool is_gone = WouldNewCasesShow(departing, before, now);
+      AddVerdicts(is_gone ? Kind::kDepartureGone : Kind::kByChance, now);
+    }
     if (now.verdict == known && before.mended) AddVerdicts(Kind::kNewDeparture, now);
   }
 
@@ -203,9 +237,13 @@ class Pair {
       if (before == nullptr) continue;
       const bool fails = IsBad(after_, now);
       Kind kind = Kind::kNotReached;
-      if (fails != IsBad(before_, *before)) {
-        const bool counts = same_cases_ || !(fails ? old_fails_ : new_fails_);
-        kind = !counts ? Kind::kByChance : (fails ? Kind::kNewlyFailing : Kind::kFixed);
+      const bool failed = IsBad(before_, *before);
+      if (fails && !failed) {
+        kind = same_cases_ || !old_fails_ ? Kind::kNewlyFailing : Kind::kByChance;
+      } else if (failed && !fails) {
+        const bool is_fixed =
+            IsJudgedRight(now) && RepeatsOldCases(before_, after_, before->cases, now.cases);
+        kind = is_fixed ? Kind::kFixed : Kind::kByChance;
       } else if (now.cases != 0 || before->cases < kJudgedForSure) {
         continue;
       }
@@ -218,8 +256,7 @@ class Pair {
   Comparison& out_;
   const bool whole_;  // both checks are complete
   const bool same_cases_;
-  const bool old_fails_;  // the old check has a failure
-  const bool new_fails_;
+  const bool old_fails_;                      // the old check has a failure
   const std::vector<ClauseResults> clauses_;  // of the new check
   Index old_;
   Index new_;
@@ -379,8 +416,54 @@ void DowngradeUnprovenFailures(const std::string& name, const Identity& before, 
   }
 }
 
+// Says why the new search may have missed what the old one found. Empty: it has not.
+std::string DescribeOmission(const RecordedTarget& old, const RecordedTarget& now) {
+  if (!IsClusterRecord(now)) {
+    // Pair compares the cases. But other expectations may hide a failure in the same cases.
+    const auto expectations = [](const RecordedTarget& one) {
+      const std::vector<FileIdentity>& inputs = one.identity.shard.inputs;
+      const auto file = std::ranges::find(inputs, "--expectations", &FileIdentity::role);
+      return file == inputs.end() ? "" : file->sha256;
+    };
+    const bool hides = !expectations(now).empty() && expectations(now) != expectations(old);
+    return hides ? "it has other expectations" : "";
+  }
+  const std::string why = OmissionByOptions(old.identity, now.identity, SearchSubject::kCluster);
+  // A table has its own failures, and its plan is the configuration under test.
+  const bool is_table = !old.clusters.table.rows.empty() && !now.clusters.table.rows.empty();
+  return !why.empty() || is_table ? why : OmissionByInputs(old.identity, now.identity);
+}
+
+std::string DescribeOmission(const RecordedSearch& old, const RecordedSearch& now) {
+  // After a change of the program, the same fault may belong to another shard.
+  if (now.identity.shard.count != 1) return "it is only one shard";
+  const std::string why = OmissionByOptions(old.identity, now.identity, SearchSubject::kProgram);
+  return !why.empty() ? why : OmissionByInputs(old.identity, now.identity);
+}
+
+// A search of clusters with --baseline also runs the plans of the old findings.
+bool HasRepeatedPlanOf(const RecordedTarget& now, const std::string& id) {
+  const auto found = now.clusters.absent.find(id);
+  return found != now.clusters.absent.end() && found->second.on_build.runs > 0;
+}
+bool HasRepeatedPlanOf(const RecordedSearch& /*now*/, const std::string& /*id*/) { return false; }
+
+template <typename Record>
+void DowngradeUnprovenFixes(const Record& old, const Record& now, Comparison& out) {
+  const std::string why = DescribeOmission(old, now);
+  if (why.empty()) return;
+  for (Change& change : out.changes) {
+    const bool is_fix = change.kind == Kind::kFixed || change.kind == Kind::kDepartureGone;
+    if (change.target != ComparedName(now) || !is_fix || HasRepeatedPlanOf(now, change.clause))
+      continue;
+    change.kind = Kind::kNotRetested;
+    AddIfNew(change.target + ": the new search cannot show a fix: " + why, out.notes);
+  }
+}
+
 void ComparePair(const RecordedTarget& old, const RecordedTarget& now, Comparison& out) {
-  if (!now.problem.empty()) out.problem = "the new check is not complete";
+  if (!now.problem.empty() || !now.identity.shard.unfinished.empty())
+    out.problem = "the new check is not complete";
   AddNotesOnChangedSetup(old, now, out);
   if (!old.clusters.table.rows.empty() && !now.clusters.table.rows.empty()) {
     CompareRows(old, now, out);
@@ -418,10 +501,12 @@ int ComparePairs(const std::vector<Record>& before, const std::vector<Record>& a
     ++pairs;
     ComparePair(*old, now, out);
     DowngradeUnprovenFailures(name_of(now), old->identity, out);
+    DowngradeUnprovenFixes(*old, now, out);
   }
   for (const Record& old : before) {
-    if (std::ranges::count(after, name_of(old), name_of) == 0)
-      out.notes.push_back(name_of(old) + ": only in the old file; not compared");
+    if (std::ranges::count(after, name_of(old), name_of) > 0) continue;
+    out.notes.push_back(name_of(old) + ": only in the old file; not compared");
+    out.problem = "a target is no longer tested: " + name_of(old);
   }
   return pairs;
 }
@@ -430,7 +515,12 @@ int ComparePairs(const std::vector<Record>& before, const std::vector<Record>& a
 
 Comparison Compare(const std::vector<RecordedTarget>& before,
                    const std::vector<RecordedTarget>& after) {
-  return CompareFiles({"", before}, {"", after});
+  // A merged file may have the results of both a library and clusters, which no one check repeats.
+  std::vector<RecordedTarget> of_kind = before;
+  std::erase_if(of_kind, [&after](const RecordedTarget& old) {
+    return !after.empty() && IsClusterRecord(old) != IsClusterRecord(after.front());
+  });
+  return CompareFiles({"", std::move(of_kind)}, {"", after});
 }
 
 std::string ComparedName(const RecordedSearch& search) {
@@ -474,7 +564,7 @@ std::string FormatComparison(const Comparison& comparison) {
   for (const auto& [kind, title] : kKinds) {
     int64_t count = comparison.Count(kind);
     if (kind == Kind::kFixed) count += comparison.Count(Kind::kDepartureGone);
-    if (kind == Kind::kByChance && count == 0) continue;
+    if ((kind == Kind::kByChance || kind == Kind::kNotRetested) && count == 0) continue;
     AddListed(counts, fmt::format("{} {}", count, title));
   }
   if (!comparison.traces.empty()) {

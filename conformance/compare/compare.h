@@ -10,10 +10,13 @@
 //
 // Two checks with different seeds generate different cases. So a rare defect can show in one check
 // and not in the other. A difference counts only if chance does not explain it: for equal builds,
-// the chance that all failing cases are in one check would be below one in a million. If the other
-// check has no failure at all, every failure counts. If both generated the same cases, every
+// the chance that all failing cases are in one check would be below one in a million. If the old
+// check has no failure at all, every new failure counts. If both generated the same cases, every
 // difference counts. Differences that do not count are reported as kByChance. So is a failure that
 // the missing runs of an unfinished old search may have had too.
+//
+// Nothing is fixed unless the new search could have shown it (omissions.h). A target that only the
+// old results have is a problem of the comparison.
 #pragma once
 
 #include <string>

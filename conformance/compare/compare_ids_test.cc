@@ -106,6 +106,13 @@ TEST(CompareIds, TakesTheVerdictOfTheReference) {
   EXPECT_EQ(KindOfChange(SearchWithFinding(3, rare), blamed), std::nullopt);
 }
 
+TEST(CompareIds, CallsNothingFixedAfterAnotherPlanUnlessTheOldOneWasRepeated) {
+  RecordedTarget before = SearchWithFinding(90);
+  before.identity.shard.inputs = {{"plan", "old.yaml", "", "12"}};
+  EXPECT_EQ(KindOfChange(before, SearchWithFinding(0)), kNotRetested);
+  EXPECT_EQ(KindOfChange(before, SearchWithFinding(0, FindingWith({24, 0}, {24, 9}))), kFixed);
+}
+
 TEST(CompareIds, CallsNothingFixedThatChanceExplains) {
   EXPECT_EQ(KindOfChange(SearchWithFinding(9), SearchWithFinding(0)), kByChance);
   EXPECT_EQ(KindOfChange(SearchWithFinding(90), SearchWithFinding(0)), kFixed);

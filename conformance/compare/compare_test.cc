@@ -74,10 +74,48 @@ TEST(Compare, ShowsNewFailuresWithTheirEvidence) {
   EXPECT_TRUE(Has(FormatComparison(comparison), "\n1 newly failing, 0 fixed, "));
 }
 
-TEST(Compare, ShowsFixedClauses) {
-  EXPECT_EQ(Changes(Target({SituationWith("a", kFail, 100, 1)}),
-                    Target({SituationWith("a", kPass, 100)}, 2)),
-            List{Kind::kFixed});
+TEST(Compare, CallsARareFailureFixedOnlyAfterTheSameCases) {
+  RecordedTarget before = Target({SituationWith("a", kFail, 100, 1)});
+  before.cases = 1000;
+  const auto changes = [&before](const auto& change) {
+    RecordedTarget after = Target({SituationWith("a", kPass, 100)});
+    after.cases = before.cases;
+    change(after);
+    return Changes(before, after);
+  };
+  const List fixed = {Kind::kFixed};
+  const List by_chance = {Kind::kByChance};
+  EXPECT_EQ(changes([](auto&) {}), fixed);
+  EXPECT_EQ(changes([](auto& after) { after.cases = 2000; }), fixed);
+  EXPECT_EQ(changes([](auto& after) { after.scope.clause_glob = "a"; }), fixed);
+  EXPECT_EQ(changes([](auto& after) { after.cases = 20; }), by_chance);
+  EXPECT_EQ(changes([](auto& after) { after.seed = 2; }), by_chance);
+  EXPECT_EQ(changes([](auto& after) { after.problem = "interrupted"; }), by_chance);
+  EXPECT_EQ(changes([](auto& after) { after.identity.shard.count = 2; }), by_chance);
+  EXPECT_EQ(changes([](auto& after) { after.situations[0].verdict = Verdict::kFlaky; }), by_chance);
+  EXPECT_EQ(changes([](auto& after) {
+              after.identity.shard.inputs = {{"--expectations", "known.yaml", "", "12"}};
+            }),
+            List{Kind::kNotRetested});
+}
+
+TEST(Compare, CallsARareDepartureGoneOnlyAfterTheSameCases) {
+  const RecordedTarget known =
+      Target({SituationWith("a", kKnown, 100, 0, {{"CS_OK", 98}, {"crash", 2}})});
+  SituationSummary kept = SituationWith("a", kPass, 100, 0, {{"CS_OK", 100}});
+  kept.mended = true;
+  EXPECT_EQ(Changes(known, Target({kept})), List{Kind::kDepartureGone});
+  EXPECT_EQ(Changes(known, Target({kept}, 2)), List{Kind::kByChance});
+}
+
+TEST(Compare, ALostTargetGives2UnlessSomethingIsNewlyFailing) {
+  std::vector before(2, Target({SituationWith("a", kPass, 100)}));
+  before[1].target.name = "libcmap, live, shm";
+  const Comparison comparison = Compare(before, {before[0]});
+  EXPECT_EQ(comparison.problem, "a target is no longer tested: libcmap, live, shm");
+  EXPECT_EQ(comparison.status(), 2);
+  EXPECT_EQ(Compare(before, {Target({SituationWith("a", kFail, 100, 1)})}).status(), 1);
+  EXPECT_EQ(Compare({before[0]}, before).status(), 0);
 }
 
 // If a build has a rare defect, another seed may miss it, or show it in another clause.
@@ -240,6 +278,40 @@ TEST(Compare, CallsNothingFixedIfARunOfTheNewSweepWasNotJudged) {
   after.counts = {{"not_judged", 1}};
   EXPECT_EQ(KindsOfChanges(compared()), List{Kind::kByChance});
   EXPECT_EQ(compared().status(), 2);
+}
+
+TEST(Compare, CallsAFindingFixedOnlyIfTheNewSweepHadTheOldRuns) {
+  const auto is_fixed = [](const ShardIdentity& old, const ShardIdentity& now) {
+    RecordedSearch before = {{}, {}, "sweep", {"client"}, {}, {}, {}};
+    RecordedSearch after = before;
+    before.findings.emplace_back().id = "crash";
+    before.identity.shard = old;
+    after.identity.shard = now;
+    const Comparison comparison = CompareFiles({"old", {}, {before}}, {"new", {}, {after}});
+    EXPECT_EQ(comparison.Count(Kind::kFixed) + comparison.Count(Kind::kNotRetested), 1);
+    return comparison.Count(Kind::kFixed) == 1;
+  };
+  const ShardIdentity whole = {"sweep -- client -f"};
+  for (const char* wider : {"sweep --pairs -- client -f", "sweep --unfair -- client -f"}) {
+    EXPECT_TRUE(is_fixed(whole, {wider})) << wider;
+    EXPECT_FALSE(is_fixed({wider}, whole)) << wider;
+  }
+  for (const char* narrower :
+       {"sweep --faults='host.*' -- client -f", "sweep -- client -f (a sample)"}) {
+    EXPECT_TRUE(is_fixed({narrower}, whole)) << narrower;
+    EXPECT_FALSE(is_fixed(whole, {narrower})) << narrower;
+  }
+  for (const char* other : {"sweep -- client", "sweep --transport=socket -- client -f",
+                            "sweep --corosync -- client -f", "sweep --again -- client -f"}) {
+    EXPECT_FALSE(is_fixed(whole, {other})) << other;
+  }
+  EXPECT_FALSE(is_fixed(whole, {whole.search, 1, 2}));
+  const auto with_input = [&whole](const std::string& role, const std::string& sha256) {
+    return ShardIdentity{whole.search, 1, 1, {{role, "file", "", sha256}}};
+  };
+  EXPECT_FALSE(is_fixed(with_input("--plan", "1"), with_input("--plan", "2")));
+  // The fix of a script changes a file among the arguments of its interpreter.
+  EXPECT_TRUE(is_fixed(with_input("argument", "1"), with_input("argument", "2")));
 }
 
 }  // namespace

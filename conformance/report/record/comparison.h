@@ -22,6 +22,7 @@ struct Change {
     kNotReached,      // judged before, but not now
     kOutcomeChanged,  // both pass, but with other outcomes
     kByChance,        // the choice of the cases may explain the difference
+    kNotRetested,     // no longer seen, but the new search has left out what may have found it
   };
   Kind kind = Kind::kByChance;
   std::string target;
