@@ -361,6 +361,8 @@ std::string ExpectationsSchema() {
         WithDescription(
             texts, "The calls that fail: anywhere, or in a situation such as errno.in_request.")},
        {"errnos", WithDescription(texts, "The errnos of these calls; all by default.")},
+       {"caller", WithDescription(Json{{"enum", {"libqb", "libcmap"}}},
+                                  "With calls: the library that makes them; any by default.")},
        {"accept", WithDescription(texts, "The outcomes that are accepted.")},
        {"in",
         WithDescription(texts, "With calls: the functions in which the outcomes are accepted.")},

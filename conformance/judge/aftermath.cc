@@ -38,7 +38,7 @@ struct FailedCall {
   }
   [[nodiscard]] FaultEffect Effect(std::string outcome) const {
     const bool is_in_call = outcome == kCrashInCall || outcome == in->result;
-    return {Clause(), SituationOfFailure(), std::move(outcome), is_in_call};
+    return {Clause(), SituationOfFailure(), std::move(outcome), is_in_call, hit.caller};
   }
 };
 
@@ -407,8 +407,8 @@ void AttributeToFailedCalls(const History& history, const Expectations& known,
                                 const Observation& seen, std::string_view outcome) {
     const Situation met = cause.SituationOfFailure();
     return std::ranges::any_of(file.list(), [&](const Expectation& entry) {
-      return entry.Covers(cause.Clause(), met) && entry.Accepts(outcome) &&
-             aftermath.MeetsConditionsOfEntry(entry, cause, seen, wrong);
+      return entry.Covers(cause.Clause(), met) && entry.CoversCallsOf(cause.hit.caller) &&
+             entry.Accepts(outcome) && aftermath.MeetsConditionsOfEntry(entry, cause, seen, wrong);
     });
   };
   const auto known_harm = [&](const auto& causes, const Observation& seen) -> std::optional<Harm> {

@@ -20,7 +20,7 @@
 // it covers a crash anywhere. A failed allocation
 // of a connection or a tracker also covers later attempts to make one. An expectation can narrow
 // this to some functions (`in`), and to what has happened since the failed call (`after`), as long
-// as the failed call is the only fault of the run.
+// as the failed call is the only fault of the run. Its `caller` holds with any number of faults.
 #pragma once
 
 #include <string_view>

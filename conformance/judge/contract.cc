@@ -58,8 +58,9 @@ bool IsInContract(const Fault& fault) {
   return FailsCall(fault) || fault.kind == FaultKind::kHostSignal;
 }
 
-void Hits::Add(const Fault& fault, int32_t line) {
-  faults.push_back({&fault, line});
+void Hits::Add(const Hit& hit) {
+  faults.push_back(hit);
+  const Fault& fault = *hit.fault;
   switch (MeaningOf(fault.kind)) {
     case FaultMeaning::kFails:
       if (FailsCall(fault)) Add(DispatchRow::kError);

@@ -2,7 +2,7 @@
 // sequential and the concurrent judge both apply it. The table is in docs/reference/check.md.
 //
 //   Hits hits;
-//   hits.Add(fault, line);                                   // host.poll.errno ENOMEM
+//   hits.Add({&fault, line});                                // host.poll.errno ENOMEM
 //   ExcuseFor(hits, "CS_ERR_NO_MEMORY") == Excuse::kOpenEffect
 //   ExcuseFor(hits, "CS_ERR_NOT_EXIST") == Excuse::kNone      // the usual rules judge this result
 //
@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "conformance/spec/dispatch_errors.h"
+#include "conformance/spec/expectations.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {
@@ -23,7 +24,8 @@ inline namespace judge {
 // One fault that was injected into a call, and the line of the trace that reports it.
 struct Hit {
   const Fault* fault = nullptr;
-  int32_t line = 0;  // of the API level
+  int32_t line = 0;                                // of the API level
+  CallingLibrary caller = CallingLibrary::kLibqb;  // for a fault of a call of the C library
 };
 
 // What was injected into a call while the library ran, and not while its callbacks did.
@@ -34,7 +36,7 @@ struct Hits {
   // The service or the host was slow, so a request may have timed out.
   bool slow = false;
 
-  void Add(const Fault& fault, int32_t line);
+  void Add(const Hit& hit);
   void Add(DispatchRow kind) { kinds |= Bit(kind); }
   [[nodiscard]] bool Has(DispatchRow kind) const { return (kinds & Bit(kind)) != 0; }
   [[nodiscard]] bool Has(FaultMeaning meaning) const;

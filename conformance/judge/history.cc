@@ -44,7 +44,7 @@ class HistoryReader {
     for (const Frame& frame : open_) {
       if (frame.kind == Kind::kCall) moment.operation = frame.operation;
     }
-    if (event.mark != '=') return moment.fault != nullptr ? OnFault(*moment.fault) : Kind::kMisfit;
+    if (event.mark != '=') return moment.fault != nullptr ? OnFault(moment) : Kind::kMisfit;
     history_.ending = ParseEnding(event.word);
     history_.ending_detail = first;
     return history_.ending ? Kind::kEnding : Kind::kMisfit;
@@ -105,10 +105,10 @@ class HistoryReader {
     return any;
   }
 
-  Kind OnFault(const Fault& fault) {
-    const bool hit =
-        ForEachRunningCall([&](Operation& running) { running.hits.Add(fault, line()); });
-    if (!hit && FailsCall(fault)) between_calls_.Add(fault, line());
+  Kind OnFault(const Moment& moment) {
+    const Hit hit = {moment.fault, line(), CallerIn(*moment.event)};
+    const bool is_in_call = ForEachRunningCall([&](Operation& running) { running.hits.Add(hit); });
+    if (!is_in_call && FailsCall(*hit.fault)) between_calls_.Add(hit);
     return Kind::kFault;
   }
 

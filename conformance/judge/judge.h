@@ -49,6 +49,7 @@ struct FaultEffect {
   Situation fault;          // errno.in_request(malloc.ENOMEM), or fault.signal
   std::string outcome;      // "crash in the call"
   bool is_in_call = false;  // and not in a later one
+  CallingLibrary caller = CallingLibrary::kLibqb;  // of a failed call of the C library
 
   bool operator==(const FaultEffect&) const = default;
 };

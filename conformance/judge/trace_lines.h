@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/spec/expectations.h"
 #include "sim/core/value.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/trace/trace.h"
@@ -38,6 +39,11 @@ class PlanSteps {
 
 // Returns the fault that the line reports, or null.
 [[nodiscard]] const Fault* FaultOf(std::span<const Fault> faults, const TraceEvent& event);
+
+// For the line of a fault: the library that made the call. A trace names only libcmap.
+[[nodiscard]] inline CallingLibrary CallerIn(const TraceEvent& event) {
+  return event.Field("caller").empty() ? CallingLibrary::kLibqb : CallingLibrary::kLibcmap;
+}
 
 // Returns the key as traces write it, with escapes.
 [[nodiscard]] std::string KeyText(std::string_view key);

@@ -85,7 +85,8 @@ bool Excuses(const Expectation& entry, const Observation& seen) {
   // `after`, need the history, so AttributeToFailedCalls has handled them.
   return std::ranges::any_of(seen.suspects, [&entry](const FaultEffect& effect) {
     return effect.is_in_call && entry.in.empty() && entry.after.empty() &&
-           entry.Accepts(effect.outcome) && entry.Covers(effect.clause, effect.fault);
+           entry.Accepts(effect.outcome) && entry.Covers(effect.clause, effect.fault) &&
+           entry.CoversCallsOf(effect.caller);
   });
 }
 

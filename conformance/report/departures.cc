@@ -102,8 +102,9 @@ std::string FormatFailedCalls(const Expectations& all) {
   std::string rows;
   for (const Expectation& e : all.list()) {
     if (e.calls.empty()) continue;
-    rows += fmt::format("| `{}`: {} | {} | {} | {} | {} | {} |\n", e.clause, SituationInWords(e),
+    rows += fmt::format("| `{}`: {} | {}{} | {} | {} | {} | {} |\n", e.clause, SituationInWords(e),
                         fmt::join(e.calls, ", "),
+                        e.caller ? fmt::format(" of {}", LibraryName(*e.caller)) : "",
                         e.errnos.empty() ? "any" : fmt::format("{}", fmt::join(e.errnos, ", ")),
                         EscapeBars(AcceptedOutcomes(e) + FormatConditions(e)), EscapeBars(e.reason),
                         LinkTo(e.evidence));

@@ -120,7 +120,8 @@ std::string JoinAcceptedOutcomes(const Expectation& e) {
 
 // "send, recv: EINTR"
 std::string FormatCallsAndErrnos(const Expectation& e) {
-  return fmt::format("{}: {}", fmt::join(e.calls, ", "),
+  return fmt::format("{}{}: {}", fmt::join(e.calls, ", "),
+                     e.caller ? fmt::format(" of {}", LibraryName(*e.caller)) : "",
                      e.errnos.empty() ? "any errno" : fmt::format("{}", fmt::join(e.errnos, ", ")));
 }
 

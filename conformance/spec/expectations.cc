@@ -152,6 +152,9 @@ void ReadFailedCalls(FieldReader& fields, const std::vector<Situation>& situatio
                      Expectation& e) {
   e.calls = ReadWords(fields, "calls", LibcCallNames());
   e.errnos = ReadWords(fields, "errnos", ErrnoNames());
+  e.caller = ReadCaller(fields);
+  if (e.caller && e.calls.empty())
+    fields.Refuse("caller", "expected the calls that fail beside it, such as calls: [recv]");
   const bool needs_calls = !situations.empty() && situations[0].parameter().empty() &&
                            situations[0].row().parameter == SituationParameter::kFailedCall;
   const bool is_anywhere = !e.calls.empty() && fields.Find("situation") == nullptr;
@@ -225,6 +228,15 @@ std::vector<std::string> ReadLacks(FieldReader& fields) {
 }
 
 }  // namespace
+
+std::optional<CallingLibrary> ReadCaller(FieldReader& fields) {
+  const std::string name = fields.TextOr("caller", "");
+  for (const CallingLibrary library : {CallingLibrary::kLibqb, CallingLibrary::kLibcmap}) {
+    if (name == LibraryName(library)) return library;
+  }
+  if (!name.empty()) fields.Refuse("caller", "expected libqb or libcmap");
+  return std::nullopt;
+}
 
 std::string_view ExpectedForm(std::string_view outcome) {
   const auto signal = RunEnding::Parse(outcome).signal;

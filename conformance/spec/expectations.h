@@ -29,6 +29,7 @@
 //       situation: errno.in_request   # optional beside `calls`; or a kind, such as fault.signal
 //       calls: [send, recv]     # of the C library
 //       errnos: [EINTR]         # optional: without it, every errno
+//       caller: libqb           # optional: only the calls that this library makes, or libcmap
 //       accept: [wrong result]  # what that does to the connection (conformance/judge/aftermath.h)
 //       in: [cmap_get]          # optional: only in calls of the functions of these pages
 //       after: [cmap_track_add] # optional: only once one of these has happened on the connection
@@ -44,6 +45,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -68,6 +70,15 @@ struct TestedVersions {
 // What `after` may name besides functions.
 inline constexpr std::string_view kWrongResult = "wrong result";
 
+// The library that has made a call of the C library. kLibcmap is all tested code but libqb.
+enum class CallingLibrary : uint8_t { kLibqb, kLibcmap };
+[[nodiscard]] constexpr std::string_view LibraryName(CallingLibrary library) {
+  return library == CallingLibrary::kLibqb ? "libqb" : "libcmap";
+}
+class FieldReader;
+// Reads the field `caller` of an entry, if it has one.
+[[nodiscard]] std::optional<CallingLibrary> ReadCaller(FieldReader& fields);
+
 // One entry of the file: outcomes that are accepted for a clause in a situation, and why.
 struct Expectation {
   std::string clause;
@@ -75,7 +86,8 @@ struct Expectation {
   // Of an entry for several failed calls of the C library. Its situation has no parameter, and the
   // usual one stands for all functions.
   std::vector<std::string> calls = {};
-  std::vector<std::string> errnos = {};  // empty: all
+  std::vector<std::string> errnos = {};       // empty: all
+  std::optional<CallingLibrary> caller = {};  // nothing: any
   // Of such an entry: the functions in which it accepts an outcome, and what must have happened
   // since the failed call. Empty: any.
   std::vector<std::string> in = {};
@@ -100,6 +112,9 @@ struct Expectation {
   // Tells whether it lets a function crash or exit with valid arguments, and without any fault.
   [[nodiscard]] bool ExcusesEveryCrash() const;
   [[nodiscard]] bool Covers(std::string_view judged, const Situation& met) const;
+  [[nodiscard]] bool CoversCallsOf(CallingLibrary library) const {
+    return !caller || caller == library;
+  }
   [[nodiscard]] bool Accepts(std::string_view outcome) const;
   // Tells whether such a build is known to show the departure.
   [[nodiscard]] bool IsRequiredOf(const TestedVersions& build) const;

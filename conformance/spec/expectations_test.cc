@@ -249,6 +249,9 @@ TEST(ExpectationsTest, InAndAfterNameFunctionsOfAnEntryWithCalls) {
   EXPECT_EQ(error_of(calls + "in: [cmap_get], after: [cmap_inc, wrong result]"), "");
   EXPECT_NE(error_of(calls + "in: [cmap_gte]").find("cmap_get"), std::string::npos);
   EXPECT_NE(error_of(calls + "in: [wrong result]"), "");
+  EXPECT_EQ(error_of(calls + "caller: libqb"), "");
+  EXPECT_NE(error_of(calls + "caller: libc").find("libqb or libcmap"), std::string::npos);
+  EXPECT_NE(error_of("caller: libqb").find("calls: [recv]"), std::string::npos);
   EXPECT_NE(error_of("after: [cmap_get]").find("calls: [recv]"), std::string::npos);
 }
 

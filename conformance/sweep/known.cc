@@ -26,10 +26,11 @@ ErrorOr<KnownFindings> LoadKnownFindings(std::string_view text, std::string_view
     FieldReader entry(*node, file_name);
     auto glob = Glob::Parse(entry.Text("signature"));
     if (!glob) entry.Refuse("signature", glob.error());
+    const auto caller = ReadCaller(entry);
     std::string reason = entry.Text("reason");
     std::string evidence = entry.Text("evidence");
     if (auto error = entry.Finish()) return Error(*error);
-    all.list.push_back({std::move(*glob), std::move(reason), std::move(evidence)});
+    all.list.push_back({std::move(*glob), std::move(reason), std::move(evidence), caller});
   }
   return all;
 }

@@ -4,6 +4,7 @@
 //   version: 3.1.7
 //   known:
 //     - signature: "crash: cmap_get: host.send.errno *: shm"
+//       caller: libqb    # optional: the library whose call the fault hits
 //       reason: ...
 //       evidence: fixtures/plans/sweep/late-reply-crashes-get.yaml
 //

@@ -84,8 +84,8 @@ ErrorOr<void> PlanJudge::JudgeFaults(const Plan& plan, std::vector<PlanFinding>&
   if (auto taken = baseline.RunWithoutFaults(plan, target_); !taken || !baseline.judge)
     return taken;
   for (RunFinding& found : baseline.judge->Judge(plan.faults, *run)) {
-    const KnownFinding* entry =
-        CorosyncKnownFindings().Find(baseline.SignatureOf(found, FaultsText(plan.faults)));
+    const KnownFinding* entry = CorosyncKnownFindings().Find(
+        baseline.SignatureOf(found, FaultsText(plan.faults)), CallerOfFaults(*run));
     PlanFinding finding = {{found.kind + ": " + found.function, std::move(found.detail)}};
     if (entry != nullptr) finding.known = entry->reason;
     (entry != nullptr ? known : unknown).push_back(std::move(finding));

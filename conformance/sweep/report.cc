@@ -38,9 +38,10 @@ std::string FormatGroup(const std::string& name, const std::vector<const SweptFi
 }
 
 // A finding with two faults is known if it is known for one of them.
-const KnownFinding* FindKnown(const std::string& signature, const std::vector<Fault>& faults,
+const KnownFinding* FindKnown(const std::string& signature, const SweptFinding& found,
                               const KnownFindings& known) {
-  const KnownFinding* entry = known.Find(signature);
+  const std::vector<Fault>& faults = found.plan.faults;
+  const KnownFinding* entry = known.Find(signature, found.caller);
   if (entry != nullptr || faults.size() < 2) return entry;
   const std::string both = FaultsText(faults);
   const size_t at = signature.find(both);
@@ -48,7 +49,7 @@ const KnownFinding* FindKnown(const std::string& signature, const std::vector<Fa
   for (const Fault& fault : faults) {
     std::string of_one = signature;
     of_one.replace(at, both.size(), FaultText(fault));
-    entry = known.Find(of_one);
+    entry = known.Find(of_one, found.caller);
     if (entry != nullptr) return entry;
   }
   return nullptr;
@@ -86,7 +87,7 @@ std::string WithoutErrors(const SweptFinding& found) {
 
 void MarkKnown(LibrarySweepReport& report, const KnownFindings& known) {
   for (auto& [id, found] : report.found) {
-    const KnownFinding* entry = FindKnown(id, found.plan.faults, known);
+    const KnownFinding* entry = FindKnown(id, found, known);
     if (entry == nullptr) continue;
     found.known = entry->reason;
     found.known_as = entry->id.text();

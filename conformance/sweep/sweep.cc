@@ -131,7 +131,12 @@ class PlanSubject : public SweepSubject {
       if (!turn.is_pair) of_one_.insert(finding.kind + ": " + FaultText(last));
       const std::string id = baseline_.SignatureOf(finding, TextOf(trial));
       SweptFinding& found = report_.found[id];
-      if (!found.AddRuns(1, baseline_.plan.steps.size())) continue;
+      // Both libraries may have a defect with this id. libqb's known one must not be the example.
+      constexpr size_t kAfterAllOfLibcmap = 1 << 24;
+      const CallingLibrary caller = CallerOfFaults(*run);
+      const size_t rank = caller == CallingLibrary::kLibqb ? kAfterAllOfLibcmap : 0;
+      if (!found.AddRuns(1, rank + baseline_.plan.steps.size())) continue;
+      found.caller = caller;
       found.id = id;
       found.detail = std::move(finding.detail);
       found.scenario = scenario_.name;

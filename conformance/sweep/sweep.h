@@ -49,10 +49,11 @@ struct SweepOptions {
 // A finding of a library's sweep. Its id is its signature (judge_plan.h).
 struct SweptFinding : Finding {
   std::string scenario;
-  Plan plan;               // the shortest plan that shows the finding
-  std::string known_as;    // the glob of the entry that knows it
-  std::string debug = {};  // the command that opens it in gdb
-  size_t unit = 0;         // the number of its scenario and transport
+  Plan plan;                                       // the shortest plan that shows the finding
+  std::string known_as;                            // the glob of the entry that knows it
+  std::string debug = {};                          // the command that opens it in gdb
+  size_t unit = 0;                                 // the number of its scenario and transport
+  CallingLibrary caller = CallingLibrary::kLibqb;  // CallerOfFaults in `plan`
 };
 
 // The numbers of fault points and faults for one function or kind of fault (PointClass).

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "sim/injection/own_calls.h"
 #include "sim/plan/occurrences.h"
 
 namespace cmapsim {
@@ -98,11 +99,12 @@ void Injector::RecordInjection(size_t index, int64_t occurrence, Nanos now_ns) {
     recovered_ns_ = std::max(recovered_ns_, now_ns + held_ns);
   counts_at_injection_ = counts_;
   reached_at_injection_ = reached_;
-  trace_.BeginLine(now_ns, '*')
-      .Int(static_cast<int64_t>(index))
-      .Word(names_[index])
-      .Field("nth", occurrence)
-      .End();
+  const FaultRow& row = RowOf(plan_->faults[index].kind);
+  const bool is_own = row.OfCall() && row.meaning != FaultMeaning::kDelays && IsOwnCallOfLibcmap();
+  TraceWriter& line = trace_.BeginLine(now_ns, '*');
+  line.Int(static_cast<int64_t>(index)).Word(names_[index]).Field("nth", occurrence);
+  if (is_own) line.Field("caller", "libcmap");
+  line.End();
   if (on_injection_ != nullptr) on_injection_();
 }
 

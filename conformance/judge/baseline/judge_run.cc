@@ -340,6 +340,13 @@ class RunJudging {
   std::vector<RunFinding> findings_;
 };
 
+CallingLibrary CallerOfFaults(const RunRecord& run) {
+  const bool hits_other = std::ranges::any_of(run.events, [](const TraceEvent& event) {
+    return event.mark == '*' && CallerIn(event) != CallingLibrary::kLibcmap;
+  });
+  return hits_other ? CallingLibrary::kLibqb : CallingLibrary::kLibcmap;
+}
+
 BaselineJudge::BaselineJudge(const Plan& plan, const RunRecord& baseline)
     : baseline_(baseline), steps_(plan) {
   for (const FirstKey& key : plan.keys ? *plan.keys : KeptFreshKeys(plan)) {

@@ -54,6 +54,9 @@ struct RunFinding {
       nullptr;  // the known departure that it is, if it breaks a clause
 };
 
+// Returns kLibcmap if each fault of the run has hit a call that libcmap made itself.
+[[nodiscard]] CallingLibrary CallerOfFaults(const RunRecord& run);
+
 class BaselineJudge {
  public:
   // `plan`, `baseline` and the text of its trace must outlive the judge.

@@ -179,3 +179,21 @@ cases:
       > 4 finalize connection=0
       = crash SIGABRT
     departs: cmap_iter_init.returns [errno.in_request(recv.ECONNREFUSED)] crash
+  - name: a crash after libqb's failed allocation is known
+    plan: |
+      faults: [{fault: host.malloc.errno, nth: 1, errno: ENOMEM}]
+    steps: "{op: initialize}"
+    trace: |
+      > 0 initialize connection=0
+      * 0 host.malloc.errno nth=1
+      = crash SIGSEGV
+    departs: cmap_initialize.returns [errno.in_initialize(malloc.ENOMEM)] crash in the call
+  - name: that departure does not excuse an allocation of libcmap
+    plan: |
+      faults: [{fault: host.malloc.errno, nth: 1, errno: ENOMEM}]
+    steps: "{op: initialize}"
+    trace: |
+      > 0 initialize connection=0
+      * 0 host.malloc.errno nth=1 caller=libcmap
+      = crash SIGSEGV
+    departs: cmap_initialize.returns [] crash SIGSEGV

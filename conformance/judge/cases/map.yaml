@@ -178,6 +178,16 @@ cases:
       > 1 get
       = limit trace
     departs: cmap_get.returns [buffer.empty] limit
+  - name: a short value cannot crash a library by overflowing its empty buffer
+    plan: KEYS
+    steps: |
+      {op: initialize}
+      {op: get, key: test.text, buffer: 0}
+    trace: |
+      CONNECTED
+      > 1 get
+      = crash SIGFPE
+    departs: cmap_get.returns [] crash SIGFPE
   - name: a buffer with bytes does not damage a driver
     plan: LONG_KEY
     driver: true

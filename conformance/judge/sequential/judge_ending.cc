@@ -14,11 +14,11 @@ constexpr uint32_t kMebibyte = 1 << 20;
 
 bool GetsIntoEmptyBuffer(const Step& step) { return step.op == Op::kGet && step.buffer_size == 0; }
 
-// libcmap copies the whole value into an empty buffer. Our own buffer ends at a guard page, but a
-// driver's lies in its heap, whose layout then decides how the driver ends.
-bool MayDamageDriversHeap(RunState& state, const Step& step) {
+// libcmap copies the whole value into an empty buffer. That does no harm if the key is absent, or
+// its value is short.
+bool MayOverflowEmptyBuffer(RunState& state, const Step& step) {
   constexpr size_t kSmallestBlock = 16;  // the smallest block that an allocator returns
-  if (!state.options.is_driver || !GetsIntoEmptyBuffer(step) || !step.key) return false;
+  if (!GetsIntoEmptyBuffer(step) || !step.key) return false;
   if (state.map.IsDoubtful(*step.key)) return true;
   const MapModel::Entry& entry = state.map.Find(*step.key);
   return entry.presence != MapModel::Presence::kAbsent &&
@@ -39,7 +39,11 @@ bool JudgeBreakdown(RunState& state, const StepObserver& said, const Step& step,
     said.DepartsWith(id::cmap_context_set_untouched, outcome,
                      "the context points nowhere, and the library must not use it");
   }
-  if (kind != EndingKind::kCrash && MayDamageDriversHeap(state, step)) {
+  // Our own buffer ends at a guard page, but a driver's lies in its heap, whose layout then decides
+  // how the driver ends. Earlier calls may have damaged that heap too.
+  const bool overflows = MayOverflowEmptyBuffer(state, step);
+  const bool is_driver = state.options.is_driver;
+  if (kind != EndingKind::kCrash && is_driver && overflows) {
     said.DepartsWith(id, EndingName(EndingKind::kCrash),
                      fmt::format("the driver ended in get: {}", outcome),
                      SituationId::kEmptyBuffer);
@@ -48,7 +52,8 @@ bool JudgeBreakdown(RunState& state, const StepObserver& said, const Step& step,
   said.Departs(id, outcome,
                fmt::format("the run ended in {}: {}{}", OpName(step.op), outcome,
                            outcome.ends_with(detail) ? "" : " " + std::string(detail)),
-               GetsIntoEmptyBuffer(step) ? SituationId::kEmptyBuffer : SituationId::kUsual);
+               overflows || (is_driver && GetsIntoEmptyBuffer(step)) ? SituationId::kEmptyBuffer
+                                                                     : SituationId::kUsual);
   return true;
 }
 

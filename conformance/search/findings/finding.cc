@@ -19,9 +19,9 @@ bool Finding::AddRuns(int64_t more, size_t their_rank) {
   return is_example;
 }
 
-const KnownFinding* KnownFindings::Find(const std::string& id) const {
+const KnownFinding* KnownFindings::Find(const std::string& id, CallingLibrary caller) const {
   for (const KnownFinding& known : list) {
-    if (known.id.Matches(id)) return &known;
+    if (known.id.Matches(id) && known.caller.value_or(caller) == caller) return &known;
   }
   return nullptr;
 }

@@ -11,11 +11,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "conformance/spec/expectations.h"
 #include "sim/core/error_or.h"
 #include "sim/core/match/glob.h"
 
@@ -40,14 +42,16 @@ struct Finding {
 struct KnownFinding {
   Glob id;
   std::string reason;
-  std::string evidence = {};  // a plan that shows it
+  std::string evidence = {};                  // a plan that shows it
+  std::optional<CallingLibrary> caller = {};  // whose call the fault must hit; nothing: any
 };
 
 struct KnownFindings {
   std::vector<KnownFinding> list;
 
   // Returns the first entry that matches. Null: the finding is not known.
-  [[nodiscard]] const KnownFinding* Find(const std::string& id) const;
+  [[nodiscard]] const KnownFinding* Find(const std::string& id,
+                                         CallingLibrary caller = CallingLibrary::kLibqb) const;
   // Puts an entry for this very id before all others.
   void AddId(std::string_view id, std::string reason);
 };

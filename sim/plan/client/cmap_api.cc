@@ -6,6 +6,7 @@
 
 #include "sim/plan/client/build_library.h"
 #include "sim/plan/client/process_state.h"
+#include "sim/plan/client/tested_library.h"
 
 namespace cmapsim {
 inline namespace client {
@@ -21,6 +22,7 @@ std::vector<std::string> ResolveCmapApi(void* dl_handle, CmapApi& api) {
 }
 
 ErrorOr<bool> LoadCmapApi(const std::string& path, CmapApi& api) {
+  g_tests_library = true;
   const size_t threads = CountOwnThreads();
   const uint64_t signals = DigestOfCommonSignals();
   const auto library = OpenLibraryOfBuild(path);

@@ -8,6 +8,7 @@
 
 #include "sim/injection/caller.h"
 #include "sim/injection/counted/real_calls.h"
+#include "sim/plan/client/tested_library.h"
 #include "sim/preload/driver/remote_api.h"
 
 namespace cmapsim {
@@ -15,6 +16,7 @@ inline namespace driver {
 
 DriverCase::DriverCase(const Plan& plan, const std::vector<std::string>& lacks, bool talks)
     : api_(RemoteApi(*this, lacks)), case_(plan), talks_(talks) {
+  g_tests_library = true;
   // Enough for callbacks within callbacks. Unused pages cost nothing.
   constexpr size_t kStackSize = size_t{8} << 20;
   void* const stack = Real().mmap(nullptr, kStackSize, PROT_READ | PROT_WRITE,

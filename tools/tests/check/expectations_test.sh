@@ -51,4 +51,27 @@ check 0 'known departure no longer shows' "$right" "$(version 2.5.0)" -v
 test_case 'departures that no longer show are dropped, and the rest stays'
 check 1 'dropped: cmap_dec.decreases: ' "$right" "$(version 2.2.0)" --update-expectations="$work/dropped.yaml"
 diff <(sed 's/^target: mine/&\nversion: 2.2.0/' "$old") "$work/dropped.yaml" || fail 'more was dropped'
+
+test_case "libqb's crash after a failed allocation does not excuse one of libcmap"
+gcc -shared -fPIC -o "$work/unchecked.so" -x c - -Wl,--no-as-needed -lcmap <<'END'
+#define _GNU_SOURCE
+#include <corosync/cmap.h>
+#include <dlfcn.h>
+#include <stdlib.h>
+#include <string.h>
+static __typeof__(cmap_track_add) *genuine;
+__attribute__((constructor)) static void find(void) { genuine = dlsym(RTLD_NEXT, "cmap_track_add"); }
+cs_error_t cmap_track_add(cmap_handle_t handle, const char *key, int32_t type, cmap_notify_fn_t notify,
+                          void *data, cmap_track_handle_t *track) {
+  char *volatile copy = strdup("unchecked");
+  *copy = 0;
+  free(copy);
+  return genuine(handle, key, type, notify, data, track);
+}
+END
+expect 1 'cmap_track_add crashes with SIGSEGV' "$cmapsim" check --service=sim --transport=shm --cases=300 \
+  --shrink-seconds=0 --clause=cmap_track_add.returns --findings="$work/findings" --library="$work/unchecked.so"
+write_plan 'steps: [{op: initialize}, {op: track_add, key: test.a, track: [add]}, {op: finalize}]'
+search 1 'finding: crash: cmap_track_add: host.malloc.errno' sweep --transport=shm --documented-only \
+  --library="$work/unchecked.so" "$work/plan.yaml"
 finish
