@@ -83,6 +83,7 @@ echo '<testsuite name="t"><testcase name="t"></testcase></testsuite>' >"$work/te
 echo '3 commands, 0 failures' >"$work/test.log"
 expect 0 '1 passed, 0 failed, 0 skipped' "$tree/tools/test"
 echo 'SKIPPED the rest: install the package corosync' >>"$work/test.log"
-expect 0 $'SKIPPED 1 case: the rest: install the package corosync\n0 passed, 0 failed, 1 skipped' "$tree/tools/test"
+expect 2 'SKIPPED 1 case: the rest: install the package corosync' "$tree/tools/test"
+prints $'nothing was tested.\n0 passed, 0 failed, 1 skipped'
 
 finish
