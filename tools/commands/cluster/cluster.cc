@@ -44,6 +44,7 @@
 #include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/output.h"
 #include "tools/commands/core/search/plan_directory.h"
+#include "tools/commands/core/target/library.h"
 #include "tools/commands/core/writable_option.h"
 #include "tools/commands/debug/debugger.h"
 #include "tools/commands/program/run_bounds.h"
@@ -443,6 +444,8 @@ ErrorOr<int> RunPlanRepeatedly(ClusterOptions& options, const ClusterPlanFile& f
 ErrorOr<int> RunClusterCommand(ClusterOptions& options) {
   const SearchOptions& search = options.search;
   if (auto right = CheckClusterOptions(search); !right) return Error(right.error());
+  BuildOptions& asked = options.search.builds;
+  AddLibraryPathOfDaemon(asked.libraries, LookIntoTree(asked.corosync).directories);
   const auto builds = FindBuilds(search.builds);
   auto file = ReadClusterPlan(options.files, builds);
   if (!file) return Error(file.error());

@@ -26,6 +26,7 @@
 #include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/options/nearest.h"
 #include "tools/commands/core/output.h"
+#include "tools/commands/core/target/library.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -124,6 +125,8 @@ ErrorOr<Builds> PrepareBuilds(SearchOptions& options, const std::string& corosyn
   for (const GivenOption& option : options.line->Given()) {
     if (option.name == "--corosync-library-dir") options.builds.libraries = option.value;
   }
+  BuildOptions& named = options.builds;
+  AddLibraryPathOfDaemon(named.libraries, LookIntoTree(named.corosync).directories);
   auto builds = CheckClusterOptions(options).and_then([&] { return FindBuilds(options.builds); });
   if (!builds) return builds;
   PrintNotesOnBuilds(*builds);

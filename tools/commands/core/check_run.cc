@@ -80,6 +80,10 @@ class Check {
   // The command that repeats this check names what was found, and not where it was looked for.
   void PutFoundPathsIntoOptions() {
     if (targets_.setup().driver.empty()) options_.target.library = targets_.setup().library.path;
+    // A libqb may come from LD_LIBRARY_PATH.
+    if (options_.target.corosync_library_dir.empty() && !targets_.setup().served &&
+        options_.target.corosync.empty())
+      options_.target.corosync_library_dir = targets_.setup().library.libqb_directory;
     if (!options_.target.service_command.empty() || options_.service == "sim" ||
         targets_.setup().served)
       return;

@@ -76,10 +76,10 @@ for directory in shared own; do
   call 0 "${live[@]}" --library="$work/$directory/libcmap.so.4" --corosync="$work/daemon/sbin/corosync" \
     --corosync-library-dir="$work/daemon" --format=json
   grep -q '"version": "3\.' "$work/out" || fail "$last" 'the version is not that which the daemon says'
-  [[ $err != *'loads none'* ]] || fail "$last" 'the directory has its libqb' "$err"
+  [[ $err != *'expected the directory of'* ]] || fail "$last" 'the directory has its libqb' "$err"
 done
 call 0 replay --service=corosync --corosync-library-dir="$work/daemon/sbin" "$plans/scenarios/whole.yaml"
-says 'loads none of libqb, '
+says 'there is no library in '
 echo 'no library' >"$work/daemon/libqb.so.100"
 call 2 "${live[@]}" --corosync="$work/daemon/sbin/corosync" --corosync-library-dir="$work/daemon"
 says libqb
@@ -163,8 +163,30 @@ names_libqb
 LD_LIBRARY_PATH=$libqb call 0 "${quick[@]}" --corosync-library-dir="$libqb"
 names_libqb
 [[ $err != *LD_LIBRARY_PATH* ]] || fail "$last" 'that libqb is loaded' "$err"
-LD_LIBRARY_PATH=$libqb call 0 "${quick[@]}" --service=sim
-says "LD_LIBRARY_PATH has $libqb/libqb.so.100, which the client does not load"
+test_case 'a libqb in LD_LIBRARY_PATH is tested, unless an option names another'
+for service in sim both; do
+  LD_LIBRARY_PATH=$libqb call 0 "${quick[@]}" --service=$service
+  names_libqb
+done
+mkdir "$work/broken" && cp "$work/daemon/libqb.so.100" "$work/broken/"
+LD_LIBRARY_PATH=$work/broken call 2 "${quick[@]}" --service=sim
+says "$work/broken/libqb.so.100"
+LD_LIBRARY_PATH=$work/broken call 0 "${quick[@]}" --corosync-library-dir="$libqb"
+names_libqb
+
+test_case 'a directory without its library gives 2, unless there is a finding'
+mkdir -p "$work/empty" "$work/unbuilt/exec"
+cp /usr/sbin/corosync "$work/unbuilt/exec/"
+expect 2 'there is no library in ' "$cmapsim" "${quick[@]}" --corosync-library-dir="$libqb:$work/empty"
+expect 2 'nor the client loads a library from there' "$cmapsim" "${quick[@]}" --corosync-library-dir="$tree/lib/.libs"
+expect 2 'there is no libcmap in this directory' "$cmapsim" "${quick[@]}" --corosync="$work/unbuilt"
+call 0 "${quick[@]}" --corosync="$work/unbuilt" --service=corosync
+call 0 "${quick[@]}" --corosync="$work/unbuilt" --library="$tree"
+echo 'int cmap_dec(void) { return 1; }' | gcc -shared -o "$work/wrong.so" -x c - -Wl,--no-as-needed -lcmap
+call 1 "${small[@]}" --transport=shm --clause=cmap_dec.decreases --library="$work/wrong.so" \
+  --corosync-library-dir="$work/empty"
+
+test_case "the tree's and the directory's libraries are loaded"
 call 2 replay --corosync-library-dir="$work/daemon" "$plans/scenarios/whole.yaml"
 says "$work/daemon/libqb.so.100"
 # cmapsim uses the tree's libcorosync_common: with a broken one, the check fails.

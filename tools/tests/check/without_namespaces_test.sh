@@ -54,10 +54,12 @@ in_container 2 'the daemon with --real-time did not run: no namespaces' "${few[@
 prints 'apparmor=unconfined'
 in_container 2 'no namespaces' "${few[@]}" --real-time --service-command=fixtures/services/cmap_server.py
 driver=(--driver='python3 fixtures/drivers/driver.py' --transport=shm)
-in_container 2 'the daemon of --corosync did not run' tools/cmap_test "${driver[@]}" --corosync=/usr/sbin/corosync
-in_container 2 '--service=both: no namespaces' tools/cmap_test "${driver[@]}" --service=both
-in_container 0 'live_shm: the whole target is skipped: no namespaces' tools/cmap_test "${driver[@]}" \
-  --gtest_filter=live_shm.dispatch/ONE/one_pending
+one=(tools/cmap_test "${driver[@]}" --gtest_filter=live_shm.dispatch/ONE/one_pending)
+in_container 2 'the daemon of --corosync did not run' "${one[@]}" --corosync=/usr/sbin/corosync
+in_container 2 '--service=both: no namespaces' "${one[@]}" --service=both
+in_container 0 'live_shm: the whole target is skipped: no namespaces' "${one[@]}"
+in_container 2 '--service=both: no namespaces' "$cmapsim" check "${driver[@]}" --service=both --cases=1 \
+  --clause=cmap_context_get.returns --findings="$work/findings"
 
 test_case 'Ctrl-C, which a terminal sends to all processes of a job'
 set -m

@@ -32,12 +32,25 @@ std::string DescribeRequestedDaemon(const TargetOptions& target) {
   return target.real_time ? "the daemon with --real-time" : "";
 }
 
+// Empty unless --corosync is the directory of a build, and the machine's libcmap would be tested in
+// place of the build's.
+std::string DescribeMissingLibcmap(const CheckTargetOptions& options) {
+  const TargetOptions& target = options.target;
+  if (!IsDirectory(target.corosync) || !target.library.empty() || !target.driver.empty() ||
+      options.service == "corosync" || !LookIntoTree(target.corosync).library.empty()) {
+    return {};
+  }
+  return "--corosync=" + target.corosync +
+         ": there is no libcmap in this directory; build it (make), name one with --library, or "
+         "check only the daemon with --service=corosync";
+}
+
 }  // namespace
 
 void AddCheckTargetOptions(CommandLine& command, CheckTargetOptions& options) {
   AddTargetOptions(command, options.target);
   command.AddChoice("--service", {"sim", "corosync", "served", "both"}, options.service,
-                    "Service to run against (default: both)");
+                    "Service to run against (default: sim, and corosync if there is one)");
   command.AddChoice("--transport", {"shm", "socket", "both"}, options.transport,
                     "Transport of libqb (default: both)");
   command.AddOption("--expectations", takes::kInputFile, options.expectations,
@@ -51,9 +64,11 @@ ErrorOr<void> CheckTargets::Find(const CheckTargetOptions& options, int64_t case
   expectations_ = std::move(*expectations);
   TargetOptions target = options.target;
   target.served = options.service == "served";
+  target.is_check = true;
   auto setup = PrepareTestSetup(target);
   if (!setup) return Error(setup.error());
   setup_ = std::move(*setup);
+  unchecked_ = setup_.unused.empty() ? DescribeMissingLibcmap(options) : setup_.unused;
   if (IsSanitized(setup_.corosync, setup_.corosync_library_dir) ||
       IsSanitized(setup_.library.path, ""))
     Inform(kNoteOnSanitizers);
@@ -79,6 +94,7 @@ ErrorOr<void> CheckTargets::Find(const CheckTargetOptions& options, int64_t case
   }
   if (!setup_.no_live.empty()) {
     skipped_.push_back("live: skipped: " + setup_.no_live);
+    if (options.service == "both") unchecked_ = "--service=both: " + setup_.no_live;
     if (!daemon.empty()) unchecked_ = daemon + " did not run: " + setup_.no_live;
   }
   for (const Transport transport : transports) Add(transport, /*live=*/true, cases, jobs);

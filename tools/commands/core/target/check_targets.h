@@ -17,7 +17,7 @@ inline namespace tools {
 // The options that say what a check tests.
 struct CheckTargetOptions {
   TargetOptions target;
-  std::string service = "both";
+  std::string service;  // empty: like "both", but a machine without corosync skips the live targets
   std::string transport = "both";
   std::string expectations;  // a file; empty: the known departures of corosync
 };
@@ -44,7 +44,8 @@ class CheckTargets {
   [[nodiscard]] const Expectations& expectations() const { return expectations_; }
   // A line for each reason why targets are left out.
   [[nodiscard]] const std::vector<std::string>& skipped() const { return skipped_; }
-  // Why a daemon that the user has named cannot be run. Empty: it can, or none is named.
+  // Why something that the user has named cannot be tested. Empty: all can. The targets run anyway,
+  // because a finding matters more.
   [[nodiscard]] const std::string& unchecked() const { return unchecked_; }
   // The cases of a target, if they are fewer than usual. Otherwise 0.
   [[nodiscard]] int64_t few_cases() const { return few_cases_; }

@@ -195,7 +195,7 @@ std::string PathInLddLine(std::string_view line, std::string_view name) {
   const size_t begin = line.find_first_not_of('\t');
   const size_t arrow = line.find(kArrow);
   if (begin == line.npos || arrow == line.npos) return {};
-  if (!line.substr(begin).starts_with(std::string(name) + ".so")) return {};
+  if (!name.empty() && !line.substr(begin).starts_with(std::string(name) + ".so")) return {};
   const std::string_view path = line.substr(arrow + kArrow.size());
   return std::string(path.substr(0, path.find(" (")));
 }
@@ -242,6 +242,23 @@ std::vector<std::string> PackageVersions(const std::vector<std::string>& paths) 
 std::string FileSha256(const std::string& path) {
   const auto bytes = ReadWhole(path);
   return bytes ? Sha256Hex(*bytes) : std::string();
+}
+
+std::string DirectoryInLibraryPath(std::string_view file, std::string_view named) {
+  const std::string found = DirectoryInEnvironment(file);
+  if (found.empty() || !DirectoryWith(file, named).empty()) return {};
+  const std::string directory = RealPath(found);
+  const bool is_standard = std::ranges::any_of(kStandardDirectories, [&](std::string_view one) {
+    return one == directory && IsOfSystem(directory + "/");
+  });
+  return is_standard ? "" : directory;
+}
+
+void AddLibraryPathOfDaemon(std::string& directories, const std::string& of_build) {
+  for (const std::string_view file : {kLibqbFile, kLibknetFile}) {
+    const std::string directory = DirectoryInLibraryPath(file, directories + ":" + of_build);
+    if (!directory.empty()) AddListed(directories, directory, ":");
+  }
 }
 
 void WarnIfLibraryPathIsIgnored(std::string_view who, const std::string& directories,

@@ -25,9 +25,10 @@ struct LibraryFile {
   std::string libqb_directory = {};  // where its libqb is looked for too; empty: nowhere
 };
 
+inline constexpr std::string_view kLibknetFile = "libknet.so.1";
 inline constexpr std::string_view kFilesOfClient[] = {"libcmap.so.4", kLibqbFile,
                                                       "libcorosync_common.so.4"};
-inline constexpr std::string_view kFilesOfDaemon[] = {"libknet.so.1", kLibqbFile,
+inline constexpr std::string_view kFilesOfDaemon[] = {kLibknetFile, kLibqbFile,
                                                       "libcorosync_common.so.4"};
 
 // A shared library that another file depends on, and where the dynamic linker finds it.
@@ -37,10 +38,18 @@ struct LinkedLibrary {
 };
 
 // Returns the libraries with these names that the dynamic linker would load with `file`, in the
-// order of `names`. `directories` is the LD_LIBRARY_PATH. Loads nothing into this process.
+// order of `names`; an empty name matches all. `directories` is the LD_LIBRARY_PATH. Loads nothing
+// into this process.
 [[nodiscard]] std::vector<LinkedLibrary> LinkedLibraries(const std::string& file,
                                                          const std::string& directories,
                                                          std::span<const std::string_view> names);
+
+// Returns the directory of LD_LIBRARY_PATH that has the file, as an absolute path. Empty: there is
+// none but the system's, or the `named` directories, which come from options, have that file too.
+[[nodiscard]] std::string DirectoryInLibraryPath(std::string_view file, std::string_view named);
+// Appends to a daemon's `directories` those of LD_LIBRARY_PATH with a libqb or a libknet, unless
+// they or the directories of its build (`of_build`) have such a library.
+void AddLibraryPathOfDaemon(std::string& directories, const std::string& of_build = {});
 
 // Prints a note if LD_LIBRARY_PATH has a library of corosync, libqb or knet that is not loaded from
 // there with these directories. `who` would load it.

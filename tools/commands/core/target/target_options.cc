@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 #include <map>
 #include <mutex>
 #include <utility>
@@ -160,8 +161,15 @@ ErrorOr<void> FindClient(const TargetOptions& options, TestSetup& setup) {
     if (!found) return Error(std::move(found.error()));
     path = std::move(*found);
   }
-  auto library = InspectLibrary(path, options.versioned,
-                                DirectoryWith(kLibqbFile, options.corosync_library_dir));
+  const std::string named = options.library.empty() ? "" : DirectoriesOfLibrary(path);
+  std::string libqb = DirectoryWith(kLibqbFile, options.corosync_library_dir);
+  if (libqb.empty()) {
+    libqb = DirectoryInLibraryPath(kLibqbFile, IsOfSystem(path) ? "" : named);
+    if (!libqb.empty()) Inform("cmapsim: LD_LIBRARY_PATH: libqb in " + libqb);
+  }
+  if (options.library.empty() && !DirectoryInLibraryPath(kFilesOfClient[0], "").empty())
+    Inform("cmapsim: LD_LIBRARY_PATH: library " + path);
+  auto library = InspectLibrary(path, options.versioned, libqb);
   if (!library) return Error(std::move(library.error()));
   setup.library = std::move(*library);
   WarnIfLibraryPathIsIgnored(
@@ -186,21 +194,50 @@ ErrorOr<ProbedService> ProbeCommand(const TestSetup& setup) {
                             .real_time = setup.real_time});
 }
 
-// A script that starts the daemon does not show its libraries, and so gets no note.
-void WarnIfLibraryDirectoryIsUnused(const TestSetup& setup, const std::string& directories) {
-  constexpr std::string_view kOwn[] = {"libqb", "libknet", "libcorosync_common"};
-  const std::vector<LinkedLibrary> loaded =
-      LinkedLibraries(setup.corosync, setup.corosync_library_dir, kOwn);
+bool HasSharedLibrary(std::string_view directory) {
+  std::error_code error;
+  const std::filesystem::directory_iterator files(directory, error);
+  return std::any_of(begin(files), end(files), [](const std::filesystem::directory_entry& file) {
+    return file.path().filename().string().find(".so") != std::string::npos;
+  });
+}
+
+// Returns the text of TestSetup::unused. Each directory must have a library, but only one must have
+// a loaded one: users name all directories of a build.
+std::string WhyLibraryDirectoryIsUnused(const TestSetup& setup, const std::string& directories) {
+  constexpr std::string_view kAll[] = {""};
+  const std::vector<std::string> named = SplitWords(directories, ":");
+  const auto describe = [&](const std::string& problem) {
+    return "--corosync-library-dir=" + directories + ": " + problem +
+           "; expected the directory of libqb.so.100 or libknet.so.1, which libtool calls .libs";
+  };
+  for (const std::string& directory : named) {
+    if (!HasSharedLibrary(directory)) return describe("there is no library in " + directory);
+  }
+  std::vector<LinkedLibrary> loaded =
+      LinkedLibraries(setup.corosync, setup.corosync_library_dir, kAll);
+  // A script or a command does not show which libraries its service loads.
+  const bool has_service = !setup.corosync.empty() || !setup.service_command.empty();
+  if (named.empty() || (has_service && loaded.empty())) return {};
+  const LibraryFile& client = setup.library;
+  loaded.push_back({"libcmap", client.path});
+  std::ranges::move(
+      LinkedLibraries(client.path, DirectoriesOfLibrary(client.path, client.libqb_directory), kAll),
+      std::back_inserter(loaded));
   for (const LinkedLibrary& library : loaded) {
-    for (const std::string_view directory : SplitAt(directories, ':')) {
+    for (const std::string& directory : named) {
       std::error_code error;
-      const std::filesystem::path place = std::filesystem::path(library.path).parent_path();
-      if (std::filesystem::equivalent(place, directory, error)) return;
+      const auto place = std::filesystem::absolute(library.path, error).parent_path();
+      if (std::filesystem::equivalent(place, directory, error)) return {};
     }
   }
-  if (loaded.empty()) return;
-  Inform("cmapsim: note: --corosync-library-dir=" + directories + ": " + setup.corosync +
-         " loads none of " + JoinWords(kOwn) + " from there");
+  return describe("neither the daemon nor the client loads a library from there");
+}
+
+void NoteUnusedLibraryDirectory(const TargetOptions& given, TestSetup& setup) {
+  if (given.corosync_library_dir.empty()) return;
+  setup.unused = WhyLibraryDirectoryIsUnused(setup, given.corosync_library_dir);
+  if (!setup.unused.empty() && !given.is_check) Inform("cmapsim: note: " + setup.unused);
 }
 
 TargetSpec SpecOf(const TestSetup& setup, std::string worker, Transport transport) {
@@ -238,11 +275,13 @@ ErrorOr<TestSetup> PrepareTestSetup(const TargetOptions& given) {
   setup.real_time = options.real_time || !options.driver.empty();
   if (auto client = FindClient(options, setup); !client) return Error(client.error());
   setup.corosync_library_dir = options.corosync_library_dir;
+  if (!options.served) AddLibraryPathOfDaemon(setup.corosync_library_dir);
   if (!options.service_command.empty()) {
     setup.service_command = options.service_command;
     auto probed = ProbeCommand(setup);
     if (!probed) return Error("--service-command=" + setup.service_command + ": " + probed.error());
     setup.service = std::move(*probed);
+    NoteUnusedLibraryDirectory(given, setup);
     return setup;
   }
   if (!options.corosync.empty()) {
@@ -260,8 +299,7 @@ ErrorOr<TestSetup> PrepareTestSetup(const TargetOptions& given) {
     setup.corosync = FindCorosync().value_or("");
   }
   OptionsOfDaemon() += PathOptionWord("--corosync-library-dir", setup.corosync_library_dir);
-  if (!given.corosync_library_dir.empty())
-    WarnIfLibraryDirectoryIsUnused(setup, given.corosync_library_dir);
+  NoteUnusedLibraryDirectory(given, setup);
   if (!setup.served) WarnIfLibraryPathIsIgnored("the daemon", setup.corosync_library_dir);
   if (setup.corosync.empty()) {
     setup.no_live = kInstallCorosync;

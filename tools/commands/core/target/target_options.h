@@ -31,6 +31,8 @@ struct TargetOptions {
   bool served = false;
   // Not an option either: whether the command needs the library's version.
   bool versioned = true;
+  // Nor this: what the user has named must be tested, so TestSetup::unused is no mere note.
+  bool is_check = false;
 };
 
 void AddTargetOptions(CommandLine& command, TargetOptions& options);
@@ -52,6 +54,8 @@ struct TestSetup {
   ProbedService service;  // the properties of that service
   // Why live runs are not possible, and what to do. Empty if they are.
   std::string no_live;
+  // Why a directory of --corosync-library-dir has no effect. Empty if each has one.
+  std::string unused;
 
   // Whether the service supports the transport. corosync supports all. If another service lacks it,
   // OpenLive uses its first one.
