@@ -16,6 +16,7 @@
 #include "tools/bazel_variables.h"
 #include "tools/commands/core/command.h"
 #include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/output.h"
 
 namespace cmapsim {
@@ -52,6 +53,8 @@ int Main(int argc, char** argv) {
   const std::string mode = argv[2];
   const std::vector<std::string> given(argv + 3, argv + argc);
   std::signal(SIGCHLD, SIG_DFL);  // if it is ignored, the status of the child is lost
+  // Bazel's SIGTERM at the timeout reaches the child too. Wait until that has written its results.
+  InstallInterruptHandlers();
   const auto child = Spawn({.words = CommandLineForMode(*bazel, argv[1], mode, given)});
   if (!child) return FailWith(argv[1] + (": " + child.error()));
   const int status = ShellStatus(AwaitEnd(*child));

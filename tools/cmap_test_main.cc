@@ -30,6 +30,7 @@
 #include "tools/commands/core/command.h"
 #include "tools/commands/core/command_start.h"
 #include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/options/option_rules.h"
 #include "tools/commands/core/output.h"
 #include "tools/commands/core/search/search_options.h"
@@ -129,7 +130,13 @@ class Test : public testing::Test {
   Test(Session& session, std::function<TestEnd()> run) : session_(session), run_(std::move(run)) {}
 
   void TestBody() override {
-    const TestEnd end = run_();
+    TestEnd end = Interrupted() ? TestEnd() : run_();
+    if (Interrupted() && end.kind != TestEnd::kFailed) {
+      // The XML still lists each remaining test, but a line for each would hide the failures.
+      testing::TestEventListeners& listeners = testing::UnitTest::GetInstance()->listeners();
+      delete listeners.Release(listeners.default_result_printer());
+      end = {TestEnd::kSkipped, std::string(kInterrupted)};
+    }
     session_.reasons.try_emplace(end.kind, end.reason);
     if (end.cases > 0) RecordProperty("cases", std::to_string(end.cases));
     std::fputs(end.departures.c_str(), stdout);
@@ -181,6 +188,7 @@ class TargetTests {
     options.keeps_one_plan = true;
     options.findings_directory = session_.findings;
     options.say = [](const std::string& line) { Inform(line); };
+    options.interrupted = &Interrupted;
     auto opened = TargetChecker::Open(options);
     if (!opened) return opened;
     if (std::ranges::count(opened->info().lacking_functions, "cmap_initialize") > 0)
@@ -348,6 +356,10 @@ std::optional<std::string> WhyFilterJudgesNothing(const Session& session) {
 
 // Derives the exit status as `check` does. `all_passed` is what GoogleTest says.
 int StatusOfTests(const Session& session, bool all_passed) {
+  if (Interrupted()) {
+    static_cast<void>(FailWith("interrupted; the remaining tests are skipped"));
+    return kInterruptedStatus;
+  }
   if (session.reasons.contains(TestEnd::kFailed)) return kFinding;
   if (session.reasons.contains(TestEnd::kNotJudged))
     return FailWith(session.reasons.at(TestEnd::kNotJudged));
@@ -357,22 +369,12 @@ int StatusOfTests(const Session& session, bool all_passed) {
   return why_idle ? FailWith(*why_idle) : kConforms;
 }
 
-// Finds the targets, and refuses options that ask for a daemon which cannot run.
-ErrorOr<void> FindTargets(const CheckTargetOptions& options, CheckTargets& targets) {
-  if (auto found = targets.Find(options, 0, 1); !found) return found;
-  if (!targets.unchecked().empty()) return Error(targets.unchecked());
-  if (options.service == "both" && !targets.setup().no_live.empty())
-    return Error("--service=both: " + targets.setup().no_live);
-  return {};
-}
-
 // `arguments` are those that GoogleTest has left.
 int RunTests(const std::vector<std::string>& arguments) {
   CommandLine line("cmapsim's conformance suite, as tests of GoogleTest", "cmap_test");
   CheckTargetOptions options;
   AddCheckTargetOptions(line, options);
   DeclareTargetRules(line);
-  options.service.clear();  // like "both", but a machine without corosync skips the live tests
   const auto count = static_cast<int>(arguments.size());
   if (const auto status = line.Parse(count, Pointers(arguments).data(), FailWith)) return *status;
   const auto bazel = ReadBazelTest([](const char* name) { return std::getenv(name); });
@@ -381,7 +383,8 @@ int RunTests(const std::vector<std::string>& arguments) {
   session.seed = bazel->seed.value_or(1);
   if (const auto read = ReadRapidCheckParameters(session); !read) return FailWith(read.error());
   CheckTargets targets;
-  if (const auto found = FindTargets(options, targets); !found) return FailWith(found.error());
+  if (const auto found = targets.Find(options, 0, 1); !found) return FailWith(found.error());
+  if (!targets.unchecked().empty()) session.reasons[TestEnd::kNotJudged] = targets.unchecked();
   for (const std::string& skipped : targets.skipped()) Inform(skipped);
   session.outputs = bazel->outputs_dir;
   session.findings = FindingDirectoryOf(bazel->FindingsDirectory() + "/cmap_test",
@@ -391,6 +394,7 @@ int RunTests(const std::vector<std::string>& arguments) {
   for (const PlannedTarget& planned : all) tests.emplace_back(planned, session).Register();
   auto* const ending = new Ending(session, all);  // GoogleTest owns it
   testing::UnitTest::GetInstance()->listeners().Append(ending);
+  InstallInterruptHandlers();
   const bool all_passed = RUN_ALL_TESTS() == 0;
   std::fflush(stdout);  // so that a message on standard error comes last
   return ending->has_ended() ? StatusOfTests(session, all_passed) : kConforms;
@@ -405,7 +409,7 @@ int Main(int argc, char** argv) {
   testing::InitGoogleTest(&count, words.data());
   const int status = RunTests(WithShippedExamples({words.begin(), words.begin() + count}));
   const auto written = output.Write();
-  return written ? StatusAfterOutput(status) : FailWith(written.error());
+  return ExitStatusOf(written ? StatusAfterOutput(status) : FailWith(written.error()));
 }
 
 }  // namespace

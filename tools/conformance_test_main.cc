@@ -18,6 +18,7 @@
 #include "tools/commands/core/command_line.h"
 #include "tools/commands/core/command_start.h"
 #include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/output.h"
 #include "tools/commands/core/target/machine_limits.h"
 
@@ -44,6 +45,7 @@ bool IsFlaky(const Result& result) {
 
 // Why the machine caused the failure, and not the library. Empty if it did not.
 std::string DescribeMachineFailure(const CheckOutcome& outcome) {
+  if (Interrupted()) return {};
   if (!outcome.problem.empty()) return outcome.problem;
   if (outcome.status() != kProblem) return {};
   for (const TargetReport& report : outcome.reports) {
@@ -64,6 +66,7 @@ int Run(CheckOptions& options) {
     ReportMachineFailure(*bazel, enough.error());
     return FailWith(enough.error());
   }
+  InstallInterruptHandlers();  // Bazel sends SIGTERM at the test's timeout
   Progress progress(stderr);
   const auto outcome = RunCheck(options, progress);
   if (!outcome) return FailWith(outcome.error());
@@ -74,7 +77,7 @@ int Run(CheckOptions& options) {
   if (const std::string failure = DescribeMachineFailure(*outcome); !failure.empty()) {
     ReportMachineFailure(*bazel, failure);
   }
-  if (!outcome->problem.empty()) return FailWith(outcome->problem);
+  if (!outcome->problem.empty()) static_cast<void>(FailWith(outcome->problem));
   return outcome->status();
 }
 
@@ -84,10 +87,9 @@ int Main(int argc, char** argv) {
   line.SetForms({.usual = kCheckInTest});
   CheckOptions options;
   AddCheckOptions(line, options);
-  line.LetLastValueWin();   // --test_arg follows the rule's attributes
-  options.service.clear();  // ApplyBazelSettings chooses one if none is given
+  line.LetLastValueWin();  // --test_arg follows the rule's attributes
   if (const auto status = line.Parse(argc, argv, FailWith)) return *status;
-  return Run(options);
+  return ExitStatusOf(Run(options));
 }
 
 }  // namespace

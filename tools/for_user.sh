@@ -1,13 +1,25 @@
 #!/usr/bin/env bash
 # Runs the program of a Bazel test, and puts paths of the user's machine into its log, its XML and
-# its outputs: for_user.sh RUNFILES COMMAND PROGRAM ARG...
+# its outputs: for_user.sh cached|external RUNFILES COMMAND PROGRAM ARG...
 #
 # The test runs in a sandbox that is gone when people read of it. RUNFILES is the directory of its
 # runfiles, and COMMAND is cmapsim, both as seen from the root of the user's workspace. Outputs get
-# their paths within outputs.zip.
+# their paths within outputs.zip. The first word says whether Bazel caches the test's result.
 set -uo pipefail
-runfiles=$1 command=$2
-shift 2
+caching=$1 runfiles=$2 command=$3
+shift 3
+
+# A rule with an absolute path in an attribute has the tag external, so a path here comes from
+# --test_arg. The pattern is that of _has_absolute_path in bazel/for_user.bzl. Only `bazel run`,
+# which caches nothing, sets BUILD_WORKSPACE_DIRECTORY.
+absolute="(^|[[:space:]=:,;'\"@<>(|&])(-.)?(~?/([^/]|\$)|///)"
+for word; do
+  [[ $caching == cached && -z ${BUILD_WORKSPACE_DIRECTORY-} && $word =~ $absolute ]] || continue
+  echo "cmapsim: --test_arg=$word: Bazel would report a cached result after the file at this absolute path has changed;" \
+    'name the file by a label in the rule, or give the rule tags = ["external"]' >&2
+  exit 2
+done
+
 here=$(pwd -P)
 outputs=${TEST_UNDECLARED_OUTPUTS_DIR-}
 
@@ -31,7 +43,10 @@ done
 edits+=(-e "s#^(configuration: ['\"]?)bazel-bin/#\\1../../bazel-bin/#")
 edits+=(-e "s#(^|[ >\"\`])$commands#\\1$(literal "$command") \\2 #g")
 
-"$@" 2>&1 | LC_ALL=C sed -u -E "${edits[@]}"
+# At the timeout Bazel sends SIGTERM to all these processes, and kills them when this script ends.
+# So the script and sed wait until the program has written its results.
+trap : TERM INT
+"$@" 2>&1 | (trap '' TERM INT && LC_ALL=C exec sed -u -E "${edits[@]}")
 status=${PIPESTATUS[0]}
 
 [[ ! -f ${XML_OUTPUT_FILE-} ]] || LC_ALL=C sed -i -E "${edits[@]}" "$XML_OUTPUT_FILE"

@@ -7,6 +7,7 @@
 #include <fstream>
 #include <string_view>
 
+#include "conformance/report/junit.h"
 #include "sim/core/files/atomic_file.h"
 #include "sim/core/text.h"
 
@@ -60,7 +61,8 @@ ErrorOr<void> GtestOutput::Write() const {
   if (format_.empty()) return {};
   if (format_ != "xml" && format_ != "json")
     return Error(fmt::format("{}{}: expected xml:PATH or json:PATH", kOutputOption, format_));
-  const std::string text = memory_.Read();
+  // GoogleTest copies what a library has printed into its XML, even if that is not UTF-8.
+  const std::string text = WithValidCharacters(memory_.Read());
   if (text.empty()) return {};  // GoogleTest has written nothing, as after --help
   const std::filesystem::path file = FileOfResults(format_, place_);
   std::error_code error;

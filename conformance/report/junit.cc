@@ -204,17 +204,22 @@ std::string SuitesOfCheck(const RecordedCheck& report) {
   return suite.Text(time.count()) + departures.Text();
 }
 
-std::string XmlText(std::string_view text) {
+std::string WithValidCharacters(std::string_view text) {
   std::string out;
   while (!text.empty()) {
     const size_t size = CharacterSize(text);
-    const size_t escape = kEscaped.find(text.front());
-    if (size == 0) {
-      out += fmt::format("\\x{:02x}", static_cast<unsigned char>(text.front()));
-    } else {
-      out += escape == kEscaped.npos ? text.substr(0, size) : kEscapes[escape];
-    }
+    if (size == 0) out += fmt::format("\\x{:02x}", static_cast<unsigned char>(text.front()));
+    out += text.substr(0, size);
     text.remove_prefix(std::max<size_t>(size, 1));
+  }
+  return out;
+}
+
+std::string XmlText(std::string_view text) {
+  std::string out;
+  for (const char c : WithValidCharacters(text)) {
+    const size_t escape = kEscaped.find(c);
+    out += escape == kEscaped.npos ? std::string_view(&c, 1) : kEscapes[escape];
   }
   return out;
 }

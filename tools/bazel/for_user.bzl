@@ -112,7 +112,8 @@ def test_for_user(ctx, words, targets, command = None, client = None):
     """
     launcher = ctx.actions.declare_file(ctx.label.name)
     command = command or ctx.executable._command
-    words = [ctx.file._for_user.short_path, _in_workspace(launcher) + ".runfiles", _in_workspace(command)] + words
+    caching = "external" if "external" in ctx.attr.tags else "cached"
+    words = [ctx.file._for_user.short_path, caching, _in_workspace(launcher) + ".runfiles", _in_workspace(command)] + words
     words = [quoted(word) for word in words]
     variables = _variables_of(ctx)
     lines = ["#!/bin/sh"]

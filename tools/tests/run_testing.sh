@@ -56,6 +56,17 @@ needs_libcmap() {
 is_long_part() { ((${GTEST_SHARD_INDEX:-0} > 0)); }
 rows_of_part() { if is_long_part; then sed '1~3d'; else sed -n '1~3p'; fi; }
 
+# Sends SIGTERM to the command's process group once it has printed TEXT, as Bazel does at a timeout.
+terminate_after() { # TEXT COMMAND...
+  last=${*:2}
+  : >"$work/out"
+  setsid "${@:2}" >>"$work/out" 2>&1 </dev/null &
+  until grep -qa -- "$1" "$work/out" || ! kill -0 $! 2>/dev/null; do sleep 0.05; done
+  kill -TERM -- -$! || fail "$last" 'has ended before the signal'
+  wait $!
+  out=$(<"$work/out")
+}
+
 ends() {
   local expected=$1 status=0
   shift

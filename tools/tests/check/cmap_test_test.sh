@@ -92,6 +92,28 @@ for mode in ONE ALL BLOCKING ONE_NONBLOCKING; do
   done
 done
 
+test_case 'a finding wins over a directory that has no library'
+mkdir "$work/empty"
+suite 2 $one --corosync-library-dir="$work/empty"
+says 'there is no library in '
+plant 'result = CS_ERR_NO_SPACE'
+suite 1 $one --corosync-library-dir="$work/empty" --library="$work/planted.so"
+
+test_case 'the results are well-formed, whatever bytes a library prints'
+plant 'extern long write(); write(2, "ung\374ltig \357\277\276\n", 13); __builtin_trap()'
+for format in xml json; do
+  RC_PARAMS=max_success=1 suite 1 $one --library="$work/planted.so" --gtest_output="$format:$work/result.$format"
+done
+grep -qF 'ung\xfcltig' "$work/result.xml" || fail 'expected the output with escapes in the XML'
+ends 0 python3 -c 'import json, sys, xml.dom.minidom as x; x.parse(sys.argv[1]); json.load(open(sys.argv[2]))' \
+  "$work"/result.{xml,json}
+
+test_case 'after SIGTERM, the XML has the failures so far'
+rm "$work/result.xml"
+terminate_after 'FAILED' tools/cmap_test --service=sim --library="$work/planted.so" \
+  --gtest_filter='*dispatch*' --gtest_output="xml:$work/result.xml"
+[[ -n $(failed) ]] || fail 'expected a failure in the XML'
+
 test_case 'a failure has the call, the stack of a crash, the plan and a command that shows it again'
 plant '*(volatile int *)8 = 0'
 for target in simulated_socket live_shm; do
