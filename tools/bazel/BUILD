@@ -5,6 +5,7 @@ load("//tools/bazel:precompiled.bzl", "precompiled_header")
 
 exports_files([
     "for_user.bzl",
+    "merge_coverage.py",
     "repositories.bzl",
     "standard.h",
     "system.BUILD",

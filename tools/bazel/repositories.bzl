@@ -36,19 +36,20 @@ _debian_rules_cc = repository_rule(
     doc = "Debian's rules_cc, made to load under Debian's Bazel.",
 )
 
-def _no_coverage_tools_impl(ctx):
-    ctx.file("coverage.sh", "#!/bin/sh\nexit 0\n", executable = True)
+def _coverage_tools_impl(ctx):
+    ctx.template("merge_coverage.py", ctx.attr._merger, executable = True)
     ctx.file("BUILD", """\
-sh_binary(
-    name = "coverage_report_generator",
-    srcs = ["coverage.sh"],
+[sh_binary(
+    name = name,
+    srcs = ["merge_coverage.py"],
     visibility = ["//visibility:public"],
-)
+) for name in ["coverage_report_generator", "lcov_merger"]]
 """)
 
-_no_coverage_tools = repository_rule(
-    implementation = _no_coverage_tools_impl,
-    doc = "Stands in for the coverage merger, which each cc_test names and only `bazel coverage` runs.",
+_coverage_tools = repository_rule(
+    implementation = _coverage_tools_impl,
+    attrs = {"_merger": attr.label(default = Label("//tools/bazel:merge_coverage.py"))},
+    doc = "Stands in for the tools of `bazel coverage`, which each cc_test names, and which Bazel would download.",
 )
 
 def _native_rules_shell_impl(ctx):
@@ -79,7 +80,7 @@ def cmapsim_repositories():
     if "rules_shell" not in existing:
         _native_rules_shell(name = "rules_shell")
     if "remote_coverage_tools" not in existing:
-        _no_coverage_tools(name = "remote_coverage_tools")
+        _coverage_tools(name = "remote_coverage_tools")
     if "system" not in existing:
         native.new_local_repository(
             name = "system",

@@ -52,6 +52,7 @@ filegroup(
         "//tools:for_user.sh",
         "//tools:install",
         "//tools/bazel:for_user.bzl",
+        "//tools/bazel:merge_coverage.py",
         "//tools/bazel:repositories.bzl",
         "//tools/bazel:system.BUILD",
     ],

@@ -7,7 +7,7 @@ set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 cd "$1"
 
-for file in MODULE.bazel WORKSPACE conformance/{,cluster/}defs.bzl tools/bazel/{for_user.bzl,repositories.bzl,system.BUILD}; do
+for file in MODULE.bazel WORKSPACE conformance/{,cluster/}defs.bzl tools/bazel/{for_user.bzl,merge_coverage.py,repositories.bzl,system.BUILD}; do
   install -D -m 644 "$root/$file" "$file"
 done
 install -m 755 "$root/tools/for_user.sh" tools/
@@ -33,7 +33,7 @@ sh_test(
 )
 END
 package conformance/cluster </dev/null
-package tools/bazel <<<'exports_files(["system.BUILD"])'
+package tools/bazel <<<'exports_files(["merge_coverage.py", "system.BUILD"])'
 
 package . <<'END'
 load("@rules_cc//cc:defs.bzl", "cc_library")
@@ -61,6 +61,7 @@ cc_library(
         "lib/cmapsim/sim/fuzz/libcmapsim_fuzz_host.so",
     ],
     hdrs = glob(["include/cmapsim/*"]),
+    data = ["lib/cmapsim/conformance/debug/stack_printer"],
     includes = ["include"],
     linkopts = ["-Wl,--wrap=__ubsan_handle_dynamic_type_cache_miss,--wrap=__ubsan_handle_dynamic_type_cache_miss_abort"],
 )
