@@ -51,6 +51,7 @@ cc_library(
         "//testing/fuzz:libcmapsim_fuzz_host.so",
     ],
     hdrs = ["//testing/include:header_files"],
+    data = ["//conformance/debug:stack_printer"],
     linkopts = ["-Wl,--wrap=__ubsan_handle_dynamic_type_cache_miss,--wrap=__ubsan_handle_dynamic_type_cache_miss_abort"],
     linkstatic = 1,
     deps = [
@@ -89,6 +90,7 @@ filegroup(
         ":cmapsim_fuzz_main",
         ":cmapsim_start",
         ":cmapsim_target",
+        "//conformance/debug:stack_printer",
         "//testing/fuzz:libcmapsim_fuzz_host.so",
         "//testing/include:header_files",
     ],

@@ -6,6 +6,7 @@ prefix="$work/a prefix"
 install -D -t "$prefix/bin" testing/cc/cmapsim-cc
 ln -s cmapsim-cc "$prefix/bin/cmapsim-c++"
 install -D -t "$prefix/lib/cmapsim/sim/fuzz" testing/fuzz/*.so testing/libcmapsim_{start,target}.a testing/cc/kept.ld
+install -D -t "$prefix/lib/cmapsim/conformance/debug" conformance/debug/stack_printer
 install -t "$prefix/lib" testing/libcmapsim_fuzz.a
 cp -RL testing/include "$prefix"
 PATH=$prefix/bin:$PATH

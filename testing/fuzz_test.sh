@@ -48,6 +48,11 @@ glib default-context GMainContext
 leaves_thread none a thread of the client goes on
 leaks_before_locks none has left open: the connection h1
 END
+test_case 'a deadlock shows each thread'
+expect $aborts deadlock env CLIENT=thread DEFECT=keeps-lock "$work/clients" 0 5000
+in_order 'thread 0 waits in pthread_join for the end of thread 1' 'at plain_loops.c' \
+  'thread 1 waits in pthread_mutex_lock for a mutex that' 'at plain_loops.c'
+[[ $out != *cmapsim_fuzz* ]] || fail "$last" "expected no frames of the fuzzer" "$out"
 ends 139 env CLIENT=crashes "$work/clients" 0 0
 says 'cmapsim: crash: SIGSEGV'
 test_case 'unusual but right clients have no finding'

@@ -26,6 +26,7 @@ cc_binary(
     name = "cmapsim",
     srcs = ["cmapsim.cc"],
     data = FOR_CHECK + [
+        "//conformance/debug:stack_printer",
         "//sim/cluster:first_process",
         "//testing/unit:libcmapsim_tests.so",
     ],

@@ -18,6 +18,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/core/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/proc.h"
 #include "sim/core/process/process.h"
@@ -244,15 +245,17 @@ class Unwinder {
     return is_attached_ && code_ == ExecutableMappingsOf(pid);
   }
 
-  CallStack Read(const ProcessView& view) {
-    view_ = view;
+  CallStack Read(const StuckThread& thread) {
+    thread_ = thread;
     stack_ = {};
-    stack_.program = BaseNameOf(view_.program);
+    stack_.program = BaseNameOf(thread_.program);
     frames_ = 0;
     read_.clear();
     has_returned_ = false;
     if (!is_attached_) return stack_;
-    memory_ = open((ProcOf(view.pid) + "/mem").c_str(), O_RDONLY | O_CLOEXEC);
+    memory_ = thread.memory >= 0
+                  ? dup(thread.memory)
+                  : open((ProcOf(thread.pid) + "/mem").c_str(), O_RDONLY | O_CLOEXEC);
     dwfl_getthread_frames(
         session_.get(), 1,
         [](Dwfl_Frame* frame, void* self) -> int {
@@ -271,7 +274,7 @@ class Unwinder {
     const auto add = [](Dwfl_Module* module, void**, const char* file, Dwarf_Addr,
                         void* given) -> int {
       auto& self = *static_cast<Unwinder*>(given);
-      if (BaseNameOf(file) != BaseNameOf(self.view_.program)) return DWARF_CB_OK;
+      if (BaseNameOf(file) != BaseNameOf(self.thread_.program)) return DWARF_CB_OK;
       for (int i = dwfl_module_getsymtab(module); i-- > 0;) {
         GElf_Sym symbol = {};
         GElf_Addr address = 0;
@@ -287,6 +290,7 @@ class Unwinder {
 
   // Reads a page's worth at once, because libdw asks for each saved register of each frame.
   bool ReadWord(Dwarf_Addr address, Dwarf_Word& word) {
+    if (thread_.stack_end != 0 && address >= thread_.stack_end) return false;
     const auto is_read = [&] {
       return read_.size() >= sizeof word && address - read_at_ <= read_.size() - sizeof word;
     };
@@ -308,7 +312,7 @@ class Unwinder {
                                        REG_R12, REG_R13, REG_R14, REG_R15, REG_RIP};
     std::vector<Dwarf_Word> words;
     for (const int name : kInOrderOfDwarf)
-      words.push_back(static_cast<Dwarf_Word>(view_.threads[0].values[static_cast<size_t>(name)]));
+      words.push_back(static_cast<Dwarf_Word>(thread_.registers[static_cast<size_t>(name)]));
     // If no module has the instruction, the program has called a wrong address or the world's code
     // for clocks. Neither can be unwound, so pop the return address and begin at the caller.
     Dwarf_Word& stack_pointer = words[7];
@@ -332,7 +336,7 @@ class Unwinder {
     if (module == nullptr) return ++frames_ < kMostFrames;
     const std::string_view file = BaseNameOf(
         dwfl_module_info(module, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr));
-    if (file != BaseNameOf(view_.kernel) && file != BaseNameOf(view_.preload)) {
+    if (file != BaseNameOf(thread_.kernel) && file != BaseNameOf(thread_.preload)) {
       const auto [known, is_new] = known_.try_emplace({instruction, address});
       if (is_new) AddFrames(module, instruction, address, known->second);
       std::ranges::copy(known->second.frames, std::back_inserter(stack_.frames));
@@ -361,7 +365,7 @@ class Unwinder {
   // of its file.
   std::map<std::pair<Dwarf_Addr, Dwarf_Addr>, CallStack> known_;
   // The members below belong to the stack that is being read.
-  ProcessView view_ = {};
+  StuckThread thread_;
   int memory_ = -1;
   Dwarf_Addr read_at_ = 0;
   std::string read_;  // the bytes of `memory_` at `read_at_`
@@ -370,12 +374,42 @@ class Unwinder {
   bool has_returned_ = false;
 };
 
+CallStack Unwind(const StuckThread& thread) {
+  thread_local std::optional<Unwinder> t_last;
+  if (!t_last || !t_last->Fits(thread.pid)) t_last.emplace(thread.pid);
+  return t_last->Read(thread);
+}
+
+// Drops the frames of the language's libraries at both ends, unless the stack has no others. The
+// thread's title names its call.
+void TrimRuntimeFrames(std::vector<CallFrame>& frames) {
+  if (std::ranges::all_of(frames, &IsRuntimeFrame)) return;
+  while (IsRuntimeFrame(frames.back())) frames.pop_back();
+  frames.erase(frames.begin(), std::ranges::find_if_not(frames, &IsRuntimeFrame));
+}
+
 }  // namespace
 
 CallStack StackOf(const ProcessView& view) {
-  thread_local std::optional<Unwinder> t_last;
-  if (!t_last || !t_last->Fits(view.pid)) t_last.emplace(view.pid);
-  return t_last->Read(view);
+  return Unwind({{}, view.pid, view.program, view.kernel, view.preload, view.threads[0].values});
+}
+
+std::vector<std::string> LinesOf(const std::vector<StuckThread>& threads) {
+  std::vector<std::string> lines;
+  std::vector<std::string> advice;
+  std::vector<std::string> above;
+  for (const StuckThread& thread : threads) {
+    lines.push_back(thread.title);
+    CallStack stack = thread.pid == 0 ? CallStack() : Unwind(thread);
+    if (!stack.advice.empty()) AddIfNew(std::exchange(stack.advice, {}), advice);
+    TrimRuntimeFrames(stack.frames);
+    std::vector<std::string> frames = LinesOf(stack);
+    // A pool may have hundreds of threads that wait at one place.
+    if (std::exchange(above, frames) == frames && frames.size() > 1) frames = {"as above"};
+    for (const std::string& frame : frames) lines.push_back("  " + frame);
+  }
+  lines.insert(lines.end(), advice.begin(), advice.end());
+  return lines;
 }
 
 CallStack StackOf(const WorldStop& stop, const StoppedThread& thread) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "conformance/search/findings/call_frames.h"
+#include "sim/stacks/stuck_threads.h"
 #include "sim/world/stops/watcher.h"
 
 namespace cmapsim {
@@ -17,6 +18,9 @@ inline namespace debug {
 [[nodiscard]] CallStack StackOf(const ProcessView& view);
 // Looks up functions and lines for the "0x1234 /path/of/module" frames of RunResult::frames.
 [[nodiscard]] CallStack StackOf(const std::vector<std::string>& frames);
+
+// Returns the title of each thread, and below it the frames of the user's code, indented.
+[[nodiscard]] std::vector<std::string> LinesOf(const std::vector<StuckThread>& threads);
 
 }  // namespace debug
 }  // namespace cmapsim

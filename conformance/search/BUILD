@@ -1,6 +1,6 @@
 # This directory runs and counts the cases of `check`, and shrinks its findings.
 
-load("//tools/bazel:component.bzl", "LIVE", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests")
+load("//tools/bazel:component.bzl", "LIVE", "NO_SANITIZER", "SIMULATED", "cc_component", "cc_component_tests", "cc_library")
 
 cc_component(
     name = "search",
@@ -8,6 +8,18 @@ cc_component(
     deps = [
         "//conformance/written",
         "@system//:pthread",
+    ],
+)
+
+# The one part of the component that //conformance/debug:stack_printer needs.
+cc_library(
+    name = "call_frames",
+    srcs = ["findings/call_frames.cc"],
+    hdrs = ["findings/call_frames.h"],
+    visibility = ["//conformance/debug:__pkg__"],
+    deps = [
+        "//sim/core",
+        "@system//:fmt",
     ],
 )
 

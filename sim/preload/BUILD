@@ -27,6 +27,14 @@ cc_component(
     alwayslink = 1,
 )
 
+# The one part of it that fuzzers need.
+cc_library(
+    name = "own_file",
+    srcs = ["facts/own_file.cc"],
+    hdrs = ["facts/own_file.h"],
+    deps = ["//sim/injection/counted"],
+)
+
 # For a process that starts a world, and whose copy then becomes its program.
 cc_library(
     name = "guest",

@@ -9,6 +9,29 @@
 #include <array>
 #include <cstdint>
 
+// The interface through which gdb learns of code that the dynamic linker has not loaded ("JIT
+// Compilation Interface" in its manual). The names are exported, because installed files have no
+// other symbols, and weak, because a program may have the interface too.
+// NOLINTBEGIN(bugprone-reserved-identifier): gdb chooses the names
+extern "C" {
+struct CmapsimJitEntry {
+  CmapsimJitEntry* next;
+  CmapsimJitEntry* previous;
+  const void* file;
+  uint64_t size;
+};
+struct CmapsimJitDescriptor {
+  uint32_t version;
+  uint32_t action;
+  CmapsimJitEntry* relevant;
+  CmapsimJitEntry* first;
+};
+[[gnu::weak]] CmapsimJitDescriptor __jit_debug_descriptor = {1, 0, nullptr, nullptr};
+// gdb has a breakpoint here.
+[[gnu::weak, gnu::noinline]] void __jit_debug_register_code() { asm volatile("" ::: "memory"); }
+}
+// NOLINTEND(bugprone-reserved-identifier)
+
 namespace cmapsim {
 inline namespace world {
 namespace {
@@ -34,6 +57,21 @@ bool MapSegment(int fd, const Elf64_Phdr& segment) {
              static_cast<ssize_t>(segment.p_filesz);
 }
 
+// A debugger needs the kernel's unwind tables to find the frames of a thread that waits.
+void ShowKernelToDebugger(int fd) {
+  constexpr uint32_t kRegister = 1;
+  static CmapsimJitEntry entry;
+  const auto size = static_cast<size_t>(lseek(fd, 0, SEEK_END));
+  const void* const file = mmap(nullptr, size, PROT_READ, MAP_PRIVATE, fd, 0);
+  if (file == MAP_FAILED) return;
+  CmapsimJitDescriptor& all = __jit_debug_descriptor;
+  entry = {.next = all.first, .previous = nullptr, .file = file, .size = size};
+  if (all.first != nullptr) all.first->previous = &entry;
+  all.first = all.relevant = &entry;
+  all.action = kRegister;
+  __jit_debug_register_code();
+}
+
 }  // namespace
 
 ErrorOr<void> MapKernel(const std::string& path) {
@@ -49,6 +87,7 @@ ErrorOr<void> MapKernel(const std::string& path) {
     mapped = file.segments[i].p_type != PT_LOAD || MapSegment(fd, file.segments[i]);
   }
   const auto error = SystemError("cannot map " + path);
+  if (mapped) ShowKernelToDebugger(fd);
   close(fd);
   if (!mapped) return error;
   kernel_entry = reinterpret_cast<VisitFunction>(file.header.e_entry);

@@ -47,11 +47,8 @@ const Thread& At(const WorldMemory& world, int index) {
 std::string WaitingCall(const WorldMemory& world) {
   const Thread& thread = At(world, world.end.detail);
   if (world.end.stopping_signal != 0) return SignalName(world.end.stopping_signal);
-  if (thread.libc_call == 0) {
-    return NameOfKnownCall(world.end.closing == WorldEnd::kNone ? thread.call
-                                                                : world.end.waiting_call);
-  }
-  return std::string(LibcCallName(static_cast<LibcCall>(thread.libc_call - 1)));
+  const bool has_left_call = thread.libc_call == 0 && world.end.closing != WorldEnd::kNone;
+  return has_left_call ? NameOfKnownCall(world.end.waiting_call) : NameOfCallOf(thread);
 }
 
 std::string UnknownCall(const WorldMemory& world, CallNamer name) {
@@ -99,16 +96,6 @@ ErrorOr<std::string> EndingOf(const WorldMemory& world, int status, bool stalls,
       break;
   }
   return EndingOfStatus(status);
-}
-
-// Whether a thread waits for what others could do: an event, a signal, a request. One that waits
-// for a lock, or for another's end, does not.
-bool IsIdle(const Thread& thread) {
-  using enum LibcCall;
-  if (!thread.of_program || thread.state == State::kFree) return false;
-  const auto call = static_cast<LibcCall>(thread.libc_call - 1);
-  return call != pthread_mutex_lock && call != pthread_join && call != pthread_rwlock_rdlock &&
-         call != pthread_rwlock_wrlock && call != pthread_barrier_wait;
 }
 
 // With --until, a daemon that waits for others is not in a deadlock.
@@ -237,6 +224,19 @@ void ParseProgramNotes(const WorldMemory& world, RunResult& run) {
 }
 
 }  // namespace
+
+std::string NameOfCallOf(const Thread& thread) {
+  if (thread.libc_call == 0) return NameOfKnownCall(thread.call);
+  return std::string(LibcCallName(static_cast<LibcCall>(thread.libc_call - 1)));
+}
+
+bool IsIdle(const Thread& thread) {
+  using enum LibcCall;
+  if (!thread.of_program || thread.state == State::kFree) return false;
+  const auto call = static_cast<LibcCall>(thread.libc_call - 1);
+  return call != pthread_mutex_lock && call != pthread_join && call != pthread_rwlock_rdlock &&
+         call != pthread_rwlock_wrlock && call != pthread_barrier_wait;
+}
 
 std::string LogOf(const WorldMemory& world, std::string bytes, CallNamer name) {
   const size_t left = world.log.recorded % world.log.records.size();

@@ -23,6 +23,12 @@ using CallNamer = std::string (*)(int number);
 // Formats the log, a line for each system call. `bytes`: earlier LogRecords, from the log's file.
 [[nodiscard]] std::string LogOf(const WorldMemory& world, std::string bytes, CallNamer name);
 
+// The function of the C library that the thread is in, or else its system call.
+[[nodiscard]] std::string NameOfCallOf(const Thread& thread);
+// Whether a thread of the program waits for what others could do: an event, a signal, a request.
+// One that waits for a lock, or for another's end, does not.
+[[nodiscard]] bool IsIdle(const Thread& thread);
+
 // A message that says why a world without a program has ended before its first process did.
 [[nodiscard]] std::string WhyEnded(const WorldMemory& world);
 

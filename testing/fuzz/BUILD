@@ -43,6 +43,8 @@ cc_interposing_library(
     deps = [
         ":inputs",
         "//sim/host:without_allocation",
+        "//sim/preload:own_file",
+        "//sim/stacks",
         "//sim/world/nesting",
     ],
 )

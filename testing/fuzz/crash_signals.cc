@@ -37,7 +37,8 @@ void ReportAndForwardSignal(int signal, siginfo_t* info, void* context) {
   if (signal == SIGALRM && HasTimedOut()) {
     ++TheEvidence().timeouts;
     RunningInput::Current()->Report(
-        "timeout: the input has taken as long as the fuzzer's -timeout allows");
+        "timeout: the input has taken as long as the fuzzer's -timeout allows",
+        Stacks::kOfAllThreads);
   }
   if (IsSignalOfDefect(signal) && RunningInput::Current() != nullptr)
     RunningInput::Current()->Report("crash: " + SignalName(signal));
@@ -54,7 +55,7 @@ void FailIfClientSpins(int /*signal*/) {
   if (RunningInput::Current() == nullptr) return;
   if (const auto now = RunningInput::Current()->progress(); std::exchange(g_progress, now) == now)
     RunningInput::Current()->Fail(
-        "spin: the client has used the processor for 10 s without any call");
+        "spin: the client has used the processor for 10 s without any call", Stacks::kOfAllThreads);
 }
 
 void OnAllocation(void* /*block*/, size_t size) {

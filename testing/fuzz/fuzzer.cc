@@ -66,10 +66,17 @@ Fuzzer::Fuzzer(std::unique_ptr<Client> client)
 }
 
 FuzzHooks Fuzzer::Hooks() const {
-  FuzzHooks hooks = {.lacks = &RefuseCall, .has_long_trace = [] {
-                       current_->client_->ReadTrace(current_->trace_.text());
-                       current_->trace_.Reset();
-                     }};
+  FuzzHooks hooks = {.lacks = &RefuseCall,
+                     .is_stuck =
+                         [](EndingKind ending) {
+                           current_->input_.Fail(current_->TextOfEnding(ending),
+                                                 Stacks::kOfAllThreads);
+                         },
+                     .has_long_trace =
+                         [] {
+                           current_->client_->ReadTrace(current_->trace_.text());
+                           current_->trace_.Reset();
+                         }};
   client_->AddHooks(hooks);
   return hooks;
 }
@@ -133,15 +140,17 @@ void Fuzzer::Run(std::span<const uint8_t> bytes) {
         EndPlanWhenQuiet();
         client_->Run(input_);
       });
-  if (!client_->IsExpectedEnding(input_, ending)) {
-    input_.Fail(EndingText(ending, EndingOf(trace_.text())->detail)
-                    .append(client_->Advice(input_, ending)));
-  }
+  if (!client_->IsExpectedEnding(input_, ending)) input_.Fail(TextOfEnding(ending));
   input_.End();
   RestoreDirectory();
   t_in_libcmap = false;
   client_->EndInput(input_);
   if (RunningInput::purpose() == RunPurpose::kInput) JudgeAfterInput(input_.tested());
+}
+
+std::string Fuzzer::TextOfEnding(EndingKind ending) {
+  return EndingText(ending, EndingOf(trace_.text())->detail)
+      .append(client_->Advice(input_, ending));
 }
 
 // A fault is injected whenever the client reaches it, so each one moves the end of the plan.

@@ -43,6 +43,7 @@ class Fuzzer {
  private:
   explicit Fuzzer(std::unique_ptr<Client> client);
   [[nodiscard]] FuzzHooks Hooks() const;
+  [[nodiscard]] std::string TextOfEnding(EndingKind ending);
   void EndPlanWhenQuiet();
 
   static inline constinit Fuzzer* current_ = nullptr;

@@ -8,6 +8,7 @@
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/output.h"
 #include "testing/fuzz/search/search_summary.h"
+#include "testing/fuzz/stacks/thread_stacks.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -34,6 +35,7 @@ void RunningInput::BeginRun(std::span<const uint8_t> bytes) {
 }
 
 void RunningInput::CallRun() {
+  caller_of_run_ = __builtin_frame_address(0);
   host_.EnterClient();
   errno = 0;
   target().run();
@@ -111,19 +113,21 @@ Plan RunningInput::PlanSoFar() const {
   return plan;
 }
 
-void RunningInput::Report(std::string_view finding) {
+void RunningInput::Report(std::string_view finding, Stacks stacks) {
   if ((target().is_main && !is_running_) || std::exchange(has_reported_, true)) return;
   if (on_finding_ != nullptr) on_finding_(*this);
   RestoreDirectory();  // the fuzzer saves its files in the original working directory
   ShowOutput();
   std::fflush(stdout);
-  std::fputs(FindingText(finding, trace_.text(), PlanSoFar(), beyond_plan_).c_str(), stderr);
+  std::string text(finding);
+  if (stacks == Stacks::kOfAllThreads) text += ThreadStacksText(host_, caller_of_run_);
+  std::fputs(FindingText(text, trace_.text(), PlanSoFar(), beyond_plan_).c_str(), stderr);
   host_.pretended().Print(stderr);
 }
 
-void RunningInput::Fail(std::string_view finding) {
+void RunningInput::Fail(std::string_view finding, Stacks stacks) {
   SetClient(Caller::kHarness);
-  Report(finding);
+  Report(finding, stacks);
   std::abort();
 }
 

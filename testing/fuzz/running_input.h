@@ -27,6 +27,10 @@ enum class RunPurpose : uint8_t {
   kAgain,  // the empty input runs again after others
 };
 
+// Whether a report shows where the client's threads are. The sanitizer or the fuzzer shows the stack
+// of a thread that fails by itself.
+enum class Stacks : uint8_t { kNone, kOfAllThreads };
+
 // One object serves all inputs of a process, because most of their plans have the same first keys.
 class RunningInput {
  public:
@@ -95,9 +99,9 @@ class RunningInput {
   Step& AddLaterStep(Op op);
 
   // Prints what was found, the end of the trace and the plan, at most once for an input.
-  void Report(std::string_view finding);
+  void Report(std::string_view finding, Stacks stacks = Stacks::kNone);
   // Reports, and aborts.
-  [[noreturn]] void Fail(std::string_view finding);
+  [[noreturn]] void Fail(std::string_view finding, Stacks stacks = Stacks::kNone);
 
  private:
   [[nodiscard]] Plan PlanSoFar() const;
@@ -126,6 +130,7 @@ class RunningInput {
   std::vector<Step> later_steps_;
   std::vector<std::string> beyond_plan_;
   TestedByInput tested_;
+  const void* caller_of_run_ = nullptr;  // its frame
   bool is_running_ = false;
   bool has_returned_ = false;
   bool has_reported_ = false;

@@ -23,6 +23,7 @@
 #include "sim/world/nesting/nesting.h"
 #include "sim/world/sandbox/isolation/isolation.h"
 #include "sim/world/sandboxed/sandbox_host.h"
+#include "sim/world/stuck/stuck_watch.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/options/nearest.h"
@@ -58,6 +59,32 @@ struct RunOptions {
   BoundOptions bounds;
   DebugOptions debug;
   std::vector<std::string> program;
+};
+
+// Keeps the stack of a crash, and those of all threads if the world ends the run.
+class RunWatch final : public CrashKeeper<CallStack> {
+ public:
+  explicit RunWatch(const RunBounds& bounds)
+      : CrashKeeper([](const WorldStop& stop) { return StackOf(stop, stop.subject()); }),
+        may_idle_(bounds.until_by == TimeBoundSource::kUser) {}
+
+  StopRequest Request() override {
+    StopRequest request = CrashKeeper::Request();
+    request.Add(StopReason::kEnd);
+    return request;
+  }
+
+  void OnStop(WorldStop& stop) override {
+    CrashKeeper::OnStop(stop);
+    if (stop.reason() == StopReason::kEnd && !(may_idle_ && IsIdleAt(stop)))
+      threads_ = LinesOf(StuckThreadsAt(stop));
+  }
+
+  [[nodiscard]] const std::vector<std::string>& threads() const { return threads_; }
+
+ private:
+  const bool may_idle_;  // such an end is no finding, so its stacks are not read
+  std::vector<std::string> threads_;
 };
 
 // Returns the stack of the run's crash. It prefers `seen`, which the watcher has read, because
@@ -112,8 +139,9 @@ ErrorOr<void> PrintKeys(const RunResult& run) {
 
 // Writes what the run has left, tells how it ended, and returns the command's exit status.
 int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult& run,
-                   const PreparedWorld& world, const CallStack& crash) {
+                   const PreparedWorld& world, const RunWatch& watch) {
   const RunBounds& bounds = world.spec.bounds;
+  const CallStack crash = StackOfCrash(run, watch.kept().value_or(CallStack()));
   if (!options.trace.empty()) {
     if (auto written = WriteOutput(options.trace, run.trace); !written) {
       return FailWith(written.error());
@@ -125,6 +153,9 @@ int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult&
          " of virtual time, " +
          Count(run.calls, run.counts_system_calls ? "system call" : "interposed call") +
          (why.empty() ? "" : "; " + why));
+  if (StatusOfEnding(run, bounds) != kConforms) {
+    for (const std::string& line : watch.threads()) Inform("cmapsim:   " + line);
+  }
   if (!crash.frames.empty() && run.ending.kind != EndingKind::kCrash)
     Inform("cmapsim: " + (crash.program.empty() ? "a process" : crash.program) + " has crashed:");
   for (const std::string& line : LinesOf(crash)) Inform("cmapsim:   " + line);
@@ -202,8 +233,8 @@ std::optional<int> RunProgram(const RunOptions& options, const Plan& plan, const
   spec.real_time = options.real_time;
   const auto debugger = Debugger::Make(options.debug);
   if (!debugger) return FailWith(debugger.error());
-  CrashKeeper<CallStack> crash([](const WorldStop& stop) { return StackOf(stop, stop.subject()); });
-  spec.watcher = &crash;
+  RunWatch watch(bounds);
+  spec.watcher = &watch;
   if (auto used = (*debugger)->UseProgram(spec, plan); !used) return FailWith(used.error());
   ErrorOr<RunResult> ended;
   const auto debugged = (*debugger)->Repeat([&] { ended = RunWorld(spec, std::cref(plan)); });
@@ -215,8 +246,7 @@ std::optional<int> RunProgram(const RunOptions& options, const Plan& plan, const
       return FailWith(written.error());
     }
   }
-  const int status = ReportEndOfRun(options, plan, *ended, *world,
-                                    StackOfCrash(*ended, crash.kept().value_or(CallStack())));
+  const int status = ReportEndOfRun(options, plan, *ended, *world, watch);
   if (ended->corosync_failed) {
     return FailWith("corosync itself failed during the run, as said above");
   }

@@ -106,6 +106,7 @@ TESTS = {
     ],
     "program_instrumented_test": ["//fixtures/programs:others"],
     "program_late_test": ["//fixtures/programs/right"],
+    "program_leaks_test": ["//fixtures/programs:others"],
     "program_ordinary_test": ["//fixtures/programs:others"],
     "program_scripts_test": [
         "//fixtures/programs/scripts",
@@ -176,6 +177,7 @@ TESTS = {
         "//fixtures/programs:times",
         "//fixtures/programs:working",
     ],
+    "run_stuck_test": ["//fixtures/programs:others"],
     "run_test": [
         "//fixtures/programs:threads",
         "//fixtures/programs:waiting",

@@ -302,6 +302,8 @@ std::string FormatCauses(const std::vector<ProgramCause>& causes, const ProgramC
     const ProcessStack* const wrong = WhereWrong(cause);
     if (cause.detail.find(TextOfPlace(wrong)) == std::string::npos)
       text += "  " + SentenceOnWrongPlace(cause) + "\n";
+    // One place does not explain a wait for another thread.
+    if (cause.run.ending.waits_in.starts_with("pthread_")) text += FormatThreads(cause);
     if (const std::string into = SentenceOnInjection(cause); !into.empty())
       text += "  " + into + "\n";
     if (const std::string call = SentenceOnCall(cause); !call.empty()) text += "  " + call + "\n";

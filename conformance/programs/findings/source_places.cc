@@ -207,8 +207,18 @@ std::string FormatPlaces(const ProgramCause& cause) {
     text += FormatStackSection("Where the program is when the run leaves the baseline",
                                *cause.places.line);
   const ProcessStack* const wrong = WhereWrong(cause);
-  if (TextOfPlace(wrong).empty() || wrong == WhereInjected(cause)) return text;
-  return text + FormatStackSection("Where it " + PlaceOfDefect(cause).verb, *wrong);
+  if (!TextOfPlace(wrong).empty() && wrong != WhereInjected(cause))
+    text += FormatStackSection("Where it " + PlaceOfDefect(cause).verb, *wrong);
+  const std::string threads = FormatThreads(cause);
+  return threads.empty() ? text : text + "\nWhat each thread does:\n" + threads;
+}
+
+std::string FormatThreads(const ProgramCause& cause) {
+  const FindingKind kind = cause.finding.kind;
+  if (kind == FindingKind::kCrash || !EndsAtPlaceOfDefect(kind)) return {};
+  std::string text;
+  for (const std::string& line : cause.places.threads) text += "  " + line + "\n";
+  return text;
 }
 
 std::string BoundOptionsFor(const ProgramCause& cause) {

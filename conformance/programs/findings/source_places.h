@@ -29,6 +29,8 @@ void LocateInSource(ProgramCause& cause, ProgramRunner& runner);
 [[nodiscard]] std::string SentenceOnWrongPlace(const ProgramCause& cause);
 // The call stacks, for finding.txt. Empty: there are none.
 [[nodiscard]] std::string FormatPlaces(const ProgramCause& cause);
+// The stack of each thread and what it waits for, indented. Empty unless the program is stuck.
+[[nodiscard]] std::string FormatThreads(const ProgramCause& cause);
 // Returns the limit that ends `cmapsim run` as the search's run ended, such as " --cpu-limit=2s".
 [[nodiscard]] std::string BoundOptionsFor(const ProgramCause& cause);
 // Returns the options of `cmapsim run` that open the finding in gdb, each after a blank.

@@ -9,6 +9,7 @@
 #include "sim/core/process/proc.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
+#include "sim/world/stuck/stuck_watch.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -90,9 +91,11 @@ void Locator::OnStop(WorldStop& stop) {
       return stop.request().Remove(StopReason::kOutput);
     case StopReason::kSpin:
       places_.spin = StackAtStop(stop);
+      places_.threads = LinesOf(StuckThreadsAt(stop));
       return stop.request().Remove(StopReason::kSpin);
     case StopReason::kEnd:
       has_closed_ = true;
+      places_.threads = LinesOf(StuckThreadsAt(stop));
       places_.end = StackAtStop(stop);
       return;
     case StopReason::kExit:

@@ -238,7 +238,8 @@ class BaselineMaker {
       return Error(error_);
     }
     CollectPlanNotes(baseline.run);
-    if (const std::string why = WhyUnfit(baseline.run, exits()); !why.empty()) return Error(why);
+    if (const std::string why = WhyUnfit(baseline.run, exits()); !why.empty())
+      return Error(why + ThreadsIfStuck(baseline));
     baseline.told = NotesAbout(baseline.run);
     for (const std::string& word : options_.command) baseline.words.AddName(word);
     for (const Call& call : baseline.run.history().calls) baseline.words.AddName(call.key);
@@ -304,6 +305,16 @@ class BaselineMaker {
 
   [[nodiscard]] std::vector<int> exits() const {
     return options_.expected.exits.empty() ? std::vector<int>{0} : options_.expected.exits;
+  }
+
+  // Runs the plan again for the stacks of a program that has not ended, each line after a newline.
+  std::string ThreadsIfStuck(const Baseline& baseline) {
+    const EndingKind kind = baseline.run.ending.kind;
+    if (kind == EndingKind::kExit || kind == EndingKind::kCrash) return {};
+    const RunStacks stacks = runner_.Locate(baseline.plan, {});
+    std::string text;
+    for (const std::string& line : stacks.threads) text += "\n  " + line;
+    return text;
   }
 
   [[nodiscard]] bool IsFailedRun(const ProgramOutcome& run) const {

@@ -41,6 +41,14 @@ struct FirstCallAtSite {
   int64_t next_multicast = 0;
 };
 
+// Memory that LeakSanitizer has found when a process of the program ended.
+struct MemoryLeak {
+  int64_t bytes = 0;
+  int64_t blocks = 0;
+  std::vector<std::string> frames;  // of the allocation: "0x1234 /path/of/module"
+  CallStack stack = {};             // the same with functions and lines, from the runner
+};
+
 // All that was observed in one run of a program: its ending, output, trace, files and final map.
 struct ProgramOutcome {
   RunEnding ending;
@@ -58,6 +66,7 @@ struct ProgramOutcome {
   std::vector<int> handled;           // signals for which the program had a handler
   std::vector<TrackedKey> tracked;    // at the end; without a preloaded library, at any time
   int64_t blocks = 0;                 // blocks of memory that the program has at the end
+  std::vector<MemoryLeak> leaks;      // the direct ones first
   std::string keys;                   // the service's map at the end: a line "KEY VALUE" for each
   std::vector<std::string> wrote;     // files that the program created or rewrote
   std::string files;                  // their content at the end: "NAME: LINE" for each line
@@ -92,8 +101,8 @@ struct ProgramOutcome {
 // Returns OutputAndFilesOf, followed by the program's standard error.
 [[nodiscard]] std::string AllTextOf(const ProgramOutcome& run);
 
-// Returns the program's standard error without exceptions that Python has printed and ignored, as
-// in a callback of ctypes. The program does not know of them.
+// Returns the program's standard error without the warnings of sanitizers, and without exceptions
+// that Python has printed and ignored, as in a callback of ctypes. The program does not know of them.
 [[nodiscard]] std::string OwnErrorOutputOf(const ProgramOutcome& run);
 
 // Returns the value of the key `name` in "KEY VALUE" lines (ProgramOutcome::keys), or else "".
@@ -129,6 +138,8 @@ struct RunStacks {
   std::optional<ProcessStack> next;    // the next call of the thread with the fault, from elsewhere
   std::optional<ProcessStack> call;    // at the call that the finding is about
   std::optional<ProcessStack> output;  // where it writes the wrong text
+  // What each thread does where the world has ended the run, or else at `spin` (stuck_threads.h).
+  std::vector<std::string> threads;
 };
 
 // The moments at which ProgramRunner::Locate reads more stacks. Trace lines count from 1; 0: none.

@@ -19,9 +19,9 @@ inline constexpr std::array<std::string_view, 7> kClientLibraries = {
     "libqb.so",  "libcorosync_common.so", "libcmap.so",      "libcfg.so",
     "libcpg.so", "libquorum.so",          "libvotequorum.so"};
 inline constexpr size_t kFirstOfService = 2;
-inline constexpr std::array<std::string_view, 8> kSystemLibraries = {
-    "libc.so",     "libpthread.so", "ld-linux",   "libstdc++.so",
-    "libgcc_s.so", "linux-vdso",    "libasan.so", "libubsan.so"};
+inline constexpr std::array<std::string_view, 10> kSystemLibraries = {
+    "libc.so",    "libpthread.so", "ld-linux",    "libstdc++.so", "libgcc_s.so",
+    "linux-vdso", "libasan.so",    "libubsan.so", "liblsan.so",   "libtsan.so"};
 // Tells whether the file is part of the C or C++ runtime, or of a sanitizer (kSystemLibraries).
 [[nodiscard]] bool IsSystemLibrary(std::string_view file_name);
 

@@ -142,6 +142,9 @@ EndingKind VirtualHost::Run(const Plan& plan, const cmap::KeyTable& keys, TraceL
 void VirtualHost::End(EndingKind kind, std::string_view detail) {
   SetClient(Caller::kHarness);
   WriteEnding(kind, detail);
+  const bool is_stuck =
+      kind == EndingKind::kDeadlock || kind == EndingKind::kStall || kind == EndingKind::kLivelock;
+  if (is_stuck && fuzz_hooks_.is_stuck != nullptr) fuzz_hooks_.is_stuck(kind);
   tasks_.Leave();
 }
 

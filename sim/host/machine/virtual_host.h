@@ -83,6 +83,8 @@ struct Surroundings {
 struct FuzzHooks {
   // Is called by NeedWorld, while the client's stack is still there.
   void (*lacks)(std::string_view lacking) = nullptr;
+  // Is called at the ending of a deadlock, a stall or a livelock, while all stacks are still there.
+  void (*is_stuck)(EndingKind ending) = nullptr;
   // Must empty the trace. It is called between two lines, once the trace has kLongTraceSize bytes.
   void (*has_long_trace)() = nullptr;
   // Is called before the SIGALRM of a whole process, which may end it.

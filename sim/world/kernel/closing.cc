@@ -26,7 +26,8 @@ int ThreadThatExplainsEnd(int noticed) {
 }  // namespace
 
 void BeginClosing(WorldEnd end, int thread) {
-  const int subject = end == WorldEnd::kCalls ? thread : ThreadThatExplainsEnd(thread);
+  const bool is_busy = end == WorldEnd::kCalls || end == WorldEnd::kProcessor;
+  const int subject = is_busy ? thread : ThreadThatExplainsEnd(thread);
   StopAtEnd(subject);
   const Nanos grace = TheScheduler().policy.grace_ns;
   if (TheEnd().closing != WorldEnd::kNone || grace == 0) EndWorld(end, thread);

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "sim/core/match/ubsan.h"
+#include "sim/world/kernel/closing.h"
 #include "sim/world/kernel/scheduler.h"
 #include "sim/world/kernel/signals.h"
 #include "sim/world/kernel/syscall.h"
@@ -207,12 +208,18 @@ bool Interrupt(const Thread& thread) {
   return Syscall(SYS_tgkill, thread.pid, thread.tid, kCallSignal) == 0;
 }
 
-bool StopIfInterrupted(const ucontext_t& context) {
+bool StopIfInterrupted(ucontext_t& context) {
   if (!TheStops().interrupts) return false;
   StopWith(context, StopReason::kEnd);
   TheStops().interrupts = false;
   // End the world, unless the watcher has requested another kEnd stop.
-  if (!TheStops().request.Has(StopReason::kEnd)) EndWorld(WorldEnd::kProcessor, Own().index);
+  if (TheStops().request.Has(StopReason::kEnd)) return true;
+  if (!TheAdopted().expected) EndWorld(WorldEnd::kProcessor, Own().index);
+  // A test's exit handler saves its coverage.
+  BeginClosing(WorldEnd::kProcessor, Own().index);
+  Wait(kNothing, kNever);
+  Me().closes = false;
+  static_cast<void>(FlushAtExit(kCloseSignal, context));
   return true;
 }
 

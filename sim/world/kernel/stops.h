@@ -59,7 +59,7 @@ void LeaveHandler(bool crashes_again);
 [[nodiscard]] bool Interrupt(const Thread& thread);
 // In the handler of kCallSignal: stops if Interrupt has sent the signal, and then ends the world
 // unless the outside asks for another stop. Returns false for any other signal.
-[[nodiscard]] bool StopIfInterrupted(const ucontext_t& context);
+[[nodiscard]] bool StopIfInterrupted(ucontext_t& context);
 
 // Lets a debugger attach to this process, also where Yama allows only its ancestors.
 void AdmitDebugger();

@@ -76,6 +76,7 @@ class WorldStop {
 
   [[nodiscard]] StopReason reason() const { return state().reason; }
   [[nodiscard]] const StopState& state() const;
+  [[nodiscard]] const WorldMemory& memory() const { return memory_; }
   // For the rest of the run.
   [[nodiscard]] StopRequest& request();
   [[nodiscard]] WorldMoment moment() const;

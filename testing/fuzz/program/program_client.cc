@@ -36,7 +36,7 @@ namespace {
 
 void CheckDeadlock(RunningInput& input) {
   const std::string waits = FindDeadlock(input.host());
-  if (!waits.empty()) input.Fail(EndingText(EndingKind::kDeadlock, waits));
+  if (!waits.empty()) input.Fail(EndingText(EndingKind::kDeadlock, waits), Stacks::kOfAllThreads);
 }
 
 void SendSignal(RunningInput& input, int signal) {

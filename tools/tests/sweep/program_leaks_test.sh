@@ -1,0 +1,28 @@
+#!/usr/bin/env bash
+# Tests how a sweep judges the reports of LeakSanitizer.
+set -uo pipefail
+
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+source=fixtures/programs/others/loses_string.c
+line=$(grep -n '/\* allocates \*/' $source | cut -d: -f1)
+gcc -g -fsanitize=address -o "$work/program" $source -lcmap || exit 1
+
+sweep() { search "$1" "$2" sweep --jobs=1 --faults='service.reply.error CS_ERR_NO_MEMORY' -- "$work/program" "${@:3}"; }
+
+test_case 'a leak that the run without faults has too is no finding'
+sweep 0 'no finding' always
+prints 'LeakSanitizer reports 1 leak without any fault, first in show_nodes'
+
+test_case 'another leak is one, with the line that has got the string'
+sweep 1 'finding: memory leak' always leaks
+prints "allocated in show_cluster at loses_string.c:$line"
+
+test_case "the sanitizer's report and status are not the program's error report"
+sweep 1 'finding: wrong answer' leaks hides
+
+test_case 'the sanitizer alone'
+gcc -g -fsanitize=leak -o "$work/program" $source -lcmap || exit 1
+sweep 1 'finding: memory leak' leaks
+
+finish
