@@ -53,12 +53,33 @@ fuzz 0 twice 200
 ends 1 env -C "$work" ./twice -runs=200 -- beyond
 says global-buffer-overflow
 
+test_case "a library's profile counts all inputs"
+profile=(-fprofile-instr-generate="$work/%m.profraw" -fcoverage-mapping)
+build libcounted.so cc -shared -fPIC "${profile[@]}" -x c - <<<'int counted(void) { return 0; }'
+build counts cc "${profile[@]}" "$work/libcounted.so" -x c - <<<'#include <corosync/cmap.h>
+int counted(void);
+int main(void) {
+  cmap_handle_t handle;
+  return counted() + cmap_initialize(&handle) != CS_OK;
+}'
+fuzz 0 counts 200
+llvm-profdata merge -o "$work/profile" "$work"/*.profraw
+count_of() { llvm-profdata show --function="$1" "$work/profile" | sed -n 's/^ *Function count: //p'; }
+(($(count_of counted) >= 200 && $(count_of counted) == $(count_of main))) ||
+  fail "$last" "the library counts $(count_of counted) calls, and the program $(count_of main)"
+ends 0 cmapsim-cc --coverage -o "$work/gcov" "$nodes" -lcmap
+says 'coverage is not supported'
+ends 2 cmapsim-cc -fsanitize=undefined,leak -o "$work/leak" "$nodes" -lcmap
+says 'the leak sanitizer is not supported'
+
 test_case 'each defect of a daemon is found'
 build daemon cc "$from/daemon.c"
 ASAN_OPTIONS=detect_stack_use_after_return=1 fuzz 0 daemon 2000 -- none
 while read -r defect status finding; do
   fuzz "$status" daemon 20000 -- "$defect"
   says "$finding"
+  [[ ! $defect =~ ^(lock|join|spin)$ || $err =~ $'\n  thread 0 '.*' at daemon.c:' ]] ||
+    fail "$last" 'expected the stack of each thread' "$err"
   ((status == 2)) || ends "$status" "$work/daemon" "$work/crash" -- "$defect"
 done <<'END'
 memory 77 leak: the number of unreachable blocks

@@ -10,6 +10,7 @@
 
 #include "testing/fuzz/connection_heap.h"
 #include "testing/fuzz/program/heap/program_heap.h"
+#include "testing/fuzz/program/profiles.h"
 #include "testing/fuzz/refusal.h"
 
 namespace cmapsim {
@@ -61,6 +62,7 @@ bool MustBeRestored(const LoadedFile& file) {
 void FreshProcess::Make(std::vector<Memory> kept, char** arguments) {
   current_ = new FreshProcess;
   current_->kept_ = std::move(kept);
+  for (const LoadedFile& file : LoadedFile::All()) current_->KeepProfile(file);
   current_->arguments_ = arguments;
   current_->RecordInheritedDescriptors();
   // Lower the limit of open files, because a daemon may close each descriptor up to that limit,
@@ -69,6 +71,14 @@ void FreshProcess::Make(std::vector<Memory> kept, char** arguments) {
   getrlimit(RLIMIT_NOFILE, &files);
   files.rlim_cur = std::min<rlim_t>(files.rlim_cur, Descriptors::kFirst + Descriptors::kMost);
   setrlimit(RLIMIT_NOFILE, &files);
+}
+
+std::vector<Memory> FreshProcess::KeepProfile(const LoadedFile& file) {
+  std::vector<Memory> variables = file.Data();
+  for (const Memory counters : KeepProfileOf(file)) {
+    if (!counters.empty()) ExcludeRange(kept_.emplace_back(counters), variables);
+  }
+  return variables;
 }
 
 void FreshProcess::RecordInheritedDescriptors() {

@@ -38,6 +38,8 @@ class FreshProcess {
   // Null unless cmapsim-cc has built the fuzzer.
   [[nodiscard]] static FreshProcess* Current() { return current_; }
 
+  // Exempts the counters of the file's profile from Restore, and returns its other variables.
+  std::vector<Memory> KeepProfile(const LoadedFile& file);
   void Restore();
   // Restores the thread_local variables of a thread that outlasts inputs.
   static void RestoreThread();

@@ -31,7 +31,7 @@ std::map<void*, AdoptedModule>& g_adopted = *new std::map<void*, AdoptedModule>;
 
 void SnapshotModuleVariables(const LoadedFile& file) {
   AdoptedModule& module = g_adopted[dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD)];
-  std::vector<Memory> variables = file.Data();
+  std::vector<Memory> variables = FreshProcess::Current()->KeepProfile(file);
   variables.push_back(file.ThreadData());
   for (const Memory part : variables) module.fresh.Add(part);
   module.has_blocks = !ProgramHeap::Get().MakeLasting(file.Data()).empty();

@@ -1,0 +1,31 @@
+#include "testing/fuzz/program/profiles.h"
+
+#include <dlfcn.h>
+
+#include <cstdlib>
+#include <string>
+
+#include "sim/preload/facts/own_file.h"
+#include "testing/fuzz/refusal.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+std::vector<Memory> KeepProfileOf(const LoadedFile& library) {
+  // Each runtime reads a variable of the environment, and most other libraries do not.
+  if (*library.path() == '\0' || !library.Imports().contains("getenv")) return {};
+  const OwnFile file(static_cast<link_map*>(dlopen(library.path(), RTLD_LAZY | RTLD_NOLOAD)));
+  const Memory counters = file.Section("__llvm_prf_cnts");
+  if (counters.empty()) return {};
+  // The library's own exit handlers never run (guards/destructors.h).
+  if (const Memory write = file.Function("__llvm_profile_write_file"); !write.empty()) {
+    on_exit([](int /*status*/, void* function) { reinterpret_cast<int (*)()>(function)(); },
+            write.data());
+  } else {
+    Say("note: " + std::string(library.path()) + " is stripped, so its profile is not written");
+  }
+  return {counters, file.Section("__llvm_prf_bits")};
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim
