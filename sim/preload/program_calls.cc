@@ -26,6 +26,7 @@
 #include "sim/injection/definitions.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/preload/facts/leak_check.h"
 #include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
@@ -97,6 +98,12 @@ cs_error_t CountConnections(std::string_view name, Real real) {
 // The key among the arguments of a call. Null: it has none.
 const char* KeyIn(auto... /*arguments*/) { return nullptr; }
 const char* KeyIn(cmap_handle_t /*handle*/, const char* key, auto... /*others*/) { return key; }
+
+// Only cmap_get_string has the arguments of the second function. A unit test follows its blocks itself.
+void OnSuccess(auto... /*arguments*/) {}
+void OnSuccess(cmap_handle_t /*handle*/, const char* /*key*/, char** text) {
+  if (InWorld() && !TheAdopted().expected) ReallocateForSanitizer(*text);
+}
 
 // CS_ERR_NOT_EXIST counts as a failure only if the thread's last call got it for the same key.
 bool HasFailed(cs_error_t result, const char* key) {
@@ -218,10 +225,12 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): libcmap's nam
 #define TRACED(name, parameters, inputs, outputs)                 \
   CMAPSIM_DEFINE(cmap_##name, parameters) {                       \
     REAL(cmap_##name);                                            \
-    return Traced(                                                \
+    const cs_error_t result = Traced(                             \
         #name, KeyIn parameters, [&] { return real parameters; }, \
         [&]([[maybe_unused]] TraceWriter& line) { inputs; },      \
         [&]([[maybe_unused]] TraceWriter& line) { outputs; });    \
+    if (result == CS_OK) OnSuccess parameters;                    \
+    return result;                                                \
   }
 #include "sim/injection/cmap_calls.inc"
 // NOLINTEND(bugprone-macro-parentheses)

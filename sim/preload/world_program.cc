@@ -17,6 +17,7 @@
 #include "sim/preload/facts/crash_record.h"
 #include "sim/preload/facts/edges.h"
 #include "sim/preload/facts/entry_hook.h"
+#include "sim/preload/facts/leak_check.h"
 #include "sim/preload/facts/places.h"
 #include "sim/preload/program_end.h"
 #include "sim/world/kernel/shared/memory.h"
@@ -170,6 +171,7 @@ void CountCalls() {
     if (status == 0 && g_has_noted_injection) Note("succeeded\n");
     RecordBlocksAndEdges();
     if (IsMainProcessOfProgram()) g_world_client->shared.phase = ProgramPhase::kEnded;
+    if (TheProgram().takes_notes) WriteLeaks(&Note);
   });
   if (TheStops().request.Has(StopReason::kOutput)) std::setvbuf(stdout, nullptr, _IOLBF, 0);
   Thread& me = RunningThread();

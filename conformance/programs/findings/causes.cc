@@ -108,6 +108,7 @@ void JoinCauses(std::vector<ProgramCause>& causes, std::vector<ProgramCause>& of
   std::erase_if(of_libraries, [&causes](const ProgramCause& cause) {
     return cause.finding.kind != FindingKind::kCrash &&
            cause.finding.kind != FindingKind::kLeftOpen &&
+           cause.finding.kind != FindingKind::kLeaks &&
            std::ranges::any_of(causes, [&](const auto& own) { return IsSameDefect(own, cause); });
   });
   // If the program has stopped reacting or answers wrongly, that explains why it shows a value that

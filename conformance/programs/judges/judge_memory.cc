@@ -10,6 +10,7 @@
 #include "conformance/programs/runs/responses.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/trials.h"
+#include "sim/core/text.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -23,7 +24,63 @@ bool IsPrintedWithoutChange(const Baseline& baseline, const std::string& line) {
                              [&line](const Response& one) { return one.instead.count(line) != 0; });
 }
 
+// The function that has allocated the block and its caller, which tells the users of a wrapper such
+// as xmalloc apart. The C library may allocate for them.
+std::vector<std::string> AllocatorsOf(const MemoryLeak& leak) {
+  std::vector<std::string> places;
+  for (const CallFrame& frame : leak.stack.frames) {
+    if (places.size() < 2 && !IsRuntimeFrame(frame)) places.push_back(PlaceOf(frame));
+  }
+  if (places.empty() && !leak.stack.frames.empty()) places.push_back(PlaceOf(leak.stack.frames[0]));
+  return places;
+}
+
+// Tells whether corosync's libraries have allocated the block for a connection, so that the program
+// never had its address. The strings of cmap_get_string have the program's stack (leak_check.h).
+bool IsBlockOfConnection(const MemoryLeak& leak) {
+  constexpr std::string_view kOfConnections[] = {"qb_ipc", "qb_rb_", "qb_hdb_", "qb_array_",
+                                                 "qb_thread_lock_"};
+  const auto frame = std::ranges::find_if_not(leak.stack.frames, &IsRuntimeFrame);
+  if (frame == leak.stack.frames.end() ||
+      !BeginsWithOneOf(BaseNameOf(frame->module), kClientLibraries))
+    return false;
+  // A program may use libqb's maps, loops and timers itself.
+  if (frame->function.starts_with("qb_")) return BeginsWithOneOf(frame->function, kOfConnections);
+  return frame->function != "cmap_get_string";
+}
+
+// A process whose environment lacks LSAN_OPTIONS prints its report itself.
+std::string_view PrintedSummaryOfLeaks(std::string_view errors) {
+  while (!errors.empty()) {
+    const std::string_view line = TakeTo(errors, "\n");
+    if (line.starts_with("SUMMARY: ") && line.find(" leaked in ") != line.npos) return line;
+  }
+  return {};
+}
+
 }  // namespace
+
+MaybeFinding JudgeLeaks(const Baseline& baseline, const ProgramOutcome& run) {
+  MaybeFinding of_library;
+  for (const MemoryLeak& leak : run.leaks) {
+    const std::vector<std::string> places = AllocatorsOf(leak);
+    if (std::ranges::count(baseline.run.leaks, places, &AllocatorsOf) > 0) continue;
+    ProgramFinding finding = {FindingKind::kLeaks, "LeakSanitizer reports " +
+                                                       Count(leak.bytes, "byte") + " in " +
+                                                       Count(leak.blocks, "block")};
+    for (const std::string& place : places) {
+      finding.detail += (finding.place.empty() ? ", allocated in " : ", called from ") + place;
+      finding.place += (finding.place.empty() ? "" : " ") + place;
+    }
+    if (!IsBlockOfConnection(leak)) return finding;
+    finding.library = "it leaks a block of " + places.front();
+    if (!of_library) of_library = finding;
+  }
+  const std::string_view printed = PrintedSummaryOfLeaks(run.errors);
+  if (!run.leaks.empty() || printed.empty() || !PrintedSummaryOfLeaks(baseline.run.errors).empty())
+    return of_library;
+  return ProgramFinding{FindingKind::kLeaks, "it prints " + QuotedLine(std::string(printed))};
+}
 
 MaybeFinding JudgeDroppedEvent(const Baseline& baseline, const Trial& trial,
                                const ProgramOutcome& run) {

@@ -44,7 +44,8 @@ inline namespace programs {
   X(kWaits,       "waits for ever",    "It is blocked for ever.")                                \
   X(kMisuses,     "handle used after finalize", "It calls libcmap with a handle that it has finalized.")         \
   X(kGrows,       "memory grows",      "It leaks memory each time the same event occurs.")              \
-  X(kLeftOpen,    "left open",         "It has leaked connections, descriptors, files, iterators or trackers.")
+  X(kLeftOpen,    "left open",         "It has leaked connections, descriptors, files, iterators or trackers.") \
+  X(kLeaks,       "memory leak",       "LeakSanitizer reports a leak that the run without faults does not have.")
 // clang-format on
 
 // The ways in which a program can go wrong, as the table above lists them.

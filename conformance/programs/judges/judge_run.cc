@@ -273,7 +273,9 @@ MaybeFinding ProgramJudge::Find(const Trial& trial, const ProgramOutcome& run,
       (finding->library.empty() || finding->kind == FindingKind::kCrash)) {
     BlameSharedHandle(baseline_, trial, run, *finding);
   }
-  return finding;
+  if (finding && finding->library.empty()) return finding;
+  auto leak = JudgeLeaks(baseline_, run);
+  return leak && (!finding || leak->library.empty()) ? leak : finding;
 }
 
 MaybeFinding ProgramJudge::FindAny(const Trial& trial, const ProgramOutcome& run,
@@ -295,6 +297,8 @@ MaybeFinding ProgramJudge::FindAny(const Trial& trial, const ProgramOutcome& run
     return broken ? broken : found;
   };
   if (IsOtherStart(trial)) return JudgeOtherStart(baseline_, trial, run);
+  // The rules below would take a sanitizer's report and status for the program's own error report.
+  if (!SanitizerReport(run.errors).empty()) return or_expected(JudgeProgram(baseline_, trial, run));
   if (auto finding = JudgeLongRefusal(trial, run)) return finding;
   if (auto finding = JudgeHarmfulChange(baseline_, trial, run)) return finding;
   if (IsSlowCallback(trial)) return or_expected(JudgeSlowCallback(baseline_, trial, run));

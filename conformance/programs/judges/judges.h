@@ -75,6 +75,8 @@ inline constexpr const char* kStatusZero = "status 0 after an error";
 // event. Memory that is kept only once is no finding, because the kernel frees it at the end.
 [[nodiscard]] MaybeFinding JudgeMemoryGrowth(const Baseline& baseline, const Trial& trial,
                                              const ProgramOutcome& run);
+// Finds a leak that LeakSanitizer reports in this run, but not in the baseline run.
+[[nodiscard]] MaybeFinding JudgeLeaks(const Baseline& baseline, const ProgramOutcome& run);
 
 // --- judge_status.cc
 
@@ -124,8 +126,8 @@ void BlameSharedHandle(const Baseline& baseline, const Trial& trial, const Progr
 
 // Returns the report of a sanitizer of gcc or clang, such as "AddressSanitizer: heap-use-after-free
 // client.c:12:5 in main". Empty: there is none. After a report the program ends with an error
-// status, or goes on. Both look as if the program had reported an error itself. Leaks do not count,
-// because the kernel frees the memory of a program that ends.
+// status, or goes on. Both look as if the program had reported an error itself. JudgeLeaks judges
+// leaks.
 [[nodiscard]] std::string SanitizerReport(std::string_view errors);
 // Tells whether the report (SanitizerReport) only tells of a signal that would have ended the
 // program anyway. Even a build for coverage has the runtime that prints such reports.

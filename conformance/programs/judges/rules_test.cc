@@ -191,6 +191,13 @@ class Story : public ProgramRunner {
       run.outcome.end_ns = at_ns;
     } else if (word == "summary") {
       run.summary = rest;
+    } else if (word == "leaks") {  // frames such as "app:main"
+      MemoryLeak& leak = run.outcome.leaks.emplace_back(MemoryLeak{24, 1, {}});
+      for (std::string_view frame : SplitAt(rest, ' ')) {
+        CallFrame& made = leak.stack.frames.emplace_back();
+        made.module = TakeTo(frame, ":");
+        made.function = frame;
+      }
     } else if (word == "child_crashes") {
       run.outcome.crashed = ParseSignal(rest).value();
     } else if (word == "step") {

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <utility>
 
+#include "conformance/debug/unwind.h"
 #include "conformance/programs/runner/inherited.h"
 #include "conformance/programs/runner/locator.h"
 #include "conformance/programs/runner/written_files.h"
@@ -19,6 +20,7 @@
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/world/files/writable.h"
 #include "sim/world/snapshot.h"
 
 namespace cmapsim {
@@ -130,6 +132,27 @@ std::string TextOfObstacle(SnapshotObstacle obstacle, const std::string& functio
   return "its runs do what cannot be undone, such as exec, or closing an older socket";
 }
 
+// Leaves the check for leaks to sim/preload/facts/leak_check.h. A script may start a sanitized
+// program, so each program gets the option.
+void TakeOverLeakCheck(std::vector<std::string>& variables) {
+  constexpr std::string_view kName = "LSAN_OPTIONS=";
+  auto at = std::ranges::find_if(variables, [&](auto& each) { return each.starts_with(kName); });
+  if (at == variables.end()) at = variables.emplace(at, kName);
+  at->append(":leak_check_at_exit=0");
+}
+
+bool IsCoverageFile(const std::string& path) {
+  return path.ends_with(".gcda") || path.ends_with(".profraw");
+}
+
+// Most runs of a search have the same leaks, and libdw takes milliseconds for each.
+void AddStack(MemoryLeak& leak) {
+  thread_local std::map<std::vector<std::string>, CallStack> t_known;
+  const auto [known, is_new] = t_known.try_emplace(leak.frames);
+  if (is_new) known->second = StackOf(leak.frames);
+  leak.stack = known->second;
+}
+
 auto ErrorWithProgramOutput(const std::string& error, const MemoryFile& errors) {
   const std::string said = errors.Read();
   return Error(said.empty() ? error : "\n" + said + error);
@@ -155,6 +178,7 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
     // Python must not write its cache: it would do so in each run, and then no run could begin at a
     // snapshot.
     spec.variables.emplace_back("PYTHONDONTWRITEBYTECODE=1");
+    TakeOverLeakCheck(spec.variables);
     if (!check.empty()) {
       auto host = SandboxHost::Make(jobs > 1 ? job : -1);
       if (!host) return Error(host.error());
@@ -384,6 +408,12 @@ ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const 
   outcome.errors = start.errors.Read();
   outcome.trace = std::move(ended.trace);
   ReadNotes(ended.notes, EndSignalOf(plan), outcome);
+  std::ranges::for_each(outcome.leaks, &AddStack);
+  if (WritableDirectories().empty() && std::ranges::any_of(outcome.wrote, &IsCoverageFile)) {
+    outcome.told.emplace_back(
+        "the coverage that it writes is discarded after each run; to keep it, name its directory "
+        "with --writable=DIR");
+  }
   outcome.crashed = ended.crash;
   std::ranges::move(TrackersLeftIn(outcome.trace), std::back_inserter(outcome.tracked));
   if (ended.encoded_keys != last_keys_) {

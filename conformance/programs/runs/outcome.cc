@@ -44,6 +44,21 @@ void ParseSyslogNote(std::string_view line, ProgramOutcome& outcome) {
   text.append("syslog: ").append(line) += '\n';
 }
 
+// Reads a line of WriteLeaks (sim/preload/facts/leak_check.h).
+MemoryLeak ParseLeakNote(std::string_view line) {
+  MemoryLeak leak;
+  leak.bytes = ParseNumber<int64_t>(TakeTo(line, " ")).value_or(0);
+  leak.blocks = ParseNumber<int64_t>(TakeTo(line, "\t")).value_or(0);
+  while (!line.empty()) leak.frames.emplace_back(TakeTo(line, "\t"));
+  return leak;
+}
+
+// "==102==WARNING: AddressSanitizer failed to allocate 0x10000000000 bytes"
+bool IsWarningOfSanitizer(std::string_view line) {
+  return line.starts_with("==") && TakeTo(line, "==").empty() &&
+         ParseNumber<int>(TakeTo(line, "==")).has_value();
+}
+
 }  // namespace
 
 std::string LinesOfRunFile(const std::string& name, std::string_view content) {
@@ -75,6 +90,7 @@ std::string OwnErrorOutputOf(const ProgramOutcome& run) {
   bool ignored = false;  // true up to the line with the name of an ignored exception
   for (std::string_view errors = run.errors; !errors.empty();) {
     const std::string_view line = TakeTo(errors, "\n");
+    if (IsWarningOfSanitizer(line)) continue;
     if (line.starts_with("Exception ignored ")) {
       ignored = true;
     } else if (!ignored) {
@@ -113,6 +129,8 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
     const std::string_view word = TakeWord(line);
     if (word == "blocks") {
       outcome.blocks = ParseNumber<int64_t>(line).value_or(0);
+    } else if (word == "leaked") {
+      outcome.leaks.push_back(ParseLeakNote(line));
     } else if (word == "refused") {
       if (outcome.refused.empty()) outcome.refused = line;
     } else if (word == "corosync-failed") {

@@ -137,9 +137,19 @@ std::string WhyUnused(const ProgramOutcome& run) {
 }
 
 std::vector<std::string> NotesAbout(const ProgramOutcome& run) {
-  if (!run.refused.empty()) return {NoteOnRefusedService(run)};
-  if (HasServiceRequest(run.trace)) return {};
-  return {WhyUnused(run)};
+  std::vector<std::string> notes;
+  if (!run.leaks.empty()) {
+    const std::string place = PlaceOf(run.leaks.front().stack);
+    notes.push_back("LeakSanitizer reports " + Count(run.leaks.size(), "leak") +
+                    " without any fault" + (place.empty() ? "" : ", first in " + place) +
+                    "; only other leaks are findings, and `cmapsim run` shows these");
+  }
+  if (!run.refused.empty()) {
+    notes.push_back(NoteOnRefusedService(run));
+  } else if (!HasServiceRequest(run.trace)) {
+    notes.push_back(WhyUnused(run));
+  }
+  return notes;
 }
 
 }  // namespace programs

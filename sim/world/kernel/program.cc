@@ -131,9 +131,10 @@ void ChoosePreloaded(const Mapped& program) {
   const std::string_view names = DynamicNames(program);
   const auto has = [&](std::string_view name) { return names.find(name) != names.npos; };
   if (has("__tsan_init") || has("__msan_init") || has("_cgo_topofstack")) return;
-  // AddressSanitizer's library must be loaded first.
-  if (const size_t at = names.find("libasan.so."); at != names.npos) {
-    Preloaded() << names.data() + at << " ";
+  // The library of a sanitizer that replaces malloc must be loaded first.
+  for (const std::string_view library : {"libasan.so.", "liblsan.so."}) {
+    if (const size_t at = names.find(library); at != names.npos)
+      Preloaded() << names.data() + at << " ";
   }
   Preloaded() << "/proc/self/fd/" << static_cast<uint64_t>(kPreloadFd) << "\n";
 }

@@ -26,6 +26,7 @@ plain=$faults
 ((plain > 0)) || fail "$last" 'expected faults'
 
 has_plain_faults gcc --coverage
+says 'name its directory with --writable=DIR'
 has_plain_faults gcc --coverage -DDUMP=__gcov_dump
 has_plain_faults clang --coverage -DDUMP=__gcov_dump
 has_plain_faults clang -fprofile-instr-generate -DDUMP=__llvm_profile_write_file

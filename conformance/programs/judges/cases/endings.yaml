@@ -39,7 +39,7 @@
 - finds: 'crash [AddressSanitizer: heap-use-after-free a.c:3] a sanitizer reports'
   given: 'READER; REFUSED; ends exit 1; says ==7==ERROR: AddressSanitizer: see below'
   breaks: 'says SUMMARY: AddressSanitizer: heap-use-after-free a.c:3'
-  keeps: 'says SUMMARY: AddressSanitizer: 40 byte(s) leaked in 1 allocation(s).'
+  keeps: 'both says SUMMARY: AddressSanitizer: 40 byte(s) leaked in 1 allocation(s).'
 - finds: 'crash [a.c:3:7: runtime error: overflow] a sanitizer reports'
   given: READER; REFUSED; prints limit 3
   breaks: 'says a.c:3:7: runtime error: overflow'
@@ -116,6 +116,25 @@
   given: LASTING; 64x1m RESTART; usual note blocks 10
   breaks: note blocks 74
   keeps: note blocks 73
+- finds: memory leak [show (app+0x0) main (app+0x0)] 24 bytes in 1 block, allocated in show
+  given: READER; REFUSED; COMPLAINS; ends exit 1
+  breaks:
+    - leaks app:show app:main
+    - leaks libc.so.6:asprintf app:show app:main; usual leaks app:show app:start
+    - leaks libqb.so.100:qb_rb_open_2; leaks app:show app:main
+  keeps: both leaks app:show app:main
+- finds: memory leak [qb_skiplist_create (libqb.so.100+0x0)] 24 bytes
+  given: READER; REFUSED; COMPLAINS; ends exit 1
+  breaks: leaks libqb.so.100:qb_skiplist_create
+  keeps: both leaks libqb.so.100:qb_skiplist_create
+- finds: library's memory leak [qb_rb_open_2 (libqb.so.100+0x0)] it leaks a block of qb_rb_open_2
+  given: READER; REFUSED; COMPLAINS; ends exit 1
+  breaks: leaks libqb.so.100:qb_rb_open_2
+  keeps: both leaks libqb.so.100:qb_rb_open_2
+- finds: memory leak [] it prints
+  given: READER; REFUSED; ends exit 1
+  breaks: "says SUMMARY: AddressSanitizer: 24 byte(s) leaked in 1 allocation(s)."
+  keeps: COMPLAINS
 - finds: crash [] in libcmap.so.4+0x26f0 during cmap_get, called from app:main
   given: READER; NO_MEMORY; > 9 get key=app.limit; note crashed libcmap.so.4+0x26f0 app:main
   breaks: ends crash SIGSEGV
