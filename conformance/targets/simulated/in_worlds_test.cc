@@ -47,6 +47,21 @@ TEST_F(InWorlds, TheVirtualHostGivesTheSameResults) {
   EXPECT_EQ(after_begin("inc"), after_begin("dec"));
 }
 
+// With this seed the world has another locale, in which libqb's strerror(3) looks for translations.
+TEST_F(InWorlds, TheVirtualHostCountsTheSameBlocks) {
+  const auto target = OpenForTest(Transport::kShm, kEventLoop);
+  ASSERT_NE(target, nullptr);
+  const auto blocks = [&](const std::string& op) {
+    Plan plan = PlanOf(kBegin + ("- {op: " + op) +
+                       ", key: test.a}\n- {op: finalize}\n- {op: initialize, connection: 1}\n"
+                       "faults: [{fault: host.open.errno, nth: 7, errno: EMFILE}]\n");
+    plan.seed = 1;
+    plan.watch_process = true;
+    return NumberIn(SummaryIn(HostTraceOf(*target, plan), "left"), "heap_blocks").value();
+  };
+  EXPECT_EQ(blocks("inc"), blocks("dec"));
+}
+
 TEST_F(InWorlds, EachPlanDecidesForItself) {
   const auto target = OpenForTest(Transport::kShm, kEventLoop);
   ASSERT_NE(target, nullptr);

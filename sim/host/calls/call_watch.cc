@@ -13,6 +13,7 @@
 #include "sim/host/calls/harmless_calls.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/memory/target_memory.h"
+#include "sim/plan/client/build_library.h"
 
 // These two are null without a sanitizer. If the sanitizer is linked statically, these references
 // make the program export them.
@@ -40,10 +41,13 @@ bool IsSanitizersOwnCall(const RealSystemCall& call, const void* address) {
   return begin != nullptr && address > begin && address < end && !changes_stack;
 }
 
-// The dynamic linker and the vDSO belong to the C library.
-bool IsInDynamicLinkerOrVdso(const void* address) {
+// The dynamic linker and the vDSO belong to the C library. A sanitizer that a library has loaded
+// maps its shadow memory anew to clear that of a large frame.
+bool IsCallOfRuntime(const RealSystemCall& call, const void* address) {
   Dl_info file = {};
   if (dladdr(address, &file) == 0) return false;
+  if (IsSanitizerRuntime(file.dli_fname))
+    return call.number == SYS_mmap || call.number == SYS_munmap;
   const auto base = reinterpret_cast<uintptr_t>(file.dli_fbase);
   return base == getauxval(AT_BASE) || base == getauxval(AT_SYSINFO_EHDR);
 }
@@ -56,7 +60,7 @@ std::span<const char> CodeOfCLibrary() {
 long CarryOutWatchedCall(const RealSystemCall& call, const void* address) {
   if (IsSanitizersOwnCall(call, address)) return call.Make();
   if (g_host->code() == ClientCode::kFuzzTarget) return MakeSystemCallIfHarmless(*g_host, call);
-  return IsInDynamicLinkerOrVdso(address) ? call.Make() : CarryOutSystemCall(*g_host, call);
+  return IsCallOfRuntime(call, address) ? call.Make() : CarryOutSystemCall(*g_host, call);
 }
 
 void OnWatchedCall(int signal, siginfo_t* info, void* given) {

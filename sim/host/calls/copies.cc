@@ -5,6 +5,7 @@
 #include <cstring>
 
 #include "sim/host/machine/virtual_host.h"
+#include "sim/plan/client/build_library.h"
 
 // The linker sets these around the code of the worker.
 extern "C" const char __executable_start[], etext[];
@@ -15,11 +16,12 @@ namespace {
 
 [[gnu::noinline]] void* CopyAsClient(void* to, const void* from, size_t size, const void* caller) {
   const bool is_of_library = caller < __executable_start || caller >= etext;
-  if (!is_of_library || !g_host->plan().schedule.at_copies) return std::memmove(to, from, size);
+  const CopyFunction copy = is_of_library && MarksShadow() ? g_memmove_of_asan : &std::memmove;
+  if (!is_of_library || !g_host->plan().schedule.at_copies) return copy(to, from, size);
   const HarnessScope harness;
   const int client_errno = errno;
   g_host->waits().Yield();
-  std::memmove(to, from, size);
+  copy(to, from, size);
   g_host->waits().Yield();
   errno = client_errno;
   return to;

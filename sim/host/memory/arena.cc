@@ -9,6 +9,8 @@
 #include <cstring>
 #include <utility>
 
+#include "sim/plan/client/build_library.h"
+
 namespace cmapsim {
 inline namespace host {
 namespace {
@@ -46,7 +48,7 @@ Arena::~Arena() { munmap(begin_, kSmallCapacity + kLargeCapacity + kZeroedCapaci
 // --- Large zeroed blocks -------------------------------------------------------------------------
 
 void* Arena::AllocateLargeZeroed(size_t size) {
-  const size_t bytes = (size + kPage - 1) / kPage * kPage;
+  const size_t bytes = (size + (MarksShadow() ? kGuard : 0) + kPage - 1) / kPage * kPage;
   const auto left = static_cast<size_t>(zeroed_begin() + kZeroedCapacity - zeroed_);
   if (size > kZeroedCapacity || bytes > left || zeroed_count_ == kZeroedBlocks) return nullptr;
   if (written_.count() >= kPiecesBeforeNoMore) return nullptr;
@@ -55,6 +57,7 @@ void* Arena::AllocateLargeZeroed(size_t size) {
   live_bytes_ += size;
   char* block = zeroed_;
   zeroed_ += bytes;
+  if (MarksShadow()) MarkAllocated(block, size, bytes, 0);
   return block;
 }
 
@@ -93,11 +96,11 @@ size_t Arena::ClassSize(size_t klass) {
 
 void* Arena::AllocateLarge(size_t size, bool& zero) {
   if (size > kLargeCapacity) return nullptr;
-  const size_t bytes = (size + sizeof(Header) + kPage - 1) / kPage * kPage;
+  const size_t bytes = (size + kGuard + sizeof(Header) + kPage - 1) / kPage * kPage;
   for (FreeBlock** link = &free_large_; *link != nullptr; link = &(*link)->next) {
     char* block = reinterpret_cast<char*>(*link);
     auto* header = reinterpret_cast<Header*>(block) - 1;
-    if ((header->size + sizeof(Header) + kPage - 1) / kPage * kPage != bytes) continue;
+    if ((header->size + kGuard + sizeof(Header) + kPage - 1) / kPage * kPage != bytes) continue;
     *link = (*link)->next;
     zero = false;
     return block;
@@ -110,14 +113,19 @@ void* Arena::AllocateLarge(size_t size, bool& zero) {
   return block;
 }
 
+void Arena::AddGuard(char* block, size_t size) {
+  std::memset(block + size, kGuardByte, kGuard);
+  if (MarksShadow()) MarkAllocated(block, size, (size + kGuard) / 8 * 8, sizeof(Header));
+}
+
 void* Arena::AllocateBlock(size_t size, bool& zero) {
   zero = false;
   char* block = nullptr;
   uint32_t klass = kLargeClass;
-  if (size > kSmallMax) {
+  if (size > kSmallMax - kGuard) {
     block = static_cast<char*>(AllocateLarge(size, zero));
   } else {
-    const size_t k = ClassOf(size);
+    const size_t k = ClassOf(size + kGuard);
     klass = static_cast<uint32_t>(k);
     if (free_[k] != nullptr) {
       block = reinterpret_cast<char*>(free_[k]);
@@ -132,6 +140,7 @@ void* Arena::AllocateBlock(size_t size, bool& zero) {
   }
   if (block == nullptr) return nullptr;
   reinterpret_cast<Header*>(block)[-1] = {size, klass, kLive};
+  AddGuard(block, size);
   ++live_blocks_;
   live_bytes_ += size;
   return block;
@@ -150,6 +159,7 @@ void* Arena::Allocate(size_t size, size_t alignment) {
     const size_t shift = alignment - address % alignment;
     char* aligned = block + shift;
     reinterpret_cast<Header*>(aligned)[-1] = {size, kAlignedClass, kLive};
+    AddGuard(aligned, size);
     live_bytes_ -= std::max(size + alignment, kSmallMax + 1) - size;
     return aligned;
   }
@@ -194,10 +204,17 @@ void Arena::Free(void* block) {
     // write-protected holds no stale data, and is not poisoned.
     if (written_[static_cast<size_t>(entry->begin - zeroed_begin()) / kPiece])
       std::memset(block, kFreedByte, kPage);
+    if (MarksShadow()) MarkFreed(block, kMostPoisoned);
     return;
   }
   auto& header = static_cast<Header*>(block)[-1];
   if (header.state != kLive) AbortOnInvalidFree();
+  const char* const guard = static_cast<char*>(block) + header.size;
+  if (std::count(guard, guard + kGuard, static_cast<char>(kGuardByte)) != kGuard) {
+    std::fputs("a block of memory was written behind its end\n", stderr);
+    std::abort();
+  }
+  if (MarksShadow()) MarkFreed(block, std::min(header.size, kMostPoisoned));
   header.state = kFree;
   --live_blocks_;
   live_bytes_ -= header.size;
@@ -222,6 +239,7 @@ void Arena::ReleaseOldest() {
     std::fputs("a block of memory was written after it was freed\n", stderr);
     std::abort();
   }
+  if (MarksShadow()) Unmark(block, header.size + kGuard);
   auto* entry = reinterpret_cast<FreeBlock*>(block);
   FreeBlock*& list = header.klass == kLargeClass ? free_large_ : free_[header.klass % kClasses];
   entry->next = list;
@@ -254,6 +272,11 @@ void Arena::ClearZeroed() {
 }
 
 void Arena::Reset() {
+  if (MarksShadow()) {
+    for (const auto& [begin, end] :
+         {std::pair(begin_, small_), {begin_ + kSmallCapacity, large_}, {zeroed_begin(), zeroed_}})
+      Unmark(begin, static_cast<size_t>(end - begin));
+  }
   // Zero the used memory, so that a read beyond a block does not find an earlier case's data.
   std::memset(begin_, 0, static_cast<size_t>(small_ - begin_));
   small_ = begin_;

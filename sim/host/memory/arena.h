@@ -12,6 +12,8 @@
 //
 // A freed block is filled with kFreedByte, and waits in a quarantine before it is given out again.
 // So a use after free reads nonsense, and a write after free is detected when the block leaves.
+// Guard bytes follow each block but the large zeroed ones, and an overflow is detected when the
+// block is freed. If the target has ASan, that reports both mistakes at once.
 //
 // Large zeroed blocks are write-protected until they are written (OnWrite, from the fault handler).
 // libqb allocates 1 MiB for each connection and never touches it, so thousands of connections need
@@ -72,6 +74,8 @@ class Arena {
   static constexpr size_t kPiecesMost = 16;
   static constexpr size_t kClearedByHand = size_t{1} << 20;  // more is given back to the kernel
   static constexpr size_t kSmallMax = 65536;                 // larger ones are whole pages
+  static constexpr size_t kGuard = 16;                       // bytes
+  static constexpr unsigned char kGuardByte = 0xFD;
   static constexpr size_t kClasses = 48;
   static constexpr size_t kMostPoisoned = 16384;  // bytes of a block
   // The newest block stays in the quarantine even if it is larger.
@@ -100,6 +104,7 @@ class Arena {
   [[nodiscard]] void* AllocateLargeZeroed(size_t size);
   void* AllocateLarge(size_t size, bool& zero);
   void* AllocateBlock(size_t size, bool& zero);
+  static void AddGuard(char* block, size_t size);
   void ReleaseOldest();
   void ClearLarge();
   void ClearZeroed();

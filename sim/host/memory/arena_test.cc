@@ -70,6 +70,15 @@ TEST(ArenaDeathTest, AWriteAfterFreeAborts) {
   EXPECT_DEATH(arena.EndQuarantine(), "written after it was freed");
 }
 
+TEST(ArenaDeathTest, AWriteBehindABlockAbortsWhenItIsFreed) {
+  Arena arena;
+  for (const size_t size : {0, 16, 100, 65536, 300'000}) {
+    char* const block = static_cast<char*>(arena.Allocate(size, size == 100 ? 64 : 16));
+    block[size] = 0;
+    EXPECT_DEATH(arena.Free(block), "written behind its end") << size;
+  }
+}
+
 TEST(ArenaTest, ReallocationKeepsWhatFits) {
   Arena arena;
   char* block = static_cast<char*>(arena.Allocate(10));

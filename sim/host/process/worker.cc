@@ -54,14 +54,6 @@ std::string Join(const std::vector<std::string>& words) {
   return text;
 }
 
-// A case may end inside the library, whose frames then stay poisoned for ASan.
-void ClearAsanShadowOfStacks() {
-  constexpr uintptr_t kShadow = 0x7fff8000;  // ASan's shadow on x86-64: one byte for every eight
-  // NOLINTNEXTLINE(performance-no-int-to-ptr)
-  madvise(reinterpret_cast<void*>(kShadow + kStacks / 8), (kMaxTask + 1) * kStackStep / 8,
-          MADV_DONTNEED);
-}
-
 class Worker {
  public:
   Worker(const MessageChannel& command, char* mapping, StackMemory& stack)
@@ -113,7 +105,10 @@ class Worker {
     const std::function<void()> client = [&] { task_.Run(plan); };
     for (uint32_t i = 0; i < std::max(1U, request.repeat); ++i) {
       task_.Reset();
-      if (HasAddressSanitizer()) ClearAsanShadowOfStacks();
+      // A case may end inside the library, whose frames then stay poisoned for ASan.
+      // NOLINTNEXTLINE(performance-no-int-to-ptr)
+      if (HasAddressSanitizer())
+        Unmark(reinterpret_cast<void*>(kStacks), (kMaxTask + 1) * kStackStep);
       stack_.ClearBelowCaller();
       host_.Run(plan, table, static_cast<TraceLevel>(request.level), client);
       memory_.Restore();
@@ -191,6 +186,10 @@ int Main(int argc, char** argv, StackMemory& stack) {
 }  // namespace
 }  // namespace host
 }  // namespace cmapsim
+
+// ASan calls this before it prints a report, which ends the process. Its calls are not the client's.
+// NOLINTNEXTLINE(bugprone-reserved-identifier): the sanitizer chooses the name
+extern "C" void __asan_on_error() { cmapsim::SetClient(cmapsim::Caller::kHarness); }
 
 int main(int argc, char** argv) {
   cmapsim::MakeMallocRetainFreedMemory();

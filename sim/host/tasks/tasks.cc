@@ -7,6 +7,7 @@
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/memory/target_memory.h"
 #include "sim/injection/caller.h"
+#include "sim/plan/client/build_library.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -16,6 +17,18 @@ void RunDestructor(void (*destructor)(void*), void* object) {
   SetClient(Caller::kClient);
   destructor(object);
   SetClient(Caller::kHarness);
+}
+
+// The C library reuses the stack of an earlier thread, which a run may have ended within frames
+// that ASan has poisoned.
+void UnmarkOwnStack() {
+  pthread_attr_t attributes;
+  void* begin = nullptr;
+  size_t size = 0;
+  if (pthread_getattr_np(pthread_self(), &attributes) != 0) return;
+  pthread_attr_getstack(&attributes, &begin, &size);
+  pthread_attr_destroy(&attributes);
+  Unmark(begin, size);
 }
 
 }  // namespace
@@ -101,6 +114,7 @@ void* Tasks::ThreadMain(void* argument) {
   auto& me = *static_cast<ClientThread*>(argument);
   AwaitPost(*me.turn);
   TouchTargetLocals();
+  if (MarksShadow()) UnmarkOwnStack();
   me.tasks->RunBody(me);
   return nullptr;
 }

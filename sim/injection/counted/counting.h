@@ -22,6 +22,10 @@
 namespace cmapsim {
 inline namespace injection {
 
+// Whether g_program_blocks counts exactly the blocks that client code has allocated, as the virtual
+// host does, whoever frees them. Such blocks are a little larger (memory.cc).
+[[gnu::visibility("hidden")]] inline constinit bool g_marks_client_blocks = false;
+
 using Faults = const InjectedFaults&;
 
 // The general wrapper. `argument` is a number or a path for the trace, or null. `real` gets the

@@ -2,6 +2,14 @@
 
 #include <dlfcn.h>
 #include <glob.h>
+#include <sys/mman.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <cstring>
+#include <span>
+#include <utility>
 
 namespace cmapsim {
 inline namespace client {
@@ -26,14 +34,9 @@ bool OpenRuntimeOfClang() {
   return is_open;
 }
 
-}  // namespace
-
-ErrorOr<void*> OpenLibraryOfBuild(const std::string& name) {
+ErrorOr<void*> OpenWithRuntime(const std::string& name) {
   void* library = dlopen(name.c_str(), RTLD_NOW);
-  if (library != nullptr) {
-    g_has_address_sanitizer = g_has_address_sanitizer || dlsym(library, "__asan_init") != nullptr;
-    return library;
-  }
+  if (library != nullptr) return library;
   const std::string error = dlerror();
   if (error.find(" __asan_") == error.npos && error.find(" __ubsan_") == error.npos)
     return Error(error);
@@ -42,10 +45,120 @@ ErrorOr<void*> OpenLibraryOfBuild(const std::string& name) {
         error +
         "; install clang's runtimes (Debian: libclang-rt-dev), or link with -shared-libsan");
   }
-  g_has_address_sanitizer = true;
   library = dlopen(name.c_str(), RTLD_NOW);
   if (library == nullptr) return Error(std::string(dlerror()));
   return library;
+}
+
+bool IsInThisFile(const void* address) {
+  Dl_info own = {};
+  Dl_info other = {};
+  dladdr(&g_has_address_sanitizer, &own);
+  return dladdr(address, &other) != 0 && other.dli_fbase == own.dli_fbase;
+}
+
+// Binds the string functions of the library, and of the files that it has brought, to ASan's.
+void UseStringFunctionsOfAsan(void* library) {
+  constexpr std::string_view kNames[] = {"memchr",   "memcmp",    "memcpy",  "memmove", "memset",
+                                         "snprintf", "sprintf",   "strcat",  "strchr",  "strcmp",
+                                         "strcpy",   "strlen",    "strncat", "strncmp", "strncpy",
+                                         "strnlen",  "vsnprintf", "vsprintf"};
+  const auto of_asan = [library](const std::string& name) {
+    void* const found = dlsym(library, ("__interceptor_" + name).c_str());
+    return found != nullptr ? found : dlsym(RTLD_DEFAULT, ("__interceptor_" + name).c_str());
+  };
+  g_memmove_of_asan = reinterpret_cast<CopyFunction>(of_asan("memmove"));
+  const auto rebind = [&](const char* name, void* function) {
+    // Keep a function that the worker defines.
+    if (std::ranges::count(kNames, name) == 0 || IsInThisFile(function)) return function;
+    void* const checked = of_asan(name);
+    return checked != nullptr ? checked : function;
+  };
+  for (const auto* file = static_cast<link_map*>(library); file != nullptr; file = file->l_next) {
+    if (!IsSanitizerRuntime(file->l_name)) RebindImports(*file, rebind);
+  }
+}
+
+// ASan's shadow on x86-64 has one byte for every eight: 0, the number of valid bytes, or a reason.
+constexpr size_t kGranule = 8;
+constexpr unsigned char kBesideBlock = 0xfa;
+constexpr unsigned char kInFreedBlock = 0xfd;
+
+unsigned char* ShadowOf(const void* address) {
+  constexpr uintptr_t kShadow = 0x7fff8000;
+  // NOLINTNEXTLINE(performance-no-int-to-ptr)
+  return reinterpret_cast<unsigned char*>(kShadow +
+                                          reinterpret_cast<uintptr_t>(address) / kGranule);
+}
+
+}  // namespace
+
+ErrorOr<void*> OpenLibraryOfBuild(const std::string& name) {
+  // A build of cmapsim itself with ASan has all of its functions already.
+  const bool is_late = !g_has_address_sanitizer || MarksShadow();
+  const auto library = OpenWithRuntime(name);
+  if (!library || !is_late) return library;
+  if (dlsym(*library, "__asan_init") != nullptr || dlsym(RTLD_DEFAULT, "__asan_init") != nullptr) {
+    g_has_address_sanitizer = true;
+    UseStringFunctionsOfAsan(*library);
+  }
+  return library;
+}
+
+// NOLINTBEGIN(performance-no-int-to-ptr): ELF has numbers
+void RebindImports(const link_map& file, const std::function<void*(const char*, void*)>& rebind) {
+  constexpr uintptr_t kPage = 4096;
+  std::array<uintptr_t, DT_NUM> tags = {};  // the dynamic linker has made the addresses absolute
+  for (const ElfW(Dyn)* entry = file.l_ld; entry->d_tag != DT_NULL; ++entry) {
+    if (entry->d_tag < DT_NUM) tags[static_cast<size_t>(entry->d_tag)] = entry->d_un.d_ptr;
+  }
+  for (const auto& [table, size] : {std::pair(DT_JMPREL, DT_PLTRELSZ), {DT_RELA, DT_RELASZ}}) {
+    for (const ElfW(Rela) & one :
+         std::span(reinterpret_cast<ElfW(Rela)*>(tags[table]), tags[size] / sizeof(ElfW(Rela)))) {
+      const auto& symbol = reinterpret_cast<ElfW(Sym)*>(tags[DT_SYMTAB])[ELF64_R_SYM(one.r_info)];
+      const auto type = ELF64_R_TYPE(one.r_info);
+      const bool is_call = type == R_X86_64_JUMP_SLOT ||
+                           (type == R_X86_64_GLOB_DAT && ELF64_ST_TYPE(symbol.st_info) == STT_FUNC);
+      const uintptr_t address = file.l_addr + one.r_offset;
+      void** const slot = reinterpret_cast<void**>(address);
+      if (!is_call || *slot == nullptr) continue;
+      void* const function =
+          rebind(reinterpret_cast<char*>(tags[DT_STRTAB]) + symbol.st_name, *slot);
+      if (function == *slot) continue;
+      mprotect(reinterpret_cast<void*>(address - address % kPage), kPage, PROT_READ | PROT_WRITE);
+      *slot = function;
+    }
+  }
+}
+// NOLINTEND(performance-no-int-to-ptr)
+
+void MarkAllocated(const void* block, size_t size, size_t capacity, size_t before) {
+  unsigned char* const shadow = ShadowOf(block);
+  std::memset(shadow - before / kGranule, kBesideBlock, before / kGranule);
+  std::memset(shadow + size / kGranule, kBesideBlock, capacity / kGranule - size / kGranule);
+  if (size % kGranule != 0) shadow[size / kGranule] = size % kGranule;
+}
+
+void MarkFreed(const void* block, size_t size) {
+  std::memset(ShadowOf(block), kInFreedBlock, size / kGranule + 1);
+}
+
+bool IsMarkedFreed(const void* block) { return *ShadowOf(block) == kInFreedBlock; }
+
+void Unmark(const void* begin, size_t size) {
+  constexpr size_t kPage = 4096;
+  constexpr size_t kMostWritten = 16 * kPage;
+  unsigned char* shadow = ShadowOf(begin);
+  unsigned char* const end = shadow + size / kGranule;
+  // Most of a large range has never been touched, so give its whole pages back to Linux.
+  if (static_cast<size_t>(end - shadow) > kMostWritten) {
+    const size_t head = -reinterpret_cast<uintptr_t>(shadow) % kPage;
+    const size_t pages = (static_cast<size_t>(end - shadow) - head) / kPage * kPage;
+    std::memset(shadow, 0, head);
+    madvise(shadow + head, pages, MADV_DONTNEED);
+    shadow += head + pages;
+  }
+  std::fill(shadow, end, 0);
 }
 
 bool IsSanitizerRuntime(std::string_view path) {

@@ -13,6 +13,7 @@
 #include <memory>
 #include <utility>
 
+#include "sim/injection/counted/counting.h"
 #include "sim/injection/counted/real_calls.h"
 #include "sim/injection/counted/world_client.h"
 #include "sim/plan/client/message_channel.h"
@@ -98,6 +99,9 @@ void SetUpWatchedProcess(const OwnSignals& own) {
   RestoreSettings();
   // Start with another locale, so that it shows if a library sets "C" or the environment's locale.
   if (own.has_alarm) std::setlocale(LC_ALL, "C.UTF-8");
+  // In that locale the first strerror(3) looks for translations, and keeps blocks that would count
+  // as a leak of the library.
+  [[maybe_unused]] const char* const volatile text = std::strerror(ENOMEM);
   for (const int signal : own.handled) sigaction(signal, &own.action, nullptr);
   pthread_sigmask(SIG_BLOCK, &own.blocked, nullptr);
   constexpr unsigned kSecondsOfYears = 400'000'000;  // no plan takes so long
@@ -168,6 +172,7 @@ GuestCase::GuestCase(const Plan& plan) : plan_(plan) {
 
 void GuestCase::Run(const CmapApi& api, bool counts_blocks) {
   ClientTask task(api, *this, g_world_client->trace);
+  g_marks_client_blocks = counts_blocks;
   const int64_t blocks = g_program_blocks;
   if (plan_.watch_process && !api.is_driver) SetUpWatchedProcess(OwnSignals(plan_));
   task.Run(plan_);

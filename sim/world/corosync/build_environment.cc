@@ -1,8 +1,8 @@
 #include "sim/world/corosync/build_environment.h"
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
+#include <initializer_list>
 
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/match/ubsan.h"
@@ -14,9 +14,24 @@ namespace cmapsim {
 inline namespace corosync {
 namespace {
 
-bool CallsSanitizer(const std::string& file) {
+bool NamesOneOf(const std::string& file, std::initializer_list<std::string_view> symbols) {
   const std::string bytes = ReadWhole(file).value_or("");
-  return bytes.find("__asan_init") != bytes.npos || bytes.find("__ubsan_handle_") != bytes.npos;
+  return std::ranges::any_of(symbols, [&](auto one) { return bytes.find(one) != bytes.npos; });
+}
+
+std::vector<std::string> FilesOfBuild(const std::string& file, const std::string& libraries) {
+  constexpr std::string_view kBeginnings[] = {"libcfg.",    "libcmap.",      "libcorosync",
+                                              "libcpg.",    "libknet.",      "libqb.",
+                                              "libquorum.", "libvotequorum."};
+  std::vector<std::string> files = {file};
+  for (const std::string_view directory : SplitAt(libraries, ':')) {
+    std::error_code error;
+    for (const auto& entry : std::filesystem::directory_iterator(directory, error)) {
+      if (BeginsWithOneOf(entry.path().filename().string(), kBeginnings))
+        files.push_back(entry.path());
+    }
+  }
+  return files;
 }
 
 std::string SuppressionsOption() {
@@ -50,17 +65,24 @@ std::vector<std::string> VariablesOfBuild(const std::string& libraries, BuildUse
 }
 
 bool IsSanitized(const std::string& file, const std::string& libraries) {
-  constexpr std::array kBeginnings = {"libcfg.",  "libcmap.", "libcorosync", "libcpg.",
-                                      "libknet.", "libqb.",   "libquorum.",  "libvotequorum."};
-  for (const std::string_view directory : SplitAt(libraries, ':')) {
-    std::error_code error;
-    for (const auto& entry : std::filesystem::directory_iterator(directory, error)) {
-      const std::string name = entry.path().filename();
-      const auto begins = [&name](const char* beginning) { return name.starts_with(beginning); };
-      if (std::ranges::any_of(kBeginnings, begins) && CallsSanitizer(entry.path())) return true;
-    }
+  return std::ranges::any_of(FilesOfBuild(file, libraries), [](const std::string& one) {
+    return NamesOneOf(one, {"__asan_init", "__ubsan_handle_"});
+  });
+}
+
+ErrorOr<void> CheckSanitizers(const std::string& file, const std::string& libraries) {
+  for (const std::string& one : FilesOfBuild(file, libraries)) {
+    if (!NamesOneOf(one, {"__tsan_init", "__msan_init", "liblsan.so"})) continue;
+    return Error(one +
+                 " was built with -fsanitize=thread, memory or leak, which is not supported "
+                 "and would miss defects in a check; expected "
+                 "-fsanitize=address,undefined, or no sanitizer");
   }
-  return CallsSanitizer(file);
+  return {};
+}
+
+bool HasCoverageCounters(const std::string& file) {
+  return NamesOneOf(file, {"GCOV_PREFIX", "__llvm_prf_cnts"});
 }
 
 std::vector<std::string> SanitizerReportIn(std::string_view log) {

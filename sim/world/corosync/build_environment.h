@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/core/error_or.h"
+
 namespace cmapsim {
 inline namespace corosync {
 
@@ -31,13 +33,17 @@ enum class BuildUser : uint8_t {
 // Tells whether the file, or a library of corosync, libqb or knet in these directories, was built
 // with ASan or UBSan.
 [[nodiscard]] bool IsSanitized(const std::string& file, const std::string& libraries);
+// Fails if one of those files has a sanitizer whose findings a check would miss.
+[[nodiscard]] ErrorOr<void> CheckSanitizers(const std::string& file, const std::string& libraries);
+// Tells whether the file was built for gcov or llvm-cov.
+[[nodiscard]] bool HasCoverageCounters(const std::string& file);
 
 // Returns the first line of the first report of a sanitizer in the log, and its stack.
 [[nodiscard]] std::vector<std::string> SanitizerReportIn(std::string_view log);
 
 inline constexpr char kNoteOnSanitizers[] =
     "cmapsim: note: the build has a sanitizer. corosync's misaligned accesses and its leaks at "
-    "exit are known, and ASan does not watch the heap of cmapsim's own clients";
+    "exit are known";
 
 }  // namespace corosync
 }  // namespace cmapsim

@@ -14,14 +14,14 @@ static __typeof__(cmap_context_set) *genuine;
 __attribute__((constructor)) static void find(void) { genuine = dlsym(RTLD_NEXT, "cmap_context_set"); }
 cs_error_t cmap_context_set(cmap_handle_t handle, const void *context) {
   int numbers[2] = {0, 0};
-  char *volatile place = (char *)numbers + OFFSET;
+  char *volatile place = (char *)numbers + CHOICE;
   *(int *)place = 1;
   return genuine(handle, context);
 }
 END
-# library STATUS COMPILER OFFSET OPTION...
+# library STATUS COMPILER CHOICE OPTION...
 library() {
-  "$2" -g -shared -fPIC -fsanitize=address,undefined -DOFFSET="$3" -o "$work/libcmap.so.0" "$work/library.c" \
+  "$2" -g -shared -fPIC -fsanitize=address,undefined -DCHOICE="$3" -o "$work/libcmap.so.0" "$work/library.c" \
     -Wl,--no-as-needed -lcmap || fail "$2 cannot build the library"
   call "$1" check --library="$work/libcmap.so.0" --transport=shm --clause=cmap_context_set.returns --cases=4 \
     --shrink-seconds=0 --jobs=1 --findings="$work/found" "${@:4}"
@@ -38,7 +38,49 @@ for compiler in gcc clang; do
   says 'AddressSanitizer: stack-buffer-overflow'
 done
 
+cat >"$work/library.c" <<'END'
+#define _GNU_SOURCE
+#include <corosync/cmap.h>
+#include <dlfcn.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+static __typeof__(cmap_context_set) *genuine;
+__attribute__((constructor)) static void find(void) { genuine = dlsym(RTLD_NEXT, "cmap_context_set"); }
+cs_error_t cmap_context_set(cmap_handle_t handle, const void *context) {
+  static char source[] = "0123456789";
+  volatile size_t size = sizeof source;
+  char *volatile block = malloc(8), local[8], *volatile on_stack = local;
+  if (block == NULL) return CS_ERR_NO_MEMORY;
+  {
+    char large[1 << 20], *volatile escapes = large; /* ASan maps its shadow anew */
+  }
+  CHOICE;
+  free(block);
+  return genuine(handle, context);
+}
+END
+test_case 'ASan sees the heap and the string functions, and needs no world for a large frame'
+library 0 gcc '' --service=sim
+[[ $err != *'in worlds'* ]] || fail "$last" 'expected no world' "$err"
+in_world='close(dup(2))'
+while read -r kind mistake; do
+  library 1 gcc "$mistake" --service=sim
+  says "AddressSanitizer: $kind"
+  says 'library.c:18'
+done <<END
+heap-buffer-overflow block[8] = 0
+heap-buffer-overflow $in_world; strcpy(block, source)
+heap-use-after-free free(block); block[0] = 0
+heap-use-after-free $in_world; free(block); block[0] = 0
+stack-buffer-overflow memcpy(on_stack, source, size)
+END
+
 needs_corosync
+
+test_case 'ASan sees the heap of a library beside a real corosync'
+library 1 gcc 'block[8] = 0' --service=corosync
+says 'AddressSanitizer: heap-buffer-overflow'
 
 test_case 'a daemon with sanitizers'
 # The daemon loads this libcorosync_common, and so do the probes of a cluster.
