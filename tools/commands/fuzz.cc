@@ -56,8 +56,8 @@ class CorpusDirectory {
   ErrorOr<std::vector<FuzzCase>> Read(const std::function<bool()>& late) {
     std::vector<FuzzCase> cases;
     if (path_.empty()) return cases;
+    MakeDirectories(path_, 0777, /*always=*/0700);
     std::error_code error;
-    std::filesystem::create_directories(path_, error);
     std::vector<std::string> files;
     for (const auto& entry : std::filesystem::directory_iterator(path_, error)) {
       const std::string extension = entry.path().extension();

@@ -82,10 +82,8 @@ std::string WithoutMiddle(std::string_view text, size_t most) {
 
 ErrorOr<void> WriteFindingFile(const std::string& path, std::string_view text) {
   const std::string directory = std::filesystem::path(path).parent_path();
-  std::error_code error;
-  std::filesystem::create_directories(directory, error);
-  if (error)
-    return Error(NoteWriteError(directory + ": cannot create this directory: " + error.message()));
+  if (!MakeDirectories(directory, 0777, /*always=*/0700))
+    return Error(NoteWriteError(SystemError(directory + ": cannot create this directory").value()));
   return WriteFileAtomically(path, text);
 }
 
