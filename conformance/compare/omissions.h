@@ -1,7 +1,8 @@
 // Finds what an old search tried and a new one has left out. A finding that the new search lacks is
 // fixed only if that search could have found it.
 //
-//   OmissionByOptions(old.identity, now.identity, SearchSubject::kProgram)  // "it has --faults=host.*"
+//   OmissionByOptions(old.identity, now.identity, SearchSubject::kProgram)
+//   // "it has --faults=host.*"
 #pragma once
 
 #include <cstdint>

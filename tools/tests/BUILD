@@ -48,6 +48,7 @@ TESTS = {
     ],
     "conformance_test_test": [
         "//tools:conformance_test",
+        "//tools:for_user.sh",
         "//fixtures/wrong:same_handle.so",
         "//fixtures/wrong/unsteady:late_once.so",
     ],

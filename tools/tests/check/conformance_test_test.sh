@@ -81,6 +81,22 @@ xml_has "plan: $dir/outputs/cmapsim-findings/"
 xml_has '<property name="cause" value="cmap_initialize.handle_identifies'
 [[ ! -e $dir/machine ]] || fail 'the machine is blamed for what the library does'
 
+test_case 'at the timeout, a rule writes its XML and its reports'
+rule=(tools/for_user.sh cached t.runfiles cmapsim tools/conformance_test --transport=shm)
+mkdir "$work/timeout"
+XML_OUTPUT_FILE=$work/timeout/test.xml TEST_UNDECLARED_OUTPUTS_DIR=$work/timeout terminate_after '^finding:' \
+  "${rule[@]}" --library=fixtures/wrong/same_handle.so --cases=100000000
+prints 'does not conform'
+grep -q '<failure' "$work/timeout/test.xml" || fail "$last" 'expected a failure in the XML'
+[[ -s $work/timeout/report.html ]] || fail "$last" 'expected report.html'
+
+test_case 'a rule whose result is cached refuses an absolute path'
+for word in --library=/opt/a.so /opt/a.yaml -f/etc/a.conf '--driver=python3 /opt/a.py' --env=A=b:/opt; do
+  expect 2 'give the rule tags = ["external"]' "${rule[@]}" "$word"
+done
+ends 0 tools/for_user.sh cached t.runfiles cmapsim true a/b ../a //a:b --url=http://a/b
+ends 0 tools/for_user.sh external t.runfiles cmapsim true /opt/a.yaml
+
 test_case 'if the machine causes a problem, the library does not fail, and Bazel gets a message'
 blames_the_machine() { # TEXT
   [[ $(<"$dir/machine") == machine*"$1"* ]] || fail "Bazel is not told of the machine: $1"
