@@ -228,7 +228,7 @@ ErrorOr<int> ReportProgramFindings(const SearchOptions& common, const ProgramSea
       search.owner);
   if (std::ranges::count(found.sorted.causes, "", &ProgramCause::known) > 0) directory.Claim();
   const auto written = WriteProgramFindings(search.command, directory.path(), found.sorted.causes,
-                                            found.whole && found.problem.empty());
+                                            found.whole && found.complete && found.problem.empty());
   RecordedSearch record = {
       .identity = common.wants_records() ? IdentityOfSearch(common, search) : Identity(),
       .outcome = {},
