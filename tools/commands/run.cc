@@ -29,6 +29,7 @@
 #include "tools/commands/core/options/nearest.h"
 #include "tools/commands/core/options/option_rules.h"
 #include "tools/commands/core/output.h"
+#include "tools/commands/core/writable_option.h"
 #include "tools/commands/debug/debugger.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/corosync_options.h"
@@ -105,9 +106,9 @@ ErrorOr<std::vector<std::string>> VariablesOf(const RunOptions& options) {
 }
 
 // Notes that a test must not ignore. With --strict they decide the exit status.
-std::vector<std::string> NotesOf(const RunOptions& options, const Plan& plan, const PlanUse& use,
+std::vector<std::string> NotesOf(const RunOptions& options, const PlanReview& review,
                                  const RunResult& run) {
-  std::vector<std::string> notes = PlanNotes(plan, run.trace, use);
+  std::vector<std::string> notes = review.notes;
   for (std::string& note : notes) note.insert(0, options.plan + ": ");
   notes.insert(notes.end(), run.told.begin(), run.told.end());
   if (options.dump_keys && !DecodeKeys(run.encoded_keys))
@@ -162,16 +163,32 @@ int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult&
   for (const std::string& sentence : world.told) {
     Inform("cmapsim: " + sentence);
   }
-  const std::vector<std::string> notes =
-      NotesOf(options, plan, PlanUseForProgram(world.spec.corosync), run);
+  const int status =
+      options.pass_status ? ExitStatusOfProgram(run, bounds) : StatusOfEnding(run, bounds);
+  PlanReview review = ReviewPlan(
+      plan, run.trace, PlanUseForProgram(world.spec.corosync),
+      bounds.until_by == TimeBoundSource::kUser ? std::optional(bounds.until_ns) : std::nullopt);
+  if (status != kConforms || plan.generated || options.pass_status) {
+    review.notes.insert(review.notes.end(), review.missed.begin(), review.missed.end());
+    review.missed.clear();
+  }
+  const std::vector<std::string> notes = NotesOf(options, review, run);
   for (const std::string& note : notes) {
     Inform("cmapsim: note: " + note);
   }
+  for (const std::string& missed : review.missed)
+    Inform("cmapsim: " + options.plan + ": " + missed);
   if (!printed) return FailWith(printed.error());
-  if (options.strict && !notes.empty()) {
+  if (!review.missed.empty()) {
+    return FailWith(options.plan +
+                    ": a part of the plan was not tested; correct each fault or step above, or "
+                    "give it `optional: true`");
+  }
+  const bool has_finding = status == kFinding && !options.pass_status;
+  if (options.strict && !notes.empty() && !has_finding) {
     return FailWith("--strict: the notes above make the status 2");
   }
-  return options.pass_status ? ExitStatusOfProgram(run, bounds) : StatusOfEnding(run, bounds);
+  return status;
 }
 
 // Runs a test program that uses cmapsim/test.h, or its wrapper.
@@ -225,6 +242,7 @@ std::optional<int> RunProgram(const RunOptions& options, const Plan& plan, const
   auto world = PrepareWorld({options.plan, std::move(variables), options.program, *corosync}, plan);
   if (!world) return FailWith(world.error());
   WorldSpec& spec = world->spec;
+  UseOverlayIfGenerated(plan, spec);
   spec.bounds = bounds;
   spec.recording = {.logs = !options.world_log.empty() || !options.same_as.empty(),
                     .traces = !options.trace.empty(),
@@ -300,8 +318,9 @@ Command AddRun(CommandLine& line) {
               "Exit with the program's status, or 128 plus the signal number after a crash");
   run.AddFlag(
       "--strict", options->strict,
-      "Exit with status 2 if a note was printed, as when a fault, a step or a setting had no "
+      "Without a finding, exit with status 2 if a note was printed, as when a setting had no "
       "effect, or connections stayed open");
+  AddWritableOption(run);
   run.AddFlag("--dump-keys", options->dump_keys,
               "Print the map's keys at the end, as a plan that begins with them");
   run.Ignore({"--world", "--virtual-host"});

@@ -199,7 +199,7 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
   if (!worlds) return Error(worlds.error());
   search.worlds = std::move(*worlds);
   for (const std::string& sentence : prepared->told) InformAboutProgram(search, sentence);
-  search.command.run_words += options.corosync.Words();
+  search.command.run_words += options.corosync.Words() + WritableWords();
   search.baseline.command = options.program;
   search.corosync = *corosync;
   search.baseline.real_corosync = corosync->has_value();

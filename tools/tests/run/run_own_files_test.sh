@@ -54,4 +54,43 @@ else
   echo 'SKIPPED a device that is refused: the machine has none'
 fi
 
+test_case 'a generated plan writes to an overlay, and a hand-written one to the real files'
+mkdir logs
+# leaves CONTENT PLAN: both commands leave this in the file, and always write to logs.
+leaves() {
+  local command
+  printf '%b\n' "$2" >plan.yaml
+  for command in 'run --plan' replay; do
+    echo old | tee conf >logs/log
+    # shellcheck disable=SC2086 # it has two words
+    call 0 $command plan.yaml --writable=logs -- sh -ec 'echo new | tee conf >logs/log; grep -q new conf'
+    [[ $(<conf) == "$1" && $(<logs/log) == new ]] || fail "$last" "$2" "$(head conf logs/log)"
+    [[ $1 == new ]] || says 'writes go to a temporary overlay'
+  done
+}
+leaves new 'cmapsim: 1'
+leaves old 'cmapsim: 1\ngenerated: true'
+leaves old '# finding: crash\ncmapsim: 1'
+run 2 --plan=plan.yaml --writable=missing -- touch made
+[[ ! -e made ]] || fail "$last" 'has run the program'
+
+test_case "a finding's own command repeats it with the sweep's overlay and writable directories"
+echo old >conf
+search 1 'finding:' sweep --jobs=1 --faults='service.connection*' --writable=logs -- \
+  sh -c 'corosync-cmapctl -g totem.version >conf 2>/dev/null; echo new >logs/log'
+rm logs/log
+ends 0 env PATH="${cmapsim%/*}:$PATH" sh -c "$(sed -n '/^Repeat it:/{n;p;q}' findings/*/*/finding.txt)"
+[[ $(<conf) == old && -s logs/log ]] || fail "$last" "$(head conf logs/log)"
+
+test_case "the umask is 022 with an overlay, and otherwise the caller's; it never changes a world's files"
+with_umask() { ends 0 sh -c 'umask "$0"; exec "$@"' "$1" "$cmapsim" run "${@:2}"; }
+with_umask 277 --plan=plan.yaml -- sh -ec 'umask; corosync-cmapctl -g totem.version'
+prints_just $'0022\ntotem.version (u32) = 2'
+with_umask 277 -- sh -ec 'umask; corosync-cmapctl -g totem.version'
+prints_just $'0277\ntotem.version (u32) = 2'
+if [[ -x /usr/sbin/corosync ]]; then
+  with_umask 277 --corosync -- stat -c %a /etc/corosync /etc/corosync/corosync.conf
+  prints_just $'755\n644'
+fi
+
 finish

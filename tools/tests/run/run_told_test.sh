@@ -33,13 +33,29 @@ steps:
   - {op: set, by: peer, key: test.a, value: uint8:1}
   - {op: delete, by: peer, after: 1h, key: test.a}
 END
-run 0 --plan="$work/undone.yaml" -- corosync-cmapctl -g test.a
+run 2 --plan="$work/undone.yaml" -- corosync-cmapctl -g test.a
 says 'undone.yaml: fault 0, service.process.kill, never injected'
 says 'undone.yaml: step 0, set by a peer, failed: CS_ERR_ACCESS; clients cannot change config.reload_in_progress'
 says 'undone.yaml: step 2, delete by a peer, was never reached'
 [[ $err != *'step 1'* ]] || fail "$last" "$err"
-run 2 --strict --plan="$work/undone.yaml" -- corosync-cmapctl -g test.a
+says 'or give it `optional: true`'
+run 1 --strict --plan="$work/undone.yaml" -- false
+says 'fault 0, service.process.kill, never injected'
+run 0 --pass-status --plan="$work/undone.yaml" -- true
+echo 'generated: true' >>"$work/undone.yaml"
+run 0 --plan="$work/undone.yaml" -- true
+says 'fault 0, service.process.kill, never injected'
+run 2 --strict --plan="$work/undone.yaml" -- true
 says '--strict: '
+for part in 'faults: [{fault: service.process.kill, nth: 99' 'steps: [{op: service, action: start' \
+  'steps: [{op: delete, by: peer, key: no.such.key' 'steps: [{op: signal, signal: SIGHUP, after: 1h'; do
+  write_plan "$part}]"
+  run 2 --until=2h --plan="$work/plan.yaml" -- sleep 1
+  write_plan "$part, optional: true}]"
+  run 0 --strict --plan="$work/plan.yaml" -- sleep 1
+done
+write_plan 'steps: [{op: get, by: peer, key: no.such.key}, {op: signal, signal: SIGHUP, after: 1h}]'
+run 0 --until=1m --plan="$work/plan.yaml" -- sleep 2h
 run 0 --strict --plan=$plans/tracking-over-days.yaml -- corosync-cmapctl -t test.a
 [[ $err != *note* ]] || fail "$last" "$err"
 
@@ -86,7 +102,7 @@ says "note: the program was refused corosync's quorum: of corosync's services on
 
 test_case 'statistics: clients cannot set them, and they count by themselves'
 printf 'cmapsim: 1\nsteps: [{op: set, by: peer, key: stats.srp.mcast_tx, value: uint64:7}]\n' >"$work/statistic.yaml"
-run 0 --plan="$work/statistic.yaml" -- corosync-cmapctl -m stats -g stats.srp.mcast_tx
+run 2 --plan="$work/statistic.yaml" -- corosync-cmapctl -m stats -g stats.srp.mcast_tx
 prints_just 'stats.srp.mcast_tx (u64) = 4'
 says 'failed: CS_ERR_ACCESS; clients cannot change stats.srp.mcast_tx'
 if [[ -x /usr/bin/python3 ]]; then

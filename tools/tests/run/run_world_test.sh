@@ -21,7 +21,7 @@ says 'exit 0 after 1h of virtual time'
 
 write_plan 'steps: [{op: set, by: peer, key: test.peer, value: "uint8:3", after: 1h}]
 faults: [{fault: service.reply.delay, nth: 1, delay: 2s}, {fault: service.reply.delay, nth: 1000, delay: 2s}]'
-run 0 --plan="$work/plan.yaml" -- sh -c \
+run 2 --plan="$work/plan.yaml" -- sh -c \
   'corosync-cmapctl -s test.a u8 1; date +%S; sleep 3600; corosync-cmapctl -g test.a; corosync-cmapctl -g test.peer'
 prints_just '02
 test.a (u8) = 1
