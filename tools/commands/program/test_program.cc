@@ -36,9 +36,12 @@ std::vector<std::string> EnvironmentOf(const TestProgram& tests) {
   } else {
     variables["CMAPSIM_TESTS"] = "1";
     variables["LD_BIND_NOW"] = "1";  // otherwise the first call of each function allocates memory
+    const ProgramKind kind = KindOf(tests.program);
+    // Otherwise the allocator reads the clock while it holds a lock, and tests count that call.
+    // AddressSanitizer reads this variable too.
+    if (kind.seeks_leaks) variables["LSAN_OPTIONS"] += ":allocator_release_to_os_interval_ms=-1";
     std::string& libraries = variables["LD_PRELOAD"];
-    libraries = KindOf(tests.program).preload_first + tests.preload +
-                (libraries.empty() ? "" : ":" + libraries);
+    libraries = kind.preload_first + tests.preload + (libraries.empty() ? "" : ":" + libraries);
   }
   std::vector<std::string> all;
   for (const auto& [name, value] : variables) {
