@@ -17,6 +17,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <functional>
+#include <mutex>
 #include <stdexcept>
 #include <thread>
 
@@ -64,6 +65,17 @@ CMAPSIM_TEST(Bad, ReplacesItself) { execl("/bin/true", "true", nullptr); }
 CMAPSIM_TEST(Bad, WaitsForEver) {
   cmap_handle_t handle = Connect();
   cmap_dispatch(handle, CS_DISPATCH_ONE);
+}
+CMAPSIM_TEST(Bad, LocksInTwoOrders) {
+  std::mutex first;
+  std::mutex second;
+  const std::scoped_lock holds_first(first);
+  const std::jthread other([&] {
+    const std::scoped_lock holds_second(second);
+    const std::scoped_lock wants_first(first);
+  });
+  sleep(1);
+  const std::scoped_lock wants_second(second);
 }
 CMAPSIM_TEST(Bad, CallsForEver) {
   int fd = -1;

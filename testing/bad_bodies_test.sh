@@ -44,8 +44,10 @@ says WaitsForAScript 'FAILED ' '= deadlock SIGSTOP'
 says WaitsForAStoppedService 'FAILED ' 'waits again and again' '= stall sem_timedwait'
 says ReplacesItself 'FAILED ' 'exit 0'
 says WaitsForEver 'FAILED ' 'waits for what never comes' 'dispatch handle=h1 mode=ONE' '= deadlock poll'
-says CallsForEver 'FAILED ' '= livelock calls'
-says ComputesForEver 'FAILED ' '= hang'
+says LocksInTwoOrders 'FAILED ' 'thread 0 waits in pthread_mutex_lock for a mutex that thread 1 holds' \
+  "bad_bodies.cc:$(line_of wants_second)" "bad_bodies.cc:$(line_of wants_first)"
+says CallsForEver 'FAILED ' '= livelock calls' "bad_bodies.cc:$(line_of 'poll(&event')"
+says ComputesForEver 'FAILED ' '= hang' 'thread 0 runs' "bad_bodies.cc:$(line_of 'while (ever)')"
 says Jumps 'FAILED ' 'left by longjmp'
 says JumpsLater 'FAILED ' 'left by longjmp'
 says ThrowsLater 'FAILED ' 'the body threw an exception: thrown'

@@ -32,6 +32,7 @@ cc_binary(
         "//sim/plan/fairness",
         "//sim/preload:guest",
         "//sim/preload:program_calls",
+        "//sim/world/stuck",
         "//testing/include:headers",
     ],
 )

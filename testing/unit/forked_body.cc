@@ -18,6 +18,7 @@
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/child_host.h"
+#include "sim/world/stuck/stuck_watch.h"
 #include "sim/world/world.h"
 #include "testing/unit/body.h"
 #include "testing/unit/coverage.h"
@@ -37,7 +38,9 @@ std::string PathOfThisLibrary() {
   return own.dli_fname;
 }
 
-std::unique_ptr<World> BeginWorld(const Plan& plan, bool forks) {
+std::string RootOfCmapsim() { return RootOfFile(PathOfThisLibrary(), kTestHost); }
+
+std::unique_ptr<World> BeginWorld(const Plan& plan, bool forks, WorldWatcher* watcher) {
   std::optional<CorosyncSetup> corosync = SetupFromEnvironment();
   if (corosync) {
     corosync->AdmitCaller();
@@ -46,17 +49,17 @@ std::unique_ptr<World> BeginWorld(const Plan& plan, bool forks) {
   // Use a shorter horizon for a real corosync: it is never idle, so virtual time costs real time.
   const Nanos horizon_ns = corosync ? 2 * kHour : 30 * kDay;
   // Unlike a plan's steps, test code reads clocks while it works, so by default a call takes 1 ns.
-  const WorldSpec spec = {.entry = AdoptEntry{.call_ns = plan.clock_reading_ns.value_or(1)},
-                          .variables = {"LC_ALL=C", "TZ=UTC"},
-                          .corosync = std::move(corosync),
-                          .bounds = {.until_ns = plan.horizon_ns > 0 ? plan.horizon_ns : horizon_ns,
-                                     .call_limit = 4 * kMostIdleCalls,
-                                     .cpu_limit_ns = forks ? 2 * kSecond : 0,
-                                     .idle_limit = kMostIdleCalls},
-                          .recording = {.traces = true}};
-  auto world = World::Start(
-      ChildHost::WithKeeper(WorldFiles().Below(RootOfFile(PathOfThisLibrary(), kTestHost))), spec,
-      std::cref(plan));
+  WorldSpec spec = {.entry = AdoptEntry{.call_ns = plan.clock_reading_ns.value_or(1)},
+                    .variables = {"LC_ALL=C", "TZ=UTC"},
+                    .corosync = std::move(corosync),
+                    .bounds = {.until_ns = plan.horizon_ns > 0 ? plan.horizon_ns : horizon_ns,
+                               .call_limit = 4 * kMostIdleCalls,
+                               .cpu_limit_ns = forks ? 2 * kSecond : 0,
+                               .idle_limit = kMostIdleCalls},
+                    .recording = {.traces = true}};
+  spec.watcher = watcher;
+  auto world = World::Start(ChildHost::WithKeeper(WorldFiles().Below(RootOfCmapsim())), spec,
+                            std::cref(plan));
   if (!world) RefuseTests(world.error());
   return std::move(*world);
 }
@@ -99,7 +102,8 @@ void StoreRunResult(ErrorOr<RunResult> ended, Reports& reports, BodyEnd& end) {
 BodyEnd RunForked(Reports& reports, const BodyPlan& plan, void (*body)(void*), void* context) {
   const int errors = memfd_create("cmapsim-errors", MFD_CLOEXEC);
   if (errors < 0) RefuseTests(SystemError("no memory for its standard error").value());
-  const auto world = BeginWorld(plan.plan, /*forks=*/true);
+  StuckWatch stuck(RootOfCmapsim() + "/" + std::string(kStackPrinter));
+  const auto world = BeginWorld(plan.plan, /*forks=*/true, &stuck);
   PrepareCoverage();
   std::fflush(nullptr);  // otherwise both processes would write the buffered text
   const auto child = world->Fork([errors] {
@@ -128,6 +132,7 @@ BodyEnd RunForked(Reports& reports, const BodyPlan& plan, void (*body)(void*), v
   end.errors = ReadErrors(errors);
   close(errors);
   end.places = CrashPlaces(world->shared());
+  end.stuck_threads = stuck.lines();
   return end;
 }
 
@@ -142,7 +147,7 @@ void PrintGdbAdviceOnce() {
 BodyEnd RunWithoutFork(Reports& reports, const BodyPlan& plan, void (*body)(void*), void* context) {
   PrintGdbAdviceOnce();
   PrepareEnvironment();
-  const auto world = BeginWorld(plan.plan, /*forks=*/false);
+  const auto world = BeginWorld(plan.plan, /*forks=*/false, nullptr);
   if (auto joined = world->Join(); !joined) RefuseTests("CMAPSIM_NO_FORK: " + joined.error());
   std::jmp_buf again;
   {

@@ -24,8 +24,9 @@ struct BodyEnd {
   int status = 0;  // of its process, as from wait(2)
   std::vector<Report> reports;
   Notes notes;
-  std::vector<std::string> places;  // where it crashed, the innermost function first
-  bool has_copy = false;            // Reports::MarkChildReturnedFromBody
+  std::vector<std::string> places;         // where it crashed, the innermost function first
+  std::vector<std::string> stuck_threads;  // lines with their stacks, at a deadlock, hang or spin
+  bool has_copy = false;                   // Reports::MarkChildReturnedFromBody
 };
 
 [[nodiscard]] BodyEnd RunBody(void (*body)(void* context), void* context);

@@ -101,6 +101,7 @@ void TestResult::AddEnding() {
   message += is_by_sanitizer ? "A sanitizer has reported an error."
                              : MeaningOfEnding(*ending) + ": " + std::string(ending->words);
   for (const std::string& place : end_.places) message += "\n  in " + place;
+  for (const std::string& line : end_.stuck_threads) message += "\n  " + line;
   end_.reports.push_back({CMAPSIM_FAILED, "", 0, std::move(message)});
 }
 
