@@ -48,6 +48,19 @@ void CheckExports(const LoadedFile& own) {
   if (!checked) Refuse(checked.error());
 }
 
+// UBSan checks a virtual call by writing into a pipe with a raw system call. The linker wraps the
+// checks of the program (testing/fuzz.c), and these wrappers serve its shared libraries.
+constexpr const char* kChecksOfType[] = {"__ubsan_handle_dynamic_type_cache_miss",
+                                         "__ubsan_handle_dynamic_type_cache_miss_abort"};
+
+template <size_t kIndex>
+void CheckTypeAsHarness(void* data, void* object, void* hash) {
+  const HarnessScope harness;
+  static const auto check =
+      reinterpret_cast<void (*)(void*, void*, void*)>(dlsym(RTLD_DEFAULT, kChecksOfType[kIndex]));
+  check(data, object, hash);
+}
+
 bool ConnectsToOtherService(const LoadedFile& file) {
   return file.HasImportWithPrefix("corosync_cfg_") || file.HasImportWithPrefix("cpg_") ||
          file.HasImportWithPrefix("quorum_") || file.HasImportWithPrefix("votequorum_");
@@ -73,8 +86,8 @@ void RegisterVerdictAtExit() {
        {std::pair("__tsan_init", "ThreadSanitizer"), {"__msan_init", "MemorySanitizer"}}) {
     if (dlsym(RTLD_DEFAULT, symbol) == nullptr) continue;
     Refuse(std::string(name) +
-           " does not see what the simulated calls do, and would blame a right "
-           "client; expected -fsanitize=address,undefined, or no sanitizer");
+           " does not see what the simulated calls do, and is not supported; "
+           "expected -fsanitize=address,undefined, or no sanitizer");
   }
   const auto has_this_release = [](const LoadedFile& file) {
     return file.Imports().contains("cmapsim_fuzz_input_2");
@@ -83,6 +96,8 @@ void RegisterVerdictAtExit() {
   RegisterVerdictAtExit();
   WatchAllocations();
   for (const LoadedFile& file : files) {
+    file.Rebind({{kChecksOfType[0], Address(&CheckTypeAsHarness<0>)},
+                 {kChecksOfType[1], Address(&CheckTypeAsHarness<1>)}});
     if (!file.Contains(Address(&AdoptProcess))) continue;
     CheckExports(file);
     file.Rebind(UnsanitizedStringFunctions());
