@@ -10,6 +10,7 @@ table=$PWD/docs/reference/tools.md from=$PWD/testing/tools
 tools/install --prefix="$work/prefix" >"$work/out" 2>&1 || { cat "$work/out"; exit 1; }
 cmapsim=$work/prefix/bin/cmapsim PATH=$work/prefix/bin:$PATH
 read -ra test_flags < <(PKG_CONFIG_PATH=$work/prefix/lib/pkgconfig pkg-config --cflags --libs cmapsim)
+read -ra fuzz_flags < <(PKG_CONFIG_PATH=$work/prefix/lib/pkgconfig pkg-config --cflags --libs cmapsim-fuzz)
 export CMAPSIM=$cmapsim RC_PARAMS='seed=1 max_success=20 noshrink=1'
 is_long_part && long=1 || long=0
 unset XML_OUTPUT_FILE GTEST_SHARD_INDEX GTEST_TOTAL_SHARDS
@@ -18,7 +19,7 @@ declare -A flags_of=([gcov]=--coverage [llvm-cov]='-fprofile-instr-generate -fco
   [ASan]=-fsanitize=address [LSan]=-fsanitize=leak [UBSan]=-fsanitize=undefined
   [TSan]=-fsanitize=thread [gdb]='')
 # The rows of the table, by their first words, and the entry points that prove them.
-declare -A entries_of=([unit]=unit [run]=run)
+declare -A entries_of=([unit]=unit [run]=run [fuzz]=target [fuzzers]=fuzzer [libraries]=library)
 
 # Each entry point has two functions, which work in an empty directory:
 #   build_ENTRY FLAG...     builds ./program and ./libclient.so
@@ -31,7 +32,9 @@ link_client() { # SOURCE FLAG...
   compile -shared -o libclient.so client.o "${@:2}" -lcmap
   compile -o program "$@" -L. -lclient -Wl,-rpath,"$PWD" "${libraries[@]}"
 }
-status_for() { [[ $1 == right ]] && echo 0 || echo "$2"; } # right|wrong STATUS_IF_WRONG
+status_for() { # right|wrong|refused STATUS_IF_WRONG
+  case $1 in right) echo 0 ;; wrong) echo "$2" ;; refused) echo 2 ;; esac
+}
 gdb_commands=(gdb -nx -q -batch -ex 'set breakpoint pending on' -ex 'break UseMemory')
 
 build_unit() {
@@ -65,6 +68,40 @@ debug_run() {
   CMAPSIM_GDB="${gdb_commands[*]:0:4} -x $PWD/commands"
   printf '%s\n' 'break UseMemory' continue >commands
   CMAPSIM_GDB=$CMAPSIM_GDB expect 0 '' "$cmapsim" run --gdb=0.5s -- ./program
+}
+
+build_target() {
+  local libraries=(-lcmapsim_fuzz_main "${fuzz_flags[@]}" -lcmap)
+  link_client "$from/fuzz_target.cc" "${@/=leak/=address}" -I"$work/prefix/include"
+  touch input
+}
+# Each sanitizer has its own status for a finding.
+replay_input() { ./program input || return $(($? == 2 ? 2 : 1)); }
+try_target() { expect "$(status_for "$1" 1)" '' replay_input; }
+debug_target() { expect 0 '' "${gdb_commands[@]}" -ex 'handle SIGSYS noprint' -ex run -ex next -ex bt \
+  --args ./program input; }
+
+# It is the compiler that refuses a sanitizer or notes a coverage, so try_fuzzer builds.
+build_fuzzer() { fuzzer_flags=("$@") && touch input; }
+build_and_replay() {
+  cmapsim-c++ -pthread -shared -fPIC -o libclient.so "$from/client.cc" "${fuzzer_flags[@]}" -lcmap &&
+    cmapsim-c++ -o program "$from/main.cc" "${fuzzer_flags[@]}" -L. -lclient -Wl,-rpath,"$PWD" && replay_input
+}
+try_fuzzer() { expect "$(status_for "$1" 1)" '' build_and_replay; }
+debug_fuzzer() { try_fuzzer right && debug_target; }
+
+build_library() {
+  compile -fPIC -shared -o libclient.so "$from"/{client,library}.cc "$@" -Wl,--no-as-needed -lcmap
+}
+try_library() {
+  expect "$(status_for "$1" 1)" '' "$cmapsim" check --library=./libclient.so --service=sim --transport=shm \
+    --clause=cmap_context_set.returns --cases=4 --shrink-seconds=0 --jobs=1
+}
+debug_library() {
+  write_plan 'steps: [{op: initialize}, {op: context_set, context: 7}]'
+  printf '%s\n' 'break UseMemory' continue >commands
+  CMAPSIM_GDB="${gdb_commands[*]:0:4} -x $PWD/commands" \
+    expect 0 '' "$cmapsim" replay --gdb --library=./libclient.so "$work/plan.yaml"
 }
 
 line_of() { grep -nE "// (.*, )?$1(,|\$)" "$from/${2:-client.cc}" | cut -d: -f1; } # MARK [FILE]
@@ -131,6 +168,9 @@ check_row() { # ENTRY CELL...
   for i in "${!tools[@]}"; do
     tool=${tools[i]}
     [[ $compiler != g++ || $tool != llvm-cov ]] || continue
+    [[ $compiler != g++ || $1 != fuzzer ]] || continue
+    # clang adds nothing to a library for this sanitizer, so there is nothing to refuse.
+    [[ $compiler == g++ || "$1 $tool" != 'library LSan' ]] || continue
     test_case "$1, $tool, $compiler"
     in_new_directory
     read -ra flags <<<"${flags_of[$tool]}"

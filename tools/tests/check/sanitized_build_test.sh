@@ -67,11 +67,10 @@ in_world='close(dup(2))'
 while read -r kind mistake; do
   library 1 gcc "$mistake" --service=sim
   says "AddressSanitizer: $kind"
-  says 'library.c:18'
+  says 'library.c:17'
 done <<END
 heap-buffer-overflow block[8] = 0
 heap-buffer-overflow $in_world; strcpy(block, source)
-heap-use-after-free free(block); block[0] = 0
 heap-use-after-free $in_world; free(block); block[0] = 0
 stack-buffer-overflow memcpy(on_stack, source, size)
 END

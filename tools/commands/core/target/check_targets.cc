@@ -69,6 +69,15 @@ ErrorOr<void> CheckTargets::Find(const CheckTargetOptions& options, int64_t case
   if (!setup) return Error(setup.error());
   setup_ = std::move(*setup);
   unchecked_ = setup_.unused.empty() ? DescribeMissingLibcmap(options) : setup_.unused;
+  for (const auto& supported : {CheckSanitizers(setup_.corosync, setup_.corosync_library_dir),
+                                CheckSanitizers(setup_.library.path, "")}) {
+    if (!supported) return supported;
+  }
+  if (HasCoverageCounters(setup_.library.path)) {
+    Inform(
+        "cmapsim: note: the library has counters for gcov or llvm-cov, but coverage is not "
+        "supported in a check: each case starts with a freshly loaded library");
+  }
   if (IsSanitized(setup_.corosync, setup_.corosync_library_dir) ||
       IsSanitized(setup_.library.path, ""))
     Inform(kNoteOnSanitizers);
