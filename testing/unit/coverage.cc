@@ -52,24 +52,27 @@ uint64_t CountLoads() {
   return loads;
 }
 
-void NoteIfGcovIsStripped(const link_map& loaded, const preload::OwnFile& file) {
+bool IsOfSystem(const link_map& loaded) {
   const std::string_view path = loaded.l_name;
-  // The system's libraries are stripped too, and searching them would slow down every program.
-  if (path.starts_with("/lib") || path.starts_with("/usr/lib")) return;
-  if (!file.Section(".symtab").empty()) return;
+  return path.starts_with("/lib") || path.starts_with("/usr/lib");
+}
+
+void NoteIfGcovIsStripped(const link_map& loaded, const preload::OwnFile& file) {
+  if (IsOfSystem(loaded) || !file.Section(".symtab").empty()) return;
   const std::span<char> texts = file.Section(".rodata");
   constexpr std::string_view kOfRuntime = "GCOV_PREFIX_STRIP";
   if (std::ranges::search(texts, kOfRuntime).empty()) return;
   std::fprintf(stderr,
                "cmapsim: note: %s is stripped, so gcov will not count the lines that tests run in "
                "it; link it without -s\n",
-               path.empty() ? program_invocation_name : loaded.l_name);
+               *loaded.l_name == '\0' ? program_invocation_name : loaded.l_name);
 }
 
 // Each instrumented file has a private copy of its runtime, and the functions that reset and write
 // the counters are not always linked. So the counters are found by the names that compilers use.
 void AddCountersOf(const link_map& loaded, std::vector<CounterArray>& arrays) {
   const preload::OwnFile file(&loaded);
+  const size_t before = arrays.size();
   const auto add = [&](bool has_bits, const char* section, const preload::OwnFile::Filter& filter) {
     for (const std::span<char> array : file.Variables(filter)) arrays.push_back({array, has_bits});
     if (const auto array = file.Section(section); !array.empty())
@@ -78,7 +81,7 @@ void AddCountersOf(const link_map& loaded, std::vector<CounterArray>& arrays) {
   add(false, "__llvm_prf_cnts", [](std::string_view name) {
     return name.starts_with("__gcov0.") || name.starts_with("__llvm_gcov_ctr");
   });
-  if (arrays.empty()) return NoteIfGcovIsStripped(loaded, file);
+  if (arrays.size() == before) return NoteIfGcovIsStripped(loaded, file);
   add(true, "__llvm_prf_bits", [](std::string_view name) { return name.starts_with("__gcov8."); });
 }
 
@@ -91,15 +94,19 @@ void FindCounters(ProgramCoverage& coverage) {
   coverage = {.loads = CountLoads(), .files = {}, .arrays = {}, .shared = {}};
   Dl_info own = {};
   dladdr(reinterpret_cast<const void*>(&FindCounters), &own);
-  size_t size = 0;
-  for (const link_map* file = _r_debug.r_map; file != nullptr; file = file->l_next) {
+  for (const link_map* file = _r_debug.r_map; file != nullptr; file = file->l_next)
     coverage.files.push_back(file);
-    if (file->l_name == own.dli_fname || file->l_addr == getauxval(AT_SYSINFO_EHDR)) continue;
-    std::vector<CounterArray> arrays;
-    AddCountersOf(*file, arrays);
-    for (const CounterArray& array : arrays) size += SharedSizeOf(array);
-    coverage.arrays.insert(coverage.arrays.end(), arrays.begin(), arrays.end());
-  }
+  const auto search = [&](bool of_system) {
+    for (const link_map* const file : coverage.files) {
+      if (file->l_name == own.dli_fname || file->l_addr == getauxval(AT_SYSINFO_EHDR)) continue;
+      if (IsOfSystem(*file) == of_system) AddCountersOf(*file, coverage.arrays);
+    }
+  };
+  search(/*of_system=*/false);
+  // The system's many libraries would slow down each test program that has no coverage.
+  if (!coverage.arrays.empty()) search(/*of_system=*/true);
+  size_t size = 0;
+  for (const CounterArray& array : coverage.arrays) size += SharedSizeOf(array);
   if (size == 0) return;
   void* const memory =
       mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
