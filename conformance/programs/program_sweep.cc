@@ -132,7 +132,8 @@ class ProgramSubject : public SweepSubject {
     // A fault in another function can show only other defects than the one that --again names.
     if (is_moved && moved->second && moved->second != FaultyFunctionIn(*run)) return TrialResult();
     const auto finding = judge_.Find(trial, *run, runner);
-    const bool moves_on = moved_ && !turn.is_pair && !is_moved && !finding && MoveOn(trial, turn);
+    const bool moves_on = moved_ && !turn.is_pair && !is_moved &&
+                          !ShowsEarlierFinding(trial, finding, *run) && MoveOn(trial, turn);
     const bool further = !turn.is_pair && !baseline_.daemon && IsFurtherTrial(baseline_, trial);
     const auto ending = run->ending.kind;
     const bool spins = baseline_.daemon && !turn.is_pair && ending == EndingKind::kLivelock;
@@ -180,7 +181,20 @@ class ProgramSubject : public SweepSubject {
  private:
   [[nodiscard]] bool is_first_shard() const { return options_.shard.index == 0; }
 
-  // Notes that an earlier finding's trial has shown nothing. Returns whether it has other points.
+  [[nodiscard]] std::optional<std::string> FunctionToSearchFor(const Trial& trial) const {
+    return FunctionToSearch(*std::ranges::find(options_.again, trial, &EarlierFinding::trial),
+                            baseline_);
+  }
+
+  // A fault that has shifted may show a defect of the libraries, or one in another function.
+  [[nodiscard]] bool ShowsEarlierFinding(const Trial& trial, const MaybeFinding& finding,
+                                         const ProgramOutcome& run) const {
+    if (!finding || !finding->library.empty()) return false;
+    const auto function = FunctionToSearchFor(trial);
+    return !function || function == FaultyFunctionIn(run);
+  }
+
+  // Notes that a trial has not shown its earlier finding. Returns whether it has other points.
   bool MoveOn(const Trial& trial, const RunPosition& turn) {
     std::vector<Trial> others = moved_->Of(trial);
     if (others.empty()) return false;
@@ -193,8 +207,7 @@ class ProgramSubject : public SweepSubject {
   std::vector<Trial> TakeMovedTrials(size_t rank) {
     std::vector<Trial> trials;
     for (auto& [order, unseen] : std::exchange(unseen_, {})) {
-      const auto earlier = std::ranges::find(options_.again, unseen.first, &EarlierFinding::trial);
-      const auto function = FunctionToSearch(*earlier, baseline_);
+      const auto function = FunctionToSearchFor(unseen.first);
       for (Trial& trial : unseen.second) {
         function_of_moved_[ranks_.size()] = function;
         ranks_.push_back(rank++);

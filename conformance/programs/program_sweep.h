@@ -42,8 +42,8 @@ struct ProgramSweepOptions {
   bool bounded = true;
   // Also tries the points that are like others (trials/skipped_points.h).
   bool every_point = false;
-  // If not empty, the sweep runs only the trials of these findings. It moves each trial that shows
-  // no finding to the other calls of the same function.
+  // If not empty, the sweep runs only the trials of these findings. It moves each trial that no
+  // longer shows its finding to the other calls of the same function.
   std::vector<EarlierFinding> again = {};
   // Injects only the faults whose text matches, such as "host.malloc.errno ENOMEM".
   std::optional<Glob> faults;
