@@ -65,8 +65,7 @@ ErrorOr<void> GtestOutput::Write() const {
   const std::string text = WithValidCharacters(memory_.Read());
   if (text.empty()) return {};  // GoogleTest has written nothing, as after --help
   const std::filesystem::path file = FileOfResults(format_, place_);
-  std::error_code error;
-  std::filesystem::create_directories(file.parent_path(), error);
+  MakeDirectories(file.parent_path(), 0777, /*always=*/0700);
   return WriteFileAtomically(file, text);
 }
 

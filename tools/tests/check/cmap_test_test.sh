@@ -60,6 +60,10 @@ for name in cmap_test cmap_test_1; do
   ends 0 jq --exit-status '.tests == 1' "$work/new/$name.json"
 done
 
+test_case 'a new directory for the results is writable under any umask'
+ends 0 sh -c "umask 277; exec tools/cmap_test --gtest_filter=$one --gtest_output=xml:$work/own/result.xml"
+[[ $(stat -c %a "$work/own") == 700 ]] || fail "$last" 'expected a directory with the mode 700'
+
 test_case 'RC_PARAMS sets the number of cases'
 RC_PARAMS='max_success=7 noshrink=1' suite 0 $one
 says 'noshrink=1 has no effect'
