@@ -105,9 +105,9 @@ def cmap_conformance_test(
       name: of the test.
       library: the libcmap.so.4 to test, a label or an absolute path; the installed one by default.
         The libraries that it needs can be in the same directory: name them in `data`.
-      service: "sim", "corosync" (a real daemon, which must be installed), "both" (the test fails
-        without a daemon, too) or "served" (cmapsim's own service in a real daemon's place). By default "both" if
-        the test names a daemon, here or in its arguments, and else "sim".
+      service: "sim", "corosync" (a real daemon), "both", or "served" (cmapsim's own service in a
+        real daemon's place). With "corosync" and "both", the test fails if there is no daemon. The
+        default is "both" if the test names a daemon, here or in its arguments, and "sim" otherwise.
       expectations: a label of a file with the known departures of the library. By default those of
         corosync 3.1.
       cases: the number of cases for each target. By default 10000 simulated and 1000 live.
