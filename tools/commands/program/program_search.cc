@@ -72,7 +72,7 @@ auto NotesOnPlan(const ProgramSearch& search) {
 std::string OwnerOfProgramSearch(const SearchOptions& common, const ProgramSearch& search) {
   const ProgramCommand& command = search.command;
   return Sha256Hex(command.TextAnywhere() + command.run_words) + "\n" +
-         Sha256Hex(FormatPlan(search.plan)) + "\n" +
+         PlanLineOfOwner(search.plan) +
          OwnerOfSearch(common, command.expectation_words, {"--expectations", "--transport"}) + "\n";
 }
 
@@ -96,17 +96,23 @@ std::string FormatText(const ProgramSearch& search, const ProgramFindings& found
 
 // Returns the usual name of the search's directory, or another if the search could then write into
 // its --baseline. A new finding would be known there when the job is retried.
-std::string BesideBaseline(const std::string& usual, const ProgramSearch& search) {
+std::string BesideBaseline(const std::string& findings, const std::string& name,
+                           const ProgramSearch& search) {
   const auto is_baseline = [&search](const std::string& path) {
     std::error_code error;
     return std::filesystem::equivalent(path, search.options.known, error);
   };
+  if (std::error_code error; is_baseline(findings))
+    return std::filesystem::canonical(findings, error).string() + "-new/" + name;
+  const std::string usual = findings + "/" + name;
   const bool collides =
       is_baseline(usual) || is_baseline(PlanDirectory::WithSuffix(usual, search.owner));
   return collides ? usual + "-new" : usual;
 }
 
 }  // namespace
+
+std::string PlanLineOfOwner(const Plan& plan) { return Sha256Hex(FormatPlan(plan)) + "\n"; }
 
 void AddProgramOptions(CommandLine& line, ProgramLine& options) {
   line.TakeProgram(options.program);
@@ -222,8 +228,8 @@ ErrorOr<int> ReportProgramFindings(const SearchOptions& common, const ProgramSea
   for (const std::string& note : UnmatchedIdNotes(search.expected_ids, found.sorted.causes))
     Inform("cmapsim: note: " + search.options.expectations.file + ": " + note);
   const PlanDirectory directory(
-      BesideBaseline(common.findings + "/" + search.command.Name(found.baseline.run.trace) +
-                         found.directory_suffix,
+      BesideBaseline(common.findings,
+                     search.command.Name(found.baseline.run.trace) + found.directory_suffix,
                      search),
       search.owner);
   if (std::ranges::count(found.sorted.causes, "", &ProgramCause::known) > 0) directory.Claim();

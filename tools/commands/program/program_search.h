@@ -63,6 +63,9 @@ struct ProgramSearch {
   [[nodiscard]] std::vector<ProgramRunner*> runners() const;
 };
 
+// Returns the line of ProgramSearch::owner that identifies this plan.
+[[nodiscard]] std::string PlanLineOfOwner(const Plan& plan);
+
 // A function that edits the user's plan before the worlds are made.
 using PlanChange = std::function<ErrorOr<void>(Plan& plan)>;
 // Checks the options, finds the program, reads its plan and expectations, and makes the worlds.

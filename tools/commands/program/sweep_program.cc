@@ -97,6 +97,20 @@ void ReuseEarlierDirectoryOwner(const ProgramSweepLine& options, std::string& ow
   if (earlier.starts_with(owner.substr(0, end))) owner = earlier;
 }
 
+// Whether --again names the directory of a search that had a plan, and this sweep has none. A fault
+// may then show nothing although the defect is still there. One finding brings its own plan.
+bool OmitsEarlierPlan(const ProgramSweepLine& options) {
+  if (options.again.empty() || IsDirectoryOfFinding(options.again) || !options.program.plan.empty())
+    return false;
+  const std::string owner = PlanDirectory::OwnerOf(options.again);
+  Plan empty;
+  for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
+    empty.transport = transport;
+    if (owner.find(PlanLineOfOwner(empty)) != owner.npos) return false;
+  }
+  return !owner.empty();
+}
+
 }  // namespace
 
 ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweepLine& options) {
@@ -120,6 +134,7 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   auto again = ReadFindingsToRepeat(options.again, search->plan.transport);
   if (!again) return Error(again.error());
   sweep.again = std::move(again->findings);
+  const bool omits_plan = OmitsEarlierPlan(options);
   InstallInterruptHandlers();
   StatusScreen screen(stderr, "sweep " + search->command.Name());
   const auto go_on = [&](const SweepState& state) {
@@ -156,6 +171,11 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
                                           counts.runs + report->pairs.runs,
                                           Count(counts.faults + report->pairs.faults, "run"));
   std::string problem = report->stopped() ? stopped : report->problem;
+  if (problem.empty() && omits_plan) {
+    problem =
+        "the findings of --again were found with a plan; give it with --plan, or name the "
+        "directory of one finding";
+  }
   // With --transport, the user has selected the findings.
   if (problem.empty() && again->of_other_transport > 0 && options.transport == "both") {
     problem = "--again left out " + Count(again->of_other_transport, "finding") +

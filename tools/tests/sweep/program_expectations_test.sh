@@ -92,6 +92,16 @@ for _ in 1 2; do
     --findings="$work/retried" --baseline="$work/retried/set_unchecked_wrong/" -- $wrong
 done
 rmdir "$work/retried/set_unchecked_wrong" || fail "$last" 'it wrote into its baseline'
+mkdir "$work/both"
+call 1 sweep --faults="$faults" --findings="$work/both" --baseline="$work/both" -- $wrong
+rmdir "$work/both" || fail "$last" 'it wrote below its baseline'
+
+test_case '--again does not pass without the plan of its findings'
+write_plan 'added_keys: [{key: app.mode, value: uint8:1}]'
+call 1 sweep --faults="$faults" --findings="$work/planned" --plan="$work/plan.yaml" -- $wrong
+again=(--again="$work/planned/set_unchecked_wrong" -- "${wrong/_wrong/_right}")
+sweep 2 'were found with a plan' "${again[@]}"
+sweep 0 'no finding' --plan="$work/plan.yaml" "${again[@]}"
 
 test_case '--again injects only the fault of a finding'
 cp -r "$work/findings/set_unchecked_wrong" "$work/again"
