@@ -99,7 +99,8 @@ cs_error_t CountConnections(std::string_view name, Real real) {
 const char* KeyIn(auto... /*arguments*/) { return nullptr; }
 const char* KeyIn(cmap_handle_t /*handle*/, const char* key, auto... /*others*/) { return key; }
 
-// Only cmap_get_string has the arguments of the second function. A unit test follows its blocks itself.
+// Only cmap_get_string has the arguments of the second function. A unit test follows its blocks
+// itself.
 void OnSuccess(auto... /*arguments*/) {}
 void OnSuccess(cmap_handle_t /*handle*/, const char* /*key*/, char** text) {
   if (InWorld() && !TheAdopted().expected) ReallocateForSanitizer(*text);

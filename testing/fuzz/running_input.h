@@ -27,8 +27,8 @@ enum class RunPurpose : uint8_t {
   kAgain,  // the empty input runs again after others
 };
 
-// Whether a report shows where the client's threads are. The sanitizer or the fuzzer shows the stack
-// of a thread that fails by itself.
+// Whether a report shows where the client's threads are. The sanitizer or the fuzzer shows the
+// stack of a thread that fails by itself.
 enum class Stacks : uint8_t { kNone, kOfAllThreads };
 
 // One object serves all inputs of a process, because most of their plans have the same first keys.

@@ -102,7 +102,8 @@ struct ProgramOutcome {
 [[nodiscard]] std::string AllTextOf(const ProgramOutcome& run);
 
 // Returns the program's standard error without the warnings of sanitizers, and without exceptions
-// that Python has printed and ignored, as in a callback of ctypes. The program does not know of them.
+// that Python has printed and ignored, as in a callback of ctypes. The program does not know of
+// them.
 [[nodiscard]] std::string OwnErrorOutputOf(const ProgramOutcome& run);
 
 // Returns the value of the key `name` in "KEY VALUE" lines (ProgramOutcome::keys), or else "".

@@ -187,7 +187,8 @@ int Main(int argc, char** argv, StackMemory& stack) {
 }  // namespace host
 }  // namespace cmapsim
 
-// ASan calls this before it prints a report, which ends the process. Its calls are not the client's.
+// ASan calls this before it prints a report, which ends the process. Its calls are not the
+// client's.
 // NOLINTNEXTLINE(bugprone-reserved-identifier): the sanitizer chooses the name
 extern "C" void __asan_on_error() { cmapsim::SetClient(cmapsim::Caller::kHarness); }
 

@@ -37,7 +37,8 @@ using CopyFunction = void* (*)(void*, const void*, size_t);
 [[nodiscard]] inline bool MarksShadow() { return g_memmove_of_asan != nullptr; }
 
 // Makes ASan report accesses to the `before` bytes before a new block, and to those from its end up
-// to `capacity`. The block must have no marks. All addresses and numbers but `size` are multiples of 8.
+// to `capacity`. The block must have no marks. All addresses and numbers but `size` are multiples
+// of 8.
 void MarkAllocated(const void* block, size_t size, size_t capacity, size_t before);
 // Makes ASan report accesses to a freed block.
 void MarkFreed(const void* block, size_t size);

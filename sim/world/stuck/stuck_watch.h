@@ -1,4 +1,5 @@
-// Finds the threads of a program whose world ends the run: at a deadlock, a stall, a hang or a spin.
+// Finds the threads of a program whose world ends the run: at a deadlock, a stall, a hang or a
+// spin.
 //
 //   StuckWatch stuck(root + "/" + std::string(kStackPrinter));
 //   spec.watcher = &stuck;

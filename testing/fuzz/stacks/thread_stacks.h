@@ -8,8 +8,9 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-// Returns the report of sim/stacks/stuck_threads.h, with a newline and an indent before each line. Any thread may call this, also in a
-// signal handler. The frames of the first task above `stack_end` are the fuzzer's.
+// Returns the report of sim/stacks/stuck_threads.h, with a newline and an indent before each line.
+// Any thread may call this, also in a signal handler. The frames of the first task above
+// `stack_end` are the fuzzer's.
 [[nodiscard]] std::string ThreadStacksText(VirtualHost& host, const void* stack_end);
 
 }  // namespace fuzz
