@@ -57,9 +57,7 @@ extern "C" void UseMemory() {
   if (kDefect != LSan) std::free(const_cast<char*>(block));
 }
 
-bool UseCmap(void (*between)()) {
-  CountInTwoThreads(between);
-  UseMemory();
+bool ReadsKey() {
   cmap_handle_t handle = 0;
   if (cmap_initialize(&handle) != CS_OK) return false;
   char* name = nullptr;
@@ -67,4 +65,10 @@ bool UseCmap(void (*between)()) {
   if (has_name) std::free(name);
   cmap_finalize(handle);
   return has_name;
+}
+
+bool UseCmap(void (*between)()) {
+  CountInTwoThreads(between);
+  UseMemory();
+  return ReadsKey();
 }

@@ -19,7 +19,7 @@ declare -A flags_of=([gcov]=--coverage [llvm-cov]='-fprofile-instr-generate -fco
   [ASan]=-fsanitize=address [LSan]=-fsanitize=leak [UBSan]=-fsanitize=undefined
   [TSan]=-fsanitize=thread [gdb]='')
 # The rows of the table, by their first words, and the entry points that prove them.
-declare -A entries_of=([unit]=unit [run]=run [fuzz]=target [fuzzers]=fuzzer [libraries]=library)
+declare -A entries_of=([unit]=unit [run]='run sweep' [fuzz]=target [fuzzers]=fuzzer [libraries]=library)
 
 # Each entry point has two functions, which work in an empty directory:
 #   build_ENTRY FLAG...     builds ./program and ./libclient.so
@@ -69,6 +69,13 @@ debug_run() {
   printf '%s\n' 'break UseMemory' continue >commands
   CMAPSIM_GDB=$CMAPSIM_GDB expect 0 '' "$cmapsim" run --gdb=0.5s -- ./program
 }
+
+build_sweep() { build_run "$@"; }
+try_sweep() {
+  expect "$(status_for "$1" 1)" '' "$cmapsim" sweep --jobs=1 --faults='service.reply.error*' --writable=. \
+    -- ./program after-a-fault
+}
+debug_sweep() { debug_run; }
 
 build_target() {
   local libraries=(-lcmapsim_fuzz_main "${fuzz_flags[@]}" -lcmap)
