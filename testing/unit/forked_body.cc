@@ -38,7 +38,10 @@ std::string PathOfThisLibrary() {
   return own.dli_fname;
 }
 
-std::string RootOfCmapsim() { return RootOfFile(PathOfThisLibrary(), kTestHost); }
+const std::string& RootOfCmapsim() {
+  static const auto* const root = new std::string(RootOfFile(PathOfThisLibrary(), kTestHost));
+  return *root;
+}
 
 std::unique_ptr<World> BeginWorld(const Plan& plan, bool forks, WorldWatcher* watcher) {
   std::optional<CorosyncSetup> corosync = SetupFromEnvironment();
