@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "sim/plan/trace/line.h"
-#include "sim/plan/yaml/generated_plan.h"
+#include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -19,7 +19,6 @@
 #include "sim/core/text.h"
 #include "sim/core/time.h"
 #include "sim/core/words.h"
-#include "sim/plan/yaml/generated_plan.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "tools/commands/cluster/cluster_rules.h"
 #include "tools/commands/cluster/searches.h"

@@ -18,7 +18,7 @@
 #include "sim/core/lists.h"
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
-#include "sim/plan/yaml/generated_plan.h"
+#include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
 inline namespace programs {

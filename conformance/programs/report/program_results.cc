@@ -13,7 +13,7 @@
 #include "conformance/targets/replay_command.h"
 #include "sim/core/lists.h"
 #include "sim/plan/trace/line.h"
-#include "sim/plan/yaml/generated_plan.h"
+#include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -38,7 +38,8 @@ struct ProcessStart {
   std::vector<std::string> variables = OwnVariables();
   // A descriptor of the caller or kDevNull, and its number in the new process.
   std::vector<std::pair<int, int>> descriptors = {};
-  bool own_group = false;  // it leads a new process group
+  // It leads a new process group, and starts with default signal actions and an empty mask.
+  bool own_group = false;
 };
 // Starts a program as a child, without waiting for it. The error is the text of the errno.
 [[nodiscard]] ErrorOr<pid_t> Spawn(const ProcessStart& start);

@@ -33,6 +33,8 @@ using InstalledVersion = ErrorOr<std::string> (*)();
 // Writes one step per line, with only the fields that differ from their defaults or that the
 // operation needs.
 [[nodiscard]] std::string FormatPlan(const Plan& plan);
+// The same with `generated: true`, for a plan that a search or a fuzzer saves or prints.
+[[nodiscard]] std::string FormatGeneratedPlan(Plan plan);
 
 }  // namespace plan
 }  // namespace cmapsim

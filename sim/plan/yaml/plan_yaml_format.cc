@@ -167,5 +167,10 @@ std::string FormatPlan(const Plan& plan) {
   return out;
 }
 
+std::string FormatGeneratedPlan(Plan plan) {
+  plan.generated = true;
+  return FormatPlan(plan);
+}
+
 }  // namespace plan
 }  // namespace cmapsim
