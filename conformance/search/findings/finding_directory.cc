@@ -6,6 +6,7 @@
 #include "conformance/targets/replay_command.h"
 #include "sim/core/files/atomic_file.h"
 #include "sim/core/process/files.h"
+#include "sim/core/text.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {

@@ -303,8 +303,9 @@ grep -q '^again: cmapsim check --library=' "$index" || fail "$last" "no command 
 grep -q ": cmap_initialize.handle_identifies: ${plan#"${index%/index.txt}"/}\$" "$index" ||
   fail "$last" "$index does not name $plan" "$(<"$index")"
 # A check removes the findings of an earlier check of the same build, but no other files.
-stale=${index%/*}/stale.yaml mine=${index%/*}/notes.txt
-touch "$stale" "$mine"
+stale=${index%/*}/stale.cmap_dec.decreases.yaml mine=${index%/*}/mine.yaml
+echo '# clause: cmap_dec.decreases' >"$stale"
+cp "$plan" "$mine"
 call 1 check "${small[@]}" --library="$root/$wrong/same_handle.so" -v
 prints 'libcmap, simulated, shm: does not conform'
 prints '    also: cmap.h.handle_filled'
