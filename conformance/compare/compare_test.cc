@@ -8,7 +8,13 @@ namespace cmapsim {
 inline namespace compare {
 namespace {
 
-using namespace report::made_up;
+using report::made_up::Has;
+using report::made_up::kFail;
+using report::made_up::kKnown;
+using report::made_up::kNotReached;
+using report::made_up::kPass;
+using report::made_up::Of;
+using report::made_up::Report;
 
 using Kind = Change::Kind;
 
