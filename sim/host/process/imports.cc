@@ -1,13 +1,17 @@
 #include "sim/host/process/imports.h"
 
+#include <fcntl.h>
 #include <gelf.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cstdint>
-#include <fstream>
 #include <map>
 #include <memory>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "sim/core/machine/runfiles.h"
@@ -136,11 +140,9 @@ std::map<uint16_t, std::string> VersionsIn(const ElfTable& definitions) {
   return versions;
 }
 
-}  // namespace
-
-tl::expected<DynamicSymbols, std::string> ParseDynamicSymbols(std::string_view bytes) {
+// libelf may write to the image.
+tl::expected<DynamicSymbols, std::string> SymbolsOfImage(std::span<char> image) {
   const auto wrong = [](const char* why) { return tl::unexpected(std::string(why)); };
-  std::string image(bytes);  // a copy, because libelf may write to it
   elf_version(EV_CURRENT);
   const std::unique_ptr<Elf, int (*)(Elf*)> elf(elf_memory(image.data(), image.size()), &elf_end);
   GElf_Ehdr head;
@@ -176,17 +178,27 @@ tl::expected<DynamicSymbols, std::string> ParseDynamicSymbols(std::string_view b
   return out;
 }
 
+}  // namespace
+
+tl::expected<DynamicSymbols, std::string> ParseDynamicSymbols(std::string_view bytes) {
+  std::string image(bytes);
+  return SymbolsOfImage(image);
+}
+
+// The file is mapped, because each start of a test program reads a few pages of a large library.
 tl::expected<DynamicSymbols, std::string> ReadDynamicSymbols(const std::string& path) {
-  std::ifstream file(path, std::ios::binary | std::ios::ate);
-  const auto size = file ? static_cast<std::streamoff>(file.tellg()) : -1;
-  if (size < 0) return tl::unexpected(path + ": cannot be read");
-  if (static_cast<uint64_t>(size) > kMaxFileSize) {
-    return tl::unexpected(path + ": too large for a library");
-  }
-  std::string bytes(static_cast<size_t>(size), '\0');
-  file.seekg(0);
-  if (!file.read(bytes.data(), size)) return tl::unexpected(path + ": cannot be read");
-  auto symbols = ParseDynamicSymbols(bytes);
+  const int fd = open(path.c_str(), O_RDONLY | O_CLOEXEC);
+  struct stat status = {};
+  const bool is_file = fd >= 0 && fstat(fd, &status) == 0 && S_ISREG(status.st_mode);
+  const auto size = static_cast<size_t>(status.st_size);
+  void* const image = is_file && size > 0 && size <= kMaxFileSize
+                          ? mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_PRIVATE, fd, 0)
+                          : nullptr;
+  if (fd >= 0) close(fd);
+  if (!is_file || image == MAP_FAILED) return tl::unexpected(path + ": cannot be read");
+  if (size > kMaxFileSize) return tl::unexpected(path + ": too large for a library");
+  auto symbols = SymbolsOfImage({static_cast<char*>(image), size});
+  if (image != nullptr) munmap(image, size);
   if (!symbols) return tl::unexpected(path + ": " + symbols.error());
   return symbols;
 }
