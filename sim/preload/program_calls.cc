@@ -13,6 +13,7 @@
 #include <corosync/cmap.h>
 #include <dlfcn.h>
 
+#include <cstdint>
 #include <deque>
 #include <functional>
 #include <map>
@@ -36,10 +37,30 @@ namespace {
 thread_local bool t_in_library = false;
 thread_local bool t_in_get_string = false;
 
-std::deque<Tracked>& AllTracked() {
-  static auto* const all = new std::deque<Tracked>;
+// A Tracked outlives its tracker, so it has the user data with inverted bits. Otherwise
+// LeakSanitizer would miss a leak of that data.
+void* Inverted(void* pointer) {
+  // NOLINTNEXTLINE(performance-no-int-to-ptr)
+  return reinterpret_cast<void*>(~reinterpret_cast<uintptr_t>(pointer));
+}
+
+// The user data of the trackers that exist, which libcmap would keep reachable.
+auto& UserDataOfTrackers() {
+  static auto* const all = new std::map<cmap_handle_t, std::map<cmap_track_handle_t, void*>>;
   return *all;
 }
+
+// Is called with the arguments of the successful call `name`.
+struct ForgetEndedTrackers {
+  std::string_view name;
+  void operator()(auto... /*arguments*/) const {}
+  void operator()(cmap_handle_t handle) const {
+    if (name == "finalize") UserDataOfTrackers().erase(handle);
+  }
+  void operator()(cmap_handle_t handle, cmap_track_handle_t track) const {
+    if (name == "track_delete") UserDataOfTrackers()[handle].erase(track);
+  }
+};
 
 // Names by first appearance: h1, h2. All processes of a world count together.
 class Names {
@@ -182,7 +203,7 @@ void OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, co
                       .Named("track", "k", g_trackers.Of(track)),
                   event, key, new_value, old_value);
   t_in_library = false;
-  tracked->notify(handle, track, event, key, new_value, old_value, tracked->user_data);
+  tracked->notify(handle, track, event, key, new_value, old_value, Inverted(tracked->user_data));
   t_in_library = true;
   const CallLine end('~', tracked->call);
 }
@@ -203,10 +224,6 @@ void* FindFunction(const char* name, void* caller) {
 }
 
 bool IsAllocatingForLibcmap() { return t_in_library && !t_in_get_string; }
-
-void ForgetUserDataOfTrackers() {
-  for (Tracked& tracked : AllTracked()) tracked.user_data = nullptr;
-}
 
 void RememberFunction(const char* name, void* function) {
   FunctionsFromDlsym().try_emplace(name, function);
@@ -229,7 +246,10 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): libcmap's nam
     const cs_error_t result = Traced(                             \
         #name, KeyIn parameters, [&] { return real parameters; }, \
         [&]([[maybe_unused]] TraceWriter& line) { inputs; },      \
-        [&]([[maybe_unused]] TraceWriter& line) { outputs; });    \
+        [&]([[maybe_unused]] TraceWriter& line) {                 \
+          outputs;                                                \
+          ForgetEndedTrackers{#name} parameters;                  \
+        });                                                       \
     if (result == CS_OK) OnSuccess parameters;                    \
     return result;                                                \
   }
@@ -250,8 +270,12 @@ extern "C" cs_error_t cmap_track_add(cmap_handle_t handle, const char* key, int3
       [&](TraceWriter& line) {
         HANDLE.Field("key", KeyText(key)).Field("track", int64_t{track_type});
         if (notify == nullptr) return;
+        static auto& all = *new std::deque<Tracked>;
         tracked =
-            &AllTracked().emplace_back(Tracked{notify, user_data, TheProgram().next_call - 1});
+            &all.emplace_back(Tracked{notify, Inverted(user_data), TheProgram().next_call - 1});
       },
-      [&](TraceWriter& line) { line.Named("track", "k", g_trackers.Of(*track)); });
+      [&](TraceWriter& line) {
+        line.Named("track", "k", g_trackers.Of(*track));
+        UserDataOfTrackers()[handle][*track] = user_data;
+      });
 }

@@ -12,9 +12,6 @@ void RememberFunction(const char* name, void* function);
 
 // Whether this thread is in a traced call of libcmap whose allocations the caller does not own.
 [[nodiscard]] bool IsAllocatingForLibcmap();
-// Drops the wrappers' pointers to the trackers' user data, which would hide its leak. Call it only
-// when no tracker is left.
-void ForgetUserDataOfTrackers();
 
 }  // namespace preload
 }  // namespace cmapsim

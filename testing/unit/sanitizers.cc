@@ -155,7 +155,6 @@ bool HasLeakedMemory() {
   // The check takes longer than most tests.
   if (g_body_blocks == nullptr || g_body_blocks->empty()) return false;
   const UntimedCalls unnoticed;
-  ForgetUserDataOfTrackers();
   ClearStackBelow();
   return g_program->lsan_check() != 0;
 }

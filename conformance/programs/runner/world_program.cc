@@ -133,12 +133,12 @@ std::string TextOfObstacle(SnapshotObstacle obstacle, const std::string& functio
 }
 
 // Leaves the check for leaks to sim/preload/facts/leak_check.h. A script may start a sanitized
-// program, so each program gets the option.
+// program, so each program gets the options. Colours would break the parsing of reports.
 void TakeOverLeakCheck(std::vector<std::string>& variables) {
   constexpr std::string_view kName = "LSAN_OPTIONS=";
   auto at = std::ranges::find_if(variables, [&](auto& each) { return each.starts_with(kName); });
   if (at == variables.end()) at = variables.emplace(at, kName);
-  at->append(":leak_check_at_exit=0");
+  at->append(":leak_check_at_exit=0:color=never");
 }
 
 bool IsCoverageFile(const std::string& path) {

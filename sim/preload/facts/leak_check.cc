@@ -10,11 +10,13 @@
 #include <cstring>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "sim/core/machine/memory_file.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/text.h"
 #include "sim/injection/caller.h"
+#include "sim/preload/facts/own_file.h"
 
 // NOLINTBEGIN(bugprone-reserved-identifier,performance-no-int-to-ptr): null without the sanitizer
 extern "C" [[gnu::weak]] int __lsan_do_recoverable_leak_check();
@@ -24,12 +26,29 @@ namespace cmapsim {
 inline namespace preload {
 namespace {
 
+bool HasOwnMalloc() {
+  Dl_info file = {};
+  void* loaded = nullptr;
+  return dladdr1(dlsym(RTLD_DEFAULT, "malloc"), &file, &loaded, RTLD_DL_LINKMAP) != 0 &&
+         *static_cast<link_map*>(loaded)->l_name == '\0';
+}
+
 std::string ReportOfLeaks() {
+  int (*check)() = &__lsan_do_recoverable_leak_check;
+  void (*report_to)(void*) = &__sanitizer_set_report_fd;
+  if (check == nullptr && HasOwnMalloc()) {  // gcc's -static-libasan exports neither function
+    const OwnFile program;
+    check =
+        reinterpret_cast<int (*)()>(program.Function("__lsan_do_recoverable_leak_check").data());
+    report_to =
+        reinterpret_cast<void (*)(void*)>(program.Function("__sanitizer_set_report_fd").data());
+  }
+  if (check == nullptr || report_to == nullptr) return {};
   const MemoryFile report("cmapsim-leaks");
   if (report.fd() < 0) return {};
-  __sanitizer_set_report_fd(reinterpret_cast<void*>(intptr_t{report.fd()}));
-  const bool has_leaks = __lsan_do_recoverable_leak_check() != 0;
-  __sanitizer_set_report_fd(reinterpret_cast<void*>(intptr_t{STDERR_FILENO}));
+  report_to(reinterpret_cast<void*>(intptr_t{report.fd()}));
+  const bool has_leaks = check() != 0;
+  report_to(reinterpret_cast<void*>(intptr_t{STDERR_FILENO}));
   return has_leaks ? report.Read() : "";
 }
 
@@ -53,7 +72,6 @@ std::string FrameOfLeak(std::string_view text) {
 }  // namespace
 
 void WriteLeaks(void (*write)(std::string_view line)) {
-  if (&__lsan_do_recoverable_leak_check == nullptr) return;
   const HarnessScope harness;
   const std::string report = ReportOfLeaks();
   std::string leak;
@@ -61,9 +79,8 @@ void WriteLeaks(void (*write)(std::string_view line)) {
     std::string_view line = Trimmed(TakeTo(lines, "\n"));
     // "Direct leak of 24 byte(s) in 1 object(s) allocated from:", and below it the frames.
     if (line.find(" leak of ") != line.npos && line.ends_with("allocated from:")) {
-      TakeTo(line, " leak of ");
-      leak = "leaked " + std::string(TakeTo(line, " byte(s) in ")) + " ";
-      leak += TakeTo(line, " ");
+      const std::vector<std::string_view> words = SplitAt(line, ' ');
+      if (words.size() > 6) leak = "leaked " + std::string(words[3]) + " " + std::string(words[6]);
     } else if (!leak.empty() && line.starts_with('#')) {
       if (TakeTo(line, " ") != "#0" && line.starts_with("0x")) leak += FrameOfLeak(line);
     } else if (!leak.empty()) {
