@@ -19,6 +19,7 @@
 #include <functional>
 #include <mutex>
 #include <stdexcept>
+#include <string>
 #include <thread>
 
 namespace {
@@ -81,6 +82,12 @@ CMAPSIM_TEST(Bad, CallsForEver) {
   int fd = -1;
   cmap_fd_get(Connect(), &fd);
   for (pollfd event = {fd, POLLIN, 0};;) poll(&event, 1, 0);
+}
+CMAPSIM_TEST(Bad, RetriesForEver) {
+  const std::string key(CMAP_KEYNAME_MAXLEN, '\1');  // its escapes fill the trace quickly
+  for (int tries = 1; cmap_inc(0, key.c_str()) != CS_OK; ++tries) {
+    if (tries % 100 == 0) sleep(1);
+  }
 }
 CMAPSIM_TEST(Bad, ComputesForEver) {
   volatile bool ever = true;

@@ -215,7 +215,12 @@ long OwnCall(Call& call) {
     NotifyAdoptedOfEnd();
     for (;;) Wait(kNothing, kNever);
   }
-  if (request == kTraceIsFull) EndWorld(WorldEnd::kTrace, Own().index);
+  if (request == kTraceIsFull) {
+    // A test that retries forever ends like this, so it needs its stacks and its coverage.
+    if (TheAdopted().expected) StopAtEnd(Own().index);
+    NotifyAdoptedOfEnd();
+    EndWorld(WorldEnd::kTrace, Own().index);
+  }
   if (request == kLoseUnsynced) {
     LoseUnsynced();
     return 0;
