@@ -211,6 +211,15 @@ echo 'race:client.cc' >suppressions
 TSAN_OPTIONS=suppressions=suppressions:print_suppressions=0 try_unit right
 TSAN_OPTIONS=log_path=$PWD/log try_unit wrong
 
+test_case 'a report fails its test even if the sanitizer recovers'
+build_unit -fsanitize=address -fsanitize-recover=address -DDEFECT=ASan
+ASAN_OPTIONS=halt_on_error=0 try_unit wrong
+
+test_case 'a fuzz target with LSan alone is refused when it starts a thread'
+libraries=(-lcmapsim_fuzz_main "${fuzz_flags[@]}" -lcmap)
+link_client "$from/fuzz_target.cc" -fsanitize=leak -I"$work/prefix/include"
+expect 2 'a thread with -fsanitize=leak' timeout 60 ./program /dev/null
+
 test_case 'a test refuses a sanitizer that would miss defects'
 if [[ $compiler == g++ ]]; then
   build_unit -fsanitize=leak

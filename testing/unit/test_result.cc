@@ -89,8 +89,8 @@ void TestResult::AddEnding() {
   const auto ending = EndingOf(end_.trace);
   if (!ending) return;
   const bool has_finished = ending->kind == EndingKind::kFinished;
-  // UBSan lets the process go on, and does not change its exit status.
-  if (has_finished && end_.status == 0 && !HasUbsanReport(end_.errors)) return;
+  // The status is 0 after a report of a child process, or of a sanitizer that recovers like UBSan.
+  if (has_finished && end_.status == 0 && SanitizerReportsIn(end_.errors).empty()) return;
   const bool skipped = !end_.reports.empty() && end_.reports.back().kind == CMAPSIM_SKIPPED;
   if (skipped && ending->detail == kLongjmp) return;
   const std::string errors = std::exchange(end_.errors, {});

@@ -6,6 +6,8 @@
 
 // NOLINTNEXTLINE(bugprone-reserved-identifier): null without AddressSanitizer
 extern "C" [[gnu::weak]] void __asan_handle_no_return();
+// NOLINTNEXTLINE(bugprone-reserved-identifier): null without LeakSanitizer
+extern "C" [[gnu::weak]] void __lsan_do_leak_check();
 
 namespace cmapsim {
 inline namespace host {
@@ -17,6 +19,9 @@ constinit bool g_skips_locals = false;
 // The other attributes of a library's thread, such as its priority, are the C library's defaults.
 int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attributes,
                  void* (*start)(void*), void* argument) {
+  // LeakSanitizer's own pthread_create spins until the thread runs, which needs the caller's turn.
+  if (&__lsan_do_leak_check != nullptr && &__asan_handle_no_return == nullptr)
+    host.NeedWorld("a thread with -fsanitize=leak instead of -fsanitize=address");
   size_t stack_size = 0;
   if (attributes != nullptr) pthread_attr_getstacksize(attributes, &stack_size);
   ClientThread* const task = host.StartThread(
