@@ -61,7 +61,7 @@ void NoteIfGcovIsStripped(const link_map& loaded, const preload::OwnFile& file) 
   if (IsOfSystem(loaded) || !file.Section(".symtab").empty()) return;
   const std::span<char> texts = file.Section(".rodata");
   constexpr std::string_view kOfRuntime = "GCOV_PREFIX_STRIP";
-  if (std::ranges::search(texts, kOfRuntime).empty()) return;
+  if (std::string_view(texts.data(), texts.size()).find(kOfRuntime) == kOfRuntime.npos) return;
   std::fprintf(stderr,
                "cmapsim: note: %s is stripped, so gcov will not count the lines that tests run in "
                "it; link it without -s\n",
