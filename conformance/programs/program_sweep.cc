@@ -8,13 +8,13 @@
 
 #include "conformance/programs/findings/reproduce.h"
 #include "conformance/programs/judges/judge_run.h"
-#include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/processes.h"
 #include "conformance/programs/runs/subject.h"
 #include "conformance/programs/situations/further_reaction.h"
 #include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/daemon_sample.h"
 #include "conformance/programs/trials/disturbance.h"
+#include "conformance/programs/trials/moved_trials.h"
 #include "conformance/programs/trials/skipped_points.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/sweep/points.h"
@@ -38,13 +38,6 @@ ProgramOutcome WithOnlyInjection(const ProgramOutcome& run, size_t nth) {
   one.where = run.where;
   if (nth < run.injected.size()) one.injected.push_back(run.injected[nth]);
   return one;
-}
-
-// Returns the function of libcmap into which the first fault was injected, as a finding names it.
-std::string FaultyFunctionIn(const ProgramOutcome& run) {
-  const CallSite site = InjectionSite(run);
-  if (!site.function.empty() || run.injections().empty()) return site.function;
-  return MissingFunction(site, run, run.injections().front().line);
 }
 
 class ProgramSubject : public SweepSubject {
@@ -82,7 +75,11 @@ class ProgramSubject : public SweepSubject {
     }
     points_of_whole_ = PointsOf(*chosen);
     sweeper.InjectEach(trials);
-    if (!sweeper.swept().ended() && !unseen_.empty()) sweeper.InjectEach(TakeMovedTrials(rank));
+    if (again_ && !sweeper.swept().ended()) {
+      trials = again_->MoveTrials(/*first_order=*/ranks_.size());
+      for (size_t i = 0; i < trials.size(); ++i) ranks_.push_back(rank++);
+      sweeper.InjectEach(trials);
+    }
     // If the program survived a disturbance, test that it reacts to one further change, unless a
     // finding already shows that it stops reacting.
     share_.needs_further = !state_.findings.contains(FindingKind::kStopped) &&
@@ -126,14 +123,9 @@ class ProgramSubject : public SweepSubject {
     const std::string degradation(DegradationOf(trial));
     const auto run = degradation.empty() ? runner.Run(plan) : runner.RunAfresh(plan);
     if (!run) return Error(run.error());
-    const auto moved =
-        turn.is_pair ? function_of_moved_.end() : function_of_moved_.find(turn.order);
-    const bool is_moved = moved != function_of_moved_.end();
-    // A fault in another function can show only other defects than the one that --again names.
-    if (is_moved && moved->second && moved->second != FaultyFunctionIn(*run)) return TrialResult();
-    const auto finding = judge_.Find(trial, *run, runner);
-    const bool moves_on = moved_ && !turn.is_pair && !is_moved &&
-                          !ShowsEarlierFinding(trial, finding, *run) && MoveOn(trial, turn);
+    const bool is_again = again_ && !turn.is_pair;
+    const bool is_judged = !is_again || again_->IsJudged(turn.order, *run);
+    const auto finding = is_judged ? judge_.Find(trial, *run, runner) : std::nullopt;
     const bool further = !turn.is_pair && !baseline_.daemon && IsFurtherTrial(baseline_, trial);
     const auto ending = run->ending.kind;
     const bool spins = baseline_.daemon && !turn.is_pair && ending == EndingKind::kLivelock;
@@ -145,7 +137,7 @@ class ProgramSubject : public SweepSubject {
       const Fault& last = plan.faults.back();
       // A signal that was never injected is not reported, because a program may ignore the signal
       // for some time.
-      if (!MayChangeNothing(last) && last.kind != FaultKind::kHostSignal && !is_moved && !moves_on)
+      if (!MayChangeNothing(last) && last.kind != FaultKind::kHostSignal)
         tried.not_taken = DisturbanceText(trial) + " nth=" + std::to_string(last.nth);
     } else if (!turn.is_pair && !further) {
       if (!finding && !baseline_.daemon) further_.Add(rank, trial, *run);
@@ -155,6 +147,12 @@ class ProgramSubject : public SweepSubject {
       if (options_.pairs && !stays_single && options_.shard.Has(static_cast<int64_t>(rank)))
         AddSecondFaults(trial, *run, tried);
     }
+    if (is_again) {
+      // A fault that has shifted may show a defect of the libraries instead.
+      again_->NoteRun(turn.order, trial, *run, finding && finding->library.empty(),
+                      std::exchange(tried.not_taken, {}));
+    }
+    if (!is_judged) return tried;
     const std::string_view why = finding ? "" : judge_.WhyNotJudged(trial, *run, runner);
     tried.not_judged = !why.empty();
     const std::lock_guard lock(mutex_);
@@ -180,42 +178,6 @@ class ProgramSubject : public SweepSubject {
 
  private:
   [[nodiscard]] bool is_first_shard() const { return options_.shard.index == 0; }
-
-  [[nodiscard]] std::optional<std::string> FunctionToSearchFor(const Trial& trial) const {
-    return FunctionToSearch(*std::ranges::find(options_.again, trial, &EarlierFinding::trial),
-                            baseline_);
-  }
-
-  // A fault that has shifted may show a defect of the libraries, or one in another function.
-  [[nodiscard]] bool ShowsEarlierFinding(const Trial& trial, const MaybeFinding& finding,
-                                         const ProgramOutcome& run) const {
-    if (!finding || !finding->library.empty()) return false;
-    const auto function = FunctionToSearchFor(trial);
-    return !function || function == FaultyFunctionIn(run);
-  }
-
-  // Notes that a trial has not shown its earlier finding. Returns whether it has other points.
-  bool MoveOn(const Trial& trial, const RunPosition& turn) {
-    std::vector<Trial> others = moved_->Of(trial);
-    if (others.empty()) return false;
-    const std::lock_guard lock(mutex_);
-    unseen_[turn.order] = {trial, std::move(others)};
-    return true;
-  }
-
-  // Returns the trials that MoveOn has made, and gives them the ranks from `rank` on.
-  std::vector<Trial> TakeMovedTrials(size_t rank) {
-    std::vector<Trial> trials;
-    for (auto& [order, unseen] : std::exchange(unseen_, {})) {
-      const auto function = FunctionToSearchFor(unseen.first);
-      for (Trial& trial : unseen.second) {
-        function_of_moved_[ranks_.size()] = function;
-        ranks_.push_back(rank++);
-        trials.push_back(std::move(trial));
-      }
-    }
-    return trials;
-  }
 
   // Returns all trials of the program, and tells which points it leaves out.
   std::vector<Trial> AllTrials(const Occurrences& counts) {
@@ -264,7 +226,7 @@ class ProgramSubject : public SweepSubject {
     }
     std::vector<Trial> all = options_.again.empty() ? AllTrials(*counts) : std::vector<Trial>();
     for (const EarlierFinding& earlier : options_.again) all.push_back(earlier.trial);
-    if (!options_.again.empty()) moved_.emplace(baseline_, *counts);
+    if (!options_.again.empty()) again_.emplace(options_.again, baseline_, *counts);
     std::vector<Trial> trials = TrialsMatchingGlob(all);
     if (trials.empty() && options_.faults) {
       std::set<std::string> texts;
@@ -316,6 +278,7 @@ class ProgramSubject : public SweepSubject {
 
   // Runs each cause once more, and makes it smaller. A pair may then need only one of its faults.
   ProgramSweepReport ConfirmAndReport(SweepResult swept, const Plan& plan) {
+    if (again_) again_->CountMisses(swept.singles);
     if (options_.pairs && !is_first_shard()) {
       swept.singles = {.stopped = swept.singles.stopped, .not_taken = {}};
       of_singles_ = {};
@@ -369,10 +332,8 @@ class ProgramSubject : public SweepSubject {
   std::vector<size_t> ranks_;  // the rank of each single trial among those of all shards
   ProgramJudge judge_{baseline_};
   LateChangeTrials further_{baseline_};
-  std::optional<MovedTrials> moved_;                                // only with --again
-  std::map<size_t, std::optional<std::string>> function_of_moved_;  // FunctionToSearch, by order
-  std::mutex mutex_;                                                // guards all below
-  std::map<size_t, std::pair<Trial, std::vector<Trial>>> unseen_;   // of MoveOn, by order
+  std::optional<RepeatedFindings> again_;
+  std::mutex mutex_;  // guards all below
   CauseTable of_singles_;
   CauseTable of_pairs_;
   std::set<std::string> alone_;  // keys of causes that one fault shows alone

@@ -178,10 +178,8 @@ void ProgramCause::SetExample(ProgramFinding found, ProgramOutcome in, Trial wit
   detail = found.detail;
   finding = std::move(found);
   site = InjectionSite(in);
-  const std::string missing =
-      in.injections().empty() ? "" : MissingFunction(site, in, in.injections().front().line);
-  id_lacks_call = !missing.empty();
-  if (id_lacks_call) site.function = missing;
+  const std::string in_stack = std::exchange(site.function, FaultyFunctionIn(in));
+  id_lacks_call = site.function != in_stack;
   run = std::move(in);
   trial = std::move(with);
   disturbance_kind = DisturbanceKind(trial);

@@ -133,8 +133,8 @@ std::string DescribeFinding(const ProgramCause& cause, const ProgramCommand& com
   const std::string place = fs::absolute(directory).lexically_normal();
   return text + "\nOpen it in gdb:\n  " + DebugCommandFor(cause, command, directory) +
          "\n\nRepeat it:\n  " + command.cmapsim + " run" + BoundOptionsFor(cause) +
-         command.run_words + " --plan=" + ShellWord(place + "/plan.yaml") + " -- " +
-         command.TextAnywhere() + "\n\nAfter a change, see whether it is fixed:\n  " +
+         command.run_words + " --plan=" + ShellWord((fs::path(place) / kPlanFile).string()) +
+         " -- " + command.TextAnywhere() + "\n\nAfter a change, see whether it is fixed:\n  " +
          command.cmapsim + " sweep" + command.run_words + command.expectation_words +
          " --again=" + ShellWord(place) + " -- " + command.TextAnywhere() + "\n";
 }
@@ -250,7 +250,7 @@ void NameCauses(std::vector<ProgramCause>& causes, const KnownFindings& known) {
 
 std::string DebugCommandFor(const ProgramCause& cause, const ProgramCommand& command,
                             const std::string& directory) {
-  const std::string plan = (fs::absolute(directory) / "plan.yaml").lexically_normal();
+  const std::string plan = (fs::absolute(directory) / kPlanFile).lexically_normal();
   return command.cmapsim + " run" + DebugOptionsFor(cause) + BoundOptionsFor(cause) +
          command.run_words + " --plan=" + ShellWord(plan) + " -- " + command.TextAnywhere();
 }

@@ -79,5 +79,11 @@ std::string MissingFunction(const CallSite& site, const ProgramOutcome& run, int
   return running.size() == 1 ? FunctionOf(*running.begin()) : "";
 }
 
+std::string FaultyFunctionIn(const ProgramOutcome& run) {
+  const CallSite site = InjectionSite(run);
+  if (!site.function.empty() || run.injections().empty()) return site.function;
+  return MissingFunction(site, run, run.injections().front().line);
+}
+
 }  // namespace programs
 }  // namespace cmapsim

@@ -39,6 +39,8 @@ struct CallSite {
 // kind, or threads are in different functions.
 [[nodiscard]] std::string MissingFunction(const CallSite& site, const ProgramOutcome& run,
                                           int64_t line);
+// Returns the function into which the first fault was injected. Empty: none is known.
+[[nodiscard]] std::string FaultyFunctionIn(const ProgramOutcome& run);
 
 }  // namespace programs
 }  // namespace cmapsim

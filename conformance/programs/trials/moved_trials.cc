@@ -6,6 +6,7 @@
 #include <numeric>
 #include <utility>
 
+#include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/history.h"
 #include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/trials.h"
@@ -32,6 +33,10 @@ bool DifferOnlyInPosition(const Trial& one, const Trial& other) {
          std::ranges::equal(one.faults, other.faults, {}, &Fault::from, &Fault::from) &&
          std::ranges::equal(one.steps, other.steps, {}, &Step::key, &Step::key) &&
          DisturbanceText(one) == DisturbanceText(other);
+}
+
+bool IsFaultIn(const std::optional<std::string>& function, const ProgramOutcome& run) {
+  return !function || function == FaultyFunctionIn(run);
 }
 
 }  // namespace
@@ -95,6 +100,49 @@ std::optional<std::string> FunctionToSearch(const EarlierFinding& earlier,
   const bool is_called =
       earlier.function == "" || std::ranges::any_of(baseline.run.history().calls, is_it);
   return is_called ? earlier.function : std::nullopt;
+}
+
+bool RepeatedFindings::IsJudged(size_t order, const ProgramOutcome& run) const {
+  const auto moved = search_for_.find(order);
+  return moved == search_for_.end() || IsFaultIn(moved->second->function, run);
+}
+
+void RepeatedFindings::NoteRun(size_t order, const Trial& trial, const ProgramOutcome& run,
+                               bool has_finding, std::string not_taken) {
+  const std::lock_guard lock(mutex_);
+  const int64_t misses = not_taken.empty() ? 0 : 1;
+  if (const auto moved = search_for_.find(order); moved != search_for_.end()) {
+    moved->second->misses += misses;
+    if (misses == 0) moved->second->not_taken.clear();
+    return;
+  }
+  const auto function =
+      FunctionToSearch(*std::ranges::find(earlier_, trial, &EarlierFinding::trial), baseline_);
+  if (!has_finding || !IsFaultIn(function, run))
+    searches_[order] = {trial, function, std::move(not_taken), misses};
+}
+
+std::vector<Trial> RepeatedFindings::MoveTrials(size_t first_order) {
+  std::vector<Trial> trials;
+  if (searches_.empty()) return trials;
+  const MovedTrials moved(baseline_, counts_);
+  for (auto& [order, search] : searches_) {
+    for (Trial& trial : moved.Of(search.trial)) {
+      search_for_[first_order + trials.size()] = &search;
+      trials.push_back(std::move(trial));
+    }
+  }
+  return trials;
+}
+
+void RepeatedFindings::CountMisses(SweepCounts& counts) const {
+  for (const auto& [order, search] : searches_) {
+    const int64_t removed = search.not_taken.empty() ? search.misses : search.misses - 1;
+    counts.faults -= removed;
+    counts.runs -= removed;
+    counts.taken -= search.misses;
+    if (!search.not_taken.empty()) counts.not_taken.push_back(search.not_taken);
+  }
 }
 
 }  // namespace programs

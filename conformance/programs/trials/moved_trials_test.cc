@@ -46,6 +46,27 @@ TEST(MovedTrials, SearchTheWholeRunIfTheFunctionIsGone) {
   EXPECT_EQ(FunctionToSearch({{}, "cmap_get"}, baseline), std::nullopt);
 }
 
+// Returns the counts of two runs with one finding's fault, the first of which misses its point.
+SweepCounts CountsAfterMove(const std::string& not_taken_after_move) {
+  const Baseline baseline;
+  Occurrences points;
+  points.calls[static_cast<size_t>(LibcCall::malloc)] = 1;
+  const std::vector<EarlierFinding> earlier = {{{{FailingMalloc(9)}, {}}}};
+  RepeatedFindings again(earlier, baseline, points);
+  again.NoteRun(0, earlier[0].trial, {}, /*has_finding=*/false, "nth=9");
+  again.NoteRun(1, again.MoveTrials(1).at(0), {}, /*has_finding=*/false, not_taken_after_move);
+  SweepCounts counts = {.faults = 2, .runs = 2, .taken = 2, .not_taken = {}};
+  again.CountMisses(counts);
+  return counts;
+}
+
+TEST(RepeatedFindings, AreCompleteOnlyIfARunHadTheFaults) {
+  EXPECT_TRUE(CountsAfterMove("").Complete());
+  EXPECT_EQ(CountsAfterMove("").taken, 1);
+  EXPECT_FALSE(CountsAfterMove("nth=1").Complete());
+  EXPECT_EQ(CountsAfterMove("nth=1").not_taken, std::vector<std::string>{"nth=9"});
+}
+
 }  // namespace
 }  // namespace programs
 }  // namespace cmapsim
