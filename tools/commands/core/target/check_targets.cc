@@ -65,6 +65,7 @@ ErrorOr<void> CheckTargets::Find(const CheckTargetOptions& options, int64_t case
   TargetOptions target = options.target;
   target.served = options.service == "served";
   target.is_check = true;
+  target.runs_service = options.service != "sim";
   auto setup = PrepareTestSetup(target);
   if (!setup) return Error(setup.error());
   setup_ = std::move(*setup);

@@ -204,7 +204,8 @@ bool HasSharedLibrary(std::string_view directory) {
 
 // Returns the text of TestSetup::unused. Each directory must have a library, but only one must have
 // a loaded one: users name all directories of a build.
-std::string WhyLibraryDirectoryIsUnused(const TestSetup& setup, const std::string& directories) {
+std::string WhyLibraryDirectoryIsUnused(const TestSetup& setup, const TargetOptions& given) {
+  const std::string& directories = given.corosync_library_dir;
   constexpr std::string_view kAll[] = {""};
   const std::vector<std::string> named = SplitWords(directories, ":");
   const auto describe = [&](const std::string& problem) {
@@ -214,11 +215,12 @@ std::string WhyLibraryDirectoryIsUnused(const TestSetup& setup, const std::strin
   for (const std::string& directory : named) {
     if (!HasSharedLibrary(directory)) return describe("there is no library in " + directory);
   }
-  std::vector<LinkedLibrary> loaded =
-      LinkedLibraries(setup.corosync, setup.corosync_library_dir, kAll);
+  std::vector<LinkedLibrary> loaded;
+  if (given.runs_service)
+    loaded = LinkedLibraries(setup.corosync, setup.corosync_library_dir, kAll);
   // A script or a command does not show which libraries its service loads.
   const bool has_service = !setup.corosync.empty() || !setup.service_command.empty();
-  if (named.empty() || (has_service && loaded.empty())) return {};
+  if (named.empty() || (given.runs_service && has_service && loaded.empty())) return {};
   const LibraryFile& client = setup.library;
   loaded.push_back({"libcmap", client.path});
   std::ranges::move(
@@ -231,12 +233,14 @@ std::string WhyLibraryDirectoryIsUnused(const TestSetup& setup, const std::strin
       if (std::filesystem::equivalent(place, directory, error)) return {};
     }
   }
-  return describe("neither the daemon nor the client loads a library from there");
+  return describe(given.runs_service
+                      ? "neither the daemon nor the client loads a library from there"
+                      : "the client loads no library from there, and --service=sim runs no daemon");
 }
 
 void NoteUnusedLibraryDirectory(const TargetOptions& given, TestSetup& setup) {
   if (given.corosync_library_dir.empty()) return;
-  setup.unused = WhyLibraryDirectoryIsUnused(setup, given.corosync_library_dir);
+  setup.unused = WhyLibraryDirectoryIsUnused(setup, given);
   if (!setup.unused.empty() && !given.is_check) Inform("cmapsim: note: " + setup.unused);
 }
 

@@ -33,6 +33,8 @@ struct TargetOptions {
   bool versioned = true;
   // Nor this: what the user has named must be tested, so TestSetup::unused is no mere note.
   bool is_check = false;
+  // Nor this: false if only the simulated service is used.
+  bool runs_service = true;
 };
 
 void AddTargetOptions(CommandLine& command, TargetOptions& options);
