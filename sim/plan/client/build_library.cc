@@ -57,6 +57,13 @@ bool IsInThisFile(const void* address) {
   return dladdr(address, &other) != 0 && other.dli_fbase == own.dli_fbase;
 }
 
+// ASan's own strdup would allocate from its heap, which the worker does not count.
+size_t (*g_strlen_of_asan)(const char*) = nullptr;
+char* CheckedStrdup(const char* text) {
+  g_strlen_of_asan(text);
+  return strdup(text);
+}
+
 // Binds the string functions of the library, and of the files that it has brought, to ASan's.
 void UseStringFunctionsOfAsan(void* library) {
   constexpr std::string_view kNames[] = {"memchr",   "memcmp",    "memcpy",  "memmove", "memset",
@@ -68,7 +75,10 @@ void UseStringFunctionsOfAsan(void* library) {
     return found != nullptr ? found : dlsym(RTLD_DEFAULT, ("__interceptor_" + name).c_str());
   };
   g_memmove_of_asan = reinterpret_cast<CopyFunction>(of_asan("memmove"));
+  g_strlen_of_asan = reinterpret_cast<decltype(g_strlen_of_asan)>(of_asan("strlen"));
   const auto rebind = [&](const char* name, void* function) {
+    if (name == std::string_view("strdup") && g_strlen_of_asan != nullptr)
+      return reinterpret_cast<void*>(&CheckedStrdup);
     // Keep a function that the worker defines.
     if (std::ranges::count(kNames, name) == 0 || IsInThisFile(function)) return function;
     void* const checked = of_asan(name);

@@ -73,6 +73,7 @@ heap-buffer-overflow block[8] = 0
 heap-buffer-overflow $in_world; strcpy(block, source)
 heap-use-after-free $in_world; free(block); block[0] = 0
 stack-buffer-overflow memcpy(on_stack, source, size)
+heap-buffer-overflow memset(block, 1, 8); free(strdup(block))
 END
 
 needs_corosync
