@@ -74,6 +74,17 @@ void RememberMachineLimits() {
   for (size_t i = 0; i < limits.size(); ++i) limits[i] = SoftLimit(static_cast<int>(i));
 }
 
+bool LiftMemoryLimitForSanitizer(const Call& call) {
+  constexpr uint64_t kShadowFlags = MAP_FIXED | MAP_NORESERVE | MAP_ANONYMOUS;
+  const uint64_t most = TheConfig().memory_limit;
+  if (call.number != SYS_mmap || (call.arguments[3] & kShadowFlags) != kShadowFlags ||
+      call.arguments[1] < most || SoftLimit(RLIMIT_DATA) != most) {
+    return false;
+  }
+  const rlimit limit = {MachineLimit(RLIMIT_DATA), MachineLimit(RLIMIT_DATA)};
+  return Syscall(SYS_setrlimit, RLIMIT_DATA, &limit) == 0;
+}
+
 void GiveUpIfShortOfResources(const Call& call, long error) {
   // Do not blame the machine for ENFILE from these calls: the world has its own limit on sockets.
   const bool makes_socket =

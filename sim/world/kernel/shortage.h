@@ -15,6 +15,10 @@ inline namespace kernel {
 // Records the machine's soft resource limits. Call it before a program can lower them.
 void RememberMachineLimits();
 
+// Sanitizers reserve terabytes for their shadow memory. If the call is such a reservation, this
+// removes the world's memory limit from the process, and returns true.
+[[nodiscard]] bool LiftMemoryLimitForSanitizer(const Call& call);
+
 // Ends the world if the call has failed with the errno `error` because the machine lacks a
 // resource. Like the functions below, it returns if the machine is not the cause.
 void GiveUpIfShortOfResources(const Call& call, long error);

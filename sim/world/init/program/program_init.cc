@@ -100,7 +100,9 @@ pid_t StartService(const Pipe& input) {
   setpgid(0, 0);
   RunningThread().of_program = true;
   if (const uint64_t most = TheConfig().memory_limit; most != 0) {
-    const rlimit limit = {most, most};
+    rlimit limit = {};  // the hard limit stays, for LiftMemoryLimitForSanitizer
+    getrlimit(RLIMIT_DATA, &limit);
+    limit.rlim_cur = most;
     setrlimit(RLIMIT_DATA, &limit);
   }
   const bool has_overlay = std::ranges::count(TheConfig().mounts, Mount::kLayer, &Mount::kind) > 0;

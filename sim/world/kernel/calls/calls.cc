@@ -295,6 +295,7 @@ long Execute(Call& call) {
     const bool makes_events = !MakesNothingReady(call.number, socket != nullptr);
     Own().makes_events = makes_events;
     result = socket == nullptr ? row.function(call) : CallOnNetwork(call, *socket, row.function);
+    if (result == -ENOMEM && LiftMemoryLimitForSanitizer(call)) result = row.function(call);
     if (socket == nullptr) result = GoBeyondRealBuffer(call, row.function, result);
     if (socket == nullptr && result >= 0) NoteForCheckpoint(call);
     if (result < 0) GiveUpIfShortOfResources(call, -result);
