@@ -83,7 +83,7 @@ CMAPSIM_TEST(Bad, CallsForEver) {
   cmap_fd_get(Connect(), &fd);
   for (pollfd event = {fd, POLLIN, 0};;) poll(&event, 1, 0);
 }
-CMAPSIM_TEST(Bad, RetriesForEver) {
+CMAPSIM_TEST(Bad, RetriesForever) {
   const std::string key(CMAP_KEYNAME_MAXLEN, '\1');  // its escapes fill the trace quickly
   for (int tries = 1; cmap_inc(0, key.c_str()) != CS_OK; ++tries) {
     if (tries % 100 == 0) sleep(1);

@@ -47,7 +47,7 @@ says WaitsForEver 'FAILED ' 'waits for what never comes' 'dispatch handle=h1 mod
 says LocksInTwoOrders 'FAILED ' 'thread 0 waits in pthread_mutex_lock for a mutex that thread 1 holds' \
   "bad_bodies.cc:$(line_of wants_second)" "bad_bodies.cc:$(line_of wants_first)"
 says CallsForEver 'FAILED ' '= livelock calls' "bad_bodies.cc:$(line_of 'poll(&event')"
-says RetriesForEver 'FAILED ' '= limit trace' "bad_bodies.cc:$(line_of 'tries % 100')"
+says RetriesForever 'FAILED ' '= limit trace' "bad_bodies.cc:$(line_of 'tries % 100')"
 says ComputesForEver 'FAILED ' '= hang' 'thread 0 runs' "bad_bodies.cc:$(line_of 'while (ever)')"
 says Jumps 'FAILED ' 'left by longjmp'
 says JumpsLater 'FAILED ' 'left by longjmp'

@@ -129,6 +129,7 @@ TEST(Faults, FailAUnitTestThatNeverReachesThem) {
     return result.passed;
   };
   EXPECT_FALSE(passes([&] { cmapsim::Inject(kill); }));
+  EXPECT_FALSE(passes([&] { cmapsim::Inject(kill), cmapsim_end(); }));
   EXPECT_FALSE(passes([&] { cmapsim::InjectNow("service.connection.close"); }));
   EXPECT_FALSE(passes([&] { cmapsim::UsePlan(plan); }));
   EXPECT_FALSE(passes([&] { cmapsim::UsePlan(generated), cmapsim::Inject(kill); }));

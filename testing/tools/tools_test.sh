@@ -214,6 +214,14 @@ TSAN_OPTIONS=log_path=$PWD/log try_unit wrong
 test_case 'a report fails its test even if the sanitizer recovers'
 build_unit -fsanitize=address -fsanitize-recover=address -DDEFECT=ASan
 ASAN_OPTIONS=halt_on_error=0 try_unit wrong
+build_unit -fsanitize=undefined -DDEFECT=UBSan
+UBSAN_OPTIONS=log_path=$PWD/ubsan try_unit wrong
+grep -q "client.cc:$(line_of UBSan)" ubsan.* || fail "UBSan's log has no report"
+
+test_case 'a sanitized program that a script starts has no memory limit'
+build_sweep -fsanitize=address -DDEFECT=ASan
+expect 1 '' "$cmapsim" sweep --jobs=1 --faults='service.reply.error*' -- sh -c './program after-a-fault'
+prints "client.cc:$(line_of ASan)"
 
 test_case 'a fuzz target with LSan alone is refused when it starts a thread'
 libraries=(-lcmapsim_fuzz_main "${fuzz_flags[@]}" -lcmap)

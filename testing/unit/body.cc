@@ -135,9 +135,7 @@ void Body::Run(void (*body)(void* context), void* context) {
   if (checks_leaks) {
     for (const std::string& leak : LeaksOfBody(later_)) reports_.Add(CMAPSIM_FAILED, "", 0, leak);
   }
-  // A property counts its faults over all cases.
-  if (!allows_unreached_faults_ && !reports_.HasNote(CMAPSIM_NOTE_PROPERTY))
-    ReportUnreachedFaults();
+  ReportUnreachedFaults();
   NoteLeft(0);
   NoteEnding("finished");
   if (checks_leaks && reports_.empty() && HasLeakedMemory()) EndProcess(kLeakStatus);
@@ -171,6 +169,7 @@ void Body::Fail(std::string_view file, int line, std::string_view message) {
 
 void Body::Finish() {
   SetClient(Caller::kHarness);
+  if (reports_.empty()) ReportUnreachedFaults();
   // Without a fork, End stops the test program itself, so the reports must be printed here.
   if (!forked()) {
     for (const auto& report : reports_.Read()) std::fprintf(stderr, "%s\n", report.message.c_str());
@@ -321,6 +320,8 @@ void Body::Inject(const char* fault, int64_t nth, bool at_once) {
 }
 
 void Body::ReportUnreachedFaults() {
+  // A property counts its faults over all cases.
+  if (allows_unreached_faults_ || reports_.HasNote(CMAPSIM_NOTE_PROPERTY)) return;
   const UntimedCalls unnoticed;
   const std::vector<Fault> faults = FaultsOf(TheMemory()).faults;  // the plan's come first
   if (faults.empty()) return;

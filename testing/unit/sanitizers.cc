@@ -38,6 +38,31 @@ Dl_info FileWith(const void* address) {
   return file;
 }
 
+std::string OptionsIn(const char* variable) {
+  const char* const given = std::getenv(variable);
+  return given == nullptr ? "" : given;
+}
+
+// A sanitizer reads its options only when the program starts. Returns only if it fails.
+void ExecuteWithOptions(const char* variable, const std::string& options) {
+  setenv(variable, options.c_str(), 1);
+  execv(reinterpret_cast<const char*>(getauxval(AT_EXECFN)), g_program->argv);
+}
+
+// UBSan -------------------------------------------------------------------------------------------
+
+// A report in a log file is not on standard error, so only the exit status can fail its test.
+void HaltUbsanIfItLogs() {
+  const std::string options = OptionsIn("UBSAN_OPTIONS");
+  const std::string all = options + OptionsIn("ASAN_OPTIONS") + OptionsIn("TSAN_OPTIONS");
+  if (all.find("log_path=") == all.npos || options.find("halt_on_error=") != options.npos ||
+      dlsym(RTLD_DEFAULT, "__ubsan_handle_add_overflow") == nullptr) {
+    return;
+  }
+  ExecuteWithOptions("UBSAN_OPTIONS", "halt_on_error=1:" + options);
+  RefuseTests(SystemError("cannot give UBSan its options").value());
+}
+
 // ThreadSanitizer ---------------------------------------------------------------------------------
 
 // Has the descriptor of the suppressions while the program executes itself again.
@@ -80,15 +105,13 @@ std::string UsersSuppressions(const std::string& options) {
   if (fd >= 0 && write(fd, text.data(), text.size()) == std::ssize(text)) {
     const std::string number = std::to_string(fd);
     setenv(kSuppressionsFd, number.c_str(), 1);
-    setenv("TSAN_OPTIONS", (options + kOwnOptions + number).c_str(), 1);
-    execv(reinterpret_cast<const char*>(getauxval(AT_EXECFN)), g_program->argv);
+    ExecuteWithOptions("TSAN_OPTIONS", options + kOwnOptions + number);
   }
   RefuseTests(SystemError("cannot give ThreadSanitizer its suppressions").value());
 }
 
 void PrepareThreadSanitizer() {
-  const char* const given = std::getenv("TSAN_OPTIONS");
-  const std::string options = given == nullptr ? "" : given;
+  const std::string options = OptionsIn("TSAN_OPTIONS");
   const char* const fd = std::getenv(kSuppressionsFd);
   if (fd == nullptr) ExecuteWithSuppression(options);
   // The programs that tests start get the user's options.
@@ -135,6 +158,7 @@ void OnFree(const volatile void* block) {
 
 void PrepareSanitizers(const cmapsim_program* program) {
   g_program = program;
+  HaltUbsanIfItLogs();
   if (program->lsan_check == nullptr && program->tsan_acquire == nullptr) return;
   if (FileWith(dlsym(RTLD_DEFAULT, "malloc")).dli_fbase == FileWith(&kPlainProgram).dli_fbase) {
     RefuseTests(

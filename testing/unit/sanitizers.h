@@ -14,7 +14,7 @@ inline namespace unit {
 
 inline constexpr int kLeakStatus = 23;  // as LeakSanitizer's own
 
-// Refuses a sanitizer that would miss defects. With ThreadSanitizer, it executes the program again.
+// Refuses a sanitizer that would miss defects. It may execute the program again.
 void PrepareSanitizers(const cmapsim_program* program);
 
 void WatchAllocations();
