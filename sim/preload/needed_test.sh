@@ -31,4 +31,9 @@ needs sim/preload/libcmapsim_preload.so
 needs sim/preload/driver/libcmapsim_driver.so
 needs testing/fuzz/libcmapsim_fuzz_host.so
 
+test_case 'programs find the replacement of std::random_device'
+for library in sim/preload/libcmapsim_preload.so testing/fuzz/libcmapsim_fuzz_host.so; do
+  expect 0 _ZNSt13random_device9_M_getvalEv nm --dynamic --defined-only "$library"
+done
+
 finish
