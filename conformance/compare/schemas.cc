@@ -94,6 +94,10 @@ Json SchemaOf(const form::Jump&) {
 }
 Json SchemaOf(const form::Key&) { return Ref("key"); }
 Json SchemaOf(const form::Name&) { return kText; }
+Json SchemaOf(const form::Pattern&) {
+  return WithDescription({{"type", "string"}, {"pattern", "^[ -~]{1,255}$"}},
+                         "A shell pattern for the key of the call, such as nodelist.*.");
+}
 Json SchemaOf(const form::Errno&) { return EnumSchema(ErrnoNames()); }
 Json SchemaOf(const form::Revents&) {
   return ArrayOf({{"enum", {"IN", "OUT", "ERR", "HUP", "NVAL"}}});

@@ -111,14 +111,18 @@ class Generator : private Choices {
   }
 
   Fault GenerateFault() {
+    // The faults of libcmap come last in both lists, and are not generated.
+    constexpr auto kGeneratedKinds = static_cast<size_t>(FaultKind::kLibcmapError);
+    const auto names =
+        FaultNames().first(FaultNames().size() - (kFaultKindCount - kGeneratedKinds));
     // Choose the row of the table first. Otherwise few faults would be the service's, because the
     // many faults of calls share few rows.
-    const FaultRow& row = Pick(FaultTable());
+    const FaultRow& row = Pick(FaultTable().first(kGeneratedKinds));
     Fault fault;
     fault.kind = row.kind;
     while (row.OfCall()) {
       Fault named;
-      if (ParseFaultName(Pick(FaultNames()), named) && named.kind == row.kind) {
+      if (ParseFaultName(Pick(names), named) && named.kind == row.kind) {
         fault.call = named.call;
         break;
       }
@@ -170,6 +174,8 @@ class Generator : private Choices {
         if (OneIn(2)) fault.call = LibcCall::poll;
         return;
       case FaultField::kFor:
+      case FaultField::kFunction:
+      case FaultField::kKey:
         return;
     }
   }

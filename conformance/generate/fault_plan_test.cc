@@ -23,7 +23,8 @@ TEST(GenerateFaultPlan, GeneratesEveryFaultAndOperationIntoPlansThatCanBeRead) {
     for (const Fault& fault : plan.faults) faults.insert(fault.kind);
     for (const Step* step : StepsById(plan)) generated.insert(step->op);
   }
-  EXPECT_EQ(faults.size(), FaultTable().size());
+  for (const FaultRow& row : FaultTable())
+    EXPECT_EQ(faults.contains(row.kind), !row.OfLibcmap()) << row.name;
   for (size_t i = 0; i < OpNames().size(); ++i) {
     if (EffectOf(static_cast<Op>(i)) == OpEffect::kOfCluster) continue;  // no model follows it
     if (EffectOf(static_cast<Op>(i)) == OpEffect::kOfProcess) continue;  // a fork needs a world

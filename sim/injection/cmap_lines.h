@@ -6,14 +6,23 @@
 
 #include <cstring>
 #include <string>
+#include <string_view>
 
 #include "sim/core/value.h"
 #include "sim/plan/client/cmap_api.h"
 #include "sim/plan/client/trace_writer.h"
+#include "sim/plan/operations.h"
 #include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace injection {
+
+// The operation of a row of cmap_calls.inc.
+consteval Op OpNamed(std::string_view name) {
+  size_t index = 0;
+  while (kOperations.at(index).name != name) ++index;
+  return static_cast<Op>(index);
+}
 
 inline std::string KeyText(const char* key) {
   if (key == nullptr) return std::string(kTraceNull);

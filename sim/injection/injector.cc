@@ -53,6 +53,7 @@ void Injector::ReplaceFaults() {
   names_.clear();
   chances_.clear();
   injections_.clear();
+  libcmap_faults_.clear();
   BeginAddedFaults();
 }
 
@@ -64,6 +65,8 @@ void Injector::BeginAddedFaults() {
     names_.push_back(FaultName(fault));
     // Give each fault its own random sequence, so that other faults do not change its numbers.
     chances_.emplace_back(plan_->seed ^ Random(i + 1).Next());
+    if (RowOf(fault.kind).OfLibcmap() && (fault.process[0] == '\0' || fault.process == process_))
+      libcmap_faults_.push_back({i, Glob::Checked(fault.key[0] == '\0' ? "*" : fault.key.data())});
     if (!RowOf(fault.kind).OfHost() || fault.process != process_) continue;
     for (size_t call = 0; call < kLibcCallCount; ++call) {
       if (CanHit(fault, static_cast<LibcCall>(call))) armed_[call] = true;
@@ -103,6 +106,7 @@ void Injector::RecordInjection(size_t index, int64_t occurrence, Nanos now_ns) {
   const bool is_own = row.OfCall() && row.meaning != FaultMeaning::kDelays && IsOwnCallOfLibcmap();
   TraceWriter& line = trace_.BeginLine(now_ns, '*');
   line.Int(static_cast<int64_t>(index)).Word(names_[index]).Field("nth", occurrence);
+  if (row.OfLibcmap()) line.Field("function", FunctionOf(plan_->faults[index].function));
   if (is_own) line.Field("caller", "libcmap");
   line.End();
   if (on_injection_ != nullptr) on_injection_();
@@ -167,6 +171,26 @@ InjectedFaults Injector::Take(LibcCall call, Nanos now_ns,
       default:
         break;
     }
+  }
+  return injected;
+}
+
+InjectedFaults Injector::TakeLibcmapCall(Op function, const char* key, Nanos now_ns) {
+  InjectedFaults injected;
+  for (auto one = libcmap_faults_.rbegin(); one != libcmap_faults_.rend(); ++one) {
+    const Fault& fault = plan_->faults[one->index];
+    if (fault.function != function || !one->key.Matches(key == nullptr ? "" : key)) continue;
+    const int64_t occurrence =
+        ++(one->index < shared_counts_.size() ? shared_counts_[one->index] : one->calls);
+    if (!IsDue(one->index, occurrence)) continue;
+    if (fault.kind == FaultKind::kLibcmapDelay) {
+      injected.delay_ns += fault.delay_ns;
+    } else {
+      int& effect = fault.kind == FaultKind::kLibcmapError ? injected.error : injected.signal;
+      if (effect != 0) continue;
+      effect = fault.number;
+    }
+    RecordInjection(one->index, occurrence, now_ns);
   }
   return injected;
 }

@@ -24,6 +24,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/core/match/glob.h"
 #include "sim/core/random.h"
 #include "sim/plan/client/trace_writer.h"
 #include "sim/plan/plan.h"
@@ -33,9 +34,9 @@ inline namespace injection {
 
 class Injector;
 
-// What faults do to one interposed call.
+// What faults do to one interposed call, or to one call of libcmap.
 struct InjectedFaults {
-  int error = 0;       // the call does nothing and fails with this errno
+  int error = 0;       // the call does nothing and fails with this errno, or cs_error_t
   int64_t most = -1;   // it moves at most this many bytes; -1: no bound
   bool end = false;    // it finds the end of the file
   bool ready = false;  // it returns at once, and
@@ -93,6 +94,12 @@ class Injector {
   // calling thread would be discarded; empty: none is.
   [[nodiscard]] InjectedFaults Take(LibcCall call, Nanos now_ns,
                                     const std::function<bool(int signal)>& ignores = {});
+  // Counts a program's call of libcmap, and returns its faults. `key` may be null. Of several
+  // errors or signals the last one in the plan is injected, and delays add up.
+  [[nodiscard]] InjectedFaults TakeLibcmapCall(Op function, const char* key, Nanos now_ns);
+  [[nodiscard]] bool has_libcmap_faults() const { return !libcmap_faults_.empty(); }
+  // Lets TakeLibcmapCall count in memory that processes share. It has one number for each fault.
+  void ShareLibcmapCounts(std::span<uint32_t> counts) { shared_counts_ = counts; }
   // Call this if WasCutShort returns true.
   void RecordShortTransfer(const InjectedFaults& injected, Nanos now_ns) {
     RecordInjection(injected.short_index, injected.short_occurrence, now_ns);
@@ -126,6 +133,12 @@ class Injector {
   [[nodiscard]] std::span<const int64_t> injections() const { return injections_; }
 
  private:
+  struct LibcmapFault {
+    size_t index;  // in the plan
+    Glob key;
+    uint32_t calls = 0;  // that have matched it
+  };
+
   [[nodiscard]] bool IsDue(size_t index, int64_t occurrence);
   [[nodiscard]] bool IsOverridden(size_t index) const;
   void RecordInjection(size_t index, int64_t occurrence, Nanos now_ns);
@@ -145,6 +158,8 @@ class Injector {
   std::vector<Random> chances_;      // by fault
   std::vector<int64_t> injections_;  // by fault
   std::vector<size_t> due_;          // during Take: indices of faults
+  std::vector<LibcmapFault> libcmap_faults_;
+  std::span<uint32_t> shared_counts_;
 };
 
 }  // namespace injection

@@ -16,6 +16,7 @@
 //     - {fault: service.reply.delay, nth: 2, delay: 24h}   # the second reply comes a day late
 //     - {fault: service.reply.error, error: CS_ERR_BUSY, nth: 1}
 //     - {fault: service.process.kill, nth: 3}              # the service dies at the third request
+//     - {fault: libcmap.call.error, function: cmap_get_uint32, key: 'totem.*', error: CS_ERR_BUSY}
 //
 // To add a fault, add its row to fault_table.inc and the one place in the code that asks for it.
 #pragma once
@@ -29,6 +30,7 @@
 
 #include "sim/core/time.h"
 #include "sim/plan/host_calls.h"
+#include "sim/plan/operations.h"
 
 namespace cmapsim {
 inline namespace plan {
@@ -49,6 +51,8 @@ inline constexpr size_t kFaultKindCount = 0
 // The fields of a fault that do not say when it is injected. One row per field: enumerator, name.
 // clang-format off
 #define CMAPSIM_FAULT_FIELDS(X)  \
+  X(kFunction, "function")       \
+  X(kKey,      "key")            \
   X(kErrno,    "errno")          \
   X(kError,    "error")          \
   X(kRevents,  "revents")        \
@@ -77,7 +81,7 @@ using FaultFieldSet = uint16_t;
 
 // Whether a fault that takes this field may leave it out.
 [[nodiscard]] constexpr bool IsOptional(FaultField field) {
-  return field == FaultField::kCall || field == FaultField::kFor;
+  return field == FaultField::kCall || field == FaultField::kFor || field == FaultField::kKey;
 }
 
 // A refusal that lasts ends after so many connections at the latest. A client that spins would
@@ -106,7 +110,8 @@ enum class FaultCounts : uint8_t {
   kEvents,
   kConnections,
   kChunks,
-  kMulticasts
+  kMulticasts,
+  kLibcmapCalls  // those that match the fault's `function` and `key`: each fault has its own count
 };
 
 // The description of one kind of fault: a row of fault_table.inc.
@@ -122,8 +127,11 @@ struct FaultRow {
   // Whether the fault is injected on the client's side. Such a fault can also be injected beside a
   // real service.
   [[nodiscard]] bool OfHost() const {
-    return counts == FaultCounts::kCalls || counts == FaultCounts::kReadings;
+    return counts == FaultCounts::kCalls || counts == FaultCounts::kReadings || OfLibcmap();
   }
+  // Whether the fault hits a program's call of libcmap. Only users write such faults: no search
+  // generates them.
+  [[nodiscard]] bool OfLibcmap() const { return counts == FaultCounts::kLibcmapCalls; }
   // Whether a client never meets this fault if service and kernel are correct.
   [[nodiscard]] bool Lies() const { return meaning == FaultMeaning::kLies; }
   // Whether the name contains the name of a call.
@@ -144,6 +152,9 @@ using ProgramName = std::array<char, 32>;
          std::string_view("._+-").find(c) != std::string_view::npos;
 }
 
+// A glob for the names of keys (sim/core/match/glob.h), and zeros after it.
+using KeyPattern = std::array<char, 256>;
+
 // One fault of a plan: its kind, when it is injected, and its parameters.
 struct Fault {
   FaultKind kind = FaultKind::kServiceReplyDelay;
@@ -160,10 +171,15 @@ struct Fault {
   Nanos delay_ns = 0;  // or how long it lasts, or how far a clock jumps, which may be negative
 
   // For a fault of the host: it counts the calls of all processes that run this program. Empty: it
-  // counts those of the client, or of the process that the command starts.
+  // counts those of the client, or of the process that the command starts; a fault of libcmap then
+  // counts the calls of all processes.
   ProgramName process = {};
 
   bool optional = false;  // a run or a test does not fail if the fault is never injected
+
+  // For rows that are OfLibcmap: the calls that count. An empty `key` matches all of them.
+  Op function = Op::kInitialize;
+  KeyPattern key = {};
 
   bool operator==(const Fault&) const = default;
 };

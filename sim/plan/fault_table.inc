@@ -82,4 +82,12 @@ CMAPSIM_FAULT(kServiceProcessPause, "service.process.pause", kPauses, kRequests,
 CMAPSIM_FAULT(kServiceMulticastRefuse, "service.multicast.refuse", kAnswers, kMulticasts, 0,
     "The nth cpg_mcast_joined of a program returns CS_ERR_TRY_AGAIN, as while the real corosync synchronises.")
 
+// A program's calls of libcmap. These rows stay last, because generators pick from those above.
+CMAPSIM_FAULT(kLibcmapError, "libcmap.call.error", kFails, kLibcmapCalls, CMAPSIM_F(kFunction) | CMAPSIM_F(kKey) | CMAPSIM_F(kError),
+    "The nth call of `function` whose key matches `key` returns `error`. It has no effect, and leaves its output arguments untouched.")
+CMAPSIM_FAULT(kLibcmapDelay, "libcmap.call.delay", kDelays, kLibcmapCalls, CMAPSIM_F(kFunction) | CMAPSIM_F(kKey) | CMAPSIM_F(kDelay),
+    "The nth call of `function` whose key matches `key` begins `delay` later.")
+CMAPSIM_FAULT(kLibcmapSignal, "libcmap.call.signal", kFails, kLibcmapCalls, CMAPSIM_F(kFunction) | CMAPSIM_F(kKey) | CMAPSIM_F(kSignal),
+    "The thread that makes the nth call of `function` whose key matches `key` gets `signal` while the call waits, or else as it returns.")
+
 #undef CMAPSIM_F

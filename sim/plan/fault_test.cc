@@ -28,7 +28,9 @@ TEST(Fault, EveryNameIsLayerOperationEffectOrLayerEffect) {
   for (const FaultRow& row : FaultTable()) {
     const auto dots = std::count(row.name.begin(), row.name.end(), '.');
     EXPECT_TRUE(dots == 1 || dots == 2) << row.name;
-    EXPECT_TRUE(row.name.starts_with("service.") || row.name.starts_with("host.")) << row.name;
+    EXPECT_TRUE(row.name.starts_with("service.") || row.name.starts_with("host.") ||
+                row.name.starts_with("libcmap."))
+        << row.name;
     EXPECT_TRUE(row.sentence.ends_with('.')) << row.name;
     EXPECT_TRUE(names.insert(row.name).second) << row.name;
   }

@@ -1,5 +1,6 @@
 #include "sim/plan/plan_codec.h"
 
+#include <array>
 #include <cstring>
 #include <tuple>
 #include <type_traits>
@@ -37,8 +38,10 @@ auto MembersOf(Is<FirstKey> auto& first) {
   return std::tie(key, value, read_only, map);
 }
 auto MembersOf(Is<Fault> auto& fault) {
-  auto& [kind, call, nth, from, one_in, number, size, delay_ns, process, optional] = fault;
-  return std::tie(kind, call, nth, from, one_in, number, size, delay_ns, process, optional);
+  auto& [kind, call, nth, from, one_in, number, size, delay_ns, process, optional, function, key] =
+      fault;
+  return std::tie(kind, call, nth, from, one_in, number, size, delay_ns, process, optional,
+                  function, key);
 }
 auto MembersOf(Is<Reaction> auto& reaction) {
   auto& [nth, steps] = reaction;
@@ -99,7 +102,10 @@ class Writer {
     Put(static_cast<uint32_t>(bytes.size()));
     out_.append(bytes);
   }
-  void Put(const ProgramName& name) { Put(std::string(name.data())); }
+  template <size_t size>
+  void Put(const std::array<char, size>& name) {
+    Put(std::string(name.data()));
+  }
   // An empty optional is the default, and so is never written.
   template <typename T>
   void Put(const std::optional<T>& value) {
@@ -163,7 +169,8 @@ class Reader {
     bytes = rest_.substr(0, size);
     rest_.remove_prefix(size);
   }
-  void Read(ProgramName& name) {
+  template <size_t size>
+  void Read(std::array<char, size>& name) {
     std::string text;
     Read(text);
     text.copy(name.data(), name.size() - 1);

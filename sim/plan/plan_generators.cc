@@ -37,6 +37,10 @@ Nanos Generate(form::Timeout) {
 Nanos Generate(form::Jump) { return *gen::inRange<Nanos>(1, kDay) * *gen::element<Nanos>(1, -1); }
 std::string Generate(form::Key) { return *GenKey(); }
 std::string Generate(form::Name form) { return (*GenKey()).substr(0, form.longest); }
+KeyPattern Generate(form::Pattern) {
+  return *gen::element(KeyPattern{'*'}, KeyPattern{'a', '.', '[', 'b', ']'},
+                       KeyPattern{'\'', ' ', '\\', '?'});
+}
 int32_t Generate(form::TrackMask) { return *GenSmallOrAny<int32_t>(); }
 int32_t Generate(form::ErrorCode) { return *GenSmallOrAny<int32_t>(); }
 int32_t Generate(form::Revents) { return *gen::inRange(0, 64) & ~2; }  // POLLPRI has no name here
@@ -118,6 +122,9 @@ Gen<Fault> GenFault() {
       if (IsOptional(field) && *gen::arbitrary<bool>()) continue;
       if (RowOf(fault.kind).Takes(field)) VisitField(field, fault, GenerateMember());
     }
+    if ((FieldsOf(fault.function, Actor::kClient).takes & Bit(StepField::kKey)) == 0)
+      fault.key = {};
+    if (fault.kind == FaultKind::kLibcmapError) fault.number = std::max(fault.number, 2);
     return fault;
   });
 }

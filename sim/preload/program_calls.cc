@@ -5,7 +5,7 @@
 //   0 < 5 CS_OK
 //
 // The definitions below come before libcmap's in the dynamic linker's order, and call libcmap's.
-// Without the host level they do nothing else. A call that libcmap makes of its own functions is
+// They also inject the faults `libcmap.call.*`. A call that libcmap makes of its own functions is
 // part of the outer one. Calls through pointers from dlsym(3), as Python makes them, come here too
 // (program_symbols.cc).
 #include "sim/preload/program_calls.h"
@@ -80,10 +80,16 @@ Names g_handles(&ProgramState::handles);
 Names g_trackers(&ProgramState::trackers);
 Names g_iterators(&ProgramState::iterators);
 
+// A run with faults of libcmap follows the calls even if its trace leaves them out.
+TraceWriter& BeginCallLine(char mark) {
+  static constinit TraceWriter discarded;
+  return g_world_client->traces ? WorldLine(mark) : discarded;
+}
+
 // One line of a call. It is written as the harness, so that interposed calls pass through.
 class CallLine {
  public:
-  CallLine(char mark, int64_t call) : line_(WorldLine(mark).By(WorldTask()).Int(call)) {
+  CallLine(char mark, int64_t call) : line_(BeginCallLine(mark).By(WorldTask()).Int(call)) {
     RunningThread().keeps_turn = true;  // until the line ends: others write to the trace too
   }
   ~CallLine() {
@@ -155,25 +161,30 @@ cs_error_t CountCall(std::string_view name, const char* key, Real real) {
 
 // `inputs` and `outputs` add fields to the lines of the call and of its return with CS_OK.
 template <typename Real, typename Inputs, typename Outputs>
-cs_error_t Traced(std::string_view name, const char* key, Real real, Inputs inputs,
-                  Outputs outputs) {
+cs_error_t Traced(Op function, const char* key, Real real, Inputs inputs, Outputs outputs) {
   if (t_in_library || !InWorld()) return real();
+  const std::string_view name = OpName(function);
   if (g_world_client->before_connecting != nullptr && name.starts_with("initialize")) {
     std::exchange(g_world_client->before_connecting, nullptr)();
   }
-  if (!g_world_client->traces || !RunningThread().of_program) return CountCall(name, key, real);
+  const bool follows = g_world_client->traces || g_world_client->of_program.has_libcmap_faults();
+  if (!follows || !RunningThread().of_program) return CountCall(name, key, real);
   const int64_t call = TheProgram().next_call++;
   {
     CallLine line('>', call);
     inputs(line.text().Word(name));
   }
+  const auto injected = static_cast<cs_error_t>(BeginLibcmapCall(function, key));
   t_in_library = true;
   t_in_get_string = name == "get_string";
-  const cs_error_t result = CountCall(name, key, real);
+  const cs_error_t result = CountCall(name, key, [&] { return injected != 0 ? injected : real(); });
   t_in_library = t_in_get_string = false;
-  CallLine line('<', call);
-  line.text().Word(CsErrorName(result));
-  if (result == CS_OK) outputs(line.text());
+  {
+    CallLine line('<', call);
+    line.text().Word(CsErrorName(result));
+    if (result == CS_OK) outputs(line.text());
+  }
+  EndLibcmapCall();
   return result;
 }
 
@@ -203,7 +214,10 @@ void OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, co
                       .Named("track", "k", g_trackers.Of(track)),
                   event, key, new_value, old_value);
   t_in_library = false;
+  // A wait in the callback is not a wait of cmap_dispatch.
+  const int signal = std::exchange(RunningThread().raises_in_libcmap, 0);
   tracked->notify(handle, track, event, key, new_value, old_value, Inverted(tracked->user_data));
+  RunningThread().raises_in_libcmap = signal;
   t_in_library = true;
   const CallLine end('~', tracked->call);
 }
@@ -240,18 +254,18 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): libcmap's nam
       reinterpret_cast<decltype(&::name)>(FindFunction(#name, __builtin_return_address(0))); \
   if (real == nullptr) return CS_ERR_LIBRARY
 
-#define TRACED(name, parameters, inputs, outputs)                 \
-  CMAPSIM_DEFINE(cmap_##name, parameters) {                       \
-    REAL(cmap_##name);                                            \
-    const cs_error_t result = Traced(                             \
-        #name, KeyIn parameters, [&] { return real parameters; }, \
-        [&]([[maybe_unused]] TraceWriter& line) { inputs; },      \
-        [&]([[maybe_unused]] TraceWriter& line) {                 \
-          outputs;                                                \
-          ForgetEndedTrackers{#name} parameters;                  \
-        });                                                       \
-    if (result == CS_OK) OnSuccess parameters;                    \
-    return result;                                                \
+#define TRACED(name, parameters, inputs, outputs)                          \
+  CMAPSIM_DEFINE(cmap_##name, parameters) {                                \
+    REAL(cmap_##name);                                                     \
+    const cs_error_t result = Traced(                                      \
+        OpNamed(#name), KeyIn parameters, [&] { return real parameters; }, \
+        [&]([[maybe_unused]] TraceWriter& line) { inputs; },               \
+        [&]([[maybe_unused]] TraceWriter& line) {                          \
+          outputs;                                                         \
+          ForgetEndedTrackers{#name} parameters;                           \
+        });                                                                \
+    if (result == CS_OK) OnSuccess parameters;                             \
+    return result;                                                         \
   }
 #include "sim/injection/cmap_calls.inc"
 // NOLINTEND(bugprone-macro-parentheses)
@@ -266,7 +280,7 @@ extern "C" cs_error_t cmap_track_add(cmap_handle_t handle, const char* key, int3
                               : real(handle, key, track_type, &OnNotify, tracked, track);
   };
   return Traced(
-      "track_add", key, call,
+      Op::kTrackAdd, key, call,
       [&](TraceWriter& line) {
         HANDLE.Field("key", KeyText(key)).Field("track", int64_t{track_type});
         if (notify == nullptr) return;

@@ -152,6 +152,7 @@ void CountCalls() {
   ++client.program.processes;
   client.of_first.BeginRun(client.plan);
   client.of_program.BeginRun(client.plan, client.program.name);
+  client.of_program.ShareLibcmapCounts(TheProgram().libcmap_calls);
   for (Injector* const injector : {&client.of_first, &client.of_program}) {
     injector->OnInjection(&OnInjection);
   }

@@ -144,6 +144,8 @@ bool WorldSnapshot::IsEarlyFor(const Plan& plan) const {
   if (plan.horizon_ns > 0 && plan.horizon_ns <= elapsed_) return false;
   return std::ranges::all_of(plan.faults, [this](const Fault& fault) {
     const int64_t first = fault.one_in > 0 ? 1 : std::max<int64_t>({fault.from, fault.nth, 1});
+    // The program may have called libcmap before a snapshot within main.
+    if (RowOf(fault.kind).OfLibcmap()) return world_.snapshot.place != SnapshotPoint::kFunction;
     if (!RowOf(fault.kind).OfHost()) return first > points_[static_cast<size_t>(fault.kind)];
     return std::ranges::all_of(counts_, [&](const auto& named) {
       return named.first != fault.process || first > CallsCountedBy(fault, named.second);

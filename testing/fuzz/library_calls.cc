@@ -103,19 +103,21 @@ void UpdateOpenHandleCounts(std::string_view function, cmap_handle_t handle, cs_
 }
 
 template <typename Handle, typename Call, typename Inputs, typename Outputs>
-cs_error_t TraceCall(std::string_view name, [[maybe_unused]] Handle handle, const char* its_key,
-                     Call real, Inputs inputs, Outputs outputs) {
+cs_error_t TraceCall(Op function, [[maybe_unused]] Handle handle, const char* its_key, Call real,
+                     Inputs inputs, Outputs outputs) {
   if (!InClient()) return real();
+  const std::string_view name = OpName(function);
   const LibcmapScope inside(true);
   const int64_t call = g_next_call++;
   if (name != "finalize" && name != "track_delete") ++RunningInput::Current()->tested().call_count;
   RunningInput::Current()->RecordUseOfLibcmap();
   WriteLine('>', call, [&](TraceWriter& line) { inputs(line.Word(name)); });
+  const auto injected = static_cast<cs_error_t>(g_host->BeginLibcmapCall(function, its_key));
   // No other thread may run during cmap_initialize. After a failed set-up libqb closes its socket
   // twice, and another thread could have got that descriptor's number in between.
   bool& keeps_turn = g_host->tasks().current().keeps_turn;
   const bool before = std::exchange(keeps_turn, keeps_turn || name.starts_with("initialize"));
-  const cs_error_t result = real();
+  const cs_error_t result = injected != 0 ? injected : real();
   keeps_turn = before;
   WriteLine('<', call, [&](TraceWriter& line) {
     RecordCallAsEvidence(name, its_key, result);
@@ -123,6 +125,7 @@ cs_error_t TraceCall(std::string_view name, [[maybe_unused]] Handle handle, cons
     line.Word(CsErrorName(result));
     if (result == CS_OK) outputs(line);
   });
+  g_host->EndLibcmapCall();
   return result;
 }
 
@@ -137,7 +140,10 @@ void TraceCallback(cmap_handle_t handle, cmap_track_handle_t track, int32_t even
   RunningInput::Current()->tested().has_called_back = true;
   RunningInput::Current()->RecordUseOfLibcmap();
   const LibcmapScope inside(false);
+  // A wait in the callback is not a wait of cmap_dispatch.
+  const int signal = std::exchange(g_host->tasks().current().raises_in_libcmap, 0);
   tracker.notify(handle, track, event, key, new_value, old_value, tracker.user_data);
+  g_host->tasks().current().raises_in_libcmap = signal;
   WriteLine('~', tracker.call, [](TraceWriter& /*line*/) {});
 }
 
@@ -150,7 +156,7 @@ cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_
     notify = &TraceCallback;
   }
   return TraceCall(
-      "track_add", handle, key,
+      Op::kTrackAdd, handle, key,
       [&] { return g_libcmap.cmap_track_add(handle, key, mask, notify, user_data, track); },
       [&](TraceWriter& line) {
         line.Named("handle", "h", g_handles.Of(handle))
@@ -174,7 +180,7 @@ cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_
   cs_error_t Traced_##name(CMAPSIM_TYPED(cmap_##name, CMAPSIM_LIST parameters)) { \
     RecordWhetherCallerHasCounters(__builtin_return_address(0));                  \
     return TraceCall(                                                             \
-        #name, handle, KeyAmongArguments parameters,                              \
+        OpNamed(#name), handle, KeyAmongArguments parameters,                     \
         [&] { return g_libcmap.cmap_##name parameters; },                         \
         [&]([[maybe_unused]] TraceWriter& line) { inputs; },                      \
         [&]([[maybe_unused]] TraceWriter& line) { outputs; });                    \

@@ -46,6 +46,8 @@ Fault ExampleFault(std::string_view name) {
   }
   fault.delay_ns = row.Takes(FaultField::kJump) ? -kHour : row.Takes(FaultField::kFor) ? 0 : kDay;
   fault.size = 16;
+  fault.function = Op::kGetUInt32;
+  std::string_view("nodelist.*").copy(fault.key.data(), fault.key.size());
   if (row.Takes(FaultField::kErrno)) {
     const auto documented =
         fault.call == LibcCall::kCount ? std::span<const int>() : DocumentedErrnos(fault.call);

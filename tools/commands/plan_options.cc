@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "conformance/cluster/plan/plan_text.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/simulated/simulated_target.h"
@@ -34,6 +36,19 @@ ErrorOr<void> CheckPlanSuitsProgram(const Plan& plan, const std::string& file) {
   return {};
 }
 
+// A plan with steps of the client tests libcmap itself, so it cannot replace the calls of libcmap.
+ErrorOr<void> CheckLibcmapFaults(const Plan& plan, const std::string& file) {
+  if (std::ranges::all_of(plan.steps, [](const Step& step) { return IsOtherStep(step); }))
+    return {};
+  for (const Fault& fault : plan.faults) {
+    if (!RowOf(fault.kind).OfLibcmap()) continue;
+    return Error(file + ": " + FaultName(fault) +
+                 " is for programs and unit tests, but this plan has steps of the client; expected "
+                 "faults of the host or the service");
+  }
+  return {};
+}
+
 ErrorOr<std::string> InstalledCorosyncVersion() {
   const auto daemon = FindCorosync();
   if (!daemon) return Error("no corosync is installed");
@@ -55,7 +70,8 @@ ErrorOr<Plan> ReadPlan(const std::string& path) {
   const auto text = ReadPlanFile(path);
   if (!text) return Error("plan " + path + ": " + text.error());
   auto plan = ParsePlan(*text, path, InstalledCorosyncVersion);
-  if (plan || !IsClusterPlan(*text)) return plan;
+  if (plan) return CheckLibcmapFaults(*plan, path).map([&] { return std::move(*plan); });
+  if (!IsClusterPlan(*text)) return plan;
   return Error(path + ": is a cluster's plan; expected `cmapsim cluster`, or --cluster");
 }
 

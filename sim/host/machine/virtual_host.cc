@@ -300,5 +300,31 @@ void VirtualHost::InjectFaults(LibcCall call, InjectedFaults& injected) {
   waits_.Sleep(Now() + injected.delay_ns, "delay");
 }
 
+int VirtualHost::BeginLibcmapCall(Op function, const char* key) {
+  if (!injector_.has_libcmap_faults()) return 0;
+  const HarnessScope harness;
+  const InjectedFaults injected = injector_.TakeLibcmapCall(function, key, Now());
+  if (injected.delay_ns > 0) {
+    time_.Expect(Now() + injected.delay_ns);
+    waits_.Sleep(Now() + injected.delay_ns, "delay");
+  }
+  if (injected.error != 0) {
+    // A loop that retries the call makes no other call. Let other tasks run, and find a livelock.
+    shared_->calls.store(++calls_, std::memory_order_relaxed);
+    if (++time_.calls().idle > kIdleCallsMax || trace_.full()) HandleCallOrTraceLimit();
+    if (tasks_.several()) waits_.TakeTurns(injector_.calls() + 1);
+  }
+  tasks_.current().raises_in_libcmap = injected.signal;
+  return injected.error;
+}
+
+void VirtualHost::EndLibcmapCall() {
+  ClientThread& me = tasks_.current();
+  if (me.raises_in_libcmap == 0) return;
+  const HarnessScope harness;
+  delivery_.RaiseFor(me, std::exchange(me.raises_in_libcmap, 0));
+  OnReturn();
+}
+
 }  // namespace host
 }  // namespace cmapsim

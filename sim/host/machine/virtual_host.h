@@ -180,6 +180,11 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   }
   // The part of OnCall that injects the faults of a counted call. An allocation needs no more.
   void InjectFaults(LibcCall call, InjectedFaults& injected);
+  // Call these two around a program's call of libcmap. The first applies the delay of its faults,
+  // and returns the error that replaces the call, or 0. The second raises a signal that no wait has
+  // got.
+  [[nodiscard]] int BeginLibcmapCall(Op function, const char* key);
+  void EndLibcmapCall();
   // poll(2). Returns -EINTR if a handler ends the wait.
   int AwaitDescriptors(std::span<pollfd> fds, Nanos timeout_ns);
   // A thread of the library. Null if the machine has no more.

@@ -50,7 +50,7 @@ void Tasks::BeginRun() {
   me.joining = nullptr;
   me.finished = me.leave = me.keeps_turn = false;
   me.blocked_signals = me.pending_signals.mask = 0;
-  me.running_handlers = 0;
+  me.running_handlers = me.raises_in_libcmap = 0;
   me.values.clear();
   me.destructors.clear();
   current_ = &me;

@@ -93,6 +93,7 @@ struct ClientThread {
   uint64_t blocked_signals = 0;  // bit n-1 for signal n
   PendingSignals pending_signals;
   int running_handlers = 0;
+  int raises_in_libcmap = 0;  // the signal of a fault, which the next wait of that call gets
 
   // A buffer in which calls such as writev(2) and readv(2) join the parts of a message. A signal
   // handler gets another one, because the call that it interrupts may go on with its own.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <utility>
 
 #include "sim/injection/call_lines.h"
 #include "sim/injection/caller.h"
@@ -28,6 +29,10 @@ WakeReason Waits::Wait(TaskWait waiting) {
   ClientThread& me = tasks_.current();
   waiting.may_be_cancelled =
       me.number != 0 && waiting.on_signal != OnSignal::kResume && AllowsCancellation();
+  if (me.raises_in_libcmap != 0 && waiting.deadline_ns > time_.Now() &&
+      !waiting.holds(waiting.condition)) {
+    signals_.RaiseFor(me, std::exchange(me.raises_in_libcmap, 0));
+  }
   // A poll that does not wait needs no switch of tasks. LetTimePass still ends the run as stalled
   // if the only task polls for ever.
   if (waiting.alone && !tasks_.several() && waiting.deadline_ns <= time_.Now() &&

@@ -63,11 +63,17 @@ ssize_t TransferMessage(Faults injected, std::optional<Source> source, msghdr& m
   return result;
 }
 
+// The calls on a duplicate are counted if those on the original are.
+void NoteDuplicate(LibcCall call, int original, int duplicate) {
+  if (!IsCounted(original)) return SetUncounted(duplicate);
+  if (duplicate != original) SetCounted(duplicate, call);
+}
+
 template <typename RealCall>
 int DuplicateOntoNumber(LibcCall id, int fd, int at, RealCall real) {
   if (InWorld() && !IsCounted(fd) && !IsCounted(at)) return real({});
   const int result = Always(id, fd, real);
-  if (result >= 0 && InWorld()) SetCounted(at, IsCounted(fd));
+  if (result >= 0 && InWorld()) NoteDuplicate(id, fd, at);
   return result;
 }
 
@@ -83,7 +89,7 @@ int socket(int domain, int type, int protocol) noexcept {
   const auto real = [&](Faults) { return Real().socket(domain, type, protocol); };
   if (domain == AF_UNIX || !InWorld()) return Always(LibcCall::socket, type, real);
   const int fd = real({});
-  SetCounted(fd, false);
+  SetUncounted(fd);
   return fd;
 }
 
@@ -99,7 +105,7 @@ int close(int fd) {
   if (InWorld()) {
     const int64_t argument = fd;
     NoteRealCall(LibcCall::close, &argument, result < 0 ? -errno : 0);
-    SetCounted(fd, failed == EBADF);
+    if (failed != EBADF) SetUncounted(fd);
   }
   return result;
 }
@@ -118,7 +124,7 @@ int fcntl(int fd, int command, ...) {
   return OnDescriptor(LibcCall::fcntl, fd, [&](Faults) {
     const int result = Real().fcntl(fd, command, argument);
     const bool duplicates = command == F_DUPFD || command == F_DUPFD_CLOEXEC;
-    if (duplicates && result >= 0 && InWorld()) SetCounted(result, IsCounted(fd));
+    if (duplicates && result >= 0 && InWorld()) NoteDuplicate(LibcCall::fcntl, fd, result);
     return result;
   });
 }
@@ -183,7 +189,7 @@ int pipe(int fds[2]) noexcept {
   if (IsCalledBySanitizer()) return Real().pipe(fds);
   return Always(LibcCall::pipe, 0, [&](Faults) {
     const int result = Real().pipe(fds);
-    if (result == 0 && InWorld()) SetPairCounted(fds);
+    if (result == 0 && InWorld()) SetPairCounted(fds, LibcCall::pipe);
     return result;
   });
 }

@@ -47,7 +47,7 @@ int openat(int directory, const char* path, int flags, ...) {
     return Counted(LibcCall::open, real, at.text);
   }
   const int fd = real({});
-  if (InWorld()) SetCounted(fd, false);
+  if (InWorld()) SetUncounted(fd);
   return fd;
 }
 
@@ -77,7 +77,8 @@ DIR* opendir(const char* path) {
     stream = Real().opendir(path);
     return stream == nullptr ? -1 : 0;
   };
-  if (Counted(LibcCall::opendir, real, at.text) == 0 && InWorld()) SetCounted(dirfd(stream), true);
+  if (Counted(LibcCall::opendir, real, at.text) == 0 && InWorld())
+    SetCounted(dirfd(stream), LibcCall::opendir);
   return stream;
 }
 
@@ -103,7 +104,7 @@ dirent* readdir(DIR* stream) {
 
 int closedir(DIR* stream) {
   if (!IsCountedStream(stream)) return Real().closedir(stream);
-  SetCounted(dirfd(stream), false);
+  SetUncounted(dirfd(stream));
   const int result = Real().closedir(stream);
   return Counted(LibcCall::closedir, [result](Faults) { return result; });
 }

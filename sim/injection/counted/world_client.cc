@@ -201,11 +201,18 @@ UntimedCalls::~UntimedCalls() {
   RunningThread().keeps_turn = keeps_turn_;
 }
 
-void SetCounted(int fd, bool counted) {
+void SetCounted(int fd, LibcCall opener) {
+  static_assert(kLibcCallCount < UINT8_MAX);
   auto& all = g_world_client->counted_fds;
   if (fd < 0 || static_cast<size_t>(fd) >= all.size()) return;
-  const bool before = std::exchange(all[static_cast<size_t>(fd)], counted);
-  if (before != counted && IsMainProcessOfProgram()) TheProgram().open_fds += counted ? 1 : -1;
+  if (!IsCounted(fd) && IsMainProcessOfProgram()) ++TheProgram().open_fds;
+  all[static_cast<size_t>(fd)] = static_cast<uint8_t>(static_cast<int>(opener) + 1);
+}
+
+void SetUncounted(int fd) {
+  if (!IsCounted(fd)) return;
+  if (IsMainProcessOfProgram()) --TheProgram().open_fds;
+  g_world_client->counted_fds[static_cast<size_t>(fd)] = 0;
 }
 
 TraceWriter& WorldLine(char mark) {
@@ -291,8 +298,35 @@ bool InjectsInClient(FaultKind kind) {
   return client.of_program.Inject(kind, nth, SyncTraceAndGetTime()) != nullptr;
 }
 
+int BeginLibcmapCall(Op function, const char* key) {
+  const HarnessScope harness;
+  const int before = errno;
+  WorldClient& client = *g_world_client;
+  if (client.faults_size != TheScenario().faults_size) LoadAddedFaults(client);
+  if (!client.of_program.has_libcmap_faults()) return 0;
+  const InjectedFaults injected =
+      client.of_program.TakeLibcmapCall(function, key, SyncTraceAndGetTime());
+  if (injected.delay_ns > 0) SleepUninterrupted(injected.delay_ns);
+  if (injected.error != 0) {
+    // A loop that retries the call makes no other call. Let time pass and other threads run.
+    ChargeCall();
+    if (client.trace.full() && !TheStops().request.only_counts_lines) CallKernel(kTraceIsFull);
+  }
+  RunningThread().raises_in_libcmap = injected.signal;
+  errno = before;
+  return injected.error;
+}
+
+void EndLibcmapCall() {
+  const int signal = std::exchange(RunningThread().raises_in_libcmap, 0);
+  if (signal == 0) return;
+  const int before = errno;
+  RaiseReally(signal);
+  errno = before;
+}
+
 void NoteRealCall(LibcCall call, const char* path, int64_t result) {
-  if (result >= 0 && ReturnsNewDescriptor(call)) SetCounted(static_cast<int>(result), true);
+  if (result >= 0 && ReturnsNewDescriptor(call)) SetCounted(static_cast<int>(result), call);
   if (TraceWriter* const line = WorldLine(call)) line->Word(path).Field("result", result).End();
 }
 
@@ -301,7 +335,7 @@ void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result) {
     ++g_world_client->program.processes;
     return;
   }
-  if (result >= 0 && ReturnsNewDescriptor(call)) SetCounted(static_cast<int>(result), true);
+  if (result >= 0 && ReturnsNewDescriptor(call)) SetCounted(static_cast<int>(result), call);
   // Leave the line of mmap to descriptors.cc, because its result, an address, must not be traced.
   TraceWriter* const line = call == LibcCall::mmap ? nullptr : WorldLine(call);
   if (line == nullptr) return;
@@ -354,9 +388,9 @@ int ReportAllReadyInEpoll(int epoll, struct epoll_event* events, int most, short
 
 void ScheduleTurns(const Plan& plan) { OwnTurns().BeginRun(plan); }
 
-void SetPairCounted(const int* fds) {
-  SetCounted(fds[0], true);
-  SetCounted(fds[1], true);
+void SetPairCounted(const int* fds, LibcCall opener) {
+  SetCounted(fds[0], opener);
+  SetCounted(fds[1], opener);
 }
 
 int StartInWorld(pthread_t* thread, const pthread_attr_t* attributes, void* (*start)(void*),

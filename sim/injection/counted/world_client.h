@@ -40,13 +40,13 @@ struct WorldClient {
   SharedState& shared;
   TraceWriter trace;
   NamedProgram& program;
-  bool traces;                              // whether the trace has the host level
-  bool lists_calls;                         // a line before each call has its number
-  Plan plan;                                // the faults, as FaultsOf gave them
-  size_t faults_size;                       // their size then; it changes when a guest adds some
-  Injector of_first{trace};                 // faults without `process`
-  Injector of_program{trace};               // faults that name this program
-  std::array<bool, 1 << 16> counted_fds{};  // by descriptor: see IsCounted
+  bool traces;                                 // whether the trace has the host level
+  bool lists_calls;                            // a line before each call has its number
+  Plan plan;                                   // the faults, as FaultsOf gave them
+  size_t faults_size;                          // their size then; it changes when a guest adds some
+  Injector of_first{trace};                    // faults without `process`
+  Injector of_program{trace};                  // faults that name this program
+  std::array<uint8_t, 1 << 16> counted_fds{};  // by descriptor: 0, or 1 + OpenerOf
   std::map<uintptr_t, GuestMapping> mappings = {};  // by address
   int32_t last_task = 0;
   int64_t calls = 0;                       // of the first process
@@ -103,10 +103,17 @@ inline void NoteExit() {
 // Whether the virtual host would carry out calls on this descriptor. Only such calls are counted.
 [[nodiscard]] inline bool IsCounted(int fd) {
   const auto& counted = g_world_client->counted_fds;
-  return fd >= 0 && static_cast<size_t>(fd) < counted.size() && counted[static_cast<size_t>(fd)];
+  return fd >= 0 && static_cast<size_t>(fd) < counted.size() &&
+         counted[static_cast<size_t>(fd)] != 0;
 }
-// Sets whether calls on this descriptor are counted, when it is opened or closed.
-void SetCounted(int fd, bool counted);
+// The call that has created a descriptor that IsCounted.
+[[nodiscard]] inline LibcCall OpenerOf(int fd) {
+  return static_cast<LibcCall>(g_world_client->counted_fds[static_cast<size_t>(fd)] - 1);
+}
+// Counts the calls on a descriptor that `opener` has created.
+void SetCounted(int fd, LibcCall opener);
+// Stops counting them, when the descriptor is closed.
+void SetUncounted(int fd);
 
 // Begins a line of the trace with the current time and `mark`. The caller ends it.
 [[nodiscard]] TraceWriter& WorldLine(char mark);
@@ -133,6 +140,10 @@ void ChargeUncountedCall();
 // Counts a fault point of the service that is simulated in the client's process, such as a refused
 // multicast. Returns whether the plan injects the fault here.
 [[nodiscard]] bool InjectsInClient(FaultKind kind);
+// Call these two around a program's call of libcmap. The first applies the delay of its faults, and
+// returns the error that replaces the call, or 0. The second raises a signal that no wait has got.
+[[nodiscard]] int BeginLibcmapCall(Op function, const char* key);
+void EndLibcmapCall();
 
 inline constexpr const int64_t* kNoArgument = nullptr;
 
@@ -141,7 +152,7 @@ void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result);
 // The same for a call on a path: writes its line, and remembers a descriptor that it has opened.
 void NoteRealCall(LibcCall call, const char* path, int64_t result);
 // Marks the two descriptors of a new pipe or pair of sockets as counted.
-void SetPairCounted(const int* fds);
+void SetPairCounted(const int* fds, LibcCall opener);
 // Records a mapping after mmap(2) (`is_there`), or forgets it after munmap(2), to detect leaks.
 void NoteMapping(const void* address, size_t size, bool is_there, bool has_file = false);
 // Records after epoll_ctl(2) which descriptors an epoll watches, for ReportAllReadyInEpoll.

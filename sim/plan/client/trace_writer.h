@@ -28,6 +28,11 @@ class TraceWriter {
         cursor_(text),
         line_(text),
         limit_(text + capacity - 2 * kLineMax) {}
+  // A writer that discards its lines.
+  constexpr TraceWriter()
+      : shared_(nullptr), begin_(nullptr), cursor_(nullptr), line_(nullptr), limit_(nullptr) {
+    full_ = true;
+  }
 
   void Reset() {
     cursor_ = line_ = begin_;

@@ -75,7 +75,7 @@ bool IsFair(const Fault& fault) {
     case FaultKind::kServiceProcessStop:
       return false;
     default:
-      return !RowOf(fault.kind).Lies();
+      return !RowOf(fault.kind).Lies() && !RowOf(fault.kind).OfLibcmap();
   }
 }
 

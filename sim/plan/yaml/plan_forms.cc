@@ -2,10 +2,13 @@
 
 #include <poll.h>
 
+#include <algorithm>
 #include <cstdlib>
+#include <deque>
 #include <iterator>
 #include <vector>
 
+#include "sim/core/match/glob.h"
 #include "sim/core/words.h"
 #include "sim/plan/trace/trace.h"
 
@@ -139,6 +142,38 @@ std::string Name::Read(const YamlNode& node) const {
     FailExpected(node, expected);
   }
   return *std::move(name);
+}
+
+Word Function() {
+  static const auto* const names = [] {
+    static auto* const texts = new std::deque<std::string>;
+    auto* const all = new std::vector<std::string_view>;
+    // The functions of the library are the first operations.
+    for (auto op = Op{}; IsLibraryCall(op); op = static_cast<Op>(all->size()))
+      all->emplace_back(texts->emplace_back(FunctionOf(op)));
+    return all;
+  }();
+  return {"function", *names, 0, "the name of a function of libcmap, such as cmap_dispatch"};
+}
+
+KeyPattern Pattern::Read(const YamlNode& node) {
+  constexpr std::string_view kExpected =
+      "a shell pattern of 1 to 255 printable ASCII characters, such as 'nodelist.*'";
+  const std::string_view text = ReadScalar(node, kExpected);
+  KeyPattern pattern = {};
+  if (text.empty() || text.size() >= pattern.size() ||
+      std::ranges::any_of(text, [](char c) { return c < ' ' || c > '~'; })) {
+    FailExpected(node, kExpected);
+  }
+  if (const auto glob = Glob::Parse(text); !glob) Fail(node, Quoted(text) + ": " + glob.error());
+  text.copy(pattern.data(), text.size());
+  return pattern;
+}
+
+std::string Pattern::Text(const KeyPattern& pattern) {
+  std::string text = "'";
+  for (const char c : std::string_view(pattern.data())) text.append(c == '\'' ? 2 : 1, c);
+  return text + '\'';
 }
 
 int32_t TrackMask::Read(const YamlNode& node) {

@@ -75,6 +75,9 @@ inline Word Signal() {
 // The form of the name of a function of the C library.
 inline Word Call() { return {"call", LibcCallNames(), 0, "the name of a call, such as poll"}; }
 
+// The form of the name of a function of libcmap.
+Word Function();
+
 // A boolean.
 struct Truth {
   static bool Read(const YamlNode& node) { return ReadBool(node); }
@@ -126,6 +129,12 @@ struct Name {
   size_t longest;
 };
 
+// A glob for the names of keys.
+struct Pattern {
+  static KeyPattern Read(const YamlNode& node);
+  static std::string Text(const KeyPattern& pattern);
+};
+
 // The mask of cmap_track_add: a list such as [add, prefix], or any number.
 struct TrackMask {
   static int32_t Read(const YamlNode& node);
@@ -175,6 +184,10 @@ void VisitField(StepField field, S& step, Visit visit) {
 template <typename F, typename Visit>
 void VisitField(FaultField field, F& fault, Visit visit) {
   switch (field) {
+    case FaultField::kFunction:
+      return visit(fault.function, Function());
+    case FaultField::kKey:
+      return visit(fault.key, Pattern());
     case FaultField::kErrno:
       return visit(fault.number, Errno());
     case FaultField::kError:

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "sim/core/words.h"
+#include "sim/plan/plan_fields.h"
 #include "sim/plan/yaml/plan_forms.h"
 
 namespace cmapsim {
@@ -49,7 +50,9 @@ void ReadProcess(const FieldMap& fields, Fault& fault) {
   if (node == nullptr) return;
   if (!RowOf(fault.kind).OfHost()) {
     Fail(fields.Name("process"),
-         FaultName(fault) + " counts what all processes ask; expected process with host.* faults");
+         FaultName(fault) +
+             " counts what all processes ask; expected process with host.* or "
+             "libcmap.* faults");
   }
   constexpr std::string_view kExpected =
       "the name of a program without its directory, such as corosync-cmapctl: up to 31 letters, "
@@ -60,6 +63,19 @@ void ReadProcess(const FieldMap& fields, Fault& fault) {
     FailExpected(*node, kExpected);
   }
   name.copy(fault.process.data(), name.size());
+}
+
+void CheckLibcmapFault(const FieldMap& fields, const Fault& fault) {
+  const bool has_key = (FieldsOf(fault.function, Actor::kClient).takes & Bit(StepField::kKey)) != 0;
+  if (fields["key"] != nullptr && !has_key) {
+    Fail(fields.Name("key"), FunctionOf(fault.function) +
+                                 " takes no key; expected a key only for a function that gets, "
+                                 "sets, deletes, increments or decrements one, and for "
+                                 "cmap_iter_init and cmap_track_add");
+  }
+  constexpr int kOk = 1;  // in cs_error_t
+  if (fault.kind == FaultKind::kLibcmapError && fault.number <= kOk)
+    FailExpected(fields.Needed("error"), "an error, such as CS_ERR_TRY_AGAIN");
 }
 
 }  // namespace
@@ -88,6 +104,7 @@ Fault ReadFault(const YamlNode& node) {
       member = static_cast<T>(form.Read(fields.Needed(word)));
     });
   }
+  if (row.OfLibcmap()) CheckLibcmapFault(fields, fault);
   return fault;
 }
 
@@ -106,6 +123,7 @@ void AppendFault(const Fault& fault, std::string& out) {
     const auto field = static_cast<FaultField>(i);
     if (!row.Takes(field)) continue;
     if (field == FaultField::kCall && fault.call == LibcCall::kCount) continue;
+    if (field == FaultField::kKey && fault.key[0] == '\0') continue;
     if (field == FaultField::kFor && fault.delay_ns == 0) continue;
     out.append(", ").append(FaultFieldNames()[i]).append(": ");
     VisitField(field, fault, [&out](auto member, const auto& form) { out += form.Text(member); });

@@ -27,6 +27,7 @@ void SleepInWorld(Nanos duration_ns) {
 }
 
 int64_t OccurredInWorld(const Fault& fault) {
+  if (RowOf(fault.kind).OfLibcmap()) return 0;  // its own count begins when it is added
   const ProgramState& state = TheProgram();
   const auto* const end = state.named.begin() + state.programs;
   const auto* const named = std::find_if(
@@ -43,7 +44,7 @@ void NoteLeft(std::optional<int64_t> heap_blocks) {
   // Check what is really still open, because a raw close(2) or munmap(2) bypasses the counting.
   const auto& counted = g_world_client->counted_fds;
   for (int fd = 0; TheProgram().open_fds > 0 && fd < std::ssize(counted); ++fd) {
-    if (counted[static_cast<size_t>(fd)] && Real().fcntl(fd, F_GETFD) < 0) SetCounted(fd, false);
+    if (IsCounted(fd) && Real().fcntl(fd, F_GETFD) < 0) SetUncounted(fd);
   }
   std::string fields = "fds=" + std::to_string(TheProgram().open_fds);
   const auto add = [&fields](const char* name, int64_t count) {

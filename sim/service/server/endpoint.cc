@@ -51,6 +51,7 @@ int64_t Endpoint::Counts::Of(FaultCounts counted) const {
     case FaultCounts::kCalls:
     case FaultCounts::kReadings:
     case FaultCounts::kMulticasts:
+    case FaultCounts::kLibcmapCalls:
       break;
   }
   return 0;  // the client counts these

@@ -280,8 +280,8 @@ bool NeedsNoMask(const Call& call) {
   const Thread& me = Me();
   const bool is_known_outside = TheSnapshot().place == SnapshotPoint::kNone &&
                                 (me.of_program || (me.runs_init && !IsHelper(me)));
-  if (is_known_outside || me.raises != 0 || TheScheduler().linux_sends_signals ||
-      !HasSeenAllSignals()) {
+  if (is_known_outside || me.raises != 0 || me.raises_in_libcmap != 0 ||
+      TheScheduler().linux_sends_signals || !HasSeenAllSignals()) {
     return false;
   }
   switch (call.number) {

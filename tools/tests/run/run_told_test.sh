@@ -24,6 +24,20 @@ says 'has no name'
 run 0 -- corosync-cmapctl -h
 prints 'usage:  corosync-cmapctl '
 
+test_case 'a fault of libcmap counts the matching calls of all processes, with or without a trace'
+write_plan "faults: [{fault: libcmap.call.error, function: cmap_get, key: 'totem.v*', nth: 2, error: CS_ERR_BUSY}]"
+reads='for key in version cluster_name; do corosync-cmapctl -g totem.$key; done; corosync-cmapctl -g totem.version'
+run 0 --plan="$work/plan.yaml" -- sh -c "$reads; true"
+untraced=$out$err
+must_have 'the error' "$untraced" CS_ERR_BUSY
+run 0 --plan="$work/plan.yaml" --trace="$work/trace" -- sh -c "$reads; true"
+[[ $out$err == "$untraced"* ]] || fail "$last" "$out$err"
+must_have 'the trace' "$(<"$work/trace")" '* 0 libcmap.call.error nth=2 function=cmap_get'
+run 2 --plan="$work/plan.yaml" -- corosync-cmapctl -g totem.cluster_name
+says 'fault 0, libcmap.call.error, never injected'
+echo 'steps: [{op: initialize}]' >>"$work/plan.yaml"
+expect 2 'is for programs and unit tests' tools/cmapsim replay "$work/plan.yaml"
+
 test_case 'parts of the plan that had no effect'
 cat >"$work/undone.yaml" <<'END'
 cmapsim: 1

@@ -189,7 +189,7 @@ long Call::Pass() const {
 }
 
 bool WaitInterrupted(const Call& call, uint32_t awaits, Nanos deadline, bool restarts) {
-  const int signal = std::exchange(Me().raises, 0);
+  const int signal = std::exchange(Me().raises != 0 ? Me().raises : Me().raises_in_libcmap, 0);
   if (signal == SIGSTOP) {
     SuspendOwnProcess(signal);  // a real SIGSTOP would stop the thread while it has the turn
     return Me().closes;

@@ -107,6 +107,7 @@ struct ProgramState {
   PointCounts points;
   CallCounts counts_at_injection;
   PointCounts points_at_injection;
+  std::array<uint32_t, 4096> libcmap_calls;  // by fault: the calls of libcmap that match it
   int injections;
   int unnoted_injections;  // into the service; the next client to run notes its call stack
   int spinners;            // threads that wait for a spin lock

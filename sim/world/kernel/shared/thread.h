@@ -144,9 +144,10 @@ struct ThreadWait {
   Nanos waited;   // when it last waited for something
   int really_ms;  // its turn is for a wait in real time of this length, as in poll(2), or 0
   bool aside;     // it wakes, and is woken by, only threads with this flag (class SeparateWakeups)
-  bool unconnected;   // what the program sends cannot reach it, so it need not poll then
-  bool only_listens;  // nothing but a signal or a new connection can end its next wait
-  int raises;         // the signal of an injected fault, which is raised at its next wait
+  bool unconnected;       // what the program sends cannot reach it, so it need not poll then
+  bool only_listens;      // nothing but a signal or a new connection can end its next wait
+  int raises;             // the signal of an injected fault, which is raised at its next wait
+  int raises_in_libcmap;  // the same for a call of libcmap, which spans many calls of the C library
   Wakeup wakeup;
   int epoll;         // the descriptor of the epoll instance in which it waits, plus 1
   uint64_t signals;  // SchedulerState::signals when it began to wait there
