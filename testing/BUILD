@@ -132,7 +132,12 @@ filegroup(
 cc_test(
     name = "service_test",
     size = "small",
-    srcs = ["service_test.cc"],
+    srcs = [
+        "cluster_test.cc",
+        "on_call_test.cc",
+        "report_test.cc",
+        "service_test.cc",
+    ],
     tags = NO_SANITIZER,
     deps = [
         ":testing",

@@ -273,11 +273,11 @@ void cmapsim_on_wrong_use(void (*handler)(const char* message)) { g_on_wrong_use
 
 /* The host, for a function that works only in a body. An older host aborts by itself. */
 static const struct cmapsim_host* host_requiring_body(const char* function) {
-  static char message[256];
+  static char message[512];
   if (g_host->size <= offsetof(struct cmapsim_host, in_body) || g_host->in_body()) return g_host;
   snprintf(message, sizeof message,
            "%s works only in a test's body; expected CMAPSIM_TEST for TEST, CMAPSIM_TEST_F for "
-           "TEST_F, CMAPSIM_START_TEST for START_TEST, cmapsim_unit_test for cmocka_unit_test, or "
+           "TEST_F, CMAPSIM_TEST_P for TEST_P, CMAPSIM_START_TEST for START_TEST, cmapsim_unit_test for cmocka_unit_test, or "
            "cmapsim_run",
            function);
   if (g_on_wrong_use != NULL) g_on_wrong_use(message);
@@ -360,4 +360,58 @@ void cmapsim_note(enum cmapsim_topic topic, const char* text, size_t size) {
 const char* cmapsim_noted(enum cmapsim_topic topic, size_t* size) {
   *size = 0; /* an older host has taken no note */
   return g_host->size > offsetof(struct cmapsim_host, noted) ? g_host->noted(topic, size) : "";
+}
+void cmapsim_fail_call(const char* function, const char* key, int64_t nth, int error) {
+  require_host_entry(offsetof(struct cmapsim_host, fail_call), __func__);
+  host_requiring_body(__func__)->fail_call(function, key, nth, error);
+}
+void cmapsim_delay_call(const char* function, const char* key, int64_t nth, int64_t delay_ns) {
+  require_host_entry(offsetof(struct cmapsim_host, delay_call), __func__);
+  host_requiring_body(__func__)->delay_call(function, key, nth, delay_ns);
+}
+void cmapsim_signal_call(const char* function, const char* key, int64_t nth, int signal) {
+  require_host_entry(offsetof(struct cmapsim_host, signal_call), __func__);
+  host_requiring_body(__func__)->signal_call(function, key, nth, signal);
+}
+const void* cmapsim_get_as(const char* key, const char* type, size_t* size) {
+  require_host_entry(offsetof(struct cmapsim_host, get_as), __func__);
+  return host_requiring_body(__func__)->get_as(key, type, size);
+}
+void cmapsim_reload(const struct cmapsim_setting* settings, size_t count) {
+  require_host_entry(offsetof(struct cmapsim_host, reload), __func__);
+  host_requiring_body(__func__)->reload(settings, count);
+}
+void cmapsim_join_node(uint32_t node, const char* address) {
+  require_host_entry(offsetof(struct cmapsim_host, join_node), __func__);
+  host_requiring_body(__func__)->join_node(node, address);
+}
+void cmapsim_leave_node(uint32_t node) {
+  require_host_entry(offsetof(struct cmapsim_host, leave_node), __func__);
+  host_requiring_body(__func__)->leave_node(node);
+}
+int cmapsim_is_real_corosync(void) {
+  require_host_entry(offsetof(struct cmapsim_host, is_real_corosync), __func__);
+  return g_host->is_real_corosync();
+}
+
+/* The program's own references to libcmap resolve as these do, whichever library interposes them.
+ * They are weak, because a test program need not link libcmap. */
+/* clang-format off */
+#define TYPED_FUNCTIONS(X, verb) \
+  X(verb##_int8) X(verb##_uint8) X(verb##_int16) X(verb##_uint16) X(verb##_int32) X(verb##_uint32) \
+  X(verb##_int64) X(verb##_uint64) X(verb##_float) X(verb##_double) X(verb##_string) X(verb)
+#define LIBCMAP_FUNCTIONS(X) \
+  X(initialize) X(initialize_map) X(finalize) X(fd_get) X(dispatch) X(context_get) X(context_set) \
+  X(delete) X(inc) X(dec) X(iter_init) X(iter_next) X(iter_finalize) X(track_add) X(track_delete) \
+  TYPED_FUNCTIONS(X, get) TYPED_FUNCTIONS(X, set)
+/* clang-format on */
+#define DECLARE(name) __attribute__((weak)) void cmap_##name(void);
+LIBCMAP_FUNCTIONS(DECLARE)
+
+const char* cmapsim_function_name(void (*function)(void)) {
+  if (function == NULL) return NULL;
+#define COMPARE(name) \
+  if (function == cmap_##name) return "cmap_" #name;
+  LIBCMAP_FUNCTIONS(COMPARE)
+  return NULL;
 }

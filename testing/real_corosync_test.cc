@@ -66,6 +66,38 @@ CMAPSIM_TEST(Real, TakesChangesWhateverFaultsHaveDone) {
   cmap_finalize(handle);
 }
 
+CMAPSIM_TEST(Real, FailsCallsAndReloads) {
+  ASSERT_TRUE(cmapsim::IsRealCorosync());
+  cmapsim::UsePlan(
+      "cmapsim: 1\nsteps: [{op: reload, after: 1s, keys: [{key: totem.token, value: "
+      "uint32:4000}]}]");
+  cmapsim::Advance(2s);
+  const cmap_handle_t handle = Connect();
+  cmapsim::OnCall(cmap_get).Fail(CS_ERR_BUSY);
+  EXPECT_EQ(cmapsim::Get<uint32_t>("totem.token"), 4000);  // cmapsim's own call does not count
+  size_t size = 0;
+  EXPECT_EQ(cmap_get(handle, "totem.token", nullptr, &size, nullptr), CS_ERR_BUSY);
+  cmapsim::Reload({{"totem.token", uint32_t{5000}}});
+  EXPECT_EQ(cmapsim::Get<uint32_t>("runtime.config.totem.token"), 5000);
+  EXPECT_EQ(cmapsim::Get<uint8_t>("config.reload_in_progress"), 0);
+  cmap_finalize(handle);
+}
+
+// The script runs this test alone, with two nodes.
+CMAPSIM_TEST(TwoNodes, LeaveAndJoin) {
+  cmapsim::LeaveNode(2);
+  EXPECT_EQ(cmapsim::Get<std::string>("runtime.members.2.status"), "left");
+  cmapsim::JoinNode(2);
+  EXPECT_EQ(cmapsim::Get<std::string>("runtime.members.2.status"), "joined");
+  cmapsim::JoinNode(2);
+  EXPECT_EQ(cmapsim::Get<uint32_t>("runtime.members.2.join_count"), 2);
+}
+
+TEST(Real, RefusesANodeThatIsNotConfigured) {
+  const cmapsim::Result result = cmapsim::Run("join", [] { cmapsim::JoinNode(7); });
+  EXPECT_NE(result.message.find("a node of --config"), std::string::npos) << result.message;
+}
+
 TEST(Real, TellsWhatItCannotDo) {
   const cmapsim::Result result =
       cmapsim::Run("read-only", [] { cmapsim::Set("totem.version", uint32_t{3}); });

@@ -10,4 +10,25 @@ if [[ $said != *'note: --real-limit has no effect'* ]]; then
   echo "FAILED: a limit is ignored without a note: $said"
   exit 1
 fi
-exec tools/cmapsim run --corosync -- testing/real_corosync_tests
+tools/cmapsim run --corosync -- testing/real_corosync_tests --gtest_filter='Real.*' || exit
+cat >"$TEST_TMPDIR/two.conf" <<'END'
+totem {
+  version: 2
+  cluster_name: two
+  transport: udpu
+}
+quorum {
+  provider: corosync_votequorum
+}
+nodelist {
+  node {
+    nodeid: 1
+    ring0_addr: 10.0.0.1
+  }
+  node {
+    nodeid: 2
+    ring0_addr: 10.0.0.2
+  }
+}
+END
+exec tools/cmapsim run --corosync --config="$TEST_TMPDIR/two.conf" -- testing/real_corosync_tests --gtest_filter='TwoNodes.*'

@@ -193,10 +193,11 @@ TEST(Leaks, AreNamedUnlessTheyAreOfLibqb) {
     cmap_handle_t handle = 0;
     CMAPSIM_CHECK(cmap_initialize(&handle) != CS_OK);
     CMAPSIM_CHECK(eventfd(0, 0) >= 0);
-    close(creat("/dev/shm/mine", 0600));
+    close(open("/dev/shm/mine", O_CREAT | O_WRONLY, 0600));
   });
-  EXPECT_NE(result.message.find("open: fds=1 ("), std::string::npos) << result.message;
-  EXPECT_NE(result.message.find(" of eventfd), files=1 (/dev/shm/mine);"), std::string::npos)
+  EXPECT_NE(result.message.find("leaked 1 file descriptor: "), std::string::npos) << result.message;
+  EXPECT_NE(result.message.find(" (eventfd).\nThe test leaked 1 file: /dev/shm/mine (open)."),
+            std::string::npos)
       << result.message;
 }
 

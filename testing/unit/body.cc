@@ -18,12 +18,14 @@
 #include "sim/preload/guest/guest_client.h"
 #include "sim/preload/guest/service_requests.h"
 #include "sim/preload/world_program.h"
+#include "sim/world/corosync/setup.h"
 #include "sim/world/init/service/corosync_state.h"
 #include "sim/world/kernel/shared/record.h"
 #include "testing/unit/body_leaks.h"
 #include "testing/unit/coverage.h"
 #include "testing/unit/generated_faults.h"
 #include "testing/unit/sanitizers.h"
+#include "testing/unit/trace_excerpt.h"
 
 extern "C" void* __libc_stack_end;
 
@@ -89,6 +91,14 @@ bool HasFault(std::initializer_list<FaultMeaning> meanings) {
   });
 }
 
+// " for call 2 of cmap_get with the key app.*". Empty unless it is a fault of libcmap.
+std::string TargetOf(const Fault& fault) {
+  if (!RowOf(fault.kind).OfLibcmap()) return {};
+  return " for " + (fault.nth > 1 ? "call " + std::to_string(fault.nth) + " of " : "") +
+         FunctionOf(fault.function) + (fault.key[0] == '\0' ? "" : " with the key ") +
+         fault.key.data();
+}
+
 bool MayServiceHaveDied() { return HasFault({FaultMeaning::kKills, FaultMeaning::kRestarts}); }
 
 }  // namespace
@@ -119,6 +129,8 @@ void Body::Run(void (*body)(void* context), void* context) {
     };
     RunningThread().exit_handler = reinterpret_cast<uint64_t>(trap);
   }
+  for (const Step& step : plan_.plan.steps)
+    reports_.Note(CMAPSIM_NOTE_STEPS, ArgumentsOfStep(step));
   MarkTestThread();
   SetClient(Caller::kClient);
   try {
@@ -191,6 +203,7 @@ void Body::Report(cmapsim_kind kind, std::string_view file, int line, std::strin
 std::string Body::SendStep(Step step) {
   used_ = true;
   step.id = static_cast<int32_t>(plan_.plan.steps.size()) + steps_++;
+  reports_.Note(CMAPSIM_NOTE_STEPS, ArgumentsOfStep(step));
   return RequestStep(step);
 }
 
@@ -221,6 +234,20 @@ void Body::AwaitService(const char* function_name) {
   }
 }
 
+std::string Body::SendChange(const char* function_name, const Step& step) {
+  std::string answer = SendStep(step);
+  while (StateInAnswer(answer) == CMAPSIM_STOPPED) {
+    AwaitService(function_name);
+    // Resend only to a real corosync: the simulated service runs the queued step when it resumes.
+    answer = HasCorosync() ? SendStep(step) : "CS_OK";
+  }
+  if (StateInAnswer(answer) != CMAPSIM_DEAD) return answer;
+  if (MayServiceHaveDied()) return "CS_OK";
+  FailForMisuse(
+      function_name,
+      "the service is not running, and a map has no other owner; call cmapsim_start first");
+}
+
 void Body::ChangeKey(const char* function_name, const char* name, const Value* value) {
   const TestCall call;
   const std::string key = name;
@@ -228,26 +255,26 @@ void Body::ChangeKey(const char* function_name, const char* name, const Value* v
   if (HasCorosync() && step.map != kIcmap) {
     FailForMisuse(function_name, key + ": only the simulated service can change statistics");
   }
-  std::string answer = SendStep(step);
-  while (StateInAnswer(answer) == CMAPSIM_STOPPED) {
-    AwaitService(function_name);
-    // Resend only to a real corosync: the simulated service runs the queued step when it resumes.
-    answer = HasCorosync() ? SendStep(step) : "CS_OK";
-  }
-  const bool is_dead = StateInAnswer(answer) == CMAPSIM_DEAD;
-  if (answer == "CS_OK" || ((is_dead || answer == "CS_ERR_NOT_EXIST") && MayServiceHaveDied()))
-    return;
-  if (is_dead) {
-    FailForMisuse(
-        function_name,
-        "the service is not running, and a map has no other owner; call cmapsim_start first");
-  }
+  const std::string answer = SendChange(function_name, step);
+  if (answer == "CS_OK" || (answer == "CS_ERR_NOT_EXIST" && MayServiceHaveDied())) return;
   if (answer == "CS_ERR_ACCESS" && HasCorosync()) {
     FailForMisuse(function_name,
                   key + ": is read-only in the real corosync; expected it in --config");
   }
   FailForMisuse(function_name,
                 key + ": " + (answer == "CS_ERR_NOT_EXIST" ? "there is no such key" : answer));
+}
+
+void Body::ChangeCluster(const char* function_name, const Step& step) {
+  const TestCall call;
+  const std::string answer = SendChange(function_name, step);
+  // If corosync rejects the new file, a client sees that in config.reload_status.
+  if (answer == "CS_OK" || (step.op == Op::kReload && answer == "CS_ERR_INVALID_PARAM")) return;
+  if (answer != "CS_ERR_NOT_EXIST") FailForMisuse(function_name, answer);
+  FailForMisuse(function_name,
+                "with the real corosync, expected the id of a node of --config other "
+                "than the first, and not " +
+                    std::to_string(step.node));
 }
 
 const char* Body::Get(const char* key) {
@@ -295,19 +322,11 @@ void Body::ControlService(ServiceAction action) {
 
 // Faults and plans -------------------------------------------------------------------------------
 
-void Body::Inject(const char* fault, int64_t nth, bool at_once) {
+void Body::Inject(const char* function, Fault added, bool at_once) {
   const TestCall call;
   used_ = true;
-  const char* const function = at_once ? "cmapsim_inject_now" : "cmapsim_inject";
-  if (nth < 0)
-    FailForMisuse(function, "nth is " + std::to_string(nth) + "; expected 1 or more, or 0");
-  const auto parsed = ParsePlan(
-      "cmapsim: 1\nfaults:\n- {nth: " + std::to_string(nth) + ", fault: " + fault + "}\n", "fault");
-  // Strip the file and line from the error, because the user has not written this plan.
-  if (!parsed) FailForMisuse(function, parsed.error().substr(parsed.error().find(": ") + 2));
   if (FaultsOf(TheMemory()).faults.size() >= kMostFaults)
     FailForMisuse(function, "a test has at most 4,095 faults");
-  Fault added = parsed->faults.front();
   if (at_once && !NeedsNoRequest(RowOf(added.kind))) {
     FailForMisuse(function, FaultName(added) +
                                 " needs a call; expected service.process.kill, "
@@ -330,7 +349,7 @@ void Body::ReportUnreachedFaults() {
   const bool is_complete = reports_.empty();
   for (const size_t i : NeverInjected(TraceOf(TheMemory()), faults.size())) {
     if (i < generated || faults[i].optional) continue;
-    const std::string text = "fault " + FaultName(faults[i]) +
+    const std::string text = "fault " + FaultName(faults[i]) + TargetOf(faults[i]) +
                              " was never injected: the test did not reach it, or it would change "
                              "nothing";
     if (is_complete && faults[i].nth != 0) {
@@ -360,11 +379,10 @@ void Body::UsePlan(const char* function_name, std::string_view text, std::string
                         std::string(OpName(step.op)) +
                         "; expected steps of others alone, because the client is the test");
     }
-    if (HasCorosync() &&
-        (step.op == Op::kReload || step.op == Op::kInitializeMap || step.map != kIcmap)) {
-      FailForMisuse(function_name, std::string(name) + ": step " + std::to_string(step.id) +
-                                       " needs the simulated service; leave --corosync out");
-    }
+  }
+  if (const auto corosync = SetupFromEnvironment()) {
+    if (const auto fits = CheckPlanFor(*corosync, *plan, std::string(name)); !fits)
+      FailForMisuse(function_name, fits.error());
   }
   reports_.RequestRestartWithPlan(text);
   if (!forked()) again_();

@@ -56,7 +56,9 @@ class Body {
   [[nodiscard]] const char* Get(const char* key);
   void ControlService(ServiceAction action);
   [[nodiscard]] cmapsim_service_state State();
-  void Inject(const char* fault, int64_t nth, bool at_once = false);
+  // `step` is a reload, or a change of a member.
+  void ChangeCluster(const char* function_name, const Step& step);
+  void Inject(const char* function, Fault added, bool at_once = false);
   void Advance(int64_t duration_ns);
   void After(int64_t delay_ns, void (*function)(void* context), void* context);
   void UsePlan(const char* function_name, std::string_view text, std::string_view name);
@@ -75,6 +77,9 @@ class Body {
  private:
   [[noreturn]] void FailForMisuse(const char* function_name, const std::string& problem);
   [[nodiscard]] std::string SendStep(Step step);
+  // Sends a step that changes the map, and returns the answer of a running service. A step that is
+  // dropped because a fault has killed the service counts as CS_OK.
+  [[nodiscard]] std::string SendChange(const char* function_name, const Step& step);
   // Returns the service's answer to a read of the key.
   [[nodiscard]] std::string Read(const std::string& key);
   // Returns when the service is not stopped.

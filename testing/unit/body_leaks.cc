@@ -5,8 +5,10 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <string_view>
 
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/injection/counted/real_calls.h"
 #include "sim/injection/counted/world_client.h"
@@ -32,14 +34,39 @@ bool IsSymbolizer(const Thread& thread) {
   return name == "llvm-symbolizer" || name == "addr2line";
 }
 
-bool HasLeakedProcess() {
-  const bool runs = std::ranges::any_of(UsedThreads(), [](const Thread& thread) {
-    return thread.state != State::kFree && thread.of_program &&
-           thread.process != RunningThread().process && !IsSymbolizer(thread);
-  });
+// The id of a process that still runs, or that nobody has waited for. 0: there is none.
+pid_t LeakedProcess() {
+  for (const Thread& thread : UsedThreads()) {
+    if (thread.state != State::kFree && thread.of_program &&
+        thread.process != RunningThread().process && !IsSymbolizer(thread))
+      return thread.process;
+  }
   siginfo_t exited = {};
-  return runs || (waitid(P_ALL, 0, &exited, WEXITED | WNOHANG | WNOWAIT | __WALL) == 0 &&
-                  exited.si_pid != 0);
+  return waitid(P_ALL, 0, &exited, WEXITED | WNOHANG | WNOWAIT | __WALL) == 0 ? exited.si_pid : 0;
+}
+
+// The calls that the C library makes for itself, as in popen and shm_open, are not in the trace.
+std::string CreatorOfProcess(pid_t process, std::string_view trace) {
+  if (trace.find(" fork result=" + std::to_string(process) + "\n") != trace.npos) return "fork";
+  return trace.find(" posix_spawn ") != trace.npos ? "posix_spawn" : "popen or system";
+}
+
+std::string CreatorOfFile(const std::string& path, std::string_view trace) {
+  if (trace.find(" open " + path + " ") != trace.npos) return "open";
+  return path.starts_with("/dev/shm/sem.") ? "sem_open" : "shm_open or a similar call";
+}
+
+// The function whose call has returned this handle.
+std::string CreatorOfConnection(std::string_view handle, std::string_view trace) {
+  std::map<std::string_view, Op> calls;
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    const auto op = line.mark == '>' ? ParseOp(line.Word(1)) : std::nullopt;
+    if (op && MakesConnection(*op)) calls[line.Word(0)] = *op;
+    if (line.mark == '<' && FieldIn(line.rest, "handle") == handle && calls.contains(line.Word(0)))
+      return FunctionOf(calls[line.Word(0)]);
+  }
+  return FunctionOf(Op::kInitialize);
 }
 
 std::vector<std::string> LeakedShmFiles() {
@@ -54,15 +81,13 @@ std::vector<std::string> LeakedShmFiles() {
   return files;
 }
 
-// Adds "fds=2 (5 of eventfd, 6 of socket)".
-void AppendCountAndNames(std::string& text, const std::string& kind,
-                         const std::vector<std::string>& names) {
+// Adds "The test leaked 2 file descriptors: 5 (eventfd), 6 (socket)."
+void AppendLeaks(std::string& text, std::string_view noun, const std::vector<std::string>& names) {
   constexpr size_t kMostNamed = 8;
   if (names.empty()) return;
-  text += (text.empty() ? "" : ", ") + kind + "=" + std::to_string(names.size());
-  for (size_t i = 0; i < std::min(names.size(), kMostNamed); ++i)
-    text += (i == 0 ? " (" : ", ") + names[i];
-  text += names.size() > kMostNamed ? ", ...)" : ")";
+  AddListed(text,
+            "The test leaked " + Count(names.size(), noun) + ": " + Few(names, kMostNamed) + ".",
+            "\n");
 }
 
 std::string ListOpenResources() {
@@ -74,26 +99,32 @@ std::string ListOpenResources() {
   for (int fd = 0; fd < std::ssize(g_world_client->counted_fds); ++fd) {
     // A raw close(2) bypasses the counting.
     if (!IsCounted(fd) || Real().fcntl(fd, F_GETFD) < 0) continue;
-    const OpenDescriptor open =
-        traced.contains(fd) ? traced.at(fd) : OpenDescriptor{"pipe or another call"};
+    const OpenDescriptor open = traced.contains(fd) ? traced.at(fd) : OpenDescriptor();
     has_rings = has_rings || open.has_rings;
     if (open.concerns_library) continue;
     if (open.handle.empty()) {
-      descriptors.push_back(std::to_string(fd) + " of " + std::string(open.call));
+      descriptors.push_back(std::to_string(fd) + " (" + std::string(LibcCallName(OpenerOf(fd))) +
+                            ")");
     } else {
-      connections.insert("handle " + std::string(open.handle));
+      connections.insert(open.handle);
     }
   }
   std::vector<std::string> mappings;
   for (const auto& [address, mapping] : g_world_client->mappings) {
-    if (!has_rings) mappings.push_back(std::to_string(mapping.size) + " bytes");
+    if (!has_rings) mappings.push_back(std::to_string(mapping.size) + " bytes (mmap)");
   }
   std::ranges::sort(mappings);
+  std::vector<std::string> files = LeakedShmFiles();
+  for (std::string& path : files) path += " (" + CreatorOfFile(path, trace) + ")";
+  std::vector<std::string> handles;
+  handles.reserve(connections.size());
+  for (const std::string& handle : connections)
+    handles.push_back("handle " + handle + " (" + CreatorOfConnection(handle, trace) + ")");
   std::string text;
-  AppendCountAndNames(text, "connections", {connections.begin(), connections.end()});
-  AppendCountAndNames(text, "fds", descriptors);
-  AppendCountAndNames(text, "maps", mappings);
-  AppendCountAndNames(text, "files", LeakedShmFiles());
+  AppendLeaks(text, "connection", handles);
+  AppendLeaks(text, "file descriptor", descriptors);
+  AppendLeaks(text, "mapping", mappings);
+  AppendLeaks(text, "file", files);
   return text;
 }
 
@@ -101,18 +132,17 @@ std::string ListOpenResources() {
 
 std::vector<std::string> LeaksOfBody(const std::set<int>& own_threads) {
   std::vector<std::string> leaks;
-  if (const int64_t threads = CountLeakedThreads(own_threads); threads > 0) {
-    leaks.push_back("the body left " + Count(threads, "thread") + " running; join them");
+  if (const int64_t threads = CountLeakedThreads(own_threads); threads > 0)
+    leaks.push_back("The test left " + Count(threads, "thread") + " running (pthread_create).");
+  if (const pid_t process = LeakedProcess(); process != 0) {
+    leaks.push_back("The test started a process (" +
+                    CreatorOfProcess(process, TraceOf(TheMemory())) +
+                    ") and did not wait for its end.");
   }
-  if (HasLeakedProcess()) {
-    leaks.emplace_back(
-        "the body started a process and did not wait for its end; end it by _exit(2) and call "
-        "waitpid(2)");
-  }
-  if (const std::string open = leaks.empty() ? ListOpenResources() : ""; !open.empty()) {
-    leaks.push_back("the body left something open: " + open + "; release it");
-  }
-  for (std::string& leak : leaks) leak += ", or call cmapsim_allow_leaks";
+  if (const std::string open = leaks.empty() ? ListOpenResources() : ""; !open.empty())
+    leaks.push_back(open);
+  if (!leaks.empty())
+    leaks.back() += "\nIf that is intended, call AllowLeaks(), or cmapsim_allow_leaks() in C.";
   return leaks;
 }
 

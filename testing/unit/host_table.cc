@@ -16,11 +16,13 @@
 
 #include "sim/injection/caller.h"
 #include "sim/injection/counted/real_calls.h"
+#include "sim/world/corosync/setup.h"
 #include "testing/unit/body.h"
 #include "testing/unit/forked_body.h"
 #include "testing/unit/generated_faults.h"
 #include "testing/unit/lasting_mocks.h"
 #include "testing/unit/sanitizers.h"
+#include "testing/unit/test_arguments.h"
 #include "testing/unit/test_result.h"
 
 namespace cmapsim {
@@ -35,6 +37,8 @@ TestResult& Result() {
 
 // A relative CMAPSIM_TRACE counts from this directory, because a test may change to another one.
 const char* const g_first_directory = getcwd(nullptr, 0);
+
+const bool g_has_real_corosync = SetupFromEnvironment().has_value();
 
 // With CMAPSIM_TRACE=DIR, writes the trace of each test into a file with the test's name.
 void WriteTraceIfAsked(std::string name, const std::string& trace) {
@@ -81,12 +85,11 @@ Body& CurrentBodyOrAbort(const char* function_name) {
 void SetValue(const char* key, const char* value) {
   Body& body = CurrentBodyOrAbort("cmapsim_set");
   const HarnessScope harness;
-  const auto parsed = ParseValue(value);
+  const auto parsed = ValueOfText(key, value);
   if (!parsed) {
     body.Fail("", 0,
-              std::string("cmapsim_set: ") + key + ": " + value +
-                  " is not a value; expected a text such as uint32:7 or string:\"blue\"; "
-                  "cmapsim_set_string, SetString in C++, takes any text");
+              "cmapsim_set: " + parsed.error() +
+                  "; cmapsim_set_string, SetString in C++, takes any text");
   }
   body.ChangeKey("cmapsim_set", key, &*parsed);
 }
@@ -96,6 +99,54 @@ void SetString(const char* key, const char* text) {
   const HarnessScope harness;
   const Value value = Value::String(text);
   body.ChangeKey("cmapsim_set_string", key, &value);
+}
+
+// Fails the test if the arguments of the function were wrong.
+template <typename T>
+T ValueOrFail(const char* function_name, ErrorOr<T> result) {
+  if (!result) Body::Current()->Fail("", 0, function_name + (": " + result.error()));
+  return *std::move(result);
+}
+
+const void* GetAs(const char* key, const char* type, size_t* size) {
+  static auto* const answer = new Value;
+  Body& body = CurrentBodyOrAbort("cmapsim_get_as");
+  const HarnessScope harness;
+  const char* const text = body.Get(key);
+  const std::string expected = std::string("; expected a value of type ") + type;
+  if (text == nullptr) body.Fail("", 0, std::string("The key ") + key + " is missing" + expected);
+  *answer = ParseValue(text).value_or(Value());
+  const size_t fixed_size = FixedValueSize(answer->type);
+  if (ValueTypeName(answer->type) != type || (fixed_size > 0 && answer->bytes.size() != fixed_size))
+    body.Fail("", 0, std::string("The key ") + key + " is " + text + expected);
+  if (size != nullptr) *size = answer->bytes.size();
+  return answer->bytes.c_str();
+}
+
+void InjectText(const char* name, const char* text, int64_t nth, bool at_once) {
+  Body& body = CurrentBodyOrAbort(name);
+  const HarnessScope harness;
+  body.Inject(name, ValueOrFail(name, FaultOfText(text, nth)), at_once);
+}
+
+void InjectIntoCall(const char* name, FaultKind kind, const char* function, const char* key,
+                    int64_t nth, int64_t value) {
+  Body& body = CurrentBodyOrAbort(name);
+  const HarnessScope harness;
+  body.Inject(name, ValueOrFail(name, FaultOfCall(kind, function, key, nth, value)));
+}
+
+void ReloadSettings(const cmapsim_setting* settings, size_t count) {
+  const char* const name = "cmapsim_reload";
+  Body& body = CurrentBodyOrAbort(name);
+  const HarnessScope harness;
+  body.ChangeCluster(name, ValueOrFail(name, ReloadStep({settings, count})));
+}
+
+void SetMember(const char* name, uint32_t node, bool joins, const char* address) {
+  Body& body = CurrentBodyOrAbort(name);
+  const HarnessScope harness;
+  body.ChangeCluster(name, ValueOrFail(name, MemberStep(node, joins, address)));
 }
 
 void LoadPlan(const char* path) {
@@ -154,7 +205,7 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
     .continue_service =
         [] { CurrentBodyOrAbort("cmapsim_continue").ControlService(ServiceAction::kContinue); },
     .inject = [](const char* fault,
-                 int64_t nth) { CurrentBodyOrAbort("cmapsim_inject").Inject(fault, nth); },
+                 int64_t nth) { InjectText("cmapsim_inject", fault, nth, /*at_once=*/false); },
     .now = [] { return CurrentBodyOrAbort("cmapsim_now").Now(); },
     .advance =
         [](int64_t duration_ns) { CurrentBodyOrAbort("cmapsim_advance").Advance(duration_ns); },
@@ -179,12 +230,30 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
         },
     .noted = &NoteOfLastTest,
     .inject_now =
-        [](const char* fault) {
-          CurrentBodyOrAbort("cmapsim_inject_now").Inject(fault, 1, /*at_once=*/true);
-        },
+        [](const char* fault) { InjectText("cmapsim_inject_now", fault, 1, /*at_once=*/true); },
     .find_mocks = &FindMocks,
     .call_with_mocks = &CallWithMocks,
     .allow_unreached_faults =
         [] { CurrentBodyOrAbort("cmapsim_allow_unreached_faults").AllowUnreachedFaults(); },
     .prepare_sanitizers = &PrepareSanitizers,
+    .fail_call =
+        [](const char* function, const char* key, int64_t nth, int error) {
+          InjectIntoCall("cmapsim_fail_call", FaultKind::kLibcmapError, function, key, nth, error);
+        },
+    .delay_call =
+        [](const char* function, const char* key, int64_t nth, int64_t delay_ns) {
+          InjectIntoCall("cmapsim_delay_call", FaultKind::kLibcmapDelay, function, key, nth,
+                         delay_ns);
+        },
+    .signal_call =
+        [](const char* function, const char* key, int64_t nth, int signal) {
+          InjectIntoCall("cmapsim_signal_call", FaultKind::kLibcmapSignal, function, key, nth,
+                         signal);
+        },
+    .get_as = &GetAs,
+    .reload = &ReloadSettings,
+    .join_node = [](uint32_t node,
+                    const char* address) { SetMember("cmapsim_join_node", node, true, address); },
+    .leave_node = [](uint32_t node) { SetMember("cmapsim_leave_node", node, false, nullptr); },
+    .is_real_corosync = [] { return g_has_real_corosync ? 1 : 0; },
 };

@@ -61,6 +61,14 @@ struct cmapsim_host {
   void (*call_with_mocks)(void (*body)(void* context), void* context);
   void (*allow_unreached_faults)(void);
   void (*prepare_sanitizers)(const struct cmapsim_program* program); /* sanitizers.h */
+  void (*fail_call)(const char* function, const char* key, int64_t nth, int error);
+  void (*delay_call)(const char* function, const char* key, int64_t nth, int64_t delay_ns);
+  void (*signal_call)(const char* function, const char* key, int64_t nth, int signal);
+  const void* (*get_as)(const char* key, const char* type, size_t* size);
+  void (*reload)(const struct cmapsim_setting* settings, size_t count);
+  void (*join_node)(uint32_t node, const char* address);
+  void (*leave_node)(uint32_t node);
+  int (*is_real_corosync)(void);
 };
 /* NOLINTEND(modernize-redundant-void-arg) */
 

@@ -9,12 +9,12 @@
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
+#include "testing/unit/trace_excerpt.h"
 
 namespace cmapsim {
 inline namespace unit {
 namespace {
 
-constexpr size_t kLines = 40;
 constexpr size_t kMostShownErrors = 4096;
 constexpr size_t kMostShownOfSanitizer = 64 << 10;
 constexpr std::string_view kLongjmp = "longjmp";  // body.h
@@ -74,15 +74,6 @@ std::string MessageWithLocation(const Report& report) {
   return report.file + ":" + std::to_string(report.line) + ": " + report.message;
 }
 
-// The last lines of a trace, without those of interposed calls.
-std::string EndOfTrace(std::string_view trace) {
-  const std::string text = IndentedApiTrace(trace);
-  std::string_view earlier = text;
-  for (size_t lines = 0; lines < kLines && !earlier.empty(); ++lines)
-    static_cast<void>(TakeLastLine(earlier));
-  return earlier.empty() ? text : "  ...\n" + text.substr(earlier.size());
-}
-
 }  // namespace
 
 void TestResult::AddEnding() {
@@ -120,7 +111,7 @@ void TestResult::Fill(BodyEnd end) {
   view_.skipped = skips > 0 ? 1 : 0;
   view_.passed = skips == std::ssize(end_.reports) ? 1 : 0;
   if (view_.passed == 0) {
-    end_.reports.back().message += "\nThe end of the trace:\n" + EndOfTrace(end_.trace);
+    end_.reports.back().message += "\n" + TraceExcerpt(end_.trace, end_.notes[CMAPSIM_NOTE_STEPS]);
   }
   for (const Report& report : end_.reports) {
     failures_.push_back({report.kind, report.file.c_str(), report.line, report.message.c_str()});

@@ -4,8 +4,8 @@
 //   result.Fill(RunBody(function, context));
 //   result.view().passed;          // as in cmapsim/test.h
 //
-// Each way in which a body can fail becomes a failure of its own, and the last one carries the end
-// of the trace. So adapters of test frameworks only pass failures on.
+// Each way in which a body can fail becomes a failure of its own, and the last one carries an
+// excerpt of the trace. So adapters of test frameworks only pass failures on.
 #pragma once
 
 #include <string>

@@ -121,7 +121,7 @@ try() {
   grep -qwE -- "$4" "$work/out" || fail "$1: $(tail -n 30 "$work/out")"
 }
 test_case 'other projects can use the installation'
-try make example_workspace/client 'make -s check' '^\[  PASSED  \] 4 tests'
+try make example_workspace/client 'make -s check' '^\[  PASSED  \] 12 tests'
 [[ ! -d make ]] || has_line 2 'wrong answer' make -s -C make sweep
 try clang example_workspace/program 'make CC=cmapsim-cc LDLIBS=-lcmap nodes; ./nodes -seed=1 -runs=200' '^cmapsim: of 200 inputs'
 try automake example_project 'autoreconf --install; ./configure --quiet; make check' '^# PASS:  2$'

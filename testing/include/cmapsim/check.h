@@ -28,7 +28,8 @@ __attribute__((constructor)) static void cmapsim_check_begin(void) {
 /* Prints the trace of a failed test, and returns the length of the message before it. Check keeps
  * only a test's first message, and only a short one. */
 static inline int cmapsim_check_show_trace(const char* name, const char* message) {
-  const char* trace = strstr(message, "\nThe end of the trace:");
+  const char* trace = strstr(message, "\nEarlier faults, changes and errors:");
+  if (trace == NULL) trace = strstr(message, "\nThe end of the trace:");
   const size_t length = trace != NULL ? (size_t)(trace - message) : strlen(message);
   fprintf(stderr, "%s failed.%s\n", name, trace != NULL ? trace : "");
   return length < 2000 ? (int)length : 2000;

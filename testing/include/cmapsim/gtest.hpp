@@ -17,7 +17,9 @@
 // only, as GoogleTest asks for one class in each suite. SetUpTestSuite and TearDownTestSuite run in
 // the test program, outside of every world. Each body gets a copy of what they leave in memory.
 //
-// In a TEST_P, or to run code before and after the body, call cmapsim::RunTest([&] { ... }).
+// CMAPSIM_TEST_P(Fixture, Name) does the same for TEST_P, and works with INSTANTIATE_TEST_SUITE_P.
+//
+// To run code before and after the body, call cmapsim::RunTest([&] { ... }) in a TEST.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -81,6 +83,28 @@ inline void RunTest(const std::function<void()>& body) {
   internal::TellTest(outcome);
 }
 
+namespace internal {
+
+// The class of a parameterised test in the test program, where no object of the fixture is made.
+// GetParam is static, so the fixture finds the parameter that GoogleTest sets for this class.
+template <typename Fixture, typename Body>
+class TestWithParamOf : public ::testing::TestWithParam<typename Fixture::ParamType> {
+ public:
+  static bool Register(const char* suite, const char* name, const char* file, int line) {
+    const ::testing::internal::CodeLocation place(file, line);
+    ::testing::UnitTest::GetInstance()
+        ->parameterized_test_registry()
+        .GetTestSuitePatternHolder<Fixture>(suite, place)
+        ->AddTestPattern(suite, name, new ::testing::internal::TestMetaFactory<TestWithParamOf>,
+                         place);
+    return true;
+  }
+
+ private:
+  void TestBody() override { RunTest(RunFixture<Body>); }
+};
+
+}  // namespace internal
 }  // namespace cmapsim
 
 // A body may set the style of its death tests itself, so each death test sets it back to "fast".
@@ -101,18 +125,21 @@ inline void RunTest(const std::function<void()>& body) {
   TEST(suite, name) { ::cmapsim::RunTest(suite##_##name##_CmapsimBody); } \
   static void suite##_##name##_CmapsimBody()
 
-#define CMAPSIM_TEST_F(fixture, name)                                                        \
-  class fixture##_##name##_CmapsimBody : public fixture {                                    \
-   public:                                                                                   \
-    void RunAll() {                                                                          \
-      SetUp();                                                                               \
-      if (!HasFatalFailure() && !IsSkipped()) TestBody();                                    \
-      TearDown();                                                                            \
-    }                                                                                        \
-                                                                                             \
-   private:                                                                                  \
-    void TestBody() override;                                                                \
-  };                                                                                         \
+#define CMAPSIM_BODY_CLASS_(fixture, name) \
+  class fixture##_##name##_CmapsimBody : public fixture { \
+   public: \
+    void RunAll() { \
+      SetUp(); \
+      if (!HasFatalFailure() && !IsSkipped()) TestBody(); \
+      TearDown(); \
+    } \
+ \
+   private: \
+    void TestBody() override; \
+  }
+
+#define CMAPSIM_TEST_F(fixture, name) \
+  CMAPSIM_BODY_CLASS_(fixture, name); \
   GTEST_TEST_(fixture, name, ::cmapsim::internal::SuiteOf<fixture>,                          \
               ::testing::internal::GetTestTypeId()) {                                        \
     if (LacksSetUp()) {                                                                      \
@@ -122,4 +149,11 @@ inline void RunTest(const std::function<void()>& body) {
     }                                                                                        \
     ::cmapsim::RunTest(::cmapsim::internal::RunFixture<fixture##_##name##_CmapsimBody>);     \
   }                                                                                          \
+  void fixture##_##name##_CmapsimBody::TestBody()
+
+#define CMAPSIM_TEST_P(fixture, name) \
+  CMAPSIM_BODY_CLASS_(fixture, name); \
+  static const bool fixture##_##name##_CmapsimIsRegistered __attribute__((unused)) = \
+      ::cmapsim::internal::TestWithParamOf<fixture, fixture##_##name##_CmapsimBody>::Register( \
+          #fixture, #name, __FILE__, __LINE__); \
   void fixture##_##name##_CmapsimBody::TestBody()

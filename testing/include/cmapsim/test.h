@@ -69,7 +69,7 @@ struct cmapsim_failure {
 struct cmapsim_result {
   int passed;  /* 1: nothing failed. A skipped test has passed. */
   int skipped; /* 1: the body reported CMAPSIM_SKIPPED */
-  /* All failures as one text, with the end of the trace; "" if there are none. */
+  /* All failures as one text, with an excerpt of the trace; "" if there are none. */
   const char* message;
   /* How the run ended: "finished", "deadlock poll", "crash SIGSEGV", "exit 0", "hang". */
   const char* ending;
@@ -110,7 +110,8 @@ enum cmapsim_topic {
   CMAPSIM_NOTE_RAPIDCHECK = 1, /* the same for RapidCheck */
   CMAPSIM_NOTE_LOG = 2,        /* of RC_LOG */
   CMAPSIM_NOTE_TAGS = 3,       /* of RC_TAG */
-  CMAPSIM_NOTE_PROPERTY = 4    /* not empty: the body is one case of a property */
+  CMAPSIM_NOTE_PROPERTY = 4,   /* not empty: the body is one case of a property */
+  CMAPSIM_NOTE_STEPS = 5       /* cmapsim's own: the arguments of steps, for the report */
 };
 /* Appends to the topic's text, which holds 1 MiB. */
 void cmapsim_note(enum cmapsim_topic topic, const char* text, size_t size);
@@ -139,6 +140,31 @@ void cmapsim_set_string(const char* key, const char* text);
 void cmapsim_delete(const char* key);
 /* The key's value, as such a text; NULL if there is no such key. */
 const char* cmapsim_get(const char* key);
+/* The bytes of the key's value. The test fails and ends unless the key exists and has this type,
+ * such as "uint32" or "string". A null byte follows the value, and is not counted in `size`, which
+ * may be NULL. */
+const void* cmapsim_get_as(const char* key, const char* type, size_t* size);
+
+/* In a body: the cluster. ----------------------------------------------------------------------
+ *
+ * Keys change in corosync's order, and each function returns when the change is complete. The rules
+ * above for a paused or dead service apply. */
+
+struct cmapsim_setting {
+  const char* key;
+  /* An integer or a string, as for cmapsim_set. NULL removes the key, or all keys below a name that
+   * ends with a dot. */
+  const char* value;
+};
+/* Edits corosync.conf, and reloads it as `corosync-cfgtool -R` does. `count` may be 0. */
+void cmapsim_reload(const struct cmapsim_setting* settings, size_t count);
+/* A node joins or leaves the membership; the nodelist does not change. `address` may be NULL for
+ * 127.0.0.NODE. With the real corosync these start and kill the daemon of another node of --config,
+ * which keeps its address from there. */
+void cmapsim_join_node(uint32_t node, const char* address);
+void cmapsim_leave_node(uint32_t node);
+/* 1 under `cmapsim run --corosync`, and 0 with the simulated service. It also works outside a body. */
+int cmapsim_is_real_corosync(void);
 
 /* In a body: the service's process. ----------------------------------------------------------- */
 
@@ -154,7 +180,31 @@ enum cmapsim_service_state {
 };
 enum cmapsim_service_state cmapsim_state(void);
 
-/* In a body: what goes wrong. -----------------------------------------------------------------
+/* In a body: faults in calls of libcmap. ---------------------------------------------------------
+ *
+ *   cmapsim_fail_call("cmap_dispatch", NULL, 1, CS_ERR_NO_MEMORY);
+ *   cmapsim_fail_call("cmap_get_uint32", "nodelist.*", 2, CS_ERR_TRY_AGAIN);
+ *   cmapsim_delay_call("cmap_track_add", NULL, CMAPSIM_ALWAYS, 2 * CMAPSIM_SECOND);
+ *
+ * The fault hits the nth matching call from now on, counted from 1 over all threads and processes
+ * of the test. Calls that libcmap or cmapsim make themselves do not count. `key` is a shell pattern
+ * for the call's key or prefix. NULL matches every call, and is required for a function without a
+ * key. If two errors or two signals hit one call, the later fault wins.
+ *
+ * The test fails if the body returns and a fault was never injected, unless its `nth` is
+ * CMAPSIM_ALWAYS or the body is a case of a property. */
+
+#define CMAPSIM_ALWAYS 0
+/* The call returns this cs_error_t. It has no effect, and leaves its output arguments untouched. */
+void cmapsim_fail_call(const char* function, const char* key, int64_t nth, int error);
+/* The call starts this much later. */
+void cmapsim_delay_call(const char* function, const char* key, int64_t nth, int64_t delay_ns);
+/* The calling thread gets the signal while the call waits, or else as it returns. */
+void cmapsim_signal_call(const char* function, const char* key, int64_t nth, int signal);
+/* For OnCall in C++: the name of the libcmap function at this address, or NULL if it is none. */
+const char* cmapsim_function_name(void (*function)(void));
+
+/* In a body: faults of the host and the service. -----------------------------------------------
  *
  * `fault` is a fault's name with its fields, as in a plan (docs/reference/faults.md). It is
  * injected at the nth of its occurrences from now on, from 1; with 0 at every one.

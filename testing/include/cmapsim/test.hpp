@@ -19,10 +19,12 @@
 #include <chrono>
 #include <cmapsim/body.hpp>
 #include <cmapsim/gtest_adapter.hpp>
+#include <cmapsim/on_call.hpp>
 #include <cstdint>
 #include <cstring>
 #include <exception>
 #include <functional>
+#include <initializer_list>
 #include <memory>
 #include <stdexcept>
 #include <string>
@@ -50,21 +52,45 @@ inline Result Run(const std::string& name, const std::function<void()>& body) {
   return outcome.result;
 }
 
+namespace internal {
+// The name of CMAP's type of the same size, such as "uint32".
+template <typename Number>
+std::string TypeName() {
+  static_assert(std::is_arithmetic<Number>::value && !std::is_same<Number, bool>::value &&
+                    !std::is_same<Number, char>::value,
+                "CMAP has no such type: name one, as in uint8_t{1}");
+  static_assert(sizeof(Number) <= sizeof(uint64_t), "CMAP has float and double");
+  if (!std::is_integral<Number>::value) return sizeof(Number) == sizeof(float) ? "float" : "double";
+  return (std::is_signed<Number>::value ? "int" : "uint") + std::to_string(sizeof(Number) * 8);
+}
+
+template <typename Number>
+Number GetAs(const char* key, const Number* /*tag*/) {
+  Number number;
+  std::memcpy(&number, cmapsim_get_as(key, TypeName<Number>().c_str(), nullptr), sizeof number);
+  return number;
+}
+inline std::string GetAs(const char* key, const std::string* /*tag*/) {
+  return static_cast<const char*>(cmapsim_get_as(key, "string", nullptr));
+}
+template <typename Byte, typename = std::enable_if_t<sizeof(Byte) == 1>>
+std::vector<Byte> GetAs(const char* key, const std::vector<Byte>* /*tag*/) {
+  size_t size = 0;
+  const auto* const bytes = static_cast<const Byte*>(cmapsim_get_as(key, "binary", &size));
+  return std::vector<Byte>(bytes, bytes + size);
+}
+}  // namespace internal
+
 // A number as CMAP's type of the same size: uint32_t{7} is uint32:7.
 template <typename Number, typename = std::enable_if_t<std::is_arithmetic<Number>::value>>
 std::string ValueOf(Number number) {
-  static_assert(!std::is_same<Number, bool>::value && !std::is_same<Number, char>::value,
-                "CMAP has no such type: name one, as in uint8_t{1}");
-  const std::string bits = std::to_string(sizeof number * 8);
-  if (std::is_integral<Number>::value) {
-    return (std::is_signed<Number>::value ? "int" : "uint") + bits + ":" + std::to_string(number);
-  }
-  static_assert(sizeof number <= sizeof(uint64_t), "CMAP has float and double");
+  const std::string type = internal::TypeName<Number>();
+  if (std::is_integral<Number>::value) return type + ":" + std::to_string(number);
   uint64_t raw = 0;  // a value's text has the bits, so that it is exact
   std::memcpy(&raw, &number, sizeof number);
   std::string digits;
   for (size_t i = sizeof number * 2; i-- > 0;) digits += "0123456789abcdef"[raw >> (4 * i) & 15];
-  return (sizeof number == sizeof(float) ? "float:0x" : "double:0x") + digits;
+  return type + ":0x" + digits;
 }
 
 inline void Set(const std::string& key, const std::string& value) {
@@ -84,6 +110,37 @@ inline std::string Get(const std::string& key) {
   const char* const value = cmapsim_get(key.c_str());
   return value == nullptr ? std::string() : value;
 }
+// The value as a number, a std::string or, if it is binary, a std::vector<uint8_t>. The test fails
+// and ends if the key is missing or has another type.
+template <typename T>
+T Get(const std::string& key) {
+  return internal::GetAs(key.c_str(), static_cast<const T*>(nullptr));
+}
+
+// A key of corosync.conf with its new value, which is given as for Set.
+struct Setting {
+  Setting(std::string name, std::string text) : key(std::move(name)), value(std::move(text)) {}
+  template <typename Number, typename = std::enable_if_t<std::is_arithmetic<Number>::value>>
+  Setting(std::string name, Number number) : Setting(std::move(name), ValueOf(number)) {}
+
+  std::string key;
+  std::string value;
+};
+// Reload({{"totem.token", uint32_t{5000}}}, /*removed=*/{"nodelist.node.1."})
+// Either argument may also be a container, such as a std::vector.
+template <typename Settings = std::initializer_list<Setting>,
+          typename Keys = std::initializer_list<std::string>>
+void Reload(const Settings& settings = {}, const Keys& removed = {}) {
+  std::vector<cmapsim_setting> all;
+  for (const auto& one : settings) all.push_back({one.key.c_str(), one.value.c_str()});
+  for (const auto& key : removed) all.push_back({key.c_str(), nullptr});
+  cmapsim_reload(all.data(), all.size());
+}
+inline void JoinNode(uint32_t node, const std::string& address = {}) {
+  cmapsim_join_node(node, address.c_str());
+}
+inline void LeaveNode(uint32_t node) { cmapsim_leave_node(node); }
+inline bool IsRealCorosync() { return cmapsim_is_real_corosync() != 0; }
 
 inline void Kill() { cmapsim_kill(); }
 inline void Start() { cmapsim_start(); }

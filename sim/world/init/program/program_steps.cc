@@ -303,6 +303,22 @@ void ProgramSteps::ReadRequest() {
   close(asker);
 }
 
+// Starts or kills the daemon of another node, and returns when the program's node has noticed that.
+std::string ProgramSteps::ChangeMemberAndWait(const Step& step) {
+  constexpr Nanos kPatience = 5 * 60 * kSecond;
+  const auto node =
+      std::ranges::find(nodes_, step.node, [](Node& one) { return one.machine().id; });
+  if (node == nodes_.end() || &*node == &first_) return "CS_ERR_NOT_EXIST";
+  trace_.OnStep(step, "CS_OK");
+  ApplyToDaemon(step.joined ? ServiceAction::kStart : ServiceAction::kKill, *node);
+  const Nanos end_ns = TheClock().now + kPatience;
+  while ((std::ranges::count(of_adopted_.Members(), step.node) > 0) != step.joined) {
+    if (TheClock().now >= end_ns) return "CS_ERR_TIMEOUT";
+    Sleep(100 * kMillisecond);
+  }
+  return "CS_OK";
+}
+
 std::string ProgramSteps::AnswerRequest(const Step& step) {
   if (step.op == Op::kService) {
     trace_.OnStep(step, "CS_OK");
@@ -319,7 +335,9 @@ std::string ProgramSteps::AnswerRequest(const Step& step) {
   if (!first_.corosync().running()) return "dead";
   if (IsStopped(first_.corosync().pid())) return "stopped";
   if (step.op == Op::kGet) return of_adopted_.Get(*step.key);
-  std::string result = of_adopted_.CarryOut(step);
+  if (step.op == Op::kMember) return ChangeMemberAndWait(step);
+  std::string result =
+      step.op == Op::kReload ? CsErrorName(ReloadAll(nodes_, step)) : of_adopted_.CarryOut(step);
   trace_.OnStep(step, result);
   return result;
 }

@@ -48,6 +48,7 @@ class ProgramSteps {
   void ListenForRequests();
   void ReadRequest();
   [[nodiscard]] std::string AnswerRequest(const Step& step);
+  [[nodiscard]] std::string ChangeMemberAndWait(const Step& step);
 
   // The peers run in a thread of their own, because their requests block on a stopped daemon.
   void AskPeers(int64_t step);
