@@ -89,7 +89,7 @@ void AddChangesAndSignal(const ProgramOutcome& waiting, Plan& plan) {
       std::clamp(kQuiet / std::max<int64_t>(lines / kLinesEnough, 1), kQuietLeast, kQuiet);
   const Nanos begin_ns = LastStep(plan.steps) + quiet_ns;
   const std::vector<FirstKey> keys = KeysAtEnd(waiting);
-  const PossibleChanges possible(plan, waiting, /*real_corosync=*/false);
+  const PossibleChanges possible = PossibleChangesIn(plan, waiting, /*real_corosync=*/false);
   std::set<std::string> changed;
   for (const TrackedKey& tracked : WatchedKeys(waiting, LastStep(plan.steps) + quiet_ns / 2)) {
     const auto change = KeyChangeForTracker(tracked, keys, possible);
@@ -116,7 +116,7 @@ bool IsKeyOfCorosync(std::string_view key) {
 void AddLastStepsOfDaemon(const ProgramOutcome& waiting, Plan& plan) {
   const Nanos signal_ns = LastStep(plan.steps) + kDaemonsTime;
   const std::vector<FirstKey> keys = KeysAtEnd(waiting);
-  const PossibleChanges possible(plan, waiting, /*real_corosync=*/true);
+  const PossibleChanges possible = PossibleChangesIn(plan, waiting, /*real_corosync=*/true);
   std::set<std::string> changed;
   for (const TrackedKey& tracked : waiting.tracked) {
     const auto change = KeyChangeForTracker(tracked, keys, possible);

@@ -71,7 +71,9 @@ struct Baseline {
   PointSimilarity likeness = PointSimilarity::kLoopsOverKeys;  // which points are skipped as alike
   std::vector<std::string> told;                               // notes for the user
 
-  [[nodiscard]] PossibleChanges possible_changes() const { return {plan, run, real_corosync}; }
+  [[nodiscard]] PossibleChanges possible_changes() const {
+    return PossibleChangesIn(plan, run, real_corosync);
+  }
   // Returns the lines of a run's standard output and files, without what is ignored.
   [[nodiscard]] LineCounts OutputLines(const ProgramOutcome& one) const {
     return CountLines(OutputAndFilesOf(one), ignored);

@@ -30,7 +30,7 @@ std::vector<Trial> TrialsOfSituations(const Baseline& baseline) {
   AddRemakes(baseline, trials);
   AddOptionalKeys(baseline, trials);
   AddDegradedClusters(baseline, trials);
-  baseline.possible_changes().RemoveImpossible(trials);
+  RemoveImpossible(baseline.possible_changes(), trials);
   return trials;
 }
 

@@ -1,60 +1,19 @@
-// Decides which changes of keys a real peer or corosync can make. `sweep` and `fuzz` generate no
-// others, because a correct program may fail at them.
-//
-//   const PossibleChanges possible(plan, run, /*real_corosync=*/false);
-//   possible.Allows(ChangeAt("app.limit", std::nullopt, kSecond));                   // true
-//   possible.Allows(ChangeAt("runtime.config.totem.token", std::nullopt, kSecond));  // false
-//
-// Any client can change a writable key in any way. Only corosync changes a read-only key: the key
-// keeps its type, and is deleted only if it belongs to a node, a connection or a user.
+// Applies the rule of sim/plan/fairness/possible_changes.h to the trials of `sweep` and `fuzz`.
 #pragma once
 
-#include <map>
-#include <optional>
-#include <set>
-#include <string>
 #include <vector>
 
 #include "conformance/programs/runs/outcome.h"
 #include "conformance/sweep/engine.h"
-#include "sim/plan/plan.h"
+#include "sim/plan/fairness/possible_changes.h"
 
 namespace cmapsim {
 inline namespace programs {
 
-class PossibleChanges {
- public:
-  // Learns the read-only keys from the plan and from its run without faults.
-  PossibleChanges(const Plan& plan, const ProgramOutcome& run, bool real_corosync);
-
-  [[nodiscard]] bool IsWritable(const std::string& key) const {
-    return IsWritable(key, MapOfKey(key));
-  }
-  // Whether a running corosync can lose this key, and a step can delete it.
-  [[nodiscard]] bool MayVanish(const std::string& key) const;
-  // Whether a corosync can start with or without this key, and a step can arrange that.
-  [[nodiscard]] bool IsOptional(const std::string& key) const;
-
-  // True for all steps that neither set nor delete a key.
-  [[nodiscard]] bool Allows(const Step& step) const;
-  void RemoveImpossible(std::vector<Trial>& trials) const;
-
-  // Returns a key that can be added: `name` itself, or one below it if it is a prefix. A new
-  // read-only key is a copy of a known one whose name differs only in numbers.
-  [[nodiscard]] std::optional<FirstKey> NewKey(const std::string& name, bool is_prefix) const;
-
- private:
-  [[nodiscard]] bool IsWritable(const std::string& key, int32_t map) const;
-  void Learn(const std::string& key, const std::optional<Value>& value);
-  // Returns the known values of the key or, if there are none, of the keys like it.
-  [[nodiscard]] std::vector<Value> UsualValuesOf(const std::string& key) const;
-
-  bool real_corosync_;
-  std::vector<std::string> read_only_prefixes_;
-  std::set<std::string> read_only_keys_;
-  std::map<std::string, std::vector<Value>> values_;  // of read-only keys
-  std::set<std::string> deleted_by_plan_;
-};
+// Learns the read-only keys from the plan and from its run without faults.
+[[nodiscard]] PossibleChanges PossibleChangesIn(const Plan& plan, const ProgramOutcome& run,
+                                                bool real_corosync);
+void RemoveImpossible(const PossibleChanges& possible, std::vector<Trial>& trials);
 
 }  // namespace programs
 }  // namespace cmapsim

@@ -227,7 +227,7 @@ std::vector<Trial> TrialsOf(const Baseline& baseline, const Occurrences& counts,
   if (baseline.change_ns < 0) AddOtherTypes(baseline, trials);
   for (const RacingChange& one : baseline.between) trials.push_back({one.faults, one.steps});
   AddNewThreadsFirst(counts, trials);
-  baseline.possible_changes().RemoveImpossible(trials);
+  RemoveImpossible(baseline.possible_changes(), trials);
   return trials;
 }
 
