@@ -123,6 +123,7 @@ filegroup(
     ("cc_services_test", "large"),
     ("cc_status_test", "large"),
     ("cc_test", "large"),
+    ("cc_triage_test", "large"),
     ("fuzz_machine_test", "small"),
     ("fuzz_test", "medium"),
     ("libfuzzer_test", "large"),

@@ -31,11 +31,11 @@ for way in output cloexec cloexec-last sigchld wnohang in-callback polls-output 
   CMAPSIM_FUZZ_FAULTS=delays fuzz 77 children 2000 -- $way
 done
 for way in awaits-byte polls-byte semaphore; do
-  fuzz 0 children 500 -- $way
-  says 'the program seemed to wait for a child'
+  fuzz 2 children 500 -- $way
+  says 'the program waits for a child'
 done
 fuzz 0 children 0 -- dumps
-says 'both sides of a fork call libcmap'
+says 'note: both sides of a fork call libcmap'
 for way in command exit-code; do
   CMAPSIM_FUZZ_FAULTS=delays fuzz 2 children 500 -- $way
   says 'of the inputs aborted after'

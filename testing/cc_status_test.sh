@@ -65,9 +65,10 @@ fuzz 2 habits 10 -- loads ./libregisters.so
 says 'an input has loaded ./libregisters.so with dlopen'
 
 test_case 'the summary shows how far the program got'
-fuzz 0 habits 200 -- gives-up
+fuzz 2 habits 200 -- gives-up
 says $'0 inputs reached a callback\ncmapsim: the run without faults ended with status 3 after 0.00...'
-says $'was:\n  2\n  3\n  4\n  5\n  no device\ncmapsim: warning: every input ended with an error'
+says $'was:\n  2\n  3\n  4\n  5\n  no device\n'
+says 'the search has missed code: the run without faults ends with status 3'
 ends 0 ./habits -jobs=2 -workers=1 -runs=200 -seed=1 -- none
 says 'cmapsim: of 400 inputs, '
 [[ $err != *' 0 inputs reached'* && $err != *warning* ]] || fail "$last" 'expected callbacks' "$err"
@@ -120,7 +121,7 @@ ends 0 ./habits -help=1
 
 test_case 'a stored input runs whole, and with the probe for leaks'
 mkdir -p long/inner leaking
-{ printf '\x1f\x00%.0s' {1..70} && cat has-key; } >long/inner/crash
+{ printf '\x1f\x00%.0s' {1..70} && tail -c +11 has-key; } >long/inner/crash
 ends 77 ./habits -runs=0 long -- late-crash
 ends 77 ./habits -runs=0 -seed_inputs=long/inner/crash -- late-crash
 ends 0 ./habits -runs=0 -max_len=1 long -- none
@@ -129,6 +130,7 @@ printf '\x60' >leaking/sets-key
 ends 77 ./habits -runs=0 leaking -- leaks
 says 'cmapsim: leak:'
 ends 77 ./habits -fork=1 -runs=1 leaking -- leaks
+ends 0 ./habits -runs=0 -detect_leaks=0 leaking -- leaks
 ends 2 ./habits small/one missing -- none
 says 'cmapsim: missing: No such file or directory'
 mkdir dangling

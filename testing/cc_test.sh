@@ -80,6 +80,9 @@ while read -r defect status finding; do
   says "$finding"
   [[ ! $defect =~ ^(lock|join|spin)$ || $err =~ $'\n  thread 0 '.*' at daemon.c:' ]] ||
     fail "$last" 'expected the stack of each thread' "$err"
+  [[ ! $defect =~ ^(memory|iterator|tracker|lock)$ || $err =~ $'\nSUMMARY: cmapsim: '(leak|deadlock)\ [^$'\n']*daemon.c:[0-9]+' in changed' ]] ||
+    fail "$last" 'expected the callback in the SUMMARY line' "$err"
+  [[ $defect != spin ]] || says 'SUMMARY: cmapsim: spin /...'
   ((status == 2)) || ends "$status" "$work/daemon" "$work/crash" -- "$defect"
 done <<'END'
 memory 77 leak: the number of unreachable blocks

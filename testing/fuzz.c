@@ -27,11 +27,17 @@ __attribute__((weak)) size_t LLVMFuzzerCustomMutator(uint8_t* data, size_t size,
 
 void __asan_on_error(void) { cmapsim_fuzz_report_1("AddressSanitizer's report follows"); }
 
+/* libFuzzer hides this function from shared libraries. Without it, the command at the end of a
+ * report comes before the input is saved, and cannot name that file. */
+__attribute__((weak)) void death_callback_of_libfuzzer(void) __asm__(
+    "_ZN6fuzzer6Fuzzer19StaticDeathCallbackEv");
+
 /* LeakSanitizer has no hook of its own. It looks after an input, and when the process ends. */
 void __sanitizer_report_error_summary(const char* summary) {
-  fprintf(stderr, "%s\n", summary);
-  cmapsim_fuzz_report_1("a sanitizer has reported the above; this was the last input");
+  cmapsim_fuzz_summary_1(summary, death_callback_of_libfuzzer);
 }
+
+void __sanitizer_on_print(const char* text) { cmapsim_fuzz_printed_1(text); }
 
 __attribute__((weak)) void __ubsan_get_current_report_data(const char** kind, const char** message,
                                                            const char** file, unsigned* line,
@@ -50,7 +56,7 @@ void __ubsan_on_report(void) {
     __ubsan_get_current_report_data(&kind, &message, &file, &line, &column, &address);
   snprintf(finding, sizeof finding, "runtime error: %s (UndefinedBehaviorSanitizer: %s)", message,
            kind);
-  cmapsim_fail(file, (int)line, finding);
+  cmapsim_fuzz_fail_1(kind, file, (int)line, finding);
 }
 
 /* UndefinedBehaviorSanitizer tests the pointer to a table of virtual functions by writing it into a

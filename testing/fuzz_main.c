@@ -1,7 +1,7 @@
 /* A main function for a fuzz target that is built without a fuzzer: PROGRAM FILE|DIRECTORY...
  *
  * It runs the empty input and then each file once, so a corpus is a test for any compiler. Its
- * status is 2 if a file cannot be read, if there is none, or if a directory has tested nothing. A
+ * status is 2 if a file cannot be read, if there is none, or if the inputs have tested nothing. A
  * finding aborts. */
 #define _GNU_SOURCE
 #include <dirent.h>
@@ -78,7 +78,7 @@ int main(int argc, char** argv) {
     fputs("cmapsim: there is no input; expected files, or directories of files\n", stderr);
     return 2;
   }
-  if (g_has_directory) cmapsim_fuzz_conclude_1();
+  g_has_directory ? cmapsim_fuzz_conclude_1() : cmapsim_fuzz_conclude_files_1();
   fprintf(stderr, "cmapsim: no finding in %ld %s\n", inputs, inputs == 1 ? "input" : "inputs");
   return 0;
 }

@@ -98,6 +98,7 @@ ends 0 env CLIENT=only_tracks "$work/corpus" "$work/inputs"
 says $'no input changed them: other.unlisted\ncmapsim: no finding'
 ends 2 env CLIENT=does_nothing "$work/corpus" "$work/inputs"
 says 'no input has connected'
+ends 2 env CLIENT=does_nothing "$work/corpus" "$work/inputs/fault"
 ends 2 env CLIENT=returns_early "$work/corpus" "$work/inputs"
 says "\`settled\` was never called"
 ends 0 env CLIENT=returns_early "$work/corpus" "$work/inputs/fault"

@@ -57,6 +57,8 @@ CLIENT=exits_by_err fuzz 77 clients 10
 says 'has ended the process with 1;'
 CLIENT=allocates fuzz 77 clients 10 -malloc_limit_mb=50
 says 'cmapsim: out of memory'
+CLIENT=allocates fuzz 77 clients 10 -- -malloc_limit_mb=50
+says 'cmapsim: out of memory'
 for client in computes computes_and_waits; do CLIENT=$client fuzz 70 clients 10 -timeout=1; done
 CLIENT=pairs_sockets fuzz 2 clients 10
 
@@ -66,7 +68,11 @@ says 'cmapsim: of 300 inputs, '
 CLIENT=does_nothing fuzz 2 clients -1
 says 'cmapsim: of 100 inputs, 0 connected'
 CLIENT=does_nothing fuzz 0 clients 50
-CLIENT=does_nothing fuzz 0 clients 300 "$work/grows"
+CLIENT=does_nothing fuzz 2 clients 1 "$work/grows"
+says 'no input has connected'
+# This input makes the first connect(2) fail, but the empty input connects.
+printf '\x1b\x00\x00\x00\x00' >"$work/refused"
+CLIENT=returns_early fuzz 0 clients 1 "$work/refused"
 compile guarded clang -fsanitize=fuzzer -x c <(echo 'int LLVMFuzzerTestOneInput(void) { return 0; }') -x none
 fuzz 2 guarded 300
 says 'expected that the target calls cmapsim_fuzz'

@@ -10,6 +10,7 @@
 #include "testing/fuzz/program/sanitizer.h"
 #include "testing/fuzz/running_input.h"
 #include "testing/fuzz/search/search_summary.h"
+#include "testing/fuzz/triage.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -41,12 +42,18 @@ void ReportAndForwardSignal(int signal, siginfo_t* info, void* context) {
         Stacks::kOfAllThreads);
   }
   if (IsSignalOfDefect(signal) && RunningInput::Current() != nullptr)
-    RunningInput::Current()->Report("crash: " + SignalName(signal));
+    RunningInput::Current()->Report("crash: " + SignalName(signal), Stacks::kNone,
+                                    {SignalName(signal)});
   if ((signal == SIGINT || signal == SIGTERM) && TheEngine().searches) SearchSummary::Get().Print();
   const struct sigaction& earlier = g_earlier[static_cast<size_t>(signal)];
-  if (IsHandler(earlier)) return earlier.sa_sigaction(signal, info, context);
+  if (IsHandler(earlier)) {
+    CaptureOutputOfEngine();
+    earlier.sa_sigaction(signal, info, context);
+    return ReleaseOutputOfEngine();
+  }
   // No handler was installed for this SIGTRAP, so abort to make libFuzzer save the input.
   if (signal == SIGTRAP) std::abort();
+  EndReport();
   sigaction(signal, &earlier, nullptr);
   raise(signal);
 }

@@ -45,9 +45,9 @@ bool HasSanitizerThread() {
 
 }  // namespace
 
-void DetectEngine(std::span<char*> arguments, bool may_hide_libfuzzer) {
-  const auto end = std::ranges::find_if(arguments, [](std::string_view word) {
-    return word == "-ignore_remaining_args=1" || word == "--";
+void DetectEngine(std::span<char*> arguments, bool may_hide_libfuzzer, bool has_main) {
+  const auto end = std::ranges::find_if(arguments, [has_main](std::string_view word) {
+    return word == "-ignore_remaining_args=1" || (has_main && word == "--");
   });
   arguments = {arguments.begin(), end};
   Engine& engine = MutableEngine();
@@ -65,6 +65,8 @@ void DetectEngine(std::span<char*> arguments, bool may_hide_libfuzzer) {
   constexpr std::string_view kSeeds = "-seed_inputs=";
   for (const std::string_view word : arguments.subspan(arguments.empty() ? 0 : 1)) {
     if (word.starts_with(kSeeds)) AddSeeds(word.substr(kSeeds.size()), engine.paths);
+    if (BeginsWithOneOf(word, {"-timeout=", "-rss_limit_mb=", "-malloc_limit_mb="}))
+      engine.limits.emplace_back(word);
     if (word.starts_with('-')) continue;
     engine.has_files |= IsInputFile(engine.paths.emplace_back(word));
   }
@@ -86,7 +88,11 @@ void DetectEngine(std::span<char*> arguments, bool may_hide_libfuzzer) {
   engine.only_helps = option("-help=") != 0;
   engine.starts_searches = option("-fork=") > 0 || option("-jobs=") > 0;
   engine.ignores_crashes = option("-ignore_crashes=") != 0;
-  engine.forks_to_first_crash = option("-fork=") > 0 && !engine.ignores_crashes;
+  engine.forks = option("-fork=") > 0;
+  engine.minimizes = option("-minimize_crash=") != 0 || option("-cleanse_crash=") != 0 ||
+                     option("-minimize_crash_internal_step=") != 0;
+  engine.detects_leaks = option("-detect_leaks=", 1) != 0;
+  engine.close_fd_mask = option("-close_fd_mask=");
   engine.most_bytes = static_cast<size_t>(option("-max_len="));
   engine.runs = option("-runs=", -1);
   engine.has_end = engine.runs >= 0 || option("-max_total_time=") > 0;

@@ -22,19 +22,24 @@ struct Engine {
   bool has_files = false;          // `paths` has a file to run or to minimise
   // libFuzzer generates inputs. It does not if it runs files, merges, minimises or starts jobs.
   bool searches = false;
-  bool starts_searches = false;       // libFuzzer starts other processes that search
-  bool forks_to_first_crash = false;  // -fork without -ignore_crashes
-  bool ignores_crashes = false;       // the processes of -fork have that option too
-  size_t most_bytes = 0;              // of one input, if the user has said so
-  bool has_end = false;               // the search has a limit of runs or of time
-  int64_t runs = -1;                  // the value of -runs; below 0: there is no limit
-  size_t most_mib = 0;                // of one allocation; 0: there is no limit
-  size_t timeout_s = 0;               // of one input; 0: there is none
-  size_t threads = 0;                 // how many threads the engine and the sanitizer start
+  bool starts_searches = false;  // libFuzzer starts other processes that search
+  bool forks = false;            // -fork
+  bool minimizes = false;        // it minimises or cleanses a crash file
+  bool detects_leaks = true;
+  int64_t close_fd_mask = 0;
+  std::vector<std::string> limits;  // the given options that a finding may depend on
+  bool ignores_crashes = false;     // the processes of -fork have that option too
+  size_t most_bytes = 0;            // of one input, if the user has said so
+  bool has_end = false;             // the search has a limit of runs or of time
+  int64_t runs = -1;                // the value of -runs; below 0: there is no limit
+  size_t most_mib = 0;              // of one allocation; 0: there is no limit
+  size_t timeout_s = 0;             // of one input; 0: there is none
+  size_t threads = 0;               // how many threads the engine and the sanitizer start
 };
 
-// A program that was linked with release 0.13 does not show whether it has libFuzzer.
-void DetectEngine(std::span<char*> arguments, bool may_hide_libfuzzer);
+// A program that was linked with release 0.13 does not show whether it has libFuzzer. If the
+// client has a main, the arguments behind -- are its own.
+void DetectEngine(std::span<char*> arguments, bool may_hide_libfuzzer, bool has_main);
 [[nodiscard]] const Engine& TheEngine();
 
 }  // namespace fuzz

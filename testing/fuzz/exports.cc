@@ -3,6 +3,7 @@
 // The library is shared, so that a call of the client goes to the sanitizer, then to the virtual
 // host, and then to the C library.
 #include <algorithm>
+#include <cstdio>
 #include <new>
 #include <string>
 
@@ -16,13 +17,18 @@
 #include "testing/fuzz/inputs/mutator.h"
 #include "testing/fuzz/library_calls.h"
 #include "testing/fuzz/library_memory.h"
+#include "testing/fuzz/output.h"
 #include "testing/fuzz/program/compared_words.h"
 #include "testing/fuzz/program/fresh_process.h"
 #include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/program/program.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/running_input.h"
+#include "testing/fuzz/search/input_use.h"
+#include "testing/fuzz/search/trial.h"
 #include "testing/fuzz/search/verdict.h"
+#include "testing/fuzz/triage.h"
+#include "testing/fuzz/user_variables.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -92,7 +98,15 @@ void RegisterVerdictAtExit() {
   const auto has_this_release = [](const LoadedFile& file) {
     return file.Imports().contains("cmapsim_fuzz_input_2");
   };
-  DetectEngine({argv, static_cast<size_t>(argc)}, std::ranges::none_of(files, has_this_release));
+  DetectEngine({argv, static_cast<size_t>(argc)}, std::ranges::none_of(files, has_this_release),
+               IsProgramWithMain());
+  RecordCommandOfFuzzer({argv, static_cast<size_t>(argc)});
+  KeepStandardError();
+  static_cast<void>(AcceptsPartialSearch());  // refuses a wrong value before the search
+  if (!IsBuiltByCmapsimCc()) {
+    ShareEvidence(/*is_of_cmapsim_cc=*/false);
+    WriteSeedIfRequested();
+  }
   RegisterVerdictAtExit();
   WatchAllocations();
   for (const LoadedFile& file : files) {
@@ -112,6 +126,21 @@ void RegisterVerdictAtExit() {
 constinit std::optional<size_t> g_mutated_size;
 constinit bool g_gets_whole_inputs = true;
 
+// The engines do not run the empty input with named files. If those do not connect, it shows
+// whether the target can. It runs in a child process, because the target has not asked for it.
+void TryWhetherEmptyInputConnects(const cmapsim_fuzz_target& target, InputFormat format) {
+  static bool has_tried = false;
+  if (TheEvidence().has_connected || !RunsNamedFiles() || std::exchange(has_tried, true)) return;
+  std::fflush(nullptr);
+  const Trial trial = RunTrial([&] {
+    RunningInput::SetPurpose(RunPurpose::kTrial);
+    Fuzzer& fuzzer = Fuzzer::Get(&MakeTargetClient);
+    fuzzer.SetTarget(target, format);
+    fuzzer.Run({});
+  });
+  TheEvidence().has_connected = trial.ending.tested.has_connected;
+}
+
 void RunTarget(const cmapsim_fuzz_target* target, InputFormat format,
                std::span<const uint8_t> input) {
   if (target == nullptr) Refuse("cmapsim_fuzz: the target is NULL");
@@ -122,6 +151,7 @@ void RunTarget(const cmapsim_fuzz_target* target, InputFormat format,
       Fuzzer::Get(FreshProcess::Current() == nullptr ? &MakeTargetClient : &MakeProgramWithTarget);
   fuzzer.SetTarget(*target, format);
   fuzzer.Run(input);
+  if (!IsBuiltByCmapsimCc() && !input.empty()) TryWhetherEmptyInputConnects(*target, format);
   ProgramHeap::Get().SetInTargetOutsideRun(was_outside);
 }
 
@@ -156,18 +186,40 @@ void cmapsim_fuzz_input_2(const uint8_t* data, size_t size, const cmapsim_fuzz_t
 size_t cmapsim_fuzz_mutate_1(uint8_t* data, size_t size, size_t most, unsigned seed,
                              MutateBytes mutate_bytes) {
   const Fuzzer* const fuzzer = Fuzzer::Current();
-  if (fuzzer == nullptr || fuzzer->decoder() == nullptr || !g_gets_whole_inputs)
-    return mutate_bytes(data, size, most);
-  return g_mutated_size.emplace(
-      Mutate(*fuzzer->decoder(), {data, most}, size, seed, mutate_bytes, ComparedWords()));
+  if (!g_gets_whole_inputs) return mutate_bytes(data, size, most);
+  // Minimising begins with a mutation, before the target is known. That must keep the header.
+  if (fuzzer == nullptr || fuzzer->decoder() == nullptr) {
+    const size_t begin = size - ParseInput({data, size}, kNewestFormat).actions.size();
+    return begin >= most ? most : begin + mutate_bytes(data + begin, size - begin, most - begin);
+  }
+  return g_mutated_size.emplace(Mutate(*fuzzer->decoder(), {data, most}, size, seed, mutate_bytes,
+                                       TheInputUse(), ComparedWords()));
 }
 
 void cmapsim_fuzz_report_1(const char* finding) {
   SetClient(Caller::kHarness);
+  ReleaseOutputOfEngine();
   if (RunningInput::Latest() != nullptr) RunningInput::Latest()->Report(finding);
 }
 
+void cmapsim_fuzz_printed_1(const char* text) { ReadTextOfSanitizer(text); }
+
+void cmapsim_fuzz_summary_1(const char* line, void (*save_input)()) {
+  cmapsim_fuzz_report_1("a sanitizer has reported the above; this was the last input");
+  RestoreStandardError();
+  PrintSummaryOfSanitizer(line, /*is_during_input=*/RunningInput::Current() != nullptr, save_input);
+}
+
+void cmapsim_fuzz_fail_1(const char* kind, const char* file, int line, const char* message) {
+  const std::string finding = std::string(file) + ":" + std::to_string(line) + ": " + message;
+  if (RunningInput::Latest() != nullptr)
+    RunningInput::Latest()->Fail(finding, Stacks::kNone, {kind});
+  Refuse(finding);
+}
+
 void cmapsim_fuzz_conclude_1() { ConcludeSearch(); }
+
+void cmapsim_fuzz_conclude_files_1() { ConcludeNamedFiles(); }
 
 void cmapsim_fuzz_outside_1(void (*function)(void*, void*, void*), void* a, void* b, void* c) {
   const HarnessScope harness;
@@ -175,9 +227,7 @@ void cmapsim_fuzz_outside_1(void (*function)(void*, void*, void*), void* a, void
 }
 
 void cmapsim_fail(const char* file, int line, const char* message) {
-  const std::string finding = std::string(file) + ":" + std::to_string(line) + ": " + message;
-  if (RunningInput::Latest() != nullptr) RunningInput::Latest()->Fail(finding);
-  Refuse(finding);
+  cmapsim_fuzz_fail_1("failed-check", file, line, message);
 }
 
 const char* cmapsim_get(const char* key) {

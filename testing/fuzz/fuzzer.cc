@@ -109,7 +109,7 @@ void Fuzzer::SetTarget(const cmapsim_fuzz_target& given, InputFormat format) {
     Refuse(
         "cmapsim_fuzz_target: faults has CMAPSIM_ALLOCATIONS; expected a target that is built with "
         "cmapsim-cc");
-  RestrictToChosenFaults(*target);
+  NoteFaultsThatTargetOmits(*target);
   target->has_cluster_keys = NeedsClusterKeys();
   given_ = given;
   given_keys_.assign(given.keys, given.keys + target->keys.size());
@@ -130,7 +130,7 @@ void Fuzzer::Run(std::span<const uint8_t> bytes) {
   WatchSystemCallsOrWarn();
   // Flush now, so that whatever the streams hold later has been written by the client.
   std::fflush(nullptr);
-  input_.BeginRun(bytes);
+  if (!input_.BeginRun(bytes)) return;
   BeginLibraryCalls(std::ssize(input_.plan().steps) + 1);
   client_->BeginInput(input_);
   const EndingKind ending =
@@ -140,7 +140,10 @@ void Fuzzer::Run(std::span<const uint8_t> bytes) {
         EndPlanWhenQuiet();
         client_->Run(input_);
       });
-  if (!client_->IsExpectedEnding(input_, ending)) input_.Fail(TextOfEnding(ending));
+  if (!client_->IsExpectedEnding(input_, ending)) {
+    const std::string signal(ending == EndingKind::kCrash ? EndingOf(trace_.text())->detail : "");
+    input_.Fail(TextOfEnding(ending), Stacks::kNone, {.kind = signal});
+  }
   input_.End();
   RestoreDirectory();
   t_in_libcmap = false;

@@ -9,10 +9,11 @@
 extern "C" {
 #endif
 
-/* Runs the client once, with the plan that this input of the fuzzer encodes. */
+/* Runs the client once, with the plan that this input of the fuzzer encodes. An input without a
+ * header has format 1. */
 void cmapsim_fuzz_input_1(const uint8_t* data, size_t size,
                           const struct cmapsim_fuzz_target* target);
-/* The same for an input of format 2. */
+/* The same, but an input without a header has format 2. */
 void cmapsim_fuzz_input_2(const uint8_t* data, size_t size,
                           const struct cmapsim_fuzz_target* target);
 /* LLVMFuzzerCustomMutator, which gets LLVMFuzzerMutate. */
@@ -21,8 +22,17 @@ size_t cmapsim_fuzz_mutate_1(uint8_t* data, size_t size, size_t most, unsigned s
 /* Prints the finding, the trace and the plan before a sanitizer ends the process. From now on this
  * thread's calls bypass the virtual host. */
 void cmapsim_fuzz_report_1(const char* finding);
+/* Gets all that a sanitizer prints. */
+void cmapsim_fuzz_printed_1(const char* text);
+/* Prints a sanitizer's SUMMARY line. `save_input` is libFuzzer's death callback, or NULL. */
+void cmapsim_fuzz_summary_1(const char* line, void (*save_input)(void));
+/* cmapsim_fail, with the kind of finding for the SUMMARY line. */
+__attribute__((noreturn)) void cmapsim_fuzz_fail_1(const char* kind, const char* file, int line,
+                                                   const char* message);
 /* Says what the inputs have tested, and exits with the status 2 if that is nothing. */
 void cmapsim_fuzz_conclude_1(void);
+/* Exits with the status 2 if no input has connected. */
+void cmapsim_fuzz_conclude_files_1(void);
 /* Calls `function(a, b, c)` of a sanitizer so that its C library calls bypass the virtual host. */
 void cmapsim_fuzz_outside_1(void (*function)(void*, void*, void*), void* a, void* b, void* c);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <tuple>
 #include <type_traits>
 #include <utility>
 
@@ -12,10 +13,12 @@
 #include "sim/injection/definitions.h"
 #include "sim/plan/client/cmap_api.h"
 #include "testing/fuzz/connection_heap.h"
+#include "testing/fuzz/openers.h"
 #include "testing/fuzz/program/learning.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/running_input.h"
 #include "testing/fuzz/search/counters.h"
+#include "testing/fuzz/search/missed_code.h"
 #include "testing/fuzz/search/search_summary.h"
 
 namespace cmapsim {
@@ -102,6 +105,26 @@ void UpdateOpenHandleCounts(std::string_view function, cmap_handle_t handle, cs_
     give_back(g_open_handles[handle].trackers);
 }
 
+// Records a call that opens or closes a handle, which is its last argument. Returns `result`.
+template <typename Handle, typename... Rest>
+cs_error_t UpdateOpeners(std::string_view function, const void* caller, cs_error_t result,
+                         Handle handle, Rest... rest) {
+  using enum HandleKind;
+  [[maybe_unused]] const auto last = std::get<sizeof...(Rest)>(std::tuple(handle, rest...));
+  if (!InClient()) return result;
+  if constexpr (std::is_pointer_v<Handle>) {
+    if (result == CS_OK) RecordOpened(kConnection, *handle, 0, caller);
+  } else if constexpr (std::is_same_v<decltype(last), uint64_t* const>) {
+    if (result == CS_OK && (function == "iter_init" || function == "track_add"))
+      RecordOpened(function == "iter_init" ? kIterator : kTracker, handle, *last, caller);
+  } else if constexpr (std::is_same_v<decltype(last), const uint64_t>) {
+    if (function == "finalize") RecordClosed(kConnection, handle, 0);
+    if (function == "iter_finalize") RecordClosed(kIterator, handle, last);
+    if (function == "track_delete") RecordClosed(kTracker, handle, last);
+  }
+  return result;
+}
+
 template <typename Handle, typename Call, typename Inputs, typename Outputs>
 cs_error_t TraceCall(Op function, [[maybe_unused]] Handle handle, const char* its_key, Call real,
                      Inputs inputs, Outputs outputs) {
@@ -155,7 +178,7 @@ cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_
     user_data = &g_tracked.emplace_back(Tracked{notify, user_data, g_next_call});
     notify = &TraceCallback;
   }
-  return TraceCall(
+  const cs_error_t result = TraceCall(
       Op::kTrackAdd, handle, key,
       [&] { return g_libcmap.cmap_track_add(handle, key, mask, notify, user_data, track); },
       [&](TraceWriter& line) {
@@ -173,17 +196,19 @@ cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_
           LearnKey(key, ValueType::kUnset);
         }
       });
+  return UpdateOpeners("track_add", __builtin_return_address(0), result, handle, track);
 }
 
 // NOLINTBEGIN(bugprone-macro-parentheses): types, and lists of names
-#define TRACED(name, parameters, inputs, outputs)                                 \
-  cs_error_t Traced_##name(CMAPSIM_TYPED(cmap_##name, CMAPSIM_LIST parameters)) { \
-    RecordWhetherCallerHasCounters(__builtin_return_address(0));                  \
-    return TraceCall(                                                             \
-        OpNamed(#name), handle, KeyAmongArguments parameters,                     \
-        [&] { return g_libcmap.cmap_##name parameters; },                         \
-        [&]([[maybe_unused]] TraceWriter& line) { inputs; },                      \
-        [&]([[maybe_unused]] TraceWriter& line) { outputs; });                    \
+#define TRACED(name, parameters, inputs, outputs)                                              \
+  cs_error_t Traced_##name(CMAPSIM_TYPED(cmap_##name, CMAPSIM_LIST parameters)) {              \
+    RecordWhetherCallerHasCounters(__builtin_return_address(0));                               \
+    const cs_error_t traced = TraceCall(                                                       \
+        OpNamed(#name), handle, KeyAmongArguments parameters,                                  \
+        [&] { return g_libcmap.cmap_##name parameters; },                                      \
+        [&]([[maybe_unused]] TraceWriter& line) { inputs; },                                   \
+        [&]([[maybe_unused]] TraceWriter& line) { outputs; });                                 \
+    return UpdateOpeners(#name, __builtin_return_address(0), traced, CMAPSIM_LIST parameters); \
   }
 #include "sim/injection/cmap_calls.inc"
 #undef TRACED
@@ -267,7 +292,7 @@ int ShutDownForLibqb(int fd, int how) {
 
 // Outside of `run`, libqb would connect to the machine's own corosync.
 int ConnectForLibqb(int fd, const sockaddr* address, socklen_t size) {
-  if (InClient()) return connect(fd, address, size);
+  if (InClient()) return ConnectAndRecordRefusal(fd, address, size);
   RefuseWithStackTrace(
       "the program connects to a service outside of `run`, where it would reach the machine's own; "
       "expected cmap_initialize inside `run` or `main`, and not in a constructor");
@@ -334,6 +359,7 @@ void BeginLibraryCalls(int64_t first_call) {
   g_handles = g_trackers = g_iterators = {};
   g_tracked.clear();
   g_open_handles.clear();
+  ResetOpeners();
   g_given_pointers.clear();
   g_wakeups.clear();
 }

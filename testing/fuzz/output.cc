@@ -1,6 +1,9 @@
 #include "testing/fuzz/output.h"
 
+#include <fcntl.h>
 #include <stdio_ext.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -9,6 +12,8 @@
 #include <tuple>
 
 #include "sim/core/text.h"
+#include "sim/host/files/descriptors.h"
+#include "testing/fuzz/engine.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -18,6 +23,13 @@ constexpr size_t kShownOutput = 4096;
 constinit bool g_has_streams = false;
 // stdin, stdout and stderr before the input. A program may assign its log to one of them.
 constinit std::array<FILE*, 3> g_streams = {};
+
+constinit int g_kept_error = -1;
+
+bool HasFileOf(int fd, const struct stat& file) {
+  struct stat its = {};
+  return fstat(fd, &its) == 0 && its.st_dev == file.st_dev && its.st_ino == file.st_ino;
+}
 
 // The text is made at its first use, because a refusal may come before this file's constructors.
 std::string& Output() {
@@ -73,9 +85,36 @@ std::string LastOutput() {
 
 void ShowOutput() {
   if (g_has_streams) EndOutput();
-  if (Output().empty()) return;
+  if (Output().empty() || TheEngine().close_fd_mask != 0) return;
   std::fputs(("\nThe end of the program's output:\n" + Indented(Output())).c_str(), stderr);
   Output().clear();
+}
+
+void KeepStandardError() {
+  if ((TheEngine().close_fd_mask & 2) != 0)
+    g_kept_error = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, Descriptors::kFirst);
+}
+
+// A learning run has a log as its standard error, which must stay.
+int DescriptorOfMessages() {
+  struct stat null = {};
+  const bool is_closed =
+      g_kept_error >= 0 && stat("/dev/null", &null) == 0 && HasFileOf(STDERR_FILENO, null);
+  return is_closed ? g_kept_error : STDERR_FILENO;
+}
+
+void RestoreStandardError() {
+  if (const int fd = DescriptorOfMessages(); fd != STDERR_FILENO) dup2(fd, STDERR_FILENO);
+}
+
+std::vector<int> DescriptorsOfStandardError() {
+  std::vector<int> all = {STDERR_FILENO};
+  struct stat error = {};
+  if (g_kept_error < 0 || fstat(g_kept_error, &error) != 0) return all;
+  for (int fd = STDERR_FILENO + 1; fd < Descriptors::kFirst; ++fd) {
+    if (HasFileOf(fd, error)) all.push_back(fd);
+  }
+  return all;
 }
 
 }  // namespace fuzz

@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -15,6 +16,16 @@ void RecordProgramOutput(std::string_view text);
 [[nodiscard]] std::string LastOutput();
 // Prints the end of the last input's output on standard error, if it has any.
 void ShowOutput();
+
+// With -close_fd_mask, libFuzzer replaces standard error by /dev/null, and prints to a copy of it.
+// Call this before libFuzzer starts, so that cmapsim has a copy too.
+void KeepStandardError();
+// The descriptor for cmapsim's messages.
+[[nodiscard]] int DescriptorOfMessages();
+// Undoes that replacement. Call it when the client will not run again.
+void RestoreStandardError();
+// Standard error, and libFuzzer's copy of it.
+[[nodiscard]] std::vector<int> DescriptorsOfStandardError();
 
 }  // namespace fuzz
 }  // namespace cmapsim

@@ -40,10 +40,15 @@ void StopAfl(const std::string& line) {
 
 }  // namespace
 
-void Say(const std::string& text) { std::fputs(("cmapsim: " + text + "\n").c_str(), stderr); }
+void Say(const std::string& text) {
+  const std::string line = "cmapsim: " + text + "\n";
+  const int fd = DescriptorOfMessages();
+  fd == STDERR_FILENO ? std::fputs(line.c_str(), stderr) : dprintf(fd, "%s", line.c_str());
+}
 
 void Refuse(const std::string& problem) {
   SetClient(Caller::kHarness);
+  RestoreStandardError();
   ShowOutput();
   // Only stdout is flushed: another stream may hold data for a file that the client must not
   // change.
@@ -58,6 +63,7 @@ void OnRefusal(void (*note)(std::string_view)) { g_on_refusal = note; }
 
 void RefuseWithStackTrace(const std::string& problem) {
   SetClient(Caller::kHarness);
+  RestoreStandardError();
   ShowOutput();
   std::fflush(stdout);
   std::fputs("The client's stack:\n", stderr);

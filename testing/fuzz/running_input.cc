@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <utility>
 
 #include "sim/host/calls/harmless_calls.h"
 #include "sim/service/cmap/rules.h"
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/output.h"
+#include "testing/fuzz/search/input_use.h"
 #include "testing/fuzz/search/search_summary.h"
 #include "testing/fuzz/stacks/thread_stacks.h"
 
@@ -18,8 +20,14 @@ void RunningInput::SetDecoder(const InputDecoder& decoder) {
   plan_ = target().first;
 }
 
-void RunningInput::BeginRun(std::span<const uint8_t> bytes) {
-  extras_ = decoder_->Decode(bytes, plan_);
+bool RunningInput::BeginRun(std::span<const uint8_t> bytes) {
+  // A learning run must be the same in a search and in a replay.
+  extras_ =
+      decoder_->Decode(bytes, plan_, purpose_ == RunPurpose::kTrial ? InputUse() : TheInputUse());
+  if (purpose_ != RunPurpose::kTrial && !AcceptsInput(bytes, extras_.has_impossible_changes))
+    return false;
+  bytes_.assign(bytes.begin(), bytes.end());
+  format_ = ParseInput(bytes, target().format).header.format;
   first_keys_ = decoder_->FirstKeysWith(extras_.first_keys);
   faults_ = plan_.faults;
   suspended_ = 0;
@@ -32,6 +40,7 @@ void RunningInput::BeginRun(std::span<const uint8_t> bytes) {
   begin_ = std::chrono::steady_clock::now();
   latest_ = this;
   is_running_ = true;
+  return true;
 }
 
 void RunningInput::CallRun() {
@@ -66,7 +75,7 @@ RunEnding RunningInput::Ending() const {
 void RunningInput::RecordKeyRead(std::string_view key) const {
   SearchSummary& summary = SearchSummary::Get();
   const auto changes_it = [key](const Step& step) { return step.key == key; };
-  const bool may_be_copy = target().format == InputFormat::kFormat2 && !SubtreeOf(key).empty();
+  const bool may_be_copy = format_ != InputFormat::kFormat1 && !SubtreeOf(key).empty();
   if (!summary.MarkKeySeen(key) && !may_be_copy && cmap::IsKeyName(key) &&
       std::ranges::none_of(plan_.steps, changes_it))
     summary.RecordUnlistedKey(key);
@@ -104,8 +113,7 @@ Plan RunningInput::PlanSoFar() const {
   decoder_->SetFirstKeys(extras_.first_keys, plan);
   plan.steps.insert(plan.steps.end(), later_steps_.begin(), later_steps_.end());
   std::erase_if(plan.steps, [this](const Step& step) { return *step.after_ns > host_.Now(); });
-  if (target().format == InputFormat::kFormat2)
-    std::ranges::stable_sort(plan.steps, {}, &Step::after_ns);
+  if (format_ != InputFormat::kFormat1) std::ranges::stable_sort(plan.steps, {}, &Step::after_ns);
   plan.faults.clear();
   for (size_t i = 0; i < faults_.size(); ++i) {
     if (host_.injector().injections()[i] > 0) plan.faults.push_back(faults_[i]);
@@ -113,21 +121,35 @@ Plan RunningInput::PlanSoFar() const {
   return plan;
 }
 
-void RunningInput::Report(std::string_view finding, Stacks stacks) {
+void RunningInput::Report(std::string_view finding, Stacks stacks, FindingOrigin origin) {
   if ((target().is_main && !is_running_) || std::exchange(has_reported_, true)) return;
   if (on_finding_ != nullptr) on_finding_(*this);
   RestoreDirectory();  // the fuzzer saves its files in the original working directory
+  RestoreStandardError();
   ShowOutput();
   std::fflush(stdout);
   std::string text(finding);
-  if (stacks == Stacks::kOfAllThreads) text += ThreadStacksText(host_, caller_of_run_);
+  if (origin.kind.empty()) origin.kind = text.substr(0, text.find(':'));
+  if (stacks == Stacks::kOfAllThreads)
+    text += ThreadStacksText(host_, caller_of_run_, origin.frames);
+  if (origin.frames.count == 0) origin.frames = Frames::OfThisThread();
+  const auto [state, header, actions] =
+      ParseInput(InputBytes(bytes_), target().format, TheInputUse());
+  BeginFinding(
+      {.origin = std::move(origin),
+       .is_own = has_failed_,
+       .input = bytes_,
+       .input_with_header = TheInputUse().is_replay
+                                ? ""
+                                : FormatHeader(header).append(actions.begin(), actions.end())});
   std::fputs(FindingText(text, trace_.text(), PlanSoFar(), beyond_plan_).c_str(), stderr);
   host_.pretended().Print(stderr);
 }
 
-void RunningInput::Fail(std::string_view finding, Stacks stacks) {
+void RunningInput::Fail(std::string_view finding, Stacks stacks, FindingOrigin origin) {
   SetClient(Caller::kHarness);
-  Report(finding, stacks);
+  has_failed_ = true;
+  Report(finding, stacks, std::move(origin));
   std::abort();
 }
 

@@ -15,6 +15,7 @@
 #include "sim/host/machine/virtual_host.h"
 #include "testing/fuzz/inputs/input.h"
 #include "testing/fuzz/search/run_ending.h"
+#include "testing/fuzz/triage.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -53,7 +54,8 @@ class RunningInput {
 
   // The caller keeps the decoder.
   void SetDecoder(const InputDecoder& decoder);
-  void BeginRun(std::span<const uint8_t> bytes);
+  // Returns false, and begins nothing, if the input is to be skipped.
+  [[nodiscard]] bool BeginRun(std::span<const uint8_t> bytes);
   // Calls the target's `run`, and returns as the client.
   void CallRun();
   void End();
@@ -61,6 +63,7 @@ class RunningInput {
   [[nodiscard]] VirtualHost& host() { return host_; }
   [[nodiscard]] TraceWriter& trace() { return trace_; }
   [[nodiscard]] const FuzzTarget& target() const { return decoder_->target(); }
+  [[nodiscard]] const std::string& bytes() const { return bytes_; }
   [[nodiscard]] const Plan& plan() const { return plan_; }
   [[nodiscard]] const cmap::KeyTable& first_keys() const { return *first_keys_; }
   [[nodiscard]] const InputExtras& extras() const { return extras_; }
@@ -99,9 +102,10 @@ class RunningInput {
   Step& AddLaterStep(Op op);
 
   // Prints what was found, the end of the trace and the plan, at most once for an input.
-  void Report(std::string_view finding, Stacks stacks = Stacks::kNone);
+  void Report(std::string_view finding, Stacks stacks = Stacks::kNone, FindingOrigin origin = {});
   // Reports, and aborts.
-  [[noreturn]] void Fail(std::string_view finding, Stacks stacks = Stacks::kNone);
+  [[noreturn]] void Fail(std::string_view finding, Stacks stacks = Stacks::kNone,
+                         FindingOrigin origin = {});
 
  private:
   [[nodiscard]] Plan PlanSoFar() const;
@@ -121,6 +125,8 @@ class RunningInput {
   uint64_t number_ = 0;
   std::chrono::steady_clock::time_point begin_;
 
+  std::string bytes_;
+  InputFormat format_ = kNewestFormat;
   Plan plan_;
   InputExtras extras_;
   std::optional<cmap::KeyTable> first_keys_;
@@ -134,6 +140,7 @@ class RunningInput {
   bool is_running_ = false;
   bool has_returned_ = false;
   bool has_reported_ = false;
+  bool has_failed_ = false;
 };
 
 }  // namespace fuzz

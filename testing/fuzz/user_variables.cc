@@ -5,7 +5,9 @@
 #include <array>
 #include <cstdlib>
 #include <filesystem>
+#include <optional>
 
+#include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "testing/fuzz/refusal.h"
@@ -42,6 +44,12 @@ unsigned ParseFaultKinds(std::string_view text) {
   return kinds;
 }
 
+// The variable is read once, because a client may change the environment.
+std::optional<unsigned> GivenFaultKinds() {
+  static const auto& text = *new std::string(OwnVariable("CMAPSIM_FUZZ_FAULTS"));
+  return text.empty() ? std::nullopt : std::optional(ParseFaultKinds(text));
+}
+
 std::string ReadOverlayDirectory() {
   const char* const path = std::getenv("CMAPSIM_FUZZ_FILES");
   if (path == nullptr || *path == '\0') return {};
@@ -56,20 +64,25 @@ std::string ReadOverlayDirectory() {
 
 }  // namespace
 
-void RestrictToChosenFaults(FuzzTarget& target) {
-  const char* const text = std::getenv("CMAPSIM_FUZZ_FAULTS");
-  if (text == nullptr || *text == '\0') return;
-  const unsigned chosen = ParseFaultKinds(text);
-  if (const unsigned lacking = chosen & ~target.faults; lacking != 0) {
+unsigned ChosenFaultKinds() { return GivenFaultKinds().value_or(kAllFaultKinds); }
+
+void NoteFaultsThatTargetOmits(const FuzzTarget& target) {
+  if (const unsigned lacking = GivenFaultKinds().value_or(0) & ~target.faults; lacking != 0) {
     Say("note: CMAPSIM_FUZZ_FAULTS cannot add " + FormatFaultKinds(lacking) +
         " to the faults of the fuzz target, which are " + FormatFaultKinds(target.faults));
   }
-  target.faults &= chosen;
 }
 
 std::string AdviceOnAllocations(const FuzzTarget& target) {
-  return "CMAPSIM_FUZZ_FAULTS=" + FormatFaultKinds(target.faults & ~unsigned{CMAPSIM_ALLOCATIONS}) +
-         " searches without failed allocations";
+  const unsigned others = target.faults & ChosenFaultKinds() & ~unsigned{CMAPSIM_ALLOCATIONS};
+  return "CMAPSIM_FUZZ_FAULTS=" + FormatFaultKinds(others) + " searches without failed allocations";
+}
+
+bool AcceptsPartialSearch() {
+  static const auto& text = *new std::string(OwnVariable("CMAPSIM_FUZZ_PARTIAL"));
+  if (!text.empty() && text != "0" && text != "1")
+    Refuse("CMAPSIM_FUZZ_PARTIAL is " + Quoted(text) + "; expected 1 or 0");
+  return text == "1";
 }
 
 const std::string& OverlayDirectory() {

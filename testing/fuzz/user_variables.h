@@ -1,5 +1,5 @@
-// The variables of the environment with which a user leaves kinds of faults out of a search, and
-// gives files to a program.
+// The variables of the environment with which a user leaves kinds of faults out of a search,
+// accepts a partial search, and gives files to a program.
 #pragma once
 
 #include <string>
@@ -9,10 +9,15 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-// Keeps only those of the target's faults that CMAPSIM_FUZZ_FAULTS names. Refuses a wrong value.
-void RestrictToChosenFaults(FuzzTarget& target);
+// The kinds of faults that CMAPSIM_FUZZ_FAULTS names, or all. Refuses a wrong value.
+[[nodiscard]] unsigned ChosenFaultKinds();
+// Prints a note if that variable names a kind that the target leaves out.
+void NoteFaultsThatTargetOmits(const FuzzTarget& target);
 // Tells a user how to search on without failed allocations.
 [[nodiscard]] std::string AdviceOnAllocations(const FuzzTarget& target);
+
+// Whether CMAPSIM_FUZZ_PARTIAL is 1. Refuses a wrong value.
+[[nodiscard]] bool AcceptsPartialSearch();
 
 // The absolute path of the directory CMAPSIM_FUZZ_FILES, whose files lie over the machine's. It is
 // empty without that variable. Refuses to go on if it is no directory.

@@ -1,5 +1,4 @@
 // The client as a fuzz target.
-#define CMAPSIM_FUZZ_FORMAT 2
 #include <cmapsim/fuzz.h>
 
 #include "client.h"

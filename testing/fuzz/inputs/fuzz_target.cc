@@ -71,13 +71,11 @@ ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given, InputFormat for
   constexpr Nanos kUsualReconnect = 10 * kSecond;
   FuzzTarget target = {
       .format = format, .first = {}, .keys = {}, .run = given.run, .settled = given.settled};
-  if (format == InputFormat::kFormat2) target.faults |= CMAPSIM_ALLOCATIONS;
   if (given.run == nullptr) return Error("run is NULL; expected the function that runs the client");
   if (given.faults != CMAPSIM_NO_FAULTS && (given.faults & ~target.faults) != 0) {
     return Error("faults is " + std::to_string(given.faults) +
                  "; expected 0, CMAPSIM_NO_FAULTS alone, or some of CMAPSIM_DELAYS | "
-                 "CMAPSIM_SIGNALS | CMAPSIM_ERRORS, and with CMAPSIM_FUZZ_FORMAT 2 also "
-                 "CMAPSIM_ALLOCATIONS");
+                 "CMAPSIM_SIGNALS | CMAPSIM_ERRORS | CMAPSIM_ALLOCATIONS");
   }
   if (given.faults != 0) target.faults &= given.faults;
   // A value below 1 ms is refused, because the user has most likely meant seconds or milliseconds.

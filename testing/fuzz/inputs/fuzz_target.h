@@ -9,6 +9,7 @@
 #include "sim/core/error_or.h"
 #include "sim/plan/fairness/fair_faults.h"
 #include "sim/plan/plan.h"
+#include "testing/fuzz/inputs/input_header.h"
 #include "testing/include/cmapsim/fuzz.h"
 
 namespace cmapsim {
@@ -18,24 +19,22 @@ inline constexpr size_t kMostGivenKeys = 10'000;
 // With at most so many, one byte chooses among them and the new keys, and otherwise two bytes do.
 inline constexpr size_t kMostKeysOfAByte = 248;
 
-enum class InputFormat : uint8_t { kFormat1, kFormat2 };
-
 // A client to fuzz: its initial keys, the groups of faults to inject, and its entry points.
 struct FuzzTarget {
-  InputFormat format = InputFormat::kFormat1;
-  Plan first;  // has the first keys, and corosync's release
-  // The keys that inputs change. In format 2 such a key need not exist, and its type may be unset.
-  // For a program, the value here is a string with which the program compares that key's value.
+  InputFormat format = InputFormat::kFormat1;  // of inputs without a header
+  Plan first;                                  // has the first keys, and corosync's release
+  // The keys that inputs change. A program's key need not exist, its type may be unset, and the
+  // value here is a string with which the program compares that key's value.
   std::vector<FirstKey> keys;
   // The signals that inputs send. A byte of the input is the index.
   std::array<int, 8> signals = {kInterruptingSignal, kInterruptingSignal, kInterruptingSignal,
                                 kRestartingSignal,   kInterruptingSignal, kInterruptingSignal,
                                 kInterruptingSignal, kRestartingSignal};
-  Nanos begin_ns = 0;  // the times of an input count from here
-  unsigned faults = CMAPSIM_DELAYS | CMAPSIM_SIGNALS | CMAPSIM_ERRORS;
-  bool is_main = false;           // `run` calls a program's main
-  bool connects = true;           // the program has connected in a learning run
-  bool has_cluster_keys = false;  // see cluster_keys.h
+  Nanos begin_ns = 0;                // the times of an input count from here
+  unsigned faults = kAllFaultKinds;  // an input's header may leave out some of these
+  bool is_main = false;              // `run` calls a program's main
+  bool connects = true;              // the program has connected in a learning run
+  bool has_cluster_keys = false;     // see cluster_keys.h
   Nanos quiet_ns = 0;
   void (*run)() = nullptr;
   void (*settled)() = nullptr;

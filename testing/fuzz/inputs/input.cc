@@ -29,10 +29,13 @@ enum class Action : uint8_t {
   kAtCall,      // likewise
   kSchedule,    // a chance or a task, two for the seed or the call
   kSetting,     // bits: the socket transport, an early begin, the seed
-  // Only format 2 has these.
+  // Format 1 does not have these.
   kCopy,
   kReload,
   kAllocation,  // two for the occurrence
+  // Only format 3 has this. It has no effect, and the mutator never writes it, so new actions can
+  // use it without changing the meaning of stored inputs.
+  kReserved,  // which action, a length below 64, that many bytes
 };
 using enum Action;
 
@@ -47,6 +50,11 @@ constexpr std::array<Action, 32> kFormat2Actions = {
     kSetAnyType, kNewKey, kNewKey, kDelete, kDelete,     kCopy,       kCopy,      kReload,
     kRepeat,     kRepeat, kOutage, kOutage, kPause,      kSignal,     kOfService, kOfService,
     kOfService,  kErrno,  kAtCall, kAtCall, kAllocation, kAllocation, kSchedule,  kSetting};
+constexpr std::array<Action, 32> kFormat3Actions = [] {
+  std::array actions = kFormat2Actions;
+  actions[6] = kReserved;
+  return actions;
+}();
 constexpr std::array kVerbs = {kSet, kSetAnyType, kNewKey, kDelete, kCopy, kReload};  // by KeyVerb
 // The upper three bits of the first byte choose the time since the previous action.
 constexpr std::array<Nanos, 8> kFormat1Gaps = {
@@ -66,14 +74,41 @@ constexpr Nanos kUsualBegin = 100 * kMillisecond;
 // timer, and ten readings end that wait.
 constexpr Nanos kReading = 100 * kMicrosecond;
 
+constexpr unsigned kValueTypes = 12;
+
+// The first byte of an action in formats 2 and 3, with the longest gap that is not above `gap_ns`.
+char FirstByteOf(Action action, Nanos gap_ns) {
+  const auto gap = std::ranges::upper_bound(kFormat2Gaps, gap_ns) - kFormat2Gaps.begin() - 1;
+  const auto kind = std::ranges::find(kFormat3Actions, action) - kFormat3Actions.begin();
+  return static_cast<char>(gap * std::ssize(kFormat3Actions) + kind);
+}
+
+// The bytes that follow the first one in an action on a key: see key_actions.h.
+std::string OperandsOfKeyAction(std::string_view key, unsigned choice, unsigned form,
+                                std::string_view operand) {
+  operand = operand.substr(0, kLongestOperand);
+  return Value::Integer(ValueType::kUInt32, HashOfKey(key)).bytes +
+         std::string{static_cast<char>(choice), static_cast<char>(form),
+                     static_cast<char>(operand.size())}
+             .append(operand);
+}
+
+unsigned ChoiceOfType(ValueType type) { return static_cast<unsigned>(type) - 1; }
+
 // What the last action has added to the plan, for kRepeat.
 enum class Added : uint8_t { kNothing, kSet, kFault, kKeyAction };
 
 class Decoding {
  public:
   Decoding(const FuzzTarget& target, const KeyValues& first_values, const HashedKeys& hashed,
-           std::span<const uint8_t> bytes, Plan& plan)
-      : target_(target), first_values_(first_values), hashed_(hashed), bytes_(bytes), plan_(plan) {}
+           const InputHeader& header, std::span<const uint8_t> bytes, Plan& plan)
+      : target_(target),
+        first_values_(first_values),
+        hashed_(hashed),
+        format_(header.format),
+        faults_(header.faults & target.faults),
+        bytes_(bytes),
+        plan_(plan) {}
 
   InputExtras Run() {
     while (DecodeNextAction()) continue;
@@ -98,6 +133,20 @@ class Decoding {
     return places;
   }
 
+  std::string Translate() {
+    only_places_ = translates_ = true;
+    const std::string all(bytes_.begin(), bytes_.end());
+    std::string translated;
+    while (DecodeNextAction()) {
+      const bool is_replaced = format_ == InputFormat::kFormat1 && action_ <= kDelete;
+      std::string rest = all.substr(place_.begin + 1, place_.end - place_.begin - 1);
+      rest.resize(place_.end - place_.begin - 1);
+      if (is_replaced) rest = std::exchange(translated_operands_, {});
+      if (!is_replaced || !rest.empty()) translated += FirstByteOf(action_, gap_ns_) + rest;
+    }
+    return translated;
+  }
+
  private:
   bool DecodeNextAction() {
     if (actions_++ == kMostActions || bytes_.empty()) return false;
@@ -105,13 +154,16 @@ class Decoding {
     const uint8_t first = TakeByte();
     const size_t kind = first % kFormat1Actions.size();
     const size_t gap = first / kFormat1Actions.size();
-    if (target_.format == InputFormat::kFormat1) {
-      DecodeAction(kFormat1Actions[kind], kFormat1Gaps[gap]);
-    } else if (const auto* verb = std::ranges::find(kVerbs, kFormat2Actions[kind]);
-               verb != kVerbs.end()) {
-      DecodeKeyAction(static_cast<KeyVerb>(verb - kVerbs.begin()), kFormat2Gaps[gap]);
+    const bool is_format_1 = format_ == InputFormat::kFormat1;
+    action_ = (is_format_1                        ? kFormat1Actions
+               : format_ == InputFormat::kFormat2 ? kFormat2Actions
+                                                  : kFormat3Actions)[kind];
+    gap_ns_ = (is_format_1 ? kFormat1Gaps : kFormat2Gaps)[gap];
+    if (const auto* verb = std::ranges::find(kVerbs, action_);
+        !is_format_1 && verb != kVerbs.end()) {
+      DecodeKeyAction(static_cast<KeyVerb>(verb - kVerbs.begin()), gap_ns_);
     } else {
-      DecodeAction(kFormat2Actions[kind], std::max<Nanos>(kFormat2Gaps[gap], 0));
+      DecodeAction(action_, std::max<Nanos>(gap_ns_, 0));
     }
     return true;
   }
@@ -161,6 +213,10 @@ class Decoding {
         return ChangeSetting();
       case kAllocation:
         return FailAllocation();
+      case kReserved:
+        place_.is_reserved = true;
+        TakeByte();
+        return void(TakeValueOfType(ValueType::kBinary));
       case kCopy:
       case kReload:
         return;
@@ -222,12 +278,11 @@ class Decoding {
   }
 
   Value TakeValueOfAnyType() {
-    constexpr size_t kTypes = 12;
-    constexpr size_t kFirstLong = 256 / kTypes + 1 - kLongValues.size();
+    constexpr size_t kFirstLong = 256 / kValueTypes + 1 - kLongValues.size();
     const size_t choice = TakeByte();
-    Value value = TakeValueOfType(static_cast<ValueType>(1 + choice % kTypes));
-    if (FixedValueSize(value.type) == 0 && choice / kTypes >= kFirstLong)
-      value.bytes.resize(kLongValues[choice / kTypes - kFirstLong], 'x');
+    Value value = TakeValueOfType(static_cast<ValueType>(1 + choice % kValueTypes));
+    if (FixedValueSize(value.type) == 0 && choice / kValueTypes >= kFirstLong)
+      value.bytes.resize(kLongValues[choice / kValueTypes - kFirstLong], 'x');
     return value;
   }
 
@@ -237,25 +292,33 @@ class Decoding {
     if (given + new_keys_.size() == 0) return;
     const size_t index = choice % (given + new_keys_.size());
     const FirstKey& key = index < given ? target_.keys[index] : new_keys_[index - given];
-    if (action == kDelete) return AddChange(key.key, std::nullopt);
-    AddChange(key.key, action == kSet ? TakeValueOfType(key.value.type) : TakeValueOfAnyType());
+    std::optional<Value> value;
+    if (action != kDelete)
+      value = action == kSet ? TakeValueOfType(key.value.type) : TakeValueOfAnyType();
+    if (translates_) {
+      const unsigned type = value ? ChoiceOfType(value->type) : 0;
+      translated_operands_ = OperandsOfKeyAction(key.key, type + (index < given ? 0 : kOfNewKey), 0,
+                                                 value ? value->bytes : "");
+    }
+    AddChange(key.key, std::move(value));
   }
 
-  std::string TakeNewName() {
+  void AddKey() {
     const size_t choice = TakeKeyChoice();
     const std::string like =
         target_.keys.empty() ? "fuzz.a" : target_.keys[choice % target_.keys.size()].key;
     const unsigned how = TakeByte();
-    const std::string part = TakeTextWhile(&IsNameByte, cmap::kMaxKeyName);
-    return DeriveKeyName(like, how, part.empty() ? std::to_string(new_keys_.size()) : part);
-  }
-
-  void AddKey() {
-    FirstKey key = {.key = TakeNewName(), .value = TakeValueOfAnyType()};
+    std::string part = TakeTextWhile(&IsNameByte, cmap::kMaxKeyName);
+    if (part.empty()) part = std::to_string(new_keys_.size());
+    FirstKey key = {.key = DeriveKeyName(like, how, part), .value = TakeValueOfAnyType()};
     // Do not replace an existing key of corosync, because a client may rely on that key even if
     // `keys` does not list it.
     const bool exists = MapOfKey(key.key) != kIcmap || first_values_.contains(key.key);
     if (exists || new_keys_.size() == kMostNewKeys) return;
+    if (translates_) {
+      translated_operands_ = OperandsOfKeyAction(like, kValueTypes + ChoiceOfType(key.value.type),
+                                                 how, part + '\0' + key.value.bytes);
+    }
     AddChange(key.key, key.value);
     new_keys_.push_back(std::move(key));
   }
@@ -304,7 +367,7 @@ class Decoding {
     // the byte's values it counts from the beginning, so that the two can overlap.
     const bool overlaps = !bytes_.empty() && bytes_.front() >= 0xc0;
     const Nanos length_ns = DurationOfByte(TakeByte());
-    if ((target_.faults & kind) == 0 || plan_.steps.size() + 2 > kMostSteps) return;
+    if ((faults_ & kind) == 0 || plan_.steps.size() + 2 > kMostSteps) return;
     AppendStep(Op::kService, now_ns_, plan_.steps).action = begin;
     AppendStep(Op::kService, now_ns_ + length_ns, plan_.steps).action = end;
     has_death_ = has_death_ || begin == ServiceAction::kKill;
@@ -313,7 +376,7 @@ class Decoding {
 
   void SendSignal() {
     const int signal = SignalOfByte(TakeByte());
-    if ((target_.faults & CMAPSIM_SIGNALS) != 0 && plan_.steps.size() < kMostSteps)
+    if ((faults_ & CMAPSIM_SIGNALS) != 0 && plan_.steps.size() < kMostSteps)
       AppendStep(Op::kSignal, now_ns_, plan_.steps).signal = signal;
   }
 
@@ -325,7 +388,7 @@ class Decoding {
     const FaultRow& row = RowOf(fault.kind);
     if (row.Takes(FaultField::kDelay)) fault.delay_ns = DurationOfByte(last);
     const auto kind = static_cast<unsigned>(GroupOf(row));
-    if ((target_.faults & kind) == 0 || plan_.faults.size() == kMostFaults) return;
+    if ((faults_ & kind) == 0 || plan_.faults.size() == kMostFaults) return;
     plan_.faults.push_back(fault);
     has_death_ = has_death_ || row.meaning == FaultMeaning::kRestarts;
     added_ = Added::kFault;
@@ -333,7 +396,7 @@ class Decoding {
 
   void FailAllocation() {
     const int64_t nth = TakeOccurrence();
-    if ((target_.faults & CMAPSIM_ALLOCATIONS) != 0) extras_.failing_allocations.push_back(nth);
+    if ((faults_ & CMAPSIM_ALLOCATIONS) != 0) extras_.failing_allocations.push_back(nth);
   }
 
   void ChangeSchedule() {
@@ -357,12 +420,19 @@ class Decoding {
   const FuzzTarget& target_;
   const KeyValues& first_values_;
   const HashedKeys& hashed_;
+  const InputFormat format_;
+  const unsigned faults_;
   std::span<const uint8_t> bytes_;  // the rest
   Plan& plan_;
   InputExtras extras_;
   size_t actions_ = 0;
-  ActionPlace place_;  // of the current action
+  // These three describe the current action.
+  Action action_ = kSet;
+  Nanos gap_ns_ = 0;
+  ActionPlace place_;
   bool only_places_ = false;
+  bool translates_ = false;
+  std::string translated_operands_;  // of an action of format 1 on a key
   std::vector<KeyAction> key_actions_;
   std::vector<FirstKey> new_keys_;
   Nanos now_ns_ = 0;
@@ -377,29 +447,44 @@ InputDecoder::InputDecoder(const FuzzTarget& target)
     : target_(target),
       first_(FirstPlanOf(target)),
       first_keys_(cmap::FirstKeysOf(first_)),
-      hashed_(target.keys) {
+      hashed_(target.keys),
+      possible_(first_, target.keys, /*real_corosync=*/false) {
   first_keys_.ForEach([this](std::string_view key, const cmap::ValueView& value) {
     first_values_.emplace(key, Value{value.type, std::string(value.bytes)});
   });
 }
 
-InputExtras InputDecoder::Decode(std::span<const uint8_t> bytes, Plan& plan) const {
+InputExtras InputDecoder::Decode(std::span<const uint8_t> bytes, Plan& plan,
+                                 const InputUse& use) const {
   plan.seed = 0;
   plan.transport = Transport::kShm;
   plan.faults.clear();
   plan.steps.clear();
   plan.schedule = {};
   plan.clock_reading_ns = kReading;
-  InputExtras extras = Decoding(target_, first_values_, hashed_, bytes, plan).Run();
+  const auto [state, header, actions] = ParseInput(bytes, target_.format, use);
+  InputExtras extras = Decoding(target_, first_values_, hashed_, header, actions, plan).Run();
+  if (state != HeaderState::kMissing || !use.is_replay) {
+    extras.has_impossible_changes =
+        std::erase_if(plan.steps, [this](const Step& step) { return !possible_.Allows(step); }) > 0;
+  }
   if (target_.has_cluster_keys && !first_.keys)
     UpdateKeysDerivedFromNodelist(first_values_, extras.first_keys);
   NumberSteps(plan);
   return extras;
 }
 
-std::vector<ActionPlace> InputDecoder::PlacesIn(std::span<const uint8_t> bytes, size_t most) const {
+std::vector<ActionPlace> InputDecoder::PlacesIn(std::span<const uint8_t> actions,
+                                                InputFormat format, size_t most) const {
   Plan unused;
-  return Decoding(target_, first_values_, hashed_, bytes, unused).Places(most);
+  return Decoding(target_, first_values_, hashed_, {format}, actions, unused).Places(most);
+}
+
+std::string InputDecoder::InNewestFormat(std::span<const uint8_t> actions,
+                                         InputFormat format) const {
+  if (format == kNewestFormat) return {actions.begin(), actions.end()};
+  Plan unused;
+  return Decoding(target_, first_values_, hashed_, {format}, actions, unused).Translate();
 }
 
 void InputDecoder::SetFirstKeys(const ChangedKeys& changed, Plan& plan) const {
@@ -429,15 +514,8 @@ cmap::KeyTable InputDecoder::FirstKeysWith(const ChangedKeys& changed) const {
 
 std::string ActionThatChanges(std::string_view key, std::optional<std::string_view> value,
                               bool is_first) {
-  const auto gap =
-      std::ranges::find(kFormat2Gaps, is_first ? kBeforeStart : kSecond) - kFormat2Gaps.begin();
-  const auto kind =
-      std::ranges::find(kFormat2Actions, value ? kSet : kDelete) - kFormat2Actions.begin();
-  constexpr char kAsNumber = static_cast<char>(ValueType::kUInt32) - 1;
-  return static_cast<char>(gap * std::ssize(kFormat1Actions) + kind) +
-         Value::Integer(ValueType::kUInt32, HashOfKey(key)).bytes +
-         std::string{kAsNumber, 0, static_cast<char>(value.value_or("").size())}.append(
-             value.value_or(""));
+  return FirstByteOf(value ? kSet : kDelete, is_first ? kBeforeStart : kSecond) +
+         OperandsOfKeyAction(key, ChoiceOfType(ValueType::kUInt32), 0, value.value_or(""));
 }
 
 }  // namespace fuzz

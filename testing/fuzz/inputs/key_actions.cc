@@ -17,9 +17,6 @@ namespace {
 constexpr std::array<size_t, 32> kGrownSizes = {0,  0,  0,  0,  0,   0,   0,   0,    0,    0,     0,
                                                 0,  0,  0,  0,  0,   0,   0,   0,    0,    0,     0,
                                                 16, 32, 64, 65, 128, 255, 256, 1024, 4096, 16'383};
-// From these values of `choice` on, an action applies to the last copy, or to the last new key.
-constexpr uint8_t kOfCopy = 0x80;
-constexpr uint8_t kOfNewKey = 0xc0;
 
 // Returns the key's name in `subtree` if that is a sibling of the key's own subtree: "a.1.b" and
 // "a.2." give "a.2.b". Otherwise it returns the key itself.

@@ -1,4 +1,5 @@
-// The actions on keys in format 2 (input.h). Except in a reload, these follow the first byte:
+// The actions on keys in formats 2 and 3 (input.h). These follow the first byte, unless it is a
+// reload:
 //
 //   4 bytes   the hash of a key's name; if no key has it, the next higher hash counts
 //   1 byte    the type, if the action chooses one, and whether the input has made the key
@@ -20,6 +21,9 @@ namespace cmapsim {
 inline namespace fuzz {
 
 inline constexpr size_t kLongestOperand = 63;
+// From these values of `choice` on, an action applies to the last copy, or to the last new key.
+inline constexpr uint8_t kOfCopy = 0x80;
+inline constexpr uint8_t kOfNewKey = 0xc0;
 
 enum class KeyVerb : uint8_t { kSet, kSetAnyType, kAdd, kDelete, kCopy, kReload };
 

@@ -1,5 +1,5 @@
-// Turns what an input of format 2 wants of keys into first keys and steps that a real cluster can
-// have. A change that corosync would refuse is left out.
+// Turns what an input of format 2 or 3 wants of keys into first keys and steps that a real cluster
+// can have. A change that corosync would refuse is left out.
 //
 //   KeyChanges changes(first_keys, plan);
 //   changes.At(kBeforeStart).Set(key, value);    // all of these come first

@@ -41,9 +41,9 @@ std::vector<std::vector<uint8_t>> MutatedInputs(const InputDecoder& decoder, uns
     return size;
   };
   std::vector<std::vector<uint8_t>> inputs;
-  std::array<uint8_t, 128> bytes;
+  std::array<uint8_t, kHeaderSize + 128> bytes;
   for (size_t size = 0; inputs.size() < count;) {
-    size = Mutate(decoder, bytes, size, inputs.size(), flip);
+    size = Mutate(decoder, bytes, size, inputs.size(), flip, {.is_replay = false});
     inputs.emplace_back(bytes.begin(), bytes.begin() + size);
   }
   return inputs;
@@ -128,10 +128,11 @@ TEST(Format2, AStoredInputKeepsItsMeaning) {
   EXPECT_EQ(FormatPlan(plan), ReadWhole("fixtures/stored/fuzz-2/each-action.yaml").value());
 }
 
-TEST(Format2, OnlyItCanMakeAllocationsFail) {
-  const cmapsim_fuzz_target given = {.run = [] {}, .faults = CMAPSIM_ALLOCATIONS};
-  EXPECT_FALSE(ReadTarget(given));
-  EXPECT_TRUE(ReadTarget(given, InputFormat::kFormat2));
+TEST(Format3, ATargetOfFormat1CanHaveFailedAllocations) {
+  const FuzzTarget target = *ReadTarget({.run = [] {}, .faults = CMAPSIM_ALLOCATIONS});
+  Plan plan;
+  const std::string input = FormatHeader({}) + "\x1c";
+  EXPECT_EQ(InputDecoder(target).Decode(InputBytes(input), plan).failing_allocations.size(), 1U);
 }
 
 }  // namespace

@@ -12,9 +12,13 @@ namespace {
 
 class Mutation {
  public:
-  Mutation(const InputDecoder& decoder, unsigned seed, MutateBytes mutate_bytes,
+  Mutation(const InputDecoder& decoder, InputFormat format, unsigned seed, MutateBytes mutate_bytes,
            std::span<const std::string_view> words)
-      : decoder_(decoder), random_(seed), mutate_bytes_(mutate_bytes), words_(words) {}
+      : decoder_(decoder),
+        format_(format),
+        random_(seed),
+        mutate_bytes_(mutate_bytes),
+        words_(words) {}
 
   size_t Run(std::span<uint8_t> buffer, size_t size) {
     const bool is_blind = size > 0 && random_.Below(8) == 0;
@@ -60,7 +64,8 @@ class Mutation {
   [[nodiscard]] std::vector<Piece> SplitIntoActions(std::span<const uint8_t> input,
                                                     size_t most = kMostActions) const {
     std::vector<Piece> pieces;
-    for (const ActionPlace& place : decoder_.PlacesIn(input, most)) {
+    for (const ActionPlace& place : decoder_.PlacesIn(input, format_, most)) {
+      if (place.is_reserved) continue;
       Piece& piece = pieces.emplace_back(
           Piece{{input.data() + place.begin, input.data() + std::min(place.end, input.size())},
                 place.value == 0 ? 0 : place.value - place.begin,
@@ -104,8 +109,10 @@ class Mutation {
   void InsertActions() {
     for (uint64_t count = 1 + random_.Below(5); count > 0; --count) {
       const std::array<uint64_t, 2> bytes = {random_.Next(), random_.Next()};
-      Piece piece =
-          SplitIntoActions({reinterpret_cast<const uint8_t*>(&bytes), sizeof bytes}, 1).front();
+      std::vector<Piece> drawn =
+          SplitIntoActions({reinterpret_cast<const uint8_t*>(&bytes), sizeof bytes}, 1);
+      if (drawn.empty()) continue;
+      Piece& piece = drawn.front();
       if (piece.key != nullptr) ChooseKey(piece);
       if (piece.value != 0) piece.SetValue(GenerateValue(piece.key));
       pieces_.insert(RandomInsertPosition(), std::move(piece));
@@ -156,6 +163,7 @@ class Mutation {
   }
 
   const InputDecoder& decoder_;
+  const InputFormat format_;
   Random random_;
   const MutateBytes mutate_bytes_;
   const std::span<const std::string_view> words_;
@@ -165,8 +173,22 @@ class Mutation {
 }  // namespace
 
 size_t Mutate(const InputDecoder& decoder, std::span<uint8_t> buffer, size_t size, unsigned seed,
-              MutateBytes mutate_bytes, std::span<const std::string_view> words) {
-  return Mutation(decoder, seed, mutate_bytes, words).Run(buffer, std::min(size, buffer.size()));
+              MutateBytes mutate_bytes, const InputUse& use,
+              std::span<const std::string_view> words) {
+  size = std::min(size, buffer.size());
+  const ParsedInput input = ParseInput(buffer.first(size), decoder.target().format, use);
+  InputFormat format = input.header.format;
+  size_t begin = size - input.actions.size();
+  if (!use.is_replay && buffer.size() > kHeaderSize) {
+    const std::string newest =
+        FormatHeader(use.header) + decoder.InNewestFormat(input.actions, format);
+    size = newest.copy(reinterpret_cast<char*>(buffer.data()), buffer.size());
+    format = kNewestFormat;
+    begin = kHeaderSize;
+  }
+  if (begin == buffer.size()) return size;
+  return begin + Mutation(decoder, format, seed, mutate_bytes, words)
+                     .Run(buffer.subspan(begin), size - begin);
 }
 
 }  // namespace fuzz

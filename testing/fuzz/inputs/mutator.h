@@ -15,10 +15,11 @@ inline namespace fuzz {
 // libFuzzer's own mutator, which knows the operands of the client's comparisons.
 using MutateBytes = size_t (*)(uint8_t* data, size_t size, size_t most);
 
-// Returns the new size. In format 2, each action of the result has the exact hash of a key. Some
-// new values are one of the `words`.
+// Returns the new size. In a search the result has `use.header` and the newest format, if the
+// buffer has room for them. An input that is minimised keeps its header and its format. Each action
+// that names a key by a hash gets the exact one. Some new values are one of the `words`.
 [[nodiscard]] size_t Mutate(const InputDecoder& decoder, std::span<uint8_t> buffer, size_t size,
-                            unsigned seed, MutateBytes mutate_bytes,
+                            unsigned seed, MutateBytes mutate_bytes, const InputUse& use,
                             std::span<const std::string_view> words = {});
 
 }  // namespace fuzz

@@ -4,10 +4,13 @@
 #include <cstdlib>
 #include <string>
 
+#include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "testing/fuzz/engine.h"
+#include "testing/fuzz/inputs/input_header.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/search/evidence.h"
+#include "testing/fuzz/search/input_use.h"
 #include "testing/fuzz/search/stored_inputs.h"
 
 namespace cmapsim {
@@ -17,7 +20,7 @@ namespace {
 // libFuzzer starts its jobs through a shell, without quotes. So they inherit the arguments in this
 // variable, each escaped and followed by a blank.
 constexpr char kInheritedArguments[] = "CMAPSIM_FUZZ_INHERITED";
-constexpr size_t kUsualInput = 128;
+constexpr size_t kUsualInput = kHeaderSize + 128;
 
 char* NeverFreedCopyOf(std::string_view text) { return (new std::string(text))->data(); }
 
@@ -50,6 +53,8 @@ FuzzerCommand ReadFuzzerCommand(std::span<char*> words, bool has_main) {
       Say("note: -max_len cuts stored inputs, of which the longest has " + Count(longest, "byte"));
   }
   const bool lists_files = TheEngine().afl_counters != nullptr && !TheEngine().is_under_afl;
+  // afl-fuzz passes each input in shared memory, also if its command has @@ for a file.
+  const bool omits_files = lists_files || !OwnVariable("__AFL_SHM_FUZZ_ID").empty();
   for (char* const word : std::span(words.begin() + 1, dashes)) {
     const std::string_view text = word;
     if (has_main && TheEngine().is_libfuzzer && text.starts_with('-') &&
@@ -63,9 +68,9 @@ FuzzerCommand ReadFuzzerCommand(std::span<char*> words, bool has_main) {
           ", and only runs the stored inputs; search with afl-fuzz");
       continue;
     }
-    if (!lists_files || text.starts_with('-')) command.of_engine.push_back(word);
+    if (!omits_files || text.starts_with('-')) command.of_engine.push_back(word);
   }
-  if (lists_files) AddStoredFiles(command.of_engine);
+  if (lists_files && !IsSeedRequested()) AddStoredFiles(command.of_engine);
   if (dashes != words.end()) {
     std::string all;
     for (const char* const word : std::span(dashes + 1, words.end())) {

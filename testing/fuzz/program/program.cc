@@ -6,6 +6,7 @@
 #include <cstdlib>
 
 #include "sim/core/process/files.h"
+#include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/injection/c_library.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -27,10 +28,13 @@
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/search/counters.h"
 #include "testing/fuzz/search/forks.h"
+#include "testing/fuzz/search/input_use.h"
+#include "testing/fuzz/search/missed_code.h"
 #include "testing/fuzz/search/search_summary.h"
 #include "testing/fuzz/search/stored_inputs.h"
 #include "testing/fuzz/search/verdict.h"
 #include "testing/fuzz/services/connections.h"
+#include "testing/fuzz/triage.h"
 #include "testing/fuzz/user_variables.h"
 
 namespace cmapsim {
@@ -102,6 +106,7 @@ void RedirectImports(const LoadedFile& file) {
   WatchComparisons(file);
   WrapDlopenAndDlclose(file);
   WrapForkHandlers(file);
+  file.Rebind({{"connect", Address(&ConnectAndRecordRefusal)}});
   file.Rebind(UserFunctions());
   file.Rebind(AbortFunctions());
   if (!file.IsNamed("libstdc++")) file.Rebind(ExitFunctions());
@@ -154,6 +159,10 @@ bool AdoptProgram(const std::vector<LoadedFile>& files) {
   return g_is_fuzzer;
 }
 
+bool IsBuiltByCmapsimCc() { return g_program != nullptr; }
+
+bool IsProgramWithMain() { return g_program != nullptr && g_program->target == nullptr; }
+
 extern "C" {
 
 // No constructor of this library has run yet.
@@ -185,7 +194,7 @@ int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char
   }
   SetConstructing(false);
   g_main = program_main;
-  ShareEvidence();
+  ShareEvidence(/*is_of_cmapsim_cc=*/true);
   g_command = ReadFuzzerCommand({argv, static_cast<size_t>(argc)}, g_program->target == nullptr);
   std::vector<Memory> kept;
   for (const auto& [begin, end] : g_program->kept) kept.emplace_back(begin, end);
@@ -197,9 +206,15 @@ int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char
   target.is_main = true;
   target.first = ReadFirstKeys();
   // Check CMAPSIM_FUZZ_FILES now, because a learning run would only record the refusal and go on.
-  static_cast<void>(OverlayDirectory());
+  const bool has_files = !OverlayDirectory().empty();
+  const auto arguments =
+      std::span(g_command.of_program).subspan(1, g_command.of_program.size() - 2);
+  RecordArgumentsOfProgram(arguments);
+  SetGivenAndCheckStoredInputs((OwnVariable("CMAPSIM_FUZZ_PLAN").empty() ? 0 : kGivenPlan) |
+                               (has_files ? kGivenFiles : 0) |
+                               (arguments.empty() ? 0 : kGivenArguments));
+  WriteSeedIfRequested();
   if (g_program->target == nullptr) {
-    RestrictToChosenFaults(target);
     Learn(target, &TryInputIgnoringRefusal, &TryInput);
     SearchSummary::Get().AddTarget(target);
     CompareRunOfEmptyInput(TryInput(""));

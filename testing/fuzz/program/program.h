@@ -10,6 +10,9 @@ inline namespace fuzz {
 
 // Call this when cmapsim's library is loaded. Returns false for a program that is to run as usual.
 [[nodiscard]] bool AdoptProgram(const std::vector<LoadedFile>& files);
+// Whether cmapsim-cc has linked this program, and whether it also has a main of its own.
+[[nodiscard]] bool IsBuiltByCmapsimCc();
+[[nodiscard]] bool IsProgramWithMain();
 
 }  // namespace fuzz
 }  // namespace cmapsim

@@ -221,7 +221,7 @@ void ProgramClient::ProbeLeaks(RunningInput& input) {
     if (const std::string finding = leaks_->Finding(); !finding.empty()) {
       input.later_steps().clear();
       input.RecordFactOutsidePlan("a leak shows only in the fuzzer, which repeats the steps");
-      input.Fail(finding);
+      input.Fail(finding, Stacks::kNone, {.frames = leaks_->Origin()});
     }
     Kill(input);
   }

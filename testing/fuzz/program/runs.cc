@@ -41,13 +41,12 @@ void RunEmptyInputAgain() {
 
 // If the empty input has a finding only after other inputs, no saved input could reproduce it. So
 // the search ends with a refusal that names the lasting state, and not with a finding.
-void RecordFindingOfInput(RunningInput& input) {
+void RefuseFindingOfLastingState(RunningInput& input) {
   if (RunningInput::purpose() == RunPurpose::kAgain &&
       SearchSummary::Get().empty_input().kind != RunEnding::Kind::kUnknown) {
     CompareRunOfEmptyInput(input.Ending());
     ConcludeSearch();
   }
-  ++TheEvidence().findings;
 }
 
 void FinishInputsAtExit(int status, void* /*unused*/) {
@@ -59,6 +58,7 @@ void FinishInputsAtExit(int status, void* /*unused*/) {
 bool WantsLeakProbe(std::string_view input) {
   constexpr uint64_t kInputsOfSample = 64;
   const Engine& engine = TheEngine();
+  if (TheEvidence().skips_leaks) return false;
   return (Fnv(input) >> 32) % kInputsOfSample == 0 || engine.has_files ||
          (engine.is_libfuzzer && !engine.searches) || TheStoredInputs().Contains(input);
 }
@@ -125,7 +125,7 @@ int RunInput(const uint8_t* data, size_t size) {
   const std::string_view input(reinterpret_cast<const char*>(data), size);
   if (++count == 1) {
     if (g_hand_written != nullptr) ChooseForkSidesOfTarget();
-    RunningInput::OnFinding(&RecordFindingOfInput);
+    RunningInput::OnFinding(&RefuseFindingOfLastingState);
     on_exit(&FinishInputsAtExit, nullptr);
   }
   if (count % kInputsBetweenChecks == kFirstCheck) RunEmptyInputAgain();

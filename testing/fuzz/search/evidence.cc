@@ -8,6 +8,7 @@
 #include <cstdlib>
 #include <string>
 
+#include "sim/core/fnv.h"
 #include "sim/core/text.h"
 #include "sim/host/files/descriptors.h"
 #include "testing/fuzz/engine.h"
@@ -24,6 +25,7 @@ constexpr int kFixedSize = F_SEAL_SHRINK | F_SEAL_GROW;
 constinit Evidence g_own_evidence;
 constinit Evidence* g_evidence = &g_own_evidence;
 constinit bool g_is_started_by_engine = false;
+constinit bool g_is_of_cmapsim_cc = false;
 
 // Returns -1 unless a parent has left its evidence.
 int InheritedEvidence() {
@@ -46,16 +48,7 @@ int OpenEvidence() {
   return fd;
 }
 
-}  // namespace
-
-void Evidence::RecordFirstRefusal(std::string_view problem) {
-  if (is_refusal_claimed_.exchange(true)) return;
-  refusal_.Set(problem);
-  has_refusal_ = true;
-}
-
-void ShareEvidence() {
-  const int inherited = InheritedEvidence();
+void MapEvidence(int inherited) {
   g_is_started_by_engine = inherited >= 0;
   void* const memory = mmap(nullptr, sizeof(Evidence), PROT_READ | PROT_WRITE, MAP_SHARED,
                             inherited >= 0 ? inherited : OpenEvidence(), 0);
@@ -70,7 +63,52 @@ void ShareEvidence() {
   });
 }
 
-bool SharesEvidence() { return g_evidence != &g_own_evidence; }
+}  // namespace
+
+void DistinctFindings::Add(std::string_view summary, std::string_view file) {
+  const uint64_t hash = Fnv(summary) | 1;
+  for (Entry& entry : entries_) {
+    uint64_t its = 0;
+    if (entry.hash.compare_exchange_strong(its, hash)) {
+      entry.summary.Set(summary);
+      entry.file.Set(file);
+    } else if (its != hash) {
+      continue;
+    }
+    ++entry.count;
+    return;
+  }
+  ++unlisted_;
+}
+
+void DistinctFindings::Print() const {
+  for (const Entry& entry : entries_) {
+    if (entry.count == 0) continue;
+    const std::string_view summary = entry.summary.view();
+    Say(Count(entry.count.load(), "input") + ": " +
+        std::string(summary.substr(summary.find(' ') + 1)) + ": " + std::string(entry.file.view()));
+  }
+  if (unlisted_ > 0) Say(Count(unlisted_.load(), "input") + " had other findings");
+}
+
+void Evidence::RecordFirstRefusal(std::string_view problem) {
+  if (is_refusal_claimed_.exchange(true)) return;
+  refusal_.Set(problem);
+  has_refusal_ = true;
+}
+
+void ShareEvidence(bool is_of_cmapsim_cc) {
+  const Engine& engine = TheEngine();
+  const int inherited = InheritedEvidence();
+  g_is_of_cmapsim_cc = is_of_cmapsim_cc;
+  if (is_of_cmapsim_cc || inherited >= 0 || engine.starts_searches || engine.minimizes)
+    MapEvidence(inherited);
+  if (g_is_started_by_engine) return;
+  g_evidence->is_endless = !engine.has_end;
+  g_evidence->skips_leaks = !engine.detects_leaks;
+}
+
+bool SharesEvidence() { return g_is_of_cmapsim_cc; }
 
 bool IsStartedByEngine() { return g_is_started_by_engine; }
 

@@ -1,7 +1,7 @@
 // What the processes of one command have seen. libFuzzer starts further processes for -jobs, -fork,
 // -merge and -minimize_crash, and makes little of their exit statuses.
 //
-//   ShareEvidence();                        // before the first child
+//   ShareEvidence(true);                    // before the first child
 //   TheEvidence().has_connected = true;     // each process sees that
 #pragma once
 
@@ -38,6 +38,25 @@ struct InputCounts {
   std::atomic<uint64_t> with_error = 0;
 };
 
+// The findings of all processes, by their SUMMARY lines.
+class DistinctFindings {
+ public:
+  void Add(std::string_view summary, std::string_view file);
+  // Prints a line for each, with its count and its first file.
+  void Print() const;
+
+ private:
+  struct Entry {
+    std::atomic<uint64_t> hash = 0;  // of the summary; 0: the entry is free
+    std::atomic<uint64_t> count = 0;
+    FixedText<1024> summary;
+    FixedText<1024> file;
+  };
+
+  std::array<Entry, 64> entries_;
+  std::atomic<uint64_t> unlisted_ = 0;
+};
+
 class Evidence {
  public:
   // Only the first one is kept.
@@ -55,6 +74,19 @@ class Evidence {
   std::atomic<bool> has_counters = false;         // code with coverage counters has called libcmap
   std::atomic<bool> has_blind_call = false;
   FixedText<256> blind_call;  // the first call without counters in a file that has some
+  DistinctFindings distinct_findings;
+
+  // For missed_code.h.
+  FixedText<128> failed_start;  // how the run without faults has ended, if that was an error
+  FixedText<1024> refused_peers;
+  std::atomic<bool> has_input_without_error = false;
+  std::atomic<bool> has_calls_on_both_sides = false;
+  std::atomic<bool> has_unread_keys = false;  // a fuzz target had read none of `keys` at some time
+  std::atomic<bool> has_read_given_key = false;
+
+  // The options of the user's command. libFuzzer and cmapsim give others to the processes below it.
+  bool is_endless = false;
+  bool skips_leaks = false;
 
  private:
   std::atomic<bool> is_refusal_claimed_ = false;
@@ -62,8 +94,10 @@ class Evidence {
   RefusalText refusal_;
 };
 
-// Only programs of cmapsim-cc share their evidence, and only they are judged by it.
-void ShareEvidence();
+// Call this once, when the engine is known. Only programs of cmapsim-cc are judged by all of the
+// evidence, and SharesEvidence is true only for them. Other fuzz targets use shared memory only if
+// libFuzzer starts processes for them.
+void ShareEvidence(bool is_of_cmapsim_cc);
 [[nodiscard]] bool SharesEvidence();
 // Whether libFuzzer has started this process.
 [[nodiscard]] bool IsStartedByEngine();

@@ -3,6 +3,8 @@
 #include <cinttypes>
 #include <cstdio>
 
+#include "testing/fuzz/output.h"
+
 namespace cmapsim {
 inline namespace fuzz {
 namespace {
@@ -75,14 +77,10 @@ void SearchSummary::PrintProgress() const {
   const InputCounts& all = counts();
   std::fprintf(stderr, "cmapsim: %" PRIu64 " input%s reached a callback\n%s",
                all.called_back.load(), all.called_back == 1 ? "" : "s", empty_input_lines_.c_str());
-  if (all.inputs == 0 || all.called_back > 0 || all.with_error < all.inputs) return;
-  std::fputs(
-      "cmapsim: warning: every input ended with an error before any callback, so the search may "
-      "have tested only the program's start; check its arguments, keys and files\n",
-      stderr);
 }
 
 void SearchSummary::Print() const {
+  RestoreStandardError();
   const InputCounts& all = counts();
   std::fprintf(stderr, "cmapsim: of %" PRIu64 " input%s, %" PRIu64 " connected", all.inputs.load(),
                all.inputs == 1 ? "" : "s", all.connected.load());

@@ -40,6 +40,9 @@ class SearchSummary {
   [[nodiscard]] bool is_main() const { return is_main_; }
   [[nodiscard]] bool has_learning_connected() const { return connects_; }
   [[nodiscard]] bool has_settled() const { return has_settled_; }
+  // Whether a fuzz target has `keys`, and whether the client has looked at any of them.
+  [[nodiscard]] bool has_given_keys() const { return !is_main_ && !listed_.empty(); }
+  [[nodiscard]] bool has_seen_key() const { return unseen_.size() < listed_.size(); }
   // Allocates nothing, because a signal's handler calls it.
   void Print() const;
 

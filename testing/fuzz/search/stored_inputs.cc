@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 
 #include "sim/core/fnv.h"
 #include "sim/core/process/files.h"
@@ -35,8 +36,8 @@ void StoredInputs::Add(const std::string& path) {
   } else if (is_regular_file(status)) {
     const auto bytes = ReadWhole(path);
     if (bytes) {
+      hashes_.emplace(Fnv(*bytes), files_.size());
       files_.push_back(path);
-      hashes_.insert(Fnv(*bytes));
       longest_ = std::max(longest_, bytes->size());
     } else {
       why = bytes.error();
@@ -50,6 +51,11 @@ void StoredInputs::Add(const std::string& path) {
 
 bool StoredInputs::Contains(std::string_view bytes) const {
   return !hashes_.empty() && hashes_.contains(Fnv(bytes));
+}
+
+std::string StoredInputs::PathOf(std::string_view bytes) const {
+  const auto found = hashes_.find(Fnv(bytes));
+  return found == hashes_.end() ? "" : files_[found->second];
 }
 
 const StoredInputs& TheStoredInputs() {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <cstdint>
-#include <set>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,6 +17,8 @@ class StoredInputs {
   [[nodiscard]] const std::vector<std::string>& files() const { return files_; }
   [[nodiscard]] size_t longest() const { return longest_; }
   [[nodiscard]] bool Contains(std::string_view bytes) const;
+  // Empty if no file has these bytes.
+  [[nodiscard]] std::string PathOf(std::string_view bytes) const;
   // Why a path cannot be run. Empty if all can.
   [[nodiscard]] const std::string& problem() const { return problem_; }
 
@@ -24,7 +26,7 @@ class StoredInputs {
   void Add(const std::string& path);
 
   std::vector<std::string> files_;
-  std::set<uint64_t> hashes_;
+  std::map<uint64_t, size_t> hashes_;  // with an index into `files_`
   size_t longest_ = 0;
   std::string problem_;
 };

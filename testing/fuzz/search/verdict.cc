@@ -5,11 +5,15 @@
 #include <optional>
 #include <string>
 
+#include "sim/core/lists.h"
 #include "testing/fuzz/engine.h"
+#include "testing/fuzz/output.h"
 #include "testing/fuzz/refusal.h"
-#include "testing/fuzz/search/forks.h"
+#include "testing/fuzz/search/input_use.h"
+#include "testing/fuzz/search/missed_code.h"
 #include "testing/fuzz/search/search_summary.h"
 #include "testing/fuzz/search/stored_inputs.h"
+#include "testing/fuzz/user_variables.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -18,9 +22,11 @@ namespace {
 // A run of libFuzzer with fewer inputs is not judged as a search. Unless cmapsim-cc has built the
 // fuzz target, such a run only has to show that the target starts.
 constexpr uint64_t kInputsOfSearch = 100;
+// A search without a limit gets this many inputs before it ends as partial.
+constexpr uint64_t kInputsOfEndlessSearch = 10'000;
 
 // When the evidence is checked. A later moment requires more of it.
-enum class Moment : uint8_t { kAfterInput, kEnd, kEndOfLongSearch };
+enum class Moment : uint8_t { kAfterInput, kEnd, kEndOfNamedFiles, kEndOfLongSearch };
 
 constinit bool g_has_empty_connected = false;
 constinit std::optional<RunEnding> g_other_ending;  // of the empty input
@@ -54,7 +60,7 @@ std::string MissingEvidence(Moment moment) {
   }
   // A program with a main is judged from its first input on, because its learning runs have already
   // shown what the inputs will do.
-  const bool is_due = moment == Moment::kEndOfLongSearch ||
+  const bool is_due = moment >= Moment::kEndOfNamedFiles ||
                       (SharesEvidence() && (moment == Moment::kEnd || summary.is_main()));
   if (!is_due) return {};
   if (all.counts.inputs == 0 && all.findings == 0) {
@@ -77,27 +83,46 @@ std::string MissingEvidence(Moment moment) {
          "`run` waits until `settled` wakes it, or a target without `settled`";
 }
 
-// Prints the summary, and warns where a child that runs no code may have left code untested.
 void PrintSummary() {
   const SearchSummary& summary = SearchSummary::Get();
   const Evidence& all = TheEvidence();
   summary.Print();
-  if (BothSidesCallLibcmap())
-    Say("note: both sides of a fork call libcmap, and only the one that continues was tested");
   if (all.aborts_after_helper > 0) {
     Say("warning: " + std::to_string(all.aborts_after_helper) +
         " of the inputs aborted after starting a command or a child, which runs no code here");
   }
-  if (all.awaiting_child > 0) {
-    Say("warning: in " + std::to_string(all.awaiting_child) +
-        " of the inputs the program seemed to wait for a child, which runs no code here, so what "
-        "follows that wait may be untested");
-  } else if (all.counts.connected > 0 && all.counts.called_back == 0 &&
-             summary.empty_input().tested.was_stopped &&
-             all.pretended.count(Pretence::kContinuedAsParent) > 0) {
+  if (all.awaiting_child == 0 && all.counts.connected > 0 && all.counts.called_back == 0 &&
+      summary.empty_input().tested.was_stopped &&
+      all.pretended.count(Pretence::kContinuedAsParent) > 0) {
     Say("note: no input reached a callback; if the program has one, it may wait for a child, "
         "which runs no code here");
   }
+  if (TheEngine().starts_searches) all.distinct_findings.Print();
+}
+
+// Returns the refusal of a search that has missed code. It is empty if the search may pass.
+std::string WhySearchIsPartial() {
+  if (TheEvidence().findings > 0 || TheInputUse().is_replay || AcceptsPartialSearch()) return {};
+  std::string signs;
+  for (const std::string& sign : SignsOfMissedCode()) AddListed(signs, sign, "\n  ");
+  if (signs.empty()) return {};
+  return "the search has missed code: " + signs +
+         "\nSet CMAPSIM_FUZZ_PARTIAL=1 to accept a partial search. Code that needs another process "
+         "can be fuzzed in a plain build, with " +
+         SuggestedFuzzCommand();
+}
+
+void RefusePartialSearch() {
+  const std::string why = WhySearchIsPartial();
+  if (why.empty()) return;
+  PrintSummary();
+  Refuse(why);
+}
+
+void PrintSummaryWithMissedCode() {
+  PrintSummary();
+  if (TheEvidence().findings > 0) return;
+  for (const std::string& sign : SignsOfMissedCode()) Say("note: " + sign);
 }
 
 void RequireEvidence(Moment moment) {
@@ -108,6 +133,7 @@ void RequireEvidence(Moment moment) {
 }
 
 Moment MomentOfExit() {
+  if (RunsNamedFiles()) return Moment::kEndOfNamedFiles;
   const Engine& engine = TheEngine();
   const uint64_t inputs = SearchSummary::Get().counts().inputs;
   // Use the engine's limits too, because the target may have passed few or no inputs to
@@ -119,9 +145,18 @@ Moment MomentOfExit() {
 
 }  // namespace
 
+bool RunsNamedFiles() {
+  const Engine& engine = TheEngine();
+  // With any other main, an argument that names a file need not be an input.
+  const bool is_known = engine.is_libfuzzer || engine.afl_counters != nullptr;
+  return is_known && engine.has_files && !engine.is_under_afl && !engine.minimizes &&
+         !engine.starts_searches && !IsStartedByEngine();
+}
+
 void JudgeAfterInput(const TestedByInput& input) {
   const Engine& engine = TheEngine();
   SearchSummary::Get().Add(input);
+  RecordReachOfInput(input);
   if (!engine.searches && !engine.is_under_afl) return;
   // A search without a limit is judged at intervals, or it could test nothing for ever.
   const bool is_due =
@@ -129,12 +164,19 @@ void JudgeAfterInput(const TestedByInput& input) {
   RequireEvidence(!is_due           ? Moment::kAfterInput
                   : engine.searches ? Moment::kEndOfLongSearch
                                     : Moment::kEnd);
+  if (TheEvidence().is_endless && TheEvidence().counts.inputs >= kInputsOfEndlessSearch &&
+      SearchSummary::Get().counts().inputs % kInputsOfSearch == 0)
+    RefusePartialSearch();
 }
 
 void CompareRunOfEmptyInput(const RunEnding& ending) {
   SearchSummary& summary = SearchSummary::Get();
   if (ending.tested.has_connected) TheEvidence().has_connected = g_has_empty_connected = true;
-  if (summary.empty_input().kind == RunEnding::Kind::kUnknown) return summary.SetEmptyInput(ending);
+  if (summary.empty_input().kind == RunEnding::Kind::kUnknown) {
+    if (ending.kind == RunEnding::Kind::kExit && ending.tested.has_error)
+      TheEvidence().failed_start.Set(ending.Text());
+    return summary.SetEmptyInput(ending);
+  }
   if (!g_other_ending && !ending.HasSameCauseAndCalls(summary.empty_input()))
     g_other_ending = ending;
 }
@@ -143,9 +185,12 @@ void JudgeAtExit(int status) {
   const Engine& engine = TheEngine();
   Evidence& all = TheEvidence();
   if (engine.only_helps || engine.is_under_afl) return;
+  RestoreStandardError();
   if (status != 0) {
     const bool ends_by_refusal = engine.ignores_crashes && !all.refusal().empty();
-    if (!SharesEvidence() || (all.findings > 0 && !ends_by_refusal)) return;
+    if (all.findings > 0 && !ends_by_refusal)
+      return engine.starts_searches ? PrintSummary() : void();
+    if (!SharesEvidence() && all.refusal().empty()) return;
     // Check for unreadable inputs, because libFuzzer exits with the same status as for a finding.
     if (!TheStoredInputs().problem().empty()) Refuse(TheStoredInputs().problem());
     if (all.counts.inputs == 0 && all.refusal().empty()) return;
@@ -158,10 +203,10 @@ void JudgeAtExit(int status) {
       all.RecordFirstRefusal(lacking);
     return;
   }
-  // With -fork, libFuzzer skips the files of the corpus that crash, and may still exit with 0.
-  if (status == 0 && engine.forks_to_first_crash && all.findings > all.timeouts) {
+  // With -fork, libFuzzer exits with the status of its last process, whatever the others found.
+  if (status == 0 && engine.forks && all.findings > all.timeouts) {
     constexpr int kFinding = 77;
-    Say("a process of -fork has saved a finding, which libFuzzer has not reported; run its file");
+    PrintSummary();
     _exit(kFinding);
   }
   // libFuzzer silently skips a path that it cannot read, so refuse that here. The paths are read
@@ -176,8 +221,10 @@ void JudgeAtExit(int status) {
         " calls libcmap and has no coverage counters, so the search is blind to it; build its "
         "object or static library with cmapsim-cc");
   }
-  if (status == 0 && (engine.searches || (engine.starts_searches && SharesEvidence())))
-    PrintSummary();
+  if (status == 0 && (engine.searches || engine.starts_searches)) {
+    if (!IsStartedByEngine() && all.counts.inputs >= kInputsOfSearch) RefusePartialSearch();
+    PrintSummaryWithMissedCode();
+  }
   // Refuse these aborts only now, because the rest of the search could still have made a finding.
   if (status == 0 && all.aborts_after_helper > 0 && !IsStartedByEngine()) {
     Refuse(
@@ -191,6 +238,8 @@ void ConcludeSearch() {
   RequireEvidence(Moment::kEndOfLongSearch);
   PrintSummary();
 }
+
+void ConcludeNamedFiles() { RequireEvidence(Moment::kEndOfNamedFiles); }
 
 }  // namespace fuzz
 }  // namespace cmapsim

@@ -15,6 +15,9 @@ void CompareRunOfEmptyInput(const RunEnding& ending);
 void JudgeAtExit(int status);
 // Prints the summary, and judges the inputs so far like those of a long search.
 void ConcludeSearch();
+// Whether the user has named files to run. One of them, or the empty input, must then connect.
+[[nodiscard]] bool RunsNamedFiles();
+void ConcludeNamedFiles();
 
 }  // namespace fuzz
 }  // namespace cmapsim

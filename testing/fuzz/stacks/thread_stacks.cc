@@ -1,6 +1,5 @@
 #include "testing/fuzz/stacks/thread_stacks.h"
 
-#include <dlfcn.h>
 #include <sys/syscall.h>
 #include <ucontext.h>
 #include <unistd.h>
@@ -11,11 +10,9 @@
 #include <filesystem>
 #include <vector>
 
-#include "sim/core/machine/runfiles.h"
 #include "sim/core/text.h"
 #include "sim/host/calls/harmless_calls.h"
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/process/interposers.h"
 #include "sim/stacks/stuck_threads.h"
 
 namespace cmapsim {
@@ -25,10 +22,12 @@ namespace {
 // The client's signals are simulated, so it has neither blocked nor handled the real one.
 constexpr int kHoldSignal = SIGURG;
 constinit std::atomic<const ucontext_t*> g_held_context = nullptr;
+constinit Frames g_held_frames;
 constinit std::atomic<bool> g_holds_threads = false;
 
 void HoldThisThread(int /*signal*/, siginfo_t* /*info*/, void* context) {
   const HarnessScope harness;
+  g_held_frames = Frames::OfThisThread();
   g_held_context = static_cast<const ucontext_t*>(context);
   while (g_holds_threads) usleep(1000);
 }
@@ -56,9 +55,16 @@ std::string TitleOfTask(const ClientThread& task, Tasks& tasks) {
   return TitleOfLocking(name, call, holder == tasks.all().end() ? "" : NameOfTask(**holder));
 }
 
+// The thread that runs has a spin or a timeout. In a deadlock a lock says more than another wait,
+// and a join says least.
+int LikelihoodAsCause(const ClientThread& task, Tasks& tasks) {
+  if (task.waiting == nullptr && &task == &tasks.current()) return 4;
+  return task.locking != nullptr ? 3 : task.joining == nullptr ? 2 : 1;
+}
+
 }  // namespace
 
-std::string ThreadStacksText(VirtualHost& host, const void* stack_end) {
+std::string ThreadStacksText(VirtualHost& host, const void* stack_end, Frames& of_cause) {
   struct sigaction hold = {};
   hold.sa_sigaction = &HoldThisThread;
   hold.sa_flags = SA_SIGINFO | SA_RESTART;
@@ -67,13 +73,12 @@ std::string ThreadStacksText(VirtualHost& host, const void* stack_end) {
   ucontext_t own_context;
   getcontext(&own_context);
 
-  Dl_info library = {};
-  dladdr(&g_holds_threads, &library);
   std::error_code error;
-  const std::string path = std::filesystem::canonical(library.dli_fname, error);
+  const std::string path = PathOfFuzzHost();
   // /proc may belong to another namespace of processes, in which getpid() names another process.
   const auto pid = ParseNumber<pid_t>(std::filesystem::read_symlink("/proc/self", error).string());
   std::vector<StuckThread> threads;
+  int best = 0;
   for (const auto& task : host.tasks().all()) {
     if (task->finished) continue;
     StuckThread& thread = threads.emplace_back();
@@ -81,14 +86,18 @@ std::string ThreadStacksText(VirtualHost& host, const void* stack_end) {
         pthread_equal(task->thread, pthread_self()) != 0 ? &own_context : HoldThread(*task);
     thread.title = TitleOfTask(*task, host.tasks());
     if (context == nullptr) continue;
+    if (const int likelihood = LikelihoodAsCause(*task, host.tasks()); likelihood > best) {
+      best = likelihood;
+      of_cause = context == &own_context ? Frames::OfThisThread() : g_held_frames;
+    }
     thread.pid = pid.value_or(0);
     thread.preload = path;
     std::copy_n(context->uc_mcontext.gregs, thread.registers.size(), thread.registers.begin());
     if (task->number == 0) thread.stack_end = reinterpret_cast<uint64_t>(stack_end);
   }
-  const std::string printer = RootOfFile(path, kFuzzHost) + "/" + std::string(kStackPrinter);
   std::string text;
-  for (const std::string& line : LinesFromStackPrinter(printer, threads)) text += "\n  " + line;
+  for (const std::string& line : LinesFromStackPrinter(PathOfStackPrinter(), threads))
+    text += "\n  " + line;
   g_holds_threads = false;
   return text;
 }

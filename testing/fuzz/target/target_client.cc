@@ -7,6 +7,7 @@
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/library_calls.h"
 #include "testing/fuzz/library_memory.h"
+#include "testing/fuzz/openers.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/target/settling.h"
 
@@ -83,13 +84,16 @@ void TargetClient::CheckForLeftoverResources(RunningInput& input) {
     if (host.waits().Until(until_ns, alone, "the end of its threads") != WakeReason::kReady)
       input.Fail("leak: `run` has returned, and a thread of the client goes on; end and join it");
   }
+  if (TheEvidence().skips_leaks) return;
   const std::string open =
       ListOpenDescriptors(host.descriptors(), earlier_trace_, input.trace().text());
   if (open.empty()) return;
-  input.Fail("leak: `run` has returned, and has left open: " + open +
-             (HasOpenMainContext() ? ". GLib has an eventfd for each GMainContext, and never frees "
-                                     "the default one; make and free one of your own"
-                                   : ""));
+  input.Fail(
+      "leak: `run` has returned, and has left open: " + open +
+          (HasOpenMainContext() ? ". GLib has an eventfd for each GMainContext, and never frees "
+                                  "the default one; make and free one of your own"
+                                : ""),
+      Stacks::kNone, {.frames = MostFrequentOpener(HandleKind::kConnection)});
 }
 
 }  // namespace

@@ -1,7 +1,6 @@
 /* Fuzzes a client of CMAP with libFuzzer or AFL++. The fuzzer's bytes choose the changes of keys,
  * their values and times, and the delays, signals, errors and deaths of the service.
  *
- *   #define CMAPSIM_FUZZ_FORMAT 2
  *   #include <cmapsim/fuzz.h>
  *
  *   static const char *const keys[] = {"app.a=uint32:1", "app.name=string:\"x\"", NULL};
@@ -38,13 +37,12 @@ extern "C" {
 
 /* As `faults`: keys change, and nothing else happens. */
 #define CMAPSIM_NO_FAULTS 0x100
-/* Among `faults`: allocations of the client's own code fail. This needs format 2 and cmapsim-cc. */
+/* Among `faults`: allocations of the client's own code fail. This needs cmapsim-cc. */
 #define CMAPSIM_ALLOCATIONS 0x200
 
 struct cmapsim_fuzz_target {
   /* The keys that the service begins with and that inputs change, each as "NAME=VALUE" with a value
-   * as in cmapsim_set. NULL ends the list, of at most 10,000. Inputs also add keys of their own, in
-   * format 1 up to eight. */
+   * as in cmapsim_set. NULL ends the list, of at most 10,000. Inputs also add keys of their own. */
   const char* const* keys CMAPSIM_ZERO;
 
   /* The client's whole life. When it returns, it must have ended its threads, closed its
@@ -71,8 +69,8 @@ struct cmapsim_fuzz_target {
  * if the client makes a call that is neither simulated nor harmless. */
 int cmapsim_fuzz(const uint8_t* data, size_t size, const struct cmapsim_fuzz_target* target);
 
-/* Inputs of format 2 change corosync's own keys only as corosync does, and have more actions. Any
- * bytes are valid in both formats, so a target has format 1 unless it asks for the other. */
+/* The header of an input names its format, and cmapsim's mutator always writes one. An input without
+ * a header has format 1, unless CMAPSIM_FUZZ_FORMAT is 2. */
 int cmapsim_fuzz_format_2(const uint8_t* data, size_t size,
                           const struct cmapsim_fuzz_target* target);
 #if defined(CMAPSIM_FUZZ_FORMAT) && CMAPSIM_FUZZ_FORMAT + 0 == 2

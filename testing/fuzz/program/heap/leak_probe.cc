@@ -6,6 +6,7 @@
 
 #include "testing/fuzz/connection_heap.h"
 #include "testing/fuzz/library_calls.h"
+#include "testing/fuzz/openers.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"
 #include "testing/fuzz/program/heap/program_heap.h"
@@ -115,6 +116,17 @@ std::string LeakProbe::Finding() const {
          std::to_string(first_[kind]) + " to " + std::to_string(last_[kind]) +
          " while cmapsim undid and repeated the plan's steps " + std::to_string(kRoundsOfLeak) +
          " times";
+}
+
+Frames LeakProbe::Origin() const {
+  const auto kind = std::ranges::find(grows_, true) - grows_.begin();
+  if (kind == kIterators) return MostFrequentOpener(HandleKind::kIterator);
+  if (kind == kTrackers) return MostFrequentOpener(HandleKind::kTracker);
+  Frames frames;
+  int thread = 0;
+  frames.count = __asan_get_alloc_stack(newest_block_, frames.instructions.data(),
+                                        frames.instructions.size(), &thread);
+  return frames;
 }
 
 }  // namespace fuzz

@@ -12,6 +12,7 @@
 
 #include "sim/host/machine/virtual_host.h"
 #include "testing/fuzz/inputs/key_changes.h"
+#include "testing/fuzz/stacks/frames.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -24,6 +25,8 @@ class LeakProbe {
   [[nodiscard]] const std::vector<Step>& round() const { return round_; }
   // Empty if nothing has kept growing. For lost memory it first prints where that was allocated.
   [[nodiscard]] std::string Finding() const;
+  // Where what has kept growing was allocated or opened.
+  [[nodiscard]] Frames Origin() const;
 
  private:
   enum Kind : uint8_t { kIterators, kTrackers, kBlocks, kKinds };
