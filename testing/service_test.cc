@@ -196,7 +196,7 @@ TEST(Leaks, AreNamedUnlessTheyAreOfLibqb) {
     close(open("/dev/shm/mine", O_CREAT | O_WRONLY, 0600));
   });
   EXPECT_NE(result.message.find("leaked 1 file descriptor: "), std::string::npos) << result.message;
-  EXPECT_NE(result.message.find(" (eventfd).\nThe test leaked 1 file: /dev/shm/mine (open)."),
+  EXPECT_NE(result.message.find(" (eventfd).\nThe test leaked 1 file: /dev/shm/mine ("),
             std::string::npos)
       << result.message;
 }

@@ -45,15 +45,15 @@ pid_t LeakedProcess() {
   return waitid(P_ALL, 0, &exited, WEXITED | WNOHANG | WNOWAIT | __WALL) == 0 ? exited.si_pid : 0;
 }
 
-// The calls that the C library makes for itself, as in popen and shm_open, are not in the trace.
+// The calls that the C library makes for itself, as in popen, are not in the trace.
 std::string CreatorOfProcess(pid_t process, std::string_view trace) {
   if (trace.find(" fork result=" + std::to_string(process) + "\n") != trace.npos) return "fork";
   return trace.find(" posix_spawn ") != trace.npos ? "posix_spawn" : "popen or system";
 }
 
-std::string CreatorOfFile(const std::string& path, std::string_view trace) {
-  if (trace.find(" open " + path + " ") != trace.npos) return "open";
-  return path.starts_with("/dev/shm/sem.") ? "sem_open" : "shm_open or a similar call";
+// The trace has only the files of libqb, so the name must tell.
+std::string CreatorOfFile(const std::string& path) {
+  return path.starts_with("/dev/shm/sem.") ? "sem_open" : "shm_open or open";
 }
 
 // The function whose call has returned this handle.
@@ -115,7 +115,7 @@ std::string ListOpenResources() {
   }
   std::ranges::sort(mappings);
   std::vector<std::string> files = LeakedShmFiles();
-  for (std::string& path : files) path += " (" + CreatorOfFile(path, trace) + ")";
+  for (std::string& path : files) path += " (" + CreatorOfFile(path) + ")";
   std::vector<std::string> handles;
   handles.reserve(connections.size());
   for (const std::string& handle : connections)
