@@ -8,6 +8,7 @@ load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_test")
 package(default_visibility = ["//visibility:public"])
 
 exports_files([
+    "client.c",
     "cmapsim.pc.in",
     "cmapsim-config.cmake",
     "cmapsim-config-version.cmake.in",
@@ -165,6 +166,32 @@ cc_test(
         "@system//:gtest_main",
         "@system//:rapidcheck",
     ],
+)
+
+cc_test(
+    name = "engines_test",
+    size = "small",
+    srcs = ["engines_test.cc"],
+    env = {"RC_PARAMS": "seed=1 max_success=10"},
+    linkstatic = 1,
+    tags = NO_SANITIZER,
+    deps = [
+        ":testing",
+        "@system//:cmap",
+        "@system//:gtest_main",
+        "@system//:rapidcheck",
+    ],
+)
+
+sh_test(
+    name = "property_in_worlds_test",
+    size = "small",
+    srcs = ["property_in_worlds_test.sh"],
+    data = [
+        ":property_test",
+        "//tools/tests:run_testing.sh",
+    ],
+    tags = NO_SANITIZER,
 )
 
 cc_binary(

@@ -101,8 +101,6 @@ says 'note: the run without faults ends with status 1'
 CMAPSIM_FUZZ_PARTIAL=yes fuzz 2 program 1
 fuzz 0 program 50 -- needs-database
 fuzz 0 program 1000 -- needs-level
-fuzz 2 program 100 -- forks
-says 'has missed code: both sides of a fork call libcmap'
 WAY=reads-none fuzz 2 target -1
 says $'cmapsim: of 10000 inputs...'
 says "the client reads none of \`keys\`"

@@ -188,6 +188,9 @@ static struct cmapsim_program g_program = {
     .tsan_default_options = __tsan_default_options,
 };
 
+/* cmapsim/rapidcheck.hpp defines it. */
+__attribute__((weak)) extern char cmapsim_has_properties;
+
 /* Before main, and before constructors of C++: those without a priority come later. */
 __attribute__((constructor(101))) static void begin(int argc, char** argv) {
   if (__msan_unpoison != NULL) {
@@ -214,6 +217,9 @@ __attribute__((constructor(101))) static void begin(int argc, char** argv) {
   g_program.argv = argv;
   if (g_host->size > offsetof(struct cmapsim_host, prepare_sanitizers))
     g_host->prepare_sanitizers(&g_program);
+  if (&cmapsim_has_properties != NULL &&
+      g_host->size > offsetof(struct cmapsim_host, prepare_cases))
+    g_host->prepare_cases(argv);
   /* Keeps the section through --gc-sections. */
   __asm__ volatile("" : : "r"(g_mark));
 }
@@ -259,14 +265,19 @@ static void call_and_collect_gtest_result(void* given) {
                      : "the body has skipped the test");
 }
 
-const struct cmapsim_result* cmapsim_run(const char* name, void (*body)(void* context),
-                                         void* context) {
+static const struct cmapsim_result* run_with(__typeof__(&cmapsim_run) run, const char* name,
+                                             void (*body)(void* context), void* context) {
   if (gtest_has_fatal == NULL || gtest_has_fatal() || gtest_has_other()) {
-    return g_host->run(name, body, context);
+    return run(name, body, context);
   }
   if (can_verify_mocks()) g_host->find_mocks(gmock_verify);
   struct call call = {body, context};
-  return g_host->run(name, call_and_collect_gtest_result, &call);
+  return run(name, call_and_collect_gtest_result, &call);
+}
+
+const struct cmapsim_result* cmapsim_run(const char* name, void (*body)(void* context),
+                                         void* context) {
+  return run_with(g_host->run, name, body, context);
 }
 
 void cmapsim_on_wrong_use(void (*handler)(const char* message)) { g_on_wrong_use = handler; }
@@ -277,7 +288,8 @@ static const struct cmapsim_host* host_requiring_body(const char* function) {
   if (g_host->size <= offsetof(struct cmapsim_host, in_body) || g_host->in_body()) return g_host;
   snprintf(message, sizeof message,
            "%s works only in a test's body; expected CMAPSIM_TEST for TEST, CMAPSIM_TEST_F for "
-           "TEST_F, CMAPSIM_TEST_P for TEST_P, CMAPSIM_START_TEST for START_TEST, cmapsim_unit_test for cmocka_unit_test, or "
+           "TEST_F, CMAPSIM_TEST_P for TEST_P, CMAPSIM_START_TEST for START_TEST, "
+           "cmapsim_unit_test for cmocka_unit_test, or "
            "cmapsim_run",
            function);
   if (g_on_wrong_use != NULL) g_on_wrong_use(message);
@@ -339,6 +351,11 @@ enum cmapsim_service_state cmapsim_state(void) {
 const struct cmapsim_fault_row* cmapsim_fair_fault(size_t index) {
   require_host_entry(offsetof(struct cmapsim_host, fair_fault), __func__);
   return g_host->fair_fault(index);
+}
+const struct cmapsim_result* cmapsim_run_case(const char* name, void (*body)(void* context),
+                                              void* context) {
+  require_host_entry(offsetof(struct cmapsim_host, run_case), __func__);
+  return run_with(g_host->run_case, name, body, context);
 }
 void cmapsim_inject_now(const char* fault) {
   require_host_entry(offsetof(struct cmapsim_host, inject_now), __func__);

@@ -28,6 +28,7 @@ cc_binary(
     data = FOR_CHECK + [
         "//conformance/debug:stack_printer",
         "//sim/cluster:first_process",
+        "//testing/unit:libcmapsim_cases.so",
         "//testing/unit:libcmapsim_tests.so",
     ],
     deps = [

@@ -12,7 +12,6 @@ exports_files(["preload.lds"])
 PRELOADED = [
     "preload.cc",
     "program_output.cc",
-    "program_symbols.cc",
 ]
 
 # Counts the calls of a process in a world. Nobody refers to the C library's names that it defines.
@@ -22,6 +21,7 @@ cc_component(
         "guest/*.cc",
         "program_calls.cc",
         "program_multicasts.cc",
+        "program_symbols.cc",
     ],
     deps = ["//sim/injection/counted:definitions"],
     alwayslink = 1,
@@ -55,6 +55,7 @@ cc_library(
     srcs = [
         "program_calls.cc",
         "program_multicasts.cc",
+        "program_symbols.cc",
     ],
     deps = [":preload"],
     alwayslink = 1,
@@ -113,6 +114,7 @@ sh_test(
         "//sim/host:worker",
         "//sim/preload/driver:libcmapsim_driver.so",
         "//testing/fuzz:libcmapsim_fuzz_host.so",
+        "//testing/unit:libcmapsim_cases.so",
         "//testing/unit:libcmapsim_tests.so",
         "//tools/tests:run_testing.sh",
     ],

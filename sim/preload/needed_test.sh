@@ -26,6 +26,7 @@ needs sim/preload/guest_worker libstdc++
 needs conformance/targets/live_worker libstdc++
 needs conformance/targets/service_shim.so libstdc++
 needs testing/unit/libcmapsim_tests.so libstdc++ libyaml-cpp
+needs testing/unit/libcmapsim_cases.so libstdc++
 # These have a C++ library of their own, which the program does not see.
 needs sim/preload/libcmapsim_preload.so
 needs sim/preload/driver/libcmapsim_driver.so

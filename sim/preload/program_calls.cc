@@ -22,6 +22,7 @@
 #include <utility>
 
 #include "sim/injection/caller.h"
+#include "sim/injection/cmap_handles.h"
 #include "sim/injection/cmap_lines.h"
 #include "sim/injection/counted/world_client.h"
 #include "sim/injection/definitions.h"
@@ -36,31 +37,6 @@ namespace {
 
 thread_local bool t_in_library = false;
 thread_local bool t_in_get_string = false;
-
-// A Tracked outlives its tracker, so it has the user data with inverted bits. Otherwise
-// LeakSanitizer would miss a leak of that data.
-void* Inverted(void* pointer) {
-  // NOLINTNEXTLINE(performance-no-int-to-ptr)
-  return reinterpret_cast<void*>(~reinterpret_cast<uintptr_t>(pointer));
-}
-
-// The user data of the trackers that exist, which libcmap would keep reachable.
-auto& UserDataOfTrackers() {
-  static auto* const all = new std::map<cmap_handle_t, std::map<cmap_track_handle_t, void*>>;
-  return *all;
-}
-
-// Is called with the arguments of the successful call `name`.
-struct ForgetEndedTrackers {
-  std::string_view name;
-  void operator()(auto... /*arguments*/) const {}
-  void operator()(cmap_handle_t handle) const {
-    if (name == "finalize") UserDataOfTrackers().erase(handle);
-  }
-  void operator()(cmap_handle_t handle, cmap_track_handle_t track) const {
-    if (name == "track_delete") UserDataOfTrackers()[handle].erase(track);
-  }
-};
 
 // Names by first appearance: h1, h2. All processes of a world count together.
 class Names {
@@ -121,10 +97,6 @@ cs_error_t CountConnections(std::string_view name, Real real) {
   if (result == CS_OK) g_world_client->shared.connections_left += opens ? 1 : -1;
   return result;
 }
-
-// The key among the arguments of a call. Null: it has none.
-const char* KeyIn(auto... /*arguments*/) { return nullptr; }
-const char* KeyIn(cmap_handle_t /*handle*/, const char* key, auto... /*others*/) { return key; }
 
 // Only cmap_get_string has the arguments of the second function. A unit test follows its blocks
 // itself.

@@ -44,7 +44,7 @@ build_unit() {
 try_unit() { expect "$(status_for "$1" 1)" '' ./program; }
 debug_unit() {
   CMAPSIM_NO_FORK=1 expect 0 '' "${gdb_commands[@]}" -ex 'handle SIGSYS noprint' -ex 'break cmapsim_use_plan' \
-    -ex run -ex continue -ex continue -ex 'thread apply all bt' ./program
+    -ex run -ex continue -ex 'thread apply all bt' ./program
   in_order 'Breakpoint 2, ' 'Breakpoint 1, ' Passes
 }
 
@@ -54,7 +54,11 @@ build_property() {
     g++ -c -o "$work/property.o" "$from/property_test.cc" -I"$work/prefix/include" || exit 1
   link_client "$work/property.o" "$@"
 }
-try_property() { try_unit "$1"; }
+try_property() {
+  try_unit "$1"
+  # These two sanitizers need worlds for a client with threads.
+  [[ $1 == wrong || $tool == [LT]San ]] || prints 'cases on the virtual host: 20'
+}
 debug_property() { CMAPSIM_NO_FORK=1 expect 0 '' "${gdb_commands[@]}" -ex 'handle SIGSYS noprint' -ex run ./program; }
 
 build_run() {

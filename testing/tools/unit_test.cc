@@ -14,7 +14,7 @@ int g_shared = 0;
 
 // What cmapsim does here must neither hide a defect nor cause a report.
 void Passes(void* /*unused*/) {
-  cmapsim_use_plan("cmapsim: 1\nschedule: {one_in: 3}\n");  // a test starts twice for its plan
+  cmapsim_use_plan("cmapsim: 1\nschedule: {one_in: 3}\n");
   cmapsim_inject("host.pipe.errno, errno: EMFILE, optional: true", 0);
   cmapsim_after(
       CMAPSIM_HOUR, [](void*) { ++g_shared; }, nullptr);

@@ -1,5 +1,6 @@
-# This directory gives users' unit tests a world. The adapters of frameworks are in ../include, and
-# the shares of the faults in a property are in generated_faults.cc. Users link testing/client.c.
+# This directory gives users' unit tests a world, and the cases of their properties the virtual host
+# (engines/ and hosted/). The adapters of frameworks are in ../include, and the shares of the faults
+# in a property are in generated_faults.cc. Users link testing/client.c.
 
 load("@rules_cc//cc:defs.bzl", "cc_library")
 load("//tools/bazel:component.bzl", "cc_binary")
@@ -18,8 +19,12 @@ cc_binary(
     srcs = glob([
         "*.cc",
         "*.h",
+        "engines/*",
     ]),
-    apart = ["longjmp.cc"],
+    apart = [
+        "longjmp.cc",
+        "system_log.cc",
+    ],
     # As in //sim/injection: with -c opt the headers make longjmp a call of __longjmp_chk.
     copts = ["-U_FORTIFY_SOURCE"],
     linkopts = [
@@ -34,5 +39,26 @@ cc_binary(
         "//sim/preload:program_calls",
         "//sim/world/stuck",
         "//testing/include:headers",
+    ],
+)
+
+# The virtual host for the cases of properties: see engines/host_engine.h. It passes objects to
+# libcmapsim_tests.so, so both use the shared C++ library.
+cc_binary(
+    name = "libcmapsim_cases.so",
+    srcs = glob(["hosted/*"]) + [
+        "engines/host_engine.h",
+        "engines/test_engine.h",
+    ],
+    linkopts = [
+        "-Wl,--exclude-libs=libcrypto.a",
+        "-Wl,--version-script=$(location //sim/preload:preload.lds)",
+        "-Wl,-soname,libcmapsim_cases.so",
+    ],
+    linkshared = 1,
+    deps = [
+        "//sim/host:without_allocation",
+        "//sim/plan/fairness",
+        "//sim/preload:preload.lds",
     ],
 )

@@ -5,24 +5,16 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <csignal>
 #include <cstdio>
 #include <cstdlib>
-#include <memory>
 #include <utility>
 
-#include "sim/injection/counted/real_calls.h"
 #include "sim/injection/counted/world_client.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/preload/guest/guest_client.h"
-#include "sim/preload/guest/service_requests.h"
-#include "sim/preload/world_program.h"
 #include "sim/world/corosync/setup.h"
-#include "sim/world/init/service/corosync_state.h"
-#include "sim/world/kernel/shared/record.h"
-#include "testing/unit/body_leaks.h"
 #include "testing/unit/coverage.h"
+#include "testing/unit/engines/world_engine.h"
 #include "testing/unit/generated_faults.h"
 #include "testing/unit/sanitizers.h"
 #include "testing/unit/trace_excerpt.h"
@@ -36,9 +28,6 @@ namespace {
 Body* g_current = nullptr;
 
 constexpr size_t kMostFaults = 4095;
-
-// A debugger stops here, with the body's frames below.
-void TrapIntoDebugger() { __asm__ volatile("int3"); }
 
 // The upper end of the calling thread's stack, which has this frame. glibc puts the descriptor of
 // each thread there, except that of the main thread.
@@ -56,26 +45,8 @@ class TestCall {
   TestCall& operator=(const TestCall&) = delete;
 
  private:
-  const HarnessScope harness_;
+  const EngineScope harness_;
 };
-
-struct Later {
-  Nanos due_ns;
-  void (*function)(void* context);
-  void* context;
-};
-
-void* RunLater(void* given) {
-  SetClient(Caller::kHarness);
-  const Later later = *std::unique_ptr<Later>(static_cast<Later*>(given));
-  SleepInWorld(later.due_ns - TheClock().now);
-  MarkTestThread();
-  SetClient(Caller::kClient);
-  later.function(later.context);
-  SetClient(Caller::kHarness);
-  SynchronizeTestThread();
-  return nullptr;
-}
 
 // CS_ERR_LIBRARY means that the service has died while it had the request.
 cmapsim_service_state StateInAnswer(std::string_view answer) {
@@ -86,7 +57,7 @@ cmapsim_service_state StateInAnswer(std::string_view answer) {
 // Whether the test has a fault with one of these meanings. The test then cannot know the service's
 // state.
 bool HasFault(std::initializer_list<FaultMeaning> meanings) {
-  return std::ranges::any_of(FaultsOf(TheMemory()).faults, [&](const Fault& fault) {
+  return std::ranges::any_of(g_test_engine->Faults(), [&](const Fault& fault) {
     return std::ranges::count(meanings, MeaningOf(fault.kind)) > 0;
   });
 }
@@ -107,80 +78,71 @@ Body* Body::Current() { return g_current; }
 
 Body::~Body() {
   g_current = nullptr;
-  g_world_client = nullptr;
+  g_test_engine = nullptr;
 }
 
 void Body::Run(void (*body)(void* context), void* context) {
   g_current = this;
+  g_test_engine = &engine_;
   body_frame_ = reinterpret_cast<uintptr_t>(__builtin_frame_address(0));
   stack_end_ = StackEnd(body_frame_);
-  CountCalls();
-  SetClient(Caller::kHarness);
   // Registered last, this handler ends the process before the test program's own exit handlers run.
   on_exit(
       [](int status, void* /*unused*/) {
         if (g_current != nullptr) g_current->EndProcess(status);
       },
       nullptr);
-  if (!forked()) {
-    void (*const trap)(int) = [](int signal) {
-      if (signal == kCloseSignal) TrapIntoDebugger();
-      Real().raise(signal);
-    };
-    RunningThread().exit_handler = reinterpret_cast<uint64_t>(trap);
-  }
-  for (const Step& step : plan_.plan.steps)
-    reports_.Note(CMAPSIM_NOTE_STEPS, ArgumentsOfStep(step));
+  NoteStepsOfPlan();
   MarkTestThread();
-  SetClient(Caller::kClient);
+  engine_.caller() = Caller::kClient;
   try {
     body(context);
   } catch (abi::__forced_unwind&) {  // pthread_exit(3)
     End("exit pthread_exit");
   }
-  SetClient(Caller::kHarness);
-  if (!IsMainProcessOfProgram()) {
+  engine_.caller() = Caller::kHarness;
+  if (!engine_.IsProcessOfBody()) {
     reports_.MarkChildReturnedFromBody();
     _exit(0);
   }
   const bool checks_leaks = !allows_leaks_ && reports_.empty();
   if (checks_leaks) {
-    for (const std::string& leak : LeaksOfBody(later_)) reports_.Add(CMAPSIM_FAILED, "", 0, leak);
+    for (const std::string& leak : engine_.Leaks()) reports_.Add(CMAPSIM_FAILED, "", 0, leak);
   }
   ReportUnreachedFaults();
-  NoteLeft(0);
-  NoteEnding("finished");
+  engine_.NoteReturn();
   if (checks_leaks && reports_.empty() && HasLeakedMemory()) EndProcess(kLeakStatus);
 }
 
 // Ends of a body other than a return -------------------------------------------------------------
 
 bool Body::JumpLeavesBody(uintptr_t stack) const {
-  return IsMainProcessOfProgram() && stack > body_frame_ && stack < stack_end_;
+  return engine_.IsProcessOfBody() && stack > body_frame_ && stack < stack_end_;
 }
 
 void Body::End(std::string_view ending) {
-  SetClient(Caller::kHarness);
-  if (IsMainProcessOfProgram()) NoteEnding(ending);
-  EndProcess(IsMainProcessOfProgram() ? 0 : 1);
+  engine_.caller() = Caller::kHarness;
+  if (engine_.IsProcessOfBody()) engine_.NoteEnding(ending);
+  EndProcess(engine_.IsProcessOfBody() ? 0 : 1);
 }
 
 void Body::EndProcess(int status) const {
-  SetClient(Caller::kHarness);
+  engine_.caller() = Caller::kHarness;
   std::fflush(nullptr);
-  if (!forked() && IsMainProcessOfProgram()) TrapIntoDebugger();
+  if (!forked() && engine_.IsProcessOfBody()) TrapIntoDebugger();
   if (forked()) WriteCoverageOfNewLibraries();
+  ShareCoverage();
   ExitThroughSanitizers(status);
 }
 
 void Body::Fail(std::string_view file, int line, std::string_view message) {
-  SetClient(Caller::kHarness);
+  engine_.caller() = Caller::kHarness;
   reports_.Add(CMAPSIM_FATAL, file, line, message);
   Finish();
 }
 
 void Body::Finish() {
-  SetClient(Caller::kHarness);
+  engine_.caller() = Caller::kHarness;
   if (reports_.empty()) ReportUnreachedFaults();
   // Without a fork, End stops the test program itself, so the reports must be printed here.
   if (!forked()) {
@@ -204,7 +166,7 @@ std::string Body::SendStep(Step step) {
   used_ = true;
   step.id = static_cast<int32_t>(plan_.plan.steps.size()) + steps_++;
   reports_.Note(CMAPSIM_NOTE_STEPS, ArgumentsOfStep(step));
-  return RequestStep(step);
+  return engine_.RequestStep(step);
 }
 
 std::string Body::Read(const std::string& key) {
@@ -212,7 +174,7 @@ std::string Body::Read(const std::string& key) {
   Step step;
   step.op = Op::kGet;
   step.key = key;
-  return RequestStep(step);
+  return engine_.RequestStep(step);
 }
 
 cmapsim_service_state Body::State() {
@@ -230,7 +192,7 @@ void Body::AwaitService(const char* function_name) {
           function_name,
           "the service is stopped and cannot change its map; call cmapsim_continue first");
     }
-    SleepInWorld(std::max(waited_ns / 4, kMillisecond));
+    engine_.Sleep(std::max(waited_ns / 4, kMillisecond));
   }
 }
 
@@ -239,7 +201,7 @@ std::string Body::SendChange(const char* function_name, const Step& step) {
   while (StateInAnswer(answer) == CMAPSIM_STOPPED) {
     AwaitService(function_name);
     // Resend only to a real corosync: the simulated service runs the queued step when it resumes.
-    answer = HasCorosync() ? SendStep(step) : "CS_OK";
+    answer = engine_.HasRealCorosync() ? SendStep(step) : "CS_OK";
   }
   if (StateInAnswer(answer) != CMAPSIM_DEAD) return answer;
   if (MayServiceHaveDied()) return "CS_OK";
@@ -252,12 +214,12 @@ void Body::ChangeKey(const char* function_name, const char* name, const Value* v
   const TestCall call;
   const std::string key = name;
   const Step step = ChangeStep(key, value != nullptr ? std::optional(*value) : std::nullopt, {});
-  if (HasCorosync() && step.map != kIcmap) {
+  if (engine_.HasRealCorosync() && step.map != kIcmap) {
     FailForMisuse(function_name, key + ": only the simulated service can change statistics");
   }
   const std::string answer = SendChange(function_name, step);
   if (answer == "CS_OK" || (answer == "CS_ERR_NOT_EXIST" && MayServiceHaveDied())) return;
-  if (answer == "CS_ERR_ACCESS" && HasCorosync()) {
+  if (answer == "CS_ERR_ACCESS" && engine_.HasRealCorosync()) {
     FailForMisuse(function_name,
                   key + ": is read-only in the real corosync; expected it in --config");
   }
@@ -280,11 +242,11 @@ void Body::ChangeCluster(const char* function_name, const Step& step) {
 const char* Body::Get(const char* key) {
   const TestCall call;
   const std::string name = key;
-  if (HasCorosync() && MapOfKey(name) != kIcmap) {
+  if (engine_.HasRealCorosync() && MapOfKey(name) != kIcmap) {
     FailForMisuse("cmapsim_get", name + ": beside the real corosync, read statistics with libcmap");
   }
   answer_ = Read(name);
-  while (HasCorosync() && StateInAnswer(answer_) == CMAPSIM_STOPPED &&
+  while (engine_.HasRealCorosync() && StateInAnswer(answer_) == CMAPSIM_STOPPED &&
          HasFault({FaultMeaning::kPauses})) {
     AwaitService("cmapsim_get");
     answer_ = Read(name);
@@ -294,7 +256,7 @@ const char* Body::Get(const char* key) {
   if (answer_ == "CS_ERR_NOT_EXIST") return nullptr;
   if (StateInAnswer(answer_) == CMAPSIM_RUNNING)
     FailForMisuse("cmapsim_get", name + ": " + answer_);
-  if (HasCorosync()) {
+  if (engine_.HasRealCorosync()) {
     const bool is_dead = StateInAnswer(answer_) == CMAPSIM_DEAD;
     if (is_dead && MayServiceHaveDied()) return nullptr;
     FailForMisuse(
@@ -303,7 +265,7 @@ const char* Body::Get(const char* key) {
                 : "the real corosync is stopped, and only it has the keys; call "
                   "cmapsim_continue first");
   }
-  for (const FirstKey& last : LastKeys()) {
+  for (const FirstKey& last : engine_.LastKeys()) {
     if (last.key != key) continue;
     answer_ = FormatValue(last.value);
     return answer_.c_str();
@@ -325,29 +287,27 @@ void Body::ControlService(ServiceAction action) {
 void Body::Inject(const char* function, Fault added, bool at_once) {
   const TestCall call;
   used_ = true;
-  if (FaultsOf(TheMemory()).faults.size() >= kMostFaults)
+  if (engine_.Faults().size() >= kMostFaults)
     FailForMisuse(function, "a test has at most 4,095 faults");
   if (at_once && !NeedsNoRequest(RowOf(added.kind))) {
     FailForMisuse(function, FaultName(added) +
                                 " needs a call; expected service.process.kill, "
                                 "service.process.restart or service.connection.close");
   }
-  // `nth` counts from now on, so add the calls that the body has already made. The service does the
-  // same for its own faults.
-  if (added.nth > 0 && RowOf(added.kind).OfHost()) added.nth += OccurredInWorld(added);
-  if (const auto done = AddFault(added, at_once); !done) FailForMisuse(function, done.error());
+  if (const auto done = engine_.AddFault(added, at_once); !done)
+    FailForMisuse(function, done.error());
 }
 
 void Body::ReportUnreachedFaults() {
   // A property counts its faults over all cases.
   if (allows_unreached_faults_ || reports_.HasNote(CMAPSIM_NOTE_PROPERTY)) return;
   const UntimedCalls unnoticed;
-  const std::vector<Fault> faults = FaultsOf(TheMemory()).faults;  // the plan's come first
+  const std::vector<Fault> faults = engine_.Faults();  // the plan's come first
   if (faults.empty()) return;
   const size_t generated = plan_.plan.generated ? plan_.plan.faults.size() : 0;
   // A test that has failed or was skipped may have returned early.
   const bool is_complete = reports_.empty();
-  for (const size_t i : NeverInjected(TraceOf(TheMemory()), faults.size())) {
+  for (const size_t i : NeverInjected(engine_.Trace(), faults.size())) {
     if (i < generated || faults[i].optional) continue;
     const std::string text = "fault " + FaultName(faults[i]) + TargetOf(faults[i]) +
                              " was never injected: the test did not reach it, or it would change "
@@ -366,8 +326,7 @@ void Body::ReportUnreachedFaults() {
 void Body::UsePlan(const char* function_name, std::string_view text, std::string_view name) {
   const TestCall call;
   if (plan_.text == text && !text.empty() && !used_) return;  // restarted with this plan
-  if (used_ || !plan_.text.empty() || g_world_client->program.is_client ||
-      !IsMainProcessOfProgram()) {
+  if (used_ || !plan_.text.empty() || engine_.HasConnected() || !engine_.IsProcessOfBody()) {
     FailForMisuse(function_name, "call it before everything else in the body, and once");
   }
   auto plan = ParsePlan(text, name);
@@ -384,41 +343,44 @@ void Body::UsePlan(const char* function_name, std::string_view text, std::string
     if (const auto fits = CheckPlanFor(*corosync, *plan, std::string(name)); !fits)
       FailForMisuse(function_name, fits.error());
   }
-  reports_.RequestRestartWithPlan(text);
-  if (!forked()) again_();
-  End("finished");
+  const ErrorOr<bool> has_begun = engine_.BeginPlan(*plan);
+  if (!has_begun) FailForMisuse(function_name, has_begun.error());
+  if (!*has_begun) {
+    reports_.RequestRestartWithPlan(text);
+    End("finished");
+  }
+  plan_ = {std::string(text), *std::move(plan)};
+  NoteStepsOfPlan();
+}
+
+void Body::NoteStepsOfPlan() {
+  for (const Step& step : plan_.plan.steps)
+    reports_.Note(CMAPSIM_NOTE_STEPS, ArgumentsOfStep(step));
 }
 
 const char* Body::TraceText() {
   const TestCall call;
-  trace_answer_ = TraceOf(TheMemory());
+  trace_answer_ = engine_.Trace();
   return trace_answer_.c_str();
 }
 
 // Time -------------------------------------------------------------------------------------------
 
-int64_t Body::Now() const { return TheClock().now - TheInit().program_start; }
+int64_t Body::Now() const { return engine_.Now(); }
 
 void Body::Advance(int64_t duration_ns) {
   const TestCall call;
   used_ = true;
   if (duration_ns < 0) FailForMisuse("cmapsim_advance", "time does not go back");
-  SleepInWorld(duration_ns);
+  engine_.Sleep(duration_ns);
 }
 
 void Body::After(int64_t delay_ns, void (*function)(void* context), void* context) {
   const TestCall call;
   used_ = true;
   if (delay_ns < 0) FailForMisuse("cmapsim_after", "time does not go back");
-  ExpectWait(delay_ns);
-  pthread_t thread = {};
-  auto* const later = new Later{TheClock().now + delay_ns, function, context};
-  // A sanitizer must know the thread, so the call goes through its pthread_create.
-  const int error = StartInWorld(&thread, nullptr, &RunLater, later, &pthread_create);
-  SetClient(Caller::kHarness);
-  if (error != 0) FailForMisuse("cmapsim_after", "the machine has no more threads");
-  later_.insert(TheProcesses().last_number);
-  pthread_detach(thread);
+  if (!engine_.CallLater(delay_ns, function, context))
+    FailForMisuse("cmapsim_after", "the machine has no more threads");
 }
 
 }  // namespace unit

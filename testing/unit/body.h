@@ -1,7 +1,6 @@
-// Runs the body of a user's test, its function, in a process that has joined a world
-// (sim/world/kernel/shared/adopted_process.h).
+// Runs the body of a user's test, its function, in a world or on the virtual host (engines/).
 //
-//   Body body(reports, plan, nullptr);      // in the body's process, which has joined the world
+//   Body body(engine, reports, plan, true); // in the body's process
 //   body.Run(function, context);            // returns when the function has returned
 //
 // While it runs, Body::Current() carries out the functions of cmapsim/test.h, also in the body's
@@ -9,14 +8,13 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "sim/core/time.h"
 #include "sim/plan/plan.h"
+#include "testing/unit/engines/test_engine.h"
 #include "testing/unit/reports.h"
 
 namespace cmapsim {
@@ -31,11 +29,9 @@ struct BodyPlan {
 // A running test body. It implements the functions of cmapsim/test.h.
 class Body {
  public:
-  // `again` lets the body begin again with the plan in `reports`, and does not return. It is null
-  // if this process was forked for the body; the process then exits, and the test program forks
-  // anew.
-  Body(const Reports& reports, const BodyPlan& plan, std::function<void()> again)
-      : again_(std::move(again)), reports_(reports), plan_(plan) {}
+  // `is_forked` is false if the test program's own process runs the body.
+  Body(TestEngine& engine, const Reports& reports, BodyPlan plan, bool is_forked)
+      : engine_(engine), is_forked_(is_forked), reports_(reports), plan_(std::move(plan)) {}
   ~Body();
   Body(const Body&) = delete;
   Body& operator=(const Body&) = delete;
@@ -67,7 +63,7 @@ class Body {
   void AllowLeaks() { allows_leaks_ = true; }
   void AllowUnreachedFaults() { allows_unreached_faults_ = true; }
   [[nodiscard]] bool has_reports() const { return !reports_.empty(); }
-  [[nodiscard]] bool forked() const { return again_ == nullptr; }
+  [[nodiscard]] bool forked() const { return is_forked_; }
 
   // Whether a longjmp(3) of client code to this stack pointer leaves the body.
   [[nodiscard]] bool JumpLeavesBody(uintptr_t stack) const;
@@ -84,14 +80,15 @@ class Body {
   [[nodiscard]] std::string Read(const std::string& key);
   // Returns when the service is not stopped.
   void AwaitService(const char* function_name);
+  void NoteStepsOfPlan();
   void ReportUnreachedFaults();
   [[noreturn]] void End(std::string_view ending);
 
-  const std::function<void()> again_;
+  TestEngine& engine_;
+  const bool is_forked_;
   Reports reports_;
-  const BodyPlan& plan_;
+  BodyPlan plan_;
   int32_t steps_ = 0;         // the steps that the body has added to those of the plan
-  std::set<int> later_;       // threads of After: their numbers
   std::string answer_;        // of Get
   std::string trace_answer_;  // of TraceText
   uintptr_t body_frame_ = 0;

@@ -17,7 +17,6 @@
 
 #include "sim/injection/counted/world_client.h"
 #include "sim/preload/facts/own_file.h"
-#include "sim/world/kernel/shared/memory.h"
 #include "testing/unit/refusal.h"
 
 namespace cmapsim {
@@ -137,12 +136,12 @@ void ForEachArray(const auto& visit) {
   }
 }
 
-void ShareCounts() {
+}  // namespace
+
+void ShareCoverage() {
   ForEachArray(
       [](const auto& array, char* shared) { MoveCounts(array, array.own.data(), shared); });
 }
-
-}  // namespace
 
 void PrepareCoverage() {
   ProgramCoverage& coverage = TheCoverage();
@@ -153,8 +152,7 @@ void PrepareCoverage() {
 void BeginCoverage() {
   if (TheCoverage().arrays.empty()) return;
   for (const CounterArray& array : TheCoverage().arrays) std::ranges::fill(array.own, 0);
-  TheAdopted().before_end = &ShareCounts;
-  pthread_atfork(&ShareCounts, nullptr, nullptr);  // a child must not inherit counts
+  pthread_atfork(&ShareCoverage, nullptr, nullptr);  // a child must not inherit counts
 }
 
 void CollectCoverage() {

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "sim/core/time.h"
-#include "sim/injection/caller.h"
 #include "sim/plan/fairness/fair_faults.h"
 #include "sim/plan/trace/trace.h"
+#include "testing/unit/engines/test_engine.h"
 
 namespace cmapsim {
 inline namespace unit {
@@ -83,7 +83,7 @@ struct GeneratedFaults {
 }  // namespace
 
 const cmapsim_fault_row* GeneratedFault(size_t index) {
-  const HarnessScope harness;
+  const EngineScope harness;
   static const auto* const all = new GeneratedFaults;
   return index < all->rows.size() ? &all->rows[index] : nullptr;
 }

@@ -14,10 +14,12 @@
 #include <cstring>
 #include <string>
 
-#include "sim/injection/caller.h"
 #include "sim/injection/counted/real_calls.h"
 #include "sim/world/corosync/setup.h"
 #include "testing/unit/body.h"
+#include "testing/unit/engines/hosted_body.h"
+#include "testing/unit/engines/property_case.h"
+#include "testing/unit/engines/test_engine.h"
 #include "testing/unit/forked_body.h"
 #include "testing/unit/generated_faults.h"
 #include "testing/unit/lasting_mocks.h"
@@ -61,11 +63,12 @@ void WriteTraceIfAsked(std::string name, const std::string& trace) {
   }
 }
 
+template <decltype(&RunBody) kRun>
 const cmapsim_result* Run(const char* name, void (*body)(void* context), void* context) {
   if (Body::Current() != nullptr) {
     Body::Current()->Fail("", 0, "cmapsim_run: a body cannot run another test");
   }
-  BodyEnd end = RunBody(body, context);
+  BodyEnd end = kRun(body, context);
   WriteTraceIfAsked(name, end.trace);
   Result().Fill(std::move(end));
   const std::string& errors = Result().other_errors();
@@ -84,7 +87,7 @@ Body& CurrentBodyOrAbort(const char* function_name) {
 
 void SetValue(const char* key, const char* value) {
   Body& body = CurrentBodyOrAbort("cmapsim_set");
-  const HarnessScope harness;
+  const EngineScope harness;
   const auto parsed = ValueOfText(key, value);
   if (!parsed) {
     body.Fail("", 0,
@@ -96,7 +99,7 @@ void SetValue(const char* key, const char* value) {
 
 void SetString(const char* key, const char* text) {
   Body& body = CurrentBodyOrAbort("cmapsim_set_string");
-  const HarnessScope harness;
+  const EngineScope harness;
   const Value value = Value::String(text);
   body.ChangeKey("cmapsim_set_string", key, &value);
 }
@@ -111,7 +114,7 @@ T ValueOrFail(const char* function_name, ErrorOr<T> result) {
 const void* GetAs(const char* key, const char* type, size_t* size) {
   static auto* const answer = new Value;
   Body& body = CurrentBodyOrAbort("cmapsim_get_as");
-  const HarnessScope harness;
+  const EngineScope harness;
   const char* const text = body.Get(key);
   const std::string expected = std::string("; expected a value of type ") + type;
   if (text == nullptr) body.Fail("", 0, std::string("The key ") + key + " is missing" + expected);
@@ -125,33 +128,33 @@ const void* GetAs(const char* key, const char* type, size_t* size) {
 
 void InjectText(const char* name, const char* text, int64_t nth, bool at_once) {
   Body& body = CurrentBodyOrAbort(name);
-  const HarnessScope harness;
+  const EngineScope harness;
   body.Inject(name, ValueOrFail(name, FaultOfText(text, nth)), at_once);
 }
 
 void InjectIntoCall(const char* name, FaultKind kind, const char* function, const char* key,
                     int64_t nth, int64_t value) {
   Body& body = CurrentBodyOrAbort(name);
-  const HarnessScope harness;
+  const EngineScope harness;
   body.Inject(name, ValueOrFail(name, FaultOfCall(kind, function, key, nth, value)));
 }
 
 void ReloadSettings(const cmapsim_setting* settings, size_t count) {
   const char* const name = "cmapsim_reload";
   Body& body = CurrentBodyOrAbort(name);
-  const HarnessScope harness;
+  const EngineScope harness;
   body.ChangeCluster(name, ValueOrFail(name, ReloadStep({settings, count})));
 }
 
 void SetMember(const char* name, uint32_t node, bool joins, const char* address) {
   Body& body = CurrentBodyOrAbort(name);
-  const HarnessScope harness;
+  const EngineScope harness;
   body.ChangeCluster(name, ValueOrFail(name, MemberStep(node, joins, address)));
 }
 
 void LoadPlan(const char* path) {
   Body& body = CurrentBodyOrAbort("cmapsim_load_plan");
-  const HarnessScope harness;
+  const EngineScope harness;
   std::string text;
   const int fd = Real().openat(AT_FDCWD, path, O_RDONLY | O_CLOEXEC);
   char block[4096];
@@ -186,7 +189,7 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): the table's n
 
 extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_host_1 = {
     .size = sizeof(cmapsim_host),
-    .run = &Run,
+    .run = &Run<&RunBody>,
     .fail = &Fail,
     .report =
         [](cmapsim_kind kind, const char* file, int line, const char* message) {
@@ -256,4 +259,6 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
                     const char* address) { SetMember("cmapsim_join_node", node, true, address); },
     .leave_node = [](uint32_t node) { SetMember("cmapsim_leave_node", node, false, nullptr); },
     .is_real_corosync = [] { return g_has_real_corosync ? 1 : 0; },
+    .run_case = &Run<&RunCase>,
+    .prepare_cases = &PreloadVirtualHost,
 };

@@ -69,6 +69,9 @@ struct cmapsim_host {
   void (*join_node)(uint32_t node, const char* address);
   void (*leave_node)(uint32_t node);
   int (*is_real_corosync)(void);
+  const struct cmapsim_result* (*run_case)(const char* name, void (*body)(void* context),
+                                           void* context);
+  void (*prepare_cases)(char** argv); /* engines/hosted_body.h */
 };
 /* NOLINTEND(modernize-redundant-void-arg) */
 

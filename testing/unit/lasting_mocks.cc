@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "sim/injection/caller.h"
 #include "sim/preload/facts/own_file.h"
 #include "testing/unit/body.h"
+#include "testing/unit/engines/test_engine.h"
 
 namespace cmapsim {
 inline namespace unit {
@@ -71,24 +71,24 @@ void FindMocks(bool (*verify)(void* mock)) {
 
 void CallWithMocks(void (*body)(void* context), void* context) {
   if (g_mocks == nullptr || !Body::Current()->forked()) return body(context);
-  SetClient(Caller::kHarness);
+  CallerInBody() = Caller::kHarness;
   // Never free these, because destructors would run test code. The process ends after the body.
   static auto& inherited = *new std::set<std::weak_ptr<void>, std::owner_less<>>;
   static auto& kept = *new std::vector<Expectation>;
   static auto& expecting = *new std::vector<void*>;
   ForEachFunction(
       [](void* /*mock*/, const auto& all) { inherited.insert(all.begin(), all.end()); });
-  SetClient(Caller::kClient);
+  CallerInBody() = Caller::kClient;
   body(context);
   if (Body::Current()->has_reports()) return;
-  SetClient(Caller::kHarness);
+  CallerInBody() = Caller::kHarness;
   ForEachFunction([](void* mock, std::vector<Expectation>& all) {
     kept.insert(kept.end(), all.begin(), all.end());
     // Expectations from before the body are left out, because the test program verifies them.
     std::erase_if(all, [](const Expectation& one) { return inherited.contains(one); });
     if (!all.empty()) expecting.push_back(mock);
   });
-  SetClient(Caller::kClient);
+  CallerInBody() = Caller::kClient;
   for (void* const mock : expecting) g_verify(mock);
 }
 

@@ -8,8 +8,8 @@
 #include <csetjmp>
 #include <cstdint>
 
-#include "sim/injection/counted/world_client.h"
 #include "testing/unit/body.h"
+#include "testing/unit/engines/test_engine.h"
 
 namespace cmapsim {
 inline namespace unit {
@@ -25,7 +25,7 @@ uintptr_t StackOf(const __jmp_buf_tag* buffer) {
 
 [[noreturn]] void Jump(const char* name, __jmp_buf_tag* buffer, int value) {
   Body* const body = Body::Current();
-  if (InWorld() && body != nullptr && body->JumpLeavesBody(StackOf(buffer)))
+  if (body != nullptr && CallerInBody() == Caller::kClient && body->JumpLeavesBody(StackOf(buffer)))
     body->EndAfterLongjmp();
   using Function = void (*)(__jmp_buf_tag*, int);
   reinterpret_cast<Function>(dlsym(RTLD_NEXT, name))(buffer, value);

@@ -24,7 +24,7 @@ namespace cmapsim {
 inline namespace unit {
 
 inline constexpr size_t kRecordsSize = size_t{1} << 20;
-inline constexpr size_t kTopics = CMAPSIM_NOTE_STEPS + 1;
+inline constexpr size_t kTopics = CMAPSIM_NOTE_WORLD + 1;
 inline constexpr size_t kNoteSize = size_t{1} << 20;
 // The text of a plan stands behind the records. The notes follow, so a long log displaces no
 // failure.
@@ -67,6 +67,9 @@ class Reports {
   void Note(cmapsim_topic topic, std::string_view text);
   [[nodiscard]] bool HasNote(cmapsim_topic topic) const { return head_->note_sizes[topic] > 0; }
   [[nodiscard]] Notes ReadNotes() const;
+
+ protected:
+  [[nodiscard]] void* memory() const { return head_; }
 
  private:
   struct Head {

@@ -19,7 +19,7 @@
 #include "sim/core/error_or.h"
 #include "sim/core/process/files.h"
 #include "sim/injection/counted/world_client.h"
-#include "sim/preload/program_calls.h"
+#include "testing/unit/engines/test_engine.h"
 #include "testing/unit/refusal.h"
 
 // ThreadSanitizer's fstat calls our __fxstat, so that must call our own fstat.
@@ -131,10 +131,10 @@ void PrepareThreadSanitizer() {
 std::unordered_set<uintptr_t>* g_body_blocks = nullptr;
 
 void OnAllocation(const volatile void* block, size_t /*size*/) {
-  if (!InClient()) return;
-  const HarnessScope harness;
+  if (CallerInBody() != Caller::kClient) return;
+  const EngineScope harness;
   const UntimedCalls unnoticed;
-  if (IsAllocatingForLibcmap()) {
+  if (g_test_engine->IsAllocatingForLibcmap()) {
     g_program->lsan_ignore(const_cast<const void*>(block));  // its leaks are not the client's
   } else {
     g_body_blocks->insert(~reinterpret_cast<uintptr_t>(block));
@@ -142,8 +142,8 @@ void OnAllocation(const volatile void* block, size_t /*size*/) {
 }
 
 void OnFree(const volatile void* block) {
-  if (!InClient()) return;
-  const HarnessScope harness;
+  if (CallerInBody() != Caller::kClient) return;
+  const EngineScope harness;
   const UntimedCalls unnoticed;
   g_body_blocks->erase(~reinterpret_cast<uintptr_t>(block));
 }
@@ -167,6 +167,8 @@ void PrepareSanitizers(const cmapsim_program* program) {
   }
   if (program->tsan_acquire != nullptr) PrepareThreadSanitizer();
 }
+
+bool HasThreadSanitizer() { return g_program->tsan_acquire != nullptr; }
 
 void WatchAllocations() {
   if (g_program->lsan_check == nullptr) return;

@@ -16,6 +16,7 @@ inline constexpr int kLeakStatus = 23;  // as LeakSanitizer's own
 
 // Refuses a sanitizer that would miss defects. It may execute the program again.
 void PrepareSanitizers(const cmapsim_program* program);
+[[nodiscard]] bool HasThreadSanitizer();
 
 void WatchAllocations();
 // Whether LeakSanitizer has found a leak. It has then printed its report.

@@ -76,6 +76,8 @@ std::string MessageWithLocation(const Report& report) {
 
 }  // namespace
 
+bool HasSanitizerReport(std::string_view errors) { return !SanitizerReportsIn(errors).empty(); }
+
 void TestResult::AddEnding() {
   const auto ending = EndingOf(end_.trace);
   if (!ending) return;

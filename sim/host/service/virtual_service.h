@@ -167,6 +167,11 @@ class VirtualService : private server::Endpoint::Below {
 
   // Carries out a step of a peer, of the service itself or of its cluster, at once.
   cmap::CsError CarryOut(const Step& step);
+  // What the faults of the service have counted in this run.
+  [[nodiscard]] const server::Endpoint::Counts& counts() const { return counts_; }
+  // Injects the faults of a request into the oldest connection, which has made none. It does
+  // nothing over sockets, as Server::CarryOutCommand explains.
+  void CountRequestAtOnce();
 
  private:
   void ReadFromClient(int connection);

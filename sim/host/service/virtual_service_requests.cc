@@ -38,6 +38,13 @@ bool VirtualService::Admit(int index) {
   return admitted;
 }
 
+void VirtualService::CountRequestAtOnce() {
+  for (int i = 0; i < connection_count_; ++i) {
+    const VirtualConnection& c = connection(i);
+    if (c.stage == VirtualConnection::Stage::kEstablished && c.shm) return void(Admit(i));
+  }
+}
+
 bool VirtualService::Raise(int signal, std::optional<Nanos> undone_after_ns) {
   const bool kills = signal == SIGKILL;
   kills ? Kill() : Stop();

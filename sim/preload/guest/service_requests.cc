@@ -12,6 +12,7 @@
 #include "sim/core/process/files.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/service/server/endpoint.h"
+#include "sim/service/server/planned_service.h"
 #include "sim/world/init/service/corosync_state.h"
 #include "sim/world/kernel/shared/record.h"
 
@@ -45,6 +46,11 @@ std::string AskService(const Plan& plan, int64_t step) {
   return answer;
 }
 
+ErrorOr<void> ErrorIn(const std::string& answer) {
+  if (answer.starts_with("error: ")) return Error(answer.substr(answer.find(' ') + 1));
+  return {};
+}
+
 }  // namespace
 
 std::string RequestStep(const Step& step) {
@@ -75,9 +81,13 @@ ErrorOr<void> AddFault(const Fault& fault, bool at_once) {
   if (HasCorosync()) return {};
   Plan one;
   one.faults.push_back(fault);
-  const std::string answer = AskService(one, at_once ? server::kAtOnce : 0);
-  if (answer.starts_with("error: ")) return Error(answer.substr(answer.find(' ') + 1));
-  return {};
+  return ErrorIn(AskService(one, at_once ? server::kAtOnce : 0));
+}
+
+ErrorOr<void> RestartServiceWith(const Plan& plan) {
+  for (const Step& step : plan.steps) ExpectWait(step.after_ns.value_or(0));
+  for (const Fault& fault : plan.faults) ExpectWait(DelayOf(fault));
+  return ErrorIn(AskService(plan, server::kReplacesPlan));
 }
 
 std::vector<FirstKey> LastKeys() {

@@ -19,6 +19,8 @@ std::string RequestStep(const Step& step);
 // Adds a fault to the world's plan. A fault of the service counts from now on. `at_once`: the
 // simulated service does not wait for a request.
 [[nodiscard]] ErrorOr<void> AddFault(const Fault& fault, bool at_once = false);
+// Starts the simulated service again with this plan, in a world that began with an empty one.
+[[nodiscard]] ErrorOr<void> RestartServiceWith(const Plan& plan);
 // The keys that the service had when it was stopped or killed last.
 [[nodiscard]] std::vector<FirstKey> LastKeys();
 // Counts of what clients have left behind in the service and in the world's /dev/shm.

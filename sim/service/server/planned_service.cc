@@ -137,12 +137,28 @@ tl::expected<void, std::string> PlannedService::ListenOnControlSocket() {
   return {};
 }
 
-bool PlannedService::Run(std::optional<Nanos> begin) {
-  const Nanos begin_ns = begin.value_or(RealNow());
+void PlannedService::ScheduleStepsOfPlan() {
   const std::vector<Step>& steps = options_.plan.steps;
   for (size_t i = 0; i < steps.size(); ++i) {
-    scheduler_.At(begin_ns + steps[i].after_ns.value_or(0), kStep, static_cast<int64_t>(i));
+    scheduler_.At(begin_ns_ + steps[i].after_ns.value_or(0), kStep, static_cast<int64_t>(i));
   }
+}
+
+void PlannedService::ReplacePlan(int user, Plan plan) {
+  service_.Kill();
+  options_.plan = std::move(plan);
+  keys_ = cmap::FirstKeysOf(options_.plan);
+  service_.Reconfigure(options_.plan.transport, options_.plan.seed);
+  for (const Fault& fault : options_.plan.faults) service_.Arm(fault);
+  ScheduleStepsOfPlan();
+  const auto started = service_.Start();
+  SendToUser(user, started ? "CS_OK" : "error: " + started.error());
+}
+
+bool PlannedService::Run(std::optional<Nanos> begin) {
+  begin_ns_ = begin.value_or(RealNow());
+  ScheduleStepsOfPlan();
+  const std::vector<Step>& steps = options_.plan.steps;
   while (!failed_) {
     const Nanos now_ns = RealNow();
     while (const auto due = scheduler_.PopDue(now_ns)) {
@@ -387,6 +403,7 @@ void PlannedService::ExecuteEncodedOrder(int user, std::string_view order) {
   auto plan = order.size() < sizeof number ? std::nullopt : DecodePlan(order.substr(sizeof number));
   if (!plan) return SendToUser(user, "error: the order cannot be decoded");
   std::memcpy(&number, order.data(), sizeof number);
+  if (number == kReplacesPlan) return ReplacePlan(user, *std::move(plan));
   if (!plan->faults.empty()) return ArmFaults(user, *plan, number == kAtOnce);
   if (plan->steps.empty()) {
     const PersistentCounters& state = service_.state();

@@ -25,6 +25,7 @@
 // and EncodePlan of that step or of a fault. Such a step is one of the plan, and its `after` counts
 // from now. An order never waits: the answer is "dead" or "stopped" if the service cannot give one.
 // That of an empty plan is CS_OK with the numbers `clients` and `damaged` of PersistentCounters.
+// With the number kReplacesPlan, the order is a whole plan, with which the service starts again.
 #pragma once
 
 #include <sys/types.h>
@@ -45,6 +46,9 @@
 #include "sim/service/server/service_process.h"
 
 namespace cmapsim::server {
+
+// Only a service that began with an empty plan, and has had no client or order, takes this order.
+inline constexpr int64_t kReplacesPlan = -2;
 
 struct PlannedServiceOptions {
   Plan plan;
@@ -100,6 +104,8 @@ class PlannedService {
   };
 
   [[nodiscard]] tl::expected<void, std::string> ListenOnControlSocket();
+  void ScheduleStepsOfPlan();
+  void ReplacePlan(int user, Plan plan);
   void Say(const std::string& line) const;
   void CarryOut(const Step& step, int user);
   void ScheduleOrCarryOut(const Step& step, int user);
@@ -126,6 +132,7 @@ class PlannedService {
   ServiceProcess service_;
   OtherServices others_;
   Scheduler scheduler_;
+  Nanos begin_ns_ = 0;  // from when the steps of the plan count
   int signals_ = -1;
   int listener_ = -1;
   std::map<int, User> users_;  // by descriptor

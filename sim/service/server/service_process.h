@@ -39,6 +39,11 @@ class ServiceProcess {
   [[nodiscard]] bool alive() const { return pid_ > 0; }
   [[nodiscard]] bool stopped() const { return stopped_; }
   [[nodiscard]] PersistentCounters& state() const { return *state_; }
+  // Processes that start later have this transport and seed.
+  void Reconfigure(Transport transport, uint64_t seed) {
+    options_.transport = transport;
+    options_.seed = seed;
+  }
   // Arms a fault for processes that start later. A running one must get a command.
   void Arm(const Fault& fault);
   [[nodiscard]] const std::vector<ArmedFault>& faults() const { return options_.faults; }

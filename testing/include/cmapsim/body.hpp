@@ -137,7 +137,8 @@ inline void ForkDeathTests() {
   if (TheFrameworks().in_body && &death_test_style != nullptr) death_test_style = "fast";
 }
 
-inline Outcome RunBody(const std::string& name, const std::function<void()>& body) {
+inline Outcome RunBody(const std::string& name, const std::function<void()>& body,
+                       decltype(&cmapsim_run) run = &cmapsim_run) {
   const auto call = [](void* function) {
     TheFrameworks().in_body = true;
     if (InProperty()) Mark(CMAPSIM_NOTE_PROPERTY);
@@ -150,7 +151,7 @@ inline Outcome RunBody(const std::string& name, const std::function<void()>& bod
   frameworks.googletest.before();
   frameworks.rapidcheck.before();
   const cmapsim_result* const r =
-      cmapsim_run(name.c_str(), call, const_cast<std::function<void()>*>(&body));
+      run(name.c_str(), call, const_cast<std::function<void()>*>(&body));
   frameworks.in_body = false;  // with CMAPSIM_NO_FORK the body has run in this process
   frameworks.rapidcheck.after();
   frameworks.googletest.after();

@@ -69,8 +69,8 @@ struct cmapsim_fuzz_target {
  * if the client makes a call that is neither simulated nor harmless. */
 int cmapsim_fuzz(const uint8_t* data, size_t size, const struct cmapsim_fuzz_target* target);
 
-/* The header of an input names its format, and cmapsim's mutator always writes one. An input
- * without a header has format 1, unless CMAPSIM_FUZZ_FORMAT is 2. */
+/* The header of an input names its format, and cmapsim's mutator always writes one. An input without
+ * a header has format 1, unless CMAPSIM_FUZZ_FORMAT is 2. */
 int cmapsim_fuzz_format_2(const uint8_t* data, size_t size,
                           const struct cmapsim_fuzz_target* target);
 #if defined(CMAPSIM_FUZZ_FORMAT) && CMAPSIM_FUZZ_FORMAT + 0 == 2

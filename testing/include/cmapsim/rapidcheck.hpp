@@ -28,7 +28,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cmapsim/gtest_adapter.hpp>
-#include <cmapsim/injected_faults.hpp>
+#include <cmapsim/property_summary.hpp>
 #include <cmapsim/rapidcheck_adapter.hpp>
 #include <cmapsim/test.hpp>
 #include <cstddef>
@@ -39,6 +39,11 @@
 #include <tuple>
 #include <utility>
 #include <vector>
+
+// Tells libcmapsim_test to load the virtual host before main.
+extern "C" {
+__attribute__((weak, visibility("default"))) char cmapsim_has_properties = 1;
+}
 
 namespace cmapsim {
 
@@ -217,21 +222,24 @@ void AwaitQuiet(const Faults& faults, std::chrono::nanoseconds reconnect = std::
   } while (ServiceState() != CMAPSIM_RUNNING);
 }
 
-// Runs a body in a world of its own, as a case of the property that calls this. The macros of
-// RapidCheck and GoogleTest work in it, and so does CMAPSIM_CHECK. After the last case of a
-// property that passes, a line on standard error says in how many cases each fault was injected.
+// Runs a body with a simulated corosync of its own, as a case of the property that calls this. The
+// macros of RapidCheck and GoogleTest work in it, and so does CMAPSIM_CHECK. After the last case of
+// a property that passes, standard error says where the cases ran and which faults they had.
 inline void Property(const std::function<void()>& body) {
-  const internal::Outcome outcome = internal::RunBody("property", [&body] {
+  internal::PropertySummary& summary = internal::PropertySummary::Of(body);
+  const auto with_faults = [&body] {
     AllowUnreachedFaults();
     body();
-  });
+  };
+  const internal::Outcome outcome = internal::RunBody(
+      "property", with_faults, summary.needs_worlds() ? &cmapsim_run : &cmapsim_run_case);
   // A failed RC_ASSERT fails only the case, because a test may expect that rc::check fails. No test
   // expects any other failure, such as a crash, so that also fails the running GoogleTest test.
   if (outcome.by_googletest || (!outcome.result.passed && !outcome.by_rapidcheck)) {
     internal::TellTest(outcome);
   }
   const rc::detail::CaseResult end = internal::CaseOf(outcome);
-  internal::InjectedFaults::OfProgram().Count(body, end.type, outcome.result.trace);
+  summary.Count(end.type, outcome.result.trace, internal::Noted(CMAPSIM_NOTE_WORLD));
   if (end.type != rc::detail::CaseResult::Type::Success) throw rc::detail::CaseResult(end);
 }
 

@@ -71,9 +71,7 @@ class RapidCheckAdapter : public rc::detail::PropertyContext, private std::strea
 
   void Enter() {
     Context() = this;
-    // The handler may be set already: a body that loads a plan begins again, and with
-    // CMAPSIM_NO_FORK it does so in the same process.
-    if (std::get_terminate() != &Terminate) terminate_ = std::set_terminate(&Terminate);
+    terminate_ = std::set_terminate(&Terminate);
   }
 
   void Leave() {

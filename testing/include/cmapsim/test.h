@@ -84,6 +84,11 @@ struct cmapsim_result {
 const struct cmapsim_result* cmapsim_run(const char* name, void (*body)(void* context),
                                          void* context);
 
+/* For cmapsim/rapidcheck.hpp, which loads the virtual host: like cmapsim_run, but the body runs there
+ * if it can. If it cannot, or fails there, it runs again in a world. */
+const struct cmapsim_result* cmapsim_run_case(const char* name, void (*body)(void* context),
+                                              void* context);
+
 /* For adapters of test frameworks. The functions below work only in a body. Elsewhere they call this
  * handler, which fails the running test and does not return. Without one they abort. */
 void cmapsim_on_wrong_use(void (*handler)(const char* message));
@@ -111,7 +116,8 @@ enum cmapsim_topic {
   CMAPSIM_NOTE_LOG = 2,        /* of RC_LOG */
   CMAPSIM_NOTE_TAGS = 3,       /* of RC_TAG */
   CMAPSIM_NOTE_PROPERTY = 4,   /* not empty: the body is one case of a property */
-  CMAPSIM_NOTE_STEPS = 5       /* cmapsim's own: the arguments of steps, for the report */
+  CMAPSIM_NOTE_STEPS = 5,      /* cmapsim's own: the arguments of steps, for the report */
+  CMAPSIM_NOTE_WORLD = 6       /* why the result of cmapsim_run_case is that of a world */
 };
 /* Appends to the topic's text, which holds 1 MiB. */
 void cmapsim_note(enum cmapsim_topic topic, const char* text, size_t size);
@@ -256,8 +262,8 @@ void cmapsim_after(int64_t delay_ns, void (*function)(void* context), void* cont
 /* In a body: plans, traces and leaks. --------------------------------------------------------- */
 
 /* Runs the test with a plan's initial keys, transport, faults, schedule and steps of others. This
- * must be the body's first call: the body then begins again, with the plan. Relative paths count
- * from the working directory. */
+ * must be the body's first call. A real corosync may have to start again for it, and the body then
+ * begins again too. Relative paths count from the working directory. */
 void cmapsim_load_plan(const char* path);
 /* The same with the text of a plan. */
 void cmapsim_use_plan(const char* plan);

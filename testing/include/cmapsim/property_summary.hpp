@@ -1,4 +1,4 @@
-// Part of cmapsim/rapidcheck.hpp: counts the faults that were injected in the cases of a property.
+// Part of cmapsim/rapidcheck.hpp: notes where the cases of a property run, and counts their faults.
 #pragma once
 
 #include <rapidcheck.h>
@@ -16,31 +16,35 @@ namespace internal {
 
 // RapidCheck does not tell when a property ends. So a property is known by the type of its body,
 // and has ended when as many cases have passed as RapidCheck asks for, or when another one begins.
-class InjectedFaults {
+class PropertySummary {
  public:
-  static InjectedFaults& OfProgram() {
-    static InjectedFaults counts;
-    return counts;
-  }
-  ~InjectedFaults() { Print(); }
-
-  void Count(const std::function<void()>& function, rc::detail::CaseResult::Type end, const std::string& trace) {
+  static PropertySummary& Of(const std::function<void()>& function) {
+    static PropertySummary summary;
 #ifdef __cpp_rtti
     const void* const body = &function.target_type();
 #else
-    const void* const body = function ? this : nullptr;
+    const void* const body = function ? &summary : nullptr;
 #endif
-    if (body_ != body) {
-      Print();
-      body_ = body;
-      has_failed_ = false;
+    if (summary.body_ != body) {
+      summary.Print();
+      summary.body_ = body;
+      summary.has_failed_ = false;
     }
+    return summary;
+  }
+  ~PropertySummary() { Print(); }
+
+  bool needs_worlds() const { return !why_worlds_.empty(); }
+
+  void Count(rc::detail::CaseResult::Type end, const std::string& trace, const std::string& why_worlds) {
+    if (!needs_worlds()) why_worlds_ = why_worlds;
     if (end == rc::detail::CaseResult::Type::Failure) {
       has_failed_ = true;
       Forget();
     }
     if (end != rc::detail::CaseResult::Type::Success) return;
     for (const std::string& name : NamesIn(trace)) ++cases_with_[name];
+    if (!needs_worlds()) ++hosted_cases_;
     if (++cases_ == rc::detail::configuration().testParams.maxSuccess) Print();
   }
 
@@ -48,10 +52,10 @@ class InjectedFaults {
   // "5 * 0 host.poll.errno nth=2" gives "host.*.errno".
   static std::set<std::string> NamesIn(const std::string& trace) {
     std::set<std::string> names;
-    std::istringstream lines(trace);
-    for (std::string time, mark, number, name, line; std::getline(lines, line);) {
-      if (line.find('*') == line.npos) continue;
-      std::istringstream(line) >> time >> mark >> number >> name;
+    for (size_t at = trace.find('*'); at != trace.npos; at = trace.find('*', at + 1)) {
+      const size_t begin = trace.rfind('\n', at) + 1;
+      std::string time, mark, number, name;
+      std::istringstream(trace.substr(begin, trace.find('\n', at) - begin)) >> time >> mark >> number >> name;
       if (mark.size() != 1 || mark.front() != '*') continue;
       const size_t call = name.find('.') + 1;
       const size_t last = name.rfind('.');
@@ -63,21 +67,26 @@ class InjectedFaults {
 
   void Print() {
     if (cases_ == rc::detail::configuration().testParams.maxSuccess || (cases_ > 0 && !has_failed_)) {
-      std::cerr << "cmapsim: faults that were injected, in how many of " << cases_
+      std::cerr << "cmapsim: cases on the virtual host: " << hosted_cases_;
+      if (needs_worlds()) std::cerr << "; in worlds: " << cases_ - hosted_cases_ << ", because " << why_worlds_;
+      std::cerr << "\ncmapsim: faults that were injected, in how many of " << cases_
                 << (cases_ == 1 ? " case:" : " cases:") << (cases_with_.empty() ? " none" : "") << "\n";
       for (const auto& one : cases_with_) std::cerr << "  " << one.first << " " << one.second << "\n";
     }
     Forget();
+    why_worlds_.clear();
   }
 
   void Forget() {
-    cases_ = 0;
+    cases_ = hosted_cases_ = 0;
     cases_with_.clear();
   }
 
   const void* body_ = nullptr;
   bool has_failed_ = false;  // the cases that pass may then be those of shrinking
   int cases_ = 0;
+  int hosted_cases_ = 0;
+  std::string why_worlds_;  // empty: the cases run on the virtual host
   std::map<std::string, int> cases_with_;  // by fault
 };
 

@@ -1,0 +1,278 @@
+// Where the cases of a property run, and that the virtual host and worlds agree on them.
+#include <corosync/cmap.h>
+#include <fcntl.h>
+#include <gtest/gtest.h>
+#include <poll.h>
+#include <sys/eventfd.h>
+#include <sys/mman.h>
+#include <syslog.h>
+#include <unistd.h>
+
+#include <chrono>
+#include <cmapsim/rapidcheck.hpp>
+#include <csignal>
+#include <cstdio>
+#include <cstdlib>
+#include <functional>
+#include <map>
+#include <random>
+#include <sstream>
+#include <string>
+#include <thread>
+#include <utility>
+#include <vector>
+
+namespace {
+
+using namespace std::chrono_literals;
+using Body = std::function<void()>;
+using testing::internal::CaptureStderr;
+using testing::internal::CaptureStdout;
+using testing::internal::GetCapturedStderr;
+using testing::internal::GetCapturedStdout;
+
+struct Case : cmapsim::Result {
+  std::string why_world;
+};
+
+Case RunCase(const Body& body) {
+  return {cmapsim::internal::RunBody("case", body, &cmapsim_run_case).result,
+          cmapsim::internal::Noted(CMAPSIM_NOTE_WORLD)};
+}
+
+bool Has(const std::string& text, const std::string& part) { return text.find(part) != text.npos; }
+
+// The lines of the API level, without their times.
+std::string EventsIn(const std::string& trace) {
+  std::string events;
+  std::istringstream lines(trace);
+  for (std::string time, mark, rest; lines >> time >> mark && std::getline(lines, rest);) {
+    if (mark != "|") events += mark + rest + "\n";
+  }
+  return events;
+}
+
+void ExpectSameOnBothEngines(const Body& body) {
+  const Case hosted = RunCase(body);
+  const cmapsim::Result world = cmapsim::Run("unit test", body);
+  EXPECT_TRUE(hosted.passed) << hosted.message;
+  EXPECT_EQ(hosted.why_world, "");
+  EXPECT_EQ(EventsIn(hosted.trace), EventsIn(world.trace));
+}
+
+cmap_handle_t Connect() {
+  cmap_handle_t handle = 0;
+  CMAPSIM_CHECK(cmap_initialize(&handle) == CS_OK);
+  return handle;
+}
+
+void TrackKeys(cmap_handle_t handle, cmap_notify_fn_t notify, void* data = nullptr) {
+  cmap_track_handle_t track = 0;
+  cmap_track_add(handle, "app.", CMAP_TRACK_PREFIX | CMAP_TRACK_ADD | CMAP_TRACK_MODIFY, notify,
+                 data, &track);
+}
+
+void TrackAndDispatch() {
+  cmap_handle_t handle = 0;
+  if (cmap_initialize(&handle) != CS_OK) return;
+  TrackKeys(handle, [](auto, auto, auto, auto, auto, auto, auto) {});
+  cmapsim::Set("app.a", uint32_t{1});
+  cmapsim::Advance(3h);
+  cmap_dispatch(handle, CS_DISPATCH_ALL);
+  uint32_t value = 0;
+  cmap_get_uint32(handle, "app.a", &value);
+  cmap_finalize(handle);
+}
+
+TEST(Engines, AgreeOnTheService) {
+  ExpectSameOnBothEngines([] {
+    cmapsim::UsePlan(
+        "cmapsim: 1\ntransport: socket\nadded_keys: [{key: app.b, value: uint8:1}]\n"
+        "steps: [{op: set, by: service, key: app.b, value: uint8:2, after: 1h}]\n"
+        "faults: [{fault: service.reply.error, error: CS_ERR_TRY_AGAIN, nth: 3}]\n");
+    CMAPSIM_CHECK(cmapsim::Get("app.b") == "uint8:1");
+    TrackAndDispatch();
+    cmapsim::Stop();
+    CMAPSIM_CHECK(cmapsim::ServiceState() == CMAPSIM_STOPPED && cmapsim::Get("app.b") == "uint8:2");
+    cmapsim::Continue();
+    cmapsim::Inject("service.process.pause, delay: 1m");
+    cmapsim::After(1s, [] { cmapsim::Set("app.c", uint8_t{3}); });
+    TrackAndDispatch();
+    cmapsim::Kill();
+    CMAPSIM_CHECK(cmapsim::ServiceState() == CMAPSIM_DEAD && cmapsim::Get("app.c") == "uint8:3");
+    cmapsim::Start();
+    CMAPSIM_CHECK(cmapsim::Get("app.b") == "uint8:1" && cmapsim::Get("app.c").empty());
+    cmapsim_join_node(2, nullptr);
+    const cmapsim_setting token = {"totem.token", "uint32:5000"};
+    cmapsim_reload(&token, 1);
+    CMAPSIM_CHECK(cmapsim::Get<uint32_t>("runtime.config.totem.token") == 5000);
+  });
+}
+
+TEST(Engines, AgreeOnFaultsInLibcmapAndInIdleClients) {
+  ExpectSameOnBothEngines([] {
+    cmapsim::CatchSignal(SIGHUP, 0);
+    cmapsim::OnCall(cmap_track_add).Delay(2s);
+    cmapsim::OnCall(cmap_dispatch).Signal(SIGHUP);
+    cmapsim::OnCall(cmap_get_uint32).ForKey("app.*").Fail(CS_ERR_NO_MEMORY);
+    TrackAndDispatch();
+    const cmap_handle_t handle = Connect();
+    cmapsim::After(1s, [] { cmapsim::InjectNow("service.connection.close"); });
+    CMAPSIM_CHECK(cmap_dispatch(handle, CS_DISPATCH_BLOCKING) == CS_ERR_LIBRARY);
+    cmap_finalize(handle);
+  });
+}
+
+TEST(Engines, AgreeOnEachGeneratedFault) {
+  for (const std::string& fault : cmapsim::FairFaults()) {
+    SCOPED_TRACE(fault);
+    ExpectSameOnBothEngines([&] {
+      cmapsim::AllowUnreachedFaults();
+      cmapsim::Inject(fault);
+      TrackAndDispatch();
+    });
+  }
+}
+
+TEST(Engines, LetAThreadContinueAfterItsChangeOfAKey) {
+  ExpectSameOnBothEngines([] {
+    const cmap_handle_t handle = Connect();
+    TrackKeys(handle, [](auto, auto, auto, auto, auto, auto, auto) {});
+    std::thread dispatcher([handle] { cmap_dispatch(handle, CS_DISPATCH_ONE); });
+    cmapsim::Advance(1s);
+    cmapsim::Set("app.a", uint32_t{1});
+    const void* context = nullptr;
+    cmap_context_get(handle, &context);
+    dispatcher.join();
+    cmapsim::After(1s, [handle, &context] {
+      cmapsim::Set("app.a", uint32_t{2});
+      cmap_context_get(handle, &context);
+    });
+    cmap_dispatch(handle, CS_DISPATCH_ONE);
+    cmapsim::Advance(1s);
+    cmap_finalize(handle);
+  });
+}
+
+TEST(VirtualHost, RepeatsRandomNumbersAndKeepsSignalHandlers) {
+  const auto before = std::signal(SIGUSR1, SIG_IGN);
+  const Body body = [] {
+    std::raise(SIGUSR1);
+    syslog(LOG_DEBUG, "this goes nowhere");
+    cmapsim::Set("app.a", uint32_t{std::random_device()()});
+    uint32_t value = 0;
+    const cmap_handle_t handle = Connect();
+    cmap_get_uint32(handle, "app.a", &value);
+    cmap_finalize(handle);
+  };
+  const Case first = RunCase(body);
+  EXPECT_TRUE(first.passed && first.why_world.empty()) << first.message << first.why_world;
+  EXPECT_EQ(first.trace, RunCase(body).trace);
+  std::signal(SIGUSR1, before);
+}
+
+TEST(VirtualHost, FindsEachKindOfFailure) {
+  const std::map<std::string, Body> bodies = {
+      {"expected: false", [] { CMAPSIM_CHECK(false); }},
+      {"expected: !1", [] { cmapsim::After(1s, [] { CMAPSIM_CHECK(!1); }), sleep(2); }},
+      {"deadlock", [] { poll(nullptr, 0, -1); }},
+      {"SIGABRT", [] { std::abort(); }},
+      {"exit 0", [] { std::exit(0); }},
+      {"connection", [] { Connect(); }},
+      {"descriptor", [] { eventfd(0, 0); }},
+      {"mapping", [] { (void)mmap(nullptr, 4096, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0); }},
+      {"thread", [] { std::thread([] { sleep(1); }).detach(); }}};
+  for (const auto& [word, body] : bodies) {
+    const Case end = RunCase(body);
+    EXPECT_EQ(end.why_world, "a case failed") << word;
+    EXPECT_TRUE(!end.passed && Has(end.message, word)) << word << ": " << end.message;
+    EXPECT_EQ(end.trace, cmapsim::Run("unit test", body).trace);
+  }
+}
+
+TEST(VirtualHost, FailsACaseThatPassesInAWorld) {
+  const Case end = RunCase([] {
+    const int fd = eventfd(0, 0);
+    CMAPSIM_CHECK(fd < 64);
+    close(fd);
+  });
+  EXPECT_FALSE(end.passed);
+  EXPECT_EQ(end.why_world, "");
+  EXPECT_TRUE(Has(end.message, "fd < 64") && Has(end.message, "passed when it was repeated"));
+  EXPECT_TRUE(Has(end.trace, "result=64")) << end.trace;
+}
+
+TEST(VirtualHost, LeavesToWorldsWhatItCannotDoExactly) {
+  const std::map<std::string, Body> bodies = {
+      {"system", [] { CMAPSIM_CHECK(std::system("exit 3") == 3 << 8); }},
+      {"host.malloc.errno",
+       [] {
+         cmapsim_inject("host.malloc.errno, errno: ENOMEM", 1);
+         void* volatile block = std::malloc(1);
+         CMAPSIM_CHECK(block == nullptr);
+       }},
+      {"openat", [] { close(open("/dev/urandom", O_RDONLY)); }},
+      {"a limit", [] {
+         while (std::chrono::steady_clock::now().time_since_epoch() > 0s && cmapsim::Now() < 1ms) {
+         }
+       }}};
+  for (const auto& [word, body] : bodies) {
+    const Case end = RunCase(body);
+    EXPECT_TRUE(end.passed) << word << ": " << end.message;
+    EXPECT_TRUE(Has(end.why_world, word)) << word << ": " << end.why_world;
+  }
+}
+
+TEST(VirtualHost, HasNoEffectBeforeAMove) {
+  int ends[2];
+  ASSERT_EQ(pipe2(ends, O_NONBLOCK), 0);
+  std::FILE* const log = fdopen(ends[1], "w");
+  CaptureStdout();
+  CaptureStderr();
+  const Case writes = RunCase([&] {
+    std::fputs("out", stdout), std::fflush(stdout);
+    std::fputs("error", stderr);
+    std::fputs("ab", log);
+  });
+  const Case stays = RunCase([] { std::fputs("!", stdout), std::fputs("?", stderr); });
+  EXPECT_EQ(GetCapturedStdout(), "out!");
+  EXPECT_EQ(GetCapturedStderr(), "error?");
+  EXPECT_TRUE(Has(writes.why_world, "write") && stays.why_world.empty()) << writes.why_world;
+  const Case reads = RunCase([&] {
+    char byte = 0;
+    CMAPSIM_CHECK(read(ends[0], &byte, 1) == 1 && byte == 'a' && std::system(":") == 0);
+  });
+  EXPECT_TRUE(reads.passed) << reads.message;
+  char rest[8];
+  EXPECT_EQ(read(ends[0], rest, sizeof rest), 1);
+  std::fclose(log);
+  close(ends[0]);
+}
+
+TEST(Engines, BeginAPlanWithoutRunningTheBodyAgain) {
+  auto* const runs = static_cast<int*>(
+      mmap(nullptr, sizeof(int), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0));
+  const Body body = [runs] {
+    ++*runs;
+    cmapsim::Schedule{.seed = 1, .one_in = 3, .socket = true}.Begin();
+    TrackAndDispatch();
+  };
+  ExpectSameOnBothEngines(body);
+  EXPECT_EQ(*runs, 2);
+  munmap(runs, sizeof(int));
+}
+
+TEST(Property, SaysWhereItsCasesRanAndWhy) {
+  int cases = 0;
+  CaptureStderr();
+  EXPECT_TRUE(rc::check([&cases] {
+    const bool starts_program = ++cases == 4;
+    cmapsim::Property([=] { CMAPSIM_CHECK(!starts_program || std::system(":") == 0); });
+  }));
+  EXPECT_TRUE(rc::check([] { cmapsim::Property([] {}); }));
+  const std::string said = GetCapturedStderr();
+  EXPECT_TRUE(Has(said, "virtual host: 3; in worlds: 7, because a case needed system\n")) << said;
+  EXPECT_TRUE(Has(said, "cases on the virtual host: 10\n")) << said;
+}
+
+}  // namespace

@@ -1,0 +1,91 @@
+#include "testing/unit/engines/body_process.h"
+
+#include <dlfcn.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <csignal>
+#include <cstdlib>
+
+#include "sim/core/error_or.h"
+#include "testing/unit/refusal.h"
+
+namespace cmapsim {
+inline namespace unit {
+namespace {
+
+constexpr off_t kMostCaptured = off_t{16} << 20;
+
+off_t SizeOf(int fd) {
+  struct stat status = {};
+  return fstat(fd, &status) == 0 ? status.st_size : 0;
+}
+
+void* MapReports() {
+  void* const memory = mmap(nullptr, kReportsSize, PROT_READ | PROT_WRITE,
+                            MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+  if (memory == MAP_FAILED) RefuseTests(SystemError("no memory for its reports").value());
+  return memory;
+}
+
+}  // namespace
+
+std::string PathOfTestHost() {
+  Dl_info own = {};
+  dladdr(&kMostCaptured, &own);
+  return own.dli_fname;
+}
+
+SharedReports::SharedReports() : Reports(MapReports()) {}
+
+SharedReports::~SharedReports() { munmap(memory(), kReportsSize); }
+
+void SharedReports::CopyTo(BodyEnd& end) const {
+  end.reports = Read();
+  end.notes = ReadNotes();
+  end.has_copy = has_copy();
+}
+
+CapturedStream::CapturedStream() : fd_(memfd_create("cmapsim-output", MFD_CLOEXEC)) {
+  if (fd_ < 0) RefuseTests(SystemError("no memory for its output").value());
+}
+
+CapturedStream::~CapturedStream() { close(fd_); }
+
+void CapturedStream::Replace(int stream) const {
+  dup2(fd_, stream);
+  close(fd_);
+}
+
+bool CapturedStream::IsTooLong() const { return SizeOf(fd_) > kMostCaptured; }
+
+std::string CapturedStream::Read() const {
+  std::string bytes(static_cast<size_t>(std::min(SizeOf(fd_), kMostCaptured)), '\0');
+  const ssize_t size = pread(fd_, bytes.data(), bytes.size(), 0);
+  bytes.resize(size > 0 ? static_cast<size_t>(size) : 0);
+  return bytes;
+}
+
+void RemoveTestHostFromEnvironment() {
+  const char* const preload = std::getenv("LD_PRELOAD");
+  const std::string libraries = preload == nullptr ? "" : preload;
+  const std::string path = PathOfTestHost();
+  if (const size_t own = libraries.find(path); own != libraries.npos) {
+    // Drop this library and what is listed before it, which is the test program's sanitizer.
+    setenv("LD_PRELOAD", libraries.substr(own + path.size()).c_str(), 1);
+  }
+}
+
+void PrepareProcessOfBody(const CapturedStream& errors) {
+  errors.Replace(STDERR_FILENO);
+  // Remove the test framework's crash handlers, which would run the next test in this child.
+  for (const int crash : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT, SIGSYS, SIGTRAP}) {
+    std::signal(crash, SIG_DFL);
+  }
+  RemoveTestHostFromEnvironment();
+}
+
+}  // namespace unit
+}  // namespace cmapsim

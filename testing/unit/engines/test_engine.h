@@ -1,0 +1,85 @@
+// What runs the body of a test: a world (world_engine.h), or the virtual host (host_engine.h).
+//
+// Body (../body.h) implements cmapsim/test.h with this interface, so both engines have the same rules
+// and messages. Call its functions as the harness.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "sim/core/error_or.h"
+#include "sim/core/time.h"
+#include "sim/injection/caller.h"
+#include "sim/plan/plan.h"
+
+namespace cmapsim {
+inline namespace unit {
+
+// Both hold unless the test's plan says otherwise. Unlike a plan's steps, test code reads clocks
+// while it works, so a call takes time.
+inline constexpr Nanos kHorizonOfTests = 30 * kDay;
+inline constexpr Nanos kCallTimeOfTests = 1;
+
+class TestEngine {
+ public:
+  virtual ~TestEngine() = default;
+
+  // Whose code the calling thread runs. Each engine's library has its own variable for that.
+  [[nodiscard]] virtual Caller& caller() = 0;
+  // Whether the thread is in a call of libcmap whose allocations the caller does not own.
+  [[nodiscard]] virtual bool IsAllocatingForLibcmap() = 0;
+  // False in a process that the body has forked.
+  [[nodiscard]] virtual bool IsProcessOfBody() = 0;
+  [[nodiscard]] virtual bool HasRealCorosync() = 0;
+  // Whether the body has tried to connect to the service.
+  [[nodiscard]] virtual bool HasConnected() = 0;
+
+  // Replaces the empty plan with which the body began. Returns false if that needs a new world.
+  [[nodiscard]] virtual ErrorOr<bool> BeginPlan(const Plan& plan) = 0;
+  // Answers as the service of a world does (sim/service/server/planned_service.h).
+  [[nodiscard]] virtual std::string RequestStep(const Step& step) = 0;
+  // The keys that the simulated service had when it was stopped or killed.
+  [[nodiscard]] virtual std::vector<FirstKey> LastKeys() = 0;
+  // Its occurrences count from now on. `at_once`: the service does not wait for a request.
+  [[nodiscard]] virtual ErrorOr<void> AddFault(Fault fault, bool at_once) = 0;
+  // Those of the plan come first.
+  [[nodiscard]] virtual std::vector<Fault> Faults() = 0;
+  [[nodiscard]] virtual std::string_view Trace() = 0;
+
+  // Since the body began.
+  [[nodiscard]] virtual Nanos Now() = 0;
+  virtual void Sleep(Nanos duration_ns) = 0;
+  // Calls the function as client code, in a new thread. Returns false if that cannot be started.
+  [[nodiscard]] virtual bool CallLater(Nanos delay_ns, void (*function)(void*), void* context) = 0;
+
+  // Returns a message for each kind of resource that the body has not released, except memory.
+  [[nodiscard]] virtual std::vector<std::string> Leaks() = 0;
+  // The body has returned, and its process ends next.
+  virtual void NoteReturn() = 0;
+  // The body's process ends next, with this ending of its trace.
+  virtual void NoteEnding(std::string_view ending) = 0;
+};
+
+// The engine of the body that runs in this process. Null: there is none.
+[[gnu::visibility("hidden")]] inline constinit TestEngine* g_test_engine = nullptr;
+
+// Use these two in place of t_client and HarnessScope, which know only worlds.
+[[nodiscard]] inline Caller& CallerInBody() {
+  return g_test_engine == nullptr ? t_client : g_test_engine->caller();
+}
+class EngineScope {
+ public:
+  EngineScope() = default;
+  ~EngineScope() { caller_ = before_; }
+  EngineScope(const EngineScope&) = delete;
+  EngineScope& operator=(const EngineScope&) = delete;
+
+ private:
+  Caller& caller_ = CallerInBody();
+  const Caller before_ = std::exchange(caller_, Caller::kHarness);
+};
+
+}  // namespace unit
+}  // namespace cmapsim

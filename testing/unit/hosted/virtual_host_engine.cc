@@ -1,0 +1,294 @@
+// Implements engines/host_engine.h.
+#include <linux/futex.h>
+#include <sys/mman.h>
+#include <sys/syscall.h>
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <cstdio>
+#include <deque>
+#include <new>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "sim/core/text.h"
+#include "sim/host/calls/call_watch.h"
+#include "sim/host/calls/real_calls.h"
+#include "sim/host/idle/idle_calls.h"
+#include "sim/host/machine/virtual_host.h"
+#include "sim/host/tasks/task_thread.h"
+#include "sim/plan/fairness/leaks.h"
+#include "sim/service/cmap/configuration/configuration.h"
+#include "sim/service/cmap/rules.h"
+#include "sim/service/cmap/store.h"
+#include "testing/unit/engines/host_engine.h"
+#include "testing/unit/hosted/libcmap_calls.h"
+
+namespace cmapsim {
+inline namespace unit {
+namespace {
+
+// What the test program reads after the run's process has ended.
+struct SharedRun {
+  SharedState state;
+  std::array<char, 128> lacking;
+  std::array<char, size_t{64} << 20> trace;
+};
+
+constinit SharedRun* g_shared_run = nullptr;
+
+[[noreturn]] void ExitForWorld(std::string_view lacking) {
+  SetClient(Caller::kHarness);
+  auto& text = g_shared_run->lacking;
+  text[lacking.copy(text.data(), text.size() - 1)] = '\0';
+  _exit(0);
+}
+
+// The virtual host sees no allocations and no other processes. So it also counts fewer calls than a
+// world for a signal that names no call.
+void RequireExactFault(const Fault& fault) {
+  const bool counts_all = fault.kind == FaultKind::kHostSignal && fault.call == LibcCall::kCount;
+  if (Allocates(fault.call) || counts_all || fault.process != ProgramName())
+    ExitForWorld("the fault " + FaultName(fault));
+}
+
+// These calls are harmless in a fuzzer. But a world would simulate them, or would miss the input
+// that they have consumed.
+bool DiffersInWorld(const RealSystemCall& call) {
+  const auto is = [&call](auto... numbers) { return ((call.number == numbers) || ...); };
+  const auto& a = call.arguments;
+  if (is(SYS_read, SYS_readv, SYS_preadv2, SYS_lseek, SYS_getdents64))
+    return a[0] == STDIN_FILENO || !g_host->descriptors().IsOwn(static_cast<int>(a[0]));
+  if (is(SYS_write, SYS_writev)) return a[0] == STDIN_FILENO;
+  if (is(SYS_futex)) return (a[1] & FUTEX_CMD_MASK) != FUTEX_WAKE;
+  constexpr std::string_view kSimulated[] = {"/dev/random", "/dev/urandom", "/etc/corosync"};
+  if (is(SYS_openat)) return a[1] != 0 && BeginsWithOneOf(PointerIn(a[1]), kSimulated);
+  return is(SYS_clock_gettime, SYS_gettimeofday, SYS_time, SYS_getrusage, SYS_getrandom,
+            SYS_nanosleep, SYS_clock_nanosleep);
+}
+
+void RequireExactCall(const RealSystemCall& call) {
+  const HarnessScope harness;
+  if (DiffersInWorld(call)) ExitForWorld(std::string(call.Name()) + " as a real system call");
+}
+
+static_assert(kFirstVirtualDescriptor == Descriptors::kFirst);
+
+class VirtualHostEngine final : public HostEngine {
+ public:
+  // Does once what each run would otherwise do after its fork.
+  VirtualHostEngine() { host_.service().BeginRun(plan_, keys_); }
+
+  void Clear() override {
+    trace_.Reset();
+    g_shared_run->lacking[0] = '\0';
+  }
+  void Run(const std::function<void()>& client) override;
+  std::string_view Lacking() override { return g_shared_run->lacking.data(); }
+  uint64_t CountCalls() override { return g_shared_run->state.calls; }
+  void AllowDescriptor(int fd) override { host_.descriptors().NoteSystemCall(fd, true); }
+  void CheckRead(int fd) override { RequireExactCall({SYS_read, {fd}}); }
+
+  Caller& caller() override { return t_client; }
+  bool IsAllocatingForLibcmap() override { return IsLibcmapAllocatingForItself(); }
+  bool IsProcessOfBody() override { return true; }
+  bool HasRealCorosync() override { return false; }
+  bool HasConnected() override { return host_.injector().count(LibcCall::connect) > 0; }
+
+  ErrorOr<bool> BeginPlan(const Plan& plan) override;
+  std::string RequestStep(const Step& step) override;
+  std::vector<FirstKey> LastKeys() override;
+  ErrorOr<void> AddFault(Fault fault, bool at_once) override;
+  std::vector<Fault> Faults() override { return plan_.faults; }
+  std::string_view Trace() override {
+    return {g_shared_run->trace.data(), g_shared_run->state.trace_size};
+  }
+
+  Nanos Now() override { return host_.Now(); }
+  void Sleep(Nanos duration_ns) override {
+    host_.Sleep(std::clamp<Nanos>(duration_ns, 0, kForever - 1 - Now()));
+  }
+  bool CallLater(Nanos delay_ns, void (*function)(void*), void* context) override;
+
+  std::vector<std::string> Leaks() override;
+  void NoteReturn() override { NoteEnding("finished"); }
+  void NoteEnding(std::string_view ending) override;
+
+ private:
+  static Plan WithDefaults(Plan plan) {
+    if (plan.horizon_ns <= 0) plan.horizon_ns = kHorizonOfTests;
+    plan.clock_reading_ns = plan.clock_reading_ns.value_or(kCallTimeOfTests);
+    return plan;
+  }
+  void InheritSignals();
+  [[nodiscard]] std::string ValueOfKey(const std::string& key);
+
+  Plan plan_ = WithDefaults({});
+  cmap::KeyTable keys_ = cmap::FirstKeysOf(plan_);
+  TraceWriter trace_{&g_shared_run->state, g_shared_run->trace.data(), g_shared_run->trace.size()};
+  VirtualHost host_{
+      trace_, &g_shared_run->state, ClientCode::kFuzzTarget, {.lacks = &ExitForWorld}};
+  std::deque<Step> postponed_;
+  std::deque<TaskThread> later_threads_;
+  std::set<int> later_tasks_;
+};
+
+void VirtualHostEngine::Run(const std::function<void()>& client) {
+  if (!WatchThisThread(ClientCode::kFuzzTarget))
+    ExitForWorld("a watch on its system calls, which takes Linux 5.11");
+  OnWatchedCallOfClient(&RequireExactCall);
+  AllowDescriptor(STDIN_FILENO);  // libqb closes it if it cannot make its socket
+  BeginLibcmapCalls(trace_, 0);
+  host_.Run(plan_, keys_, TraceLevel::kHost, [&] {
+    InheritSignals();
+    client();
+  });
+}
+
+// As after any fork, the body has the handlers and the mask of the test program.
+void VirtualHostEngine::InheritSignals() {
+  for (int signal = 1; signal <= kSignalMax; ++signal) {
+    struct sigaction action = {};
+    if (signal != SIGSYS && Real().sigaction(signal, nullptr, &action) == 0)
+      host_.signals().SetAction(signal, action);
+  }
+  sigset_t blocked;
+  Real().sigprocmask(SIG_BLOCK, nullptr, &blocked);
+  host_.tasks().current().blocked_signals = MaskOf(blocked);
+}
+
+ErrorOr<bool> VirtualHostEngine::BeginPlan(const Plan& plan) {
+  if (host_.tasks().several() || Now() > kMicrosecond || host_.descriptors().open_count() > 0)
+    ExitForWorld("a plan after other work");
+  std::ranges::for_each(plan.faults, &RequireExactFault);
+  plan_ = WithDefaults(plan);
+  keys_ = cmap::FirstKeysOf(plan_);
+  host_.client_random() = Random(plan_.seed);
+  host_.injector().BeginRun(plan_);
+  host_.time().BeginRun(plan_);
+  host_.waits().BeginRun(plan_);
+  host_.service().BeginRun(plan_, keys_);
+  BeginLibcmapCalls(trace_, std::ssize(plan_.steps));
+  for (const Step& step : plan_.steps) host_.OtherStep(step);
+  return true;
+}
+
+std::string VirtualHostEngine::ValueOfKey(const std::string& key) {
+  std::string answer = "CS_ERR_NOT_EXIST";
+  const auto take = [&](std::string_view name, const cmap::ValueView& value) {
+    if (name == key) answer = "CS_OK " + FormatValue(cmap::OfMap(value));
+  };
+  const cmap::Service& maps = host_.service().maps();
+  if (MapOfKey(key) != kIcmap) {
+    maps.ForEachKey(MapOfKey(key), take);
+  } else if (const auto value = maps.Peek(key)) {
+    take(key, *value);
+  }
+  return answer;
+}
+
+std::string VirtualHostEngine::RequestStep(const Step& step) {
+  VirtualService& service = host_.service();
+  host_.time().RunDueEvents();
+  host_.time().Progress();
+  host_.time().Expect(Now());
+  std::string answer = !service.alive() ? "dead" : service.stopped() ? "stopped" : "";
+  if (step.op == Op::kGet && step.by == Actor::kClient) {
+    if (answer.empty()) answer = ValueOfKey(*step.key);
+  } else if (step.op == Op::kService) {
+    host_.CarryOut(step);
+    answer = "CS_OK";
+  } else if (service.stopped()) {
+    host_.OtherStep(postponed_.emplace_back(step));
+  } else {
+    const std::string result = CsErrorName(static_cast<int64_t>(service.CarryOut(step)));
+    trace_.BeginLine(Now(), '@').Int(step.id).Word(OpName(step.op)).Word(result).End();
+    if (answer.empty()) answer = result;
+  }
+  return answer;
+}
+
+std::vector<FirstKey> VirtualHostEngine::LastKeys() {
+  std::vector<FirstKey> keys;
+  host_.service().maps().ForEachKey(kIcmap, [&](std::string_view key, const auto& value) {
+    keys.push_back({std::string(key), cmap::OfMap(value)});
+  });
+  return keys;
+}
+
+ErrorOr<void> VirtualHostEngine::AddFault(Fault fault, bool at_once) {
+  RequireExactFault(fault);
+  VirtualService& service = host_.service();
+  host_.time().RunDueEvents();
+  const FaultRow& row = RowOf(fault.kind);
+  if (fault.nth > 0 && !row.OfLibcmap())  // those have counts of their own
+    fault.nth += row.OfHost() ? host_.injector().Occurred(fault) : service.counts().Of(row.counts);
+  plan_.faults.push_back(fault);
+  host_.injector().BeginAddedFaults();
+  if (at_once && !service.stopped()) service.CountRequestAtOnce();
+  return {};
+}
+
+bool VirtualHostEngine::CallLater(Nanos delay_ns, void (*function)(void*), void* context) {
+  // Unlike VirtualHost::StartThread, this goes through the pthread_create of a sanitizer.
+  TaskThread& thread = later_threads_.emplace_back();
+  if (!thread.Start()) return false;
+  ClientThread& task = host_.StartThreadOn(thread, [=, this, begin_ns = Now()] {
+    WatchThisThread(ClientCode::kFuzzTarget);
+    Sleep(delay_ns - (Now() - begin_ns));
+    SetClient(Caller::kClient);
+    function(context);
+    SetClient(Caller::kHarness);
+  });
+  later_tasks_.insert(task.number);
+  return true;
+}
+
+// These messages are short, because the case is repeated in a world, which describes the leak.
+std::vector<std::string> VirtualHostEngine::Leaks() {
+  const auto threads = std::ranges::count_if(host_.tasks().all(), [this](const auto& task) {
+    return task->number != 0 && !task->finished && !later_tasks_.contains(task->number);
+  });
+  if (threads > 0) return {"The test left " + Count(threads, "thread") + " running."};
+  std::vector<std::string> leaks;
+  bool has_rings = false;
+  if (host_.descriptors().open_count() > 0) {
+    const auto traced = OpenDescriptorsIn(Trace());
+    host_.descriptors().ForEach([&](int fd, const VirtualFile& /*file*/) {
+      const OpenDescriptor open = traced.contains(fd) ? traced.at(fd) : OpenDescriptor{"pipe"};
+      has_rings = has_rings || open.has_rings;
+      if (open.concerns_library) return;
+      leaks.push_back("The test leaked descriptor " + std::to_string(fd) + " (" +
+                      (open.handle.empty() ? open.call : "connection " + open.handle) + ").");
+    });
+  }
+  if (const size_t mappings = host_.client_mappings().size(); mappings > 0 && !has_rings)
+    leaks.push_back("The test leaked " + Count(mappings, "mapping") + ".");
+  return leaks;
+}
+
+void VirtualHostEngine::NoteEnding(std::string_view ending) {
+  // Flush as the client, because writing to a file of the test program needs a world.
+  host_.tasks().current().keeps_turn = true;
+  SetClient(Caller::kClient);
+  std::fflush(nullptr);
+  SetClient(Caller::kHarness);
+  trace_.BeginLast(Now(), '=').Word(ending).EndLast();
+}
+
+}  // namespace
+}  // namespace unit
+}  // namespace cmapsim
+
+// Returns null if there is no memory.
+extern "C" cmapsim::HostEngine* cmapsim_make_host_engine() {
+  using namespace cmapsim;  // NOLINT(google-build-using-namespace)
+  void* const memory = mmap(nullptr, sizeof(SharedRun), PROT_READ | PROT_WRITE,
+                            MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+  if (memory == MAP_FAILED) return nullptr;
+  g_shared_run = static_cast<SharedRun*>(memory);
+  return new VirtualHostEngine;
+}
