@@ -9,6 +9,8 @@ cc_binary(
         "*.h",
     ]),
     data = LIVE + [
+        ":mocked_tests",
+        ":simulated_tests",
         "//:fuzz_example",
         "//fixtures/clusters",
         "//fixtures/drivers:driver.py",
@@ -23,3 +25,31 @@ cc_binary(
         "@system//:cmap",
     ],
 )
+
+[cc_binary(
+    name = name,
+    srcs = [
+        "measured/quota_tests.cc",
+        "//:fixtures/example_workspace/client/quota.c",
+        "//:fixtures/example_workspace/client/quota.h",
+    ],
+    local_defines = defines,
+    deps = deps + [
+        "@system//:gtest_main",
+        "@system//:rapidcheck",
+    ],
+) for name, defines, deps in [
+    (
+        "mocked_tests",
+        ["MOCKED"],
+        ["@system//:corosync_headers"],
+    ),
+    (
+        "simulated_tests",
+        [],
+        [
+            "//testing",
+            "@system//:cmap",
+        ],
+    ),
+]]

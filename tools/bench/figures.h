@@ -15,6 +15,8 @@ void CompareFaults();
 void ComparePrograms();
 // Compares how many executions per second fuzz targets reach.
 void CompareFuzzing();
+// Compares a unit test and a case of a property with the same tests of a mocked libcmap.
+void CompareUnitTests();
 // Compares requests to cmapsim's own service, and as steps of a live plan, with a bare loop of
 // requests to corosync.
 void CompareRequests();

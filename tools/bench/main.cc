@@ -42,6 +42,7 @@ int main(int argc, char** argv) {
   cmapsim::CompareFaults();
   cmapsim::ComparePrograms();
   cmapsim::CompareFuzzing();
+  cmapsim::CompareUnitTests();
   cmapsim::CompareRequests();
   cmapsim::RegisterScaling();
   cmapsim::CountingReporter reporter;
