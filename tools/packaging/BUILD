@@ -44,6 +44,8 @@ filegroup(
         "//testing:cmapsim-fuzz.pc.in",
         "//testing:fuzz_files",
         "//testing:library_file",
+        "//testing/bindings:libcmapsim_test.so",
+        "//testing/bindings:pytest_cmapsim.py",
         "//testing/include:header_files",
         "//tools:client_test",
         "//tools:cluster_runner",
