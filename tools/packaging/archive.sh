@@ -16,7 +16,7 @@ needed() {
 }
 
 # RUNPATH holds only for the file that has it. So what is tested keeps the system's libraries.
-mapfile -d '' programs < <(find "$own" -type f ! -name commit ! -name '*.a' ! -name '*.ld' -print0)
+mapfile -d '' programs < <(find "$own" -type f ! -name commit ! -name '*.a' ! -name '*.ld' ! -name '*.py' -print0)
 for program in "${programs[@]}"; do
   mapfile -t paths < <(needed "$program")
   ((${#paths[@]})) || continue
