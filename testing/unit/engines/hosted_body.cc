@@ -22,6 +22,7 @@
 #include "sim/plan/host_calls.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/trace/line.h"
+#include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/corosync/setup.h"
 #include "sim/world/kernel/shared/capacity.h"
 #include "testing/unit/body.h"
@@ -55,6 +56,9 @@ ErrorOr<HostEngine*> MakeHostEngine() {
   if (make == nullptr) return Error("the property was loaded after the program had started");
   HostEngine* const engine = make();
   if (engine == nullptr) RefuseTests(SystemError("no memory for its trace").value());
+  // Build the parser's tables now, or each case would build them again.
+  static_cast<void>(
+      ParsePlan("cmapsim: 1\nfaults: [{fault: host.poll.errno, errno: EINTR}]\n", ""));
   return engine;
 }
 
