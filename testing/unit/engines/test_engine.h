@@ -1,7 +1,7 @@
 // What runs the body of a test: a world (world_engine.h), or the virtual host (host_engine.h).
 //
-// Body (../body.h) implements cmapsim/test.h with this interface, so both engines have the same rules
-// and messages. Call its functions as the harness.
+// Body (../body.h) implements cmapsim/test.h with this interface, so both engines have the same
+// rules and messages. Call its functions as the harness.
 #pragma once
 
 #include <string>
