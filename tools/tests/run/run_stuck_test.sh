@@ -25,6 +25,8 @@ expect 1 'limit cpu-time' "$cmapsim" run --cpu-limit=100ms -- "$work/stuck" comp
 shows_busy computes
 expect 1 'livelock calls' "$cmapsim" run --call-limit=5000 -- "$work/stuck" calls
 shows_busy calls
+expect 1 'limit output' "$cmapsim" run --output-limit=1KiB -- yes
+prints 'thread 0 runs'
 
 test_case 'the threads of a child'
 expect 1 'thread 0 waits in wait4' "$cmapsim" run -- sh -c "'$work/stuck' locks; exit"

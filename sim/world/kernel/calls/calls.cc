@@ -216,8 +216,8 @@ long OwnCall(Call& call) {
     for (;;) Wait(kNothing, kNever);
   }
   if (request == kTraceIsFull) {
-    // A test that retries forever ends like this, so it needs its stacks and its coverage.
-    if (TheAdopted().expected) StopAtEnd(Own().index);
+    // Code that retries forever ends like this, so it needs its stacks and its coverage.
+    StopAtEnd(Own().index);
     NotifyAdoptedOfEnd();
     EndWorld(WorldEnd::kTrace, Own().index);
   }

@@ -157,6 +157,7 @@ std::span<const iovec> PartsToWrite(const Call& call, iovec& single) {
 void CountOutput(uint64_t bytes) {
   TheFiles().written += bytes;
   if (TheConfig().output_limit != 0 && TheFiles().written > TheConfig().output_limit) {
+    StopAtEnd(Own().index);
     EndWorld(WorldEnd::kOutput, Own().index);
   }
 }
