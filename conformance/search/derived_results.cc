@@ -6,7 +6,8 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <unordered_map>
+#include <utility>
+#include <vector>
 
 #include "conformance/spec/clause.h"
 #include "sim/core/lists.h"
@@ -77,15 +78,21 @@ std::string WhyNotOffered(const TargetInfo& target, std::string_view clause) {
   return function.empty() ? "" : "not offered: " + function;
 }
 
+// Sorts numbers and moves each result once, because `cmap_test` does this for each of its tests.
 void SortByClause(std::vector<Result>& results) {
-  std::unordered_map<std::string_view, size_t> order;
-  for (const Clause& clause : ClauseRegister::Get().clauses()) {
-    order.emplace(clause.id, order.size());
+  const ClauseRegister& all = ClauseRegister::Get();
+  std::vector<std::pair<ptrdiff_t, size_t>> order;  // the clause's position, and the result's
+  for (const Result& result : results) {
+    const Clause* const clause = all.Find(result.clause);
+    order.emplace_back(
+        clause == nullptr ? std::ssize(all.clauses()) : clause - all.clauses().data(),
+        order.size());
   }
-  std::ranges::stable_sort(results, {}, [&order](const Result& result) {
-    const auto at = order.find(result.clause);
-    return at == order.end() ? order.size() : at->second;
-  });
+  std::ranges::sort(order);
+  std::vector<Result> sorted;
+  sorted.reserve(results.size());
+  for (const auto& [clause, index] : order) sorted.push_back(std::move(results[index]));
+  results = std::move(sorted);
 }
 
 }  // namespace
