@@ -315,12 +315,15 @@ void AddOtherSuspects(const History& history, const Operation& call, Observation
     const bool kills = other.step->op == Op::kService && other.step->action == ServiceAction::kKill;
     return other.called < call.returned && (kills || other.hits.Has(DispatchRow::kDeath));
   };
+  // A request also waits without an injected fault, as when a step has stopped the service.
+  const bool has_waited = call.hits.Has(DispatchRow::kDelay) ||
+                          (call.step->op != Op::kDispatch && call.Took() >= kSecond);
   const std::string_view clause = FunctionClauses(call.step->op).returns;
   for (const auto& [has_met, fault] :
        {std::pair(call.hits.Has(FaultMeaning::kAnswers), SituationId::kUnderRefusal),
         {call.hits.Has(DispatchRow::kSignal), SituationId::kUnderSignal},
         {std::ranges::any_of(history.operations, has_killed), SituationId::kUnderDeath},
-        {call.hits.Has(DispatchRow::kDelay), SituationId::kUnderDelay}}) {
+        {has_waited, SituationId::kUnderDelay}}) {
     if (has_met) seen.suspects.push_back({clause, fault, outcome, true});
   }
 }

@@ -6,6 +6,7 @@
 #include "conformance/search/check/result_builder.h"
 #include "conformance/search/judged_case.h"
 #include "conformance/search/rehearsals.h"
+#include "conformance/targets/interruption.h"
 
 namespace cmapsim {
 inline namespace search {
@@ -13,6 +14,10 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 using std::chrono::milliseconds;
+
+// After Ctrl-C, a check takes at most this long to shrink its causes, and to explain them.
+constexpr milliseconds kShrinkingGrace{1000};
+constexpr milliseconds kExplainingGrace{3000};
 
 // Returns a report that only says what is checked.
 TargetReport EmptyReportOf(const CheckContext& check) {
@@ -28,7 +33,9 @@ TargetReport EmptyReportOf(const CheckContext& check) {
   return report;
 }
 
-TargetReport RunPhases(const CheckContext& check, const std::vector<Property>& properties) {
+TargetReport RunPhases(RunnerOptions options, std::vector<std::unique_ptr<Target>>& targets,
+                       const std::vector<Property>& properties) {
+  const CheckContext check(options, targets);
   TargetReport report = EmptyReportOf(check);
   CheckFindings findings(check);
   CheckSearch search(check, [&findings](const SearchJob& job, std::string_view clause) {
@@ -44,15 +51,21 @@ TargetReport RunPhases(const CheckContext& check, const std::vector<Property>& p
   const ResultBuilder results(check, search, findings);
   results.WriteCoverage(report);
   results.WriteResults(report);
+  options.interrupted = &WasInterrupted;  // a time limit ends only the search
   const bool is_complete = search.problem().empty();
-  if (is_complete && findings.CanShrink()) {
+  if ((is_complete || search.problem() == kInterrupted) && findings.CanShrink()) {
+    // The first cause gets a share of this time, and needs the rest of the grace to be written.
+    if (WasInterrupted())
+      options.shrink_limit = std::min(options.shrink_limit, kShrinkingGrace / 2);
+    const InterruptionGrace grace(kShrinkingGrace);
     const Clock::time_point searched = Clock::now();
     findings.Shrink(search.jobs(), report,
-                    std::min(searched + check.options.shrink_limit, check.options.shrink_deadline));
+                    std::min(searched + options.shrink_limit, options.shrink_deadline));
     report.shrink_time = std::chrono::duration_cast<milliseconds>(Clock::now() - searched);
     results.WriteResults(report);
   }
-  if (is_complete) results.ExplainCauses(report);
+  const InterruptionGrace grace(kExplainingGrace);
+  results.ExplainCauses(report);
   report.problem = is_complete ? findings.unwritten() : search.problem();
   return report;
 }
@@ -81,7 +94,7 @@ ErrorOr<TargetChecker> TargetChecker::Open(const RunnerOptions& options) {
 
 ErrorOr<TargetReport> TargetChecker::Check(const std::vector<Property>& properties,
                                            const RunnerOptions& options) {
-  TargetReport report = RunPhases(CheckContext(options, targets_), properties);
+  TargetReport report = RunPhases(options, targets_, properties);
   if (report.target.starts_threads && IsBad(report)) return Error(std::string(kCannotJudgeThreads));
   if (const auto ran = rehearsals_->Check(); !ran && report.problem.empty())
     report.problem = ran.error();

@@ -61,6 +61,14 @@ std::string EndingText(const History& history) {
                      history.ending_detail);
 }
 
+// Whether the call has not returned, and that is the failure. A dispatch may rightly go on waiting
+// after a wrong callback.
+bool FailsToReturn(const History& history, const Operation& call, const Observation& seen) {
+  const bool waits =
+      history.ending == EndingKind::kDeadlock || history.ending == EndingKind::kStall;
+  return call.returned == kNotReturned && !(waits && seen.aspect == ObservationTopic::kCallback);
+}
+
 std::string HeadlineOf(const History& history, const Operation* call, const Observation& seen) {
   if (seen.aspect == ObservationTopic::kLeftovers)
     return "after the last cmap_finalize: " + seen.outcome;
@@ -68,13 +76,14 @@ std::string HeadlineOf(const History& history, const Operation* call, const Obse
   const Step& step = *call->step;
   std::string text = IsLibraryCall(step.op) ? FunctionOf(step.op) : std::string(OpName(step.op));
   if (step.op == Op::kDispatch) text += "(" + DispatchModeName(step.mode) + ")";
-  if (call->returned == kNotReturned) {
+  if (FailsToReturn(history, *call, seen)) {
     return text + (history.ending == EndingKind::kCrash
                        ? fmt::format(" crashes with {}", history.ending_detail)
                    : history.ending == EndingKind::kExit
                        ? " ends the process: " + EndingText(history)
                        : " never returns: " + EndingText(history));
   }
+  if (call->returned == kNotReturned) return text + ": " + DepartureText(seen);
   text += fmt::format(" returns {}", call->result);
   if (step.op == Op::kDispatch) text += " after " + Count(call->callbacks, "callback");
   if (call->Took() >= kSecond) text += " (it took " + FormatDuration(call->Took()) + ")";
@@ -240,15 +249,15 @@ Failure FailureOf(const Plan& plan, std::string_view trace, const Observation& s
   Failure failure = {AbbreviateLongWords(HeadlineOf(history, call, seen))};
   if (!seen.suspects.empty()) failure.headline += ", after " + seen.suspects[0].fault.Sentence();
   const Clause* const clause = ClauseRegister::Get().Find(seen.clause);
-  const bool returns = call == nullptr || call->returned != kNotReturned;
   // Do not quote the clause if it only promises that the function succeeds, or if the run crashed.
   if (clause != nullptr && !seen.clause.ends_with(".returns") &&
       history.ending != EndingKind::kCrash)
     failure.promise = clause->text;
   std::string expected = ExpectedText(seen);
-  if (!returns && seen.conformity == Conformity::kDeparts)
+  if (call != nullptr && FailsToReturn(history, *call, seen) &&
+      seen.conformity == Conformity::kDeparts)
     expected += "; expected the call to return";
-  if (returns && call != nullptr) expected += AllowedErrorsText(*call);
+  if (call != nullptr && call->returned != kNotReturned) expected += AllowedErrorsText(*call);
   AddSteps(plan, history, call, expected, failure);
   failure.output = LastLines(output);
   return failure;
