@@ -149,8 +149,11 @@ std::string ElementsOfTestCase(const TargetReport& report, const ClauseResults& 
     return JunitElement("error", {{"message", message}, {"type", "evidence"}});
   }
   if (shown) {
+    // Tools that show JUnit results hide the output of passing cases, so a departure is skipped.
     const std::string known = DescribeKnownDepartures(clause);
-    return known.empty() ? "" : JunitElement("system-out", {}, known);
+    return known.empty()
+               ? ""
+               : JunitElement("skipped", {{"type", "known departure"}, {"message", known}});
   }
   // Name each reason once, even if several properties give it.
   std::vector<std::string> reasons;
@@ -188,20 +191,11 @@ std::string SuitesOfCheck(const RecordedCheck& report) {
   suite.AddProperty("cases_left_out", std::to_string(report.cases_left_out));
   suite.AddProperty("outcome", report.outcome.line);
   for (const CheckCause& cause : report.causes) suite.AddProperty("cause", DescribeCause(cause));
-  // Tools that show JUnit results hide the output of passing cases. So each known departure is also
-  // a skipped case in a separate suite.
-  JunitSuite departures(target.name + ": known departures",
-                        ClassName(target.name) + ".known_departures");
-  for (const ClauseResults& clause : ClausesOf(report)) {
+  for (const ClauseResults& clause : ClausesOf(report))
     suite.AddCase(clause.sum.clause, ElementsOfTestCase(report, clause));
-    const std::string known = DescribeKnownDepartures(clause);
-    if (known.empty()) continue;
-    departures.AddCase(clause.sum.clause,
-                       JunitElement("skipped", {{"type", "known departure"}, {"message", known}}));
-  }
   if (!report.problem.empty()) suite.AddCompleteness(report.problem);
   const std::chrono::duration<double> time = report.search_time + report.shrink_time;
-  return suite.Text(time.count()) + departures.Text();
+  return suite.Text(time.count());
 }
 
 std::string WithValidCharacters(std::string_view text) {

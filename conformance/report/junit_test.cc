@@ -3,6 +3,7 @@
 #include <expat.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cstring>
 #include <map>
 
@@ -93,13 +94,13 @@ TargetReport SomeReport() {
 TEST(JunitTest, HasASuiteForEachTargetAndOneCaseForEachClause) {
   const Parsed xml = Parse(JunitOf({{SomeReport(), SomeReport()}}));
   ASSERT_EQ(xml.error, "");
-  ASSERT_EQ(xml.Named("testsuite").size(), 4U) << "and one for the known departures of each";
-  EXPECT_EQ(xml.Named("testcase").size(), 16U);
+  ASSERT_EQ(xml.Named("testsuite").size(), 2U);
+  EXPECT_EQ(xml.Named("testcase").size(), 14U);
   const Attributes& suite = xml.Named("testsuite")[0]->attributes;
   EXPECT_EQ(suite.at("name"), "libcmap, simulated, shm");
   EXPECT_EQ(suite.at("tests"), "7");
   EXPECT_EQ(suite.at("failures"), "2");
-  EXPECT_EQ(suite.at("skipped"), "2");
+  EXPECT_EQ(suite.at("skipped"), "3");
   const Attributes& first = xml.Named("testcase")[0]->attributes;
   EXPECT_EQ(first.at("name"), "a.pass");
   EXPECT_EQ(first.at("classname"), "libcmap.simulated.shm");
@@ -137,12 +138,12 @@ TEST(JunitTest, AClauseThatIsJudgedAsAnotherIsACaseOfItsOwn) {
                     Of("a.known_as", "", kKnown, kPass, "as a.known: so"),
                     Of("a.not_judged", "", kNotReached, kNotReached, "advice")};
   const Parsed xml = Parse(JunitOf({{report}}));
-  ASSERT_EQ(xml.Named("testcase").size(), 4U) << "one again, as a known departure";
+  ASSERT_EQ(xml.Named("testcase").size(), 3U);
   ASSERT_EQ(xml.Named("failure").size(), 1U);
   EXPECT_EQ(xml.Named("failure")[0]->attributes.at("message"), "as a.fails: it fails");
   EXPECT_EQ(xml.Named("failure")[0]->text.find("property:"), std::string::npos);
-  EXPECT_EQ(xml.Named("system-out")[0]->text, "expected fail: as a.known: so\n");
-  EXPECT_EQ(xml.Named("skipped")[0]->attributes.at("message"), "not reached: advice");
+  EXPECT_EQ(xml.Named("skipped")[0]->attributes.at("message"), "expected fail: as a.known: so\n");
+  EXPECT_EQ(xml.Named("skipped")[1]->attributes.at("message"), "not reached: advice");
 }
 
 TEST(JunitTest, CompatibilityThatIsNotClaimedDoesNotFail) {
@@ -155,20 +156,17 @@ TEST(JunitTest, AClauseThatNoCaseJudgedIsSkippedWithTheReason) {
   const Parsed xml = Parse(JunitOf({{SomeReport()}}));
   const auto skipped = xml.Named("skipped");
   ASSERT_EQ(skipped.size(), 3U) << "a.both passed by one of its properties";
-  EXPECT_EQ(skipped[0]->attributes.at("message"),
+  EXPECT_EQ(skipped[1]->attributes.at("message"),
             "not reached: did not arise; skipped: needs a daemon");
-  EXPECT_EQ(skipped[1]->attributes.at("message"), "inconclusive: several were right");
+  EXPECT_EQ(skipped[2]->attributes.at("message"), "inconclusive: several were right");
 }
 
 // Tools that show results hide the output of passing cases.
-TEST(JunitTest, AKnownDepartureIsAlsoASkippedCase) {
+TEST(JunitTest, AKnownDepartureIsOneSkippedCase) {
   const Parsed xml = Parse(JunitOf({{SomeReport()}}));
-  const Element& suite = *xml.Named("testsuite").back();
-  EXPECT_EQ(suite.attributes.at("name"), "libcmap, simulated, shm: known departures");
-  EXPECT_EQ(suite.attributes.at("tests"), "1");
-  EXPECT_EQ(suite.attributes.at("skipped"), "1");
-  EXPECT_EQ(xml.Named("testcase").back()->attributes.at("name"), "a.known");
-  const Attributes& skipped = xml.Named("skipped").back()->attributes;
+  const auto is_it = [](const Element* one) { return one->attributes.at("name") == "a.known"; };
+  EXPECT_EQ(std::ranges::count_if(xml.Named("testcase"), is_it), 1);
+  const Attributes& skipped = xml.Named("skipped").front()->attributes;
   EXPECT_EQ(skipped.at("type"), "known departure");
   EXPECT_EQ(skipped.at("message"), "expected fail: one: departs (known: it is so)\n");
 }

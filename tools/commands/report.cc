@@ -46,8 +46,9 @@ ErrorOr<std::string> FormatResultsAs(const std::vector<ResultFile>& files, const
     return PageOfClusters(files, traces);
   if (auto fits = CheckReportable(files); !fits) return Error(fits.error());
   if (format == "json") return FormatJson(all.targets, all.searches);
+  if (format == "junit") return FormatJunit(all);
   if (has_cluster_results)
-    return Error("clusters have only a page and JSON; expected --format=html");
+    return Error("clusters have only a page, JSON and JUnit XML; expected --format=html");
   if (format == "markdown") return FormatChecklist(files);
   if (format == "html") return PageOfFiles(files);
   if (std::string text = FormatChromeTrace(files); !text.empty()) return text;
@@ -127,7 +128,7 @@ Command AddReport(CommandLine& line, const std::string& findings_directory) {
       line.AddSubcommand("report", "Show results of checks, sweeps and fuzzing as one page");
   report.AddOption("results", takes::kResults, options->results, "Files of results").Required();
   report.SetFailure(FailWith);  // a missing file is not a usage error
-  report.AddChoice("--format", {"html", "markdown", "perfetto", "json"}, options->format,
+  report.AddChoice("--format", {"html", "markdown", "perfetto", "json", "junit"}, options->format,
                    "Format of the report (default: html)");
   report.AddOption("--output", takes::kPath, options->output,
                    "Write the report to PATH (default: standard output)");
