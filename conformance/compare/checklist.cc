@@ -1,9 +1,12 @@
 #include "conformance/compare/checklist.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <string_view>
 #include <utility>
 
+#include "conformance/report/known_departures.h"
 #include "conformance/spec/clause.h"
 #include "sim/core/lists.h"
 
@@ -56,10 +59,10 @@ std::string CheckboxPrefix(bool done) { return done ? "- [x] " : "- [ ] "; }
 // Merges lines that differ only in their target.
 using ByTarget = InOrder<std::string, std::vector<std::string>>;
 
-std::vector<std::string> FormatBoxes(const ByTarget& all, bool done) {
+std::vector<std::string> FormatBoxes(const ByTarget& all) {
   std::vector<std::string> lines;
   for (const auto& [begin, targets] : all) {
-    lines.push_back(CheckboxPrefix(done) + begin + " In " + Few(targets, 1) + ".");
+    lines.push_back(CheckboxPrefix(/*done=*/false) + begin + " In " + Few(targets, 1) + ".");
   }
   return lines;
 }
@@ -74,12 +77,11 @@ std::vector<std::string> ListCauses(const std::vector<ResultFile>& files) {
       }
     }
   }
-  return FormatBoxes(lines, /*done=*/false);
+  return FormatBoxes(lines);
 }
 
 // Lists the clauses with this verdict.
-std::vector<std::string> ListClausesWith(const std::vector<ResultFile>& files, Verdict verdict,
-                                         bool done) {
+std::vector<std::string> ListClausesWith(const std::vector<ResultFile>& files, Verdict verdict) {
   ByTarget lines;
   for (const ResultFile& file : files) {
     for (const RecordedTarget& target : file.targets) {
@@ -91,7 +93,29 @@ std::vector<std::string> ListClausesWith(const std::vector<ResultFile>& files, V
       }
     }
   }
-  return FormatBoxes(lines, done);
+  return FormatBoxes(lines);
+}
+
+std::vector<std::string> ListKnownDepartures(const std::vector<ResultFile>& files) {
+  std::vector<const TargetReport*> reports;
+  for (const ResultFile& file : files) {
+    for (const RecordedTarget& target : file.targets) reports.push_back(&target);
+  }
+  const std::vector<KnownDeparture> departures = KnownDeparturesOf(reports);
+  if (departures.empty()) return {};
+  std::vector<std::string> lines = {DescribeHarm(departures) + ".", ""};
+  if (const std::string patches = DescribePatches(departures); !patches.empty())
+    lines[0] += " " + patches;
+  for (const KnownDeparture& one : departures) {
+    if (one.is_derived) continue;
+    lines.push_back(
+        CheckboxPrefix(/*done=*/true) +
+        (one.harm == Harm::kOther ? "" : fmt::format("**{}** ", HarmName(one.harm))) + "`" +
+        one.clause + "`" + (one.situation.empty() ? "" : ", " + EscapeMarkdown(one.situation)) +
+        ": " + EscapeMarkdown(one.reason) +
+        (one.patches.empty() ? "" : fmt::format(" Patch: {}.", fmt::join(one.patches, ", "))));
+  }
+  return lines;
 }
 
 std::vector<std::string> LackingClauses(const std::vector<ResultFile>& files) {
@@ -160,13 +184,13 @@ std::string FormatChecklist(const std::vector<ResultFile>& files) {
   const std::string title =
       "# cmapsim: " + std::to_string(bad) + " of " + Count(all, "target") + " to look at";
   return FitIntoChecklist(
-      title, {std::move(targets),
-              std::move(to_mend),
-              {"Known departures that no longer show",
-               ListClausesWith(files, Verdict::kUnexpectedPass, false)},
-              {"Flaky: run the check again", ListClausesWith(files, Verdict::kFlaky, false)},
-              {"Too little evidence", LackingClauses(files)},
-              {"Known departures", ListClausesWith(files, Verdict::kExpectedFail, true)}});
+      title,
+      {std::move(targets),
+       std::move(to_mend),
+       {"Known departures that no longer show", ListClausesWith(files, Verdict::kUnexpectedPass)},
+       {"Flaky: run the check again", ListClausesWith(files, Verdict::kFlaky)},
+       {"Too little evidence", LackingClauses(files)},
+       {"Known departures", ListKnownDepartures(files)}});
 }
 
 }  // namespace compare

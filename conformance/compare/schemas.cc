@@ -386,6 +386,7 @@ std::string ExpectationsSchema() {
        {"of", WithDescription({{"enum", {"library", "service"}}}, "What causes it.")},
        {"reason", kText},
        {"effect", WithDescription(kText, "What a caller gets, for the lines below the table.")},
+       {"patch", WithDescription(kText, "The correction of tools/dev/corrections.")},
        {"added", WithDescription({{"type", "integer"}}, "The revision that brought the entry.")},
        {"evidence", WithDescription(kText, "The path of a plan that shows it.")},
        {"shows", WithDescription(ArrayOf({{"enum", {"shm", "socket", "live shm", "live socket"}}}),

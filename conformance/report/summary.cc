@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "conformance/report/dispatch_table.h"
+#include "conformance/report/known_departures.h"
 #include "conformance/report/terminal/paths.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/spec/clause.h"
@@ -22,6 +23,7 @@ constexpr size_t kAlsoNamed = 6;
 constexpr size_t kLackingInSummary = 5;
 constexpr size_t kPartsInSummary = 3;
 constexpr size_t kMendedNamed = 5;
+constexpr size_t kHarmfulNamed = 3;
 
 // The name of a verdict, in the words of the summary.
 std::string_view VerdictNameInSummary(Verdict verdict) {
@@ -51,6 +53,7 @@ class Summary {
     WriteShortenedWaits();
     WriteModes();
     WritePagesByVerdict();
+    if (!fails_) WriteKnownDepartures();
     WriteUnmetSituations();
     WriteFixedDepartures();
     WriteCauses();
@@ -163,6 +166,23 @@ class Summary {
     if (!of_service.empty()) {
       out_ += fmt::format("not offered by the service: {}\n", fmt::join(of_service, ", "));
     }
+  }
+
+  void WriteKnownDepartures() {
+    std::vector<const TargetReport*> reports;
+    for (const TargetReport& report : reports_) reports.push_back(&report);
+    const std::vector<KnownDeparture> departures = KnownDeparturesOf(reports);
+    if (departures.empty()) return;
+    out_ += "\n" + DescribeHarm(departures) + "; `cmapsim explain CLAUSE` describes them.\n";
+    std::map<Harm, std::vector<std::string>> harmful;
+    for (const KnownDeparture& one : departures) {
+      for (const Harm harm : one.harms) harmful[harm].push_back(one.clause);
+    }
+    harmful.erase(Harm::kOther);
+    for (const auto& [harm, clauses] : harmful)
+      out_ += fmt::format("  {}: {}\n", HarmName(harm), Few(clauses, kHarmfulNamed));
+    if (const std::string patches = DescribePatches(departures); !patches.empty())
+      out_ += patches + "\n";
   }
 
   void WriteUnmetSituations() {

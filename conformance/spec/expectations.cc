@@ -196,6 +196,7 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
   if (!e.concerns_service && of != "library") fields.Refuse("of", "expected library or service");
   e.reason = fields.Text("reason");
   e.effect = fields.TextOr("effect", "");
+  e.patch = fields.TextOr("patch", "");
   e.added = ReadRevision(fields, "added");
   e.evidence = fields.Text("evidence");
   e.shows = fields.TextsOrNone("shows");

@@ -22,6 +22,7 @@
 //       of: service             # optional: the service causes it, with any library
 //       reason: why it departs, in a sentence
 //       effect: what a caller gets, in a sentence   # optional: shown below the table
+//       patch: libcmap-empty-buffer   # optional: the correction of tools/dev/corrections
 //       added: 2                # optional: copies of earlier revisions inherit the entry
 //       evidence: fixtures/plans/...yaml
 //       shows: [shm, live shm]  # optional: where the evidence showed it
@@ -100,6 +101,7 @@ struct Expectation {
   std::string since_libqb = {};
   std::string reason;
   std::string effect = {};
+  std::string patch = {};
   int64_t added = 0;  // the revision of corosync's file that brought the entry; 0: the first
   std::string evidence;
   // "shm", "socket": simulated, over that transport. "live shm", "live socket": with a real daemon.

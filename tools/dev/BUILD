@@ -52,6 +52,7 @@ sh_test(
         "wrong_daemons/table.py",
         "//docs:corosync/findings-corosync.md",
         "//fixtures/clusters",
+        "//fixtures/expectations:corosync.yaml",
         "//fixtures/expectations:corosync_cluster.yaml",
         "//fixtures/plans",
     ],

@@ -53,6 +53,7 @@ test('the headline says the worst first', () => {
   const ofTargets = (targets) => headline({targets: targets.map((one) => ({files: [], ...one})), programs: []}).text;
   const text = (...statuses) => ofTargets(statuses.map((status, i) => target(`${i}.json`, 'a', {status})));
   assert.equal(text(0), 'The library conforms');
+  assert.equal(ofTargets([target('a', 'a', {files: [{role: 'corosync'}]})]), 'The build of library and daemon conforms');
   assert.equal(text(0, 0), 'All 2 targets conform');
   assert.equal(text(0, 1, 2), '1 of 3 targets does not conform');
   assert.equal(text(1, 1), 'All 2 targets do not conform');

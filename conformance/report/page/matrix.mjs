@@ -27,17 +27,14 @@ function groupsOf(clauses) {
   return groups;
 }
 
-// Counts the clauses of each verdict, the worst first. "not reached" and "skipped" are shown only if
-// there is no other verdict.
+// Counts the clauses of each verdict, the worst first.
 function verdictCounts(clauses, column, target) {
   const counts = new Map();
   for (const clause of clauses) {
     const worst = worstOf(clause.cells[column], target);
     counts.set(worst, (counts.get(worst) ?? 0) + 1);
   }
-  const names = VERDICT_NAMES.filter((name) => counts.has(name));
-  const notable = names.filter((name) => describe(name).tone !== 'none');
-  return (notable.length > 0 ? notable : names).map((name) =>
+  return VERDICT_NAMES.filter((name) => counts.has(name)).map((name) =>
     h('span', {class: `sum ${describe(name).tone}`, title: name},
       h('span', {'aria-hidden': 'true'}, describe(name).sign), ` ${counts.get(name)}`,
       h('span', {class: 'unseen'}, ` ${name}, `)));

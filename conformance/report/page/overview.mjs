@@ -8,6 +8,7 @@ import {tested} from './tested.mjs';
 import {changeOf, describe, isBad, worstOf} from './verdicts.mjs';
 
 const MOST_ROWS = 8;
+const MOST_DEPARTURES = 3;
 
 // By the exit status of the check.
 const STATUS = [
@@ -36,7 +37,8 @@ function checkHeadline(targets) {
   const like = (status) => targets.filter((target) => statusOf(target) === status);
   // The targets of one check are one library.
   const isOne = (number) => number === targets.length && !hasSeveralFiles(targets);
-  const subject = targets.some((target) => target.files.some((file) => file.role === 'service')) ? 'The service' : 'The library';
+  const has = (role) => targets.some((target) => target.files.some((file) => file.role === role));
+  const subject = has('service') ? 'The service' : has('corosync') ? 'The build of library and daemon' : 'The library';
   const of = (number) => (isOne(number) ? subject : `${number === targets.length ? 'All' : `${number} of`} ${targets.length} targets`);
   const verb = (number, one, many) => (isOne(number) || number === 1 ? one : many);
   const [, bad, unsure] = STATUS.map((status) => like(status).length);
@@ -114,6 +116,21 @@ function causesPanel(data, open) {
     h('h2', {}, 'What is wrong'), h('ul', {class: 'findings'}, withCountOfRest(rows, causes.length - MOST_ROWS)));
 }
 
+function departuresPanel({departures, clauses, targets}, open) {
+  const columnOf = (id) => clauses.find((clause) => clause.id === id).cells
+    .findIndex((cell, column) => worstOf(cell, targets[column]) === 'expected fail');
+  const row = (one) => h('li', {},
+    h('button', {type: 'button', class: 'finding known', onclick: () => open(one.clause, columnOf(one.clause))},
+      h('strong', {}, one.harm && `${sentence(one.harm)}: `, breakable(one.clause)),
+      h('span', {}, one.reason),
+      h('small', {class: 'muted'}, [one.situation, ...one.patches.map((name) => `patch ${name}`)].filter(Boolean).join(' · '))));
+  const rest = departures.list.slice(MOST_DEPARTURES);
+  return departures.list.length > 0 && h('section', {class: 'panel departures'},
+    h('h2', {}, 'Known departures'), h('p', {}, `${departures.harm}. `, withOptions(departures.patches)),
+    h('ul', {class: 'findings'}, departures.list.slice(0, MOST_DEPARTURES).map(row)),
+    rest.length > 0 && h('details', {}, h('summary', {}, `${rest.length} more, without the clauses that only repeat these`), h('ul', {class: 'findings'}, rest.map(row))));
+}
+
 function changesPanel(data, open, showAll) {
   const changes = data.clauses
     .filter((clause) => !clause.judged_as)  // a clause that is judged as others would repeat their changes
@@ -142,6 +159,7 @@ export function overview(data, open, showChanged) {
     checked && tested(data.targets),
     h('div', {class: 'panels'}, causesPanel(data, open), changesPanel(data, open, showChanged)),
     checked && h('section', {class: 'panel'}, h('h2', {}, 'Targets'), h('ul', {class: 'cards'}, data.targets.map(card))),
+    departuresPanel(data, open),
     ...data.programs.map((search) => programPanel(search, data.operations)),
   ];
 }

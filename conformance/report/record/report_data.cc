@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "conformance/report/known_departures.h"
 #include "conformance/report/record/check_fields.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/situations.h"
@@ -79,7 +80,8 @@ class Data {
     for (const std::string& id : situations_) sentences[id] = SentenceOfSituation(id);
     return {{"targets", std::move(targets)},      {"clauses", std::move(clauses)},
             {"programs", std::move(programs_)},   {"situations", std::move(sentences)},
-            {"operations", ActorsOfOperations()}, {"texts", texts_.Take()}};
+            {"operations", ActorsOfOperations()}, {"texts", texts_.Take()},
+            {"departures", KnownDepartures()}};
   }
 
  private:
@@ -99,6 +101,24 @@ class Data {
       places[std::string(row.name)] = of_service ? "service" : "client";
     }
     return places;
+  }
+
+  [[nodiscard]] Json KnownDepartures() const {
+    std::vector<const TargetReport*> reports;
+    for (const Column& column : columns_) reports.push_back(column.report);
+    const std::vector<KnownDeparture> departures = KnownDeparturesOf(reports);
+    Json list = Json::array();
+    for (const KnownDeparture& one : departures) {
+      if (one.is_derived) continue;
+      list.push_back({{"clause", one.clause},
+                      {"harm", one.harm == Harm::kOther ? "" : HarmName(one.harm)},
+                      {"situation", one.situation},
+                      {"reason", ShortenDetail(one.reason)},
+                      {"patches", one.patches}});
+    }
+    return {{"harm", DescribeHarm(departures)},
+            {"patches", DescribePatches(departures)},
+            {"list", std::move(list)}};
   }
 
   static std::string SentenceOfSituation(const std::string& id) {

@@ -4,6 +4,7 @@ import dataclasses
 import unittest
 
 import proofs
+import yaml
 from corrections import (FINDINGS, ROOT, ClusterProof, CommandProof, Correction, Outcome, patch_of,
                          read_corrections, read_sections)
 
@@ -34,6 +35,11 @@ class CorrectionsTest(unittest.TestCase):
             self.assertIn(proof.plan, sections[proof.finding]['Command'])
             for text in [f'Tested as `{row.name}`', *row.remains]:
                 self.assertIn(text, sections[proof.finding]['Correction'])
+
+    def test_the_expectations_name_the_patches(self) -> None:
+        entries = yaml.safe_load((ROOT / 'fixtures/expectations/corosync.yaml').read_text())['expectations']
+        self.assertEqual({(one['patch'], one['clause'], one['situation']) for one in entries if 'patch' in one},
+                         {(name, *pair) for name, row in read_corrections().items() for pair in row.departures})
 
     def test_a_patch_explains_its_defect(self) -> None:
         row = dataclasses.replace(read_corrections()['libcmap-freed-string'], changes=[])

@@ -60,6 +60,12 @@ grep -q '^- and [0-9]* more$' list.md || fail 'the checklist does not say what i
 jq '.[0].summary.outcome = "words " * 50' good.json >long.json
 report long.json --format=markdown | grep -q 'words words \.\.\.$' || fail 'a long text ends within a word'
 
+report good.json --format=markdown | grep -q '^- \[x\] .*cmap_dispatch.one.*does not find the tracker' ||
+  fail 'the checklist does not say what departs'
+
+test_case 'JUnit XML from saved results'
+report bad.json --format=junit | grep -q '<failure ' || fail 'the XML has no failure'
+
 test_case 'traces for Perfetto: each slice that begins also ends, and time goes on'
 jq '.[0] |= (.plans[].trace |= .[:3] | .traces[].trace |= .[:3])' bad.json >short.json
 for results in bad.json short.json; do
