@@ -90,8 +90,15 @@ int open(const char* path, int flags, ...) {
   return openat(AT_FDCWD, path, flags, mode);
 }
 
-int __xstat(int, const char* path, struct stat* out) noexcept { return stat(path, out); }
-int __lxstat(int, const char* path, struct stat* out) noexcept { return lstat(path, out); }
+// An earlier library, such as fakeroot's, may implement fstatat and fstat with the functions below.
+// These must then call cmapsim's own definitions, or the two would call each other forever.
+__asm__(".protected fstatat, fstat");
+int __xstat(int, const char* path, struct stat* out) noexcept {
+  return fstatat(AT_FDCWD, path, out, 0);
+}
+int __lxstat(int, const char* path, struct stat* out) noexcept {
+  return fstatat(AT_FDCWD, path, out, AT_SYMLINK_NOFOLLOW);
+}
 int __fxstat(int, int fd, struct stat* out) noexcept { return fstat(fd, out); }
 int __fxstatat(int, int directory, const char* path, struct stat* out, int flags) noexcept {
   return fstatat(directory, path, out, flags);
