@@ -119,6 +119,7 @@ filegroup(
     ("cc_arguments_test", "large"),
     ("cc_forks_test", "medium"),
     ("cc_idle_test", "medium"),
+    ("cc_limits_test", "medium"),
     ("cc_node_test", "large"),
     ("cc_real_run_test", "large"),
     ("cc_services_test", "large"),

@@ -22,7 +22,7 @@ apart=()
 fuzzes() {
   prepare
   local -r before=$(state)
-  ends "$1" env -C home "${apart[@]}" ../fuzzer -artifact_prefix=../ "${@:2}"
+  ends "$1" env -C home "${apart[@]}" "../${fuzzer:-fuzzer}" -artifact_prefix=../ "${@:2}"
   [[ $(state) == "$before" ]] || fail "$last" 'it has changed a real file' "$(state)"
 }
 
@@ -31,7 +31,7 @@ echo 10:130 >given/dev/given-dog
 printf given >given/sys/kernel/config/dlm/name
 
 test_case 'files, sockets and logs answer as on Linux'
-for scene in names bytes changes locks numbers sockets logs; do
+for scene in names bytes changes locks numbers reopens sockets logs; do
   prepare
   ends 0 env -C home ../plain $scene
   prints 'the end'
@@ -40,6 +40,43 @@ for scene in names bytes changes locks numbers sockets logs; do
   sed -n "/^The end of the program's output:/,\${s/^  //p; /^the end$/q}" err >simulated
   same_files "the idle machine (>) differs from Linux (<) in $scene" real simulated
 done
+
+test_case 'random calls on files, locks and mappings answer as on Linux'
+# Both have one compiler, because the order in which it evaluates arguments chooses the calls.
+clang -DPLAIN -Wall -Wextra -Werror -o random_plain "$from/random_calls.c" &&
+  cmapsim-cc -o random "$from/random_calls.c" -lcmap && mkdir sequences || exit 1
+sequences=("${TEST_RANDOM_SEED:-1}" "${CMAPSIM_SEQUENCES:-150}")
+ends 0 env -C sequences ../random_plain "${sequences[@]}"
+ends 0 env -C sequences ../random ../empty -- "${sequences[@]}"
+# The comparison does reach the last line.
+echo more >>sequences/expected && sed -i '/^the end$/d' sequences/expected
+ends 77 env -C sequences ../random ../empty -- "${sequences[@]}"
+says 'differs from Linux: more'
+chmod -R u+rwx sequences
+
+test_case 'an access beyond the end of a mapped file raises SIGBUS'
+fuzzes 1 ../empty -- beyond
+says 'cmapsim: crash: SIGBUS'
+
+test_case 'what the idle machine cannot simulate is refused'
+while read -r what needs; do
+  WHAT=$what fuzzes 2 ../empty -- refused
+  says "the program needs $needs"
+done <<'END'
+seccomp seccomp
+mount a mount that changes
+rename renaming a directory of the machine
+limit a file beyond its own RLIMIT_FSIZE
+END
+
+test_case 'a fuzz target changes no real file outside of its run either'
+cmapsim-cc -o outside "$from/outside_run.c" -lcmap || exit 1
+fuzzer=outside fuzzes 0 -runs=50 -seed=1
+SIGNALS=1 fuzzer=outside fuzzes 2 ../empty
+says 'the program needs kill'
+ABORTS=1 fuzzer=outside fuzzes 77 -runs=1 -exact_artifact_path=../saved
+says 'after the run'
+[[ -e saved ]] || fail "$last" 'expected a real crash file'
 
 test_case 'a missing directory of given files is refused'
 CMAPSIM_FUZZ_FILES=missing fuzzes 2 ../empty -- alone
@@ -99,7 +136,7 @@ CMAPSIM_FUZZ_FILES=../given fuzzes 77 ../empty -- alone abort
 says "output:
   /sys/kernel/config/dlm/name: 9 'givenmore'
   the end"
-says 'cmapsim: pretended: in memory: 3 files, 1 directory; given: 3 files; silent: 3 sockets, 1 device; refused: 1 connection; without effect: 1 change of mounts, 2 changes of priority'
+says 'cmapsim: pretended: in memory: 3 files, 1 directory; given: 4 files; silent: 3 sockets, 1 device; refused: 1 connection; without effect: 1 change of mounts, 2 changes of priority'
 
 for scene in reboots resets; do
   fuzzes 0 -runs=100 -seed=1 -- $scene

@@ -28,6 +28,23 @@ for way in waits-{for-crash,for-mutex,for-condition,blocked}; do
   says 'cmapsim: deadlock:'
 done
 
+test_case 'a handler that ends the process hides no deadlock'
+for way in killed-{jumps,or-woken,in-input}; do
+  fuzz 0 gives_up 20 -- "$way"
+done
+ends 0 ./gives_up lacks-memory -- killed-with-child
+for call in flock fcntl read; do
+  fuzz 77 gives_up 0 -- "killed-in-$call"
+  says 'cmapsim: deadlock:'
+  says "task 0: $call"
+done
+
+test_case 'a loop of failing system calls is a spin'
+for way in killed-{closing,probing}; do
+  fuzz 77 gives_up 0 -- "$way"
+  says 'cmapsim: spin:'
+done
+
 test_case 'what an input leaves is gone, and the program sees only the descriptors that it has inherited'
 cmapsim-cc -rdynamic -o habits "$from/habits.c" -lcmap || exit 1
 mkdir small merged

@@ -86,6 +86,7 @@ while read -r defect status finding; do
   ((status == 2)) || ends "$status" "$work/daemon" "$work/crash" -- "$defect"
 done <<'END'
 memory 77 leak: the number of unreachable blocks
+connection 77 leak: the number of open connections
 iterator 77 leak: the number of open iterators
 tracker 77 leak: the number of trackers
 unchecked 1 The plan cannot say all: allocation

@@ -12,7 +12,9 @@ namespace cmapsim {
 inline namespace injection {
 
 // Whose code a thread runs: cmapsim's own (the harness), or the code under test (the client).
-enum class Caller : uint8_t { kHarness, kClient };
+// kOutsideRun is a fuzz target's code around its run. It gets the C library's functions, but its
+// system calls are watched: the watch reads only the low byte, which is that of kClient.
+enum class Caller : uint16_t { kHarness = 0, kClient = 1, kOutsideRun = 0x101 };
 
 // It is in the initial thread-local storage, because malloc reads it too, and so reading it must
 // not allocate.
@@ -20,6 +22,7 @@ inline thread_local constinit Caller t_client __attribute__((tls_model("initial-
     Caller::kHarness;
 
 [[nodiscard]] inline bool InClient() { return t_client == Caller::kClient; }
+[[nodiscard]] inline bool InHarness() { return t_client == Caller::kHarness; }
 inline void SetClient(Caller caller) { t_client = caller; }
 
 // As long as this object exists, its thread counts as the harness.

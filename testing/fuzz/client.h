@@ -29,6 +29,8 @@ class Client {
   // Whether that ending of the run is no finding.
   [[nodiscard]] virtual bool IsExpectedEnding(RunningInput& input, EndingKind ending) const = 0;
   virtual void EndInput(RunningInput& input) = 0;
+  // The function of Fuzzer::CallTarget has returned.
+  virtual void EndProcess() {}
 
   // Makes the client end. It is called during Run, once all has been quiet for a while.
   virtual void EndPlan(RunningInput& input) = 0;

@@ -67,9 +67,11 @@ void FailIfClientSpins(int /*signal*/) {
 
 void OnAllocation(void* /*block*/, size_t size) {
   const size_t most_mib = TheEngine().most_mib;
-  if (most_mib > 0 && size >> 20 >= most_mib && InClient())
+  if (most_mib == 0 || size >> 20 < most_mib) return;
+  if (InClient())
     RunningInput::Current()->Fail("out of memory: the client allocates " + std::to_string(size) +
                                   " bytes");
+  SetClient(Caller::kHarness);  // libFuzzer's hook follows, and writes a real file
 }
 
 void WrapSignalHandler(int signal, bool without_handler) {
@@ -98,8 +100,14 @@ void WatchCrashSignals() {
   action.sa_handler = FailIfClientSpins;
   action.sa_flags = SA_RESTART;
   Real().sigaction(SIGVTALRM, &action, nullptr);
-  constexpr itimerval kTick = {.it_interval = {10, 0}, .it_value = {10, 0}};
-  Real().setitimer(ITIMER_VIRTUAL, &kTick, nullptr);
+  // ITIMER_VIRTUAL would not count the time in system calls, and ITIMER_PROF belongs to profilers.
+  constexpr itimerspec kTick = {.it_interval = {10, 0}, .it_value = {10, 0}};
+  sigevent event = {};
+  event.sigev_notify = SIGEV_SIGNAL;
+  event.sigev_signo = SIGVTALRM;
+  timer_t timer = {};
+  if (Real().timer_create(CLOCK_PROCESS_CPUTIME_ID, &event, &timer) == 0)
+    timer_settime(timer, 0, &kTick, nullptr);
 }
 
 }  // namespace fuzz

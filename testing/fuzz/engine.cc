@@ -95,7 +95,12 @@ void DetectEngine(std::span<char*> arguments, bool may_hide_libfuzzer, bool has_
   engine.close_fd_mask = option("-close_fd_mask=");
   engine.most_bytes = static_cast<size_t>(option("-max_len="));
   engine.runs = option("-runs=", -1);
-  engine.has_end = engine.runs >= 0 || option("-max_total_time=") > 0;
+  engine.total_time_s = option("-max_total_time=");
+  engine.has_end = engine.runs >= 0 || engine.total_time_s > 0;
+  engine.seed = option("-seed=");
+  engine.jobs = option("-jobs=");
+  engine.has_temporary_files = option("-fork=") > 0 || option("-merge=") > 0;
+  engine.rss_mib = static_cast<int64_t>(rss_mib);
   engine.timeout_s = static_cast<size_t>(option("-timeout=", 1200));
 }
 

@@ -32,9 +32,14 @@ struct Engine {
   size_t most_bytes = 0;            // of one input, if the user has said so
   bool has_end = false;             // the search has a limit of runs or of time
   int64_t runs = -1;                // the value of -runs; below 0: there is no limit
-  size_t most_mib = 0;              // of one allocation; 0: there is no limit
-  size_t timeout_s = 0;             // of one input; 0: there is none
-  size_t threads = 0;               // how many threads the engine and the sanitizer start
+  int64_t total_time_s = 0;         // the value of -max_total_time; 0: there is no limit
+  int64_t seed = 0;                 // 0: libFuzzer chooses one
+  int64_t jobs = 0;
+  bool has_temporary_files = false;  // libFuzzer writes them for -fork and -merge
+  int64_t rss_mib = 0;               // the value of -rss_limit_mb; 0: there is no limit
+  size_t most_mib = 0;               // of one allocation; 0: there is no limit
+  size_t timeout_s = 0;              // of one input; 0: there is none
+  size_t threads = 0;                // how many threads the engine and the sanitizer start
 };
 
 // A program that was linked with release 0.13 does not show whether it has libFuzzer. If the

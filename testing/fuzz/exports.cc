@@ -20,9 +20,10 @@
 #include "testing/fuzz/output.h"
 #include "testing/fuzz/program/compared_words.h"
 #include "testing/fuzz/program/fresh_process.h"
-#include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/program/program.h"
 #include "testing/fuzz/refusal.h"
+#include "testing/fuzz/resources/own_resources.h"
+#include "testing/fuzz/resources/restart.h"
 #include "testing/fuzz/running_input.h"
 #include "testing/fuzz/search/input_use.h"
 #include "testing/fuzz/search/trial.h"
@@ -100,6 +101,8 @@ void RegisterVerdictAtExit() {
   };
   DetectEngine({argv, static_cast<size_t>(argc)}, std::ranges::none_of(files, has_this_release),
                IsProgramWithMain());
+  GuardOwnResources();
+  RecordStartOfProcess({argv, static_cast<size_t>(argc)});
   RecordCommandOfFuzzer({argv, static_cast<size_t>(argc)});
   KeepStandardError();
   static_cast<void>(AcceptsPartialSearch());  // refuses a wrong value before the search
@@ -146,13 +149,14 @@ void RunTarget(const cmapsim_fuzz_target* target, InputFormat format,
   if (target == nullptr) Refuse("cmapsim_fuzz: the target is NULL");
   if (std::exchange(g_mutated_size, {}).value_or(input.size()) != input.size())
     g_gets_whole_inputs = false;
-  const bool was_outside = ProgramHeap::Get().SetInTargetOutsideRun(false);
+  // The target's own streams may have descriptors of the idle machine, so flush them as its code.
+  if (!InHarness()) std::fflush(nullptr);
+  const HarnessScope harness;
   Fuzzer& fuzzer =
       Fuzzer::Get(FreshProcess::Current() == nullptr ? &MakeTargetClient : &MakeProgramWithTarget);
   fuzzer.SetTarget(*target, format);
   fuzzer.Run(input);
   if (!IsBuiltByCmapsimCc() && !input.empty()) TryWhetherEmptyInputConnects(*target, format);
-  ProgramHeap::Get().SetInTargetOutsideRun(was_outside);
 }
 
 }  // namespace
@@ -186,14 +190,17 @@ void cmapsim_fuzz_input_2(const uint8_t* data, size_t size, const cmapsim_fuzz_t
 size_t cmapsim_fuzz_mutate_1(uint8_t* data, size_t size, size_t most, unsigned seed,
                              MutateBytes mutate_bytes) {
   const Fuzzer* const fuzzer = Fuzzer::Current();
-  if (!g_gets_whole_inputs) return mutate_bytes(data, size, most);
+  if (!g_gets_whole_inputs)
+    return MutateAcrossRestarts({data, most}, size, [&] { return mutate_bytes(data, size, most); });
   // Minimising begins with a mutation, before the target is known. That must keep the header.
   if (fuzzer == nullptr || fuzzer->decoder() == nullptr) {
     const size_t begin = size - ParseInput({data, size}, kNewestFormat).actions.size();
     return begin >= most ? most : begin + mutate_bytes(data + begin, size - begin, most - begin);
   }
-  return g_mutated_size.emplace(Mutate(*fuzzer->decoder(), {data, most}, size, seed, mutate_bytes,
-                                       TheInputUse(), ComparedWords()));
+  return g_mutated_size.emplace(MutateAcrossRestarts({data, most}, size, [&] {
+    return Mutate(*fuzzer->decoder(), {data, most}, size, seed, mutate_bytes, TheInputUse(),
+                  ComparedWords());
+  }));
 }
 
 void cmapsim_fuzz_report_1(const char* finding) {

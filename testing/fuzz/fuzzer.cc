@@ -12,7 +12,10 @@
 #include "testing/fuzz/engine.h"
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/library_calls.h"
+#include "testing/fuzz/program/guards/shared_mappings.h"
 #include "testing/fuzz/refusal.h"
+#include "testing/fuzz/resources/own_resources.h"
+#include "testing/fuzz/resources/restart.h"
 #include "testing/fuzz/search/search_summary.h"
 #include "testing/fuzz/search/verdict.h"
 #include "testing/fuzz/services/connections.h"
@@ -54,6 +57,7 @@ Fuzzer::Fuzzer(std::unique_ptr<Client> client)
       host_(trace_, &shared_, ClientCode::kFuzzTarget, Hooks()),
       input_(host_, trace_, shared_) {
   host_.injector().OnInjection([] { current_->input_.NoteInjection(); });
+  MakeFileMappingsPrivate();
   FindClockInterceptor();
   WatchCrashSignals();
   PrepareThreadForLibraries();
@@ -61,12 +65,14 @@ Fuzzer::Fuzzer(std::unique_ptr<Client> client)
   on_exit(
       [](int status, void* /*unused*/) {
         if (InClient()) current_->client_->OnRealExit(current_->input_, status);
+        SetClient(Caller::kHarness);
       },
       nullptr);
 }
 
 FuzzHooks Fuzzer::Hooks() const {
   FuzzHooks hooks = {.lacks = &RefuseCall,
+                     .lacks_resource = &RefuseForResource,
                      .is_stuck =
                          [](EndingKind ending) {
                            current_->input_.Fail(current_->TextOfEnding(ending),
@@ -127,6 +133,7 @@ void Fuzzer::Run(std::span<const uint8_t> bytes) {
   if (HasStartedOtherThread() || RunningInput::Latest() == nullptr)
     RefuseEarlierThreads(client_->CountThreads());
   answers_.clear();
+  if (RunningInput::purpose() == RunPurpose::kInput) ResumeSearch();
   WatchSystemCallsOrWarn();
   // Flush now, so that whatever the streams hold later has been written by the client.
   std::fflush(nullptr);
@@ -148,7 +155,20 @@ void Fuzzer::Run(std::span<const uint8_t> bytes) {
   RestoreDirectory();
   t_in_libcmap = false;
   client_->EndInput(input_);
-  if (RunningInput::purpose() == RunPurpose::kInput) JudgeAfterInput(input_.tested());
+  if (RunningInput::purpose() != RunPurpose::kInput) return;
+  JudgeAfterInput(input_.tested());
+  RestartIfMemoryIsShort(host_.injector().count(LibcCall::pthread_create));
+}
+
+int Fuzzer::CallTarget(int (*target)(const uint8_t*, size_t), std::span<const uint8_t> bytes) {
+  WatchSystemCallsOrWarn();
+  host_.BeginProcess();
+  SetClient(Caller::kOutsideRun);
+  const int result = target(bytes.data(), bytes.size());
+  SetClient(Caller::kHarness);
+  host_.EndProcess();
+  client_->EndProcess();
+  return result;
 }
 
 std::string Fuzzer::TextOfEnding(EndingKind ending) {

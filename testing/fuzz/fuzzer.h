@@ -36,6 +36,9 @@ class Fuzzer {
   // Null without a target.
   [[nodiscard]] const InputDecoder* decoder() const { return decoder_ ? &*decoder_ : nullptr; }
   void Run(std::span<const uint8_t> bytes);
+  // Calls the LLVMFuzzerTestOneInput of a target of cmapsim-cc. Its code around cmapsim_fuzz is
+  // watched too, and shares the idle machine's files with `run`.
+  int CallTarget(int (*target)(const uint8_t*, size_t), std::span<const uint8_t> bytes);
 
   // The text of a key's value, which is valid until the next input. Null: there is no such key.
   [[nodiscard]] const char* ValueOf(std::string_view key);

@@ -91,11 +91,12 @@ void RecordCallAsEvidence(std::string_view function, const char* name, cs_error_
     LearnKey(name, ValueType::kUnset);
 }
 
-// Counts the open iterators and trackers. One counts as released even if the call that releases it
-// fails, because the client can do no more than try.
+// Counts the open connections, iterators and trackers. One counts as released even if the call
+// that releases it fails, because the client can do no more than try.
 void UpdateOpenHandleCounts(std::string_view function, cmap_handle_t handle, cs_error_t result) {
   const auto give_back = [](size_t& count) { count -= count > 0 ? 1 : 0; };
   if (!g_host->runs_process()) return;
+  if (function.starts_with("initialize")) g_open_handles[handle].connections = 1;
   if (function == "finalize") g_open_handles.erase(handle);
   if (function == "iter_init" && result == CS_OK) ++g_open_handles[handle].iterators;
   if (function == "track_add" && result == CS_OK) ++g_open_handles[handle].trackers;
@@ -144,7 +145,11 @@ cs_error_t TraceCall(Op function, [[maybe_unused]] Handle handle, const char* it
   keeps_turn = before;
   WriteLine('<', call, [&](TraceWriter& line) {
     RecordCallAsEvidence(name, its_key, result);
-    if constexpr (!std::is_pointer_v<Handle>) UpdateOpenHandleCounts(name, handle, result);
+    if constexpr (!std::is_pointer_v<Handle>) {
+      UpdateOpenHandleCounts(name, handle, result);
+    } else if (result == CS_OK) {
+      UpdateOpenHandleCounts(name, *handle, result);
+    }
     line.Word(CsErrorName(result));
     if (result == CS_OK) outputs(line);
   });
@@ -339,7 +344,8 @@ int64_t CountLibcmapCalls() { return g_next_call - g_first_call; }
 OpenHandles CountOpenHandles() {
   OpenHandles all;
   for (const auto& [handle, open] : g_open_handles)
-    all = {all.iterators + open.iterators, all.trackers + open.trackers};
+    all = {all.connections + open.connections, all.iterators + open.iterators,
+           all.trackers + open.trackers};
   return all;
 }
 

@@ -19,6 +19,7 @@ void PrepareThreadForLibraries();
 [[nodiscard]] int64_t CountLibcmapCalls();
 // What the client has got and not given back, on connections that it has not finalized.
 struct OpenHandles {
+  size_t connections = 0;
   size_t iterators = 0;
   size_t trackers = 0;
 };

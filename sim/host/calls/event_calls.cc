@@ -20,6 +20,7 @@ int OpenPipe(VirtualHost& host, int* fds, int flags) {
   if (fds == nullptr) return -EFAULT;
   auto [reading, writing] = PipeEnd::MakePipe();
   if (host.descriptors().open_count() + 2 > Descriptors::kMost) return -EMFILE;
+  reading->is_internal = writing->is_internal = true;
   fds[0] = host.descriptors().Open(std::move(reading), flags);
   fds[1] = host.descriptors().Open(std::move(writing), flags);
   return 0;
@@ -27,8 +28,9 @@ int OpenPipe(VirtualHost& host, int* fds, int flags) {
 
 int OpenEventFile(VirtualHost& host, unsigned count, int flags) {
   if ((flags & ~(kOpenFlags | EFD_SEMAPHORE)) != 0) return -EINVAL;
-  return host.descriptors().Open(std::make_unique<EventFile>(count, (flags & EFD_SEMAPHORE) != 0),
-                                 flags);
+  auto file = std::make_unique<EventFile>(count, (flags & EFD_SEMAPHORE) != 0);
+  file->is_internal = true;
+  return host.descriptors().Open(std::move(file), flags);
 }
 
 int OpenSignalFile(VirtualHost& host, int fd, const sigset_t* signals, int flags) {

@@ -194,7 +194,8 @@ int Stat(VirtualHost& host, VirtualFile& file, struct stat* out) {
   if (const auto* const of_service = file.As<ServiceFile>()) return of_service->entry().Stat(out);
   if (file.HasPath()) host.NeedWorld("fstat of a directory in /dev/shm");
   *out = {};
-  out->st_mode = (file.IsSocket() ? S_IFSOCK : file.As<PipeEnd>() != nullptr ? S_IFIFO : 0) | 0600;
+  out->st_mode = file.IsSocket() ? S_IFSOCK | static_cast<ServiceSocket&>(file).permissions
+                                 : (file.As<PipeEnd>() != nullptr ? S_IFIFO : 0) | 0600;
   return 0;
 }
 
@@ -347,10 +348,14 @@ int closedir(DIR* stream) {
 int close(int fd) {
   if (InClient() && g_host->IsOwnStream(fd)) return 0;
   // A daemon closes thousands of descriptors that it never opened when it starts. These calls are
-  // not counted, so they do not look like a livelock, and no fault hits them.
+  // not counted, so they do not look like a livelock unless they repeat, and no fault hits them.
   if (const auto result =
-          InClient() ? g_host->descriptors().CloseIfNotOpenedByClient(fd) : std::nullopt)
+          InClient() ? g_host->descriptors().CloseIfNotOpenedByClient(fd) : std::nullopt) {
+    static int last_fd = 0;
+    const HarnessScope harness;
+    if (std::exchange(last_fd, fd) == fd || fd < 0) g_host->OnUncountedCall(/*has_read=*/false);
     return *result < 0 ? FailWithErrno(-*result) : 0;
+  }
   if (!IsVirtualFd(fd) || (fd <= STDERR_FILENO && g_host->has_idle_machine())) {
     if (NeedsHarmCheck()) RequireHarmless(*g_host, {SYS_close, {fd}});
     const int result = Real().close(fd);

@@ -1,5 +1,6 @@
 #include "sim/host/calls/harmless_calls.h"
 
+#include <asm/prctl.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <sys/sysmacros.h>
@@ -31,21 +32,33 @@ constexpr long kAlwaysHarmless[] = {
     SYS_getgroups, SYS_capget, SYS_getpriority, SYS_sched_get_priority_max,
     SYS_sched_get_priority_min, SYS_get_mempolicy, SYS_ioprio_get, SYS_getrandom,
     // Memory.
-    SYS_brk, SYS_munmap, SYS_mprotect, SYS_mremap, SYS_madvise, SYS_mincore, SYS_mlock, SYS_mlock2,
+    SYS_brk, SYS_munmap, SYS_mprotect, SYS_mremap, SYS_mincore, SYS_mlock, SYS_mlock2,
     SYS_munlock, SYS_mlockall, SYS_munlockall, SYS_membarrier, SYS_memfd_create, SYS_msync,
     // The process itself.
-    SYS_setrlimit, SYS_umask, SYS_chdir, SYS_setsid, SYS_setuid, SYS_setgid, SYS_setreuid,
-    SYS_setregid, SYS_setresuid, SYS_setresgid, SYS_setgroups, SYS_capset, SYS_arch_prctl,
+    SYS_setrlimit, SYS_umask, SYS_chdir,
     SYS_rt_sigpending, SYS_sigaltstack, SYS_set_robust_list, SYS_rseq, SYS_futex,
     SYS_sched_yield, SYS_nanosleep, SYS_clock_nanosleep, SYS_restart_syscall, SYS_exit,
     SYS_exit_group};
+// The idle machine refuses these, because each input is a new process there, and they would last.
+constexpr long kChangingIdentity[] = {
+    SYS_setsid, SYS_setuid, SYS_setgid, SYS_setreuid, SYS_setregid, SYS_setresuid, SYS_setresgid,
+    SYS_setgroups, SYS_capset};
+// Options of prctl(2). Repeating one of them has no further effect, unlike PR_SET_SECCOMP.
+constexpr long kOptions[] = {
+    PR_GET_NAME, PR_GET_DUMPABLE, PR_GET_KEEPCAPS, PR_GET_NO_NEW_PRIVS, PR_GET_SECUREBITS,
+    PR_GET_TIMERSLACK, PR_GET_PDEATHSIG, PR_GET_CHILD_SUBREAPER, PR_GET_SECCOMP, PR_CAPBSET_READ,
+    PR_GET_THP_DISABLE, PR_GET_TID_ADDRESS, PR_GET_SPECULATION_CTRL,
+    PR_SET_NAME, PR_SET_DUMPABLE, PR_SET_KEEPCAPS, PR_SET_NO_NEW_PRIVS, PR_SET_SECUREBITS,
+    PR_SET_TIMERSLACK, PR_SET_PDEATHSIG, PR_SET_CHILD_SUBREAPER, PR_CAPBSET_DROP, PR_CAP_AMBIENT,
+    PR_SET_THP_DISABLE, PR_SET_PTRACER, PR_SET_VMA};
 // Their first argument is a descriptor.
 constexpr long kReadingFile[] = {
     SYS_read, SYS_readv, SYS_pread64, SYS_preadv, SYS_lseek, SYS_fstat, SYS_fstatfs, SYS_getdents64,
     SYS_fgetxattr, SYS_flistxattr, SYS_fadvise64, SYS_fchdir, SYS_preadv2, SYS_fsync, SYS_fdatasync,
     SYS_getsockname, SYS_getpeername, SYS_getsockopt};
 constexpr long kChangingOwnFile[] = {
-    SYS_close, SYS_ftruncate, SYS_fallocate, SYS_timerfd_settime, SYS_timerfd_gettime};
+    SYS_close, SYS_pwrite64, SYS_pwritev, SYS_ftruncate, SYS_fallocate, SYS_timerfd_settime,
+    SYS_timerfd_gettime};
 // These are harmless on a descriptor that is no socket, because there they just fail.
 constexpr long kUsingSocket[] = {
     SYS_connect, SYS_bind, SYS_shutdown, SYS_setsockopt, SYS_sendto, SYS_sendmsg, SYS_recvfrom,
@@ -147,7 +160,8 @@ bool IsHarmless(VirtualHost& host, const RealSystemCall& call) {
   const auto second = static_cast<int>(a[1]);
   const bool is_own_file = host.descriptors().IsOwn(first);
   // Linux does not know virtual descriptors, so a real call on one would give a wrong result.
-  const bool is_real_file = !Descriptors::IsVirtual(first);
+  const bool is_real_file = !Descriptors::IsVirtual(first) &&
+                            !(host.has_idle_machine() && host.descriptors().Find(first) != nullptr);
   switch (call.number) {
     case SYS_open:
       return HarmOfOpening(AT_FDCWD, PointerIn(a[0]), second).empty();
@@ -178,13 +192,19 @@ bool IsHarmless(VirtualHost& host, const RealSystemCall& call) {
     case SYS_rt_sigaction:
       return first != SIGSYS;
     case SYS_prctl:
-      return first != PR_SET_SYSCALL_USER_DISPATCH;
+      return IsAmong(first, kOptions);
+    case SYS_arch_prctl:
+      return IsAmong(first, {ARCH_GET_FS, ARCH_GET_GS});
+    case SYS_madvise:  // from MADV_HWPOISON on, the advice is for testing the kernel
+      return static_cast<int>(a[2]) < MADV_HWPOISON;
     default:
       break;
   }
   if (IsAmong(call.number, kAlwaysHarmless) || IsAmong(call.number, kReadingProcess)) return true;
+  if (IsAmong(call.number, kChangingIdentity)) return !host.has_idle_machine();
   if (IsAmong(call.number, kReadingFile)) return is_real_file;
-  if (IsAmong(call.number, kChangingOwnFile)) return is_own_file || IsClosed(first);
+  if (IsAmong(call.number, kChangingOwnFile))
+    return is_own_file || (is_real_file && IsClosed(first));
   if (IsAmong(call.number, kUsingSocket)) return is_real_file && !IsSocket(first);
   if (const auto index = ProcessArgument(call))
     return RealIdIfOwn(host, static_cast<pid_t>(a[*index])).has_value();
@@ -197,6 +217,27 @@ bool IsHarmless(VirtualHost& host, const RealSystemCall& call) {
   SetClient(Caller::kHarness);
   static auto& lacking = *new std::string;
   host.NeedWorld(lacking.assign(name).append(how));
+}
+
+long ServeOrMakeCall(VirtualHost& host, RealSystemCall call) {
+  auto& a = call.arguments;
+  if (ConnectsToNameCache(call)) return -ENOENT;
+  if (const auto result = host.has_idle_machine() ? ServeOnIdleMachine(host, call) : std::nullopt)
+    return *result;
+  if (call.number == SYS_rt_sigprocmask) return SetSimulatedMask(host, call);
+  RequireHarmless(host, call);
+  // The client's pid is virtual. On the real machine it may belong to another process, so the call
+  // gets the real id.
+  if (const auto index = ProcessArgument(call))
+    a[*index] = RealIdIfOwn(host, static_cast<pid_t>(a[*index])).value_or(a[*index]);
+  if (IsAmong(call.number, {SYS_chdir, SYS_fchdir}) && g_left_directory[0] == '\0')
+    static_cast<void>(
+        RealSystemCall{SYS_getcwd, {reinterpret_cast<long>(&g_left_directory), PATH_MAX}}.Make());
+  const long result = call.Make();
+  if (call.number == SYS_close) host.descriptors().NoteSystemCall(static_cast<int>(a[0]), false);
+  if (IsAmong(call.number, {SYS_open, SYS_openat, SYS_socket, SYS_memfd_create}))
+    host.descriptors().NoteSystemCall(static_cast<int>(result), true);
+  return result;
 }
 
 }  // namespace
@@ -236,7 +277,9 @@ std::string_view HarmOfOpening(int directory, const char* path, int flags) {
 void RequireHarmless(VirtualHost& host, const RealSystemCall& call) {
   const HarnessScope harness;
   const int before = errno;
-  if (!IsHarmless(host, call)) RefuseByName(host, call.Name(), " as a real system call");
+  const bool is_filter = call.number == SYS_prctl && call.arguments[0] == PR_SET_SECCOMP;
+  if (!IsHarmless(host, call))
+    RefuseByName(host, is_filter ? "seccomp" : call.Name(), " as a real system call");
   errno = before;
 }
 
@@ -257,23 +300,10 @@ void RequireHarmlessOn(VirtualHost& host, LibcCall call, int fd) {
 
 long MakeSystemCallIfHarmless(VirtualHost& host, RealSystemCall call) {
   const HarnessScope harness;
-  auto& a = call.arguments;
-  if (ConnectsToNameCache(call)) return -ENOENT;
-  if (const auto result = host.has_idle_machine() ? ServeOnIdleMachine(host, call) : std::nullopt)
-    return *result;
-  if (call.number == SYS_rt_sigprocmask) return SetSimulatedMask(host, call);
-  RequireHarmless(host, call);
-  // The client's pid is virtual. On the real machine it may belong to another process, so the call
-  // gets the real id.
-  if (const auto index = ProcessArgument(call))
-    a[*index] = RealIdIfOwn(host, static_cast<pid_t>(a[*index])).value_or(a[*index]);
-  if (IsAmong(call.number, {SYS_chdir, SYS_fchdir}) && g_left_directory[0] == '\0')
-    static_cast<void>(
-        RealSystemCall{SYS_getcwd, {reinterpret_cast<long>(&g_left_directory), PATH_MAX}}.Make());
-  const long result = call.Make();
-  if (call.number == SYS_close) host.descriptors().NoteSystemCall(static_cast<int>(a[0]), false);
-  if (IsAmong(call.number, {SYS_open, SYS_openat, SYS_socket, SYS_memfd_create}))
-    host.descriptors().NoteSystemCall(static_cast<int>(result), true);
+  const long result = ServeOrMakeCall(host, call);
+  const bool reads =
+      IsAmong(call.number, {SYS_read, SYS_readv, SYS_pread64, SYS_preadv, SYS_getdents64});
+  if (reads || result < 0) host.OnUncountedCall(/*has_read=*/result > 0);
   return result;
 }
 

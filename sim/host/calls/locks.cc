@@ -35,8 +35,9 @@ int TakeSemaphore(HostCall& call, sem_t* semaphore, Deadline until) {
   if (result == 0 && !ready()) {
     ClientThread& me = call.host.tasks().current();
     me.awaited = semaphore;
-    const WakeReason woken = call.host.waits().Until(
-        until.ToVirtualTime(call.host), ready, LibcCallName(call.id).data(), OnSignal::kRestart);
+    const WakeReason woken =
+        call.host.waits().Until(until.ToVirtualTime(call.host), ready, LibcCallName(call.id).data(),
+                                OnSignal::kRestart, EndedBy::kProgram);
     me.awaited = nullptr;
     if (woken != WakeReason::kReady) result = woken == WakeReason::kTimeout ? -ETIMEDOUT : -EINTR;
   }
@@ -91,7 +92,7 @@ int WaitForCondition(HostCall& call, pthread_cond_t* condition, pthread_mutex_t*
   ClientThread& me = host.tasks().current();
   me.awaited = condition;
   const WakeReason woken = host.waits().Park(condition, deadline_ns, LibcCallName(call.id).data(),
-                                             OnSignal::kCancelOnly);
+                                             OnSignal::kCancelOnly, EndedBy::kProgram);
   me.awaited = nullptr;
   if (const int error = Lock(host, mutex)) return error;
   return woken == WakeReason::kTimeout ? ETIMEDOUT : 0;

@@ -89,8 +89,13 @@ ssize_t MapMemory(VirtualHost& host, void* address, size_t size, int protection,
     }
     return MapReal(host, address, size, protection, flags, -1, 0);
   }
+  if (host.has_idle_machine()) PrepareForMapping(host, fd);
   if (auto* const plain = host.descriptors().FindAs<PlainFile>(fd)) {
+    if (plain->IsOnlyPath()) return -EBADF;
+    const bool writes = (flags & MAP_SHARED) != 0 && (protection & PROT_WRITE) != 0;
+    if (!plain->MayRead() || (writes && !plain->MayWrite())) return -EACCES;
     const ssize_t made = plain->Map(address, size, protection, flags, offset);
+    if (made >= 0) host.descriptors().HoldForMapping(reinterpret_cast<char*>(made), *plain);
     if (made >= 0 && (flags & MAP_FIXED) == 0)
       host.client_mappings().push_back({reinterpret_cast<char*>(made), size});
     return made;
@@ -129,6 +134,7 @@ int Unmap(VirtualHost& host, void* address, size_t size) {
   }
   auto& mappings = host.client_mappings();
   const auto at = std::ranges::find(mappings, p, &VirtualHost::Mapping::begin);
+  if (at == mappings.end() || size >= at->size) host.descriptors().ReleaseMapping(p);
   if (at != mappings.end() && size >= at->size) mappings.erase(at);
   return Real().munmap(address, size) == 0 ? 0 : -errno;
 }

@@ -34,7 +34,8 @@ ssize_t RetryUntilReady(VirtualHost& host, VirtualFile& file, int flags, Nanos t
   file.Hold();
   WakeReason woken = WakeReason::kReady;
   while (result == -EAGAIN && woken == WakeReason::kReady) {
-    woken = host.waits().Until(host.time().After(timeout_ns), ready, what, OnSignal::kRestart);
+    woken = host.waits().Until(host.time().After(timeout_ns), ready, what, OnSignal::kRestart,
+                               file.is_internal ? EndedBy::kProgramOrFork : EndedBy::kAnyone);
     if (woken == WakeReason::kReady) result = attempt();
   }
   host.descriptors().Release(file);

@@ -32,7 +32,9 @@ long Futex(VirtualHost& host, const uint32_t* word, int operation, uint32_t valu
       (operation & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
   const Nanos deadline_ns = command == FUTEX_WAIT ? host.time().After(TimeoutOf(time))
                                                   : Deadline{time, clock}.ToVirtualTime(host);
-  return host.waits().Park(word, deadline_ns, "futex") == WakeReason::kTimeout ? -ETIMEDOUT : 0;
+  const WakeReason woken =
+      host.waits().Park(word, deadline_ns, "futex", OnSignal::kResume, EndedBy::kProgram);
+  return woken == WakeReason::kTimeout ? -ETIMEDOUT : 0;
 }
 
 bool TakesDescriptor(long number) {

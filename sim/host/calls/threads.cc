@@ -32,6 +32,8 @@ int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attrib
         host.tasks().current().result = result;
       },
       stack_size);
+  if (task == nullptr && host.code() == ClientCode::kFuzzTarget)
+    host.LackResource("a thread", EAGAIN);
   if (task == nullptr) return EAGAIN;
   if (attributes != nullptr) {
     int state = PTHREAD_CREATE_JOINABLE;
@@ -61,8 +63,8 @@ int JoinThread(VirtualHost& host, pthread_t thread, void** result, Deadline unti
   const auto over = [task] { return task->finished; };
   ClientThread& me = host.tasks().current();
   me.joining = task;
-  const WakeReason woken =
-      host.waits().Until(until.ToVirtualTime(host), over, "pthread_join", OnSignal::kCancelOnly);
+  const WakeReason woken = host.waits().Until(until.ToVirtualTime(host), over, "pthread_join",
+                                              OnSignal::kCancelOnly, EndedBy::kThread);
   me.joining = nullptr;
   if (woken != WakeReason::kReady) return ETIMEDOUT;
   task->joined = true;

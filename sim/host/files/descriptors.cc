@@ -75,11 +75,13 @@ int Descriptors::Close(int fd) {
     --open_count_;
     lowest_free_ = std::clamp(static_cast<size_t>(fd - kFirst), filled_, lowest_free_);
   }
+  Slot(fd)->OnCloseOfNumber();
   Release(*std::exchange(Slot(fd), nullptr));
   return 0;
 }
 
 std::optional<int> Descriptors::CloseIfNotOpenedByClient(int fd) {
+  if (inherited_ && fd < 0) return -EBADF;
   if (!inherited_ || fd <= STDERR_FILENO || IsOwn(fd) || Find(fd) != nullptr) return std::nullopt;
   if (IsHidden(fd) || fd >= kFirst + std::ssize(files_)) return -EBADF;
   if (IsVirtual(fd)) return std::nullopt;
@@ -97,7 +99,29 @@ void Descriptors::Release(VirtualFile& file) {
   kept_.erase(std::find_if(kept_.rbegin(), kept_.rend(), is_it).base() - 1);
 }
 
+void Descriptors::HoldForMapping(const void* address, VirtualFile& file) {
+  file.Hold();
+  ReleaseMapping(address);
+  mapped_[address] = &file;
+}
+
+void Descriptors::ReleaseMapping(const void* address) {
+  if (const auto held = mapped_.extract(address)) Release(*held.mapped());
+}
+
+void Descriptors::CloseAllButFiles() {
+  while (!mapped_.empty()) ReleaseMapping(mapped_.begin()->first);
+  ForEach([this](int fd, const VirtualFile& file) {
+    if (file.IsPlain()) return;
+    Slot(fd) = nullptr;
+    if (IsVirtual(fd)) --open_count_;
+  });
+  std::erase_if(kept_, [](const auto& file) { return !file->IsPlain(); });
+  lowest_free_ = filled_;
+}
+
 void Descriptors::CloseAll() {
+  mapped_.clear();
   files_.clear();
   low_ = {};
   kept_.clear();

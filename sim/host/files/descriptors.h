@@ -14,6 +14,7 @@
 
 #include <array>
 #include <bitset>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -76,7 +77,12 @@ class Descriptors {
   int Close(int fd);
   // Ends a VirtualFile::Hold.
   void Release(VirtualFile& file);
+  // A mapping keeps its file open, and so the file's locks held.
+  void HoldForMapping(const void* address, VirtualFile& file);
+  void ReleaseMapping(const void* address);
   void CloseAll();
+  // Like CloseAll, but the real files and the plain ones (open_files.h) stay open.
+  void CloseAllButFiles();
   // No number below `fd` is given out any more, as if the client had opened files of its own.
   void ReserveNumbersBelow(int fd);
   [[nodiscard]] bool has_reserved_numbers() const { return filled_ > 0; }
@@ -130,6 +136,7 @@ class Descriptors {
   std::vector<VirtualFile*> files_;
   std::array<VirtualFile*, kFirst> low_ = {};
   std::vector<std::unique_ptr<VirtualFile>> kept_;  // also those that are closed, but still held
+  std::map<const void*, VirtualFile*> mapped_;
   std::bitset<kEnd> closes_on_exec_;
   bool has_streams_ = false;
   RealSet real_;

@@ -72,6 +72,7 @@ class VirtualFile {
   // OnClose is called when client code has closed this file, and OnCloseOf when it has closed
   // another file that is `watched`. Neither is called at the end of a run.
   virtual void OnClose() {}
+  virtual void OnCloseOfNumber() {}  // also if the file has other numbers
   virtual void OnCloseOf(const VirtualFile& /*other*/) {}
   // Keeps the file alive until Descriptors::Release, even if another task closes it during a wait.
   void Hold() { ++holders_; }
@@ -83,8 +84,9 @@ class VirtualFile {
   }
 
   bool nonblocking = false;
-  bool watched = false;  // by an epoll
-  uint64_t woke_in = 0;  // the sequence number of the last Wake with POLLIN
+  bool is_internal = false;  // no other process than the program and its forks can use it
+  bool watched = false;      // by an epoll
+  uint64_t woke_in = 0;      // the sequence number of the last Wake with POLLIN
   uint64_t woke_out = 0;
 
  private:

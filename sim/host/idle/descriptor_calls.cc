@@ -14,11 +14,13 @@ inline namespace host {
 namespace {
 
 // Returns the virtual file that a duplicate of `fd` shares. A real descriptor is first wrapped in a
-// MachineFile. `fd` must be open.
+// MachineFile, which also replaces it if it is the program's own. `fd` must be open.
 VirtualFile& FileToCopy(VirtualHost& host, int fd) {
   Descriptors& all = host.descriptors();
-  VirtualFile* const file = all.Find(fd);
-  return file != nullptr ? *file : all.Keep(std::make_unique<MachineFile>(host, fd, all.IsOwn(fd)));
+  if (VirtualFile* const file = all.Find(fd)) return *file;
+  VirtualFile& file = all.Keep(std::make_unique<MachineFile>(host, fd, all.IsOwn(fd)));
+  if (all.IsOwn(fd)) all.Put(file, fd, Real().fcntl(fd, F_GETFD) != 0 ? O_CLOEXEC : 0);
+  return file;
 }
 
 int DuplicateTo(VirtualHost& host, int fd, int to, int flags) {
@@ -30,6 +32,7 @@ int DuplicateTo(VirtualHost& host, int fd, int to, int flags) {
 // A read or write that may wait is counted and subject to faults, like the interposed function.
 template <typename Body>
 long RunAsCountedCall(LibcCall id, int fd, Body body) {
+  RequireRun(*g_host, "a pipe or a device that may block");
   const HarnessScope harness;
   const int64_t result = OnFile(id, fd, body);
   return result < 0 ? -errno : result;
@@ -76,6 +79,27 @@ long TransferIovecs(VirtualHost& host, int fd, std::span<const iovec> parts,
   return done;
 }
 
+// The errors of sendfile(2), or else of copy_file_range(2), that depend only on the two files.
+int CheckCopy(VirtualHost& host, int from, int to, bool is_sendfile) {
+  const auto flags_of = [&host](int fd) {
+    const long flags = MakeSystemCallIfHarmless(host, {SYS_fcntl, {fd, F_GETFL}});
+    return flags < 0 ? O_PATH : flags;
+  };
+  const long in = flags_of(from);
+  const long out = flags_of(to);
+  struct stat source = {};
+  struct stat target = {};
+  if (((in | out) & O_PATH) != 0) return -EBADF;
+  StatDescriptor(host, from, &source);
+  StatDescriptor(host, to, &target);
+  if (!is_sendfile && (S_ISDIR(source.st_mode) || S_ISDIR(target.st_mode))) return -EISDIR;
+  if (!is_sendfile && (!S_ISREG(source.st_mode) || !S_ISREG(target.st_mode))) return -EINVAL;
+  if ((in & O_ACCMODE) == O_WRONLY || (out & O_ACCMODE) == O_RDONLY) return -EBADF;
+  if ((out & O_APPEND) != 0) return is_sendfile ? -EINVAL : -EBADF;
+  if (S_ISDIR(source.st_mode)) return -EINVAL;
+  return IdOf(source) == IdOf(target) ? host.NeedWorld("a copy within one file") : 0;
+}
+
 // sendfile(2) and copy_file_range(2), which may move fewer bytes than were asked for.
 long CopyBytes(VirtualHost& host, int from, off_t* from_at, int to, off_t* to_at, size_t size) {
   std::string& bytes = host.tasks().current().ScratchBuffer();
@@ -85,7 +109,7 @@ long CopyBytes(VirtualHost& host, int from, off_t* from_at, int to, off_t* to_at
   };
   const auto buffer = reinterpret_cast<long>(bytes.data());
   const off_t begin = from_at != nullptr ? *from_at : serve(SYS_lseek, from, 0, SEEK_CUR);
-  if (begin < 0) return begin == -EBADF ? begin : -EINVAL;
+  if (begin < 0) return -EINVAL;
   long moved = serve(SYS_pread64, from, buffer, std::ssize(bytes), begin);
   if (moved > 0)
     moved = serve(to_at ? SYS_pwrite64 : SYS_write, to, buffer, moved, to_at ? *to_at : 0);
@@ -102,42 +126,61 @@ long CopyBytes(VirtualHost& host, int from, off_t* from_at, int to, off_t* to_at
 int TakeFileLock(VirtualHost& host, PlainFile& file, const FileLock& wanted, bool waits) {
   FileLocks& locks = host.file_locks();
   const auto is_free = [&] { return locks.FindConflict(wanted) == nullptr; };
+  // flock(2) gives up the file's old lock before it waits for the new one.
+  if (!is_free() && wanted.is_flock) locks.Set({wanted.inode, &file, true, F_UNLCK});
   if (!is_free() && !waits) return -EAGAIN;
+  if (!is_free()) RequireRun(host, "a wait for a lock");
   file.Hold();
-  const bool has_it = is_free() || host.waits().Until(kForever, is_free, "flock",
-                                                      OnSignal::kRestart) == WakeReason::kReady;
+  const bool has_it =
+      is_free() || host.waits().Until(kForever, is_free, wanted.is_flock ? "flock" : "fcntl",
+                                      OnSignal::kRestart, EndedBy::kThread) == WakeReason::kReady;
   if (has_it) locks.Set(wanted);
   host.descriptors().Release(file);
   if (!has_it) host.OnReturn();
   return has_it ? 0 : -EINTR;
 }
 
-// The machine's files are only read, so their locks are always free.
-int LockWholeFile(VirtualHost& host, PlainFile* file, int operation) {
-  const int how = operation & ~LOCK_NB;
-  if (how != LOCK_SH && how != LOCK_EX && how != LOCK_UN) return -EINVAL;
-  if (file == nullptr || file->inode() == nullptr) return 0;
-  const short type = how == LOCK_SH ? F_RDLCK : how == LOCK_EX ? F_WRLCK : F_UNLCK;
-  return TakeFileLock(host, *file, {file->inode(), file, true, type}, how == operation);
+// Returns the file in memory, and so with an inode. Null for a file without a path. The program
+// cannot open that a second time, so its locks are always free.
+PlainFile* FileToLock(VirtualHost& host, int fd) {
+  PathEntry* const entry = EntryOfDescriptor(host, fd);
+  if (entry == nullptr) return nullptr;
+  host.files().CopyToMemory(*entry);
+  return host.descriptors().FindAs<PlainFile>(fd);
 }
 
-int LockRange(VirtualHost& host, PlainFile* file, int command, struct flock* range) {
+int LockWholeFile(VirtualHost& host, int fd, int operation) {
+  const int how = operation & ~LOCK_NB;
+  if (how != LOCK_SH && how != LOCK_EX && how != LOCK_UN) return -EINVAL;
+  PlainFile* const file = FileToLock(host, fd);
+  if (file == nullptr) return 0;
+  const short type = how == LOCK_SH ? F_RDLCK : how == LOCK_EX ? F_WRLCK : F_UNLCK;
+  return TakeFileLock(host, *file, {file->entry()->inode.get(), file, true, type},
+                      how == operation);
+}
+
+int LockRange(VirtualHost& host, int fd, int command, struct flock* range) {
   if (range == nullptr) return -EFAULT;
   const bool asks = command == F_GETLK || command == F_OFD_GETLK;
-  if (file == nullptr || file->inode() == nullptr) {
+  const bool is_of_file = command >= F_OFD_GETLK;
+  if (range->l_whence < SEEK_SET || range->l_whence > SEEK_END ||
+      (is_of_file && range->l_pid != 0) || (command == F_GETLK && range->l_type == F_UNLCK))
+    return -EINVAL;
+  PlainFile* const file = FileToLock(host, fd);
+  if (file == nullptr) {
     if (asks) range->l_type = F_UNLCK;
     return 0;
   }
-  const off_t from = range->l_start + (range->l_whence == SEEK_CUR   ? file->Seek(0, SEEK_CUR)
-                                       : range->l_whence == SEEK_END ? file->inode()->status.st_size
-                                                                     : 0);
-  const off_t to = range->l_len == 0 ? FileLock::kEnd : from + range->l_len;
-  const FileLock wanted = {file->inode(),
-                           command >= F_OFD_GETLK ? file : nullptr,
-                           false,
-                           range->l_type,
-                           std::min(from, to),
-                           std::max(from, to)};
+  const Inode* const inode = file->entry()->inode.get();
+  off_t from = range->l_whence == SEEK_CUR   ? file->Seek(0, SEEK_CUR)
+               : range->l_whence == SEEK_END ? inode->status.st_size
+                                             : 0;
+  off_t to = FileLock::kEnd;
+  if (__builtin_add_overflow(from, range->l_start, &from) ||
+      (range->l_len != 0 && __builtin_add_overflow(from, range->l_len, &to)))
+    return -EOVERFLOW;
+  const FileLock wanted = {inode,         is_of_file ? file : nullptr, false,
+                           range->l_type, std::min(from, to),          std::max(from, to)};
   if (wanted.begin < 0 || wanted.type < F_RDLCK || wanted.type > F_UNLCK) return -EINVAL;
   if (!asks) {
     if ((wanted.type == F_RDLCK && !file->MayRead()) ||
@@ -152,7 +195,7 @@ int LockRange(VirtualHost& host, PlainFile* file, int command, struct flock* ran
   }
   *range = {other->type, SEEK_SET, other->begin,
             other->end == FileLock::kEnd ? 0 : other->end - other->begin,
-            other->owner != nullptr ? -1 : kClientPid};
+            other->owner != nullptr ? -1 : host.processes().own()};
   return 0;
 }
 
@@ -163,22 +206,32 @@ std::optional<long> ServeFcntl(VirtualHost& host, int fd, int command, long argu
   if (!all.IsOpen(fd)) return -EBADF;
   if ((command >= F_GETLK && command <= F_SETLKW) ||
       (command >= F_OFD_GETLK && command <= F_OFD_SETLKW))
-    return LockRange(host, all.FindAs<PlainFile>(fd), command, PointerIn<struct flock>(argument));
+    return IsUsable(host, fd) ? LockRange(host, fd, command, PointerIn<struct flock>(argument))
+                              : -EBADF;
+  if (command == F_SETFL && !IsUsable(host, fd)) return -EBADF;
   if (all.Find(fd) == nullptr) return std::nullopt;
   return ControlFile(host, fd, command, argument);
 }
 
-int Allocate(PlainFile& file, long mode, off_t at, off_t size) {
+int Allocate(VirtualHost& host, PlainFile& file, long mode, off_t at, off_t size) {
   struct stat status = {};
+  file.Stat(&status);
   if (at < 0 || size <= 0) return -EINVAL;
   if (!file.MayWrite()) return -EBADF;
-  if (mode != 0) return mode == FALLOC_FL_KEEP_SIZE ? 0 : -EOPNOTSUPP;
+  if (!S_ISREG(status.st_mode)) return S_ISFIFO(status.st_mode) ? -ESPIPE : -ENODEV;
+  if (mode != 0) return mode == FALLOC_FL_KEEP_SIZE ? 0 : host.NeedWorld("this mode of fallocate");
   if (size > FileLock::kEnd - at) return -EFBIG;
-  return file.Stat(&status) == 0 && status.st_size >= at + size ? 0 : file.Resize(at + size);
+  return file.Resize(std::max(status.st_size, at + size));
+}
+
+bool IsOnDisk(PlainFile& file) {
+  struct stat status = {};
+  file.Stat(&status);
+  return S_ISREG(status.st_mode) || S_ISDIR(status.st_mode) || S_ISBLK(status.st_mode);
 }
 
 // Serves the calls that the idle machine handles only for a virtual descriptor. `file` is null if
-// the descriptor is not open.
+// the descriptor is not IsUsable.
 std::optional<long> ServeOnFile(VirtualHost& host, VirtualFile* file, const RealSystemCall& call) {
   const auto& a = call.arguments;
   const auto fd = static_cast<int>(a[0]);
@@ -213,11 +266,13 @@ std::optional<long> ServeOnFile(VirtualHost& host, VirtualFile* file, const Real
     case SYS_ftruncate:
       return plain && plain->MayWrite() ? plain->Resize(a[1]) : unless_plain(EINVAL);
     case SYS_fallocate:
-      return plain ? Allocate(*plain, static_cast<int>(a[1]), a[2], a[3]) : unless_plain(ESPIPE);
+      return plain ? Allocate(host, *plain, static_cast<int>(a[1]), a[2], a[3])
+                   : unless_plain(ESPIPE);
     case SYS_fsync:
     case SYS_fdatasync:
-    case SYS_syncfs:
     case SYS_sync_file_range:
+      return plain && IsOnDisk(*plain) ? 0 : unless_plain(EINVAL);
+    case SYS_syncfs:
     case SYS_fadvise64:
       return plain && !plain->CanBePolled() ? 0 : unless_plain(EINVAL);
     case SYS_fgetxattr:
@@ -232,6 +287,11 @@ std::optional<long> ServeOnFile(VirtualHost& host, VirtualFile* file, const Real
 }
 
 }  // namespace
+
+bool IsUsable(VirtualHost& host, int fd) {
+  const PlainFile* const file = host.descriptors().FindAs<PlainFile>(fd);
+  return file != nullptr ? !file->IsOnlyPath() : host.descriptors().IsOpen(fd);
+}
 
 int StatDescriptor(VirtualHost& host, int fd, struct stat* out) {
   if (VirtualFile* const file = host.descriptors().Find(fd))
@@ -255,7 +315,7 @@ int AdoptRealDescriptor(VirtualHost& host, long real, int flags) {
   const int command = (flags & O_CLOEXEC) != 0 ? F_DUPFD_CLOEXEC : F_DUPFD;
   while (has_streams && fd >= 0 && fd < Descriptors::kFirst && all.Find(fd) != nullptr)
     Real().close(std::exchange(fd, Real().fcntl(fd, command, fd + 1)));
-  if (fd < 0) return -EMFILE;
+  if (fd < 0) host.LackResource("a descriptor for a file", EMFILE);
   if (has_streams && fd < Descriptors::kFirst) {
     all.NoteSystemCall(fd, true);
     return fd;
@@ -276,14 +336,17 @@ std::optional<long> ServeDescriptorCall(VirtualHost& host, const RealSystemCall&
     case SYS_dup2:
       return DuplicateTo(host, fd, second, 0);
     case SYS_dup3:
-      return fd == second ? -EINVAL : DuplicateTo(host, fd, second, static_cast<int>(a[2]));
+      if (fd == second || (a[2] & ~O_CLOEXEC) != 0) return -EINVAL;
+      return DuplicateTo(host, fd, second, static_cast<int>(a[2]));
     case SYS_fcntl:
       return ServeFcntl(host, fd, second, a[2]);
     case SYS_flock:
-      return all.IsOpen(fd) ? LockWholeFile(host, all.FindAs<PlainFile>(fd), second) : -EBADF;
+      return IsUsable(host, fd) ? LockWholeFile(host, fd, second) : -EBADF;
     case SYS_sendfile:
+      if (const int error = CheckCopy(host, second, fd, true)) return error;
       return CopyBytes(host, second, PointerIn<off_t>(a[2]), fd, nullptr, a[3]);
     case SYS_copy_file_range:
+      if (const int error = CheckCopy(host, fd, static_cast<int>(a[2]), false)) return error;
       return CopyBytes(host, fd, PointerIn<off_t>(a[1]), static_cast<int>(a[2]),
                        PointerIn<off_t>(a[3]), a[4]);
     case SYS_mmap: {
@@ -291,14 +354,14 @@ std::optional<long> ServeDescriptorCall(VirtualHost& host, const RealSystemCall&
       if ((a[3] & MAP_ANONYMOUS) != 0 || all.Find(mapped) == nullptr) return std::nullopt;
       PlainFile* const file = all.FindAs<PlainFile>(mapped);
       // Ask for a world, because nothing would unmap the file at the end of the fuzzer's input.
-      if (file == nullptr || file->inode() != nullptr)
+      if (file == nullptr || (file->entry() != nullptr && file->entry()->Is(S_IFREG)))
         host.NeedWorld("mmap of a file in memory inside the C library");
       return file->Map(PointerIn(a[0]), a[1], static_cast<int>(a[2]), static_cast<int>(a[3]), a[5]);
     }
     default:
       if (all.Find(fd) == nullptr && !Descriptors::IsVirtual(fd) && !all.IsHidden(fd))
         return std::nullopt;
-      return ServeOnFile(host, all.Find(fd), call);
+      return ServeOnFile(host, IsUsable(host, fd) ? all.Find(fd) : nullptr, call);
   }
 }
 

@@ -17,22 +17,17 @@ namespace {
 // The minor numbers of Linux's memory devices.
 enum MemoryDevice : uint8_t { kNull = 3, kZero = 5, kFull = 7, kRandom = 8, kUrandom = 9 };
 
-class Device : public PlainFile {
+class Device : public NamedFile {
  public:
-  Device(VirtualHost& host, int open_flags, const struct stat& status)
-      : PlainFile(host, open_flags), status_(status) {}
+  using NamedFile::NamedFile;
 
-  int Stat(struct stat* out) final {
-    *out = status_;
-    return 0;
-  }
   ssize_t WriteAt(std::string_view bytes, off_t /*at*/) final { return Write(bytes); }
   off_t Seek(off_t by, int whence) final {
     return S_ISBLK(status_.st_mode) && whence == SEEK_SET ? by : 0;
   }
 
  protected:
-  const struct stat status_;
+  const struct stat status_ = entry_.status();
 };
 
 class UsualDevice final : public Device {
@@ -105,13 +100,14 @@ int SilentDevice::Control(unsigned request, void* argument) {
 
 }  // namespace
 
-std::unique_ptr<PlainFile> OpenDevice(VirtualHost& host, int flags, const struct stat& status) {
+std::unique_ptr<PlainFile> OpenDevice(VirtualHost& host, int flags, const PathEntry& entry) {
+  const struct stat& status = entry.status();
   const unsigned which =
       S_ISCHR(status.st_mode) && major(status.st_rdev) == 1 ? minor(status.st_rdev) : 0;
   if (which == kNull || which == kZero || (which >= kFull && which <= kUrandom))
-    return std::make_unique<UsualDevice>(host, flags, status);
+    return std::make_unique<UsualDevice>(host, flags, entry);
   host.pretended().Note(Pretence::kSilentDevice);
-  return std::make_unique<SilentDevice>(host, flags, status);
+  return std::make_unique<SilentDevice>(host, flags, entry);
 }
 
 }  // namespace host

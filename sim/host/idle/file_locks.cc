@@ -1,8 +1,7 @@
 #include "sim/host/idle/file_locks.h"
 
+#include <algorithm>
 #include <utility>
-
-#include "sim/host/idle/open_files.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -24,23 +23,26 @@ const FileLock* FileLocks::FindConflict(const FileLock& wanted) const {
   return nullptr;
 }
 
-void FileLocks::Set(const FileLock& wanted) {
+void FileLocks::Set(FileLock wanted) {
   for (const FileLock& each : std::exchange(held_, {})) {
-    if (!LocksOverlap(each, wanted) || each.owner != wanted.owner) {
+    const bool is_own = each.inode == wanted.inode && each.is_flock == wanted.is_flock &&
+                        each.owner == wanted.owner;
+    if (!is_own || each.end < wanted.begin || each.begin > wanted.end) {
       held_.push_back(each);
-      continue;
+    } else if (each.type == wanted.type) {  // neighbours merge
+      wanted.begin = std::min(wanted.begin, each.begin);
+      wanted.end = std::max(wanted.end, each.end);
+    } else {
+      if (each.begin < wanted.begin) held_.emplace_back(each).end = wanted.begin;
+      if (each.end > wanted.end) held_.emplace_back(each).begin = wanted.end;
     }
-    if (each.begin < wanted.begin) held_.emplace_back(each).end = wanted.begin;
-    if (each.end > wanted.end) held_.emplace_back(each).begin = wanted.end;
   }
   if (wanted.type != F_UNLCK) held_.push_back(wanted);
 }
 
-// A process loses its locks on a file when it closes any descriptor of that file (fcntl(2)).
-void FileLocks::Release(PlainFile& file) {
-  std::erase_if(held_, [&file](const FileLock& each) {
-    return each.inode == file.inode() && (each.owner == &file || each.owner == nullptr);
-  });
+void FileLocks::Release(const Inode* inode, const PlainFile* owner) {
+  std::erase_if(held_,
+                [&](const FileLock& each) { return each.inode == inode && each.owner == owner; });
 }
 
 }  // namespace host

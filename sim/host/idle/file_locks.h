@@ -1,4 +1,4 @@
-// The locks of flock(2) and fcntl(2) on files in memory. No other process holds one, but the
+// The locks of flock(2) and fcntl(2) on the program's files. No other process holds one, but the
 // program's own open files can be in each other's way.
 #pragma once
 
@@ -31,9 +31,8 @@ class FileLocks {
   // The first lock that is in the way, or null.
   [[nodiscard]] const FileLock* FindConflict(const FileLock& wanted) const;
   // Replaces what the same owner holds in this range.
-  void Set(const FileLock& wanted);
-  // Drops the locks that end when this file is closed.
-  void Release(PlainFile& file);
+  void Set(FileLock wanted);
+  void Release(const Inode* inode, const PlainFile* owner);
 
  private:
   std::vector<FileLock> held_;

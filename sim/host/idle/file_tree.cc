@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "sim/core/text.h"
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/idle/idle_calls.h"
 #include "sim/host/idle/open_files.h"
@@ -56,10 +57,15 @@ PathEntry EntryWithError(int error) {
   return entry;
 }
 
+bool IsRemoved(const PathEntry& entry) { return entry.inode && entry.status().st_nlink == 0; }
+
 }  // namespace
 
 void FileTree::Reset() {
   changed_.clear();
+  copies_.clear();
+  really_opened.clear();
+  really_mapped.clear();
   seen_given_.clear();
   working_directory_ = EntryWithError(-ENOENT);
   real_directory_.clear();
@@ -71,26 +77,39 @@ timespec FileTree::Now() const { return ToTimespec(host_.time().RealtimeStart() 
 
 // Finding -----------------------------------------------------------------------------------------
 
+PathEntry& FileTree::Refresh(PathEntry& entry) const {
+  if (entry.inode || entry.error != 0) return entry;
+  if (const auto copy = copies_.find(IdOf(entry.real_status)); copy != copies_.end())
+    entry.inode = copy->second;
+  return entry;
+}
+
 PathEntry FileTree::Root() const {
+  static struct stat status = {};
+  if (status.st_mode == 0) Real().fstatat(AT_FDCWD, "/", &status, 0);
   PathEntry root;
   root.real_path = "/";
-  root.real_status.st_mode = S_IFDIR;
+  root.real_status = status;
   root.is_given = !host_.surroundings().given_files.empty();
-  return root;
+  return Refresh(root);
 }
 
 const PathEntry& FileTree::working_directory() {
-  if (working_directory_.error == 0) return working_directory_;
+  if (working_directory_.error == 0) return Refresh(working_directory_);
   std::array<char, PATH_MAX> path;
   if (getcwd(path.data(), path.size()) == nullptr) return working_directory_;
   working_directory_ = Root();
   if (path[1] != '\0') working_directory_.path = real_directory_ = path.data();
   working_directory_.real_path = ".";
-  return working_directory_;
+  working_directory_.inode = nullptr;
+  Real().fstatat(AT_FDCWD, ".", &working_directory_.real_status, 0);
+  return Refresh(working_directory_);
 }
 
 int FileTree::ChangeDirectory(PathEntry entry) {
   if (entry.error != 0 || !entry.Is(S_IFDIR)) return entry.error != 0 ? entry.error : -ENOTDIR;
+  if (const int error = Check(entry, X_OK)) return error;
+  static_cast<void>(working_directory());  // RealPathOf needs the real one
   working_directory_ = std::move(entry);
   return 0;
 }
@@ -119,11 +138,14 @@ bool FileTree::FindReal(PathEntry& entry, bool may_be_given) {
   // machine lacks them.
   const bool is_watchdog = entry.path == "/dev/watchdog";
   entry.real_status.st_mode = is_watchdog ? S_IFCHR | 0600 : S_IFREG | 0200;
+  entry.real_status.st_ino = is_watchdog ? 1 : 2;
+  entry.real_status.st_nlink = 1;
   entry.real_status.st_rdev = is_watchdog ? makedev(10, 130) : 0;
   return is_watchdog || entry.path == kSysrqTrigger;
 }
 
 PathEntry FileTree::Child(const PathEntry& directory, std::string_view name) {
+  if (IsRemoved(directory)) return EntryWithError(-ENOENT);
   if (name.size() > NAME_MAX) return EntryWithError(-ENAMETOOLONG);
   if (directory.path == "/proc" && IsNumeral(name)) {
     const int process = std::stoi(std::string(name));
@@ -132,20 +154,29 @@ PathEntry FileTree::Child(const PathEntry& directory, std::string_view name) {
   PathEntry entry;
   entry.path.append(directory.path).append("/").append(name);
   entry.directory = directory.inode;
+  entry.real_directory_status = directory.real_status;
   if (const auto changed = changed_.find(entry.path); changed != changed_.end()) {
     entry.inode = changed->second;
     entry.is_free = entry.inode == nullptr;
     entry.is_given = directory.is_given;
   } else if (directory.path == kOwnDescriptors) {
     entry.descriptor = IsNumeral(name) ? std::stoi(std::string(name)) : -1;
-    if (StatDescriptor(host_, entry.descriptor, &entry.real_status) != 0)
-      return EntryWithError(-ENOENT);
+    if (!host_.descriptors().IsOpen(entry.descriptor)) return EntryWithError(-ENOENT);
+    entry.real_status.st_mode = S_IFLNK | S_IRWXU;
   } else {
     entry.is_free =
         (directory.inode && directory.inode->is_new) || !FindReal(entry, directory.is_given);
   }
   if (entry.is_free) entry.error = -ENOENT;
+  Refresh(entry);
   return entry;
+}
+
+PathEntry FileTree::FollowDescriptor(PathEntry link) {
+  if (const PathEntry* const entry = EntryOfDescriptor(host_, link.descriptor)) return *entry;
+  StatDescriptor(host_, link.descriptor, &link.real_status);
+  if (link.Is(S_IFDIR)) host_.NeedWorld("a path from a directory that was open before the run");
+  return link;
 }
 
 PathEntry FileTree::Walk(PathEntry from, std::string rest, Links links) {
@@ -157,7 +188,10 @@ PathEntry FileTree::Walk(PathEntry from, std::string rest, Links links) {
     const size_t end = std::min(rest.find('/', at), rest.size());
     const std::string_view name = std::string_view(rest).substr(at, end - at);
     at = std::max(end, at + 1);
-    if (name.empty() || name == ".") continue;
+    if (name.empty()) continue;
+    if (const int error = CheckInode(from.inode.get(), X_OK)) return EntryWithError(error);
+    if (name == ".") continue;
+    if (name == ".." && IsRemoved(from)) host_.NeedWorld("the parent of a removed directory");
     if (name == "..") {
       rest.replace(0, end, from.path.substr(0, from.path.rfind('/')));
       from = Root();
@@ -168,6 +202,10 @@ PathEntry FileTree::Walk(PathEntry from, std::string rest, Links links) {
     if (next.is_free && rest.find_first_not_of('/', end) == rest.npos) return next;
     if (next.error != 0 || !next.Is(S_IFLNK) || (end == rest.size() && links == Links::kKeepLast)) {
       from = std::move(next);
+      continue;
+    }
+    if (next.descriptor >= 0) {
+      from = FollowDescriptor(std::move(next));
       continue;
     }
     if (++followed > kMostLinks) return EntryWithError(-ELOOP);
@@ -182,31 +220,46 @@ PathEntry FileTree::Find(int directory, const char* path, Links links) {
   if (IsEmptyPath(path)) return EntryWithError(IsNullPath(path) ? -EFAULT : -ENOENT);
   std::string whole = path;
   if (whole.size() >= PATH_MAX) return EntryWithError(-ENAMETOOLONG);
-  if (path[0] != '/' && directory != AT_FDCWD) {
-    const std::string* const base = DirectoryPathOf(host_, directory);
-    struct stat status = {};
-    if (base == nullptr && StatDescriptor(host_, directory, &status) != 0)
-      return EntryWithError(-EBADF);
-    if (base == nullptr && !S_ISDIR(status.st_mode)) return EntryWithError(-ENOTDIR);
-    if (base == nullptr) host_.NeedWorld("a path from a directory that was open before the run");
-    whole.insert(0, *base + "/");
+  const bool has_base = path[0] != '/' && directory != AT_FDCWD;
+  if (has_base && !host_.descriptors().IsOpen(directory)) return EntryWithError(-EBADF);
+  if (const auto* const of_service = host_.descriptors().FindAs<OpenDirectory>(directory);
+      has_base && of_service != nullptr)
+    whole.insert(0, of_service->path() + "/");
+  PathEntry from = whole[0] == '/' ? Root() : has_base ? PathEntry() : working_directory();
+  if (has_base && whole[0] != '/') {
+    from.descriptor = directory;
+    from = FollowDescriptor(std::move(from));
   }
-  PathEntry from = whole[0] == '/' ? Root() : working_directory();
   PathEntry entry = Walk(std::move(from), std::move(whole), links);
-  if (entry.error != 0 || entry.inode != nullptr) return entry;
-  // A walk begins at the root or the working directory without reading its status, so read it now.
-  if (entry.real_status.st_nlink == 0 && entry.Is(S_IFDIR)) {
-    Real().fstatat(AT_FDCWD, entry.real_path.c_str(), &entry.real_status, 0);
-  } else if (entry.is_given && seen_given_.insert(entry.path).second) {
+  if (entry.error == 0 && !entry.inode && entry.is_given && entry.real_path.size() > 1 &&
+      seen_given_.insert(entry.path).second)
     host_.pretended().Note(Pretence::kGivenFile);
-  }
   return entry;
 }
 
-std::string FileTree::TargetOf(const PathEntry& link) const {
+PathEntry FileTree::FindName(int directory, const char* path) {
+  if (IsEmptyPath(path)) return Find(directory, path, Links::kKeepLast);
+  std::string name = path;
+  name.erase(std::max<size_t>(name.find_last_not_of('/') + 1, 1));
+  PathEntry entry = Find(directory, name.c_str(), Links::kKeepLast);
+  entry.end = BaseNameOf(name) == "."    ? PathEnd::kDot
+              : BaseNameOf(name) == ".." ? PathEnd::kDotDot
+              : name != path             ? PathEnd::kSlash
+                                         : PathEnd::kName;
+  return entry;
+}
+
+std::string FileTree::TargetOf(const PathEntry& link) {
   std::error_code error;
-  return link.inode ? link.inode->link_target
-                    : std::filesystem::read_symlink(link.real_path, error).string();
+  if (link.inode) return link.inode->link_target;
+  if (link.descriptor < 0) return std::filesystem::read_symlink(link.real_path, error).string();
+  const PathEntry file = FollowDescriptor(link);
+  if (file.descriptor >= 0 && (file.Is(S_IFIFO) || file.Is(S_IFSOCK)))
+    return (file.Is(S_IFIFO) ? "pipe:[" : "socket:[") + std::to_string(file.descriptor) + "]";
+  std::string path = file.path.empty() ? "/" : file.path;
+  if (IdOf(Find(AT_FDCWD, path.c_str(), Links::kKeepLast).status()) != IdOf(file.status()))
+    host_.NeedWorld("the name of an open file that was renamed or has none");
+  return path;
 }
 
 std::map<std::string, uint8_t> FileTree::List(const PathEntry& directory) {
@@ -241,9 +294,10 @@ std::map<std::string, uint8_t> FileTree::List(const PathEntry& directory) {
 
 // Only the modes that the program has given to its own files count.
 int FileTree::CheckInode(const Inode* inode, int access) const {
-  if (inode == nullptr || !inode->is_new) return 0;
+  if (inode == nullptr) return 0;
   const mode_t mode = inode->status.st_mode;
   if ((access & X_OK) != 0 && !S_ISDIR(mode) && (mode & 0111) == 0) return -EACCES;
+  if (!inode->has_own_mode) return 0;
   return (access & ~(mode >> 6)) == 0 || host_.surroundings().user() == 0 ? 0 : -EACCES;
 }
 
@@ -273,29 +327,43 @@ std::shared_ptr<Inode> FileTree::MakeInode(mode_t mode) {
   if (!S_ISSOCK(mode))
     host_.pretended().Note(S_ISDIR(mode) ? Pretence::kDirectory : Pretence::kFile);
   auto inode = std::make_shared<Inode>(status, used_);
-  inode->is_new = true;
+  inode->is_new = inode->has_own_mode = true;
   return inode;
 }
 
 void FileTree::SetName(const PathEntry& entry, std::shared_ptr<Inode> inode) {
-  const auto count = [&entry](Inode* of, int change) {
+  std::shared_ptr<Inode> directory = entry.directory;
+  if (!directory) {
+    std::shared_ptr<Inode>& copy = copies_[IdOf(entry.real_directory_status)];
+    if (!copy) copy = std::make_shared<Inode>(entry.real_directory_status, used_);
+    directory = copy;
+  }
+  const auto count = [&](Inode* of, int change) {
     if (of == nullptr) return;
     const bool is_directory = S_ISDIR(of->status.st_mode);
     of->status.st_nlink += is_directory ? 2 * change : change;
-    if (is_directory && entry.directory) entry.directory->status.st_nlink += change;
+    of->status.st_ctim = Now();
+    // On some file systems a directory always has one link.
+    if (nlink_t& links = directory->status.st_nlink; is_directory && links > 1)
+      links = std::max<nlink_t>(links + change, 2);
   };
   count(entry.inode.get(), -1);
   count(inode.get(), +1);
-  if (entry.directory) entry.directory->status.st_mtim = Now();
+  directory->status.st_mtim = directory->status.st_ctim = Now();
   // A removed name normally stays in changed_, to hide the real file of that name. Erase the name
   // if the program has made its directory, which then has no real files to hide.
-  if (!inode && entry.directory && entry.directory->is_new) return void(changed_.erase(entry.path));
+  if (!inode && directory->is_new) return void(changed_.erase(entry.path));
   changed_[entry.path] = std::move(inode);
 }
 
-int FileTree::Create(PathEntry& entry, mode_t mode) {
+int FileTree::CheckNewName(const PathEntry& entry, bool is_directory) const {
   if (!entry.is_free) return entry.error != 0 ? entry.error : -EEXIST;
-  if (const int error = CheckInode(entry.directory.get(), W_OK)) return error;
+  if (entry.end == PathEnd::kSlash && !is_directory) return -ENOENT;
+  return CheckInode(entry.directory.get(), W_OK);
+}
+
+int FileTree::Create(PathEntry& entry, mode_t mode) {
+  if (const int error = CheckNewName(entry, S_ISDIR(mode))) return error;
   const std::shared_ptr<Inode> inode = MakeInode(mode);
   if (inode == nullptr) return -ENOSPC;
   SetName(entry, inode);
@@ -306,7 +374,8 @@ int FileTree::Create(PathEntry& entry, mode_t mode) {
 }
 
 Inode& FileTree::CopyToMemory(PathEntry& entry) {
-  if (entry.inode) return *entry.inode;
+  if (Refresh(entry).inode) return *entry.inode;
+  if (entry.descriptor >= 0) host_.NeedWorld("this change of a pipe, a memfd or an inherited file");
   const auto inode = std::make_shared<Inode>(entry.real_status, used_);
   inode->reboots = entry.path == kSysrqTrigger;
   if (entry.Is(S_IFLNK)) inode->link_target = TargetOf(entry);
@@ -320,13 +389,17 @@ Inode& FileTree::CopyToMemory(PathEntry& entry) {
     }
   }
   host_.pretended().Note(entry.Is(S_IFDIR) ? Pretence::kDirectory : Pretence::kFile);
-  RedirectReadersToCopy(host_, inode);
+  entry.inode = copies_[IdOf(entry.real_status)] = inode;
+  if (!entry.Is(S_IFREG)) return *inode;
+  // Keep it under its name too, because a file in /proc may get another inode number at any time.
   changed_[entry.path] = inode;
-  entry.inode = inode;
+  RedirectReadersToCopy(host_, entry);
   return *inode;
 }
 
 int FileTree::Truncate(Inode& inode, off_t size) const {
+  if (size > inode.status.st_size) RequireSizeWithinLimit(host_, size);
+  if (really_mapped.contains(IdOf(inode.status))) host_.NeedWorld(kChangeOfLargeMapping);
   const int error = inode.Resize(size);
   if (error == 0) inode.status.st_mtim = inode.status.st_ctim = Now();
   return error;
@@ -334,17 +407,20 @@ int FileTree::Truncate(Inode& inode, off_t size) const {
 
 int FileTree::Link(PathEntry& from, const PathEntry& to) {
   if (from.error != 0) return from.error;
-  if (!to.is_free) return to.error != 0 ? to.error : -EEXIST;
+  if (const int error = CheckNewName(to, false)) return error;
   if (from.Is(S_IFDIR)) return -EPERM;
-  CopyToMemory(from);
+  if (!std::exchange(CopyToMemory(from).awaits_name, false) && IsRemoved(from)) return -ENOENT;
   SetName(to, from.inode);
   return 0;
 }
 
-int FileTree::Remove(const PathEntry& entry, bool is_directory) {
+int FileTree::Remove(PathEntry entry, bool is_directory) {
   if (entry.error != 0) return entry.error;
-  if (entry.Is(S_IFDIR) != is_directory) return is_directory ? -ENOTDIR : -EISDIR;
+  if (entry.end >= PathEnd::kDot)
+    return !is_directory ? -EISDIR : entry.end == PathEnd::kDot ? -EINVAL : -ENOTEMPTY;
+  if (entry.end == PathEnd::kSlash && !is_directory) return entry.Is(S_IFDIR) ? -EISDIR : -ENOTDIR;
   if (const int error = CheckInode(entry.directory.get(), W_OK)) return error;
+  if (entry.Is(S_IFDIR) != is_directory) return is_directory ? -ENOTDIR : -EISDIR;
   if (is_directory) {
     // In configfs and cgroupfs, a directory can be removed while it still has files.
     const auto stays = [&](const auto& each) {
@@ -354,29 +430,48 @@ int FileTree::Remove(const PathEntry& entry, bool is_directory) {
     const std::string prefix = entry.path + "/";
     std::erase_if(changed_, [&](const auto& each) { return each.first.starts_with(prefix); });
   }
-  if (!entry.inode) host_.pretended().Note(is_directory ? Pretence::kDirectory : Pretence::kFile);
+  Inode& inode = CopyToMemory(entry);  // descriptors and other links show the removal
   SetName(entry, nullptr);
+  if (is_directory) inode.status.st_nlink = 0;
   return 0;
 }
 
-// As in overlayfs, a directory of the machine cannot be moved.
-int FileTree::Rename(PathEntry& from, const PathEntry& to) {
-  if (from.error != 0 || (to.error != 0 && !to.is_free))
-    return from.error != 0 ? from.error : to.error;
-  if (from.path == to.path || (from.inode && from.inode == to.inode)) return 0;
+int FileTree::Rename(PathEntry& from, PathEntry to) {
+  for (const PathEntry* const each : {&from, &to}) {
+    if (each->error != 0 && !each->is_free) return each->error;
+  }
+  if (std::max(from.end, to.end) >= PathEnd::kDot) return -EBUSY;
+  if (from.error != 0) return from.error;
   const bool is_directory = from.Is(S_IFDIR);
-  if (is_directory && to.IsBelow(from.path)) return -EINVAL;
-  if (is_directory && (!from.inode || !from.inode->is_new)) return -EXDEV;
+  if (!is_directory && std::max(from.end, to.end) == PathEnd::kSlash) return -ENOTDIR;
+  if (to.IsBelow(from.path)) return -EINVAL;
+  if (from.IsBelow(to.path)) return -ENOTEMPTY;
+  if (!to.is_free && IdOf(from.status()) == IdOf(to.status())) return 0;
+  for (const PathEntry* const each : {&from, &to}) {
+    if (const int error = CheckInode(each->directory.get(), W_OK)) return error;
+  }
+  if (!to.is_free && to.Is(S_IFDIR) != is_directory) return is_directory ? -ENOTDIR : -EISDIR;
+  if (is_directory && (!from.inode || !from.inode->is_new))
+    host_.NeedWorld("renaming a directory of the machine");
+  // Moving a directory changes its entry "..".
+  if (is_directory && from.directory != to.directory && Check(from, W_OK) != 0) return -EACCES;
   if (const int error = to.is_free ? 0 : Remove(to, is_directory)) return error;
   CopyToMemory(from);
-  PathEntry freed = to;
-  freed.inode = nullptr;
-  SetName(freed, from.inode);
+  to.inode = nullptr;
+  SetName(to, from.inode);
   SetName(from, nullptr);
   const std::string prefix = from.path + "/";
   for (auto each = changed_.lower_bound(prefix);
        each != changed_.end() && each->first.starts_with(prefix); each = changed_.erase(each))
     changed_[to.path + each->first.substr(from.path.size())] = each->second;
+  const auto move = [&](PathEntry& open) {
+    if (open.path == from.path || open.IsBelow(from.path))
+      open.path.replace(0, from.path.size(), to.path);
+  };
+  move(working_directory_);
+  host_.descriptors().ForEach([&](int /*fd*/, VirtualFile& file) {
+    if (auto* const plain = file.As<PlainFile>(); plain && plain->entry()) move(*plain->entry());
+  });
   return 0;
 }
 

@@ -26,6 +26,12 @@ class VirtualHost;
 
 enum class Links : uint8_t { kFollow, kKeepLast };
 
+// The end of a path whose last name is created, removed or renamed.
+enum class PathEnd : uint8_t { kName, kSlash, kDot, kDotDot };
+
+inline constexpr std::string_view kChangeOfLargeMapping =
+    "a change of a file of more than 1 MiB that it has mapped through a read-only descriptor";
+
 // What a path names.
 struct PathEntry {
   [[nodiscard]] const struct stat& status() const { return inode ? inode->status : real_status; }
@@ -41,8 +47,11 @@ struct PathEntry {
   std::shared_ptr<Inode> directory;  // likewise, of the directory that has it
   std::string real_path;             // of the given file or the machine's
   struct stat real_status = {};
+  struct stat real_directory_status = {};
   bool is_given = false;
-  int descriptor = -1;  // for a name in /proc/self/fd
+  PathEnd end = PathEnd::kName;
+  // For a link in /proc/self/fd, and for its target if that has no path, such as a pipe.
+  int descriptor = -1;
 };
 
 class FileTree {
@@ -52,9 +61,13 @@ class FileTree {
   void Reset();
 
   [[nodiscard]] PathEntry Find(int directory, const char* path, Links links);
+  // Like Find, but never follows the last name, even before a slash, and sets the entry's `end`.
+  [[nodiscard]] PathEntry FindName(int directory, const char* path);
+  // Gives an older entry its inode, if the file has been copied into memory since.
+  PathEntry& Refresh(PathEntry& entry) const;
   // The names in a directory, without "." and "..", each with its type as in readdir(3).
   [[nodiscard]] std::map<std::string, uint8_t> List(const PathEntry& directory);
-  [[nodiscard]] std::string TargetOf(const PathEntry& link) const;
+  [[nodiscard]] std::string TargetOf(const PathEntry& link);
   // access(2).
   [[nodiscard]] int Check(const PathEntry& entry, int access) const;
 
@@ -65,8 +78,8 @@ class FileTree {
   Inode& CopyToMemory(PathEntry& entry);
   int Truncate(Inode& inode, off_t size) const;
   int Link(PathEntry& from, const PathEntry& to);
-  int Remove(const PathEntry& entry, bool is_directory);
-  int Rename(PathEntry& from, const PathEntry& to);
+  int Remove(PathEntry entry, bool is_directory);
+  int Rename(PathEntry& from, PathEntry to);
 
   [[nodiscard]] const PathEntry& working_directory();
   int ChangeDirectory(PathEntry entry);
@@ -74,20 +87,26 @@ class FileTree {
   [[nodiscard]] timespec Now() const;
 
   mode_t umask = 0;
+  // The machine's files for which the program has got a real descriptor, or a real mapping.
+  std::map<FileId, PathEntry> really_opened;
+  std::set<FileId> really_mapped;
 
  private:
   [[nodiscard]] PathEntry Root() const;
+  [[nodiscard]] PathEntry FollowDescriptor(PathEntry link);
   [[nodiscard]] PathEntry Walk(PathEntry from, std::string rest, Links links);
   [[nodiscard]] PathEntry Child(const PathEntry& directory, std::string_view name);
   [[nodiscard]] bool FindReal(PathEntry& entry, bool may_be_given);
   [[nodiscard]] std::string RealPathOf(const std::string& path) const;
   [[nodiscard]] int CheckInode(const Inode* inode, int access) const;
+  [[nodiscard]] int CheckNewName(const PathEntry& entry, bool is_directory) const;
   void SetName(const PathEntry& entry, std::shared_ptr<Inode> inode);
 
   VirtualHost& host_;
   off_t used_ = 0;
   ino_t next_number_ = 0;
   std::map<std::string, std::shared_ptr<Inode>, std::less<>> changed_;  // null: it is removed
+  std::map<FileId, std::shared_ptr<Inode>> copies_;                     // of the machine's files
   std::set<std::string> seen_given_;
   std::string real_directory_;  // the working directory of the fuzzer's process
   PathEntry working_directory_;

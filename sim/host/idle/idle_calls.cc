@@ -4,6 +4,7 @@
 
 #include <sys/syscall.h>
 
+#include "sim/core/text.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/idle/idle_sockets.h"
 #include "sim/host/idle/open_files.h"
@@ -25,10 +26,27 @@ long Remap(VirtualHost& host, const RealSystemCall& call) {
   return made;
 }
 
+// A mount changes no file here. So it is allowed only for file systems whose content the given
+// files supply, and for FUSE, whose content is for other processes.
+long Mount(VirtualHost& host, const char* target, const char* type, long flags) {
+  constexpr long kKeepingContent = MS_REMOUNT | MS_PRIVATE | MS_SLAVE | MS_SHARED | MS_UNBINDABLE;
+  constexpr std::string_view kTypes[] = {"fuse",   "configfs", "debugfs",    "sysfs",
+                                         "cgroup", "proc",     "ocfs2_dlmfs"};
+  if (const int error = host.files().Find(AT_FDCWD, target, Links::kFollow).error) return error;
+  if ((flags & MS_MGC_MSK) == MS_MGC_VAL) flags &= ~MS_MGC_MSK;
+  const bool is_listed =
+      (flags & (MS_BIND | MS_MOVE)) == 0 && type != nullptr && BeginsWithOneOf(type, kTypes);
+  if (!is_listed && ((flags & kKeepingContent) == 0 || (flags & MS_RDONLY) != 0))
+    host.NeedWorld("a mount that changes what a directory contains");
+  host.pretended().Note(Pretence::kMount);
+  return 0;
+}
+
 std::optional<long> ServeMachineCall(VirtualHost& host, const RealSystemCall& call) {
   const auto& a = call.arguments;
   switch (call.number) {
     case SYS_mount:
+      return Mount(host, PointerIn(a[1]), PointerIn(a[2]), a[3]);
     case SYS_umount2:
       host.pretended().Note(Pretence::kMount);
       return 0;
@@ -66,8 +84,8 @@ void BeginIdleMachine(VirtualHost& host) {
   ResetSimulatedSettings();
   Descriptors& descriptors = host.descriptors();
   descriptors.VirtualiseStreams();
-  VirtualFile& output = descriptors.Keep(std::make_unique<OutputPipe>(host));
-  for (const int fd : {STDOUT_FILENO, STDERR_FILENO}) descriptors.Put(output, fd, 0);
+  for (const int fd : {STDOUT_FILENO, STDERR_FILENO})
+    descriptors.Put(descriptors.Keep(std::make_unique<OutputPipe>(host, fd)), fd, 0);
 }
 
 std::optional<long> ServeOnIdleMachine(VirtualHost& host, const RealSystemCall& call) {
@@ -75,14 +93,19 @@ std::optional<long> ServeOnIdleMachine(VirtualHost& host, const RealSystemCall& 
   std::optional<long> result;
   for (const auto serve : {&ServeDescriptorCall, &ServePathCall, &ServeSocketCall,
                            &ServeSettingCall, &ServeMachineCall}) {
-    if (!result) result = serve(host, call);
+    if (!result && (host.is_running() || serve != &ServeSocketCall)) result = serve(host, call);
   }
   errno = before;
   return result;
 }
 
+void RequireRun(VirtualHost& host, std::string_view what) {
+  if (!host.is_running()) host.NeedWorld(what);
+}
+
 // To the program, a reboot is the same as being killed.
 void EndByReboot(VirtualHost& host) {
+  RequireRun(host, "a reboot");
   host.pretended().Note(Pretence::kReboot);
   host.End(EndingKind::kCrash, "SIGKILL");
 }

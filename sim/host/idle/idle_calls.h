@@ -15,6 +15,8 @@
 
 #include <cstdio>
 #include <optional>
+#include <string>
+#include <string_view>
 
 #include "sim/host/calls/harmless_calls.h"
 
@@ -38,6 +40,10 @@ void BeginIdleMachine(VirtualHost& host);
 // It also returns nothing for a setting that Linux must supply.
 [[nodiscard]] std::optional<long> ServeSettingCall(VirtualHost& host, const RealSystemCall& call);
 void ResetSimulatedSettings();
+// Refuses a file of this size if the program has set a lower RLIMIT_FSIZE.
+void RequireSizeWithinLimit(VirtualHost& host, off_t size);
+// Refuses what needs virtual time, if a fuzz target does it before or after its run.
+void RequireRun(VirtualHost& host, std::string_view what);
 
 // An argument of a system call that is a pointer.
 template <typename T = char>
@@ -45,6 +51,11 @@ template <typename T = char>
   return reinterpret_cast<T*>(argument);  // NOLINT(performance-no-int-to-ptr)
 }
 
+[[nodiscard]] inline std::string PathOfDescriptor(int fd) {
+  return "/proc/self/fd/" + std::to_string(fd);
+}
+// Whether the descriptor is open, and not with O_PATH.
+[[nodiscard]] bool IsUsable(VirtualHost& host, int fd);
 // fstat(2) of any descriptor.
 int StatDescriptor(VirtualHost& host, int fd, struct stat* out);
 // fcntl(2) with F_DUPFD. `flags` may have O_CLOEXEC.

@@ -164,6 +164,7 @@ int OpenSocketPair(VirtualHost& host, int domain, int type, int* fds) {
   if (host.descriptors().open_count() + 2 > Descriptors::kMost) return -EMFILE;
   const ucred own = {kClientPid, host.surroundings().user(), host.surroundings().group()};
   auto [first, second] = PairedSocket::MakePair(host.service(), kind, own);
+  first->is_internal = second->is_internal = true;
   fds[0] = host.descriptors().Open(std::move(first), type);
   fds[1] = host.descriptors().Open(std::move(second), type);
   return 0;
@@ -191,8 +192,8 @@ int BindSilently(VirtualHost& host, ServiceSocket& socket, const sockaddr* addre
     return HasSocketAt(host, socket, bytes, [](const ServiceSocket&) { return true; });
   };
   if (const std::string path = PathIn(bytes, socket.domain); !path.empty()) {
-    PathEntry entry = host.files().Find(AT_FDCWD, path.c_str(), Links::kKeepLast);
-    const int error = host.files().Create(entry, S_IFSOCK | ACCESSPERMS);
+    PathEntry entry = host.files().FindName(AT_FDCWD, path.c_str());
+    const int error = host.files().Create(entry, S_IFSOCK | socket.permissions);
     if (error != 0) return error == -EEXIST ? -EADDRINUSE : error;
     bytes.resize(sizeof(sa_family_t) + path.size() + 1);
   } else if (PortIn(bytes, socket.domain) == std::string_view("\0\0", 2)) {

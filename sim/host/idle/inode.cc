@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/host/calls/real_calls.h"
+#include "sim/host/files/descriptors.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -16,7 +17,7 @@ Inode::Inode(const struct stat& first, off_t& used) : status(first), used_(used)
 
 Inode::~Inode() {
   used_ -= kSpaceOfInode + (S_ISREG(status.st_mode) ? status.st_size - unread_ : 0);
-  if (shared_ != nullptr) Real().munmap(shared_, kMemoryFileSpace);
+  if (memfd_ >= 0) Real().close(memfd_);
 }
 
 void Inode::LoadLazilyFrom(std::string real_path, off_t size) {
@@ -39,9 +40,8 @@ ssize_t Inode::Read(char* out, size_t size, off_t at) {
   if (at >= status.st_size) return 0;
   if (const int error = at < unread_ ? Load() : 0) return error;
   size = std::min(size, static_cast<size_t>(status.st_size - at));
-  const std::string_view all =
-      shared_ != nullptr ? std::string_view(shared_, kMemoryFileSpace) : std::string_view(bytes_);
-  const size_t copied = all.copy(out, size, std::min<size_t>(at - unread_, all.size()));
+  if (memfd_ >= 0) return pread(memfd_, out, size, at) < 0 ? -errno : static_cast<ssize_t>(size);
+  const size_t copied = bytes_.copy(out, size, std::min<size_t>(at - unread_, bytes_.size()));
   std::memset(out + copied, 0, size - copied);
   return static_cast<ssize_t>(size);
 }
@@ -54,17 +54,18 @@ ssize_t Inode::Write(std::string_view bytes, off_t at) {
   if (at >= most) return -ENOSPC;
   bytes = bytes.substr(0, static_cast<size_t>(most - at));
   if (const off_t end = at + std::ssize(bytes); end > status.st_size) Resize(end);
+  if (memfd_ >= 0)
+    return Real().pwrite(memfd_, bytes.data(), bytes.size(), at) < 0 ? -errno : std::ssize(bytes);
   const auto begin = static_cast<size_t>(at - unread_);
-  if (shared_ == nullptr) bytes_.resize(std::max(bytes_.size(), begin + bytes.size()));
-  bytes.copy((shared_ != nullptr ? shared_ : bytes_.data()) + begin, bytes.size());
+  bytes_.resize(std::max(bytes_.size(), begin + bytes.size()));
+  bytes.copy(bytes_.data() + begin, bytes.size());
   return std::ssize(bytes);
 }
 
 int Inode::Resize(off_t size) {
   if (size < 0) return -EINVAL;
   if (size - status.st_size > std::max<off_t>(kMemoryFileSpace - used_, 0)) return -ENOSPC;
-  if (shared_ != nullptr && size < status.st_size)
-    std::memset(shared_ + size, 0, static_cast<size_t>(status.st_size - size));
+  if (memfd_ >= 0 && Real().ftruncate(memfd_, size) != 0) return -errno;
   used_ -= status.st_size - unread_;
   unread_ = std::min(unread_, size);
   used_ += size - unread_;
@@ -74,29 +75,19 @@ int Inode::Resize(off_t size) {
   return 0;
 }
 
-ssize_t Inode::Map(void* address, size_t size, int protection, int flags, off_t at) {
-  constexpr int kWritable = PROT_READ | PROT_WRITE;
-  if (at < 0 || at % 4096 != 0) return -EINVAL;
+// The memfd gets a number of at least kFirst, which the program cannot reach.
+int Inode::MoveToMemfd() {
+  if (memfd_ >= 0) return memfd_;
   if (const int error = Load()) return error;
-  const int placing = flags & (MAP_FIXED | MAP_FIXED_NOREPLACE);
-  const bool is_shared = (flags & MAP_SHARED) != 0;
-  if (is_shared && shared_ == nullptr) {
-    void* const all = Real().mmap(nullptr, kMemoryFileSpace, kWritable,
-                                  MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-    if (all == MAP_FAILED) return -errno;
-    shared_ = static_cast<char*>(all);
-    std::exchange(bytes_, {}).copy(shared_, kMemoryFileSpace);
-  }
-  if (is_shared && at >= kMemoryFileSpace) return -ENOMEM;
-  void* const made =
-      Real().mmap(address, size, kWritable, MAP_PRIVATE | MAP_ANONYMOUS | placing, -1, 0);
-  if (made == MAP_FAILED) return -errno;
-  // With an old size of 0, mremap(2) maps the same pages again and keeps the old mapping.
-  if (is_shared && mremap(shared_ + at, 0, size, MREMAP_MAYMOVE | MREMAP_FIXED, made) != made)
-    return -errno;
-  if (!is_shared) Read(static_cast<char*>(made), size, at);
-  if (protection != kWritable && mprotect(made, size, protection) != 0) return -errno;
-  return reinterpret_cast<ssize_t>(made);
+  const int low = memfd_create("cmapsim-file", MFD_CLOEXEC);
+  if (low < 0) return -errno;
+  memfd_ = Real().fcntl(low, F_DUPFD_CLOEXEC, Descriptors::kFirst);
+  Real().close(low);
+  if (memfd_ < 0) return -EMFILE;
+  const std::string bytes = std::exchange(bytes_, {});
+  const bool is_filled = Real().ftruncate(memfd_, status.st_size) == 0 &&
+                         Real().pwrite(memfd_, bytes.data(), bytes.size(), 0) >= 0;
+  return is_filled ? memfd_ : -errno;
 }
 
 }  // namespace host

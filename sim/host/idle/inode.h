@@ -5,9 +5,9 @@
 #include <sys/stat.h>
 
 #include <cstddef>
-#include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace cmapsim {
 inline namespace host {
@@ -16,7 +16,10 @@ inline namespace host {
 inline constexpr off_t kMemoryFileSpace = off_t{64} << 20;
 inline constexpr off_t kSpaceOfInode = 1024;
 
-class Inode : public std::enable_shared_from_this<Inode> {
+using FileId = std::pair<dev_t, ino_t>;
+[[nodiscard]] inline FileId IdOf(const struct stat& file) { return {file.st_dev, file.st_ino}; }
+
+class Inode {
  public:
   // `used` is the space that all inodes take.
   Inode(const struct stat& first, off_t& used);
@@ -30,22 +33,25 @@ class Inode : public std::enable_shared_from_this<Inode> {
   ssize_t Read(char* out, size_t size, off_t at);
   ssize_t Write(std::string_view bytes, off_t at);
   int Resize(off_t size);
-  // mmap(2). Returns the address.
-  ssize_t Map(void* address, size_t size, int protection, int flags, off_t at);
+  // Moves the bytes into a memfd of the file's size, and returns that. Linux then applies its own
+  // rules to the mappings of the file, such as SIGBUS beyond its end.
+  int MoveToMemfd();
 
   struct stat status;
   std::string link_target;
-  bool is_new = false;   // the program has made it, so no file of the machine is in it
-  bool reboots = false;  // a write reboots the machine (/proc/sysrq-trigger)
+  bool is_new = false;        // the program has made it, so no file of the machine is in it
+  bool has_own_mode = false;  // the program has chosen the mode, which therefore restricts it
+  bool awaits_name = false;   // it was made with O_TMPFILE, and may get its first link
+  bool reboots = false;       // a write reboots the machine (/proc/sysrq-trigger)
 
  private:
   int Load();
 
   off_t& used_;
   std::string real_path_;
-  off_t unread_ = 0;        // how many leading bytes are still only in the real file
-  std::string bytes_;       // the bytes after those; trailing zeros may be left out
-  char* shared_ = nullptr;  // replaces bytes_ once the file has had a shared mapping
+  off_t unread_ = 0;   // how many leading bytes are still only in the real file
+  std::string bytes_;  // the bytes after those; trailing zeros may be left out
+  int memfd_ = -1;     // replaces bytes_ once the file has been mapped
 };
 
 }  // namespace host

@@ -1,6 +1,7 @@
 #include "sim/host/idle/open_files.h"
 
 #include <cstring>
+#include <map>
 
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/idle/idle_calls.h"
@@ -13,6 +14,15 @@ ssize_t ResultOrNegativeErrno(ssize_t result) { return result == -1 ? -errno : r
 
 }  // namespace
 
+PathEntry* NamedFile::entry() { return &host_.files().Refresh(entry_); }
+
+// A process loses its locks on a file when it closes any descriptor of that file (fcntl(2)).
+void NamedFile::OnCloseOfNumber() {
+  if (!IsOnlyPath()) host_.file_locks().Release(entry()->inode.get(), nullptr);
+}
+
+void NamedFile::OnClose() { host_.file_locks().Release(entry()->inode.get(), this); }
+
 ssize_t MemoryFile::Read(char* out, size_t size, bool /*peek*/) {
   const ssize_t result = ReadAt(out, size, position_);
   if (result > 0) position_ += result;
@@ -20,7 +30,7 @@ ssize_t MemoryFile::Read(char* out, size_t size, bool /*peek*/) {
 }
 
 ssize_t MemoryFile::Write(std::string_view bytes) {
-  if ((flags & O_APPEND) != 0) position_ = inode_->status.st_size;
+  if ((flags & O_APPEND) != 0 && !bytes.empty()) position_ = inode_->status.st_size;
   const ssize_t result = WriteAt(bytes, position_);
   if (result > 0) position_ += result;
   return result;
@@ -28,9 +38,15 @@ ssize_t MemoryFile::Write(std::string_view bytes) {
 
 // With O_APPEND, Linux appends even in pwrite(2), and ignores the offset.
 ssize_t MemoryFile::WriteAt(std::string_view bytes, off_t at) {
+  if (bytes.empty()) return 0;
   if (inode_->reboots) EndByReboot(host_);
+  if (host_.files().really_mapped.contains(IdOf(inode_->status)))
+    host_.NeedWorld(kChangeOfLargeMapping);
+  if ((flags & O_APPEND) != 0) at = inode_->status.st_size;
+  if (at > FileLock::kEnd - std::ssize(bytes)) return -EINVAL;
+  RequireSizeWithinLimit(host_, at + std::ssize(bytes));
   inode_->status.st_mtim = inode_->status.st_ctim = host_.files().Now();
-  return inode_->Write(bytes, (flags & O_APPEND) != 0 ? inode_->status.st_size : at);
+  return inode_->Write(bytes, at);
 }
 
 off_t MemoryFile::Seek(off_t by, int whence) {
@@ -40,20 +56,38 @@ off_t MemoryFile::Seek(off_t by, int whence) {
 int MemoryFile::Resize(off_t size) { return host_.files().Truncate(*inode_, size); }
 
 ssize_t MemoryFile::Map(void* address, size_t size, int protection, int how, off_t at) {
-  const bool writes = (how & MAP_SHARED) != 0 && (protection & PROT_WRITE) != 0;
-  if (!MayRead() || (writes && !MayWrite())) return -EACCES;
-  return inode_->Map(address, size, protection, how, at);
+  const int memfd = inode_->MoveToMemfd();
+  if (memfd == -ENOSPC) host_.NeedWorld("a mapping of more than 64 MiB of changed files");
+  if (memfd < 0) host_.LackResource("a memfd for a mapped file", -memfd);
+  // Open the memfd with this file's access mode, which Linux checks in mmap(2) and mprotect(2).
+  const int access = flags & O_ACCMODE;
+  const int fd =
+      access == O_RDWR ? memfd : Real().openat(AT_FDCWD, PathOfDescriptor(memfd).c_str(), access);
+  if (fd < 0) host_.LackResource("a descriptor for a mapped file", errno);
+  const ssize_t made = ResultOrNegativeErrno(
+      reinterpret_cast<ssize_t>(Real().mmap(address, size, protection, how, fd, at)));
+  if (fd != memfd) Real().close(fd);
+  return made;
 }
 
-void MemoryFile::OnClose() { host_.file_locks().Release(*this); }
+int MemoryFile::Control(unsigned request, void* argument) {
+  if (request != FIONREAD) return -ENOTTY;
+  if (argument == nullptr) return -EFAULT;
+  *static_cast<int*>(argument) = static_cast<int>(inode_->status.st_size - position_);
+  return 0;
+}
 
 off_t ListedDirectory::Seek(off_t by, int whence) {
-  if (whence == SEEK_SET && by >= 0) next_ = static_cast<size_t>(by);
-  return static_cast<off_t>(next_);
+  if (whence != SEEK_SET && whence != SEEK_CUR) host_.NeedWorld("this lseek in a directory");
+  if (whence == SEEK_CUR) by += static_cast<off_t>(next_);
+  if (by < 0) return -EINVAL;
+  next_ = static_cast<size_t>(by);
+  return by;
 }
 
 ssize_t ListedDirectory::ReadNames(char* out, size_t size) {
-  if (next_ == 0) {
+  if (entry()->inode && entry_.status().st_nlink == 0) return -ENOENT;
+  if (next_ == 0 || names_.empty()) {
     names_ = {{".", DT_DIR}, {"..", DT_DIR}};
     for (const auto& each : host_.files().List(entry_)) names_.emplace_back(each);
   }
@@ -76,7 +110,9 @@ ssize_t ListedDirectory::ReadNames(char* out, size_t size) {
 MachineFile::MachineFile(VirtualHost& host, int real, bool is_own)
     : PlainFile(host, Real().fcntl(real, F_GETFL)),
       real_(Real().fcntl(real, F_DUPFD_CLOEXEC, Descriptors::kFirst)),
-      is_own_(is_own) {}
+      is_own_(is_own) {
+  if (real_ < 0) host.LackResource("a copy of a descriptor", errno);
+}
 
 MachineFile::~MachineFile() { Real().close(real_); }
 
@@ -116,6 +152,11 @@ ssize_t MachineFile::Map(void* address, size_t size, int protection, int how, of
       reinterpret_cast<ssize_t>(Real().mmap(address, size, protection, how, fd, at)));
 }
 
+int MachineFile::Control(unsigned request, void* argument) {
+  if (request != FIONREAD) return -ENOTTY;
+  return static_cast<int>(ResultOrNegativeErrno(Real().ioctl(real_, request, argument)));
+}
+
 int OutputPipe::Stat(struct stat* out) {
   *out = {};
   out->st_mode = S_IFIFO | 0600;
@@ -125,28 +166,59 @@ int OutputPipe::Stat(struct stat* out) {
 }
 
 ssize_t OutputPipe::Write(std::string_view bytes) {
+  if (!host_.is_running())
+    return ResultOrNegativeErrno(Real().write(stream_, bytes.data(), bytes.size()));
   host_.Print(bytes);
   return std::ssize(bytes);
 }
 
-void RedirectReadersToCopy(VirtualHost& host, const std::shared_ptr<Inode>& copy) {
+int RealDescriptorOf(VirtualHost& host, int fd) {
   Descriptors& all = host.descriptors();
-  for (const int fd : all.OpenReal()) {
+  if (all.Find(fd) == nullptr) return all.IsOpen(fd) ? fd : -1;
+  return all.FindAs<PlainFile>(fd) != nullptr ? all.FindAs<PlainFile>(fd)->real() : -1;
+}
+
+void RedirectReadersToCopy(VirtualHost& host, const PathEntry& copy) {
+  Descriptors& all = host.descriptors();
+  std::map<int, VirtualFile*> files;  // by the real descriptor, which duplicates share
+  for (int fd = 0; fd < Descriptors::kFirst + std::ssize(all.all()); ++fd) {
+    const int real = all.IsOwn(fd) || all.Find(fd) != nullptr ? RealDescriptorOf(host, fd) : -1;
     struct stat status = {};
-    if (Real().fstat(fd, &status) != 0 || status.st_dev != copy->status.st_dev ||
-        status.st_ino != copy->status.st_ino)
+    if (real < 0 || Real().fstat(real, &status) != 0 || IdOf(status) != IdOf(copy.status()))
       continue;
-    auto file = std::make_unique<MemoryFile>(host, O_RDONLY, copy);
-    file->Seek(Real().lseek(fd, 0, SEEK_CUR), SEEK_SET);
-    all.Put(all.Keep(std::move(file)), fd, Real().fcntl(fd, F_GETFD) != 0 ? O_CLOEXEC : 0);
+    const bool is_real = all.Find(fd) == nullptr;
+    VirtualFile*& file = files[real];
+    if (file == nullptr) {
+      const int flags = is_real ? Real().fcntl(fd, F_GETFL) : ControlFile(host, fd, F_GETFL, 0);
+      auto made = std::make_unique<MemoryFile>(host, flags, copy);
+      made->Seek(Real().lseek(real, 0, SEEK_CUR), SEEK_SET);
+      file = &all.Keep(std::move(made));
+    }
+    const bool closes = is_real ? Real().fcntl(fd, F_GETFD) != 0 : bool{all.ClosesOnExec(fd)};
+    all.Put(*file, fd, closes ? O_CLOEXEC : 0);
   }
 }
 
-const std::string* DirectoryPathOf(VirtualHost& host, int fd) {
-  VirtualFile* const file = host.descriptors().Find(fd);
-  if (file == nullptr) return nullptr;
-  if (const auto* const of_service = file->As<OpenDirectory>()) return &of_service->path();
-  return file->As<PlainFile>() != nullptr ? file->As<PlainFile>()->directory() : nullptr;
+PathEntry* EntryOfDescriptor(VirtualHost& host, int fd) {
+  FileTree& tree = host.files();
+  struct stat status = {};
+  if (const int real = RealDescriptorOf(host, fd); real >= 0 && Real().fstat(real, &status) == 0) {
+    const auto opened = tree.really_opened.find(IdOf(status));
+    if (opened != tree.really_opened.end()) tree.CopyToMemory(opened->second);
+  }
+  PlainFile* const file = host.descriptors().FindAs<PlainFile>(fd);
+  return file != nullptr ? file->entry() : nullptr;
+}
+
+void PrepareForMapping(VirtualHost& host, int fd) {
+  constexpr off_t kMostCopied = 1 << 20;
+  struct stat status = {};
+  if (RealDescriptorOf(host, fd) < 0 || StatDescriptor(host, fd, &status) != 0) return;
+  if (status.st_size <= kMostCopied) {
+    EntryOfDescriptor(host, fd);
+  } else {
+    host.files().really_mapped.insert(IdOf(status));
+  }
 }
 
 }  // namespace host

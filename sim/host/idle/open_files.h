@@ -23,13 +23,17 @@ inline namespace host {
 class PlainFile : public VirtualFile {
  public:
   static constexpr Kind kKind = Kind::kPlain;
+  static constexpr int kLargeFile = 0100000;  // Linux's O_LARGEFILE, which glibc defines as 0
+  static constexpr int kKeptFlags = O_ACCMODE | O_APPEND | O_PATH | O_SYNC | O_NOATIME | O_DIRECT |
+                                    O_NOFOLLOW | O_TMPFILE | kLargeFile;
   PlainFile(VirtualHost& host, int open_flags)
-      : VirtualFile(kKind), flags(open_flags & (O_ACCMODE | O_APPEND | O_PATH)), host_(host) {
+      : VirtualFile(kKind), flags(open_flags & kKeptFlags), host_(host) {
     nonblocking = (open_flags & O_NONBLOCK) != 0;
   }
 
   [[nodiscard]] bool MayRead() const { return (flags & (O_WRONLY | O_PATH)) == 0; }
   [[nodiscard]] bool MayWrite() const { return (flags & O_ACCMODE) != O_RDONLY; }
+  [[nodiscard]] bool IsOnlyPath() const { return (flags & O_PATH) != 0; }
   virtual int Stat(struct stat* out) = 0;
   virtual ssize_t ReadAt(char* /*out*/, size_t /*size*/, off_t /*at*/) { return -ESPIPE; }
   virtual ssize_t WriteAt(std::string_view /*bytes*/, off_t /*at*/) { return -ESPIPE; }
@@ -44,10 +48,10 @@ class PlainFile : public VirtualFile {
   virtual int Control(unsigned /*request*/, void* /*argument*/) { return -ENOTTY; }
   // getdents64(2).
   virtual ssize_t ReadNames(char* /*out*/, size_t /*size*/) { return -ENOTDIR; }
-  // Null unless it is a regular file in memory.
-  [[nodiscard]] virtual Inode* inode() { return nullptr; }
-  // Null unless it is a directory.
-  [[nodiscard]] virtual const std::string* directory() const { return nullptr; }
+  // Null unless it is a NamedFile.
+  [[nodiscard]] virtual PathEntry* entry() { return nullptr; }
+  // Linux's descriptor of a MachineFile, or else -1.
+  [[nodiscard]] virtual int real() const { return -1; }
   [[nodiscard]] virtual bool CanBePolled() const { return false; }
 
   int flags;
@@ -56,15 +60,30 @@ class PlainFile : public VirtualFile {
   VirtualHost& host_;
 };
 
-class MemoryFile final : public PlainFile {
+// A file of the FileTree. An object of this class itself is what O_PATH opens.
+class NamedFile : public PlainFile {
  public:
-  MemoryFile(VirtualHost& host, int open_flags, std::shared_ptr<Inode> inode)
-      : PlainFile(host, open_flags), inode_(std::move(inode)) {}
+  NamedFile(VirtualHost& host, int open_flags, PathEntry entry)
+      : PlainFile(host, (open_flags & O_PATH) != 0 ? open_flags : open_flags | kLargeFile),
+        entry_(std::move(entry)) {}
 
-  int Stat(struct stat* out) override {
-    *out = inode_->status;
+  int Stat(struct stat* out) final {
+    *out = entry()->status();
     return 0;
   }
+  PathEntry* entry() final;
+  void OnCloseOfNumber() final;
+  void OnClose() final;
+
+ protected:
+  PathEntry entry_;
+};
+
+// A regular file whose entry has an inode.
+class MemoryFile final : public NamedFile {
+ public:
+  using NamedFile::NamedFile;
+
   ssize_t Read(char* out, size_t size, bool peek) override;
   ssize_t Write(std::string_view bytes) override;
   ssize_t ReadAt(char* out, size_t size, off_t at) override { return inode_->Read(out, size, at); }
@@ -72,31 +91,24 @@ class MemoryFile final : public PlainFile {
   off_t Seek(off_t by, int whence) override;
   int Resize(off_t size) override;
   ssize_t Map(void* address, size_t size, int protection, int how, off_t at) override;
-  Inode* inode() override { return inode_.get(); }
-  void OnClose() override;
+  int Control(unsigned request, void* argument) override;
 
  private:
-  const std::shared_ptr<Inode> inode_;
+  Inode* const inode_ = entry_.inode.get();
   off_t position_ = 0;
 };
 
 // It lists its names in the order of their bytes.
-class ListedDirectory final : public PlainFile {
+class ListedDirectory final : public NamedFile {
  public:
-  ListedDirectory(VirtualHost& host, int open_flags, PathEntry entry)
-      : PlainFile(host, open_flags), entry_(std::move(entry)) {}
+  using NamedFile::NamedFile;
 
-  int Stat(struct stat* out) override {
-    *out = entry_.status();
-    return 0;
-  }
+  ssize_t ReadAt(char* /*out*/, size_t /*size*/, off_t /*at*/) override { return -EISDIR; }
   ssize_t Read(char* /*out*/, size_t /*size*/, bool /*peek*/) override { return -EISDIR; }
   off_t Seek(off_t by, int whence) override;
   ssize_t ReadNames(char* out, size_t size) override;
-  [[nodiscard]] const std::string* directory() const override { return &entry_.path; }
 
  private:
-  const PathEntry entry_;
   std::vector<std::pair<std::string, uint8_t>> names_;
   size_t next_ = 0;
 };
@@ -117,6 +129,8 @@ class MachineFile final : public PlainFile {
   off_t Seek(off_t by, int whence) override;
   int Resize(off_t size) override;
   ssize_t Map(void* address, size_t size, int protection, int how, off_t at) override;
+  int Control(unsigned request, void* argument) override;
+  [[nodiscard]] int real() const override { return real_; }
 
  private:
   [[nodiscard]] int WritableFd() const;
@@ -128,21 +142,30 @@ class MachineFile final : public PlainFile {
 // Standard output and standard error are pipes to the fuzzer.
 class OutputPipe final : public PlainFile {
  public:
-  explicit OutputPipe(VirtualHost& host) : PlainFile(host, O_WRONLY) {}
+  OutputPipe(VirtualHost& host, int stream) : PlainFile(host, O_WRONLY), stream_(stream) {}
 
   int Stat(struct stat* out) override;
   ssize_t Write(std::string_view bytes) override;
   short Readiness() override { return POLLOUT; }
   [[nodiscard]] bool CanBePolled() const override { return true; }
+
+ private:
+  const int stream_;  // the real descriptor, for what a fuzz target prints outside of its run
 };
 
 // Opens a device or a named pipe (devices.cc).
 [[nodiscard]] std::unique_ptr<PlainFile> OpenDevice(VirtualHost& host, int flags,
-                                                    const struct stat& status);
+                                                    const PathEntry& entry);
 // A real file has been copied into memory. Where the program has it open, it now reads the copy.
-void RedirectReadersToCopy(VirtualHost& host, const std::shared_ptr<Inode>& copy);
-// The path of the directory that the descriptor has open, or null.
-[[nodiscard]] const std::string* DirectoryPathOf(VirtualHost& host, int fd);
+void RedirectReadersToCopy(VirtualHost& host, const PathEntry& copy);
+// Linux's descriptor for this one, or -1 if the file is virtual or not open.
+[[nodiscard]] int RealDescriptorOf(VirtualHost& host, int fd);
+// The entry of an open file. If that is a real file that the program has opened, it is copied into
+// memory first. Null for a file without a path, such as a pipe or a memfd, and an inherited one.
+PathEntry* EntryOfDescriptor(VirtualHost& host, int fd);
+// Call this before the program maps a descriptor. It copies a real file into memory, so that the
+// mapping shows later changes. A large file stays real, and such changes are refused.
+void PrepareForMapping(VirtualHost& host, int fd);
 
 }  // namespace host
 }  // namespace cmapsim

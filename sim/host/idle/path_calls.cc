@@ -60,57 +60,89 @@ bool NamesDescriptor(const char* path, long flags) {
   return (flags & AT_EMPTY_PATH) != 0 && (path == nullptr || *path == '\0');
 }
 
+// Opens /proc/self/fd/N of a file without a path.
+int Reopen(VirtualHost& host, const PathEntry& entry, int flags) {
+  const int fd = entry.descriptor;
+  if (entry.Is(S_IFSOCK)) return -ENXIO;
+  // A new descriptor of a pipe differs from a duplicate only in these flags. They do not matter for
+  // standard output, which never blocks.
+  const int compared = host.descriptors().FindAs<PlainFile>(fd) ? 0 : O_ACCMODE | O_NONBLOCK;
+  if (entry.Is(S_IFIFO) && host.descriptors().Find(fd) != nullptr &&
+      (ControlFile(host, fd, F_GETFL, 0) & compared) == (flags & compared))
+    return Duplicate(host, fd, 0, flags);
+  const std::string path = PathOfDescriptor(RealDescriptorOf(host, fd));
+  const bool is_memfd =
+      entry.status().st_nlink == 0 && Real().fcntl(RealDescriptorOf(host, fd), F_GET_SEALS) >= 0;
+  if (!entry.Is(S_IFREG) || (!is_memfd && (flags & (O_ACCMODE | O_TRUNC)) != 0))
+    host.NeedWorld("opening this descriptor again through /proc/self/fd");
+  const int real = Real().openat(AT_FDCWD, path.c_str(), flags & ~O_CREAT);
+  return AdoptRealDescriptor(host, real < 0 ? -errno : real, flags);
+}
+
 int OpenEntry(VirtualHost& host, PathEntry& entry, int flags) {
   const auto add = [&](std::unique_ptr<PlainFile> file) {
     return host.descriptors().Add(host.descriptors().Keep(std::move(file)), 0, flags);
   };
-  const bool changes = (flags & (O_ACCMODE | O_TRUNC)) != 0;
-  if (entry.descriptor >= 0) return Duplicate(host, entry.descriptor, 0, flags);
-  if (entry.Is(S_IFDIR)) {
-    if (changes || (flags & O_CREAT) != 0) return -EISDIR;
-    return add(std::make_unique<ListedDirectory>(host, flags, entry));
-  }
-  if ((flags & O_DIRECTORY) != 0) return -ENOTDIR;
-  if (entry.Is(S_IFLNK)) return -ELOOP;
+  if (entry.descriptor >= 0) return Reopen(host, entry, flags);
+  if ((flags & O_PATH) != 0) return add(std::make_unique<NamedFile>(host, flags, entry));
+  if (entry.Is(S_IFDIR)) return add(std::make_unique<ListedDirectory>(host, flags, entry));
   // Opening /dev/tty fails, because the program has no terminal.
   if (entry.Is(S_IFSOCK) || entry.path == "/dev/tty") return -ENXIO;
-  if (!entry.Is(S_IFREG)) return add(OpenDevice(host, flags, entry.status()));
-  if (!entry.inode && !changes) {
-    const int reading = flags & (O_CLOEXEC | O_NONBLOCK | O_PATH);
-    const int real = Real().openat(AT_FDCWD, entry.real_path.c_str(), reading | O_NOFOLLOW);
-    return AdoptRealDescriptor(host, real < 0 ? -errno : real, flags);
+  if (!entry.Is(S_IFREG)) return add(OpenDevice(host, flags, entry));
+  if (!entry.inode && (flags & (O_ACCMODE | O_TRUNC)) == 0) {
+    const int reading = flags & (O_CLOEXEC | O_NONBLOCK | O_APPEND | O_SYNC | O_NOFOLLOW);
+    const int real = Real().openat(AT_FDCWD, entry.real_path.c_str(), reading);
+    if (real < 0) return -errno;
+    host.files().really_opened.try_emplace(IdOf(entry.real_status), entry);
+    return AdoptRealDescriptor(host, real, flags);
   }
   Inode& inode = host.files().CopyToMemory(entry);
   if ((flags & O_TRUNC) != 0) host.files().Truncate(inode, 0);
-  return add(std::make_unique<MemoryFile>(host, flags, entry.inode));
+  return add(std::make_unique<MemoryFile>(host, flags, entry));
+}
+
+// The errors of opening an existing file.
+int CheckOpening(const FileTree& tree, const PathEntry& entry, int flags) {
+  const bool writes = (flags & (O_ACCMODE | O_TRUNC)) != 0;
+  if (entry.error != 0) return entry.error;
+  if ((flags & O_DIRECTORY) != 0 && !entry.Is(S_IFDIR)) return -ENOTDIR;
+  if ((flags & O_PATH) != 0) return 0;
+  if (entry.Is(S_IFLNK)) return -ELOOP;
+  if ((flags & O_TMPFILE) == O_TMPFILE) return tree.Check(entry, W_OK | X_OK);
+  if (entry.Is(S_IFDIR) && (writes || (flags & O_CREAT) != 0)) return -EISDIR;
+  if (!entry.inode) return 0;
+  return tree.Check(entry, ((flags & O_ACCMODE) != O_WRONLY ? R_OK : 0) | (writes ? W_OK : 0));
 }
 
 int OpenPath(VirtualHost& host, int directory, const char* path, int flags, mode_t mode) {
   FileTree& tree = host.files();
   if ((flags & O_PATH) != 0) flags &= O_PATH | O_CLOEXEC | O_DIRECTORY | O_NOFOLLOW;
+  const int access = flags & O_ACCMODE;
+  const bool is_nameless = (flags & O_TMPFILE) == O_TMPFILE;
+  if (is_nameless && access == O_RDONLY) return -EINVAL;
+  if ((flags & O_CREAT) != 0 && !IsEmptyPath(path) && std::string_view(path).ends_with('/')) {
+    const PathEntry named = tree.FindName(directory, path);
+    return named.error != 0 && !named.is_free ? named.error : -EISDIR;
+  }
   const bool is_exclusive = (flags & O_CREAT) != 0 && (flags & O_EXCL) != 0;
   const bool keeps_link = is_exclusive || (flags & O_NOFOLLOW) != 0;
   PathEntry entry = tree.Find(directory, path, keeps_link ? Links::kKeepLast : Links::kFollow);
-  const int access = flags & O_ACCMODE;
   mode = S_IFREG | (mode & ALLPERMS);
-  if ((flags & O_TMPFILE) == O_TMPFILE && entry.error == 0 && entry.Is(S_IFDIR)) {
-    entry.inode = tree.MakeInode(mode);
-    return entry.inode ? OpenEntry(host, entry, flags & ~O_TMPFILE) : -ENOSPC;
-  }
   // In configfs and cgroupfs, the kernel fills a new directory with files. So a program may open
   // any name there for writing, even without O_CREAT.
   const bool is_attribute = entry.is_free && entry.IsBelow("/sys") && entry.directory &&
                             entry.directory->is_new && access != O_RDONLY;
-  int error = 0;
-  if (is_attribute) {
-    error = tree.Create(entry, S_IFREG | 0644);
-  } else if (is_exclusive || (entry.is_free && (flags & O_CREAT) != 0)) {
-    error =
-        entry.is_free && std::string_view(path).ends_with('/') ? -EISDIR : tree.Create(entry, mode);
-  } else if (entry.error != 0 || entry.inode) {
-    error = tree.Check(entry, (access != O_WRONLY ? R_OK : 0) | (access != O_RDONLY ? W_OK : 0));
+  const bool creates = is_exclusive || (entry.is_free && (flags & O_CREAT) != 0);
+  const int error = is_attribute ? tree.Create(entry, S_IFREG | 0644)
+                    : creates    ? tree.Create(entry, mode)
+                                 : CheckOpening(tree, entry, flags);
+  if (error != 0) return error;
+  if (is_nameless) {
+    entry.inode = tree.MakeInode(mode);
+    if (!entry.inode) return -ENOSPC;
+    entry.inode->awaits_name = (flags & O_EXCL) == 0;
   }
-  return error != 0 ? error : OpenEntry(host, entry, flags);
+  return OpenEntry(host, entry, flags);
 }
 
 int StatPath(VirtualHost& host, int directory, const char* path, long flags, struct stat* out) {
@@ -130,7 +162,8 @@ int DescribeFileSystem(FileTree& tree, const PathEntry& entry, struct statfs* ou
   constexpr long kConfigfs = 0x62656570;
   constexpr off_t kBlock = 4096;
   if (entry.error != 0) return entry.error;
-  if (!entry.inode && !entry.is_given && !entry.real_path.empty())
+  const bool is_in_memory = entry.inode && (entry.inode->is_new || !entry.Is(S_IFDIR));
+  if (!is_in_memory && !entry.is_given && !entry.real_path.empty())
     return statfs(entry.real_path.c_str(), out) == 0 ? 0 : -errno;
   *out = {};
   out->f_type = entry.path.starts_with("/sys/kernel/config") ? kConfigfs
@@ -145,27 +178,26 @@ int DescribeFileSystem(FileTree& tree, const PathEntry& entry, struct statfs* ou
   return 0;
 }
 
-// Calls `change` with the status of the file. Through a descriptor, only a file in memory changes.
+// Finds what a path names, or with AT_EMPTY_PATH what a descriptor does.
+PathEntry FindPathOrDescriptor(VirtualHost& host, int directory, const char* path, long flags) {
+  if (!NamesDescriptor(path, flags)) return host.files().Find(directory, path, LinksOf(flags));
+  if (directory == AT_FDCWD) return host.files().working_directory();
+  if (const PathEntry* const entry = EntryOfDescriptor(host, directory)) return *entry;
+  PathEntry entry;
+  entry.descriptor = directory;
+  entry.error = StatDescriptor(host, directory, &entry.real_status);
+  return entry;
+}
+
+// Calls `change` with the inode of the file.
 template <typename Change>
-int ChangeInodeStatus(VirtualHost& host, int directory, const char* path, long flags,
-                      Change change) {
-  const auto apply = [&](Inode& inode) {
-    change(inode.status);
-    inode.status.st_ctim = host.files().Now();
-  };
-  if (NamesDescriptor(path, flags) && DirectoryPathOf(host, directory) == nullptr) {
-    struct stat status = {};
-    PlainFile* const file = host.descriptors().FindAs<PlainFile>(directory);
-    if (file != nullptr && file->inode() != nullptr) apply(*file->inode());
-    return StatDescriptor(host, directory, &status);
-  }
-  PathEntry entry =
-      host.files().Find(directory, NamesDescriptor(path, flags) ? "." : path, LinksOf(flags));
-  // The path may name a descriptor, because the C library's lchmod(3) uses /proc/self/fd/N.
-  if (entry.descriptor >= 0)
-    return ChangeInodeStatus(host, entry.descriptor, "", AT_EMPTY_PATH, change);
-  if (entry.error == 0) apply(host.files().CopyToMemory(entry));
-  return entry.error;
+int ChangeInode(VirtualHost& host, int directory, const char* path, long flags, Change change) {
+  PathEntry entry = FindPathOrDescriptor(host, directory, path, flags);
+  if (entry.error != 0) return entry.error;
+  Inode& inode = host.files().CopyToMemory(entry);
+  change(inode);
+  inode.status.st_ctim = host.files().Now();
+  return 0;
 }
 
 void SetTimes(struct stat& status, const timespec* times, timespec now) {
@@ -190,6 +222,12 @@ std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& given
     return tree.Find(index == 0 ? AT_FDCWD : static_cast<int>(a[index - 1]), PointerIn(a[index]),
                      links);
   };
+  const auto find_name = [&](size_t index) {
+    return tree.FindName(static_cast<int>(a[index - 1]), PointerIn(a[index]));
+  };
+  const bool takes_descriptor = given.number == SYS_fchmod || given.number == SYS_fchown ||
+                                (given.number == SYS_utimensat && given.arguments[1] == 0);
+  if (takes_descriptor && !IsUsable(host, directory)) return -EBADF;
   using enum Links;
   switch (call.number) {
     case SYS_openat:
@@ -204,13 +242,14 @@ std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& given
     }
     case SYS_statfs:
       return DescribeFileSystem(tree, find(0, kFollow), PointerIn<struct statfs>(a[1]));
-    case SYS_fstatfs:
+    case SYS_fstatfs: {
       if (host.descriptors().Find(directory) == nullptr) return std::nullopt;
-      return DescribeFileSystem(
-          tree, DirectoryPathOf(host, directory) ? tree.Find(directory, ".", kFollow) : PathEntry(),
-          PointerIn<struct statfs>(a[1]));
+      const PathEntry* const entry = EntryOfDescriptor(host, directory);
+      return DescribeFileSystem(tree, entry ? *entry : PathEntry(), PointerIn<struct statfs>(a[1]));
+    }
     case SYS_faccessat2:
-      return tree.Check(find(1, LinksOf(a[3])), static_cast<int>(a[2]));
+      if ((a[2] & ~(R_OK | W_OK | X_OK)) != 0) return -EINVAL;
+      return tree.Check(FindPathOrDescriptor(host, directory, path, a[3]), static_cast<int>(a[2]));
     case SYS_readlinkat: {
       const PathEntry entry = find(1, kKeepLast);
       if (entry.error != 0 || !entry.Is(S_IFLNK)) return entry.error != 0 ? entry.error : -EINVAL;
@@ -227,18 +266,18 @@ std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& given
       return RealSystemCall{call.number, {real, a[1], a[2], a[3]}}.Make();
     }
     case SYS_mkdirat: {
-      PathEntry entry = find(1, kKeepLast);
-      return tree.Create(entry, S_IFDIR | (a[2] & ALLPERMS));
+      PathEntry entry = find_name(1);
+      return tree.Create(entry, S_IFDIR | (a[2] & (ACCESSPERMS | S_ISVTX)));
     }
     case SYS_mknodat: {
-      PathEntry entry = find(1, kKeepLast);
+      PathEntry entry = find_name(1);
       const auto mode = static_cast<mode_t>(a[2]);
       const int error = tree.Create(entry, (mode & S_IFMT) == 0 ? mode | S_IFREG : mode);
       if (error == 0) entry.inode->status.st_rdev = static_cast<uint32_t>(a[3]);
       return error;
     }
     case SYS_symlinkat: {
-      PathEntry entry = find(2, kKeepLast);
+      PathEntry entry = find_name(2);
       if (IsEmptyPath(PointerIn(a[0]))) return -ENOENT;
       if (const int error = tree.Create(entry, S_IFLNK | ACCESSPERMS)) return error;
       entry.inode->link_target = PointerIn(a[0]);
@@ -246,41 +285,51 @@ std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& given
       return 0;
     }
     case SYS_linkat: {
-      PathEntry from = find(1, (a[4] & AT_SYMLINK_FOLLOW) != 0 ? kFollow : kKeepLast);
-      if (from.descriptor >= 0) {  // for example a file opened with O_TMPFILE
-        PlainFile* const file = host.descriptors().FindAs<PlainFile>(from.descriptor);
-        if (file == nullptr || file->inode() == nullptr) host.NeedWorld("a link to an open file");
-        from.inode = file->inode()->shared_from_this();
-      }
-      return tree.Link(from, find(3, kKeepLast));
+      const long flags = (a[4] & AT_SYMLINK_FOLLOW) != 0 ? a[4] : a[4] | AT_SYMLINK_NOFOLLOW;
+      PathEntry from = FindPathOrDescriptor(host, directory, path, flags);
+      return tree.Link(from, find_name(3));
     }
     case SYS_unlinkat:
-      return tree.Remove(find(1, kKeepLast), (a[2] & AT_REMOVEDIR) != 0);
+      return tree.Remove(find_name(1), (a[2] & AT_REMOVEDIR) != 0);
     case SYS_renameat2: {
-      PathEntry from = find(1, kKeepLast);
-      const PathEntry to = find(3, kKeepLast);
+      PathEntry from = find_name(1);
+      const PathEntry to = find_name(3);
       const auto how = static_cast<unsigned>(a[4]);
-      if ((how & ~RENAME_NOREPLACE) != 0) return -EINVAL;  // as in some file systems
-      return how != 0 && from.error == 0 && to.error == 0 ? -EEXIST : tree.Rename(from, to);
+      if ((how & ~RENAME_NOREPLACE) != 0) host.NeedWorld("renameat2 with these flags");
+      const bool has_source = from.error == 0 || (from.is_free && to.end >= PathEnd::kDot);
+      return how != 0 && has_source && from.end < PathEnd::kDot && to.error == 0
+                 ? -EEXIST
+                 : tree.Rename(from, to);
     }
     case SYS_truncate: {
       PathEntry entry = find(0, kFollow);
+      if (entry.error == 0 && !entry.Is(S_IFREG)) return entry.Is(S_IFDIR) ? -EISDIR : -EINVAL;
       if (const int error = tree.Check(entry, W_OK)) return error;
-      if (!entry.Is(S_IFREG)) return entry.Is(S_IFDIR) ? -EISDIR : -EINVAL;
       return tree.Truncate(tree.CopyToMemory(entry), a[1]);
     }
     case SYS_fchmodat:
-      return ChangeInodeStatus(host, directory, path, a[3], [&](struct stat& status) {
-        status.st_mode = (status.st_mode & S_IFMT) | (a[2] & ALLPERMS);
+      // A daemon sets the mode of a socket before bind(2), whose file then gets it.
+      if (VirtualFile* const file = host.descriptors().Find(directory);
+          takes_descriptor && file != nullptr && file->IsSocket()) {
+        static_cast<ServiceSocket*>(file)->permissions = a[2] & ALLPERMS;
+        return 0;
+      }
+      if (FindPathOrDescriptor(host, directory, path, a[3]).Is(S_IFLNK)) return -EOPNOTSUPP;
+      return ChangeInode(host, directory, path, a[3], [&](Inode& inode) {
+        inode.status.st_mode = (inode.status.st_mode & S_IFMT) | (a[2] & ALLPERMS);
+        inode.has_own_mode = true;
       });
     case SYS_fchownat:
-      return ChangeInodeStatus(host, directory, path, a[4], [&](struct stat& status) {
+      return ChangeInode(host, directory, path, a[4], [&](Inode& inode) {
+        struct stat& status = inode.status;
         if (static_cast<int>(a[2]) != -1) status.st_uid = static_cast<uid_t>(a[2]);
         if (static_cast<int>(a[3]) != -1) status.st_gid = static_cast<gid_t>(a[3]);
+        if (!S_ISDIR(status.st_mode))
+          status.st_mode &= (status.st_mode & S_IXGRP) != 0 ? ~(S_ISUID | S_ISGID) : ~S_ISUID;
       });
     case SYS_utimensat:
-      return ChangeInodeStatus(host, directory, path, a[3], [&](struct stat& status) {
-        SetTimes(status, PointerIn<timespec>(a[2]), tree.Now());
+      return ChangeInode(host, directory, path, a[3], [&](Inode& inode) {
+        SetTimes(inode.status, PointerIn<timespec>(a[2]), tree.Now());
       });
     case SYS_chdir:
       return tree.ChangeDirectory(find(0, kFollow));
@@ -293,7 +342,7 @@ std::optional<long> ServePathCall(VirtualHost& host, const RealSystemCall& given
     case SYS_getcwd: {
       const PathEntry& entry = tree.working_directory();
       const std::string text = entry.path.empty() ? "/" : entry.path;
-      if (entry.error != 0) return entry.error;
+      if (entry.error != 0 || (entry.inode && entry.status().st_nlink == 0)) return -ENOENT;
       if (text.size() >= static_cast<size_t>(a[1])) return -ERANGE;
       std::memcpy(PointerIn(a[0]), text.c_str(), text.size() + 1);
       return text.size() + 1;

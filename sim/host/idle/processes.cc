@@ -52,6 +52,11 @@ bool Processes::Exists(pid_t process) const {
          std::ranges::count(children_, process, &Other::pid) > 0;
 }
 
+bool Processes::HasLivingFork() const {
+  const auto lives = [](const Other& each) { return !each.status; };
+  return std::ranges::any_of(ancestors_, lives) || std::ranges::any_of(children_, lives);
+}
+
 Processes::Other Processes::CopyOfProgram(pid_t pid) {
   Other copy;
   copy.pid = pid;

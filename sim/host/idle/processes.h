@@ -52,6 +52,8 @@ class Processes {
   [[nodiscard]] pid_t group() const { return group_; }
   [[nodiscard]] pid_t session() const { return session_; }
   [[nodiscard]] bool Exists(pid_t process) const;
+  // Whether the other side of any fork still lives.
+  [[nodiscard]] bool HasLivingFork() const;
 
   // These return what their system calls do, or -errno.
   pid_t Fork(ForkSide side);

@@ -1,5 +1,7 @@
-// The priorities and resource limits that a program sets on the idle machine. It reads them back
-// until the input ends, but they have no effect, because they would hit the fuzzer too.
+// The priorities, resource limits, capabilities and options of prctl(2) that a program sets on the
+// idle machine. It reads them back until the input ends. Linux does not get them, because they
+// would hit the fuzzer and all later inputs too.
+#include <linux/capability.h>
 #include <sched.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -8,6 +10,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <utility>
 
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/idle/idle_calls.h"
@@ -29,9 +32,14 @@ struct SchedulingAttributes {
   uint32_t real_time;
 };
 
+using Capabilities = std::array<__user_cap_data_struct, _LINUX_CAPABILITY_U32S_3>;
+
 struct Settings {
   std::map<pid_t, Priorities> priorities;
   std::array<std::optional<rlimit>, RLIM_NLIMITS> limits;
+  // By the option of prctl(2) that reads them, and the capability if that names one.
+  std::map<std::pair<long, long>, long> options;
+  std::optional<Capabilities> capabilities;
 };
 
 Settings& TheSettings() {
@@ -71,9 +79,66 @@ std::optional<long> ServeLimit(VirtualHost& host, const RealSystemCall& call) {
   return 0;
 }
 
+std::optional<long> ServeOption(const RealSystemCall& call) {
+  constexpr std::pair<int, int> kSetAndGet[] = {{PR_SET_DUMPABLE, PR_GET_DUMPABLE},
+                                                {PR_SET_KEEPCAPS, PR_GET_KEEPCAPS},
+                                                {PR_SET_NO_NEW_PRIVS, PR_GET_NO_NEW_PRIVS},
+                                                {PR_SET_SECUREBITS, PR_GET_SECUREBITS},
+                                                {PR_SET_TIMERSLACK, PR_GET_TIMERSLACK},
+                                                {PR_SET_PDEATHSIG, PR_GET_PDEATHSIG},
+                                                {PR_SET_CHILD_SUBREAPER, PR_GET_CHILD_SUBREAPER}};
+  const auto& a = call.arguments;
+  const auto option = static_cast<int>(a[0]);
+  const auto value = static_cast<int>(a[1]);
+  auto& options = TheSettings().options;
+  const auto set = [&options](long getter, long capability, long to) {
+    options[{getter, capability}] = to;
+    return 0;
+  };
+  for (const auto& [setter, getter] : kSetAndGet) {
+    if (option == setter) return set(getter, 0, value);
+  }
+  if (option == PR_CAPBSET_DROP)
+    return value <= CAP_LAST_CAP ? set(PR_CAPBSET_READ, value, 0) : -EINVAL;
+  if (option == PR_CAP_AMBIENT) {
+    if (value == PR_CAP_AMBIENT_IS_SET) return options[{option, a[2]}];
+    if (value == PR_CAP_AMBIENT_CLEAR_ALL)
+      std::erase_if(options, [](const auto& each) { return each.first.first == PR_CAP_AMBIENT; });
+    return set(option, a[2], value == PR_CAP_AMBIENT_RAISE);
+  }
+  const auto found = options.find({option, option == PR_CAPBSET_READ ? value : 0});
+  if (found == options.end()) return std::nullopt;
+  if (option != PR_GET_PDEATHSIG && option != PR_GET_CHILD_SUBREAPER) return found->second;
+  if (a[1] == 0) return -EFAULT;
+  *PointerIn<int>(a[1]) = static_cast<int>(found->second);
+  return 0;
+}
+
+// capget(2) and capset(2). Linux answers a call that only asks for its version.
+std::optional<long> ServeCapabilities(const RealSystemCall& call) {
+  const auto* const header = PointerIn<__user_cap_header_struct>(call.arguments[0]);
+  auto* const data = PointerIn<__user_cap_data_struct>(call.arguments[1]);
+  std::optional<Capabilities>& own = TheSettings().capabilities;
+  if (header == nullptr || data == nullptr) return std::nullopt;
+  const size_t count = header->version == _LINUX_CAPABILITY_VERSION_1 ? 1 : 2;
+  if (call.number == SYS_capset) {
+    std::copy_n(data, count, own.emplace().begin());
+  } else {
+    if (!own || header->pid == 1) return std::nullopt;
+    std::copy_n(own->begin(), count, data);
+  }
+  return 0;
+}
+
 }  // namespace
 
 void ResetSimulatedSettings() { TheSettings() = {}; }
+
+void RequireSizeWithinLimit(VirtualHost& host, off_t size) {
+  const std::optional<rlimit>& limit = TheSettings().limits[RLIMIT_FSIZE];
+  if (limit && static_cast<rlim_t>(size) > limit->rlim_cur)
+    host.NeedWorld("a file beyond its own RLIMIT_FSIZE");
+}
 
 std::optional<long> ServeSettingCall(VirtualHost& host, const RealSystemCall& call) {
   const auto& a = call.arguments;
@@ -85,13 +150,11 @@ std::optional<long> ServeSettingCall(VirtualHost& host, const RealSystemCall& ca
       return ServeLimit(host, {SYS_prlimit64, {0, a[0], 0, a[1]}});
     case SYS_setrlimit:
       return ServeLimit(host, {SYS_prlimit64, {0, a[0], a[1], 0}});
-    // Changes of capabilities succeed without effect. A real change would last for all later
-    // inputs, and an ordinary user has no capabilities anyway.
+    case SYS_capget:
     case SYS_capset:
-      return 0;
+      return ServeCapabilities(call);
     case SYS_prctl:
-      if (a[0] == PR_CAPBSET_DROP || a[0] == PR_SET_SECUREBITS || a[0] == PR_CAP_AMBIENT) return 0;
-      return std::nullopt;
+      return ServeOption(call);
     case SYS_getpriority:
       return of(1).nice;
     case SYS_ioprio_get:

@@ -4,6 +4,9 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
 #include <utility>
 
 #include "sim/host/calls/call_watch.h"
@@ -53,15 +56,49 @@ void VirtualHost::LeaveClient() {
   time_.Expect(Now());
 }
 
+void VirtualHost::BeginMachine() {
+  has_idle_machine_ = runs_process() && IsThisThreadWatched() && !ForgoesIdleMachine();
+  pretended_ = {};
+  if (has_idle_machine_) BeginIdleMachine(*this);
+}
+
+void VirtualHost::BeginProcess() {
+  static const auto& nothing = *new Plan;
+  time_.BeginRun(nothing);
+  client_random_ = Random(nothing.seed);
+  BeginMachine();
+  is_in_process_ = has_idle_machine_;
+}
+
+void VirtualHost::EndProcess() {
+  is_in_process_ = false;
+  descriptors_.CloseAll();
+}
+
+void VirtualHost::LackResource(const char* resource, int error) const {
+  if (fuzz_hooks_.lacks_resource != nullptr) fuzz_hooks_.lacks_resource(resource, error);
+  std::fprintf(stderr, "cmapsim: cannot get %s: %s\n", resource, std::strerror(error));
+  std::abort();
+}
+
+void VirtualHost::OnUncountedCall(bool has_read) {
+  constexpr uint64_t kCallsOfATurn = 1000;
+  constexpr uint64_t kMostCalls = 4 * kIdleCallsMax;  // a program may probe 65,536 numbers or names
+  if (!is_running_) return;
+  if (std::exchange(fruitless_at_ns_, Now()) != Now() || has_read) fruitless_calls_ = 0;
+  if (++fruitless_calls_ > kMostCalls) End(EndingKind::kLivelock, "calls");
+  // The loop may be waiting for another thread.
+  if (fruitless_calls_ % kCallsOfATurn == 0) waits_.Yield();
+}
+
 void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLevel level) {
   plan_ = &plan;
-  calls_ = locks_ = 0;
+  is_running_ = true;
+  calls_ = locks_ = fruitless_calls_ = 0;
   shared_->calls.store(0, std::memory_order_relaxed);
   other_steps_.clear();
   lacking_ = {};
   is_bypassed_ = false;
-  has_idle_machine_ = runs_process() && IsThisThreadWatched() && !ForgoesIdleMachine();
-  pretended_ = {};
   client_random_ = Random(plan.seed);
   seeded_random_.reset();
   alarm_ = {};
@@ -77,8 +114,8 @@ void VirtualHost::BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLe
   waits_.BeginRun(plan);
   processes_.BeginRun();
   service_.BeginRun(plan, keys);
-  if (runs_process()) descriptors_.OpenInput();
-  if (has_idle_machine_) BeginIdleMachine(*this);
+  if (runs_process() && descriptors_.Find(STDIN_FILENO) == nullptr) descriptors_.OpenInput();
+  if (!is_in_process_) BeginMachine();
   if (plan.watch_process && code_ == ClientCode::kLibrary) SetUpWatchedSignals(OwnSignals(plan));
 }
 
@@ -119,8 +156,9 @@ void VirtualHost::EndRun() {
   SetClient(Caller::kHarness);
   for (const Mapping& mapping : client_mappings_) Real().munmap(mapping.begin, mapping.size);
   client_mappings_.clear();
-  descriptors_.CloseAll();
+  is_in_process_ ? descriptors_.CloseAllButFiles() : descriptors_.CloseAll();
   service_.EndRun();
+  is_running_ = false;
 }
 
 EndingKind VirtualHost::Run(const Plan& plan, const cmap::KeyTable& keys, TraceLevel level,
@@ -141,6 +179,8 @@ EndingKind VirtualHost::Run(const Plan& plan, const cmap::KeyTable& keys, TraceL
 // The interposed call does not return an error, so a library cannot hide a deadlock by retrying.
 void VirtualHost::End(EndingKind kind, std::string_view detail) {
   SetClient(Caller::kHarness);
+  const bool exits = kind == EndingKind::kExit || kind == EndingKind::kCrash;
+  if (exits && fuzz_hooks_.before_exit != nullptr) fuzz_hooks_.before_exit();
   WriteEnding(kind, detail);
   const bool is_stuck =
       kind == EndingKind::kDeadlock || kind == EndingKind::kStall || kind == EndingKind::kLivelock;

@@ -83,12 +83,16 @@ struct Surroundings {
 struct FuzzHooks {
   // Is called by NeedWorld, while the client's stack is still there.
   void (*lacks)(std::string_view lacking) = nullptr;
+  // Is called by LackResource, and must end the process.
+  void (*lacks_resource)(std::string_view resource, int error) = nullptr;
   // Is called at the ending of a deadlock, a stall or a livelock, while all stacks are still there.
   void (*is_stuck)(EndingKind ending) = nullptr;
   // Must empty the trace. It is called between two lines, once the trace has kLongTraceSize bytes.
   void (*has_long_trace)() = nullptr;
   // Is called before the SIGALRM of a whole process, which may end it.
   void (*before_alarm)() = nullptr;
+  // Is called when the process exits or dies of a signal, while all stacks are still there.
+  void (*before_exit)() = nullptr;
   // If this is set, each run is a whole process: it has its own standard streams and pthread keys.
   // The function gets what the client writes to standard output and standard error.
   void (*prints)(std::string_view text) = nullptr;
@@ -108,6 +112,13 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   // keeps `plan` and `keys`.
   EndingKind Run(const Plan& plan, const cmap::KeyTable& keys, TraceLevel level,
                  const std::function<void()>& client);
+  [[nodiscard]] bool is_running() const { return is_running_; }
+  // Between these two calls the idle machine keeps its files and settings, and serves system calls
+  // also outside of a run.
+  void BeginProcess();
+  void EndProcess();
+  // Ends the process, because Linux denies the harness what it needs. `error` is an errno.
+  [[noreturn]] void LackResource(const char* resource, int error) const;
   [[noreturn]] void End(EndingKind kind, std::string_view detail) override;
   // Ends the run, so that the plan is run again in a world. `lacking` names the call. The return
   // type only allows its use in an expression, in place of a result.
@@ -178,6 +189,9 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   void OnReturn() {
     if (delivery_.IsDue(tasks_.current())) delivery_.Deliver();
   }
+  // Call this when a call that OnCall does not count has failed, or has tried to read. A loop of
+  // such calls that reads nothing is a livelock.
+  void OnUncountedCall(bool has_read);
   // The part of OnCall that injects the faults of a counted call. An allocation needs no more.
   void InjectFaults(LibcCall call, InjectedFaults& injected);
   // Call these two around a program's call of libcmap. The first applies the delay of its faults,
@@ -239,6 +253,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
 
  private:
   void BeginRun(const Plan& plan, const cmap::KeyTable& keys, TraceLevel level);
+  void BeginMachine();
   void SetUpWatchedSignals(const OwnSignals& own);
   void EndRun();
   void WriteEnding(EndingKind kind, std::string_view detail);
@@ -266,7 +281,9 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
 
   const Plan* plan_ = nullptr;
   uint64_t calls_ = 0;
-  uint64_t locks_ = 0;  // beyond kExactLocks
+  uint64_t locks_ = 0;            // beyond kExactLocks
+  uint64_t fruitless_calls_ = 0;  // uncounted ones in a row, at the instant fruitless_at_ns_
+  Nanos fruitless_at_ns_ = 0;
   int next_task_ = 1;
   std::vector<const Step*> other_steps_;
   std::vector<Mapping> client_mappings_;
@@ -277,6 +294,8 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   std::string_view lacking_;
   bool is_bypassed_ = false;
   bool has_idle_machine_ = false;
+  bool is_running_ = false;
+  bool is_in_process_ = false;  // see BeginProcess
   Pretended pretended_;
   EndingKind ending_ = EndingKind::kFinished;
 };

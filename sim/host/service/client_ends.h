@@ -68,6 +68,7 @@ class ServiceSocket : public VirtualFile {
   int type;
   // Only the idle machine sets these.
   bool listens = false;
+  mode_t permissions = 0777;
   std::string address;                               // the bytes of a sockaddr, or empty
   std::map<std::pair<int, int>, int> other_options;  // by level and name
 

@@ -4,11 +4,13 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
 
 #include "sim/host/calls/real_calls.h"
+#include "sim/host/machine/virtual_host.h"
 #include "sim/service/wire/ring.h"
 
 namespace cmapsim {
@@ -21,8 +23,9 @@ constexpr size_t kBlocksKept = 16;
 constexpr size_t kSmallBlocksKept = 1024;
 constexpr size_t kSmall = size_t{64} << 10;
 
-[[noreturn]] void Fail(const char* what) {
-  std::perror(what);
+[[noreturn]] void Fail(const char* resource) {
+  if (g_host != nullptr) g_host->LackResource(resource, errno);
+  std::perror(resource);
   std::abort();
 }
 
@@ -32,7 +35,7 @@ RingBlock::RingBlock(size_t data_size) : data_size_(data_size) {
   const int memory = memfd_create("cmapsim-rings", MFD_CLOEXEC);
   const size_t bytes = kRingCount * (kRingHeaderMapping + data_size_);
   if (memory < 0 || ftruncate(memory, static_cast<off_t>(bytes)) != 0) {
-    Fail("cmapsim: cannot make shared memory for rings");
+    Fail("shared memory for rings");
   }
   MapView(client, memory);
   MapView(server, memory);
@@ -47,12 +50,12 @@ RingBlock::~RingBlock() {
 void RingBlock::MapView(View& view, int memory) const {
   view.data_size_ = data_size_;
   void* base = Real().mmap(nullptr, view.size(), PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-  if (base == MAP_FAILED) Fail("cmapsim: cannot reserve address space for rings");
+  if (base == MAP_FAILED) Fail("address space for rings");
   view.base_ = static_cast<char*>(base);
   const auto map = [memory](char* at, size_t size, size_t offset) {
     if (Real().mmap(at, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_FIXED, memory,
                     static_cast<off_t>(offset)) == MAP_FAILED) {
-      Fail("cmapsim: cannot map rings");
+      Fail("a mapping of rings");
     }
   };
   map(view.header(0), kRingCount * kRingHeaderMapping, 0);

@@ -51,6 +51,7 @@ void Tasks::BeginRun() {
   me.finished = me.leave = me.keeps_turn = false;
   me.blocked_signals = me.pending_signals.mask = 0;
   me.running_handlers = me.raises_in_libcmap = 0;
+  me.interrupted = {};
   me.values.clear();
   me.destructors.clear();
   current_ = &me;

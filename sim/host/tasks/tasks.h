@@ -47,6 +47,14 @@ enum class OnSignal : uint8_t {
   kInterrupt,   // it ends
 };
 
+// Who can end a wait that has no deadline. A fuzzer decides by this what is a deadlock.
+enum class EndedBy : uint8_t {
+  kAnyone,         // also the service, a timer or another process
+  kProgramOrFork,  // a thread or a signal's handler of the program, or the other side of a fork
+  kProgram,        // a thread or a signal's handler
+  kThread,         // only another thread, as with a lock
+};
+
 // What a task waits for. Lives on the stack of the task.
 struct TaskWait {
   const char* what;
@@ -56,6 +64,7 @@ struct TaskWait {
   OnSignal on_signal;
   bool planned;  // the plan asked for this deadline, so the wait is no stall
   bool alone;    // there was no other task when it began
+  EndedBy ended_by;
   bool may_be_cancelled = false;
   // The fuzzer's check for deadlocks sets this, to see later whether it is still the same wait.
   mutable bool is_marked = false;
@@ -93,6 +102,11 @@ struct ClientThread {
   uint64_t blocked_signals = 0;  // bit n-1 for signal n
   PendingSignals pending_signals;
   int running_handlers = 0;
+  // The wait during which a signal is being handled. It is stale after a longjmp from the handler.
+  struct Interrupted {
+    const TaskWait* wait = nullptr;
+    void* return_address = nullptr;  // of the frame that has the wait
+  } interrupted;
   int raises_in_libcmap = 0;  // the signal of a fault, which the next wait of that call gets
 
   // A buffer in which calls such as writev(2) and readv(2) join the parts of a message. A signal

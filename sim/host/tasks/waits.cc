@@ -54,7 +54,10 @@ WakeReason Waits::Wait(TaskWait waiting) {
       return WakeReason::kInterrupted;
     if (holds) return WakeReason::kReady;
     if (signals_.IsDue(me)) {
-      if (signals_.Deliver(waiting.on_signal)) return WakeReason::kInterrupted;
+      const auto outer = std::exchange(me.interrupted, {&waiting, __builtin_return_address(0)});
+      const bool ends = signals_.Deliver(waiting.on_signal);
+      me.interrupted = outer;
+      if (ends) return WakeReason::kInterrupted;
     } else if (waiting.deadline_ns <= time_.Now()) {
       return WakeReason::kTimeout;
     }
@@ -224,15 +227,15 @@ void Waits::Work(Nanos to_ns) {
 
 // Parking --------------------------------------------------------------------------------------
 
-WakeReason Waits::Park(const void* object, Nanos deadline_ns, const char* what,
-                       OnSignal on_signal) {
+WakeReason Waits::Park(const void* object, Nanos deadline_ns, const char* what, OnSignal on_signal,
+                       EndedBy ended_by) {
   Parked parked{object, false, nullptr};
   Parked** end = &parked_;
   while (*end != nullptr) end = &(*end)->next;
   *end = &parked;
 
   const WakeReason woken = Until(
-      deadline_ns, [&] { return parked.woken; }, what, on_signal);
+      deadline_ns, [&] { return parked.woken; }, what, on_signal, ended_by);
 
   Parked** at = &parked_;
   while (*at != nullptr && *at != &parked) at = &(*at)->next;

@@ -34,14 +34,15 @@ class Waits {
   // if none of these can happen. `what` names the wait in that ending.
   template <typename Ready>
   WakeReason Until(Nanos deadline_ns, Ready ready, const char* what,
-                   OnSignal on_signal = OnSignal::kResume) {
+                   OnSignal on_signal = OnSignal::kResume, EndedBy ended_by = EndedBy::kAnyone) {
     const bool alone = !tasks_.several();
     if (alone) {  // most waits end here
       time_.RunDueEvents();
       if (ready()) return WakeReason::kReady;
     }
     const auto holds = [](void* condition) -> bool { return (*static_cast<Ready*>(condition))(); };
-    return Wait({what, deadline_ns, holds, &ready, on_signal, time_.Expects(deadline_ns), alone});
+    return Wait(
+        {what, deadline_ns, holds, &ready, on_signal, time_.Expects(deadline_ns), alone, ended_by});
   }
   WakeReason Sleep(Nanos deadline_ns, const char* what, OnSignal on_signal = OnSignal::kResume) {
     return Until(
@@ -62,7 +63,7 @@ class Waits {
 
   // Waits until another task unparks this object. Locks and conditions are built on this.
   WakeReason Park(const void* object, Nanos deadline_ns, const char* what,
-                  OnSignal on_signal = OnSignal::kResume);
+                  OnSignal on_signal = OnSignal::kResume, EndedBy ended_by = EndedBy::kThread);
   // Without `all` it wakes one task, and returns whether there was one.
   bool Unpark(const void* object, bool all) {
     for (Parked* at = parked_; at != nullptr; at = at->next) {

@@ -1,6 +1,10 @@
 #include "testing/fuzz/program/deadlocks.h"
 
+#include <execinfo.h>
+
 #include <algorithm>
+#include <array>
+#include <vector>
 
 #include "sim/host/calls/harmless_calls.h"
 #include "testing/fuzz/snapshot.h"
@@ -9,12 +13,17 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
+constinit size_t g_marked_threads = 0;
+
 bool WaitsForThreads(const ClientThread& task) {
-  if (task.waiting == nullptr || task.waiting->deadline_ns != kForever ||
-      task.waiting->holds(task.waiting->condition))
+  const TaskWait* const wait = task.waiting;
+  if (wait == nullptr || wait->deadline_ns != kForever || wait->holds(wait->condition) ||
+      (task.is_cancelled && wait->may_be_cancelled))
     return false;
-  const std::string_view call = task.waiting->what;
-  return call.starts_with("pthread_") || call == "futex" || call == "sem_wait";
+  if (wait->ended_by != EndedBy::kProgramOrFork) return wait->ended_by != EndedBy::kAnyone;
+  // A real child might have written to the file, even if the idle one has exited by now.
+  return g_host->pretended().count(Pretence::kContinuedAsParent) == 0 &&
+         !g_host->processes().HasLivingFork();
 }
 
 // Whether the owners of mutexes and the joined threads form a circle, or an owner has ended.
@@ -56,6 +65,7 @@ bool MayAwaitPostOfChild(VirtualHost& host) {
 }
 
 bool MarkWaits(VirtualHost& host) {
+  g_marked_threads = LivingThreads(host).size();
   for (const ClientThread* const task : LivingThreads(host)) {
     if (WaitsForThreads(*task)) task->waiting->is_marked = true;
   }
@@ -63,10 +73,28 @@ bool MarkWaits(VirtualHost& host) {
 }
 
 bool AreAllStillWaiting(VirtualHost& host) {
-  if (host.has_alarm() || MayAwaitPostOfChild(host)) return false;
+  if (host.has_alarm() || MayAwaitPostOfChild(host) ||
+      LivingThreads(host).size() != g_marked_threads)
+    return false;
   return std::ranges::all_of(LivingThreads(host), [](auto* task) {
     return WaitsForThreads(*task) && task->waiting->is_marked;
   });
+}
+
+bool MayHandlerEndWait(VirtualHost& host) {
+  return std::ranges::any_of(LivingThreads(host), [](auto* task) {
+    return task->waiting == nullptr || task->waiting->ended_by != EndedBy::kThread;
+  });
+}
+
+// A handler may have left the wait by longjmp(3), so check that its frame is still on the stack.
+void RestoreInterruptedWait(VirtualHost& host) {
+  ClientThread& me = host.tasks().current();
+  if (me.waiting != nullptr || me.interrupted.wait == nullptr) return;
+  std::array<void*, 256> frames = {};
+  backtrace(frames.data(), frames.size());
+  if (std::ranges::count(frames, me.interrupted.return_address) > 0)
+    me.waiting = me.interrupted.wait;
 }
 
 std::string FindDeadlock(VirtualHost& host) {

@@ -12,7 +12,6 @@
 #include <typeinfo>
 
 #include "testing/fuzz/program/heap/allocations.h"
-#include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/running_input.h"
 
 // NOLINTBEGIN(bugprone-reserved-identifier,readability-redundant-declaration): for NDEBUG
@@ -37,7 +36,7 @@ constinit Memory g_fuzzers_code;
 
 bool RegisterExitHandlerForInput(ExitHandler handler) {
   if (LiesIn(Address(handler.plain), g_fuzzers_code)) return false;
-  if (!g_is_constructing && !ProgramHeap::Get().IsClientCalling()) return false;
+  if (!g_is_constructing && InHarness()) return false;
   (g_is_constructing ? g_constructed_handlers : g_exit_handlers).push_back(handler);
   return true;
 }

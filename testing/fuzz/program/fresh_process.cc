@@ -2,6 +2,7 @@
 
 #include <dlfcn.h>
 #include <fcntl.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -9,6 +10,7 @@
 #include <cstring>
 
 #include "testing/fuzz/connection_heap.h"
+#include "testing/fuzz/program/guards/shared_mappings.h"
 #include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/program/profiles.h"
 #include "testing/fuzz/refusal.h"
@@ -87,6 +89,7 @@ void FreshProcess::RecordInheritedDescriptors() {
 }
 
 void FreshProcess::Save() {
+  mapped_files_ = MakeFileMappingsPrivate();
   std::vector<Memory> roots = {MemoryOf(&specifics_)};
   for (const LoadedFile& file : LoadedFile::All()) {
     ++files_;
@@ -115,6 +118,7 @@ void FreshProcess::Restore() {
   heap.BeginInput();
   ResetGetopt(arguments_);
   saved_.Restore();
+  for (const Memory part : mapped_files_) madvise(part.data(), part.size(), MADV_DONTNEED);
   RestoreThread();
   for (pthread_key_t each = 0; each < specifics_.size(); ++each) {
     if (pthread_getspecific(each) != specifics_[each]) pthread_setspecific(each, specifics_[each]);

@@ -64,6 +64,7 @@ class FreshProcess {
   size_t files_ = 0;  // how many files are loaded; 0 before the first input
   std::vector<Memory> restored_;
   std::vector<Memory> unrestored_;
+  std::vector<Memory> mapped_files_;  // by constructors
   Descriptors::RealSet inherited_;
   Snapshot saved_;
   std::array<void*, 32> specifics_ = {};  // of the pthread keys that constructors have made

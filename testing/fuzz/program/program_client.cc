@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdio>
 #include <memory>
+#include <utility>
 
 #include "sim/host/idle/process_calls.h"
 #include "sim/plan/host_calls.h"
@@ -34,9 +35,19 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
+// Whether the program handles no further signal that could end the marked waits.
+constinit bool g_has_tried_all_handlers = false;
+
 void CheckDeadlock(RunningInput& input) {
   const std::string waits = FindDeadlock(input.host());
   if (!waits.empty()) input.Fail(EndingText(EndingKind::kDeadlock, waits), Stacks::kOfAllThreads);
+}
+
+// A handler that exits has ended no wait.
+void CheckDeadlockAtExit() {
+  if (!std::exchange(g_has_tried_all_handlers, false)) return;
+  RestoreInterruptedWait(*g_host);
+  if (AreAllStillWaiting(*g_host)) CheckDeadlock(*RunningInput::Current());
 }
 
 void SendSignal(RunningInput& input, int signal) {
@@ -62,17 +73,30 @@ int NextHandledSignal(const Signals& signals, uint64_t sent) {
   return 0;
 }
 
+// The signals that need not be tried after this one: they have its handler, or cannot come.
+uint64_t SignalsImpliedBy(VirtualHost& host, int signal) {
+  uint64_t mask = SignalBit(SIGPIPE) | (host.processes().HasLivingFork() ? 0 : SignalBit(SIGCHLD));
+  for (int other = 1; other <= kSignalMax; ++other) {
+    if (host.signals().action(other).sa_handler == host.signals().action(signal).sa_handler)
+      mask |= SignalBit(other);
+  }
+  return mask;
+}
+
 // If all threads wait, each handled signal is sent once, until one ends a wait. Calls `then`
 // unless there is a deadlock.
 void SendHandledSignals(RunningInput& input, void (*then)(RunningInput&), uint64_t sent = 0) {
   constexpr Nanos kForHandler = kSecond / 10;
   VirtualHost& host = input.host();
   const bool all_wait = sent == 0 ? MarkWaits(host) : AreAllStillWaiting(host);
-  const int signal = all_wait ? NextHandledSignal(host.signals(), sent) : 0;
+  const int signal =
+      all_wait && MayHandlerEndWait(host) ? NextHandledSignal(host.signals(), sent) : 0;
   if (signal == 0) {
     CheckDeadlock(input);
     return then(input);
   }
+  g_has_tried_all_handlers =
+      NextHandledSignal(host.signals(), sent | SignalsImpliedBy(host, signal)) == 0;
   SendSignal(input, signal);
   host.CallAt(host.Now() + kForHandler,
               [=, &input] { SendHandledSignals(input, then, sent | SignalBit(signal)); });
@@ -82,7 +106,8 @@ void Kill(RunningInput& input) { input.host().End(EndingKind::kCrash, "SIGKILL")
 
 void SendSigtermThenSigkill(RunningInput& input) {
   constexpr Nanos kUntilKill = 5 * kSecond;
-  SendSignal(input, SIGTERM);
+  if (std::ranges::count(input.later_steps(), SIGTERM, &Step::signal) == 0)
+    SendSignal(input, SIGTERM);
   input.host().CallAt(input.host().Now() + kUntilKill,
                       [&input] { SendHandledSignals(input, &Kill); });
 }
@@ -120,9 +145,8 @@ void Terminate(RunningInput& input, int ended_children = 0) {
   }
   LearnSignals();  // do it now: a daemon may reset its handlers while it exits
   input.tested().was_stopped = true;
-  // Without a handler, SIGTERM would end the process and hide a deadlock, so check for that first.
-  const bool is_fatal = host.signals().action(SIGTERM).sa_handler == SIG_DFL;
-  is_fatal ? SendHandledSignals(input, &SendSigtermThenSigkill) : SendSigtermThenSigkill(input);
+  // SIGTERM or its handler may end the process and hide a deadlock, so check for that first.
+  SendHandledSignals(input, &SendSigtermThenSigkill);
 }
 
 void TerminateLater(RunningInput& input) {
@@ -146,7 +170,6 @@ void ResetStandardStreams() {
 // write to memory that is gone. A stream whose descriptor is still open belongs to the C library,
 // and stays.
 void DropStreamsLeftOpen() {
-  EndOutput();
   for (FILE* next = _IO_list_all; next != nullptr;) {
     FILE* const stream = std::exchange(next, next->_chain);
     if (ProgramHeap::Get().IsOfThisInput(stream) && !g_host->descriptors().IsOwn(stream->_fileno))
@@ -158,6 +181,7 @@ class ProgramClient : public Client {
  public:
   void AddHooks(FuzzHooks& hooks) const final {
     hooks.before_alarm = [] { CheckDeadlock(*RunningInput::Current()); };
+    hooks.before_exit = &CheckDeadlockAtExit;
     hooks.prints = &RecordProgramOutput;
     hooks.forks = &Fork;
     hooks.surroundings = {OverlayDirectory(), &EffectiveUser, &EffectiveGroup};
@@ -166,6 +190,7 @@ class ProgramClient : public Client {
   void BeginInput(RunningInput& input) final {
     input.host().service().OnClusterChange(&UpdateClusterView);
     leaks_.reset();
+    g_has_tried_all_handlers = false;
     ResetServices();
     BeginAllocations(input.extras().failing_allocations);
     ResetStandardStreams();
@@ -197,11 +222,14 @@ class ProgramClient : public Client {
     return true;
   }
   void EndInput(RunningInput& input) final {
+    EndOutput();
     DropStreamsLeftOpen();
     if (!input.tested().was_stopped) RecordCallsAfterForks();
     const TraceEnding ending = *EndingOf(input.trace().text());
     input.tested().has_error = ending.detail != "0" && !input.tested().was_stopped;
   }
+
+  void EndProcess() final { DropStreamsLeftOpen(); }
 
   void EndPlan(RunningInput& input) final { leaks_ ? ProbeLeaks(input) : Stop(input); }
   [[noreturn]] void OnRealExit(RunningInput& /*input*/, int /*status*/) final {

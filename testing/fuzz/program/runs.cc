@@ -12,7 +12,6 @@
 #include "testing/fuzz/fuzzer.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"
-#include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/program/users.h"
 #include "testing/fuzz/search/forks.h"
 #include "testing/fuzz/search/search_summary.h"
@@ -102,9 +101,7 @@ int RunFresh(RunPurpose purpose, std::string_view input) {
   ResetUser();
   int result = 0;
   if (g_hand_written != nullptr) {
-    ProgramHeap::Get().SetInTargetOutsideRun(true);
-    result = g_hand_written(bytes.data(), bytes.size());
-    ProgramHeap::Get().SetInTargetOutsideRun(false);
+    result = Fuzzer::Get(&MakeProgramWithTarget).CallTarget(g_hand_written, bytes);
   } else {
     Fuzzer& fuzzer = Fuzzer::Get(&MakeProgramClient);
     if (fuzzer.decoder() == nullptr) fuzzer.SetTarget(MainTarget());

@@ -35,6 +35,7 @@ class SearchSummary {
   [[nodiscard]] const InputCounts& counts() const {
     return own_.inputs > 0 ? own_ : TheEvidence().counts;
   }
+  [[nodiscard]] InputCounts& own_counts() { return own_; }
   // How the first run of the empty input has ended.
   [[nodiscard]] const RunEnding& empty_input() const { return empty_input_; }
   [[nodiscard]] bool is_main() const { return is_main_; }

@@ -8,6 +8,7 @@
 
 #include "sim/host/calls/host_call.h"
 #include "testing/fuzz/library_calls.h"
+#include "testing/fuzz/openers.h"
 #include "testing/fuzz/program/fresh_process.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/running_input.h"
@@ -177,6 +178,8 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any 
     }
     connection.service = ServiceOf(function);
     *handle = connection.handle = kFirstHandle + g_connections.size() - 1;
+    // The handle is inverted, because libcmap may have one with the same number.
+    RecordOpened(HandleKind::kConnection, ~connection.handle, 0, g_caller_of_service);
     connection.state = std::move(state);
     connection.context = context;
     AddLeakCheckRoot(context);
@@ -215,6 +218,7 @@ cs_error_t CloseConnection(std::string_view function, uint64_t handle) {
     const cs_error_t result = is_request && !connection.IsAlive() ? CS_ERR_LIBRARY : CS_OK;
     if (is_request) connection.on_members = nullptr;
     connection.is_finalized = true;
+    RecordClosed(HandleKind::kConnection, ~connection.handle, 0);
     CloseIfUnused(connection);
     return result;
   });

@@ -77,12 +77,16 @@ void ResetServices();
 // Call this after a reload, and when the service has died.
 void UpdateClusterView();
 
+// The return address of the latest call of these services.
+inline constinit const void* g_caller_of_service = nullptr;
+
 // A row of Functions. The compiler compares its parameters with those of corosync's header, and
 // `function` is its name.
 #define CMAPSIM_SERVED(name, parameters, ...)                              \
   {                                                                        \
 #name, Address < decltype(::name)>([] parameters -> cs_error_t {       \
              [[maybe_unused]] constexpr std::string_view function = #name; \
+             g_caller_of_service = __builtin_return_address(0);            \
              return __VA_ARGS__;                                           \
            })                                                              \
   }

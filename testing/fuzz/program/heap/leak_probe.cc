@@ -11,6 +11,7 @@
 #include "testing/fuzz/program/fresh_process.h"
 #include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/program/sanitizer.h"
+#include "testing/fuzz/services/connections.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -96,7 +97,10 @@ bool LeakProbe::NeedsAnotherRound(VirtualHost& host) {
   const ProgramHeap::Lost lost =
       grows_[kBlocks] ? FindLostBlocks(host, stack_end_) : ProgramHeap::Lost();
   const OpenHandles open = CountOpenHandles();
-  const std::array<size_t, kKinds> now = {open.iterators, open.trackers, lost.count};
+  const size_t connections =
+      open.connections +
+      std::ranges::count(ServiceConnections(), false, &ServiceConnection::is_finalized);
+  const std::array<size_t, kKinds> now = {connections, open.iterators, open.trackers, lost.count};
   for (size_t kind = 0; kind < kKinds; ++kind) {
     grows_[kind] = grows_[kind] && now[kind] > last_[kind];
   }
@@ -107,8 +111,8 @@ bool LeakProbe::NeedsAnotherRound(VirtualHost& host) {
 }
 
 std::string LeakProbe::Finding() const {
-  constexpr std::array<std::string_view, kKinds> kNames = {"open iterators", "trackers",
-                                                           "unreachable blocks of memory"};
+  constexpr std::array<std::string_view, kKinds> kNames = {
+      "open connections", "open iterators", "trackers", "unreachable blocks of memory"};
   const auto kind = static_cast<size_t>(std::ranges::find(grows_, true) - grows_.begin());
   if (kind == kKinds) return {};
   if (kind == kBlocks) __asan_describe_address(newest_block_);
@@ -120,6 +124,7 @@ std::string LeakProbe::Finding() const {
 
 Frames LeakProbe::Origin() const {
   const auto kind = std::ranges::find(grows_, true) - grows_.begin();
+  if (kind == kConnections) return MostFrequentOpener(HandleKind::kConnection);
   if (kind == kIterators) return MostFrequentOpener(HandleKind::kIterator);
   if (kind == kTrackers) return MostFrequentOpener(HandleKind::kTracker);
   Frames frames;

@@ -29,14 +29,14 @@ class LeakProbe {
   [[nodiscard]] Frames Origin() const;
 
  private:
-  enum Kind : uint8_t { kIterators, kTrackers, kBlocks, kKinds };
+  enum Kind : uint8_t { kConnections, kIterators, kTrackers, kBlocks, kKinds };
 
   std::vector<Step> round_;
   char* const stack_end_;
   unsigned rounds_ = 0;
   std::array<size_t, kKinds> first_ = {};
   std::array<size_t, kKinds> last_ = {};
-  std::array<bool, kKinds> grows_ = {true, true, true};
+  std::array<bool, kKinds> grows_ = {true, true, true, true};
   void* newest_block_ = nullptr;
 };
 

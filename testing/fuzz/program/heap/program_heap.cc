@@ -64,8 +64,7 @@ void ProgramHeap::Watch() {
     if (!IsThisThreadRecorded()) return;
     ProgramHeap& heap = Get();
     heap.blocks_.insert_or_assign(
-        block,
-        Block{size, heap.next_number_++, heap.IsClientCalling() ? Owner::kInput : Owner::kOthers});
+        block, Block{size, heap.next_number_++, !InHarness() ? Owner::kInput : Owner::kOthers});
     heap.weight_ += size + kWeightOfBlock;
     if (InClient()) g_host->tasks().current().fake_stack = __asan_get_current_fake_stack();
   };
@@ -83,10 +82,6 @@ void ProgramHeap::Watch() {
     file.Replace(Address(&calloc), Address<void*(size_t, size_t)>(&AllocateForLinker<calloc>));
     file.Replace(Address(&realloc), Address<void*(void*, size_t)>(&AllocateForLinker<realloc>));
   }
-}
-
-bool ProgramHeap::IsClientCalling() const {
-  return InClient() || (t_runs_inputs && is_in_target_outside_run_);
 }
 
 void ProgramHeap::MarkReachableBlocks(std::vector<Memory> roots) {

@@ -11,7 +11,6 @@
 
 #include <cstdint>
 #include <unordered_map>
-#include <utility>
 #include <vector>
 
 #include "testing/fuzz/snapshot.h"
@@ -29,12 +28,6 @@ class ProgramHeap {
   [[nodiscard]] static ProgramHeap& Get();
   // Call this on the thread that will run the inputs.
   void Watch();
-  // Whether the client's code runs on that thread, although the virtual host does not watch it.
-  // Returns what held before.
-  bool SetInTargetOutsideRun(bool is_outside) {
-    return std::exchange(is_in_target_outside_run_, is_outside);
-  }
-  [[nodiscard]] bool IsClientCalling() const;
 
   // Returns the blocks that the roots reach.
   std::vector<Memory> MakeLasting(std::vector<Memory> roots);
@@ -74,7 +67,6 @@ class ProgramHeap {
   uint64_t first_of_input_ = 0;
   size_t weight_ = 0;  // of all blocks
   size_t collected_weight_ = 0;
-  bool is_in_target_outside_run_ = false;
 };
 
 }  // namespace fuzz
