@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include "conformance/report/known_departures.h"
+#include "conformance/report/record/known_departures.h"
 #include "conformance/spec/clause.h"
 #include "sim/core/lists.h"
 

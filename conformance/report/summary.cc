@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "conformance/report/dispatch_table.h"
-#include "conformance/report/known_departures.h"
+#include "conformance/report/record/known_departures.h"
 #include "conformance/report/terminal/paths.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/spec/clause.h"

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <utility>
 
-#include "conformance/report/known_departures.h"
 #include "conformance/report/record/check_fields.h"
+#include "conformance/report/record/known_departures.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/situations.h"
 #include "sim/core/match/glob.h"

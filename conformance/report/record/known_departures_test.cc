@@ -1,4 +1,4 @@
-#include "conformance/report/known_departures.h"
+#include "conformance/report/record/known_departures.h"
 
 #include <gtest/gtest.h>
 
