@@ -14,6 +14,7 @@
 #include "sim/stacks/stuck_threads.h"
 
 namespace cmapsim {
+inline namespace debug {
 namespace {
 
 // libFuzzer and the sanitizers are linked into the program, and may have line numbers.
@@ -38,6 +39,7 @@ std::string FirstFrameOfUser(const std::vector<std::string>& addresses) {
 }
 
 }  // namespace
+}  // namespace debug
 }  // namespace cmapsim
 
 int main(int argc, char** argv) {

@@ -16,7 +16,7 @@
 #include "testing/fuzz/host.h"
 #include "testing/fuzz/inputs/mutator.h"
 #include "testing/fuzz/library_calls.h"
-#include "testing/fuzz/library_memory.h"
+#include "testing/fuzz/memory/library_memory.h"
 #include "testing/fuzz/output.h"
 #include "testing/fuzz/program/compared_words.h"
 #include "testing/fuzz/program/fresh_process.h"

@@ -12,7 +12,7 @@
 #include "sim/injection/cmap_lines.h"
 #include "sim/injection/definitions.h"
 #include "sim/plan/client/cmap_api.h"
-#include "testing/fuzz/connection_heap.h"
+#include "testing/fuzz/memory/connection_heap.h"
 #include "testing/fuzz/openers.h"
 #include "testing/fuzz/program/learning.h"
 #include "testing/fuzz/refusal.h"

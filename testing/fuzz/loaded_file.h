@@ -18,7 +18,7 @@
 #include <string_view>
 #include <vector>
 
-#include "testing/fuzz/snapshot.h"
+#include "testing/fuzz/memory/snapshot.h"
 
 namespace cmapsim {
 inline namespace fuzz {

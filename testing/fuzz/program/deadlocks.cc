@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/host/calls/harmless_calls.h"
-#include "testing/fuzz/snapshot.h"
+#include "testing/fuzz/memory/snapshot.h"
 
 namespace cmapsim {
 inline namespace fuzz {

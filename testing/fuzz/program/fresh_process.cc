@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <cstring>
 
-#include "testing/fuzz/connection_heap.h"
+#include "testing/fuzz/memory/connection_heap.h"
 #include "testing/fuzz/program/guards/shared_mappings.h"
 #include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/program/profiles.h"

@@ -12,7 +12,7 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "testing/fuzz/engine.h"
 #include "testing/fuzz/host.h"
-#include "testing/fuzz/library_memory.h"
+#include "testing/fuzz/memory/library_memory.h"
 #include "testing/fuzz/program/command_line.h"
 #include "testing/fuzz/program/compared_words.h"
 #include "testing/fuzz/program/exits.h"

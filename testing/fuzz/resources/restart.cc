@@ -20,12 +20,12 @@
 #include "sim/core/process/proc.h"
 #include "sim/core/text.h"
 #include "testing/fuzz/engine.h"
+#include "testing/fuzz/memory/snapshot.h"
 #include "testing/fuzz/output.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/resources/own_resources.h"
 #include "testing/fuzz/search/search_summary.h"
 #include "testing/fuzz/search/stored_inputs.h"
-#include "testing/fuzz/snapshot.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -6,7 +6,7 @@
 #include "testing/fuzz/client.h"
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/library_calls.h"
-#include "testing/fuzz/library_memory.h"
+#include "testing/fuzz/memory/library_memory.h"
 #include "testing/fuzz/openers.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/target/settling.h"

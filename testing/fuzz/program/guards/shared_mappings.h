@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "testing/fuzz/snapshot.h"
+#include "testing/fuzz/memory/snapshot.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -4,8 +4,8 @@
 #include <bit>
 #include <set>
 
-#include "testing/fuzz/connection_heap.h"
 #include "testing/fuzz/library_calls.h"
+#include "testing/fuzz/memory/connection_heap.h"
 #include "testing/fuzz/openers.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"

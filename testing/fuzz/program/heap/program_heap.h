@@ -13,7 +13,7 @@
 #include <unordered_map>
 #include <vector>
 
-#include "testing/fuzz/snapshot.h"
+#include "testing/fuzz/memory/snapshot.h"
 
 namespace cmapsim {
 inline namespace fuzz {

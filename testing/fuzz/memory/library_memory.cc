@@ -1,10 +1,10 @@
-#include "testing/fuzz/library_memory.h"
+#include "testing/fuzz/memory/library_memory.h"
 
 #include <algorithm>
 #include <cstring>
 #include <utility>
 
-#include "testing/fuzz/connection_heap.h"
+#include "testing/fuzz/memory/connection_heap.h"
 #include "testing/fuzz/program/heap/program_heap.h"
 
 namespace cmapsim {

@@ -1,4 +1,4 @@
-#include "testing/fuzz/snapshot.h"
+#include "testing/fuzz/memory/snapshot.h"
 
 #include <sys/mman.h>
 

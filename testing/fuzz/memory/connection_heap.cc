@@ -1,4 +1,4 @@
-#include "testing/fuzz/connection_heap.h"
+#include "testing/fuzz/memory/connection_heap.h"
 
 #include <sys/mman.h>
 

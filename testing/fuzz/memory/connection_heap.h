@@ -9,7 +9,7 @@
 #include <optional>
 #include <utility>
 
-#include "testing/fuzz/snapshot.h"
+#include "testing/fuzz/memory/snapshot.h"
 
 namespace cmapsim {
 inline namespace fuzz {
