@@ -57,6 +57,20 @@ def test_is_known_to_be_wrong(cmapsim):
     assert read_limit() == 7
 
 
+@pytest.mark.xfail(strict=True)
+def test_is_known_to_leak(cmapsim):
+    connect()
+
+
+@pytest.mark.xfail(strict=True)
+def test_fails_by_passing(cmapsim):
+    assert read_limit() == 100
+
+
+def test_fails_by_a_late_request(request):
+    request.getfixturevalue("cmapsim").kill()
+
+
 def test_fails_by_an_assertion(cmapsim):
     assert read_limit() == 8
 

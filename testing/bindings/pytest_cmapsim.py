@@ -20,12 +20,14 @@ from typing import Any, Callable, Mapping, Optional
 
 import pytest
 from _pytest.runner import runtestprotocol
+from _pytest.skipping import evaluate_xfail_marks, xfailed_key
 
 _HERE = Path(__file__).absolute().parent
 _FAILED, _SKIPPED = 1, 3  # enum cmapsim_kind
 _NOTE_LOG = 2  # enum cmapsim_topic
 _Function = ctypes.CFUNCTYPE(None, c_void_p)
 _library: Any = None
+_is_in_world = False
 
 
 class _Result(ctypes.Structure):
@@ -145,6 +147,9 @@ def _failing_on_exception(function: Callable[[], object]) -> Any:
 @pytest.fixture
 def cmapsim() -> Simulator:
     """Runs the test with a simulated corosync of its own, and controls that."""
+    if not _is_in_world:
+        message = "The fixture cmapsim was requested too late; name it as an argument, or with usefixtures."
+        pytest.fail(message, pytrace=False)
     return Simulator()
 
 
@@ -162,8 +167,15 @@ def pytest_configure() -> None:
     _library = ctypes.CDLL(str(_HERE / "libcmapsim_test.so"))
 
 
+def _has_raised(report: pytest.TestReport) -> bool:
+    """A test that passes despite a strict xfail has failed without that, and may yet leak."""
+    return report.failed and not str(report.longrepr).startswith("[XPASS(strict)]")
+
+
 def _run_in_world(item: pytest.Item) -> None:
     """Runs the three phases of the test, and leaves their reports for the test program."""
+    global _is_in_world
+    _is_in_world = True
     # Tear down only what this process has set up.
     inherited = list(item.session._setupstate.stack)
     reports = runtestprotocol(item, log=False, nextitem=inherited[-1] if inherited else None)
@@ -171,13 +183,17 @@ def _run_in_world(item: pytest.Item) -> None:
     text = json.dumps([serialize(config=item.config, report=each) for each in reports], default=repr)
     _call("note", _NOTE_LOG, text, c_size_t(len(text)))
     # A test that has ended early is not checked for leaks, or for faults that it did not reach.
-    if not all(each.passed for each in reports):
-        _call("report", _FAILED if any(each.failed for each in reports) else _SKIPPED, "", 0, "")
+    if any(map(_has_raised, reports)):
+        _call("report", _FAILED, "", 0, "")
+    elif any(each.skipped for each in reports):
+        _call("report", _SKIPPED, "", 0, "")
 
 
 def _reports_of_world(item: pytest.Item) -> list[pytest.TestReport]:
+    global _is_in_world
     body = _failing_on_exception(lambda: _run_in_world(item))
     result = _call("run", item.nodeid, body, None, returns=ctypes.POINTER(_Result)).contents
+    _is_in_world = False  # CMAPSIM_NO_FORK runs the test in this process
     message = result.message.decode(errors="replace").strip()
     try:
         noted = json.loads(_call("noted", _NOTE_LOG, ctypes.byref(c_size_t()), returns=c_char_p) or "[]")
@@ -190,11 +206,12 @@ def _reports_of_world(item: pytest.Item) -> list[pytest.TestReport]:
             report.sections.append(("cmapsim", message))
         elif isinstance(report.longrepr, list):  # the place of a skip was a tuple
             report.longrepr = tuple(report.longrepr)
-    if any(each.failed for each in reports) or (reports and result.passed):
+    if any(map(_has_raised, reports)) or (reports and result.passed):
         return reports
     # Only cmapsim has seen the failure: a deadlock, a crash, a leak or a fault that was not reached.
     failure = pytest.CallInfo.from_call(lambda: pytest.fail(message, pytrace=False), "call")
-    failed = pytest.TestReport.from_item_and_call(item, failure)
+    item.stash[xfailed_key] = evaluate_xfail_marks(item)
+    failed = item.ihook.pytest_runtest_makereport(item=item, call=failure)
     if reports:
         return [reports[0], failed, reports[-1]]
     passed = [pytest.CallInfo.from_call(lambda: None, when) for when in ("setup", "teardown")]
