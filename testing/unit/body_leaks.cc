@@ -47,8 +47,14 @@ pid_t LeakedProcess() {
 
 // The calls that the C library makes for itself, as in popen, are not in the trace.
 std::string CreatorOfProcess(pid_t process, std::string_view trace) {
-  if (trace.find(" fork result=" + std::to_string(process) + "\n") != trace.npos) return "fork";
-  return trace.find(" posix_spawn ") != trace.npos ? "posix_spawn" : "popen or system";
+  bool has_spawned = false;
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    if (line.mark != '|') continue;
+    if (line.Word(0) == "fork" && NumberIn(line.rest, "result") == process) return "fork";
+    has_spawned = has_spawned || line.Word(0) == "posix_spawn";
+  }
+  return has_spawned ? "posix_spawn" : "popen or system";
 }
 
 // The trace has only the files of libqb, so the name must tell.
