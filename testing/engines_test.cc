@@ -3,8 +3,10 @@
 #include <fcntl.h>
 #include <gtest/gtest.h>
 #include <poll.h>
+#include <pthread.h>
 #include <sys/eventfd.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <syslog.h>
 #include <unistd.h>
 
@@ -13,6 +15,7 @@
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
+#include <ctime>
 #include <functional>
 #include <map>
 #include <random>
@@ -154,6 +157,25 @@ TEST(Engines, LetAThreadContinueAfterItsChangeOfAKey) {
   });
 }
 
+TEST(Engines, AgreeOnRandomNumbersAndTheWallClock) {
+  const Body draws = [] {
+    const cmap_handle_t handle = Connect();
+    for (int i = 0; i < 2; ++i) {
+      cmap_set_uint32(handle, "app.device", std::random_device()());
+      cmap_set_int64(handle, "app.random", random());
+      cmap_set_int64(handle, "app.time", std::time(nullptr));
+    }
+    cmap_finalize(handle);
+  };
+  ExpectSameOnBothEngines(draws);
+  srandom(7);
+  static_cast<void>(random());
+  ExpectSameOnBothEngines([&] {
+    cmapsim::Schedule{.seed = 5, .one_in = 0, .socket = false}.Begin();
+    draws();
+  });
+}
+
 TEST(VirtualHost, RepeatsRandomNumbersAndKeepsSignalHandlers) {
   const auto before = std::signal(SIGUSR1, SIG_IGN);
   const Body body = [] {
@@ -181,6 +203,12 @@ TEST(VirtualHost, FindsEachKindOfFailure) {
       {"connection", [] { Connect(); }},
       {"descriptor", [] { eventfd(0, 0); }},
       {"mapping", [] { (void)mmap(nullptr, 4096, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0); }},
+      {"6 mappings",
+       [] {
+         int fd = -1;
+         cmap_fd_get(Connect(), &fd);
+         close(fd);
+       }},
       {"thread", [] { std::thread([] { sleep(1); }).detach(); }}};
   for (const auto& [word, body] : bodies) {
     const Case end = RunCase(body);
@@ -211,7 +239,19 @@ TEST(VirtualHost, LeavesToWorldsWhatItCannotDoExactly) {
          void* volatile block = std::malloc(1);
          CMAPSIM_CHECK(block == nullptr);
        }},
-      {"openat", [] { close(open("/dev/urandom", O_RDONLY)); }},
+      {"/dev/urandom", [] { close(open("/dev/urandom", O_RDONLY)); }},
+      {"/sys/devices", [] { CMAPSIM_CHECK(sysconf(_SC_NPROCESSORS_ONLN) == 1); }},
+      {"limit64",
+       [] {
+         const rlimit none = {0, 0};
+         CMAPSIM_CHECK(setrlimit(RLIMIT_NOFILE, &none) == 0 && eventfd(0, 0) < 0);
+       }},
+      {"pthread_attr_setstacksize",
+       [] {
+         pthread_attr_t attributes;
+         pthread_attr_init(&attributes);
+         CMAPSIM_CHECK(pthread_attr_setstacksize(&attributes, 1 << 17) == 0);
+       }},
       {"a limit", [] {
          while (std::chrono::steady_clock::now().time_since_epoch() > 0s && cmapsim::Now() < 1ms) {
          }
@@ -274,5 +314,39 @@ TEST(Property, SaysWhereItsCasesRanAndWhy) {
   EXPECT_TRUE(Has(said, "virtual host: 3; in worlds: 7, because a case needed system\n")) << said;
   EXPECT_TRUE(Has(said, "cases on the virtual host: 10\n")) << said;
 }
+
+TEST(Property, ShrinksInWorlds) {
+  int cases = 0;
+  int hosted = 0;
+  CaptureStderr();
+  // Only the first case fails, so that more cases pass during shrinking than `max_success`.
+  EXPECT_FALSE(rc::check([&] {
+    *rc::gen::resize(rc::kNominalSize,
+                     rc::gen::container<std::vector<int>>(8, rc::gen::positive<int>()));
+    const bool fails = ++cases == 1;
+    cmapsim::Property([=] {
+      RC_ASSERT(!fails);
+      const int fd = eventfd(0, 0);
+      RC_LOG() << (fd < 64 ? "world" : "host");
+      close(fd);
+    });
+    hosted += cmapsim::internal::Noted(CMAPSIM_NOTE_LOG) == "host" ? 1 : 0;
+  }));
+  GetCapturedStderr();
+  EXPECT_GT(cases, 20);
+  EXPECT_EQ(hosted, 0);
+}
+
+class SharedProperty : public testing::TestWithParam<bool> {};
+
+TEST_P(SharedProperty, BeginsOnTheVirtualHostInEachTest) {
+  const bool holds = GetParam();
+  CaptureStderr();
+  EXPECT_EQ(rc::check([=] { cmapsim::Property([=] { RC_ASSERT(holds); }); }), holds);
+  const std::string said = GetCapturedStderr();
+  EXPECT_EQ(Has(said, "cases on the virtual host: 10\n"), holds) << said;
+}
+
+INSTANTIATE_TEST_SUITE_P(FailsAndThenHolds, SharedProperty, testing::Values(false, true));
 
 }  // namespace

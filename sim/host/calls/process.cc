@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <cstring>
 
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/files/pipe.h"
@@ -45,10 +44,9 @@ void SeedRandom(VirtualHost& host, unsigned seed) {
 }
 
 ssize_t RandomBytes(VirtualHost& host, void* out, size_t size) {
-  for (size_t at = 0; at < size; at += sizeof(uint64_t)) {
-    const uint64_t number = host.client_random().Next();
-    std::memcpy(static_cast<char*>(out) + at, &number, std::min(size - at, sizeof number));
-  }
+  // A world also takes one number for each byte, so a run gets the same bytes there.
+  std::generate_n(static_cast<uint8_t*>(out), size,
+                  [&] { return static_cast<uint8_t>(host.client_random().Next()); });
   return static_cast<ssize_t>(size);
 }
 

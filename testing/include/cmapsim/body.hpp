@@ -79,6 +79,7 @@ struct Frameworks {
   Adapter googletest = PlainGoogleTest();
   Adapter rapidcheck;
   bool in_body = false;  // of this process
+  int ended_tests = 0;   // of GoogleTest
 };
 
 inline Frameworks& TheFrameworks() {

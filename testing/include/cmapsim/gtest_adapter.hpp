@@ -102,6 +102,7 @@ class GoogleTestAdapter : public Listener {
   void OnTestEnd(const ::testing::TestInfo& /*test*/) override {
     if (!Test::HasFailure()) Add(last_case_);
     last_case_.clear();
+    ++TheFrameworks().ended_tests;
   }
 
   // The failures of a property's last failing case, which is the shrunk one. They wait for the end

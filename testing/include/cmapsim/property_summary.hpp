@@ -3,6 +3,7 @@
 
 #include <rapidcheck.h>
 
+#include <cmapsim/body.hpp>
 #include <functional>
 #include <iostream>
 #include <map>
@@ -14,8 +15,9 @@
 namespace cmapsim {
 namespace internal {
 
-// RapidCheck does not tell when a property ends. So a property is known by the type of its body,
-// and has ended when as many cases have passed as RapidCheck asks for, or when another one begins.
+// RapidCheck does not tell when a property ends. So a property is known by the type of its body
+// and by GoogleTest's running test. It has ended when as many cases have passed as RapidCheck asks
+// for, or when another one begins.
 class PropertySummary {
  public:
   static PropertySummary& Of(const std::function<void()>& function) {
@@ -25,10 +27,12 @@ class PropertySummary {
 #else
     const void* const body = function ? &summary : nullptr;
 #endif
-    if (summary.body_ != body) {
+    if (summary.body_ != body || summary.test_ != TheFrameworks().ended_tests) {
       summary.Print();
-      summary.body_ = body;
       summary.has_failed_ = false;
+      summary.why_worlds_.clear();
+      summary.body_ = body;
+      summary.test_ = TheFrameworks().ended_tests;
     }
     return summary;
   }
@@ -74,7 +78,7 @@ class PropertySummary {
       for (const auto& one : cases_with_) std::cerr << "  " << one.first << " " << one.second << "\n";
     }
     Forget();
-    why_worlds_.clear();
+    if (!has_failed_) why_worlds_.clear();  // shrinking stays in worlds
   }
 
   void Forget() {
@@ -83,6 +87,7 @@ class PropertySummary {
   }
 
   const void* body_ = nullptr;
+  int test_ = 0;
   bool has_failed_ = false;  // the cases that pass may then be those of shrinking
   int cases_ = 0;
   int hosted_cases_ = 0;

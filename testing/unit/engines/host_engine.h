@@ -35,6 +35,7 @@ class HostEngine : public TestEngine {
 };
 
 inline constexpr int kFirstVirtualDescriptor = 64;
+inline constexpr Nanos kEpochOfTests = 1'800'000'000 * kSecond;  // the wall clock of a new world
 inline constexpr char kHostEngineFile[] = "libcmapsim_cases.so";
 // The name of a function without parameters that returns a HostEngine*. Call it once.
 inline constexpr char kHostEngineFunction[] = "cmapsim_make_host_engine";

@@ -25,6 +25,7 @@
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/corosync/setup.h"
 #include "sim/world/kernel/shared/capacity.h"
+#include "sim/world/kernel/shared/memory.h"
 #include "testing/unit/body.h"
 #include "testing/unit/coverage.h"
 #include "testing/unit/engines/body_process.h"
@@ -36,6 +37,8 @@
 namespace cmapsim {
 inline namespace unit {
 namespace {
+
+static_assert(kEpochOfTests == kEpoch);
 
 // Why no case of this program can run on the virtual host. Empty: nothing speaks against it.
 std::string WhyOnlyWorlds() {

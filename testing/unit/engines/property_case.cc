@@ -26,6 +26,7 @@ BodyEnd RunCase(void (*body)(void* context), void* context) {
   if (hosted && HasPassed(*hosted)) {
     CollectCoverage();
     std::fwrite(output.data(), 1, output.size(), stdout);
+    std::fflush(stdout);  // as a body does in a world, before its standard error is passed on
     return *std::move(hosted);
   }
   BodyEnd end = RunBody(body, context);

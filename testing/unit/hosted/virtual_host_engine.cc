@@ -5,8 +5,10 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <csignal>
 #include <cstdio>
+#include <cstdlib>
 #include <deque>
 #include <new>
 #include <optional>
@@ -16,6 +18,7 @@
 
 #include "sim/core/text.h"
 #include "sim/host/calls/call_watch.h"
+#include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/idle/idle_calls.h"
 #include "sim/host/machine/virtual_host.h"
@@ -63,15 +66,24 @@ bool DiffersInWorld(const RealSystemCall& call) {
   if (is(SYS_read, SYS_readv, SYS_preadv2, SYS_lseek, SYS_getdents64))
     return a[0] == STDIN_FILENO || !g_host->descriptors().IsOwn(static_cast<int>(a[0]));
   if (is(SYS_write, SYS_writev)) return a[0] == STDIN_FILENO;
+  if (is(SYS_prlimit64)) return a[2] != 0;  // virtual descriptors would ignore the new limit
   if (is(SYS_futex)) return (a[1] & FUTEX_CMD_MASK) != FUTEX_WAKE;
-  constexpr std::string_view kSimulated[] = {"/dev/random", "/dev/urandom", "/etc/corosync"};
-  if (is(SYS_openat)) return a[1] != 0 && BeginsWithOneOf(PointerIn(a[1]), kSimulated);
   return is(SYS_clock_gettime, SYS_gettimeofday, SYS_time, SYS_getrusage, SYS_getrandom,
-            SYS_nanosleep, SYS_clock_nanosleep);
+            SYS_nanosleep, SYS_clock_nanosleep, SYS_setrlimit);
+}
+
+bool IsSimulatedInWorld(std::string_view path) {
+  constexpr std::string_view kSimulated[] = {"/dev/random", "/dev/urandom", "/etc/corosync",
+                                             "/etc/hosts",  "/proc/",       "/sys/"};
+  // The C library reads these for its stacks and heaps.
+  constexpr std::string_view kReal[] = {"/proc/self/", "/proc/sys/vm/"};
+  return BeginsWithOneOf(path, kSimulated) && !BeginsWithOneOf(path, kReal);
 }
 
 void RequireExactCall(const RealSystemCall& call) {
   const HarnessScope harness;
+  const char* const path = call.number == SYS_openat ? PointerIn(call.arguments[1]) : nullptr;
+  if (path != nullptr && IsSimulatedInWorld(path)) ExitForWorld(std::string("the file ") + path);
   if (DiffersInWorld(call)) ExitForWorld(std::string(call.Name()) + " as a real system call");
 }
 
@@ -124,6 +136,8 @@ class VirtualHostEngine final : public HostEngine {
     return plan;
   }
   void InheritSignals();
+  void InheritRandomState();
+  void SetWallClock() { host_.time().JumpRealtime(kEpochOfTests - kRealtimeStart); }
   [[nodiscard]] std::string ValueOfKey(const std::string& key);
 
   Plan plan_ = WithDefaults({});
@@ -144,6 +158,8 @@ void VirtualHostEngine::Run(const std::function<void()>& client) {
   BeginLibcmapCalls(trace_, 0);
   host_.Run(plan_, keys_, TraceLevel::kHost, [&] {
     InheritSignals();
+    InheritRandomState();
+    SetWallClock();
     client();
   });
 }
@@ -160,6 +176,15 @@ void VirtualHostEngine::InheritSignals() {
   host_.tasks().current().blocked_signals = MaskOf(blocked);
 }
 
+// Lets rand(3) continue the sequence of the test program, as it does in a world.
+void VirtualHostEngine::InheritRandomState() {
+  const HarnessScope harness;
+  SeedRandom(host_, 1);
+  auto& [data, state] = *host_.seeded_random();
+  // The C library reveals its state only when it gets another one.
+  setstate_r(setstate(reinterpret_cast<char*>(state.data())), &data);
+}
+
 ErrorOr<bool> VirtualHostEngine::BeginPlan(const Plan& plan) {
   if (host_.tasks().several() || Now() > kMicrosecond || host_.descriptors().open_count() > 0)
     ExitForWorld("a plan after other work");
@@ -169,6 +194,7 @@ ErrorOr<bool> VirtualHostEngine::BeginPlan(const Plan& plan) {
   host_.client_random() = Random(plan_.seed);
   host_.injector().BeginRun(plan_);
   host_.time().BeginRun(plan_);
+  SetWallClock();
   host_.waits().BeginRun(plan_);
   host_.service().BeginRun(plan_, keys_);
   BeginLibcmapCalls(trace_, std::ssize(plan_.steps));
@@ -265,7 +291,11 @@ std::vector<std::string> VirtualHostEngine::Leaks() {
                       (open.handle.empty() ? open.call : "connection " + open.handle) + ").");
     });
   }
-  if (const size_t mappings = host_.client_mappings().size(); mappings > 0 && !has_rings)
+  // The rings stay mapped if the client closes libcmap's descriptor without cmap_finalize.
+  size_t mappings = host_.client_mappings().size();
+  for (int i = 0; i < host_.service().connection_count(); ++i)
+    mappings += static_cast<size_t>(std::popcount(host_.service().connection(i).mapped));
+  if (mappings > 0 && !has_rings)
     leaks.push_back("The test leaked " + Count(mappings, "mapping") + ".");
   return leaks;
 }
