@@ -222,6 +222,11 @@ build_unit -fsanitize=undefined -DDEFECT=UBSan
 UBSAN_OPTIONS=log_path=$PWD/ubsan try_unit wrong
 grep -q "client.cc:$(line_of UBSan)" ubsan.* || fail "UBSan's log has no report"
 
+test_case 'a unit test has coverage and ASan together'
+in_new_directory
+build_unit --coverage -fsanitize=address
+try_unit right
+
 test_case 'a sanitized program that a script starts has no memory limit'
 build_sweep -fsanitize=address -DDEFECT=ASan
 expect 1 '' "$cmapsim" sweep --jobs=1 --faults='service.reply.error*' -- sh -c './program after-a-fault'

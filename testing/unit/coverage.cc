@@ -151,7 +151,9 @@ void PrepareCoverage() {
 
 void BeginCoverage() {
   if (TheCoverage().arrays.empty()) return;
-  for (const CounterArray& array : TheCoverage().arrays) std::ranges::fill(array.own, 0);
+  // With ASan, clang's symbols include their red zones, which its memset would report.
+  for (const CounterArray& array : TheCoverage().arrays)
+    std::fill_n(static_cast<volatile char*>(array.own.data()), array.own.size(), 0);
   pthread_atfork(&ShareCoverage, nullptr, nullptr);  // a child must not inherit counts
 }
 
