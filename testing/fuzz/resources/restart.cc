@@ -94,7 +94,7 @@ void RestartSearch(ProcessImage& image) {
   }
   const int memfd = memfd_create("cmapsim-restart", 0);
   if (memfd < 0 || !WriteAll(memfd, state)) RefuseForResource("a memfd for a restart", errno);
-  image.variables.push_back(std::string(kResumedVariable) + "=" + std::to_string(memfd));
+  image.variables.emplace_back(kResumedVariable).append("=").append(std::to_string(memfd));
 
   RestoreStandardError();
   Say("note: the search continues in a new process, to free the sanitizer's own memory");
