@@ -26,12 +26,27 @@ bool IsReplay() {
   const Engine& engine = TheEngine();
   if (!engine.is_libfuzzer) return !engine.is_under_afl;
   // If the corpus is empty, libFuzzer generates an input even with -runs=0.
-  return engine.has_files ||
-         (engine.searches && engine.runs == 0 && TheStoredInputs().longest() > 0);
+  const bool would_search = engine.searches || (engine.starts_searches && !engine.forks);
+  return engine.has_files || (would_search && engine.runs == 0 && TheStoredInputs().longest() > 0);
 }
 
 bool IsReplayByUser() {
   return TheInputUse().is_replay && !TheEngine().minimizes && !IsStartedByEngine();
+}
+
+void RefuseUnlessGiven(uint8_t needed, const std::string& input) {
+  constexpr std::pair<uint8_t, std::string_view> kNames[] = {
+      {kGivenPlan, "a plan in CMAPSIM_FUZZ_PLAN"},
+      {kGivenFiles, "files in CMAPSIM_FUZZ_FILES"},
+      {kGivenArguments, "the program's arguments behind --"}};
+  std::string missing;
+  for (const auto& [bit, name] : kNames) {
+    if ((needed & ~g_given & bit) != 0) AddListed(missing, name, ", and ");
+  }
+  if (missing.empty()) return;
+  Refuse(input + " was found with " + missing +
+         ", which this replay does not have; expected the same as in that search" +
+         (SharesEvidence() ? "" : ", and a build by cmapsim-cc"));
 }
 
 void NoteHeaderOfReplay(const ParsedInput& input) {
@@ -41,6 +56,8 @@ void NoteHeaderOfReplay(const ParsedInput& input) {
     Refuse("an input has a format that this version of cmapsim does not know; expected format " +
            std::to_string(static_cast<int>(kNewestFormat)) + " or earlier, so update cmapsim");
   }
+  // Only a program of cmapsim-cc has checked its stored inputs already.
+  RefuseUnlessGiven(input.header.given, "an input");
   if (input.state == HeaderState::kDamaged && !std::exchange(has_noted_damage, true))
     Say("note: an input has a damaged header, so it does not record its faults, plan or arguments");
   const unsigned chosen = TheInputUse().header.faults;
@@ -53,22 +70,11 @@ void NoteHeaderOfReplay(const ParsedInput& input) {
 }  // namespace
 
 void SetGivenAndCheckStoredInputs(uint8_t given) {
-  constexpr std::pair<uint8_t, std::string_view> kNames[] = {
-      {kGivenPlan, "a plan in CMAPSIM_FUZZ_PLAN"},
-      {kGivenFiles, "files in CMAPSIM_FUZZ_FILES"},
-      {kGivenArguments, "the program's arguments behind --"}};
   g_given = given;
   if (!IsReplayByUser()) return;
   for (const std::string& path : TheStoredInputs().files()) {
     const std::string start = FirstBytesOf(path, kHeaderSize);
-    const uint8_t needed = ParseInput(InputBytes(start), kNewestFormat).header.given;
-    std::string missing;
-    for (const auto& [bit, name] : kNames) {
-      if ((needed & ~given & bit) != 0) AddListed(missing, name, ", and ");
-    }
-    if (missing.empty()) continue;
-    Refuse(path + " was found with " + missing +
-           ", which this replay does not have; expected the same as in that search");
+    RefuseUnlessGiven(ParseInput(InputBytes(start), kNewestFormat).header.given, path);
   }
 }
 
