@@ -30,9 +30,12 @@ cmapsim-cc -o children "$from/children.c" -lcmap || exit 1
 for way in output cloexec cloexec-last sigchld wnohang in-callback polls-output spawns dumps hook; do
   CMAPSIM_FUZZ_FAULTS=delays fuzz 77 children 2000 -- $way
 done
-for way in awaits-byte polls-byte semaphore; do
+for way in awaits-byte polls-byte polls-ready semaphore; do
   fuzz 2 children 500 -- $way
   says 'the program waits for a child'
+done
+for way in loop-sleeps loop-with-timer loop-with-thread; do
+  fuzz 0 children 100 -- $way
 done
 fuzz 0 children 0 -- dumps
 says 'note: both sides of a fork call libcmap'

@@ -33,6 +33,9 @@ CMAPSIM_FUZZ_FILES='some files' ends 2 ./program crash -- two-defects
 says 'crash was found with a plan in CMAPSIM_FUZZ_PLAN, which'
 CMAPSIM_FUZZ_PLAN=plan.yaml ends 2 ./program -runs=0 corpus
 says "with files in CMAPSIM_FUZZ_FILES, and the program's arguments behind --, which"
+ends 2 ./program -jobs=1 -runs=0 corpus
+ends 2 ./target crash
+says 'and a build by cmapsim-cc'
 ends 0 ./program -runs=20 corpus
 ends 0 ./program -merge=1 merged corpus
 CMAPSIM_FUZZ_PLAN=plan.yaml ends 0 ./program -minimize_crash=1 -runs=20 -exact_artifact_path=least crash -- aborts
@@ -73,7 +76,8 @@ while read -r way summary; do
 done <<'END'
 leaks AddressSanitizer: leak *triage.c:* in *
 stays-connected cmapsim: leak *triage.c:* in read_level
-breaks-pipe cmapsim: SIGPIPE *triage.c:* in *
+breaks-pipe cmapsim: SIGPIPE *triage.c:* in break_pipe
+exits cmapsim: exit *triage.c:* in read_level
 END
 WAY=stays-connected fuzz 0 target 200 -detect_leaks=0
 WAY=overflows ends 1 ./replays seed

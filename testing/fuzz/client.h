@@ -26,6 +26,7 @@ class Client {
   virtual void BeginInput(RunningInput& input) = 0;
   virtual void SetUp(VirtualHost& /*host*/) {}  // its run has begun, and no step has happened
   virtual void Run(RunningInput& input) = 0;
+  virtual void BeforeExit() {}  // it exits or dies of a signal, and all stacks are still there
   // Whether that ending of the run is no finding.
   [[nodiscard]] virtual bool IsExpectedEnding(RunningInput& input, EndingKind ending) const = 0;
   virtual void EndInput(RunningInput& input) = 0;

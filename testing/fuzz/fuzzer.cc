@@ -83,6 +83,11 @@ FuzzHooks Fuzzer::Hooks() const {
                            current_->client_->ReadTrace(current_->trace_.text());
                            current_->trace_.Reset();
                          }};
+  // Judge the ending here, so that the SUMMARY line has the call that has caused it.
+  hooks.before_exit = [] {
+    current_->client_->BeforeExit();
+    current_->FailUnlessExpected(EndingOf(current_->trace_.text())->kind);
+  };
   client_->AddHooks(hooks);
   return hooks;
 }
@@ -147,10 +152,7 @@ void Fuzzer::Run(std::span<const uint8_t> bytes) {
         EndPlanWhenQuiet();
         client_->Run(input_);
       });
-  if (!client_->IsExpectedEnding(input_, ending)) {
-    const std::string signal(ending == EndingKind::kCrash ? EndingOf(trace_.text())->detail : "");
-    input_.Fail(TextOfEnding(ending), Stacks::kNone, {.kind = signal});
-  }
+  if (ending != EndingKind::kExit && ending != EndingKind::kCrash) FailUnlessExpected(ending);
   input_.End();
   RestoreDirectory();
   t_in_libcmap = false;
@@ -169,6 +171,12 @@ int Fuzzer::CallTarget(int (*target)(const uint8_t*, size_t), std::span<const ui
   host_.EndProcess();
   client_->EndProcess();
   return result;
+}
+
+void Fuzzer::FailUnlessExpected(EndingKind ending) {
+  if (client_->IsExpectedEnding(input_, ending)) return;
+  const std::string signal(ending == EndingKind::kCrash ? EndingOf(trace_.text())->detail : "");
+  input_.Fail(TextOfEnding(ending), Stacks::kNone, {.kind = signal});
 }
 
 std::string Fuzzer::TextOfEnding(EndingKind ending) {

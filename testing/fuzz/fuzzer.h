@@ -48,6 +48,7 @@ class Fuzzer {
   [[nodiscard]] FuzzHooks Hooks() const;
   [[nodiscard]] std::string TextOfEnding(EndingKind ending);
   void EndPlanWhenQuiet();
+  void FailUnlessExpected(EndingKind ending);
 
   static inline constinit Fuzzer* current_ = nullptr;
 

@@ -77,25 +77,28 @@ void PretendExec(VirtualHost& host, pid_t child) {
   });
 }
 
-std::string_view WaitAfterFork(VirtualHost& host) {
+const TaskWait* WaitAfterFork(VirtualHost& host) {
   const Processes::Other* const child = host.processes().FindChild(g_latest_child);
   if (child == nullptr || child->status || child->last_task < host.tasks().all().back()->number)
-    return {};
+    return nullptr;
   const ClientThread* const task = host.tasks().Find(child->forking_task);
-  return task == nullptr || task->finished || task->waiting == nullptr ? "" : task->waiting->what;
+  return task == nullptr || task->finished ? nullptr : task->waiting;
+}
+
+bool CanChildWrite(VirtualHost& host, bool only_child) {
+  std::vector<VirtualFile*> ends = host.processes().FindChild(g_latest_child)->pipes;
+  if (only_child)
+    host.descriptors().ForEach([&](int /*fd*/, VirtualFile& file) { std::erase(ends, &file); });
+  return std::ranges::any_of(
+      ends, [](VirtualFile* file) { return file->IsSocket() || !file->As<PipeEnd>()->reads(); });
 }
 
 bool EndChildOfReader(VirtualHost& host) {
-  const std::string_view wait = WaitAfterFork(host);
-  if (wait != "read" && wait != "recv") return false;
-  Processes::Other& child = *host.processes().FindChild(g_latest_child);
-  std::vector<VirtualFile*> only_its = child.pipes;
-  host.descriptors().ForEach([&](int /*fd*/, VirtualFile& file) { std::erase(only_its, &file); });
-  const auto writes = [](VirtualFile* file) {
-    return file->IsSocket() || !file->As<PipeEnd>()->reads();
-  };
-  if (std::ranges::none_of(only_its, writes)) return false;
-  host.processes().End(child, 0);
+  const TaskWait* const wait = WaitAfterFork(host);
+  if (wait == nullptr || wait->ended_by != EndedBy::kProgramOrFork ||
+      !CanChildWrite(host, /*only_child=*/true))
+    return false;
+  host.processes().End(*host.processes().FindChild(g_latest_child), 0);
   return true;
 }
 

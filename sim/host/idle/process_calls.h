@@ -18,9 +18,12 @@ int Detach(VirtualHost& host, bool goes_to_root, bool silences_streams);
 int Spawn(pid_t* child);
 // Closes the child's writing ends of pipes that have O_CLOEXEC. Call this right after the fork.
 void PretendExec(VirtualHost& host, pid_t child);
-// The call in which a thread waits after it has started the latest child, if that child still lives
-// and no thread was started since. Empty otherwise.
-[[nodiscard]] std::string_view WaitAfterFork(VirtualHost& host);
+// The wait of the thread that has started the latest child, if that child still lives and no thread
+// was started since. Null otherwise.
+[[nodiscard]] const TaskWait* WaitAfterFork(VirtualHost& host);
+// Whether that child can write to a pipe or socket pair. With `only_child`, the program must have
+// closed its own copy of that end.
+[[nodiscard]] bool CanChildWrite(VirtualHost& host, bool only_child);
 // Lets that child exit if the thread blocks in a read, and the child has an end of a pipe or socket
 // pair that the program has closed. Returns whether it has exited.
 bool EndChildOfReader(VirtualHost& host);

@@ -179,9 +179,9 @@ EndingKind VirtualHost::Run(const Plan& plan, const cmap::KeyTable& keys, TraceL
 // The interposed call does not return an error, so a library cannot hide a deadlock by retrying.
 void VirtualHost::End(EndingKind kind, std::string_view detail) {
   SetClient(Caller::kHarness);
+  WriteEnding(kind, detail);
   const bool exits = kind == EndingKind::kExit || kind == EndingKind::kCrash;
   if (exits && fuzz_hooks_.before_exit != nullptr) fuzz_hooks_.before_exit();
-  WriteEnding(kind, detail);
   const bool is_stuck =
       kind == EndingKind::kDeadlock || kind == EndingKind::kStall || kind == EndingKind::kLivelock;
   if (is_stuck && fuzz_hooks_.is_stuck != nullptr) fuzz_hooks_.is_stuck(kind);

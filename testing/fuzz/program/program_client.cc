@@ -12,6 +12,7 @@
 #include "testing/fuzz/client.h"
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/output.h"
+#include "testing/fuzz/program/child_waits.h"
 #include "testing/fuzz/program/deadlocks.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"
@@ -112,31 +113,19 @@ void SendSigtermThenSigkill(RunningInput& input) {
                       [&input] { SendHandledSignals(input, &Kill); });
 }
 
-bool HasUnreadEvent(VirtualHost& host) {
-  bool has = false;
-  host.descriptors().ForEach([&has](int /*fd*/, VirtualFile& file) {
-    if (file.As<ServiceStream>() != nullptr || file.As<ServiceDatagrams>() != nullptr)
-      has = has || file.BytesToRead() > 0;
-  });
-  return has;
-}
-
-// Guesses whether the program waits for its child, and not in its main loop. A main loop calls
-// libcmap now and then, or it polls and leaves no event of the service unread.
-bool SeemsToAwaitChild(VirtualHost& host) {
-  const std::string_view wait = WaitAfterFork(host);
-  if (wait == "read" || wait == "recv" || MayAwaitPostOfChild(host)) return true;
-  if (wait.empty() || wait.starts_with("pthread_") || !HasNoCallSinceFork()) return false;
-  return (wait != "poll" && wait != "epoll_wait") || HasUnreadEvent(host);
-}
-
 // Ends the program when the plan is over. If it waits for a child's output, that child exits first
 // and the program gets another second. `ended_children` counts how often that has happened.
-void Terminate(RunningInput& input, int ended_children = 0) {
+void Terminate(RunningInput& input, int ended_children = 0, bool has_awaited_timeout = false) {
   constexpr int kMostChildren = 16;
   VirtualHost& host = input.host();
   if (ended_children == 0) RecordCallsAfterForks();
   if (input.tested().has_connected && !IsTryingForkSides() && SeemsToAwaitChild(host)) {
+    // A main loop may only be between two rounds, so look again after its timeout.
+    if (const TaskWait* const wait = WaitAfterFork(host);
+        wait != nullptr && wait->deadline_ns != kForever && !has_awaited_timeout) {
+      return host.CallAt(wait->deadline_ns + kSecond / 10,
+                         [=, &input] { Terminate(input, ended_children, true); });
+    }
     if (ended_children == 0 && RunningInput::purpose() == RunPurpose::kInput)
       ++TheEvidence().awaiting_child;
     if (ended_children < kMostChildren && EndChildOfReader(host))
@@ -181,7 +170,6 @@ class ProgramClient : public Client {
  public:
   void AddHooks(FuzzHooks& hooks) const final {
     hooks.before_alarm = [] { CheckDeadlock(*RunningInput::Current()); };
-    hooks.before_exit = &CheckDeadlockAtExit;
     hooks.prints = &RecordProgramOutput;
     hooks.forks = &Fork;
     hooks.surroundings = {OverlayDirectory(), &EffectiveUser, &EffectiveGroup};
@@ -207,6 +195,7 @@ class ProgramClient : public Client {
     input.CallRun();
     ExitProcess(0);
   }
+  void BeforeExit() final { CheckDeadlockAtExit(); }
   // A process may also die of a signal that cmapsim or the program itself sends to end it.
   [[nodiscard]] bool IsExpectedEnding(RunningInput& input, EndingKind ending) const final {
     if (ending != EndingKind::kCrash) return ending == EndingKind::kExit;
