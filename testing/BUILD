@@ -173,7 +173,6 @@ cc_test(
     name = "engines_test",
     size = "small",
     srcs = ["engines_test.cc"],
-    env = {"RC_PARAMS": "seed=1 max_success=10"},
     linkstatic = 1,
     tags = NO_SANITIZER,
     deps = [

@@ -302,6 +302,9 @@ TEST(Engines, BeginAPlanWithoutRunningTheBodyAgain) {
   munmap(runs, sizeof(int));
 }
 
+// RapidCheck reads this at the first property. The target's `env` would lose against .bazelrc.
+[[maybe_unused]] const int kHasTenCases = setenv("RC_PARAMS", "seed=1 max_success=10", 1);
+
 TEST(Property, SaysWhereItsCasesRanAndWhy) {
   int cases = 0;
   CaptureStderr();
