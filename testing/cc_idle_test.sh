@@ -72,6 +72,8 @@ END
 test_case 'a fuzz target changes no real file outside of its run either'
 cmapsim-cc -o outside "$from/outside_run.c" -lcmap || exit 1
 fuzzer=outside fuzzes 0 -runs=50 -seed=1
+UNMAPS=1 fuzzer=outside fuzzes 0 -runs=50 -seed=1
+PROTECTS=1 fuzzer=outside fuzzes 0 -runs=50 -seed=1
 SIGNALS=1 fuzzer=outside fuzzes 2 ../empty
 says 'the program needs kill'
 ABORTS=1 fuzzer=outside fuzzes 77 -runs=1 -exact_artifact_path=../saved

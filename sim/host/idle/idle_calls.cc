@@ -2,7 +2,10 @@
 // machine as a whole.
 #include "sim/host/idle/idle_calls.h"
 
+#include <sys/mman.h>
 #include <sys/syscall.h>
+
+#include <algorithm>
 
 #include "sim/core/text.h"
 #include "sim/host/calls/real_calls.h"
@@ -19,10 +22,18 @@ constinit bool g_forgoes_idle_machine = false;
 // the end of the run unmaps the right range.
 long Remap(VirtualHost& host, const RealSystemCall& call) {
   const long made = call.Make();
-  for (VirtualHost::Mapping& mapping : host.client_mappings()) {
-    if (made >= 0 && mapping.begin == PointerIn(call.arguments[0]) && call.arguments[1] > 0)
-      mapping = {PointerIn(made), static_cast<size_t>(call.arguments[2])};
+  const auto& a = call.arguments;
+  if (made < 0 || a[1] == 0) return made;
+  auto& mappings = host.client_mappings();
+  const VirtualHost::Mapping now = {PointerIn(made), static_cast<size_t>(a[2])};
+  const auto old = std::ranges::find(mappings, PointerIn(a[0]), &VirtualHost::Mapping::begin);
+  if (old != mappings.end()) {
+    *old = now;
+  } else if (made != a[0] && (a[3] & MREMAP_FIXED) == 0) {  // for example a constructor's mapping
+    mappings.push_back(now);
   }
+  // munmap(2) would not find the file under the new address, so its locks would last for ever.
+  if (made != a[0]) host.descriptors().ReleaseMapping(PointerIn(a[0]));
   return made;
 }
 

@@ -2,7 +2,6 @@
 
 #include <dlfcn.h>
 #include <fcntl.h>
-#include <sys/mman.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -10,7 +9,6 @@
 #include <cstring>
 
 #include "testing/fuzz/memory/connection_heap.h"
-#include "testing/fuzz/program/guards/shared_mappings.h"
 #include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/program/profiles.h"
 #include "testing/fuzz/refusal.h"
@@ -118,7 +116,7 @@ void FreshProcess::Restore() {
   heap.BeginInput();
   ResetGetopt(arguments_);
   saved_.Restore();
-  for (const Memory part : mapped_files_) madvise(part.data(), part.size(), MADV_DONTNEED);
+  for (const FileMapping& mapping : mapped_files_) RestoreFileMapping(mapping);
   RestoreThread();
   for (pthread_key_t each = 0; each < specifics_.size(); ++each) {
     if (pthread_getspecific(each) != specifics_[each]) pthread_setspecific(each, specifics_[each]);

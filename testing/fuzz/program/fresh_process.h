@@ -14,6 +14,7 @@
 
 #include "sim/host/files/descriptors.h"
 #include "testing/fuzz/loaded_file.h"
+#include "testing/fuzz/program/guards/shared_mappings.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -64,7 +65,7 @@ class FreshProcess {
   size_t files_ = 0;  // how many files are loaded; 0 before the first input
   std::vector<Memory> restored_;
   std::vector<Memory> unrestored_;
-  std::vector<Memory> mapped_files_;  // by constructors
+  std::vector<FileMapping> mapped_files_;  // by constructors
   Descriptors::RealSet inherited_;
   Snapshot saved_;
   std::array<void*, 32> specifics_ = {};  // of the pthread keys that constructors have made

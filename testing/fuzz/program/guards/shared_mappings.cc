@@ -4,9 +4,12 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include <cstdint>
-#include <string>
+#include <array>
+#include <cinttypes>
+#include <cstdio>
+#include <filesystem>
 #include <string_view>
+#include <system_error>
 
 #include "sim/core/lists.h"
 #include "sim/core/process/files.h"
@@ -23,34 +26,72 @@ bool MayStayShared(std::string_view path) {
          path.ends_with(".profraw");
 }
 
-}  // namespace
-
-std::vector<Memory> MakeFileMappingsPrivate() {
-  std::vector<Memory> writable;
+// The mappings of this process. The path is empty for anonymous memory.
+std::vector<FileMapping> ReadMappings() {
+  std::vector<FileMapping> all;
   for (const std::string& whole : SplitLines(ReadWhole("/proc/self/maps").value_or(""))) {
     std::string_view line = whole;  // BEGIN-END rw-s OFFSET DEVICE INODE PATH
-    const auto begin = ParseNumber<uintptr_t>(TakeTo(line, "-"), 16).value_or(0);
-    const auto end = ParseNumber<uintptr_t>(TakeTo(line, " "), 16).value_or(0);
+    FileMapping& each = all.emplace_back();
+    each.begin = ParseNumber<uintptr_t>(TakeTo(line, "-"), 16).value_or(0);
+    each.end = ParseNumber<uintptr_t>(TakeTo(line, " "), 16).value_or(0);
     const std::string_view rights = TakeTo(line, " ");
-    const auto offset = ParseNumber<off_t>(TakeTo(line, " "), 16).value_or(0);
-    if (!rights.ends_with('s') || line.find('/') == line.npos) continue;
-    const std::string path(line.substr(line.find('/')));
-    if (MayStayShared(path)) continue;
-    const int protection = (rights[0] == 'r' ? PROT_READ : 0) |
-                           (rights[1] == 'w' ? PROT_WRITE : 0) | (rights[2] == 'x' ? PROT_EXEC : 0);
-    const Memory memory(reinterpret_cast<char*>(begin),
-                        end - begin);  // NOLINT(performance-no-int-to-ptr)
-    const int fd = IsFile(path) ? open(path.c_str(), O_RDONLY | O_CLOEXEC) : -1;
-    if (fd < 0 || mmap(memory.data(), memory.size(), protection, MAP_PRIVATE | MAP_FIXED, fd,
-                       offset) == MAP_FAILED) {
-      Refuse("the program has mapped " + path +
-             " before the first input, and cmapsim cannot make that mapping private; expected that "
-             "`main` or `run` maps it");
-    }
-    close(fd);
-    if ((protection & PROT_WRITE) != 0) writable.push_back(memory);
+    each.protection = (rights[0] == 'r' ? PROT_READ : 0) | (rights[1] == 'w' ? PROT_WRITE : 0) |
+                      (rights[2] == 'x' ? PROT_EXEC : 0);
+    each.is_shared = rights.ends_with('s');
+    each.offset = ParseNumber<off_t>(TakeTo(line, " "), 16).value_or(0);
+    if (line.find('/') != line.npos) each.path = line.substr(line.find('/'));
   }
-  return writable;
+  return all;
+}
+
+void* AddressOf(const FileMapping& mapping) {
+  return reinterpret_cast<void*>(mapping.begin);  // NOLINT(performance-no-int-to-ptr)
+}
+
+[[noreturn]] void RefuseMapping(const FileMapping& mapping, const std::string& action) {
+  Refuse("the program has mapped " + mapping.path + " before the first input, and cmapsim cannot " +
+         action + "; expected that `main` or `run` maps it");
+}
+
+void MapPrivately(const FileMapping& mapping) {
+  const int fd = IsFile(mapping.path) ? open(mapping.path.c_str(), O_RDONLY | O_CLOEXEC) : -1;
+  if (fd < 0 || mmap(AddressOf(mapping), mapping.end - mapping.begin, mapping.protection,
+                     MAP_PRIVATE | MAP_FIXED, fd, mapping.offset) == MAP_FAILED)
+    RefuseMapping(mapping, "make that mapping private");
+  close(fd);
+}
+
+// Whether exactly this range still maps the file. This is much faster than ReadMappings.
+bool IsIntact(const FileMapping& mapping) {
+  std::array<char, 64> link = {};
+  std::snprintf(link.data(), link.size(), "/proc/self/map_files/%" PRIxPTR "-%" PRIxPTR,
+                mapping.begin, mapping.end);
+  std::error_code error;
+  return std::filesystem::read_symlink(link.data(), error) == mapping.path;
+}
+
+}  // namespace
+
+std::vector<FileMapping> MakeFileMappingsPrivate() {
+  std::vector<FileMapping> mappings = ReadMappings();
+  std::erase_if(mappings, [](const FileMapping& each) {
+    return !each.is_shared || each.path.empty() || MayStayShared(each.path);
+  });
+  for (const FileMapping& each : mappings) MapPrivately(each);
+  return mappings;
+}
+
+void RestoreFileMapping(const FileMapping& mapping) {
+  if (IsIntact(mapping)) {
+    mprotect(AddressOf(mapping), mapping.end - mapping.begin, mapping.protection);
+    madvise(AddressOf(mapping), mapping.end - mapping.begin, MADV_DONTNEED);
+    return;
+  }
+  for (const FileMapping& other : ReadMappings()) {
+    if (other.begin < mapping.end && mapping.begin < other.end && other.path != mapping.path)
+      RefuseMapping(mapping, "restore that mapping after an input has removed it");
+  }
+  MapPrivately(mapping);
 }
 
 }  // namespace fuzz
