@@ -134,7 +134,7 @@ int Unmap(VirtualHost& host, void* address, size_t size) {
   }
   auto& mappings = host.client_mappings();
   const auto at = std::ranges::find(mappings, p, &VirtualHost::Mapping::begin);
-  if (at == mappings.end() || size >= at->size) host.descriptors().ReleaseMapping(p);
+  if (at == mappings.end() || size >= at->size) host.descriptors().ReleaseMapping(p, size);
   if (at != mappings.end() && size >= at->size) mappings.erase(at);
   return Real().munmap(address, size) == 0 ? 0 : -errno;
 }

@@ -1,5 +1,7 @@
 #include "sim/host/files/descriptors.h"
 
+#include <sys/resource.h>
+
 #include <algorithm>
 #include <cerrno>
 #include <utility>
@@ -49,7 +51,9 @@ std::vector<int> Descriptors::Numbers() {
 int Descriptors::Add(VirtualFile& file, int least, int flags) {
   int fd = least;
   while (IsOpen(fd)) ++fd;
-  if (fd >= kEnd) return -EMFILE;
+  rlimit limit = {};
+  getrlimit(RLIMIT_NOFILE, &limit);
+  if (fd >= kEnd || std::cmp_greater_equal(fd, limit.rlim_cur)) return -EMFILE;
   Put(file, fd, flags);
   return fd;
 }
@@ -105,8 +109,10 @@ void Descriptors::HoldForMapping(const void* address, VirtualFile& file) {
   mapped_[address] = &file;
 }
 
-void Descriptors::ReleaseMapping(const void* address) {
-  if (const auto held = mapped_.extract(address)) Release(*held.mapped());
+void Descriptors::ReleaseMapping(const void* address, size_t size) {
+  const void* const end = static_cast<const char*>(address) + size;
+  while (mapped_.lower_bound(address) != mapped_.lower_bound(end))
+    Release(*mapped_.extract(mapped_.lower_bound(address)).mapped());
 }
 
 void Descriptors::CloseAllButFiles() {

@@ -79,7 +79,8 @@ class Descriptors {
   void Release(VirtualFile& file);
   // A mapping keeps its file open, and so the file's locks held.
   void HoldForMapping(const void* address, VirtualFile& file);
-  void ReleaseMapping(const void* address);
+  // Ends that for each mapping that begins in the range.
+  void ReleaseMapping(const void* address, size_t size = 1);
   void CloseAll();
   // Like CloseAll, but the real files and the plain ones (open_files.h) stay open.
   void CloseAllButFiles();

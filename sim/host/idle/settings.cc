@@ -40,6 +40,7 @@ struct Settings {
   // By the option of prctl(2) that reads them, and the capability if that names one.
   std::map<std::pair<long, long>, long> options;
   std::optional<Capabilities> capabilities;
+  std::optional<rlimit> first_descriptor_limit;  // Linux's, if the program has changed it
 };
 
 Settings& TheSettings() {
@@ -64,6 +65,8 @@ std::optional<long> ServeLimit(VirtualHost& host, const RealSystemCall& call) {
   // If the simulated user is root, the program expects that it can raise any limit.
   const bool is_root = host.surroundings().user() == 0;
   if (resource == RLIMIT_NOFILE) {
+    std::optional<rlimit>& first = TheSettings().first_descriptor_limit;
+    if (a[2] != 0 && !first) getrlimit(RLIMIT_NOFILE, &first.emplace());
     const long result = call.Make();
     return is_root && result == -EPERM ? 0 : result;
   }
@@ -132,7 +135,15 @@ std::optional<long> ServeCapabilities(const RealSystemCall& call) {
 
 }  // namespace
 
-void ResetSimulatedSettings() { TheSettings() = {}; }
+void ResetSimulatedSettings() {
+  if (const std::optional<rlimit>& first = TheSettings().first_descriptor_limit) {
+    rlimit limit = {};  // only root can raise a hard limit again
+    getrlimit(RLIMIT_NOFILE, &limit);
+    limit.rlim_cur = std::min(first->rlim_cur, limit.rlim_max);
+    setrlimit(RLIMIT_NOFILE, &limit);
+  }
+  TheSettings() = {};
+}
 
 void RequireSizeWithinLimit(VirtualHost& host, off_t size) {
   const std::optional<rlimit>& limit = TheSettings().limits[RLIMIT_FSIZE];
