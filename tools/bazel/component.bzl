@@ -78,9 +78,6 @@ def cc_interposing_library(name, archives = [], deps = [], **kwargs):
             "-Wl,--version-script=$(location {})".format(script),
             # Without it the path of the build is in the file.
             "-Wl,-soname," + name,
-            # Leaves out the archive's std::random_device, which nothing calls. It would clash with
-            # sim/injection/composed/random_device.cc, and ask for glibc 2.36.
-            "-Wl,--wrap={0},--defsym=__wrap_{0}=0".format("_ZNSt13random_device7_M_initEPKcm"),
         ] + ["-l:" + archive for archive in archives],
         linkshared = 1,
         deps = deps + [script],

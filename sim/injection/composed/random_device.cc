@@ -4,6 +4,7 @@
 #include <sys/random.h>
 
 #include <cerrno>
+#include <cstdlib>
 
 // sim/preload/preload.lds exports this name.
 extern "C" unsigned ReadRandomDevice(void* device) __asm__("_ZNSt13random_device9_M_getvalEv");
@@ -16,3 +17,11 @@ unsigned ReadRandomDevice(void* /*device*/) {
   errno = before;
   return number;
 }
+
+// The strings of libstdc++.a refer to this function, and nothing calls it. Without this definition
+// the linker adds the archive's std::random_device, which clashes with the function above and needs
+// glibc 2.36. It is hidden, so a program still uses the original.
+extern "C" [[gnu::visibility("hidden")]] void InitUnusedRandomDevice() __asm__(
+    "_ZNSt13random_device7_M_initEPKcm");
+
+void InitUnusedRandomDevice() { std::abort(); }
