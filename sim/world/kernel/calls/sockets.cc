@@ -113,7 +113,9 @@ long SendHeader(const Call& call, const msghdr& given, int flags) {
   });
   TranslateCredentials(message, &ToProgramCredentials);
   if (result == -EPIPE) ++TheScheduler().signals;
-  Wake(kData);
+  // A sender that retries after each of the reader's turns must not wake the reader in vain, or
+  // the two take turns forever and time never moves.
+  if (result != -EAGAIN) Wake(kData);
   return ExchangeRest(call, true, message, flags, result);
 }
 
