@@ -20,6 +20,7 @@
 #include "conformance/targets/interruption.h"
 #include "sim/core/machine/kill_cause.h"
 #include "sim/core/process/process.h"
+#include "sim/core/time.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/ending/run_ending.h"
 #include "sim/plan/plan_codec.h"
@@ -32,6 +33,7 @@ inline namespace targets {
 namespace {
 
 constexpr int kWatchSliceMs = 100;
+constexpr std::string_view kOverdue = "limit real-time";
 constexpr unsigned long kAskPersonality = 0xffffffff;  // changes nothing: personality(2)
 
 SharedState& Shared(char* mapping) { return *reinterpret_cast<SharedState*>(mapping); }
@@ -222,13 +224,14 @@ ErrorOr<void> WorkerProcess::WaitFor(short event) {
     if (debugged == kAttached) continue;
     Shared(mapping_).trap_size = 0;
     silent_ms += kWatchSliceMs;
+    const bool is_overdue = silent_ms >= options_.silence_ms;
     const bool hangs = options_.is_simulated
                            ? watch.Hangs(Shared(mapping_).calls.load(std::memory_order_relaxed))
-                           : silent_ms >= options_.silence_ms;
-    if (!hangs && debugged != kEndsRun && !WasInterrupted()) continue;
+                           : is_overdue;
+    if (!hangs && !is_overdue && debugged != kEndsRun && !WasInterrupted()) continue;
     Kill();
     ReapAndNameEnding();
-    return Error(std::string(hangs ? "hang" : kInterrupted));
+    return Error(std::string(hangs ? "hang" : is_overdue ? kOverdue : kInterrupted));
   }
 }
 
@@ -314,6 +317,10 @@ ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level,
   const ErrorOr<std::string> message = sent ? Receive() : Error(sent.error());
   if (!message) {
     if (WasInterrupted()) return Error(std::string(kInterrupted));
+    if (message.error() == kOverdue) {
+      return Error("the case was stopped because it had not ended after " +
+                   FormatDuration(options_.silence_ms * kMillisecond) + " of real time");
+    }
     // Recognise lack of memory: the virtual host prints a message and aborts if it gets none.
     const bool no_memory = died_of() == SIGABRT && !Output().empty() &&
                            (LogTail(1).starts_with("cmapsim: cannot ") ||

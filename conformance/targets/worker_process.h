@@ -44,8 +44,9 @@ struct WorkerOptions {
   int64_t hang_cpu_ms = 1000;
   int64_t hang_sleep_ms = 10'000;
   bool is_simulated = true;  // false: the worker watches its cases itself (live)
-  int64_t silence_ms =
-      180'000;  // without watching: longer than any case takes, with all its daemons
+  // Longer than any case takes, with all its daemons. A live worker then counts as hung. A
+  // simulated one is still making calls, so its run is an error, and no finding.
+  int64_t silence_ms = 180'000;
 };
 
 // The interface by which a debugger attaches to a worker before the worker runs a plan.
